@@ -28,7 +28,9 @@ class LongestFirst implements TestSequencer {
 
   /** The duration of the last run. In a fresh checkout, the file's size serves as an estimate. */
   #duration({ moduleId, project }: TestSpecification): number {
-    const known = this.#vitest.cache.getFileTestResults(`${project.name}:${relative(this.#vitest.config.root, moduleId)}`)
+    const known = this.#vitest.cache.getFileTestResults(
+      `${project.name}:${relative(this.#vitest.config.root, moduleId)}`,
+    )
     return known?.duration || (moduleId.endsWith('.long.test.ts') ? LONG_MS : statSync(moduleId).size)
   }
 
@@ -44,7 +46,8 @@ class LongestFirst implements TestSequencer {
 
 /** Few chunks, because each costs a request. */
 const GROUPS = [
-  // Svelte creates an Error while it loads, and V8 parses the whole chunk again to build that stack. So its chunk is kept small.
+  // Svelte creates an Error while it loads, and V8 parses the whole chunk again to build that stack. So its chunk is
+  // kept small.
   { name: 'svelte', test: /node_modules.svelte/, tags: ['$initial' as const], priority: 2 },
   { name: 'page', tags: ['$initial' as const], priority: 1 },
   // These chunks include their dependencies.
@@ -89,7 +92,10 @@ export default defineConfig({
           include: ['tests/**/*.test.ts', '!tests/{sim,spec,explore,e2e,machines,soak}/**'],
         },
       },
-      { extends: true, test: { name: 'sim', root: '.', include: ['tests/{sim,spec,explore}/**/*.test.ts'], ...timeouts(600_000) } },
+      {
+        extends: true,
+        test: { name: 'sim', root: '.', include: ['tests/{sim,spec,explore}/**/*.test.ts'], ...timeouts(600_000) },
+      },
       {
         extends: true,
         test: {
@@ -99,7 +105,10 @@ export default defineConfig({
           ...timeouts(120_000),
         },
       },
-      { extends: true, test: { name: 'machines', root: '.', include: ['tests/machines/**/*.test.ts'], hookTimeout: 120_000 } },
+      {
+        extends: true,
+        test: { name: 'machines', root: '.', include: ['tests/machines/**/*.test.ts'], hookTimeout: 120_000 },
+      },
       { extends: true, test: { name: 'soak', root: '.', include: ['tests/soak/*.test.ts'], hookTimeout: 120_000 } },
     ],
   },

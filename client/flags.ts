@@ -1,11 +1,29 @@
 /**
- * Each person has a flag with a colour and a pattern. Both are computed from the person's id, so every tab draws the same flag. A person
- * without a name is called by the flag, for example "Plum".
+ * Each person has a flag with a colour and a pattern. Both are computed from the person's id, so every tab draws the
+ * same flag. A person without a name is called by the flag, for example "Plum".
  */
 import type { Flag, Hue, Pattern, PersonId, Tab } from './view.ts'
 
-export const HUES = ['cobalt', 'vermilion', 'viridian', 'ochre', 'plum', 'rose', 'umber', 'slate'] as const satisfies readonly Hue[]
-export const PATTERNS = ['halves', 'diamond', 'cross', 'slash', 'border', 'bars', 'quarters', 'disc'] as const satisfies readonly Pattern[]
+export const HUES = [
+  'cobalt',
+  'vermilion',
+  'viridian',
+  'ochre',
+  'plum',
+  'rose',
+  'umber',
+  'slate',
+] as const satisfies readonly Hue[]
+export const PATTERNS = [
+  'halves',
+  'diamond',
+  'cross',
+  'slash',
+  'border',
+  'bars',
+  'quarters',
+  'disc',
+] as const satisfies readonly Pattern[]
 
 /** The preferred flag of this id, used unless another person already has it. */
 export function flagOf(person: PersonId): Flag {
@@ -14,11 +32,15 @@ export function flagOf(person: PersonId): Flag {
 }
 
 /**
- * The flags of all people in a list. The first eight differ from each other in colour and in pattern, and so do the next eight. Earlier
- * people keep their preferred flag. So `people` must be in an order that all tabs share and that grows only at its end; otherwise a
- * newcomer would change the flags of others. Duplicates are ignored. The flags in `given` stay as they are.
+ * The flags of all people in a list. The first eight differ from each other in colour and in pattern, and so do the
+ * next eight. Earlier people keep their preferred flag. So `people` must be in an order that all tabs share and that
+ * grows only at its end; otherwise a newcomer would change the flags of others. Duplicates are ignored. The flags in
+ * `given` stay as they are.
  */
-export function flagsOf(people: readonly PersonId[], given: ReadonlyMap<PersonId, Flag> = new Map()): ReadonlyMap<PersonId, Flag> {
+export function flagsOf(
+  people: readonly PersonId[],
+  given: ReadonlyMap<PersonId, Flag> = new Map(),
+): ReadonlyMap<PersonId, Flag> {
   const flags = new Map<PersonId, Flag>()
   let hues = new Set<Hue>()
   let patterns = new Set<Pattern>()
@@ -29,7 +51,10 @@ export function flagsOf(people: readonly PersonId[], given: ReadonlyMap<PersonId
       patterns = new Set()
     }
     const hashed = hash(person)
-    const flag = given.get(person) ?? { hue: firstFree(HUES, hashed, hues), pattern: firstFree(PATTERNS, hashed >>> 3, patterns) }
+    const flag = given.get(person) ?? {
+      hue: firstFree(HUES, hashed, hues),
+      pattern: firstFree(PATTERNS, hashed >>> 3, patterns),
+    }
     hues.add(flag.hue)
     patterns.add(flag.pattern)
     flags.set(person, flag)
@@ -64,7 +89,9 @@ function at<T>(choices: readonly T[], index: number): T {
   return choices[index % choices.length]!
 }
 
-/** FNV-1a over UTF-16 units, with the high bits mixed in: ids differ in few characters, but flags should differ clearly. */
+/**
+ * FNV-1a over UTF-16 units, with the high bits mixed in: ids differ in few characters, but flags should differ clearly.
+ */
 export function hash(text: string): number {
   let sum = 0x811c9dc5
   for (let i = 0; i < text.length; i++) sum = Math.imul(sum ^ text.charCodeAt(i), 0x01000193)

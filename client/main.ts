@@ -1,6 +1,7 @@
 /** The entry point of the page: connects this browser, the list in the address, and the user interface. */
 import { mount, type Component } from 'svelte'
-// Must be imported before any other `pagehide` listener is added, so that open edits are submitted before the list closes.
+// Must be imported before any other `pagehide` listener is added, so that open edits are submitted before the list
+// closes.
 import './ui/browser/page-hide.ts'
 import App from './ui/App.svelte'
 import { missingStylesheets } from './ui/browser/stylesheets.ts'
@@ -59,8 +60,8 @@ async function loadLists(): Promise<Lists> {
 }
 
 /**
- * Prefetches the lazy chunks, because the network may be gone when they are needed. The cluster panel is large, so it is left to the
- * service worker if the browser has one.
+ * Prefetches the lazy chunks, because the network may be gone when they are needed. The cluster panel is large, so it
+ * is left to the service worker if the browser has one.
  */
 function prefetchParts(): void {
   const lazyParts = [

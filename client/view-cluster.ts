@@ -1,8 +1,10 @@
-/** The part of the view that describes the cluster: its tabs, its people, and recovery. Import these types from view.ts. */
+/**
+ * The part of the view that describes the cluster: its tabs, its people, and recovery. Import these types from view.ts.
+ */
 
 /**
- * The cluster as this tab sees it. `tabs`: this tab and every tab that hosts a voter or a learner. A voter that no connected tab hosts is
- * included as a tab with reach `lost`.
+ * The cluster as this tab sees it. `tabs`: this tab and every tab that hosts a voter or a learner. A voter that no
+ * connected tab hosts is included as a tab with reach `lost`.
  */
 export interface ClusterView {
   readonly tabs: readonly Tab[]
@@ -18,8 +20,8 @@ export interface ClusterView {
   /** The number of this tab's pending edits. */
   readonly sending: number
   /**
-   * `healthy`: a leader is connected. `electing`: there is none yet, but a majority is connected. `no-majority`: no majority is connected.
-   * `alone`: this tab is the whole cluster. Changes at once; the page adds delays.
+   * `healthy`: a leader is connected. `electing`: there is none yet, but a majority is connected. `no-majority`: no
+   * majority is connected. `alone`: this tab is the whole cluster. Changes at once; the page adds delays.
    */
   readonly health: 'healthy' | 'electing' | 'no-majority' | 'alone'
   /** True if the cluster is idle: no tab is in use, so the leader sends a heartbeat only every five seconds. */
@@ -27,7 +29,9 @@ export interface ClusterView {
 }
 
 /** Why direct connections do not come up. `server`: the name and port of the STUN or TURN server that does not work. */
-export type IceProblem = { readonly is: 'off' | 'hidden' } | { readonly is: 'udp' | 'turn-refused' | 'turn-away'; readonly server: string }
+export type IceProblem =
+  | { readonly is: 'off' | 'hidden' }
+  | { readonly is: 'udp' | 'turn-refused' | 'turn-away'; readonly server: string }
 
 // Recovery: forcing a new cluster without a lost device, and reconciling when it returns.
 
@@ -53,18 +57,22 @@ export interface OwnCopy {
 }
 
 export interface Offer {
-  /** The voters without which nothing can be agreed. `lastHere` says when each was last connected. Empty if they are unknown. */
+  /**
+   * The voters without which nothing can be agreed. `lastHere` says when each was last connected. Empty if they are
+   * unknown.
+   */
   readonly missing: readonly Tab[]
   /**
-   * True if the offer deserves a notice: the missing voters have been away for a day, or a tab without a copy (perhaps this one) is
-   * waiting. Otherwise the offer appears only behind "Who?".
+   * True if the offer deserves a notice: the missing voters have been away for a day, or a tab without a copy (perhaps
+   * this one) is waiting. Otherwise the offer appears only behind "Who?".
    */
   readonly isDue: boolean
 }
 
 /**
- * A value that was changed in both clusters. The list keeps its version until `{ do: 'use-conflicting', conflict: id }`, or for good after `{ do:
- * 'dismiss-conflict', conflict: id }`. `item` is on the list, or was deleted there. `isOfOthers`: the losing version belongs to an absent user.
+ * A value that was changed in both clusters. The list keeps its version until
+ * `{ do: 'use-conflicting', conflict: id }`, or for good after `{ do: 'dismiss-conflict', conflict: id }`. `item` is on
+ * the list, or was deleted there. `isOfOthers`: the losing version belongs to an absent user.
  */
 export type ShownConflict = { readonly id: string; readonly isOfOthers?: boolean } & (
   | { readonly is: 'name'; readonly had: string }
@@ -106,8 +114,9 @@ export type RecoveryNotice =
 /** Whether the signaling server runs a keeper for the list. `problem` is why the last Keep or Stop request failed. */
 export interface ServerCopy {
   /**
-   * `lost`: the server does not keep the list, which still needs a keeper's vote. `stuck`: the server keeps it, but there is no majority.
-   * `away`: the server keeps it, but the keeper is not connected. `unreachable`: the server cannot be asked, and is not known to keep it.
+   * `lost`: the server does not keep the list, which still needs a keeper's vote. `stuck`: the server keeps it, but
+   * there is no majority. `away`: the server keeps it, but the keeper is not connected. `unreachable`: the server
+   * cannot be asked, and is not known to keep it.
    */
   readonly is: 'off' | 'lost' | 'coming' | 'on' | 'stuck' | 'away' | 'going' | 'unreachable'
   readonly problem: 'full' | 'failed' | 'notDeleted' | null
@@ -126,8 +135,8 @@ export type RecoveryAction =
 // The guide on a practice list, which shows the user an election among their own tabs.
 
 /**
- * `open`: open `more` tabs. `look`: open the cluster panel. `close`: close the leader's tab (`isThis` if it is this one). `done`: another
- * tab leads now.
+ * `open`: open `more` tabs. `look`: open the cluster panel. `close`: close the leader's tab (`isThis` if it is this
+ * one). `done`: another tab leads now.
  */
 export type PracticeGuideStep =
   | { readonly step: 'open'; readonly more: number }
@@ -145,7 +154,10 @@ export interface Flag {
   readonly pattern: Pattern
 }
 
-/** `name` is never empty. A person without a name is called by the flag (`displayName` in words/called.ts), for example "Plum". */
+/**
+ * `name` is never empty. A person without a name is called by the flag (`displayName` in words/called.ts), for example
+ * "Plum".
+ */
 export interface Person {
   readonly id: PersonId
   readonly name: string
@@ -198,7 +210,10 @@ export interface Tab {
   readonly role: 'follower' | 'candidate' | 'leader'
   /** False for a learner, which stores the list but has no vote. */
   readonly voter: boolean
-  /** `unknown`: a member that this page has not met, while the room has tabs that are not connected yet. It may be one of them. */
+  /**
+   * `unknown`: a member that this page has not met, while the room has tabs that are not connected yet. It may be one
+   * of them.
+   */
   readonly reach: 'up' | 'unknown' | 'lost'
   /** The path to the tab: direct, relayed by the signaling server, or relayed by another tab. */
   readonly way: 'straight' | 'server' | { readonly over: TabId }

@@ -1,10 +1,11 @@
 /**
- * The interface between the UI and the application state. The UI renders one immutable `Screen` and calls `onaction` with an `Action`. A
- * new screen is published at most once per animation frame and never mutated. **An `Item` whose fields did not change keeps its object
- * identity**, because rows are keyed by id and skipped if their object is the same.
+ * The interface between the UI and the application state. The UI renders one immutable `Screen` and calls `onaction`
+ * with an `Action`. A new screen is published at most once per animation frame and never mutated. **An `Item` whose
+ * fields did not change keeps its object identity**, because rows are keyed by id and skipped if their object is the
+ * same.
  *
- * The UI itself owns: what is being edited or dragged, which done items are hidden, open menus and sheets, the theme, the clipboard, saving
- * a copy as a file, and all short delays (150 ms, 400 ms, 600 ms, 1.2 s, 2 s, toasts).
+ * The UI itself owns: what is being edited or dragged, which done items are hidden, open menus and sheets, the theme,
+ * the clipboard, saving a copy as a file, and all short delays (150 ms, 400 ms, 600 ms, 1.2 s, 2 s, toasts).
  */
 import type {
   Caret,
@@ -35,7 +36,10 @@ export type Screen = FrontScreen | ListScreen | PracticeScreen
 export interface FrontScreen {
   readonly at: 'front'
   readonly me: Person
-  /** The lists of this browser, the last visited first. Null while they are being read; the page then leaves their place empty. */
+  /**
+   * The lists of this browser, the last visited first. Null while they are being read; the page then leaves their place
+   * empty.
+   */
   readonly lists: readonly ListSummary[] | null
   /** Why the last `create` or `open` failed. Null after the next one. */
   readonly problem: FrontProblem | null
@@ -43,17 +47,26 @@ export interface FrontScreen {
   readonly isDeleting?: boolean
   /** The site's new address, if it has moved to another origin. */
   readonly movedTo?: string | null
-  /** Reads a list as its own page would save it, without opening it. Null if this browser has no copy that it can read. */
+  /**
+   * Reads a list as its own page would save it, without opening it. Null if this browser has no copy that it can read.
+   */
   readonly copyOf: (list: ListId) => Promise<ListCopy | null>
 }
 
 /**
- * `not-a-link`: the pasted text or the URL is not a share link. `truncated-link`: the link is truncated. `guest`: this tab may not store
- * anything, so it cannot create a list. `storage-full`: the list could not be stored. `no-storage`: the browser's database does not respond.
- * `not-loaded`: the code for lists could not be loaded. `not-deleted`: the server did not confirm that it deleted its copy, so the list
- * was not forgotten.
+ * `not-a-link`: the pasted text or the URL is not a share link. `truncated-link`: the link is truncated. `guest`: this
+ * tab may not store anything, so it cannot create a list. `storage-full`: the list could not be stored. `no-storage`:
+ * the browser's database does not respond. `not-loaded`: the code for lists could not be loaded. `not-deleted`: the
+ * server did not confirm that it deleted its copy, so the list was not forgotten.
  */
-export type FrontProblem = 'not-a-link' | 'truncated-link' | 'guest' | 'storage-full' | 'no-storage' | 'not-loaded' | 'not-deleted'
+export type FrontProblem =
+  | 'not-a-link'
+  | 'truncated-link'
+  | 'guest'
+  | 'storage-full'
+  | 'no-storage'
+  | 'not-loaded'
+  | 'not-deleted'
 
 /** The tutorial with simulated tabs. It has no list and stores nothing. */
 export interface PracticeScreen {
@@ -89,7 +102,10 @@ export interface View {
   readonly deletedBy: (item: ItemId) => Person | null
   /** The deleted items that can be restored, most recently deleted first. Computed on demand. */
   readonly deleted: () => readonly DeletedItem[]
-  /** What is or was on the list, the least recently there first. Computed on demand, and the same array until the list changes. */
+  /**
+   * What is or was on the list, the least recently there first. Computed on demand, and the same array until the list
+   * changes.
+   */
   readonly remembered: () => readonly RememberedItem[]
   readonly did: (item: ItemId) => readonly Contribution[]
   readonly history: (item: ItemId) => ItemHistory | null
@@ -108,11 +124,17 @@ export interface View {
   /** The last 50 changes by others, oldest first, with increasing numbers. The page announces each once. */
   readonly activity: readonly ActivityEntry[]
   readonly can: {
-    /** False while the list is `looking`, `waiting`, `copying` or `stopped`. True without a majority, because edits then stay pending. */
+    /**
+     * False while the list is `looking`, `waiting`, `copying` or `stopped`. True without a majority, because edits then
+     * stay pending.
+     */
     readonly edit: boolean
     /** False while a tab of an older build is in the list. */
     readonly take: boolean
-    /** Headings and sorting. False while a tab of an older build is in the list; asking for them then shows a toast with the reason. */
+    /**
+     * Headings and sorting. False while a tab of an older build is in the list; asking for them then shows a toast with
+     * the reason.
+     */
     readonly sections: boolean
     /** Labels for what undo and redo would do. Null if there is no such step. */
     readonly undo: string | null
@@ -121,9 +143,9 @@ export interface View {
 }
 
 /**
- * Why no peer can provide the list. `networks`: a peer is in the room, but no connection comes up. `older`: the peer's page must be
- * reloaded. `browser`: this browser cannot connect. `server`: the signaling server is unreachable. `full`: the room has its maximum number
- * of tabs. `replaced`: the link was replaced.
+ * Why no peer can provide the list. `networks`: a peer is in the room, but no connection comes up. `older`: the peer's
+ * page must be reloaded. `browser`: this browser cannot connect. `server`: the signaling server is unreachable. `full`:
+ * the room has its maximum number of tabs. `replaced`: the link was replaced.
  */
 export type WaitReason = 'nobody' | 'networks' | 'older' | 'browser' | 'server' | 'full' | 'replaced'
 
@@ -133,11 +155,27 @@ export type ListView =
   /** No peer with this list has answered for a few seconds. */
   | { readonly at: 'waiting'; readonly why: WaitReason }
   /** A learner that is catching up. `share` is from 0 to 1. `items` are what has arrived; they cannot be edited. */
-  | { readonly at: 'copying'; readonly from: Person; readonly share: number; readonly name: string; readonly items: readonly Item[] }
-  /** There is no leader, and nothing is stored here. Shows a read-only preview of a peer's copy, last changed at `asOf`. */
-  | { readonly at: 'reading'; readonly from: Person; readonly asOf: Millis; readonly name: string; readonly items: readonly Item[] }
+  | {
+      readonly at: 'copying'
+      readonly from: Person
+      readonly share: number
+      readonly name: string
+      readonly items: readonly Item[]
+    }
+  /**
+   * There is no leader, and nothing is stored here. Shows a read-only preview of a peer's copy, last changed at `asOf`.
+   */
+  | {
+      readonly at: 'reading'
+      readonly from: Person
+      readonly asOf: Millis
+      readonly name: string
+      readonly items: readonly Item[]
+    }
   | { readonly at: 'here'; readonly name: string; readonly items: readonly Item[] }
-  /** An invariant failed, the stored copy is inconsistent, or the link was replaced. It can be saved, but not edited. */
+  /**
+   * An invariant failed, the stored copy is inconsistent, or the link was replaced. It can be saved, but not edited.
+   */
   | { readonly at: 'stopped'; readonly name: string; readonly items: readonly Item[] }
 
 /** In the list's order, with this tab's own pending commands applied. */
@@ -147,29 +185,37 @@ export interface Item {
   /** Sent back with an edit: the revision that the user saw when typing began. */
   readonly revision: number
   readonly done: boolean
-  /** Set for a heading. Its section is the items up to the next heading. It is never done or taken, and does not count as an item. */
+  /**
+   * Set for a heading. Its section is the items up to the next heading. It is never done or taken, and does not count
+   * as an item.
+   */
   readonly heading?: true
   readonly status: ItemStatus
-  /** The user's text that `by` (null if unknown) overwrote without having seen it. Set until `use-other` or `keep-this`. */
+  /**
+   * The user's text that `by` (null if unknown) overwrote without having seen it. Set until `use-other` or `keep-this`.
+   */
   readonly other?: { readonly text: string; readonly by: Person | null }
   /** Absent if the item is not taken. */
   readonly holder?: Holder
 }
 
-/** The state of the user's newest edit of an item. `agreed` for all items of others. `needed`: how many voters are a majority. */
+/**
+ * The state of the user's newest edit of an item. `agreed` for all items of others. `needed`: how many voters are a
+ * majority.
+ */
 export type ItemStatus =
   | { readonly is: 'agreed' }
   /** `since`: when the oldest pending edit was made. It survives a reload. */
   | ({ readonly is: 'pending'; readonly since: Millis; readonly needed: number } & Stored)
   /**
-   * The item stays in `items` with the typed text until `resubmit` or `dismiss`. `by`: who deleted it, if known. After `dismiss` it shows
-   * the agreed text, or disappears if it is deleted.
+   * The item stays in `items` with the typed text until `resubmit` or `dismiss`. `by`: who deleted it, if known. After
+   * `dismiss` it shows the agreed text, or disappears if it is deleted.
    */
   | { readonly is: 'refused'; readonly why: EditRefusal; readonly by: Person | null }
 
 /**
- * `deleted`: another user deleted the item while this one was editing it. `gone`: it was deleted too long ago to be restored. `full`: the
- * list has 5,000 items. `unknown`: the edit was pending for so long that its outcome is unknown.
+ * `deleted`: another user deleted the item while this one was editing it. `gone`: it was deleted too long ago to be
+ * restored. `full`: the list has 5,000 items. `unknown`: the edit was pending for so long that its outcome is unknown.
  */
 export type EditRefusal = 'deleted' | 'gone' | 'too-long' | 'full' | 'unknown'
 
@@ -178,20 +224,24 @@ export type Notice =
   | { readonly is: 'replaced'; readonly by: Person | null; readonly wasLate: boolean }
   /** This browser's copy continues under this link. `edits` of the old copy were not yet part of the list. */
   | { readonly is: 'new-link'; readonly edits: number }
-  /** `Replacement.oldChanges` waits for an answer. `by`: the other people who made them, with null for an unknown person. */
+  /**
+   * `Replacement.oldChanges` waits for an answer. `by`: the other people who made them, with null for an unknown
+   * person.
+   */
   | { readonly is: 'old-changes'; readonly by: readonly (Person | null)[] }
   /**
-   * The node has stopped. `canRefetch`: peers are connected, so `{ do: 'fresh-copy' }` works. `isFixedByReload`: a reload continues from the stored data.
+   * The node has stopped. `canRefetch`: peers are connected, so `{ do: 'fresh-copy' }` works. `isFixedByReload`: a
+   * reload continues from the stored data.
    */
   | { readonly is: 'stopped'; readonly canRefetch: boolean; readonly isFixedByReload?: boolean }
   /**
-   * The quota is exhausted. `lacks` is what cannot be stored: new `edits`; the `copy` that peers sent since the page opened; or the `list`,
-   * which cannot be shown at all.
+   * The quota is exhausted. `lacks` is what cannot be stored: new `edits`; the `copy` that peers sent since the page
+   * opened; or the `list`, which cannot be shown at all.
    */
   | { readonly is: 'storage-full'; readonly lacks: 'edits' | 'copy' | 'list' }
   /**
-   * Nothing can be agreed before `missing` of the tabs `whom` are connected. `kept`: the number of own edits that are waiting, or null if
-   * nothing is stored.
+   * Nothing can be agreed before `missing` of the tabs `whom` are connected. `kept`: the number of own edits that are
+   * waiting, or null if nothing is stored.
    */
   | {
       readonly is: 'no-majority'
@@ -202,8 +252,8 @@ export type Notice =
       readonly byHttps?: string
     }
   /**
-   * Nothing is stored here and there is no leader. Any `needed` tabs of these people would complete a majority. A person is listed once
-   * for each tab.
+   * Nothing is stored here and there is no leader. Any `needed` tabs of these people would complete a majority. A
+   * person is listed once for each tab.
    */
   | { readonly is: 'read-only'; readonly missing: readonly Person[]; readonly needed: number }
   /** A peer is in the room, but no connection comes up. `unstored`: pending edits are lost when this tab closes. */
@@ -214,7 +264,10 @@ export type Notice =
   | { readonly is: 'injected-fault'; readonly by: string }
   /** Others use a newer protocol. This tab must be reloaded to connect. */
   | { readonly is: 'too-old' }
-  /** A proxy refuses requests until the user signs in. `unstored`: this tab stores nothing, so leaving the page would lose its edits. */
+  /**
+   * A proxy refuses requests until the user signs in. `unstored`: this tab stores nothing, so leaving the page would
+   * lose its edits.
+   */
   | { readonly is: 'sign-in'; readonly unstored?: true }
   /** The site has moved to the address `to`. `unstored`: this browser has no copy of the list to take along. */
   | { readonly is: 'moved'; readonly to: string; readonly unstored?: true }
@@ -230,12 +283,14 @@ export type Notice =
   /** Another tab of this browser has the list open. Shown once in each browser. */
   | { readonly is: 'sibling-tab' }
   /**
-   * Asks for a name: the user has none, and has just opened a share link (`by` is null) or been joined by `by`. Shown once per browser,
-   * until they answer or change something.
+   * Asks for a name: the user has none, and has just opened a share link (`by` is null) or been joined by `by`. Shown
+   * once per browser, until they answer or change something.
    */
   | { readonly is: 'name-prompt'; readonly me: Person; readonly by: Person | null }
 
-/** A toast stays the same object until it disappears. `undo`: offer Undo, which sends `{ do: 'undo', of: toast.id }`. */
+/**
+ * A toast stays the same object until it disappears. `undo`: offer Undo, which sends `{ do: 'undo', of: toast.id }`.
+ */
 export type Toast = { readonly id: ToastId } & (
   | StepSummary
   /** The user's take of this item was agreed after a noticeable wait. */
@@ -244,13 +299,16 @@ export type Toast = { readonly id: ToastId } & (
   | { readonly is: 'unassigned'; readonly by: Person | null; readonly text: string }
   /** Another user renamed the list, perhaps without having seen this user's name for it (`mine`). */
   | { readonly is: 'renamed'; readonly by: Person | null; readonly mine: string }
-  /** The majority is back, and the `agreed` edits made without it are now agreed. `withOthers` is false if no other tab is connected. */
+  /**
+   * The majority is back, and the `agreed` edits made without it are now agreed. `withOthers` is false if no other tab
+   * is connected.
+   */
   | { readonly is: 'reconnected'; readonly agreed: number; readonly withOthers: boolean }
   /** `count` changes that carry no text were pending for so long that their outcome is unknown. */
   | { readonly is: 'outcome-unknown'; readonly count: number }
   /**
-   * The user's actions failed wholly or in part. `causes` has one entry for each item or limit. `summary` is what remains of the action's
-   * own toast, whose id was `of`; it is null if the failures belong to several actions.
+   * The user's actions failed wholly or in part. `causes` has one entry for each item or limit. `summary` is what
+   * remains of the action's own toast, whose id was `of`; it is null if the failures belong to several actions.
    */
   | {
       readonly is: 'failed'
@@ -293,7 +351,10 @@ export interface FailedStep {
 /** Who made a change. Null if unknown. */
 export type Author = Person | 'me' | null
 
-/** Why part of an action failed: a limit, or what `by` did to an item or to the list's name. `stays`: the action would have removed it. */
+/**
+ * Why part of an action failed: a limit, or what `by` did to an item or to the list's name. `stays`: the action would
+ * have removed it.
+ */
 export type LeftItem =
   | { readonly why: 'full' | 'too-long' }
   | {
@@ -307,26 +368,40 @@ export type LeftItem =
 /** Everything that the page can ask for. There is no answer; the next screen shows the result. */
 export type Action =
   // On the front page.
-  /** Creates a list and navigates to it. `name` is trimmed and not empty. `practice` allows fault injection in its tabs. */
+  /**
+   * Creates a list and navigates to it. `name` is trimmed and not empty. `practice` allows fault injection in its tabs.
+   */
   | { readonly do: 'create'; readonly name: string; readonly practice?: boolean }
   /** New lists with these items, the first one on top. */
   | { readonly do: 'create-all'; readonly lists: readonly ListCopy[] }
-  /** Navigates to the list in the pasted text `link`, or sets `problem`. With `toRename`, the list opens with its name being edited. */
+  /**
+   * Navigates to the list in the pasted text `link`, or sets `problem`. With `toRename`, the list opens with its name
+   * being edited.
+   */
   | { readonly do: 'open'; readonly link: string; readonly toRename?: true }
   /**
-   * Deletes this browser's copy of a list, after the user has confirmed. From a list's page, it navigates to the front page. With
-   * `fromServer`, the server's copy is deleted first, and this browser's stays if that fails.
+   * Deletes this browser's copy of a list, after the user has confirmed. From a list's page, it navigates to the front
+   * page. With `fromServer`, the server's copy is deleted first, and this browser's stays if that fails.
    */
   | { readonly do: 'forget'; readonly list: ListId | null; readonly fromServer?: boolean }
   // On a list.
   | Add
   /**
-   * The first of `items` replaces the text of item `id` (and ticks it, if done); the others are added below. One undo step. `isSplit`: the
-   * user pressed Enter inside the text.
+   * The first of `items` replaces the text of item `id` (and ticks it, if done); the others are added below. One undo
+   * step. `isSplit`: the user pressed Enter inside the text.
    */
   | (EditBase & Additions & { readonly do: 'paste'; readonly id: ItemId; readonly isSplit?: true })
-  /** Merges item `id`, whose text is `below`, into item `to`, whose text becomes `text`. Item `id` is deleted. One undo step. */
-  | (EditBase & { readonly do: 'join'; readonly id: ItemId; readonly below: string; readonly to: ItemId; readonly text: string })
+  /**
+   * Merges item `id`, whose text is `below`, into item `to`, whose text becomes `text`. Item `id` is deleted. One undo
+   * step.
+   */
+  | (EditBase & {
+      readonly do: 'join'
+      readonly id: ItemId
+      readonly below: string
+      readonly to: ItemId
+      readonly text: string
+    })
   | (EditBase & { readonly do: 'edit'; readonly id: ItemId; readonly text: string })
   /** The user's caret, to be shown in other tabs. Null once they stop typing. */
   | { readonly do: 'caret'; readonly at: Caret | null }
@@ -354,7 +429,10 @@ export type Action =
   /** For an item's `other` text: restores it, or keeps the current one. */
   | { readonly do: 'use-other' | 'keep-this'; readonly id: ItemId }
   | { readonly do: 'rename'; readonly name: string }
-  /** `of` null: undo the latest change. Otherwise the change that this toast was about. If there is nothing to undo, a toast says so. */
+  /**
+   * `of` null: undo the latest change. Otherwise the change that this toast was about. If there is nothing to undo, a
+   * toast says so.
+   */
   | { readonly do: 'undo'; readonly of: ToastId | null }
   | { readonly do: 'redo' }
   /** All done items, including hidden ones. One undo reverts it. */
@@ -403,12 +481,18 @@ export interface OldChange {
   readonly text: string
   readonly was: string | null
   /** `by` is null if unknown. `cleared` is about the suggestions, and is always the only event. */
-  readonly events: readonly { readonly did: ActivityEntry['did'] | 'restored' | 'cleared'; readonly by: Person | null }[]
+  readonly events: readonly {
+    readonly did: ActivityEntry['did'] | 'restored' | 'cleared'
+    readonly by: Person | null
+  }[]
 }
 
 export type ReplacementAction =
   | { readonly do: 'answer-old-changes'; readonly copies: OldChanges['copies']; readonly add: boolean }
-  /** `replace-link` is sent after the user has confirmed. `own-link` continues a replaced list's copy as a separate list. Both navigate. */
+  /**
+   * `replace-link` is sent after the user has confirmed. `own-link` continues a replaced list's copy as a separate
+   * list. Both navigate.
+   */
   | { readonly do: 'replace-link' | 'own-link' }
   /** Navigates from a replaced list to the pasted text `link`, or sets `problem`. */
   | { readonly do: 'open-new-link'; readonly link: string }
@@ -425,7 +509,10 @@ export interface ListSummary extends Elsewhere {
   readonly pending: number
   /** When the newest entry known here was agreed. Null if there is none. */
   readonly agreedAt: Millis | null
-  /** The tabs that had the list when this browser last saw them, including its own. Those that are not connected are drawn as outlines. */
+  /**
+   * The tabs that had the list when this browser last saw them, including its own. Those that are not connected are
+   * drawn as outlines.
+   */
   readonly boats: readonly SummaryBoat[]
   /** A disconnected person who is known to have newer entries than this browser. */
   readonly latest: Person | null
@@ -437,7 +524,10 @@ export interface Elsewhere {
   readonly others: readonly Person[]
   /** True if it is known that no other browser ever had the list. */
   readonly onlyHere: boolean
-  /** `present`: the server kept the list when this browser last heard from it. `former`: a keeper has had it. Absent if none has. */
+  /**
+   * `present`: the server kept the list when this browser last heard from it. `former`: a keeper has had it. Absent if
+   * none has.
+   */
   readonly serverCopy?: 'present' | 'former' | undefined
 }
 
@@ -460,7 +550,17 @@ export interface ActivityEntry {
   readonly number: number
   /** Null if unknown. */
   readonly by: Person | null
-  readonly did: 'added' | 'edited' | 'finished' | 'reopened' | 'moved' | 'took' | 'returned' | 'deleted' | 'renamed' | 'sorted'
+  readonly did:
+    | 'added'
+    | 'edited'
+    | 'finished'
+    | 'reopened'
+    | 'moved'
+    | 'took'
+    | 'returned'
+    | 'deleted'
+    | 'renamed'
+    | 'sorted'
   /** Null for a change to the whole list. */
   readonly item: string | null
   /** The item's text, or the list's new name. Empty for `sorted`. */
@@ -474,7 +574,10 @@ export interface NewItem {
   readonly done: boolean
   /** Set for a heading, whose `text` is without the colon or hash sign that marked it. */
   readonly heading?: true
-  /** A heading. The item goes to the end of its section instead of the place that the action names, unless the heading is gone. */
+  /**
+   * A heading. The item goes to the end of its section instead of the place that the action names, unless the heading
+   * is gone.
+   */
   readonly section?: ItemId
 }
 
@@ -490,7 +593,9 @@ export interface Additions {
   readonly repeated?: readonly string[]
 }
 
-/** Adds consecutive items as one undo step, at the start if `after` is null. Texts are trimmed, not empty and in order. */
+/**
+ * Adds consecutive items as one undo step, at the start if `after` is null. Texts are trimmed, not empty and in order.
+ */
 export interface Add extends Additions {
   readonly do: 'add'
   readonly after: string | null

@@ -57,7 +57,11 @@ export const boatOf = (id) => element('span', { innerHTML: BOAT, style: `color: 
 export function explainFailure(error) {
   const isBadLink = error.code === 'link'
   document.querySelector('main').replaceChildren(document.querySelector('h1'), $('status'))
-  say(isBadLink ? 'This link is incomplete. Ask for it again, and copy all of it.' : `The room did not open. ${error.message}`)
+  say(
+    isBadLink
+      ? 'This link is incomplete. Ask for it again, and copy all of it.'
+      : `The room did not open. ${error.message}`,
+  )
   if (isBadLink) $('status').after(element('a', { href: '' }, 'Start a new room'))
   // Pasting the whole link changes only the fragment, which does not load the page again.
   addEventListener('hashchange', () => location.reload())
@@ -77,7 +81,9 @@ export function showRoom(room) {
   room.subscribe(({ people, waiting, online }) => {
     $('count').textContent = people.length === 1 ? 'Only you' : `${people.length} here`
     $('boats').replaceChildren(...people.slice(0, 5).map(({ id }) => boatOf(id)))
-    $('people').replaceChildren(...people.map((one) => element('li', {}, boatOf(one.id), nameOf(one) + (one.isMe ? ' (you)' : ''))))
+    $('people').replaceChildren(
+      ...people.map((one) => element('li', {}, boatOf(one.id), nameOf(one) + (one.isMe ? ' (you)' : ''))),
+    )
     $('notice').hidden = online && waiting === null
     $('go-on').hidden = waiting?.for !== 'people'
     setText($('reason'), noticeFor(waiting, online))
@@ -130,11 +136,14 @@ async function drawQrCode(link) {
   // The build copies this file from the package qrcode-generator.
   const [{ default: qrcode }, target] = await Promise.all([import('./qrcode.js'), linkForPhones(link)])
   if (target === null) {
-    $('qr-hint').textContent = 'This link works only on this computer. Open it in a private window to be a second player.'
+    $('qr-hint').textContent =
+      'This link works only on this computer. Open it in a private window to be a second player.'
     return
   }
   $('qr-hint').textContent = 'Point a phone at this to join.'
-  if (target !== link) $('qr-hint').textContent += ' It must be in the same network, and may warn that it does not know this computer.'
+  if (target !== link) {
+    $('qr-hint').textContent += ' It must be in the same network, and may warn that it does not know this computer.'
+  }
   const code = qrcode(0, 'M')
   code.addData(target)
   code.make()

@@ -15,7 +15,10 @@ export function memoryDisk(): Disk {
   return new MemoryDisk()
 }
 
-/** Creates an in-process network. `join(id)` returns a node's `Transport`, connected to every other node that has joined. */
+/**
+ * Creates an in-process network. `join(id)` returns a node's `Transport`, connected to every other node that has
+ * joined.
+ */
 export function memoryNetwork(): { join(node: string): Transport } {
   const net = new MemoryNet()
   return { join: (node) => net.open(node) }

@@ -26,14 +26,14 @@ export interface NodeOptions<R> {
 
 export interface RunningNode<R> {
   /**
-   * Resolves with the state machine's result. The command is applied exactly once, even if messages are lost or resent. Waits while no
-   * majority is connected. Rejects with a RangeError if the command is too large for a log entry, and with an Error if the node stops or
-   * was disconnected for so long that the outcome is unknown.
+   * Resolves with the state machine's result. The command is applied exactly once, even if messages are lost or resent.
+   * Waits while no majority is connected. Rejects with a RangeError if the command is too large for a log entry, and
+   * with an Error if the node stops or was disconnected for so long that the outcome is unknown.
    */
   propose(command: Uint8Array): Promise<R>
   /**
-   * A linearizable read: calls `look` once this node has applied everything that was agreed anywhere before this call, and resolves with
-   * its result. Rejects if the node stops.
+   * A linearizable read: calls `look` once this node has applied everything that was agreed anywhere before this call,
+   * and resolves with its result. Rejects if the node stops.
    */
   read<T>(look: () => T): Promise<T>
   status(): Status
@@ -44,16 +44,20 @@ export interface RunningNode<R> {
 }
 
 /**
- * Creates a node on `disk` and starts it. Call once per node id. `voters` are the ids of the cluster's initial voters, the same in each of
- * them. Without `voters`, waits for a connection to a member and joins its cluster. Rejects if `voters` lacks `id` (RangeError), if the
- * node is already on the disk, or if the disk fails.
+ * Creates a node on `disk` and starts it. Call once per node id. `voters` are the ids of the cluster's initial voters,
+ * the same in each of them. Without `voters`, waits for a connection to a member and joins its cluster. Rejects if
+ * `voters` lacks `id` (RangeError), if the node is already on the disk, or if the disk fails.
  */
-export async function createNode<R>(options: NodeOptions<R> & { readonly voters?: readonly string[] }): Promise<RunningNode<R>> {
+export async function createNode<R>(
+  options: NodeOptions<R> & { readonly voters?: readonly string[] },
+): Promise<RunningNode<R>> {
   const { id, disk, voters } = options
   const identity = { node: id, machine: id, nonce: crypto.randomUUID(), at: Date.now() }
   if (voters === undefined) {
     const node = new EmbeddedNode(options)
-    return node.run(openedOrThrow(await createEmptyNode(disk, { ...identity, cluster: await node.discoveredCluster }), id))
+    return node.run(
+      openedOrThrow(await createEmptyNode(disk, { ...identity, cluster: await node.discoveredCluster }), id),
+    )
   }
   if (!voters.includes(id)) throw new RangeError(`${id} is not among the voters that found the cluster`)
   const created = await create(disk, { ...identity, cluster: clusterOf(voters) }, foundingState(voters))
@@ -117,10 +121,13 @@ class EmbeddedNode<R> implements RunningNode<R> {
 
   async propose(command: Uint8Array): Promise<R> {
     if (command.length > LIMITS.entryBytes) throw new RangeError(`a command has at most ${LIMITS.entryBytes} bytes`)
-    // A node knows which sessions have expired only when it is up to date, so the first command waits for a linearizable read.
+    // A node knows which sessions have expired only when it is up to date, so the first command waits for a
+    // linearizable read.
     await (this.#upToDate ??= this.read(() => null))
     const result: unknown = await this.#unlessStopped(this.#proposals.submit(command.slice(), this.#clock.wall()))
-    if (result === UNKNOWN) throw new Error('this node was out of touch for so long that nobody knows whether the command was applied')
+    if (result === UNKNOWN) {
+      throw new Error('this node was out of touch for so long that nobody knows whether the command was applied')
+    }
     return result as R
   }
 

@@ -11,7 +11,10 @@ export { step } from '../shared/raft/step.ts'
 export type { Input, Outgoing, Output, Step } from '../shared/raft/step.ts'
 export type { Body, Command, Configuration, Entry, Member, Moment, Snapshot } from '../shared/raft/types.ts'
 
-/** The initial durable state of each of a new cluster's `voters` (node ids): `start(id, founding(voters), SETTINGS, moment)`. */
+/**
+ * The initial durable state of each of a new cluster's `voters` (node ids):
+ * `start(id, founding(voters), SETTINGS, moment)`.
+ */
 export function founding(voters: readonly string[]): Durable {
   const { term, ...initial } = foundingState(voters)
   return { currentTerm: term, ...initial }

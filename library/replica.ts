@@ -16,8 +16,8 @@ export type {
 } from '../shared/replica/state-machine.ts'
 
 /**
- * Wraps a state machine with client sessions. Pass entries to `applyEntry` in log order; it returns the outcome of each command. A command
- * that is in the log more than once is applied once.
+ * Wraps a state machine with client sessions. Pass entries to `applyEntry` in log order; it returns the outcome of each
+ * command. A command that is in the log more than once is applied once.
  */
 export function replicate<R>(machine: StateMachine<R>): Replica<R> {
   const { levels, checksumEvery, sessions } = REPLICATION

@@ -7,14 +7,21 @@ import type { Command, RoomDefinition } from './room/types.ts'
 export type { TestCommands, TestRoom, TestRoomOptions } from './room/test-types.ts'
 
 /**
- * Creates a room with the drafts, patches, size limits and errors of a real one, and a clock that the test controls. Throws if the
- * definition is invalid, or if `upgrade` fails.
+ * Creates a room with the drafts, patches, size limits and errors of a real one, and a clock that the test controls.
+ * Throws if the definition is invalid, or if `upgrade` fails.
  */
 export function testRoom<
   State extends object,
   Commands extends Record<string, Command<State>>,
   Me extends object = object,
   Names extends PropertyKey = keyof Commands,
->(definition: RoomDefinition<State, Commands, Me, Names>, options: TestRoomOptions<NoInfer<State>> = {}): TestRoom<State, Commands, Me> {
-  return createTestRoom(definition as unknown as UntypedRoomOptions, options) as unknown as TestRoom<State, Commands, Me>
+>(
+  definition: RoomDefinition<State, Commands, Me, Names>,
+  options: TestRoomOptions<NoInfer<State>> = {},
+): TestRoom<State, Commands, Me> {
+  return createTestRoom(definition as unknown as UntypedRoomOptions, options) as unknown as TestRoom<
+    State,
+    Commands,
+    Me
+  >
 }

@@ -1,4 +1,7 @@
-/** `flotilla/vite`: a Vite plug-in with signaling for `vite` and `vite preview`, a page with several players, and a log of commands. */
+/**
+ * `flotilla/vite`: a Vite plug-in with signaling for `vite` and `vite preview`, a page with several players, and a log
+ * of commands.
+ */
 import type { Server as HttpServer } from 'node:http'
 import type { Plugin, PreviewServer, ViteDevServer } from 'vite'
 import { attachSignaling, type SignalingOptions } from '../server/attach.ts'
@@ -7,7 +10,10 @@ import { installDevtools } from './vite/devtools.ts'
 import { playersPage } from './vite/players-page.ts'
 
 export interface FlotillaPluginOptions extends SignalingOptions {
-  /** The names on the page `flotilla/players`, which shows the app in one frame for each. Four by default. With none, there is no page. */
+  /**
+   * The names on the page `flotilla/players`, which shows the app in one frame for each. Four by default. With none,
+   * there is no page.
+   */
   readonly players?: readonly string[]
   /** Whether the browser's console shows each agreed command and each new leader under `vite`. True by default. */
   readonly log?: boolean
@@ -20,8 +26,13 @@ const VITE_CLIENT = /vite[^/]*\/dist\/client\/client\.mjs(?:\?|$)/
 
 /** Adds nothing to a build. In middleware mode Vite has no HTTP server, so call `attachSignaling` with your own. */
 export default function flotilla({ players = PLAYERS, log = true, ...signaling }: FlotillaPluginOptions = {}): Plugin {
-  if (!Array.isArray(players) || new Set(players).size < players.length || players.some((name) => typeof name !== 'string' || name === ''))
+  if (
+    !Array.isArray(players) ||
+    new Set(players).size < players.length ||
+    players.some((name) => typeof name !== 'string' || name === '')
+  ) {
     throw new Error("`players` must be an array of different names, such as ['Ada', 'Ben'].")
+  }
   const configure = (server: ViteDevServer | PreviewServer): void => {
     // Vite's HTTP/2 server also accepts HTTP/1, which WebSockets use.
     const http = server.httpServer as HttpServer | null
@@ -36,7 +47,8 @@ export default function flotilla({ players = PLAYERS, log = true, ...signaling }
     apply: 'serve',
     configureServer: configure,
     configurePreviewServer: configure,
-    // Frameworks that write their own HTML, such as SvelteKit, skip `transformIndexHtml`. Every page loads Vite's client, as may a worker.
+    // Frameworks that write their own HTML, such as SvelteKit, skip `transformIndexHtml`. Every page loads Vite's
+    // client, as may a worker.
     transform(code, id) {
       if (!VITE_CLIENT.test(id)) return null
       const install = `(${String(installDevtools)})(createHotContext('${DEVTOOLS}'), ${log})`
@@ -49,7 +61,9 @@ function servePlayers(server: ViteDevServer | PreviewServer, players: readonly s
   const { base, logger } = server.config
   server.middlewares.use((request, response, next) => {
     if (pathOf(request) !== base + PLAYERS_PATH) return next()
-    response.writeHead(200, { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-store' }).end(playersPage(players))
+    response
+      .writeHead(200, { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-store' })
+      .end(playersPage(players))
   })
   const printUrls = server.printUrls.bind(server)
   server.printUrls = () => {

@@ -44,8 +44,8 @@ export const HOW_TO_GET_CHROMIUM = [
 ].join('\n')
 
 /**
- * Returns the path of each browser, or null if it is unavailable. With `fetch`, missing ones are installed. The full Chromium stands in for
- * the headless shell if there is no shell, or if CHROMIUM_PATH is set.
+ * Returns the path of each browser, or null if it is unavailable. With `fetch`, missing ones are installed. The full
+ * Chromium stands in for the headless shell if there is no shell, or if CHROMIUM_PATH is set.
  */
 export async function findBrowsers({ fetch }) {
   const wanted = isGiven(CHROMIUM) ? [CHROMIUM, FIREFOX] : [CHROMIUM, SHELL, FIREFOX]

@@ -1,4 +1,5 @@
-// `npm run build`: builds the page, the library for rooms and its examples if their sources have changed since the last build. `npm start` and `npm test` call it too.
+// `npm run build`: builds the page, the library for rooms and its examples if their sources have changed since the last
+// build. `npm start` and `npm test` call it too.
 import './node-version.mjs'
 import { createHash } from 'node:crypto'
 import { cpSync, existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs'
@@ -43,7 +44,9 @@ export async function build() {
 }
 
 async function vite(what, ...options) {
-  const { code } = await run(tool('vite', ['build', '--logLevel', 'warn', ...options]), { env: { NODE_ENV: 'production' } })
+  const { code } = await run(tool('vite', ['build', '--logLevel', 'warn', ...options]), {
+    env: { NODE_ENV: 'production' },
+  })
   if (code !== 0) console.error(`The ${what} could not be built: vite build ended with ${code}.`)
   return code === 0
 }

@@ -7,7 +7,10 @@ import { inParallel, run, tool } from './run.mjs'
 const WIDTH = 2
 const LIMIT_MS = 3 * 60_000
 
-/** The slowest first, so that the others run beside it. TypeScript 7 is the fast compiler. svelte-check finds it by this name. */
+/**
+ * The slowest first, so that the others run beside it. TypeScript 7 is the fast compiler. svelte-check finds it by this
+ * name.
+ */
 const CHECKS = [
   ['lint', 'oxlint', ['--deny-warnings']],
   [
@@ -28,7 +31,10 @@ const CHECKS = [
   ['format', 'oxfmt', ['--check']],
 ]
 
-/** Runs every check, prints the output of those that fail, and returns the counts. With `quiet`, checks that pass print nothing. */
+/**
+ * Runs every check, prints the output of those that fail, and returns the counts. With `quiet`, checks that pass print
+ * nothing.
+ */
 export async function check({ quiet = false } = {}) {
   const jobs = CHECKS.map(([name, ...command]) => async () => {
     const result = await run(tool(...command), { capture: true, limitMs: LIMIT_MS })

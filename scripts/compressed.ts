@@ -6,7 +6,10 @@ import type { Plugin } from 'vite'
 
 const TEXT = /^(?:assets\/.*\.(?:js|css)|room\.js)$/
 
-/** A Vite plugin that writes a Brotli copy beside each large file, because compressing at server start would take too long. */
+/**
+ * A Vite plugin that writes a Brotli copy beside each large file, because compressing at server start would take too
+ * long.
+ */
 export function compressed(): Plugin {
   return {
     name: 'compressed',

@@ -30,5 +30,8 @@ export function slowestFiles(files) {
 function rows(files) {
   return files
     .toSorted((a, b) => b.seconds - a.seconds)
-    .map(({ file, seconds, isBackground }) => `${seconds.toFixed(1).padStart(8)}  ${file}${isBackground ? ' (low priority)' : ''}`)
+    .map(
+      ({ file, seconds, isBackground }) =>
+        `${seconds.toFixed(1).padStart(8)}  ${file}${isBackground ? ' (low priority)' : ''}`,
+    )
 }

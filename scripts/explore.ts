@@ -54,9 +54,14 @@ function show(
     `${name}: ${states} states, ${transitions} transitions, depth ${depth}, ${end}, ${Math.round(states / seconds)} states a second`,
   )
   for (const [event, seen] of Object.entries(events)) console.log(`  ${seen} states: ${event}`)
-  if (waitingSchedule !== null)
-    console.log(`  ${waiting} states: a live majority waits for a departed node, first after\n${lines(waitingSchedule)}`)
-  if (violation !== null) console.log(`  ${violation.invariant}, after ${violation.schedule.length} moves:\n${lines(violation.schedule)}`)
+  if (waitingSchedule !== null) {
+    console.log(
+      `  ${waiting} states: a live majority waits for a departed node, first after\n${lines(waitingSchedule)}`,
+    )
+  }
+  if (violation !== null) {
+    console.log(`  ${violation.invariant}, after ${violation.schedule.length} moves:\n${lines(violation.schedule)}`)
+  }
 }
 
 function lines(schedule: readonly string[]): string {

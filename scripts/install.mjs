@@ -7,15 +7,17 @@ import { ROOT, run } from './run.mjs'
 export async function install() {
   if (isInstalled()) return true
   console.log('Installing packages (npm ci) ...')
-  const { code } = await run([...npm(), 'ci', '--include=dev', '--no-audit', '--no-fund', '--loglevel=notice'], { shell: needsShell() })
+  const { code } = await run([...npm(), 'ci', '--include=dev', '--no-audit', '--no-fund', '--loglevel=notice'], {
+    shell: needsShell(),
+  })
   if (code === 0) return true
   console.error(`The packages could not be installed: npm ci ended with ${code}. Is the package registry in reach?`)
   return false
 }
 
 /**
- * As its last step, npm writes a copy of what it installed to node_modules. An interrupted installation therefore does not count, and
- * packages that were installed by hand do.
+ * As its last step, npm writes a copy of what it installed to node_modules. An interrupted installation therefore does
+ * not count, and packages that were installed by hand do.
  */
 function isInstalled() {
   const wanted = packagesOf(join(ROOT, 'package-lock.json'))

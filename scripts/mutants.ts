@@ -1,5 +1,5 @@
-// `npm run mutants`: injects every mutant of tests/mutants, and reports the first test that kills it and how many simulations that takes.
-// Writes tests/mutants/kills.jsonl, and renders it as artefacts/kills.md.
+// `npm run mutants`: injects every mutant of tests/mutants, and reports the first test that kills it and how many
+// simulations that takes. Writes tests/mutants/kills.jsonl, and renders it as artefacts/kills.md.
 //
 //   npm run mutants                       the checkers' self-tests, then all mutants with 20 seeds each (an hour and a half)
 //   npm run mutants -- vote               those whose name contains this; the rest of the table stays
@@ -28,7 +28,13 @@ import type { CaughtByTest } from '../tests/mutants/units.ts'
 
 type Job =
   | { readonly type: 'test'; readonly mutant: Mutant }
-  | { readonly type: 'swarm'; readonly mutant: Mutant; readonly simulations: Simulations; readonly from: number; readonly to: number }
+  | {
+      readonly type: 'swarm'
+      readonly mutant: Mutant
+      readonly simulations: Simulations
+      readonly from: number
+      readonly to: number
+    }
 type Answer =
   /** A heartbeat: a test or a simulation began or ended, so the child is not stuck. */
   | { readonly type: 'goes on'; readonly title?: string }
@@ -36,8 +42,8 @@ type Answer =
   | { readonly type: 'swarmed'; readonly swarm: SeedSearch }
 
 /**
- * After this many seconds without a message, the mutant is assumed to loop for ever. Only seconds in which the parent ran count, because it
- * may be suspended too.
+ * After this many seconds without a message, the mutant is assumed to loop for ever. Only seconds in which the parent
+ * ran count, because it may be suspended too.
  */
 const STUCK_AFTER = 90
 const JOBS_MAX = 40
@@ -49,11 +55,13 @@ function serve(): void {
   const reply = (answer: Answer): void => void process.send!(answer)
   const units = unitTests((title) => reply({ type: 'goes on', title }))
   process.on('message', (job: Job) => {
-    if (job.type === 'test') void units.then(async (tests) => reply({ type: 'tested', test: await tests.run(job.mutant.patches) }))
-    else
+    if (job.type === 'test') {
+      void units.then(async (tests) => reply({ type: 'tested', test: await tests.run(job.mutant.patches) }))
+    } else {
       void searchSeeds(job.mutant, job.simulations, job.from, job.to, () => reply({ type: 'goes on' })).then((swarm) =>
         reply({ type: 'swarmed', swarm }),
       )
+    }
   })
 }
 
@@ -119,7 +127,9 @@ async function main(): Promise<void> {
   const wanted =
     values.only === 'table'
       ? []
-      : MUTANTS.filter(({ name }) => positionals.every((part) => name.includes(part)) && !(values.new && kills.has(name)))
+      : MUTANTS.filter(
+          ({ name }) => positionals.every((part) => name.includes(part)) && !(values.new && kills.has(name)),
+        )
   const runner = new MutantProcess()
   const startedAt = performance.now()
   for (const [at, mutant] of wanted.entries()) {
@@ -127,19 +137,26 @@ async function main(): Promise<void> {
     const asks = (what: string): boolean => values.only === undefined || values.only === what
     const [whole, bare] = values.on ? [kill.swarm, kill.bare ?? null] : [null, null]
     if (asks('tests') && !(values.on && kill.test !== null)) kill = { ...kill, test: await test(runner, mutant) }
-    if (asks('swarm') && isInSimulations(mutant))
+    if (asks('swarm') && isInSimulations(mutant)) {
       kill = { ...kill, swarm: await search(runner, mutant, 'whole', Number(values.seeds), whole) }
+    }
     const bareSeeds = BARE_TIMES * Number(values.seeds)
-    if (asks('bare') && isInCore(mutant)) kill = { ...kill, bare: await search(runner, mutant, 'bare', bareSeeds, bare) }
+    if (asks('bare') && isInCore(mutant)) {
+      kill = { ...kill, bare: await search(runner, mutant, 'bare', bareSeeds, bare) }
+    }
     kills.set(mutant.name, kill)
     write(kills)
-    console.log(`${at + 1}/${wanted.length} ${Math.round((performance.now() - startedAt) / 1_000)} s: ${describe(kill)}`)
+    console.log(
+      `${at + 1}/${wanted.length} ${Math.round((performance.now() - startedAt) / 1_000)} s: ${describe(kill)}`,
+    )
   }
   runner.stop()
   write(kills)
   const missed = wanted.filter(({ name }) => !isCaught(kills.get(name)!) && SURVIVORS[name] === undefined)
   const killed = wanted.filter(({ name }) => isCaught(kills.get(name)!) && SURVIVORS[name] !== undefined)
-  for (const { name } of wanted.filter(({ name }) => kills.get(name)!.test?.title === NOT_LOADED)) console.log(`DOES NOT FIT: ${name}`)
+  for (const { name } of wanted.filter(({ name }) => kills.get(name)!.test?.title === NOT_LOADED)) {
+    console.log(`DOES NOT FIT: ${name}`)
+  }
   for (const { name } of missed) console.log(`SURVIVED: ${name}`)
   const late = [...kills.values()].filter((kill) => isCaught(kill) && !isCaughtSoon(kill))
   for (const { name } of late) console.log(`KILLED ONLY BY npm test -- --all: ${name}`)
@@ -156,8 +173,9 @@ function selfTestsPass(): boolean {
 
 async function test(runner: MutantProcess, mutant: Mutant): Promise<CaughtByTest | null> {
   const answer = await runner.ask({ type: 'test', mutant })
-  if (answer.type === 'stuck')
+  if (answer.type === 'stuck') {
     return { file: '', title: answer.title === '' ? 'never ends' : `never ends: ${answer.title.split(' > ').at(-1)}` }
+  }
   return answer.type === 'tested' ? answer.test : null
 }
 
@@ -187,7 +205,9 @@ function describe({ name, test, swarm, bare }: Kill): string {
   const tested = test === null ? 'no test' : `${test.file} ${test.title.split(' > ').at(-1)}`
   const found = (what: string, swarmed: SeedSearch | null | undefined): string => {
     if (swarmed == null) return ''
-    return swarmed.invariant === null ? `; not in ${swarmed.seeds} ${what}` : `; ${what} ${swarmed.seeds}: ${swarmed.invariant}`
+    return swarmed.invariant === null
+      ? `; not in ${swarmed.seeds} ${what}`
+      : `; ${what} ${swarmed.seeds}: ${swarmed.invariant}`
   }
   return `${name}: ${tested}${found('full-stack runs', swarm)}${found('core-only runs', bare)}`
 }

@@ -1,5 +1,5 @@
-// The options of `npx flotilla` and `npm start --`. They are passed to the server as environment variables, because it reads nothing
-// else.
+// The options of `npx flotilla` and `npm start --`. They are passed to the server as environment variables, because it
+// reads nothing else.
 import { readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join, resolve } from 'node:path'
@@ -46,8 +46,8 @@ Usage: ${command} [options]
 Further settings are environment variables, such as HTTPS_PORT, PUBLIC_URL and TURN_URLS: see docs/running.md.`
 
 /**
- * Copies the options to the environment. Returns the program to run, as its path in `server` without the extension, and its arguments.
- * Ends the process after --help, --version and unknown options.
+ * Copies the options to the environment. Returns the program to run, as its path in `server` without the extension, and
+ * its arguments. Ends the process after --help, --version and unknown options.
  */
 export function readOptions(command) {
   const { values, positionals } = parse(command)
@@ -65,19 +65,25 @@ export function readOptions(command) {
   const [word, ...rest] = positionals
   if (word === undefined) return { program: 'main', args: [] }
   if (word === 'keep') {
-    // `keep` defaults to its own folder, because a local server may have its folder open. It ignores KEEP=off, which is for that server.
+    // `keep` defaults to its own folder, because a local server may have its folder open. It ignores KEEP=off, which is
+    // for that server.
     if (['', 'off'].includes(process.env.KEEP?.trim() ?? '')) process.env.KEEP = join(homedir(), '.flotilla', 'kept')
     return { program: 'keeper/main', args: rest }
   }
   // `npm start` runs in the checkout, wherever it was typed.
   const typedIn = (process.env.npm_lifecycle_event === 'start' && process.env.INIT_CWD) || '.'
-  return { program: 'keeper/commands', args: [word, ...rest.map((arg) => (word === 'delete' ? arg.trim() : resolve(typedIn, arg)))] }
+  return {
+    program: 'keeper/commands',
+    args: [word, ...rest.map((arg) => (word === 'delete' ? arg.trim() : resolve(typedIn, arg)))],
+  }
 }
 
 function parse(command) {
   try {
     // An id may begin with a dash. With a space before it, it is not taken for an option.
-    const args = process.argv.slice(2).map((arg, at, all) => (all[at - 1] === 'delete' && /^-[\w-]{21}$/.test(arg) ? ` ${arg}` : arg))
+    const args = process.argv
+      .slice(2)
+      .map((arg, at, all) => (all[at - 1] === 'delete' && /^-[\w-]{21}$/.test(arg) ? ` ${arg}` : arg))
     const parsed = parseArgs({ args, options: OPTIONS, allowPositionals: true })
     const [word, ...rest] = parsed.positionals
     if (word === undefined) return parsed

@@ -1,6 +1,6 @@
-// `prepare`: builds everything in the package that is not a source file. npm runs it before packing, for `npm pack` and for an
-// installation from a git address. npm also runs it after `npm ci` and `npm install` in this folder. It does nothing then, because `npm
-// start` builds the page. npm sets a variable only when it packs.
+// `prepare`: builds everything in the package that is not a source file. npm runs it before packing, for `npm pack` and
+// for an installation from a git address. npm also runs it after `npm ci` and `npm install` in this folder. It does
+// nothing then, because `npm start` builds the page. npm sets a variable only when it packs.
 import './node-version.mjs'
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'

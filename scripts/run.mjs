@@ -1,4 +1,5 @@
-// Runs child programs. Each has its own process group, so that none is left over when this process is stopped or a time limit is reached.
+// Runs child programs. Each has its own process group, so that none is left over when this process is stopped or a time
+// limit is reached.
 import { spawn } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { constants, setPriority } from 'node:os'
@@ -8,7 +9,10 @@ import { fileURLToPath } from 'node:url'
 export const ROOT = fileURLToPath(new URL('..', import.meta.url))
 
 const GRACE_MS = 5_000
-/** About a third of a normal process's share. With less, browsers starve the background, which then runs alone at the end. */
+/**
+ * About a third of a normal process's share. With less, browsers starve the background, which then runs alone at the
+ * end.
+ */
 const BACKGROUND_NICE = 5
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP']
 const running = new Set()
@@ -22,10 +26,14 @@ export function tool(name, args, packageName = name) {
 }
 
 /**
- * Runs a program until it exits. `capture` returns its output instead of printing it, and also passes each chunk to `onOutput`. `background`
- * lowers its priority. After `limitMs` its whole process group is killed. Never throws; a program that cannot be started has code 127.
+ * Runs a program until it exits. `capture` returns its output instead of printing it, and also passes each chunk to
+ * `onOutput`. `background` lowers its priority. After `limitMs` its whole process group is killed. Never throws; a
+ * program that cannot be started has code 127.
  */
-export function run([command, ...args], { env = {}, capture = false, onOutput, background = false, limitMs = null, shell = false } = {}) {
+export function run(
+  [command, ...args],
+  { env = {}, capture = false, onOutput, background = false, limitMs = null, shell = false } = {},
+) {
   const startedAt = performance.now()
   const child = spawn(command, args, {
     cwd: ROOT,
@@ -50,7 +58,12 @@ export function run([command, ...args], { env = {}, capture = false, onOutput, b
     const done = (code) => {
       clearTimeout(limit)
       forget(child)
-      resolve({ code, late, output: Buffer.concat(chunks).toString('utf8'), seconds: (performance.now() - startedAt) / 1_000 })
+      resolve({
+        code,
+        late,
+        output: Buffer.concat(chunks).toString('utf8'),
+        seconds: (performance.now() - startedAt) / 1_000,
+      })
     }
     child.once('error', (error) => (chunks.push(Buffer.from(`${command}: ${error.message}\n`)), done(127)))
     // A grandchild may keep the pipes open, so a captured program ends when its pipes close.
@@ -75,7 +88,8 @@ export async function inParallel(jobs, width) {
 function lowerPriority(pid) {
   setPriority(pid, BACKGROUND_NICE)
   try {
-    // Linux shares the CPU between sessions first, and a detached child has its own session. See "autogroup" in sched(7).
+    // Linux shares the CPU between sessions first, and a detached child has its own session. See "autogroup" in
+    // sched(7).
     writeFileSync(`/proc/${pid}/autogroup`, String(BACKGROUND_NICE))
   } catch {
     // This system has no autogroups.

@@ -2,7 +2,10 @@ import { createHash } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { transformWithOxc, type Plugin } from 'vite'
 
-/** A Vite plugin that emits the service worker with the list of the build's files. Its file name must be the same in every build. */
+/**
+ * A Vite plugin that emits the service worker with the list of the build's files. Its file name must be the same in
+ * every build.
+ */
 export function serviceWorker(): Plugin {
   return {
     name: 'service-worker',

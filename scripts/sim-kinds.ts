@@ -13,7 +13,9 @@ import { runMeshSeed } from '../tests/sim/mesh/run.ts'
 export type SimulationKind = 'whole' | 'bare' | 'mesh' | 'parted' | 'sections' | 'restore' | 'rooms' | 'links'
 export type AnyResult = RunResult | QuorumLossResult | RoomRecoveryResult | ReplacementResult
 
-export const runIn: Readonly<Record<SimulationKind, (options: { readonly seed: number; readonly trace?: Trace }) => Promise<AnyResult>>> = {
+export const runIn: Readonly<
+  Record<SimulationKind, (options: { readonly seed: number; readonly trace?: Trace }) => Promise<AnyResult>>
+> = {
   whole: runSeed,
   bare: runCoreSeed,
   mesh: runMeshSeed,

@@ -45,7 +45,10 @@ export async function search({ from, count, kind, all, failed, progress }: Searc
         seeds++
         const result = 'verdict' in answer ? answer.verdict : null
         events += result?.steps ?? 0
-        const why = 'rejected' in answer ? `a promise was rejected: ${answer.rejected}` : (answer.verdict.violation?.invariant ?? '')
+        const why =
+          'rejected' in answer
+            ? `a promise was rejected: ${answer.rejected}`
+            : (answer.verdict.violation?.invariant ?? '')
         if (why !== '') {
           failures++
           failed(answer.seed, result, why)

@@ -13,7 +13,9 @@ export type Answer = { readonly seed: number } & ({ readonly verdict: AnyResult 
 const port = parentPort!
 const answer = (value: Answer): void => port.postMessage(value)
 let current = 0
-process.on('unhandledRejection', (error) => answer({ seed: current, rejected: String(error instanceof Error ? error.stack : error) }))
+process.on('unhandledRejection', (error) =>
+  answer({ seed: current, rejected: String(error instanceof Error ? error.stack : error) }),
+)
 
 port.on('message', ({ seed, kind }: SeedJob) => {
   current = seed

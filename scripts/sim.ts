@@ -83,7 +83,9 @@ async function record(options: RunOptions, file: string): Promise<void> {
 async function shrinkSeed(seed: number): Promise<void> {
   const drawn = scheduleOf(seed)
   const progress = progressLine()
-  const small = await shrink(drawn, runSeed, SHRINK_EVENTS, ({ faults }) => progress(`shrinking seed ${seed}: ${faults.length} faults`))
+  const small = await shrink(drawn, runSeed, SHRINK_EVENTS, ({ faults }) =>
+    progress(`shrinking seed ${seed}: ${faults.length} faults`),
+  )
   progress.end()
   if (values.record !== undefined) await record(small?.schedule ?? { seed }, values.record)
   if (small === null) return console.log(`seed ${seed} violates no invariant`)
@@ -162,8 +164,11 @@ function describe(verdict: AnyResult): string {
 
 function countsOf(verdict: AnyResult): string {
   if ('unions' in verdict) return counted(verdict)
-  if ('owed' in verdict) return `${verdict.clusters} clusters, ${verdict.restored} restores, ${verdict.owed} commands to keep`
-  if ('declined' in verdict)
+  if ('owed' in verdict) {
+    return `${verdict.clusters} clusters, ${verdict.restored} restores, ${verdict.owed} commands to keep`
+  }
+  if ('declined' in verdict) {
     return `${verdict.links} links, ${verdict.edits} texts, ${verdict.accepted} questions accepted, ${verdict.declined} declined`
+  }
   return `${verdict.commits} entries committed, ${verdict.reigns} leaders, ${verdict.answered} answers`
 }

@@ -7,7 +7,8 @@ import type { Plugin } from 'vite'
  */
 const PARTS: Readonly<Record<string, string>> = {
   'get-browser-rtc': 'export default () => (globalThis.RTCPeerConnection ? globalThis : null)',
-  'err-code': 'export default (error, code) => Object.defineProperty(error, "code", { value: code, configurable: true })',
+  'err-code':
+    'export default (error, code) => Object.defineProperty(error, "code", { value: code, configurable: true })',
   'queue-microtask': 'export default (task) => queueMicrotask(task)',
   buffer: 'export const Buffer = { from: (bytes) => new Uint8Array(bytes) }',
   randombytes: `
@@ -45,7 +46,16 @@ const PARTS: Readonly<Record<string, string>> = {
 /** Methods that nothing here needs. They are emptied and not removed, because other methods call some of them. */
 const UNUSED_METHODS = [
   // Audio and video.
-  ['addTransceiver', 'addStream', 'addTrack', 'replaceTrack', 'removeTrack', 'removeStream', '_requestMissingTransceivers', '_onTrack'],
+  [
+    'addTransceiver',
+    'addStream',
+    'addTrack',
+    'replaceTrack',
+    'removeTrack',
+    'removeStream',
+    '_requestMissingTransceivers',
+    '_onTrack',
+  ],
   // The stream.
   ['_write', '_onFinish', '_onInterval', '_onChannelMessage', '_onChannelBufferedAmountLow'],
   // The `connect` event and the addresses. The data channel's own `open` event is used instead.
@@ -74,7 +84,10 @@ function asModule(source: string): string {
 const MAIN_FILE = /simple-peer.index\.js$/
 const PREFIX = '\0simple-peer/'
 
-/** A Vite plugin that shrinks simple-peer: it replaces Node's streams, buffers and debug output, and empties unused methods. */
+/**
+ * A Vite plugin that shrinks simple-peer: it replaces Node's streams, buffers and debug output, and empties unused
+ * methods.
+ */
 export function simplePeer(): Plugin {
   const parts: Pick<Plugin, 'name' | 'resolveId' | 'load'> = {
     name: 'simple-peer',

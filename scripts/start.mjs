@@ -19,7 +19,9 @@ const { register } = await import('tsx/esm/api')
 register()
 await import(pathToFileURL(server).href)
 
-/** A SIGTERM to npm ends npm and its shell, but the shell does not pass it on. So this checks whether the shell is gone. */
+/**
+ * A SIGTERM to npm ends npm and its shell, but the shell does not pass it on. So this checks whether the shell is gone.
+ */
 function stopWithNpm() {
   if (process.env.npm_lifecycle_event !== 'start') return
   const shell = process.ppid

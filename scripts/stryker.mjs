@@ -20,7 +20,17 @@ async function fetchOnce() {
   mkdirSync(HOME, { recursive: true })
   writeFileSync(join(HOME, 'package.json'), '{ "private": true }\n')
   const versions = PACKAGES.map((name) => `${name}@${VERSION}`)
-  const npm = ['npm', 'install', '--prefix', HOME, '--legacy-peer-deps', '--ignore-scripts', '--no-audit', '--no-fund', ...versions]
+  const npm = [
+    'npm',
+    'install',
+    '--prefix',
+    HOME,
+    '--legacy-peer-deps',
+    '--ignore-scripts',
+    '--no-audit',
+    '--no-fund',
+    ...versions,
+  ]
   return (await run(npm, { shell: process.platform === 'win32' })).code === 0
 }
 
@@ -33,8 +43,8 @@ async function main(places) {
     mutate: places.map((place) => (place.endsWith('.ts') ? place : `${place}/**/*.ts`)),
     plugins: [PACKAGES[1], './tests/stryker/ignore.mjs'],
     ignorers: ['words'],
-    // The compiler refuses most changes of strings, objects and arrow functions. An emptied block is the same as a condition that never
-    // holds.
+    // The compiler refuses most changes of strings, objects and arrow functions. An emptied block is the same as a
+    // condition that never holds.
     mutator: { excludedMutations: ['StringLiteral', 'ObjectLiteral', 'ArrowFunction', 'BlockStatement'] },
     testRunner: 'vitest',
     vitest: { configFile: 'tests/stryker/vitest.config.ts', related: false },

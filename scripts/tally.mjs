@@ -1,4 +1,5 @@
-// A Vitest reporter. It writes each project's counts, the failures and each file's duration to the file that FLOTILLA_TALLY names.
+// A Vitest reporter. It writes each project's counts, the failures and each file's duration to the file that
+// FLOTILLA_TALLY names.
 import { writeFileSync } from 'node:fs'
 
 const DETAILS_MAX = 2_000
@@ -24,7 +25,10 @@ export default class Tally {
       for (const { name, errors } of errorsOutsideTests(module)) fail(name, errors)
     }
     const unhandled = unhandledErrors.map((error) => `an error outside any test\n${describeErrors([error])}`)
-    writeFileSync(process.env.FLOTILLA_TALLY, JSON.stringify({ projects, failures, unhandled, durations: modules.map(durationOf) }))
+    writeFileSync(
+      process.env.FLOTILLA_TALLY,
+      JSON.stringify({ projects, failures, unhandled, durations: modules.map(durationOf) }),
+    )
   }
 }
 
@@ -39,13 +43,18 @@ function describeErrors(errors = []) {
   return errors
     .flatMap(({ message, diff, stacks = [] }) => {
       const frame = stacks.find(({ file }) => !file.includes('node_modules'))
-      return [message, diff, frame && `at ${frame.file}:${frame.line}`].filter(Boolean).map((text) => text.slice(0, DETAILS_MAX))
+      return [message, diff, frame && `at ${frame.file}:${frame.line}`]
+        .filter(Boolean)
+        .map((text) => text.slice(0, DETAILS_MAX))
     })
     .join('\n')
 }
 
 /** Files that failed to load and hooks that threw. None of their tests failed, but some never ran. */
 function errorsOutsideTests(module) {
-  const suites = [...module.children.allSuites()].map((suite) => ({ name: ` > ${suite.fullName}`, errors: suite.errors() }))
+  const suites = [...module.children.allSuites()].map((suite) => ({
+    name: ` > ${suite.fullName}`,
+    errors: suite.errors(),
+  }))
   return [{ name: '', errors: module.errors() }, ...suites].filter(({ errors }) => errors.length > 0)
 }

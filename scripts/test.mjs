@@ -1,5 +1,6 @@
-// `npm test`: installs what it needs, runs the checks and the quick tests, and ends with one line that counts them. It prints one line for
-// each stage, and every failure. Vitest's own output and each file's duration go to artefacts/test.log.
+// `npm test`: installs what it needs, runs the checks and the quick tests, and ends with one line that counts them. It
+// prints one line for each stage, and every failure. Vitest's own output and each file's duration go to
+// artefacts/test.log.
 //
 //   npm test -- --all                 also the files *.long.test.ts, and more simulations and fuzz inputs; prints the slowest files
 //   npm test -- --search              the long searches: many seeds and fuzz inputs, and the files *.search.test.ts
@@ -25,16 +26,21 @@ const STAGES = ['checks', 'unit', 'contract', 'sim', 'e2e']
 const LIMIT_MS = 75 * 60_000
 
 /**
- * The tests of these folders keep no global state, so they can share loaded modules, which saves more time than most of them take. They use
- * no real clock, so they can also run at a low priority.
+ * The tests of these folders keep no global state, so they can share loaded modules, which saves more time than most of
+ * them take. They use no real clock, so they can also run at a low priority.
  */
 const PURE = [
-  ...'raft autopilot replica list wire host supervisor recovery list-client keeper mesh tab state visualizer text import'.split(' '),
+  ...'raft autopilot replica list wire host supervisor recovery list-client keeper mesh tab state visualizer text import'.split(
+    ' ',
+  ),
   ...'scenes mutants fuzz calibration'.split(' '),
 ]
 /** For those folders and for the simulations. */
 const SHARING = ['--no-isolate']
-/** The numbers of core-only simulations (tests/sim/full-stack.ts) and of fuzz inputs of each kind (tests/fuzz/rounds.ts), by depth. */
+/**
+ * The numbers of core-only simulations (tests/sim/full-stack.ts) and of fuzz inputs of each kind
+ * (tests/fuzz/rounds.ts), by depth.
+ */
 const WORLDS = JSON.parse(readFileSync(join(ROOT, 'tests/sim/seed-counts.json'), 'utf8'))
 const FUZZ = { quick: 10_000, all: 40_000, search: 200_000 }
 const LONG = '**/*.long.test.ts'
@@ -68,7 +74,11 @@ for (const failure of failures) if (!failure.includes('\nNo Chromium')) console.
 if (failures.length > 0) console.log(`\nThe full output is in ${LOG}.`)
 for (const note of notes) console.log(`\n${note}`)
 const minutes = (performance.now() - startedAt) / 60_000
-const scopes = { quick: 'the quick tests; `npm test -- --all` runs the long ones too', all: 'all tests', search: 'the long searches' }
+const scopes = {
+  quick: 'the quick tests; `npm test -- --all` runs the long ones too',
+  all: 'all tests',
+  search: 'the long searches',
+}
 const which = cli.isChosen ? 'the chosen files' : scopes[cli.depth]
 console.log(`\n${minutes.toFixed(1)} minutes for ${which}`)
 console.log(`\n${closingLine(total)}`)
@@ -100,8 +110,8 @@ async function runAll() {
 }
 
 /**
- * Quick stages come first, and real browsers last, two at a time. Tests without a real clock run beside them at a low priority, because a
- * browser often waits and a core would be idle.
+ * Quick stages come first, and real browsers last, two at a time. Tests without a real clock run beside them at a low
+ * priority, because a browser often waits and a core would be idle.
  */
 function plan(browsers, env) {
   const { stages } = cli
@@ -124,7 +134,8 @@ function plan(browsers, env) {
     const files = pureFiles()
     const options = ['--maxWorkers=2', ...SHARING, ...files]
     const pure = beside(() => vitest(['unit'], options, env, { background: true }))
-    // Start the simulations now, to overlap them with the unit tests. With `--bail` they wait, because they may never be needed.
+    // Start the simulations now, to overlap them with the unit tests. With `--bail` they wait, because they may never
+    // be needed.
     if (stages.has('sim') && stages.has('e2e') && !cli.bail) void simBeside()
     const others = ['--maxWorkers=2', ...excluding(files)]
     const sum = add(await vitest(['unit'], others, { ...env, GALLERY: gallery }), await pure)
@@ -154,7 +165,11 @@ function plan(browsers, env) {
     { name: 'page', wanted: stages.has('e2e'), stage: buildPage },
     { name: 'unit', wanted: stages.has('unit'), stage: unit },
     // The unit project includes the contract tests.
-    { name: 'contract', wanted: stages.has('contract') && !stages.has('unit'), stage: () => vitest(['unit'], ['tests/contract/'], env) },
+    {
+      name: 'contract',
+      wanted: stages.has('contract') && !stages.has('unit'),
+      stage: () => vitest(['unit'], ['tests/contract/'], env),
+    },
     { name: 'sim', wanted: stages.has('sim') && !stages.has('e2e'), stage: () => inNode('sim', {}, SHARING) },
     { name: 'e2e', wanted: stages.has('e2e') && !stages.has('sim'), stage: endToEnd },
     { name: 'e2e, and sim beside it', wanted: stages.has('e2e') && stages.has('sim'), stage: endToEndAndSim },
@@ -164,7 +179,9 @@ function plan(browsers, env) {
 /** The stages of `--repeat` further times. The checks and the page's build need no repetition. */
 function repeated(stages) {
   const again = stages.filter(({ name }) => name !== 'checks' && name !== 'page')
-  const rounds = Array.from({ length: cli.repeat - 1 }, (_, k) => again.map((one) => ({ ...one, name: `${one.name}, run ${k + 2}` })))
+  const rounds = Array.from({ length: cli.repeat - 1 }, (_, k) =>
+    again.map((one) => ({ ...one, name: `${one.name}, run ${k + 2}` })),
+  )
   return [...stages, ...rounds.flat()]
 }
 
@@ -175,7 +192,9 @@ function pureFiles() {
 
 function testFiles(folder) {
   const names = readdirSync(join(ROOT, 'tests', folder), { recursive: true })
-  return names.map((name) => join('tests', folder, name).replaceAll('\\', '/')).filter((file) => file.endsWith('.test.ts'))
+  return names
+    .map((name) => join('tests', folder, name).replaceAll('\\', '/'))
+    .filter((file) => file.endsWith('.test.ts'))
 }
 
 function excluding(files) {
@@ -240,7 +259,9 @@ function readTally(file) {
 
 function noteMissing({ chromium, firefox }) {
   if (chromium === null) notes.push(HOW_TO_GET_CHROMIUM)
-  if (firefox === null) notes.push('!!! NO FIREFOX HERE: the tests that need it were SKIPPED. Install firefox-esr or set FIREFOX_PATH. !!!')
+  if (firefox === null) {
+    notes.push('!!! NO FIREFOX HERE: the tests that need it were SKIPPED. Install firefox-esr or set FIREFOX_PATH. !!!')
+  }
 }
 
 function closingLine({ passed, failed, skipped }) {
@@ -263,14 +284,22 @@ function readOptions() {
   }
   const { values, positionals } = util.parseArgs({ options, allowPositionals: true })
   const isChosen = positionals.length > 0
-  const files = isChosen ? positionals.map((part) => part.replaceAll('\\', '/').replace(/^\.\//, '')) : values.search ? SEARCHED : []
-  const stages = new Set(values.only?.flatMap((names) => names.split(',')) ?? (files.length > 0 ? stagesOf(files) : STAGES))
+  const files = isChosen
+    ? positionals.map((part) => part.replaceAll('\\', '/').replace(/^\.\//, ''))
+    : values.search
+      ? SEARCHED
+      : []
+  const stages = new Set(
+    values.only?.flatMap((names) => names.split(',')) ?? (files.length > 0 ? stagesOf(files) : STAGES),
+  )
   const unknown = [...stages].filter((name) => !STAGES.includes(name))
   if (unknown.length > 0) refuse(`There is no stage ${unknown.join(', ')}. Stages: ${STAGES.join(', ')}.`)
   if (stages.size === 0) refuse(`No test file of \`npm test\` has ${files.join(' or ')} in its path.`)
   const repeat = Number(values.repeat ?? 1)
   if (!Number.isInteger(repeat) || repeat < 1) refuse('--repeat needs a whole number of at least 1.')
-  if (repeat > 1 && !isChosen) refuse('--repeat needs a file: npm test -- --repeat 10 tests/e2e/cluster-failover.test.ts')
+  if (repeat > 1 && !isChosen) {
+    refuse('--repeat needs a file: npm test -- --repeat 10 tests/e2e/cluster-failover.test.ts')
+  }
   const depth = values.search ? 'search' : values.all || isChosen ? 'all' : 'quick'
   return { stages, files, isChosen, depth, repeat, bail: values.bail, verbose: values.verbose }
 }

@@ -1,4 +1,6 @@
-/** Attaches the signaling server for rooms to an app's own HTTP server, without affecting the app's routes and sockets. */
+/**
+ * Attaches the signaling server for rooms to an app's own HTTP server, without affecting the app's routes and sockets.
+ */
 import { createServer, type IncomingMessage, type Server as HttpServer } from 'node:http'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
@@ -14,9 +16,15 @@ import { stripPathPrefix } from './http/listeners.ts'
 const SIGNALING_PATHS = [`${ROOMS}room.js`, `${ROOMS}socket.io/`]
 
 export interface SignalingOptions {
-  /** STUN and TURN servers, for tabs on different networks. At most eight, in the form of `RTCIceServer`. None by default. */
+  /**
+   * STUN and TURN servers, for tabs on different networks. At most eight, in the form of `RTCIceServer`. None by
+   * default.
+   */
   readonly ice?: readonly (Omit<IceServer, 'urls'> & { readonly urls: string | readonly string[] })[]
-  /** The number of proxies in front of this server that append to X-Forwarded-For. True is one. With too many, clients can forge addresses. */
+  /**
+   * The number of proxies in front of this server that append to X-Forwarded-For. True is one. With too many, clients
+   * can forge addresses.
+   */
   readonly trustProxy?: boolean | number
 }
 
@@ -27,24 +35,36 @@ export interface AttachedSignaling extends SignalingHere {
 }
 
 /** Provides WebRTC signaling for rooms, and serves the library at `/flotilla/room.js`. Throws if `ice` is invalid. */
-export function attachSignaling(http: HttpServer, { ice: given = [], trustProxy = false }: SignalingOptions = {}): AttachedSignaling {
+export function attachSignaling(
+  http: HttpServer,
+  { ice: given = [], trustProxy = false }: SignalingOptions = {},
+): AttachedSignaling {
   const ice = checkedIce(given)
-  // This inner server never listens. Requests are diverted to it, so neither it nor the app sees the other's requests, in whatever order
-  // listeners are added.
+  // This inner server never listens. Requests are diverted to it, so neither it nor the app sees the other's requests,
+  // in whatever order listeners are added.
   const inner = createServer()
   const library = findLibrary()
   inner.on('request', (request, response) => library.serve(request, response))
-  const socketServer = new SocketServer({ http: inner, limits: SERVER_LIMITS, ice, stun: null, trustProxy, keeper: null, log: logNothing })
+  const socketServer = new SocketServer({
+    http: inner,
+    limits: SERVER_LIMITS,
+    ice,
+    stun: null,
+    trustProxy,
+    keeper: null,
+    log: logNothing,
+  })
   stripPathPrefix(ROOMS, inner)
   const emit = http.emit.bind(http)
   const divert = (event: string, ...args: unknown[]): boolean => {
     const isOurs =
-      (event === 'request' || event === 'upgrade') && SIGNALING_PATHS.some((path) => pathOf(args[0] as IncomingMessage).startsWith(path))
+      (event === 'request' || event === 'upgrade') &&
+      SIGNALING_PATHS.some((path) => pathOf(args[0] as IncomingMessage).startsWith(path))
     return isOurs ? inner.emit(event, ...args) : emit(event, ...args)
   }
   http.emit = divert as typeof http.emit
-  // Node emits `upgrade` only while there is a listener, and otherwise treats upgrades as ordinary requests. Preserve that fallback if the
-  // app has no listener.
+  // Node emits `upgrade` only while there is a listener, and otherwise treats upgrades as ordinary requests. Preserve
+  // that fallback if the app has no listener.
   const fallback = createServer((request, response) => emit('request', request, response))
   const upgrade = (request: IncomingMessage, socket: Duplex, body: Buffer): void => {
     if (http.listenerCount('upgrade') > 1) return
@@ -64,14 +84,19 @@ export function attachSignaling(http: HttpServer, { ice: given = [], trustProxy 
 
 /** Tabs reject the server's whole answer if one ICE server in it is invalid, so they could not join. */
 function checkedIce(given: NonNullable<SignalingOptions['ice']>): readonly IceServer[] {
-  const servers = Array.isArray(given) ? given.map((one) => readIceServer({ ...one, urls: [one?.urls].flat() })) : [null]
+  const servers = Array.isArray(given)
+    ? given.map((one) => readIceServer({ ...one, urls: [one?.urls].flat() }))
+    : [null]
   if (servers.length <= ICE_SERVERS_MAX && servers.every((one) => one !== null)) return servers
   throw new Error(
     `\`ice\` must be an array of up to ${ICE_SERVERS_MAX} servers, such as { urls: 'stun:example.org' } or { urls: 'turn:example.org', username, credential }.`,
   )
 }
 
-/** A bundled server may be deployed without the package's files. Signaling works there too, and bundled pages never request `room.js`. */
+/**
+ * A bundled server may be deployed without the package's files. Signaling works there too, and bundled pages never
+ * request `room.js`.
+ */
 function findLibrary(): Site {
   try {
     return readLibrary(join(createRequire(import.meta.url).resolve('flotilla/package.json'), '../dist'))

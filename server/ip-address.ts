@@ -2,8 +2,9 @@
 import { isIP } from 'node:net'
 
 /**
- * The client's address in X-Forwarded-For behind this many proxies, each of which appends one entry. Earlier entries are the client's own
- * claims. Null if that entry is no address (`unknown`, or an invented name). It may have a port, quotes, spaces, and brackets around IPv6.
+ * The client's address in X-Forwarded-For behind this many proxies, each of which appends one entry. Earlier entries
+ * are the client's own claims. Null if that entry is no address (`unknown`, or an invented name). It may have a port,
+ * quotes, spaces, and brackets around IPv6.
  */
 export function forwardedAddress(header: string | readonly string[] | undefined, proxies = 1): string | null {
   const [entry] = [header ?? '']
@@ -39,7 +40,10 @@ const hex = (group: number): string => group.toString(16)
 function groupsOf(address: string): readonly number[] {
   const text = address
     .split('%')[0]!
-    .replace(/(\d+)\.(\d+)\.(\d+)\.(\d+)$/, (_, a, b, c, d) => `${hex(Number(a) * 256 + Number(b))}:${hex(Number(c) * 256 + Number(d))}`)
+    .replace(
+      /(\d+)\.(\d+)\.(\d+)\.(\d+)$/,
+      (_, a, b, c, d) => `${hex(Number(a) * 256 + Number(b))}:${hex(Number(c) * 256 + Number(d))}`,
+    )
   const [before, after] = text.split('::').map((part) => part.split(':').filter((group) => group !== ''))
   const zeros = Array.from({ length: 8 - before!.length - (after?.length ?? 0) }, () => '0')
   return [...before!, ...zeros, ...(after ?? [])].map((group) => Number.parseInt(group, 16))

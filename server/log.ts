@@ -1,6 +1,6 @@
 /**
- * Structured logging, one JSON line per event. Room ids and IP addresses are replaced by salted hashes that are stable only within one run
- * of the server.
+ * Structured logging, one JSON line per event. Room ids and IP addresses are replaced by salted hashes that are stable
+ * only within one run of the server.
  */
 import { createHash, randomBytes } from 'node:crypto'
 
@@ -19,7 +19,10 @@ export function reasonOf(error: unknown): string {
   return error.cause === undefined ? error.message : `${error.message}: ${reasonOf(error.cause)}`
 }
 
-/** Returns a function that maps a secret to a short hash. The salt is new at every start, so a leaked log reveals no room id. */
+/**
+ * Returns a function that maps a secret to a short hash. The salt is new at every start, so a leaked log reveals no
+ * room id.
+ */
 export function createAnonymizer(): (secret: string) => string {
   const salt = randomBytes(16)
   return (secret) => createHash('sha256').update(salt).update(secret).digest('base64url').slice(0, 8)

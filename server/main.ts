@@ -1,4 +1,7 @@
-/** Starts the server with settings from the environment. Everything else is in server.ts, which tests start in their own process. */
+/**
+ * Starts the server with settings from the environment. Everything else is in server.ts, which tests start in their own
+ * process.
+ */
 import { X509Certificate } from 'node:crypto'
 import { join } from 'node:path'
 import { publicUrls, localName } from './http/public-urls.ts'
@@ -15,23 +18,35 @@ process.umask(0o077)
 const settings = readSettings(process.env, join(import.meta.dirname, '../dist'))
 if ('wrong' in settings) fail(...settings.wrong)
 const { port, host, httpsPort, stunPort } = settings
-const https = httpsPort === 'off' ? undefined : { port: httpsPort, ...(settings.certificate ?? (await selfSignedCertificate(settings))) }
+const https =
+  httpsPort === 'off'
+    ? undefined
+    : { port: httpsPort, ...(settings.certificate ?? (await selfSignedCertificate(settings))) }
 if (https !== undefined) logToStdout('certificate', { fingerprint: new X509Certificate(https.cert).fingerprint256 })
 const server = await startServer({
   ...settings,
   stun: stunPort === 'off' ? undefined : stunPort,
   https,
   log: logToStdout,
-}).catch((error: unknown) => fail(`Flotilla cannot start: ${describeListenError(error, { setting: 'PORT', port, host })}.`))
+}).catch((error: unknown) =>
+  fail(`Flotilla cannot start: ${describeListenError(error, { setting: 'PORT', port, host })}.`),
+)
 closeOnSignals(() => server.close())
 
 const others = server.addresses().filter((address) => address !== server.here)
 if (server.noHttps !== null) {
-  print(`There is no https: ${describeListenError(server.noHttps, { setting: 'HTTPS_PORT', port: Number(httpsPort), host })}.`)
-  if (others.some((address) => address.startsWith('http:'))) print('Phones and other computers can read and edit, but they store nothing.')
+  print(
+    `There is no https: ${describeListenError(server.noHttps, { setting: 'HTTPS_PORT', port: Number(httpsPort), host })}.`,
+  )
+  if (others.some((address) => address.startsWith('http:'))) {
+    print('Phones and other computers can read and edit, but they store nothing.')
+  }
 }
 if (server.noKeeper instanceof LevelDbMissing) {
-  print(`This server keeps no lists: ${server.noKeeper.message}.`, 'Everything else works. KEEP=off turns this message off.')
+  print(
+    `This server keeps no lists: ${server.noKeeper.message}.`,
+    'Everything else works. KEEP=off turns this message off.',
+  )
 } else if (server.noKeeper !== null) {
   print(`This server keeps no lists: ${settings.keep} cannot be used (${reasonOf(server.noKeeper)}).`)
   print('It goes on trying. KEEP can name another folder.')
@@ -39,7 +54,9 @@ if (server.noKeeper instanceof LevelDbMissing) {
 print('On this computer:', `Flotilla is at ${server.here}`)
 if (others.length > 0) print('On phones and other computers:', ...others.map((address) => `Flotilla is at ${address}`))
 
-/** Gets a self-signed certificate. It is stored in a folder if possible, because browsers warn again for each new one. */
+/**
+ * Gets a self-signed certificate. It is stored in a folder if possible, because browsers warn again for each new one.
+ */
 async function selfSignedCertificate({ certificates, ...outside }: ServerSettings): Promise<Certificate> {
   const name = localName()
   const names = ['localhost', ...(name === null ? [] : [name])]
@@ -47,7 +64,9 @@ async function selfSignedCertificate({ certificates, ...outside }: ServerSetting
   return ownCertificate(certificates, names).catch((error: unknown) => {
     print(`The certificate for https cannot be kept in ${certificates} (${String(error)}).`)
     const isForPhones = publicUrls({ ...outside, httpsPort: null }).length > 0
-    print(`${isForPhones ? 'Phones' : 'Browsers'} will warn again after each restart. CERTIFICATES can name another folder.`)
+    print(
+      `${isForPhones ? 'Phones' : 'Browsers'} will warn again after each restart. CERTIFICATES can name another folder.`,
+    )
     return ownCertificate(null, names)
   })
 }

@@ -1,4 +1,6 @@
-/** Tracks a server's current problems. Each is logged when it begins and ends, and shown in `/healthz` and `/metrics`. */
+/**
+ * Tracks a server's current problems. Each is logged when it begins and ends, and shown in `/healthz` and `/metrics`.
+ */
 import { createAnonymizer, type Logger } from './log.ts'
 
 /** Problem kinds, which are also the names of their log events. docs/scaling.md explains each. */
@@ -23,8 +25,14 @@ const FAILURE_EVENTS: readonly string[] = [
   ...PROBLEM_KINDS,
 ]
 
-/** Wraps a logger to count failure events. The counters start at 0, so that a monitor sees the first failure as an increase. */
-export function countingFailures(log: Logger): { readonly log: Logger; readonly failures: ReadonlyMap<string, number> } {
+/**
+ * Wraps a logger to count failure events. The counters start at 0, so that a monitor sees the first failure as an
+ * increase.
+ */
+export function countingFailures(log: Logger): {
+  readonly log: Logger
+  readonly failures: ReadonlyMap<string, number>
+} {
   const failures = new Map(FAILURE_EVENTS.map((event) => [event, 0]))
   const counting: Logger = (event, fields) => {
     const count = failures.get(event)
@@ -45,7 +53,9 @@ export class Problems {
     this.#log = log
   }
 
-  /** The problem lasts until `resolve` is called with the same kind and room. Reporting it again meanwhile does nothing. */
+  /**
+   * The problem lasts until `resolve` is called with the same kind and room. Reporting it again meanwhile does nothing.
+   */
   report(kind: ProblemKind, why: string, room = ''): void {
     const rooms = this.#current.get(kind) ?? new Set()
     if (rooms.has(room)) return
@@ -54,7 +64,9 @@ export class Problems {
   }
 
   resolve(kind: ProblemKind, room = ''): void {
-    if (this.#current.get(kind)?.delete(room) === true) this.#log('resolved', { problem: kind, ...this.#fieldsOf(room) })
+    if (this.#current.get(kind)?.delete(room) === true) {
+      this.#log('resolved', { problem: kind, ...this.#fieldsOf(room) })
+    }
   }
 
   /** Logs a warning once. For conditions that need no remedy or never resolve. */
@@ -71,7 +83,9 @@ export class Problems {
 
   /** The nonzero problem counts, by kind. */
   get current(): Readonly<Partial<Record<ProblemKind, number>>> {
-    return Object.fromEntries(PROBLEM_KINDS.filter((kind) => this.count(kind) > 0).map((kind) => [kind, this.count(kind)]))
+    return Object.fromEntries(
+      PROBLEM_KINDS.filter((kind) => this.count(kind) > 0).map((kind) => [kind, this.count(kind)]),
+    )
   }
 
   #fieldsOf(room: string): { readonly room?: string } {

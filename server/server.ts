@@ -1,4 +1,7 @@
-/** The signaling server as an object that can be started and closed. It does not read the environment or end the process. */
+/**
+ * The signaling server as an object that can be started and closed. It does not read the environment or end the
+ * process.
+ */
 import { createServer, type Server as HttpServer } from 'node:http'
 import { MarkerStore } from '../shared/marker-store.ts'
 import type { AddressInfo } from 'node:net'
@@ -31,11 +34,17 @@ export interface ServerOptions {
   readonly connectTo?: readonly string[]
   /** If set, the server also listens on https. */
   readonly https?: HttpsOptions | undefined
-  /** The page's URL behind a proxy or tunnel, with a trailing slash. Its path is the prefix under which the page is served. */
+  /**
+   * The page's URL behind a proxy or tunnel, with a trailing slash. Its path is the prefix under which the page is
+   * served.
+   */
   readonly publicUrl?: string | undefined
   /** The page's new URL after a move to another domain, with a trailing slash. */
   readonly movedTo?: string | undefined
-  /** The number of proxies in front of this server that append to X-Forwarded-For. True is one. With too many, clients can forge addresses. */
+  /**
+   * The number of proxies in front of this server that append to X-Forwarded-For. True is one. With too many, clients
+   * can forge addresses.
+   */
   readonly trustProxy?: boolean | number
   /** The folder for lists that users ask this server to keep. The keeper is disabled if omitted. */
   readonly keep?: string | undefined
@@ -66,7 +75,10 @@ export interface RunningServer {
   readonly close: () => Promise<void>
 }
 
-/** Longer than the idle timeouts of proxies and load balancers, which would otherwise sometimes send a request on a closing connection. */
+/**
+ * Longer than the idle timeouts of proxies and load balancers, which would otherwise sometimes send a request on a
+ * closing connection.
+ */
 const KEEP_ALIVE_MS = 620_000
 
 /** Rejects if the port is not available, or Redis is unusable. */
@@ -81,7 +93,8 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const stun = await openStun(options, log)
   const markers = new MarkerStore(Date.now)
   const service = await openKeeper(options, { log, problems, bridge, markers, socketServer: () => socketServer })
-  // Requests can arrive as soon as https listens. There is no await before the handlers below are added, so none is missed.
+  // Requests can arrive as soon as https listens. There is no await before the handlers below are added, so none is
+  // missed.
   let noHttps: unknown = null
   const https = await openOptionalHttps(http, options, log).catch((error: unknown) => {
     noHttps = error
@@ -126,8 +139,15 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   }
 }
 
-/** Another server on this computer may be using the port. The error is logged and rethrown, and the caller continues without https. */
-async function openOptionalHttps(http: HttpServer, { https, host }: ServerOptions, log: Logger): Promise<HttpsListener | null> {
+/**
+ * Another server on this computer may be using the port. The error is logged and rethrown, and the caller continues
+ * without https.
+ */
+async function openOptionalHttps(
+  http: HttpServer,
+  { https, host }: ServerOptions,
+  log: Logger,
+): Promise<HttpsListener | null> {
   if (https === undefined) return null
   return openHttps(http, https, host).catch((error: unknown) => {
     log('no-https', { port: https.port, why: String(error) })
@@ -143,13 +163,20 @@ function isOwnPort({ publicUrl, https }: ServerOptions): boolean {
 }
 
 async function connectRedis(options: ServerOptions, log: Logger, problems: Problems): Promise<RedisBridge | null> {
-  const { redis: url, redisTlsVerify: verifiesCertificate = true, redisLegacyChannel: usesLegacyChannel = false } = options
+  const {
+    redis: url,
+    redisTlsVerify: verifiesCertificate = true,
+    redisLegacyChannel: usesLegacyChannel = false,
+  } = options
   if (url === undefined) return null
   const [{ RedisBridge }, { RedisConnection }] = await Promise.all([
     import('./signaling/redis-bridge.ts'),
     import('./signaling/redis-connection.ts'),
   ])
-  return new RedisBridge(await RedisConnection.open({ url, verifiesCertificate, usesLegacyChannel }, log, problems), log)
+  return new RedisBridge(
+    await RedisConnection.open({ url, verifiesCertificate, usesLegacyChannel }, log, problems),
+    log,
+  )
 }
 
 /** Creates the socket server. The keeper may appear later, once its folder has become usable. */
@@ -185,12 +212,25 @@ async function openKeeper(
   { log, problems, bridge, markers, socketServer }: KeeperContext,
 ): Promise<KeeperService | null> {
   if (keep === undefined) return null
-  const [{ KEEPER_LIMITS }, { KeeperService }] = await Promise.all([import('./keeper/keeper.ts'), import('./keeper/service.ts')])
+  const [{ KEEPER_LIMITS }, { KeeperService }] = await Promise.all([
+    import('./keeper/keeper.ts'),
+    import('./keeper/service.ts'),
+  ])
   const name = publicUrl === undefined ? (localName() ?? 'localhost') : new URL(publicUrl).hostname
   const limits = { ...KEEPER_LIMITS, ...keeperLimits }
   const takeSeat: TakeSeat = (request, listener) => socketServer().seat(request, listener)
   const count = (event: string): void => socketServer().count(event)
-  return KeeperService.open({ folder: keep, name, limits, redis: bridge?.redis ?? null, markers, takeSeat, count, log, problems })
+  return KeeperService.open({
+    folder: keep,
+    name,
+    limits,
+    redis: bridge?.redis ?? null,
+    markers,
+    takeSeat,
+    count,
+    log,
+    problems,
+  })
 }
 
 /** Starts the STUN server. A port in use is not fatal, because tabs connect without STUN on most networks. */

@@ -41,7 +41,8 @@ const PORT = 'a port from 0 to 65535'
 const PORT_OR_OFF = `${PORT}, or "off"`
 const STUN = 'up to 8 addresses like stun:stun.example.org:3478'
 const TURN = 'up to 8 addresses like turn:turn.example.org:3478?transport=udp'
-const REDIS = 'an address like redis://:password@localhost:6379/0. In a password, percent-encode / ? # % and spaces (%2F %3F %23 %25 %20)'
+const REDIS =
+  'an address like redis://:password@localhost:6379/0. In a password, percent-encode / ? # % and spaces (%2F %3F %23 %25 %20)'
 const HOST_AND_PORT = String.raw`(?:[\w.-]{1,253}|\[[\da-fA-F:.]{2,45}\])(?::(\d{1,5}))?`
 /** RFC 7064. Browsers refuse to create any connection if a STUN URL has extra parts, such as a transport. */
 const STUN_URL = new RegExp(`^stuns?:${HOST_AND_PORT}$`)
@@ -50,35 +51,51 @@ const TURN_URL = new RegExp(String.raw`^turns?:${HOST_AND_PORT}(?:\?transport=(?
 /** Firefox warns at five ICE URLs, and each additional one slows down connecting. */
 const URLS_MAX = 8
 
-/** `dist` is the default for DIST. If any settings are invalid, returns a message for each that says what is expected. */
-export function readSettings(environment: Environment, dist: string): ServerSettings | { readonly wrong: readonly string[] } {
+/**
+ * `dist` is the default for DIST. If any settings are invalid, returns a message for each that says what is expected.
+ */
+export function readSettings(
+  environment: Environment,
+  dist: string,
+): ServerSettings | { readonly wrong: readonly string[] } {
   const wrong: string[] = []
   const env = Object.fromEntries(Object.entries(environment).map(([name, text = '']) => [name, bare(text)]))
   /** An empty variable counts as missing. */
   const read = <T>(name: string, expected: string, parse: Parse<T>): T | undefined => {
     const text = env[name] ?? ''
     const value = text === '' ? undefined : parse(text)
-    if (value === null) wrong.push(`${name}=${name === 'REDIS_URL' ? redisHostOf(text) : withoutPassword(text)}: expected ${expected}.`)
+    if (value === null) {
+      wrong.push(`${name}=${name === 'REDIS_URL' ? redisHostOf(text) : withoutPassword(text)}: expected ${expected}.`)
+    }
     return value ?? undefined
   }
   const port = read('PORT', PORT, parsePort) ?? 3_000
   const httpsPort = read('HTTPS_PORT', PORT_OR_OFF, portOrOff) ?? 3_443
-  if (port !== 0 && port === httpsPort) wrong.push(`PORT and HTTPS_PORT are both ${port}: expected two different ports.`)
+  if (port !== 0 && port === httpsPort) {
+    wrong.push(`PORT and HTTPS_PORT are both ${port}: expected two different ports.`)
+  }
   const stun = read('STUN_URLS', STUN, (text) => iceUrls(text, STUN_URL))
   const turn = read('TURN_URLS', TURN, (text) => iceUrls(text, TURN_URL))
   const [username, credential] = [env['TURN_USERNAME'] ?? '', env['TURN_CREDENTIAL'] ?? '']
-  if (turn !== undefined && (username === '' || credential === ''))
-    wrong.push('TURN_URLS: expected TURN_USERNAME and TURN_CREDENTIAL with it, because browsers use no TURN server without them.')
+  if (turn !== undefined && (username === '' || credential === '')) {
+    wrong.push(
+      'TURN_URLS: expected TURN_USERNAME and TURN_CREDENTIAL with it, because browsers use no TURN server without them.',
+    )
+  }
   const settings: ServerSettings = {
     port,
     host: read('HOST', 'a name or an IP address of this computer, without a port', parseHost),
     dist: read('DIST', 'the folder of the built page, with its index.html', parsePageFolder) ?? dist,
     stunPort: read('STUN_PORT', PORT_OR_OFF, portOrOff) ?? port,
-    ice: [...(stun === undefined ? [] : [{ urls: stun }]), ...(turn === undefined ? [] : [{ urls: turn, username, credential }])],
+    ice: [
+      ...(stun === undefined ? [] : [{ urls: stun }]),
+      ...(turn === undefined ? [] : [{ urls: turn, username, credential }]),
+    ],
     httpsPort,
     certificate: readCertificate(env, wrong),
     certificates:
-      read('CERTIFICATES', 'a folder, or "off"', (text) => (isOff(text) ? 'off' : expandHome(text))) ?? join(home(), '.flotilla'),
+      read('CERTIFICATES', 'a folder, or "off"', (text) => (isOff(text) ? 'off' : expandHome(text))) ??
+      join(home(), '.flotilla'),
     publicUrl: read('PUBLIC_URL', 'the address of the page, like https://example.org/lists/', parsePageUrl),
     movedTo: read('MOVED_TO', 'the new address of the page, like https://lists.example.net/', parsePageUrl),
     connectTo: read('SIGNALING_ORIGINS', 'origins like https://signals.example.org', origins) ?? [],
@@ -99,9 +116,13 @@ function bare(text: string): string {
     .trim()
 }
 
-/** Hides everything between the scheme and the last `@`, and password parameters, because error messages end up in logs. */
+/**
+ * Hides everything between the scheme and the last `@`, and password parameters, because error messages end up in logs.
+ */
 function withoutPassword(address: string): string {
-  return address.replace(/((?:password|credential|secret|token)=).*/is, '$1…').replace(/^([a-z]+:\/\/|turns?:|stuns?:)?.*@/is, '$1…@')
+  return address
+    .replace(/((?:password|credential|secret|token)=).*/is, '$1…')
+    .replace(/^([a-z]+:\/\/|turns?:|stuns?:)?.*@/is, '$1…@')
 }
 
 /** Only the scheme and the host. Providers write Redis addresses in many forms, so any other part may be a password. */
@@ -110,7 +131,10 @@ function redisHostOf(text: string): string {
   return `${scheme}…${host === '' ? '' : `@${host}`}`
 }
 
-/** An unencoded `/`, `?` or `#` ends the host early, so that the rest of a password would be taken for a database or a parameter. */
+/**
+ * An unencoded `/`, `?` or `#` ends the host early, so that the rest of a password would be taken for a database or a
+ * parameter.
+ */
 function parseRedisUrl(text: string): string | null {
   if (!/^rediss?:\/\/[^\s/?#]+(?:\/\d*)?(?:\?[^\s#@]*)?$/.test(text)) return null
   try {
@@ -139,7 +163,10 @@ function parsePort(text: string): number | null {
 const isOff = (text: string): boolean => text.toLowerCase() === 'off'
 const portOrOff: Parse<number | 'off'> = (text) => (isOff(text) ? 'off' : parsePort(text))
 
-/** Brackets around an IPv6 address are allowed. Whether this computer has the address is not known until the server listens. */
+/**
+ * Brackets around an IPv6 address are allowed. Whether this computer has the address is not known until the server
+ * listens.
+ */
 function parseHost(text: string): string | null {
   const bare = /^\[(.*)\]$/.exec(text)?.[1] ?? text
   return isIP(bare) !== 0 || /^[a-z0-9_](?:[a-z0-9_.-]*[a-z0-9_.])?$/i.test(bare) ? bare : null
@@ -161,7 +188,10 @@ function iceUrls(text: string, syntax: RegExp): readonly string[] | null {
   return urls.length > 0 && urls.length <= URLS_MAX && urls.every(isValid) ? urls : null
 }
 
-/** Normalizes the page's URL, which is printed and shared: drops a user name and password, and adds a trailing slash. Null if invalid. */
+/**
+ * Normalizes the page's URL, which is printed and shared: drops a user name and password, and adds a trailing slash.
+ * Null if invalid.
+ */
 function parsePageUrl(text: string): string | null {
   const url = URL.canParse(text) ? new URL(text) : null
   if (url === null || !/^https?:$/.test(url.protocol) || url.search !== '' || url.hash !== '') return null
@@ -191,9 +221,13 @@ function readCertificate({ TLS_CERT = '', TLS_KEY = '' }: Environment, wrong: st
     return own
   } catch (error) {
     // Hosting dashboards invite pasting the key itself, and the error would repeat it.
-    if (`${TLS_CERT}${TLS_KEY}`.includes('-----BEGIN'))
+    if (`${TLS_CERT}${TLS_KEY}`.includes('-----BEGIN')) {
       wrong.push('TLS_CERT, TLS_KEY: expected the names of PEM files, not their contents.')
-    else wrong.push(`TLS_CERT=${TLS_CERT}, TLS_KEY=${TLS_KEY}: expected a certificate and its key as PEM files (${messageOf(error)}).`)
+    } else {
+      wrong.push(
+        `TLS_CERT=${TLS_CERT}, TLS_KEY=${TLS_KEY}: expected a certificate and its key as PEM files (${messageOf(error)}).`,
+      )
+    }
     return null
   }
 }

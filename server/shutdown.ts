@@ -3,8 +3,8 @@
 const SHUTDOWN_TIMEOUT_MS = 4_500
 
 /**
- * Calls `close` at the first signal, and exits when it is done or takes too long. Further signals are ignored: under npm one Ctrl-C arrives
- * twice, and the second would end the process before the keeper has handed its lists over.
+ * Calls `close` at the first signal, and exits when it is done or takes too long. Further signals are ignored: under
+ * npm one Ctrl-C arrives twice, and the second would end the process before the keeper has handed its lists over.
  */
 export function closeOnSignals(close: () => Promise<void>): void {
   let isClosing = false

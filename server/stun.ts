@@ -1,6 +1,7 @@
 /**
- * A minimal STUN server (RFC 8489): answers binding requests with the address that the browser's packets come from. Devices without a
- * usable address of their own can then connect without any outside server. It is stateless and ignores all other packets.
+ * A minimal STUN server (RFC 8489): answers binding requests with the address that the browser's packets come from.
+ * Devices without a usable address of their own can then connect without any outside server. It is stateless and
+ * ignores all other packets.
  */
 import { createSocket, type Socket } from 'node:dgram'
 import { lookup } from 'node:dns/promises'
@@ -14,7 +15,8 @@ const COOKIE = 0x2112a442
 const XOR_MAPPED_ADDRESS = 0x0020
 const [IPV4, IPV6] = [1, 2]
 /**
- * Attribute types below this are comprehension-required. Those in `UNDERSTOOD` belong to ICE and to credentials, and are safe to ignore.
+ * Attribute types below this are comprehension-required. Those in `UNDERSTOOD` belong to ICE and to credentials, and
+ * are safe to ignore.
  */
 const OPTIONAL_FROM = 0x8000
 const UNDERSTOOD: ReadonlySet<number> = new Set([0x0006, 0x0008, 0x0014, 0x0015, 0x001c, 0x001e, 0x0024, 0x0025])

@@ -1,4 +1,7 @@
-/** Limits open TCP connections. Idle ones stay open for minutes, and each takes a file descriptor that the keeper's database may need. */
+/**
+ * Limits open TCP connections. Idle ones stay open for minutes, and each takes a file descriptor that the keeper's
+ * database may need.
+ */
 import type { Server as HttpServer } from 'node:http'
 import type { Socket } from 'node:net'
 import { addressKey } from './ip-address.ts'

@@ -3,7 +3,10 @@ export class BrokenInvariant extends Error {
   override readonly name = 'BrokenInvariant'
 }
 
-/** Throws `BrokenInvariant`, in production too. Do not use it to validate messages: a peer can send a bad one without any bug here. */
+/**
+ * Throws `BrokenInvariant`, in production too. Do not use it to validate messages: a peer can send a bad one without
+ * any bug here.
+ */
 export function assert(holds: boolean, fact: string): asserts holds {
   if (!holds) throw new BrokenInvariant(fact)
 }

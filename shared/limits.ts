@@ -1,4 +1,6 @@
-/** The version of this build. It is sent to other tabs only so that users can compare versions; no logic depends on it. */
+/**
+ * The version of this build. It is sent to other tabs only so that users can compare versions; no logic depends on it.
+ */
 export const BUILD = '0.5.0'
 
 /** Every limit and default in one table. Sizes in bytes, times in milliseconds, text in UTF-16 units. */
@@ -9,7 +11,9 @@ export const LIMITS = {
   /** How many history events other than edits a list retains, and how much replaced text. */
   historyEvents: 2_000,
   pastText: 64 * 1024,
-  /** How many open conflicts a list records, and how much text they may have. It also remembers this many closed ones. */
+  /**
+   * How many open conflicts a list records, and how much text they may have. It also remembers this many closed ones.
+   */
   conflicts: 1_000,
   conflictText: 256 * 1024,
   listName: 200,
@@ -48,7 +52,10 @@ export const LIMITS = {
   /** State checksums are compared once per this many entries. */
   checksumEvery: 1_000,
   journalRecordsBeforeRewrite: 1_000,
-  /** Maximum nesting of arrays and objects in a room's state. A snapshot wraps the state in more layers and is limited to 16. */
+  /**
+   * Maximum nesting of arrays and objects in a room's state. A snapshot wraps the state in more layers and is limited
+   * to 16.
+   */
   roomDepth: 10,
   /** How many entries that a snapshot covers stay in the log of a room. */
   roomTail: 10_000,
@@ -75,8 +82,8 @@ export const TIMES = {
   linkLost: 1_000,
   resend: 2_000,
   /**
-   * The delay before a new commit index is persisted on its own, and the minimum interval between such writes. An edit right after the
-   * commit would have to wait for that write, and the edit's own save includes the index anyway.
+   * The delay before a new commit index is persisted on its own, and the minimum interval between such writes. An edit
+   * right after the commit would have to wait for that write, and the edit's own save includes the index anyway.
    */
   commitHint: 50,
   commitHintPause: 1_000,
@@ -88,7 +95,9 @@ export const TIMES = {
 export const UNION_LEVEL = 3
 /** From this level on, users can claim an item (a take). */
 export const TAKE_LEVEL = 4
-/** From this level on, a list records the history of its items, and commands carry the time at which they were issued. */
+/**
+ * From this level on, a list records the history of its items, and commands carry the time at which they were issued.
+ */
 export const PAST_LEVEL = 4
 /** From this level on, the state machine checks the conditions of commands. Below it, their sender does. */
 export const CONDITION_LEVEL = 5
@@ -99,13 +108,24 @@ export const SECTION_LEVEL = 6
 /** From this level on, a list's link can be replaced. */
 export const REPLACE_LEVEL = 6
 /**
- * Level 2 added session expiry. Level 3 added unions, command ids on undos (which unions need), and merged edits. Level 4 added takes and
- * history. Level 5 added recorded conflicts and conditional commands. Level 6 added sections, sorting and clearing suggestions.
+ * Level 2 added session expiry. Level 3 added unions, command ids on undos (which unions need), and merged edits. Level
+ * 4 added takes and history. Level 5 added recorded conflicts and conditional commands. Level 6 added sections, sorting
+ * and clearing suggestions.
  */
 export const LEVELS = { min: 1, max: 6 } as const
-/** A list rises above this level only for a command that needs it, so that older builds can still join most lists (C32). */
+/**
+ * A list rises above this level only for a command that needs it, so that older builds can still join most lists (C32).
+ */
 export const EAGER_LEVEL = 4
 const DAY = 24 * 60 * 60 * 1_000
-/** From which level on client sessions expire, how many a list remembers, and the log time after which it forgets an unused one. */
+/**
+ * From which level on client sessions expire, how many a list remembers, and the log time after which it forgets an
+ * unused one.
+ */
 export const SESSIONS = { from: 2, count: 10_000, idle: 30 * DAY } as const
-export const REPLICA = { levels: LEVELS, eagerLevel: EAGER_LEVEL, checksumEvery: LIMITS.checksumEvery, sessions: SESSIONS } as const
+export const REPLICA = {
+  levels: LEVELS,
+  eagerLevel: EAGER_LEVEL,
+  checksumEvery: LIMITS.checksumEvery,
+  sessions: SESSIONS,
+} as const

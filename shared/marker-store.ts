@@ -1,6 +1,6 @@
 /**
- * The markers of replaced links that a signaling server holds (G26). Anyone can invent links and replace them, so each marker counts against
- * its source, and a full store evicts from the source that has most.
+ * The markers of replaced links that a signaling server holds (G26). Anyone can invent links and replace them, so each
+ * marker counts against its source, and a full store evicts from the source that has most.
  */
 import { idOfMarker, type LinkMarker } from './wire/link-marker.ts'
 
@@ -75,7 +75,10 @@ export class MarkerStore {
     if (stored !== undefined && stored !== known) for (const listener of this.#listeners) listener(stored)
   }
 
-  /** The marker moves to a source where it is safer. Otherwise a flooder could publish it first, to have it evicted with its junk. */
+  /**
+   * The marker moves to a source where it is safer. Otherwise a flooder could publish it first, to have it evicted with
+   * its junk.
+   */
   #renew(id: string, known: StoredMarker, source: string, at: number): void {
     if (this.#idsOf(source).length < this.#idsOf(known.source).indexOf(id)) {
       this.#delete(id)
@@ -89,7 +92,9 @@ export class MarkerStore {
   /** Evicts a source's newest marker, so that a flood does not even displace earlier markers from its own address. */
   #enforceLimits(source: string): void {
     const surplus = (): string | undefined => {
-      if (this.#idsOf(source).length <= this.#limits.perSource && this.#markers.size <= this.#limits.total) return undefined
+      if (this.#idsOf(source).length <= this.#limits.perSource && this.#markers.size <= this.#limits.total) {
+        return undefined
+      }
       const [largest = source] = this.#sourcesByCount.at(-1) ?? []
       return this.#idsOf(largest).at(-1)
     }

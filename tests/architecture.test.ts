@@ -1,4 +1,6 @@
-/** Checks the rules of the repository. Each rule is also tested with a violation in a small tree that is otherwise fine. */
+/**
+ * Checks the rules of the repository. Each rule is also tested with a violation in a small tree that is otherwise fine.
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -8,11 +10,15 @@ import { readTree } from './architecture/tree.ts'
 const root = join(import.meta.dirname, '..')
 const read = (path: string): string => readFileSync(join(root, path), 'utf8')
 
-test('the repository violates none of its rules for imports, globals, type names and file length', { timeout: 60_000 }, () => {
-  const tree = readTree(root)
-  expect(tree.size).toBeGreaterThan(20)
-  expect(findViolations(tree).join('\n')).toBe('')
-})
+test(
+  'the repository violates none of its rules for imports, globals, type names and file length',
+  { timeout: 60_000 },
+  () => {
+    const tree = readTree(root)
+    expect(tree.size).toBeGreaterThan(20)
+    expect(findViolations(tree).join('\n')).toBe('')
+  },
+)
 
 test('the architecture check reads every folder and file in the table of imports', () => {
   const tree = readTree(root)
@@ -22,17 +28,20 @@ test('the architecture check reads every folder and file in the table of imports
 })
 
 /** The violations in a tree with these files. */
-const inspect = (files: Readonly<Record<string, string>>): readonly string[] => findViolations(new Map(Object.entries(files)))
+const inspect = (files: Readonly<Record<string, string>>): readonly string[] =>
+  findViolations(new Map(Object.entries(files)))
 
 const FINE = {
   'shared/limits.ts': 'export const LIMITS = { items: 5_000 }',
   'shared/raft/types.ts': 'export type Term = number',
-  'shared/raft/step.ts': "import type { Term } from './types.ts'\nexport const step = (term: Term): Term => Math.max(term, 1)",
+  'shared/raft/step.ts':
+    "import type { Term } from './types.ts'\nexport const step = (term: Term): Term => Math.max(term, 1)",
   'shared/list/list.ts':
     "import { LIMITS } from '../limits.ts'\n/** A Date, said in a comment, setTimeout too. */\nexport const most = LIMITS.items",
   'shared/wire/keys.ts': "import { hkdf } from '@noble/hashes/hkdf.js'\nexport const derive = hkdf",
   'shared/wire/hash.ts': "import { sha256 } from '@noble/hashes/sha2.js'\nexport const hash = sha256",
-  'shared/host/ports.ts': "import type { Term } from '../raft/types.ts'\nexport interface Clock { now(): Promise<Term> }",
+  'shared/host/ports.ts':
+    "import type { Term } from '../raft/types.ts'\nexport interface Clock { now(): Promise<Term> }",
   'shared/supervisor/supervisor.ts':
     "import type { Clock } from '../host/ports.ts'\nexport const live = async (clock: Clock) => await clock.now()",
   'server/main.ts':
@@ -42,7 +51,8 @@ const FINE = {
   'client/view.ts': 'export interface View { readonly title: string }',
   'client/ui/App.svelte':
     "<script lang=\"ts\">\n  import { onMount } from 'svelte'\n  import type { View } from '../view.ts'\n  let { view }: { view: View } = $props()\n</script>\n<p>import './x.ts'</p>",
-  'client/main.ts': "import { mount } from 'svelte'\nimport App from './ui/App.svelte'\nimport './ui/flotilla.css'\nmount(App, {})",
+  'client/main.ts':
+    "import { mount } from 'svelte'\nimport App from './ui/App.svelte'\nimport './ui/flotilla.css'\nmount(App, {})",
 }
 
 test('the architecture check reports nothing for a tree that follows the rules', () => {
@@ -58,31 +68,95 @@ test('the architecture check reports two exported types with the same name', () 
 describe('imports', () => {
   test.each([
     ['shared/raft/log.ts', "import { LIMITS } from '../limits.ts'", 'shared/raft may not import shared/limits.ts'],
-    ['shared/raft/log.ts', "import type { Clock } from '../host/ports.ts'", 'shared/raft may not import shared/host/ports.ts'],
+    [
+      'shared/raft/log.ts',
+      "import type { Clock } from '../host/ports.ts'",
+      'shared/raft may not import shared/host/ports.ts',
+    ],
     ['shared/raft/log.ts', "export * from '../list/list.ts'", 'shared/raft may not import shared/list/list.ts'],
-    ['shared/raft/log.ts', "export type A = import('../list/list.ts').A", 'shared/raft may not import shared/list/list.ts'],
+    [
+      'shared/raft/log.ts',
+      "export type A = import('../list/list.ts').A",
+      'shared/raft may not import shared/list/list.ts',
+    ],
     ['shared/raft/log.ts', "import { encode } from '@msgpack/msgpack'", 'shared/raft may not import @msgpack/msgpack'],
-    ['shared/list/text.ts', "import type { Term } from '../raft/types.ts'", 'shared/list may not import shared/raft/types.ts'],
-    ['shared/replica/replica.ts', "import { most } from '../list/list.ts'", 'shared/replica may not import shared/list/list.ts'],
-    ['shared/wire/codec.ts', "import type { Clock } from '../host/ports.ts'", 'shared/wire may not import shared/host/ports.ts'],
+    [
+      'shared/list/text.ts',
+      "import type { Term } from '../raft/types.ts'",
+      'shared/list may not import shared/raft/types.ts',
+    ],
+    [
+      'shared/replica/replica.ts',
+      "import { most } from '../list/list.ts'",
+      'shared/replica may not import shared/list/list.ts',
+    ],
+    [
+      'shared/wire/codec.ts',
+      "import type { Clock } from '../host/ports.ts'",
+      'shared/wire may not import shared/host/ports.ts',
+    ],
     [
       'shared/host/host.ts',
       "import { live } from '../supervisor/supervisor.ts'",
       'shared/host may not import shared/supervisor/supervisor.ts',
     ],
-    ['shared/supervisor/start.ts', "import { run } from '../sim/run.ts'", 'shared/supervisor may not import shared/sim/run.ts'],
-    ['shared/sim/sim.ts', "import { tab } from '../../client/tab/tab.ts'", 'shared/sim may not import client/tab/tab.ts'],
-    ['shared/signaling.ts', "import type { Term } from './raft/types.ts'", 'shared/signaling.ts may not import shared/raft/types.ts'],
-    ['server/rooms.ts', "import { peer } from '../client/network/mesh.ts'", 'server may not import client/network/mesh.ts'],
+    [
+      'shared/supervisor/start.ts',
+      "import { run } from '../sim/run.ts'",
+      'shared/supervisor may not import shared/sim/run.ts',
+    ],
+    [
+      'shared/sim/sim.ts',
+      "import { tab } from '../../client/tab/tab.ts'",
+      'shared/sim may not import client/tab/tab.ts',
+    ],
+    [
+      'shared/signaling.ts',
+      "import type { Term } from './raft/types.ts'",
+      'shared/signaling.ts may not import shared/raft/types.ts',
+    ],
+    [
+      'server/rooms.ts',
+      "import { peer } from '../client/network/mesh.ts'",
+      'server may not import client/network/mesh.ts',
+    ],
     ['client/network/link.ts', "await import('../../server/main.ts')", 'client/network may not import server/main.ts'],
-    ['client/network/link.ts', "import { tab } from '../tab/tab.ts'", 'client/network may not import client/tab/tab.ts'],
-    ['client/storage/journal.ts', "import { peer } from '../network/mesh.ts'", 'client/storage may not import client/network/mesh.ts'],
+    [
+      'client/network/link.ts',
+      "import { tab } from '../tab/tab.ts'",
+      'client/network may not import client/tab/tab.ts',
+    ],
+    [
+      'client/storage/journal.ts',
+      "import { peer } from '../network/mesh.ts'",
+      'client/storage may not import client/network/mesh.ts',
+    ],
     ['client/storage/journal.ts', "import { readFileSync } from 'node:fs'", 'client/storage may not import node:'],
-    ['client/tab/clock.ts', "new Worker(new URL('../state/wake.ts', import.meta.url))", 'client/tab may not import client/state/wake.ts'],
-    ['client/tab/clock.ts', "import Wake from '../state/wake.ts?worker'", 'client/tab may not import client/state/wake.ts'],
-    ['client/state/cluster.ts', "import { peer } from '../network/mesh.ts'", 'client/state may not import client/network/mesh.ts'],
-    ['client/state/cluster.ts', "import type { Host } from '../../shared/host/host.ts'", 'client/state may not import shared/host/host.ts'],
-    ['client/state/cluster.ts', "import App from '../ui/App.svelte'", 'client/state may not import client/ui/App.svelte'],
+    [
+      'client/tab/clock.ts',
+      "new Worker(new URL('../state/wake.ts', import.meta.url))",
+      'client/tab may not import client/state/wake.ts',
+    ],
+    [
+      'client/tab/clock.ts',
+      "import Wake from '../state/wake.ts?worker'",
+      'client/tab may not import client/state/wake.ts',
+    ],
+    [
+      'client/state/cluster.ts',
+      "import { peer } from '../network/mesh.ts'",
+      'client/state may not import client/network/mesh.ts',
+    ],
+    [
+      'client/state/cluster.ts',
+      "import type { Host } from '../../shared/host/host.ts'",
+      'client/state may not import shared/host/host.ts',
+    ],
+    [
+      'client/state/cluster.ts',
+      "import App from '../ui/App.svelte'",
+      'client/state may not import client/ui/App.svelte',
+    ],
     [
       'client/ui/Row.svelte',
       '<script lang="ts">\n  import { tab } from \'../tab/tab.ts\'\n</script>',
@@ -93,19 +167,32 @@ describe('imports', () => {
       "<script>\n  import { LIMITS } from '../../shared/limits.ts'\n</script>",
       'client/ui may not import shared/limits.ts',
     ],
-    ['server/keeper/keeper.ts', "import { host } from '../../library/host.ts'", 'server/keeper may not import library/host.ts'],
-    ['server/rooms.ts', "import { scene } from '../tests/support/scene.ts'", 'server may not import tests/support/scene.ts'],
+    [
+      'server/keeper/keeper.ts',
+      "import { host } from '../../library/host.ts'",
+      'server/keeper may not import library/host.ts',
+    ],
+    [
+      'server/rooms.ts',
+      "import { scene } from '../tests/support/scene.ts'",
+      'server may not import tests/support/scene.ts',
+    ],
   ])('reports a forbidden import in %s: %s', (path, text, expected) => {
     const line = path.endsWith('.svelte') ? 2 : 1
     expect(inspect({ ...FINE, [path]: text })).toContain(`${path}:${line}: ${expected}`)
   })
 
   test('reports a file that the table of imports does not cover', () => {
-    expect(inspect({ ...FINE, 'shared/misc/odd.ts': '' })).toEqual(['shared/misc/odd.ts: has no place in the table of imports'])
+    expect(inspect({ ...FINE, 'shared/misc/odd.ts': '' })).toEqual([
+      'shared/misc/odd.ts: has no place in the table of imports',
+    ])
   })
 
   test('reports a package that two files import', () => {
-    const found = inspect({ ...FINE, 'client/network/link.ts': "import type Peer from 'simple-peer'\nexport type P = Peer" })
+    const found = inspect({
+      ...FINE,
+      'client/network/link.ts': "import type Peer from 'simple-peer'\nexport type P = Peer",
+    })
     expect(found).toEqual(['client/network/mesh.ts, client/network/link.ts: only one file may import simple-peer'])
   })
 
@@ -116,7 +203,9 @@ describe('imports', () => {
       'shared/raft/b.ts': "import { c } from './c.ts'\nexport type B = typeof c",
       'shared/raft/c.ts': "import type { A } from './a.ts'\nexport const c: A | null = null",
     })
-    expect(found).toEqual(['shared/raft/a.ts -> shared/raft/b.ts -> shared/raft/c.ts -> shared/raft/a.ts: a cycle of imports'])
+    expect(found).toEqual([
+      'shared/raft/a.ts -> shared/raft/b.ts -> shared/raft/c.ts -> shared/raft/a.ts: a cycle of imports',
+    ])
   })
 })
 
@@ -155,10 +244,13 @@ describe('banned globals and keywords', () => {
 })
 
 describe('files', () => {
-  test.each(['shared/raft/long.ts', 'client/ui/Long.svelte', 'scripts/long.mjs'])('reports %s when it has more than 700 lines', (path) => {
-    expect(inspect({ ...FINE, [path]: '\n'.repeat(700) })).toEqual([])
-    expect(inspect({ ...FINE, [path]: '\n'.repeat(701) })).toEqual([`${path}: 701 lines, more than 700`])
-  })
+  test.each(['shared/raft/long.ts', 'client/ui/Long.svelte', 'scripts/long.mjs'])(
+    'reports %s when it has more than 700 lines',
+    (path) => {
+      expect(inspect({ ...FINE, [path]: '\n'.repeat(700) })).toEqual([])
+      expect(inspect({ ...FINE, [path]: '\n'.repeat(701) })).toEqual([`${path}: 701 lines, more than 700`])
+    },
+  )
 
   test('does not limit the length of a test file', () => {
     expect(inspect({ ...FINE, 'tests/raft/long.test.ts': '\n'.repeat(2_000) })).toEqual([])

@@ -65,19 +65,31 @@ test('the page and the README say when figures come from different runs, even of
     crashes: measured({ handoff_ms_p50: 1 }, OLDER),
   }
   expect(withResults(EMPTY_PAGE, results)).toContain('- Flotilla 1.0.0 on 2030-01-01, with a phone: `crashes`')
-  expect(withFigures(EMPTY_PAGE, results)).toContain('3 runs of Flotilla 1.1.0 on 2030-02-03 and Flotilla 1.0.0 on 2030-01-01')
+  expect(withFigures(EMPTY_PAGE, results)).toContain(
+    '3 runs of Flotilla 1.1.0 on 2030-02-03 and Flotilla 1.0.0 on 2030-01-01',
+  )
 })
 
 test.each<[string, Figures, readonly string[]]>([
   ['ignores a time that grew by less than a fifth', { open_50k_ms: 119 }, []],
   ['reports a time that grew by more', { open_50k_ms: 121 }, ['121 ms, was 100 ms']],
   ['ignores a time that doubled like its peer', { room_join_ms: 200, room_join_yjs_ms: 100 }, []],
-  ['reports a time that fell behind its peer', { room_join_yjs_ms: 25 }, ['100 ms (y-webrtc: 25 ms), was 100 ms (y-webrtc: 50 ms)']],
+  [
+    'reports a time that fell behind its peer',
+    { room_join_yjs_ms: 25 },
+    ['100 ms (y-webrtc: 25 ms), was 100 ms (y-webrtc: 50 ms)'],
+  ],
   ['ignores a rate that rose', { core_commits_per_s: 200 }, []],
   ['reports a rate that fell', { core_commits_per_s: 70 }, ['70, was 100']],
   ['reports a count that was zero', { join_elections_full: 1 }, ['1, was 0']],
 ])('the comparison with stored figures %s', (_, changes, expected) => {
-  const before = { open_50k_ms: 100, room_join_ms: 100, room_join_yjs_ms: 50, core_commits_per_s: 100, join_elections_full: 0 }
+  const before = {
+    open_50k_ms: 100,
+    room_join_ms: 100,
+    room_join_yjs_ms: 50,
+    core_commits_per_s: 100,
+    join_elections_full: 0,
+  }
   const lines = regressions({ tabs: measured(before) }, { tabs: measured({ ...before, ...changes }) })
   expect(lines).toEqual(expected.map((text) => expect.stringContaining(text)))
 })

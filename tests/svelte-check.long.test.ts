@@ -1,6 +1,6 @@
 /**
- * Tests that svelte-check still reports errors, because it has been silent after an upgrade. The planted errors are in places that only
- * it checks.
+ * Tests that svelte-check still reports errors, because it has been silent after an upgrade. The planted errors are in
+ * places that only it checks.
  */
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -25,7 +25,10 @@ test(
   { timeout: 60_000 },
   () => {
     const compilerOptions = { lib: ['ES2023', 'DOM'], types: ['svelte'] }
-    writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ extends: '../../tsconfig.base.json', compilerOptions, include: ['.'] }))
+    writeFileSync(
+      join(folder, 'tsconfig.json'),
+      JSON.stringify({ extends: '../../tsconfig.base.json', compilerOptions, include: ['.'] }),
+    )
     for (const [name, text] of Object.entries(PLANTED)) writeFileSync(join(folder, name), text)
 
     const program = join(root, 'node_modules', 'svelte-check', 'bin', 'svelte-check')

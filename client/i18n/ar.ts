@@ -1,6 +1,6 @@
 /**
- * All texts of the page in Arabic. Nouns of action stand where a verb would have to say whether somebody is a man or a woman: "تم الحذف"
- * instead of "he deleted" or "she deleted".
+ * All texts of the page in Arabic. Nouns of action stand where a verb would have to say whether somebody is a man or a
+ * woman: "تم الحذف" instead of "he deleted" or "she deleted".
  */
 import type { Texts } from './en.ts'
 import { localeFormat, pluralRules } from './format.ts'
@@ -9,12 +9,22 @@ const format = localeFormat('ar')
 const { number, list } = format
 const plural = pluralRules<'zero' | 'one' | 'two' | 'few' | 'many'>('ar')
 
-/** A counted noun in its six forms. That for two is another one after a preposition or a noun, so there is a second list. */
+/**
+ * A counted noun in its six forms. That for two is another one after a preposition or a noun, so there is a second
+ * list.
+ */
 type Noun = readonly [zero: string, one: string, two: string, few: string, many: string, other: string]
 const counted =
   ([zero, one, two, few, many, other]: Noun) =>
   (n: number): string =>
-    plural(n, { zero, one, two, few: `${number(n)} ${few}`, many: `${number(n)} ${many}`, other: `${number(n)} ${other}` })
+    plural(n, {
+      zero,
+      one,
+      two,
+      few: `${number(n)} ${few}`,
+      many: `${number(n)} ${many}`,
+      other: `${number(n)} ${other}`,
+    })
 
 const items = counted(['لا عناصر', 'عنصر واحد', 'عنصران', 'عناصر', 'عنصرًا', 'عنصر'])
 const ofItems = counted(['0 عناصر', 'عنصر واحد', 'عنصرين', 'عناصر', 'عنصرًا', 'عنصر'])
@@ -30,8 +40,18 @@ const ofLetters = counted(['0 أحرف', 'حرف واحد', 'حرفين', 'أح�
 const ofTabs = (there: number, n: number, hasOthers = false): string =>
   `${number(there)} من ${ofAllTabs(n)}${hasOthers ? ' لها حق التصويت' : ''}`
 
-const DEVICES: Readonly<Record<string, string>> = { phone: 'هاتف', tablet: 'جهاز لوحي', computer: 'كمبيوتر', server: 'خادم', tab: 'تبويب' }
-const THIS: Readonly<Record<string, string>> = { phone: 'هذا الهاتف', tablet: 'هذا الجهاز اللوحي', computer: 'هذا الكمبيوتر' }
+const DEVICES: Readonly<Record<string, string>> = {
+  phone: 'هاتف',
+  tablet: 'جهاز لوحي',
+  computer: 'كمبيوتر',
+  server: 'خادم',
+  tab: 'تبويب',
+}
+const THIS: Readonly<Record<string, string>> = {
+  phone: 'هذا الهاتف',
+  tablet: 'هذا الجهاز اللوحي',
+  computer: 'هذا الكمبيوتر',
+}
 const thisDevice = (device: string | null): string => THIS[device ?? ''] ?? 'هذا المتصفح'
 
 const DID = {
@@ -95,7 +115,8 @@ export const ar: Texts = {
     scanWithPhone: 'وجّه كاميرا هاتف إلى هذا الرمز لتظهر القائمة فيه.',
     certificateWarning:
       'يجب أن يكون الهاتف على الشبكة نفسها، وسيحذّر من أن الاتصال ليس خاصًا. هذا متوقع هنا: اضغط «إعدادات متقدمة» أو «إظهار التفاصيل» ثم تابع، ولكن فقط على شبكة موثوقة.',
-    certificateWarningInMessage: '(يُفتح على شبكة Wi-Fi نفسها فقط. سيحذّر المتصفح من أن الاتصال ليس خاصًا: اضغط «إعدادات متقدمة» أو «إظهار التفاصيل» ثم تابع.)',
+    certificateWarningInMessage:
+      '(يُفتح على شبكة Wi-Fi نفسها فقط. سيحذّر المتصفح من أن الاتصال ليس خاصًا: اضغط «إعدادات متقدمة» أو «إظهار التفاصيل» ثم تابع.)',
     ifThatDoesNotOpen: 'إذا لم يُفتح ذلك:',
     openByHttps: 'فتح عبر https',
     enlarge: 'عرض بحجم كبير',
@@ -164,7 +185,8 @@ export const ar: Texts = {
     waiting: 'لا أحد هنا بهذه القائمة الآن',
     waitingMore: 'يمكن طلب فتحها ممن لديهم القائمة، مع ترك هذا التبويب مفتوحًا: ستصل القائمة تلقائيًا.',
     unreachable: 'يوجد شخص هنا، لكن الشبكات تمنع الاتصال',
-    unreachableHelp: 'جارٍ تجربة اتصال غير مباشر. قد يفيد استخدام شبكة Wi-Fi نفسها، أو إيقاف VPN، أو السماح بـ WebRTC في إعدادات المتصفح.',
+    unreachableHelp:
+      'جارٍ تجربة اتصال غير مباشر. قد يفيد استخدام شبكة Wi-Fi نفسها، أو إيقاف VPN، أو السماح بـ WebRTC في إعدادات المتصفح.',
     notDirect: 'ليس لدى الجميع اتصال مباشر بهذا التبويب.',
     unreachableMore: 'عند ترك هذا التبويب مفتوحًا، يتصل تلقائيًا حالما يمكن ذلك.',
     older: 'يوجد شخص هنا بإصدار أقدم',
@@ -175,8 +197,10 @@ export const ar: Texts = {
     noServerMore:
       'يمكن التحقق من الاتصال وترك هذا التبويب مفتوحًا: تصل القائمة تلقائيًا حالما يتوفر الاتصال. وإن طال الأمر، فيمكن سؤال من يدير هذه الصفحة.',
     noWebRtc: 'لا يمكن لهذا المتصفح الوصول إلى الآخرين',
-    noWebRtcMore: 'لا يوجد فيه WebRTC، أو أنه متوقف في الإعدادات. يمكن السماح به ثم إعادة التحميل، أو فتح الرابط في متصفح آخر.',
-    otherAddresses: 'لدى Flotilla على هذا الكمبيوتر عدة عناوين، ويحفظ المتصفح قوائم كل عنوان على حدة. قد تكون هذه القائمة هنا:',
+    noWebRtcMore:
+      'لا يوجد فيه WebRTC، أو أنه متوقف في الإعدادات. يمكن السماح به ثم إعادة التحميل، أو فتح الرابط في متصفح آخر.',
+    otherAddresses:
+      'لدى Flotilla على هذا الكمبيوتر عدة عناوين، ويحفظ المتصفح قوائم كل عنوان على حدة. قد تكون هذه القائمة هنا:',
     copyReminder: 'نسخ تذكير لإرساله',
     goToMyLists: 'إلى قوائمي',
     copying: 'جارٍ نسخ القائمة',
@@ -205,7 +229,12 @@ export const ar: Texts = {
 
   counted: { item: items, line: lines },
 
-  when: { today: (time) => `اليوم ${time}`, yesterday: 'أمس', weekday: (day) => `يوم ${day}`, date: (date) => `في ${date}` },
+  when: {
+    today: (time) => `اليوم ${time}`,
+    yesterday: 'أمس',
+    weekday: (day) => `يوم ${day}`,
+    date: (date) => `في ${date}`,
+  },
   since: { today: (time) => `الساعة ${time}`, yesterday: 'أمس', weekday: (day) => `يوم ${day}`, date: (date) => date },
 
   flags: {
@@ -383,7 +412,8 @@ export const ar: Texts = {
   replaceLink: {
     action: 'استبدال الرابط',
     question: 'استبدال الرابط؟',
-    effect: 'تستمر القائمة برابط جديد، مع عناصرها وسجلها. الرابط القديم لا يفتحها، لذا يلزم إرسال الجديد فورًا إلى كل من سيبقى.',
+    effect:
+      'تستمر القائمة برابط جديد، مع عناصرها وسجلها. الرابط القديم لا يفتحها، لذا يلزم إرسال الجديد فورًا إلى كل من سيبقى.',
     oldPages:
       'تصبح صفحات الرابط القديم للقراءة فقط عندما يُبلغها الخادم أو جهاز آخر. حتى ذلك الحين، يمكن لمن لديه الرابط القديم قراءة ما يُكتب فيها. ولا تصل تلك التغييرات إلى القائمة الجديدة إلا إذا أجراها أو قبلها شخص لديه الرابط الجديد.',
     limit: 'يحتفظ الآخرون بما سبق أن رأوه، ومنه النسخة التي على أجهزتهم.',
@@ -445,7 +475,8 @@ export const ar: Texts = {
     toEdit: (who) => `التعديل يحتاج إلى ${who}، أو إلى المتابعة بلا انتظار.`,
     disconnected: (who) => `بلا اتصال: ${who}`,
     lastSeen: (who, _devices, when) => `${who}: آخر اتصال ${when}`,
-    goesToThem: (edits) => `${edits === 0 ? 'تغييراتك القادمة محفوظة' : `لك هنا ${changes(edits)}`}، والإرسال عند عودة الاتصال.`,
+    goesToThem: (edits) =>
+      `${edits === 0 ? 'تغييراتك القادمة محفوظة' : `لك هنا ${changes(edits)}`}، والإرسال عند عودة الاتصال.`,
     yourCopy: (when) => `نسختك، آخر تغيير ${when}`,
     mayHaveNewer: (who) => `قد توجد تغييرات أحدث لدى ${who}، وتصل عند فتح القائمة في الوقت نفسه`,
     waits: (who) => `في انتظار ${who}`,
@@ -527,21 +558,24 @@ export const ar: Texts = {
   everything: {
     save: 'حفظ نسخة من كل شيء',
     whatItHas: 'ملف نصي واحد فيه كل قوائم هذا المتصفح، للقراءة أو الطباعة أو الاستيراد من جديد. لا يحتوي على روابط.',
-    importedAsNew: 'تعود كل قائمة كقائمة جديدة لا توجد إلا في هذا المتصفح إلى أن تتم مشاركتها. أما القوائم الموجودة هنا فتبقى كما هي.',
+    importedAsNew:
+      'تعود كل قائمة كقائمة جديدة لا توجد إلا في هذا المتصفح إلى أن تتم مشاركتها. أما القوائم الموجودة هنا فتبقى كما هي.',
     saveNow: 'حفظ',
     notIn: (lists) => `غير موجود في النسخة: ${lists}. يمكن فتح ما ينقص وحفظ نسخة من صفحته.`,
     create: (n) => `إنشاء ${lists(n)}`,
   },
   importFailures: {
     'too-large': 'الحجم كبير جدًا. الحد الأقصى للاستيراد الواحد 20 ميغابايت بعد فك الضغط ودون الصور.',
-    tooManyLines: (max) => `الأسطر كثيرة جدًا. الحد الأقصى للاستيراد الواحد ${number(max)} سطر. يمكن استيراد القوائم على دفعات.`,
+    tooManyLines: (max) =>
+      `الأسطر كثيرة جدًا. الحد الأقصى للاستيراد الواحد ${number(max)} سطر. يمكن استيراد القوائم على دفعات.`,
     failed: 'تعذّرت القراءة. يمكن إعادة المحاولة، أو نسخ القائمة ولصقها هنا.',
     damaged: 'هذا الملف تالف أو غير مكتمل. يُرجى تنزيله أو تصديره من جديد.',
     workbook: 'لا يقرأ هذا الملف إلا البرنامج الذي أنشأه. يمكن فتحه هناك ونسخ القائمة ثم لصقها هنا.',
     unreadable: 'هذا الملف ليس نصًا.',
     picture: 'هذه صورة. لا يمكن قراءة قائمة إلا من نص.',
     code: 'هذه شيفرة برنامج وليست قائمة.',
-    format: (name) => `هذا ملف ${name} ولم يُعثر فيه على قائمة. يمكن حفظ القائمة نصًا أو بصيغة CSV في برنامجها ثم اختيار ذلك الملف.`,
+    format: (name) =>
+      `هذا ملف ${name} ولم يُعثر فيه على قائمة. يمكن حفظ القائمة نصًا أو بصيغة CSV في برنامجها ثم اختيار ذلك الملف.`,
   },
 
   items: {
@@ -635,7 +669,8 @@ export const ar: Texts = {
     sorted: 'تم الترتيب أبجديًا',
     'already-sorted': 'القائمة مرتبة بالفعل',
     deletedHeading: (text) => `تم حذف العنوان «${text}» وبقيت عناصره`,
-    'older-member': 'يستخدم شخص في هذه القائمة إصدارًا أقدم. تعمل الأقسام والترتيب ومسح الاقتراحات بعد إعادة تحميل الصفحة لديه',
+    'older-member':
+      'يستخدم شخص في هذه القائمة إصدارًا أقدم. تعمل الأقسام والترتيب ومسح الاقتراحات بعد إعادة تحميل الصفحة لديه',
     'nothing-to-undo': 'لا شيء للتراجع عنه',
     'nothing-to-redo': 'لا شيء لإعادته',
     untickedNamed: (texts) => `تمت إزالة علامة ${texts}`,
@@ -658,11 +693,16 @@ export const ar: Texts = {
     madeBy: (parts) => parts.map(({ did, who }) => `${DID[did]}: ${who ?? 'أنت'}`).join('، '),
     sum: (since, people) => {
       const describe = ([did, n]: readonly [keyof typeof DID, number]): string =>
-        did === 'renamed' ? 'تغيير اسم القائمة' : did === 'sorted' ? 'ترتيب القائمة' : `${VERBAL_NOUNS[did]} ${ofItems(n)}`
+        did === 'renamed'
+          ? 'تغيير اسم القائمة'
+          : did === 'sorted'
+            ? 'ترتيب القائمة'
+            : `${VERBAL_NOUNS[did]} ${ofItems(n)}`
       return `منذ ${since}: ${people.map(({ who, did }) => `${list(did.map(describe), 'and')} (${who ?? 'شخص ما'})`).join('، ')}`
     },
     changes: (since, n, names) => `منذ ${since}: ${changes(n)}${names === '' ? '' : ` (${names})`}`,
-    announcement: (who, did, what) => `${who ?? 'أنت'}: ${VERBAL_NOUNS[did]} ${did === 'renamed' ? `القائمة إلى ${what}` : what}.`,
+    announcement: (who, did, what) =>
+      `${who ?? 'أنت'}: ${VERBAL_NOUNS[did]} ${did === 'renamed' ? `القائمة إلى ${what}` : what}.`,
     theList: 'القائمة',
     editsAgreed: (edits) => `تم تأكيد ${ofChanges(edits)}.`,
   },
@@ -689,7 +729,8 @@ export const ar: Texts = {
         many: `في انتظار ${number(n)} تبويبًا آخر`,
         other: `في انتظار ${number(n)} تبويب آخر`,
       }),
-    keptUntil: (edits) => `${edits === 0 ? 'تغييراتك محفوظة هنا' : `محفوظ لك هنا ${changes(edits)}`} إلى أن تُفتح القائمة هناك أيضًا.`,
+    keptUntil: (edits) =>
+      `${edits === 0 ? 'تغييراتك محفوظة هنا' : `محفوظ لك هنا ${changes(edits)}`} إلى أن تُفتح القائمة هناك أيضًا.`,
     askThem: 'يمكن طلب فتح القائمة من الآخرين.',
     readOnly: 'للقراءة فقط حاليًا',
     toEdit: (who) => `للتعديل، يلزم أن تكون القائمة مفتوحة لدى ${who} أيضًا.`,
@@ -698,7 +739,10 @@ export const ar: Texts = {
     noWebRtc: 'لا يوجد فيه WebRTC، أو أنه متوقف في الإعدادات.',
     kept: 'تغييراتك محفوظة هنا.',
     held: 'تضيع التغييرات غير المرسلة عند إغلاق هذا التبويب.',
-    guest: ['تنسى هذه الصفحة القائمة عند إغلاقها', 'تضيع التغييرات التي لم تصل إلى أحد حتى ذلك الوقت: العنوان ليس https.'],
+    guest: [
+      'تنسى هذه الصفحة القائمة عند إغلاقها',
+      'تضيع التغييرات التي لم تصل إلى أحد حتى ذلك الوقت: العنوان ليس https.',
+    ],
     noStorage: [
       'يتعذّر الحفظ في هذا المتصفح الآن',
       'ما حُفظ من قبل آمن. تبقى التغييرات الجديدة ما دام هذا التبويب مفتوحًا فقط. إذا استمر ذلك، يُنصح بحفظ نسخة ثم إعادة التحميل.',
@@ -732,7 +776,8 @@ export const ar: Texts = {
     off: 'لا يوجد WebRTC في هذا المتصفح، أو أنه متوقف في الإعدادات.',
     hidden: 'يخفي هذا المتصفح عنوانه على الشبكة. قد يكون السبب إعداد خصوصية أو إضافة أو VPN.',
     udp: (server) => `لا تصل إجابة عبر UDP من ${server}. ربما يحجبها جدار حماية.`,
-    turnRefused: (server) => `يرفض خادم TURN (${server}) اسم المستخدم أو كلمة المرور. يمكن لمن يدير هذه الصفحة تصحيحهما.`,
+    turnRefused: (server) =>
+      `يرفض خادم TURN (${server}) اسم المستخدم أو كلمة المرور. يمكن لمن يدير هذه الصفحة تصحيحهما.`,
     turnAway: (server) => `خادم TURN (${server}) لا يستجيب، أو يرفض كلمة المرور.`,
   },
 

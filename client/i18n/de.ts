@@ -21,9 +21,16 @@ const YOURS = 'ein anderer Tab von dir'
 /** After "auf", "ohne" and "über". Other names of devices keep their form. */
 const accusative = (who: string): string => who.replace(YOURS, 'einen anderen Tab von dir')
 
-const DEVICES: Readonly<Record<string, string>> = { phone: 'Handy', tablet: 'Tablet', computer: 'Computer', server: 'Server', tab: 'Tab' }
+const DEVICES: Readonly<Record<string, string>> = {
+  phone: 'Handy',
+  tablet: 'Tablet',
+  computer: 'Computer',
+  server: 'Server',
+  tab: 'Tab',
+}
 const isNeuter = (device: string | null): boolean => device === 'phone' || device === 'tablet'
-const thisDevice = (device: string | null): string => `${isNeuter(device) ? 'dieses' : 'dieser'} ${DEVICES[device ?? ''] ?? 'Browser'}`
+const thisDevice = (device: string | null): string =>
+  `${isNeuter(device) ? 'dieses' : 'dieser'} ${DEVICES[device ?? ''] ?? 'Browser'}`
 const withoutThis = (device: string | null): string =>
   `ohne ${isNeuter(device) ? 'dieses' : 'diesen'} ${DEVICES[device ?? ''] ?? 'Browser'}`
 
@@ -40,9 +47,15 @@ const DID = {
   returned: 'wieder freigegeben',
   restored: 'wiederhergestellt',
 } as const
-const ROLES = { leader: 'der Leader', candidate: 'ein Kandidat', follower: 'ein Follower', learner: 'ein Learner' } as const
+const ROLES = {
+  leader: 'der Leader',
+  candidate: 'ein Kandidat',
+  follower: 'ein Follower',
+  learner: 'ein Learner',
+} as const
 
-const doneOnes = (n: number): string => plural(n, { one: '1 erledigten Eintrag', other: `${number(n)} erledigte Einträge` })
+const doneOnes = (n: number): string =>
+  plural(n, { one: '1 erledigten Eintrag', other: `${number(n)} erledigte Einträge` })
 
 export const de: Texts = {
   format,
@@ -72,7 +85,8 @@ export const de: Texts = {
     notCopied: 'Kopieren fehlgeschlagen. Markiere den Link und kopiere ihn selbst',
     openAnotherTab: 'Noch einen Tab öffnen',
     send: 'Senden…',
-    whoeverHasTheLink: 'Wer den Link hat, hat die Liste. Alles nach dem # bleibt im Browser: Kein Server bekommt es je zu lesen.',
+    whoeverHasTheLink:
+      'Wer den Link hat, hat die Liste. Alles nach dem # bleibt im Browser: Kein Server bekommt es je zu lesen.',
     scanWithPhone: 'Scanne den Code mit einem Handy, um die Liste zu öffnen.',
     certificateWarning:
       'Das Handy muss im selben Netz sein und wird warnen, dass die Verbindung nicht privat ist. Das ist hier normal: Tippe auf „Erweitert“ oder „Details einblenden“ und mach weiter, aber nur in einem Netz, dem du vertraust.',
@@ -113,7 +127,8 @@ export const de: Texts = {
     doneAtEnd: 'Erledigtes ans Ende',
     keepScreenOn: 'Bildschirm anlassen',
     notifyMe: 'Bei neuen Einträgen benachrichtigen',
-    notificationsBlocked: 'Dieser Browser blockiert Benachrichtigungen. Erlaube sie in seinen Einstellungen für diese Website.',
+    notificationsBlocked:
+      'Dieser Browser blockiert Benachrichtigungen. Erlaube sie in seinen Einstellungen für diese Website.',
     newItems: (n) => (n === 1 ? '1 neuer Eintrag' : `${number(n)} neue Einträge`),
     moveUp: 'Nach oben',
     moveDown: 'Nach unten',
@@ -137,14 +152,17 @@ export const de: Texts = {
     open: 'Öffnen',
     listsHere: 'Listen in diesem Browser',
     whatItIs: 'Eine Liste zum Teilen',
-    sentence: 'Kein Konto. Eine Liste wird in den Browsern gespeichert, die sie öffnen, und auf dem Server nur, wenn du das wählst.',
+    sentence:
+      'Kein Konto. Eine Liste wird in den Browsern gespeichert, die sie öffnen, und auf dem Server nur, wenn du das wählst.',
     seeHowTabsAgree: 'Sieh, wie Tabs sich einigen',
-    whatPracticeShows: 'Fünf Tabs wählen einen Leader. Stoppe ihn oder trenne das Netz und sieh, was mit einer Liste passiert.',
+    whatPracticeShows:
+      'Fünf Tabs wählen einen Leader. Stoppe ihn oder trenne das Netz und sieh, was mit einer Liste passiert.',
     forDevelopers: 'Für Entwickler: Beispiel-Apps',
     onlyThisBrowser: 'nur dieser Browser',
     looking: 'Suche jemanden, der diese Liste hat',
     waiting: 'Gerade ist niemand mit dieser Liste da',
-    waitingMore: 'Bitte jemanden mit dieser Liste, sie zu öffnen, und lass diesen Tab offen: Die Liste wird dann automatisch geladen.',
+    waitingMore:
+      'Bitte jemanden mit dieser Liste, sie zu öffnen, und lass diesen Tab offen: Die Liste wird dann automatisch geladen.',
     unreachable: 'Jemand ist da, aber nicht erreichbar',
     unreachableHelp:
       'Eine indirekte Verbindung wird versucht. Vielleicht hilft es, dasselbe WLAN zu nutzen, ein VPN auszuschalten oder WebRTC im Browser zu erlauben.',
@@ -153,7 +171,8 @@ export const de: Texts = {
     older: 'Jemand ist mit einer älteren Version da',
     olderMore: 'Die Person wird gebeten, neu zu laden. Lass diesen Tab offen: Er verbindet sich danach automatisch.',
     full: 'Zu viele Tabs haben diese Liste offen',
-    fullMore: 'Höchstens 64 können mitmachen. Lass diesen Tab offen: Er verbindet sich automatisch, sobald einer davon geschlossen wird.',
+    fullMore:
+      'Höchstens 64 können mitmachen. Lass diesen Tab offen: Er verbindet sich automatisch, sobald einer davon geschlossen wird.',
     noServer: 'Die anderen sind gerade nicht erreichbar',
     noServerMore:
       'Prüf deine Verbindung und lass diesen Tab offen: Die Liste wird geladen, sobald die Verbindung steht. Dauert es lange, frag nach, wer diese Seite betreibt.',
@@ -250,7 +269,13 @@ export const de: Texts = {
     termIsOver: 'Er weiß noch nicht, dass dieser Term vorbei ist.',
     noLeader: 'Kein Leader ist bekannt.',
     leads: (name) => `${name} führt.`,
-    roles: { leader: 'Leader', candidate: 'Kandidat', follower: 'Follower', learner: 'Learner', stranded: 'Leader, ohne Mehrheit' },
+    roles: {
+      leader: 'Leader',
+      candidate: 'Kandidat',
+      follower: 'Follower',
+      learner: 'Learner',
+      stranded: 'Leader, ohne Mehrheit',
+    },
     disconnected: 'Nicht verbunden',
     lastSeen: (when) => `Zuletzt gesehen ${when}`,
     viaServer: (role) => `${role}, über den Server, langsamer`,
@@ -297,7 +322,8 @@ export const de: Texts = {
   problems: {
     'not-a-link': 'Das ist kein Link zu einer Liste',
     'truncated-link': 'Ein Teil dieses Links fehlt',
-    guest: 'Ohne https lässt sich keine Liste erstellen. Öffne die Seite mit https oder auf dem Computer, der sie bereitstellt',
+    guest:
+      'Ohne https lässt sich keine Liste erstellen. Öffne die Seite mit https oder auf dem Computer, der sie bereitstellt',
     'storage-full': 'Dieser Browser hat keinen Speicherplatz mehr für eine weitere Liste',
     'no-storage': 'In diesem Browser darf die Seite nichts speichern',
     'not-loaded': 'Dieser Teil der Seite konnte nicht geladen werden. Bitte neu laden',
@@ -310,7 +336,8 @@ export const de: Texts = {
     withPeople: (names) => `mit ${names}`,
     willBeDeleted: 'Niemand sonst hat sie: Sie wird endgültig gelöscht.',
     othersKeep: 'Sie wird aus diesem Browser entfernt. Wer sie sonst noch hat, behält sie.',
-    theyKeep: (names, people) => `Sie wird aus diesem Browser entfernt. ${names} ${people > 1 ? 'behalten' : 'behält'} sie.`,
+    theyKeep: (names, people) =>
+      `Sie wird aus diesem Browser entfernt. ${names} ${people > 1 ? 'behalten' : 'behält'} sie.`,
     whileOpen: 'Lass die Liste vorher dort öffnen, dann geht es dort ohne diesen Browser weiter.',
     wouldBeLost: (edits) =>
       plural(edits, {
@@ -335,10 +362,12 @@ export const de: Texts = {
     lost: 'Dieser Server hat die Liste nicht, und Änderungen warten auf einen Server, der sie hatte. Wenn du sie hier behältst, geht es mit der Kopie auf diesem Gerät weiter.',
     unavailable: 'Der Server läuft, aber seine Kopie der Liste ist nicht verfügbar. Frag, wer ihn betreibt',
     lacksList: 'Dieser Server hat die Liste nicht',
-    keepAgain: 'Behalte sie hier, um mit der Kopie auf diesem Gerät weiterzumachen. Wer den Server betreibt, kann sie lesen.',
+    keepAgain:
+      'Behalte sie hier, um mit der Kopie auf diesem Gerät weiterzumachen. Wer den Server betreibt, kann sie lesen.',
     keepHere: 'Hier behalten',
     requestFailed: 'Die Anfrage an den Server ist fehlgeschlagen',
-    notDeleted: 'Der Server hat nicht bestätigt, dass die Liste gelöscht ist. Versuch es noch einmal, oder frag, wer ihn betreibt.',
+    notDeleted:
+      'Der Server hat nicht bestätigt, dass die Liste gelöscht ist. Versuch es noch einmal, oder frag, wer ihn betreibt.',
     full: 'Dieser Server nimmt gerade keine Listen mehr an. Versuch es in einer Stunde wieder, oder frag, wer ihn betreibt.',
     failed: 'Der Server konnte die Liste nicht speichern. Frag, wer ihn betreibt.',
     link: 'Wer den Link hat, hat die Liste.',
@@ -388,8 +417,10 @@ export const de: Texts = {
     noServer: 'Das geht erst, wenn der Server verbunden ist, denn er muss die alte Liste löschen.',
     noMajority:
       'Das geht erst, wenn die meisten Geräte mit der Liste verbunden sind. Wenn sie nicht wiederkommen, mach zuerst ohne sie weiter.',
-    guest: 'Dieser Tab kann keine Liste speichern und daher keinen neuen Link erstellen. Nimm einen Browser, der die Liste speichert.',
-    failed: 'Der neue Link ließ sich in diesem Browser nicht speichern. Gib Speicherplatz frei und versuche es noch einmal.',
+    guest:
+      'Dieser Tab kann keine Liste speichern und daher keinen neuen Link erstellen. Nimm einen Browser, der die Liste speichert.',
+    failed:
+      'Der neue Link ließ sich in diesem Browser nicht speichern. Gib Speicherplatz frei und versuche es noch einmal.',
     isNew: 'Das ist der neue Link. Schicke ihn allen, die bleiben sollen.',
     replaced: 'Dieser Link wurde ersetzt',
     replacedBy: (name) => `${name} hat diesen Link ersetzt`,
@@ -438,7 +469,10 @@ export const de: Texts = {
       `Du machst mit der Liste weiter, wie sie hier steht. Was nur ${device === null ? 'dort' : `${device === 'tab' ? 'in' : 'auf'} dem ${DEVICES[device] ?? 'Gerät'}`} steht, kommt bei der Rückkehr dazu, und du siehst, wo beide Seiten dasselbe geändert haben.`,
     awaySince: (who, devices, since) => `${capital(who)} ${devices === 1 ? 'ist' : 'sind'} seit ${since} weg`,
     editsKept: (edits) =>
-      plural(edits, { one: 'Deine Änderung ist hier gespeichert.', other: `Deine ${number(edits)} Änderungen sind hier gespeichert.` }),
+      plural(edits, {
+        one: 'Deine Änderung ist hier gespeichert.',
+        other: `Deine ${number(edits)} Änderungen sind hier gespeichert.`,
+      }),
     waitOrGoOn: () => 'Warte noch, oder mach ohne weiter.',
     toEdit: (who) => `Zum Bearbeiten warte auf ${accusative(who)}, oder mach ohne weiter.`,
     disconnected: (who, devices) => `${capital(who)} ${devices === 1 ? 'ist' : 'sind'} nicht verbunden`,
@@ -451,7 +485,8 @@ export const de: Texts = {
             other: `Deine ${number(edits)} Änderungen sind gespeichert und kommen nach der Rückkehr dort an.`,
           }),
     yourCopy: (when) => `Deine Kopie, geändert ${when}`,
-    mayHaveNewer: (who, people) => `Vielleicht ${people === 1 ? 'hat' : 'haben'} ${who} Neueres; öffnet die Liste gleichzeitig`,
+    mayHaveNewer: (who, people) =>
+      `Vielleicht ${people === 1 ? 'hat' : 'haben'} ${who} Neueres; öffnet die Liste gleichzeitig`,
     waits: (who) => `wartet auf ${who}`,
     editsWait: (edits, who) => `${number(edits)} ${plural(edits, { one: 'wartet', other: 'warten' })} auf ${who}`,
   },
@@ -466,7 +501,8 @@ export const de: Texts = {
     conflicts: (n) => plural(n, { one: 'Es gibt einen Konflikt.', other: `Es gibt ${number(n)} Konflikte.` }),
     had: (device, text) => `${capital(thisDevice(device))} hatte „${text}“`,
     hadDone: (device, done) => `${capital(thisDevice(device))} hatte es als ${done ? 'erledigt' : 'nicht erledigt'}`,
-    hadHeading: (device, heading) => `${capital(thisDevice(device))} hatte es als ${heading ? 'Überschrift' : 'Eintrag'}`,
+    hadHeading: (device, heading) =>
+      `${capital(thisDevice(device))} hatte es als ${heading ? 'Überschrift' : 'Eintrag'}`,
     hadElsewhere: (device) => `${capital(thisDevice(device))} hatte es an anderer Stelle`,
     youDeleted: 'Du hattest es gelöscht, und jemand hat es geändert',
     somebodyDeleted: (text) => `Jemand hat „${text}“ gelöscht, und du hattest es geändert`,
@@ -517,7 +553,8 @@ export const de: Texts = {
     dropHere: 'Für eine Importvorschau hier ablegen',
     copied: (n) => `${items(n)} kopiert`,
     addItems: (n) => `${items(n)} hinzufügen`,
-    tooManyItems: (max, over) => `Eine Liste fasst ${number(max)} Einträge. Lass ${number(over)} weg, oder beginne dafür eine neue Liste.`,
+    tooManyItems: (max, over) =>
+      `Eine Liste fasst ${number(max)} Einträge. Lass ${number(over)} weg, oder beginne dafür eine neue Liste.`,
     leaveOut: (text) => `${text} weglassen`,
     includeOf: (text) => `${text} auch übernehmen`,
     columnNumber: (n) => `Spalte ${number(n)}`,
@@ -540,10 +577,12 @@ export const de: Texts = {
   },
   importFailures: {
     'too-large': 'Das ist zu groß. Ein Import liest höchstens 20 MB, entpackt und ohne Bilder.',
-    tooManyLines: (max) => `Zu viele Zeilen. Ein Import liest höchstens ${number(max)}. Importiere die Listen in mehreren Teilen.`,
+    tooManyLines: (max) =>
+      `Zu viele Zeilen. Ein Import liest höchstens ${number(max)}. Importiere die Listen in mehreren Teilen.`,
     failed: 'Das konnte nicht gelesen werden. Versuche es noch einmal, oder kopiere die Liste und füge sie hier ein.',
     damaged: 'Diese Datei ist beschädigt oder unvollständig. Lade sie erneut herunter oder exportiere sie noch einmal.',
-    workbook: 'Diese Datei kann nur das Programm lesen, das sie gemacht hat. Öffne sie dort, kopiere die Liste und füge sie hier ein.',
+    workbook:
+      'Diese Datei kann nur das Programm lesen, das sie gemacht hat. Öffne sie dort, kopiere die Liste und füge sie hier ein.',
     unreadable: 'Das ist keine Textdatei.',
     picture: 'Das ist ein Bild. Eine Liste lässt sich nur aus Text lesen.',
     code: 'Das ist Quellcode, keine Liste.',
@@ -623,19 +662,22 @@ export const de: Texts = {
     showCount: (n) => `${doneOnes(n)} anzeigen`,
     untickCount: (n) => `Haken entfernen: ${number(n)} erledigt`,
     deleteCount: (n) => `${doneOnes(n)} löschen`,
-    hid: (n) => plural(n, { one: '1 erledigter Eintrag ausgeblendet', other: `${number(n)} erledigte Einträge ausgeblendet` }),
+    hid: (n) =>
+      plural(n, { one: '1 erledigter Eintrag ausgeblendet', other: `${number(n)} erledigte Einträge ausgeblendet` }),
   },
 
   toasts: {
     deleted: (text) => `„${text}“ gelöscht`,
     restored: (text) => `„${text}“ wiederhergestellt`,
-    deletedDone: (n) => plural(n, { one: '1 erledigter Eintrag gelöscht', other: `${number(n)} erledigte Einträge gelöscht` }),
+    deletedDone: (n) =>
+      plural(n, { one: '1 erledigter Eintrag gelöscht', other: `${number(n)} erledigte Einträge gelöscht` }),
     unticked: (n) => `Haken von ${plural(n, { one: '1 Eintrag', other: `${number(n)} Einträgen` })} entfernt`,
     added: (n) => `${items(n)} hinzugefügt`,
     renamed: (who, mine) => `${who} hat die Liste umbenannt. Bei dir hieß sie „${mine}“`,
     quoted: (text) => `„${text}“`,
     reconnected: 'Wieder verbunden.',
-    areAgreed: (edits) => plural(edits, { one: 'Deine Änderung ist bestätigt', other: `Deine ${number(edits)} Änderungen sind bestätigt` }),
+    areAgreed: (edits) =>
+      plural(edits, { one: 'Deine Änderung ist bestätigt', other: `Deine ${number(edits)} Änderungen sind bestätigt` }),
     outcomeUnknown: (n) =>
       plural(n, {
         one: '1 Änderung von dir ist vielleicht nicht bestätigt',
@@ -686,18 +728,25 @@ export const de: Texts = {
     freshCopyAvailable: 'Du kannst von den anderen eine neue Kopie laden.',
     storageFull: 'Dieser Browser hat keinen Speicherplatz mehr',
     storageFullFor: {
-      edits: 'Neue Änderungen bleiben nur, solange dieser Tab offen ist. Gib Speicherplatz frei oder speichere eine Kopie.',
+      edits:
+        'Neue Änderungen bleiben nur, solange dieser Tab offen ist. Gib Speicherplatz frei oder speichere eine Kopie.',
       copy: 'Diese Kopie kam von den anderen und bleibt nur, solange dieser Tab offen ist. Gib Speicherplatz frei und lade dann neu.',
       list: 'Deshalb lässt sich die hier gespeicherte Kopie nicht öffnen. Gib Speicherplatz frei und lade dann neu. Wenn jemand anders die Liste öffnet, kommt sie von dort.',
     },
     tooOld: ['Dieser Tab ist veraltet', 'Lade ihn neu, um dich zu verbinden.'],
-    injectedFault: (name) => [`${name} simuliert eine Störung in diesem Tab`, 'Das ist eine Übungsliste. Die Störung endet automatisch.'],
+    injectedFault: (name) => [
+      `${name} simuliert eine Störung in diesem Tab`,
+      'Das ist eine Übungsliste. Die Störung endet automatisch.',
+    ],
     waitingFor: (who) => `Warten auf ${accusative(who)}`,
     waitingForMore: (n) => plural(n, { one: 'Warten auf noch einen Tab', other: `Warten auf noch ${number(n)} Tabs` }),
     keptUntil: (edits) => {
       const until = 'hier gespeichert, bis die Liste auch dort offen ist.'
       if (edits === 0) return `Deine Änderungen bleiben ${until}`
-      return plural(edits, { one: `Deine Änderung bleibt ${until}`, other: `Deine ${number(edits)} Änderungen bleiben ${until}` })
+      return plural(edits, {
+        one: `Deine Änderung bleibt ${until}`,
+        other: `Deine ${number(edits)} Änderungen bleiben ${until}`,
+      })
     },
     askThem: 'Bitte die anderen, die Liste zu öffnen.',
     readOnly: 'Vorerst nur Lesezugriff',
@@ -715,9 +764,13 @@ export const de: Texts = {
       'Dieser Browser kann gerade nicht speichern',
       'Was er gespeichert hat, ist sicher. Neue Änderungen bleiben nur, solange dieser Tab offen ist. Wenn das so bleibt, speichere eine Kopie und lade neu.',
     ],
-    privateWindow: ['Dieses Fenster vergisst die Liste beim Schließen', 'Lass noch einen Tab offen, oder speichere eine Kopie.'],
+    privateWindow: [
+      'Dieses Fenster vergisst die Liste beim Schließen',
+      'Lass noch einen Tab offen, oder speichere eine Kopie.',
+    ],
     signalingDown: 'Gerade kann niemand dazukommen',
-    keepWorking: (n) => plural(n, { one: 'Du machst weiter wie gewohnt.', other: `Ihr ${number(n)} macht weiter wie gewohnt.` }),
+    keepWorking: (n) =>
+      plural(n, { one: 'Du machst weiter wie gewohnt.', other: `Ihr ${number(n)} macht weiter wie gewohnt.` }),
     newer: ['Eine neue Version ist verfügbar', 'Es dauert eine Sekunde, und deine Liste bleibt, wie sie ist.'],
     ownTabs: {
       open: (more) => [
@@ -727,18 +780,27 @@ export const de: Texts = {
       look: ['Drück jetzt auf die Boote oben', 'Sie zeigen, welcher Tab führt und was jeder gespeichert hat.'],
       close: (isThis) => [
         'Schließ den Tab, der führt',
-        isThis ? 'Es ist dieser. Sieh danach in einen der anderen.' : 'Geh deine Tabs durch: Der, der führt, sagt es hier.',
+        isThis
+          ? 'Es ist dieser. Sieh danach in einen der anderen.'
+          : 'Geh deine Tabs durch: Der, der führt, sagt es hier.',
       ],
-      done: ['Jetzt führt ein anderer Tab', 'Die Boote zeigen, wer es bemerkt hat, wer gewählt hat und wie lange niemand führte.'],
+      done: [
+        'Jetzt führt ein anderer Tab',
+        'Die Boote zeigen, wer es bemerkt hat, wer gewählt hat und wie lange niemand führte.',
+      ],
     },
-    siblingTab: ['Diese Liste ist hier noch in einem anderen Tab offen', 'Das ist in Ordnung. Beide zeigen dieselbe Liste.'],
+    siblingTab: [
+      'Diese Liste ist hier noch in einem anderen Tab offen',
+      'Das ist in Ordnung. Beide zeigen dieselbe Liste.',
+    ],
     joined: (name) => ['Du bist dabei', `Für die anderen heißt du ${name}.`],
     isHereToo: (who) => `${who} ist auch da`,
   },
 
   iceProblems: {
     off: 'Dieser Browser hat kein WebRTC, oder es ist abgeschaltet.',
-    hidden: 'Dieser Browser verbirgt seine Netzwerkadresse. Das kann an einer Einstellung, einer Erweiterung oder einem VPN liegen.',
+    hidden:
+      'Dieser Browser verbirgt seine Netzwerkadresse. Das kann an einer Einstellung, einer Erweiterung oder einem VPN liegen.',
     udp: (server) => `Von ${server} kommt keine Antwort über UDP. Vielleicht sperrt sie eine Firewall.`,
     turnRefused: (server) =>
       `Der TURN-Server ${server} lehnt Benutzername oder Passwort ab. Wer diese Seite betreibt, kann beides berichtigen.`,

@@ -9,7 +9,9 @@ export function displayName(name: string, flag: Flag): string {
   return name.trim() || FLAGS[flag.hue]
 }
 
-/** The name to store for what the user entered. Empty if it equals the default name, which must keep following the flag. */
+/**
+ * The name to store for what the user entered. Empty if it equals the default name, which must keep following the flag.
+ */
 export function customName(given: string, flag: Flag): string {
   return given.trim() === displayName('', flag) ? '' : given.trim()
 }

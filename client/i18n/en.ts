@@ -1,9 +1,10 @@
 /**
- * The English dictionary. The other languages have the same keys, and the compiler reports missing ones. Each entry is a whole sentence or
- * label, so that each language can choose its own word order.
+ * The English dictionary. The other languages have the same keys, and the compiler reports missing ones. Each entry is
+ * a whole sentence or label, so that each language can choose its own word order.
  *
- * Style: no full stop after a single phrase, names instead of "he" or "she", no blame. `term`, `candidate`, `log` and `commit` appear only
- * in the cluster view. Names and other user content arrive already wrapped in bidi isolation marks.
+ * Style: no full stop after a single phrase, names instead of "he" or "she", no blame. `term`, `candidate`, `log` and
+ * `commit` appear only in the cluster view. Names and other user content arrive already wrapped in bidi isolation
+ * marks.
  */
 import { localeFormat, type LocaleFormat } from './format.ts'
 
@@ -73,7 +74,8 @@ export const en = {
     notCopied: 'Could not copy. Select the link and copy it manually',
     openAnotherTab: 'Open another tab',
     send: 'Send…',
-    whoeverHasTheLink: 'Whoever has the link has the list. Everything after # stays in the browser: no server ever gets to read it.',
+    whoeverHasTheLink:
+      'Whoever has the link has the list. Everything after # stays in the browser: no server ever gets to read it.',
     scanWithPhone: 'Scan this with a phone to open the list.',
     certificateWarning:
       'The phone must be on the same network, and will warn that the connection is not private. That is expected here: press “Advanced” or “Show details”, then continue. Only do this on a network you trust.',
@@ -161,7 +163,8 @@ export const en = {
       'Check your connection, and leave this tab open: the list will load once you are connected. If this continues, ask whoever runs this site.',
     noWebRtc: 'This browser cannot reach others',
     noWebRtcMore: 'WebRTC is unavailable or turned off. Allow WebRTC and reload, or open the link in another browser.',
-    otherAddresses: 'This computer has Flotilla at several addresses, and browsers store lists separately for each. This list may be at:',
+    otherAddresses:
+      'This computer has Flotilla at several addresses, and browsers store lists separately for each. This list may be at:',
     copyReminder: 'Copy a reminder for them',
     goToMyLists: 'Go to my lists',
     copying: 'Copying the list',
@@ -268,7 +271,13 @@ export const en = {
     termIsOver: 'It does not know yet that this term is over.',
     noLeader: 'No leader is known.',
     leads: (name: string) => `${name} leads.`,
-    roles: { leader: 'Leader', candidate: 'Candidate', follower: 'Follower', learner: 'Learner', stranded: 'Leader, without a majority' },
+    roles: {
+      leader: 'Leader',
+      candidate: 'Candidate',
+      follower: 'Follower',
+      learner: 'Learner',
+      stranded: 'Leader, without a majority',
+    },
     disconnected: 'Disconnected',
     lastSeen: (when: string) => `Last seen ${when}`,
     viaServer: (role: string) => `${role}, via the server, slower`,
@@ -346,7 +355,8 @@ export const en = {
   /** Texts about the keeper. `keepHelp` is shown before the server keeps the list, `keepsHelp` while it does. */
   server: {
     keep: 'Keep it on this server, too',
-    keepHelp: 'It stays available when nobody has it open, and edits do not wait for offline devices. Whoever runs the server can read it.',
+    keepHelp:
+      'It stays available when nobody has it open, and edits do not wait for offline devices. Whoever runs the server can read it.',
     keeps: 'This server keeps the list, too',
     keepsHelp: 'It is available even when nobody has it open. Whoever runs the server can read it.',
     stop: 'Stop keeping it there',
@@ -412,7 +422,8 @@ export const en = {
     keeper: 'The server deletes the old list and keeps the new one.',
     working: 'Replacing the link…',
     noServer: 'This has to wait until the server is connected, because it must delete the old list.',
-    noMajority: 'This has to wait until most devices with the list are connected. If they will not come back, go on without them first.',
+    noMajority:
+      'This has to wait until most devices with the list are connected. If they will not come back, go on without them first.',
     guest: 'This tab cannot store a list, so it cannot make a new link. Use a browser that stores the list.',
     failed: 'The new link could not be stored in this browser. Free some storage space and try again.',
     isNew: 'This is the new link. Send it to everybody who should stay.',
@@ -428,7 +439,8 @@ export const en = {
     own: 'Continue with my own link',
     ownHelp: 'Or keep your copy: save it as a file, or continue it as a separate list.',
     moved: 'This list has a new link',
-    carried: (edits: number) => `${plural(edits, 'change')} from your old copy ${edits === 1 ? 'was' : 'were'} carried over.`,
+    carried: (edits: number) =>
+      `${plural(edits, 'change')} from your old copy ${edits === 1 ? 'was' : 'were'} carried over.`,
     oldIsDead: 'The old link no longer opens it.',
     mark: 'link replaced',
   },
@@ -457,8 +469,8 @@ export const en = {
   },
 
   /**
-   * Texts about missing devices. `who` is a phrase such as "Ben’s phone, Chi’s tablet and another tab of yours". `isOne` is true for a
-   * single device, and false for several devices or a person.
+   * Texts about missing devices. `who` is a phrase such as "Ben’s phone, Chi’s tablet and another tab of yours".
+   * `isOne` is true for a single device, and false for several devices or a person.
    */
   missing: {
     yours: 'another tab of yours',
@@ -474,12 +486,14 @@ export const en = {
     waitOrGoOn: (isOne: boolean) => `Wait for ${pronoun(isOne)}, or go on without ${pronoun(isOne)}.`,
     toEdit: (who: string, isOne: boolean) => `To edit, wait for ${who}, or go on without ${pronoun(isOne)}.`,
     disconnected: (who: string, devices: number) => `${capitalize(who)} ${devices > 1 ? 'are' : 'is'} disconnected`,
-    lastSeen: (who: string, devices: number, when: string) => `${capitalize(who)} ${devices > 1 ? 'were' : 'was'} last seen ${when}`,
+    lastSeen: (who: string, devices: number, when: string) =>
+      `${capitalize(who)} ${devices > 1 ? 'were' : 'was'} last seen ${when}`,
     goesToThem: (edits: number, isOne: boolean) =>
       `${edits === 0 ? 'Your edits are' : edits === 1 ? 'Your edit is' : `Your ${edits} edits are`} kept here and sent to ${pronoun(isOne)} when ${isOne ? 'it is' : 'they are'} back.`,
     yourCopy: (when: string) => `Your copy from ${when}`,
     /** `who`: the members that are offline now. */
-    mayHaveNewer: (who: string, _people: number) => `${capitalize(who)} may have newer changes; open the list at the same time`,
+    mayHaveNewer: (who: string, _people: number) =>
+      `${capitalize(who)} may have newer changes; open the list at the same time`,
     waits: (who: string) => `waits for ${who}`,
     editsWait: (edits: number, who: string) => `${edits} ${edits === 1 ? 'waits' : 'wait'} for ${who}`,
   },
@@ -495,7 +509,8 @@ export const en = {
     conflicts: (changes: number) => (changes === 1 ? 'One change conflicts.' : `${number(changes)} changes conflict.`),
     had: (device: Device, text: string) => `This ${device ?? 'browser'} had “${text}”`,
     hadDone: (device: Device, done: boolean) => `This ${device ?? 'browser'} had it ${done ? 'done' : 'not done'}`,
-    hadHeading: (device: Device, heading: boolean) => `This ${device ?? 'browser'} had it ${heading ? 'as a heading' : 'as an item'}`,
+    hadHeading: (device: Device, heading: boolean) =>
+      `This ${device ?? 'browser'} had it ${heading ? 'as a heading' : 'as an item'}`,
     hadElsewhere: (device: Device) => `This ${device ?? 'browser'} had it in another position`,
     youDeleted: 'You had deleted it, and somebody changed it',
     somebodyDeleted: (text: string) => `Somebody deleted “${text}”, which you had changed`,
@@ -548,7 +563,8 @@ export const en = {
     dropHere: 'Drop to preview the import',
     copied: (items: number) => `Copied ${plural(items, 'item')}`,
     addItems: (items: number) => `Add ${plural(items, 'item')}`,
-    tooManyItems: (max: number, over: number) => `A list holds ${number(max)} items. Leave out ${number(over)}, or put them in another list.`,
+    tooManyItems: (max: number, over: number) =>
+      `A list holds ${number(max)} items. Leave out ${number(over)}, or put them in another list.`,
     leaveOut: (text: string) => `Leave out ${text}`,
     includeOf: (text: string) => `Include ${text}`,
     columnNumber: (n: number) => `Column ${n}`,
@@ -564,7 +580,8 @@ export const en = {
   /** Exporting all of this browser's lists to one file, and importing that file. */
   everything: {
     save: 'Save a copy of everything',
-    whatItHas: 'One text file with all lists in this browser, to read, print or import later. It contains no share links.',
+    whatItHas:
+      'One text file with all lists in this browser, to read, print or import later. It contains no share links.',
     importedAsNew:
       'Each list is imported as a new one, which only this browser has until you share it. Your existing lists stay as they are.',
     saveNow: 'Save',
@@ -573,10 +590,12 @@ export const en = {
   },
   importFailures: {
     'too-large': 'This is too large. One import reads at most 20 MB, unpacked and without pictures.',
-    tooManyLines: (max: number) => `Too many lines. One import reads at most ${number(max)}, so import the lists in several parts.`,
+    tooManyLines: (max: number) =>
+      `Too many lines. One import reads at most ${number(max)}, so import the lists in several parts.`,
     failed: 'This could not be read. Try again, or copy the list and paste it here.',
     damaged: 'This file is damaged or incomplete. Download or export it again.',
-    workbook: 'This file can only be read by the program that made it. Open it there, copy the list, and paste it here.',
+    workbook:
+      'This file can only be read by the program that made it. Open it there, copy the list, and paste it here.',
     unreadable: 'This is not a text file.',
     picture: 'This is a picture. A list can only be read from text.',
     code: 'This is source code, not a list.',
@@ -680,14 +699,18 @@ export const en = {
     sorted: 'Sorted A to Z',
     'already-sorted': 'Already sorted',
     deletedHeading: (text: string) => `Deleted the heading “${text}”, not its items`,
-    'older-member': 'Somebody in this list has an older version. Sections, sorting and clearing suggestions work once they have reloaded',
+    'older-member':
+      'Somebody in this list has an older version. Sections, sorting and clearing suggestions work once they have reloaded',
     'nothing-to-undo': 'Nothing to undo',
     'nothing-to-redo': 'Nothing to redo',
     untickedNamed: (texts: string) => `Unticked ${texts}`,
     /** `what`: quoted texts, or a count of items. */
     skipped: (what: string) => `Skipped ${what}: already on the list`,
     repeated: (what: string) => `Now on the list more than once: ${what}`,
-    /** Why an action did not apply to an item. A null `who` is the current user. `stays`: the action would have removed the item. */
+    /**
+     * Why an action did not apply to an item. A null `who` is the current user. `stays`: the action would have removed
+     * the item.
+     */
     unchanged: (text: string, who: string | null, did: Verb, stays: boolean) =>
       `“${text}” ${stays ? 'stays' : 'was skipped'}, because ${who ?? 'you'} ${did === 'finished' ? 'ticked' : did === 'reopened' ? 'unticked' : VERBS[did]} it`,
     moreUnchanged: (items: number) => `Skipped ${plural(items, 'more item')}`,
@@ -709,14 +732,20 @@ export const en = {
     madeBy: (parts: readonly { readonly did: Verb; readonly who: string | null }[]) =>
       capitalize(parts.map(({ did, who }) => `${VERBS[did]} by ${who ?? 'you'}`).join(', ')),
     /** "Since yesterday: Ben added 3 and finished 2, somebody renamed the list". A null `who` is an unknown user. */
-    sum: (since: string, people: readonly { readonly who: string | null; readonly did: readonly (readonly [Verb, number])[] }[]) => {
+    sum: (
+      since: string,
+      people: readonly { readonly who: string | null; readonly did: readonly (readonly [Verb, number])[] }[],
+    ) => {
       const describe = ([did, items]: readonly [Verb, number]): string =>
         did === 'renamed' ? 'renamed the list' : did === 'sorted' ? 'sorted the list' : `${VERBS[did]} ${items}`
       return `Since ${since}: ${people.map(({ who, did }) => `${who ?? 'somebody'} ${list(did.map(describe), 'and')}`).join(', ')}`
     },
     changes: (since: string, changes: number, names: string) =>
       `Since ${since}: ${plural(changes, 'change')}${names === '' ? '' : ` by ${names}`}`,
-    /** Screen reader announcement. A null `who` is the current user in another tab. `what`: the item's text, or a count of items. */
+    /**
+     * Screen reader announcement. A null `who` is the current user in another tab. `what`: the item's text, or a count
+     * of items.
+     */
     announcement: (who: string | null, did: Verb, what: string) =>
       `${who ?? 'You'} ${did === 'renamed' ? 'renamed the list to' : VERBS[did]} ${what}.`,
     /** The `what` of `announcement` for a change to the whole list. */
@@ -735,7 +764,8 @@ export const en = {
       list: 'The copy stored here cannot be opened. Free up space, then reload. If somebody else opens the list, it will load from them.',
     },
     tooOld: pair('This tab is out of date', 'Reload to join the others.'),
-    injectedFault: (name: string) => pair(`${name} is simulating a fault in this tab`, 'This is a practice list. The fault ends automatically.'),
+    injectedFault: (name: string) =>
+      pair(`${name} is simulating a fault in this tab`, 'This is a practice list. The fault ends automatically.'),
     waitingFor: (who: string) => `Waiting for ${who}`,
     waitingForMore: (tabs: number) => `Waiting for ${tabs === 1 ? 'one more tab' : `${spellOut(tabs)} more tabs`}`,
     keptUntil: (edits: number) =>
@@ -749,14 +779,18 @@ export const en = {
     noWebRtc: 'WebRTC is unavailable or turned off.',
     kept: 'Your edits are kept here.',
     held: 'Unsent edits are lost if you close this tab.',
-    guest: pair('This page forgets the list when you close it', 'It does not use HTTPS, so edits that nobody else has by then are lost.'),
+    guest: pair(
+      'This page forgets the list when you close it',
+      'It does not use HTTPS, so edits that nobody else has by then are lost.',
+    ),
     noStorage: pair(
       'This browser cannot save right now',
       'Saved data is safe. New edits are kept only while this tab is open. If this continues, save a copy and reload.',
     ),
     privateWindow: pair('This window forgets the list when you close it', 'Keep another tab open, or save a copy.'),
     signalingDown: 'Nobody else can join right now',
-    keepWorking: (tabs: number) => (tabs === 1 ? 'You can keep working.' : `The ${spellOut(tabs)} of you can keep working.`),
+    keepWorking: (tabs: number) =>
+      tabs === 1 ? 'You can keep working.' : `The ${spellOut(tabs)} of you can keep working.`,
     newer: pair('A new version is available', 'Reloading takes a second and keeps your list.'),
     /** Step-by-step tutorial for the user's real tabs, shown on a practice list. */
     ownTabs: {
@@ -769,7 +803,9 @@ export const en = {
       close: (isThis: boolean) =>
         pair(
           'Close the tab that leads',
-          isThis ? 'It is this one. Then look at any of the others.' : 'Look through your tabs: the one that leads says so here.',
+          isThis
+            ? 'It is this one. Then look at any of the others.'
+            : 'Look through your tabs: the one that leads says so here.',
         ),
       done: pair('Another tab leads now', 'The boats show who noticed, who voted, and how long there was no leader.'),
     },
@@ -783,7 +819,8 @@ export const en = {
     off: 'WebRTC is unavailable or turned off in this browser.',
     hidden: 'This browser hides its network address. A privacy setting, an add-on or a VPN may be why.',
     udp: (server: string) => `No UDP response from ${server}. A firewall may block it.`,
-    turnRefused: (server: string) => `The TURN server ${server} rejected the user name or password. Ask whoever runs this site.`,
+    turnRefused: (server: string) =>
+      `The TURN server ${server} rejected the user name or password. Ask whoever runs this site.`,
     turnAway: (server: string) => `The TURN server ${server} is not responding, or rejected the password.`,
   },
 

@@ -22,7 +22,11 @@ const DEVICES: Readonly<Record<string, string>> = {
   server: 'el servidor',
   tab: 'la pestaña',
 }
-const THIS: Readonly<Record<string, string>> = { phone: 'este teléfono', tablet: 'esta tableta', computer: 'este equipo' }
+const THIS: Readonly<Record<string, string>> = {
+  phone: 'este teléfono',
+  tablet: 'esta tableta',
+  computer: 'este equipo',
+}
 const thisDevice = (device: string | null): string => THIS[device ?? ''] ?? 'este navegador'
 
 /** "Se ha añadido", "añadido por Ben" */
@@ -142,7 +146,8 @@ export const es: Texts = {
     onlyThisBrowser: 'solo este navegador',
     looking: 'Buscando a alguien que tenga esta lista',
     waiting: 'Ahora mismo no hay nadie con esta lista',
-    waitingMore: 'Pide a alguien que la tenga que la abra, y deja esta pestaña abierta: la lista se cargará automáticamente.',
+    waitingMore:
+      'Pide a alguien que la tenga que la abra, y deja esta pestaña abierta: la lista se cargará automáticamente.',
     unreachable: 'Hay alguien, pero no se puede conectar',
     unreachableHelp:
       'Probando una conexión indirecta. Puede ayudar usar la misma wifi, apagar una VPN o permitir WebRTC en los ajustes del navegador.',
@@ -151,12 +156,14 @@ export const es: Texts = {
     older: 'Hay alguien con una versión anterior',
     olderMore: 'Se le ha pedido que vuelva a cargar. Deja esta pestaña abierta: después se conectará sola.',
     full: 'Demasiadas pestañas tienen abierta esta lista',
-    fullMore: 'Pueden participar 64 como máximo. Deja esta pestaña abierta: se conectará sola en cuanto se cierre una de ellas.',
+    fullMore:
+      'Pueden participar 64 como máximo. Deja esta pestaña abierta: se conectará sola en cuanto se cierre una de ellas.',
     noServer: 'Ahora mismo no hay forma de llegar a las demás pestañas',
     noServerMore:
       'Comprueba tu conexión y deja esta pestaña abierta: la lista se cargará en cuanto haya conexión. Si tarda mucho, pregunta a quien lleva esta página.',
     noWebRtc: 'Este navegador no puede llegar a otros',
-    noWebRtcMore: 'No tiene WebRTC o está desactivado. Permite WebRTC y vuelve a cargar, o abre el enlace en otro navegador.',
+    noWebRtcMore:
+      'No tiene WebRTC o está desactivado. Permite WebRTC y vuelve a cargar, o abre el enlace en otro navegador.',
     otherAddresses:
       'Este equipo tiene Flotilla en varias direcciones, y el navegador guarda las listas de cada una por separado. Puede que esta lista esté en:',
     copyReminder: 'Copiar un recordatorio para enviar',
@@ -193,7 +200,12 @@ export const es: Texts = {
     weekday: (day) => `el ${day}`,
     date: (date) => `el ${date}`,
   },
-  since: { today: (time) => `las ${time}`, yesterday: 'ayer', weekday: (day) => `el ${day}`, date: (date) => `el ${date}` },
+  since: {
+    today: (time) => `las ${time}`,
+    yesterday: 'ayer',
+    weekday: (day) => `el ${day}`,
+    date: (date) => `el ${date}`,
+  },
 
   flags: {
     cobalt: 'Cobalto',
@@ -247,7 +259,13 @@ export const es: Texts = {
     termIsOver: 'Aún no sabe que ese mandato terminó.',
     noLeader: 'No se conoce ninguna líder.',
     leads: (name) => `La líder: ${name}.`,
-    roles: { leader: 'Líder', candidate: 'Candidata', follower: 'Seguidora', learner: 'Aprendiz', stranded: 'Líder, sin mayoría' },
+    roles: {
+      leader: 'Líder',
+      candidate: 'Candidata',
+      follower: 'Seguidora',
+      learner: 'Aprendiz',
+      stranded: 'Líder, sin mayoría',
+    },
     disconnected: 'Sin conexión',
     lastSeen: (when) => `Última conexión ${when}`,
     viaServer: (role) => `${role}, por el servidor, más lento`,
@@ -307,7 +325,8 @@ export const es: Texts = {
     withPeople: (names) => `con ${names}`,
     willBeDeleted: 'Nadie más la tiene: se eliminará definitivamente.',
     othersKeep: 'Se quitará de este navegador. Quien también la tenga la conserva.',
-    theyKeep: (names, people) => `Se quitará de este navegador. ${names} ${people > 1 ? 'la conservan' : 'la conserva'}.`,
+    theyKeep: (names, people) =>
+      `Se quitará de este navegador. ${names} ${people > 1 ? 'la conservan' : 'la conserva'}.`,
     whileOpen: 'Pide antes que la abran allí: así podrán seguir sin este navegador.',
     wouldBeLost: (edits) =>
       plural(edits, {
@@ -335,7 +354,8 @@ export const es: Texts = {
     keepAgain: 'Guárdala aquí para seguir con la copia de este dispositivo. Quien administra el servidor puede leerla.',
     keepHere: 'Guardarla aquí',
     requestFailed: 'La solicitud al servidor ha fallado',
-    notDeleted: 'El servidor no ha confirmado que la lista esté borrada. Inténtalo de nuevo, o pregunta a quien lo administra.',
+    notDeleted:
+      'El servidor no ha confirmado que la lista esté borrada. Inténtalo de nuevo, o pregunta a quien lo administra.',
     full: 'Este servidor no acepta más listas ahora. Inténtalo dentro de una hora, o pregunta a quien lo administra.',
     failed: 'El servidor no pudo guardar la lista. Pregunta a quien lo administra.',
     link: 'Quien tiene el enlace tiene la lista.',
@@ -385,7 +405,8 @@ export const es: Texts = {
     noServer: 'Hay que esperar a que el servidor esté conectado, porque debe borrar la lista anterior.',
     noMajority:
       'Hay que esperar a que se conecte la mayoría de los dispositivos que tienen la lista. Si no van a volver, continúa primero sin ellos.',
-    guest: 'Esta pestaña no puede guardar listas, así que no puede crear un enlace nuevo. Usa un navegador que guarde la lista.',
+    guest:
+      'Esta pestaña no puede guardar listas, así que no puede crear un enlace nuevo. Usa un navegador que guarde la lista.',
     failed: 'No se pudo guardar el enlace nuevo en este navegador. Libera espacio y vuelve a intentarlo.',
     isNew: 'Este es el enlace nuevo. Envíalo a quienes deban seguir.',
     replaced: 'Este enlace se ha reemplazado',
@@ -435,7 +456,10 @@ export const es: Texts = {
       `Continúas con la lista tal como está aquí. Lo que solo está en ${device === null ? 'lo que falta' : (DEVICES[device] ?? 'el dispositivo')} se añadirá a su regreso, y verás dónde cambió lo mismo en ambos lados.`,
     awaySince: (who, _devices, since) => `Sin conexión desde ${since}: ${who}`,
     editsKept: (edits) =>
-      plural(edits, { one: 'Tu cambio está guardado aquí.', other: `Tus ${number(edits)} cambios están guardados aquí.` }),
+      plural(edits, {
+        one: 'Tu cambio está guardado aquí.',
+        other: `Tus ${number(edits)} cambios están guardados aquí.`,
+      }),
     waitOrGoOn: () => 'Espera, o continúa sin esperar.',
     toEdit: (who) => `Para editar, espera a ${who} o continúa sin esperar.`,
     disconnected: (who) => `Sin conexión: ${who}`,
@@ -448,7 +472,8 @@ export const es: Texts = {
             other: `Tus ${number(edits)} cambios están guardados y llegarán a su regreso.`,
           }),
     yourCopy: (when) => `Tu copia, con cambios hasta ${when}`,
-    mayHaveNewer: (who, people) => `Quizá ${who} ${people === 1 ? 'tenga' : 'tengan'} algo más nuevo; llega cuando abrís la lista a la vez`,
+    mayHaveNewer: (who, people) =>
+      `Quizá ${who} ${people === 1 ? 'tenga' : 'tengan'} algo más nuevo; llega cuando abrís la lista a la vez`,
     waits: (who) => `espera a ${who}`,
     editsWait: (edits, who) => `${number(edits)} ${plural(edits, { one: 'espera', other: 'esperan' })} a ${who}`,
   },
@@ -463,7 +488,8 @@ export const es: Texts = {
     conflicts: (n) => plural(n, { one: 'Hay un conflicto.', other: `Hay ${number(n)} conflictos.` }),
     had: (device, text) => `${capital(thisDevice(device))} tenía «${text}»`,
     hadDone: (device, done) => `${capital(thisDevice(device))} lo tenía ${done ? 'hecho' : 'sin hacer'}`,
-    hadHeading: (device, heading) => `${capital(thisDevice(device))} lo tenía ${heading ? 'como encabezado' : 'como elemento'}`,
+    hadHeading: (device, heading) =>
+      `${capital(thisDevice(device))} lo tenía ${heading ? 'como encabezado' : 'como elemento'}`,
     hadElsewhere: (device) => `${capital(thisDevice(device))} lo tenía en otro lugar`,
     youDeleted: 'Lo habías eliminado, y alguien lo cambió',
     somebodyDeleted: (text) => `Alguien eliminó «${text}», que habías cambiado`,
@@ -514,7 +540,8 @@ export const es: Texts = {
     dropHere: 'Suelta para ver una vista previa',
     copied: (n) => plural(n, { one: '1 elemento copiado', other: `${number(n)} elementos copiados` }),
     addItems: (n) => `Añadir ${items(n)}`,
-    tooManyItems: (max, over) => `En una lista caben ${number(max)} elementos. Quita ${number(over)} o empieza otra lista para ellos.`,
+    tooManyItems: (max, over) =>
+      `En una lista caben ${number(max)} elementos. Quita ${number(over)} o empieza otra lista para ellos.`,
     leaveOut: (text) => `Quitar ${text}`,
     includeOf: (text) => `Incluir ${text}`,
     columnNumber: (n) => `Columna ${number(n)}`,
@@ -536,8 +563,10 @@ export const es: Texts = {
     create: (lists) => plural(lists, { one: 'Crear 1 lista', other: `Crear ${number(lists)} listas` }),
   },
   importFailures: {
-    'too-large': 'Es demasiado grande. Una importación lee 20 MB como máximo, descomprimidos y sin contar las imágenes.',
-    tooManyLines: (max) => `Demasiadas líneas. Una importación lee ${number(max)} como máximo. Importa las listas en varias partes.`,
+    'too-large':
+      'Es demasiado grande. Una importación lee 20 MB como máximo, descomprimidos y sin contar las imágenes.',
+    tooManyLines: (max) =>
+      `Demasiadas líneas. Una importación lee ${number(max)} como máximo. Importa las listas en varias partes.`,
     failed: 'No se ha podido leer. Inténtalo de nuevo, o copia la lista y pégala aquí.',
     damaged: 'Este archivo está dañado o incompleto. Descárgalo o expórtalo de nuevo.',
     workbook: 'Este archivo solo lo puede leer el programa que lo creó. Ábrelo allí, copia la lista y pégala aquí.',
@@ -616,7 +645,8 @@ export const es: Texts = {
     untick: 'Desmarcar',
     delete: 'Eliminar',
     count: (n) => plural(n, { one: '1 hecho', other: `${number(n)} hechos` }),
-    hideCount: (n) => (n === 0 ? 'Ocultar los hechos' : plural(n, { one: 'Ocultar 1 hecho', other: `Ocultar ${number(n)} hechos` })),
+    hideCount: (n) =>
+      n === 0 ? 'Ocultar los hechos' : plural(n, { one: 'Ocultar 1 hecho', other: `Ocultar ${number(n)} hechos` }),
     showCount: (n) => plural(n, { one: 'Mostrar 1 hecho', other: `Mostrar ${number(n)} hechos` }),
     untickCount: (n) => plural(n, { one: 'Desmarcar 1 hecho', other: `Desmarcar ${number(n)} hechos` }),
     deleteCount: (n) => plural(n, { one: 'Eliminar 1 hecho', other: `Eliminar ${number(n)} hechos` }),
@@ -626,15 +656,20 @@ export const es: Texts = {
   toasts: {
     deleted: (text) => `Se ha eliminado «${text}»`,
     restored: (text) => `Se ha recuperado «${text}»`,
-    deletedDone: (n) => plural(n, { one: '1 elemento hecho eliminado', other: `${number(n)} elementos hechos eliminados` }),
+    deletedDone: (n) =>
+      plural(n, { one: '1 elemento hecho eliminado', other: `${number(n)} elementos hechos eliminados` }),
     unticked: (n) => plural(n, { one: '1 elemento desmarcado', other: `${number(n)} elementos desmarcados` }),
     added: (n) => plural(n, { one: '1 elemento añadido', other: `${number(n)} elementos añadidos` }),
     renamed: (who, mine) => `${who} ha cambiado el nombre de la lista. El tuyo era «${mine}»`,
     quoted: (text) => `«${text}»`,
     reconnected: 'Conexión restablecida.',
-    areAgreed: (edits) => plural(edits, { one: 'Tu cambio está confirmado', other: `Tus ${number(edits)} cambios están confirmados` }),
+    areAgreed: (edits) =>
+      plural(edits, { one: 'Tu cambio está confirmado', other: `Tus ${number(edits)} cambios están confirmados` }),
     outcomeUnknown: (n) =>
-      plural(n, { one: 'Puede que 1 cambio tuyo no esté confirmado', other: `Puede que ${number(n)} cambios tuyos no estén confirmados` }),
+      plural(n, {
+        one: 'Puede que 1 cambio tuyo no esté confirmado',
+        other: `Puede que ${number(n)} cambios tuyos no estén confirmados`,
+      }),
     undone: 'Deshecho',
     redone: 'Rehecho',
     sorted: 'Lista ordenada de la A a la Z',
@@ -671,7 +706,8 @@ export const es: Texts = {
     announcement: (who, did, what) =>
       `${who === null ? 'Has' : `${who} ha`} ${DID[did]} ${did === 'renamed' ? `la lista: ${what}` : what}.`,
     theList: 'la lista',
-    editsAgreed: (edits) => plural(edits, { one: '1 cambio confirmado.', other: `${number(edits)} cambios confirmados.` }),
+    editsAgreed: (edits) =>
+      plural(edits, { one: '1 cambio confirmado.', other: `${number(edits)} cambios confirmados.` }),
   },
 
   notices: {
@@ -680,18 +716,25 @@ export const es: Texts = {
     freshCopyAvailable: 'Puedes obtener una copia nueva de las demás.',
     storageFull: 'Este navegador no tiene más espacio',
     storageFullFor: {
-      edits: 'Los cambios nuevos solo se conservan mientras esta pestaña esté abierta. Libera espacio o guarda una copia.',
+      edits:
+        'Los cambios nuevos solo se conservan mientras esta pestaña esté abierta. Libera espacio o guarda una copia.',
       copy: 'Esta copia vino de otro navegador y solo se conserva mientras esta pestaña esté abierta. Libera espacio y vuelve a cargar.',
       list: 'Por eso no se puede abrir la copia guardada aquí. Libera espacio y vuelve a cargar. Si otra persona abre la lista, vendrá de allí.',
     },
     tooOld: ['Esta pestaña está desactualizada', 'Vuelve a cargarla para conectarte.'],
-    injectedFault: (name) => [`${name} simula un fallo en esta pestaña`, 'Es una lista de práctica. El fallo termina automáticamente.'],
+    injectedFault: (name) => [
+      `${name} simula un fallo en esta pestaña`,
+      'Es una lista de práctica. El fallo termina automáticamente.',
+    ],
     waitingFor: (who) => `Falta: ${who}`,
     waitingForMore: (n) => plural(n, { one: 'Falta una pestaña más', other: `Faltan ${number(n)} pestañas más` }),
     keptUntil: (edits) => {
       const until = 'aquí hasta que la lista se abra también allí.'
       if (edits === 0) return `Tus cambios quedan guardados ${until}`
-      return plural(edits, { one: `Tu cambio queda guardado ${until}`, other: `Tus ${number(edits)} cambios quedan guardados ${until}` })
+      return plural(edits, {
+        one: `Tu cambio queda guardado ${until}`,
+        other: `Tus ${number(edits)} cambios quedan guardados ${until}`,
+      })
     },
     askThem: 'Pide a las demás personas que abran la lista.',
     readOnly: 'Solo lectura por ahora',
@@ -701,14 +744,18 @@ export const es: Texts = {
     noWebRtc: 'No tiene WebRTC o está desactivado.',
     kept: 'Tus cambios están guardados aquí.',
     held: 'Los cambios sin enviar se pierden si cierras esta pestaña.',
-    guest: ['Esta página olvida la lista al cerrarse', 'Los cambios que nadie más tenga entonces se pierden: la dirección no es https.'],
+    guest: [
+      'Esta página olvida la lista al cerrarse',
+      'Los cambios que nadie más tenga entonces se pierden: la dirección no es https.',
+    ],
     noStorage: [
       'Este navegador no puede guardar ahora',
       'Lo que ya guardó está a salvo. Los cambios nuevos solo se conservan mientras esta pestaña esté abierta. Si sigue así, guarda una copia y vuelve a cargar.',
     ],
     privateWindow: ['Esta ventana olvida la lista al cerrarse', 'Deja otra pestaña abierta o guarda una copia.'],
     signalingDown: 'Ahora mismo no puede unirse nadie más',
-    keepWorking: (n) => plural(n, { one: 'Sigues como siempre.', other: `Las ${number(n)} pestañas siguen como siempre.` }),
+    keepWorking: (n) =>
+      plural(n, { one: 'Sigues como siempre.', other: `Las ${number(n)} pestañas siguen como siempre.` }),
     newer: ['Hay una nueva versión', 'Tarda un segundo, y tu lista se queda como está.'],
     ownTabs: {
       open: (more) => [
@@ -720,7 +767,10 @@ export const es: Texts = {
         'Cierra la pestaña que lidera',
         isThis ? 'Es esta. Después mira cualquiera de las otras.' : 'Recorre tus pestañas: la que lidera lo dice aquí.',
       ],
-      done: ['Ahora lidera otra pestaña', 'Los barcos muestran quién lo notó, quién votó y cuánto tiempo no hubo líder.'],
+      done: [
+        'Ahora lidera otra pestaña',
+        'Los barcos muestran quién lo notó, quién votó y cuánto tiempo no hubo líder.',
+      ],
     },
     siblingTab: ['Esta lista está abierta aquí en otra pestaña', 'No pasa nada. Las dos muestran la misma lista.'],
     joined: (name) => ['Te has unido a la lista', `Los demás te ven como ${name}.`],
@@ -729,7 +779,8 @@ export const es: Texts = {
 
   iceProblems: {
     off: 'Este navegador no tiene WebRTC o está desactivado.',
-    hidden: 'Este navegador oculta su dirección de red. Puede deberse a un ajuste de privacidad, una extensión o una VPN.',
+    hidden:
+      'Este navegador oculta su dirección de red. Puede deberse a un ajuste de privacidad, una extensión o una VPN.',
     udp: (server) => `No llega respuesta por UDP de ${server}. Puede que un cortafuegos la bloquee.`,
     turnRefused: (server) =>
       `El servidor TURN ${server} rechaza el nombre de usuario o la contraseña. Quien administra esta página puede corregirlos.`,

@@ -1,6 +1,6 @@
 /**
- * Locale-specific formatting of numbers, plurals, lists and dates. The `Intl` formatters are created lazily, because each delays the page
- * load by a few milliseconds.
+ * Locale-specific formatting of numbers, plurals, lists and dates. The `Intl` formatters are created lazily, because
+ * each delays the page load by a few milliseconds.
  */
 
 export interface LocaleFormat {
@@ -21,10 +21,12 @@ export function localeFormat(language: string): LocaleFormat {
   let numbers: Intl.NumberFormat | undefined
   return {
     number: (n) => (numbers ??= new Intl.NumberFormat(locale)).format(n),
-    list: (names, last) => new Intl.ListFormat(locale, { type: last === 'or' ? 'disjunction' : 'conjunction' }).format(names),
+    list: (names, last) =>
+      new Intl.ListFormat(locale, { type: last === 'or' ? 'disjunction' : 'conjunction' }).format(names),
     time: (at) => at.toLocaleTimeString(locale, { hour: '2-digit', minute: '2-digit' }),
     weekday: (at) => at.toLocaleDateString(locale, { weekday: 'long' }),
-    date: (at, hasYear) => at.toLocaleDateString(locale, { day: 'numeric', month: 'long', ...(hasYear ? { year: 'numeric' } : {}) }),
+    date: (at, hasYear) =>
+      at.toLocaleDateString(locale, { day: 'numeric', month: 'long', ...(hasYear ? { year: 'numeric' } : {}) }),
   }
 }
 

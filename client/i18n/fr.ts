@@ -7,11 +7,14 @@ const { number, list } = format
 const plural = pluralRules<'one'>('fr')
 
 const items = (n: number): string => plural(n, { one: `${number(n)} élément`, other: `${number(n)} éléments` })
-const changes = (n: number): string => plural(n, { one: `${number(n)} modification`, other: `${number(n)} modifications` })
+const changes = (n: number): string =>
+  plural(n, { one: `${number(n)} modification`, other: `${number(n)} modifications` })
 const tabs = (n: number): string => plural(n, { one: `${number(n)} onglet`, other: `${number(n)} onglets` })
-const voters = (n: number): string => plural(n, { one: `${number(n)} onglet votant`, other: `${number(n)} onglets votants` })
+const voters = (n: number): string =>
+  plural(n, { one: `${number(n)} onglet votant`, other: `${number(n)} onglets votants` })
 /** "3 onglets sur 5" */
-const ofTabs = (there: number, n: number, hasOthers = false): string => `${(hasOthers ? voters : tabs)(there)} sur ${number(n)}`
+const ofTabs = (there: number, n: number, hasOthers = false): string =>
+  `${(hasOthers ? voters : tabs)(there)} sur ${number(n)}`
 
 const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 /** "de Ben", "d’Ana" */
@@ -24,7 +27,11 @@ const DEVICES: Readonly<Record<string, string>> = {
   computer: 'l’ordinateur',
   tab: 'l’onglet',
 }
-const THIS: Readonly<Record<string, string>> = { phone: 'ce téléphone', tablet: 'cette tablette', computer: 'cet ordinateur' }
+const THIS: Readonly<Record<string, string>> = {
+  phone: 'ce téléphone',
+  tablet: 'cette tablette',
+  computer: 'cet ordinateur',
+}
 const thisDevice = (device: string | null): string => THIS[device ?? ''] ?? 'ce navigateur'
 
 const DID = {
@@ -136,23 +143,28 @@ export const fr: Texts = {
     open: 'Ouvrir',
     listsHere: 'Listes dans ce navigateur',
     whatItIs: 'Une liste à partager',
-    sentence: 'Pas de compte. Une liste est stockée dans les navigateurs qui l’ouvrent, et sur le serveur seulement si vous le choisissez.',
+    sentence:
+      'Pas de compte. Une liste est stockée dans les navigateurs qui l’ouvrent, et sur le serveur seulement si vous le choisissez.',
     seeHowTabsAgree: 'Comment les onglets s’accordent',
-    whatPracticeShows: 'Cinq onglets élisent un leader. Arrêtez-le ou coupez le réseau, et voyez ce que devient une liste.',
+    whatPracticeShows:
+      'Cinq onglets élisent un leader. Arrêtez-le ou coupez le réseau, et voyez ce que devient une liste.',
     forDevelopers: 'Pour les développeurs : exemples',
     onlyThisBrowser: 'seulement ce navigateur',
     looking: 'À la recherche de quelqu’un qui a cette liste',
     waiting: 'Personne n’est là avec cette liste en ce moment',
-    waitingMore: 'Demandez à quelqu’un qui l’a de l’ouvrir, et laissez cet onglet ouvert : la liste se chargera automatiquement.',
+    waitingMore:
+      'Demandez à quelqu’un qui l’a de l’ouvrir, et laissez cet onglet ouvert : la liste se chargera automatiquement.',
     unreachable: 'Quelqu’un est là, mais la connexion échoue',
     unreachableHelp:
       'Tentative de connexion indirecte. Il peut être utile de rejoindre le même Wi-Fi, de couper un VPN ou d’autoriser WebRTC dans le navigateur.',
     notDirect: 'Tout le monde n’a pas de connexion directe avec cet onglet.',
     unreachableMore: 'Laissez cet onglet ouvert : il se connectera dès que possible.',
     older: 'Quelqu’un est là avec une ancienne version',
-    olderMore: 'Cette personne est invitée à recharger la page. Laissez cet onglet ouvert : il se connectera ensuite automatiquement.',
+    olderMore:
+      'Cette personne est invitée à recharger la page. Laissez cet onglet ouvert : il se connectera ensuite automatiquement.',
     full: 'Trop d’onglets ont ouvert cette liste',
-    fullMore: '64 au plus peuvent participer. Laissez cet onglet ouvert : il se connectera automatiquement dès que l’un d’eux sera fermé.',
+    fullMore:
+      '64 au plus peuvent participer. Laissez cet onglet ouvert : il se connectera automatiquement dès que l’un d’eux sera fermé.',
     noServer: 'Impossible de joindre les autres',
     noServerMore:
       'Vérifiez votre connexion et laissez cet onglet ouvert : la liste se chargera dès que la connexion sera établie. Si cela dure, demandez à la personne qui gère cette page.',
@@ -249,7 +261,13 @@ export const fr: Texts = {
     termIsOver: 'Il ne sait pas encore que ce mandat est terminé.',
     noLeader: 'Aucun leader n’est connu.',
     leads: (name) => `Le leader : ${name}.`,
-    roles: { leader: 'Leader', candidate: 'Candidat', follower: 'Suiveur', learner: 'Apprenti', stranded: 'Leader, sans majorité' },
+    roles: {
+      leader: 'Leader',
+      candidate: 'Candidat',
+      follower: 'Suiveur',
+      learner: 'Apprenti',
+      stranded: 'Leader, sans majorité',
+    },
     disconnected: 'Déconnecté',
     lastSeen: (when) => `Dernière connexion ${when}`,
     viaServer: (role) => `${role}, via le serveur, plus lent`,
@@ -296,7 +314,8 @@ export const fr: Texts = {
   problems: {
     'not-a-link': 'Ce n’est pas un lien vers une liste',
     'truncated-link': 'Il manque une partie de ce lien',
-    guest: 'Impossible de créer une liste ici : l’adresse n’est pas en https. Ouvrez-la en https, ou sur l’ordinateur qui la fournit',
+    guest:
+      'Impossible de créer une liste ici : l’adresse n’est pas en https. Ouvrez-la en https, ou sur l’ordinateur qui la fournit',
     'storage-full': 'Ce navigateur n’a plus d’espace de stockage pour une autre liste',
     'no-storage': 'Ce navigateur ne permet pas à la page d’enregistrer quoi que ce soit',
     'not-loaded': 'Cette partie de la page n’a pas pu être chargée. Rechargez la page',
@@ -309,7 +328,8 @@ export const fr: Texts = {
     withPeople: (names) => `avec ${names}`,
     willBeDeleted: 'Personne d’autre ne l’a : elle sera perdue.',
     othersKeep: 'Elle sera retirée de ce navigateur. Les autres personnes qui l’ont la gardent.',
-    theyKeep: (names, people) => `Elle sera retirée de ce navigateur. ${names} ${people > 1 ? 'la gardent' : 'la garde'}.`,
+    theyKeep: (names, people) =>
+      `Elle sera retirée de ce navigateur. ${names} ${people > 1 ? 'la gardent' : 'la garde'}.`,
     whileOpen: 'Faites d’abord ouvrir la liste là-bas : tout y continuera sans ce navigateur.',
     wouldBeLost: (edits) =>
       plural(edits, {
@@ -317,7 +337,8 @@ export const fr: Texts = {
         other: `${number(edits)} modifications ne sont pas encore confirmées. Elles seront perdues si personne d’autre n’a la liste ouverte.`,
       }),
     forgetTitle: (name) => `Oublier « ${name} » ?`,
-    reminder: (link) => `Peux-tu ouvrir notre liste un instant ? Mon onglet se connecte dès que le tien est là : ${link}`,
+    reminder: (link) =>
+      `Peux-tu ouvrir notre liste un instant ? Mon onglet se connecte dès que le tien est là : ${link}`,
   },
 
   server: {
@@ -387,7 +408,8 @@ export const fr: Texts = {
     noServer: 'Il faut attendre que le serveur soit connecté, car il doit supprimer l’ancienne liste.',
     noMajority:
       'Il faut attendre que la plupart des appareils qui ont la liste soient connectés. S’ils ne reviendront pas, continuez d’abord sans eux.',
-    guest: 'Cet onglet ne peut pas enregistrer de liste, ni donc créer un nouveau lien. Utilisez un navigateur qui enregistre la liste.',
+    guest:
+      'Cet onglet ne peut pas enregistrer de liste, ni donc créer un nouveau lien. Utilisez un navigateur qui enregistre la liste.',
     failed: 'Le nouveau lien n’a pas pu être enregistré dans ce navigateur. Libérez de l’espace et réessayez.',
     isNew: 'Voici le nouveau lien. Envoyez-le à tous ceux qui doivent rester.',
     replaced: 'Ce lien a été remplacé',
@@ -437,7 +459,10 @@ export const fr: Texts = {
       `Vous continuez avec la liste telle qu’elle est ici. Ce qui n’existe que ${device === null ? 'là-bas' : `sur ${DEVICES[device] ?? 'l’appareil'}`} sera ajouté au retour, et vous verrez où la même chose a changé des deux côtés.`,
     awaySince: (who, _devices, since) => `Sans connexion depuis ${since} : ${who}`,
     editsKept: (edits) =>
-      plural(edits, { one: 'Votre modification est gardée ici.', other: `Vos ${number(edits)} modifications sont gardées ici.` }),
+      plural(edits, {
+        one: 'Votre modification est gardée ici.',
+        other: `Vos ${number(edits)} modifications sont gardées ici.`,
+      }),
     waitOrGoOn: () => 'Attendez, ou continuez sans attendre.',
     toEdit: (who) => `Pour modifier, attendez ${who}, ou continuez sans attendre.`,
     disconnected: (who) => `Sans connexion : ${who}`,
@@ -450,7 +475,8 @@ export const fr: Texts = {
             other: `Vos ${number(edits)} modifications sont gardées et seront transmises au retour.`,
           }),
     yourCopy: (when) => `Votre copie, modifiée ${when}`,
-    mayHaveNewer: (who, people) => `${capital(who)} ${people === 1 ? 'a' : 'ont'} peut-être du nouveau ; ouvrez la liste en même temps`,
+    mayHaveNewer: (who, people) =>
+      `${capital(who)} ${people === 1 ? 'a' : 'ont'} peut-être du nouveau ; ouvrez la liste en même temps`,
     waits: (who) => `attend ${who}`,
     editsWait: (edits, who) => `${number(edits)} ${plural(edits, { one: 'attend', other: 'attendent' })} ${who}`,
   },
@@ -461,7 +487,8 @@ export const fr: Texts = {
     aDevice: 'un appareil',
     isBack: (who) => `De retour : ${who}`,
     nothingNew: 'Il n’y avait rien de nouveau.',
-    merged: (n) => plural(n, { one: `${number(n)} modification fusionnée.`, other: `${number(n)} modifications fusionnées.` }),
+    merged: (n) =>
+      plural(n, { one: `${number(n)} modification fusionnée.`, other: `${number(n)} modifications fusionnées.` }),
     conflicts: (n) => plural(n, { one: 'Il y a un conflit.', other: `Il y a ${number(n)} conflits.` }),
     had: (device, text) => `Sur ${thisDevice(device)}, il y avait « ${text} »`,
     hadDone: (device, done) => `Sur ${thisDevice(device)}, c’était ${done ? 'fait' : 'à faire'}`,
@@ -516,7 +543,8 @@ export const fr: Texts = {
     dropHere: 'Déposez pour voir un aperçu',
     copied: (n) => plural(n, { one: `${number(n)} élément copié`, other: `${number(n)} éléments copiés` }),
     addItems: (n) => `Ajouter ${items(n)}`,
-    tooManyItems: (max, over) => `Une liste contient ${number(max)} éléments au plus. Retirez-en ${number(over)}, ou commencez une autre liste.`,
+    tooManyItems: (max, over) =>
+      `Une liste contient ${number(max)} éléments au plus. Retirez-en ${number(over)}, ou commencez une autre liste.`,
     leaveOut: (text) => `Retirer ${text}`,
     includeOf: (text) => `Inclure ${text}`,
     columnNumber: (n) => `Colonne ${number(n)}`,
@@ -539,7 +567,8 @@ export const fr: Texts = {
   },
   importFailures: {
     'too-large': 'C’est trop volumineux. Une importation lit 20 Mo au plus, une fois décompressés et sans les images.',
-    tooManyLines: (max) => `Trop de lignes. Une importation en lit ${number(max)} au plus. Importez les listes en plusieurs fois.`,
+    tooManyLines: (max) =>
+      `Trop de lignes. Une importation en lit ${number(max)} au plus. Importez les listes en plusieurs fois.`,
     failed: 'La lecture a échoué. Réessayez, ou copiez la liste et collez-la ici.',
     damaged: 'Ce fichier est endommagé ou incomplet. Téléchargez-le ou exportez-le à nouveau.',
     workbook: 'Seul le programme qui a créé ce fichier peut le lire. Ouvrez-le là, copiez la liste et collez-la ici.',
@@ -590,7 +619,8 @@ export const fr: Texts = {
     collapse: 'Réduire la section',
     expand: 'Développer la section',
     count: (done, all) => `${number(done)} sur ${number(all)}`,
-    countInFull: (done, all) => `${plural(done, { one: `${number(done)} fait`, other: `${number(done)} faits` })} sur ${number(all)}`,
+    countInFull: (done, all) =>
+      `${plural(done, { one: `${number(done)} fait`, other: `${number(done)} faits` })} sur ${number(all)}`,
     empty: 'Aucun élément',
     place: (text, at, all, section) => `${text}, ${number(at)} sur ${number(all)} dans ${section}.`,
   },
@@ -619,7 +649,9 @@ export const fr: Texts = {
     delete: 'Supprimer',
     count: (n) => plural(n, { one: `${number(n)} fait`, other: `${number(n)} faits` }),
     hideCount: (n) =>
-      n === 0 ? 'Masquer les éléments faits' : plural(n, { one: 'Masquer 1 élément fait', other: `Masquer ${number(n)} éléments faits` }),
+      n === 0
+        ? 'Masquer les éléments faits'
+        : plural(n, { one: 'Masquer 1 élément fait', other: `Masquer ${number(n)} éléments faits` }),
     showCount: (n) => plural(n, { one: 'Afficher 1 élément fait', other: `Afficher ${number(n)} éléments faits` }),
     untickCount: (n) => plural(n, { one: 'Décocher 1 élément fait', other: `Décocher ${number(n)} éléments faits` }),
     deleteCount: (n) => plural(n, { one: 'Supprimer 1 élément fait', other: `Supprimer ${number(n)} éléments faits` }),
@@ -629,14 +661,18 @@ export const fr: Texts = {
   toasts: {
     deleted: (text) => `« ${text} » supprimé`,
     restored: (text) => `« ${text} » restauré`,
-    deletedDone: (n) => plural(n, { one: `${number(n)} élément fait supprimé`, other: `${number(n)} éléments faits supprimés` }),
+    deletedDone: (n) =>
+      plural(n, { one: `${number(n)} élément fait supprimé`, other: `${number(n)} éléments faits supprimés` }),
     unticked: (n) => plural(n, { one: `${number(n)} élément décoché`, other: `${number(n)} éléments décochés` }),
     added: (n) => plural(n, { one: `${number(n)} élément ajouté`, other: `${number(n)} éléments ajoutés` }),
     renamed: (who, mine) => `${who} a renommé la liste. Votre nom pour elle était « ${mine} »`,
     quoted: (text) => `« ${text} »`,
     reconnected: 'Connexion rétablie.',
     areAgreed: (edits) =>
-      plural(edits, { one: 'Votre modification est confirmée', other: `Vos ${number(edits)} modifications sont confirmées` }),
+      plural(edits, {
+        one: 'Votre modification est confirmée',
+        other: `Vos ${number(edits)} modifications sont confirmées`,
+      }),
     outcomeUnknown: (n) =>
       plural(n, {
         one: 'Une de vos modifications n’est peut-être pas confirmée',
@@ -683,7 +719,10 @@ export const fr: Texts = {
       `${who === null ? 'Vous avez' : `${who} a`} ${DID[did]} ${did === 'renamed' ? `la liste : ${what}` : what}.`,
     theList: 'la liste',
     editsAgreed: (edits) =>
-      plural(edits, { one: `${number(edits)} modification confirmée.`, other: `${number(edits)} modifications confirmées.` }),
+      plural(edits, {
+        one: `${number(edits)} modification confirmée.`,
+        other: `${number(edits)} modifications confirmées.`,
+      }),
   },
 
   notices: {
@@ -698,7 +737,10 @@ export const fr: Texts = {
       list: 'La copie enregistrée ici ne peut donc pas s’ouvrir. Libérez de l’espace, puis rechargez. Si quelqu’un d’autre ouvre la liste, elle viendra de là.',
     },
     tooOld: ['Cet onglet n’est plus à jour', 'Rechargez-le pour vous connecter.'],
-    injectedFault: (name) => [`${name} simule une panne dans cet onglet`, 'C’est une liste d’exercice. La panne prend fin automatiquement.'],
+    injectedFault: (name) => [
+      `${name} simule une panne dans cet onglet`,
+      'C’est une liste d’exercice. La panne prend fin automatiquement.',
+    ],
     waitingFor: (who) => `En attente : ${who}`,
     waitingForMore: (n) => plural(n, { one: 'Il manque un onglet', other: `Il manque ${number(n)} onglets` }),
     keptUntil: (edits) => {
@@ -725,34 +767,49 @@ export const fr: Texts = {
       'Ce navigateur ne peut pas enregistrer',
       'Ce qu’il a enregistré est en sécurité. Les nouvelles modifications ne sont gardées que tant que cet onglet est ouvert. Si cela dure, enregistrez une copie et rechargez.',
     ],
-    privateWindow: ['Cette fenêtre oublie la liste à sa fermeture', 'Gardez un autre onglet ouvert, ou enregistrez une copie.'],
+    privateWindow: [
+      'Cette fenêtre oublie la liste à sa fermeture',
+      'Gardez un autre onglet ouvert, ou enregistrez une copie.',
+    ],
     signalingDown: 'Personne d’autre ne peut arriver en ce moment',
     keepWorking: (n) =>
-      plural(n, { one: 'Vous continuez comme d’habitude.', other: `Vos ${number(n)} onglets continuent comme d’habitude.` }),
+      plural(n, {
+        one: 'Vous continuez comme d’habitude.',
+        other: `Vos ${number(n)} onglets continuent comme d’habitude.`,
+      }),
     newer: ['Une nouvelle version est disponible', 'Cela prend une seconde, et votre liste reste telle quelle.'],
     ownTabs: {
       open: (more) => [
         `Ouvrez cette liste dans ${more === 1 ? 'un onglet de plus' : `${more} onglets de plus`}`,
         'Chacun est un bateau en haut. À cinq, vous pouvez faire ce que l’entraînement a montré.',
       ],
-      look: ['Appuyez maintenant sur les bateaux en haut', 'Ils montrent quel onglet est leader et ce que chacun a enregistré.'],
+      look: [
+        'Appuyez maintenant sur les bateaux en haut',
+        'Ils montrent quel onglet est leader et ce que chacun a enregistré.',
+      ],
       close: (isThis) => [
         'Fermez l’onglet du leader',
-        isThis ? 'C’est celui-ci. Regardez ensuite un des autres.' : 'Parcourez vos onglets : celui du leader le dit ici.',
+        isThis
+          ? 'C’est celui-ci. Regardez ensuite un des autres.'
+          : 'Parcourez vos onglets : celui du leader le dit ici.',
       ],
       done: [
         'Un autre onglet est leader maintenant',
         'Les bateaux montrent qui l’a remarqué, qui a voté, et combien de temps il n’y a pas eu de leader.',
       ],
     },
-    siblingTab: ['Cette liste est ouverte ici dans un autre onglet', 'Ce n’est pas un problème. Les deux montrent la même liste.'],
+    siblingTab: [
+      'Cette liste est ouverte ici dans un autre onglet',
+      'Ce n’est pas un problème. Les deux montrent la même liste.',
+    ],
     joined: (name) => ['Vous avez rejoint la liste', `Les autres vous voient sous le nom ${name}.`],
     isHereToo: (who) => `${who} est là aussi`,
   },
 
   iceProblems: {
     off: 'Ce navigateur n’a pas WebRTC, ou un réglage le désactive.',
-    hidden: 'Ce navigateur masque son adresse réseau. Un réglage de confidentialité, une extension ou un VPN peut en être la cause.',
+    hidden:
+      'Ce navigateur masque son adresse réseau. Un réglage de confidentialité, une extension ou un VPN peut en être la cause.',
     udp: (server) => `Aucune réponse ne vient de ${server} en UDP. Un pare-feu la bloque peut-être.`,
     turnRefused: (server) =>
       `Le serveur TURN ${server} refuse le nom d’utilisateur ou le mot de passe. La personne qui gère cette page peut les corriger.`,

@@ -1,12 +1,19 @@
 /**
- * The page's language: the user's choice, or else the browser's. Components that read a text re-render when the language changes. English
- * is bundled with the page; the other dictionaries load on demand.
+ * The page's language: the user's choice, or else the browser's. Components that read a text re-render when the
+ * language changes. English is bundled with the page; the other dictionaries load on demand.
  */
 import { read, write } from '../storage/web-storage.ts'
 import { en, type Texts } from './en.ts'
 
 /** Each language's native name. */
-export const LANGUAGES = { en: 'English', de: 'Deutsch', es: 'Español', fr: 'Français', ja: '日本語', ar: 'العربية' } as const
+export const LANGUAGES = {
+  en: 'English',
+  de: 'Deutsch',
+  es: 'Español',
+  fr: 'Français',
+  ja: '日本語',
+  ar: 'العربية',
+} as const
 export type Code = keyof typeof LANGUAGES
 export type Choice = Code | 'browser'
 
@@ -22,7 +29,8 @@ const LOADERS: { readonly [code in Code]: () => Promise<Texts> } = {
 const RIGHT_TO_LEFT: ReadonlySet<Code> = new Set(['ar'])
 const STORAGE_KEY = 'flotilla-language'
 
-const isCode = (code: string | null | undefined): code is Code => code !== null && code !== undefined && Object.hasOwn(LANGUAGES, code)
+const isCode = (code: string | null | undefined): code is Code =>
+  code !== null && code !== undefined && Object.hasOwn(LANGUAGES, code)
 
 class Language {
   #texts = $state.raw<Texts>(en)

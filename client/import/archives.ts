@@ -36,7 +36,11 @@ export function readArchive(
   languages: readonly string[],
   options: ArchiveOptions = { budget: new ByteBudget(), onUnreadable: () => {}, report: () => {} },
 ): Promise<readonly FileText[] | ArchiveFailure> {
-  return readZip(file, content instanceof Blob ? content : new Blob([content]), { ...options, languages, depth: 0 }).catch(failureOf)
+  return readZip(file, content instanceof Blob ? content : new Blob([content]), {
+    ...options,
+    languages,
+    depth: 0,
+  }).catch(failureOf)
 }
 
 /** Any other error means that the file is in a format that is not supported. */
@@ -69,7 +73,9 @@ async function findMainPart(zip: Zip): Promise<string | null> {
 async function readEntry(zip: Zip, entry: ZipEntry, context: ArchiveContext): Promise<readonly FileText[]> {
   const file = baseName(entry.name)
   try {
-    if (ZIP_NAME.test(file)) return await readZip(file, await zip.readNested(entry), { ...context, depth: context.depth + 1 })
+    if (ZIP_NAME.test(file)) {
+      return await readZip(file, await zip.readNested(entry), { ...context, depth: context.depth + 1 })
+    }
     const decoded = decodeFile(await zip.read(entry), ...context.languages)
     if (decoded.ok) return [{ file, folder: entry.name.slice(0, -file.length), text: decoded.text }]
     context.onUnreadable(file, decoded.why)

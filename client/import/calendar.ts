@@ -32,7 +32,9 @@ export function listsInCalendar(text: string, report: ReportUnread = () => {}): 
       if (within === 'VCALENDAR/VTODO') lists.at(-1)!.tasks.push(recordOf(task))
     } else if (within === 'VCALENDAR/VTODO') task.push(line)
     else if (name === 'SUMMARY' && open.length === 2) report({ name: cleanLine(unescapeText(value)), why: 'event' })
-    else if (within === 'VCALENDAR' && /^(?:X-WR-CALNAME|NAME)$/.test(name)) lists.at(-1)!.name = cleanLine(unescapeText(value))
+    else if (within === 'VCALENDAR' && /^(?:X-WR-CALNAME|NAME)$/.test(name)) {
+      lists.at(-1)!.name = cleanLine(unescapeText(value))
+    }
   }
   if (open.length > 0) return []
   return lists.flatMap(({ name, tasks }) => {

@@ -8,7 +8,9 @@ const BIN = [
 ].join('|')
 const BIN_NAME = new RegExp(`^(?:${BIN})$`, 'iu')
 
-/** Whether a folder, list or JSON field of this name holds what the user has deleted: "Trash", ".trash", "trashedNotes". */
+/**
+ * Whether a folder, list or JSON field of this name holds what the user has deleted: "Trash", ".trash", "trashedNotes".
+ */
 export const isBinName = (name: string): boolean => BIN_NAME.test(wordsOf(name))
 
 const DISCARDED = [
@@ -20,7 +22,8 @@ const DISCARDED = [
 const DISCARDED_WORD = new RegExp(`^(?:is ?)?(?:${DISCARDED})$`, 'iu')
 
 /** Whether a status, or the name of a yes/no field, says that the task is cancelled, archived or deleted. */
-export const isDiscardedWord = (word: string): boolean => word !== '' && word.length < 40 && DISCARDED_WORD.test(wordsOf(word))
+export const isDiscardedWord = (word: string): boolean =>
+  word !== '' && word.length < 40 && DISCARDED_WORD.test(wordsOf(word))
 
 const wordsOf = (name: string): string =>
   name
@@ -28,7 +31,10 @@ const wordsOf = (name: string): string =>
     .replaceAll(/[^\p{L}\p{N}]+/gu, ' ')
     .trim()
 
-/** Orders the tasks. Leaves out those below the `discarded` ids, at any depth, and each repetition of a task with the same id. */
+/**
+ * Orders the tasks. Leaves out those below the `discarded` ids, at any depth, and each repetition of a task with the
+ * same id.
+ */
 export function remainingTasks(tasks: readonly Task[], discarded: readonly string[]): readonly Task[] {
   const ids = new Set(tasks.map(({ id }) => id))
   const gone = new Set(discarded.filter((id) => id !== '' && !ids.has(id)))
@@ -49,7 +55,13 @@ export function withoutBins(lists: readonly ImportedList[], report: ReportUnread
   return lists.filter((list) => !bins.has(list))
 }
 
-/** For readers without subtasks: the indexes of the items that remain without the completed copies of recurring tasks. */
-export function currentOccurrences(items: readonly Pick<Task, 'text' | 'done' | 'repeats'>[]): ReadonlySet<Task['place']> {
-  return new Set(inOrder(items.map((item, place) => ({ ...item, id: '', parent: '', list: '', place }))).map(({ place }) => place))
+/**
+ * For readers without subtasks: the indexes of the items that remain without the completed copies of recurring tasks.
+ */
+export function currentOccurrences(
+  items: readonly Pick<Task, 'text' | 'done' | 'repeats'>[],
+): ReadonlySet<Task['place']> {
+  return new Set(
+    inOrder(items.map((item, place) => ({ ...item, id: '', parent: '', list: '', place }))).map(({ place }) => place),
+  )
 }

@@ -1,4 +1,7 @@
-/** Reads a document that has tables among its lines. Text, Markdown, Org, web pages and Word all arrive here with Markdown's tables. */
+/**
+ * Reads a document that has tables among its lines. Text, Markdown, Org, web pages and Word all arrive here with
+ * Markdown's tables.
+ */
 import { linesIn } from '../text/clean.ts'
 import { HEADING_MARK } from '../text/heading.ts'
 import { listsInRows } from './exported-rows.ts'
@@ -10,7 +13,9 @@ import type { ImportedLine, ImportedList, ReportUnread } from './types.ts'
 
 export interface DocumentLists {
   readonly lists: readonly ImportedList[]
-  /** For a document with one list: the columns of its largest table. A choice applies to all tables with these columns. */
+  /**
+   * For a document with one list: the columns of its largest table. A choice applies to all tables with these columns.
+   */
   readonly table?: Table
 }
 
@@ -29,7 +34,10 @@ const PLACEHOLDER = '\ue001'
 const CELL_BORDER = /(?<!\\)\|/
 
 /** Null if the text has no table. */
-export function readWithTables(text: string, { readLines, plain = (cell) => cell, report }: DocumentReader): DocumentLists | null {
+export function readWithTables(
+  text: string,
+  { readLines, plain = (cell) => cell, report }: DocumentReader,
+): DocumentLists | null {
   const blocks = text.includes('|') ? blocksOf(linesIn(text), plain) : []
   const grids = blocks.filter((block) => typeof block !== 'string')
   if (grids.length === 0) return null
@@ -39,9 +47,15 @@ export function readWithTables(text: string, { readLines, plain = (cell) => cell
   const tables = new Map<string, Table>()
   const plainItems = hasEntries ? new Set<number>() : plainItemsIn(blocks)
   const lines = blocks.map((block, at) => {
-    if (typeof block === 'string')
-      return plainItems.has(at) ? `• ${block}` : grids.length > 1 && isCaption(blocks, at) ? HEADING_MARK + block : block
-    const table = isForm(block) && (grids.length > 1 || hasEntries || plainItems.size > 0) ? null : tableOf(block, report)
+    if (typeof block === 'string') {
+      return plainItems.has(at)
+        ? `• ${block}`
+        : grids.length > 1 && isCaption(blocks, at)
+          ? HEADING_MARK + block
+          : block
+    }
+    const table =
+      isForm(block) && (grids.length > 1 || hasEntries || plainItems.size > 0) ? null : tableOf(block, report)
     if (table === null) {
       if (block.length > 0) report({ name: block[0]!.filter(Boolean).join(' '), why: 'unknown' })
       return ''
@@ -54,7 +68,11 @@ export function readWithTables(text: string, { readLines, plain = (cell) => cell
 }
 
 /** Replaces the placeholders in `outlines` by the lines of their tables. */
-function withTables(outlines: readonly ImportedList[], tables: ReadonlyMap<string, Table>, uncertain: boolean): DocumentLists {
+function withTables(
+  outlines: readonly ImportedList[],
+  tables: ReadonlyMap<string, Table>,
+  uncertain: boolean,
+): DocumentLists {
   const byDefault = (table: Table): readonly ImportedLine[] => table.linesOf(table.likely)
   const fill = ({ lines }: ImportedList, linesOf: typeof byDefault): readonly ImportedLine[] =>
     lines.flatMap((line) => {
@@ -62,11 +80,15 @@ function withTables(outlines: readonly ImportedList[], tables: ReadonlyMap<strin
       const [key = '', ...notes] = line.text.split('\n')
       const table = tables.get(key)
       if (table === undefined) return [line]
-      return [...linesOf(table), ...notes.map((text): ImportedLine => ({ text, done: false, excluded: true, kind: 'note' }))]
+      return [
+        ...linesOf(table),
+        ...notes.map((text): ImportedLine => ({ text, done: false, excluded: true, kind: 'note' })),
+      ]
     })
   const lists = outlines.map((list) => ({ ...list, lines: fill(list, byDefault), ...(uncertain && { uncertain }) }))
-  const main = Array.from(tables.values(), (table) => ({ table, size: byDefault(table).length })).toSorted((a, b) => b.size - a.size)[0]
-    ?.table
+  const main = Array.from(tables.values(), (table) => ({ table, size: byDefault(table).length })).toSorted(
+    (a, b) => b.size - a.size,
+  )[0]?.table
   if (main === undefined || outlines.length !== 1) return { lists }
   const shapeOf = ({ columns, boxes, sections }: Table): string => JSON.stringify([columns, boxes, sections])
   const linesOf: Table['linesOf'] = (column, boxes = main.likelyBoxes, sections = main.likelySections) => {
@@ -115,11 +137,17 @@ const isForm = (rows: Rows): boolean => rows.every(([label = '']) => /[:：]$/.t
 const isShortLine = (block: Block | undefined): boolean =>
   typeof block === 'string' && /^(?![#\s=`<-])[^:：]*[^:：.!]$/.test(block) && !isProse(block) && !isEntry(block)
 
-const isCaption = (blocks: readonly Block[], at: number): boolean => isShortLine(blocks[at]) && typeof blocks[at + 1] === 'object'
+const isCaption = (blocks: readonly Block[], at: number): boolean =>
+  isShortLine(blocks[at]) && typeof blocks[at + 1] === 'object'
 
-/** Indexes of the short lines that follow each other, and so form a list without markers. Two at the top are a title and a subtitle. */
+/**
+ * Indexes of the short lines that follow each other, and so form a list without markers. Two at the top are a title and
+ * a subtitle.
+ */
 function plainItemsIn(blocks: readonly Block[]): ReadonlySet<number> {
   const isShort = blocks.map(isShortLine)
   if (isShort[2] !== true) isShort.fill(false, 0, 2)
-  return new Set(isShort.flatMap((is, at) => (is && (isShort[at - 1] === true || isShort[at + 1] === true) ? [at] : [])))
+  return new Set(
+    isShort.flatMap((is, at) => (is && (isShort[at - 1] === true || isShort[at + 1] === true) ? [at] : [])),
+  )
 }

@@ -25,7 +25,10 @@ const LABELS = /(?: @[^\s@]+)+$/
 const SUBTASK_START = /(?=[▫▪])/
 
 /** The lists in a known app's export, or null for any other table. */
-export function listsInRows(rows: readonly (readonly string[])[], report: ReportUnread): readonly ImportedList[] | null {
+export function listsInRows(
+  rows: readonly (readonly string[])[],
+  report: ReportUnread,
+): readonly ImportedList[] | null {
   const names = rows.slice(0, HEADER_SEARCH_ROWS).map((row) => row.map(keyOf))
   const at = names.findIndex((row) => KNOWN_HEADERS.some((known) => known.every((name) => row.includes(name))))
   // Apps export no headings between their rows, so such a table was made by hand.
@@ -62,11 +65,18 @@ function isTask({ indent, type = '' }: Row): boolean {
   return indent === undefined || /^(?:task|section)$/i.test(type)
 }
 
-function appSpecificFields({ indent, ischecklist = '', content = '', columnname }: Row): Readonly<Record<string, unknown>> {
+function appSpecificFields({
+  indent,
+  ischecklist = '',
+  content = '',
+  columnname,
+}: Row): Readonly<Record<string, unknown>> {
   // In Todoist, a leading asterisk marks a task that has no checkbox.
   if (indent !== undefined) return { content: withoutFormatting(content.replace(/^\* /, '').replace(LABELS, '')) }
   const parts = ischecklist === 'Y' ? content.split(SUBTASK_START) : []
-  const steps = parts.filter((part) => /^[▫▪]/.test(part)).map((part) => ({ text: part.slice(1), done: part.startsWith('▪') }))
+  const steps = parts
+    .filter((part) => /^[▫▪]/.test(part))
+    .map((part) => ({ text: part.slice(1), done: part.startsWith('▪') }))
   // TickTick calls a section a column.
   return columnname === undefined ? { steps } : { steps, section: columnname }
 }

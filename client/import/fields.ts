@@ -1,11 +1,17 @@
-/** Reads the fields of an exported record, however the app spells their names: "list_id", "listId" and "List ID" are the same field. */
+/**
+ * Reads the fields of an exported record, however the app spells their names: "list_id", "listId" and "List ID" are the
+ * same field.
+ */
 import { isDoneHeader, isStatusHeader } from '../text/done-words.ts'
 import { ITEM_COLUMN } from './table-header.ts'
 
 /** A record's fields, keyed by normalized name: only lower-case letters and symbols remain. */
 export type Fields = ReadonlyMap<string, unknown>
 
-const TEXT = 'text title content cardname taskname itemname name summary displayname subject task item todo display description'.split(' ')
+const TEXT =
+  'text title content cardname taskname itemname name summary displayname subject task item todo display description'.split(
+    ' ',
+  )
 /** Fields that hold the text of a record that has a done field and no other text. */
 const OTHER_TEXT = /(?:notes?|text|title|label|body|memo|comment|message|caption|entry|value|details?|desc)$/
 const ID = ['id', 'taskid', 'globaltaskid', 'cardid', 'gid', 'uuid', 'uid']
@@ -17,7 +23,10 @@ export const keyOf = (name: string): string => name.toLowerCase().replaceAll(/\(
 export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** A record's fields under their original names, with wrappers replaced by their contents. The record's own fields come last. */
+/**
+ * A record's fields under their original names, with wrappers replaced by their contents. The record's own fields come
+ * last.
+ */
 export function entriesOf(value: unknown): readonly (readonly [string, unknown])[] {
   if (!isRecord(value)) return []
   const entries = Object.entries(value)
@@ -40,7 +49,8 @@ export function valuesIn(value: unknown): readonly unknown[] | null {
   return entries.length > 0 && entries.every(isMember) ? Object.values(value) : null
 }
 
-const hasOwnText = (record: Readonly<Record<string, unknown>>): boolean => TEXT.some((name) => typeof record[name] === 'string')
+const hasOwnText = (record: Readonly<Record<string, unknown>>): boolean =>
+  TEXT.some((name) => typeof record[name] === 'string')
 
 /** A record's text. A hand-written record may name the field in the user's language. */
 export function textOf(fields: Fields): string {
@@ -67,7 +77,9 @@ export function idField(fields: Fields, names: readonly string[]): string {
 
 /** The text in the first of the named fields that is set. Telegram stores a text with links as an array of parts. */
 export function textField(fields: Fields, names: readonly string[]): string {
-  const found = names.map((name) => fields.get(name)).find((value) => (typeof value === 'string' && value !== '') || Array.isArray(value))
+  const found = names
+    .map((name) => fields.get(name))
+    .find((value) => (typeof value === 'string' && value !== '') || Array.isArray(value))
   if (typeof found === 'string') return found
   const parts = (found ?? []) as readonly unknown[]
   return parts.map((part) => (typeof part === 'string' ? part : textField(fieldsOf(part), ['text']))).join('')

@@ -1,15 +1,21 @@
-/** Interprets the names of exported files: which may contain lists, which are duplicates, and what the list is called. */
+/**
+ * Interprets the names of exported files: which may contain lists, which are duplicates, and what the list is called.
+ */
 import { isBinName } from './discarded.ts'
 import type { ReportUnread, Unread } from './types.ts'
 
 const LIST_EXTENSION = /\.(?:json|html?|csv|tsv|tab|txt|md|markdown|mkd|org|taskpaper|ics|enex|opml|xlsx|docx|zip)$/i
-const MEDIA_EXTENSION = /\.(?:jpe?g|png|gif|webp|hei[cf]|avif|svg|bmp|tiff?|ico|mp[34]|m4a|3gp|aac|amr|ogg|opus|wav|mov|webm)$/i
+const MEDIA_EXTENSION =
+  /\.(?:jpe?g|png|gif|webp|hei[cf]|avif|svg|bmp|tiff?|ico|mp[34]|m4a|3gp|aac|amr|ogg|opus|wav|mov|webm)$/i
 /** Files of operating systems and Office, which hold nothing of the user's. */
 const SYSTEM_FILE = /(?:^|\/)(?:__MACOSX\/|\._|~\$|(?:\.DS_Store|Thumbs\.db|desktop\.ini)$)/i
 /** Auxiliary files added by Google Takeout and Notion. Takeout's index page has a localized name. */
 const AUXILIARY_FILE = /(?:^|\/)(?:archive_browser\.html|Takeout\/[^/]*\.html|index\.html|Labels\.txt)$/
 
-/** Resolves backslashes, `.` and `..`, and composes the accented letters that macOS decomposes. A folder keeps its trailing slash. */
+/**
+ * Resolves backslashes, `.` and `..`, and composes the accented letters that macOS decomposes. A folder keeps its
+ * trailing slash.
+ */
 export function normalizePath(path: string): string {
   const parts: string[] = []
   for (const part of path.normalize().split(/[\\/]+/)) {
@@ -22,13 +28,20 @@ export function normalizePath(path: string): string {
 export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 export const extensionOf = (file: string): string => /\.[^./]*$/.exec(file)?.[0] ?? ''
 
-/** Chooses the files of an archive or folder that are worth reading, and reports the others. `name` is a file's path. */
-export function selectFiles<File extends { readonly name: string }>(all: readonly File[], report: ReportUnread): readonly File[] {
+/**
+ * Chooses the files of an archive or folder that are worth reading, and reports the others. `name` is a file's path.
+ */
+export function selectFiles<File extends { readonly name: string }>(
+  all: readonly File[],
+  report: ReportUnread,
+): readonly File[] {
   const files = all.filter(({ name }) => baseName(name) !== '' && !SYSTEM_FILE.test(name))
   // The folders around all files are what the user chose, even if one of them is hidden or a bin.
   let root = files[0]?.name ?? ''
   root = root.slice(0, root.lastIndexOf('/') + 1)
-  for (const { name } of files) while (!name.startsWith(root)) root = root.slice(0, root.slice(0, -1).lastIndexOf('/') + 1)
+  for (const { name } of files) {
+    while (!name.startsWith(root)) root = root.slice(0, root.slice(0, -1).lastIndexOf('/') + 1)
+  }
   const wanted = files.filter(({ name }) => {
     const unread = whySkipped(name, root)
     if (unread !== null) report(unread)
@@ -51,20 +64,25 @@ export function mayHaveLists(path: string): boolean {
   return LIST_EXTENSION.test(path) && !AUXILIARY_FILE.test(path)
 }
 
-/** The list name for a file name. Drops the extension and any id, and shortens the timestamp that names an untitled note. */
+/**
+ * The list name for a file name. Drops the extension and any id, and shortens the timestamp that names an untitled
+ * note.
+ */
 export function listNameFromFile(file: string): string {
   return withoutId(file.replace(/\.[^.]*$/, '')).replace(/^(\d{4}-\d\d-\d\d)T(\d\d)_(\d\d)_.*$/, '$1 $2:$3')
 }
 
-/** An id in brackets, a UUID, or a hexadecimal id. A short one needs a letter and a digit, so that dates and words stay. */
+/**
+ * An id in brackets, a UUID, or a hexadecimal id. A short one needs a letter and a digit, so that dates and words stay.
+ */
 const APPENDED_ID = / \[\w+\]$|(?<=.)[ _-](?:[\da-f]{8}(?:-?[\da-f]{4}){6}|(?=\d*[a-f])(?=[a-f]*\d)[\da-f]{8,24})$/
 
 /** Notion exports each table twice, once with the suffix "_all". */
 const withoutId = (name: string): string => name.replace(/_all$/, '').replace(APPENDED_ID, '')
 
 /**
- * Drops duplicate exports. Google Keep saves each note as both JSON and HTML. Notion also saves a table's rows as pages in a sibling
- * folder.
+ * Drops duplicate exports. Google Keep saves each note as both JSON and HTML. Notion also saves a table's rows as pages
+ * in a sibling folder.
  */
 export function withoutDuplicates<File extends { readonly name: string }>(
   files: readonly File[],

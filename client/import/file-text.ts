@@ -3,13 +3,16 @@ import type { SizeFailure } from '../text/size.ts'
 import type { TextFormat } from './known-format.ts'
 import { guessLegacyEncoding } from './legacy-encodings.ts'
 
-/** The most that one import reads, over all files and all levels of archives. A full list has at most 10 million characters. */
+/**
+ * The most that one import reads, over all files and all levels of archives. A full list has at most 10 million
+ * characters.
+ */
 export const FILE_BYTES = 20 * 1024 * 1024
 
 /**
- * Why a file could not be imported. `workbook`: a native spreadsheet format or another archive. `unreadable`: any other binary file.
- * `code`: source code. `too-many-lines`: all lists together are too long. `failed`: an unexpected error. The upper-case values name a
- * format in which no list was found.
+ * Why a file could not be imported. `workbook`: a native spreadsheet format or another archive. `unreadable`: any other
+ * binary file. `code`: source code. `too-many-lines`: all lists together are too long. `failed`: an unexpected error.
+ * The upper-case values name a format in which no list was found.
  */
 export type ImportFailure =
   | 'too-large'
@@ -86,7 +89,11 @@ export function decodeFile(
   const binary = detectBinary(bytes)
   if (binary !== null) return { ok: false, why: binary }
   const start = String.fromCharCode(...bytes.subarray(0, 2))
-  const utf16 = start.startsWith('\u00ff\u00fe') ? 'utf-16le' : start.startsWith('\u00fe\u00ff') ? 'utf-16be' : detectUtf16(bytes)
+  const utf16 = start.startsWith('\u00ff\u00fe')
+    ? 'utf-16le'
+    : start.startsWith('\u00fe\u00ff')
+      ? 'utf-16be'
+      : detectUtf16(bytes)
   if (utf16 !== null) return { ok: true, text: new TextDecoder(utf16).decode(bytes) }
   if (bytes.subarray(0, 4_096).includes(0)) return { ok: false, why: 'unreadable' }
   try {
@@ -103,7 +110,9 @@ function unfoldCalendar(bytes: Uint8Array): Uint8Array {
   return bytes.filter((byte, at) => !(isFold(at) || isFold(at - 1) || (byte === 13 && isFold(at + 1))))
 }
 
-/** Detects UTF-16 without a byte order mark: in most texts, many characters have a zero byte, always on the same side. */
+/**
+ * Detects UTF-16 without a byte order mark: in most texts, many characters have a zero byte, always on the same side.
+ */
 function detectUtf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | null {
   const start = bytes.subarray(0, 4_096)
   const zeros = [0, 0]

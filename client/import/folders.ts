@@ -1,8 +1,13 @@
-/** Collects the files in dropped folders. Some browsers unzip downloads automatically, so users may only have the folder. */
+/**
+ * Collects the files in dropped folders. Some browsers unzip downloads automatically, so users may only have the
+ * folder.
+ */
 
 /** All directly dropped files, plus the files inside dropped folders with their path in `webkitRelativePath`. */
 export async function collectFiles(dropped: readonly FileSystemEntry[]): Promise<readonly File[]> {
-  const files = await Promise.all(dropped.map((entry) => (isFolder(entry) ? filesWithin(entry) : fileOf(entry as FileSystemFileEntry))))
+  const files = await Promise.all(
+    dropped.map((entry) => (isFolder(entry) ? filesWithin(entry) : fileOf(entry as FileSystemFileEntry))),
+  )
   return files.flat()
 }
 
@@ -21,7 +26,8 @@ async function filesWithin(folder: FileSystemDirectoryEntry): Promise<readonly F
 
 async function filesAt(entry: FileSystemEntry): Promise<readonly File[]> {
   if (isFolder(entry) && !entry.name.startsWith('.')) return filesWithin(entry)
-  // An empty file stands in for a hidden folder, which may be huge, or for a file that cannot be opened, so that the preview names it.
+  // An empty file stands in for a hidden folder, which may be huge, or for a file that cannot be opened, so that the
+  // preview names it.
   const standIn = (): readonly File[] => [new File([], entry.name)]
   const files = isFolder(entry) ? standIn() : await fileOf(entry as FileSystemFileEntry).catch(standIn)
   return files.map((file) => Object.defineProperty(file, 'webkitRelativePath', { value: entry.fullPath.slice(1) }))

@@ -75,7 +75,8 @@ export function reportExcluded(source: ParsedFile, report: ReportUnread): void {
   const names = new Set(listsOf(source).map(({ name }) => name))
   if (names.size === 0) return report({ name: source.file, why: 'unknown' })
   for (const { text, excluded, kind } of linesOf(source.content)) {
-    const isName = source.content.is === 'table' ? kind === undefined : names.has(text) || names.has(text.replace(/[:：]$/, ''))
+    const isName =
+      source.content.is === 'table' ? kind === undefined : names.has(text) || names.has(text.replace(/[:：]$/, ''))
     if (excluded && !isName) report({ name: text, why: 'aside' })
   }
 }
@@ -87,7 +88,10 @@ function looksLikeNotes(name: string, table: Table): boolean {
   return table.hasItemHeader ? isNamedSo && table.isProse : isNamedSo || table.isProse
 }
 
-/** The lines for importing several files into one list. Each list gets its name as a heading, which is optional unless there are sections. */
+/**
+ * The lines for importing several files into one list. Each list gets its name as a heading, which is optional unless
+ * there are sections.
+ */
 export function linesOfLists(lists: readonly FoundList[]): readonly ImportedLine[] {
   const hasSections = lists.some(({ items, isNotes }) => !isNotes && hasHeadings(items))
   return lists.flatMap(({ name, items, isNotes }): readonly ImportedLine[] => [

@@ -1,4 +1,7 @@
-/** Writes a table of a web page or Word document as lines: a Markdown table if it holds data, or its cells' lines if it is only layout. */
+/**
+ * Writes a table of a web page or Word document as lines: a Markdown table if it holds data, or its cells' lines if it
+ * is only layout.
+ */
 import { HEADING_MARK } from '../text/heading.ts'
 import { readMark } from '../text/marks.ts'
 import { isEntry } from './line-states.ts'
@@ -26,7 +29,8 @@ const DELIMITER_ROW = '|---|'
 export function gridAsLines(grid: Grid): readonly string[] {
   const rows = placeCells(grid)
   const hasHeader =
-    findNamedHeader(rows) >= 0 || (rows.length > 1 && rows[0]!.some((cell) => ITEM_COLUMN.test(cell)) && rows[0]!.length === 1)
+    findNamedHeader(rows) >= 0 ||
+    (rows.length > 1 && rows[0]!.some((cell) => ITEM_COLUMN.test(cell)) && rows[0]!.length === 1)
   if (!hasHeader && isLayout(grid)) return ['', ...layoutLines(grid), '']
   const escape = (cell: string): string =>
     cell

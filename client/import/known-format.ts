@@ -23,14 +23,17 @@ export function detectFormat(file: string, text: string): TextFormat | null {
   return CODE_EXTENSION.test(file) || looksLikeCode(text) ? 'code' : null
 }
 
-/** Detects the formats that show at the start of a text. It does not split the text, so it is fast on one of any size. */
+/**
+ * Detects the formats that show at the start of a text. It does not split the text, so it is fast on one of any size.
+ */
 export function detectSyntax(file: string, text: string): TextFormat | null {
   const start = text.replace(/^\ufeff/, '')
   if (JSON_START.test(start) || /\.json$/i.test(file)) return 'JSON'
   if (/^\s*\{\\rtf/.test(start)) return 'RTF'
   const component = /^\s*BEGIN:(V[A-Z]+)\s/i.exec(start)?.[1]?.toUpperCase()
   if (component !== undefined) return component === 'VCARD' ? 'vCard' : 'iCalendar'
-  const isMarkup = DECLARED.test(start) || (MARKUP_START.test(start) && start.trimEnd().endsWith('>') && /<\/\w|\/>/.test(start))
+  const isMarkup =
+    DECLARED.test(start) || (MARKUP_START.test(start) && start.trimEnd().endsWith('>') && /<\/\w|\/>/.test(start))
   if (!isMarkup) return null
   return PAGE.test(start) ? 'HTML' : 'XML'
 }
@@ -39,5 +42,9 @@ export function detectSyntax(file: string, text: string): TextFormat | null {
 function looksLikeCode(text: string): boolean {
   const lines = text.split(/[\r\n]+/).filter((line) => line.trim() !== '')
   const ends = lines.filter((line) => /[{};,(]\s*$/.test(line)).length
-  return ends * 2 > lines.length && lines.some((line) => /[{(]\s*$/.test(line)) && lines.some((line) => /^\s*[})]+[;,]?\s*$/.test(line))
+  return (
+    ends * 2 > lines.length &&
+    lines.some((line) => /[{(]\s*$/.test(line)) &&
+    lines.some((line) => /^\s*[})]+[;,]?\s*$/.test(line))
+  )
 }

@@ -1,4 +1,7 @@
-/** Guesses the legacy (non-Unicode) encoding of a text saved by Excel or an older program, and of the names in an archive. */
+/**
+ * Guesses the legacy (non-Unicode) encoding of a text saved by Excel or an older program, and of the names in an
+ * archive.
+ */
 
 /** Windows and macOS have different legacy encodings. Users with an English browser may have files in any language. */
 const WESTERN = ['windows-1252', 'macintosh']
@@ -32,15 +35,25 @@ const BY_LANGUAGE: Readonly<Record<string, readonly string[]>> = {
   vi: ['windows-1258'],
   zh: ['gb18030', 'big5'],
 }
-/** The DOS code pages that TextDecoder lacks, from 0x80 on. `_` stands for characters that names do not use, such as box drawings. */
+/**
+ * The DOS code pages that TextDecoder lacks, from 0x80 on. `_` stands for characters that names do not use, such as box
+ * drawings.
+ */
 const DOS_PAGES: Readonly<Record<string, string>> = {
-  cp720: '__éâ_à_çêëèïî____ّْô_ـûùءآأؤ£إئابةتثجحخدذرزسشص«»________________________________________________ضطظعغفµقكلمنهوىي_ًٌٍَُِ_°___ⁿ',
-  cp737: 'ΑΒΓΔΕΖΗΘΙΚΛΜΝΞΟΠΡΣΤΥΦΧΨΩαβγδεζηθικλμνξοπρσςτυφχψ________________________________________________ωάέήϊίόύϋώΆΈΉΊΌΎΏ___ΪΫ__°___ⁿ',
-  cp775: 'ĆüéāäģåćłēŖŗīŹÄÅÉæÆōöĢ_ŚśÖÜø£Ø×_ĀĪóŻżź_____½¼Ł«»_____ĄČĘĖ____ĮŠ_______ŲŪ_______Žąčęėįšųūž_______ÓßŌŃõÕµńĶķĻļņĒŅ______§__°',
-  cp850: 'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿__½¼¡«»_____ÁÂÀ______________ãÃ________ðÐÊËÈıÍÎÏ_____Ì_ÓßÔÒõÕµþÞÚÛÙýÝ_´_____§__°',
-  cp852: 'ÇüéâäůćçłëŐőîŹÄĆÉĹĺôöĽľŚśÖÜŤťŁ×čáíóúĄąŽžĘę_źČş«»_____ÁÂĚŞ____Żż_______Ăă________đĐĎËďŇÍÎě____ŢŮ_ÓßÔŃńňŠšŔÚŕŰýÝţ´___ˇ_§__°__űŘř',
-  cp857: 'ÇüéâäàåçêëèïîıÄÅÉæÆôöòûùİÖÜø£ØŞşáíóúñÑĞğ¿__½¼¡«»_____ÁÂÀ______________ãÃ________ºªÊËÈ_ÍÎÏ_____Ì_ÓßÔÒõÕµ_×ÚÛÙìÿ_´_____§__°',
-  cp862: 'אבגדהוזחטיךכלםמןנסעףפץצקרשת_£__ƒáíóúñÑªº¿__½¼¡«»________________________________________________αßΓπΣσµτΦΘΩδ_φε_________°___ⁿ',
+  cp720:
+    '__éâ_à_çêëèïî____ّْô_ـûùءآأؤ£إئابةتثجحخدذرزسشص«»________________________________________________ضطظعغفµقكلمنهوىي_ًٌٍَُِ_°___ⁿ',
+  cp737:
+    'ΑΒΓΔΕΖΗΘΙΚΛΜΝΞΟΠΡΣΤΥΦΧΨΩαβγδεζηθικλμνξοπρσςτυφχψ________________________________________________ωάέήϊίόύϋώΆΈΉΊΌΎΏ___ΪΫ__°___ⁿ',
+  cp775:
+    'ĆüéāäģåćłēŖŗīŹÄÅÉæÆōöĢ_ŚśÖÜø£Ø×_ĀĪóŻżź_____½¼Ł«»_____ĄČĘĖ____ĮŠ_______ŲŪ_______Žąčęėįšųūž_______ÓßŌŃõÕµńĶķĻļņĒŅ______§__°',
+  cp850:
+    'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿__½¼¡«»_____ÁÂÀ______________ãÃ________ðÐÊËÈıÍÎÏ_____Ì_ÓßÔÒõÕµþÞÚÛÙýÝ_´_____§__°',
+  cp852:
+    'ÇüéâäůćçłëŐőîŹÄĆÉĹĺôöĽľŚśÖÜŤťŁ×čáíóúĄąŽžĘę_źČş«»_____ÁÂĚŞ____Żż_______Ăă________đĐĎËďŇÍÎě____ŢŮ_ÓßÔŃńňŠšŔÚŕŰýÝţ´___ˇ_§__°__űŘř',
+  cp857:
+    'ÇüéâäàåçêëèïîıÄÅÉæÆôöòûùİÖÜø£ØŞşáíóúñÑĞğ¿__½¼¡«»_____ÁÂÀ______________ãÃ________ºªÊËÈ_ÍÎÏ_____Ì_ÓßÔÒõÕµ_×ÚÛÙìÿ_´_____§__°',
+  cp862:
+    'אבגדהוזחטיךכלםמןנסעףפץצקרשת_£__ƒáíóúñÑªº¿__½¼¡«»________________________________________________αßΓπΣσµτΦΘΩδ_φε_________°___ⁿ',
 }
 /** Windows writes the names in an archive in the DOS code page that belongs to its own. */
 const DOS_PAGE_OF: Readonly<Record<string, string>> = {
@@ -63,7 +76,10 @@ export function guessLegacyEncoding(bytes: Uint8Array, languages: readonly strin
 }
 
 /** The decoder for the names in one archive. They are judged together, because a single name has few letters. */
-export function guessNameDecoder(names: readonly Uint8Array[], languages: readonly string[]): (name: Uint8Array) => string {
+export function guessNameDecoder(
+  names: readonly Uint8Array[],
+  languages: readonly string[],
+): (name: Uint8Array) => string {
   const candidates = candidatesFor(languages)
     .filter((encoding) => !encoding.includes('mac'))
     .flatMap((encoding) => [DOS_PAGE_OF[encoding] ?? encoding, encoding])
@@ -81,15 +97,22 @@ function candidatesFor(languages: readonly string[]): readonly string[] {
 function decode(bytes: Uint8Array, encoding: string): string {
   const page = DOS_PAGES[encoding]?.replaceAll('_', '\ufffd')
   if (page === undefined) return new TextDecoder(encoding).decode(bytes, { stream: true })
-  return Array.from(bytes, (byte) => (byte < 0x80 ? String.fromCharCode(byte) : (page[byte - 0x80] ?? '\ufffd'))).join('')
+  return Array.from(bytes, (byte) => (byte < 0x80 ? String.fromCharCode(byte) : (page[byte - 0x80] ?? '\ufffd'))).join(
+    '',
+  )
 }
 
 function likeliest(bytes: Uint8Array, candidates: readonly string[]): string {
-  const scores = candidates.map((encoding) => likelihood(decode(bytes.subarray(0, SAMPLE_BYTES), encoding), typicalPattern(encoding)))
+  const scores = candidates.map((encoding) =>
+    likelihood(decode(bytes.subarray(0, SAMPLE_BYTES), encoding), typicalPattern(encoding)),
+  )
   return candidates[scores.indexOf(Math.max(...scores))]!
 }
 
-/** Matches a typical non-ASCII letter with its two neighbours. In Western languages, the neighbours are nearly always ASCII. */
+/**
+ * Matches a typical non-ASCII letter with its two neighbours. In Western languages, the neighbours are nearly always
+ * ASCII.
+ */
 function typicalPattern(encoding: string): RegExp {
   if (WESTERN.includes(encoding)) return /^[\0-\x7f’][À-ÿ][\0-\x7f’]$/
   // The exceptions are what other encodings look like in these pages: "Nßkup", "Einkõufe", "Franþais".

@@ -13,10 +13,16 @@ const OPENING_FENCE = /^\s*```[\w-]*\r?\n/
 const TABLE_NAME = /\.(?:csv|tsv|tab|xlsx)$/i
 /** A quoted cell, whose line breaks do not start rows. */
 const QUOTED_CELL = /(?<=^|[,;\t\r\n])"[^"]{0,40000}(?:""[^"]{0,40000}){0,1000}"/g
-/** The start of a list in Markdown (a top-level heading) or in a saved copy (a name, a blank line, and a checkbox or heading). */
+/**
+ * The start of a list in Markdown (a top-level heading) or in a saved copy (a name, a blank line, and a checkbox or
+ * heading).
+ */
 const LIST_START = /\n(?=# \S|\r?\n[^\r\n]+\r?\n\r?\n(?:\[[ x]\]|## ))/
 
-/** Null if the source has a line that is too long to be parsed. In JSON, calendars and markup, entries are counted instead of lines. */
+/**
+ * Null if the source has a line that is too long to be parsed. In JSON, calendars and markup, entries are counted
+ * instead of lines.
+ */
 export function estimateLines(file: string, raw: string): LineCount | null {
   const text = raw.replace(OPENING_FENCE, '')
   const syntax = detectSyntax(file, text)
@@ -46,15 +52,22 @@ export function countMostFrequent(text: string, pattern: RegExp): number {
   return most
 }
 
-/** One line often takes several nested elements, so only the most frequent kind counts. An Evernote export has a list per note. */
+/**
+ * One line often takes several nested elements, so only the most frequent kind counts. An Evernote export has a list
+ * per note.
+ */
 function countInMarkup(text: string): LineCount {
-  const count = (part: string): number => countMostFrequent(part, /<(li|tr|p|div|br|dd|h\d|label|outline|note|task)[\s/>]/gi)
+  const count = (part: string): number =>
+    countMostFrequent(part, /<(li|tr|p|div|br|dd|h\d|label|outline|note|task)[\s/>]/gi)
   const total = count(text)
   if (total <= LINES_MAX || total > TOTAL_LINES_MAX) return asOneList(total)
   return { longest: text.split('</note>').reduce((most, note) => Math.max(most, count(note)), 0), total }
 }
 
-/** The longest list is the longest array or multi-line string. The total is the number of array elements on the fullest nesting level. */
+/**
+ * The longest list is the longest array or multi-line string. The total is the number of array elements on the fullest
+ * nesting level.
+ */
 function countInJson(text: string): LineCount {
   /** The open arrays and objects, each with the number of its members so far. */
   const open: { readonly isArray: boolean; members: number }[] = []

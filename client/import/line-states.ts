@@ -1,20 +1,38 @@
-/** Rewrites the ways in which a line of any document states that it is open, done or cancelled, so that only leading checkboxes remain. */
+/**
+ * Rewrites the ways in which a line of any document states that it is open, done or cancelled, so that only leading
+ * checkboxes remain.
+ */
 import { linesIn } from '../text/clean.ts'
 import { readMark } from '../text/marks.ts'
 import { isDiscardedWord } from './discarded.ts'
 import type { ReportUnread } from './types.ts'
 
 /** The keywords that outliners write before a task that is not done yet. */
-export const OPEN_KEYWORDS = ['TODO', 'NEXT', 'WAIT', 'WAITING', 'STARTED', 'DOING', 'IN-PROGRESS', 'HOLD', 'LATER', 'NOW']
+export const OPEN_KEYWORDS = [
+  'TODO',
+  'NEXT',
+  'WAIT',
+  'WAITING',
+  'STARTED',
+  'DOING',
+  'IN-PROGRESS',
+  'HOLD',
+  'LATER',
+  'NOW',
+]
 export const ENTRY = /^\s*(?:[-*+]|\d+[.)])\s/
-/** Indents the nested entries of converted documents. After ordinary spaces, "•" or a box would continue the entry above. */
+/**
+ * Indents the nested entries of converted documents. After ordinary spaces, "•" or a box would continue the entry
+ * above.
+ */
 export const INDENT = '\u2003'
 const BULLET = /^\s*(?:[-*+•]|\d+[.)])\s+/
 const KEYWORD = /^([\p{Lu}-]{3,}) (\S.*)$/u
 const STRUCK = /^~~((?:(?!~~).)+)~~$|^<(?:s|del|strike)>([^<]+)<\/\w+>$/s
 
 /** Whether the line starts with a bullet, number or checkbox. */
-export const isEntry = (line: string): boolean => ENTRY.test(line) || readMark(line.replaceAll(INDENT, ''))?.isSure === true
+export const isEntry = (line: string): boolean =>
+  ENTRY.test(line) || readMark(line.replaceAll(INDENT, ''))?.isSure === true
 
 /** The text of a line or cell that is crossed out as a whole, or null. */
 export const struckText = (text: string): string | null => STRUCK.exec(text)?.slice(1).join('') ?? null
@@ -39,17 +57,24 @@ export function withLeadingBoxes(text: string, report: ReportUnread): string {
       cancelledIndent = indent
       return []
     }
-    if (keyword === 'DONE' || OPEN_KEYWORDS.includes(keyword)) return [`${bullet}[${keyword === 'DONE' ? 'x' : ' '}] ${task}`]
+    if (keyword === 'DONE' || OPEN_KEYWORDS.includes(keyword)) {
+      return [`${bullet}[${keyword === 'DONE' ? 'x' : ' '}] ${task}`]
+    }
     const boxed = withBoxFirst(content)
     return [boxed === null ? line : bullet + boxed]
   })
   return lines.join('\n')
 }
 
-/** The text of a task with a tag such as "@cancelled", or with "[-]" and a day of cancellation. "[-]" alone also means partly done. */
+/**
+ * The text of a task with a tag such as "@cancelled", or with "[-]" and a day of cancellation. "[-]" alone also means
+ * partly done.
+ */
 function cancelledByTag(content: string): string | null {
   const tag = / @(\p{L}+)(?:\([^()]*\))?$/u.exec(content)
-  if (tag !== null && isDiscardedWord(tag[1]!) && !/^(?:\[[ x]\]|[☐☑])/.test(content)) return content.slice(0, tag.index)
+  if (tag !== null && isDiscardedWord(tag[1]!) && !/^(?:\[[ x]\]|[☐☑])/.test(content)) {
+    return content.slice(0, tag.index)
+  }
   return /^\[-\] (.+) ❌ \d{4}-\d\d-\d\d/.exec(content)?.[1] ?? null
 }
 

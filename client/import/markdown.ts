@@ -65,8 +65,8 @@ interface ReadOptions {
 }
 
 /**
- * If there are several top-level headings, each with list entries, each becomes its own list. Other headings below the title start
- * sections. In a document with entries, the surrounding prose is excluded by default.
+ * If there are several top-level headings, each with list entries, each becomes its own list. Other headings below the
+ * title start sections. In a document with entries, the surrounding prose is excluded by default.
  */
 export function listsInMarkdown(text: string, report: ReportUnread): readonly ImportedList[] {
   if (isDiscarded(frontMatterOf(text))) {
@@ -84,18 +84,27 @@ export function listsInMarkdown(text: string, report: ReportUnread): readonly Im
 }
 
 /**
- * The lines of a note whose front matter has a done state: the task, then its checklist, with its other text excluded. Null for any other
- * note. `untitled`: the task's text if the front matter has no title.
+ * The lines of a note whose front matter has a done state: the task, then its checklist, with its other text excluded.
+ * Null for any other note. `untitled`: the task's text if the front matter has no title.
  */
-export function taskInNote(text: string, untitled: string, report: ReportUnread = () => {}): readonly ImportedLine[] | null {
+export function taskInNote(
+  text: string,
+  untitled: string,
+  report: ReportUnread = () => {},
+): readonly ImportedLine[] | null {
   const fields = frontMatterOf(text)
   const { done, source } = doneStateOf(fields)
   const title = nameOf(fields) || untitled
   // A status above a list describes the list.
-  if (title === '' || isDiscarded(fields) || !(source === 'flag' || (source === 'status' && !hasEntries(text)))) return null
+  if (title === '' || isDiscarded(fields) || !(source === 'flag' || (source === 'status' && !hasEntries(text)))) {
+    return null
+  }
   const hasChecklist = hasBoxes(text)
   const body = listsInBody(text, report).flatMap(({ lines }) => lines)
-  return [{ text: title, done, excluded: false }, ...body.map((line) => ({ ...line, excluded: line.excluded || !hasChecklist }))]
+  return [
+    { text: title, done, excluded: false },
+    ...body.map((line) => ({ ...line, excluded: line.excluded || !hasChecklist })),
+  ]
 }
 
 /** The top-level fields of the front matter that have a scalar value. */
@@ -120,13 +129,21 @@ const hasBox = (line: string): boolean => typeof readMark(line.trim())?.done ===
 
 /** Strips inline formatting. Web links keep their URL. */
 export function withoutFormatting(text: string): string {
-  const masked = text.replaceAll(ESCAPED, (_, character: string) => String.fromCharCode(ESCAPE_OFFSET + character.charCodeAt(0)))
-  const plain = FORMATS.reduce((content, [format, replacement]) => content.replaceAll(format, replacement as string), masked)
-  return plain.replaceAll(/[\ue100-\ue17f]/g, (character) => String.fromCharCode(character.charCodeAt(0) - ESCAPE_OFFSET))
+  const masked = text.replaceAll(ESCAPED, (_, character: string) =>
+    String.fromCharCode(ESCAPE_OFFSET + character.charCodeAt(0)),
+  )
+  const plain = FORMATS.reduce(
+    (content, [format, replacement]) => content.replaceAll(format, replacement as string),
+    masked,
+  )
+  return plain.replaceAll(/[\ue100-\ue17f]/g, (character) =>
+    String.fromCharCode(character.charCodeAt(0) - ESCAPE_OFFSET),
+  )
 }
 
 /** Like `withoutFormatting`, but a table cell that is crossed out stays so. */
-export const plainCell = (cell: string): string => (struckText(cell) === null ? withoutFormatting(cell) : `~~${withoutFormatting(cell)}~~`)
+export const plainCell = (cell: string): string =>
+  struckText(cell) === null ? withoutFormatting(cell) : `~~${withoutFormatting(cell)}~~`
 
 function linkOf(content: string, address: string): string {
   if (content === '') return address
@@ -150,15 +167,22 @@ export function listsInLines(text: string, options: ReadOptions): readonly Impor
   return sections.map((section) => listOf(section, { ...options, hasTitle: false }))
 }
 
-function listOf(parts: readonly MarkdownPart[], { plain = (text) => text, hasTitle = false }: ReadOptions): ImportedList {
+function listOf(
+  parts: readonly MarkdownPart[],
+  { plain = (text) => text, hasTitle = false }: ReadOptions,
+): ImportedList {
   const title = hasTitle ? -1 : titleIn(parts)
   const first = parts.findIndex(({ is }) => is === 'entries')
   const read = parts.map((part, at) => itemsIn(part, plain, at === title))
   // A line such as "Dairy:" directly above entries. A single one above the first entries only introduces the list.
-  const labels = new Set(parts.flatMap(({ is }, at) => (is === 'prose' && parts[at + 1]?.is === 'entries' ? (read[at]!.at(-1) ?? []) : [])))
+  const labels = new Set(
+    parts.flatMap(({ is }, at) => (is === 'prose' && parts[at + 1]?.is === 'entries' ? (read[at]!.at(-1) ?? []) : [])),
+  )
   const hasLabels = [...labels].filter(({ heading }) => heading).length > 1
   const isExcluded = (item: NewItem, at: number): boolean => {
-    if (parts[at]!.is === 'prose') return first >= 0 && !(item.heading === true && labels.has(item) && (hasLabels || at > first))
+    if (parts[at]!.is === 'prose') {
+      return first >= 0 && !(item.heading === true && labels.has(item) && (hasLabels || at > first))
+    }
     // A heading above nothing but prose belongs to that prose.
     const isAboveProse = parts[at + 1]?.is === 'prose' && parts[at + 2]?.is !== 'entries'
     return parts[at]!.is === 'heading' && first >= 0 && (at === title || isAboveProse)
@@ -169,13 +193,18 @@ function listOf(parts: readonly MarkdownPart[], { plain = (text) => text, hasTit
   }
 }
 
-/** Index of the heading that names the list, or -1. It is above all entries, and is not the first of several sections of its level. */
+/**
+ * Index of the heading that names the list, or -1. It is above all entries, and is not the first of several sections of
+ * its level.
+ */
 function titleIn(parts: readonly MarkdownPart[]): number {
   const at = parts.findIndex(({ is }) => is !== 'prose')
   if (parts[at]?.is !== 'heading') return -1
   const { level } = parts[at]
   const [next, ...later] = parts.slice(at + 1).filter(({ is }) => is !== 'prose')
-  return level > 1 && next?.is === 'entries' && later.some((part) => part.is === 'heading' && part.level <= level) ? -1 : at
+  return level > 1 && next?.is === 'entries' && later.some((part) => part.is === 'heading' && part.level <= level)
+    ? -1
+    : at
 }
 
 function partsOf(lines: readonly string[]): readonly MarkdownPart[] {
@@ -186,8 +215,9 @@ function partsOf(lines: readonly string[]): readonly MarkdownPart[] {
     const heading = HEADING.exec(line)
     const is = heading !== null ? 'heading' : !isList || isEntry(line) ? 'entries' : 'prose'
     // An indented line below an entry continues that entry.
-    if (is === 'prose' && last?.is === 'entries' && /^\s{2,}\S/.test(line)) last.lines.push(last.lines.pop()! + BREAK + line.trim())
-    else if (is !== 'heading' && last?.is === is) last.lines.push(line)
+    if (is === 'prose' && last?.is === 'entries' && /^\s{2,}\S/.test(line)) {
+      last.lines.push(last.lines.pop()! + BREAK + line.trim())
+    } else if (is !== 'heading' && last?.is === is) last.lines.push(line)
     else if (is !== 'prose' || line.trim() !== '') parts.push({ lines: [line], is, level: heading?.[1]?.length ?? 0 })
   }
   return parts
@@ -196,7 +226,8 @@ function partsOf(lines: readonly string[]): readonly MarkdownPart[] {
 function itemsIn({ lines, is }: MarkdownPart, plain: (text: string) => string, isTitle: boolean): readonly NewItem[] {
   const content = is === 'heading' ? lines[0]!.replace(HEADING, '').replace(/(?<!\s)\s+#+\s*$/, '') : lines.join('\n')
   // A list's name keeps its colon.
-  const heading = is !== 'heading' ? null : isTitle ? cleanLine(plain(content)) : readHeading(HEADING_MARK + plain(content))
+  const heading =
+    is !== 'heading' ? null : isTitle ? cleanLine(plain(content)) : readHeading(HEADING_MARK + plain(content))
   if (heading !== null) return heading === '' ? [] : [headingOf(heading)]
   return itemsOf(content).map((item) => ({ ...item, text: plain(item.text.replaceAll(BREAK, '\n')) }))
 }

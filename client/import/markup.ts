@@ -1,6 +1,6 @@
 /**
- * Reads lists from XML and HTML: Evernote notes, OPML outlines, and pages exported by Google Keep and Notion. The markup is only parsed: no
- * script runs and no resource is loaded.
+ * Reads lists from XML and HTML: Evernote notes, OPML outlines, and pages exported by Google Keep and Notion. The
+ * markup is only parsed: no script runs and no resource is loaded.
  */
 import { cleanLine } from '../text/clean.ts'
 import { parseHeading } from '../text/heading.ts'
@@ -17,7 +17,9 @@ import type { ImportedList, ReportUnread } from './types.ts'
 
 export function readXml(text: string, report: ReportUnread): DocumentLists {
   const start = text.slice(0, 2_000)
-  if (!/<en-export\b/i.test(start)) return { lists: /<opml\b/i.test(start) ? listsInOutline(parseXml(text), report) : [] }
+  if (!/<en-export\b/i.test(start)) {
+    return { lists: /<opml\b/i.test(start) ? listsInOutline(parseXml(text), report) : [] }
+  }
   const notes = Array.from(parseXml(text).querySelectorAll('note'), (note) => readNote(note, report))
   return notes.length === 1 ? notes[0]! : { lists: notes.flatMap(({ lists }) => lists) }
 }
@@ -26,13 +28,16 @@ const parseXml = (text: string): Document => new DOMParser().parseFromString(tex
 
 /** Evernote embeds a note's body as HTML, and stores its newer tasks in separate elements. */
 function readNote(note: Element, report: ReportUnread): DocumentLists {
-  const textOf = (element: Element, name: string): string => element.querySelector(`:scope > ${name}`)?.textContent ?? ''
+  const textOf = (element: Element, name: string): string =>
+    element.querySelector(`:scope > ${name}`)?.textContent ?? ''
   const name = cleanLine(textOf(note, 'title'))
   if (isDiscarded(fieldsOf({ deleted: textOf(note, 'deleted') }))) {
     report({ name, why: 'deleted' })
     return { lists: [] }
   }
-  for (const file of note.querySelectorAll(':scope > resource')) report({ name: textOf(file, '* > file-name'), why: 'media' })
+  for (const file of note.querySelectorAll(':scope > resource')) {
+    report({ name: textOf(file, '* > file-name'), why: 'media' })
+  }
   const tasks = [...note.querySelectorAll(':scope > task')].map((task) =>
     fieldsOf({ text: textOf(task, 'title'), status: textOf(task, 'taskStatus') }),
   )
@@ -40,9 +45,14 @@ function readNote(note: Element, report: ReportUnread): DocumentLists {
   const parts = [...body.lists, ...listsOfTasks(tasks, report)]
   // A note is one list, so its top-level headings start sections unless they repeat its title.
   const lines = parts.flatMap((part) =>
-    part.lines.map((line, at) => (at === 0 && line.heading === true ? { ...line, excluded: line.text === name } : line)),
+    part.lines.map((line, at) =>
+      at === 0 && line.heading === true ? { ...line, excluded: line.text === name } : line,
+    ),
   )
-  return { ...(tasks.length === 0 && body), lists: [{ name, lines, uncertain: parts.some(({ uncertain }) => uncertain === true) }] }
+  return {
+    ...(tasks.length === 0 && body),
+    lists: [{ name, lines, uncertain: parts.some(({ uncertain }) => uncertain === true) }],
+  }
 }
 
 function listsInOutline(outline: Document, report: ReportUnread): readonly ImportedList[] {
@@ -50,7 +60,9 @@ function listsInOutline(outline: Document, report: ReportUnread): readonly Impor
   const ids = new Map<Element | null, number>(entries.map((entry, at) => [entry, at]))
   const records = entries.map((entry, id) => {
     const { body } = parseHtml(entry.getAttribute('text') ?? '')
-    const states = [...entry.attributes].filter(({ name }) => OUTLINE_STATE.test(name)).map(({ name, value }) => [name, value] as const)
+    const states = [...entry.attributes]
+      .filter(({ name }) => OUTLINE_STATE.test(name))
+      .map(({ name, value }) => [name, value] as const)
     const isCrossedOut = body.querySelector(STRUCK)?.textContent === body.textContent
     const label = parseHeading(body.textContent)
     const heading = label !== null || Number(entry.getAttribute('heading')) > 0
@@ -84,11 +96,15 @@ export function readPage(text: string, report: ReportUnread): DocumentLists {
     aside.remove()
   }
   // Several top-level headings each name a list.
-  const title = page.querySelector(`.title:not(table *, li *)${page.querySelectorAll('h1').length > 1 ? ', .page-title' : ', h1'}`)
+  const title = page.querySelector(
+    `.title:not(table *, li *)${page.querySelectorAll('h1').length > 1 ? ', .page-title' : ', h1'}`,
+  )
   const name = cleanLine((title ?? page.querySelector('title'))?.textContent ?? '')
   title?.remove()
   const read = readBody(page.body, title !== null, report)
-  return read.lists.length === 1 ? { ...read, lists: read.lists.map((list) => ({ ...list, name: name || list.name })) } : read
+  return read.lists.length === 1
+    ? { ...read, lists: read.lists.map((list) => ({ ...list, name: name || list.name })) }
+    : read
 }
 
 function readBody(body: Element, hasTitle: boolean, report: ReportUnread): DocumentLists {
@@ -97,9 +113,11 @@ function readBody(body: Element, hasTitle: boolean, report: ReportUnread): Docum
   return readWithTables(text, { readLines, report }) ?? { lists: readLines(text) }
 }
 
-const BLOCK = /^(?:address|article|blockquote|d[dlt]|div|figure|footer|form|h[1-6]|header|hr|li|main|nav|ol|p|pre|section|table|tr|ul)$/
+const BLOCK =
+  /^(?:address|article|blockquote|d[dlt]|div|figure|footer|form|h[1-6]|header|hr|li|main|nav|ol|p|pre|section|table|tr|ul)$/
 const SKIPPED = /^(?:head|script|style|svg|template|title)$/
-const TICKED = '.checkbox-on, [checked]:not([checked=false]), [aria-checked=true], [style*="--en-checked:true"], [data-checked=true]'
+const TICKED =
+  '.checkbox-on, [checked]:not([checked=false]), [aria-checked=true], [style*="--en-checked:true"], [data-checked=true]'
 const BOX = 'input[type=checkbox], en-todo, .checkbox, [role=checkbox], [style*="--en-checked"], [data-checked]'
 
 /** Whether the element strikes through its whole line. */
@@ -153,6 +171,9 @@ function cellLines(cell: Element): readonly string[] {
   const text = cleanLine(cell.textContent)
   const struck = cell.closest(STRUCK) ?? cell.querySelector(STRUCK)
   const isCrossedOut =
-    struck !== null && text !== '' && cleanLine(struck.textContent).includes(text) && cell.querySelector(`${BOX}, li, table`) === null
+    struck !== null &&
+    text !== '' &&
+    cleanLine(struck.textContent).includes(text) &&
+    cell.querySelector(`${BOX}, li, table`) === null
   return isCrossedOut ? [`~~${text}~~`] : asMarkdown(cell)
 }

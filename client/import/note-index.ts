@@ -1,6 +1,6 @@
 /**
- * Note apps often export each note twice: as a file, and as a record in one JSON index. Only the index may know a note's title and whether
- * it is in the bin. An index is recognised by holding the text of another file.
+ * Note apps often export each note twice: as a file, and as a record in one JSON index. Only the index may know a
+ * note's title and whether it is in the bin. An index is recognised by holding the text of another file.
  */
 import { isBinName } from './discarded.ts'
 import { fieldsOf, isRecord, keyOf } from './fields.ts'
@@ -44,13 +44,17 @@ export function applyNoteIndexes(files: readonly FileText[], report: ReportUnrea
   const replaced = new Map<FileText, readonly FileText[]>()
   for (const { index, root, notes: all } of candidates) {
     // A single line may be equal by chance.
-    const paths = new Set(all.filter((note) => fileOf.has(note) && trimmedLines(note.text).length > 1).map(({ path }) => path))
+    const paths = new Set(
+      all.filter((note) => fileOf.has(note) && trimmedLines(note.text).length > 1).map(({ path }) => path),
+    )
     if (paths.size === 0) continue
     const notes = all.filter(({ path, isInBin }) => isInBin || paths.has(path))
     const onlyInIndex: FileText[] = []
     for (const note of notes) {
       const [own, name] = [fileOf.get(note), note.title || (trimmedLines(note.text)[0] ?? '')]
-      if (own !== undefined) replaced.set(own, note.isInBin ? [] : [{ ...own, file: note.title ? name + extensionOf(own.file) : own.file }])
+      if (own !== undefined) {
+        replaced.set(own, note.isInBin ? [] : [{ ...own, file: note.title ? name + extensionOf(own.file) : own.file }])
+      }
       if (note.isInBin) report({ name, why: 'deleted' })
       else if (own === undefined) onlyInIndex.push({ ...index, file: `${name}.txt`, text: note.text })
     }
@@ -63,7 +67,9 @@ export function applyNoteIndexes(files: readonly FileText[], report: ReportUnrea
   return files.flatMap((file) => replaced.get(file) ?? file)
 }
 
-function parseIndex(index: FileText): { readonly index: FileText; readonly root: unknown; readonly notes: readonly IndexedNote[] } | null {
+function parseIndex(
+  index: FileText,
+): { readonly index: FileText; readonly root: unknown; readonly notes: readonly IndexedNote[] } | null {
   try {
     const root = JSON.parse(index.text) as unknown
     return { index, root, notes: notesIn(root, '', false) }
@@ -77,8 +83,11 @@ function notesIn(value: unknown, path: string, isWithinBin: boolean): readonly I
   if (!isRecord(value)) return []
   const [fields, entries] = [fieldsOf(value), Object.entries(value)]
   const isInBin = isWithinBin || isDeleted(fields)
-  const [key, text] = entries.find(([name, field]) => typeof field === 'string' && field !== '' && BODY_FIELD.test(keyOf(name))) ?? []
-  if (typeof text !== 'string') return entries.flatMap(([name, field]) => notesIn(field, `${path}/${name}`, isInBin || isBinName(name)))
+  const [key, text] =
+    entries.find(([name, field]) => typeof field === 'string' && field !== '' && BODY_FIELD.test(keyOf(name))) ?? []
+  if (typeof text !== 'string') {
+    return entries.flatMap(([name, field]) => notesIn(field, `${path}/${name}`, isInBin || isBinName(name)))
+  }
   // A task or a list of tasks may have a description, but holds more than that.
   const isTask = [value, ...fields.values()].flat().some((one) => doneStateOf(fieldsOf(one)).source !== 'none')
   return isTask ? [] : [{ record: value, path: `${path}/${key}`, title: nameOf(fields), text, isInBin }]
@@ -95,10 +104,14 @@ function matchFiles(notes: readonly IndexedNote[], files: readonly FileText[]): 
   const unmatched = new Map(files.map((file) => [file, trimmedLines(file.text.replace(/^---\r?\n[^]*?\n---/, ''))]))
   for (const [above, below] of ADDED_LINES) {
     for (const [file, lines] of unmatched) {
-      const twins = (byText.get(lines.slice(above, lines.length - below).join('\n')) ?? []).filter((note) => !fileOf.has(note))
+      const twins = (byText.get(lines.slice(above, lines.length - below).join('\n')) ?? []).filter(
+        (note) => !fileOf.has(note),
+      )
       const named = twins.filter(({ title }) => title !== '' && file.file.startsWith(title))
       const likely =
-        named.length > 0 || above + below > 0 ? [...named, ...twins.filter(({ title, isInBin }) => title === '' && !isInBin)] : twins
+        named.length > 0 || above + below > 0
+          ? [...named, ...twins.filter(({ title, isInBin }) => title === '' && !isInBin)]
+          : twins
       const note = likely.find(({ isInBin }) => !isInBin) ?? likely[0]
       if (note === undefined) continue
       fileOf.set(note, file)

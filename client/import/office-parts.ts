@@ -32,7 +32,9 @@ export function parseRelationships(xml: string, folder: string): readonly PartRe
 export function findTags(xml: string, name: string): readonly Readonly<Record<string, string | undefined>>[] {
   const tags = xml.matchAll(new RegExp(`<(?:\\w+:)?${name}((?:\\s+[\\w:]+\\s*=\\s*(?:"[^"<]*"|'[^'<]*'))+)`, 'g'))
   return Array.from(tags, ([, attributes = '']) =>
-    Object.fromEntries(Array.from(attributes.matchAll(/\b(\w+)\s*=\s*(["'])(.*?)\2/gs), ([, key = '', , value]) => [key, value])),
+    Object.fromEntries(
+      Array.from(attributes.matchAll(/\b(\w+)\s*=\s*(["'])(.*?)\2/gs), ([, key = '', , value]) => [key, value]),
+    ),
   )
 }
 

@@ -1,4 +1,6 @@
-/** Entry point of the importer: finds the items in a saved copy, another app's export, a table, Markdown or plain lines. */
+/**
+ * Entry point of the importer: finds the items in a saved copy, another app's export, a table, Markdown or plain lines.
+ */
 import { cleanLine, linesIn } from '../text/clean.ts'
 import { truncateToFit } from '../text/graphemes.ts'
 import { hasHeadings, parseHeading } from '../text/heading.ts'
@@ -39,8 +41,8 @@ const FENCE = /^\s*```[\w-]*\r?\n([^]*?)\r?\n?```\s*$/
 const MARKDOWN_NAME = /\.(?:md|markdown|mkd)$/i
 
 /**
- * Parses text for import into an existing list. `file`: the file name, or empty for pasted text. If the text has several lists, their names
- * become headings.
+ * Parses text for import into an existing list. `file`: the file name, or empty for pasted text. If the text has
+ * several lists, their names become headings.
  */
 export function contentOf(file: string, text: string, report: ReportUnread = () => {}): FileContent {
   const read = readText(file, text, report)
@@ -65,7 +67,9 @@ export function listsIn(file: string, text: string): readonly (ListCopy & Pick<I
   const read = readText(file, text, () => {})
   if (read.is === 'unknown') return []
   const lists =
-    read.is === 'lists' ? read.lists : [{ name: '', lines: read.table.linesOf(read.table.likely), uncertain: read.table.uncertain }]
+    read.is === 'lists'
+      ? read.lists
+      : [{ name: '', lines: read.table.linesOf(read.table.likely), uncertain: read.table.uncertain }]
   return lists.flatMap(({ name, lines, uncertain }) => {
     const items = itemsAmong(lines)
     return items.length === 0 && name === ''
@@ -83,7 +87,9 @@ export function listsIn(file: string, text: string): readonly (ListCopy & Pick<I
 function readText(file: string, raw: string, report: ReportUnread): Lists | Exclude<FileContent, { is: 'lines' }> {
   // Check for saved copies first, because their items may resemble any other format.
   const copies = MARKDOWN_NAME.test(file) ? null : copiesIn(raw.replace(FENCE, '$1'))
-  if (copies !== null) return { is: 'lists', lists: copies.map(({ name, items }) => ({ name, lines: asLines(items) })), isSavedCopy: true }
+  if (copies !== null) {
+    return { is: 'lists', lists: copies.map(({ name, items }) => ({ name, lines: asLines(items) })), isSavedCopy: true }
+  }
   const text = convertTodoTxt(file, raw.replace(FENCE, '$1'))
   const format = detectFormat(file, text)
   if (format !== null) {
@@ -96,7 +102,9 @@ function readText(file: string, raw: string, report: ReportUnread): Lists | Excl
   }
   const outline = orgToMarkdown(file, text, report)
   const markdown = { readLines: (lines: string) => listsInMarkdown(lines, report), plain: plainCell, report }
-  if (outline !== null) return { is: 'lists', ...(readWithTables(outline, markdown) ?? { lists: markdown.readLines(outline) }) }
+  if (outline !== null) {
+    return { is: 'lists', ...(readWithTables(outline, markdown) ?? { lists: markdown.readLines(outline) }) }
+  }
   const [isTable, isMarkdown, isWord] = [TABLE_NAME.test(file), MARKDOWN_NAME.test(file), /\.docx$/i.test(file)]
   const document = isTable
     ? null
@@ -107,8 +115,13 @@ function readText(file: string, raw: string, report: ReportUnread): Lists | Excl
   if (exported !== null) return { is: 'lists', lists: exported }
   const table = rows === null ? null : tableOf(rows, report)
   if (table === null && (isTable || hasNamedColumns(rows ?? []))) return { is: 'lists', lists: [] }
-  if (table !== null && (isTable || table.columns.length > 1 || table.likelyBoxes !== null)) return { is: 'table', table }
-  return { is: 'lists', lists: isMarkdown ? markdown.readLines(text) : listsInPlainText(withLeadingBoxes(text, report), isWord) }
+  if (table !== null && (isTable || table.columns.length > 1 || table.likelyBoxes !== null)) {
+    return { is: 'table', table }
+  }
+  return {
+    is: 'lists',
+    lists: isMarkdown ? markdown.readLines(text) : listsInPlainText(withLeadingBoxes(text, report), isWord),
+  }
 }
 
 function readFormat(format: TextFormat, file: string, text: string, report: ReportUnread): DocumentLists {
@@ -126,20 +139,23 @@ function listsInPlainText(raw: string, marksTitle: boolean): readonly ImportedLi
     .filter((line) => line !== '')
   const lines = asLines(itemsOf(text))
   const [title, ...rest] = lines
-  const isTitle = marksTitle && first.startsWith('# ') && rest.length > 0 && !others.some((line) => line.startsWith('# '))
+  const isTitle =
+    marksTitle && first.startsWith('# ') && rest.length > 0 && !others.some((line) => line.startsWith('# '))
   if (title === undefined || !(isTitle || isListName(first, others))) return [{ name: '', lines }]
   return [{ name: parseHeading(first) ?? first.replace(/[:：]$/, ''), lines: [{ ...title, excluded: true }, ...rest] }]
 }
 
 /**
- * The first line is the list's name if only the other items have checkboxes, or if it ends in a colon and only they have list markers. A
- * line that looks like the headings below it starts a section instead, unless it is the only top-level Markdown heading.
+ * The first line is the list's name if only the other items have checkboxes, or if it ends in a colon and only they
+ * have list markers. A line that looks like the headings below it starts a section instead, unless it is the only
+ * top-level Markdown heading.
  */
 function isListName(first: string, others: readonly string[]): boolean {
   const isTopLevel = (line: string): boolean => line.startsWith('# ')
   const items = others.filter((line) => parseHeading(line) === null)
-  if (parseHeading(first) !== null && (items.length < others.length || first.startsWith('##')))
+  if (parseHeading(first) !== null && (items.length < others.length || first.startsWith('##'))) {
     return isTopLevel(first) && !others.some(isTopLevel) && others.some((line) => line.startsWith('##'))
+  }
   const isItemLine = (line: string): boolean => {
     const mark = readMark(line)
     return mark?.isSure === true && (mark.done !== null || /[:：]$/.test(first))
@@ -148,8 +164,8 @@ function isListName(first: string, others: readonly string[]): boolean {
 }
 
 /**
- * Placeholders for deleted messages in an exported chat. WhatsApp on Android writes them in the phone's language, after the time and
- * sender.
+ * Placeholders for deleted messages in an exported chat. WhatsApp on Android writes them in the phone's language, after
+ * the time and sender.
  */
 const DELETED_MESSAGE = new RegExp(
   `^.{0,40}\\p{Nd}[:.]\\p{Nd}{2}.*:\\s(?:${[

@@ -30,7 +30,11 @@ const EMBEDDED_PICTURE = /([(<"']data:image\/[\w+]{1,10};base64,)[\w+/=]+/g
 const LONG_GAP = /(?<![ \r\n])[ \r\n]{2001}[ \r\n]*/g
 const ALWAYS_REFUSED: ReadonlySet<Refused['why']> = new Set(['too-many-items', 'long-line', 'failed'])
 
-export function readPasted(text: string, target: ImportTarget, report: ReportUnread = () => {}): readonly (ImportSource | Refused)[] {
+export function readPasted(
+  text: string,
+  target: ImportTarget,
+  report: ReportUnread = () => {},
+): readonly (ImportSource | Refused)[] {
   return parseOrRefuse([{ file: '', text }], target, report)
 }
 
@@ -53,8 +57,9 @@ export async function readFiles(
   if (selected.length === 0) return [{ file: '', why: 'nothing' }]
   const budget = new ByteBudget()
   const opened: (readonly (FileText | Refused)[])[] = []
-  for (const file of selected)
+  for (const file of selected) {
     opened.push(await open(file, budget, languages, report).catch(() => [{ file: file.name, why: 'failed' }] as const))
+  }
   return parseOrRefuse(opened.flat(), target, report)
 }
 
@@ -85,7 +90,10 @@ async function open(
   }
   if (binary !== null) return [{ file, why: binary }]
   if (!budget.allows(from.size)) return [{ file, why: 'too-large' }]
-  const decoded = decodeFile(start.length === from.size ? start : new Uint8Array(await from.arrayBuffer()), ...languages)
+  const decoded = decodeFile(
+    start.length === from.size ? start : new Uint8Array(await from.arrayBuffer()),
+    ...languages,
+  )
   if (!decoded.ok) return [{ file, why: decoded.why }]
   budget.spend(from.size)
   const folder = folderOf(from)
@@ -132,8 +140,15 @@ function parseAll(
   return [...results, ...counted.filter((one) => 'why' in one)]
 }
 
-/** Exports are full of files without a list. They are only named, but an archive or folder that has nothing else is refused. */
-function parseEach(texts: readonly FileText[], target: ImportTarget, report: ReportUnread): readonly (ImportSource | Refused)[] {
+/**
+ * Exports are full of files without a list. They are only named, but an archive or folder that has nothing else is
+ * refused.
+ */
+function parseEach(
+  texts: readonly FileText[],
+  target: ImportTarget,
+  report: ReportUnread,
+): readonly (ImportSource | Refused)[] {
   const empty = new Set(texts.map(({ archive }) => archive))
   const kept = texts.flatMap((from) => {
     const unread: Unread[] = []
@@ -176,11 +191,16 @@ function parse({ file, text }: FileText, target: ImportTarget, report: ReportUnr
     const lines = linesOf(content)
     if (content.is === 'lines' && lines.length === 0) return { file, why: 'nothing' }
     if (lines.some((line) => line.text.length > LINE_LENGTH_MAX)) return { file, why: 'long-line' }
-    return target === 'one-list' && countItems(lines) > OFFERED_ITEMS_MAX ? { file, why: 'too-many-items' } : { file, text, content }
+    return target === 'one-list' && countItems(lines) > OFFERED_ITEMS_MAX
+      ? { file, why: 'too-many-items' }
+      : { file, text, content }
   } catch {
     return { file, why: 'failed' }
   }
 }
 
-/** Lines that are left out by default need no room in the list, but the preview still draws them, so they count half. */
-const countItems = (lines: readonly ImportedLine[]): number => lines.reduce((sum, { excluded }) => sum + (excluded ? 0.5 : 1), 0)
+/**
+ * Lines that are left out by default need no room in the list, but the preview still draws them, so they count half.
+ */
+const countItems = (lines: readonly ImportedLine[]): number =>
+  lines.reduce((sum, { excluded }) => sum + (excluded ? 0.5 : 1), 0)

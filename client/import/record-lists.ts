@@ -22,11 +22,22 @@ export interface ExportedList {
 
 export const POSITION = ['position', 'pos', 'childorder', 'itemorder', 'order', 'sort']
 /** Fields that hold nested subtasks. */
-export const SUBTASKS = ['subtasks', 'checklistitems', 'checkitems', 'checklist', 'steps', 'children', 'subitems', 'items', 'tasks']
+export const SUBTASKS = [
+  'subtasks',
+  'checklistitems',
+  'checkitems',
+  'checklist',
+  'steps',
+  'children',
+  'subitems',
+  'items',
+  'tasks',
+]
 const PARENT = ['parent', 'parentid', 'parenttaskid', 'parentglobaltaskid']
 const LOOKS_LIKE_ID = /^(?:-?\d+|(?=.*\d)[\w=-]{16,})$/
 
-export const nameOf = (fields: Fields): string => cleanLine(textField(fields, ['title', 'name', 'displayname', 'listname']))
+export const nameOf = (fields: Fields): string =>
+  cleanLine(textField(fields, ['title', 'name', 'displayname', 'listname']))
 
 /** Groups tasks by their optional fields for the names of their list and folder. */
 export function byListName(records: readonly Fields[]): readonly NestedList[] {
@@ -40,7 +51,10 @@ export function byListName(records: readonly Fields[]): readonly NestedList[] {
   return byList([...lists.values()], records, (fields) => listOf(fields).id)
 }
 
-/** Like `byListName`, for a format other than JSON. Reports the discarded tasks, and marks the lists as uncertain if a status is unknown. */
+/**
+ * Like `byListName`, for a format other than JSON. Reports the discarded tasks, and marks the lists as uncertain if a
+ * status is unknown.
+ */
 export function listsOfTasks(records: readonly Fields[], report: ReportUnread): readonly NestedList[] {
   for (const fields of records.filter(isDeleted)) report({ name: cleanLine(textOf(fields)), why: 'deleted' })
   const uncertain = records.some((fields) => doneStateOf(fields).source === 'unclear' && !isDeleted(fields))
@@ -69,7 +83,9 @@ export function byList(
   })
 }
 
-/** Groups tasks by their sections, unless the export has headings of its own. A subtask stays in its parent's section. */
+/**
+ * Groups tasks by their sections, unless the export has headings of its own. A subtask stays in its parent's section.
+ */
 function inSections(tasks: readonly Task[]): readonly ImportedLine[] {
   if (hasHeadings(tasks)) return asLines(tasks)
   const sections = new Map<string, string>()
@@ -81,7 +97,10 @@ function inSections(tasks: readonly Task[]): readonly ImportedLine[] {
   return asLines(groupBySection(entries))
 }
 
-/** The name in a task's category field. An id is not a name, and only an aisle may be a number. `list`: the id of the task's list. */
+/**
+ * The name in a task's category field. An id is not a name, and only an aisle may be a number. `list`: the id of the
+ * task's list.
+ */
 function sectionOf(fields: Fields, list: string): string {
   for (const [key, field] of fields) {
     if (!isSectionName(key)) continue
@@ -96,7 +115,9 @@ function sectionOf(fields: Fields, list: string): string {
 /** Joins the lists of a board into one list, with a section for each. Cards that are in no list come first. */
 export function asOneBoard(lists: readonly NestedList[], name: string): NestedList {
   const cardsOf = ({ lines }: NestedList): readonly ImportedLine[] => lines.filter(({ heading }) => heading !== true)
-  const sections = lists.flatMap((list) => (list.name === '' ? [] : [...asLines([headingOf(list.name)]), ...cardsOf(list)]))
+  const sections = lists.flatMap((list) =>
+    list.name === '' ? [] : [...asLines([headingOf(list.name)]), ...cardsOf(list)],
+  )
   const uncertain = lists.some((list) => list.uncertain === true)
   return {
     name,
@@ -116,7 +137,10 @@ export function withDistinctNames(lists: readonly NestedList[]): readonly Import
   }))
 }
 
-/** The task, followed by its nested subtasks. `path` stands in for an id that is missing, or that may be unique only among siblings. */
+/**
+ * The task, followed by its nested subtasks. `path` stands in for an id that is missing, or that may be unique only
+ * among siblings.
+ */
 function tasksOf(fields: Fields, list: string, path: string, parent?: string): readonly Task[] {
   const text = clean(textOf(fields))
   if (text === '' || isDeleted(fields)) return []

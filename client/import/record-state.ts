@@ -3,7 +3,10 @@ import { DONE_VALUE, isDate, isDoneHeader, isPlaceholderDate, isStatusHeader, OP
 import { isBinName, isDiscardedWord } from './discarded.ts'
 import { fieldsOf, idField, isRecord, type Fields } from './fields.ts'
 
-/** `none`: the record has no field for the state. `unclear`: it has a status whose meaning is unknown, so `done` is a guess. */
+/**
+ * `none`: the record has no field for the state. `unclear`: it has a status whose meaning is unknown, so `done` is a
+ * guess.
+ */
 export interface DoneState {
   readonly done: boolean
   readonly source: 'flag' | 'status' | 'progress' | 'date' | 'unclear' | 'none'
@@ -13,8 +16,10 @@ export interface DoneState {
 const PRECEDENCE: readonly DoneState['source'][] = ['flag', 'status', 'progress', 'date']
 const FLAG = /^(?:duecomplete|isclosed|(?:is)?crossed(?:off|out)?)$/
 const PROGRESS = /^(?:progress|percent(?:complete|done))$/
-const DONE_DATE = /^(?:(?:done|complet(?:ed|ion)|finished|closed)(?:at|on|date|time|datetime|timestamp)|date(?:completed|done|closed))$/
-const DELETION_DATE = /^(?:(?:delet(?:ed|ion)|trashed|archived|cancell?ed)(?:at|on|time|date)|date(?:deleted|trashed|cancell?ed))$/
+const DONE_DATE =
+  /^(?:(?:done|complet(?:ed|ion)|finished|closed)(?:at|on|date|time|datetime|timestamp)|date(?:completed|done|closed))$/
+const DELETION_DATE =
+  /^(?:(?:delet(?:ed|ion)|trashed|archived|cancell?ed)(?:at|on|time|date)|date(?:deleted|trashed|cancell?ed))$/
 const REPEATS = ['repeat', 'recur', 'recurrence', 'repeating', 'isrecurring', 'taskrecurrenceid']
 /** Unix time in seconds or a smaller unit, or an ISO 8601 date without separators. */
 const TIMESTAMP = /^(?:[1-9]\d{8,}(?:\.\d+)?|2\d{7}(?:T\d{6}Z?)?)$/
@@ -39,7 +44,9 @@ function readDoneState(fields: Fields): DoneState {
 
 /** `closed` means archived on a board, and TickTick uses status -1 for abandoned tasks. */
 export const isDeleted = (fields: Fields): boolean =>
-  isDiscarded(fields) || /^(?:true|yes|1)$/i.test(valueOf(fields.get('closed'))) || valueOf(fields.get('status')) === '-1'
+  isDiscarded(fields) ||
+  /^(?:true|yes|1)$/i.test(valueOf(fields.get('closed'))) ||
+  valueOf(fields.get('status')) === '-1'
 
 /** Whether a record or table row says in words that it is cancelled, archived or in the bin. */
 export function isDiscarded(fields: Fields): boolean {
@@ -52,7 +59,9 @@ export function isDiscarded(fields: Fields): boolean {
       if (isBinName(value)) return true
     } else if (isDoneHeader(name) || name === 'resolution') {
       if (isDiscardedWord(value)) return true
-    } else if ((DELETION_DATE.test(name) || isDiscardedWord(name)) && (DONE_VALUE.test(value) || isTime(value))) return true
+    } else if ((DELETION_DATE.test(name) || isDiscardedWord(name)) && (DONE_VALUE.test(value) || isTime(value))) {
+      return true
+    }
   }
   return false
 }
@@ -62,12 +71,20 @@ export const isRecurring = (fields: Fields): boolean =>
 
 /** What one field says about the state. Null if it is another kind of field. */
 function stateIn(name: string, field: unknown): DoneState | null {
-  const source = PROGRESS.test(name) ? 'progress' : isStatusHeader(name) ? 'status' : DONE_DATE.test(name) ? 'date' : 'flag'
+  const source = PROGRESS.test(name)
+    ? 'progress'
+    : isStatusHeader(name)
+      ? 'status'
+      : DONE_DATE.test(name)
+        ? 'date'
+        : 'flag'
   if (Array.isArray(field) || (source === 'flag' && !FLAG.test(name) && !isDoneHeader(name))) return null
   const value = valueOf(field)
   if (value === '' || isPlaceholderDate(value)) return { source: 'date', done: false }
   if (isTime(value)) return isStatusHeader(name) ? { source: 'unclear', done: false } : { source: 'date', done: true }
-  if (source === 'progress' && !Number.isNaN(Number(value))) return { source, done: Number(value) === 100 || DONE_VALUE.test(value) }
+  if (source === 'progress' && !Number.isNaN(Number(value))) {
+    return { source, done: Number(value) === 100 || DONE_VALUE.test(value) }
+  }
   // TickTick uses status 2 for completed tasks.
   if (DONE_VALUE.test(value) || (source === 'status' && value === '2')) return { source, done: true }
   return { source: OPEN_VALUE.test(value) ? source : 'unclear', done: false }
@@ -78,5 +95,7 @@ const isTime = (value: string): boolean => isDate(value) || TIMESTAMP.test(value
 /** A field as text. Some apps store a status or a date as an object. */
 function valueOf(field: unknown): string {
   if (isRecord(field)) return idField(fieldsOf(field), ['name', 'status', 'datetime', 'date'])
-  return typeof field === 'string' || typeof field === 'number' || typeof field === 'boolean' ? String(field).trim() : ''
+  return typeof field === 'string' || typeof field === 'number' || typeof field === 'boolean'
+    ? String(field).trim()
+    : ''
 }

@@ -18,12 +18,14 @@ const CATALOGS = ['product', 'item', 'article', 'ingredient', 'food']
 export const hasDoneField = ({ records }: Pick<RecordTable, 'records'>): boolean =>
   records.some((fields) => !/none|unclear/.test(doneStateOf(fields).source))
 
-const keysOf = ({ records }: RecordTable): readonly string[] => [...new Set(records.flatMap((fields) => [...fields.keys()]))].toSorted()
+const keysOf = ({ records }: RecordTable): readonly string[] =>
+  [...new Set(records.flatMap((fields) => [...fields.keys()]))].toSorted()
 const hasIds = ({ records }: RecordTable): boolean => records.every((fields) => idOf(fields) !== '')
 
 /**
- * The tables that hold no tasks. Tables with a done field win over all but hand-written lists of the same form. If there is none, several
- * tables of different forms are a database, in which only a table's name can show that it holds tasks.
+ * The tables that hold no tasks. Tables with a done field win over all but hand-written lists of the same form. If
+ * there is none, several tables of different forms are a database, in which only a table's name can show that it holds
+ * tasks.
  */
 export function unrelatedTables<Table extends RecordTable>(
   all: readonly Table[],
@@ -57,10 +59,15 @@ export function withCatalogNames(table: RecordTable, catalogs: readonly RecordTa
   return table.records
 }
 
-/** Turns a dump that lists its tables as `{ name, rows }` into one that has a field for each table. Any other value stays as it is. */
+/**
+ * Turns a dump that lists its tables as `{ name, rows }` into one that has a field for each table. Any other value
+ * stays as it is.
+ */
 export function withTablesAsFields(value: unknown): unknown {
   const members = (valuesIn(fieldsOf(value).get('tables')) ?? []).map(fieldsOf)
-  const typed = Array.isArray(value) ? value.filter((one: { readonly type?: unknown } | null) => one?.type === 'table').map(fieldsOf) : []
+  const typed = Array.isArray(value)
+    ? value.filter((one: { readonly type?: unknown } | null) => one?.type === 'table').map(fieldsOf)
+    : []
   const tables = [...members, ...typed].flatMap((fields) => {
     const rows = ['rows', 'data', 'records'].map((key) => fields.get(key)).find(Array.isArray)
     return rows === undefined ? [] : [[idField(fields, ['name', 'tablename', 'table']), rows] as const]

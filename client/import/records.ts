@@ -1,12 +1,24 @@
 /**
- * Finds the lists in JSON that another app exported. A record that contains tasks is a list, at any depth. Containers and metadata are
- * never items, and a list is marked as uncertain if the file gives too little evidence for its items or ticks.
+ * Finds the lists in JSON that another app exported. A record that contains tasks is a list, at any depth. Containers
+ * and metadata are never items, and a list is marked as uncertain if the file gives too little evidence for its items
+ * or ticks.
  */
 import { cleanLine, linesIn } from '../text/clean.ts'
 import { itemsOf } from '../text/pasted.ts'
 import type { NewItem } from '../view.ts'
 import { isBinName } from './discarded.ts'
-import { entriesOf, fieldsOf, idField, idOf, isRecord, keyOf, textField, textOf, valuesIn, type Fields } from './fields.ts'
+import {
+  entriesOf,
+  fieldsOf,
+  idField,
+  idOf,
+  isRecord,
+  keyOf,
+  textField,
+  textOf,
+  valuesIn,
+  type Fields,
+} from './fields.ts'
 import { isEntry, withLeadingBoxes } from './line-states.ts'
 import {
   asOneBoard,
@@ -71,16 +83,25 @@ const OTHER_FIELDS = ['filters', 'filter', 'query', 'email', 'username', 'mimety
 const TASK_REFERENCE = ['taskid', 'cardid', 'idcard', 'itemid']
 const CHECKLIST_REFERENCE = ['checklistid', 'tasklistid']
 
-/** The lists in a JSON text. Returns none if the JSON is invalid. `fileName` has no extension, and may say what an array holds. */
+/**
+ * The lists in a JSON text. Returns none if the JSON is invalid. `fileName` has no extension, and may say what an array
+ * holds.
+ */
 export function listsInRecords(json: string, fileName = '', report: ReportUnread = () => {}): readonly ImportedList[] {
   try {
     const value = withTablesAsFields(JSON.parse(json))
     const ids = new Set(Array.from(json.matchAll(/"(?:_?id|uuid)"\s*:\s*"([^"]+)"/g), ([, id = '']) => id))
     const scope: Scope = { name: '', folder: '', isGuessed: false, ids, taken: new Set(), report }
-    const root = collectionOf(Array.isArray(value) && holdsOtherRecords(keyOf(fileName)) ? fileName : 'data', value, scope)
+    const root = collectionOf(
+      Array.isArray(value) && holdsOtherRecords(keyOf(fileName)) ? fileName : 'data',
+      value,
+      scope,
+    )
     const lists = root === null ? listsInRecord(value, scope) : listsInCollection(root, [], scope)
     const named = withDistinctNames(lists.length === 0 ? asSingleTask(fieldsOf(value)) : lists)
-    for (const unread of unreadRecords(value, named, (fields) => textsIn(fields) !== null || noteIn(fields) !== null)) report(unread)
+    for (const unread of unreadRecords(value, named, (fields) => textsIn(fields) !== null || noteIn(fields) !== null)) {
+      report(unread)
+    }
     return named
   } catch {
     return []
@@ -97,20 +118,34 @@ export function singleTaskIn(json: string): readonly ImportedList[] {
 }
 
 function asSingleTask(fields: Fields): readonly NestedList[] {
-  const isTask = /flag|status/.test(doneStateOf(fields).source) && !TASKS.some((key) => valuesIn(fields.get(key)) !== null)
+  const isTask =
+    /flag|status/.test(doneStateOf(fields).source) && !TASKS.some((key) => valuesIn(fields.get(key)) !== null)
   return isTask ? byListName([fields]) : []
 }
 
 function collectionOf(label: string, value: unknown, { ids }: Scope): Collection | null {
   const key = keyOf(label)
   // Some apps wrap each collection in an object.
-  const inner = isRecord(value) && (TASKS.includes(key) || CONTAINERS.test(key)) ? valuesIn(value['items'] ?? value['entities']) : null
-  const values = (inner ?? valuesIn(value))?.filter((one) => isRecord(one) || (typeof one === 'string' && !ids.has(one)))
+  const inner =
+    isRecord(value) && (TASKS.includes(key) || CONTAINERS.test(key))
+      ? valuesIn(value['items'] ?? value['entities'])
+      : null
+  const values = (inner ?? valuesIn(value))?.filter(
+    (one) => isRecord(one) || (typeof one === 'string' && !ids.has(one)),
+  )
   if (values === undefined) return null
-  return { label, key, values, records: values.map((one) => (typeof one === 'string' ? new Map([['text', one]]) : fieldsOf(one))) }
+  return {
+    label,
+    key,
+    values,
+    records: values.map((one) => (typeof one === 'string' ? new Map([['text', one]]) : fieldsOf(one))),
+  }
 }
 
-/** The lists in a record: its own tasks, then the lists at any depth below it. `label` names a record that has no name of its own. */
+/**
+ * The lists in a record: its own tasks, then the lists at any depth below it. `label` names a record that has no name
+ * of its own.
+ */
 function listsInRecord(value: unknown, outer: Scope, label = ''): readonly NestedList[] {
   const fields = fieldsOf(value)
   if (isDeleted(fields)) return []
@@ -131,15 +166,22 @@ function listsInRecord(value: unknown, outer: Scope, label = ''): readonly Neste
   const inner = { ...scope, taken: new Set([...scope.taken, ...(main?.records.filter(idOf).map(identityOf) ?? [])]) }
   // A hand-written file may map list names to arrays.
   const isMap = entries.every(([, field]) => Array.isArray(field)) && !main?.values.some(isRecord)
-  const containers = main === undefined ? collections.filter((one) => CONTAINERS.test(one.key) && !belongsToTasks(one)) : []
+  const containers =
+    main === undefined ? collections.filter((one) => CONTAINERS.test(one.key) && !belongsToTasks(one)) : []
   const below = others.map((one) => listsInOther(one, containers, inner, isMap))
   const objects = parts.flatMap(({ key, field, collection }) => {
     if (collection !== null || !isRecord(field)) return []
     const isKnown = CONTENTS.includes(keyOf(key)) || CONTAINERS.test(keyOf(key))
     return listsInRecord(field, { ...inner, isGuessed: inner.isGuessed || !isKnown }, isKnown ? '' : key)
   })
-  const lists = [...(main === undefined ? [] : listsInCollection(main, collections, scope)), ...below.flat(), ...objects]
-  const unread = others.filter((one, at) => below[at]!.length === 0 && !CONTAINERS.test(one.key)).flatMap(({ values }) => values)
+  const lists = [
+    ...(main === undefined ? [] : listsInCollection(main, collections, scope)),
+    ...below.flat(),
+    ...objects,
+  ]
+  const unread = others
+    .filter((one, at) => below[at]!.length === 0 && !CONTAINERS.test(one.key))
+    .flatMap(({ values }) => values)
   const unreadCount = unread.filter((one) => textOf(fieldsOf(one)) !== '').length
   return unreadCount > lists.reduce((sum, { lines }) => sum + lines.length, 0) ? lists.map(asUncertain) : lists
 }
@@ -155,16 +197,27 @@ function withoutUnrelated(collections: readonly Collection[]): readonly Collecti
     ({ key, records }) => !TASKS.includes(key) && !records.some(holdsLists),
   )
   const dropped = new Set(unrelated)
-  return collections.filter((one) => !dropped.has(one)).map((one) => ({ ...one, records: withCatalogNames(one, unrelated) }))
+  return collections
+    .filter((one) => !dropped.has(one))
+    .map((one) => ({ ...one, records: withCatalogNames(one, unrelated) }))
 }
 
-/** Notes are usually remarks on the tasks beside them. They are read if they have a done field, or are lists and stand alone. */
+/**
+ * Notes are usually remarks on the tasks beside them. They are read if they have a done field, or are lists and stand
+ * alone.
+ */
 function holdsListNotes(label: string, field: unknown, parent: Fields): boolean {
   const records = keyOf(label) === 'notes' ? (valuesIn(field) ?? []).map(fieldsOf) : []
-  return hasDoneField({ records }) || (!CONTENTS.some((key) => parent.has(key)) && records.some((fields) => noteIn(fields) !== null))
+  return (
+    hasDoneField({ records }) ||
+    (!CONTENTS.some((key) => parent.has(key)) && records.some((fields) => noteIn(fields) !== null))
+  )
 }
 
-/** The name and text of a note that has several entries. Without a title, its first line may name it. Null for any other record. */
+/**
+ * The name and text of a note that has several entries. Without a title, its first line may name it. Null for any other
+ * record.
+ */
 function noteIn(fields: Fields): { readonly name: string; readonly text: string } | null {
   const text = idField(fields, ['content', 'text', 'body'])
   const lines = linesIn(text)
@@ -182,8 +235,15 @@ function textsIn(fields: Fields): readonly string[] | null {
   return messages.map((message) => textField(fieldsOf(message), ['text', 'content']))
 }
 
-/** The lists in a collection beside the main one. Its members are tasks only if its name or their done states say so. */
-function listsInOther(collection: Collection, containers: readonly Collection[], scope: Scope, isMap: boolean): readonly NestedList[] {
+/**
+ * The lists in a collection beside the main one. Its members are tasks only if its name or their done states say so.
+ */
+function listsInOther(
+  collection: Collection,
+  containers: readonly Collection[],
+  scope: Scope,
+  isMap: boolean,
+): readonly NestedList[] {
   const { key, label, values, records } = collection
   if (CONTAINERS.test(key)) {
     const folderOf = folderLookup(records)
@@ -191,13 +251,24 @@ function listsInOther(collection: Collection, containers: readonly Collection[],
   }
   if (isMap || TASKS_SUFFIX.test(key) || records.some(hasKnownState)) {
     const name = scope.name !== '' && scope.taken.size === 0 && !isMap ? scope.name : label
-    return listsInCollection(collection, containers, { ...scope, name, folder: name === label ? scope.name : scope.folder })
+    return listsInCollection(collection, containers, {
+      ...scope,
+      name,
+      folder: name === label ? scope.name : scope.folder,
+    })
   }
   return values.flatMap((one) => listsInRecord(one, { ...scope, isGuessed: true }))
 }
 
-/** The lists in a collection that may mix tasks and lists. `siblings` may hold the lists that the tasks refer to, and their subtasks. */
-function listsInCollection({ key, values, records }: Collection, siblings: readonly Collection[], scope: Scope): readonly NestedList[] {
+/**
+ * The lists in a collection that may mix tasks and lists. `siblings` may hold the lists that the tasks refer to, and
+ * their subtasks.
+ */
+function listsInCollection(
+  { key, values, records }: Collection,
+  siblings: readonly Collection[],
+  scope: Scope,
+): readonly NestedList[] {
   const holdsOnlyTasks = TASKS.includes(key)
   const folderOf = folderLookup(records)
   const members = records.map((fields, at): Member => {
@@ -206,38 +277,52 @@ function listsInCollection({ key, values, records }: Collection, siblings: reado
     // With a done state, the record could also be a task with subtasks.
     return { fields, value: values[at], lists: lists.length > 0 && hasState(fields) ? lists.map(asUncertain) : lists }
   })
-  const [containers, loose] = [members.filter(isList), members.filter((one) => !isList(one) && !isOtherRecord(one.fields, key))]
+  const [containers, loose] = [
+    members.filter(isList),
+    members.filter((one) => !isList(one) && !isOtherRecord(one.fields, key)),
+  ]
   // Among lists, a record that does not look like a task is an empty list.
   const isTask = ({ fields, value }: Member): boolean =>
     containers.length === 0 || typeof value === 'string' || (hasState(fields) && !fields.has('tasks'))
   const tasks = loose.filter(isTask).flatMap(({ fields }) => (scope.taken.has(identityOf(fields)) ? [] : [fields]))
   const nested = containers.flatMap(({ lists }) => lists)
   const isMostlySkipped = loose.filter((one) => !isTask(one)).length > containers.length
-  const own = joinToLists([...withSectionNames(tasks, siblings), ...separateSubtasks(tasks, siblings)], siblings).map((list) =>
-    list.name === '' ? { ...list, name: scope.name, folder: scope.folder } : { ...list, folder: list.folder || scope.name },
+  const own = joinToLists([...withSectionNames(tasks, siblings), ...separateSubtasks(tasks, siblings)], siblings).map(
+    (list) =>
+      list.name === ''
+        ? { ...list, name: scope.name, folder: scope.folder }
+        : { ...list, folder: list.folder || scope.name },
   )
-  return [...(isUncertain(tasks, scope) ? own.map(asUncertain) : own), ...(isMostlySkipped ? nested.map(asUncertain) : nested)]
+  return [
+    ...(isUncertain(tasks, scope) ? own.map(asUncertain) : own),
+    ...(isMostlySkipped ? nested.map(asUncertain) : nested),
+  ]
 }
 
 const isList = ({ fields, lists }: Member): boolean => lists.length > 0 || isEmptyList(fields)
 const hasTexts = ({ records }: Collection): boolean =>
   records.some((fields) => textOf(fields) !== '' || CONTENTS.some((key) => Array.isArray(fields.get(key))))
 const hasState = (fields: Fields): boolean => doneStateOf(fields).source !== 'none'
-const hasKnownState = (fields: Fields): boolean => textOf(fields) !== '' && !/none|unclear/.test(doneStateOf(fields).source)
+const hasKnownState = (fields: Fields): boolean =>
+  textOf(fields) !== '' && !/none|unclear/.test(doneStateOf(fields).source)
 const identityOf = (fields: Fields): string => `${idOf(fields)}\n${textOf(fields)}`
 const asUncertain = (list: NestedList): NestedList => ({ ...list, uncertain: true })
 
 /** A project may have a done state, too. Unlike a task with subtasks, it calls its contents tasks. */
 function mayBeList(fields: Fields, isAmongTasks: boolean): boolean {
   if (!isAmongTasks && noteIn(fields) !== null) return true
-  if (![...fields.values()].some((field) => typeof field === 'object' && field !== null)) return fields.has('textcontent')
+  if (![...fields.values()].some((field) => typeof field === 'object' && field !== null)) {
+    return fields.has('textcontent')
+  }
   if (!hasState(fields)) return true
   return !isAmongTasks && [...fields.keys()].some((key) => TASKS.includes(key) || CONTAINERS.test(key))
 }
 
 /** Subtasks do not make their task a list. */
 function withoutSubtasks(value: unknown): unknown {
-  return Object.fromEntries(entriesOf(value).filter(([name]) => !SUBTASKS.includes(keyOf(name)) || CONTENTS.includes(keyOf(name))))
+  return Object.fromEntries(
+    entriesOf(value).filter(([name]) => !SUBTASKS.includes(keyOf(name)) || CONTENTS.includes(keyOf(name))),
+  )
 }
 
 /** Whether a record has a field for tasks, even an empty or null one. A task may have such a field for its subtasks. */
@@ -252,14 +337,20 @@ const holdsOtherRecords = (key: string): boolean => METADATA.test(key) || CONTAI
 function isOtherRecord(fields: Fields, key: string): boolean {
   if (hasState(fields)) return false
   if (OTHER_TYPE.test(idField(fields, ['type', 'kind', 'resourcetype']))) return true
-  return !TASKS.includes(key) && idOf(fields) !== '' && (holdsOtherRecords(key) || OTHER_FIELDS.some((name) => fields.has(name)))
+  return (
+    !TASKS.includes(key) &&
+    idOf(fields) !== '' &&
+    (holdsOtherRecords(key) || OTHER_FIELDS.some((name) => fields.has(name)))
+  )
 }
 
 /** Whether many records have no text, a status is not understood, or nothing shows that the records are tasks. */
 function isUncertain(tasks: readonly Fields[], { isGuessed }: Scope): boolean {
   const present = tasks.filter((fields) => !isDeleted(fields))
   const sources = new Set(present.map((fields) => doneStateOf(fields).source))
-  if (sources.has('unclear') || present.filter((fields) => textOf(fields) === '').length * 2 >= present.length) return true
+  if (sources.has('unclear') || present.filter((fields) => textOf(fields) === '').length * 2 >= present.length) {
+    return true
+  }
   if ([...sources].some((source) => source !== 'none')) return false
   return isGuessed || present.some((fields) => [...fields.keys()].some((key) => !PLAIN_FIELD.test(key)))
 }
@@ -277,7 +368,9 @@ function withSectionNames(tasks: readonly Fields[], siblings: readonly Collectio
 /** Groups tasks by the sibling collection whose ids they refer to, or else by the list names that they carry. */
 function joinToLists(tasks: readonly Fields[], siblings: readonly Collection[]): readonly NestedList[] {
   for (const kind of LIST_KINDS) {
-    const candidates = siblings.filter(({ key }) => CONTAINERS.test(key) && key.includes(kind.replace(/y$/, '')) && key !== 'checklists')
+    const candidates = siblings.filter(
+      ({ key }) => CONTAINERS.test(key) && key.includes(kind.replace(/y$/, '')) && key !== 'checklists',
+    )
     for (const { records } of candidates) {
       const ids = new Set(records.map(idOf).filter((id) => id !== ''))
       if (!tasks.some((task) => ids.has(referenceTo(kind, task)))) continue
@@ -322,7 +415,10 @@ const belongsToTasks = ({ key, records }: Collection): boolean =>
   (SUBTASKS.includes(key) || key.endsWith('lists')) &&
   records.some((fields) => idField(fields, [...TASK_REFERENCE, ...CHECKLIST_REFERENCE]) !== '')
 
-/** Subtasks that are stored apart from their tasks. Each refers to its task, or is in or refers to a checklist that does. */
+/**
+ * Subtasks that are stored apart from their tasks. Each refers to its task, or is in or refers to a checklist that
+ * does.
+ */
 function separateSubtasks(tasks: readonly Fields[], siblings: readonly Collection[]): readonly Fields[] {
   const sorted = (records: readonly Fields[]): readonly Fields[] =>
     records.toSorted((a, b) => Number(idField(a, POSITION)) - Number(idField(b, POSITION)))
@@ -330,7 +426,8 @@ function separateSubtasks(tasks: readonly Fields[], siblings: readonly Collectio
   const related = siblings.filter((one) => belongsToTasks(one) && !one.records.some((fields) => own.has(fields)))
   const checklists = sorted(related.filter(({ key }) => key.endsWith('lists')).flatMap(({ records }) => records))
   const taskOfChecklist = new Map(checklists.map((checklist) => [idOf(checklist), idField(checklist, TASK_REFERENCE)]))
-  const taskOf = (part: Fields): string => idField(part, TASK_REFERENCE) || (taskOfChecklist.get(idField(part, CHECKLIST_REFERENCE)) ?? '')
+  const taskOf = (part: Fields): string =>
+    idField(part, TASK_REFERENCE) || (taskOfChecklist.get(idField(part, CHECKLIST_REFERENCE)) ?? '')
   const nestedIn = (checklist: Fields): readonly Fields[] =>
     sorted(SUBTASKS.flatMap((key) => valuesIn(checklist.get(key)) ?? []).map(fieldsOf))
   const parts = [
@@ -341,7 +438,8 @@ function separateSubtasks(tasks: readonly Fields[], siblings: readonly Collectio
     ...checklists.flatMap((checklist) => nestedIn(checklist).map((part) => ({ part, task: taskOf(checklist) }))),
   ]
   const deleted = new Set(tasks.filter(isDeleted).map(idOf))
-  // Ids and positions of subtasks are not comparable with those of tasks or across checklists, so only the text and state are kept.
+  // Ids and positions of subtasks are not comparable with those of tasks or across checklists, so only the text and
+  // state are kept.
   return parts
     .filter(({ part, task }) => !deleted.has(task) && !isDeleted(part))
     .map(({ part, task }) => fieldsOf({ text: textOf(part), done: doneStateOf(part).done, parent: task }))

@@ -22,10 +22,12 @@ export function sectionTitle(column: string, value: string): string {
 }
 
 /**
- * Groups items under one heading per section, in order of first appearance, ignoring case and a final period. Items whose section is empty come first,
- * because they would otherwise belong to the heading above them.
+ * Groups items under one heading per section, in order of first appearance, ignoring case and a final period. Items
+ * whose section is empty come first, because they would otherwise belong to the heading above them.
  */
-export function groupBySection(entries: readonly { readonly item: NewItem; readonly section: string }[]): readonly NewItem[] {
+export function groupBySection(
+  entries: readonly { readonly item: NewItem; readonly section: string }[],
+): readonly NewItem[] {
   const groups = new Map<string, NewItem[]>([['', []]])
   for (const { item, section } of entries) {
     const key = section

@@ -1,4 +1,7 @@
-/** Carries the formatting that has a meaning in a list from a worksheet into its cells: crossed-out text, and merged cells. */
+/**
+ * Carries the formatting that has a meaning in a list from a worksheet into its cells: crossed-out text, and merged
+ * cells.
+ */
 import { HEADING_MARK } from '../text/heading.ts'
 import { appliesToEachRow, isCaption } from './grid.ts'
 import { findTags } from './office-parts.ts'
@@ -48,7 +51,9 @@ function fillDown(data: SheetData, ends: ReadonlyMap<string, readonly [number, n
       const text = typeof cell === 'string' || typeof cell === 'boolean' ? String(cell) : ''
       if (isSectionName(text)) sectionColumns.add(column)
       const [lastRow = at] = ends.get(`${at},${column}`) ?? []
-      if (lastRow > at && (cell === true || appliesToEachRow(text, sectionColumns.has(column)))) above[column] = { cell, lastRow }
+      if (lastRow > at && (cell === true || appliesToEachRow(text, sectionColumns.has(column)))) {
+        above[column] = { cell, lastRow }
+      }
       return cell
     }),
   )
@@ -74,4 +79,5 @@ const positionOf = (address: string): readonly [number, number] => [
 ]
 
 /** Column "A" is 1. */
-export const columnNumber = (letters: string): number => letters.split('').reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0)
+export const columnNumber = (letters: string): number =>
+  letters.split('').reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0)

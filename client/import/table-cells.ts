@@ -3,7 +3,9 @@ import { DONE_VALUE, OPEN_VALUE, isDoneHeader } from '../text/done-words.ts'
 
 export type Rows = readonly (readonly string[])[]
 
-/** `name` is empty if the table has no header. `cells`: the non-empty cells, without those of the header and of totals. */
+/**
+ * `name` is empty if the table has no header. `cells`: the non-empty cells, without those of the header and of totals.
+ */
 export interface TableColumn {
   readonly index: number
   readonly name: string

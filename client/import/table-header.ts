@@ -16,7 +16,10 @@ export const ITEM_COLUMN = anyOf(
   'nombre|asunto|tareas?|art[ií]culos?|productos?|t[ií]tulo|nom|t[âa]ches?|titre|objet|produits?|quoi|attività|tarefas?|taa?k|taken',
   'zadani[ea]|úkol|uppgift|opgave|oppgave|задач[аи]|名前|項目|品名|商品|品目|タスク|内容|名称|任务|商品名|품목|العنصر|الاسم|المهمة',
 )
-/** Names of an item column that may also be an item or a category, so that one of them alone does not make a row the header. */
+/**
+ * Names of an item column that may also be an item or a category, so that one of them alone does not make a row the
+ * header.
+ */
 const ITEM_KIND = anyOf(
   'ingredients?|grocer(?:y|ies)|food|gear|equipment|chores?|activity|action(?: items?)?|gifts?|books?|parts?|materials?|things to \\p{L}+',
   'to (?:buy|pack|bring)|zutat(?:en)?|gegenstand|lebensmittel|tätigkeit|geschenk|ingredientes?|elementos?|concepto|actividad|regalo',
@@ -37,7 +40,10 @@ const DETAIL_COLUMN = anyOf(
   '店|担当者?|優先度|日付|期限|備考|メモ|المتجر|المسؤول|الأولوية|التاريخ|ملاحظات',
 )
 
-/** `name`, `kind` and `description` hold the items only if no `item` column does. `detail`: a category, shop, person, date or note. */
+/**
+ * `name`, `kind` and `description` hold the items only if no `item` column does. `detail`: a category, shop, person,
+ * date or note.
+ */
 export type ColumnRole = 'item' | 'name' | 'kind' | 'description' | 'done' | 'amount' | 'detail' | 'unknown'
 
 export function roleOf(header: string): ColumnRole {
@@ -68,7 +74,8 @@ export function findHeader(rows: Rows): number {
   const top = rows.slice(0, HEADER_SEARCH_ROWS)
   const hasNumber = (row: readonly string[]): boolean => row.some(isNumber)
   const hasName = (row: readonly string[]): boolean =>
-    row.length > 1 && row.some((cell, column) => ITEM_COLUMN.test(cell) || (isDoneName(cell) && !isState(rows, cell, column)))
+    row.length > 1 &&
+    row.some((cell, column) => ITEM_COLUMN.test(cell) || (isDoneName(cell) && !isState(rows, cell, column)))
   // Further down, one known name is enough only if the row is wider than all rows above it.
   const isPlausible = (row: readonly string[], at: number): boolean =>
     (at - first < HEADER_ROWS && !top.slice(Math.max(first, 0), at).some(hasNumber)) ||
@@ -84,11 +91,14 @@ export function findHeader(rows: Rows): number {
 export function findNamedHeader(rows: Rows): number {
   const scores = rows.slice(0, HEADER_SEARCH_ROWS).map((row, line) => {
     // "Name: Kim, Date: Friday" is a form above the table.
-    if (filled(row).some((cell, at, cells) => isLabel(cell) && at + 1 < cells.length && !isLabel(cells[at + 1]))) return 0
+    if (filled(row).some((cell, at, cells) => isLabel(cell) && at + 1 < cells.length && !isLabel(cells[at + 1]))) {
+      return 0
+    }
     const known = row.filter((cell, column) => roleOf(cell) !== 'unknown' && !isState(rows, cell, column))
     // Words such as "Books" and "Shop" are also ordinary values, so they name columns only at the top.
     const isAtTop = line === 0 || (line === 1 && filled(rows[0]).length === 1)
-    const isConvincing = known.length > 1 && (isAtTop || known.some((cell) => !['kind', 'detail'].includes(roleOf(cell))))
+    const isConvincing =
+      known.length > 1 && (isAtTop || known.some((cell) => !['kind', 'detail'].includes(roleOf(cell))))
     return !isConvincing ? 0 : known.length + (known.some(isLabel) ? 0 : 1)
   })
   const best = Math.max(0, ...scores)
@@ -98,7 +108,9 @@ export function findNamedHeader(rows: Rows): number {
 const filled = (row: readonly string[] = []): readonly string[] => row.filter((cell) => cell !== '')
 const isLabel = (cell = ''): boolean => /[:：]$/.test(cell)
 
-/** Whether the cell is a value rather than a column name: "Done" is, if its column repeats it or contains its opposite. */
+/**
+ * Whether the cell is a value rather than a column name: "Done" is, if its column repeats it or contains its opposite.
+ */
 function isState(rows: Rows, cell: string, column: number): boolean {
   if (!DONE_VALUE.test(cell)) return false
   const own = rows.find((row) => row[column] === cell) ?? []

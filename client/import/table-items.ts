@@ -12,8 +12,8 @@ export interface ItemGuess {
 const ITEM_ROLES: readonly ColumnRole[] = ['item', 'name', 'kind', 'description']
 
 /**
- * Chooses among `columns` by name and by how full they are. Null if the item column is empty, or if no column has text. `width`: the
- * table's number of columns, including its done column.
+ * Chooses among `columns` by name and by how full they are. Null if the item column is empty, or if no column has text.
+ * `width`: the table's number of columns, including its done column.
  */
 export function guessItems(columns: readonly TableColumn[], body: Rows, width: number): ItemGuess | null {
   const texts = columns.filter(holdsText)
@@ -25,7 +25,10 @@ export function guessItems(columns: readonly TableColumn[], body: Rows, width: n
   const byName = firstFullEnough(withRoles(texts, ITEM_ROLES).filter(isCredible), 0.5, ({ cells }) => cells.length)
   if (byName !== undefined) {
     const isSparse = byName.cells.length * 2 < body.filter((row) => row.some(isText)).length
-    return { likely: byName, uncertain: isSparse || byName !== named[0] || texts.some((other) => isRival(other, byName)) }
+    return {
+      likely: byName,
+      uncertain: isSparse || byName !== named[0] || texts.some((other) => isRival(other, byName)),
+    }
   }
   // The other columns describe items that are not there.
   const empty = named.filter((column) => valuesOf(column).length === 0)
@@ -37,7 +40,9 @@ export function guessItems(columns: readonly TableColumn[], body: Rows, width: n
     return { likely: byContent, uncertain: unnamed.length > 1 || named.length > 0 || mayStartWithHeader }
   }
   // Numbers are items only if nothing else can be meant, as in a list of part numbers.
-  const numbers = (width === 1 ? columns : named).filter(({ cells }) => cells.some((cell) => isNumber(cell) && !isBox(cell)))
+  const numbers = (width === 1 ? columns : named).filter(({ cells }) =>
+    cells.some((cell) => isNumber(cell) && !isBox(cell)),
+  )
   const [last] = [...numbers, ...withRoles(texts, ['detail'])]
   return last === undefined ? null : { likely: last, uncertain: true }
 }
@@ -47,7 +52,8 @@ const hasRole = ({ name }: TableColumn, role: ColumnRole): boolean => roleOf(nam
 const withRoles = (columns: readonly TableColumn[], roles: readonly ColumnRole[]): readonly TableColumn[] =>
   roles.flatMap((role) => columns.filter((column) => hasRole(column, role)))
 
-const valuesOf = ({ cells }: TableColumn): readonly string[] => cells.filter((cell) => !isBlank(cell) && !isTotalLabel(cell))
+const valuesOf = ({ cells }: TableColumn): readonly string[] =>
+  cells.filter((cell) => !isBlank(cell) && !isTotalLabel(cell))
 
 function holdsText(column: TableColumn): boolean {
   const values = valuesOf(column)
@@ -62,7 +68,11 @@ function isRival(other: TableColumn, chosen: TableColumn): boolean {
 }
 
 /** The first column whose size reaches `share` of the largest. */
-function firstFullEnough(columns: readonly TableColumn[], share: number, sizeOf: (column: TableColumn) => number): TableColumn | undefined {
+function firstFullEnough(
+  columns: readonly TableColumn[],
+  share: number,
+  sizeOf: (column: TableColumn) => number,
+): TableColumn | undefined {
   const largest = columns.reduce((most, column) => Math.max(most, sizeOf(column)), 0)
   return columns.find((column) => sizeOf(column) >= largest * share)
 }

@@ -23,13 +23,17 @@ interface TableParts {
 
 export function partsOf(source: Rows): TableParts {
   const written = new Map(
-    normalizeRows(source).map((row): readonly [Rows[number], Rows[number]] => [row.map((cell) => struckText(cell) ?? cell), row]),
+    normalizeRows(source).map((row): readonly [Rows[number], Rows[number]] => [
+      row.map((cell) => struckText(cell) ?? cell),
+      row,
+    ]),
   )
   const rows = [...written.keys()]
   const plain = rows.filter((row) => !isHeadingRow(row))
   const header = plain[findHeader(plain)] ?? []
   const headerAt = rows.indexOf(header)
-  const isHeaderAgain = (row: readonly string[]): boolean => headerAt >= 0 && header.every((name, at) => name === (row[at] ?? ''))
+  const isHeaderAgain = (row: readonly string[]): boolean =>
+    headerAt >= 0 && header.every((name, at) => name === (row[at] ?? ''))
   const keys = header.map(keyOf)
   const recordOf = (row: readonly string[]): Fields => new Map(row.map((cell, at) => [keys[at] ?? '', cell]))
   // If each section has its own header, the heading above the first one is not the table's title.
@@ -54,7 +58,9 @@ export const filledCount = (row: readonly string[]): number => row.filter((cell)
 /** Whether the rows above the header may be items, or the first row of a table without a header may be its title. */
 function hasDoubtfulTop(rows: Rows, headerAt: number): boolean {
   const [first = [], ...others] = rows
-  if (headerAt < 0) return filledCount(first) === 1 && others.filter((row) => filledCount(row) > 1).length * 2 > others.length
+  if (headerAt < 0) {
+    return filledCount(first) === 1 && others.filter((row) => filledCount(row) > 1).length * 2 > others.length
+  }
   const fullRows = rows.slice(0, headerAt).filter((row) => filledCount(row) >= filledCount(rows[headerAt] ?? []))
   return fullRows.length > 2 || headerAt * 2 > rows.length
 }

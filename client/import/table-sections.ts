@@ -19,8 +19,8 @@ export function guessSections(columns: readonly TableColumn[]): SectionGuess {
 }
 
 /**
- * The section of each row, or '' for none. A column to the left of the items that names each section only once, as merged cells do, also
- * applies to the rows below each name.
+ * The section of each row, or '' for none. A column to the left of the items that names each section only once, as
+ * merged cells do, also applies to the rows below each name.
  */
 export function sectionsIn(rows: Rows, { index, name, cells }: TableColumn, itemColumn: number): readonly string[] {
   const fillsDown = index < itemColumn && new Set(cells).size === cells.length

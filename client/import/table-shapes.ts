@@ -16,13 +16,14 @@ export const isHeadingRow = (row: readonly string[]): boolean => /^##? [^\t\n]+$
 /** A choice such as "☒ Yes ☐ No" becomes the chosen word. */
 function withPlainBox(cell: string): string {
   const choices = /^[☐☑☒]/.test(cell) ? cell.split(/(?=[☐☑☒])/) : []
-  if (choices.length > 1 && choices.every((one) => isBox(one.slice(1).trim())))
+  if (choices.length > 1 && choices.every((one) => isBox(one.slice(1).trim()))) {
     return (
       choices
         .find((one) => !one.startsWith('☐'))
         ?.slice(1)
         .trim() ?? '☐'
     )
+  }
   const sign = struckText(cell) ?? cell
   const mark = sign.length > 6 || /^[✓✔✅]/.test(sign) ? null : readMark(sign)
   if (mark?.text !== '' || mark.done === null) return cell
@@ -35,7 +36,9 @@ function stacked(rows: Rows): Rows {
   const [first = []] = body
   const width = body.reduce((most, row) => Math.max(most, row.length), 0)
   if (width > GROUP_WIDTH_MAX ** 2) return rows
-  const columns = Array.from({ length: width }, (_, at) => at).filter((at) => body.some((row) => (row[at] ?? '') !== ''))
+  const columns = Array.from({ length: width }, (_, at) => at).filter((at) =>
+    body.some((row) => (row[at] ?? '') !== ''),
+  )
   const kindOf = (at: number): string => {
     const cells = body.slice(body.length > 1 ? 1 : 0).flatMap((row) => row[at] || [])
     if (cells.length === 0) cells.push(first[at] ?? '')

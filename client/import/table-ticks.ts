@@ -18,16 +18,26 @@ export interface TickGuess {
 export function guessTicks(columns: readonly TableColumn[], body: readonly (readonly string[])[]): TickGuess {
   const candidates = columns.filter(canBeDoneColumn).map(asDoneColumn)
   const hasTicks = (column: DoneColumn): boolean => body.some(column.isTicked)
-  const named = candidates.some(isLikelyDoneColumn) ? candidates.filter(isLikelyDoneColumn) : checkboxColumns(candidates)
+  const named = candidates.some(isLikelyDoneColumn)
+    ? candidates.filter(isLikelyDoneColumn)
+    : checkboxColumns(candidates)
   // A date only implies that the item is done, so any column that states it wins, even if it says "no" throughout.
-  const explicit = named.filter((column) => !holdsDates(column)).toSorted((a, b) => Number(isStatus(a)) - Number(isStatus(b)))
+  const explicit = named
+    .filter((column) => !holdsDates(column))
+    .toSorted((a, b) => Number(isStatus(a)) - Number(isStatus(b)))
   const rivals = explicit.length > 0 ? explicit : named
   const likely = rivals.find(hasTicks) ?? rivals[0] ?? null
   const isDisputed = rivals.some((other) => body.some((row) => other.isTicked(row) !== likely?.isTicked(row)))
   const mayBeMissed = (column: TableColumn): boolean => {
     const candidate = candidates.find(({ index }) => index === column.index)
     if (roleOf(column.name) !== 'done') {
-      return explicit.length === 0 && candidate !== undefined && candidate !== likely && hasTicks(candidate) && !column.cells.some(isNumber)
+      return (
+        explicit.length === 0 &&
+        candidate !== undefined &&
+        candidate !== likely &&
+        hasTicks(candidate) &&
+        !column.cells.some(isNumber)
+      )
     }
     // An empty "Done" column contradicts the dates beside it.
     if (column.cells.length === 0) return explicit.length === 0 && likely !== null
@@ -65,7 +75,10 @@ function canBeDoneColumn({ name, cells }: TableColumn): boolean {
   if (roleOf(name) !== 'done') return cells.length > 0 && cells.every((cell) => isBox(cell) && !/\d./.test(cell))
   const isAmount = (cell: string): boolean => isNumber(cell) && !isBox(cell) && !isMissing(cell)
   // Tolerate one other number in the last row: it may be a total without a label.
-  return cells.some(isBox) && !cells.some((cell, at) => isAmount(cell) && (at < cells.length - 1 || isNumber(cells[0] ?? '')))
+  return (
+    cells.some(isBox) &&
+    !cells.some((cell, at) => isAmount(cell) && (at < cells.length - 1 || isNumber(cells[0] ?? '')))
+  )
 }
 
 /** Whether to use a candidate by default. Its header must say so; without a header, 0 and 1 are taken as amounts. */

@@ -1,7 +1,8 @@
 /** Finds the rows of a table that sum up other rows. */
 import { isNumber, isText, type Rows } from './table-cells.ts'
 
-const SUBTOTAL = 'sub[ -]?totals?|zwischensumme|teilsumme|sous[ -]totale?|小計|(?:ال)?(?:مجموع|إجمالي|اجمالي) (?:ال)?فرعي'
+const SUBTOTAL =
+  'sub[ -]?totals?|zwischensumme|teilsumme|sous[ -]totale?|小計|(?:ال)?(?:مجموع|إجمالي|اجمالي) (?:ال)?فرعي'
 const TOTAL = [
   'totals?|totale|totaal|totaux|sum|summe|gesamt(?:summe|betrag|preis|kosten|ergebnis|gewicht|anzahl|menge)?|insgesamt|endsumme|endbetrag',
   'suma|totales|somme|(?:総?合計|総計|総額)(?:金額|数)?|計|(?:ال)?(?:مجموع|إجمالي|اجمالي)|итого',
@@ -40,8 +41,12 @@ export function isTotalLabel(cell: string): boolean {
   return SUBTOTAL_WORD.test(text) || (TOTAL_WORD.test(text) && QUALIFIERS.test(subjectOf(text)))
 }
 
-/** Whether a row that is taken as an item may be a total too, because its small count happens to be the sum of those above. */
-export const hasDoubtfulTotal = (body: Rows, column: number): boolean => totalsIn(body, column, 0).size > totalsIn(body, column).size
+/**
+ * Whether a row that is taken as an item may be a total too, because its small count happens to be the sum of those
+ * above.
+ */
+export const hasDoubtfulTotal = (body: Rows, column: number): boolean =>
+  totalsIn(body, column, 0).size > totalsIn(body, column).size
 
 /** Indexes of the rows that are totals, if the items are in `column`. */
 export function totalsIn(body: Rows, column: number, chanceSumMax = CHANCE_SUM_MAX): ReadonlySet<number> {
@@ -50,7 +55,11 @@ export function totalsIn(body: Rows, column: number, chanceSumMax = CHANCE_SUM_M
   let group = new RunningSums()
   for (const [at, row] of body.entries()) {
     const label = row[column] ?? ''
-    if (isTotalRow(row) || isTotalLabel(label) || [group, all].some((sums) => sums.isSummedBy(row, label, chanceSumMax))) {
+    if (
+      isTotalRow(row) ||
+      isTotalLabel(label) ||
+      [group, all].some((sums) => sums.isSummedBy(row, label, chanceSumMax))
+    ) {
       totals.add(at)
       group = new RunningSums()
     } else for (const sums of [group, all]) sums.add(row)
@@ -79,7 +88,9 @@ class RunningSums {
     if (/[:：]$/.test(label) || row.some((cell) => /^=\p{L}+\(\$?[A-Z]+\$?\d+:/u.test(cell))) return true
     const subject = subjectOf(text)
     if (row.some((cell) => cell !== label && isText(cell) && cell.toLowerCase() !== subject)) return false
-    const amounts = row.flatMap((cell, column) => (isNumber(cell) ? [{ amount: amountOf(cell), sum: this.#sums[column] ?? 0 }] : []))
+    const amounts = row.flatMap((cell, column) =>
+      isNumber(cell) ? [{ amount: amountOf(cell), sum: this.#sums[column] ?? 0 }] : [],
+    )
     const sums = amounts.filter(({ amount, sum }) => sum > 0 && Math.abs(amount - sum) < 0.005)
     return sums.some(({ sum }) => this.#texts.has(subject) || sum > chanceSumMax || !Number.isInteger(sum))
   }

@@ -27,19 +27,26 @@ export interface Table {
   readonly columns: readonly string[]
   /** Index in `columns` of the most likely item column. */
   readonly likely: number
-  /** Names of the columns that could hold the done state. `likelyBoxes` is the index of the most likely one, or null if there is none. */
+  /**
+   * Names of the columns that could hold the done state. `likelyBoxes` is the index of the most likely one, or null if
+   * there is none.
+   */
   readonly boxes: readonly string[]
   readonly likelyBoxes: number | null
   /** Names of the columns that could hold the sections, and the index of the most likely one, as for `boxes`. */
   readonly sections: readonly string[]
   readonly likelySections: number | null
-  /** Whether another choice of columns is about as likely, or the likely columns have values that were not understood. */
+  /**
+   * Whether another choice of columns is about as likely, or the likely columns have values that were not understood.
+   */
   readonly uncertain: boolean
   /** Whether the likely column has a name such as "Item" or "Task". */
   readonly hasItemHeader: boolean
   /** Whether most lines of the likely column are sentences or labels, as on a sheet of instructions. */
   readonly isProse: boolean
-  /** The non-empty lines of a column. `boxes` and `sections` are indexes into these fields, or null for no such column. */
+  /**
+   * The non-empty lines of a column. `boxes` and `sections` are indexes into these fields, or null for no such column.
+   */
   readonly linesOf: (column: number, boxes?: number | null, sections?: number | null) => readonly ImportedLine[]
 }
 
@@ -48,7 +55,8 @@ const SEPARATOR_HINT = /^\ufeff?sep=(.)(?:\r\n?|\n)/i
 const SEPARATORS = ['\t', ';', '|', ',']
 const ROWS_TRIED = 50
 /** Starts the notes below a table. */
-const NOTES_LABEL = /^(?:notes?|notiz(?:en)?|hinweise?|anmerkung(?:en)?|notas?|remarques?|備考|メモ|注|ملاحظ(?:ة|ات)) ?[:：]/iu
+const NOTES_LABEL =
+  /^(?:notes?|notiz(?:en)?|hinweise?|anmerkung(?:en)?|notas?|remarques?|備考|メモ|注|ملاحظ(?:ة|ات)) ?[:：]/iu
 /** A bullet or number that precedes a list item. */
 const MARK = /^(?:[^\p{L}\p{Nd}\s]{1,3}|[o§·]|\p{Nd}+[.)])$/u
 /** A bulleted or checkbox line, which is never a header. */
@@ -59,20 +67,24 @@ const RULE = /^:?-{2,}:?$/
 const NO_SEPARATOR = '\u001f'
 
 /**
- * The non-empty rows, or null if the text is not a table. Unless the text comes from a table file (`isTableFile`) or has a recognizable
- * header, only tabs separate columns.
+ * The non-empty rows, or null if the text is not a table. Unless the text comes from a table file (`isTableFile`) or
+ * has a recognizable header, only tabs separate columns.
  */
 export function rowsOf(text: string, isTableFile: boolean): Rows | null {
   const [, declared] = SEPARATOR_HINT.exec(text) ?? []
   const body = (declared === undefined ? text : text.replace(SEPARATOR_HINT, '')).replaceAll(/\r\n?/g, '\n')
   const separator =
-    declared ?? detectSeparator(body, isTableFile || hasHeader(body) ? SEPARATORS : ['\t']) ?? (isTableFile ? NO_SEPARATOR : null)
+    declared ??
+    detectSeparator(body, isTableFile || hasHeader(body) ? SEPARATORS : ['\t']) ??
+    (isTableFile ? NO_SEPARATOR : null)
   if (separator === null || (separator === '\t' && !isTableFile && isIndented(body))) return null
   return nonEmptyRows(parseRows(body, separator))
 }
 
 export function nonEmptyRows(rows: Rows): Rows {
-  return rows.map((row) => row.map((cell) => clean(cell))).filter((row) => row.some((cell) => cell !== '' && !RULE.test(cell)))
+  return rows
+    .map((row) => row.map((cell) => clean(cell)))
+    .filter((row) => row.some((cell) => cell !== '' && !RULE.test(cell)))
 }
 
 /** A line with two known column names marks the text as a table, whatever the file name. */
@@ -81,10 +93,13 @@ function hasHeader(text: string): boolean {
     .split('\n', HEADER_SEARCH_ROWS)
     .map((line) => line.replace(/^\ufeff/, ''))
     .filter((line) => !ENTRY.test(line))
-  return SEPARATORS.some((one) => lines.some((line) => isHeader(line.split(one).map((cell) => cell.trim().replace(/^"(.*)"$/, '$1')))))
+  return SEPARATORS.some((one) =>
+    lines.some((line) => isHeader(line.split(one).map((cell) => cell.trim().replace(/^"(.*)"$/, '$1')))),
+  )
 }
 
-const isHeader = (cells: readonly string[]): boolean => cells.filter((cell) => ITEM_COLUMN.test(cell) || DONE_COLUMN.test(cell)).length > 1
+const isHeader = (cells: readonly string[]): boolean =>
+  cells.filter((cell) => ITEM_COLUMN.test(cell) || DONE_COLUMN.test(cell)).length > 1
 
 /** Whether all tabs only indent lines or follow list markers, rather than separate columns. */
 function isIndented(text: string): boolean {
@@ -98,10 +113,15 @@ function parseRows(text: string, delimiter: string, preview = 0): Rows {
   const read = Papa.parse<string[]>(text, { delimiter, preview, skipEmptyLines: 'greedy' })
   // An inch mark at the start of a cell is not a quote. Parsed as one, it would swallow all remaining lines.
   const isBroken = read.errors.some(({ code }) => code === 'MissingQuotes')
-  return isBroken ? Papa.parse<string[]>(text, { delimiter, preview, skipEmptyLines: 'greedy', quoteChar: '\0' }).data : read.data
+  return isBroken
+    ? Papa.parse<string[]>(text, { delimiter, preview, skipEmptyLines: 'greedy', quoteChar: '\0' }).data
+    : read.data
 }
 
-/** The separator that gives the most rows the same number of cells, counting from the header. Null if none yields columns. */
+/**
+ * The separator that gives the most rows the same number of cells, counting from the header. Null if none yields
+ * columns.
+ */
 function detectSeparator(text: string, candidates: readonly string[]): string | null {
   let [best, most]: [string | null, number] = [null, 0.5]
   for (const one of candidates) {
@@ -112,7 +132,10 @@ function detectSeparator(text: string, candidates: readonly string[]): string | 
     // Skip the lines above the header: in a small table they may outnumber the rows.
     const rows = names < tried.length - 1 ? tried.slice(Math.max(names, 0)) : tried
     const widths = rows.map((row) => row.length)
-    const usual = Math.max(...widths.map((width) => (width < 2 ? 0 : widths.filter((other) => other === width).length)), 0)
+    const usual = Math.max(
+      ...widths.map((width) => (width < 2 ? 0 : widths.filter((other) => other === width).length)),
+      0,
+    )
     const share = rows.length === 0 ? 0 : usual / rows.length
     if (share > most) [best, most] = [one, share]
   }
@@ -143,7 +166,8 @@ export function tableOf(source: Rows, report: ReportUnread = () => {}): Table | 
     likelyBoxes,
     sections: sections.candidates.map(label),
     likelySections: sections.likely,
-    uncertain: items.uncertain || ticks.uncertain || hasDoubtfulRows || (holdsProse && !hasItemHeader && ticks.likely === null),
+    uncertain:
+      items.uncertain || ticks.uncertain || hasDoubtfulRows || (holdsProse && !hasItemHeader && ticks.likely === null),
     hasItemHeader,
     isProse: holdsProse,
     linesOf: (at, from = likelyBoxes, groupedBy = sections.likely) => {
@@ -151,15 +175,22 @@ export function tableOf(source: Rows, report: ReportUnread = () => {}): Table | 
       const done = from === null ? undefined : ticks.candidates[from]
       const totals = totalsIn(below, column)
       const notes = footnotesIn(below, totals)
-      const titles = [...title.map(titleOf), header[column] ?? ''].map((text) => ({ text, done: false, excluded: true }))
+      const titles = [...title.map(titleOf), header[column] ?? ''].map((text) => ({
+        text,
+        done: false,
+        excluded: true,
+      }))
       const all = below.map((row, line): ImportedLine => {
         const text = isBlank(row[column] ?? '') ? '' : row[column]!
         if (totals.has(line)) return { text, done: false, excluded: true, kind: 'total' }
         if (notes.has(line)) return { text, done: false, excluded: true, kind: 'note' }
         if (isHeaderAgain(row)) return { text, done: false, excluded: true }
-        if (isHeadingRow(row)) return { ...headingOf(parseHeading(row.join('')) ?? titleOf(row)), excluded: groupedBy !== null }
+        if (isHeadingRow(row)) {
+          return { ...headingOf(parseHeading(row.join('')) ?? titleOf(row)), excluded: groupedBy !== null }
+        }
         const isDone = done !== undefined && (row[done.index] ?? '') !== '' ? done.isTicked(row) : isStruck(row, column)
-        const heading = sections.likely === null && groupedBy === null && filledCount(row) === 1 ? parseHeading(text) : null
+        const heading =
+          sections.likely === null && groupedBy === null && filledCount(row) === 1 ? parseHeading(text) : null
         return { ...(heading === null ? { text, done: isDone } : headingOf(heading)), excluded: false }
       })
       const lines = withoutPastOccurrences(all, below.map(recordOf))
@@ -197,7 +228,9 @@ function itemsInCell(line: ImportedLine): readonly ImportedLine[] {
 
 /** Groups the items by `sections`, which has one entry per line. Excluded lines go last. */
 function inSections(lines: readonly ImportedLine[], sections: readonly string[]): readonly ImportedLine[] {
-  const entries = lines.flatMap((item, at) => (item.excluded || item.text === '' ? [] : [{ item, section: sections[at]! }]))
+  const entries = lines.flatMap((item, at) =>
+    item.excluded || item.text === '' ? [] : [{ item, section: sections[at]! }],
+  )
   return [...asLines(groupBySection(entries)), ...lines.filter(({ excluded }) => excluded)]
 }
 
@@ -213,7 +246,10 @@ function columnsOf(header: readonly string[], body: Rows): readonly TableColumn[
 /** A title is in the row's first cell, which may not be in the chosen column. */
 const titleOf = (row: readonly string[]): string => (row.find((cell) => cell !== '') ?? '').replace(/^#+ /, '')
 
-/** Indexes of the notes among the last rows of one cell each: those from a label such as "Notes:" on, and sentences after a total. */
+/**
+ * Indexes of the notes among the last rows of one cell each: those from a label such as "Notes:" on, and sentences
+ * after a total.
+ */
 function footnotesIn(body: Rows, totals: ReadonlySet<number>): ReadonlySet<number> {
   const notes = new Set<number>()
   const start = body.findLastIndex((row, at) => filledCount(row) > 1 || totals.has(at)) + 1

@@ -1,4 +1,6 @@
-/** Merges files that hold one task each, as note apps and CalDAV tools save them, so that each folder becomes one list. */
+/**
+ * Merges files that hold one task each, as note apps and CalDAV tools save them, so that each folder becomes one list.
+ */
 import { listsInCalendar } from './calendar.ts'
 import { fieldsOf } from './fields.ts'
 import { listNameFromFile } from './file-names.ts'
@@ -19,7 +21,9 @@ interface TaskFile {
 /** Longer files are not searched, so that a large export is parsed only once. */
 const TASK_FILE_CHARACTERS = 100_000
 
-/** Replaces the one-task files of each folder by one JSON text, in the place of the first. Other files stay as they are. */
+/**
+ * Replaces the one-task files of each folder by one JSON text, in the place of the first. Other files stay as they are.
+ */
 export function mergeTaskFiles<File extends TaskFile>(files: readonly File[]): readonly File[] {
   const folders = new Map<string, { readonly first: File; readonly tasks: object[] }>()
   const kept = files.filter((one) => {
@@ -29,7 +33,10 @@ export function mergeTaskFiles<File extends TaskFile>(files: readonly File[]): r
     if (lines === null || unread.length > 0) return true
     const folder = folders.get(path) ?? { first: one, tasks: [] }
     const fields = /\.json$/i.test(one.file) ? fieldsOf(JSON.parse(one.text)) : frontMatterOf(one.text)
-    const details = { repeat: isRecurring(fields), ...Object.fromEntries([...fields].filter(([key]) => isSectionName(key))) }
+    const details = {
+      repeat: isRecurring(fields),
+      ...Object.fromEntries([...fields].filter(([key]) => isSectionName(key))),
+    }
     folder.tasks.push(...lines.filter(({ excluded }) => !excluded).map((line) => ({ ...line, ...details })))
     folders.set(path, folder)
     return folder.first === one
@@ -53,7 +60,11 @@ export function mergeTaskFiles<File extends TaskFile>(files: readonly File[]): r
 function taskIn({ file, text }: TaskFile, report: ReportUnread): readonly ImportedLine[] | null {
   if (text.length > TASK_FILE_CHARACTERS) return null
   if (/\.(?:md|markdown)$/i.test(file)) return taskInNote(text, listNameFromFile(file), report)
-  const [list, ...others] = /\.ics$/i.test(file) ? listsInCalendar(text, report) : /\.json$/i.test(file) ? singleTaskIn(text) : []
+  const [list, ...others] = /\.ics$/i.test(file)
+    ? listsInCalendar(text, report)
+    : /\.json$/i.test(file)
+      ? singleTaskIn(text)
+      : []
   const tasks = list?.lines.filter(({ heading }) => heading !== true) ?? []
   return list?.name === '' && tasks.length === 1 && others.length === 0 ? tasks : null
 }

@@ -3,12 +3,18 @@ import { currentOccurrences, isDiscardedWord } from './discarded.ts'
 import { OPEN_KEYWORDS } from './line-states.ts'
 import type { ReportUnread } from './types.ts'
 
-/** todo.txt puts "x 2026-01-02 2026-01-01 " or "(A) 2026-01-01 " before a task's text, and " +project @place due:2026-01-03" after it. */
+/**
+ * todo.txt puts "x 2026-01-02 2026-01-01 " or "(A) 2026-01-01 " before a task's text, and " +project @place
+ * due:2026-01-03" after it.
+ */
 const TODO_PREFIX = /^(x )?((?:\d{4}-\d\d-\d\d |\([A-Z]\) )*)(?=\S)/
 const TODO_SUFFIX = /(?:\s(?:[+@]\S+|[a-z][\w-]*:[^\s/]\S*))+\s*$/i
 const TODO_SIGNATURE = /^(?:x |\([A-Z]\) )\d{4}-\d\d-\d\d /m
 const TODO_NAME = /(?:^|[ ._-])(?:todo|done)(?: ?\(\d+\))?\.txt$/i
-/** The optional parts of a todo.txt line: a done mark or priority, a creation date, a project, a context and a common key. */
+/**
+ * The optional parts of a todo.txt line: a done mark or priority, a creation date, a project, a context and a common
+ * key.
+ */
 const TODO_PARTS = [
   /^(?:x|\([A-Z]\)) /,
   /^(?:x |\([A-Z]\) )?\d{4}-\d\d-\d\d (?!\d\d?:)/,
@@ -35,14 +41,19 @@ export function convertTodoTxt(file: string, text: string): string {
     .join('\n')
 }
 
-/** Under the usual file name, one optional part is enough. Elsewhere a lone date or mention is the user's text, so most lines need two. */
+/**
+ * Under the usual file name, one optional part is enough. Elsewhere a lone date or mention is the user's text, so most
+ * lines need two.
+ */
 function isTodoTxt(file: string, text: string): boolean {
   const isNamed = TODO_NAME.test(file)
   if (TODO_SIGNATURE.test(text) || (isNamed && /^(?:x |\([A-Z]\) )/m.test(text))) return true
   const lines = text.split('\n', LINES_TRIED).filter((line) => line.trim() !== '')
   if (!/^$|\.txt$/i.test(file) || lines.some((line) => OTHER_SYNTAX.test(line))) return false
   const counts = lines.map((line) => TODO_PARTS.filter((part) => part.test(line)).length)
-  return isNamed ? counts.some((count) => count > 0) : counts.filter((count) => count > 1).length * 2 > Math.max(lines.length, 2)
+  return isNamed
+    ? counts.some((count) => count > 0)
+    : counts.filter((count) => count > 1).length * 2 > Math.max(lines.length, 2)
 }
 
 const TASK = /^\*+ (?:TODO|DONE) /m
@@ -67,7 +78,9 @@ export function orgToMarkdown(file: string, text: string, report: ReportUnread):
   if (!/\.org$/i.test(file) && !TASK.test(text) && sequences.length === 0) return null
   const isDone = new Map([sequences.length === 0 ? COMMON_STATES : 'TODO | DONE', ...sequences].flatMap(statesIn))
   const lines = withoutDiscarded(withoutDrawers(text.split(/\r?\n/)), isDone, report)
-  const hasTasks = lines.some((line) => ENTRY.test(line) || /^\s*\|/.test(line) || isDone.has(HEADING.exec(line)?.[2] ?? ''))
+  const hasTasks = lines.some(
+    (line) => ENTRY.test(line) || /^\s*\|/.test(line) || isDone.has(HEADING.exec(line)?.[2] ?? ''),
+  )
   return lines
     .filter((line) => !ORG_METADATA.test(line))
     .flatMap((line, at, all) => {
@@ -83,8 +96,14 @@ export function orgToMarkdown(file: string, text: string, report: ReportUnread):
     .join('\n')
 }
 
-/** Leaves out cancelled and archived headings, with everything below them. `states`: the keywords that the file defines. */
-function withoutDiscarded(lines: readonly string[], states: ReadonlyMap<string, boolean>, report: ReportUnread): readonly string[] {
+/**
+ * Leaves out cancelled and archived headings, with everything below them. `states`: the keywords that the file defines.
+ */
+function withoutDiscarded(
+  lines: readonly string[],
+  states: ReadonlyMap<string, boolean>,
+  report: ReportUnread,
+): readonly string[] {
   let discardedLevel = Infinity
   return lines.filter((line) => {
     const [, stars = '', word = '', rest = ''] = HEADING.exec(line) ?? []
@@ -92,7 +111,12 @@ function withoutDiscarded(lines: readonly string[], states: ReadonlyMap<string, 
     const isCancelled = (states.has(word) || /^\p{Lu}+$/u.test(word)) && isDiscardedWord(word)
     const isKept = !isCancelled && !rest.includes(':ARCHIVE:')
     discardedLevel = isKept ? Infinity : stars.length
-    if (!isKept) report({ name: (isCancelled || states.has(word) ? rest : word + rest).trim().replaceAll(DECORATION, ''), why: 'deleted' })
+    if (!isKept) {
+      report({
+        name: (isCancelled || states.has(word) ? rest : word + rest).trim().replaceAll(DECORATION, ''),
+        why: 'deleted',
+      })
+    }
     return isKept
   })
 }

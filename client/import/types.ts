@@ -13,17 +13,24 @@ export interface ImportedLine extends NewItem {
 export interface ImportedList {
   readonly name: string
   readonly lines: readonly ImportedLine[]
-  /** Set by a reader that had to guess which values are the items or their ticks. The preview then asks the user to check them. */
+  /**
+   * Set by a reader that had to guess which values are the items or their ticks. The preview then asks the user to
+   * check them.
+   */
   readonly uncertain?: boolean
 }
 
 /** Something in a file that was not read. The preview names it. */
 export interface Unread {
-  /** What the user calls it: the name of a file, sheet, note, table or task. Empty if it has none; the preview then counts it. */
+  /**
+   * What the user calls it: the name of a file, sheet, note, table or task. Empty if it has none; the preview then
+   * counts it.
+   */
   readonly name: string
   /**
-   * `unknown`: no list was found in it. `deleted`: it is in the bin, archived or cancelled. `copy`: the same items were read elsewhere.
-   * `media`: a picture or attachment. `aside`: text beside the list, such as a comment. `event`: a calendar entry that is not a task.
+   * `unknown`: no list was found in it. `deleted`: it is in the bin, archived or cancelled. `copy`: the same items were
+   * read elsewhere. `media`: a picture or attachment. `aside`: text beside the list, such as a comment. `event`: a
+   * calendar entry that is not a task.
    */
   readonly why: 'unknown' | 'deleted' | 'hidden' | 'copy' | 'media' | 'aside' | 'event'
 }

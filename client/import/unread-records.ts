@@ -1,4 +1,7 @@
-/** Finds what a JSON file holds besides the lists that were read, by comparing the two. No path through the reader can bypass this. */
+/**
+ * Finds what a JSON file holds besides the lists that were read, by comparing the two. No path through the reader can
+ * bypass this.
+ */
 import { cleanLine, linesIn } from '../text/clean.ts'
 import { isBinName } from './discarded.ts'
 import { entriesOf, fieldsOf, isRecord, textOf, valuesIn, type Fields } from './fields.ts'
@@ -13,9 +16,17 @@ interface Finding {
 }
 
 /** `isNote`: whether the reader splits the record's text into items. */
-export function unreadRecords(root: unknown, lists: readonly ImportedList[], isNote: (fields: Fields) => boolean): readonly Unread[] {
-  const items = new Set(lists.flatMap(({ lines }) => lines.flatMap(({ text, heading }) => (heading === true ? [] : [cleanLine(text)]))))
-  const texts = new Set(lists.flatMap(({ name, lines }) => [name, ...name.split(' / '), ...lines.map(({ text }) => cleanLine(text))]))
+export function unreadRecords(
+  root: unknown,
+  lists: readonly ImportedList[],
+  isNote: (fields: Fields) => boolean,
+): readonly Unread[] {
+  const items = new Set(
+    lists.flatMap(({ lines }) => lines.flatMap(({ text, heading }) => (heading === true ? [] : [cleanLine(text)]))),
+  )
+  const texts = new Set(
+    lists.flatMap(({ name, lines }) => [name, ...name.split(' / '), ...lines.map(({ text }) => cleanLine(text))]),
+  )
   texts.delete('')
 
   function inRecord(value: unknown): Finding {
@@ -24,7 +35,9 @@ export function unreadRecords(root: unknown, lists: readonly ImportedList[], isN
     if (isDeleted(fields)) return { isUsed: false, unread: [{ name: titleOf(fields), why: 'deleted' }] }
     if (isNote(fields)) return { isUsed: true, unread: [] }
     const text = cleanLine(textOf(fields))
-    const parts = entriesOf(value).flatMap(([label, field]) => (typeof field === 'object' ? [inField(label, field)] : []))
+    const parts = entriesOf(value).flatMap(([label, field]) =>
+      typeof field === 'object' ? [inField(label, field)] : [],
+    )
     // An item's labels, comments and other details are never imported, and are not listed for each item.
     const unread = parts.flatMap((part) => part.unread).filter(({ why }) => why === 'deleted' || !items.has(text))
     return { isUsed: texts.has(text) || texts.has(nameOf(fields)) || parts.some(({ isUsed }) => isUsed), unread }
@@ -33,7 +46,9 @@ export function unreadRecords(root: unknown, lists: readonly ImportedList[], isN
   function inField(label: string, field: unknown): Finding {
     const values = valuesIn(field)
     if (values === null) return inRecord(field)
-    if (isBinName(label)) return { isUsed: false, unread: values.map((one) => ({ name: titleOf(fieldsOf(one)) || label, why: 'deleted' })) }
+    if (isBinName(label)) {
+      return { isUsed: false, unread: values.map((one) => ({ name: titleOf(fieldsOf(one)) || label, why: 'deleted' })) }
+    }
     const members = values.map((value) => ({ value, ...inRecord(value) }))
     const isUsed = members.some((member) => member.isUsed) || texts.has(label)
     const missed = members

@@ -1,11 +1,17 @@
-/** Resolves the formatting that a Word paragraph or run inherits from styles.xml and numbering.xml (ECMA-376 part 1, 17.7 and 17.9). */
+/**
+ * Resolves the formatting that a Word paragraph or run inherits from styles.xml and numbering.xml (ECMA-376 part 1,
+ * 17.7 and 17.9).
+ */
 
 type Optional = Element | null | undefined
 
-export const attributeOf = (element: Optional, name = 'val'): string => element?.getAttributeNS(element.namespaceURI, name) ?? ''
+export const attributeOf = (element: Optional, name = 'val'): string =>
+  element?.getAttributeNS(element.namespaceURI, name) ?? ''
 
 export function childOf(parent: Optional, name: string): Element | undefined {
-  for (let child = parent?.firstElementChild; child; child = child.nextElementSibling) if (child.localName === name) return child
+  for (let child = parent?.firstElementChild; child; child = child.nextElementSibling) {
+    if (child.localName === name) return child
+  }
   return undefined
 }
 
@@ -13,7 +19,8 @@ export function childOf(parent: Optional, name: string): Element | undefined {
 export const valueOf = (parent: Optional, name: string): string => attributeOf(childOf(parent, name))
 
 /** A property is on if its element is present, unless its value turns it off. */
-export const isOn = (property: Element | undefined): boolean => property !== undefined && !/^(?:0|false|off)$/.test(attributeOf(property))
+export const isOn = (property: Element | undefined): boolean =>
+  property !== undefined && !/^(?:0|false|off)$/.test(attributeOf(property))
 
 /** Also ends a cycle of styles that are based on each other. */
 const INHERITANCE_MAX = 20
@@ -53,7 +60,8 @@ export class WordStyles {
   /** The bullet or number format of a list paragraph. Null for any other paragraph. */
   bulletOf(paragraph: Element): { readonly text: string; readonly font: string; readonly depth: number } | null {
     const sources = this.#sourcesOf(paragraph)
-    const inherited = (name: string): string | undefined => sources.map((source) => valueOf(numberingOf(source), name)).find(Boolean)
+    const inherited = (name: string): string | undefined =>
+      sources.map((source) => valueOf(numberingOf(source), name)).find(Boolean)
     const id = inherited('numId') ?? '0'
     if (id === '0') return null
     const list = this.#lists.get(id)
@@ -89,8 +97,13 @@ export class WordStyles {
 
   #chain(id: string): readonly Element[] {
     const chain: Element[] = []
-    for (let style = this.#styles.get(id); style && chain.length < INHERITANCE_MAX; style = this.#styles.get(valueOf(style, 'basedOn')))
+    for (
+      let style = this.#styles.get(id);
+      style && chain.length < INHERITANCE_MAX;
+      style = this.#styles.get(valueOf(style, 'basedOn'))
+    ) {
       chain.push(style)
+    }
     return chain
   }
 }
@@ -99,6 +112,8 @@ const styleIdOf = (paragraph: Element): string => valueOf(childOf(paragraph, 'pP
 const numberingOf = (source: Optional): Element | undefined => childOf(childOf(source, 'pPr'), 'numPr')
 
 function childrenBy(parent: Optional, name: string, key: string): ReadonlyMap<string, Element> {
-  const children = [...(parent?.children ?? [])].filter((child) => child.localName === name && attributeOf(child, key) !== '')
+  const children = [...(parent?.children ?? [])].filter(
+    (child) => child.localName === name && attributeOf(child, key) !== '',
+  )
   return new Map(children.map((child) => [attributeOf(child, key), child]))
 }

@@ -13,7 +13,19 @@ import type { Zip } from './zip.ts'
 
 /** Characters of the symbol fonts, by font and code. Other symbols are decoration. */
 const SYMBOLS: Readonly<Record<string, Readonly<Record<number, string>>>> = {
-  wingdings: { 0x6f: '☐', 0x70: '☐', 0x71: '☐', 0x72: '☐', 0xa8: '☐', 0x78: '☑', 0xfc: '☑', 0xfd: '☑', 0xfe: '☑', 0xe0: '→', 0xe8: '→' },
+  wingdings: {
+    0x6f: '☐',
+    0x70: '☐',
+    0x71: '☐',
+    0x72: '☐',
+    0xa8: '☐',
+    0x78: '☑',
+    0xfc: '☑',
+    0xfd: '☑',
+    0xfe: '☑',
+    0xe0: '→',
+    0xe8: '→',
+  },
   'wingdings 2': { 0x2a: '☐', 0xa3: '☐', 0x50: '☑', 0x51: '☑', 0x52: '☑', 0x53: '☑', 0x54: '☑' },
   webdings: { 0x63: '☐', 0x61: '☑' },
   symbol: { 0x2d: '−', 0x6d: 'µ', 0xae: '→', 0xb0: '°', 0xb1: '±', 0xb4: '×', 0xb7: '•', 0xd6: '☑' },
@@ -122,8 +134,9 @@ function paragraphLines(paragraph: Element, { styles, report, title }: WordConte
     return []
   }
   const bullet = bulletOf(paragraph, styles)
-  if (text !== '' && styles.headingLevel(paragraph) !== null && !/[☐☑☒]/.test(bullet + text))
+  if (text !== '' && styles.headingLevel(paragraph) !== null && !/[☐☑☒]/.test(bullet + text)) {
     return [`${paragraph === title ? '#' : '##'} ${text.replaceAll('\n', ' ')}`]
+  }
   if (text === '') return [bullet === '•' ? '' : bullet]
   const lines: TextRun[][] = [[]]
   for (const run of runs) {
@@ -202,7 +215,10 @@ function textOf(element: Element): string | null {
     case 'noBreakHyphen':
       return '\u2011'
     case 'sym':
-      return controlText(element) ?? symbolText(attributeOf(element, 'font'), Number.parseInt(attributeOf(element, 'char'), 16))
+      return (
+        controlText(element) ??
+        symbolText(attributeOf(element, 'font'), Number.parseInt(attributeOf(element, 'char'), 16))
+      )
     case 'checkBox':
       return boxOf(isOn(childOf(element, 'checked') ?? childOf(element, 'default')))
     default:
@@ -210,7 +226,10 @@ function textOf(element: Element): string | null {
   }
 }
 
-/** What replaces the text of a content control: a checkbox may be drawn with any character, and a prompt is not the user's text. */
+/**
+ * What replaces the text of a content control: a checkbox may be drawn with any character, and a prompt is not the
+ * user's text.
+ */
 function controlText(text: Element): string | null {
   const control = childOf(text.closest('sdt'), 'sdtPr')
   const checkbox = childOf(control, 'checkbox')
@@ -224,7 +243,10 @@ function inFont(font: string, text: string): string {
   const symbols = SYMBOLS[font.toLowerCase()]
   return symbols === undefined
     ? text
-    : text.replace(/^[!-ÿ](?=\s*$)|[\uf021-\uf0ff]/g, (one) => symbols[one.charCodeAt(0) & 0xff] ?? (one > 'ÿ' ? '' : one))
+    : text.replace(
+        /^[!-ÿ](?=\s*$)|[\uf021-\uf0ff]/g,
+        (one) => symbols[one.charCodeAt(0) & 0xff] ?? (one > 'ÿ' ? '' : one),
+      )
 }
 
 /** Word stores a symbol font's code either as it is or shifted to U+F000. */

@@ -18,7 +18,12 @@ const COLUMNS_MAX = 16_384
 const FILLED_CELL = /<(?:\w+:)?c\s(?:[^<>]{0,200}\s)?r=["']([A-Z]{1,3})(\d+)["'][^<>]{0,200}(?<!\/)>(?!<\/)/g
 
 /** `main`: the path of the part that lists the sheets. */
-export async function readWorkbook(file: string, zip: Zip, main: string, report: ReportUnread): Promise<readonly FileText[]> {
+export async function readWorkbook(
+  file: string,
+  zip: Zip,
+  main: string,
+  report: ReportUnread,
+): Promise<readonly FileText[]> {
   const folder = main.slice(0, -baseName(main).length)
   const workbook = await readPart(zip, main)
   const related = parseRelationships(await readPart(zip, `${folder}_rels/${baseName(main)}.rels`), folder)
@@ -31,7 +36,8 @@ export async function readWorkbook(file: string, zip: Zip, main: string, report:
   })
   // The reader compares paths literally, so it gets every part under a fixed name.
   const targets = visible.map(
-    ({ id, number }) => `<Relationship Id="${id}" Type="${RELATIONSHIP_TYPES}/worksheet" Target="worksheets/sheet${number}.xml"/>`,
+    ({ id, number }) =>
+      `<Relationship Id="${id}" Type="${RELATIONSHIP_TYPES}/worksheet" Target="worksheets/sheet${number}.xml"/>`,
   )
   const parts: Record<string, string> = {
     [WORKBOOK_PART]: workbook,
@@ -47,17 +53,26 @@ export async function readWorkbook(file: string, zip: Zip, main: string, report:
     const xml = await readPart(zip, related.find(({ type }) => type === shared)?.part ?? `${folder}${shared}.xml`)
     if (xml !== '') parts[`xl/${shared}.xml`] = xml
   }
-  // The reader would inflate large parts in a blob: worker, which the Content Security Policy forbids. It gets them uncompressed.
+  // The reader would inflate large parts in a blob: worker, which the Content Security Policy forbids. It gets them
+  // uncompressed.
   const stored = zipUncompressed(parts)
-  const { default: readSheets } = await import('read-excel-file/universal').catch(() => Promise.reject(new ImportError('failed')))
+  const { default: readSheets } = await import('read-excel-file/universal').catch(() =>
+    Promise.reject(new ImportError('failed')),
+  )
   const options = { trim: true, sheets: visible.map(({ number }) => number) }
   const sheets = (await readSheets(stored, options))
     .map(({ sheet, data }, at) => {
-      const xml = { sheet: parts[`xl/worksheets/sheet${visible[at]!.number}.xml`]!, styles: parts['xl/styles.xml'] ?? '' }
+      const xml = {
+        sheet: parts[`xl/worksheets/sheet${visible[at]!.number}.xml`]!,
+        styles: parts['xl/styles.xml'] ?? '',
+      }
       return { sheet, text: toText(withSheetFormats(data, xml)) }
     })
     .filter(({ text }) => text !== '')
-  return sheets.map(({ sheet, text }) => ({ file: sheets.length === 1 ? file : `${sheet}.xlsx`, text: `sep=\t\n${text}` }))
+  return sheets.map(({ sheet, text }) => ({
+    file: sheets.length === 1 ? file : `${sheet}.xlsx`,
+    text: `sep=\t\n${text}`,
+  }))
 }
 
 /** A row or cell without an address follows the previous one. The reader needs every address. */
@@ -90,8 +105,9 @@ function checkSheetSize(xml: string): void {
 function toText(data: readonly (readonly unknown[])[]): string {
   const rows = data.filter((cells) => cells.some((cell) => cell !== null)).map((cells) => cells.map(cellText))
   // Many cells can refer to one long string, so the text may be far larger than the unpacked parts.
-  if (rows.reduce((sum, cells) => cells.reduce((inner, { length }) => inner + length, sum), 0) > FILE_BYTES)
+  if (rows.reduce((sum, cells) => cells.reduce((inner, { length }) => inner + length, sum), 0) > FILE_BYTES) {
     throw new ImportError('too-large')
+  }
   return rows.map((cells) => cells.map((cell) => `"${cell.replaceAll('"', '""')}"`).join('\t')).join('\n')
 }
 

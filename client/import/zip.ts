@@ -1,6 +1,6 @@
 /**
- * Reads single entries of a zip file (PKWARE's APPNOTE.TXT, 4.3). fflate's own readers need the whole file in memory or trust the declared
- * sizes, but an export with photos may have gigabytes, and a declared size may be false.
+ * Reads single entries of a zip file (PKWARE's APPNOTE.TXT, 4.3). fflate's own readers need the whole file in memory or
+ * trust the declared sizes, but an export with photos may have gigabytes, and a declared size may be false.
  */
 import { Inflate, strToU8, zipSync } from 'fflate'
 import { ImportError, type ByteBudget } from './file-text.ts'
@@ -43,7 +43,9 @@ function rethrowAsDamage(cause: unknown): never {
   throw cause instanceof ImportError ? cause : new DamagedZipError('Damaged zip file', { cause })
 }
 
-/** Methods reject with a DamagedZipError, or with an ImportError if the budget is exceeded or an entry is not supported. */
+/**
+ * Methods reject with a DamagedZipError, or with an ImportError if the budget is exceeded or an entry is not supported.
+ */
 export class Zip {
   readonly entries: readonly ZipEntry[]
   readonly #byName: ReadonlyMap<string, ZipEntry>
@@ -80,9 +82,14 @@ export class Zip {
     return bytes
   }
 
-  /** Reads an entry that is a zip file itself. Only its growth is charged, because it may be full of pictures that will be skipped. */
+  /**
+   * Reads an entry that is a zip file itself. Only its growth is charged, because it may be full of pictures that will
+   * be skipped.
+   */
   async readNested(entry: ZipEntry): Promise<Blob> {
-    if (entry.method !== METHOD.stored) return new Blob(await this.#unpack(entry, entry.packedBytes).catch(rethrowAsDamage))
+    if (entry.method !== METHOD.stored) {
+      return new Blob(await this.#unpack(entry, entry.packedBytes).catch(rethrowAsDamage))
+    }
     const start = await this.#locate(entry).catch(rethrowAsDamage)
     return this.#blob.slice(start, start + entry.packedBytes)
   }
@@ -131,7 +138,9 @@ export class Zip {
 
 /** `files` maps paths to their text. */
 export function zipUncompressed(files: Readonly<Record<string, string>>): Blob {
-  return new Blob([zipSync(Object.fromEntries(Object.entries(files).map(([path, text]) => [path, strToU8(text)])), { level: 0 })])
+  return new Blob([
+    zipSync(Object.fromEntries(Object.entries(files).map(([path, text]) => [path, strToU8(text)])), { level: 0 }),
+  ])
 }
 
 const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
@@ -152,9 +161,15 @@ async function readEntries(blob: Blob, languages: readonly string[]): Promise<re
   const length = end64 === null ? tail.getUint32(end + 12, true) : getUint64(end64, 40)
   if (length > blob.size) throw new Error('Truncated zip directory')
   if (length > DIRECTORY_BYTES_MAX) throw new ImportError('too-large')
-  const directory = await readSlice(blob, end64 === null ? tail.getUint32(end + 16, true) : getUint64(end64, 48), length)
+  const directory = await readSlice(
+    blob,
+    end64 === null ? tail.getUint32(end + 16, true) : getUint64(end64, 48),
+    length,
+  )
   const entries = parseDirectory(directory, languages)
-  if (entries.length < (end64 === null ? tail.getUint16(end + 10, true) : getUint64(end64, 32))) throw new Error('Zip entries are missing')
+  if (entries.length < (end64 === null ? tail.getUint16(end + 10, true) : getUint64(end64, 32))) {
+    throw new Error('Zip entries are missing')
+  }
   if (entries.reduce((sum, { packedBytes }) => sum + packedBytes, 0) > blob.size) throw new Error('Zip entries overlap')
   return entries
 }
@@ -172,7 +187,9 @@ function parseDirectory(bytes: Uint8Array, languages: readonly string[]): readon
     let overflows = 0
     const [unpackedBytes = 0, packedBytes = 0, offset = 0] = [24, 20, 42]
       .map((field) => view.getUint32(at + field, true))
-      .map((value) => (value === IN_ZIP64 ? getUint64(viewOf(findField(extra, EXTRA_FIELD.zip64)), 8 * overflows++) : value))
+      .map((value) =>
+        value === IN_ZIP64 ? getUint64(viewOf(findField(extra, EXTRA_FIELD.zip64)), 8 * overflows++) : value,
+      )
     entries.push({
       name: unicodeName(rawName, extra),
       rawName,
@@ -228,6 +245,8 @@ const CRC_TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
 /** fflate does not export its own. */
 function crc32(chunks: readonly Uint8Array[]): number {
   let crc = -1
-  for (const chunk of chunks) for (let at = 0; at < chunk.length; at++) crc = (crc >>> 8) ^ CRC_TABLE[(crc ^ chunk[at]!) & 0xff]!
+  for (const chunk of chunks) {
+    for (let at = 0; at < chunk.length; at++) crc = (crc >>> 8) ^ CRC_TABLE[(crc ^ chunk[at]!) & 0xff]!
+  }
   return ~crc >>> 0
 }

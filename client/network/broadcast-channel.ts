@@ -2,7 +2,10 @@
 import type { TabId } from '../../shared/host/ports.ts'
 import type { LocalChannel, LocalChannelEvents } from '../../shared/mesh/types.ts'
 
-/** A message with `piece` carries a frame fragment. One without is a presence probe, or the reply to one if `isAnswer` is set. */
+/**
+ * A message with `piece` carries a frame fragment. One without is a presence probe, or the reply to one if `isAnswer`
+ * is set.
+ */
 interface ChannelMessage {
   readonly from: TabId
   /** Null addresses all tabs. */

@@ -1,15 +1,20 @@
 /**
- * Diagnoses why direct WebRTC connections fail, from the browser's ICE candidates and the replies of the STUN and TURN servers. Uses a
- * separate RTCPeerConnection, because gathering can take longer than a connection attempt may.
+ * Diagnoses why direct WebRTC connections fail, from the browser's ICE candidates and the replies of the STUN and TURN
+ * servers. Uses a separate RTCPeerConnection, because gathering can take longer than a connection attempt may.
  */
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import type { IceServer } from '../../shared/signaling.ts'
 
 /** Why direct connections fail. `server` is the host and port from the STUN or TURN URL. */
 export type IceProblem =
-  /** `off`: there is no WebRTC. `hidden`: the browser reports no address, perhaps because of a setting, an add-on or a VPN. */
+  /**
+   * `off`: there is no WebRTC. `hidden`: the browser reports no address, perhaps because of a setting, an add-on or a
+   * VPN.
+   */
   | { readonly is: 'off' | 'hidden' }
-  /** `udp`: the STUN server does not answer. `turn-away`: the TURN server does not answer, or refuses without a reason. */
+  /**
+   * `udp`: the STUN server does not answer. `turn-away`: the TURN server does not answer, or refuses without a reason.
+   */
   | { readonly is: 'udp' | 'turn-refused' | 'turn-away'; readonly server: string }
 
 export interface IceGatheringResult {
@@ -20,7 +25,10 @@ export interface IceGatheringResult {
   readonly isOver: boolean
 }
 
-/** Servers that are available answer within this time, even over slow connections. Browsers themselves wait for 10 to 40 seconds. */
+/**
+ * Servers that are available answer within this time, even over slow connections. Browsers themselves wait for 10 to 40
+ * seconds.
+ */
 const GATHER_TIMEOUT: Millis = 8_000
 const DIAGNOSE_INTERVAL: Millis = 60_000
 /** The range of STUN error codes that are refusals. Code 701 means that the server did not answer. */
@@ -38,8 +46,8 @@ export class IceDiagnostics {
   }
 
   /**
-   * Returns the latest diagnosis and starts a new one at most once a minute. Call it while a peer has no direct connection. `onChange`
-   * fires when the result may have changed.
+   * Returns the latest diagnosis and starts a new one at most once a minute. Call it while a peer has no direct
+   * connection. `onChange` fires when the result may have changed.
    */
   diagnose(ice: readonly IceServer[]): IceProblem | null {
     const now = this.#clock.now()
@@ -57,7 +65,10 @@ export class IceDiagnostics {
   }
 }
 
-export function findIceProblem({ candidates, errors, isOver }: IceGatheringResult, ice: readonly IceServer[]): IceProblem | null {
+export function findIceProblem(
+  { candidates, errors, isOver }: IceGatheringResult,
+  ice: readonly IceServer[],
+): IceProblem | null {
   const urls = ice.flatMap((server) => server.urls)
   const turn = urls.find(isTurn)
   const stun = urls.find((url) => !isTurn(url) && !isLocalhost(url))
@@ -67,7 +78,9 @@ export function findIceProblem({ candidates, errors, isOver }: IceGatheringResul
   if (refusal !== undefined) return { is: 'turn-refused', server: hostOf(refusal.url) }
   if (isOver && candidates.length === 0) return { is: 'hidden' }
   // If the browser exposes a host address (not an mDNS name), a missing STUN candidate does not indicate a problem.
-  const hasHostAddress = candidates.some((candidate) => candidate.includes(' typ host') && !candidate.includes('.local '))
+  const hasHostAddress = candidates.some(
+    (candidate) => candidate.includes(' typ host') && !candidate.includes('.local '),
+  )
   if (stun !== undefined && !has('srflx') && !hasHostAddress) return { is: 'udp', server: hostOf(stun) }
   return turn === undefined ? null : { is: 'turn-away', server: hostOf(turn) }
 }
@@ -90,7 +103,10 @@ async function gather(ice: readonly IceServer[], clock: Clock): Promise<IceGathe
     await connection.setLocalDescription()
     const isOver = await new Promise<boolean>((resolve) => {
       clock.wake(clock.now() + GATHER_TIMEOUT, () => resolve(false))
-      connection.addEventListener('icegatheringstatechange', () => connection.iceGatheringState === 'complete' && resolve(true))
+      connection.addEventListener(
+        'icegatheringstatechange',
+        () => connection.iceGatheringState === 'complete' && resolve(true),
+      )
     })
     return { candidates, errors, isOver }
   } finally {

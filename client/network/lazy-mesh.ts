@@ -1,6 +1,6 @@
 /**
- * A mesh whose code is loaded lazily. A stored list can be shown without a connection, so the mesh code loads while the disk is read. Until
- * it has loaded, no peers are known.
+ * A mesh whose code is loaded lazily. A stored list can be shown without a connection, so the mesh code loads while the
+ * disk is read. Until it has loaded, no peers are known.
  */
 import type { Clock, TabId, Transport, TransportListener } from '../../shared/host/ports.ts'
 import type { IceServer, KeepFailure, KeepRequest, KeepStatus } from '../../shared/signaling.ts'
@@ -15,7 +15,10 @@ import type { PeerPath } from '../../shared/mesh/types.ts'
 
 export type OpenMesh = (options: OpenMeshOptions) => Promise<Mesh>
 
-/** Opens the page's mesh, and retries connections at once when the browser comes back online or the page becomes visible. */
+/**
+ * Opens the page's mesh, and retries connections at once when the browser comes back online or the page becomes
+ * visible.
+ */
 export function openLazyMesh(options: OpenMeshOptions, open: OpenMesh): LazyMesh {
   const listeners = new AbortController()
   const mesh = new LazyMesh(
@@ -46,7 +49,9 @@ export class LazyMesh implements Transport, MarkerPort {
   #cancelRetry: (() => void) | null = null
   #isClosed = false
 
-  /** `load` is retried if it fails, because the server may be unavailable. `onClosed` is called when the mesh is closed. */
+  /**
+   * `load` is retried if it fails, because the server may be unavailable. `onClosed` is called when the mesh is closed.
+   */
   constructor(load: () => Promise<Mesh>, clock: Clock, onClosed = (): void => {}) {
     this.#load = load
     this.#clock = clock
@@ -164,7 +169,10 @@ export class LazyMesh implements Transport, MarkerPort {
       },
       () => {
         if (this.#isClosed) return
-        this.#cancelRetry = this.#clock.wake(this.#clock.now() + retryDelay(this.#failures++, this.#clock.random()), () => this.#tryLoad())
+        this.#cancelRetry = this.#clock.wake(
+          this.#clock.now() + retryDelay(this.#failures++, this.#clock.random()),
+          () => this.#tryLoad(),
+        )
       },
     )
   }
@@ -178,5 +186,7 @@ export function newTab({ signalKey }: ListKeys): TabId {
 /** Some browsers are built without WebRTC, and in others a privacy setting disables it. */
 export function supportsWebRtc(): boolean {
   // simple-peer accepts both names.
-  return ['RTCPeerConnection', 'webkitRTCPeerConnection'].some((name) => typeof Reflect.get(globalThis, name) === 'function')
+  return ['RTCPeerConnection', 'webkitRTCPeerConnection'].some(
+    (name) => typeof Reflect.get(globalThis, name) === 'function',
+  )
 }

@@ -1,11 +1,12 @@
 /** Loads the mesh code on demand. */
 import type { OpenMesh } from './lazy-mesh.ts'
 
-export const loadAndOpenMesh: OpenMesh = async (options) => (await importWithRetry(() => import('./open-mesh.ts'))).openMesh(options)
+export const loadAndOpenMesh: OpenMesh = async (options) =>
+  (await importWithRetry(() => import('./open-mesh.ts'))).openMesh(options)
 
 /**
- * Firefox before 155 caches a failed dynamic import and never requests the file again. This retries with a cache-busting parameter, taking
- * the URL from the error message.
+ * Firefox before 155 caches a failed dynamic import and never requests the file again. This retries with a
+ * cache-busting parameter, taking the URL from the error message.
  */
 async function importWithRetry<T>(load: () => Promise<T>): Promise<T> {
   try {

@@ -24,7 +24,9 @@ export interface OpenMeshOptions {
   readonly clock: Clock
   /** Decides from its HELLO whether to answer a tab that has not proved it knows the share link's secret. */
   readonly admits: (hello: Uint8Array) => boolean
-  /** The signaling server's URL. Defaults to the page's `signaling` meta tag, or else the server that served the page. */
+  /**
+   * The signaling server's URL. Defaults to the page's `signaling` meta tag, or else the server that served the page.
+   */
   readonly signalingUrl?: string
 }
 

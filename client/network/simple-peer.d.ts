@@ -9,7 +9,10 @@ declare module 'simple-peer' {
 
   export default class Peer {
     constructor(options: PeerOptions)
-    /** The data channel, or null if the connection could not be created. This is a private field, so the package version is pinned. */
+    /**
+     * The data channel, or null if the connection could not be created. This is a private field, so the package version
+     * is pinned.
+     */
     readonly _channel: RTCDataChannel | null
     /** The peer connection. Also a private field. */
     readonly _pc: RTCPeerConnection | null

@@ -1,7 +1,8 @@
 /**
- * A channel over simple-peer; only this file uses that library. simple-peer negotiates and closes the connection. Frames are read
- * directly from its data channel, because its stream delivers them with setTimeout(0), which a hidden tab runs only once a second. The
- * data channel is negotiated in advance (id 0 on both sides), so it exists as soon as the peer does.
+ * A channel over simple-peer; only this file uses that library. simple-peer negotiates and closes the connection.
+ * Frames are read directly from its data channel, because its stream delivers them with setTimeout(0), which a hidden
+ * tab runs only once a second. The data channel is negotiated in advance (id 0 on both sides), so it exists as soon as
+ * the peer does.
  */
 // oxlint-disable-next-line typescript/triple-slash-reference -- an ambient module cannot be imported
 /// <reference path="./simple-peer.d.ts" />
@@ -28,7 +29,12 @@ const FLUSH_TIMEOUT = 1_000
 
 export function openChannel({ initiator, ice }: Options, events: ChannelEvents): Channel {
   const iceServers = ice.map((server) => ({ ...server, urls: [...server.urls] }))
-  const peer = openPeer({ initiator, trickle: true, config: { iceServers }, channelConfig: { negotiated: true, id: 0 } })
+  const peer = openPeer({
+    initiator,
+    trickle: true,
+    config: { iceServers },
+    channelConfig: { negotiated: true, id: 0 },
+  })
   if (peer === null) return neverOpens({ initiator, ice }, events)
 
   const sendUnreliable = openUnreliable(peer, events)
@@ -91,17 +97,19 @@ function receiveFrames(channel: RTCDataChannel, isLive: () => boolean, events: C
 }
 
 /**
- * Opens a second, unreliable and unordered data channel (id 1) for frames that may be lost. Older builds do not have it, so it is used only
- * after a frame has arrived on it. Until then the returned send function returns false.
+ * Opens a second, unreliable and unordered data channel (id 1) for frames that may be lost. Older builds do not have
+ * it, so it is used only after a frame has arrived on it. Until then the returned send function returns false.
  */
 function openUnreliable(peer: Peer, events: ChannelEvents): (frame: Uint8Array) => boolean {
   // oxlint-disable-next-line no-underscore-dangle -- simple-peer opens only one channel
   const [connection, ordered] = [peer._pc, peer._channel]
-  const channel = connection?.createDataChannel('loose', { negotiated: true, id: 1, ordered: false, maxRetransmits: 0 }) ?? null
+  const channel =
+    connection?.createDataChannel('loose', { negotiated: true, id: 1, ordered: false, maxRetransmits: 0 }) ?? null
   let isSupported = false
   if (channel === null) return () => false
   channel.binaryType = 'arraybuffer'
-  const send = (frame: Uint8Array): boolean => channel.readyState === 'open' && attempt(() => channel.send(Uint8Array.from(frame)))
+  const send = (frame: Uint8Array): boolean =>
+    channel.readyState === 'open' && attempt(() => channel.send(Uint8Array.from(frame)))
   channel.addEventListener('open', () => send(encodeFrame({ type: 'ping' })))
   channel.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
     isSupported = true
@@ -112,11 +120,15 @@ function openUnreliable(peer: Peer, events: ChannelEvents): (frame: Uint8Array) 
 }
 
 /**
- * Converts a simple-peer signal to the wire format. Drops candidates that the remote side would reject, such as the empty end-of-candidates
- * marker.
+ * Converts a simple-peer signal to the wire format. Drops candidates that the remote side would reject, such as the
+ * empty end-of-candidates marker.
  */
 function toChannelSignal(signal: unknown): ChannelSignal | null {
-  const { type, sdp, candidate } = signal as { readonly type?: unknown; readonly sdp?: unknown; readonly candidate?: unknown }
+  const { type, sdp, candidate } = signal as {
+    readonly type?: unknown
+    readonly sdp?: unknown
+    readonly candidate?: unknown
+  }
   if ((type === 'offer' || type === 'answer') && typeof sdp === 'string') return { type, sdp }
   const read = readCandidate(candidate)
   return read === null ? null : { type: 'candidate', candidate: read }

@@ -26,9 +26,15 @@ export class ActivityFeed {
     const did = verbOf(command)
     if (did === null || isMergeCommand(command)) return
     const what =
-      command.type === 'rename' ? command.name : command.type === 'sort' ? '' : (text ?? ('text' in command ? command.text : null))
+      command.type === 'rename'
+        ? command.name
+        : command.type === 'sort'
+          ? ''
+          : (text ?? ('text' in command ? command.text : null))
     if (what === null) return
-    this.#all = [...this.#all, { number: ++this.#count, by, did, item, what, ...(heading && { heading }) }].slice(-MAX_ENTRIES)
+    this.#all = [...this.#all, { number: ++this.#count, by, did, item, what, ...(heading && { heading }) }].slice(
+      -MAX_ENTRIES,
+    )
   }
 }
 

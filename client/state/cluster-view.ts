@@ -13,15 +13,19 @@ const CODE_LENGTH = 4
 type Open = Pick<OpenList, 'client' | 'mesh' | 'pathTo' | 'iceProblem' | 'faults'>
 
 /**
- * The client's status with injected faults applied: on a practice list, a tab that is cut off counts as disconnected although its peer link
- * is up.
+ * The client's status with injected faults applied: on a practice list, a tab that is cut off counts as disconnected
+ * although its peer link is up.
  */
 export function statusIn({ client: { status }, faults }: Pick<Open, 'client' | 'faults'>): Status {
   const cut = faults?.cut ?? []
   if (cut.length === 0) return status
   const peers = status.peers.filter(({ tab }) => !cut.includes(tab))
   const reachable = new Set([...status.hosted, ...peers.flatMap(({ nodes }) => nodes)])
-  return { ...status, peers, majority: 2 * status.voters.filter((node) => reachable.has(node)).length > status.voters.length }
+  return {
+    ...status,
+    peers,
+    majority: 2 * status.voters.filter((node) => reachable.has(node)).length > status.voters.length,
+  }
 }
 
 export function clusterViewOf(open: Open, status: Status, people: People, me: Known): ClusterView {
@@ -91,7 +95,11 @@ interface AbsentMember {
 }
 
 /** The members that no connected tab hosts. Nothing waits for a lost learner, so those are omitted. */
-function absentMembers({ client, mesh }: Open, { voters, learners }: Status, linked: readonly string[]): readonly AbsentMember[] {
+function absentMembers(
+  { client, mesh }: Open,
+  { voters, learners }: Status,
+  linked: readonly string[],
+): readonly AbsentMember[] {
   const { awaitsTabs } = mesh
   return [...voters, ...learners]
     .filter((node) => !linked.includes(node))
@@ -115,8 +123,8 @@ function roleOf(report: NodeReport | undefined): Tab['role'] {
 }
 
 /**
- * The missing voters, as reported by a peer that has the list. Voters whose person is unknown here are omitted, because any name would be
- * wrong.
+ * The missing voters, as reported by a peer that has the list. Voters whose person is unknown here are omitted, because
+ * any name would be wrong.
  */
 export function missingTabs(nodes: Missing['nodes'], people: People, me: Known): readonly Tab[] {
   return nodes.flatMap(({ node, person }) => {

@@ -1,6 +1,6 @@
 /**
- * Remembers the items that this page deleted, for undo. A list retains only its newest tombstones (LIMITS.tombstones), so undo re-adds
- * older items as new items in their old places. Earlier undo steps are then redirected to the new ids.
+ * Remembers the items that this page deleted, for undo. A list retains only its newest tombstones (LIMITS.tombstones),
+ * so undo re-adds older items as new items in their old places. Earlier undo steps are then redirected to the new ids.
  */
 import { END, sessionOf } from '../../shared/list/commands.ts'
 import type { Anchor, Command, CommandId, ItemId } from '../../shared/list/commands.ts'
@@ -21,7 +21,10 @@ export type Submit = (command: Command) => CommandId | null
 
 export class Deletions {
   readonly #deleted = new Map<ItemId, Deleted>()
-  /** For items re-added after their tombstone was dropped: maps each command that set a value to the command that set it again. */
+  /**
+   * For items re-added after their tombstone was dropped: maps each command that set a value to the command that set it
+   * again.
+   */
   readonly #replacements = new Map<CommandId, CommandId>()
   readonly #isOwn: (session: string) => boolean
 
@@ -45,7 +48,9 @@ export class Deletions {
       step.flatMap((command) => (command.type === 'restore' && this.#isForgotten(command.id, list) ? command.id : [])),
     )
     for (const id of forgotten) if (this.#isForgotten(id, list)) this.#addWithThoseAbove(id, forgotten, list, submit)
-    for (const command of step) if (command.type !== 'restore' || !forgotten.has(command.id)) submit(this.#withNewestIds(command))
+    for (const command of step) {
+      if (command.type !== 'restore' || !forgotten.has(command.id)) submit(this.#withNewestIds(command))
+    }
   }
 
   /** Whether the list stays within LIMITS.items after this step restores its items. */
@@ -103,8 +108,9 @@ export class Deletions {
     if ('after' in renamed) Object.assign(renamed, { after: newest(renamed.after) })
     if ('section' in renamed && renamed.section !== undefined) renamed.section = newest(renamed.section)
     if ('from' in renamed) Object.assign(renamed, { from: newest(renamed.from) })
-    if ('back' in renamed && renamed.back !== undefined)
+    if ('back' in renamed && renamed.back !== undefined) {
       Object.assign(renamed, { back: { from: newest(renamed.back.from), to: newest(renamed.back.to) } })
+    }
     if (renamed.if !== undefined) renamed.if = renamed.if.map((one) => ({ ...one, id: newest(one.id) }))
     return renamed
   }

@@ -13,7 +13,19 @@ import type { List } from '../../shared/list/list.ts'
 import { inverse } from '../../shared/list/undo.ts'
 import { bytesOf } from '../tab/encode-command.ts'
 import { parseHeading } from '../text/heading.ts'
-import type { Additions, Item, NewItem, StepSummary, Person, EditRefusal, ReturnedText, EditBase, Toast, ToastId, Action } from '../view.ts'
+import type {
+  Additions,
+  Item,
+  NewItem,
+  StepSummary,
+  Person,
+  EditRefusal,
+  ReturnedText,
+  EditBase,
+  Toast,
+  ToastId,
+  Action,
+} from '../view.ts'
 import { Deletions, type Submit } from './deletions.ts'
 import { subjectOf } from './items.ts'
 import type { OwnEdit, RefusedItem } from './items.ts'
@@ -26,8 +38,17 @@ import { isChangedBeyondTick, StepOutcome, type AuthorOf } from './step-outcome.
 const UNDO_MAX = 200
 /** If this many items are added at once, a toast offers to undo them together. For pasted items, two are enough. */
 const BULK_ADD_THRESHOLD = 20
-/** Toasts that the user did not cause. They must not hide a `failed` toast, which says that an action skipped some items. */
-const UNPROMPTED: ReadonlySet<Toast['is']> = new Set(['reconnected', 'taken', 'unassigned', 'renamed', 'outcome-unknown'])
+/**
+ * Toasts that the user did not cause. They must not hide a `failed` toast, which says that an action skipped some
+ * items.
+ */
+const UNPROMPTED: ReadonlySet<Toast['is']> = new Set([
+  'reconnected',
+  'taken',
+  'unassigned',
+  'renamed',
+  'outcome-unknown',
+])
 
 /** One undo step: commands in the order in which to submit them. */
 interface UndoStep {
@@ -70,7 +91,10 @@ export class Edits {
   readonly #unapplied = new Set<CommandId>()
   /** For each command of an undo step, the command that it reverts. */
   readonly #reverts = new WeakMap<Command, CommandId>()
-  /** Pending commands that need level 6. If the list cannot rise, they are downgraded or skipped before their result arrives. */
+  /**
+   * Pending commands that need level 6. If the list cannot rise, they are downgraded or skipped before their result
+   * arrives.
+   */
   readonly #needSections = new Set<CommandId>()
   /** Pending headings that the user added, as opposed to a program. */
   readonly #pendingHeadings = new Set<CommandId>()
@@ -80,8 +104,12 @@ export class Edits {
   /** The item that was added last. */
   #added: ItemId | null = null
   returned: readonly ReturnedText[] = []
-  #overlay: { readonly of: ListReplica; readonly key: string; readonly value: OptimisticList; readonly own: readonly OwnEdit[] } | null =
-    null
+  #overlay: {
+    readonly of: ListReplica
+    readonly key: string
+    readonly value: OptimisticList
+    readonly own: readonly OwnEdit[]
+  } | null = null
 
   constructor(
     client: ListClientApi,
@@ -113,7 +141,10 @@ export class Edits {
     return this.#redo.at(-1)?.label ?? null
   }
 
-  /** The agreed list with this page's pending commands applied, and the items that those commands affect. Valid until the next call. */
+  /**
+   * The agreed list with this page's pending commands applied, and the items that those commands affect. Valid until
+   * the next call.
+   */
   view(): { readonly overlay: OptimisticList; readonly own: readonly OwnEdit[] } {
     const { replica, proposals } = this.#client
     const key = `${replica.lastApplied} ${proposals.nextSeq} ${proposals.count}`
@@ -125,13 +156,19 @@ export class Edits {
         const item = subjectOf(command, id)
         return item === null ? [] : [{ item, pending: one }]
       })
-      this.#overlay = { of: replica, key, value: overlay(replica.level, replica.agreed, pending, this.#overlay?.value), own }
+      this.#overlay = {
+        of: replica,
+        key,
+        value: overlay(replica.level, replica.agreed, pending, this.#overlay?.value),
+        own,
+      }
     }
     return { overlay: this.#overlay.value, own: this.#overlay.own }
   }
 
   /**
-   * `textBeforePaste` is the previous text of the field into which the items were pasted. With `follows`, they go below the most recently added item.
+   * `textBeforePaste` is the previous text of the field into which the items were pasted. With `follows`, they go below
+   * the most recently added item.
    */
   add(
     after: ItemId | null,
@@ -142,16 +179,25 @@ export class Edits {
   ): void {
     const isThere = follows && this.view().overlay.list.order.find(this.#added ?? '') !== null
     const lines = this.#supported(items)
-    const step = this.#submitSequence((submit, list) => this.#addAll(submit, list, isThere ? this.#added : after, lines, duplicates))
+    const step = this.#submitSequence((submit, list) =>
+      this.#addAll(submit, list, isThere ? this.#added : after, lines, duplicates),
+    )
     const isBulk = lines.length > (textBeforePaste === null ? BULK_ADD_THRESHOLD : 1)
     this.#finish(step, 'add', this.#addSummary(countItems(lines), isBulk, duplicates), { textBeforePaste })
     if (lines !== items) this.toast({ is: 'older-member' })
   }
 
   /**
-   * The first pasted item replaces the text of item `id`, and the others are added below it. `isSplit` means that the user split one line.
+   * The first pasted item replaces the text of item `id`, and the others are added below it. `isSplit` means that the
+   * user split one line.
    */
-  paste(id: ItemId, { revision, was }: EditBase, items: readonly NewItem[], isSplit = false, duplicates: DuplicateLines = {}): void {
+  paste(
+    id: ItemId,
+    { revision, was }: EditBase,
+    items: readonly NewItem[],
+    isSplit = false,
+    duplicates: DuplicateLines = {},
+  ): void {
     const lines = this.#supported(items)
     const [first, ...more] = lines
     if (first === undefined) return
@@ -222,7 +268,9 @@ export class Edits {
     const text = was ?? item?.text ?? ''
     const seen = conditionOf({ id, text, done: item?.done === true })
     const step = this.#submitSequence((submit) => submit({ type: 'delete', id, if: [seen] }))
-    if (step.inverses.length > 0) this.#finish(step, 'delete', { is: 'deleted', text, ...(item?.heading && { heading: true }) })
+    if (step.inverses.length > 0) {
+      this.#finish(step, 'delete', { is: 'deleted', text, ...(item?.heading && { heading: true }) })
+    }
   }
 
   allDone(what: 'untick-done' | 'delete-done'): void {
@@ -230,10 +278,16 @@ export class Edits {
     if (done.length === 0) return
     const isDeleted = what === 'delete-done'
     const step = this.#submitSequence((submit, list) => {
-      for (const { id } of done)
-        submit(isDeleted ? { type: 'delete', id } : { type: 'check', id, done: false, ...unlessChanged(list, id, 'done') })
+      for (const { id } of done) {
+        submit(
+          isDeleted ? { type: 'delete', id } : { type: 'check', id, done: false, ...unlessChanged(list, id, 'done') },
+        )
+      }
     })
-    this.#finish(step, isDeleted ? 'delete' : 'check', { is: isDeleted ? 'deleted-done' : 'unticked', count: done.length })
+    this.#finish(step, isDeleted ? 'delete' : 'check', {
+      is: isDeleted ? 'deleted-done' : 'unticked',
+      count: done.length,
+    })
   }
 
   /** Undoes the newest step, or the one that this toast is about. */
@@ -247,12 +301,17 @@ export class Edits {
     this.#revertStep('redo', this.#redo.length - 1)
   }
 
-  /** Applies commands that adopt the values of another copy of the list. Edits are rebased on the item's current revision. */
+  /**
+   * Applies commands that adopt the values of another copy of the list. Edits are rebased on the item's current
+   * revision.
+   */
   use(commands: readonly Command[]): void {
     const { order } = this.view().overlay.list
     const newest = commands.map((command) => {
       const there = command.type === 'edit' ? order.find(command.id) : null
-      return there === null || command.type !== 'edit' ? command : { ...command, revision: there.item.revision, was: there.item.text }
+      return there === null || command.type !== 'edit'
+        ? command
+        : { ...command, revision: there.item.revision, was: there.item.text }
     })
     this.submitAsOneStep(newest)
   }
@@ -286,10 +345,12 @@ export class Edits {
 
   toast(toast: NewToast): ToastId {
     const id = this.#nextToast++
-    // Only the newest toast is shown, except that a toast about lost edits stays until dismissed, because nothing else reports them.
+    // Only the newest toast is shown, except that a toast about lost edits stays until dismissed, because nothing else
+    // reports them.
     const added = { ...toast, id }
     const unsure = toast.is === 'outcome-unknown' ? added : this.#toasts.find(({ is }) => is === 'outcome-unknown')
-    const leftAlone = toast.is === 'failed' ? added : this.#toasts.find(({ is }) => is === 'failed' && UNPROMPTED.has(toast.is))
+    const leftAlone =
+      toast.is === 'failed' ? added : this.#toasts.find(({ is }) => is === 'failed' && UNPROMPTED.has(toast.is))
     const lasting = [leftAlone, unsure].filter((one) => one !== undefined)
     this.#toasts = lasting.length > 0 ? lasting : [added]
     return id
@@ -297,7 +358,9 @@ export class Edits {
 
   /** Removes toasts that are no longer true. */
   removeToasts(...kinds: readonly Toast['is'][]): void {
-    if (this.#toasts.some(({ is }) => kinds.includes(is))) this.#toasts = this.#toasts.filter(({ is }) => !kinds.includes(is))
+    if (this.#toasts.some(({ is }) => kinds.includes(is))) {
+      this.#toasts = this.#toasts.filter(({ is }) => !kinds.includes(is))
+    }
   }
 
   dismissToast(id: ToastId): void {
@@ -316,10 +379,15 @@ export class Edits {
     if (result.ok) {
       if (mayMerge) this.arrivals.add(id)
       this.#unapplied.delete(id)
-      if (known?.accepted(id) === true && this.#leftAlone.has(known) && this.#toasts.some(({ is }) => is === 'failed')) {
+      if (
+        known?.accepted(id) === true &&
+        this.#leftAlone.has(known) &&
+        this.#toasts.some(({ is }) => is === 'failed')
+      ) {
         this.removeToasts('failed')
-        if (!this.#reportFailures(known) && known.announced !== null)
+        if (!this.#reportFailures(known) && known.announced !== null) {
           this.#toasts.unshift({ ...known.announced.summary, id: known.announced.toast })
+        }
       }
       return
     }
@@ -331,10 +399,13 @@ export class Edits {
     else if (why !== null) this.#refuse(command, id, why)
     if (reason === 'unknown') return
     this.#unapplied.add(id)
-    // Below level 5 the sender skips a command whose condition fails. Any other skipped command was lost, which no user caused.
+    // Below level 5 the sender skips a command whose condition fails. Any other skipped command was lost, which no user
+    // caused.
     if (reason === 'skipped' && command.if === undefined) return
     const outcome = known ?? new StepOutcome(this.#authorOf)
-    if (outcome.refused(command, id, reason, this.#client.replica.agreed) && outcome.causes.length > 0) this.#reportFailures(outcome)
+    if (outcome.refused(command, id, reason, this.#client.replica.agreed) && outcome.causes.length > 0) {
+      this.#reportFailures(outcome)
+    }
   }
 
   /** Adds a step's failures to the single `failed` toast. Returns false if there are none to show. */
@@ -342,7 +413,9 @@ export class Edits {
     if (!this.#toasts.some(({ is }) => is === 'failed')) this.#leftAlone.clear()
     const all = [...this.#leftAlone.add(outcome)].flatMap(({ causes }) => causes)
     if (all.length === 0) return false
-    const causes = [...new Map(all.filter((one) => one !== null).map((one) => ['id' in one ? one.id : one.why, one])).values()]
+    const causes = [
+      ...new Map(all.filter((one) => one !== null).map((one) => ['id' in one ? one.id : one.why, one])).values(),
+    ]
     const summary = this.#leftAlone.size === 1 ? outcome.summary : null
     if (summary === null && causes.length === 0) this.removeToasts('deleted', 'restored')
     else this.toast({ is: 'failed', causes, summary, of: outcome.announced?.toast ?? null })
@@ -365,7 +438,13 @@ export class Edits {
     this.#pushUndo(inverses, label, this.#announce(outcome, summary), more)
   }
 
-  #addAll(submit: Submit, list: List, after: ItemId | null, items: readonly NewItem[], { untick = [] }: DuplicateLines): void {
+  #addAll(
+    submit: Submit,
+    list: List,
+    after: ItemId | null,
+    items: readonly NewItem[],
+    { untick = [] }: DuplicateLines,
+  ): void {
     for (const { id } of untick) submit({ type: 'check', id, done: false })
     this.#added = after
     for (const { text, done, heading, section } of items) {
@@ -379,7 +458,10 @@ export class Edits {
     }
   }
 
-  /** Returns `items` itself, unless an older member rules out their headings. Those then become items that end in a colon. */
+  /**
+   * Returns `items` itself, unless an older member rules out their headings. Those then become items that end in a
+   * colon.
+   */
   #supported(items: readonly NewItem[]): readonly NewItem[] {
     if (countItems(items) === items.length || allowsSections(this.#client)) return items
     return items.map((item) => (item.heading ? { text: headingAsText(item.text), done: false } : item))
@@ -392,9 +474,15 @@ export class Edits {
     return isAllowed
   }
 
-  #addSummary(count: number, isBulk: boolean, { untick = [], skipped = [], repeated = [] }: DuplicateLines): StepSummary | null {
+  #addSummary(
+    count: number,
+    isBulk: boolean,
+    { untick = [], skipped = [], repeated = [] }: DuplicateLines,
+  ): StepSummary | null {
     const hasDuplicates = untick.length + skipped.length + repeated.length > 0
-    return (isBulk && count > 0) || hasDuplicates ? { is: 'added', count, untick, skipped, repeated, after: this.#added } : null
+    return (isBulk && count > 0) || hasDuplicates
+      ? { is: 'added', count, untick, skipped, repeated, after: this.#added }
+      : null
   }
 
   /** True if the item that this `deleted` toast is about has been restored. */
@@ -413,7 +501,8 @@ export class Edits {
 
   #refuse(command: Command, id: string, why: EditRefusal): void {
     // An untick asks for the item, so it is offered again if another user has deleted it.
-    const isWanted = command.type === 'restore' || (command.type === 'check' && !command.done && command.back === undefined)
+    const isWanted =
+      command.type === 'restore' || (command.type === 'check' && !command.done && command.back === undefined)
     const { agreed } = this.#client.replica
     const known = isWanted ? (agreed.order.find(command.id)?.item.text ?? this.#deletions.textOf(command.id)) : null
     const text = 'text' in command ? command.text : known
@@ -429,12 +518,12 @@ export class Edits {
   }
 
   /**
-   * Submits commands that build on each other. With `rows`, each command is conditional on these rows being as the previous command left
-   * them, so a row is deleted only once its text is in the other row.
+   * Submits commands that build on each other. With `rows`, each command is conditional on these rows being as the
+   * previous command left them, so a row is deleted only once its text is in the other row.
    */
   #submitSequence(build: (submit: Submit, list: List) => void, rows: readonly ItemId[] = []): Submitted {
-    // Each command needs the list as the previous ones leave it, and `view` would replay all pending commands for each. So they are
-    // applied to the overlay here. Each one also outdates the overlay's key, so the next `view` resets it.
+    // Each command needs the list as the previous ones leave it, and `view` would replay all pending commands for each.
+    // So they are applied to the overlay here. Each one also outdates the overlay's key, so the next `view` resets it.
     const { list } = this.view().overlay
     const inverses: Command[] = []
     const outcome = new StepOutcome(this.#authorOf)
@@ -443,7 +532,8 @@ export class Edits {
       if (isBroken) return null
       const command = withRowConditions(rows, wanted, list)
       const { id, back } = this.#submit(command, list)
-      const result = id === null ? null : list.apply(Math.max(this.#client.replica.level, levelOf(command)), command, { id })
+      const result =
+        id === null ? null : list.apply(Math.max(this.#client.replica.level, levelOf(command)), command, { id })
       const reason: Refusal | null = result === null ? 'too-long' : result.ok ? null : result.reason
       const key = id ?? `unsent.${this.#nextToast++}`
       outcome.submitted(command, key)
@@ -464,15 +554,18 @@ export class Edits {
     const command = forLevel(this.#client.replica.level, guarded(wanted, before))
     const given = this.#client.enqueue(bytesOf(command, this.#client.replica.level))
     if (given === null) {
-      // The command got no sequence number, so its row needs an id that cannot collide with an item or with a refused text from an earlier
-      // page load.
+      // The command got no sequence number, so its row needs an id that cannot collide with an item or with a refused
+      // text from an earlier page load.
       this.#refuse(command, `unsent.${crypto.getRandomValues(new Uint32Array(3)).join('')}`, 'too-long')
       return { id: null, back: null }
     }
     const id = commandId(given.session, given.seq)
     if (command.type === 'add' && command.heading) this.#pendingHeadings.add(id)
     if (levelOf(command) === SECTION_LEVEL) this.#needSections.add(id)
-    const slot = command.type === 'delete' || command.type === 'restore' || command.type === 'check' ? before.order.find(command.id) : null
+    const slot =
+      command.type === 'delete' || command.type === 'restore' || command.type === 'check'
+        ? before.order.find(command.id)
+        : null
     if (slot !== null) this.#deletions.remember(slot)
     // A command is applied only after it is persisted, so `before` is still what the user saw.
     const back = inverse(before, command, id)
@@ -504,21 +597,36 @@ export class Edits {
     const seen = this.view().overlay.list
     const wanted = withoutUndoOfMerged(withoutUnticksOfKept(step.commands, seen), seen)
     const applied = wanted.filter((command) => !this.#unapplied.has(this.#reverts.get(command) ?? ''))
-    const commands = rows.length === 0 ? applied : applied.toSorted((a, b) => Number(a.type === 'delete') - Number(b.type === 'delete'))
+    const commands =
+      rows.length === 0
+        ? applied
+        : applied.toSorted((a, b) => Number(a.type === 'delete') - Number(b.type === 'delete'))
     if (!this.#deletions.fitsLimit(commands, seen)) return void this.toast({ is: 'full' })
     from.splice(at, 1)
     if (commands.length === 0) return void this.toast({ is: `nothing-to-${what}`, hadNoEffect: true })
-    const { inverses, outcome } = this.#submitSequence((submit, list) => this.#deletions.submitStep(commands, list, submit), rows)
+    const { inverses, outcome } = this.#submitSequence(
+      (submit, list) => this.#deletions.submitStep(commands, list, submit),
+      rows,
+    )
     to.push({ commands: inverses, label, toast: null, rows })
-    if (textBeforePaste !== null)
-      this.returned = [...this.returned, { number: (this.returned.at(-1)?.number ?? 0) + 1, text: textBeforePaste }].slice(-UNDO_MAX)
+    if (textBeforePaste !== null) {
+      this.returned = [
+        ...this.returned,
+        { number: (this.returned.at(-1)?.number ?? 0) + 1, text: textBeforePaste },
+      ].slice(-UNDO_MAX)
+    }
     this.#announce(outcome, { is: what === 'undo' ? 'undone' : 'redone' })
   }
 }
 
-/** An item that was added ticked is unticked before it is removed. If another user's change keeps it on the list, it keeps its tick too. */
+/**
+ * An item that was added ticked is unticked before it is removed. If another user's change keeps it on the list, it
+ * keeps its tick too.
+ */
 function withoutUnticksOfKept(commands: readonly Command[], seen: List): readonly Command[] {
-  const added = new Set(commands.flatMap((command) => (command.type === 'delete' && command.untouched === true ? command.id : [])))
+  const added = new Set(
+    commands.flatMap((command) => (command.type === 'delete' && command.untouched === true ? command.id : [])),
+  )
   return commands.filter((command) => {
     const slot = command.type === 'check' && added.has(command.id) ? seen.order.find(command.id) : null
     return slot === null || !isChangedBeyondTick(slot)
@@ -526,7 +634,8 @@ function withoutUnticksOfKept(commands: readonly Command[], seen: List): readonl
 }
 
 /**
- * Makes a delete conditional on the item being as the user saw it. A delete in an undo step gets its condition when the step is created.
+ * Makes a delete conditional on the item being as the user saw it. A delete in an undo step gets its condition when the
+ * step is created.
  */
 function guarded(command: Command, seen: List): Command {
   if (command.type !== 'delete' || command.untouched === true || command.if !== undefined) return command
@@ -543,8 +652,8 @@ function withRowConditions(rows: readonly ItemId[], command: Command, seen: List
 }
 
 /**
- * Guards a command with the `back` condition of undo commands, which every level checks. Unlike a comparison of values, it also detects a
- * tick that was removed and set again.
+ * Guards a command with the `back` condition of undo commands, which every level checks. Unlike a comparison of values,
+ * it also detects a tick that was removed and set again.
  */
 function unlessChanged(seen: List, id: ItemId, what: 'text' | 'done'): { readonly back?: Back } {
   const slot = seen.order.find(id)

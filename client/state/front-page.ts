@@ -17,8 +17,8 @@ export function personOf({ id, name }: Known): Person {
 }
 
 /**
- * The last visited list comes first. Its boat is shown as connected while any tab of this browser has the list open. A list that this
- * browser has under a newer link is shown only under that one.
+ * The last visited list comes first. Its boat is shown as connected while any tab of this browser has the list open. A
+ * list that this browser has under a newer link is shown only under that one.
  */
 export async function summaries(browser: Browser, me: Person): Promise<readonly ListSummary[]> {
   const { registry, locks } = browser
@@ -26,23 +26,25 @@ export async function summaries(browser: Browser, me: Person): Promise<readonly 
   const successors = await Promise.all(lists.map(({ room }) => storedSuccessor(registry, room)))
   const current = lists.filter((_, at) => successors[at] === null)
   return Promise.all(
-    current.map(async ({ room, secret, name, items, pending, agreedAt, onlyHere, members, isKept }): Promise<ListSummary> => {
-      const records = splitRecords(await registry.nodes(room))
-      const nodes = nodesInState(['usable'], records.nodes).filter(({ node }) => held.has(nodeLock(node)))
-      const boats = nodes.map(({ node }) => ({ tab: node, person: me, leads: false, inTouch: true }))
-      return {
-        id: room,
-        link: linkTo(secret),
-        name,
-        items,
-        pending,
-        agreedAt,
-        boats: boats.length > 0 ? boats : [{ tab: room, person: me, leads: false, inTouch: false }],
-        ...new People({ members, onlyHere }).elsewhere(me, isKept),
-        latest: null,
-        isReplaced: records.link.replacedBy !== null,
-      }
-    }),
+    current.map(
+      async ({ room, secret, name, items, pending, agreedAt, onlyHere, members, isKept }): Promise<ListSummary> => {
+        const records = splitRecords(await registry.nodes(room))
+        const nodes = nodesInState(['usable'], records.nodes).filter(({ node }) => held.has(nodeLock(node)))
+        const boats = nodes.map(({ node }) => ({ tab: node, person: me, leads: false, inTouch: true }))
+        return {
+          id: room,
+          link: linkTo(secret),
+          name,
+          items,
+          pending,
+          agreedAt,
+          boats: boats.length > 0 ? boats : [{ tab: room, person: me, leads: false, inTouch: false }],
+          ...new People({ members, onlyHere }).elsewhere(me, isKept),
+          latest: null,
+          isReplaced: records.link.replacedBy !== null,
+        }
+      },
+    ),
   )
 }
 

@@ -1,4 +1,7 @@
-/** Moves what the page keeps in Web Storage for a list to the link that continues it: settings, drafts and refused texts. */
+/**
+ * Moves what the page keeps in Web Storage for a list to the link that continues it: settings, drafts and refused
+ * texts.
+ */
 import { keyOf, keysOf, read, write } from '../storage/web-storage.ts'
 import { Refusals } from './refused-edits.ts'
 
@@ -8,8 +11,8 @@ export interface ListAddress {
 }
 
 /**
- * Each tab must call this, because it has its own sessionStorage. While other tabs may still be following, pass `drafts: 'own'`, or this
- * tab could adopt their drafts as abandoned. Returns true if a setting or draft was moved.
+ * Each tab must call this, because it has its own sessionStorage. While other tabs may still be following, pass
+ * `drafts: 'own'`, or this tab could adopt their drafts as abandoned. Returns true if a setting or draft was moved.
  */
 export function inheritSettings(from: ListAddress, to: ListAddress, drafts: 'own' | 'all'): boolean {
   const [oldKey, newKey] = [keyOf(`#${from.secret}`), keyOf(`#${to.secret}`)]

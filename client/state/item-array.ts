@@ -1,6 +1,7 @@
 /**
- * The rendered items of a list as an immutable array, updated from the list's change log. Unchanged items are not visited. They are only
- * moved by the array's native `slice`, `indexOf` and `splice`, which take microseconds for a full list.
+ * The rendered items of a list as an immutable array, updated from the list's change log. Unchanged items are not
+ * visited. They are only moved by the array's native `slice`, `indexOf` and `splice`, which take microseconds for a
+ * full list.
  */
 import type { Item as ListItem, List } from '../../shared/list/list.ts'
 import type { Slot } from '../../shared/list/order.ts'
@@ -21,7 +22,10 @@ export class ItemArray {
     return this.#byId.get(id)
   }
 
-  /** `stale`: the items to render again even if the list has not changed them. Returns the same array if no item changed or moved. */
+  /**
+   * `stale`: the items to render again even if the list has not changed them. Returns the same array if no item changed
+   * or moved.
+   */
   update(list: List, stale: readonly ItemId[] | 'all', render: Render): readonly Item[] {
     const changed = this.#source?.list === list ? list.order.changedSince(this.#source.version) : null
     const ids = changed === null || stale === 'all' ? null : new Set([...changed, ...stale])
@@ -39,7 +43,10 @@ export class ItemArray {
     this.#byId = new Map(items.map((item) => [item.id, item]))
   }
 
-  /** Removes the changed items, and inserts those that are visible at their new places. All other items keep their relative order. */
+  /**
+   * Removes the changed items, and inserts those that are visible at their new places. All other items keep their
+   * relative order.
+   */
   #patch(list: List, ids: ReadonlySet<ItemId>, render: Render): void {
     const before = this.#items
     const places = [...ids].flatMap((id) => (this.#byId.has(id) ? this.#indexIn(before, id) : []))
@@ -58,8 +65,9 @@ export class ItemArray {
   #insertRun(items: Item[], last: Slot, unplaced: Set<ItemId>, render: Render): void {
     const run: Item[] = []
     let slot: Slot | null = last
-    for (; slot !== null && (slot.deleted || unplaced.delete(slot.item.id)); slot = slot.previous)
+    for (; slot !== null && (slot.deleted || unplaced.delete(slot.item.id)); slot = slot.previous) {
       if (!slot.deleted) run.push(render(slot.item, this.find(slot.item.id)))
+    }
     items.splice(slot === null ? 0 : this.#indexIn(items, slot.item.id) + 1, 0, ...run.toReversed())
     for (const item of run) this.#byId.set(item.id, item)
   }

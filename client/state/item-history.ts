@@ -32,13 +32,14 @@ export function historyOf(slot: Slot, past: ListHistory, personOf: (command: Com
   // Below level 4 only the last change of each kind is known, without its time.
   for (const what of ['holder', 'presence', 'done', 'text'] as const) {
     const by = changedBy(slot, what)
-    if (by !== id && !known.some(({ did }) => CHANGES[did] === what))
+    if (by !== id && !known.some(({ did }) => CHANGES[did] === what)) {
       events.push({
         did: what === 'done' ? lastTickOf(slot, past) : stateOf(slot, what),
         by: personOf(by),
         at: null,
         text: what === 'text' ? now : null,
       })
+    }
   }
   const isWhole = past.isWhole(id)
   const isFirst = isWhole || revision === 1

@@ -44,7 +44,10 @@ export class Items {
   readonly #holders: Holders
   readonly #personOf: (session: string) => Person | null
   readonly #array = new ItemArray()
-  /** The items that had a pending edit or an overwritten text in the last build. They can change while the list does not. */
+  /**
+   * The items that had a pending edit or an overwritten text in the last build. They can change while the list does
+   * not.
+   */
   #volatile: readonly ItemId[] = []
   #holdersVersion = 0
   /** The log index of each item's last change, for changes applied while the page was open. */
@@ -70,7 +73,10 @@ export class Items {
     this.#changedAt.set(item, index)
   }
 
-  /** A lower bound on the number of voters that store the item's last change. Null while the voters' progress is unknown. */
+  /**
+   * A lower bound on the number of voters that store the item's last change. Null while the voters' progress is
+   * unknown.
+   */
   stored(item: ItemId, log: StoredIn | null): Stored | null {
     if (log === null || log.upTo.length === 0) return null
     const index = this.#changedAt.get(item) ?? this.#replayed
@@ -94,14 +100,21 @@ export class Items {
   }
 
   /** `asked` holds the ids of commands that are not yet agreed. */
-  #render(item: ListItem, status: ItemStatus, asked: ReadonlySet<CommandId>, overwritten: ItemSources['overwritten']): Item {
+  #render(
+    item: ListItem,
+    status: ItemStatus,
+    asked: ReadonlySet<CommandId>,
+    overwritten: ItemSources['overwritten'],
+  ): Item {
     const { id, text, revision, done, heading, holder: take, ...unrendered } = item
     unrendered satisfies NoFields
     const other = overwritten.get(id)
     let built: Item = { id, text, revision, done, status }
     if (heading) built = { ...built, heading }
     if (take !== undefined) built = { ...built, holder: { ...this.#holders.holderBy(take), asked: asked.has(take) } }
-    if (other !== undefined && other.text !== text) built = { ...built, other: { text: other.text, by: this.#personOf(other.session) } }
+    if (other !== undefined && other.text !== text) {
+      built = { ...built, other: { text: other.text, by: this.#personOf(other.session) } }
+    }
     return built
   }
 }

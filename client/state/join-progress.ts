@@ -10,8 +10,8 @@ import { LegacyPreview, type Missing, type PreviewPage } from './legacy-preview.
 /** After this time without an answer, the page reports that no peer with this list is online. */
 const WAITING_AFTER_MS = 4_000
 /**
- * Time before the page reports the signaling server as unreachable. On a slow network, connecting takes five round trips plus loading the
- * mesh code.
+ * Time before the page reports the signaling server as unreachable. On a slow network, connecting takes five round
+ * trips plus loading the mesh code.
  */
 const NO_SERVER_AFTER_MS = 8_000
 
@@ -20,7 +20,8 @@ export type JoinStage =
   | { readonly at: 'waiting'; readonly why: WaitReason }
   | { readonly at: 'here' }
   /**
-   * A read-only preview lent by a tab of protocol 6 or older. `missing` is null once there is a leader. Remove together with protocol 6.
+   * A read-only preview lent by a tab of protocol 6 or older. `missing` is null once there is a leader. Remove together
+   * with protocol 6.
    */
   | { readonly at: 'reading'; readonly page: PreviewPage; readonly missing: Missing | null }
   /** `share` is the copied fraction, from 0 to 1. */
@@ -36,7 +37,10 @@ export class JoinProgress {
   readonly #preview: LegacyPreview
   #isHere = false
 
-  constructor({ client, reach, hasMetOlder }: Pick<OpenList, 'reach' | 'hasMetOlder'> & { readonly client: ListClientApi }, now: number) {
+  constructor(
+    { client, reach, hasMetOlder }: Pick<OpenList, 'reach' | 'hasMetOlder'> & { readonly client: ListClientApi },
+    now: number,
+  ) {
     this.#client = client
     this.#reach = reach
     this.#hasMetOlder = hasMetOlder
@@ -74,8 +78,8 @@ export class JoinProgress {
   }
 
   /**
-   * The stage while there is no peer to copy from. The reason is 'nobody' only if the signaling server knows no other peer, or the
-   * connected tabs have no copy.
+   * The stage while there is no peer to copy from. The reason is 'nobody' only if the signaling server knows no other
+   * peer, or the connected tabs have no copy.
    */
   #stageWithoutSource(now: number): JoinStage {
     if (this.#reached === 'impossible') return { at: 'waiting', why: 'browser' }
@@ -83,7 +87,9 @@ export class JoinProgress {
     if (this.#reached === 'full') return { at: 'waiting', why: 'full' }
     const isSoon = this.#reached === 'trying' || this.#lender() !== null
     const isSignalingUp = this.#client.status.signaling === 'up'
-    if (now - this.#createdAt < (isSignalingUp ? WAITING_AFTER_MS : NO_SERVER_AFTER_MS) || isSoon) return { at: 'looking' }
+    if (now - this.#createdAt < (isSignalingUp ? WAITING_AFTER_MS : NO_SERVER_AFTER_MS) || isSoon) {
+      return { at: 'looking' }
+    }
     if (!isSignalingUp) return { at: 'waiting', why: 'server' }
     return { at: 'waiting', why: this.#hasMetOlder() ? 'older' : 'nobody' }
   }
@@ -94,10 +100,19 @@ export class JoinProgress {
     if (stage.at === 'here' && this.#reached === 'impossible') return [{ is: 'no-webrtc' }]
     if (stage.at !== 'reading' || stage.missing === null || stage.missing.nodes.length === 0) return []
     const { nodes, needed } = stage.missing
-    return [{ is: 'read-only', missing: nodes.map(({ node, person }) => people.person(person ?? { id: node, name: '' })), needed }]
+    return [
+      {
+        is: 'read-only',
+        missing: nodes.map(({ node, person }) => people.person(person ?? { id: node, name: '' })),
+        needed,
+      },
+    ]
   }
 
-  /** A stored list is shown at once, a new copy only when it is complete. If there is a leader, this tab must also have become a member. */
+  /**
+   * A stored list is shown at once, a new copy only when it is complete. If there is a leader, this tab must also have
+   * become a member.
+   */
   #isCaughtUp({ isLed, isMember, committedElsewhere }: CopyProgress): boolean {
     const { replica, hadStored } = this.#client
     if (replica.lastApplied === 0) return false

@@ -1,6 +1,6 @@
 /**
- * A read-only preview of the list, lent by a tab of protocol 6 or older while there is no leader. It is never stored, and has its own state
- * machine so that nothing in it counts as agreed. Remove together with protocol 6.
+ * A read-only preview of the list, lent by a tab of protocol 6 or older while there is no leader. It is never stored,
+ * and has its own state machine so that nothing in it counts as agreed. Remove together with protocol 6.
  */
 import type { Lent } from '../../shared/host/state-transfer.ts'
 import { connectedTabsOf, lentTo, missingOf } from '../../shared/list-client/queries.ts'
@@ -57,11 +57,18 @@ export class LegacyPreview {
     const drawn = items.map(({ id, text, revision, done, heading }): Item => {
       const before = this.#items.get(id)
       const isSame =
-        before !== undefined && before.text === text && before.revision === revision && before.done === done && before.heading === heading
+        before !== undefined &&
+        before.text === text &&
+        before.revision === revision &&
+        before.done === done &&
+        before.heading === heading
       return isSame ? before : { id, text, revision, done, ...(heading && { heading }), status: { is: 'agreed' } }
     })
     this.#items = new Map(drawn.map((item) => [item.id, item]))
-    const from = connectedTabsOf(this.#client).tabs.find(({ id }) => id === lent.from)?.person ?? { id: lent.from, name: '' }
+    const from = connectedTabsOf(this.#client).tabs.find(({ id }) => id === lent.from)?.person ?? {
+      id: lent.from,
+      name: '',
+    }
     this.#page = { name, items: drawn, from, asOf: replica.time }
   }
 }

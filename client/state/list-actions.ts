@@ -35,7 +35,10 @@ export function dispatchListAction(list: ListState, action: Exclude<Action, Page
     case 'join':
       return edits.join(action)
     case 'edit':
-      return edits.do({ type: 'edit', id: action.id, revision: action.revision, was: action.was, text: action.text }, 'edit')
+      return edits.do(
+        { type: 'edit', id: action.id, revision: action.revision, was: action.was, text: action.text },
+        'edit',
+      )
     case 'caret':
       return moveCaret(list.open.client, action.at)
     case 'check':

@@ -1,6 +1,6 @@
 /**
- * The API for opening, creating, leaving and deleting lists. It pulls in all the cluster code, so the page loads it lazily: the front page
- * renders sooner without it.
+ * The API for opening, creating, leaving and deleting lists. It pulls in all the cluster code, so the page loads it
+ * lazily: the front page renders sooner without it.
  */
 import { forgetList } from '../tab/delete-list.ts'
 import { createList } from '../tab/create-list.ts'
@@ -28,7 +28,10 @@ export const lists = {
 }
 export type Lists = typeof lists
 
-/** Reads a list from this browser's storage for export, as the list's own page would export it. Null if there is no readable copy. */
+/**
+ * Reads a list from this browser's storage for export, as the list's own page would export it. Null if there is no
+ * readable copy.
+ */
 async function storedCopy(browser: Browser, room: string): Promise<ListCopy | null> {
   const list = await storedList({ ...browser, replication: REPLICA }, room)
   return list === null ? null : { name: list.name, items: withRefused(list.items, new Refusals(room).all) }

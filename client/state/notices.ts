@@ -38,8 +38,14 @@ export interface NoticeInput {
 
 export function noticesOf(input: NoticeInput): readonly Notice[] {
   const { iceProblem } = input.clusterView
-  const arriving = input.arriving.map((notice) => (notice.is === 'unreachable' && iceProblem ? { ...notice, iceProblem } : notice))
-  const notices = [...persistentNotices(input), ...arriving, ...dismissibleNotices(input).filter(({ is }) => !input.dismissed.has(is))]
+  const arriving = input.arriving.map((notice) =>
+    notice.is === 'unreachable' && iceProblem ? { ...notice, iceProblem } : notice,
+  )
+  const notices = [
+    ...persistentNotices(input),
+    ...arriving,
+    ...dismissibleNotices(input).filter(({ is }) => !input.dismissed.has(is)),
+  ]
   if (!isGuest(input.client)) return notices
   const byHttps = secureLink()
   return notices.map((notice) => {
@@ -66,12 +72,17 @@ function persistentNotices({
   const { phase } = client
   const isFull = isQuotaExceeded(phase)
   const isLost =
-    client.storageError === 'lost' || (phase.at === 'stopped' && phase.why.why === 'storage' && phase.why.error.type === 'lost')
+    client.storageError === 'lost' ||
+    (phase.at === 'stopped' && phase.why.why === 'storage' && phase.why.error.type === 'lost')
   if (isLost) notices.push({ is: 'no-storage' })
-  else if (phase.at === 'stopped' && !isFull) notices.push({ is: 'stopped', canRefetch: canRefetch(client), isFixedByReload: isCloned(phase) })
+  else if (phase.at === 'stopped' && !isFull) {
+    notices.push({ is: 'stopped', canRefetch: canRefetch(client), isFixedByReload: isCloned(phase) })
+  }
   if (isWithoutRoom) notices.push({ is: 'storage-full', lacks: hasList ? 'copy' : 'list' })
   else if (isFull || client.storageError === 'full') notices.push({ is: 'storage-full', lacks: 'edits' })
-  if (withoutMajoritySince !== null && now - withoutMajoritySince >= NO_MAJORITY_AFTER_MS) notices.push(noMajority(clusterView, status))
+  if (withoutMajoritySince !== null && now - withoutMajoritySince >= NO_MAJORITY_AFTER_MS) {
+    notices.push(noMajority(clusterView, status))
+  }
   if (isTooOld || isBehind(client)) notices.push({ is: 'too-old' })
   if (heldBy !== null) notices.push({ is: 'injected-fault', by: heldBy })
   return notices
@@ -82,10 +93,13 @@ function dismissibleNotices(input: NoticeInput): readonly Notice[] {
   const notices: Notice[] = []
   if (access) notices.push(access.is === 'moved' && !hasList ? { ...access, unstored: true } : access)
   // In a secure context, a tab is a guest only if a browser setting blocks storage.
-  if (isGuest(client) && !isWithoutRoom)
+  if (isGuest(client) && !isWithoutRoom) {
     notices.push(globalThis.isSecureContext ? { is: 'no-storage' } : { is: 'guest', byHttps: secureLink() })
+  }
   if (isPrivate) notices.push({ is: 'private-window' })
-  if (status.signaling === 'down' && status.peers.length > 0) notices.push({ is: 'signaling-down', others: status.peers.length })
+  if (status.signaling === 'down' && status.peers.length > 0) {
+    notices.push({ is: 'signaling-down', others: status.peers.length })
+  }
   if (isOutdated) notices.push({ is: 'newer' })
   if (!hasList) return notices
   if (ownTabs !== null) return [...notices, { is: 'own-tabs', ...ownTabs }]
@@ -93,7 +107,8 @@ function dismissibleNotices(input: NoticeInput): readonly Notice[] {
   if (hasSibling && !wasDismissed('sibling-tab')) notices.push({ is: 'sibling-tab' })
   if (unnamed === null || wasDismissed('name-prompt')) return notices
   // A user who is alone with a list, or only with its keeper, needs no name.
-  const by = clusterView.tabs.find(({ mine, device, reach }) => !mine && device !== 'server' && reach === 'up')?.person ?? null
+  const by =
+    clusterView.tabs.find(({ mine, device, reach }) => !mine && device !== 'server' && reach === 'up')?.person ?? null
   if (!client.hadStored && !hasSibling) notices.push({ is: 'name-prompt', me: unnamed, by: null })
   else if (by !== null) notices.push({ is: 'name-prompt', me: unnamed, by })
   return notices
@@ -111,7 +126,10 @@ export function isQuotaExceeded(phase: Phase): boolean {
   return phase.at === 'stopped' && phase.why.why === 'storage' && phase.why.error.type === 'full'
 }
 
-/** True if the profile was cloned or restored from a backup. The next page load continues from the stored data with a new node. */
+/**
+ * True if the profile was cloned or restored from a backup. The next page load continues from the stored data with a
+ * new node.
+ */
 function isCloned(phase: Phase): boolean {
   if (phase.at !== 'stopped') return false
   return phase.why.why === 'copied' || (phase.why.why === 'damaged' && phase.why.damage.type === 'rolled-back')
@@ -125,7 +143,10 @@ function canRefetch(client: ListClientApi): boolean {
   return !(phase.at === 'stopped' && phase.why.why === 'storage') && canOthersAgree(client)
 }
 
-/** The https URL of this page, from the server's `secure` meta tag. Null if there is none, or if this is already a secure context. */
+/**
+ * The https URL of this page, from the server's `secure` meta tag. Null if there is none, or if this is already a
+ * secure context.
+ */
 function secureLink(): string | null {
   if (globalThis.isSecureContext) return null
   const advertised = document.querySelector<HTMLMetaElement>('meta[name=secure]')?.content
@@ -137,7 +158,10 @@ function secureLink(): string | null {
 
 // localStorage keys of the notices that a browser shows only until they are dismissed once.
 
-const KEYS: { readonly [is in Notice['is']]?: string } = { 'sibling-tab': 'flotilla:twin-seen', 'name-prompt': 'flotilla:name-seen' }
+const KEYS: { readonly [is in Notice['is']]?: string } = {
+  'sibling-tab': 'flotilla:twin-seen',
+  'name-prompt': 'flotilla:name-seen',
+}
 
 function wasDismissed(notice: Notice['is']): boolean {
   const key = KEYS[notice]

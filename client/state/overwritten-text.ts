@@ -1,6 +1,6 @@
 /**
- * This user's texts that another user overwrote without having seen them. They are stored until the user picks a version, because it may
- * happen while the page is closed. All tabs of this browser share them.
+ * This user's texts that another user overwrote without having seen them. They are stored until the user picks a
+ * version, because it may happen while the page is closed. All tabs of this browser share them.
  */
 import { isSessionOf } from '../../shared/replica/session-name.ts'
 import type { AppliedCommand } from '../../shared/list-client/list-replica.ts'

@@ -143,7 +143,10 @@ export class Page {
     }
   }
 
-  /** Runs an async action. If the browser's database fails or the code cannot be loaded, the front page shows the problem. */
+  /**
+   * Runs an async action. If the browser's database fails or the code cannot be loaded, the front page shows the
+   * problem.
+   */
   #run(task: Promise<void>): void {
     task.catch((error: unknown) => {
       reportError(error)
@@ -209,7 +212,9 @@ export class Page {
     this.#renderScheduler.render()
   }
 
-  /** Goes to the link that continues the open list. The old link leaves the history, so that Back does not return to it. */
+  /**
+   * Goes to the link that continues the open list. The old link leaves the history, so that Back does not return to it.
+   */
   #follow(list: ListState, secret: string): void {
     const link: ShareLink = { secret, page: 'list' }
     history.replaceState(null, '', cleanFragment(link))
@@ -252,7 +257,8 @@ export class Page {
   async #showFront(): Promise<void> {
     const me = personOf(await this.#browser.registry.person())
     const lists = await summaries(this.#browser, me)
-    const copyOf = async (list: string): Promise<ListCopy | null> => (await this.#lists()).storedCopy(this.#browser, list)
+    const copyOf = async (list: string): Promise<ListCopy | null> =>
+      (await this.#lists()).storedCopy(this.#browser, list)
     const isDeleting = [...this.#forgetting.values()].some(({ fromServer }) => fromServer)
     this.#front = {
       at: 'front',
@@ -322,7 +328,10 @@ export class Page {
     await this.#showFront()
   }
 
-  /** Leaves a list before it is deleted here. Resolves to false if the server's copy should have been deleted and was not. */
+  /**
+   * Leaves a list before it is deleted here. Resolves to false if the server's copy should have been deleted and was
+   * not.
+   */
   async #leave(open: OpenList | null, record: ListRecord | undefined, fromServer: boolean): Promise<boolean> {
     const { leaveAfterStop, leaveClosedList, leaveList } = await this.#lists()
     const secret = (open ?? record)?.secret
@@ -378,7 +387,8 @@ function practiceScreen(): PracticeScreen | null {
   return scenario === null ? null : { at: 'practice', scenario }
 }
 
-// Practice URLs are `#practice` and `#practice/<scenario>[/<step>]`. They cannot clash with a share link, because secrets are longer.
+// Practice URLs are `#practice` and `#practice/<scenario>[/<step>]`. They cannot clash with a share link, because
+// secrets are longer.
 
 /** The scenario name and step in a URL fragment, possibly empty. Null if the fragment is not a practice URL. */
 function scenarioIn(fragment: string): string | null {

@@ -1,4 +1,7 @@
-/** Tracks the people behind tabs and nodes from their HELLO frames. They are remembered after they disconnect and across reloads. */
+/**
+ * Tracks the people behind tabs and nodes from their HELLO frames. They are remembered after they disconnect and across
+ * reloads.
+ */
 import type { ConnectedTabs, ListMember } from '../../shared/list-client/queries.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { isSessionOf } from '../../shared/replica/session-name.ts'
@@ -45,12 +48,15 @@ export class People {
   }
 
   /**
-   * The known members, current ones first in joining order. Includes their flags, so that these survive a reload and match on the front
-   * page.
+   * The known members, current ones first in joining order. Includes their flags, so that these survive a reload and
+   * match on the front page.
    */
   get members(): readonly KnownMember[] {
     const inOrder = this.#order.flatMap((node) => this.#members.get(node) ?? [])
-    return [...new Set([...inOrder, ...this.#members.values()])].map((member) => ({ ...member, flag: this.#flags.get(member.person.id) }))
+    return [...new Set([...inOrder, ...this.#members.values()])].map((member) => ({
+      ...member,
+      flag: this.#flags.get(member.person.id),
+    }))
   }
 
   /** Records who is connected at wall-clock time `wall`. Call before any query. */
@@ -68,7 +74,9 @@ export class People {
     // Guests store nothing.
     const storing = tabs.filter(({ votes }) => votes)
     for (const { nodes, person, device } of storing) this.#recordMembers(nodes, { person, device, at })
-    if ([...members, ...storing.filter(({ nodes }) => nodes.length > 0)].some(({ isHere }) => !isHere)) this.#isOnlyHere = false
+    if ([...members, ...storing.filter(({ nodes }) => nodes.length > 0)].some(({ isHere }) => !isHere)) {
+      this.#isOnlyHere = false
+    }
     const guests = [...tabs.filter(({ votes }) => !votes).map(({ person }) => person), ...(own.votes ? [] : [me])]
     const here = [me, ...tabs.map(({ person }) => person)]
     this.#assignFlags(
@@ -78,7 +86,10 @@ export class People {
     )
   }
 
-  /** Remembers the names and flags of the members under an earlier link, for the list's history. They do not count as having this list. */
+  /**
+   * Remembers the names and flags of the members under an earlier link, for the list's history. They do not count as
+   * having this list.
+   */
   inherit(members: readonly KnownMember[]): void {
     for (const member of members) {
       const { node, person, device } = member
@@ -109,8 +120,8 @@ export class People {
   }
 
   /**
-   * The person whose page submitted this session's commands. Null if that person was never connected, or runs an older build whose session
-   * ids do not identify the person.
+   * The person whose page submitted this session's commands. Null if that person was never connected, or runs an older
+   * build whose session ids do not identify the person.
    */
   ofSession(session: string): Person | null {
     for (const known of this.#known.values()) if (isSessionOf(known.id, session)) return this.person(known)
@@ -133,16 +144,22 @@ export class People {
     return peopleOf(browsers, me).map((known) => this.person(known))
   }
 
-  /** Who else has the list. If `isKept` is unknown, as in records of older builds, a keeper among the members counts as present. */
+  /**
+   * Who else has the list. If `isKept` is unknown, as in records of older builds, a keeper among the members counts as
+   * present.
+   */
   elsewhere(me: Pick<Known, 'id'>, isKept: boolean | undefined): Elsewhere {
     const hadKeeper = this.#keepers.size > 0
     const serverCopy = (isKept ?? hadKeeper) ? 'present' : hadKeeper ? 'former' : undefined
     return { others: this.others(me), onlyHere: this.#isOnlyHere && serverCopy === undefined, serverCopy }
   }
 
-  /** Other people with a copy who were last connected days ago. What they changed since then is only in their browsers. */
+  /**
+   * Other people with a copy who were last connected days ago. What they changed since then is only in their browsers.
+   */
   missed(me: Known, wall: number): readonly Person[] {
-    const lastSeen = (id: string): number => Math.max(...this.members.map(({ person, at }) => (person.id === id ? (at ?? 0) : 0)))
+    const lastSeen = (id: string): number =>
+      Math.max(...this.members.map(({ person, at }) => (person.id === id ? (at ?? 0) : 0)))
     return this.others(me).filter(({ id }) => {
       const since = wall - lastSeen(id)
       return since >= DAY_MS && since < MONTH_MS
@@ -166,11 +183,13 @@ export class People {
   #assignFlags(configured: readonly string[], guests: readonly Known[], here: readonly Known[]): void {
     const isKnown = (node: string): boolean => this.#members.has(node) || configured.includes(node)
     this.#order = [...new Set([...this.#order, ...configured])].filter(isKnown)
-    const idsOf = (nodes: readonly string[]): readonly string[] => nodes.flatMap((node) => this.#members.get(node)?.person.id ?? [])
-    // Every tab sees members admitted in the same order, so all tabs assign the same flags. While a member's person is unknown (its peer
-    // link is not up yet), later members get only provisional flags.
+    const idsOf = (nodes: readonly string[]): readonly string[] =>
+      nodes.flatMap((node) => this.#members.get(node)?.person.id ?? [])
+    // Every tab sees members admitted in the same order, so all tabs assign the same flags. While a member's person is
+    // unknown (its peer link is not up yet), later members get only provisional flags.
     const unknown = this.#order.findIndex((node) => !this.#members.has(node))
-    const settled = unknown < 0 ? [...idsOf(this.#order), ...guests.map(({ id }) => id)] : idsOf(this.#order.slice(0, unknown))
+    const settled =
+      unknown < 0 ? [...idsOf(this.#order), ...guests.map(({ id }) => id)] : idsOf(this.#order.slice(0, unknown))
     const present = new Set([...idsOf(configured), ...here.map(({ id }) => id)])
     // If there are more people than colours, only those present need distinct ones.
     const taken = (): ReadonlyMap<string, Flag> =>

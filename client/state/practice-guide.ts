@@ -11,12 +11,16 @@ export class PracticeGuide {
   #closed: TabId | null = null
   /** The last leader seen. Hidden pages update rarely, so it may be long gone. */
   #leader: TabId | null = null
-  /** The leader before `#leader`. A closing leader transfers leadership first, so its peer links may close after the change. */
+  /**
+   * The leader before `#leader`. A closing leader transfers leadership first, so its peer links may close after the
+   * change.
+   */
   #former: TabId | null = null
 
   /** Returns the guide's current step. Call with every view. */
   update({ tabs, inTouch, leader }: ClusterView, isPanelOpen: boolean): PracticeGuideStep {
-    const isGone = (tab: TabId | null): boolean => tab !== null && !tabs.some(({ id, reach }) => id === tab && reach === 'up')
+    const isGone = (tab: TabId | null): boolean =>
+      tab !== null && !tabs.some(({ id, reach }) => id === tab && reach === 'up')
     if (!isGone(this.#closed)) this.#closed = null
     if (leader !== null) {
       if (inTouch > 1) this.#closed ??= [this.#leader, this.#former].find(isGone) ?? null

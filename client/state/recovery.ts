@@ -1,4 +1,7 @@
-/** The page's view of recovery: the offer to force a new cluster without a lost device, and the conflicts after reconciling. */
+/**
+ * The page's view of recovery: the offer to force a new cluster without a lost device, and the conflicts after
+ * reconciling.
+ */
 import type { Status } from '../../shared/host/status.ts'
 import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { connectedTabsOf } from '../../shared/list-client/queries.ts'
@@ -16,8 +19,8 @@ const DAY_MS = 24 * 60 * 60 * 1_000
 const IN_PROGRESS_MS = 10_000
 
 /**
- * The notice for edits of this browser that another tab reconciled. The user needs one, because a conflict's row may be collapsed or off
- * screen.
+ * The notice for edits of this browser that another tab reconciled. The user needs one, because a conflict's row may be
+ * collapsed or off screen.
  */
 const RECONCILED_BY_OTHERS: DeviceBack = { who: null, me: true, changes: 0 }
 
@@ -91,7 +94,9 @@ export class RecoveryState {
   }
 
   #offer(missing: readonly Tab[], isWithoutList: boolean, wall: number): Offer {
-    const isAwaited = connectedTabsOf(this.#client).tabs.some(({ reports }) => reports.every(({ logLength }) => logLength === 0))
+    const isAwaited = connectedTabsOf(this.#client).tabs.some(({ reports }) =>
+      reports.every(({ logLength }) => logLength === 0),
+    )
     const isLong = missing.length > 0 && missing.every(({ lastHere }) => lastHere !== null && wall - lastHere >= DAY_MS)
     return { missing, isDue: isWithoutList || isAwaited || isLong }
   }
@@ -123,16 +128,24 @@ function describeConflict({ id, what, use: [command, ...more] }: Conflict, list:
       const slot = list.order.find(command.id)
       const { text, done } = slot?.item ?? { text: '', done: false }
       const isThere = slot !== null && !slot.deleted
-      if (command.type === 'restore')
+      if (command.type === 'restore') {
         return isThere ? next() : { id, is: 'gone', had: more.find((one) => one.type === 'edit')?.text ?? text }
+      }
       if (!isThere) return null
-      if (command.type === 'take') return { id, is: 'taken', item: command.id, text, isFree: slot.item.holder === undefined }
-      if (command.type === 'edit') return command.text === text ? next() : { id, is: 'text', item: command.id, had: command.text }
-      if (command.type === 'check') return command.done === done ? next() : { id, is: 'done', item: command.id, text, had: command.done }
-      if (command.type === 'convert')
+      if (command.type === 'take') {
+        return { id, is: 'taken', item: command.id, text, isFree: slot.item.holder === undefined }
+      }
+      if (command.type === 'edit') {
+        return command.text === text ? next() : { id, is: 'text', item: command.id, had: command.text }
+      }
+      if (command.type === 'check') {
+        return command.done === done ? next() : { id, is: 'done', item: command.id, text, had: command.done }
+      }
+      if (command.type === 'convert') {
         return command.heading === (slot.item.heading === true)
           ? next()
           : { id, is: 'heading', item: command.id, text, had: command.heading }
+      }
       return { id, is: what === 'place' ? 'place' : 'deleted', item: command.id, text }
     }
     case 'sort':

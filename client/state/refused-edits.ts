@@ -1,6 +1,7 @@
 /**
- * This user's refused texts, for example edits of an item that another user had deleted. They stay in localStorage until the user resubmits
- * or dismisses them, so they survive a reload and a closed tab. All tabs of the browser share them.
+ * This user's refused texts, for example edits of an item that another user had deleted. They stay in localStorage
+ * until the user resubmits or dismisses them, so they survive a reload and a closed tab. All tabs of the browser share
+ * them.
  */
 import type { CommandResult, ItemId } from '../../shared/list/commands.ts'
 import { SharedValue } from '../storage/web-storage.ts'

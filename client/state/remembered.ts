@@ -1,6 +1,6 @@
 /**
- * What a list remembers for suggestions. It is derived from the items, tombstones and history, so all members have the same, and their
- * limits bound it.
+ * What a list remembers for suggestions. It is derived from the items, tombstones and history, so all members have the
+ * same, and their limits bound it.
  */
 import type { Minutes } from '../../shared/list/commands.ts'
 import type { ListHistory } from '../../shared/list/history.ts'

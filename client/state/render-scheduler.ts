@@ -1,6 +1,7 @@
 /**
- * Schedules rendering: at most once per animation frame, with a pause after each render so that rendering never delays consensus. The
- * results of the user's own actions are rendered in the next frame. So are edits at a person's pace, as long as renders are quick.
+ * Schedules rendering: at most once per animation frame, with a pause after each render so that rendering never delays
+ * consensus. The results of the user's own actions are rendered in the next frame. So are edits at a person's pace, as
+ * long as renders are quick.
  */
 import type { Millis } from '../../shared/host/ports.ts'
 
@@ -21,19 +22,29 @@ const PAUSE_MAX_PER_TAB_MS = 50
 /** A person's pace is at most this many edits in `PACE_WINDOW_MS`: five a second, and one more for network jitter. */
 const PACE_EDITS = 6
 const PACE_WINDOW_MS = 1_000
-/** An edit ends the pause only after a render of at most this duration, which is a third of the shortest election timeout. */
+/**
+ * An edit ends the pause only after a render of at most this duration, which is a third of the shortest election
+ * timeout.
+ */
 const QUICK_MS = 50
-/** More than `FEW_TABS` could saturate a processor that they share, so five renders a second must fit in a tenth of the time. */
+/**
+ * More than `FEW_TABS` could saturate a processor that they share, so five renders a second must fit in a tenth of the
+ * time.
+ */
 const QUICK_WITH_MANY_TABS_MS = 20
 const FEW_TABS = 5
 /** The update interval of a hidden page. It gets no animation frames, but its title must still change. */
 const HIDDEN_MS = 250
-/** During an election, rendering waits for up to the duration of an uncontested one, because peers may be waiting for this tab's vote. */
+/**
+ * During an election, rendering waits for up to the duration of an uncontested one, because peers may be waiting for
+ * this tab's vote.
+ */
 const ELECTION_MS = 150
 const ELECTION_POLL_MS = 15
 /**
- * During a burst of commands, rendering waits until it has ended, but at most `BURST_MAX_MS`. It would show states that are outdated at
- * once, and take more processor time than replication. A burst is at least `BURST_COMMANDS` in `BURST_POLL_MS`.
+ * During a burst of commands, rendering waits until it has ended, but at most `BURST_MAX_MS`. It would show states that
+ * are outdated at once, and take more processor time than replication. A burst is at least `BURST_COMMANDS` in
+ * `BURST_POLL_MS`.
  */
 const BURST_COMMANDS = 100
 const BURST_POLL_MS = 100
@@ -68,7 +79,10 @@ export class RenderScheduler {
   /** When the latest edits arrived, newest first. */
   #editTimes: readonly Millis[] = []
 
-  /** `work` returns null while there is no list yet. Rendering then never pauses, so that an arriving list is shown at once. */
+  /**
+   * `work` returns null while there is no list yet. Rendering then never pauses, so that an arriving list is shown at
+   * once.
+   */
   constructor(frames: Frames, publish: () => void, work: () => Work | null) {
     this.#frames = frames
     this.#publish = publish
@@ -110,7 +124,8 @@ export class RenderScheduler {
       const now = this.#frames.now()
       const duration = now - before
       const maxPause = work === null ? 0 : Math.max(PAUSE_MAX_MS, tabs * PAUSE_MAX_PER_TAB_MS)
-      // If an edit ended the last pause early, the rest is added to this one, so that other changes make up for the time.
+      // If an edit ended the last pause early, the rest is added to this one, so that other changes make up for the
+      // time.
       const skipped = Math.max(this.#pauseUntil - before, 0)
       this.#pauseUntil = now + Math.min(skipped + PAUSE_FACTOR * duration, maxPause)
       this.#wasQuick = duration <= (tabs > FEW_TABS ? QUICK_WITH_MANY_TABS_MS : QUICK_MS)
@@ -141,7 +156,8 @@ export class RenderScheduler {
 
   #wait(delay: Millis): void {
     this.#cancelPause = this.#frames.later(delay, () => {
-      // Since the timer was set, the last render may have been measured, or an edit may have turned out to be the first of many.
+      // Since the timer was set, the last render may have been measured, or an edit may have turned out to be the first
+      // of many.
       const pause = this.#remainingPause()
       if (pause > 0) this.#wait(pause)
       else if (this.#shouldYieldToElection()) this.#wait(ELECTION_POLL_MS)
@@ -182,7 +198,10 @@ export const documentFrames: Frames = {
     const timer = setTimeout(run, delay)
     return () => clearTimeout(timer)
   },
-  /** Runs at once if the page is hidden, or becomes hidden before the frame, because hidden pages get no animation frames. */
+  /**
+   * Runs at once if the page is hidden, or becomes hidden before the frame, because hidden pages get no animation
+   * frames.
+   */
   atNextFrame(run) {
     if (document.visibilityState === 'hidden') return run()
     const now = (): void => {

@@ -18,7 +18,9 @@ export interface PreviousList extends ListAddress {
   readonly isOwn?: boolean
 }
 
-/** In sessionStorage, followed by the room: the user confirmed the replacement in this tab. It survives a reload midway. */
+/**
+ * In sessionStorage, followed by the room: the user confirmed the replacement in this tab. It survives a reload midway.
+ */
 const ASKED = 'flotilla:replacing:'
 /** In localStorage, followed by the room: how many edits came from an old copy, until the user dismisses the notice. */
 const CARRIED = 'flotilla:carried:'
@@ -75,7 +77,10 @@ export class ReplacementState {
     return inheritSettings(from, this.#open, drafts)
   }
 
-  /** Handles the old copies that the list has taken over since the last call. Returns true if the page must read its settings again. */
+  /**
+   * Handles the old copies that the list has taken over since the last call. Returns true if the page must read its
+   * settings again.
+   */
   update(): boolean {
     const { client, room } = this.#open
     let hasMoved = false
@@ -111,7 +116,12 @@ export class ReplacementState {
       return { ...view, replacement, notices: [...view.notices, ...notices] }
     }
     const by = replica.finalSession === null ? null : this.#people.ofSession(replica.finalSession)
-    return { ...view, replacement, recovery: null, notices: 'items' in view.list ? [{ is: 'replaced', by, wasLate: this.#hasAsked }] : [] }
+    return {
+      ...view,
+      replacement,
+      recovery: null,
+      notices: 'items' in view.list ? [{ is: 'replaced', by, wasLate: this.#hasAsked }] : [],
+    }
   }
 
   dismissNotice(): void {
@@ -122,8 +132,11 @@ export class ReplacementState {
   action(action: ReplacementAction): void {
     this.#problem = null
     if (action.do === 'open-new-link') return this.#openNewLink(action.link)
-    if (action.do === 'answer-old-changes')
-      return void this.#open.client.heldCopies.answer(action.copies, action.add).catch(() => this.#report({ ok: false, error: 'storage' }))
+    if (action.do === 'answer-old-changes') {
+      return void this.#open.client.heldCopies
+        .answer(action.copies, action.add)
+        .catch(() => this.#report({ ok: false, error: 'storage' }))
+    }
     if (action.do === 'own-link') return void this.#continueAlone()
     write('sessionStorage', ASKED + this.#open.room, 'yes')
     void this.#open.client.link.replace().then((result) => this.#report(result))
@@ -181,7 +194,10 @@ export class ReplacementState {
 function describe({ copies, changes, people: former }: ConsentRequest, people: People): OldChanges {
   const known = new Map(former.map((one) => [personOf(one.id), people.person(one)]))
   const find = (by: string | null): Person | null => (by === null ? null : (known.get(by) ?? people.ofSession(by)))
-  return { copies, changes: changes.map((one) => ({ ...one, events: one.events.map(({ did, by }) => ({ did, by: find(by) })) })) }
+  return {
+    copies,
+    changes: changes.map((one) => ({ ...one, events: one.events.map(({ did, by }) => ({ did, by: find(by) })) })),
+  }
 }
 
 function authorsOf({ changes }: OldChanges, me: Person): readonly (Person | null)[] {

@@ -1,7 +1,8 @@
 /**
- * Merges sections that two pages created without seeing each other's heading (C37). A merge consists of ordinary commands, so it needs no
- * new level. The list does not record what an author saw, so only a heading that has just arrived from this page's user or from a union
- * starts a merge. Equal headings in a stored list, or from a program, may be deliberate.
+ * Merges sections that two pages created without seeing each other's heading (C37). A merge consists of ordinary
+ * commands, so it needs no new level. The list does not record what an author saw, so only a heading that has just
+ * arrived from this page's user or from a union starts a merge. Equal headings in a stored list, or from a program, may
+ * be deliberate.
  */
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import type { ListClientApi } from '../../shared/list-client/queries.ts'
@@ -14,7 +15,10 @@ import { bytesOf } from '../tab/encode-command.ts'
 import { duplicateKey } from '../text/duplicate-key.ts'
 import { ownerSession } from './overwritten-text.ts'
 
-/** The leader's page goes first, so that usually only one page submits. The others step in for a keeper or an older build. */
+/**
+ * The leader's page goes first, so that usually only one page submits. The others step in for a keeper or an older
+ * build.
+ */
 const DELAY_MS = { leader: 200, others: 600, jitter: 600 } as const
 /** Merges per round, so that flow control does not separate a move from its delete. */
 const MERGES_MAX = 10
@@ -35,7 +39,10 @@ export class SectionMerger {
     this.#requestUpdate = requestUpdate
   }
 
-  /** Call after each change while the list is editable. Only this call submits, so a timer that outlives the list does no harm. */
+  /**
+   * Call after each change while the list is editable. Only this call submits, so a timer that outlives the list does
+   * no harm.
+   */
   update(): void {
     if (this.#state === 'due') this.#merge()
     else if (this.#state === 'idle') this.#schedule()
@@ -43,7 +50,12 @@ export class SectionMerger {
 
   #schedule(): void {
     const { agreed } = this.#client.replica
-    if (this.#arrivals.size === 0 || (this.#checked?.list === agreed && this.#checked.version === agreed.order.version)) return
+    if (
+      this.#arrivals.size === 0 ||
+      (this.#checked?.list === agreed && this.#checked.version === agreed.order.version)
+    ) {
+      return
+    }
     const isLeader = this.#client.status.role === 'leader'
     const delay: Millis = isLeader ? DELAY_MS.leader : DELAY_MS.others + DELAY_MS.jitter * this.#clock.random()
     this.#state = 'scheduled'
@@ -64,7 +76,8 @@ export class SectionMerger {
 
   #merge(): void {
     const { replica, status } = this.#client
-    // A pending edit may rename or delete one of the headings. Without a leader, the merge would show as an edit that waits.
+    // A pending edit may rename or delete one of the headings. Without a leader, the merge would show as an edit that
+    // waits.
     if (status.pending > 0 || status.leader === null) return
     this.#state = 'idle'
     for (const command of this.#commands()) this.#client.enqueue(bytesOf(command, replica.level))
@@ -72,8 +85,8 @@ export class SectionMerger {
 }
 
 /**
- * A page never adds a heading that it can see, so equal headings from two sessions were concurrent. Those that one paste repeats, and those
- * that a user renamed, converted or restored, are deliberate and stay.
+ * A page never adds a heading that it can see, so equal headings from two sessions were concurrent. Those that one
+ * paste repeats, and those that a user renamed, converted or restored, are deliberate and stay.
  */
 export function mergeCommands(list: List, hasArrived: (id: ItemId) => boolean = () => true): readonly Command[] {
   const survivors = new Map<string, Slot>()
@@ -87,7 +100,10 @@ export function mergeCommands(list: List, hasArrived: (id: ItemId) => boolean = 
   return merges.slice(0, MERGES_MAX).flat()
 }
 
-/** Leaves out every heading of a session that repeats one, such as "Lunch" under each day, because their order carries meaning. */
+/**
+ * Leaves out every heading of a session that repeats one, such as "Lunch" under each day, because their order carries
+ * meaning.
+ */
 function withoutOutlines(headings: readonly Slot[]): readonly Slot[] {
   const seen = new Set<string>()
   const repeating = new Set<string>()
@@ -105,7 +121,10 @@ function isHeadingAsAdded(slot: Slot): boolean {
   return startsSection(slot) && [text, done, presence, holder].every((by) => by === slot.item.id)
 }
 
-/** A heading that a user has moved stays. Otherwise ids decide, not positions: two clusters that chose differently would delete both. */
+/**
+ * A heading that a user has moved stays. Otherwise ids decide, not positions: two clusters that chose differently would
+ * delete both.
+ */
 function byPrecedence(one: Slot, other: Slot): number {
   return Number(isMoved(other)) - Number(isMoved(one)) || (one.item.id < other.item.id ? -1 : 1)
 }
@@ -113,8 +132,8 @@ function byPrecedence(one: Slot, other: Slot): number {
 const isMoved = ({ item, setBy }: Slot): boolean => setBy.place !== item.id
 
 /**
- * Moves the section below the survivor's and deletes its heading. The move leaves the heading untouched, so the delete is refused if a user
- * has changed it. Late adds to the deleted heading go to the section that contains it (C34).
+ * Moves the section below the survivor's and deletes its heading. The move leaves the heading untouched, so the delete
+ * is refused if a user has changed it. Late adds to the deleted heading go to the section that contains it (C34).
  */
 function mergeInto({ item: survivor }: Slot, { item, setBy }: Slot): readonly Command[] {
   const { id } = item
@@ -138,5 +157,7 @@ export function withoutUndoOfMerged(commands: readonly Command[], list: List): r
     const survivor = mergedInto(list, id)
     if (survivor !== null) merged.add(id).add(survivor)
   }
-  return commands.filter((command) => !(command.type === 'delete' && command.untouched === true && merged.has(command.id)))
+  return commands.filter(
+    (command) => !(command.type === 'delete' && command.untouched === true && merged.has(command.id)),
+  )
 }

@@ -1,4 +1,7 @@
-/** Places the user's adds and moves in the section that the user saw, whatever others do to the neighbouring rows meanwhile. */
+/**
+ * Places the user's adds and moves in the section that the user saw, whatever others do to the neighbouring rows
+ * meanwhile.
+ */
 import { END } from '../../shared/list/commands.ts'
 import type { Anchor, ItemId } from '../../shared/list/commands.ts'
 import type { List } from '../../shared/list/list.ts'
@@ -11,13 +14,19 @@ interface Place {
   readonly section?: ItemId | null
 }
 
-/** The place below row `after`. It names no section in a list without headings, so that older builds can apply the command. */
+/**
+ * The place below row `after`. It names no section in a list without headings, so that older builds can apply the
+ * command.
+ */
 export function placeAfter(list: List, after: ItemId | null): Place {
   const slot = after === null ? null : list.order.find(after)
   return list.hasHeadings && slot !== null ? { after, section: headingOf(slot)?.item.id ?? null } : { after }
 }
 
-/** A heading below the last item of a section goes to that section's end, so that items which others add there stay above it. */
+/**
+ * A heading below the last item of a section goes to that section's end, so that items which others add there stay
+ * above it.
+ */
 export function placeOfHeading(list: List, after: ItemId | null): Place {
   const slot = after === null ? null : list.order.find(after)
   let next = slot === null ? list.order.first : slot.next

@@ -1,4 +1,7 @@
-/** What became of the commands of one user action: which were refused, who caused that, and how much of the action took effect. */
+/**
+ * What became of the commands of one user action: which were refused, who caused that, and how much of the action took
+ * effect.
+ */
 import { COMMANDS } from '../../shared/list/commands.ts'
 import type { Command, CommandId, ItemId, Refusal } from '../../shared/list/commands.ts'
 import { conditionsHold } from '../../shared/list/conditions.ts'
@@ -34,10 +37,18 @@ export class StepOutcome {
     this.#subjects.add(subjectOf(command, id))
   }
 
-  /** Records that `list` refused the command. Returns false if that is known already, or if the item is as the user wanted it anyway. */
+  /**
+   * Records that `list` refused the command. Returns false if that is known already, or if the item is as the user
+   * wanted it anyway.
+   */
   refused(command: Command, id: CommandId, reason: Refusal, list: List): boolean {
     if (this.#failures.has(id) || isAsWanted(command, list)) return false
-    this.#failures.set(id, { command, reason, subject: subjectOf(command, id), cause: causeOf(command, reason, list, this.#authorOf) })
+    this.#failures.set(id, {
+      command,
+      reason,
+      subject: subjectOf(command, id),
+      cause: causeOf(command, reason, list, this.#authorOf),
+    })
     return true
   }
 
@@ -47,13 +58,17 @@ export class StepOutcome {
   }
 
   /**
-   * The causes of the failures that need a toast. Without an announcement to correct, those are only conflicts with others' changes: a
-   * refused text has a row of its own, and `Takes` reports a lost race for an item.
+   * The causes of the failures that need a toast. Without an announcement to correct, those are only conflicts with
+   * others' changes: a refused text has a row of its own, and `Takes` reports a lost race for an item.
    */
   get causes(): readonly (LeftItem | null)[] {
     const isConflict = ({ command, reason, cause }: Failure): boolean =>
-      cause !== null && (reason === 'changed' || reason === 'skipped') && (command.type !== 'take' || command.back !== undefined)
-    return [...this.#failures.values()].filter((failure) => this.announced !== null || isConflict(failure)).map(({ cause }) => cause)
+      cause !== null &&
+      (reason === 'changed' || reason === 'skipped') &&
+      (command.type !== 'take' || command.back !== undefined)
+    return [...this.#failures.values()]
+      .filter((failure) => this.announced !== null || isConflict(failure))
+      .map(({ cause }) => cause)
   }
 
   /** The announcement, reduced to what took effect. Null if nothing of it is left to say. */
@@ -103,13 +118,21 @@ function causeOf(command: Command, reason: Refusal, list: List, authorOf: Author
     return { why: 'renamed', id: '', text: list.name, by: by === null ? null : authorOf(by), stays: true }
   }
   if (!('id' in command)) return null
-  // Each condition is tested alone. The type is replaced, because the conditions of a delete are waived once its item is deleted.
+  // Each condition is tested alone. The type is replaced, because the conditions of a delete are waived once its item
+  // is deleted.
   const broken = command.if?.find((one) => !conditionsHold(list.order, { type: 'skip', if: [one] }))
   const slot = list.order.find(broken?.id ?? command.id)
   if (slot === null) return null
   const isSameText =
-    broken !== undefined && conditionsHold(list.order, { type: 'skip', if: [{ id: broken.id, textHash: broken.textHash }] })
-  const what = slot.deleted ? 'presence' : broken === undefined ? changedProperty(command, slot) : isSameText ? 'done' : 'text'
+    broken !== undefined &&
+    conditionsHold(list.order, { type: 'skip', if: [{ id: broken.id, textHash: broken.textHash }] })
+  const what = slot.deleted
+    ? 'presence'
+    : broken === undefined
+      ? changedProperty(command, slot)
+      : isSameText
+        ? 'done'
+        : 'text'
   const { id, text } = slot.item
   const why = what === 'place' ? 'moved' : stateOf(slot, what)
   return { why, id, text, by: authorOf(changedBy(slot, what)), stays: command.type === 'delete' && !slot.deleted }

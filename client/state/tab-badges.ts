@@ -1,6 +1,6 @@
 /**
- * Gives each tab of a person a colour and a number in joining order. The numbers are derived from the log, so they are the same in every
- * tab. A tab whose log begins with a snapshot counts from the snapshot's members.
+ * Gives each tab of a person a colour and a number in joining order. The numbers are derived from the log, so they are
+ * the same in every tab. A tab whose log begins with a snapshot counts from the snapshot's members.
  */
 import type { LogMark, Membership, Memberships } from '../../shared/list-client/queries.ts'
 import { hueOfTab } from '../flags.ts'
@@ -26,8 +26,8 @@ export class Boats {
   readonly #shown = new Map<PersonId, Set<string>>()
 
   /**
-   * Applies the membership changes since the last call. Call before any query. `readAfter` is injected so that the front page need not load
-   * the log code.
+   * Applies the membership changes since the last call. Call before any query. `readAfter` is injected so that the
+   * front page need not load the log code.
    */
   follow(readAfter: (mark: LogMark | null) => Memberships): void {
     const { changes, isAnew, mark } = readAfter(this.#read)
@@ -50,7 +50,10 @@ export class Boats {
     return shown
   }
 
-  /** The badge of the tab that runs `node`. Nodes that are not yet admitted are numbered last. A person's only tab has no number. */
+  /**
+   * The badge of the tab that runs `node`. Nodes that are not yet admitted are numbered last. A person's only tab has
+   * no number.
+   */
   of(node: string, { id, flag }: Person): TabBadge {
     const shown = this.note(node, id)
     if (shown.size === 1) return { hue: flag.hue, number: null }
@@ -65,8 +68,11 @@ export class Boats {
 }
 
 function applyMembership(before: readonly Joined[], { members, time }: Membership): readonly Joined[] {
-  const hasSeveral = (machine: string): boolean => before.filter((one) => one.machine === machine && one.leftAt === null).length > 1
-  const retained = before.filter(({ machine, leftAt }) => leftAt === null || time - leftAt < HOUR_MS || hasSeveral(machine))
+  const hasSeveral = (machine: string): boolean =>
+    before.filter((one) => one.machine === machine && one.leftAt === null).length > 1
+  const retained = before.filter(
+    ({ machine, leftAt }) => leftAt === null || time - leftAt < HOUR_MS || hasSeveral(machine),
+  )
   const present = new Set(members.map(({ node }) => node))
   const known = new Set(retained.map(({ node }) => node))
   return [

@@ -24,7 +24,10 @@ interface TakesOptions {
 
 export class Takes {
   readonly #options: TakesOptions
-  /** Other users' takes that won a race against this user's. Each is remembered until the user has seen it or the item is free again. */
+  /**
+   * Other users' takes that won a race against this user's. Each is remembered until the user has seen it or the item
+   * is free again.
+   */
   readonly #raceWinners = new Set<CommandId>()
   /** By session, as last rendered. */
   readonly #people = new Map<string, Person | null>()
@@ -66,7 +69,9 @@ export class Takes {
   action(action: TakeAction): void {
     const { id } = action
     if (action.do !== 'dismiss-taken-first') {
-      if (this.isSupported) this.#options.edits.do({ type: 'take', id, taken: action.do === 'take', from: action.from }, 'take')
+      if (this.isSupported) {
+        this.#options.edits.do({ type: 'take', id, taken: action.do === 'take', from: action.from }, 'take')
+      }
       return
     }
     const take = this.#itemOf(id)?.holder
@@ -87,14 +92,18 @@ export class Takes {
     this.#invalidate()
   }
 
-  /** Handles another user's applied command. If this user lost the race for an item, a toast reports when it is given back. */
+  /**
+   * Handles another user's applied command. If this user lost the race for an item, a toast reports when it is given
+   * back.
+   */
   handleApplied({ session, command, result }: Pick<AppliedCommand, 'session' | 'command' | 'result'>): void {
     if (command.type !== 'take' || !result.ok || command.from === null) return
     const wasWanted = this.#raceWinners.delete(command.from)
     this.#holders.delete(command.from)
     const text = this.#itemOf(command.id)?.text
-    if (wasWanted && !command.taken && text !== undefined)
+    if (wasWanted && !command.taken && text !== undefined) {
       this.#options.edits.toast({ is: 'unassigned', by: this.#options.personOf(session), text })
+    }
   }
 
   #itemOf(id: ItemId): { readonly text: string; readonly holder?: CommandId } | undefined {

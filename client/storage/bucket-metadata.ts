@@ -1,6 +1,7 @@
 /**
- * Stores a note next to each node's journal from which its list's registry record can be rebuilt. Browsers evict buckets one by one, and
- * the one with the registry may go first. The notes are in the same browser as the registry, so they expose nothing more.
+ * Stores a note next to each node's journal from which its list's registry record can be rebuilt. Browsers evict
+ * buckets one by one, and the one with the registry may go first. The notes are in the same browser as the registry, so
+ * they expose nothing more.
  */
 import { ended, openExisting, openOrCreate, result, STRICT } from './indexeddb.ts'
 import { bucketsOf, factoryOf, nodeStorageName, type Buckets } from './buckets.ts'

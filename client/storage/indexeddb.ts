@@ -1,6 +1,6 @@
 /**
- * Promise wrappers for IndexedDB, and the only file that imports idb. It awaits the end of a transaction itself, because idb's `done`
- * rejects on the first failed request, before the transaction has aborted and the reason is known.
+ * Promise wrappers for IndexedDB, and the only file that imports idb. It awaits the end of a transaction itself,
+ * because idb's `done` rejects on the first failed request, before the transaction has aborted and the reason is known.
  */
 import { unwrap, wrap, type DBSchema, type IDBPDatabase, type IDBPTransaction, type StoreNames } from 'idb'
 import type { Result, SaveError } from '../../shared/host/ports.ts'
@@ -9,12 +9,14 @@ export { unwrap }
 export type { DBSchema, IDBPDatabase, IDBPTransaction, StoreNames }
 
 /**
- * Every write is strict. A relaxed write can undo earlier strict ones at a power cut: Firefox then lets SQLite skip syncing on that
- * connection, and the write-ahead log is checkpointed without it.
+ * Every write is strict. A relaxed write can undo earlier strict ones at a power cut: Firefox then lets SQLite skip
+ * syncing on that connection, and the write-ahead log is checkpointed without it.
  */
 export const STRICT: IDBTransactionOptions = { durability: 'strict' }
 
-/** Opens an existing database. Returns null, and creates nothing, if there is none. Rejects with the browser's error. */
+/**
+ * Opens an existing database. Returns null, and creates nothing, if there is none. Rejects with the browser's error.
+ */
 export function openExisting(factory: IDBFactory, name: string, version: number): Promise<IDBDatabase | null> {
   return new Promise((resolve, reject) => {
     const request = factory.open(name, version)
@@ -66,9 +68,9 @@ export function typed<Schema extends DBSchema>(database: IDBDatabase): IDBPDatab
 }
 
 /**
- * How a transaction ended. Resolves on `complete` or `abort`, not before, and never rejects. The reason comes from the failed request:
- * after commit(), Firefox gives the transaction only an AbortError (seen in 153). If all requests succeeded, as at the quota, only the
- * transaction knows the reason.
+ * How a transaction ended. Resolves on `complete` or `abort`, not before, and never rejects. The reason comes from the
+ * failed request: after commit(), Firefox gives the transaction only an AbortError (seen in 153). If all requests
+ * succeeded, as at the quota, only the transaction knows the reason.
  */
 export function ended(transaction: IDBTransaction): Promise<Result<null, SaveError>> {
   return new Promise((resolve) => {
@@ -89,7 +91,10 @@ export function endedTyped<Schema extends DBSchema>(
   return ended(unwrap(transaction))
 }
 
-/** The errors of a connection that the browser has closed, for example in the background: "Connection to Indexed Database server lost". */
+/**
+ * The errors of a connection that the browser has closed, for example in the background: "Connection to Indexed
+ * Database server lost".
+ */
 const LOST: ReadonlySet<string> = new Set(['InvalidStateError', 'UnknownError'])
 
 /** True if the browser closed this connection. A failed write may then report another reason. */
@@ -116,7 +121,10 @@ export function exact(bytes: Uint8Array): Uint8Array {
   return bytes.byteLength === bytes.buffer.byteLength ? bytes : bytes.slice()
 }
 
-/** Closes the connection when another one wants to delete or upgrade the database. Our next write then returns a typed error. */
+/**
+ * Closes the connection when another one wants to delete or upgrade the database. Our next write then returns a typed
+ * error.
+ */
 function closeOnVersionChange(database: IDBDatabase): IDBDatabase {
   database.addEventListener('versionchange', () => database.close())
   return database

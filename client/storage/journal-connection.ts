@@ -1,6 +1,6 @@
 /**
- * The open journal of one node. The browser may close its connection: Safari does so in the background, and any browser when its storage
- * fails. Only the journal's contents then show whether a write in flight was stored.
+ * The open journal of one node. The browser may close its connection: Safari does so in the background, and any browser
+ * when its storage fails. Only the journal's contents then show whether a write in flight was stored.
  */
 import type { Journal, Result, SaveError } from '../../shared/host/ports.ts'
 import { ended, exact, isClosed, result, saveError, STRICT } from './indexeddb.ts'
@@ -34,8 +34,8 @@ export class DatabaseJournal implements Journal {
   compact(first: number, records: readonly Uint8Array[]): Promise<Result<null, SaveError>> {
     return this.#write(first, records, (store, transaction) => {
       const added = records.map((record, k) => store.add(exact(record), first + k))
-      // Commit only after the last `add` has succeeded. After commit(), Firefox reports a failure only if the last request failed (seen
-      // in 153).
+      // Commit only after the last `add` has succeeded. After commit(), Firefox reports a failure only if the last
+      // request failed (seen in 153).
       added.at(-1)!.addEventListener('success', () => {
         store.delete(IDBKeyRange.upperBound(this.#begun, true))
         if (first > this.#begun) store.delete(IDBKeyRange.bound(this.#begun, first, true, true))
@@ -50,12 +50,20 @@ export class DatabaseJournal implements Journal {
   }
 
   /** Reopens a closed connection once. If it is lost again, the caller has to retry later. */
-  async #write(first: number, records: readonly Uint8Array[], issueRequests: IssueRequests): Promise<Result<null, SaveError>> {
+  async #write(
+    first: number,
+    records: readonly Uint8Array[],
+    issueRequests: IssueRequests,
+  ): Promise<Result<null, SaveError>> {
     const written = await this.#try(first, records, issueRequests)
     return written.ok || written.error.type !== 'lost' ? written : this.#try(first, records, issueRequests)
   }
 
-  async #try(first: number, records: readonly Uint8Array[], issueRequests: IssueRequests): Promise<Result<null, SaveError>> {
+  async #try(
+    first: number,
+    records: readonly Uint8Array[],
+    issueRequests: IssueRequests,
+  ): Promise<Result<null, SaveError>> {
     if (this.#isClosed) return { ok: false, error: { type: 'aborted', why: 'the journal is closed' } }
     let outcome: Result<null, SaveError>
     try {
@@ -80,7 +88,9 @@ export class DatabaseJournal implements Journal {
     } catch (error) {
       outcome = { ok: false, error: saveError(error) }
     }
-    if (!outcome.ok && this.#database !== null && isClosed(this.#database, STORE)) outcome = { ok: false, error: { type: 'lost' } }
+    if (!outcome.ok && this.#database !== null && isClosed(this.#database, STORE)) {
+      outcome = { ok: false, error: { type: 'lost' } }
+    }
     if (outcome.ok || outcome.error.type !== 'lost') this.#isUnsure = false
     else {
       this.#database?.close()
@@ -93,9 +103,9 @@ export class DatabaseJournal implements Journal {
 type IssueRequests = (store: IDBObjectStore, transaction: IDBTransaction) => void
 
 /**
- * Checks whether an unconfirmed write was stored. Writes are atomic and only add records, so the journal ends with these records or before
- * them, unless another writer has appended. If the records are found, the last one is rewritten unchanged: readable data may not be on disk
- * yet, but it is once this strict transaction completes.
+ * Checks whether an unconfirmed write was stored. Writes are atomic and only add records, so the journal ends with
+ * these records or before them, unless another writer has appended. If the records are found, the last one is rewritten
+ * unchanged: readable data may not be on disk yet, but it is once this strict transaction completes.
  */
 async function findUnconfirmedWrite(
   store: IDBObjectStore,

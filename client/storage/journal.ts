@@ -1,14 +1,36 @@
 /**
- * The Disk adapter. Each journal is a database of its own (J1), in a Storage Bucket of its own where the browser supports them. Otherwise
- * all tabs of a browser share one write-ahead log and wait for each other.
+ * The Disk adapter. Each journal is a database of its own (J1), in a Storage Bucket of its own where the browser
+ * supports them. Otherwise all tabs of a browser share one write-ahead log and wait for each other.
  */
-import type { Disk, Journal, JournalRecord, JournalStart, NodeId, OpenError, Result, SaveError } from '../../shared/host/ports.ts'
-import { deleteDatabase, ended, exact, isClosed, openExisting, openOrCreate, result, saveError, STRICT } from './indexeddb.ts'
+import type {
+  Disk,
+  Journal,
+  JournalRecord,
+  JournalStart,
+  NodeId,
+  OpenError,
+  Result,
+  SaveError,
+} from '../../shared/host/ports.ts'
+import {
+  deleteDatabase,
+  ended,
+  exact,
+  isClosed,
+  openExisting,
+  openOrCreate,
+  result,
+  saveError,
+  STRICT,
+} from './indexeddb.ts'
 import { bucketsOf, factoryOf, nodeStorageName, type Buckets } from './buckets.ts'
 import { DatabaseJournal, isSame, STORE } from './journal-connection.ts'
 
 /** The Disk over this browser's IndexedDB. Tests pass substitutes. */
-export function journalDisk(factory: IDBFactory = indexedDB, buckets: Buckets | null = bucketsOf(globalThis.navigator)): Disk {
+export function journalDisk(
+  factory: IDBFactory = indexedDB,
+  buckets: Buckets | null = bucketsOf(globalThis.navigator),
+): Disk {
   return new JournalDisk(factory, buckets)
 }
 
@@ -19,7 +41,9 @@ const IN_BUCKET = 'journal'
 class JournalDisk implements Disk {
   readonly #factory: IDBFactory
   readonly #buckets: Buckets | null
-  /** The buckets that existed when the page started. Requested early, so that opening the first journal need not wait. */
+  /**
+   * The buckets that existed when the page started. Requested early, so that opening the first journal need not wait.
+   */
   #early: Promise<readonly string[]>
 
   constructor(factory: IDBFactory, buckets: Buckets | null) {
@@ -46,7 +70,10 @@ class JournalDisk implements Disk {
     }
   }
 
-  /** Retries once if the connection is lost. The first start record may then be stored too, but the node never ran with it. */
+  /**
+   * Retries once if the connection is lost. The first start record may then be stored too, but the node never ran with
+   * it.
+   */
   async open<E>(
     node: NodeId,
     begin: (records: readonly JournalRecord[]) => Result<JournalStart, E>,
@@ -79,8 +106,8 @@ class JournalDisk implements Disk {
   }
 
   /**
-   * Searches the node's bucket and then the default factory, because the journal may predate the browser's bucket support. Calls `keys`
-   * first, because opening a bucket creates it.
+   * Searches the node's bucket and then the default factory, because the journal may predate the browser's bucket
+   * support. Calls `keys` first, because opening a bucket creates it.
    */
   async #find(node: NodeId): Promise<IDBDatabase | null> {
     const name = nodeStorageName(node)
@@ -104,15 +131,20 @@ class JournalDisk implements Disk {
 }
 
 /**
- * The upgrade that creates the store cannot be strict, so the first records follow in a separate, strict transaction. An empty journal
- * therefore belongs to no node and may be reused; a non-empty one is a collision.
+ * The upgrade that creates the store cannot be strict, so the first records follow in a separate, strict transaction.
+ * An empty journal therefore belongs to no node and may be reused; a non-empty one is a collision.
  */
-async function addFirst(database: IDBDatabase, records: readonly Uint8Array[], isUnsure: boolean): Promise<Result<null, SaveError>> {
+async function addFirst(
+  database: IDBDatabase,
+  records: readonly Uint8Array[],
+  isUnsure: boolean,
+): Promise<Result<null, SaveError>> {
   const transaction = database.transaction(STORE, 'readwrite', STRICT)
   const end = ended(transaction)
   const store = transaction.objectStore(STORE)
   const existing = (await result(store.getAll())) as readonly Uint8Array[]
-  const isAlreadyStored = isUnsure && existing.length === records.length && existing.every((one, k) => isSame(one, records[k]!))
+  const isAlreadyStored =
+    isUnsure && existing.length === records.length && existing.every((one, k) => isSame(one, records[k]!))
   if (existing.length > 0 && !isAlreadyStored) {
     transaction.abort()
     await end
@@ -182,7 +214,9 @@ async function start<E>(
   return { ok: false, error: lostOr(saved.error, database) }
 }
 
-/** Closes the database after a failure, and reports an abort as `lost` if the browser had already closed the connection. */
+/**
+ * Closes the database after a failure, and reports an abort as `lost` if the browser had already closed the connection.
+ */
 function lostOr(error: SaveError, database: IDBDatabase | null): SaveError {
   if (database === null) return error
   const isLost = error.type === 'aborted' && isClosed(database, STORE)

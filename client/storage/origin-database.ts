@@ -43,7 +43,12 @@ export class OriginDatabase {
   #connection: Promise<IDBPDatabase<OriginSchema>> | null = null
 
   /** `scope` is that of `portsOfBrowser`. */
-  constructor(factory: IDBFactory = indexedDB, notes = new BucketNotes(), unloadOutbox = new UnloadOutbox(), scope = '') {
+  constructor(
+    factory: IDBFactory = indexedDB,
+    notes = new BucketNotes(),
+    unloadOutbox = new UnloadOutbox(),
+    scope = '',
+  ) {
     this.#name = NAME + scope
     this.#factory = factory
     this.unloadOutbox = unloadOutbox
@@ -59,9 +64,9 @@ export class OriginDatabase {
   }
 
   /**
-   * Runs `change` in a transaction, and resolves with its result once the transaction is complete. A change that reads nothing calls
-   * commit() at once, because more writes of a closing page then survive. If the browser closes the database, the change is made a second
-   * time, so it must be harmless to repeat.
+   * Runs `change` in a transaction, and resolves with its result once the transaction is complete. A change that reads
+   * nothing calls commit() at once, because more writes of a closing page then survive. If the browser closes the
+   * database, the change is made a second time, so it must be harmless to repeat.
    */
   async write<T>(stores: StoreName[], change: (transaction: OriginTransaction<'readwrite'>) => Promise<T>): Promise<T> {
     return this.#withRetry(async (database) => {
@@ -91,7 +96,9 @@ export class OriginDatabase {
       return await operation(database)
     } catch (error) {
       const reason = reasonOf(error)
-      if (reason.type !== 'lost' && (database === null || !isClosed(unwrap(database), 'settings'))) throw new NotStored(reason)
+      if (reason.type !== 'lost' && (database === null || !isClosed(unwrap(database), 'settings'))) {
+        throw new NotStored(reason)
+      }
       if (this.#connection === connection) this.#connection = null
       database?.close()
     }

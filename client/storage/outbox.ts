@@ -1,6 +1,6 @@
 /**
- * The Outbox adapter: stores commands that are not yet agreed in the origin's database. Each command is its own record, because released
- * builds adopt sessions from these stores, and so that one more edit does not rewrite thousands.
+ * The Outbox adapter: stores commands that are not yet agreed in the origin's database. Each command is its own record,
+ * because released builds adopt sessions from these stores, and so that one more edit does not rewrite thousands.
  */
 import type { Outbox, OutboxSession } from '../../shared/supervisor/ports.ts'
 import { startingWith, type OriginDatabase } from './origin-database.ts'
@@ -18,9 +18,16 @@ export class DatabaseOutbox implements Outbox {
       const range = startingWith(room)
       const commands = transaction.objectStore('commands')
       const settled = transaction.objectStore('settled')
-      return Promise.all([commands.getAllKeys(range), commands.getAll(range), settled.getAllKeys(range), settled.getAll(range)])
+      return Promise.all([
+        commands.getAllKeys(range),
+        commands.getAll(range),
+        settled.getAllKeys(range),
+        settled.getAll(range),
+      ])
     })
-    const found = new Map(sessions.map(([, session], i) => [session, { settled: settled[i]!, commands: new Map<number, Uint8Array>() }]))
+    const found = new Map(
+      sessions.map(([, session], i) => [session, { settled: settled[i]!, commands: new Map<number, Uint8Array>() }]),
+    )
     const add = (session: string, seq: number, command: Uint8Array): void => {
       const of = found.get(session) ?? { settled: 0, commands: new Map<number, Uint8Array>() }
       found.set(session, of)
@@ -28,7 +35,8 @@ export class DatabaseOutbox implements Outbox {
     }
     keys.forEach(([, session, seq], i) => add(session, seq, commands[i]!))
     for (const { session, seq, command } of this.#database.unloadOutbox.of(room)) add(session, seq, command)
-    // Every command ever put is either settled or still stored, so the highest of these numbers is the highest ever put.
+    // Every command ever put is either settled or still stored, so the highest of these numbers is the highest ever
+    // put.
     return [...found].map(([session, { settled, commands }]) => {
       const inOrder = [...commands].map(([seq, command]) => ({ seq, command })).toSorted((a, b) => a.seq - b.seq)
       return { session, settled, last: inOrder.at(-1)?.seq ?? settled, commands: inOrder }
@@ -36,8 +44,8 @@ export class DatabaseOutbox implements Outbox {
   }
 
   /**
-   * Commands that are put at the same time share a transaction. It reads nothing, so that it can still be completed while the page
-   * closes.
+   * Commands that are put at the same time share a transaction. It reads nothing, so that it can still be completed
+   * while the page closes.
    */
   put(room: string, session: string, seq: number, command: Uint8Array): Promise<void> {
     const batch = (this.#batch ??= this.#nextBatch())

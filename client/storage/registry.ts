@@ -79,7 +79,9 @@ export class DatabaseRegistry implements Registry {
   async #writeNotes({ room, secret, name }: ListRecord): Promise<void> {
     const [machine, stored] = await Promise.all([this.machine(), this.nodes(room)])
     const { nodes } = splitRecords(stored)
-    for (const { node } of nodesInState(['usable'], nodes)) await this.#database.notes.write(node, { room, secret, name, machine })
+    for (const { node } of nodesInState(['usable'], nodes)) {
+      await this.#database.notes.write(node, { room, secret, name, machine })
+    }
   }
 
   /** Returns the stored id, or generates one. Reads first, because a read does not wait for a disk sync. */

@@ -1,6 +1,6 @@
 /**
- * Stores the commands of a page that is closing. Browsers drop IndexedDB writes from a page's last moments, but localStorage is written
- * when the call returns. The commands stay there until they are settled.
+ * Stores the commands of a page that is closing. Browsers drop IndexedDB writes from a page's last moments, but
+ * localStorage is written when the call returns. The commands stay there until they are settled.
  */
 
 export interface UnsentCommand {
@@ -17,7 +17,10 @@ export class UnloadOutbox {
   readonly #unconfirmed = new Map<string, Uint8Array>()
   #isLeaving = false
 
-  /** `page` is the source of `pagehide` and `pageshow` events. `page` and `storage` are null where they are unavailable. `scope` is that of `portsOfBrowser`. */
+  /**
+   * `page` is the source of `pagehide` and `pageshow` events. `page` and `storage` are null where they are unavailable.
+   * `scope` is that of `portsOfBrowser`.
+   */
   constructor(page: EventTarget | null = globalThis.window ?? null, storage = storageOf(), scope = '') {
     this.#prefix = `flotilla-unsent${scope}:`
     this.#storage = storage
@@ -29,7 +32,9 @@ export class UnloadOutbox {
     page?.addEventListener('pageshow', () => (this.#isLeaving = false))
   }
 
-  /** Tracks a command that could be lost with the page, until `untrack` is called. The caller must not modify the bytes. */
+  /**
+   * Tracks a command that could be lost with the page, until `untrack` is called. The caller must not modify the bytes.
+   */
   track(room: string, session: string, seq: number, command: Uint8Array): void {
     const key = this.#keyOf(room, session, seq)
     this.#unconfirmed.set(key, command)

@@ -1,4 +1,7 @@
-/** Wrappers for localStorage and sessionStorage that do not throw if the storage is blocked or full. Values are then lost with the page. */
+/**
+ * Wrappers for localStorage and sessionStorage that do not throw if the storage is blocked or full. Values are then
+ * lost with the page.
+ */
 
 import { hash } from '../flags.ts'
 
@@ -76,11 +79,15 @@ function parsed(text: string | null): unknown {
   }
 }
 
-/** Deletes everything that is stored for a list under its key (`flotilla-seen:KEY`), or under its room (`flotilla:refused:ROOM`). */
+/**
+ * Deletes everything that is stored for a list under its key (`flotilla-seen:KEY`), or under its room
+ * (`flotilla:refused:ROOM`).
+ */
 export function forgetKey(list: string): void {
   const isOfList = (key: string): boolean => key.split(':')[key.startsWith('flotilla:') ? 2 : 1] === list
-  for (const kind of ['localStorage', 'sessionStorage'] as const)
+  for (const kind of ['localStorage', 'sessionStorage'] as const) {
     for (const key of keysOf(kind, 'flotilla')) if (isOfList(key)) write(kind, key, null)
+  }
 }
 
 /** A storage key for a list's values that does not reveal its share link. */

@@ -18,23 +18,36 @@ export type TransitionListeners = Set<(transition: TimedTransition) => void>
 export type TimedTransition = PlainTransition & { readonly at: number }
 
 export function openBrowser(): Browser {
-  const clock = new TabClock(pageSources(() => new Worker(new URL('./clock-worker.ts', import.meta.url), { type: 'module' })))
+  const clock = new TabClock(
+    pageSources(() => new Worker(new URL('./clock-worker.ts', import.meta.url), { type: 'module' })),
+  )
   let isKnownPrivate = false
   void isPrivateWindow().then((is) => (isKnownPrivate = is))
-  return { ...portsOfBrowser(clock), isPrivate: () => isKnownPrivate, newerBuild: cachePageOffline(), transitionListeners: new Set() }
+  return {
+    ...portsOfBrowser(clock),
+    isPrivate: () => isKnownPrivate,
+    newerBuild: cachePageOffline(),
+    transitionListeners: new Set(),
+  }
 }
 
 /**
- * Detects a private window. Firefox and Safari deny private windows the origin private file system, without prompting the user. Chromium
- * (156) does not reveal incognito windows; the result is then false, because a false warning would be worse than none.
+ * Detects a private window. Firefox and Safari deny private windows the origin private file system, without prompting
+ * the user. Chromium (156) does not reveal incognito windows; the result is then false, because a false warning would
+ * be worse than none.
  */
-export async function isPrivateWindow(storage: StorageManager | undefined = globalThis.navigator?.storage): Promise<boolean> {
+export async function isPrivateWindow(
+  storage: StorageManager | undefined = globalThis.navigator?.storage,
+): Promise<boolean> {
   if (storage?.getDirectory === undefined) return false
   try {
     await storage.getDirectory()
     return false
   } catch (error) {
     // Firefox: SecurityError. Safari: UnknownError, "for an unknown transient reason".
-    return error instanceof DOMException && (error.name === 'SecurityError' || /unknown transient reason/.test(error.message))
+    return (
+      error instanceof DOMException &&
+      (error.name === 'SecurityError' || /unknown transient reason/.test(error.message))
+    )
   }
 }

@@ -1,6 +1,6 @@
 /**
- * A single timer in a Worker, which browsers do not throttle when the page is hidden. Each message (a delay in ms) replaces the previous
- * timer.
+ * A single timer in a Worker, which browsers do not throttle when the page is hidden. Each message (a delay in ms)
+ * replaces the previous timer.
  */
 let alarm: ReturnType<typeof setTimeout> | undefined
 

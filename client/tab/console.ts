@@ -28,17 +28,23 @@ export interface ConsoleSection {
   readonly items: readonly ConsoleItem[]
 }
 
-/** The result of `read`, with items and sections shaped as in `items()` and `sections()`. `sections` is absent if there are none. The reason is `no-list` if no list is open. */
+/**
+ * The result of `read`, with items and sections shaped as in `items()` and `sections()`. `sections` is absent if there
+ * are none. The reason is `no-list` if no list is open.
+ */
 export type ConsoleRead =
-  | (Omit<ListRead, 'items'> & { readonly items: readonly ConsoleItem[]; readonly sections?: readonly ConsoleSection[] })
+  | (Omit<ListRead, 'items'> & {
+      readonly items: readonly ConsoleItem[]
+      readonly sections?: readonly ConsoleSection[]
+    })
   | { readonly ok: false; readonly reason: 'no-list' }
 
 /** `older-member`: a member runs a build without headings and sorting. */
 export type ConsoleResult = CommandResult | { readonly ok: false; readonly reason: 'no-list' | 'older-member' }
 
 /**
- * `received`: a command is in this tab's log but may still be overwritten. `agreed`: this tab has applied it. `changed`: the result of
- * status() may have changed. `id` is `<session>.<seq>`.
+ * `received`: a command is in this tab's log but may still be overwritten. `agreed`: this tab has applied it.
+ * `changed`: the result of status() may have changed. `id` is `<session>.<seq>`.
  */
 export type FlotillaEvent =
   | { readonly type: 'changed' }
@@ -52,30 +58,42 @@ export interface Flotilla {
   items(): readonly ConsoleItem[]
   /** The agreed headings with their items, in order. Items above the first heading are in none of them. */
   sections(): readonly ConsoleSection[]
-  /** Reads the agreed list. The default, 'linearizable', includes everything that was agreed in any tab before this call. */
+  /**
+   * Reads the agreed list. The default, 'linearizable', includes everything that was agreed in any tab before this
+   * call.
+   */
   read(consistency?: Consistency): Promise<ConsoleRead>
   /** Commands that are not agreed yet, in the order of submission. */
   pending(): readonly (Command & { readonly session: string; readonly seq: number })[]
   /**
-   * Adds an item after `afterId`: at the end if it is omitted, at the start if it is null. Like every command below, resolves with the
-   * result once it is agreed, or with the reason `no-list` if no list is open.
+   * Adds an item after `afterId`: at the end if it is omitted, at the start if it is null. Like every command below,
+   * resolves with the result once it is agreed, or with the reason `no-list` if no list is open.
    */
   add(text: string, afterId?: string | null): Promise<ConsoleResult>
-  /** Adds a heading, placed as by `add`. `edit`, `move` and `delete` accept its id. It moves with its items, and is deleted without them. */
+  /**
+   * Adds a heading, placed as by `add`. `edit`, `move` and `delete` accept its id. It moves with its items, and is
+   * deleted without them.
+   */
   addHeading(text: string, afterId?: string | null): Promise<ConsoleResult>
   /** Turns an item into a heading, or a heading into an item. The text stays as it is. */
   convert(id: string, heading: boolean): Promise<ConsoleResult>
-  /** Sorts the agreed items of each section by the collation of `locale`, by default the browser's. Submits nothing if they are sorted. */
+  /**
+   * Sorts the agreed items of each section by the collation of `locale`, by default the browser's. Submits nothing if
+   * they are sorted.
+   */
   sort(locale?: string): Promise<ConsoleResult>
   edit(id: string, text: string): Promise<ConsoleResult>
   check(id: string, done: boolean): Promise<ConsoleResult>
   move(id: string, afterId: string | null): Promise<ConsoleResult>
   /**
-   * Claims an item. To take it over from its holder, pass the item's `holder` as `from`. Otherwise the reason is `changed` if the item is
-   * held.
+   * Claims an item. To take it over from its holder, pass the item's `holder` as `from`. Otherwise the reason is
+   * `changed` if the item is held.
    */
   take(id: string, from?: string | null): Promise<ConsoleResult>
-  /** Releases an item. Does nothing if it is held by a take other than `from`, which defaults to the item's current `holder`. */
+  /**
+   * Releases an item. Does nothing if it is held by a take other than `from`, which defaults to the item's current
+   * `holder`.
+   */
   giveBack(id: string, from?: string): Promise<ConsoleResult>
   delete(id: string): Promise<ConsoleResult>
   rename(name: string): Promise<ConsoleResult>
@@ -87,8 +105,8 @@ export interface Flotilla {
   /** Calls `listener` synchronously with each event. Returns a function that unsubscribes. */
   subscribe(listener: (event: FlotillaEvent) => void): () => void
   /**
-   * Calls `listener` synchronously with every transition of every node in this tab, in JSON-serializable form. Returns a function that
-   * unsubscribes.
+   * Calls `listener` synchronously with every transition of every node in this tab, in JSON-serializable form. Returns
+   * a function that unsubscribes.
    */
   transitions(listener: (transition: TimedTransition) => void): () => void
 }
@@ -96,8 +114,13 @@ export interface Flotilla {
 export type Listeners = Set<(event: FlotillaEvent) => void>
 
 /** `current` returns the open list, if there is one. */
-export function makeConsole(current: () => OpenList | null, listeners: Listeners, transitionListeners: TransitionListeners): Flotilla {
-  const submit = async (command: Command): Promise<ConsoleResult> => current()?.submit(command) ?? { ok: false, reason: 'no-list' }
+export function makeConsole(
+  current: () => OpenList | null,
+  listeners: Listeners,
+  transitionListeners: TransitionListeners,
+): Flotilla {
+  const submit = async (command: Command): Promise<ConsoleResult> =>
+    current()?.submit(command) ?? { ok: false, reason: 'no-list' }
   const submitForSections = async (command: Command): Promise<ConsoleResult> =>
     current()?.allowsSections() === false ? { ok: false, reason: 'older-member' } : submit(command)
   const rows = (): readonly Item[] => current()?.client.replica.agreed.view().items ?? []
@@ -161,7 +184,10 @@ function guarded(listener: (transition: TimedTransition) => void): (transition: 
   }
 }
 
-function contentsOf(rows: readonly Item[]): { readonly items: readonly ConsoleItem[]; readonly sections: readonly ConsoleSection[] } {
+function contentsOf(rows: readonly Item[]): {
+  readonly items: readonly ConsoleItem[]
+  readonly sections: readonly ConsoleSection[]
+} {
   const items: ConsoleItem[] = []
   const sections: (ConsoleSection & { readonly items: ConsoleItem[] })[] = []
   for (const { id, text, done, revision, holder, heading, ...unlisted } of rows) {
@@ -171,7 +197,14 @@ function contentsOf(rows: readonly Item[]): { readonly items: readonly ConsoleIt
       continue
     }
     const section = sections.at(-1)
-    const item = { id, text, done, revision, ...(holder !== undefined && { holder }), ...(section && { section: section.id }) }
+    const item = {
+      id,
+      text,
+      done,
+      revision,
+      ...(holder !== undefined && { holder }),
+      ...(section && { section: section.id }),
+    }
     items.push(item)
     section?.items.push(item)
   }

@@ -16,7 +16,9 @@ interface FirstItem {
   readonly heading?: true
 }
 
-/** Returns the new list's secret, only after the list is durable. A guest has no storage, so it cannot create a list. */
+/**
+ * Returns the new list's secret, only after the list is durable. A guest has no storage, so it cannot create a list.
+ */
 export async function createList(
   browser: SupervisorPorts,
   name: string,
@@ -36,12 +38,23 @@ export async function createList(
   )
   if (created?.ok !== true) return created ?? { ok: false, error: { type: 'guest' } }
   const now = clock.wall()
-  await registry.putList({ room, secret, name, visitedAt: now, items: itemCount, pending: 0, agreedAt: now, onlyHere: true })
+  await registry.putList({
+    room,
+    secret,
+    name,
+    visitedAt: now,
+    items: itemCount,
+    pending: 0,
+    agreedAt: now,
+    onlyHere: true,
+  })
   remembered.set(room, created.value)
   return { ok: true, value: secret }
 }
 
-/** The commands that add a new list's items. Their sequence numbers start at 2, after the command that names the list. */
+/**
+ * The commands that add a new list's items. Their sequence numbers start at 2, after the command that names the list.
+ */
 function commandsFor(items: readonly FirstItem[], session: string, level: number): readonly Uint8Array[] {
   const commands: Command[] = []
   let after: ItemId | null = null

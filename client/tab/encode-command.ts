@@ -6,7 +6,9 @@ import { packCommand } from '../../shared/wire/commands.ts'
 const MINUTE_MS = 60_000
 
 export function bytesOf(command: Command, level: number): Uint8Array {
-  return packCommand(forLevel(level, { ...withWellFormedText(command), at: Math.max(0, Math.floor(Date.now() / MINUTE_MS)) }))
+  return packCommand(
+    forLevel(level, { ...withWellFormedText(command), at: Math.max(0, Math.floor(Date.now() / MINUTE_MS)) }),
+  )
 }
 
 /** Replaces unpaired surrogates, which a truncated string may contain, because every decoder would reject them. */

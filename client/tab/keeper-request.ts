@@ -36,7 +36,10 @@ export class KeeperControl {
   #keepers: readonly ClusterTab[] = []
   #wanted: boolean | null = null
   #problem: ServerCopy['problem'] = null
-  /** Whether the server kept the list when it was last connected. Undefined if unknown. The owner sets the stored value at the start. */
+  /**
+   * Whether the server kept the list when it was last connected. Undefined if unknown. The owner sets the stored value
+   * at the start.
+   */
   isKept: boolean | undefined
 
   constructor(options: KeeperControlOptions) {
@@ -44,8 +47,8 @@ export class KeeperControl {
   }
 
   /**
-   * Returns the keeper's status. `hasList` means that this tab has the list. Null if no keeper is connected and none can be requested,
-   * because the server keeps no lists or the secret would cross the network unencrypted.
+   * Returns the keeper's status. `hasList` means that this tab has the list. Null if no keeper is connected and none
+   * can be requested, because the server keeps no lists or the secret would cross the network unencrypted.
    */
   update(tabs: readonly ClusterTab[], hasList: boolean): ServerCopy | null {
     const copy = this.#status(tabs, hasList)
@@ -60,10 +63,12 @@ export class KeeperControl {
     this.#keepers = tabs.filter(({ id, device }) => device === 'server' && !isRemoteKeeper(id))
     const isHere = this.#keepers.some(({ reach }) => reach === 'up')
     this.#hasSeenKeeper ||= isHere
-    if (this.#options.client.status.signaling === 'down' && !isHere)
+    if (this.#options.client.status.signaling === 'down' && !isHere) {
       return { is: this.isKept === true ? 'away' : 'unreachable', problem: this.#problem, isReadOnly: true }
-    if (this.#options.server.keepStatus.keeps === undefined || !isSecureContext)
+    }
+    if (this.#options.server.keepStatus.keeps === undefined || !isSecureContext) {
       return isHere ? { is: this.#withKeeper(tabs, hasList), problem: null, isReadOnly: true } : null
+    }
     if (this.#wanted !== null) return { is: this.#wanted ? 'coming' : 'going', problem: null, isReadOnly: true }
     return { is: isHere ? this.#withKeeper(tabs, hasList) : this.#withoutKeeper(hasList), problem: this.#problem }
   }
@@ -71,7 +76,12 @@ export class KeeperControl {
   /** True if a Keep or Stop can be sent now. */
   get canRequest(): boolean {
     const { server, client } = this.#options
-    return isSecureContext && client.status.signaling === 'up' && server.keepStatus.keeps !== undefined && this.#wanted === null
+    return (
+      isSecureContext &&
+      client.status.signaling === 'up' &&
+      server.keepStatus.keeps !== undefined &&
+      this.#wanted === null
+    )
   }
 
   /** Sends a Keep or a Stop. Resolves to whether the server confirmed it. */
@@ -81,7 +91,9 @@ export class KeeperControl {
     this.#wanted = on
     changed()
     const missing = this.#keepers.filter(({ reach }) => reach !== 'up').map(({ id }) => id)
-    const connected = client.status.peers.flatMap(({ tab, nodes }) => (this.#keepers.some(({ id }) => id === tab) ? nodes : []))
+    const connected = client.status.peers.flatMap(({ tab, nodes }) =>
+      this.#keepers.some(({ id }) => id === tab) ? nodes : [],
+    )
     const refusal = await (on ? requests.keep(missing) : requests.stop([...missing, ...connected]))
     this.#wanted = null
     if (on) this.#hasSeenKeeper = false
@@ -94,12 +106,13 @@ export class KeeperControl {
   #withKeeper(tabs: readonly ClusterTab[], hasList: boolean): ServerCopy['is'] {
     const { server, client, requests } = this.#options
     const { keeps, decidedAt } = server.keepStatus
-    // After Stop, a keeper stays until it has handed over. If this server recorded no decision, the keeper runs on another server behind
-    // the same address.
+    // After Stop, a keeper stays until it has handed over. If this server recorded no decision, the keeper runs on
+    // another server behind the same address.
     if (keeps === false && decidedAt !== undefined) return 'going'
     if (!hasList) return 'on'
     if (!client.status.majority) return requests.isRecovering ? 'coming' : 'stuck'
-    // A17: the keeper becomes leader once it has caught up. With exactly two voters, it could commit nothing after the other has left.
+    // A17: the keeper becomes leader once it has caught up. With exactly two voters, it could commit nothing after the
+    // other has left.
     const leads = tabs.some(({ device, role }) => device === 'server' && role === 'leader')
     return leads && tabs.filter(({ voter }) => voter).length !== 2 ? 'on' : 'coming'
   }

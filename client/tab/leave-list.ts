@@ -1,6 +1,6 @@
 /**
- * Lets the other tabs take over before this browser deletes a list (K7). Otherwise, if this browser's nodes were needed for a majority,
- * nothing could be agreed afterwards.
+ * Lets the other tabs take over before this browser deletes a list (K7). Otherwise, if this browser's nodes were needed
+ * for a majority, nothing could be agreed afterwards.
  */
 import type { Clock } from '../../shared/host/ports.ts'
 import type { Status } from '../../shared/host/status.ts'
@@ -12,7 +12,10 @@ import type { Browser } from './browser.ts'
 import { openList } from './open-list.ts'
 import type { OpenList } from './open-list.ts'
 
-/** How long to search for peers that have the list, and how long to wait until they have a majority without this browser. */
+/**
+ * How long to search for peers that have the list, and how long to wait until they have a majority without this
+ * browser.
+ */
 const SEEK_MS = 4_000
 const TAKE_OVER_MS = 15_000
 /** How long to wait for the reconciliation of what this browser agreed in a previous cluster. */
@@ -22,8 +25,8 @@ const CONNECT_MS = 10_000
 const POLL_MS = 100
 
 /**
- * Sends a Stop, and then leaves the list, which it opens first if `open` is null. Resolves to false if the server did not confirm the Stop.
- * The list is then closed without a hand-over, because this browser must keep its copy.
+ * Sends a Stop, and then leaves the list, which it opens first if `open` is null. Resolves to false if the server did
+ * not confirm the Stop. The list is then closed without a hand-over, because this browser must keep its copy.
  */
 export async function leaveAfterStop(browser: Browser, secret: string, open: OpenList | null): Promise<boolean> {
   const { clock } = browser
@@ -37,14 +40,20 @@ export async function leaveAfterStop(browser: Browser, secret: string, open: Ope
 }
 
 /** Opens a closed list only to leave it. Does nothing if another tab of this browser has it open. */
-export async function leaveClosedList(browser: Browser, { room, secret }: Pick<ListRecord, 'room' | 'secret'>): Promise<void> {
+export async function leaveClosedList(
+  browser: Browser,
+  { room, secret }: Pick<ListRecord, 'room' | 'secret'>,
+): Promise<void> {
   const [records, held] = await Promise.all([browser.registry.nodes(room), browser.locks?.held()])
   if (splitRecords(records).contentKeys.some((key) => held?.has(nodeLock(key)) === true)) return
   await leaveList(browser, await openList(browser, secret, () => {}, {}))
 }
 
 /** Sends the farewell once the others no longer need this browser, or after a timeout. */
-export async function leaveList({ clock }: { readonly clock: Clock }, open: Pick<OpenList, 'client' | 'leave'>): Promise<void> {
+export async function leaveList(
+  { clock }: { readonly clock: Clock },
+  open: Pick<OpenList, 'client' | 'leave'>,
+): Promise<void> {
   const began = clock.now()
   const isOver = (): boolean => {
     const { status, isReconciled: areCopiesIn } = open.client
@@ -61,14 +70,20 @@ async function until(clock: Clock, holds: () => boolean): Promise<void> {
   while (!holds()) await new Promise<void>((resolve) => clock.wake(clock.now() + POLL_MS, resolve))
 }
 
-/** True if nothing is uncommitted and a majority of the other voters is connected and, if this tab leads, fully replicated. */
+/**
+ * True if nothing is uncommitted and a majority of the other voters is connected and, if this tab leads, fully
+ * replicated.
+ */
 export function canSpare({ voters, hosted, peers, members, leader, lastIndex, commitIndex, pending }: Status): boolean {
-  // A successor may ack its promotion before this leader has stored it. The farewell could not remove the leader then (L14).
+  // A successor may ack its promotion before this leader has stored it. The farewell could not remove the leader then
+  // (L14).
   if (commitIndex < lastIndex) return false
   const others = voters.filter((voter) => !hosted.includes(voter))
   const isReady = (voter: string): boolean => {
     const progress = members.find(({ node }) => node === voter)?.progress ?? null
     return peers.some(({ nodes }) => nodes.includes(voter)) && (progress === null || progress.matchIndex === lastIndex)
   }
-  return leader !== null && pending === 0 && others.length > 0 && others.filter(isReady).length >= majorityOf(others.length)
+  return (
+    leader !== null && pending === 0 && others.length > 0 && others.filter(isReady).length >= majorityOf(others.length)
+  )
 }

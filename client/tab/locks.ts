@@ -1,12 +1,20 @@
-/** The Locks adapter: Web Locks, which the browser releases when a document dies, and a BroadcastChannel to ask which pages are alive. */
+/**
+ * The Locks adapter: Web Locks, which the browser releases when a document dies, and a BroadcastChannel to ask which
+ * pages are alive.
+ */
 import type { NodeId } from '../../shared/host/ports.ts'
 import type { HeldLock, Locks } from '../../shared/supervisor/ports.ts'
 
 const CHANNEL = 'flotilla-hosts'
-/** A running page answers within a few milliseconds. If a busy one answers too late, this tab only waits longer for the lock. */
+/**
+ * A running page answers within a few milliseconds. If a busy one answers too late, this tab only waits longer for the
+ * lock.
+ */
 const ANSWER_MS = 200
 
-type LockMessage = { readonly type: 'who-hosts'; readonly node: NodeId } | { readonly type: 'i-host'; readonly node: NodeId }
+type LockMessage =
+  | { readonly type: 'who-hosts'; readonly node: NodeId }
+  | { readonly type: 'i-host'; readonly node: NodeId }
 
 export class WebLocks implements Locks {
   readonly #locks: LockManager
@@ -34,8 +42,9 @@ export class WebLocks implements Locks {
   }
 
   /**
-   * Calls back when the lock is free, also if it already is. Waits in shared mode, so that all waiting pages wake at once and a frozen page
-   * in the queue blocks no other. The callback runs after the shared lock is released, so it may acquire the lock.
+   * Calls back when the lock is free, also if it already is. Waits in shared mode, so that all waiting pages wake at
+   * once and a frozen page in the queue blocks no other. The callback runs after the shared lock is released, so it may
+   * acquire the lock.
    */
   whenFree(name: string, callback: () => void): () => void {
     const stop = new AbortController()

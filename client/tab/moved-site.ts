@@ -1,11 +1,16 @@
-/** Finds the site's new address after a move to another origin, where the lists stored in this browser are not visible. */
+/**
+ * Finds the site's new address after a move to another origin, where the lists stored in this browser are not visible.
+ */
 
 /** The address in the server's `MOVED_TO` setting. Null if there is none, or if this page is already at that origin. */
 export function announcedAddress(): string | null {
   return atOtherOrigin(document.querySelector<HTMLMetaElement>('meta[name=moved]')?.content ?? '')
 }
 
-/** The address of the Flotilla page to which this one redirects. Only the service worker may follow a redirect to another origin. */
+/**
+ * The address of the Flotilla page to which this one redirects. Only the service worker may follow a redirect to
+ * another origin.
+ */
 export async function redirectedAddress(): Promise<string | null> {
   if (!navigator.serviceWorker?.controller) return null
   const response = await fetch('./moved', { redirect: 'manual' }).catch(() => null)

@@ -1,4 +1,7 @@
-/** Registers the service worker that caches the page for offline use, and detects when the server has a newer build than this page. */
+/**
+ * Registers the service worker that caches the page for offline use, and detects when the server has a newer build than
+ * this page.
+ */
 
 /** Registration is delayed so as not to slow the first load: caching fetches every file again. */
 const REGISTER_AFTER_MS = 5_000
@@ -45,7 +48,9 @@ async function isNewest(file: string): Promise<boolean> {
   for (const name of names.toReversed()) {
     const build = await caches.open(name)
     // A cache without the page is still being filled, or filling it failed.
-    if ((await build.match(scope, { ignoreVary: true })) !== undefined) return (await build.match(file, { ignoreVary: true })) !== undefined
+    if ((await build.match(scope, { ignoreVary: true })) !== undefined) {
+      return (await build.match(file, { ignoreVary: true })) !== undefined
+    }
   }
   return true
 }

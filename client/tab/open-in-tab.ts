@@ -1,4 +1,7 @@
-/** Opens a share link's list or room in this page. Its nodes receive the page's lifecycle events, and stop when the page closes. */
+/**
+ * Opens a share link's list or room in this page. Its nodes receive the page's lifecycle events, and stop when the page
+ * closes.
+ */
 import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import { openLink, type RunningMember, type Opening, type OpenLink } from '../../shared/supervisor/connect.ts'
 import { BUILD } from '../../shared/limits.ts'
@@ -61,11 +64,23 @@ function deviceOf({ userAgent, maxTouchPoints }: Pick<Navigator, 'userAgent' | '
 }
 
 /** Events that count as user activity and keep the cluster from going idle (K8). */
-const ACTIVITY_EVENTS = ['keydown', 'pointerdown', 'pointermove', 'touchstart', 'wheel', 'scroll', 'input', 'drop'] as const
+const ACTIVITY_EVENTS = [
+  'keydown',
+  'pointerdown',
+  'pointermove',
+  'touchstart',
+  'wheel',
+  'scroll',
+  'input',
+  'drop',
+] as const
 /** Throttles activity reports, because pointer and scroll events come in bursts. */
 const THROTTLE_MS = 500
 
-/** Calls `used` on user activity, in the capture phase, before the page's own handlers. Returns a function that removes the listeners. */
+/**
+ * Calls `used` on user activity, in the capture phase, before the page's own handlers. Returns a function that removes
+ * the listeners.
+ */
 function onUserActivity(used: () => void): () => void {
   let usedAt = -Infinity
   const handleActivity = (): void => {

@@ -34,7 +34,10 @@ export interface OpenList {
   readonly clock: Clock
   /** Faults for practice. Null on all other lists. */
   readonly faults: Faults | null
-  /** Whether peer links to other tabs in the room come up. `impossible` if the browser has no WebRTC and found no other path. */
+  /**
+   * Whether peer links to other tabs in the room come up. `impossible` if the browser has no WebRTC and found no other
+   * path.
+   */
   reach(): Reach | 'impossible'
   /** The ICE problem that causes frames to be relayed or lost. Null if there is none, or if the cause is unknown. */
   iceProblem(this: void): IceProblem | null
@@ -53,7 +56,12 @@ export interface OpenList {
 }
 
 /** `changed` is called often, so the caller should render at most once a frame. */
-export async function openList(browser: Browser, secret: string, changed: () => void, events: ListClientEvents): Promise<OpenList> {
+export async function openList(
+  browser: Browser,
+  secret: string,
+  changed: () => void,
+  events: ListClientEvents,
+): Promise<OpenList> {
   let opened: ListClient | null = null
   // Loaded on demand, because few lists are practice lists.
   const practice = isPractice(secret) ? await import('./practice-faults.ts') : null
@@ -91,7 +99,8 @@ export async function openList(browser: Browser, secret: string, changed: () => 
     faults,
     reach: () => reachOf(mesh),
     iceProblem() {
-      const isApart = mesh.reach === 'apart' || mesh.links().some(({ tab, state }) => state === 'up' && isRelayed(mesh.pathTo(tab)))
+      const isApart =
+        mesh.reach === 'apart' || mesh.links().some(({ tab, state }) => state === 'up' && isRelayed(mesh.pathTo(tab)))
       if (!isApart) return null
       return supportsWebRtc() ? diagnostics.diagnose(mesh.ice) : { is: 'off' }
     },
@@ -127,14 +136,16 @@ function emitTransition(transition: Transition, { transitionListeners }: Browser
 
 const isRelayed = (path: PeerPath): boolean => path !== 'straight' && path !== 'near'
 
-// Tabs of older builds do not prove that they know the link's secret. Those that host a known member are admitted anyway.
+// Tabs of older builds do not prove that they know the link's secret. Those that host a known member are admitted
+// anyway.
 
 /** Every build that supports this level proves that it knows the secret. */
 const PROVEN_LEVEL = 3
 
 /**
- * True if, according to our log, the tab hosts a member that runs an older build. Node ids are random, so a peer that was never a member
- * cannot know one. False without a log: a joining tab accepts a list only from tabs that prove the secret.
+ * True if, according to our log, the tab hosts a member that runs an older build. Node ids are random, so a peer that
+ * was never a member cannot know one. False without a log: a joining tab accepts a list only from tabs that prove the
+ * secret.
  */
 export function isOlderMember(main: RaftNode | null, hello: Uint8Array): boolean {
   const read = decodeHello(hello)

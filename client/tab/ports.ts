@@ -16,8 +16,8 @@ export interface Ports extends SupervisorPorts {
 }
 
 /**
- * Call once per page and scope. A `scope` other than '' has its own identity and stored data, like another browser profile. It becomes part
- * of storage keys, and must contain no colon.
+ * Call once per page and scope. A `scope` other than '' has its own identity and stored data, like another browser
+ * profile. It becomes part of storage keys, and must contain no colon.
  */
 export function portsOfBrowser(clock: TabClock, scope = ''): Ports {
   if (!mayStore()) return portsInMemory(clock)
@@ -36,8 +36,8 @@ export function portsOfBrowser(clock: TabClock, scope = ''): Ports {
 }
 
 /**
- * False on plain http from another host, where there are no Web Locks, and if the user has blocked this site's data, so that all lock and
- * storage requests fail. The tab is then a guest and holds everything in memory.
+ * False on plain http from another host, where there are no Web Locks, and if the user has blocked this site's data, so
+ * that all lock and storage requests fail. The tab is then a guest and holds everything in memory.
  */
 function mayStore(): boolean {
   try {
@@ -48,7 +48,8 @@ function mayStore(): boolean {
 }
 
 /**
- * In-memory ports, like a guest's, for a page whose storage quota is exhausted. The identity is preserved, and stored data stays untouched.
+ * In-memory ports, like a guest's, for a page whose storage quota is exhausted. The identity is preserved, and stored
+ * data stays untouched.
  */
 export function withMemoryStorage<B extends SupervisorPorts>(browser: B): B {
   const memory = portsInMemory(browser.clock)
@@ -62,6 +63,7 @@ function tabMemory(scope: string): SupervisorPorts['remembered'] {
   const key = (room: string): string => `flotilla:node${scope}:${room}`
   return {
     get: (room) => sessionStorage.getItem(key(room)),
-    set: (room, node) => (node === null ? sessionStorage.removeItem(key(room)) : sessionStorage.setItem(key(room), node)),
+    set: (room, node) =>
+      node === null ? sessionStorage.removeItem(key(room)) : sessionStorage.setItem(key(room), node),
   }
 }

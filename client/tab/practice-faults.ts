@@ -1,6 +1,7 @@
 /**
- * Fault injection for a tab of a practice list. Wraps the host's transport and clock to drop, hold or delay frames and timers. The cluster
- * panel's frames always pass, so that it sees both sides of a partition. Other lists do not use this wrapper.
+ * Fault injection for a tab of a practice list. Wraps the host's transport and clock to drop, hold or delay frames and
+ * timers. The cluster panel's frames always pass, so that it sees both sides of a partition. Other lists do not use
+ * this wrapper.
  */
 import type { Clock, Millis, TabId, Transport, TransportListener } from '../../shared/host/ports.ts'
 import { frameKind, type ClusterId } from '../../shared/wire/envelope.ts'
@@ -148,8 +149,8 @@ export class Faults {
     if (frameKind(message) === 'faults') {
       const read = decodeFaults(message)
       if (!read.ok) return
-      // An empty fault set from a tab that does not control this one means that its user has ended the faults that our panel injected
-      // there.
+      // An empty fault set from a tab that does not control this one means that its user has ended the faults that our
+      // panel injected there.
       if (!hasAnyFault(read.value) && this.heldBy?.tab !== tab) this.onEnded(tab)
       else this.apply(read.value, { tab, name: read.value.by })
       return

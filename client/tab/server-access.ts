@@ -1,4 +1,7 @@
-/** Finds out why the signaling server is unreachable, if the user can do something about it. A failed WebSocket reveals no status. */
+/**
+ * Finds out why the signaling server is unreachable, if the user can do something about it. A failed WebSocket reveals
+ * no status.
+ */
 import type { Clock } from '../../shared/host/ports.ts'
 import { announcedAddress, redirectedAddress } from './moved-site.ts'
 

@@ -1,4 +1,7 @@
-/** Connects an open list to the keeper on its server. When the link is replaced, the server deletes the old list and keeps the new one. */
+/**
+ * Connects an open list to the keeper on its server. When the link is replaced, the server deletes the old list and
+ * keeps the new one.
+ */
 import { FINAL_STOP } from '../../shared/keeper/decision.ts'
 import { KeepRequests } from '../../shared/keeper/keep-requests.ts'
 import type { LinkOptions } from '../../shared/list-client/link-replacement.ts'
@@ -39,7 +42,8 @@ export class ServerLink {
     return {
       secret: this.secret,
       server: mesh,
-      createSecret: () => (isPractice(this.secret) ? createPracticeSecret : createSecret)(crypto.getRandomValues(new Uint8Array(16))),
+      createSecret: () =>
+        (isPractice(this.secret) ? createPracticeSecret : createSecret)(crypto.getRandomValues(new Uint8Array(16))),
       isKept: () => mesh.keepStatus.keeps ?? this.#connection?.control.isKept === true,
     }
   }
@@ -52,7 +56,8 @@ export class ServerLink {
       get keepStatus(): KeepStatus {
         return mesh.keepStatus
       },
-      keep: (request: KeepRequest) => mesh.keep({ ...request, ...(this.#predecessor !== null && { replaces: this.#predecessor }) }),
+      keep: (request: KeepRequest) =>
+        mesh.keep({ ...request, ...(this.#predecessor !== null && { replaces: this.#predecessor }) }),
     }
     const requests = new KeepRequests({ clock, client, server, secret, stop: rememberedStop(this.#room) })
     const control = new KeeperControl({ server, client, requests, changed })
@@ -85,7 +90,9 @@ export class ServerLink {
       if (status.keeps !== true || status === this.#stoppedAt || !isSecureContext) return
       this.#stoppedAt = status
       void mesh.keep({ secret: this.secret, on: false, isFinal: true })
-    } else if (this.#predecessor !== null && !this.#isAsking && control.canRequest) void this.#keepSuccessor(status, control)
+    } else if (this.#predecessor !== null && !this.#isAsking && control.canRequest) {
+      void this.#keepSuccessor(status, control)
+    }
   }
 
   close(): void {

@@ -1,6 +1,6 @@
 /**
- * Sends the user to a proxy's sign-in page and back to the list. A redirect would carry the URL's fragment, and with it the secret, to that
- * page, so the fragment waits in sessionStorage.
+ * Sends the user to a proxy's sign-in page and back to the list. A redirect would carry the URL's fragment, and with it
+ * the secret, to that page, so the fragment waits in sessionStorage.
  */
 import { read, write } from '../storage/web-storage.ts'
 
@@ -8,7 +8,9 @@ import { read, write } from '../storage/web-storage.ts'
 const QUERY = '?sign-in'
 const KEY = 'flotilla-return'
 
-/** `inNewTab`: this page must stay open, because it holds edits that are not stored. It reconnects by itself afterwards. */
+/**
+ * `inNewTab`: this page must stay open, because it holds edits that are not stored. It reconnects by itself afterwards.
+ */
 export function goToSignIn(inNewTab: boolean): void {
   if (inNewTab) return void open(`./${QUERY}`, '_blank', 'noopener')
   write('sessionStorage', KEY, location.hash)

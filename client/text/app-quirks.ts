@@ -31,10 +31,15 @@ function withBoxes(lines: readonly string[]): readonly string[] {
     const cellOf = (row: readonly string[]): string => row.at(at)!.trim()
     const isNamed = DONE_COLUMN.test(cellOf(header)) && body.length > 0
     const fits = (row: readonly string[]): boolean =>
-      isNamed ? /^$/.test(cellOf(row)) || DONE_VALUE.test(cellOf(row)) || OPEN_VALUE.test(cellOf(row)) : CHECKBOX.test(cellOf(row))
+      isNamed
+        ? /^$/.test(cellOf(row)) || DONE_VALUE.test(cellOf(row)) || OPEN_VALUE.test(cellOf(row))
+        : CHECKBOX.test(cellOf(row))
     const ticked = isNamed ? body : rows
     if (!ticked.every(fits)) continue
-    return ticked.map((row) => `[${DONE_VALUE.test(cellOf(row)) ? 'x' : ' '}] ${(at === 0 ? row.slice(1) : row.slice(0, -1)).join('\t')}`)
+    return ticked.map(
+      (row) =>
+        `[${DONE_VALUE.test(cellOf(row)) ? 'x' : ' '}] ${(at === 0 ? row.slice(1) : row.slice(0, -1)).join('\t')}`,
+    )
   }
   return lines
 }

@@ -32,18 +32,19 @@ const ENCRYPTED = /^.{50,}[.。।]$/u
 /** "Saved on: 2026/12/20 18:10": the second line of a LINE or KakaoTalk export. */
 const SAVED = new RegExp(String.raw`^[^:：\p{Nd}]{3,40}[:：].*\p{Nd}{4}.*\s${TIME}`, 'u')
 /** The date separator lines in LINE and KakaoTalk exports. */
-const DAY = /^(?:-{5,}\s.*|(?:\p{L}+,\s)?\d{1,4}[./-]\d{1,2}[./-]\d{1,4}(?:\s?\(?\p{L}+\)?)?|\d{4}[年년]\s?\d+[月월]\s?\d+[日일].{0,8})$/u
+const DAY =
+  /^(?:-{5,}\s.*|(?:\p{L}+,\s)?\d{1,4}[./-]\d{1,2}[./-]\d{1,4}(?:\s?\(?\p{L}+\)?)?|\d{4}[年년]\s?\d+[月월]\s?\d+[日일].{0,8})$/u
 /**
- * Attachment placeholders: "<Media omitted>", "[Photo]", "IMG-20261220-WA0001.jpg (file attached)", and "null" for content that WhatsApp
- * cannot export.
+ * Attachment placeholders: "<Media omitted>", "[Photo]", "IMG-20261220-WA0001.jpg (file attached)", and "null" for
+ * content that WhatsApp cannot export.
  */
 const ATTACHMENT = /^\u200e?(?:null|<[^<>]+>|\[\p{L}[^[\]]+\]|.+\.[a-z][a-z\d]{2,4} \([^()]+\))$/iu
 /** A suffix such as "<This message was edited>". */
 const EDITED = /\s\u200e?<[^<>]+\s[^<>]+>$/
 
 /**
- * Returns the message texts, or the same array if `lines` (already cleaned) are not a chat. A single line with a time, such as "[12:30]
- * Lunch", is ordinary text.
+ * Returns the message texts, or the same array if `lines` (already cleaned) are not a chat. A single line with a time,
+ * such as "[12:30] Lunch", is ordinary text.
  */
 export function stripChatPrefixes(lines: readonly string[]): readonly string[] {
   const [first = '', second = ''] = lines.filter((line) => line !== '')
@@ -65,7 +66,7 @@ export function stripChatPrefixes(lines: readonly string[]): readonly string[] {
 }
 
 /**
- * Whether `before`, the text preceding a quoted block, is a LINE message prefix. Unlike a table cell, a quoted message keeps its line
- * breaks.
+ * Whether `before`, the text preceding a quoted block, is a LINE message prefix. Unlike a table cell, a quoted message
+ * keeps its line breaks.
  */
 export const isMessage = (before: string): boolean => LINE_OR_KAKAO_PREFIX.test(before)

@@ -1,12 +1,14 @@
 /**
- * Removes invisible characters from pasted and imported text. Meaningful ones stay: joiners in emoji, non-joiners in Persian words,
- * variation selectors, and bidi marks between words.
+ * Removes invisible characters from pasted and imported text. Meaningful ones stay: joiners in emoji, non-joiners in
+ * Persian words, variation selectors, and bidi marks between words.
  */
 
 /** Every kind of line break, including the vertical tab of presentation programs and CRLF. */
 const LINE_BREAK = /\r\n|[\n\r\v\f\u0085\u2028\u2029]/
 
-/** Always removed: control characters, soft hyphens, byte order marks, and placeholders for images that were not copied. */
+/**
+ * Always removed: control characters, soft hyphens, byte order marks, and placeholders for images that were not copied.
+ */
 const STRAY = /[\p{Cc}\u00ad\u2060-\u2064\u206a-\u206f\ufeff\ufff9-\ufffc]/gu
 /** Tag characters are kept only in regional flag emoji, such as England's. */
 const TAGS = /(\u{1f3f4}[\u{e0020}-\u{e007e}]+\u{e007f})|[\u{e0000}-\u{e007f}]/gu
@@ -32,11 +34,16 @@ export function stripInvisible(line: string): string {
     .map((cell) => cell.replace(STRAY, ''))
     .join('\t')
     .replace(TAGS, '$1')
-    .replace(ZERO_WIDTH_SPACE, (gap, at: number, all: string) => (SCRIPT_WITHOUT_SPACES.test(all.charAt(at - 1)) ? gap : ''))
+    .replace(ZERO_WIDTH_SPACE, (gap, at: number, all: string) =>
+      SCRIPT_WITHOUT_SPACES.test(all.charAt(at - 1)) ? gap : '',
+    )
   return VISIBLE.test(text) ? text : ''
 }
 
-/** Removes invisible characters, replaces tabs with spaces and trims the text. Keeps line breaks. Returns '' if nothing visible remains. */
+/**
+ * Removes invisible characters, replaces tabs with spaces and trims the text. Keeps line breaks. Returns '' if nothing
+ * visible remains.
+ */
 export function clean(text: string): string {
   const lines = linesIn(text).map((line) => stripInvisible(line).replaceAll(/(?<! ) *\t[ \t]*/g, ' '))
   return trimInvisible(lines.join('\n'))

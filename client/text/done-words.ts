@@ -12,10 +12,14 @@ const UNFINISHED = [
   'needed|to (?:buy|pack)|blocked|on hold|open|offen|pending|nicht begonnen|in arbeit|abierto|pendiente|en curso',
   'à faire|en cours|da fare|не выполнен[оа]?|未完了|未完成|غير مكتملة?',
 ].join('|')
-const STATUS = 'status|state|progress|statut|état|estado|stato|stan|stav|статус|состояние|状态|狀態|状態|進捗状況|ステータス|상태|الحالة'
+const STATUS =
+  'status|state|progress|statut|état|estado|stato|stan|stav|статус|состояние|状态|狀態|状態|進捗状況|ステータス|상태|الحالة'
 const BOXES = 'check(?:box)?|チェック|date ?completed|completion ?date'
 
-/** Matches the header of a done column, with or without spaces. A yes/no column with another header ("Organic") does not count. */
+/**
+ * Matches the header of a done column, with or without spaces. A yes/no column with another header ("Organic") does not
+ * count.
+ */
 export const DONE_COLUMN = new RegExp(
   `^(?:(?:is[ _]?|% ?)?(?:${FINISHED})(?:[ _]?(?:at|on|date|am))?|${BOXES}|${STATUS})\\s*(?:[?:？]|\\(.*\\))?$`,
   'iu',
@@ -32,13 +36,14 @@ const TICK = /^[✓✔☑✅][\ufe0e\ufe0f]?$/u
 export const isDoneHeader = (name: string): boolean => DONE_COLUMN.test(name) || TICK.test(name)
 
 /** Matches any of the words, after the optional emoji that planner apps put before a status. */
-const anyOf = (...words: readonly string[]): RegExp => new RegExp(`^(?:\\p{Extended_Pictographic}\\ufe0f? )?(?:${words.join('|')})$`, 'iu')
+const anyOf = (...words: readonly string[]): RegExp =>
+  new RegExp(`^(?:\\p{Extended_Pictographic}\\ufe0f? )?(?:${words.join('|')})$`, 'iu')
 
 const DATE =
   '(?:\\p{L}+,? )?(?:\\d{1,4}(?<separator>[./-])(?:\\d{1,2}|\\p{L}{3})\\k<separator>\\d{1,4}|(?:\\p{L}+\\.? \\d{1,2},|\\d{1,2}\\.? \\p{L}+\\.?) \\d{4}).*'
 /**
- * What programs write for "no date": a null, zeros, the year 1 or 9999, day zero of Unix (in any time zone), Excel or Windows, and
- * Outlook's year 4501.
+ * What programs write for "no date": a null, zeros, the year 1 or 9999, day zero of Unix (in any time zone), Excel or
+ * Windows, and Outlook's year 4501.
  */
 const NO_DATE = [
   '(?:null|nil|none|undefined|n/a)$|0+[./-]0+[./-]\\d',
@@ -71,7 +76,9 @@ export const OPEN_STATE = anyOf(UNFINISHED)
 const CIRCLE = /^[o○◯〇]$/i
 const JAPANESE_OR_KOREAN = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}]/u
 
-/** The pattern for "done" in a column. In Japanese and Korean a circle means yes, and a cross among circles means no. */
+/**
+ * The pattern for "done" in a column. In Japanese and Korean a circle means yes, and a cross among circles means no.
+ */
 export function donePatternFor(name: string, cells: readonly string[]): RegExp {
   return JAPANESE_OR_KOREAN.test(name) && cells.some((cell) => CIRCLE.test(cell)) ? CIRCLE : DONE_VALUE
 }

@@ -1,8 +1,8 @@
 /** Decides when two items, or two headings, have the same text. */
 
 /**
- * Ignores case, spacing, Unicode normalization, and the apostrophes that phones curl. Unlike search, it keeps accents: "pâté" must not
- * untick "pâte".
+ * Ignores case, spacing, Unicode normalization, and the apostrophes that phones curl. Unlike search, it keeps accents:
+ * "pâté" must not untick "pâte".
  */
 export function duplicateKey(text: string): string {
   return (

@@ -22,7 +22,9 @@ export function asMarkdown(name: string, items: readonly NewItem[]): string {
 function escapeMarkdown(line: string): string {
   return line
     .replaceAll(FORMATTING, '\\$&')
-    .replace(BLOCK_START, (_, indent: string, mark: string) => (/\d/.test(mark) ? `${indent}${mark}\\` : `${indent}\\${mark}`))
+    .replace(BLOCK_START, (_, indent: string, mark: string) =>
+      /\d/.test(mark) ? `${indent}${mark}\\` : `${indent}\\${mark}`,
+    )
 }
 
 /** The `flotilla` field is the format version. Only a heading has the `heading` field. */

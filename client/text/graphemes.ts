@@ -1,4 +1,6 @@
-/** Counts and truncates text by grapheme cluster: a family emoji is one character, although it has eight code points. */
+/**
+ * Counts and truncates text by grapheme cluster: a family emoji is one character, although it has eight code points.
+ */
 
 /** Created lazily, because the browser has to load a library for it. Undefined until first use, null if unsupported. */
 let segmenter: Intl.Segmenter | null | undefined

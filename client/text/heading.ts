@@ -13,7 +13,10 @@ const WIDE = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}]/gu
 /** A second colon, the end of a sentence, a URL scheme, a drive letter, or an emoticon such as "D:" or "sorry ):". */
 const NOT_A_LABEL = /[:：。!?！？؟]|\b(?:https?|s?ftp|mailto)$|^>?[a-z]$|[(（[;=/\\|'-]$|^[^(（]*[)）]$/i
 
-/** The heading's text without its hash signs or colon, for a line such as "Dairy:" or "# Dairy". Null for any other line. */
+/**
+ * The heading's text without its hash signs or colon, for a line such as "Dairy:" or "# Dairy". Null for any other
+ * line.
+ */
 export function parseHeading(line: string): string | null {
   const cleaned = clean(line)
   if (cleaned.includes('\n')) return null
@@ -39,7 +42,10 @@ export const countItems = (items: readonly NewItem[]): number => items.filter(({
 /** What an export writes before a heading. A single hash sign is left for the list's name. */
 export const HEADING_MARK = '## '
 
-/** A heading's text for an export, in quotes if `parseHeading` would change or reject it, as it does with "Note:" and "[x] Milk". */
+/**
+ * A heading's text for an export, in quotes if `parseHeading` would change or reject it, as it does with "Note:" and
+ * "[x] Milk".
+ */
 export const quoteHeading = (text: string): string => (needsQuotes(text) ? `“${text}”` : text)
 
 /** Like `parseHeading`, but also undoes `quoteHeading`, and accepts an exported heading that has several lines. */
@@ -50,4 +56,5 @@ export function readHeading(line: string): string | null {
 }
 
 const hasAddedQuotes = (text: string): boolean => /^“.+”$/u.test(text) && needsQuotes(text.slice(1, -1))
-const needsQuotes = (text: string): boolean => !text.includes('\n') && (parseHeading(HEADING_MARK + text) !== text || hasAddedQuotes(text))
+const needsQuotes = (text: string): boolean =>
+  !text.includes('\n') && (parseHeading(HEADING_MARK + text) !== text || hasAddedQuotes(text))

@@ -1,6 +1,6 @@
 /**
- * Parses a possible list marker at the start of a line: a checkbox, bullet, dash or number. Whether an ambiguous marker counts is decided
- * from all lines together, in pasted.ts.
+ * Parses a possible list marker at the start of a line: a checkbox, bullet, dash or number. Whether an ambiguous marker
+ * counts is decided from all lines together, in pasted.ts.
  */
 import { HAN_NUMBER, valuesOf, type NumeralValues } from './numerals.ts'
 
@@ -90,13 +90,21 @@ function readDash(line: string): Marked | null {
   const dash = DASH.exec(line)
   if (dash === null) return null
   const [all, character = '', space = ''] = dash
-  return { ...PLAIN, text: line.slice(all.length), isSure: space.includes('\t'), dash: { character, isApart: space !== '' } }
+  return {
+    ...PLAIN,
+    text: line.slice(all.length),
+    isSure: space.includes('\t'),
+    dash: { character, isApart: space !== '' },
+  }
 }
 
 function readNumber(line: string): Marked | null {
   const enclosed = ENCLOSED.exec(line)
   if (enclosed !== null) {
-    const value = enclosed[3] === undefined ? Number((enclosed[1] ?? enclosed[2] ?? '').normalize('NFKC').replaceAll(/\D/g, '')) : 10
+    const value =
+      enclosed[3] === undefined
+        ? Number((enclosed[1] ?? enclosed[2] ?? '').normalize('NFKC').replaceAll(/\D/g, ''))
+        : 10
     const number: Numbered = { isApart: true, closes: 'by a bracket', values: { number: value }, within: null }
     return { ...PLAIN, text: line.slice(enclosed[0].length), number }
   }

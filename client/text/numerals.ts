@@ -20,10 +20,13 @@ export const HAN_NUMBER = `[${HAN}]?十[${HAN}]?|[${HAN}]`
 
 /** The possible values of a list numeral. A letter such as "i" has both an alphabetic and a Roman value. */
 export function valuesOf(digits: string): NumeralValues {
-  if (/^\p{Nd}/u.test(digits)) return { number: Array.from(digits, digitOf).reduce((sum, digit) => sum * 10 + digit, 0) }
+  if (/^\p{Nd}/u.test(digits)) {
+    return { number: Array.from(digits, digitOf).reduce((sum, digit) => sum * 10 + digit, 0) }
+  }
   if (new RegExp(`^(?:${HAN_NUMBER})$`).test(digits)) return { number: hanOf(digits) }
   const roman = romanOf(digits.toLowerCase()) ?? indexInSeries([ARABIC], digits)
-  const letter = digits.length === 1 ? { letter: indexInSeries(SERIES, digits) ?? digits.toLowerCase().charCodeAt(0) } : {}
+  const letter =
+    digits.length === 1 ? { letter: indexInSeries(SERIES, digits) ?? digits.toLowerCase().charCodeAt(0) } : {}
   return roman === null ? letter : { ...letter, roman }
 }
 

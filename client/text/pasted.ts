@@ -1,6 +1,6 @@
 /**
- * Turns a pasted list into items, stripping its list markers. Temperatures, prices and dates ("-5 °C", "10. November", a lone "2) ") must
- * stay intact, so an ambiguous marker is stripped only if other lines confirm it.
+ * Turns a pasted list into items, stripping its list markers. Temperatures, prices and dates ("-5 °C", "10. November",
+ * a lone "2) ") must stay intact, so an ambiguous marker is stripped only if other lines confirm it.
  */
 import type { ListCopy, NewItem } from '../view.ts'
 import { stripChatPrefixes } from './chats.ts'
@@ -28,7 +28,10 @@ export function itemsOf(text: string): readonly NewItem[] {
   )
 }
 
-/** The lists' names become items. If a list has sections they become headings, or the next list would continue its last section. */
+/**
+ * The lists' names become items. If a list has sections they become headings, or the next list would continue its last
+ * section.
+ */
 function joinCopies(lists: readonly ListCopy[] | null): readonly NewItem[] | undefined {
   const heading = lists?.some(({ items }) => hasHeadings(items)) === true
   return lists?.flatMap(({ name, items }) => [{ text: name, done: false, ...(heading && { heading }) }, ...items])
@@ -91,14 +94,20 @@ function markerClassifier(lines: readonly PastedLine[]): (mark: Marked) => boole
   const isDash = dashClassifier(marks)
   const isList = marks.some((mark) => mark.isSure || (mark.dash !== null && isDash(mark, mark.dash)))
   const isNumber = numberClassifier(marks, isList)
-  return (mark) => mark.isSure || (mark.dash !== null && isDash(mark, mark.dash)) || (mark.number !== null && isNumber(mark, mark.number))
+  return (mark) =>
+    mark.isSure ||
+    (mark.dash !== null && isDash(mark, mark.dash)) ||
+    (mark.number !== null && isNumber(mark, mark.number))
 }
 
 /** Values such as "5 °C", "20 %" or "€ 3", before which a dash may be a minus sign. */
 const SIGNED = /^(?:[$€£¥₹]|[\d.,]+\s*(?:[°%‰℃℉$€£¥₹]|$))/u
 const AMOUNT = /^(?:[$€£¥₹]\s*)?[\d.,]+\s*(?:°\s*[CF]?|[%‰℃℉$€£¥₹])?$/iu
 
-/** A dash and a space before words is a marker, even on a single line. Before a number, it is a marker only if other lines confirm it. */
+/**
+ * A dash and a space before words is a marker, even on a single line. Before a number, it is a marker only if other
+ * lines confirm it.
+ */
 function dashClassifier(marks: readonly Marked[]): (mark: Marked, dash: Dash) => boolean {
   const countDashes = (of: string, isApart: boolean, fits: (text: string) => boolean): number =>
     marks.filter(({ dash, text }) => dash?.character === of && dash.isApart === isApart && fits(text)).length
@@ -164,7 +173,24 @@ function isDate({ text, number }: Marked): boolean {
   return word !== undefined && monthNames().has(word)
 }
 
-const DOTTED_DAY_LOCALES = ['de', 'de-AT', 'da', 'nb', 'fi', 'et', 'lv', 'is', 'cs', 'sk', 'hu', 'sl', 'hr', 'sr-Latn', 'tr', 'en']
+const DOTTED_DAY_LOCALES = [
+  'de',
+  'de-AT',
+  'da',
+  'nb',
+  'fi',
+  'et',
+  'lv',
+  'is',
+  'cs',
+  'sk',
+  'hu',
+  'sl',
+  'hr',
+  'sr-Latn',
+  'tr',
+  'en',
+]
 let months: ReadonlySet<string> | null = null
 
 function monthNames(): ReadonlySet<string> {

@@ -1,6 +1,6 @@
 /**
- * The plain-text export format, which round-trips through pasting: the name, a blank line, then one "[ ]" or "[x]" line per item and
- * one "##" line per heading. Their further lines are indented.
+ * The plain-text export format, which round-trips through pasting: the name, a blank line, then one "[ ]" or "[x]" line
+ * per item and one "##" line per heading. Their further lines are indented.
  */
 import type { ListCopy, NewItem } from '../view.ts'
 import { clean, cleanLine, linesIn } from './clean.ts'
@@ -30,19 +30,27 @@ export function asTitle(name: string): string {
   return BOX.test(title) || FORMULA.test(title) ? `“${title}”` : title
 }
 
-/** Formats several lists in one text. An empty list gets an empty checkbox, so that its name is recognized on import. */
+/**
+ * Formats several lists in one text. An empty list gets an empty checkbox, so that its name is recognized on import.
+ */
 export function asTexts(lists: readonly ListCopy[]): string {
-  return lists.map(({ name, items }) => asText(cleanLine(name) || IMPORT_EXPORT.file, items.length === 0 ? [EMPTY_ITEM] : items)).join('\n')
+  return lists
+    .map(({ name, items }) => asText(cleanLine(name) || IMPORT_EXPORT.file, items.length === 0 ? [EMPTY_ITEM] : items))
+    .join('\n')
 }
 
 /** Formats each item, and puts a blank line between an item and the next heading. */
 export function formatItems(items: readonly NewItem[], format: (item: NewItem) => string): readonly string[] {
-  return items.map((item, at) => (item.heading === true && at > 0 && items[at - 1]!.heading !== true ? '\n' : '') + format(item))
+  return items.map(
+    (item, at) => (item.heading === true && at > 0 && items[at - 1]!.heading !== true ? '\n' : '') + format(item),
+  )
 }
 
 /** Formats one item or heading, without a trailing line break. */
 export function asLines({ text, done, heading }: NewItem): string {
-  const [first = '', ...more] = linesIn(heading === true ? HEADING_MARK + quoteHeading(text) : `[${done ? 'x' : ' '}] ${text}`)
+  const [first = '', ...more] = linesIn(
+    heading === true ? HEADING_MARK + quoteHeading(text) : `[${done ? 'x' : ' '}] ${text}`,
+  )
   return [first, ...more.map((line) => INDENT + line.replace(LOOKS_LIKE_BOX, '$1\\$2'))].join('\n')
 }
 
@@ -56,9 +64,11 @@ export function readCopy(lines: readonly string[]): readonly NewItem[] | null {
     const line = lines[at]!
     if (line === '') gap++
     else if (BOX.test(line) || isHeadingAt(lines, at)) entries.push(line)
-    else if (entries.length > 0 && line.startsWith(INDENT) && !BOX.test(line.trimStart()))
-      entries.push(entries.pop()! + '\n'.repeat(gap + 1) + line.slice(INDENT.length).replace(/^(\s*)\\(\\*\[[ x]\])/, '$1$2'))
-    else return null
+    else if (entries.length > 0 && line.startsWith(INDENT) && !BOX.test(line.trimStart())) {
+      entries.push(
+        entries.pop()! + '\n'.repeat(gap + 1) + line.slice(INDENT.length).replace(/^(\s*)\\(\\*\[[ x]\])/, '$1$2'),
+      )
+    } else return null
     if (line !== '') gap = 0
   }
   return entries.some((entry) => BOX.test(entry)) ? entries.map(readEntry).filter(({ text }) => text !== '') : null
@@ -80,7 +90,9 @@ function isHeadingAt(lines: readonly string[], at: number): boolean {
 
 /** Parses one or more named lists from cleaned lines. Null if they are not in the saved-copy format. */
 export function readCopies(lines: readonly string[]): readonly ListCopy[] | null {
-  const names = lines.flatMap((line, at) => (isName(line) && !lines[at - 1] && !lines[at + 1] && !isHeadingAt(lines, at) ? [at] : []))
+  const names = lines.flatMap((line, at) =>
+    isName(line) && !lines[at - 1] && !lines[at + 1] && !isHeadingAt(lines, at) ? [at] : [],
+  )
   if (names.length === 0 || names[0] !== lines.findIndex((line) => line !== '')) return null
   const lists = names.flatMap((at, k) => {
     const items = readCopy(lines.slice(at + 1, names[k + 1]))

@@ -1,10 +1,18 @@
-/** Size limits for pasted and imported text. They are checked before parsing, which would freeze the page on a huge text. */
+/**
+ * Size limits for pasted and imported text. They are checked before parsing, which would freeze the page on a huge
+ * text.
+ */
 
-/** The most lines that are parsed for one list. It is well above a list's capacity, because an item may take several lines. */
+/**
+ * The most lines that are parsed for one list. It is well above a list's capacity, because an item may take several
+ * lines.
+ */
 export const LINES_MAX = 40_000
 /** The most lines that one import reads for all new lists together. */
 export const TOTAL_LINES_MAX = 250_000
-/** The most items that are passed on to a list. A few more than fit are allowed, so that the user can leave some out. */
+/**
+ * The most items that are passed on to a list. A few more than fit are allowed, so that the user can leave some out.
+ */
 export const OFFERED_ITEMS_MAX = 6_000
 /** The longest line that is parsed. It is well above an item's length, because a table row also holds notes. */
 export const LINE_LENGTH_MAX = 50_000

@@ -9,7 +9,9 @@ export const STRUCK = 's, del, strike, [style*=line-through]'
 export function tickedIn(html: string): ReadonlySet<string> {
   if (!MAY_HAVE_TICKS.test(html)) return new Set()
   const page = parseHtml(html)
-  const boxes = [...page.querySelectorAll('input[type=checkbox][checked]')].flatMap((box) => box.closest('li, label, tr, p, div') ?? [])
+  const boxes = [...page.querySelectorAll('input[type=checkbox][checked]')].flatMap(
+    (box) => box.closest('li, label, tr, p, div') ?? [],
+  )
   const ticked = [...page.querySelectorAll(`[aria-checked=true], ${STRUCK}`), ...boxes]
   return new Set(ticked.map((one) => clean(ownText(one))).filter((text) => text !== ''))
 }

@@ -1,4 +1,7 @@
-/** The user's settings for this browser: theme, single-key shortcuts, wake lock and notifications. Stored in localStorage if possible. */
+/**
+ * The user's settings for this browser: theme, single-key shortcuts, wake lock and notifications. Stored in
+ * localStorage if possible.
+ */
 import { read, write } from '../storage/web-storage.ts'
 
 export type Theme = 'system' | 'light' | 'dark'

@@ -101,7 +101,8 @@
       class="others"
       aria-haspopup="menu"
       aria-label={GUIDE.others(NARRATION.titles[scenario.id])}
-      onclick={(event) => (menu = event.currentTarget)}>{NARRATION.titles[scenario.id]}<ToolIcon name="fold" size={16} /></button
+      onclick={(event) => (menu = event.currentTarget)}
+      >{NARRATION.titles[scenario.id]}<ToolIcon name="fold" size={16} /></button
     >
     <b>{NARRATION.titles[scenario.id]}</b>
     <span class="nth">{ITEM.found(nth + 1, scenario.steps.length)}</span>
@@ -119,12 +120,17 @@
         <span tabindex="-1" bind:this={instructionElement}>{instruction}</span>
       </span>
       {#each offers as { label, actions, done } (label)}
-        <button type="button" class="button small {done ? 'line' : 'solid'}" aria-disabled={done} onclick={() => done || onactions(actions)}
-          >{label}</button
+        <button
+          type="button"
+          class="button small {done ? 'line' : 'solid'}"
+          aria-disabled={done}
+          onclick={() => done || onactions(actions)}>{label}</button
         >
       {/each}
       {#if isLast && next !== undefined}
-        <a class="button solid small" href="#practice/{next.id}">{NARRATION.titles[next.id]}<ToolIcon name="right" size={14} /></a>
+        <a class="button solid small" href="#practice/{next.id}"
+          >{NARRATION.titles[next.id]}<ToolIcon name="right" size={14} /></a
+        >
       {:else if isOwnTurn}
         <button type="button" class="button solid small" onclick={onowntabs}>{REAL.practiceList}</button>
       {/if}

@@ -12,8 +12,14 @@
 <p class="legend">
   {#if votes !== null}
     <span><svg viewBox="0 0 14 14"><path d="M13 7 1 13V1z" fill="var(--candidate)" /></svg>{votes.asks}</span>
-    <span><svg viewBox="0 0 14 14"><path d="M12 7 2 12V2z" fill="none" stroke="var(--candidate)" stroke-width="2" /></svg>{votes.yes}</span>
-    <span><svg viewBox="0 0 14 14"><path d="M12 7 2 12V2z" fill="none" stroke="var(--lost)" stroke-width="2" /></svg>{votes.no}</span>
+    <span
+      ><svg viewBox="0 0 14 14"><path d="M12 7 2 12V2z" fill="none" stroke="var(--candidate)" stroke-width="2" /></svg
+      >{votes.yes}</span
+    >
+    <span
+      ><svg viewBox="0 0 14 14"><path d="M12 7 2 12V2z" fill="none" stroke="var(--lost)" stroke-width="2" /></svg
+      >{votes.no}</span
+    >
   {:else}
     {#each legendKinds(frame) as is (is)}
       <span

@@ -20,13 +20,28 @@
     onsave: () => void
     onaction: (action: Action) => void
   }
-  let { clusterView, shown = $bindable(), isLive, isPractice, isElected, onelection, onlive, onsave, onaction }: Props = $props()
+  let {
+    clusterView,
+    shown = $bindable(),
+    isLive,
+    isPractice,
+    isElected,
+    onelection,
+    onlive,
+    onsave,
+    onaction,
+  }: Props = $props()
 </script>
 
 <section>
   <header>
     <h1>{REAL.cluster}</h1>
-    <button type="button" class="button square" aria-label={REAL.close} onclick={() => onaction({ do: 'panel', open: false })}>
+    <button
+      type="button"
+      class="button square"
+      aria-label={REAL.close}
+      onclick={() => onaction({ do: 'panel', open: false })}
+    >
       <Icon name="close" />
     </button>
   </header>
@@ -35,7 +50,9 @@
   <div class="acts">
     <button type="button" class="button line small" disabled={!isElected} onclick={onelection}>{REAL.election}</button>
     <button type="button" class="button line small" aria-disabled={isLive} onclick={onlive}>{VIEWER.now}</button>
-    <button type="button" class="button line small" onclick={() => onaction({ do: 'panel', open: true })}>{REAL.beside}</button>
+    <button type="button" class="button line small" onclick={() => onaction({ do: 'panel', open: true })}
+      >{REAL.beside}</button
+    >
     <button type="button" class="button line small" onclick={onsave}>{REAL.save}</button>
   </div>
   <footer>

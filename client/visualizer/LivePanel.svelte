@@ -39,14 +39,21 @@
   setAppearanceContext(
     (people) => new Map(people.map((id) => [id, knownPeople.get(id)?.flag ?? flagOf(id)])),
     (participants) =>
-      new Map(participants.map(({ node, person }) => [node, boatOf(node, knownPeople.get(person))?.hue ?? flagOf(person).hue])),
+      new Map(
+        participants.map(({ node, person }) => [
+          node,
+          boatOf(node, knownPeople.get(person))?.hue ?? flagOf(person).hue,
+        ]),
+      ),
     (node) => clusterView.tabs.some((tab) => tab.device === 'server' && nodeOf(tab) === node),
   )
   const source = new LiveSource(host, clock, { participantOf, awaitsTabs: () => open.mesh.awaitsTabs }, follow)
   const playhead = new Playhead(source)
   /** Null unless this is a practice list: other lists do not allow fault injection. */
   const faults =
-    open.faults === null ? null : new LiveFaults(open, () => clusterView.tabs.find(({ me }) => me)?.person.name ?? '', clearFaults)
+    open.faults === null
+      ? null
+      : new LiveFaults(open, () => clusterView.tabs.find(({ me }) => me)?.person.name ?? '', clearFaults)
   onDestroy(() => {
     playhead.pause()
     faults?.end()
@@ -59,7 +66,9 @@
   const UNSUPPORTED_TOOLS = ['crash', 'open', 'leave', 'plus'] as const
 
   let shown = $state<'picture' | 'text'>('picture')
-  /** The playhead's position when the user last jumped to the end. While it stays there, playback follows new events. */
+  /**
+   * The playhead's position when the user last jumped to the end. While it stays there, playback follows new events.
+   */
   let end = $state<number | null>(0)
   let isLive = $derived(playhead.at === end && !playhead.isPlaying)
   let frame = $derived(playhead.frame)
@@ -113,14 +122,19 @@
   function participantOf(node: NodeId): Participant {
     const known = host.routes.personOf(node)
     // The person behind a closed tab may still be known from another of their tabs.
-    const tab = clusterView.tabs.find((one) => nodeOf(one) === node) ?? clusterView.tabs.find(({ person }) => person.id === known?.id)
+    const tab =
+      clusterView.tabs.find((one) => nodeOf(one) === node) ??
+      clusterView.tabs.find(({ person }) => person.id === known?.id)
     const id = tab?.person.id ?? known?.id ?? personOf.get(node) ?? node
     // All nodes of unknown people share one name, so that `namesOf` numbers them.
     if (id === node) return { node, person: 'unknown', name: CLUSTER.unknownTab }
     personOf.set(node, id)
     if (tab !== undefined && knownPeople.get(id) !== tab.person) knownPeople.set(id, tab.person)
     const person = knownPeople.get(id)
-    const name = person === undefined ? isolate(displayName(known?.name ?? '', flagOf(id))) : numbered(person, boatOf(node, person))
+    const name =
+      person === undefined
+        ? isolate(displayName(known?.name ?? '', flagOf(id)))
+        : numbered(person, boatOf(node, person))
     return { node, person: id, name }
   }
 
@@ -145,9 +159,26 @@
     const person = knownPeople.get(personOf.get(id) ?? '')
     if (tab !== undefined || person === undefined || state === 'gone') return tab ?? null
     const mine = clusterView.tabs.some(({ me, person: one }) => me && one.id === person.id)
-    const where = { id, code: id.slice(0, CODE_LENGTH), device: null, me: false, mine, lastHere: null, way: 'straight' } as const
+    const where = {
+      id,
+      code: id.slice(0, CODE_LENGTH),
+      device: null,
+      me: false,
+      mine,
+      lastHere: null,
+      way: 'straight',
+    } as const
     const boat = boatOf(id, person)
-    return { ...where, ...(boat && { boat }), person, role: 'follower', voter: true, reach: 'up', term: null, log: null }
+    return {
+      ...where,
+      ...(boat && { boat }),
+      person,
+      role: 'follower',
+      voter: true,
+      reach: 'up',
+      term: null,
+      log: null,
+    }
   }
 
   let then = $derived(clusterViewAt(frame, clusterView, tabOf))
@@ -169,7 +200,9 @@
   <div class="over">
     <Choice label={VIEWER.shownAs} options={displayModes()} bind:value={shown} />
     <span>
-      <button type="button" class="button small text" disabled={!isElected} onclick={showElection}>{REAL.election}</button>
+      <button type="button" class="button small text" disabled={!isElected} onclick={showElection}
+        >{REAL.election}</button
+      >
       <button type="button" class="button small text" aria-disabled={isLive} onclick={goLive}>{VIEWER.now}</button>
     </span>
   </div>

@@ -1,6 +1,7 @@
 <script lang="ts">
   /**
-   * Renders the visualizer once its dictionary has loaded. Remounts on a language change, because narrated sentences are not retranslated.
+   * Renders the visualizer once its dictionary has loaded. Remounts on a language change, because narrated sentences
+   * are not retranslated.
    */
   import type { Snippet } from 'svelte'
   import { language } from '../i18n/language.svelte.ts'

@@ -35,10 +35,16 @@
         class:has-text={cell.cell.text !== ''}
         class:begins={cell.begins}
         style:--t="var(--term-{cell.cell.term % TERM_COLOURS})"
-        title={describeEntry(cell.index, cell.cell, cell.committed, storedBy(cell.index, cell.cell), frame.nodes.length)}
+        title={describeEntry(
+          cell.index,
+          cell.cell,
+          cell.committed,
+          storedBy(cell.index, cell.cell),
+          frame.nodes.length,
+        )}
       >
-        <span>{cell.begins ? `${TABLE.term} ${cell.cell.term}` : cell.cell.term}</span>{#if cell.cell.text !== ''}<span class="text"
-            >{cell.cell.text}</span
+        <span>{cell.begins ? `${TABLE.term} ${cell.cell.term}` : cell.cell.term}</span>{#if cell.cell.text !== ''}<span
+            class="text">{cell.cell.text}</span
           >{/if}
       </i>
     {/if}

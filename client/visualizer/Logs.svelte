@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** One row for each node: role, term and log. Entries that are not committed are hatched, and the line below ends at the commit index. */
+  /**
+   * One row for each node: role, term and log. Entries that are not committed are hatched, and the line below ends at
+   * the commit index.
+   */
   import { namesOf } from './playback/node-names.ts'
   import type { ClusterFrame, Participant } from '../../shared/trace/types.ts'
   import Flag from '../ui/cluster/Flag.svelte'
@@ -40,11 +43,16 @@
     {/if}
     {#each part as node (node.id)}
       {@const flag = flagOf.get(node.id)}
-      <tbody class={node.state === 'up' ? node.role : 'away'} data-node={node.id} data-role={node.state === 'up' ? node.role : node.state}>
+      <tbody
+        class={node.state === 'up' ? node.role : 'away'}
+        data-node={node.id}
+        data-role={node.state === 'up' ? node.role : node.state}
+      >
         <tr>
           <th scope="row"
             ><span class="who"
-              >{#if flag}<Flag {flag} />{/if}{#each parted(nameOf(node.id)) as part, nth (nth)}<span><UserText text={part} /></span
+              >{#if flag}<Flag {flag} />{/if}{#each parted(nameOf(node.id)) as part, nth (nth)}<span
+                  ><UserText text={part} /></span
                 >{/each}</span
             ></th
           >

@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * The cluster diagram: nodes drawn as boats, their links, and the messages in flight. Nodes and messages can be selected, for the
-   * inspector and the tools.
+   * The cluster diagram: nodes drawn as boats, their links, and the messages in flight. Nodes and messages can be
+   * selected, for the inspector and the tools.
    */
   import { cubicOut } from 'svelte/easing'
   import { prefersReducedMotion, Tween } from 'svelte/motion'
@@ -47,7 +47,8 @@
   const huesOf = getHuesContext()
   const isKeeper = getKeepersContext()
   let hues = $derived(huesOf(participants))
-  // The frame changes on every animation tick, but the layout rarely does. A JSON string compares by value, which avoids recomputing it.
+  // The frame changes on every animation tick, but the layout rarely does. A JSON string compares by value, which
+  // avoids recomputing it.
   let layout = $derived(JSON.stringify([frame.nodes.map(({ id }) => id), partsOf(frame)]))
   let parts = $derived<readonly (readonly NodeId[])[]>(JSON.parse(layout)[1])
   let crowded = $derived(isLargeCluster(frame.nodes.length))
@@ -64,7 +65,11 @@
   let radius = $derived(crowded ? largeClusterRadius(places, room) : nodeRadius(room))
   const sizes = $state<Record<NodeId, Space>>({})
   let notable = $derived(
-    JSON.stringify(frame.nodes.filter(({ id, role, state }) => id === own || (role === 'leader' && state === 'up')).map(({ id }) => id)),
+    JSON.stringify(
+      frame.nodes
+        .filter(({ id, role, state }) => id === own || (role === 'leader' && state === 'up'))
+        .map(({ id }) => id),
+    ),
   )
   let isParted = $derived(parts.length > 1)
   let sides = $derived(
@@ -73,7 +78,9 @@
       : sidesOf(places, isParted, room, sizes),
   )
   /** In a large cluster, draws only the informative edges: the full mesh would hide them. */
-  let ways = $derived(edgesOf(frame).filter(({ is }) => !crowded || is === 'live' || is === 'asks' || (is === 'cut' && !isParted)))
+  let ways = $derived(
+    edgesOf(frame).filter(({ is }) => !crowded || is === 'live' || is === 'asks' || (is === 'cut' && !isParted)),
+  )
 
   const positions = new Tween<Readonly<Record<NodeId, Place>>>({}, { easing: cubicOut, interpolate: sail })
   let seen = { layout: '', width: 0 }

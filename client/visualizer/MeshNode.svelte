@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** A node as a boat in a ring. The ring shows the time until it campaigns, or the votes that it has. A leader has a thick ring. */
+  /**
+   * A node as a boat in a ring. The ring shows the time until it campaigns, or the votes that it has. A leader has a
+   * thick ring.
+   */
   import type { NodeId } from '../../shared/raft/types.ts'
   import type { DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
   import Boat from '../ui/cluster/Boat.svelte'
@@ -72,7 +75,11 @@
   let statusText = $derived(nodeStatus(node, frame, nameOf))
   /** Aligns the label's text towards the node. */
   let align = $derived(
-    side.at === 'right' || (side.at !== 'left' && side.lean > 0) ? 'left' : side.at === 'left' || side.lean < 0 ? 'right' : null,
+    side.at === 'right' || (side.at !== 'left' && side.lean > 0)
+      ? 'left'
+      : side.at === 'left' || side.lean < 0
+        ? 'right'
+        : null,
   )
   let wide = $state(0)
   let high = $state(0)
@@ -143,7 +150,9 @@
         ><UserText text={isNarrow(room) ? briefNodeStatus(node, frame, nameOf) : statusText} /></span
       >{/if}</span
   >
-  <span {id} hidden><UserText text="{label}, {moving ? nodeStatusWhilePlaying(node, frame, nameOf) : statusText}" /></span>
+  <span {id} hidden
+    ><UserText text="{label}, {moving ? nodeStatusWhilePlaying(node, frame, nameOf) : statusText}" /></span
+  >
 </button>
 
 <style>

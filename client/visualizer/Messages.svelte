@@ -1,8 +1,8 @@
 <script lang="ts">
   /**
-   * Draws the messages in flight. Requests are filled, responses hollow, vote messages triangles, and edits forwarded to the leader
-   * squares. With reduced motion, a message stands still at the end of a line from its sender. A pointer can select a message; the
-   * keyboard uses the inspector's list.
+   * Draws the messages in flight. Requests are filled, responses hollow, vote messages triangles, and edits forwarded
+   * to the leader squares. With reduced motion, a message stands still at the end of a line from its sender. A pointer
+   * can select a message; the keyboard uses the inspector's list.
    */
   import { prefersReducedMotion } from 'svelte/motion'
   import type { NodeId } from '../../shared/raft/types.ts'
@@ -26,7 +26,10 @@
   /** The fraction of its path that a lost message travels before it disappears, and the time that takes. */
   const LOST = { share: 0.45, ms: 20 }
 
-  /** A message's fixed position under reduced motion. Past the midpoint, so that a request and its response do not overlap. */
+  /**
+   * A message's fixed position under reduced motion. Past the midpoint, so that a request and its response do not
+   * overlap.
+   */
   const STILL = 0.72
 
   /** The radius of a message's touch target, in px. */
@@ -49,15 +52,24 @@
     return frame.flights.filter(({ to }) => !unknown.has(to))
   })
   // Identical messages that left at the same time are drawn once, because Svelte throws on a duplicate key.
-  let drawn = $derived([...new Map(flights.map((flight) => draw(flight, frame.at)).map((one) => [one.key, one])).values()])
+  let drawn = $derived([
+    ...new Map(flights.map((flight) => draw(flight, frame.at)).map((one) => [one.key, one])).values(),
+  ])
 
   function draw(flight: Flight, at: number): Drawn {
     const [from, to] = [placeOf(flight.from), placeOf(flight.to)]
     const length = Math.hypot(to.x - from.x, to.y - from.y) || 1
     // Messages travel between the nodes' rims, not their centres, so that a node never hides one.
     const rim = Math.min(0.45, (radius + 14) / length)
-    const pointAt = (share: number): Place => ({ x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share })
-    const passed = prefersReducedMotion.current ? (flight.arrives === null ? LOST.share : STILL) : progressOf(flight, at)
+    const pointAt = (share: number): Place => ({
+      x: from.x + (to.x - from.x) * share,
+      y: from.y + (to.y - from.y) * share,
+    })
+    const passed = prefersReducedMotion.current
+      ? flight.arrives === null
+        ? LOST.share
+        : STILL
+      : progressOf(flight, at)
     return {
       flight,
       key: flightKey(flight),

@@ -15,7 +15,11 @@
       // With more than two parts, all but the first are drawn on the second side.
       const ids = nth === 0 ? part : parts.slice(1).flat()
       const edits: readonly Edit[] = frame.edits.filter(({ askedOf }) => ids.includes(askedOf)).slice(-EDITS)
-      return { text: parts.length > 1 ? describeSide(frame, part) : '', isBetween: nth === 1 && ids.length === 2, edits }
+      return {
+        text: parts.length > 1 ? describeSide(frame, part) : '',
+        isBetween: nth === 1 && ids.length === 2,
+        edits,
+      }
     }),
   )
 </script>
@@ -26,7 +30,8 @@
       {#if text !== ''}<p class="sea">{text}</p>{/if}
       {#each edits as edit (edit.id)}
         <p class="edit" data-agreed={edit.agreed}>
-          <b><UserText text={quoted(`“${edit.text}”`)} /></b> <span class={edit.agreed ? 'ok' : 'wait'}>{editStatus(edit)}</span>
+          <b><UserText text={quoted(`“${edit.text}”`)} /></b>
+          <span class={edit.agreed ? 'ok' : 'wait'}>{editStatus(edit)}</span>
         </p>
       {/each}
     </div>

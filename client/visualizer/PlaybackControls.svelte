@@ -20,17 +20,31 @@
 <!-- Always left to right, like the timeline. -->
 <div class="steps" dir="ltr" data-runs={playhead.runs}>
   <!-- `aria-disabled` instead of `disabled`, so that the button keeps the focus at the end. -->
-  <button type="button" class="button line brief" aria-disabled={playhead.isFirst} onclick={() => playhead.isFirst || playhead.back()}>
+  <button
+    type="button"
+    class="button line brief"
+    aria-disabled={playhead.isFirst}
+    onclick={() => playhead.isFirst || playhead.back()}
+  >
     <ToolIcon name="left" /><span>{VIEWER.back}</span>
   </button>
   <button type="button" class="button line brief" onclick={() => playhead.toggle()}>
-    <ToolIcon name={playhead.isPlaying ? 'pause' : 'play'} /><span>{playhead.isPlaying ? VIEWER.stop : VIEWER.play}</span>
+    <ToolIcon name={playhead.isPlaying ? 'pause' : 'play'} /><span
+      >{playhead.isPlaying ? VIEWER.stop : VIEWER.play}</span
+    >
   </button>
-  <button type="button" class="button {quiet || over ? 'line' : 'solid'}" aria-disabled={over} onclick={() => over || onnext()}>
+  <button
+    type="button"
+    class="button {quiet || over ? 'line' : 'solid'}"
+    aria-disabled={over}
+    onclick={() => over || onnext()}
+  >
     {VIEWER.next}<ToolIcon name="right" />
   </button>
   {#if tools !== null}
-    <button type="button" class="button line toolbox" aria-expanded={tools.open} onclick={tools.toggle}>{VIEWER.tools}</button>
+    <button type="button" class="button line toolbox" aria-expanded={tools.open} onclick={tools.toggle}
+      >{VIEWER.tools}</button
+    >
   {/if}
 </div>
 

@@ -29,7 +29,8 @@
     onopen: () => void
     onowntabs: () => void
   }
-  let { scenario, rules, from, shown, finished, away, onstep, onfinish, onrules, onagain, onopen, onowntabs }: Props = $props()
+  let { scenario, rules, from, shown, finished, away, onstep, onfinish, onrules, onagain, onopen, onowntabs }: Props =
+    $props()
 
   // svelte-ignore state_referenced_locally: another scenario, or other rules, is another component.
   const run = new Run(scenario, rules, () => prefersReducedMotion.current, from)

@@ -51,7 +51,9 @@
 
   function showInAddress(nth: number): void {
     // `hashchange` comes later than the change, so the address may already name another page.
-    if (stepInFragment(location.hash)?.scenario === scenario) history.replaceState(history.state, '', fragmentOf({ scenario, nth }))
+    if (stepInFragment(location.hash)?.scenario === scenario) {
+      history.replaceState(history.state, '', fragmentOf({ scenario, nth }))
+    }
   }
 
   async function open(file: File | undefined): Promise<void> {

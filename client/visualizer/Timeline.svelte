@@ -1,5 +1,7 @@
 <script lang="ts">
-  /** One lane per node, showing when it was leader or candidate. Dragging seeks within the part that has been played. */
+  /**
+   * One lane per node, showing when it was leader or candidate. Dragging seeks within the part that has been played.
+   */
   import type { RecordingTimeline } from './playback/timeline.ts'
   import { namesOf } from './playback/node-names.ts'
   import { editMarks } from './edit-marks.ts'
@@ -59,7 +61,13 @@
       {/each}
     {/each}
     {#each edits.filter(({ at }) => at <= playhead.seen) as { node, at, committedAt }, nth (nth)}
-      <circle class="edit" class:committed={committedAt <= playhead.at} cx={x(at)} cy={TOP + (laneOf.get(node) ?? 0) * LANE} r="4.5" />
+      <circle
+        class="edit"
+        class:committed={committedAt <= playhead.at}
+        cx={x(at)}
+        cy={TOP + (laneOf.get(node) ?? 0) * LANE}
+        r="4.5"
+      />
     {/each}
     <path class="head" d="M{x(playhead.at)} 14V{height}" />
     <circle class="knob" cx={x(playhead.at)} cy="14" r="5" />

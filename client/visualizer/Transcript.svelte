@@ -17,7 +17,12 @@
   {#each playhead.sentences as { at, text }, nth (nth)}
     {@const isNow = nth === playhead.sentence}
     <li>
-      <button type="button" aria-current={isNow ? 'step' : undefined} onclick={() => playhead.goToSentence(nth)} {@attach isNow && follow}>
+      <button
+        type="button"
+        aria-current={isNow ? 'step' : undefined}
+        onclick={() => playhead.goToSentence(nth)}
+        {@attach isNow && follow}
+      >
         <span>{clock(at).replace(' s', '')}</span><span><UserText text={quoted(text)} /></span>
       </button>
     </li>

@@ -1,11 +1,12 @@
 <script lang="ts">
   /**
    * Shows a cluster from any `Source`, which may still grow: diagram, current sentence, controls, logs and timeline.
-   * `place`: `window` fills the space below the masthead, with `guide` beside the diagram. `panel` is one column beside a list.
-   * `onnext`: overrides stepping to the next sentence.
+   * `place`: `window` fills the space below the masthead, with `guide` beside the diagram. `panel` is one column beside
+   * a list. `onnext`: overrides stepping to the next sentence.
    * `onactions`: called when the user applies a tool to the selected nodes. Without it there is no toolbar.
    * `inspect`: what the current scenario step shows in the inspector.
-   * Escape clears the selection. It, the arrow keys, Space, Home and End work everywhere in a window, and in a panel while it has the focus.
+   * Escape clears the selection. It, the arrow keys, Space, Home and End work everywhere in a window, and in a panel
+   * while it has the focus.
    */
   import { tick, untrack, type Snippet } from 'svelte'
   import { prefersReducedMotion } from 'svelte/motion'
@@ -116,7 +117,8 @@
 
   function closeInspector(): void {
     const { subject } = selection
-    const opener = subject !== null && 'node' in subject ? `button[data-node="${CSS.escape(subject.node)}"]` : '[data-messages]'
+    const opener =
+      subject !== null && 'node' in subject ? `button[data-node="${CSS.escape(subject.node)}"]` : '[data-messages]'
     if (inspector?.hasFocus()) root.querySelector<HTMLElement>(opener)?.focus({ preventScroll: true })
     selection.select(null)
   }
@@ -151,10 +153,17 @@
 {/snippet}
 
 {#snippet messagesButton()}
-  <div class="messages"><MessagesButton isCompact={place === 'window'} onclick={() => showMessages({ list: true })} /></div>
+  <div class="messages">
+    <MessagesButton isCompact={place === 'window'} onclick={() => showMessages({ list: true })} />
+  </div>
 {/snippet}
 
-<section class="lab {place} as-{shown}" class:inspecting={selection.subject !== null} aria-label={VIEWER.viewer} bind:this={root}>
+<section
+  class="lab {place} as-{shown}"
+  class:inspecting={selection.subject !== null}
+  aria-label={VIEWER.viewer}
+  bind:this={root}
+>
   {@render guide?.()}
   <section class="water" aria-label={VIEWER.mesh} bind:offsetHeight={waterHeight}>
     <Background />
@@ -163,7 +172,8 @@
     {:else}
       <div class="clock">
         <span role="timer" dir="ltr" aria-label={VIEWER.clock} aria-hidden={isPlaying}>{clock(playhead.at)}</span>
-        <button type="button" aria-pressed={playhead.isFast} onclick={() => (playhead.isFast = !playhead.isFast)}>{VIEWER.fullSpeed}</button
+        <button type="button" aria-pressed={playhead.isFast} onclick={() => (playhead.isFast = !playhead.isFast)}
+          >{VIEWER.fullSpeed}</button
         >
         {#if place === 'window'}{@render messagesButton()}{/if}
       </div>
@@ -182,7 +192,13 @@
           onmessage={(message) => showMessages({ message })}
         />
       </div>
-      {#if onactions !== undefined}<Tools {frame} chosen={selection.nodes} open={isToolsOpen} {without} {onactions} />{/if}
+      {#if onactions !== undefined}<Tools
+          {frame}
+          chosen={selection.nodes}
+          open={isToolsOpen}
+          {without}
+          {onactions}
+        />{/if}
     {/if}
   </section>
   {#if place === 'panel'}{@render messagesButton()}{/if}
@@ -192,14 +208,20 @@
       {quiet}
       {over}
       {onnext}
-      tools={onactions === undefined || shown === 'text' ? null : { open: isToolsOpen, toggle: () => (isToolsOpen = !isToolsOpen) }}
+      tools={onactions === undefined || shown === 'text'
+        ? null
+        : { open: isToolsOpen, toggle: () => (isToolsOpen = !isToolsOpen) }}
     />
     <!-- At full speed there are too many sentences, so none are announced. -->
     <p class="moment" role="status" aria-label={VIEWER.now} aria-live={isFlying ? 'off' : 'polite'}>
       {@render said(quoted(playhead.sentences.at(playhead.sentence)?.text ?? ''))}
     </p>
     <p class="hide" aria-live="polite">
-      {@render said(isFlying ? (playhead.sentences.findLast(({ kind }) => kind === 'leader' || kind === 'elected')?.text ?? '') : '')}
+      {@render said(
+        isFlying
+          ? (playhead.sentences.findLast(({ kind }) => kind === 'leader' || kind === 'elected')?.text ?? '')
+          : '',
+      )}
     </p>
   </div>
   <div class="details">
@@ -224,12 +246,16 @@
         </div>
       </div>
     {/if}
-    {#if side}{@render side()}{:else}<section class="side" aria-label={VIEWER.logs}><Logs {participants} {frame} /></section>{/if}
+    {#if side}{@render side()}{:else}<section class="side" aria-label={VIEWER.logs}>
+        <Logs {participants} {frame} />
+      </section>{/if}
   </div>
   <!-- A selected node keeps the focus, so that more can be selected. This tells screen readers where its fields are. -->
   <p class="hide" aria-live="polite">{@render said(selectedName === null ? '' : INSPECTOR.shows(selectedName))}</p>
   {#if place === 'window'}
-    <section class="time" aria-label={VIEWER.timeline}><Timeline timeline={source.timeline} until={source.until} {playhead} /></section>
+    <section class="time" aria-label={VIEWER.timeline}>
+      <Timeline timeline={source.timeline} until={source.until} {playhead} />
+    </section>
   {/if}
 </section>
 

@@ -7,7 +7,11 @@ import { partsOf } from './layout.ts'
 import { logOf } from './log-cells.ts'
 
 /** `tabOf` maps a node to its tab. It returns null for a node that is unknown or should be omitted. */
-export function clusterViewAt(frame: ClusterFrame, view: ClusterView, tabOf: (node: DrawnNode) => Tab | null): ClusterView {
+export function clusterViewAt(
+  frame: ClusterFrame,
+  view: ClusterView,
+  tabOf: (node: DrawnNode) => Tab | null,
+): ClusterView {
   const known = frame.nodes.flatMap((node) => {
     const tab = tabOf(node)
     return tab === null ? [] : [{ node, tab: tabAt(tab, node) }]

@@ -68,7 +68,9 @@ export function nodeStatusWhilePlaying(node: DrawnNode, frame: ClusterFrame, nam
 /** Like `nodeStatus`, shortened for narrow layouts by omitting "Follower", which the diagram already shows. */
 export function briefNodeStatus(node: DrawnNode, frame: ClusterFrame, nameOf: (id: NodeId) => string): string {
   const all = nodeStatus(node, frame, nameOf)
-  return all.length > BRIEF_MAX && roleOf(node) === 'follower' ? (detailOf(node, frame, nameOf) ?? timeLeft(node, frame)!) : all
+  return all.length > BRIEF_MAX && roleOf(node) === 'follower'
+    ? (detailOf(node, frame, nameOf) ?? timeLeft(node, frame)!)
+    : all
 }
 
 /** The length of "Follower, term 10". */
@@ -103,7 +105,9 @@ export function outline({ nodes }: ClusterFrame, nameOf: (id: NodeId) => string)
   const candidates = nodes.filter(({ role, state }) => role === 'candidate' && state === 'up')
   const roles = [
     ...leaders.map(({ id, term }) => OUTLINE.leads(nameOf(id), term)),
-    ...candidates.map(({ id, term, votes, voters }) => OUTLINE.campaigns(nameOf(id), term, votes.length, voters.length)),
+    ...candidates.map(({ id, term, votes, voters }) =>
+      OUTLINE.campaigns(nameOf(id), term, votes.length, voters.length),
+    ),
   ]
   return roles.length > 0 ? sentences(...roles) : noLeaderAmong(nodes)
 }
@@ -118,14 +122,22 @@ export function editStatus({ agreed }: Edit): string {
 }
 
 /** The description of a log cell. */
-export function describeEntry(index: number, { term, kind, text }: Cell, committed: boolean, stored: number, of: number): string {
+export function describeEntry(
+  index: number,
+  { term, kind, text }: Cell,
+  committed: boolean,
+  stored: number,
+  of: number,
+): string {
   return EDITS.entry(index, term, kind, text, stored, of, committed)
 }
 
 /** Says whether the nodes on one side of a partition can commit on their own. */
 export function describeSide(frame: ClusterFrame, side: readonly NodeId[]): string {
   const voters = (leaderIn(frame) ?? frame.nodes[0])?.voters ?? []
-  const reachable = frame.nodes.filter(({ id, state }) => state === 'up' && side.includes(id) && voters.includes(id)).length
+  const reachable = frame.nodes.filter(
+    ({ id, state }) => state === 'up' && side.includes(id) && voters.includes(id),
+  ).length
   return EDITS.side(reachable, voters.length, reachable > voters.length / 2)
 }
 
@@ -144,12 +156,23 @@ export function describeOpening(frame: ClusterFrame, name: (id: NodeId) => strin
 /** The legend label for a message kind. Empty for vote messages, which `votesLegend` covers. */
 export function messageLabel(is: MessageKind): string {
   if (is === 'snapshot') return NARRATION.snapshot.label
-  const labels = { beat: LEGEND.heartbeat, entries: LEGEND.entries, stored: LEGEND.response, edit: LEGEND.edit, other: LEGEND.other }
+  const labels = {
+    beat: LEGEND.heartbeat,
+    entries: LEGEND.entries,
+    stored: LEGEND.response,
+    edit: LEGEND.edit,
+    other: LEGEND.other,
+  }
   return is === 'ballot' || is === 'granted' || is === 'refused' ? '' : labels[is]
 }
 
-/** Legend labels for vote messages. A pre-vote gets different labels, because it promises nothing. Null if no node is campaigning. */
-export function votesLegend({ nodes }: ClusterFrame): { readonly asks: string; readonly yes: string; readonly no: string } | null {
+/**
+ * Legend labels for vote messages. A pre-vote gets different labels, because it promises nothing. Null if no node is
+ * campaigning.
+ */
+export function votesLegend({
+  nodes,
+}: ClusterFrame): { readonly asks: string; readonly yes: string; readonly no: string } | null {
   const roles = nodes.filter(({ state }) => state === 'up').map(({ role }) => role)
   if (roles.includes('candidate')) return { asks: LEGEND.voteRequest, yes: LEGEND.granted, no: LEGEND.denied }
   return roles.includes('pre-candidate') ? { asks: LEGEND.preVoteRequest, yes: LEGEND.yes, no: LEGEND.no } : null

@@ -11,7 +11,9 @@ export interface DiagramEdge {
 
 export function edgesOf({ nodes, faults }: ClusterFrame): readonly DiagramEdge[] {
   return nodes.flatMap((a, nth) =>
-    nodes.slice(nth + 1).map((b): DiagramEdge => ({ from: a.id, to: b.id, is: isCut(faults, a.id, b.id) ? 'cut' : kindOf(a, b) })),
+    nodes
+      .slice(nth + 1)
+      .map((b): DiagramEdge => ({ from: a.id, to: b.id, is: isCut(faults, a.id, b.id) ? 'cut' : kindOf(a, b) })),
   )
 }
 

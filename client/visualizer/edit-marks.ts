@@ -23,7 +23,9 @@ interface KnownLog {
 export function editMarks(timeline: RecordingTimeline): readonly EditMark[] {
   const marks: EditMark[] = []
   const nodes = new Map<NodeId, KnownLog>()
-  for (const { id, log, commitIndex } of timeline.frameAt(timeline.begins).nodes) nodes.set(id, knownFrom(log, commitIndex))
+  for (const { id, log, commitIndex } of timeline.frameAt(timeline.begins).nodes) {
+    nodes.set(id, knownFrom(log, commitIndex))
+  }
   for (const event of timeline.events) {
     if (event.is !== 'turn') continue
     const { at, node, now } = event
@@ -49,6 +51,9 @@ export function editMarks(timeline: RecordingTimeline): readonly EditMark[] {
   return marks.slice(-MARKS_MAX)
 }
 
-function knownFrom({ first, cells }: { readonly first: Index; readonly cells: readonly Cell[] }, commitIndex: Index): KnownLog {
+function knownFrom(
+  { first, cells }: { readonly first: Index; readonly cells: readonly Cell[] },
+  commitIndex: Index,
+): KnownLog {
   return { log: new Map(cells.map((cell, nth) => [first + nth, { cell, mark: null }])), commitIndex }
 }

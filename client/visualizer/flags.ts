@@ -1,4 +1,7 @@
-/** Svelte context for participants' flags and tab colours. They match the list's page if that is open, and are computed otherwise. */
+/**
+ * Svelte context for participants' flags and tab colours. They match the list's page if that is open, and are computed
+ * otherwise.
+ */
 import { getContext, setContext } from 'svelte'
 import type { NodeId } from '../../shared/raft/types.ts'
 import type { Participant } from '../../shared/trace/types.ts'
@@ -13,7 +16,9 @@ const FLAGS = Symbol('flags')
 const HUES = Symbol('hues')
 const KEEPERS = Symbol('keepers')
 
-/** Sets the context, so it must be called during component initialization. `isKeeper`: whether a node runs on a server. */
+/**
+ * Sets the context, so it must be called during component initialization. `isKeeper`: whether a node runs on a server.
+ */
 export function setAppearanceContext(flags: Flags, hues: Hues, isKeeper: (node: NodeId) => boolean): void {
   setContext(KEEPERS, isKeeper)
   setContext(FLAGS, flags)
@@ -30,7 +35,10 @@ export function getKeepersContext(): (node: NodeId) => boolean {
 
 export function getHuesContext(): Hues {
   const flags = getFlagsContext()
-  return getContext<Hues | undefined>(HUES) ?? ((participants) => huesOf(participants, flags(participants.map(({ person }) => person))))
+  return (
+    getContext<Hues | undefined>(HUES) ??
+    ((participants) => huesOf(participants, flags(participants.map(({ person }) => person))))
+  )
 }
 
 /** Assigns hues in participant order, which is also how a person's tabs are numbered. */

@@ -2,7 +2,10 @@
 import type { NodeId } from '../../shared/raft/types.ts'
 import { nodeRadius, isNarrow, partitionAxisOf, type Place, type Space } from './layout.ts'
 
-/** A label's position. `lean` shifts it along that side: at 0 it is centred, at 1 it starts at the node's centre, at -1 it ends there. */
+/**
+ * A label's position. `lean` shifts it along that side: at 0 it is centred, at 1 it starts at the node's centre, at -1
+ * it ends there.
+ */
 export interface Side {
   readonly at: 'below' | 'above' | 'right' | 'left'
   readonly lean: number
@@ -11,9 +14,9 @@ export interface Side {
 }
 
 /** Candidate label positions, in order of preference. */
-const SIDES: readonly Side[] = [0, 0.2, -0.2, 0.4, -0.4, 0.6, -0.6, 0.8, -0.8, 0.9, -0.9, 1, -1, 1.1, -1.1, 1.2, -1.2].flatMap((lean) =>
-  (['below', 'above', 'right', 'left'] as const).map((at) => ({ at, lean })),
-)
+const SIDES: readonly Side[] = [
+  0, 0.2, -0.2, 0.4, -0.4, 0.6, -0.6, 0.8, -0.8, 0.9, -0.9, 1, -1, 1.1, -1.1, 1.2, -1.2,
+].flatMap((lean) => (['below', 'above', 'right', 'left'] as const).map((at) => ({ at, lean })))
 const HEIGHT_PX = 32
 /** Minimum distance between a label and an edge. */
 const CLEAR_PX = 3
@@ -30,7 +33,12 @@ export interface Box {
 /** Bounding box for a name and a role of typical length. `measured`: the name's width, and the height of both lines. */
 export function boxAt(place: Place, side: Side, space: Space, measured: Space = { width: 0, height: HEIGHT_PX }): Box {
   const usual = ((isNarrow(space) ? 94 : 112) * measured.height) / HEIGHT_PX
-  return boxOf(place, side, { width: Math.max(usual, measured.width), height: measured.height }, nodeRadius(space) + GAP_PX)
+  return boxOf(
+    place,
+    side,
+    { width: Math.max(usual, measured.width), height: measured.height },
+    nodeRadius(space) + GAP_PX,
+  )
 }
 
 /** Bounding box for a label of the given size. `away`: its distance from the node's centre. */
@@ -56,8 +64,12 @@ export function sidesOf(
     const cost = (side: Side): number => {
       const box = boxAt(place, side, space, sizes[id])
       const covers =
-        taken.some((other) => boxesOverlap(box, other)) || all.some((centre) => boxesOverlap(box, boxAround(centre, nodeRadius(space))))
-      return (isOutside(box, space) || covers ? lines.length + 1 : 0) + lines.filter(([from, to]) => crosses(padded(box), from, to)).length
+        taken.some((other) => boxesOverlap(box, other)) ||
+        all.some((centre) => boxesOverlap(box, boxAround(centre, nodeRadius(space))))
+      return (
+        (isOutside(box, space) || covers ? lines.length + 1 : 0) +
+        lines.filter(([from, to]) => crosses(padded(box), from, to)).length
+      )
     }
     const best = SIDES.reduce((one, other) => (cost(other) < cost(one) ? other : one))
     sides.set(id, { ...best, isCrossed: cost(best) > 0 })

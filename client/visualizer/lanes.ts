@@ -23,8 +23,9 @@ export function laneSpans(timeline: RecordingTimeline, until: Millis): readonly 
   const { nodes } = timeline.frameAt(timeline.begins)
   const open = new Map<NodeId, { is: Span['is']; from: Millis }>()
   const lanes = new Map<NodeId, Span[]>(timeline.participants.map(({ node }) => [node, []]))
-  for (const { id, role, state } of nodes)
+  for (const { id, role, state } of nodes) {
     if (state === 'up' || state === 'paused') open.set(id, { is: SHOWN_AS[role], from: timeline.begins })
+  }
   const end = (node: NodeId, at: Millis): void => {
     const span = open.get(node)
     if (span !== undefined && at > span.from) lanes.get(node)?.push({ ...span, to: at })
@@ -48,7 +49,10 @@ function markOf(action: UserAction, at: Millis, timeline: RecordingTimeline): st
   return action.do === 'resume' || action.do === 'add' ? null : MARKS[action.do]
 }
 
-export function marksOf(timeline: RecordingTimeline, until: Millis): readonly { readonly at: Millis; readonly label: string }[] {
+export function marksOf(
+  timeline: RecordingTimeline,
+  until: Millis,
+): readonly { readonly at: Millis; readonly label: string }[] {
   return timeline.events.flatMap((event) => {
     const label = event.is === 'deed' && event.at <= until ? markOf(event.deed, event.at, timeline) : null
     return label === null ? [] : [{ at: event.at, label }]
@@ -60,9 +64,14 @@ const MIN_SPAN_MS: Millis = 300
 const TICK_PX = 110
 
 /** A ruler with round numbers and some room for later events. */
-export function rulerOf(from: Millis, seen: Millis, width: number): { readonly to: Millis; readonly ticks: readonly Millis[] } {
+export function rulerOf(
+  from: Millis,
+  seen: Millis,
+  width: number,
+): { readonly to: Millis; readonly ticks: readonly Millis[] } {
   const step =
-    STEPS.find((one) => (Math.max(MIN_SPAN_MS, (seen - from) * 1.1) / one) * TICK_PX <= Math.max(width, TICK_PX * 3)) ?? STEPS.at(-1)!
+    STEPS.find((one) => (Math.max(MIN_SPAN_MS, (seen - from) * 1.1) / one) * TICK_PX <= Math.max(width, TICK_PX * 3)) ??
+    STEPS.at(-1)!
   const to = from + Math.max(MIN_SPAN_MS, Math.ceil(((seen - from) * 1.05) / step) * step)
   return { to, ticks: Array.from({ length: Math.floor((to - from) / step) + 1 }, (_, nth) => from + nth * step) }
 }

@@ -16,7 +16,9 @@ const RADIUS_MIN = 4
 export const NEAR_PX = 6
 /** The area occupied by the panel's clock. */
 const CLOCK: Box = { left: 0, top: 0, right: 104, bottom: 20 }
-const SIDES: readonly Side[] = [0, 0.7, -0.7].flatMap((lean) => (['right', 'left', 'below', 'above'] as const).map((at) => ({ at, lean })))
+const SIDES: readonly Side[] = [0, 0.7, -0.7].flatMap((lean) =>
+  (['right', 'left', 'below', 'above'] as const).map((at) => ({ at, lean })),
+)
 
 export function isLargeCluster(nodes: number): boolean {
   return nodes > SMALL_CLUSTER_MAX
@@ -28,7 +30,11 @@ export function largeClusterPlaces(parts: readonly (readonly NodeId[])[], space:
   const { width, height } = space
   if (rest.length === 0) {
     const reach = Math.min(width, height) / 2 - nodeRadius(space) - MARGIN_PX
-    return ringOf(most, { x: width / 2, y: height / 2 }, { width: Math.min(reach * 1.3, width / 2 - 2 * nodeRadius(space)), height: reach })
+    return ringOf(
+      most,
+      { x: width / 2, y: height / 2 },
+      { width: Math.min(reach * 1.3, width / 2 - 2 * nodeRadius(space)), height: reach },
+    )
   }
   const [one, other] =
     partitionAxisOf(space) === 'upright'
@@ -56,13 +62,18 @@ function ringOf(ids: readonly NodeId[], centre: Place, reach: Space): ReadonlyMa
   })
   const apart = around / ids.length
   const inward = apart < APART_PX ? Math.min(APART_PX * 0.8, reach.width / 2, reach.height / 2) : 0
-  return new Map(ids.map((id, nth) => [id, at(steps.find(({ until }) => until > nth * apart)?.turn ?? 0, (nth % 2) * inward)]))
+  return new Map(
+    ids.map((id, nth) => [id, at(steps.find(({ until }) => until > nth * apart)?.turn ?? 0, (nth % 2) * inward)]),
+  )
 }
 
 /** The largest node radius at which no two nodes touch. */
 export function largeClusterRadius(places: ReadonlyMap<NodeId, Place>, space: Space): number {
   const all = [...places.values()]
-  const nearest = all.reduce((least, one, nth) => Math.min(least, ...all.slice(nth + 1).map((other) => distance(one, other))), Infinity)
+  const nearest = all.reduce(
+    (least, one, nth) => Math.min(least, ...all.slice(nth + 1).map((other) => distance(one, other))),
+    Infinity,
+  )
   return Math.max(RADIUS_MIN, Math.min(nodeRadius(space) * 0.8, nearest * 0.36))
 }
 
@@ -77,7 +88,10 @@ interface LabelInput {
 }
 
 /** Positions the labels that fit, pointing as far outward as possible. */
-export function largeClusterSides({ places, radius, sizes, notable, isParted }: LabelInput, space: Space): ReadonlyMap<NodeId, Side> {
+export function largeClusterSides(
+  { places, radius, sizes, notable, isParted }: LabelInput,
+  space: Space,
+): ReadonlyMap<NodeId, Side> {
   const nodes = [...places.values()].map((place) => boxAround(place, radius))
   const taken = [CLOCK, ...(isParted ? captionBoxes(space) : [])]
   const sides = new Map<NodeId, Side>()

@@ -6,8 +6,8 @@ import type { Sentence } from './playback/narrator.ts'
 const LEAD_IN_MS: Millis = 2_000
 
 /**
- * The time of the latest election's first sentence, or null if there was none. If the cluster was leaderless for longer than `LEAD_IN_MS`,
- * the election starts when the previous leader was lost.
+ * The time of the latest election's first sentence, or null if there was none. If the cluster was leaderless for longer
+ * than `LEAD_IN_MS`, the election starts when the previous leader was lost.
  */
 export function lastElection(sentences: readonly Sentence[]): Millis | null {
   const end = sentences.findLastIndex(({ kind }) => kind === 'elected')

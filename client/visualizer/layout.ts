@@ -1,5 +1,6 @@
 /**
- * Node positions in the diagram. A node keeps its position when leadership changes. A partition is drawn on two sides of a dividing line.
+ * Node positions in the diagram. A node keeps its position when leadership changes. A partition is drawn on two sides
+ * of a dividing line.
  */
 import { isCut } from './playback/queries.ts'
 import type { DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
@@ -66,11 +67,12 @@ export function placesOf(
   parts: readonly (readonly NodeId[])[],
   space: Space,
 ): ReadonlyMap<NodeId, Place> {
-  if (parts.length < 2)
+  if (parts.length < 2) {
     return ringOf(
       nodes.map(({ id }) => id),
       space,
     )
+  }
   const [largest = [], ...rest] = parts
   const others = rest.flat()
   const sides =
@@ -92,12 +94,20 @@ function ringOf(ids: readonly NodeId[], space: Space): ReadonlyMap<NodeId, Place
       // With an odd number of nodes, none sits at the circle's lowest point, so stretch the ring.
       const lowest = ids.length % 2 === 1 && ids.length > 1 ? Math.cos(Math.PI / ids.length) : 1
       const down = (Math.sin(angle) + 1) / (1 + lowest)
-      return [id, { x: space.width / 2 + across * Math.cos(angle), y: ids.length === 1 ? space.height / 2 : top + (bottom - top) * down }]
+      return [
+        id,
+        {
+          x: space.width / 2 + across * Math.cos(angle),
+          y: ids.length === 1 ? space.height / 2 : top + (bottom - top) * down,
+        },
+      ]
     }),
   )
 }
 
-/** Places one side of a vertical partition line in a zigzag from the top. `from` and `to` are fractions of the width. */
+/**
+ * Places one side of a vertical partition line in a zigzag from the top. `from` and `to` are fractions of the width.
+ */
 function column(ids: readonly NodeId[], space: Space, from: number, to: number): ReadonlyMap<NodeId, Place> {
   const bottom = space.height - nodeRadius(space) - BELOW_PX
   const isLow = space.height < LOW_PX
@@ -105,7 +115,12 @@ function column(ids: readonly NodeId[], space: Space, from: number, to: number):
   return new Map(
     ids.map((id, nth) => {
       // The diagram is too short to stack the nodes.
-      if (isLow) return [id, { x: space.width * (from + ((to - from) * (nth + 0.5)) / ids.length), y: nth % 2 === 0 ? top : bottom }]
+      if (isLow) {
+        return [
+          id,
+          { x: space.width * (from + ((to - from) * (nth + 0.5)) / ids.length), y: nth % 2 === 0 ? top : bottom },
+        ]
+      }
       const down = ids.length === 1 ? 0.4 : nth / (ids.length - 1)
       const across = ids.length === 1 ? 0.5 : nth % 2 === 0 ? 0.28 : 0.78
       return [id, { x: space.width * (from + (to - from) * across), y: top + (bottom - top) * down }]

@@ -6,7 +6,13 @@ export type DrawnCell =
   /** `snapshot`: the last index of this cell if a snapshot covers all of it, or else null. */
   | { readonly is: 'early'; readonly label: string; readonly under: boolean; readonly snapshot: Index | null }
   /** `begins`: the first visible entry of its term, which is labelled with the word "Term". */
-  | { readonly is: 'entry'; readonly index: Index; readonly cell: Cell; readonly committed: boolean; readonly begins: boolean }
+  | {
+      readonly is: 'entry'
+      readonly index: Index
+      readonly cell: Cell
+      readonly committed: boolean
+      readonly begins: boolean
+    }
   | { readonly is: 'room'; readonly nth: number }
 
 /** Widths in rem, as in the stylesheet. */
@@ -38,11 +44,14 @@ export function stripOf({ log, commitIndex, snapshotIndex = 0 }: DrawnNode, widt
   const fitsEntirely = log.first + from <= 1 && lengthOf(drawnFrom(log, from, commitIndex)) <= width
   const spaceAfter = (early: Index): number =>
     fitsEntirely ? width : width - (early > 0 && early <= snapshotIndex ? SNAPSHOT : EARLY) - GAP
-  while (lengthOf(drawnFrom(log, from, commitIndex)) > spaceAfter(log.first + from - 1) && from < log.cells.length) from++
+  while (lengthOf(drawnFrom(log, from, commitIndex)) > spaceAfter(log.first + from - 1) && from < log.cells.length) {
+    from++
+  }
   const early = log.first + from - 1
   const [left, snapshot] = [spaceAfter(early), early <= snapshotIndex ? early : null]
   const entries = drawnFrom(log, from, commitIndex)
-  const first: readonly DrawnCell[] = early < 1 ? [] : [{ is: 'early', label: rangeLabel(early), under: early <= commitIndex, snapshot }]
+  const first: readonly DrawnCell[] =
+    early < 1 ? [] : [{ is: 'early', label: rangeLabel(early), under: early <= commitIndex, snapshot }]
   const free = Math.max(0, Math.floor((left - GAP - lengthOf(entries)) / (PLAIN + GAP)))
   const cells = [...first, ...entries, ...Array.from({ length: free }, (_, nth): DrawnCell => ({ is: 'room', nth }))]
   return { cells, commit: Math.max(0, lengthOf(cells.filter(isCommitted))) }
@@ -51,7 +60,13 @@ export function stripOf({ log, commitIndex, snapshotIndex = 0 }: DrawnNode, widt
 function drawnFrom({ first, cells }: DrawnNode['log'], from: number, commitIndex: Index): readonly DrawnCell[] {
   return cells.slice(from).map((cell, nth, shown): DrawnCell => {
     const index = first + from + nth
-    return { is: 'entry', index, cell, committed: index <= commitIndex, begins: cell.text === '' && shown[nth - 1]?.term !== cell.term }
+    return {
+      is: 'entry',
+      index,
+      cell,
+      committed: index <= commitIndex,
+      begins: cell.text === '' && shown[nth - 1]?.term !== cell.term,
+    }
   })
 }
 

@@ -2,7 +2,16 @@
 import type { Flight, ClusterFrame } from '../../shared/trace/types.ts'
 
 /** `edit` is a proposal that a tab forwards to the leader. */
-export type MessageKind = 'entries' | 'beat' | 'stored' | 'ballot' | 'granted' | 'refused' | 'edit' | 'snapshot' | 'other'
+export type MessageKind =
+  | 'entries'
+  | 'beat'
+  | 'stored'
+  | 'ballot'
+  | 'granted'
+  | 'refused'
+  | 'edit'
+  | 'snapshot'
+  | 'other'
 
 export function kindOf({ type, yes, entries }: Pick<Flight, 'type' | 'yes' | 'entries'>): MessageKind {
   if (type === 'RequestVote') return 'ballot'

@@ -1,7 +1,7 @@
 /**
- * The playback position and its movement, either sentence by sentence or continuously. Playback is slowed down: the fastest message in
- * flight takes 0.6 s. A gap without messages takes 0.6 s, or 2 s without a leader, because the election timers are then worth watching. The
- * displayed time is always the recording's own.
+ * The playback position and its movement, either sentence by sentence or continuously. Playback is slowed down: the
+ * fastest message in flight takes 0.6 s. A gap without messages takes 0.6 s, or 2 s without a leader, because the
+ * election timers are then worth watching. The displayed time is always the recording's own.
  */
 import type { Millis } from '../../shared/raft/types.ts'
 import type { Sentence } from './playback/narrator.ts'
@@ -68,8 +68,8 @@ export class Playhead {
   }
 
   /**
-   * The time to announce to screen readers. During playback it is that of the last sentence: a change on every frame would make them drop
-   * the sentences.
+   * The time to announce to screen readers. During playback it is that of the last sentence: a change on every frame
+   * would make them drop the sentences.
    */
   get sentenceAt(): Millis {
     return this.#runs === 'no' ? this.#at : (this.#source.stops[this.#stop]?.at ?? this.#at)
@@ -158,7 +158,10 @@ export class Playhead {
     this.#rememberSentence()
   }
 
-  /** Call after the timeline was rebuilt: restores the position at the same sentence, and resumes playback if it was running. */
+  /**
+   * Call after the timeline was rebuilt: restores the position at the same sentence, and resumes playback if it was
+   * running.
+   */
   stay(): void {
     const [runs, here] = [this.#runs, this.#currentSentence]
     const isNear = (at: Millis): boolean => here !== null && Math.abs(at - here.at) < MOVED_MS
@@ -255,7 +258,9 @@ export class Playhead {
   }
 
   #endOfGap(): Millis {
-    const next = this.#source.timeline.events.find((event) => event.at > this.#at && event.is === 'turn' && event.said.length > 0)
+    const next = this.#source.timeline.events.find(
+      (event) => event.at > this.#at && event.is === 'turn' && event.said.length > 0,
+    )
     return next?.at ?? this.#source.until
   }
 }

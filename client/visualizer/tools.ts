@@ -32,12 +32,22 @@ export function toolsFor(
   const areSlow = ids.length > 0 && slow.length === ids.length
   const losing = faults.some((fault) => fault.do === 'lose')
   const running = away.length === 0 ? [...up, ...paused] : []
-  const each = (nodes: readonly NodeId[], what: 'pause' | 'resume' | 'crash' | 'leave' | 'open'): readonly UserAction[] =>
-    nodes.map((node) => ({ do: what, node }))
+  const each = (
+    nodes: readonly NodeId[],
+    what: 'pause' | 'resume' | 'crash' | 'leave' | 'open',
+  ): readonly UserAction[] => nodes.map((node) => ({ do: what, node }))
   return {
     ofBoats: [
-      { sign: 'part', label: TOOLS.partition, actions: ids.length > 0 && others.length > 0 ? [{ do: 'cut', some: ids, others }] : [] },
-      { sign: 'cut', label: TOOLS.cut, actions: ids.length === 2 ? [{ do: 'cut', some: [ids[0]!], others: [ids[1]!] }] : [] },
+      {
+        sign: 'part',
+        label: TOOLS.partition,
+        actions: ids.length > 0 && others.length > 0 ? [{ do: 'cut', some: ids, others }] : [],
+      },
+      {
+        sign: 'cut',
+        label: TOOLS.cut,
+        actions: ids.length === 2 ? [{ do: 'cut', some: [ids[0]!], others: [ids[1]!] }] : [],
+      },
       paused.length > 0
         ? { sign: 'play', label: TOOLS.resume, actions: each(paused, 'resume') }
         : { sign: 'pause', label: TOOLS.pause, actions: each(up, 'pause') },
@@ -50,10 +60,18 @@ export function toolsFor(
         ? { sign: 'open', label: TOOLS.restart, actions: each(away, 'open') }
         : { sign: 'crash', label: TOOLS.crash, actions: each(running, 'crash') },
       { sign: 'leave', label: TOOLS.leave, actions: each(running, 'leave') },
-      { sign: 'plus', label: TOOLS.add, actions: up.map((node, nth) => ({ do: 'add', node, text: freshItem(frame, nth) })) },
+      {
+        sign: 'plus',
+        label: TOOLS.add,
+        actions: up.map((node, nth) => ({ do: 'add', node, text: freshItem(frame, nth) })),
+      },
     ],
     ofAll: [
-      { sign: 'lose', label: losing ? TOOLS.stopDropping : TOOLS.dropMessages, actions: [{ do: 'lose', share: losing ? 0 : LOSS }] },
+      {
+        sign: 'lose',
+        label: losing ? TOOLS.stopDropping : TOOLS.dropMessages,
+        actions: [{ do: 'lose', share: losing ? 0 : LOSS }],
+      },
       { sign: 'mend', label: TOOLS.repairAll, actions: faults.length > 0 ? [{ do: 'mend' }] : [] },
     ],
   }

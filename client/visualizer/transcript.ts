@@ -73,7 +73,10 @@ export class RecordingTranscript {
   }
 }
 
-/** When to show each step. A question must precede its outcome, and an inspected message must be in flight, so those are never delayed. */
+/**
+ * When to show each step. A question must precede its outcome, and an inspected message must be in flight, so those are
+ * never delayed.
+ */
 function displayTimes(steps: readonly ReachedStep[], transcript: readonly Sentence[]): readonly Millis[] {
   const times = steps.map(({ since, question, inspect }) =>
     question === null && inspect === null ? snapToSentence(since, transcript) : since,

@@ -6,5 +6,7 @@ import sirv from 'sirv'
 // `maxAge: 0` makes browsers check for a new version of the page at every visit.
 const http = createServer(sirv('dist', { etag: true, maxAge: 0 }))
 attachSignaling(http, { trustProxy: Number(process.env.TRUST_PROXY ?? 0) })
-// oxlint-disable-next-line no-console -- the only output of this server
-http.listen(process.env.PORT ?? 3000, () => console.log(`Planning poker is at http://localhost:${http.address().port}/`))
+http.listen(process.env.PORT ?? 3000, () =>
+  // oxlint-disable-next-line no-console -- the only output of this server
+  console.log(`Planning poker is at http://localhost:${http.address().port}/`),
+)

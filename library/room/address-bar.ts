@@ -21,7 +21,10 @@ let routedTo = ''
 let lastSecret: string | null = null
 let restoreTimer: ReturnType<typeof setTimeout> | undefined
 let switchTimer: ReturnType<typeof setTimeout> | undefined
-/** False from a reload by `followUrl` until the user's next input, so that an app that routes while it starts cannot loop. */
+/**
+ * False from a reload by `followUrl` until the user's next input, so that an app that routes while it starts cannot
+ * loop.
+ */
 let mayReload = true
 let isWatching = false
 
@@ -32,7 +35,10 @@ export function onNavigation(listener: () => void): () => void {
   return () => void listeners.delete(listener)
 }
 
-/** Notes that the page has this room open or is opening it, so the URL may name it. Returns a function that takes this back. */
+/**
+ * Notes that the page has this room open or is opening it, so the URL may name it. Returns a function that takes this
+ * back.
+ */
 export function allowSecretInUrl(secret: string): () => void {
   const room = { secret, isPinned: false }
   rooms.add(room)
@@ -41,8 +47,8 @@ export function allowSecretInUrl(secret: string): () => void {
 }
 
 /**
- * Keeps the room's secret in the page's URL, also after in-page navigation. If the URL comes to name another room, the page reloads.
- * Returns a function that stops this.
+ * Keeps the room's secret in the page's URL, also after in-page navigation. If the URL comes to name another room, the
+ * page reloads. Returns a function that stops this.
  */
 export function pinSecretInUrl(secret: string): () => void {
   const [room, { pathname }] = [{ secret, isPinned: true }, location]
@@ -53,20 +59,28 @@ export function pinSecretInUrl(secret: string): () => void {
   else followUrlSoon()
   return () => {
     rooms.delete(room)
-    // An app that routes to another page and then leaves expects the router's URL, from which `openRoom` creates a new room.
-    if (pinnedSecret() === undefined && location.pathname !== pathname && location.href === `${routedTo.split('#')[0]}#${secret}`)
+    // An app that routes to another page and then leaves expects the router's URL, from which `openRoom` creates a new
+    // room.
+    if (
+      pinnedSecret() === undefined &&
+      location.pathname !== pathname &&
+      location.href === `${routedTo.split('#')[0]}#${secret}`
+    ) {
       history.replaceState(history.state, '', routedTo)
+    }
   }
 }
 
 // The full URL, because a bare fragment would resolve against the page's <base>.
-const writeSecret = (secret: string): void => history.replaceState(history.state, '', new URL(`#${secret}`, location.href).href)
+const writeSecret = (secret: string): void =>
+  history.replaceState(history.state, '', new URL(`#${secret}`, location.href).href)
 const pinnedSecret = (): string | undefined => [...rooms].findLast(({ isPinned }) => isPinned)?.secret
 const secretInUrl = (): string | null => (isSecret(location.hash.slice(1)) ? location.hash.slice(1) : null)
 /** Like `secretInUrl`, but also finds a secret in a hash router's route. */
 const secretInRoute = (): string | null => parseLink(location.hash)?.secret ?? null
 const isOpen = (secret: string | null): boolean => [...rooms].some((room) => room.secret === secret)
-const urlNamesOtherRoom = (): boolean => pinnedSecret() !== undefined && secretInUrl() !== null && secretInUrl() !== pinnedSecret()
+const urlNamesOtherRoom = (): boolean =>
+  pinnedSecret() !== undefined && secretInUrl() !== null && secretInUrl() !== pinnedSecret()
 
 function watchUrl(): void {
   if (isWatching) return
@@ -78,7 +92,9 @@ function watchUrl(): void {
   } catch {
     // Without storage, `reloadOnce` never reloads.
   }
-  for (const input of ['click', 'keydown']) addEventListener(input, ({ isTrusted }) => (mayReload ||= isTrusted), { capture: true })
+  for (const input of ['click', 'keydown']) {
+    addEventListener(input, ({ isTrusted }) => (mayReload ||= isTrusted), { capture: true })
+  }
   addEventListener('beforeunload', () => [restoreTimer, switchTimer].forEach((timer) => clearTimeout(timer)))
   addEventListener('popstate', handleNavigation)
   addEventListener('hashchange', () => (urlNamesOtherRoom() ? location.reload() : restoreSecret()))
@@ -94,14 +110,17 @@ function watchUrl(): void {
 }
 
 function handleNavigation(): void {
-  // Deferred, so that an app can still get a new room by removing the fragment and at once reloading or calling `openRoom`.
+  // Deferred, so that an app can still get a new room by removing the fragment and at once reloading or calling
+  // `openRoom`.
   clearTimeout(restoreTimer)
   restoreTimer = setTimeout(restoreSecret)
   const [from, to] = [lastSecret, secretInRoute()]
   lastSecret = to
   if (to !== from) {
     followUrlSoon()
-    if (to !== null && pinnedSecret() === undefined) switchTimer = setTimeout(() => warnIfStillIn(from), SWITCH_WITHIN_MS)
+    if (to !== null && pinnedSecret() === undefined) {
+      switchTimer = setTimeout(() => warnIfStillIn(from), SWITCH_WITHIN_MS)
+    }
   }
   for (const listener of listeners) listener()
 }
@@ -131,9 +150,12 @@ function followUrl(): void {
 
 /** An app that gives a `link` manages its own URL, so its page is never reloaded. */
 function warnIfStillIn(previous: string | null): void {
-  if (isOpen(previous) && !isOpen(secretInRoute()))
+  if (isOpen(previous) && !isOpen(secretInRoute())) {
     // oxlint-disable-next-line no-console -- only the app's developer can act on this
-    console.warn('Flotilla: the address now names another room. An app that gives openRoom a `link` must open that room itself.')
+    console.warn(
+      'Flotilla: the address now names another room. An app that gives openRoom a `link` must open that room itself.',
+    )
+  }
 }
 
 function reloadOnce(): void {

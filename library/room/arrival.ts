@@ -6,7 +6,10 @@ import type { Rules } from '../../shared/room/rules.ts'
 import { handledIn, idInKey } from '../../shared/room/schedule.ts'
 import type { RoomClient } from './room-client.ts'
 
-/** Covers the fallback to a relay and a new leader's grace period. A leader whose app lacks `onPeople` never records an arrival. */
+/**
+ * Covers the fallback to a relay and a new leader's grace period. A leader whose app lacks `onPeople` never records an
+ * arrival.
+ */
 export const ARRIVAL_TIMEOUT: Millis = 3 * GRACE
 /** A run of `onPeople` that changes nothing notifies no listener, so the record is polled. */
 const POLL_INTERVAL: Millis = 20
@@ -22,8 +25,9 @@ interface ArrivingMember {
 export async function waitForArrival(member: ArrivingMember, isBlocked: () => boolean): Promise<void> {
   const { clock } = member
   const deadline = clock.now() + ARRIVAL_TIMEOUT
-  while (isArrivalPending(member) && !isBlocked() && clock.now() < deadline)
+  while (isArrivalPending(member) && !isBlocked() && clock.now() < deadline) {
     await new Promise<void>((resolve) => clock.wake(clock.now() + POLL_INTERVAL, resolve))
+  }
 }
 
 function isArrivalPending({ client, rules, me }: ArrivingMember): boolean {

@@ -1,4 +1,7 @@
-/** Tracks whether a member has applied everything that was agreed when it opened the room, and how long `openRoom` waits for that. */
+/**
+ * Tracks whether a member has applied everything that was agreed when it opened the room, and how long `openRoom` waits
+ * for that.
+ */
 import type { Host } from '../../shared/host/host.ts'
 import { hasKnownLeader } from '../../shared/host/hosted-nodes.ts'
 import type { Clock, Millis } from '../../shared/host/ports.ts'
@@ -21,7 +24,9 @@ const TIMEOUT = {
 interface CatchingMember {
   readonly client: RoomClient
   readonly clock: Clock
-  /** True if this call of `openRoom` started the member. The leader's read for a newcomer may predate any later call. */
+  /**
+   * True if this call of `openRoom` started the member. The leader's read for a newcomer may predate any later call.
+   */
   readonly isFirstCall?: boolean
 }
 
@@ -81,8 +86,12 @@ export class CatchUp {
     for (let waited = 0; waited < TIMEOUT.total && !this.isDone && !isBlocked(); waited += POLL_INTERVAL) {
       const { host, status } = this.#member.client
       if (isLeaderConnected(host)) deadline = waited + TIMEOUT.reconnect
-      if (host.options.transport.isConnecting === true && waited < TIMEOUT[host.signaling === 'up' ? 'peerLinks' : 'signaling'])
+      if (
+        host.options.transport.isConnecting === true &&
+        waited < TIMEOUT[host.signaling === 'up' ? 'peerLinks' : 'signaling']
+      ) {
         deadline = Math.max(deadline, waited + POLL_INTERVAL)
+      }
       const mayElect = status.majority || status.peers.length > 0
       if (waited >= deadline + (mayElect ? TIMEOUT.election : 0)) return
       await new Promise<void>((resolve) => clock.wake(clock.now() + POLL_INTERVAL, (this.#wake = resolve)))

@@ -11,17 +11,25 @@ export interface AnswerListener {
   readonly onLostChanges?: UntypedRoomOptions['onLostChanges']
 }
 
-/** Calls the listener in a microtask, so that it runs outside the node's step, and its exceptions are uncaught errors of the app. */
+/**
+ * Calls the listener in a microtask, so that it runs outside the node's step, and its exceptions are uncaught errors of
+ * the app.
+ */
 export function trackAnswers(member: AnswerTrackerOptions, listener: AnswerListener): AnswerTracker {
   return new AnswerTracker(member, ({ name, argument }, before, after) =>
-    queueMicrotask(() => listener.onChangedAnswer?.({ command: name, argument, before: outcomeOf(before), after: outcomeOf(after) })),
+    queueMicrotask(() =>
+      listener.onChangedAnswer?.({ command: name, argument, before: outcomeOf(before), after: outcomeOf(after) }),
+    ),
   )
 }
 
 /** Discarded tasks are not logged, because nearly every merge of an app with `onPeople` has some. */
 export function reportLoss(listener: AnswerListener & Pick<Rules, 'report'>, loss: Loss): void {
-  if (loss.commands > 0)
-    listener.report?.(`Two sides of the room met, and commands that were too old to run again are lost: ${loss.commands}.`)
+  if (loss.commands > 0) {
+    listener.report?.(
+      `Two sides of the room met, and commands that were too old to run again are lost: ${loss.commands}.`,
+    )
+  }
   if (loss.commands + loss.tasks > 0) queueMicrotask(() => listener.onLostChanges?.(loss))
 }
 

@@ -1,4 +1,6 @@
-/** The hook through which `flotilla/vite` observes rooms in development, so that `room.js` need not contain that code. */
+/**
+ * The hook through which `flotilla/vite` observes rooms in development, so that `room.js` need not contain that code.
+ */
 import type { unpack } from '../../shared/wire/msgpack.ts'
 import type { RoomClientApi } from './view.ts'
 

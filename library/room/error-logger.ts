@@ -1,4 +1,7 @@
-/** Logs the errors of timers, `onPeople` and `upgrade`. They have no caller, and throwing them would end a server's process. */
+/**
+ * Logs the errors of timers, `onPeople` and `upgrade`. They have no caller, and throwing them would end a server's
+ * process.
+ */
 
 /** Logs each message once, because a broken timer function fails at every change. */
 export function errorLogger(): (message: string, thrown?: unknown) => void {

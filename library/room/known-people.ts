@@ -1,4 +1,7 @@
-/** Remembers which person hosted which node of a room, so that absent people can be named. The same record has the clock's offset. */
+/**
+ * Remembers which person hosted which node of a room, so that absent people can be named. The same record has the
+ * clock's offset.
+ */
 import type { Millis } from '../../shared/host/ports.ts'
 import type { PeerTab } from '../../shared/host/routes.ts'
 

@@ -1,4 +1,7 @@
-/** Delays `room.leave()` in a page while a newcomer is about to get its vote, because the farewell hands over only to a voter (L14). */
+/**
+ * Delays `room.leave()` in a page while a newcomer is about to get its vote, because the farewell hands over only to a
+ * voter (L14).
+ */
 import type { Host } from '../../shared/host/host.ts'
 import type { Millis } from '../../shared/host/ports.ts'
 import { isNeeded } from '../../shared/keeper/headless-member.ts'
@@ -8,18 +11,26 @@ import { reaches } from '../../shared/replica/levels.ts'
 const PROMOTED_WITHIN: Millis = 5_000
 const POLL_MS: Millis = 20
 
-/** Calls `leave`, and does so synchronously unless there is a successor to wait for. A screen hands over like a keeper in Node. */
+/**
+ * Calls `leave`, and does so synchronously unless there is a successor to wait for. A screen hands over like a keeper
+ * in Node.
+ */
 export async function leaveWithSuccessor(client: { readonly host: Host }, leave: () => void): Promise<void> {
   const { clock, screen, votes } = client.host.options
   const isScreen = votes && screen?.() === 'leaving'
   if (isScreen) client.host.announce()
   const mustWait = isScreen ? isNeeded : isPromotionPending
   const deadline = clock.now() + PROMOTED_WITHIN
-  while (mustWait(client.host) && clock.now() < deadline) await new Promise<void>((resolve) => clock.wake(clock.now() + POLL_MS, resolve))
+  while (mustWait(client.host) && clock.now() < deadline) {
+    await new Promise<void>((resolve) => clock.wake(clock.now() + POLL_MS, resolve))
+  }
   leave()
 }
 
-/** True if this tab leads, only its machine votes in the committed configuration, and a connected tab of another machine could vote. */
+/**
+ * True if this tab leads, only its machine votes in the committed configuration, and a connected tab of another machine
+ * could vote.
+ */
 function isPromotionPending({ main, routes, options: { machine, replica } }: Host): boolean {
   return (
     main?.role.name === 'leader' &&

@@ -6,7 +6,9 @@ export interface RoomLink {
   readonly page: string
   /** Null asks for a new room. */
   readonly secret: string | null
-  /** The parts of a hash router's route before and after the secret. Both are empty if the secret is the whole fragment. */
+  /**
+   * The parts of a hash router's route before and after the secret. Both are empty if the secret is the whole fragment.
+   */
   readonly route: readonly [before: string, after: string]
 }
 
@@ -14,7 +16,10 @@ export interface RoomLink {
 const ADDRESS = /^(?:[a-z][\w+.-]*:\/|\.{0,2}\/|\?)/i
 const HASH_ROUTE = /^!?\//
 
-/** Reads a bare secret, or an address whose fragment is empty, a secret, or a route that has a secret or ends in `/`. Otherwise null. */
+/**
+ * Reads a bare secret, or an address whose fragment is empty, a secret, or a route that has a secret or ends in `/`.
+ * Otherwise null.
+ */
 export function parseLink(link: string): RoomLink | null {
   const at = link.indexOf('#')
   if (at < 0 && ADDRESS.test(link)) return { page: link, secret: null, route: ['', ''] }

@@ -1,4 +1,7 @@
-/** `room.send` and `onMessage`: best-effort messages to all connected tabs, which bypass Raft and are never stored (O23). */
+/**
+ * `room.send` and `onMessage`: best-effort messages to all connected tabs, which bypass Raft and are never stored
+ * (O23).
+ */
 import type { HostContext } from '../../shared/host/host-context.ts'
 import type { Clock, Millis, TabId } from '../../shared/host/ports.ts'
 import { decodeUtf8, encodeUtf8 } from '../../shared/mesh/utf8.ts'
@@ -39,13 +42,17 @@ export class MessageSender {
   /** Throws if the value is not plain data, or exceeds the size or rate limit. */
   send(value: unknown): void {
     const json = encodeUtf8(JSON.stringify(plain(value, 'message')))
-    if (json.length > BROADCAST_BYTES)
+    if (json.length > BROADCAST_BYTES) {
       throw new Error(`The message has ${json.length} bytes as JSON, and the limit is ${BROADCAST_BYTES}. ${ADVICE}`)
+    }
     const now = this.#clock.now()
     const bucket = take(this.#bucket, SEND_RATE, now, costOf(json))
     const { perSecond } = SEND_RATE
-    if (bucket === null)
-      throw new Error(`room.send is limited to ${perSecond / MIN_COST} messages and ${perSecond / 1024} KiB a second. ${ADVICE}`)
+    if (bucket === null) {
+      throw new Error(
+        `room.send is limited to ${perSecond / MIN_COST} messages and ${perSecond / 1024} KiB a second. ${ADVICE}`,
+      )
+    }
     this.#bucket = bucket
     const message = { json, expiresAt: now + EXPIRY }
     for (const { tab } of this.#host().routes.peers) {
@@ -109,7 +116,11 @@ export class MessageReceiver {
       const value = parse(json)
       if (value === undefined) frames.count('broadcast')
       // In a microtask, so that the app's code does not run inside the transport.
-      else queueMicrotask(() => new Set(this.handlers.values()).forEach((handler) => void deliver(handler, value, peer.hello.person.id)))
+      else {
+        queueMicrotask(() =>
+          new Set(this.handlers.values()).forEach((handler) => void deliver(handler, value, peer.hello.person.id)),
+        )
+      }
     }
   }
 }

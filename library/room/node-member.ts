@@ -1,11 +1,17 @@
-/** A room's member in Node. A server gets no page reload, so the member restarts itself if its folder was restored from a backup (O9). */
+/**
+ * A room's member in Node. A server gets no page reload, so the member restarts itself if its folder was restored from
+ * a backup (O9).
+ */
 import type { RoomInFolder } from '../../server/keeper/room-store.ts'
 import type { OpenPorts } from '../../server/keeper/ports.ts'
 import { HAND_OVER_WITHIN, type ReasonToClose, type ServerMember } from '../../server/keeper/headless-member.ts'
 import { inheritCommands } from './open.ts'
 import type { RoomClient } from './room-client.ts'
 
-export type StartMember = (storage: OpenPorts, onFailure: (reason: ReasonToClose) => void) => Promise<ServerMember<RoomClient>>
+export type StartMember = (
+  storage: OpenPorts,
+  onFailure: (reason: ReasonToClose) => void,
+) => Promise<ServerMember<RoomClient>>
 
 export class NodeMember {
   readonly #start: StartMember
@@ -22,7 +28,11 @@ export class NodeMember {
   }
 
   /** `useFolder` opens the same folder again, for a restart. Null for an in-memory member. */
-  static async open(start: StartMember, storage: OpenPorts, useFolder: (() => Promise<RoomInFolder>) | null): Promise<NodeMember> {
+  static async open(
+    start: StartMember,
+    storage: OpenPorts,
+    useFolder: (() => Promise<RoomInFolder>) | null,
+  ): Promise<NodeMember> {
     const opened = new NodeMember(start, useFolder)
     opened.#member = await start(storage, opened.#handleFailure)
     return opened

@@ -1,4 +1,7 @@
-/** Tracks `room.online`. It starts as true and ignores short interruptions, so that an app can show it without a delay of its own. */
+/**
+ * Tracks `room.online`. It starts as true and ignores short interruptions, so that an app can show it without a delay
+ * of its own.
+ */
 import type { Host } from '../../shared/host/host.ts'
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 
@@ -36,8 +39,11 @@ export class OnlineTracker {
   /** Counts polls instead of time, so that a page that was frozen gets its chance to reconnect. */
   #countDown(timeout: Millis): void {
     const left = this.#host().options.transport.isConnecting === true ? timeout : Math.min(timeout, RETRY_TIMEOUT)
-    if (left > 0) this.#cancelPoll = this.#clock.wake(this.#clock.now() + POLL_INTERVAL, () => this.#countDown(left - POLL_INTERVAL))
-    else {
+    if (left > 0) {
+      this.#cancelPoll = this.#clock.wake(this.#clock.now() + POLL_INTERVAL, () =>
+        this.#countDown(left - POLL_INTERVAL),
+      )
+    } else {
       this.isOnline = false
       this.#changed()
     }

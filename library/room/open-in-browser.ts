@@ -20,7 +20,10 @@ let clock: TabClock | undefined
 const portsByScope = new Map<string, Ports>()
 /** The page's members, by scope, server and secret. */
 const members = new Map<string, RoomMember>()
-/** Calls of `openRoom` take turns until they have a member, so that a second call finds the room that the first one creates. */
+/**
+ * Calls of `openRoom` take turns until they have a member, so that a second call finds the room that the first one
+ * creates.
+ */
 let queue: Promise<unknown> = Promise.resolve()
 
 export const openRoom: OpenRoom = (options) => open(options as unknown as UntypedRoomOptions) as Promise<never>
@@ -62,7 +65,12 @@ function portsOf(scope: string): Ports {
   return portsByScope.get(scope)!
 }
 
-function environmentOf(server: string, scope: string, linkTo: RoomEnvironment['linkTo'], secret: string | null): RoomEnvironment {
+function environmentOf(
+  server: string,
+  scope: string,
+  linkTo: RoomEnvironment['linkTo'],
+  secret: string | null,
+): RoomEnvironment {
   const ports = portsOf(scope)
   let unusedSocket = openEarlySocket(server)
   return {
@@ -76,7 +84,11 @@ function environmentOf(server: string, scope: string, linkTo: RoomEnvironment['l
     async open(about, begin) {
       const earlySocket = unusedSocket
       unusedSocket = null
-      const mesh = { signalingUrl: server, admits: () => false, openMesh: async (given: OpenMeshOptions) => openMesh(given, earlySocket) }
+      const mesh = {
+        signalingUrl: server,
+        admits: () => false,
+        openMesh: async (given: OpenMeshOptions) => openMesh(given, earlySocket),
+      }
       const opened = await openInTab(ports, { ...mesh, ...about }, (given) => begin(given))
       return { ...opened, leave: () => leaveWithSuccessor(opened.client, opened.leave) }
     },

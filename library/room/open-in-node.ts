@@ -1,4 +1,7 @@
-/** `openRoom` in Node, for an app's own always-on server, a bot or a test. The member reaches its peers through the signaling server. */
+/**
+ * `openRoom` in Node, for an app's own always-on server, a bot or a test. The member reaches its peers through the
+ * signaling server.
+ */
 import { portsInMemory } from '../../shared/adapters/memory-storage.ts'
 import { signalingAt } from '../../shared/adapters/signaling-client.ts'
 import type { RoomInFolder } from '../../server/keeper/room-store.ts'
@@ -22,8 +25,9 @@ export const openRoom: OpenRoom = (options) => open(options as unknown as Untype
 async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
   const { link = '', server = ROOMS, folder } = options
   // Without a folder, every call is another person anyway.
-  if (folder !== undefined && (options.as ?? null) !== null)
+  if (folder !== undefined && (options.as ?? null) !== null) {
     throw new Error('In Node, the `folder` is the person. Give each its own, without `as`.')
+  }
   const address = readAddress(link)
   const { page, secret } = address
   const url = typeof server === 'string' ? serverFolder(server, page) : page
@@ -40,11 +44,15 @@ async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
         typeof server === 'string'
           ? { signalingFor: signalingAt(url, ports.clock), isInServer: false }
           : {
-              signalingFor: (request: JoinRequest) => localSignaling(deferred(server.takeSeat), request, ports.clock, () => {}),
+              signalingFor: (request: JoinRequest) =>
+                localSignaling(deferred(server.takeSeat), request, ports.clock, () => {}),
               isInServer: true,
             }
       const start: StartMember = (storage, onFailure) =>
-        ServerMember.open({ ...about, ...signalingOptions, keeps: folder !== undefined, onFailure, opening: storage }, begin)
+        ServerMember.open(
+          { ...about, ...signalingOptions, keeps: folder !== undefined, onFailure, opening: storage },
+          begin,
+        )
       const member = await NodeMember.open(start, opening, folder === undefined ? null : () => inFolder(folder))
       await note(member.room, about.secret)
       return {
@@ -79,10 +87,16 @@ async function inFolder(folder: string): Promise<RoomInFolder> {
 
 function readAddress(link: string): RoomLink {
   const [page = ''] = link.split('#')
-  if (!URL.canParse(page))
-    throw new Error(`In Node, openRoom needs the address of a page as its \`link\`, for example http://localhost:3000/. It has "${link}".`)
+  if (!URL.canParse(page)) {
+    throw new Error(
+      `In Node, openRoom needs the address of a page as its \`link\`, for example http://localhost:3000/. It has "${link}".`,
+    )
+  }
   const parsed = parseLink(link.includes('#') ? link : `${link}#`)
-  if (parsed === null)
-    throw linkError(`"${link}" is no link of a room. Copy the whole link, or give only what is before the # for a new room.`)
+  if (parsed === null) {
+    throw linkError(
+      `"${link}" is no link of a room. Copy the whole link, or give only what is before the # for a new room.`,
+    )
+  }
   return parsed
 }

@@ -1,4 +1,7 @@
-/** Runs one member of a room, on which each call of `openRoom` gets a handle. Shared by the browser and Node entry points. */
+/**
+ * Runs one member of a room, on which each call of `openRoom` gets a handle. Shared by the browser and Node entry
+ * points.
+ */
 import { ClusterClient } from '../../shared/recovery/cluster-client.ts'
 import type { Host } from '../../shared/host/host.ts'
 import { SETTINGS } from '../../shared/host/settings.ts'
@@ -45,7 +48,10 @@ export interface RoomEnvironment {
   /** Calls the listener when the result of `linkTo` may have changed. Returns a function that stops this. */
   onNavigation?(listener: () => void): () => void
   /** `begin` may be passed an additional change listener. */
-  open(about: RoomOpening, begin: (options: SupervisorOptions, changed?: () => void) => Promise<RoomClient>): Promise<OpenRoom>
+  open(
+    about: RoomOpening,
+    begin: (options: SupervisorOptions, changed?: () => void) => Promise<RoomClient>,
+  ): Promise<OpenRoom>
 }
 
 /** `client` is replaced if the member restarts (O9). */
@@ -72,7 +78,10 @@ function rulesOf(options: UntypedRoomOptions): Omit<Rules, 'wall'> & AnswerListe
   return { version, commands, upgrade, timers: timers as Rules['timers'], onPeople, onChangedAnswer, onLostChanges }
 }
 
-/** The record of what timers and `onPeople` have done needs room format 2. Saying so at once lets such a tab take over from an older build. */
+/**
+ * The record of what timers and `onPeople` have done needs room format 2. Saying so at once lets such a tab take over
+ * from an older build.
+ */
 function replicationFor({ version, timers, onPeople }: Rules): ReplicaSettings {
   return replicationOf(version, REPLICA, onPeople || Object.keys(timers ?? {}).length > 0 ? 2 : 1)
 }
@@ -110,7 +119,12 @@ export class RoomMember {
   private constructor(place: RoomEnvironment, options: UntypedRoomOptions) {
     this.#place = place
     this.#keeper = new KeeperOption(place, options, () => this.client.host.announce())
-    const own = { wall: () => place.ports.clock.wall(), clock: this.#clock, people: this.#scheduler.people, report: errorLogger() }
+    const own = {
+      wall: () => place.ports.clock.wall(),
+      clock: this.#clock,
+      people: this.#scheduler.people,
+      report: errorLogger(),
+    }
     this.#rules = { ...rulesOf(options), ...own }
     this.#otherApps.adopt(this.#rules.version, options.commands)
     this.#presence = new Presence(options.me ?? {})
@@ -138,7 +152,9 @@ export class RoomMember {
     await member.#connect()
     member.#scheduler.start(() => member.client, rules)
     member.onLeave.push(() => member.#scheduler.stop())
-    if (place.onNavigation) member.onLeave.push(place.onNavigation(() => member.#handles.forEach((handle) => handle.changed())))
+    if (place.onNavigation) {
+      member.onLeave.push(place.onNavigation(() => member.#handles.forEach((handle) => handle.changed())))
+    }
     member.#answers = trackAnswers(member, rules)
     member.#changed()
     clock.wake(
@@ -186,7 +202,10 @@ export class RoomMember {
     return handle
   }
 
-  /** Adds a handle for a further call of `openRoom`, whose options replace the earlier ones, as a hot reload needs (O17). */
+  /**
+   * Adds a handle for a further call of `openRoom`, whose options replace the earlier ones, as a hot reload needs
+   * (O17).
+   */
   async reopen(options: UntypedRoomOptions, linkTo = this.#place.linkTo): Promise<RoomHandle> {
     const [rules, next] = [this.#rules, rulesOf(options)]
     const isNewVersion = next.version !== rules.version
@@ -221,7 +240,8 @@ export class RoomMember {
   /** Resolves to the handle's room once its state is known. */
   async whenReady(handle: RoomHandle, { start, onMessage }: UntypedRoomOptions): Promise<UntypedRoom> {
     await handle.waitForState()
-    // Only now, because the handler may use the result of `openRoom`. A hot reload may have replaced it in the meantime.
+    // Only now, because the handler may use the result of `openRoom`. A hot reload may have replaced it in the
+    // meantime.
     if (typeof onMessage === 'function' && this.#holders.has(handle)) this.#receiver.handlers.set(handle, onMessage)
     const { room } = handle
     if (room.waiting?.for !== 'reload' && !this.client.replica.isOutdated) {
@@ -234,7 +254,13 @@ export class RoomMember {
   async #connect(): Promise<OpenRoom> {
     const rules = this.#rules
     const replication = replicationFor(rules)
-    const about = { secret: this.secret, replication, settings: TAIL, presence: () => this.#presence.text, app: () => this.#otherApps.text }
+    const about = {
+      secret: this.secret,
+      replication,
+      settings: TAIL,
+      presence: () => this.#presence.text,
+      app: () => this.#otherApps.text,
+    }
     return (this.#opened = await this.#place.open(about, (given, changed) => {
       const notify = (): void => {
         this.#changed()

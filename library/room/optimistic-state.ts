@@ -37,7 +37,9 @@ export class OptimisticState {
     if (agreed !== this.#agreed || before.some(({ bytes }, k) => bytes !== pending[k]?.bytes)) this.#postponeReplay()
     this.#agreed = agreed
     const mayPostpone = kept > EXACT_UP_TO && this.#skipped * RUNS_PER_CHANGE < kept
-    if (pending.length > 0 && (this.#skipped === 0 || mayPostpone)) return (this.#value = this.#replay(pending.slice(kept), this.#value))
+    if (pending.length > 0 && (this.#skipped === 0 || mayPostpone)) {
+      return (this.#value = this.#replay(pending.slice(kept), this.#value))
+    }
     this.#skipped = 0
     this.#cancelReplay()
     return (this.#value = pending.length === 0 ? agreed : shareEqualParts(this.#value, this.#replay(pending, agreed)))

@@ -20,28 +20,43 @@ const KNOWN: readonly string[] = [
   ...CALLBACKS,
 ]
 
-/** Throws an error that names the invalid option. An unknown option only gets a warning, because apps spread their own objects. */
+/**
+ * Throws an error that names the invalid option. An unknown option only gets a warning, because apps spread their own
+ * objects.
+ */
 export function checkOptions(options: UntypedRoomOptions): void {
   const { start, commands, version = 1 } = options
   const [timers, as] = [options.timers ?? {}, options.as ?? null]
   if (!isBranch(start)) throw new Error('`start` must be an object or an array, such as { count: 0 }.')
-  if (!isBranch(commands)) throw new Error('`commands` must be an object of functions, such as { add: (state) => ++state.count }.')
+  if (!isBranch(commands)) {
+    throw new Error('`commands` must be an object of functions, such as { add: (state) => ++state.count }.')
+  }
   const wrong = Object.entries(commands).find(([name, command]) => name === '' || typeof command !== 'function')
   if (wrong !== undefined) throw new Error(`The command "${wrong[0]}" is no function with a name.`)
-  if (!Number.isSafeInteger(version) || version < 1) throw new Error(`\`version\` is ${version}. Count from 1 in whole numbers.`)
-  for (const name of CALLBACKS)
-    if (options[name] !== undefined && options[name] !== null && typeof options[name] !== 'function')
+  if (!Number.isSafeInteger(version) || version < 1) {
+    throw new Error(`\`version\` is ${version}. Count from 1 in whole numbers.`)
+  }
+  for (const name of CALLBACKS) {
+    if (options[name] !== undefined && options[name] !== null && typeof options[name] !== 'function') {
       throw new Error(`\`${name}\` must be a function.`)
-  if (!isBranch(timers)) throw new Error('`timers` must be an object of functions, such as { reveal: (state) => state.endsAt }.')
-  for (const [name, timer] of Object.entries(timers))
-    if (!Object.hasOwn(commands, name) || typeof timer !== 'function')
+    }
+  }
+  if (!isBranch(timers)) {
+    throw new Error('`timers` must be an object of functions, such as { reveal: (state) => state.endsAt }.')
+  }
+  for (const [name, timer] of Object.entries(timers)) {
+    if (!Object.hasOwn(commands, name) || typeof timer !== 'function') {
       throw new Error(`The timer "${name}" must be a function with the name of a command.`)
+    }
+  }
   if (as !== null && (typeof as !== 'string' || as === '')) throw new Error('`as` must be a name, such as "ben".')
   // Earlier releases ignored this name, so an app's own object may have it.
-  if (options.onMessage && typeof options.onMessage !== 'function')
+  if (options.onMessage && typeof options.onMessage !== 'function') {
     // oxlint-disable-next-line no-console -- only the app's developer can act on this
     console.warn('Flotilla: openRoom ignores `onMessage`, because it is not a function.')
-  for (const name of Object.keys(options).filter((one) => !KNOWN.includes(one)))
+  }
+  for (const name of Object.keys(options).filter((one) => !KNOWN.includes(one))) {
     // oxlint-disable-next-line no-console -- only the app's developer can act on this
     console.warn(`Flotilla: openRoom ignores the unknown option \`${name}\`. It has ${KNOWN.join(', ')}.`)
+  }
 }

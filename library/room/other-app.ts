@@ -1,4 +1,7 @@
-/** Warns the developer if two different apps use one room. They can still do so, but the leader knows only its own commands. */
+/**
+ * Warns the developer if two different apps use one room. They can still do so, but the leader knows only its own
+ * commands.
+ */
 import type { PeerTab } from '../../shared/host/routes.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { devtools } from './devtools-hook.ts'
@@ -37,11 +40,19 @@ export class OtherAppDetector {
 
   /** Finds another app whose members are away, or too old to send a signature. */
   checkState(start: object, state: object): void {
-    const [own, found] = [start, state].map((one) => (Array.isArray(one) ? [] : Object.keys(one))) as [string[], string[]]
-    if (own.length > 0 && found.length > 0 && !own.some((key) => found.includes(key))) this.#warn('state keys', found, own)
+    const [own, found] = [start, state].map((one) => (Array.isArray(one) ? [] : Object.keys(one))) as [
+      string[],
+      string[],
+    ]
+    if (own.length > 0 && found.length > 0 && !own.some((key) => found.includes(key))) {
+      this.#warn('state keys', found, own)
+    }
   }
 
-  /** An app that has at least half of the other's commands, or the other way round, counts as the same app after an edit. */
+  /**
+   * An app that has at least half of the other's commands, or the other way round, counts as the same app after an
+   * edit.
+   */
   #differs([version, ...theirs]: Signature): boolean {
     const [ownVersion, ...own] = this.#own
     const fewest = Math.min(own.length, theirs.length)
@@ -52,12 +63,13 @@ export class OtherAppDetector {
   /** Returns false during a hot update, which may change anything. */
   #warn(what: string, theirs: readonly string[], own: readonly string[]): boolean {
     if (devtools()?.isUpdating === true) return false
-    if (!this.#hasWarned)
+    if (!this.#hasWarned) {
       // oxlint-disable-next-line no-console -- only the app's developer can act on this
       console.warn(
         `Flotilla: two apps seem to share this room. Their ${what} differ: [${own.join(', ')}] and [${theirs.join(', ')}]. ` +
           "Give each its own `link` ('' for a new room), or raise `version` if the app has changed.",
       )
+    }
     return (this.#hasWarned = true)
   }
 }

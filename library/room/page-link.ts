@@ -2,18 +2,30 @@
 import { isSecret } from '../../shared/wire/share-link.ts'
 import { formatRoomLink, linkError, parseLink, type RoomLink } from './link.ts'
 
-/** Reads `link`, or the page's fragment if `link` is undefined. The result's `page` is absolute or empty. Throws if it is malformed. */
+/**
+ * Reads `link`, or the page's fragment if `link` is undefined. The result's `page` is absolute or empty. Throws if it
+ * is malformed.
+ */
 export function readLink(link: string | undefined): RoomLink {
   const { hash } = location
-  if (link === undefined && hash !== '' && !isSecret(hash.slice(1)))
-    throw linkError(`The address ends in "${hash}", which is no room. If the page uses it for something else, give openRoom a \`link\`.`)
+  if (link === undefined && hash !== '' && !isSecret(hash.slice(1))) {
+    throw linkError(
+      `The address ends in "${hash}", which is no room. If the page uses it for something else, give openRoom a \`link\`.`,
+    )
+  }
   const parsed = parseLink(link ?? hash)
-  if (parsed === null)
-    throw linkError(`"${link}" is no link of a room. Copy the whole link. For a new room, give '', an address, or a route like '#/board/'.`)
+  if (parsed === null) {
+    throw linkError(
+      `"${link}" is no link of a room. Copy the whole link. For a new room, give '', an address, or a route like '#/board/'.`,
+    )
+  }
   return { ...parsed, page: resolvePage(parsed.page) }
 }
 
-/** Users paste links and apps put `room.link` into an `href`, so other text before the `#`, such as `javascript:`, is ignored. */
+/**
+ * Users paste links and apps put `room.link` into an `href`, so other text before the `#`, such as `javascript:`, is
+ * ignored.
+ */
 function resolvePage(page: string): string {
   if (page === '' || /\s\S+:\/\//.test(page)) return ''
   try {

@@ -1,4 +1,6 @@
-/** This user's presence: name, colour, cursor and so on. It travels in the tab's HELLO, so new peers have it at once. */
+/**
+ * This user's presence: name, colour, cursor and so on. It travels in the tab's HELLO, so new peers have it at once.
+ */
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { plain } from '../../shared/room/draft.ts'
@@ -31,11 +33,12 @@ export class Presence {
     const all = plain({ ...this.#all, ...more }, 'me')
     const text = JSON.stringify(all)
     const { length } = new TextEncoder().encode(text)
-    if (length > LIMITS.roomShows)
+    if (length > LIMITS.roomShows) {
       throw new Error(
         `\`me\` has ${length} bytes as JSON, and there is room for ${LIMITS.roomShows}. Put the rest into the state, ` +
           'or use room.send for short-lived data, such as a stroke in progress.',
       )
+    }
     this.#all = all
     this.#text = text
     this.onChange()

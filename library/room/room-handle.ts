@@ -98,7 +98,10 @@ export class RoomHandle {
     })
   }
 
-  /** Resolves when this member has caught up and `onPeople` has seen it, or cannot do so now. In that case `waiting` gives the reason. */
+  /**
+   * Resolves when this member has caught up and `onPeople` has seen it, or cannot do so now. In that case `waiting`
+   * gives the reason.
+   */
   async waitForState(): Promise<void> {
     await this.#catchUp.wait(() => ['reload', 'storage'].includes(this.#view().waiting?.for ?? ''))
     await waitForArrival(this.#options, () => this.#view().waiting !== null)
@@ -111,8 +114,9 @@ export class RoomHandle {
   #snapshot(): UntypedRoom {
     const view = this.#view()
     const link = this.#options.link()
-    if (this.#snapshots.get(view)?.link !== link)
+    if (this.#snapshots.get(view)?.link !== link) {
       this.#snapshots.set(view, Object.freeze({ ...this.#methods, ...view, link }) as UntypedRoom)
+    }
     return this.#snapshots.get(view)!
   }
 
@@ -167,11 +171,15 @@ export class RoomHandle {
     const { client, rules, me } = this.#options
     if (this.#isUpgrading || !client.replica.isOutdated || !hasKnownLeader(client.host.main)) return
     this.#isUpgrading = true
-    void client.submit(packCall({ name: '', argument: null, by: me, version: rules.version })).then(([isRefused, why]) => {
-      if (isRefused === 1) throwAsync(new Error(`The state could not be upgraded to version ${rules.version}: ${why}`))
-      // A fast-forward may bring back a state of the older version.
-      else this.#isUpgrading = false
-    })
+    void client
+      .submit(packCall({ name: '', argument: null, by: me, version: rules.version }))
+      .then(([isRefused, why]) => {
+        if (isRefused === 1) {
+          throwAsync(new Error(`The state could not be upgraded to version ${rules.version}: ${why}`))
+        }
+        // A fast-forward may bring back a state of the older version.
+        else this.#isUpgrading = false
+      })
   }
 }
 
@@ -201,16 +209,23 @@ function roomOf(methods: RoomMethods, getView: () => RoomView, getLink: () => st
 
 type RunCommand = (name: string, given: readonly unknown[]) => Promise<unknown>
 
-/** Builds `room.do`. Calling an unknown command rejects with the names of the known ones. A hot reload may replace `rules.commands`. */
+/**
+ * Builds `room.do`. Calling an unknown command rejects with the names of the known ones. A hot reload may replace
+ * `rules.commands`.
+ */
 function commandProxy(rules: Rules, run: RunCommand): UntypedRoom['do'] {
   const callerOf =
     (name: string) =>
     (...given: unknown[]): Promise<unknown> =>
       Object.hasOwn(rules.commands, name)
         ? run(name, given)
-        : Promise.reject(new Error(`This room has no command ${name}. It has ${Object.keys(rules.commands).join(', ')}.`))
+        : Promise.reject(
+            new Error(`This room has no command ${name}. It has ${Object.keys(rules.commands).join(', ')}.`),
+          )
   return new Proxy(Object.fromEntries(Object.keys(rules.commands).map((name) => [name, callerOf(name)])), {
     get: (target, name) =>
-      typeof name === 'symbol' || name in target || /^(?:then|toJSON)$/.test(name) ? Reflect.get(target, name) : callerOf(name),
+      typeof name === 'symbol' || name in target || /^(?:then|toJSON)$/.test(name)
+        ? Reflect.get(target, name)
+        : callerOf(name),
   })
 }

@@ -1,24 +1,34 @@
 /** Resolves the URL of an app's signaling server, and warns if it does not answer. */
 import { ROOMS } from '../../shared/signaling.ts'
 
-/** The server's base URL, with a trailing slash, resolved against the app's URL `page`. Throws unless it is http or https. */
+/**
+ * The server's base URL, with a trailing slash, resolved against the app's URL `page`. Throws unless it is http or
+ * https.
+ */
 export function serverFolder(server: string, page: string): string {
   const url = new URL(server, page)
-  if (!/^https?:$/.test(url.protocol))
-    throw new Error(`There can be no signaling server at ${url.href}. Open the page by http, or give openRoom the address of a \`server\`.`)
+  if (!/^https?:$/.test(url.protocol)) {
+    throw new Error(
+      `There can be no signaling server at ${url.href}. Open the page by http, or give openRoom the address of a \`server\`.`,
+    )
+  }
   return url.href.endsWith('/') ? url.href : `${url.href}/`
 }
 
 export function serverOfPage(server = folderOfLibrary()): string {
   const folder = serverFolder(server, location.href)
   const isMixed = location.protocol === 'https:' && /^http:\/\/(?!localhost[:/])/.test(folder)
-  if (isMixed) throw new Error(`This page came by https, so browsers let it reach no server by http: ${folder}. Use one with https.`)
+  if (isMixed) {
+    throw new Error(
+      `This page came by https, so browsers let it reach no server by http: ${folder}. Use one with https.`,
+    )
+  }
   return folder
 }
 
 /**
- * If the library was loaded from a signaling server, possibly at another origin than the page, that server is the default. A bundled
- * library uses the page's origin.
+ * If the library was loaded from a signaling server, possibly at another origin than the page, that server is the
+ * default. A bundled library uses the page's origin.
  */
 function folderOfLibrary(): string {
   return /^(.*\/flotilla\/)room\.js(?:[?#]|$)/.exec(import.meta.url)?.[1] ?? ROOMS

@@ -1,6 +1,7 @@
 /**
- * Rooms have no cluster panel, carets or injected faults. To keep the bundle small, `scripts/room.config.ts` substitutes
- * this file for their modules, and for two parts of libraries that are never used: socket.io's WebTransport and MessagePack's extensions.
+ * Rooms have no cluster panel, carets or injected faults. To keep the bundle small, `scripts/room.config.ts`
+ * substitutes this file for their modules, and for two parts of libraries that are never used: socket.io's WebTransport
+ * and MessagePack's extensions.
  */
 class NoopHandler {
   handleFrame(): void {}

@@ -19,7 +19,10 @@ const DEFAULT_NOW: Millis = Date.UTC(2030, 0, 1)
 /** More timers than this at one instant are taken for an endless loop. */
 const TASKS_AT_ONCE = 1_000
 
-export function createTestRoom(definition: UntypedRoomOptions, options: TestRoomOptions<object>): TestRoom<object, object, object> {
+export function createTestRoom(
+  definition: UntypedRoomOptions,
+  options: TestRoomOptions<object>,
+): TestRoom<object, object, object> {
   checkOptions(definition)
   const room = new LocalRoom(definition, options)
   return {
@@ -28,7 +31,9 @@ export function createTestRoom(definition: UntypedRoomOptions, options: TestRoom
     },
     as(id) {
       checkId(id)
-      return Object.fromEntries(Object.keys(definition.commands).map((name) => [name, (...given: unknown[]) => room.run(id, name, given)]))
+      return Object.fromEntries(
+        Object.keys(definition.commands).map((name) => [name, (...given: unknown[]) => room.run(id, name, given)]),
+      )
     },
     now: () => room.now,
     advance(ms) {
@@ -60,8 +65,14 @@ class LocalRoom {
     const { version = 1, start, commands, upgrade, timers, onPeople } = definition
     const stored = upgradeFrom ?? { version, state: state ?? start }
     checkMillis(now, '`now`')
-    if (upgradeFrom !== undefined && !(Number.isInteger(stored.version) && stored.version >= 1 && stored.version < version))
-      throw new Error(`\`upgradeFrom.version\` must be a whole number from 1 that is below the definition's version, ${version}.`)
+    if (
+      upgradeFrom !== undefined &&
+      !(Number.isInteger(stored.version) && stored.version >= 1 && stored.version < version)
+    ) {
+      throw new Error(
+        `\`upgradeFrom.version\` must be a whole number from 1 that is below the definition's version, ${version}.`,
+      )
+    }
     const people: Rules['people'] = () =>
       [...this.presences].map(([id, { all }]) => ({ ...all, id })).map((person) => ({ key: personKey(person), person }))
     this.now = now
@@ -97,7 +108,9 @@ class LocalRoom {
     let atOnce = 0
     for (let at = this.#nextTaskAt(); at <= end; at = this.#nextTaskAt()) {
       if (at > this.now) [this.now, atOnce] = [at, 0]
-      if (++atOnce > TASKS_AT_ONCE) throw new Error(`Timers fired ${TASKS_AT_ONCE} times at once. Is a timer set to the past each time?`)
+      if (++atOnce > TASKS_AT_ONCE) {
+        throw new Error(`Timers fired ${TASKS_AT_ONCE} times at once. Is a timer set to the past each time?`)
+      }
       this.#submit(dueCommand(this.#rules.version))
     }
     this.now = end
@@ -127,12 +140,13 @@ class LocalRoom {
 }
 
 /**
- * Rethrowing the original would let a test rely on its class, which a real room drops. The frames of `error` are appended, because the
- * original's stack is cut off before the test's line.
+ * Rethrowing the original would let a test rely on its class, which a real room drops. The frames of `error` are
+ * appended, because the original's stack is cut off before the test's line.
  */
 function withStackOf(thrown: unknown, error: Error): Error {
-  if (isBranch(thrown) && typeof thrown['stack'] === 'string')
+  if (isBranch(thrown) && typeof thrown['stack'] === 'string') {
     error.stack = [thrown['stack'], ...(error.stack?.match(/^ +at .*/gm) ?? [])].join('\n')
+  }
   return error
 }
 

@@ -11,20 +11,23 @@ export interface TestRoomOptions<State> {
 }
 
 /**
- * After each call, `onPeople` and the timers that are due have run. If one of them throws, that call throws its error, although a real
- * room would only log it.
+ * After each call, `onPeople` and the timers that are due have run. If one of them throws, that call throws its error,
+ * although a real room would only log it.
  */
 export interface TestRoom<State, Commands, Me> {
   /** The agreed state. Deeply frozen; unchanged parts keep their object identity. */
   readonly state: Frozen<State>
   /**
-   * The commands, submitted by the person with this id, who need not have joined. Each returns the result, or throws the error with which
-   * `room.do` would reject.
+   * The commands, submitted by the person with this id, who need not have joined. Each returns the result, or throws
+   * the error with which `room.do` would reject.
    */
   as(id: string): TestCommands<Commands>
   /** The room's clock, in ms since 1970. Only `advance` moves it. */
   now(): number
-  /** Moves the clock forward. Timers fire in order, each with its own time as `now`. Throws if `ms` is negative or not finite. */
+  /**
+   * Moves the clock forward. Timers fire in order, each with its own time as `now`. Throws if `ms` is negative or not
+   * finite.
+   */
   advance(ms: number): void
   /** Connects a person, or changes what they show. `me` is merged into the definition's `me`. */
   join(id: string, me?: Partial<Me>): void

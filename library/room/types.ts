@@ -5,19 +5,25 @@ import type { SignalingHere } from '../../server/signaling/virtual-peers.ts'
 export interface CommandContext {
   /** The id of the person who submitted the command, as in `people`. Empty for a timer and for `onPeople`. */
   readonly by: string
-  /** The room's time, in ms since 1970, which `room.now()` also returns. It never decreases, even across leader changes. */
+  /**
+   * The room's time, in ms since 1970, which `room.now()` also returns. It never decreases, even across leader changes.
+   */
   readonly now: number
 }
 
 /**
- * Mutates `state` like an ordinary object and returns the caller's result. If it throws, nothing changes and the caller's promise rejects
- * with its message. It runs in the leader's tab, so it must be synchronous and must not depend on its own page. It also runs in its
- * caller's tab, perhaps several times, so it must have no other effect. Returning a new state changes nothing.
+ * Mutates `state` like an ordinary object and returns the caller's result. If it throws, nothing changes and the
+ * caller's promise rejects with its message. It runs in the leader's tab, so it must be synchronous and must not depend
+ * on its own page. It also runs in its caller's tab, perhaps several times, so it must have no other effect. Returning
+ * a new state changes nothing.
  */
 // oxlint-disable-next-line typescript/no-explicit-any -- each command says which argument it takes
 export type Command<State> = (state: State, argument: any, context: CommandContext) => unknown
 
-/** Returns when a command is due, in ms since 1970 on the room's clock, or null if it is not. It must depend only on `state`. */
+/**
+ * Returns when a command is due, in ms since 1970 on the room's clock, or null if it is not. It must depend only on
+ * `state`.
+ */
 export type Timer<State> = {
   // As a method, it also accepts a function whose parameter has the mutable type, as commands have.
   timer(state: Frozen<State>): number | null | undefined
@@ -33,19 +39,20 @@ export interface RoomDefinition<
   /** The state of a new room, as plain JSON data. Ignored for an existing room, except until its state has arrived. */
   readonly start: PlainState<State>
   /**
-   * The functions that can change the state, by name. Call them through `room.do`. One can call another as `this.name(state, ...)`,
-   * whose argument and result TypeScript sees as `any`.
+   * The functions that can change the state, by name. Call them through `room.do`. One can call another as
+   * `this.name(state, ...)`, whose argument and result TypeScript sees as `any`.
    */
   readonly commands: CheckedCommands<State, Commands, Names>
   /**
-   * Timers, by the name of the command that each one runs. When the returned time has come, the leader runs that command without an
-   * argument, once for each time, even if the leader changes. If the command throws, the error goes to the leader's console.
+   * Timers, by the name of the command that each one runs. When the returned time has come, the leader runs that
+   * command without an argument, once for each time, even if the leader changes. If the command throws, the error goes
+   * to the leader's console.
    */
   readonly timers?: { readonly [Name in keyof NoInfer<Commands>]?: Timer<State> }
   /**
-   * Mutates `state` like a command. The leader runs it with everybody who is connected, in order of arrival: when somebody joins,
-   * five seconds after somebody has left (so a reload does not count), and a second after the `name` that somebody shows has changed.
-   * It can call a command as `this.name(state, ...)`.
+   * Mutates `state` like a command. The leader runs it with everybody who is connected, in order of arrival: when
+   * somebody joins, five seconds after somebody has left (so a reload does not count), and a second after the `name`
+   * that somebody shows has changed. It can call a command as `this.name(state, ...)`.
    */
   readonly onPeople?: (
     this: [Names] extends [never] ? unknown : CommandsByName<State, NoInfer<Names>>,
@@ -53,11 +60,14 @@ export interface RoomDefinition<
     people: readonly ConnectedPerson<Me>[],
     context: CommandContext,
   ) => void
-  /** This user's presence, which others see in `people`: name, colour, cursor. At most 1 KB as JSON, and not part of the state. */
+  /**
+   * This user's presence, which others see in `people`: name, colour, cursor. At most 1 KB as JSON, and not part of the
+   * state.
+   */
   readonly me?: Me
   /**
-   * A positive integer, 1 by default. Raise it when the commands or the shape of the state change. Tabs with an older version get
-   * `waiting.for === 'reload'`.
+   * A positive integer, 1 by default. Raise it when the commands or the shape of the state change. Tabs with an older
+   * version get `waiting.for === 'reload'`.
    */
   readonly version?: number
   /** Migrates, in place, a state of the older version `from`. Runs when a tab of this version first leads. */
@@ -71,13 +81,13 @@ export interface RoomOptions<
   Names extends PropertyKey = never,
 > extends RoomDefinition<State, Commands, Me, Names> {
   /**
-   * Called when a command of this page ran again, after `goOn` or a restored backup, and its outcome differs from the one that its caller
-   * received. TypeScript infers its parameter only if it is written after `commands`.
+   * Called when a command of this page ran again, after `goOn` or a restored backup, and its outcome differs from the
+   * one that its caller received. TypeScript infers its parameter only if it is written after `commands`.
    */
   readonly onChangedAnswer?: (change: ChangedAnswer<NoInfer<Commands>>) => void
   /**
-   * Called when this member merges a side of the room, after `goOn` or a restored backup, and some of that side's changes cannot be kept.
-   * Several members may report the same loss.
+   * Called when this member merges a side of the room, after `goOn` or a restored backup, and some of that side's
+   * changes cannot be kept. Several members may report the same loss.
    */
   readonly onLostChanges?: (lost: {
     /** How many commands were too old to run again. */
@@ -86,31 +96,37 @@ export interface RoomOptions<
     readonly tasks: number
   }) => void
   /**
-   * Receives what other tabs pass to `room.send`, from when `openRoom` resolves until `leave`. `value` is frozen, and `from` is the
-   * sender's id, as in `people`. You may give `value` a type, but nothing checks it. Errors go to the console.
+   * Receives what other tabs pass to `room.send`, from when `openRoom` resolves until `leave`. `value` is frozen, and
+   * `from` is the sender's id, as in `people`. You may give `value` a type, but nothing checks it. Errors go to the
+   * console.
    */
   onMessage?(this: void, value: unknown, from: string): unknown
-  /** Opens the room as a separate person with separate storage, so that one browser can hold several players. Any non-empty name. */
+  /**
+   * Opens the room as a separate person with separate storage, so that one browser can hold several players. Any
+   * non-empty name.
+   */
   readonly as?: string
   /**
-   * A room's share link, its secret, or a hash route such as `#/board/<secret>`. Without a secret, as in '', '/play' or '#/board/', a room
-   * is created. If omitted, the fragment of the page's URL names the room. Node requires an absolute URL, and without a secret opens the
-   * room in `folder` if there is one. A malformed link is rejected with `code: 'link'`.
+   * A room's share link, its secret, or a hash route such as `#/board/<secret>`. Without a secret, as in '', '/play' or
+   * '#/board/', a room is created. If omitted, the fragment of the page's URL names the room. Node requires an absolute
+   * URL, and without a secret opens the room in `folder` if there is one. A malformed link is rejected with
+   * `code: 'link'`.
    */
   readonly link?: string
   /**
-   * The URL of the signaling server. Defaults to `/flotilla/` on the origin that served the library. In Node, it can also be the result of
-   * `attachSignaling` in the same process.
+   * The URL of the signaling server. Defaults to `/flotilla/` on the origin that served the library. In Node, it can
+   * also be the result of `attachSignaling` in the same process.
    */
   readonly server?: string | SignalingHere
   /**
-   * In Node: the directory in which this member stores the room. Without it, the member stores nothing, and votes only if it creates the
-   * room.
+   * In Node: the directory in which this member stores the room. Without it, the member stores nothing, and votes only
+   * if it creates the room.
    */
   readonly folder?: string
   /**
-   * In a browser: this tab leads and keeps the room going however many phones sleep, as a party game's big screen should. In return, the
-   * room waits while this tab is gone. The tab is listed in `people` only if it shows something. In Node, use `folder`.
+   * In a browser: this tab leads and keeps the room going however many phones sleep, as a party game's big screen
+   * should. In return, the room waits while this tab is gone. The tab is listed in `people` only if it shows something.
+   * In Node, use `folder`.
    */
   readonly keeper?: boolean
 }
@@ -125,7 +141,9 @@ export type Person<Me> = ConnectedPerson<Me> & { readonly isMe: boolean }
 export type ChangedAnswer<Commands> = {
   readonly [Name in keyof Commands]: {
     readonly command: Name
-    readonly argument: Commands[Name] extends (state: never, argument: infer Argument, context: never) => unknown ? Argument : never
+    readonly argument: Commands[Name] extends (state: never, argument: infer Argument, context: never) => unknown
+      ? Argument
+      : never
     readonly before: PromiseSettledResult<AnswerOf<Commands[Name]>>
     readonly after: PromiseSettledResult<AnswerOf<Commands[Name]>>
   }
@@ -136,13 +154,16 @@ type AnswerOf<Run> = Run extends (...given: never) => infer Answer ? Answer : ne
 /** What the room needs before commands can be agreed. A missing leader or majority is reported after one second. */
 export type Waiting =
   /**
-   * There is no majority until some of these people return, or a member calls `goOn`. A leader that has lost the only other voter
-   * continues by itself after ten seconds.
+   * There is no majority until some of these people return, or a member calls `goOn`. A leader that has lost the only
+   * other voter continues by itself after ten seconds.
    */
   | { readonly for: 'people'; readonly people: readonly { readonly id: string; readonly name?: string }[] }
   /** No connected member has this room's state. */
   | { readonly for: 'anybody' }
-  /** This member has not yet caught up with what was agreed when it opened the room, so `state` is `start` or may be old. */
+  /**
+   * This member has not yet caught up with what was agreed when it opened the room, so `state` is `start` or may be
+   * old.
+   */
   | { readonly for: 'state' }
   /** A newer version of the app is in use, or this member has stopped and must be opened again. */
   | { readonly for: 'reload' }
@@ -153,8 +174,9 @@ export interface Room<State, Commands, Me> {
   /** The agreed state, stored by a majority. Deeply frozen; unchanged parts keep their object identity. */
   readonly state: Frozen<State>
   /**
-   * `state` with this member's pending commands applied, as if no other command came first. They run locally for this, so random numbers
-   * differ from the agreed ones. With more than 32 pending commands, it may show other members' changes late.
+   * `state` with this member's pending commands applied, as if no other command came first. They run locally for this,
+   * so random numbers differ from the agreed ones. With more than 32 pending commands, it may show other members'
+   * changes late.
    */
   readonly optimistic: Frozen<State>
   /** The connected people, this user first. */
@@ -164,31 +186,36 @@ export interface Room<State, Commands, Me> {
   /** Why commands cannot be agreed now. Null in normal operation. */
   readonly waiting: Waiting | null
   /**
-   * False while the signaling server does not answer, so that no other browser can be found. True while first connecting, and during an
-   * interruption of up to two seconds.
+   * False while the signaling server does not answer, so that no other browser can be found. True while first
+   * connecting, and during an interruption of up to two seconds.
    */
   readonly online: boolean
   /**
-   * One function per command. Each takes one argument, ignores any others, and resolves with the command's result once it is agreed.
-   * Rejects if the command throws or is unknown, if its argument is not plain data or too large, or after `leave`.
+   * One function per command. Each takes one argument, ignores any others, and resolves with the command's result once
+   * it is agreed. Rejects if the command throws or is unknown, if its argument is not plain data or too large, or after
+   * `leave`.
    */
   readonly do: Doing<Commands>
   /**
-   * Merges fields into this user's presence, which is sent at most ten times a second. Throws if they are not plain data or the presence
-   * exceeds 1 KB.
+   * Merges fields into this user's presence, which is sent at most ten times a second. Throws if they are not plain
+   * data or the presence exceeds 1 KB.
    */
   show(me: Partial<Me>): void
   /**
-   * Sends a value to the `onMessage` of every other connected tab. It is never stored, and may be lost or overtaken. Throws if it is not
-   * plain data or exceeds 4 KiB as JSON, above 512 messages or 64 KiB a second, and after `leave`.
+   * Sends a value to the `onMessage` of every other connected tab. It is never stored, and may be lost or overtaken.
+   * Throws if it is not plain data or exceeds 4 KiB as JSON, above 512 messages or 64 KiB a second, and after `leave`.
    */
   send(this: void, value: unknown): void
   /**
-   * Forces a new cluster without the people in `waiting`. Both clusters may then agree on commands. When they reconnect, one side's
-   * commands are run again after the other's, and may have a different result than their callers received.
+   * Forces a new cluster without the people in `waiting`. Both clusters may then agree on commands. When they
+   * reconnect, one side's commands are run again after the other's, and may have a different result than their callers
+   * received.
    */
   goOn(): Promise<void>
-  /** Calls `listener` at once and after each change, with a frozen snapshot of the room. Returns a function that unsubscribes. */
+  /**
+   * Calls `listener` at once and after each change, with a frozen snapshot of the room. Returns a function that
+   * unsubscribes.
+   */
   subscribe(this: void, listener: (room: Room<State, Commands, Me>) => void): () => void
   /**
    * The snapshot that listeners receive, which is the same object until something changes. In React:
@@ -197,13 +224,15 @@ export interface Room<State, Commands, Me> {
   getSnapshot(this: void): Room<State, Commands, Me>
   /** The room's clock, in ms since 1970: an estimate of the `now` that a command would get. Use it for countdowns. */
   now(this: void): number
-  /** The share link. It has the address of the option `link`, or else the page's current address, including the query. */
+  /**
+   * The share link. It has the address of the option `link`, or else the page's current address, including the query.
+   */
   readonly link: string
   /** The 22 characters of the link that name this room and give full access to it. */
   readonly secret: string
   /**
-   * Leaves the room. Resolves once the other members can continue without this one. Commands that are still pending then reject, although
-   * they may take effect.
+   * Leaves the room. Resolves once the other members can continue without this one. Commands that are still pending
+   * then reject, although they may take effect.
    */
   leave(): Promise<void>
 }
@@ -231,10 +260,19 @@ export type Frozen<T> = T extends string | number | boolean
 
 type FrozenFields<T> = { readonly [Key in keyof T]: Frozen<T[Key]> }
 
-/** `T` with a message in place of each part that is not JSON data. Array elements are mapped lazily, so that `T` may be recursive. */
+/**
+ * `T` with a message in place of each part that is not JSON data. Array elements are mapped lazily, so that `T` may be
+ * recursive.
+ */
 type PlainData<T> = T extends string | number | boolean | null | undefined
   ? T
-  : T extends Date | ReadonlySet<unknown> | ReadonlyMap<unknown, unknown> | ((...given: never) => unknown) | bigint | symbol
+  : T extends
+        | Date
+        | ReadonlySet<unknown>
+        | ReadonlyMap<unknown, unknown>
+        | ((...given: never) => unknown)
+        | bigint
+        | symbol
     ? TypeMessage<'The state holds only null, booleans, numbers, strings, arrays and plain objects'>
     : T extends readonly (infer Element)[]
       ? readonly PlainData<Element>[]
@@ -246,8 +284,8 @@ type PlainData<T> = T extends string | number | boolean | null | undefined
 type TypeMessage<Text extends string> = { readonly [Key in Text]: never }
 
 /**
- * `Problem` if `T` is known not to extend `Expected`, otherwise `unknown`. A plain conditional type would also refuse a generic `T`. An
- * undecided index is replaced by its constraint, which leaves out a branch of type `any`.
+ * `Problem` if `T` is known not to extend `Expected`, otherwise `unknown`. A plain conditional type would also refuse a
+ * generic `T`. An undecided index is replaced by its constraint, which leaves out a branch of type `any`.
  */
 // oxlint-disable-next-line typescript/no-explicit-any -- see above
 type Check<T, Expected, Problem> = { ok: unknown; [failed: number]: Problem }[[T] extends [Expected] ? 'ok' : any]
@@ -267,11 +305,19 @@ type CheckedCommands<State, Commands, Names extends PropertyKey> = Commands &
   CallableByThis<State, Names> &
   Check<AsyncNames<Commands>, never, Record<AsyncNames<Commands>, TypeMessage<'A command must be synchronous'>>>
 
-/** Only the names are inferred: `ThisType<Commands>` would make TypeScript settle `Commands` before it has seen them all. */
-type CallableByThis<State, Names extends PropertyKey> = { readonly [Name in Names]?: unknown } & ThisType<CommandsByName<State, Names>>
+/**
+ * Only the names are inferred: `ThisType<Commands>` would make TypeScript settle `Commands` before it has seen them
+ * all.
+ */
+type CallableByThis<State, Names extends PropertyKey> = { readonly [Name in Names]?: unknown } & ThisType<
+  CommandsByName<State, Names>
+>
 
-// oxlint-disable-next-line typescript/no-explicit-any -- the other command's types are not known yet
-type CommandsByName<State, Names extends PropertyKey> = Record<Names, (state: State, argument?: any, context?: CommandContext) => any>
+type CommandsByName<State, Names extends PropertyKey> = Record<
+  Names,
+  // oxlint-disable-next-line typescript/no-explicit-any -- the other command's types are not known yet
+  (state: State, argument?: any, context?: CommandContext) => any
+>
 
 export type DefineRoom = <
   State extends object,
@@ -283,8 +329,9 @@ export type DefineRoom = <
 ) => RoomDefinition<State, Commands, Me>
 
 /**
- * Returns `definition` unchanged. It lets TypeScript infer the state, the context and each command's result in a file of its own. Pass
- * the result to `openRoom` or `testRoom`. A `me` in it gives the type of the presence, and its default.
+ * Returns `definition` unchanged. It lets TypeScript infer the state, the context and each command's result in a file
+ * of its own. Pass the result to `openRoom` or `testRoom`. A `me` in it gives the type of the presence, and its
+ * default.
  */
 export declare const defineRoom: DefineRoom
 
@@ -298,10 +345,11 @@ export type OpenRoom = <
 ) => Promise<Room<State, Commands, Me>>
 
 /**
- * Opens the room named by the page's URL fragment. If there is none, creates a room and puts its link in the address bar. In Node, pass
- * `link`. Rejects if the link or an option is invalid, or if a new room cannot be stored.
+ * Opens the room named by the page's URL fragment. If there is none, creates a room and puts its link in the address
+ * bar. In Node, pass `link`. Rejects if the link or an option is invalid, or if a new room cannot be stored.
  *
- * If a leader is connected, resolves when `state` has everything that was agreed before the call, or after 30 seconds. `waiting` is set
- * whenever it resolves without that. It then waits up to 15 seconds until `onPeople`, if given, has run with this user.
+ * If a leader is connected, resolves when `state` has everything that was agreed before the call, or after 30 seconds.
+ * `waiting` is set whenever it resolves without that. It then waits up to 15 seconds until `onPeople`, if given, has
+ * run with this user.
  */
 export declare const openRoom: OpenRoom

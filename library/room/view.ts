@@ -1,4 +1,6 @@
-/** Builds the app's view of a room. Unchanged parts keep their object identity, so the app need not render them again. */
+/**
+ * Builds the app's view of a room. Unchanged parts keep their object identity, so the app need not render them again.
+ */
 import type { Host } from '../../shared/host/host.ts'
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import type { Proposals } from '../../shared/host/proposals.ts'
@@ -62,7 +64,11 @@ export class RoomViewBuilder {
     this.#options = options
     this.#changed = changed
     const { start, clock } = options
-    this.#optimistic = new OptimisticState((commands, state) => options.client.replica.expected(commands, state), clock, changed)
+    this.#optimistic = new OptimisticState(
+      (commands, state) => options.client.replica.expected(commands, state),
+      clock,
+      changed,
+    )
     this.#view = { state: start, optimistic: start, people: [], me: {}, waiting: null, online: true }
   }
 
@@ -90,8 +96,12 @@ export class RoomViewBuilder {
   #people(own: RoomView['me']): RoomView['people'] {
     const { client, me, names } = this.#options
     const { main, routes } = client.host
-    if (main !== null) names.update(routes.peers, new Set(membersOf(configurationOf(main)).map(({ node }) => node)), nameOf)
-    return [...connectedPeople(client.host)].map(([id, presence]) => (id === me ? own : { ...parsePresence(presence), id, isMe: false }))
+    if (main !== null) {
+      names.update(routes.peers, new Set(membersOf(configurationOf(main)).map(({ node }) => node)), nameOf)
+    }
+    return [...connectedPeople(client.host)].map(([id, presence]) =>
+      id === me ? own : { ...parsePresence(presence), id, isMe: false },
+    )
   }
 
   #waiting(isCaughtUp: boolean): Waiting | null {
@@ -110,8 +120,12 @@ export class RoomViewBuilder {
       this.#blockedSince = now
       clock.wake(now + BLOCKED_TIMEOUT, this.#changed)
     }
-    if (this.#blockedSince === null || now - this.#blockedSince < BLOCKED_TIMEOUT) return isCaughtUp ? null : { for: 'state' }
-    return main === null || replica.lastApplied === 0 ? { for: 'anybody' } : { for: 'people', people: this.#absentPeople() }
+    if (this.#blockedSince === null || now - this.#blockedSince < BLOCKED_TIMEOUT) {
+      return isCaughtUp ? null : { for: 'state' }
+    }
+    return main === null || replica.lastApplied === 0
+      ? { for: 'anybody' }
+      : { for: 'people', people: this.#absentPeople() }
   }
 
   /** A leader of two voters never steps down, so knowing a leader is not enough. */

@@ -1,4 +1,7 @@
-/** The script that the plug-in adds to pages in development. It reports hot updates to `openRoom`, and logs commands and leaders. */
+/**
+ * The script that the plug-in adds to pages in development. It reports hot updates to `openRoom`, and logs commands and
+ * leaders.
+ */
 import type { DevtoolsGlobal, ArgumentDecoder } from '../room/devtools-hook.ts'
 import type { RoomClientApi } from '../room/view.ts'
 
@@ -34,11 +37,14 @@ export function installDevtools(hot: HotContext | undefined, isLogging: boolean)
     if (before === after) return []
     if (!isObject(before) || !isObject(after)) return [`${path}: ${short(before)} → ${short(after)}`]
     const [old, now] = [new Map(Object.entries(before)), new Map(Object.entries(after))]
-    return [...new Set([...old.keys(), ...now.keys()])].flatMap((key) => changesOf(old.get(key), now.get(key), `${path}.${key}`))
+    return [...new Set([...old.keys(), ...now.keys()])].flatMap((key) =>
+      changesOf(old.get(key), now.get(key), `${path}.${key}`),
+    )
   }
 
   function nameOf({ host }: RoomClientApi, me: string, id: string): string {
-    const presence = id === me ? host.options.presence?.() : host.routes.peers.find(({ hello }) => hello.person.id === id)?.hello.shows
+    const presence =
+      id === me ? host.options.presence?.() : host.routes.peers.find(({ hello }) => hello.person.id === id)?.hello.shows
     try {
       const { name } = JSON.parse(presence ?? '{}') as { readonly name?: unknown }
       if (typeof name === 'string' && name !== '') return name
@@ -51,7 +57,8 @@ export function installDevtools(hot: HotContext | undefined, isLogging: boolean)
   function leaderOf(client: RoomClientApi, me: string): string | null {
     const { main, routes } = client.host
     if (main === null) return null
-    const id = main.role.name === 'leader' ? me : main.role.name === 'follower' && routes.personOf(main.role.leader ?? '')?.id
+    const id =
+      main.role.name === 'leader' ? me : main.role.name === 'follower' && routes.personOf(main.role.leader ?? '')?.id
     return typeof id === 'string' ? nameOf(client, me, id) : null
   }
 
@@ -71,12 +78,20 @@ export function installDevtools(hot: HotContext | undefined, isLogging: boolean)
       const [isRefused, result] = applied.result
       const changes = changesOf(before, after, 'state')
       const more = changes.length > CHANGES_SHOWN ? ` and ${changes.length - CHANGES_SHOWN} more` : ''
-      const outcome = isRefused === 1 ? `threw ${short(result)}` : changes.slice(0, CHANGES_SHOWN).join(', ') + more || 'no change'
+      const outcome =
+        isRefused === 1 ? `threw ${short(result)}` : changes.slice(0, CHANGES_SHOWN).join(', ') + more || 'no change'
       const unpacked = unpack(call.argument, call.argument.length)
       const argument = unpacked.ok ? unpacked.value : null
       const what =
-        call.name === '' ? 'the room' : `${nameOf(client, me, call.by)}: ${call.name}(${argument === null ? '' : short(argument)})`
-      logOnce(call.id, `${what} | ${outcome} | leader: ${leaderOf(client, me) ?? 'unknown'}`, { argument, result, before, after })
+        call.name === ''
+          ? 'the room'
+          : `${nameOf(client, me, call.by)}: ${call.name}(${argument === null ? '' : short(argument)})`
+      logOnce(call.id, `${what} | ${outcome} | leader: ${leaderOf(client, me) ?? 'unknown'}`, {
+        argument,
+        result,
+        before,
+        after,
+      })
       return applied
     }
   }

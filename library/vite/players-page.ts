@@ -28,7 +28,10 @@ export function playersPage(players: readonly string[]): string {
 </html>`
 }
 
-/** Runs in the browser from its source text, so it must use nothing else of this module. `?page=` names another page of the app. */
+/**
+ * Runs in the browser from its source text, so it must use nothing else of this module. `?page=` names another page of
+ * the app.
+ */
 function showPlayers(names: readonly string[]): void {
   /** A secret, alone or in a hash router's route. */
   const ROOM = /[#/][\w-]{21}[AQgw](?:[/?#]|$)/
@@ -38,7 +41,11 @@ function showPlayers(names: readonly string[]): void {
   const toggles = names.map((name) => {
     // The template is part of the page above.
     const section = document.querySelector('template')!.content.firstElementChild!.cloneNode(true) as HTMLElement
-    const [button, note, frame] = [section.querySelector('button')!, section.querySelector('p')!, document.createElement('iframe')]
+    const [button, note, frame] = [
+      section.querySelector('button')!,
+      section.querySelector('p')!,
+      document.createElement('iframe'),
+    ]
     section.querySelector('h2')!.textContent = section.ariaLabel = frame.title = name
     frame.dataset['flotillaAs'] = name
     const setOpen = (isOpen: boolean): void => {
@@ -65,8 +72,9 @@ function showPlayers(names: readonly string[]): void {
     clearInterval(timer)
     const address = new URL(hash, location.href)
     // `page` is where New room starts.
-    if (pathname !== page.pathname || location.hash !== '')
+    if (pathname !== page.pathname || location.hash !== '') {
       address.searchParams.set('page', pathname + page.search + (location.hash || page.hash))
+    }
     page.pathname = pathname
     history.replaceState(null, '', address)
     toggles.forEach((setOpen) => setOpen(true))

@@ -1,6 +1,6 @@
 /**
- * Creates a self-signed certificate for https on a home network. Browsers warn about it once. It provides a secure context, without which a
- * tab cannot vote or store anything.
+ * Creates a self-signed certificate for https on a home network. Browsers warn about it once. It provides a secure
+ * context, without which a tab cannot vote or store anything.
  */
 import { X509Certificate } from 'node:crypto'
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises'
@@ -18,10 +18,14 @@ const DAY = 24 * 60 * 60 * 1_000
 const VALID_DAYS = 800
 
 /**
- * Returns the certificate stored in `folder`, creating one if it is missing or expired. It is reused when the computer's address changes,
- * because browsers warn again for each new certificate. Without a folder it is not stored.
+ * Returns the certificate stored in `folder`, creating one if it is missing or expired. It is reused when the
+ * computer's address changes, because browsers warn again for each new certificate. Without a folder it is not stored.
  */
-export async function ownCertificate(folder: string | null, names: readonly string[], now = Date.now()): Promise<Certificate> {
+export async function ownCertificate(
+  folder: string | null,
+  names: readonly string[],
+  now = Date.now(),
+): Promise<Certificate> {
   if (folder === null) {
     const generated = await generatePem(names, now)
     return { cert: generated, key: generated }

@@ -1,4 +1,7 @@
-/** Monitoring endpoints: `/healthz` (liveness), `/readyz` (whether the server accepts new tabs) and `/metrics` (Prometheus). */
+/**
+ * Monitoring endpoints: `/healthz` (liveness), `/readyz` (whether the server accepts new tabs) and `/metrics`
+ * (Prometheus).
+ */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { metricsOf, type MetricSources, type Metrics } from './metrics.ts'
 import { tabCount } from '../signaling/rooms.ts'
@@ -24,9 +27,9 @@ export class Health {
   }
 
   /**
-   * Serves the monitoring endpoints, and returns false for any other path. Problems affect the HTTP status only with `?strict`: a restart
-   * fixes none of them, and a failing probe would take signaling away from every list. Readiness also fails while Redis does not pass this
-   * server's messages, because its tabs would not meet those of the others.
+   * Serves the monitoring endpoints, and returns false for any other path. Problems affect the HTTP status only with
+   * `?strict`: a restart fixes none of them, and a failing probe would take signaling away from every list. Readiness
+   * also fails while Redis does not pass this server's messages, because its tabs would not meet those of the others.
    */
   handle(request: IncomingMessage, response: ServerResponse): boolean {
     const path = pathOf(request)
@@ -57,5 +60,7 @@ export class Health {
 }
 
 export function sendJson(response: ServerResponse, value: object, status = 200): void {
-  response.writeHead(status, { 'content-type': 'application/json', 'cache-control': 'no-store' }).end(`${JSON.stringify(value)}\n`)
+  response
+    .writeHead(status, { 'content-type': 'application/json', 'cache-control': 'no-store' })
+    .end(`${JSON.stringify(value)}\n`)
 }

@@ -1,4 +1,7 @@
-/** Helpers for the HTTP server's listeners: an https port, closing sockets at shutdown, a proxy's path prefix, and listen errors. */
+/**
+ * Helpers for the HTTP server's listeners: an https port, closing sockets at shutdown, a proxy's path prefix, and
+ * listen errors.
+ */
 import type { Server as HttpServer, IncomingMessage } from 'node:http'
 import { createServer } from 'node:https'
 import type { AddressInfo, Server as TcpServer, Socket } from 'node:net'
@@ -16,10 +19,16 @@ export interface HttpsOptions extends Certificate {
 }
 
 /** Passes all https requests to `http`. Rejects if the port is not available or the certificate is invalid. */
-export async function openHttps(http: HttpServer, { port, cert, key }: HttpsOptions, host: string | undefined): Promise<HttpsListener> {
+export async function openHttps(
+  http: HttpServer,
+  { port, cert, key }: HttpsOptions,
+  host: string | undefined,
+): Promise<HttpsListener> {
   const https = createServer({ cert, key, keepAliveTimeout: http.keepAliveTimeout })
   const closeSockets = trackSockets(https)
-  for (const event of ['request', 'upgrade', 'clientError']) https.on(event, (...args) => void http.emit(event, ...args))
+  for (const event of ['request', 'upgrade', 'clientError']) {
+    https.on(event, (...args) => void http.emit(event, ...args))
+  }
   https.on('connection', (socket) => void http.emit(HTTPS_CONNECTION, socket))
   await new Promise<void>((resolve, reject) => {
     https.once('error', reject)
@@ -41,8 +50,8 @@ export async function openHttps(http: HttpServer, { port, cert, key }: HttpsOpti
 const CLOSE_TIMEOUT_MS = 1_000
 
 /**
- * Tracks the server's sockets. The returned function waits for the server to close, and destroys the sockets if that takes too long: a
- * sleeping phone never answers the close handshake.
+ * Tracks the server's sockets. The returned function waits for the server to close, and destroys the sockets if that
+ * takes too long: a sleeping phone never answers the close handshake.
  */
 export function trackSockets(server: TcpServer): (ended: Promise<void>) => Promise<void> {
   const sockets = new Set<Socket>()
@@ -80,6 +89,8 @@ export function describeListenError(error: unknown, { setting, port, host }: Lis
   const code = error instanceof Error && 'code' in error ? error.code : null
   if (code === 'EADDRINUSE') return `another program uses port ${port}. ${setting} can name another one`
   if (code === 'EACCES') return `this user may not open port ${port}. ${setting} can name one from 1024 on`
-  if (code === 'EADDRNOTAVAIL' || code === 'ENOTFOUND' || code === 'EAI_AGAIN') return `HOST=${host} is no address of this computer`
+  if (code === 'EADDRNOTAVAIL' || code === 'ENOTFOUND' || code === 'EAI_AGAIN') {
+    return `HOST=${host} is no address of this computer`
+  }
   return error instanceof Error ? error.message : String(error)
 }

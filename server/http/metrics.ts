@@ -34,7 +34,11 @@ export function metricsOf({ rooms, service, problems, failures, ...measured }: M
       }),
     )
   }
-  const counter = (name: string, help: string, values: () => Iterable<readonly [kind: string, value: number]>): void => {
+  const counter = (
+    name: string,
+    help: string,
+    values: () => Iterable<readonly [kind: string, value: number]>,
+  ): void => {
     registry.registerMetric(
       new Counter({
         name,

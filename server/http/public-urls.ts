@@ -14,15 +14,18 @@ const VIRTUAL_HARDWARE = /^(?:0a:00:27|00:50:56|00:15:5d|02:42)/
 function networkName(): string {
   if (process.platform !== 'darwin') return hostname()
   try {
-    return execFileSync('scutil', ['--get', 'LocalHostName'], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] }).trim()
+    return execFileSync('scutil', ['--get', 'LocalHostName'], {
+      encoding: 'utf8',
+      stdio: ['ignore', 'pipe', 'ignore'],
+    }).trim()
   } catch {
     return hostname()
   }
 }
 
 /**
- * The mDNS name `<computer>.local`, which stays the same when the router assigns a new address. Null if the computer's name is not a valid
- * label.
+ * The mDNS name `<computer>.local`, which stays the same when the router assigns a new address. Null if the computer's
+ * name is not a valid label.
  */
 export function localName(computer = networkName()): string | null {
   const name = computer.split('.')[0]!.toLowerCase()
@@ -36,10 +39,15 @@ interface ListenAddress {
   readonly httpsPort: number | null
 }
 
-/** The URLs at which other devices can open the page, best first. Do not cache the result: the computer may change networks. */
+/**
+ * The URLs at which other devices can open the page, best first. Do not cache the result: the computer may change
+ * networks.
+ */
 export function publicUrls({ host, publicUrl, port, httpsPort }: ListenAddress): readonly string[] {
   if (publicUrl !== undefined) return [publicUrl]
-  return publicHosts(host).map((name) => (httpsPort === null ? `http://${name}:${port}/` : `https://${name}:${httpsPort}/`))
+  return publicHosts(host).map((name) =>
+    httpsPort === null ? `http://${name}:${port}/` : `https://${name}:${httpsPort}/`,
+  )
 }
 
 const isWildcard = (host: string | undefined): boolean => host === undefined || host === '0.0.0.0' || host === '::'
@@ -51,8 +59,8 @@ export function localUrl({ host, port }: Pick<ListenAddress, 'host' | 'port'>): 
 }
 
 /**
- * Hosts that other devices can use, the mDNS name first. If the server listens on one address, only that one. Empty if it listens on
- * loopback only.
+ * Hosts that other devices can use, the mDNS name first. If the server listens on one address, only that one. Empty if
+ * it listens on loopback only.
  */
 function publicHosts(host: string | undefined): readonly string[] {
   if (host === undefined || isWildcard(host)) {
@@ -74,8 +82,8 @@ function interfaces(): Interfaces {
 }
 
 /**
- * The IPv4 addresses that other devices may reach, the most likely first. Virtual MACs only lower the rank, because inside a virtual
- * machine every MAC is virtual.
+ * The IPv4 addresses that other devices may reach, the most likely first. Virtual MACs only lower the rank, because
+ * inside a virtual machine every MAC is virtual.
  */
 export function reachable(networks: Interfaces): readonly string[] {
   const found = Object.entries(networks)
@@ -87,28 +95,33 @@ export function reachable(networks: Interfaces): readonly string[] {
 }
 
 /**
- * True if the request comes from a page that was opened on this computer under one of its own names. False for requests through a local
- * proxy, and for other sites whose name points here (DNS rebinding).
+ * True if the request comes from a page that was opened on this computer under one of its own names. False for requests
+ * through a local proxy, and for other sites whose name points here (DNS rebinding).
  */
 export function isLocalRequest({ socket, headers }: IncomingMessage): boolean {
   const { localPort, remoteAddress = '' } = socket
   const own = Object.values(interfaces()).flatMap((networks = []) => networks.map(({ address }) => address))
   const address = remoteAddress.replace(/^::ffff:/, '')
   if (!isLoopback(address) && !own.includes(address)) return false
-  const [, name, port = 'encrypted' in socket ? '443' : '80'] = /^(\[[\da-f:]+\]|[^:]+)(?::(\d+))?$/i.exec(headers.host ?? '') ?? []
+  const [, name, port = 'encrypted' in socket ? '443' : '80'] =
+    /^(\[[\da-f:]+\]|[^:]+)(?::(\d+))?$/i.exec(headers.host ?? '') ?? []
   if (name === undefined || Number(port) !== localPort) return false
   const host = name.toLowerCase()
-  return !isProxied(headers) && (host === 'localhost' || isLoopback(host) || host === localName() || own.map(inUrl).includes(host))
+  return (
+    !isProxied(headers) &&
+    (host === 'localhost' || isLoopback(host) || host === localName() || own.map(inUrl).includes(host))
+  )
 }
 
 /**
- * Many proxies add a forwarding header. The others are recognised by the hop-by-hop `Connection` header: every browser sends `keep-alive`,
- * and proxies replace it with their own value (RFC 9110, 7.6.1).
+ * Many proxies add a forwarding header. The others are recognised by the hop-by-hop `Connection` header: every browser
+ * sends `keep-alive`, and proxies replace it with their own value (RFC 9110, 7.6.1).
  */
 function isProxied(headers: IncomingMessage['headers']): boolean {
   const names = Object.keys(headers)
   return (
-    headers.connection?.toLowerCase() !== 'keep-alive' || names.some((name) => /^(?:x-forwarded-.*|x-real-ip|forwarded|via)$/.test(name))
+    headers.connection?.toLowerCase() !== 'keep-alive' ||
+    names.some((name) => /^(?:x-forwarded-.*|x-real-ip|forwarded|via)$/.test(name))
   )
 }
 

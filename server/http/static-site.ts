@@ -1,6 +1,7 @@
 /**
- * Serves the built page. All files under `dist` are read once at startup, so a running server stays consistent while a build replaces them,
- * and no spelling of a path can reach another file. (`sirv` opens a file on each request, and crashes the server if it is gone.)
+ * Serves the built page. All files under `dist` are read once at startup, so a running server stays consistent while a
+ * build replaces them, and no spelling of a path can reach another file. (`sirv` opens a file on each request, and
+ * crashes the server if it is gone.)
  */
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
@@ -58,7 +59,9 @@ const ROOM = '/room.js'
 /** Source maps are served uncompressed: only debuggers load them, and compressing one would slow down every start. */
 const MAP = '.map'
 const CORS_HEADERS = { 'access-control-allow-origin': '*' }
-/** After a move to another domain, the service worker at the old address follows the redirect and looks for this header. */
+/**
+ * After a move to another domain, the service worker at the old address follows the redirect and looks for this header.
+ */
 const PAGE_HEADERS = { ...CORS_HEADERS, 'access-control-expose-headers': 'flotilla' }
 const WORKER = '/service-worker.js'
 /** Lets the service worker follow that redirect. The page's own policy does not change. */
@@ -79,14 +82,16 @@ const HASHED = /^\/assets\/.*-[A-Za-z0-9_-]{8,}\.[a-z0-9]+$/
 
 /** The http and https origins of the URLs among `sources`. `ws` and `wss` URLs count as http and https. */
 export function originsOf(sources: readonly string[]): readonly string[] {
-  return sources.flatMap((word) => (URL.canParse(word) && /^(?:https?|wss?):$/.test(new URL(word).protocol) ? [httpOrigin(word)] : []))
+  return sources.flatMap((word) =>
+    URL.canParse(word) && /^(?:https?|wss?):$/.test(new URL(word).protocol) ? [httpOrigin(word)] : [],
+  )
 }
 
 const httpOrigin = (url: string): string => new URL(url).origin.replace(/^ws/, 'http')
 
 /**
- * A policy that allows only this server. `connectTo` adds another signaling server's origin, for both http and WebSockets, because allowing
- * one does not allow the other.
+ * A policy that allows only this server. `connectTo` adds another signaling server's origin, for both http and
+ * WebSockets, because allowing one does not allow the other.
  */
 export function contentSecurityPolicy(connectTo: readonly string[] = []): string {
   const origins = originsOf(connectTo)
@@ -122,7 +127,9 @@ export function readSite(dist: string, policy: string, settings: PageSettings): 
       const asset = assets.get(pathOf(request))
       const headers = securityHeaders(policy + (asset?.scripts ?? assets.get('/')?.scripts ?? ''))
       for (const [name, value] of Object.entries(headers)) response.setHeader(name, value)
-      if (request.method !== 'GET' && request.method !== 'HEAD') return end(response, 405, 'This address can only be read.\n')
+      if (request.method !== 'GET' && request.method !== 'HEAD') {
+        return end(response, 405, 'This address can only be read.\n')
+      }
       if (asset !== undefined) return serveAsset(request, response, asset)
       if (assets.size === 0) return end(response, 503, 'The page is not built yet: npm run build\n')
       return end(response, 404, 'Nothing here.\n')
@@ -131,8 +138,8 @@ export function readSite(dist: string, policy: string, settings: PageSettings): 
 }
 
 /**
- * CSP directives that allow the page's inline scripts by hash, and no other inline scripts. Pages that use rooms also need `blob:` for the
- * library's Worker.
+ * CSP directives that allow the page's inline scripts by hash, and no other inline scripts. Pages that use rooms also
+ * need `blob:` for the library's Worker.
  */
 function inlineScriptPolicy(page: string): string {
   // The HTML parser turns CRLF and CR into LF, and browsers hash the parsed text.
@@ -143,7 +150,12 @@ function inlineScriptPolicy(page: string): string {
 }
 
 function securityHeaders(policy: string): Readonly<Record<string, string>> {
-  return { flotilla: 'page', 'content-security-policy': policy, 'x-content-type-options': 'nosniff', 'referrer-policy': 'no-referrer' }
+  return {
+    flotilla: 'page',
+    'content-security-policy': policy,
+    'x-content-type-options': 'nosniff',
+    'referrer-policy': 'no-referrer',
+  }
 }
 
 function readAssets(dist: string, settings: PageSettings): ReadonlyMap<string, Asset> {
@@ -216,7 +228,10 @@ function serveAsset(request: IncomingMessage, response: ServerResponse, asset: A
   response.end(request.method === 'HEAD' ? undefined : body)
 }
 
-/** Whether If-None-Match matches the ETag. A compressing proxy marks the tag as weak, which does not matter here (RFC 9110, 13.1.2). */
+/**
+ * Whether If-None-Match matches the ETag. A compressing proxy marks the tag as weak, which does not matter here (RFC
+ * 9110, 13.1.2).
+ */
 function matchesEtag({ headers }: IncomingMessage, etag: string): boolean {
   const tags = (headers['if-none-match'] ?? '').split(',').map((tag) => tag.trim().replace(/^W\//, ''))
   return tags.includes(etag) || tags.includes('*')
@@ -225,12 +240,15 @@ function matchesEtag({ headers }: IncomingMessage, etag: string): boolean {
 /** The encodings in Accept-Encoding, except those with `q=0`. */
 function acceptedEncodings({ headers }: IncomingMessage): readonly string[] {
   const offers = (headers['accept-encoding'] ?? '').split(',')
-  return offers.flatMap((offer) => (/;\s*q=0(?:\.0*)?\s*$/.test(offer) ? [] : [offer.split(';', 1)[0]!.trim().toLowerCase()]))
+  return offers.flatMap((offer) =>
+    /;\s*q=0(?:\.0*)?\s*$/.test(offer) ? [] : [offer.split(';', 1)[0]!.trim().toLowerCase()],
+  )
 }
 
 /**
- * The redirect target for a share link whose `#` was percent-encoded, or null for any other URL. Browsers send the secret in such a URL, so
- * the response is not cached and the server writes the secret nowhere. `folder` ends in a slash.
+ * The redirect target for a share link whose `#` was percent-encoded, or null for any other URL. Browsers send the
+ * secret in such a URL, so the response is not cached and the server writes the secret nowhere. `folder` ends in a
+ * slash.
  */
 export function encodedHashRedirect(url: string, folder: string): string | null {
   const hash = /%(?:25)*23/.exec(url)
@@ -243,7 +261,10 @@ export function encodedHashRedirect(url: string, folder: string): string | null 
   return `${`${before}/` === folder ? folder : './'}#${secret}`
 }
 
-/** The request's path. Null bytes, `..` and percent signs need no checks, because paths are only looked up among the preloaded files. */
+/**
+ * The request's path. Null bytes, `..` and percent signs need no checks, because paths are only looked up among the
+ * preloaded files.
+ */
 export function pathOf(request: IncomingMessage): string {
   return (request.url ?? '/').split(/[?#]/, 1)[0]!
 }

@@ -19,8 +19,9 @@ const TRAILER_BYTES = trailerOf('').length + 64
 const CHUNK_LENGTH = 1024 * 1024
 
 /**
- * Writes a backup, even while another process uses the folder. An earlier backup at `file` is replaced only after the new one was read
- * back. Returns descriptions of the correctable damage in the folder, and rejects if any damage is uncorrectable.
+ * Writes a backup, even while another process uses the folder. An earlier backup at `file` is replaced only after the
+ * new one was read back. Returns descriptions of the correctable damage in the folder, and rejects if any damage is
+ * uncorrectable.
  */
 export function writeBackup(folder: string, file: string): Promise<readonly string[]> {
   return readFolder(folder, async (snapshot) => {
@@ -36,9 +37,12 @@ export function writeBackup(folder: string, file: string): Promise<readonly stri
       await writeFile(handle, encode(snapshot.records(), written))
       await handle.sync()
       await handle.close()
-      if (snapshot.hasLoss) throw new Error(`it is damaged (${snapshot.damage.join('; ')}). \`flotilla repair\` saves what can be read`)
-      if (!(await readBackup(draft, (records) => written.matches(records))))
+      if (snapshot.hasLoss) {
+        throw new Error(`it is damaged (${snapshot.damage.join('; ')}). \`flotilla repair\` saves what can be read`)
+      }
+      if (!(await readBackup(draft, (records) => written.matches(records)))) {
         throw new Error('the disk returns other records than were written')
+      }
       await rename(draft, file)
       await syncFolder(dirname(file))
       return snapshot.damage
@@ -50,16 +54,25 @@ export function writeBackup(folder: string, file: string): Promise<readonly stri
   })
 }
 
-/** Returns the folder to which the previous files were moved, or null if there were none. A bad backup changes nothing. */
+/**
+ * Returns the folder to which the previous files were moved, or null if there were none. A bad backup changes nothing.
+ */
 export function restoreBackup(folder: string, file: string): Promise<string | null> {
-  return readBackup(file, (records) => asFolderOwner(folder, (path) => replaceDatabase(path, records, 'before-restore')))
+  return readBackup(file, (records) =>
+    asFolderOwner(folder, (path) => replaceDatabase(path, records, 'before-restore')),
+  )
 }
 
 async function checkTarget(folder: string, file: string): Promise<void> {
   const isInside = join(await realpath(dirname(file)), sep).startsWith(join(await realpath(folder), sep))
   if (isInside) throw new Error(`${file} is inside that folder`)
   const existing = await stat(file).catch((error: unknown) => (isMissing(error) ? null : Promise.reject(error)))
-  if (existing === null || (existing.isFile() && (existing.size === 0 || (await textAt(file, 0, MAGIC.length)) === MAGIC))) return
+  if (
+    existing === null ||
+    (existing.isFile() && (existing.size === 0 || (await textAt(file, 0, MAGIC.length)) === MAGIC))
+  ) {
+    return
+  }
   throw new Error(`${file} exists and is not a backup, so it is not overwritten`)
 }
 
@@ -77,18 +90,26 @@ async function* encode(records: AsyncIterable<StoredRecord>, digest: RecordDiges
   yield chunk + trailerOf(hash.update(chunk).digest('hex'))
 }
 
-/** Verifies the whole file and opens it before it calls `use`, which may therefore switch to a user who cannot read it. */
+/**
+ * Verifies the whole file and opens it before it calls `use`, which may therefore switch to a user who cannot read it.
+ */
 async function readBackup<T>(file: string, use: (records: AsyncIterable<StoredRecord>) => Promise<T>): Promise<T> {
-  const stats = await stat(file).catch((error: unknown) => Promise.reject(isMissing(error) ? new Error(`${file} does not exist`) : error))
+  const stats = await stat(file).catch((error: unknown) =>
+    Promise.reject(isMissing(error) ? new Error(`${file} does not exist`) : error),
+  )
   if (!stats.isFile()) throw new Error(`${file} is not a file`)
   const header = await textAt(file, 0, HEADER.length)
   if (!HEADER.startsWith(header)) {
     const isNewer = /^flotilla-backup [2-9]\n/.test(header)
-    throw new Error(`${file} ${isNewer ? 'was written by a newer Flotilla' : 'is not a backup of Flotilla, or its beginning is damaged'}`)
+    throw new Error(
+      `${file} ${isNewer ? 'was written by a newer Flotilla' : 'is not a backup of Flotilla, or its beginning is damaged'}`,
+    )
   }
   const end = stats.size - TRAILER_BYTES
   const trailer = end < HEADER.length ? '' : await textAt(file, end, TRAILER_BYTES)
-  if (!/^sha256 [\da-f]{64}\n$/.test(trailer)) throw new Error(`${file} is truncated or damaged: it does not end with its checksum`)
+  if (!/^sha256 [\da-f]{64}\n$/.test(trailer)) {
+    throw new Error(`${file} is truncated or damaged: it does not end with its checksum`)
+  }
   const hash = createHash('sha256')
   for await (const chunk of createReadStream(file, { end: end - 1 })) hash.update(chunk as Buffer)
   if (trailer !== trailerOf(hash.digest('hex'))) throw new Error(`${file} is damaged: its checksum does not match`)

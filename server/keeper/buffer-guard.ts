@@ -1,4 +1,6 @@
-/** Monitors the process's ArrayBuffer memory, as a last-resort limit on the data that members can make a keeper hold. */
+/**
+ * Monitors the process's ArrayBuffer memory, as a last-resort limit on the data that members can make a keeper hold.
+ */
 import type { Millis } from '../../shared/host/ports.ts'
 import { MEGABYTE } from '../signaling/limits.ts'
 

@@ -41,23 +41,33 @@ async function showLists(folder: string): Promise<void> {
     print(row(id, time, String(entries), `${Math.ceil(bytes / 1024)} KB`, isDamaged ? 'damaged' : 'ok'))
   }
   print(`${countOf(lists)} in ${folder}.`)
-  if (damage.length > 0) throw new Error(`it is damaged (${damage.join('; ')}). The server's next start or \`flotilla repair\` rebuilds it`)
+  if (damage.length > 0) {
+    throw new Error(`it is damaged (${damage.join('; ')}). The server's next start or \`flotilla repair\` rebuilds it`)
+  }
 }
 
 async function deleteList(folder: string, idOrLink: string): Promise<void> {
   const read = readLink(idOrLink, { host: '' })
   const { lists } = await inventoryOf(folder)
-  const id = lists.find((list) => list.id === idOrLink || (isLink(read) && list.id === keysOf(read.link.secret).room))?.id
+  const id = lists.find(
+    (list) => list.id === idOrLink || (isLink(read) && list.id === keysOf(read.link.secret).room),
+  )?.id
   if (id === undefined) throw new Error('it has no list with this id or link. `flotilla lists` shows the ids')
-  await asFolderOwner(folder, async (path) => ((await isInUse(path)) ? deleteOnline(path, id) : deleteOffline(path, id)))
+  await asFolderOwner(folder, async (path) =>
+    (await isInUse(path)) ? deleteOnline(path, id) : deleteOffline(path, id),
+  )
   // Read as the caller: a server that runs as root writes files which the folder's owner cannot read.
-  if ((await inventoryOf(folder)).lists.some((list) => list.id === id)) throw new Error('the server could not delete it. Its log says why')
+  if ((await inventoryOf(folder)).lists.some((list) => list.id === id)) {
+    throw new Error('the server could not delete it. Its log says why')
+  }
   print(`Deleted the list ${id} from ${folder}. Browsers and backups keep their copies.`)
 }
 
 async function deleteOnline(folder: string, id: string): Promise<void> {
   const isTaken = await requestDeletion(folder, id, REQUEST_TIMEOUT_MS)
-  if (!isTaken) throw new Error('a process that takes no requests is using it, such as an app or `flotilla keep`. Stop that first')
+  if (!isTaken) {
+    throw new Error('a process that takes no requests is using it, such as an app or `flotilla keep`. Stop that first')
+  }
 }
 
 async function deleteOffline(folder: string, id: string): Promise<void> {
@@ -75,24 +85,34 @@ async function deleteOffline(folder: string, id: string): Promise<void> {
 
 async function backUp(folder: string, file: string): Promise<void> {
   // By default a signal skips the `exit` listener that removes the partial file.
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => process.exit(128 + constants.signals[signal]))
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
+    process.on(signal, () => process.exit(128 + constants.signals[signal]))
+  }
   const { lists } = await inventoryOf(folder)
   for (const damage of await writeBackup(folder, file)) warn(`${damage}. The backup has the corrected records.`)
-  for (const { id } of lists.filter(({ isDamaged }) => isDamaged)) warn(`The list ${id} is damaged, and is so in the backup.`)
+  for (const { id } of lists.filter(({ isDamaged }) => isDamaged)) {
+    warn(`The list ${id} is damaged, and is so in the backup.`)
+  }
   print(`Backed up ${countOf(lists)} from ${folder} to ${file}, and verified it. Whoever has this file can open them.`)
 }
 
 async function restore(folder: string, file: string): Promise<void> {
   const previous = await restoreBackup(folder, file)
   print(`Restored ${countOf((await inventoryOf(folder)).lists)} from ${file} to ${folder}, and verified them.`)
-  if (previous !== null) print(`The previous contents are in ${previous}. Remove that folder when you no longer need it.`)
+  if (previous !== null) {
+    print(`The previous contents are in ${previous}. Remove that folder when you no longer need it.`)
+  }
   // A running server that has never kept a list holds no lock on its folder, so the restore could not detect it.
   else print('Start the server now, or restart it if it is running.')
 }
 
 async function repair(folder: string): Promise<void> {
-  if ((await inspectFolder(folder)).database === 'none') throw new Error('nothing was ever kept there. --keep can name another folder')
-  print(`${(await asFolderOwner(folder, (path) => repairFolder(path, 'all'))) ?? `The files in ${folder} are not damaged`}.`)
+  if ((await inspectFolder(folder)).database === 'none') {
+    throw new Error('nothing was ever kept there. --keep can name another folder')
+  }
+  print(
+    `${(await asFolderOwner(folder, (path) => repairFolder(path, 'all'))) ?? `The files in ${folder} are not damaged`}.`,
+  )
 }
 
 const countOf = ({ length }: readonly InventoryEntry[]): string => (length === 1 ? '1 list' : `${length} lists`)
@@ -111,7 +131,9 @@ async function main([name = '', argument = '']: readonly string[]): Promise<numb
     await command.run(folder, argument)
     return 0
   } catch (error) {
-    warn(`${command.failure} ${folder}: ${reasonOf(error)}.${error instanceof FolderInUse ? ' Stop it first. Nothing was changed.' : ''}`)
+    warn(
+      `${command.failure} ${folder}: ${reasonOf(error)}.${error instanceof FolderInUse ? ' Stop it first. Nothing was changed.' : ''}`,
+    )
     return 1
   }
 }

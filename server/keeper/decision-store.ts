@@ -1,4 +1,7 @@
-/** Persists each list's latest Keep or Stop decision in the keeper's folder (K11). A record contains the room id, never the secret. */
+/**
+ * Persists each list's latest Keep or Stop decision in the keeper's folder (K11). A record contains the room id, never
+ * the secret.
+ */
 import type { Millis } from '../../shared/host/ports.ts'
 import type { KeepDecision } from '../../shared/keeper/decision.ts'
 import { isDecisionNumber } from '../../shared/signaling.ts'
@@ -6,8 +9,8 @@ import { STOP_TTL } from '../signaling/virtual-peers.ts'
 import type { KeeperStorage, KeyChange } from './storage.ts'
 
 /**
- * The state of a stopped list's data on this server. `pending`: it may still be in the folder. `erased`: it is gone. `none`: this server
- * never had the list, and only forwards the Stop.
+ * The state of a stopped list's data on this server. `pending`: it may still be in the folder. `erased`: it is gone.
+ * `none`: this server never had the list, and only forwards the Stop.
  */
 type DataState = 'pending' | 'erased' | 'none'
 
@@ -55,7 +58,9 @@ export class DecisionStore {
   /** Stores a decision. It takes effect only once it is durable. */
   async put(room: string, { on, at }: KeepDecision, remains?: DataState): Promise<void> {
     const decision: StoredDecision = { on, at, storedAt: Date.now(), ...(remains === undefined ? {} : { remains }) }
-    await this.#storage.write([{ type: 'put', key: PREFIX + room, value: new TextEncoder().encode(JSON.stringify(decision)) }])
+    await this.#storage.write([
+      { type: 'put', key: PREFIX + room, value: new TextEncoder().encode(JSON.stringify(decision)) },
+    ])
     this.#decisions.set(room, decision)
   }
 
@@ -66,13 +71,15 @@ export class DecisionStore {
   }
 
   /**
-   * The Stop records to evict because they are too old or too many. Those for lists that this server never had go first, because any client
-   * can invent them. A Stop whose deletion is pending is never evicted.
+   * The Stop records to evict because they are too old or too many. Those for lists that this server never had go
+   * first, because any client can invent them. A Stop whose deletion is pending is never evicted.
    */
   surplus(): readonly (readonly [room: string, stop: StoredDecision])[] {
     const stops = [...this.#decisions]
       .filter(([, { on, remains }]) => !on && remains !== 'pending')
-      .toSorted(([, a], [, b]) => Number(b.remains === 'erased') - Number(a.remains === 'erased') || b.storedAt - a.storedAt)
+      .toSorted(
+        ([, a], [, b]) => Number(b.remains === 'erased') - Number(a.remains === 'erased') || b.storedAt - a.storedAt,
+      )
     return stops.filter(([, { storedAt }], place) => place >= this.#stopsMax || Date.now() - storedAt >= STOP_TTL)
   }
 }
@@ -82,7 +89,9 @@ function parse(value: Uint8Array): StoredDecision | null {
     const { on, at, storedAt, remains } = JSON.parse(new TextDecoder().decode(value)) as Record<string, unknown>
     if (!isDecisionNumber(at) || typeof storedAt !== 'number') return null
     if (on === true) return { on, at, storedAt }
-    return on === false && (remains === 'pending' || remains === 'erased' || remains === 'none') ? { on, at, storedAt, remains } : null
+    return on === false && (remains === 'pending' || remains === 'erased' || remains === 'none')
+      ? { on, at, storedAt, remains }
+      : null
   } catch {
     return null
   }

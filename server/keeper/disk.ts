@@ -1,5 +1,14 @@
 /** The Disk adapter of a keeper. The journals of all nodes are in its one database, as `journal/<node>/<number>`. */
-import type { Disk, Journal, JournalRecord, JournalStart, NodeId, OpenError, Result, SaveError } from '../../shared/host/ports.ts'
+import type {
+  Disk,
+  Journal,
+  JournalRecord,
+  JournalStart,
+  NodeId,
+  OpenError,
+  Result,
+  SaveError,
+} from '../../shared/host/ports.ts'
 import { saveErrorOf, type KeyChange, type KeeperStorage } from './storage.ts'
 
 const DIGITS = 12
@@ -32,7 +41,10 @@ export class KeeperDisk implements Disk {
     })
   }
 
-  open<E>(node: NodeId, begin: (records: readonly JournalRecord[]) => Result<JournalStart, E>): Promise<OpenedJournal<E>> {
+  open<E>(
+    node: NodeId,
+    begin: (records: readonly JournalRecord[]) => Result<JournalStart, E>,
+  ): Promise<OpenedJournal<E>> {
     return this.#serialized<OpenedJournal<E>>(node, async () => {
       const stored = await this.#storage.under(journalOf(node))
       if (stored.length === 0) return { ok: false, error: { type: 'missing' } }
@@ -43,7 +55,10 @@ export class KeeperDisk implements Disk {
       const first = records.at(-1)!.number + 1
       const old = replace ? records.map(({ number }): KeyChange => ({ type: 'del', key: keyOf(node, number) })) : []
       await this.#storage.write([...old, ...put(node, first, added)])
-      return { ok: true, value: { journal: new KeeperJournal(this.#storage, node, first), last: first + added.length - 1 } }
+      return {
+        ok: true,
+        value: { journal: new KeeperJournal(this.#storage, node, first), last: first + added.length - 1 },
+      }
     })
   }
 
@@ -54,7 +69,9 @@ export class KeeperDisk implements Disk {
     })
   }
 
-  /** Runs `run` in the node's queue. Database errors become results; exceptions from the caller's callback are rethrown. */
+  /**
+   * Runs `run` in the node's queue. Database errors become results; exceptions from the caller's callback are rethrown.
+   */
   #serialized<R>(node: NodeId, run: () => Promise<R>): Promise<R | Failed> {
     const failed = (error: unknown): Failed => {
       if (error instanceof CallbackError) throw error.cause
@@ -106,13 +123,18 @@ class KeeperJournal implements Journal {
     this.#isOpen = false
   }
 
-  async #add(first: number, given: readonly Uint8Array[], outdated: readonly number[]): Promise<Result<null, SaveError>> {
+  async #add(
+    first: number,
+    given: readonly Uint8Array[],
+    outdated: readonly number[],
+  ): Promise<Result<null, SaveError>> {
     if (!this.#isOpen) return { ok: false, error: { type: 'aborted', why: 'the journal is closed' } }
     const records = given.map((record) => record.slice()) // Copied, because the caller may change its buffer afterwards.
     return this.#storage.serialized(this.#node, async () => {
       try {
         const stored = await Promise.all(records.map((_, k) => this.#storage.get(keyOf(this.#node, first + k))))
-        const isStored = this.#lastWriteFailed && stored.every((one, k) => one !== undefined && isSame(one, records[k]!))
+        const isStored =
+          this.#lastWriteFailed && stored.every((one, k) => one !== undefined && isSame(one, records[k]!))
         if (!isStored && stored.some((one) => one !== undefined)) return COLLISION
         const isGone = (await this.#storage.keysUnder(journalOf(this.#node), 1)).length === 0
         if (isGone) return { ok: false, error: { type: 'aborted', why: 'the journal is gone' } }

@@ -1,4 +1,7 @@
-/** Manages the files in a keeper's folder: tells the database's files from foreign ones, sets permissions, and replaces the database. */
+/**
+ * Manages the files in a keeper's folder: tells the database's files from foreign ones, sets permissions, and replaces
+ * the database.
+ */
 import { chmod, mkdir, mkdtemp, open, readdir, realpath, rename, rm } from 'node:fs/promises'
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path'
 import { createDatabase, FolderInUse, isInUse } from './leveldb/database.ts'
@@ -9,13 +12,15 @@ const LEVELDB_NAMES = /^(?:CURRENT|LOCK|LOG|LOG\.old|MANIFEST-\d+|\d+\.(?:log|ld
 /** The files that a failed database creation leaves behind. */
 const UNFINISHED = /^(?:LOCK|LOG|LOG\.old|MANIFEST-000001|000001\.dbtmp)$/
 /**
- * Files to ignore: those that systems add to any folder, the server's certificate, `flotilla delete` requests, and folders that were moved
- * aside.
+ * Files to ignore: those that systems add to any folder, the server's certificate, `flotilla delete` requests, and
+ * folders that were moved aside.
  */
 const IGNORED =
   /^(?:lost\+found|\.DS_Store|\._.*|Thumbs\.db|desktop\.ini|\.gitkeep|\.gitignore|\.keep|\.nfs\w+|https\.pem|delet(?:e|ing)-[\w-]{16,}|(?:damaged|before-restore)-\d{8}T.*)$/
 const STAGING = 'flotilla-staging-'
-/** LevelDB numbers its files sequentially, so a number this far ahead, as in 20261224.log, belongs to a foreign file. */
+/**
+ * LevelDB numbers its files sequentially, so a number this far ahead, as in 20261224.log, belongs to a foreign file.
+ */
 const NUMBERS_AHEAD = 1_000_000
 
 export interface FolderContents {
@@ -26,12 +31,14 @@ export interface FolderContents {
 }
 
 /**
- * Classifies the folder's files without writing. Rejects if a database would be created among foreign files, or if LevelDB would delete
- * one.
+ * Classifies the folder's files without writing. Rejects if a database would be created among foreign files, or if
+ * LevelDB would delete one.
  */
 export async function inspectFolder(folder: string): Promise<FolderContents> {
   const names = (await namesIn(folder)).filter((name) => !IGNORED.test(name))
-  const firstLog = Math.min(...names.filter((name) => /^\d{6,}\.log$/.test(name)).map((name) => Number.parseInt(name, 10)))
+  const firstLog = Math.min(
+    ...names.filter((name) => /^\d{6,}\.log$/.test(name)).map((name) => Number.parseInt(name, 10)),
+  )
   const hasTraces = names.some((name) => /^(?:CURRENT|MANIFEST-\d+|\d+\.ldb)$/.test(name))
   const isOwn = (name: string): boolean => {
     if (!LEVELDB_NAMES.test(name)) return name.startsWith(STAGING)
@@ -39,20 +46,32 @@ export async function inspectFolder(folder: string): Promise<FolderContents> {
     return digits === undefined || (hasTraces && digits.length >= 6 && Number(digits) < firstLog + NUMBERS_AHEAD)
   }
   const [own, foreign] = [names.filter(isOwn), names.filter((name) => !isOwn(name))]
-  const database = own.includes('CURRENT') ? 'present' : own.every((name) => UNFINISHED.test(name)) ? 'none' : 'incomplete'
+  const database = own.includes('CURRENT')
+    ? 'present'
+    : own.every((name) => UNFINISHED.test(name))
+      ? 'none'
+      : 'incomplete'
   // Earlier releases created their database beside other files, and such a folder must still open.
   const refused = database === 'none' ? foreign : foreign.filter((name) => LEVELDB_NAMES.test(name))
-  if (refused.length > 0)
-    throw new Error(`it has files that are not Flotilla's (${listFirstFew(refused)}). Move them, or name an empty folder`)
+  if (refused.length > 0) {
+    throw new Error(
+      `it has files that are not Flotilla's (${listFirstFew(refused)}). Move them, or name an empty folder`,
+    )
+  }
   return { database, own, foreign }
 }
 
-/** Creates the folder if it is missing, and denies other users access. Returns null, or the reason why the folder stays accessible. */
+/**
+ * Creates the folder if it is missing, and denies other users access. Returns null, or the reason why the folder stays
+ * accessible.
+ */
 export async function makePrivate(folder: string, { own, foreign }: FolderContents): Promise<string | null> {
   await mkdir(folder, { recursive: true, mode: 0o700 })
   if (foreign.length === 0) return chmod(folder, 0o700).then(() => null, String)
   // Other programs may depend on this folder's mode.
-  await Promise.allSettled(own.filter((name) => LEVELDB_NAMES.test(name)).map((name) => chmod(join(folder, name), 0o600)))
+  await Promise.allSettled(
+    own.filter((name) => LEVELDB_NAMES.test(name)).map((name) => chmod(join(folder, name), 0o600)),
+  )
   return `the folder keeps its mode, because it has files that are not Flotilla's (${listFirstFew(foreign)})`
 }
 
@@ -62,8 +81,9 @@ export async function removeStaging(folder: string, { own }: FolderContents): Pr
 }
 
 /**
- * Replaces the database with one that holds `records`. Returns the folder to which the previous files were moved, or null if there were
- * none. CURRENT is removed first and added last, so a mix of old and new files is never opened after an interruption.
+ * Replaces the database with one that holds `records`. Returns the folder to which the previous files were moved, or
+ * null if there were none. CURRENT is removed first and added last, so a mix of old and new files is never opened after
+ * an interruption.
  */
 export async function replaceDatabase(
   folder: string,
@@ -112,8 +132,9 @@ async function setAside(folder: string, reason: string): Promise<string> {
     await rm(aside, { recursive: true })
     throw new FolderInUse()
   }
-  for (const name of await readdir(folder))
+  for (const name of await readdir(folder)) {
     if (LEVELDB_NAMES.test(name) && name !== 'LOCK') await rename(join(folder, name), join(aside, name))
+  }
   await syncFolder(aside)
   return resolve(aside)
 }
@@ -138,4 +159,5 @@ export function namesIn(folder: string): Promise<readonly string[]> {
   return readdir(folder).catch((error: unknown) => (isMissing(error) ? [] : Promise.reject(error)))
 }
 
-const listFirstFew = (names: readonly string[]): string => names.slice(0, 3).join(', ') + (names.length > 3 ? ', …' : '')
+const listFirstFew = (names: readonly string[]): string =>
+  names.slice(0, 3).join(', ') + (names.length > 3 ? ', …' : '')

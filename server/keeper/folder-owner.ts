@@ -11,15 +11,17 @@ interface Owner {
 }
 
 /**
- * If the process is root, runs `change` as the folder's owner, so that new files are theirs even if the process is killed. `change` must use
- * the path that it is given. The user and the working directory change for the whole process, so never call this in a server.
+ * If the process is root, runs `change` as the folder's owner, so that new files are theirs even if the process is
+ * killed. `change` must use the path that it is given. The user and the working directory change for the whole process,
+ * so never call this in a server.
  */
 export async function asFolderOwner<T>(folder: string, change: (path: string) => Promise<T>): Promise<T> {
   const owner = await serviceUserOf(folder)
   if (owner === null) return change(folder)
   // A server that root once started here has left files of its own.
   await giveDatabaseTo(owner, folder)
-  // The owner may have no access to this program's files, or to the folder's ancestors, such as systemd's /var/lib/private.
+  // The owner may have no access to this program's files, or to the folder's ancestors, such as systemd's
+  // /var/lib/private.
   loadLevelDb()
   const base = nearestExisting(folder)
   const path = relative(base, folder) || '.'
@@ -37,8 +39,8 @@ export async function asFolderOwner<T>(folder: string, change: (path: string) =>
 }
 
 /**
- * Gives root's `draft` of a backup to the owner of `folder` if the `target` file or its directory is theirs, so that their next backup can
- * replace it. No other user gets it, because that would disclose the lists.
+ * Gives root's `draft` of a backup to the owner of `folder` if the `target` file or its directory is theirs, so that
+ * their next backup can replace it. No other user gets it, because that would disclose the lists.
  */
 export async function giveBackupToOwner(folder: string, draft: FileHandle, target: string): Promise<void> {
   const owner = await serviceUserOf(folder)
@@ -48,7 +50,10 @@ export async function giveBackupToOwner(folder: string, draft: FileHandle, targe
   if (places.some((place) => place?.uid === owner.uid)) await draft.chown(owner.uid, owner.gid).catch(() => {})
 }
 
-/** The owner of the folder, or of its nearest ancestor if it is missing. Null if that is root, or if the process is not root. */
+/**
+ * The owner of the folder, or of its nearest ancestor if it is missing. Null if that is root, or if the process is not
+ * root.
+ */
 async function serviceUserOf(folder: string): Promise<Owner | null> {
   if (process.geteuid?.() !== 0) return null
   const { uid, gid, mode } = await stat(nearestExisting(folder))

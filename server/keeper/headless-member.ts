@@ -1,5 +1,6 @@
 /**
- * A cluster member on a server. It runs the same supervisor as a tab, but has no page, and its peer links go through the signaling server.
+ * A cluster member on a server. It runs the same supervisor as a tab, but has no page, and its peer links go through
+ * the signaling server.
  */
 import { openHeadlessMesh } from '../../shared/adapters/headless-mesh.ts'
 import type { Mesh } from '../../shared/mesh/mesh.ts'
@@ -15,7 +16,9 @@ import type { OpenPorts } from './ports.ts'
 export { HAND_OVER_WITHIN, type ReasonToClose } from '../../shared/keeper/headless-member.ts'
 
 interface ServerMemberOptions
-  extends Pick<Opening<Mesh>, 'secret' | 'replication' | 'settings' | 'presence' | 'app'>, Pick<HeadlessPorts, 'onFailure'> {
+  extends
+    Pick<Opening<Mesh>, 'secret' | 'replication' | 'settings' | 'presence' | 'app'>,
+    Pick<HeadlessPorts, 'onFailure'> {
   readonly opening: OpenPorts
   readonly signalingFor: (request: JoinRequest) => OpenSignaling
   /** See `MeshOptions.isInServer`. */
@@ -39,7 +42,9 @@ export class ServerMember<L extends HeadlessClient & RunningMember> extends Head
     return this.#mesh.keepStatus
   }
 
-  /** Opens the member. `begin` creates its client, and must call `changed` whenever the client's state may have changed. */
+  /**
+   * Opens the member. `begin` creates its client, and must call `changed` whenever the client's state may have changed.
+   */
   static async open<L extends HeadlessClient & RunningMember>(
     { opening, signalingFor, isInServer, keeps, onFailure, ...rest }: ServerMemberOptions,
     begin: (options: SupervisorOptions, changed: () => void, mesh: Mesh) => Promise<L>,

@@ -1,4 +1,7 @@
-/** Lists the contents of a keeper's folder. It reads the files directly, so it works while another process uses the folder. */
+/**
+ * Lists the contents of a keeper's folder. It reads the files directly, so it works while another process uses the
+ * folder.
+ */
 import { decodeRecord } from '../../shared/wire/journal-record.ts'
 import { inspectFolder } from './folder-files.ts'
 import { withSnapshot, type DatabaseSnapshot } from './leveldb/snapshot.ts'
@@ -41,14 +44,25 @@ export function inventoryOf(folder: string): Promise<Inventory> {
       if (table === VERSION_KEY) checkVersion(value)
       else if (table === 'list') since.set(first, readListRecord(first, value)?.visitedAt ?? null)
       else if (table === 'node') {
-        nodes.set(first, [...(nodes.get(first) ?? []), { node: second, entries: readNodeRecord(first, second, value)?.lastIndex ?? 0 }])
+        nodes.set(first, [
+          ...(nodes.get(first) ?? []),
+          { node: second, entries: readNodeRecord(first, second, value)?.lastIndex ?? 0 },
+        ])
       } else if (table === 'journal') {
         const { bytes = 0, isDamaged = false } = journals.get(first) ?? {}
-        journals.set(first, { bytes: bytes + value.length, isDamaged: isDamaged || !decodeRecord(Number(second), value).ok })
+        journals.set(first, {
+          bytes: bytes + value.length,
+          isDamaged: isDamaged || !decodeRecord(Number(second), value).ok,
+        })
       }
     }
     const lists = [...since].map(([id, at]): InventoryEntry => {
-      const own = (nodes.get(id) ?? []).map(({ node, entries }) => ({ entries, bytes: 0, isDamaged: false, ...journals.get(node) }))
+      const own = (nodes.get(id) ?? []).map(({ node, entries }) => ({
+        entries,
+        bytes: 0,
+        isDamaged: false,
+        ...journals.get(node),
+      }))
       return {
         id,
         since: at,

@@ -1,6 +1,7 @@
 /**
- * Keeps lists on the server for users who never have them open at the same time (K10). Persists each Keep and Stop decision before acting
- * on it (K11), and opens a list while tabs are in its room. A closed list costs only its secret in memory.
+ * Keeps lists on the server for users who never have them open at the same time (K10). Persists each Keep and Stop
+ * decision before acting on it (K11), and opens a list while tabs are in its room. A closed list costs only its secret
+ * in memory.
  */
 import type { Millis } from '../../shared/host/ports.ts'
 import { decideOn, FINAL_STOP, isNewer, newest, type KeepDecision } from '../../shared/keeper/decision.ts'
@@ -31,7 +32,9 @@ export interface KeeperLimits extends OpenListLimits {
   readonly lists: number
   /** The maximum number of new lists per hour from one IP address. */
   readonly newAnHour: number
-  /** The folder size at which new lists are refused. Existing lists may still grow, within the limits for open lists. */
+  /**
+   * The folder size at which new lists are refused. Existing lists may still grow, within the limits for open lists.
+   */
   readonly bytes: number
   /** The maximum number of stored Stop decisions. */
   readonly stops: number
@@ -114,7 +117,8 @@ export class Keeper implements ListKeeper {
   }
 
   /**
-   * With `isNew`, the folder does not exist yet and nothing is written. Rejects if the folder is unreadable or another process is using it.
+   * With `isNew`, the folder does not exist yet and nothing is written. Rejects if the folder is unreadable or another
+   * process is using it.
    */
   static async open(options: KeeperOptions, isNew: boolean): Promise<Keeper> {
     const keeper = new Keeper(options, isNew)
@@ -175,7 +179,9 @@ export class Keeper implements ListKeeper {
     const { secret, replaces } = request
     if (!isSecretOf(room, secret)) return 'malformed'
     // The old list goes first, because the new one may need its place.
-    if (replaces !== undefined && replaces !== secret && isSecret(replaces)) await this.#stopReplaced(keysOf(replaces).room, address)
+    if (replaces !== undefined && replaces !== secret && isSecret(replaces)) {
+      await this.#stopReplaced(keysOf(replaces).room, address)
+    }
     const refusal = await this.#requests.run(room, () => this.#decide(room, request, secret, address))
     if (this.#decisions.all.size > this.size + this.#options.limits.stops) await this.#dropSurplusStops()
     return refusal
@@ -227,10 +233,13 @@ export class Keeper implements ListKeeper {
         continue
       }
       // A server version that stores no decisions started keeping this list, perhaps after a Stop that is still stored.
-      if (decision?.on !== true) this.#decisions.assumeKept(room, Math.max(Math.floor(visitedAt), (decision?.at ?? 0) + 1))
+      if (decision?.on !== true) {
+        this.#decisions.assumeKept(room, Math.max(Math.floor(visitedAt), (decision?.at ?? 0) + 1))
+      }
       this.#secrets.set(room, secret)
       this.#awaited.set(room, visitedAt)
-      // The folder may come from a backup that is older than the replacement, and nobody may ever open the old link again.
+      // The folder may come from a backup that is older than the replacement, and nobody may ever open the old link
+      // again.
       this.#unwatchMarkers.push(this.#options.markers?.watch(markerId(secret), () => void this.#stopReplaced(room)))
     }
     await this.#markerArchive?.load()
@@ -238,7 +247,12 @@ export class Keeper implements ListKeeper {
   }
 
   /** Turns a Keep or Stop request into a decision, applies it, and publishes it to the other servers. */
-  async #decide(room: string, request: Omit<KeepRequest, 'secret'>, secret: EditSecret | null, address: string | null): Outcome {
+  async #decide(
+    room: string,
+    request: Omit<KeepRequest, 'secret'>,
+    secret: EditSecret | null,
+    address: string | null,
+  ): Outcome {
     const known = newest((await this.#others?.newest(room)) ?? null, this.#decisions.get(room))
     const isFinal = request.isFinal === true || known?.at === FINAL_STOP
     if (isFinal && request.on) return 'not-stored'
@@ -255,7 +269,9 @@ export class Keeper implements ListKeeper {
       // Store the Stop anyway: another server may keep the list while Redis is unreachable.
       if (address !== null && !(await this.#unknownStops.take(address))) return 'too-fast'
     }
-    if (request.repeats !== undefined && this.keeps(room)) this.#options.log('forgotten', { why: 'a browser has repeated an earlier Stop' })
+    if (request.repeats !== undefined && this.keeps(room)) {
+      this.#options.log('forgotten', { why: 'a browser has repeated an earlier Stop' })
+    }
     return this.#stop(room, decision, publish)
   }
 
@@ -271,7 +287,15 @@ export class Keeper implements ListKeeper {
       try {
         await this.#decisions.put(room, decision)
         await this.#registry.setPersonName(this.#options.name)
-        await this.#registry.putList({ room, secret, name: '', visitedAt: Date.now(), items: 0, pending: 0, agreedAt: null })
+        await this.#registry.putList({
+          room,
+          secret,
+          name: '',
+          visitedAt: Date.now(),
+          items: 0,
+          pending: 0,
+          agreedAt: null,
+        })
       } catch (error) {
         this.#secrets.delete(room)
         throw error
@@ -280,29 +304,40 @@ export class Keeper implements ListKeeper {
     if (failure !== null) return failure
     this.#markerArchive?.open()
     this.#awaited.set(room, Date.now())
-    if ((await this.#openLists.open(room, address)) === null && (await this.#forgetIfAwaited(room, 'it could not be opened')))
+    if (
+      (await this.#openLists.open(room, address)) === null &&
+      (await this.#forgetIfAwaited(room, 'it could not be opened'))
+    ) {
       return 'not-stored'
+    }
     return null
   }
 
   /**
-   * Reserves a slot for a list. If none is free, evicts the oldest list whose data never arrived, because any client can invent such lists.
+   * Reserves a slot for a list. If none is free, evicts the oldest list whose data never arrived, because any client
+   * can invent such lists.
    */
   async #reserve(room: string, secret: EditSecret, address: string | null): Outcome {
     const { limits } = this.#options
     this.#isNew = false
-    if ((await this.#storage.size().catch(() => 0)) >= limits.bytes || !this.#openLists.hasSlot(address)) return 'too-many-lists'
+    if ((await this.#storage.size().catch(() => 0)) >= limits.bytes || !this.#openLists.hasSlot(address)) {
+      return 'too-many-lists'
+    }
     const unused = this.size < limits.lists ? undefined : await this.#oldestUnused()
     if (unused === null) return 'too-many-lists'
     if (address !== null && !(await this.#newLists.take(address))) return 'too-many-new-lists'
-    if (unused !== undefined) await this.#requests.run(unused, () => this.#forgetIfAwaited(unused, 'another list needed its place'))
+    if (unused !== undefined) {
+      await this.#requests.run(unused, () => this.#forgetIfAwaited(unused, 'another list needed its place'))
+    }
     if (this.size >= limits.lists) return 'too-many-lists'
     this.#secrets.set(room, secret)
     return null
   }
 
   async #oldestUnused(): Promise<string | null> {
-    for (const room of this.#awaited.keys()) if (!this.#openLists.isReceiving(room) && !(await this.#hasArrived(room))) return room
+    for (const room of this.#awaited.keys()) {
+      if (!this.#openLists.isReceiving(room) && !(await this.#hasArrived(room))) return room
+    }
     return null
   }
 
@@ -343,24 +378,33 @@ export class Keeper implements ListKeeper {
     await this.#registry.forgetList(room)
   }
 
-  /** Whether any data of the list may be stored. Also true if its record is damaged and its secret therefore unknown. */
+  /**
+   * Whether any data of the list may be stored. Also true if its record is damaged and its secret therefore unknown.
+   */
   async #hasStoredData(room: string): Promise<boolean> {
     const decision = this.#decisions.get(room)
     if (decision !== null) return decision.on || decision.remains === 'pending'
     return !this.#isNew && this.#registry.hasRecords(room).catch(() => true)
   }
 
-  /** Finishes failed or interrupted Stops and replacements, and forgets lists whose data never arrived. Never rejects. */
+  /**
+   * Finishes failed or interrupted Stops and replacements, and forgets lists whose data never arrived. Never rejects.
+   */
   async #sweep(): Promise<void> {
-    for (const room of this.#secrets.keys())
-      if (splitRecords(await this.#registry.nodes(room).catch(() => [])).link.replacedBy !== null) await this.#stopReplaced(room)
-    for (const [room, { remains }] of this.#decisions.all)
+    for (const room of this.#secrets.keys()) {
+      if (splitRecords(await this.#registry.nodes(room).catch(() => [])).link.replacedBy !== null) {
+        await this.#stopReplaced(room)
+      }
+    }
+    for (const [room, { remains }] of this.#decisions.all) {
       if (remains === 'pending') await this.#requests.run(room, () => this.#finishStop(room))
-    for (const room of this.#awaited.keys())
+    }
+    for (const room of this.#awaited.keys()) {
       await this.#requests.run(room, async () => {
         const isOverdue = Date.now() - (this.#awaited.get(room) ?? Infinity) >= this.#options.limits.arrivesWithin
         if (isOverdue) await this.#forgetIfAwaited(room, 'nobody has brought it')
       })
+    }
     await this.#dropSurplusStops()
     if (!this.#needsPurge) return
     this.#needsPurge = false
@@ -368,13 +412,18 @@ export class Keeper implements ListKeeper {
   }
 
   async #dropSurplusStops(): Promise<void> {
-    for (const [room, stop] of this.#decisions.surplus())
+    for (const [room, stop] of this.#decisions.surplus()) {
       await this.#requests.run(room, async () => {
-        if (this.#decisions.get(room) === stop) await this.#tryChange('not-forgotten', null, () => this.#decisions.remove(room))
+        if (this.#decisions.get(room) === stop) {
+          await this.#tryChange('not-forgotten', null, () => this.#decisions.remove(room))
+        }
       })
+    }
   }
 
-  /** Forgets a list for which only the secret is stored. This is not a Stop, because other servers may have the list. */
+  /**
+   * Forgets a list for which only the secret is stored. This is not a Stop, because other servers may have the list.
+   */
   async #forgetIfAwaited(room: string, why: string): Promise<boolean> {
     const secret = this.#secrets.get(room)
     if (secret === undefined || (await this.#hasArrived(room))) return false
@@ -397,7 +446,9 @@ export class Keeper implements ListKeeper {
     return true
   }
 
-  /** False only if every journal of the list is missing or provably empty. The registry's hints may be seconds behind. */
+  /**
+   * False only if every journal of the list is missing or provably empty. The registry's hints may be seconds behind.
+   */
   async #hasArrived(room: string): Promise<boolean> {
     if (!this.#awaited.has(room)) return true
     const stored = await this.#registry.nodes(room).catch(() => null)
@@ -406,7 +457,8 @@ export class Keeper implements ListKeeper {
     let isEmpty = hasOnlyNodes
     for (const record of nodes) {
       if (!isEmpty) break
-      const read = record.lastIndex === 0 && stateOf(record) === 'usable' ? await readJournal(this.#disk, record.node) : null
+      const read =
+        record.lastIndex === 0 && stateOf(record) === 'usable' ? await readJournal(this.#disk, record.node) : null
       isEmpty = read !== null && (read.ok ? lastOf(read.value).lastIndex === 0 : read.error === 'missing')
     }
     if (!isEmpty) this.#awaited.delete(room)
@@ -427,4 +479,5 @@ export class Keeper implements ListKeeper {
   }
 }
 
-const isSecretOf = (room: string, secret: string): secret is EditSecret => isSecret(secret) && keysOf(secret).room === room
+const isSecretOf = (room: string, secret: string): secret is EditSecret =>
+  isSecret(secret) && keysOf(secret).room === room

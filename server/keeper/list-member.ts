@@ -13,9 +13,9 @@ import { ServerMember, type ReasonToClose } from './headless-member.ts'
 export type ServedList = ServerMember<ListClient>
 
 /**
- * Opens the list, and repairs it if it is damaged. For `isInServer` see `MeshOptions`. `onFailure` reports why the member must be closed.
- * `beforeLoad` is called once the journals have been checked, and may throw to refuse the list. `onReplaced` is called once, when
- * the list learns that its link was replaced.
+ * Opens the list, and repairs it if it is damaged. For `isInServer` see `MeshOptions`. `onFailure` reports why the
+ * member must be closed. `beforeLoad` is called once the journals have been checked, and may throw to refuse the list.
+ * `onReplaced` is called once, when the list learns that its link was replaced.
  */
 export async function serveList(
   opening: KeeperPorts,
@@ -38,14 +38,17 @@ export async function serveList(
     if (isReplaced) onReplaced()
     else repair.update(list)
   }
-  list = await ServerMember.open({ ...common, opening, secret, signalingFor, isInServer }, (options, changed, server) => {
-    const handleChange = (): void => {
-      changed()
-      // Deferred, because the repair may force a new cluster, which must not happen during a node's step.
-      queueMicrotask(update)
-    }
-    return ListClient.open(options, handleChange, {}, { secret, server })
-  })
+  list = await ServerMember.open(
+    { ...common, opening, secret, signalingFor, isInServer },
+    (options, changed, server) => {
+      const handleChange = (): void => {
+        changed()
+        // Deferred, because the repair may force a new cluster, which must not happen during a node's step.
+        queueMicrotask(update)
+      }
+      return ListClient.open(options, handleChange, {}, { secret, server })
+    },
+  )
   queueMicrotask(update)
   return list
 }

@@ -6,10 +6,15 @@ import type { JoinRequest } from '../../shared/signaling.ts'
 import type { TakeSeat } from '../signaling/virtual-peers.ts'
 
 /**
- * `onAlone` is called if the room has no browser tab, and whenever the last one leaves. As with a socket, the `up` event is asynchronous,
- * so it arrives after the mesh has been constructed.
+ * `onAlone` is called if the room has no browser tab, and whenever the last one leaves. As with a socket, the `up`
+ * event is asynchronous, so it arrives after the mesh has been constructed.
  */
-export function localSignaling(takeSeat: TakeSeat, request: JoinRequest, clock: Clock, onAlone: () => void): OpenSignaling {
+export function localSignaling(
+  takeSeat: TakeSeat,
+  request: JoinRequest,
+  clock: Clock,
+  onAlone: () => void,
+): OpenSignaling {
   return (events) => {
     const others = new Set<string>()
     // Other keepers do not count, or two keepers would hold a list open for each other forever.
@@ -45,8 +50,9 @@ export function localSignaling(takeSeat: TakeSeat, request: JoinRequest, clock: 
 }
 
 /**
- * Delivers the server's events in a later turn, in order. Two members in one process would otherwise answer each other inside their own
- * send calls, until the stack overflows. A keeper needs no such delay, because its peers are all behind sockets.
+ * Delivers the server's events in a later turn, in order. Two members in one process would otherwise answer each other
+ * inside their own send calls, until the stack overflows. A keeper needs no such delay, because its peers are all
+ * behind sockets.
  */
 export function deferred(takeSeat: TakeSeat): TakeSeat {
   return (request, listener) => {

@@ -1,6 +1,6 @@
 /**
- * `npx flotilla keep LINK`: runs a keeper on this computer for lists on another server. It is an always-on member that reaches its peers
- * through that server.
+ * `npx flotilla keep LINK`: runs a keeper on this computer for lists on another server. It is an always-on member that
+ * reaches its peers through that server.
  */
 import { hostname } from 'node:os'
 import { systemClock } from '../../shared/adapters/clock.ts'
@@ -26,17 +26,28 @@ const links = [
   ).values(),
 ]
 const clock = systemClock()
-const problems = new Problems((event, { why } = {}) => void (why === undefined || warn(`${event} in ${folder}: ${why}.`)))
+const problems = new Problems(
+  (event, { why } = {}) => void (why === undefined || warn(`${event} in ${folder}: ${why}.`)),
+)
 const storage = new KeeperStorage(folder, problems)
 const openPorts = portsOn(storage, clock)
 
 await new KeeperRegistry(storage)
   .setPersonName(hostname())
-  .catch((error: unknown) => fail(`Lists cannot be kept in ${folder}: ${reasonOf(error)}.`, '--keep can name another folder.'))
+  .catch((error: unknown) =>
+    fail(`Lists cannot be kept in ${folder}: ${reasonOf(error)}.`, '--keep can name another folder.'),
+  )
 const lists = links.map(({ url, secret }, at) => {
   const prefix = links.length > 1 ? `Link ${at + 1}: ` : ''
   const server = new RemoteServer(url, trusted)
-  return new RemoteList({ server, secret, clock, openPorts, purge: () => storage.purge(), onState: (state) => show(state, url, prefix) })
+  return new RemoteList({
+    server,
+    secret,
+    clock,
+    openPorts,
+    purge: () => storage.purge(),
+    onState: (state) => show(state, url, prefix),
+  })
 })
 closeOnSignals(close)
 await Promise.all(lists.map((list) => list.run()))
@@ -51,9 +62,13 @@ function show(state: RemoteListState, url: string, prefix: string): void {
     case 'kept':
       return print(`${prefix}This computer keeps a list of ${url} in ${folder}, as long as this program runs.`)
     case 'waiting':
-      return print(`${prefix}Connected to ${url}. There is no copy here yet: it arrives when a device with the list has it open.`)
+      return print(
+        `${prefix}Connected to ${url}. There is no copy here yet: it arrives when a device with the list has it open.`,
+      )
     case 'replaced':
-      return print(`${prefix}The link was replaced, and the list is deleted from ${folder}. Run this program with the new link to keep it.`)
+      return print(
+        `${prefix}The link was replaced, and the list is deleted from ${folder}. Run this program with the new link to keep it.`,
+      )
     case 'unreachable':
       return warn(`${prefix}Cannot connect to ${url}: ${state.why}`)
     case 'failed':

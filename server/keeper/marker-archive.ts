@@ -1,4 +1,7 @@
-/** Saves the server's markers of replaced links in the keeper's folder, as one record, so that they outlast a restart (G26). */
+/**
+ * Saves the server's markers of replaced links in the keeper's folder, as one record, so that they outlast a restart
+ * (G26).
+ */
 import type { MarkerStore } from '../../shared/marker-store.ts'
 import { isMarker } from '../../shared/signaling.ts'
 import type { KeeperStorage } from './storage.ts'
@@ -24,7 +27,9 @@ export class MarkerArchive {
     const prefix = crypto.randomUUID()
     for (const row of parse(await this.#storage.get(KEY))) {
       const [marker, source, at]: readonly unknown[] = Array.isArray(row) ? row : []
-      if (isMarker(marker) && typeof source === 'number' && typeof at === 'number') this.#markers.add(marker, `${prefix} ${source}`, at)
+      if (isMarker(marker) && typeof source === 'number' && typeof at === 'number') {
+        this.#markers.add(marker, `${prefix} ${source}`, at)
+      }
     }
   }
 
@@ -59,7 +64,9 @@ export class MarkerArchive {
     const numbers = new Map(all.map(({ source }, index) => [source, index]))
     const rows = all.map(({ marker, source, at }) => [marker, numbers.get(source), at])
     // The storage reports a failure itself.
-    this.#storage.write([{ type: 'put', key: KEY, value: Buffer.from(JSON.stringify(rows)) }]).catch(() => (this.#isDirty = true))
+    this.#storage
+      .write([{ type: 'put', key: KEY, value: Buffer.from(JSON.stringify(rows)) }])
+      .catch(() => (this.#isDirty = true))
   }
 }
 

@@ -1,10 +1,20 @@
 /** A Disk wrapper for one open list. Tracks the size of every journal that is read or written through it. */
-import type { Disk, Journal, JournalRecord, JournalStart, NodeId, OpenError, Result, SaveError } from '../../shared/host/ports.ts'
+import type {
+  Disk,
+  Journal,
+  JournalRecord,
+  JournalStart,
+  NodeId,
+  OpenError,
+  Result,
+  SaveError,
+} from '../../shared/host/ports.ts'
 
 /** A record's approximate overhead in bytes, mostly its key. */
 const RECORD_OVERHEAD = 64
 
-const sizeOf = (records: readonly Uint8Array[]): number => records.reduce((sum, { length }) => sum + RECORD_OVERHEAD + length, 0)
+const sizeOf = (records: readonly Uint8Array[]): number =>
+  records.reduce((sum, { length }) => sum + RECORD_OVERHEAD + length, 0)
 
 export class MeteredDisk implements Disk {
   readonly #disk: Disk

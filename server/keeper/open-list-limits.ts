@@ -9,7 +9,10 @@ export interface OpenListLimits {
   readonly listBytes: number
   /** The maximum total size of all open lists. */
   readonly openBytes: number
-  /** The limit on the process's ArrayBuffer memory. It covers data that is in no journal yet, such as partly received snapshots. */
+  /**
+   * The limit on the process's ArrayBuffer memory. It covers data that is in no journal yet, such as partly received
+   * snapshots.
+   */
   readonly bufferBytes: number
   /** Once the folder has this many bytes, `smallListBytes` applies instead of `listBytes`. */
   readonly fullFolderBytes: number
@@ -18,7 +21,8 @@ export interface OpenListLimits {
 
 export const OPEN_LIST_LIMITS: OpenListLimits = {
   openLists: 200,
-  // The largest list has a snapshot of 36 MB, a log that grows to the same size, and a second journal while two clusters are reconciled.
+  // The largest list has a snapshot of 36 MB, a log that grows to the same size, and a second journal while two
+  // clusters are reconciled.
   listBytes: 3 * LIMITS.snapshotBytes,
   openBytes: 4 * LIMITS.snapshotBytes,
   bufferBytes: 1_024 * MEGABYTE,
@@ -38,8 +42,8 @@ export interface ListUsage {
 }
 
 /**
- * Picks the list to close so that a tab from `address` can open another: an idle one, an empty one, or the newest of the address with the
- * most open lists. Null if no eviction would be fair. `open` must be in order of opening.
+ * Picks the list to close so that a tab from `address` can open another: an idle one, an empty one, or the newest of
+ * the address with the most open lists. Null if no eviction would be fair. `open` must be in order of opening.
  */
 export function listToEvict(open: readonly ListUsage[], address: string | null): string | null {
   const unused = open.find(({ isIdle }) => isIdle) ?? open.find(({ isEmpty }) => isEmpty)
@@ -51,14 +55,20 @@ export function listToEvict(open: readonly ListUsage[], address: string | null):
   return open.findLast((list) => counts.get(list.address) === most)!.room
 }
 
-/** The list to close when the open ones are too large together: an idle one, or the largest of the address that uses the most. */
+/**
+ * The list to close when the open ones are too large together: an idle one, or the largest of the address that uses the
+ * most.
+ */
 export function listToShed(open: readonly ListUsage[]): string {
   const totals = totalsByAddress(open, ({ bytes }) => bytes)
   const ranked = open.toSorted((a, b) => totals.get(b.address)! - totals.get(a.address)! || b.bytes - a.bytes)
   return (ranked.find(({ isIdle }) => isIdle) ?? ranked[0]!).room
 }
 
-function totalsByAddress(open: readonly ListUsage[], amountOf: (list: ListUsage) => number): ReadonlyMap<string | null, number> {
+function totalsByAddress(
+  open: readonly ListUsage[],
+  amountOf: (list: ListUsage) => number,
+): ReadonlyMap<string | null, number> {
   const totals = new Map<string | null, number>()
   for (const list of open) totals.set(list.address, (totals.get(list.address) ?? 0) + amountOf(list))
   return totals
@@ -68,7 +78,10 @@ const VALUE_BYTES = 8
 const OBJECT_BYTES = 64
 const knownSizes = new WeakMap<object, number>()
 
-/** Estimates the memory that these immutable values use. Decoded data can be sixty times as large as its bytes in a journal. */
+/**
+ * Estimates the memory that these immutable values use. Decoded data can be sixty times as large as its bytes in a
+ * journal.
+ */
 export function memoryOf(values: readonly object[]): number {
   return values.reduce((sum, value) => {
     if (!knownSizes.has(value)) knownSizes.set(value, estimate(value))

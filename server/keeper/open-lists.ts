@@ -1,4 +1,7 @@
-/** Runs a member for each kept list while tabs are in its room, and closes it after they have left (K10) or when it exceeds a limit (K21). */
+/**
+ * Runs a member for each kept list while tabs are in its room, and closes it after they have left (K10) or when it
+ * exceeds a limit (K21).
+ */
 import type { OpenSignaling } from '../../shared/mesh/types.ts'
 import { systemClock } from '../../shared/adapters/clock.ts'
 import { hasCopy } from '../../shared/recovery/cluster-choice.ts'
@@ -39,7 +42,10 @@ interface OpenList {
   /** Null until the list is loaded. */
   member: ServedList | null
   bytes: number
-  /** Total bytes of signals received since the list was opened: an upper bound on the memory held by incomplete messages. */
+  /**
+   * Total bytes of signals received since the list was opened: an upper bound on the memory held by incomplete
+   * messages.
+   */
   received: number
   /** Set while no tab is in the room. */
   cancelIdleClose: (() => void) | null
@@ -103,7 +109,9 @@ export class OpenLists {
     return this.size < this.#options.limits.openLists || listToEvict(this.#usage(), address) !== null
   }
 
-  /** True while the list is still loading, or while a peer that has its share link is connected to this server's member. */
+  /**
+   * True while the list is still loading, or while a peer that has its share link is connected to this server's member.
+   */
   isReceiving(room: string): boolean {
     const list = this.#open.get(room)
     return list !== undefined && (list.member === null || list.member.client.host.routes.peers.length > 0)
@@ -143,7 +151,10 @@ export class OpenLists {
     return loaded
   }
 
-  /** Closes a list without scheduling a retry. Waits up to `timeout` for the connected tabs to take over; 0 skips the hand-over. */
+  /**
+   * Closes a list without scheduling a retry. Waits up to `timeout` for the connected tabs to take over; 0 skips the
+   * hand-over.
+   */
   close(room: string, timeout: Millis): Promise<void> {
     this.#backoff.reset(room)
     this.#oversized.delete(room)
@@ -155,7 +166,8 @@ export class OpenLists {
     const secret = secretOf(list.room)
     if (secret === undefined || !this.#isOpen(list)) return null
     const opening = this.#openPorts()
-    const measure = (): void => this.#resize(list, disk.bytes + memoryOf(list.member?.client.replica.unfinishedParts ?? []))
+    const measure = (): void =>
+      this.#resize(list, disk.bytes + memoryOf(list.member?.client.replica.unfinishedParts ?? []))
     const disk: MeteredDisk = new MeteredDisk(opening.ports.disk, measure)
     const signalingFor = (request: JoinRequest): OpenSignaling =>
       localSignaling(this.#meteredJoin(list), request, this.#clock, () => this.#closeWhenIdle(list))
@@ -168,7 +180,9 @@ export class OpenLists {
       if (!(await storage.hasSpace())) throw new Error('the disk is nearly full')
       await this.#measureFolder()
       const metered = { ...opening, ports: { ...opening.ports, disk } }
-      list.member = await serveList(metered, secret, signalingFor, true, onFailure, beforeLoad, () => onReplaced?.(list.room))
+      list.member = await serveList(metered, secret, signalingFor, true, onFailure, beforeLoad, () =>
+        onReplaced?.(list.room),
+      )
       measure()
       return this.#isOpen(list) ? list.member : null
     } catch (error) {
@@ -215,12 +229,18 @@ export class OpenLists {
     const { listBytes, openBytes, fullFolderBytes, smallListBytes } = this.#options.limits
     list.bytes = bytes
     void this.#measureFolder()
-    if (bytes > (this.#folder.bytes >= fullFolderBytes ? smallListBytes : listBytes)) this.#evict(list, 'list-too-large')
-    while ([...this.#open.values()].reduce((sum, one) => sum + one.bytes, 0) > openBytes)
+    if (bytes > (this.#folder.bytes >= fullFolderBytes ? smallListBytes : listBytes)) {
+      this.#evict(list, 'list-too-large')
+    }
+    while ([...this.#open.values()].reduce((sum, one) => sum + one.bytes, 0) > openBytes) {
       this.#evict(this.#open.get(listToShed(this.#usage()))!, 'open-lists-too-large')
+    }
   }
 
-  /** Closes a list that is over a limit; its stored data stays. An oversized list is not handed over, because it would grow meanwhile. */
+  /**
+   * Closes a list that is over a limit; its stored data stays. An oversized list is not handed over, because it would
+   * grow meanwhile.
+   */
   #evict(list: OpenList, refusal: LimitRefusal): void {
     if (list.cancelIdleClose !== null && refusal !== 'list-too-large') return void this.close(list.room, 0)
     this.#options.count(`refused:${refusal}`)
@@ -231,8 +251,8 @@ export class OpenLists {
   }
 
   /**
-   * Closes a list whose member has failed. The tabs can continue without this node: two tabs automatically, a single tab once its user
-   * forces a new cluster.
+   * Closes a list whose member has failed. The tabs can continue without this node: two tabs automatically, a single
+   * tab once its user forces a new cluster.
    */
   async #handleFailure(list: OpenList, reason: ReasonToClose): Promise<void> {
     if (!this.#isOpen(list)) return
@@ -260,7 +280,9 @@ export class OpenLists {
 
   #closeWhenIdle(list: OpenList): void {
     cancelIdleClose(list)
-    if (this.#isOpen(list)) list.cancelIdleClose = this.#clock.wake(this.#clock.now() + CLOSE_AFTER, () => void this.close(list.room, 0))
+    if (this.#isOpen(list)) {
+      list.cancelIdleClose = this.#clock.wake(this.#clock.now() + CLOSE_AFTER, () => void this.close(list.room, 0))
+    }
   }
 
   async #end(room: string, timeout: Millis): Promise<void> {

@@ -1,7 +1,7 @@
 /**
- * The keeper's Outbox adapter. A keeper issues no commands of its own, but it submits those that reconcile another cluster's changes (G7),
- * and they must survive a restart. Commands are stored as `outbox/<room>/<session>/<seq>`; `…/settled` holds the last seq with a known
- * result.
+ * The keeper's Outbox adapter. A keeper issues no commands of its own, but it submits those that reconcile another
+ * cluster's changes (G7), and they must survive a restart. Commands are stored as `outbox/<room>/<session>/<seq>`;
+ * `…/settled` holds the last seq with a known result.
  */
 import type { Outbox, OutboxSession } from '../../shared/supervisor/ports.ts'
 import type { KeyChange, KeeperStorage } from './storage.ts'
@@ -19,7 +19,10 @@ export class KeeperOutbox implements Outbox {
   }
 
   async sessions(room: string): Promise<readonly OutboxSession[]> {
-    const found = new Map<string, { settled: number; commands: { readonly seq: number; readonly command: Uint8Array }[] }>()
+    const found = new Map<
+      string,
+      { settled: number; commands: { readonly seq: number; readonly command: Uint8Array }[] }
+    >()
     for (const [key, value] of await this.#storage.under(roomPrefix(room))) {
       const [session = '', place = ''] = key.split('/')
       const of = found.get(session) ?? { settled: 0, commands: [] }

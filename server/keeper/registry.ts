@@ -1,5 +1,6 @@
 /**
- * The keeper's Registry adapter, which indexes the kept lists and their nodes as JSON records. A damaged record affects only its own list.
+ * The keeper's Registry adapter, which indexes the kept lists and their nodes as JSON records. A damaged record affects
+ * only its own list.
  */
 import { randomId } from '../../shared/adapters/random-id.ts'
 import type { MachineId, NodeId } from '../../shared/host/ports.ts'
@@ -38,7 +39,9 @@ export class KeeperRegistry implements Registry {
   async lists(): Promise<readonly ListRecord[]> {
     const lists = (await this.#storage.under(LISTS)).flatMap(([room, value]) => {
       const record = readListRecord(room, value)
-      if (record === null) this.#storage.problems.report('damaged-list', 'its link is lost, until somebody asks to keep it again', room)
+      if (record === null) {
+        this.#storage.problems.report('damaged-list', 'its link is lost, until somebody asks to keep it again', room)
+      }
       return record ?? []
     })
     return lists.toSorted((a, b) => b.visitedAt - a.visitedAt)
@@ -47,16 +50,24 @@ export class KeeperRegistry implements Registry {
   async putList(record: ListRecord): Promise<void> {
     const before = await this.#storage.get(LISTS + record.room)
     await this.#storage.write([put(LISTS + record.room, record)])
-    if (before !== undefined && readListRecord(record.room, before) === null) this.#storage.problems.resolve('damaged-list', record.room)
+    if (before !== undefined && readListRecord(record.room, before) === null) {
+      this.#storage.problems.resolve('damaged-list', record.room)
+    }
   }
 
   /** True if any record of this list is stored, readable or not. */
   async hasRecords(room: string): Promise<boolean> {
-    return (await this.#storage.get(LISTS + room)) !== undefined || (await this.#storage.keysUnder(nodesOf(room), 1)).length > 0
+    return (
+      (await this.#storage.get(LISTS + room)) !== undefined ||
+      (await this.#storage.keysUnder(nodesOf(room), 1)).length > 0
+    )
   }
 
   async forgetList(room: string): Promise<void> {
-    const [nodes, waiting] = await Promise.all([this.#storage.keysUnder(nodesOf(room)), this.#storage.keysUnder(`outbox/${room}/`)])
+    const [nodes, waiting] = await Promise.all([
+      this.#storage.keysUnder(nodesOf(room)),
+      this.#storage.keysUnder(`outbox/${room}/`),
+    ])
     await this.#storage.write([
       { type: 'del', key: LISTS + room },
       ...nodes.flatMap((node) => deletionsOf(node, room)),
@@ -99,7 +110,9 @@ export class KeeperRegistry implements Registry {
       const known = await this.#storage.get(key)
       const person: Unchecked<Person> = known === undefined ? {} : fieldsOf(known)
       if (typeof person.id === 'string' && typeof person.name === 'string') return person as Person
-      if (known !== undefined) this.#storage.problems.warn('damaged-record', `the id of the ${key} is replaced by a new one`)
+      if (known !== undefined) {
+        this.#storage.problems.warn('damaged-record', `the id of the ${key} is replaced by a new one`)
+      }
       const created = { id: randomId(), name: '' }
       await this.#storage.write([put(key, created)])
       return created
@@ -112,14 +125,21 @@ const deletionsOf = (node: NodeId, room: string): readonly KeyChange[] => [
   { type: 'del', key: roomOf(node) },
 ]
 
-const put = (key: string, value: unknown): KeyChange => ({ type: 'put', key, value: new TextEncoder().encode(JSON.stringify(value)) })
+const put = (key: string, value: unknown): KeyChange => ({
+  type: 'put',
+  key,
+  value: new TextEncoder().encode(JSON.stringify(value)),
+})
 
 /** Parses a list record. Returns null if it is damaged. */
 export function readListRecord(room: string, value: Uint8Array): ListRecord | null {
   const record: Unchecked<ListRecord> = fieldsOf(value)
   const { secret, visitedAt } = record
-  if (record.room !== room || typeof visitedAt !== 'number' || typeof secret !== 'string' || !isSecret(secret)) return null
-  // The Registry interface allows any room name. But a name in the format of a derived id must be derived from this secret.
+  if (record.room !== room || typeof visitedAt !== 'number' || typeof secret !== 'string' || !isSecret(secret)) {
+    return null
+  }
+  // The Registry interface allows any room name. But a name in the format of a derived id must be derived from this
+  // secret.
   return isSecret(room) && keysOf(secret).room !== room ? null : (record as ListRecord)
 }
 

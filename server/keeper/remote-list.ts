@@ -1,4 +1,7 @@
-/** Runs one list for `flotilla keep`. Reports `kept` only once a copy is stored, and isolates its failures from the other lists. */
+/**
+ * Runs one list for `flotilla keep`. Reports `kept` only once a copy is stored, and isolates its failures from the
+ * other lists.
+ */
 import { signalingAt } from '../../shared/adapters/signaling-client.ts'
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import { FINAL_STOP } from '../../shared/keeper/decision.ts'
@@ -63,7 +66,9 @@ export class RemoteList {
     await (await this.#opened)?.close(HAND_OVER_WITHIN)
   }
 
-  /** Returns false if the share link seems to be wrong. A list that was kept before waits for its server indefinitely. */
+  /**
+   * Returns false if the share link seems to be wrong. A list that was kept before waits for its server indefinitely.
+   */
   async #connect(): Promise<boolean> {
     const { server, secret, clock, openPorts } = this.#options
     const { ports, release } = openPorts()
@@ -86,11 +91,13 @@ export class RemoteList {
     if (this.#isClosed) return null
     const closeReasons: ReasonToClose[] = []
     const signalingFor = signalingAt(server.url, clock, server.agent)
-    this.#opened = serveList(opening, secret, signalingFor, false, (reason) => void closeReasons.push(reason)).catch((error: unknown) => {
-      opening.release()
-      this.#report({ is: 'failed', why: reasonOf(error) })
-      return null
-    })
+    this.#opened = serveList(opening, secret, signalingFor, false, (reason) => void closeReasons.push(reason)).catch(
+      (error: unknown) => {
+        opening.release()
+        this.#report({ is: 'failed', why: reasonOf(error) })
+        return null
+      },
+    )
     const list = await this.#opened
     if (list === null) return null
     if (wasRestored) list.forceWhenPossible()
@@ -104,7 +111,10 @@ export class RemoteList {
     return reason
   }
 
-  /** Deletes a closed list whose link was replaced. Only that fact stays, so the member can still tell it to devices with the old link. */
+  /**
+   * Deletes a closed list whose link was replaced. Only that fact stays, so the member can still tell it to devices
+   * with the old link.
+   */
   async #deleteIfReplaced({ ports: { registry, disk } }: KeeperPorts): Promise<boolean> {
     const { room } = keysOf(this.#options.secret)
     const { link, contentKeys } = splitRecords(await registry.nodes(room))
@@ -131,9 +141,17 @@ export class RemoteList {
       // The log entry that adds this node as a member comes after all of the list's earlier data.
       const hasArrived = id !== null && [...voters, ...learners].includes(id)
       if (hasArrived && !isListed) {
-        // Register the list for `flotilla lists` and `flotilla delete`. Writes are ordered, so the copy is on disk when this write
-        // completes.
-        const record = { room: list.room, secret, name: '', visitedAt: Date.now(), items: 0, pending: 0, agreedAt: null }
+        // Register the list for `flotilla lists` and `flotilla delete`. Writes are ordered, so the copy is on disk when
+        // this write completes.
+        const record = {
+          room: list.room,
+          secret,
+          name: '',
+          visitedAt: Date.now(),
+          items: 0,
+          pending: 0,
+          agreedAt: null,
+        }
         isListed = await ports.registry.putList(record).then(
           () => true,
           () => false,
@@ -144,7 +162,9 @@ export class RemoteList {
         const failure = await server.probe()
         probeAt = clock.now() + PROBE_EVERY
         if (failure !== null) this.#report({ is: 'unreachable', why: failure.why })
-        else if (this.#reported === '') this.#report({ is: 'unreachable', why: 'it answers, but does not let this computer join the list' })
+        else if (this.#reported === '') {
+          this.#report({ is: 'unreachable', why: 'it answers, but does not let this computer join the list' })
+        }
       }
     }
   }

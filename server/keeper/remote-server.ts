@@ -38,22 +38,30 @@ export class RemoteServer {
     this.#trusted = trusted.map(normalized)
   }
 
-  /** Returns null if a signaling server answers. If it presents a trusted certificate, `agent` accepts that certificate from now on. */
+  /**
+   * Returns null if a signaling server answers. If it presents a trusted certificate, `agent` accepts that certificate
+   * from now on.
+   */
   async probe(): Promise<ConnectFailure | null> {
     const certificate = this.agent === undefined ? undefined : await this.#certificate()
     if (this.agent !== undefined && certificate !== undefined && this.#isTrusted(certificate.fingerprint256)) {
       this.agent.options.ca = certificate.toString()
-      // Check the fingerprint instead of the host name, because a home server's certificate does not list its IP address.
+      // Check the fingerprint instead of the host name, because a home server's certificate does not list its IP
+      // address.
       this.agent.options.checkServerIdentity = (_, { fingerprint256 }) =>
         this.#isTrusted(fingerprint256) ? undefined : new Error('its certificate has changed')
     }
     try {
       const { statusCode } = await this.#request()
       // A signaling server refuses a handshake without a transport with 400.
-      return statusCode === 400 ? null : { why: `it answers with status ${statusCode}, and not as a Flotilla server`, isFinal: false }
+      return statusCode === 400
+        ? null
+        : { why: `it answers with status ${statusCode}, and not as a Flotilla server`, isFinal: false }
     } catch (error) {
       const { code = '', message } = error as NodeJS.ErrnoException
-      if (certificate === undefined || !/CERT|SIGNATURE/.test(code)) return { why: REASONS[code] ?? (message || code), isFinal: false }
+      if (certificate === undefined || !/CERT|SIGNATURE/.test(code)) {
+        return { why: REASONS[code] ?? (message || code), isFinal: false }
+      }
       const advice = `If that is the fingerprint in the server's log, add: --trust ${certificate.fingerprint256}`
       return { why: `its certificate is not trusted (${message}).\n${advice}`, isFinal: true }
     }
@@ -76,7 +84,12 @@ export class RemoteServer {
     const { hostname, port } = new URL(this.url)
     const host = hostname.replace(/^\[(.*)\]$/, '$1')
     return new Promise((resolve) => {
-      const socket = connect({ host, port: Number(port || 443), rejectUnauthorized: false, ...(isIP(host) === 0 && { servername: host }) })
+      const socket = connect({
+        host,
+        port: Number(port || 443),
+        rejectUnauthorized: false,
+        ...(isIP(host) === 0 && { servername: host }),
+      })
       const end = (certificate?: X509Certificate): void => {
         resolve(certificate)
         socket.destroy()

@@ -54,7 +54,8 @@ export async function useFolder(given: string): Promise<RoomInFolder> {
   return {
     opening,
     latest: lists[0]?.secret ?? null,
-    note: (room, secret) => registry.putList({ room, secret, name: '', visitedAt: Date.now(), items: 0, pending: 0, agreedAt: null }),
+    note: (room, secret) =>
+      registry.putList({ room, secret, name: '', visitedAt: Date.now(), items: 0, pending: 0, agreedAt: null }),
     close,
   }
 }

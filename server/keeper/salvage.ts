@@ -3,22 +3,24 @@ import { replaceDatabase } from './folder-files.ts'
 import { withSnapshot, type DatabaseSnapshot, type StoredRecord } from './leveldb/snapshot.ts'
 
 /**
- * Returns a description of the damage and the repair, or null if nothing is damaged. The damaged files are moved aside, never deleted. The
- * scope `logs` skips verifying the tables, which takes most of the time.
+ * Returns a description of the damage and the repair, or null if nothing is damaged. The damaged files are moved aside,
+ * never deleted. The scope `logs` skips verifying the tables, which takes most of the time.
  */
 export function repairFolder(folder: string, scope: 'all' | 'logs'): Promise<string | null> {
   return withSnapshot(folder, async (snapshot) => {
     if (scope === 'all') await snapshot.verifyTables()
     if (snapshot.damage.length === 0) return null
     const aside = await replaceDatabase(folder, salvaged(snapshot), 'damaged')
-    const outcome = snapshot.hasLoss ? 'was rebuilt from what could be read, and records may be lost' : 'was rebuilt, and nothing is lost'
+    const outcome = snapshot.hasLoss
+      ? 'was rebuilt from what could be read, and records may be lost'
+      : 'was rebuilt, and nothing is lost'
     return `${snapshot.damage.join('; ')}. The folder ${outcome}. The damaged files are in ${aside}`
   })
 }
 
 /**
- * The readable records, with the references between them restored (docs/formats.md). An empty value stands for a lost record, and the
- * registry treats it as damaged.
+ * The readable records, with the references between them restored (docs/formats.md). An empty value stands for a lost
+ * record, and the registry treats it as damaged.
  */
 async function* salvaged(snapshot: DatabaseSnapshot): AsyncGenerator<StoredRecord> {
   const keys = await snapshot.keys()
@@ -35,6 +37,8 @@ async function* salvaged(snapshot: DatabaseSnapshot): AsyncGenerator<StoredRecor
     // Drop journals that belong to no list: nothing would ever open or delete them.
     if (table !== 'journal' || roomOfNode.has(node)) yield record
   }
-  const expected = new Set([...roomOfNode].flatMap(([node, room]) => [`list/${room}`, `node/${room}/${node}`, `room-of/${node}`]))
+  const expected = new Set(
+    [...roomOfNode].flatMap(([node, room]) => [`list/${room}`, `node/${room}/${node}`, `room-of/${node}`]),
+  )
   for (const key of expected) if (!keys.has(key)) yield [key, new Uint8Array()]
 }

@@ -1,4 +1,7 @@
-/** Runs a server's keeper: opens it as soon as its folder is usable, and then monitors the folder and the free disk space. */
+/**
+ * Runs a server's keeper: opens it as soon as its folder is usable, and then monitors the folder and the free disk
+ * space.
+ */
 import { existsSync } from 'node:fs'
 import { reasonOf } from '../log.ts'
 import { serveDeletions } from './delete-requests.ts'
@@ -12,8 +15,8 @@ type KeeperOptions = Parameters<typeof Keeper.open>[0] & { readonly count: (even
 const FIRST_RETRY_MS = 250
 const RETRY_MAX_MS = 5_000
 /**
- * Stop retrying a locked folder after this long. The lock holder is then not a predecessor that is shutting down but another server, which
- * must find its folder free when it restarts.
+ * Stop retrying a locked folder after this long. The lock holder is then not a predecessor that is shutting down but
+ * another server, which must find its folder free when it restarts.
  */
 const IN_USE_TIMEOUT_MS = 10 * 60_000
 const CHECK_EVERY_MS = 1_000
@@ -42,7 +45,9 @@ export class KeeperService {
     return service
   }
 
-  /** Starts monitoring or retrying. Call it once rooms can be joined. `onOpened` is called if a later attempt succeeds. */
+  /**
+   * Starts monitoring or retrying. Call it once rooms can be joined. `onOpened` is called if a later attempt succeeds.
+   */
   start(onOpened: (keeper: Keeper) => void): void {
     if (this.keeper === null) this.#retry(FIRST_RETRY_MS, onOpened)
     else this.#watch(this.keeper)
@@ -99,12 +104,19 @@ export class KeeperService {
     this.#hadDatabase ||= hasDatabase
     // LevelDB keeps writing to deleted files and reports success, so check that the database still exists.
     if (hasDatabase) problems.resolve('folder-lost')
-    else if (this.#hadDatabase) problems.report('folder-lost', 'the folder or its file CURRENT was removed while the server runs')
+    else if (this.#hadDatabase) {
+      problems.report('folder-lost', 'the folder or its file CURRENT was removed while the server runs')
+    }
     if (await hasFreeSpace(folder).catch(() => true)) problems.resolve('disk-full')
     else problems.report('disk-full', 'the disk is nearly full, so no further list is opened')
     const [copy] = await damagedCopiesOf(folder).catch(() => [])
     if (copy === undefined) problems.resolve('damaged-folder')
-    else problems.report('damaged-folder', `the folder was damaged and has been rebuilt. Remove ${copy} when you no longer need it`)
+    else {
+      problems.report(
+        'damaged-folder',
+        `the folder was damaged and has been rebuilt. Remove ${copy} when you no longer need it`,
+      )
+    }
     return names
   }
 

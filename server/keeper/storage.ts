@@ -1,6 +1,6 @@
 /**
- * A keeper's LevelDB database: one for all its lists, in a folder that only one process uses at a time. A write is durable when its promise
- * resolves.
+ * A keeper's LevelDB database: one for all its lists, in a folder that only one process uses at a time. A write is
+ * durable when its promise resolves.
  */
 import { statfs } from 'node:fs/promises'
 import type { SaveError } from '../../shared/host/ports.ts'
@@ -76,8 +76,8 @@ export class KeeperStorage {
   }
 
   /**
-   * Physically removes deleted and overwritten values from the folder's files. Rewrites the whole database while reads and writes continue.
-   * Rejects if that fails, as on a full disk.
+   * Physically removes deleted and overwritten values from the folder's files. Rewrites the whole database while reads
+   * and writes continue. Rejects if that fails, as on a full disk.
    */
   purge(): Promise<void> {
     this.#nextPurge ??= this.#queues.run(PURGE, () => {
@@ -103,7 +103,8 @@ export class KeeperStorage {
     // Verify first, because a compaction would give damaged data new checksums.
     await this.#verify()
     const database = await this.#database()
-    // The write-ahead log becomes a table with all its old values, and LevelDB rewrites the last level only where newer keys overlap it.
+    // The write-ahead log becomes a table with all its old values, and LevelDB rewrites the last level only where newer
+    // keys overlap it.
     await database.compactRange(FIRST, FIRST)
     await this.#write(ENCLOSING)
     // A read in progress pins the values and files that existed when it began.
@@ -168,7 +169,10 @@ export class KeeperStorage {
     return this.#queues.run(key, run)
   }
 
-  /** Finishes the pending writes and closes the database. Later requests are rejected, because they would reopen the folder. */
+  /**
+   * Finishes the pending writes and closes the database. Later requests are rejected, because they would reopen the
+   * folder.
+   */
   async close(): Promise<void> {
     await this.settled()
     this.#isClosed = true
@@ -212,7 +216,9 @@ export class KeeperStorage {
       throw error
     }
     const verify = (): void => {
-      this.#queues.run(PURGE, () => this.#verify()).catch((error: unknown) => this.problems.warn('not-verified', reasonOf(error)))
+      this.#queues
+        .run(PURGE, () => this.#verify())
+        .catch((error: unknown) => this.problems.warn('not-verified', reasonOf(error)))
     }
     this.#verifyTimer ??= setInterval(verify, VERIFY_EVERY_MS).unref()
     return database
@@ -230,7 +236,10 @@ export async function hasFreeSpace(folder: string): Promise<boolean> {
   return bavail * bsize >= FREE_BYTES_MIN
 }
 
-/** Maps a database error to a SaveError. The write may or may not have been stored, so the caller must repeat the same write. */
+/**
+ * Maps a database error to a SaveError. The write may or may not have been stored, so the caller must repeat the same
+ * write.
+ */
 export function saveErrorOf(error: unknown): SaveError {
   return { type: /no space|disk quota|file too large/i.test(reasonOf(error)) ? 'full' : 'lost' }
 }

@@ -1,6 +1,6 @@
 /**
- * Limits the engine.io connections beneath the socket.io sockets: their number, and the bytes that they buffer. A connection exists before
- * its socket and can outlive it, so the limits for sockets do not cover it.
+ * Limits the engine.io connections beneath the socket.io sockets: their number, and the bytes that they buffer. A
+ * connection exists before its socket and can outlive it, so the limits for sockets do not cover it.
  */
 import type { EventEmitter } from 'node:events'
 import { ServerResponse, type IncomingMessage } from 'node:http'
@@ -59,7 +59,10 @@ export class Connections {
   /** False if the server, or the address of this handshake, has too many connections. */
   admits(request: IncomingMessage): boolean {
     const { limits, addressOf } = this.#options
-    return this.#bySession.size < limits.connections && (this.#countByAddress.get(addressOf(request)) ?? 0) < limits.addressConnections
+    return (
+      this.#bySession.size < limits.connections &&
+      (this.#countByAddress.get(addressOf(request)) ?? 0) < limits.addressConnections
+    )
   }
 
   watch(engine: Engine): void {
@@ -105,7 +108,10 @@ function bytesIn({ data }: Packet): number {
   return ArrayBuffer.isView(data) ? data.byteLength : 0
 }
 
-/** One engine.io connection. Its send buffer is engine.io's queue plus the bytes that the kernel has not yet accepted from its outputs. */
+/**
+ * One engine.io connection. Its send buffer is engine.io's queue plus the bytes that the kernel has not yet accepted
+ * from its outputs.
+ */
 class Connection implements SendBuffer {
   readonly address: string
   readonly #socket: EngineSocket
@@ -142,8 +148,8 @@ class Connection implements SendBuffer {
     const writer: EventEmitter = output.response ?? output.stream
     this.#outputs.add(output)
     writer.once('close', () => this.#releaseIfDone())
-    // Replies to WebSocket pings and upgrade probes bypass the queue, so check on incoming data too. Unlike `on`, `prependListener` does
-    // not start the stream flowing.
+    // Replies to WebSocket pings and upgrade probes bypass the queue, so check on incoming data too. Unlike `on`,
+    // `prependListener` does not start the stream flowing.
     if (output.response === null) output.stream.prependListener('data', this.#update)
     this.#update()
     if (this.#outputs.size > OUTPUTS_MAX) this.discard()

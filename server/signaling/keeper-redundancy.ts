@@ -1,7 +1,7 @@
 /**
- * Ensures that two of the servers behind one address keep each list, each on its own disk. If one of the two is replaced by an empty
- * server, another takes its place while the list is open. Messages only speed this up: the stored decisions are authoritative, and the
- * servers compare them through Redis (K11).
+ * Ensures that two of the servers behind one address keep each list, each on its own disk. If one of the two is
+ * replaced by an empty server, another takes its place while the list is open. Messages only speed this up: the stored
+ * decisions are authoritative, and the servers compare them through Redis (K11).
  */
 import { isNewer, type KeepDecision } from '../../shared/keeper/decision.ts'
 import { readKeepRequest, type KeepRequest } from '../../shared/signaling.ts'
@@ -12,9 +12,20 @@ import { ServerKey } from './server-key.ts'
 export type KeeperMessage =
   /** Redis has a new decision. */
   | { readonly is: 'decided'; readonly room: string }
-  /** Asks a server to keep a second copy. `secret` is encrypted for that server, and `key` is the sender's public key. */
-  | { readonly is: 'copy'; readonly to: string; readonly room: string; readonly at: number; readonly secret: string; readonly key: string }
-  /** A Keep or Stop from or to an older server, which does not number its decisions. `to: null` addresses all servers. */
+  /**
+   * Asks a server to keep a second copy. `secret` is encrypted for that server, and `key` is the sender's public key.
+   */
+  | {
+      readonly is: 'copy'
+      readonly to: string
+      readonly room: string
+      readonly at: number
+      readonly secret: string
+      readonly key: string
+    }
+  /**
+   * A Keep or Stop from or to an older server, which does not number its decisions. `to: null` addresses all servers.
+   */
   | { readonly is: 'keep'; readonly to: string | null; readonly request: KeepRequest; readonly room: string }
 
 export interface KeepingServer {
@@ -42,7 +53,10 @@ export class KeeperRedundancy {
   readonly #options: RedundancyOptions
   readonly #decisions: RedisDecisions
   readonly #key = new ServerKey()
-  /** Rooms that had only one keeper at the last tick. A second keeper that has just opened the list gets one tick to join. */
+  /**
+   * Rooms that had only one keeper at the last tick. A second keeper that has just opened the list gets one tick to
+   * join.
+   */
   #singleKeeperRooms: ReadonlySet<string> = new Set()
   /** Rooms with a decision of this server that Redis does not have yet. */
   readonly #unsent = new Set<string>()
@@ -61,11 +75,18 @@ export class KeeperRedundancy {
     return this.#key.publicKey
   }
 
-  /** Compares decisions with Redis, and asks another server to keep open lists that have only one keeper. Call it every few seconds. */
+  /**
+   * Compares decisions with Redis, and asks another server to keep open lists that have only one keeper. Call it every
+   * few seconds.
+   */
   tick(): void {
     const { keeper, keepersIn } = this.#options
     if ((this.#ticksUntilAll -= 1) <= 0) void this.compareAll()
-    else void this.#compare([...new Set([...this.#unsent, ...[...keeper.lists.keys()].filter((room) => keepersIn(room) > 0)])])
+    else {
+      void this.#compare([
+        ...new Set([...this.#unsent, ...[...keeper.lists.keys()].filter((room) => keepersIn(room) > 0)]),
+      ])
+    }
     const single = [...keeper.lists.keys()].filter((room) => keepersIn(room) === 1)
     for (const room of single) if (this.#singleKeeperRooms.has(room)) this.#askAnother(room)
     this.#singleKeeperRooms = new Set(single)
@@ -90,7 +111,9 @@ export class KeeperRedundancy {
     if (request === null) return
     if (!request.on) return void (keeper.keeps(room) && (await keeper.keep(request, room, null)))
     // The older server may have missed a Stop. If a user pressed Keep there, Redis already reflects that.
-    if ((await this.#takeCopy(room, request.secret, 0)) === 'stopped') this.#sendToOlder(from, room, { ...request, on: false })
+    if ((await this.#takeCopy(room, request.secret, 0)) === 'stopped') {
+      this.#sendToOlder(from, room, { ...request, on: false })
+    }
   }
 
   async #takeCopy(room: string, secret: string, at: number): Promise<'stopped' | undefined> {
@@ -108,12 +131,14 @@ export class KeeperRedundancy {
     this.#unsent.add(room)
     await this.#compare([room])
     if (on) return this.#options.keepersIn(room) < 2 ? this.#askAnother(room) : undefined
-    for (const { id, key } of this.#options.keeping()) if (key === undefined && secret !== null) this.#sendToOlder(id, room, { secret, on })
+    for (const { id, key } of this.#options.keeping()) {
+      if (key === undefined && secret !== null) this.#sendToOlder(id, room, { secret, on })
+    }
   }
 
   /**
-   * Syncs decisions with Redis: uploads those that are newer here, and adopts those that are newer there. Returns false if it must be
-   * retried.
+   * Syncs decisions with Redis: uploads those that are newer here, and adopts those that are newer there. Returns false
+   * if it must be retried.
    */
   async #compare(rooms: readonly string[]): Promise<boolean> {
     const { keeper, send } = this.#options
@@ -138,11 +163,17 @@ export class KeeperRedundancy {
   #askAnother(room: string): void {
     const { keeper, keeping, send } = this.#options
     const servers = keeping()
-    const [to, secret, decision] = [servers[Math.floor(Math.random() * servers.length)], keeper.lists.get(room), keeper.decisions.get(room)]
+    const [to, secret, decision] = [
+      servers[Math.floor(Math.random() * servers.length)],
+      keeper.lists.get(room),
+      keeper.decisions.get(room),
+    ]
     if (to === undefined || secret === undefined || decision?.on !== true) return
     if (to.key === undefined) return this.#sendToOlder(to.id, room, { secret, on: true })
     const encrypted = this.#key.encrypt(secret, to.key)
-    if (encrypted !== null) send({ is: 'copy', to: to.id, room, at: decision.at, secret: encrypted, key: this.publicKey })
+    if (encrypted !== null) {
+      send({ is: 'copy', to: to.id, room, at: decision.at, secret: encrypted, key: this.publicKey })
+    }
   }
 
   #sendToOlder(to: string, room: string, request: KeepRequest): void {

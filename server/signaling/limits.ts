@@ -11,14 +11,18 @@ export interface ServerLimits {
   /** The maximum number of open sockets from one IP address. Generous, because a whole office may share one. */
   readonly addressTabs: number
   /**
-   * The maximum number of engine.io connections from one IP address. Above `addressTabs`, so that a tab first gets a refusal with a reason.
+   * The maximum number of engine.io connections from one IP address. Above `addressTabs`, so that a tab first gets a
+   * refusal with a reason.
    */
   readonly addressConnections: number
   readonly connections: number
   /** Behind a trusted proxy only the total applies, because all connections come from one address. */
   readonly tcp: TcpLimits
   readonly connects: Rate
-  /** Signals per socket; see also `keeperSignalCost`. Generous, because a tab that joins a full room signals every peer at once. */
+  /**
+   * Signals per socket; see also `keeperSignalCost`. Generous, because a tab that joins a full room signals every peer
+   * at once.
+   */
   readonly signals: Rate
   /** Signal bytes per IP address. */
   readonly addressBytes: Rate
@@ -51,8 +55,8 @@ export const SERVER_LIMITS: ServerLimits = {
 }
 
 /**
- * A per-address rate limiter: allows `burst` actions per window of `burst / perSecond` seconds. Servers on one Redis share the counts.
- * While Redis is unreachable, each server counts on its own.
+ * A per-address rate limiter: allows `burst` actions per window of `burst / perSecond` seconds. Servers on one Redis
+ * share the counts. While Redis is unreachable, each server counts on its own.
  */
 export class AddressRate {
   readonly #limiter: RateLimiterMemory | RateLimiterRedis
@@ -60,7 +64,11 @@ export class AddressRate {
   /** `redis` is an ioredis connection, or null to count on this server only. */
   constructor(name: string, { perSecond, burst }: Rate, redis: object | null) {
     // A duration of 0 means that the allowance never refills.
-    const options = { keyPrefix: `flotilla-${name}`, points: burst, duration: perSecond === 0 ? 0 : Math.ceil(burst / perSecond) }
+    const options = {
+      keyPrefix: `flotilla-${name}`,
+      points: burst,
+      duration: perSecond === 0 ? 0 : Math.ceil(burst / perSecond),
+    }
     const local = new RateLimiterMemory(options)
     this.#limiter =
       redis === null

@@ -1,4 +1,7 @@
-/** Copies the markers of replaced links between the servers behind one address (G26). Each holds all of them, and Redis stores none. */
+/**
+ * Copies the markers of replaced links between the servers behind one address (G26). Each holds all of them, and Redis
+ * stores none.
+ */
 import type { MarkerStore, StoredMarker } from '../../shared/marker-store.ts'
 
 export type MarkerMessage =
@@ -34,6 +37,8 @@ export class MarkerReplication {
 
   #sendAll(): void {
     const { all } = this.#store
-    for (let from = 0; from < all.length; from += BATCH_MAX) this.#send({ is: 'markers', markers: all.slice(from, from + BATCH_MAX) })
+    for (let from = 0; from < all.length; from += BATCH_MAX) {
+      this.#send({ is: 'markers', markers: all.slice(from, from + BATCH_MAX) })
+    }
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Shares rooms between signaling servers behind one address, through Redis (N14). A tab on another server is a virtual peer here: it
- * occupies a room slot, and signals for it are forwarded.
+ * Shares rooms between signaling servers behind one address, through Redis (N14). A tab on another server is a virtual
+ * peer here: it occupies a room slot, and signals for it are forwarded.
  */
 import type { MarkerStore } from '../../shared/marker-store.ts'
 import { isKeeper } from '../../shared/mesh/tab-id.ts'
@@ -20,11 +20,14 @@ export interface AnnouncedSlot {
 
 type ServerPayload =
   /**
-   * A heartbeat, sent every second, with the number of slot changes announced so far and whether the server keeps lists. A server that is
-   * silent for several seconds counts as gone.
+   * A heartbeat, sent every second, with the number of slot changes announced so far and whether the server keeps
+   * lists. A server that is silent for several seconds counts as gone.
    */
   | { readonly is: 'here'; readonly changes: number; readonly keeps: boolean; readonly key?: string | undefined }
-  /** Sent by a new server, or by one that missed a change during a Redis outage. The other servers reply with `everybody`. */
+  /**
+   * Sent by a new server, or by one that missed a change during a Redis outage. The other servers reply with
+   * `everybody`.
+   */
   | { readonly is: 'who' }
   | { readonly is: 'everybody'; readonly placed: readonly AnnouncedSlot[]; readonly changes: number }
   | { readonly is: 'seated'; readonly placed: AnnouncedSlot }
@@ -111,7 +114,10 @@ export class RedisBridge {
     this.#timer = setInterval(() => this.#tick(), HEARTBEAT_INTERVAL_MS)
   }
 
-  /** Attaches the keeper. Called once, by `begin` or later, because the keeper's folder may become usable while the server runs. */
+  /**
+   * Attaches the keeper. Called once, by `begin` or later, because the keeper's folder may become usable while the
+   * server runs.
+   */
   attachKeeper(keeper: ListKeeper, socketServer: LocalServer): void {
     this.#keeper = keeper
     this.#redundancy = this.#createRedundancy(keeper, socketServer)
@@ -130,13 +136,15 @@ export class RedisBridge {
   /** The number of tabs from this IP address on the other servers. */
   openFrom(address: string): number {
     let count = 0
-    for (const { seats } of this.#peerServers.values()) for (const seat of seats.values()) if (seat.address === address) count++
+    for (const { seats } of this.#peerServers.values()) {
+      for (const seat of seats.values()) if (seat.address === address) count++
+    }
     return count
   }
 
   /**
-   * Stops announcing at shutdown, when this server's tabs are about to reconnect elsewhere. The other servers hold the tabs' slots until
-   * the tabs arrive or this server times out, so peers see no `left` event.
+   * Stops announcing at shutdown, when this server's tabs are about to reconnect elsewhere. The other servers hold the
+   * tabs' slots until the tabs arrive or this server times out, so peers see no `left` event.
    */
   handOver(): void {
     this.#isShuttingDown = true
@@ -150,8 +158,15 @@ export class RedisBridge {
 
   #createRedundancy(keeper: ListKeeper, { rooms }: LocalServer): KeeperRedundancy {
     const keepersIn = (room: string): number => [...(rooms.get(room)?.keys() ?? [])].filter(isKeeper).length
-    const keeping = (): readonly KeepingServer[] => [...this.#peerServers].flatMap(([id, { keeps, key }]) => (keeps ? [{ id, key }] : []))
-    const keepers = new KeeperRedundancy({ redis: this.redis, keeper, keepersIn, keeping, send: (message) => this.#publish(message) })
+    const keeping = (): readonly KeepingServer[] =>
+      [...this.#peerServers].flatMap(([id, { keeps, key }]) => (keeps ? [{ id, key }] : []))
+    const keepers = new KeeperRedundancy({
+      redis: this.redis,
+      keeper,
+      keepersIn,
+      keeping,
+      send: (message) => this.#publish(message),
+    })
     void keepers.compareAll()
     this.#connection.onReconnect(() => void keepers.compareAll())
     return keepers
@@ -245,8 +260,8 @@ export class RedisBridge {
   }
 
   /**
-   * Restores a tab's slot on the server where it really is. A slow server may announce a tab that has already moved to another server, and
-   * then announce that it left.
+   * Restores a tab's slot on the server where it really is. A slow server may announce a tab that has already moved to
+   * another server, and then announce that it left.
    */
   #restoreSlot({ room, tab }: RoomSlot): void {
     if (this.#socketServer!.rooms.get(room)?.has(tab) === true) return
@@ -259,13 +274,23 @@ export class RedisBridge {
   }
 
   #tick(): void {
-    this.#publish({ is: 'here', changes: this.#changes, keeps: this.#keeper !== null, key: this.#redundancy?.publicKey })
+    this.#publish({
+      is: 'here',
+      changes: this.#changes,
+      keeps: this.#keeper !== null,
+      key: this.#redundancy?.publicKey,
+    })
     if ((this.#rounds += 1) % KEEPERS_EVERY === 0) this.#redundancy?.tick()
     const now = performance.now()
-    for (const [server, { heardAt }] of this.#peerServers) if (now - heardAt > SERVER_TIMEOUT_MS) this.#dropServer(server)
+    for (const [server, { heardAt }] of this.#peerServers) {
+      if (now - heardAt > SERVER_TIMEOUT_MS) this.#dropServer(server)
+    }
   }
 
-  /** Removes the tabs of a server that has timed out. They are reconnecting to another server, and their peer connections stay up. */
+  /**
+   * Removes the tabs of a server that has timed out. They are reconnecting to another server, and their peer
+   * connections stay up.
+   */
   #dropServer(server: string): void {
     const other = this.#peerServers.get(server)
     this.#peerServers.delete(server)

@@ -1,7 +1,7 @@
 /**
- * A server's connections to Redis: one for commands, and one subscribed to the installation's channel. An outage is tolerated, but a
- * refusal is permanent until the operator acts, so it is reported as a problem. A probe each second finds dead connections, and
- * tells whether a refusal still holds. Only this file uses ioredis.
+ * A server's connections to Redis: one for commands, and one subscribed to the installation's channel. An outage is
+ * tolerated, but a refusal is permanent until the operator acts, so it is reported as a problem. A probe each second
+ * finds dead connections, and tells whether a refusal still holds. Only this file uses ioredis.
  */
 import { EventEmitter, once } from 'node:events'
 import { isIP } from 'node:net'
@@ -20,13 +20,17 @@ export interface RedisSettings {
 const CONNECTION = {
   lazyConnect: true,
   connectTimeout: 5_000,
-  // Nothing is queued while Redis is unreachable. Other servers detect the gap from the heartbeat and request the full state.
+  // Nothing is queued while Redis is unreachable. Other servers detect the gap from the heartbeat and request the full
+  // state.
   enableOfflineQueue: false,
   commandTimeout: 2_000,
   socketTimeout: 2_000,
 } as const
 
-/** 0.3.0 sent its messages as `serverSideEmit` of socket.io's Redis adapter, on a channel that all socket.io apps and databases share. */
+/**
+ * 0.3.0 sent its messages as `serverSideEmit` of socket.io's Redis adapter, on a channel that all socket.io apps and
+ * databases share.
+ */
 const LEGACY = { channel: 'socket.io-request#/#', type: 6, event: 'neighbour' } as const
 
 /** ioredis handles refusals of these commands itself, or emits them as `error`. */
@@ -39,12 +43,18 @@ const PROBE_SCRIPT = `redis.call('set', KEYS[1], '', 'PX', 1000) return redis.ca
 const PROBE_LOST = new Error('a published message did not reach the subscriber')
 const PROBE_TIMEOUT_MS = 2_000
 const PROBE_EVERY_MS = 1_000
-/** This many lost probes in a row count as a refusal. They outlast the five seconds by which the subscriber may reconnect later. */
+/**
+ * This many lost probes in a row count as a refusal. They outlast the five seconds by which the subscriber may
+ * reconnect later.
+ */
 const LOST_PROBES_MAX = 3
 /** Reconnecting loses messages, so it must be rare if the address keeps leading to the same Redis. */
 const RECONNECT_EVERY_MS = 10_000
 
-/** Passes every rejected command to `onRejected`, because callers fall back silently and ioredis does not await its own resubscription. */
+/**
+ * Passes every rejected command to `onRejected`, because callers fall back silently and ioredis does not await its own
+ * resubscription.
+ */
 class Client extends Redis {
   onRejected: (command: string, error: unknown) => void = () => {}
 
@@ -90,7 +100,10 @@ export class RedisConnection {
     this.#subscriber.on('message', (channel: string, text: string) => this.#receive(channel, text))
   }
 
-  /** Rejects, with the cause in its message, if Redis is unreachable, refuses the login or the database, or runs in cluster mode. */
+  /**
+   * Rejects, with the cause in its message, if Redis is unreachable, refuses the login or the database, or runs in
+   * cluster mode.
+   */
   static async open(settings: RedisSettings, log: Logger, problems: Problems): Promise<RedisConnection> {
     const connection = new RedisConnection(settings, log, problems)
     const failure = await connection.#connect()
@@ -104,7 +117,10 @@ export class RedisConnection {
     return this.#commands
   }
 
-  /** True while Redis answers, but does not pass this server's messages. False during an outage, and if only keys or scripts are refused. */
+  /**
+   * True while Redis answers, but does not pass this server's messages. False during an outage, and if only keys or
+   * scripts are refused.
+   */
   get isCutOff(): boolean {
     return this.#isCutOff
   }
@@ -122,7 +138,10 @@ export class RedisConnection {
   publish(message: object): void {
     void this.#commands.publish(this.#channel, JSON.stringify(message))
     if (!this.#usesLegacyChannel) return
-    void this.#commands.publish(LEGACY.channel, JSON.stringify({ uid: '', type: LEGACY.type, data: [LEGACY.event, message] }))
+    void this.#commands.publish(
+      LEGACY.channel,
+      JSON.stringify({ uid: '', type: LEGACY.type, data: [LEGACY.event, message] }),
+    )
   }
 
   /** Disconnects without waiting for anything, because Redis may be unreachable. */
@@ -159,12 +178,13 @@ export class RedisConnection {
     client.on('connecting', () => (isAttemptRefused = false))
     client.on('close', () => isAttemptRefused || this.#lockedOut.delete(client))
     client.on('ready', () => this.#lockedOut.delete(client))
-    client.onRejected = (command, error) => !HANDSHAKE_COMMANDS.has(command) && isRefusal(error) && this.#refused(command, error)
+    client.onRejected = (command, error) =>
+      !HANDSHAKE_COMMANDS.has(command) && isRefusal(error) && this.#refused(command, error)
   }
 
   /**
-   * Sends a message to this server itself. At startup and after any failure, it also tries each other kind of command that the server needs.
-   * Schedules the next probe, and resolves to the errors.
+   * Sends a message to this server itself. At startup and after any failure, it also tries each other kind of command
+   * that the server needs. Schedules the next probe, and resolves to the errors.
    */
   async #probe(): Promise<readonly unknown[]> {
     const isFull = !this.#hasProbePassed || this.#refusals.size > 0
@@ -173,7 +193,10 @@ export class RedisConnection {
     const channelErrors = isFull ? await errorsOf(this.#subscriber.subscribe(...channels)) : []
     if (!channelErrors.some(isRefusal)) channelErrors.push(...(await errorsOf(this.#hearOwnMessage())))
     const keyErrors = isFull
-      ? await errorsOf(this.#commands.mget(...PROBE_KEYS), this.#commands.eval(PROBE_SCRIPT, PROBE_KEYS.length, ...PROBE_KEYS))
+      ? await errorsOf(
+          this.#commands.mget(...PROBE_KEYS),
+          this.#commands.eval(PROBE_SCRIPT, PROBE_KEYS.length, ...PROBE_KEYS),
+        )
       : []
     const errors = [...channelErrors, ...keyErrors]
     if (this.#isEnded) return errors
@@ -229,7 +252,9 @@ export class RedisConnection {
 }
 
 async function errorsOf(...commands: readonly Promise<unknown>[]): Promise<unknown[]> {
-  return (await Promise.allSettled(commands)).flatMap((result): unknown[] => (result.status === 'rejected' ? [result.reason] : []))
+  return (await Promise.allSettled(commands)).flatMap((result): unknown[] =>
+    result.status === 'rejected' ? [result.reason] : [],
+  )
 }
 
 /** ioredis sends no server name (SNI), which hosted services need to route the connection. */
@@ -243,7 +268,10 @@ function tlsOptions({ url, verifiesCertificate }: RedisSettings): Pick<RedisOpti
 const isRefusal = (error: unknown): error is Error =>
   error instanceof Error && error.name === 'ReplyError' && !TRANSIENT.test(error.message)
 
-/** The error's text, without the arguments and keys that Redis quotes: they may be a password, a room id or a network address. */
+/**
+ * The error's text, without the arguments and keys that Redis quotes: they may be a password, a room id or a network
+ * address.
+ */
 function describe(error: unknown): string {
   const first: unknown = error instanceof AggregateError ? error.errors[0] : error
   const text = first instanceof Error ? first.message : String(first)
@@ -253,16 +281,31 @@ function describe(error: unknown): string {
 /** Completes the sentence "Redis at host …". */
 function explain(error: unknown): string {
   const cause = describe(error)
-  if (CLUSTER_MODE.test(cause)) return 'runs in cluster mode, which Flotilla does not support. REDIS_URL can name one that does not'
-  if (/^(?:WRONGPASS|NOAUTH)\b|password/i.test(cause)) return `refuses the user name or password in REDIS_URL (${cause})`
-  if (/certificate/i.test(cause))
+  if (CLUSTER_MODE.test(cause)) {
+    return 'runs in cluster mode, which Flotilla does not support. REDIS_URL can name one that does not'
+  }
+  if (/^(?:WRONGPASS|NOAUTH)\b|password/i.test(cause)) {
+    return `refuses the user name or password in REDIS_URL (${cause})`
+  }
+  if (/certificate/i.test(cause)) {
     return `has a certificate that is not trusted (${cause}). NODE_EXTRA_CA_CERTS can name its CA, or REDIS_TLS_VERIFY=off accepts any`
+  }
   return `${isRefusal(error) ? 'refuses the connection' : 'does not answer'} (${cause}). REDIS_URL can name another one`
 }
 
-/** The message of a 0.3.0 server. Null for anything else, including the copies that newer servers send with an empty `uid`. */
+/**
+ * The message of a 0.3.0 server. Null for anything else, including the copies that newer servers send with an empty
+ * `uid`.
+ */
 function fromLegacy(request: object | null): object | null {
-  if (request === null || !('data' in request) || !Array.isArray(request.data) || ('uid' in request && request.uid === '')) return null
+  if (
+    request === null ||
+    !('data' in request) ||
+    !Array.isArray(request.data) ||
+    ('uid' in request && request.uid === '')
+  ) {
+    return null
+  }
   const [event, message]: readonly unknown[] = request.data
   return event === LEGACY.event && typeof message === 'object' ? message : null
 }

@@ -1,6 +1,6 @@
 /**
- * Stores each list's latest Keep or Stop decision in Redis, where servers compare them (K11). Redis may lose data or roll back; each server
- * then writes its own decisions again. docs/formats.md lists the keys.
+ * Stores each list's latest Keep or Stop decision in Redis, where servers compare them (K11). Redis may lose data or
+ * roll back; each server then writes its own decisions again. docs/formats.md lists the keys.
  */
 import { decide, newest, type KeepDecision } from '../../shared/keeper/decision.ts'
 import { STOP_TTL } from './virtual-peers.ts'
@@ -14,12 +14,14 @@ export interface DecisionCommands {
 
 const decisionKey = (room: string): string => `flotilla-decision-${room}`
 /**
- * The legacy key, the only one known to older servers that do not number their decisions. They set it to '' on Stop, delete it on Keep, and
- * treat any value as a Stop.
+ * The legacy key, the only one known to older servers that do not number their decisions. They set it to '' on Stop,
+ * delete it on Keep, and treat any value as a Stop.
  */
 const legacyKey = (room: string): string => `flotilla-forgotten-${room}`
 const MISSING = 'missing'
-/** The legacy key outlives the decision, because a Stop without its legacy key reads as a Keep made on an older server. */
+/**
+ * The legacy key outlives the decision, because a Stop without its legacy key reads as a Keep made on an older server.
+ */
 const LEGACY_TTL = STOP_TTL + 60_000
 
 /** Compare-and-set: writes both keys, unless either has changed since it was read. */
@@ -37,10 +39,13 @@ export class RedisDecisions {
   }
 
   /**
-   * Resolves to each room's newest decision, once Redis has it. `own` returns this server's decision. Rejects if Redis does not answer, or
-   * if another server wrote concurrently.
+   * Resolves to each room's newest decision, once Redis has it. `own` returns this server's decision. Rejects if Redis
+   * does not answer, or if another server wrote concurrently.
    */
-  async exchange(rooms: readonly string[], own: (room: string) => KeepDecision | null): Promise<readonly (KeepDecision | null)[]> {
+  async exchange(
+    rooms: readonly string[],
+    own: (room: string) => KeepDecision | null,
+  ): Promise<readonly (KeepDecision | null)[]> {
     const values = await this.#redis.mget(rooms.flatMap((room) => [decisionKey(room), legacyKey(room)]))
     return Promise.all(
       rooms.map(async (room, k) => {
@@ -48,15 +53,17 @@ export class RedisDecisions {
         const winner = newest(own(room), await this.#interpret(room, parse(stored), legacy))
         if (winner === null || (format(winner) === stored && legacy === (winner.on ? null : stored))) return winner
         const change = [stored ?? MISSING, legacy ?? MISSING, format(winner), winner.on ? 'keep' : 'stop']
-        if ((await this.#redis.eval(REPLACE, 2, decisionKey(room), legacyKey(room), ...change)) !== 1) throw new Error('written meanwhile')
+        if ((await this.#redis.eval(REPLACE, 2, decisionKey(room), legacyKey(room), ...change)) !== 1) {
+          throw new Error('written meanwhile')
+        }
         return winner
       }),
     )
   }
 
   /**
-   * Combines the two keys. This code always writes them together, so a mismatch means that a user has since pressed Keep or Stop on an
-   * older server.
+   * Combines the two keys. This code always writes them together, so a mismatch means that a user has since pressed
+   * Keep or Stop on an older server.
    */
   async #interpret(room: string, stored: KeepDecision | null, legacy: string | null): Promise<KeepDecision | null> {
     if (legacy === null) return stored?.on === false ? decide(true, stored, 0) : stored

@@ -1,6 +1,6 @@
 /**
- * Room membership, independent of sockets. The map is mutated in place, because copying 10,000 rooms on each join would be slow. The
- * functions return the room slots that the caller must notify.
+ * Room membership, independent of sockets. The map is mutated in place, because copying 10,000 rooms on each join would
+ * be slow. The functions return the room slots that the caller must notify.
  */
 import type { SignalingRefusal } from '../../shared/signaling.ts'
 
@@ -25,8 +25,8 @@ export interface RoomLimits {
 }
 
 /**
- * Adds a tab to a room. If the tab is already there with the same token, the new socket replaces the old one, which is left over from a
- * broken connection, and the other tabs need no notification.
+ * Adds a tab to a room. If the tab is already there with the same token, the new socket replaces the old one, which is
+ * left over from a broken connection, and the other tabs need no notification.
  */
 export function join(rooms: Rooms, slot: RoomSlot, limits: RoomLimits): JoinDecision {
   const room = rooms.get(slot.room)

@@ -38,7 +38,10 @@ export class SendBuffers {
     this.#limits = limits
   }
 
-  /** Call whenever the buffer may have grown. Past a shared limit the largest buffers are discarded, which need not include this one. */
+  /**
+   * Call whenever the buffer may have grown. Past a shared limit the largest buffers are discarded, which need not
+   * include this one.
+   */
   update(buffer: SendBuffer): void {
     const size = buffer.size()
     if (size > this.#limits.connection) return this.#discard(buffer)

@@ -1,6 +1,6 @@
 /**
- * Encrypts a list's secret for one other server, so that it cannot be read by listening to Redis. Each process has a new key pair. The
- * public keys cross Redis unsigned: a client that can publish there can pose as a server.
+ * Encrypts a list's secret for one other server, so that it cannot be read by listening to Redis. Each process has a
+ * new key pair. The public keys cross Redis unsigned: a client that can publish there can pose as a server.
  */
 import { createCipheriv, createDecipheriv, createECDH, createHash, randomBytes } from 'node:crypto'
 
@@ -28,7 +28,9 @@ export class ServerKey {
   decrypt(message: string, sender: string): string | null {
     try {
       const bytes = Buffer.from(message, 'base64')
-      const decipher = createDecipheriv(CIPHER, this.#sharedWith(sender), bytes.subarray(0, NONCE_BYTES), { authTagLength: TAG_BYTES })
+      const decipher = createDecipheriv(CIPHER, this.#sharedWith(sender), bytes.subarray(0, NONCE_BYTES), {
+        authTagLength: TAG_BYTES,
+      })
       decipher.setAuthTag(bytes.subarray(NONCE_BYTES, NONCE_BYTES + TAG_BYTES))
       return Buffer.concat([decipher.update(bytes.subarray(NONCE_BYTES + TAG_BYTES)), decipher.final()]).toString()
     } catch {

@@ -1,6 +1,6 @@
 /**
- * The socket.io signaling server: validates events, applies them through rooms.ts, and notifies the affected tabs. Every event gets an
- * answer or a counted refusal. No client input can cause an uncaught exception.
+ * The socket.io signaling server: validates events, applies them through rooms.ts, and notifies the affected tabs.
+ * Every event gets an answer or a counted refusal. No client input can cause an uncaught exception.
  */
 import type { Server as HttpServer, IncomingMessage } from 'node:http'
 import { Server, type Socket } from 'socket.io'
@@ -117,7 +117,9 @@ export class SocketServer {
     })
     this.#io.on('connection', (socket) => this.#open(socket))
     this.#io.engine.on('connection_error', ({ context }: EngineError) =>
-      this.count(context?.message === TOO_MANY_CONNECTIONS ? `refused:${TOO_MANY_CONNECTIONS}` : 'connection-malformed'),
+      this.count(
+        context?.message === TOO_MANY_CONNECTIONS ? `refused:${TOO_MANY_CONNECTIONS}` : 'connection-malformed',
+      ),
     )
     options.neighbours?.begin(this, options.keeper)
   }
@@ -131,8 +133,8 @@ export class SocketServer {
   }
 
   /**
-   * Adds a virtual peer to a room and announces it to the other servers. The bridge passes null for `neighbours` when it adds another
-   * server's tab.
+   * Adds a virtual peer to a room and announces it to the other servers. The bridge passes null for `neighbours` when
+   * it adds another server's tab.
    */
   seat(request: JoinRequest, listener: ServerToClient, neighbours = this.#options.neighbours ?? null): VirtualPeerSlot {
     const seat = { ...request, socket: `resident ${(this.#virtualPeerCount += 1)}` }
@@ -210,7 +212,8 @@ export class SocketServer {
     const reply = typeof last === 'function' ? (answer: Answer<object>) => void last(answer) : () => {}
     const answered = (answer: Answer<object>): void => this.#reply(client, answer, reply)
     if (event === 'join' && client.welcome !== null) {
-      // Clients repeat the handshake's join as an event, for older servers. It is the same request, so it is not counted again.
+      // Clients repeat the handshake's join as an event, for older servers. It is the same request, so it is not
+      // counted again.
       reply(client.welcome)
       client.welcome = null
     } else if (event === 'keep') void this.#queueKeep(client, args[0]).then(answered)
@@ -220,7 +223,9 @@ export class SocketServer {
   #reply(client: OpenSocket, answer: Answer<object>, send: (answer: Answer<object>) => void): void {
     if (!answer.ok) this.count(`refused:${answer.refusal}`)
     send(answer)
-    if (!answer.ok && (answer.refusal === 'malformed' || answer.refusal === 'unknown-event')) this.#countMalformed(client)
+    if (!answer.ok && (answer.refusal === 'malformed' || answer.refusal === 'unknown-event')) {
+      this.#countMalformed(client)
+    }
   }
 
   #answer(client: OpenSocket, event: unknown, request: unknown): Answer<object> {
@@ -266,7 +271,10 @@ export class SocketServer {
   }
 
   /** Returns the marker that a join asks for, if it is stored. `found` is called if it arrives later. */
-  #watchMarker({ markerId }: JoinRequest, found: (marker: string) => void): Pick<Joined, 'marker'> & { readonly unwatch: () => void } {
+  #watchMarker(
+    { markerId }: JoinRequest,
+    found: (marker: string) => void,
+  ): Pick<Joined, 'marker'> & { readonly unwatch: () => void } {
     if (markerId === undefined) return { unwatch() {} }
     const marker = this.markers.get(markerId)
     return { unwatch: this.markers.watch(markerId, found), ...(marker !== undefined && { marker }) }
@@ -292,7 +300,9 @@ export class SocketServer {
     if (client.seat === null) return refuse('not-joined')
     if (!this.#takeBytes(client.address, request.bytes.byteLength)) return refuse('too-fast')
     const to = route(this.rooms, client.seat, request.to)
-    if (to === null || !this.#emit(to, 'signal', { from: client.seat.tab, bytes: request.bytes })) return refuse('not-here')
+    if (to === null || !this.#emit(to, 'signal', { from: client.seat.tab, bytes: request.bytes })) {
+      return refuse('not-here')
+    }
     this.count('signals')
     this.count('signal-bytes', request.bytes.byteLength)
     return { ok: true }
@@ -305,7 +315,10 @@ export class SocketServer {
     return left !== null
   }
 
-  /** Limits the pending Keep and Stop requests per room. The keeper handles them one at a time, and each may take seconds. */
+  /**
+   * Limits the pending Keep and Stop requests per room. The keeper handles them one at a time, and each may take
+   * seconds.
+   */
   async #queueKeep(client: OpenSocket, value: unknown): Promise<Answer<object>> {
     if (client.seat === null) return this.#keep(client, value)
     const { room } = client.seat
@@ -378,8 +391,8 @@ export class SocketServer {
     event: E,
     payload: Parameters<ServerToClient[E]>[0],
   ): boolean {
-    // Copy the bytes. A Buffer is a view: `slice` would not copy it, and while queued it would retain the whole chunk that it was read
-    // from.
+    // Copy the bytes. A Buffer is a view: `slice` would not copy it, and while queued it would retain the whole chunk
+    // that it was read from.
     const copied = 'bytes' in payload ? { ...payload, bytes: new Uint8Array(payload.bytes) } : payload
     const virtualPeer = this.#virtualPeers.get(name)
     if (virtualPeer !== undefined) {
@@ -395,7 +408,9 @@ export class SocketServer {
     return this.#io.sockets.sockets.get(seat.socket)
   }
 
-  /** `peer` is the remote address. Pass it where known, because a request loses it once its TCP connection has closed. */
+  /**
+   * `peer` is the remote address. Pass it where known, because a request loses it once its TCP connection has closed.
+   */
   #addressOf(request: IncomingMessage, peer = request.socket.remoteAddress ?? ''): string {
     const proxies = Number(this.#options.trustProxy)
     const forwarded = proxies > 0 ? forwardedAddress(request.headers['x-forwarded-for'], proxies) : null
@@ -403,7 +418,10 @@ export class SocketServer {
   }
 }
 
-const refuse = (refusal: SignalingRefusal): { readonly ok: false; readonly refusal: SignalingRefusal } => ({ ok: false, refusal })
+const refuse = (refusal: SignalingRefusal): { readonly ok: false; readonly refusal: SignalingRefusal } => ({
+  ok: false,
+  refusal,
+})
 
 function costOf({ to, bytes }: SignalRequest, sender: RoomSlot | null): number {
   return sender !== null && (isKeeper(to) || isKeeper(sender.tab)) ? keeperSignalCost(bytes.byteLength) : 1

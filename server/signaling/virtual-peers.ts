@@ -1,9 +1,16 @@
 /**
- * Virtual peers are room members without a socket on this server: keepers in this process, and tabs on other servers. No limits apply to
- * them.
+ * Virtual peers are room members without a socket on this server: keepers in this process, and tabs on other servers.
+ * No limits apply to them.
  */
 import type { KeepDecision } from '../../shared/keeper/decision.ts'
-import type { Joined, JoinRequest, KeepRequest, KeepStatus, SignalingRefusal, ServerToClient } from '../../shared/signaling.ts'
+import type {
+  Joined,
+  JoinRequest,
+  KeepRequest,
+  KeepStatus,
+  SignalingRefusal,
+  ServerToClient,
+} from '../../shared/signaling.ts'
 
 /** A virtual peer's handle on its room slot. */
 export interface VirtualPeerSlot {
@@ -43,11 +50,13 @@ export interface ListKeeper {
   /** Called when a tab joins the room. */
   entered(room: string, address: string | null): void
   /**
-   * Handles a Keep or Stop, and resolves to null on success. `room` and `address` are the requesting tab's. A null address means that
-   * another server has already rate-limited the request.
+   * Handles a Keep or Stop, and resolves to null on success. `room` and `address` are the requesting tab's. A null
+   * address means that another server has already rate-limited the request.
    */
   keep(request: KeepRequest, room: string, address: string | null): Promise<SignalingRefusal | null>
-  /** Adopts another server's decision, unless this server knows a newer one. Starting to keep a list requires `secret`. */
+  /**
+   * Adopts another server's decision, unless this server knows a newer one. Starting to keep a list requires `secret`.
+   */
   adopt(room: string, decision: KeepDecision, secret: string | null): Promise<SignalingRefusal | null>
   shareDecisions(others: SharedDecisions): void
 }

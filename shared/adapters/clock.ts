@@ -2,8 +2,8 @@
 import type { Clock, Millis } from '../host/ports.ts'
 
 /**
- * Tolerance for rounding between the monotonic and wall clocks. If the wall clock advanced by more than this beyond the monotonic one, the
- * computer was suspended.
+ * Tolerance for rounding between the monotonic and wall clocks. If the wall clock advanced by more than this beyond the
+ * monotonic one, the computer was suspended.
  */
 const GAP_MS = 100
 const TIMER_MAX_MS = 2 ** 31 - 1
@@ -63,9 +63,10 @@ export class TabClock implements Clock {
   }
 
   /**
-   * performance.now() stops during a suspension in some browsers, and users can change Date.now(). So the clock that advanced more counts,
-   * but only if the difference exceeds rounding; otherwise this clock would run fast by up to a millisecond per call. Date.now() is read
-   * between two readings of performance.now(), so that a short stall does not look like a suspension.
+   * performance.now() stops during a suspension in some browsers, and users can change Date.now(). So the clock that
+   * advanced more counts, but only if the difference exceeds rounding; otherwise this clock would run fast by up to a
+   * millisecond per call. Date.now() is read between two readings of performance.now(), so that a short stall does not
+   * look like a suspension.
    */
   now(): Millis {
     const before = this.#sources.monotonic()
@@ -116,8 +117,8 @@ export class TabClock implements Clock {
   }
 
   /**
-   * Only ever moves the alarm earlier. A deadline that is often postponed, as by heartbeats, then costs an occasional spurious wake-up
-   * instead of two Worker messages each time.
+   * Only ever moves the alarm earlier. A deadline that is often postponed, as by heartbeats, then costs an occasional
+   * spurious wake-up instead of two Worker messages each time.
    */
   #arm(): void {
     let next = Infinity
@@ -160,10 +161,18 @@ export class TabClock implements Clock {
 
 /** The time sources of a browser page. `start` creates the Worker that runs `clock-worker.ts`. */
 export function pageSources(start: () => Worker): TimeSources {
-  return { monotonic: () => performance.now(), wall: () => Date.now(), alarm: (fire) => workerAlarm(fire, start), tasks: messageTasks }
+  return {
+    monotonic: () => performance.now(),
+    wall: () => Date.now(),
+    alarm: (fire) => workerAlarm(fire, start),
+    tasks: messageTasks,
+  }
 }
 
-/** A timer that runs in a Worker. Falls back to the page's timers if the Worker fails; hidden tabs then wake only once a second. */
+/**
+ * A timer that runs in a Worker. Falls back to the page's timers if the Worker fails; hidden tabs then wake only once a
+ * second.
+ */
 function workerAlarm(fire: () => void, start: () => Worker): OneTimer {
   const fallback = timerAlarm(fire)
   let worker: Worker
@@ -224,5 +233,10 @@ export function timerAlarm(fire: () => void): OneTimer {
 
 /** The Clock for a Node process. Keeps the process alive until it is closed. */
 export function systemClock(): TabClock {
-  return new TabClock({ monotonic: () => performance.now(), wall: () => Date.now(), alarm: timerAlarm, tasks: messageTasks })
+  return new TabClock({
+    monotonic: () => performance.now(),
+    wall: () => Date.now(),
+    alarm: timerAlarm,
+    tasks: messageTasks,
+  })
 }

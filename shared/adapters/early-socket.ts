@@ -1,6 +1,6 @@
 /**
- * A WebSocket to the signaling server that is opened before the signaling client exists, so that its handshake overlaps with loading
- * scripts or reading storage. The signaling client adopts it for its first connection. Browsers only.
+ * A WebSocket to the signaling server that is opened before the signaling client exists, so that its handshake overlaps
+ * with loading scripts or reading storage. The signaling client adopts it for its first connection. Browsers only.
  */
 
 /** `client/index.html` creates the same shape. */
@@ -11,8 +11,8 @@ export interface EarlySocket {
 }
 
 /**
- * `folder` is the signaling server's URL, with a slash at the end. Null if the browser forbids the connection. The server closes a socket
- * that stays unused for five seconds.
+ * `folder` is the signaling server's URL, with a slash at the end. Null if the browser forbids the connection. The
+ * server closes a socket that stays unused for five seconds.
  */
 export function openEarlySocket(folder: string): EarlySocket | null {
   try {

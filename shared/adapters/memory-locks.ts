@@ -1,4 +1,7 @@
-/** In-process Locks for one machine. Each simulated document holds locks until it releases them or dies, as a page does with Web Locks. */
+/**
+ * In-process Locks for one machine. Each simulated document holds locks until it releases them or dies, as a page does
+ * with Web Locks.
+ */
 import type { Clock, Millis, NodeId } from '../host/ports.ts'
 import type { HeldLock, Locks } from '../supervisor/ports.ts'
 

@@ -1,8 +1,19 @@
 /**
- * Disk, Registry and Outbox in memory, for guests, who store nothing, and for tests. A `MemoryStorage` outlives its adapters, as a
- * browser profile outlives its pages.
+ * Disk, Registry and Outbox in memory, for guests, who store nothing, and for tests. A `MemoryStorage` outlives its
+ * adapters, as a browser profile outlives its pages.
  */
-import type { Clock, Disk, Journal, JournalRecord, JournalStart, MachineId, NodeId, OpenError, Result, SaveError } from '../host/ports.ts'
+import type {
+  Clock,
+  Disk,
+  Journal,
+  JournalRecord,
+  JournalStart,
+  MachineId,
+  NodeId,
+  OpenError,
+  Result,
+  SaveError,
+} from '../host/ports.ts'
 import type { ListRecord, RegistryRecord, Outbox, OutboxSession, Person, Registry } from '../supervisor/ports.ts'
 import type { SupervisorPorts } from '../supervisor/options.ts'
 import { randomId } from './random-id.ts'
@@ -62,7 +73,9 @@ export class MemoryDisk implements Disk {
   ): Promise<Result<{ readonly journal: Journal; readonly last: number }, OpenError<E>>> {
     const records = this.#storage.journals.get(node)
     if (records === undefined) return { ok: false, error: { type: 'missing' } }
-    const read = [...records].map(([number, bytes]) => ({ number, bytes: bytes.slice() })).sort((a, b) => a.number - b.number)
+    const read = [...records]
+      .map(([number, bytes]) => ({ number, bytes: bytes.slice() }))
+      .sort((a, b) => a.number - b.number)
     const began = begin(read)
     if (!began.ok) return { ok: false, error: { type: 'refused', error: began.error } }
     const { records: added, replace } = began.value
@@ -102,14 +115,17 @@ class MemoryJournal implements Journal {
   async compact(first: number, records: readonly Uint8Array[]): Promise<Result<null, SaveError>> {
     const added = await this.#add(first, records)
     if (!added.ok) return added
-    for (const number of this.#records.keys()) if (number < first && number !== this.#openingRecord) this.#records.delete(number)
+    for (const number of this.#records.keys()) {
+      if (number < first && number !== this.#openingRecord) this.#records.delete(number)
+    }
     return added
   }
 
   async #add(first: number, records: readonly Uint8Array[]): Promise<Result<null, SaveError>> {
     if (!this.#open) return { ok: false, error: { type: 'aborted', why: 'the journal is closed' } }
-    if (this.#storage.journals.get(this.#node) !== this.#records)
+    if (this.#storage.journals.get(this.#node) !== this.#records) {
       return { ok: false, error: { type: 'aborted', why: 'the journal is gone' } }
+    }
     if (records.some((_, k) => this.#records.has(first + k))) return { ok: false, error: { type: 'collision' } }
     const bytes = records.reduce((sum, record) => sum + record.byteLength, 0)
     if (!this.#storage.hasSpaceFor(bytes)) return { ok: false, error: { type: 'full' } }

@@ -27,7 +27,9 @@ export class MemoryNet {
   crash(tab: TabId): void {
     const transport = this.#tabs.get(tab)
     this.#tabs.delete(tab)
-    for (const other of this.#tabs.values()) if (transport !== undefined) this.later(() => other.lose(tab), this.#silence)
+    for (const other of this.#tabs.values()) {
+      if (transport !== undefined) this.later(() => other.lose(tab), this.#silence)
+    }
   }
 
   get(tab: TabId): MemoryTransport | undefined {
@@ -95,7 +97,9 @@ class MemoryTransport implements Transport {
   }
 
   send(tab: TabId, message: Uint8Array): void {
-    if (message.byteLength <= LIMITS.messageBytes) this.#deliver(tab, (peer) => peer.#listener?.message(this.tab, message))
+    if (message.byteLength <= LIMITS.messageBytes) {
+      this.#deliver(tab, (peer) => peer.#listener?.message(this.tab, message))
+    }
   }
 
   farewell(frames: readonly { readonly tab: TabId; readonly message: Uint8Array }[]): void {

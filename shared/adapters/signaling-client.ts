@@ -1,4 +1,7 @@
-/** The socket.io client for the signaling server; only this file uses socket.io-client. Everything that the server sends is validated. */
+/**
+ * The socket.io client for the signaling server; only this file uses socket.io-client. Everything that the server sends
+ * is validated.
+ */
 import { io, WebSocket as WebSocketTransport, XHR, type Socket } from 'socket.io-client'
 import type { Clock } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
@@ -44,7 +47,8 @@ const KEEP_TIMEOUT = 20_000
 /** WebSockets take one round trip instead of three. Polling is for networks that block them. */
 const TRANSPORTS: readonly string[] = ['websocket', 'polling']
 /**
- * On some networks and browsers a WebSocket never connects and reports no error. After this timeout, the next attempt starts with polling.
+ * On some networks and browsers a WebSocket never connects and reports no error. After this timeout, the next attempt
+ * starts with polling.
  */
 const WEBSOCKET_TIMEOUT = 3_000
 /** Generous, so that a slow network can still connect. */
@@ -92,7 +96,8 @@ function transportsAdopting(early: EarlySocket): [typeof WebSocketTransport, typ
       const isUsable = !isUsed && socket.readyState <= socket.OPEN && socket.url === new URL(args[0]).href
       isUsed = true
       if (!isUsable) return super.createSocket(...args)
-      // socket.io sets its handlers after this method returns. New messages arrive in later tasks, so the order is kept.
+      // socket.io sets its handlers after this method returns. New messages arrive in later tasks, so the order is
+      // kept.
       queueMicrotask(() => {
         if (socket.readyState !== socket.OPEN) return
         socket.onopen?.(new Event('open'))
@@ -122,7 +127,13 @@ class SignalingSession {
   #bucket: Bucket | undefined
   #cancelFlush: (() => void) | null = null
 
-  constructor(socket: Socket<ServerToClient, ClientToServer>, request: JoinRequest, host: string, clock: Clock, events: SignalingEvents) {
+  constructor(
+    socket: Socket<ServerToClient, ClientToServer>,
+    request: JoinRequest,
+    host: string,
+    clock: Clock,
+    events: SignalingEvents,
+  ) {
     this.#socket = socket
     this.#request = request
     this.#host = host
@@ -136,7 +147,8 @@ class SignalingSession {
     socket.on('connect_error', ({ message }) => {
       this.#isFailing = true
       events.count('signaling:connect')
-      // An inactive socket means that the server refused the connection. socket.io reconnects by itself only if the server did not answer.
+      // An inactive socket means that the server refused the connection. socket.io reconnects by itself only if the
+      // server did not answer.
       if (!socket.active) this.#reconnectLater()
       else if (message === 'timeout' || this.#beginsWithPolling) this.#swapTransports()
     })
@@ -174,8 +186,9 @@ class SignalingSession {
   }
 
   /**
-   * Alternates whether WebSocket or polling is tried first. After connecting by polling, socket.io still upgrades to a WebSocket if it can.
-   * Polling cannot be the permanent choice: behind a load balancer without sticky sessions only WebSockets work, even if one was slow.
+   * Alternates whether WebSocket or polling is tried first. After connecting by polling, socket.io still upgrades to a
+   * WebSocket if it can. Polling cannot be the permanent choice: behind a load balancer without sticky sessions only
+   * WebSockets work, even if one was slow.
    */
   #swapTransports(): void {
     const { io: manager } = this.#socket
@@ -185,7 +198,10 @@ class SignalingSession {
     manager.timeout(this.#beginsWithPolling ? POLLING_TIMEOUT : this.#websocketTimeout)
   }
 
-  /** Older servers ignore the join in `auth`. A current server has answered it with `welcome` before it receives this event. */
+  /**
+   * Older servers ignore the join in `auth`. A current server has answered it with `welcome` before it receives this
+   * event.
+   */
   #join(): void {
     const { id } = this.#socket
     this.#socket.timeout(JOIN_TIMEOUT).emit('join', this.#request, (error: Error | null, answer: unknown) => {

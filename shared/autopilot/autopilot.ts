@@ -1,4 +1,7 @@
-/** Decides which members vote: one node per machine, up to five, or one per tab if there is only one machine. The rest are learners. */
+/**
+ * Decides which members vote: one node per machine, up to five, or one per tab if there is only one machine. The rest
+ * are learners.
+ */
 import type { RaftNode } from '../raft/node.ts'
 import { isMember, isVoter, majorityOf, membersOf, without } from '../raft/quorum.ts'
 import type { Configuration, MachineId, Member, Millis, NodeId } from '../raft/types.ts'
@@ -23,22 +26,32 @@ import { reaches } from '../replica/levels.ts'
 
 const BUSY_ROUND_TRIP: Millis = 500
 
-/** The leader's next membership action, in the priority order of A11, or null. Demoting a leader whose storage fails comes first (A15). */
+/**
+ * The leader's next membership action, in the priority order of A11, or null. Demoting a leader whose storage fails
+ * comes first (A15).
+ */
 export function autopilot(node: RaftNode, context: AutopilotContext): AutopilotAction | null {
   const cluster = clusterStatus(node, context)
   if (cluster === null) return null
   const demotion = demoteLeader(cluster)
   if (demotion !== null) return demotion
   const assignVotes = (): AutopilotAction | null =>
-    isKeeper(cluster, node.id) ? assignVoterPairs(cluster) : (demoteLeaving(cluster) ?? promote(cluster) ?? demote(cluster))
+    isKeeper(cluster, node.id)
+      ? assignVoterPairs(cluster)
+      : (demoteLeaving(cluster) ?? promote(cluster) ?? demote(cluster))
   return (
-    removeLeaver(cluster) ?? removeSilent(cluster) ?? removeExtraNodes(cluster) ?? updateLevels(cluster) ?? assignVotes() ?? admit(cluster)
+    removeLeaver(cluster) ??
+    removeSilent(cluster) ??
+    removeExtraNodes(cluster) ??
+    updateLevels(cluster) ??
+    assignVotes() ??
+    admit(cluster)
   )
 }
 
 /**
- * Picks a leadership transfer. If the leader's timers run late, the target is the nearest eligible voter whose timers do not. Otherwise it
- * is a keeper or a voter on the device in use (A17).
+ * Picks a leadership transfer. If the leader's timers run late, the target is the nearest eligible voter whose timers
+ * do not. Otherwise it is a keeper or a voter on the device in use (A17).
  */
 export function handOver(node: RaftNode, context: AutopilotContext): AutopilotAction | null {
   const cluster = clusterStatus(node, context)
@@ -46,47 +59,69 @@ export function handOver(node: RaftNode, context: AutopilotContext): AutopilotAc
   if (cluster === null || cluster.isHeldUp) return null
   const { inForce, progress } = cluster
   const couldLead = ({ node: voter, levels }: Member): boolean =>
-    !isLate(voter) && isLive(cluster, voter) && (progress.get(voter)?.matchIndex ?? 0) >= node.commitIndex && reaches(levels, cluster.level)
+    !isLate(voter) &&
+    isLive(cluster, voter) &&
+    (progress.get(voter)?.matchIndex ?? 0) >= node.commitIndex &&
+    reaches(levels, cluster.level)
   const [nearest] = inForce.voters
     .filter(
       (voter) =>
         couldLead(voter) &&
-        (isLate(node.id) || (!isKeeper(cluster, node.id) && (isReadyKeeper(cluster, voter) || isOnDeviceInUse(cluster, voter)))),
+        (isLate(node.id) ||
+          (!isKeeper(cluster, node.id) && (isReadyKeeper(cluster, voter) || isOnDeviceInUse(cluster, voter)))),
     )
-    .map(({ node: to }) => ({ to, distance: isKeeper(cluster, to) ? 0 : (progress.get(to)?.measured?.roundTrip ?? Infinity) }))
+    .map(({ node: to }) => ({
+      to,
+      distance: isKeeper(cluster, to) ? 0 : (progress.get(to)?.measured?.roundTrip ?? Infinity),
+    }))
     .toSorted((a, b) => a.distance - b.distance)
   return nearest === undefined ? null : { type: 'transfer', to: nearest.to }
 }
 
 /**
- * True if the member's machine should lead because the user is working on it (L13). With two machines, only the leader's can continue alone
- * when the other is lost.
+ * True if the member's machine should lead because the user is working on it (L13). With two machines, only the
+ * leader's can continue alone when the other is lost.
  */
 function isOnDeviceInUse({ inForce, tabs, node, editedBy }: LeaderClusterStatus, { machine }: Member): boolean {
   const own = inForce.voters.find((voter) => voter.node === node.id)?.machine
   if (machine === own || new Set(inForce.voters.map((voter) => voter.machine)).size !== 2) return false
-  const isSeen = (one: MachineId | undefined): boolean => tabs.some(({ main, seen }) => main.machine === one && seen === true)
+  const isSeen = (one: MachineId | undefined): boolean =>
+    tabs.some(({ main, seen }) => main.machine === one && seen === true)
   const editor = tabs.find(({ hosted }) => hosted.some((id) => id === editedBy))
   return isSeen(machine) && (!isSeen(own) || editor?.main.machine === machine)
 }
 
 /**
- * Demotes a leader whose storage fails, since nothing could commit while a majority needs its vote. Also demotes a leader whose only other
- * voter is a keeper: after a plain transfer the keeper would still need this vote once, and the page may be closing.
+ * Demotes a leader whose storage fails, since nothing could commit while a majority needs its vote. Also demotes a
+ * leader whose only other voter is a keeper: after a plain transfer the keeper would still need this vote once, and the
+ * page may be closing.
  */
 function demoteLeader(cluster: LeaderClusterStatus): AutopilotAction | null {
   const { inForce, node } = cluster
   const own = inForce.voters.find((voter) => voter.node === node.id)
   const isBesideKeeper =
-    inForce.voters.length === 2 && !isKeeper(cluster, node.id) && inForce.voters.some((voter) => isReadyKeeper(cluster, voter))
-  if ((cluster.cannotStore !== true && !isBesideKeeper) || cluster.isHeldUp || own === undefined || inForce.voters.length === 1) return null
+    inForce.voters.length === 2 &&
+    !isKeeper(cluster, node.id) &&
+    inForce.voters.some((voter) => isReadyKeeper(cluster, voter))
+  if (
+    (cluster.cannotStore !== true && !isBesideKeeper) ||
+    cluster.isHeldUp ||
+    own === undefined ||
+    inForce.voters.length === 1
+  ) {
+    return null
+  }
   const next = { voters: inForce.voters.filter((voter) => voter !== own), learners: [...inForce.learners, own] }
   return committableChange(cluster, next, node.id, -Infinity)
 }
 
 /** True if the voter is a live keeper that holds every committed entry. */
 function isReadyKeeper(cluster: LeaderClusterStatus, { node: voter }: Member): boolean {
-  return isKeeper(cluster, voter) && isLive(cluster, voter) && (cluster.progress.get(voter)?.matchIndex ?? 0) >= cluster.node.commitIndex
+  return (
+    isKeeper(cluster, voter) &&
+    isLive(cluster, voter) &&
+    (cluster.progress.get(voter)?.matchIndex ?? 0) >= cluster.node.commitIndex
+  )
 }
 
 /** Demotes a keeper that is about to leave (A18). The leader demotes itself last, after all other leaving voters. */
@@ -123,13 +158,19 @@ function hasLeftPermanently(cluster: LeaderClusterStatus, { node: member }: Memb
 
 function removeSilent(cluster: LeaderClusterStatus): AutopilotAction | null {
   const { inForce, now } = cluster
-  // With an even number of voters, removing one tolerates as many failures, so a silent voter is removed early. With an odd number, a
-  // replacement is promoted first, unless A10 forbids the promotion because its quorum would need the silent voter.
+  // With an even number of voters, removing one tolerates as many failures, so a silent voter is removed early. With an
+  // odd number, a replacement is promoted first, unless A10 forbids the promotion because its quorum would need the
+  // silent voter.
   const isEven = inForce.voters.length % 2 === 0
-  const removeEarly = isEven || (inForce.learners.some((learner) => isPromotable(cluster, learner)) && promote(cluster) === null)
+  const removeEarly =
+    isEven || (inForce.learners.some((learner) => isPromotable(cluster, learner)) && promote(cluster) === null)
   for (const { node: member } of membersOf(inForce)) {
     const silence = now - lastContact(cluster, member)
-    const timeout = !isVoter(inForce, member) ? AUTOPILOT.silentLearner : removeEarly ? AUTOPILOT.silent : AUTOPILOT.silentAlone
+    const timeout = !isVoter(inForce, member)
+      ? AUTOPILOT.silentLearner
+      : removeEarly
+        ? AUTOPILOT.silent
+        : AUTOPILOT.silentAlone
     if (silence < timeout) continue
     const change = committableChange(cluster, without(inForce, member), member, lastContact(cluster, member) + timeout)
     if (change !== null) return change
@@ -138,8 +179,8 @@ function removeSilent(cluster: LeaderClusterStatus): AutopilotAction | null {
 }
 
 /**
- * Removes a tab's extra nodes, leaving it one voter: its main node if that votes, otherwise its first voter. A leader transfers leadership
- * before it is removed.
+ * Removes a tab's extra nodes, leaving it one voter: its main node if that votes, otherwise its first voter. A leader
+ * transfers leadership before it is removed.
  */
 function removeExtraNodes(cluster: LeaderClusterStatus): AutopilotAction | null {
   const { inForce, node } = cluster
@@ -156,16 +197,22 @@ function removeExtraNodes(cluster: LeaderClusterStatus): AutopilotAction | null 
   return null
 }
 
-/** Records a member's new levels in the configuration after its tab reloaded with another build, so that future leaders know them. */
+/**
+ * Records a member's new levels in the configuration after its tab reloaded with another build, so that future leaders
+ * know them.
+ */
 function updateLevels(cluster: LeaderClusterStatus): AutopilotAction | null {
   const { inForce } = cluster
   for (const member of membersOf(inForce)) {
     // Use the newest tab: after a reload, the old page's peer link may stay up for a while.
-    const [tab] = cluster.tabs.filter(({ hosted }) => hosted.includes(member.node)).toSorted((a, b) => b.since - a.since)
+    const [tab] = cluster.tabs
+      .filter(({ hosted }) => hosted.includes(member.node))
+      .toSorted((a, b) => b.since - a.since)
     if (tab === undefined) continue
     const { levels } = tab.main
     if (member.levels.min === levels.min && member.levels.max === levels.max) continue
-    const renewed = (members: readonly Member[]): readonly Member[] => members.map((one) => (one === member ? { ...one, levels } : one))
+    const renewed = (members: readonly Member[]): readonly Member[] =>
+      members.map((one) => (one === member ? { ...one, levels } : one))
     const change = committableChange(
       cluster,
       { voters: renewed(inForce.voters), learners: renewed(inForce.learners) },
@@ -182,21 +229,33 @@ function promote(cluster: LeaderClusterStatus): AutopilotAction | null {
   const mayGo = (voter: Member): boolean => isSilent(cluster, voter) || isSecondOnMachine(cluster, voter)
   // Allow one extra voter if another is about to go, or for a keeper, which will soon lead and demote others.
   const voterSlots =
-    cluster.votersMax + (inForce.voters.some(mayGo) || inForce.learners.some((learner) => isKeeper(cluster, learner.node)) ? 1 : 0)
+    cluster.votersMax +
+    (inForce.voters.some(mayGo) || inForce.learners.some((learner) => isKeeper(cluster, learner.node)) ? 1 : 0)
   if (inForce.voters.length >= voterSlots) return null
   const isSlotReserved = inForce.voters.length >= cluster.votersMax && !inForce.voters.some(mayGo)
   for (const learner of inForce.learners.toSorted((a, b) => priorityOf(cluster, b) - priorityOf(cluster, a))) {
     if (!isPromotable(cluster, learner) || (isSlotReserved && !isKeeper(cluster, learner.node))) continue
     // A screen will lead, and its round trip may only reflect the slow network of the phone that leads now.
     if (isTooSlow(cluster, learner) && tabOf(cluster, learner.node)?.isScreen !== true) continue
-    const next = { voters: [...inForce.voters, learner], learners: inForce.learners.filter((other) => other !== learner) }
-    const change = committableChange(cluster, next, learner.node, Math.max(promotableFrom(cluster, learner), leavingSince(cluster)))
+    const next = {
+      voters: [...inForce.voters, learner],
+      learners: inForce.learners.filter((other) => other !== learner),
+    }
+    const change = committableChange(
+      cluster,
+      next,
+      learner.node,
+      Math.max(promotableFrom(cluster, learner), leavingSince(cluster)),
+    )
     if (change !== null) return change
   }
   return null
 }
 
-/** Promotion priority, keepers first. A leaving keeper's successor starts as the only voter, so it should be a tab in use. */
+/**
+ * Promotion priority, keepers first. A leaving keeper's successor starts as the only voter, so it should be a tab in
+ * use.
+ */
 function priorityOf(cluster: LeaderClusterStatus, { node: learner }: Member): number {
   if (isKeeper(cluster, learner)) return 3
   const tab = isLeaving(cluster, cluster.node.id) ? tabOf(cluster, learner) : undefined
@@ -204,23 +263,26 @@ function priorityOf(cluster: LeaderClusterStatus, { node: learner }: Member): nu
 }
 
 /**
- * When the leader's own tab became hidden or began to close, or -Infinity. A learner promoted for that reason must have replied since then:
- * a tab that closes at the same moment may have replied only a second ago, and the restarted leader would need its vote.
+ * When the leader's own tab became hidden or began to close, or -Infinity. A learner promoted for that reason must have
+ * replied since then: a tab that closes at the same moment may have replied only a second ago, and the restarted leader
+ * would need its vote.
  */
 function leavingSince({ tabs: [own] }: LeaderClusterStatus): Millis {
   return own?.seen === false ? (own.saidAt ?? -Infinity) : -Infinity
 }
 
 /**
- * Demotes a machine's second voter, silent ones first, if there are several machines. Nodes on one machine fail together, so they should
- * share one vote.
+ * Demotes a machine's second voter, silent ones first, if there are several machines. Nodes on one machine fail
+ * together, so they should share one vote.
  */
 function demote(cluster: LeaderClusterStatus): AutopilotAction | null {
   const { inForce } = cluster
   // Wait until a second machine has a voter.
   if (new Set(inForce.voters.map(({ machine }) => machine)).size < 2) return null
   const extraVoters = inForce.voters.filter((voter) => isSecondOnMachine(cluster, voter)).toReversed()
-  for (const voter of extraVoters.toSorted((a, b) => Number(isLive(cluster, a.node)) - Number(isLive(cluster, b.node)))) {
+  for (const voter of extraVoters.toSorted(
+    (a, b) => Number(isLive(cluster, a.node)) - Number(isLive(cluster, b.node)),
+  )) {
     const next = { voters: inForce.voters.filter((other) => other !== voter), learners: [...inForce.learners, voter] }
     const change = committableChange(cluster, next, voter.node, -Infinity)
     if (change !== null) return change
@@ -229,13 +291,15 @@ function demote(cluster: LeaderClusterStatus): AutopilotAction | null {
 }
 
 /**
- * True if there are several machines and the member's machine has another voter that is not silent. Never true for the leader, nor for a
- * keeper, which takes the vote from the other tabs of its browser.
+ * True if there are several machines and the member's machine has another voter that is not silent. Never true for the
+ * leader, nor for a keeper, which takes the vote from the other tabs of its browser.
  */
 function isSecondOnMachine(cluster: LeaderClusterStatus, { node: member, machine }: Member): boolean {
   if (!cluster.isShared || member === cluster.node.id) return false
   if (isKeeper(cluster, member)) return false
-  return cluster.inForce.voters.some((other) => other.machine === machine && other.node !== member && !isSilent(cluster, other))
+  return cluster.inForce.voters.some(
+    (other) => other.machine === machine && other.node !== member && !isSilent(cluster, other),
+  )
 }
 
 function isPromotable(cluster: LeaderClusterStatus, learner: Member): boolean {
@@ -243,11 +307,16 @@ function isPromotable(cluster: LeaderClusterStatus, learner: Member): boolean {
 }
 
 /**
- * True if the learner's round trip would slow down every election (E21). With fewer than three voters a slow learner is accepted anyway,
- * unless a large number of joining tabs is keeping it busy.
+ * True if the learner's round trip would slow down every election (E21). With fewer than three voters a slow learner is
+ * accepted anyway, unless a large number of joining tabs is keeping it busy.
  */
 function isTooSlow({ inForce, node, progress }: LeaderClusterStatus, learner: Member): boolean {
-  const most = inForce.voters.length > 2 ? node.settings.electionMin : progress.size >= LIMITS.linkedTabs ? BUSY_ROUND_TRIP : Infinity
+  const most =
+    inForce.voters.length > 2
+      ? node.settings.electionMin
+      : progress.size >= LIMITS.linkedTabs
+        ? BUSY_ROUND_TRIP
+        : Infinity
   return (progress.get(learner.node)?.measured?.roundTrip ?? 0) > most
 }
 

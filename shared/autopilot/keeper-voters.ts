@@ -1,11 +1,19 @@
 /**
- * Chooses the voters while a keeper leads (A17). With three fixed voters, the keeper could commit nothing once two phones went to sleep. So
- * other machines vote only in pairs, and only while in use. With one phone, the keeper is the only voter. With two phones in use there are
- * three voters, and the phones keep a majority if the keeper fails. A room with a screen gives that up, so that it never waits for a phone
- * (O22).
+ * Chooses the voters while a keeper leads (A17). With three fixed voters, the keeper could commit nothing once two
+ * phones went to sleep. So other machines vote only in pairs, and only while in use. With one phone, the keeper is the
+ * only voter. With two phones in use there are three voters, and the phones keep a majority if the keeper fails. A room
+ * with a screen gives that up, so that it never waits for a phone (O22).
  */
 import type { Member, Millis, NodeId } from '../raft/types.ts'
-import { committableChange, couldVote, isKeeper, isLive, lastContact, unresponsiveSince, tabOf } from './member-health.ts'
+import {
+  committableChange,
+  couldVote,
+  isKeeper,
+  isLive,
+  lastContact,
+  unresponsiveSince,
+  tabOf,
+} from './member-health.ts'
 import type { AutopilotAction, LeaderClusterStatus } from './member-health.ts'
 
 /** Promotes learners in pairs, or demotes a voter that has no partner. Each change moves one voter (M3). */
@@ -14,7 +22,9 @@ export function assignVoterPairs(cluster: LeaderClusterStatus): AutopilotAction 
   const others = inForce.voters.filter((voter) => voter.node !== node.id)
   const voters = others.filter((voter) => isEligibleVoter(cluster, voter))
   const eligible = [...voters, ...inForce.learners.filter((learner) => isEligibleLearner(cluster, learner))]
-  const allowed = cluster.tabs.some(({ isScreen }) => isScreen === true) ? withKeeperMajority(cluster, eligible) : eligible
+  const allowed = cluster.tabs.some(({ isScreen }) => isScreen === true)
+    ? withKeeperMajority(cluster, eligible)
+    : eligible
   // A surplus voter stays until the ineligible ones are demoted, because those changes may need its ack.
   const staying = voters.length < others.length ? voters : voters.filter((voter) => allowed.includes(voter))
   const candidates = onePerMachine(allowed.filter((member) => !voters.includes(member))).filter(
@@ -28,7 +38,12 @@ export function assignVoterPairs(cluster: LeaderClusterStatus): AutopilotAction 
     const leaving = staying.length < others.length ? others.filter((voter) => !staying.includes(voter)) : others
     return firstOf(leaving, (voter) => {
       const next = { voters: inForce.voters.filter((one) => one !== voter), learners: [...inForce.learners, voter] }
-      return committableChange(cluster, next, voter.node, staying.includes(voter) ? -Infinity : demotionReasonAt(cluster, voter))
+      return committableChange(
+        cluster,
+        next,
+        voter.node,
+        staying.includes(voter) ? -Infinity : demotionReasonAt(cluster, voter),
+      )
     })
   }
   if (next === undefined || others.length >= wanted) return null
@@ -36,7 +51,10 @@ export function assignVoterPairs(cluster: LeaderClusterStatus): AutopilotAction 
   return committableChange(cluster, { voters: [...inForce.voters, next], learners }, next.node, -Infinity)
 }
 
-/** The members that may vote beside the leader if the keepers alone must be a majority: one for each machine, keepers first. */
+/**
+ * The members that may vote beside the leader if the keepers alone must be a majority: one for each machine, keepers
+ * first.
+ */
 function withKeeperMajority(cluster: LeaderClusterStatus, eligible: readonly Member[]): readonly Member[] {
   const own = tabOf(cluster, cluster.node.id)?.main.machine
   const elsewhere = eligible.filter(({ machine }) => machine !== own)
@@ -47,7 +65,9 @@ function withKeeperMajority(cluster: LeaderClusterStatus, eligible: readonly Mem
 const isAlwaysOn = (cluster: LeaderClusterStatus, member: NodeId): boolean =>
   isKeeper(cluster, member) || tabOf(cluster, member)?.isScreen === true
 
-/** A visible, live voter keeps its vote while any tab is in use, so that a pause in one tab causes no membership change. */
+/**
+ * A visible, live voter keeps its vote while any tab is in use, so that a pause in one tab causes no membership change.
+ */
 function isEligibleVoter(cluster: LeaderClusterStatus, voter: Member): boolean {
   const isListUsed = cluster.tabs.some(({ isUsed }) => isUsed === true)
   const tab = tabOf(cluster, voter.node)
@@ -55,8 +75,8 @@ function isEligibleVoter(cluster: LeaderClusterStatus, voter: Member): boolean {
 }
 
 /**
- * When the reason to demote this voter became known. The remaining voters must have replied after that time: the partner may have vanished
- * at the same moment, in which case this voter is still needed.
+ * When the reason to demote this voter became known. The remaining voters must have replied after that time: the
+ * partner may have vanished at the same moment, in which case this voter is still needed.
  */
 function demotionReasonAt(cluster: LeaderClusterStatus, { node }: Member): Millis {
   if (!isLive(cluster, node)) return unresponsiveSince(cluster, node)
@@ -68,7 +88,9 @@ function demotionReasonAt(cluster: LeaderClusterStatus, { node }: Member): Milli
 /** True if the learner could vote and is either a keeper or a visible tab in use. */
 function isEligibleLearner(cluster: LeaderClusterStatus, learner: Member): boolean {
   const tab = tabOf(cluster, learner.node)
-  return (isAlwaysOn(cluster, learner.node) || (tab?.seen === true && tab.isUsed === true)) && couldVote(cluster, learner)
+  return (
+    (isAlwaysOn(cluster, learner.node) || (tab?.seen === true && tab.isUsed === true)) && couldVote(cluster, learner)
+  )
 }
 
 function onePerMachine(members: readonly Member[]): readonly Member[] {

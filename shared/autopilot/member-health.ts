@@ -23,7 +23,9 @@ export interface TabReport {
   readonly isUsed?: boolean
   /** The tab is a keeper that is staying. Before it stops, a keeper reports itself as not visible. */
   readonly isKeeper?: boolean
-  /** The tab is a screen: a page that keeps its room (O22). `isKeeper` is false while it defers to a keeper on a server. */
+  /**
+   * The tab is a screen: a page that keeps its room (O22). `isKeeper` is false while it defers to a keeper on a server.
+   */
   readonly isScreen?: boolean
   /** The tab is a list's keeper that is about to leave (A18). */
   readonly isLeaving?: boolean
@@ -67,13 +69,19 @@ export interface LeaderClusterStatus extends AutopilotContext {
   readonly progress: ReadonlyMap<NodeId, Progress>
   readonly asksSince: Millis
   readonly inForce: Configuration
-  /** An uncommitted configuration change may never commit unless a voter is removed. No other action is allowed until then. */
+  /**
+   * An uncommitted configuration change may never commit unless a voter is removed. No other action is allowed until
+   * then.
+   */
   readonly isHeldUp: boolean
   /** Voters and possible voters are on more than one machine. */
   readonly isShared: boolean
 }
 
-/** Gathers the inputs of the autopilot's decisions. Null if this node is not the leader or may not change the configuration now. */
+/**
+ * Gathers the inputs of the autopilot's decisions. Null if this node is not the leader or may not change the
+ * configuration now.
+ */
 export function clusterStatus(node: RaftNode, context: AutopilotContext): LeaderClusterStatus | null {
   const { role } = node
   const isHeldUp = isChangeInFlight(node)
@@ -87,8 +95,8 @@ export function clusterStatus(node: RaftNode, context: AutopilotContext): Leader
 }
 
 /**
- * True if the learner could be promoted: its build is recent enough, it holds every committed entry, it replied within the last second, it
- * has been up for long enough, and its tab has no other voter.
+ * True if the learner could be promoted: its build is recent enough, it holds every committed entry, it replied within
+ * the last second, it has been up for long enough, and its tab has no other voter.
  */
 export function couldVote(cluster: LeaderClusterStatus, learner: Member): boolean {
   const { inForce, node, progress, now, tabs } = cluster
@@ -103,18 +111,24 @@ export function couldVote(cluster: LeaderClusterStatus, learner: Member): boolea
 }
 
 /**
- * When the learner has been up for long enough. There is no delay while all voters are on one other machine (A19), because a closing tab
- * can hand over only to a voter. A keeper needs no such exception: it waits for its successor before it stops (A18).
+ * When the learner has been up for long enough. There is no delay while all voters are on one other machine (A19),
+ * because a closing tab can hand over only to a voter. A keeper needs no such exception: it waits for its successor
+ * before it stops (A18).
  */
 export function promotableFrom(cluster: LeaderClusterStatus, learner: Member): Millis {
   const { inForce, node, progress } = cluster
-  const isOnlyOtherMachine = inForce.voters.every(({ machine }) => machine !== learner.machine && machine === inForce.voters[0]!.machine)
-  return isOnlyOtherMachine && !isKeeper(cluster, node.id) ? -Infinity : progress.get(learner.node)!.since + AUTOPILOT.up
+  const isOnlyOtherMachine = inForce.voters.every(
+    ({ machine }) => machine !== learner.machine && machine === inForce.voters[0]!.machine,
+  )
+  return isOnlyOtherMachine && !isKeeper(cluster, node.id)
+    ? -Infinity
+    : progress.get(learner.node)!.since + AUTOPILOT.up
 }
 
 /**
- * Returns the change if it could be committed (A10): a majority of the new voters, excluding the node `about`, replied to a message sent
- * after `reasonKnownAt`. An added node does count if the majority size is unchanged or if it is the second voter.
+ * Returns the change if it could be committed (A10): a majority of the new voters, excluding the node `about`, replied
+ * to a message sent after `reasonKnownAt`. An added node does count if the majority size is unchanged or if it is the
+ * second voter.
  */
 export function committableChange(
   cluster: LeaderClusterStatus,
@@ -126,11 +140,17 @@ export function committableChange(
   if (cluster.isHeldUp && next.voters.length >= inForce.voters.length) return null
   const hasAnswered = (voter: NodeId): boolean => {
     const peer = cluster.progress.get(voter)
-    return peer !== undefined && peer.ackedSentAt > Math.max(reasonKnownAt, freshFrom(cluster, peer)) && !hasLeft(cluster, voter)
+    return (
+      peer !== undefined &&
+      peer.ackedSentAt > Math.max(reasonKnownAt, freshFrom(cluster, peer)) &&
+      !hasLeft(cluster, voter)
+    )
   }
   const [before, needed] = [majorityOf(inForce.voters.length), majorityOf(next.voters.length)]
   const countsAbout = needed === before || next.voters.length === 2
-  const answered = next.voters.filter(({ node: voter }) => (voter !== about || countsAbout) && (voter === node.id || hasAnswered(voter)))
+  const answered = next.voters.filter(
+    ({ node: voter }) => (voter !== about || countsAbout) && (voter === node.id || hasAnswered(voter)),
+  )
   if (answered.length < needed) return null
   return { type: 'change', at: configurationIndex(node), configuration: next }
 }
@@ -140,8 +160,8 @@ export function isSilent(cluster: LeaderClusterStatus, { node: member }: Member)
 }
 
 /**
- * The start of a member's silence. Time before the leader began contacting the member does not count, and the leader itself is never
- * silent.
+ * The start of a member's silence. Time before the leader began contacting the member does not count, and the leader
+ * itself is never silent.
  */
 export function lastContact({ progress, now, asksSince }: LeaderClusterStatus, member: NodeId): Millis {
   const peer = progress.get(member)
@@ -158,7 +178,8 @@ export function isLive(cluster: LeaderClusterStatus, member: NodeId): boolean {
 const freshFrom = (cluster: LeaderClusterStatus, peer: Progress): Millis => cluster.now - freshFor(cluster, peer)
 
 /** On a slow network an answer may take longer than a second. */
-const freshFor = ({ node }: LeaderClusterStatus, peer: Progress): Millis => Math.max(AUTOPILOT.fresh, silentAfter(node, peer))
+const freshFor = ({ node }: LeaderClusterStatus, peer: Progress): Millis =>
+  Math.max(AUTOPILOT.fresh, silentAfter(node, peer))
 
 /** When the member stopped counting as live, or -Infinity if it still is. */
 export function unresponsiveSince(cluster: LeaderClusterStatus, member: NodeId): Millis {
@@ -169,7 +190,9 @@ export function unresponsiveSince(cluster: LeaderClusterStatus, member: NodeId):
 /** True if the member sent a farewell and has not replied to any later message. */
 export function hasLeft({ farewells, progress, node }: LeaderClusterStatus, member: NodeId): boolean {
   const farewellAt = farewells.get(member)
-  return farewellAt !== undefined && member !== node.id && (progress.get(member)?.ackedSentAt ?? -Infinity) <= farewellAt
+  return (
+    farewellAt !== undefined && member !== node.id && (progress.get(member)?.ackedSentAt ?? -Infinity) <= farewellAt
+  )
 }
 
 /** The tab that hosts a node. */

@@ -3,8 +3,8 @@ import { baseLevel } from '../replica/levels.ts'
 import type { TabReport } from './member-health.ts'
 
 /**
- * A keeper with an older version of the app counts as an ordinary tab, because the newest version must get a vote and lead. A screen
- * defers to a keeper on a server, which is less likely to be closed.
+ * A keeper with an older version of the app counts as an ordinary tab, because the newest version must get a vote and
+ * lead. A screen defers to a keeper on a server, which is less likely to be closed.
  */
 export function rankKeepers(tabs: readonly TabReport[]): readonly TabReport[] {
   const newest = Math.max(...tabs.filter(({ main }) => main.votes).map(versionOf))

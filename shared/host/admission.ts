@@ -1,6 +1,6 @@
 /**
- * Checks commands before the leader appends them: each session's commands in seq order, each once, and only those valid at the current
- * level (C2).
+ * Checks commands before the leader appends them: each session's commands in seq order, each once, and only those valid
+ * at the current level (C2).
  */
 import type { Message, ProposeRefused } from '../raft/messages.ts'
 import type { RaftNode } from '../raft/node.ts'
@@ -24,8 +24,8 @@ export interface AdmissionResult {
 }
 
 /**
- * Tracks the newest seq of each session, from the state machine and from the unapplied tail of the log. The tail is scanned once per term,
- * then incrementally.
+ * Tracks the newest seq of each session, from the state machine and from the unapplied tail of the log. The tail is
+ * scanned once per term, then incrementally.
  */
 export class Admission {
   readonly #replica: AdmissionReplica
@@ -36,7 +36,10 @@ export class Admission {
   #neededLevel = 0
   /** The index of the newest level entry that the scan has seen. */
   #levelIndex: Index = 0
-  /** For leader execution: the state after the whole log, and after this step's commands too, which the core may still reject. */
+  /**
+   * For leader execution: the state after the whole log, and after this step's commands too, which the core may still
+   * reject.
+   */
   #states: { readonly log: unknown; readonly turn: unknown } = { log: null, turn: null }
 
   constructor(replica: AdmissionReplica) {
@@ -73,9 +76,12 @@ export class Admission {
     this.#scan(node)
     const stepSeqs = new Map<string, number>()
     const { lastApplied, leaderExecution } = this.#replica
-    // A new leader applies everything from earlier terms together with its first entry. Until then, clients may know a newer level.
-    // A follower may also apply a level entry of this term before the leader does (R23).
-    const isCurrent = leaderExecution === undefined && node.log.termAt(lastApplied) === node.currentTerm && this.#levelIndex <= lastApplied
+    // A new leader applies everything from earlier terms together with its first entry. Until then, clients may know a
+    // newer level. A follower may also apply a level entry of this term before the leader does (R23).
+    const isCurrent =
+      leaderExecution === undefined &&
+      node.log.termAt(lastApplied) === node.currentTerm &&
+      this.#levelIndex <= lastApplied
     // The leader may be another node of this tab than the one whose log is applied here.
     const isBehind = leaderExecution !== undefined && node.log.base.index > lastApplied
     const now = { time: Math.max(node.log.lastTime, this.#replica.time), isCurrent, isBehind, node }
@@ -94,7 +100,11 @@ export class Admission {
           if (refusal === 'known') return []
           if (refusal === null) {
             const entries =
-              leaderExecution === undefined ? [command] : capacity > 0 && !isBlocked ? this.#complete(command, leaderExecution) : []
+              leaderExecution === undefined
+                ? [command]
+                : capacity > 0 && !isBlocked
+                  ? this.#complete(command, leaderExecution)
+                  : []
             capacity -= entries.length
             if (entries.length > 0) {
               stepSeqs.set(session, seq)
@@ -116,7 +126,10 @@ export class Admission {
     return { inputs: admitted, refusals }
   }
 
-  /** Null if the command may be appended. `known` if nothing needs to be done: it is in the log already, its session has expired, or it is a part. */
+  /**
+   * Null if the command may be appended. `known` if nothing needs to be done: it is in the log already, its session has
+   * expired, or it is a part.
+   */
   #check(
     stepSeqs: Map<string, number>,
     { header, bytes }: Command,
@@ -131,7 +144,8 @@ export class Admission {
     const last = stepSeqs.get(session) ?? this.#last(session)
     if (seq <= last || session === PART_HEADER.session) return 'known'
     if (this.#replica.isExpired(session)) return 'known'
-    // The session was created in another cluster of the list, whose log time is ahead. A command appended now would never take effect.
+    // The session was created in another cluster of the list, whose log time is ahead. A command appended now would
+    // never take effect.
     if (last === 0 && sessionCreatedAt(session) > time) return { session, seq, reason: 'not-leader', expected: seq }
     if (seq > last + 1) return { session, seq, reason: 'gap', expected: last + 1 }
     if (isBehind) return { session, seq, reason: 'busy', expected: seq }

@@ -1,6 +1,6 @@
 /**
- * Applies committed entries to the tab's replica, resolves waiting commands, and decides when to take a snapshot or append a checksum or
- * level entry.
+ * Applies committed entries to the tab's replica, resolves waiting commands, and decides when to take a snapshot or
+ * append a checksum or level entry.
  */
 import { configurationOf, isChangeInFlight, type RaftNode } from '../raft/node.ts'
 import { entrySize } from '../raft/replication.ts'
@@ -25,7 +25,8 @@ export class Applier {
 
   restore(snapshot: Snapshot): void {
     const { replica, proposals, clock } = this.#options
-    // The hash matched, so a newer build wrote this snapshot or there is a bug. Stop rather than continue with a wrong state.
+    // The hash matched, so a newer build wrote this snapshot or there is a bug. Stop rather than continue with a wrong
+    // state.
     if (!replica.restore(snapshot.bytes)) throw new Error(`a snapshot up to ${snapshot.index} that cannot be read`)
     this.#bytes = 0
     proposals.restored(replica, clock.now())
@@ -48,7 +49,9 @@ export class Applier {
   }
 
   /** A snapshot for the nodes of this tab, if one is due. Null also if the replica has stopped. */
-  snapshotDue({ snapshot }: RaftNode): { readonly type: 'snapshot'; readonly index: Index; readonly bytes: Uint8Array } | null {
+  snapshotDue({
+    snapshot,
+  }: RaftNode): { readonly type: 'snapshot'; readonly index: Index; readonly bytes: Uint8Array } | null {
     const { replica, snapshotAfter = LIMITS.logBytesBeforeSnapshot } = this.#options
     if (!isSnapshotDue(this.#bytes, snapshot?.bytes.length ?? 0, snapshotAfter)) return null
     this.#bytes = 0
@@ -57,7 +60,10 @@ export class Applier {
   }
 }
 
-/** A snapshot is due when the log since the last one is larger than that snapshot. So snapshots write no more bytes than the log does. */
+/**
+ * A snapshot is due when the log since the last one is larger than that snapshot. So snapshots write no more bytes than
+ * the log does.
+ */
 export function isSnapshotDue(logBytes: number, snapshotBytes: number, atLeast: number): boolean {
   return logBytes > Math.max(snapshotBytes, atLeast)
 }
@@ -70,8 +76,9 @@ export class LogMarks {
   #level = 0
 
   /**
-   * The next mark to append, each at most once per term: marks of earlier leaders were either applied or lost. Only the main node appends
-   * marks, because only its log is applied. `neededLevel`: the level that a command is waiting for, or 0.
+   * The next mark to append, each at most once per term: marks of earlier leaders were either applied or lost. Only the
+   * main node appends marks, because only its log is applied. `neededLevel`: the level that a command is waiting for,
+   * or 0.
    */
   due(node: RaftNode, isMain: boolean, replica: HostedReplica<unknown>, neededLevel = 0): Input | null {
     const { role, currentTerm } = node
@@ -90,10 +97,14 @@ export class LogMarks {
   }
 
   /**
-   * Raises the level to the highest that every member can apply. Waits while a membership change is in flight, because the change may be
-   * rolled back.
+   * Raises the level to the highest that every member can apply. Waits while a membership change is in flight, because
+   * the change may be rolled back.
    */
-  #raiseLevel(node: RaftNode, { level, levels, policy, onDemand }: HostedReplica<unknown>, needed: number): Mark | null {
+  #raiseLevel(
+    node: RaftNode,
+    { level, levels, policy, onDemand }: HostedReplica<unknown>,
+    needed: number,
+  ): Mark | null {
     if (isChangeInFlight(node)) return null
     const limit = needed === Infinity ? levels.max : commonLevel(node, levels)
     const common = Math.min(limit, Math.max(needed, onDemand?.eagerLevel ?? Infinity))

@@ -20,8 +20,8 @@ const RETRY_MS: Millis = 1_000
 /** Leadership is handed over only after this long without edits, because edits wait during a transfer. */
 const QUIET_MS: Millis = 2_000
 /**
- * A late leader stays for this long after an arrival. Newcomers would make its successor late too, and in a large room a new voter has no
- * links to most tabs yet.
+ * A late leader stays for this long after an arrival. Newcomers would make its successor late too, and in a large room
+ * a new voter has no links to most tabs yet.
  */
 const SETTLE_MS: Millis = 10_000
 
@@ -50,8 +50,8 @@ export class AutopilotDriver {
   }
 
   /**
-   * Forgets the farewell of each node that has restarted. The node would otherwise count as departed until its first ack, and be removed as
-   * soon as it is admitted. Call this before `routes` records the HELLO.
+   * Forgets the farewell of each node that has restarted. The node would otherwise count as departed until its first
+   * ack, and be removed as soon as it is admitted. Call this before `routes` records the HELLO.
    */
   handleHello({ hosted }: Pick<Hello, 'hosted'>, routes: Routes): void {
     for (const { node, incarnation } of hosted) {
@@ -59,7 +59,10 @@ export class AutopilotDriver {
     }
   }
 
-  /** The leader's next membership change or leadership transfer. Null if there is none, or if the autopilot ran a moment ago. */
+  /**
+   * The leader's next membership change or leadership transfer. Null if there is none, or if the autopilot ran a moment
+   * ago.
+   */
   advise(
     node: RaftNode,
     tabs: () => readonly TabReport[],
@@ -68,7 +71,12 @@ export class AutopilotDriver {
   ): AutopilotAction | null {
     this.#timerLag.tolerance = (TIMES.heartbeat * minPace(node)) / node.settings.electionMin
     // Do not throttle in idle mode: heartbeat replies arrive in one burst, and then nothing for seconds.
-    if (node.role.name !== 'leader' || (!node.rests && now - this.#ranAt < TIMES.heartbeat / 2 && !hasFirstNewcomer(node, now))) return null
+    if (
+      node.role.name !== 'leader' ||
+      (!node.rests && now - this.#ranAt < TIMES.heartbeat / 2 && !hasFirstNewcomer(node, now))
+    ) {
+      return null
+    }
     this.#ranAt = now
     const { votersMax, membersMax } = LIMITS
     const { lastIndex } = node.log
@@ -88,8 +96,10 @@ export class AutopilotDriver {
     const isSettled = [...node.role.progress.values()].every(({ since }) => now - since >= SETTLE_MS)
     const judged = isSettled ? around : withOwnLag(node, around, false)
     const next = handOver(node, policy.prefersNewestBuild ? preferNewestBuild(node, judged) : judged)
-    const isToKeeper = next?.type === 'transfer' && around.tabs.some((tab) => tab.isKeeper === true && tab.hosted.includes(next.to))
-    // A leader whose tab is hidden transfers leadership at once and retries soon. The short interval also applies to a restarted keeper.
+    const isToKeeper =
+      next?.type === 'transfer' && around.tabs.some((tab) => tab.isKeeper === true && tab.hosted.includes(next.to))
+    // A leader whose tab is hidden transfers leadership at once and retries soon. The short interval also applies to a
+    // restarted keeper.
     const minInterval = around.tabs[0]?.seen === false || isToKeeper ? RETRY_MS : STAYS_LATE
     return autopilot(node, around) ?? this.#throttleTransfer(next, now, minInterval)
   }
@@ -102,7 +112,10 @@ export class AutopilotDriver {
   }
 }
 
-/** True just after a sole voter admitted its only learner. The promotion must not be throttled, because the tab may close first (A19). */
+/**
+ * True just after a sole voter admitted its only learner. The promotion must not be throttled, because the tab may
+ * close first (A19).
+ */
 function hasFirstNewcomer(node: RaftNode, now: Millis): boolean {
   const { role } = node
   if (role.name !== 'leader' || role.progress.size !== 1 || configurationOf(node).voters.length !== 1) return false
@@ -113,7 +126,8 @@ function hasFirstNewcomer(node: RaftNode, now: Millis): boolean {
 const asStaying = (tab: TabReport): TabReport => ({ ...tab, isLeaving: false })
 
 /** True for a list's keeper that is shutting down or was told to stop keeping the list. */
-export const isLeavingServer = ({ device, seen }: Pick<Hello, 'device' | 'seen'>): boolean => device === 'server' && seen === false
+export const isLeavingServer = ({ device, seen }: Pick<Hello, 'device' | 'seen'>): boolean =>
+  device === 'server' && seen === false
 
 /** Marks an older leader as lagging, and allows only the newest voters to succeed it. */
 function preferNewestBuild(node: RaftNode, around: AutopilotContext): AutopilotContext {
@@ -131,7 +145,9 @@ function withOwnLag(node: RaftNode, around: AutopilotContext, late: boolean): Au
 
 /** The autopilot's view of this tab and of all connected tabs that host nodes of its cluster. */
 export function tabsSeen(own: Hello, since: Millis, peers: Routes['peers']): readonly TabReport[] {
-  const others = peers.map(({ hello, since, saidAt }) => (hello.cluster === own.cluster ? tabSeen(hello, since, saidAt) : null))
+  const others = peers.map(({ hello, since, saidAt }) =>
+    hello.cluster === own.cluster ? tabSeen(hello, since, saidAt) : null,
+  )
   return [tabSeen(own, since, since), ...others].filter((seen) => seen !== null)
 }
 

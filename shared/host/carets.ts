@@ -1,6 +1,6 @@
 /**
- * Broadcasts this tab's caret position and tracks those of other tabs. Frames may be lost: each is self-contained, and a caret that is not
- * repeated expires. Raft does not depend on this.
+ * Broadcasts this tab's caret position and tracks those of other tabs. Frames may be lost: each is self-contained, and
+ * a caret that is not repeated expires. Raft does not depend on this.
  */
 import { LIMITS } from '../limits.ts'
 import { decodeEditing, encodeEditing, type Caret } from '../wire/caret-frame.ts'
@@ -9,7 +9,10 @@ import { PROTOCOL_SINCE } from '../wire/protocol.ts'
 import type { HostContext } from './host-context.ts'
 import type { Millis, TabId } from './ports.ts'
 
-/** Minimum interval between caret frames. In a large room, where most frames are relayed, it grows with the number of peers. */
+/**
+ * Minimum interval between caret frames. In a large room, where most frames are relayed, it grows with the number of
+ * peers.
+ */
 const MIN_INTERVAL: Millis = 100
 const INTERVAL_PER_PEER: Millis = 12
 /** While the user types, a caret that has not moved is resent after this time. */
@@ -86,7 +89,9 @@ export class Carets {
     this.#sentAt = now
     const frame = encodeEditing({ cluster, caret: own })
     // The frame that clears the caret is never repeated, so it must be sent reliably.
-    for (const { tab, hello } of routes.peers) if (hello.protocol.max >= PROTOCOL_SINCE.carets) frames.send(tab, frame, own !== null)
+    for (const { tab, hello } of routes.peers) {
+      if (hello.protocol.max >= PROTOCOL_SINCE.carets) frames.send(tab, frame, own !== null)
+    }
   }
 
   /** Schedules the expiry of carets. No timer runs while there are none. */

@@ -16,14 +16,18 @@ export class CloneDetector {
     this.#ports = ports
   }
 
-  /** Call after every HELLO and every local node start, because one tab's HELLO can expose another tab's node as a clone. */
+  /**
+   * Call after every HELLO and every local node start, because one tab's HELLO can expose another tab's node as a
+   * clone.
+   */
   update(): void {
     for (const { tab } of this.#routes.peers) if (this.#routes.clonesOf(tab).length > 0) this.#suspect(tab)
   }
 
   /**
-   * Allows a grace period, because a node may have moved between tabs of one machine while a HELLO was in flight. A tab that still claims
-   * the node afterwards is a clone and is refused. Until then, no messages are sent to the suspected nodes.
+   * Allows a grace period, because a node may have moved between tabs of one machine while a HELLO was in flight. A tab
+   * that still claims the node afterwards is a clone and is refused. Until then, no messages are sent to the suspected
+   * nodes.
    */
   #suspect(tab: TabId): void {
     if (this.#suspected.has(tab)) return

@@ -9,8 +9,8 @@ import type { Reads } from './reads.ts'
 import type { NodeRunner } from './node-runner.ts'
 
 /**
- * Time allowed for a tab from another cluster of the list to reconcile its log. Tabs that are offline may stay away for a month, so they
- * are not awaited.
+ * Time allowed for a tab from another cluster of the list to reconcile its log. Tabs that are offline may stay away for
+ * a month, so they are not awaited.
  */
 const RECONCILE_MS: Millis = 20_000
 
@@ -46,7 +46,9 @@ export class CommandSender {
   get #reconcileTimeout(): Millis {
     const { cluster, options, routes } = this.#host
     const now = options.clock.now()
-    const mayReconcile = routes.peers.some(({ hello, since }) => hello.cluster !== cluster || now - since < RECONCILE_MS)
+    const mayReconcile = routes.peers.some(
+      ({ hello, since }) => hello.cluster !== cluster || now - since < RECONCILE_MS,
+    )
     return mayReconcile ? RECONCILE_MS : TIMES.resend
   }
 
@@ -70,8 +72,8 @@ export class CommandSender {
   }
 
   /**
-   * Checks the conditions that the cluster cannot check, each time a command is sent (C31). A tab that was offline learns its leader before
-   * it has caught up, so such a command and all later ones wait for a linearizable read.
+   * Checks the conditions that the cluster cannot check, each time a command is sent (C31). A tab that was offline
+   * learns its leader before it has caught up, so such a command and all later ones wait for a linearizable read.
    */
   #checked(due: readonly Command[], runner: NodeRunner, isCurrent: boolean): readonly Command[] {
     const { replica } = this.#host.options

@@ -1,7 +1,7 @@
 /**
- * Detects that this tab's history differs from its leader's, as it does after a disk was restored from a backup (G10). The core compares
- * log entries (R17, R22). This file covers what entries cannot show: a snapshot that lacks commands applied here (G14), and a state
- * whose hash differs from the leader's (C23).
+ * Detects that this tab's history differs from its leader's, as it does after a disk was restored from a backup (G10).
+ * The core compares log entries (R17, R22). This file covers what entries cannot show: a snapshot that lacks commands
+ * applied here (G14), and a state whose hash differs from the leader's (C23).
  */
 import { TIMES } from '../limits.ts'
 import { leaderOf, type RaftNode } from '../raft/node.ts'
@@ -38,25 +38,38 @@ export class DivergenceDetector {
   /** True if this step would continue from, or install, a history that lacks entries committed here. */
   isDiverged({ node, output }: Step): boolean {
     if (this.#host.options.recovery === undefined) return false
-    return node.isContradicted || (output.restore !== null && node.id === this.#host.main?.id && this.#lacksCommands(output.restore))
+    return (
+      node.isContradicted ||
+      (output.restore !== null && node.id === this.#host.main?.id && this.#lacksCommands(output.restore))
+    )
   }
 
   /** Call for every step that takes effect. */
   record({ node, output }: Step): void {
     if (this.#matchedTerm === node.currentTerm || node.id !== this.#host.main?.id) return
-    const hasMatched = output.send.some(({ message }) => message.type === 'AppendEntriesReply' && message.result.success)
+    const hasMatched = output.send.some(
+      ({ message }) => message.type === 'AppendEntriesReply' && message.result.success,
+    )
     if (hasMatched) this.#matchedTerm = node.currentTerm
   }
 
   /**
-   * False until the leader's log is known to match. Commands may depend on entries that a diverged leader lacks: it would reject them, and
-   * their seqs would be used up.
+   * False until the leader's log is known to match. Commands may depend on entries that a diverged leader lacks: it
+   * would reject them, and their seqs would be used up.
    */
   mayPropose({ role, commitIndex, currentTerm }: RaftNode): boolean {
-    return this.#host.options.recovery === undefined || role.name === 'leader' || commitIndex === 0 || this.#matchedTerm === currentTerm
+    return (
+      this.#host.options.recovery === undefined ||
+      role.name === 'leader' ||
+      commitIndex === 0 ||
+      this.#matchedTerm === currentTerm
+    )
   }
 
-  /** Call periodically. Asks a leader for its checksum once after meeting it, and whenever the cluster has gone idle after a change. */
+  /**
+   * Call periodically. Asks a leader for its checksum once after meeting it, and whenever the cluster has gone idle
+   * after a change.
+   */
   tick(): void {
     const { main, cluster, options, frames } = this.#host
     const { lastApplied } = options.replica
@@ -74,7 +87,10 @@ export class DivergenceDetector {
     frames.send(leader, encodeChecksum({ cluster, index: own.index, hash: null }))
   }
 
-  /** Handles a checksum request or reply. A leader that has applied more in the meantime does not reply, and the follower asks again. */
+  /**
+   * Handles a checksum request or reply. A leader that has applied more in the meantime does not reply, and the
+   * follower asks again.
+   */
   handleFrame(tab: TabId, bytes: Uint8Array): void {
     const { cluster, options, frames } = this.#host
     const read = decodeChecksum(bytes)
@@ -110,12 +126,18 @@ export class DivergenceDetector {
     return this.#own
   }
 
-  /** A snapshot replaces the log, so no entries are left to compare. But its session table must cover every command applied here. */
+  /**
+   * A snapshot replaces the log, so no entries are left to compare. But its session table must cover every command
+   * applied here.
+   */
   #lacksCommands({ bytes }: Snapshot): boolean {
     const { replica, recovery } = this.#host.options
     const { sessions } = replica.table
     if (sessions.length === 0) return false
     const theirs = recovery!.emptyReplica()
-    return theirs.restore(bytes) && sessions.some(([session, last]) => theirs.lastSeq(session) < last && !theirs.isExpired(session))
+    return (
+      theirs.restore(bytes) &&
+      sessions.some(([session, last]) => theirs.lastSeq(session) < last && !theirs.isExpired(session))
+    )
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Records the steps of a tab's recent elections, for cluster panels that are opened later. Outside elections this costs a few comparisons
- * per step.
+ * Records the steps of a tab's recent elections, for cluster panels that are opened later. Outside elections this costs
+ * a few comparisons per step.
  */
 import { configurationOf, leaderOf } from '../raft/node.ts'
 import type { RaftNode } from '../raft/node.ts'
@@ -12,7 +12,10 @@ import type { Millis, NodeId } from './ports.ts'
 import type { Transition } from './transition.ts'
 
 const ELECTIONS_MAX = 10
-/** A disconnected tab campaigns forever, so a recording is cut at this many events and only the newest recordings remain. */
+/**
+ * A disconnected tab campaigns forever, so a recording is cut at this many events and only the newest recordings
+ * remain.
+ */
 const EVENTS_MAX = 200
 /** Recording continues for this long after an election's last step, to include the first heartbeats. */
 const TAIL_MS: Millis = 120
@@ -47,12 +50,14 @@ export class ElectionHistory {
     const isElection = isElectionStep(transition)
     if (!isElection && this.#open === null) return
     const at = this.#now()
-    // RequestVote and its reply are sent only after they are persisted, however long that takes, so extend the recording.
+    // RequestVote and its reply are sent only after they are persisted, however long that takes, so extend the
+    // recording.
     if (this.#open !== null && sendsVotes(transition)) this.#open.until = Math.max(this.#open.until, at + TAIL_MS)
     if (this.#open !== null && (at > this.#open.until || this.#open.events.length >= EVENTS_MAX)) this.#open = null
     if (isElection) {
       this.#open ??= this.#begin()
-      // All rounds of an election share one recording. Otherwise ten rounds would evict its beginning, and all earlier elections.
+      // All rounds of an election share one recording. Otherwise ten rounds would evict its beginning, and all earlier
+      // elections.
       this.#open.until = transition.type === 'stepped' && isLeaderless(transition.after) ? Infinity : at + TAIL_MS
     }
     if (this.#open !== null) record(this.#open, transition, at)
@@ -65,7 +70,10 @@ export class ElectionHistory {
   }
 }
 
-/** Records a transition. A node's first step in an election is preceded by its full state, dated at its last contact with a leader. */
+/**
+ * Records a transition. A node's first step in an election is preceded by its full state, dated at its last contact
+ * with a leader.
+ */
 function record({ recorder, drawn, events }: Election, transition: Transition, at: Millis): void {
   if (transition.type === 'stepped' && !drawn.has(transition.node)) {
     events.push(...recorder.recordState([transition.before], waitsSince(transition.before, at)))
@@ -82,13 +90,19 @@ function isElectionStep(transition: Transition): boolean {
   if (transition.type !== 'stepped') return false
   const { before, after, inputs } = transition
   const isElection =
-    before.currentTerm !== after.currentTerm || isLeaderless(before) || isLeaderless(after) || inputs.some(isElectionMessage)
+    before.currentTerm !== after.currentTerm ||
+    isLeaderless(before) ||
+    isLeaderless(after) ||
+    inputs.some(isElectionMessage)
   // A joining node is leaderless too, but takes no part in elections.
   return isElection && configurationOf(before).voters.some(({ node }) => node === before.id)
 }
 
 function sendsVotes(transition: Transition): boolean {
-  return transition.type === 'saved' && transition.sent.some(({ type }) => type === 'RequestVote' || type === 'RequestVoteReply')
+  return (
+    transition.type === 'saved' &&
+    transition.sent.some(({ type }) => type === 'RequestVote' || type === 'RequestVoteReply')
+  )
 }
 
 function isLeaderless(node: RaftNode): boolean {

@@ -14,7 +14,10 @@ export class ElectionStats {
     return this.#count
   }
 
-  /** The last failover time: from the old leader's last message to the new leader's first. Null before the first failover. */
+  /**
+   * The last failover time: from the old leader's last message to the new leader's first. Null before the first
+   * failover.
+   */
   get lastMs(): Millis | null {
     return this.#lastMs
   }

@@ -10,7 +10,8 @@ import type { Millis, TabId } from './ports.ts'
 import type { Routes } from './routes.ts'
 
 /**
- * Returns the frames in sending order, the first successor's first. `sender` is the leader if it is leaving, otherwise any node of the tab.
+ * Returns the frames in sending order, the first successor's first. `sender` is the leader if it is leaving, otherwise
+ * any node of the tab.
  */
 export function farewellFrames(
   sender: RaftNode,
@@ -21,7 +22,12 @@ export function farewellFrames(
 ): readonly { readonly tab: TabId; readonly message: Uint8Array; readonly farewell: Farewell }[] {
   const frame = (message: Message): Uint8Array => encodeFrame(cluster, [message])
   const frames = new Map<TabId, Farewell>()
-  for (const farewell of farewells(sender, leaving, { now, random: 0 }, (one) => frame(one).length <= LIMITS.farewellBytes)) {
+  for (const farewell of farewells(
+    sender,
+    leaving,
+    { now, random: 0 },
+    (one) => frame(one).length <= LIMITS.farewellBytes,
+  )) {
     const tab = routes.tabOf(farewell.to)
     if (tab !== null && !frames.has(tab)) frames.set(tab, farewell)
   }

@@ -39,8 +39,11 @@ export class FrameIo {
   post(cluster: ClusterId, messages: readonly Message[]): void {
     for (const [tab, readable] of this.#routes.groupByTab(messages)) {
       for (const message of readable) this.#countEntries(message)
-      const address = this.#routes.protocolOf(tab) >= PROTOCOL_SINCE.compactFrames ? sharedAddress(cluster, readable) : null
-      for (const frame of encodeFrames(cluster, readable)) this.send(tab, address === null ? frame : compactFrame(frame, address))
+      const address =
+        this.#routes.protocolOf(tab) >= PROTOCOL_SINCE.compactFrames ? sharedAddress(cluster, readable) : null
+      for (const frame of encodeFrames(cluster, readable)) {
+        this.send(tab, address === null ? frame : compactFrame(frame, address))
+      }
     }
   }
 

@@ -1,4 +1,6 @@
-/** Helpers for the nodes that a host runs: choosing the main node, finding removed nodes, and detecting visible changes. */
+/**
+ * Helpers for the nodes that a host runs: choosing the main node, finding removed nodes, and detecting visible changes.
+ */
 import { isRemoved } from '../raft/membership.ts'
 import { configurationOf, leaderOf, type RaftNode } from '../raft/node.ts'
 import { isQuorum } from '../raft/quorum.ts'
@@ -12,7 +14,10 @@ export function removedNodes(node: RaftNode, main: NodeId | null, hosted: Iterab
 }
 
 /** True if the main node has an empty log and the other one does not. */
-export function shouldReplaceMain(main: RaftNode | null, { entries, compaction }: Pick<Replayed, 'entries' | 'compaction'>): boolean {
+export function shouldReplaceMain(
+  main: RaftNode | null,
+  { entries, compaction }: Pick<Replayed, 'entries' | 'compaction'>,
+): boolean {
   return main !== null && main.log.lastIndex === 0 && (entries.length > 0 || compaction !== null)
 }
 

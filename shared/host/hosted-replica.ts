@@ -1,4 +1,7 @@
-/** The replica interface that a host needs, for any state machine: snapshots as bytes, and checks on commands before they enter the log. */
+/**
+ * The replica interface that a host needs, for any state machine: snapshots as bytes, and checks on commands before
+ * they enter the log.
+ */
 import type { Command, Entry, Index, Levels } from '../raft/types.ts'
 import type { Batch } from '../replica/checksum.ts'
 import type { StateMachine } from '../replica/state-machine.ts'
@@ -29,8 +32,8 @@ export interface OnDemand {
   readonly eagerLevel: number
   readonly levels: Levels
   /**
-   * The level to which the log must rise for a command that is invalid now. 0 if it can be expressed without that, or not at all. Infinity
-   * raises it to this build's highest, even if that stops older members.
+   * The level to which the log must rise for a command that is invalid now. 0 if it can be expressed without that, or
+   * not at all. Infinity raises it to this build's highest, even if that stops older members.
    */
   levelNeededBy(bytes: Uint8Array): number
 }
@@ -50,8 +53,8 @@ export interface LeaderExecution<S> {
   /** The state after a command that is already in the log. */
   follow(state: S, bytes: Uint8Array): S
   /**
-   * Completes a command against `state`, or returns the level that the log must reach first. Must not throw, because every later leader
-   * would throw too.
+   * Completes a command against `state`, or returns the level that the log must reach first. Must not throw, because
+   * every later leader would throw too.
    */
   complete(state: S, bytes: Uint8Array): Completion<S> | number
 }
@@ -78,7 +81,9 @@ export interface AppliedEntry<R> {
 export const UNKNOWN = Symbol('not known whether it was applied')
 
 export class HostedReplica<R> extends Replica<R> {
-  /** Set if the leader completes commands. An invalid command then waits for another leader instead of being rejected. */
+  /**
+   * Set if the leader completes commands. An invalid command then waits for another leader instead of being rejected.
+   */
   declare readonly leaderExecution?: LeaderExecution<unknown>
   declare readonly onDemand?: OnDemand
   readonly policy: ClusterPolicy = DEFAULT_POLICY
@@ -108,8 +113,8 @@ export class HostedReplica<R> extends Replica<R> {
   }
 
   /**
-   * The commands to send in place of these. Each one that `needsCheck` is sent without its condition if that holds, and is skipped
-   * otherwise.
+   * The commands to send in place of these. Each one that `needsCheck` is sent without its condition if that holds, and
+   * is skipped otherwise.
    */
   checked(commands: readonly Command[]): readonly Command[] {
     return commands
@@ -127,7 +132,8 @@ export class HostedReplica<R> extends Replica<R> {
   }
 
   /**
-   * Restores a snapshot, without reporting its commands individually. Returns false and changes nothing if the bytes are not a snapshot.
+   * Restores a snapshot, without reporting its commands individually. Returns false and changes nothing if the bytes
+   * are not a snapshot.
    */
   override restore(bytes: Uint8Array): boolean {
     const unpacked = unpackState(bytes)

@@ -1,6 +1,6 @@
 /**
- * Tracks user activity and idle mode for one tab, and publishes them in HELLO. The leader does not enter idle mode while any tab is in use,
- * and a tab wakes up when a peer leaves idle mode (K8).
+ * Tracks user activity and idle mode for one tab, and publishes them in HELLO. The leader does not enter idle mode
+ * while any tab is in use, and a tab wakes up when a peer leaves idle mode (K8).
  */
 import { leaderOf } from '../raft/node.ts'
 import type { RaftNode } from '../raft/node.ts'
@@ -71,17 +71,24 @@ export class IdleTracker {
   handleHello(before: Hello | undefined, { activity }: Hello): void {
     const isAwake = before?.activity === 'resting' && activity !== 'resting'
     // A newly connected tab may restore the majority, so an idle leaderless node should campaign again.
-    const mayHaveQuorum = before === undefined && this.#host.hosted.some((node) => node.rests && leaderOf(node) === null)
+    const mayHaveQuorum =
+      before === undefined && this.#host.hosted.some((node) => node.rests && leaderOf(node) === null)
     if (activity === 'active' || isAwake || mayHaveQuorum) this.#wakeNodes()
     this.#updateIdleLinks()
   }
 
-  /** Call after every step of a local node. Returns true if the node is the leader or leaderless, and should go idle now. */
+  /**
+   * Call after every step of a local node. Returns true if the node is the leader or leaderless, and should go idle
+   * now.
+   */
   afterStep(before: RaftNode, after: RaftNode): boolean {
     const { options, routes } = this.#host
     const now = options.clock.now()
     const isLeaderless = leaderOf(before) === null && leaderOf(after) === null
-    const isSame = before.log === after.log && before.currentTerm === after.currentTerm && (isLeaderless || before.rests === after.rests)
+    const isSame =
+      before.log === after.log &&
+      before.currentTerm === after.currentTerm &&
+      (isLeaderless || before.rests === after.rests)
     if (!isSame) this.#busyAt = now
     // The leader's idle announcement crossed this tab's HELLO that reported activity.
     if (after.rests && this.activity === 'active') this.#wakeNodes()

@@ -1,11 +1,18 @@
 /**
- * The leader of a room runs a linearizable read on behalf of a newcomer, whose own read would have to wait for admission (O25). The read
- * starts when the leader first hears of the tab, so it covers what was agreed before that tab got its id, and nothing later.
+ * The leader of a room runs a linearizable read on behalf of a newcomer, whose own read would have to wait for
+ * admission (O25). The read starts when the leader first hears of the tab, so it covers what was agreed before that tab
+ * got its id, and nothing later.
  */
 import { LIMITS } from '../limits.ts'
 import { configurationOf, type RaftNode } from '../raft/node.ts'
 import type { Index } from '../raft/types.ts'
-import { decodeReadReply, decodeReadRequest, encodeReadReply, encodeReadRequest, type JoinReadReply } from '../wire/join-read.ts'
+import {
+  decodeReadReply,
+  decodeReadRequest,
+  encodeReadReply,
+  encodeReadRequest,
+  type JoinReadReply,
+} from '../wire/join-read.ts'
 import { describeDevice } from './device.ts'
 import type { HostContext } from './host-context.ts'
 import type { HostOptions } from './options.ts'
@@ -68,8 +75,8 @@ interface NewcomerRead {
 }
 
 /**
- * True for a page whose machine has all voters. Its newcomer must wait for admission: if the room opened earlier and this page closed,
- * the newcomer would be left without a vote (A19).
+ * True for a page whose machine has all voters. Its newcomer must wait for admission: if the room opened earlier and
+ * this page closed, the newcomer would be left without a vote (A19).
  */
 function lacksSuccessor(leader: RaftNode, options: HostOptions): boolean {
   const isPage = describeDevice(options).device !== 'server'
@@ -85,7 +92,9 @@ export class JoinReadServer {
     this.#host = host
   }
 
-  /** The signaling server announces a tab a round trip before its request arrives, which is as long as the read takes. */
+  /**
+   * The signaling server announces a tab a round trip before its request arrives, which is as long as the read takes.
+   */
   begin(tab: TabId): void {
     const { main, reads, options } = this.#host
     if (options.roomClock === undefined || main?.role.name !== 'leader' || this.#reads.has(tab)) return

@@ -1,12 +1,20 @@
 /**
- * A newcomer fetches the committed log from one peer and creates its node from it (I10). That takes one round trip, where admission and
- * replication take many. The peer sends what the leader would, so the node ends up like any other learner.
+ * A newcomer fetches the committed log from one peer and creates its node from it (I10). That takes one round trip,
+ * where admission and replication take many. The peer sends what the leader would, so the node ends up like any other
+ * learner.
  */
 import { TIMES } from '../limits.ts'
 import { configurationOf, leaderOf, type RaftNode } from '../raft/node.ts'
 import { isMember, isQuorum, quorumIndex } from '../raft/quorum.ts'
 import { matchesOf } from '../raft/replication.ts'
-import { decodeLogChunk, decodeLogRequest, encodeLogChunk, encodeLogRequest, packLog, unpackLog } from '../wire/log-transfer.ts'
+import {
+  decodeLogChunk,
+  decodeLogRequest,
+  encodeLogChunk,
+  encodeLogRequest,
+  packLog,
+  unpackLog,
+} from '../wire/log-transfer.ts'
 import { LOG_BYTES, LOG_CHUNK_BYTES, type CommittedLog } from '../wire/log-transfer.ts'
 import { PROTOCOL_SINCE } from '../wire/protocol.ts'
 import type { HostContext } from './host-context.ts'
@@ -59,7 +67,10 @@ export class LogFetcher {
     else if (this.#requests === 0) this.#begin(options.transport.sendEarly?.(encodeLogRequest({})) ?? null)
   }
 
-  /** Frames in flight are lost. A direct link that replaces a relayed one comes up within this task, so the next request waits for that. */
+  /**
+   * Frames in flight are lost. A direct link that replaces a relayed one comes up within this task, so the next request
+   * waits for that.
+   */
   handleDown(tab: TabId): void {
     if (this.#transfer?.from !== tab) return
     this.#transfer = null
@@ -76,7 +87,9 @@ export class LogFetcher {
     if (size === 0) return this.#fail(tab)
     if (cluster === null || cluster !== this.#host.cluster) return this.#fail(tab, 'another cluster')
     if (offset === 0) [transfer.bytes, transfer.received] = [new Uint8Array(size), 0]
-    if (offset !== transfer.received || size !== transfer.bytes.length || bytes.length === 0) return this.#fail(tab, 'out of order')
+    if (offset !== transfer.received || size !== transfer.bytes.length || bytes.length === 0) {
+      return this.#fail(tab, 'out of order')
+    }
     transfer.bytes.set(bytes, offset)
     transfer.received += bytes.length
     if (transfer.received < size) return this.#restartTimeout(tab)
@@ -94,7 +107,12 @@ export class LogFetcher {
   /** A keeper that was just woken has not elected itself yet, but will have by the time the request arrives. */
   #canSend({ tab, hello: { cluster, protocol, led, device } }: PeerTab): boolean {
     const isHere = cluster !== null && cluster === this.#host.cluster
-    return isHere && protocol.max >= PROTOCOL_SINCE.logTransfer && (led === true || device === 'server') && !this.#failed.has(tab)
+    return (
+      isHere &&
+      protocol.max >= PROTOCOL_SINCE.logTransfer &&
+      (led === true || device === 'server') &&
+      !this.#failed.has(tab)
+    )
   }
 
   #begin(from: TabId | null): void {
@@ -122,7 +140,10 @@ export class LogFetcher {
   }
 }
 
-/** Answers every request at once: with the whole log, or with an empty chunk, so that the newcomer need not wait for a timeout. */
+/**
+ * Answers every request at once: with the whole log, or with an empty chunk, so that the newcomer need not wait for a
+ * timeout.
+ */
 export class LogSender {
   readonly #host: HostContext
 
@@ -141,11 +162,16 @@ export class LogSender {
     const size = Math.ceil(log.length / count)
     for (let k = 0; k < count; k++) {
       const offset = k * size
-      frames.send(tab, encodeLogChunk({ cluster, size: log.length, offset, bytes: log.subarray(offset, offset + size) }))
+      frames.send(
+        tab,
+        encodeLogChunk({ cluster, size: log.length, offset, bytes: log.subarray(offset, offset + size) }),
+      )
     }
   }
 
-  /** Null for a tab that has a node, or whose build cannot read the log: the leader admits or refuses that one (C13). */
+  /**
+   * Null for a tab that has a node, or whose build cannot read the log: the leader admits or refuses that one (C13).
+   */
   #packedLogFor(tab: TabId): Uint8Array | null {
     const { main, routes, options } = this.#host
     const { replica } = options
@@ -158,14 +184,19 @@ export class LogSender {
 }
 
 /**
- * True if the node has everything that was committed when it last heard from its leader. A leaderless node cannot know that, unless it is
- * the only voter.
+ * True if the node has everything that was committed when it last heard from its leader. A leaderless node cannot know
+ * that, unless it is the only voter.
  */
 function isUpToDate(node: RaftNode): boolean {
   const { id, log, commitIndex, currentTerm } = node
   const configuration = configurationOf(node)
   if (node.isContradicted || commitIndex === 0 || !isMember(configuration, id)) return false
-  if (isQuorum(configuration, (voter) => voter === id) && log.slice(commitIndex + 1).every(({ body }) => body.type === 'noop')) return true
+  if (
+    isQuorum(configuration, (voter) => voter === id) &&
+    log.slice(commitIndex + 1).every(({ body }) => body.type === 'noop')
+  ) {
+    return true
+  }
   const matches = new Map(matchesOf(node))
   const committed = quorumIndex(configuration, (voter) => matches.get(voter) ?? Infinity)
   return leaderOf(node) !== null && log.termAt(commitIndex) === currentTerm && commitIndex >= committed

@@ -24,11 +24,16 @@ export type Stopped =
   /** After the entry at `index`, the leader's state differed from the one here. */
   | { readonly why: 'disagrees'; readonly index: Index }
 
-/** A runner's callbacks to its host, called within a step and in this order. The host must not call back into the runner synchronously. */
+/**
+ * A runner's callbacks to its host, called within a step and in this order. The host must not call back into the runner
+ * synchronously.
+ */
 export interface RunnerEvents {
   /** Filters the inputs of a step before the core sees them. */
   admit(node: RaftNode, inputs: readonly Input[]): readonly Input[]
-  /** Called before a step takes effect. If it returns false, the step is discarded and the node is frozen as diverged. */
+  /**
+   * Called before a step takes effect. If it returns false, the step is discarded and the node is frozen as diverged.
+   */
   readonly accepts?: ((before: RaftNode, step: Step) => boolean) | undefined
   send(messages: readonly Message[]): void
   /** The state machine has to start from this snapshot. Called before `apply`. */
@@ -41,7 +46,10 @@ export interface RunnerEvents {
   /** Called after every step that took effect. */
   changed(before: RaftNode, after: RaftNode): void
   stopped(stopped: Stopped): void
-  /** Reports that saves are blocked because the quota is exhausted or the browser closed the database. Null: saves succeed again. */
+  /**
+   * Reports that saves are blocked because the quota is exhausted or the browser closed the database. Null: saves
+   * succeed again.
+   */
   readonly waits?: ((why: 'full' | 'lost' | null) => void) | undefined
   /** Reports every transition to observers, which must not call back. */
   readonly transition?: ((transition: Transition) => void) | undefined
@@ -61,8 +69,8 @@ export class NodeRunner {
   #isFrozen = false
   #held: Outgoing[] = []
   /**
-   * The number of the newest journal record. It differs from the core's save numbers: commit hints are records too, and the core restarts
-   * its count at each start.
+   * The number of the newest journal record. It differs from the core's save numbers: commit hints are records too, and
+   * the core restarts its count at each start.
    */
   #record: number
   #hintedCommit: Index
@@ -84,7 +92,12 @@ export class NodeRunner {
     this.#record = saved.last
     this.#hintedCommit = saved.commitIndex
     const { term: currentTerm, votedFor, entries, commitIndex, compaction } = saved
-    this.#node = start(saved.node, { currentTerm, votedFor, entries, commitIndex, compaction }, settings, this.#moment())
+    this.#node = start(
+      saved.node,
+      { currentTerm, votedFor, entries, commitIndex, compaction },
+      settings,
+      this.#moment(),
+    )
     events.transition?.({ type: 'started', ...this.#self, after: this.#node })
     this.deliver([{ type: 'wake' }])
   }
@@ -106,7 +119,10 @@ export class NodeRunner {
     void Promise.resolve().then(() => this.#step())
   }
 
-  /** Marks the node as diverged from its leader. It takes no more steps, so that its log stays as it is for reconciliation (G10). */
+  /**
+   * Marks the node as diverged from its leader. It takes no more steps, so that its log stays as it is for
+   * reconciliation (G10).
+   */
   freeze(): void {
     this.#isFrozen = true
     this.#inbox = []
@@ -117,7 +133,8 @@ export class NodeRunner {
   stop(why: Stopped): void {
     if (this.#stopped !== null) return
     this.#cancelHint?.()
-    // Persist the commit index, so that after a reload the page shows agreed edits as agreed, even if no other tab is open.
+    // Persist the commit index, so that after a reload the page shows agreed edits as agreed, even if no other tab is
+    // open.
     if (why.why === 'left') this.#hint()
     this.#stopped = why
     this.#inbox = []
@@ -183,8 +200,8 @@ export class NodeRunner {
   }
 
   /**
-   * Reports the applied index to the core, which triggers the next step. If a client is waiting for a result, that step runs in a separate
-   * task, so that the client's next edit can share its messages.
+   * Reports the applied index to the core, which triggers the next step. If a client is waiting for a result, that step
+   * runs in a separate task, so that the client's next edit can share its messages.
    */
   #applied(index: Index, isAwaited: boolean): void {
     const applied = { type: 'applied', index } as const
@@ -198,8 +215,8 @@ export class NodeRunner {
     this.#cancelHint = null
     this.#hintedCommit = save.commitIndex
     if (this.#hinting === null) return this.#write(save)
-    // Wait for a commit hint that is being written. If it fails, its number stays free, and a save after that gap would make the journal
-    // look damaged.
+    // Wait for a commit hint that is being written. If it fails, its number stays free, and a save after that gap would
+    // make the journal look damaged.
     void this.#hinting.then(() => this.#write(save)).catch((error: unknown) => this.stop({ why: 'broken', error }))
   }
 
@@ -222,8 +239,9 @@ export class NodeRunner {
   }
 
   /**
-   * Writes a record. An aborted save is retried once under the same number, because an aborted transaction leaves nothing behind. A full
-   * quota or a lost database is retried indefinitely: peers see a slow disk, and later changes go into the next save.
+   * Writes a record. An aborted save is retried once under the same number, because an aborted transaction leaves
+   * nothing behind. A full quota or a lost database is retried indefinitely: peers see a slow disk, and later changes
+   * go into the next save.
    */
   async #append(write: () => Promise<Result<null, SaveError>>): Promise<SaveError | null> {
     let hasAborted = false
@@ -247,8 +265,8 @@ export class NodeRunner {
   }
 
   /**
-   * Sends the messages that waited for this save. Those of an older term are dropped, because the entries that they acknowledge may be
-   * gone by now.
+   * Sends the messages that waited for this save. Those of an older term are dropped, because the entries that they
+   * acknowledge may be gone by now.
    */
   #release(number: SaveNumber): void {
     if (this.#stopped !== null) return
@@ -264,7 +282,10 @@ export class NodeRunner {
     return this.#cannotStore
   }
 
-  /** If no save follows soon after a commit, stores the commit index alone, so that the page shows after a crash what was agreed. */
+  /**
+   * If no save follows soon after a commit, stores the commit index alone, so that the page shows after a crash what
+   * was agreed.
+   */
   #hintSoon(): void {
     if (this.#cancelHint !== null || !this.#isHintDue) return
     const at = Math.max(this.#clock.now() + TIMES.commitHint, this.#hintedAt + TIMES.commitHintPause)
@@ -277,7 +298,9 @@ export class NodeRunner {
   /** True if the commit index has advanced since it was persisted, and no save or hint is in flight. */
   get #isHintDue(): boolean {
     const { commitIndex, saves } = this.#node
-    return this.#stopped === null && saves.inFlight === null && this.#hinting === null && commitIndex > this.#hintedCommit
+    return (
+      this.#stopped === null && saves.inFlight === null && this.#hinting === null && commitIndex > this.#hintedCommit
+    )
   }
 
   /** Writes a commit hint if one is due. If it fails, its number is used again; only a collision stops the node. */
@@ -296,7 +319,10 @@ export class NodeRunner {
     })
   }
 
-  /** Deadlines mostly move later. Keeping the earlier timer, and setting it again when it fires, is cheaper than replacing it each time. */
+  /**
+   * Deadlines mostly move later. Keeping the earlier timer, and setting it again when it fires, is cheaper than
+   * replacing it each time.
+   */
   #setTimer(at: Millis): void {
     if (at >= this.#wakeAt) return
     this.#cancelWake?.()

@@ -1,6 +1,6 @@
 /**
- * The three ways to start a node: `createEmptyNode`, `create` with an initial log, or `reopen` from its journal. They are separate
- * functions so that a caller cannot confuse them.
+ * The three ways to start a node: `createEmptyNode`, `create` with an initial log, or `reopen` from its journal. They
+ * are separate functions so that a caller cannot confuse them.
  */
 import { encodeRecord } from '../wire/journal-record.ts'
 import { beginStart, replay } from '../wire/journal-replay.ts'
@@ -31,7 +31,8 @@ export function createEmptyNode(disk: Disk, identity: NodeIdentity): Promise<Res
 }
 
 /**
- * Reopens a stored node as a new incarnation. The caller must hold the node's lock. `remembered` is the newest incarnation in the registry.
+ * Reopens a stored node as a new incarnation. The caller must hold the node's lock. `remembered` is the newest
+ * incarnation in the registry.
  */
 export async function reopen(
   disk: Disk,
@@ -51,12 +52,22 @@ export async function reopen(
 }
 
 /** Creates a node with an initial term and log, persisted in one record. */
-export function create(disk: Disk, identity: NodeIdentity, initial: InitialState): Promise<Result<OpenedNode, SaveError>> {
+export function create(
+  disk: Disk,
+  identity: NodeIdentity,
+  initial: InitialState,
+): Promise<Result<OpenedNode, SaveError>> {
   const { node, machine, cluster, nonce, at: createdAt } = identity
-  return store(disk, node, [encodeRecord(1, { kind: 'birth', incarnation: 1, node, machine, cluster, nonce, createdAt, ...initial })])
+  return store(disk, node, [
+    encodeRecord(1, { kind: 'birth', incarnation: 1, node, machine, cluster, nonce, createdAt, ...initial }),
+  ])
 }
 
-export async function store(disk: Disk, node: NodeId, records: readonly Uint8Array[]): Promise<Result<OpenedNode, SaveError>> {
+export async function store(
+  disk: Disk,
+  node: NodeId,
+  records: readonly Uint8Array[],
+): Promise<Result<OpenedNode, SaveError>> {
   const created = await disk.create(node, ...records)
   if (!created.ok) return created
   const replayed = replay(records.map((bytes, k) => ({ number: 1 + k, bytes })))

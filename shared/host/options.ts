@@ -22,7 +22,9 @@ export interface HelloOptions {
   readonly isSeen?: (() => boolean) | undefined
   /** Whether this page is its room's screen (O22); undefined if it is not. Call `announce` when this changes. */
   readonly screen?: (() => ScreenState | undefined) | undefined
-  /** Rooms only: the app's presence data for its user, up to `LIMITS.roomShows`. Call `resendHello` when this changes. */
+  /**
+   * Rooms only: the app's presence data for its user, up to `LIMITS.roomShows`. Call `resendHello` when this changes.
+   */
   readonly presence?: (() => string | undefined) | undefined
   /** Lists only: tells peers that the link was replaced. Call `resendHello` when this changes. */
   readonly replacementNotice?: (() => string | undefined) | undefined
@@ -53,13 +55,16 @@ export interface HostOptions extends HelloOptions {
   readonly snapshotAfter?: number | undefined
   /** The cluster goes idle after this long without user activity. Default: ten seconds. */
   readonly restAfter?: Millis | undefined
-  /** Given by an owner that reconciles diverged nodes (G10). Without it, a node whose checksum differs stops for good (C11). */
+  /**
+   * Given by an owner that reconciles diverged nodes (G10). Without it, a node whose checksum differs stops for good
+   * (C11).
+   */
   readonly recovery?: Recovery | undefined
 }
 
 /**
- * Hooks for an owner that reconciles diverged nodes. The owner polls for hosted nodes marked `isContradicted`, which take no more steps and
- * leave their journals unchanged.
+ * Hooks for an owner that reconciles diverged nodes. The owner polls for hosted nodes marked `isContradicted`, which
+ * take no more steps and leave their journals unchanged.
  */
 export interface Recovery {
   /** A replica that has applied nothing, for inspecting a snapshot before it is installed. */

@@ -1,4 +1,6 @@
-/** Tabs report the state of their nodes to each other, for display and to find the newest log while there is no leader. */
+/**
+ * Tabs report the state of their nodes to each other, for display and to find the newest log while there is no leader.
+ */
 import { LIMITS } from '../limits.ts'
 import { leaderOf } from '../raft/node.ts'
 import type { RaftNode } from '../raft/node.ts'
@@ -11,7 +13,10 @@ import type { TracePublisher } from './trace-publisher.ts'
 
 /** A tab reports at most this often. */
 const REPORT_MS: Millis = 250
-/** In a large room, a tab reports being leaderless only after this delay. Otherwise every election would cause all-to-all traffic. */
+/**
+ * In a large room, a tab reports being leaderless only after this delay. Otherwise every election would cause
+ * all-to-all traffic.
+ */
 const LEADERLESS_DELAY_MS: Millis = 8_000
 
 type ReportingHost = HostContext & { readonly trace: Pick<TracePublisher, 'isWatchedBy'>; resendHello(): void }
@@ -54,7 +59,10 @@ export class Reports {
     this.#sent.delete(tab)
   }
 
-  /** Reports to a tab that has not received a report yet. In a small room that happens at once, because a newcomer waits for it. */
+  /**
+   * Reports to a tab that has not received a report yet. In a small room that happens at once, because a newcomer waits
+   * for it.
+   */
   resendTo(tab: TabId): void {
     this.#sent.delete(tab)
     if (this.#isLarge) this.schedule()
@@ -73,7 +81,9 @@ export class Reports {
       this.#cancelDelay()
       this.#cancelDelay = null
     } else if (hasKnownLeader(main) || !this.#isLarge) this.#host.resendHello()
-    else this.#cancelDelay = options.clock.wake(options.clock.now() + LEADERLESS_DELAY_MS, () => this.#reportLeaderless())
+    else {
+      this.#cancelDelay = options.clock.wake(options.clock.now() + LEADERLESS_DELAY_MS, () => this.#reportLeaderless())
+    }
   }
 
   #reportLeaderless(): void {

@@ -1,4 +1,6 @@
-/** Client side of exactly-once delivery: numbers commands, holds them until they are agreed, and resends them (C1, §8). */
+/**
+ * Client side of exactly-once delivery: numbers commands, holds them until they are agreed, and resends them (C1, §8).
+ */
 import type { RefusedProposal } from '../raft/step-context.ts'
 import type { Command, NodeId, Term, Index } from '../raft/types.ts'
 import { LIMITS, TIMES } from '../limits.ts'
@@ -9,7 +11,10 @@ import type { Millis } from './ports.ts'
 export type { PendingCommand } from './hosted-replica.ts'
 
 /** What `Proposals` needs to know about the replica that applies its commands. */
-export type AgreedState = Pick<HostedReplica<unknown>, 'time' | 'lastSeq' | 'resultOf' | 'isExpired' | 'isStale' | 'decide'>
+export type AgreedState = Pick<
+  HostedReplica<unknown>,
+  'time' | 'lastSeq' | 'resultOf' | 'isExpired' | 'isStale' | 'decide'
+>
 
 /** Rewrites a command for the cluster's current level. Null if that is not possible. */
 type Downgrade = (bytes: Uint8Array) => Uint8Array | null
@@ -50,7 +55,13 @@ export class Proposals<R> {
   #progressAt: Millis = -Infinity
   #refusedAt: Millis = -Infinity
 
-  constructor(session: string, store: CommandStore, skip: Uint8Array, settled: Settled<R> = () => {}, downgrade: Downgrade = () => null) {
+  constructor(
+    session: string,
+    store: CommandStore,
+    skip: Uint8Array,
+    settled: Settled<R> = () => {},
+    downgrade: Downgrade = () => null,
+  ) {
     this.#downgrade = downgrade
     this.#store = store
     this.#settled = settled as Settled<unknown> // Results come from the replica that these commands are for, so they are of type R.
@@ -64,22 +75,34 @@ export class Proposals<R> {
     return this.#own.session
   }
 
-  /** True for every session of this page. The page starts a new session in each cluster, and before the old one can expire. */
+  /**
+   * True for every session of this page. The page starts a new session in each cluster, and before the old one can
+   * expire.
+   */
   isOwn(session: string): boolean {
     return this.#owners.has(ownerOf(session))
   }
 
-  /** Takes over a session of an earlier page load. Its remaining commands are completed; new commands never use its numbers (C5). */
+  /**
+   * Takes over a session of an earlier page load. Its remaining commands are completed; new commands never use its
+   * numbers (C5).
+   */
   takeOver(stored: StoredSession, appliedUpTo: number, since: Millis, isFirst = false): void {
     const { session } = stored
     // If the session was agreed in another cluster, later commands of it may already be pending here.
     const before = this.#older.find((queue) => queue.session === session)
     this.abandon(session)
     const last = Math.max(stored.last, appliedUpTo, before?.last ?? 0)
-    const queue: SessionQueue = { ...newQueue(session), isFirst: isFirst || before?.isFirst === true, settled: stored.settled, last }
+    const queue: SessionQueue = {
+      ...newQueue(session),
+      isFirst: isFirst || before?.isFirst === true,
+      settled: stored.settled,
+      last,
+    }
     const commands = [...mergeCommands(stored, since, before).values()].filter(({ seq }) => seq > appliedUpTo)
     if (commands.length === 0) return this.#store.drop(session)
-    // Commands that were never stored are lost. Fill all their numbers now, or the leader would ask for them one by one.
+    // Commands that were never stored are lost. Fill all their numbers now, or the leader would ask for them one by
+    // one.
     const known = new Set(commands.map(({ seq }) => seq))
     for (let seq = Math.max(queue.settled, appliedUpTo) + 1; seq < queue.last; seq++) {
       if (known.has(seq)) continue
@@ -97,7 +120,8 @@ export class Proposals<R> {
     const queues = [...before.#older, before.#own].filter(({ waiting }) => waiting.size > 0)
     // A restarted member also finds these sessions in the outbox, but without their callers. Replace those.
     for (const { session } of queues) this.abandon(session)
-    // Commands that were running again wait until their log has been compared with this cluster, which may lack earlier ones.
+    // Commands that were running again wait until their log has been compared with this cluster, which may lack earlier
+    // ones.
     this.#older.push(...queues.map((queue) => (isRerun(queue) ? { ...queue, isFirst: false } : queue)))
     this.#hasUnsent = true
   }
@@ -152,8 +176,8 @@ export class Proposals<R> {
   }
 
   /**
-   * The commands to propose now. Each is sent once for a leader and term, and again after a refusal or two seconds without progress. New
-   * commands wait until the sessions taken over are complete.
+   * The commands to propose now. Each is sent once for a leader and term, and again after a refusal or two seconds
+   * without progress. New commands wait until the sessions taken over are complete.
    */
   due(leader: NodeId | null, term: Term, now: Millis, early?: DependencyCheck): readonly Command[] {
     if (leader === null || this.count === 0) return []
@@ -170,9 +194,12 @@ export class Proposals<R> {
     const commands: Command[] = []
     let inFlight = 0
     let batchBytes = 0
-    for (const [queue, waitings] of isOrdered ? inLogOrder(allowed) : allowed.map((one) => [one, one.waiting.values()] as const)) {
+    for (const [queue, waitings] of isOrdered
+      ? inLogOrder(allowed)
+      : allowed.map((one) => [one, one.waiting.values()] as const)) {
       for (const waiting of waitings) {
-        // The leader orders only the commands of one session. So an ordered batch waits for the one before it, and is resent whole.
+        // The leader orders only the commands of one session. So an ordered batch waits for the one before it, and is
+        // resent whole.
         const awaitsBatch = isOrdered && inFlight === 0 && waiting.sent
         batchBytes += isOrdered ? waiting.bytes.length : 0
         if (++inFlight > LIMITS.proposalsInFlight || awaitsBatch || batchBytes > LIMITS.appendBytes) {
@@ -208,8 +235,8 @@ export class Proposals<R> {
   }
 
   /**
-   * Handles the leader's refusal. `timeout`: how long to wait for a command that was agreed in another cluster, before its seq is filled
-   * with a no-op.
+   * Handles the leader's refusal. `timeout`: how long to wait for a command that was agreed in another cluster, before
+   * its seq is filled with a no-op.
    */
   refused({ session, seq, reason, expected }: RefusedProposal, now: Millis, timeout: Millis = Infinity): void {
     const queue = this.#queueOf(session)
@@ -219,18 +246,21 @@ export class Proposals<R> {
     for (const waiting of queue.waiting.values()) if (waiting.seq >= from) waiting.sent = false
     const isMissing = reason === 'gap' && !queue.waiting.has(expected)
     if (isMissing && expected <= queue.settled) queue.missingSince ??= now
-    if (isMissing && queue.missingSince !== null && now - queue.missingSince >= timeout)
+    if (isMissing && queue.missingSince !== null && now - queue.missingSince >= timeout) {
       queue.settled = Math.min(queue.settled, expected - 1)
+    }
     if (isMissing && expected > queue.settled) this.#fill(queue, expected)
     if (reason === 'invalid') this.#downgradeAll(queue, seq)
-    // Resend immediately after the first gap refusal, and batch any that follow within a heartbeat. Resending after each one would double
-    // the refusals on every round trip.
+    // Resend immediately after the first gap refusal, and batch any that follow within a heartbeat. Resending after
+    // each one would double the refusals on every round trip.
     const wasJustResent = reason === 'gap' && now - this.#refusedAt < TIMES.heartbeat
     if (reason === 'busy' || wasJustResent) this.#heldUntil = Math.max(this.#heldUntil, now + TIMES.heartbeat)
     this.#refusedAt = now
-    // The refusing node is no longer the leader, or lacks commands that were agreed. Wait for another leader, or for two seconds.
-    if (reason === 'not-leader' || (isMissing && expected <= queue.settled))
+    // The refusing node is no longer the leader, or lacks commands that were agreed. Wait for another leader, or for
+    // two seconds.
+    if (reason === 'not-leader' || (isMissing && expected <= queue.settled)) {
       this.#heldUntil = Math.max(this.#heldUntil, this.#progressAt + TIMES.resend)
+    }
   }
 
   /** Settles a command that was applied in this tab. Returns true if it was pending here. */
@@ -257,12 +287,14 @@ export class Proposals<R> {
   }
 
   /**
-   * Settles the commands of expired sessions, whether they were applied or not. They are never sent again under another name. Also starts
-   * a new session for this page before its own can expire.
+   * Settles the commands of expired sessions, whether they were applied or not. They are never sent again under another
+   * name. Also starts a new session for this page before its own can expire.
    */
   expire(machine: AgreedState, now: Millis): void {
     const expired = [...this.#older, this.#own].filter(({ session }) => machine.isExpired(session))
-    for (const waiting of expired.flatMap(inOrder)) this.applied(waiting.session, waiting.seq, machine.decide(waiting), now)
+    for (const waiting of expired.flatMap(inOrder)) {
+      this.applied(waiting.session, waiting.seq, machine.decide(waiting), now)
+    }
     const { session, last, waiting } = this.#own
     if (waiting.size > 0 || !machine.isStale(session)) return
     const next = sessionName(machine.time, ownerOf(session))
@@ -293,8 +325,8 @@ export class Proposals<R> {
   }
 
   /**
-   * The command with seq `refused` is invalid at the current level. Rewrites all commands of the session at once, so that each need not be
-   * refused first.
+   * The command with seq `refused` is invalid at the current level. Rewrites all commands of the session at once, so
+   * that each need not be refused first.
    */
   #downgradeAll(queue: SessionQueue, refused: number): void {
     for (const { seq, bytes } of inOrder(queue)) {
@@ -305,7 +337,14 @@ export class Proposals<R> {
 
   #fill(queue: SessionQueue, seq: number, bytes = this.#skip): void {
     const before = queue.waiting.get(seq)
-    const filled = { session: queue.session, seq, bytes, since: before?.since ?? 0, sent: false, settle: before?.settle ?? null }
+    const filled = {
+      session: queue.session,
+      seq,
+      bytes,
+      since: before?.since ?? 0,
+      sent: false,
+      settle: before?.settle ?? null,
+    }
     const others = before === undefined ? inOrder(queue).filter((waiting) => waiting.seq > seq) : []
     for (const other of others) queue.waiting.delete(other.seq)
     for (const one of [filled, ...others]) queue.waiting.set(one.seq, one)
@@ -335,7 +374,10 @@ export interface StoredSession {
   readonly commands: readonly { readonly seq: number; readonly command: Uint8Array; readonly place?: Index }[]
 }
 
-/** Commands of earlier pages and clusters can be due before those that they depend on. They are held back, up to a timeout. */
+/**
+ * Commands of earlier pages and clusters can be due before those that they depend on. They are held back, up to a
+ * timeout.
+ */
 export interface DependencyCheck {
   readonly is: (command: PendingCommand) => boolean
   readonly timeout: Millis
@@ -347,7 +389,9 @@ export interface SessionQueue {
   settled: number
   last: number
   readonly waiting: Map<number, WaitingCommand>
-  /** When the leader first asked for a command that was agreed in another cluster of the list. Null if it is not asking. */
+  /**
+   * When the leader first asked for a command that was agreed in another cluster of the list. Null if it is not asking.
+   */
   missingSince: Millis | null
   /** This session is sent before all others, even while they are held back. */
   readonly isFirst: boolean
@@ -356,7 +400,15 @@ export interface SessionQueue {
 }
 
 function newQueue(session: string): SessionQueue {
-  return { session, settled: 0, last: 0, waiting: new Map(), missingSince: null, isFirst: false, unconfirmedFrom: Infinity }
+  return {
+    session,
+    settled: 0,
+    last: 0,
+    waiting: new Map(),
+    missingSince: null,
+    isFirst: false,
+    unconfirmedFrom: Infinity,
+  }
 }
 
 /** A Map keeps insertion order, and commands are inserted in order of seq. */
@@ -375,16 +427,23 @@ function isHeldBack(waiting: WaitingCommand, { is, timeout }: DependencyCheck, n
   return now - waiting.earlySince < timeout
 }
 
-/** Merges a stored session's commands with those of the same session that are pending here, preserving their callers. Sorted by seq. */
+/**
+ * Merges a stored session's commands with those of the same session that are pending here, preserving their callers.
+ * Sorted by seq.
+ */
 function mergeCommands(
   { session, commands }: StoredSession,
   since: Millis,
   before: SessionQueue | undefined,
 ): ReadonlyMap<number, WaitingCommand> {
   const all = new Map<number, WaitingCommand>()
-  for (const { seq, command, place } of commands) all.set(seq, { session, seq, bytes: command, since, sent: false, settle: null, place })
+  for (const { seq, command, place } of commands) {
+    all.set(seq, { session, seq, bytes: command, since, sent: false, settle: null, place })
+  }
   if (before === undefined) return all
-  for (const one of inOrder(before)) all.set(one.seq, { ...one, sent: false, place: all.get(one.seq)?.place ?? one.place })
+  for (const one of inOrder(before)) {
+    all.set(one.seq, { ...one, sent: false, place: all.get(one.seq)?.place ?? one.place })
+  }
   return new Map([...all].toSorted(([a], [b]) => a - b))
 }
 

@@ -19,7 +19,10 @@ interface ReadRequest {
   readonly answered: (() => void)[]
 }
 
-/** Read ids are unique across a node's incarnations, so a late reply to an earlier incarnation cannot match a current request. */
+/**
+ * Read ids are unique across a node's incarnations, so a late reply to an earlier incarnation cannot match a current
+ * request.
+ */
 const IDS_PER_START = 2 ** 28
 
 export class Reads {
@@ -39,8 +42,8 @@ export class Reads {
   }
 
   /**
-   * Resolves with the result of `getValue` once this tab has applied everything that was agreed anywhere before the call. Waits through
-   * elections and partitions.
+   * Resolves with the result of `getValue` once this tab has applied everything that was agreed anywhere before the
+   * call. Waits through elections and partitions.
    */
   linearizable<T>(getValue: () => T): Promise<T> {
     return new Promise((resolve) => {
@@ -54,7 +57,10 @@ export class Reads {
     const now = this.#clock.now()
     const leader = leaderOf(reader.node)
     if (this.#unbatched.length > 0) {
-      this.#requests.set(reader.incarnation * IDS_PER_START + ++this.#requestCount, { isSent: false, answered: this.#unbatched })
+      this.#requests.set(reader.incarnation * IDS_PER_START + ++this.#requestCount, {
+        isSent: false,
+        answered: this.#unbatched,
+      })
       this.#unbatched = []
     }
     if (leader === null) return

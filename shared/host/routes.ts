@@ -55,7 +55,9 @@ export class Routes {
     return hosted.map(({ node }) => node).filter((node) => this.tabOf(node) === tab)
   }
 
-  /** Groups messages by the tab that hosts their receiver. Messages to nodes that no connected tab hosts are dropped. */
+  /**
+   * Groups messages by the tab that hosts their receiver. Messages to nodes that no connected tab hosts are dropped.
+   */
   groupByTab(messages: readonly Message[]): ReadonlyMap<TabId, readonly Message[]> {
     const byTab = new Map<TabId, Message[]>()
     for (const message of messages) {
@@ -96,7 +98,8 @@ export class Routes {
   }
 
   /**
-   * The incarnation with which a node started in this tab. Another tab may have seen a newer one, if this profile was cloned or restored.
+   * The incarnation with which a node started in this tab. Another tab may have seen a newer one, if this profile was
+   * cloned or restored.
    */
   startedAs(node: NodeId): number {
     return this.#started.get(node) ?? 0
@@ -109,8 +112,8 @@ export class Routes {
   }
 
   /**
-   * Records a HELLO. Returns the nodes in it that are clones: a newer incarnation was seen, or the same one with another nonce (a restored
-   * or cloned profile). Messages are not sent to clones.
+   * Records a HELLO. Returns the nodes in it that are clones: a newer incarnation was seen, or the same one with
+   * another nonce (a restored or cloned profile). Messages are not sent to clones.
    */
   hello(tab: TabId, hello: Hello, now: Millis): readonly NodeId[] {
     const before = this.#peers.get(tab)
@@ -139,7 +142,10 @@ export class Routes {
 
   #isClone({ node, incarnation, nonce }: HostedNode): boolean {
     const seen = this.#seen.get(node)
-    return seen !== undefined && (incarnation < seen.incarnation || (incarnation === seen.incarnation && nonce !== seen.nonce))
+    return (
+      seen !== undefined &&
+      (incarnation < seen.incarnation || (incarnation === seen.incarnation && nonce !== seen.nonce))
+    )
   }
 
   #release(tab: TabId): void {

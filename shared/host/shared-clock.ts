@@ -1,4 +1,7 @@
-/** The part of a room's clock that the host uses. The time travels with a newcomer's read index, so it is right at once (O15). */
+/**
+ * The part of a room's clock that the host uses. The time travels with a newcomer's read index, so it is right at once
+ * (O15).
+ */
 import type { Millis } from './ports.ts'
 
 export interface SharedClock {

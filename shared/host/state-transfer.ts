@@ -1,13 +1,21 @@
 /**
- * State transfer between tabs while there is no leader (I9). A tab whose node was never admitted fetches the state that another tab has
- * applied, and fetches again when that state advances. Tabs up to protocol 6 send a display-only state (`lent`); support for that can go
- * together with protocol 6.
+ * State transfer between tabs while there is no leader (I9). A tab whose node was never admitted fetches the state that
+ * another tab has applied, and fetches again when that state advances. Tabs up to protocol 6 send a display-only state
+ * (`lent`); support for that can go together with protocol 6.
  */
 import { hashOf } from '../raft/hash.ts'
 import { configurationOf, type RaftNode } from '../raft/node.ts'
 import { isMember, isVoter } from '../raft/quorum.ts'
 import type { Index, Snapshot } from '../raft/types.ts'
-import { decodeLend, encodeBorrow, decodeBorrow, encodeLend, type Lend, type Voter, type Borrow } from '../wire/state-transfer.ts'
+import {
+  decodeLend,
+  encodeBorrow,
+  decodeBorrow,
+  encodeLend,
+  type Lend,
+  type Voter,
+  type Borrow,
+} from '../wire/state-transfer.ts'
 import { PROTOCOL_SINCE } from '../wire/protocol.ts'
 import type { HostContext } from './host-context.ts'
 import { hasKnownLeader } from './hosted-nodes.ts'
@@ -79,12 +87,24 @@ export class StateFetcher {
     const now = options.clock.now()
     if (main === null || hasKnownLeader(main) || isMember(configurationOf(main), main.id)) this.#hadLeaderAt = null
     this.#hadLeaderAt ??= now
-    if (main === null || now - this.#hadLeaderAt < LEADER_WAIT || (this.#transfer !== null && now - this.#transfer.askedAt < CHUNK_TIMEOUT))
+    if (
+      main === null ||
+      now - this.#hadLeaderAt < LEADER_WAIT ||
+      (this.#transfer !== null && now - this.#transfer.askedAt < CHUNK_TIMEOUT)
+    ) {
       return
+    }
     if (this.#transfer !== null) this.#refuse(this.#transfer.from, 'no answer')
     const from = now < this.#pausedUntil ? null : this.#newest(main, now)
     if (from === null) return
-    this.#transfer = { from: from.tab, isForDisplay: !sendsSnapshots(from), askedAt: now, of: null, pieces: [], length: 0 }
+    this.#transfer = {
+      from: from.tab,
+      isForDisplay: !sendsSnapshots(from),
+      askedAt: now,
+      of: null,
+      pieces: [],
+      length: 0,
+    }
     this.#requestChunk(this.#transfer, 0)
   }
 
@@ -92,15 +112,21 @@ export class StateFetcher {
   handleFrame(tab: TabId, frame: Uint8Array): void {
     const read = decodeLend(frame)
     if (!read.ok) return this.#refuse(tab, read.error.type)
-    return read.value.cluster === this.#host.cluster ? this.#handleChunk(tab, read.value) : this.#refuse(tab, 'another cluster')
+    return read.value.cluster === this.#host.cluster
+      ? this.#handleChunk(tab, read.value)
+      : this.#refuse(tab, 'another cluster')
   }
 
-  /** The connected tab with the newest state. Null if none is newer than this tab's. Prefers a state that can be stored. */
+  /**
+   * The connected tab with the newest state. Null if none is newer than this tab's. Prefers a state that can be stored.
+   */
   #newest(main: RaftNode, now: Millis): PeerTab | null {
     const { routes, reports, cluster } = this.#host
     // The first report is that of the main node, whose log the tab applies.
     const indexOf = ({ tab }: PeerTab): Index => reports.of(tab)[0]?.commitIndex ?? 0
-    const lenders = routes.peers.filter(({ tab, hello }) => hello.cluster === cluster && now >= (this.#backoffUntil.get(tab) ?? 0))
+    const lenders = routes.peers.filter(
+      ({ tab, hello }) => hello.cluster === cluster && now >= (this.#backoffUntil.get(tab) ?? 0),
+    )
     const newest = (some: readonly PeerTab[], than: Index): PeerTab | null =>
       some.filter((one) => indexOf(one) > than).toSorted((a, b) => indexOf(b) - indexOf(a))[0] ?? null
     const copy = newest(lenders.filter(sendsSnapshots), main.commitIndex)
@@ -118,7 +144,11 @@ export class StateFetcher {
     if (lend.offset === 0) [transfer.of, transfer.pieces, transfer.length] = [lend, [], 0]
     const { of } = transfer
     const isNext =
-      of !== null && of.index === lend.index && of.size === lend.size && of.hash === lend.hash && transfer.length === lend.offset
+      of !== null &&
+      of.index === lend.index &&
+      of.size === lend.size &&
+      of.hash === lend.hash &&
+      transfer.length === lend.offset
     if (!isNext || lend.bytes.length === 0) return this.#refuse(tab, 'out of order')
     transfer.pieces = [...transfer.pieces, lend.bytes]
     transfer.length += lend.bytes.length
@@ -186,7 +216,9 @@ export class StateSender {
   #lend(tab: TabId, { cluster, index, offset, isForDisplay }: Borrow): void {
     const { main, frames, options, routes } = this.#host
     // If there is a leader, the leader admits or refuses the tab (C13).
-    if (this.#isTooOld(tab)) return hasKnownLeader(main) ? frames.count('lent: too old') : options.transport.refuse(tab, 'protocol')
+    if (this.#isTooOld(tab)) {
+      return hasKnownLeader(main) ? frames.count('lent: too old') : options.transport.refuse(tab, 'protocol')
+    }
     if (!this.#mayServe(tab)) return frames.count('lent: too fast')
     const state = main === null ? null : this.#stateFor(main, index)
     if (main === null || state === null) return frames.count('lent: nothing to lend')
@@ -197,13 +229,22 @@ export class StateSender {
     const covered = isForDisplay ? null : state.covered
     return frames.send(
       tab,
-      encodeLend({ cluster, index: state.index, size: state.bytes.length, hash: state.hash, offset: from, bytes, voters, covered }),
+      encodeLend({
+        cluster,
+        index: state.index,
+        size: state.bytes.length,
+        hash: state.hash,
+        offset: from,
+        bytes,
+        voters,
+        covered,
+      }),
     )
   }
 
   /**
-   * True if the tab's build cannot read this list. A refused tab asks its user to reload. Voters are exempt, because a majority may need
-   * them (C13).
+   * True if the tab's build cannot read this list. A refused tab asks its user to reload. Voters are exempt, because a
+   * majority may need them (C13).
    */
   #isTooOld(tab: TabId): boolean {
     const { main, routes, options } = this.#host
@@ -223,7 +264,9 @@ export class StateSender {
   /** The cached state while a transfer is in progress, otherwise the newest. */
   #stateFor(main: RaftNode, index: Index): LentState | null {
     const { clock, replica } = this.#host.options
-    if (this.#state === null || (index === 0 && this.#state.index !== replica.lastApplied)) this.#state = this.#newest(main)
+    if (this.#state === null || (index === 0 && this.#state.index !== replica.lastApplied)) {
+      this.#state = this.#newest(main)
+    }
     this.#cancelEviction?.()
     this.#cancelEviction = clock.wake(clock.now() + CACHE_MS, () => (this.#state = null))
     return this.#state
@@ -237,6 +280,11 @@ export class StateSender {
     const configuration = configurations.findLast((placed) => placed.index <= index)
     const bytes = index === 0 || last === null || configuration === undefined ? null : replica.snapshot()
     if (bytes === null) return null
-    return { index, bytes, hash: hashOf(bytes), covered: { term: last!.term, time: last!.time, configuration: configuration! } }
+    return {
+      index,
+      bytes,
+      hash: hashOf(bytes),
+      covered: { term: last!.term, time: last!.time, configuration: configuration! },
+    }
   }
 }

@@ -12,14 +12,16 @@ export interface MemberStatus {
   readonly node: NodeId
   /** False for a learner. */
   readonly voter: boolean
-  /** The leader's replication progress for this member. Null for the main node itself, and while it is not the leader. */
+  /**
+   * The leader's replication progress for this member. Null for the main node itself, and while it is not the leader.
+   */
   readonly progress: ProgressStatus | null
 }
 
 export interface ProgressStatus {
   /**
-   * `probe`: looking for the last entry that both logs share. `stream`: sending entries ahead of their acks. `snapshot`: sending a
-   * snapshot, because the log no longer has the entries.
+   * `probe`: looking for the last entry that both logs share. `stream`: sending entries ahead of their acks.
+   * `snapshot`: sending a snapshot, because the log no longer has the entries.
    */
   readonly state: 'probe' | 'stream' | 'snapshot'
   /** The member's log matches the leader's and is durable up to this index. */
@@ -50,7 +52,10 @@ export interface Status {
   readonly members: readonly MemberStatus[]
   /** The newest snapshot covers the log up to this index. 0 without one. */
   readonly snapshotIndex: Index
-  /** The index of the first entry in the log, or of the next one if the log is empty. Earlier entries are in the snapshot. */
+  /**
+   * The index of the first entry in the log, or of the next one if the log is empty. Earlier entries are in the
+   * snapshot.
+   */
   readonly firstIndex: Index
   /** The index of the last entry in the log, committed or not. `firstIndex - 1` if the log is empty. */
   readonly lastIndex: Index
@@ -66,11 +71,16 @@ export interface Status {
   readonly pending: number
   /** Bytes of frames to and from other tabs, for all nodes here, since the page opened. */
   readonly bytes: { readonly sent: number; readonly received: number }
-  /** Mean number of entries per non-empty AppendEntries sent to other tabs since the page opened. Null before the first. */
+  /**
+   * Mean number of entries per non-empty AppendEntries sent to other tabs since the page opened. Null before the first.
+   */
   readonly entriesPerMessage: number | null
   /** How often the term of the main node rose since the page opened. */
   readonly elections: number
-  /** The last failover time: from the old leader's last message to the new leader's first. Null before the first failover. */
+  /**
+   * The last failover time: from the old leader's last message to the new leader's first. Null before the first
+   * failover.
+   */
   readonly electionMs: Millis | null
 }
 
@@ -96,7 +106,9 @@ export function statusOf(host: Host): Status {
     lastApplied: replica.lastApplied,
     hosted: hosted.map(({ id }) => id),
     peers,
-    majority: inForce !== null && isQuorum(inForce, (voter) => hosted.some(({ id }) => id === voter) || routes.tabOf(voter) !== null),
+    majority:
+      inForce !== null &&
+      isQuorum(inForce, (voter) => hosted.some(({ id }) => id === voter) || routes.tabOf(voter) !== null),
     signaling,
     pending: proposals.count,
     bytes: frames.bytes,
@@ -112,7 +124,10 @@ function membersOf(main: RaftNode): readonly MemberStatus[] {
     const known = main.role.name === 'leader' ? main.role.progress.get(node) : undefined
     return { node, voter, progress: known === undefined ? null : progressOf(known) }
   }
-  return [...voters.map(({ node }) => statusOfMember(node, true)), ...learners.map(({ node }) => statusOfMember(node, false))]
+  return [
+    ...voters.map(({ node }) => statusOfMember(node, true)),
+    ...learners.map(({ node }) => statusOfMember(node, false)),
+  ]
 }
 
 function progressOf({ state, sending, matchIndex, nextIndex, flow, measured }: Progress): ProgressStatus {

@@ -1,6 +1,6 @@
 /**
- * Measures whether this tab's timers lag, as in throttled and overloaded pages (L11). Visibility does not reveal this: a hidden tab may be
- * on time and a visible one late.
+ * Measures whether this tab's timers lag, as in throttled and overloaded pages (L11). Visibility does not reveal this:
+ * a hidden tab may be on time and a visible one late.
  */
 import { TIMES } from '../limits.ts'
 import type { Clock, Millis } from './ports.ts'
@@ -23,7 +23,8 @@ export class TimerLag {
 
   constructor(clock: Pick<Clock, 'now'>, ticks: Ticks, changed: () => void) {
     this.#changed = changed
-    // Ignore lag in idle mode: a device that saves power delays timers, which does not predict their lag when it is in use.
+    // Ignore lag in idle mode: a device that saves power delays timers, which does not predict their lag when it is in
+    // use.
     ticks.every(SAMPLE_INTERVAL, (late) => this.#addSample(clock.now(), ticks.isIdle ? 0 : late))
   }
 

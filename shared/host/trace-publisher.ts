@@ -66,8 +66,8 @@ export class TracePublisher {
   }
 
   /**
-   * Subscribes this tab's panel to local and remote events, and returns a function that unsubscribes. This tab's state is delivered
-   * synchronously.
+   * Subscribes this tab's panel to local and remote events, and returns a function that unsubscribes. This tab's state
+   * is delivered synchronously.
    */
   open(panel: Panel): () => void {
     const { cluster, options } = this.#host
@@ -153,7 +153,9 @@ export class TracePublisher {
   #take(until: Millis): EventBatch {
     const buffered = this.#buffer
     this.#buffer = []
-    return buffered === null ? { of: 'merged', until, events: this.#fullState() } : { of: 'now', until, events: buffered }
+    return buffered === null
+      ? { of: 'merged', until, events: this.#fullState() }
+      : { of: 'now', until, events: buffered }
   }
 
   /** Halves the events recursively until each part fits in a frame. */

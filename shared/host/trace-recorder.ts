@@ -22,7 +22,10 @@ export class Recorder {
     this.#label = label
   }
 
-  /** The events of a transition that happened at `at`, usually one or none. A node's full state is recorded the first time it appears. */
+  /**
+   * The events of a transition that happened at `at`, usually one or none. A node's full state is recorded the first
+   * time it appears.
+   */
   handleTransition(transition: Transition, at: Millis): readonly Event[] {
     switch (transition.type) {
       case 'started':
@@ -43,11 +46,17 @@ export class Recorder {
   recordState(nodes: readonly RaftNode[], at: Millis): readonly Event[] {
     return nodes.flatMap((node) => {
       this.#recorded.add(node.id)
-      return [...stepEvents(node.id, at, [], [], { log: NO_LOG }), ...stepEvents(node.id, at, [], [], nodeViewOf(node, this.#label))]
+      return [
+        ...stepEvents(node.id, at, [], [], { log: NO_LOG }),
+        ...stepEvents(node.id, at, [], [], nodeViewOf(node, this.#label)),
+      ]
     })
   }
 
-  /** Records that a client submitted a command at this node, even if no leader is known. Empty if the command was recorded before. */
+  /**
+   * Records that a client submitted a command at this node, even if no leader is known. Empty if the command was
+   * recorded before.
+   */
   recordCommand(node: NodeId, { header, bytes }: Pick<Command, 'header' | 'bytes'>, at: Millis): readonly Event[] {
     const { session, seq } = header
     if (seq <= (this.#lastSeq.get(session) ?? 0)) return []
@@ -55,12 +64,17 @@ export class Recorder {
     return [{ at, is: 'asked', node, edit: `${session}.${seq}`, text: this.#label(bytes) }]
   }
 
-  #stepped({ node, before, after, inputs, output }: Extract<Transition, { type: 'stepped' }>, at: Millis): readonly Event[] {
+  #stepped(
+    { node, before, after, inputs, output }: Extract<Transition, { type: 'stepped' }>,
+    at: Millis,
+  ): readonly Event[] {
     const commands = inputs.flatMap((input) => (input.type === 'proposal' ? input.commands : []))
     const submitted = commands.flatMap((command) => this.recordCommand(node, command, at))
     const said = output.send.flatMap((outgoing) => (outgoing.after === null ? [outgoing.message] : []))
     const heard = inputs.flatMap(messageIn)
-    if (!this.#recorded.has(node)) return [...submitted, ...this.recordState([after], at), ...stepEvents(node, at, heard, said)]
+    if (!this.#recorded.has(node)) {
+      return [...submitted, ...this.recordState([after], at), ...stepEvents(node, at, heard, said)]
+    }
     const { now, isLogAnew } = changesOf(before, after, this.#label)
     const cleared = isLogAnew ? stepEvents(node, at, [], [], { log: NO_LOG }) : []
     return [...submitted, ...cleared, ...stepEvents(node, at, heard, said, now)]

@@ -30,8 +30,8 @@ export type Transition =
   | (NodeRef & { readonly type: 'stopped'; readonly why: 'left' | 'storage' | 'broken' | 'copied' | 'disagrees' })
 
 /**
- * The JSON form of a value: bytes as hexadecimal text, a snapshot's bytes as their length, maps as pairs, sets as arrays, a log as its last
- * position, infinity as the largest number.
+ * The JSON form of a value: bytes as hexadecimal text, a snapshot's bytes as their length, maps as pairs, sets as
+ * arrays, a log as its last position, infinity as the largest number.
  */
 export type Plain<T> = T extends Uint8Array
   ? string
@@ -84,7 +84,9 @@ function plainOf(value: unknown): unknown {
   if (value instanceof Uint8Array && value.length > LIMITS.entryBytes) return `${value.length} bytes`
   if (value instanceof Uint8Array) return Array.from(value, (byte) => byte.toString(16).padStart(2, '0')).join('')
   if (value instanceof Log) return { lastIndex: value.lastIndex, lastTerm: value.lastTerm }
-  if (value instanceof Map || value instanceof Set || Array.isArray(value)) return Array.from(value as Iterable<unknown>, plainOf)
+  if (value instanceof Map || value instanceof Set || Array.isArray(value)) {
+    return Array.from(value as Iterable<unknown>, plainOf)
+  }
   const found: Record<string, unknown> = {}
   for (const [key, of] of Object.entries(value)) found[key] = plainOf(of)
   return found

@@ -1,7 +1,8 @@
 /**
- * Re-proposes commands that a leader truncated from this tab's logs (G12). Normally they were never committed, and their clients resend
- * them. But the commit index is persisted late (S11): after a reload, an agreed command can look uncommitted, and a leader that was
- * restored from a backup overwrites it. Sessions deduplicate commands, so an unnecessary proposal is harmless.
+ * Re-proposes commands that a leader truncated from this tab's logs (G12). Normally they were never committed, and
+ * their clients resend them. But the commit index is persisted late (S11): after a reload, an agreed command can look
+ * uncommitted, and a leader that was restored from a backup overwrites it. Sessions deduplicate commands, so an
+ * unnecessary proposal is harmless.
  */
 import { LIMITS, TIMES } from '../limits.ts'
 import { leaderOf, type RaftNode } from '../raft/node.ts'
@@ -39,9 +40,13 @@ export class TruncatedCommands {
   tick(main: NodeRunner): void {
     const { clock, replica } = this.#options
     if (this.#commands.length === 0) return
-    this.#commands = this.#commands.filter(({ header: { session, seq } }) => seq > replica.lastSeq(session) && !replica.isExpired(session))
+    this.#commands = this.#commands.filter(
+      ({ header: { session, seq } }) => seq > replica.lastSeq(session) && !replica.isExpired(session),
+    )
     if (this.#attempts >= ATTEMPTS_MAX) this.#commands = []
-    if (this.#commands.length === 0 || leaderOf(main.node) === null || clock.now() - this.#proposedAt < TIMES.resend) return
+    if (this.#commands.length === 0 || leaderOf(main.node) === null || clock.now() - this.#proposedAt < TIMES.resend) {
+      return
+    }
     this.#attempts++
     this.#proposedAt = clock.now()
     main.deliver([{ type: 'proposal', commands: this.#commands.slice(0, LIMITS.proposalsInFlight) }])

@@ -1,13 +1,21 @@
-/** Keep and Stop as ordered decisions (K11). Servers store the newest one of each list, and compare it with those of other servers. */
+/**
+ * Keep and Stop as ordered decisions (K11). Servers store the newest one of each list, and compare it with those of
+ * other servers.
+ */
 
 export interface KeepDecision {
   /** True for Keep, false for Stop. */
   readonly on: boolean
-  /** Orders the decisions of one list: wall time in milliseconds, raised if necessary to exceed the previous decision's. */
+  /**
+   * Orders the decisions of one list: wall time in milliseconds, raised if necessary to exceed the previous decision's.
+   */
   readonly at: number
 }
 
-/** The number of the Stop for a list whose link was replaced. It is the highest that Redis records allow, so no Keep overrules it. */
+/**
+ * The number of the Stop for a list whose link was replaced. It is the highest that Redis records allow, so no Keep
+ * overrules it.
+ */
 export const FINAL_STOP = 999_999_999_999_999
 
 /** True if `decision` replaces `known`. Of two with the same number, Stop wins. */
@@ -25,8 +33,8 @@ export function decide(on: boolean, known: KeepDecision | null, now: number): Ke
 }
 
 /**
- * The decision for a tab's request. Null if the request repeats a Stop that is not newer than `known`. A repeated Stop's number is capped
- * at what a new press would get.
+ * The decision for a tab's request. Null if the request repeats a Stop that is not newer than `known`. A repeated
+ * Stop's number is capped at what a new press would get.
  */
 export function decideOn(
   { on, repeats }: { readonly on: boolean; readonly repeats?: number },

@@ -1,4 +1,7 @@
-/** Supervises a member that has no page and no user: reports when it has failed, and hands its vote over before it leaves (A18). */
+/**
+ * Supervises a member that has no page and no user: reports when it has failed, and hands its vote over before it
+ * leaves (A18).
+ */
 import type { Host } from '../host/host.ts'
 import { hasKnownLeader } from '../host/hosted-nodes.ts'
 import { isLeavingServer } from '../host/autopilot-driver.ts'
@@ -8,13 +11,19 @@ import { isCopied, type Phase } from '../supervisor/options.ts'
 import { configurationOf, isChangeInFlight, type RaftNode } from '../raft/node.ts'
 import { isVoter } from '../raft/quorum.ts'
 
-/** Why a member should be closed. `copied`: a tab knows a later incarnation of this node, so its folder was restored from a backup. */
+/**
+ * Why a member should be closed. `copied`: a tab knows a later incarnation of this node, so its folder was restored
+ * from a backup.
+ */
 export type ReasonToClose = StorageError | 'copied' | 'stopped'
 
 /** Grace period for storage errors, because a database may fail once and then recover. */
 const STORAGE_GRACE: Millis = 2_000
 const FORCE_RETRY_INTERVAL: Millis = 1_000
-/** How long a server that shuts down waits to hand its vote to a tab. Short, because the server and its vote will return. */
+/**
+ * How long a server that shuts down waits to hand its vote to a tab. Short, because the server and its vote will
+ * return.
+ */
 export const HAND_OVER_WITHIN: Millis = 2_000
 /** How long to wait for the handover after Stop, when the keeper never returns. */
 export const STOP_WITHIN: Millis = 10_000
@@ -69,8 +78,9 @@ export class HeadlessMember<L extends HeadlessClient> {
   }
 
   /**
-   * Forces a new cluster as soon as that is possible, unless a leader appears first. Used after a restore from a backup: the restored node
-   * is retired, and may have been the only voter. The restore counts as the operator's decision to continue without it (G4).
+   * Forces a new cluster as soon as that is possible, unless a leader appears first. Used after a restore from a
+   * backup: the restored node is retired, and may have been the only voter. The restore counts as the operator's
+   * decision to continue without it (G4).
    */
   forceWhenPossible(): void {
     const { clock } = this.#ports
@@ -86,8 +96,9 @@ export class HeadlessMember<L extends HeadlessClient> {
     const { storageError, phase, host } = this.client
     if (phase.at === 'stopped') this.#fail(isCopied(phase) ? 'copied' : 'stopped')
     // A leader that cannot store blocks all commits, so a lasting storage error closes the member.
-    else if (storageError !== null) this.#cancelStorageTimer ??= clock.wake(clock.now() + STORAGE_GRACE, () => this.#fail(storageError))
-    else {
+    else if (storageError !== null) {
+      this.#cancelStorageTimer ??= clock.wake(clock.now() + STORAGE_GRACE, () => this.#fail(storageError))
+    } else {
       this.#cancelStorageTimer?.()
       this.#cancelStorageTimer = null
     }
@@ -119,12 +130,13 @@ function hasVote({ id, configurations, commitIndex }: RaftNode): boolean {
 }
 
 /**
- * A leaving member whose vote is not reassigned, as in a room, is needed until another member's vote is committed, and while the next
- * leader needs its vote or its ack to commit a first entry.
+ * A leaving member whose vote is not reassigned, as in a room, is needed until another member's vote is committed, and
+ * while the next leader needs its vote or its ack to commit a first entry.
  */
 function isNeededUntilCommit(main: RaftNode): boolean {
   const { role } = main
   if (role.name !== 'leader') return main.log.termAt(main.commitIndex) !== main.currentTerm
-  // A leader with one other voter transfers leadership as soon as it announces its shutdown (L13), perhaps in this same step.
+  // A leader with one other voter transfers leadership as soon as it announces its shutdown (L13), perhaps in this same
+  // step.
   return configurationOf(main).voters.length <= 2 || isChangeInFlight(main) || role.transfer !== null
 }

@@ -1,6 +1,7 @@
 /**
- * A tab's side of Keep and Stop (K12). Each press is also the user's consent to force a new cluster without keeper nodes that are gone
- * permanently. A Stop is remembered, and repeated to a server that was restored from an older backup.
+ * A tab's side of Keep and Stop (K12). Each press is also the user's consent to force a new cluster without keeper
+ * nodes that are gone permanently. A Stop is remembered, and repeated to a server that was restored from an older
+ * backup.
  */
 import type { Host } from '../host/host.ts'
 import { hasKnownLeader } from '../host/hosted-nodes.ts'
@@ -30,7 +31,10 @@ interface KeepRequestsPorts {
 }
 
 const CHECK_EVERY: Millis = 500
-/** Delay before forcing a new cluster: time for an election among the other tabs, and for connecting to tabs that have a leader. */
+/**
+ * Delay before forcing a new cluster: time for an election among the other tabs, and for connecting to tabs that have a
+ * leader.
+ */
 const FORCE_AFTER: Millis = 3_000
 
 export class KeepRequests {
@@ -73,7 +77,8 @@ export class KeepRequests {
     this.#replaced = []
     const refusal = await this.#send({ on: false })
     const { keeps, decidedAt = least } = server.keepStatus
-    // Closing the page disconnects the socket, which ends the request with `no-reply` while the status is still the old one.
+    // Closing the page disconnects the socket, which ends the request with `no-reply` while the status is still the old
+    // one.
     if (refusal !== null && refusal !== 'no-reply' && keeps === true) stop.value = null
     else if (keeps === false) stop.value = { at: decidedAt, nodes }
     this.#check()
@@ -113,7 +118,10 @@ export class KeepRequests {
     return this.#replaced.length > 0 || server.keepStatus.keeps !== false ? this.#replaced : (stop.value?.nodes ?? [])
   }
 
-  /** Forces a new cluster if no leader can be elected without the abandoned nodes. Repeats until that is done or no longer needed. */
+  /**
+   * Forces a new cluster if no leader can be elected without the abandoned nodes. Repeats until that is done or no
+   * longer needed.
+   */
   #check(): void {
     const { clock, client } = this.#ports
     this.#cancelCheck?.()
@@ -125,10 +133,13 @@ export class KeepRequests {
     if (main === null || configurationOf(main).voters.length === 0) return
     const needsThem = !isQuorum(configurationOf(main), (node) => !abandoned.includes(node))
     const areConnected = abandoned.some((node) => routes.tabOf(node) !== null)
-    // After Stop, a keeper may still become a voter while it is connected. After Keep, a keeper that has reconnected was not lost after
-    // all.
-    if (this.#replaced.length > 0 ? !needsThem || (areConnected && hasKnownLeader(main)) : !needsThem && !areConnected)
+    // After Stop, a keeper may still become a voter while it is connected. After Keep, a keeper that has reconnected
+    // was not lost after all.
+    if (
+      this.#replaced.length > 0 ? !needsThem || (areConnected && hasKnownLeader(main)) : !needsThem && !areConnected
+    ) {
       return this.#finish()
+    }
     this.#stuckSince = needsThem && client.canForceNewCluster ? (this.#stuckSince ?? now) : null
     if (this.#stuckSince === null || now - this.#stuckSince < FORCE_AFTER) return
     this.#stuckSince = null

@@ -1,6 +1,7 @@
 /**
- * Repairs a kept list whose journal is damaged or lost (K20). The node never runs again. What is readable of its journal is reconciled like
- * a restored backup, and the rest comes from the tabs. The damaged journal stays until the list is no longer kept.
+ * Repairs a kept list whose journal is damaged or lost (K20). The node never runs again. What is readable of its
+ * journal is reconciled like a restored backup, and the rest comes from the tabs. The damaged journal stays until the
+ * list is no longer kept.
  */
 import type { Host } from '../host/host.ts'
 import { hasKnownLeader } from '../host/hosted-nodes.ts'
@@ -48,7 +49,8 @@ export class ListRepair {
     for (const record of splitRecords(await registry.nodes(this.#room)).nodes) {
       if (stateOf(record) === 'retired' && record.isIn === true) continue
       const records = await readRecords(disk, record.node)
-      // A reconciled journal is deleted before its record, so a missing one is damage only if the list turns out to need its vote.
+      // A reconciled journal is deleted before its record, so a missing one is damage only if the list turns out to
+      // need its vote.
       if (records.length === 0) continue
       const replayed = replay(records)
       if (replayed.ok || replayed.error.type === 'retired') continue
@@ -84,14 +86,18 @@ export class ListRepair {
     await registry.putNode({ ...damaged, node, isCopied: true })
     const created = await disk.create(node, ...rewrite(replayed.value, 1))
     if (created.ok) created.value.close()
-    else if (created.error.type !== 'collision') throw new Error(`a damaged journal could not be salvaged (${created.error.type})`)
+    else if (created.error.type !== 'collision') {
+      throw new Error(`a damaged journal could not be salvaged (${created.error.type})`)
+    }
   }
 
   #finish(): void {
     this.#isRepaired = true
     this.#problems.resolve('damaged-list', this.#room)
     // If this write fails, the next opening repeats the repair.
-    for (const record of this.#damaged.splice(0)) this.#ports.registry.putNode({ ...record, isIn: true }).catch(() => {})
+    for (const record of this.#damaged.splice(0)) {
+      this.#ports.registry.putNode({ ...record, isIn: true }).catch(() => {})
+    }
   }
 }
 
@@ -112,13 +118,17 @@ function readablePrefix(records: readonly JournalRecord[]): readonly JournalReco
   return 'number' in error ? records.filter(({ number }) => number < error.number) : []
 }
 
-/** True if this node was never admitted, and a voter is an earlier node of this folder that no longer runs. That vote will never come. */
+/**
+ * True if this node was never admitted, and a voter is an earlier node of this folder that no longer runs. That vote
+ * will never come.
+ */
 function hasLostItsVoter({ main, hosted, options, routes }: Host): boolean {
   if (main === null) return false
   const configuration = configurationOf(main)
   const isRunning = (node: NodeId): boolean => hosted.some(({ id }) => id === node) || routes.tabOf(node) !== null
   return (
-    !isMember(configuration, main.id) && configuration.voters.some(({ node, machine }) => machine === options.machine && !isRunning(node))
+    !isMember(configuration, main.id) &&
+    configuration.voters.some(({ node, machine }) => machine === options.machine && !isRunning(node))
   )
 }
 

@@ -24,8 +24,8 @@ export interface ConflictPlan {
 }
 
 /**
- * Converts a conflict to its recorded form. `causes` are the commands that lost. The id includes a hash of the text, because one edit can
- * merge into different texts in different clusters.
+ * Converts a conflict to its recorded form. `causes` are the commands that lost. The id includes a hash of the text,
+ * because one edit can merge into different texts in different clusters.
  */
 export function recordOf(conflict: Conflict, causes: readonly CommandId[]): RecordedConflict {
   const { what, use } = conflict
@@ -39,7 +39,9 @@ export function recordOf(conflict: Conflict, causes: readonly CommandId[]): Reco
 export function planConflicts(other: ConflictRecords, { level, agreed, conflicts }: ListWithConflicts): ConflictPlan {
   const closedThere = new Set(other.closed)
   const wanted = new Map<string, RecordedConflict>()
-  for (const one of other.open) if (!wanted.has(one.id) && !closedThere.has(one.id) && !conflicts.isClosed(one.id)) wanted.set(one.id, one)
+  for (const one of other.open) {
+    if (!wanted.has(one.id) && !closedThere.has(one.id) && !conflicts.isClosed(one.id)) wanted.set(one.id, one)
+  }
   if (level < CONFLICT_LEVEL) return { changes: { open: [], closed: [] }, unrecorded: new Set(wanted.keys()) }
 
   const open: RecordedConflict[] = []

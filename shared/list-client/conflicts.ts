@@ -1,6 +1,7 @@
 /**
- * Stores in the browser's registry the conflicts that the list cannot record (for example below level 5), until the user resolves them.
- * They have their own registry record, because a tab that returns to an old node rewrites that node's record.
+ * Stores in the browser's registry the conflicts that the list cannot record (for example below level 5), until the
+ * user resolves them. They have their own registry record, because a tab that returns to an old node rewrites that
+ * node's record.
  */
 import type { NodeId } from '../host/ports.ts'
 import type { Registry } from '../supervisor/ports.ts'
@@ -21,10 +22,15 @@ import { isSessionOf } from '../replica/session-name.ts'
 import { recordOf } from './conflict-plan.ts'
 
 /**
- * Stores the conflicts found in the copy of `node`. Earlier ones are preserved: once the rest of a copy is merged, a new comparison no
- * longer finds them.
+ * Stores the conflicts found in the copy of `node`. Earlier ones are preserved: once the rest of a copy is merged, a
+ * new comparison no longer finds them.
  */
-export async function storeConflicts(registry: Registry, room: string, node: NodeId, found: FoundConflicts<Conflict>): Promise<void> {
+export async function storeConflicts(
+  registry: Registry,
+  room: string,
+  node: NodeId,
+  found: FoundConflicts<Conflict>,
+): Promise<void> {
   const { cluster, lastIndex, conflicts } = found
   const before = await findConflicts(registry, room, node)
   const isOld = before?.isMerged === true && before.lastIndex === lastIndex && before.cluster === cluster
@@ -49,17 +55,22 @@ export async function forgetConflict(registry: Registry, room: string, conflict:
 }
 
 /**
- * The conflicts that are this person's takes of items that are still free. These takes had no effect, because an older build held the list
- * at a level without takes. They need no decision and are simply submitted again.
+ * The conflicts that are this person's takes of items that are still free. These takes had no effect, because an older
+ * build held the list at a level without takes. They need no decision and are simply submitted again.
  */
 export function lostTakes(conflicts: readonly Conflict[], { order }: List, person: string): readonly Conflict[] {
-  const isFree = ({ use }: Conflict): boolean => use.every((take) => 'id' in take && order.find(take.id)?.item.holder === undefined)
+  const isFree = ({ use }: Conflict): boolean =>
+    use.every((take) => 'id' in take && order.find(take.id)?.item.holder === undefined)
   const isTaken = ({ use }: Conflict): boolean => use.every((take) => take.type === 'take' && take.taken)
-  const isTheirs = ({ id }: Conflict): boolean => isSessionOf(person, sessionOf(id.replace('holder by ', ''))?.[0] ?? '')
+  const isTheirs = ({ id }: Conflict): boolean =>
+    isSessionOf(person, sessionOf(id.replace('holder by ', ''))?.[0] ?? '')
   return conflicts.filter((one) => one.what === 'holder' && isTheirs(one) && isTaken(one) && isFree(one))
 }
 
-/** A stored conflict as the list would record it. Its id names the commands that lost, unless another cluster had recorded it already. */
+/**
+ * A stored conflict as the list would record it. Its id names the commands that lost, unless another cluster had
+ * recorded it already.
+ */
 export function asRecorded(stored: Conflict | RecordedConflict): RecordedConflict {
   if ('authors' in stored) return stored
   const by = stored.id.slice(`${stored.what} by `.length)

@@ -7,8 +7,9 @@ import type { Body, Entry, Member } from '../raft/types.ts'
 import { packCommand } from '../wire/commands.ts'
 
 /**
- * Creates a single-node cluster, durable in one record before its link is shown (K4). Only "New list" and import call this. `more` are
- * further commands of the session, after the first one, which names the list. `level` is the feature level that they need.
+ * Creates a single-node cluster, durable in one record before its link is shown (K4). Only "New list" and import call
+ * this. `more` are further commands of the session, after the first one, which names the list. `level` is the feature
+ * level that they need.
  */
 export function createListNode(
   disk: Disk,

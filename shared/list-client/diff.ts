@@ -1,6 +1,7 @@
 /**
- * Compares two diverged states of one list, and finds the changes in the old one that the new one never saw. Logs cannot show this, because
- * they are compacted. States can: every value names the command that set it, and the session table says which commands a state has seen.
+ * Compares two diverged states of one list, and finds the changes in the old one that the new one never saw. Logs
+ * cannot show this, because they are compacted. States can: every value names the command that set it, and the session
+ * table says which commands a state has seen.
  */
 import { COMMANDS, sessionOf, type Command, type CommandId, type ItemId, type CommandResult } from '../list/commands.ts'
 import type { Conflict } from '../list/conflicts.ts'
@@ -25,11 +26,14 @@ export type { Conflict } from '../list/conflicts.ts'
 
 export interface ListDiff {
   /**
-   * To be applied together and in this order. All except `add` and `clear` have a guard (`Back`): they change only values that are
-   * still as compared, and attribute them to the commands of the old state.
+   * To be applied together and in this order. All except `add` and `clear` have a guard (`Back`): they change only
+   * values that are still as compared, and attribute them to the commands of the old state.
    */
   readonly commands: readonly IdentifiedCommand[]
-  /** The merged order of a list that has headings or was sorted. Null if it does not change, or if the commands establish it. */
+  /**
+   * The merged order of a list that has headings or was sorted. Null if it does not change, or if the commands
+   * establish it.
+   */
   readonly order: UnionOrder | null
   /** Each id names the commands that set the old value. */
   readonly conflicts: readonly Conflict[]
@@ -38,8 +42,8 @@ export interface ListDiff {
 }
 
 /**
- * The changes in `old` that `now` lacks. `shared` is the log time of the last entry known to be committed when the two diverged. It matters
- * only for expired sessions, and 0 is always safe.
+ * The changes in `old` that `now` lacks. `shared` is the log time of the last entry known to be committed when the two
+ * diverged. It matters only for expired sessions, and 0 is always safe.
  */
 export function diffLists(old: State, now: State, shared: number): ListDiff {
   return new Comparison(old, now, Math.min(shared, old.time, now.time)).result()
@@ -155,12 +159,14 @@ class Comparison {
   }
 
   /**
-   * Updates an item that is deleted in both states, so that a later restore yields its newest contents. A deleted item cannot be changed,
-   * so it is restored and deleted again.
+   * Updates an item that is deleted in both states, so that a later restore yields its newest contents. A deleted item
+   * cannot be changed, so it is restored and deleted again.
    */
   #compareDeleted(old: Slot, now: Slot): void {
     const contents = this.#contents.filter((what) => what !== 'holder' || !this.#becomesHeading(old, now))
-    const newer = contents.filter((what) => contentDiffers(what, old.item, now.item) && this.#pickSlotWinner(what, old, now) === 'old')
+    const newer = contents.filter(
+      (what) => contentDiffers(what, old.item, now.item) && this.#pickSlotWinner(what, old, now) === 'old',
+    )
     if (newer.length === 0) return
     if (this.#freeSlots-- <= 0) return this.#conflict('presence', changersOf(old), ...restoreCommands(old, now))
     const id = changedBy(old, newer[0]!) // Not empty.
@@ -171,20 +177,22 @@ class Comparison {
   }
 
   /**
-   * For an item that is deleted in only one state: true if the new state should adopt the old one's presence. Records a conflict where
-   * needed.
+   * For an item that is deleted in only one state: true if the new state should adopt the old one's presence. Records a
+   * conflict where needed.
    */
   #adoptsPresence(presence: Winner, old: Slot, now: Slot): boolean {
     if (!old.deleted) {
       const isRestored = presence === 'old' && this.#freeSlots-- > 0
-      if (!isRestored && !(presence === 'new' && this.#isAllSeen(old)))
+      if (!isRestored && !(presence === 'new' && this.#isAllSeen(old))) {
         this.#conflict('presence', changersOf(old), ...restoreCommands(old, now))
+      }
       return isRestored
     }
     // A deletion counts only if its author had seen all changes of the item in the new state.
     const isKnown = this.#isKnown(now, this.#now, this.#old)
-    if (presence === 'conflict' || (presence === 'old' && !isKnown))
+    if (presence === 'conflict' || (presence === 'old' && !isKnown)) {
       this.#conflict('presence', changersOf(old), { type: 'delete', id: old.item.id })
+    }
     return presence === 'old' && isKnown
   }
 
@@ -192,12 +200,13 @@ class Comparison {
   #compare(what: Exclude<keyof Setters, 'presence'>, old: Slot, now: Slot, isDifferent: boolean): void {
     const winner = this.#pickSlotWinner(what, old, now)
     if (winner === 'old') this.#set(what, old, now)
-    // One command may have different results in two clusters: an edit is merged with the current text, and a heading is added as an item
-    // where an older build holds the level down.
+    // One command may have different results in two clusters: an edit is merged with the current text, and a heading is
+    // added as an item where an older build holds the level down.
     const mayDiffer = what === 'text' || (what === 'done' && old.item.heading === true)
     const isMerged = mayDiffer && changedBy(old, what) === changedBy(now, what)
     if ((winner !== 'conflict' && !isMerged) || !isDifferent) return
-    const use: Command = what === 'place' ? { type: 'move', id: old.item.id, ...this.#placeOf(old) } : this.#commandFor(what, old)
+    const use: Command =
+      what === 'place' ? { type: 'move', id: old.item.id, ...this.#placeOf(old) } : this.#commandFor(what, old)
     this.#conflict(what, [changedBy(old, what)], use)
   }
 
@@ -232,18 +241,30 @@ class Comparison {
     if (isNew && this.#freeSlots-- > 0) return this.#add(old)
     if (old.deleted) return
     const isForgotten = !isNew && this.#mayHaveEvicted('now') && this.#isAllSeen(old)
-    if (!isForgotten) this.#conflict('presence', changersOf(old), { type: 'add', ...this.#placeOf(old), text, ...(heading && { heading }) })
+    if (!isForgotten) {
+      this.#conflict('presence', changersOf(old), {
+        type: 'add',
+        ...this.#placeOf(old),
+        text,
+        ...(heading && { heading }),
+      })
+    }
   }
 
   /**
-   * For an item that the old state lacks. If that state had seen all the item's changes, it deleted the item and evicted the tombstone. If
-   * it only may have seen the item, or missed a later change, the result is a conflict.
+   * For an item that the old state lacks. If that state had seen all the item's changes, it deleted the item and
+   * evicted the tombstone. If it only may have seen the item, or missed a later change, the result is a conflict.
    */
   #compareWithForgotten(now: Slot): void {
     const { id } = now.item
     if (!this.#mayHaveEvicted('old') || this.#hasSeen(this.#old, id, this.#now) === 'no') return
     const by = this.#isKnown(now, this.#now, this.#old) ? this.#oldestUnseenDeletion() : null
-    if (by === null) return void this.#causes.set({ id: `presence by none of ${id}`, what: 'presence', use: [{ type: 'delete', id }] }, [])
+    if (by === null) {
+      return void this.#causes.set(
+        { id: `presence by none of ${id}`, what: 'presence', use: [{ type: 'delete', id }] },
+        [],
+      )
+    }
     for (const what of this.#contents) this.#guard(what, now, by)
     this.#deleted.push({ id: by, command: { type: 'delete', id, back: { from: now.setBy.presence, to: by } } })
   }
@@ -254,8 +275,9 @@ class Comparison {
   }
 
   /**
-   * A union applies only commands that the list has not seen, and an evicted deletion no longer has an id. So it borrows the id of the
-   * oldest unseen deletion or restore. Null if the list has seen them all, which means that the item survived an earlier union.
+   * A union applies only commands that the list has not seen, and an evicted deletion no longer has an id. So it
+   * borrows the id of the oldest unseen deletion or restore. Null if the list has seen them all, which means that the
+   * item survived an earlier union.
    */
   #oldestUnseenDeletion(): CommandId | null {
     for (const slot of this.#everDeleted.old) {
@@ -269,7 +291,9 @@ class Comparison {
   #conflict(what: Conflict['what'], by: readonly CommandId[], ...use: readonly Command[]): void {
     const unseenIds = by.filter((id) => this.#hasSeen(this.#now, id, this.#old) !== 'yes')
     // A text also contains words from earlier edits.
-    const earlier = use.flatMap((command) => (command.type === 'edit' ? unseenEdits(this.#old, command.id, this.#now) : []))
+    const earlier = use.flatMap((command) =>
+      command.type === 'edit' ? unseenEdits(this.#old, command.id, this.#now) : [],
+    )
     const causes = [...new Set([...unseenIds, ...earlier])]
     this.#causes.set({ id: `${what} by ${[...new Set(by)].join(', ')}`, what, use }, causes.length > 0 ? causes : by)
   }
@@ -285,13 +309,16 @@ class Comparison {
     this.#commands.push({ id, command: { type: 'add', after: this.#above(old), text, ...flags } })
     this.#added.add(id)
     for (const what of ITEM_PROPERTIES) {
-      if (changedBy(old, what) !== id && isSettableAt(this.#now.level, what)) this.#set(what, old, { setBy: initialSetters(id) })
+      if (changedBy(old, what) !== id && isSettableAt(this.#now.level, what)) {
+        this.#set(what, old, { setBy: initialSetters(id) })
+      }
     }
   }
 
   /**
-   * Deletes an item whose deleter had seen all its changes. Guards make the union fail, and the comparison repeat, if the item is edited,
-   * ticked or taken first. The commands from index `first` on change this item, and have guards already.
+   * Deletes an item whose deleter had seen all its changes. Guards make the union fail, and the comparison repeat, if
+   * the item is edited, ticked or taken first. The commands from index `first` on change this item, and have guards
+   * already.
    */
   #delete(old: Slot, now: Slot, first: number): void {
     // The guards go first, because the guard of a take would be refused after a conversion.
@@ -318,12 +345,18 @@ class Comparison {
   }
 
   /**
-   * Conversions drop and reinstate a take without changing its setter. If they made the holders differ, this converts the item to a heading
-   * and back, with the old state's tick and holder, and returns true.
+   * Conversions drop and reinstate a take without changing its setter. If they made the holders differ, this converts
+   * the item to a heading and back, with the old state's tick and holder, and returns true.
    */
   #setWithHolder(old: Slot): boolean {
     const now = this.#now.agreed.order.find(old.item.id)
-    if (now === null || changedBy(old, 'holder') !== changedBy(now, 'holder') || !contentDiffers('holder', old.item, now.item)) return false
+    if (
+      now === null ||
+      changedBy(old, 'holder') !== changedBy(now, 'holder') ||
+      !contentDiffers('holder', old.item, now.item)
+    ) {
+      return false
+    }
     const [id, from] = [changedBy(old, 'done'), now.setBy.done]
     const taken = old.item.holder !== undefined && { wasTaken: true as const }
     this.#commands.push(
@@ -433,7 +466,9 @@ function restoreCommands(old: Slot, now: Slot): readonly Command[] {
 
 /** The command that makes `now` open, done or a heading, as `old` is. */
 function tickOrConversion(old: Slot, now: Slot | null): ItemCommand {
-  return old.item.heading || now?.item.heading ? conversionTo(old) : { type: 'check', id: old.item.id, done: old.item.done }
+  return old.item.heading || now?.item.heading
+    ? conversionTo(old)
+    : { type: 'check', id: old.item.id, done: old.item.done }
 }
 
 function conversionTo({ item: { id, heading, done } }: Slot): Command & { type: 'convert' } {
@@ -465,7 +500,10 @@ export interface State {
 /** Whether a state has seen a command. */
 export type HasSeen = 'yes' | 'no' | 'unsure'
 
-/** Whether `by` has seen the command `id` that the state `of` refers to. Everything applied before log time `shared` is in both states. */
+/**
+ * Whether `by` has seen the command `id` that the state `of` refers to. Everything applied before log time `shared` is
+ * in both states.
+ */
 function hasSeen(by: State, id: CommandId, of: State, shared: number): HasSeen {
   if (of.isWithheld?.(id) === true) return 'yes'
   const corrected = by.corrections?.get(id)
@@ -478,8 +516,8 @@ function hasSeen(by: State, id: CommandId, of: State, shared: number): HasSeen {
 }
 
 /**
- * An edit is merged with the current text. So a text can contain words of earlier edits that `by` never saw, although it has seen the last
- * edit: that one was in flight when the clusters diverged, and both committed it.
+ * An edit is merged with the current text. So a text can contain words of earlier edits that `by` never saw, although
+ * it has seen the last edit: that one was in flight when the clusters diverged, and both committed it.
  */
 function hasUnseenWords(of: State, item: ItemId, by: State): boolean {
   return unseenEdits(of, item, by).length > 0

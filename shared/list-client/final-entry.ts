@@ -14,12 +14,15 @@ import type { ReplacedLink } from './replaced-link.ts'
 /** How long a tab tries to take leadership from an older build, before it replaces the link without an entry. */
 const OLDER_LEADER_MS: Millis = 5_000
 
-export const packReplace = (successor: string): Uint8Array => packCommand({ type: 'replace', successor } satisfies Replace)
+export const packReplace = (successor: string): Uint8Array =>
+  packCommand({ type: 'replace', successor } satisfies Replace)
 
 export class FinalEntry {
   readonly #options: SupervisorOptions
   readonly #replaced: ReplacedLink
-  /** The command has a session of its own that is never stored, so it cannot follow the pending edits into the new list. */
+  /**
+   * The command has a session of its own that is never stored, so it cannot follow the pending edits into the new list.
+   */
   #session: string | null = null
   #read: { readonly host: Host; isDone: boolean } | null = null
   #olderLeaderSince: Millis | null = null
@@ -48,7 +51,10 @@ export class FinalEntry {
     this.#session = null
   }
 
-  /** This tab's state must be current first, because the successor starts from it if no member is left to send the final entry. */
+  /**
+   * This tab's state must be current first, because the successor starts from it if no member is left to send the final
+   * entry.
+   */
   #isCaughtUp(host: Host): boolean {
     if (this.#read?.host === host) return this.#read.isDone
     const read = (this.#read = { host, isDone: false as boolean })
@@ -57,7 +63,10 @@ export class FinalEntry {
     return false
   }
 
-  /** Returns true while the leader's build does not know the command. A voter then campaigns, as it would in a leadership transfer. */
+  /**
+   * Returns true while the leader's build does not know the command. A voter then campaigns, as it would in a
+   * leadership transfer.
+   */
   #displacesOlderLeader({ main, routes, cluster }: Host, successor: string): boolean {
     const leader = main === null ? null : leaderOf(main)
     const peer = routes.peers.find(({ tab }) => leader !== null && routes.tabOf(leader) === tab)
@@ -69,9 +78,13 @@ export class FinalEntry {
     const now = this.#options.clock.now()
     this.#olderLeaderSince ??= now
     if (now - this.#olderLeaderSince >= OLDER_LEADER_MS) this.#replaced.declare(successor)
-    else if (isVoter(configurationOf(main), main.id))
-      for (const frame of encodeFrames(cluster, [{ type: 'TimeoutNow', from: leader, to: main.id, term: main.currentTerm }]))
+    else if (isVoter(configurationOf(main), main.id)) {
+      for (const frame of encodeFrames(cluster, [
+        { type: 'TimeoutNow', from: leader, to: main.id, term: main.currentTerm },
+      ])) {
         this.#replaced.transport.inject(peer.tab, frame)
+      }
+    }
     return true
   }
 }

@@ -1,12 +1,19 @@
 /**
- * Holds the copies from a list's earlier links that have other people's edits, until the user accepts or declines those (G25). Each is the
- * journal of a node that never runs. The answer hands the node to the reconciler, which merges and deletes it.
+ * Holds the copies from a list's earlier links that have other people's edits, until the user accepts or declines those
+ * (G25). Each is the journal of a node that never runs. The answer hands the node to the reconciler, which merges and
+ * deletes it.
  */
 import type { Millis, NodeId } from '../host/ports.ts'
 import { createSeededNode } from '../supervisor/create-node.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { Person } from '../supervisor/ports.ts'
-import { findHeldCopy, putHeldCopy, splitRecords, type HeldCopyRecord, type RecordsByKind } from '../supervisor/records.ts'
+import {
+  findHeldCopy,
+  putHeldCopy,
+  splitRecords,
+  type HeldCopyRecord,
+  type RecordsByKind,
+} from '../supervisor/records.ts'
 import { readJournal, replayLog, storedLog } from '../supervisor/stored-log.ts'
 import { ListReplica } from './list-replica.ts'
 import { withheldChanges, type WithheldChange } from './withheld-changes.ts'
@@ -52,13 +59,26 @@ export class HeldCopies {
     this.#changed = changed
   }
 
-  /** Stores the state of an old node, if it has changes by other people that the list lacks. Rejects if storage fails. */
+  /**
+   * Stores the state of an old node, if it has changes by other people that the list lacks. Rejects if storage fails.
+   */
   async hold(old: NodeId, people: readonly Person[]): Promise<void> {
     const { registry, room, disk, clock, randomId } = this.#options
     const read = await this.#read(old)
-    if (read === null || withheldChanges(read.replica, this.#client.currentReplica, (await registry.person()).id).length === 0) return
+    if (
+      read === null ||
+      withheldChanges(read.replica, this.#client.currentReplica, (await registry.person()).id).length === 0
+    ) {
+      return
+    }
     const { replica, cluster } = read
-    const identity = { node: randomId(), machine: await registry.machine(), cluster, nonce: randomId(), at: Math.round(clock.wall()) }
+    const identity = {
+      node: randomId(),
+      machine: await registry.machine(),
+      cluster,
+      nonce: randomId(),
+      at: Math.round(clock.wall()),
+    }
     const created = await createSeededNode(disk, identity, replica)
     if (created?.ok !== true) throw new Error('the old copy was not stored')
     created.value.journal.close()
@@ -118,26 +138,36 @@ export class HeldCopies {
     const { registry, room } = this.#options
     const person = await registry.person()
     const { heldCopies } = splitRecords(await registry.nodes(room))
-    for (const node of this.#copies.keys()) if (!heldCopies.some(({ record }) => record.node === node)) this.#copies.delete(node)
+    for (const node of this.#copies.keys()) {
+      if (!heldCopies.some(({ record }) => record.node === node)) this.#copies.delete(node)
+    }
     for (const { record, people } of heldCopies.filter((held) => !this.#copies.has(held.record.node))) {
       const read = await this.#read(record.node)
       this.#copies.set(record.node, read && { replica: read.replica, people, compared: null })
     }
     const list = this.#client.currentReplica
     const index = list.lastApplied
-    for (const copy of this.#copies.values())
-      if (copy !== null && index > 0 && (copy.compared?.list !== list || copy.compared.index !== index))
+    for (const copy of this.#copies.values()) {
+      if (copy !== null && index > 0 && (copy.compared?.list !== list || copy.compared.index !== index)) {
         copy.compared = { list, index, changes: withheldChanges(copy.replica, list, person.id) }
+      }
+    }
     this.#publish()
-    const settled = [...this.#copies].flatMap(([node, copy]) => (copy === null || copy.compared?.changes.length === 0 ? node : []))
+    const settled = [...this.#copies].flatMap(([node, copy]) =>
+      copy === null || copy.compared?.changes.length === 0 ? node : [],
+    )
     if (settled.length > 0) await this.answer(settled, false)
     return heldCopies.length > 0
   }
 
   #publish(): void {
-    const copies = [...this.#copies].flatMap(([node, copy]) => (copy?.compared ? { node, ...copy, ...copy.compared } : []))
+    const copies = [...this.#copies].flatMap(([node, copy]) =>
+      copy?.compared ? { node, ...copy, ...copy.compared } : [],
+    )
     // The nodes of one browser mostly have the same changes.
-    const changes = [...new Map(copies.flatMap((copy) => copy.changes).map((change) => [JSON.stringify(change), change])).values()]
+    const changes = [
+      ...new Map(copies.flatMap((copy) => copy.changes).map((change) => [JSON.stringify(change), change])).values(),
+    ]
     const people = copies.flatMap((copy) => copy.people)
     const request = changes.length === 0 ? null : { copies: copies.map(({ node }) => node), changes, people }
     if (this.#isClosed || JSON.stringify(request) === JSON.stringify(this.request)) return

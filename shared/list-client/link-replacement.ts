@@ -1,6 +1,7 @@
 /**
- * Replaces a list's link. The new secret is stored first, then the old list commits its final entry, and then the successor is stored.
- * Each step follows from what is stored, so the next page with the old link resumes an interrupted replacement.
+ * Replaces a list's link. The new secret is stored first, then the old list commits its final entry, and then the
+ * successor is stored. Each step follows from what is stored, so the next page with the old link resumes an interrupted
+ * replacement.
  */
 import type { Millis, Result } from '../host/ports.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
@@ -23,7 +24,10 @@ export type LinkStatus =
   /** `successor`: the new secret, if this browser has the list under it. */
   | { readonly is: 'replaced'; readonly successor: string | null }
 
-/** The new secret, or why there is none. `storage`: a write failed, or this tab has no copy. `lost`: someone else was first. */
+/**
+ * The new secret, or why there is none. `storage`: a write failed, or this tab has no copy. `lost`: someone else was
+ * first.
+ */
 export type NewLink = Result<string, 'guest' | 'storage' | 'lost'>
 
 export type LinkOptions = MemberLink | PageLink
@@ -49,9 +53,15 @@ interface LinkClient extends MergingClient {
 
 const BUSY_TICK_MS: Millis = 200
 const WAITING_TICK_MS: Millis = 500
-/** The final entry normally follows the news of it within a round trip. After this long, the tab asks all members for it. */
+/**
+ * The final entry normally follows the news of it within a round trip. After this long, the tab asks all members for
+ * it.
+ */
 const ASK_AFTER_MS: Millis = 1_000
-/** After this long without the final entry, the successor starts from this tab's state. Other devices merge the rest when they open it. */
+/**
+ * After this long without the final entry, the successor starts from this tab's state. Other devices merge the rest
+ * when they open it.
+ */
 const FINAL_ENTRY_MS: Millis = 8_000
 /** How long the tab stays for the other members to learn of the replacement. */
 const ANNOUNCE_MS: Millis = 2_000
@@ -75,10 +85,18 @@ export class LinkReplacement {
   #isTicking = false
   #isClosed = false
 
-  constructor(options: SupervisorOptions, link: LinkOptions | null, client: LinkClient, replaced: ReplacedLink, changed: () => void) {
+  constructor(
+    options: SupervisorOptions,
+    link: LinkOptions | null,
+    client: LinkClient,
+    replaced: ReplacedLink,
+    changed: () => void,
+  ) {
     this.#options = options
     this.#link = options.locks !== null && link !== null && 'createSecret' in link ? link : null
-    this.#markers = link?.server ? new MarkerExchange(link.secret, link.server, (successor) => replaced.learn(successor)) : null
+    this.#markers = link?.server
+      ? new MarkerExchange(link.secret, link.server, (successor) => replaced.learn(successor))
+      : null
     this.#client = client
     this.#replaced = replaced
     this.#changed = changed
@@ -87,7 +105,9 @@ export class LinkReplacement {
   }
 
   get state(): LinkStatus {
-    if (this.#successor === null && this.#newSecret !== null && !this.#hasLost(this.#newSecret)) return { is: 'replacing' }
+    if (this.#successor === null && this.#newSecret !== null && !this.#hasLost(this.#newSecret)) {
+      return { is: 'replacing' }
+    }
     return this.isReplaced ? { is: 'replaced', successor: this.#successor } : { is: 'current' }
   }
 
@@ -127,7 +147,10 @@ export class LinkReplacement {
     })
   }
 
-  /** Stores this device's copy, with its pending edits, as an independent list. The old copy stays, and can still follow the new link. */
+  /**
+   * Stores this device's copy, with its pending edits, as an independent list. The old copy stays, and can still follow
+   * the new link.
+   */
   async continueAlone(): Promise<NewLink> {
     const { outbox, room } = this.#options
     if (this.#link === null) return { ok: false, error: 'guest' }
@@ -228,8 +251,9 @@ export class LinkReplacement {
     }
     if (secret !== null && !this.#hasLost(secret) && this.#successor === null) await this.#complete(link.secret, secret)
     // Until another successor is in the log, this browser's own command may still turn out to be the first.
-    else if (secret !== null && this.#hasLost(secret) && this.#client.currentReplica.link.replacedBy !== undefined)
+    else if (secret !== null && this.#hasLost(secret) && this.#client.currentReplica.link.replacedBy !== undefined) {
       await this.#discard(secret)
+    }
     await this.#findSuccessor(link.secret)
     if (this.#successor !== null) this.#resolve({ ok: true, value: this.#successor })
     else if (this.state.is === 'replaced') this.#resolve({ ok: false, error: 'lost' })
@@ -245,13 +269,18 @@ export class LinkReplacement {
     this.#isMerged = await this.#merger.merge(link.secret, () => link.createSecret())
   }
 
-  /** The successor gets this list's markers, because the page follows at once, perhaps before it has reached the server. */
+  /**
+   * The successor gets this list's markers, because the page follows at once, perhaps before it has reached the server.
+   */
   async #findSuccessor(oldSecret: string): Promise<void> {
     const { registry, room } = this.#options
     const successor = await storedSuccessor(registry, room)
     if (successor !== null && this.#successor === null) {
       const marker = createMarker(oldSecret, this.#replaced.successor ?? UNKNOWN_SUCCESSOR)
-      await storeMarkers(registry, keysOf(successor).room, [...storedMarkers(splitRecords(await registry.nodes(room)).link), marker])
+      await storeMarkers(registry, keysOf(successor).room, [
+        ...storedMarkers(splitRecords(await registry.nodes(room)).link),
+        marker,
+      ])
     }
     this.#successor = successor
   }

@@ -37,7 +37,12 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
   /** True for an opened keeper while no `#publish` is running. */
   #canPublish = false
 
-  private constructor(options: SupervisorOptions, changed: () => void, watch: ListClientEvents, link: LinkOptions | null) {
+  private constructor(
+    options: SupervisorOptions,
+    changed: () => void,
+    watch: ListClientEvents,
+    link: LinkOptions | null,
+  ) {
     const handleChange = (): void => {
       if (replaced.client !== null) this.link.update()
       changed()
@@ -58,7 +63,10 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
     this.#changed = changed
   }
 
-  /** Without `link`, the client heeds a replacement of the link, but cannot make one or merge what is stored under earlier links. */
+  /**
+   * Without `link`, the client heeds a replacement of the link, but cannot make one or merge what is stored under
+   * earlier links.
+   */
   static async open(
     options: SupervisorOptions,
     changed: () => void,
@@ -100,13 +108,15 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
     const person = personOf(proposals.session)
     const present = new Set(host.routes.peers.map(({ hello }) => personOf(hello.person.id)))
     const decided = new Set(proposals.pending().map(({ bytes }) => replica.readResolve(bytes)?.conflict))
-    // Locally stored conflicts came from this browser's copy, so its user counts as an author, except for takes, which belong to one
-    // person.
+    // Locally stored conflicts came from this browser's copy, so its user counts as an author, except for takes, which
+    // belong to one person.
     const stored = [...this.#stored].map(([asStored, one]) => {
       const isOfCopy = !('authors' in asStored) && one.what !== 'holder'
       return isOfCopy ? { ...one, authors: [person, ...one.authors] } : one
     })
-    const all = new Map([...recorded, ...stored].flatMap((one) => (decided.has(one.id) ? [] : [[one.id, one] as const])))
+    const all = new Map(
+      [...recorded, ...stored].flatMap((one) => (decided.has(one.id) ? [] : [[one.id, one] as const])),
+    )
     const shown = shownTo({ person, present }, [...all.values()], replica.agreed)
     if (JSON.stringify(shown) !== JSON.stringify(this.#shown)) this.#shown = shown
     return this.#shown
@@ -146,10 +156,14 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
     try {
       for (const conflict of this.#stored.values()) {
         const { agreed, conflicts } = this.replica
-        const { changes, unrecorded } = planConflicts({ open: [conflict], closed: [] }, { level: reachableLevel(this), agreed, conflicts })
+        const { changes, unrecorded } = planConflicts(
+          { open: [conflict], closed: [] },
+          { level: reachableLevel(this), agreed, conflicts },
+        )
         if (unrecorded.size > 0) return
         const contents = [...changes.open, ...changes.closed]
-        const results = contents.length === 0 ? [] : await Promise.all(packUnion(contents, 0).map((part) => this.submit(part)))
+        const results =
+          contents.length === 0 ? [] : await Promise.all(packUnion(contents, 0).map((part) => this.submit(part)))
         if (results.every(({ ok }) => ok)) await this.#forget(conflict.id)
       }
     } catch {
@@ -164,7 +178,10 @@ const idsOf = (conflicts: readonly Conflict[]): string => JSON.stringify(conflic
 
 // Reads, as exposed by `flotilla.read`.
 
-/** `local`: the state as this tab knows it. `linearizable`: includes everything that was agreed anywhere before the call. */
+/**
+ * `local`: the state as this tab knows it. `linearizable`: includes everything that was agreed anywhere before the
+ * call.
+ */
 export type Consistency = 'linearizable' | 'local'
 
 export interface ListRead {
@@ -176,7 +193,10 @@ export interface ListRead {
 }
 
 /** A linearizable read waits through elections and partitions until the page closes. */
-export function readList({ host, replica }: { readonly host: Host; readonly replica: ListReplica }, by: Consistency): Promise<ListRead> {
+export function readList(
+  { host, replica }: { readonly host: Host; readonly replica: ListReplica },
+  by: Consistency,
+): Promise<ListRead> {
   const getValue = (): ListRead => {
     const { name, items } = replica.agreed.view()
     return { ok: true, name, items, index: replica.lastApplied }

@@ -60,7 +60,11 @@ export class ListReplica extends HostedReplica<CommandResult> {
   readonly #edits = new RecentEdits()
 
   /** `applied` is called after every command from any session. */
-  constructor(settings: ReplicaSettings, applied?: (applied: AppliedCommand) => void, united?: (united: AppliedUnion) => void) {
+  constructor(
+    settings: ReplicaSettings,
+    applied?: (applied: AppliedCommand) => void,
+    united?: (united: AppliedUnion) => void,
+  ) {
     const unpack = memoize(unpackCommand)
     const machine = new ListMachine(unpack)
     super(machine, settings)
@@ -101,11 +105,18 @@ export class ListReplica extends HostedReplica<CommandResult> {
 
   override decide({ session, seq, bytes }: PendingCommand): CommandResult {
     const command = this.readOwn(bytes)
-    return command === null ? { ok: false, reason: 'malformed' } : inferResult(this.agreed, command, commandId(session, seq))
+    return command === null
+      ? { ok: false, reason: 'malformed' }
+      : inferResult(this.agreed, command, commandId(session, seq))
   }
 
   override isValid(bytes: Uint8Array): boolean {
-    return this.read(bytes) !== null || this.#unionIn(bytes) !== null || this.readResolve(bytes) !== null || this.#isReplace(bytes)
+    return (
+      this.read(bytes) !== null ||
+      this.#unionIn(bytes) !== null ||
+      this.readResolve(bytes) !== null ||
+      this.#isReplace(bytes)
+    )
   }
 
   #isReplace(bytes: Uint8Array, level = this.level): boolean {
@@ -113,14 +124,19 @@ export class ListReplica extends HostedReplica<CommandResult> {
     return unpacked.ok && parseReplace(unpacked.value, level) !== null
   }
 
-  /** Downgrades a command, because the list may have switched to a cluster that an older build holds at a lower level. */
+  /**
+   * Downgrades a command, because the list may have switched to a cluster that an older build holds at a lower level.
+   */
   override reworded(bytes: Uint8Array): Uint8Array | null {
     const command = this.read(bytes) === null ? this.readOwn(bytes) : null
     const older = command === null ? null : withoutSections(command)
     return older === null || levelOf(older) > this.level ? null : packCommand(forLevel(this.level, older))
   }
 
-  /** Reads a command of this page. Its tab may have moved here from a cluster at a higher level, or the list has yet to rise for it. */
+  /**
+   * Reads a command of this page. Its tab may have moved here from a cluster at a higher level, or the list has yet to
+   * rise for it.
+   */
   readOwn(bytes: Uint8Array): Command | null {
     const current = this.read(bytes)
     if (current !== null) return current
@@ -162,8 +178,12 @@ export class ListReplica extends HostedReplica<CommandResult> {
     const command = this.readOwn(bytes)
     if (command === null) return false
     // The item that the command names as its section may have been converted to a heading in that copy.
-    const section = 'section' in command && typeof command.section === 'string' ? this.agreed.order.find(command.section) : null
-    return (section?.deleted === false && !section.item.heading) || itemsOf(command).some((id) => this.#isYetToCome(id, session))
+    const section =
+      'section' in command && typeof command.section === 'string' ? this.agreed.order.find(command.section) : null
+    return (
+      (section?.deleted === false && !section.item.heading) ||
+      itemsOf(command).some((id) => this.#isYetToCome(id, session))
+    )
   }
 
   #isYetToCome(item: ItemId, by: string): boolean {
@@ -186,9 +206,14 @@ export class ListReplica extends HostedReplica<CommandResult> {
   }
 
   override apply(entry: Entry, batch?: Batch): AppliedEntry<CommandResult> | null {
-    // After the final entry, no command is applied or recorded and no session expires, so a late command stays pending on its device.
-    if (this.link.replacedBy !== undefined)
-      return super.apply({ ...entry, time: 0, body: entry.body.type === 'command' ? { type: 'noop' } : entry.body }, batch)
+    // After the final entry, no command is applied or recorded and no session expires, so a late command stays pending
+    // on its device.
+    if (this.link.replacedBy !== undefined) {
+      return super.apply(
+        { ...entry, time: 0, body: entry.body.type === 'command' ? { type: 'noop' } : entry.body },
+        batch,
+      )
+    }
     const before = this.#applied === undefined ? null : this.#editTarget(entry)
     const outcome = super.apply(entry, batch)
     if (outcome === null || entry.body.type !== 'command') return null
@@ -240,7 +265,10 @@ export function headingAsText(text: string): string {
   return text.length < LIMITS.itemText ? `${text}:` : text
 }
 
-/** A list below level 6 has no sections. A new heading becomes an item there, so that its text and the adds below it are not lost. */
+/**
+ * A list below level 6 has no sections. A new heading becomes an item there, so that its text and the adds below it are
+ * not lost.
+ */
 function withoutSections(command: Command): Command {
   if (command.type === 'add' && command.heading) {
     const { heading: _, ...item } = command
@@ -256,7 +284,10 @@ interface Before {
   readonly by: CommandId
 }
 
-/** Memoizes by object identity. A command's bytes never change, and are read three times: to validate, apply and report it. */
+/**
+ * Memoizes by object identity. A command's bytes never change, and are read three times: to validate, apply and report
+ * it.
+ */
 function memoize<T>(read: (bytes: Uint8Array) => T): (bytes: Uint8Array) => T {
   const known = new WeakMap<Uint8Array, T>()
   return (bytes) => {
@@ -265,8 +296,8 @@ function memoize<T>(read: (bytes: Uint8Array) => T): (bytes: Uint8Array) => T {
   }
 }
 
-// The newest edits of each item since this tab opened the list. If an edit was made without having seen all of them, they show whose words
-// were lost.
+// The newest edits of each item since this tab opened the list. If an edit was made without having seen all of them,
+// they show whose words were lost.
 
 const ITEMS_MAX = 1_000
 const EDITS_MAX = 20
@@ -282,7 +313,10 @@ class RecentEdits {
   /** By item, most recently edited last. */
   readonly #edits = new Map<ItemId, readonly RecentEdit[]>()
 
-  add(item: ItemId, { revision, by, before, after }: { revision: number; by: CommandId; before: string; after: string }): void {
+  add(
+    item: ItemId,
+    { revision, by, before, after }: { revision: number; by: CommandId; before: string; after: string },
+  ): void {
     const had = new Set(wordsOf(before))
     const added = wordsOf(after).filter((word) => !had.has(word))
     const edits = [...(this.#edits.get(item) ?? []), { revision, by, added }].slice(-EDITS_MAX)
@@ -292,7 +326,9 @@ class RecentEdits {
     if (this.#edits.size > ITEMS_MAX) this.#edits.delete(oldest!)
   }
 
-  /** The edits after `revision` whose added words are not all in `text`. An edit that only removed words always counts. */
+  /**
+   * The edits after `revision` whose added words are not all in `text`. An edit that only removed words always counts.
+   */
   missingIn(item: ItemId, revision: number, text: string): readonly CommandId[] {
     const there = new Set(wordsOf(text))
     const later = (this.#edits.get(item) ?? []).filter((edit) => edit.revision > revision)

@@ -1,4 +1,7 @@
-/** A member's side of G26: verifies the server's marker for its own link, and publishes every marker that it knows after each join. */
+/**
+ * A member's side of G26: verifies the server's marker for its own link, and publishes every marker that it knows after
+ * each join.
+ */
 import { LIMITS } from '../limits.ts'
 import type { Predecessor } from '../list/replacement.ts'
 import { isMarker } from '../signaling.ts'
@@ -40,7 +43,9 @@ export class MarkerExchange {
   }
 
   publish(markers: readonly LinkMarker[]): void {
-    const added = markers.filter((one) => isMarker(one) && !this.#known.has(one)).slice(0, LIMITS.tabMarkers - this.#known.size)
+    const added = markers
+      .filter((one) => isMarker(one) && !this.#known.has(one))
+      .slice(0, LIMITS.tabMarkers - this.#known.size)
     for (const marker of added) this.#known.add(marker)
     this.#send(added)
   }

@@ -1,4 +1,6 @@
-/** Finds out which of two diverged states moved, sorted or restructured what, and gives a union the merged order (G15). */
+/**
+ * Finds out which of two diverged states moved, sorted or restructured what, and gives a union the merged order (G15).
+ */
 import { LEVELS, SECTION_LEVEL } from '../limits.ts'
 import type { CommandId, ItemId } from '../list/commands.ts'
 import type { List } from '../list/list.ts'
@@ -25,8 +27,13 @@ export interface Diverged {
 
 /** False if the anchors of additions and moves are enough to merge the orders, as they are at every level. */
 export function needsMergedOrder(states: Diverged): boolean {
-  const usesSections = (list: List): boolean => list.sortedBy !== null || allSlots(list.order).some(({ item }) => item.heading)
-  return usesSections(states.old) || usesSections(states.now) || (states.oldLevel >= SECTION_LEVEL && isRestructured(states, 'old'))
+  const usesSections = (list: List): boolean =>
+    list.sortedBy !== null || allSlots(list.order).some(({ item }) => item.heading)
+  return (
+    usesSections(states.old) ||
+    usesSections(states.now) ||
+    (states.oldLevel >= SECTION_LEVEL && isRestructured(states, 'old'))
+  )
 }
 
 /** The order for a union with these commands. Null if the new state has it already. */
@@ -39,7 +46,13 @@ export function diffOrders(states: Diverged, commands: readonly IdentifiedComman
   const isSortWithheld = oldSort !== null && states.isWithheld(oldSort)
   const base = adoptsSort ? 'old' : isSortedNow || isSortWithheld ? 'now' : restructuredBy
   const added = new Set(commands.flatMap(({ id, command }) => (command.type === 'add' ? id : [])))
-  const ids = mergeOrders(old, now, { headings: headingsAfter(now, commands), added, ...movesOf(states), base, restructuredBy })
+  const ids = mergeOrders(old, now, {
+    headings: headingsAfter(now, commands),
+    added,
+    ...movesOf(states),
+    base,
+    restructuredBy,
+  })
   const before = idsOf(now)
   if (!adoptsSort && ids.every((id, at) => id === before[at])) return null
   const { sortedBy, sortWentBackBy } = adoptsSort ? old : now
@@ -65,7 +78,9 @@ function isRestructured(states: Diverged, side: StateName): boolean {
   const other = side === 'old' ? states.now : states.old
   return allSlots(states[side].order).some((slot) => {
     const isChanged = (what: keyof Setters): boolean => states.isOnlyIn(side, changedBy(slot, what))
-    if (slot.item.heading || other.order.find(slot.item.id)?.item.heading) return (['place', 'presence', 'done'] as const).some(isChanged)
+    if (slot.item.heading || other.order.find(slot.item.id)?.item.heading) {
+      return (['place', 'presence', 'done'] as const).some(isChanged)
+    }
     // An item may have been a heading in between, and have moved with its section.
     return (['place', 'done'] as const).every((what) => changedBy(slot, what) !== slot.item.id && isChanged(what))
   })

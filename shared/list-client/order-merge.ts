@@ -1,6 +1,7 @@
 /**
- * Merges the orders of two diverged states of a list that has headings or was sorted (G15). An anchor is not enough there, because the other
- * state may have moved it to another section. So each item first gets its section, and then the sections and their items are put in order.
+ * Merges the orders of two diverged states of a list that has headings or was sorted (G15). An anchor is not enough
+ * there, because the other state may have moved it to another section. So each item first gets its section, and then
+ * the sections and their items are put in order.
  */
 import type { ItemId } from '../list/commands.ts'
 import type { List } from '../list/list.ts'
@@ -16,11 +17,16 @@ export interface OrderChanges {
   readonly added: ReadonlySet<ItemId>
   /** For each item of both states that was moved, the state whose move wins. */
   readonly movedBy: ReadonlyMap<ItemId, StateName>
-  /** The headings that only the old state has deleted and restored, or converted twice. Other sections may have passed them meanwhile. */
+  /**
+   * The headings that only the old state has deleted and restored, or converted twice. Other sections may have passed
+   * them meanwhile.
+   */
   readonly reinstated: ReadonlySet<ItemId>
   /** The state whose order applies to the items that neither has moved. */
   readonly base: StateName
-  /** The state that decides if both have an unmoved item under different headings, and both headings are in both states. */
+  /**
+   * The state that decides if both have an unmoved item under different headings, and both headings are in both states.
+   */
   readonly restructuredBy: StateName
 }
 
@@ -58,9 +64,15 @@ class OrderMerge {
     const { headings, added, base } = this.#changes
     const items = [...this.#positions.now.keys(), ...added].filter((id) => !headings.has(id))
     const sections = new Map(items.map((id) => [id, this.#sectionOf(id)]))
-    const [inBase, inOther] = [base, opposite(base)].map((side) => groupBySection(this.#positions[side].keys(), sections))
+    const [inBase, inOther] = [base, opposite(base)].map((side) =>
+      groupBySection(this.#positions[side].keys(), sections),
+    )
     const itemsOf = (section: Section): readonly ItemId[] =>
-      mergeSequences(inBase!.get(section) ?? [], inOther!.get(section) ?? [], (id) => this.#placedBy(id) === opposite(base))
+      mergeSequences(
+        inBase!.get(section) ?? [],
+        inOther!.get(section) ?? [],
+        (id) => this.#placedBy(id) === opposite(base),
+      )
     return [...itemsOf(null), ...this.#orderedHeadings().flatMap((heading) => [heading, ...itemsOf(heading)])]
   }
 
@@ -69,7 +81,8 @@ class OrderMerge {
     const of = (side: StateName): readonly ItemId[] =>
       [...this.#positions[side].keys()].filter((id) => headings.has(id) && this.#isHeading(side, id))
     const isFromOld = (id: ItemId): boolean =>
-      this.#isHeading('old', id) && (!this.#isHeading('now', id) || (movedBy.get(id) ?? (reinstated.has(id) ? 'old' : 'now')) === 'old')
+      this.#isHeading('old', id) &&
+      (!this.#isHeading('now', id) || (movedBy.get(id) ?? (reinstated.has(id) ? 'old' : 'now')) === 'old')
     return mergeSequences(of('now'), of('old'), isFromOld)
   }
 
@@ -95,14 +108,20 @@ class OrderMerge {
     return restructuredBy
   }
 
-  /** The item's section in one state. If the other state has removed that heading, the section to which its items belong now. */
+  /**
+   * The item's section in one state. If the other state has removed that heading, the section to which its items belong
+   * now.
+   */
   #sectionIn(side: StateName, id: ItemId): Section {
     const { section } = this.#position(side, id)
     if (section === null || this.#changes.headings.has(section)) return section
     return this.#survivorOf(section) ?? this.#position(this.#placedBy(section) ?? opposite(side), section).mergedSection
   }
 
-  /** The remaining heading into which this one was merged, or null. One state may have merged it into a heading that the other merged. */
+  /**
+   * The remaining heading into which this one was merged, or null. One state may have merged it into a heading that the
+   * other merged.
+   */
   #survivorOf(heading: ItemId): ItemId | null {
     const chain = new Set([heading])
     for (const id of chain) {
@@ -147,7 +166,10 @@ function positionsIn({ order }: List, mergedHeadings: ReadonlySet<ItemId>): Read
 }
 
 /** Leaves out the ids that have no section. */
-function groupBySection(ids: Iterable<ItemId>, sections: ReadonlyMap<ItemId, Section>): ReadonlyMap<Section, readonly ItemId[]> {
+function groupBySection(
+  ids: Iterable<ItemId>,
+  sections: ReadonlyMap<ItemId, Section>,
+): ReadonlyMap<Section, readonly ItemId[]> {
   const groups = new Map<Section, ItemId[]>()
   for (const id of ids) {
     const section = sections.get(id)
@@ -158,8 +180,15 @@ function groupBySection(ids: Iterable<ItemId>, sections: ReadonlyMap<ItemId, Sec
   return groups
 }
 
-/** The ids in the order of `base`, except that those for which `isFromOther` holds follow the id that they follow in `other`. */
-function mergeSequences(base: readonly ItemId[], other: readonly ItemId[], isFromOther: (id: ItemId) => boolean): readonly ItemId[] {
+/**
+ * The ids in the order of `base`, except that those for which `isFromOther` holds follow the id that they follow in
+ * `other`.
+ */
+function mergeSequences(
+  base: readonly ItemId[],
+  other: readonly ItemId[],
+  isFromOther: (id: ItemId) => boolean,
+): readonly ItemId[] {
   const followers = new Map(other.flatMap((id, at) => (isFromOther(id) ? [[other[at - 1] ?? null, id] as const] : [])))
   const merged: ItemId[] = []
   for (const anchor of [null, ...base.filter((id) => !isFromOther(id))]) {

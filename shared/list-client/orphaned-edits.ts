@@ -1,6 +1,6 @@
 /**
- * Under a new link, a person's edits may be merged before the item that they changed (G25). The list then counts these orphans as seen and
- * would skip them, so they follow the item under new ids, in a new session of their author.
+ * Under a new link, a person's edits may be merged before the item that they changed (G25). The list then counts these
+ * orphans as seen and would skip them, so they follow the item under new ids, in a new session of their author.
  */
 import { commandId, sessionOf, type CommandId } from '../list/commands.ts'
 import { hashOf } from '../list/conditions.ts'
@@ -20,8 +20,8 @@ type OldState = State & { readonly table: SessionTable }
 export const authorOf = (id: CommandId): string => personOf(sessionOf(id)?.[0] ?? id)
 
 /**
- * The states to compare, given that an item may have come from a copy that lacked the person's orphans. The list has not seen those, and
- * the copy has seen the reissues of its own commands.
+ * The states to compare, given that an item may have come from a copy that lacked the person's orphans. The list has
+ * not seen those, and the copy has seen the reissues of its own commands.
  */
 export function withOrphansUnseen(old: OldState, now: State, person: string): readonly [old: State, now: State] {
   const [inOld, inNow] = [new Map<CommandId, HasSeen>(), new Map<CommandId, HasSeen>()]
@@ -31,12 +31,17 @@ export function withOrphansUnseen(old: OldState, now: State, person: string): re
     if (inList === null || orphaned.length === 0) continue
     for (const what of orphaned) inNow.set(changedBy(slot, what), 'no')
     const earlier = now.agreed.past?.of(slot.item.id).map(({ by }) => by) ?? []
-    for (const id of [...earlier, ...PROPERTIES.map((what) => changedBy(inList, what))]) if (hasOriginalOf(id, old)) inOld.set(id, 'yes')
+    for (const id of [...earlier, ...PROPERTIES.map((what) => changedBy(inList, what))]) {
+      if (hasOriginalOf(id, old)) inOld.set(id, 'yes')
+    }
   }
   return [corrected(old, inOld), corrected(now, inNow)]
 }
 
-/** True if the person set this value of somebody else's item, and the list has the item and the command, but never had the value. */
+/**
+ * True if the person set this value of somebody else's item, and the list has the item and the command, but never had
+ * the value.
+ */
 export function isOrphaned(slot: NewSlot, what: keyof Setters, old: OldState, now: State, person: string): boolean {
   const { id, text } = slot.item
   const inList = now.agreed.order.find(id)
@@ -48,12 +53,24 @@ export function isOrphaned(slot: NewSlot, what: keyof Setters, old: OldState, no
   if (changedBy(inList, what) === id || hasOriginalOf(changedBy(inList, what), old)) return true
   // Somebody else has set the value. Unions preserve the history of texts only, so nothing else can be looked up.
   const { past } = now.agreed
-  if (what !== 'text' || inList.item.text === text || past === null || (past.addedAt(id) !== null && !past.isWhole(id))) return false
+  if (
+    what !== 'text' ||
+    inList.item.text === text ||
+    past === null ||
+    (past.addedAt(id) !== null && !past.isWhole(id))
+  ) {
+    return false
+  }
   // The history coalesces the edits of a session.
-  return !past.of(id).some((event) => event.was === text || (event.was !== null && sessionOf(event.by)?.[0] === session))
+  return !past
+    .of(id)
+    .some((event) => event.was === text || (event.was !== null && sessionOf(event.by)?.[0] === session))
 }
 
-/** Gives new ids to the orphans among a union's commands. Each keeps its number, and its session's name refers to the original one. */
+/**
+ * Gives new ids to the orphans among a union's commands. Each keeps its number, and its session's name refers to the
+ * original one.
+ */
 export function reissue(
   all: readonly IdentifiedCommand[],
   now: State,
@@ -74,13 +91,17 @@ export function reissue(
 
 const REISSUED = '-re-'
 
-const reissuePrefix = (original: string): string => ownerFor(personOf(original), `${REISSUED}${hashOf(original).toString(36)}-`)
+const reissuePrefix = (original: string): string =>
+  ownerFor(personOf(original), `${REISSUED}${hashOf(original).toString(36)}-`)
 
 /** True if `id` is the reissue of a command that the copy has. */
 function hasOriginalOf(id: CommandId, old: OldState): boolean {
   const [session, seq] = sessionOf(id) ?? [id, Infinity]
   const owner = ownerOf(session)
-  return owner.includes(REISSUED) && old.table.sessions.some(([name, last]) => last >= seq && owner.startsWith(reissuePrefix(name)))
+  return (
+    owner.includes(REISSUED) &&
+    old.table.sessions.some(([name, last]) => last >= seq && owner.startsWith(reissuePrefix(name)))
+  )
 }
 
 function corrected(state: State, corrections: ReadonlyMap<CommandId, HasSeen>): State {

@@ -1,6 +1,6 @@
 /**
- * Anyone with an old link can make a list that claims to continue it. So before a stored list is moved into a successor that lacks
- * some of its items, it is stored as an independent list, which only the user deletes (G23).
+ * Anyone with an old link can make a list that claims to continue it. So before a stored list is moved into a successor
+ * that lacks some of its items, it is stored as an independent list, which only the user deletes (G23).
  */
 import type { Item, List } from '../list/list.ts'
 import { overlay } from '../list/optimistic.ts'

@@ -1,6 +1,7 @@
 /**
- * Separates one person's edits in a copy from those of other people that the list lacks (G25). It works on states, because the log may be
- * compacted: each value names the command that set it, and the history has the values that other people overwrote.
+ * Separates one person's edits in a copy from those of other people that the list lacks (G25). It works on states,
+ * because the log may be compacted: each value names the command that set it, and the history has the values that other
+ * people overwrote.
  */
 import { sessionOf, type CommandId } from '../list/commands.ts'
 import { Conflicts } from '../list/conflicts.ts'
@@ -36,17 +37,23 @@ export class OwnEdits {
   }
 
   /** True for another person's command, unless the list is known to have it. */
-  readonly isWithheld = (id: CommandId): boolean => !isSessionOf(this.#person, sessionOf(id)?.[0] ?? id) && !this.#isInList(id)
+  readonly isWithheld = (id: CommandId): boolean =>
+    !isSessionOf(this.#person, sessionOf(id)?.[0] ?? id) && !this.#isInList(id)
 
-  /** False if the list has every command of other people that the copy has. That is unknown once a session has expired. */
+  /**
+   * False if the list has every command of other people that the copy has. That is unknown once a session has expired.
+   */
   get withholdsAny(): boolean {
     const { sessions, forgottenAt } = this.old.table
     return (
-      forgottenAt !== null || sessions.some(([session, last]) => last > this.now.lastSeq(session) && !isSessionOf(this.#person, session))
+      forgottenAt !== null ||
+      sessions.some(([session, last]) => last > this.now.lastSeq(session) && !isSessionOf(this.#person, session))
     )
   }
 
-  /** The copy without the withheld commands. A union of it leaves them unseen, so that a later union can still add them. */
+  /**
+   * The copy without the withheld commands. A union of it leaves them unseen, so that a later union can still add them.
+   */
   state(): CopiedState {
     const { old } = this
     if (!this.withholdsAny) return old
@@ -67,7 +74,10 @@ export class OwnEdits {
     }
   }
 
-  /** An item without the withheld changes, apart from its place, which the comparison ignores. Null if the whole item is withheld. */
+  /**
+   * An item without the withheld changes, apart from its place, which the comparison ignores. Null if the whole item is
+   * withheld.
+   */
   slotOf(slot: Slot): NewSlot | null {
     const { id } = slot.item
     const inList = this.now.agreed.order.find(id)
@@ -83,11 +93,17 @@ export class OwnEdits {
     return own
   }
 
-  /** Those that have expired in the copy are rebuilt from its items, so that the list does not apply their commands twice. */
+  /**
+   * Those that have expired in the copy are rebuilt from its items, so that the list does not apply their commands
+   * twice.
+   */
   #ownSessions(): readonly SessionRow[] {
     const { old } = this
     const expired = new Map<string, number>()
-    for (const id of allSlots(old.agreed.order).flatMap((slot) => [slot.item.id, ...PROPERTIES.map((what) => changedBy(slot, what))])) {
+    for (const id of allSlots(old.agreed.order).flatMap((slot) => [
+      slot.item.id,
+      ...PROPERTIES.map((what) => changedBy(slot, what)),
+    ])) {
       const [session, seq] = sessionOf(id) ?? [id, 0]
       if (old.isExpired(session) && seq > (expired.get(session) ?? 0)) expired.set(session, seq)
     }
@@ -103,7 +119,14 @@ export class OwnEdits {
     if (event === undefined) return null
     const { did, by } = event
     const holder = did === 'took' ? by : undefined
-    const item = buildItem({ id, revision, text: events[at + 1]?.was ?? text, done: did === 'finished', holder, heading: undefined })
+    const item = buildItem({
+      id,
+      revision,
+      text: events[at + 1]?.was ?? text,
+      done: did === 'finished',
+      holder,
+      heading: undefined,
+    })
     const value = { item, deleted: did === 'deleted', setBy: { ...setBy, [what]: by } }
     const isSeen = this.#isInList(by) && this.now.agreed.order.find(id) !== null
     return isSeen && !isOrphaned(value, what, this.old, this.now, this.#person) ? null : value

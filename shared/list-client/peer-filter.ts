@@ -1,6 +1,6 @@
 /**
- * A transport that hides peers from the host once the list's link is replaced. No frame passes to or from a hidden peer, so it gets nothing
- * of the list by any path. HELLOs still reach every peer, and tell it of the replacement.
+ * A transport that hides peers from the host once the list's link is replaced. No frame passes to or from a hidden
+ * peer, so it gets nothing of the list by any path. HELLOs still reach every peer, and tell it of the replacement.
  */
 import type { TabId, Transport, TransportListener } from '../host/ports.ts'
 import { SwitchableTransport } from '../supervisor/switchable-transport.ts'
@@ -61,7 +61,10 @@ export class PeerFilter extends SwitchableTransport {
     this.#host?.message(tab, frame)
   }
 
-  /** Reports peers to the host as disconnected or connected, after the policy has changed. Must not be called within a node's step. */
+  /**
+   * Reports peers to the host as disconnected or connected, after the policy has changed. Must not be called within a
+   * node's step.
+   */
   update(): void {
     for (const [tab, { bytes }] of this.#peers) {
       if (!this.#allows(tab)) this.#hide(tab)

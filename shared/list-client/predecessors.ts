@@ -1,7 +1,8 @@
 /**
- * Moves what this browser has stored under a list's earlier links into the list. Old logs are reconciled like those of a restored backup
- * (G10), and pending commands keep their sessions and numbers, so each edit takes effect once. Every step is safe to repeat after a crash.
- * Only the user's own edits are merged at once. Those of other people wait in `HeldCopies`.
+ * Moves what this browser has stored under a list's earlier links into the list. Old logs are reconciled like those of
+ * a restored backup (G10), and pending commands keep their sessions and numbers, so each edit takes effect once. Every
+ * step is safe to repeat after a crash. Only the user's own edits are merged at once. Those of other people wait in
+ * `HeldCopies`.
  */
 import type { Host } from '../host/host.ts'
 import type { NodeId } from '../host/ports.ts'
@@ -63,9 +64,13 @@ export class PredecessorMerger {
     })
     // All nodes move first, because the copy that a link's pending commands build on may be stored under a later link.
     let hasAllNodes = true
-    for (const { list, successor } of earlier) if (!(await this.#moveNodes(list, successor, createSecret))) hasAllNodes = false
+    for (const { list, successor } of earlier) {
+      if (!(await this.#moveNodes(list, successor, createSecret))) hasAllNodes = false
+    }
     let isComplete = true
-    for (const { list, successor } of earlier) if (!(await this.#finishList(list, successor, hasAllNodes))) isComplete = false
+    for (const { list, successor } of earlier) {
+      if (!(await this.#finishList(list, successor, hasAllNodes))) isComplete = false
+    }
     this.#client.heldCopies.handleRecords(splitRecords(await this.#options.registry.nodes(this.#options.room)))
     return isComplete
   }
@@ -83,8 +88,9 @@ export class PredecessorMerger {
       if (!(await this.#held.take(lock, 0))) return false
       try {
         // Another tab may have begun to move the list since the records were read.
-        if (splitRecords(await registry.nodes(old)).link.successorRoom !== room)
+        if (splitRecords(await registry.nodes(old)).link.successorRoom !== room) {
           await copyIfIncomplete(this.#options, old, this.#client.currentReplica, createSecret)
+        }
         // Tabs that still have the old link open follow when they read this, and so release their nodes and sessions.
         await this.#redirect(old, successor)
       } finally {
@@ -151,17 +157,20 @@ export class PredecessorMerger {
   }
 
   /**
-   * Returns false if another tab still has one of the sessions, or if a command depends on a change that the user may yet accept. The locks
-   * stay with this tab, which completes the commands (C5).
+   * Returns false if another tab still has one of the sessions, or if a command depends on a change that the user may
+   * yet accept. The locks stay with this tab, which completes the commands (C5).
    */
   async #moveSessions(old: string, held: readonly HeldCopyRecord[]): Promise<boolean> {
     const { outbox, room, clock } = this.#options
-    for (const lock of new Set((await outbox.sessions(old)).map(({ session }) => sessionLock(session))))
+    for (const lock of new Set((await outbox.sessions(old)).map(({ session }) => sessionLock(session)))) {
       if (!this.#held.has(lock) && !(await this.#held.take(lock, 0))) return false
+    }
     // Read again, because the closing page may have kept writing until this tab got the lock.
     const sessions = (await outbox.sessions(old)).map((stored) => withKnownAnchors(stored, this.#client.currentReplica))
     const changes = this.#client.heldCopies.changesIn(held)
-    if (held.length > 0 && sessions.some((stored) => needsAnswer(stored, this.#client.currentReplica, changes))) return false
+    if (held.length > 0 && sessions.some((stored) => needsAnswer(stored, this.#client.currentReplica, changes))) {
+      return false
+    }
     for (const stored of sessions) {
       if (!this.#held.has(sessionLock(stored.session))) return false
       await copySession(outbox, room, stored)
@@ -179,12 +188,23 @@ export class PredecessorMerger {
 
 /** True for an item that the list lacks, and that no pending command of this session's user can add. */
 function isWithheld(item: ItemId | null | undefined, session: string, list: ListReplica): boolean {
-  return typeof item === 'string' && item !== END && authorOf(item) !== personOf(session) && list.agreed.order.find(item) === null
+  return (
+    typeof item === 'string' &&
+    item !== END &&
+    authorOf(item) !== personOf(session) &&
+    list.agreed.order.find(item) === null
+  )
 }
 
 /** `changes` is null while the withheld changes are unknown. */
-function needsAnswer({ session, commands }: OutboxSession, list: ListReplica, changes: readonly WithheldChange[] | null): boolean {
-  const pending = commands.flatMap(({ seq, command }) => (seq > list.lastSeq(session) ? (list.readOwn(command) ?? []) : []))
+function needsAnswer(
+  { session, commands }: OutboxSession,
+  list: ListReplica,
+  changes: readonly WithheldChange[] | null,
+): boolean {
+  const pending = commands.flatMap(({ seq, command }) =>
+    seq > list.lastSeq(session) ? (list.readOwn(command) ?? []) : [],
+  )
   if (pending.some((command) => changes?.some((change) => mayFollow(command, change)) ?? true)) return true
   return pending.flatMap(itemsOf).some((item) => isWithheld(item, session, list))
 }

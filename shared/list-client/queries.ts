@@ -23,7 +23,10 @@ export type ListClientApi = Pick<
 >
 export type Hosting = Pick<ListClientApi, 'host'>
 
-/** False if a member runs a build without headings and sorting. A tab without a node does not know the members, and leaves it to the leader. */
+/**
+ * False if a member runs a build without headings and sorting. A tab without a node does not know the members, and
+ * leaves it to the leader.
+ */
 export function allowsSections(client: Pick<ListClientApi, 'host' | 'replica'>): boolean {
   return client.host.main === null || reachableLevel(client) >= SECTION_LEVEL
 }
@@ -98,7 +101,8 @@ export interface ListMember {
 export function membersIn({ host }: Hosting): readonly ListMember[] {
   const { main, options, stateFetcher: borrowing } = host
   if (main === null) return []
-  const reportedPerson = (member: NodeId): Person | null => borrowing.voters.find(({ node }) => node === member)?.person ?? null
+  const reportedPerson = (member: NodeId): Person | null =>
+    borrowing.voters.find(({ node }) => node === member)?.person ?? null
   return membersOf(configurationOf(main)).map(({ node, machine }) => ({
     node,
     isHere: machine === options.machine,
@@ -132,10 +136,12 @@ export function membershipsAfter({ host: { main } }: Hosting, mark: LogMark | nu
   const read = mark?.node === node ? mark.index : 0
   const changes: Membership[] = []
   const placed = snapshot?.configuration
-  if (placed !== undefined && placed.index > read && placed.index <= log.base.index)
+  if (placed !== undefined && placed.index > read && placed.index <= log.base.index) {
     changes.push({ members: membersOf(placed.configuration), time: log.base.time })
-  for (const { body, time } of log.slice(read + 1, commitIndex))
+  }
+  for (const { body, time } of log.slice(read + 1, commitIndex)) {
     if (body.type === 'configuration') changes.push({ members: membersOf(body.configuration), time })
+  }
   return { changes, isAnew: mark?.node !== node, mark: { node, index: Math.max(read, commitIndex) } }
 }
 
@@ -175,7 +181,10 @@ export function isIdle({ host }: Hosting): boolean {
   return host.idle.isIdle
 }
 
-/** True if the log has commands that only a newer build knows. During a cluster switch, this refers to the target cluster. */
+/**
+ * True if the log has commands that only a newer build knows. During a cluster switch, this refers to the target
+ * cluster.
+ */
 export function isBehind({ host }: Hosting): boolean {
   const { stop } = host.options.replica
   return stop?.type === 'level' || stop?.type === 'unknown-command'

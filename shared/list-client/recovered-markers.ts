@@ -1,6 +1,6 @@
 /**
- * A list whose link was replaced by 0.4.0 does not contain that link's marker, and only the old secret yields it. A browser that has both
- * secrets stores the marker with the new list, and publishes it from there.
+ * A list whose link was replaced by 0.4.0 does not contain that link's marker, and only the old secret yields it. A
+ * browser that has both secrets stores the marker with the new list, and publishes it from there.
  */
 import { PREDECESSORS_MAX, type Predecessor } from '../list/replacement.ts'
 import type { Registry } from '../supervisor/ports.ts'
@@ -24,11 +24,16 @@ export async function storeMarkers(registry: Registry, room: string, markers: re
 }
 
 /** The markers that `predecessors` lacks, for the earlier links that this browser still has. */
-export async function recoverMarkers(registry: Registry, predecessors: readonly Predecessor[] = []): Promise<readonly LinkMarker[]> {
+export async function recoverMarkers(
+  registry: Registry,
+  predecessors: readonly Predecessor[] = [],
+): Promise<readonly LinkMarker[]> {
   const markers = markersIn(predecessors)
   const unmarked = predecessors.filter(([, proof]) => !markers.some((marker) => marker.endsWith(proof)))
   if (unmarked.length === 0) return []
   return (await registry.lists()).flatMap(({ secret }) =>
-    unmarked.flatMap(([successor, proof]) => (predecessorProof(secret, successor) === proof ? createMarker(secret, successor) : [])),
+    unmarked.flatMap(([successor, proof]) =>
+      predecessorProof(secret, successor) === proof ? createMarker(secret, successor) : [],
+    ),
   )
 }

@@ -1,6 +1,6 @@
 /**
- * The recovery strategy for lists: gives `NodeSupervisor` and `ClusterClient` the state machine, and compares and merges the copies of two
- * clusters.
+ * The recovery strategy for lists: gives `NodeSupervisor` and `ClusterClient` the state machine, and compares and
+ * merges the copies of two clusters.
  */
 import { commonLevel } from '../host/applier.ts'
 import type { Millis, NodeId } from '../host/ports.ts'
@@ -33,13 +33,16 @@ export interface ListWatch extends SupervisorEvents<CommandResult> {
 }
 
 /**
- * G9: a member of the old cluster may have the same copy and knows more about its conflicts, so holders of a second-hand copy wait this
- * long for it to merge first. Guests wait too, because they lose the conflicts when their page closes. There is no wait if the list records
- * the conflicts.
+ * G9: a member of the old cluster may have the same copy and knows more about its conflicts, so holders of a
+ * second-hand copy wait this long for it to merge first. Guests wait too, because they lose the conflicts when their
+ * page closes. There is no wait if the list records the conflicts.
  */
 const MEMBERS_FIRST_MS: Millis = 10_000
 
-export function listRecoveryStrategy(replication: ReplicaSettings, watch: ListWatch): RecoveryStrategy<CommandResult, ListReplica> {
+export function listRecoveryStrategy(
+  replication: ReplicaSettings,
+  watch: ListWatch,
+): RecoveryStrategy<CommandResult, ListReplica> {
   const waiting = new Set<NodeId>()
   const reportWait = (node: NodeId): void => {
     if (!waiting.has(node)) watch.handleLevelWait?.()
@@ -74,7 +77,15 @@ function emptyUnion(time: Millis): Uint8Array {
 }
 
 async function unionSessions(
-  { node, replica: old, isSecondHand, options, supervisor, enteredAt, newSession }: ReconcileInput<CommandResult, ListReplica>,
+  {
+    node,
+    replica: old,
+    isSecondHand,
+    options,
+    supervisor,
+    enteredAt,
+    newSession,
+  }: ReconcileInput<CommandResult, ListReplica>,
   reportWait: (node: NodeId) => void,
 ): Promise<readonly StoredSession[] | null> {
   const { clock, registry, room } = options
@@ -93,7 +104,9 @@ async function unionSessions(
     reportWait(node)
     return null
   }
-  if (commands.length === 0) for (const { use } of retakes) for (const take of use) void supervisor.submit(packCommand(take))
+  if (commands.length === 0) {
+    for (const { use } of retakes) for (const take of use) void supervisor.submit(packCommand(take))
+  }
   if (conflicts.length > 0 && isSecondHand && clock.now() - enteredAt < MEMBERS_FIRST_MS) return null
   // Retain these results, so that a later comparison of the same copy sees that the commands were refused.
   if (isSecondHand) for (const id of conflicting) proposals.keepResult(...sessionOf(id)!)

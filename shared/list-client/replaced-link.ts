@@ -1,6 +1,6 @@
 /**
- * What a member knows about the replacement of its list's link, and whom it still talks to. It learns of the replacement from its log, its
- * registry, a peer's HELLO or the server, and never forgets it.
+ * What a member knows about the replacement of its list's link, and whom it still talks to. It learns of the
+ * replacement from its log, its registry, a peer's HELLO or the server, and never forgets it.
  */
 import type { Host } from '../host/host.ts'
 import type { TabId } from '../host/ports.ts'
@@ -28,13 +28,22 @@ export class ReplacedLink {
   replica: ListReplica | null = null
   /** Null unless the list is open. The owner sets it. */
   client: { readonly host: Host } | null = null
-  /** The token of the new secret, while this tab has replaced the link but lacks the final entry. Call `update` after a change. */
+  /**
+   * The token of the new secret, while this tab has replaced the link but lacks the final entry. Call `update` after a
+   * change.
+   */
   token: string | null = null
   readonly #options: SupervisorOptions
   readonly #changed: () => void
-  /** The successors that this member has heard of. There are several only if two sides of a partition each replaced the link. */
+  /**
+   * The successors that this member has heard of. There are several only if two sides of a partition each replaced the
+   * link.
+   */
   readonly #successors = new Set<string>()
-  /** The members that were connected when this tab learned of the replacement. Replication continues, so that they get the final entry. */
+  /**
+   * The members that were connected when this tab learned of the replacement. Replication continues, so that they get
+   * the final entry.
+   */
   readonly #members = new Set<TabId>()
   /** The HELLOs that show the token of a successor. */
   readonly #holders = new WeakSet<Hello>()
@@ -77,7 +86,9 @@ export class ReplacedLink {
   /** Records a replacement. May be called within a node's step. */
   learn(successor: string): void {
     if (this.#successors.has(successor) || this.#successors.size >= MAX_IDS) return
-    if (this.#successors.size === 0) for (const hello of this.transport.hellos) if (this.#hostsMember(hello)) this.#members.add(hello.tab)
+    if (this.#successors.size === 0) {
+      for (const hello of this.transport.hellos) if (this.#hostsMember(hello)) this.#members.add(hello.tab)
+    }
     this.#successors.add(successor)
     this.#updateSoon()
   }
@@ -95,7 +106,10 @@ export class ReplacedLink {
     this.learn(replacedBy)
   }
 
-  /** Stores and announces what is known, and disconnects the host from hidden peers. Must not be called within a node's step. */
+  /**
+   * Stores and announces what is known, and disconnects the host from hidden peers. Must not be called within a node's
+   * step.
+   */
   update(): void {
     const { successor, notice, transport } = this
     if (successor === null || this.client === null) return
@@ -108,8 +122,9 @@ export class ReplacedLink {
     this.#announced = notice
     transport.update()
     // An older build cannot read the notice. A refused tab asks its user to reload.
-    for (const hello of transport.hellos)
+    for (const hello of transport.hellos) {
       if (hello.levels.max < REPLACE_LEVEL && !this.#allows(hello)) transport.refuse(hello.tab, 'protocol')
+    }
   }
 
   #handleHello(hello: Hello): void {
@@ -127,7 +142,10 @@ export class ReplacedLink {
     })
   }
 
-  /** Tabs of other clusters are hidden too. Otherwise this tab could switch to one, and merge its log into a list that is still open. */
+  /**
+   * Tabs of other clusters are hidden too. Otherwise this tab could switch to one, and merge its log into a list that
+   * is still open.
+   */
   #allows(hello: Hello | undefined): boolean {
     if (this.successor === null) return true
     if (hello === undefined || hello.cluster !== this.client?.host.cluster) return false

@@ -21,10 +21,14 @@ export interface Viewer {
 }
 
 /**
- * G13: authors see a conflict until they resolve it. An absent author may never return, so meanwhile all other users see it, until one of
- * them dismisses it.
+ * G13: authors see a conflict until they resolve it. An absent author may never return, so meanwhile all other users
+ * see it, until one of them dismisses it.
  */
-export function shownTo({ person, present }: Viewer, conflicts: readonly RecordedConflict[], list: List): readonly OpenConflict[] {
+export function shownTo(
+  { person, present }: Viewer,
+  conflicts: readonly RecordedConflict[],
+  list: List,
+): readonly OpenConflict[] {
   return conflicts.flatMap((conflict) => {
     const { id, what, authors } = conflict
     const isOwn = authors.includes(person)
@@ -40,7 +44,9 @@ export function applicable(conflict: RecordedConflict, list: List): readonly Com
   const [first] = use
   if (first === undefined || first.type === 'skip' || first.type === 'sort' || first.type === 'clear') return null
   if (first.type === 'rename') return first.name === list.name ? null : use
-  if (first.type === 'add') return first.after === null || list.order.find(first.after) !== null ? use : [{ ...first, after: END }]
+  if (first.type === 'add') {
+    return first.after === null || list.order.find(first.after) !== null ? use : [{ ...first, after: END }]
+  }
   const slot = list.order.find(first.id)
   // A text is still offered after its item was deleted, because the deleting user may never have seen that text.
   if (slot === null) return first.type === 'edit' || first.type === 'restore' ? [additionOf(conflict)] : null
@@ -50,9 +56,15 @@ export function applicable(conflict: RecordedConflict, list: List): readonly Com
   }
   if (!use.some((command) => wouldChange(command, slot))) return null
   if (first.type === 'restore') return use
-  if (slot.deleted) return first.type === 'edit' && !isSetByAuthor('presence') ? [{ type: 'restore', id: first.id }, first] : null
-  if (first.type === 'check' && slot.item.heading) return [{ type: 'convert', id: first.id, heading: false, wasDone: true }]
-  if (first.type === 'take') return isSetByAuthor('holder') || slot.item.heading ? null : [{ ...first, from: slot.item.holder ?? null }]
+  if (slot.deleted) {
+    return first.type === 'edit' && !isSetByAuthor('presence') ? [{ type: 'restore', id: first.id }, first] : null
+  }
+  if (first.type === 'check' && slot.item.heading) {
+    return [{ type: 'convert', id: first.id, heading: false, wasDone: true }]
+  }
+  if (first.type === 'take') {
+    return isSetByAuthor('holder') || slot.item.heading ? null : [{ ...first, from: slot.item.holder ?? null }]
+  }
   return use
 }
 

@@ -1,6 +1,6 @@
 /**
- * Reads a list from this browser's storage without opening it: no node starts, and nothing is written. The result has everything that the
- * list's own page would show as agreed, plus this browser's pending edits.
+ * Reads a list from this browser's storage without opening it: no node starts, and nothing is written. The result has
+ * everything that the list's own page would show as agreed, plus this browser's pending edits.
  */
 import { TIMES } from '../limits.ts'
 import { commandId } from '../list/commands.ts'
@@ -48,20 +48,26 @@ export async function storedState(
 ): Promise<{ readonly replica: ListReplica; readonly pending: readonly Pending[] } | null> {
   const strategy = listRecoveryStrategy(stored.replication, {})
   const copy = await settledCopy(stored, room)
-  const agreed = copy === null ? null : replayLog(strategy.empty(), agreedLog({ ...copy.log, commitIndex: copy.commitIndex }))
+  const agreed =
+    copy === null ? null : replayLog(strategy.empty(), agreedLog({ ...copy.log, commitIndex: copy.commitIndex }))
   if (copy === null || agreed === null) return null
   const { cluster } = copy.log
-  const shown = (await previousReplica({ ...stored, room }, strategy, cluster, READABLE, { replica: agreed, isEmpty: false })) ?? agreed
+  const shown =
+    (await previousReplica({ ...stored, room }, strategy, cluster, READABLE, { replica: agreed, isEmpty: false })) ??
+    agreed
   const { id } = await stored.registry.person()
   const own = entriesAfter(copy).flatMap((entry) => commandIn(entry, id, shown))
   const known = new Set(own.map(({ session, seq }) => commandId(session, seq)))
   const waiting = await pendingIn(stored, room, shown)
-  return { replica: shown, pending: [...own, ...waiting.filter(({ session, seq }) => !known.has(commandId(session, seq)))] }
+  return {
+    replica: shown,
+    pending: [...own, ...waiting.filter(({ session, seq }) => !known.has(commandId(session, seq)))],
+  }
 }
 
 /**
- * A tab that has the list open may show more as agreed than its node has persisted as committed. It persists that within a second, so in
- * that case the log is read again after a wait.
+ * A tab that has the list open may show more as agreed than its node has persisted as committed. It persists that
+ * within a second, so in that case the log is read again after a wait.
  */
 async function settledCopy(stored: StoredListOptions, room: string): Promise<StoredCopy | null> {
   const { clock, locks } = stored
@@ -93,7 +99,10 @@ function copyIn(logs: readonly Replayed[]): StoredCopy | null {
   if (log === undefined) return null
   // If no other machine is a member, any future leader commits the whole log.
   if (isAllHere(configurationIn(log), log.machine)) return { log, commitIndex: lastOf(log).lastIndex }
-  return { log, commitIndex: Math.max(...logs.flatMap((other) => (other.cluster === log.cluster ? [other.commitIndex] : []))) }
+  return {
+    log,
+    commitIndex: Math.max(...logs.flatMap((other) => (other.cluster === log.cluster ? [other.commitIndex] : []))),
+  }
 }
 
 function entriesAfter({ log, commitIndex }: StoredCopy): readonly Entry[] {
@@ -108,9 +117,17 @@ function commandIn({ body }: Entry, person: string, replica: ListReplica): reado
 }
 
 /** The edits of this browser's tabs, open or closed, that are not known to be agreed. */
-async function pendingIn({ outbox }: StoredListOptions, room: string, replica: ListReplica): Promise<readonly Pending[]> {
-  const sessions = (await outbox.sessions(room)).toSorted((a, b) => sessionCreatedAt(a.session) - sessionCreatedAt(b.session))
-  return sessions.flatMap(({ session, commands }) => commands.flatMap(({ seq, command }) => unlessApplied(replica, session, seq, command)))
+async function pendingIn(
+  { outbox }: StoredListOptions,
+  room: string,
+  replica: ListReplica,
+): Promise<readonly Pending[]> {
+  const sessions = (await outbox.sessions(room)).toSorted(
+    (a, b) => sessionCreatedAt(a.session) - sessionCreatedAt(b.session),
+  )
+  return sessions.flatMap(({ session, commands }) =>
+    commands.flatMap(({ seq, command }) => unlessApplied(replica, session, seq, command)),
+  )
 }
 
 /** Empty if the list has applied the command, or if this build cannot read it. */

@@ -11,7 +11,9 @@ import { createMarker, type LinkMarker } from '../wire/link-marker.ts'
 import { predecessorProof, successorId } from '../wire/link-proofs.ts'
 import { ListReplica } from './list-replica.ts'
 
-/** Labels an entry of `predecessors` that holds a marker. 0.4.0 retains it, as the proof of a link that no browser has. */
+/**
+ * Labels an entry of `predecessors` that holds a marker. 0.4.0 retains it, as the proof of a link that no browser has.
+ */
 const MARKER = 'marker'
 
 export function markersIn(predecessors: readonly Predecessor[] = []): readonly LinkMarker[] {
@@ -27,8 +29,9 @@ export function predecessorsAfter(old: ListReplica, oldSecret: string, secret: s
 }
 
 /**
- * Stores the first node of the list with `secret`, and then its record. The node has all of `old`, including its session table, so a
- * command that `old` has applied is never applied again. Safe to repeat after a crash. Rejects if the list could not be stored.
+ * Stores the first node of the list with `secret`, and then its record. The node has all of `old`, including its
+ * session table, so a command that `old` has applied is never applied again. Safe to repeat after a crash. Rejects if
+ * the list could not be stored.
  */
 export async function storeSuccessor(
   options: SupervisorOptions,
@@ -42,16 +45,28 @@ export async function storeSuccessor(
   const bytes = old.snapshot()
   if (bytes === null || !state.restore(bytes)) throw new Error('the list has no state to continue from')
   state.reopen(predecessors)
-  if (predecessors.length > 0)
+  if (predecessors.length > 0) {
     state.apply({ index: state.lastApplied + 1, term: 1, time: 0, body: { type: 'level', level: REPLACE_LEVEL } })
+  }
   if (nodesInState(['usable'], splitRecords(await registry.nodes(room)).nodes).length === 0) {
     const cluster = Array.from({ length: 32 }, () => Math.floor(clock.random() * 16).toString(16)).join('')
-    const created = await storeFirstNode({ ...options, room }, { cluster }, (identity) => createSeededNode(disk, identity, state))
+    const created = await storeFirstNode({ ...options, room }, { cluster }, (identity) =>
+      createSeededNode(disk, identity, state),
+    )
     if (created?.ok !== true) throw new Error('the new list was not stored')
   }
   const { name, items } = state.agreed.view()
   const [now, count] = [clock.wall(), items.filter(({ heading }) => heading !== true).length]
-  await registry.putList({ room, secret, name, visitedAt: now, items: count, pending: 0, agreedAt: now, onlyHere: true })
+  await registry.putList({
+    room,
+    secret,
+    name,
+    visitedAt: now,
+    items: count,
+    pending: 0,
+    agreedAt: now,
+    onlyHere: true,
+  })
 }
 
 /** Stores `old` and its pending commands as a list that continues no other. */
@@ -66,7 +81,11 @@ export async function storeIndependent(
 }
 
 /** Adds a session's commands to the outbox of `room`, under their original numbers. */
-export async function copySession(outbox: Outbox, room: string, { session, settled, commands }: OutboxSession): Promise<void> {
+export async function copySession(
+  outbox: Outbox,
+  room: string,
+  { session, settled, commands }: OutboxSession,
+): Promise<void> {
   if (commands.length === 0) return
   if (settled > 0) await outbox.settle(room, session, settled)
   await Promise.all(commands.map(({ seq, command }) => outbox.put(room, session, seq, command)))

@@ -23,7 +23,9 @@ export interface CopiedState extends State {
 export interface UnionPlan {
   /** To be submitted in this order, in one session. Empty if the list has seen everything. */
   readonly commands: readonly Uint8Array[]
-  /** True if the union needs level 6 and the list cannot rise to it. Nothing of the plan may be carried out then (G16). */
+  /**
+   * True if the union needs level 6 and the list cannot rise to it. Nothing of the plan may be carried out then (G16).
+   */
   readonly waitsForLevel: boolean
   /** All conflicts that the comparison found. */
   readonly conflicts: readonly Conflict[]
@@ -43,9 +45,10 @@ const RESULTS_MAX = 50
 const RUNS_MAX = 100
 
 /**
- * Plans the union of `old` into `now`. For `shared`, see `diffLists`. `person` is the reconciling user. Where the list cannot record a
- * conflict, other users' losing commands are marked as refused, so that their authors find the conflict when they compare their own copies.
- * With `leavesConflicts`, so are the person's own. `level` is the level to which the list could rise.
+ * Plans the union of `old` into `now`. For `shared`, see `diffLists`. `person` is the reconciling user. Where the list
+ * cannot record a conflict, other users' losing commands are marked as refused, so that their authors find the conflict
+ * when they compare their own copies. With `leavesConflicts`, so are the person's own. `level` is the level to which
+ * the list could rise.
  */
 export function unionOf(
   old: CopiedState,
@@ -60,11 +63,16 @@ export function unionOf(
   const [copy, list] = isFromEarlierLink && person !== undefined ? withOrphansUnseen(old, now, person) : [old, now]
   const { commands: untimed, order, conflicts, causes } = diffLists(copy, list, shared)
   const timed =
-    now.level < PAST_LEVEL ? untimed : untimed.flatMap((one) => withEarlierTexts(one, old, now)).map((one) => withTime(one, old))
-  const { commands, sessions: reissued } = successor === undefined ? { commands: timed, sessions: [] } : reissue(timed, list)
+    now.level < PAST_LEVEL
+      ? untimed
+      : untimed.flatMap((one) => withEarlierTexts(one, old, now)).map((one) => withTime(one, old))
+  const { commands, sessions: reissued } =
+    successor === undefined ? { commands: timed, sessions: [] } : reissue(timed, list)
 
   const retakes = person === undefined ? [] : lostTakes(conflicts, now.agreed, person)
-  const found = new Map([...causes].flatMap(([one, by]) => (retakes.includes(one) ? [] : [[one, recordOf(one, by)] as const])))
+  const found = new Map(
+    [...causes].flatMap(([one, by]) => (retakes.includes(one) ? [] : [[one, recordOf(one, by)] as const])),
+  )
   const inherited = old.conflicts.snapshot()
   const { changes, unrecorded } = planConflicts(
     { ...inherited, open: [...inherited.open, ...found.values()] },
@@ -74,36 +82,60 @@ export function unionOf(
   const conflicting = new Set([...left, ...retakes].flatMap((one) => causes.get(one)!))
   const toStore = [...inherited.open.filter(({ id }) => unrecorded.has(id)), ...left]
   const logged = [...untimed.map(({ command }) => command), ...changes.open.flatMap(({ use }) => use)]
-  const waitsForLevel = level < SECTION_LEVEL && (order !== null || logged.some((command) => levelOf(command) === SECTION_LEVEL))
+  const waitsForLevel =
+    level < SECTION_LEVEL && (order !== null || logged.some((command) => levelOf(command) === SECTION_LEVEL))
   const plan = { waitsForLevel, conflicts, retakes, unrecorded: toStore, conflicting }
 
   const { sessions, forgottenAt } = old.table
   const newerSessions = sessions.filter(([session, last]) => last > now.lastSeq(session) && !now.isExpired(session))
-  const isLeft = ([session]: SessionRow): boolean => leavesConflicts || (person !== undefined && !isSessionOf(person, session))
+  const isLeft = ([session]: SessionRow): boolean =>
+    leavesConflicts || (person !== undefined && !isSessionOf(person, session))
   const rows = newerSessions.map((row) => (isLeft(row) ? withRefusals(row, conflicting, now) : row)).flatMap(slices)
   const contents = [...rows, ...reissued, ...commands, ...orderSlices(order), ...changes.open, ...changes.closed]
-  // Log time must catch up with the old copy's, because sessions created at that time may still have commands in flight.
+  // Log time must catch up with the old copy's, because sessions created at that time may still have commands in
+  // flight.
   const isBehind = now.time < Math.floor(old.time)
   if (contents.length === 0 && !isBehind) return { ...plan, commands: [] }
   // Closed conflicts are only piggybacked and never cause a union: the list evicts them, so it may never have them all.
-  const isUnknown = (id: string): boolean => now.level >= CONFLICT_LEVEL && now.conflicts.find(id) === null && !now.conflicts.isClosed(id)
-  return { ...plan, commands: packUnion([...inherited.closed.filter(isUnknown), ...contents], Math.floor(old.time), forgottenAt) }
+  const isUnknown = (id: string): boolean =>
+    now.level >= CONFLICT_LEVEL && now.conflicts.find(id) === null && !now.conflicts.isClosed(id)
+  return {
+    ...plan,
+    commands: packUnion([...inherited.closed.filter(isUnknown), ...contents], Math.floor(old.time), forgottenAt),
+  }
 }
 
 /** A session, a command, a slice of the merged order, a conflict to record, or the id of a conflict to close. */
 type Content = SessionRow | IdentifiedCommand | UnionOrder | RecordedConflict | string
 
 /** The parts of a union, at least one. */
-export function packUnion(contents: readonly Content[], time: number, forgottenAt: number | null = null): readonly Uint8Array[] {
+export function packUnion(
+  contents: readonly Content[],
+  time: number,
+  forgottenAt: number | null = null,
+): readonly Uint8Array[] {
   return splitIntoParts(contents).map(({ sessions, commands, order, open, closed }, at, parts) => {
     const conflicts = open.length + closed.length > 0 && { conflicts: { open, closed } }
-    const part: UnionPart = { type: 'union', time, forgottenAt, at, more: at < parts.length - 1, sessions, commands, ...conflicts }
+    const part: UnionPart = {
+      type: 'union',
+      time,
+      forgottenAt,
+      at,
+      more: at < parts.length - 1,
+      sessions,
+      commands,
+      ...conflicts,
+    }
     return packCommand({ ...part, ...(order && { order }) })
   })
 }
 
 /** Precedes an edit with the old copy's earlier edits of the item, so that the item's history gets their texts too. */
-function withEarlierTexts({ id, command }: IdentifiedCommand, old: CopiedState, now: CopiedState): readonly IdentifiedCommand[] {
+function withEarlierTexts(
+  { id, command }: IdentifiedCommand,
+  old: CopiedState,
+  now: CopiedState,
+): readonly IdentifiedCommand[] {
   const { agreed } = old
   const edits = command.type === 'edit' ? (agreed.past?.of(command.id) ?? []).filter(({ was }) => was !== null) : []
   if (command.type !== 'edit' || command.back === undefined || edits.at(-1)?.by !== id) return [{ id, command }]
@@ -114,7 +146,10 @@ function withEarlierTexts({ id, command }: IdentifiedCommand, old: CopiedState, 
     const [session, seq] = sessionOf(by)!
     if (now.lastSeq(session) >= seq || now.isExpired(session)) continue
     if (old.isWithheld?.(by) === true) continue
-    earlier.push({ id: by, command: { type: 'edit', id: item, revision, text: edits[at + 1]!.was!, back: { from, to: by } } })
+    earlier.push({
+      id: by,
+      command: { type: 'edit', id: item, revision, text: edits[at + 1]!.was!, back: { from, to: by } },
+    })
     from = by
   }
   return [...earlier, { id, command: { ...command, back: { from, to: back.to } } }]
@@ -130,9 +165,9 @@ const APPLIED: CommandResult = { ok: true, id: null, revision: null, overwrote: 
 const REFUSED: CommandResult = { ok: false, reason: 'skipped' }
 
 /**
- * Marks the commands in `refused` as refused in a session row. Results that the client has confirmed are no longer known and will not be
- * requested, so placeholders stand in. The row must begin no later than the new state's results end, or it would replace them and lose
- * earlier refusals.
+ * Marks the commands in `refused` as refused in a session row. Results that the client has confirmed are no longer
+ * known and will not be requested, so placeholders stand in. The row must begin no later than the new state's results
+ * end, or it would replace them and lose earlier refusals.
  */
 function withRefusals(row: SessionRow, refused: ReadonlySet<CommandId>, now: CopiedState): SessionRow {
   const [session, last, settled, usedAt, results] = row
@@ -157,7 +192,10 @@ function slices([session, last, settled, usedAt, results]: SessionRow): readonly
 function orderSlices(order: UnionOrder | null): readonly UnionOrder[] {
   if (order === null) return []
   const count = Math.max(1, Math.ceil(order.runs.length / RUNS_MAX))
-  return Array.from({ length: count }, (_, at) => ({ ...order, runs: order.runs.slice(at * RUNS_MAX, (at + 1) * RUNS_MAX) }))
+  return Array.from({ length: count }, (_, at) => ({
+    ...order,
+    runs: order.runs.slice(at * RUNS_MAX, (at + 1) * RUNS_MAX),
+  }))
 }
 
 interface PartContents {

@@ -1,4 +1,7 @@
-/** Describes what a copy would change in the list beyond the user's own edits, so that the user can decide about it (G25). */
+/**
+ * Describes what a copy would change in the list beyond the user's own edits, so that the user can decide about it
+ * (G25).
+ */
 import type { Command, CommandId, ItemId } from '../list/commands.ts'
 import { textOf } from '../list/conflicts.ts'
 import type { HistoryEvent } from '../list/history.ts'
@@ -36,15 +39,25 @@ export function withheldChanges(old: CopiedState, now: CopiedState, person: stri
 
 /** True if the command may have been made in response to the change, and so must not be applied before it. */
 export function mayFollow(command: Command, { item, events }: WithheldChange): boolean {
-  return 'id' in command ? command.id === item : command.type === 'rename' && events.some(({ did }) => did === 'renamed')
+  return 'id' in command
+    ? command.id === item
+    : command.type === 'rename' && events.some(({ did }) => did === 'renamed')
 }
 
 function listChanges({ old: { agreed: old }, now: { agreed: now }, isWithheld }: OwnEdits): readonly WithheldChange[] {
   const eventOf = (did: Verb, there: CommandId | null, here: CommandId | null): WithheldChange['events'] =>
     there !== null && there !== here && isWithheld(there) ? [{ did, by: authorOf(there) }] : []
   return [
-    { text: old.name, was: now.name, events: old.name === now.name ? [] : eventOf('renamed', old.nameWentBackBy ?? old.namedBy, null) },
-    { text: now.name, was: null, events: eventOf('sorted', old.sortWentBackBy ?? old.sortedBy, now.sortWentBackBy ?? now.sortedBy) },
+    {
+      text: old.name,
+      was: now.name,
+      events: old.name === now.name ? [] : eventOf('renamed', old.nameWentBackBy ?? old.namedBy, null),
+    },
+    {
+      text: now.name,
+      was: null,
+      events: eventOf('sorted', old.sortWentBackBy ?? old.sortedBy, now.sortWentBackBy ?? now.sortedBy),
+    },
     { text: now.name, was: null, events: eventOf('cleared', old.clearedBy, now.clearedBy) },
   ]
 }
@@ -64,7 +77,10 @@ function itemChange(edits: OwnEdits, slot: Slot): WithheldChange {
   }
   const changed = PROPERTIES.filter((what) => (what === 'place' ? isMoved(edits, slot) : differs(what, slot, own)))
   const isConverted = slot.item.heading !== own.item.heading
-  const events = changed.map((what) => ({ ...eventOf(what), ...(what === 'done' && isConverted && { did: 'edited' as const }) }))
+  const events = changed.map((what) => ({
+    ...eventOf(what),
+    ...(what === 'done' && isConverted && { did: 'edited' as const }),
+  }))
   return { text, was: own.item.text === text ? null : own.item.text, events: slot.deleted && own.deleted ? [] : events }
 }
 
@@ -98,7 +114,8 @@ function verbOf(what: keyof Setters, { item, deleted }: Slot): Verb {
 function evictedDeletions({ old, now }: OwnEdits): readonly WithheldChange[] {
   const { commands, conflicts } = diffLists(old, now, 0)
   return [...commands.map(({ command }) => command), ...conflicts.flatMap(({ use }) => use)].flatMap((command) => {
-    const slot = command.type === 'delete' && old.agreed.order.find(command.id) === null ? now.agreed.order.find(command.id) : null
+    const slot =
+      command.type === 'delete' && old.agreed.order.find(command.id) === null ? now.agreed.order.find(command.id) : null
     return slot === null ? [] : { text: slot.item.text, was: null, events: [{ did: 'deleted', by: null }] }
   })
 }
@@ -106,7 +123,14 @@ function evictedDeletions({ old, now }: OwnEdits): readonly WithheldChange[] {
 /** Other people's texts that lost a conflict under the old link. The list would offer them to its users. */
 function losingTexts({ old, now: { conflicts } }: OwnEdits, person: string): readonly WithheldChange[] {
   return old.conflicts.open
-    .filter(({ id, authors }) => !authors.includes(personOf(person)) && conflicts.find(id) === null && !conflicts.isClosed(id))
+    .filter(
+      ({ id, authors }) =>
+        !authors.includes(personOf(person)) && conflicts.find(id) === null && !conflicts.isClosed(id),
+    )
     .filter((conflict) => textOf(conflict) !== '')
-    .map((conflict) => ({ text: textOf(conflict), was: null, events: conflict.authors.map((by) => ({ did: 'edited', by })) }))
+    .map((conflict) => ({
+      text: textOf(conflict),
+      was: null,
+      events: conflict.authors.map((by) => ({ did: 'edited', by })),
+    }))
 }

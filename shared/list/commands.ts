@@ -1,7 +1,10 @@
 /** The commands of a list and their results. The log decides the order of commands. */
 import { CONDITION_LEVEL, PAST_LEVEL, SECTION_LEVEL, TAKE_LEVEL, UNION_LEVEL } from '../limits.ts'
 
-/** `<session>.<seq>` of a command. An added item has the id of its command, so the id is known before the command is agreed. */
+/**
+ * `<session>.<seq>` of a command. An added item has the id of its command, so the id is known before the command is
+ * agreed.
+ */
 export type CommandId = string
 export type ItemId = CommandId
 
@@ -11,15 +14,16 @@ export type Anchor = ItemId | null
 export const END = 'end'
 
 /**
- * The section in which an item is to be placed: the id of its heading, or null for the items above the first heading. If the anchor is not
- * in that section, the item goes to the section's end. A heading that was deleted or converted stands for the section that contains it.
+ * The section in which an item is to be placed: the id of its heading, or null for the items above the first heading.
+ * If the anchor is not in that section, the item goes to the section's end. A heading that was deleted or converted
+ * stands for the section that contains it.
  */
 type Section = ItemId | null
 
 /**
- * Makes a command an undo or a redo. It applies only while the value is still the one that command `from` set. Afterwards the value counts
- * as set by command `to`, so that the step before can be undone next. `to` is null if no command had set it before; then the undo itself
- * counts as the setter.
+ * Makes a command an undo or a redo. It applies only while the value is still the one that command `from` set.
+ * Afterwards the value counts as set by command `to`, so that the step before can be undone next. `to` is null if no
+ * command had set it before; then the undo itself counts as the setter.
  */
 export interface Back {
   readonly from: CommandId
@@ -50,8 +54,8 @@ type Untimed =
       readonly cleared?: true
     }
   /**
-   * `revision` is the revision that the user edited, and `was` is its text. If others have changed the text since, the words of both stay.
-   * Without `was`, as below level 3, the last edit in the log wins.
+   * `revision` is the revision that the user edited, and `was` is its text. If others have changed the text since, the
+   * words of both stay. Without `was`, as below level 3, the last edit in the log wins.
    */
   | {
       readonly type: 'edit'
@@ -62,7 +66,9 @@ type Untimed =
       readonly back?: Back
     }
   | { readonly type: 'check'; readonly id: ItemId; readonly done: boolean; readonly back?: Back }
-  /** A heading moves with its section, to the end of the section that contains the anchor, so no item changes section. */
+  /**
+   * A heading moves with its section, to the end of the section that contains the anchor, so no item changes section.
+   */
   | {
       readonly type: 'move'
       readonly id: ItemId
@@ -71,8 +77,9 @@ type Untimed =
       readonly back?: Back
     }
   /**
-   * Turns an item into a heading, which is neither done nor taken, or back. `wasDone` and `wasTaken` give the item back its tick and its
-   * last take. Open, done and heading are one value with one setter, so a conversion and a tick cannot undo each other.
+   * Turns an item into a heading, which is neither done nor taken, or back. `wasDone` and `wasTaken` give the item back
+   * its tick and its last take. Open, done and heading are one value with one setter, so a conversion and a tick cannot
+   * undo each other.
    */
   | {
       readonly type: 'convert'
@@ -84,27 +91,43 @@ type Untimed =
     }
   /** Reorders items within their sections. See sort.ts. */
   | { readonly type: 'sort'; readonly salt: number; readonly keys: Uint8Array; readonly back?: Back }
-  /** Excludes all items that the list has, including deleted ones, from suggestions until they are unticked. It cannot be undone. */
+  /**
+   * Excludes all items that the list has, including deleted ones, from suggestions until they are unticked. It cannot
+   * be undone.
+   */
   | { readonly type: 'clear' }
   /**
-   * `untouched` is the undo of an add. It applies only if the item has not been changed in any way since. `section` is for unions: the
-   * section that the item was in when the other cluster deleted it.
+   * `untouched` is the undo of an add. It applies only if the item has not been changed in any way since. `section` is
+   * for unions: the section that the item was in when the other cluster deleted it.
    */
-  | { readonly type: 'delete'; readonly id: ItemId; readonly back?: Back; readonly untouched?: true; readonly section?: Section }
+  | {
+      readonly type: 'delete'
+      readonly id: ItemId
+      readonly back?: Back
+      readonly untouched?: true
+      readonly section?: Section
+    }
   | { readonly type: 'restore'; readonly id: ItemId; readonly back?: Back }
   /**
-   * Claims an item, or gives it back (`taken` is false). `from` is the take that the user saw, or null if the item was free. Of several
-   * concurrent takes, the first in the log wins, because the others did not see it. A user who saw a take may override it, since holders
-   * can leave for good. A give-back does nothing if the item has another holder by then.
+   * Claims an item, or gives it back (`taken` is false). `from` is the take that the user saw, or null if the item was
+   * free. Of several concurrent takes, the first in the log wins, because the others did not see it. A user who saw a
+   * take may override it, since holders can leave for good. A give-back does nothing if the item has another holder by
+   * then.
    */
-  | { readonly type: 'take'; readonly id: ItemId; readonly taken: boolean; readonly from: CommandId | null; readonly back?: Back }
+  | {
+      readonly type: 'take'
+      readonly id: ItemId
+      readonly taken: boolean
+      readonly from: CommandId | null
+      readonly back?: Back
+    }
   | { readonly type: 'rename'; readonly name: string; readonly back?: Back }
   /** A no-op that replaces a lost command, so that its session can continue (C6). */
   | { readonly type: 'skip' }
 
 /**
- * The values that can be undone independently, each of which records the command that set it last: five properties of an item, and the
- * list's name and sort order.
+ * The values that can be undone independently, each of which records the command that set it last: five properties of
+ * an item, and the list's name and sort order.
  */
 export type Settable = 'text' | 'done' | 'place' | 'presence' | 'holder' | 'name' | 'order'
 
@@ -114,14 +137,20 @@ type FieldsOf<C> = C extends Command ? readonly Exclude<keyof C, 'type' | 'at' |
 interface CommandKind<C extends Command> {
   /** The level that introduced it. At lower levels it is unknown, even to new builds. */
   readonly since: number
-  /** The value that the command sets. Null if it sets none. Undo, last-writer tracking and was-applied.ts derive from this. */
+  /**
+   * The value that the command sets. Null if it sets none. Undo, last-writer tracking and was-applied.ts derive from
+   * this.
+   */
   readonly sets: Settable | null
   readonly fields: FieldsOf<C>
   /** Fields that came with a later level than the command. Below it they are unknown. */
   readonly later?: { readonly [field in FieldsOf<C>[number]]?: number }
 }
 
-/** The schema of every command: its level, fields and the value that it sets. list.ts applies commands, undo.ts inverts them. */
+/**
+ * The schema of every command: its level, fields and the value that it sets. list.ts applies commands, undo.ts inverts
+ * them.
+ */
 export const COMMANDS = {
   add: {
     since: 1,
@@ -140,7 +169,12 @@ export const COMMANDS = {
   convert: { since: SECTION_LEVEL, sets: 'done', fields: ['id', 'heading', 'wasDone', 'wasTaken', 'back'] },
   sort: { since: SECTION_LEVEL, sets: 'order', fields: ['salt', 'keys', 'back'] },
   clear: { since: SECTION_LEVEL, sets: null, fields: [] },
-  delete: { since: 1, sets: 'presence', fields: ['id', 'back', 'untouched', 'section'], later: { section: SECTION_LEVEL } },
+  delete: {
+    since: 1,
+    sets: 'presence',
+    fields: ['id', 'back', 'untouched', 'section'],
+    later: { section: SECTION_LEVEL },
+  },
   restore: { since: 1, sets: 'presence', fields: ['id', 'back'] },
   take: { since: TAKE_LEVEL, sets: 'holder', fields: ['id', 'taken', 'from', 'back'] },
   rename: { since: 1, sets: 'name', fields: ['name', 'back'] },
@@ -161,15 +195,20 @@ export function itemsOf(command: Command): readonly ItemId[] {
   return 'id' in command ? [command.id, ...others] : others
 }
 
-/** The lowest level that can express the command. Later fields below level 6 do not count, because a command works without them. */
+/**
+ * The lowest level that can express the command. Later fields below level 6 do not count, because a command works
+ * without them.
+ */
 export function levelOf(command: Command): number {
   const later = laterFields(command.type)
-  return Object.keys(command).some((field) => later[field] === SECTION_LEVEL) ? SECTION_LEVEL : COMMANDS[command.type].since
+  return Object.keys(command).some((field) => later[field] === SECTION_LEVEL)
+    ? SECTION_LEVEL
+    : COMMANDS[command.type].since
 }
 
 /**
- * The command without the fields that this level does not know. Its conditions stay, because its sender then checks them (C31). A command
- * of level 6 stays whole, because the list rises for it (C32).
+ * The command without the fields that this level does not know. Its conditions stay, because its sender then checks
+ * them (C31). A command of level 6 stays whole, because the list rises for it (C32).
  */
 export function forLevel(level: number, command: Command): Command {
   if (levelOf(command) === SECTION_LEVEL) return command
@@ -187,14 +226,18 @@ export type Refusal =
   | 'too-long'
   /** The list has LIMITS.items items. */
   | 'full'
-  /** A condition no longer holds, the value to undo has changed since, another user took the item first, or it is a heading now. */
+  /**
+   * A condition no longer holds, the value to undo has changed since, another user took the item first, or it is a
+   * heading now.
+   */
   | 'changed'
   /** The command was lost and its number was given up. It was not applied and never will be. */
   | 'skipped'
   /** Not a valid command at this level. */
   | 'malformed'
   /**
-   * The session expired, and the list does not show whether the command was applied. Never the result of applying one: see was-applied.ts.
+   * The session expired, and the list does not show whether the command was applied. Never the result of applying one:
+   * see was-applied.ts.
    */
   | 'unknown'
 

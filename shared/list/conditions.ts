@@ -1,4 +1,7 @@
-/** Conditions of commands: what the user saw when choosing an action. A command whose conditions no longer hold is refused (C30). */
+/**
+ * Conditions of commands: what the user saw when choosing an action. A command whose conditions no longer hold is
+ * refused (C30).
+ */
 import type { Command, Condition } from './commands.ts'
 import type { Item, Order } from './order.ts'
 
@@ -23,8 +26,8 @@ export function withoutConditions(command: Command): Command {
 }
 
 /**
- * 32-bit FNV-1a over UTF-16 units. The texts themselves would not fit into one entry, and revisions differ between reconciled clusters.
- * It is part of level 5 and must never change.
+ * 32-bit FNV-1a over UTF-16 units. The texts themselves would not fit into one entry, and revisions differ between
+ * reconciled clusters. It is part of level 5 and must never change.
  */
 export function hashOf(text: string): number {
   let hash = 0x811c9dc5

@@ -1,6 +1,6 @@
 /**
- * The conflicts that a list records from level 5 on. Unions add them and `resolve` commands close them, so every member has them,
- * regardless of which one reconciled the two clusters.
+ * The conflicts that a list records from level 5 on. Unions add them and `resolve` commands close them, so every member
+ * has them, regardless of which one reconciled the two clusters.
  */
 import { CONFLICT_LEVEL, LIMITS } from '../limits.ts'
 import type { Command } from './commands.ts'
@@ -8,7 +8,10 @@ import type { Setters } from './order.ts'
 import { isFields, isId, isWellFormed, parseCommand } from './parse.ts'
 import { ITEM_PROPERTIES } from './item-fields.ts'
 
-/** A value that both clusters changed, or may have changed. The list keeps its value. The commands in `use` would restore the other one. */
+/**
+ * A value that both clusters changed, or may have changed. The list keeps its value. The commands in `use` would
+ * restore the other one.
+ */
 export interface Conflict {
   /** Two copies with the same losing value give the same id. */
   readonly id: string
@@ -112,7 +115,10 @@ export class Conflicts {
   }
 }
 
-/** True if the conflict still needs this person's decision: it has no dismissal yet, or they are an author who has not dismissed it. */
+/**
+ * True if the conflict still needs this person's decision: it has no dismissal yet, or they are an author who has not
+ * dismissed it.
+ */
 export function awaits({ authors, dismissedBy }: RecordedConflict, person: string): boolean {
   return dismissedBy.length === 0 || (authors.includes(person) && !dismissedBy.includes(person))
 }
@@ -124,9 +130,13 @@ export function textOf({ use }: Conflict): string {
 
 /** Null if the value is not a `resolve` command, or if this level has none. */
 export function parseResolve(value: unknown, level: number): Resolve | null {
-  if (level < CONFLICT_LEVEL || !isFields(value) || value['type'] !== 'resolve' || Object.keys(value).length !== 4) return null
+  if (level < CONFLICT_LEVEL || !isFields(value) || value['type'] !== 'resolve' || Object.keys(value).length !== 4) {
+    return null
+  }
   const { conflict, by, used } = value
-  return isConflictId(conflict) && isId(by) && typeof used === 'boolean' ? { type: 'resolve', conflict, by, used } : null
+  return isConflictId(conflict) && isId(by) && typeof used === 'boolean'
+    ? { type: 'resolve', conflict, by, used }
+    : null
 }
 
 /** Null if the value is not a valid `ConflictRecords`, or if this level has no conflicts. */
@@ -141,7 +151,14 @@ export function parseConflicts(value: unknown, level: number): ConflictRecords |
 function parseConflict(value: unknown, level: number): RecordedConflict | null {
   if (!isFields(value) || Object.keys(value).length !== 5) return null
   const { id, what, use, authors, dismissedBy } = value
-  if (!isConflictId(id) || !isWhat(what) || !isPeople(authors, AUTHORS_MAX) || !isPeople(dismissedBy, AUTHORS_MAX + 1)) return null
+  if (
+    !isConflictId(id) ||
+    !isWhat(what) ||
+    !isPeople(authors, AUTHORS_MAX) ||
+    !isPeople(dismissedBy, AUTHORS_MAX + 1)
+  ) {
+    return null
+  }
   if (!Array.isArray(use) || use.length === 0 || use.length > USE_MAX) return null
   const parsed = use.map((command) => parseCommand(command, level))
   return parsed.every((one) => one.ok) ? { id, what, use: parsed.map((one) => one.value), authors, dismissedBy } : null

@@ -1,6 +1,6 @@
 /**
- * The history of a list's items: who did what, when, and which texts were replaced. It is replicated state, so all replicas retain the same
- * events and evict the oldest first. Moves are not recorded.
+ * The history of a list's items: who did what, when, and which texts were replaced. It is replicated state, so all
+ * replicas retain the same events and evict the oldest first. Moves are not recorded.
  */
 import { LIMITS } from '../limits.ts'
 import { commandId, sessionOf } from './commands.ts'
@@ -105,7 +105,15 @@ export class ListHistory {
   #coalescedWith({ item, by, at }: HistoryEvent): number | null {
     const n = this.#ofItem.get(item)?.findLast((one) => this.#events.get(one)!.was !== null)
     const last = n === undefined ? null : this.#events.get(n)!
-    if (n === undefined || last === null || last.at === null || at === null || Math.abs(at - last.at) > COALESCE_WITHIN) return null
+    if (
+      n === undefined ||
+      last === null ||
+      last.at === null ||
+      at === null ||
+      Math.abs(at - last.at) > COALESCE_WITHIN
+    ) {
+      return null
+    }
     return sessionOf(last.by)?.[0] === sessionOf(by)?.[0] ? n : null
   }
 
@@ -202,21 +210,28 @@ export interface HistorySnapshot {
 }
 
 /**
- * An event in a snapshot: the indexes of item, event type and session; the seq; the time as a delta from the previous event; and the text
- * that an edit replaced.
+ * An event in a snapshot: the indexes of item, event type and session; the seq; the time as a delta from the previous
+ * event; and the text that an edit replaced.
  */
 type EventRecord =
   | readonly [item: number, did: number, session: number, seq: number, at: Minutes | null]
   | readonly [item: number, did: number, session: number, seq: number, at: Minutes | null, was: string]
 
-function readEvent(record: unknown, items: readonly ItemId[], sessions: readonly string[], since: DeltaCoder): HistoryEvent | null {
+function readEvent(
+  record: unknown,
+  items: readonly ItemId[],
+  sessions: readonly string[],
+  since: DeltaCoder,
+): HistoryEvent | null {
   if (!Array.isArray(record)) return null
   const [place, did, session, seq, step, was = null] = record as readonly unknown[]
   const at = since.from(step)
   if (!isCount(place) || !isCount(did) || !isCount(session) || !isCount(seq) || at === undefined) return null
   const [item, event, by] = [items[place], EVENT_TYPES[did], sessions[session]]
   const isText = isWellFormed(was) && was.length <= LIMITS.itemText
-  if (item === undefined || event === undefined || by === undefined || (event === 'edited' ? !isText : was !== null)) return null
+  if (item === undefined || event === undefined || by === undefined || (event === 'edited' ? !isText : was !== null)) {
+    return null
+  }
   return { item, did: event, by: commandId(by, seq), at, was: was as string | null }
 }
 

@@ -1,6 +1,6 @@
 /**
- * Builds and compares items so that the compiler finds the places that would lose a new field of `Item`, even an optional one. A *property*
- * is what one command sets and one undo reverts. It may span several fields.
+ * Builds and compares items so that the compiler finds the places that would lose a new field of `Item`, even an
+ * optional one. A *property* is what one command sets and one undo reverts. It may span several fields.
  */
 import { COMMANDS, type ItemId } from './commands.ts'
 import type { Item, NewSlot, Setters } from './order.ts'
@@ -8,7 +8,10 @@ import type { Item, NewSlot, Setters } from './order.ts'
 /** The properties whose values are fields of the item. Its slot has the other two. */
 export type ContentProperty = Exclude<keyof Setters, 'place' | 'presence'>
 
-/** Code that must handle every field destructures them with a rest element, and states that the rest `satisfies NoFields`. */
+/**
+ * Code that must handle every field destructures them with a rest element, and states that the rest
+ * `satisfies NoFields`.
+ */
 export type NoFields = Readonly<Record<string, never>>
 
 /** Every field of an item. An optional one must be named too, and may be undefined. */
@@ -18,13 +21,20 @@ type ItemFields = { readonly [field in keyof Required<Item>]: Item[field] }
 type ComparedField = Exclude<keyof Item, 'id' | 'revision'>
 
 /** Open, done and heading are one value. */
-const PROPERTY_OF: Readonly<Record<ComparedField, ContentProperty>> = { text: 'text', done: 'done', heading: 'done', holder: 'holder' }
+const PROPERTY_OF: Readonly<Record<ComparedField, ContentProperty>> = {
+  text: 'text',
+  done: 'done',
+  heading: 'done',
+  holder: 'holder',
+}
 
 // Both casts hold because the objects are literals with exactly the keys of their types.
 const COMPARED_FIELDS = Object.keys(PROPERTY_OF) as readonly ComparedField[]
 export const ITEM_PROPERTIES = Object.keys(initialSetters('')) as readonly (keyof Setters)[]
 
-export const CONTENT_PROPERTIES: readonly ContentProperty[] = ITEM_PROPERTIES.filter((what) => what !== 'place' && what !== 'presence')
+export const CONTENT_PROPERTIES: readonly ContentProperty[] = ITEM_PROPERTIES.filter(
+  (what) => what !== 'place' && what !== 'presence',
+)
 
 /** Use this instead of a literal, unless the item is a spread of another. Undefined fields are omitted. */
 export function buildItem({ id, text, revision, done, holder, heading, ...unhandled }: ItemFields): Item {

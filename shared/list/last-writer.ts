@@ -13,8 +13,16 @@ export interface ApplyContext {
   readonly level: number
 }
 
-/** Records the command as the setter of its property, unless it changes nothing: its undo would then revert another user's change. */
-export function mark(slot: Slot, { type, back }: Pick<ItemCommand, 'type' | 'back'>, changes: boolean, context: ApplyContext): void {
+/**
+ * Records the command as the setter of its property, unless it changes nothing: its undo would then revert another
+ * user's change.
+ */
+export function mark(
+  slot: Slot,
+  { type, back }: Pick<ItemCommand, 'type' | 'back'>,
+  changes: boolean,
+  context: ApplyContext,
+): void {
   if (!changes && back === undefined) return
   const what = COMMANDS[type].sets
   const { text, done, place, presence, holder } = slot.setBy

@@ -49,7 +49,10 @@ export class List {
   #view: ListView | null = null
   #origin: Origin | null = null
 
-  /** A list from its parts: all `items` in order, including deleted ones, and the ids of the deleted ones, the earliest deleted first. */
+  /**
+   * A list from its parts: all `items` in order, including deleted ones, and the ids of the deleted ones, the earliest
+   * deleted first.
+   */
   static of(was: {
     readonly name: string
     readonly namedBy: CommandId | null
@@ -166,7 +169,9 @@ export class List {
     }
   }
 
-  /** Sets the merged order of a union. Returns false, and changes nothing, unless `ids` names every slot exactly once. */
+  /**
+   * Sets the merged order of a union. Returns false, and changes nothing, unless `ids` names every slot exactly once.
+   */
   rearrange(ids: readonly ItemId[], sortedBy: CommandId | null, sortWentBackBy: CommandId | null): boolean {
     if (!this.#order.rearrange(ids)) return false
     this.#sortedBy = sortedBy
@@ -182,8 +187,9 @@ export class List {
   }
 
   /**
-   * An independent copy for trying out commands. It shares the immutable items, and has no history. `reusable` is an earlier clone that the
-   * caller no longer needs. If possible it is reset and returned, which takes time only for the items that changed in either list.
+   * An independent copy for trying out commands. It shares the immutable items, and has no history. `reusable` is an
+   * earlier clone that the caller no longer needs. If possible it is reset and returned, which takes time only for the
+   * items that changed in either list.
    */
   clone(reusable: List | null = null): List {
     const clone = reusable !== null && reusable.#resetItems(this) ? reusable : this.#cloneItems()
@@ -209,7 +215,10 @@ export class List {
     return clone
   }
 
-  /** Gives this clone the current items of `source`. Returns false, and changes nothing, if their differences are unknown. */
+  /**
+   * Gives this clone the current items of `source`. Returns false, and changes nothing, if their differences are
+   * unknown.
+   */
   #resetItems(source: List): boolean {
     if (this.#origin?.list !== source) return false
     const theirs = source.#order.changedSince(this.#origin.version)
@@ -217,7 +226,9 @@ export class List {
     if (theirs === null || ours === null) return false
     this.#order.copyFrom(source.#order, new Set([...theirs, ...ours]))
     // The order of the tombstones matters, so they are copied as a whole.
-    if (this.#origin.tombstoneChanges !== source.#tombstoneChanges + this.#tombstoneChanges) this.#tombstones = new Set(source.#tombstones)
+    if (this.#origin.tombstoneChanges !== source.#tombstoneChanges + this.#tombstoneChanges) {
+      this.#tombstones = new Set(source.#tombstones)
+    }
     return true
   }
 
@@ -280,7 +291,10 @@ export class List {
     return accepted(slot.item)
   }
 
-  #change(command: Command & { type: 'edit' | 'check' | 'move' | 'take' | 'convert' }, context: ApplyContext): CommandResult {
+  #change(
+    command: Command & { type: 'edit' | 'check' | 'move' | 'take' | 'convert' },
+    context: ApplyContext,
+  ): CommandResult {
     const slot = this.#order.find(command.id)
     if (slot === null) return refused('gone')
     if (slot.deleted) return refused('deleted')
@@ -319,7 +333,8 @@ export class List {
     if (hasChanged(slot, command) || (done && slot.item.heading)) return refused('changed')
     const changes = done !== slot.item.done
     if (changes) this.#replace(slot, { ...slot.item, done })
-    // Unticking puts an item on the list again. Undos and unions do not count, because their untick may be older than the clear.
+    // Unticking puts an item on the list again. Undos and unions do not count, because their untick may be older than
+    // the clear.
     if (changes && !done && command.back === undefined) slot.cleared = false
     mark(slot, command, changes, context)
     return accepted(slot.item)
@@ -347,7 +362,9 @@ export class List {
       const holder = !heading && wasTaken && slot.setBy.holder !== id ? slot.setBy.holder : undefined
       this.#replace(slot, buildItem({ id, text, revision, done, holder, heading: heading || undefined }))
       this.#headings += heading ? 1 : -1
-    } else if (!heading && command.back !== undefined && wasDone !== slot.item.done) this.#replace(slot, { ...slot.item, done: wasDone })
+    } else if (!heading && command.back !== undefined && wasDone !== slot.item.done) {
+      this.#replace(slot, { ...slot.item, done: wasDone })
+    }
     mark(slot, command, changes, context)
     return accepted(slot.item)
   }

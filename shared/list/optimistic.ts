@@ -11,20 +11,30 @@ export interface Pending {
 
 export interface OptimisticList {
   readonly name: string
-  /** Unchanged items are the same objects as in the agreed view. Computed on demand, with a pass over the whole list. */
+  /**
+   * Unchanged items are the same objects as in the agreed view. Computed on demand, with a pass over the whole list.
+   */
   readonly items: readonly Item[]
   /** The list with all pending commands applied, from which the next command's undo is computed. */
   readonly list: List
 }
 
 /**
- * `pending` is in the order of submission and has no command that `agreed` has applied. `agreed` does not change. `previous` is an earlier
- * result. Its list is reused, so that the work does not depend on the number of items, and it must not be used afterwards.
+ * `pending` is in the order of submission and has no command that `agreed` has applied. `agreed` does not change.
+ * `previous` is an earlier result. Its list is reused, so that the work does not depend on the number of items, and it
+ * must not be used afterwards.
  */
-export function overlay(level: number, agreed: List, pending: readonly Pending[], previous: OptimisticList | null = null): OptimisticList {
+export function overlay(
+  level: number,
+  agreed: List,
+  pending: readonly Pending[],
+  previous: OptimisticList | null = null,
+): OptimisticList {
   const list = agreed.clone(previous?.list)
   // A pending command may be waiting for the list to rise to its level.
-  for (const { session, seq, command } of pending) list.apply(Math.max(level, levelOf(command)), command, { id: commandId(session, seq) })
+  for (const { session, seq, command } of pending) {
+    list.apply(Math.max(level, levelOf(command)), command, { id: commandId(session, seq) })
+  }
   return {
     name: list.name,
     list,
@@ -41,8 +51,8 @@ export function visibleItem(list: List, id: ItemId): Item | null {
 }
 
 /**
- * The nearest visible item above a deleted one, so that a row can be shown in its place. Null at the start, or if its tombstone was
- * evicted.
+ * The nearest visible item above a deleted one, so that a row can be shown in its place. Null at the start, or if its
+ * tombstone was evicted.
  */
 export function visibleBefore(list: List, id: ItemId): ItemId | null {
   let slot = list.order.find(id)?.previous ?? null

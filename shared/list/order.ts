@@ -1,11 +1,14 @@
 /**
- * The order of all items that the list remembers, including deleted ones: a linked list with an index by id. It logs which slots changed,
- * so that a clone or a rendered array can be updated without a pass over all items.
+ * The order of all items that the list remembers, including deleted ones: a linked list with an index by id. It logs
+ * which slots changed, so that a clone or a rendered array can be updated without a pass over all items.
  */
 import { assert } from '../assert.ts'
 import type { CommandId, ItemId, Settable } from './commands.ts'
 
-/** Immutable. Replaced by a new object when one of these changes, and only then. See item-fields.ts before adding a field. */
+/**
+ * Immutable. Replaced by a new object when one of these changes, and only then. See item-fields.ts before adding a
+ * field.
+ */
 export interface Item {
   readonly id: ItemId
   readonly text: string
@@ -52,7 +55,10 @@ export function changedBy({ setBy, wentBackBy }: Pick<Slot, 'setBy' | 'wentBackB
   return wentBackBy[what] ?? setBy[what]
 }
 
-/** The change log retains at least this many entries. A reader that is further behind starts over, which is then faster too. */
+/**
+ * The change log retains at least this many entries. A reader that is further behind starts over, which is then faster
+ * too.
+ */
 const CHANGES_RETAINED = 256
 
 export class Order {
@@ -80,7 +86,10 @@ export class Order {
     return this.#slots.get(id) ?? null
   }
 
-  /** The ids of all slots that were added, changed, relinked or forgotten since `version`. Null if the log does not reach back that far. */
+  /**
+   * The ids of all slots that were added, changed, relinked or forgotten since `version`. Null if the log does not
+   * reach back that far.
+   */
   changedSince(version: number): readonly ItemId[] | null {
     const from = this.#changes.length - (this.#version - version)
     return from < 0 ? null : this.#changes.slice(from)
@@ -93,7 +102,10 @@ export class Order {
   }
 
   /** Places a new item directly after `previous`, or at the start. */
-  insert({ item, setBy, deleted, wentBackBy = NOTHING, lastSection = null, cleared = false }: NewSlot, previous: Slot | null): Slot {
+  insert(
+    { item, setBy, deleted, wentBackBy = NOTHING, lastSection = null, cleared = false }: NewSlot,
+    previous: Slot | null,
+  ): Slot {
     assert(this.find(item.id) === null, 'an id is given once')
     const slot: Slot = { item, deleted, setBy, wentBackBy, lastSection, cleared, previous: null, next: null }
     this.#slots.set(item.id, slot)
@@ -140,7 +152,10 @@ export class Order {
     return order
   }
 
-  /** Makes this order equal to `source`. `ids` must include every slot that changed in either since they were last equal. */
+  /**
+   * Makes this order equal to `source`. `ids` must include every slot that changed in either since they were last
+   * equal.
+   */
   copyFrom(source: Order, ids: ReadonlySet<ItemId>): void {
     for (const id of ids) {
       const slot = source.find(id)

@@ -20,11 +20,17 @@ export function parseCommand(value: unknown, level: number): Parsed<Command, Com
   if (!isFields(value)) return malformed('command')
   const type = own(value, 'type')
   if (typeof type !== 'string') return malformed('type')
-  if (!isType(type) || COMMANDS[type].since > level) return { ok: false, error: { type: 'unknown-command', got: type.slice(0, ID_MAX) } }
+  if (!isType(type) || COMMANDS[type].since > level) {
+    return { ok: false, error: { type: 'unknown-command', got: type.slice(0, ID_MAX) } }
+  }
   const fields = fieldsAt(type, level)
   const unknownField =
-    unknownFieldIn(value, fields) ?? unknownFieldIn(own(value, 'back'), ['from', 'to']) ?? unknownFieldInConditions(own(value, 'if'))
-  if (unknownField !== null) return { ok: false, error: { type: 'unknown-command', got: `${type}.${unknownField.slice(0, ID_MAX)}` } }
+    unknownFieldIn(value, fields) ??
+    unknownFieldIn(own(value, 'back'), ['from', 'to']) ??
+    unknownFieldInConditions(own(value, 'if'))
+  if (unknownField !== null) {
+    return { ok: false, error: { type: 'unknown-command', got: `${type}.${unknownField.slice(0, ID_MAX)}` } }
+  }
   const command: Record<string, unknown> = {}
   for (const field of fields) {
     const given = own(value, field)
@@ -42,7 +48,9 @@ const FIELDS: Partial<Record<Command['type'], readonly FieldName[]>>[] = []
 
 function fieldsAt(type: Command['type'], level: number): readonly FieldName[] {
   const known = (FIELDS[level] ??= {})
-  known[type] ??= (['type', ...COMMANDS[type].fields, 'at', 'if'] as const).filter((field) => (laterFields(type)[field] ?? 0) <= level)
+  known[type] ??= (['type', ...COMMANDS[type].fields, 'at', 'if'] as const).filter(
+    (field) => (laterFields(type)[field] ?? 0) <= level,
+  )
   return known[type]
 }
 

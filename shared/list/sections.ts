@@ -1,4 +1,7 @@
-/** Sections. A heading is an item in the list's one order, and its section reaches to the next heading that is not deleted. */
+/**
+ * Sections. A heading is an item in the list's one order, and its section reaches to the next heading that is not
+ * deleted.
+ */
 import { END } from './commands.ts'
 import type { Anchor, ItemId } from './commands.ts'
 import type { Item, OrderReader, Slot } from './order.ts'
@@ -14,10 +17,14 @@ export function headingOf(slot: Slot | null): Slot | null {
   return above
 }
 
-/** The last slot of the section that contains `slot`. Null stands for the start of the list, as argument and as result. */
+/**
+ * The last slot of the section that contains `slot`. Null stands for the start of the list, as argument and as result.
+ */
 function endOfSection(order: OrderReader, slot: Slot | null): Slot | null {
   let last = slot
-  for (let next = slot === null ? order.first : slot.next; next !== null && !startsSection(next); next = next.next) last = next
+  for (let next = slot === null ? order.first : slot.next; next !== null && !startsSection(next); next = next.next) {
+    last = next
+  }
   return last
 }
 
@@ -57,7 +64,10 @@ export function allSlots(order: OrderReader): readonly Slot[] {
   return slots
 }
 
-/** The slots of each section without its heading, including deleted ones. The first array has those above the first heading. */
+/**
+ * The slots of each section without its heading, including deleted ones. The first array has those above the first
+ * heading.
+ */
 export function sectionsOf(order: OrderReader): readonly (readonly Slot[])[] {
   const sections: Slot[][] = [[]]
   for (let slot = order.first; slot !== null; slot = slot.next) {
@@ -68,8 +78,8 @@ export function sectionsOf(order: OrderReader): readonly (readonly Slot[])[] {
 }
 
 /**
- * The heading that an item is under, or was under when it was deleted. In the second case, that heading may have been deleted or converted
- * since. Null if there was none, or if the list has evicted it.
+ * The heading that an item is under, or was under when it was deleted. In the second case, that heading may have been
+ * deleted or converted since. Null if there was none, or if the list has evicted it.
  */
 export function lastSectionOf({ order }: { readonly order: OrderReader }, id: ItemId): Item | null {
   const slot = order.find(id)

@@ -1,4 +1,7 @@
-/** The fields that level 6 added to a list's snapshot. Each is omitted if empty, so a list that uses none has the snapshot of level 5. */
+/**
+ * The fields that level 6 added to a list's snapshot. Each is omitted if empty, so a list that uses none has the
+ * snapshot of level 5.
+ */
 import type { CommandId, ItemId } from './commands.ts'
 import type { List } from './list.ts'
 import type { NewSlot } from './order.ts'
@@ -40,17 +43,37 @@ export function snapshotSections({ order, clearedBy, sortedBy, sortWentBackBy }:
 type Restored = Pick<List, 'clearedBy' | 'sortedBy' | 'sortWentBackBy'> & { readonly items: readonly NewSlot[] }
 
 /** Completes the slots that were read from the other fields of `snapshot`. Null if a field is invalid. */
-export function restoreSections(snapshot: Readonly<Record<string, unknown>>, slots: readonly NewSlot[]): Restored | null {
-  const { headings = [], lastSections = [], cleared = [], clearedBy = null, sortedBy = null, sortWentBackBy = null } = snapshot
+export function restoreSections(
+  snapshot: Readonly<Record<string, unknown>>,
+  slots: readonly NewSlot[],
+): Restored | null {
+  const {
+    headings = [],
+    lastSections = [],
+    cleared = [],
+    clearedBy = null,
+    sortedBy = null,
+    sortWentBackBy = null,
+  } = snapshot
   const isPosition = (at: unknown): at is number => isCount(at) && at < slots.length
-  const canBeHeading = (at: unknown): boolean => isPosition(at) && !slots[at]!.item.done && slots[at]!.item.holder === undefined
+  const canBeHeading = (at: unknown): boolean =>
+    isPosition(at) && !slots[at]!.item.done && slots[at]!.item.holder === undefined
   const isRecord = (one: unknown): one is SectionRecord =>
     Array.isArray(one) && one.length === 2 && isPosition(one[0]) && slots[one[0]]!.deleted && isId(one[1])
-  if (!Array.isArray(headings) || !headings.every(canBeHeading) || !Array.isArray(cleared) || !cleared.every(isPosition)) return null
+  if (
+    !Array.isArray(headings) ||
+    !headings.every(canBeHeading) ||
+    !Array.isArray(cleared) ||
+    !cleared.every(isPosition)
+  ) {
+    return null
+  }
   if (!Array.isArray(lastSections) || !lastSections.every(isRecord)) return null
   if (!isSetter(clearedBy) || !isSetter(sortedBy) || !isSetter(sortWentBackBy)) return null
   const items = [...slots]
-  for (const at of headings as readonly number[]) items[at] = { ...items[at]!, item: { ...items[at]!.item, heading: true } }
+  for (const at of headings as readonly number[]) {
+    items[at] = { ...items[at]!, item: { ...items[at]!.item, heading: true } }
+  }
   for (const [at, lastSection] of lastSections) items[at] = { ...items[at]!, lastSection }
   for (const at of cleared) items[at] = { ...items[at]!, cleared: true }
   return { items, clearedBy, sortedBy, sortWentBackBy }

@@ -11,7 +11,16 @@ import { isCount, isFields, isId, isWellFormed } from './parse.ts'
 import { buildItem, ITEM_PROPERTIES, type NoFields } from './item-fields.ts'
 
 /** id, text, revision, done, and the commands that set text, done, place and presence (null: the add itself). */
-type ItemRecord = readonly [ItemId, string, number, boolean, CommandId | null, CommandId | null, CommandId | null, CommandId | null]
+type ItemRecord = readonly [
+  ItemId,
+  string,
+  number,
+  boolean,
+  CommandId | null,
+  CommandId | null,
+  CommandId | null,
+  CommandId | null,
+]
 
 export interface ListSnapshot extends SectionsSnapshot {
   readonly version: 1
@@ -22,11 +31,13 @@ export interface ListSnapshot extends SectionsSnapshot {
   /** The positions of deleted items in `items`, the earliest deleted first. */
   readonly deleted: readonly number[]
   /**
-   * The last changes that were undos or redos: the item (-1 for the list), the property (its index in `WHAT`, 0 for the name), and the
-   * command. Omitted if empty, and therefore always below level 3.
+   * The last changes that were undos or redos: the item (-1 for the list), the property (its index in `WHAT`, 0 for the
+   * name), and the command. Omitted if empty, and therefore always below level 3.
    */
   readonly wentBack?: readonly BackRecord[]
-  /** The items that were ever taken, even if they were given back. Omitted if empty, and therefore always below level 4. */
+  /**
+   * The items that were ever taken, even if they were given back. Omitted if empty, and therefore always below level 4.
+   */
   readonly holders?: readonly HolderRecord[]
   /** The items' history. Omitted if empty, and therefore always below level 4. */
   readonly past?: HistorySnapshot
@@ -45,7 +56,14 @@ export function snapshot(list: List): ListSnapshot {
   for (let slot = list.order.first; slot !== null; slot = slot.next) {
     // snapshotSections() stores the headings.
     const { id, text, revision, done, holder, heading: _, ...unstored } = slot.item
-    const { text: textBy, done: doneBy, place: placeBy, presence: presenceBy, holder: holderBy, ...unstoredSetters } = slot.setBy
+    const {
+      text: textBy,
+      done: doneBy,
+      place: placeBy,
+      presence: presenceBy,
+      holder: holderBy,
+      ...unstoredSetters
+    } = slot.setBy
     unstored satisfies NoFields
     unstoredSetters satisfies NoFields
     const setter = (by: CommandId): CommandId | null => (by === id ? null : by)
@@ -60,7 +78,11 @@ export function snapshot(list: List): ListSnapshot {
   }
   const deleted = [...list.tombstones].map((id) => positions.get(id)!)
   const past = list.past?.snapshot(items.map(([id]) => id)) ?? null
-  const optional = { ...(wentBack.length > 0 && { wentBack }), ...(holders.length > 0 && { holders }), ...(past !== null && { past }) }
+  const optional = {
+    ...(wentBack.length > 0 && { wentBack }),
+    ...(holders.length > 0 && { holders }),
+    ...(past !== null && { past }),
+  }
   return { version: 1, name: list.name, namedBy: list.namedBy, items, deleted, ...optional, ...snapshotSections(list) }
 }
 
@@ -72,7 +94,9 @@ export function restore(value: unknown): List | null {
   if (!Array.isArray(items) || !items.every(isItemRecord)) return null
   const ids = items.map(([id]) => id)
   if (!isDistinct(ids)) return null
-  if (!Array.isArray(deleted) || !deleted.every((at) => isCount(at) && at < items.length) || !isDistinct(deleted)) return null
+  if (!Array.isArray(deleted) || !deleted.every((at) => isCount(at) && at < items.length) || !isDistinct(deleted)) {
+    return null
+  }
   if (deleted.length > LIMITS.tombstones || items.length - deleted.length > LIMITS.items) return null
   if (!Array.isArray(wentBack) || !wentBack.every((one) => isBackRecord(one, items.length))) return null
   if (!Array.isArray(holders) || !holders.every((one) => isHolderRecord(one, items.length))) return null
@@ -84,10 +108,15 @@ export function restore(value: unknown): List | null {
   const undone = new Map<number, WentBack>()
   for (const [item, what, by] of wentBack) undone.set(item, { ...undone.get(item), [WHAT[what]!]: by })
   for (const [item, , , by] of held.values()) if (by !== null) undone.set(item, { ...undone.get(item), holder: by })
-  const remembered = items.map((record, at) => ({ ...itemFromRecord(record, gone.has(at), held.get(at)), wentBackBy: undone.get(at) }))
+  const remembered = items.map((record, at) => ({
+    ...itemFromRecord(record, gone.has(at), held.get(at)),
+    wentBackBy: undone.get(at),
+  }))
   const tombstones = deleted.map((at: number) => remembered[at]!.item.id)
   const sections = restoreSections(value, remembered)
-  return sections && List.of({ name, namedBy, nameWentBackBy: undone.get(-1)?.text ?? null, ...sections, tombstones, past })
+  return (
+    sections && List.of({ name, namedBy, nameWentBackBy: undone.get(-1)?.text ?? null, ...sections, tombstones, past })
+  )
 }
 
 /** Parses a command result from a snapshot. Null if it is invalid. */
@@ -100,11 +129,28 @@ export function readResult(value: unknown): CommandResult | null {
   return isId(id) && isCount(revision) ? { ok, id, revision, overwrote } : null
 }
 
-function itemFromRecord(record: ItemRecord, deleted: boolean, [, taken, holder]: HolderRecord | readonly [] = []): NewSlot {
+function itemFromRecord(
+  record: ItemRecord,
+  deleted: boolean,
+  [, taken, holder]: HolderRecord | readonly [] = [],
+): NewSlot {
   const [id, text, revision, done, textBy, doneBy, placeBy, presenceBy] = record
-  const setBy = { text: textBy ?? id, done: doneBy ?? id, place: placeBy ?? id, presence: presenceBy ?? id, holder: holder ?? id }
+  const setBy = {
+    text: textBy ?? id,
+    done: doneBy ?? id,
+    place: placeBy ?? id,
+    presence: presenceBy ?? id,
+    holder: holder ?? id,
+  }
   // restoreSections() marks the headings.
-  const item = buildItem({ id, text, revision, done, holder: taken === true ? setBy.holder : undefined, heading: undefined })
+  const item = buildItem({
+    id,
+    text,
+    revision,
+    done,
+    holder: taken === true ? setBy.holder : undefined,
+    heading: undefined,
+  })
   return { item, setBy, deleted }
 }
 
@@ -112,7 +158,12 @@ function isItemRecord(value: unknown): value is ItemRecord {
   if (!Array.isArray(value) || value.length !== 8) return false
   const record = value as readonly unknown[]
   const [id, revision] = [record[0], record[2]]
-  const isShaped = isId(id) && isText(record[1], LIMITS.itemText) && isCount(revision) && revision >= 1 && typeof record[3] === 'boolean'
+  const isShaped =
+    isId(id) &&
+    isText(record[1], LIMITS.itemText) &&
+    isCount(revision) &&
+    revision >= 1 &&
+    typeof record[3] === 'boolean'
   const isSetter = (by: unknown): boolean => by === null || (isId(by) && by !== id)
   return isShaped && isSetter(record[4]) && isSetter(record[5]) && isSetter(record[6]) && isSetter(record[7])
 }
@@ -127,7 +178,9 @@ function isBackRecord(value: unknown, items: number): value is BackRecord {
 function isHolderRecord(value: unknown, items: number): value is HolderRecord {
   if (!Array.isArray(value) || value.length !== 4) return false
   const [item, taken, by, wentBackBy] = value as readonly unknown[]
-  return isCount(item) && item < items && typeof taken === 'boolean' && isId(by) && (wentBackBy === null || isId(wentBackBy))
+  return (
+    isCount(item) && item < items && typeof taken === 'boolean' && isId(by) && (wentBackBy === null || isId(wentBackBy))
+  )
 }
 
 function isText(value: unknown, max: number): value is string {

@@ -1,7 +1,8 @@
 /**
- * The `sort` command. Collation differs between browsers, so the sender computes the order, and the command lists the items in that order.
- * Their ids would not fit into one entry, so each item is named by a three-byte hash of its id and of the command that placed it. An item
- * that was added or moved concurrently therefore matches no key and keeps its position.
+ * The `sort` command. Collation differs between browsers, so the sender computes the order, and the command lists the
+ * items in that order. Their ids would not fit into one entry, so each item is named by a three-byte hash of its id and
+ * of the command that placed it. An item that was added or moved concurrently therefore matches no key and keeps its
+ * position.
  */
 import { LIMITS } from '../limits.ts'
 import type { Command } from './commands.ts'
@@ -19,7 +20,9 @@ interface Ordered {
   readonly order: OrderReader
 }
 
-/** The command that sorts every section by `compare`. Equal items keep their order. Null if the list is sorted already. */
+/**
+ * The command that sorts every section by `compare`. Equal items keep their order. Null if the list is sorted already.
+ */
 export function sortCommand({ order }: Ordered, compare: (one: Item, other: Item) => number): Sort | null {
   let isSorted = true
   const slots = sectionsOf(order).flatMap((section) => {
@@ -62,7 +65,10 @@ function rearranged(section: readonly Slot[], ranks: ReadonlyMap<Slot, number>):
   return section.map((slot) => (ranks.has(slot) ? listed[next++]! : slot))
 }
 
-/** The position of each listed slot in the command. A key counts once, so that the inverse is never longer than the command. */
+/**
+ * The position of each listed slot in the command. A key counts once, so that the inverse is never longer than the
+ * command.
+ */
 function ranksOf(order: OrderReader, { salt, keys }: Sort): ReadonlyMap<Slot, number> {
   const byKey = new Map(allSlots(order).map((slot) => [keyOf(slot, salt), slot]))
   const ranks = new Map<Slot, number>()
@@ -84,7 +90,9 @@ function encode(order: OrderReader, slots: readonly Slot[]): Sort {
 }
 
 function packKeys(slots: readonly Slot[], salt: number): Uint8Array {
-  return Uint8Array.from(slots.map((slot) => keyOf(slot, salt)).flatMap((key) => [key >>> 16, (key >>> 8) & 0xff, key & 0xff]))
+  return Uint8Array.from(
+    slots.map((slot) => keyOf(slot, salt)).flatMap((key) => [key >>> 16, (key >>> 8) & 0xff, key & 0xff]),
+  )
 }
 
 /** Part of level 6: it must never change. The length keeps the two ids apart. */

@@ -30,7 +30,9 @@ export class ListMachine implements StateMachine<CommandResult> {
     this.#unpack = unpack
   }
 
-  /** The agreed list. Callers may read or clone it, but must not apply commands to it. A restore replaces the object. */
+  /**
+   * The agreed list. Callers may read or clone it, but must not apply commands to it. A restore replaces the object.
+   */
   get list(): List {
     return this.#list
   }
@@ -45,7 +47,11 @@ export class ListMachine implements StateMachine<CommandResult> {
     return this.#unfinished.snapshot().flatMap(([, parts]) => parts)
   }
 
-  apply(level: number, bytes: Uint8Array, { session, seq }: { readonly session: string; readonly seq: number }): Applied<CommandResult> {
+  apply(
+    level: number,
+    bytes: Uint8Array,
+    { session, seq }: { readonly session: string; readonly seq: number },
+  ): Applied<CommandResult> {
     const unpacked = this.#unpack(bytes)
     if (!unpacked.ok) return { known: true, result: { ok: false, reason: 'malformed' } }
     const part = parseUnion(unpacked.value, level)
@@ -61,7 +67,9 @@ export class ListMachine implements StateMachine<CommandResult> {
       return { known: true, result: ACCEPTED }
     }
     const parsed = parseCommand(unpacked.value, level)
-    if (parsed.ok) return { known: true, result: this.#list.apply(level, parsed.value, { id: commandId(session, seq) }) }
+    if (parsed.ok) {
+      return { known: true, result: this.#list.apply(level, parsed.value, { id: commandId(session, seq) }) }
+    }
     if (parsed.error.type === 'malformed') return { known: true, result: { ok: false, reason: 'malformed' } }
     return { known: false }
   }
@@ -106,6 +114,9 @@ export class ListMachine implements StateMachine<CommandResult> {
       this.#conflicts = conflicts
       return true
     }
-    return { known: true, union: { time: part.time, tables: parts, apply, results: { done: ACCEPTED, refused: CHANGED } } }
+    return {
+      known: true,
+      union: { time: part.time, tables: parts, apply, results: { done: ACCEPTED, refused: CHANGED } },
+    }
   }
 }

@@ -1,7 +1,7 @@
 /**
- * A three-way merge of texts, word by word. An edit carries its base text, so no replica has to remember earlier texts, and an edit that
- * waited for a month still merges. Every replica must get the same result, so words are split by fixed code point ranges: browsers' Unicode
- * tables differ.
+ * A three-way merge of texts, word by word. An edit carries its base text, so no replica has to remember earlier texts,
+ * and an edit that waited for a month still merges. Every replica must get the same result, so words are split by fixed
+ * code point ranges: browsers' Unicode tables differ.
  */
 import type { Command } from './commands.ts'
 
@@ -22,9 +22,11 @@ interface WordChange {
 const COMPARISONS_MAX = 250_000
 
 /** Thai and Lao write vowels before and after their consonant, in one cluster without spaces between words. */
-const THAI = '[\\u0E40-\\u0E44\\u0EC0-\\u0EC4]?[\\u0E00-\\u0EFF][\\u0E30-\\u0E3A\\u0E45-\\u0E4E\\u0EB0-\\u0EBC\\u0EC8-\\u0ECE]*'
+const THAI =
+  '[\\u0E40-\\u0E44\\u0EC0-\\u0EC4]?[\\u0E00-\\u0EFF][\\u0E30-\\u0E3A\\u0E45-\\u0E4E\\u0EB0-\\u0EBC\\u0EC8-\\u0ECE]*'
 /** A run of letters, digits, apostrophes and joiners, in scripts with spaces between words. */
-const LETTERS = "[0-9A-Za-z_'\\u00AA\\u00B5\\u00BA\\u00C0-\\u0DFF\\u0F00-\\u1FFF\\u200C\\u200D\\u2019\\u2C00-\\u2DFF\\uFE0F\\u20E3]+"
+const LETTERS =
+  "[0-9A-Za-z_'\\u00AA\\u00B5\\u00BA\\u00C0-\\u0DFF\\u0F00-\\u1FFF\\u200C\\u200D\\u2019\\u2C00-\\u2DFF\\uFE0F\\u20E3]+"
 const SPACES = '[\\t\\n\\r \\u00A0\\u2000-\\u200A\\u202F\\u205F\\u3000]+'
 const FLAG = '[\\u{1F1E6}-\\u{1F1FF}]{2}'
 /** Any other character, such as an ideograph or an emoji, with its combining marks and joined characters. */
@@ -34,7 +36,10 @@ const BETWEEN_WORDS =
   /^[\t\n\r !-/:-@[-^`{-~\u00A0-\u00A9\u00AB-\u00B4\u00B6-\u00B9\u00BB-\u00BF\u2000-\u200A\u2010-\u2018\u201A-\u206F\u3000-\u3003]/
 
 /** The text of an item after an edit. If the edit does not say which text it changes, it replaces whatever is there. */
-export function edited(item: { readonly text: string; readonly revision: number }, edit: Command & { readonly type: 'edit' }): Merged {
+export function edited(
+  item: { readonly text: string; readonly revision: number },
+  edit: Command & { readonly type: 'edit' },
+): Merged {
   if (edit.was === undefined) return { text: edit.text, isConflict: edit.revision < item.revision }
   return merge(edit.was, item.text, edit.text)
 }
@@ -63,7 +68,9 @@ export function wordsOf(text: string): readonly string[] {
   return text.match(WORDS) ?? []
 }
 
-/** Words between the first and the last position that at least one side changed, and the changes of both sides there. */
+/**
+ * Words between the first and the last position that at least one side changed, and the changes of both sides there.
+ */
 interface ChangedPart {
   readonly from: number
   readonly to: number
@@ -72,11 +79,14 @@ interface ChangedPart {
 }
 
 function partsOf(earlier: readonly WordChange[], later: readonly WordChange[]): readonly ChangedPart[] {
-  const all = [...earlier, ...later].toSorted((a, b) => a.from - b.from || Math.sign(a.to - a.from) - Math.sign(b.to - b.from))
+  const all = [...earlier, ...later].toSorted(
+    (a, b) => a.from - b.from || Math.sign(a.to - a.from) - Math.sign(b.to - b.from),
+  )
   const parts: ChangedPart[] = []
   for (const change of all) {
     const last = parts.at(-1)
-    const meets = last !== undefined && (change.from < last.to || longerOf([...last.earlier, ...last.later], [change]) !== null)
+    const meets =
+      last !== undefined && (change.from < last.to || longerOf([...last.earlier, ...last.later], [change]) !== null)
     const into = meets ? parts.pop()! : { from: change.from, to: change.to, earlier: [], later: [] }
     const side = earlier.includes(change) ? 'earlier' : 'later'
     parts.push({ ...into, to: Math.max(into.to, change.to), [side]: [...into[side], change] })
@@ -85,8 +95,8 @@ function partsOf(earlier: readonly WordChange[], later: readonly WordChange[]): 
 }
 
 /**
- * Of two versions, the one that extends the other, as when a user keeps typing after a part was already sent. Null if they differ in
- * another way.
+ * Of two versions, the one that extends the other, as when a user keeps typing after a part was already sent. Null if
+ * they differ in another way.
  */
 function longerOf(some: readonly WordChange[], others: readonly WordChange[]): readonly WordChange[] | null {
   if (some.length === 0) return others
@@ -138,11 +148,12 @@ function pairs(a: readonly string[], b: readonly string[]): readonly (readonly [
   if (a.length * b.length > COMPARISONS_MAX) return []
   const width = b.length + 1
   const longest = new Uint16Array((a.length + 1) * width)
-  for (let i = a.length - 1; i >= 0; i -= 1)
+  for (let i = a.length - 1; i >= 0; i -= 1) {
     for (let j = b.length - 1; j >= 0; j -= 1) {
       const at = i * width + j
       longest[at] = a[i] === b[j] ? longest[at + width + 1]! + 1 : Math.max(longest[at + width]!, longest[at + 1]!)
     }
+  }
   const found: (readonly [number, number])[] = []
   let [i, j] = [0, 0]
   while (i < a.length && j < b.length) {

@@ -8,11 +8,12 @@ import { headingOf, movementOf, startsSection } from './sections.ts'
 import { inverseSort } from './sort.ts'
 
 /**
- * The command that undoes `command`, whose id is `id`. Null if it changes nothing in `before`, the list that the user saw when submitting
- * it (the agreed list with their own earlier commands applied). The undo of an undo is the redo. Only for accepted commands.
+ * The command that undoes `command`, whose id is `id`. Null if it changes nothing in `before`, the list that the user
+ * saw when submitting it (the agreed list with their own earlier commands applied). The undo of an undo is the redo.
+ * Only for accepted commands.
  *
- * Undone newest first, each step restores the setter ids of the step before, so that the next undo still applies. An undo that comes too
- * late is refused as `changed` (or `deleted`, `gone`) when it is applied.
+ * Undone newest first, each step restores the setter ids of the step before, so that the next undo still applies. An
+ * undo that comes too late is refused as `changed` (or `deleted`, `gone`) when it is applied.
  */
 export function inverse(before: List, command: Command, id: CommandId): Command | null {
   switch (command.type) {
@@ -59,10 +60,15 @@ function inverseOnItem(
     case 'check':
       return command.done === item.done ? null : { type: 'check', id: item.id, done: item.done, back }
     case 'move':
-      return movementOf(before.order, slot, command) === null ? null : { type: 'move', id: item.id, ...placeOf(before, slot), back }
+      return movementOf(before.order, slot, command) === null
+        ? null
+        : { type: 'move', id: item.id, ...placeOf(before, slot), back }
     case 'convert': {
       if (command.heading === (item.heading === true)) return null
-      const was = { ...(item.done && { wasDone: true as const }), ...(item.holder !== undefined && { wasTaken: true as const }) }
+      const was = {
+        ...(item.done && { wasDone: true as const }),
+        ...(item.holder !== undefined && { wasTaken: true as const }),
+      }
       return { type: 'convert', id: item.id, heading: !command.heading, ...was, back }
     }
     case 'take': {
@@ -80,7 +86,9 @@ function inverseOnItem(
   }
 }
 
-/** The base text for an edit's undo, so that it reverts only the user's own words if others have changed the text since. */
+/**
+ * The base text for an edit's undo, so that it reverts only the user's own words if others have changed the text since.
+ */
 function undoBase({ was, text }: Command & { type: 'edit' }): { readonly was?: string } {
   return was === undefined ? {} : { was: text }
 }

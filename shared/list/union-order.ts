@@ -1,6 +1,6 @@
 /**
- * The merged order that a union carries from level 6 on. Moves cannot express it: sorts and section moves relocate items without changing
- * their setters, and deleted items cannot be moved.
+ * The merged order that a union carries from level 6 on. Moves cannot express it: sorts and section moves relocate
+ * items without changing their setters, and deleted items cannot be moved.
  */
 import { SECTION_LEVEL } from '../limits.ts'
 import type { CommandId, ItemId } from './commands.ts'
@@ -36,7 +36,10 @@ export function encodeOrder(compared: List, ids: readonly ItemId[], sort: SortSe
   return { hash: orderHash(compared), sort, runs }
 }
 
-/** The ids in their merged order. Null if `list` no longer has the order that was compared, or if the runs do not cover it exactly once. */
+/**
+ * The ids in their merged order. Null if `list` no longer has the order that was compared, or if the runs do not cover
+ * it exactly once.
+ */
 export function decodeOrder(list: List, { hash, runs }: UnionOrder): readonly ItemId[] | null {
   const before = idsOf(list)
   const covered = runs.reduce((sum, run) => sum + (typeof run === 'string' ? 0 : run[1]), 0)

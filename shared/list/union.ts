@@ -1,4 +1,6 @@
-/** The union command, which atomically merges the changes of another state of the list. Large unions are sent in parts. */
+/**
+ * The union command, which atomically merges the changes of another state of the list. Large unions are sent in parts.
+ */
 import { LEVELS, UNION_LEVEL } from '../limits.ts'
 import { sessionOf } from './commands.ts'
 import type { Command, CommandId, CommandResult } from './commands.ts'
@@ -46,7 +48,9 @@ export function parseUnion(value: unknown, level: number): UnionPart | null {
   const optional = { ...(conflicts && { conflicts }), ...(order && { order }) }
   if (Object.keys(value).length !== 7 + Object.keys(optional).length) return null
   const { at, more, time, sessions, forgottenAt, commands } = value
-  if (typeof more !== 'boolean' || !isCount(at) || !isCount(time) || !(forgottenAt === null || isCount(forgottenAt))) return null
+  if (typeof more !== 'boolean' || !isCount(at) || !isCount(time) || !(forgottenAt === null || isCount(forgottenAt))) {
+    return null
+  }
   if (!Array.isArray(sessions) || !Array.isArray(commands)) return null
   const named = commands.map((one) => parseNamed(one, level))
   if (named.includes(null)) return null
@@ -98,19 +102,27 @@ export class UnfinishedUnions {
 }
 
 /**
- * Applies all commands or none. Returns false if a compared value has changed since, in which case the states must be compared again.
- * Deletions of items that are already gone are skipped. `orders` are the parts of the merged order, if the union has one.
+ * Applies all commands or none. Returns false if a compared value has changed since, in which case the states must be
+ * compared again. Deletions of items that are already gone are skipped. `orders` are the parts of the merged order, if
+ * the union has one.
  */
-export function applyUnion(list: List, level: number, commands: UnionPart['commands'], orders: readonly UnionOrder[] = []): boolean {
+export function applyUnion(
+  list: List,
+  level: number,
+  commands: UnionPart['commands'],
+  orders: readonly UnionOrder[] = [],
+): boolean {
   const order = orders[0] && { ...orders[0], runs: orders.flatMap(({ runs }) => runs) }
   const ids = order === undefined ? [] : decodeOrder(list, order)
   if (ids === null) return false
-  const fits = (result: CommandResult, { type }: Command): boolean => result.ok || (type === 'delete' && result.reason === 'gone')
+  const fits = (result: CommandResult, { type }: Command): boolean =>
+    result.ok || (type === 'delete' && result.reason === 'gone')
   // The order is set before the first deletion, which may evict one of the slots that it lists.
   const firstDeletion = commands.findIndex(([, { type }]) => type === 'delete')
   const split = firstDeletion < 0 ? commands.length : firstDeletion
   const applyTo = (target: List): boolean => {
-    const apply = ([id, command]: UnionPart['commands'][number]): boolean => fits(target.apply(level, command, { id }), command)
+    const apply = ([id, command]: UnionPart['commands'][number]): boolean =>
+      fits(target.apply(level, command, { id }), command)
     if (!commands.slice(0, split).every(apply)) return false
     return (order === undefined || target.rearrange(ids, ...order.sort)) && commands.slice(split).every(apply)
   }

@@ -1,9 +1,15 @@
-/** Infers from the list's contents whether a command was applied. After its session has expired, this is the only evidence. */
+/**
+ * Infers from the list's contents whether a command was applied. After its session has expired, this is the only
+ * evidence.
+ */
 import { COMMANDS } from './commands.ts'
 import type { Command, CommandId, CommandResult } from './commands.ts'
 import type { List } from './list.ts'
 
-/** The command's result if the list shows that it was applied. Otherwise `unknown`: it may have been applied and then overwritten. */
+/**
+ * The command's result if the list shows that it was applied. Otherwise `unknown`: it may have been applied and then
+ * overwritten.
+ */
 export function inferResult(list: List, command: Command, id: CommandId): CommandResult {
   if (command.type === 'skip') return { ok: false, reason: 'skipped' }
   if (command.type === 'rename' || command.type === 'sort' || command.type === 'clear') {

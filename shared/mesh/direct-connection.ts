@@ -1,6 +1,7 @@
 /**
- * The direct WebRTC connection to one peer: the active link, at most one concurrent attempt at a new one, and the retry timer. The tab with
- * the lower id makes the offer, which avoids glare. Every attempt has an epoch, and signals from other epochs are dropped.
+ * The direct WebRTC connection to one peer: the active link, at most one concurrent attempt at a new one, and the retry
+ * timer. The tab with the lower id makes the offer, which avoids glare. Every attempt has an epoch, and signals from
+ * other epochs are dropped.
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import { PeerLink, type LastFrame, type PeerLinkEvent } from './link.ts'
@@ -11,8 +12,8 @@ import { directTimeout } from './link-timeouts.ts'
 import type { ChannelSignal } from './types.ts'
 
 /**
- * ICE may report a connection although the peer does not answer, as after a cut or with a frozen page. After this long, a new attempt is
- * started alongside the silent link.
+ * ICE may report a connection although the peer does not answer, as after a cut or with a frozen page. After this long,
+ * a new attempt is started alongside the silent link.
  */
 const SILENT_LINK_TIMEOUT: Millis = 30_000
 
@@ -46,7 +47,10 @@ export class DirectConnection {
 
   /** True while a connection attempt is in progress, or the peer was recently asked to start one. */
   get isConnecting(): boolean {
-    return this.#attempt !== null || (!this.#isInitiator && this.#live === null && this.#owner.now() < this.#offerRequests.dueAt)
+    return (
+      this.#attempt !== null ||
+      (!this.#isInitiator && this.#live === null && this.#owner.now() < this.#offerRequests.dueAt)
+    )
   }
 
   get isIdle(): boolean {
@@ -57,12 +61,19 @@ export class DirectConnection {
     const { candidates, deadline = Infinity, link } = this.#attempt ?? {}
     const retryAt = this.#shouldConnect() ? Math.max(this.#retryAt, this.#silentUntil()) : Infinity
     const askAt = this.#shouldRequestOffer() ? this.#offerRequests.dueAt : Infinity
-    return Math.min(this.#live?.dueAt ?? Infinity, link?.dueAt ?? Infinity, deadline, candidates?.dueAt ?? Infinity, retryAt, askAt)
+    return Math.min(
+      this.#live?.dueAt ?? Infinity,
+      link?.dueAt ?? Infinity,
+      deadline,
+      candidates?.dueAt ?? Infinity,
+      retryAt,
+      askAt,
+    )
   }
 
   /**
-   * Since when the peer has been in the room without a direct link, and whether it had one before. Null if the link is up or the peer is
-   * absent.
+   * Since when the peer has been in the room without a direct link, and whether it had one before. Null if the link is
+   * up or the peer is absent.
    */
   get missing(): { readonly since: Millis; readonly isAgain: boolean } | null {
     if (!this.#isPresent || this.#live?.isUp === true) return null
@@ -87,7 +98,9 @@ export class DirectConnection {
     this.#attempt?.link.tick(now, isLate)
     this.#attempt?.candidates.tick(now)
     if (this.#attempt !== null && now >= this.#attempt.deadline) this.#fail('late')
-    if (this.#shouldConnect() && now >= Math.max(this.#retryAt, this.#silentUntil())) this.#open(this.#owner.nextEpoch(), true)
+    if (this.#shouldConnect() && now >= Math.max(this.#retryAt, this.#silentUntil())) {
+      this.#open(this.#owner.nextEpoch(), true)
+    }
     if (this.#shouldRequestOffer() && now >= this.#offerRequests.dueAt) this.#requestOffer(now)
   }
 
@@ -141,10 +154,18 @@ export class DirectConnection {
     )
   }
 
-  /** Whether to request an offer. In a large room, the initiator may not need this link and would never start it (N15). */
+  /**
+   * Whether to request an offer. In a large room, the initiator may not need this link and would never start it (N15).
+   */
   #shouldRequestOffer(): boolean {
     const { topology } = this.#owner
-    return !this.#isInitiator && this.#isMissing() && topology.isSparse(this.tab) && topology.wants(this.tab) && this.#owner.canStart()
+    return (
+      !this.#isInitiator &&
+      this.#isMissing() &&
+      topology.isSparse(this.tab) &&
+      topology.wants(this.tab) &&
+      this.#owner.canStart()
+    )
   }
 
   #isMissing(): boolean {
@@ -156,8 +177,8 @@ export class DirectConnection {
   }
 
   /**
-   * The earliest time to replace a silent link. A new handshake helps only once ICE has lost the peer, not after a cut or with a frozen
-   * page.
+   * The earliest time to replace a silent link. A new handshake helps only once ICE has lost the peer, not after a cut
+   * or with a frozen page.
    */
   #silentUntil(): Millis {
     if (this.#live === null || !this.#live.channel.isConnected()) return -Infinity
@@ -229,7 +250,9 @@ export class DirectConnection {
 
   #signal(attempt: Attempt, signal: ChannelSignal): void {
     if (this.#attempt !== attempt) return
-    if (signal.type !== 'candidate') return this.#sendSignal({ type: signal.type, epoch: attempt.epoch, sdp: signal.sdp })
+    if (signal.type !== 'candidate') {
+      return this.#sendSignal({ type: signal.type, epoch: attempt.epoch, sdp: signal.sdp })
+    }
     attempt.candidates.add(signal.candidate, this.#owner.now())
     this.#owner.reschedule()
   }
@@ -248,7 +271,9 @@ export class DirectConnection {
       return
     }
     if (event.type === 'closed') return this.#handleClosed()
-    if (event.type === 'bye' && link.isUp && event.message.byteLength > 0) this.#emit({ type: 'message', message: event.message })
+    if (event.type === 'bye' && link.isUp && event.message.byteLength > 0) {
+      this.#emit({ type: 'message', message: event.message })
+    }
     if (event.type === 'bye') return this.#terminate({ type: 'gone' })
     if (event.type === 'refused') return this.#terminate(event)
     if (event.type === 'up') this.#abandon()
@@ -307,8 +332,8 @@ export class DirectConnection {
   }
 }
 
-// Only the tab with the lower id makes offers. The other tab can request one with `want`: when its network is back, or in a large room,
-// where the initiator may not need the link (N15).
+// Only the tab with the lower id makes offers. The other tab can request one with `want`: when its network is back, or
+// in a large room, where the initiator may not need the link (N15).
 
 const REQUEST_INTERVAL: Millis = 1_000
 /** A `want` is repeated if no offer has arrived within this time. */

@@ -1,6 +1,7 @@
 /**
- * End-to-end encryption for data that two tabs exchange through a third party: XChaCha20-Poly1305 with a key derived from the share link's
- * secret. Uses a library because `crypto.subtle` is unavailable on plain http; only this file imports it.
+ * End-to-end encryption for data that two tabs exchange through a third party: XChaCha20-Poly1305 with a key derived
+ * from the share link's secret. Uses a library because `crypto.subtle` is unavailable on plain http; only this file
+ * imports it.
  */
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js'
 import { concatBytes, randomBytes } from '@noble/ciphers/utils.js'
@@ -14,13 +15,17 @@ const NONCE_BYTES = 24
 const NUMBER_BYTES = 4
 /** The overhead per message: version, nonce, sequence number and authentication tag. */
 export const ENCRYPTION_OVERHEAD = 1 + NONCE_BYTES + NUMBER_BYTES + 16
-/** The number of senders whose last sequence number is remembered. Only tabs with the key count, and a closed page sends nothing new. */
+/**
+ * The number of senders whose last sequence number is remembered. Only tabs with the key count, and a closed page sends
+ * nothing new.
+ */
 const SENDERS_MAX = 1_000
 
 /**
- * Encrypts and decrypts for one page, with replay protection. Both tab ids are authenticated, and each sender's sequence numbers increase.
- * So only the addressee can decrypt a message, only once, and not after a newer one. Each page load has a new tab id, so no other page can
- * decrypt it. Messages on different paths may overtake each other, so each path needs its own instance and key.
+ * Encrypts and decrypts for one page, with replay protection. Both tab ids are authenticated, and each sender's
+ * sequence numbers increase. So only the addressee can decrypt a message, only once, and not after a newer one. Each
+ * page load has a new tab id, so no other page can decrypt it. Messages on different paths may overtake each other, so
+ * each path needs its own instance and key.
  */
 export class PeerCipher {
   readonly #key: Uint8Array
@@ -75,10 +80,14 @@ export class PeerCipher {
 }
 
 /**
- * Wraps a signaling client to encrypt signals end to end. A tab whose id does not prove knowledge of the secret has an older build or is
- * forged, and gets plaintext signals.
+ * Wraps a signaling client to encrypt signals end to end. A tab whose id does not prove knowledge of the secret has an
+ * older build or is forged, and gets plaintext signals.
  */
-export function withEncryptedSignals(peerCipher: PeerCipher, isProven: (tab: TabId) => boolean, connect: OpenSignaling): OpenSignaling {
+export function withEncryptedSignals(
+  peerCipher: PeerCipher,
+  isProven: (tab: TabId) => boolean,
+  connect: OpenSignaling,
+): OpenSignaling {
   return (events) => {
     const client = connect({
       ...events,

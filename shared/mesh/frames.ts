@@ -1,9 +1,10 @@
 /**
- * The codec for data channel frames, at most 16 KiB each. `whole` and `part` frames transport the messages that `shared/wire/envelope.ts`
- * reads. Pure: any input decodes to a frame or a typed refusal.
+ * The codec for data channel frames, at most 16 KiB each. `whole` and `part` frames transport the messages that
+ * `shared/wire/envelope.ts` reads. Pure: any input decodes to a frame or a typed refusal.
  *
- * Format: a type byte, then for ask, answer, tell: a HELLO · ping: nothing · whole: a message · part: u32 message number, u16 index, u16
- * count, a fragment · refuse: a reason in UTF-8 · bye: a last message, perhaps empty · carry: see `RelayFrame` below.
+ * Format: a type byte, then for ask, answer, tell: a HELLO · ping: nothing · whole: a message · part: u32 message
+ * number, u16 index, u16 count, a fragment · refuse: a reason in UTF-8 · bye: a last message, perhaps empty · carry:
+ * see `RelayFrame` below.
  */
 import type { Result, TabId } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
@@ -44,7 +45,9 @@ export type FrameRefusal =
   | 'bad-carry'
 
 const CODES = { ask: 1, answer: 2, tell: 3, ping: 4, whole: 5, part: 6, refuse: 7, bye: 8, carry: 9 } as const
-const TYPES = new Map<number, ChannelFrame['type']>(Object.entries(CODES).map(([type, code]) => [code, type as ChannelFrame['type']]))
+const TYPES = new Map<number, ChannelFrame['type']>(
+  Object.entries(CODES).map(([type, code]) => [code, type as ChannelFrame['type']]),
+)
 
 const PART_HEADER = 9
 /** The maximum number of fragments per message. Some channels accept only half-size frames. */
@@ -111,7 +114,9 @@ export function decodeFrame(bytes: unknown): Result<ChannelFrame, FrameRefusal> 
     case 'part':
       return decodePart(bytes)
     case 'refuse':
-      return body.byteLength > REASON_BYTES ? refused('bad-reason') : { ok: true, value: { type, reason: decodeUtf8(body) } }
+      return body.byteLength > REASON_BYTES
+        ? refused('bad-reason')
+        : { ok: true, value: { type, reason: decodeUtf8(body) } }
     case 'bye':
       return body.byteLength > LIMITS.farewellBytes ? refused('bad-bye') : { ok: true, value: { type, message: body } }
     case 'carry': {
@@ -134,7 +139,8 @@ const refused = (error: FrameRefusal): Result<ChannelFrame, FrameRefusal> => ({ 
 /** True if a message fits in one frame. It then never waits behind larger ones. */
 export const fitsFrame = (message: Uint8Array, frameBytes: number): boolean => message.byteLength < frameBytes
 
-export const partCount = (message: Uint8Array, frameBytes: number): number => Math.ceil(message.byteLength / (frameBytes - PART_HEADER))
+export const partCount = (message: Uint8Array, frameBytes: number): number =>
+  Math.ceil(message.byteLength / (frameBytes - PART_HEADER))
 
 export function partOf(message: Uint8Array, number: number, index: number, frameBytes: number): FramePart {
   const fragmentBytes = frameBytes - PART_HEADER
@@ -142,7 +148,10 @@ export function partOf(message: Uint8Array, number: number, index: number, frame
   return { type: 'part', number, index, count: partCount(message, frameBytes), piece }
 }
 
-/** A message being reassembled. A link sends one fragmented message at a time and in order, so any other fragment is a gap. */
+/**
+ * A message being reassembled. A link sends one fragmented message at a time and in order, so any other fragment is a
+ * gap.
+ */
 export interface Assembly {
   readonly number: number
   readonly count: number
@@ -157,8 +166,8 @@ export type Assembled =
   | { readonly type: 'gap' }
 
 /**
- * Adds a fragment to a message. Memory is bounded by `messageBytes`, because only fragments that have arrived are stored and their bytes
- * are counted.
+ * Adds a fragment to a message. Memory is bounded by `messageBytes`, because only fragments that have arrived are
+ * stored and their bytes are counted.
  */
 export function assemble(before: Assembly | null, part: FramePart): Assembled {
   const assembly = part.index === 0 ? { number: part.number, count: part.count, pieces: [], bytes: 0 } : before
@@ -181,12 +190,13 @@ function concat(pieces: readonly Uint8Array[], length: number): Uint8Array {
   return whole
 }
 
-// Relay frames, with which a third tab forwards fragments between two tabs that have no direct link. Format: a byte for the step, a byte
-// for the length of the other tab's id, the id in ASCII, then the fragment.
+// Relay frames, with which a third tab forwards fragments between two tabs that have no direct link. Format: a byte for
+// the step, a byte for the length of the other tab's id, the id in ASCII, then the fragment.
 
 /**
- * `ask` queries whether the relay peer reaches `tab`, and `can` or `cannot` answers; `cannot` also reports an undeliverable fragment. `to`
- * is a fragment for `tab`, and `from` is one from `tab`. Only `to` is forwarded, as `from`, so a fragment never takes more than two hops.
+ * `ask` queries whether the relay peer reaches `tab`, and `can` or `cannot` answers; `cannot` also reports an
+ * undeliverable fragment. `to` is a fragment for `tab`, and `from` is one from `tab`. Only `to` is forwarded, as
+ * `from`, so a fragment never takes more than two hops.
  */
 const STEPS = ['ask', 'can', 'cannot', 'to', 'from'] as const
 
@@ -216,5 +226,7 @@ function decodeRelayFrame(bytes: Uint8Array): RelayFrame | null {
   const step = STEPS[code]
   const end = HEADER + length
   const tab = decodeUtf8(bytes.subarray(HEADER, end))
-  return step === undefined || bytes.byteLength < end || !TAB.test(tab) ? null : { type: 'carry', step, tab, piece: bytes.subarray(end) }
+  return step === undefined || bytes.byteLength < end || !TAB.test(tab)
+    ? null
+    : { type: 'carry', step, tab, piece: bytes.subarray(end) }
 }

@@ -1,8 +1,9 @@
 /**
- * A pure state machine that decides when an open channel counts as a live link (N2, N3). A link is up once HELLOs were exchanged in both
- * directions. It goes down after a second of silence (or longer: `link-timeouts.ts`), or if the peer sends only `ask`, which means that it
- * is not receiving our frames. The handshake then restarts on the same channel, so a healed cut needs no WebRTC renegotiation. An `ask` is
- * sent before any answer, so that the first side to come up sends nothing that the other would drop.
+ * A pure state machine that decides when an open channel counts as a live link (N2, N3). A link is up once HELLOs were
+ * exchanged in both directions. It goes down after a second of silence (or longer: `link-timeouts.ts`), or if the peer
+ * sends only `ask`, which means that it is not receiving our frames. The handshake then restarts on the same channel,
+ * so a healed cut needs no WebRTC renegotiation. An `ask` is sent before any answer, so that the first side to come up
+ * sends nothing that the other would drop.
  */
 import type { Millis } from '../host/ports.ts'
 import { TIMES } from '../limits.ts'
@@ -19,7 +20,9 @@ export interface Liveness {
   readonly granted: boolean
   /** Since when the peer has sent only `ask`, which means that it is not receiving our frames. */
   readonly asked: Millis | null
-  /** Until this time our answer may still be in flight, so further `ask` frames from the peer do not indicate a problem. */
+  /**
+   * Until this time our answer may still be in flight, so further `ask` frames from the peer do not indicate a problem.
+   */
   readonly answeredAt: Millis
   readonly hello: Uint8Array | null
 }
@@ -38,12 +41,31 @@ const PINGS = TIMES.linkLost / TIMES.ping
 
 /** The state of a channel that has just opened. */
 export function startHandshake(now: Millis): Liveness {
-  return { name: 'greeting', since: now, heard: now, due: now, granted: false, asked: null, answeredAt: now, hello: null }
+  return {
+    name: 'greeting',
+    since: now,
+    heard: now,
+    due: now,
+    granted: false,
+    asked: null,
+    answeredAt: now,
+    hello: null,
+  }
 }
 
-export function handleFrame(before: Liveness, frame: ChannelFrame, now: Millis, silence: Millis = TIMES.linkLost): LinkStep {
+export function handleFrame(
+  before: Liveness,
+  frame: ChannelFrame,
+  now: Millis,
+  silence: Millis = TIMES.linkLost,
+): LinkStep {
   const hello = 'hello' in frame ? frame.hello : before.hello
-  const asked = frame.type === 'ask' ? (before.asked ?? Math.max(now, before.answeredAt)) : frame.type === 'answer' ? before.asked : null
+  const asked =
+    frame.type === 'ask'
+      ? (before.asked ?? Math.max(now, before.answeredAt))
+      : frame.type === 'answer'
+        ? before.asked
+        : null
   const link: Liveness = { ...before, heard: now, granted: false, asked, hello }
   const isNew = hello !== null && (before.hello === null || !isSame(hello, before.hello))
   const due = now + silence / PINGS
@@ -69,20 +91,33 @@ export function resumeFromIdle(link: Liveness, now: Millis): Liveness {
 }
 
 /** Applies a reduced silence timeout. The peer could not know of the change, so the shorter timeout counts from now. */
-export function shortenTimeout(link: Liveness, now: Millis, { from, to }: { readonly from: Millis; readonly to: Millis }): Liveness {
+export function shortenTimeout(
+  link: Liveness,
+  now: Millis,
+  { from, to }: { readonly from: Millis; readonly to: Millis },
+): Liveness {
   if (to >= from) return link
   return { ...link, heard: Math.min(now, link.heard + from - to), due: Math.min(link.due, now + to / PINGS) }
 }
 
 /**
- * Advances the timers. If our own timer fired late (`isLate`), frames may be queued behind it, so an expired timeout is extended. That
- * happens only once, because a page whose timers are always late must still detect lost links.
+ * Advances the timers. If our own timer fired late (`isLate`), frames may be queued behind it, so an expired timeout is
+ * extended. That happens only once, because a page whose timers are always late must still detect lost links.
  */
-export function tickLiveness(before: Liveness, now: Millis, isLate: boolean, silence: Millis = TIMES.linkLost): LinkStep {
+export function tickLiveness(
+  before: Liveness,
+  now: Millis,
+  isLate: boolean,
+  silence: Millis = TIMES.linkLost,
+): LinkStep {
   const due = now + silence / PINGS
-  if (before.name === 'greeting') return now < before.due ? stay(before) : { link: { ...before, due }, send: ['ask'], event: null }
+  if (before.name === 'greeting') {
+    return now < before.due ? stay(before) : { link: { ...before, due }, send: ['ask'], event: null }
+  }
   if (now >= lostAt(before, silence)) {
-    if (isLate && !before.granted) return { link: { ...before, heard: now, asked: null, granted: true, due }, send: ['ping'], event: null }
+    if (isLate && !before.granted) {
+      return { link: { ...before, heard: now, asked: null, granted: true, due }, send: ['ping'], event: null }
+    }
     return { link: { ...before, name: 'greeting', since: now, granted: false, due }, send: ['ask'], event: 'down' }
   }
   return now < before.due ? stay(before) : { link: { ...before, due }, send: ['ping'], event: null }

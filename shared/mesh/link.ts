@@ -1,7 +1,8 @@
 /**
- * A peer link over one channel: handshake, pings, messages and injected cuts. Small messages (one frame) are sent at once. Large ones are
- * queued and sent in fragments, so that a small message never waits behind more bulk data than `capacity` allows. Order is preserved among
- * small messages and among large ones, but small ones may overtake large ones.
+ * A peer link over one channel: handshake, pings, messages and injected cuts. Small messages (one frame) are sent at
+ * once. Large ones are queued and sent in fragments, so that a small message never waits behind more bulk data than
+ * `capacity` allows. Order is preserved among small messages and among large ones, but small ones may overtake large
+ * ones.
  */
 import type { Millis } from '../host/ports.ts'
 import { LIMITS, TIMES } from '../limits.ts'
@@ -62,7 +63,9 @@ export interface PeerLinkOwner {
 
 export type LastFrame = Extract<ChannelFrame, { readonly type: 'bye' | 'refuse' }>
 
-/** A tab that is not admitted within this time is asked to reload. Older builds give up an attempt after ten seconds. */
+/**
+ * A tab that is not admitted within this time is asked to reload. Older builds give up an attempt after ten seconds.
+ */
 const ADMISSION_TIMEOUT: Millis = 5_000
 const NO_MESSAGE = new Uint8Array(0)
 /** The limit of the bulk queue: two maximum-size messages. Further messages are dropped. */
@@ -122,7 +125,8 @@ export class PeerLink {
   }
 
   get dueAt(): Millis {
-    const helloAt = this.isUp && this.#isHelloPending && this.#helloPause > 0 ? this.#helloSentAt + this.#helloPause : Infinity
+    const helloAt =
+      this.isUp && this.#isHelloPending && this.#helloPause > 0 ? this.#helloSentAt + this.#helloPause : Infinity
     return this.#liveness === null ? Infinity : Math.min(dueAt(this.#liveness, this.#silence), helloAt)
   }
 
@@ -147,16 +151,23 @@ export class PeerLink {
     if (!this.#isAdmitted) return this.#checkAdmission(now)
     const change = { from: this.#lastTimeout, to: this.#owner.silence() }
     this.#lastTimeout = change.to
-    if (this.#liveness !== null) this.#step(tickLiveness(shortenTimeout(this.#liveness, now, change), now, isLate, this.#silence))
+    if (this.#liveness !== null) {
+      this.#step(tickLiveness(shortenTimeout(this.#liveness, now, change), now, isLate, this.#silence))
+    }
     if (this.#isHelloPending) this.announce()
   }
 
   /** If the link is down, sends `ask` now instead of at the next ping. */
   retryNow(): void {
-    if (this.#liveness !== null && !this.isUp && this.#isAdmitted) this.#sendFrame({ type: 'ask', hello: this.#owner.hello() })
+    if (this.#liveness !== null && !this.isUp && this.#isAdmitted) {
+      this.#sendFrame({ type: 'ask', hello: this.#owner.hello() })
+    }
   }
 
-  /** Sends our HELLO, or retries later if the channel is cut or full. Otherwise the peer would never learn that nodes have moved. */
+  /**
+   * Sends our HELLO, or retries later if the channel is cut or full. Otherwise the peer would never learn that nodes
+   * have moved.
+   */
   announce(canWait = false): void {
     if (!this.isUp || (canWait && this.#helloPause > 0)) return
     const now = this.#owner.now()
@@ -166,8 +177,8 @@ export class PeerLink {
   }
 
   /**
-   * Resends a recent HELLO, because frames may have been lost. A loss is detected within the longest silence timeout, so an older HELLO has
-   * arrived.
+   * Resends a recent HELLO, because frames may have been lost. A loss is detected within the longest silence timeout,
+   * so an older HELLO has arrived.
    */
   announceAgain(): void {
     if (this.#owner.now() - this.#helloSentAt <= IDLE_TIMEOUT) this.announce()
@@ -176,15 +187,21 @@ export class PeerLink {
   /** `mayBeLost`: see `Transport.send`. */
   send(message: Uint8Array, mayBeLost = false): void {
     if (!this.isUp) return this.#owner.count('dropped:down')
-    if (fitsFrame(message, this.channel.capacity.frame)) return void this.#sendFrame({ type: 'whole', message }, mayBeLost)
+    if (fitsFrame(message, this.channel.capacity.frame)) {
+      return void this.#sendFrame({ type: 'whole', message }, mayBeLost)
+    }
     const isTooMuch = message.byteLength > LIMITS.messageBytes || this.#bulkBytes + message.byteLength > QUEUE_BYTES
-    if (isTooMuch) return this.#owner.count(message.byteLength > LIMITS.messageBytes ? 'dropped:too-long' : 'dropped:full')
+    if (isTooMuch) {
+      return this.#owner.count(message.byteLength > LIMITS.messageBytes ? 'dropped:too-long' : 'dropped:full')
+    }
     this.#bulk.push(message)
     this.#bulkBytes += message.byteLength
     return this.#pump()
   }
 
-  /** Sends a small message during the handshake. The `answer` ahead of it brings the peer's end up a round trip early. */
+  /**
+   * Sends a small message during the handshake. The `answer` ahead of it brings the peer's end up a round trip early.
+   */
   sendEarly(message: Uint8Array): void {
     this.#sendFrame({ type: 'answer', hello: this.#owner.hello() })
     this.#sendFrame({ type: 'whole', message })
@@ -225,7 +242,9 @@ export class PeerLink {
     return this.#checkAdmission(this.#owner.now())
   }
 
-  /** Admits or rejects an unproven peer. Our own list may still be arriving, so the check is repeated until a timeout. */
+  /**
+   * Admits or rejects an unproven peer. Our own list may still be arriving, so the check is repeated until a timeout.
+   */
   #checkAdmission(now: Millis): void {
     if (this.#liveness === null || this.#isDead) return
     if (this.#unprovenHello !== null && this.#owner.admits(this.#unprovenHello.hello)) {
@@ -309,7 +328,9 @@ export class PeerLink {
       const message = this.#bulk[0]!
       this.#sendFrame(partOf(message, this.#part.number, this.#part.index, frame))
       const isLast = this.#part.index + 1 === partCount(message, frame)
-      this.#part = isLast ? { number: (this.#part.number + 1) >>> 0, index: 0 } : { ...this.#part, index: this.#part.index + 1 }
+      this.#part = isLast
+        ? { number: (this.#part.number + 1) >>> 0, index: 0 }
+        : { ...this.#part, index: this.#part.index + 1 }
       if (!isLast) continue
       this.#bulk.shift()
       this.#bulkBytes -= message.byteLength

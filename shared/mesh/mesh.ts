@@ -1,6 +1,7 @@
 /**
- * The Transport over peer links. Holds a `MeshPeer` for every tab that the signaling server announces or that sends a signal. Direct links
- * survive the loss of the signaling server, which they need only to connect. `counts` records everything that was dropped or refused.
+ * The Transport over peer links. Holds a `MeshPeer` for every tab that the signaling server announces or that sends a
+ * signal. Direct links survive the loss of the signaling server, which they need only to connect. `counts` records
+ * everything that was dropped or refused.
  */
 import type { Millis, TabId, Transport, TransportListener, Clock } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
@@ -70,7 +71,8 @@ export class Mesh implements Transport, MarkerPort {
       emit: (tab, event) => this.#handlePeerEvent(tab, event),
       reschedule: () => this.#alarm.reschedule(),
     }
-    const dueAt = (): Millis => Math.min(this.#relays.dueAt, this.#topology.dueAt, ...[...this.#peers.values()].map((peer) => peer.dueAt))
+    const dueAt = (): Millis =>
+      Math.min(this.#relays.dueAt, this.#topology.dueAt, ...[...this.#peers.values()].map((peer) => peer.dueAt))
     this.#alarm = new Alarm(options.clock, dueAt, (now, isLate) => this.#tick(now, isLate))
     this.#relays = new RelayRouter({
       ...this.#owner,
@@ -87,8 +89,8 @@ export class Mesh implements Transport, MarkerPort {
   }
 
   /**
-   * Event counters: frames dropped (`dropped:…`) or refused (`refused:…`), connection attempts made or failed (`attempt:…`), and refusals
-   * by the signaling server (`signaling:…`).
+   * Event counters: frames dropped (`dropped:…`) or refused (`refused:…`), connection attempts made or failed
+   * (`attempt:…`), and refusals by the signaling server (`signaling:…`).
    */
   get counts(): Readonly<Record<string, number>> {
     return Object.fromEntries(this.#counts)
@@ -133,10 +135,15 @@ export class Mesh implements Transport, MarkerPort {
   }
 
   get isConnecting(): boolean {
-    return this.#isSignalingUp ? this.awaitsTabs : ![...this.#counts.keys()].some((what) => what.startsWith('signaling:'))
+    return this.#isSignalingUp
+      ? this.awaitsTabs
+      : ![...this.#counts.keys()].some((what) => what.startsWith('signaling:'))
   }
 
-  /** Sets this tab's HELLO and sends it to all peers. The mesh starts connecting only once it has a HELLO and a listener. */
+  /**
+   * Sets this tab's HELLO and sends it to all peers. The mesh starts connecting only once it has a HELLO and a
+   * listener.
+   */
   setHello(hello: Uint8Array, canWait = false): void {
     this.#hello = hello.slice()
     for (const { link } of this.#peers.values()) link?.announce(canWait)
@@ -279,7 +286,9 @@ export class Mesh implements Transport, MarkerPort {
     this.#alarm.reschedule()
   }
 
-  /** Handles a tab that left the signaling room. An existing link stays up, unless it depends on the signaling server. */
+  /**
+   * Handles a tab that left the signaling room. An existing link stays up, unless it depends on the signaling server.
+   */
   #handleLeft(tab: TabId): void {
     const peer = this.#peers.get(tab)
     if (peer?.state === 'up') this.#listener?.left(tab)
@@ -295,11 +304,16 @@ export class Mesh implements Transport, MarkerPort {
     return this.#prune(from)
   }
 
-  /** Gets or creates a peer. Null for this tab itself, for tabs that are closed for good, and if there are too many peers. */
+  /**
+   * Gets or creates a peer. Null for this tab itself, for tabs that are closed for good, and if there are too many
+   * peers.
+   */
   #peerOf(tab: TabId): MeshPeer | null {
     const known = this.#peers.get(tab)
     if (known !== undefined) return known
-    if (tab === this.#options.tab || this.#closed.has(tab) || this.#isClosed || this.#peers.size >= PEERS_MAX) return null
+    if (tab === this.#options.tab || this.#closed.has(tab) || this.#isClosed || this.#peers.size >= PEERS_MAX) {
+      return null
+    }
     const peer = new MeshPeer(tab, this.#owner)
     this.#peers.set(tab, peer)
     return peer

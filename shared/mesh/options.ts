@@ -14,7 +14,9 @@ export interface MeshOptions {
   readonly openSignaling: OpenSignaling
   /** Opens the channel to other tabs of this browser. Null if there is no such channel. */
   readonly openLocalChannel: ((events: LocalChannelEvents) => LocalChannel) | null
-  /** True if this mesh runs inside the signaling server, which delivers its signals at once and without a rate limit. */
+  /**
+   * True if this mesh runs inside the signaling server, which delivers its signals at once and without a rate limit.
+   */
   readonly isInServer?: boolean
   /** Encrypts the fragments that other peers relay. */
   readonly cipher: PeerCipher
@@ -29,8 +31,8 @@ export interface MeshOptions {
 export type MeshPeerState = 'waiting' | 'connecting' | 'up' | 'silent'
 
 /**
- * Connectivity to the tabs in the room. `linked`: all links are up. `trying`: some are still connecting. `apart`: some fail to connect.
- * `full`: the signaling server refused this tab because the room is full.
+ * Connectivity to the tabs in the room. `linked`: all links are up. `trying`: some are still connecting. `apart`: some
+ * fail to connect. `full`: the signaling server refused this tab because the room is full.
  */
 export type Reach = 'linked' | 'trying' | 'apart' | 'full'
 

@@ -1,6 +1,6 @@
 /**
- * Finds relay peers for tabs without a direct link, and relays frames for others. A tab relays only between two tabs that it has direct
- * links to, so frames never leave the room or loop.
+ * Finds relay peers for tabs without a direct link, and relays frames for others. A tab relays only between two tabs
+ * that it has direct links to, so frames never leave the room or loop.
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import type { RelayFrame } from './frames.ts'
@@ -30,7 +30,9 @@ const SPARE_PER_SECOND = 256 * 1024
 const ALLOWANCE_MAX = 1024 * 1024
 /** Low-priority fragments are relayed only while this much of the budget is left. */
 const RESERVE = (3 / 4) * ALLOWANCE_MAX
-/** This byte precedes a low-priority fragment. No ciphertext begins with it, and older relay peers forward it unread. */
+/**
+ * This byte precedes a low-priority fragment. No ciphertext begins with it, and older relay peers forward it unread.
+ */
 const LOW_PRIORITY = 0
 const NOTHING = new Uint8Array(0)
 
@@ -67,7 +69,12 @@ export class PeerRelay {
   sendLowPriority(tab: TabId, fragment: Uint8Array): boolean {
     const relayPeer = this.relayPeerFor(tab)
     if (relayPeer === null || !this.#hasSpareCapacity(relayPeer)) return false
-    return this.#sendFrame(relayPeer, 'to', tab, Uint8Array.of(LOW_PRIORITY, ...this.#owner.cipher.encrypt(tab, fragment)))
+    return this.#sendFrame(
+      relayPeer,
+      'to',
+      tab,
+      Uint8Array.of(LOW_PRIORITY, ...this.#owner.cipher.encrypt(tab, fragment)),
+    )
   }
 
   forget(tab: TabId): void {
@@ -126,7 +133,9 @@ export class PeerRelay {
     const now = this.#owner.now()
     this.#allowance = Math.min(ALLOWANCE_MAX, this.#allowance + ((now - this.#allowedAt) / 1_000) * SPARE_PER_SECOND)
     this.#allowedAt = now
-    if (fragment[0] === LOW_PRIORITY && (this.#allowance < RESERVE || !this.#hasSpareCapacity(to))) return this.#owner.count('dropped:busy')
+    if (fragment[0] === LOW_PRIORITY && (this.#allowance < RESERVE || !this.#hasSpareCapacity(to))) {
+      return this.#owner.count('dropped:busy')
+    }
     if (this.#allowance < fragment.byteLength) return this.#owner.count('dropped:carried')
     this.#allowance -= fragment.byteLength
     this.#owner.count(this.#sendFrame(to, 'from', from, fragment) ? 'carried' : 'dropped:carried')

@@ -1,6 +1,6 @@
 /**
- * The connection to one peer: the direct link, and a relayed connection while there is none. Messages use the direct link if it is up. A
- * switch between the two is reported as a `down` followed by an `up`.
+ * The connection to one peer: the direct link, and a relayed connection while there is none. Messages use the direct
+ * link if it is up. A switch between the two is reported as a `down` followed by an `up`.
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import { RelayedConnection } from './relayed-connection.ts'
@@ -10,18 +10,32 @@ import type { MeshPeerEvent, MeshPeerOwner, MeshPeerState, Reach } from './optio
 import { relayedTimeout } from './link-timeouts.ts'
 import type { PeerPath } from './types.ts'
 
-/** A peer counts as unreachable after this long. A live page connects sooner, even with a one-way latency of a second. */
+/**
+ * A peer counts as unreachable after this long. A live page connects sooner, even with a one-way latency of a second.
+ */
 const UNREACHABLE_AFTER: Millis = 8_000
-/** The same timeout after a lost link. The peer may have crashed, which the signaling server takes ten seconds to notice. */
+/**
+ * The same timeout after a lost link. The peer may have crashed, which the signaling server takes ten seconds to
+ * notice.
+ */
 const UNREACHABLE_AGAIN_AFTER: Millis = 15_000
 /** How long the first direct link may take before a relay is sought. After a lost link, one is sought at once. */
 const RELAY_AFTER: Millis = 3_000
-/** The same delay in a large room, where direct links are made a few at a time and peers' names matter less than the list. */
+/**
+ * The same delay in a large room, where direct links are made a few at a time and peers' names matter less than the
+ * list.
+ */
 const RELAY_AFTER_LARGE = { wanted: 15_000, unwanted: 5_000 } as const
 const SPREAD = 3
-/** The same delay without signaling, when no direct link can form. It is not zero, because the signaling client may still be connecting. */
+/**
+ * The same delay without signaling, when no direct link can form. It is not zero, because the signaling client may
+ * still be connecting.
+ */
 const OFFLINE_RELAY_AFTER: Millis = 1_000
-/** Extra delay per peer beyond `FEW`, because each tab connects to the signaling server more slowly in a browser with many tabs. */
+/**
+ * Extra delay per peer beyond `FEW`, because each tab connects to the signaling server more slowly in a browser with
+ * many tabs.
+ */
 const OFFLINE_DELAY_PER_PEER: Millis = 500
 const FEW = 4
 
@@ -108,7 +122,8 @@ export class MeshPeer {
   }
 
   get path(): PeerPath {
-    const isRelayed = this.direct === null && !this.#involvesKeeper && !this.#isEarly && this.#owner.topology.wants(this.tab)
+    const isRelayed =
+      this.direct === null && !this.#involvesKeeper && !this.#isEarly && this.#owner.topology.wants(this.tab)
     return (isRelayed ? this.#owner.relays().pathTo(this.tab) : null) ?? 'straight'
   }
 
@@ -117,13 +132,15 @@ export class MeshPeer {
   }
 
   /**
-   * `trying` while the peer is in the room without a needed link, and `apart` once that has lasted longer than connecting or closing takes.
+   * `trying` while the peer is in the room without a needed link, and `apart` once that has lasted longer than
+   * connecting or closing takes.
    */
   reach(now: Millis): Reach {
     const isMissed = this.link === null && !this.#owner.isCut(this.tab) && this.#owner.topology.wants(this.tab)
     const missing = isMissed ? this.#direct.missing : null
     if (missing === null) return 'linked'
-    const timeout = (missing.isAgain ? UNREACHABLE_AGAIN_AFTER : UNREACHABLE_AFTER) + this.#owner.topology.extraTimeoutFor(this.tab)
+    const timeout =
+      (missing.isAgain ? UNREACHABLE_AGAIN_AFTER : UNREACHABLE_AFTER) + this.#owner.topology.extraTimeoutFor(this.tab)
     return now - missing.since >= timeout ? 'apart' : 'trying'
   }
 
@@ -162,7 +179,9 @@ export class MeshPeer {
     this.#relayed.retryNow()
   }
 
-  /** Handles a WebRTC signal. Ignored if a keeper is involved, because older builds offer direct links to keepers too. */
+  /**
+   * Handles a WebRTC signal. Ignored if a keeper is involved, because older builds offer direct links to keepers too.
+   */
   receive(bytes: Uint8Array): void {
     if (!this.#involvesKeeper) this.#direct.receive(bytes)
   }
@@ -201,27 +220,40 @@ export class MeshPeer {
     this.#direct.destroy()
   }
 
-  /** The time from which a relayed connection is needed. Infinity while the direct link is up or the peer is not in the room. */
+  /**
+   * The time from which a relayed connection is needed. Infinity while the direct link is up or the peer is not in the
+   * room.
+   */
   get #relayFrom(): Millis {
     if (this.#relayed.link !== null) return this.direct === null ? -Infinity : Infinity
     const { missing } = this.#direct
-    if (missing === null || this.#isClosed || this.#owner.isCut(this.tab) || !this.#owner.isProven(this.tab)) return Infinity
+    if (missing === null || this.#isClosed || this.#owner.isCut(this.tab) || !this.#owner.isProven(this.tab)) {
+      return Infinity
+    }
     return missing.since + (missing.isAgain || this.#involvesKeeper ? 0 : this.#relayDelay)
   }
 
-  /** True while the first direct link is not overdue. A relayed connection then comes from `sendEarly`, and indicates no problem. */
+  /**
+   * True while the first direct link is not overdue. A relayed connection then comes from `sendEarly`, and indicates no
+   * problem.
+   */
   get #isEarly(): boolean {
     const { missing } = this.#direct
     return missing?.isAgain === false && this.#owner.now() < missing.since + Math.min(RELAY_AFTER, this.#relayDelay)
   }
 
   get #relayDelay(): Millis {
-    if (!this.#owner.isSignalingUp()) return OFFLINE_RELAY_AFTER + Math.max(0, this.#owner.topology.others - FEW) * OFFLINE_DELAY_PER_PEER
+    if (!this.#owner.isSignalingUp()) {
+      return OFFLINE_RELAY_AFTER + Math.max(0, this.#owner.topology.others - FEW) * OFFLINE_DELAY_PER_PEER
+    }
     if (!this.#owner.topology.isSparse(this.tab)) return RELAY_AFTER
     const extraTimeout = this.#owner.topology.extraTimeoutFor(this.tab)
     if (this.#owner.topology.wants(this.tab)) return RELAY_AFTER_LARGE.wanted + extraTimeout
     // Stagger the start, because a few voters relay for hundreds of such pairs of tabs.
-    return RELAY_AFTER_LARGE.unwanted + (extraTimeout === 0 ? 0 : SPREAD * extraTimeout * (this.#jitter ??= this.#owner.random()))
+    return (
+      RELAY_AFTER_LARGE.unwanted +
+      (extraTimeout === 0 ? 0 : SPREAD * extraTimeout * (this.#jitter ??= this.#owner.random()))
+    )
   }
 
   #handleDirectEvent(event: MeshPeerEvent): void {

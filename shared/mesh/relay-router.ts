@@ -1,6 +1,6 @@
 /**
- * Chooses the path to a tab without a direct link. In order of preference: this browser's BroadcastChannel, a relay peer, the signaling
- * server.
+ * Chooses the path to a tab without a direct link. In order of preference: this browser's BroadcastChannel, a relay
+ * peer, the signaling server.
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import type { RelayFrame } from './frames.ts'
@@ -28,12 +28,15 @@ export interface RelayRouterOwner extends PeerRelayOwner {
 }
 
 /**
- * The number of searches for a relay peer before falling back to the server. Higher in a large room, where the link to a voter may take
- * longer.
+ * The number of searches for a relay peer before falling back to the server. Higher in a large room, where the link to
+ * a voter may take longer.
  */
 const SEARCHES_BEFORE_SERVER = 3
 const SEARCHES_BEFORE_SERVER_SPARSE = 12
-/** The number of peers asked per search, which in a small room is all of them. A large room asks one, because any voter can relay. */
+/**
+ * The number of peers asked per search, which in a small room is all of them. A large room asks one, because any voter
+ * can relay.
+ */
 const PEERS_PER_SEARCH = 4
 
 export class RelayRouter {
@@ -165,7 +168,10 @@ export class RelayRouter {
     this.#localChannel = null
   }
 
-  /** BroadcastChannel delivers to every tab of the browser. In a large room, prefer a peer relay, which delivers only to the addressee. */
+  /**
+   * BroadcastChannel delivers to every tab of the browser. In a large room, prefer a peer relay, which delivers only to
+   * the addressee.
+   */
   #usesLocalChannel(tab: TabId): boolean {
     return !this.#owner.topology.isSparse(tab) || this.#owner.topology.isAlone
   }

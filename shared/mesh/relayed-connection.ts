@@ -1,6 +1,7 @@
 /**
- * A relayed connection to one peer while there is no direct link, and the rate-limited channel beneath it. The connection opens when a
- * relay path is found or the peer starts a handshake, and is dropped if the peer does not answer.
+ * A relayed connection to one peer while there is no direct link, and the rate-limited channel beneath it. The
+ * connection opens when a relay path is found or the peer starts a handshake, and is dropped if the peer does not
+ * answer.
  */
 import type { Millis } from '../host/ports.ts'
 import { PeerLink, type PeerLinkOwner } from './link.ts'
@@ -92,7 +93,9 @@ export class RelayedConnection {
 
   #scheduleSearch(now: Millis): void {
     this.#retryAt =
-      now + Math.min(SEARCH_BACKOFF.max, SEARCH_BACKOFF.first * 2 ** this.#tries) + (this.#open === null ? this.#owner.extraDelay() : 0)
+      now +
+      Math.min(SEARCH_BACKOFF.max, SEARCH_BACKOFF.first * 2 ** this.#tries) +
+      (this.#open === null ? this.#owner.extraDelay() : 0)
     this.#tries += 1
   }
 
@@ -101,13 +104,17 @@ export class RelayedConnection {
   }
 }
 
-// The relay channel sends one fragment at a time and no faster than the relay can forward, so that nothing queues up there.
+// The relay channel sends one fragment at a time and no faster than the relay can forward, so that nothing queues up
+// there.
 
 export interface RelayChannelOwner {
   now(): Millis
   /** True if the path is the server relay, except to and from a keeper. */
   isSlow(): boolean
-  /** True if the two tabs need no direct link (N15). Never true with a keeper, which must know at once which tabs are in use (A17). */
+  /**
+   * True if the two tabs need no direct link (N15). Never true with a keeper, which must know at once which tabs are in
+   * use (A17).
+   */
   isSparse(): boolean
   /** True if this tab or the peer is a keeper (N13). */
   readonly involvesKeeper: boolean

@@ -1,6 +1,6 @@
 /**
- * A mesh for the tabs that know one share link's secret. Their tab ids prove that, and signals and relayed fragments are encrypted end to
- * end.
+ * A mesh for the tabs that know one share link's secret. Their tab ids prove that, and signals and relayed fragments
+ * are encrypted end to end.
  */
 import type { TabId } from '../host/ports.ts'
 import { derive } from '../wire/hash.ts'

@@ -1,7 +1,8 @@
 /**
- * Relays frames as signals through the signaling server: the only path to a keeper, and the last resort for other tabs. Frames are batched
- * so that this tab sends on average at most ten signals and 64 KiB per second, however many tabs it reaches this way. To a keeper it sends
- * as much as the server accepts. Format: the byte 3, then frames, each preceded by its length as a u16.
+ * Relays frames as signals through the signaling server: the only path to a keeper, and the last resort for other tabs.
+ * Frames are batched so that this tab sends on average at most ten signals and 64 KiB per second, however many tabs it
+ * reaches this way. To a keeper it sends as much as the server accepts. Format: the byte 3, then frames, each preceded
+ * by its length as a u16.
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
@@ -19,8 +20,8 @@ const TO_KEEPER_EVERY: Millis = 1_000 / LIMITS.signalsPerSecond
 /** Up to this much unused time is credited to later signals, so that a short exchange is not paced. */
 const BURST: Millis = 500
 /**
- * Low-priority frames get a signal of their own only while `reserve` of that credit is left. Up to `bytes` of them wait for each tab, until
- * `expiry`.
+ * Low-priority frames get a signal of their own only while `reserve` of that credit is left. Up to `bytes` of them wait
+ * for each tab, until `expiry`.
  */
 const LOW_PRIORITY = { reserve: 400, bytes: 6 * 1024, expiry: 2_000 } as const
 const BYTES_PER_SECOND = 64 * 1024
@@ -68,12 +69,16 @@ export class ServerRelay {
     const bytes = queue.reduce((sum, one) => sum + one.byteLength, frame.byteLength)
     if (bytes > QUEUE_BYTES) return false
     this.#queues.set(to, [...queue, frame.slice()])
-    // Signals to other tabs are scarce. Unless one is full, it waits for the next tick, so that the frames of one task share it.
+    // Signals to other tabs are scarce. Unless one is full, it waits for the next tick, so that the frames of one task
+    // share it.
     if (bytes > SIGNAL_BYTES || this.#owner.involvesKeeper(to)) this.tick()
     return true
   }
 
-  /** Queues a frame until the rate limit has credit to spare, or another signal can carry it for free. False if the queue is full. */
+  /**
+   * Queues a frame until the rate limit has credit to spare, or another signal can carry it for free. False if the
+   * queue is full.
+   */
   sendLowPriority(to: TabId, frame: Uint8Array): boolean {
     const queue = [...this.#lowPriorityFor(to), { frame, expiresAt: this.#owner.now() + LOW_PRIORITY.expiry }]
     if (queue.reduce((sum, one) => sum + one.frame.byteLength, 0) > LOW_PRIORITY.bytes) return false
@@ -82,7 +87,10 @@ export class ServerRelay {
     return true
   }
 
-  /** Sends a large frame at once, after those queued for the tab. Returns false if it is small, or if the burst is used up. */
+  /**
+   * Sends a large frame at once, after those queued for the tab. Returns false if it is small, or if the burst is used
+   * up.
+   */
   burst(to: TabId, frame: Uint8Array): boolean {
     const left = frame.byteLength < BURST_FRAME_MIN ? null : take(this.#burstTokens, LOG_BURST, this.#owner.now())
     if (left === null) return false
@@ -136,7 +144,9 @@ export class ServerRelay {
     const taken: Uint8Array[] = []
     for (const { frame } of waiting) {
       const signal = packFrames([...taken, frame, ...due])
-      if (signal.byteLength > SIGNAL_BYTES || this.#pauseAfter(to, signal) > this.#pauseAfter(to, packFrames(due))) break
+      if (signal.byteLength > SIGNAL_BYTES || this.#pauseAfter(to, signal) > this.#pauseAfter(to, packFrames(due))) {
+        break
+      }
       taken.push(frame)
     }
     if (taken.length === waiting.length) this.#lowPriority.delete(to)

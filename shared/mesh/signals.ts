@@ -1,6 +1,7 @@
 /**
- * The codec for WebRTC signals that two tabs exchange through the signaling server. Pure. Incoming SDP is validated line by line before
- * simple-peer sees it, because one invalid signal destroys a peer. ICE candidates are rebuilt from their recognised parts.
+ * The codec for WebRTC signals that two tabs exchange through the signaling server. Pure. Incoming SDP is validated
+ * line by line before simple-peer sees it, because one invalid signal destroys a peer. ICE candidates are rebuilt from
+ * their recognised parts.
  */
 import { LIMITS } from '../limits.ts'
 import { decodeUtf8, encodeUtf8 } from './utf8.ts'
@@ -68,7 +69,8 @@ const CANDIDATE =
   /^candidate:([A-Za-z0-9+/]{1,32}) ([12]) (udp|tcp) (\d{1,10}) ([0-9A-Za-z.:-]{1,255}) (\d{1,5}) typ (host|srflx|prflx|relay)((?: [\x21-\x7e]+ [\x21-\x7e]+)*)$/i
 
 /**
- * Validates and rebuilds an ICE candidate, keeping only standard extensions. A wrong `ufrag`, for example, would make browsers reject it.
+ * Validates and rebuilds an ICE candidate, keeping only standard extensions. A wrong `ufrag`, for example, would make
+ * browsers reject it.
  */
 export function readCandidate(value: unknown): Candidate | null {
   if (typeof value !== 'object' || value === null) return null
@@ -88,7 +90,9 @@ function related(extensions: string): string | null {
   const match = / raddr (\S+) rport (\S+)/.exec(extensions)
   if (match === null) return ''
   const [, address, port] = match
-  return isAddress(address!) && /^\d{1,5}$/.test(port!) && Number(port) <= 65_535 ? ` raddr ${address} rport ${port}` : null
+  return isAddress(address!) && /^\d{1,5}$/.test(port!) && Number(port) <= 65_535
+    ? ` raddr ${address} rport ${port}`
+    : null
 }
 
 function tcpType(extensions: string): string | null {

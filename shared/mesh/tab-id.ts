@@ -1,6 +1,6 @@
 /**
- * Tab ids that prove knowledge of the share link's secret. The signaling server announces the tabs in a room but does not know the secret,
- * so a tab id that it forges can be detected.
+ * Tab ids that prove knowledge of the share link's secret. The signaling server announces the tabs in a room but does
+ * not know the secret, so a tab id that it forges can be detected.
  */
 import type { TabId } from '../host/ports.ts'
 import { derive } from '../wire/hash.ts'
@@ -9,14 +9,14 @@ const RANDOM_BYTES = 12
 const PROOF_BYTES = 8
 const DIGITS = 2 * RANDOM_BYTES
 /**
- * The random digits end in this marker if the tab supports the sparse topology (N15). An older build's id matches by chance once in 65,536
- * times.
+ * The random digits end in this marker if the tab supports the sparse topology (N15). An older build's id matches by
+ * chance once in 65,536 times.
  */
 const SPARSE_MARKER = 'f1e7'
 
 /**
- * Generates a tab id: 20 random hexadecimal digits, the four-digit sparse marker, and a 16-digit proof derived from those and the key.
- * `random` must be 12 cryptographically random bytes.
+ * Generates a tab id: 20 random hexadecimal digits, the four-digit sparse marker, and a 16-digit proof derived from
+ * those and the key. `random` must be 12 cryptographically random bytes.
  */
 export function generateTabId(signalKey: Uint8Array, random: Uint8Array): TabId {
   if (random.length !== RANDOM_BYTES) throw new Error('a tab id is made of 12 bytes')
@@ -25,10 +25,12 @@ export function generateTabId(signalKey: Uint8Array, random: Uint8Array): TabId 
 }
 
 /** True if the tab uses the sparse topology in a large room. */
-export const supportsSparse = (tab: TabId): boolean => tab.slice(DIGITS - SPARSE_MARKER.length, DIGITS) === SPARSE_MARKER
+export const supportsSparse = (tab: TabId): boolean =>
+  tab.slice(DIGITS - SPARSE_MARKER.length, DIGITS) === SPARSE_MARKER
 
 /**
- * The prefix of a keeper's id (N13). A page's id has it by chance once in four billion times, which only makes that page slower to reach.
+ * The prefix of a keeper's id (N13). A page's id has it by chance once in four billion times, which only makes that
+ * page slower to reach.
  */
 const KEEPER = '0'.repeat(8)
 

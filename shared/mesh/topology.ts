@@ -1,6 +1,6 @@
 /**
- * Decides which direct links a tab makes (N15). A small room is a full mesh. In a large room, voters connect to every tab, and the other
- * tabs wait for that. Two non-voters have no direct link; a voter relays between them (N7).
+ * Decides which direct links a tab makes (N15). A small room is a full mesh. In a large room, voters connect to every
+ * tab, and the other tabs wait for that. Two non-voters have no direct link; a voter relays between them (N7).
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
@@ -22,11 +22,17 @@ interface PeerSummary {
 
 export const TOPOLOGY_RULES: TopologyRules = { others: LIMITS.linkedTabs, supportsSparse }
 
-/** The maximum number of concurrent connection attempts. Chromium allows only about 500 connections per page, including closed ones. */
+/**
+ * The maximum number of concurrent connection attempts. Chromium allows only about 500 connections per page, including
+ * closed ones.
+ */
 const ATTEMPTS_MAX = 16
 /** Fewer in a large room, where each attempt takes longer, so that tabs that joined first are connected first. */
 const ATTEMPTS_MAX_LARGE = 4
-/** If no voter has connected for this long, a new tab connects to the room's first tab itself, and then to one more after each pause. */
+/**
+ * If no voter has connected for this long, a new tab connects to the room's first tab itself, and then to one more
+ * after each pause.
+ */
 const FALLBACK_AFTER: Millis = 4_000
 const PAUSE: Millis = 2_000
 /** Extra timeout per tab above the size of a small room. It keeps a tab's ping rate about constant at any room size. */

@@ -1,4 +1,7 @@
-/** The interfaces beneath the mesh (data channel, signaling client, same-browser channel), so that it can be tested without a browser. */
+/**
+ * The interfaces beneath the mesh (data channel, signaling client, same-browser channel), so that it can be tested
+ * without a browser.
+ */
 import type { Millis, TabId } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
 import type { IceServer, Joined, KeepFailure, KeepRequest, KeepStatus } from '../signaling.ts'
@@ -12,7 +15,10 @@ export type ChannelSignal =
 /** One peer connection with its data channel, ordered and reliable while it lasts. Its methods do not throw. */
 export interface Channel {
   readonly capacity: Capacity
-  /** Returns false if the frame was not accepted. With `mayBeLost` the frame may be lost or reordered, and never delays a later one. */
+  /**
+   * Returns false if the frame was not accepted. With `mayBeLost` the frame may be lost or reordered, and never delays
+   * a later one.
+   */
   send(frame: Uint8Array, mayBeLost?: boolean): boolean
   /** How many accepted bytes have not been sent yet. */
   buffered(): number
@@ -55,7 +61,10 @@ export const DRAINED_BYTES = 32 * 1024
 /** A channel that has buffered more than this takes no low-priority frames. */
 export const BUSY_BYTES = 8 * 1024
 
-export type OpenChannel = (options: { readonly initiator: boolean; readonly ice: readonly IceServer[] }, events: ChannelEvents) => Channel
+export type OpenChannel = (
+  options: { readonly initiator: boolean; readonly ice: readonly IceServer[] },
+  events: ChannelEvents,
+) => Channel
 
 /** The connection to the signaling server. It reconnects by itself. */
 export interface SignalingClient {
@@ -64,8 +73,8 @@ export interface SignalingClient {
   /** Reconnects without waiting for the backoff, because the network may be back. */
   retryNow(): void
   /**
-   * Asks the signaling server to keep the list or to stop keeping it. Resolves to the refusal, or null on success. A keeper never calls
-   * this.
+   * Asks the signaling server to keep the list or to stop keeping it. Resolves to the refusal, or null on success. A
+   * keeper never calls this.
    */
   keep?(request: KeepRequest): Promise<KeepFailure | null>
   /** See `MarkerPort`. */
@@ -90,8 +99,8 @@ export interface SignalingEvents {
 }
 
 /**
- * How frames reach a peer. `straight`: the direct link. `near`: this browser's BroadcastChannel. `over`: a relay peer. `server`: the
- * signaling server.
+ * How frames reach a peer. `straight`: the direct link. `near`: this browser's BroadcastChannel. `over`: a relay peer.
+ * `server`: the signaling server.
  */
 export type PeerPath = 'straight' | 'near' | { readonly over: TabId } | 'server'
 

@@ -1,7 +1,8 @@
 /**
- * Adaptive election timeout. The leader measures round-trip time and loss from heartbeat replies, and derives the `pace`: the minimum
- * election timeout that suits its slowest voter. It sends the pace to all members, which scale their election timers by it. Safety does not
- * depend on it. (Estimators from RFC 6298; idea from Dynatune, arXiv 2507.15154.)
+ * Adaptive election timeout. The leader measures round-trip time and loss from heartbeat replies, and derives the
+ * `pace`: the minimum election timeout that suits its slowest voter. It sends the pace to all members, which scale
+ * their election timers by it. Safety does not depend on it. (Estimators from RFC 6298; idea from Dynatune, arXiv
+ * 2507.15154.)
  *
  * Example, with timeouts of 150 to 300 ms and a 50 ms heartbeat. The slowest voter replies in 100 ms, varying by 25:
  *   the pace is 100 + 4 x 25 = 200 ms, so timeouts are drawn from 200 to 400 ms.
@@ -24,7 +25,9 @@ import { nextRoundAt } from './reads.ts'
 import type { Leader, StepContext } from './step-context.ts'
 import type { Millis, Timing } from './types.ts'
 
-/** A timer that fires later than this means that this node itself was stalled, and replies may be waiting in its inbox. */
+/**
+ * A timer that fires later than this means that this node itself was stalled, and replies may be waiting in its inbox.
+ */
 export const LATE_MS = 50
 /** Upper bound of the adaptive minimum election timeout. No election timeout exceeds twice this value. */
 export const PACE_MAX: Millis = 2_000
@@ -40,7 +43,9 @@ const BEATS_MAX = 100
 const PROMPT_BYTES = 2_048
 /** A longer gap between heartbeats means that the page was suspended. At `PACE_MAX` they are 600 ms apart. */
 const GAP_MS: Millis = 2_500
-/** With at least this many other members, the minimum election timeout is at least one heartbeat interval per member. */
+/**
+ * With at least this many other members, the minimum election timeout is at least one heartbeat interval per member.
+ */
 const MANY_MEMBERS = 8
 /** Without pre-vote, this many elections may time out before the first vote reply arrives. */
 const CAMPAIGNS_MAX = 20
@@ -51,18 +56,23 @@ export function wakeAt({ role }: RaftNode): Millis {
   return Math.min(role.heartbeatDue, role.transfer?.until ?? Infinity, nextRoundAt(role.reads))
 }
 
-/** A leader steps down after this long without replies from a majority. Never less than the longest election timeout. */
+/**
+ * A leader steps down after this long without replies from a majority. Never less than the longest election timeout.
+ */
 export function checkQuorumTime(node: RaftNode): Millis {
   return Math.max(node.settings.checkQuorum, scaledTimeout(node, node.settings.electionMax))
 }
 
 /**
- * A member that has not replied for this long counts as silent. The limit grows with the member's own round trip, which may be longer than
- * any voter's.
+ * A member that has not replied for this long counts as silent. The limit grows with the member's own round trip, which
+ * may be longer than any voter's.
  */
 export function silentAfter({ settings, pace, rests }: RaftNode, { measured, pace: reportedPace }: Progress): Millis {
   const own = measured === null ? 0 : requiredTimeout(settings, measured)
-  const ordinary = paced({ settings, pace: Math.max(pace, reportedPace, clampPace(settings, own)) }, settings.electionMax)
+  const ordinary = paced(
+    { settings, pace: Math.max(pace, reportedPace, clampPace(settings, own)) },
+    settings.electionMax,
+  )
   return rests ? ordinary + 2 * IDLE_HEARTBEAT : ordinary
 }
 
@@ -82,8 +92,8 @@ export function recordCampaign({ node, moment }: StepContext): void {
 }
 
 /**
- * Raises the adaptive timeout to the round trip of a vote request, even one from a past election, so that the next election waits long
- * enough.
+ * Raises the adaptive timeout to the round trip of a vote request, even one from a past election, so that the next
+ * election waits long enough.
  */
 export function handleVoteLatency(turn: StepContext, { preVote, asked }: RequestVoteReply): void {
   const { node, moment } = turn
@@ -93,8 +103,8 @@ export function handleVoteLatency(turn: StepContext, { preVote, asked }: Request
 }
 
 /**
- * Lower bound of the adaptive timeout for this cluster size. Up to forty members, the leader sends sixty heartbeats per second in total
- * (E31).
+ * Lower bound of the adaptive timeout for this cluster size. Up to forty members, the leader sends sixty heartbeats per
+ * second in total (E31).
  */
 export function minPace(node: RaftNode): Millis {
   const others = otherMembers(node)
@@ -108,7 +118,8 @@ export function measure(turn: StepContext, known: Progress, sentAt: Millis): Con
   // Skip the sample if the reply may have waited in this node's inbox, or if a newer message was already measured.
   if (isLate(turn) || sentAt <= known.ackedSentAt) return measured
   const took = Math.max(moment.now - sentAt, 0)
-  // While idle the radio may sleep, so slow replies are ignored. A fast one corrects a member that was slow only while its page loaded.
+  // While idle the radio may sleep, so slow replies are ignored. A fast one corrects a member that was slow only while
+  // its page loaded.
   if (node.rests) return measured === null || took >= measured.roundTrip ? measured : { ...measured, roundTrip: took }
   if (measured === null) return { roundTrip: took, variation: took / 2, loss: 0 }
   const { roundTrip, variation, loss } = measured
@@ -135,7 +146,10 @@ export function setPace({ node, moment }: StepContext): void {
   node.pace = clampPace(node.settings, Math.max(needed, narrower, minPace(node)))
 }
 
-/** The time until the next heartbeat. Enough heartbeats fit into the shortest election timeout in use that losing all of them is rare. */
+/**
+ * The time until the next heartbeat. Enough heartbeats fit into the shortest election timeout in use that losing all of
+ * them is rare.
+ */
 export function heartbeatInterval({ node, moment }: StepContext, { progress }: Leader): Millis {
   const least = Math.min(node.pace, ...[...progress.values()].map(({ pace }) => pace))
   const count = Math.max(
@@ -151,8 +165,8 @@ export function recordHeartbeat({ beats, heartbeatDue }: Leader, now: Millis): r
 }
 
 /**
- * Counts entries that were sent to all members at once as a heartbeat round, so that the next one is due an interval after them (E34).
- * Reads and idle mode need a new round.
+ * Counts entries that were sent to all members at once as a heartbeat round, so that the next one is due an interval
+ * after them (E34). Reads and idle mode need a new round.
  */
 export function postponeHeartbeat(turn: StepContext): void {
   const { node, moment } = turn
@@ -161,14 +175,18 @@ export function postponeHeartbeat(turn: StepContext): void {
   if (role.reads.round !== null || node.rests || role.rest.endedAt === moment.now) return
   const sendTimes = new Set([...role.progress.values()].map((known) => lastPromptSend(node, role, known, moment.now)))
   const [sentAt = -Infinity] = sendTimes
-  const isNewRound = sendTimes.size === 1 && sentAt > (role.beats.at(-1)?.sentAt ?? Infinity) && sentAt <= role.heartbeatDue
+  const isNewRound =
+    sendTimes.size === 1 && sentAt > (role.beats.at(-1)?.sentAt ?? Infinity) && sentAt <= role.heartbeatDue
   const heartbeatDue = isNewRound ? sentAt + heartbeatInterval(turn, role) : -Infinity
   if (heartbeatDue <= moment.now) return
   setPace(turn)
   node.role = { ...role, heartbeatDue, beats: recordHeartbeat(role, sentAt) }
 }
 
-/** When a member was last sent a message that asks for a reply. -Infinity if the member is behind, silent or has much in flight. */
+/**
+ * When a member was last sent a message that asks for a reply. -Infinity if the member is behind, silent or has much in
+ * flight.
+ */
 function lastPromptSend(node: RaftNode, role: Leader, known: Progress, now: Millis): Millis {
   const { state, flow, ackedSentAt } = known
   const isPrompt = state === 'stream' && bytesUnderWay(flow) <= PROMPT_BYTES && isResponsive(node, role, known, now)
@@ -176,8 +194,8 @@ function lastPromptSend(node: RaftNode, role: Leader, known: Progress, now: Mill
 }
 
 /**
- * The time from which members' silence is counted. It resets after a long gap, such as a suspended laptop, because no heartbeats were sent
- * during the gap.
+ * The time from which members' silence is counted. It resets after a long gap, such as a suspended laptop, because no
+ * heartbeats were sent during the gap.
  */
 export function asksSince({ rests }: RaftNode, { beats, asksSince: since, rest }: Leader, now: Millis): Millis {
   const gap = GAP_MS + (rests || rest.endedAt === now ? IDLE_HEARTBEAT : 0)
@@ -185,8 +203,8 @@ export function asksSince({ rests }: RaftNode, { beats, asksSince: since, rest }
 }
 
 /**
- * The heartbeat gap that followers must tolerate because the leader's CPU is busy (E32): the second longest recent stall. A single stall or
- * a suspended page is ignored.
+ * The heartbeat gap that followers must tolerate because the leader's CPU is busy (E32): the second longest recent
+ * stall. A single stall or a suspended page is ignored.
  */
 function toleratedStall({ role }: RaftNode): Millis {
   if (role.name !== 'leader') return 0
@@ -199,24 +217,34 @@ function isLate({ before, moment }: StepContext): boolean {
   return moment.now - wakeAt(before) > LATE_MS
 }
 
-/** The number of unanswered heartbeats between two answered ones. 0 after a long silence, which is an outage and not packet loss. */
+/**
+ * The number of unanswered heartbeats between two answered ones. 0 after a long silence, which is an outage and not
+ * packet loss.
+ */
 function lostBetween(node: RaftNode, known: Progress, next: Millis): number {
   const { role } = node
   if (role.name !== 'leader' || next - known.ackedSentAt > silentAfter(node, known)) return 0
   return role.beats.filter(({ sentAt }) => sentAt > known.ackedSentAt && sentAt < next).length
 }
 
-/** Connection measurements of the responsive voters. Silent voters are excluded so that they do not slow down the rest. */
+/**
+ * Connection measurements of the responsive voters. Silent voters are excluded so that they do not slow down the rest.
+ */
 function voterMeasurements(node: RaftNode, now: Millis): readonly ConnectionEstimate[] {
   const { role } = node
   if (role.name !== 'leader') return []
   const heardSince = now - checkQuorumTime(node)
   const known = configurationOf(node).voters.map((voter) => role.progress.get(voter.node))
-  return known.flatMap((one) => (one === undefined || one.measured === null || aliveUntil(role, one) < heardSince ? [] : [one.measured]))
+  return known.flatMap((one) =>
+    one === undefined || one.measured === null || aliveUntil(role, one) < heardSince ? [] : [one.measured],
+  )
 }
 
 function requiredTimeout(settings: Timing, connection: ConnectionEstimate): Millis {
-  return Math.max(connection.roundTrip + 4 * connection.variation, beatsNeeded(settings, connection) * settings.heartbeat)
+  return Math.max(
+    connection.roundTrip + 4 * connection.variation,
+    beatsNeeded(settings, connection) * settings.heartbeat,
+  )
 }
 
 function beatsNeeded(settings: Timing, { loss }: ConnectionEstimate): number {

@@ -1,4 +1,7 @@
-/** Check-quorum (dissertation 6.2): a leader without replies from a majority steps down, so that a better connected node can be elected. */
+/**
+ * Check-quorum (dissertation 6.2): a leader without replies from a majority steps down, so that a better connected node
+ * can be elected.
+ */
 import { isInEveryMajority } from './membership.ts'
 import { configurationOf } from './node.ts'
 import type { RaftNode } from './node.ts'
@@ -26,8 +29,8 @@ export function stepDownIfUnanswered(turn: StepContext): void {
 }
 
 /**
- * The latest time T such that a majority of voters acknowledged a message sent at or after T. Returns `now` if they acknowledged the last
- * heartbeat.
+ * The latest time T such that a majority of voters acknowledged a message sent at or after T. Returns `now` if they
+ * acknowledged the last heartbeat.
  */
 function answeredUntil(node: RaftNode, now: Millis): Millis {
   const { role } = node

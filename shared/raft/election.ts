@@ -1,7 +1,16 @@
 /** Leader election (5.2, 5.4.1), pre-vote and stickiness (dissertation 4.2.3, 9.6). */
 import { newFlow } from './flow-control.ts'
 import type { RequestVote, RequestVoteReply, VoteReason } from './messages.ts'
-import { configurationOf, mayCampaign, paced, NO_READS, NOT_IDLE, type Progress, type RaftNode, type Settings } from './node.ts'
+import {
+  configurationOf,
+  mayCampaign,
+  paced,
+  NO_READS,
+  NOT_IDLE,
+  type Progress,
+  type RaftNode,
+  type Settings,
+} from './node.ts'
 import { checkQuorumTime, handleVoteLatency, LATE_MS, recordCampaign } from './adaptive-timeout.ts'
 import { isQuorum } from './quorum.ts'
 import { leaveIdle } from './idle.ts'
@@ -9,7 +18,10 @@ import { appendAsLeader, becomeFollower, freshDeadline, others, send, sendWhenDu
 import type { StepContext } from './step-context.ts'
 import type { Index, Millis, NodeId, Term } from './types.ts'
 
-/** When the election timeout expires a follower becomes a candidate (5.2). With pre-vote it first asks whether it could win (9.6). */
+/**
+ * When the election timeout expires a follower becomes a candidate (5.2). With pre-vote it first asks whether it could
+ * win (9.6).
+ */
 export function campaignIfDue(turn: StepContext): void {
   const { node, moment } = turn
   const { role } = node
@@ -27,10 +39,14 @@ export function campaignIfDue(turn: StepContext): void {
   else campaignNow(turn, reason)
 }
 
-/** Makes a node that knows no leader campaign in this step. The usual election rules apply, including pre-vote (E33). */
+/**
+ * Makes a node that knows no leader campaign in this step. The usual election rules apply, including pre-vote (E33).
+ */
 export function expireElectionTimeout({ node, moment }: StepContext): void {
   const { role } = node
-  if (role.name === 'pre-candidate' || (role.name === 'follower' && role.leader === null)) node.role = { ...role, deadline: moment.now }
+  if (role.name === 'pre-candidate' || (role.name === 'follower' && role.leader === null)) {
+    node.role = { ...role, deadline: moment.now }
+  }
 }
 
 /** Increments the term, votes for this node, and requests votes once the term and vote are durable (5.2). */
@@ -42,7 +58,9 @@ export function campaignNow(turn: StepContext, reason: VoteReason): void {
   node.votedFor = node.id
   recordCampaign(turn)
   node.role = { name: 'candidate', granted: new Set(), deadline: freshDeadline(turn), graced: false }
-  for (const to of others(turn)) sendWhenDurable(turn, { ...request(turn, to, node.currentTerm), preVote: false, reason, from: node.id })
+  for (const to of others(turn)) {
+    sendWhenDurable(turn, { ...request(turn, to, node.currentTerm), preVote: false, reason, from: node.id })
+  }
 }
 
 /** Bars this node from leading. A leader or candidate becomes a follower. */
@@ -53,8 +71,8 @@ export function abstain(turn: StepContext): void {
 }
 
 /**
- * Restarts a candidate's election timeout once its own vote is durable. Its requests are only sent then, so a slow disk would otherwise use
- * up the timeout.
+ * Restarts a candidate's election timeout once its own vote is durable. Its requests are only sent then, so a slow disk
+ * would otherwise use up the timeout.
  */
 export function restartCandidateTimeout(turn: StepContext): void {
   const { role, saves, currentTerm, id } = turn.node
@@ -77,7 +95,8 @@ export function handleRequestVote(turn: StepContext, asked: RequestVote): void {
   if (asked.preVote ? granted : node.settings.preVote) deferToCandidate(turn, asked)
   if (granted && !asked.preVote) {
     node.votedFor = asked.from
-    // A node that grants its vote stops its own pre-vote and starts a new election timeout, so that the candidate has time to win.
+    // A node that grants its vote stops its own pre-vote and starts a new election timeout, so that the candidate has
+    // time to win.
     if (node.role.name === 'pre-candidate') becomeFollower(turn, node.currentTerm, null)
     if (node.role.name !== 'leader') node.role = { ...node.role, deadline: freshDeadline(turn), graced: false }
   }
@@ -85,16 +104,23 @@ export function handleRequestVote(turn: StepContext, asked: RequestVote): void {
 }
 
 /**
- * Delays this node's own election by one heartbeat, once per timeout, because the requester could win (E27). If both are in pre-vote, the
- * one with the longer log continues; with equal logs, the one with the lower id. This reduces split votes.
+ * Delays this node's own election by one heartbeat, once per timeout, because the requester could win (E27). If both
+ * are in pre-vote, the one with the longer log continues; with equal logs, the one with the lower id. This reduces
+ * split votes.
  */
 function deferToCandidate(turn: StepContext, asked: RequestVote): void {
   const { node, moment } = turn
   const isEven = asked.lastLogTerm === node.log.lastTerm && asked.lastLogIndex === node.log.lastIndex
-  if (node.role.name === 'pre-candidate' && (!isEven || asked.from < node.id)) becomeFollower(turn, node.currentTerm, null)
+  if (node.role.name === 'pre-candidate' && (!isEven || asked.from < node.id)) {
+    becomeFollower(turn, node.currentTerm, null)
+  }
   const { role } = node
   if (role.name !== 'follower' || role.graced) return
-  node.role = { ...role, deadline: Math.max(role.deadline, moment.now + paced(node, node.settings.heartbeat)), graced: true }
+  node.role = {
+    ...role,
+    deadline: Math.max(role.deadline, moment.now + paced(node, node.settings.heartbeat)),
+    graced: true,
+  }
 }
 
 /** Handles a vote reply. Replies from earlier rounds are ignored (E11). */
@@ -117,7 +143,10 @@ export function handleVoteReply(turn: StepContext, answer: RequestVoteReply): vo
   }
 }
 
-/** True once a majority of the current voters granted their vote. The candidate's own vote counts only when it is durable (S4). */
+/**
+ * True once a majority of the current voters granted their vote. The candidate's own vote counts only when it is
+ * durable (S4).
+ */
 export function hasWon({ node }: StepContext): boolean {
   const { role, currentTerm, id, saves } = node
   if (role.name !== 'candidate') return false
@@ -126,8 +155,8 @@ export function hasWon({ node }: StepContext): boolean {
 }
 
 /**
- * A new leader does not know the others' logs yet. It appends an entry of its own term, because only such an entry can be committed
- * (5.4.2, 8).
+ * A new leader does not know the others' logs yet. It appends an entry of its own term, because only such an entry can
+ * be committed (5.4.2, 8).
  */
 export function becomeLeader(turn: StepContext): void {
   const { node, moment } = turn
@@ -151,7 +180,13 @@ export function becomeLeader(turn: StepContext): void {
 }
 
 export function newProgress(settings: Settings, nextIndex: Index, since: Millis): Progress {
-  const unheard = { state: 'probe', flow: newFlow(settings), ackedSentAt: -Infinity, commitSent: 0, overtaken: 0 } as const
+  const unheard = {
+    state: 'probe',
+    flow: newFlow(settings),
+    ackedSentAt: -Infinity,
+    commitSent: 0,
+    overtaken: 0,
+  } as const
   return {
     matchIndex: 0,
     matchedAt: since,
@@ -179,7 +214,9 @@ function startPreVote(turn: StepContext, reason: VoteReason): void {
   const { node } = turn
   node.role = { name: 'pre-candidate', granted: new Set(), reason, deadline: freshDeadline(turn), graced: false }
   if (couldWin(node, new Set())) return campaignNow(turn, reason)
-  for (const to of others(turn)) send(turn, { ...request(turn, to, node.currentTerm + 1), preVote: true, reason, from: node.id })
+  for (const to of others(turn)) {
+    send(turn, { ...request(turn, to, node.currentTerm + 1), preVote: true, reason, from: node.id })
+  }
 }
 
 function couldWin(node: RaftNode, granted: ReadonlySet<NodeId>): boolean {
@@ -192,17 +229,22 @@ function forgetLeader(turn: StepContext): void {
   turn.node.role = { ...turn.node.role, deadline: freshDeadline(turn), graced: false }
 }
 
-/** Leader stickiness: a node in recent contact with its leader refuses to vote, unless the leader is leaving (dissertation 4.2.3). */
+/**
+ * Leader stickiness: a node in recent contact with its leader refuses to vote, unless the leader is leaving
+ * (dissertation 4.2.3).
+ */
 function isSticky({ node, moment }: StepContext, asked: RequestVote): boolean {
   if (asked.term < node.currentTerm || !node.settings.preVote) return false
-  // A leader refuses pre-votes but not real requests: those mean that a majority granted the pre-vote and so has lost contact with it.
+  // A leader refuses pre-votes but not real requests: those mean that a majority granted the pre-vote and so has lost
+  // contact with it.
   if (node.role.name === 'leader') return asked.preVote
   if (asked.reason !== 'timeout') return false
   return node.role.name === 'follower' && moment.now - node.role.heardAt < paced(node, node.settings.electionMin)
 }
 
 /**
- * One vote per term, first come first served; the same candidate may ask again. Pre-votes are not binding, so several nodes may get one.
+ * One vote per term, first come first served; the same candidate may ask again. Pre-votes are not binding, so several
+ * nodes may get one.
  */
 function mayGrant(node: RaftNode, asked: RequestVote): boolean {
   if (asked.term < node.currentTerm) return false
@@ -217,7 +259,15 @@ function request(turn: StepContext, to: NodeId, term: Term): Omit<RequestVote, '
 
 function reply(turn: StepContext, asked: RequestVote, granted: boolean): void {
   const { id: from, currentTerm: term } = turn.node
-  const answer = { type: 'RequestVoteReply', to: asked.from, term, asked: asked.term, granted, preVote: asked.preVote, from } as const
+  const answer = {
+    type: 'RequestVoteReply',
+    to: asked.from,
+    term,
+    asked: asked.term,
+    granted,
+    preVote: asked.preVote,
+    from,
+  } as const
   if (asked.preVote) send(turn, answer)
   else sendWhenDurable(turn, answer)
 }

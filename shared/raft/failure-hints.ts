@@ -1,6 +1,6 @@
 /**
- * Failure hints: the lock of a tab on this machine was released, or the signaling server lost its connection to a tab. Hints only shorten
- * timeouts. The election rules still apply, so a wrong hint costs at most one election (E25, E26).
+ * Failure hints: the lock of a tab on this machine was released, or the signaling server lost its connection to a tab.
+ * Hints only shorten timeouts. The election rules still apply, so a wrong hint costs at most one election (E25, E26).
  */
 import { successorDelay } from './farewell.ts'
 import { configurationOf, paced } from './node.ts'
@@ -10,7 +10,10 @@ import type { NodeId } from './types.ts'
 
 export interface Gone {
   readonly nodes: readonly NodeId[]
-  /** True if the nodes' tab is known to be closed. False if only a connection to it was lost, so its node may still be leading. */
+  /**
+   * True if the nodes' tab is known to be closed. False if only a connection to it was lost, so its node may still be
+   * leading.
+   */
   readonly isCertain: boolean
 }
 
@@ -18,8 +21,8 @@ export interface Gone {
 const MISSED_HEARTBEATS = 2
 
 /**
- * A follower whose leader is reported gone starts an election soon, unless a message from the leader arrives first. All followers get the
- * hint at about the same time, so their timeouts are staggered in configuration order.
+ * A follower whose leader is reported gone starts an election soon, unless a message from the leader arrives first. All
+ * followers get the hint at about the same time, so their timeouts are staggered in configuration order.
  */
 export function handleGone(turn: StepContext, { nodes, isCertain }: Gone): void {
   const { node, moment } = turn
@@ -27,7 +30,9 @@ export function handleGone(turn: StepContext, { nodes, isCertain }: Gone): void 
   // Leave idle mode first: an idle leader has not missed any heartbeat yet.
   leaveIdle(turn)
   const { role } = node
-  const from = isCertain ? moment.now : Math.max(moment.now, role.heardAt + MISSED_HEARTBEATS * paced(node, node.settings.heartbeat))
+  const from = isCertain
+    ? moment.now
+    : Math.max(moment.now, role.heardAt + MISSED_HEARTBEATS * paced(node, node.settings.heartbeat))
   const stay = configurationOf(node).voters.filter((voter) => !nodes.includes(voter.node))
   const place = stay.findIndex((voter) => voter.node === node.id)
   const deadline = Math.min(role.deadline, from + successorDelay(node, place))

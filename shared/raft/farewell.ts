@@ -1,6 +1,6 @@
 /**
- * Graceful shutdown (L4 to L10, L14). A closing tab hands over leadership and may remove its own node. After that, it is treated like a crashed
- * node.
+ * Graceful shutdown (L4 to L10, L14). A closing tab hands over leadership and may remove its own node. After that, it
+ * is treated like a crashed node.
  */
 import { handleAppendEntries, matchesOf } from './replication.ts'
 import { campaignNow } from './election.ts'
@@ -25,11 +25,16 @@ export interface Leaver {
 }
 
 /**
- * Builds the messages that a node sends when its tab closes: one per remaining member, starting with the first successor. Nothing here is
- * persisted, so the node must never step again in this page. `fits` checks that a message is small enough to be delivered during page
- * unload.
+ * Builds the messages that a node sends when its tab closes: one per remaining member, starting with the first
+ * successor. Nothing here is persisted, so the node must never step again in this page. `fits` checks that a message is
+ * small enough to be delivered during page unload.
  */
-export function farewells(node: RaftNode, leaving: readonly Leaver[], moment: Moment, fits: (farewell: Farewell) => boolean): Farewell[] {
+export function farewells(
+  node: RaftNode,
+  leaving: readonly Leaver[],
+  moment: Moment,
+  fits: (farewell: Farewell) => boolean,
+): Farewell[] {
   const isLeaving = (id: NodeId): boolean => leaving.some((leaver) => leaver.node === id)
   const { role } = node
   const members = membersOf(configurationOf(node)).map((member) => member.node)
@@ -46,8 +51,8 @@ export function farewells(node: RaftNode, leaving: readonly Leaver[], moment: Mo
 }
 
 /**
- * If the farewell covers the leader, the follower forgets that leader and campaigns according to its rank among the successors. This is
- * only a hint: the election rules still apply.
+ * If the farewell covers the leader, the follower forgets that leader and campaigns according to its rank among the
+ * successors. This is only a hint: the election rules still apply.
  */
 export function handleFarewell(turn: StepContext, farewell: Farewell): void {
   const { node, moment } = turn
@@ -64,7 +69,10 @@ export function handleFarewell(turn: StepContext, farewell: Farewell): void {
   else if (place > 0) node.role = { ...node.role, deadline: moment.now + successorDelay(node, place) }
 }
 
-/** The election delay for the successor of rank `place` (0 is first). An unranked node gets 0, but may not campaign anyway. */
+/**
+ * The election delay for the successor of rank `place` (0 is first). An unranked node gets 0, but may not campaign
+ * anyway.
+ */
 export function successorDelay(node: RaftNode, place: number): Millis {
   return Math.max(place, 0) * paced(node, SUCCESSOR_STEP_MS)
 }
@@ -79,8 +87,15 @@ function successorsOf(node: RaftNode, role: Leader, isLeaving: (id: NodeId) => b
     .map(({ id }) => id)
 }
 
-/** An AppendEntries with as many of the member's unacknowledged entries as fit. Null if the log no longer holds them. */
-function suffixFor(node: RaftNode, to: NodeId, moment: Moment, fits: (append: AppendEntries) => boolean): AppendEntries | null {
+/**
+ * An AppendEntries with as many of the member's unacknowledged entries as fit. Null if the log no longer holds them.
+ */
+function suffixFor(
+  node: RaftNode,
+  to: NodeId,
+  moment: Moment,
+  fits: (append: AppendEntries) => boolean,
+): AppendEntries | null {
   const known = node.role.name === 'leader' ? node.role.progress.get(to) : undefined
   if (known === undefined || known.state === 'probe') return null
   const prevLogIndex = known.matchIndex
@@ -111,9 +126,10 @@ function suffixFor(node: RaftNode, to: NodeId, moment: Moment, fits: (append: Ap
 }
 
 /**
- * Appends the leader's own removal to the farewells, but only if the others need it to keep a quorum (L7). It requires that every receiver
- * gets all missing entries, the leader has committed in its term, no change is in flight (but see L14), and the receivers are a majority of
- * the new configuration but not of the old one. In practice that means two voters.
+ * Appends the leader's own removal to the farewells, but only if the others need it to keep a quorum (L7). It requires
+ * that every receiver gets all missing entries, the leader has committed in its term, no change is in flight (but see
+ * L14), and the receivers are a majority of the new configuration but not of the old one. In practice that means two
+ * voters.
  */
 function withOwnRemoval(node: RaftNode, said: Farewell[], fits: (farewell: Farewell) => boolean): Farewell[] {
   const inForce = configurationOf(node)
@@ -133,13 +149,15 @@ function withOwnRemoval(node: RaftNode, said: Farewell[], fits: (farewell: Farew
     const longer = { ...farewell, append: { ...append, entries: [...append.entries, removal] } }
     return fits(longer) ? longer : farewell
   })
-  const getsRemoval = (id: NodeId): boolean => removing.some((farewell, i) => farewell.to === id && farewell !== said[i])
+  const getsRemoval = (id: NodeId): boolean =>
+    removing.some((farewell, i) => farewell.to === id && farewell !== said[i])
   return isQuorum(next, getsRemoval) && !isQuorum(inForce, getsRemoval) ? removing : said
 }
 
 /**
- * True if the leader has stored a configuration of itself and one other voter, and nobody can have been elected without it (L14). After a
- * restart it then needs that voter's vote. A leader whose disk still names it as the only voter would elect itself beside its successor.
+ * True if the leader has stored a configuration of itself and one other voter, and nobody can have been elected without
+ * it (L14). After a restart it then needs that voter's vote. A leader whose disk still names it as the only voter would
+ * elect itself beside its successor.
  */
 function isStoredPair(node: RaftNode): boolean {
   const stored = node.configurations.findLast(({ index }) => index <= node.saves.durable.lastIndex)

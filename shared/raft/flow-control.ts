@@ -1,11 +1,12 @@
 /**
- * Per-member flow control. A byte window limits the entries in flight, and an ack frees the messages it covers (like etcd's Inflights).
- * Entries beyond the window are batched into the next message. The window grows while acks are prompt. It is halved when an ack takes one
- * heartbeat interval longer than the fastest ack, since a heartbeat would be queued that long behind the entries. (Slow start as in TCP; an
- * unused window does not grow, RFC 7661; delay signals congestion, RFC 6817.) Ack time includes the member's save, so a slow disk shrinks
- * the window too.
+ * Per-member flow control. A byte window limits the entries in flight, and an ack frees the messages it covers (like
+ * etcd's Inflights). Entries beyond the window are batched into the next message. The window grows while acks are
+ * prompt. It is halved when an ack takes one heartbeat interval longer than the fastest ack, since a heartbeat would be
+ * queued that long behind the entries. (Slow start as in TCP; an unused window does not grow, RFC 7661; delay signals
+ * congestion, RFC 6817.) Ack time includes the member's save, so a slow disk shrinks the window too.
  *
- * Example: the fastest ack took 10 ms, the heartbeat interval is 50 ms, and the 64 KiB window is full. An ack for 32 KiB arrives
+ * Example: the fastest ack took 10 ms, the heartbeat interval is 50 ms, and the 64 KiB window is full. An ack for 32
+ * KiB arrives
  *   after 10 ms: no delay, so the window grows by all 32 KiB, to 96 KiB;
  *   after 35 ms: half a heartbeat late, so it grows by 16 KiB, to 80 KiB;
  *   after 70 ms: more than a heartbeat late, so it is halved, to 32 KiB.
@@ -35,7 +36,9 @@ export interface Sent {
 export interface Flow {
   /** Messages sent and not acked, oldest first. */
   readonly underWay: readonly Sent[]
-  /** How many bytes may be in flight. 0 means: drain the window, then send a single entry to measure the ack time again. */
+  /**
+   * How many bytes may be in flight. 0 means: drain the window, then send a single entry to measure the ack time again.
+   */
   readonly window: number
   /** The shortest ack time seen: a round trip plus the follower's save. Infinity before the first ack. */
   readonly leastTook: Millis
@@ -63,8 +66,8 @@ export interface ReplyTiming {
 }
 
 /**
- * If acks stay late at the minimum window, the route may have changed. The base ack time is then measured again, at most once per this many
- * ack times.
+ * If acks stay late at the minimum window, the route may have changed. The base ack time is then measured again, at
+ * most once per this many ack times.
  */
 const MEASURE_EVERY = 30
 
@@ -79,7 +82,10 @@ export function bytesUnderWay({ underWay }: Flow): number {
   return total
 }
 
-/** The size limit of one message: a fraction of the window, so that several are in flight and none delays the next for long. */
+/**
+ * The size limit of one message: a fraction of the window, so that several are in flight and none delays the next for
+ * long.
+ */
 export function messageBytes({ window }: Flow, { appendBytes, windowMin }: FlowLimits): number {
   return Math.min(appendBytes, window, Math.max(windowMin / 2, window / 4))
 }
@@ -89,10 +95,15 @@ export function chunkBytes({ window }: Flow, limits: FlowLimits): number {
   return Math.min(limits.chunkBytes, window)
 }
 
-/** True if another full message would exceed the window. With nothing in flight, one message of any size may always be sent. */
+/**
+ * True if another full message would exceed the window. With nothing in flight, one message of any size may always be
+ * sent.
+ */
 export function isFull(flow: Flow, limits: FlowLimits): boolean {
   const { length } = flow.underWay
-  return length > 0 && (length >= limits.appendsInFlight || bytesUnderWay(flow) + messageBytes(flow, limits) > flow.window)
+  return (
+    length > 0 && (length >= limits.appendsInFlight || bytesUnderWay(flow) + messageBytes(flow, limits) > flow.window)
+  )
 }
 
 export function sent(flow: Flow, message: Sent): Flow {
@@ -100,7 +111,12 @@ export function sent(flow: Flow, message: Sent): Flow {
 }
 
 /** True if the entries after `index` were sent so recently that they may still arrive. */
-export function mayStillArrive({ underWay, leastTook }: Flow, index: Index, now: Millis, { heartbeat }: FlowSettings): boolean {
+export function mayStillArrive(
+  { underWay, leastTook }: Flow,
+  index: Index,
+  now: Millis,
+  { heartbeat }: FlowSettings,
+): boolean {
   const roundTrip = leastTook < Infinity ? leastTook : 0
   const next = underWay.find(({ last }) => last > index)
   return next !== undefined && now - next.sentAt < roundTrip + heartbeat
@@ -141,8 +157,12 @@ export function adjustWindow(
   if (room >= 0) return { ...sampled, window: Math.min(flow.window + Math.floor(bytes * room), windowMax(settings)) }
   // Halve at most once per round trip: further acks may belong to messages sent before the window shrank.
   if (!isCurrent) return sampled
-  if (flow.window > windowMin) return { ...sampled, window: Math.max(Math.floor(flow.window / 2), windowMin), narrowedAt: now }
-  return now - flow.measuredAt < MEASURE_EVERY * took ? sampled : { ...sampled, window: 0, narrowedAt: now, measuredAt: now }
+  if (flow.window > windowMin) {
+    return { ...sampled, window: Math.max(Math.floor(flow.window / 2), windowMin), narrowedAt: now }
+  }
+  return now - flow.measuredAt < MEASURE_EVERY * took
+    ? sampled
+    : { ...sampled, window: 0, narrowedAt: now, measuredAt: now }
 }
 
 function windowMax({ windowMin, appendBytes, appendsInFlight }: FlowLimits): number {

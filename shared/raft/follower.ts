@@ -1,4 +1,7 @@
-/** Follower logic shared by AppendEntries and InstallSnapshot: accept the sender as leader, and reply unless the request is quiet. */
+/**
+ * Follower logic shared by AppendEntries and InstallSnapshot: accept the sender as leader, and reply unless the request
+ * is quiet.
+ */
 import type { AppendEntries, AppendResult, InstallSnapshot } from './messages.ts'
 import { leaderOf } from './node.ts'
 import type { Matches, RaftNode } from './node.ts'
@@ -8,19 +11,33 @@ import type { Index } from './types.ts'
 
 type Request = AppendEntries | InstallSnapshot
 
-/** True if this node already knows a different leader for the request's term, which means that a node has been cloned (K3). */
+/**
+ * True if this node already knows a different leader for the request's term, which means that a node has been cloned
+ * (K3).
+ */
 export function hasConflictingLeader(node: RaftNode, { term, from }: Request): boolean {
   const leader = leaderOf(node)
   return term === node.currentTerm && leader !== null && leader !== from
 }
 
-/** Accepts the sender of a request from the current or a later term as leader (5.2), and resets the election timeout. */
+/**
+ * Accepts the sender of a request from the current or a later term as leader (5.2), and resets the election timeout.
+ */
 export function handleLeaderContact(turn: StepContext, { term, from: leader }: Request, matches: Matches): void {
   const { node, moment } = turn
   const leaderDurable = node.role.name === 'follower' && term === node.currentTerm ? node.role.leaderDurable : 0
   becomeFollower(turn, term, leader)
   const deadline = freshDeadline(turn)
-  node.role = { name: 'follower', leader, heardAt: moment.now, reason: 'timeout', matches, leaderDurable, deadline, graced: false }
+  node.role = {
+    name: 'follower',
+    leader,
+    heardAt: moment.now,
+    reason: 'timeout',
+    matches,
+    leaderDurable,
+    deadline,
+    graced: false,
+  }
 }
 
 /** Acknowledges that the logs match up to `matchIndex`. The reply is held until those entries are durable. */

@@ -1,6 +1,6 @@
 /**
- * A 52-bit non-cryptographic hash that detects a wrongly reassembled snapshot. It is implemented here (two 32-bit lanes, after bryc's
- * cyrb53) because the core is synchronous and has no dependencies.
+ * A 52-bit non-cryptographic hash that detects a wrongly reassembled snapshot. It is implemented here (two 32-bit
+ * lanes, after bryc's cyrb53) because the core is synchronous and has no dependencies.
  */
 export function hashOf(bytes: Uint8Array): number {
   let low = 0xdeadbeef

@@ -1,10 +1,10 @@
 /**
- * Idle mode (`rests`), which avoids a heartbeat every 50 ms while the list is unused. The leader announces it in AppendEntries and then
- * sends one heartbeat every five seconds; followers extend their timeouts to match. A node leaves idle mode as soon as it has work or
- * receives a vote request. A leader then resumes heartbeats immediately, and a follower campaigns only if none arrives within an election
- * timeout plus the minimum one. A leaderless node whose pre-vote failed also goes idle, and retries every 15 to 30 s. Safety does not
- * depend on idle mode. It is a flag separate from `pace`, because members need the measured timeout as soon as they wake; protocol 6
- * carries both.
+ * Idle mode (`rests`), which avoids a heartbeat every 50 ms while the list is unused. The leader announces it in
+ * AppendEntries and then sends one heartbeat every five seconds; followers extend their timeouts to match. A node
+ * leaves idle mode as soon as it has work or receives a vote request. A leader then resumes heartbeats immediately, and
+ * a follower campaigns only if none arrives within an election timeout plus the minimum one. A leaderless node whose
+ * pre-vote failed also goes idle, and retries every 15 to 30 s. Safety does not depend on idle mode. It is a flag
+ * separate from `pace`, because members need the measured timeout as soon as they wake; protocol 6 carries both.
  */
 import { leaderOf, mayCampaign, paced, NOT_IDLE, IDLE_HEARTBEAT, type Progress, type RaftNode } from './node.ts'
 import { checkQuorumTime } from './adaptive-timeout.ts'
@@ -20,7 +20,13 @@ export function enterIdle(turn: StepContext): void {
   if (role.name !== 'leader') return enterIdleWithoutLeader(turn)
   if (isBusy(node, role, moment.now)) return
   node.rests = true
-  node.role = { ...role, heartbeatDue: moment.now, rest: NOT_IDLE, deadline: moment.now + checkQuorumTime(node), graced: false }
+  node.role = {
+    ...role,
+    heartbeatDue: moment.now,
+    rest: NOT_IDLE,
+    deadline: moment.now + checkQuorumTime(node),
+    graced: false,
+  }
 }
 
 /** A leaderless node goes idle only after it has requested pre-votes. Replies that arrive later still count. */
@@ -34,8 +40,8 @@ function enterIdleWithoutLeader(turn: StepContext): void {
 }
 
 /**
- * Leaves idle mode and restores normal deadlines. Peers that were alive while idle count as contacted just now, except for the leader if
- * `isMissed` says that another node has lost contact with it.
+ * Leaves idle mode and restores normal deadlines. Peers that were alive while idle count as contacted just now, except
+ * for the leader if `isMissed` says that another node has lost contact with it.
  */
 export function leaveIdle(turn: StepContext, isMissed = false): void {
   const { node, moment } = turn
@@ -71,17 +77,20 @@ export function leaveIdleIfBusy(turn: StepContext): void {
 }
 
 /**
- * True if there are uncommitted entries, a transfer, reads, a departing member, or a responsive member that is behind. A silent member does
- * not prevent idle mode.
+ * True if there are uncommitted entries, a transfer, reads, a departing member, or a responsive member that is behind.
+ * A silent member does not prevent idle mode.
  */
 function isBusy(node: RaftNode, { progress, transfer, reads }: Leader, now: Millis): boolean {
   const { lastIndex } = node.log
-  const repliedRecently = ({ ackedSentAt }: Progress): boolean => now - ackedSentAt < paced(node, node.settings.electionMax)
+  const repliedRecently = ({ ackedSentAt }: Progress): boolean =>
+    now - ackedSentAt < paced(node, node.settings.electionMax)
   return (
     node.commitIndex < lastIndex ||
     transfer !== null ||
     reads.round !== null ||
     reads.gathering.length > 0 ||
-    [...progress.values()].some((known) => known.departing !== null || (known.matchIndex < lastIndex && repliedRecently(known)))
+    [...progress.values()].some(
+      (known) => known.departing !== null || (known.matchIndex < lastIndex && repliedRecently(known)),
+    )
   )
 }

@@ -1,6 +1,6 @@
 /**
- * The properties of Figure 3 that one node can check. They are checked after every step, in production too. The cost grows with the
- * number of members, not with the log.
+ * The properties of Figure 3 that one node can check. They are checked after every step, in production too. The cost
+ * grows with the number of members, not with the log.
  */
 import { assert } from '../assert.ts'
 import { configurationIndex, configurationOf, leaderOf } from './node.ts'
@@ -15,12 +15,21 @@ export function checkStep(before: RaftNode, after: RaftNode): void {
   assert(after.commitIndex >= before.commitIndex, 'commitIndex increases monotonically')
   assert(after.commitIndex <= after.log.lastIndex, 'only entries in the log are committed')
   assert(after.log.lastTerm <= after.currentTerm, 'no entry is newer than its node')
-  assert(after.lastApplied <= after.handedOut && after.handedOut <= after.commitIndex, 'only what is committed is applied')
-  assert(after.log === before.log || after.log.divergence(before.log) > before.commitIndex, 'what is committed is never cut off')
+  assert(
+    after.lastApplied <= after.handedOut && after.handedOut <= after.commitIndex,
+    'only what is committed is applied',
+  )
+  assert(
+    after.log === before.log || after.log.divergence(before.log) > before.commitIndex,
+    'what is committed is never cut off',
+  )
   assert(configurationIndex(after) <= after.log.lastIndex, 'the configuration in force is in the log')
   assert(after.saves.durable.lastIndex <= after.log.lastIndex, 'only what is in the log counts as durable')
   assert(!after.rests || after.role.name !== 'candidate', 'no candidate rests')
-  assert(!after.rests || leaderOf(after) !== null || leaderOf(before) === null, 'nobody rests who has just lost its leader')
+  assert(
+    !after.rests || leaderOf(after) !== null || leaderOf(before) === null,
+    'nobody rests who has just lost its leader',
+  )
   checkSnapshot(before, after)
   if (before.role.name === 'leader' && after.role.name === 'leader' && before.currentTerm === after.currentTerm) {
     assert(after.log.divergence(before.log) > before.log.lastIndex, 'Leader Append-Only')

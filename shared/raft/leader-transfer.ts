@@ -6,16 +6,21 @@ import type { StepContext } from './step-context.ts'
 import type { NodeId } from './types.ts'
 
 /**
- * Starts a leadership transfer, during which proposals are refused. A new target replaces the current one. The current target, this node
- * and non-voters are ignored.
+ * Starts a leadership transfer, during which proposals are refused. A new target replaces the current one. The current
+ * target, this node and non-voters are ignored.
  */
 export function beginTransfer({ node, moment }: StepContext, to: NodeId): void {
   const { role } = node
-  if (role.name !== 'leader' || to === node.id || role.transfer?.to === to || !isVoter(configurationOf(node), to)) return
+  if (role.name !== 'leader' || to === node.id || role.transfer?.to === to || !isVoter(configurationOf(node), to)) {
+    return
+  }
   node.role = { ...role, transfer: { to, until: moment.now + paced(node, node.settings.electionMax), asked: false } }
 }
 
-/** Sends TimeoutNow once the target's log is complete. Gives up after an election timeout, or if the target is no longer a voter. */
+/**
+ * Sends TimeoutNow once the target's log is complete. Gives up after an election timeout, or if the target is no longer
+ * a voter.
+ */
 export function advanceTransfer(turn: StepContext): void {
   const { node, moment } = turn
   const { role } = node

@@ -1,10 +1,16 @@
-/** The log (5.3). Each version is an immutable view of shared segments, so a step costs the same however long the log is. */
+/**
+ * The log (5.3). Each version is an immutable view of shared segments, so a step costs the same however long the log
+ * is.
+ */
 import { assert } from '../assert.ts'
 import type { Entry, Index, Millis, Position, Term } from './types.ts'
 
 const SEGMENT = 1_024
 
-/** Append-only entry storage shared by log views. Appending to a view that ends before `length` copies the backing first. */
+/**
+ * Append-only entry storage shared by log views. Appending to a view that ends before `length` copies the backing
+ * first.
+ */
 interface Backing {
   /** The number of the first segment that is still retained. */
   readonly first: number
@@ -52,7 +58,10 @@ export class Log {
     return index > this.base.index && index <= this.lastIndex ? this.#entry(index) : null
   }
 
-  /** The term at an index. 0 before the first entry; null beyond the last entry, and where a snapshot replaced the entry. */
+  /**
+   * The term at an index. 0 before the first entry; null beyond the last entry, and where a snapshot replaced the
+   * entry.
+   */
   termAt(index: Index): Term | null {
     if (index === this.base.index) return this.base.term
     return index > this.base.index && index <= this.lastIndex ? this.#entry(index).term : null
@@ -63,8 +72,16 @@ export class Log {
     return index === this.base.index ? this.base.time : (this.at(index)?.time ?? null)
   }
 
-  /** The entries from `from` to `to`, both included. Their sizes add up to at most `sizeMax`, but the first entry is always included. */
-  slice(from: Index, to: Index = this.lastIndex, sizeMax = Infinity, size: (entry: Entry) => number = () => 0): readonly Entry[] {
+  /**
+   * The entries from `from` to `to`, both included. Their sizes add up to at most `sizeMax`, but the first entry is
+   * always included.
+   */
+  slice(
+    from: Index,
+    to: Index = this.lastIndex,
+    sizeMax = Infinity,
+    size: (entry: Entry) => number = () => 0,
+  ): readonly Entry[] {
     const entries: Entry[] = []
     let total = 0
     for (let index = Math.max(from, this.base.index + 1); index <= Math.min(to, this.lastIndex); index++) {
@@ -115,8 +132,9 @@ export class Log {
   }
 
   /**
-   * The newest index at or before `index` whose term is at most `term`. Terms never decrease along a log, so a binary search finds it. If
-   * the answer lies before the base, any index before the base is returned, because those entries are no longer known.
+   * The newest index at or before `index` whose term is at most `term`. Terms never decrease along a log, so a binary
+   * search finds it. If the answer lies before the base, any index before the base is returned, because those entries
+   * are no longer known.
    */
   lastIndexOfTermAtMost(term: Term, index: Index): Index {
     if (index < this.base.index) return index
@@ -151,7 +169,10 @@ export class Log {
   }
 }
 
-/** Appends an entry to the backing. After a snapshot the first segment may start with holes, so that each index keeps its offset. */
+/**
+ * Appends an entry to the backing. After a snapshot the first segment may start with holes, so that each index keeps
+ * its offset.
+ */
 function place(backing: Backing, entry: Entry): void {
   const segment = (backing.segments[Math.floor(backing.length / SEGMENT) - backing.first] ??= [])
   segment[backing.length % SEGMENT] = entry

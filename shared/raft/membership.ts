@@ -1,5 +1,6 @@
 /**
- * Single-server membership changes (dissertation 4.1, 4.2.2, with the 2015 correction). `shared/autopilot` decides which change to make.
+ * Single-server membership changes (dissertation 4.1, 4.2.2, with the 2015 correction). `shared/autopilot` decides
+ * which change to make.
  */
 import { configurationIndex, configurationOf, isChangeInFlight } from './node.ts'
 import type { Progress, RaftNode } from './node.ts'
@@ -36,14 +37,19 @@ export function changeConfiguration(turn: StepContext, at: Index, configuration:
 export function dropDeparted(turn: StepContext): void {
   const { node, moment } = turn
   if (node.role.name !== 'leader') return
-  const gone = [...node.role.progress].filter(([, { departing }]) => departing !== null && moment.now >= departing.until)
+  const gone = [...node.role.progress].filter(
+    ([, { departing }]) => departing !== null && moment.now >= departing.until,
+  )
   if (gone.length === 0) return
   const progress = new Map(node.role.progress)
   for (const [member] of gone) progress.delete(member)
   node.role = { ...node.role, progress }
 }
 
-/** A leader that removed itself leads until the removal is committed, without counting itself, and then steps down (dissertation 4.2.2). */
+/**
+ * A leader that removed itself leads until the removal is committed, without counting itself, and then steps down
+ * (dissertation 4.2.2).
+ */
 export function stepDownIfRemoved(turn: StepContext): void {
   const { node } = turn
   if (node.role.name !== 'leader' || isChangeInFlight(node) || isVoter(configurationOf(node), node.id)) return
@@ -57,8 +63,8 @@ export function isRemoved(node: RaftNode, member: NodeId): boolean {
 }
 
 /**
- * True if every majority includes this node, in the latest committed configuration and in all later ones. Then no other node can be
- * elected, and nothing can commit without this one.
+ * True if every majority includes this node, in the latest committed configuration and in all later ones. Then no other
+ * node can be elected, and nothing can commit without this one.
  */
 export function isInEveryMajority({ id, configurations, commitIndex }: RaftNode): boolean {
   const settled = configurations.findLastIndex((placed) => placed.index <= commitIndex)
@@ -68,8 +74,8 @@ export function isInEveryMajority({ id, configurations, commitIndex }: RaftNode)
 }
 
 /**
- * Rules M3 to M8, M12 and M13. A leader that is in every majority may remove a voter while the previous change is still uncommitted,
- * because that change may be waiting for this very voter.
+ * Rules M3 to M8, M12 and M13. A leader that is in every majority may remove a voter while the previous change is still
+ * uncommitted, because that change may be waiting for this very voter.
  */
 function isChangeAllowed({ node }: StepContext, at: Index, next: Configuration): boolean {
   const inForce = configurationOf(node)

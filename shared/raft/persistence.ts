@@ -1,4 +1,7 @@
-/** What to save is computed by comparing the node with the last save, so that no rule can forget to persist something (S1). */
+/**
+ * What to save is computed by comparing the node with the last save, so that no rule can forget to persist something
+ * (S1).
+ */
 import { assert } from '../assert.ts'
 import type { StepContext } from './step-context.ts'
 import type { Compaction, Entry, Index, NodeId, SaveNumber, Term } from './types.ts'
@@ -12,7 +15,10 @@ export interface Save {
   /** `entries` replace the log from this index on. */
   readonly from: Index
   readonly entries: readonly Entry[]
-  /** Set if there is a new snapshot. `entries` then hold the whole log after its base, and all earlier records may be deleted. */
+  /**
+   * Set if there is a new snapshot. `entries` then hold the whole log after its base, and all earlier records may be
+   * deleted.
+   */
   readonly compaction: Compaction | null
 }
 
@@ -23,8 +29,8 @@ function hasUnsavedChanges({ node }: StepContext): boolean {
 }
 
 /**
- * The number of the save that will make the node's current state durable, or null if it already is. A duplicate AppendEntries or
- * RequestVote changes nothing, but its reply must still wait for a save in flight.
+ * The number of the save that will make the node's current state durable, or null if it already is. A duplicate
+ * AppendEntries or RequestVote changes nothing, but its reply must still wait for a save in flight.
  */
 export function requiredSave(turn: StepContext): SaveNumber | null {
   const { issued, inFlight } = turn.node.saves
@@ -59,8 +65,8 @@ export function saveDone({ node }: StepContext, number: SaveNumber): void {
 }
 
 /**
- * Marks truncated entries as not durable, even if a save in flight contains them: an entry with the same index and term may be appended
- * again (Figure 8).
+ * Marks truncated entries as not durable, even if a save in flight contains them: an entry with the same index and term
+ * may be appended again (Figure 8).
  */
 export function forgetDurable({ node }: StepContext, lastIndex: Index): void {
   const { inFlight, durable } = node.saves

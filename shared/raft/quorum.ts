@@ -1,4 +1,7 @@
-/** Majorities. Votes and acks are counted by going through the voters of a configuration, so those of other nodes never count (E6). */
+/**
+ * Majorities. Votes and acks are counted by going through the voters of a configuration, so those of other nodes never
+ * count (E6).
+ */
 import type { Configuration, Index, Member, NodeId } from './types.ts'
 
 export const NO_CONFIGURATION: Configuration = { voters: [], learners: [] }
@@ -16,11 +19,16 @@ export function isMember(configuration: Configuration, node: NodeId): boolean {
 }
 
 export function membersOf(configuration: Configuration): readonly Member[] {
-  return configuration.learners.length === 0 ? configuration.voters : [...configuration.voters, ...configuration.learners]
+  return configuration.learners.length === 0
+    ? configuration.voters
+    : [...configuration.voters, ...configuration.learners]
 }
 
 export function without({ voters, learners }: Configuration, node: NodeId): Configuration {
-  return { voters: voters.filter((member) => member.node !== node), learners: learners.filter((member) => member.node !== node) }
+  return {
+    voters: voters.filter((member) => member.node !== node),
+    learners: learners.filter((member) => member.node !== node),
+  }
 }
 
 /** True if `has` holds for a majority of the voters. False if there are no voters. */

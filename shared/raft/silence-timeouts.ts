@@ -5,15 +5,20 @@ import type { Millis } from './types.ts'
 /** The minimum election timeout of an idle member. It tolerates two lost heartbeats. */
 const IDLE_ELECTION_MIN: Millis = 15_000
 /**
- * Timeouts grow by one adaptive timeout per this many other members. Many tabs can keep a leader busy, and an election adds to the load
- * (E31).
+ * Timeouts grow by one adaptive timeout per this many other members. Many tabs can keep a leader busy, and an election
+ * adds to the load (E31).
  */
 const MEMBERS_PER_TIMEOUT = 10
 
-/** Scales a configured failure-detection timeout for idle mode, or else for the adaptive timeout and the cluster size. */
+/**
+ * Scales a configured failure-detection timeout for idle mode, or else for the adaptive timeout and the cluster size.
+ */
 export function scaledTimeout(node: RaftNode, time: Millis): Millis {
   const { settings, pace, rests } = node
-  return paced({ settings, pace: rests ? IDLE_ELECTION_MIN : pace * Math.max(1, otherMembers(node) / MEMBERS_PER_TIMEOUT) }, time)
+  return paced(
+    { settings, pace: rests ? IDLE_ELECTION_MIN : pace * Math.max(1, otherMembers(node) / MEMBERS_PER_TIMEOUT) },
+    time,
+  )
 }
 
 /** How many members a leader of this configuration sends to. */
@@ -23,7 +28,8 @@ export function otherMembers(node: RaftNode): number {
 }
 
 /**
- * The last time a member was known to be alive. A member that answered the last idle heartbeat counts as alive until the idle period ended.
+ * The last time a member was known to be alive. A member that answered the last idle heartbeat counts as alive until
+ * the idle period ended.
  */
 export function aliveUntil({ rest }: { readonly rest: LeaderIdleState }, { ackedSentAt }: Progress): Millis {
   return ackedSentAt >= rest.answered ? Math.max(ackedSentAt, rest.endedAt) : ackedSentAt

@@ -1,6 +1,6 @@
 /**
- * Snapshots (7, Figure 13; dissertation 5). Every node takes its own from what it has applied, and then removes the log before it. A
- * member that needs removed entries is sent the snapshot in chunks, beside the heartbeats.
+ * Snapshots (7, Figure 13; dissertation 5). Every node takes its own from what it has applied, and then removes the log
+ * before it. A member that needs removed entries is sent the snapshot in chunks, beside the heartbeats.
  */
 import { adjustWindow, chunkBytes } from './flow-control.ts'
 import { acknowledge, hasConflictingLeader, handleLeaderContact } from './follower.ts'
@@ -18,24 +18,38 @@ import type { Index, NodeId, Snapshot } from './types.ts'
 import { isPart } from './proposal.ts'
 
 /**
- * An unanswered chunk may be lost or still on a slow link, so after this long the leader asks how much has arrived. On slower connections
- * it waits longer; otherwise it would ask forever, since only the reply to its latest request counts.
+ * An unanswered chunk may be lost or still on a slow link, so after this long the leader asks how much has arrived. On
+ * slower connections it waits longer; otherwise it would ask forever, since only the reply to its latest request
+ * counts.
  */
 const CHUNK_RETRY_MS = 1_000
 /** For members that answer but lag behind, the log keeps up to this many times `logTail` entries. */
 const TAILS_MAX = 4
-/** A tail has at most this many parts, which are full-sized entries. Otherwise a few large commands would make it hundreds of megabytes. */
+/**
+ * A tail has at most this many parts, which are full-sized entries. Otherwise a few large commands would make it
+ * hundreds of megabytes.
+ */
 const TAIL_PARTS_MAX = 256
 
 /** A snapshot, and the offset from which to send it. */
 type SnapshotPart = Pick<OutgoingSnapshot, 'snapshot' | 'offset'>
 
-/** Stores the state machine's snapshot at `index` and compacts the log. Ignored if it is outdated or would remove no entries. */
+/**
+ * Stores the state machine's snapshot at `index` and compacts the log. Ignored if it is outdated or would remove no
+ * entries.
+ */
 export function takeSnapshot(turn: StepContext, index: Index, bytes: Uint8Array): void {
   const { node } = turn
   const last = node.log.at(index)
   const configuration = node.configurations.findLast((placed) => placed.index <= index)
-  if (last === null || configuration === undefined || index > node.lastApplied || index <= (node.snapshot?.index ?? 0)) return
+  if (
+    last === null ||
+    configuration === undefined ||
+    index > node.lastApplied ||
+    index <= (node.snapshot?.index ?? 0)
+  ) {
+    return
+  }
   const log = node.log.compact(compactionIndex(turn, index))
   // No entry could be removed.
   if (log === node.log) return
@@ -45,8 +59,9 @@ export function takeSnapshot(turn: StepContext, index: Index, bytes: Uint8Array)
 }
 
 /**
- * Installs a snapshot from a state transfer (I9). Anything that a tab has applied is committed, so every later leader has it. Members
- * ignore this and wait for their leader, so that the history of a device restored from a backup never reaches a voter.
+ * Installs a snapshot from a state transfer (I9). Anything that a tab has applied is committed, so every later leader
+ * has it. Members ignore this and wait for their leader, so that the history of a device restored from a backup never
+ * reaches a voter.
  */
 export function installTransferred(turn: StepContext, snapshot: Snapshot): void {
   const { node } = turn
@@ -56,7 +71,8 @@ export function installTransferred(turn: StepContext, snapshot: Snapshot): void 
 }
 
 /**
- * Sends a member its next snapshot chunk when due. Only one chunk is in flight at a time, so that a snapshot never saturates a peer link.
+ * Sends a member its next snapshot chunk when due. Only one chunk is in flight at a time, so that a snapshot never
+ * saturates a peer link.
  */
 export function sendChunk(turn: StepContext, to: NodeId): void {
   const { node, moment } = turn
@@ -97,7 +113,9 @@ export function handleInstallReply(turn: StepContext, answer: InstallSnapshotRep
     ...known,
     ackedSentAt,
     sending: { ...sending, offset: answer.offset, isOut: false },
-    flow: hasArrived ? adjustWindow(flow, { bytes, bytesUnderWay: bytes, sentAt }, replyTiming(turn), node.settings) : flow,
+    flow: hasArrived
+      ? adjustWindow(flow, { bytes, bytesUnderWay: bytes, sentAt }, replyTiming(turn), node.settings)
+      : flow,
   })
 }
 
@@ -124,7 +142,9 @@ export function handleInstallSnapshot(turn: StepContext, chunk: InstallSnapshot)
   acknowledge(turn, chunk, index)
 }
 
-/** Receiver step 6: returns true if the log already covers the snapshot's last entry, and then commits up to that entry. */
+/**
+ * Receiver step 6: returns true if the log already covers the snapshot's last entry, and then commits up to that entry.
+ */
 function hasEndOf(node: StepContext['node'], { index, term }: Pick<Snapshot, 'index' | 'term'>): boolean {
   if (index > node.commitIndex && node.log.termAt(index) !== term) return false
   node.commitIndex = Math.max(node.commitIndex, index)
@@ -143,10 +163,14 @@ function replaceLog(turn: StepContext, snapshot: Snapshot): void {
   turn.restore = snapshot
 }
 
-/** Adds a chunk. The same snapshot may continue under another leader. Returns null for a late chunk of an older snapshot. */
+/**
+ * Adds a chunk. The same snapshot may continue under another leader. Returns null for a late chunk of an older
+ * snapshot.
+ */
 function addChunk(known: IncomingSnapshot | null, chunk: InstallSnapshot): IncomingSnapshot | null {
   const { term: inTerm, index, lastTerm: term, hash, size, offset, bytes } = chunk
-  const isSame = known !== null && known.index === index && known.term === term && known.hash === hash && known.size === size
+  const isSame =
+    known !== null && known.index === index && known.term === term && known.hash === hash && known.size === size
   if (!isSame && known !== null && known.inTerm === inTerm && index < known.index) return null
   const partial = isSame ? { ...known, inTerm } : { inTerm, index, term, hash, size, chunks: [], offset: 0 }
   if (offset !== partial.offset || bytes.length === 0 || offset + bytes.length > size) return partial
@@ -164,8 +188,8 @@ function concatChunks({ chunks, size }: IncomingSnapshot): Uint8Array {
 }
 
 /**
- * A transfer starts with an empty chunk, because the member may already have part of the snapshot from before a disconnect or from another
- * leader.
+ * A transfer starts with an empty chunk, because the member may already have part of the snapshot from before a
+ * disconnect or from another leader.
  */
 function begin(snapshot: Snapshot): SnapshotPart {
   return { snapshot, offset: 0 }
@@ -191,7 +215,10 @@ function install(turn: StepContext, to: NodeId, { snapshot, offset }: SnapshotPa
     from: node.id,
   })
   const known = (node.role as Leader).progress.get(to)!
-  setProgress(turn, to, { ...known, sending: { snapshot, offset, bytes: bytes.length, sentAt: moment.now, isOut: true } })
+  setProgress(turn, to, {
+    ...known,
+    sending: { snapshot, offset, bytes: bytes.length, sentAt: moment.now, isOut: true },
+  })
 }
 
 function reply(turn: StepContext, { from: to, sentAt, index }: InstallSnapshot, offset: number): void {
@@ -200,15 +227,17 @@ function reply(turn: StepContext, { from: to, sentAt, index }: InstallSnapshot, 
 }
 
 /**
- * The last index to remove from the log. `logTail` entries stay, and more for a member that answers and still needs them, up to TAILS_MAX
- * times as many.
+ * The last index to remove from the log. `logTail` entries stay, and more for a member that answers and still needs
+ * them, up to TAILS_MAX times as many.
  */
 function compactionIndex({ node, moment }: StepContext, index: Index): Index {
   const { role, settings } = node
   const needed: Index[] = []
   if (role.name === 'leader') {
     for (const known of role.progress.values()) {
-      if (isResponsive(node, role, known, moment.now)) needed.push(Math.max(known.matchIndex, known.sending?.snapshot.index ?? 0))
+      if (isResponsive(node, role, known, moment.now)) {
+        needed.push(Math.max(known.matchIndex, known.sending?.snapshot.index ?? 0))
+      }
     }
   }
   return Math.max(Math.min(tailBase(node, index), ...needed), index - TAILS_MAX * settings.logTail)

@@ -1,6 +1,15 @@
-/** The working state of one step: a mutable copy of the node, and the outputs collected so far. Internal to the core. */
+/**
+ * The working state of one step: a mutable copy of the node, and the outputs collected so far. Internal to the core.
+ */
 import type { Message, ProposeRefused, ReadId } from './messages.ts'
-import { configurationOf, electionTimeout, type Progress, type RaftNode, type Role, type PendingRaftRead } from './node.ts'
+import {
+  configurationOf,
+  electionTimeout,
+  type Progress,
+  type RaftNode,
+  type Role,
+  type PendingRaftRead,
+} from './node.ts'
 import { scaledTimeout } from './silence-timeouts.ts'
 import { membersOf } from './quorum.ts'
 import type { Entry, Index, Millis, Moment, NodeId, Snapshot, Term } from './types.ts'
@@ -26,7 +35,17 @@ export interface StepContext {
 export type Leader = Extract<Role, { name: 'leader' }>
 
 export function begin(before: RaftNode, moment: Moment): StepContext {
-  return { before, node: { ...before }, moment, sent: [], refused: [], refusedReads: [], answer: [], unanswered: [], restore: null }
+  return {
+    before,
+    node: { ...before },
+    moment,
+    sent: [],
+    refused: [],
+    refusedReads: [],
+    answer: [],
+    unanswered: [],
+    restore: null,
+  }
 }
 
 /** Sends a message that need not wait for a save. */
@@ -51,12 +70,14 @@ export function others(turn: StepContext): NodeId[] {
 }
 
 /**
- * Becomes a follower in this term, which is not older than the current one. The vote is kept unless the term is new. A leader's open
- * reads are refused.
+ * Becomes a follower in this term, which is not older than the current one. The vote is kept unless the term is new. A
+ * leader's open reads are refused.
  */
 export function becomeFollower(turn: StepContext, term: Term, leader: NodeId | null): void {
   const { node } = turn
-  if (node.role.name === 'leader') turn.refusedReads.push(...(node.role.reads.round?.reads ?? []), ...node.role.reads.gathering)
+  if (node.role.name === 'leader') {
+    turn.refusedReads.push(...(node.role.reads.round?.reads ?? []), ...node.role.reads.gathering)
+  }
   if (term > node.currentTerm) {
     node.currentTerm = term
     node.votedFor = null
@@ -77,15 +98,24 @@ export function becomeFollower(turn: StepContext, term: Term, leader: NodeId | n
   }
 }
 
-/** Appends entries with the next index, the current term and a log time. Log time moves only with this leader's own clock (T1). */
+/**
+ * Appends entries with the next index, the current term and a log time. Log time moves only with this leader's own
+ * clock (T1).
+ */
 export function appendAsLeader(turn: StepContext, bodies: readonly Entry['body'][]): void {
   const { node, moment } = turn
   if (bodies.length === 0) return
   const role = node.role as Leader
   const advance = Math.floor(Math.min(moment.now - role.stampedAt, LOG_TIME_STEP_MAX))
   const time = node.log.lastTime + advance
-  const entries = bodies.map((body, offset) => ({ index: node.log.lastIndex + 1 + offset, term: node.currentTerm, time, body }))
-  // Fractions of a millisecond are kept for the next entry. Time beyond the largest step, during which the leader slept, is dropped.
+  const entries = bodies.map((body, offset) => ({
+    index: node.log.lastIndex + 1 + offset,
+    term: node.currentTerm,
+    time,
+    body,
+  }))
+  // Fractions of a millisecond are kept for the next entry. Time beyond the largest step, during which the leader
+  // slept, is dropped.
   node.role = { ...role, stampedAt: advance === LOG_TIME_STEP_MAX ? moment.now : role.stampedAt + advance }
   extendLog(turn, entries)
 }

@@ -1,4 +1,7 @@
-/** The terms of the paper as types. Only the machine (a browser profile) and the levels of a member are this project's own. */
+/**
+ * The terms of the paper as types. Only the machine (a browser profile) and the levels of a member are this project's
+ * own.
+ */
 
 /** A Raft participant, the paper's "server". */
 export type NodeId = string
@@ -107,8 +110,8 @@ export interface Timing {
   readonly electionMax: Millis
   readonly heartbeat: Millis
   /**
-   * A leader steps down after this long without replies from a majority. It must exceed the slowest disk and network latency, because acks
-   * wait for saves.
+   * A leader steps down after this long without replies from a majority. It must exceed the slowest disk and network
+   * latency, because acks wait for saves.
    */
   readonly checkQuorum: Millis
   /** False only in tests of the paper's own scenarios. */

@@ -1,6 +1,6 @@
 /**
- * Decides when a tab switches to another cluster of its list: tracks which clusters have a leader, how long this tab has been leaderless,
- * and which tabs hold a copy of the list.
+ * Decides when a tab switches to another cluster of its list: tracks which clusters have a leader, how long this tab
+ * has been leaderless, and which tabs hold a copy of the list.
  */
 import type { Host } from '../host/host.ts'
 import type { Millis, TabId } from '../host/ports.ts'
@@ -20,10 +20,13 @@ interface TabPosition {
 }
 
 /**
- * The cluster to switch to, or null to stay. Among clusters with a leader the lowest id wins, so that all tabs move in the same direction.
- * A leaderless tab switches to any cluster that has a leader.
+ * The cluster to switch to, or null to stay. Among clusters with a leader the lowest id wins, so that all tabs move in
+ * the same direction. A leaderless tab switches to any cluster that has a leader.
  */
-export function chooseCluster({ cluster, leaderlessFor, isAdmitted }: TabPosition, withLeader: readonly ClusterId[]): ClusterId | null {
+export function chooseCluster(
+  { cluster, leaderlessFor, isAdmitted }: TabPosition,
+  withLeader: readonly ClusterId[],
+): ClusterId | null {
   const least = withLeader.filter((other) => other !== cluster).toSorted()[0]
   if (least === undefined || cluster === null) return null
   if (leaderlessFor === 0) return least < cluster ? least : null
@@ -31,8 +34,8 @@ export function chooseCluster({ cluster, leaderlessFor, isAdmitted }: TabPositio
 }
 
 /**
- * The connected tabs whose leader could also commit this tab's edits. Joining another cluster requires merging this tab's log first, and a
- * tab with an older build may hold that cluster below the level that merging needs.
+ * The connected tabs whose leader could also commit this tab's edits. Joining another cluster requires merging this
+ * tab's log first, and a tab with an older build may hold that cluster below the level that merging needs.
  */
 export function peersWithLeader(host: Host): readonly PeerTab[] {
   const isNew = !hasCopy(host)
@@ -45,8 +48,8 @@ export function peersWithLeader(host: Host): readonly PeerTab[] {
 /** A leader must be reported for this long before it counts, because a new one may soon be replaced. */
 const STEADY_MS: Millis = 1_000
 /**
- * After a failed switch, how long to ignore the tabs that reported that leader. A leader may refuse this tab's peer link, for example if
- * its build is older.
+ * After a failed switch, how long to ignore the tabs that reported that leader. A leader may refuse this tab's peer
+ * link, for example if its build is older.
  */
 const IGNORE_MS: Millis = 600_000
 
@@ -62,8 +65,8 @@ export class ClustersWithLeader {
   readonly #failedAttempts = new Map<ClusterId, Attempt>()
 
   /**
-   * `peers` are the tabs that report a leader. Returns the clusters that have had one for a while, except those that this tab failed to
-   * join.
+   * `peers` are the tabs that report a leader. Returns the clusters that have had one for a while, except those that
+   * this tab failed to join.
    */
   update(peers: readonly PeerTab[], now: Millis): readonly ClusterId[] {
     const reported = peers.flatMap(({ hello: { cluster }, tab }) =>
@@ -80,8 +83,8 @@ export class ClustersWithLeader {
   }
 
   /**
-   * Records that this tab found no leader in `cluster`, and ignores the tabs that report one now. Later reports from other tabs still
-   * count.
+   * Records that this tab found no leader in `cluster`, and ignores the tabs that report one now. Later reports from
+   * other tabs still count.
    */
   recordFailedSwitch(cluster: ClusterId, peers: readonly PeerTab[], at: Millis): void {
     const reporters = peers.filter(({ hello }) => hello.led === true && hello.cluster === cluster)
@@ -95,8 +98,8 @@ export class ClustersWithLeader {
 }
 
 /**
- * The longest normal gap between two ticks, in idle mode. A longer gap means that the tab was frozen or the computer slept, and the excess
- * does not count as leaderless.
+ * The longest normal gap between two ticks, in idle mode. A longer gap means that the tab was frozen or the computer
+ * slept, and the excess does not count as leaderless.
  */
 const PAUSE_MS: Millis = 5_000
 
@@ -125,7 +128,8 @@ export class LeaderlessTimer {
   }
 
   /**
-   * Delays only the next attempt. `lasts` must keep counting, or "Go on without it" would never be offered while a majority is connected.
+   * Delays only the next attempt. `lasts` must keep counting, or "Go on without it" would never be offered while a
+   * majority is connected.
    */
   attempted(): void {
     this.#attemptedAt = this.#lasts
@@ -145,8 +149,8 @@ export function hasCopy({ hosted }: Host): boolean {
 }
 
 /**
- * True if this tab has enough to seed a new cluster: its own log, or a display-only state if no connected tab could seed one from a log. A
- * guest cannot create a cluster, so its copy would otherwise be lost with its page.
+ * True if this tab has enough to seed a new cluster: its own log, or a display-only state if no connected tab could
+ * seed one from a log. A guest cannot create a cluster, so its copy would otherwise be lost with its page.
  */
 export function canSeedCluster(host: Host): boolean {
   return hasCopy(host) || (host.stateFetcher.lent !== null && holderOf(host) === null)
@@ -158,8 +162,9 @@ export function holderOf(host: Host): TabId | null {
 }
 
 /**
- * For a tab with no log: another cluster in which it could fetch the list and seed a new cluster. Null if that is the current cluster, or
- * if there is none. Tabs of other clusters do not report their logs, so a level above 1 serves as the sign that a tab has the list.
+ * For a tab with no log: another cluster in which it could fetch the list and seed a new cluster. Null if that is the
+ * current cluster, or if there is none. Tabs of other clusters do not report their logs, so a level above 1 serves as
+ * the sign that a tab has the list.
  */
 export function clusterOfHolder(host: Host): ClusterId | null {
   if (hasCopy(host) || holdersIn(host).length > 0) return null

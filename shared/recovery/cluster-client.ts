@@ -1,6 +1,7 @@
 /**
- * Runs one tab's nodes across the successive clusters of a list or room. When no leader can be elected, the user can force a new cluster.
- * Tabs of different clusters converge on one when they connect, and what was agreed in the others is merged into it.
+ * Runs one tab's nodes across the successive clusters of a list or room. When no leader can be elected, the user can
+ * force a new cluster. Tabs of different clusters converge on one when they connect, and what was agreed in the others
+ * is merged into it.
  */
 import type { Host } from '../host/host.ts'
 import { hasKnownLeader } from '../host/hosted-nodes.ts'
@@ -44,15 +45,18 @@ const IDLE_TICK_MS: Millis = 5_000
 /** How long a tab without a log keeps asking a peer to force a new cluster. */
 const ASKED_MS: Millis = 10_000
 
-/** A second checksum mismatch within this time points to a bug in the state machine, which reconciling would repeat forever. */
+/**
+ * A second checksum mismatch within this time points to a bug in the state machine, which reconciling would repeat
+ * forever.
+ */
 const MISMATCH_MS: Millis = 600_000
 
 export interface ClusterClientEvents {
   /** Something may have changed. */
   readonly changed: () => void
   /**
-   * The tab has switched to the log of another cluster, applied up to this index. Called first with 0, and again when the switch is
-   * complete.
+   * The tab has switched to the log of another cluster, applied up to this index. Called first with 0, and again when
+   * the switch is complete.
    */
   readonly handleClusterSwitch?: ((upTo: Index) => void) | undefined
   /** Called with this browser's node records whenever they are read. */
@@ -82,8 +86,15 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
   /** Call `begin` before anything else. */
   constructor(options: SupervisorOptions, strategy: RecoveryStrategy<R, M>, events: ClusterClientEvents) {
     const canReconcile = options.replication.levels.max >= UNION_LEVEL
-    const recovery = canReconcile ? { emptyReplica: () => strategy.empty(), mayReconcile: () => this.#mayReconcile() } : undefined
-    this.#options = { ...options, transport: new SwitchableTransport(options.transport), asks: () => this.#asked?.tab, recovery }
+    const recovery = canReconcile
+      ? { emptyReplica: () => strategy.empty(), mayReconcile: () => this.#mayReconcile() }
+      : undefined
+    this.#options = {
+      ...options,
+      transport: new SwitchableTransport(options.transport),
+      asks: () => this.#asked?.tab,
+      recovery,
+    }
     this.#strategy = strategy
     this.#events = events
     this.#switch = new ClusterSwitch(() => {
@@ -105,13 +116,15 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
   }
 
   /**
-   * Resumes a switch to this cluster that was interrupted by closing the page. The previous cluster's state is shown until it has been
-   * merged.
+   * Resumes a switch to this cluster that was interrupted by closing the page. The previous cluster's state is shown
+   * until it has been merged.
    */
   async #resume(cluster: ClusterId | undefined): Promise<void> {
     if (cluster === undefined) return
     const here = { replica: this.#supervisor.replica, isEmpty: !hasCopy(this.host) }
-    const replica = await previousReplica(this.#options, this.#strategy, cluster, this.#reconciler, here).catch(() => null)
+    const replica = await previousReplica(this.#options, this.#strategy, cluster, this.#reconciler, here).catch(
+      () => null,
+    )
     if (replica !== null) this.#switch.begin(replica, this.#supervisor, this.#reconciler)
   }
 
@@ -196,8 +209,8 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
   }
 
   /**
-   * Continues without the missing devices, on the user's decision. Returns false if there is no need, or if this browser could not store
-   * the new cluster.
+   * Continues without the missing devices, on the user's decision. Returns false if there is no need, or if this
+   * browser could not store the new cluster.
    */
   async forceNewCluster(): Promise<boolean> {
     const holder = this.#holder
@@ -221,7 +234,9 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
     if (this.#isBusy || this.#hasLeft || from !== this.#supervisor) return
     this.#isBusy = true
     const place = { cluster, epoch: this.#epoch + 1, isFastForward: true } as const
-    const isStored = await createClusterFromLog(this.#options, () => this.#strategy.empty(), log, place).catch(() => false)
+    const isStored = await createClusterFromLog(this.#options, () => this.#strategy.empty(), log, place).catch(
+      () => false,
+    )
     this.#isBusy = false
     if (isStored) this.#switchTo(cluster)
   }
@@ -255,7 +270,10 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
     void this.#reconciler.tick()
   }
 
-  /** Decides whether the tab stays in its cluster, creates a new one, switches to one that has a leader, or returns to the previous one. */
+  /**
+   * Decides whether the tab stays in its cluster, creates a new one, switches to one that has a leader, or returns to
+   * the previous one.
+   */
   #chooseCluster(now: Millis): void {
     const { main, cluster, hosted } = this.host
     // G10: a diverged node's log seeds a new cluster, which then merges with the leader's.
@@ -267,11 +285,20 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
     const leaderlessFor = this.#leaderless.lasts
     if (this.#asked !== null && (leaderlessFor === 0 || now - this.#asked.at >= ASKED_MS)) this.#asked = null
     if (this.#isAskedToCreate) return void this.forceNewCluster()
-    const next = chooseCluster({ cluster, leaderlessFor, isAdmitted: main !== null && isMember(configurationOf(main), main.id) }, led)
+    const next = chooseCluster(
+      { cluster, leaderlessFor, isAdmitted: main !== null && isMember(configurationOf(main), main.id) },
+      led,
+    )
     if (next !== null) return this.#switchTo(next)
     const isVoting = main !== null && isVoter(configurationOf(main), main.id)
-    if (this.#leaderless.isAttemptDue && !isVoting && !this.#clustersWithLeader.isFresh(cluster, now) && this.#options.locks !== null)
+    if (
+      this.#leaderless.isAttemptDue &&
+      !isVoting &&
+      !this.#clustersWithLeader.isFresh(cluster, now) &&
+      this.#options.locks !== null
+    ) {
       void this.#returnToPrevious()
+    }
   }
 
   #mayReconcile(): boolean {
@@ -299,7 +326,9 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
     this.#isBusy = false
     this.#leaderless.attempted()
     if (to === null || this.#hasLeft || hasKnownLeader(this.host.main)) return
-    if (here !== null) this.#clustersWithLeader.recordFailedSwitch(here, this.host.routes.peers, this.#options.clock.now())
+    if (here !== null) {
+      this.#clustersWithLeader.recordFailedSwitch(here, this.host.routes.peers, this.#options.clock.now())
+    }
     this.#switchTo(to)
   }
 
@@ -312,7 +341,8 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
     const options = { ...this.#optionsFor(cluster), hasPeerInCluster: true }
     const { hosted: nodes, routes } = before.host
     const hosted = nodes.map(
-      (node) => [node.id, { ...logOf(node), commitIndex: node.commitIndex, incarnation: routes.startedAs(node.id) }] as const,
+      (node) =>
+        [node.id, { ...logOf(node), commitIndex: node.commitIndex, incarnation: routes.startedAs(node.id) }] as const,
     )
     const left = new Map([...this.#reconciler.guestLogs, ...hosted])
     this.#events.handleClusterSwitch?.(0)
@@ -327,7 +357,11 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
   }
 
   /** `left`: the logs of the nodes that this tab hosted in the previous cluster. */
-  #enter(options: SupervisorOptions, supervisor: NodeSupervisor<R, M>, left: ReadonlyMap<NodeId, LeftLog> = new Map()): void {
+  #enter(
+    options: SupervisorOptions,
+    supervisor: NodeSupervisor<R, M>,
+    left: ReadonlyMap<NodeId, LeftLog> = new Map(),
+  ): void {
     this.#supervisor = supervisor
     this.#reconciler = new Reconciler(options, supervisor, this.#strategy, left, {
       stored: (records) => this.#events.stored?.(records),
@@ -337,7 +371,10 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
 
   #replicaSetup(): ReplicaSetup<R, M> {
     const setup = this.#strategy.content(this.#switch)
-    return { ...setup, handleResult: (command, result) => this.#reconciler?.settled(command) || setup.handleResult?.(command, result) }
+    return {
+      ...setup,
+      handleResult: (command, result) => this.#reconciler?.settled(command) || setup.handleResult?.(command, result),
+    }
   }
 }
 
@@ -347,8 +384,8 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
 const REFUSE_AFTER_MS: Millis = 5_000
 
 /**
- * Call periodically. A tab that is refused before it switches to this cluster keeps its own log, and does not reconnect. A voter of this
- * cluster is never refused, because a majority may need it (C13).
+ * Call periodically. A tab that is refused before it switches to this cluster keeps its own log, and does not
+ * reconnect. A voter of this cluster is never refused, because a majority may need it (C13).
  */
 function refuseOlderBuilds({ main, cluster: here, options, routes }: Host, now: Millis): void {
   const { replica, transport } = options
@@ -360,5 +397,7 @@ function refuseOlderBuilds({ main, cluster: here, options, routes }: Host, now: 
     if (cluster === here) return !hosted.some(({ node }) => isVoter(configurationOf(main), node))
     return cluster !== null && led !== undefined && (here < cluster || isLeaderless)
   }
-  for (const peer of routes.peers) if (!reaches(peer.hello.levels, replica.level) && wouldJoin(peer)) transport.refuse(peer.tab, 'protocol')
+  for (const peer of routes.peers) {
+    if (!reaches(peer.hello.levels, replica.level) && wouldJoin(peer)) transport.refuse(peer.tab, 'protocol')
+  }
 }

@@ -1,6 +1,6 @@
 /**
- * Tracks a tab's switch to another cluster. The previous cluster's replica stays on display, and commands and reads wait, until its log has
- * been merged.
+ * Tracks a tab's switch to another cluster. The previous cluster's replica stays on display, and commands and reads
+ * wait, until its log has been merged.
  */
 import type { HostedReplica } from '../host/hosted-replica.ts'
 import type { NodeSupervisor } from '../supervisor/supervisor.ts'
@@ -25,7 +25,10 @@ export class ClusterSwitch<R, M extends HostedReplica<R>> implements Unreported 
     return this.#previous
   }
 
-  /** True while the tab catches up with the new cluster. Tabs that merged their logs into it earlier may have left since. */
+  /**
+   * True while the tab catches up with the new cluster. Tabs that merged their logs into it earlier may have left
+   * since.
+   */
   get isBehind(): boolean {
     return this.#isBehind
   }
@@ -35,8 +38,8 @@ export class ClusterSwitch<R, M extends HostedReplica<R>> implements Unreported 
   }
 
   /**
-   * Starts a switch. `replica` is the one displayed until now. Pending commands are held back, because they may depend on edits that the
-   * new cluster does not have yet.
+   * Starts a switch. `replica` is the one displayed until now. Pending commands are held back, because they may depend
+   * on edits that the new cluster does not have yet.
    */
   begin(replica: M, to: NodeSupervisor<R, M>, reconciler: { whenReconciled(): Promise<void> }): void {
     this.#previous ??= replica

@@ -18,8 +18,8 @@ import type { NodeRecord } from '../supervisor/ports.ts'
 type CreateReplica = () => HostedReplica<unknown> & { markAsForced?(cluster: ClusterId): void }
 
 /**
- * Creates the next cluster and returns its id, or null if this browser could not store it. A guest cannot create one: it gets the current
- * id, and rejoins with a new node.
+ * Creates the next cluster and returns its id, or null if this browser could not store it. A guest cannot create one:
+ * it gets the current id, and rejoins with a new node.
  */
 export async function createNextCluster(
   options: SupervisorOptions,
@@ -41,9 +41,9 @@ export async function createNextCluster(
 }
 
 /**
- * Creates a cluster from the logs of a cloned or restored profile, whose nodes never run again. Does so only if no usable node with a log
- * is stored. The new id is greater, so this browser joins the other tabs' cluster once it meets them. Returns true if a cluster was
- * created.
+ * Creates a cluster from the logs of a cloned or restored profile, whose nodes never run again. Does so only if no
+ * usable node with a log is stored. The new id is greater, so this browser joins the other tabs' cluster once it meets
+ * them. Returns true if a cluster was created.
  */
 export async function createClusterFromClones(
   options: SupervisorOptions,
@@ -52,12 +52,17 @@ export async function createClusterFromClones(
 ): Promise<boolean> {
   const hasUsableLog = nodesInState(['usable'], stored).some(({ lastIndex }) => lastIndex > 0)
   if (options.replication.levels.max < UNION_LEVEL || hasUsableLog) return false
-  for (const copy of nodesInState(['copied'], stored))
+  for (const copy of nodesInState(['copied'], stored)) {
     if (!copy.isFormer && (await createClusterFromNode(options, empty, copy).catch(() => false))) return true
+  }
   return false
 }
 
-async function createClusterFromNode(options: SupervisorOptions, empty: CreateReplica, { node, epoch = 0 }: NodeRecord): Promise<boolean> {
+async function createClusterFromNode(
+  options: SupervisorOptions,
+  empty: CreateReplica,
+  { node, epoch = 0 }: NodeRecord,
+): Promise<boolean> {
   const { clock, disk, locks } = options
   const lock = await locks?.take(nodeLock(node), 0)
   if (!lock) return false
@@ -72,8 +77,8 @@ async function createClusterFromNode(options: SupervisorOptions, empty: CreateRe
 }
 
 /**
- * Seeds a cluster with the whole log, committed or not, because no remaining member may know what was committed. False if the log is empty,
- * or if this build cannot apply it.
+ * Seeds a cluster with the whole log, committed or not, because no remaining member may know what was committed. False
+ * if the log is empty, or if this build cannot apply it.
  */
 export async function createClusterFromLog(
   options: SupervisorOptions,
@@ -85,13 +90,19 @@ export async function createClusterFromLog(
   if (state === null) return false
   if (!place.isFastForward) state.markAsForced?.(place.cluster)
   // Keep the log's tail, which may reach further back than the history in the state (O7).
-  const tail = state.hasHistory ? log.entries.filter(({ index }) => index > state.lastApplied - options.settings.logTail) : []
-  return (await storeFirstNode(options, place, (identity) => createSeededNode(options.disk, identity, state, tail)))?.ok === true
+  const tail = state.hasHistory
+    ? log.entries.filter(({ index }) => index > state.lastApplied - options.settings.logTail)
+    : []
+  return (
+    (await storeFirstNode(options, place, (identity) => createSeededNode(options.disk, identity, state, tail)))?.ok ===
+    true
+  )
 }
 
 /**
- * The id of a new cluster for this list. It is lower than the old id, so that returning tabs join the new cluster. If most machines are
- * disconnected it is higher, because they probably continue on their own. `random` returns a number in [0, 1).
+ * The id of a new cluster for this list. It is lower than the old id, so that returning tabs join the new cluster. If
+ * most machines are disconnected it is higher, because they probably continue on their own. `random` returns a number
+ * in [0, 1).
  */
 export function nextClusterId(left: ClusterId, isMinority: boolean, random: () => number): ClusterId {
   const step = 1 + Math.floor(random() * 255)
@@ -100,7 +111,10 @@ export function nextClusterId(left: ClusterId, isMinority: boolean, random: () =
   return digits + Array.from({ length: 24 }, () => Math.floor(random() * 16).toString(16)).join('')
 }
 
-/** True if fewer than half of the voting machines are this one or connected to it. The others may then continue on their own. */
+/**
+ * True if fewer than half of the voting machines are this one or connected to it. The others may then continue on their
+ * own.
+ */
 function isMinority({ main, options, routes }: Host): boolean {
   const members = main === null ? [] : membersOf(configurationOf(main)).filter(({ votes }) => votes)
   const machines = new Set(members.map(({ machine }) => machine))

@@ -1,30 +1,45 @@
 /**
- * Maintains the registry's node records: repairs them when a list is opened, and updates them when a previous cluster's log has been
- * merged.
+ * Maintains the registry's node records: repairs them when a list is opened, and updates them when a previous cluster's
+ * log has been merged.
  */
 import type { NodeId } from '../host/ports.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
 import { stateOf } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { Registry } from '../supervisor/ports.ts'
-import { findConflicts, findNode, removeConflicts, splitRecords, updateConflicts, type RecordsByKind } from '../supervisor/records.ts'
+import {
+  findConflicts,
+  findNode,
+  removeConflicts,
+  splitRecords,
+  updateConflicts,
+  type RecordsByKind,
+} from '../supervisor/records.ts'
 import type { Replayed } from '../wire/journal-replay.ts'
 import { createClusterFromClones } from './new-cluster.ts'
 import { lastOf, readJournal } from '../supervisor/stored-log.ts'
 
-export async function repairedRecords(options: SupervisorOptions, empty: () => HostedReplica<unknown>): Promise<RecordsByKind> {
+export async function repairedRecords(
+  options: SupervisorOptions,
+  empty: () => HostedReplica<unknown>,
+): Promise<RecordsByKind> {
   const { registry, room } = options
   const stored = splitRecords(await registry.nodes(room))
-  const hasChanged = (await completeRestored(options, stored)) || (await createClusterFromClones(options, empty, stored.nodes))
+  const hasChanged =
+    (await completeRestored(options, stored)) || (await createClusterFromClones(options, empty, stored.nodes))
   return hasChanged ? splitRecords(await registry.nodes(room)) : stored
 }
 
 /**
- * Fills in the records of a rebuilt registry from the journals. Such records have neither log position nor cluster, so a previous cluster's
- * node could be opened instead of the newest. Returns true if records were written.
+ * Fills in the records of a rebuilt registry from the journals. Such records have neither log position nor cluster, so
+ * a previous cluster's node could be opened instead of the newest. Returns true if records were written.
  */
-async function completeRestored({ registry, disk }: SupervisorOptions, { nodes, hasOnlyNodes }: RecordsByKind): Promise<boolean> {
-  const isRestored = hasOnlyNodes && nodes.every((record) => stateOf(record, null) === 'unplaced' && record.lastIndex === 0)
+async function completeRestored(
+  { registry, disk }: SupervisorOptions,
+  { nodes, hasOnlyNodes }: RecordsByKind,
+): Promise<boolean> {
+  const isRestored =
+    hasOnlyNodes && nodes.every((record) => stateOf(record, null) === 'unplaced' && record.lastIndex === 0)
   if (nodes.length < 2 || !isRestored) return false
   const read = await Promise.all(nodes.map(({ node }) => readJournal(disk, node)))
   const journals = read.flatMap((journal) => (journal.ok ? [journal.value] : []))
@@ -44,8 +59,8 @@ function clustersInJoinOrder(journals: readonly Replayed[]): readonly Replayed['
 }
 
 /**
- * Marks a node as merged as far as the current level allows. Its journal stays until the level rises, and the tab never returns to its
- * cluster.
+ * Marks a node as merged as far as the current level allows. Its journal stays until the level rises, and the tab never
+ * returns to its cluster.
  */
 export async function markAsMerged(registry: Registry, room: string, node: NodeId): Promise<void> {
   const record = await findNode(registry, room, node)

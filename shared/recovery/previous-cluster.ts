@@ -18,9 +18,9 @@ interface LockProbe {
 }
 
 /**
- * The newest journal that this browser wrote as a voter of an earlier cluster. The user has seen that state, so the tab returns to it if
- * the current cluster loses its leader before the tab becomes a voter. `isEmpty`: the tab has no log in the current cluster, so a learner's
- * journal will do.
+ * The newest journal that this browser wrote as a voter of an earlier cluster. The user has seen that state, so the tab
+ * returns to it if the current cluster loses its leader before the tab becomes a voter. `isEmpty`: the tab has no log
+ * in the current cluster, so a learner's journal will do.
  */
 export async function previousJournal(
   { registry, room, disk }: Pick<SupervisorOptions, 'registry' | 'room' | 'disk'>,
@@ -42,8 +42,8 @@ export async function previousJournal(
 }
 
 /**
- * The previous cluster's replica, for a page that opens in the middle of a switch. Null if `here` already contains all of it: showing the
- * older state would hide later edits for as long as there is no leader.
+ * The previous cluster's replica, for a page that opens in the middle of a switch. Null if `here` already contains all
+ * of it: showing the older state would hide later edits for as long as there is no leader.
  */
 export async function previousReplica<R, M extends HostedReplica<R>>(
   options: Pick<SupervisorOptions, 'registry' | 'room' | 'disk'>,
@@ -59,7 +59,11 @@ export async function previousReplica<R, M extends HostedReplica<R>>(
 }
 
 /** The cluster to which a tab returns after waiting unsuccessfully for a leader. Null if it should stay. */
-export async function previousCluster(options: SupervisorOptions, host: Host, locks: LockProbe): Promise<ClusterId | null> {
+export async function previousCluster(
+  options: SupervisorOptions,
+  host: Host,
+  locks: LockProbe,
+): Promise<ClusterId | null> {
   const left = await previousJournal(options, host.cluster, locks, !hasCopy(host)).catch(() => null)
   return left?.cluster ?? clusterOfHolder(host)
 }

@@ -1,6 +1,7 @@
 /**
- * Merges this browser's logs from previous clusters into the current one. Commands that the current cluster lacks are proposed
- * (`RecoveryStrategy.missingCommands`), and then the old nodes are deleted. A log that supersedes the current cluster replaces it instead.
+ * Merges this browser's logs from previous clusters into the current one. Commands that the current cluster lacks are
+ * proposed (`RecoveryStrategy.missingCommands`), and then the old nodes are deleted. A log that supersedes the current
+ * cluster replaces it instead.
  */
 import type { Millis, NodeId } from '../host/ports.ts'
 import { hasKnownLeader } from '../host/hosted-nodes.ts'
@@ -27,15 +28,21 @@ import { forgetNode, markAsMerged } from './node-records.ts'
 import { baseLevel } from '../replica/levels.ts'
 
 /**
- * A new single-voter cluster may be lost with that voter. So a merged log is retained until this browser votes in the new cluster, or for
- * this long.
+ * A new single-voter cluster may be lost with that voter. So a merged log is retained until this browser votes in the
+ * new cluster, or for this long.
  */
 const RETAIN_MS: Millis = 60_000
-/** How long to wait for the lock of a node that this tab has just left. If it stays taken, another tab is merging that log. */
+/**
+ * How long to wait for the lock of a node that this tab has just left. If it stays taken, another tab is merging that
+ * log.
+ */
 const LOCK_TIMEOUT_MS: Millis = 1_000
 /** Scan interval while there is nothing to merge. Another tab may leave a log behind. */
 const SCAN_INTERVAL_MS: Millis = 5_000
-/** How long a guest waits for a member with storage to fast-forward, and how long while such a member is still in another cluster. */
+/**
+ * How long a guest waits for a member with storage to fast-forward, and how long while such a member is still in
+ * another cluster.
+ */
 const GUEST_WAIT_MS = { least: 5_000, most: 30_000 } as const
 
 /** The log of a node that this tab hosted, as it was when the tab left it. */
@@ -66,11 +73,17 @@ export class Reconciler<R, M extends HostedReplica<R>> {
   readonly #strategy: RecoveryStrategy<R, M>
   readonly #enteredAt: Millis
   readonly #held: HeldLocks
-  /** The logs of nodes that this tab hosted before. The disk may not have all of them yet, and a guest's are never stored. */
+  /**
+   * The logs of nodes that this tab hosted before. The disk may not have all of them yet, and a guest's are never
+   * stored.
+   */
   readonly #left: ReadonlyMap<NodeId, LeftLog>
   readonly #owner: ReconcilerOwner
   readonly #copies = new Map<NodeId, PreviousLog<M>>()
-  /** Nodes whose logs cannot be read now, for example because a newer build wrote them. They are skipped until the next page load. */
+  /**
+   * Nodes whose logs cannot be read now, for example because a newer build wrote them. They are skipped until the next
+   * page load.
+   */
   readonly #skipped = new Set<NodeId>()
   /** The session of the last command whose only purpose was to advance the log time. */
   #timeSession: string | null = null
@@ -96,7 +109,10 @@ export class Reconciler<R, M extends HostedReplica<R>> {
     this.#enteredAt = options.clock.now()
   }
 
-  /** Logs from this guest's previous clusters. They exist only in memory, so the guest takes them along and reconciles them itself. */
+  /**
+   * Logs from this guest's previous clusters. They exist only in memory, so the guest takes them along and reconciles
+   * them itself.
+   */
   get guestLogs(): Iterable<readonly [NodeId, LeftLog]> {
     return this.#held.locks === null ? this.#left : []
   }
@@ -155,8 +171,9 @@ export class Reconciler<R, M extends HostedReplica<R>> {
   }
 
   /**
-   * Seeds a new cluster with a log that supersedes the current cluster (O19). Its id is lower, so the tabs of every build follow, and merge
-   * whatever they have agreed on meanwhile. Null if the logs are to be merged into the current cluster now.
+   * Seeds a new cluster with a log that supersedes the current cluster (O19). Its id is lower, so the tabs of every
+   * build follow, and merge whatever they have agreed on meanwhile. Null if the logs are to be merged into the current
+   * cluster now.
    */
   #fastForward(copies: readonly PreviousLog<M>[]): Promise<void> | null {
     const { host, replica } = this.#supervisor
@@ -166,14 +183,19 @@ export class Reconciler<R, M extends HostedReplica<R>> {
     if (newer === undefined) return null
     if (this.#held.locks === null) {
       const isAwaited = host.routes.peers.some(({ hello }) => hello.votes && hello.cluster !== host.cluster)
-      return clock.now() - this.#enteredAt < (isAwaited ? GUEST_WAIT_MS.most : GUEST_WAIT_MS.least) ? Promise.resolve() : null
+      return clock.now() - this.#enteredAt < (isAwaited ? GUEST_WAIT_MS.most : GUEST_WAIT_MS.least)
+        ? Promise.resolve()
+        : null
     }
     const cluster = nextClusterId(host.cluster, false, () => clock.random())
     // Ids end at zero.
     return cluster < host.cluster ? this.#owner.fastForward(newer.log, cluster) : null
   }
 
-  /** An older build holds the cluster below the level that supports unions. A tab with nothing to merge need not wait for that level. */
+  /**
+   * An older build holds the cluster below the level that supports unions. A tab with nothing to merge need not wait
+   * for that level.
+   */
   async #waitForLevel(): Promise<void> {
     const { clock, registry, room } = this.#options
     const stored = splitRecords(await registry.nodes(room))
@@ -183,8 +205,8 @@ export class Reconciler<R, M extends HostedReplica<R>> {
   }
 
   /**
-   * Advances the log time if a pending session was created at a later one, because its commands are refused until then (C15). This happens
-   * when edits survive in the outbox although their cluster's log is lost.
+   * Advances the log time if a pending session was created at a later one, because its commands are refused until then
+   * (C15). This happens when edits survive in the outbox although their cluster's log is lost.
    */
   async #advanceTime(): Promise<void> {
     const { host, replica, proposals } = this.#supervisor
@@ -192,7 +214,12 @@ export class Reconciler<R, M extends HostedReplica<R>> {
     if (latest <= replica.time) return
     this.#timeSession = await this.#newSession()
     const commands = [{ seq: 1, command: this.#strategy.advanceTimeCommand(latest) }]
-    proposals.takeOver({ session: this.#timeSession, settled: 0, last: 1, commands }, 0, this.#options.clock.wall(), true)
+    proposals.takeOver(
+      { session: this.#timeSession, settled: 0, last: 1, commands },
+      0,
+      this.#options.clock.wall(),
+      true,
+    )
     host.propose()
   }
 
@@ -216,13 +243,15 @@ export class Reconciler<R, M extends HostedReplica<R>> {
 
   /** Call when the page closes or the tab switches clusters. */
   leave(): void {
-    for (const session of this.#ownSessions) if (session !== this.#timeSession) this.#supervisor.proposals.abandon(session)
+    for (const session of this.#ownSessions) {
+      if (session !== this.#timeSession) this.#supervisor.proposals.abandon(session)
+    }
     this.#held.releaseAll()
   }
 
   /**
-   * True if an older build holds the cluster below this log's level. The log may then contain things that cannot be merged yet, such as
-   * takes.
+   * True if an older build holds the cluster below this log's level. The log may then contain things that cannot be
+   * merged yet, such as takes.
    */
   #isAhead({ replica }: PreviousLog<M>): boolean {
     return baseLevel(replica.level) > baseLevel(this.#supervisor.replica.level)
@@ -244,7 +273,8 @@ export class Reconciler<R, M extends HostedReplica<R>> {
   async #findLogs(): Promise<void> {
     const { registry, room } = this.#options
     const { hosted } = this.#supervisor.host
-    const isKnown = (node: NodeId): boolean => this.#copies.has(node) || this.#skipped.has(node) || hosted.some(({ id }) => id === node)
+    const isKnown = (node: NodeId): boolean =>
+      this.#copies.has(node) || this.#skipped.has(node) || hosted.some(({ id }) => id === node)
     const stored = splitRecords(await registry.nodes(room))
     this.#owner.stored(stored)
     const records = stored.nodes.filter((record) => this.#needsMerge(record) && !isKnown(record.node))
@@ -278,7 +308,8 @@ export class Reconciler<R, M extends HostedReplica<R>> {
     const { registry, room, disk, epoch } = this.#options
     const { cluster } = this.#supervisor.host
     const read = await readJournal(disk, record.node)
-    const log = read.ok && this.#needsMerge({ ...record, cluster: read.value.cluster }) ? this.#newestOf(read.value) : null
+    const log =
+      read.ok && this.#needsMerge({ ...record, cluster: read.value.cluster }) ? this.#newestOf(read.value) : null
     const replica = log === null ? null : replayLog(this.#strategy.empty(), log)
     if (read.ok && log !== null && replica !== null) {
       const isSecondHand = this.#held.locks === null || !isMember(configurationIn(read.value), record.node)
@@ -299,8 +330,8 @@ export class Reconciler<R, M extends HostedReplica<R>> {
   }
 
   /**
-   * True while this log's missing commands are pending. Checks the replica, because a command that arrives in a snapshot is not always
-   * reported to `settled`.
+   * True while this log's missing commands are pending. Checks the replica, because a command that arrives in a
+   * snapshot is not always reported to `settled`.
    */
   #isInFlight({ sessions }: PreviousLog<M>): boolean {
     const { replica } = this.#supervisor
@@ -311,9 +342,21 @@ export class Reconciler<R, M extends HostedReplica<R>> {
     const { replica, proposals } = this.#supervisor
     const { clock } = this.#options
     const { log, replica: old, isSecondHand } = copy
-    const to = { options: this.#options, supervisor: this.#supervisor, enteredAt: this.#enteredAt, newSession: this.#newSession }
+    const to = {
+      options: this.#options,
+      supervisor: this.#supervisor,
+      enteredAt: this.#enteredAt,
+      newSession: this.#newSession,
+    }
     const bindToCluster = (session: string): void => void this.#ownSessions.add(session)
-    const missing = await this.#strategy.missingCommands({ node, log, replica: old, isSecondHand, bindToCluster, ...to })
+    const missing = await this.#strategy.missingCommands({
+      node,
+      log,
+      replica: old,
+      isSecondHand,
+      bindToCluster,
+      ...to,
+    })
     copy.sessions.clear()
     if (missing?.length === 0) copy.merged = { at: clock.now(), index: replica.lastApplied, level: replica.level }
     for (const queued of missing ?? []) {

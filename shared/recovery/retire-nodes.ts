@@ -9,8 +9,9 @@ import type { ClusterId } from '../wire/envelope.ts'
 const LOCK_TIMEOUT_MS = 1_000
 
 /**
- * Call after the tab has left the list. Its stored nodes of `cluster` never run again, and the next start reconciles their logs like those
- * of a cloned profile. Pending edits stay in the outbox, and nodes that other tabs host keep running.
+ * Call after the tab has left the list. Its stored nodes of `cluster` never run again, and the next start reconciles
+ * their logs like those of a cloned profile. Pending edits stay in the outbox, and nodes that other tabs host keep
+ * running.
  */
 export async function retireNodes(
   { registry, locks, remembered }: Pick<SupervisorPorts, 'registry' | 'locks' | 'remembered'>,

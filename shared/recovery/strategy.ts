@@ -46,8 +46,12 @@ export interface RecoveryStrategy<R, M extends HostedReplica<R>> {
   advanceTimeCommand(time: Millis): Uint8Array
   /** True if `now` has everything that this copy has. */
   hasAll(now: M, copy: Copy<M>): boolean
-  /** True if the copy should replace `now` instead of being merged into it (O19). Must never hold in both directions. */
+  /**
+   * True if the copy should replace `now` instead of being merged into it (O19). Must never hold in both directions.
+   */
   supersedes?(copy: Copy<M>, now: M): boolean
-  /** The commands that merge in what is missing. Empty if nothing is missing; null if the caller should try again later. */
+  /**
+   * The commands that merge in what is missing. Empty if nothing is missing; null if the caller should try again later.
+   */
   missingCommands(input: ReconcileInput<R, M>): Promise<readonly StoredSession[] | null>
 }

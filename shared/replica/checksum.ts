@@ -1,12 +1,12 @@
 /**
- * Checks that all replicas have the same state. The leader adds the hash of its state to the log, and each replica compares its own
- * (C10).
+ * Checks that all replicas have the same state. The leader adds the hash of its state to the log, and each replica
+ * compares its own (C10).
  */
 
 export interface Hashing {
   /**
-   * The state is hashed after each entry whose index is a multiple of this. It must be the same on all replicas, or they have no hashes
-   * to compare.
+   * The state is hashed after each entry whose index is a multiple of this. It must be the same on all replicas, or
+   * they have no hashes to compare.
    */
   readonly every: number
   /** The hash of a snapshot. What a snapshot contains depends on the level. */
@@ -34,8 +34,9 @@ interface LocalChecksum {
 const RETAINED = 4
 
 /**
- * Compares local checksums with those in the log. Hashing is slow and a tab should catch up quickly, so only the newest state of a long
- * batch is hashed: any lasting divergence shows there too. It is compared before further entries are applied.
+ * Compares local checksums with those in the log. Hashing is slow and a tab should catch up quickly, so only the newest
+ * state of a long batch is hashed: any lasting divergence shows there too. It is compared before further entries are
+ * applied.
  */
 export class Checksums {
   readonly #hashing: Hashing
@@ -64,8 +65,8 @@ export class Checksums {
   }
 
   /**
-   * Compares a checksum from the log with the one of this replica. True also if this replica has none, because it started from a later
-   * snapshot or compared it before.
+   * Compares a checksum from the log with the one of this replica. True also if this replica has none, because it
+   * started from a later snapshot or compared it before.
    */
   agrees({ index, hash }: Checksum, { first, last }: Batch): boolean {
     const own = this.#local.find((one) => one.index === index)
@@ -77,7 +78,9 @@ export class Checksums {
     return true
   }
 
-  /** Makes a postponed comparison that is due before `index`. Returns the index at which the states differed, or null. */
+  /**
+   * Makes a postponed comparison that is due before `index`. Returns the index at which the states differed, or null.
+   */
   overdue(index: number): number | null {
     const owed = this.#deferred
     if (owed === null || index <= owed.until) return null

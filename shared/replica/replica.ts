@@ -1,4 +1,7 @@
-/** Turns a state machine into a replicated one: log entries go in, outcomes come out, and each command is applied exactly once (C3). */
+/**
+ * Turns a state machine into a replicated one: log entries go in, outcomes come out, and each command is applied
+ * exactly once (C3).
+ */
 import { assert, unreachable } from '../assert.ts'
 import { Checksums } from './checksum.ts'
 import type { Batch, Hashing } from './checksum.ts'
@@ -31,7 +34,10 @@ export type Outcome<R> =
   | { readonly type: 'repeated'; readonly session: string; readonly seq: number; readonly result: R }
   /** The command was applied before, and its client confirmed the result. */
   | { readonly type: 'settled'; readonly session: string; readonly seq: number }
-  /** Not applied, and no command of this session ever will be: the session expired, or is indistinguishable from an expired one. */
+  /**
+   * Not applied, and no command of this session ever will be: the session expired, or is indistinguishable from an
+   * expired one.
+   */
   | { readonly type: 'expired'; readonly session: string; readonly seq: number }
   /** Not applied and not remembered. The command with seq `expected` has to come first. */
   | { readonly type: 'gap'; readonly session: string; readonly seq: number; readonly expected: number }
@@ -120,7 +126,10 @@ export class Replica<R> {
     return this.#sessions.resultOf(session, seq)
   }
 
-  /** Applies one entry. Entries come once each, in the order of the log. Once the replica has stopped, it applies nothing more. */
+  /**
+   * Applies one entry. Entries come once each, in the order of the log. Once the replica has stopped, it applies
+   * nothing more.
+   */
   applyEntry(entry: ReplicaEntry, batch: Batch = { first: entry.index, last: entry.index }): Outcome<R> {
     this.compare(entry.index)
     if (this.#stop !== null) return { type: 'stopped', stop: this.#stop }
@@ -142,7 +151,10 @@ export class Replica<R> {
     if (other !== null) this.#stop ??= { type: 'checksum', index: other }
   }
 
-  /** The state as plain values. Replicas that applied the same log return the same values, apart from the state machine's `history`. */
+  /**
+   * The state as plain values. Replicas that applied the same log return the same values, apart from the state
+   * machine's `history`.
+   */
   snapshot(): unknown {
     const { history } = this.#machine
     return history === undefined ? this.#state() : { ...this.#state(), history: history.snapshot() }
@@ -167,17 +179,21 @@ export class Replica<R> {
   }
 
   /**
-   * Starts from a snapshot. Returns false, and changes nothing, if the value is not one. A snapshot of a newer level stops the replica at
-   * once.
+   * Starts from a snapshot. Returns false, and changes nothing, if the value is not one. A snapshot of a newer level
+   * stops the replica at once.
    */
   restore(snapshot: unknown): boolean {
-    const { version, lastApplied, level, time, sessions, forgottenAt, machine, extension, history } = Object(snapshot) as Readonly<
-      Record<string, unknown>
-    >
+    const { version, lastApplied, level, time, sessions, forgottenAt, machine, extension, history } = Object(
+      snapshot,
+    ) as Readonly<Record<string, unknown>>
     if (version !== 1 || !isCount(lastApplied) || !isCount(level) || level < FIRST_LEVEL || !isTime(time)) return false
     if (level >= this.#limits.from !== (forgottenAt !== undefined)) return false
-    const restored = Sessions.restore({ sessions, forgottenAt }, this.#limits, (value) => this.#machine.readResult(value))
-    if (restored === null || !this.#machine.restore(machine, formatOf(level) === 2 ? extension : undefined)) return false
+    const restored = Sessions.restore({ sessions, forgottenAt }, this.#limits, (value) =>
+      this.#machine.readResult(value),
+    )
+    if (restored === null || !this.#machine.restore(machine, formatOf(level) === 2 ? extension : undefined)) {
+      return false
+    }
     this.#machine.history?.restore(history)
     this.#sessions = restored
     this.#lastApplied = lastApplied
@@ -197,7 +213,9 @@ export class Replica<R> {
       case 'level':
         return this.#raiseLevel(body.level)
       case 'checksum':
-        return this.#checksums.agrees(body, batch) ? { type: 'none' } : { type: 'stopped', stop: { type: 'checksum', index: body.index } }
+        return this.#checksums.agrees(body, batch)
+          ? { type: 'none' }
+          : { type: 'stopped', stop: { type: 'checksum', index: body.index } }
       case 'command':
         return this.#applyCommand(body.command.header, body.command.bytes)
       default:
@@ -225,7 +243,9 @@ export class Replica<R> {
       case 'settled':
       case 'repeat':
         this.#sessions.confirmResults(header)
-        return position.type === 'repeat' ? { type: 'repeated', session, seq, result: position.result } : { type: 'settled', session, seq }
+        return position.type === 'repeat'
+          ? { type: 'repeated', session, seq, result: position.result }
+          : { type: 'settled', session, seq }
       case 'next':
         return this.#applyNext(header, bytes)
       default:
@@ -244,9 +264,12 @@ export class Replica<R> {
   }
 
   #applyUnion({ time, tables, apply, results }: Union<R>): R {
-    const others = tables.map((table) => Sessions.restore(table, this.#limits, (value) => this.#machine.readResult(value)))
+    const others = tables.map((table) =>
+      Sessions.restore(table, this.#limits, (value) => this.#machine.readResult(value)),
+    )
     const areRead = others.every((other) => other !== null)
-    const hasSeen = (session: string, seq: number): boolean => this.#sessions.last(session) >= seq || this.#sessions.isExpired(session)
+    const hasSeen = (session: string, seq: number): boolean =>
+      this.#sessions.last(session) >= seq || this.#sessions.isExpired(session)
     if (!areRead || !apply(hasSeen)) return results.refused
     // Raise log time to that of the other cluster. Otherwise its sessions would seem to be created in the future.
     const gained = Math.max(time - this.#time, 0)

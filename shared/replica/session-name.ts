@@ -1,6 +1,6 @@
 /**
- * A session name holds its creation log time and its owner: `t<time in base 36>_<owner>`. Older names have only the owner. The owner is a
- * page id, which starts with the first digits of the user's id.
+ * A session name holds its creation log time and its owner: `t<time in base 36>_<owner>`. Older names have only the
+ * owner. The owner is a page id, which starts with the first digits of the user's id.
  */
 
 const NAME = /^t([0-9a-z]{1,10})_([0-9a-z_-]+)$/
@@ -29,12 +29,17 @@ export function ownerFor(person: string, uniqueId: string): string {
   return `${person.slice(0, PERSON_DIGITS)}${uniqueId}`
 }
 
-/** The user id prefix, from a user id or from one of the user's sessions. Sessions from the earliest builds identify no user. */
+/**
+ * The user id prefix, from a user id or from one of the user's sessions. Sessions from the earliest builds identify no
+ * user.
+ */
 export function personOf(sessionOrId: string): string {
   return ownerOf(sessionOrId).slice(0, PERSON_DIGITS)
 }
 
-/** True if the session belongs to one of this user's pages. False for sessions from builds that did not record the user. */
+/**
+ * True if the session belongs to one of this user's pages. False for sessions from builds that did not record the user.
+ */
 export function isSessionOf(person: string, session: string): boolean {
   return person.length >= PERSON_DIGITS && ownerOf(session).startsWith(person.slice(0, PERSON_DIGITS))
 }

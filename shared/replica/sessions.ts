@@ -1,6 +1,7 @@
 /**
- * Client sessions: each command of a session is applied once and in order (8, dissertation 6.3). Long-unused sessions expire at the same
- * entry on every replica. Their commands are then rejected as expired, never mistaken for those of a new session.
+ * Client sessions: each command of a session is applied once and in order (8, dissertation 6.3). Long-unused sessions
+ * expire at the same entry on every replica. Their commands are then rejected as expired, never mistaken for those of a
+ * new session.
  */
 import type { ReplicaHeader } from './state-machine.ts'
 import { sessionCreatedAt } from './session-name.ts'
@@ -25,8 +26,17 @@ export interface SessionLimits {
   readonly idle: number
 }
 
-/** A session in a snapshot: name, newest seq, newest confirmed seq, log time of its last use, and the results that are not confirmed. */
-export type SessionRow = readonly [session: string, last: number, settled: number, usedAt: number, results: readonly unknown[]]
+/**
+ * A session in a snapshot: name, newest seq, newest confirmed seq, log time of its last use, and the results that are
+ * not confirmed.
+ */
+export type SessionRow = readonly [
+  session: string,
+  last: number,
+  settled: number,
+  usedAt: number,
+  results: readonly unknown[],
+]
 
 export interface SessionTable {
   readonly sessions: readonly SessionRow[]
@@ -49,7 +59,8 @@ export class Sessions<R> {
   #sessions = new Map<string, Session<R>>()
   #isExpiring = false
   /**
-   * The last-use time of the most recently expired session, or null if none has expired. A session created after it cannot have expired.
+   * The last-use time of the most recently expired session, or null if none has expired. A session created after it
+   * cannot have expired.
    */
   #forgottenAt: number | null = null
 
@@ -76,7 +87,10 @@ export class Sessions<R> {
     return this.#sessions.get(session)?.usedAt ?? this.#forgottenAt ?? 0
   }
 
-  /** True if half of the session's idle limit has passed. The page should then start a new session once no command is in flight. */
+  /**
+   * True if half of the session's idle limit has passed. The page should then start a new session once no command is in
+   * flight.
+   */
   isStale(session: string, time: number): boolean {
     const usedAt = this.#sessions.get(session)?.usedAt ?? sessionCreatedAt(session)
     return this.isExpired(session) || time - usedAt > this.#limits.idle / 2
@@ -112,8 +126,8 @@ export class Sessions<R> {
   }
 
   /**
-   * Drops the results that the client has confirmed. Every command, even a duplicate, carries a confirmation, which cannot cover the
-   * command itself or later ones.
+   * Drops the results that the client has confirmed. Every command, even a duplicate, carries a confirmation, which
+   * cannot cover the command itself or later ones.
    */
   confirmResults(header: ReplicaHeader): void {
     const session = this.#sessions.get(header.session)
@@ -141,20 +155,27 @@ export class Sessions<R> {
   }
 
   /**
-   * Merges in the sessions that are further ahead in another cluster's table. `time` is the new log time, and `gained` is how much the
-   * merge advanced it; local sessions do not count as idle for that span.
+   * Merges in the sessions that are further ahead in another cluster's table. `time` is the new log time, and `gained`
+   * is how much the merge advanced it; local sessions do not count as idle for that span.
    */
   merge(other: Sessions<R>, time: number, gained: number): void {
     for (const known of this.#sessions.values()) known.usedAt += gained
     for (const [name, theirs] of other.#sessions) {
       const ours = this.#sessions.get(name) ?? { last: 0, settled: 0, results: [] }
       if (theirs.last <= ours.last || this.isExpired(name)) continue
-      // If the tables' results do not overlap or adjoin, the client has confirmed those in between; otherwise the other table would still
-      // hold them.
+      // If the tables' results do not overlap or adjoin, the client has confirmed those in between; otherwise the other
+      // table would still hold them.
       const isContiguous = ours.last >= theirs.settled
-      const results = isContiguous ? [...ours.results, ...theirs.results.slice(ours.last - theirs.settled)] : [...theirs.results]
+      const results = isContiguous
+        ? [...ours.results, ...theirs.results.slice(ours.last - theirs.settled)]
+        : [...theirs.results]
       this.#sessions.delete(name)
-      this.#sessions.set(name, { last: theirs.last, settled: isContiguous ? ours.settled : theirs.settled, usedAt: time, results })
+      this.#sessions.set(name, {
+        last: theirs.last,
+        settled: isContiguous ? ours.settled : theirs.settled,
+        usedAt: time,
+        results,
+      })
     }
     // Commands of sessions that the other cluster has forgotten may arrive here.
     if (other.#forgottenAt !== null) this.#forgottenAt = Math.max(this.#forgottenAt ?? 0, other.#forgottenAt)
@@ -162,7 +183,13 @@ export class Sessions<R> {
 
   /** Sessions in order of creation or, once expiry is enabled, of last use. The order is the same on every replica. */
   snapshot(): readonly SessionRow[] {
-    return [...this.#sessions].map(([name, { last, settled, usedAt, results }]) => [name, last, settled, usedAt, [...results]])
+    return [...this.#sessions].map(([name, { last, settled, usedAt, results }]) => [
+      name,
+      last,
+      settled,
+      usedAt,
+      [...results],
+    ])
   }
 
   /** Null if the value is not such a snapshot. `forgottenAt` is undefined at levels without expiry. */

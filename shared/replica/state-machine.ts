@@ -1,4 +1,6 @@
-/** The interface between a replica and its state machine, and the parts of a log entry that a replica reads. Types only. */
+/**
+ * The interface between a replica and its state machine, and the parts of a log entry that a replica reads. Types only.
+ */
 
 /** The session of the command, its number in it, and the log time of its entry in milliseconds. */
 export interface CommandContext {
@@ -13,7 +15,9 @@ export type Applied<R> =
   /** This build does not know the command at this level. Nothing has changed. The replica stops. */
   | { readonly known: false }
 
-/** Commands that another replica of the same state machine has applied and this one has not. They are merged atomically. */
+/**
+ * Commands that another replica of the same state machine has applied and this one has not. They are merged atomically.
+ */
 export interface Union<R> {
   /** The log time of the other replica. */
   readonly time: number
@@ -25,27 +29,33 @@ export interface Union<R> {
 }
 
 /**
- * A deterministic state machine. It uses no clock, random numbers or locale: the same commands in the same order give the same state and
- * the same results.
+ * A deterministic state machine. It uses no clock, random numbers or locale: the same commands in the same order give
+ * the same state and the same results.
  */
 export interface StateMachine<R> {
   /** Must not throw on malformed command bytes; the result reports them instead. */
   apply(level: number, command: Uint8Array, context: CommandContext): Applied<R>
   /**
-   * The state as plain values (null, booleans, numbers, strings, arrays, records with keys in a fixed order). Equal states give equal
-   * values.
+   * The state as plain values (null, booleans, numbers, strings, arrays, records with keys in a fixed order). Equal
+   * states give equal values.
    */
   snapshot(): unknown
   /** The state that format 2 adds. It has its own field in a snapshot, which older builds ignore. */
   extension?(): unknown
   /** Replaces the state with a snapshot. Returns false, and changes nothing, if the value is not a valid snapshot. */
   restore(snapshot: unknown, extension?: unknown): boolean
-  /** Checks a result from a snapshot, and returns it with its keys in the order that `apply` gives them. Null if it is not a result. */
+  /**
+   * Checks a result from a snapshot, and returns it with its keys in the order that `apply` gives them. Null if it is
+   * not a result.
+   */
   readResult(value: unknown): R | null
   readonly history?: MachineHistory
 }
 
-/** The command history behind a state. Snapshots include it but checksums do not, so replicas may retain different amounts. */
+/**
+ * The command history behind a state. Snapshots include it but checksums do not, so replicas may retain different
+ * amounts.
+ */
 export interface MachineHistory {
   snapshot(): unknown
   /** Gets undefined if the snapshot has no history. */

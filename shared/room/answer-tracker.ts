@@ -1,4 +1,7 @@
-/** Remembers the answers that this page's callers got, and reports those that change when a command runs again in another cluster (O10). */
+/**
+ * Remembers the answers that this page's callers got, and reports those that change when a command runs again in
+ * another cluster (O10).
+ */
 import type { Submitted } from '../host/proposals.ts'
 import { LIMITS } from '../limits.ts'
 import { pack } from '../wire/msgpack.ts'
@@ -11,7 +14,11 @@ import type { RoomReplica } from './room-replica.ts'
 /** The size limit of the remembered commands and answers. The oldest are forgotten first. */
 export const TRACKED_BYTES = 4 * 1024 * 1024
 
-const DROPPED: RoomAnswer = [1, 'This command was lost when two sides of the room met: it was too old to run again.', { code: 'lost' }]
+const DROPPED: RoomAnswer = [
+  1,
+  'This command was lost when two sides of the room met: it was too old to run again.',
+  { code: 'lost' },
+]
 
 export interface AnswerSource {
   readonly currentReplica: RoomReplica
@@ -45,7 +52,10 @@ export class AnswerTracker {
   /** The answers that were read from the history and not compared yet. */
   readonly #latest = new Map<Tracked, Uint8Array>()
   #bytes = 0
-  /** The history's records and the newest of them, as of the last check. A restored snapshot or another cluster has another array. */
+  /**
+   * The history's records and the newest of them, as of the last check. A restored snapshot or another cluster has
+   * another array.
+   */
   #records: readonly HistoryRecord[] = []
   #lastRecord: HistoryRecord | undefined
 
@@ -54,7 +64,10 @@ export class AnswerTracker {
     this.#report = report
   }
 
-  /** Submits a command that fits into an entry. Resolves to its answer, with the error's fields, which the session table does not have. */
+  /**
+   * Submits a command that fits into an entry. Resolves to its answer, with the error's fields, which the session table
+   * does not have.
+   */
   async submit(bytes: Uint8Array): Promise<RoomAnswer> {
     const { session, seq, result } = this.#options.client.enqueue(bytes)!
     const agreed = await result
@@ -66,7 +79,9 @@ export class AnswerTracker {
     return readAnswer(answer) ?? agreed
   }
 
-  /** Call after the client has changed. During a cluster switch, reports wait until the new cluster's state is shown. */
+  /**
+   * Call after the client has changed. During a cluster switch, reports wait until the new cluster's state is shown.
+   */
   check(): void {
     const { currentReplica, isSwitching } = this.#options.client
     this.#readHistory(currentReplica)
@@ -98,7 +113,8 @@ export class AnswerTracker {
       if (tracked === undefined || (tracked.isLost && name === '')) continue
       // Inserting again puts the reports in the order of the log.
       this.#latest.delete(tracked)
-      // The session table may have an answer that the history has dropped. A filler's result there is not the command's.
+      // The session table may have an answer that the history has dropped. A filler's result there is not the
+      // command's.
       const result = name === '' ? null : replica.resultOf(session, seq)
       const latest = answer ?? (result && pack(result))
       if (latest !== null) this.#latest.set(tracked, latest)
@@ -110,7 +126,9 @@ export class AnswerTracker {
   /** A snapshot of an older build has no history, but its session table has the results that nobody has confirmed. */
   #readSessionTable(replica: RoomReplica): void {
     for (const tracked of this.#tracked) {
-      const result = tracked.numbers.map(({ session, seq }) => replica.resultOf(session, seq)).find((one) => one !== null)
+      const result = tracked.numbers
+        .map(({ session, seq }) => replica.resultOf(session, seq))
+        .find((one) => one !== null)
       if (result !== undefined && !tracked.isLost) this.#latest.set(tracked, pack(result))
     }
   }

@@ -11,7 +11,9 @@ export function applyAlone(replica: RoomReplica, command: Command, time = replic
     return entry
   }
   const completion = replica.leaderExecution.complete(replica.leaderExecution.applied(), command.bytes)
-  if (typeof completion === 'number') return [append({ type: 'level', level: completion }), ...applyAlone(replica, command, time)]
+  if (typeof completion === 'number') {
+    return [append({ type: 'level', level: completion }), ...applyAlone(replica, command, time)]
+  }
   const { bytes, parts = [] } = completion
   const commands = [...parts.map((part) => ({ header: PART_HEADER, bytes: part })), { ...command, bytes }]
   return commands.map((one) => append({ type: 'command', command: one }))

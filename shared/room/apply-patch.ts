@@ -10,7 +10,8 @@ export type Runs = readonly (PathKey | readonly [first: number, last: number])[]
 /**
  * - `[path, value]` sets a value, `[path]` deletes a key, and `[path, at, removed, added]` splices an array.
  * - `[path, 'order', indices]` keeps these elements of an array, in this order.
- * - `[path, 'move', keys, from, fromKeys]` replaces nulls by values that the other changes removed. `from` is a path into their list.
+ * - `[path, 'move', keys, from, fromKeys]` replaces nulls by values that the other changes removed. `from` is a path
+ *   into their list.
  */
 export type Change =
   | readonly [path: Path, value: unknown]
@@ -28,15 +29,20 @@ const DEPTH = LIMITS.roomDepth + 1
 const ARGUMENTS_MAX = 10_000
 
 /**
- * The state after a patch, frozen. Never throws: the patch may come from a modified page, so an invalid change is skipped, in the same way
- * on every replica. Without `canMove`, so are 'order' and 'move'. Neither can duplicate a value, so a state grows by at most the patch.
+ * The state after a patch, frozen. Never throws: the patch may come from a modified page, so an invalid change is
+ * skipped, in the same way on every replica. Without `canMove`, so are 'order' and 'move'. Neither can duplicate a
+ * value, so a state grows by at most the patch.
  */
 export function patched(state: unknown, patch: unknown, canMove = false): unknown {
   return applied(state, patch, canMove).state
 }
 
 /** Like `patched`, and also lists the values that were overwritten, deleted or taken out of an array. */
-export function applied(state: unknown, patch: unknown, canMove: boolean): { readonly state: unknown; readonly removed: unknown[] } {
+export function applied(
+  state: unknown,
+  patch: unknown,
+  canMove: boolean,
+): { readonly state: unknown; readonly removed: unknown[] } {
   const removed: unknown[] = []
   const root = { state, removed }
   /** The objects that this call has copied, and may therefore mutate until a move freezes them. */
@@ -61,8 +67,15 @@ export function applied(state: unknown, patch: unknown, canMove: boolean): { rea
     else if (change.length === 4) splice(writable(path), change, removed)
     else assign(writable(path.slice(0, -1)), String(path.at(-1)), change, removed)
   }
-  for (const [path, , keys, from, fromKeys] of moves)
-    move(writable(['state', ...listOf(path)]), keys, writable(['removed', ...listOf(from)]), fromKeys, DEPTH - listOf(path).length - 1)
+  for (const [path, , keys, from, fromKeys] of moves) {
+    move(
+      writable(['state', ...listOf(path)]),
+      keys,
+      writable(['removed', ...listOf(from)]),
+      fromKeys,
+      DEPTH - listOf(path).length - 1,
+    )
+  }
   for (const part of own) Object.freeze(part)
   return root
 }
@@ -70,7 +83,8 @@ export function applied(state: unknown, patch: unknown, canMove: boolean): { rea
 function assign(parent: Branch | null, key: string, change: readonly unknown[], removed: unknown[]): void {
   if (parent === null || !fits(change)) return
   const isDelete = change.length === 1 && listOf(change[0]).length > 0 && !Array.isArray(parent)
-  const isSet = change.length === 2 && key !== '__proto__' && (!Array.isArray(parent) || isIndex(Number(key), parent.length - 1))
+  const isSet =
+    change.length === 2 && key !== '__proto__' && (!Array.isArray(parent) || isIndex(Number(key), parent.length - 1))
   if ((isDelete || isSet) && Object.hasOwn(parent, key)) removed.push(parent[key])
   if (isDelete) delete parent[key]
   if (isSet) parent[key] = change[1]
@@ -97,7 +111,9 @@ function move(target: Branch | null, runs: unknown, source: Branch | null, fromR
   const fromKeys = keysOf(fromRuns, source)
   keysOf(runs, target)?.forEach((key, k) => {
     const from = fromKeys?.[k]
-    if (target === null || source === null || !hasKey(target, key) || target[key] !== null || !hasKey(source, from)) return
+    if (target === null || source === null || !hasKey(target, key) || target[key] !== null || !hasKey(source, from)) {
+      return
+    }
     const value = source[from]
     source[from] = null
     if (isFrozenWithin(value, depth)) target[key] = value
@@ -110,8 +126,9 @@ function keysOf(runs: unknown, part: unknown): readonly unknown[] | null {
   const max = listOf(part).length - 1
   for (const run of listOf(runs)) {
     if (!Array.isArray(run)) keys.push(run)
-    else if (!isIndex(run[0], max) || !isIndex(run[1], max) || keys.length + Math.abs(run[1] - run[0]) > max) return null
-    else for (let k = 0; k <= Math.abs(run[1] - run[0]); k++) keys.push(run[0] + k * Math.sign(run[1] - run[0]))
+    else if (!isIndex(run[0], max) || !isIndex(run[1], max) || keys.length + Math.abs(run[1] - run[0]) > max) {
+      return null
+    } else for (let k = 0; k <= Math.abs(run[1] - run[0]); k++) keys.push(run[0] + k * Math.sign(run[1] - run[0]))
   }
   return keys
 }
@@ -133,10 +150,14 @@ export function runsOf(keys: readonly PathKey[]): Runs {
 /** False if the change would nest the state too deeply. Also freezes the new values. */
 export function fits([path, ...change]: readonly unknown[]): boolean {
   const budget = DEPTH - listOf(path).length
-  return change.length === 3 ? listOf(change[2]).every((part) => isFrozenWithin(part, budget - 1)) : isFrozenWithin(change[0], budget)
+  return change.length === 3
+    ? listOf(change[2]).every((part) => isFrozenWithin(part, budget - 1))
+    : isFrozenWithin(change[0], budget)
 }
 
-/** An object is no key: converting it to text throws if its `toString` is not a function. Nor is an array's `length`. */
+/**
+ * An object is no key: converting it to text throws if its `toString` is not a function. Nor is an array's `length`.
+ */
 const hasKey = (part: Branch, key: unknown): key is PathKey =>
   !isBranch(key) && Object.prototype.propertyIsEnumerable.call(part, key as PathKey)
 

@@ -1,4 +1,7 @@
-/** Undoes what a command writes to built-in objects, as `(players[name] ??= {}).score = 1` does to `Object` for the name `constructor`. */
+/**
+ * Undoes what a command writes to built-in objects, as `(players[name] ??= {}).score = 1` does to `Object` for the name
+ * `constructor`.
+ */
 
 type Properties = ReadonlyMap<PropertyKey, PropertyDescriptor>
 

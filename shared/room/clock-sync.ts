@@ -1,4 +1,7 @@
-/** Keeps a member's room clock in step with the leader's, so that it continues without a jump when this member leads (O15). */
+/**
+ * Keeps a member's room clock in step with the leader's, so that it continues without a jump when this member leads
+ * (O15).
+ */
 import type { HostContext } from '../host/host-context.ts'
 import type { Millis, TabId } from '../host/ports.ts'
 import { leaderOf } from '../raft/node.ts'

@@ -33,10 +33,15 @@ export class CommandRunner {
   }
 
   /** A command that throws changes nothing. */
-  run(state: unknown, { name, argument, by }: RoomCall, lastNow: Millis): { state: unknown; answer: RoomAnswer; lastNow: Millis } {
+  run(
+    state: unknown,
+    { name, argument, by }: RoomCall,
+    lastNow: Millis,
+  ): { state: unknown; answer: RoomAnswer; lastNow: Millis } {
     if (name === '') return { state, answer: [0], lastNow }
-    if (!Object.hasOwn(this.#rules.commands, name))
+    if (!Object.hasOwn(this.#rules.commands, name)) {
       return { state, answer: [1, `This version of the app has no command ${name}.`], lastNow }
+    }
     const now = this.#clock.now(lastNow)
     let isNowRead = false
     const context = {
@@ -47,7 +52,9 @@ export class CommandRunner {
       },
     }
     try {
-      const { state: next, answer }: Edited<unknown> = edit(state, (draft) => call(this.#rules, name, draft, argument, context))
+      const { state: next, answer }: Edited<unknown> = edit(state, (draft) =>
+        call(this.#rules, name, draft, argument, context),
+      )
       return { state: next, answer: answer === undefined ? [0] : [0, answer], lastNow: isNowRead ? now : lastNow }
     } catch (error) {
       this.#rules.onCommandError?.(error)
@@ -58,13 +65,21 @@ export class CommandRunner {
   /** The timer or `onPeople` that is due now, if any. */
   dueTask(value: RoomValue): ScheduledTask | null {
     const own = this.#rules.onPeople?.bind(this.#rules.commands)
-    const onPeople: Rules['onPeople'] = own && ((state, people, context) => own(state, argumentOf(people) as never, context))
+    const onPeople: Rules['onPeople'] =
+      own && ((state, people, context) => own(state, argumentOf(people) as never, context))
     const task = nextTask({ ...this.#rules, onPeople }, value[0], handledIn(value))
     return task !== null && task.at <= this.#clock.now(value[1]) ? task : null
   }
 
-  /** Rethrows the task's exception. The time always counts as read, so that no later command sees a time before the timer's. */
-  runTask(state: unknown, { name, run }: ScheduledTask, lastNow: Millis): { state: unknown; answer: RoomAnswer; lastNow: Millis } {
+  /**
+   * Rethrows the task's exception. The time always counts as read, so that no later command sees a time before the
+   * timer's.
+   */
+  runTask(
+    state: unknown,
+    { name, run }: ScheduledTask,
+    lastNow: Millis,
+  ): { state: unknown; answer: RoomAnswer; lastNow: Millis } {
     const now = this.#clock.now(lastNow)
     return { state: edit(state, (draft) => run(draft, { by: '', now })).state, answer: [0, name], lastNow: now }
   }

@@ -1,4 +1,7 @@
-/** Finds the elements that two arrays have in common, with the algorithm of Myers, "An O(ND) Difference Algorithm and Its Variations". */
+/**
+ * Finds the elements that two arrays have in common, with the algorithm of Myers, "An O(ND) Difference Algorithm and
+ * Its Variations".
+ */
 
 /** The positions of one element in the two arrays. */
 export type Match = readonly [before: number, after: number]

@@ -7,7 +7,10 @@ import { sizeOf, smallest } from './patch-size.ts'
 
 type List = readonly unknown[]
 
-/** Null if the patch may not reorder arrays. Otherwise the objects to replace rather than edit, because they are now somewhere else. */
+/**
+ * Null if the patch may not reorder arrays. Otherwise the objects to replace rather than edit, because they are now
+ * somewhere else.
+ */
 type Moved = ReadonlySet<unknown> | null
 
 /** Above this size, a smaller patch matters more than the identity of unchanged objects. */
@@ -22,9 +25,12 @@ export function diff(before: unknown, after: unknown, path: Path, moved: Moved):
   if (!isBranch(before) || !isBranch(after) || Array.isArray(before) !== Array.isArray(after)) return whole
   if (moved?.has(before) || moved?.has(after)) return whole
   const changes =
-    Array.isArray(before) && Array.isArray(after) ? diffArray(before, after, path, moved) : diffRecord(before, after, path, moved)
+    Array.isArray(before) && Array.isArray(after)
+      ? diffArray(before, after, path, moved)
+      : diffRecord(before, after, path, moved)
   // Replacing the whole value would give unchanged objects in it a new identity.
-  const mayReplace = sizeOf(changes, LARGE_BYTES) > LARGE_BYTES || (changes.length > 1 && !Object.values(after).some(isBranch))
+  const mayReplace =
+    sizeOf(changes, LARGE_BYTES) > LARGE_BYTES || (changes.length > 1 && !Object.values(after).some(isBranch))
   // The root is never replaced, because a room's tuple is shorter in format 1, whose replicas would ignore the patch.
   return mayReplace && path.length > 0 ? smallest(changes, whole) : changes
 }
@@ -35,7 +41,9 @@ function diffRecord(before: Branch, after: Branch, path: Path, moved: Moved): Pa
   const changed = Object.keys(after).filter((key) => before[key] !== after[key])
   return [
     ...gone.map((key): Change => [[...path, key]]),
-    ...changed.flatMap((key) => diff(Object.hasOwn(before, key) ? before[key] : undefined, after[key], [...path, key], moved)),
+    ...changed.flatMap((key) =>
+      diff(Object.hasOwn(before, key) ? before[key] : undefined, after[key], [...path, key], moved),
+    ),
   ]
 }
 
@@ -54,7 +62,10 @@ function diffArray(before: List, after: List, path: Path, moved: Moved): Patch {
   const isInPlace = isSameLength && !isSwap && now.filter((one, k) => one !== old[k]).length <= 2
   if (isInPlace || old.length === 0 || now.length === 0) return asOneRun()
 
-  /** Edits the matched elements, and splices the runs between them. Everything before a run is already at its new position. */
+  /**
+   * Edits the matched elements, and splices the runs between them. Everything before a run is already at its new
+   * position.
+   */
   const aligned = (from: List, matches: readonly Match[]): Patch => {
     let [x, y] = [0, 0]
     return [...matches, [from.length, now.length] as const].flatMap(([toX, toY]) => {
@@ -75,7 +86,8 @@ function diffArray(before: List, after: List, path: Path, moved: Moved): Patch {
     best = smallest(best, [[path, 'order', runsOf(order)], ...aligned(kept, matches)])
   }
   // Comparing by position is slow after a shift, so it is tried only if it can win.
-  const mayWin = isSameLength && inOrder.length > 0 && sizeOf(best) > CHANGE_BYTES * a.filter((id, k) => id !== b[k]).length
+  const mayWin =
+    isSameLength && inOrder.length > 0 && sizeOf(best) > CHANGE_BYTES * a.filter((id, k) => id !== b[k]).length
   return mayWin ? smallest(best, asOneRun()) : best
 }
 
@@ -91,7 +103,9 @@ function withMoved(a: List, b: List, inOrder: readonly Match[]): readonly Match[
   })
 }
 
-/** Replaces the elements `old` at the index `at` by `now`. Elements at either end may be edited versions of each other. */
+/**
+ * Replaces the elements `old` at the index `at` by `now`. Elements at either end may be edited versions of each other.
+ */
 function diffRun(old: List, now: List, at: number, path: Path, moved: Moved): Patch {
   const paired = Math.min(old.length, now.length)
   const pairwise = (x: number, y: number): Patch =>

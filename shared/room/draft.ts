@@ -1,6 +1,17 @@
-/** Copy-on-write drafts, as in Immer: a command mutates a proxy, the old state stays unchanged, and unchanged parts are shared. */
+/**
+ * Copy-on-write drafts, as in Immer: a command mutates a proxy, the old state stays unchanged, and unchanged parts are
+ * shared.
+ */
 import { LIMITS } from '../limits.ts'
-import { hideInherited, HIDING_PROTOTYPE, inherited, isProbing, noteStored, runWithTypedKeys, screened } from './inherited-keys.ts'
+import {
+  hideInherited,
+  HIDING_PROTOTYPE,
+  inherited,
+  isProbing,
+  noteStored,
+  runWithTypedKeys,
+  screened,
+} from './inherited-keys.ts'
 import { usageError } from './usage-error.ts'
 
 /** An object or an array. */
@@ -24,8 +35,8 @@ type ValuePath = readonly [within: ValuePath, key: string] | string
 const NO_PROTO = 'Prefix keys that users type, or use ids'
 
 /**
- * Runs `change` on a draft of `state`, which it may read `maxReads` times. Rethrows its exceptions, leaving no new state. `change` runs
- * several times if it meets a text such as `constructor`.
+ * Runs `change` on a draft of `state`, which it may read `maxReads` times. Rethrows its exceptions, leaving no new
+ * state. `change` runs several times if it meets a text such as `constructor`.
  */
 export function edit<S>(state: S, change: (draft: S) => unknown, maxReads: number = LIMITS.roomLooks): Edited<S> {
   const drafts = new Map<unknown, Draft>()
@@ -33,7 +44,9 @@ export function edit<S>(state: S, change: (draft: S) => unknown, maxReads: numbe
     drafts.clear()
     const draft = drafted(state, drafts, maxReads) as S
     const answer = change(draft)
-    if (isBranch(answer) && typeof answer['then'] === 'function') throw usageError('A command returns its answer at once, not a promise.')
+    if (isBranch(answer) && typeof answer['then'] === 'function') {
+      throw usageError('A command returns its answer at once, not a promise.')
+    }
     const finish = finisher(drafts)
     return { state: finish(draft, 'state') as S, answer: answer === undefined ? undefined : finish(answer, 'answer') }
   }
@@ -48,7 +61,8 @@ export function edit<S>(state: S, change: (draft: S) => unknown, maxReads: numbe
 const refuseKey = (name: string): never => refuse(`The key ${name}`, 'leads to a built-in object', NO_PROTO)
 
 /**
- * A deeply frozen copy of the value without undefined properties. Throws a usage error if it is not plain data; `name` labels it in the message.
+ * A deeply frozen copy of the value without undefined properties. Throws a usage error if it is not plain data; `name`
+ * labels it in the message.
  */
 export function plain<T>(value: T, name: string): T {
   const finished = finisher(new Map())(value, name) as T
@@ -58,7 +72,10 @@ export function plain<T>(value: T, name: string): T {
 
 export const TOO_DEEP = `is nested too deep. Arrays and objects may be within each other ${LIMITS.roomDepth} times.`
 
-/** Deeply freezes the value. False if arrays and objects are nested deeper than `depth`, or if it has bytes, which cannot be frozen. */
+/**
+ * Deeply freezes the value. False if arrays and objects are nested deeper than `depth`, or if it has bytes, which
+ * cannot be frozen.
+ */
 export function isFrozenWithin(value: unknown, depth: number): boolean {
   if (!isBranch(value)) return true
   if (depth <= 0 || (value instanceof Uint8Array && value.length > 0)) return false
@@ -100,10 +117,11 @@ function drafted(state: unknown, drafts: Map<unknown, Draft>, maxReads: number):
     const original = isProbing() ? copyOf(copy) : base
     const draft = new Proxy(copy, {
       get(target, key, receiver) {
-        if (++reads > maxReads)
+        if (++reads > maxReads) {
           throw usageError(
             `This command has read the state ${maxReads} times. Does it end? Replace a search inside a loop by a Set or Map.`,
           )
+        }
         if (!Object.hasOwn(target, key)) return inherited(target, key, 'draft')
         const value: unknown = Reflect.get(target, key, receiver)
         const isUntouched = typeof key === 'string' && Object.hasOwn(original, key) && original[key] === value
@@ -139,7 +157,9 @@ function finisher(drafts: ReadonlyMap<unknown, Draft>): (value: unknown, place: 
     const isArray = Array.isArray(from)
     if (!isArray && !isRecord(from)) {
       // Assigning to the key __proto__ of an object outside the state has replaced its prototype.
-      if (!Object.hasOwn(Object.getPrototypeOf(from) as object, 'constructor')) refuse(place, 'has a key __proto__', NO_PROTO)
+      if (!Object.hasOwn(Object.getPrototypeOf(from) as object, 'constructor')) {
+        refuse(place, 'has a key __proto__', NO_PROTO)
+      }
       refuse(place, `is a ${from.constructor?.name ?? 'special object'}`)
     }
     const next = (isArray ? [] : {}) as Branch
@@ -155,7 +175,8 @@ function finisher(drafts: ReadonlyMap<unknown, Draft>): (value: unknown, place: 
       next[key] = part
       count++
     }
-    const isSame = draft !== undefined && !isChanged && count === (isArray ? draft.base['length'] : Object.keys(draft.base).length)
+    const isSame =
+      draft !== undefined && !isChanged && count === (isArray ? draft.base['length'] : Object.keys(draft.base).length)
     finished.set(value, isSame ? draft.base : Object.freeze(next))
     return finished.get(value)
   }
@@ -177,10 +198,16 @@ function leaf(value: unknown, place: ValuePath): unknown {
 }
 
 function textOf(text: string, place: ValuePath): string {
-  return text.isWellFormed() ? text : refuse(place, 'has half a character', 'Cut text between characters, or call toWellFormed() on it')
+  return text.isWellFormed()
+    ? text
+    : refuse(place, 'has half a character', 'Cut text between characters, or call toWellFormed() on it')
 }
 
-function refuse(place: ValuePath, why: string, advice = 'Use null, booleans, finite numbers, texts, arrays and plain objects'): never {
+function refuse(
+  place: ValuePath,
+  why: string,
+  advice = 'Use null, booleans, finite numbers, texts, arrays and plain objects',
+): never {
   const path = (of: ValuePath): string => (typeof of === 'string' ? of : `${path(of[0])}.${of[1]}`)
   throw usageError(`${path(place)} ${why}. ${advice}.`)
 }

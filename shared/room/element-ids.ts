@@ -4,14 +4,22 @@ import { isBranch } from './draft.ts'
 /** The start of a large element is enough to recognize it. */
 const TOKENS_MAX = 200
 
-/** An id for each element. Equal elements have the same id, and so has an edited object and the old one that it resembles most. */
-export function elementIds(before: readonly unknown[], after: readonly unknown[]): readonly [readonly unknown[], readonly unknown[]] {
+/**
+ * An id for each element. Equal elements have the same id, and so has an edited object and the old one that it
+ * resembles most.
+ */
+export function elementIds(
+  before: readonly unknown[],
+  after: readonly unknown[],
+): readonly [readonly unknown[], readonly unknown[]] {
   const [a, b] = [idsOf(before, new Set(after)), idsOf(after, new Set(before))]
   const [inA, inB] = [new Set(a), new Set(b)]
   /** The only old object without an equal that has this token, such as `"id":7`. Null if several have it. */
   const owners = new Map<string, unknown>()
   before.forEach((value, x) => {
-    if (isBranch(value) && !inB.has(a[x])) for (const token of tokensOf(a[x])) owners.set(token, owners.has(token) ? null : a[x])
+    if (isBranch(value) && !inB.has(a[x])) {
+      for (const token of tokensOf(a[x])) owners.set(token, owners.has(token) ? null : a[x])
+    }
   })
   const closest = new Map<unknown, readonly [y: number, score: number]>()
   after.forEach((value, y) => {
@@ -32,6 +40,8 @@ export function elementIds(before: readonly unknown[], after: readonly unknown[]
 
 /** An object that is in both arrays is its own id. Only the others are serialized. */
 const idsOf = (values: readonly unknown[], others: ReadonlySet<unknown>): unknown[] =>
-  values.map((value) => (typeof value === 'string' || (isBranch(value) && !others.has(value)) ? JSON.stringify(value) : value))
+  values.map((value) =>
+    typeof value === 'string' || (isBranch(value) && !others.has(value)) ? JSON.stringify(value) : value,
+  )
 
 const tokensOf = (json: unknown): ReadonlySet<string> => new Set((json as string).split(/[,[\]{}]+/, TOKENS_MAX))

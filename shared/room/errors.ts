@@ -1,4 +1,7 @@
-/** Converts what a command throws into a refusal that can be logged, and a refusal back into an error for the caller (O2). */
+/**
+ * Converts what a command throws into a refusal that can be logged, and a refusal back into an error for the caller
+ * (O2).
+ */
 import { pack } from '../wire/msgpack.ts'
 import { isBranch, plain, type Branch } from './draft.ts'
 import type { RefusedAnswer } from './payload.ts'
@@ -12,7 +15,9 @@ export function refusalOf(thrown: unknown): RefusedAnswer {
   let fields: Branch = {}
   const keys = isBranch(thrown) ? attempt(() => ['name', 'code', ...Object.keys(thrown), 'cause']) : []
   for (const key of keys ?? []) {
-    const more = isField(key) ? attempt(() => ({ ...fields, ...plain({ [key]: (thrown as Branch)[key] }, key) })) : undefined
+    const more = isField(key)
+      ? attempt(() => ({ ...fields, ...plain({ [key]: (thrown as Branch)[key] }, key) }))
+      : undefined
     if (more !== undefined && more['name'] !== 'Error' && pack(more).length <= FIELDS_BYTES) fields = more
   }
   const message = (attempt(() => messageOf(thrown)) ?? 'The command failed.').slice(0, MESSAGE_LENGTH).toWellFormed()

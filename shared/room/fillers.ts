@@ -1,4 +1,7 @@
-/** The sequence numbers that fillers took (O8). They outlast the history, or a skipped command would later seem to have run. */
+/**
+ * The sequence numbers that fillers took (O8). They outlast the history, or a skipped command would later seem to have
+ * run.
+ */
 
 /** The oldest ranges are dropped first. */
 const RANGES_MAX = 1_000
@@ -30,5 +33,10 @@ export class Fillers {
 }
 
 function isRange(value: unknown): value is Range {
-  return Array.isArray(value) && value.length === 3 && typeof value[0] === 'string' && value.slice(1).every(Number.isSafeInteger)
+  return (
+    Array.isArray(value) &&
+    value.length === 3 &&
+    typeof value[0] === 'string' &&
+    value.slice(1).every(Number.isSafeInteger)
+  )
 }

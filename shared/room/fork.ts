@@ -1,4 +1,7 @@
-/** Compares two histories of a room: whether one can replace the other (O19), and what is lost if its commands run again instead (O20). */
+/**
+ * Compares two histories of a room: whether one can replace the other (O19), and what is lost if its commands run again
+ * instead (O20).
+ */
 import type { Copy } from '../recovery/strategy.ts'
 import { sessionCreatedAt } from '../replica/session-name.ts'
 import { idOf, type CommandNumber } from './history.ts'
@@ -15,8 +18,8 @@ export interface Loss {
 }
 
 /**
- * True if `copy` should replace `now`: it has all of the app's commands that `now` has, and more. If both have the same commands, their runs
- * of timers and `onPeople` decide.
+ * True if `copy` should replace `now`: it has all of the app's commands that `now` has, and more. If both have the same
+ * commands, their runs of timers and `onPeople` decide.
  */
 export function supersedes(copy: Copy<RoomReplica>, now: RoomReplica): boolean {
   const current = { log: { snapshot: null, entries: [] }, replica: now }
@@ -26,12 +29,16 @@ export function supersedes(copy: Copy<RoomReplica>, now: RoomReplica): boolean {
   if (theirs.commands > 0 || !missingCommands(copy, now).every(isFiller)) return true
   // A leader that crashed may have logged a run that was never agreed.
   if (sum(ours.runs) > 0 && sum(theirs.runs) <= uncommittedRuns(copy)) return false
-  // The earliest cluster with any runs decides, so a side that stayed beats one that forced a new cluster. This order has no cycles.
+  // The earliest cluster with any runs decides, so a side that stayed beats one that forced a new cluster. This order
+  // has no cycles.
   const first = theirs.runs.findIndex((count, at) => count + (ours.runs[at] ?? 0) > 0)
   return (theirs.runs[first] ?? 0) > (ours.runs[first] ?? 0)
 }
 
-/** What `now` still lacks of `copy` after the missing commands have run. Commands of sessions that `copy` has forgotten count as one. */
+/**
+ * What `now` still lacks of `copy` after the missing commands have run. Commands of sessions that `copy` has forgotten
+ * count as one.
+ */
 export function lossOf(copy: Copy<RoomReplica>, now: RoomReplica): Loss {
   const { commands, runs } = countLoss(copy, now)
   const mayLoseMore = mayHaveForgottenCommands(copy.replica, now) && !canRunAllAgain(copy, now)
@@ -39,10 +46,13 @@ export function lossOf(copy: Copy<RoomReplica>, now: RoomReplica): Loss {
 }
 
 /**
- * The loss that the session tables reveal, however short the history is. `runs` counts the tasks in the cluster where the sides parted,
- * and then in each cluster that the side of `copy` has forced.
+ * The loss that the session tables reveal, however short the history is. `runs` counts the tasks in the cluster where
+ * the sides parted, and then in each cluster that the side of `copy` has forced.
  */
-function countLoss(copy: Copy<RoomReplica>, now: RoomReplica): { readonly commands: number; readonly runs: readonly number[] } {
+function countLoss(
+  copy: Copy<RoomReplica>,
+  now: RoomReplica,
+): { readonly commands: number; readonly runs: readonly number[] } {
   const [calls, forkedAfter] = [callsIn(copy), sharedUntil(copy.replica, now)]
   const lastSeen = lastSeenBy(now)
   const seenUpTo = new Map<string, number>()
@@ -68,14 +78,23 @@ function countLoss(copy: Copy<RoomReplica>, now: RoomReplica): { readonly comman
   }
   for (const [session, first, last] of now.history.fillers.ranges) {
     if (copy.replica.usedAt(session) <= forkedAfter) continue
-    for (let seq = first; seq <= Math.min(last, copy.replica.lastSeq(session)); seq++)
-      if (!calls.has(idOf({ session, seq })) && !copy.replica.history.fillers.has(session, seq) && isSkipped(now, { session, seq }))
+    for (let seq = first; seq <= Math.min(last, copy.replica.lastSeq(session)); seq++) {
+      if (
+        !calls.has(idOf({ session, seq })) &&
+        !copy.replica.history.fillers.has(session, seq) &&
+        isSkipped(now, { session, seq })
+      ) {
         commands++
+      }
+    }
   }
   return { commands, runs: [...runs, tasks] }
 }
 
-/** Returns a test for commands of the app: true if one ran in `copy`, has not run in `now`, and cannot run again from `copy`. */
+/**
+ * Returns a test for commands of the app: true if one ran in `copy`, has not run in `now`, and cannot run again from
+ * `copy`.
+ */
 export function lostIn(copy: Copy<RoomReplica>, now: RoomReplica): (command: CommandNumber) => boolean {
   const [calls, forkedAfter, lastSeen] = [callsIn(copy), sharedUntil(copy.replica, now), lastSeenBy(now)]
   return (command) => {
@@ -103,7 +122,9 @@ function isSkipped(replica: RoomReplica, command: CommandNumber): boolean {
 /** True if the history of `copy` reaches back to a command that `now` has, and `now` accepts all that it lacks. */
 function canRunAllAgain(copy: Copy<RoomReplica>, now: RoomReplica): boolean {
   const lastSeen = lastSeenBy(now)
-  return [...callsIn(copy).values()].every(({ session, seq }, at) => seq <= lastSeen(session) || (at > 0 && !now.isExpired(session)))
+  return [...callsIn(copy).values()].every(
+    ({ session, seq }, at) => seq <= lastSeen(session) || (at > 0 && !now.isExpired(session)),
+  )
 }
 
 function uncommittedRuns({ log, commitIndex = Infinity }: Copy<RoomReplica>): number {
@@ -122,16 +143,25 @@ function mayHaveForgottenCommands(now: RoomReplica, other: RoomReplica): boolean
   return ours > theirs || newest === undefined || other.lastSeq(newest.session) < newest.seq
 }
 
-/** A log time up to which both replicas had one log: that of the newest command that both tables record with the same time. */
+/**
+ * A log time up to which both replicas had one log: that of the newest command that both tables record with the same
+ * time.
+ */
 function sharedUntil(one: RoomReplica, other: RoomReplica): number {
   const shared = one.table.sessions.filter(
     ([session, last, , usedAt]) => other.lastSeq(session) === last && other.usedAt(session) === usedAt,
   )
-  return Math.max(forgottenInCommon(one, other), forgottenInCommon(other, one), ...shared.map(([, , , usedAt]) => usedAt))
+  return Math.max(
+    forgottenInCommon(one, other),
+    forgottenInCommon(other, one),
+    ...shared.map(([, , , usedAt]) => usedAt),
+  )
 }
 
 /** The time of the last session that `one` has forgotten, if `other` still records it with that time. Otherwise 0. */
 function forgottenInCommon(one: RoomReplica, other: RoomReplica): number {
   const { forgottenAt } = one.table
-  return other.table.sessions.find(([session, , , usedAt]) => usedAt === forgottenAt && one.isExpired(session))?.[3] ?? 0
+  return (
+    other.table.sessions.find(([session, , , usedAt]) => usedAt === forgottenAt && one.isExpired(session))?.[3] ?? 0
+  )
 }

@@ -1,6 +1,6 @@
 /**
- * The most recent commands behind a room's state. They are part of each snapshot, so a member that got the state without its log can still
- * run them again in another cluster (O7), and finds the answers to its own (O10).
+ * The most recent commands behind a room's state. They are part of each snapshot, so a member that got the state
+ * without its log can still run them again in another cluster (O7), and finds the answers to its own (O10).
  */
 import { LIMITS } from '../limits.ts'
 import type { MachineHistory } from '../replica/state-machine.ts'
@@ -31,7 +31,10 @@ export interface HistoryRecord extends NumberedCall {
   readonly argument: Uint8Array
   /** The caller passed no argument. `argument` is then null, which is what older builds run the command with. */
   readonly isOmitted: boolean
-  /** Packed, with an error's fields. Undefined for the room's own commands unless they were refused, and once it has been dropped. */
+  /**
+   * Packed, with an error's fields. Undefined for the room's own commands unless they were refused, and once it has
+   * been dropped.
+   */
   answer: Uint8Array | undefined
 }
 /** The fields that many commands share, stored once per snapshot. */
@@ -74,10 +77,23 @@ export class CommandHistory implements MachineHistory {
     })
   }
 
-  add(session: string, seq: number, { name, argument, by, version, answer, errorFields }: RoomCall & Partial<Logged>): void {
+  add(
+    session: string,
+    seq: number,
+    { name, argument, by, version, answer, errorFields }: RoomCall & Partial<Logged>,
+  ): void {
     const hasAnswer = answer !== undefined && (name !== '' || answer[0] === 1)
     const packed = hasAnswer ? pack(errorFields === undefined ? answer : [...answer, errorFields]) : undefined
-    this.#push({ session, seq, name, argument: pack(argument ?? null), isOmitted: argument === undefined, by, version, answer: packed })
+    this.#push({
+      session,
+      seq,
+      name,
+      argument: pack(argument ?? null),
+      isOmitted: argument === undefined,
+      by,
+      version,
+      answer: packed,
+    })
   }
 
   snapshot(): readonly [readonly Caller[], readonly Row[], fillers?: Fillers['ranges']] {
@@ -93,7 +109,9 @@ export class CommandHistory implements MachineHistory {
     return ranges.length === 0 ? [callers, rows] : [callers, rows, ranges]
   }
 
-  /** Snapshots of older builds have no history. The state is valid without one, so whatever cannot be read is left out. */
+  /**
+   * Snapshots of older builds have no history. The state is valid without one, so whatever cannot be read is left out.
+   */
   restore(snapshot: unknown): void {
     this.#recorded = []
     this.#bytes = this.#answerBytes = this.#dropped = 0
@@ -102,11 +120,22 @@ export class CommandHistory implements MachineHistory {
     for (const row of rows ?? []) {
       const [caller, seq, argument, packed] = arrayOf(row)
       const [session, name, by, version, isOmitted] = arrayOf(isInteger(caller) ? callers?.[caller] : null)
-      const isCaller = typeof session === 'string' && typeof name === 'string' && typeof by === 'string' && isInteger(version)
+      const isCaller =
+        typeof session === 'string' && typeof name === 'string' && typeof by === 'string' && isInteger(version)
       // Copies, because a view would keep the whole snapshot in memory.
       const answer = packed instanceof Uint8Array ? new Uint8Array(packed) : undefined
-      if (isCaller && isInteger(seq) && argument instanceof Uint8Array)
-        this.#push({ session, seq, name, argument: new Uint8Array(argument), isOmitted: isOmitted === true, by, version, answer })
+      if (isCaller && isInteger(seq) && argument instanceof Uint8Array) {
+        this.#push({
+          session,
+          seq,
+          name,
+          argument: new Uint8Array(argument),
+          isOmitted: isOmitted === true,
+          by,
+          version,
+          answer,
+        })
+      }
     }
   }
 

@@ -1,12 +1,15 @@
 /**
- * Lets a name that a user typed, such as `constructor`, be an ordinary key in a command. `scores[name]` must then be undefined, while a
- * library needs `scores.constructor` to be `Object`, and a proxy cannot tell these reads apart. So a command gets ordinary objects, unless
- * its input mentions an inherited name. Then a probe runs it with that name misspelled in the input. Lookups that the probe misspells
- * come from the input, and find nothing in the real run. If the two runs do not line up, no lookup of that name finds anything.
+ * Lets a name that a user typed, such as `constructor`, be an ordinary key in a command. `scores[name]` must then be
+ * undefined, while a library needs `scores.constructor` to be `Object`, and a proxy cannot tell these reads apart. So a
+ * command gets ordinary objects, unless its input mentions an inherited name. Then a probe runs it with that name
+ * misspelled in the input. Lookups that the probe misspells come from the input, and find nothing in the real run. If
+ * the two runs do not line up, no lookup of that name finds anything.
  */
 import { BuiltInGuard } from './built-ins.ts'
 
-/** `object` is an argument or a new object. Those cannot be proxies: `(state.a ??= {})[name]` uses the object itself. */
+/**
+ * `object` is an argument or a new object. Those cannot be proxies: `(state.a ??= {})[name]` uses the object itself.
+ */
 type Holder = 'draft' | 'object'
 
 interface Plan {
@@ -49,7 +52,10 @@ const misspelled = (name: string): string => `${name.slice(0, -1)}q`
 
 let current: Run | null = null
 
-/** Runs `command`, several times if it meets an inherited name. Calls `refuse` if that name is a key of an object that cannot hide it. */
+/**
+ * Runs `command`, several times if it meets an inherited name. Calls `refuse` if that name is a key of an object that
+ * cannot hide it.
+ */
 export function runWithTypedKeys<T>(command: () => T, isDraft: Run['isDraft'], refuse: (name: string) => never): T {
   const names: string[] = []
   const repeat = (plan: Plan): FinishedRun<T> => runOnce(command, isDraft, plan)
@@ -58,12 +64,15 @@ export function runWithTypedKeys<T>(command: () => T, isDraft: Run['isDraft'], r
     const probe = repeat({ names, interceptsObjects, isProbe: true })
     if (probe.mentioned !== null) return probe
     const unaligned = new Set(misused)
-    const hides = (name: string, count: number): boolean => unaligned.has(name) || (probe.lookups.get(name)?.[count] ?? true)
+    const hides = (name: string, count: number): boolean =>
+      unaligned.has(name) || (probe.lookups.get(name)?.[count] ?? true)
     for (;;) {
       const run = repeat({ names, interceptsObjects, hides })
       if (run.mentioned !== null) return run
       const name = names.find((one) => !unaligned.has(one) && !isAligned(run.lookups.get(one), probe.lookups.get(one)))
-      if (name === undefined) return run.prototypes.size === 0 || run.hasHiddenInObject || misused.size > 0 ? run : probeAndRun(false)
+      if (name === undefined) {
+        return run.prototypes.size === 0 || run.hasHiddenInObject || misused.size > 0 ? run : probeAndRun(false)
+      }
       unaligned.add(name)
     }
   }
@@ -76,7 +85,10 @@ export function runWithTypedKeys<T>(command: () => T, isDraft: Run['isDraft'], r
   }
 }
 
-/** A run may also make fewer lookups than its probe if none is misspelled: an own key `constructor` answers a library's lookup. */
+/**
+ * A run may also make fewer lookups than its probe if none is misspelled: an own key `constructor` answers a library's
+ * lookup.
+ */
 function isAligned(run: readonly boolean[] = [], probe: readonly boolean[] = []): boolean {
   return run.length === probe.length || (run.length < probe.length && !probe.includes(true))
 }
@@ -111,7 +123,10 @@ function runOnce<T>(command: () => T, isDraft: Run['isDraft'], plan: Plan): Fini
   return Object.assign(run, { result })
 }
 
-/** Every key and value passes through this before the running command sees it. Aborts the run if a text mentions a new name. */
+/**
+ * Every key and value passes through this before the running command sees it. Aborts the run if a text mentions a new
+ * name.
+ */
 export function screened<T>(value: T): T {
   const run = current
   if (run === null || typeof value !== 'string' || value.search(MENTION) < 0) return value
@@ -153,30 +168,40 @@ function recordLookup({ names, hides, isProbe, lookups }: Run, key: string): boo
 }
 
 /**
- * Detects a stored value that was computed from an inherited function, as by `counts[word] = (counts[word] ?? 0) + 1`. A probe misses a word
- * that comes from the app's own dictionary, or that the command picks at random.
+ * Detects a stored value that was computed from an inherited function, as by `counts[word] = (counts[word] ?? 0) + 1`.
+ * A probe misses a word that comes from the app's own dictionary, or that the command picks at random.
  */
 export function noteStored(key: string, value: unknown): void {
   if (current === null || !(key in ORDINARY) || (current.interceptsObjects && current.names.includes(key))) return
-  if (typeof value === 'string' ? value.includes('[native code]') : typeof value === 'function' || Number.isNaN(value))
+  if (
+    typeof value === 'string' ? value.includes('[native code]') : typeof value === 'function' || Number.isNaN(value)
+  ) {
     current.misused = key
+  }
 }
 
 /**
- * A key that is added to an object passes through its prototype's `set`, so nested new objects are found too. The prototype itself shows
- * its `constructor`, by which lodash and Immer recognize a plain object.
+ * A key that is added to an object passes through its prototype's `set`, so nested new objects are found too. The
+ * prototype itself shows its `constructor`, by which lodash and Immer recognize a plain object.
  */
-export const HIDING_PROTOTYPE: object = new Proxy(Object.defineProperty({}, 'constructor', { value: Object, configurable: true }), {
-  get: (target, key, receiver) => (receiver === HIDING_PROTOTYPE ? Reflect.get(target, key) : inherited(target, key, 'object')),
-  has: (target, key) => inherited(target, key, 'object') !== undefined,
-  set(_, key, value, receiver) {
-    // An ordinary object would pass this assignment to an inherited setter.
-    if (key === '__proto__' && current !== null) current.hasHiddenInObject = true
-    return Reflect.set(Object.create(null) as object, key, hideInherited(value), receiver)
+export const HIDING_PROTOTYPE: object = new Proxy(
+  Object.defineProperty({}, 'constructor', { value: Object, configurable: true }),
+  {
+    get: (target, key, receiver) =>
+      receiver === HIDING_PROTOTYPE ? Reflect.get(target, key) : inherited(target, key, 'object'),
+    has: (target, key) => inherited(target, key, 'object') !== undefined,
+    set(_, key, value, receiver) {
+      // An ordinary object would pass this assignment to an inherited setter.
+      if (key === '__proto__' && current !== null) current.hasHiddenInObject = true
+      return Reflect.set(Object.create(null) as object, key, hideInherited(value), receiver)
+    },
   },
-})
+)
 
-/** If this run intercepts objects, gives the plain objects in `value` another prototype until it ends. Frozen objects keep theirs. */
+/**
+ * If this run intercepts objects, gives the plain objects in `value` another prototype until it ends. Frozen objects
+ * keep theirs.
+ */
 export function hideInherited<T>(value: T): T {
   if (typeof value !== 'object' || value === null || !current?.interceptsObjects || current.isDraft(value)) return value
   if (Array.isArray(value)) {
@@ -186,7 +211,11 @@ export function hideInherited<T>(value: T): T {
     return value
   }
   const prototype = Object.getPrototypeOf(value) as object | null
-  if (prototype !== null && Object.getPrototypeOf(prototype) === null && Reflect.setPrototypeOf(value, HIDING_PROTOTYPE)) {
+  if (
+    prototype !== null &&
+    Object.getPrototypeOf(prototype) === null &&
+    Reflect.setPrototypeOf(value, HIDING_PROTOTYPE)
+  ) {
     current.prototypes.set(value, prototype)
     Object.values(value).forEach(hideInherited)
   }

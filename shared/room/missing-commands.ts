@@ -11,13 +11,14 @@ import { isTaskSession } from './task-session.ts'
 const RETRY = '_retry-'
 
 /**
- * The commands of `copy` that `now` has not run, in their original order, each with the session and sequence number under which to submit
- * it.
+ * The commands of `copy` that `now` has not run, in their original order, each with the session and sequence number
+ * under which to submit it.
  */
 export function missingCommands(copy: Copy<RoomReplica>, now: RoomReplica): readonly NumberedCall[] {
   const calls = callsIn(copy)
   return [...calls.values()].flatMap((numbered) => {
-    // A retry is represented by the filler that took its original number, because `now` may have the command under that number.
+    // A retry is represented by the filler that took its original number, because `now` may have the command under that
+    // number.
     if (isRetry(numbered.session)) return []
     const { session, seq } = numbered
     const call = (isFiller(numbered) ? calls.get(idOf(retryOf(numbered))) : undefined) ?? numbered
@@ -31,8 +32,8 @@ export function isRetry(session: string): boolean {
 }
 
 /**
- * A member that lacked a command may have filled its sequence number with a no-op to get later ones through (C6). The command is then
- * retried in its own session, which every member derives identically, so it still runs once.
+ * A member that lacked a command may have filled its sequence number with a no-op to get later ones through (C6). The
+ * command is then retried in its own session, which every member derives identically, so it still runs once.
  */
 export function retryOf({ session, seq }: CommandNumber): CommandNumber {
   const digits = Array.from(checksum(pack([session, seq])), (byte) => byte.toString(16).padStart(2, '0'))

@@ -1,4 +1,6 @@
-/** Finds values that a command moved to another array or key, so that a patch refers to them instead of repeating them. */
+/**
+ * Finds values that a command moved to another array or key, so that a patch refers to them instead of repeating them.
+ */
 import { applied, runsOf, type Change, type PathKey, type Patch, type Path } from './apply-patch.ts'
 import { isBranch, type Branch } from './draft.ts'
 import { sizeOf } from './patch-size.ts'
@@ -18,7 +20,10 @@ export function movedObjects(before: unknown, after: unknown): ReadonlySet<unkno
   return new Set([...collect(after, before, new Set())].filter((value) => old.has(value)))
 }
 
-/** Rewrites a patch of `diff`: a value that it removes in one place and adds in another becomes a null, which a move replaces. */
+/**
+ * Rewrites a patch of `diff`: a value that it removes in one place and adds in another becomes a null, which a move
+ * replaces.
+ */
 export function withMoves(before: unknown, patch: Patch): Patch {
   const { removed } = applied(before, patch, true)
   const sources = new Map<unknown, Path>()
@@ -27,7 +32,9 @@ export function withMoves(before: unknown, patch: Patch): Patch {
 
   const emptied = (value: unknown, path: Path, minBytes = SINGLE_BYTES): unknown => {
     const source = sources.get(value)
-    if (source === undefined || sizeOf(value, minBytes) <= minBytes) return isBranch(value) ? emptiedParts(value, path, 0) : value
+    if (source === undefined || sizeOf(value, minBytes) <= minBytes) {
+      return isBranch(value) ? emptiedParts(value, path, 0) : value
+    }
     // A value moves once, so neither its parts nor what contained it can move any more.
     walk(value, [], (part) => sources.delete(part))
     source.reduce((part: unknown, key) => (sources.delete(part), (part as Branch)[key]), removed)
@@ -46,17 +53,27 @@ export function withMoves(before: unknown, patch: Patch): Patch {
 
   const changes = patch.map((change): Change => {
     const [path] = change
-    if (change.length === 4) return [path, change[1], change[2], emptiedParts(change[3] as never, path, change[1]) as unknown[]]
+    if (change.length === 4) {
+      return [path, change[1], change[2], emptiedParts(change[3] as never, path, change[1]) as unknown[]]
+    }
     return change.length === 2 && path.length > 0 ? [path, emptied(change[1], path)] : change
   })
   return [
     ...changes,
-    ...[...moves.values()].map(([to, keys, from, fromKeys]): Change => [to, 'move', runsOf(keys), from, runsOf(fromKeys)]),
+    ...[...moves.values()].map(([to, keys, from, fromKeys]): Change => [
+      to,
+      'move',
+      runsOf(keys),
+      from,
+      runsOf(fromKeys),
+    ]),
   ]
 }
 
 /** Visits the objects, arrays and strings in a value, itself included. */
 function walk(value: unknown, path: Path, visit: (part: unknown, path: Path) => void): void {
   if (isBranch(value) || typeof value === 'string') visit(value, path)
-  if (isBranch(value)) for (const key of Array.isArray(value) ? value.keys() : Object.keys(value)) walk(value[key], [...path, key], visit)
+  if (isBranch(value)) {
+    for (const key of Array.isArray(value) ? value.keys() : Object.keys(value)) walk(value[key], [...path, key], visit)
+  }
 }

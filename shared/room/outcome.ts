@@ -28,7 +28,9 @@ export interface EncodedOutcome {
 
 const NAMELESS: RoomCall = { name: '', argument: null, by: '', version: 1 }
 
-/** Null if the outcome needs format 2 and the room is at format 1. Throws if it is too deep or too large for any format. */
+/**
+ * Null if the outcome needs format 2 and the room is at format 1. Throws if it is too deep or too large for any format.
+ */
 export function encodeOutcome(outcome: CommandOutcome, format: number, canMove = format > 1): EncodedOutcome | null {
   const { upgrade, given, next, answer } = outcome
   const patch = compare(upgrade.value, next, canMove)
@@ -41,9 +43,11 @@ export function encodeOutcome(outcome: CommandOutcome, format: number, canMove =
       `This command changes and returns ${Math.ceil(completed.length / 1024)} KB, and there is room for ${LIMITS.roomChangeBytes / 1024}. Most of it is in ${largest}.`,
     )
   }
-  // A refusal may not fit beside the argument, so drop the argument. Drop the name too, or another cluster would run the command without
-  // its argument.
-  if (answer[0] === 1 && !fitsEntry(completed) && given !== NAMELESS) return encodeOutcome({ ...outcome, given: NAMELESS }, format)
+  // A refusal may not fit beside the argument, so drop the argument. Drop the name too, or another cluster would run
+  // the command without its argument.
+  if (answer[0] === 1 && !fitsEntry(completed) && given !== NAMELESS) {
+    return encodeOutcome({ ...outcome, given: NAMELESS }, format)
+  }
   // A move refers to what its own patch removed, so a patch with moves cannot be appended to that of the upgrade.
   const withUpgrade = (): Uint8Array => packCompleted({ ...given, patch: [...upgrade.patch, ...patch], answer })
   const whole = upgrade.patch.length === 0 ? completed : !canMove && fitsEntry(upgrade.bytes) ? withUpgrade() : null

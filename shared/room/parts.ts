@@ -19,7 +19,9 @@ export function splitIntoParts({ upgrade, completed }: PartsContent): readonly U
   )
 }
 
-/** Adds a part. A first part replaces those that an earlier leader left unfinished. Null if the bytes are not a part. */
+/**
+ * Adds a part. A first part replaces those that an earlier leader left unfinished. Null if the bytes are not a part.
+ */
 export function withPart(parts: readonly Uint8Array[], bytes: Uint8Array): readonly Uint8Array[] | null {
   // The second byte of a packed short array is its first element. This spares decoding every command twice.
   const [, index, part] = bytes[1] === VERSION ? unpackArray(bytes) : []

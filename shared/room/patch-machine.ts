@@ -1,4 +1,7 @@
-/** The replicated state machine of a room. It knows nothing of the app, and only applies the patches that leaders have logged. */
+/**
+ * The replicated state machine of a room. It knows nothing of the app, and only applies the patches that leaders have
+ * logged.
+ */
 import { LIMITS } from '../limits.ts'
 import type { Millis } from '../host/ports.ts'
 import { formatOf } from '../replica/levels.ts'
@@ -10,10 +13,15 @@ import { patched } from './patch.ts'
 import { isAnswer, readCompleted, type Logged, type RoomAnswer } from './payload.ts'
 
 /**
- * The replicated value: the app's state, the latest `now` that a command read, the app version that last changed the state, and the room's
- * own bookkeeping, which stays null in format 1.
+ * The replicated value: the app's state, the latest `now` that a command read, the app version that last changed the
+ * state, and the room's own bookkeeping, which stays null in format 1.
  */
-export type RoomValue = readonly [state: unknown, lastNow: Millis, version: number, bookkeeping: Readonly<Branch> | null]
+export type RoomValue = readonly [
+  state: unknown,
+  lastNow: Millis,
+  version: number,
+  bookkeeping: Readonly<Branch> | null,
+]
 
 /** The machine's state after a log entry. `parts` were logged since the last command, and belong to the next one. */
 export interface RoomPosition {
@@ -28,7 +36,10 @@ export class PatchMachine implements StateMachine<RoomAnswer> {
   position: RoomPosition = { value: NOTHING, parts: [] }
   readonly history: CommandHistory
   /** Caches the values before and after each command that this tab has completed but not yet applied. */
-  readonly #ahead = new WeakMap<Uint8Array, { readonly from: RoomValue; readonly to: RoomValue; readonly completed: Uint8Array }>()
+  readonly #ahead = new WeakMap<
+    Uint8Array,
+    { readonly from: RoomValue; readonly to: RoomValue; readonly completed: Uint8Array }
+  >()
 
   constructor(historyLength?: number) {
     this.history = new CommandHistory(historyLength)
@@ -43,7 +54,9 @@ export class PatchMachine implements StateMachine<RoomAnswer> {
     this.#ahead.set(bytes, { from, to, completed })
   }
 
-  /** The position after an entry that is not applied yet. A leader's patch of format 1 has the same effect in format 2. */
+  /**
+   * The position after an entry that is not applied yet. A leader's patch of format 1 has the same effect in format 2.
+   */
   after({ value, parts }: RoomPosition, bytes: Uint8Array): RoomPosition {
     const more = withPart(parts, bytes)
     if (more !== null) return { value, parts: more }
@@ -62,7 +75,9 @@ export class PatchMachine implements StateMachine<RoomAnswer> {
     // Otherwise every log entry would keep a state alive.
     this.#ahead.delete(bytes)
     const { to, logged } =
-      known?.from === value ? { to: known.to, logged: readCompleted(known.completed) } : readEntry(value, parts, bytes, formatOf(level))
+      known?.from === value
+        ? { to: known.to, logged: readCompleted(known.completed) }
+        : readEntry(value, parts, bytes, formatOf(level))
     this.position = { value: to, parts: [] }
     if (logged === null) return { known: true, result: LOST }
     this.history.add(session, seq, logged)
@@ -106,18 +121,24 @@ function readEntry(
   if (whole !== null) return { to: valueAfter(from, whole.patch, format), logged: whole }
   const joined = joinParts(parts)
   const logged = joined && readCompleted(joined.completed)
-  return { to: logged ? valueAfter(valueAfter(from, unpackArray(joined.upgrade), format), logged.patch, format) : from, logged }
+  return {
+    to: logged ? valueAfter(valueAfter(from, unpackArray(joined.upgrade), format), logged.patch, format) : from,
+    logged,
+  }
 }
 
 /** Format 1 has neither moves nor bookkeeping. It skips such changes, as the builds that only know that format do. */
 export function valueAfter(from: RoomValue, patch: readonly unknown[], format: number): RoomValue {
   if (patch.length === 0) return from
   const next = patched(format > 1 ? from : from.slice(0, 3), patch, format > 1)
-  const value: unknown = format === 1 && Array.isArray(next) ? Object.freeze([...(next as readonly unknown[]), null]) : next
+  const value: unknown =
+    format === 1 && Array.isArray(next) ? Object.freeze([...(next as readonly unknown[]), null]) : next
   return isRoomValue(value) ? value : from
 }
 
 function isRoomValue(value: unknown): value is RoomValue {
   if (!Array.isArray(value) || value.length !== 4) return false
-  return isBranch(value[0]) && Number.isFinite(value[1]) && Number.isSafeInteger(value[2]) && typeof value[3] === 'object'
+  return (
+    isBranch(value[0]) && Number.isFinite(value[1]) && Number.isSafeInteger(value[2]) && typeof value[3] === 'object'
+  )
 }

@@ -2,7 +2,10 @@
 import type { Patch, Path } from './apply-patch.ts'
 import { isBranch } from './draft.ts'
 
-/** Roughly the bytes of this value. Stops counting soon after `limit`, so a large value is cheap to compare with a small one. */
+/**
+ * Roughly the bytes of this value. Stops counting soon after `limit`, so a large value is cheap to compare with a small
+ * one.
+ */
 export function sizeOf(value: unknown, limit = Infinity): number {
   if (typeof value === 'number') return value === (value & 0x7f) ? 1 : value === (value & 0xffff) ? 3 : 7
   if (!isBranch(value)) return typeof value === 'string' ? value.length + 1 : 1
@@ -23,7 +26,8 @@ export function smallest(first: Patch, ...others: readonly Patch[]): Patch {
 }
 
 /**
- * Where most of a patch of the room's tuple is, for messages: the longest path with more than half of the bytes, such as `state.todos`.
+ * Where most of a patch of the room's tuple is, for messages: the longest path with more than half of the bytes, such
+ * as `state.todos`.
  */
 export function largestPath(patch: Patch): string {
   const half = sizeOf(patch) / 2

@@ -1,4 +1,7 @@
-/** Computes and applies patches between two room states. A patch is about as large as the change, however a command wrote it. */
+/**
+ * Computes and applies patches between two room states. A patch is about as large as the change, however a command
+ * wrote it.
+ */
 import { fits, type Patch } from './apply-patch.ts'
 import { diff } from './diff.ts'
 import { movedObjects, withMoves } from './moves.ts'
@@ -11,8 +14,8 @@ export { largestPath } from './patch-size.ts'
 const SMALL_BYTES = 200
 
 /**
- * The patch from `before` to `after`, which must be plain data. Identical objects are skipped without traversal. With `canMove`, it may
- * have the changes 'order' and 'move', and `patched` needs the same flag.
+ * The patch from `before` to `after`, which must be plain data. Identical objects are skipped without traversal. With
+ * `canMove`, it may have the changes 'order' and 'move', and `patched` needs the same flag.
  */
 export function compare(before: unknown, after: unknown, canMove = false): Patch {
   const patch = diff(before, after, [], canMove ? new Set() : null)

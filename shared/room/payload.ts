@@ -1,4 +1,7 @@
-/** The encoding of a room's command, as submitted by a tab and as completed by the leader with its patch and result (docs/formats.md). */
+/**
+ * The encoding of a room's command, as submitted by a tab and as completed by the leader with its patch and result
+ * (docs/formats.md).
+ */
 import { LIMITS } from '../limits.ts'
 import { pack, unpack } from '../wire/msgpack.ts'
 import { isBranch, type Branch } from './draft.ts'
@@ -8,7 +11,10 @@ const VERSION = 1
 
 /** `[0]` or `[0, value]`: what a command returned. Otherwise why it was refused. */
 export type RoomAnswer = readonly [0] | readonly [0, unknown] | RefusedAnswer
-/** `fields` are those of the error. They are not part of the session table, because older builds would compute another checksum. */
+/**
+ * `fields` are those of the error. They are not part of the session table, because older builds would compute another
+ * checksum.
+ */
 export type RefusedAnswer = readonly [1, message: string, fields?: Branch]
 
 export interface RoomCall {
@@ -42,7 +48,9 @@ export function packCompleted({ name, argument, by, version, patch, answer }: Co
   const parts = [VERSION, name, argument ?? null, by, version, patch, answer.slice(0, 2)]
   const isOmitted = argument === undefined || null
   const withFields = answer.length > 2 ? pack([...parts, isOmitted, answer[2]]) : null
-  return withFields !== null && withFields.length <= LIMITS.entryBytes ? withFields : pack(isOmitted ? [...parts, isOmitted] : parts)
+  return withFields !== null && withFields.length <= LIMITS.entryBytes
+    ? withFields
+    : pack(isOmitted ? [...parts, isOmitted] : parts)
 }
 
 /** Decodes a submitted command, or the submitted part of a completed one. Null if the bytes are neither. */
@@ -77,5 +85,10 @@ function read(bytes: Uint8Array): readonly [RoomCall | null, ...unknown[]] {
   if (!unpacked.ok || !Array.isArray(unpacked.value) || unpacked.value[0] !== VERSION) return [null]
   const [, name, argument, by, version, patch, answer, isOmitted, errorFields] = unpacked.value as readonly unknown[]
   if (typeof name !== 'string' || typeof by !== 'string' || !Number.isSafeInteger(version)) return [null]
-  return [{ name, argument: isOmitted === true ? undefined : argument, by, version: version as number }, patch, answer, errorFields]
+  return [
+    { name, argument: isOmitted === true ? undefined : argument, by, version: version as number },
+    patch,
+    answer,
+    errorFields,
+  ]
 }

@@ -27,8 +27,8 @@ export class PeopleTracker {
   #termSince: Millis = 0
 
   /**
-   * The people in order of arrival, if they differ from those with the `handled` keys. Followers call it too, so that they know what a
-   * person showed who is disconnected when they begin to lead.
+   * The people in order of arrival, if they differ from those with the `handled` keys. Followers call it too, so that
+   * they know what a person showed who is disconnected when they begin to lead.
    */
   changes(host: HostContext, handled: readonly string[]): readonly ListedPerson[] | null {
     const now = host.options.clock.now()
@@ -40,12 +40,16 @@ export class PeopleTracker {
       return time <= now
     }
     // A new leader may not have connected to everybody yet, so the grace period starts again.
-    const staying = [...keys.keys()].filter((id) => !hasPassed(Math.max(this.#seen.get(id)?.leftAt ?? -Infinity, this.#termSince) + GRACE))
+    const staying = [...keys.keys()].filter(
+      (id) => !hasPassed(Math.max(this.#seen.get(id)?.leftAt ?? -Infinity, this.#termSince) + GRACE),
+    )
     const arrived = [...this.#seen].filter(([id, { leftAt }]) => !keys.has(id) && leftAt === Infinity).map(([id]) => id)
     const listed = [...staying, ...arrived].flatMap((id) => this.#seen.get(id) ?? [])
     // Presence is not stored, so wait for a person whom this tab has never seen.
     if (listed.length < staying.length + arrived.length) return null
-    const isRenamed = listed.some(({ key, person, renamedAt }) => key !== keys.get(person.id) && hasPassed(renamedAt + RENAME_AFTER))
+    const isRenamed = listed.some(
+      ({ key, person, renamedAt }) => key !== keys.get(person.id) && hasPassed(renamedAt + RENAME_AFTER),
+    )
     return isRenamed || arrived.length > 0 || staying.length < keys.size ? listed : null
   }
 
@@ -63,7 +67,13 @@ export class PeopleTracker {
       const person: Person = { ...parsePresence(presence), id }
       isFrozenWithin(person, LIMITS.roomDepth)
       const key = before !== undefined && before.person['name'] === person['name'] ? before.key : personKey(person)
-      this.#seen.set(id, { key, person, presence, renamedAt: before?.key === key ? before.renamedAt : now, leftAt: Infinity })
+      this.#seen.set(id, {
+        key,
+        person,
+        presence,
+        renamedAt: before?.key === key ? before.renamedAt : now,
+        leftAt: Infinity,
+      })
     }
   }
 }

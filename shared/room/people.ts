@@ -10,7 +10,9 @@ export function connectedPeople({ options, routes }: HostContext): ReadonlyMap<s
   for (const { hello } of routes.peers) {
     const { person, seen, device } = hello
     const presence = presenceIn(hello)
-    if (isPerson(device, presence) && person.id !== me && (seen !== false || !people.has(person.id))) people.set(person.id, presence)
+    if (isPerson(device, presence) && person.id !== me && (seen !== false || !people.has(person.id))) {
+      people.set(person.id, presence)
+    }
   }
   return people
 }

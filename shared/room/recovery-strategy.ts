@@ -1,7 +1,7 @@
 /**
- * The recovery strategy for rooms. Commands that another cluster agreed on and this one never saw are run again under their original
- * sessions and sequence numbers, so each runs once however many tabs submit it. If this cluster has no commands of its own, the other's
- * state replaces it instead.
+ * The recovery strategy for rooms. Commands that another cluster agreed on and this one never saw are run again under
+ * their original sessions and sequence numbers, so each runs once however many tabs submit it. If this cluster has no
+ * commands of its own, the other's state replaces it instead.
  */
 import type { RecoveryStrategy } from '../recovery/strategy.ts'
 import type { StoredSession } from '../host/proposals.ts'
@@ -24,7 +24,8 @@ export function roomRecoveryStrategy(
   reportLoss?: ReportLoss,
 ): RecoveryStrategy<RoomAnswer, RoomReplica> {
   const empty = (): RoomReplica => new RoomReplica(replication, rules)
-  const internalCommand = (argument: number | null): Uint8Array => packCall({ name: '', argument, by, version: rules.version })
+  const internalCommand = (argument: number | null): Uint8Array =>
+    packCall({ name: '', argument, by, version: rules.version })
   const reported = new Set<string>()
   return {
     empty,
@@ -46,7 +47,9 @@ export function roomRecoveryStrategy(
       const latest = Math.max(0, ...unseen.map(({ session }) => sessionCreatedAt(session)))
       if (latest <= supervisor.replica.time) return unseen
       // First advance the log time. Until then, these sessions would seem to have been created in the future.
-      return [{ session: await newSession(), settled: 0, last: 1, commands: [{ seq: 1, command: internalCommand(latest) }] }]
+      return [
+        { session: await newSession(), settled: 0, last: 1, commands: [{ seq: 1, command: internalCommand(latest) }] },
+      ]
     },
   }
 }
@@ -59,5 +62,10 @@ function bySession(calls: readonly NumberedCall[], now: RoomReplica): readonly S
     commands.push({ seq: call.seq, command: packCall(call), place })
     sessions.set(call.session, commands)
   }
-  return [...sessions].map(([session, commands]) => ({ session, settled: now.lastSeq(session), last: commands.at(-1)!.seq, commands }))
+  return [...sessions].map(([session, commands]) => ({
+    session,
+    settled: now.lastSeq(session),
+    last: commands.at(-1)!.seq,
+    commands,
+  }))
 }

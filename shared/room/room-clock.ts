@@ -12,7 +12,10 @@ export class RoomClock {
     this.#wall = wall
   }
 
-  /** In ms since 1970. The offset grows if the time would be before `atLeast`, or would go back because the wall clock was set. */
+  /**
+   * In ms since 1970. The offset grows if the time would be before `atLeast`, or would go back because the wall clock
+   * was set.
+   */
   now(atLeast: Millis): Millis {
     const wall = this.#wall()
     const behind = Math.max(atLeast, this.#latest) - wall - this.offset
@@ -21,8 +24,8 @@ export class RoomClock {
   }
 
   /**
-   * Takes the time from the leader's reply to a request (Cristian's algorithm). A clock that agrees with the reply is left alone, so
-   * measurement errors do not add up over leader changes.
+   * Takes the time from the leader's reply to a request (Cristian's algorithm). A clock that agrees with the reply is
+   * left alone, so measurement errors do not add up over leader changes.
    */
   adjust(time: Millis, roundTrip: Millis): void {
     const ahead = this.now(-Infinity) - time

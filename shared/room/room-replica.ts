@@ -1,6 +1,6 @@
 /**
- * The replica of a room. The leader runs each command once and logs the resulting patch, which all others apply. So commands may use clocks
- * and random numbers, and tabs of an older version follow newer rules.
+ * The replica of a room. The leader runs each command once and logs the resulting patch, which all others apply. So
+ * commands may use clocks and random numbers, and tabs of an older version follow newer rules.
  */
 import type { AppliedEntry, Completion, LeaderExecution } from '../host/hosted-replica.ts'
 import type { Millis } from '../host/ports.ts'
@@ -32,11 +32,19 @@ const FORMAT = 2
 type RoomCompletion = Completion<RoomPosition> | number
 
 /**
- * The same in all tabs of a room, except for the newest level, which follows from the version of the app. `format`: the lowest room format
- * in which the app works. A leader goes beyond it only for a command that needs it (O11).
+ * The same in all tabs of a room, except for the newest level, which follows from the version of the app. `format`: the
+ * lowest room format in which the app works. A leader goes beyond it only for a command that needs it (O11).
  */
-export function replicationOf(version: number, { sessions, ...others }: Omit<ReplicaSettings, 'levels'>, format = 1): ReplicaSettings {
-  return { ...others, levels: { min: FORMAT, max: withFormat(levelOf(version), format) }, sessions: { ...sessions, from: 1 } }
+export function replicationOf(
+  version: number,
+  { sessions, ...others }: Omit<ReplicaSettings, 'levels'>,
+  format = 1,
+): ReplicaSettings {
+  return {
+    ...others,
+    levels: { min: FORMAT, max: withFormat(levelOf(version), format) },
+    sessions: { ...sessions, from: 1 },
+  }
 }
 
 export class RoomReplica extends HostedReplica<RoomAnswer> {
@@ -110,7 +118,9 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
   /** A part changes no session, so the rest of the replica sees an empty entry. */
   override apply(entry: Entry, batch?: Batch): AppliedEntry<RoomAnswer> | null {
     const { body } = entry
-    if (body.type !== 'command' || !isPart(body.command) || this.#format === 1 || this.stop !== null) return super.apply(entry, batch)
+    if (body.type !== 'command' || !isPart(body.command) || this.#format === 1 || this.stop !== null) {
+      return super.apply(entry, batch)
+    }
     this.#machine.addPart(body.command.bytes)
     return super.apply({ ...entry, body: { type: 'noop' } }, batch)
   }
@@ -121,8 +131,9 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
 
   #upgradeOf(kept: RoomValue): Upgrade {
     // Hot reload may replace the app's `upgrade`.
-    if (this.#upgrade?.of !== kept || this.#upgrade.source !== this.#rules.upgrade)
+    if (this.#upgrade?.of !== kept || this.#upgrade.source !== this.#rules.upgrade) {
       this.#upgrade = new Upgrade(kept, this.#runner, this.#rules)
+    }
     return this.#upgrade
   }
 
@@ -133,7 +144,8 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
       const upgrade = kept[2] === this.#rules.version ? noUpgrade(kept) : this.#upgradeOf(kept).change
       if (isDueCommand(given)) task = this.#runner.dueTask(upgrade.value)
       const [before, runner] = [upgrade.value[0], this.#runner]
-      const { state, answer, lastNow } = task === null ? runner.run(before, given, kept[1]) : runner.runTask(before, task, kept[1])
+      const { state, answer, lastNow } =
+        task === null ? runner.run(before, given, kept[1]) : runner.runTask(before, task, kept[1])
       const handled = task?.handled ?? kept[3]
       const bookkeeping = handled && withoutMovedTimers(this.#rules, state, handled)
       return this.#toEntries(kept, upgrade, given, [state, lastNow, this.#rules.version, bookkeeping], answer)
@@ -141,11 +153,23 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
       const refusal = refusalOf(error)
       if (task !== null) this.#rules.report?.(`${task.name} failed: ${refusal[1]}`, error)
       // A task that fails is recorded too, or it would run again and again.
-      return this.#toEntries(kept, noUpgrade(kept), given, task === null ? kept : [kept[0], kept[1], kept[2], task.handled], refusal)
+      return this.#toEntries(
+        kept,
+        noUpgrade(kept),
+        given,
+        task === null ? kept : [kept[0], kept[1], kept[2], task.handled],
+        refusal,
+      )
     }
   }
 
-  #toEntries(kept: RoomValue, upgrade: UpgradeChange, given: RoomCall, next: RoomValue, answer: RoomAnswer): RoomCompletion {
+  #toEntries(
+    kept: RoomValue,
+    upgrade: UpgradeChange,
+    given: RoomCall,
+    next: RoomValue,
+    answer: RoomAnswer,
+  ): RoomCompletion {
     const encoded = encodeOutcome({ upgrade, given, next, answer }, this.#format)
     if (encoded === null) return withFormat(this.level, 2)
     const { bytes, parts, completed, value } = encoded

@@ -1,6 +1,7 @@
 /**
- * Decides what a room must run by itself: `onPeople` or a timer's command (O13, O14). The command that asks for it names nothing, and the
- * leader decides when it completes the entry. So that command is harmless if it is late, repeated, or run again in another cluster.
+ * Decides what a room must run by itself: `onPeople` or a timer's command (O13, O14). The command that asks for it
+ * names nothing, and the leader decides when it completes the entry. So that command is harmless if it is late,
+ * repeated, or run again in another cluster.
  */
 import type { Millis } from '../host/ports.ts'
 import { checksum } from '../wire/hash.ts'
@@ -37,7 +38,9 @@ export const isDueCommand = ({ name, argument }: RoomCall): boolean => name === 
 
 export const handledIn = (value: RoomValue): Handled => value[3] ?? {}
 
-/** `onPeople` if the people have changed, or else the earliest timer that has not fired. Its time may be in the future. */
+/**
+ * `onPeople` if the people have changed, or else the earliest timer that has not fired. Its time may be in the future.
+ */
 export function nextTask(rules: Rules, state: unknown, handled: Handled): ScheduledTask | null {
   const { commands, timers, onPeople } = rules
   const before = handled.people ?? []
@@ -57,15 +60,22 @@ export function nextTask(rules: Rules, state: unknown, handled: Handled): Schedu
   return next
 }
 
-/** Forgets each fired timer whose time has changed, so that it fires again if it returns to that time. Call it after every command. */
+/**
+ * Forgets each fired timer whose time has changed, so that it fires again if it returns to that time. Call it after
+ * every command.
+ */
 export function withoutMovedTimers(rules: Rules, state: unknown, handled: Handled): Handled {
   const fired = Object.entries(handled.timers ?? {})
   // A leader whose app lacks a timer cannot tell whether it has moved.
-  const kept = fired.filter(([name, at]) => !Object.hasOwn(rules.timers ?? {}, name) || timeOf(rules, name, state) === at)
+  const kept = fired.filter(
+    ([name, at]) => !Object.hasOwn(rules.timers ?? {}, name) || timeOf(rules, name, state) === at,
+  )
   return kept.length === fired.length ? handled : { ...handled, timers: Object.fromEntries(kept) }
 }
 
-/** Changes with a person's `name`, and with nothing else that they show. The name is hashed, because it may take 1 KB. */
+/**
+ * Changes with a person's `name`, and with nothing else that they show. The name is hashed, because it may take 1 KB.
+ */
 export function personKey({ id, name }: Person): string {
   const hash = checksum(pack(typeof name === 'string' ? name.toWellFormed() : null))
   return Array.from(hash, (byte) => byte.toString(16).padStart(2, '0')).join('') + id

@@ -1,4 +1,7 @@
-/** Makes a room act by itself: while this tab leads, it submits a command whenever a timer or `onPeople` is due (O13, O14). */
+/**
+ * Makes a room act by itself: while this tab leads, it submits a command whenever a timer or `onPeople` is due (O13,
+ * O14).
+ */
 import type { Host } from '../host/host.ts'
 import type { Millis, TabId } from '../host/ports.ts'
 import { ownerOf } from '../replica/session-name.ts'
@@ -16,14 +19,20 @@ export interface SchedulerClient {
   readonly isSwitching: boolean
 }
 
-/** The pause after a command that was lost or changed nothing, so that a task which cannot be recorded does not keep the room busy. */
+/**
+ * The pause after a command that was lost or changed nothing, so that a task which cannot be recorded does not keep the
+ * room busy.
+ */
 const RETRY_AFTER: Millis = 1_000
 
 export class Scheduler {
   readonly #clock: RoomClock
   readonly #clockSync: ClockSync
   readonly #people = new PeopleTracker()
-  /** Null before `start` and after `stop`. It is a function because a member in Node replaces its client when it restarts (O9). */
+  /**
+   * Null before `start` and after `stop`. It is a function because a member in Node replaces its client when it
+   * restarts (O9).
+   */
   #running: { readonly client: () => SchedulerClient; readonly rules: Rules } | null = null
   #cancelWake: (() => void) | null = null
   #isUpdateQueued = false
@@ -104,8 +113,9 @@ export class Scheduler {
   /** While a command is in flight, the next gets the same number, and the leader drops it as a duplicate. */
   #propose({ host, replica }: SchedulerClient, bytes: Uint8Array): void {
     let session = this.#sessions.get(replica)
-    if (session === undefined || replica.isStale(session))
+    if (session === undefined || replica.isStale(session)) {
       session = taskSession(replica.time, ownerOf(host.options.proposals.session).slice(-16))
+    }
     this.#sessions.set(replica, session)
     const settled = replica.lastSeq(session)
     host.proposeOnce({ header: { session, seq: settled + 1, settled }, bytes })

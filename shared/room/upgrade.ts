@@ -20,8 +20,8 @@ const EMPTY_PATCH = pack([])
 export const noUpgrade = (value: RoomValue): UpgradeChange => ({ value, patch: [], bytes: EMPTY_PATCH })
 
 /**
- * Computes each result once. A large upgrade takes longer than an election timeout, so without the cache every leader would be deposed
- * before it had logged the upgrade.
+ * Computes each result once. A large upgrade takes longer than an election timeout, so without the cache every leader
+ * would be deposed before it had logged the upgrade.
  */
 export class Upgrade {
   readonly of: RoomValue

@@ -1,4 +1,7 @@
-/** Errors for a command or value that no leader could run or store. They have no class, because consoles would show its minified name. */
+/**
+ * Errors for a command or value that no leader could run or store. They have no class, because consoles would show its
+ * minified name.
+ */
 
 const usageErrors = new WeakSet<Error>()
 

@@ -55,8 +55,8 @@ export class History {
   }
 
   /**
-   * Describes the first item whose history is not linearizable, or returns null. `indexOf` gives a command's log index, or Infinity. It
-   * only guides the search order.
+   * Describes the first item whose history is not linearizable, or returns null. `indexOf` gives a command's log index,
+   * or Infinity. It only guides the search order.
    */
   check(indexOf: (id: string) => number = () => 0): string | null {
     const unknown = [...this.#open.values()].map(({ asked, called }): ListOperation => ({
@@ -113,12 +113,21 @@ interface KnownItem {
 /** A sequential model of one item. It does not cover the order of items. */
 export const ITEM_MODEL: Model<KnownItem | null, ListCall, CommandResult | SeenValue> = {
   initial: null,
-  keyOf: (item) => (item === null ? '' : `${item.revision} ${item.done} ${item.holder} ${item.deleted} ${item.heading} ${item.text}`),
+  keyOf: (item) =>
+    item === null ? '' : `${item.revision} ${item.done} ${item.holder} ${item.deleted} ${item.heading} ${item.text}`,
   isSame: (one, other) => JSON.stringify(one) === JSON.stringify(other),
   step(item, { id, command }) {
     if (command.type === 'look') return { state: item, output: { seen: item?.deleted === true ? null : seenOf(item) } }
     if (command.type === 'add') {
-      const added = { id, text: command.text, revision: 1, done: false, holder: null, deleted: false, heading: command.heading === true }
+      const added = {
+        id,
+        text: command.text,
+        revision: 1,
+        done: false,
+        holder: null,
+        deleted: false,
+        heading: command.heading === true,
+      }
       return { state: added, output: accepted(added) }
     }
     if (item === null) return { state: null, output: { ok: false, reason: 'gone' } }
@@ -129,15 +138,18 @@ export const ITEM_MODEL: Model<KnownItem | null, ListCall, CommandResult | SeenV
     if (command.type === 'delete') return changed({ deleted: true })
     if (command.type === 'restore') return changed({ deleted: false })
     if (item.deleted) return { state: item, output: { ok: false, reason: 'deleted' } }
-    if (command.type === 'convert')
+    if (command.type === 'convert') {
       return changed(command.heading === item.heading ? {} : { heading: command.heading, done: false, holder: null })
+    }
     const isTickOrTake = (command.type === 'check' && command.done) || (command.type === 'take' && command.taken)
     if (item.heading && isTickOrTake) return { state: item, output: { ok: false, reason: 'changed' } }
     if (command.type === 'check') return changed({ done: command.done })
     if (command.type === 'take') {
       const isSeen = item.holder === command.from
       if (!command.taken) return changed({ holder: isSeen ? null : item.holder })
-      return item.holder === null || isSeen ? changed({ holder: id }) : { state: item, output: { ok: false, reason: 'changed' } }
+      return item.holder === null || isSeen
+        ? changed({ holder: id })
+        : { state: item, output: { ok: false, reason: 'changed' } }
     }
     if (command.type !== 'edit') return changed({})
     const { text, isConflict } = edited(item, command)
@@ -160,7 +172,9 @@ const NAME_MODEL: Model<string, ListCall, CommandResult | SeenValue> = {
 export function seenOf(
   item: (Pick<KnownItem, 'text' | 'revision' | 'done'> & { readonly holder?: string | null }) | null,
 ): SeenValue['seen'] {
-  return item === null ? null : { text: item.text, revision: item.revision, done: item.done, holder: item.holder ?? null }
+  return item === null
+    ? null
+    : { text: item.text, revision: item.revision, done: item.done, holder: item.holder ?? null }
 }
 
 function accepted({ id, revision }: KnownItem, overwrote = false): CommandResult {

@@ -55,12 +55,14 @@ export class Clients {
       const bytes = packCommand(command)
       this.history.recordCall(commandId(session, seq), command)
       this.#oracle.submitted(session, seq, bytes)
-      // Half of the edits follow user activity, which wakes an idle cluster. The rest arrive unannounced, like a script's.
+      // Half of the edits follow user activity, which wakes an idle cluster. The rest arrive unannounced, like a
+      // script's.
       if (seq % 2 === 0) client.host.idle.recordActivity()
       if (this.#simulation.isTracing) this.#simulation.trace(page.name, `asks for ${session}.${seq}`)
       void client.submit(bytes).then((result) => {
         if (!page.isAlive) return
-        // If the session expired, the result reflects only what the list still shows, so the operation stays open in the history.
+        // If the session expired, the result reflects only what the list still shows, so the operation stays open in
+        // the history.
         if (!this.#oracle.isExpired(session)) this.history.recordResult(commandId(session, seq), result)
         this.#oracle.checkResult({ name: page.name, session, lastApplied: replica.lastApplied }, seq, result)
         if (result.ok && result.id === commandId(session, seq)) this.#items.push(result.id)
@@ -96,13 +98,22 @@ export class Clients {
 
   /** Adds a timestamp, skewed by up to three minutes as on real devices. */
   #timed({ level }: ListReplica, command: Command): Command {
-    return level < PAST_LEVEL ? command : { ...command, at: Math.floor(this.#simulation.now / 60_000) + (this.#count % 4) }
+    return level < PAST_LEVEL
+      ? command
+      : { ...command, at: Math.floor(this.#simulation.now / 60_000) + (this.#count % 4) }
   }
 
-  /** A take command, or null. Half of them name the current holder and take over. The rest assume that the item is free. */
+  /**
+   * A take command, or null. Half of them name the current holder and take over. The rest assume that the item is free.
+   */
   #take({ level, agreed }: ListReplica, id: string, taken: boolean): Command | null {
     if (level < TAKE_LEVEL || this.#count % 2 === 0) return null
-    return { type: 'take', id, taken, from: this.#count % 4 === 1 ? (agreed.order.find(id)?.item.holder ?? null) : null }
+    return {
+      type: 'take',
+      id,
+      taken,
+      from: this.#count % 4 === 1 ? (agreed.order.find(id)?.item.holder ?? null) : null,
+    }
   }
 
   /** Gives every second edit its base text, which enables merging with concurrent edits if the level supports it. */
@@ -112,7 +123,10 @@ export class Clients {
   }
 }
 
-/** A user stops editing at this many pending edits. Otherwise a minority with changing leaders would do nothing but resend. */
+/**
+ * A user stops editing at this many pending edits. Otherwise a minority with changing leaders would do nothing but
+ * resend.
+ */
 const PENDING_MAX = 40
 
 /** True if the page shows the list and accepts input. */

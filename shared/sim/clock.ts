@@ -1,4 +1,7 @@
-/** The simulated `Clock` of one page, with its own origin, rate and rounding. Timers fire late while the page is throttled. */
+/**
+ * The simulated `Clock` of one page, with its own origin, rate and rounding. Timers fire late while the page is
+ * throttled.
+ */
 import type { Clock, Millis } from '../host/ports.ts'
 import type { Prng } from './prng.ts'
 import type { Endpoint } from './transport.ts'

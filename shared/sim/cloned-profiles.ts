@@ -1,8 +1,8 @@
 /**
- * Simulates moved and cloned browser profiles. A moved profile is still one browser. A clone that runs beside its original is a Byzantine
- * node: it can vote twice, count itself on two disks and give two edits one sequence number, unnoticed until a peer is connected to both
- * (K3). From then on the cluster-wide invariants are suspended. Those for each disk, browser and page still hold, and a clone must be
- * notified when it meets the original.
+ * Simulates moved and cloned browser profiles. A moved profile is still one browser. A clone that runs beside its
+ * original is a Byzantine node: it can vote twice, count itself on two disks and give two edits one sequence number,
+ * unnoticed until a peer is connected to both (K3). From then on the cluster-wide invariants are suspended. Those for
+ * each disk, browser and page still hold, and a clone must be notified when it meets the original.
  */
 import type { NodeId } from '../host/ports.ts'
 import { configurationOf } from '../raft/node.ts'
@@ -68,7 +68,10 @@ export class ProfileCloner {
     return this.#machines.has(this.#cluster.machines[machine]!)
   }
 
-  /** Moves a stopped browser's stored data to a device with new locks and another clock. Returns false if nothing is stored. */
+  /**
+   * Moves a stopped browser's stored data to a device with new locks and another clock. Returns false if nothing is
+   * stored.
+   */
   move(machine: SimMachine): boolean {
     if (machine.storage.journals.size === 0) return false
     machine.moveTo(this.#cluster.drawClock(), machine.storage.copy(machine.storage.mark))
@@ -76,8 +79,8 @@ export class ProfileCloner {
   }
 
   /**
-   * Clones a browser's stored data into a new browser, while the original keeps running. Null if nothing is stored, or if the browser is
-   * itself a clone.
+   * Clones a browser's stored data into a new browser, while the original keeps running. Null if nothing is stored, or
+   * if the browser is itself a clone.
    */
   copy(machine: SimMachine): SimMachine | null {
     const { invariants, simulation } = this.#cluster
@@ -102,8 +105,8 @@ export class ProfileCloner {
   }
 
   /**
-   * True if no suspended invariant was violated, and the voters that were neither cloned nor lost form a majority in every configuration in
-   * use.
+   * True if no suspended invariant was violated, and the voters that were neither cloned nor lost form a majority in
+   * every configuration in use.
    */
   get hasIntactMajority(): boolean {
     const { invariants, losses, machines, pages, simulation } = this.#cluster
@@ -111,7 +114,8 @@ export class ProfileCloner {
     const isIntact = (voter: NodeId): boolean => stored.has(voter) && !this.#nodes.has(voter) && !losses.has(voter)
     const inForce = pages.flatMap(({ nodes }) => nodes.map(configurationOf)).filter(({ voters }) => voters.length > 0)
     return (
-      simulation.tolerated === null && [invariants.configuration, ...inForce].every((configuration) => isQuorum(configuration, isIntact))
+      simulation.tolerated === null &&
+      [invariants.configuration, ...inForce].every((configuration) => isQuorum(configuration, isIntact))
     )
   }
 
@@ -120,12 +124,17 @@ export class ProfileCloner {
     const { machines, losses, simulation } = this.#cluster
     for (const { index, storage, pages } of machines) {
       for (const [node, records] of storage.journals) {
-        const read = replay([...records].map(([number, bytes]) => ({ number, bytes })).sort((a, b) => a.number - b.number))
-        if (!read.ok && !losses.has(node))
+        const read = replay(
+          [...records].map(([number, bytes]) => ({ number, bytes })).sort((a, b) => a.number - b.number),
+        )
+        if (!read.ok && !losses.has(node)) {
           simulation.fail('a copy harms no journal', `${node} in browser ${index + 1}: ${JSON.stringify(read.error)}`)
+        }
       }
       for (const { id } of pages.flatMap(({ nodes }) => nodes)) {
-        if (storage.nodes.get(id)?.retired === true) simulation.fail('who is retired never runs again', `${id} in browser ${index + 1}`)
+        if (storage.nodes.get(id)?.retired === true) {
+          simulation.fail('who is retired never runs again', `${id} in browser ${index + 1}`)
+        }
       }
     }
   }

@@ -44,7 +44,12 @@ export class Cluster implements PageOwner {
 
   readonly transition: PageOwner['transition']
 
-  constructor(simulation: Simulation, profile: Profile, transition?: PageOwner['transition'], createNetwork = createSimpleNetwork) {
+  constructor(
+    simulation: Simulation,
+    profile: Profile,
+    transition?: PageOwner['transition'],
+    createNetwork = createSimpleNetwork,
+  ) {
     this.simulation = simulation
     this.transition = transition
     this.profile = profile
@@ -97,7 +102,14 @@ export class Cluster implements PageOwner {
     const created = await createListNode(disk, identity, FIRST_NAME, randomId())
     // The disk write failed, so retry as a user would.
     if (!created.ok) return this.createList(machine)
-    await registry.putNode({ node, room: ROOM, lastTerm: 1, lastIndex: created.value.saved.entries.length, incarnation: 1, retired: false })
+    await registry.putNode({
+      node,
+      room: ROOM,
+      lastTerm: 1,
+      lastIndex: created.value.saved.entries.length,
+      incarnation: 1,
+      retired: false,
+    })
     tab.remembered = node
     page.crash()
     created.value.journal.close()
@@ -142,13 +154,21 @@ export class Cluster implements PageOwner {
     this.simulation.fail('no node is retired', `${page.name} gave up ${node}: ${JSON.stringify(page.client?.phase)}`)
   }
 
-  /** Fails the run if a voter stopped without a known cause. Checked 1 ms later, when the page's phase has the reason. */
+  /**
+   * Fails the run if a voter stopped without a known cause. Checked 1 ms later, when the page's phase has the reason.
+   */
   stopped(page: SimPage, node: NodeId): void {
     this.simulation.after(1, () => {
       const phase = page.client?.phase
       const stopped = phase?.at === 'stopped' ? phase.why : null
       this.simulation.trace(page.name, `stopped ${node}: ${stopped?.why}`)
-      if (!isVoter(this.invariants.configuration, node) || this.losses.has(node) || this.copies.involves(page.machine)) return
+      if (
+        !isVoter(this.invariants.configuration, node) ||
+        this.losses.has(node) ||
+        this.copies.involves(page.machine)
+      ) {
+        return
+      }
       if (stopped?.why === 'disagrees' && this.losses.isCorrupt(page)) return
       const why = stopped?.why === 'broken' ? String(stopped.error) : (stopped?.why ?? 'it does not say why')
       this.simulation.fail('no voter stops', `${page.name} stopped ${node}: ${why}`)
@@ -188,7 +208,9 @@ export class Cluster implements PageOwner {
     const { mark } = this.machines[from.machine]!.storage
     for (const message of messagesInFrame(from, to, bytes)) {
       this.invariants.sent(message, mark)
-      if (this.simulation.isTracing) this.simulation.trace(from.name, `-> ${to.name} ${JSON.stringify(message, withoutBytes)}`)
+      if (this.simulation.isTracing) {
+        this.simulation.trace(from.name, `-> ${to.name} ${JSON.stringify(message, withoutBytes)}`)
+      }
     }
   }
 }

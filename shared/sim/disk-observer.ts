@@ -1,6 +1,6 @@
 /**
- * Tracks what is on each simulated disk, record by record as writes land. The safety checker uses it to judge durability; the code under
- * test cannot see it.
+ * Tracks what is on each simulated disk, record by record as writes land. The safety checker uses it to judge
+ * durability; the code under test cannot see it.
  */
 import type { NodeId } from '../host/ports.ts'
 import { configurationsIn } from '../raft/node.ts'
@@ -71,19 +71,27 @@ export class DiskObserver {
     const before = replaces ? undefined : this.#disks.get(place)
     const disk: OnDisk = before ?? { term: 0, votedFor: null, terms: [], configurations: [], covered: 0 }
     if (term < disk.term) this.#simulation.fail('terms on disk never fall', place)
-    if (from > disk.terms.length + 1) this.#simulation.fail('no gaps on disk', `${place} from ${from} after ${disk.terms.length}`)
+    if (from > disk.terms.length + 1) {
+      this.#simulation.fail('no gaps on disk', `${place} from ${from} after ${disk.terms.length}`)
+    }
     disk.term = term
     disk.votedFor = votedFor
     disk.terms.length = Math.min(from - 1, disk.terms.length)
     for (const entry of entries) disk.terms.push(entry.term)
     const fresh = configurationsIn(entries).filter(({ index }) => index > disk.covered)
-    disk.configurations = [...disk.configurations.filter(({ index }) => index < from || index <= disk.covered), ...fresh]
+    disk.configurations = [
+      ...disk.configurations.filter(({ index }) => index < from || index <= disk.covered),
+      ...fresh,
+    ]
     this.#disks.set(place, disk)
     this.#landed(place, disk)
   }
 
   /** Applies a compaction, which deletes all earlier records. The remaining entries follow in the same transaction. */
-  compacted(place: string, { term, votedFor, base, covered }: Pick<CompactedRecord, 'term' | 'votedFor' | 'base' | 'covered'>): void {
+  compacted(
+    place: string,
+    { term, votedFor, base, covered }: Pick<CompactedRecord, 'term' | 'votedFor' | 'base' | 'covered'>,
+  ): void {
     const before = this.#disks.get(place)
     if (before !== undefined && term < before.term) this.#simulation.fail('terms on disk never fall', place)
     // Terms before the base are never read again, so any filler will do.

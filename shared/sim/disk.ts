@@ -1,5 +1,15 @@
 /** Simulated `Disk`, `Registry` and `Outbox` of one page, backed by its machine's storage. */
-import type { Disk, Journal, JournalRecord, JournalStart, MachineId, NodeId, OpenError, Result, SaveError } from '../host/ports.ts'
+import type {
+  Disk,
+  Journal,
+  JournalRecord,
+  JournalStart,
+  MachineId,
+  NodeId,
+  OpenError,
+  Result,
+  SaveError,
+} from '../host/ports.ts'
 import { nodesInState } from '../supervisor/node-state.ts'
 import type { ListRecord, RegistryRecord, Outbox, OutboxSession, Person, Registry } from '../supervisor/ports.ts'
 import { splitRecords } from '../supervisor/records.ts'
@@ -7,11 +17,13 @@ import type { Prng } from './prng.ts'
 import type { DiskProfile } from './parameters.ts'
 import type { Records, Storage } from './storage.ts'
 
-/** How a page's writes reach the disk: delayed, in order per journal, and possibly not at all if the page dies first. */
+/**
+ * How a page's writes reach the disk: delayed, in order per journal, and possibly not at all if the page dies first.
+ */
 export interface DiskWriter {
   /**
-   * Runs `what` on the disk after a delay, and returns the result to the page if that is still running. `isAdd` marks a blind write, which
-   * may land after the page has died.
+   * Runs `what` on the disk after a delay, and returns the result to the page if that is still running. `isAdd` marks a
+   * blind write, which may land after the page has died.
    */
   write<T>(place: string, what: () => T, isAdd: boolean): Promise<T>
   readonly prng: Prng
@@ -63,7 +75,9 @@ export class SimDisk implements Disk {
         if (records === undefined) return { ok: false, error: { type: 'missing' } }
         const failure = failureOf(this.#writer)
         if (failure !== null) return failure
-        const read = [...records].map(([number, bytes]) => ({ number, bytes: bytes.slice() })).sort((a, b) => a.number - b.number)
+        const read = [...records]
+          .map(([number, bytes]) => ({ number, bytes: bytes.slice() }))
+          .sort((a, b) => a.number - b.number)
         const began = begin(read)
         if (!began.ok) return { ok: false, error: { type: 'refused', error: began.error } }
         if (began.value.replace) records.clear()
@@ -118,7 +132,11 @@ class SimJournal implements Journal {
         const failure = failureOf(this.#writer)
         this.#hasFailed = failure !== null
         if (failure !== null) return failure
-        if (replaces) for (const number of this.#records.keys()) if (number < first && number !== this.#begun) this.#records.delete(number)
+        if (replaces) {
+          for (const number of this.#records.keys()) {
+            if (number < first && number !== this.#begun) this.#records.delete(number)
+          }
+        }
         for (const [k, bytes] of added.entries()) {
           this.#records.set(first + k, bytes)
           this.#writer.landed(this.#node, first + k, bytes, replaces && k === 0)
@@ -208,7 +226,9 @@ export class SimOutbox implements Outbox {
   sessions(_room: string): Promise<readonly OutboxSession[]> {
     return this.#do(() =>
       [...this.#storage.sessions].map(([session, { settled, commands }]) => {
-        const pending = [...commands].map(([seq, command]) => ({ seq, command: command.slice() })).sort((a, b) => a.seq - b.seq)
+        const pending = [...commands]
+          .map(([seq, command]) => ({ seq, command: command.slice() }))
+          .sort((a, b) => a.seq - b.seq)
         return { session, settled, last: pending.at(-1)?.seq ?? settled, commands: pending }
       }),
     )

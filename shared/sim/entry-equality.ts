@@ -5,7 +5,11 @@ import { hashOfBytes } from './prng.ts'
 /** True if the contents are equal. Called for every entry of every node, so it allocates nothing. */
 export function isSameEntry(one: Entry, other: Entry): boolean {
   return (
-    one === other || (one.index === other.index && one.term === other.term && one.time === other.time && isSameBody(one.body, other.body))
+    one === other ||
+    (one.index === other.index &&
+      one.term === other.term &&
+      one.time === other.time &&
+      isSameBody(one.body, other.body))
   )
 }
 
@@ -20,7 +24,9 @@ function isSameBody(one: Body, other: Body): boolean {
       isSameBytes(mine.bytes, yours.bytes)
     )
   }
-  if (one.type === 'configuration' && other.type === 'configuration') return isSameConfiguration(one.configuration, other.configuration)
+  if (one.type === 'configuration' && other.type === 'configuration') {
+    return isSameConfiguration(one.configuration, other.configuration)
+  }
   if (one.type === 'noop') return other.type === 'noop'
   return formatBody(one) === formatBody(other)
 }

@@ -1,11 +1,15 @@
 /**
- * Checks linearizability: is there an order of the operations, each between its call and its return, in which a single copy would have
- * given these results? (Herlihy and Wing 1990; the search is Wing and Gong's, with Lowe's memory of visited states.)
+ * Checks linearizability: is there an order of the operations, each between its call and its return, in which a single
+ * copy would have given these results? (Herlihy and Wing 1990; the search is Wing and Gong's, with Lowe's memory of
+ * visited states.)
  */
 
 export interface Operation<Input, Output> {
   readonly input: Input
-  /** The result that the client received. Null if it got none: the operation may have taken effect at any time since the call, or never. */
+  /**
+   * The result that the client received. Null if it got none: the operation may have taken effect at any time since the
+   * call, or never.
+   */
   readonly output: Output | null
   /** Call and return times share one scale. Operations that share an instant overlap. */
   readonly called: number
@@ -25,8 +29,8 @@ export type Linearization =
   /** Positions in the history, in a valid linearization order. */
   | { readonly is: 'found'; readonly order: readonly number[] }
   /**
-   * The longest linearizable prefix, and the operations of which one would have to follow it. `gave-up` means that not all orders were
-   * tried.
+   * The longest linearizable prefix, and the operations of which one would have to follow it. `gave-up` means that not
+   * all orders were tried.
    */
   | { readonly is: 'none' | 'gave-up'; readonly longest: readonly number[]; readonly stuck: readonly number[] }
 
@@ -37,19 +41,24 @@ interface SearchFrame<State> {
   readonly next: number[]
 }
 
-/** Search limit, because the search can take exponential time if no valid order exists. Linearizable histories have stayed far below it. */
+/**
+ * Search limit, because the search can take exponential time if no valid order exists. Linearizable histories have
+ * stayed far below it.
+ */
 const TRIES_MAX = 100_000
 
 /**
- * Searches for a linearization. The worst case is exponential in the number of overlapping operations, so check small parts of a history.
- * `rankOf` picks the candidate to try first and affects only speed: with the log index as rank, one try per operation usually suffices.
+ * Searches for a linearization. The worst case is exponential in the number of overlapping operations, so check small
+ * parts of a history. `rankOf` picks the candidate to try first and affects only speed: with the log index as rank, one
+ * try per operation usually suffices.
  */
 export function linearize<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: readonly Operation<Input, Output>[],
   rankOf: (position: number) => number = (i) => history[i]!.returned,
 ): Linearization {
-  const candidates = (done: bigint): number[] => mayComeNext(history, done).sort((a, b) => compareRanks(rankOf(a), rankOf(b)) || b - a)
+  const candidates = (done: bigint): number[] =>
+    mayComeNext(history, done).sort((a, b) => compareRanks(rankOf(a), rankOf(b)) || b - a)
   const answered = history.reduce((all, { output }, i) => (output === null ? all : all | (1n << BigInt(i))), 0n)
   const seen = new Set<string>()
   const path: number[] = []

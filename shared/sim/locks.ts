@@ -1,4 +1,7 @@
-/** Simulated Web Locks of one machine, and which page hosts which node. A dead page's locks are released after a short delay. */
+/**
+ * Simulated Web Locks of one machine, and which page hosts which node. A dead page's locks are released after a short
+ * delay.
+ */
 import type { Millis, NodeId } from '../host/ports.ts'
 import type { HeldLock, Locks } from '../supervisor/ports.ts'
 import type { Endpoint } from './transport.ts'

@@ -1,7 +1,7 @@
 /**
- * A simplified network between tabs. A lane (one direction of a link) is up once HELLOs can pass both ways. As in the real mesh, it goes
- * down after a second of silence and comes back when the silence ends. Pings are not simulated individually: the network computes whether
- * they would have arrived.
+ * A simplified network between tabs. A lane (one direction of a link) is up once HELLOs can pass both ways. As in the
+ * real mesh, it goes down after a second of silence and comes back when the silence ends. Pings are not simulated
+ * individually: the network computes whether they would have arrived.
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import type { Prng } from './prng.ts'
@@ -119,7 +119,10 @@ export class Network implements Medium, SimulationNetwork {
     for (const lane of from.outgoing.values()) if (lane.isGreeted) this.#sendHello(lane)
   }
 
-  /** Sends a page's last frames. Each either arrives, after which the link goes down, or is lost, after which the link falls silent. */
+  /**
+   * Sends a page's last frames. Each either arrives, after which the link goes down, or is lost, after which the link
+   * falls silent.
+   */
   farewell(from: SimTransport, frames: ReadonlyMap<TabId, Uint8Array>): void {
     const leaving = this.#deliveredFarewells(from, frames)
     for (const [tab, lane] of from.outgoing) {
@@ -134,8 +137,8 @@ export class Network implements Medium, SimulationNetwork {
   }
 
   /**
-   * The peers whose farewell leaves the page. Frames leave in order, followed by the closing of the other links, and the page may die
-   * partway (seen in Firefox).
+   * The peers whose farewell leaves the page. Frames leave in order, followed by the closing of the other links, and
+   * the page may die partway (seen in Firefox).
    */
   #deliveredFarewells(from: SimTransport, frames: ReadonlyMap<TabId, Uint8Array>): ReadonlySet<TabId> {
     const order = new Set([...frames.keys(), ...from.outgoing.keys()])
@@ -150,7 +153,9 @@ export class Network implements Medium, SimulationNetwork {
     const lane = from.outgoing.get(tab)
     if (lane === undefined) return
     const back = from.incoming.get(tab)!
-    if (this.#simulation.isTracing) this.#simulation.trace(from.endpoint.name, `refuses ${lane.to.endpoint.name}: ${reason}`)
+    if (this.#simulation.isTracing) {
+      this.#simulation.trace(from.endpoint.name, `refuses ${lane.to.endpoint.name}: ${reason}`)
+    }
     this.#transmit(lane, () => {
       lane.to.closed.add(from.endpoint.tab)
       this.#down(lane)
@@ -182,7 +187,11 @@ export class Network implements Medium, SimulationNetwork {
       return
     }
     if (lane.isGreeted) return
-    if (!isReachable || !this.#isReachable(lane.from.incoming.get(lane.to.endpoint.tab)!) || !(lane.hasMet || this.#signaling.isUp)) {
+    if (
+      !isReachable ||
+      !this.#isReachable(lane.from.incoming.get(lane.to.endpoint.tab)!) ||
+      !(lane.hasMet || this.#signaling.isUp)
+    ) {
       if (lane.greeting !== null) lane.greeting = cancelEvent(lane.greeting)
       return
     }
@@ -268,7 +277,9 @@ export class Network implements Medium, SimulationNetwork {
   #describe({ from, to }: Lane, what: string, hello: Uint8Array): void {
     if (!this.#simulation.isTracing) return
     const read = decodeHello(hello)
-    const hosted = read.ok ? read.value.hosted.map(({ node, incarnation, nonce }) => `${node} for the ${incarnation}. time (${nonce})`) : []
+    const hosted = read.ok
+      ? read.value.hosted.map(({ node, incarnation, nonce }) => `${node} for the ${incarnation}. time (${nonce})`)
+      : []
     this.#simulation.trace(to.endpoint.name, `${what} ${from.endpoint.name} with ${hosted.join(', ') || 'nothing'}`)
   }
 
@@ -304,7 +315,11 @@ export class Network implements Medium, SimulationNetwork {
   }
 
   #passes({ from, to }: Lane): boolean {
-    return !from.cutOff.has(to.endpoint.tab) && !to.cutOff.has(from.endpoint.tab) && this.#barriers.passes(from.endpoint, to.endpoint)
+    return (
+      !from.cutOff.has(to.endpoint.tab) &&
+      !to.cutOff.has(from.endpoint.tab) &&
+      this.#barriers.passes(from.endpoint, to.endpoint)
+    )
   }
 }
 

@@ -1,6 +1,6 @@
 /**
- * Checks the guarantees for clients (Raft §8): every result matches the committed log, each command takes effect once and in session order,
- * and nothing takes effect that was not submitted.
+ * Checks the guarantees for clients (Raft §8): every result matches the committed log, each command takes effect once
+ * and in session order, and nothing takes effect that was not submitted.
  */
 import type { CommandId, CommandResult } from '../list/commands.ts'
 import type { List, ListView } from '../list/list.ts'
@@ -69,14 +69,22 @@ export class Oracle {
     return [...this.#submitted.values()].filter(({ isAnswered }) => isAnswered).length
   }
 
-  /** The log index at which the command took effect. Infinity if it did not, for example because its sequence number was skipped. */
+  /**
+   * The log index at which the command took effect. Infinity if it did not, for example because its sequence number was
+   * skipped.
+   */
   indexOf(name: string): Index {
     const outcome = this.#outcomes.get(name)
     return outcome === undefined || outcome.result === SKIPPED ? Infinity : outcome.index
   }
 
   submitted(session: string, seq: number, bytes: Uint8Array): void {
-    this.#submitted.set(nameOf(session, seq), { bytes: bytes.slice(), isKept: false, isAnswered: false, isGivenBack: false })
+    this.#submitted.set(nameOf(session, seq), {
+      bytes: bytes.slice(),
+      isKept: false,
+      isAnswered: false,
+      isGivenBack: false,
+    })
   }
 
   /** Records that these sessions' outbox was deleted, so their unanswered commands may be lost. */
@@ -105,15 +113,22 @@ export class Oracle {
     this.#firstCommand ??= name
     if (fate === 'gap') return this.#simulation.fail('no gaps in a session', `${name} is committed at ${index}`)
     if (fate !== 'next') return
-    if (this.#submitted.get(name)?.isGivenBack) return this.#simulation.fail('what was given back takes no effect', `${name} at ${index}`)
+    if (this.#submitted.get(name)?.isGivenBack) {
+      return this.#simulation.fail('what was given back takes no effect', `${name} at ${index}`)
+    }
     const applied = this.#reference.apply(this.#level, bytes, header)
-    if (!applied.known || 'union' in applied) return this.#simulation.fail('the committed log applies', `${name} at ${index}`)
+    if (!applied.known || 'union' in applied) {
+      return this.#simulation.fail('the committed log applies', `${name} at ${index}`)
+    }
     this.#checkSubmitted(name, bytes)
     this.#outcomes.set(name, { index, result: JSON.stringify(applied.result) })
     this.onApplied?.(name, bytes, applied.result, this.#reference.list)
   }
 
-  /** Checks a result that a client received. It must match the log or, if the session expired, what the list still shows. */
+  /**
+   * Checks a result that a client received. It must match the log or, if the session expired, what the list still
+   * shows.
+   */
   checkResult(client: Client, seq: number, result: CommandResult): void {
     const name = nameOf(client.session, seq)
     const before = this.#answered.get(client.session) ?? 0
@@ -121,12 +136,17 @@ export class Oracle {
     this.#answered.set(client.session, seq)
     if (isUnknown(result)) return
     const outcome = this.#outcomes.get(name)
-    if (outcome === undefined) return this.#simulation.fail('what is agreed is committed', `${client.name} was told of ${name}`)
+    if (outcome === undefined) {
+      return this.#simulation.fail('what is agreed is committed', `${client.name} was told of ${name}`)
+    }
     const text = JSON.stringify(result)
     const isSeen = result.ok && this.isExpired(client.session) && JSON.parse(outcome.result).ok === true
-    if (outcome.result !== text && !isSeen)
+    if (outcome.result !== text && !isSeen) {
       this.#simulation.fail('one outcome', `${client.name} was told ${text} of ${name}; it is ${outcome.result}`)
-    if (client.lastApplied < outcome.index) this.#simulation.fail('read your writes', `${client.name} does not show ${name}`)
+    }
+    if (client.lastApplied < outcome.index) {
+      this.#simulation.fail('read your writes', `${client.name} does not show ${name}`)
+    }
     this.#submitted.get(name)!.isAnswered = true
   }
 
@@ -136,39 +156,55 @@ export class Oracle {
   }
 
   /**
-   * Checks a result reported to the page that held the command, either its own or one that adopted the session. Only expired sessions may
-   * get `unknown`.
+   * Checks a result reported to the page that held the command, either its own or one that adopted the session. Only
+   * expired sessions may get `unknown`.
    */
-  settled(name: string, { session, seq }: { readonly session: string; readonly seq: number }, result: CommandResult): void {
+  settled(
+    name: string,
+    { session, seq }: { readonly session: string; readonly seq: number },
+    result: CommandResult,
+  ): void {
     const asked = this.#submitted.get(nameOf(session, seq))
     if (!isUnknown(result) || asked === undefined) return
     asked.isGivenBack = true
     if (this.#simulation.isTracing) this.#simulation.trace(name, `is given back ${session}.${seq}`)
     // The result is reported during a step, whose entries the oracle sees only when the step ends.
     void Promise.resolve().then(() => {
-      if (!this.isExpired(session)) this.#simulation.fail('only what expired is given back', `${name} was given back ${session}.${seq}`)
+      if (!this.isExpired(session)) {
+        this.#simulation.fail('only what expired is given back', `${name} was given back ${session}.${seq}`)
+      }
     })
   }
 
   /** Checks a linearizable read: it must include everything that was agreed anywhere when it began. */
   read(name: string, read: ListRead, agreed: Index): void {
-    if (read.index < agreed)
-      this.#simulation.fail('reads see what was agreed', `${name} was shown ${read.index}, with ${agreed} agreed before`)
+    if (read.index < agreed) {
+      this.#simulation.fail(
+        'reads see what was agreed',
+        `${name} was shown ${read.index}, with ${agreed} agreed before`,
+      )
+    }
     if (read.index !== this.#lastApplied) return
     const [shown, given] = [JSON.stringify({ name: read.name, items: read.items }), JSON.stringify(this.view)]
-    if (shown !== given) this.#simulation.fail('a read shows what is committed', `${name} was shown ${shown}, the log gives ${given}`)
+    if (shown !== given) {
+      this.#simulation.fail('a read shows what is committed', `${name} was shown ${shown}, the log gives ${given}`)
+    }
   }
 
   /** Checks monotonic reads: a page's applied index never decreases. A reloaded page starts afresh. */
   checkMonotonic(page: object, name: string, lastApplied: Index): void {
     const before = this.#shown.get(page) ?? 0
-    if (lastApplied < before) this.#simulation.fail('monotonic reads', `${name} showed ${before} and shows ${lastApplied}`)
+    if (lastApplied < before) {
+      this.#simulation.fail('monotonic reads', `${name} showed ${before} and shows ${lastApplied}`)
+    }
     this.#shown.set(page, lastApplied)
   }
 
   /** Checks that a page's agreed list equals the result of the committed log. */
   checkView(name: string, replica: ListReplica): void {
-    if (replica.stop !== null) return this.#simulation.fail('nobody stops applying', `${name}: ${JSON.stringify(replica.stop)}`)
+    if (replica.stop !== null) {
+      return this.#simulation.fail('nobody stops applying', `${name}: ${JSON.stringify(replica.stop)}`)
+    }
     if (replica.lastApplied !== this.lastApplied) return
     const [shown, agreed] = [JSON.stringify(replica.agreed.view()), JSON.stringify(this.view)]
     if (shown !== agreed) this.#simulation.fail('equal lists', `${name} shows ${shown}, the log gives ${agreed}`)
@@ -180,15 +216,18 @@ export class Oracle {
       if (isUnknown || (!isKept && !isAnswered)) continue
       const outcome = this.#outcomes.get(name)
       if (outcome === undefined) return this.#simulation.fail('nothing is lost', `${name} was kept and never came`)
-      if (outcome.result === SKIPPED && !isSameBytes(bytes, SKIP))
+      if (outcome.result === SKIPPED && !isSameBytes(bytes, SKIP)) {
         return this.#simulation.fail('nothing is lost', `${name} was kept and was skipped`)
+      }
     }
   }
 
   #checkSubmitted(name: string, bytes: Uint8Array): void {
     if (name === this.#firstCommand || isSameBytes(bytes, SKIP)) return
     const asked = this.#submitted.get(name)
-    if (asked === undefined || !isSameBytes(asked.bytes, bytes)) this.#simulation.fail('no phantoms', `${name} is not what was asked for`)
+    if (asked === undefined || !isSameBytes(asked.bytes, bytes)) {
+      this.#simulation.fail('no phantoms', `${name} is not what was asked for`)
+    }
   }
 }
 

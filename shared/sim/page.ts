@@ -31,7 +31,8 @@ interface PendingWrite {
   /** A blind write, which may land after the page has died. */
   readonly isAdd: boolean
   /**
-   * The write may land after the next start, which is the worst case for a journal. Transactions on the origin's database stay in order.
+   * The write may land after the next start, which is the worst case for a journal. Transactions on the origin's
+   * database stay in order.
    */
   readonly mayBeLate: boolean
 }
@@ -39,7 +40,9 @@ interface PendingWrite {
 /** The room of the simulation's only list. */
 export const ROOM = 'room'
 
-/** The highest levels of the releases that lack the current one: 0.2.0 and 0.3.0 have level 4, and 0.1.0 has level 2. */
+/**
+ * The highest levels of the releases that lack the current one: 0.2.0 and 0.3.0 have level 4, and 0.1.0 has level 2.
+ */
 export const OLDER_LEVELS = [4, 2] as const
 
 /** The tab in which a page is loaded. Its remembered node survives a reload, and a duplicated tab inherits it. */
@@ -173,7 +176,10 @@ export class SimPage implements Endpoint {
     const watch = { transition, handleResult: settled, ...this.#owner.goesOn }
     const isOfOneCluster = this.#owner.goesOn === undefined
     this.load<ListSupervisor | ListClient>(
-      (changed) => (isOfOneCluster ? openListSupervisor(this.options, changed, watch) : ListClient.open(this.options, changed, watch)),
+      (changed) =>
+        isOfOneCluster
+          ? openListSupervisor(this.options, changed, watch)
+          : ListClient.open(this.options, changed, watch),
       (client) => (this.client = client),
     )
   }
@@ -191,11 +197,15 @@ export class SimPage implements Endpoint {
     )
   }
 
-  /** The levels that this page load supports. Once a new build is out, most pages load it, but some get a cached old one. */
+  /**
+   * The levels that this page load supports. Once a new build is out, most pages load it, but some get a cached old
+   * one.
+   */
   #build(): Levels {
     const { simulation, profile } = this.#owner
     const { newBuildAt, oldBuilds } = profile
-    const isNew = simulation.now >= newBuildAt && !simulation.prng(`build ${this.seat.name} ${this.seat.loads}`).chance(oldBuilds)
+    const isNew =
+      simulation.now >= newBuildAt && !simulation.prng(`build ${this.seat.name} ${this.seat.loads}`).chance(oldBuilds)
     const { isOlder = false, olderLevel = OLDER_LEVELS[0] } = this.seat
     return { min: LEVELS.min, max: isNew ? LEVELS.max + 1 : isOlder ? olderLevel : LEVELS.max }
   }
@@ -298,13 +308,18 @@ export class SimPage implements Endpoint {
     const { simulation } = this.#owner
     this.trap = null
     if (stage === 'landed') return
-    const at = stage === 'asked' ? simulation.now : stage === 'half' ? this.fate.between(simulation.now, landsAt) : landsAt + 0.001
+    const at =
+      stage === 'asked'
+        ? simulation.now
+        : stage === 'half'
+          ? this.fate.between(simulation.now, landsAt)
+          : landsAt + 0.001
     simulation.at(at, () => this.#owner.crashAtSave(this))
   }
 
   /**
-   * Decides the fate of a write that was in flight when the page died: lost, landed in time, or landed late. Writes that must read first
-   * are always lost.
+   * Decides the fate of a write that was in flight when the page died: lost, landed in time, or landed late. Writes
+   * that must read first are always lost.
    */
   #interruptWrite({ planned, what, isAdd, mayBeLate }: PendingWrite): void {
     const { simulation, prng, profile } = this.#owner
@@ -333,7 +348,11 @@ export interface PageDevice {
 
 // Opens a list that never switches clusters, as in older builds and in simulations without recovery.
 
-export function openListSupervisor(options: SupervisorOptions, changed: () => void, watch: ListWatch = {}): Promise<ListSupervisor> {
+export function openListSupervisor(
+  options: SupervisorOptions,
+  changed: () => void,
+  watch: ListWatch = {},
+): Promise<ListSupervisor> {
   const content = listRecoveryStrategy(options.replication, watch).content({ isNew: () => true, isBehind: false })
   return NodeSupervisor.open(options, content, changed)
 }

@@ -1,6 +1,6 @@
 /**
- * The parameters that a seed selects. They are drawn once per run, so that runs differ from each other more than the moments within one run
- * do.
+ * The parameters that a seed selects. They are drawn once per run, so that runs differ from each other more than the
+ * moments within one run do.
  */
 import type { Millis } from '../host/ports.ts'
 import { SETTINGS } from '../host/settings.ts'
@@ -123,7 +123,9 @@ export function drawProfile(prng: Prng): Profile {
   const isAtLeaders = prng.chance(0.25)
   const settings = drawSettings(prng, 0.25, 0.8)
   const drawn: Profile = {
-    settings: isAtLeaders ? { ...settings, appendBytes: prng.pick([1, 200]), appendsInFlight: prng.pick([1, 2]) } : settings,
+    settings: isAtLeaders
+      ? { ...settings, appendBytes: prng.pick([1, 200]), appendsInFlight: prng.pick([1, 2]) }
+      : settings,
     isAtLeaders,
     network: drawNetwork(prng),
     disk: drawDisk(prng),
@@ -160,13 +162,17 @@ export function drawProfile(prng: Prng): Profile {
 }
 
 /**
- * Switches to high latency, and resets the settings that cannot work with it. A snapshot in small chunks would be outdated on arrival.
- * Single-entry appends would never catch up. Without leader stickiness, a node that is being removed would depose every leader before its
- * entries reach a majority.
+ * Switches to high latency, and resets the settings that cannot work with it. A snapshot in small chunks would be
+ * outdated on arrival. Single-entry appends would never catch up. Without leader stickiness, a node that is being
+ * removed would depose every leader before its entries reach a majority.
  */
 function withHighLatency({ network, settings, ...rest }: Profile): Profile {
   const { chunkBytes, appendBytes, windowMin } = LIMITS
-  return { ...rest, network: { ...network, delayMax: FAR }, settings: { ...settings, chunkBytes, appendBytes, windowMin, preVote: true } }
+  return {
+    ...rest,
+    network: { ...network, delayMax: FAR },
+    settings: { ...settings, chunkBytes, appendBytes, windowMin, preVote: true },
+  }
 }
 
 /** Draws session limits, some so small that sessions of open tabs expire. */
@@ -186,8 +192,8 @@ function drawSnapshots(prng: Prng, settings: Settings): Pick<Profile, 'settings'
 }
 
 /**
- * Small batches and short timeouts exercise rules that otherwise rarely matter. `squeezed` and `preVote` are the probabilities of short
- * timeouts and of pre-vote.
+ * Small batches and short timeouts exercise rules that otherwise rarely matter. `squeezed` and `preVote` are the
+ * probabilities of short timeouts and of pre-vote.
  */
 export function drawSettings(prng: Prng, squeezed: number, preVote: number): Settings {
   const isSqueezed = prng.chance(squeezed)

@@ -1,4 +1,7 @@
-/** Seeded random numbers. Each part of a simulation has its own stream, so that an extra draw in one does not affect the others. */
+/**
+ * Seeded random numbers. Each part of a simulation has its own stream, so that an extra draw in one does not affect the
+ * others.
+ */
 
 /** sfc32 (Chris Doty-Humphrey, PractRand): four 32-bit words. Fast, and passes the usual test batteries. */
 export class Prng {

@@ -1,6 +1,6 @@
 /**
- * Checks the safety properties of Figure 3 of the Raft paper after every step, across all nodes and restarts. It relies only on node
- * states, sent messages and durable records.
+ * Checks the safety properties of Figure 3 of the Raft paper after every step, across all nodes and restarts. It relies
+ * only on node states, sent messages and durable records.
  */
 import type { NodeId } from '../host/ports.ts'
 import type { Message } from '../raft/messages.ts'
@@ -52,9 +52,14 @@ export class SafetyChecker {
   readonly journals: DiskObserver
   readonly #simulation: Simulation
   readonly #onCommit: (entry: Entry) => void
-  /** The running nodes by journal place, as are the votes below. A node has one place, unless its profile was cloned. */
+  /**
+   * The running nodes by journal place, as are the votes below. A node has one place, unless its profile was cloned.
+   */
   readonly #running = new Map<string, LiveNode>()
-  /** For each term and index, the entry and its predecessor's term. If these agree on all nodes, Log Matching follows by induction. */
+  /**
+   * For each term and index, the entry and its predecessor's term. If these agree on all nodes, Log Matching follows by
+   * induction.
+   */
   readonly #entriesByTerm = new Map<Term, Map<Index, SeenEntry>>()
   readonly #committed: Committed[] = []
   /** Entries up to here were committed in a previous cluster, and `#committed` has placeholders for them. */
@@ -82,7 +87,9 @@ export class SafetyChecker {
 
   /** Starts from the snapshot of a previous cluster. Everything that the snapshot covers counts as committed. */
   begin({ index, term, time, configuration }: Covered): void {
-    for (let at = 1; at <= index; at++) this.#committed.push({ entry: { index: at, term, time, body: { type: 'noop' } }, knownIn: term })
+    for (let at = 1; at <= index; at++) {
+      this.#committed.push({ entry: { index: at, term, time, body: { type: 'noop' } }, knownIn: term })
+    }
     this.#configuration = configuration.configuration
     this.#inheritedUpTo = index
   }
@@ -102,13 +109,16 @@ export class SafetyChecker {
 
   /** Checks all nodes of a page after a step. `mark` identifies the page's disk if that is a clone. */
   checkNodes(by: NodeOwner, nodes: readonly RaftNode[], mark = ''): void {
-    for (const [place, running] of this.#running)
+    for (const [place, running] of this.#running) {
       if (running.by === by && !nodes.some(({ id }) => id + mark === place)) this.#running.delete(place)
+    }
     for (const node of nodes) {
       const place = node.id + mark
       const running = this.#running.get(place)
       if (running?.node === node) continue
-      if (running !== undefined && running.by !== by) this.#fail('one host a node', `${place} runs in ${running.by.name} and ${by.name}`)
+      if (running !== undefined && running.by !== by) {
+        this.#fail('one host a node', `${place} runs in ${running.by.name} and ${by.name}`)
+      }
       this.#running.set(place, { by, node })
       this.#compare(by, running?.by === by ? running.node : null, node)
     }
@@ -119,7 +129,10 @@ export class SafetyChecker {
     for (const [id, running] of this.#running) if (running.by === by) this.#running.delete(id)
   }
 
-  /** Checks an outgoing message: what it promises must be durable, and no two messages of one term may contradict each other. */
+  /**
+   * Checks an outgoing message: what it promises must be durable, and no two messages of one term may contradict each
+   * other.
+   */
   sent(message: Message, mark = ''): void {
     const { type, from, to, term } = message
     const place = from + mark
@@ -131,11 +144,14 @@ export class SafetyChecker {
     if (type === 'RequestVote' && !message.preVote) {
       const { lastLogIndex, lastLogTerm } = message
       this.#vote(place, term, from)
-      // The log may have changed since the request, but only to one that is at least as up to date (§5.4.1). That does not hold once the
-      // term has a leader: the node then follows that leader's log, and its own votes no longer matter.
+      // The log may have changed since the request, but only to one that is at least as up to date (§5.4.1). That does
+      // not hold once the term has a leader: the node then follows that leader's log, and its own votes no longer
+      // matter.
       const hasLeader = this.#leaderships.has(term)
       const isUpToDate = (terms: readonly Term[]): boolean =>
-        hasLeader || (terms.at(-1) ?? 0) > lastLogTerm || ((terms.at(-1) ?? 0) === lastLogTerm && terms.length >= lastLogIndex)
+        hasLeader ||
+        (terms.at(-1) ?? 0) > lastLogTerm ||
+        ((terms.at(-1) ?? 0) === lastLogTerm && terms.length >= lastLogIndex)
       this.#mustBeDurable(place, message, ({ votedFor, terms }) => votedFor === from && isUpToDate(terms))
     }
     if (type === 'RequestVoteReply' && !message.preVote && message.granted) {
@@ -148,13 +164,21 @@ export class SafetyChecker {
     if (this.#simulation.isTracing) this.#describe(by, before, after)
     this.#checkEntries(before, after)
     if (after.snapshot !== null && after.snapshot !== before?.snapshot) this.#checkSnapshot(after, after.snapshot)
-    const isElected = after.role.name === 'leader' && !(before?.role.name === 'leader' && before.currentTerm === after.currentTerm)
+    const isElected =
+      after.role.name === 'leader' && !(before?.role.name === 'leader' && before.currentTerm === after.currentTerm)
     if (isElected) this.#elected(by, after)
-    if (after.abstains && after.role.name === 'leader') this.#fail('who cannot apply leads nobody', `${after.id} in ${by.name}`)
+    if (after.abstains && after.role.name === 'leader') {
+      this.#fail('who cannot apply leads nobody', `${after.id} in ${by.name}`)
+    }
     // Entries up to the log's base were checked before they went into the snapshot: see `#checkSnapshot`.
     const known = this.lastCommitted
-    for (let index = Math.max(before?.commitIndex ?? 0, after.log.base.index) + 1; index <= after.commitIndex; index++)
+    for (
+      let index = Math.max(before?.commitIndex ?? 0, after.log.base.index) + 1;
+      index <= after.commitIndex;
+      index++
+    ) {
       this.#commit(after, index)
+    }
     if (before === null || after.commitIndex <= before.commitIndex) return
     if (after.role.name === 'leader') this.#checkQuorum(after, configurationOf(after))
     // A follower that is the first to commit an entry counts with a committed configuration (R23).
@@ -163,7 +187,11 @@ export class SafetyChecker {
 
   #checkEntries(before: RaftNode | null, { id, log }: RaftNode): void {
     if (before?.log === log) return
-    for (let index = before === null ? log.base.index + 1 : log.divergence(before.log); index <= log.lastIndex; index++) {
+    for (
+      let index = before === null ? log.base.index + 1 : log.divergence(before.log);
+      index <= log.lastIndex;
+      index++
+    ) {
       const entry = log.at(index)!
       const previousTerm = log.termAt(index - 1)!
       const entries = this.#entriesOf(entry.term)
@@ -171,18 +199,24 @@ export class SafetyChecker {
       if (known === undefined) entries.set(index, { entry, previousTerm })
       else if (known.previousTerm !== previousTerm || !isSameEntry(known.entry, entry)) {
         const elsewhere = `${formatEntry(known.entry)} after term ${known.previousTerm}`
-        return this.#fail('Log Matching', `${id} at ${index}: ${formatEntry(entry)} after term ${previousTerm}; elsewhere ${elsewhere}`)
+        return this.#fail(
+          'Log Matching',
+          `${id} at ${index}: ${formatEntry(entry)} after term ${previousTerm}; elsewhere ${elsewhere}`,
+        )
       }
     }
   }
 
   /**
-   * Checks that a snapshot covers only committed entries, ends at the stated index and term, and is identical on all nodes (State Machine
-   * Safety).
+   * Checks that a snapshot covers only committed entries, ends at the stated index and term, and is identical on all
+   * nodes (State Machine Safety).
    */
   #checkSnapshot({ id }: RaftNode, { index, term, hash }: Snapshot): void {
     if (this.#committed[index - 1]?.entry.term !== term) {
-      this.#fail('a snapshot holds what is committed', `${id} has one up to ${index} of term ${term}; ${this.lastCommitted} are committed`)
+      this.#fail(
+        'a snapshot holds what is committed',
+        `${id} has one up to ${index} of term ${term}; ${this.lastCommitted} are committed`,
+      )
     }
     const known = this.#snapshots.get(index) ?? hash
     this.#snapshots.set(index, known)
@@ -214,12 +248,18 @@ export class SafetyChecker {
     const known = this.#committed[index - 1]
     if (known !== undefined) {
       if (index <= this.#inheritedUpTo || isSameEntry(known.entry, entry)) return
-      return this.#fail('State Machine Safety', `${index} is ${formatEntry(known.entry)}, but ${node.id} has ${formatEntry(entry)}`)
+      return this.#fail(
+        'State Machine Safety',
+        `${index} is ${formatEntry(known.entry)}, but ${node.id} has ${formatEntry(entry)}`,
+      )
     }
     this.#learn(entry, node.currentTerm)
     for (const [term, { node: leader, log }] of this.#leaderships) {
       if (term > node.currentTerm && !hasEntry(log, entry)) {
-        this.#fail('Leader Completeness', `${leader} was elected in term ${term} without ${index}, committed in ${node.currentTerm}`)
+        this.#fail(
+          'Leader Completeness',
+          `${leader} was elected in term ${term} without ${index}, committed in ${node.currentTerm}`,
+        )
       }
     }
   }
@@ -230,10 +270,16 @@ export class SafetyChecker {
     this.#onCommit(entry)
   }
 
-  /** Checks that one voter changes at a time, so that majorities of consecutive configurations overlap (dissertation §4.1). */
+  /**
+   * Checks that one voter changes at a time, so that majorities of consecutive configurations overlap (dissertation
+   * §4.1).
+   */
   #configured(next: Configuration): void {
     const [before, after] = [this.#configuration.voters, next.voters].map((voters) => voters.map(({ node }) => node))
-    const changed = [...before!.filter((node) => !after!.includes(node)), ...after!.filter((node) => !before!.includes(node))]
+    const changed = [
+      ...before!.filter((node) => !after!.includes(node)),
+      ...after!.filter((node) => !before!.includes(node)),
+    ]
     if (before!.length > 0 && changed.length > 1) this.#fail('one voter at a time', changed.join())
     this.#configuration = next
   }
@@ -245,11 +291,16 @@ export class SafetyChecker {
     this.#fail('committed on a quorum', `${id} counts ${commitIndex} of term ${entry.term} as committed`)
   }
 
-  /** Fails unless the message's promise is on disk. A later term on disk makes the message obsolete, which also passes. */
+  /**
+   * Fails unless the message's promise is on disk. A later term on disk makes the message obsolete, which also passes.
+   */
   #mustBeDurable(place: string, { term, type }: Message, isOnDisk: (disk: OnDisk) => boolean): void {
     const disk = this.journals.of(place)
     if (disk !== null && (disk.term > term || (disk.term === term && isOnDisk(disk)))) return
-    this.#fail('nothing is said before it is durable', `${type} of ${place} in term ${term}; on disk: ${JSON.stringify(disk)}`)
+    this.#fail(
+      'nothing is said before it is durable',
+      `${type} of ${place} in term ${term}; on disk: ${JSON.stringify(disk)}`,
+    )
   }
 
   #onDisk(place: string, { term, votedFor }: OnDisk): void {

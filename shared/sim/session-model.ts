@@ -1,6 +1,6 @@
 /**
- * Reference model of client sessions: decides which commands of the committed log take effect. Written independently of the replica, it
- * remembers every session, including the evicted ones.
+ * Reference model of client sessions: decides which commands of the committed log take effect. Written independently of
+ * the replica, it remembers every session, including the evicted ones.
  */
 import type { Millis } from '../host/ports.ts'
 import type { Entry, Index } from '../raft/types.ts'
@@ -30,7 +30,9 @@ export class SessionModel {
 
   /** True for evicted sessions, and for unknown ones that cannot be distinguished from an evicted one. */
   isExpired(session: string): boolean {
-    return !this.#known.has(session) && [...this.#evicted.values()].some((usedAt) => sessionCreatedAt(session) <= usedAt)
+    return (
+      !this.#known.has(session) && [...this.#evicted.values()].some((usedAt) => sessionCreatedAt(session) <= usedAt)
+    )
   }
 
   /** Applies the next log entry and classifies its command. Null if it has no command. */

@@ -1,4 +1,7 @@
-/** The simulated signaling server. While it is up, it connects pages to each other and reports those that have disconnected. */
+/**
+ * The simulated signaling server. While it is up, it connects pages to each other and reports those that have
+ * disconnected.
+ */
 import type { Millis } from '../host/ports.ts'
 import { MarkerStore } from '../marker-store.ts'
 import { markerId, type MarkerPort, type MarkerWatcher } from '../wire/link-marker.ts'
@@ -91,7 +94,8 @@ export class SimMarkerServer {
         this.#clients.add(client)
         this.#update()
       },
-      publishMarkers: (markers) => this.#transmit(client, () => markers.forEach((one) => this.#store.add(one, String(endpoint.machine)))),
+      publishMarkers: (markers) =>
+        this.#transmit(client, () => markers.forEach((one) => this.#store.add(one, String(endpoint.machine)))),
     }
   }
 

@@ -19,13 +19,16 @@ export interface SimulationOptions {
   /** Limit on node steps, so that a livelocked cluster fails instead of hanging. */
   readonly budget: number
   readonly trace: Trace | null
-  /** Waits until all promises have settled. The default is a fast heuristic. Tests pass one that never stops too early. */
+  /**
+   * Waits until all promises have settled. The default is a fast heuristic. Tests pass one that never stops too early.
+   */
   readonly drain?: () => Promise<void>
 }
 
 /**
- * After this many microtask turns without a call to a port, nothing is pending. The longest promise chain after a port's answer takes 7.
- * Whatever a frame or timer starts either calls a port immediately or is a node step, which reads the clock.
+ * After this many microtask turns without a call to a port, nothing is pending. The longest promise chain after a
+ * port's answer takes 7. Whatever a frame or timer starts either calls a port immediately or is a node step, which
+ * reads the clock.
  */
 const QUIET_TURNS = 16
 const QUIET_WITHOUT_ANSWER = 4
@@ -126,7 +129,9 @@ export class Simulation {
       }
       if (this.#isTouched) await this.#settle()
       if (this.steps > this.options.budget) this.fail('no livelock', `more than ${this.options.budget} steps`)
-      if (this.#events > EVENTS_PER_INSTANT_MAX) this.fail('no livelock', `more than ${EVENTS_PER_INSTANT_MAX} events at one moment`)
+      if (this.#events > EVENTS_PER_INSTANT_MAX) {
+        this.fail('no livelock', `more than ${EVENTS_PER_INSTANT_MAX} events at one moment`)
+      }
     }
     if (this.violation === null && !isDone()) this.now = Math.max(this.now, end)
   }

@@ -1,4 +1,7 @@
-/** Storage faults: wiped, rolled-back or corrupted data. A cluster survives them while a majority of the voters keep their storage. */
+/**
+ * Storage faults: wiped, rolled-back or corrupted data. A cluster survives them while a majority of the voters keep
+ * their storage.
+ */
 import type { NodeId } from '../host/ports.ts'
 import { configurationOf } from '../raft/node.ts'
 import type { RaftNode } from '../raft/node.ts'
@@ -48,17 +51,24 @@ export class StorageFaults {
     page.client.replica.agreed.apply(LEVELS.min, { type: 'add', after: null, text: 'corrupt' }, { id: 'corrupt.1' })
   }
 
-  /** True if these browsers' disks hold a majority of the voters of every configuration that may be in force among them. */
+  /**
+   * True if these browsers' disks hold a majority of the voters of every configuration that may be in force among them.
+   */
   holdMajority(machines: readonly SimMachine[], without: NodeId | null = null): boolean {
     const { invariants } = this.#cluster
     const all = machines.flatMap(({ storage }) => [...storage.journals.keys()])
     const stored = new Set(all.filter((node) => node !== without && !this.#rolledBack.has(node)))
     if (invariants.configuration.voters.length === 0) return false // No page has shown the new list yet.
-    const onDisk = [...stored].map((node) => invariants.journals.of(node)?.configurations.at(-1)?.configuration ?? NO_CONFIGURATION)
+    const onDisk = [...stored].map(
+      (node) => invariants.journals.of(node)?.configurations.at(-1)?.configuration ?? NO_CONFIGURATION,
+    )
     return [invariants.configuration, ...onDisk].every((inForce) => isMajority(inForce, stored))
   }
 
-  /** Deletes everything that this browser stored. Does nothing and returns false if the cluster would lose its quorum for good. */
+  /**
+   * Deletes everything that this browser stored. Does nothing and returns false if the cluster would lose its quorum
+   * for good.
+   */
   wipe(machine: SimMachine): boolean {
     const others = this.#cluster.machines.filter((other) => other !== machine)
     if (!this.holdMajority(others) || !this.canProgress(this.#cluster.machines, others)) return false
@@ -67,7 +77,10 @@ export class StorageFaults {
     return true
   }
 
-  /** Rolls a journal back to before its last start, which the registry still records. Returns false if no journal qualifies. */
+  /**
+   * Rolls a journal back to before its last start, which the registry still records. Returns false if no journal
+   * qualifies.
+   */
   rollBack(machine: SimMachine): boolean {
     const { machines } = this.#cluster
     for (const [node, records] of machine.storage.journals) {
@@ -83,11 +96,13 @@ export class StorageFaults {
   }
 
   /**
-   * True if every node in the running browsers can still reach a majority with these disks. A configuration change that is on few disks may
-   * need a lost node, in which case all nodes wait until its disk is back.
+   * True if every node in the running browsers can still reach a majority with these disks. A configuration change that
+   * is on few disks may need a lost node, in which case all nodes wait until its disk is back.
    */
   canProgress(running: readonly SimMachine[], disks: readonly SimMachine[], without: NodeId | null = null): boolean {
-    const stored = new Set(disks.flatMap(({ storage }) => [...storage.journals.keys()]).filter((node) => node !== without))
+    const stored = new Set(
+      disks.flatMap(({ storage }) => [...storage.journals.keys()]).filter((node) => node !== without),
+    )
     const nodesRunning = running.flatMap(({ pages }) => pages.flatMap(({ nodes }): readonly RaftNode[] => nodes))
     return nodesRunning.every((node) => isMajority(configurationOf(node), stored))
   }
@@ -98,7 +113,9 @@ function isMajority(configuration: Configuration, stored: ReadonlySet<NodeId>): 
 }
 
 /** The journal's last start record. Null if there is none after the first record. */
-function lastStart(records: ReadonlyMap<number, Uint8Array>): { readonly number: number; readonly incarnation: number } | null {
+function lastStart(
+  records: ReadonlyMap<number, Uint8Array>,
+): { readonly number: number; readonly incarnation: number } | null {
   const numbers = [...records.keys()].sort((a, b) => a - b)
   for (const number of numbers.slice(1).toReversed()) {
     const read = decodeRecord(number, records.get(number)!)

@@ -45,7 +45,9 @@ export class Storage {
     for (const [node, records] of this.journals) copy.journals.set(node, new Map(records))
     for (const [room, list] of this.lists) copy.lists.set(room, list)
     for (const [node, record] of this.nodes) copy.nodes.set(node, record)
-    for (const [name, { settled, commands }] of this.sessions) copy.sessions.set(name, { settled, commands: new Map(commands) })
+    for (const [name, { settled, commands }] of this.sessions) {
+      copy.sessions.set(name, { settled, commands: new Map(commands) })
+    }
     copy.decision = this.decision
     copy.stop = this.stop
     return copy

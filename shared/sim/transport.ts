@@ -203,7 +203,9 @@ export class AnnouncedNodes {
   }
 
   addressesTo(receiver: AnnouncedNodes): readonly Address[] {
-    return [...this.#clusters].flatMap(([from, cluster]) => [...receiver.#clusters.keys()].map((to): Address => [cluster, from, to]))
+    return [...this.#clusters].flatMap(([from, cluster]) =>
+      [...receiver.#clusters.keys()].map((to): Address => [cluster, from, to]),
+    )
   }
 }
 

@@ -36,16 +36,19 @@ export interface AdoptionInput {
   readonly newest: { readonly lastTerm: number; readonly lastIndex: number } | null
   /** There has been no leader for much longer than elections take. */
   readonly isUrgent: boolean
-  /** Whether a held lock counts as a running node. That ends after a while, because a frozen tab keeps its locks but does not answer. */
+  /**
+   * Whether a held lock counts as a running node. That ends after a while, because a frozen tab keeps its locks but
+   * does not answer.
+   */
   readonly trustsHeld: boolean
   /** The usable nodes of this machine. */
   readonly stored: readonly NodeRecord[]
 }
 
 /**
- * The stored voters with free locks that are needed for a majority. If this tab has no configuration yet, picks the best free node, which
- * knows more. After a long leaderless period, picks one more node per call: it may have missing entries, and the configuration known here
- * may be outdated.
+ * The stored voters with free locks that are needed for a majority. If this tab has no configuration yet, picks the
+ * best free node, which knows more. After a long leaderless period, picks one more node per call: it may have missing
+ * entries, and the configuration known here may be outdated.
  */
 export function nodesToAdopt(input: AdoptionInput): readonly NodeId[] {
   const { configuration, votersByAny, membersByAny, hosted, linked, held, newest, isUrgent, trustsHeld, stored } = input
@@ -67,7 +70,8 @@ export function nodesToAdopt(input: AdoptionInput): readonly NodeId[] {
       free.find((record) => newest === null || compareLogs(record, newest) > 0) ??
       // The registry's log position may be stale, so also try any member.
       free.find(({ node }) => membersByAny.includes(node)) ??
-      // After many attempts, take any node: it may have become a voter since. If it is not needed, it is released again.
+      // After many attempts, take any node: it may have become a voter since. If it is not needed, it is released
+      // again.
       (trustsHeld ? undefined : free[0])
     return best === undefined ? [] : [best.node]
   }
@@ -79,14 +83,18 @@ export function isAllHere({ voters }: Configuration, machine: MachineId): boolea
   return voters.length > 0 && voters.every((voter) => voter.machine === machine)
 }
 
-// When to search for orphans: after some time without a majority, or without a leader for much longer than elections take (K2).
+// When to search for orphans: after some time without a majority, or without a leader for much longer than elections
+// take (K2).
 
 /**
- * How long a tab waits for a majority before it adopts orphans: less just after the page opened, and longer while other tabs may still
- * admit it.
+ * How long a tab waits for a majority before it adopts orphans: less just after the page opened, and longer while other
+ * tabs may still admit it.
  */
 const DELAYS = { allHere: 250, justOpened: 500, normal: 1_000, justOpenedFor: 2_000, newcomer: 5_000 } as const
-/** Longer than elections take. A majority that stays leaderless this long belongs to an old configuration, or its logs cannot win. */
+/**
+ * Longer than elections take. A majority that stays leaderless this long belongs to an old configuration, or its logs
+ * cannot win.
+ */
 const LEADERLESS_MS = 3_000
 /** After this many attempts, a tab that holds a lock but is not connected counts as frozen. */
 const FROZEN_AFTER = 8
@@ -95,7 +103,9 @@ const FROZEN_AFTER = 8
 export function adoptionDelay({ main, options, routes }: Host, age: Millis): Millis {
   const configuration = main === null ? NO_CONFIGURATION : configurationOf(main)
   if (isAllHere(configuration, options.machine)) return DELAYS.allHere
-  if (configuration.voters.length === 0 && routes.peers.some(({ hello }) => hello.hosted.length > 0)) return DELAYS.newcomer
+  if (configuration.voters.length === 0 && routes.peers.some(({ hello }) => hello.hosted.length > 0)) {
+    return DELAYS.newcomer
+  }
   return age < DELAYS.justOpenedFor ? DELAYS.justOpened : DELAYS.normal
 }
 
@@ -114,8 +124,16 @@ export class AdoptionTimer {
     return this.#attempts < FROZEN_AFTER
   }
 
-  /** Call periodically. True if it is time to search for orphans. `quiet`: the time since a tab closed, which may be reloading. */
-  isDue(now: Millis, has: { readonly majority: boolean; readonly leader: NodeId | null }, delay: Millis, quiet: Millis): boolean {
+  /**
+   * Call periodically. True if it is time to search for orphans. `quiet`: the time since a tab closed, which may be
+   * reloading.
+   */
+  isDue(
+    now: Millis,
+    has: { readonly majority: boolean; readonly leader: NodeId | null },
+    delay: Millis,
+    quiet: Millis,
+  ): boolean {
     this.#leaderlessSince = has.leader === null ? (this.#leaderlessSince ?? now) : null
     this.#isUrgent = this.#leaderlessSince !== null && now - this.#leaderlessSince >= LEADERLESS_MS
     this.#since = has.majority && !this.#isUrgent ? null : (this.#since ?? now)

@@ -1,6 +1,6 @@
 /**
- * Detects at once that another tab of this machine has closed, because its tab lock becomes free (K6). A held lock does not prove that the
- * tab is running.
+ * Detects at once that another tab of this machine has closed, because its tab lock becomes free (K6). A held lock does
+ * not prove that the tab is running.
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import { tabLock } from './held-locks.ts'

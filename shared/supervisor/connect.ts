@@ -1,6 +1,6 @@
 /**
- * Opens a share link, in a page or on a server: connects to the other members and starts the client that runs the local nodes. Both are
- * closed together.
+ * Opens a share link, in a page or on a server: connects to the other members and starts the client that runs the local
+ * nodes. Both are closed together.
  */
 import type { Host } from '../host/host.ts'
 import type { TabId, Transport } from '../host/ports.ts'
@@ -17,7 +17,10 @@ export interface Opening<T> extends Pick<
   readonly ports: SupervisorPorts
   newTab(this: void, keys: ListKeys): TabId
   connect(this: void, tab: TabId, keys: ListKeys): T
-  /** Forwards page lifecycle events to the client, and calls `leave` when the page closes. Returns a function that stops watching. */
+  /**
+   * Forwards page lifecycle events to the client, and calls `leave` when the page closes. Returns a function that stops
+   * watching.
+   */
   watch(this: void, client: () => RunningMember | null, leave: () => void): () => void
 }
 

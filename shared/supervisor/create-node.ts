@@ -1,4 +1,7 @@
-/** Creates nodes: the first node of a cluster, or one that joins. Each is persisted and added to the registry before it runs. */
+/**
+ * Creates nodes: the first node of a cluster, or one that joins. Each is persisted and added to the registry before it
+ * runs.
+ */
 import { createEmptyNode, store } from '../host/node-start.ts'
 import type { OpenedNode, NodeIdentity } from '../host/node-start.ts'
 import type { Disk, MachineId, NodeId, Result, SaveError } from '../host/ports.ts'
@@ -13,9 +16,10 @@ import { nodeLock, type HeldLocks } from './held-locks.ts'
 import type { SupervisorOptions } from './options.ts'
 
 /**
- * Stores the only voter of a new cluster, seeded with `state`: that of a new room, or of a list that has lost its majority. The node is
- * durable before any peer learns of it. The old cluster is not changed; its members merge their logs later. Returns null if the replica has
- * stopped or applied nothing. `tail`: the last applied entries, whose commands stay in the log.
+ * Stores the only voter of a new cluster, seeded with `state`: that of a new room, or of a list that has lost its
+ * majority. The node is durable before any peer learns of it. The old cluster is not changed; its members merge their
+ * logs later. Returns null if the replica has stopped or applied nothing. `tail`: the last applied entries, whose
+ * commands stay in the log.
  */
 export async function createSeededNode(
   disk: Disk,
@@ -31,7 +35,11 @@ export async function createSeededNode(
   const configuration = { index: last.index, configuration: { voters: [firstVoter], learners: [] } }
   const highest = Math.min(state.levels.max, Math.max(state.level, state.onDemand?.eagerLevel ?? Infinity))
   const level: Entry = { ...last, index: last.index + 1, body: { type: 'level', level: highest } }
-  const covered = tail.map(({ index, body }): Entry => ({ ...last, index, body: body.type === 'command' ? body : { type: 'noop' } }))
+  const covered = tail.map(({ index, body }): Entry => ({
+    ...last,
+    index,
+    body: body.type === 'command' ? body : { type: 'noop' },
+  }))
   const base = { ...last, index: last.index - covered.length }
   const compaction = { snapshot: { ...last, configuration, bytes, hash: hashOf(bytes) }, base }
   const initial = { term: 1, votedFor: node, commitIndex: level.index, compaction, entries: [...covered, level] }
@@ -41,8 +49,8 @@ export async function createSeededNode(
 type Browser = Pick<SupervisorOptions, 'clock' | 'disk' | 'locks' | 'randomId' | 'registry' | 'room'>
 
 /**
- * Generates ids for a cluster's first node, stores it through `create`, and adds it to the registry. Null if `create` stored nothing, and
- * for guests. `epoch`: see `NodeRecord`; absent for the first cluster.
+ * Generates ids for a cluster's first node, stores it through `create`, and adds it to the registry. Null if `create`
+ * stored nothing, and for guests. `epoch`: see `NodeRecord`; absent for the first cluster.
  */
 export async function storeFirstNode(
   { clock, locks, randomId, registry, room }: Browser,
@@ -65,7 +73,10 @@ export async function storeFirstNode(
   }
 }
 
-/** Creates and registers a node that will join an existing cluster. `log`: what a peer has committed, or null to start empty (I10). */
+/**
+ * Creates and registers a node that will join an existing cluster. `log`: what a peer has committed, or null to start
+ * empty (I10).
+ */
 export async function createJoiningNode(
   options: SupervisorOptions,
   held: HeldLocks,
@@ -81,11 +92,17 @@ export async function createJoiningNode(
   if (!created.ok) return created
   const place = epoch === undefined ? {} : { cluster, epoch }
   const { term: lastTerm, commitIndex: lastIndex } = created.value.saved
-  if (locks !== null) await registry.putNode({ node, room, lastTerm, lastIndex, incarnation: 1, retired: false, ...place })
+  if (locks !== null) {
+    await registry.putNode({ node, room, lastTerm, lastIndex, incarnation: 1, retired: false, ...place })
+  }
   return created
 }
 
-function createNodeFrom(disk: Disk, identity: NodeIdentity, { snapshot, entries }: CommittedLog): Promise<Result<OpenedNode, SaveError>> {
+function createNodeFrom(
+  disk: Disk,
+  identity: NodeIdentity,
+  { snapshot, entries }: CommittedLog,
+): Promise<Result<OpenedNode, SaveError>> {
   const { index: commitIndex, term } = entries.at(-1) ?? snapshot ?? BEGINNING
   const compaction = snapshot && { snapshot, base: snapshot }
   const initial = { term, votedFor: null, commitIndex, compaction, entries }

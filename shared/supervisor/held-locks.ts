@@ -22,7 +22,10 @@ export class HeldLocks {
     return this.#held.has(name)
   }
 
-  /** Takes a lock. Returns false if another document holds it for longer than `timeout`, or if this tab has closed in the meantime. */
+  /**
+   * Takes a lock. Returns false if another document holds it for longer than `timeout`, or if this tab has closed in
+   * the meantime.
+   */
   async take(name: string, timeout: Millis): Promise<boolean> {
     const lock = (await this.locks?.take(name, timeout)) ?? null
     if (lock === null) return false

@@ -1,6 +1,6 @@
 /**
- * Derives a node's state from its registry record. Several builds have added flags to the record, and only this file interprets their
- * combinations. ARCHITECTURE.md says what a tab does with a node in each state.
+ * Derives a node's state from its registry record. Several builds have added flags to the record, and only this file
+ * interprets their combinations. ARCHITECTURE.md says what a tab does with a node in each state.
  */
 import type { ClusterId } from '../wire/envelope.ts'
 import type { NodeRecord } from './ports.ts'
@@ -29,12 +29,22 @@ export function stateOf({ retired, isCopied, isIn, cluster }: NodeRecord, here?:
 }
 
 /** The records of nodes in one of these states. `here`: see `stateOf`. */
-export function nodesInState(states: readonly NodeState[], records: readonly NodeRecord[], here?: ClusterId | null): readonly NodeRecord[] {
+export function nodesInState(
+  states: readonly NodeState[],
+  records: readonly NodeRecord[],
+  here?: ClusterId | null,
+): readonly NodeRecord[] {
   return records.filter((record) => states.includes(stateOf(record, here)))
 }
 
-/** This browser's most recent cluster, and how many it was in before. `cluster` is undefined if all usable nodes are in one cluster. */
-export function latestCluster(records: readonly NodeRecord[]): { readonly cluster: ClusterId | undefined; readonly epoch: number } {
+/**
+ * This browser's most recent cluster, and how many it was in before. `cluster` is undefined if all usable nodes are in
+ * one cluster.
+ */
+export function latestCluster(records: readonly NodeRecord[]): {
+  readonly cluster: ClusterId | undefined
+  readonly epoch: number
+} {
   const usable = nodesInState(['usable'], records)
   const newest = usable
     .filter(({ cluster }) => cluster !== undefined)

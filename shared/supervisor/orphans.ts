@@ -53,8 +53,8 @@ export class Orphans {
   }
 
   /**
-   * Opens the best orphan, and also one that is known to have a newer log. If all voters belong to this machine, also opens the free ones
-   * that are needed for a majority.
+   * Opens the best orphan, and also one that is known to have a newer log. If all voters belong to this machine, also
+   * opens the free ones that are needed for a majority.
    */
   async openAtStart(machine: string, stored: readonly NodeRecord[]): Promise<AtStart> {
     const { room, remembered } = this.#options
@@ -62,7 +62,8 @@ export class Orphans {
     const usable = this.#usable(stored)
     const first = await this.#openFirst(candidates(usable, mine), mine)
     const [alive] = first.nodes
-    const configuration = alive && configurationsIn(alive.saved.entries, alive.saved.compaction?.snapshot).at(-1)?.configuration
+    const configuration =
+      alive && configurationsIn(alive.saved.entries, alive.saved.compaction?.snapshot).at(-1)?.configuration
     if (alive === undefined || configuration === undefined) return { first, more: null }
     const newer = usable.filter((record) => compareLogs(record, lastOf(alive.saved)) > 0)
     if (!isAllHere(configuration, machine)) {
@@ -72,7 +73,14 @@ export class Orphans {
     }
     const hosted = [alive.saved.node]
     const { cluster } = alive.saved
-    const defaults = { cluster, votersByAny: [], membersByAny: [], newest: lastOf(alive.saved), isUrgent: false, trustsHeld: true }
+    const defaults = {
+      cluster,
+      votersByAny: [],
+      membersByAny: [],
+      newest: lastOf(alive.saved),
+      isUrgent: false,
+      trustsHeld: true,
+    }
     const more = (): Promise<OpenedOrphans> => this.openNeeded({ configuration, hosted, linked: [], ...defaults })
     if (newer.length === 0) return { first, more }
     // Wait for the newer nodes, so that a state known to be stale is never shown.
@@ -94,20 +102,35 @@ export class Orphans {
   }
 
   /** Closes the nodes of other clusters again, because nodes of two clusters never run in one tab. */
-  async #onlyOf(cluster: ClusterId, started: readonly OpenedNode[], stored: readonly NodeRecord[]): Promise<readonly OpenedNode[]> {
+  async #onlyOf(
+    cluster: ClusterId,
+    started: readonly OpenedNode[],
+    stored: readonly NodeRecord[],
+  ): Promise<readonly OpenedNode[]> {
     for (const one of started) if (one.saved.cluster !== cluster) await this.#putBack(one, stored)
     return started.filter(({ saved }) => saved.cluster === cluster)
   }
 
   /** Closes a node of another cluster and records its cluster, which an older build left out. */
-  async #putBack({ journal, saved: { node, cluster, incarnation } }: OpenedNode, stored: readonly NodeRecord[]): Promise<void> {
+  async #putBack(
+    { journal, saved: { node, cluster, incarnation } }: OpenedNode,
+    stored: readonly NodeRecord[],
+  ): Promise<void> {
     journal.close()
     // Epoch -1 makes the next page load prefer this tab's cluster.
-    await this.#options.registry.putNode({ ...stored.find((one) => one.node === node)!, incarnation, cluster, epoch: -1 })
+    await this.#options.registry.putNode({
+      ...stored.find((one) => one.node === node)!,
+      incarnation,
+      cluster,
+      epoch: -1,
+    })
     this.#held.release(nodeLock(node))
   }
 
-  /** The records that this tab may open. After a cluster switch that excludes unplaced nodes, whose journals `Reconciler` reads first. */
+  /**
+   * The records that this tab may open. After a cluster switch that excludes unplaced nodes, whose journals
+   * `Reconciler` reads first.
+   */
   #usable(stored: readonly NodeRecord[]): readonly NodeRecord[] {
     const { cluster } = this.#options
     const here = cluster ?? this.#cluster() ?? undefined
@@ -127,8 +150,8 @@ export class Orphans {
     const { disk, registry, locks, randomId, recovery } = this.#options
     const { node } = record
     if (!(await this.#held.take(nodeLock(node), 0))) {
-      // If a document answers, it hosts the node, and this tab is a duplicate. If none does, the lock belongs to the document that this
-      // page replaces.
+      // If a document answers, it hosts the node, and this tab is a duplicate. If none does, the lock belongs to the
+      // document that this page replaces.
       if (timeout === 0 || locks === null || (await locks.ask(node))) return NONE
       if (!(await this.#held.take(nodeLock(node), timeout))) return NONE
     }
@@ -153,8 +176,8 @@ export class Orphans {
   }
 
   /**
-   * Retires a node with a damaged journal. The journal stays, so that its contents can be saved elsewhere. A rolled-back journal is still
-   * readable, and is reconciled.
+   * Retires a node with a damaged journal. The journal stays, so that its contents can be saved elsewhere. A
+   * rolled-back journal is still readable, and is reconciled.
    */
   async #retire(record: NodeRecord, damage: Damage): Promise<OpenedOrphans> {
     const isCopied = damage.type === 'rolled-back' || record.isCopied

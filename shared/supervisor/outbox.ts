@@ -1,4 +1,7 @@
-/** Writes this tab's pending commands to the outbox (C18), and takes over those that closed tabs of this machine left there (C5). */
+/**
+ * Writes this tab's pending commands to the outbox (C18), and takes over those that closed tabs of this machine left
+ * there (C5).
+ */
 import type { Millis } from '../host/ports.ts'
 import type { Proposals, CommandStore } from '../host/proposals.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
@@ -40,7 +43,8 @@ export class AbandonedSessions<R> {
         if (!this.#held.has(lock) && (await this.#held.take(lock, 0))) taken.add(lock)
       }
       // Read again, because the closing page may have kept writing until this tab got the lock.
-      const left = taken.size === 0 ? [] : (await outbox.sessions(room)).filter(({ session }) => taken.has(sessionLock(session)))
+      const left =
+        taken.size === 0 ? [] : (await outbox.sessions(room)).filter(({ session }) => taken.has(sessionLock(session)))
       for (const stored of left) {
         taken.delete(sessionLock(stored.session))
         this.#proposals.takeOver(stored, this.#replica.lastSeq(stored.session), clock.wall())
@@ -55,7 +59,9 @@ export class AbandonedSessions<R> {
 
 // Persisting this tab's commands until they are agreed, so that they survive a reload or a crash (C18).
 
-/** Write delay. Nearly every edit is agreed sooner, and is then never written. A closing page writes the rest at once. */
+/**
+ * Write delay. Nearly every edit is agreed sooner, and is then never written. A closing page writes the rest at once.
+ */
 const WRITE_DELAY_MS: Millis = 100
 /** Deletions of agreed commands are batched for this long, to avoid one write per edit. */
 const SETTLE_MS: Millis = 500
@@ -66,7 +72,10 @@ interface UnwrittenCommand {
   readonly bytes: Uint8Array
 }
 
-/** Writes commands to the outbox in the background. Proposing never waits for it, because an agreed command no longer needs storing. */
+/**
+ * Writes commands to the outbox in the background. Proposing never waits for it, because an agreed command no longer
+ * needs storing.
+ */
 export class OutboxWriter implements CommandStore {
   readonly #options: Pick<SupervisorOptions, 'outbox' | 'room' | 'clock'>
   readonly #onStorageError: (error: StorageError | null) => void
@@ -80,7 +89,10 @@ export class OutboxWriter implements CommandStore {
   readonly #settledWritten = new Map<string, number>()
   #isClearing = false
 
-  constructor(options: Pick<SupervisorOptions, 'outbox' | 'room' | 'clock'>, onStorageError: (error: StorageError | null) => void) {
+  constructor(
+    options: Pick<SupervisorOptions, 'outbox' | 'room' | 'clock'>,
+    onStorageError: (error: StorageError | null) => void,
+  ) {
     this.#options = options
     this.#onStorageError = onStorageError
   }
@@ -125,8 +137,8 @@ export class OutboxWriter implements CommandStore {
         this.#afterWrite(error)
       },
     )
-    // A page that takes a session over fills every missing seq below the newest with a no-op, unless it is settled. So write the settled
-    // seq too.
+    // A page that takes a session over fills every missing seq below the newest with a no-op, unless it is settled. So
+    // write the settled seq too.
     for (const session of new Set(due.map((one) => one.session))) this.#writeSettled(session)
   }
 
@@ -151,7 +163,10 @@ export class OutboxWriter implements CommandStore {
     return (this.#written.get(session) ?? Infinity) > (this.#settledWritten.get(session) ?? 0)
   }
 
-  /** Writes a session's settled seq. A failure is harmless: a page that takes the session over finds those commands already applied. */
+  /**
+   * Writes a session's settled seq. A failure is harmless: a page that takes the session over finds those commands
+   * already applied.
+   */
   #writeSettled(session: string): void {
     const { outbox, room } = this.#options
     const settled = this.#settled.get(session) ?? 0

@@ -1,4 +1,6 @@
-/** What a supervisor needs from the browser: locks that are released when a document dies, the registry and the outbox. */
+/**
+ * What a supervisor needs from the browser: locks that are released when a document dies, the registry and the outbox.
+ */
 import type { MachineId, Millis, NodeId, SaveError } from '../host/ports.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 import type { Device } from '../wire/hello.ts'
@@ -14,9 +16,15 @@ export interface Locks {
   take(name: string, timeout: Millis): Promise<HeldLock | null>
   /** The names of all locks that documents of this machine hold. The answer may be out of date when it arrives. */
   held(): Promise<ReadonlySet<string>>
-  /** Calls back once when another document releases the lock, without holding on to it. Returns a function that stops waiting. */
+  /**
+   * Calls back once when another document releases the lock, without holding on to it. Returns a function that stops
+   * waiting.
+   */
   whenFree(name: string, callback: () => void): () => void
-  /** True if a running document of this machine answers that it hosts this node. Asked over a BroadcastChannel; no answer means false. */
+  /**
+   * True if a running document of this machine answers that it hosts this node. Asked over a BroadcastChannel; no
+   * answer means false.
+   */
   ask(node: NodeId): Promise<boolean>
   /** Sets the nodes for which this document answers `ask`. */
   answerFor(nodes: readonly NodeId[]): void
@@ -43,7 +51,10 @@ export interface KnownMember {
   readonly node: NodeId
   readonly person: Person
   readonly device: Device | null
-  /** When the node was last connected, by the wall clock, rounded to a minute. Null if it was never connected to this browser. */
+  /**
+   * When the node was last connected, by the wall clock, rounded to a minute. Null if it was never connected to this
+   * browser.
+   */
   readonly at: Millis | null
   /** The node was a member under an earlier link of the list. Only its person's name and flag still matter. */
   readonly isFormer?: true
@@ -57,8 +68,8 @@ export interface UnresolvedConflict {
 }
 
 /**
- * The record of a node with a journal in this browser. `stateOf` in node-state.ts interprets the fields. They may be stale, and the
- * journal is authoritative. But a journal with an older incarnation than this record was rolled back.
+ * The record of a node with a journal in this browser. `stateOf` in node-state.ts interprets the fields. They may be
+ * stale, and the journal is authoritative. But a journal with an older incarnation than this record was rolled back.
  */
 export interface NodeRecord {
   readonly node: NodeId
@@ -68,13 +79,19 @@ export interface NodeRecord {
   /** The newest incarnation that is known to be durable. */
   readonly incarnation: number
   /**
-   * The journal is damaged or was rolled back, so the node must never run again. The journal stays, so that its contents can be saved
-   * elsewhere.
+   * The journal is damaged or was rolled back, so the node must never run again. The journal stays, so that its
+   * contents can be saved elsewhere.
    */
   readonly retired: boolean
-  /** Retired because this profile was restored or cloned. Its log is merged into the current cluster, and then the journal is deleted. */
+  /**
+   * Retired because this profile was restored or cloned. Its log is merged into the current cluster, and then the
+   * journal is deleted.
+   */
   readonly isCopied?: boolean | undefined
-  /** The node ran under an earlier link of the list. Its log is merged, but never starts a cluster, which would count as replaced. */
+  /**
+   * The node ran under an earlier link of the list. Its log is merged, but never starts a cluster, which would count as
+   * replaced.
+   */
   readonly isFormer?: true
   /** For a node of an earlier link: whether only the user's `own` edits are merged, or the user has accepted `all`. */
   readonly merges?: 'own' | 'all'
@@ -88,7 +105,10 @@ export interface NodeRecord {
   readonly clashes?: never
 }
 
-/** The stored form of a node, its conflicts, a held copy or a fact about a link. `splitRecords` in records.ts tells them apart. */
+/**
+ * The stored form of a node, its conflicts, a held copy or a fact about a link. `splitRecords` in records.ts tells them
+ * apart.
+ */
 export interface RegistryRecord extends Omit<NodeRecord, 'clashes'> {
   /** Unresolved conflicts. Empty for a held copy or a fact, and absent for a node. */
   readonly clashes?: readonly UnresolvedConflict[] | undefined
@@ -103,7 +123,10 @@ export interface Person {
   readonly name: string
 }
 
-/** This browser's index of lists and nodes, in one database per origin. Every promise resolves when the change is durable. */
+/**
+ * This browser's index of lists and nodes, in one database per origin. Every promise resolves when the change is
+ * durable.
+ */
 export interface Registry {
   /** Created once for each profile, even if two tabs ask at the same time. */
   machine(): Promise<MachineId>
@@ -129,7 +152,10 @@ export interface OutboxSession {
   readonly commands: readonly { readonly seq: number; readonly command: Uint8Array }[]
 }
 
-/** `Registry` and `Outbox` reject with this when a write fails. The write is safe to repeat, even if it succeeded after all. */
+/**
+ * `Registry` and `Outbox` reject with this when a write fails. The write is safe to repeat, even if it succeeded after
+ * all.
+ */
 export class NotStored extends Error {
   readonly reason: SaveError
 
@@ -140,14 +166,15 @@ export class NotStored extends Error {
 }
 
 /**
- * Stores commands that are not agreed yet, in the origin's database rather than a node's. Only the holder of lock `session:<id>` writes to
- * a session.
+ * Stores commands that are not agreed yet, in the origin's database rather than a node's. Only the holder of lock
+ * `session:<id>` writes to a session.
  */
 export interface Outbox {
   sessions(room: string): Promise<readonly OutboxSession[]>
   put(room: string, session: string, seq: number, command: Uint8Array): Promise<void>
   /**
-   * All results up to `settled` are known, so those commands are deleted. A settled session without commands may be deleted with `drop`.
+   * All results up to `settled` are known, so those commands are deleted. A settled session without commands may be
+   * deleted with `drop`.
    */
   settle(room: string, session: string, settled: number): Promise<void>
   drop(room: string, session: string): Promise<void>

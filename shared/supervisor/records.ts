@@ -1,6 +1,7 @@
 /**
- * Translates between the registry's stored records and what they stand for. Conflicts, held copies and facts about a link are stored as
- * retired nodes with `clashes`, because every released build leaves those alone. Only this file knows that encoding.
+ * Translates between the registry's stored records and what they stand for. Conflicts, held copies and facts about a
+ * link are stored as retired nodes with `clashes`, because every released build leaves those alone. Only this file
+ * knows that encoding.
  */
 import type { NodeId } from '../host/ports.ts'
 import type { Index } from '../raft/types.ts'
@@ -44,15 +45,24 @@ export interface HeldCopyRecord {
   readonly people: readonly Person[]
 }
 
-/** What a browser knows about the replacement of a link. Each fact has its own record, so that two tabs never overwrite each other. */
+/**
+ * What a browser knows about the replacement of a link. Each fact has its own record, so that two tabs never overwrite
+ * each other.
+ */
 export interface LinkFacts {
   /** The id of the successor that replaced the link, or `UNKNOWN_SUCCESSOR`. */
   readonly replacedBy: string | null
   /** The secret with which this browser has begun to replace the link. */
   readonly newSecret: string | null
-  /** Where this browser has the list under a newer link. It is the room, so that forgetting that list forgets its secret. */
+  /**
+   * Where this browser has the list under a newer link. It is the room, so that forgetting that list forgets its
+   * secret.
+   */
   readonly successorRoom: string | null
-  /** The secret under which this browser has begun to store the list as an independent one, because a successor lacks some of it. */
+  /**
+   * The secret under which this browser has begun to store the list as an independent one, because a successor lacks
+   * some of it.
+   */
   readonly copySecret: string | null
   /** The predecessor's secret, until the server has been asked to keep this list in its place. */
   readonly keptPredecessor: string | null
@@ -95,7 +105,11 @@ export async function findNode(registry: Registry, room: string, node: NodeId): 
 /** The key of the record that holds a node's merge conflicts. That record outlives the node's own. */
 export const conflictsKey = (node: NodeId): string => `clashes of ${node}`
 
-export async function findConflicts(registry: Registry, room: string, node: NodeId): Promise<ConflictsRecord | undefined> {
+export async function findConflicts(
+  registry: Registry,
+  room: string,
+  node: NodeId,
+): Promise<ConflictsRecord | undefined> {
   return splitRecords(await registry.nodes(room)).conflicts.find(({ key }) => key === conflictsKey(node))
 }
 
@@ -117,11 +131,19 @@ export function removeConflicts(registry: Registry, { key }: ConflictsRecord): P
   return registry.removeNode(key)
 }
 
-export async function findHeldCopy(registry: Registry, room: string, node: NodeId): Promise<HeldCopyRecord | undefined> {
+export async function findHeldCopy(
+  registry: Registry,
+  room: string,
+  node: NodeId,
+): Promise<HeldCopyRecord | undefined> {
   return splitRecords(await registry.nodes(room)).heldCopies.find(({ record }) => record.node === node)
 }
 
-export function putHeldCopy(registry: Registry, record: Omit<NodeRecord, 'retired'>, people: readonly Person[]): Promise<void> {
+export function putHeldCopy(
+  registry: Registry,
+  record: Omit<NodeRecord, 'retired'>,
+  people: readonly Person[],
+): Promise<void> {
   return registry.putNode({ ...record, retired: true, clashes: [], heldFor: people })
 }
 
@@ -134,7 +156,8 @@ export function removeFact(registry: Registry, room: string, fact: keyof LinkFac
 }
 
 function factsIn(all: readonly RegistryRecord[]): LinkFacts {
-  const read = (fact: keyof LinkFacts): string | null => all.find(({ node, room }) => node === factKey(room, fact))?.link ?? null
+  const read = (fact: keyof LinkFacts): string | null =>
+    all.find(({ node, room }) => node === factKey(room, fact))?.link ?? null
   return {
     replacedBy: read('replacedBy'),
     newSecret: read('newSecret'),

@@ -1,4 +1,7 @@
-/** Updates the registry records of a tab's nodes. They are hints for the next start, for example about which journal is the newest. */
+/**
+ * Updates the registry records of a tab's nodes. They are hints for the next start, for example about which journal is
+ * the newest.
+ */
 import type { Host } from '../host/host.ts'
 import type { Millis, NodeId } from '../host/ports.ts'
 import type { SupervisorOptions } from './options.ts'
@@ -28,7 +31,8 @@ export class RegistryWriter {
   flush(): void {
     for (const { id: node, log, isContradicted } of this.#host.hosted) {
       // A diverged node must not run again, but its log is still to be reconciled.
-      const state = isContradicted && this.#options.recovery !== undefined ? { retired: true, isCopied: true } : { retired: false }
+      const state =
+        isContradicted && this.#options.recovery !== undefined ? { retired: true, isCopied: true } : { retired: false }
       this.write({ node, lastTerm: log.lastTerm, lastIndex: log.lastIndex, ...state })
     }
   }

@@ -1,7 +1,10 @@
 /** Tracks the storage errors that currently block this tab's writers. */
 import type { SaveError } from '../host/ports.ts'
 
-/** `full`: the quota is exhausted. `lost`: the browser closed its databases. Both can be temporary, and stored data is not damaged. */
+/**
+ * `full`: the quota is exhausted. `lost`: the browser closed its databases. Both can be temporary, and stored data is
+ * not damaged.
+ */
 export type StorageError = Extract<SaveError['type'], 'full' | 'lost'>
 
 export function storageErrorOf(error: SaveError): StorageError | null {

@@ -20,10 +20,17 @@ export function logOf({ snapshot, log }: RaftNode): StoredLog {
 }
 
 /** Reads a journal without writing to it, by returning an error from `begin`. */
-export async function readJournal(disk: Disk, node: NodeId): Promise<Result<Replayed, Damage | 'missing' | 'unanswered'>> {
-  const read = await disk.open(node, (records): Result<never, Result<Replayed, Damage>> => ({ ok: false, error: replay(records) }))
-  if (read.ok || read.error.type !== 'refused')
+export async function readJournal(
+  disk: Disk,
+  node: NodeId,
+): Promise<Result<Replayed, Damage | 'missing' | 'unanswered'>> {
+  const read = await disk.open(node, (records): Result<never, Result<Replayed, Damage>> => ({
+    ok: false,
+    error: replay(records),
+  }))
+  if (read.ok || read.error.type !== 'refused') {
     return { ok: false, error: !read.ok && read.error.type === 'missing' ? 'missing' : 'unanswered' }
+  }
   return read.error.error
 }
 
@@ -48,8 +55,8 @@ export function agreedLog(replayed: Replayed): StoredLog {
 }
 
 /**
- * Applies the whole log to `empty`, a fresh replica. That includes entries not known to be committed, because other tabs may have seen them
- * agreed. Null if this build cannot apply the log, because a newer build wrote it.
+ * Applies the whole log to `empty`, a fresh replica. That includes entries not known to be committed, because other
+ * tabs may have seen them agreed. Null if this build cannot apply the log, because a newer build wrote it.
  */
 export function replayLog<M extends HostedReplica<unknown>>(empty: M, { snapshot, entries }: StoredLog): M | null {
   if (snapshot !== null && !empty.restore(snapshot.bytes)) return null
@@ -59,7 +66,10 @@ export function replayLog<M extends HostedReplica<unknown>>(empty: M, { snapshot
   return empty.stop === null ? empty : null
 }
 
-/** Replaces a checksum entry with a no-op. A diverged log fails its leader's checksums, yet it must be replayed to be reconciled. */
+/**
+ * Replaces a checksum entry with a no-op. A diverged log fails its leader's checksums, yet it must be replayed to be
+ * reconciled.
+ */
 function withoutChecksum(entry: Entry): Entry {
   return entry.body.type === 'checksum' ? { ...entry, body: { type: 'noop' } } : entry
 }

@@ -1,6 +1,6 @@
 /**
- * Supervises a tab's Raft nodes in one cluster: loads stored nodes under their locks, creates a learner if there are none, and stops them
- * when the tab closes.
+ * Supervises a tab's Raft nodes in one cluster: loads stored nodes under their locks, creates a learner if there are
+ * none, and stops them when the tab closes.
  */
 import { Host } from '../host/host.ts'
 import type { MachineId, Millis, NodeId } from '../host/ports.ts'
@@ -34,7 +34,8 @@ interface TabIdentity {
 }
 
 /**
- * The registry's records, resolved once this tab holds its own locks. They are only hints: a node's lock decides which tab runs it.
+ * The registry's records, resolved once this tab holds its own locks. They are only hints: a node's lock decides which
+ * tab runs it.
  */
 type PendingRecords = Promise<readonly [readonly RegistryRecord[], ...unknown[]]>
 
@@ -62,7 +63,12 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
   #batchSize = 0
   #hadStored = false
 
-  private constructor(options: SupervisorOptions, identity: TabIdentity, setup: ReplicaSetup<R, M>, changed: () => void) {
+  private constructor(
+    options: SupervisorOptions,
+    identity: TabIdentity,
+    setup: ReplicaSetup<R, M>,
+    changed: () => void,
+  ) {
     const { machine, person, session, held } = identity
     const { replica, labelOf } = setup
     this.#options = options
@@ -75,7 +81,9 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     this.replica = replica
     this.#tooLong = setup.tooLong
     this.#store = new OutboxWriter(options, (error) => this.#storageErrors.set('outbox', error))
-    this.proposals = new Proposals(session, this.#store, setup.filler, setup.handleResult, (bytes) => replica.reworded(bytes))
+    this.proposals = new Proposals(session, this.#store, setup.filler, setup.handleResult, (bytes) =>
+      replica.reworded(bytes),
+    )
     this.#sessions = new AbandonedSessions(options, this.#held, this.proposals, replica)
     this.host = new Host(
       options.hasPeerInCluster === true ? (options.cluster ?? null) : null,
@@ -106,18 +114,20 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     const ownSession = pendingSession.then((session) => held.take(sessionLock(session), 0))
     const remembered = Promise.all([registry.nodes(room), held.take(tabLock(tab), 0), ownSession])
     remembered.catch(() => {}) // The rejection is handled where this promise is awaited.
-    const [machine, person, session] = await Promise.all([registry.machine(), pendingPerson, pendingSession]).catch((error: unknown) => {
-      held.releaseAll()
-      throw error
-    })
+    const [machine, person, session] = await Promise.all([registry.machine(), pendingPerson, pendingSession]).catch(
+      (error: unknown) => {
+        held.releaseAll()
+        throw error
+      },
+    )
     const supervisor = new NodeSupervisor(options, { machine, person, session, held }, setup, changed)
     await supervisor.#open(remembered)
     return supervisor
   }
 
   /**
-   * Replaces `before` with a supervisor for another cluster of the same list, over the same peer links. Pending commands are taken over,
-   * and new ones start a new session.
+   * Replaces `before` with a supervisor for another cluster of the same list, over the same peer links. Pending
+   * commands are taken over, and new ones start a new session.
    */
   static follow<R, M extends HostedReplica<R>>(
     before: NodeSupervisor<R, M>,
@@ -127,8 +137,8 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
   ): NodeSupervisor<R, M> {
     before.leave(false)
     const { person, held } = before.#identity
-    // Date the session no earlier than the previous cluster's time, or a cluster that has expired sessions could treat it as expired. If
-    // the new cluster's log time is behind, commands wait until it has been advanced.
+    // Date the session no earlier than the previous cluster's time, or a cluster that has expired sessions could treat
+    // it as expired. If the new cluster's log time is behind, commands wait until it has been advanced.
     const time = Math.max(before.replica.time, sessionCreatedAt(before.proposals.session))
     // Use a new owner name too: two clusters may have the same log time, and the session names would then collide.
     const session = sessionName(time, ownerFor(person.id, options.randomId()))
@@ -162,7 +172,10 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     return this.enqueue(bytes)?.result ?? Promise.resolve(this.#tooLong)
   }
 
-  /** Submits a command. Returns null if it is too large for a log entry: its seq would never be applied, and would block all later ones. */
+  /**
+   * Submits a command. Returns null if it is too large for a log entry: its seq would never be applied, and would block
+   * all later ones.
+   */
   enqueue(bytes: Uint8Array): Submitted<R> | null {
     if (bytes.length > LIMITS.entryBytes) return null
     this.host.idle.recordActivity()
@@ -172,8 +185,8 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
   }
 
   /**
-   * Proposes a command at once, and those that follow before the next microtask together. That microtask is queued ahead of the node's
-   * step, so the step still gets all of them.
+   * Proposes a command at once, and those that follow before the next microtask together. That microtask is queued
+   * ahead of the node's step, so the step still gets all of them.
    */
   #proposeBatched(): void {
     if (++this.#batchSize > 1) return
@@ -193,7 +206,10 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     this.host.suspended()
   }
 
-  /** Called inside pagehide. The locks are released last. A page in the back/forward cache must not hold on to its nodes. */
+  /**
+   * Called inside pagehide. The locks are released last. A page in the back/forward cache must not hold on to its
+   * nodes.
+   */
   leave(isForGood = true): void {
     if (this.#hasLeft) return
     this.#hasLeft = true
@@ -222,7 +238,8 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     if (this.#options.locks !== null) {
       const [stored] = await remembered
       const { nodes } = splitRecords(stored)
-      // Open the nodes and take over sessions in parallel, but apply no stored log until it is known which results are awaited here.
+      // Open the nodes and take over sessions in parallel, but apply no stored log until it is known which results are
+      // awaited here.
       const { machine } = this.host.options
       const [{ first, more }] = await Promise.all([this.#orphans.openAtStart(machine, nodes), this.#takeOverSessions()])
       this.#hadStored = first.nodes.length > 0
@@ -233,7 +250,10 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     await this.#join()
   }
 
-  /** Creates a node if a connected tab has this list and nothing of it is stored here. The leader admits the node as a learner. */
+  /**
+   * Creates a node if a connected tab has this list and nothing of it is stored here. The leader admits the node as a
+   * learner.
+   */
   async #join(): Promise<void> {
     const { cluster } = this.host
     if (this.#isAdopting || this.#phase.at !== 'looking' || this.host.main !== null) return
@@ -275,9 +295,11 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     this.#held.release(nodeLock(node))
     this.#updateAnswers()
     if (stopped.why === 'left') return
-    // A node that was started elsewhere must never run again under this id. After a broken invariant it may, because that step was never
-    // saved.
-    if (stopped.why === 'copied') this.#registryWriter.write({ node, lastTerm: 0, lastIndex: 0, retired: true, isCopied: true })
+    // A node that was started elsewhere must never run again under this id. After a broken invariant it may, because
+    // that step was never saved.
+    if (stopped.why === 'copied') {
+      this.#registryWriter.write({ node, lastTerm: 0, lastIndex: 0, retired: true, isCopied: true })
+    }
     if (this.host.main === null) this.#setPhase({ at: 'stopped', why: stopped })
     else this.#changed()
   }
@@ -291,12 +313,16 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     this.host.tick()
     const { main } = this.host
     if (this.#options.locks === null || (main === null && this.#phase.at !== 'looking')) return
-    const localTabs = this.host.routes.peers.filter(({ hello }) => hello.machine === this.host.options.machine).map(({ tab }) => tab)
+    const localTabs = this.host.routes.peers
+      .filter(({ hello }) => hello.machine === this.host.options.machine)
+      .map(({ tab }) => tab)
     this.#closedTabs.watch(localTabs, now)
     const { leftAt } = this.#closedTabs
     // A tab that has just closed may be reloading, so wait before taking over its node and its commands.
     const sinceOneLeft = now - leftAt
-    if (this.#adoptionTimer.isDue(now, this.status, adoptionDelay(this.host, now - this.#openedAt), sinceOneLeft)) void this.#adopt()
+    if (this.#adoptionTimer.isDue(now, this.status, adoptionDelay(this.host, now - this.#openedAt), sinceOneLeft)) {
+      void this.#adopt()
+    }
     if (main === null) return
     if (this.#sessions.isDue(now, leftAt) && sinceOneLeft >= RELOAD_MS) void this.#takeOverSessions()
     this.#registryWriter.tick(now)

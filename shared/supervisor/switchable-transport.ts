@@ -1,6 +1,6 @@
 /**
- * A transport whose listener can be replaced. Peer links stay up when the tab switches clusters, and their state is replayed to the new
- * listener.
+ * A transport whose listener can be replaced. Peer links stay up when the tab switches clusters, and their state is
+ * replayed to the new listener.
  */
 import type { TabId, Transport, TransportListener } from '../host/ports.ts'
 
@@ -10,7 +10,10 @@ export class SwitchableTransport implements Transport {
   /** The last HELLO of each connected tab. */
   readonly #up = new Map<TabId, Uint8Array>()
   #signaling: 'up' | 'down' = 'down'
-  /** The tab that refused this page because its build is too old. The refusal holds in every cluster, and the link is never retried. */
+  /**
+   * The tab that refused this page because its build is too old. The refusal holds in every cluster, and the link is
+   * never retried.
+   */
   #refusedBy: TabId | null = null
 
   constructor(transport: Transport) {

@@ -30,10 +30,14 @@ export function nodeViewOf(node: RaftNode, label: CommandLabeler): NodeView {
 }
 
 /**
- * The view fields that a step changed; empty if none. `log` holds the entries from the first changed one on. `isLogAnew` is set if
- * displayed entries were compacted, in which case the whole log is replaced.
+ * The view fields that a step changed; empty if none. `log` holds the entries from the first changed one on.
+ * `isLogAnew` is set if displayed entries were compacted, in which case the whole log is replaced.
  */
-export function changesOf(before: RaftNode, after: RaftNode, label: CommandLabeler): { now: Partial<NodeView>; isLogAnew: boolean } {
+export function changesOf(
+  before: RaftNode,
+  after: RaftNode,
+  label: CommandLabeler,
+): { now: Partial<NodeView>; isLogAnew: boolean } {
   const now: { -readonly [K in keyof NodeView]?: NodeView[K] } = {}
   if (after.role.name !== before.role.name) now.role = after.role.name
   if (after.currentTerm !== before.currentTerm) now.term = after.currentTerm
@@ -42,7 +46,9 @@ export function changesOf(before: RaftNode, after: RaftNode, label: CommandLabel
   if (votesOf(after).join() !== votesOf(before).join()) now.votes = votesOf(after)
   if (deadlineOf(after) !== deadlineOf(before)) now.deadline = deadlineOf(after)
   if (after.commitIndex !== before.commitIndex) now.commitIndex = after.commitIndex
-  if (after.configurations !== before.configurations && votersOf(after).join() !== votersOf(before).join()) now.voters = votersOf(after)
+  if (after.configurations !== before.configurations && votersOf(after).join() !== votersOf(before).join()) {
+    now.voters = votersOf(after)
+  }
   if (after.log === before.log) return { now, isLogAnew: false }
   const [was, first] = [firstDrawn(before), firstDrawn(after)]
   const isLogAnew = first < was || after.log.base.index >= was
@@ -54,7 +60,11 @@ export function changesOf(before: RaftNode, after: RaftNode, label: CommandLabel
 }
 
 /** True if the event is a node's full state, sent to a new subscriber, and not the record of a step. */
-export function isFullState({ heard, said, now }: Pick<Extract<Event, { is: 'turn' }>, 'heard' | 'said' | 'now'>): boolean {
+export function isFullState({
+  heard,
+  said,
+  now,
+}: Pick<Extract<Event, { is: 'turn' }>, 'heard' | 'said' | 'now'>): boolean {
   return heard.length + said.length === 0 && now.role !== undefined && now.voters !== undefined && now.log !== undefined
 }
 
@@ -72,11 +82,15 @@ export function cellOf({ term, body }: Entry, label: CommandLabeler): Cell {
   return { term, kind: body.type, edit: `${header.session}.${header.seq}`, text: label(bytes) }
 }
 
-/** The votes that a candidate has and that count; its own counts once it is stored. For a pre-candidate, the nodes that would vote for it. */
+/**
+ * The votes that a candidate has and that count; its own counts once it is stored. For a pre-candidate, the nodes that
+ * would vote for it.
+ */
 function votesOf(node: RaftNode): readonly NodeId[] {
   const { role, id, saves, currentTerm } = node
   if (role.name !== 'candidate' && role.name !== 'pre-candidate') return []
-  const isOwnStored = role.name === 'pre-candidate' || (saves.durable.term === currentTerm && saves.durable.votedFor === id)
+  const isOwnStored =
+    role.name === 'pre-candidate' || (saves.durable.term === currentTerm && saves.durable.votedFor === id)
   const voters = votersOf(node)
   return [...(isOwnStored ? [id] : []), ...role.granted].filter((voter) => voters.includes(voter))
 }

@@ -46,7 +46,10 @@ export interface SentEntry extends Cell {
   readonly index: Index
 }
 
-/** The fields of a message, under the paper's names (Figures 2 and 13) where it has one. Each type of message has only its own. */
+/**
+ * The fields of a message, under the paper's names (Figures 2 and 13) where it has one. Each type of message has only
+ * its own.
+ */
 export interface MessageFields {
   readonly term: Term
   readonly candidateId?: NodeId

@@ -1,6 +1,6 @@
 /**
- * The caret frame: where a tab's user is typing, so that others can draw their flag and caret. It may be lost, is never in the log, and no
- * decision depends on it.
+ * The caret frame: where a tab's user is typing, so that others can draw their flag and caret. It may be lost, is never
+ * in the log, and no decision depends on it.
  */
 import { LIMITS } from '../limits.ts'
 import { checked, cluster, group, orNull, row, text, upTo, type Of } from './codec.ts'

@@ -1,4 +1,7 @@
-/** A follower asks its leader for the hash of the state at an index, and the leader answers with the same kind of frame (C23). */
+/**
+ * A follower asks its leader for the hash of the state at an index, and the leader answers with the same kind of frame
+ * (C23).
+ */
 import { bytes, cluster, group, orNull, uint, type Of } from './codec.ts'
 import { framed } from './frame-kinds.ts'
 import { CHECKSUM_BYTES } from './hash.ts'

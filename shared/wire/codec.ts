@@ -34,7 +34,11 @@ export type FormatShape =
   | { readonly is: 'entries'; readonly of: Format<unknown>; readonly previous: (value: never) => number }
 
 /** A single field. Without `pack`, the value is packed as it is. */
-export function one<T>(like: FormatShape, read: (value: unknown, name: string) => T, pack?: (value: T) => unknown): Format<T> {
+export function one<T>(
+  like: FormatShape,
+  read: (value: unknown, name: string) => T,
+  pack?: (value: T) => unknown,
+): Format<T> {
   return {
     size: 1,
     like,

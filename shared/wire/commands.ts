@@ -6,7 +6,9 @@ import type { Result, WireError } from './result.ts'
 
 const COMMAND_VERSION = 1
 
-/** Strings must be well-formed. The caller keeps the result within LIMITS.entryBytes, because every reader refuses more. */
+/**
+ * Strings must be well-formed. The caller keeps the result within LIMITS.entryBytes, because every reader refuses more.
+ */
 export function packCommand(value: unknown): Uint8Array {
   return pack([COMMAND_VERSION, value])
 }

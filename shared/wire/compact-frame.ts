@@ -1,7 +1,7 @@
 /**
- * Version 2 of a frame of Raft messages: a small version 1 frame, compressed. Ids are most of such a frame. A hash replaces the cluster,
- * the sender and the receiver, and other ids take half a byte per digit. Each frame is self-contained, so loss, reordering and reconnects
- * cannot change its meaning. The layout is in docs/formats.md.
+ * Version 2 of a frame of Raft messages: a small version 1 frame, compressed. Ids are most of such a frame. A hash
+ * replaces the cluster, the sender and the receiver, and other ids take half a byte per digit. Each frame is
+ * self-contained, so loss, reordering and reconnects cannot change its meaning. The layout is in docs/formats.md.
  */
 import type { NodeId } from '../raft/types.ts'
 import { clusterBytes, type ClusterId } from './fields.ts'
@@ -17,7 +17,10 @@ const HEAD = '\x00\x02'
 const BODY_AT = HEAD.length + CHECKSUM_BYTES
 /** Larger frames are mostly payload, so compressing them would cost more time than it saves. */
 const PLAIN_BYTES_MAX = 2048
-/** The kind, the version, the cluster, and the first three bytes of the first message's header, which are zero in a small frame. */
+/**
+ * The kind, the version, the cluster, and the first three bytes of the first message's header, which are zero in a
+ * small frame.
+ */
 const PLAIN_BODY_AT = 21
 
 /** MessagePack never begins a value with this byte, so it is rare. The byte after it is one of `CODES`. */
@@ -37,7 +40,10 @@ export function isCompactFrame(frame: Uint8Array): boolean {
   return frame[0] === 0 && frame[1] === 2
 }
 
-/** Compresses a version 1 frame whose messages all have this address. Returns the frame itself if it is empty, large or would not shrink. */
+/**
+ * Compresses a version 1 frame whose messages all have this address. Returns the frame itself if it is empty, large or
+ * would not shrink.
+ */
 export function compactFrame(frame: Uint8Array, address: Address): Uint8Array {
   if (frame.length < PLAIN_BODY_AT || frame.length > PLAIN_BYTES_MAX) return frame
   const known = knownIds(address)
@@ -46,14 +52,17 @@ export function compactFrame(frame: Uint8Array, address: Address): Uint8Array {
     if (known.includes(match)) return escaped(CODES.firstKnown + known.indexOf(match))
     known.push(match)
     const digits = match.replace(ID_HEAD, '')
-    return escaped(digits === match ? CODES.digits : CODES.id) + digits.replace(/../g, (pair) => String.fromCharCode(parseInt(pair, 16)))
+    return (
+      escaped(digits === match ? CODES.digits : CODES.id) +
+      digits.replace(/../g, (pair) => String.fromCharCode(parseInt(pair, 16)))
+    )
   })
   return BODY_AT + body.length < frame.length ? toBytes(HEAD + addressHash(address) + body) : frame
 }
 
 /**
- * Restores the version 1 frame. Never throws. `candidates` are the addresses that the frame may have; it is refused if its hash is that of
- * none of them.
+ * Restores the version 1 frame. Never throws. `candidates` are the addresses that the frame may have; it is refused if
+ * its hash is that of none of them.
  */
 export function expandFrame(frame: Uint8Array, candidates: readonly Address[]): Result<Uint8Array, WireError> {
   if (frame.length > PLAIN_BYTES_MAX) return reject({ type: 'too-large', bytes: frame.length, limit: PLAIN_BYTES_MAX })

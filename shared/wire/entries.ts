@@ -1,5 +1,6 @@
 /**
- * Entries and configurations, in the same format for messages and for the journal. An entry's index follows from its place in the array.
+ * Entries and configurations, in the same format for messages and for the journal. An entry's index follows from its
+ * place in the array.
  */
 import { LIMITS } from '../limits.ts'
 import { assert, unreachable } from '../assert.ts'
@@ -48,8 +49,9 @@ function packEntry(entry: Entry): readonly unknown[] {
 }
 
 /**
- * Reads entries that follow `previous`. Terms must start at `previousTerm` or above, never decrease, and end at `lastTerm` or below (Log
- * Matching, §5.3: a leader only appends entries of its own term to a log that holds older ones).
+ * Reads entries that follow `previous`. Terms must start at `previousTerm` or above, never decrease, and end at
+ * `lastTerm` or below (Log Matching, §5.3: a leader only appends entries of its own term to a log that holds older
+ * ones).
  */
 export function readEntries(value: unknown, previous: Index, previousTerm: Term, lastTerm: Term): readonly Entry[] {
   const all = field.list(value, 'entries', ENTRIES_MAX)
@@ -126,7 +128,10 @@ export const levels = checked(group('levels.', { min: positive, max: positive })
 const member = row('member', group('member.', { node: id, machine: id, levels, votes: bool }))
 
 export const configuration: Format<Configuration> = checked(
-  row('configuration', group('', { voters: list(member, LIMITS.membersMax), learners: list(member, LIMITS.membersMax) })),
+  row(
+    'configuration',
+    group('', { voters: list(member, LIMITS.membersMax), learners: list(member, LIMITS.membersMax) }),
+  ),
   checkMembers,
 )
 

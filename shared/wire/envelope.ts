@@ -1,7 +1,7 @@
 /**
- * Frames of Raft messages. Layout: a kind byte, a version byte, the 16 bytes of the cluster id, and then the messages, each with a zero
- * byte, four bytes of length (big endian) and its content. The layout is not MessagePack, so that one unreadable message does not spoil the
- * others.
+ * Frames of Raft messages. Layout: a kind byte, a version byte, the 16 bytes of the cluster id, and then the messages,
+ * each with a zero byte, four bytes of length (big endian) and its content. The layout is not MessagePack, so that one
+ * unreadable message does not spoil the others.
  */
 import { LIMITS } from '../limits.ts'
 import type { Message } from '../raft/messages.ts'
@@ -15,7 +15,9 @@ export type { ClusterId }
 const FRAME_VERSION = 1
 const HEAD_BYTES = 2 + 16
 const MESSAGE_HEAD_BYTES = 1 + 4
-/** A frame with more unreadable messages than this is refused as a whole, so that 4 MiB of garbage cannot cost seconds. */
+/**
+ * A frame with more unreadable messages than this is refused as a whole, so that 4 MiB of garbage cannot cost seconds.
+ */
 const REFUSED_MAX = 64
 
 export interface Frame {
@@ -57,7 +59,10 @@ export function encodeFrame(cluster: ClusterId, messages: readonly Message[]): U
   return frames[0] ?? finishFrame(cluster, HEAD_BYTES)
 }
 
-/** Splits an oversized Propose, the only message without a size limit of its own. The two halves, in order, have the same effect. */
+/**
+ * Splits an oversized Propose, the only message without a size limit of its own. The two halves, in order, have the
+ * same effect.
+ */
 function splitPropose(message: Message, bytes: number): readonly Message[] {
   if (message.type !== 'Propose' || message.commands.length < 2) throw new Error(`a ${message.type} of ${bytes} bytes`)
   const half = message.commands.length >> 1
@@ -91,11 +96,13 @@ function finishFrame(cluster: ClusterId, end: number): Uint8Array {
 }
 
 /**
- * Never throws. An error means that the frame itself is invalid. Messages that cannot be read are in `refused`. Byte strings in the
- * messages are views of `bytes`, so `bytes` must not be changed afterwards.
+ * Never throws. An error means that the frame itself is invalid. Messages that cannot be read are in `refused`. Byte
+ * strings in the messages are views of `bytes`, so `bytes` must not be changed afterwards.
  */
 export function decodeFrame(bytes: Uint8Array): Result<Frame, WireError> {
-  if (bytes.length > LIMITS.messageBytes) return reject({ type: 'too-large', bytes: bytes.length, limit: LIMITS.messageBytes })
+  if (bytes.length > LIMITS.messageBytes) {
+    return reject({ type: 'too-large', bytes: bytes.length, limit: LIMITS.messageBytes })
+  }
   if (bytes.length < HEAD_BYTES) return reject({ type: 'malformed', why: 'cut short' })
   if (frameKind(bytes) !== 'messages') return reject({ type: 'unknown', what: 'frame', got: bytes[0]! })
   if (bytes[1] !== FRAME_VERSION) return reject({ type: 'version', got: bytes[1]! })

@@ -1,6 +1,6 @@
 /**
- * Readers for single fields. Each takes a value and the field's name, and returns the typed value or throws an `Unreadable`. `reading` catches
- * it, so that none leaves this folder.
+ * Readers for single fields. Each takes a value and the field's name, and returns the typed value or throws an
+ * `Unreadable`. `reading` catches it, so that none leaves this folder.
  */
 import { assert } from '../assert.ts'
 import { unpack } from './msgpack.ts'
@@ -19,7 +19,10 @@ export function refuse(field: string, why: string): never {
   throw new Unreadable({ type: 'bad-field', field, why })
 }
 
-/** Unpacks `bytes` and decodes them with `read`. Returns `Unreadable` as an error result; other exceptions are bugs and propagate. */
+/**
+ * Unpacks `bytes` and decodes them with `read`. Returns `Unreadable` as an error result; other exceptions are bugs and
+ * propagate.
+ */
 export function decodeWith<T>(bytes: Uint8Array, maxBytes: number, read: (value: unknown) => T): Result<T, WireError> {
   const value = unpack(bytes, maxBytes)
   if (!value.ok) return value
@@ -48,7 +51,9 @@ export function list(value: unknown, field: string, max: number): readonly unkno
 export const UINT_MAX = 2 ** 52
 
 export function uint(value: unknown, field: string): number {
-  if (typeof value !== 'number' || !Number.isInteger(value) || value < 0 || value > UINT_MAX) refuse(field, 'not a whole number in range')
+  if (typeof value !== 'number' || !Number.isInteger(value) || value < 0 || value > UINT_MAX) {
+    refuse(field, 'not a whole number in range')
+  }
   // Turns -0 into 0.
   return value + 0
 }
@@ -78,8 +83,8 @@ export function bool(value: unknown, field: string): boolean {
 const ID_LENGTH_MAX = 40
 
 /**
- * Ids of nodes, machines, tabs, sessions, persons and incarnations: 1 to 40 characters of `a-z 0-9 _ -`, so that they can be part of the
- * name of a database, a Storage Bucket (at most 64 with our prefix) or a lock.
+ * Ids of nodes, machines, tabs, sessions, persons and incarnations: 1 to 40 characters of `a-z 0-9 _ -`, so that they
+ * can be part of the name of a database, a Storage Bucket (at most 64 with our prefix) or a lock.
  */
 export function id(value: unknown, field: string): string {
   if (typeof value !== 'string' || !isId(value)) refuse(field, 'not an id')
@@ -149,8 +154,8 @@ function isSame(one: Uint8Array, other: Uint8Array): boolean {
 }
 
 /**
- * The bytes of a cluster id. The result is cached, so do not modify it. Ids are generated here or were validated when read, so an invalid
- * one is a bug.
+ * The bytes of a cluster id. The result is cached, so do not modify it. Ids are generated here or were validated when
+ * read, so an invalid one is a bug.
  */
 export function clusterBytes(cluster: ClusterId): Uint8Array {
   if (cluster === last?.text) return last.bytes

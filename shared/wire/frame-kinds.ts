@@ -31,8 +31,8 @@ interface Framed<T> {
 }
 
 /**
- * Defines a frame's codec. `maxBytes` excludes the kind byte. `versions` lists the formats from version 1 on; `encode` defaults to the
- * last.
+ * Defines a frame's codec. `maxBytes` excludes the kind byte. `versions` lists the formats from version 1 on; `encode`
+ * defaults to the last.
  */
 export function framed<T>(name: FrameKind, maxBytes: number, ...versions: readonly Format<T>[]): Framed<T> {
   const kind = FRAME_KINDS.indexOf(name)

@@ -1,6 +1,6 @@
 /**
- * Checksums and key derivation. Uses a hash library, because `crypto.subtle` is asynchronous and missing on plain http. No other file
- * imports that library.
+ * Checksums and key derivation. Uses a hash library, because `crypto.subtle` is asynchronous and missing on plain http.
+ * No other file imports that library.
  */
 import { hkdf } from '@noble/hashes/hkdf.js'
 import { sha256 } from '@noble/hashes/sha2.js'
@@ -15,8 +15,8 @@ export function checksum(bytes: Uint8Array): Uint8Array {
 }
 
 /**
- * The checksum of a journal record. Same length and purpose as `checksum`, but faster, because every save computes one and every start
- * checks them all.
+ * The checksum of a journal record. Same length and purpose as `checksum`, but faster, because every save computes one
+ * and every start checks them all.
  */
 export function recordSum(bytes: Uint8Array): Uint8Array {
   const hash = hashOf(bytes)

@@ -37,7 +37,10 @@ export const HELLO = group('', {
   }),
 })
 
-/** Optional fields, which follow `late`. Each is null or missing if unknown. A value that only newer builds know is read as unknown. */
+/**
+ * Optional fields, which follow `late`. Each is null or missing if unknown. A value that only newer builds know is read
+ * as unknown.
+ */
 const OPTIONAL = {
   /** Helps users tell tabs apart. */
   device: oneOf(['phone', 'tablet', 'computer', 'server']),
@@ -48,12 +51,15 @@ const OPTIONAL = {
   /** The tab that is asked to force a new cluster, because the sender's user decided so and the sender has no log. */
   asks: text(LIMITS.helloBytes),
   /**
-   * `active`: the tab is in use. `idle`: unused for a while. `resting`: its nodes are in idle mode too. Absent in builds without idle mode.
+   * `active`: the tab is in use. `idle`: unused for a while. `resting`: its nodes are in idle mode too. Absent in
+   * builds without idle mode.
    */
   activity: oneOf(['active', 'idle', 'resting']),
   /** The current level of the sender's cluster. Sent together with `led`. */
   level: uint,
-  /** The app's presence data for this tab's user, in the app's own format. A list uses it to announce a replaced link. */
+  /**
+   * The app's presence data for this tab's user, in the app's own format. A list uses it to announce a replaced link.
+   */
   shows: text(LIMITS.helloBytes),
   /** Identifies a room's app, so that its developer can be warned of a mix-up. Absent for lists and in older builds. */
   app: text(LIMITS.helloBytes),
@@ -64,18 +70,28 @@ type OptionalFields = Row<typeof OPTIONAL>
 const OPTIONAL_FIELDS = Object.entries(OPTIONAL) as readonly [keyof OptionalFields, Format<unknown>][]
 
 /** `late`: the tab's timers are late, so leadership should not be handed to it. */
-export type Hello = Of<typeof HELLO> & { readonly late: boolean } & { readonly [K in keyof OptionalFields]?: OptionalFields[K] | undefined }
+export type Hello = Of<typeof HELLO> & { readonly late: boolean } & {
+  readonly [K in keyof OptionalFields]?: OptionalFields[K] | undefined
+}
 export type Device = OptionalFields['device']
 export type Activity = OptionalFields['activity']
 
-/** At most LIMITS.helloBytes, given a person's name within LIMITS.listName and 64 hosted nodes with ids of 32 characters. */
+/**
+ * At most LIMITS.helloBytes, given a person's name within LIMITS.listName and 64 hosted nodes with ids of 32
+ * characters.
+ */
 export function encodeHello(hello: Hello): Uint8Array {
   const last = OPTIONAL_FIELDS.findLastIndex(([key]) => hello[key] !== undefined)
-  const optional = OPTIONAL_FIELDS.slice(0, last + 1).flatMap(([key, of]) => (hello[key] === undefined ? [null] : packed(of, hello[key])))
+  const optional = OPTIONAL_FIELDS.slice(0, last + 1).flatMap(([key, of]) =>
+    hello[key] === undefined ? [null] : packed(of, hello[key]),
+  )
   return pack([...packed(HELLO, hello, HELLO_VERSION), hello.late, ...optional])
 }
 
-/** Never throws. Fields after the known ones are ignored, so that a newer build can still be told that the protocols do not match. */
+/**
+ * Never throws. Fields after the known ones are ignored, so that a newer build can still be told that the protocols do
+ * not match.
+ */
 export function decodeHello(bytes: Uint8Array): Result<Hello, WireError> {
   return decodeWith(bytes, LIMITS.helloBytes, readHello)
 }

@@ -1,11 +1,26 @@
 /**
- * One record of a journal (J1): eight bytes of checksum, then [number, kind, version, ...] packed. The number is inside, so a record
- * under a wrong key is detected like a flipped bit.
+ * One record of a journal (J1): eight bytes of checksum, then [number, kind, version, ...] packed. The number is
+ * inside, so a record under a wrong key is detected like a flipped bit.
  */
 import { BrokenInvariant } from '../assert.ts'
 import { LIMITS } from '../limits.ts'
 import type { Entry, Index, Term } from '../raft/types.ts'
-import { always, bytes, checked, cluster, group, id, orNull, packed, positive, text, uint, upTo, type Format, type Of } from './codec.ts'
+import {
+  always,
+  bytes,
+  checked,
+  cluster,
+  group,
+  id,
+  orNull,
+  packed,
+  positive,
+  text,
+  uint,
+  upTo,
+  type Format,
+  type Of,
+} from './codec.ts'
 import { packEntries, readEntries } from './entries.ts'
 import * as field from './fields.ts'
 import { fields, decodeWith, refuse, Unreadable, version } from './fields.ts'
@@ -45,7 +60,10 @@ const HARD_STATE = {
 /** A kind is stored as its position here. Only add at the end. */
 export const RECORDS = {
   /** Record 1, written when the node is created. Its entries begin at index 1. A joining node has none. */
-  birth: withEntries(group('', { kind: always('birth'), ...IDENTITY, incarnation: firstIncarnation, ...HARD_STATE }), () => 0),
+  birth: withEntries(
+    group('', { kind: always('birth'), ...IDENTITY, incarnation: firstIncarnation, ...HARD_STATE }),
+    () => 0,
+  ),
   /** A page opened the journal. `incarnation` is one more than before. */
   start: group('', { kind: always('start'), incarnation: positive, nonce: id }),
   /** Replaces the log from `from` on. If the log did not change, `from` is the last index + 1. */
@@ -53,8 +71,8 @@ export const RECORDS = {
   /** Written alone when only commitIndex has moved. */
   hint: group('', { kind: always('hint'), commitIndex: uint }),
   /**
-   * A rewrite replaces all records before it, including the start that made it. It has the first entries of the log. Saves with the same
-   * term and vote follow in the same transaction until `lastIndex` is reached.
+   * A rewrite replaces all records before it, including the start that made it. It has the first entries of the log.
+   * Saves with the same term and vote follow in the same transaction until `lastIndex` is reached.
    */
   base: checked(
     withEntries(group('', { kind: always('base'), ...IDENTITY, ...HARD_STATE, lastIndex: uint }), () => 0),
@@ -65,8 +83,9 @@ export const RECORDS = {
   /** The node was removed or its journal was damaged. It never runs again. */
   retired: group('', { kind: always('retired'), why: text(WHY_MAX) }),
   /**
-   * A rewrite after a snapshot. It invalidates all earlier records, including late writes. The snapshot's chunks follow, and then saves
-   * with the entries after `base`, all in the same transaction. `size` and `hash` are those of the whole snapshot.
+   * A rewrite after a snapshot. It invalidates all earlier records, including late writes. The snapshot's chunks
+   * follow, and then saves with the entries after `base`, all in the same transaction. `size` and `hash` are those of
+   * the whole snapshot.
    */
   compacted: checked(
     group('', {
@@ -124,7 +143,13 @@ export type RecordError = WireError | { readonly type: 'checksum' }
 
 /** Encodes the record with key `number`, in a buffer of its own. Throws if the result could not be decoded again. */
 export function encodeRecord(number: number, content: RecordContent): Uint8Array {
-  const value = packed<RecordContent>(RECORDS[content.kind], content, number, KINDS.indexOf(content.kind), RECORD_VERSION)
+  const value = packed<RecordContent>(
+    RECORDS[content.kind],
+    content,
+    number,
+    KINDS.indexOf(content.kind),
+    RECORD_VERSION,
+  )
   assertReadable(value)
   const body = packShared(value)
   const record = new Uint8Array(CHECKSUM_BYTES + body.length)
@@ -137,7 +162,9 @@ function assertReadable(value: unknown): void {
   try {
     readContent(value)
   } catch (error) {
-    throw error instanceof Unreadable ? new BrokenInvariant(`a record that cannot be read: ${JSON.stringify(error.reason)}`) : error
+    throw error instanceof Unreadable
+      ? new BrokenInvariant(`a record that cannot be read: ${JSON.stringify(error.reason)}`)
+      : error
   }
 }
 
@@ -146,7 +173,9 @@ export function decodeRecord(number: number, bytes: Uint8Array): Result<RecordCo
   const packed = bytes.subarray(CHECKSUM_BYTES)
   if (!hasValidChecksum(bytes, packed)) return reject({ type: 'checksum' })
   const read = decodeWith(packed, RECORD_BYTES_MAX, readContent)
-  if (read.ok && read.value.number !== number) return reject({ type: 'bad-field', field: 'number', why: `is ${read.value.number}` })
+  if (read.ok && read.value.number !== number) {
+    return reject({ type: 'bad-field', field: 'number', why: `is ${read.value.number}` })
+  }
   return read.ok ? { ok: true, value: read.value.content } : read
 }
 

@@ -1,4 +1,7 @@
-/** Replays a journal into a node's durable state, and builds the records that a start adds (J3, J4). Pure and synchronous. */
+/**
+ * Replays a journal into a node's durable state, and builds the records that a start adds (J3, J4). Pure and
+ * synchronous.
+ */
 import { LIMITS } from '../limits.ts'
 import { unreachable } from '../assert.ts'
 import { hashOf } from '../raft/hash.ts'
@@ -31,7 +34,9 @@ export interface Replayed extends JournalState {
   readonly last: number
 }
 
-/** Why a journal cannot be trusted. The id of the node is then retired: it is never used again with an empty journal. */
+/**
+ * Why a journal cannot be trusted. The id of the node is then retired: it is never used again with an empty journal.
+ */
 export type Damage =
   | { readonly type: 'empty' }
   /** A record is missing between others, or the first one is neither a `birth` record nor a rewrite. */
@@ -39,14 +44,18 @@ export type Damage =
   | { readonly type: 'unreadable'; readonly number: number; readonly error: RecordError }
   /** Each record is valid, but no correct node writes them in this order. */
   | { readonly type: 'contradiction'; readonly number: number; readonly why: string }
-  /** The journal is valid, but older than an incarnation in the registry. The node would have forgotten its votes and acks since then. */
+  /**
+   * The journal is valid, but older than an incarnation in the registry. The node would have forgotten its votes and
+   * acks since then.
+   */
   | { readonly type: 'rolled-back'; readonly incarnation: number; readonly remembered: number }
   /** The node was removed for good. */
   | { readonly type: 'retired'; readonly number: number; readonly why: string }
 
 /**
- * Replays records in order of number, at about 10 microseconds per single-entry record. Records before the newest compaction are ignored:
- * it deleted them, so any that remain are late writes of a dead host or the first record of that start.
+ * Replays records in order of number, at about 10 microseconds per single-entry record. Records before the newest
+ * compaction are ignored: it deleted them, so any that remain are late writes of a dead host or the first record of
+ * that start.
  */
 export function replay(stored: readonly RawRecord[]): Result<Replayed, Damage> {
   const records = stored.slice(
@@ -67,7 +76,9 @@ export function replay(stored: readonly RawRecord[]): Result<Replayed, Damage> {
     if (damage !== null) return reject(damage)
   }
   const last = first.number + records.length - 1
-  if (isRewriteIncomplete(state)) return reject({ type: 'contradiction', number: last, why: 'a rewrite without its end' })
+  if (isRewriteIncomplete(state)) {
+    return reject({ type: 'contradiction', number: last, why: 'a rewrite without its end' })
+  }
   const { owed: _, base: __, installing: ___, ...rest } = state
   const commitIndex = Math.max(Math.min(state.commitIndex, lastIndex(state)), state.compaction?.snapshot.index ?? 0)
   return accept({ ...rest, commitIndex, records: records.length, last })
@@ -91,8 +102,8 @@ interface ReplayState {
   readonly installing: PartialSnapshot | null
   readonly entries: Entry[]
   /**
-   * The last index that a rewrite announced. The saves that follow must reach it before any other record. 0 once they have; the log may
-   * then be truncated as usual.
+   * The last index that a rewrite announced. The saves that follow must reach it before any other record. 0 once they
+   * have; the log may then be truncated as usual.
    */
   owed: Index
 }
@@ -148,7 +159,17 @@ function stateOf(content: CreationRecord | BaseRecord | CompactedRecord, rewrite
   const installing = isCompacted ? { record: content, bytes: new Uint8Array(content.size), filled: 0 } : null
   const entries = isCompacted ? [] : [...content.entries]
   const identity = { cluster, node, machine, createdAt, incarnation, nonce }
-  const state = { ...identity, term, votedFor, commitIndex, base, compaction: null, installing, entries, owed: rewriteEnd }
+  const state = {
+    ...identity,
+    term,
+    votedFor,
+    commitIndex,
+    base,
+    compaction: null,
+    installing,
+    entries,
+    owed: rewriteEnd,
+  }
   checkRewriteEnd(state)
   return state
 }
@@ -169,8 +190,9 @@ function advance(state: ReplayState, number: number, bytes: Uint8Array): Damage 
     case 'compacted':
       return { type: 'contradiction', number, why: `a ${content.kind} after other records` }
     case 'start':
-      if (content.incarnation !== state.incarnation + 1)
+      if (content.incarnation !== state.incarnation + 1) {
         return { type: 'contradiction', number, why: 'an incarnation that does not follow' }
+      }
       state.incarnation = content.incarnation
       state.nonce = content.nonce
       return null
@@ -193,7 +215,9 @@ function advance(state: ReplayState, number: number, bytes: Uint8Array): Damage 
 function validateSave(state: ReplayState, save: SaveRecord): string | null {
   const { entries, base } = state
   if (save.term < state.term) return 'the term falls'
-  if (save.term === state.term && state.votedFor !== null && save.votedFor !== state.votedFor) return 'two votes in one term'
+  if (save.term === state.term && state.votedFor !== null && save.votedFor !== state.votedFor) {
+    return 'two votes in one term'
+  }
   if (save.from > lastIndex(state) + 1) return 'entries are missing'
   if (save.from <= base.index) return 'entries from before the snapshot'
   if (isRewriteIncomplete(state) && save.from !== lastIndex(state) + 1) return 'a rewrite without its end'
@@ -204,7 +228,9 @@ function validateSave(state: ReplayState, save: SaveRecord): string | null {
   const committed = Math.min(state.commitIndex, lastIndex(state))
   if (save.from + save.entries.length - 1 < committed) return 'a committed entry is dropped'
   for (let index = save.from; index <= committed; index++) {
-    if (save.entries[index - save.from]!.term !== entries[index - base.index - 1]!.term) return 'a committed entry is replaced'
+    if (save.entries[index - save.from]!.term !== entries[index - base.index - 1]!.term) {
+      return 'a committed entry is replaced'
+    }
   }
   return null
 }
@@ -245,8 +271,8 @@ export interface Started {
 
 /**
  * For `Disk.open`: replays the journal and adds a start with incarnation + 1 and this nonce. After more than
- * LIMITS.journalRecordsBeforeRewrite records it rewrites the whole journal instead. `termsToSkip` may raise the term in the same
- * transaction (G11).
+ * LIMITS.journalRecordsBeforeRewrite records it rewrites the whole journal instead. `termsToSkip` may raise the term in
+ * the same transaction (G11).
  */
 export function beginStart(
   nonce: string,
@@ -264,12 +290,18 @@ export function beginStart(
     const state = { ...replayed.value, ...vote, incarnation: incarnation + 1, nonce }
     const number = state.last + 1
     const replace = state.records > LIMITS.journalRecordsBeforeRewrite
-    const records = replace ? [...rewrite(state, number)] : [encodeRecord(number, { kind: 'start', incarnation: state.incarnation, nonce })]
+    const records = replace
+      ? [...rewrite(state, number)]
+      : [encodeRecord(number, { kind: 'start', incarnation: state.incarnation, nonce })]
     if (skipped > 0 && !replace) records.push(termRecord(number + 1, state))
     return accept({
       records,
       replace,
-      state: { ...state, records: replace ? records.length : stored.length + records.length, last: state.last + records.length },
+      state: {
+        ...state,
+        records: replace ? records.length : stored.length + records.length,
+        last: state.last + records.length,
+      },
     })
   }
 }

@@ -28,8 +28,16 @@ export interface JournalState {
 export function rewrite(state: JournalState, number: number): readonly Uint8Array[] {
   const all = chunks(state.entries)
   const { term, votedFor, commitIndex } = state
-  const head = state.compaction === null ? [baseRecord(state, all.shift() ?? [])] : snapshotRecords(state, state.compaction)
-  const saves = all.map((entries): RecordContent => ({ kind: 'save', term, votedFor, commitIndex, from: entries[0]!.index, entries }))
+  const head =
+    state.compaction === null ? [baseRecord(state, all.shift() ?? [])] : snapshotRecords(state, state.compaction)
+  const saves = all.map((entries): RecordContent => ({
+    kind: 'save',
+    term,
+    votedFor,
+    commitIndex,
+    from: entries[0]!.index,
+    entries,
+  }))
   return [...head, ...saves].map((content, k) => encodeRecord(number + k, content))
 }
 
@@ -42,7 +50,9 @@ function snapshotRecords(state: JournalState, { snapshot, base }: Compaction): r
   const lastIndex = base.index + state.entries.length
   const first: RecordContent = { ...state, kind: 'compacted', lastIndex, base, covered, size: bytes.length, hash }
   const pieces: RecordContent[] = []
-  for (let at = 0; at < bytes.length; at += CHUNK_BYTES) pieces.push({ kind: 'piece', bytes: bytes.subarray(at, at + CHUNK_BYTES) })
+  for (let at = 0; at < bytes.length; at += CHUNK_BYTES) {
+    pieces.push({ kind: 'piece', bytes: bytes.subarray(at, at + CHUNK_BYTES) })
+  }
   return [first, ...pieces]
 }
 

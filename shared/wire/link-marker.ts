@@ -1,6 +1,7 @@
 /**
- * A marker tells the pages with a link that it was replaced (G26). It contains a key that follows from the link's secret, and that no member
- * reveals before a replacement. Pages ask the server for the hash of that key, so junk can never take a marker's place.
+ * A marker tells the pages with a link that it was replaced (G26). It contains a key that follows from the link's
+ * secret, and that no member reveals before a replacement. Pages ask the server for the hash of that key, so junk can
+ * never take a marker's place.
  */
 import { idOfMarkerKey, markerKey, predecessorProof } from './link-proofs.ts'
 import type { EditSecret } from './share-link.ts'
@@ -35,7 +36,10 @@ export const markerId = (secret: EditSecret): string => idOfMarkerKey(markerKey(
 /** The `markerId` of the link that the marker ends. Empty if it has no key. */
 export const idOfMarker = (marker: LinkMarker): string => idOfMarkerKey(marker.split('.')[0] ?? '')
 
-/** Null unless the marker ends this link. Anyone who has seen a marker can change its successor, which then reads as null. */
+/**
+ * Null unless the marker ends this link. Anyone who has seen a marker can change its successor, which then reads as
+ * null.
+ */
 export function verifyMarker(secret: EditSecret, marker: LinkMarker): { readonly successor: string | null } | null {
   const [key, successor = '', proof] = marker.split('.')
   if (key !== markerKey(secret)) return null

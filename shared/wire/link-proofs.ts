@@ -1,4 +1,7 @@
-/** One-way values that tie a replaced link to its successor. None reveals a secret or a room id, and none follows from a room id. */
+/**
+ * One-way values that tie a replaced link to its successor. None reveals a secret or a room id, and none follows from a
+ * room id.
+ */
 import { derive } from './hash.ts'
 import { fromBase64url, toBase64url, type EditSecret } from './share-link.ts'
 
@@ -12,7 +15,8 @@ export const successorId = (secret: EditSecret): string => idOfToken(successorTo
 export const idOfToken = (token: string): string => hash(token, 'successor id')
 
 /** Proves that the list with this `successorId` was created by someone who had the link with `secret`. */
-export const predecessorProof = (secret: EditSecret, successor: string): string => hash(secret, `predecessor of ${successor}`)
+export const predecessorProof = (secret: EditSecret, successor: string): string =>
+  hash(secret, `predecessor of ${successor}`)
 
 /** Proves that the link with `secret` was replaced, because members reveal it only then. */
 export const markerKey = (secret: EditSecret): string => hash(secret, 'marker key')

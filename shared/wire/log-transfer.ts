@@ -40,7 +40,9 @@ export const { encode: encodeLogChunk, decode: decodeLogChunk } = framed('log', 
 const SNAPSHOT = orNull(row('snapshot', group('snapshot.', { covered, hash: uint, bytes: bytes(LOG_BYTES) })))
 
 export function packLog({ snapshot, entries }: CommittedLog): Uint8Array {
-  return pack(packed(SNAPSHOT, snapshot && { ...snapshot, covered: snapshot }, packEntries(entries, snapshot?.index ?? 0)))
+  return pack(
+    packed(SNAPSHOT, snapshot && { ...snapshot, covered: snapshot }, packEntries(entries, snapshot?.index ?? 0)),
+  )
 }
 
 /** Never throws. */
@@ -48,7 +50,9 @@ export function unpackLog(packedLog: Uint8Array): Result<CommittedLog, WireError
   return decodeWith(packedLog, LOG_BYTES, (value) => {
     const all = fields(value, 'log', 2)
     const read = SNAPSHOT.take(all, 1, 'snapshot')
-    if (read !== null && (read.bytes.length === 0 || hashOf(read.bytes) !== read.hash)) refuse('snapshot.hash', 'does not match')
+    if (read !== null && (read.bytes.length === 0 || hashOf(read.bytes) !== read.hash)) {
+      refuse('snapshot.hash', 'does not match')
+    }
     const snapshot = read && { ...read.covered, hash: read.hash, bytes: read.bytes }
     const { index, term } = snapshot ?? BEGINNING
     return { snapshot, entries: readEntries(all[0], index, term, Infinity) }

@@ -1,6 +1,7 @@
 /**
- * Reads MessagePack strictly and in one pass. Values are complete, at most 16 deep, without extensions, and all text is well-formed.
- * Memory is not reserved by the length in a header: nested headers of five bytes each could otherwise reserve gigabytes.
+ * Reads MessagePack strictly and in one pass. Values are complete, at most 16 deep, without extensions, and all text is
+ * well-formed. Memory is not reserved by the length in a header: nested headers of five bytes each could otherwise
+ * reserve gigabytes.
  */
 
 /** How deep arrays and maps may be nested. A frame of entries with configurations needs six. */
@@ -19,7 +20,8 @@ const UTF8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 /** Decodes each byte to one character, which is correct for ASCII. */
 const BYTEWISE = new TextDecoder('windows-1252')
 /**
- * This many bytes are decoded at once, and short strings are sliced from the result. One decoder call per string would dominate the time.
+ * This many bytes are decoded at once, and short strings are sliced from the result. One decoder call per string would
+ * dominate the time.
  */
 const WINDOW = 4_096
 

@@ -1,6 +1,6 @@
 /**
- * The protocol versions that this build speaks, and the features that depend on a peer's version. docs/formats.md says what each version
- * added.
+ * The protocol versions that this build speaks, and the features that depend on a peer's version. docs/formats.md says
+ * what each version added.
  */
 
 export const PROTOCOL = { min: 3, max: 9 } as const

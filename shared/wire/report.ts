@@ -1,6 +1,6 @@
 /**
- * A tab's report to all peers about the nodes that it hosts, a few times a second at most, so that every tab can show a table of them. It
- * is for display; no decision depends on it.
+ * A tab's report to all peers about the nodes that it hosts, a few times a second at most, so that every tab can show a
+ * table of them. It is for display; no decision depends on it.
  */
 import { LIMITS } from '../limits.ts'
 import { cluster, group, id, list, oneOf, orNull, row, uint, type Of } from './codec.ts'

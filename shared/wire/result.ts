@@ -1,6 +1,6 @@
 /**
- * Bad input and failures of the environment are values, not exceptions. The same shape as the host's Result, so the two are
- * interchangeable.
+ * Bad input and failures of the environment are values, not exceptions. The same shape as the host's Result, so the two
+ * are interchangeable.
  */
 export type Result<T, E> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: E }
 
@@ -16,7 +16,10 @@ export function reject<E>(error: E): { readonly ok: false; readonly error: E } {
 export type WireError =
   /** More bytes than allowed. */
   | { readonly type: 'too-large'; readonly bytes: number; readonly limit: number }
-  /** Not MessagePack, or a part of it that we do not accept (extensions, deep nesting, `__proto__`, broken UTF-8, remaining bytes). */
+  /**
+   * Not MessagePack, or a part of it that we do not accept (extensions, deep nesting, `__proto__`, broken UTF-8,
+   * remaining bytes).
+   */
   | { readonly type: 'malformed'; readonly why: string }
   /** An unknown version of this format. */
   | { readonly type: 'version'; readonly got: number }

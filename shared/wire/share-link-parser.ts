@@ -1,7 +1,7 @@
 /**
- * Finds a share link in text that other programs have mangled: in brackets or quotes, followed by a full stop or more words, broken over
- * two lines, encoded, or with tracking parameters. Only the secret matters. `parseFragment` reads links in the exact form that this page
- * writes.
+ * Finds a share link in text that other programs have mangled: in brackets or quotes, followed by a full stop or more
+ * words, broken over two lines, encoded, or with tracking parameters. Only the secret matters. `parseFragment` reads
+ * links in the exact form that this page writes.
  */
 import { formatLink, isSecret } from './share-link.ts'
 import type { ShareLink } from './share-link.ts'
@@ -44,7 +44,9 @@ export function cleanFragment(link: ShareLink): string {
   return formatLink(link).slice(1)
 }
 
-/** Decodes percent-encoding, up to three layers deep, and HTML entities for `#`. Invalid sequences are left as they are. */
+/**
+ * Decodes percent-encoding, up to three layers deep, and HTML entities for `#`. Invalid sequences are left as they are.
+ */
 function decoded(text: string): string {
   let plain = text
   for (let round = 0; round < 3 && /%[\da-f]{2}/i.test(plain); round++) {
@@ -77,8 +79,8 @@ function beginsWithLink(text: string): ShareLink | null {
 }
 
 /**
- * Reads a secret that is broken into two or three parts. The last part must end exactly where the secret ends; otherwise the next line is
- * ordinary text.
+ * Reads a secret that is broken into two or three parts. The last part must end exactly where the secret ends;
+ * otherwise the next line is ordinary text.
  */
 function beginsWithBrokenLink(text: string): ShareLink | null {
   const parts = text.trimStart().split(BREAK)
@@ -113,7 +115,8 @@ function bareSecret(text: string): ShareLink | null {
 
 /** True for a URL of this page whose secret is incomplete or missing. */
 function isTruncated(text: string, host: string): boolean {
-  const address = /(?:^|[^\w-])(?:[a-z]+:\/\/|localhost|[\w-]+(?:\.[\w-]+)+|\[[\da-f:]+\])(?::\d+)?[^\s#]*#([\w-]*)/i.exec(text)
+  const address =
+    /(?:^|[^\w-])(?:[a-z]+:\/\/|localhost|[\w-]+(?:\.[\w-]+)+|\[[\da-f:]+\])(?::\d+)?[^\s#]*#([\w-]*)/i.exec(text)
   const secret = address?.[1] ?? /^\W*#([\w-]*)\W*$/.exec(text)?.[1]
   // A lowercase word after the # is probably an anchor on some other page.
   if (secret !== undefined) return secret.length < SECRET_LENGTH && (secret.length < 4 || /[A-Z\d]/.test(secret))

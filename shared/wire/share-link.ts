@@ -16,8 +16,8 @@ export function createSecret(random: Uint8Array): EditSecret {
 }
 
 /**
- * Creates the secret of a practice list, with a fixed prefix and 80 random bits. The prefix identifies practice lists, so no other list can
- * become one.
+ * Creates the secret of a practice list, with a fixed prefix and 80 random bits. The prefix identifies practice lists,
+ * so no other list can become one.
  */
 export function createPracticeSecret(random: Uint8Array): EditSecret {
   return PRACTICE + createSecret(random).slice(PRACTICE.length)

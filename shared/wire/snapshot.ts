@@ -29,7 +29,15 @@ export function checkConfigurationIndex({
 }
 
 /** Rejects a chunk that does not lie within its snapshot. */
-export function checkChunk({ size, offset, bytes }: { readonly size: number; readonly offset: number; readonly bytes: Uint8Array }): void {
+export function checkChunk({
+  size,
+  offset,
+  bytes,
+}: {
+  readonly size: number
+  readonly offset: number
+  readonly bytes: Uint8Array
+}): void {
   if (offset > size) refuse('offset', `more than ${size}`)
   if (bytes.length > size - offset) refuse('bytes', `more than ${size - offset} bytes`)
 }

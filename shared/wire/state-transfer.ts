@@ -1,10 +1,26 @@
 /**
- * Frames for state transfer without a leader (I9): a tab that was never admitted requests another tab's state (borrow) and receives it in
- * chunks (lend). Version 1 exists only for tabs up to protocol 6. It lacks the snapshot metadata, so its state can be displayed but not
- * stored.
+ * Frames for state transfer without a leader (I9): a tab that was never admitted requests another tab's state (borrow)
+ * and receives it in chunks (lend). Version 1 exists only for tabs up to protocol 6. It lacks the snapshot metadata, so
+ * its state can be displayed but not stored.
  */
 import { LIMITS } from '../limits.ts'
-import { always, bytes, checked, cluster, group, id, list, orNull, positive, row, text, uint, upTo, type Of, type Row } from './codec.ts'
+import {
+  always,
+  bytes,
+  checked,
+  cluster,
+  group,
+  id,
+  list,
+  orNull,
+  positive,
+  row,
+  text,
+  uint,
+  upTo,
+  type Of,
+  type Row,
+} from './codec.ts'
 import { refuse } from './fields.ts'
 import { framed } from './frame-kinds.ts'
 import { checkChunk, checkConfigurationIndex, indexedConfiguration } from './snapshot.ts'
@@ -71,5 +87,7 @@ export function encodeLend(chunk: Lend): Uint8Array {
 function checkLend(chunk: Lend): void {
   if (chunk.size === 0) refuse('size', 'zero')
   checkChunk(chunk)
-  if (chunk.covered !== null) checkConfigurationIndex({ index: chunk.index, configuration: chunk.covered.configuration })
+  if (chunk.covered !== null) {
+    checkConfigurationIndex({ index: chunk.index, configuration: chunk.covered.configuration })
+  }
 }

@@ -1,6 +1,6 @@
 /**
- * Frames for cluster panels: a tab subscribes (watch), its peers send their nodes' events (seen), and on practice lists the panel injects
- * faults. They are for display; no decision depends on them.
+ * Frames for cluster panels: a tab subscribes (watch), its peers send their nodes' events (seen), and on practice lists
+ * the panel injects faults. They are for display; no decision depends on them.
  */
 import { LIMITS } from '../limits.ts'
 import type { Millis } from '../raft/types.ts'
@@ -64,8 +64,8 @@ export type FaultsFrame = Of<typeof FAULTS_FRAME>
 const SEEN_HEAD = group('', {
   cluster,
   /**
-   * `now`: all events since the last frame. `merged`: there were too many, so only the current state of each node. `past`: an earlier
-   * election.
+   * `now`: all events since the last frame. `merged`: there were too many, so only the current state of each node.
+   * `past`: an earlier election.
    */
   of: oneOf(['now', 'merged', 'past']),
   /** Everything up to this moment is included. */
@@ -74,7 +74,10 @@ const SEEN_HEAD = group('', {
 /** The events of a tab's nodes, timed by that tab's clock. */
 export type SeenEvents = Of<typeof SEEN_HEAD> & { readonly events: readonly Event[] }
 
-/** The header, the table of ids, and the events. User actions and unknown nodes are not sent, because they concern only one panel. */
+/**
+ * The header, the table of ids, and the events. User actions and unknown nodes are not sent, because they concern only
+ * one panel.
+ */
 const SEEN: Format<SeenEvents> = {
   size: SEEN_HEAD.size + 2,
   like: { is: 'own' },

@@ -9,7 +9,14 @@ interface ImportRule {
   readonly packages: readonly string[]
 }
 
-const BELOW_HOST = ['shared/raft', 'shared/replica', 'shared/autopilot', 'shared/trace', 'shared/wire', 'shared/limits.ts']
+const BELOW_HOST = [
+  'shared/raft',
+  'shared/replica',
+  'shared/autopilot',
+  'shared/trace',
+  'shared/wire',
+  'shared/limits.ts',
+]
 const UP_TO_HOST = [...BELOW_HOST, 'shared/host']
 const UP_TO_SUPERVISOR = [...UP_TO_HOST, 'shared/supervisor']
 const BELOW_UI = ['client/view.ts', 'client/flags.ts', 'client/i18n', 'client/storage/web-storage.ts']
@@ -34,7 +41,10 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
   'shared/supervisor': { ours: UP_TO_HOST, packages: [] },
   'shared/recovery': { ours: UP_TO_SUPERVISOR, packages: [] },
   'shared/keeper': { ours: [...UP_TO_SUPERVISOR, 'shared/signaling.ts'], packages: [] },
-  'shared/list-client': { ours: [...UP_TO_SUPERVISOR, 'shared/recovery', 'shared/list', 'shared/signaling.ts'], packages: [] },
+  'shared/list-client': {
+    ours: [...UP_TO_SUPERVISOR, 'shared/recovery', 'shared/list', 'shared/signaling.ts'],
+    packages: [],
+  },
   'shared/room': { ours: [...UP_TO_SUPERVISOR, 'shared/recovery'], packages: [] },
   'shared/mesh': {
     ours: ['shared/host/ports.ts', 'shared/wire', 'shared/limits.ts', 'shared/signaling.ts', 'shared/token-bucket.ts'],
@@ -45,7 +55,14 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
     packages: ['socket.io-client'],
   },
   'shared/sim': {
-    ours: [...UP_TO_SUPERVISOR, 'shared/recovery', 'shared/keeper', 'shared/list', 'shared/list-client', 'shared/marker-store.ts'],
+    ours: [
+      ...UP_TO_SUPERVISOR,
+      'shared/recovery',
+      'shared/keeper',
+      'shared/list',
+      'shared/list-client',
+      'shared/marker-store.ts',
+    ],
     packages: [],
   },
   'server/signaling': {
@@ -57,7 +74,14 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
     packages: ['node:', 'selfsigned', 'prom-client'],
   },
   'server/keeper': {
-    ours: ['shared', 'server/signaling', 'server/log.ts', 'server/problems.ts', 'server/shutdown.ts', 'server/settings.ts'],
+    ours: [
+      'shared',
+      'server/signaling',
+      'server/log.ts',
+      'server/problems.ts',
+      'server/shutdown.ts',
+      'server/settings.ts',
+    ],
     packages: ['node:', 'classic-level'],
   },
   // Entry points and settings, which may import the three folders above.
@@ -70,7 +94,10 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
   'client/tab': { ours: ['shared', 'client/network', 'client/storage'], packages: [] },
   'client/i18n': { ours: ['client/view.ts', 'client/storage/web-storage.ts'], packages: [] },
   'client/text': { ours: ['client/view.ts', 'client/i18n'], packages: [] },
-  'client/import': { ours: ['client/view.ts', 'client/i18n', 'client/text'], packages: ['papaparse', 'fflate', 'read-excel-file'] },
+  'client/import': {
+    ours: ['client/view.ts', 'client/i18n', 'client/text'],
+    packages: ['papaparse', 'fflate', 'read-excel-file'],
+  },
   'client/state': {
     ours: [
       'shared/list-client',
@@ -125,11 +152,15 @@ const LOCAL_TEXT = [
   '.toLocaleUpperCase',
 ]
 
-/** Code that must behave the same in every simulation run. `shared/adapters` is exempt, because it implements the ports. */
+/**
+ * Code that must behave the same in every simulation run. `shared/adapters` is exempt, because it implements the ports.
+ */
 const DETERMINISTIC = [
   'shared',
   'client/visualizer/playback',
-  ...['simulation', 'find-seed', 'scenarios', 'scenario-steps', 'scenario-progress'].map((name) => `client/visualizer/practice/${name}.ts`),
+  ...['simulation', 'find-seed', 'scenarios', 'scenario-steps', 'scenario-progress'].map(
+    (name) => `client/visualizer/practice/${name}.ts`,
+  ),
 ]
 
 /** Words that are not allowed in a folder. */
@@ -142,8 +173,16 @@ const BANNED_WORDS: readonly { readonly under: string; readonly words: readonly 
   { under: 'shared/raft', words: ASYNC, why: 'the core is synchronous' },
   { under: 'shared/replica', words: [...ASYNC, ...LOCAL_TEXT], why: 'replicas must not differ' },
   { under: 'shared/list', words: [...ASYNC, ...LOCAL_TEXT], why: 'replicas must not differ' },
-  { under: 'client/state', words: HOST_ACCESS, why: 'shared/list-client/queries.ts provides what the page needs from the nodes' },
-  ...['shared', 'server', 'client', 'library'].map((under) => ({ under, words: ['export default'], why: 'exports have names' })),
+  {
+    under: 'client/state',
+    words: HOST_ACCESS,
+    why: 'shared/list-client/queries.ts provides what the page needs from the nodes',
+  },
+  ...['shared', 'server', 'client', 'library'].map((under) => ({
+    under,
+    words: ['export default'],
+    why: 'exports have names',
+  })),
 ]
 
 /** For source files. It catches a file that has collected several jobs; never split a file only to meet it. */
@@ -151,11 +190,17 @@ const LINES_MAX = 700
 /** Files that may be longer, each with the reason. */
 const LONGER: Readonly<Record<string, string>> = Object.fromEntries(
   ['ar', 'de', 'en', 'es', 'fr', 'ja'].flatMap((code) =>
-    ['client/i18n', 'client/visualizer/i18n'].map((folder) => [`${folder}/${code}.ts`, 'a dictionary is looked up, not read']),
+    ['client/i18n', 'client/visualizer/i18n'].map((folder) => [
+      `${folder}/${code}.ts`,
+      'a dictionary is looked up, not read',
+    ]),
   ),
 )
 
-/** The first names exist twice because `client/view.ts` may not import `shared`. The last two are public names of the package. */
+/**
+ * The first names exist twice because `client/view.ts` may not import `shared`. The last two are public names of the
+ * package.
+ */
 const SHARED_NAMES = 'Caret Item ItemId ListView Millis IceProblem Person TabId Command CommandContext'.split(' ')
 const CODE = /\.(ts|mjs|svelte)$/
 const SOURCE_FOLDERS = ['shared', 'server', 'client', 'library']
@@ -179,7 +224,8 @@ export function unusedImportRules(tree: Tree): readonly string[] {
   return Object.keys(IMPORT_RULES).filter((place) => !used.has(place))
 }
 
-const isCheckedSource = (path: string): boolean => CODE.test(path) && SOURCE_FOLDERS.some((folder) => isUnder(path, folder))
+const isCheckedSource = (path: string): boolean =>
+  CODE.test(path) && SOURCE_FOLDERS.some((folder) => isUnder(path, folder))
 
 /** Imports that the table does not allow. */
 function forbiddenImports({ path, imports }: Source): readonly string[] {
@@ -188,9 +234,14 @@ function forbiddenImports({ path, imports }: Source): readonly string[] {
   const { ours, packages } = IMPORT_RULES[name]!
   return imports
     .filter(({ target }) =>
-      'package' in target ? !packages.includes(target.package) : ![name, ...ours].some((allowed) => isUnder(target.file, allowed)),
+      'package' in target
+        ? !packages.includes(target.package)
+        : ![name, ...ours].some((allowed) => isUnder(target.file, allowed)),
     )
-    .map(({ line, target }) => `${path}:${line}: ${name} may not import ${'package' in target ? target.package : target.file}`)
+    .map(
+      ({ line, target }) =>
+        `${path}:${line}: ${name} may not import ${'package' in target ? target.package : target.file}`,
+    )
 }
 
 /** Packages that more than one file uses. */
@@ -229,7 +280,9 @@ function bannedWords({ path, words }: Source): readonly string[] {
   // Vite plug-ins are default exports by convention.
   const rules = path === 'library/vite.ts' ? [] : BANNED_WORDS.filter(({ under }) => isUnder(path, under))
   return words.flatMap(({ word, line }) =>
-    rules.filter((rule) => rule.words.includes(word)).map(({ why }) => `${path}:${line()}: ${word} is not allowed here: ${why}`),
+    rules
+      .filter((rule) => rule.words.includes(word))
+      .map(({ why }) => `${path}:${line()}: ${word} is not allowed here: ${why}`),
   )
 }
 
@@ -251,7 +304,9 @@ function longFiles([path, text]: readonly [string, string]): readonly string[] {
   const code = path.endsWith('.svelte') ? text.replace(/<style>[^]*<\/style>\n?/, '') : text
   const lines = code.split('\n').length - (code.endsWith('\n') ? 1 : 0)
   const isSource = CODE.test(path) && !isUnder(path, 'tests')
-  return isSource && lines > LINES_MAX && LONGER[path] === undefined ? [`${path}: ${lines} lines, more than ${LINES_MAX}`] : []
+  return isSource && lines > LINES_MAX && LONGER[path] === undefined
+    ? [`${path}: ${lines} lines, more than ${LINES_MAX}`]
+    : []
 }
 
 function ruleNameOf(path: string): string | null {

@@ -58,16 +58,23 @@ function scriptsOf(text: string): string {
 function specifierOf(node: ts.Node): string | null {
   if (ts.isImportDeclaration(node) || ts.isExportDeclaration(node)) return textOf(node.moduleSpecifier)
   if (ts.isImportTypeNode(node)) return ts.isLiteralTypeNode(node.argument) ? textOf(node.argument.literal) : null
-  if (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword) return textOf(node.arguments[0])
+  if (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword) {
+    return textOf(node.arguments[0])
+  }
   // `new URL('./worker.ts', import.meta.url)`: how a page names its Worker.
-  if (ts.isNewExpression(node) && node.expression.getText() === 'URL' && node.arguments?.[1]?.getText() === 'import.meta.url') {
+  if (
+    ts.isNewExpression(node) &&
+    node.expression.getText() === 'URL' &&
+    node.arguments?.[1]?.getText() === 'import.meta.url'
+  ) {
     const url = textOf(node.arguments[0])
     return url?.startsWith('.') === true ? url : null
   }
   return null
 }
 
-const textOf = (node: ts.Node | undefined): string | null => (node !== undefined && ts.isStringLiteralLike(node) ? node.text : null)
+const textOf = (node: ts.Node | undefined): string | null =>
+  node !== undefined && ts.isStringLiteralLike(node) ? node.text : null
 
 function targetOf(path: string, specifier: string): Import['target'] {
   if (specifier.startsWith('.')) return { file: posix.join(posix.dirname(path), specifier.split('?')[0]!) }
@@ -79,14 +86,18 @@ function targetOf(path: string, specifier: string): Import['target'] {
 function wordOf(node: ts.Node): string | null {
   if (node.kind === ts.SyntaxKind.AsyncKeyword) return 'async'
   if (ts.isAwaitExpression(node) || (ts.isForOfStatement(node) && node.awaitModifier !== undefined)) return 'await'
-  if (ts.isExportAssignment(node) || node.kind === ts.SyntaxKind.DefaultKeyword) return isDefaultExport(node) ? 'export default' : null
+  if (ts.isExportAssignment(node) || node.kind === ts.SyntaxKind.DefaultKeyword) {
+    return isDefaultExport(node) ? 'export default' : null
+  }
   if (ts.isElementAccessExpression(node)) return pair(node.expression, textOf(node.argumentExpression))
   if (!ts.isIdentifier(node)) return null
   const { parent } = node
   if (ts.isPropertyAccessExpression(parent) && parent.name === node) return pair(parent.expression, node.text)
   if ((ts.isPropertyAssignment(parent) || ts.isPropertySignature(parent)) && parent.name === node) return null
   // `Math` alone counts as a word, because `const { random } = Math` would otherwise be missed.
-  if (node.text === 'Math' && !ts.isPropertyAccessExpression(parent) && !ts.isElementAccessExpression(parent)) return 'Math'
+  if (node.text === 'Math' && !ts.isPropertyAccessExpression(parent) && !ts.isElementAccessExpression(parent)) {
+    return 'Math'
+  }
   return node.text === 'Math' ? null : node.text
 }
 

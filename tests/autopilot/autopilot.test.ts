@@ -15,7 +15,11 @@ const alone = { tabs: [] }
 describe('autopilot membership decisions', () => {
   test.each<[string, Situation, string]>([
     ['A2: admits a new tab as a learner', { voters: ['A'], tabs: [['A'], ['B']] }, 'A / B'],
-    ['A2: admits only the main node of a tab that hosts several', { voters: ['A'], tabs: [['A'], ['B', ['B', 'X']]] }, 'A / B'],
+    [
+      'A2: admits only the main node of a tab that hosts several',
+      { voters: ['A'], tabs: [['A'], ['B', ['B', 'X']]] },
+      'A / B',
+    ],
     [
       'A2: admits another tab while a learner is still catching up',
       { voters: ['A'], learners: ['B'], known: { B: { matchIndex: 1 } }, tabs: [['A'], ['B'], ['C']] },
@@ -26,7 +30,11 @@ describe('autopilot membership decisions', () => {
     ['A3: promotes a learner to be the third voter', { voters: ['A', 'B'], learners: ['C'] }, 'A B C'],
     ['A3: promotes a learner to be the fourth voter', { voters: ['A', 'B', 'C'], learners: ['D'] }, 'A B C D'],
     ['A3: promotes a learner to be the fifth voter', { voters: ['A', 'B', 'C', 'D'], learners: ['E'] }, 'A B C D E'],
-    ['A16a: promotes a high-latency learner to be the third voter', { voters: ['A', 'B'], learners: ['C'], known: { C: far } }, 'A B C'],
+    [
+      'A16a: promotes a high-latency learner to be the third voter',
+      { voters: ['A', 'B'], learners: ['C'], known: { C: far } },
+      'A B C',
+    ],
     [
       'A16a: does not promote a high-latency learner to be the fourth voter',
       { voters: ['A', 'B', 'C'], learners: ['D'], known: { D: far } },
@@ -53,7 +61,11 @@ describe('autopilot membership decisions', () => {
       { voters: ['A', 'B'], learners: ['C'], known: { C: { since: NOW - 999 } } },
       'nothing',
     ],
-    ['A19: promotes the first learner on another machine at once', { voters: ['A'], learners: ['B'], known: { B: justAdmitted } }, 'A B'],
+    [
+      'A19: promotes the first learner on another machine at once',
+      { voters: ['A'], learners: ['B'], known: { B: justAdmitted } },
+      'A B',
+    ],
     [
       'A19: promotes the first learner on another machine at once if several tabs of one machine vote',
       { voters: ['A', 'A2'], learners: ['B'], known: { B: justAdmitted }, shares: true },
@@ -71,10 +83,20 @@ describe('autopilot membership decisions', () => {
     ],
     [
       'A19: learners wait for a second while a keeper leads',
-      { voters: ['A'], learners: ['B', 'C'], known: { B: justAdmitted, C: justAdmitted }, keepers: ['A'], used: ['B', 'C'] },
+      {
+        voters: ['A'],
+        learners: ['B', 'C'],
+        known: { B: justAdmitted, C: justAdmitted },
+        keepers: ['A'],
+        used: ['B', 'C'],
+      },
       'nothing',
     ],
-    ['A3: does not promote a learner whose tab is not connected', { voters: ['A'], learners: ['B'], tabs: [['A']] }, 'nothing'],
+    [
+      'A3: does not promote a learner whose tab is not connected',
+      { voters: ['A'], learners: ['B'], tabs: [['A']] },
+      'nothing',
+    ],
     [
       'A9: does not promote a learner whose tab already hosts a voter',
       { voters: ['A', 'X'], learners: ['B'], tabs: [['A'], ['B', ['B', 'X']]] },
@@ -86,7 +108,11 @@ describe('autopilot membership decisions', () => {
       { voters: ['A', 'B', 'C'], learners: ['D', 'E'], known: { D: { since: NOW - 1_005 } } },
       'A B C E / D',
     ],
-    ['A4: skips a guest and promotes the next learner', { voters: ['A'], learners: ['G', 'B'], guests: ['G'] }, 'A B / G'],
+    [
+      'A4: skips a guest and promotes the next learner',
+      { voters: ['A'], learners: ['G', 'B'], guests: ['G'] },
+      'A B / G',
+    ],
     [
       'A3: promotes the first eligible learner when the number of voters is even',
       { voters: ['A', 'B'], learners: ['C', 'D'] },
@@ -168,7 +194,11 @@ describe('autopilot membership decisions', () => {
       { voters: five, learners: ['F'], known: { E: { ago: 10_100 } } },
       'A B C D E F',
     ],
-    ['A6: removes the silent voter once its replacement votes', { voters: [...five, 'F'], known: { E: { ago: 10_100 } } }, 'A B C D F'],
+    [
+      'A6: removes the silent voter once its replacement votes',
+      { voters: [...five, 'F'], known: { E: { ago: 10_100 } } },
+      'A B C D F',
+    ],
     [
       'A6: does not replace one of three voters before ten seconds of silence',
       { voters: ['A', 'B', 'C'], learners: ['D'], known: { C: { ago: 9_999 } } },
@@ -204,7 +234,11 @@ describe('autopilot membership decisions', () => {
       { voters: ['A', 'B', 'C'], known: { C: { ago: 300_100, since: 0 } } },
       'A B',
     ],
-    ['A7: removes a silent voter of four after ten seconds', { voters: ['A', 'B', 'C', 'D'], known: { D: { ago: 10_100 } } }, 'A B C'],
+    [
+      'A7: removes a silent voter of four after ten seconds',
+      { voters: ['A', 'B', 'C', 'D'], known: { D: { ago: 10_100 } } },
+      'A B C',
+    ],
     [
       'A7 A10: does not remove a silent voter until a majority replied after its timeout',
       { voters: ['A', 'B', 'C', 'D'], known: { D: { ago: 10_005 } } },
@@ -237,20 +271,32 @@ describe('autopilot membership decisions', () => {
     ],
   ])('%s', (_, of, advice) => expect(ask(of)).toBe(advice))
 
-  const hosting = (main: NodeId, hosted: readonly NodeId[], since = LONG_AGO): NonNullable<Situation['tabs']>[number] => [
-    main,
-    hosted,
-    since,
-  ]
+  const hosting = (
+    main: NodeId,
+    hosted: readonly NodeId[],
+    since = LONG_AGO,
+  ): NonNullable<Situation['tabs']>[number] => [main, hosted, since]
   test.each<[string, Situation, string]>([
-    ['A9: removes one of three voters that share a tab', { voters: ['A', 'B', 'C'], tabs: [hosting('A', ['A', 'B', 'C'])] }, 'A C'],
-    ['A9: removes the second of two voters that share a tab', { voters: ['A', 'C'], tabs: [hosting('A', ['A', 'B', 'C'])] }, 'A'],
+    [
+      'A9: removes one of three voters that share a tab',
+      { voters: ['A', 'B', 'C'], tabs: [hosting('A', ['A', 'B', 'C'])] },
+      'A C',
+    ],
+    [
+      'A9: removes the second of two voters that share a tab',
+      { voters: ['A', 'C'], tabs: [hosting('A', ['A', 'B', 'C'])] },
+      'A',
+    ],
     [
       'A9: a leader that is an extra node of its tab transfers leadership to the main node',
       { voters: ['A', 'B'], tabs: [hosting('B', ['A', 'B'])] },
       'transfer to B',
     ],
-    ['A9: removes a learner that is an extra node of its tab', { voters: ['A'], learners: ['L'], tabs: [hosting('A', ['A', 'L'])] }, 'A'],
+    [
+      'A9: removes a learner that is an extra node of its tab',
+      { voters: ['A'], learners: ['L'], tabs: [hosting('A', ['A', 'L'])] },
+      'A',
+    ],
     [
       'A9: a tab whose main node does not vote keeps its first voter',
       { voters: ['A', 'B', 'X', 'Y'], tabs: [['A'], ['B'], hosting('M', ['M', 'X', 'Y'])] },
@@ -340,7 +386,12 @@ describe('autopilot membership decisions', () => {
     ],
     [
       'A11: removes a departed voter before an extra node',
-      { voters: five, tabs: [hosting('A', ['A', 'B']), ['C'], ['D'], ['E']], known: { E: { ago: 7_000 } }, farewells: { E: 6_000 } },
+      {
+        voters: five,
+        tabs: [hosting('A', ['A', 'B']), ['C'], ['D'], ['E']],
+        known: { E: { ago: 7_000 } },
+        farewells: { E: 6_000 },
+      },
       'A B C D',
     ],
     [
@@ -353,18 +404,27 @@ describe('autopilot membership decisions', () => {
       { voters: ['A', 'B', 'C'], learners: ['D'], tabs: [hosting('A', ['A', 'B']), ['C'], ['D']] },
       'A C / D',
     ],
-    ['A11: promotes a learner before admitting a tab', { voters: ['A'], learners: ['B'], tabs: [['A'], ['B'], ['C']] }, 'A B'],
+    [
+      'A11: promotes a learner before admitting a tab',
+      { voters: ['A'], learners: ['B'], tabs: [['A'], ['B'], ['C']] },
+      'A B',
+    ],
   ])('%s', (_, of, advice) => expect(ask(of)).toBe(advice))
 
   const promotable: Situation = { voters: ['A'], learners: ['B'] }
   test('A1: does nothing while a configuration change is in flight', () => {
-    expect(ask(promotable, (node) => ({ ...node, configurations: node.configurations.map((placed) => ({ ...placed, index: 3 })) }))).toBe(
-      'nothing',
-    )
+    expect(
+      ask(promotable, (node) => ({
+        ...node,
+        configurations: node.configurations.map((placed) => ({ ...placed, index: 3 })),
+      })),
+    ).toBe('nothing')
   })
   test('A1: does nothing during a leadership transfer', () => {
     const during = (node: RaftNode): RaftNode =>
-      node.role.name === 'leader' ? { ...node, role: { ...node.role, transfer: { to: 'B', until: NOW + 9, asked: false } } } : node
+      node.role.name === 'leader'
+        ? { ...node, role: { ...node.role, transfer: { to: 'B', until: NOW + 9, asked: false } } }
+        : node
     expect(ask(promotable, during)).toBe('nothing')
   })
   test('A1: does nothing before the leader has committed an entry in its term', () => {

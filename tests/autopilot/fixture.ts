@@ -46,14 +46,16 @@ export interface Situation {
   readonly before?: readonly NodeId[]
 }
 
-const machineOf = (id: NodeId, { shares = false }: Situation): { readonly machine?: string } => (shares ? { machine: id[0]! } : {})
+const machineOf = (id: NodeId, { shares = false }: Situation): { readonly machine?: string } =>
+  shares ? { machine: id[0]! } : {}
 
 /** Builds the node A, which is the leader by default. */
 export function situation(of: Situation): RaftNode {
   const { voters, learners = [], guests = [], known = {}, leader = 'A leader t2  1 2 |', awake, before } = of
   const node = draw(leader, voters)
   const members = [...voters, ...learners]
-  const records = (ids: readonly NodeId[]): Member[] => ids.map((id) => member(id, { votes: !guests.includes(id), ...machineOf(id, of) }))
+  const records = (ids: readonly NodeId[]): Member[] =>
+    ids.map((id) => member(id, { votes: !guests.includes(id), ...machineOf(id, of) }))
   const progress = new Map(
     members
       .filter((id) => id !== node.id)
@@ -74,7 +76,11 @@ export function situation(of: Situation): RaftNode {
 }
 
 /** The leadership transfer that the autopilot picks, given which voters are visible. */
-export function askWhoLeads(of: Situation, seen: Readonly<Record<NodeId, boolean>>, editedBy: NodeId | null = null): string {
+export function askWhoLeads(
+  of: Situation,
+  seen: Readonly<Record<NodeId, boolean>>,
+  editedBy: NodeId | null = null,
+): string {
   const context = contextOf(of)
   const tabs = context.tabs.map((tab) => ({ ...tab, seen: seen[tab.main.node] }))
   return formatAction(handOver(situation(of), { ...context, tabs, editedBy }))
@@ -104,19 +110,21 @@ function contextOf(of: Situation): AutopilotContext {
     leaves,
     leaving = [],
   } = of
-  const seen = (tabs ?? [...voters, ...learners].map((id) => [id] as const)).map(([main, hosted = [main], since = LONG_AGO]): TabReport => {
-    return {
-      main: member(main, { votes: !guests.includes(main), ...machineOf(main, of) }),
-      hosted,
-      since: NOW - since,
-      late: late.includes(main),
-      isLeaving: leaving.includes(main),
-      ...(keepers.length + leaving.length === 0
-        ? {}
-        : { isKeeper: keepers.includes(main), seen: visible.includes(main), isUsed: used.includes(main) }),
-      ...(main === 'A' && leaves !== undefined ? { seen: false, saidAt: NOW - leaves } : {}),
-    }
-  })
+  const seen = (tabs ?? [...voters, ...learners].map((id) => [id] as const)).map(
+    ([main, hosted = [main], since = LONG_AGO]): TabReport => {
+      return {
+        main: member(main, { votes: !guests.includes(main), ...machineOf(main, of) }),
+        hosted,
+        since: NOW - since,
+        late: late.includes(main),
+        isLeaving: leaving.includes(main),
+        ...(keepers.length + leaving.length === 0
+          ? {}
+          : { isKeeper: keepers.includes(main), seen: visible.includes(main), isUsed: used.includes(main) }),
+        ...(main === 'A' && leaves !== undefined ? { seen: false, saidAt: NOW - leaves } : {}),
+      }
+    },
+  )
   const farewellTimes = new Map(Object.entries(farewells).map(([id, ago]) => [id, NOW - ago]))
   return {
     now: NOW,

@@ -8,7 +8,11 @@ const silent = { ago: 60_000 }
 
 describe('A17: voters while a keeper leads', () => {
   test.each<[string, Situation, string]>([
-    ['a leading keeper does not promote a single phone in use', { ...keeperLeads, voters: ['A'], learners: ['B'], used: ['B'] }, 'nothing'],
+    [
+      'a leading keeper does not promote a single phone in use',
+      { ...keeperLeads, voters: ['A'], learners: ['B'], used: ['B'] },
+      'nothing',
+    ],
     [
       'a leading keeper promotes the first of two phones in use',
       { ...keeperLeads, voters: ['A'], learners: ['B', 'C'], used: ['B', 'C'] },
@@ -129,14 +133,26 @@ describe('A18: a keeper that is about to leave', () => {
       { leaving: ['A'], keepers: ['K'], voters: ['A'], learners: ['B', 'K'], used: ['B'] },
       'A K / B',
     ],
-    ['a leaving keeper demotes another leaving keeper before itself', { leaving: ['A', 'K'], voters: ['A', 'K', 'B'] }, 'A B / K'],
-    ['a leaving keeper demotes itself once all other voters are staying', { leaving: ['A'], voters: ['A', 'B'] }, 'B / A'],
+    [
+      'a leaving keeper demotes another leaving keeper before itself',
+      { leaving: ['A', 'K'], voters: ['A', 'K', 'B'] },
+      'A B / K',
+    ],
+    [
+      'a leaving keeper demotes itself once all other voters are staying',
+      { leaving: ['A'], voters: ['A', 'B'] },
+      'B / A',
+    ],
     [
       'a leaving keeper keeps its vote while the other voter is unresponsive',
       { leaving: ['A'], voters: ['A', 'B'], known: { B: { ago: 2_000 } } },
       'nothing',
     ],
-    ['a leaving keeper keeps its vote while it is the only voter', { leaving: ['A', 'K'], voters: ['A'], learners: ['K'] }, 'nothing'],
+    [
+      'a leaving keeper keeps its vote while it is the only voter',
+      { leaving: ['A', 'K'], voters: ['A'], learners: ['K'] },
+      'nothing',
+    ],
     ['a leading tab demotes a leaving keeper', { leaving: ['K'], voters: ['A', 'K'] }, 'A / K'],
   ])('%s', (_, situation, expected) => {
     expect(ask(situation)).toBe(expected)

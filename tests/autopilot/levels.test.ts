@@ -11,7 +11,10 @@ const NOW = 1_000_000
 interface Fixture {
   /** Each member's maximum level in the configuration. A and B vote, L is a learner. */
   readonly records?: Readonly<Record<NodeId, number>>
-  /** For each tab: the hosted nodes, the newest level of its build, since when it has been connected, and the oldest level. */
+  /**
+   * For each tab: the hosted nodes, the newest level of its build, since when it has been connected, and the oldest
+   * level.
+   */
   readonly tabs?: readonly (readonly [hosted: readonly NodeId[], max: number, since?: number, min?: number])[]
   readonly level?: number
   readonly silent?: readonly NodeId[]
@@ -27,8 +30,16 @@ function decide({ records = {}, tabs = [], level = 1, silent = [] }: Fixture): A
       return [id, { ...known, ackedSentAt: NOW - (silent.includes(id) ? 5_000 : 10) }] as const
     }),
   )
-  const configuration = { voters: ['A', 'B'].map((id) => of(id, records[id] ?? 1)), learners: [of('L', records['L'] ?? 1)] }
-  const seen = tabs.map(([hosted, max, since = 0, min]): TabReport => ({ main: of(hosted[0]!, max, min), hosted, since, late: false }))
+  const configuration = {
+    voters: ['A', 'B'].map((id) => of(id, records[id] ?? 1)),
+    learners: [of('L', records['L'] ?? 1)],
+  }
+  const seen = tabs.map(([hosted, max, since = 0, min]): TabReport => ({
+    main: of(hosted[0]!, max, min),
+    hosted,
+    since,
+    late: false,
+  }))
   const leader = { ...node, configurations: [{ index: 1, configuration }], role: { ...node.role, progress } }
   return autopilot(leader, { now: NOW, tabs: seen, farewells: new Map(), votersMax: 5, membersMax: 64, level })
 }
@@ -45,9 +56,17 @@ describe('levels of members', () => {
   const own = [['A'], 1] as const
   test.each<[string, Fixture, string]>([
     ['A12: records the levels of a tab that reloaded with a newer build', { tabs: [own, [['B'], 2]] }, 'A1 B2 / L1'],
-    ['A12: records the levels of a tab that reloaded with an older build', { records: { B: 2 }, tabs: [own, [['B'], 1]] }, 'A1 B1 / L1'],
+    [
+      'A12: records the levels of a tab that reloaded with an older build',
+      { records: { B: 2 }, tabs: [own, [['B'], 1]] },
+      'A1 B1 / L1',
+    ],
     ["A12: records a change in the leader's own levels", { tabs: [[['A'], 2]] }, 'A2 B1 / L1'],
-    ['A12: records new levels for a node that is not the main node of its tab', { tabs: [own, [['X', 'B'], 2]] }, 'A1 B2 / L1'],
+    [
+      'A12: records new levels for a node that is not the main node of its tab',
+      { tabs: [own, [['X', 'B'], 2]] },
+      'A1 B2 / L1',
+    ],
     ['A12: records the new levels of a learner before promoting it', { tabs: [own, [['L'], 2]] }, 'A1 B1 / L2'],
     [
       'A12: uses the levels of the newer of two tabs hosting a node when it is listed first',
@@ -59,16 +78,36 @@ describe('levels of members', () => {
       { records: { B: 2 }, tabs: [own, [['B'], 1, 100], [['B'], 2, 900]] },
       'nothing',
     ],
-    ['A12: records a change of only the minimum level', { records: { B: 2 }, tabs: [own, [['B'], 2, 0, 2]] }, 'A1 B2 / L1'],
+    [
+      'A12: records a change of only the minimum level',
+      { records: { B: 2 }, tabs: [own, [['B'], 2, 0, 2]] },
+      'A1 B2 / L1',
+    ],
     [
       'A12 A10: records the levels of one member while the change for another must wait',
       { tabs: [own, [['B'], 2, NOW - 5], [['L'], 2]] },
       'A1 B1 / L2',
     ],
-    ['A12: keeps the recorded levels of a member whose tab is not connected', { records: { B: 2 }, tabs: [own] }, 'nothing'],
-    ['A12 A10: does not record new levels while no majority replies', { tabs: [own, [['B'], 2]], silent: ['B'] }, 'nothing'],
-    ['A13: promotes a learner that supports the current level', { records: { L: 2 }, tabs: [own, [['L'], 2]], level: 2 }, 'A1 B1 L2'],
-    ['A13: does not promote a learner that does not support the current level', { tabs: [own, [['L'], 1]], level: 2 }, 'nothing'],
+    [
+      'A12: keeps the recorded levels of a member whose tab is not connected',
+      { records: { B: 2 }, tabs: [own] },
+      'nothing',
+    ],
+    [
+      'A12 A10: does not record new levels while no majority replies',
+      { tabs: [own, [['B'], 2]], silent: ['B'] },
+      'nothing',
+    ],
+    [
+      'A13: promotes a learner that supports the current level',
+      { records: { L: 2 }, tabs: [own, [['L'], 2]], level: 2 },
+      'A1 B1 L2',
+    ],
+    [
+      'A13: does not promote a learner that does not support the current level',
+      { tabs: [own, [['L'], 1]], level: 2 },
+      'nothing',
+    ],
   ])('%s', (_, fixture, advice) => {
     expect(formatAction(decide(fixture))).toBe(advice)
   })

@@ -1,6 +1,6 @@
 /**
- * Measures another commit and this one in turn, so that a slow phase of the machine affects both. The other one is built in a temporary
- * checkout, in which this commit's benchmarks take the place of its own.
+ * Measures another commit and this one in turn, so that a slow phase of the machine affects both. The other one is
+ * built in a temporary checkout, in which this commit's benchmarks take the place of its own.
  */
 import { execFileSync } from 'node:child_process'
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
@@ -58,7 +58,11 @@ interface Round {
 }
 
 /** Stops at the first failure and returns the rounds before it. */
-async function measureBoth(folders: Readonly<Record<string, string>>, part: Part, options: Options): Promise<readonly Round[]> {
+async function measureBoth(
+  folders: Readonly<Record<string, string>>,
+  part: Part,
+  options: Options,
+): Promise<readonly Round[]> {
   const rounds: Round[] = []
   for (let k = 0; k < options.rounds; k++) {
     const found: Figures[] = []

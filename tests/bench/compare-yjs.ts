@@ -109,7 +109,10 @@ async function measureOurs(contexts: readonly BrowserContext[], base: string, ti
     )
     await third.waitForFunction((edits) => edits.every(({ id }) => window.bench.agreed.has(id)), starts)
     const timesUntil = (event: 'agreed' | 'received'): Promise<number[]> =>
-      third.evaluate(({ starts, event }) => starts.map(({ id, at }) => window.bench[event].get(id)! - at), { starts, event })
+      third.evaluate(({ starts, event }) => starts.map(({ id, at }) => window.bench[event].get(id)! - at), {
+        starts,
+        event,
+      })
     agreed.push(...(await timesUntil('agreed')))
     pending.push(...(await timesUntil('received')))
   }

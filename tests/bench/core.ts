@@ -87,5 +87,8 @@ function logOf(length: number): readonly Entry[] {
   }
   const first: Entry = { index: 1, term: 1, time: 0, body: { type: 'configuration', configuration } }
   const commands = commandsOf('before', length - 1)
-  return [first, ...commands.map((command, k): Entry => ({ index: k + 2, term: 1, time: 0, body: { type: 'command', command } }))]
+  return [
+    first,
+    ...commands.map((command, k): Entry => ({ index: k + 2, term: 1, time: 0, body: { type: 'command', command } })),
+  ]
 }

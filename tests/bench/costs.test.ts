@@ -1,5 +1,6 @@
 /**
- * Exact cost counts in virtual time: how often and how much a cluster sends, saves, steps and renders. costs.md has the expected numbers.
+ * Exact cost counts in virtual time: how often and how much a cluster sends, saves, steps and renders. costs.md has the
+ * expected numbers.
  */
 import { expect, test } from 'vitest'
 import { DistantRoom, ROUND_TRIP } from '../room/distant-room.ts'
@@ -60,10 +61,14 @@ async function scenariosOfThree(): Promise<readonly CostRow[]> {
     await simulation.clock.pass(SECOND - (simulation.clock.now() % SECOND))
     const all = await costsDuring(tabs, async () => {
       const [startedAt, before] = [simulation.clock.now(), leader.applied]
-      for (let k = 0; k < count; k++) tab.page!.action({ do: 'add', after: null, items: [{ text: `Map ${k}`, done: false }] })
+      for (let k = 0; k < count; k++) {
+        tab.page!.action({ do: 'add', after: null, items: [{ text: `Map ${k}`, done: false }] })
+      }
       while (simulation.clock.now() < startedAt + SECOND) {
         await simulation.clock.pass(1)
-        for (const [k, { applied }] of tabs.entries()) if (applied >= before + count) ms[k] ??= simulation.clock.now() - startedAt
+        for (const [k, { applied }] of tabs.entries()) {
+          if (applied >= before + count) ms[k] ??= simulation.clock.now() - startedAt
+        }
       }
     })
     return { title, ms, costs: all.map((costs, k) => subtract(costs, second[k]!)) }
@@ -75,7 +80,11 @@ async function scenariosOfThree(): Promise<readonly CostRow[]> {
   ]
   await simulation.clock.pass(UNTIL_IDLE)
   const rest = await costsDuring(tabs, () => simulation.clock.pass(MINUTE))
-  return [...edited, { title: 'a second without edits', costs: second, ms: [] }, { title: 'a minute of rest', costs: rest, ms: [] }]
+  return [
+    ...edited,
+    { title: 'a second without edits', costs: second, ms: [] },
+    { title: 'a minute of rest', costs: rest, ms: [] },
+  ]
 }
 
 async function newcomer(): Promise<CostRow> {
@@ -83,7 +92,11 @@ async function newcomer(): Promise<CostRow> {
   const startedAt = simulation.clock.now()
   const all = [...tabs, await simulation.open()]
   const costs = await costsDuring(all, () => simulation.until(() => all.every(({ voters }) => voters === all.length)))
-  return { title: `a newcomer to ${ITEMS} items, until it votes`, costs, ms: [...tabs.map(() => NaN), simulation.clock.now() - startedAt] }
+  return {
+    title: `a newcomer to ${ITEMS} items, until it votes`,
+    costs,
+    ms: [...tabs.map(() => NaN), simulation.clock.now() - startedAt],
+  }
 }
 
 async function roundTrips(): Promise<string> {
@@ -113,9 +126,20 @@ async function roundTrips(): Promise<string> {
   const joining = await simulation.open()
   await record(`a newcomer to ${ITEMS} items, until it can edit`, openedAt, () => joining.isEditable)
   joining.page!.action({ do: 'add', after: null, items: [{ text: 'Tent', done: false }] })
-  await record('the same, until its first edit is agreed', openedAt, () => joining.page!.open!.client.proposals.pending().length === 0)
+  await record(
+    'the same, until its first edit is agreed',
+    openedAt,
+    () => joining.page!.open!.client.proposals.pending().length === 0,
+  )
   await record('the same, until it votes', openedAt, () => joining.voters > tabs.length)
-  return [ROUND_TRIPS_HEAD, row(['', 'round trips']), row(['---', '--:']), ...rows, ...(await roomRoundTrips()), ''].join('\n')
+  return [
+    ROUND_TRIPS_HEAD,
+    row(['', 'round trips']),
+    row(['---', '--:']),
+    ...rows,
+    ...(await roomRoundTrips()),
+    '',
+  ].join('\n')
 }
 
 async function roomRoundTrips(): Promise<readonly string[]> {
@@ -139,7 +163,9 @@ async function roomRoundTrips(): Promise<readonly string[]> {
 const tripsRow = (title: string, ms: number): string => row([title, (ms / ROUND_TRIP).toFixed(1)])
 
 /** Returns three voting tabs, the leader first. */
-async function settled(roundTrip?: number): Promise<{ readonly simulation: CountedSimulation; readonly tabs: readonly CountedTab[] }> {
+async function settled(
+  roundTrip?: number,
+): Promise<{ readonly simulation: CountedSimulation; readonly tabs: readonly CountedTab[] }> {
   const simulation = new CountedSimulation(roundTrip)
   const tabs = [await simulation.createList(Array.from({ length: ITEMS }, (_, k) => `Item ${k}`))]
   for (const count of [2, 3]) {
@@ -157,7 +183,9 @@ async function costsDuring(tabs: readonly CountedTab[], work: () => Promise<void
 }
 
 function subtract(costs: Costs, other: Costs): Costs {
-  return Object.fromEntries(Object.entries(costs).map(([name, count]) => [name, count - other[name as keyof Costs]])) as unknown as Costs
+  return Object.fromEntries(
+    Object.entries(costs).map(([name, count]) => [name, count - other[name as keyof Costs]]),
+  ) as unknown as Costs
 }
 
 const row = (cells: readonly (string | number)[]): string => `| ${cells.join(' | ')} |`
@@ -165,9 +193,17 @@ const row = (cells: readonly (string | number)[]): string => `| ${cells.join(' |
 function pageOf(scenarios: readonly CostRow[]): string {
   const names = Object.keys(scenarios[0]!.costs[0]!)
   const rows = scenarios.flatMap(({ title, costs, ms }) =>
-    costs.map((of, k) => row([k === 0 ? title : '', TABS[k]!, ...Object.values(of), Number.isFinite(ms[k]) ? ms[k]! : ''])),
+    costs.map((of, k) =>
+      row([k === 0 ? title : '', TABS[k]!, ...Object.values(of), Number.isFinite(ms[k]) ? ms[k]! : '']),
+    ),
   )
-  return [HEAD, row(['', 'tab', ...names, 'ms']), row(['---', '---', ...names.map(() => '--:'), '--:']), ...rows, ''].join('\n')
+  return [
+    HEAD,
+    row(['', 'tab', ...names, 'ms']),
+    row(['---', '---', ...names.map(() => '--:'), '--:']),
+    ...rows,
+    '',
+  ].join('\n')
 }
 
 const TABS = ['leader', 'second', 'third', 'newcomer']

@@ -1,6 +1,7 @@
 /**
- * Tabs on machines of their own, with the real page, nodes and links between them, in virtual time: only the screen, the disk and the
- * network are simulated. A message and a save take a millisecond each. Everything that a tab does is counted.
+ * Tabs on machines of their own, with the real page, nodes and links between them, in virtual time: only the screen,
+ * the disk and the network are simulated. A message and a save take a millisecond each. Everything that a tab does is
+ * counted.
  */
 import { vi } from 'vitest'
 import { MemoryDisk, MemoryOutbox, MemoryRegistry, MemoryStorage } from '../../shared/adapters/memory-storage.ts'
@@ -119,7 +120,8 @@ export class CountedTab {
     const id = peer.tab.repeat(32)
     const storage = new MemoryStorage()
     Object.assign(storage, { machine: id, person: { id, name: '' } })
-    const noted = <T extends object>(port: T): T => counted(port, /^(put|set|settle|drop|remove|forget)/, () => this.#own.notes++)
+    const noted = <T extends object>(port: T): T =>
+      counted(port, /^(put|set|settle|drop|remove|forget)/, () => this.#own.notes++)
     let ids = 0
     let remembered: string | null = null
     this.browser = {
@@ -137,7 +139,8 @@ export class CountedTab {
   }
 
   get costs(): Costs {
-    const sum = (of: (end: FakeNetworkTab['ends'][number]) => number): number => this.peer.ends.reduce((all, end) => all + of(end), 0)
+    const sum = (of: (end: FakeNetworkTab['ends'][number]) => number): number =>
+      this.peer.ends.reduce((all, end) => all + of(end), 0)
     return { frames: sum(({ sent }) => sent), bytes: sum(({ sentBytes }) => sentBytes), ...this.#own }
   }
 
@@ -217,7 +220,12 @@ function stubBrowser(clock: MemoryClock): void {
   const globals = {
     location: new URL('http://localhost/'),
     history: { state: null, replaceState: nothing, pushState: nothing, back: nothing },
-    document: { visibilityState: 'visible', addEventListener: nothing, removeEventListener: nothing, querySelector: () => null },
+    document: {
+      visibilityState: 'visible',
+      addEventListener: nothing,
+      removeEventListener: nothing,
+      querySelector: () => null,
+    },
     navigator: { userAgent: '', maxTouchPoints: 0 },
     localStorage: {
       getItem: (key: string) => stored.get(key) ?? null,

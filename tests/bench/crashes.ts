@@ -1,6 +1,6 @@
 /**
- * The leader's tab is closed or crashes: the time until all others know the next leader. Five tabs, as in Figure 16 of the extended
- * paper.
+ * The leader's tab is closed or crashes: the time until all others know the next leader. Five tabs, as in Figure 16 of
+ * the extended paper.
  */
 import { join } from 'node:path'
 import type { BrowserContext, Page } from 'playwright-core'
@@ -56,8 +56,8 @@ async function rendererCrashes(base: string, count: number): Promise<readonly nu
 }
 
 /**
- * Kills the leader's browser; each tab has its own. With `isReported`, the signaling server reports the loss. Otherwise it is stopped
- * first, and only missing heartbeats reveal the crash.
+ * Kills the leader's browser; each tab has its own. With `isReported`, the signaling server reports the loss. Otherwise
+ * it is stopped first, and only missing heartbeats reveal the crash.
  */
 async function browserKills(count: number, isReported: boolean): Promise<readonly number[]> {
   let server = await startServer({ port: 0, dist })
@@ -97,7 +97,9 @@ async function browserKills(count: number, isReported: boolean): Promise<readonl
 }
 
 async function untilSignaling(pages: readonly Page[], state: 'up' | 'down'): Promise<void> {
-  for (const page of pages) await page.waitForFunction((wanted) => window.flotilla.status()!.signaling === wanted, state)
+  for (const page of pages) {
+    await page.waitForFunction((wanted) => window.flotilla.status()!.signaling === wanted, state)
+  }
 }
 
 /** Returns the time at which the crash was requested. */

@@ -11,7 +11,11 @@ declare global {
 }
 
 /** With permission for a camera, Chromium's candidates contain addresses instead of mDNS names. */
-const ARGS = ['--allow-loopback-in-peer-connection', '--use-fake-ui-for-media-stream', '--use-fake-device-for-media-stream']
+const ARGS = [
+  '--allow-loopback-in-peer-connection',
+  '--use-fake-ui-for-media-stream',
+  '--use-fake-device-for-media-stream',
+]
 
 export async function startDelayedBrowser(network: DelayedNetwork, options: ChromiumOptions = {}): Promise<Machine> {
   const machine = await startMachine(undefined, { ...options, args: ARGS })
@@ -31,10 +35,14 @@ export async function startDelayedBrowser(network: DelayedNetwork, options: Chro
   return machine
 }
 
-/** An init script that reports the page's loopback candidates, replaces those of its peers by their relays, and drops all others. */
+/**
+ * An init script that reports the page's loopback candidates, replaces those of its peers by their relays, and drops
+ * all others.
+ */
 function useRelays(relayAddress: string): void {
   const LOOPBACK_CANDIDATE = / udp \d+ 127\.0\.0\.1 (\d+) /i
-  const relayed = (line: string): string[] => (LOOPBACK_CANDIDATE.test(line) ? [line.replace(' 127.0.0.1 ', ` ${relayAddress} `)] : [])
+  const relayed = (line: string): string[] =>
+    LOOPBACK_CANDIDATE.test(line) ? [line.replace(' 127.0.0.1 ', ` ${relayAddress} `)] : []
   const ports = new WeakMap<RTCPeerConnection, number[]>()
   window.RTCPeerConnection = class extends RTCPeerConnection {
     constructor(configuration?: RTCConfiguration) {
@@ -48,7 +56,9 @@ function useRelays(relayAddress: string): void {
       })
     }
     override async addIceCandidate(remote?: RTCIceCandidateInit | null): Promise<void> {
-      for (const candidate of relayed(remote?.candidate ?? '')) await super.addIceCandidate({ candidate, sdpMid: '0', sdpMLineIndex: 0 })
+      for (const candidate of relayed(remote?.candidate ?? '')) {
+        await super.addIceCandidate({ candidate, sdpMid: '0', sdpMLineIndex: 0 })
+      }
     }
     override setRemoteDescription({ type, sdp = '' }: RTCSessionDescriptionInit): Promise<void> {
       const lines = sdp.split('\r\n').flatMap((line) => (line.startsWith('a=candidate') ? relayed(line) : [line]))

@@ -36,16 +36,19 @@ test('a request through the delay proxy takes three round trips on a new connect
 })
 
 // Only Linux has the relay's address by default.
-test.runIf(process.platform === 'linux')('the UDP relay delays datagrams between added ports, and drops those of other ports', async () => {
-  const network = startNetwork()
-  const [sender, receiver, stranger] = [await bindUdp(), await bindUdp(), await bindUdp()]
-  for (const socket of [sender, receiver]) await network.addUdpPort(socket.address().port)
-  const received = once(receiver, 'message')
-  await new Promise((resolve) => stranger.send('dropped', receiver.address().port, RELAY_ADDRESS, resolve))
-  const sentAt = performance.now()
-  sender.send('relayed', receiver.address().port, RELAY_ADDRESS)
-  const [datagram, from] = await received
-  expect(String(datagram)).toBe('relayed')
-  expect(from).toMatchObject({ address: RELAY_ADDRESS, port: sender.address().port })
-  expect(performance.now() - sentAt).toBeGreaterThan((EARLY * ROUND_TRIP_MS) / 2)
-})
+test.runIf(process.platform === 'linux')(
+  'the UDP relay delays datagrams between added ports, and drops those of other ports',
+  async () => {
+    const network = startNetwork()
+    const [sender, receiver, stranger] = [await bindUdp(), await bindUdp(), await bindUdp()]
+    for (const socket of [sender, receiver]) await network.addUdpPort(socket.address().port)
+    const received = once(receiver, 'message')
+    await new Promise((resolve) => stranger.send('dropped', receiver.address().port, RELAY_ADDRESS, resolve))
+    const sentAt = performance.now()
+    sender.send('relayed', receiver.address().port, RELAY_ADDRESS)
+    const [datagram, from] = await received
+    expect(String(datagram)).toBe('relayed')
+    expect(from).toMatchObject({ address: RELAY_ADDRESS, port: sender.address().port })
+    expect(performance.now() - sentAt).toBeGreaterThan((EARLY * ROUND_TRIP_MS) / 2)
+  },
+)

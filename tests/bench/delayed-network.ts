@@ -1,6 +1,6 @@
 /**
- * A network with delay, on loopback only. Every browser is one round trip from each server and from every other browser. Bandwidth, loss
- * and TCP's slow start are not modelled.
+ * A network with delay, on loopback only. Every browser is one round trip from each server and from every other
+ * browser. Bandwidth, loss and TCP's slow start are not modelled.
  */
 import { createSocket, type Socket as UdpSocket } from 'node:dgram'
 import { once } from 'node:events'
@@ -24,7 +24,10 @@ export class DelayedNetwork {
     this.roundTrip = roundTrip
   }
 
-  /** Returns a new port for a TCP server that the caller started on loopback. To a browser it is a new origin, with nothing cached. */
+  /**
+   * Returns a new port for a TCP server that the caller started on loopback. To a browser it is a new origin, with
+   * nothing cached.
+   */
   async proxy(serverPort: number): Promise<number> {
     const proxy = createServer((client) => {
       const server = connect(serverPort, LOOPBACK)
@@ -44,7 +47,10 @@ export class DelayedNetwork {
     relay.on('message', (datagram, sender) => {
       if (sender.address !== LOOPBACK) return
       // The sender is looked up on delivery, because a browser may use a port just before it announces it.
-      setTimeout(() => this.#relays.has(port) && this.#relays.get(sender.port)?.send(datagram, port, LOOPBACK), this.roundTrip / 2)
+      setTimeout(
+        () => this.#relays.has(port) && this.#relays.get(sender.port)?.send(datagram, port, LOOPBACK),
+        this.roundTrip / 2,
+      )
     })
     await once(relay.bind(port, RELAY_ADDRESS), 'listening')
   }
@@ -65,7 +71,9 @@ export class DelayedNetwork {
     let queue = Promise.resolve()
     const enqueue = (deliver: () => void): void => {
       const dueAt = Math.max(performance.now(), connectedAt) + this.roundTrip / 2
-      queue = queue.then(() => (dueAt > performance.now() ? sleep(Math.ceil(dueAt - performance.now())) : undefined)).then(deliver)
+      queue = queue
+        .then(() => (dueAt > performance.now() ? sleep(Math.ceil(dueAt - performance.now())) : undefined))
+        .then(deliver)
     }
     this.#sockets.add(from.setNoDelay())
     from.on('data', (bytes) => enqueue(() => void to.write(bytes)))

@@ -55,7 +55,9 @@ export interface EditTimes {
   readonly seen: number[]
 }
 
-/** Edits from one tab, one after the other, with a pause of `gap` ms before each. Returns when each began, by its id. */
+/**
+ * Edits from one tab, one after the other, with a pause of `gap` ms before each. Returns when each began, by its id.
+ */
 export async function oneByOne(
   from: Page,
   to: Page,

@@ -1,4 +1,6 @@
-/** The leader's tab is closed: the time until the others know the next leader, and until the last tab can edit alone. */
+/**
+ * The leader's tab is closed: the time until the others know the next leader, and until the last tab can edit alone.
+ */
 import type { Page } from 'playwright-core'
 import { closeTabs, closedAt, openTab, settled } from './tabs.ts'
 
@@ -8,7 +10,10 @@ interface Closings {
   readonly open: readonly Page[]
 }
 
-/** From the leader's `pagehide` until every other tab knows the next leader. A new tab of the same browser takes its place. */
+/**
+ * From the leader's `pagehide` until every other tab knows the next leader. A new tab of the same browser takes its
+ * place.
+ */
 export async function closings(pages: readonly Page[], url: string, count: number): Promise<Closings> {
   let open = pages
   const times: number[] = []
@@ -30,14 +35,21 @@ const POLL_MS = 250
 
 /** The time at which the last of these tabs learned of a leader other than `old`. */
 export async function nextLeaderKnownAt(pages: readonly Page[], old: string): Promise<number> {
-  for (const page of pages)
-    await page.waitForFunction((id) => (window.bench.leaderAt?.leader ?? id) !== id && window.flotilla.status()!.leader !== null, old, {
-      polling: POLL_MS,
-    })
+  for (const page of pages) {
+    await page.waitForFunction(
+      (id) => (window.bench.leaderAt?.leader ?? id) !== id && window.flotilla.status()!.leader !== null,
+      old,
+      {
+        polling: POLL_MS,
+      },
+    )
+  }
   return Math.max(...(await Promise.all(pages.map((page) => page.evaluate(() => window.bench.leaderAt!.at)))))
 }
 
-/** All others are closed at once: from the last `pagehide` until an edit made after it is agreed in the tab that stays. */
+/**
+ * All others are closed at once: from the last `pagehide` until an edit made after it is agreed in the tab that stays.
+ */
 export async function leftAlone([stays, ...others]: readonly Page[]): Promise<number> {
   await stays!.evaluate(() => {
     const now = (): number => performance.timeOrigin + performance.now()

@@ -69,7 +69,11 @@ async function usagePerSecond(profile: string): Promise<ResourceUsage & { readon
   const [before, startedAt] = [usageOf(profile), performance.now()]
   await pause(MEASURED_MS)
   const [after, seconds] = [usageOf(profile), (performance.now() - startedAt) / 1_000]
-  return { processor: (after.processor - before.processor) / seconds, wakes: (after.wakes - before.wakes) / seconds, seconds }
+  return {
+    processor: (after.processor - before.processor) / seconds,
+    wakes: (after.wakes - before.wakes) / seconds,
+    seconds,
+  }
 }
 
 /** An init script that counts the frames a page sends on data channels. */
@@ -77,13 +81,17 @@ export function countFrames(): void {
   window.said = { count: 0, bytes: 0 }
   window.connections = new Set()
   const connection = RTCPeerConnection.prototype
-  const open = Object.getOwnPropertyDescriptor(connection, 'setLocalDescription')!.value as RTCPeerConnection['setLocalDescription']
+  const open = Object.getOwnPropertyDescriptor(connection, 'setLocalDescription')!
+    .value as RTCPeerConnection['setLocalDescription']
   connection.setLocalDescription = function (this: RTCPeerConnection, ...description: Parameters<typeof open>) {
     window.connections.add(this)
     return open.apply(this, description)
   } as typeof open
   const channel = RTCDataChannel.prototype
-  const send = Object.getOwnPropertyDescriptor(channel, 'send')!.value as (this: RTCDataChannel, frame: Uint8Array) => void
+  const send = Object.getOwnPropertyDescriptor(channel, 'send')!.value as (
+    this: RTCDataChannel,
+    frame: Uint8Array,
+  ) => void
   channel.send = function (this: RTCDataChannel, frame: unknown): void {
     window.said.count++
     window.said.bytes += (frame as Uint8Array).byteLength
@@ -100,7 +108,11 @@ interface SentTotals {
 
 export async function sentBy(pages: readonly Page[]): Promise<SentTotals> {
   const all = await Promise.all(pages.map((page) => page.evaluate(readSentTotals)))
-  return all.reduce((sum, { count, bytes, wire }) => ({ count: sum.count + count, bytes: sum.bytes + bytes, wire: sum.wire + wire }))
+  return all.reduce((sum, { count, bytes, wire }) => ({
+    count: sum.count + count,
+    bytes: sum.bytes + bytes,
+    wire: sum.wire + wire,
+  }))
 }
 
 async function readSentTotals(): Promise<SentTotals> {
@@ -115,8 +127,8 @@ async function readSentTotals(): Promise<SentTotals> {
 }
 
 /**
- * One tab for each browser. During every second idle period, the signaling server is stopped so that it cannot report the loss, and the
- * leader's browser is killed.
+ * One tab for each browser. During every second idle period, the signaling server is stopped so that it cannot report
+ * the loss, and the leader's browser is killed.
  */
 export async function firstEdits(closings: number, dist: string): Promise<Figures> {
   // A round takes half a minute, so there are fewer rounds than closings.

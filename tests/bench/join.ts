@@ -1,11 +1,24 @@
-/** A full list with a long log: the time until a new tab votes while another one edits, and until a single tab has reopened the list. */
+/**
+ * A full list with a long log: the time until a new tab votes while another one edits, and until a single tab has
+ * reopened the list.
+ */
 import type { BrowserContext, Page } from 'playwright-core'
 import { LIMITS } from '../../shared/limits.ts'
 import { p50, p99, round, suffixed } from './figures.ts'
 import type { Figures } from './figures.ts'
 import { untilShown, untilRowsSettled } from './reopen.ts'
 import { withRoomFor } from './large-list-build.ts'
-import { LATEST_MS, addItems, closeTabs, createList, inOneBrowser, leaderFirst, openTab, pause, untilVoters } from './tabs.ts'
+import {
+  LATEST_MS,
+  addItems,
+  closeTabs,
+  createList,
+  inOneBrowser,
+  leaderFirst,
+  openTab,
+  pause,
+  untilVoters,
+} from './tabs.ts'
 
 /** The time between two edits while the new tab joins. */
 const EDIT_EVERY_MS = 100
@@ -37,7 +50,10 @@ function joinInOneBrowser(base: string, size: Size): Promise<Figures> {
   return inOneBrowser((context) => joinAndReopen([context, context, context], context, base, size))
 }
 
-/** `newcomer`: the browser of the tab that joins. Where each machine has one voter (A14), it must be a machine of its own. */
+/**
+ * `newcomer`: the browser of the tab that joins. Where each machine has one voter (A14), it must be a machine of its
+ * own.
+ */
 export async function joinAndReopen(
   contexts: readonly BrowserContext[],
   newcomer: BrowserContext,
@@ -82,8 +98,9 @@ async function fillList(page: Page, size: Size): Promise<void> {
   await addItems(page, size.items)
   await page.evaluate(async (entries) => {
     const { id } = window.flotilla.items()[0]!
-    while (window.flotilla.status()!.lastApplied < entries)
+    while (window.flotilla.status()!.lastApplied < entries) {
       await Promise.all(Array.from({ length: 1_000 }, (_, k) => window.flotilla.edit(id, `text ${k}`)))
+    }
   }, size.entries)
 }
 
@@ -130,6 +147,8 @@ async function startEditing(page: Page): Promise<void> {
 /** Stops editing. Returns how long the slowest edit took, once all are agreed. */
 async function stopEditing(page: Page): Promise<number> {
   await page.evaluate(() => clearInterval(window.bench.timer))
-  await page.waitForFunction(() => window.bench.edits.every(({ agreed }) => agreed < Infinity), null, { timeout: LATEST_MS })
+  await page.waitForFunction(() => window.bench.edits.every(({ agreed }) => agreed < Infinity), null, {
+    timeout: LATEST_MS,
+  })
   return page.evaluate(() => Math.max(...window.bench.edits.map(({ at, agreed }) => agreed - at)))
 }

@@ -1,6 +1,6 @@
 /**
- * A server that keeps lists: the cost of closed lists, and the latency of opening and editing one, compared with y-websocket's server on
- * LevelDB. No browser takes part.
+ * A server that keeps lists: the cost of closed lists, and the latency of opening and editing one, compared with
+ * y-websocket's server on LevelDB. No browser takes part.
  */
 import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -95,11 +95,18 @@ async function whileClosed(folder: string, count: number, secrets: readonly stri
   await ended
   return times === null
     ? figures
-    : { ...figures, ...spread(`keeper_${count}_open_ms`, times.openings), ...spread(`keeper_${count}_edit_ms`, times.edits) }
+    : {
+        ...figures,
+        ...spread(`keeper_${count}_open_ms`, times.openings),
+        ...spread(`keeper_${count}_edit_ms`, times.edits),
+      }
 }
 
 /** Measures the time to open a closed list, and the time until an edit in one tab is agreed in another. */
-async function openingsOf(port: number, secrets: readonly string[]): Promise<{ readonly openings: number[]; readonly edits: number[] }> {
+async function openingsOf(
+  port: number,
+  secrets: readonly string[],
+): Promise<{ readonly openings: number[]; readonly edits: number[] }> {
   const openings: number[] = []
   for (const secret of secrets.slice(0, OPENINGS)) {
     const startedAt = performance.now()
@@ -108,14 +115,20 @@ async function openingsOf(port: number, secrets: readonly string[]): Promise<{ r
     openings.push(performance.now() - startedAt)
     tab.close()
   }
-  const [one, other] = [await new NodeBrowser(port).open(secrets.at(-1)!), await new NodeBrowser(port).open(secrets.at(-1)!)]
+  const [one, other] = [
+    await new NodeBrowser(port).open(secrets.at(-1)!),
+    await new NodeBrowser(port).open(secrets.at(-1)!),
+  ]
   return { openings, edits: await exchange(one, other) }
 }
 
 /** Two tabs of a list that no server keeps, with direct links. */
 async function editsWithoutKeeper(): Promise<readonly number[]> {
   const { child, port } = await spawnServer(emptyPage(), 0, 'localhost', [])
-  const [first, second] = [new NodeBrowser(port, { openChannel: openDirect }), new NodeBrowser(port, { openChannel: openDirect })]
+  const [first, second] = [
+    new NodeBrowser(port, { openChannel: openDirect }),
+    new NodeBrowser(port, { openChannel: openDirect }),
+  ]
   const secret = await first.createList(...Array.from({ length: ITEMS }, (_, k) => `Item ${k}`))
   const [one, other] = [await first.open(secret), await second.open(secret)]
   await one.until(({ client }) => client.status.voters.length === 2)

@@ -29,7 +29,9 @@ test('V6: in a large room, a tab reports an edit only to an open panel, and a lo
   hostOf(tabs[0]!).leave()
   await simulation.clock.pass(10_000)
   expect(hostOf(one).main!.currentTerm).toBeGreaterThan(term)
-  expect(said.mock.calls.map(([bytes]) => decodeHello(bytes)).filter((read) => !read.ok || read.value.led !== true)).toEqual([])
+  expect(
+    said.mock.calls.map(([bytes]) => decodeHello(bytes)).filter((read) => !read.ok || read.value.led !== true),
+  ).toEqual([])
 
   // Cut the voters off from each other. They still relay for the other tabs.
   const voters = tabs.slice(1).filter((tab) => one.page!.open!.client.status.voters.includes(hostOf(tab).main!.id))

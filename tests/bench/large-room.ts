@@ -1,4 +1,7 @@
-/** 20 and 40 tabs in four browsers open one link: how long each waits for the list, and how soon all of them see an edit. */
+/**
+ * 20 and 40 tabs in four browsers open one link: how long each waits for the list, and how soon all of them see an
+ * edit.
+ */
 import type { Page } from 'playwright-core'
 import { startChromium } from '../support/browser.ts'
 import { startPlainChromium } from '../support/plain-chromium.ts'
@@ -25,7 +28,10 @@ const EDIT_EVERY_MS = 1_500
 const SEEN_WITHIN_MS = 20_000
 /** The leader removes a tab five seconds after its farewell. */
 const REMOVED_WITHIN_MS = 10_000
-/** Each tab stands for a device. Without this flag, the visible tabs would starve the hidden ones of the shared processor. */
+/**
+ * Each tab stands for a device. Without this flag, the visible tabs would starve the hidden ones of the shared
+ * processor.
+ */
 const EQUAL_PRIORITY = '--disable-renderer-backgrounding'
 
 type Arrival = 'in_turn' | 'at_once'
@@ -40,7 +46,9 @@ export async function classes(
   arrivals: readonly Arrival[] = ['in_turn', 'at_once'],
 ): Promise<Figures> {
   let all: Figures = {}
-  for (const size of sizes) for (const arrival of arrivals) all = { ...all, ...(await classOf(size, arrival, visible, base)) }
+  for (const size of sizes) {
+    for (const arrival of arrivals) all = { ...all, ...(await classOf(size, arrival, visible, base)) }
+  }
   return all
 }
 
@@ -127,7 +135,9 @@ async function untilListShown(page: Page, url: string): Promise<number> {
   return Math.min(Math.max(there, committed), LATEST_MS)
 }
 
-/** Returns the visible pages. Throws unless there are `count`, because the figures would then measure something else. */
+/**
+ * Returns the visible pages. Throws unless there are `count`, because the figures would then measure something else.
+ */
 async function visibleOf(pages: readonly Page[], count: number): Promise<readonly Page[]> {
   const states = await Promise.all(pages.map((page) => page.evaluate(() => document.visibilityState)))
   const visible = pages.filter((_, k) => states[k] === 'visible')
@@ -176,7 +186,10 @@ async function measureEdits(pages: readonly Page[], editors: readonly Page[]): P
   return { agreed: made.map(({ took }) => took), seen }
 }
 
-/** Every second tab closes at once, but not the leader's. Returns the term once their nodes are removed and the next edit is agreed. */
+/**
+ * Every second tab closes at once, but not the leader's. Returns the term once their nodes are removed and the next
+ * edit is agreed.
+ */
 async function leave(pages: readonly Page[]): Promise<number> {
   const [leader, ...others] = await leaderFirst(pages)
   await closeTabs(others.filter((_, k) => k % 2 === 0))

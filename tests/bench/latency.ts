@@ -1,4 +1,7 @@
-/** Waiting times on a network with delay. y-webrtc and y-websocket are measured in the same browsers, through the same delay. */
+/**
+ * Waiting times on a network with delay. y-webrtc and y-websocket are measured in the same browsers, through the same
+ * delay.
+ */
 import type { BrowserContext, Page } from 'playwright-core'
 import { LIMITS } from '../../shared/limits.ts'
 import { enableKeeper } from '../support/enable-keeper.ts'
@@ -30,7 +33,11 @@ const CASES: Readonly<Record<LatencyCase, (testbed: Testbed) => Promise<Figures>
   room,
   link: (testbed) => firstVisitFigures(testbed, 'link', (roundTrip) => visitOpenList(testbed, ITEMS, roundTrip)),
   'long-link': async (testbed) =>
-    openingFigures(testbed, 'long_link', await testbed.sample(() => visitOpenList(testbed, MANY_ITEMS, testbed.options.roundTrip))),
+    openingFigures(
+      testbed,
+      'long_link',
+      await testbed.sample(() => visitOpenList(testbed, MANY_ITEMS, testbed.options.roundTrip)),
+    ),
   'keeper-link': keeperLink,
   reopen,
   edit,
@@ -95,7 +102,8 @@ async function playRoom(testbed: Testbed, kind: SeatsKind, name: string): Promis
     ...(await takeSeats(one, other, { first: ITEMS - 2 * timed + 1, count: timed })),
     ...(await takeSeats(other, one, { first: ITEMS - timed + 1, count: timed })),
   ]
-  // Two seconds after its last edit, the second browser becomes the leader (L13). Some samples would otherwise measure that transfer.
+  // Two seconds after its last edit, the second browser becomes the leader (L13). Some samples would otherwise measure
+  // that transfer.
   await pause(2 * SETTLE_MS)
   const newcomer = await openRecorded(third, await testbed.seatsUrl(kind, link))
   const seats = await timeUntilSeen(newcomer, ITEMS)
@@ -105,7 +113,12 @@ async function playRoom(testbed: Testbed, kind: SeatsKind, name: string): Promis
 }
 
 /** Opens a new room in the first browser and takes the first `count` seats. */
-function openSeats(testbed: Testbed, kind: SeatsKind, name: string, count: number): Promise<{ page: Page; link: string }> {
+function openSeats(
+  testbed: Testbed,
+  kind: SeatsKind,
+  name: string,
+  count: number,
+): Promise<{ page: Page; link: string }> {
   return testbed.withRoundTrip(0, async () => {
     const page = await testbed.browsers[0].newPage()
     await page.goto(await testbed.seatsUrl(kind, name))
@@ -137,7 +150,9 @@ async function keeperLink(testbed: Testbed): Promise<Figures> {
   // After a restart the keeper must read each list from its disk.
   await testbed.restartServer()
   const ours = await firstVisitFigures(testbed, 'keeper_link', (roundTrip) =>
-    testbed.withRoundTrip(roundTrip, async () => visit(testbed.browsers[2], (await testbed.newOrigin()) + hashes.pop()!, ITEMS)),
+    testbed.withRoundTrip(roundTrip, async () =>
+      visit(testbed.browsers[2], (await testbed.newOrigin()) + hashes.pop()!, ITEMS),
+    ),
   )
   const { page, link } = await openSeats(testbed, 'y-websocket', 'stored', ITEMS)
   const visitTheirs = async (): Promise<number> => {
@@ -187,7 +202,10 @@ async function keeperEdit(testbed: Testbed): Promise<Figures> {
   const one = await keptList(testbed)
   const other = await openTab(testbed.browsers[1], one.url())
   // Beside a keeper, only tabs that are in use have a vote.
-  const use = setInterval(() => [one, other].forEach((page) => void page.keyboard.press('Shift').catch(() => {})), SETTLE_MS)
+  const use = setInterval(
+    () => [one, other].forEach((page) => void page.keyboard.press('Shift').catch(() => {})),
+    SETTLE_MS,
+  )
   const ours = await untilVoters([one, other], 3)
     .then(() => pause(SETTLE_MS))
     .then(() => editFigures(testbed, 'keeper_edit', one, other))
@@ -217,7 +235,8 @@ async function keptList(testbed: Testbed): Promise<Page> {
   const page = await filledList(testbed, ITEMS)
   await testbed.withRoundTrip(0, async () => {
     await enableKeeper({ page } as Tab)
-    const isFollowing = (): boolean => window.flotilla.status()!.role !== 'leader' && window.flotilla.status()!.leader !== null
+    const isFollowing = (): boolean =>
+      window.flotilla.status()!.role !== 'leader' && window.flotilla.status()!.leader !== null
     await page.waitForFunction(isFollowing, null, { polling: 50 })
   })
   return page
@@ -230,7 +249,11 @@ async function visit(context: BrowserContext, url: string, items: number): Promi
   return stepsOf(page).finally(() => page.close())
 }
 
-async function firstVisitFigures(testbed: Testbed, name: string, visitAt: (roundTrip: number) => Promise<Figures>): Promise<Figures> {
+async function firstVisitFigures(
+  testbed: Testbed,
+  name: string,
+  visitAt: (roundTrip: number) => Promise<Figures>,
+): Promise<Figures> {
   const { roundTrip } = testbed.options
   const openings = await testbed.sample(() => visitAt(roundTrip))
   const figures = openingFigures(testbed, name, openings)
@@ -261,7 +284,9 @@ async function editFigures({ options }: Testbed, name: string, from: Page, to: P
   const times: EditTimes = { agreed: [], seen: [] }
   const rows = await to.evaluateHandle(recordRows)
   const starts = await oneByOne(from, to, { count: EDITS, gap: EDIT_GAP_MS }, times)
-  await to.waitForFunction(([shown, ids]) => ids.every((id) => shown.has(id)), [rows, [...starts.keys()]] as const, { polling: 50 })
+  await to.waitForFunction(([shown, ids]) => ids.every((id) => shown.has(id)), [rows, [...starts.keys()]] as const, {
+    polling: 50,
+  })
   const shownAt = new Map(await rows.evaluate((shown) => [...shown]))
   return {
     [`latency_${name}_ms`]: round(p50(times.seen), 1),
@@ -276,8 +301,9 @@ function recordRows(): Map<string, number> {
   const shownAt = new Map<string, number>()
   new MutationObserver(() => {
     const now = performance.timeOrigin + performance.now()
-    for (const { dataset } of document.querySelectorAll<HTMLElement>('[data-item]'))
+    for (const { dataset } of document.querySelectorAll<HTMLElement>('[data-item]')) {
       if (!shownAt.has(dataset['item']!)) shownAt.set(dataset['item']!, now)
+    }
   }).observe(document.body, { subtree: true, childList: true })
   return shownAt
 }

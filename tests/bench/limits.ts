@@ -1,6 +1,6 @@
 /**
- * The browser's own lower bounds: a data channel round trip, strict IndexedDB writes in three tabs, and both together, as an edit needs
- * them.
+ * The browser's own lower bounds: a data channel round trip, strict IndexedDB writes in three tabs, and both together,
+ * as an edit needs them.
  */
 import type { Page } from 'playwright-core'
 
@@ -74,8 +74,8 @@ export async function strictWrites(pages: Three, count: number): Promise<readonl
 }
 
 /**
- * Milliseconds until 200 bytes are on the disks of a majority of three tabs, one after the other, without any protocol: the first tab
- * sends them to the others and writes them; the others write them and answer. No protocol can be faster.
+ * Milliseconds until 200 bytes are on the disks of a majority of three tabs, one after the other, without any protocol:
+ * the first tab sends them to the others and writes them; the others write them and answer. No protocol can be faster.
  */
 export async function bareMajority([first]: Three, count: number): Promise<readonly number[]> {
   return first.evaluate(async (count) => {
@@ -109,7 +109,10 @@ async function link(from: Page, to: Page): Promise<void> {
     ;(window.benchLinks ??= []).push({ connection, channel })
     await connection.setLocalDescription(await connection.createOffer())
     await new Promise((resolve) => {
-      connection.addEventListener('icegatheringstatechange', () => connection.iceGatheringState === 'complete' && resolve(null))
+      connection.addEventListener(
+        'icegatheringstatechange',
+        () => connection.iceGatheringState === 'complete' && resolve(null),
+      )
     })
     return connection.localDescription!.sdp
   })
@@ -120,7 +123,10 @@ async function link(from: Page, to: Page): Promise<void> {
     await connection.setRemoteDescription({ type: 'offer', sdp })
     await connection.setLocalDescription(await connection.createAnswer())
     await new Promise((resolve) => {
-      connection.addEventListener('icegatheringstatechange', () => connection.iceGatheringState === 'complete' && resolve(null))
+      connection.addEventListener(
+        'icegatheringstatechange',
+        () => connection.iceGatheringState === 'complete' && resolve(null),
+      )
       if (connection.iceGatheringState === 'complete') resolve(null)
     })
     return connection.localDescription!.sdp
@@ -128,7 +134,9 @@ async function link(from: Page, to: Page): Promise<void> {
   await from.evaluate(async (sdp) => {
     const { connection, channel } = window.benchLinks.at(-1)!
     await connection.setRemoteDescription({ type: 'answer', sdp })
-    if (channel.readyState !== 'open') await new Promise((resolve) => channel.addEventListener('open', resolve, { once: true }))
+    if (channel.readyState !== 'open') {
+      await new Promise((resolve) => channel.addEventListener('open', resolve, { once: true }))
+    }
   }, answer)
 }
 

@@ -37,7 +37,11 @@ export function longList(base: string): Promise<Figures> {
 }
 
 async function measureOpened(page: Page, cdp: CDPSession): Promise<Figures> {
-  const repeat = async (name: string, { count, gap }: typeof KEYS, act: (nth: number) => Promise<unknown>): Promise<Figures> => {
+  const repeat = async (
+    name: string,
+    { count, gap }: typeof KEYS,
+    act: (nth: number) => Promise<unknown>,
+  ): Promise<Figures> => {
     const before = await metricsOf(cdp)
     for (let nth = 0; nth < count; nth++) await act(nth).then(() => pause(gap))
     const busy = ((await metricsOf(cdp))['TaskDuration']! - before['TaskDuration']!) * 1_000
@@ -50,7 +54,11 @@ async function measureOpened(page: Page, cdp: CDPSession): Promise<Figures> {
   const focusAddField = (): Promise<void> =>
     page.evaluate(() => document.querySelector<HTMLElement>('[data-add]')!.focus({ preventScroll: true }))
 
-  const shown = await page.waitForFunction(() => document.querySelector('[data-item]') !== null && performance.now(), null, { polling: 50 })
+  const shown = await page.waitForFunction(
+    () => document.querySelector('[data-item]') !== null && performance.now(),
+    null,
+    { polling: 50 },
+  )
   await page.waitForSelector('.list:not([data-locked])')
   await focusAddField()
   const keyJustOpened = await repeat('key_just_opened', KEYS, () => page.keyboard.press('a'))

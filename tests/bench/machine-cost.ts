@@ -36,10 +36,15 @@ export async function processorOnceQuiet(profiles: readonly string[]): Promise<n
 }
 
 function processesOf(profile: string): readonly string[] {
-  return readdirSync('/proc').filter((name) => /^\d+$/.test(name) && readOr(`/proc/${name}/cmdline`).includes(`--user-data-dir=${profile}`))
+  return readdirSync('/proc').filter(
+    (name) => /^\d+$/.test(name) && readOr(`/proc/${name}/cmdline`).includes(`--user-data-dir=${profile}`),
+  )
 }
 
-/** The process name may contain anything, so fields are counted from the last parenthesis: user and system time are the 12th and 13th. */
+/**
+ * The process name may contain anything, so fields are counted from the last parenthesis: user and system time are the
+ * 12th and 13th.
+ */
 function processorOf(pid: string): number {
   const stat = readOr(`/proc/${pid}/stat`)
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
@@ -49,7 +54,9 @@ function processorOf(pid: string): number {
 function wakesOf(pid: string): number {
   const threads = readdirSync(`/proc/${pid}/task`)
   return sum(
-    threads.map((thread) => Number(/^voluntary_ctxt_switches:\s+(\d+)/m.exec(readOr(`/proc/${pid}/task/${thread}/status`))?.[1] ?? 0)),
+    threads.map((thread) =>
+      Number(/^voluntary_ctxt_switches:\s+(\d+)/m.exec(readOr(`/proc/${pid}/task/${thread}/status`))?.[1] ?? 0),
+    ),
   )
 }
 

@@ -1,6 +1,6 @@
 /**
- * `npm run bench`: measures every figure of README.md in this folder, with browser profiles on disk, and updates results.json and the
- * generated tables. With `--beside`, it compares this commit with another one instead.
+ * `npm run bench`: measures every figure of README.md in this folder, with browser profiles on disk, and updates
+ * results.json and the generated tables. With `--beside`, it compares this commit with another one instead.
  */
 import { compare } from './compare-commits.ts'
 import type { Figures } from './figures.ts'
@@ -35,7 +35,9 @@ async function measureAll(options: Options): Promise<Figures> {
     all = { ...all, ...figures }
   }
   const worse = regressions(stored, { ...stored, ...fresh })
-  console.log([`\nPublished figures that are more than a fifth worse than before: ${worse.length}`, ...worse].join('\n  '))
+  console.log(
+    [`\nPublished figures that are more than a fifth worse than before: ${worse.length}`, ...worse].join('\n  '),
+  )
   const failed = options.parts.filter((part) => !(part in fresh))
   if (failed.length > 0) console.log(`To repeat what FAILED: npm run bench -- --only ${failed.join(',')}`)
   return all

@@ -1,4 +1,6 @@
-/** Runs one part of the benchmarks in a process of its own, so that no part suffers from what another one left behind. */
+/**
+ * Runs one part of the benchmarks in a process of its own, so that no part suffers from what another one left behind.
+ */
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
@@ -19,7 +21,11 @@ export async function measure(root: string, part: Part, options: Options): Promi
   const args = argsFor(part, options)
   const timeout = LIMIT_MS + options.closings * LIMIT_MS_PER_CLOSING
   // A failed part may leave a server running that shares its stderr, so a pipe for stderr would never close.
-  const child = spawn(process.execPath, [TSX, 'tests/bench/part.ts', ...args], { cwd: root, timeout, stdio: ['ignore', 'pipe', 'inherit'] })
+  const child = spawn(process.execPath, [TSX, 'tests/bench/part.ts', ...args], {
+    cwd: root,
+    timeout,
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
   const output = await text(child.stdout)
   if (child.killed) return { failed: `not done after ${Math.round(timeout / 60_000)} minutes` }
   try {

@@ -21,8 +21,11 @@ export async function startNostrRelay(): Promise<{ readonly url: string; close()
   const send = (socket: WebSocket, ...message: readonly unknown[]): void => socket.send(JSON.stringify(message))
   const publish = (event: NostrEvent): void => {
     const topics = event.tags.map(([, topic]) => topic!)
-    for (const [socket, subscriptions] of wanted)
-      for (const [name, all] of subscriptions) if (topics.some((topic) => all.includes(topic))) send(socket, 'EVENT', name, event)
+    for (const [socket, subscriptions] of wanted) {
+      for (const [name, all] of subscriptions) {
+        if (topics.some((topic) => all.includes(topic))) send(socket, 'EVENT', name, event)
+      }
+    }
   }
   server.on('connection', (socket) => {
     const own = new Map<string, readonly string[]>()

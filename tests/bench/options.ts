@@ -90,7 +90,10 @@ export function readOptions(args: readonly string[]): Options {
 }
 
 /** The arguments with which another process measures `part` with the same options. */
-export function argsFor(part: Part, { closings, entries, roundTrip, cases, samples, timeline, allVisible }: Options): readonly string[] {
+export function argsFor(
+  part: Part,
+  { closings, entries, roundTrip, cases, samples, timeline, allVisible }: Options,
+): readonly string[] {
   const values = { only: part, closings, entries, 'round-trip': roundTrip, case: cases.join(','), samples }
   const flags = [...(timeline ? ['--timeline'] : []), ...(allVisible ? ['--all-visible'] : [])]
   return [...Object.entries(values).map(([name, value]) => `--${name}=${value}`), ...flags]
@@ -102,7 +105,11 @@ export function isStored(part: Part, options: Options): boolean {
   const defaults = readOptions([])
   if (closings < defaults.closings || entries !== defaults.entries) return false
   if (part === 'class') return !allVisible
-  const isDefault = roundTrip === defaults.roundTrip && cases.length === defaults.cases.length && samples >= defaults.samples && !timeline
+  const isDefault =
+    roundTrip === defaults.roundTrip &&
+    cases.length === defaults.cases.length &&
+    samples >= defaults.samples &&
+    !timeline
   return part !== 'latency' || isDefault
 }
 
@@ -113,7 +120,11 @@ function countOf(option: string, value: string, least = 1): number {
 }
 
 /** The names in a comma-separated list, in the order of `known`. Without a list, all are selected. */
-function selected<Name extends string>(option: string, list: string | undefined, known: readonly Name[]): readonly Name[] {
+function selected<Name extends string>(
+  option: string,
+  list: string | undefined,
+  known: readonly Name[],
+): readonly Name[] {
   const wanted = list?.split(',') ?? known
   const unknown = wanted.find((name) => !known.some((one) => one === name))
   if (unknown !== undefined) throw new Error(`${option}: ${unknown} is none of ${known.join(', ')}`)

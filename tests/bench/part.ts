@@ -1,6 +1,7 @@
 /**
- * Measures one part and prints the result on the last line. `measure.ts` runs this in a process of its own, in the folder of the commit
- * that is measured. Only the code of that part is loaded, because an older commit may lack what another part imports.
+ * Measures one part and prints the result on the last line. `measure.ts` runs this in a process of its own, in the
+ * folder of the commit that is measured. Only the code of that part is loaded, because an older commit may lack what
+ * another part imports.
  */
 import { join } from 'node:path'
 import type { Figures } from './figures.ts'

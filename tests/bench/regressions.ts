@@ -10,7 +10,9 @@ export function regressions(before: Results, after: Results): readonly string[] 
   const oldRows = allRows(lookupIn(before))
   return allRows(lookupIn(after)).flatMap((row, k) => {
     const old = oldRows[k]!
-    return costOf(row) > TOLERATED_FACTOR * costOf(old) ? [`${row.measurement}: ${valuesOf(row)}, was ${valuesOf(old)}`] : []
+    return costOf(row) > TOLERATED_FACTOR * costOf(old)
+      ? [`${row.measurement}: ${valuesOf(row)}, was ${valuesOf(old)}`]
+      : []
   })
 }
 

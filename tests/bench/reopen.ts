@@ -24,7 +24,9 @@ export async function reopenings(context: BrowserContext, url: string): Promise<
   return times
 }
 
-/** A list with a long log, reloaded by its only tab: from navigation until everything is applied and the list is drawn. */
+/**
+ * A list with a long log, reloaded by its only tab: from navigation until everything is applied and the list is drawn.
+ */
 export async function openLong(context: BrowserContext, base: string): Promise<number> {
   const page = await createList(context, base)
   const lastIndex = await lengthenLog(page, LOG)
@@ -51,7 +53,8 @@ function lengthenLog(page: Page, count: number): Promise<number> {
 export async function untilShown(page: Page, lastIndex: number): Promise<number> {
   const shown = await page.waitForFunction(
     (index) => {
-      const isDrawn = document.querySelector('[data-item]') !== null && (window.flotilla?.status()?.lastApplied ?? 0) >= index
+      const isDrawn =
+        document.querySelector('[data-item]') !== null && (window.flotilla?.status()?.lastApplied ?? 0) >= index
       return isDrawn ? performance.now() : false
     },
     lastIndex,

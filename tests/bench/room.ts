@@ -1,6 +1,6 @@
 /**
- * A page with a hundred seats, made with `openRoom`, with Yjs and with trystero: in the same three browsers, in turns. Two of them take
- * seats, and the third one comes later.
+ * A page with a hundred seats, made with `openRoom`, with Yjs and with trystero: in the same three browsers, in turns.
+ * Two of them take seats, and the third one comes later.
  */
 import type { Page } from 'playwright-core'
 import { p50, round, spread } from './figures.ts'
@@ -36,15 +36,22 @@ export async function room(base: string): Promise<Figures> {
   const machines = await Promise.all([1, 2, 3].map(() => startMachine()))
   const open = async (kind: Kind, k: number, name: string): Promise<Page> => {
     const page = await machines[k]!.context.newPage()
-    await page.goto(`http://localhost:${site.port}/${kind}?${new URLSearchParams({ room: name, server: servers[kind] })}`)
+    await page.goto(
+      `http://localhost:${site.port}/${kind}?${new URLSearchParams({ room: name, server: servers[kind] })}`,
+    )
     await page.waitForFunction(() => 'seats' in window)
     return page
   }
-  const measured = Object.fromEntries(KINDS.map((kind): [string, Measures] => [kind, { join: [], seen: [], bytes: [] }]))
+  const measured = Object.fromEntries(
+    KINDS.map((kind): [string, Measures] => [kind, { join: [], seen: [], bytes: [] }]),
+  )
   try {
     for (const { context } of machines) await context.addInitScript(countFrames)
-    for (let nth = 0; nth < ROUNDS; nth++)
-      for (const kind of KINDS) await play((k, name) => open(kind, k, name), kind === 'flotilla' ? '' : `hall ${nth}`, measured[kind]!)
+    for (let nth = 0; nth < ROUNDS; nth++) {
+      for (const kind of KINDS) {
+        await play((k, name) => open(kind, k, name), kind === 'flotilla' ? '' : `hall ${nth}`, measured[kind]!)
+      }
+    }
   } finally {
     for (const machine of machines) await machine.discard()
     site.close()
@@ -59,7 +66,11 @@ export async function room(base: string): Promise<Figures> {
 }
 
 /** One round: two browsers take all seats in turn, and then a third one joins. */
-async function play(open: (k: number, name: string) => Promise<Page>, name: string, { join, seen, bytes }: Measures): Promise<void> {
+async function play(
+  open: (k: number, name: string) => Promise<Page>,
+  name: string,
+  { join, seen, bytes }: Measures,
+): Promise<void> {
   const first = await open(0, name)
   const link = await first.evaluate(() => window.seats.link)
   const pages = [first, await open(1, link)]
@@ -69,7 +80,9 @@ async function play(open: (k: number, name: string) => Promise<Page>, name: stri
   await pause(CALM_MS)
   const before = await sentBy(pages)
   const count = (SEATS - 2) / 2
-  for (const [k, page] of pages.entries()) seen.push(...(await takeSeats(page, pages[1 - k]!, { first: 3 + k * count, count })))
+  for (const [k, page] of pages.entries()) {
+    seen.push(...(await takeSeats(page, pages[1 - k]!, { first: 3 + k * count, count })))
+  }
   bytes.push(((await sentBy(pages)).wire - before.wire) / (SEATS - 2))
   await pause(CALM_MS)
   const newcomer = await open(2, link)
@@ -88,7 +101,10 @@ function figuresOf(kind: Kind, { join, seen, bytes }: Measures): Figures {
 
 function beside({ flotilla, ...others }: Readonly<Record<string, Measures>>): Figures {
   const ratios = Object.entries(others).flatMap(([kind, theirs]) =>
-    (['join', 'seen', 'bytes'] as const).map((what) => [`room_${what}_over_${kind}`, round(p50(flotilla![what]) / p50(theirs[what]))]),
+    (['join', 'seen', 'bytes'] as const).map((what) => [
+      `room_${what}_over_${kind}`,
+      round(p50(flotilla![what]) / p50(theirs[what])),
+    ]),
   )
   return Object.fromEntries(ratios) as Figures
 }

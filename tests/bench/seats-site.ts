@@ -14,11 +14,15 @@ export interface SeatsSite {
 
 /** Serves each of the pages `kinds` at `/KIND?room=…&server=…`. */
 export async function startSeatsSite(kinds: readonly string[]): Promise<SeatsSite> {
-  const scripts = new Map(await Promise.all(kinds.map(async (kind) => [kind, await bundle(`seats-page/${kind}.ts`)] as const)))
+  const scripts = new Map(
+    await Promise.all(kinds.map(async (kind) => [kind, await bundle(`seats-page/${kind}.ts`)] as const)),
+  )
   const http = createServer((request, response) => {
     const kind = kinds.find((one) => request.url === `/${one}.js`)
     const page = `<!doctype html><title>Seats</title><script type="module" src="${request.url?.split('?')[0]}.js"></script>`
-    response.writeHead(200, { 'content-type': kind === undefined ? 'text/html' : 'text/javascript' }).end(scripts.get(kind!) ?? page)
+    response
+      .writeHead(200, { 'content-type': kind === undefined ? 'text/html' : 'text/javascript' })
+      .end(scripts.get(kind!) ?? page)
   })
   return {
     port: await listen(http),
@@ -30,8 +34,15 @@ export async function startSeatsSite(kinds: readonly string[]): Promise<SeatsSit
   }
 }
 
-/** Takes `count` seats in one tab, beginning with `first`; all lower seats must be taken. Returns how long each took to reach `to`. */
-export async function takeSeats(from: Page, to: Page, seats: { readonly first: number; readonly count: number }): Promise<number[]> {
+/**
+ * Takes `count` seats in one tab, beginning with `first`; all lower seats must be taken. Returns how long each took to
+ * reach `to`.
+ */
+export async function takeSeats(
+  from: Page,
+  to: Page,
+  seats: { readonly first: number; readonly count: number },
+): Promise<number[]> {
   const starts = await from.evaluate(
     async ({ first, count, gap }) => {
       const all: number[] = []

@@ -21,7 +21,10 @@ type Join = (nth: number, room: string) => Promise<() => void>
 export async function signaling(): Promise<Figures> {
   let all: Figures = {}
   for (const count of TABS) {
-    const { child: ours, port } = await spawnServer(emptyPage(), 0, 'localhost', [], { TRUST_PROXY: '1', STUN_PORT: 'off' })
+    const { child: ours, port } = await spawnServer(emptyPage(), 0, 'localhost', [], {
+      TRUST_PROXY: '1',
+      STUN_PORT: 'off',
+    })
     const mine = await costOf(ours, count, (nth, room) => joinOurs(port, nth, room))
     const theirPort = await freePort()
     const child = spawn(process.execPath, ['node_modules/y-webrtc/bin/server.js'], {
@@ -63,7 +66,11 @@ async function joinOurs(port: number, nth: number, room: string): Promise<() => 
   // Each comes from an address of its own, as behind a proxy.
   const extraHeaders = { 'X-Forwarded-For': `10.${nth >> 16}.${(nth >> 8) & 255}.${nth & 255}` }
   const socket = io(`http://localhost:${port}`, { transports: ['websocket'], extraHeaders, forceNew: true })
-  const answer = (await socket.emitWithAck('join', { room: room.padEnd(22, '-'), tab: `tab${nth}`, token: 't'.repeat(22) })) as {
+  const answer = (await socket.emitWithAck('join', {
+    room: room.padEnd(22, '-'),
+    tab: `tab${nth}`,
+    token: 't'.repeat(22),
+  })) as {
     ok: boolean
   }
   if (!answer.ok) throw new Error(`refused: ${JSON.stringify(answer)}`)

@@ -13,7 +13,10 @@ const SEEDS = 100
 export async function simulatorSpeed(): Promise<Figures> {
   const whole = await load<typeof FullRun>('tests/sim/harness/run.ts')
   const bare = await load<typeof CoreRun>('tests/sim/core/run.ts')
-  const [ofWhole, ofBare] = [await timed((seed) => whole.runSeed({ seed })), await timed((seed) => bare.runCoreSeed({ seed }))]
+  const [ofWhole, ofBare] = [
+    await timed((seed) => whole.runSeed({ seed })),
+    await timed((seed) => bare.runCoreSeed({ seed })),
+  ]
   return {
     sim_events_per_s: Math.round(ofWhole.events / ofWhole.seconds),
     sim_seeds_per_minute: Math.round((SEEDS / ofWhole.seconds) * 60),
@@ -26,7 +29,9 @@ async function load<T>(entry: string): Promise<T> {
   return (await import(`data:text/javascript;base64,${Buffer.from(code).toString('base64')}`)) as T
 }
 
-async function timed(run: (seed: number) => Promise<RunResult>): Promise<{ readonly events: number; readonly seconds: number }> {
+async function timed(
+  run: (seed: number) => Promise<RunResult>,
+): Promise<{ readonly events: number; readonly seconds: number }> {
   let [startedAt, events] = [performance.now(), 0]
   for (let seed = 1; seed <= WARM + SEEDS; seed++) {
     if (seed === WARM + 1) [startedAt, events] = [performance.now(), 0]

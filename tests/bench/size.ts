@@ -1,4 +1,6 @@
-/** Download sizes in KiB, with each file compressed by gzip. The page is index.html and the files that it references. */
+/**
+ * Download sizes in KiB, with each file compressed by gzip. The page is index.html and the files that it references.
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'

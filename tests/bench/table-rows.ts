@@ -46,10 +46,16 @@ export function rowsWithDelay(at: FigureLookup): readonly TableRow[] {
   })
   const yWebrtcEdit = ['y-webrtc', at('latency_edit_y_webrtc_ms')] as const
   return [
-    versus('A newcomer to a room has its state', 'latency_room_join_ms', 'ms', ['y-webrtc', 'latency_room_join_y_webrtc_ms'], {
-      aim: ['under', 1],
-      ...README,
-    }),
+    versus(
+      'A newcomer to a room has its state',
+      'latency_room_join_ms',
+      'ms',
+      ['y-webrtc', 'latency_room_join_y_webrtc_ms'],
+      {
+        aim: ['under', 1],
+        ...README,
+      },
+    ),
     row('A first visit to a list of 100 items, until it is editable', 'latency_link_ms', 'ms', trips('link', 11)),
     row('A first visit when only the server has the list', 'latency_keeper_link_ms', 'ms', {
       comparison: ['y-websocket', at('latency_link_y_websocket_ms')],
@@ -64,7 +70,10 @@ export function rowsWithDelay(at: FigureLookup): readonly TableRow[] {
       comparison: yWebrtcEdit,
       ...trips('leader_edit', 0.6),
     }),
-    row("The leader's edit is drawn there", 'latency_leader_edit_shown_ms', 'ms', { comparison: yWebrtcEdit, ...README }),
+    row("The leader's edit is drawn there", 'latency_leader_edit_shown_ms', 'ms', {
+      comparison: yWebrtcEdit,
+      ...README,
+    }),
     row("A follower's edit is agreed in another tab", 'latency_follower_edit_ms', 'ms', {
       comparison: yWebrtcEdit,
       ...trips('follower_edit', 1.1),
@@ -91,8 +100,18 @@ function rowsWithoutDelay(at: FigureLookup): readonly TableRow[] {
   }
   const paper = (ms: number): Details => ({ comparison: ['the Raft paper', ms], ...atMost(ms) })
   return [
-    row("An edit is agreed in the leader's tab", 'agreed_leader_ms_p50', 'ms', lowerBound('one round trip and a write', 1)),
-    row("An edit is agreed in a follower's tab", 'agreed_follower_ms_p50', 'ms', lowerBound('two round trips and a write', 2)),
+    row(
+      "An edit is agreed in the leader's tab",
+      'agreed_leader_ms_p50',
+      'ms',
+      lowerBound('one round trip and a write', 1),
+    ),
+    row(
+      "An edit is agreed in a follower's tab",
+      'agreed_follower_ms_p50',
+      'ms',
+      lowerBound('two round trips and a write', 2),
+    ),
     versus('Another tab has received an edit', 'seen_pending_ms_p50', 'ms', ['Yjs', 'seen_y_ms_p50'], atMost(1)),
     {
       measurement: 'Another tab knows that an edit is agreed',
@@ -106,10 +125,22 @@ function rowsWithoutDelay(at: FigureLookup): readonly TableRow[] {
       isRate: true,
       ...README,
     }),
-    row('Commits a second of the Raft core alone', 'core_commits_per_s', '', { aim: ['at least', 500_000], isRate: true }),
+    row('Commits a second of the Raft core alone', 'core_commits_per_s', '', {
+      aim: ['at least', 500_000],
+      isRate: true,
+    }),
     versus('Joining a room', 'room_join_ms', 'ms', ['y-webrtc', 'room_join_yjs_ms']),
-    versus('A room command reaches another browser', 'room_seen_ms_p50', 'ms', ['trystero', 'room_seen_trystero_ms_p50']),
-    versus('Opening a list that only the server has', 'keeper_1000_open_ms_p50', 'ms', ['y-websocket', 'y_server_open_ms_p50'], atMost(5)),
+    versus('A room command reaches another browser', 'room_seen_ms_p50', 'ms', [
+      'trystero',
+      'room_seen_trystero_ms_p50',
+    ]),
+    versus(
+      'Opening a list that only the server has',
+      'keeper_1000_open_ms_p50',
+      'ms',
+      ['y-websocket', 'y_server_open_ms_p50'],
+      atMost(5),
+    ),
     versus('An edit through the server', 'keeper_1000_edit_ms_p50', 'ms', ['y-websocket', 'y_server_edit_ms_p50']),
     row("Failover after the leader's tab closes (five tabs)", 'handoff_ms_p50', 'ms', { ...atMost(20), ...README }),
     row("Failover after the leader's browser is killed", 'crash_remote_ms_p50', 'ms', { ...paper(171), ...README }),
@@ -143,10 +174,22 @@ function resourceRows(at: FigureLookup): readonly TableRow[] {
     row('A first visit to a list', 'page_gzip_kb', 'KiB', atMost(150)),
     versus('The room library', 'room_gzip_kb', 'KiB', ['Yjs with its providers', 'room_gzip_yjs_kb']),
     versus('Traffic for one room command', 'room_bytes', 'bytes', ['y-webrtc', 'room_bytes_yjs'], atMost(3)),
-    versus('Processor time for a pipelined edit, in three tabs', 'edit_cpu_ms', 'ms', ['Yjs', 'y_edit_cpu_ms'], atMost(1 / 3)),
-    { measurement: 'Processor use of an idle tab (one of three)', result: [100 * at('rest_3_cores_a_tab'), '% of a core'] },
+    versus(
+      'Processor time for a pipelined edit, in three tabs',
+      'edit_cpu_ms',
+      'ms',
+      ['Yjs', 'y_edit_cpu_ms'],
+      atMost(1 / 3),
+    ),
+    {
+      measurement: 'Processor use of an idle tab (one of three)',
+      result: [100 * at('rest_3_cores_a_tab'), '% of a core'],
+    },
     row('Traffic of an idle tab', 'rest_3_bytes_a_tab', 'bytes a second'),
-    versus('Server memory for each of 4,000 tabs', 'signaling_4000_kb_a_tab', 'KiB', ['y-webrtc', 'y_signaling_4000_kb_a_tab']),
+    versus('Server memory for each of 4,000 tabs', 'signaling_4000_kb_a_tab', 'KiB', [
+      'y-webrtc',
+      'y_signaling_4000_kb_a_tab',
+    ]),
   ]
 }
 
@@ -163,10 +206,18 @@ interface RowBuilders {
 }
 
 function buildersFor(at: FigureLookup): RowBuilders {
-  const row: RowBuilders['row'] = (measurement, figure, unit, details) => ({ measurement, result: [at(figure), unit], ...details })
+  const row: RowBuilders['row'] = (measurement, figure, unit, details) => ({
+    measurement,
+    result: [at(figure), unit],
+    ...details,
+  })
   return {
     row,
     versus: (measurement, figure, unit, [what, other], details) =>
-      row(measurement, figure, unit, { comparison: [what, at(other)], relative: [at(figure) / at(other), '×'], ...details }),
+      row(measurement, figure, unit, {
+        comparison: [what, at(other)],
+        relative: [at(figure) / at(other), '×'],
+        ...details,
+      }),
   }
 }

@@ -28,7 +28,9 @@ export function withFigures(readme: string, results: Results): string {
   const shortTable = (heading: string, rows: readonly TableRow[]): string =>
     table(
       [heading, ...COLUMNS.slice(1)],
-      rows.filter(({ isInReadme }) => isInReadme).map((row) => [row.measurement, format(row.result), comparisonOf(row)]),
+      rows
+        .filter(({ isInReadme }) => isInReadme)
+        .map((row) => [row.measurement, format(row.result), comparisonOf(row)]),
     )
   const runs = publishedRuns(results)
   const distinct = (describe: (run: Run) => string): string => [...new Set(runs.map(describe))].join(' and ')
@@ -90,7 +92,9 @@ export function lookupIn(results: Results): FigureLookup {
 
 type RunWithParts = Run & { readonly parts: readonly Part[] }
 
-/** The runs whose figures the tables show. Download sizes belong to no run: a test compares them with the current build. */
+/**
+ * The runs whose figures the tables show. Download sizes belong to no run: a test compares them with the current build.
+ */
 function publishedRuns(results: Results): readonly RunWithParts[] {
   const shown: string[] = []
   allRows((figure) => {

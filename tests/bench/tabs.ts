@@ -69,8 +69,11 @@ export async function createList(context: BrowserContext, base: string): Promise
 /** Adds items a thousand at a time, and waits until they are agreed. */
 export async function addItems(page: Page, count: number): Promise<void> {
   await page.evaluate(async (items) => {
-    for (let done = 0; done < items; done += 1_000)
-      await Promise.all(Array.from({ length: Math.min(1_000, items - done) }, (_, k) => window.flotilla.add(`item ${done + k}`)))
+    for (let done = 0; done < items; done += 1_000) {
+      await Promise.all(
+        Array.from({ length: Math.min(1_000, items - done) }, (_, k) => window.flotilla.add(`item ${done + k}`)),
+      )
+    }
   }, count)
 }
 
@@ -83,12 +86,14 @@ export async function openCluster([first, ...rest]: readonly BrowserContext[], b
 }
 
 export async function untilVoters(pages: readonly Page[], count: number): Promise<void> {
-  for (const page of pages) await page.waitForFunction((n) => window.flotilla.status()?.voters.length === n, count, { timeout: LATEST_MS })
+  for (const page of pages) {
+    await page.waitForFunction((n) => window.flotilla.status()?.voters.length === n, count, { timeout: LATEST_MS })
+  }
 }
 
 /**
- * Returns the pages with the leader's first. It polls slowly, because Playwright's default check runs before every frame and forces
- * rendering.
+ * Returns the pages with the leader's first. It polls slowly, because Playwright's default check runs before every
+ * frame and forces rendering.
  */
 export async function leaderFirst(pages: readonly Page[]): Promise<readonly Page[]> {
   const checkDeadline = deadlineFor('a leader')
@@ -107,7 +112,10 @@ export interface Settled {
   readonly others: readonly Page[]
 }
 
-/** Waits until every tab hosts a voter, has a link to every other and knows the same leader, and until the machine is quiet again. */
+/**
+ * Waits until every tab hosts a voter, has a link to every other and knows the same leader, and until the machine is
+ * quiet again.
+ */
 export async function settled(pages: readonly Page[]): Promise<Settled> {
   const checkDeadline = deadlineFor('a stable cluster')
   for (;;) {
@@ -130,7 +138,10 @@ export async function untilConnected(pages: readonly Page[]): Promise<void> {
 
 const STUCK_MS = 120_000
 
-/** Returns a function that throws once the wait has lasted too long, so that a stuck part does not hold up the whole run. */
+/**
+ * Returns a function that throws once the wait has lasted too long, so that a stuck part does not hold up the whole
+ * run.
+ */
 function deadlineFor(what: string): () => void {
   const deadline = performance.now() + STUCK_MS
   return () => {
@@ -156,7 +167,12 @@ export function pause(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms))
 }
 
-function readStatus(): { readonly known: string | null; readonly isVoter: boolean; readonly peers: number; readonly voters: number } {
+function readStatus(): {
+  readonly known: string | null
+  readonly isVoter: boolean
+  readonly peers: number
+  readonly voters: number
+} {
   const { id, peers, voters } = window.flotilla.status()!
   const isVoter = id !== null && voters.includes(id)
   return { known: window.bench.leaderAt?.leader ?? null, isVoter, peers: peers.length, voters: voters.length }
@@ -178,7 +194,9 @@ async function recordEvents(page: Page): Promise<void> {
     window.bench = { received: new Map(), agreed: new Map(), leaderAt: null, edits: [], timer: undefined }
     window.flotilla.subscribe((event) => {
       if (event.type === 'agreed') return void window.bench.agreed.set(event.id, now())
-      if (event.type === 'received') return void window.bench.received.set(event.id, window.bench.received.get(event.id) ?? now())
+      if (event.type === 'received') {
+        return void window.bench.received.set(event.id, window.bench.received.get(event.id) ?? now())
+      }
       const leader = window.flotilla.status()?.leader ?? null
       if (leader !== null && leader !== window.bench.leaderAt?.leader) window.bench.leaderAt = { leader, at: now() }
     })

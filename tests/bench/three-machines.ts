@@ -20,7 +20,10 @@ export async function threeMachines(base: string, { closings: count, entries }: 
     const beside = { ...(await compareWithYjs(contexts, base)), ...(await compareThroughput(machines, base)) }
     const newcomer = await startMachine()
     machines.push(newcomer)
-    const joined = suffixed(await joinAndReopen(contexts, newcomer.context, base, { items: LIMITS.items, entries }), '_full')
+    const joined = suffixed(
+      await joinAndReopen(contexts, newcomer.context, base, { items: LIMITS.items, entries }),
+      '_full',
+    )
     return suffixed({ ...edits, ...spread('handoff_three_ms', times), ...beside, ...joined }, '_machines')
   } finally {
     for (const machine of machines) await machine.discard()

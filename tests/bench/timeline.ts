@@ -13,7 +13,10 @@ declare global {
 /** A new tab keeps the browser busy for a moment. */
 const NEW_TAB_MS = 300
 
-/** Opens `url` in a new tab. A list counts as `editable` once it is unlocked and has `items` items; then the tab adds one more. */
+/**
+ * Opens `url` in a new tab. A list counts as `editable` once it is unlocked and has `items` items; then the tab adds
+ * one more.
+ */
 export async function openRecorded(context: BrowserContext, url: string, items = 0): Promise<Page> {
   const page = await context.newPage()
   await page.addInitScript(recordSteps, items)
@@ -44,7 +47,10 @@ function recordSteps(items: number): void {
     constructor(configuration?: RTCConfiguration) {
       super(configuration)
       reach('peer_created')
-      this.addEventListener('connectionstatechange', () => this.connectionState === 'connected' && reach('peer_connected'))
+      this.addEventListener(
+        'connectionstatechange',
+        () => this.connectionState === 'connected' && reach('peer_connected'),
+      )
     }
   }
   const onChange = (): void => {
@@ -58,7 +64,12 @@ function recordSteps(items: number): void {
     if (window.flotilla === undefined) return
     if (!('script' in steps)) window.flotilla.subscribe(onChange)
     reach('script')
-    if (document.querySelector('.list:not([data-locked]) [data-item]') === null || window.flotilla.items().length < items) return
+    if (
+      document.querySelector('.list:not([data-locked]) [data-item]') === null ||
+      window.flotilla.items().length < items
+    ) {
+      return
+    }
     reach('editable')
     observer.disconnect()
     void window.flotilla.add('mine').then(({ ok }) => ok && reach('agreed'))

@@ -7,7 +7,10 @@ declare global {
   }
 }
 
-/** Returns a function that counts the terms that a leadership transfer has begun since this call. The page must host a member. */
+/**
+ * Returns a function that counts the terms that a leadership transfer has begun since this call. The page must host a
+ * member.
+ */
 export async function countTransfers(page: Page): Promise<() => Promise<number>> {
   await page.evaluate(() => {
     const terms = (window.transferTerms = new Set())

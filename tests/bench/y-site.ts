@@ -21,7 +21,9 @@ export async function startYSite(): Promise<YSite> {
   const script = await bundle('y-page/page.ts')
   const http = createServer((request, response) => {
     const isScript = request.url === '/page.js'
-    response.writeHead(200, { 'content-type': isScript ? 'text/javascript' : 'text/html' }).end(isScript ? script : HTML)
+    response
+      .writeHead(200, { 'content-type': isScript ? 'text/javascript' : 'text/html' })
+      .end(isScript ? script : HTML)
   })
   const port = await listen(http)
   const signaling = await startYSignaling()
@@ -78,7 +80,8 @@ export async function bundle(script: string): Promise<string> {
     build: { write: false, target: 'es2023', rollupOptions: { input: join(import.meta.dirname, script) } },
   })
   const [output] = [built].flat()
-  const chunk = output !== undefined && 'output' in output ? output.output.find(({ type }) => type === 'chunk') : undefined
+  const chunk =
+    output !== undefined && 'output' in output ? output.output.find(({ type }) => type === 'chunk') : undefined
   if (chunk?.type !== 'chunk') throw new Error('nothing was built')
   return chunk.code
 }

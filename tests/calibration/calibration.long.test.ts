@@ -1,4 +1,7 @@
-/** Checks that elections of our core take as long, and fail as often, as published ones. `npm run calibrate` prints all results. */
+/**
+ * Checks that elections of our core take as long, and fail as often, as published ones. `npm run calibrate` prints all
+ * results.
+ */
 import { describe, expect, test } from 'vitest'
 import { FIGURE_16, LAN, SPLIT_CASES, measureDowntime, measureSplitVotes, splitVoteRate } from './figures.ts'
 

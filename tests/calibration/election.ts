@@ -1,6 +1,6 @@
 /**
- * Simulates one election after a leader crash in virtual time, with real cores, a network and disks. It has no other faults, so that ten
- * thousand elections run quickly.
+ * Simulates one election after a leader crash in virtual time, with real cores, a network and disks. It has no other
+ * faults, so that ten thousand elections run quickly.
  */
 import type { Message } from '../../shared/raft/messages.ts'
 import type { Durable } from '../../shared/raft/node.ts'
@@ -32,8 +32,8 @@ export interface Simulation {
 
 export interface Outcome {
   /**
-   * The time from the last heartbeat, which started all timers, until every other running server has received AppendEntries from the new
-   * leader. Null if the simulation was stopped early.
+   * The time from the last heartbeat, which started all timers, until every other running server has received
+   * AppendEntries from the new leader. Null if the simulation was stopped early.
    */
   readonly electedAfter: Millis | null
   /** True if the first term with a candidate had a leader. */
@@ -77,8 +77,16 @@ class Election {
       const entries = logOf(ids, simulation.logsDiffer ? 1 + k : 1)
       const durable: Durable = { currentTerm: TERM, votedFor: leader, entries, commitIndex: 1 }
       this.#servers.set(id, serverOf(start(id, durable, settings, { now: 0, random: 0 })))
-      // The last heartbeat reaches all servers at the same time. Their answers are lost, because the leader has crashed.
-      const heartbeat = { from: leader, to: id, term: TERM, prevLogIndex: entries.length, prevLogTerm: TERM, leaderCommit: 1 }
+      // The last heartbeat reaches all servers at the same time. Their answers are lost, because the leader has
+      // crashed.
+      const heartbeat = {
+        from: leader,
+        to: id,
+        term: TERM,
+        prevLogIndex: entries.length,
+        prevLogTerm: TERM,
+        leaderCommit: 1,
+      }
       this.#act(id, { type: 'message', message: appendEntries(heartbeat) })
     }
   }
@@ -98,7 +106,9 @@ class Election {
   /** Null while the election is undecided. */
   outcome(firstTermOnly: boolean): Outcome | null {
     const firstTermWon = this.#firstLeader === TERM + 1
-    if (firstTermOnly && (this.#firstLeader !== null || this.#highest > TERM + 1)) return { electedAfter: null, firstTermWon }
+    if (firstTermOnly && (this.#firstLeader !== null || this.#highest > TERM + 1)) {
+      return { electedAfter: null, firstTermWon }
+    }
     return this.#reachedByLeader.size < this.#servers.size - 1 ? null : { electedAfter: this.#now, firstTermWon }
   }
 
@@ -126,13 +136,16 @@ class Election {
   }
 
   #send(message: Message): void {
-    if (this.#servers.has(message.to)) this.#events.add(this.#now + this.#simulation.latency(this.#prng()), () => this.#receive(message))
+    if (this.#servers.has(message.to)) {
+      this.#events.add(this.#now + this.#simulation.latency(this.#prng()), () => this.#receive(message))
+    }
   }
 
   #receive(message: Message): void {
     this.#act(message.to, { type: 'message', message })
-    if (message.type === 'AppendEntries' && message.term >= this.#server(message.to).core!.currentTerm)
+    if (message.type === 'AppendEntries' && message.term >= this.#server(message.to).core!.currentTerm) {
       this.#reachedByLeader.add(message.to)
+    }
   }
 
   #soonest(): ScriptedServer {
@@ -148,6 +161,11 @@ class Election {
 
 /** A configuration and further entries, up to `length`. */
 function logOf(ids: readonly NodeId[], length: number): readonly Entry[] {
-  const first: Entry = { index: 1, term: TERM, time: 0, body: { type: 'configuration', configuration: configuration(ids) } }
+  const first: Entry = {
+    index: 1,
+    term: TERM,
+    time: 0,
+    body: { type: 'configuration', configuration: configuration(ids) },
+  }
   return [first, ...Array.from({ length: length - 1 }, (_, k) => drawnEntry(2 + k, TERM))]
 }

@@ -24,18 +24,27 @@ export const SPLIT_CASES: readonly SplitCase[] = [
 ]
 
 /**
- * Dissertation 9.2, with a fixed latency l: the vote is split when the earliest c of s servers time out within l of each other, where c =
- * s - floor(n / 2) + 1. The probability is the sum over k from c - 1 to s of C(s, k) l^k (1 - l)^(s - k).
+ * Dissertation 9.2, with a fixed latency l: the vote is split when the earliest c of s servers time out within l of
+ * each other, where c = s - floor(n / 2) + 1. The probability is the sum over k from c - 1 to s of C(s, k) l^k (1 -
+ * l)^(s - k).
  */
 export function splitVoteRate({ servers, available, latency }: SplitCase): number {
   const tooMany = available - Math.floor(servers / 2) + 1
   let rate = 0
-  for (let k = tooMany - 1; k <= available; k++) rate += choose(available, k) * latency ** k * (1 - latency) ** (available - k)
+  for (let k = tooMany - 1; k <= available; k++) {
+    rate += choose(available, k) * latency ** k * (1 - latency) ** (available - k)
+  }
   return rate
 }
 
-/** How often the first term with a candidate has no leader. As in the formula, logs are equal and writing takes no time. */
-export function measureSplitVotes({ servers, available, latency }: SplitCase, elections: number, preVote: boolean): number {
+/**
+ * How often the first term with a candidate has no leader. As in the formula, logs are equal and writing takes no time.
+ */
+export function measureSplitVotes(
+  { servers, available, latency }: SplitCase,
+  elections: number,
+  preVote: boolean,
+): number {
   const range = 100
   const simulation: Simulation = {
     servers,
@@ -49,11 +58,16 @@ export function measureSplitVotes({ servers, available, latency }: SplitCase, el
   }
   const prng = prngOf(1)
   let split = 0
-  for (let count = 0; count < elections; count++) if (!elect(simulation, prng, { firstTermOnly: true }).firstTermWon) split++
+  for (let count = 0; count < elections; count++) {
+    if (!elect(simulation, prng, { firstTermOnly: true }).firstTermWon) split++
+  }
   return split / elections
 }
 
-/** Milliseconds from the leader's crash until the new leader has reached all other servers. `max` is the maximum of 1,000 elections. */
+/**
+ * Milliseconds from the leader's crash until the new leader has reached all other servers. `max` is the maximum of
+ * 1,000 elections.
+ */
 export interface Downtime {
   readonly p50: number
   readonly p99: number
@@ -80,8 +94,9 @@ export interface Machines {
 }
 
 /**
- * 15 ms pass on average from a timeout to the votes: the candidate's save, its request, the voters' save, the answer. The paper has
- * gigabit Ethernet, so most of it is writing. The distribution of write times is not published; here it is exponential.
+ * 15 ms pass on average from a timeout to the votes: the candidate's save, its request, the voters' save, the answer.
+ * The paper has gigabit Ethernet, so most of it is writing. The distribution of write times is not published; here it
+ * is exponential.
  */
 export const LAN: Machines = { latency: () => 0.25, save: (random) => -7.25 * Math.log(1 - random) }
 
@@ -89,8 +104,8 @@ export const LAN: Machines = { latency: () => 0.25, save: (random) => -7.25 * Ma
 export const NO_JITTER: Machines = { latency: () => 7.5, save: () => 0 }
 
 /**
- * Measures downtime with five servers, heartbeats at half the minimum timeout, a crash at a random moment between two heartbeats, and four
- * different log lengths.
+ * Measures downtime with five servers, heartbeats at half the minimum timeout, a crash at a random moment between two
+ * heartbeats, and four different log lengths.
  */
 export function measureDowntime(
   { electionMin, electionMax }: RandomnessCase,
@@ -98,15 +113,28 @@ export function measureDowntime(
   elections: number,
   preVote: boolean,
 ): Downtime {
-  const simulation: Simulation = { servers: 5, failed: 0, electionMin, electionMax, ...machines, preVote, logsDiffer: true }
+  const simulation: Simulation = {
+    servers: 5,
+    failed: 0,
+    electionMin,
+    electionMax,
+    ...machines,
+    preVote,
+    logsDiffer: true,
+  }
   const prng = prngOf(1)
-  const took = Array.from({ length: elections }, () => elect(simulation, prng).electedAfter! - (prng() * electionMin) / 2)
+  const took = Array.from(
+    { length: elections },
+    () => elect(simulation, prng).electedAfter! - (prng() * electionMin) / 2,
+  )
   return { p50: quantile(took, 0.5), p99: quantile(took, 0.99), max: quantile(maxima(took), 0.5) }
 }
 
 /** The maximum of each full thousand. */
 function maxima(all: readonly number[]): readonly number[] {
-  return Array.from({ length: Math.floor(all.length / 1_000) }, (_, k) => Math.max(...all.slice(k * 1_000, (k + 1) * 1_000)))
+  return Array.from({ length: Math.floor(all.length / 1_000) }, (_, k) =>
+    Math.max(...all.slice(k * 1_000, (k + 1) * 1_000)),
+  )
 }
 
 function quantile(all: readonly number[], part: number): number {

@@ -1,6 +1,6 @@
 /**
- * `npm run calibrate`: prints the tables in tests/calibration/README.md that compare our elections with published results. An optional argument sets
- * the number of elections.
+ * `npm run calibrate`: prints the tables in tests/calibration/README.md that compare our elections with published
+ * results. An optional argument sets the number of elections.
  */
 import { NO_JITTER, FIGURE_16, LAN, SPLIT_CASES, measureDowntime, measureSplitVotes, splitVoteRate } from './figures.ts'
 import type { Downtime } from './figures.ts'

@@ -10,7 +10,12 @@ const memory = (): ClockEnvironment => {
 
 /** Node has no web Workers, so this uses timers, as a page does if Workers fail. */
 const timers = (): ClockEnvironment => ({
-  clock: new TabClock({ monotonic: () => performance.now(), wall: () => Date.now(), alarm: timerAlarm, tasks: messageTasks }),
+  clock: new TabClock({
+    monotonic: () => performance.now(),
+    wall: () => Date.now(),
+    alarm: timerAlarm,
+    tasks: messageTasks,
+  }),
   later: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
 })
 
@@ -62,7 +67,12 @@ describe('TabClock with misbehaving system clocks', () => {
       time += stalls.shift() ?? 0
       return time
     }
-    const clock = new TabClock({ monotonic: read, wall: read, alarm: () => ({ set: () => {}, close: () => {} }), tasks: messageTasks })
+    const clock = new TabClock({
+      monotonic: read,
+      wall: read,
+      alarm: () => ({ set: () => {}, close: () => {} }),
+      tasks: messageTasks,
+    })
     for (const stall of [0, 1, 2, 3]) {
       const start = time
       const before = clock.now()

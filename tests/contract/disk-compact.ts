@@ -1,5 +1,15 @@
 /** The contract of every Disk for journals that are compacted while they are open (J7). */
-import { BIRTH, bytes, created, noise, opened, record, saved, stored, type DiskEnvironment } from './disk-environment.ts'
+import {
+  BIRTH,
+  bytes,
+  created,
+  noise,
+  opened,
+  record,
+  saved,
+  stored,
+  type DiskEnvironment,
+} from './disk-environment.ts'
 import { check, same, type ContractScenario } from './scenario.ts'
 
 const COLLISION = { ok: false, error: { type: 'collision' } } as const
@@ -55,7 +65,11 @@ export const compactionScenarios: readonly ContractScenario<DiskEnvironment>[] =
       await saved(journal, 4, bytes(4))
       same(await dead.compact(3, [bytes(66)]), COLLISION, 'at its first')
       same(await dead.compact(4, [bytes(66), bytes(67)]), COLLISION, 'at its second')
-      same(await stored(environment, node), [record(1, BIRTH), record(2, bytes(2)), record(3, bytes(3)), record(4, bytes(4))], 'stored')
+      same(
+        await stored(environment, node),
+        [record(1, BIRTH), record(2, bytes(2)), record(3, bytes(3)), record(4, bytes(4))],
+        'stored',
+      )
     },
   },
   {
@@ -80,7 +94,11 @@ export const compactionScenarios: readonly ContractScenario<DiskEnvironment>[] =
       const journal = await created(environment.disk(), node)
       const pieces = [noise(400_000), noise(400_000), noise(200_000)]
       same(await journal.compact(2, pieces), { ok: true, value: null }, 'compact')
-      same(await stored(environment, node), [record(1, BIRTH), ...pieces.map((piece, k) => record(k + 2, piece))], 'stored')
+      same(
+        await stored(environment, node),
+        [record(1, BIRTH), ...pieces.map((piece, k) => record(k + 2, piece))],
+        'stored',
+      )
       journal.close()
       const outcome = await journal.compact(5, [bytes(5)])
       check(!outcome.ok && outcome.error.type === 'aborted', 'compact a closed journal')

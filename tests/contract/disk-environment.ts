@@ -18,7 +18,10 @@ export interface DiskEnvironment {
   readonly abortNext?: () => void
   /** The browser closes the database during the next write, or the next few. */
   readonly lose?: (loss: Loss, times?: number) => void
-  /** Sets the quota: `tight` leaves a few hundred kilobytes, and `ample` lifts the limit. Call it before anything is written. */
+  /**
+   * Sets the quota: `tight` leaves a few hundred kilobytes, and `ample` lifts the limit. Call it before anything is
+   * written.
+   */
   readonly room?: (room: 'tight' | 'ample') => Promise<void>
 }
 
@@ -40,7 +43,11 @@ export async function created(disk: Disk, node: NodeId): Promise<Journal> {
   return outcome.value
 }
 
-export async function opened(disk: Disk, node: NodeId, start: JournalStart): Promise<{ readonly journal: Journal; readonly last: number }> {
+export async function opened(
+  disk: Disk,
+  node: NodeId,
+  start: JournalStart,
+): Promise<{ readonly journal: Journal; readonly last: number }> {
   const outcome = await disk.open(node, () => ({ ok: true, value: start }))
   check(outcome.ok, `open: ${JSON.stringify(outcome)}`)
   return outcome.value
@@ -53,7 +60,10 @@ export async function saved(journal: Journal, number: number, content: Uint8Arra
 
 /** Reads all records without writing anything, because `begin` refuses. */
 export async function stored({ disk }: Pick<DiskEnvironment, 'disk'>, node: NodeId): Promise<readonly JournalRecord[]> {
-  const outcome = await disk().open(node, (records): Result<JournalStart, readonly JournalRecord[]> => ({ ok: false, error: records }))
+  const outcome = await disk().open(node, (records): Result<JournalStart, readonly JournalRecord[]> => ({
+    ok: false,
+    error: records,
+  }))
   check(!outcome.ok && outcome.error.type === 'refused', `reading ${node}: ${JSON.stringify(outcome)}`)
   return outcome.error.error
 }

@@ -16,10 +16,14 @@ export const failureScenarios: readonly ContractScenario<DiskEnvironment>[] = [
       let append = await journal.append(++number, large)
       while (append.ok && number < 10) append = await journal.append(++number, large)
       const again = await journal.append(number, large)
-      const open = await environment.disk().open(node, () => ({ ok: true, value: { records: [large, large], replace: false } }))
+      const open = await environment
+        .disk()
+        .open(node, () => ({ ok: true, value: { records: [large, large], replace: false } }))
       const create = await environment.disk().create(environment.node(), large)
       await environment.room?.('ample')
-      for (const outcome of [append, again, open, create]) same(outcome, { ok: false, error: { type: 'full' } }, 'outcome')
+      for (const outcome of [append, again, open, create]) {
+        same(outcome, { ok: false, error: { type: 'full' } }, 'outcome')
+      }
       const before = await stored(environment, node)
       same(before.length, number - 1, 'records')
       await saved(journal, number, large)
@@ -48,7 +52,9 @@ export const failureScenarios: readonly ContractScenario<DiskEnvironment>[] = [
       await saved(await created(environment.disk(), node), 2, bytes(2))
       for (const replace of [false, true]) {
         environment.abortNext?.()
-        const outcome = await environment.disk().open(node, () => ({ ok: true, value: { records: [bytes(66)], replace } }))
+        const outcome = await environment
+          .disk()
+          .open(node, () => ({ ok: true, value: { records: [bytes(66)], replace } }))
         check(!outcome.ok && outcome.error.type === 'aborted', `open: ${JSON.stringify(outcome)}`)
         same(await stored(environment, node), [record(1, BIRTH), record(2, bytes(2))], 'stored')
       }

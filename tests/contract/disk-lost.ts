@@ -1,4 +1,7 @@
-/** The Disk contract for a database connection that the browser closes: the adapter must find out from the journal what was stored. */
+/**
+ * The Disk contract for a database connection that the browser closes: the adapter must find out from the journal what
+ * was stored.
+ */
 import { BIRTH, bytes, created, opened, record, saved, stored, type DiskEnvironment } from './disk-environment.ts'
 import type { Loss } from './lose.ts'
 import { same, type ContractScenario } from './scenario.ts'
@@ -17,7 +20,11 @@ export const lostConnectionScenarios: readonly ContractScenario<DiskEnvironment>
         environment.lose?.(loss)
         same(await journal.append(2, bytes(2)), OK, `${loss}: append`)
         await saved(journal, 3, bytes(3))
-        same(await stored(environment, node), [record(1, BIRTH), record(2, bytes(2)), record(3, bytes(3))], `${loss}: stored`)
+        same(
+          await stored(environment, node),
+          [record(1, BIRTH), record(2, bytes(2)), record(3, bytes(3))],
+          `${loss}: stored`,
+        )
       }
     },
   },
@@ -45,7 +52,11 @@ export const lostConnectionScenarios: readonly ContractScenario<DiskEnvironment>
         await saved(journal, 2, bytes(2))
         environment.lose?.(loss)
         same(await journal.compact(3, [bytes(30), bytes(40)]), OK, `${loss}: compact`)
-        same(await stored(environment, node), [record(1, BIRTH), record(3, bytes(30)), record(4, bytes(40))], `${loss}: stored`)
+        same(
+          await stored(environment, node),
+          [record(1, BIRTH), record(3, bytes(30)), record(4, bytes(40))],
+          `${loss}: stored`,
+        )
       }
     },
   },

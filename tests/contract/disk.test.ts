@@ -4,7 +4,12 @@ import { diskScenarios } from './disk.ts'
 import { outboxScenarios } from './outbox.ts'
 import { registryScenarios } from './registry.ts'
 import { playable } from './scenario.ts'
-import { databaseDiskEnvironment, databaseOriginEnvironment, memoryDiskEnvironment, memoryOriginEnvironment } from './environments.ts'
+import {
+  databaseDiskEnvironment,
+  databaseOriginEnvironment,
+  memoryDiskEnvironment,
+  memoryOriginEnvironment,
+} from './environments.ts'
 
 describe.each([
   ['in memory', memoryDiskEnvironment],

@@ -26,7 +26,11 @@ export const diskScenarios: readonly ContractScenario<DiskEnvironment>[] = [
       const begun = await environment.disk().create(node, BIRTH, bytes(2), bytes(3))
       check(begun.ok, 'created')
       if (begun.ok) await saved(begun.value, 4, bytes(4))
-      same(await stored(environment, node), [record(1, BIRTH), record(2, bytes(2)), record(3, bytes(3)), record(4, bytes(4))], 'stored')
+      same(
+        await stored(environment, node),
+        [record(1, BIRTH), record(2, bytes(2)), record(3, bytes(3)), record(4, bytes(4))],
+        'stored',
+      )
     },
   },
   {
@@ -35,7 +39,11 @@ export const diskScenarios: readonly ContractScenario<DiskEnvironment>[] = [
       const node = environment.node()
       const journal = await created(environment.disk(), node)
       await saved(journal, 2, bytes(2))
-      same(await environment.disk().create(node, bytes(9)), { ok: false, error: { type: 'collision' } }, 'second create')
+      same(
+        await environment.disk().create(node, bytes(9)),
+        { ok: false, error: { type: 'collision' } },
+        'second create',
+      )
       same(await stored(environment, node), [record(1, BIRTH), record(2, bytes(2))], 'stored')
     },
   },
@@ -45,7 +53,11 @@ export const diskScenarios: readonly ContractScenario<DiskEnvironment>[] = [
       const node = environment.node()
       await created(environment.disk(), node)
       await opened(environment.disk(), node, { records: [bytes(7)], replace: true })
-      same(await environment.disk().create(node, bytes(9)), { ok: false, error: { type: 'collision' } }, 'second create')
+      same(
+        await environment.disk().create(node, bytes(9)),
+        { ok: false, error: { type: 'collision' } },
+        'second create',
+      )
       same(await stored(environment, node), [record(2, bytes(7))], 'stored')
     },
   },
@@ -72,7 +84,11 @@ export const diskScenarios: readonly ContractScenario<DiskEnvironment>[] = [
       const long = new Uint8Array(300_000).fill(170)
       const contents = [...Array.from({ length: 12 }, (_, i) => bytes(i)), bytes(), all, long]
       for (const [i, content] of contents.entries()) await saved(journal, i + 2, content)
-      same(await stored(environment, node), [record(1, BIRTH), ...contents.map((content, i) => record(i + 2, content))], 'stored')
+      same(
+        await stored(environment, node),
+        [record(1, BIRTH), ...contents.map((content, i) => record(i + 2, content))],
+        'stored',
+      )
     },
   },
   {
@@ -129,7 +145,11 @@ export const diskScenarios: readonly ContractScenario<DiskEnvironment>[] = [
       same(await dead.append(3, bytes(66)), { ok: false, error: { type: 'collision' } }, 'late write')
       await saved(journal, 4, bytes(4))
       same(await dead.append(4, bytes(66)), { ok: false, error: { type: 'collision' } }, 'later write')
-      same(await stored(environment, node), [record(1, BIRTH), record(2, bytes(2)), record(3, bytes(3)), record(4, bytes(4))], 'stored')
+      same(
+        await stored(environment, node),
+        [record(1, BIRTH), record(2, bytes(2)), record(3, bytes(3)), record(4, bytes(4))],
+        'stored',
+      )
     },
   },
   {
@@ -160,7 +180,10 @@ export const diskScenarios: readonly ContractScenario<DiskEnvironment>[] = [
       const node = environment.node()
       const dead = await created(environment.disk(), node)
       await saved(dead, 2, bytes(2))
-      const { journal, last } = await opened(environment.disk(), node, { records: [bytes(30), bytes(40)], replace: true })
+      const { journal, last } = await opened(environment.disk(), node, {
+        records: [bytes(30), bytes(40)],
+        replace: true,
+      })
       same(last, 4, 'last')
       same(await dead.append(3, bytes(66)), { ok: false, error: { type: 'collision' } }, 'late write')
       await saved(journal, 5, bytes(5))

@@ -45,7 +45,10 @@ export function databaseDiskEnvironment(buckets: Buckets | null, setRoom?: DiskE
   return {
     disk: () => journalDisk(indexedDB, buckets),
     node: unused,
-    names: async () => [...(await indexedDB.databases()).map(({ name }) => name ?? ''), ...((await buckets?.keys()) ?? [])],
+    names: async () => [
+      ...(await indexedDB.databases()).map(({ name }) => name ?? ''),
+      ...((await buckets?.keys()) ?? []),
+    ],
     flip: async (node, number) => {
       const { factory, name } = await place(node)
       await flip(factory, name, number)
@@ -86,7 +89,9 @@ async function flip(factory: IDBFactory, name: string, number: number): Promise<
   database.close()
 }
 
-/** Aborts the next transaction after all its writes have succeeded, as a browser does that exceeds its quota at commit. */
+/**
+ * Aborts the next transaction after all its writes have succeeded, as a browser does that exceeds its quota at commit.
+ */
 function abortNext(): void {
   const commit = Object.getOwnPropertyDescriptor(IDBTransaction.prototype, 'commit')
   if (commit === undefined) throw new Error('no commit() to replace')

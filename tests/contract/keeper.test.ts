@@ -89,7 +89,8 @@ test('a keeper refuses a database of a later version', async () => {
   await expect(storageIn(folder).under('list/')).rejects.toThrow('it has version 2, and this program reads version 1')
 })
 
-// Killing the process would not reveal a missing sync, because the kernel still flushes its cache. Only a power cut would.
+// Killing the process would not reveal a missing sync, because the kernel still flushes its cache. Only a power cut
+// would.
 test('a keeper syncs each write to disk before it resolves', async () => {
   const batch = vi.spyOn(ClassicLevel.prototype, 'batch')
   await emptyStorage().write([{ type: 'put', key: 'a', value: new Uint8Array([1]) }])

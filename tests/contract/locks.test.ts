@@ -7,7 +7,12 @@ import { unused } from './environments.ts'
 
 function memory(): LocksEnvironment {
   const machine = new MemoryMachine(
-    new TabClock({ monotonic: () => performance.now(), wall: () => Date.now(), alarm: timerAlarm, tasks: messageTasks }),
+    new TabClock({
+      monotonic: () => performance.now(),
+      wall: () => Date.now(),
+      alarm: timerAlarm,
+      tasks: messageTasks,
+    }),
   )
   const locksOf = new Map<LocksDocument, MemoryLocks>()
   const open = async (): Promise<LocksDocument> => {

@@ -100,7 +100,9 @@ export const locksScenarios: readonly ContractScenario<LocksEnvironment>[] = [
     async play({ open, name }) {
       const documents = [await open(), await open(), await open()]
       const lock = name()
-      const takes = await Promise.all(documents.flatMap((document) => [document.take(lock, 0), document.take(lock, 100)]))
+      const takes = await Promise.all(
+        documents.flatMap((document) => [document.take(lock, 0), document.take(lock, 100)]),
+      )
       same(takes.filter(Boolean).length, 1, 'holders')
     },
   },
@@ -177,7 +179,11 @@ export const locksScenarios: readonly ContractScenario<LocksEnvironment>[] = [
       // A busy page may answer too late, so wait until an answer comes. Without a document, there must be none at all.
       for (const node of [x, y, z]) await until('an answer', () => a.ask(node))
       await until('an answer between hosts', () => b.ask(z))
-      same([await b.ask(x), await c.ask(z), await a.ask(name())], [true, true, false], 'answers about oneself and nobody')
+      same(
+        [await b.ask(x), await c.ask(z), await a.ask(name())],
+        [true, true, false],
+        'answers about oneself and nobody',
+      )
       await b.answerFor([y])
       check(!(await a.ask(x)), 'answered for what it hosts no more')
       await until('an answer', () => a.ask(y))

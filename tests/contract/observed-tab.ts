@@ -1,6 +1,6 @@
 /**
- * A tab under test, with everything that its transport reported. It may be a page in a browser, so all values are passed as text
- * (support/recorder.ts).
+ * A tab under test, with everything that its transport reported. It may be a page in a browser, so all values are
+ * passed as text (support/recorder.ts).
  */
 import { fromBase64, toBase64, type TransportEvent } from '../support/recorder.ts'
 import { within } from './scenario.ts'

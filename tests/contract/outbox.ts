@@ -23,7 +23,12 @@ export const outboxScenarios: readonly ContractScenario<OriginEnvironment>[] = [
       same(
         await sessions(environment, room),
         [
-          { session: 'a', settled: 0, last: 12, commands: Array.from({ length: 12 }, (_, i) => ({ seq: i + 1, command: command(i + 1) })) },
+          {
+            session: 'a',
+            settled: 0,
+            last: 12,
+            commands: Array.from({ length: 12 }, (_, i) => ({ seq: i + 1, command: command(i + 1) })),
+          },
           { session: 'ab', settled: 0, last: 1, commands: [{ seq: 1, command: command(7) }] },
         ],
         'sessions',

@@ -3,7 +3,8 @@ import { expect, test } from 'vitest'
 import { isPrivateWindow } from '../../client/tab/browser.ts'
 
 const answering = (getDirectory?: () => Promise<unknown>): StorageManager => ({ getDirectory }) as StorageManager
-const refusing = (name: string, message: string): StorageManager => answering(() => Promise.reject(new DOMException(message, name)))
+const refusing = (name: string, message: string): StorageManager =>
+  answering(() => Promise.reject(new DOMException(message, name)))
 
 test.each([
   ['an ordinary window', answering(async () => ({})), false],

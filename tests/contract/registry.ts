@@ -22,7 +22,14 @@ const list = (room: string, visitedAt: number, name = 'Groceries'): ListRecord =
   agreedAt: null,
 })
 
-const node = (node: string, room: string): NodeRecord => ({ node, room, lastTerm: 1, lastIndex: 2, incarnation: 3, retired: false })
+const node = (node: string, room: string): NodeRecord => ({
+  node,
+  room,
+  lastTerm: 1,
+  lastIndex: 2,
+  incarnation: 3,
+  retired: false,
+})
 
 export const registryScenarios: readonly ContractScenario<OriginEnvironment>[] = [
   {
@@ -55,7 +62,11 @@ export const registryScenarios: readonly ContractScenario<OriginEnvironment>[] =
         await outbox.settle(room, 's', 1)
         same((await registry.lists()).filter((one) => one.room === room).length, 1, `${loss}: lists`)
         const [session] = await environment.page().outbox.sessions(room)
-        same(session, { session: 's', settled: 1, last: 2, commands: [{ seq: 2, command: Uint8Array.of(2) }] }, `${loss}: session`)
+        same(
+          session,
+          { session: 's', settled: 1, last: 2, commands: [{ seq: 2, command: Uint8Array.of(2) }] },
+          `${loss}: session`,
+        )
       }
     },
   },

@@ -23,8 +23,17 @@ function memoryBuckets(): Buckets {
 
 test("lists, nodes and the machine id are restored from the buckets after the registry's database was deleted", async () => {
   const buckets = memoryBuckets()
-  const open = (): DatabaseRegistry => new DatabaseRegistry(new OriginDatabase(new IDBFactory(), new BucketNotes(buckets)))
-  const list = { room: 'room', secret: 'AAAAAAAAAAAAAAAAAAAAAA', name: 'Camping', visitedAt: 7, items: 3, pending: 0, agreedAt: 5 }
+  const open = (): DatabaseRegistry =>
+    new DatabaseRegistry(new OriginDatabase(new IDBFactory(), new BucketNotes(buckets)))
+  const list = {
+    room: 'room',
+    secret: 'AAAAAAAAAAAAAAAAAAAAAA',
+    name: 'Camping',
+    visitedAt: 7,
+    items: 3,
+    pending: 0,
+    agreedAt: 5,
+  }
   const before = open()
   const machine = await before.machine()
   for (const node of ['a', 'b']) {

@@ -1,4 +1,7 @@
-/** A contract is a list of scenarios: plain functions that throw on failure, so that they run both in Vitest and in a page. */
+/**
+ * A contract is a list of scenarios: plain functions that throw on failure, so that they run both in Vitest and in a
+ * page.
+ */
 export interface ContractScenario<Environment> {
   readonly title: string
   /** What the environment must support for this scenario. Otherwise it is skipped. */

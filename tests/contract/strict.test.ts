@@ -9,7 +9,9 @@ import { databaseDiskEnvironment, databaseOriginEnvironment } from './environmen
 
 test('J2: every write of journals, registry and outbox is strict', async () => {
   const begun = vi.spyOn(IDBDatabase.prototype, 'transaction')
-  for (const { play } of playable(diskScenarios, databaseDiskEnvironment(null))) await play(databaseDiskEnvironment(null))
+  for (const { play } of playable(diskScenarios, databaseDiskEnvironment(null))) {
+    await play(databaseDiskEnvironment(null))
+  }
   for (const { play } of [...registryScenarios, ...outboxScenarios]) await play(databaseOriginEnvironment())
   const writes = begun.mock.calls.filter(([, mode]) => mode === 'readwrite')
   const damaging = writes.filter(([stores, , options]) => stores === 'records' && options === undefined) // These come from the contract tests themselves.

@@ -10,8 +10,8 @@ async function linked(environment: TransportEnvironment): Promise<readonly [Obse
 }
 
 /**
- * Resends until the message arrives. On a busy machine a link can time out, which loses what was sent on it. Either tab may be the last to
- * see the next link, so the message is resent after an `up` in either, and may arrive twice.
+ * Resends until the message arrives. On a busy machine a link can time out, which loses what was sent on it. Either tab
+ * may be the last to see the next link, so the message is resent after an `up` in either, and may arrive twice.
  */
 async function deliver(a: ObservedTab, b: ObservedTab, message: string): Promise<void> {
   const hasArrived = (): boolean => b.messagesFrom(a).includes(message)
@@ -29,7 +29,11 @@ export const transportScenarios: readonly ContractScenario<TransportEnvironment>
   {
     title: 'each of three tabs links once to both others and receives their HELLOs',
     async play(environment) {
-      const tabs = [await ObservedTab.opened(environment), await ObservedTab.opened(environment), await ObservedTab.opened(environment)]
+      const tabs = [
+        await ObservedTab.opened(environment),
+        await ObservedTab.opened(environment),
+        await ObservedTab.opened(environment),
+      ]
       for (const tab of tabs) for (const other of tabs) if (tab !== other) await tab.untilUp(other)
       for (const tab of tabs) for (const other of tabs) if (tab !== other) await tab.sendText(other, 'in touch')
       for (const tab of tabs) {
@@ -57,8 +61,9 @@ export const transportScenarios: readonly ContractScenario<TransportEnvironment>
     async play(environment) {
       const [a, b] = await linked(environment)
       const payloads = [bytesOf(''), bytesOf('x'), bytesOf('x'.repeat(9_999))]
-      for (const size of [16_374, 16_375, 16_376, 16_383, 16_384, 32_750, 32_751, 300_000, LIMITS.messageBytes])
+      for (const size of [16_374, 16_375, 16_376, 16_383, 16_384, 32_750, 32_751, 300_000, LIMITS.messageBytes]) {
         payloads.push(`pattern:${size}`)
+      }
       for (const message of payloads) await deliver(a, b, message)
       same([...new Set(b.messagesFrom(a))], payloads, 'what came')
     },
@@ -94,7 +99,11 @@ export const transportScenarios: readonly ContractScenario<TransportEnvironment>
       const c = await ObservedTab.opened(environment)
       await Promise.all([a.untilUp(c), b.untilUp(c)])
       await a.call('cut', [b.id])
-      await Promise.all([a.sendText(b, 'lost'), b.sendText(a, 'lost'), a.call('setHello', bytesOf('said during the cut'))])
+      await Promise.all([
+        a.sendText(b, 'lost'),
+        b.sendText(a, 'lost'),
+        a.call('setHello', bytesOf('said during the cut')),
+      ])
       await Promise.all([a.untilDown(b), b.untilDown(a)])
       await Promise.all([a.sendText(b, 'lost too'), b.sendText(a, 'lost too')])
       await a.sendText(c, 'others hear me')
@@ -156,7 +165,9 @@ export const transportScenarios: readonly ContractScenario<TransportEnvironment>
     async play(environment) {
       const [a, b] = await linked(environment)
       await a.call('refuse', b.id, 'another cluster – “über”')
-      await b.until('is told', (events) => events.some((event) => event.type === 'refused' && event.reason === 'another cluster – “über”'))
+      await b.until('is told', (events) =>
+        events.some((event) => event.type === 'refused' && event.reason === 'another cluster – “über”'),
+      )
       await Promise.all([b.untilDown(a), a.untilDown(b)])
       const c = await ObservedTab.opened(environment)
       await Promise.all([a.untilUp(c), b.untilUp(c), c.untilUp(a), c.untilUp(b)])

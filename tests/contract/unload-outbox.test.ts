@@ -56,7 +56,9 @@ test('commands submitted while a page unloads are merged with the stored ones un
   ]
   expect(await next.outbox.sessions('room')).toEqual([{ session: 'a', settled: 0, last: 3, commands }])
   await next.outbox.settle('room', 'a', 2)
-  expect(await next.outbox.sessions('room')).toEqual([{ session: 'a', settled: 2, last: 3, commands: commands.slice(2) }])
+  expect(await next.outbox.sessions('room')).toEqual([
+    { session: 'a', settled: 2, last: 3, commands: commands.slice(2) },
+  ])
   await next.outbox.drop('room', 'a')
   expect(await next.outbox.sessions('room')).toEqual([])
   await next.registry.forgetList('other')

@@ -16,7 +16,9 @@ test('with site data blocked, a share link opens as a guest, and creating a list
   try {
     const page = await machine.context.newPage()
     await page.goto(`${site.url}#AAECAwQFBgcICQoLDA0ODw`)
-    expect(await page.evaluate(() => navigator.locks.request('any', () => 'granted').catch(() => 'refused'))).toBe('refused')
+    expect(await page.evaluate(() => navigator.locks.request('any', () => 'granted').catch(() => 'refused'))).toBe(
+      'refused',
+    )
     await page.getByRole('heading', { name: 'Nobody with this list is here right now' }).waitFor()
     await page.goto(site.url)
     await page.getByRole('textbox', { name: 'Name a new list' }).fill('Trip')

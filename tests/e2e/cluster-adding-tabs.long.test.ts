@@ -26,7 +26,9 @@ async function duplicate(scenario: Scenario, first: Tab): Promise<Tab> {
   const [before, after] = [(await first.status())!, (await twin.status())!]
   expect(original).toContain(before.id)
   expect(after.id).not.toBe(before.id)
-  expect((await scenario.statuses(scenario.tabs)).flatMap(({ hosted }) => hosted).toSorted()).toEqual([...after.voters].toSorted())
+  expect((await scenario.statuses(scenario.tabs)).flatMap(({ hosted }) => hosted).toSorted()).toEqual(
+    [...after.voters].toSorted(),
+  )
   return twin
 }
 
@@ -85,6 +87,12 @@ test('tabs that are opened from the share sheet, duplicated or opened by link be
     expect((await sixth.status())!.voters).toHaveLength(5)
     await sixth.page.getByRole('button', { name: 'Cluster: 6 tabs, all connected' }).click()
     const panel = sixth.page.getByRole('complementary', { name: 'Cluster' })
-    await scenario.until('the panel has a header row and a row for each tab', async () => (await panel.getByRole('row').count()) === 7)
-    await scenario.until('the panel shows one learner', async () => (await panel.getByRole('cell', { name: 'Learner' }).count()) === 1)
+    await scenario.until(
+      'the panel has a header row and a row for each tab',
+      async () => (await panel.getByRole('row').count()) === 7,
+    )
+    await scenario.until(
+      'the panel shows one learner',
+      async () => (await panel.getByRole('cell', { name: 'Learner' }).count()) === 1,
+    )
   }))

@@ -39,16 +39,20 @@ describe("losing the leader's tab", () => {
   )
 })
 
-test.skipIf(!isPosix)('after the whole browser is killed and restarted, the list has every agreed edit and is editable', () =>
-  environment.play(async (scenario) => {
-    const tabs = await scenario.cluster(['K', 'K', 'K'], 'Killed')
-    const { link } = tabs[0]!
-    await startEditLoad(scenario, tabs)
-    await killMachine(await environment.machine('K'))
-    await environment.restart('K')
-    const again = await scenario.open('K', 'again', link)
-    await again.add('by hand')
-    await scenario.until('the edit is agreed', async () => (await again.items()).some(({ text }) => text === 'by hand'))
-    expectNothingLost(await scenario.agree([again]), tabs)
-  }),
+test.skipIf(!isPosix)(
+  'after the whole browser is killed and restarted, the list has every agreed edit and is editable',
+  () =>
+    environment.play(async (scenario) => {
+      const tabs = await scenario.cluster(['K', 'K', 'K'], 'Killed')
+      const { link } = tabs[0]!
+      await startEditLoad(scenario, tabs)
+      await killMachine(await environment.machine('K'))
+      await environment.restart('K')
+      const again = await scenario.open('K', 'again', link)
+      await again.add('by hand')
+      await scenario.until('the edit is agreed', async () =>
+        (await again.items()).some(({ text }) => text === 'by hand'),
+      )
+      expectNothingLost(await scenario.agree([again]), tabs)
+    }),
 )

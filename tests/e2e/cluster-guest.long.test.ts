@@ -1,4 +1,7 @@
-/** A tab that opened the page by plain http from another machine is a guest. It can read and edit, but neither votes nor stores. */
+/**
+ * A tab that opened the page by plain http from another machine is a guest. It can read and edit, but neither votes nor
+ * stores.
+ */
 import { afterAll, expect, test } from 'vitest'
 import { startChromium } from '../support/browser.ts'
 import { forceNewCluster } from '../support/force-new-cluster.ts'
@@ -8,7 +11,9 @@ import { TestEnvironment } from '../support/environment.ts'
 
 // Browsers treat localhost as a secure context by name. Under any other host name, the same http server is insecure.
 const ELSEWHERE = 'flotilla.test'
-const environment = new TestEnvironment(serveSite, () => startChromium({ args: [`--host-resolver-rules=MAP ${ELSEWHERE} 127.0.0.1`] }))
+const environment = new TestEnvironment(serveSite, () =>
+  startChromium({ args: [`--host-resolver-rules=MAP ${ELSEWHERE} 127.0.0.1`] }),
+)
 afterAll(() => environment.close())
 
 function fromElsewhere(link: string): string {
@@ -78,6 +83,9 @@ test("C13: an older page that cannot read a guest's list is asked to reload, and
     await older.notice('Reload to join them').getByRole('button', { name: 'Reload' }).click()
     await forceNewCluster(older)
     await older.add('Hoe')
-    await scenario.until('both edit', async () => (await older.items()).length === 2 && (await guest.items()).length === 2)
+    await scenario.until(
+      'both edit',
+      async () => (await older.items()).length === 2 && (await guest.items()).length === 2,
+    )
     expect(await scenario.agree()).toEqual(['Rake', 'Hoe'])
   }))

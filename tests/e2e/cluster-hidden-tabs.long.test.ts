@@ -35,8 +35,8 @@ describe('hidden tabs', () => {
 const TRIPS_MAX = 5
 
 /**
- * Navigates away from the list and back, and asserts that the tab is the same node. Returns whether the page came from the back-forward
- * cache.
+ * Navigates away from the list and back, and asserts that the tab is the same node. Returns whether the page came from
+ * the back-forward cache.
  */
 async function navigateAwayAndBack(scenario: Scenario, tab: Tab, tabs: readonly Tab[]): Promise<boolean> {
   const { id } = (await tab.status())!
@@ -74,26 +74,29 @@ async function navigateAwayAndBack(scenario: Scenario, tab: Tab, tabs: readonly 
 }
 
 describe('the back-forward cache', () => {
-  test('a page restored from the back-forward cache reloads as the same node, and no node runs twice', { timeout: 300_000 }, () =>
-    environment.play(async (scenario) => {
-      scenario.allowErrors(/404/) // The browser requests a favicon for /healthz, which gives a 404.
-      const tabs = await scenario.cluster(['P', 'P', 'P'], 'There and back')
-      await tabs[0]!.addAll(['Before'])
-      await scenario.until('all have the item', async () =>
-        (await Promise.all(tabs.map((tab) => tab.items()))).every(({ length }) => length === 1),
-      )
-      for (const leads of [true, false]) {
-        let isCached = false
-        for (let trips = 0; trips < TRIPS_MAX && !isCached; trips++) {
-          const leader = await scenario.leader(tabs)
-          isCached = await navigateAwayAndBack(
-            scenario,
-            tabs.find((tab) => (tab === leader) === leads)!,
-            tabs,
-          )
+  test(
+    'a page restored from the back-forward cache reloads as the same node, and no node runs twice',
+    { timeout: 300_000 },
+    () =>
+      environment.play(async (scenario) => {
+        scenario.allowErrors(/404/) // The browser requests a favicon for /healthz, which gives a 404.
+        const tabs = await scenario.cluster(['P', 'P', 'P'], 'There and back')
+        await tabs[0]!.addAll(['Before'])
+        await scenario.until('all have the item', async () =>
+          (await Promise.all(tabs.map((tab) => tab.items()))).every(({ length }) => length === 1),
+        )
+        for (const leads of [true, false]) {
+          let isCached = false
+          for (let trips = 0; trips < TRIPS_MAX && !isCached; trips++) {
+            const leader = await scenario.leader(tabs)
+            isCached = await navigateAwayAndBack(
+              scenario,
+              tabs.find((tab) => (tab === leader) === leads)!,
+              tabs,
+            )
+          }
+          expect(isCached, `the page of a ${leads ? 'leader' : 'follower'} was never cached`).toBe(true)
         }
-        expect(isCached, `the page of a ${leads ? 'leader' : 'follower'} was never cached`).toBe(true)
-      }
-    }),
+      }),
   )
 })

@@ -8,7 +8,8 @@ afterAll(() => environment.close())
 
 test('E26, K6: tabs of the same browser detect a crashed tab through its Web Lock, other browsers through the signaling server', () =>
   environment.play(async (scenario) => {
-    // Playwright cannot expose its first function in a browser in which a page has crashed, so the other tests use a different browser.
+    // Playwright cannot expose its first function in a browser in which a page has crashed, so the other tests use a
+    // different browser.
     const [dying, near, far] = await scenario.cluster(['C', 'C', 'D'], 'Heard of')
     await scenario.settled([dying!, near!, far!])
     const { id } = (await dying!.status())!
@@ -18,7 +19,9 @@ test('E26, K6: tabs of the same browser detect a crashed tab through its Web Loc
           const hints: string[] = []
           window.flotilla.transitions((seen) => {
             if (seen.type !== 'stepped') return
-            for (const input of seen.inputs) if (input.type === 'gone') hints.push(`${input.nodes.join()} ${input.isCertain}`)
+            for (const input of seen.inputs) {
+              if (input.type === 'gone') hints.push(`${input.nodes.join()} ${input.isCertain}`)
+            }
           })
           return hints
         }),
@@ -48,7 +51,9 @@ describe('the last tab', () => {
       await untilLoadProgresses(scenario, [stays])
       await stays.stopLoad()
       await stays.add('by hand')
-      await scenario.until('the edit is agreed', async () => (await stays.items()).some(({ text }) => text === 'by hand'))
+      await scenario.until('the edit is agreed', async () =>
+        (await stays.items()).some(({ text }) => text === 'by hand'),
+      )
       expectNothingLost(await scenario.agree([stays]), tabs)
     }))
 
@@ -60,7 +65,9 @@ describe('the last tab', () => {
       for (const tab of tabs) await tab.close()
       const again = await scenario.open('A', 'again', link)
       await again.add('by hand')
-      await scenario.until('the edit is agreed', async () => (await again.items()).some(({ text }) => text === 'by hand'))
+      await scenario.until('the edit is agreed', async () =>
+        (await again.items()).some(({ text }) => text === 'by hand'),
+      )
       expectNothingLost(await scenario.agree([again]), tabs)
     }))
 })

@@ -24,7 +24,9 @@ const faultsIn = (page: Page) =>
         range.setStart(texts.currentNode, index)
         range.setEnd(texts.currentNode, index + word.length)
         const lines = new Set([...range.getClientRects()].map(({ top }) => top))
-        if (lines.size > 1 && texts.currentNode.parentElement!.closest('.hide, .brief') === null) wrong.push(`broken: ${word}`)
+        if (lines.size > 1 && texts.currentNode.parentElement!.closest('.hide, .brief') === null) {
+          wrong.push(`broken: ${word}`)
+        }
       }
     }
     const parts = [...panel.querySelectorAll('[role=timer], p.legend, [data-node], [data-node] b')]
@@ -79,14 +81,27 @@ test("each partition's label is on the side of its nodes in both text directions
     await page.setViewportSize({ width: 1280, height: 800 })
     await page.getByRole('button', { name: 'Next' }).waitFor()
     const ids = ['ana', 'ben', 'chi', 'dov', 'eve']
-    const from = frameOf({ nodes: ids.map((id) => drawn(id)), faults: [{ do: 'cut', some: ids.slice(0, 3), others: ids.slice(3) }] })
-    const recording = writeRecording({ version: 1, crew: ids.map((id) => ({ node: id, person: id, name: id })), from, events: [] })
-    await page.locator('input[type=file]').setInputFiles({ name: 'cut.json', mimeType: 'application/json', buffer: Buffer.from(recording) })
+    const from = frameOf({
+      nodes: ids.map((id) => drawn(id)),
+      faults: [{ do: 'cut', some: ids.slice(0, 3), others: ids.slice(3) }],
+    })
+    const recording = writeRecording({
+      version: 1,
+      crew: ids.map((id) => ({ node: id, person: id, name: id })),
+      from,
+      events: [],
+    })
+    await page
+      .locator('input[type=file]')
+      .setInputFiles({ name: 'cut.json', mimeType: 'application/json', buffer: Buffer.from(recording) })
     await page.getByRole('heading', { name: 'cut.json' }).waitFor()
     for (const dir of ['ltr', 'rtl']) {
       await page.evaluate((dir) => (document.documentElement.dir = dir), dir)
       await waitForLayout(page)
-      const [most, few] = [await page.getByText('3 of 5 can').boundingBox(), await page.getByText('2 of 5 cannot').boundingBox()]
+      const [most, few] = [
+        await page.getByText('3 of 5 can').boundingBox(),
+        await page.getByText('2 of 5 cannot').boundingBox(),
+      ]
       const [ana, eve] = [
         await page.locator('button[data-node=ana]').boundingBox(),
         await page.locator('button[data-node=eve]').boundingBox(),

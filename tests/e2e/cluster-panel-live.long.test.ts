@@ -1,4 +1,7 @@
-/** The cluster panel on real tabs: narration of an election (also when opened afterwards), lab tools and saved recordings. */
+/**
+ * The cluster panel on real tabs: narration of an election (also when opened afterwards), lab tools and saved
+ * recordings.
+ */
 import { readFile } from 'node:fs/promises'
 import { afterAll, expect, test } from 'vitest'
 import { readRecording } from '../../client/visualizer/playback/recording-file.ts'
@@ -19,7 +22,9 @@ async function expectFits({ page }: Tab): Promise<void> {
     [1280, 800],
   ] as const) {
     await page.setViewportSize({ width, height })
-    await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth), { timeout: 30_000 }).toBeLessThanOrEqual(width)
+    await expect
+      .poll(() => page.evaluate(() => document.documentElement.scrollWidth), { timeout: 30_000 })
+      .toBeLessThanOrEqual(width)
   }
 }
 
@@ -29,7 +34,10 @@ async function sentences(tab: Tab): Promise<readonly string[]> {
   return panelOf(tab).getByRole('list', { name: 'Events' }).getByRole('button').allInnerTexts()
 }
 
-/** A snapshot of the panel: the current sentence, and the leader according to the diagram, the table and the summary line. */
+/**
+ * A snapshot of the panel: the current sentence, and the leader according to the diagram, the table and the summary
+ * line.
+ */
 interface PanelState {
   readonly clock: string
   readonly sentence: string
@@ -38,7 +46,10 @@ interface PanelState {
   readonly line: string
 }
 
-/** Starts recording every state of the panel, even those that last one frame. Returns a function that reads the distinct states. */
+/**
+ * Starts recording every state of the panel, even those that last one frame. Returns a function that reads the distinct
+ * states.
+ */
 async function recordPanelStates({ page }: Tab): Promise<() => Promise<readonly PanelState[]>> {
   await page.evaluate(() => {
     const shown: PanelState[] = []
@@ -53,11 +64,19 @@ async function recordPanelStates({ page }: Tab): Promise<() => Promise<readonly 
         clock: textOf(panel.querySelector('[role="timer"]')),
         sentence: textOf(panel.querySelector('[role="status"]')),
         boats: boats.map(({ dataset }) => `${dataset['node']!.slice(0, 4)} ${dataset['role']}`),
-        rows: rows.map((row) => `${textOf(row.querySelector('code'))} ${row.classList.contains('lost') ? 'gone' : row.dataset['role']}`),
+        rows: rows.map(
+          (row) =>
+            `${textOf(row.querySelector('code'))} ${row.classList.contains('lost') ? 'gone' : row.dataset['role']}`,
+        ),
         line: textOf(panel.querySelector(':scope > p')),
       })
     }
-    new MutationObserver(look).observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true })
+    new MutationObserver(look).observe(document.body, {
+      subtree: true,
+      childList: true,
+      characterData: true,
+      attributes: true,
+    })
   })
   return async () => {
     const all = await page.evaluate(() => (window as unknown as { shown: PanelState[] }).shown)
@@ -65,9 +84,13 @@ async function recordPanelStates({ page }: Tab): Promise<() => Promise<readonly 
   }
 }
 
-/** Asserts that the diagram, the table and the summary line name the same leader. Only the diagram still shows closed tabs. */
+/**
+ * Asserts that the diagram, the table and the summary line name the same leader. Only the diagram still shows closed
+ * tabs.
+ */
 function expectAgreement(all: readonly PanelState[], own: string): void {
-  const leaders = (some: readonly string[]): readonly string[] => some.filter((one) => one.endsWith(' leader')).toSorted()
+  const leaders = (some: readonly string[]): readonly string[] =>
+    some.filter((one) => one.endsWith(' leader')).toSorted()
   for (const shown of all) {
     expect(leaders(shown.rows), JSON.stringify(shown)).toEqual(leaders(shown.boats))
     const isOwn = leaders(shown.boats).some((one) => one.startsWith(own.slice(0, 4)))
@@ -80,17 +103,24 @@ test('a newly opened cluster panel shows all nodes and the right leader from its
     const tabs = await scenario.cluster(['A', 'B', 'B'], 'Island weekend')
     // Two followers may still be connecting to each other. A panel draws a tab that does not vote once it is connected.
     await scenario.until('all tabs are connected to one another', async () =>
-      (await scenario.statuses(tabs)).every(({ peers }) => peers.length === 2 && peers.every(({ nodes }) => nodes.length === 1)),
+      (await scenario.statuses(tabs)).every(
+        ({ peers }) => peers.length === 2 && peers.every(({ nodes }) => nodes.length === 1),
+      ),
     )
     for (const tab of tabs) {
       const shown = await recordPanelStates(tab)
       await tab.cluster.click()
       // Each tab reports four times a second.
-      await scenario.until('all tabs have reported', async () => new Set((await shown()).map(({ clock }) => clock)).size > 5)
+      await scenario.until(
+        'all tabs have reported',
+        async () => new Set((await shown()).map(({ clock }) => clock)).size > 5,
+      )
       const all = await shown()
       expect(new Set(all.map(({ boats }) => boats.length))).toEqual(new Set([3]))
       expect(
-        all.filter(({ boats, sentence }) => /gone|back|no leader|from a leader|for a leader/i.test([sentence, ...boats].join())),
+        all.filter(({ boats, sentence }) =>
+          /gone|back|no leader|from a leader|for a leader/i.test([sentence, ...boats].join()),
+        ),
       ).toEqual([])
       expectAgreement(all, (await tab.status())!.id!)
       await tab.page.getByText('Edits made before you opened this panel have no timestamp.').waitFor()
@@ -98,8 +128,8 @@ test('a newly opened cluster panel shows all nodes and the right leader from its
   }))
 
 /**
- * Opens the panel in one tab, and waits until the others report to it. An edit is narrated as submitted only if its tab was reporting at
- * that moment, so each tab edits until that happens.
+ * Opens the panel in one tab, and waits until the others report to it. An edit is narrated as submitted only if its tab
+ * was reporting at that moment, so each tab edits until that happens.
  */
 async function watchAll(scenario: Scenario, observer: Tab, tabs: readonly Tab[]): Promise<void> {
   await observer.cluster.click()
@@ -115,7 +145,9 @@ async function watchAll(scenario: Scenario, observer: Tab, tabs: readonly Tab[])
 /** Whether these sentences tell a whole election for a term after `before`. Their order depends on the tabs' clocks. */
 function tellsElection(all: readonly string[], before: number): boolean {
   const text = all.join('\n')
-  const terms = Array.from(text.matchAll(/leads term (\d+)/g), ([, term]) => Number(term)).filter((term) => term > before)
+  const terms = Array.from(text.matchAll(/leads term (\d+)/g), ([, term]) => Number(term)).filter(
+    (term) => term > before,
+  )
   const isNarrated = (term: number): boolean =>
     text.includes(`requests votes for term ${term}.`) && new RegExp(`votes? for .* in term ${term}\\.`).test(text)
   return text.includes('is gone') && terms.some(isNarrated)
@@ -234,8 +266,9 @@ test("a saved recording has the same sequence of states as each tab's own transi
       let picture = opened.recording.from
       for (const event of opened.recording.events) {
         picture = frameAfter(picture, event)
-        for (const { id, role, term, commitIndex } of picture.nodes)
+        for (const { id, role, term, commitIndex } of picture.nodes) {
           states.set(id, [...(states.get(id) ?? []), `${role} of ${term}, ${commitIndex} committed`])
+        }
       }
       return new Map([...states].map(([node, all]) => [node, withoutRepeats(all)]))
     }
@@ -243,7 +276,9 @@ test("a saved recording has the same sequence of states as each tab's own transi
     await others[0]!.page.evaluate(() => window.flotilla.add('Map'))
     await scenario.until('all tabs report their state to the panel', async () => {
       const [seen, all] = [await statesOf(), await scenario.statuses(tabs)]
-      return all.every(({ id, role, term, commitIndex }) => seen.get(id!)?.at(-1) === `${role} of ${term}, ${commitIndex} committed`)
+      return all.every(
+        ({ id, role, term, commitIndex }) => seen.get(id!)?.at(-1) === `${role} of ${term}, ${commitIndex} committed`,
+      )
     })
     for (const tab of tabs) {
       await tab.page.evaluate(() => {
@@ -256,7 +291,9 @@ test("a saved recording has the same sequence of states as each tab's own transi
         })
       })
     }
-    for (const text of ['Tent', 'Stove', 'Rope']) await others[0]!.page.evaluate((text) => window.flotilla.add(text), text)
+    for (const text of ['Tent', 'Stove', 'Rope']) {
+      await others[0]!.page.evaluate((text) => window.flotilla.add(text), text)
+    }
     await scenario.agree(tabs)
     const reported = await Promise.all(
       tabs.map(({ page }) => page.evaluate(() => (window as unknown as { reported: [string, string][] }).reported)),

@@ -13,11 +13,16 @@ afterAll(() => environment.close())
 
 const countOf = (texts: readonly string[], text: string): number => texts.filter((other) => other === text).length
 
-/** While the returned switch is off, the tab's requests to the signaling server fail, so after a reload it finds no peers. */
+/**
+ * While the returned switch is off, the tab's requests to the signaling server fail, so after a reload it finds no
+ * peers.
+ */
 async function signalingSwitch(tab: Tab): Promise<{ isOn: boolean }> {
   const state = { isOn: true }
   await tab.page.route(/\/socket\.io\//, (route) => (state.isOn ? route.continue() : route.abort()))
-  await tab.page.routeWebSocket(/\/socket\.io\//, (socket) => (state.isOn ? void socket.connectToServer() : void socket.close()))
+  await tab.page.routeWebSocket(/\/socket\.io\//, (socket) =>
+    state.isOn ? void socket.connectToServer() : void socket.close(),
+  )
   return state
 }
 
@@ -71,7 +76,10 @@ describe('§5.4: five tabs partitioned into three and two', () => {
       await reloaded.page.getByRole('button', { name: 'Cluster: Only you right now' }).waitFor()
       await scenario.until('the tab has its old node id and shows its pending edit', async () => {
         const shown = await reloaded.shown()
-        return (await reloaded.status())?.id === id && shown.some(({ text, status }) => text === 'Few 2' && status === 'pending')
+        return (
+          (await reloaded.status())?.id === id &&
+          shown.some(({ text, status }) => text === 'Few 2' && status === 'pending')
+        )
       })
       expect((await reloaded.items()).map(({ text }) => text)).toEqual(['Before'])
 
@@ -80,7 +88,9 @@ describe('§5.4: five tabs partitioned into three and two', () => {
       await few[0]!.heal()
       const read = await late
       const seen = read.ok ? read.items.map(({ text }) => text) : []
-      expect(seen, 'Q1: what was agreed elsewhere before').toEqual(expect.arrayContaining(['Before', 'Many 1', 'Many 2', 'Many 3']))
+      expect(seen, 'Q1: what was agreed elsewhere before').toEqual(
+        expect.arrayContaining(['Before', 'Many 1', 'Many 2', 'Many 3']),
+      )
       const texts = await scenario.agree(tabs)
       expect(texts.toSorted()).toEqual(['Before', 'Few 1', 'Few 2', 'Many 1', 'Many 2', 'Many 3'])
       await toast

@@ -30,7 +30,8 @@ describe('two tabs of one machine and one of another', () => {
         const all = await Promise.all(tabs.map((tab) => tab.items()))
         const named = await Promise.all(tabs.map((tab) => tab.page.title()))
         return (
-          all.every((items) => items[0]!.done && items[1]!.text === 'Soup') && named.every((title) => title.startsWith('Garden potluck'))
+          all.every((items) => items[0]!.done && items[1]!.text === 'Soup') &&
+          named.every((title) => title.startsWith('Garden potluck'))
         )
       })
       await scenario.agree()

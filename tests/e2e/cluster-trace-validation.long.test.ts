@@ -1,4 +1,7 @@
-/** Trace validation: records every node transition in real tabs during edits, and checks the trace against the specification. */
+/**
+ * Trace validation: records every node transition in real tabs during edits, and checks the trace against the
+ * specification.
+ */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, describe, expect, test } from 'vitest'
 import type { TimedTransition } from '../../client/tab/browser.ts'
@@ -22,7 +25,10 @@ afterAll(() => environment.close())
 
 const STORAGE_PREFIX = 'recorded:'
 
-/** Records transitions from the start of every page, in `window.recorded`. A closing page saves its transitions to localStorage. */
+/**
+ * Records transitions from the start of every page, in `window.recorded`. A closing page saves its transitions to
+ * localStorage.
+ */
 function recordAll(context: BrowserContext): Promise<unknown> {
   return context.addInitScript((left) => {
     const recorded: TimedTransition[] = []
@@ -31,7 +37,9 @@ function recordAll(context: BrowserContext): Promise<unknown> {
     const listen = (flotilla: Flotilla): void => {
       flotilla.transitions((transition) => {
         recorded.push(transition)
-        if (transition.type === 'left' || transition.type === 'stopped') localStorage.setItem(key, JSON.stringify(recorded))
+        if (transition.type === 'left' || transition.type === 'stopped') {
+          localStorage.setItem(key, JSON.stringify(recorded))
+        }
       })
     }
     Object.defineProperty(window, 'flotilla', {
@@ -60,7 +68,10 @@ async function readFromClosedPage(page: Page): Promise<readonly TimedObservation
 }
 
 function parseTransitions(text: string): readonly TimedObservation[] {
-  return (JSON.parse(text) as readonly TimedTransition[]).map((transition) => ({ at: transition.at, observation: observe(transition) }))
+  return (JSON.parse(text) as readonly TimedTransition[]).map((transition) => ({
+    at: transition.at,
+    observation: observe(transition),
+  }))
 }
 
 describe('three tabs of one machine and one of another', () => {
@@ -76,7 +87,8 @@ describe('three tabs of one machine and one of another', () => {
       // A second page of the leader's browser reads the transitions that the leader saves when it closes.
       const reader = await leader.context.newPage()
       await leader.close()
-      // Not `scenario.leader`: a sibling tab may adopt the closed leader's node, which can then lead beside that tab's main node (A9).
+      // Not `scenario.leader`: a sibling tab may adopt the closed leader's node, which can then lead beside that tab's
+      // main node (A9).
       for (const tab of others) await tab.addAll([1, 2, 3].map((n) => `${tab.name} after ${n}`))
       expect(await scenario.agree()).toHaveLength(29)
       for (const tab of others) streams.set(tab, await drainRecorded(tab.page))

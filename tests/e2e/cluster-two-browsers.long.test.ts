@@ -30,7 +30,9 @@ test('K7: a browser that is the only voter leaves the cluster before it forgets 
     await again.add('Seeds')
     await scenario.until('the edit is agreed', async () => (await again.items()).length === 3)
     await scenario.until('the browser that forgot the list holds no locks', async () =>
-      front.page.evaluate(async () => (await indexedDB.databases()).length > 0 && (await navigator.locks.query()).held?.length === 0),
+      front.page.evaluate(
+        async () => (await indexedDB.databases()).length > 0 && (await navigator.locks.query()).held?.length === 0,
+      ),
     )
     expect((await again.shown()).map(({ text }) => text).toSorted()).toEqual(['Rake', 'Seeds', 'Spade'])
   }))

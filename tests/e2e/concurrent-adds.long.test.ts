@@ -1,4 +1,7 @@
-/** Two devices that cannot reach each other add the same heading and the same item. Screenshots go to artefacts/concurrent-adds. */
+/**
+ * Two devices that cannot reach each other add the same heading and the same item. Screenshots go to
+ * artefacts/concurrent-adds.
+ */
 import { afterAll, expect, test } from 'vitest'
 import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
@@ -6,7 +9,8 @@ import type { Tab } from '../support/tab.ts'
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-const rowsOf = async ({ page }: Tab): Promise<string> => (await page.locator('[data-item] .text').allInnerTexts()).join(' ')
+const rowsOf = async ({ page }: Tab): Promise<string> =>
+  (await page.locator('[data-item] .text').allInnerTexts()).join(' ')
 const marks = ({ page }: Tab) => page.locator('[data-item]').getByText('already on the list')
 
 test('C37: when the devices meet again, both show one section and point out the duplicate item', () =>
@@ -26,7 +30,10 @@ test('C37: when the devices meet again, both show one section and point out the 
     for (const tab of [ana, ben]) {
       await expect.poll(() => rowsOf(tab)).toMatch(/^Ginger Ginger Bakery (Bread Rolls|Rolls Bread)$/)
       await expect.poll(() => marks(tab).count()).toBe(1)
-      await tab.page.screenshot({ path: `artefacts/concurrent-adds/${tab === ben ? 'phone' : 'computer'}.png`, animations: 'disabled' })
+      await tab.page.screenshot({
+        path: `artefacts/concurrent-adds/${tab === ben ? 'phone' : 'computer'}.png`,
+        animations: 'disabled',
+      })
     }
     await ben.page.getByRole('checkbox', { name: 'Ginger' }).first().tap()
     await expect.poll(() => marks(ana).count()).toBe(0)

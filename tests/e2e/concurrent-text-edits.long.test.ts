@@ -1,6 +1,6 @@
 /**
- * Two users edit the same item. Edits to different words merge. If both changed the same text, the loser can restore theirs with one
- * click.
+ * Two users edit the same item. Edits to different words merge. If both changed the same text, the loser can restore
+ * theirs with one click.
  */
 import { afterAll, expect, test } from 'vitest'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
@@ -34,7 +34,9 @@ test("concurrent edits to different words of an item merge, and undo removes onl
     const [ana, ben] = both
     await ana.add('Wine')
     await scenario.agree()
-    expect(await bothEdit(scenario, both, 'Wine', 'Wine, two red', 'Wine, one white')).toEqual(['Wine, one white, two red'])
+    expect(await bothEdit(scenario, both, 'Wine', 'Wine, two red', 'Wine, one white')).toEqual([
+      'Wine, one white, two red',
+    ])
     expect([await useMine(ana).count(), await useMine(ben).count()]).toEqual([0, 0])
     await ben.page.keyboard.press('Control+z')
     await scenario.until('only what Ben wrote is gone', async () => (await texts(ana))[0] === 'Wine, two red')

@@ -1,9 +1,19 @@
-/** Disk, Registry, Outbox and Clock in real browsers: their contracts, and cases that need a real browser, such as a reload or a kill. */
+/**
+ * Disk, Registry, Outbox and Clock in real browsers: their contracts, and cases that need a real browser, such as a
+ * reload or a kill.
+ */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { BarePage } from '../support/bare-page.ts'
 import { startChromium, type Machine } from '../support/browser.ts'
-import { acrossKill, failedScenarios, openContractPage, originOf, reloadContractPage, serveContractPage } from '../support/contract-page.ts'
+import {
+  acrossKill,
+  failedScenarios,
+  openContractPage,
+  originOf,
+  reloadContractPage,
+  serveContractPage,
+} from '../support/contract-page.ts'
 import { isPosix } from '../support/platform.ts'
 
 let bare: BarePage
@@ -29,7 +39,10 @@ describe.each(PLACES)('Chromium, journals in a %s', (place) => {
     const { origin } = new URL(page.url())
     await page.exposeFunction('setRoom', async (room: 'tight' | 'ample') => {
       const { usage } = await session.send('Storage.getUsageAndQuota', { origin })
-      await session.send('Storage.overrideQuotaForOrigin', { origin, ...(room === 'tight' ? { quotaSize: usage + 500_000 } : {}) })
+      await session.send('Storage.overrideQuotaForOrigin', {
+        origin,
+        ...(room === 'tight' ? { quotaSize: usage + 500_000 } : {}),
+      })
     })
     expect(await page.evaluate(() => window.contract.hasBuckets)).toBe(true)
     const results = await page.evaluate((place) => window.contract.playDisk(place), place)
@@ -103,7 +116,10 @@ describe.each(PLACES)('Chromium, journals in a %s', (place) => {
     await session.send('Storage.clearDataForOrigin', { origin: new URL(page.url()).origin, storageTypes: 'all' })
     const appended = await page.evaluate(() => window.contract.append('node', 2))
     expect(appended).toMatchObject({ ok: false, error: { type: 'aborted' } })
-    expect(await page.evaluate((place) => window.contract.open(place, 'node'), place)).toEqual({ ok: false, error: 'missing' })
+    expect(await page.evaluate((place) => window.contract.open(place, 'node'), place)).toEqual({
+      ok: false,
+      error: 'missing',
+    })
     expect(await page.evaluate((place) => window.contract.create(place, 'node'), place)).toBe(true)
     expect(await page.evaluate(() => window.contract.origin.registry.machine())).not.toBe(machine)
     await page.close()
@@ -121,43 +137,52 @@ describe('Chromium', () => {
 
   test('tabs that start at the same time generate a single machine id', async () => {
     const tabs = await Promise.all([1, 2, 3].map(() => openTab('minting')))
-    const machineIds = await Promise.all(tabs.map((tab) => tab.evaluate(() => window.contract.origin.registry.machine())))
+    const machineIds = await Promise.all(
+      tabs.map((tab) => tab.evaluate(() => window.contract.origin.registry.machine())),
+    )
     expect(new Set(machineIds).size).toBe(1)
     await Promise.all(tabs.map((tab) => tab.close()))
   })
 
-  test.skipIf(!isPosix)('acknowledged journal entries survive a SIGKILL of the browser during writes, without gaps', async () => {
-    const acknowledged = { bucket: [] as number[], database: [] as number[] }
-    let machineId = ''
-    await acrossKill(
-      async ({ context }) => {
-        const tabs = await Promise.all(PLACES.map((place) => openContractPage(context, originOf(bare, place))))
-        machineId = await tabs[0]!.evaluate(() => window.contract.origin.registry.machine())
-        await tabs[0]!.evaluate(() => window.contract.origin.outbox.put('room', 'session', 1, Uint8Array.of(7)))
-        await Promise.all(
-          tabs.map(async (tab, i) => {
-            const place = PLACES[i]!
-            await tab.exposeFunction('acknowledged', (number: number) => acknowledged[place].push(number))
-            await tab.evaluate((place) => window.contract.create(place, 'node'), place)
-            tab.evaluate(() => window.contract.pour('node', 2)).catch(() => {}) // The call rejects when the browser is killed.
-          }),
-        )
-        await expect.poll(() => Math.min(...PLACES.map((place) => acknowledged[place].length)), { timeout: 60_000 }).toBeGreaterThan(40)
-      },
-      async ({ context }) => {
-        for (const place of PLACES) {
-          const page = await openContractPage(context, originOf(bare, place))
-          const opened = await page.evaluate((place) => window.contract.open(place, 'node'), place)
-          const numbers = opened.ok ? opened.value : []
-          expect(numbers).toEqual(numbers.map((_, i) => i + 1))
-          expect(numbers.length).toBeGreaterThanOrEqual(acknowledged[place].at(-1)!)
-          const appended = await page.evaluate((number) => window.contract.append('node', number), numbers.length + 2)
-          expect(appended.ok).toBe(true)
-        }
-        const page = await openContractPage(context, originOf(bare, PLACES[0]))
-        expect(await page.evaluate(() => window.contract.origin.registry.machine())).toBe(machineId)
-        expect(await page.evaluate(() => window.contract.origin.outbox.sessions('room'))).toMatchObject([{ session: 'session', last: 1 }])
-      },
-    )
-  })
+  test.skipIf(!isPosix)(
+    'acknowledged journal entries survive a SIGKILL of the browser during writes, without gaps',
+    async () => {
+      const acknowledged = { bucket: [] as number[], database: [] as number[] }
+      let machineId = ''
+      await acrossKill(
+        async ({ context }) => {
+          const tabs = await Promise.all(PLACES.map((place) => openContractPage(context, originOf(bare, place))))
+          machineId = await tabs[0]!.evaluate(() => window.contract.origin.registry.machine())
+          await tabs[0]!.evaluate(() => window.contract.origin.outbox.put('room', 'session', 1, Uint8Array.of(7)))
+          await Promise.all(
+            tabs.map(async (tab, i) => {
+              const place = PLACES[i]!
+              await tab.exposeFunction('acknowledged', (number: number) => acknowledged[place].push(number))
+              await tab.evaluate((place) => window.contract.create(place, 'node'), place)
+              tab.evaluate(() => window.contract.pour('node', 2)).catch(() => {}) // The call rejects when the browser is killed.
+            }),
+          )
+          await expect
+            .poll(() => Math.min(...PLACES.map((place) => acknowledged[place].length)), { timeout: 60_000 })
+            .toBeGreaterThan(40)
+        },
+        async ({ context }) => {
+          for (const place of PLACES) {
+            const page = await openContractPage(context, originOf(bare, place))
+            const opened = await page.evaluate((place) => window.contract.open(place, 'node'), place)
+            const numbers = opened.ok ? opened.value : []
+            expect(numbers).toEqual(numbers.map((_, i) => i + 1))
+            expect(numbers.length).toBeGreaterThanOrEqual(acknowledged[place].at(-1)!)
+            const appended = await page.evaluate((number) => window.contract.append('node', number), numbers.length + 2)
+            expect(appended.ok).toBe(true)
+          }
+          const page = await openContractPage(context, originOf(bare, PLACES[0]))
+          expect(await page.evaluate(() => window.contract.origin.registry.machine())).toBe(machineId)
+          expect(await page.evaluate(() => window.contract.origin.outbox.sessions('room'))).toMatchObject([
+            { session: 'session', last: 1 },
+          ])
+        },
+      )
+    },
+  )
 })

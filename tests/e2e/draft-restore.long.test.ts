@@ -52,7 +52,10 @@ test('text that was being typed when a tab closed is restored in the next tab on
     await next.row('Stove').waitFor()
     const box = next.page.getByRole('combobox', { name: 'Add an item', exact: true })
     await expect.poll(() => box.inputValue()).toBe('Kite')
-    await scenario.until('the restored edit is on the list', async () => (await next.items())[0]?.text === 'Tent for six')
+    await scenario.until(
+      'the restored edit is on the list',
+      async () => (await next.items())[0]?.text === 'Tent for six',
+    )
 
     const third = await scenario.open('A', 'A3', tab.link)
     await third.row('Stove').waitFor()

@@ -13,7 +13,9 @@ const button = (tab: Tab, name: string) => tab.page.locator('.toast').getByRole(
 const expectToast = (tab: Tab, text: string) =>
   expect.poll(async () => withoutIsolates(await tab.page.locator('.toast > span').innerText())).toBe(text)
 const expectItems = (tab: Tab, items: string) =>
-  expect.poll(async () => (await tab.items()).map(({ text, done }) => `${done ? '✓' : ''}${text}`).join(', ')).toBe(items)
+  expect
+    .poll(async () => (await tab.items()).map(({ text, done }) => `${done ? '✓' : ''}${text}`).join(', '))
+    .toBe(items)
 
 /** Pastes into the field that has the focus. */
 const paste = (tab: Tab, text: string) =>

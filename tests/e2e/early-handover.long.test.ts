@@ -1,4 +1,7 @@
-/** The host of a list or room goes away just after a newcomer has arrived. The newcomer continues without being asked (A19, L14). */
+/**
+ * The host of a list or room goes away just after a newcomer has arrived. The newcomer continues without being asked
+ * (A19, L14).
+ */
 import { afterAll, expect, test } from 'vitest'
 import { TestEnvironment } from '../support/environment.ts'
 import { RoomEnvironment, until, type RoomTab, type SomeRoom } from '../support/room-tab.ts'
@@ -27,7 +30,11 @@ test('A19 L14: a newcomer to a list continues when the host closes its tab, and 
     expect(await scenario.agree([ben, await scenario.open('A', 'A2', link)])).toEqual(['Tent', 'Stove'])
   }))
 
-async function hostAndNewcomer(): Promise<{ readonly host: RoomTab; readonly newcomer: RoomTab; readonly link: string }> {
+async function hostAndNewcomer(): Promise<{
+  readonly host: RoomTab
+  readonly newcomer: RoomTab
+  readonly link: string
+}> {
   const host = await rooms.open('A', 'A1')
   await host.do('count')
   const { link } = await host.view()

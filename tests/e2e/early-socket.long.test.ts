@@ -30,7 +30,10 @@ async function watchedPage(): Promise<{ readonly page: Page; readonly sockets: r
   return { page, sockets }
 }
 
-/** Opens `url`, and withholds the page's assets until the early socket has the server's first packet and `release` is called. */
+/**
+ * Opens `url`, and withholds the page's assets until the early socket has the server's first packet and `release` is
+ * called.
+ */
 async function openWithoutAssets(url: string) {
   const { page, sockets } = await watchedPage()
   let release = (): void => {}

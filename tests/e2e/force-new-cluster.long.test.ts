@@ -1,4 +1,7 @@
-/** A browser that the majority needs is lost. A user forces a new cluster, and the list continues under the same share link. */
+/**
+ * A browser that the majority needs is lost. A user forces a new cluster, and the list continues under the same share
+ * link.
+ */
 import { afterAll, expect, test } from 'vitest'
 import { forceNewCluster, untilAgreed } from '../support/force-new-cluster.ts'
 import { killMachine } from '../support/kill.ts'
@@ -16,7 +19,8 @@ test.skipIf(!isPosix)(
       const { link } = ben!
       await ana!.add('Tent')
       await scenario.agree()
-      // The second edit makes the other browser persist that the first is agreed. After a crash it may not know this of the last edit.
+      // The second edit makes the other browser persist that the first is agreed. After a crash it may not know this of
+      // the last edit.
       await ana!.add('Pegs')
       await scenario.agree()
       await scenario.until('the tab that edited last is leader', async () => (await ana!.status())!.role === 'leader')

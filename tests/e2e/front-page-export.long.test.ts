@@ -35,7 +35,10 @@ test('K9: the front page exports a list that is closed or open in another tab, w
     const front = await scenario.open('A', 'A2')
     const opener = await choose(front, 'Picnic', 'Save a copy…')
     const sheet = front.page.getByRole('dialog', { name: 'Save a copy' })
-    expect(await download(front, sheet.getByRole('button', { name: /^Text/ }))).toEqual(['Picnic.txt', 'Picnic\n\n[x] Bread\n'])
+    expect(await download(front, sheet.getByRole('button', { name: /^Text/ }))).toEqual([
+      'Picnic.txt',
+      'Picnic\n\n[x] Bread\n',
+    ])
     await sheet.waitFor({ state: 'detached' })
     await expect.poll(() => opener.evaluate((button) => button === document.activeElement)).toBe(true)
 

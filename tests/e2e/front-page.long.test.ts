@@ -18,7 +18,9 @@ test('on the front page, a share link typed as a list name or pasted opens its l
     await front.page.getByRole('link', { name: /Picnic/ }).waitFor()
     await dropOrPaste(front.page, 'drop', 'Fair\n\n[ ] Jam\n', 'fair.txt')
     const sheet = front.page.getByRole('dialog', { name: 'Import' })
-    await expect.poll(() => sheet.getByRole('list', { name: 'Preview' }).textContent()).toMatch(/^\s*Fair\s*1 item\s*Jam\s*$/)
+    await expect
+      .poll(() => sheet.getByRole('list', { name: 'Preview' }).textContent())
+      .toMatch(/^\s*Fair\s*1 item\s*Jam\s*$/)
     await sheet.getByRole('button', { name: 'Cancel' }).click()
     await dropOrPaste(front.page, 'paste', list.link)
     await front.page.getByRole('checkbox', { name: 'Bread' }).waitFor()

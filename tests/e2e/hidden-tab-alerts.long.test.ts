@@ -71,7 +71,11 @@ test("a hidden tab counts another user's additions in its title and badge, and n
     await ada.context.grantPermissions(['notifications'])
     await ada.page.evaluate(observe)
     const shown = () =>
-      ada.page.evaluate(() => [document.title, Number(localStorage.getItem('badge')), observed.notifications.at(-1) ?? null])
+      ada.page.evaluate(() => [
+        document.title,
+        Number(localStorage.getItem('badge')),
+        observed.notifications.at(-1) ?? null,
+      ])
     await hide(ada)
     await ada.addAll(['Own'])
     await ben.addAll(['Milk', 'Tea'])
@@ -89,7 +93,9 @@ test("a hidden tab counts another user's additions in its title and badge, and n
 const badgeIn = ({ page }: Tab) => expect.poll(() => page.evaluate(() => Number(localStorage.getItem('badge'))))
 const titlesOf = (...tabs: Tab[]) => expect.poll(() => Promise.all(tabs.map(({ page }) => page.title())))
 const notificationsOf = (...tabs: Tab[]) =>
-  expect.poll(async () => (await Promise.all(tabs.map(({ page }) => page.evaluate(() => observed.notifications)))).flat())
+  expect.poll(async () =>
+    (await Promise.all(tabs.map(({ page }) => page.evaluate(() => observed.notifications)))).flat(),
+  )
 
 async function enableNotifications(tab: Tab): Promise<void> {
   await tab.context.grantPermissions(['notifications'])
@@ -148,7 +154,10 @@ test('the badge is the sum over all open lists, and the next start clears what a
     await badgeIn(front).toBe(0)
   }))
 
-/** Runs in the service worker. Only a real tap may focus or open a window, so this returns which of the two the worker attempts. */
+/**
+ * Runs in the service worker. Only a real tap may focus or open a window, so this returns which of the two the worker
+ * attempts.
+ */
 const tapOn = (options: string): string => `new Promise((resolve) => {
   WindowClient.prototype.focus = async function () { this.postMessage('focus'); resolve('focus') }
   clients.openWindow = async (url) => resolve(url)

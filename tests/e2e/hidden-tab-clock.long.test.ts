@@ -1,5 +1,6 @@
 /**
- * Clock timers in tabs that are really hidden and throttled. Needs a plain Chromium, because Playwright makes every page count as visible.
+ * Clock timers in tabs that are really hidden and throttled. Needs a plain Chromium, because Playwright makes every
+ * page count as visible.
  */
 import { expect, test } from 'vitest'
 import { openContractPage, serveContractPage } from '../support/contract-page.ts'
@@ -14,7 +15,8 @@ test('the Clock fires on time in a hidden tab whose setTimeout is throttled to o
     await front.bringToFront()
     await expect.poll(() => hidden.evaluate(() => document.visibilityState), { timeout: 20_000 }).toBe('hidden')
 
-    const median = (numbers: readonly number[]): number => numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)]!
+    const median = (numbers: readonly number[]): number =>
+      numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)]!
     const throttled = await hidden.evaluate(async () => {
       const gaps = []
       for (let i = 0; i < 3; i++) {

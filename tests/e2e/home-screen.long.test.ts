@@ -13,7 +13,9 @@ test.each([
   ['other devices get the manifest, so a home screen icon opens the front page', false],
 ])('%s', async (_, isApple) => {
   const page = await machine.context.newPage()
-  if (isApple) await page.addInitScript(() => Object.defineProperty(Navigator.prototype, 'standalone', { value: false }))
+  if (isApple) {
+    await page.addInitScript(() => Object.defineProperty(Navigator.prototype, 'standalone', { value: false }))
+  }
   await page.goto(site.url)
   await page.getByRole('heading').first().waitFor()
   expect(await page.locator('link[rel=manifest]').count()).toBe(isApple ? 0 : 1)

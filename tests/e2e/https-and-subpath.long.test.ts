@@ -14,7 +14,13 @@ import type { Scenario } from '../support/environment.ts'
 async function serve(): Promise<Site> {
   const folder = await mkdtemp(join(tmpdir(), 'flotilla-'))
   const https = { port: 0, ...(await ownCertificate(folder, ['localhost'])) }
-  const server = await startServer({ port: 0, https, stun: 0, dist: await builtPage(), publicUrl: 'http://localhost/lists/' })
+  const server = await startServer({
+    port: 0,
+    https,
+    stun: 0,
+    dist: await builtPage(),
+    publicUrl: 'http://localhost/lists/',
+  })
   const close = async (): Promise<void> => {
     await server.close()
     await rm(folder, { recursive: true })
@@ -64,7 +70,9 @@ test('G4: a guest with the only copy of a list opens an https tab, which forces 
     await guest.notice('Waiting for').getByRole('button', { name: 'Open with HTTPS' }).click()
     const beside = scenario.adopt(await opened, 'by https')
     await forceNewCluster(beside)
-    await scenario.until('both may edit', async () => (await scenario.statuses([guest, beside])).every(({ leader }) => leader !== null))
+    await scenario.until('both may edit', async () =>
+      (await scenario.statuses([guest, beside])).every(({ leader }) => leader !== null),
+    )
     await guest.add('Stove')
     await beside.add('Rope')
     expect((await scenario.agree()).toSorted()).toEqual(['Rope', 'Stove', 'Tent'])

@@ -1,4 +1,7 @@
-/** Imports in the served page, under its Content Security Policy. tests/import and tests/ui/import-* have the variants of each format. */
+/**
+ * Imports in the served page, under its Content Security Policy. tests/import and tests/ui/import-* have the variants
+ * of each format.
+ */
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -30,7 +33,9 @@ const inList = (work: (tab: Tab) => Promise<void>): Promise<void> =>
     page.on('worker', (worker) => worker.url().startsWith('blob:') && tab.problems.push(`worker: ${worker.url()}`))
     // The scenario fails on any error in the console.
     const logViolations = (): void =>
-      document.addEventListener('securitypolicyviolation', (event) => console.error(`${event.violatedDirective}: ${event.blockedURI}`))
+      document.addEventListener('securitypolicyviolation', (event) =>
+        console.error(`${event.violatedDirective}: ${event.blockedURI}`),
+      )
     await page.addInitScript(logViolations)
     await page.evaluate(logViolations)
     await work(tab)
@@ -70,7 +75,9 @@ async function readPreview(page: Page): Promise<readonly string[]> {
   await rowsOf(page).or(sheetOf(page).locator('[role=alert] > p')).first().waitFor()
   expect(await sheetOf(page).locator('[role=alert] > p').allTextContents()).toEqual([])
   const lines = await rowsOf(page).evaluateAll((rows) =>
-    rows.filter((row) => !row.matches('.out')).map((row) => `${row.matches('.done') ? '✓' : ''}${row.querySelector('span')!.textContent}`),
+    rows
+      .filter((row) => !row.matches('.out'))
+      .map((row) => `${row.matches('.done') ? '✓' : ''}${row.querySelector('span')!.textContent}`),
   )
   await closeSheet(page)
   return lines
@@ -111,11 +118,16 @@ test('a web page is imported without loading or running anything, and so are the
       '<p style="text-decoration: line-through">Kite</p><p>Sail</p>'
     expect(await previewOf(page, { 'styled.html': styled })).toEqual(KITE_AND_SAIL)
 
-    const files = { 'a.org': '* TODO Rope', 'b.xlsx': workbook({ Trip: TRIP_SHEET }), 'c.docx': wordDocument(paragraph(textRun('Oar'))) }
+    const files = {
+      'a.org': '* TODO Rope',
+      'b.xlsx': workbook({ Trip: TRIP_SHEET }),
+      'c.docx': wordDocument(paragraph(textRun('Oar'))),
+    }
     const data = { items: [], files: [await writeFolder(files)], dragOperationsMask: 1 }
     const session = await page.context().newCDPSession(page)
-    for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+    for (const type of ['dragEnter', 'dragOver', 'drop'] as const) {
       await session.send('Input.dispatchDragEvent', { type, x: 5, y: 300, data })
+    }
     expect((await readPreview(page)).toSorted()).toEqual(['Oar', 'Rope', 'Sail', '✓Kite'])
   }))
 
@@ -137,18 +149,23 @@ test('a workbook with a sheet of more than 512 KiB is imported without a worker'
     const rows = numbered(2_200).map((text, at) => [text, at, `Remark ${at} `.repeat(20), false])
     const large = workbook({ Stock: [['Item', 'Amount', 'Remark', 'Done'], ...rows] })
     expect(await previewOf(page, { 'stock.xlsx': large })).toEqual(numbered(2_200))
-    const formatted = workbook({ Trip: [...TRIP_SHEET, ...Array.from({ length: 5_000 }, () => Array.from({ length: 8 }, () => ''))] })
+    const formatted = workbook({
+      Trip: [...TRIP_SHEET, ...Array.from({ length: 5_000 }, () => Array.from({ length: 8 }, () => ''))],
+    })
     expect(await previewOf(page, { 'formatted.xlsx': formatted })).toEqual(KITE_AND_SAIL)
   }))
 
 test('a Word document is found through its relationships, with each text box once, and with hyphens, symbols and form checkboxes', () =>
   inList(async ({ page }) => {
     const box = `<w:txbxContent>${paragraph(textRun('Rope'))}</w:txbxContent>`
-    const field = (state: string): string => run(`<w:fldChar><w:ffData><w:checkBox>${state}</w:checkBox></w:ffData></w:fldChar>`)
+    const field = (state: string): string =>
+      run(`<w:fldChar><w:ffData><w:checkBox>${state}</w:checkBox></w:ffData></w:fldChar>`)
     const body = [
       paragraph(
         textRun('Tent'),
-        run(`<mc:AlternateContent><mc:Choice>${box}</mc:Choice><mc:Fallback>${box}</mc:Fallback></mc:AlternateContent>`),
+        run(
+          `<mc:AlternateContent><mc:Choice>${box}</mc:Choice><mc:Fallback>${box}</mc:Fallback></mc:AlternateContent>`,
+        ),
       ),
       paragraph(textRun('Eggs 2'), run('<w:noBreakHyphen/>'), textRun('3')),
       paragraph(run('<w:sym w:font="Wingdings" w:char="F0FE"/>'), textRun('Kite')),

@@ -1,5 +1,6 @@
 /**
- * The keeper's Keep and Stop buttons in real browsers, when the hand-over is interrupted or the server's data folder is restored.
+ * The keeper's Keep and Stop buttons in real browsers, when the hand-over is interrupted or the server's data folder is
+ * restored.
  */
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -42,22 +43,25 @@ async function restartAfter(change: () => void): Promise<void> {
   await site.restart()
 }
 
-const keepsNothing = async (): Promise<boolean> => /^flotilla_kept_lists 0$/m.test(await (await fetch(`${site.url}metrics`)).text())
+const keepsNothing = async (): Promise<boolean> =>
+  /^flotilla_kept_lists 0$/m.test(await (await fetch(`${site.url}metrics`)).text())
 
-test.skipIf(!isPosix)('K12: a user who stops the keeper and closes the page before the server replies can edit on the next visit', () =>
-  environment.play(async (scenario) => {
-    const tab = await keptList(scenario, 'Closed at once')
-    const { link } = tab
-    const sheet = await share(tab)
-    await site.whileSuspended(async () => {
-      await sheet.getByRole('button', { name: 'Stop keeping it there' }).click()
-      await tab.close()
-    })
-    const again = await scenario.open('ann', 'Ann again', link)
-    await again.add('Lamp')
-    await untilAgreed(scenario, again, 'Tent', 'Lamp')
-    await scenario.until('the server keeps nothing', keepsNothing)
-  }),
+test.skipIf(!isPosix)(
+  'K12: a user who stops the keeper and closes the page before the server replies can edit on the next visit',
+  () =>
+    environment.play(async (scenario) => {
+      const tab = await keptList(scenario, 'Closed at once')
+      const { link } = tab
+      const sheet = await share(tab)
+      await site.whileSuspended(async () => {
+        await sheet.getByRole('button', { name: 'Stop keeping it there' }).click()
+        await tab.close()
+      })
+      const again = await scenario.open('ann', 'Ann again', link)
+      await again.add('Lamp')
+      await untilAgreed(scenario, again, 'Tent', 'Lamp')
+      await scenario.until('the server keeps nothing', keepsNothing)
+    }),
 )
 
 test('K12: the browser that stopped the keeper repeats the request after the server is restored from an older backup', () =>

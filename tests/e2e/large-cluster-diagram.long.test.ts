@@ -18,8 +18,14 @@ const WINDOWS = [
 /** A recording of `count` nodes in which the fourth leads and the last `cutOff` are partitioned off. */
 function recordingOf(count: number, cutOff: number): Buffer {
   const ids = Array.from({ length: count }, (_, nth) => `n${nth}`)
-  const participants = ids.map((node, nth) => ({ node, person: `${nth % NAMES.length}`, name: NAMES[nth % NAMES.length]! }))
-  const nodes = ids.map((id) => drawn(id, { role: id === 'n3' ? 'leader' : 'follower', leader: 'n3', voters: ids.slice(0, 5) }))
+  const participants = ids.map((node, nth) => ({
+    node,
+    person: `${nth % NAMES.length}`,
+    name: NAMES[nth % NAMES.length]!,
+  }))
+  const nodes = ids.map((id) =>
+    drawn(id, { role: id === 'n3' ? 'leader' : 'follower', leader: 'n3', voters: ids.slice(0, 5) }),
+  )
   const faults = cutOff === 0 ? [] : [{ do: 'cut', some: ids.slice(0, -cutOff), others: ids.slice(-cutOff) } as const]
   return Buffer.from(writeRecording({ version: 1, crew: participants, from: frameOf({ nodes, faults }), events: [] }))
 }
@@ -32,14 +38,19 @@ const inspectDiagram = (page: Page) =>
     const named = boats.filter((boat) => boat.querySelector('b')!.checkVisibility({ visibilityProperty: true }))
     const names = named.map((boat) => boat.querySelector('b')!.parentElement!.getBoundingClientRect())
     const markers = boats.map((boat) => boat.getBoundingClientRect())
-    const overlap = (a: DOMRect, b: DOMRect) => a.left + 1 < b.right && b.left + 1 < a.right && a.top + 1 < b.bottom && b.top + 1 < a.bottom
+    const overlap = (a: DOMRect, b: DOMRect) =>
+      a.left + 1 < b.right && b.left + 1 < a.right && a.top + 1 < b.bottom && b.top + 1 < a.bottom
     const isOut = ({ left, top, right, bottom }: DOMRect) =>
       left < bounds.left || top < bounds.top || right > bounds.right || bottom > bounds.bottom
     const wrong = [
       ...names.filter((name) => isOut(name) || names.some((other) => other !== name && overlap(name, other))),
       ...markers.filter((a) => isOut(a) || markers.some((b) => a !== b && Math.hypot(a.x - b.x, a.y - b.y) < a.width)),
     ]
-    return { boats: boats.length, wrong: wrong.length, namesLeader: named.some(({ dataset }) => dataset['role'] === 'leader') }
+    return {
+      boats: boats.length,
+      wrong: wrong.length,
+      namesLeader: named.some(({ dataset }) => dataset['role'] === 'leader'),
+    }
   })
 
 test('the diagram of 13, 40 or 64 nodes has no overlaps on a desktop or a phone, with or without a partition', () =>
@@ -55,14 +66,18 @@ test('the diagram of 13, 40 or 64 nodes has no overlaps on a desktop or a phone,
       [64, 0],
     ] as const) {
       const name = `${count}-${cutOff}.json`
-      await page.locator('input[type=file]').setInputFiles({ name, mimeType: 'application/json', buffer: recordingOf(count, cutOff) })
+      await page
+        .locator('input[type=file]')
+        .setInputFiles({ name, mimeType: 'application/json', buffer: recordingOf(count, cutOff) })
       await page.getByRole('heading', { name }).waitFor()
       for (const [size, letters] of WINDOWS) {
         await page.setViewportSize(size)
         await page.evaluate((letters) => (document.documentElement.style.fontSize = letters), letters)
         // The diagram measures sizes in one frame and uses them in the next.
         for (let frames = 0; frames < 4; frames++) await page.evaluate(() => new Promise(requestAnimationFrame))
-        expect.soft(await inspectDiagram(page), `${name} in ${size.width} px`).toEqual({ boats: count, wrong: 0, namesLeader: true })
+        expect
+          .soft(await inspectDiagram(page), `${name} in ${size.width} px`)
+          .toEqual({ boats: count, wrong: 0, namesLeader: true })
       }
     }
   }))

@@ -1,4 +1,7 @@
-/** Locks between real tabs that are closed, crashed and reloaded. Runs the same scenarios that tests/contract runs in memory. */
+/**
+ * Locks between real tabs that are closed, crashed and reloaded. Runs the same scenarios that tests/contract runs in
+ * memory.
+ */
 import type { Browser } from 'puppeteer-core'
 import { afterAll, beforeAll, describe, test } from 'vitest'
 import { locksScenarios, type LocksDocument, type LocksEnvironment } from '../contract/locks.ts'
@@ -20,7 +23,8 @@ interface EvaluatingPage {
 
 function remote(page: EvaluatingPage): LocksDocument {
   return {
-    take: (name, timeout) => page.evaluate(([name, timeout]) => window.contract.locks.take(name, timeout), [name, timeout] as const),
+    take: (name, timeout) =>
+      page.evaluate(([name, timeout]) => window.contract.locks.take(name, timeout), [name, timeout] as const),
     release: (name) => page.evaluate((name) => window.contract.locks.release(name), name),
     held: () => page.evaluate(() => window.contract.locks.held(), null),
     watch: (name) => page.evaluate((name) => window.contract.locks.watch(name), name),
@@ -38,7 +42,10 @@ interface LocksTab {
   reload(): Promise<void>
 }
 
-/** Returns a function that makes one scenario's environment. Every scenario uses new lock names, so it reuses the tabs that are still open. */
+/**
+ * Returns a function that makes one scenario's environment. Every scenario uses new lock names, so it reuses the tabs
+ * that are still open.
+ */
 function reusingTabs(openTab: () => Promise<LocksTab>): () => LocksEnvironment {
   const tabs = new Map<LocksDocument, LocksTab>()
   const remove = (document: LocksDocument): LocksTab => {
@@ -94,7 +101,8 @@ describe.skipIf(findFirefox() === null)('Firefox: Locks between tabs', () => {
   const environment = reusingTabs(async () => {
     const page = await firefox.newPage()
     // A background tab gets no animation frames, so poll with a timer.
-    const ready = async (): Promise<void> => void (await page.waitForFunction(() => 'contract' in window, { polling: 50 }))
+    const ready = async (): Promise<void> =>
+      void (await page.waitForFunction(() => 'contract' in window, { polling: 50 }))
     await page.goto(bare.url)
     await ready()
     // Firefox offers no way to crash a single tab, so `crash` closes it.

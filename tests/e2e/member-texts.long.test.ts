@@ -42,7 +42,10 @@ describe('texts about other members', () => {
       })
       // Make Ben the leader: the leader of two would continue alone, whereas the follower waits.
       await ana!.reload()
-      await scenario.until('Ben leads', async () => (await ben!.status())?.role === 'leader' && (await ana!.status())?.majority === true)
+      await scenario.until(
+        'Ben leads',
+        async () => (await ben!.status())?.role === 'leader' && (await ana!.status())?.majority === true,
+      )
       await scenario.settled([ana!, ben!])
       await ben!.crash()
       await ana!.page.getByText('Ben may have newer changes').first().waitFor()
@@ -58,7 +61,9 @@ describe('texts about other members', () => {
       await ana!.close()
       const front = await scenario.open('A', 'A3')
       await front.page.getByRole('link', { name: /Garden work 2 items, 1 not yet agreed with Ben/ }).waitFor()
-      expect(await forgetDialogText(front, 'Garden work')).toContain('It will be removed from this browser. Ben keeps their copy.')
+      expect(await forgetDialogText(front, 'Garden work')).toContain(
+        'It will be removed from this browser. Ben keeps their copy.',
+      )
     }))
 
   test('the front page and the Forget dialog say when only this browser has a list', () =>
@@ -83,8 +88,9 @@ describe('texts about other members', () => {
       await ben!.close()
       const front = await scenario.open('B', 'B3')
       await front.page.evaluate(() => {
-        for (const key of Object.keys(localStorage).filter((key) => key.startsWith('flotilla-seen:')))
+        for (const key of Object.keys(localStorage).filter((key) => key.startsWith('flotilla-seen:'))) {
           localStorage.setItem(key, String(Date.now() - 60 * 60_000))
+        }
       })
       for (const text of ['Cups', 'Bread']) await ana!.add(text)
       await ana!.check('Blanket')

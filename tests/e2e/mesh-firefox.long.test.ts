@@ -26,16 +26,23 @@ test.skipIf(findFirefox() === null)(
     try {
       const page = await firefox.newPage()
       await page.goto(`http://localhost:${site.server.port}/`)
-      const driven: DrivenPage = { evaluate: (work, argument) => page.evaluate(work as (argument: unknown) => never, argument) }
+      const driven: DrivenPage = {
+        evaluate: (work, argument) => page.evaluate(work as (argument: unknown) => never, argument),
+      }
       // The first Firefox tab has the highest id and so answers. The second has the lowest and so initiates.
       const f = await tabOn(driven, environment.nextId(), environment.secret)
       await f.call('setHello', bytesOf('from the other side'))
       await Promise.all([until(f, isUp(a)), until(f, isUp(b)), until(a, isUp(f)), until(b, isUp(f))])
       await Promise.all([f.call('send', a.id, bytesOf('to a')), a.call('send', f.id, 'pattern:300000')])
-      await Promise.all([until(a, isMessage('to a')), until(f, (event) => event.type === 'message' && event.message === 'pattern:300000')])
+      await Promise.all([
+        until(a, isMessage('to a')),
+        until(f, (event) => event.type === 'message' && event.message === 'pattern:300000'),
+      ])
       const second = await firefox.newPage()
       await second.goto(`http://localhost:${site.server.port}/`)
-      const first: DrivenPage = { evaluate: (work, argument) => second.evaluate(work as (argument: unknown) => never, argument) }
+      const first: DrivenPage = {
+        evaluate: (work, argument) => second.evaluate(work as (argument: unknown) => never, argument),
+      }
       const g = await tabOn(first, environment.id(0), environment.secret)
       await g.call('setHello', bytesOf('from the other side'))
       await Promise.all([until(g, isUp(a)), until(g, isUp(f)), until(a, isUp(g))])

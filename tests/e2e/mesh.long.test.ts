@@ -1,9 +1,20 @@
-/** The mesh between real pages: the Transport contract, and cases that need real peer links and a real signaling server. */
+/**
+ * The mesh between real pages: the Transport contract, and cases that need real peer links and a real signaling server.
+ */
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { startServer } from '../../server/server.ts'
 import { transportScenarios } from '../contract/transport.ts'
 import { joined } from '../server/fixture.ts'
-import { bytesOf, isMessage, isSignaling, isUp, openMeshSite, PageEnvironment, until, type MeshSite } from '../support/mesh-pages.ts'
+import {
+  bytesOf,
+  isMessage,
+  isSignaling,
+  isUp,
+  openMeshSite,
+  PageEnvironment,
+  until,
+  type MeshSite,
+} from '../support/mesh-pages.ts'
 import type { Probe } from '../support/mesh-page/page.ts'
 
 declare const probe: Probe
@@ -29,7 +40,10 @@ describe('peer links and the signaling server', () => {
   test('peer links survive a signaling server restart, and a third tab connects through the new server', async () => {
     environment = new PageEnvironment(site)
     const firstServer = await startServer({ port: 0, dist: site.dist })
-    const [a, b] = [await environment.openWithHello(firstServer.port), await environment.openWithHello(firstServer.port)]
+    const [a, b] = [
+      await environment.openWithHello(firstServer.port),
+      await environment.openWithHello(firstServer.port),
+    ]
     await Promise.all([until(a, isUp(b)), until(b, isUp(a))])
     await firstServer.close()
     await Promise.all([until(a, isSignaling('down')), until(b, isSignaling('down'))])
@@ -81,7 +95,9 @@ describe('peer links and the signaling server', () => {
       '{"type":"candidates","epoch":1,"candidates":[{}]}',
       '\0\xff',
     ]
-    for (const { id } of [a, b]) for (const text of signals) await hostile.ask('signal', { to: id, bytes: Buffer.from(text, 'latin1') })
+    for (const { id } of [a, b]) {
+      for (const text of signals) await hostile.ask('signal', { to: id, bytes: Buffer.from(text, 'latin1') })
+    }
     await expect
       .poll(async () => (await a.counts())['refused:signal'], { timeout: 60_000 })
       .toBe((before[0]['refused:signal'] ?? 0) + signals.length)
@@ -100,7 +116,9 @@ describe('peer links and the signaling server', () => {
         const channels: string[] = []
         const { send } = RTCDataChannel.prototype as { readonly send: (this: RTCDataChannel, data: unknown) => void }
         RTCDataChannel.prototype.send = function (data: unknown) {
-          channels.push(`${this.label}, ordered: ${this.ordered}, sent again: ${this.maxRetransmits ?? 'until it arrives'}`)
+          channels.push(
+            `${this.label}, ordered: ${this.ordered}, sent again: ${this.maxRetransmits ?? 'until it arrives'}`,
+          )
           send.call(this, data)
         }
         // The lossy channel is used only after something has arrived on it.
@@ -120,10 +138,10 @@ describe('peer links and the signaling server', () => {
     environment = new PageEnvironment(site)
     const [a, b] = [await environment.openWithHello(), await environment.openWithHello()]
     await Promise.all([until(a, isUp(b)), until(b, isUp(a))])
-    await a.page.evaluate(([tab, payload]) => addEventListener('pagehide', () => probe.call('farewell', [[[tab, payload]]])), [
-      b.id,
-      bytesOf('I go'),
-    ] as const)
+    await a.page.evaluate(
+      ([tab, payload]) => addEventListener('pagehide', () => probe.call('farewell', [[[tab, payload]]])),
+      [b.id, bytesOf('I go')] as const,
+    )
     await environment.pages.get(a.id)!.close()
     await until(b, isMessage('I go'))
     await until(b, (event) => event.type === 'down' && event.tab === a.id)

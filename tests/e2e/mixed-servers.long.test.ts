@@ -26,15 +26,27 @@ async function stopServer(): Promise<void> {
   if (server?.child.kill('SIGTERM') === true) await once(server.child, 'exit')
 }
 
-/** Replaces the running server, on the same port and with the folder of `release`. Either one serves the current page. */
+/**
+ * Replaces the running server, on the same port and with the folder of `release`. Either one serves the current page.
+ */
 async function runServer(build: 'released' | 'current', release: Release): Promise<string> {
   await stopServer()
   const program = build === 'released' ? [released[release].server] : undefined
-  server = await spawnServer(await builtPage(), server?.port ?? 0, 'localhost', [], { KEEP: join(folder, release) }, program)
+  server = await spawnServer(
+    await builtPage(),
+    server?.port ?? 0,
+    'localhost',
+    [],
+    { KEEP: join(folder, release) },
+    program,
+  )
   return `http://localhost:${server.port}/`
 }
 
-const environment = new TestEnvironment(async () => ({ url: await runServer('released', RELEASES[0]), close: stopServer }))
+const environment = new TestEnvironment(async () => ({
+  url: await runServer('released', RELEASES[0]),
+  close: stopServer,
+}))
 const rooms = new RoomEnvironment()
 afterAll(async () => {
   await rooms.close()
@@ -58,7 +70,9 @@ test.skipIf(!isPosix).each(RELEASES)(
       // The released pages use polling, and the browser logs every request that fails while the server is replaced.
       scenario.allowErrors(new RegExp(`LOCAL_NETWORK_ACCESS_CHECKS|${SERVER_DOWN_ERRORS.source}`))
       await runServer('released', release)
-      for (const machine of ['old', 'old-late']) await releasedPage((await environment.machine(machine)).context, release)
+      for (const machine of ['old', 'old-late']) {
+        await releasedPage((await environment.machine(machine)).context, release)
+      }
       const older = await scenario.createList('old', 'Older', 'Both ages')
       await older.add('Tent')
       await enableKeeper(older)
@@ -75,7 +89,14 @@ test.skipIf(!isPosix).each(RELEASES)(
       const late = await scenario.open('old-late', 'Late', older.link)
       await untilAgreed(scenario, late, 'Tent')
       await editInEach(scenario, [newer, again, late], 'after')
-      expect(await scenario.agree()).toEqual(['Tent', 'before Newer', 'before Again', 'after Newer', 'after Again', 'after Late'])
+      expect(await scenario.agree()).toEqual([
+        'Tent',
+        'before Newer',
+        'before Again',
+        'after Newer',
+        'after Again',
+        'after Late',
+      ])
     }),
 )
 
@@ -83,22 +104,27 @@ test.each([
   ['17beb1e', 'released', ['old', 'new', 'old']],
   ['17beb1e', 'current', ['new', 'old', 'new']],
   ['5f98917a', 'released', ['old', 'new', 'old']],
-] as const)('N12: room.js of %s and the current one share a room on a %s server after its creator left', async (release, build, ages) => {
-  await environment.site()
-  const options = SEATS.replace('start:', `server: '${await runServer(build, release)}flotilla', start:`)
-  const tabs: RoomTab[] = []
-  for (const [k, age] of ages.entries()) {
-    const { context } = await rooms.machine(`${age}${k}`)
-    if (age === 'old') await context.route('**/room.js', (route) => route.fulfill({ path: released[release].roomLibrary }))
-    tabs.push(await rooms.open(`${age}${k}`, `Player${k}`, k === 0 ? '' : (await tabs[0]!.view()).link, options))
-  }
-  const [creator, ...others] = tabs
-  // A released creator that closes before the others are voters leaves them waiting for it.
-  await settled(tabs, { voters: 3 })
-  const counts = []
-  for (const tab of [...tabs, ...tabs]) counts.push(await tab.do('count'))
-  await creator!.page.close()
-  for (const tab of others) counts.push(await tab.do('count'))
-  expect(counts).toEqual([1, 2, 3, 4, 5, 6, 7, 8])
-  for (const tab of others) await tab.page.close()
-})
+] as const)(
+  'N12: room.js of %s and the current one share a room on a %s server after its creator left',
+  async (release, build, ages) => {
+    await environment.site()
+    const options = SEATS.replace('start:', `server: '${await runServer(build, release)}flotilla', start:`)
+    const tabs: RoomTab[] = []
+    for (const [k, age] of ages.entries()) {
+      const { context } = await rooms.machine(`${age}${k}`)
+      if (age === 'old') {
+        await context.route('**/room.js', (route) => route.fulfill({ path: released[release].roomLibrary }))
+      }
+      tabs.push(await rooms.open(`${age}${k}`, `Player${k}`, k === 0 ? '' : (await tabs[0]!.view()).link, options))
+    }
+    const [creator, ...others] = tabs
+    // A released creator that closes before the others are voters leaves them waiting for it.
+    await settled(tabs, { voters: 3 })
+    const counts = []
+    for (const tab of [...tabs, ...tabs]) counts.push(await tab.do('count'))
+    await creator!.page.close()
+    for (const tab of others) counts.push(await tab.do('count'))
+    expect(counts).toEqual([1, 2, 3, 4, 5, 6, 7, 8])
+    for (const tab of others) await tab.page.close()
+  },
+)

@@ -9,7 +9,10 @@ import type { Build } from '../support/released.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
 const environment = new TestEnvironment()
-/** For a page that a route served, Chromium's local network access check blocks the WebSocket, and the tab starts with polling. */
+/**
+ * For a page that a route served, Chromium's local network access check blocks the WebSocket, and the tab starts with
+ * polling.
+ */
 const UNKNOWN_PAGE = /LOCAL_NETWORK_ACCESS_CHECKS/
 afterAll(() => environment.close())
 
@@ -103,8 +106,11 @@ test('C32: sections and sorting wait for a member on build 17beb1e to reload, an
     await context.unrouteAll()
     await older.reload()
     await scenario.untilJoined([older, newer])
-    await scenario.until('the list has a heading', () => newer.page.evaluate(async () => (await window.flotilla.addHeading('Fruit')).ok))
-    // An item is added below the last row on the screen, and the heading is rendered only after `addHeading` has resolved.
+    await scenario.until('the list has a heading', () =>
+      newer.page.evaluate(async () => (await window.flotilla.addHeading('Fruit')).ok),
+    )
+    // An item is added below the last row on the screen, and the heading is rendered only after `addHeading` has
+    // resolved.
     await newer.page.getByRole('heading', { name: 'Fruit' }).waitFor()
     for (const text of ['Pears', 'Figs']) await newer.add(text)
     expect(await scenario.agree()).toEqual(['Tea', 'Dairy:', 'Milk', 'Pears', 'Figs'])
@@ -126,7 +132,9 @@ test('C32: a member on build 5f98917a and a current one both add headings to the
     scenario.allowErrors(UNKNOWN_PAGE)
     await Promise.all([useBuild('A', 'current'), useBuild('B', '5f98917a')])
     for (const tab of await scenario.cluster(['A', 'B'], 'Shopping')) {
-      await scenario.until('the heading is added', () => tab.page.evaluate(async () => (await window.flotilla.addHeading('Shop')).ok))
+      await scenario.until('the heading is added', () =>
+        tab.page.evaluate(async () => (await window.flotilla.addHeading('Shop')).ok),
+      )
       await tab.page.evaluate(async () => {
         for (const text of ['Pears', 'Figs']) await window.flotilla.add(text)
         await window.flotilla.sort('en')

@@ -14,7 +14,9 @@ test('a partly cached build is not announced, and the page opens offline from th
     scenario.allowErrors(SERVER_DOWN_ERRORS)
     const tab = await scenario.createList('D', 'D1', 'Trip')
     // Simulates a browser that closed while the service worker was caching a build.
-    await tab.page.evaluate(() => caches.open(`flotilla build ${new URL('./', document.baseURI).href} ${Date.now() + 60_000} half`))
+    await tab.page.evaluate(() =>
+      caches.open(`flotilla build ${new URL('./', document.baseURI).href} ${Date.now() + 60_000} half`),
+    )
     await untilPageCached(tab)
     const again = await scenario.open('D', 'D2', tab.link)
     await tab.add('Tent')
@@ -36,7 +38,7 @@ async function newerBuild(): Promise<string> {
   const renamed = assets.map(
     (name) => [name, name.replace(/-(.{8})\./, (_, hash: string) => `-${hash.slice(4)}${hash.slice(0, 4)}.`)] as const,
   )
-  for (const folder of [dist, join(dist, 'assets')])
+  for (const folder of [dist, join(dist, 'assets')]) {
     for (const file of await readdir(folder, { withFileTypes: true })) {
       if (!file.isFile() || !/\.(?:html|js|css)$/.test(file.name)) continue
       const text = await readFile(join(folder, file.name), 'utf8')
@@ -45,6 +47,7 @@ async function newerBuild(): Promise<string> {
         renamed.reduce((all, [from, to]) => all.replaceAll(from, to), text),
       )
     }
+  }
   for (const [from, to] of renamed) await rename(join(dist, 'assets', from), join(dist, 'assets', to))
   return dist
 }
@@ -56,7 +59,8 @@ test('when a newer build is deployed, the open page announces it, still loads it
     await tab.add('Tent')
     await scenario.agree()
     await untilPageCached(tab)
-    const scripts = () => tab.page.evaluate(() => [...document.scripts].map(({ src }) => src).filter((src) => src !== ''))
+    const scripts = () =>
+      tab.page.evaluate(() => [...document.scripts].map(({ src }) => src).filter((src) => src !== ''))
     const before = await scripts()
     await serve(null)
     const dist = await newerBuild()

@@ -31,7 +31,10 @@ test("when another program takes over the server's port, its page is shown and t
   await page.reload()
   expect(await isOurs(page)).toBe(true)
   // The delay exceeds the time that the worker waits for a remote server's page.
-  const other = await listen((_, response) => void setTimeout(() => response.writeHead(500).end('My project'), 3_500), server.port)
+  const other = await listen(
+    (_, response) => void setTimeout(() => response.writeHead(500).end('My project'), 3_500),
+    server.port,
+  )
   await page.reload()
   expect(await page.textContent('body')).toBe('My project')
   expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0)

@@ -8,7 +8,8 @@ import type { Tab } from '../support/tab.ts'
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-const press = ({ page }: Tab, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).press('Enter')
+const press = ({ page }: Tab, name: string): Promise<void> =>
+  page.getByRole('button', { name, exact: true }).press('Enter')
 
 test('G25: the user’s own edit reaches the new link at once, and another person’s only after the user has accepted it', () =>
   environment.play(async (scenario) => {

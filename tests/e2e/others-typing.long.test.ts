@@ -27,7 +27,10 @@ test("two users editing one item see each other's flag and caret, and both edits
       .waitFor()
     await expect.poll(() => carets(ben, 'Bread').count()).toBe(0)
     // Ana typed at the start. Ben does not see her text yet, so her caret must be at the start of the old text.
-    const [caret, textElement] = [carets(ben, 'Wine and cheese'), ben.row('Wine and cheese').getByText('Wine and cheese', { exact: true })]
+    const [caret, textElement] = [
+      carets(ben, 'Wine and cheese'),
+      ben.row('Wine and cheese').getByText('Wine and cheese', { exact: true }),
+    ]
     await scenario.until('the caret is before the words', async () => {
       const [at, text] = [await caret.boundingBox(), await textElement.boundingBox()]
       return at !== null && text !== null && Math.abs(at.x - text.x) < 3
@@ -43,12 +46,18 @@ test("two users editing one item see each other's flag and caret, and both edits
     await ana.page.keyboard.press('Escape')
     await scenario.until('the caret of Ana is gone', async () => (await caret.count()) === 0)
     await ben.page.keyboard.press('Escape')
-    await scenario.until('the words of both are there', async () => (await texts(ana))[0] === 'Red Wine and cheese for six')
+    await scenario.until(
+      'the words of both are there',
+      async () => (await texts(ana))[0] === 'Red Wine and cheese for six',
+    )
     await scenario.agree()
     expect(await texts(ben)).toEqual(['Red Wine and cheese for six', 'Bread'])
 
     await write(ben, 'Bread', 'End', ', two')
     await carets(ana, 'Bread').waitFor()
     await ben.close()
-    await scenario.until('the caret of Ben went with his tab', async () => (await ana.page.locator('[data-caret]').count()) === 0)
+    await scenario.until(
+      'the caret of Ben went with his tab',
+      async () => (await ana.page.locator('[data-caret]').count()) === 0,
+    )
   }))

@@ -21,8 +21,21 @@ describe('pasting a list', () => {
       const tab = await scenario.createList('A', 'A1', 'Picnic')
       await tab.add('[x] typed by hand')
       await scenario.agree()
-      await paste(tab, '- Bananas\n1. Rice\n2) Beans\n[x] Salt\n- [x] Pepper\n☐ Soap\n☑ Towels\n\u200b\n-5 °C sleeping bag\r\n')
-      const list = ['[x] typed by hand', 'Bananas', 'Rice', 'Beans', '✓Salt', '✓Pepper', 'Soap', '✓Towels', '-5 °C sleeping bag']
+      await paste(
+        tab,
+        '- Bananas\n1. Rice\n2) Beans\n[x] Salt\n- [x] Pepper\n☐ Soap\n☑ Towels\n\u200b\n-5 °C sleeping bag\r\n',
+      )
+      const list = [
+        '[x] typed by hand',
+        'Bananas',
+        'Rice',
+        'Beans',
+        '✓Salt',
+        '✓Pepper',
+        'Soap',
+        '✓Towels',
+        '-5 °C sleeping bag',
+      ]
       await expect.poll(() => agreed(tab)).toEqual(list)
       await tab.page.getByRole('checkbox').first().focus()
       await tab.page.keyboard.press('Control+z')
@@ -33,7 +46,10 @@ describe('pasting a list', () => {
       await tab.page.getByRole('button', { name: 'List menu' }).click()
       await tab.page.getByRole('menuitem', { name: 'More' }).click()
       await tab.page.getByRole('menuitem', { name: 'Save a copy' }).click()
-      const [saved] = await Promise.all([tab.page.waitForEvent('download'), tab.page.getByRole('button', { name: /^Text/ }).click()])
+      const [saved] = await Promise.all([
+        tab.page.waitForEvent('download'),
+        tab.page.getByRole('button', { name: /^Text/ }).click(),
+      ])
       expect(saved.suggestedFilename()).toBe('Picnic.txt')
       const other = await scenario.createList('A', 'A2', 'Another picnic')
       await paste(other, await readFile(await saved.path(), 'utf8'))

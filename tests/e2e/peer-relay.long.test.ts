@@ -1,4 +1,6 @@
-/** Tabs without a direct connection communicate through a relay peer, or through BroadcastChannel within one browser. */
+/**
+ * Tabs without a direct connection communicate through a relay peer, or through BroadcastChannel within one browser.
+ */
 import { afterAll, expect, test } from 'vitest'
 import { relaysOnly } from '../support/broken-webrtc.ts'
 import { TestEnvironment } from '../support/environment.ts'
@@ -21,7 +23,8 @@ test('N7: a follower that cannot reach its leader directly edits through a relay
     expect(await scenario.agree()).toHaveLength(3)
     expect((await follower!.status())!.peers.map(({ tab }) => tab)).toContain(id)
 
-    // Cutting only the relay peer's direct link would not isolate the leader, because the signaling server then relays (N10).
+    // Cutting only the relay peer's direct link would not isolate the leader, because the signaling server then relays
+    // (N10).
     for (const tab of [follower!, third!]) await tab.cut([leader])
     await scenario.until('the leader has no peers left', async () => (await leader.status())!.peers.length === 0)
     for (const tab of [follower!, third!]) await tab.heal()

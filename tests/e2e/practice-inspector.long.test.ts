@@ -27,12 +27,16 @@ test('in practice, the inspector shows a message selected by pointer or keyboard
     while ((await request.count()) === 0) await next.click()
     const { x, y } = (await request.boundingBox())!
     await page.mouse.click(x, y)
-    expect(await textOf(page)).toMatch(/^RequestVote Ana to \w+ · In flight term 1 candidateId Ana lastLogIndex \d+ lastLogTerm 0/)
+    expect(await textOf(page)).toMatch(
+      /^RequestVote Ana to \w+ · In flight term 1 candidateId Ana lastLogIndex \d+ lastLogTerm 0/,
+    )
     await page.keyboard.press('Escape')
     await expect.poll(() => inspectorOf(page).count()).toBe(0)
 
     await page.locator('button[data-node]', { hasText: 'Ana' }).click()
-    expect(await textOf(page)).toMatch(/^Ana Candidate currentTerm 1 votedFor Ana commitIndex \d+ lastApplied \d+ Election timer \d+ ms/)
+    expect(await textOf(page)).toMatch(
+      /^Ana Candidate currentTerm 1 votedFor Ana commitIndex \d+ lastApplied \d+ Election timer \d+ ms/,
+    )
     while ((await page.locator('button[data-role=leader]').count()) === 0) await next.click()
     expect(await textOf(page)).toMatch(/^Ana Leader .* nextIndex( \d+){4} matchIndex( \d+){4}/)
     expect(await violations(page)).toEqual([])

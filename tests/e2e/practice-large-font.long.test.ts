@@ -16,7 +16,10 @@ test('on a phone at twice the font size, each practice text is readable without 
     const next = page.getByRole('button', { name: 'Next' })
     await next.waitFor()
     await page.evaluate(() => (document.documentElement.style.fontSize = '200%'))
-    const [choice, masthead] = [await page.getByRole('group').first().boundingBox(), await page.getByRole('banner').boundingBox()]
+    const [choice, masthead] = [
+      await page.getByRole('group').first().boundingBox(),
+      await page.getByRole('banner').boundingBox(),
+    ]
     expect(choice!.y).toBeGreaterThanOrEqual(0)
     expect(choice!.y + choice!.height).toBeLessThanOrEqual(masthead!.height)
     const text = page.getByRole('region', { name: 'Scenario' }).getByRole('paragraph').first()

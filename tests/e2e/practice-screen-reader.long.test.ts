@@ -13,7 +13,8 @@ test('animating messages in practice changes no accessible text or label more th
     const { page } = await scenario.open('S', 'S1', `${scenario.url}#practice`)
     await page.emulateMedia({ reducedMotion: 'no-preference' })
     await page.getByText('All start as followers').waitFor()
-    // The focus must be on the element that directly contains the text. For an enclosing paragraph, Orca reads only "blank".
+    // The focus must be on the element that directly contains the text. For an enclosing paragraph, Orca reads only
+    // "blank".
     expect(await page.evaluate(() => document.activeElement?.firstChild?.nodeValue)).toMatch(/^Each boat is a tab/)
     // Counts the changes of every text and name that is in the accessibility tree.
     await page.evaluate(() => {
@@ -24,12 +25,18 @@ test('animating messages in practice changes no accessible text or label more th
           const element = target instanceof Element ? target : target.parentElement
           if (element?.closest('[aria-hidden="true"]') === null) changes.set(target, (changes.get(target) ?? 0) + 1)
         }
-      }).observe(document.body, { subtree: true, characterData: true, attributeFilter: ['aria-valuetext', 'aria-label'] })
+      }).observe(document.body, {
+        subtree: true,
+        characterData: true,
+        attributeFilter: ['aria-valuetext', 'aria-label'],
+      })
     })
     await next(page)
     await next(page)
     await page.getByText('Ana’s timer expired first.').waitFor()
-    const most = await page.evaluate(() => Math.max(0, ...(window as unknown as { changes: Map<Node, number> }).changes.values()))
+    const most = await page.evaluate(() =>
+      Math.max(0, ...(window as unknown as { changes: Map<Node, number> }).changes.values()),
+    )
     expect(most).toBeLessThan(5)
   }))
 

@@ -1,4 +1,7 @@
-/** The practice tutorial end to end, starting at the front page: by mouse, by keyboard and on a phone. Only the first test animates. */
+/**
+ * The practice tutorial end to end, starting at the front page: by mouse, by keyboard and on a phone. Only the first
+ * test animates.
+ */
 import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, describe, expect, test } from 'vitest'
@@ -10,7 +13,9 @@ afterAll(() => environment.close())
 
 const PHONE = { width: 390, height: 844 }
 /** These scenarios open the inspector and have longer texts, so a phone may have to scroll to the logs. */
-const WITH_INSPECTOR = SCENARIOS.filter(({ steps }) => steps.some(({ inspect }) => inspect !== undefined)).map(({ id }) => id)
+const WITH_INSPECTOR = SCENARIOS.filter(({ steps }) => steps.some(({ inspect }) => inspect !== undefined)).map(
+  ({ id }) => id,
+)
 const WITHOUT_INSPECTOR = SCENARIOS.map(({ id }) => id).filter((id) => !WITH_INSPECTOR.includes(id))
 /** A polling timeout that is long enough for a busy machine. */
 const SOON = { timeout: 60_000 }
@@ -58,7 +63,10 @@ const KEYS: InputMethod = {
   },
 }
 
-/** Presses the offered action, or else Next, until the last text is shown. Calls `onStep` before each press and at the end. */
+/**
+ * Presses the offered action, or else Next, until the last text is shown. Calls `onStep` before each press and at the
+ * end.
+ */
 async function toTheEnd(page: Page, input = MOUSE, onStep = async (): Promise<void> => {}): Promise<void> {
   const offered = scenarioOf(page).getByRole('paragraph').getByRole('button', { disabled: false })
   for (let presses = 0; presses < 200; presses++) {
@@ -145,7 +153,9 @@ describe('practice', () => {
       await page.getByText('Text', { exact: true }).click()
       const sentences = page.getByRole('list', { name: 'Events' }).getByRole('button')
       const all = await sentences.allInnerTexts()
-      for (const text of narration) expect(all.filter((sentence) => sentence.endsWith(text)).length, text).toBeGreaterThan(0)
+      for (const text of narration) {
+        expect(all.filter((sentence) => sentence.endsWith(text)).length, text).toBeGreaterThan(0)
+      }
       const written = /^\w+ writes “Rope” to its log and sends it to the others\.$/
       await sentences.filter({ hasText: 'to its log' }).click()
       await page.getByText('Diagram', { exact: true }).click()
@@ -173,7 +183,10 @@ describe('practice', () => {
     environment.play(async (fixture) => {
       const page = await openPractice(fixture)
       await toTheEnd(page)
-      const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save recording' }).click()])
+      const [download] = await Promise.all([
+        page.waitForEvent('download'),
+        page.getByRole('button', { name: 'Save recording' }).click(),
+      ])
       const saved = await readFile(await download.path(), 'utf8')
       const drop = async (text: string): Promise<void> => {
         const dataTransfer = await page.evaluateHandle((text) => {
@@ -193,7 +206,10 @@ describe('practice', () => {
         .waitFor()
       await page.getByRole('button', { name: 'Back to practice' }).click()
       expect(await isAtEnd(page)).toBe(true)
-      const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.getByRole('button', { name: 'Open recording…' }).click()])
+      const [chooser] = await Promise.all([
+        page.waitForEvent('filechooser'),
+        page.getByRole('button', { name: 'Open recording…' }).click(),
+      ])
       await chooser.setFiles({ name: 'chosen.txt', mimeType: 'text/plain', buffer: Buffer.from(saved) })
       await page.getByRole('heading', { name: 'chosen.txt' }).waitFor()
     }))
@@ -205,11 +221,16 @@ describe('practice', () => {
         const page = await openPractice(fixture, `/${scenario}`)
         await page.setViewportSize(PHONE)
         const measure = async (): Promise<readonly (number | undefined)[]> => {
-          const [width, height] = await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight])
+          const [width, height] = await page.evaluate(() => [
+            document.documentElement.scrollWidth,
+            document.documentElement.scrollHeight,
+          ])
           return [width, height, (await mesh(page).boundingBox())!.y]
         }
         const [, , top] = await measure()
-        await toTheEnd(page, KEYS, async () => expect(await measure(), await chapter(page)).toEqual([PHONE.width, PHONE.height, top]))
+        await toTheEnd(page, KEYS, async () =>
+          expect(await measure(), await chapter(page)).toEqual([PHONE.width, PHONE.height, top]),
+        )
       }),
   )
 
@@ -220,7 +241,10 @@ describe('practice', () => {
         const page = await openPractice(fixture, `/${scenario}`)
         await page.setViewportSize(PHONE)
         await toTheEnd(page, KEYS, async () => {
-          const [guide, next] = [await scenarioOf(page).boundingBox(), await page.getByRole('button', { name: 'Next' }).boundingBox()]
+          const [guide, next] = [
+            await scenarioOf(page).boundingBox(),
+            await page.getByRole('button', { name: 'Next' }).boundingBox(),
+          ]
           expect(guide!.y, await chapter(page)).toBeGreaterThan(0)
           expect(guide!.y + guide!.height, await chapter(page)).toBeLessThan(next!.y)
           expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(PHONE.width)

@@ -41,7 +41,9 @@ const INSTRUCTIONS: readonly (readonly [RegExp, Instruction])[] = [
     /^open the list's link in (\w+) more tabs?$/i,
     async ({ scenario, tabs }, count) => {
       expect(NUMBERS).toContain(count)
-      for (let n = 0; n < NUMBERS.indexOf(count); n++) tabs.push(await scenario.open('A', `A${tabs.length + 1}`, tabs[0]!.page.url()))
+      for (let n = 0; n < NUMBERS.indexOf(count); n++) {
+        tabs.push(await scenario.open('A', `A${tabs.length + 1}`, tabs[0]!.page.url()))
+      }
       await scenario.untilJoined(tabs)
     },
   ],
@@ -52,7 +54,9 @@ const INSTRUCTIONS: readonly (readonly [RegExp, Instruction])[] = [
     async ({ scenario, tabs, typed }) => {
       typed.push('One more')
       await tabs[0]!.add('One more')
-      await scenario.until('the edit is agreed', async () => (await tabs.at(-1)!.items()).some(({ text }) => text === 'One more'))
+      await scenario.until('the edit is agreed', async () =>
+        (await tabs.at(-1)!.items()).some(({ text }) => text === 'One more'),
+      )
     },
   ],
 ]
@@ -61,7 +65,9 @@ const INSTRUCTIONS: readonly (readonly [RegExp, Instruction])[] = [
 function clausesOf(markdown: string): readonly string[] {
   const steps = /^1\. .*(?:\n(?:\d+\.| ) .*)*/m.exec(markdown)?.[0] ?? ''
   const clauses = steps.replaceAll(/^\d+\. /gm, '').split(/(?:\.(?:\s+|$)|,? and )(?=[^*]*(?:\*[^*]*\*[^*]*)*$)/)
-  return clauses.map((clause) => clause.replaceAll(/\s+/g, ' ').replace(/^then /i, '')).filter((clause) => clause !== '')
+  return clauses
+    .map((clause) => clause.replaceAll(/\s+/g, ' ').replace(/^then /i, ''))
+    .filter((clause) => clause !== '')
 }
 
 test("following the README's steps leaves a named list with every typed item in the remaining tabs", () =>

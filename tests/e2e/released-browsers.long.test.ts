@@ -1,6 +1,7 @@
 /**
- * The current page opens what release 5f98917a stored in three browsers. In one list, Ann's edit lost a conflict against Ben's. Ann replaced
- * the link of another, which a server kept, and added Flour. Ben saw the replacement. Chi was away, with Saffron pending.
+ * The current page opens what release 5f98917a stored in three browsers. In one list, Ann's edit lost a conflict
+ * against Ben's. Ann replaced the link of another, which a server kept, and added Flour. Ben saw the replacement. Chi
+ * was away, with Saffron pending.
  */
 import { afterAll, expect, test } from 'vitest'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'

@@ -29,8 +29,9 @@ test('G26: after a restart of the server, the old link ends for every page as so
       await tab.close()
       await scenario.until('the closed tab has no vote', async () => (await first.status())?.voters.length === 2 - at)
     }
-    for (const name of [en.general.share, `${TEXTS.action}…`, TEXTS.action])
+    for (const name of [en.general.share, `${TEXTS.action}…`, TEXTS.action]) {
       await first.page.getByRole('button', { name, exact: true }).press('Enter')
+    }
     await first.page.getByText(TEXTS.isNew).waitFor()
     const newLink = first.page.url()
 

@@ -41,16 +41,24 @@ async function isolate(tab: Tab): Promise<void> {
 }
 
 /** The links and summaries on this machine's front page whose list has this name. */
-async function frontEntries(scenario: Scenario, machine: string, name: string): Promise<readonly { link: string; text: string }[]> {
+async function frontEntries(
+  scenario: Scenario,
+  machine: string,
+  name: string,
+): Promise<readonly { link: string; text: string }[]> {
   const front = await scenario.open(machine, `front of ${machine}`)
   const entries = front.page.getByRole('link', { name })
   await entries.first().waitFor()
-  const found = await entries.evaluateAll((all: HTMLAnchorElement[]) => all.map((one) => ({ link: one.href, text: one.textContent })))
+  const found = await entries.evaluateAll((all: HTMLAnchorElement[]) =>
+    all.map((one) => ({ link: one.href, text: one.textContent })),
+  )
   await front.close()
   return found
 }
 
-/** All values in the IndexedDB databases of the page's origin, including its storage buckets, with bytes read as text. */
+/**
+ * All values in the IndexedDB databases of the page's origin, including its storage buckets, with bytes read as text.
+ */
 function storedText({ page }: Tab): Promise<string> {
   return page.evaluate(async () => {
     const { storageBuckets } = navigator as unknown as {
@@ -63,7 +71,9 @@ function storedText({ page }: Tab): Promise<string> {
     for (const factory of [indexedDB, ...buckets.map((bucket) => bucket.indexedDB)]) {
       for (const { name } of await factory.databases()) {
         const database = await result(factory.open(name!))
-        for (const store of database.objectStoreNames) values.push(await result(database.transaction(store).objectStore(store).getAll()))
+        for (const store of database.objectStoreNames) {
+          values.push(await result(database.transaction(store).objectStore(store).getAll()))
+        }
         database.close()
       }
     }
@@ -127,8 +137,9 @@ test('a kept list moves to a new link with its other tabs and pending edits, and
     const second = await scenario.open('chi', 'Chi again', newLink)
     await ann.row('Saffron').waitFor()
     expect(await scenario.agree([ann, twin, ben, back, second])).toEqual(['Marzipan', 'Saffron'])
-    for (const machine of ['ben', 'chi'])
+    for (const machine of ['ben', 'chi']) {
       expect((await frontEntries(scenario, machine, 'Groceries')).map(({ link }) => link)).toEqual([newLink])
+    }
 
     await ann.page.goBack()
     await ann.page.getByRole('textbox', { name: en.general.nameANewList }).waitFor()
@@ -190,7 +201,9 @@ test('of two users who replace the link at once, one gets the new link and the o
     const tabs = await scenario.cluster(['ann', 'ben'], 'Party')
     for (const tab of tabs) await openConfirmation(tab)
     await Promise.all(tabs.map((tab) => button(tab, TEXTS.action).dispatchEvent('click')))
-    const outcomes = await Promise.all(tabs.map(({ page }) => page.getByText(TEXTS.isNew).or(page.getByText(TEXTS.tooLate)).textContent()))
+    const outcomes = await Promise.all(
+      tabs.map(({ page }) => page.getByText(TEXTS.isNew).or(page.getByText(TEXTS.tooLate)).textContent()),
+    )
     expect(new Set(outcomes)).toEqual(new Set([`${TEXTS.tooLate} ${TEXTS.readOnly}`, TEXTS.isNew]))
   }))
 

@@ -60,8 +60,9 @@ test('G10c G11: edits from before and after the keeper is restored from a backup
 
     const ben = await visit('ben', 'Ben', 'Rope', 'Stove')
     const ann = await visit('ann', 'Ann after the restore', 'Map')
-    for (const tab of [ann, ben])
+    for (const tab of [ann, ben]) {
       await expect.poll(async () => (await items(tab)).toSorted()).toEqual(['Lamp', 'Map', 'Rope', 'Stove', 'Tent'])
+    }
     expect(await items(ann)).toEqual(await items(ben))
   }))
 
@@ -74,7 +75,10 @@ test('K12: after the server has lost its folder, the notice says so, and its but
     await restart(() => rmSync(keep, { recursive: true }))
     const ann = await scenario.open('ann', 'Ann again', first.link)
     await ann.add('Figs')
-    await ann.page.locator('.notice', { hasText: 'does not have the list' }).getByRole('button', { name: 'Keep it here' }).click()
+    await ann.page
+      .locator('.notice', { hasText: 'does not have the list' })
+      .getByRole('button', { name: 'Keep it here' })
+      .click()
     await untilAgreed(scenario, ann, 'Figs')
   }))
 
@@ -87,7 +91,9 @@ test('K30: when the server cannot open its folder, the notice says whom to ask',
     await restart(() => rmSync(join(keep, 'CURRENT')))
     const ann = await scenario.open('ann', 'Ann again', first.link)
     await ann.add('Figs')
-    await ann.page.locator('.notice', { hasText: 'its copy of the list is unavailable. Ask whoever runs it.' }).waitFor()
+    await ann.page
+      .locator('.notice', { hasText: 'its copy of the list is unavailable. Ask whoever runs it.' })
+      .waitFor()
     await ann.close()
     await restart(() => rmSync(keep, { recursive: true }))
   }))

@@ -33,6 +33,8 @@ test.each(['this build', '5f98917a'] as const)(
     await ada.page.reload()
     await ada.page.evaluate('opened.then((room) => room.do.readPoints()).catch(() => {})')
     expect(await join('Cy')).toEqual({ points: 0 })
-    expect(await page.evaluate('game.do.readPoints().catch((error) => error.cause.stack)')).toMatch(/^TypeError.*\n.*readPoints/)
+    expect(await page.evaluate('game.do.readPoints().catch((error) => error.cause.stack)')).toMatch(
+      /^TypeError.*\n.*readPoints/,
+    )
   },
 )

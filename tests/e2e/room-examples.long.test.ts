@@ -28,7 +28,10 @@ const OLD_BUZZER = `<link rel="icon" href="data:,"><script type="module">
   document.title = 'Stored'
 </script>`
 
-/** Serves the built site with three more buzzers: the old one, one with a short countdown, and one whose countdown outlasts any test. */
+/**
+ * Serves the built site with three more buzzers: the old one, one with a short countdown, and one whose countdown
+ * outlasts any test.
+ */
 async function serve(): Promise<Site> {
   const dist = mkdtempSync(join(tmpdir(), 'flotilla-examples-'))
   cpSync(await builtPage(), dist, { recursive: true })
@@ -37,7 +40,10 @@ async function serve(): Promise<Site> {
   writeFileSync(join(dist, 'examples/quick-buzzer.html'), buzzer.replace('20_000', '4_000'))
   writeFileSync(join(dist, 'examples/old-buzzer.html'), OLD_BUZZER)
   const server = await startServer({ port: 0, stun: 0, dist })
-  return { url: `http://localhost:${server.port}/`, close: () => server.close().finally(() => rmSync(dist, { recursive: true })) }
+  return {
+    url: `http://localhost:${server.port}/`,
+    close: () => server.close().finally(() => rmSync(dist, { recursive: true })),
+  }
 }
 
 /** Opens a link in the browser of the user with this name. */
@@ -84,7 +90,8 @@ async function expectAccessible(page: Page): Promise<void> {
   await page.evaluate(AXE)
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme })
-    const found = 'axe.run({ preload: false }).then(({ violations }) => violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`))'
+    const found =
+      'axe.run({ preload: false }).then(({ violations }) => violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`))'
     expect(await page.evaluate(found)).toEqual([])
   }
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320)
@@ -98,7 +105,9 @@ test('seats example: a user who picks a taken seat is told who took it first, an
   await button(ben, 'Seat 7, Ada').click()
   await reads(ben, 'Ada was first.')
   const seats = ['Seat 7, Ada', 'Seat 8, yours', 'Seat 9, free']
-  const colors = await Promise.all(seats.map((seat) => button(ben, seat).evaluate((node) => getComputedStyle(node).backgroundColor)))
+  const colors = await Promise.all(
+    seats.map((seat) => button(ben, seat).evaluate((node) => getComputedStyle(node).backgroundColor)),
+  )
   expect(new Set(colors).size).toBe(3)
   await expectAccessible(ben)
   await button(ada, 'Seat 7, yours').click()
@@ -114,7 +123,9 @@ test('an example copies its link, and its QR code has the address that a phone c
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(page.url())
   const { path } = qrCode(`https://laptop.local:3443/examples/seats.html${new URL(page.url()).hash}`)
   const withoutQuietZone = path.replaceAll(/M(\d+) (\d+)/g, (_, x, y) => `M${x - 4} ${y - 4}`)
-  await expect.poll(() => page.getByRole('img', { name: 'QR code' }).locator('path').getAttribute('d')).toBe(withoutQuietZone)
+  await expect
+    .poll(() => page.getByRole('img', { name: 'QR code' }).locator('path').getAttribute('d'))
+    .toBe(withoutQuietZone)
 })
 
 test('buzzer example: a right answer gives one point, and players with the same name have their own points', async () => {
@@ -166,7 +177,8 @@ test('buzzer example: a player is first only after deciding to go on, and one pl
   await button(cyAgain, 'Buzz').click()
   await reads(cyAgain, 'You were first')
   await debuggerOfBen.send('Debugger.disable')
-  const statuses = async () => (await Promise.all([ben, cyAgain].map((page) => page.getByRole('status').textContent()))).join(' | ')
+  const statuses = async () =>
+    (await Promise.all([ben, cyAgain].map((page) => page.getByRole('status').textContent()))).join(' | ')
   const agreed = /^(?:You were first: answer! \| Ben was first\.|Cy was first\. \| You were first: answer!)$/
   await expect.poll(statuses, { timeout: 60_000 }).toMatch(agreed)
 })
@@ -204,10 +216,13 @@ test('the list of examples has no axe violations', async () => {
   await expectAccessible(await open('Ada', `${(await environment.site()).url}examples/`))
 })
 
-test.each(['seats', 'buzzer', 'four'])('%s example: a link to a room with no members online tells the user what to do', async (name) => {
-  const page = await open('Ben', `${(await environment.site()).url}examples/${name}.html#AAECAwQFBgcICQoLDA0ODw`)
-  await page.getByText('ask whoever sent the link to open it').waitFor()
-})
+test.each(['seats', 'buzzer', 'four'])(
+  '%s example: a link to a room with no members online tells the user what to do',
+  async (name) => {
+    const page = await open('Ben', `${(await environment.site()).url}examples/${name}.html#AAECAwQFBgcICQoLDA0ODw`)
+    await page.getByText('ask whoever sent the link to open it').waitFor()
+  },
+)
 
 /** A page whose errors are expected. */
 async function failingPage(name: string): Promise<Page> {
@@ -215,13 +230,16 @@ async function failingPage(name: string): Promise<Page> {
   return page.removeAllListeners('pageerror').removeAllListeners('console')
 }
 
-test.each(['seats', 'buzzer', 'four'])('%s example: an incomplete link is explained, and the user can start a new room', async (name) => {
-  const page = await failingPage('Ben')
-  await page.goto(`${(await environment.site()).url}examples/${name}.html#AAECAwQFBgcICQoLDA0OD`)
-  await reads(page, 'This link is incomplete.')
-  await page.getByRole('link', { name: 'Start a new room' }).click()
-  await page.getByLabel('Your name').waitFor()
-})
+test.each(['seats', 'buzzer', 'four'])(
+  '%s example: an incomplete link is explained, and the user can start a new room',
+  async (name) => {
+    const page = await failingPage('Ben')
+    await page.goto(`${(await environment.site()).url}examples/${name}.html#AAECAwQFBgcICQoLDA0OD`)
+    await reads(page, 'This link is incomplete.')
+    await page.getByRole('link', { name: 'Start a new room' }).click()
+    await page.getByLabel('Your name').waitFor()
+  },
+)
 
 test('an example joins the room when the whole link is pasted over an incomplete link', async () => {
   const ada = await open('Ada', `${(await environment.site()).url}examples/seats.html`)

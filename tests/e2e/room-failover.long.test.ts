@@ -1,4 +1,7 @@
-/** Leader tabs close and browsers are killed while Chromium and Firefox users race for seats. All tabs agree on one winner per seat. */
+/**
+ * Leader tabs close and browsers are killed while Chromium and Firefox users race for seats. All tabs agree on one
+ * winner per seat.
+ */
 import type { Page } from 'playwright-core'
 import type { Browser } from 'puppeteer-core'
 import { afterAll, expect, test } from 'vitest'
@@ -31,47 +34,51 @@ async function open(machine: string, name: string, link: string): Promise<RoomTa
   return new RoomTab(name, page as unknown as Page)
 }
 
-test.skipIf(!isPosix)('races for a seat each have one winner while leaders are closed and killed', { timeout: 300_000 }, async () => {
-  const first = await environment.open('A', 'A0')
-  const { link } = await first.view()
-  const tabs = new Map<string, RoomTab>([['A', first]])
-  for (const name of ['B', 'C']) tabs.set(name, await open(name, `${name}0`, link))
-  const untilAllAreHere = (): Promise<void> =>
-    until('all three are here', async () => {
-      const all = await Promise.all([...tabs.values()].map((tab) => tab.view()))
-      return all.every(({ people, waiting }) => people.length === 3 && waiting === null)
-    })
-  await untilAllAreHere()
-  await settled([first, tabs.get('B')!], { voters: 3 })
+test.skipIf(!isPosix)(
+  'races for a seat each have one winner while leaders are closed and killed',
+  { timeout: 300_000 },
+  async () => {
+    const first = await environment.open('A', 'A0')
+    const { link } = await first.view()
+    const tabs = new Map<string, RoomTab>([['A', first]])
+    for (const name of ['B', 'C']) tabs.set(name, await open(name, `${name}0`, link))
+    const untilAllAreHere = (): Promise<void> =>
+      until('all three are here', async () => {
+        const all = await Promise.all([...tabs.values()].map((tab) => tab.view()))
+        return all.every(({ people, waiting }) => people.length === 3 && waiting === null)
+      })
+    await untilAllAreHere()
+    await settled([first, tabs.get('B')!], { voters: 3 })
 
-  const won = new Map<number, string>()
-  for (let seat = 1; seat <= RACES; seat++) {
-    const asked = new Map([...tabs].map(([name, tab]) => [name, tab.do('take', seat).catch(() => null)]))
-    const fault = FAULTS[seat]
-    if (fault !== undefined) {
-      const gone = String(await tabs.get('A')!.do('where'))[0]!
-      if (fault === 'kill' && !isFirefox(gone)) {
-        await environment.kill(gone)
-        await environment.restart(gone)
-      } else await tabs.get(gone)!.page.close()
-      // Puppeteer may leave a call to a closed page unanswered.
-      asked.set(gone, Promise.race([asked.get(gone)!, Promise.resolve(null)]))
-      tabs.set(gone, await open(gone, `${gone}${seat}`, link))
-      await untilAllAreHere()
+    const won = new Map<number, string>()
+    for (let seat = 1; seat <= RACES; seat++) {
+      const asked = new Map([...tabs].map(([name, tab]) => [name, tab.do('take', seat).catch(() => null)]))
+      const fault = FAULTS[seat]
+      if (fault !== undefined) {
+        const gone = String(await tabs.get('A')!.do('where'))[0]!
+        if (fault === 'kill' && !isFirefox(gone)) {
+          await environment.kill(gone)
+          await environment.restart(gone)
+        } else await tabs.get(gone)!.page.close()
+        // Puppeteer may leave a call to a closed page unanswered.
+        asked.set(gone, Promise.race([asked.get(gone)!, Promise.resolve(null)]))
+        tabs.set(gone, await open(gone, `${gone}${seat}`, link))
+        await untilAllAreHere()
+      }
+      const answers = await Promise.all([...asked].map(async ([name, answer]) => [name, await answer] as const))
+      const winners = answers.filter(([, answer]) => (answer as { yours?: number } | null)?.yours === seat)
+      // The winner's answer may be lost with its tab.
+      expect(fault === undefined ? [1] : [0, 1], `winners of seat ${seat}`).toContain(winners.length)
+      if (winners[0] !== undefined) won.set(seat, winners[0][0])
     }
-    const answers = await Promise.all([...asked].map(async ([name, answer]) => [name, await answer] as const))
-    const winners = answers.filter(([, answer]) => (answer as { yours?: number } | null)?.yours === seat)
-    // The winner's answer may be lost with its tab.
-    expect(fault === undefined ? [1] : [0, 1], `winners of seat ${seat}`).toContain(winners.length)
-    if (winners[0] !== undefined) won.set(seat, winners[0][0])
-  }
 
-  await until('all have the same seats', async () => {
-    const all = await Promise.all([...tabs.values()].map((tab) => tab.view()))
-    return new Set(all.map(({ state }) => JSON.stringify(state.seats))).size === 1
-  })
-  const { state, people } = await tabs.get('A')!.view()
-  expect(Object.keys(state.seats)).toHaveLength(RACES)
-  const idOf = new Map(people.map(({ id, name }) => [name[0]!, id]))
-  for (const [seat, name] of won) expect(state.seats[seat], `seat ${seat}`).toBe(idOf.get(name))
-})
+    await until('all have the same seats', async () => {
+      const all = await Promise.all([...tabs.values()].map((tab) => tab.view()))
+      return new Set(all.map(({ state }) => JSON.stringify(state.seats))).size === 1
+    })
+    const { state, people } = await tabs.get('A')!.view()
+    expect(Object.keys(state.seats)).toHaveLength(RACES)
+    const idOf = new Map(people.map(({ id, name }) => [name[0]!, id]))
+    for (const [seat, name] of won) expect(state.seats[seat], `seat ${seat}`).toBe(idOf.get(name))
+  },
+)

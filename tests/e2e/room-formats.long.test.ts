@@ -1,4 +1,7 @@
-/** Rooms with the real `room.js` of release 17beb1e, which only knows room format 1, and of 5f98917a, which knows format 2. */
+/**
+ * Rooms with the real `room.js` of release 17beb1e, which only knows room format 1, and of 5f98917a, which knows format
+ * 2.
+ */
 import { afterAll, expect, test } from 'vitest'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { RoomEnvironment, settled, until, type RoomTab } from '../support/room-tab.ts'
@@ -21,10 +24,17 @@ const todosApp = (length: number, more = ''): string => `{
   },
 }`
 
-async function open(machine: string, age: keyof typeof released | 'current', link: string, app: string): Promise<RoomTab> {
+async function open(
+  machine: string,
+  age: keyof typeof released | 'current',
+  link: string,
+  app: string,
+): Promise<RoomTab> {
   const { context } = await rooms.machine(machine)
   await context.unrouteAll()
-  if (age !== 'current') await context.route('**/room.js', (route) => route.fulfill({ path: released[age].roomLibrary }))
+  if (age !== 'current') {
+    await context.route('**/room.js', (route) => route.fulfill({ path: released[age].roomLibrary }))
+  }
   return rooms.open(machine, machine, link, app)
 }
 
@@ -36,7 +46,11 @@ test('O11: a released member applies small array patches, and asks for a reload 
   const leader = await open('ada', 'current', '', app)
   const { link } = await leader.view()
   const old = await open('ben', '17beb1e', link, app)
-  expect([await leader.do('editAndPush'), await old.do('removeTwo'), await old.do('count')]).toEqual([undefined, undefined, 1])
+  expect([await leader.do('editAndPush'), await old.do('removeTwo'), await old.do('count')]).toEqual([
+    undefined,
+    undefined,
+    1,
+  ])
   const before = await stateOf(old)
   await until('both have the same state', async () => (await stateOf(leader)) === before)
   expect([(await old.view()).waiting, (await leader.view()).waiting]).toEqual([null, null])
@@ -55,7 +69,10 @@ test('O11: a released member applies small array patches, and asks for a reload 
 })
 
 test('O12: a room that a large upgrade blocked in the released build recovers in the current one', async () => {
-  const second = todosApp(20_000, `version: 2, upgrade(state) { for (const todo of state.todos) todo.note = 'y'.repeat(150) },`)
+  const second = todosApp(
+    20_000,
+    `version: 2, upgrade(state) { for (const todo of state.todos) todo.note = 'y'.repeat(150) },`,
+  )
   const first = await open('ada', '17beb1e', '', todosApp(20_000))
   const { link } = await first.view()
   await first.page.close()
@@ -73,23 +90,32 @@ test('O11: a released leader hands over to an app with timers of the same versio
   const old = await open('ada', '17beb1e', '', todosApp(1))
   const timed = await open('ben', 'current', (await old.view()).link, todosApp(1, 'timers: { count: () => 1 },'))
   await until('the timer has fired', async () => (await timed.view()).state.count === 1)
-  expect([await asksForReload(old), await asksForReload(timed), (await old.view()).state.count]).toEqual([true, false, 0])
+  expect([await asksForReload(old), await asksForReload(timed), (await old.view()).state.count]).toEqual([
+    true,
+    false,
+    0,
+  ])
 })
 
 test.each([
   ['5f98917a', 'current'],
   ['current', '5f98917a'],
-] as const)('O11, O13: builds %s and %s share a room of format 2, and each fires timers when it leads', async (first, second) => {
-  // The timer makes each odd count even.
-  const app = todosApp(1_000, 'timers: { count: ({ count }) => (count % 2 === 1 ? count : null) },')
-  const creator = await open('ada', first, '', app)
-  const joiner = await open('ben', second, (await creator.view()).link, app)
-  await settled([creator, joiner], { voters: 2 })
-  expect([await joiner.do('sort'), await joiner.do('count')]).toEqual([undefined, 1])
-  for (const tab of [creator, joiner]) await until('the timer has fired', async () => (await tab.view()).state.count === 2)
-  expect(await stateOf(joiner)).toBe(await stateOf(creator))
-  await creator.page.close()
-  expect(await joiner.do('count')).toBe(3)
-  await until('the timer has fired again', async () => (await joiner.view()).state.count === 4)
-  await joiner.page.close()
-})
+] as const)(
+  'O11, O13: builds %s and %s share a room of format 2, and each fires timers when it leads',
+  async (first, second) => {
+    // The timer makes each odd count even.
+    const app = todosApp(1_000, 'timers: { count: ({ count }) => (count % 2 === 1 ? count : null) },')
+    const creator = await open('ada', first, '', app)
+    const joiner = await open('ben', second, (await creator.view()).link, app)
+    await settled([creator, joiner], { voters: 2 })
+    expect([await joiner.do('sort'), await joiner.do('count')]).toEqual([undefined, 1])
+    for (const tab of [creator, joiner]) {
+      await until('the timer has fired', async () => (await tab.view()).state.count === 2)
+    }
+    expect(await stateOf(joiner)).toBe(await stateOf(creator))
+    await creator.page.close()
+    expect(await joiner.do('count')).toBe(3)
+    await until('the timer has fired again', async () => (await joiner.view()).state.count === 4)
+    await joiner.page.close()
+  },
+)

@@ -1,4 +1,6 @@
-/** The option `keeper` in real pages: with phones of release 5f98917a, in several calls of one page, and in an upgrade. */
+/**
+ * The option `keeper` in real pages: with phones of release 5f98917a, in several calls of one page, and in an upgrade.
+ */
 import { afterAll, expect, test } from 'vitest'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { RoomEnvironment, SEATS, settled, until, type RoomTab } from '../support/room-tab.ts'
@@ -8,10 +10,13 @@ const rooms = new RoomEnvironment()
 afterAll(() => rooms.close().finally(() => released.remove()))
 
 const SCREEN = `{ ...${SEATS}, me: undefined, keeper: true }`
-const namesIn = async (tab: RoomTab): Promise<readonly string[]> => (await tab.view()).people.map(({ name }) => name).toSorted()
+const namesIn = async (tab: RoomTab): Promise<readonly string[]> =>
+  (await tab.view()).people.map(({ name }) => name).toSorted()
 
 async function openReleased(name: string, link: string): Promise<RoomTab> {
-  await (await rooms.machine(name)).context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))
+  await (
+    await rooms.machine(name)
+  ).context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))
   return rooms.open(name, name, link)
 }
 
@@ -36,7 +41,9 @@ test('O22: a page is the keeper until the room object with the option leaves, wh
   const page = await rooms.open('screen', 'screen')
   const cy = await rooms.open('cy', 'cy', (await page.view()).link)
   await settled([page, cy], { voters: 2 })
-  await page.page.evaluate(`openRoom(${SCREEN}).then((room) => { window.keeper = room; return openRoom(${SEATS}) }).then(() => {})`)
+  await page.page.evaluate(
+    `openRoom(${SCREEN}).then((room) => { window.keeper = room; return openRoom(${SEATS}) }).then(() => {})`,
+  )
   await settled([page, cy], { voters: 1 })
   await page.page.evaluate('keeper.leave()')
   await settled([page, cy], { voters: 2 })

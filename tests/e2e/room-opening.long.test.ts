@@ -11,7 +11,9 @@ afterAll(async () => {
 
 /** Opens another room in this tab's page, and returns what it shows when `openRoom` resolves. */
 function countAtOpening({ page }: RoomTab, link: string): Promise<unknown> {
-  return page.evaluate(`openRoom({ ...${SEATS}, link: '${link}' }).then(({ state, waiting }) => [state.count, waiting])`)
+  return page.evaluate(
+    `openRoom({ ...${SEATS}, link: '${link}' }).then(({ state, waiting }) => [state.count, waiting])`,
+  )
 }
 
 test('O16: a returning browser opens the room with the agreed state', async () => {

@@ -9,7 +9,8 @@ const environment = new RoomEnvironment()
 afterAll(() => environment.close())
 
 /** Runs statements in the page, where `seats` holds the test app's options. */
-const run = (page: Page, statements: string): Promise<unknown> => page.evaluate(`(async (seats) => { ${statements} })(${SEATS})`)
+const run = (page: Page, statements: string): Promise<unknown> =>
+  page.evaluate(`(async (seats) => { ${statements} })(${SEATS})`)
 const DICE = '{ start: { seats: {}, count: 0 }, commands: { roll: () => 6 } }'
 const TABS = `(await navigator.locks.query()).held.filter(({ name }) => name.startsWith('tab:')).length`
 
@@ -32,7 +33,10 @@ test('O17: a second openRoom in a page replaces the commands without a second me
     `room.show({ name: 'Ada L.' }); window.second = await openRoom({ ...seats, commands: { take: seats.commands.take, count: (state) => (state.count += 10), fresh: () => 'new' } })`,
   )
   expect(
-    await run(page, `return [await room.do.count(), await second.do.fresh(), await room.do.where(), second.me.name, ${TABS}]`),
+    await run(
+      page,
+      `return [await room.do.count(), await second.do.fresh(), await room.do.where(), second.me.name, ${TABS}]`,
+    ),
   ).toEqual([10, 'new', 'Ada', 'Ada L.', 1])
   await run(page, 'await second.leave(); await second.leave()')
   await expect(run(page, 'await second.do.count()')).rejects.toThrow('left the room')
@@ -70,7 +74,10 @@ test('O17: a second openRoom with a higher version upgrades the room, and a pend
 
 test('O17: a second openRoom in a page adds timers and onPeople to a running room', async () => {
   const { page } = await environment.open('A', 'Ada')
-  await run(page, `await openRoom({ ...seats, timers: { count: () => 1 }, onPeople(state, people) { state.seats[0] = people[0].name } })`)
+  await run(
+    page,
+    `await openRoom({ ...seats, timers: { count: () => 1 }, onPeople(state, people) { state.seats[0] = people[0].name } })`,
+  )
   await expect.poll(() => run(page, 'return room.state')).toEqual({ seats: { 0: 'Ada' }, count: 1 })
   await page.close()
 })
@@ -99,7 +106,9 @@ test('O18: `as` opens a room as another person with its own storage and vote, an
 test('a second app in the same page is warned about, and the commands of both work', async () => {
   const { page } = await environment.open('A', 'Ada')
   const warnings = warningsOf(page)
-  expect(await run(page, `const dice = await openRoom(${DICE}); return [await dice.do.roll(), await room.do.count()]`)).toEqual([6, 1])
+  expect(
+    await run(page, `const dice = await openRoom(${DICE}); return [await dice.do.roll(), await room.do.count()]`),
+  ).toEqual([6, 1])
   expect(warnings).toEqual([expect.stringMatching(/two apps .* \[take, count, .*\] and \[roll\]/)])
   await page.close()
 })
@@ -108,7 +117,12 @@ test("another app's link is warned about, by the commands of a connected member 
   const { page } = await environment.open('A', 'Ada')
   const warnings = warningsOf(page)
   const link = page.url()
-  const extended = await environment.open('A', 'Ben', link, SEATS.replace('commands: {', "as: 'ben', commands: { more() {},"))
+  const extended = await environment.open(
+    'A',
+    'Ben',
+    link,
+    SEATS.replace('commands: {', "as: 'ben', commands: { more() {},"),
+  )
   await expect.poll(() => run(page, 'return room.people.length')).toBe(2)
   expect(warnings).toEqual([])
   const dice = await environment.open('A', 'Cy', link, DICE.replace('start:', "as: 'cy', start:"))
@@ -121,21 +135,26 @@ test("another app's link is warned about, by the commands of a connected member 
   await page.close()
 })
 
-test.each(['pushState', 'replaceState'])('after history.%s the room stays in the URL and survives a reload', async (method) => {
-  const { page } = await environment.open('A', 'Ada')
-  const { hash } = new URL(page.url())
-  await run(page, `history.${method}({ route: 1 }, '', '/results' + location.search)`)
-  await page.waitForURL((url) => url.pathname === '/results' && url.hash === hash)
-  expect(await run(page, 'return history.state')).toEqual({ route: 1 })
-  expect(await linkAfter(page, () => page.reload())).toBe(hash)
-  expect(await linkAfter(page, () => page.goto(page.url().split('#')[0]!))).not.toBe(hash)
-  await page.close()
-})
+test.each(['pushState', 'replaceState'])(
+  'after history.%s the room stays in the URL and survives a reload',
+  async (method) => {
+    const { page } = await environment.open('A', 'Ada')
+    const { hash } = new URL(page.url())
+    await run(page, `history.${method}({ route: 1 }, '', '/results' + location.search)`)
+    await page.waitForURL((url) => url.pathname === '/results' && url.hash === hash)
+    expect(await run(page, 'return history.state')).toEqual({ route: 1 })
+    expect(await linkAfter(page, () => page.reload())).toBe(hash)
+    expect(await linkAfter(page, () => page.goto(page.url().split('#')[0]!))).not.toBe(hash)
+    await page.close()
+  },
+)
 
 test('an app still gets a new room if it removes the fragment and reloads, or routes elsewhere and leaves', async () => {
   const { page } = await environment.open('A', 'Ada')
   const { hash } = new URL(page.url())
-  const second = await linkAfter(page, () => run(page, `history.replaceState(null, '', location.search); location.reload()`))
+  const second = await linkAfter(page, () =>
+    run(page, `history.replaceState(null, '', location.search); location.reload()`),
+  )
   expect(second).not.toBe(hash)
   await run(page, `history.pushState(null, '', '/home')`)
   await page.waitForURL(/home#/)
@@ -147,7 +166,9 @@ test("O21: a page that routes to another room's link after openRoom, as under a 
   const [ada, { page }] = [await environment.open('A', 'Ada'), await environment.open('A', 'Ada')]
   await ada.do('count')
   const { hash } = new URL(ada.page.url())
-  expect(await linkAfter(page, () => run(page, `history.pushState(null, '', '/play' + location.search + '${hash}')`))).toBe(hash)
+  expect(
+    await linkAfter(page, () => run(page, `history.pushState(null, '', '/play' + location.search + '${hash}')`)),
+  ).toBe(hash)
   expect(await run(page, 'return room.do.count()')).toBe(2)
   await Promise.all([ada.page.close(), page.close()])
 })

@@ -20,7 +20,8 @@ const MAIN = `
   ;(window.rooms ??= []).push(room)
   room.subscribe(({ state, people }) => (document.body.textContent = people.length + ' here, count ' + state.count))
   import.meta.hot?.accept()`
-const appWith = (commands: string, more = ''): string => `export const app = { start: { count: 0 }, commands: { ${commands} }, ${more} }`
+const appWith = (commands: string, more = ''): string =>
+  `export const app = { start: { count: 0 }, commands: { ${commands} }, ${more} }`
 
 const browser = launchChromium()
 afterAll(async () => (await browser).close())
@@ -30,7 +31,10 @@ async function project(): Promise<{ config: InlineConfig; printed: string[]; sav
   onTestFinished(() => rmSync(root, { recursive: true }))
   const save = (app: string): void => writeFileSync(join(root, 'app.js'), app)
   copyFileSync(join(await builtPage(), 'room.js'), join(root, 'room.js'))
-  writeFileSync(join(root, 'index.html'), '<!doctype html><link rel="icon" href="data:," /><script type="module" src="/main.js"></script>')
+  writeFileSync(
+    join(root, 'index.html'),
+    '<!doctype html><link rel="icon" href="data:," /><script type="module" src="/main.js"></script>',
+  )
   writeFileSync(join(root, 'main.js'), MAIN)
   save(appWith('add: (state, k) => (state.count += k)'))
   const printed: string[] = []
@@ -134,8 +138,13 @@ test('O21: a hash-routed app with its own HTML shares its route, fills the playe
   )
   // Like a framework's pages, files in `public` do not pass through `transformIndexHtml`.
   mkdirSync(join(config.root!, 'public'))
-  writeFileSync(join(config.root!, 'public/own.html'), '<!doctype html><script type="module" src="/game/main.js"></script>')
-  const server = await (await createServer({ ...config, optimizeDeps: { noDiscovery: true }, server: { port: 0 } })).listen()
+  writeFileSync(
+    join(config.root!, 'public/own.html'),
+    '<!doctype html><script type="module" src="/game/main.js"></script>',
+  )
+  const server = await (
+    await createServer({ ...config, optimizeDeps: { noDiscovery: true }, server: { port: 0 } })
+  ).listen()
   onTestFinished(() => server.close())
   server.printUrls()
   const { page, messages } = await visit(`${playersUrlIn(printed)}?page=own.html#/board/`)

@@ -12,7 +12,10 @@ test('when two browsers race for the same seats, each seat has one winner and th
   const { link } = await ada.view()
   expect(link).toMatch(/#[\w-]{22}$/)
   const ben = await environment.open('B', 'Ben', link)
-  await until('both see each other', async () => (await ben.view()).people.length === 2 && (await ada.view()).people.length === 2)
+  await until(
+    'both see each other',
+    async () => (await ben.view()).people.length === 2 && (await ada.view()).people.length === 2,
+  )
   const { people } = await ada.view()
   expect(people.map(({ name, isMe }) => [name, isMe])).toEqual([
     ['Ada', true],
@@ -20,11 +23,16 @@ test('when two browsers race for the same seats, each seat has one winner and th
   ])
   for (let seat = 1; seat <= 3; seat++) {
     const answers = await Promise.all([ada.do('take', seat), ben.do('take', seat)])
-    const winner = people.find(({ id }) => answers.some((answer) => JSON.stringify(answer) === JSON.stringify({ takenBy: id })))
+    const winner = people.find(({ id }) =>
+      answers.some((answer) => JSON.stringify(answer) === JSON.stringify({ takenBy: id })),
+    )
     expect(answers).toContainEqual({ yours: seat })
     expect(winner).toBeDefined()
   }
-  await until('both have the same state', async () => JSON.stringify((await ada.view()).state) === JSON.stringify((await ben.view()).state))
+  await until(
+    'both have the same state',
+    async () => JSON.stringify((await ada.view()).state) === JSON.stringify((await ben.view()).state),
+  )
   expect(Object.keys((await ada.view()).state.seats)).toHaveLength(3)
 })
 
@@ -63,6 +71,8 @@ test('openRoom rejects with an explanation for missing storage, a bad link, a fi
   const openWith = (options: string, link = ''): Promise<unknown> => environment.open('A', 'Ada', link, options)
   await expect(openWith(`(delete Navigator.prototype.locks, ${SEATS})`)).rejects.toThrow('stores nothing for this page')
   await expect(openWith(SEATS, '#chapter-2')).rejects.toThrow('The address ends in "#chapter-2", which is no room.')
-  await expect(openWith(SEATS.replace('start:', "server: 'file:///flotilla/', start:"))).rejects.toThrow('Open the page by http')
+  await expect(openWith(SEATS.replace('start:', "server: 'file:///flotilla/', start:"))).rejects.toThrow(
+    'Open the page by http',
+  )
   await expect(openWith(SEATS.replace('count: 0', 'now: new Date()'))).rejects.toThrow('start.now is a Date')
 })

@@ -1,4 +1,7 @@
-/** Saves a screenshot of each main state of the real page to artefacts/screens, for manual review. Only `npm run pictures` runs it. */
+/**
+ * Saves a screenshot of each main state of the real page to artefacts/screens, for manual review. Only
+ * `npm run pictures` runs it.
+ */
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -8,7 +11,15 @@ import type { Tab } from '../support/tab.ts'
 const SCREENS = join(import.meta.dirname, '../../artefacts/screens')
 const DESKTOP = { width: 1280, height: 800 }
 const PHONE = { width: 390, height: 844 }
-const ITEMS = ['Tent', 'Camping stove and two gas cartridges', 'Coffee', 'Head torch', 'Sunscreen', 'Map of the islands', 'Rope, 30 m']
+const ITEMS = [
+  'Tent',
+  'Camping stove and two gas cartridges',
+  'Coffee',
+  'Head torch',
+  'Sunscreen',
+  'Map of the islands',
+  'Rope, 30 m',
+]
 
 const environment = new TestEnvironment()
 beforeAll(() => mkdirSync(SCREENS, { recursive: true }))
@@ -21,7 +32,9 @@ async function shoot({ page }: Tab, name: string, size = DESKTOP, colours: 'ligh
   const picture = await page.screenshot({ path: join(SCREENS, `${name}.png`) })
   // A screenshot of a blank page would be far smaller.
   expect(picture.byteLength).toBeGreaterThan(6_000)
-  expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} fits its width`).toBe(true)
+  expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} fits its width`).toBe(
+    true,
+  )
 }
 
 /** Takes four screenshots: desktop and phone, each light and dark. */
@@ -48,9 +61,15 @@ describe.runIf(process.env['npm_lifecycle_event'] === 'pictures')('screenshots',
       await scenario.untilJoined([tab, ...others])
       for (const text of ITEMS) await tab.add(text)
       await tab.check('Coffee')
-      await scenario.until('the tick is agreed', async () => (await others[1]!.items()).filter(({ done }) => done).length === 1)
+      await scenario.until(
+        'the tick is agreed',
+        async () => (await others[1]!.items()).filter(({ done }) => done).length === 1,
+      )
       // The "agreed" mark of the last edit fades by itself.
-      await scenario.until('the Got it button is shown', async () => (await tab.page.getByRole('button', { name: 'Got it' }).count()) === 1)
+      await scenario.until(
+        'the Got it button is shown',
+        async () => (await tab.page.getByRole('button', { name: 'Got it' }).count()) === 1,
+      )
       await shoot(tab, 'list-twin')
       await tab.page.getByRole('button', { name: 'Got it' }).click()
       await shootAll(tab, 'list')

@@ -1,4 +1,7 @@
-/** A browser stores lists per origin. On the computer that runs the server, the page therefore links to the server's other addresses. */
+/**
+ * A browser stores lists per origin. On the computer that runs the server, the page therefore links to the server's
+ * other addresses.
+ */
 import { afterAll, expect, test } from 'vitest'
 import { localName } from '../../server/http/public-urls.ts'
 import { ownCertificate } from '../../server/http/certificate.ts'

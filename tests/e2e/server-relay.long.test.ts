@@ -1,4 +1,7 @@
-/** Two tabs that cannot open a direct connection use the server relay, and neither page claims that the list has no members online. */
+/**
+ * Two tabs that cannot open a direct connection use the server relay, and neither page claims that the list has no
+ * members online.
+ */
 import { afterAll, expect, test } from 'vitest'
 import { recordNotices, recordedNotices } from '../support/recorded-notices.ts'
 import { relaysOnly, withoutWebRtc } from '../support/broken-webrtc.ts'

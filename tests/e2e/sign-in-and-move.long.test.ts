@@ -21,7 +21,9 @@ interface Gate {
 
 /** A proxy without WebSockets, so that a changed answer also ends the signaling connection. */
 async function gateOf(scenario: Scenario): Promise<Gate> {
-  scenario.allowErrors(/Failed to load resource|WebSocket|Content Security Policy|fetching the script|behind a redirect/)
+  scenario.allowErrors(
+    /Failed to load resource|WebSocket|Content Security Policy|fetching the script|behind a redirect/,
+  )
   const forward = proxyOf(Number(new URL(scenario.url).port))
   const proxy = await listen((request, response) => (gate.answer ?? forward)(request, response))
   onTestFinished(proxy.close)
@@ -32,7 +34,9 @@ async function gateOf(scenario: Scenario): Promise<Gate> {
 async function createList(scenario: Scenario, url: string, name: string): Promise<Tab> {
   const tab = await scenario.open('ann', name, url)
   // The page would register the worker itself, but only after some seconds.
-  await tab.page.evaluate(() => void navigator.serviceWorker.register('./service-worker.js', { updateViaCache: 'none' }))
+  await tab.page.evaluate(
+    () => void navigator.serviceWorker.register('./service-worker.js', { updateViaCache: 'none' }),
+  )
   await tab.page.waitForFunction(() => navigator.serviceWorker.controller !== null)
   await tab.createList(name)
   await tab.add('Tent')
@@ -87,7 +91,8 @@ test('when the old address redirects, its cached page copies the lists to the ne
     await kept.close()
     const tab = await createList(scenario, gate.url, 'Own')
     const { page, link } = tab
-    gate.answer = (request, response) => void response.writeHead(301, { location: scenario.url + request.url!.slice(1) }).end()
+    gate.answer = (request, response) =>
+      void response.writeHead(301, { location: scenario.url + request.url!.slice(1) }).end()
     scenario.allowHost(scenario.url)
     await page.reload()
     await page.getByRole('button', { name: en.moved.moveLists }).click()

@@ -1,4 +1,7 @@
-/** Storage failures: a full quota, a temporarily unreachable database and a private window. The page warns in time and loses no edits. */
+/**
+ * Storage failures: a full quota, a temporarily unreachable database and a private window. The page warns in time and
+ * loses no edits.
+ */
 import type { Browser, Page } from 'puppeteer-core'
 import { afterAll, expect, test } from 'vitest'
 import { findFirefox, startFirefox } from '../support/browser.ts'
@@ -64,7 +67,10 @@ test('while IndexedDB is unreachable the page shows a warning, and pending edits
       const lose = (prototype: object, method: string): (() => void) => {
         const own = Object.getOwnPropertyDescriptor(prototype, method)!
         const lost = (): never => {
-          throw new DOMException('Connection to Indexed Database server lost. Refresh the page to try again', 'UnknownError')
+          throw new DOMException(
+            'Connection to Indexed Database server lost. Refresh the page to try again',
+            'UnknownError',
+          )
         }
         Object.defineProperty(prototype, method, { ...own, value: lost })
         return () => void Object.defineProperty(prototype, method, own)
@@ -73,11 +79,16 @@ test('while IndexedDB is unreachable the page shows a warning, and pending edits
       addEventListener('back', () => back.forEach((restore) => restore()))
     })
     await tab.add('Tent')
-    await scenario.until('the storage warning is shown', () => isAlertVisible(tab, 'This browser cannot save right now'))
+    await scenario.until('the storage warning is shown', () =>
+      isAlertVisible(tab, 'This browser cannot save right now'),
+    )
     expect((await tab.shown()).map(({ status }) => status)).toEqual(['pending'])
     await tab.page.evaluate(() => dispatchEvent(new Event('back')))
     await scenario.agree()
-    await scenario.until('the storage warning is gone', async () => !(await isAlertVisible(tab, 'This browser cannot save right now')))
+    await scenario.until(
+      'the storage warning is gone',
+      async () => !(await isAlertVisible(tab, 'This browser cannot save right now')),
+    )
     await tab.reload()
     await scenario.until('the item was stored', async () => (await tab.items())[0]?.text === 'Tent')
   }))

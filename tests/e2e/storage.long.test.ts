@@ -1,4 +1,7 @@
-/** Real browser storage: force-closed connections, a deleted registry, data from a released build, and the request for persistence. */
+/**
+ * Real browser storage: force-closed connections, a deleted registry, data from a released build, and the request for
+ * persistence.
+ */
 import type { BrowserContext } from 'playwright-core'
 import { afterAll, expect, test } from 'vitest'
 import { startChromium } from '../support/browser.ts'

@@ -26,7 +26,9 @@ test('C19: when three tabs race to take 25 items, the recorded history is linear
     )
     await scenario.agree()
     expect(recorded.history(items).check()).toBeNull()
-    const first = recorded.takes.filter(({ command }) => command.type === 'take' && command.taken && command.from === null)
+    const first = recorded.takes.filter(
+      ({ command }) => command.type === 'take' && command.taken && command.from === null,
+    )
     expect(first).toHaveLength(3 * items.length)
     // Many takes must have failed, or the tabs did not really race.
     expect(first.filter(({ result }) => !result.ok).length).toBeGreaterThan(items.length / 2)
@@ -43,7 +45,9 @@ test('when three users take an item at once, one gets it and the others see who 
     await scenario.agree()
     let holders: readonly Tab[] = []
     await scenario.until('each page says who has it', async () => {
-      const isMine = await Promise.all(tabs.map((tab) => tab.row('Tent').getByRole('button', { name: 'Unassign: Tent' }).count()))
+      const isMine = await Promise.all(
+        tabs.map((tab) => tab.row('Tent').getByRole('button', { name: 'Unassign: Tent' }).count()),
+      )
       const noticeCounts = await Promise.all(
         tabs.map((tab) =>
           tab
@@ -59,11 +63,12 @@ test('when three users take an item at once, one gets it and the others see who 
     const [holder, others] = [holders[0]!, tabs.filter((tab) => tab !== holders[0])]
 
     await holder.press('Tent', 't')
-    for (const other of others)
+    for (const other of others) {
       await other.page
         .getByText(/ is no longer on “Tent”$/)
         .first()
         .waitFor()
+    }
     await others[0]!.press('Tent', 't')
     await others[0]!.row('Tent').getByText('You’re on it').waitFor()
     await holder

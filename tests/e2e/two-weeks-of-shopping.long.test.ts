@@ -7,7 +7,8 @@ const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
 const box = (tab: Tab) => tab.page.getByRole('combobox', { name: 'Add an item' })
-const photograph = (tab: Tab, name: string) => tab.page.screenshot({ path: `artefacts/shopping/${name}.png`, animations: 'disabled' })
+const photograph = (tab: Tab, name: string) =>
+  tab.page.screenshot({ path: `artefacts/shopping/${name}.png`, animations: 'disabled' })
 
 /** The rows on the screen. A heading ends in a colon, and a done item starts with a tick. */
 function rowsOf({ page }: Tab): Promise<string> {
@@ -28,7 +29,8 @@ async function typeLines({ page }: Tab, ...lines: readonly string[]): Promise<vo
 
 /** Presses the key until the focus is on an element with this name. */
 async function reach({ page }: Tab, key: string, name: string): Promise<void> {
-  const focusedName = () => page.evaluate(() => document.activeElement!.ariaLabel ?? document.activeElement!.textContent.trim())
+  const focusedName = () =>
+    page.evaluate(() => document.activeElement!.ariaLabel ?? document.activeElement!.textContent.trim())
   for (let presses = 0; !(await focusedName()).startsWith(name); presses++) {
     expect(presses, `${key} reaches ${name}`).toBeLessThan(30)
     await page.keyboard.press(key)
@@ -45,7 +47,19 @@ test('in the second week, the list sorts itself by the sections of the first', {
     const tick = (text: string) => ben.row(text).locator('label').tap()
 
     await box(ana).focus()
-    await typeLines(ana, 'Fruit:', 'Pears', 'Äpfel', 'Bananas', '# Bakery', '12 rolls', '2 baguettes', 'Dairy:', 'Milk', 'Butter')
+    await typeLines(
+      ana,
+      'Fruit:',
+      'Pears',
+      'Äpfel',
+      'Bananas',
+      '# Bakery',
+      '12 rolls',
+      '2 baguettes',
+      'Dairy:',
+      'Milk',
+      'Butter',
+    )
     await reach(ana, 'Shift+Tab', 'List menu')
     await ana.page.keyboard.press('Enter')
     await reach(ana, 'ArrowDown', 'Sort A to Z')
@@ -61,7 +75,9 @@ test('in the second week, the list sorts itself by the sections of the first', {
     for (const text of ['Äpfel', 'Bananas', 'Pears', 'Milk']) await tick(text)
     await ben.page.locator('[data-item] [aria-expanded]').first().tap()
     await expect.poll(() => rowsOf(ben)).toBe('Fruit:, Dairy:, Butter, ✓Milk, Bakery:, 2 baguettes, 12 rolls')
-    await expect.poll(() => rowsOf(ana)).toBe('Fruit:, ✓Äpfel, ✓Bananas, ✓Pears, Dairy:, Butter, ✓Milk, Bakery:, 2 baguettes, 12 rolls')
+    await expect
+      .poll(() => rowsOf(ana))
+      .toBe('Fruit:, ✓Äpfel, ✓Bananas, ✓Pears, Dairy:, Butter, ✓Milk, Bakery:, 2 baguettes, 12 rolls')
     await ben.page.getByText('3 of 3', { exact: true }).waitFor()
     await photograph(ben, '3-in-the-shop')
     for (const text of ['Butter', '2 baguettes', '12 rolls']) await tick(text)

@@ -47,10 +47,16 @@ test.skipIf(!hasWebKit())(
 
     await page.reload()
     // After a reload the page shows the items that it knows to be agreed, and the rest once it is leader again.
-    await vi.waitUntil(async () => JSON.stringify(await page.run(ITEMS)) === JSON.stringify(['Tent done', '牛乳']), soon)
+    await vi.waitUntil(
+      async () => JSON.stringify(await page.run(ITEMS)) === JSON.stringify(['Tent done', '牛乳']),
+      soon,
+    )
     expect(await page.run('return flotilla.status().id')).toBe(id)
     if (await page.run('return typeof RTCPeerConnection === "undefined"')) {
-      await vi.waitUntil(() => page.run('return document.body.innerText.includes("This browser cannot reach others")'), soon)
+      await vi.waitUntil(
+        () => page.run('return document.body.innerText.includes("This browser cannot reach others")'),
+        soon,
+      )
     }
   },
 )
@@ -66,14 +72,18 @@ test.skipIf(!hasWebKit())(
     let begin = (): void => {}
     const begun = new Promise<void>((resolve) => (begin = resolve))
     const slow = createServer(async ({ url }, response) => {
-      if (url === '/note-sheets.js') return response.setHeader('content-type', 'text/javascript').end(RECORD_STYLESHEETS)
+      if (url === '/note-sheets.js') {
+        return response.setHeader('content-type', 'text/javascript').end(RECORD_STYLESHEETS)
+      }
       // The request for this worker shows that the page's script has run.
       if (url!.includes('clock-worker')) begin()
       if (url!.endsWith('.css')) await begun
       const answer = await fetch(new URL(url!, site!.url))
       const body = Buffer.from(await answer.arrayBuffer())
       response.writeHead(answer.status, { 'content-type': answer.headers.get('content-type')! })
-      return response.end(url === '/' ? body.toString().replace('<head>', '<head><script src="/note-sheets.js"></script>') : body)
+      return response.end(
+        url === '/' ? body.toString().replace('<head>', '<head><script src="/note-sheets.js"></script>') : body,
+      )
     })
     await new Promise<void>((resolve) => slow.listen(0, 'localhost', resolve))
     await webkit!.open(`http://localhost:${(slow.address() as AddressInfo).port}/`)

@@ -1,4 +1,6 @@
-/** Model checks the larger models of votes, saves, journals and idle mode. `npm run explore` prints their statistics. */
+/**
+ * Model checks the larger models of votes, saves, journals and idle mode. `npm run explore` prints their statistics.
+ */
 import { testModels, isSmall } from './model-checker.ts'
 import { FIGURE_8 } from './configurations/figure-8.ts'
 import { FOLLOWER_COMMIT } from './configurations/follower-commit.ts'

@@ -1,7 +1,7 @@
 /**
- * Detects messages that can never have an effect again, so that states need not differ by them. Terms on disk only rise, and a restart
- * continues from them, so a node with term t on disk can lead t only if it is already leader or candidate in t.
- * `tests/explore/explore.test.ts` checks that dropping these messages loses no node state.
+ * Detects messages that can never have an effect again, so that states need not differ by them. Terms on disk only
+ * rise, and a restart continues from them, so a node with term t on disk can lead t only if it is already leader or
+ * candidate in t. `tests/explore/explore.test.ts` checks that dropping these messages loses no node state.
  */
 import type { Message } from '../../shared/raft/messages.ts'
 import type { Term } from '../../shared/raft/types.ts'
@@ -25,7 +25,8 @@ export function isDeadMessage(message: Message, to: Place, from: Place, termMax:
     case 'AppendEntries':
       return stored > message.term && from.disk.durable.currentTerm >= termMax
     case 'RequestVote': {
-      const isTaken = stored === message.term && to.disk.durable.votedFor !== null && to.disk.durable.votedFor !== message.from
+      const isTaken =
+        stored === message.term && to.disk.durable.votedFor !== null && to.disk.durable.votedFor !== message.from
       return (stored > message.term || isTaken) && from.disk.durable.currentTerm >= termMax
     }
     case 'TimeoutNow':

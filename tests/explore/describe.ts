@@ -10,7 +10,8 @@ export function describeMove(move: Move): string {
       return `.${move.type === 'copy' ? 'repeat' : 'deliver'}(${filter}) // of term ${term}${details(move)}`
     }
     case 'change': {
-      const names = (members: readonly { readonly node: string }[]): string => `[${members.map(({ node }) => `'${node}'`).join(', ')}]`
+      const names = (members: readonly { readonly node: string }[]): string =>
+        `[${members.map(({ node }) => `'${node}'`).join(', ')}]`
       return `.change('n${move.at + 1}', ${names(move.configuration.voters)}, ${names(move.configuration.learners)})`
     }
     case 'transfer':
@@ -41,9 +42,12 @@ export function describeMove(move: Move): string {
 }
 
 function details({ flying: { message } }: Extract<Move, { type: 'deliver' | 'copy' }>): string {
-  if (message.type === 'AppendEntries')
+  if (message.type === 'AppendEntries') {
     return `: ${message.entries.length} entries after ${message.prevLogIndex}, committed ${message.leaderCommit}`
-  if (message.type === 'AppendEntriesReply') return message.result.success ? `: matches ${message.result.matchIndex}` : ': refused'
+  }
+  if (message.type === 'AppendEntriesReply') {
+    return message.result.success ? `: matches ${message.result.matchIndex}` : ': refused'
+  }
   if (message.type === 'RequestVoteReply') return message.granted ? ': granted' : ': refused'
   return ''
 }

@@ -1,4 +1,7 @@
-/** Checks the model checker's state reductions: in models small enough for a full search, they must not change the results. */
+/**
+ * Checks the model checker's state reductions: in models small enough for a full search, they must not change the
+ * results.
+ */
 import { expect, test } from 'vitest'
 import { Keys, hash } from './keys.ts'
 import { Moves } from './moves.ts'
@@ -6,7 +9,14 @@ import type { State, Model } from './state.ts'
 import { initialState } from './initial-state.ts'
 
 const NO_EVENTS = { events: {}, statesMax: Infinity, statesMin: 0 }
-const TWO: Model = { name: 'two', ids: ['n1', 'n2'], voters: ['n1', 'n2'], bounds: { timeouts: 2, crashes: 1 }, termMax: 2, ...NO_EVENTS }
+const TWO: Model = {
+  name: 'two',
+  ids: ['n1', 'n2'],
+  voters: ['n1', 'n2'],
+  bounds: { timeouts: 2, crashes: 1 },
+  termMax: 2,
+  ...NO_EVENTS,
+}
 const THREE: Model = {
   name: 'three',
   ids: ['n1', 'n2', 'n3'],
@@ -18,7 +28,8 @@ const THREE: Model = {
 
 test('dropping dead messages visits fewer states but reaches the same node states', () => {
   // Ignores messages that are held for a save.
-  const nodes = ({ places, past }: State): string => `${places.map(({ keys }) => keys[0]!.replace(/h.*@/, '@')).join('|')}|${past.led}`
+  const nodes = ({ places, past }: State): string =>
+    `${places.map(({ keys }) => keys[0]!.replace(/h.*@/, '@')).join('|')}|${past.led}`
   const [reduced, full] = [true, false].map((forgetsSpent) => {
     const moves = new Moves(TWO, 'all', { forgetsSpent })
     const all = visit(TWO, moves)

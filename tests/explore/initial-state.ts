@@ -7,8 +7,9 @@ import type { Bounds, Move, State, Model } from './state.ts'
 const UNBOUNDED = 1_000
 
 /**
- * Plays the script. `settle` delivers and saves everything. `add n3 n1` has n1 promote the learner n3. The other commands are `timeout n1`,
- * `saved n1`, `crash n1`, `restart n1`, `heartbeat n1`, `tick n1`, `rest n1`, `deliver n1 n2` and `drop`.
+ * Plays the script. `settle` delivers and saves everything. `add n3 n1` has n1 promote the learner n3. The other
+ * commands are `timeout n1`, `saved n1`, `crash n1`, `restart n1`, `heartbeat n1`, `tick n1`, `rest n1`,
+ * `deliver n1 n2` and `drop`.
  */
 export function initialState(model: Model, moves: Moves): State {
   const bounds: Bounds = { ...ZERO_BOUNDS, ...model.bounds }
@@ -39,14 +40,20 @@ function playLine(line: string, state: State, moves: Moves): State {
     case 'drop':
       return { ...state, flight: [] }
     case 'deliver': {
-      const chosen = state.flight.filter(({ message }) => message.from === one && (other === '' || message.to === other))
+      const chosen = state.flight.filter(
+        ({ message }) => message.from === one && (other === '' || message.to === other),
+      )
       return chosen.reduce((now, flying) => applyMove({ type: 'deliver', flying }, now, moves), state)
     }
     case 'add': {
       const leader = Number(other.slice(1)) - 1
       const { voters, learners } = configurationOf(state.places[leader]!.core!)
       const [added, rest] = [learners.filter(({ node }) => node === one), learners.filter(({ node }) => node !== one)]
-      return applyMove({ type: 'change', at: leader, configuration: { voters: [...voters, ...added], learners: rest } }, state, moves)
+      return applyMove(
+        { type: 'change', at: leader, configuration: { voters: [...voters, ...added], learners: rest } },
+        state,
+        moves,
+      )
     }
     case 'timeout':
     case 'saved':
@@ -65,7 +72,9 @@ function settled(state: State, moves: Moves): State {
   let now = state
   for (;;) {
     const saving = now.places.findIndex(({ save }) => save !== null)
-    const flying = now.flight.find(({ message }) => now.places.some(({ id, core }) => id === message.to && core !== null))
+    const flying = now.flight.find(({ message }) =>
+      now.places.some(({ id, core }) => id === message.to && core !== null),
+    )
     if (saving >= 0) now = applyMove({ type: 'saved', at: saving }, now, moves)
     else if (flying !== undefined) now = applyMove({ type: 'deliver', flying }, now, moves)
     else return now

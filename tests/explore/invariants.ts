@@ -1,5 +1,6 @@
 /**
- * The invariants for every state of a model: Figure 3 of the Raft paper across restarts, and that nothing is promised before it is durable.
+ * The invariants for every state of a model: Figure 3 of the Raft paper across restarts, and that nothing is promised
+ * before it is durable.
  */
 import type { Message } from '../../shared/raft/messages.ts'
 import { configurationOf } from '../../shared/raft/node.ts'
@@ -13,15 +14,18 @@ import type { Agreed, StateHistory, Place } from './state.ts'
 export class InvariantViolation extends Error {}
 
 /**
- * Checks that what an outgoing message promises is on disk. Together with `checkJournalUpdate`, this ensures one vote per term across
- * restarts.
+ * Checks that what an outgoing message promises is on disk. Together with `checkJournalUpdate`, this ensures one vote
+ * per term across restarts.
  */
 export function checkPromise(message: Message, { id, core, disk }: Place): void {
   const { durable } = disk
   if ('preVote' in message && message.preVote) return
   if (message.type === 'RequestVoteReply' && message.granted) {
-    const isStored = durable.currentTerm > message.term || (durable.currentTerm === message.term && durable.votedFor === message.to)
-    if (!isStored) throw new InvariantViolation(`${id} gives its vote of term ${message.term} away before that is durable`)
+    const isStored =
+      durable.currentTerm > message.term || (durable.currentTerm === message.term && durable.votedFor === message.to)
+    if (!isStored) {
+      throw new InvariantViolation(`${id} gives its vote of term ${message.term} away before that is durable`)
+    }
   }
   if (message.type === 'RequestVote' && (durable.currentTerm < message.term || durable.votedFor !== id)) {
     throw new InvariantViolation(`${id} asks for votes of term ${message.term} before its own is durable`)
@@ -29,8 +33,9 @@ export function checkPromise(message: Message, { id, core, disk }: Place): void 
   if (message.type === 'AppendEntriesReply' && message.result.success && core !== null) {
     const { matchIndex } = message.result
     const isThere = matchIndex === 0 || durable.entries[matchIndex - 1]?.term === core.log.termAt(matchIndex)
-    if (durable.currentTerm < message.term || !isThere)
+    if (durable.currentTerm < message.term || !isThere) {
       throw new InvariantViolation(`${id} acknowledges entry ${matchIndex} before it is durable`)
+    }
   }
 }
 
@@ -50,17 +55,24 @@ export function checkLogMatching(node: RaftNode, places: readonly Place[]): void
     let last = Math.min(core.log.lastIndex, node.log.lastIndex)
     while (last > 0 && core.log.termAt(last) !== node.log.termAt(last)) last--
     for (; last > 0; last--) {
-      if (!isSame(core.log.at(last)!, node.log.at(last)!))
+      if (!isSame(core.log.at(last)!, node.log.at(last)!)) {
         throw new InvariantViolation(`Log Matching: entry ${last} of ${id} and ${node.id}`)
+      }
     }
   }
 }
 
 /** Checks a step against the history and returns the updated history. The core itself checks Leader Append-Only. */
 export function observeStep(before: RaftNode, after: RaftNode, past: StateHistory): StateHistory {
-  const agreed = after.commitIndex > before.commitIndex ? checkCommitted(after, before.commitIndex + 1, past.agreed) : past.agreed
-  const leads = after.role.name === 'leader' && (before.role.name !== 'leader' || before.currentTerm !== after.currentTerm)
-  return leads ? { agreed, led: checkNewLeader(after, { ...past, agreed }) } : agreed === past.agreed ? past : { ...past, agreed }
+  const agreed =
+    after.commitIndex > before.commitIndex ? checkCommitted(after, before.commitIndex + 1, past.agreed) : past.agreed
+  const leads =
+    after.role.name === 'leader' && (before.role.name !== 'leader' || before.currentTerm !== after.currentTerm)
+  return leads
+    ? { agreed, led: checkNewLeader(after, { ...past, agreed }) }
+    : agreed === past.agreed
+      ? past
+      : { ...past, agreed }
 }
 
 /** Checks State Machine Safety for a node's newly committed entries, and returns the extended committed log. */
@@ -74,33 +86,50 @@ export function checkCommitted(
     const entry = log.at(index)!
     const known = all[index - 1]
     if (known === undefined) all = [...all, { entry, since: currentTerm }]
-    else if (!isSame(known.entry, entry))
+    else if (!isSame(known.entry, entry)) {
       throw new InvariantViolation(`State Machine Safety: ${id} takes another entry ${index} for committed`)
+    }
   }
   return all
 }
 
-/** Checks Election Safety and Leader Completeness for a new leader. Returns the updated bit set of terms that had a leader. */
+/**
+ * Checks Election Safety and Leader Completeness for a new leader. Returns the updated bit set of terms that had a
+ * leader.
+ */
 function checkNewLeader({ id, currentTerm, log }: RaftNode, { led, agreed }: StateHistory): number {
-  if ((led & (1 << currentTerm)) !== 0) throw new InvariantViolation(`Election Safety: ${id} is the second to lead term ${currentTerm}`)
+  if ((led & (1 << currentTerm)) !== 0) {
+    throw new InvariantViolation(`Election Safety: ${id} is the second to lead term ${currentTerm}`)
+  }
   for (const [at, { entry, since }] of agreed.entries()) {
     if (since >= currentTerm) continue
     const own = log.at(at + 1)
-    if (own === null || !isSame(own, entry))
+    if (own === null || !isSame(own, entry)) {
       throw new InvariantViolation(`Leader Completeness: ${id} leads term ${currentTerm} without entry ${at + 1}`)
+    }
   }
   return led | (1 << currentTerm)
 }
 
-/** Checks that what a leader commits, or a follower before anybody else (R23), is on the disks of a majority of its configuration. */
-export function checkCommitQuorum(before: RaftNode, after: RaftNode, places: readonly Place[], { agreed }: StateHistory): void {
+/**
+ * Checks that what a leader commits, or a follower before anybody else (R23), is on the disks of a majority of its
+ * configuration.
+ */
+export function checkCommitQuorum(
+  before: RaftNode,
+  after: RaftNode,
+  places: readonly Place[],
+  { agreed }: StateHistory,
+): void {
   const leads = after.role.name === 'leader'
   if (after.commitIndex <= (leads ? before.commitIndex : agreed.length)) return
   const configuration = leads ? configurationOf(after) : after.configurations[0]!.configuration
   const term = after.log.termAt(after.commitIndex)
-  const has = (id: NodeId): boolean => places.find((place) => place.id === id)!.disk.durable.entries[after.commitIndex - 1]?.term === term
-  if (!isQuorum(configuration, has))
+  const has = (id: NodeId): boolean =>
+    places.find((place) => place.id === id)!.disk.durable.entries[after.commitIndex - 1]?.term === term
+  if (!isQuorum(configuration, has)) {
     throw new InvariantViolation(`${after.id} commits entry ${after.commitIndex}, which no majority has stored`)
+  }
 }
 
 /** Compares two entries by term and body. */

@@ -1,6 +1,6 @@
 /**
- * A node's journal in a model. In models with late writes it also holds the records. Restarts use the real replay code, and `add` refuses
- * an existing record number, as IndexedDB does.
+ * A node's journal in a model. In models with late writes it also holds the records. Restarts use the real replay code,
+ * and `add` refuses an existing record number, as IndexedDB does.
  */
 import type { Durable } from '../../shared/raft/node.ts'
 import type { Save } from '../../shared/raft/persistence.ts'
@@ -48,10 +48,16 @@ export function add(journal: Journal, number: number, save: Save): Journal | nul
   if (journal.records.length === 0) return { ...journal, durable: taken(journal.durable, save) }
   if (number <= journal.records.length) return null
   const { number: _, ...content } = save
-  return { ...journal, durable: taken(journal.durable, save), records: [...journal.records, { kind: 'save', ...content }] }
+  return {
+    ...journal,
+    durable: taken(journal.durable, save),
+    records: [...journal.records, { kind: 'save', ...content }],
+  }
 }
 
-/** True if a commit hint is due. As in the host, that is a record with only `commitIndex`, never written during a save. */
+/**
+ * True if a commit hint is due. As in the host, that is a record with only `commitIndex`, never written during a save.
+ */
 export function isHintDue({ core, save, disk }: Place): boolean {
   return core !== null && save === null && core.commitIndex > disk.durable.commitIndex
 }
@@ -74,7 +80,11 @@ export function open(journal: Journal): Journal | null {
     return read.value as StartRecord
   })
   const { term: currentTerm, votedFor, entries, commitIndex } = state
-  return { ...journal, durable: { currentTerm, votedFor, entries, commitIndex }, records: [...journal.records, ...added] }
+  return {
+    ...journal,
+    durable: { currentTerm, votedFor, entries, commitIndex },
+    records: [...journal.records, ...added],
+  }
 }
 
 function taken(durable: Durable, { term, votedFor, commitIndex, from, entries }: Save): Durable {

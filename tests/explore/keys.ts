@@ -1,21 +1,25 @@
 /**
  * Encodes a state as a short key, to recognise visited states. The key omits what no behaviour depends on:
  *
- * - Times. Clocks stand still between a model's ticks, and every deadline is set to "never" after each step. A timeout is a move that may
+ * - Times. Clocks stand still between a model's ticks, and every deadline is set to "never" after each step. A timeout
+ *   is a move that may
  * happen at any moment. Log time does not advance either.
- * - `heardAt`, `reason` and `graced`. They matter only for stickiness and late timers, and while time stands still only leaders are sticky.
+ * - `heardAt`, `reason` and `graced`. They matter only for stickiness and late timers, and while time stands still only
+ *   leaders are sticky.
  * Most models run without pre-vote, which only removes possible events. One model covers pre-vote.
  * - The size of a member's window, which entries never fill. Appends in flight are identified by their last entries.
  * - A leader's reads, and when it last sent anything. Models have no reads.
  * - When an idle period ended. A reply came either immediately or, after a silence, never.
  * - `matches` in messages and followers, which is only for display.
  * - A follower's `leaderDurable` once it is committed, and `counts` in replies, which is the same in all of them.
- * - `handedOut`, which equals `commitIndex` after every step, and `lastApplied`, which is unused. Save numbers matter only relative to each
+ * - `handedOut`, which equals `commitIndex` after every step, and `lastApplied`, which is unused. Save numbers matter
+ *   only relative to each
  * other, so they are written relative to the newest.
  * - The log that the newest save covers. The core only checks whether it is the current one, and where the two diverge.
  * - The order of messages in flight or held back, and the number of equal ones. (Duplicates have their own bound.)
  *
- * Symmetry reduction: if nodes are interchangeable (`alike`), the smallest key over all their permutations represents the state.
+ * Symmetry reduction: if nodes are interchangeable (`alike`), the smallest key over all their permutations represents
+ * the state.
  */
 import type { Message } from '../../shared/raft/messages.ts'
 import type { RaftNode } from '../../shared/raft/node.ts'
@@ -100,7 +104,8 @@ export class Keys {
         : record.kind
     })
     const waiting = late.map(
-      ({ number, save }) => `${number}:${save.term}${nodeKey(name, save.votedFor)}${save.from}${this.#entries(save.entries, name)}`,
+      ({ number, save }) =>
+        `${number}:${save.term}${nodeKey(name, save.votedFor)}${save.from}${this.#entries(save.entries, name)}`,
     )
     return `${text}(${encodedRecords.join(';')})(${waiting.join(';')})${hasCollided ? '!' : ''}`
   }
@@ -118,14 +123,20 @@ export class Keys {
   }
 
   #role({ role, commitIndex }: RaftNode, name: Naming): string {
-    if (role.name === 'follower') return `f${nodeKey(name, role.leader)}${role.leaderDurable > commitIndex ? role.leaderDurable : ''}`
-    if (role.name !== 'leader')
+    if (role.name === 'follower') {
+      return `f${nodeKey(name, role.leader)}${role.leaderDurable > commitIndex ? role.leaderDurable : ''}`
+    }
+    if (role.name !== 'leader') {
       return `${role.name[0]}${[...role.granted]
         .map((id) => name.get(id)!)
         .sort()
         .join('')}`
+    }
     const members = [...role.progress].map(
-      ([id, { matchIndex, nextIndex, state, flow, ackedSentAt, commitSent, overtaken, since, departing, rests, counts }]) => {
+      ([
+        id,
+        { matchIndex, nextIndex, state, flow, ackedSentAt, commitSent, overtaken, since, departing, rests, counts },
+      ]) => {
         const underWay = flow.underWay.map(({ last }) => last)
         return `${name.get(id)}${matchIndex},${nextIndex}${state[0]}${underWay.join('+')},${ackedSentAt},${commitSent},${overtaken},${since},${departing ? `${departing.index},${departing.until}` : ''}${rests ? 'z' : ''}${counts === true ? 'c' : ''}`
       },
@@ -144,7 +155,9 @@ export class Keys {
         return `${message.quiet ? 'Q' : 'A'}${head},${message.prevLogIndex},${message.prevLogTerm},${message.leaderCommit},${message.leaderDurable ?? ''},${message.sentAt}${message.rests === true ? 'z' : ''}${this.#entries(message.entries, name)}`
       case 'AppendEntriesReply': {
         const { result } = message
-        const outcome = result.success ? `+${result.matchIndex}` : `-${result.prevLogIndex},${result.hintIndex},${result.hintTerm}`
+        const outcome = result.success
+          ? `+${result.matchIndex}`
+          : `-${result.prevLogIndex},${result.hintIndex},${result.hintTerm}`
         return `a${head},${message.sentAt},${message.commitIndex}${outcome}${message.rests === true ? 'z' : ''}`
       }
       case 'Farewell': {
@@ -202,7 +215,19 @@ export class Keys {
   }
 }
 
-function bounds({ timeouts, heartbeats, proposals, crashes, leaves, changes, ticks, copies, transfers, hints, rests }: Bounds): string {
+function bounds({
+  timeouts,
+  heartbeats,
+  proposals,
+  crashes,
+  leaves,
+  changes,
+  ticks,
+  copies,
+  transfers,
+  hints,
+  rests,
+}: Bounds): string {
   return `${timeouts},${heartbeats},${proposals},${crashes},${leaves},${changes},${ticks},${copies},${transfers},${hints},${rests}`
 }
 
@@ -213,7 +238,10 @@ function permutations(ids: readonly NodeId[]): readonly (readonly NodeId[])[] {
   return ids.flatMap((first) => permutations(ids.filter((id) => id !== first)).map((rest) => [first, ...rest]))
 }
 
-/** A 53-bit hash of a text (cyrb53). For a million states, the probability that any two have the same hash is 1 in 18,000. */
+/**
+ * A 53-bit hash of a text (cyrb53). For a million states, the probability that any two have the same hash is 1 in
+ * 18,000.
+ */
 export function hash(text: string): number {
   let [a, b] = [0xdeadbeef, 0x41c6ce57]
   for (let i = 0; i < text.length; i++) {

@@ -1,7 +1,7 @@
 /**
- * Liveness check: can this cluster still commit? Messages in flight are lost, pending saves complete, no node starts or stops, and the
- * network is reliable from now on. Some sequence of campaigns and heartbeats must then produce a leader that commits in its term. Such a
- * sequence proves a yes, and an exhaustive search proves a no.
+ * Liveness check: can this cluster still commit? Messages in flight are lost, pending saves complete, no node starts or
+ * stops, and the network is reliable from now on. Some sequence of campaigns and heartbeats must then produce a leader
+ * that commits in its term. Such a sequence proves a yes, and an exhaustive search proves a no.
  */
 import { isChangeInFlight, mayCampaign } from '../../shared/raft/node.ts'
 import type { InFlightMessage, Move, State } from './state.ts'
@@ -13,7 +13,10 @@ const MOVES_MAX = 400
 const UNBOUNDED = 1_000
 
 export function canCommit(state: State, moves: Moves): boolean {
-  const calm = settle({ ...state, flight: [], left: { ...state.left, timeouts: UNBOUNDED, heartbeats: UNBOUNDED } }, moves)
+  const calm = settle(
+    { ...state, flight: [], left: { ...state.left, timeouts: UNBOUNDED, heartbeats: UNBOUNDED } },
+    moves,
+  )
   // An idle node needs one extra timeout: the first wakes it, and the next starts its campaign.
   const idle = calm.places.filter(({ core }) => core?.rests === true).length
   return reaches(calm, moves, CAMPAIGNS_MAX + idle)
@@ -22,7 +25,9 @@ export function canCommit(state: State, moves: Moves): boolean {
 /** Like `canCommit`, after restarting every stopped node from its disk. */
 export function canCommitTogether(state: State, moves: Moves): boolean {
   let back = state
-  for (const [at, { core }] of state.places.entries()) if (core === null) back = moves.after(back, { type: 'restart', at })!
+  for (const [at, { core }] of state.places.entries()) {
+    if (core === null) back = moves.after(back, { type: 'restart', at })!
+  }
   return canCommit(back, moves)
 }
 
@@ -40,7 +45,9 @@ function reaches(state: State, moves: Moves, campaigns: number): boolean {
 function hasCommitted({ places }: State): boolean {
   return places.some(({ core }) => {
     if (core?.role.name !== 'leader' || isChangeInFlight(core)) return false
-    return core.commitIndex === core.log.lastIndex && core.log.lastTerm === core.currentTerm && core.saves.inFlight === null
+    return (
+      core.commitIndex === core.log.lastIndex && core.log.lastTerm === core.currentTerm && core.saves.inFlight === null
+    )
   })
 }
 
@@ -68,6 +75,8 @@ function drain(state: State, moves: Moves): State {
 function reliableMove({ places, flight }: State): Move | null {
   const at = places.findIndex(({ save }) => save !== null)
   if (at >= 0) return { type: 'saved', at }
-  const flying = flight.find((one: InFlightMessage) => places.some(({ id, core }) => id === one.message.to && core !== null))
+  const flying = flight.find((one: InFlightMessage) =>
+    places.some(({ id, core }) => id === one.message.to && core !== null),
+  )
   return flying === undefined ? null : { type: 'deliver', flying }
 }

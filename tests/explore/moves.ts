@@ -1,7 +1,7 @@
 /**
- * The transition relation of a model: the possible moves and their results, computed with the real Raft core. It does not use the core
- * simulation's server, which mutates in place: here thousands of states share one immutable `ActionContext`, and a journal with late writes is
- * replayed by the real code.
+ * The transition relation of a model: the possible moves and their results, computed with the real Raft core. It does
+ * not use the core simulation's server, which mutates in place: here thousands of states share one immutable
+ * `ActionContext`, and a journal with late writes is replayed by the real code.
  */
 import { farewells } from '../../shared/raft/farewell.ts'
 import { configurationIndex, mayCampaign, start } from '../../shared/raft/node.ts'
@@ -35,8 +35,8 @@ import type { Bounds, InFlightMessage, Move, StateHistory, Place, State, Model }
 const SETTINGS: Settings = { ...ROOMY, preVote: false, appendsInFlight: 2, uncommittedMax: 100 }
 
 /**
- * Which invariants to check. `harm`: only Figure 3 of the Raft paper, to follow a mutant to its consequences. `all`: also durability of
- * promises, and the core's own assertions. `none`: for lookahead.
+ * Which invariants to check. `harm`: only Figure 3 of the Raft paper, to follow a mutant to its consequences. `all`:
+ * also durability of promises, and the core's own assertions. `none`: for lookahead.
  */
 export type Invariants = 'none' | 'harm' | 'all'
 
@@ -67,12 +67,19 @@ export class Moves {
   /** The initial state: all nodes have started, with one configuration that is stored and known to be committed. */
   first(): State {
     const { ids, voters, learners = [], bounds, lateWrites = false } = this.#model
-    const entry: Entry = { index: 1, term: 0, time: 0, body: { type: 'configuration', configuration: configuration(voters, learners) } }
+    const entry: Entry = {
+      index: 1,
+      term: 0,
+      time: 0,
+      body: { type: 'configuration', configuration: configuration(voters, learners) },
+    }
     const places = ids.map((id): Place => this.#started(id, createJournal(id, [entry], lateWrites), 0))
     return { places, flight: [], past: { led: 0, agreed: [{ entry, since: 0 }] }, left: { ...ZERO_BOUNDS, ...bounds } }
   }
 
-  /** All moves that are possible in this state. A message that is never delivered counts as lost, so loss is not a move. */
+  /**
+   * All moves that are possible in this state. A message that is never delivered counts as lost, so loss is not a move.
+   */
   from(state: State): readonly Move[] {
     const moves: Move[] = []
     for (const flying of state.flight) {
@@ -85,7 +92,10 @@ export class Moves {
     return may === undefined ? moves : moves.filter((move) => may(move, state))
   }
 
-  /** The state after a move. Null if nothing relevant changes, or if the core throws while its own assertions are not being checked. */
+  /**
+   * The state after a move. Null if nothing relevant changes, or if the core throws while its own assertions are not
+   * being checked.
+   */
   after(state: State, move: Move): State | null {
     const draft: Draft = { places: [...state.places], flight: [...state.flight], past: state.past, left: state.left }
     try {
@@ -113,16 +123,21 @@ export class Moves {
     if (left.leaves > 0) moves.push({ type: 'leave', at })
     if (left.ticks > 0) moves.push({ type: 'tick', at })
     if (core.rests) moves.push({ type: 'rouse', at })
-    if (left.rests > 0 && !core.rests && (core.role.name === 'leader' || core.role.name === 'pre-candidate'))
+    if (left.rests > 0 && !core.rests && (core.role.name === 'leader' || core.role.name === 'pre-candidate')) {
       moves.push({ type: 'rest', at })
+    }
     if (core.role.name !== 'leader') {
-      if (left.timeouts > 0 && core.currentTerm < this.#model.termMax && mayCampaign(core)) moves.push({ type: 'timeout', at })
+      if (left.timeouts > 0 && core.currentTerm < this.#model.termMax && mayCampaign(core)) {
+        moves.push({ type: 'timeout', at })
+      }
       return
     }
     if (left.heartbeats > 0) moves.push({ type: 'heartbeat', at })
     if (left.heartbeats > 0 && awaitsReply(core)) moves.push({ type: 'silence', at })
     if (left.proposals > 0) moves.push({ type: 'propose', at })
-    for (const { id } of left.transfers > 0 ? places : []) if (id !== place.id) moves.push({ type: 'transfer', at, to: id })
+    for (const { id } of left.transfers > 0 ? places : []) {
+      if (id !== place.id) moves.push({ type: 'transfer', at, to: id })
+    }
     if (left.changes === 0) return
     for (const next of this.#model.changes?.(core, place) ?? []) moves.push({ type: 'change', at, configuration: next })
   }
@@ -130,14 +145,21 @@ export class Moves {
   #apply(draft: Draft, move: Move): boolean {
     if (move.type === 'deliver' || move.type === 'copy') {
       if (move.type === 'deliver') draft.flight.splice(draft.flight.indexOf(move.flying), 1)
-      this.#step(draft, this.#at(move.flying.message.to), move.flying, { type: 'message', message: copyMessage(move.flying.message) })
+      this.#step(draft, this.#at(move.flying.message.to), move.flying, {
+        type: 'message',
+        message: copyMessage(move.flying.message),
+      })
       return true
     }
     const { at } = move
     const place = draft.places[at]!
     switch (move.type) {
       case 'timeout':
-        return this.#step(draft, at, 'timeout', { type: 'wake' }, (core) => ({ ...core.role, deadline: place.clock, graced: true }))
+        return this.#step(draft, at, 'timeout', { type: 'wake' }, (core) => ({
+          ...core.role,
+          deadline: place.clock,
+          graced: true,
+        }))
       case 'heartbeat':
         return this.#step(draft, at, 'heartbeat', { type: 'wake' }, withHeartbeatDue)
       case 'silence':
@@ -150,7 +172,11 @@ export class Moves {
       }
       case 'change': {
         const { configuration } = move
-        return this.#step(draft, at, configuration, { type: 'change', at: configurationIndex(place.core!), configuration })
+        return this.#step(draft, at, configuration, {
+          type: 'change',
+          at: configurationIndex(place.core!),
+          configuration,
+        })
       }
       case 'transfer':
         return this.#step(draft, at, `transfer ${move.to}`, { type: 'transfer', to: move.to })
@@ -181,7 +207,9 @@ export class Moves {
   #step(draft: Draft, at: number, change: unknown, input: Input, adjust?: (core: RaftNode) => Role): boolean {
     const place = draft.places[at]!
     const before = place.core!
-    const { core, after, waiting, leaving } = this.#memo.of(place, change, () => this.#computeStep(place, input, adjust))
+    const { core, after, waiting, leaving } = this.#memo.of(place, change, () =>
+      this.#computeStep(place, input, adjust),
+    )
     if (input.type === 'change' && core.log === before.log) return false
     draft.places[at] = after
     if (core.log !== before.log && this.#invariants === 'all') checkLogMatching(core, draft.places)
@@ -190,20 +218,30 @@ export class Moves {
     draft.places[at] = waiting
     this.#send(draft, leaving)
     // As in the host, the next step learns what was applied.
-    if (core.commitIndex > before.commitIndex) this.#step(draft, at, 'applied', { type: 'applied', index: core.commitIndex })
+    if (core.commitIndex > before.commitIndex) {
+      this.#step(draft, at, 'applied', { type: 'applied', index: core.commitIndex })
+    }
     return true
   }
 
-  /** Computes a step: the node `after` it, the same node with the messages `waiting` for a save, and the messages `leaving` immediately. */
+  /**
+   * Computes a step: the node `after` it, the same node with the messages `waiting` for a save, and the messages
+   * `leaving` immediately.
+   */
   #computeStep(place: Place, input: Input, adjust?: (core: RaftNode) => Role) {
     const before = place.core!
-    const { node, output } = step(adjust ? { ...before, role: adjust(before) } : before, [input], { now: place.clock, random: 0 })
+    const { node, output } = step(adjust ? { ...before, role: adjust(before) } : before, [input], {
+      now: place.clock,
+      random: 0,
+    })
     const core = withoutDeadlines(node, place.clock)
     const after: Place = { ...place, core, save: output.save ?? place.save, keys: [] }
     const sent = output.send.map((outgoing) => ({ ...outgoing, message: normalizeMessage(outgoing.message) }))
     const held = sent.filter((outgoing) => outgoing.after !== null)
     const waiting: Place = held.length === 0 ? after : { ...after, held: [...place.held, ...held], keys: [] }
-    const leaving = sent.filter((outgoing) => outgoing.after === null).map(({ message }) => this.#flying(message, after))
+    const leaving = sent
+      .filter((outgoing) => outgoing.after === null)
+      .map(({ message }) => this.#flying(message, after))
     return { core, after, waiting, leaving }
   }
 
@@ -216,7 +254,10 @@ export class Moves {
     for (const flying of leaving) if (!flight.includes(flying)) flight.push(flying)
   }
 
-  /** Completes a save as the host does: sends the messages that waited for it, except acks of an older term, then notifies the core. */
+  /**
+   * Completes a save as the host does: sends the messages that waited for it, except acks of an older term, then
+   * notifies the core.
+   */
   #saved(draft: Draft, at: number): boolean {
     const place = draft.places[at]!
     const save = place.save!
@@ -259,14 +300,25 @@ export class Moves {
       return this.#started(id, opened, clock)
     })
     draft.places[at] = place
-    if (this.#invariants !== 'none') draft.past = { ...draft.past, agreed: checkCommitted(place.core!, 1, draft.past.agreed) }
+    if (this.#invariants !== 'none') {
+      draft.past = { ...draft.past, agreed: checkCommitted(place.core!, 1, draft.past.agreed) }
+    }
     return true
   }
 
   #started(id: NodeId, disk: Journal, clock: Millis): Place {
     const moment = { now: clock, random: 0 }
     const { node } = step(start(id, disk.durable, this.#settings, moment), [{ type: 'wake' }], moment)
-    return { id, core: withoutDeadlines(node, clock), held: [], save: null, disk, record: disk.records.length, clock, keys: [] }
+    return {
+      id,
+      core: withoutDeadlines(node, clock),
+      held: [],
+      save: null,
+      disk,
+      record: disk.records.length,
+      clock,
+      keys: [],
+    }
   }
 
   /** The oldest write of a dead host reaches the disk now, or collides and is aborted. */

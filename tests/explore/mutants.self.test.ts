@@ -1,4 +1,6 @@
-/** Self-test of the model checker: each mutant that disables a rule must yield a counterexample of the expected length. */
+/**
+ * Self-test of the model checker: each mutant that disables a rule must yield a counterexample of the expected length.
+ */
 import { describe, expect, test } from 'vitest'
 import { buildWithMutant } from '../mutants/inject.ts'
 import { MODEL_MUTANTS } from './mutants.ts'

@@ -1,6 +1,6 @@
 /**
- * Mutants for the model checker's self-test: each disables one rule, and names the model that yields a counterexample. The patches have the
- * format of tests/mutants.
+ * Mutants for the model checker's self-test: each disables one rule, and names the model that yields a counterexample.
+ * The patches have the format of tests/mutants.
  */
 import { inFile, type Patch } from '../mutants/mutant.ts'
 import { IDLE_RULES } from './idle-mutants.ts'
@@ -11,8 +11,8 @@ export interface ModelMutant {
   readonly model: string
   readonly patches: readonly Patch[]
   /**
-   * `harm` if the search can reach the safety violation that the rule prevents. With `all`, it stops at the first promise that is not
-   * durable.
+   * `harm` if the search can reach the safety violation that the rule prevents. With `all`, it stops at the first
+   * promise that is not durable.
    */
   readonly invariants: Invariants
   /** Matches the message of the violated invariant. */
@@ -53,7 +53,10 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
   {
     rule: 'RequestVote waits for term and own vote',
     model: 'a vote request repeated while its save is in flight',
-    patches: [raft('election', 'sendWhenDurable(turn, { ...request(', 'send(turn, { ...request('), NO_DURABILITY_ASSERT],
+    patches: [
+      raft('election', 'sendWhenDurable(turn, { ...request(', 'send(turn, { ...request('),
+      NO_DURABILITY_ASSERT,
+    ],
     invariants: 'harm',
     invariant: /second to lead term 1/,
     moves: 12,
@@ -78,7 +81,11 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
     rule: 'an answer to a pre-vote is no vote',
     model: 'an election with pre-vote',
     patches: [
-      raft('election', "role.name === 'candidate' && !answer.preVote && answer.asked", "role.name === 'candidate' && answer.asked"),
+      raft(
+        'election',
+        "role.name === 'candidate' && !answer.preVote && answer.asked",
+        "role.name === 'candidate' && answer.asked",
+      ),
     ],
     invariants: 'harm',
     invariant: /second to lead term 1/,
@@ -101,7 +108,13 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
   {
     rule: 'a hint is never written beside a save',
     model: 'hints between saves',
-    patches: [{ file: 'tests/explore/journal.ts', find: 'core !== null && save === null && core', replace: 'core !== null && core' }],
+    patches: [
+      {
+        file: 'tests/explore/journal.ts',
+        find: 'core !== null && save === null && core',
+        replace: 'core !== null && core',
+      },
+    ],
     invariants: 'harm',
     invariant: /contradicts itself/,
     moves: 8,
@@ -229,7 +242,9 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
   {
     rule: 'no removal goes with a farewell while a change is in flight',
     model: 'three voters, the leader leaves while its change is in flight',
-    patches: [raft('farewell', '    (!isChangeInFlight(node) || isStoredPair(node)) &&\n    next.voters', '    next.voters')],
+    patches: [
+      raft('farewell', '    (!isChangeInFlight(node) || isStoredPair(node)) &&\n    next.voters', '    next.voters'),
+    ],
     invariants: 'harm',
     invariant: /second to lead term 2/,
     moves: 10,
@@ -283,7 +298,13 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
   {
     rule: '... after the reason was known',
     model: 'a surplus node removed from five of which two are away',
-    patches: [raft('memberHealth', '(reasonKnownAt, freshFrom(cluster, peer))', '(reasonKnownAt, freshFrom(cluster, peer)) - 5_000')],
+    patches: [
+      raft(
+        'memberHealth',
+        '(reasonKnownAt, freshFrom(cluster, peer))',
+        '(reasonKnownAt, freshFrom(cluster, peer)) - 5_000',
+      ),
+    ],
     invariants: 'harm',
     invariant: /cannot go on/,
     moves: 4,

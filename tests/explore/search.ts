@@ -72,7 +72,9 @@ class Search {
   run(): Report {
     let depth = 0
     let isComplete = true
-    let level: { readonly number: number; readonly state: State }[] = [{ number: this.#visit(this.#first, -1, -1)!, state: this.#first }]
+    let level: { readonly number: number; readonly state: State }[] = [
+      { number: this.#visit(this.#first, -1, -1)!, state: this.#first },
+    ]
     for (;;) {
       const next: typeof level = []
       for (const { number, state } of level) {
@@ -120,8 +122,9 @@ class Search {
   #checkProgress(state: State, number: number): void {
     // States that differ only in messages in flight or remaining bounds have the same result.
     const key = this.#moves.keys.of({ ...state, flight: [], left: this.#first.left })
-    if (!this.#memoized(state, `together${key}`, canCommitTogether))
+    if (!this.#memoized(state, `together${key}`, canCommitTogether)) {
       throw new InvariantViolation('wedged for good: with everybody back, nobody can commit')
+    }
     const isRunning = (id: string): boolean => state.places.some((place) => place.id === id && place.core !== null)
     if (!isQuorum(committedConfiguration(state), isRunning) || this.#memoized(state, `living${key}`, canCommit)) return
     this.#waiting++
@@ -129,7 +132,9 @@ class Search {
     const isExcused = state.places.some(
       ({ core }) => core !== null && isChangeInFlight(core) && !isQuorum(configurationOf(core), isRunning),
     )
-    if (!isExcused || this.#model.forbidsWaiting === true) throw new InvariantViolation('a living majority cannot go on')
+    if (!isExcused || this.#model.forbidsWaiting === true) {
+      throw new InvariantViolation('a living majority cannot go on')
+    }
   }
 
   /** Evaluates `question` once per key. */

@@ -9,7 +9,7 @@ type Leader = Extract<Role, { name: 'leader' }>
 export function withoutDeadlines(core: RaftNode, clock: Millis): RaftNode {
   const { role } = core
   const waits = { deadline: Infinity, graced: false }
-  if (role.name === 'leader')
+  if (role.name === 'leader') {
     return {
       ...core,
       role: {
@@ -21,16 +21,25 @@ export function withoutDeadlines(core: RaftNode, clock: Millis): RaftNode {
         progress: sentLongAgo(role.progress),
       },
     }
-  if (role.name === 'follower') return { ...core, role: { ...role, ...waits, heardAt: -Infinity, reason: 'timeout', matches: [] } }
+  }
+  if (role.name === 'follower') {
+    return { ...core, role: { ...role, ...waits, heardAt: -Infinity, reason: 'timeout', matches: [] } }
+  }
   return { ...core, role: { ...role, ...waits } }
 }
 
-/** Backdates appends in flight, so that a refused one counts as lost immediately. This sends more than real time would, never less. */
+/**
+ * Backdates appends in flight, so that a refused one counts as lost immediately. This sends more than real time would,
+ * never less.
+ */
 function sentLongAgo(progress: Leader['progress']): Leader['progress'] {
   const isFresh = ({ flow }: Progress): boolean => flow.underWay.some(({ sentAt }) => sentAt > -Infinity)
   if (![...progress.values()].some(isFresh)) return progress
-  const underWay = ({ flow }: Progress): readonly Sent[] => flow.underWay.map((sent) => ({ ...sent, sentAt: -Infinity }))
-  return new Map([...progress].map(([id, known]) => [id, { ...known, flow: { ...known.flow, underWay: underWay(known) } }]))
+  const underWay = ({ flow }: Progress): readonly Sent[] =>
+    flow.underWay.map((sent) => ({ ...sent, sentAt: -Infinity }))
+  return new Map(
+    [...progress].map(([id, known]) => [id, { ...known, flow: { ...known.flow, underWay: underWay(known) } }]),
+  )
 }
 
 /** Makes a leader's next heartbeat due, also for idle members. */
@@ -47,5 +56,8 @@ export function withSilentMembers(role: Role): Role {
 
 /** True if this leader is waiting for a member's reply. */
 export function awaitsReply({ role }: RaftNode): boolean {
-  return role.name === 'leader' && [...role.progress.values()].some(({ state, flow }) => state === 'stream' && flow.underWay.length > 0)
+  return (
+    role.name === 'leader' &&
+    [...role.progress.values()].some(({ state, flow }) => state === 'stream' && flow.underWay.length > 0)
+  )
 }

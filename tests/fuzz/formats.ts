@@ -38,7 +38,10 @@ export function damaged<T>({ good, head, fixUp = (bytes) => bytes }: Fuzzed<T>):
   }
 }
 
-/** Decodes the bytes and returns the error type or 'accepted'. Throws if an accepted value does not survive a round trip. */
+/**
+ * Decodes the bytes and returns the error type or 'accepted'. Throws if an accepted value does not survive a round
+ * trip.
+ */
 export function outcomeOf<T>({ decode, encode }: Fuzzed<T>, bytes: Uint8Array): string {
   const result = decode(bytes)
   if (!result.ok) return result.error.type

@@ -1,6 +1,14 @@
-/** Generates random valid journals, each with its expected state. That state is computed independently of the replay code. */
+/**
+ * Generates random valid journals, each with its expected state. That state is computed independently of the replay
+ * code.
+ */
 import type { Entry, Index } from '../../shared/raft/types.ts'
-import { encodeRecord, type BaseRecord, type CreationRecord, type RecordContent } from '../../shared/wire/journal-record.ts'
+import {
+  encodeRecord,
+  type BaseRecord,
+  type CreationRecord,
+  type RecordContent,
+} from '../../shared/wire/journal-record.ts'
 import { prng as prngOf, type Prng } from './prng.ts'
 import { anyId, entriesAfter, times } from './values.ts'
 
@@ -30,7 +38,10 @@ export function anyHistory(prng: Prng): History {
   const begun = begin(prng, contents)
   const { state } = begun
   for (let left = prng.below(6); left > 0; left--) contents.push(next(prng, state))
-  const records = contents.map((content, k) => ({ number: begun.first + k, bytes: encodeRecord(begun.first + k, content) }))
+  const records = contents.map((content, k) => ({
+    number: begun.first + k,
+    bytes: encodeRecord(begun.first + k, content),
+  }))
   return { contents, records, state: { ...state, commitIndex: Math.min(state.commitIndex, state.entries.length) } }
 }
 
@@ -41,7 +52,10 @@ export function histories(seed: number, count: number): readonly History[] {
 }
 
 /** Adds the first records: a `birth` record, or a rewrite. */
-function begin(prng: Prng, contents: RecordContent[]): { readonly first: number; readonly state: Mutable<History['state']> } {
+function begin(
+  prng: Prng,
+  contents: RecordContent[],
+): { readonly first: number; readonly state: Mutable<History['state']> } {
   const term = prng.below(5)
   const entries = entriesAfter(prng, 0, 0, term, prng.below(5))
   const identity = {
@@ -50,7 +64,14 @@ function begin(prng: Prng, contents: RecordContent[]): { readonly first: number;
     machine: anyId(prng),
     createdAt: prng.below(1e9),
   }
-  const state = { incarnation: 1, nonce: anyId(prng), term, votedFor: prng.below(2) === 0 ? anyId(prng) : null, commitIndex: 0, entries }
+  const state = {
+    incarnation: 1,
+    nonce: anyId(prng),
+    term,
+    votedFor: prng.below(2) === 0 ? anyId(prng) : null,
+    commitIndex: 0,
+    entries,
+  }
   state.commitIndex = prng.below(entries.length + 1)
   const { nonce, votedFor, commitIndex } = state
   const hard = { term, votedFor, commitIndex }
@@ -93,7 +114,9 @@ function next(prng: Prng, state: Mutable<History['state']>): RecordContent {
   const { entries } = state
   // Entries that are not known to be committed may be replaced.
   const from =
-    Math.min(state.commitIndex, entries.length) + 1 + prng.below(entries.length - Math.min(state.commitIndex, entries.length) + 1)
+    Math.min(state.commitIndex, entries.length) +
+    1 +
+    prng.below(entries.length - Math.min(state.commitIndex, entries.length) + 1)
   const fresh = entriesAfter(prng, from - 1, entries[from - 2]?.term ?? 0, state.term, prng.below(3))
   state.entries = [...entries.slice(0, from - 1), ...fresh]
   // Advance the commit index to a random index within the log.

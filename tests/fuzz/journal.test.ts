@@ -1,4 +1,7 @@
-/** Fuzzes records and whole journals: valid, damaged, reordered or mixed. The result must be a consistent state or a typed error. */
+/**
+ * Fuzzes records and whole journals: valid, damaged, reordered or mixed. The result must be a consistent state or a
+ * typed error.
+ */
 import { describe, expect, test } from 'vitest'
 import { recordSum } from '../../shared/wire/hash.ts'
 import { decodeRecord, encodeRecord, type RecordContent } from '../../shared/wire/journal-record.ts'
@@ -38,7 +41,10 @@ const TORN: Fuzzed<RecordContent> = {
   refusals: ['checksum'],
 }
 
-/** The number of journals. Each has about four records and is read three times: unchanged, for a start, and again after it. */
+/**
+ * The number of journals. Each has about four records and is read three times: unchanged, for a start, and again after
+ * it.
+ */
 const JOURNALS = (INPUTS * 0.3) / 10
 const OTHER_JOURNALS = histories(33, 100)
 
@@ -50,7 +56,9 @@ interface Case {
 
 const DAMAGES = ['none', 'cut', 'missing', 'swapped', 'twice', 'flipped', 'mended', 'lent', 'retired'] as const
 type Damage = (typeof DAMAGES)[number]
-/** The kinds of damage that must always be detected, with the expected result. Other damage may be consistent by chance. */
+/**
+ * The kinds of damage that must always be detected, with the expected result. Other damage may be consistent by chance.
+ */
 const CERTAIN: Readonly<Partial<Record<Damage, string>>> = {
   none: 'accepted',
   missing: 'gap',
@@ -109,8 +117,9 @@ function outcome({ damage, history, records }: Case): string {
   if (started.ok) checkRestart(records, started.value.records, started.value.state)
   if (damage === 'none' && result.ok) {
     const { incarnation, nonce, term, votedFor, commitIndex, entries } = result.value
-    if (!same({ incarnation, nonce, term, votedFor, commitIndex, entries }, history.state))
+    if (!same({ incarnation, nonce, term, votedFor, commitIndex, entries }, history.state)) {
       throw new Error('replay gives a different state than was written')
+    }
   }
   return actual
 }

@@ -1,4 +1,6 @@
-/** A seeded PRNG, and random mutations of bytes and values. A failure prints the seed and the round, which reproduce it. */
+/**
+ * A seeded PRNG, and random mutations of bytes and values. A failure prints the seed and the round, which reproduce it.
+ */
 export interface Prng {
   /** In [0, 1). */
   next(): number
@@ -26,10 +28,12 @@ export function prng(seed: number): Prng {
   }
 }
 
-/** MessagePack header bytes with a special meaning: lengths of every width, extensions, the unused byte, nil, nesting. */
+/**
+ * MessagePack header bytes with a special meaning: lengths of every width, extensions, the unused byte, nil, nesting.
+ */
 const SPECIAL_BYTES = [
-  0x00, 0x7f, 0x80, 0x81, 0x90, 0x91, 0x9f, 0xa0, 0xbf, 0xc0, 0xc1, 0xc4, 0xc6, 0xc7, 0xc9, 0xca, 0xcb, 0xcf, 0xd3, 0xd4, 0xd8, 0xdb, 0xdc,
-  0xdd, 0xdf, 0xff,
+  0x00, 0x7f, 0x80, 0x81, 0x90, 0x91, 0x9f, 0xa0, 0xbf, 0xc0, 0xc1, 0xc4, 0xc6, 0xc7, 0xc9, 0xca, 0xcb, 0xcf, 0xd3,
+  0xd4, 0xd8, 0xdb, 0xdc, 0xdd, 0xdf, 0xff,
 ]
 
 /** Applies one to four small changes to valid bytes, some of which splice in parts of `other`. */
@@ -98,8 +102,9 @@ const ODD = [
 
 /** A valid value in which one part, at any depth, is replaced by something odd, removed or repeated. */
 export function distort(value: unknown, prng: Prng): unknown {
-  if (!Array.isArray(value) || value.length === 0 || prng.below(4) === 0)
+  if (!Array.isArray(value) || value.length === 0 || prng.below(4) === 0) {
     return prng.below(8) === 0 ? prng.bytes(prng.below(20)) : prng.pick(ODD)
+  }
   const at = prng.below(value.length)
   switch (prng.below(6)) {
     case 0:

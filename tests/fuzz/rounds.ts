@@ -47,15 +47,22 @@ export function rounds<T>(seed: number, times: number, { make, outcome }: Round<
 export function same(one: unknown, other: unknown): boolean {
   if (Object.is(one, other)) return true
   if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) return false
-  if (one instanceof Uint8Array)
+  if (one instanceof Uint8Array) {
     return other instanceof Uint8Array && one.length === other.length && one.every((byte, k) => byte === other[k])
-  if (Array.isArray(one)) return Array.isArray(other) && one.length === other.length && one.every((item, k) => same(item, other[k]))
+  }
+  if (Array.isArray(one)) {
+    return Array.isArray(other) && one.length === other.length && one.every((item, k) => same(item, other[k]))
+  }
   const keys = Object.keys(one) as (keyof typeof one)[]
   return (
-    !Array.isArray(other) && keys.length === Object.keys(other).length && keys.every((key) => key in other && same(one[key], other[key]))
+    !Array.isArray(other) &&
+    keys.length === Object.keys(other).length &&
+    keys.every((key) => key in other && same(one[key], other[key]))
   )
 }
 
 function formatInput(input: unknown): string {
-  return JSON.stringify(input, (_key, value: unknown) => (value instanceof Uint8Array ? Buffer.from(value).toString('hex') : value))
+  return JSON.stringify(input, (_key, value: unknown) =>
+    value instanceof Uint8Array ? Buffer.from(value).toString('hex') : value,
+  )
 }

@@ -1,4 +1,6 @@
-/** Signaling payloads for fuzzing: valid ones with small random changes, as a faulty client or server might send them. */
+/**
+ * Signaling payloads for fuzzing: valid ones with small random changes, as a faulty client or server might send them.
+ */
 import { LIMITS } from '../../shared/limits.ts'
 import type { Prng } from './prng.ts'
 
@@ -76,8 +78,15 @@ export function mutateValue(good: unknown, prng: Prng): unknown {
 }
 
 function mutateOnce(value: unknown, prng: Prng): unknown {
-  if (typeof value !== 'object' || value === null || value instanceof Uint8Array || value instanceof ArrayBuffer || prng.below(8) === 0)
+  if (
+    typeof value !== 'object' ||
+    value === null ||
+    value instanceof Uint8Array ||
+    value instanceof ArrayBuffer ||
+    prng.below(8) === 0
+  ) {
     return typeof value === 'string' && prng.below(2) === 0 ? misspelled(value, prng) : anyOdd(prng)
+  }
   if (Array.isArray(value)) {
     const at = prng.below(value.length)
     if (value.length === 0 || prng.below(3) === 0) return value.toSpliced(at, prng.below(2), anyOdd(prng))

@@ -35,22 +35,30 @@ const READERS = {
 } satisfies Readonly<Record<PayloadKind, (value: unknown) => unknown>>
 
 describe('N5: signaling payload parsers', () => {
-  test.each(Object.keys(READERS) as PayloadKind[])('a mutated %s payload is rejected, or parsed to a bounded and stable value', (name) => {
-    const read: (value: unknown) => unknown = READERS[name]
-    const outcome = (value: unknown): string => {
-      const first = read(value)
-      if (first === null) return 'refused'
-      // Reading the result again gives the same value, so nothing unchecked is in it.
-      if (!same(read(first), first)) throw new Error('an accepted value changed when parsed again')
-      if (!isBounded(first)) throw new Error('an accepted value exceeds the limits')
-      if (readRefusal(first) !== null) return REFUSALS.includes(readRefusal(first)!) ? 'a refusal' : 'no refusal of ours'
-      return 'accepted'
-    }
-    const outcomes = rounds(41, (INPUTS * 0.6) / 6, { make: (prng) => mutateValue(prng.pick(GOOD[name]), prng), outcome })
-    expect(outcomes.of('accepted')).toBeGreaterThan(INPUTS / 1_000)
-    expect(outcomes.of('refused')).toBeGreaterThan(INPUTS / 1_000)
-    expect(outcomes.of('no refusal of ours')).toBe(0)
-  })
+  test.each(Object.keys(READERS) as PayloadKind[])(
+    'a mutated %s payload is rejected, or parsed to a bounded and stable value',
+    (name) => {
+      const read: (value: unknown) => unknown = READERS[name]
+      const outcome = (value: unknown): string => {
+        const first = read(value)
+        if (first === null) return 'refused'
+        // Reading the result again gives the same value, so nothing unchecked is in it.
+        if (!same(read(first), first)) throw new Error('an accepted value changed when parsed again')
+        if (!isBounded(first)) throw new Error('an accepted value exceeds the limits')
+        if (readRefusal(first) !== null) {
+          return REFUSALS.includes(readRefusal(first)!) ? 'a refusal' : 'no refusal of ours'
+        }
+        return 'accepted'
+      }
+      const outcomes = rounds(41, (INPUTS * 0.6) / 6, {
+        make: (prng) => mutateValue(prng.pick(GOOD[name]), prng),
+        outcome,
+      })
+      expect(outcomes.of('accepted')).toBeGreaterThan(INPUTS / 1_000)
+      expect(outcomes.of('refused')).toBeGreaterThan(INPUTS / 1_000)
+      expect(outcomes.of('no refusal of ours')).toBe(0)
+    },
+  )
 })
 
 function isBounded(value: unknown): boolean {
@@ -80,7 +88,17 @@ describe('N5: signaling rooms', () => {
   test("random joins, leaves and routes never leave a room empty or over a limit, and every result matches the rooms' state", () => {
     const rooms: Rooms = new Map()
     const outcomes = rounds(42, INPUTS * 0.4, { make: anyEvent, outcome: (event) => applyEvent(rooms, event) })
-    const expected = ['joined', 'replaced', 'tab-taken', 'room-full', 'too-many-rooms', 'left', 'not there', 'routed', 'nobody']
+    const expected = [
+      'joined',
+      'replaced',
+      'tab-taken',
+      'room-full',
+      'too-many-rooms',
+      'left',
+      'not there',
+      'routed',
+      'nobody',
+    ]
     expect(outcomes.missing(expected)).toEqual([])
   })
 })
@@ -98,16 +116,21 @@ function applyEvent(rooms: Rooms, event: Event): string {
   const change = result === 'joined' ? 1 : result === 'left' ? -1 : 0
   if (tabCount(rooms) !== before + change) throw new Error(`${result}, yet ${tabCount(rooms)} after ${before}`)
   if (rooms.size > ROOM_LIMITS.rooms) throw new Error('a room too many')
-  for (const seats of rooms.values()) if (seats.size === 0 || seats.size > ROOM_LIMITS.roomTabs) throw new Error(`a room of ${seats.size}`)
+  for (const seats of rooms.values()) {
+    if (seats.size === 0 || seats.size > ROOM_LIMITS.roomTabs) throw new Error(`a room of ${seats.size}`)
+  }
   return result
 }
 
 function applyJoin(rooms: Rooms, seat: RoomSlot, occupant: RoomSlot | null): string {
   const decision = join(rooms, seat, ROOM_LIMITS)
   if (decision.type === 'refused') return decision.refusal
-  if (decision.replaced !== occupant || (occupant !== null && occupant.token !== seat.token)) throw new Error('took the place of another')
-  if (decision.others.some(({ tab, room }) => tab === seat.tab || room !== seat.room))
+  if (decision.replaced !== occupant || (occupant !== null && occupant.token !== seat.token)) {
+    throw new Error('took the place of another')
+  }
+  if (decision.others.some(({ tab, room }) => tab === seat.tab || room !== seat.room)) {
     throw new Error('the peer list contains the joining tab or a tab of another room')
+  }
   return occupant === null ? 'joined' : 'replaced'
 }
 
@@ -141,16 +164,25 @@ describe('N5: signaling server over real sockets', () => {
       const asked = Array.from({ length: PER_SOCKET }, () => {
         const known = random.pick(['join', 'signal-request'] as const)
         const event = random.below(4) > 0 ? (known === 'join' ? 'join' : 'signal') : random.pick(EVENTS)
-        return faulty.ask(event, mutateValue(random.pick(GOOD[known]), random), ...(random.below(8) === 0 ? [anyOdd(random)] : []))
+        return faulty.ask(
+          event,
+          mutateValue(random.pick(GOOD[known]), random),
+          ...(random.below(8) === 0 ? [anyOdd(random)] : []),
+        )
       })
       answers.push(...(await Promise.all(asked)).map(kindOf))
     }
     expect(answers.length).toBe(8 * PER_SOCKET)
-    for (const kind of ['ok', 'malformed', 'unknown-event', 'already-joined', 'not-here', 'not-joined']) expect(answers).toContain(kind)
+    for (const kind of ['ok', 'malformed', 'unknown-event', 'already-joined', 'not-here', 'not-joined']) {
+      expect(answers).toContain(kind)
+    }
     expect(Object.entries(counts()).filter(([what]) => what.startsWith('refused:')).length).toBeGreaterThan(3)
 
     expect(await a.ask('signal', { to: 'b', bytes: new Uint8Array([1, 2, 3]) })).toEqual({ ok: true })
-    expect(await b.until(([event]) => event === 'signal')).toEqual(['signal', { from: 'a', bytes: Buffer.from([1, 2, 3]) }])
+    expect(await b.until(([event]) => event === 'signal')).toEqual([
+      'signal',
+      { from: 'a', bytes: Buffer.from([1, 2, 3]) },
+    ])
     expect(using(await joined(port, 'c', undefined, randomToken())).answer).toMatchObject({ ok: true })
   })
 })

@@ -100,7 +100,9 @@ export function times<T>(count: number, make: (k: number) => T): T[] {
 
 export function anyId(prng: Prng): string {
   let id = ''
-  for (let left = 1 + prng.below(prng.below(4) === 0 ? 40 : 6); left > 0; left--) id += LETTERS[prng.below(LETTERS.length)]!
+  for (let left = 1 + prng.below(prng.below(4) === 0 ? 40 : 6); left > 0; left--) {
+    id += LETTERS[prng.below(LETTERS.length)]!
+  }
   return id
 }
 
@@ -114,7 +116,10 @@ const bool = (prng: Prng): boolean => prng.below(2) === 0
 
 function anyCommand(prng: Prng): Command {
   const seq = 1 + number(prng, UINT_MAX - 1)
-  return { header: { session: anyId(prng), seq, settled: Math.max(0, seq - 1 - prng.below(4)) }, bytes: prng.bytes(prng.below(20)) }
+  return {
+    header: { session: anyId(prng), seq, settled: Math.max(0, seq - 1 - prng.below(4)) },
+    bytes: prng.bytes(prng.below(20)),
+  }
 }
 
 function anyLevels(prng: Prng): Levels {
@@ -124,9 +129,17 @@ function anyLevels(prng: Prng): Levels {
 
 function anyConfiguration(prng: Prng): Configuration {
   const ids = [...new Set(times(1 + prng.below(6), () => anyId(prng)))]
-  const members = ids.map((node): Member => ({ node, machine: anyId(prng), levels: anyLevels(prng), votes: bool(prng) }))
+  const members = ids.map((node): Member => ({
+    node,
+    machine: anyId(prng),
+    levels: anyLevels(prng),
+    votes: bool(prng),
+  }))
   const split = 1 + prng.below(members.length)
-  return { voters: members.slice(0, split).map((member) => ({ ...member, votes: true })), learners: members.slice(split) }
+  return {
+    voters: members.slice(0, split).map((member) => ({ ...member, votes: true })),
+    learners: members.slice(split),
+  }
 }
 
 function anyBody(prng: Prng): Body {
@@ -159,17 +172,34 @@ function anyAppend(prng: Prng): AppendEntries {
   const prevLogTerm = prevLogIndex === 0 ? 0 : Math.floor(prng.next() * (term + 1))
   const entries = entriesAfter(prng, prevLogIndex, prevLogTerm, term, prng.below(4))
   const matches = [...new Set(times(prng.below(6), () => anyId(prng)))].map((node) => [node, number(prng)] as const)
-  const where = { from: anyId(prng), to: anyId(prng), term, prevLogIndex, prevLogTerm, entries, leaderCommit: number(prng) }
+  const where = {
+    from: anyId(prng),
+    to: anyId(prng),
+    term,
+    prevLogIndex,
+    prevLogTerm,
+    entries,
+    leaderCommit: number(prng),
+  }
   const rest = { sentAt: millis(prng), matches, pace: number(prng), quiet: entries.length === 0 && bool(prng) }
-  const durable = where.leaderCommit < 2 ** 32 && bool(prng) ? { leaderDurable: where.leaderCommit + 1 + prng.below(300) } : {}
+  const durable =
+    where.leaderCommit < 2 ** 32 && bool(prng) ? { leaderDurable: where.leaderCommit + 1 + prng.below(300) } : {}
   return { type: 'AppendEntries', ...where, ...rest, ...durable, ...(bool(prng) ? { rests: true } : {}) }
 }
 
 function anyReply(prng: Prng): AppendEntriesReply {
   const prevLogIndex = number(prng)
   const hint = { prevLogIndex, hintIndex: Math.floor(prng.next() * (prevLogIndex + 1)), hintTerm: number(prng) }
-  const result = bool(prng) ? ({ success: true, matchIndex: number(prng) } as const) : ({ success: false, ...hint } as const)
-  const rest = { sentAt: millis(prng), commitIndex: number(prng), result, pace: number(prng), ...(bool(prng) ? { rests: true } : {}) }
+  const result = bool(prng)
+    ? ({ success: true, matchIndex: number(prng) } as const)
+    : ({ success: false, ...hint } as const)
+  const rest = {
+    sentAt: millis(prng),
+    commitIndex: number(prng),
+    result,
+    pace: number(prng),
+    ...(bool(prng) ? { rests: true } : {}),
+  }
   return {
     type: 'AppendEntriesReply',
     from: anyId(prng),
@@ -185,7 +215,10 @@ export function anyMessage(prng: Prng): Message {
 }
 
 export function anyFrame(prng: Prng): { readonly cluster: string; readonly messages: readonly Message[] } {
-  return { cluster: Buffer.from(prng.bytes(16)).toString('hex'), messages: times(1 + prng.below(3), () => anyMessage(prng)) }
+  return {
+    cluster: Buffer.from(prng.bytes(16)).toString('hex'),
+    messages: times(1 + prng.below(3), () => anyMessage(prng)),
+  }
 }
 
 export function anyHello(prng: Prng): Hello {

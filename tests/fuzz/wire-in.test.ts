@@ -1,6 +1,6 @@
 /**
- * Fuzzes the decoders with random bytes, damaged samples, wrong lengths and single bad fields. Each input must give a value or a typed
- * error, and an accepted value must survive a round trip.
+ * Fuzzes the decoders with random bytes, damaged samples, wrong lengths and single bad fields. Each input must give a
+ * value or a typed error, and an accepted value must survive a round trip.
  */
 import { describe, expect, test } from 'vitest'
 import { packCommand, unpackCommand } from '../../shared/wire/commands.ts'
@@ -10,7 +10,14 @@ import { compactFrame, expandFrame, isCompactFrame } from '../../shared/wire/com
 import { decodeFrame, encodeFrame } from '../../shared/wire/envelope.ts'
 import { decodeHello, encodeHello } from '../../shared/wire/hello.ts'
 import { isSecret, parseFragment } from '../../shared/wire/share-link.ts'
-import { decodeFaults, decodeSeen, decodeWatch, encodeFaults, encodeSeen, encodeWatch } from '../../shared/wire/trace-frames.ts'
+import {
+  decodeFaults,
+  decodeSeen,
+  decodeWatch,
+  encodeFaults,
+  encodeSeen,
+  encodeWatch,
+} from '../../shared/wire/trace-frames.ts'
 import { decodeLend, encodeLend } from '../../shared/wire/state-transfer.ts'
 import { decodeMessage, encodeMessage } from '../../shared/wire/messages.ts'
 import { pack, unpack } from '../../shared/wire/msgpack.ts'
@@ -60,8 +67,9 @@ const FRAME: Fuzzed<Frame> = {
   // Drops the errors of rejected messages, which a round trip cannot reproduce.
   decode: (bytes) => {
     const frame = decodeFrame(bytes)
-    if (frame.ok && frame.value.messages.length + frame.value.refused.length !== messageCount(bytes))
+    if (frame.ok && frame.value.messages.length + frame.value.refused.length !== messageCount(bytes)) {
       throw new Error('a message of the frame was skipped')
+    }
     return frame.ok ? { ok: true, value: { ...frame.value, refused: [] } } : frame
   },
   encode: ({ cluster, messages }) => encodeFrame(cluster, messages),
@@ -168,7 +176,9 @@ const COMPACT_FRAMES: Fuzzed<Frame> = {
   name: 'compact frames',
   seed: 14,
   share: 0.05,
-  good: [APPEND_WITH_IDS, { ...APPEND_WITH_IDS, entries: [] }].map((message) => compactFrame(encodeFrame(CLUSTER, [message]), ADDRESS)),
+  good: [APPEND_WITH_IDS, { ...APPEND_WITH_IDS, entries: [] }].map((message) =>
+    compactFrame(encodeFrame(CLUSTER, [message]), ADDRESS),
+  ),
   decode: (bytes) => {
     if (!isCompactFrame(bytes)) return FRAME.decode(bytes)
     const plain = expandFrame(bytes, [ADDRESS])
@@ -257,7 +267,9 @@ describe('W1: decoder fuzzing', () => {
   test('W1: unpack allocates no memory for a length header that exceeds the input', () => {
     const claim = [0xdd, 0x01, 0xff, 0xff, 0xff]
     const bombs = [0xdb, 0xc6, 0xdf, 0xdd].flatMap((head) =>
-      [1, 4, 16].map((deep) => Uint8Array.from([...Array.from({ length: deep - 1 }, () => claim).flat(), head, ...claim.slice(1), 0xc0])),
+      [1, 4, 16].map((deep) =>
+        Uint8Array.from([...Array.from({ length: deep - 1 }, () => claim).flat(), head, ...claim.slice(1), 0xc0]),
+      ),
     )
     for (const bytes of bombs) {
       const before = reserved()

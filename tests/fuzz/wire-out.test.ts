@@ -66,7 +66,9 @@ describe('W1 W2: round-trip fuzzing', () => {
         expectRoundTrip(report, decodeReport(encodeReport(report)))
         return report.nodes.length === 0 ? 'empty' : 'of some'
       }
-      expect(rounds(24, INPUTS * 0.15, { make: (prng) => any(REPORT, prng), outcome }).missing(['empty', 'of some'])).toEqual([])
+      expect(
+        rounds(24, INPUTS * 0.15, { make: (prng) => any(REPORT, prng), outcome }).missing(['empty', 'of some']),
+      ).toEqual([])
     },
     FUZZ_TIMEOUT,
   )
@@ -92,7 +94,13 @@ describe('W1 W2: round-trip fuzzing', () => {
     () => {
       const counts = new Map<string, number>()
       for (let seed = 1; seed <= 20; seed++) {
-        const simulation = { voters: ['a', 'b', 'c', 'd', 'e'], learners: ['f'], steps: 1_000, changes: true, farewells: true }
+        const simulation = {
+          voters: ['a', 'b', 'c', 'd', 'e'],
+          learners: ['f'],
+          steps: 1_000,
+          changes: true,
+          farewells: true,
+        }
         for (const message of walk(seed, simulation).network.sent) {
           expectRoundTrip(message, decodeMessage(encodeMessage(message)))
           counts.set(message.type, (counts.get(message.type) ?? 0) + 1)

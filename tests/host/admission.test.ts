@@ -10,7 +10,12 @@ const command = (session: string, seq: number, bytes = Uint8Array.of(1)): Comman
   header: { session, seq, settled: 0 },
   bytes,
 })
-const entry = (index: number, body: Command): Entry => ({ index, term: 1, time: 0, body: { type: 'command', command: body } })
+const entry = (index: number, body: Command): Entry => ({
+  index,
+  term: 1,
+  time: 0,
+  body: { type: 'command', command: body },
+})
 
 function leader(term: number, commands: readonly Command[] = []): RaftNode {
   const follower = start('L', NOTHING_DURABLE, ROOMY, { now: 0, random: 0 })
@@ -35,7 +40,12 @@ function leader(term: number, commands: readonly Command[] = []): RaftNode {
   }
 }
 
-const admission = (applied: Record<string, number> = {}, lastApplied = 0, expired: readonly string[] = [], time = Infinity): Admission =>
+const admission = (
+  applied: Record<string, number> = {},
+  lastApplied = 0,
+  expired: readonly string[] = [],
+  time = Infinity,
+): Admission =>
   new Admission({
     lastSeq: (session) => applied[session] ?? 0,
     isExpired: (session) => expired.includes(session),
@@ -57,7 +67,9 @@ const admitted = (inputs: readonly Input[]): string[] =>
 
 describe('C2: command admission on the leader', () => {
   test('admits commands in seq order, also several in one step and from several sessions', () => {
-    const { inputs, refusals } = admission().admit(leader(1), [proposal(command('a', 1), command('a', 2), command('b', 1))])
+    const { inputs, refusals } = admission().admit(leader(1), [
+      proposal(command('a', 1), command('a', 2), command('b', 1)),
+    ])
     expect(admitted(inputs)).toEqual(['a.1', 'a.2', 'b.1'])
     expect(refusals).toEqual([])
   })
@@ -92,7 +104,9 @@ describe('C2: command admission on the leader', () => {
 
   test('refuses a command that is invalid at the current level, and leaves its seq free', () => {
     const unknown = command('b', 1, Uint8Array.of(0))
-    const { inputs, refusals } = admission({ a: 1 }, 1).admit(leader(1, [command('a', 1)]), [proposal(unknown, command('b', 1))])
+    const { inputs, refusals } = admission({ a: 1 }, 1).admit(leader(1, [command('a', 1)]), [
+      proposal(unknown, command('b', 1)),
+    ])
     expect(admitted(inputs)).toEqual(['b.1'])
     expect(refusals.map(({ refusal }) => refusal.reason)).toEqual(['invalid'])
   })
@@ -107,7 +121,8 @@ describe('C2: command admission on the leader', () => {
     const level: Entry = { index: 2, term: 1, time: 0, body: { type: 'level', level: 2 } }
     const node = { ...leader(1), log: Log.of([entry(1, command('a', 1)), level]) }
     const reasonAt = (lastApplied: number): string | undefined =>
-      admission({ a: 1 }, lastApplied).admit(node, [proposal(command('b', 1, Uint8Array.of(0)))]).refusals[0]?.refusal.reason
+      admission({ a: 1 }, lastApplied).admit(node, [proposal(command('b', 1, Uint8Array.of(0)))]).refusals[0]?.refusal
+        .reason
     expect([reasonAt(1), reasonAt(2)]).toEqual(['busy', 'invalid'])
   })
 
@@ -121,12 +136,18 @@ describe('C2: command admission on the leader', () => {
 test('G8: refuses a command until the log time reaches the creation time of its session', () => {
   const early = admission({}, 0, [], 35).admit(leader(1), [proposal(command('t10_a', 1), command('tz_a', 1))])
   expect(admitted(early.inputs)).toEqual(['tz_a.1'])
-  expect(early.refusals.map(({ refusal }) => refusal)).toEqual([{ session: 't10_a', seq: 1, reason: 'not-leader', expected: 1 }])
-  expect(admitted(admission({}, 0, [], 36).admit(leader(1), [proposal(command('t10_a', 1))]).inputs)).toEqual(['t10_a.1'])
+  expect(early.refusals.map(({ refusal }) => refusal)).toEqual([
+    { session: 't10_a', seq: 1, reason: 'not-leader', expected: 1 },
+  ])
+  expect(admitted(admission({}, 0, [], 36).admit(leader(1), [proposal(command('t10_a', 1))]).inputs)).toEqual([
+    't10_a.1',
+  ])
 })
 
 test('C2: sends one refusal per session for a gap, however many commands follow it', () => {
-  const { inputs, refusals } = admission().admit(leader(1), [proposal(command('s', 5), command('s', 6), command('t', 2), command('s', 7))])
+  const { inputs, refusals } = admission().admit(leader(1), [
+    proposal(command('s', 5), command('s', 6), command('t', 2), command('s', 7)),
+  ])
   expect(admitted(inputs)).toEqual([])
   expect(refusals.map(({ refusal }) => [refusal.session, refusal.expected])).toEqual([
     ['s', 1],
@@ -135,7 +156,9 @@ test('C2: sends one refusal per session for a gap, however many commands follow 
 })
 
 test('C16: drops commands of an expired session without a refusal', () => {
-  const { inputs, refusals } = admission({}, 0, ['s']).admit(leader(1), [proposal(command('s', 1), command('s', 5), command('t', 1))])
+  const { inputs, refusals } = admission({}, 0, ['s']).admit(leader(1), [
+    proposal(command('s', 1), command('s', 5), command('t', 1)),
+  ])
   expect(admitted(inputs)).toEqual(['t.1'])
   expect(refusals).toEqual([])
 })
@@ -159,7 +182,8 @@ describe('admission with leader execution', () => {
       },
     })
   const letters = (bytes: Uint8Array): string => new TextDecoder().decode(bytes)
-  const of = (session: string, seq: number, letter: string): Command => command(session, seq, new TextEncoder().encode(letter))
+  const of = (session: string, seq: number, letter: string): Command =>
+    command(session, seq, new TextEncoder().encode(letter))
   const entered = (inputs: readonly Input[]): string[] =>
     inputs.flatMap((input) => (input.type === 'proposal' ? input.commands.map(({ bytes }) => letters(bytes)) : []))
 

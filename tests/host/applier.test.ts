@@ -129,7 +129,9 @@ test('C16: commands of an expired session are settled after an entry is applied 
   const [followed, restored] = [submitted(), submitted()]
   followed.apply(1)
   restored.applier.restore(SNAPSHOT)
-  for (const { results: reported, proposals } of [followed, restored]) expect([reported, proposals.count]).toEqual([['s.1 decided 1'], 0])
+  for (const { results: reported, proposals } of [followed, restored]) {
+    expect([reported, proposals.count]).toEqual([['s.1 decided 1'], 0])
+  }
 })
 
 test('C16: results in a snapshot are reported before the expired commands without one', () => {

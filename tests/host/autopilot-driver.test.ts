@@ -20,7 +20,10 @@ function leader(now = NOW, voters = ['A', 'B', 'C']): RaftNode {
     ...node,
     role: {
       ...node.role,
-      progress: new Map([['B', { ...known, ackedSentAt: now - 200 }], ...(voters.length > 2 ? [['C', known] as const] : [])]),
+      progress: new Map([
+        ['B', { ...known, ackedSentAt: now - 200 }],
+        ...(voters.length > 2 ? [['C', known] as const] : []),
+      ]),
     },
   }
 }
@@ -36,7 +39,11 @@ function advised(newest: number): unknown {
   routes.own({ node: 'B', incarnation: newest, nonce: 'n' })
   const driver = newDriver()
   const nodes = [{ node: 'B', incarnation: 2 }]
-  driver.handleFarewell({ type: 'Farewell', from: 'B', to: 'A', term: 2, nodes, successors: [], append: null }, routes, NOW - 100)
+  driver.handleFarewell(
+    { type: 'Farewell', from: 'B', to: 'A', term: 2, nodes, successors: [], append: null },
+    routes,
+    NOW - 100,
+  )
   const tabs = ['A', 'B', 'C'].map((id) => ({ main: member(id), hosted: [id], since: 0, late: false }))
   return driver.advise(leader(), () => tabs, { level: 1, policy: DEFAULT_POLICY }, NOW)
 }
@@ -96,8 +103,16 @@ test('L11: a lagging leader transfers leadership only ten seconds after it admit
 
 test('A17: a leadership transfer to a keeper is retried after one second', () => {
   const driver = newDriver()
-  const tabs = ['A', 'B', 'C'].map((id) => ({ main: member(id), hosted: [id], since: 0, late: false, seen: true, isKeeper: id === 'B' }))
-  const advised = (later: number) => driver.advise(leader(NOW + later), () => tabs, { level: 1, policy: DEFAULT_POLICY }, NOW + later)
+  const tabs = ['A', 'B', 'C'].map((id) => ({
+    main: member(id),
+    hosted: [id],
+    since: 0,
+    late: false,
+    seen: true,
+    isKeeper: id === 'B',
+  }))
+  const advised = (later: number) =>
+    driver.advise(leader(NOW + later), () => tabs, { level: 1, policy: DEFAULT_POLICY }, NOW + later)
   expect([0, 900, 1_000].map((later) => advised(later)?.type)).toEqual(['transfer', undefined, 'transfer'])
 })
 
@@ -105,7 +120,12 @@ test('L13: leadership moves to the tab that edited last once edits have paused f
   const driver = newDriver()
   const seen = ['A', 'B'].map((id) => ({ main: member(id), hosted: [id], since: 0, late: false, seen: true }))
   const advised = (later: number) =>
-    driver.advise(leader(NOW + later, ['A', 'B']), () => seen, { level: 1, policy: DEFAULT_POLICY, editedBy: 'B' }, NOW + later)
+    driver.advise(
+      leader(NOW + later, ['A', 'B']),
+      () => seen,
+      { level: 1, policy: DEFAULT_POLICY, editedBy: 'B' },
+      NOW + later,
+    )
   expect([0, 1_900, 2_000].map((later) => advised(later)?.type)).toEqual([undefined, undefined, 'transfer'])
 })
 

@@ -15,7 +15,11 @@ function leader(entries: readonly Entry[]): RaftNode {
   const node = draw('A leader t1 |', ['A', 'B', 'C'])
   if (node.role.name !== 'leader') throw new Error('A leads')
   const known = { ...newProgress(SETTINGS, 1, 0), state: 'stream', ackedSentAt: 0 } as const
-  return { ...node, log: Log.of(entries), role: { ...node.role, progress: new Map(['B', 'C'].map((id) => [id, known])) } }
+  return {
+    ...node,
+    log: Log.of(entries),
+    role: { ...node.role, progress: new Map(['B', 'C'].map((id) => [id, known])) },
+  }
 }
 
 test('L4: a farewell is one frame per tab, with as many unacked entries as fit the size limit', () => {

@@ -26,7 +26,11 @@ const VOTERS = ['n1', 'n2', 'n3']
 const LEVELS = { min: 1, max: 1 }
 const SETTINGS = { ...ROOMY, logTail: 0 }
 const OK = { ok: true, value: null } as const
-export const JOURNAL: Journal = { append: () => Promise.resolve(OK), compact: () => Promise.resolve(OK), close: () => {} }
+export const JOURNAL: Journal = {
+  append: () => Promise.resolve(OK),
+  compact: () => Promise.resolve(OK),
+  close: () => {},
+}
 
 /** The initial state of a node that has not been admitted yet. */
 export function newcomer(node: NodeId): Replayed {
@@ -36,7 +40,12 @@ export function newcomer(node: NodeId): Replayed {
 /** The initial state of a node that is one of three voters. */
 export function voter(node: NodeId): Replayed {
   const voters = VOTERS.map((id) => ({ node: id, machine: id, levels: LEVELS, votes: true }))
-  const first: Entry = { index: 1, term: 1, time: 0, body: { type: 'configuration', configuration: { voters, learners: [] } } }
+  const first: Entry = {
+    index: 1,
+    term: 1,
+    time: 0,
+    body: { type: 'configuration', configuration: { voters, learners: [] } },
+  }
   return createdWith(node, { term: 1, votedFor: 'n1', commitIndex: 1, entries: [first] })
 }
 
@@ -146,4 +155,9 @@ export class HostFixture {
   }
 }
 
-export const first = (node: NodeId, more: Partial<HostedNode> = {}): HostedNode => ({ node, incarnation: 1, nonce: 'theirs', ...more })
+export const first = (node: NodeId, more: Partial<HostedNode> = {}): HostedNode => ({
+  node,
+  incarnation: 1,
+  nonce: 'theirs',
+  ...more,
+})

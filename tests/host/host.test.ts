@@ -7,7 +7,16 @@ import { encodeFrame } from '../../shared/wire/envelope.ts'
 import { CLUSTER, first, JOURNAL, messagesOf, OTHER, HostFixture, voter } from './fixture.ts'
 
 const requestVote = (from: NodeId): Message => {
-  return { type: 'RequestVote', from, to: 'n1', term: 9, preVote: false, reason: 'transfer', lastLogIndex: 9, lastLogTerm: 8 }
+  return {
+    type: 'RequestVote',
+    from,
+    to: 'n1',
+    term: 9,
+    preVote: false,
+    reason: 'transfer',
+    lastLogIndex: 9,
+    lastLogTerm: 8,
+  }
 }
 
 describe('K3: host message routing', () => {
@@ -41,7 +50,11 @@ describe('K3: host message routing', () => {
     Object.assign(fixture.replica, { levels: { min: 1, max: 3 } })
     fixture.connect('t2', CLUSTER, first('n2'))
     fixture.sendHello('t2', { cluster: OTHER, hosted: [first('n9')], led: true })
-    expect([fixture.refused, fixture.host.routes.tabOf('n2'), fixture.host.routes.peer('t2')?.hello.led]).toEqual([[], null, true])
+    expect([fixture.refused, fixture.host.routes.tabOf('n2'), fixture.host.routes.peer('t2')?.hello.led]).toEqual([
+      [],
+      null,
+      true,
+    ])
     await fixture.receive('t2', requestVote('n9'), OTHER)
     expect(fixture.term).toBe(1)
     fixture.sendHello('t3', { cluster: OTHER, hosted: [first('n8')] })

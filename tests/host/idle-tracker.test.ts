@@ -39,7 +39,16 @@ class Tab {
 
   receiveHello(tab: string, activity: Hello['activity']): this {
     const before = this.routes.peer(tab)?.hello
-    const who = { tab, machine: tab, person: { id: tab, name: tab }, build: 'test', votes: true, cluster: null, hosted: [], late: false }
+    const who = {
+      tab,
+      machine: tab,
+      person: { id: tab, name: tab },
+      build: 'test',
+      votes: true,
+      cluster: null,
+      hosted: [],
+      late: false,
+    }
     this.routes.hello(tab, { protocol: LEVELS, levels: LEVELS, ...who, activity }, 0)
     this.idle.handleHello(before, (this.routes.peer(tab) as PeerTab).hello)
     return this

@@ -27,8 +27,16 @@ describe('checksum marks', () => {
     const cluster = electedCluster()
     expect(at(marks, cluster.node('B'), 1_000), 'it follows').toBe(null)
     const leader = cluster.node('A')
-    expect(due(marks, leader, { checksum: { index: 1_000, hash } }, false), 'of this node nothing is applied').toBe(null)
-    expect([null, 1_000, 1_000, 2_000, 1_000].map((index) => at(marks, leader, index))).toEqual([null, 1_000, null, 2_000, null])
+    expect(due(marks, leader, { checksum: { index: 1_000, hash } }, false), 'of this node nothing is applied').toBe(
+      null,
+    )
+    expect([null, 1_000, 1_000, 2_000, 1_000].map((index) => at(marks, leader, index))).toEqual([
+      null,
+      1_000,
+      null,
+      2_000,
+      null,
+    ])
     expect(at(marks, { ...leader, currentTerm: 2 }, 2_000)).toBe(2_000)
   })
 

@@ -3,7 +3,14 @@ import { describe, expect, test } from 'vitest'
 import { TIMES } from '../../shared/limits.ts'
 import { hashOf } from '../../shared/raft/hash.ts'
 import type { Entry } from '../../shared/raft/types.ts'
-import { decodeLogChunk, decodeLogRequest, encodeLogChunk, encodeLogRequest, packLog, unpackLog } from '../../shared/wire/log-transfer.ts'
+import {
+  decodeLogChunk,
+  decodeLogRequest,
+  encodeLogChunk,
+  encodeLogRequest,
+  packLog,
+  unpackLog,
+} from '../../shared/wire/log-transfer.ts'
 import type { CommittedLog, LogChunk } from '../../shared/wire/log-transfer.ts'
 import { CLUSTER, first, HostFixture, OTHER, voter } from './fixture.ts'
 
@@ -25,7 +32,10 @@ class Newcomer extends HostFixture {
   }
 
   async receiveChunk(tab: string, fields: Partial<LogChunk> = {}): Promise<void> {
-    this.listener.message(tab, encodeLogChunk({ cluster: CLUSTER, size: PACKED.length, offset: 0, bytes: PACKED, ...fields }))
+    this.listener.message(
+      tab,
+      encodeLogChunk({ cluster: CLUSTER, size: PACKED.length, offset: 0, bytes: PACKED, ...fields }),
+    )
     await this.pass(0)
   }
 
@@ -89,7 +99,10 @@ describe('I10: a newcomer', () => {
 describe('I10b: a member', () => {
   const noop = (index: number): Entry => ({ index, term: 1, time: 0, body: { type: 'noop' } })
 
-  /** A follower that got entries 2 and 3 from its leader, of which 2 is committed. The leader's log is on a majority up to `matched`. */
+  /**
+   * A follower that got entries 2 and 3 from its leader, of which 2 is committed. The leader's log is on a majority up
+   * to `matched`.
+   */
   async function follower(matched: number): Promise<HostFixture> {
     const member = new HostFixture('n1')
     member.connect('leader', CLUSTER, first('n2'))
@@ -99,7 +112,15 @@ describe('I10b: a member', () => {
       ['n3', matched],
     ] as const
     const append = { term: 1, prevLogIndex: 1, prevLogTerm: 1, entries: [noop(2), noop(3)], leaderCommit: 2, matches }
-    await member.receive('leader', { type: 'AppendEntries', from: 'n2', to: 'n1', sentAt: 0, pace: 0, quiet: false, ...append })
+    await member.receive('leader', {
+      type: 'AppendEntries',
+      from: 'n2',
+      to: 'n1',
+      sentAt: 0,
+      pace: 0,
+      quiet: false,
+      ...append,
+    })
     return member
   }
 

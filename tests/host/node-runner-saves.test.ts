@@ -20,9 +20,22 @@ const COLLISION = { ok: false, error: { type: 'collision' } } as const
 /** A journal of one record, in which n1 follows n2 in term 1 of a cluster of three. */
 function voter(): Replayed {
   const voters = ['n1', 'n2', 'n3'].map((node) => ({ node, machine: node, levels: { min: 1, max: 1 }, votes: true }))
-  const first: Entry = { index: 1, term: 1, time: 0, body: { type: 'configuration', configuration: { voters, learners: [] } } }
+  const first: Entry = {
+    index: 1,
+    term: 1,
+    time: 0,
+    body: { type: 'configuration', configuration: { voters, learners: [] } },
+  }
   const identity = { node: 'n1', machine: 'n1', cluster: '0'.repeat(32), nonce: 'x', createdAt: 0 }
-  const bytes = encodeRecord(1, { kind: 'birth', incarnation: 1, ...identity, term: 1, votedFor: 'n2', commitIndex: 1, entries: [first] })
+  const bytes = encodeRecord(1, {
+    kind: 'birth',
+    incarnation: 1,
+    ...identity,
+    term: 1,
+    votedFor: 'n2',
+    commitIndex: 1,
+    entries: [first],
+  })
   const read = replay([{ number: 1, bytes }])
   if (!read.ok) throw new Error('the creation record cannot be replayed')
   return read.value
@@ -89,7 +102,16 @@ class Fixture {
 }
 
 const requestVote = (from: string, term: number): Message => {
-  return { type: 'RequestVote', from, to: 'n1', term, preVote: false, reason: 'transfer', lastLogIndex: 9, lastLogTerm: 1 }
+  return {
+    type: 'RequestVote',
+    from,
+    to: 'n1',
+    term,
+    preVote: false,
+    reason: 'transfer',
+    lastLogIndex: 9,
+    lastLogTerm: 1,
+  }
 }
 const appendEntries = (index: number, leaderCommit: number): Message => {
   const entries: Entry[] = [{ index, term: 2, time: 0, body: { type: 'noop' } }]
@@ -144,25 +166,28 @@ describe('J2: saves', () => {
     expect(fixture.sent).toEqual([])
   })
 
-  test.each(['full', 'lost'] as const)('J8: retries a save that fails with "%s", and then saves later changes in order', async (type) => {
-    const fixture = new Fixture()
-    await fixture.receive(requestVote('n2', 2))
-    for (let k = 0; k < 3; k++) {
-      await fixture.end({ ok: false, error: { type } })
-      expect(fixture.waits).toEqual(Array(k + 1).fill(type))
-      await fixture.receive(appendEntries(2 + k, 1))
-      await fixture.pass(1_500)
-    }
-    expect(fixture.written).toEqual(['2 save', '2 save', '2 save', '2 save'])
-    expect(fixture.sent).toEqual([])
-    await fixture.end(OK)
-    expect(fixture.waits.at(-1)).toBe(null)
-    expect(fixture.written.at(-1)).toBe('3 save')
-    await fixture.end(OK)
-    expect(fixture.sent[0]).toBe('RequestVoteReply t2 to n2')
-    expect(fixture.stopped).toEqual([])
-    expect(fixture.runner.node.saves.durable.lastIndex).toBe(4)
-  })
+  test.each(['full', 'lost'] as const)(
+    'J8: retries a save that fails with "%s", and then saves later changes in order',
+    async (type) => {
+      const fixture = new Fixture()
+      await fixture.receive(requestVote('n2', 2))
+      for (let k = 0; k < 3; k++) {
+        await fixture.end({ ok: false, error: { type } })
+        expect(fixture.waits).toEqual(Array(k + 1).fill(type))
+        await fixture.receive(appendEntries(2 + k, 1))
+        await fixture.pass(1_500)
+      }
+      expect(fixture.written).toEqual(['2 save', '2 save', '2 save', '2 save'])
+      expect(fixture.sent).toEqual([])
+      await fixture.end(OK)
+      expect(fixture.waits.at(-1)).toBe(null)
+      expect(fixture.written.at(-1)).toBe('3 save')
+      await fixture.end(OK)
+      expect(fixture.sent[0]).toBe('RequestVoteReply t2 to n2')
+      expect(fixture.stopped).toEqual([])
+      expect(fixture.runner.node.saves.durable.lastIndex).toBe(4)
+    },
+  )
 
   test("J1: stops the node at once when a save's record number collides with another host's", async () => {
     const fixture = new Fixture()
@@ -219,7 +244,8 @@ describe('S11: commit hints', () => {
 
   test('writes a commit hint soon after the first commit, and then at most once a second', async () => {
     const fixture = new Fixture()
-    const commit = (index: number): Promise<void> => fixture.receive({ ...appendEntries(index + 1, index), entries: [] } as Message)
+    const commit = (index: number): Promise<void> =>
+      fixture.receive({ ...appendEntries(index + 1, index), entries: [] } as Message)
     await fixture.receive(appendEntries(2, 1))
     await fixture.end(OK)
     await commit(2)

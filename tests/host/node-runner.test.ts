@@ -41,7 +41,15 @@ function soleVoter(): Replayed {
   const configuration = { voters: [voter], learners: [{ ...voter, node: 'n2' }] }
   const first: Entry = { index: 1, term: 1, time: 0, body: { type: 'configuration', configuration } }
   const identity = { node: 'n1', machine: 'm1', cluster: '0'.repeat(32), nonce: 'x', createdAt: 0 }
-  const bytes = encodeRecord(1, { kind: 'birth', incarnation: 1, ...identity, term: 1, votedFor: 'n1', commitIndex: 1, entries: [first] })
+  const bytes = encodeRecord(1, {
+    kind: 'birth',
+    incarnation: 1,
+    ...identity,
+    term: 1,
+    votedFor: 'n1',
+    commitIndex: 1,
+    entries: [first],
+  })
   const read = replay([{ number: 1, bytes }])
   if (!read.ok) throw new Error('the creation record cannot be replayed')
   return read.value
@@ -106,13 +114,16 @@ async function awaited(): Promise<void> {
 test('messages that need no save are sent before a save begins and before observers are called', async () => {
   const done: string[] = []
   const { clock, journal, runner } = await leading({
-    send: (messages) => messages.some((message) => message.type === 'AppendEntries' && message.entries.length > 0) && done.push('sent'),
+    send: (messages) =>
+      messages.some((message) => message.type === 'AppendEntries' && message.entries.length > 0) && done.push('sent'),
     transition: ({ type }) => type === 'stepped' && done.push('seen'),
   })
   const write = journal.append.bind(journal)
   journal.append = (number, record) => (done.push('written'), write(number, record))
   const about = { from: 'n2', to: 'n1', term: runner.node.currentTerm, sentAt: clock.now(), commitIndex: 2, pace: 0 }
-  runner.deliver([{ type: 'message', message: { type: 'AppendEntriesReply', ...about, result: { success: true, matchIndex: 2 } } }])
+  runner.deliver([
+    { type: 'message', message: { type: 'AppendEntriesReply', ...about, result: { success: true, matchIndex: 2 } } },
+  ])
   await pass(clock, 0)
   done.length = 0
   runner.deliver([{ type: 'proposal', commands: [command] }])

@@ -7,7 +7,8 @@ import { NOTHING_AGREED } from './agreed.ts'
 
 const SKIP = Uint8Array.of(0)
 const bytes = (...all: number[]): Uint8Array => Uint8Array.from(all)
-const seqs = (commands: readonly { readonly header: { readonly seq: number } }[]): number[] => commands.map(({ header }) => header.seq)
+const seqs = (commands: readonly { readonly header: { readonly seq: number } }[]): number[] =>
+  commands.map(({ header }) => header.seq)
 
 function recordingStore(): CommandStore & { readonly log: string[] } {
   const log: string[] = []
@@ -199,7 +200,8 @@ describe('Proposals: session expiry', () => {
   const [first, next] = [sessionName(0, 'page'), sessionName(70, 'page')]
   const isFirst = (session: string): boolean => session === first
   const expired = { ...NOTHING_AGREED, time: 70, isExpired: isFirst, isStale: isFirst }
-  const decide = ({ session, seq }: { readonly session: string; readonly seq: number }): string => `decided ${session}.${seq}`
+  const decide = ({ session, seq }: { readonly session: string; readonly seq: number }): string =>
+    `decided ${session}.${seq}`
 
   test('C16: each command of an expired session is settled once by `decide`, and is never resent', async () => {
     const [store, reported] = [recordingStore(), [] as string[]]
@@ -238,7 +240,11 @@ describe('Proposals: session expiry', () => {
     expect(store.log.at(-1)).toBe(`drop ${first}`)
     void proposals.submit(bytes(2), 0)
     expect(proposals.due('L', 1, 5).map(({ header }) => header)).toEqual([{ session: next, seq: 1, settled: 0 }])
-    expect([proposals.isOwn(first), proposals.isOwn(next), proposals.isOwn(sessionName(0, 'other'))]).toEqual([true, true, false])
+    expect([proposals.isOwn(first), proposals.isOwn(next), proposals.isOwn(sessionName(0, 'other'))]).toEqual([
+      true,
+      true,
+      false,
+    ])
   })
 
   test('C17: does not replace a stale session with one of the same name', () => {
@@ -258,7 +264,11 @@ describe('Proposals: session expiry', () => {
 describe('G7: commands inherited from another cluster', () => {
   const GAP = { session: 'new', seq: 3, reason: 'gap', expected: 2 } as const
 
-  function moved(): { readonly before: Proposals<string>; readonly after: Proposals<string>; readonly reported: string[] } {
+  function moved(): {
+    readonly before: Proposals<string>
+    readonly after: Proposals<string>
+    readonly reported: string[]
+  } {
     const reported: string[] = []
     const [before, after] = [one(), new Proposals<string>('newer', recordingStore(), SKIP)]
     for (const byte of [1, 2, 3]) void before.submit(bytes(byte), 0).then((result) => reported.push(result))

@@ -31,8 +31,21 @@ describe('K3: Routes', () => {
     routes.hello('t1', hello('t1', node('a', 1)), 0)
     routes.hello('old4', hello('old4', node('b', 1)), 0)
     const address = { from: 'x', term: 1, sentAt: 1 }
-    const asked = { type: 'AppendEntries', ...address, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0, matches: [] } as const
-    const answer = { type: 'AppendEntriesReply', ...address, commitIndex: 0, result: { success: true, matchIndex: 0 } } as const
+    const asked = {
+      type: 'AppendEntries',
+      ...address,
+      prevLogIndex: 0,
+      prevLogTerm: 0,
+      entries: [],
+      leaderCommit: 0,
+      matches: [],
+    } as const
+    const answer = {
+      type: 'AppendEntriesReply',
+      ...address,
+      commitIndex: 0,
+      result: { success: true, matchIndex: 0 },
+    } as const
     const leaving = { type: 'Farewell', ...address, nodes: [], successors: [] } as const
     const messagesTo = (to: string): readonly Message[] => [
       { ...asked, to, pace: 300, quiet: true, rests: true },
@@ -43,7 +56,11 @@ describe('K3: Routes', () => {
     const sent = routes.groupByTab([...messagesTo('a'), ...messagesTo('b')])
     expect(sent.get('t1')).toEqual(messagesTo('a'))
     const [, , ...others] = messagesTo('b')
-    expect(sent.get('old4')).toStrictEqual([{ ...asked, to: 'b', pace: 300, quiet: true }, { ...answer, to: 'b', pace: 300 }, ...others])
+    expect(sent.get('old4')).toStrictEqual([
+      { ...asked, to: 'b', pace: 300, quiet: true },
+      { ...answer, to: 'b', pace: 300 },
+      ...others,
+    ])
   })
 
   test("routes to the tab with a node's newest incarnation", () => {

@@ -1,6 +1,6 @@
 /**
- * I9: state transfer to a tab that was never admitted, while there is no leader: which peer it asks, when it asks again, and how it handles
- * invalid data.
+ * I9: state transfer to a tab that was never admitted, while there is no leader: which peer it asks, when it asks
+ * again, and how it handles invalid data.
  */
 import { expect, test } from 'vitest'
 import { LIMITS } from '../../shared/limits.ts'
@@ -38,7 +38,9 @@ class Borrower {
   }
 
   receiveReport(tab: string, commitIndex: number): this {
-    const nodes = [{ node: `node-${tab}`, role: 'follower' as const, term: 1, leader: null, logLength: commitIndex, commitIndex }]
+    const nodes = [
+      { node: `node-${tab}`, role: 'follower' as const, term: 1, leader: null, logLength: commitIndex, commitIndex },
+    ]
     this.fixture.listener.message(tab, encodeReport({ cluster: CLUSTER, nodes }))
     return this
   }
@@ -52,12 +54,23 @@ class Borrower {
   requestsSince(since: number) {
     return this.fixture.sent.slice(since).flatMap((frame) => {
       const read = decodeBorrow(frame)
-      return read.ok ? [{ index: read.value.index, offset: read.value.offset, isForDisplay: read.value.isForDisplay }] : []
+      return read.ok
+        ? [{ index: read.value.index, offset: read.value.offset, isForDisplay: read.value.isForDisplay }]
+        : []
     })
   }
 
   async receiveState(tab: string, index: number, state: Uint8Array, more: Partial<Lend> = {}): Promise<void> {
-    const lend = { cluster: CLUSTER, index, size: state.length, hash: hashOf(state), offset: 0, bytes: state, voters: [], covered: COVERED }
+    const lend = {
+      cluster: CLUSTER,
+      index,
+      size: state.length,
+      hash: hashOf(state),
+      offset: 0,
+      bytes: state,
+      voters: [],
+      covered: COVERED,
+    }
     this.fixture.listener.message(tab, encodeLend({ ...lend, ...more }))
     await this.fixture.pass(0)
   }

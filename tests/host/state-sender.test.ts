@@ -37,7 +37,16 @@ test("sends the applied state with its snapshot metadata and the voters' names",
 test('a transferred state excludes uncommitted entries', async () => {
   const fixture = lender()
   const noop = { index: 2, term: 2, time: 0, body: { type: 'noop' } } as const
-  const append = { prevLogIndex: 1, prevLogTerm: 1, entries: [noop], leaderCommit: 1, matches: [], sentAt: 0, pace: 0, quiet: false }
+  const append = {
+    prevLogIndex: 1,
+    prevLogTerm: 1,
+    entries: [noop],
+    leaderCommit: 1,
+    matches: [],
+    sentAt: 0,
+    pace: 0,
+    quiet: false,
+  }
   await fixture.receive('t2', { type: 'AppendEntries', from: 'n2', to: 'n1', term: 2, ...append })
   expect(fixture.host.main!.log.lastIndex).toBe(2)
   expect(lentBy(fixture)).toMatchObject([{ ok: true, value: { index: 1, covered: { term: 1 } } }])
@@ -75,7 +84,16 @@ test('C13: refuses a requesting tab whose build is too old for the list, unless 
   }
   expect(ask(lender())).toEqual(['t4: protocol'])
   const withLeader = lender()
-  const append = { prevLogIndex: 1, prevLogTerm: 1, entries: [], leaderCommit: 1, matches: [], sentAt: 0, pace: 0, quiet: false }
+  const append = {
+    prevLogIndex: 1,
+    prevLogTerm: 1,
+    entries: [],
+    leaderCommit: 1,
+    matches: [],
+    sentAt: 0,
+    pace: 0,
+    quiet: false,
+  }
   await withLeader.receive('t2', { type: 'AppendEntries', from: 'n2', to: 'n1', term: 2, ...append })
   expect(ask(withLeader)).toEqual([])
 })

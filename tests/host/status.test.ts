@@ -27,20 +27,48 @@ class ConnectedHost extends HostFixture {
   async lead(): Promise<void> {
     await this.receive('t2', heartbeat(1))
     await this.receive('t2', { type: 'TimeoutNow', from: 'n2', to: 'n1', term: 1 })
-    await this.receive('t2', { type: 'RequestVoteReply', from: 'n2', to: 'n1', term: 2, preVote: false, granted: true, asked: 2 })
+    await this.receive('t2', {
+      type: 'RequestVoteReply',
+      from: 'n2',
+      to: 'n1',
+      term: 2,
+      preVote: false,
+      granted: true,
+      asked: 2,
+    })
     expect(this.status).toMatchObject({ role: 'leader', term: 2, leader: 'n1' })
   }
 
   answer(from: 'n2' | 'n3', result: AppendResult, roundTripMs = 0): Promise<void> {
     const tab = from === 'n2' ? 't2' : 't3'
     const sentAt = this.clock.now() - roundTripMs
-    return this.receive(tab, { type: 'AppendEntriesReply', from, to: 'n1', term: 2, sentAt, commitIndex: 1, result, pace: 0 })
+    return this.receive(tab, {
+      type: 'AppendEntriesReply',
+      from,
+      to: 'n1',
+      term: 2,
+      sentAt,
+      commitIndex: 1,
+      result,
+      pace: 0,
+    })
   }
 }
 
 const heartbeat = (term: Term, from = 'n2'): AppendEntries => {
   const where = { prevLogIndex: 1, prevLogTerm: 1, leaderCommit: 1 }
-  return { type: 'AppendEntries', from, to: 'n1', term, ...where, entries: [], sentAt: 0, matches: [], pace: 0, quiet: false }
+  return {
+    type: 'AppendEntries',
+    from,
+    to: 'n1',
+    term,
+    ...where,
+    entries: [],
+    sentAt: 0,
+    matches: [],
+    pace: 0,
+    quiet: false,
+  }
 }
 
 describe('V1: status', () => {
@@ -84,12 +112,28 @@ describe('V1: status', () => {
       {
         node: 'n2',
         voter: true,
-        progress: { state: 'stream', matchIndex: 2, nextIndex: 3, inFlight: 0, bytesInFlight: 0, windowBytes: 1e6, roundTripMs: 30 },
+        progress: {
+          state: 'stream',
+          matchIndex: 2,
+          nextIndex: 3,
+          inFlight: 0,
+          bytesInFlight: 0,
+          windowBytes: 1e6,
+          roundTripMs: 30,
+        },
       },
       {
         node: 'n3',
         voter: true,
-        progress: { state: 'probe', matchIndex: 0, nextIndex: 2, inFlight: 1, bytesInFlight: 64, windowBytes: 1e6, roundTripMs: null },
+        progress: {
+          state: 'probe',
+          matchIndex: 0,
+          nextIndex: 2,
+          inFlight: 1,
+          bytesInFlight: 64,
+          windowBytes: 1e6,
+          roundTripMs: null,
+        },
       },
     ])
   })
@@ -106,7 +150,16 @@ describe('V1: status', () => {
   })
 
   test('the status of a tab without a node has all fields, with empty values', () => {
-    const none = { id: null, term: 0, leader: null, members: [], snapshotIndex: 0, firstIndex: 1, lastIndex: 0, commitIndex: 0 }
+    const none = {
+      id: null,
+      term: 0,
+      leader: null,
+      members: [],
+      snapshotIndex: 0,
+      firstIndex: 1,
+      lastIndex: 0,
+      commitIndex: 0,
+    }
     const nothing = { bytes: { sent: 0, received: 0 }, entriesPerMessage: null, elections: 0, electionMs: null }
     expect(statusOf(new HostFixture().host)).toMatchObject({ ...none, ...nothing })
   })
@@ -132,7 +185,9 @@ describe('V2: traffic counters', () => {
     for (const text of [1, 2, 3]) void fixture.host.options.proposals.submit(Uint8Array.of(text), 0)
     fixture.host.propose()
     await fixture.pass(200)
-    const counts = fixture.messages.flatMap((message) => (message.type === 'AppendEntries' ? [message.entries.length] : []))
+    const counts = fixture.messages.flatMap((message) =>
+      message.type === 'AppendEntries' ? [message.entries.length] : [],
+    )
     expect(counts.filter((count) => count === 0).length).toBeGreaterThan(2)
     const carried = counts.filter((count) => count > 0)
     expect(carried.length).toBeGreaterThan(1)
@@ -166,7 +221,9 @@ describe('V3: election statistics', () => {
     const fixture = new ConnectedHost('n1', 'n3')
     await fixture.pass(3_000)
     const { id, elections } = fixture.status
-    const rises = fixture.transitions.filter((seen) => seen.type === 'stepped' && seen.after.currentTerm > seen.before.currentTerm)
+    const rises = fixture.transitions.filter(
+      (seen) => seen.type === 'stepped' && seen.after.currentTerm > seen.before.currentTerm,
+    )
     expect(elections).toBeGreaterThan(0)
     expect(rises.length).toBeGreaterThan(elections)
     expect(elections).toBe(rises.filter(({ node }) => node === id).length)
@@ -177,7 +234,15 @@ describe('V3: election statistics', () => {
     await fixture.receive('t2', heartbeat(1))
     await fixture.pass(70)
     await fixture.receive('t2', { type: 'TimeoutNow', from: 'n2', to: 'n1', term: 1 })
-    await fixture.receive('t2', { type: 'RequestVoteReply', from: 'n2', to: 'n1', term: 2, preVote: false, granted: true, asked: 2 })
+    await fixture.receive('t2', {
+      type: 'RequestVoteReply',
+      from: 'n2',
+      to: 'n1',
+      term: 2,
+      preVote: false,
+      granted: true,
+      asked: 2,
+    })
     expect(fixture.status).toMatchObject({ role: 'leader', elections: 1, electionMs: 70 })
     await fixture.pass(130)
     await fixture.receive('t3', heartbeat(7, 'n3'))

@@ -3,8 +3,13 @@ import { TimerLag } from '../../shared/host/timer-lag.ts'
 import { Ticks } from '../../shared/host/ticker.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
-/** Fires timers with these delays. Returns whether the tab counted as late after each, and the number of change notifications. */
-async function runTimers(...late: readonly number[]): Promise<{ readonly seen: readonly boolean[]; readonly reported: number }> {
+/**
+ * Fires timers with these delays. Returns whether the tab counted as late after each, and the number of change
+ * notifications.
+ */
+async function runTimers(
+  ...late: readonly number[]
+): Promise<{ readonly seen: readonly boolean[]; readonly reported: number }> {
   const clock = new MemoryClock()
   let reported = 0
   const timerLag = new TimerLag(clock, new Ticks(clock), () => void reported++)
@@ -26,7 +31,9 @@ test('L11: a tab is late when its timers lag by more than a heartbeat for most o
 })
 
 test('L11: one long stall, or a few slow timers, do not make a tab late', async () => {
-  expect(firstLate((await runTimers(...times(8, 0), 4_000, ...times(8, 0), ...times(6, 300), ...times(20, 0))).seen)).toBe(0)
+  expect(
+    firstLate((await runTimers(...times(8, 0), 4_000, ...times(8, 0), ...times(6, 300), ...times(20, 0))).seen),
+  ).toBe(0)
 })
 
 test('L12: a tab stays late for thirty seconds, and reports each change once', async () => {
@@ -36,7 +43,8 @@ test('L12: a tab stays late for thirty seconds, and reports each change once', a
   expect(isOver).toBeGreaterThan(12 + 120)
   expect(seen.slice(isOver)).not.toContain(true)
   expect(reported).toBe(2)
-  // With seven late samples in a window of twelve, the thirteenth sample ends the lag. Thirty seconds are 120 more timers.
+  // With seven late samples in a window of twelve, the thirteenth sample ends the lag. Thirty seconds are 120 more
+  // timers.
   expect((await runTimers(...times(7, 51), ...times(140, 0))).seen.indexOf(false, 7)).toBe(12 + 120 - 1)
 })
 

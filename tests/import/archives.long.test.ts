@@ -43,7 +43,9 @@ describe('zip archive import', () => {
   test('rejects an archive that is too large when unzipped, corrupt, or in an unsupported office format', async () => {
     expect(await read('a.zip', zip({ 'a.txt': 'a'.repeat(FILE_BYTES), 'b.txt': 'b' }))).toBe('too-large')
     expect(await read('a.zip', zip({ 'a.txt': 'Milk' }).subarray(0, 40))).toBe('damaged')
-    expect(await read('a.ods', zip({ mimetype: 'application/vnd.oasis.opendocument.spreadsheet', 'content.xml': '<a/>' }))).toBe('workbook')
+    expect(
+      await read('a.ods', zip({ mimetype: 'application/vnd.oasis.opendocument.spreadsheet', 'content.xml': '<a/>' })),
+    ).toBe('workbook')
     expect(await read('a.xls', Uint8Array.of(0xd0, 0xcf, 0x11, 0xe0))).toBe('workbook')
   })
 
@@ -56,14 +58,17 @@ describe('zip archive import', () => {
   test('nested archives and workbooks share one size limit', async () => {
     const inner = zip({ 'a.txt': 'a'.repeat(7 * MB) })
     expect(await read('a.zip', zip({ '1.zip': inner, '2.zip': inner }))).toHaveLength(2)
-    expect(await read('a.zip', zip({ '1.zip': inner, '2.zip': zip({ '3.zip': inner, '4.zip': inner }) }))).toBe('too-large')
-    expect(await read('a.zip', zip({ '1.zip': inner, '2.zip': inner, '3.xlsx': workbook({ A: [['a'.repeat(7 * MB)]] }) }))).toBe(
+    expect(await read('a.zip', zip({ '1.zip': inner, '2.zip': zip({ '3.zip': inner, '4.zip': inner }) }))).toBe(
       'too-large',
     )
+    expect(
+      await read('a.zip', zip({ '1.zip': inner, '2.zip': inner, '3.xlsx': workbook({ A: [['a'.repeat(7 * MB)]] }) })),
+    ).toBe('too-large')
   })
 
   test('a falsely declared size neither evades the limit nor truncates the text', async () => {
-    const declaringFourBytes = (text: string): Uint8Array => withRecord(zip({ 'a.txt': text }), (record) => record.writeUInt32LE(4, 24))
+    const declaringFourBytes = (text: string): Uint8Array =>
+      withRecord(zip({ 'a.txt': text }), (record) => record.writeUInt32LE(4, 24))
     expect(await listsOf('a.zip', declaringFourBytes('Milk\nEggs'))).toBe('damaged')
     expect(await read('a.zip', declaringFourBytes('a'.repeat(FILE_BYTES + 1)))).toBe('too-large')
   })
@@ -77,18 +82,27 @@ describe('zip archive import', () => {
     ).toBe('workbook')
   })
 
-  test.each(['Einkäufe', 'Einka\u0308ufe', '買い物'])('reads the UTF-8 name %s without the UTF-8 flag', async (name) => {
-    const unflagged = withRecord(zip({ [`${name}.txt`]: 'Milk' }), (record) => record.writeUInt16LE(0, 8))
-    expect(await listsOf('a.zip', unflagged)).toEqual([`${name.normalize()}: Milk`])
-  })
+  test.each(['Einkäufe', 'Einka\u0308ufe', '買い物'])(
+    'reads the UTF-8 name %s without the UTF-8 flag',
+    async (name) => {
+      const unflagged = withRecord(zip({ [`${name}.txt`]: 'Milk' }), (record) => record.writeUInt16LE(0, 8))
+      expect(await listsOf('a.zip', unflagged)).toEqual([`${name.normalize()}: Milk`])
+    },
+  )
 
   test('reads a name in the DOS code page, as Windows writes it', async () => {
-    const dos = withRecord(zip({ 'Eink_ufe.txt': 'Milk' }).with(30 + 4, 0x84), (record) => record.writeUInt8(0x84, 46 + 4))
+    const dos = withRecord(zip({ 'Eink_ufe.txt': 'Milk' }).with(30 + 4, 0x84), (record) =>
+      record.writeUInt8(0x84, 46 + 4),
+    )
     expect(await listsOf('a.zip', dos)).toEqual(['Einkäufe: Milk'])
   })
 
   test('reads Org files and workbooks in an archive, and skips the lock files of Office', async () => {
-    const files = { 'Home.org': '* DONE Tap', 'Shop.xlsx': workbook({ Sheet1: [['Rye'], ['Oats']] }), '~$Shop.xlsx': 'Ana' }
+    const files = {
+      'Home.org': '* DONE Tap',
+      'Shop.xlsx': workbook({ Sheet1: [['Rye'], ['Oats']] }),
+      '~$Shop.xlsx': 'Ana',
+    }
     expect(await listsOf('a.zip', zip(files))).toEqual(['Home: ✓Tap', 'Shop: Rye | Oats'])
   })
 })
@@ -111,7 +125,9 @@ describe('Excel workbook import', () => {
 
   test('skips hidden and very hidden sheets', async () => {
     const sheets = { Lookup: [['kg'], ['g']], Food: [['Rye'], ['Oats']], Macros: [['Run'], ['Stop']] }
-    expect(await listsOf('Trip.xlsx', workbook(sheets, { Lookup: 'hidden', Macros: 'veryHidden' }))).toEqual(['Trip: Rye | Oats'])
+    expect(await listsOf('Trip.xlsx', workbook(sheets, { Lookup: 'hidden', Macros: 'veryHidden' }))).toEqual([
+      'Trip: Rye | Oats',
+    ])
   })
 
   test('refuses a sheet with too many rows, but does not count rows that are only formatted', async () => {
@@ -121,8 +137,14 @@ describe('Excel workbook import', () => {
   })
 
   test('creates one list for each non-empty sheet of a workbook', async () => {
-    const texts = await read('Trip.xlsx', workbook({ Food: [['Rye'], ['Oats']], Tools: [['Rope'], ['Kite']], Empty: [] }))
+    const texts = await read(
+      'Trip.xlsx',
+      workbook({ Food: [['Rye'], ['Oats']], Tools: [['Rope'], ['Kite']], Empty: [] }),
+    )
     if (typeof texts === 'string') throw new Error(texts)
-    expect(texts.flatMap(({ file, text }) => asNewLists(text, file))).toEqual(['Food: Rye | Oats', 'Tools: Rope | Kite'])
+    expect(texts.flatMap(({ file, text }) => asNewLists(text, file))).toEqual([
+      'Food: Rye | Oats',
+      'Tools: Rope | Kite',
+    ])
   })
 })

@@ -8,7 +8,8 @@ const OTHERS = {
   locations: [{ id: 1, name: 'Cellar' }],
   recipes: [{ id: 1, title: 'Soup', servings: 4 }],
 }
-const entries = (field: string): readonly object[] => ['Kite', 'Sail'].map((text, id) => ({ id, [field]: text, done: 1 - id }))
+const entries = (field: string): readonly object[] =>
+  ['Kite', 'Sail'].map((text, id) => ({ id, [field]: text, done: 1 - id }))
 const BACKUP = { ...OTHERS, shopping_list: entries('note') }
 const read = (value: unknown): string => preview(JSON.stringify(value), 'backup.json')
 
@@ -54,7 +55,11 @@ test('a hand-written list without ticks is kept beside one with ticks', () => {
 })
 
 test('the tables of a backup that were not read are named', () => {
-  expect(unreadIn('a.json', JSON.stringify(BACKUP))).toEqual(['unknown: products', 'unknown: locations', 'unknown: recipes'])
+  expect(unreadIn('a.json', JSON.stringify(BACKUP))).toEqual([
+    'unknown: products',
+    'unknown: locations',
+    'unknown: recipes',
+  ])
 })
 
 test('each checklist among JSON notes becomes a list, and the other notes are named', () => {
@@ -71,5 +76,7 @@ test('a task that an export repeats with the same id is imported once', () => {
 })
 
 test('the events of a calendar are named', () => {
-  expect(unreadIn('a.ics', 'BEGIN:VCALENDAR\nBEGIN:VEVENT\nSUMMARY:Party\nEND:VEVENT\nEND:VCALENDAR')).toEqual(['event: Party'])
+  expect(unreadIn('a.ics', 'BEGIN:VCALENDAR\nBEGIN:VEVENT\nSUMMARY:Party\nEND:VEVENT\nEND:VCALENDAR')).toEqual([
+    'event: Party',
+  ])
 })

@@ -12,7 +12,9 @@ describe('JSON exports', () => {
       { textHtml: '<p>Rope</p>', text: 'Rope', isChecked: false },
     ]
     expect(asNewLists(json({ ...note, listContent }), 'Trip.json')).toEqual(['Trip: ✓Tent | Rope'])
-    expect(asNewLists(json({ ...note, title: '', textContent: 'Milk\n[x] Eggs' }), '2026-10-01.json')).toEqual(['2026-10-01: Milk | ✓Eggs'])
+    expect(asNewLists(json({ ...note, title: '', textContent: 'Milk\n[x] Eggs' }), '2026-10-01.json')).toEqual([
+      '2026-10-01: Milk | ✓Eggs',
+    ])
     expect(preview(json({ ...note, isTrashed: true, listContent }), 'Trip.json')).toBe('<JSON>')
   })
 
@@ -54,7 +56,11 @@ describe('JSON exports', () => {
         wellknownListName: 'none',
         tasks: [
           { title: 'Paint', status: 'inProgress', checklistItems: [{ displayName: 'Brushes', isChecked: true }] },
-          { title: 'Lamp', status: 'completed', completedDateTime: { dateTime: '2026-10-01T08:00:00', timeZone: 'UTC' } },
+          {
+            title: 'Lamp',
+            status: 'completed',
+            completedDateTime: { dateTime: '2026-10-01T08:00:00', timeZone: 'UTC' },
+          },
         ],
       },
       { displayName: 'Work', tasks: [{ title: 'Mail', status: 'notStarted' }] },
@@ -81,7 +87,14 @@ describe('JSON exports', () => {
         { id: 'c4', name: 'Archived', closed: true, idList: 'l2', pos: 6 },
         { id: 'c5', name: 'In an old list', closed: false, idList: 'l3', pos: 6 },
       ],
-      checklists: [{ id: 'k', idCard: 'c1', name: 'Checklist', checkItems: [{ id: 'i', name: 'Small ones', state: 'complete', pos: 1 }] }],
+      checklists: [
+        {
+          id: 'k',
+          idCard: 'c1',
+          name: 'Checklist',
+          checkItems: [{ id: 'i', name: 'Small ones', state: 'complete', pos: 1 }],
+        },
+      ],
     })
     expect(asNewLists(text, 'move.json')).toEqual(['Move: §To do | Boxes | ✓Small ones | Van | §Done | ✓Lease'])
   })
@@ -96,7 +109,11 @@ describe('JSON exports', () => {
       },
     }
     const newer = [
-      { id: 1, title: 'inbox', tasks: [{ id: 5, title: 'Bread', completed: true, subtasks: [{ title: 'Rye', completed: false }] }] },
+      {
+        id: 1,
+        title: 'inbox',
+        tasks: [{ id: 5, title: 'Bread', completed: true, subtasks: [{ title: 'Rye', completed: false }] }],
+      },
     ]
     expect(asNewLists(json(older), 'wunderlist.json')).toEqual(['inbox: ✓Bread | Rye'])
     expect(asNewLists(json(newer), 'Tasks.json')).toEqual(['inbox: ✓Bread | Rye'])
@@ -136,7 +153,9 @@ describe('JSON exports', () => {
   test('skips completed occurrences of a recurring Google task that is still open', () => {
     const time = (status: string) => ({ title: 'Water', status, task_recurrence_id: 'r' })
     const items = [time('completed'), time('completed'), time('needsAction'), { title: 'Milk', status: 'completed' }]
-    expect(asNewLists(json({ kind: 'tasks#taskLists', items: [{ title: 'Home', items }] }), 'Tasks.json')).toEqual(['Home: Water | ✓Milk'])
+    expect(asNewLists(json({ kind: 'tasks#taskLists', items: [{ title: 'Home', items }] }), 'Tasks.json')).toEqual([
+      'Home: Water | ✓Milk',
+    ])
   })
 
   test('imports Todoist and Asana API responses and Taskwarrior exports', () => {
@@ -151,14 +170,20 @@ describe('JSON exports', () => {
   })
 
   test('imports hand-written JSON: an object of named arrays, or an array of tasks', () => {
-    expect(asNewLists(json({ Food: ['Rye', 'Oats'], Tools: ['Nails'] }), 'a.json')).toEqual(['Food: Rye | Oats', 'Tools: Nails'])
+    expect(asNewLists(json({ Food: ['Rye', 'Oats'], Tools: ['Nails'] }), 'a.json')).toEqual([
+      'Food: Rye | Oats',
+      'Tools: Nails',
+    ])
     expect(preview(json([{ task: 'Rye', done: true }, { task: 'Oats' }]), 'a.json')).toBe('✓Rye | Oats')
   })
 
   test('imports an open recurring JSON task once, but keeps duplicates of non-recurring tasks', () => {
     const task = (title: string, done: boolean, repeat: string) => ({ title, done, repeat })
     expect(
-      preview(json([task('Water', true, ''), task('Water', false, 'daily'), task('Milk', true, ''), task('Milk', false, '')]), 'a.json'),
+      preview(
+        json([task('Water', true, ''), task('Water', false, 'daily'), task('Milk', true, ''), task('Milk', false, '')]),
+        'a.json',
+      ),
     ).toBe('Water | ✓Milk | Milk')
   })
 })
@@ -185,7 +210,8 @@ describe('CSV exports', () => {
   })
 
   test('skips abandoned tasks in a TickTick backup', () => {
-    const text = '"Date: 2026-11-01+0000"\n"List Name","Title","Status"\n"Home","Hedge","0"\n"Home","Pond","-1"\n"Home","Mower","2"\n'
+    const text =
+      '"Date: 2026-11-01+0000"\n"List Name","Title","Status"\n"Home","Hedge","0"\n"Home","Pond","-1"\n"Home","Mower","2"\n'
     expect(asNewLists(text, 'backup.csv')).toEqual(['Home: Hedge | ✓Mower'])
   })
 
@@ -195,13 +221,28 @@ describe('CSV exports', () => {
       row('Date: 2026-11-01+0000'),
       row('Version: 7.1'),
       row('Status: \n0 Normal\n1 Completed\n2 Archived'),
-      row('Folder Name', 'List Name', 'Title', 'Kind', 'Content', 'Is Check list', 'Repeat', 'Status', 'Order', 'taskId', 'parentId'),
+      row(
+        'Folder Name',
+        'List Name',
+        'Title',
+        'Kind',
+        'Content',
+        'Is Check list',
+        'Repeat',
+        'Status',
+        'Order',
+        'taskId',
+        'parentId',
+      ),
       row('Home', 'Garden', 'Hedge', 'CHECKLIST', '▫left\n▪right', 'Y', '', '0', '-1099511627776', '1', ''),
       row('Home', 'Garden', 'Blades', 'TEXT', '', 'N', '', '2', '5', '3', '2'),
       row('Home', 'Garden', 'Mower', 'TEXT', 'in the shed', 'N', '', '0', '-2199023255552', '2', ''),
       row('', 'Inbox', 'Mail', 'TEXT', '', 'N', '', '1', '0', '4', ''),
     ].join('\n')
-    expect(asNewLists(text, 'TickTick-backup.csv')).toEqual(['Garden: Mower | ✓Blades | Hedge | left | ✓right', 'Inbox: ✓Mail'])
+    expect(asNewLists(text, 'TickTick-backup.csv')).toEqual([
+      'Garden: Mower | ✓Blades | Hedge | left | ✓right',
+      'Inbox: ✓Mail',
+    ])
   })
 
   test('groups Trello cards and reminders in a CSV by list name, skipping archived cards', () => {
@@ -215,12 +256,12 @@ describe('CSV exports', () => {
 
   test('reads the done state of Outlook tasks in English and German', () => {
     const english = '"Subject","Due Date","Date Completed","% Complete","Status"\r\n'
-    expect(preview(`${english}"Report","12/15/2026",,"0.050","In Progress"\r\n"Rent",,"11/20/2026","1.000","Complete"\r\n`)).toBe(
-      '(Subject) | Report | ✓Rent',
-    )
-    expect(preview('"Betreff","Erledigt am","Status"\r\n"Bericht",,"Nicht begonnen"\r\n"Miete","01.10.2026","Erledigt"\r\n')).toBe(
-      '(Betreff) | Bericht | ✓Miete',
-    )
+    expect(
+      preview(`${english}"Report","12/15/2026",,"0.050","In Progress"\r\n"Rent",,"11/20/2026","1.000","Complete"\r\n`),
+    ).toBe('(Subject) | Report | ✓Rent')
+    expect(
+      preview('"Betreff","Erledigt am","Status"\r\n"Bericht",,"Nicht begonnen"\r\n"Miete","01.10.2026","Erledigt"\r\n'),
+    ).toBe('(Betreff) | Bericht | ✓Miete')
   })
 
   test('reads a CSV with a title row above the header, mixed line endings, or no data rows', () => {
@@ -234,7 +275,8 @@ describe('CSV exports', () => {
 })
 
 describe('iCalendar import', () => {
-  const todo = (...lines: readonly string[]): string => ['BEGIN:VTODO', 'DTSTAMP:20261001T080000Z', ...lines, 'END:VTODO', ''].join('\r\n')
+  const todo = (...lines: readonly string[]): string =>
+    ['BEGIN:VTODO', 'DTSTAMP:20261001T080000Z', ...lines, 'END:VTODO', ''].join('\r\n')
   const calendar = (name: string, ...parts: readonly string[]): string =>
     `BEGIN:VCALENDAR\r\nVERSION:2.0\r\n${name === '' ? '' : `X-WR-CALNAME:${name}\r\n`}${parts.join('')}END:VCALENDAR\r\n`
 
@@ -243,7 +285,13 @@ describe('iCalendar import', () => {
       'Errands',
       todo('UID:2', 'RELATED-TO;RELTYPE=PARENT:1', 'SUMMARY:Tape', 'STATUS:NEEDS-ACTION'),
       todo('UID:3', 'SUMMARY;LANGUAGE=en:Pay the plum', ' ber', 'STATUS:COMPLETED', 'PERCENT-COMPLETE:100'),
-      todo('UID:1', String.raw`SUMMARY:Parcel\, heavy\; fragile\nfor Kim`, 'BEGIN:VALARM', 'SUMMARY:Alarm', 'END:VALARM'),
+      todo(
+        'UID:1',
+        String.raw`SUMMARY:Parcel\, heavy\; fragile\nfor Kim`,
+        'BEGIN:VALARM',
+        'SUMMARY:Alarm',
+        'END:VALARM',
+      ),
       todo('UID:4', 'SUMMARY:Called off', 'STATUS:CANCELLED'),
       'BEGIN:VEVENT\r\nSUMMARY:Party\r\nEND:VEVENT\r\n',
     )
@@ -262,7 +310,10 @@ describe('iCalendar import', () => {
   })
 
   test('creates one list per calendar in a file, and rejects a calendar without tasks', () => {
-    expect(asNewLists(calendar('A', todo('SUMMARY:x')) + calendar('B', todo('SUMMARY:y')), 'all.ics')).toEqual(['A: x', 'B: y'])
+    expect(asNewLists(calendar('A', todo('SUMMARY:x')) + calendar('B', todo('SUMMARY:y')), 'all.ics')).toEqual([
+      'A: x',
+      'B: y',
+    ])
     expect(preview(calendar('', 'BEGIN:VEVENT\r\nSUMMARY:Party\r\nEND:VEVENT\r\n'), 'a.ics')).toBe('<iCalendar>')
   })
 })

@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { FILE_BYTES, decodeFile } from '../../client/import/file-text.ts'
 
 const TEXT = 'Käse, 2 €\r\nBrötchen\r\n'
-const utf16 = (text: string) => new Uint8Array(Uint16Array.from({ length: text.length }, (_, at) => text.charCodeAt(at)).buffer)
+const utf16 = (text: string) =>
+  new Uint8Array(Uint16Array.from({ length: text.length }, (_, at) => text.charCodeAt(at)).buffer)
 const swapped = (bytes: Uint8Array) => bytes.map((_, at) => bytes[at ^ 1]!)
 
 describe('file decoding', () => {

@@ -3,7 +3,9 @@ import { collectFiles } from '../../client/import/folders.ts'
 
 /** A fake directory entry. Like a browser's, it returns 100 entries per read, then an empty batch. */
 function folder(fullPath: string, entries: readonly FileSystemEntry[]): FileSystemEntry {
-  const batches = Array.from({ length: Math.ceil(entries.length / 100) }, (_, at) => entries.slice(at * 100, at * 100 + 100))
+  const batches = Array.from({ length: Math.ceil(entries.length / 100) }, (_, at) =>
+    entries.slice(at * 100, at * 100 + 100),
+  )
   const readEntries = (callback: (batch: readonly FileSystemEntry[]) => void): void => callback(batches.shift() ?? [])
   return {
     isDirectory: true,

@@ -7,7 +7,8 @@ import { itemsAmong } from '../../client/import/types.ts'
 const FOOD = { 'Food.xlsx': 'Item\tDone\nRye\tyes\nOats\tno' }
 const listsOf = (files: Readonly<Record<string, string>>) =>
   listsInFiles(Object.entries(files).map(([file, text]) => ({ file, text, content: contentOf(file, text) })))
-const itemsOf = (files: Readonly<Record<string, string>>) => itemsAmong(linesOfLists(listsOf(files))).map(({ text }) => text)
+const itemsOf = (files: Readonly<Record<string, string>>) =>
+  itemsAmong(linesOfLists(listsOf(files))).map(({ text }) => text)
 
 test.each([
   ['Notes.xlsx', 'Bring bags\nAsk Kim about the car'],

@@ -18,5 +18,6 @@ export function importPage(): (name: string, content: string | Uint8Array) => Pr
     await page.waitForFunction(() => 'importFile' in window)
     return () => Promise.all([browser.close(), site.close()])
   })
-  return (name, content) => page.evaluate((file) => window.importFile(file.name, file.bytes), { name, bytes: [...Buffer.from(content)] })
+  return (name, content) =>
+    page.evaluate((file) => window.importFile(file.name, file.bytes), { name, bytes: [...Buffer.from(content)] })
 }

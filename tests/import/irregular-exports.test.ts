@@ -8,13 +8,18 @@ const json = (value: unknown): string => JSON.stringify(value)
 
 describe('irregular JSON exports', () => {
   test('imports the text of a Google Keep note that also has a reminder', () => {
-    expect(asNewLists(json({ title: 'Trip', textContent: 'Tent\nRope', tasks: [{ id: 'a' }] }), 'a.json')).toEqual(['Trip: Tent | Rope'])
+    expect(asNewLists(json({ title: 'Trip', textContent: 'Tent\nRope', tasks: [{ id: 'a' }] }), 'a.json')).toEqual([
+      'Trip: Tent | Rope',
+    ])
   })
 
   test('does not import an empty Google Tasks list as a task', () => {
-    expect(preview(json({ kind: 'tasks#taskLists', items: [{ kind: 'tasks#tasks', id: 'a', title: 'My Tasks' }] }), 'a.json')).toBe(
-      '<JSON>',
-    )
+    expect(
+      preview(
+        json({ kind: 'tasks#taskLists', items: [{ kind: 'tasks#tasks', id: 'a', title: 'My Tasks' }] }),
+        'a.json',
+      ),
+    ).toBe('<JSON>')
   })
 
   test('imports a Trello card’s checklists one after another, and skips those of archived cards', () => {
@@ -87,7 +92,11 @@ test.each([
   ['in English, a circle means open', 'Item,Done\nTent,x\nRope,o\n', '(Item) | ✓Tent | Rope'],
   ['reads done states without a header', 'Tent,Done\nRope,Open\n', '✓Tent | Rope'],
   ['reads ticks without a header', 'Tent,✓\nRope,\n', '✓Tent | Rope'],
-  ['tolerates a total in the done column', 'Item,Done\nTent,x\nRope,x\nKite,\nSum,2\n', '(Item) | ✓Tent | ✓Rope | Kite | (Sum)'],
+  [
+    'tolerates a total in the done column',
+    'Item,Done\nTent,x\nRope,x\nKite,\nSum,2\n',
+    '(Item) | ✓Tent | ✓Rope | Kite | (Sum)',
+  ],
   [
     'uses the checkbox column beside a status column',
     'Task,Status,Done\nTent,In progress,TRUE\nRope,To do,FALSE\n',
@@ -95,7 +104,11 @@ test.each([
   ],
   ['prefers a Task column to a Name column', 'Name,Task,Done\nKim,Tent,x\nRobin,Rope,\n', '(Task) | ✓Tent | Rope'],
   ['prefers a Name column to a Description column', 'Description,Name\nthe big one,Tent\n', '(Name) | Tent'],
-  ['accepts rows that omit their empty cells', 'Item,Done\nTent,x\nRope\nKite\nSail\n', '(Item) | ✓Tent | Rope | Kite | Sail'],
+  [
+    'accepts rows that omit their empty cells',
+    'Item,Done\nTent,x\nRope\nKite\nSail\n',
+    '(Item) | ✓Tent | Rope | Kite | Sail',
+  ],
 ])('table import: %s', (_, text, wanted) => expect(preview(text)).toBe(wanted))
 
 describe('irregular iCalendar files', () => {

@@ -14,7 +14,8 @@ async function read(files: readonly File[]) {
   return { lists, left: [...left].toSorted() }
 }
 
-const loose = (files: Files) => Object.entries(files).map(([path, content]) => new File([content], path.replace(/.*\//, '')))
+const loose = (files: Files) =>
+  Object.entries(files).map(([path, content]) => new File([content], path.replace(/.*\//, '')))
 const archive = (files: Files, spell = (path: string) => path) =>
   loose({ 'a.zip': zip(Object.fromEntries(Object.entries(files).map(([path, content]) => [spell(path), content]))) })
 const folder = (files: Files) =>
@@ -51,7 +52,9 @@ describe.each<readonly [string, (files: Files) => readonly File[]]>([
       { title: 'Rich', text: '{"a":1}' },
     ]
     const files = Object.fromEntries(notes.map(({ title, text }) => [`Notes/${title}-12345678.txt`, text]))
-    expect(await read(pack({ 'Backup.txt': JSON.stringify({ items: notes.map((content) => ({ content })) }), ...files }))).toEqual({
+    expect(
+      await read(pack({ 'Backup.txt': JSON.stringify({ items: notes.map((content) => ({ content })) }), ...files })),
+    ).toEqual({
       lists: ['Food: Rye | ✓Oats'],
       left: ['copy: Backup.txt', 'deleted: Old', 'unknown: Rich.txt'],
     })
@@ -60,14 +63,23 @@ describe.each<readonly [string, (files: Files) => readonly File[]]>([
   test('reads each note once, including one that only the index has', async () => {
     const activeNotes = [{ content: `Food\r\n${FOOD}` }, { content: `Tools\n${TOOLS}` }]
     const index = JSON.stringify({ activeNotes, trashedNotes: [{ content: `Party\n${PARTY}` }] })
-    expect(await read(pack({ 'Food.txt': `Food\n${FOOD}`, 'trash/Party.txt': `Party\n${PARTY}`, 'source/notes.json': index }))).toEqual({
+    expect(
+      await read(
+        pack({ 'Food.txt': `Food\n${FOOD}`, 'trash/Party.txt': `Party\n${PARTY}`, 'source/notes.json': index }),
+      ),
+    ).toEqual({
       lists: ['Food: Rye | ✓Oats', 'Tools: Saw | Awl'],
       left: ['copy: notes.json', 'deleted: Party'],
     })
   })
 
   test('reads a list in two formats once, unless its name or ticks differ', async () => {
-    const files = { 'Food.md': FOOD, 'Food.csv': 'Item,Done\nRye,no\nOats,yes', 'Food.txt': 'Rye\nOats', 'Camp-1a2b3c4d.txt': FOOD }
+    const files = {
+      'Food.md': FOOD,
+      'Food.csv': 'Item,Done\nRye,no\nOats,yes',
+      'Food.txt': 'Rye\nOats',
+      'Camp-1a2b3c4d.txt': FOOD,
+    }
     expect(await read(pack(files))).toEqual({
       lists: ['Food: Rye | ✓Oats', 'Food: Rye | Oats', 'Camp: Rye | ✓Oats'],
       left: ['copy: Food.csv'],
@@ -77,7 +89,9 @@ describe.each<readonly [string, (files: Files) => readonly File[]]>([
   test('names the hidden sheets, comments and pictures of a workbook', async () => {
     const parts = unzipSync(workbook({ A: [['Rye'], ['Oats']], 'R&amp;D': [['kg']] }, { 'R&amp;D': 'hidden' }))
     const comments = '<comments><comment><text><t>Ask </t><t>Ana</t></text></comment></comments>'
-    expect(await read(pack({ 'Food.xlsx': zip({ ...parts, 'xl/comments1.xml': comments, 'xl/media/image1.png': 'x' }) }))).toEqual({
+    expect(
+      await read(pack({ 'Food.xlsx': zip({ ...parts, 'xl/comments1.xml': comments, 'xl/media/image1.png': 'x' }) })),
+    ).toEqual({
       lists: ['Food: Rye | Oats'],
       left: ['aside: Ask Ana', 'hidden: R&D', 'media: image1.png'],
     })

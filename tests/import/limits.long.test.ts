@@ -38,7 +38,11 @@ describe.each(['one-list', 'new-lists'] as const)('importing into %s', (target) 
     ['note.json', 'too-many-items', () => JSON.stringify({ textContent: items(50_000) })],
     ['nested.json', 'too-many-items', () => '['.repeat(MB)],
     ['page.html', 'too-many-items', () => `<ul>${'<li>Item</li>'.repeat(50_000)}</ul>`],
-    ['tasks.ics', 'too-many-items', () => `BEGIN:VCALENDAR\n${'BEGIN:VTODO\nSUMMARY:a\nEND:VTODO\n'.repeat(50_000)}END:VCALENDAR`],
+    [
+      'tasks.ics',
+      'too-many-items',
+      () => `BEGIN:VCALENDAR\n${'BEGIN:VTODO\nSUMMARY:a\nEND:VTODO\n'.repeat(50_000)}END:VCALENDAR`,
+    ],
     ['letters.txt', 'long-line', () => 'a'.repeat(5 * MB)],
     ['spaces.md', 'long-line', () => `a${' '.repeat(5 * MB)}b`],
     ['commas.csv', 'long-line', () => 'a,'.repeat(2 * MB)],
@@ -54,7 +58,11 @@ describe.each(['one-list', 'new-lists'] as const)('importing into %s', (target) 
     expect(contentOf).not.toHaveBeenCalled()
   })
 
-  const task = (at: number): object => ({ title: `Item ${at}`, done: false, labels: Array.from({ length: 30 }, String) })
+  const task = (at: number): object => ({
+    title: `Item ${at}`,
+    done: false,
+    labels: Array.from({ length: 30 }, String),
+  })
   test.each([
     [
       'indented.json',
@@ -86,7 +94,10 @@ test('the lines of several files are added up before any is parsed', async () =>
 })
 
 test('far more items than a list holds are not offered for one list', async () => {
-  expect(await outcomes('one-list', { 'a.txt': items(7_000), 'b.txt': 'Rye' })).toEqual(['a.txt: too-many-items', 'b.txt'])
+  expect(await outcomes('one-list', { 'a.txt': items(7_000), 'b.txt': 'Rye' })).toEqual([
+    'a.txt: too-many-items',
+    'b.txt',
+  ])
   expect(await outcomes('one-list', { 'a.txt': items(4_000), 'b.txt': items(4_000) })).toEqual([': too-many-items'])
 })
 
@@ -97,7 +108,12 @@ test('a long run of blank lines or spaces is shortened before parsing', async ()
 
 test('files and archives share one size limit', async () => {
   const padded = `["Rye","Oats"]${' '.repeat(8 * MB)}`
-  const files = { 'a.json': padded, 'b.zip': zip({ 'b.json': padded }), 'c.json': padded, 'd.zip': zip({ 'd.json': padded }) }
+  const files = {
+    'a.json': padded,
+    'b.zip': zip({ 'b.json': padded }),
+    'c.json': padded,
+    'd.zip': zip({ 'd.json': padded }),
+  }
   expect(await outcomes('new-lists', files)).toEqual(['a.json', 'b.json', 'c.json: too-large', 'd.zip: too-large'])
 })
 
@@ -105,7 +121,10 @@ test('an exception in a parser refuses that file only', async () => {
   vi.mocked(contentOf).mockImplementationOnce(() => {
     throw new RangeError('Maximum call stack size exceeded')
   })
-  expect(await outcomes('one-list', { 'a.zip': zip({ 'a.txt': 'Rye', 'b.txt': 'Oats' }) })).toEqual(['a.txt: failed', 'b.txt'])
+  expect(await outcomes('one-list', { 'a.zip': zip({ 'a.txt': 'Rye', 'b.txt': 'Oats' }) })).toEqual([
+    'a.txt: failed',
+    'b.txt',
+  ])
 })
 
 test('an exception while files are merged is reported', async () => {
@@ -117,7 +136,9 @@ test('an exception while files are merged is reported', async () => {
 
 test('a file that the browser can no longer read is reported', async () => {
   const file = new File(['Rye'], 'moved.txt')
-  vi.spyOn(file, 'slice').mockReturnValue(Object.assign(new Blob(), { arrayBuffer: () => Promise.reject(new Error('NotFoundError')) }))
+  vi.spyOn(file, 'slice').mockReturnValue(
+    Object.assign(new Blob(), { arrayBuffer: () => Promise.reject(new Error('NotFoundError')) }),
+  )
   expect(await readFiles([file], 'one-list', ['en'])).toEqual([{ file: 'moved.txt', why: 'failed' }])
 })
 

@@ -1,4 +1,7 @@
-/** Tests the general JSON reader on the shapes that task apps export. The samples use those apps' field names, with invented contents. */
+/**
+ * Tests the general JSON reader on the shapes that task apps export. The samples use those apps' field names, with
+ * invented contents.
+ */
 import { describe, expect, test } from 'vitest'
 import { listsInRows } from '../../client/import/exported-rows.ts'
 import { listsInRecords } from '../../client/import/records.ts'
@@ -57,8 +60,19 @@ describe('containers and metadata', () => {
   })
   const flat = [task(1, 'Bleed the radiators'), task(2, 'Pay the rent', true)]
   const projects = [
-    { id: 1, title: 'Flat', tasks: flat, buckets: [{ id: 1, title: 'Waiting', tasks: flat }], views: [{ id: 1, title: 'Kanban' }] },
-    { id: 2, title: 'Garden', tasks: [task(3, 'Sow beans')], buckets: [{ id: 2, title: 'Waiting', tasks: null, is_done_bucket: false }] },
+    {
+      id: 1,
+      title: 'Flat',
+      tasks: flat,
+      buckets: [{ id: 1, title: 'Waiting', tasks: flat }],
+      views: [{ id: 1, title: 'Kanban' }],
+    },
+    {
+      id: 2,
+      title: 'Garden',
+      tasks: [task(3, 'Sow beans')],
+      buckets: [{ id: 2, title: 'Waiting', tasks: null, is_done_bucket: false }],
+    },
     { id: 3, title: 'Empty', tasks: null },
   ]
   const wanted = ['Flat: Bleed the radiators | ✓Pay the rent', 'Garden: Sow beans']
@@ -74,22 +88,32 @@ describe('containers and metadata', () => {
     expect(read([{ id: 1, title: 'kim', lists: projects }])).toEqual(wanted)
     expect(read({ backup: { state: { shelves: [{ name: 'All', binders: projects }] } } })).toEqual(wanted)
     expect(read([{ ...projects[0], child_projects: projects.slice(1) }])).toEqual(wanted)
-    expect(read(projects.map((project) => ({ ...project, completed: false })))).toEqual(wanted.map((list) => `?${list}`))
+    expect(read(projects.map((project) => ({ ...project, completed: false })))).toEqual(
+      wanted.map((list) => `?${list}`),
+    )
   })
 
   test.each([
     ['saved filters', [{ id: 1, title: 'Still open', filters: { filter_by: ['done'] } }]],
     ['labels', [{ id: 1, title: 'Red', hex_color: 'ff0000' }]],
     ['users', { data: [{ id: 1, name: 'Kim', email: 'kim@example.org' }] }],
-    ['named arrays of metadata', { labels: [{ name: 'Red' }], users: ['Kim'], views: [{ name: 'All' }], attachments: [{ name: 'a.png' }] }],
+    [
+      'named arrays of metadata',
+      { labels: [{ name: 'Red' }], users: ['Kim'], views: [{ name: 'All' }], attachments: [{ name: 'a.png' }] },
+    ],
     ['settings', { settings: { items: [{ name: 'Dark mode', checked: true }] } }],
     ['projects without tasks', { projects: [{ id: 1, name: 'Flat' }], tasks: [] }],
-    ['empty projects in a namespace', [{ title: 'kim', projects: [{ title: 'Flat', tasks: null, buckets: [{ title: 'Waiting' }] }] }]],
+    [
+      'empty projects in a namespace',
+      [{ title: 'kim', projects: [{ title: 'Flat', tasks: null, buckets: [{ title: 'Waiting' }] }] }],
+    ],
     ['records without a text', [{ id: 1, product_id: 7, amount: 2, done: 0 }]],
   ])('a file that has only %s is refused', (_, value) => expect(read(value)).toEqual([]))
 
   test('ids that refer to tasks are not items', () => {
-    expect(read({ lists: [{ name: 'Trip', tasks: ['t1'] }], tasks: { t1: { id: 't1', title: 'Tent', done: true } } })).toEqual([': ✓Tent'])
+    expect(
+      read({ lists: [{ name: 'Trip', tasks: ['t1'] }], tasks: { t1: { id: 't1', title: 'Tent', done: true } } }),
+    ).toEqual([': ✓Tent'])
   })
 
   test('a list is uncertain if most of the file was not understood', () => {
@@ -99,7 +123,8 @@ describe('containers and metadata', () => {
   })
 
   test('deeply nested records are read without exponential work', () => {
-    const nested = (wrap: (inner: unknown) => unknown): unknown => Array.from({ length: 60 }).reduce(wrap, { title: 'Tent', done: true })
+    const nested = (wrap: (inner: unknown) => unknown): unknown =>
+      Array.from({ length: 60 }).reduce(wrap, { title: 'Tent', done: true })
     expect(read(nested((inner) => ({ task: inner })))).toEqual([])
     expect(read(nested((inner) => ({ items: [inner] })))).toEqual([': ✓Tent'])
   })
@@ -373,7 +398,13 @@ test.each<[string, unknown, readonly string[]]>([
     'Jira',
     {
       total: 1,
-      issues: [{ id: '1', key: 'A-1', fields: { summary: 'Tent', status: { name: 'Done' }, project: { id: '2', name: 'Trip' } } }],
+      issues: [
+        {
+          id: '1',
+          key: 'A-1',
+          fields: { summary: 'Tent', status: { name: 'Done' }, project: { id: '2', name: 'Trip' } },
+        },
+      ],
     },
     [': ✓Tent'],
   ],

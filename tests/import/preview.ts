@@ -2,11 +2,12 @@ import { contentOf, listsIn } from '../../client/import/parse.ts'
 import type { NewItem } from '../../client/view.ts'
 
 /** "✓" marks a done item, and "§" a heading. */
-export const show = ({ text, done, heading }: NewItem): string => `${heading === true ? '§' : ''}${done ? '✓' : ''}${text}`
+export const show = ({ text, done, heading }: NewItem): string =>
+  `${heading === true ? '§' : ''}${done ? '✓' : ''}${text}`
 
 /**
- * The import preview as one line, using the guessed item column. "(…)" marks a line excluded by default, and "<…>" a format in which no
- * list was found.
+ * The import preview as one line, using the guessed item column. "(…)" marks a line excluded by default, and "<…>" a
+ * format in which no list was found.
  */
 export function preview(text: string, name = 'list.csv'): string {
   const content = contentOf(name, text)

@@ -18,9 +18,19 @@ async function linesOf(...paths: readonly string[]): Promise<readonly string[]> 
   })
 }
 
-test.each(['vikunja.zip', 'vikunja-2021.zip'])('imports %s with its ticks, and each project as a section', async (name) => {
-  expect(await linesOf(name)).toEqual(['§Flat', 'Bleed the radiators', '✓Pay the rent', 'Oil the door', '§Garden', 'Sow beans'])
-})
+test.each(['vikunja.zip', 'vikunja-2021.zip'])(
+  'imports %s with its ticks, and each project as a section',
+  async (name) => {
+    expect(await linesOf(name)).toEqual([
+      '§Flat',
+      'Bleed the radiators',
+      '✓Pay the rent',
+      'Oil the door',
+      '§Garden',
+      'Sow beans',
+    ])
+  },
+)
 
 test('imports a table with a date before its done column with the right ticks', async () => {
   expect(await linesOf('date-before-done.csv')).toEqual(['Milk', '✓Bread', 'Eggs'])

@@ -8,7 +8,11 @@ describe('format detection', () => {
   test.each([
     ['package.json', json({ name: 'x', version: '1.0.0', scripts: { start: 'node .' }, files: ['dist'] }), 'JSON'],
     ['damaged.json', '{"items": [{"text": "Milk"}', 'JSON'],
-    ['a.geojson', json({ type: 'FeatureCollection', features: [{ type: 'Feature', properties: { name: 'Oslo' } }] }), 'JSON'],
+    [
+      'a.geojson',
+      json({ type: 'FeatureCollection', features: [{ type: 'Feature', properties: { name: 'Oslo' } }] }),
+      'JSON',
+    ],
     ['note.rtf', String.raw`{\rtf1\ansi Milk\par Eggs}`, 'RTF'],
     ['note.json', '// saved by a program\n{"title":"Trip","listContent":[{"text":"Tent"}]}', 'JSON'],
     ['compose.yml', 'services:\n  web:\n    image: nginx\n    ports:\n      - "80:80"\n', 'YAML'],

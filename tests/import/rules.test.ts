@@ -1,4 +1,7 @@
-/** Every rule of the importer in every format. A cell of the matrix is a file that shows the rule, or the reason why the format cannot. */
+/**
+ * Every rule of the importer in every format. A cell of the matrix is a file that shows the rule, or the reason why the
+ * format cannot.
+ */
 import { describe, expect, test } from 'vitest'
 import { workbook, zip } from '../support/zip-files.ts'
 import { importPage } from './import-page.ts'
@@ -38,12 +41,21 @@ const calendar = (tasks: readonly string[], more = ''): string =>
 const notes = (...fields: readonly string[]): Uint8Array =>
   zip(Object.fromEntries(fields.map((one, at) => [`Trip/${at}.md`, `---\ntitle: ${one}\n---\n`])))
 
-/** A document in every format that has them. A string is a paragraph or "## heading", and an array is a table of comma-separated rows. */
-function documents(...blocks: readonly (string | readonly string[])[]): Cells<'text' | 'markdown' | 'org' | 'html' | 'evernote' | 'word'> {
+/**
+ * A document in every format that has them. A string is a paragraph or "## heading", and an array is a table of
+ * comma-separated rows.
+ */
+function documents(
+  ...blocks: readonly (string | readonly string[])[]
+): Cells<'text' | 'markdown' | 'org' | 'html' | 'evernote' | 'word'> {
   const write = (line: (text: string) => string, grid: (rows: readonly string[][]) => string): string =>
-    blocks.map((block) => (typeof block === 'string' ? line(block) : grid(block.map((one) => one.split(','))))).join('\n\n')
+    blocks
+      .map((block) => (typeof block === 'string' ? line(block) : grid(block.map((one) => one.split(',')))))
+      .join('\n\n')
   const text = write(String, (rows) =>
-    rows.map((cells, at) => `| ${cells.join(' | ')} |${at === 0 ? `\n|${'---|'.repeat(cells.length)}` : ''}`).join('\n'),
+    rows
+      .map((cells, at) => `| ${cells.join(' | ')} |${at === 0 ? `\n|${'---|'.repeat(cells.length)}` : ''}`)
+      .join('\n'),
   )
   const html = write(
     (line) => (line.startsWith('## ') ? `<h2>${line.slice(3)}</h2>` : `<p>${line}</p>`),
@@ -119,7 +131,9 @@ const RULES: Readonly<Record<string, readonly [Partial<ImportOutcome>, Cells]>> 
         { text: 'Sail', state: 'in_progress' },
       ]),
       calendar: calendar(['Kite\nSTATUS:COMPLETED', 'Oar\nSTATUS:CANCELLED', 'Sail\nSTATUS:IN-PROCESS']),
-      opml: opml('<outline text="Kite" status="done"/><outline text="Oar" status="dropped"/><outline text="Sail" status="doing"/>'),
+      opml: opml(
+        '<outline text="Kite" status="done"/><outline text="Oar" status="dropped"/><outline text="Sail" status="doing"/>',
+      ),
       taskFiles: notes('Kite\nstatus: done', 'Oar\nstatus: cancelled', 'Sail\nstatus: in progress'),
       ...TWO_STATES,
     },
@@ -138,7 +152,9 @@ const RULES: Readonly<Record<string, readonly [Partial<ImportOutcome>, Cells]>> 
     {
       ...documents('- CANCELED Oar', '  - TODO Wax', '- TODO Sail'),
       ...pages('<ul><li>CANCELED Oar<ul><li>TODO Wax</ul><li>TODO Sail</ul>'),
-      word: docx(paragraph('CANCELED Oar', inList(1)) + paragraph('TODO Wax', inList(1, 1)) + paragraph('TODO Sail', inList(1))),
+      word: docx(
+        paragraph('CANCELED Oar', inList(1)) + paragraph('TODO Wax', inList(1, 1)) + paragraph('TODO Sail', inList(1)),
+      ),
       ...sheets('Title,List,Status,ID,Parent', 'Oar,Trip,cancelled,1,', 'Wax,Trip,open,2,1', 'Sail,Trip,open,3,'),
       org: '* CANCELLED Oar\n** TODO Wax\n* TODO Sail',
       json: json([{ text: 'Oar', status: 'cancelled', subtasks: [{ text: 'Wax' }] }, { text: 'Sail' }]),
@@ -199,7 +215,13 @@ const RULES: Readonly<Record<string, readonly [Partial<ImportOutcome>, Cells]>> 
     {
       ...documents('## Toys', '- [x] Kite', '- [ ] Ball', '## Food', '- [ ] Rye'),
       ...sheets('Item,Done', 'Toys:,', 'Kite,x', 'Ball,', 'Food:,', 'Rye,'),
-      json: json([{ text: 'Toys', type: 'heading' }, { text: 'Kite', done: true }, 'Ball', { text: 'Food', heading: true }, 'Rye']),
+      json: json([
+        { text: 'Toys', type: 'heading' },
+        { text: 'Kite', done: true },
+        'Ball',
+        { text: 'Food', heading: true },
+        'Rye',
+      ]),
       opml: opml(
         '<outline text="Toys" heading="1"><outline text="Kite" done="1"/><outline text="Ball"/></outline><outline text="Food:"><outline text="Rye"/></outline>',
       ),
@@ -215,7 +237,11 @@ const RULES: Readonly<Record<string, readonly [Partial<ImportOutcome>, Cells]>> 
         { text: 'Rye', category: 'Food' },
         { text: 'Ball', category: 'Toys' },
       ]),
-      taskFiles: notes('Kite\ndone: yes\ncategory: Toys', 'Rye\ndone: no\ncategory: Food', 'Ball\ndone: no\ncategory: Toys'),
+      taskFiles: notes(
+        'Kite\ndone: yes\ncategory: Toys',
+        'Rye\ndone: no\ncategory: Food',
+        'Ball\ndone: no\ncategory: Toys',
+      ),
       ...cannot('its categories are labels, of which a task may have many', 'calendar', 'opml', 'todoTxt'),
     },
   ],
@@ -227,7 +253,10 @@ const RULES: Readonly<Record<string, readonly [Partial<ImportOutcome>, Cells]>> 
   ],
   'a box in the last column ticks its own row': [KITE_AND_SAIL, tables('Kite,☒', 'Sail,☐')],
   'a box in the first column ticks its own row': [KITE_AND_SAIL, tables('[x],Kite', '□,Sail')],
-  'the only column of checkboxes ticks under any header': [KITE_AND_SAIL, tables('Item,In the van', 'Kite,☒', 'Sail,☐')],
+  'the only column of checkboxes ticks under any header': [
+    KITE_AND_SAIL,
+    tables('Item,In the van', 'Kite,☒', 'Sail,☐'),
+  ],
   'several columns of checkboxes under unknown headers tick nothing': [
     { items: 'Kite | Sail' },
     tables('Item,Kim,Ali', 'Kite,☒,☐', 'Sail,☐,☒'),
@@ -235,9 +264,15 @@ const RULES: Readonly<Record<string, readonly [Partial<ImportOutcome>, Cells]>> 
   'the header of a single column is not an item': [{ items: 'Kite | Sail' }, tables('Item', 'Kite', 'Sail')],
   'a box in the item’s cell ticks it': [KITE_AND_SAIL, tables('Item,Amount', '☒ Kite,1', '☐ Sail,2')],
   'a crossed-out row is ticked': [KITE_AND_SAIL, tables('Item,Amount', '~~Kite~~,~~3~~', 'Sail,2')],
-  'a crossed-out row stays in the list that it names': [KITE_AND_SAIL, tables('Title,List', '~~Kite~~,~~Trip~~', 'Sail,Trip')],
+  'a crossed-out row stays in the list that it names': [
+    KITE_AND_SAIL,
+    tables('Title,List', '~~Kite~~,~~Trip~~', 'Sail,Trip'),
+  ],
   'checklists side by side are all read': [{ items: '✓Kite | Sail | Oar' }, tables('☒,Kite,☐,Oar', '☐,Sail,,')],
-  'tables side by side are all read': [{ items: 'Kite | Sail | ✓Oar' }, tables('Item,Done,Item,Done', 'Kite,,Oar,x', 'Sail,,,')],
+  'tables side by side are all read': [
+    { items: 'Kite | Sail | ✓Oar' },
+    tables('Item,Done,Item,Done', 'Kite,,Oar,x', 'Sail,,,'),
+  ],
   'named columns of checkbox items become sections': [SECTIONS, tables('Toys,Food', '☒ Kite,☐ Rye', '☐ Ball,')],
   'each of several tables is read by its own columns, without the prose between them': [
     SECTIONS,
@@ -272,7 +307,9 @@ const RULES: Readonly<Record<string, readonly [Partial<ImportOutcome>, Cells]>> 
     SECTIONS,
     {
       ...tables('Done,Item', '## Toys,', '☒,Kite', '☐,Ball', '## Food,', '☐,Rye'),
-      ...pages('<table><tr><th colspan=2>Toys<tr><td>☒<td>Kite<tr><td>☐<td>Ball<tr><th colspan=2>Food<tr><td>☐<td>Rye</table>'),
+      ...pages(
+        '<table><tr><th colspan=2>Toys<tr><td>☒<td>Kite<tr><td>☐<td>Ball<tr><th colspan=2>Food<tr><td>☐<td>Rye</table>',
+      ),
       word: docx(
         table(
           row(cell('Toys', property('gridSpan', 2))),
@@ -289,8 +326,12 @@ const RULES: Readonly<Record<string, readonly [Partial<ImportOutcome>, Cells]>> 
     SECTIONS,
     {
       ...tables('Category,Item,Done', 'Toys,Kite,x', ',Ball,', 'Food,Rye,'),
-      workbook: workbook({ A: [['Item', 'Category', 'Done'], ['Kite', { text: 'Toys', rows: 2 }, 'x'], ['Ball'], ['Rye', 'Food']] }),
-      ...pages('<table><tr><th>Category<th>Item<th>Done<tr><td rowspan=2>Toys<td>Kite<td>x<tr><td>Ball<td><tr><td>Food<td>Rye<td></table>'),
+      workbook: workbook({
+        A: [['Item', 'Category', 'Done'], ['Kite', { text: 'Toys', rows: 2 }, 'x'], ['Ball'], ['Rye', 'Food']],
+      }),
+      ...pages(
+        '<table><tr><th>Category<th>Item<th>Done<tr><td rowspan=2>Toys<td>Kite<td>x<tr><td>Ball<td><tr><td>Food<td>Rye<td></table>',
+      ),
       word: docx(
         table(
           row('Item', 'Category', 'Done'),

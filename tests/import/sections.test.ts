@@ -38,11 +38,15 @@ describe('sections in tables', () => {
     ]
     const grouped = ['a: Bags | §Dairy | Milk | Brie | §Fruit | Figs']
     expect(asNewLists([[item, section], ...rows].join('\n'), 'a.csv')).toEqual(grouped)
-    expect(asNewLists(JSON.stringify(rows.map(([text, name]) => ({ [item]: text, [section]: name }))), 'a.json')).toEqual(grouped)
+    expect(
+      asNewLists(JSON.stringify(rows.map(([text, name]) => ({ [item]: text, [section]: name }))), 'a.json'),
+    ).toEqual(grouped)
   })
 
   test('a category that is written once beside its first item applies to the rows below', () => {
-    expect(asNewLists('Category,Item\nDairy,Milk\n,Brie\nFruit,\n,Figs', 'a.csv')).toEqual(['a: §Dairy | Milk | Brie | §Fruit | Figs'])
+    expect(asNewLists('Category,Item\nDairy,Milk\n,Brie\nFruit,\n,Figs', 'a.csv')).toEqual([
+      'a: §Dairy | Milk | Brie | §Fruit | Figs',
+    ])
   })
 
   test('a numbered aisle is named after its column', () => {

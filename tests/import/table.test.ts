@@ -4,7 +4,11 @@ import { asNewLists, preview } from './preview.ts'
 
 describe('CSV import', () => {
   test.each([
-    ['commas and a header', 'Name,Amount,Shop\nTomatoes,6,Market\nSourdough,1,Bakery\n', '(Name) | Tomatoes | Sourdough'],
+    [
+      'commas and a header',
+      'Name,Amount,Shop\nTomatoes,6,Market\nSourdough,1,Bakery\n',
+      '(Name) | Tomatoes | Sourdough',
+    ],
     ['semicolons and decimal commas', 'Artikel;Preis\r\nMilch;1,50\r\nEier;2,30\r\n', '(Artikel) | Milch | Eier'],
     ['semicolons and decimal commas, without a header', 'Milch;1,50\r\nEier;2,30\r\n', 'Milch | Eier'],
     ['tabs', 'Shop\tItem\nMarket\tTomatoes\nBakery\tBread\n', '(Item) | Tomatoes | Bread'],
@@ -21,17 +25,33 @@ describe('CSV import', () => {
     ],
     ['TRUE and FALSE in the done column', 'Item,Done\nMilk,TRUE\nEggs,FALSE\n', '(Item) | ✓Milk | Eggs'],
     ['a hand-typed x in the done column', 'Was;erledigt\nMilch;x\nEier;\nBrot;\n', '(Was) | ✓Milch | Eier | Brot'],
-    ['a header recognizable only by the numbers below it', 'Besorgung,Menge\nMilch,2\nEier,6\n', '(Besorgung) | Milch | Eier'],
+    [
+      'a header recognizable only by the numbers below it',
+      'Besorgung,Menge\nMilch,2\nEier,6\n',
+      '(Besorgung) | Milch | Eier',
+    ],
     ['no header', 'Milk,Dairy\nEggs,Market\n', 'Milk | Eggs'],
     ['numbers in the first column', '1,Milk\n2,Eggs\n', 'Milk | Eggs'],
     ['an inch mark that is not a quote', 'Item,Shop\n"6" pipe,Hardware\nNails,Hardware\n', '(Item) | "6" pipe | Nails'],
     ['one column', 'Item\nMilk\nEggs\n', '(Item) | Milk | Eggs'],
     ['one column with commas in quotes', '"Milk, 2 l"\n"Eggs, ten"\n', 'Milk, 2 l | Eggs, ten'],
-    ['formulas, which stay text', 'Item,Shop\n=SUM(A1:A2),Market\n+49 30 1234,Phone\n', '(Item) | =SUM(A1:A2) | +49 30 1234'],
+    [
+      'formulas, which stay text',
+      'Item,Shop\n=SUM(A1:A2),Market\n+49 30 1234,Phone\n',
+      '(Item) | =SUM(A1:A2) | +49 30 1234',
+    ],
     ['a byte order mark', '\ufeffItem,Shop\nMilk,Market\n', '(Item) | Milk'],
-    ['a yes/no column that is not the done state', 'Item;Organic;Shop\nMilk;yes;Market\nEggs;no;Farm\n', '(Item) | Milk | Eggs'],
+    [
+      'a yes/no column that is not the done state',
+      'Item;Organic;Shop\nMilk;yes;Market\nEggs;no;Farm\n',
+      '(Item) | Milk | Eggs',
+    ],
     ['a checkbox column that is not the done state', 'Item,Frozen\nPeas,TRUE\nEggs,FALSE\n', '(Item) | Peas | Eggs'],
-    ['a done column beside another yes/no column', 'Item,Organic,Got it?\nMilk,yes,no\nEggs,no,yes\n', '(Item) | Milk | ✓Eggs'],
+    [
+      'a done column beside another yes/no column',
+      'Item,Organic,Got it?\nMilk,yes,no\nEggs,no,yes\n',
+      '(Item) | Milk | ✓Eggs',
+    ],
     ['a done column without a header', 'Milk,yes\nEggs,no\n', '✓Milk | Eggs'],
     ['a status column', 'Name,Status\nPack,Done\nPaint,In progress\nCall,Waiting\n', '(Name) | ✓Pack | Paint | Call'],
     ['a completion date column', 'Name,Completed at\nPack,2026-10-01\nPaint,\n', '(Name) | ✓Pack | Paint'],

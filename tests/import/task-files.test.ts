@@ -24,12 +24,19 @@ test('notes with a done state in their front matter become one list, with their 
   const wanted = ['List: Collect the coat | ✓Post the parcel | Pack | ✓Tent']
   expect(imported(...files)).toEqual(wanted)
   expect(imported(...files.map((one) => ({ ...one, text: one.text.replaceAll('\n', '\r') })))).toEqual(wanted)
-  expect(imported(...files.map((one) => ({ ...one, text: `\ufeff${one.text.replaceAll('\n', '\r\n')}` })))).toEqual(wanted)
+  expect(imported(...files.map((one) => ({ ...one, text: `\ufeff${one.text.replaceAll('\n', '\r\n')}` })))).toEqual(
+    wanted,
+  )
 })
 
 test('each folder of one-task files becomes a list, and other notes stay lists of their own', () => {
   const shop = { file: 'a.md', text: note('title: Shop\nstatus: open', '- Rye\n'), folder: 'Home/Todo' }
-  const files = [todo('Hedge', 'no', '', 'Home/Todo'), shop, todo('Mail', 'no', '', 'Work/Todo'), todo('Pond', 'yes', '', 'Home/Todo')]
+  const files = [
+    todo('Hedge', 'no', '', 'Home/Todo'),
+    shop,
+    todo('Mail', 'no', '', 'Work/Todo'),
+    todo('Pond', 'yes', '', 'Home/Todo'),
+  ]
   expect(imported(...files)).toEqual(['Home / Todo: Hedge | ✓Pond', 'Shop: Rye', 'Work / Todo: Mail'])
 })
 
@@ -44,7 +51,9 @@ test.each([
 
 test('a to-do’s prose is excluded, and a note that is only prose is uncertain', () => {
   expect(preview(todo('Coat', 'no', 'In the drawer.').text, 'Coat.md')).toBe('Coat | (In the drawer.)')
-  expect(listsInMarkdown(note('title: Diary', 'It rained.'), () => {})).toMatchObject([{ name: 'Diary', uncertain: true }])
+  expect(listsInMarkdown(note('title: Diary', 'It rained.'), () => {})).toMatchObject([
+    { name: 'Diary', uncertain: true },
+  ])
 })
 
 const calendar = (...lines: readonly string[]): string =>
@@ -52,11 +61,16 @@ const calendar = (...lines: readonly string[]): string =>
 
 test('calendar and JSON files with one task each become one list, but lists with one item do not', () => {
   const tent = { file: 'Trip.ics', text: calendar('SUMMARY:Tent') }
-  expect(imported(tent, { file: '2.ics', text: calendar('SUMMARY:Rope', 'STATUS:COMPLETED') })).toEqual(['List: Tent | ✓Rope'])
+  expect(imported(tent, { file: '2.ics', text: calendar('SUMMARY:Rope', 'STATUS:COMPLETED') })).toEqual([
+    'List: Tent | ✓Rope',
+  ])
   expect(imported(tent)).toEqual(['Trip: Tent'])
   const [rye, oats] = ['{"title":"Rye","done":true}', '{"title":"Oats","done":false}']
   expect(imported({ file: 'a.json', text: rye }, { file: 'b.json', text: oats })).toEqual(['List: ✓Rye | Oats'])
-  expect(imported({ file: 'a.json', text: `[${rye}]` }, { file: 'b.json', text: `[${oats}]` })).toEqual(['a: ✓Rye', 'b: Oats'])
+  expect(imported({ file: 'a.json', text: `[${rye}]` }, { file: 'b.json', text: `[${oats}]` })).toEqual([
+    'a: ✓Rye',
+    'b: Oats',
+  ])
 })
 
 test('a calendar task’s status wins over its completion date, and a placeholder date ticks nothing', () => {
@@ -79,6 +93,11 @@ test('one-task files are merged whether they are chosen together or packed in an
 test('an archive’s files of filters, labels and projects give no items', async () => {
   const metadata = JSON.stringify([{ id: 1, title: 'Red' }])
   const data = JSON.stringify([{ id: 1, title: 'Flat', tasks: [{ id: 1, title: 'Rent', done: false }] }])
-  const archive = zip({ 'data.json': data, 'filters.json': metadata, 'labels.json': metadata, 'projects.json': metadata })
+  const archive = zip({
+    'data.json': data,
+    'filters.json': metadata,
+    'labels.json': metadata,
+    'projects.json': metadata,
+  })
   expect(await read(new File([archive], 'export.zip'))).toEqual(['Flat: Rent'])
 })

@@ -56,7 +56,9 @@ describe('Org mode import', () => {
 `
 
   test('imports Org tasks with their done state and the headings between them, without metadata or notes', () => {
-    expect(asNewLists(text, 'trip.org')).toEqual(['Trip: §Packing | Tent | ✓Rope (https://a.example/b) | §Food | ✓Rye | dark | Oats'])
+    expect(asNewLists(text, 'trip.org')).toEqual([
+      'Trip: §Packing | Tent | ✓Rope (https://a.example/b) | §Food | ✓Rye | dark | Oats',
+    ])
     expect(preview(text, 'trip.org')).toBe(
       '(Trip) | §Packing | Tent | (It is in the cellar.) | ✓Rope (https://a.example/b) | §Food | ✓Rye | dark | Oats',
     )

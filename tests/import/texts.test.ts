@@ -9,28 +9,38 @@ describe('text and Markdown import', () => {
   })
 
   test('strips links, bold, italics and code from Markdown items, but keeps literal asterisks and underscores', () => {
-    const text = '- [ ] long **one**\n- [Kite](Kite%201f2e.md)\n- see [shop](https://a.example/b)\n- [[Line|the line]]\n- _two_ `nails`\n'
+    const text =
+      '- [ ] long **one**\n- [Kite](Kite%201f2e.md)\n- see [shop](https://a.example/b)\n- [[Line|the line]]\n- _two_ `nails`\n'
     expect(preview(text, 'a.md')).toBe('long one | Kite | see shop (https://a.example/b) | the line | two nails')
-    expect(preview('- 2 * 3 * 4\n- snake_case_name\n- \\*bare\\* \\[x\\](y)\n', 'a.md')).toBe('2 * 3 * 4 | snake_case_name | *bare* [x](y)')
+    expect(preview('- 2 * 3 * 4\n- snake_case_name\n- \\*bare\\* \\[x\\](y)\n', 'a.md')).toBe(
+      '2 * 3 * 4 | snake_case_name | *bare* [x](y)',
+    )
   })
 
   test('reads setext headings, strikethrough, inline HTML and tables in Markdown', () => {
     expect(asNewLists('Trip\n====\n\n* Kite\n\nFood\n----\n* Rye\n', 'a.md')).toEqual(['Trip: Kite | §Food | Rye'])
     expect(preview('- [ ] ~~Kite~~\n- <u>Oats</u> &amp; rye<br>two\n', 'a.md')).toBe('Kite | Oats & rye\ntwo')
-    expect(preview('# Trip\n\n| Item | Done |\n|------|:----:|\n| Kite | x |\n| Rope | |\n', 'a.md')).toBe('(Trip) | (Item) | ✓Kite | Rope')
+    expect(preview('# Trip\n\n| Item | Done |\n|------|:----:|\n| Kite | x |\n| Rope | |\n', 'a.md')).toBe(
+      '(Trip) | (Item) | ✓Kite | Rope',
+    )
   })
 
   test('skips deleted messages in an exported chat', () => {
-    const chat = ['Robin: Rye', 'Kim: Diese Nachricht wurde gelöscht', 'Kim: Oats'].map((line, at) => `20.12.26, 18:0${at} - ${line}\r\n`)
+    const chat = ['Robin: Rye', 'Kim: Diese Nachricht wurde gelöscht', 'Kim: Oats'].map(
+      (line, at) => `20.12.26, 18:0${at} - ${line}\r\n`,
+    )
     expect(preview(chat.join(''), 'WhatsApp Chat.txt')).toBe('Rye | Oats')
   })
 
   test('reads a tab-separated chat as messages, unless it is a .csv file', () => {
     const chat = '18:04\tRobin\tRye\n18:05\tKim\t"Oats\nMilk"\n'
     expect(preview(chat, '')).toBe('Rye | Oats | Milk')
-    expect(preview(`[LINE] Chat history with Kim\nSaved on: 2026/12/20 18:10\n\n2026.12.20 Sunday\n${chat}`, '[LINE]Kim.txt')).toBe(
-      'Rye | Oats | Milk',
-    )
+    expect(
+      preview(
+        `[LINE] Chat history with Kim\nSaved on: 2026/12/20 18:10\n\n2026.12.20 Sunday\n${chat}`,
+        '[LINE]Kim.txt',
+      ),
+    ).toBe('Rye | Oats | Milk')
     expect(preview('18:04\tRobin\tRye\n18:05\tKim\tOats\n', 'times.csv')).toBe('Robin | Kim')
   })
 
@@ -43,6 +53,8 @@ describe('text and Markdown import', () => {
     const wanted = '(Artikel) | ✓Milch | Eier'
     expect(preview('Artikel;Menge;Erledigt\r\nMilch;2;x\r\nEier;6;\r\n', 'Liste.txt')).toBe(wanted)
     expect(preview('Artikel,Menge,Erledigt\nMilch,2,x\nEier,6,\n', '')).toBe(wanted)
-    expect(preview('Bread, what else\nMilk, two\nEggs, done\n', 'a.txt')).toBe('Bread, what else | Milk, two | Eggs, done')
+    expect(preview('Bread, what else\nMilk, two\nEggs, done\n', 'a.txt')).toBe(
+      'Bread, what else | Milk, two | Eggs, done',
+    )
   })
 })

@@ -21,7 +21,8 @@ export const run = (text: string, format = text.startsWith('~~') ? '<w:strike/>'
 export const paragraph = (content: string, format = ''): string =>
   `<w:p><w:pPr>${format}</w:pPr>${content.startsWith('<') ? content : run(content)}</w:p>`
 
-export const paragraphs = (...contents: readonly string[]): string => contents.map((content) => paragraph(content)).join('')
+export const paragraphs = (...contents: readonly string[]): string =>
+  contents.map((content) => paragraph(content)).join('')
 export const styled = (id: string, text: string): string => paragraph(text, property('pStyle', id))
 export const inList = (id: number, level?: number): string =>
   `<w:numPr>${level === undefined ? '' : property('ilvl', level)}${property('numId', id)}</w:numPr>`

@@ -1,4 +1,7 @@
-/** Tests the ways in which Word saves boxes, headings, tables and changes. The rules that all formats share are in rules.test.ts. */
+/**
+ * Tests the ways in which Word saves boxes, headings, tables and changes. The rules that all formats share are in
+ * rules.test.ts.
+ */
 import { expect, test } from 'vitest'
 import { importPage } from './import-page.ts'
 import { cell, docx, inList, paragraph, paragraphs, property, row, run, styled, table } from './word-xml.ts'
@@ -39,24 +42,36 @@ const PARTS = {
     style('10', property('name', 'toc 1')),
   ].join(''),
 }
-const read = (...body: readonly string[]): ReturnType<typeof importFile> => importFile('a.docx', docx(body.join(''), PARTS))
+const read = (...body: readonly string[]): ReturnType<typeof importFile> =>
+  importFile('a.docx', docx(body.join(''), PARTS))
 const SAIL = paragraph('Sail', inList(1))
 
 test.each(
   Object.entries({
     'boxes as bullets': paragraph('Kite', inList(2)) + SAIL,
     'the bullet of a deeper level': paragraph('Kite', inList(1, 1)) + SAIL,
-    'Wingdings boxes, but not from a check mark as a bullet': paragraph('Kite', inList(3)) + paragraph('Sail', inList(4)),
+    'Wingdings boxes, but not from a check mark as a bullet':
+      paragraph('Kite', inList(3)) + paragraph('Sail', inList(4)),
     'a level override': paragraph('Kite', inList(5)) + SAIL,
     'a list style': paragraph('Kite', inList(6)) + SAIL,
-    'an inherited bullet, unless it is turned off': styled('packed', 'Kite') + paragraph('Sail', property('pStyle', 'packed') + inList(0)),
+    'an inherited bullet, unless it is turned off':
+      styled('packed', 'Kite') + paragraph('Sail', property('pStyle', 'packed') + inList(0)),
     'a crossed-out line with an empty box as its bullet': paragraph('~~Kite~~', inList(1)) + SAIL,
     'a character style that crosses out': paragraph(run('Kite', property('rStyle', 'struck'))) + SAIL,
-    'content controls with their own symbols': paragraphs(control(1, run('●')) + run('Kite'), control(0, run('○')) + run('Sail')),
+    'content controls with their own symbols': paragraphs(
+      control(1, run('●')) + run('Kite'),
+      control(0, run('○')) + run('Sail'),
+    ),
     'content controls around cells': table(row('Kite', control(1, cell('☒'))), row('Sail', control(0, cell('☐')))),
     'form fields in cells': table(row('Kite', cell(paragraph(formBox(1)))), row('Sail', cell(paragraph(formBox(0))))),
-    'bullets in empty cells': table(row(cell(paragraph('', inList(2))), 'Kite'), row(cell(paragraph('', inList(1))), 'Sail')),
-    'letters in Wingdings': paragraphs(run('þ', font('Wingdings')) + run('Kite'), run('o', font('Wingdings')) + run('Sail')),
+    'bullets in empty cells': table(
+      row(cell(paragraph('', inList(2))), 'Kite'),
+      row(cell(paragraph('', inList(1))), 'Sail'),
+    ),
+    'letters in Wingdings': paragraphs(
+      run('þ', font('Wingdings')) + run('Kite'),
+      run('o', font('Wingdings')) + run('Sail'),
+    ),
     'two boxes on one line': paragraph('☒ Kite ☐ Sail'),
     'boxes above their texts': paragraphs('☒', 'Kite', '☐', 'Sail'),
     'a table with automatic numbers': table(

@@ -15,20 +15,27 @@ const replaced = (bytes: Uint8Array, from: string, to: string): Uint8Array =>
 
 function named(hex: string, extra: Record<number, Uint8Array> = {}): Uint8Array {
   const blank = `${'_'.repeat(hex.length / 2)}.txt`
-  return replaced(zipSync({ [blank]: [strToU8('Rye'), { extra }] }), blank, `${Buffer.from(hex, 'hex').toString('latin1')}.txt`)
+  return replaced(
+    zipSync({ [blank]: [strToU8('Rye'), { extra }] }),
+    blank,
+    `${Buffer.from(hex, 'hex').toString('latin1')}.txt`,
+  )
 }
 
 test.each([0, 1] as const)('no changed bit in an archive of level %i gives another name or text', async (level) => {
   const bytes = zip({ 'a.txt': 'Milk\nEggs\nMilk rolls' }, level)
   for (let bit = 0; bit < bytes.length * 8; bit++) {
     const texts = await read(bytes.with(bit >> 3, bytes[bit >> 3]! ^ (1 << (bit & 7))))
-    if (typeof texts !== 'string' && texts.length > 0) expect(texts, `bit ${bit}`).toEqual(['a.txt: Milk\nEggs\nMilk rolls'])
+    if (typeof texts !== 'string' && texts.length > 0) {
+      expect(texts, `bit ${bit}`).toEqual(['a.txt: Milk\nEggs\nMilk rolls'])
+    }
   }
 })
 
 test('one damaged entry refuses the whole archive or workbook', async () => {
-  for (const files of [{ 'a.txt': 'Oats', 'b.txt': 'Rye' }, unzipSync(workbook({ A: [['Rye']] }))])
+  for (const files of [{ 'a.txt': 'Oats', 'b.txt': 'Rye' }, unzipSync(workbook({ A: [['Rye']] }))]) {
     expect(await read(replaced(zip(files, 0), 'Rye', 'Dye'))).toBe('damaged')
+  }
 })
 
 test.each([

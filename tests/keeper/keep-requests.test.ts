@@ -1,4 +1,6 @@
-/** When Keep or Stop makes a tab force a new cluster, or repeat its Stop. The tab's node is A, and the keeper's is K. */
+/**
+ * When Keep or Stop makes a tab force a new cluster, or repeat its Stop. The tab's node is A, and the keeper's is K.
+ */
 import { expect, test } from 'vitest'
 import type { Host } from '../../shared/host/host.ts'
 import { KeepRequests, type RememberedStop } from '../../shared/keeper/keep-requests.ts'

@@ -6,8 +6,15 @@ import type { Command } from '../../shared/list/commands.ts'
 import { BEFORE, Copy, modelSteps, perform, SECTION_KINDS, SINCE } from './two-states.ts'
 import type { ModelStep, Fact, Facts } from './two-states.ts'
 
-/** Builds a list with the steps `before`, then forks it and applies `there` to the old copy and `here`, in new sessions, to the new one. */
-function fork(before: readonly ModelStep[], there: readonly ModelStep[], here: readonly ModelStep[]): Record<'base' | 'old' | 'now', Copy> {
+/**
+ * Builds a list with the steps `before`, then forks it and applies `there` to the old copy and `here`, in new sessions,
+ * to the new one.
+ */
+function fork(
+  before: readonly ModelStep[],
+  there: readonly ModelStep[],
+  here: readonly ModelStep[],
+): Record<'base' | 'old' | 'now', Copy> {
   const base = new Copy()
   base.do('first', { type: 'rename', name: 'Camping' })
   for (const one of before) perform(base, one, BEFORE)
@@ -20,7 +27,9 @@ function fork(before: readonly ModelStep[], there: readonly ModelStep[], here: r
 /** True if a conflict covers this value, or the presence of its item. */
 function isListed(conflicts: readonly Conflict[], { id, what }: Fact): boolean {
   const isAbout = (command: Command): boolean => id === null || ('id' in command && command.id === id)
-  return conflicts.some((one) => (one.what === what || (id !== null && one.what === 'presence')) && one.use.some(isAbout))
+  return conflicts.some(
+    (one) => (one.what === what || (id !== null && one.what === 'presence')) && one.use.some(isAbout),
+  )
 }
 
 interface Outcome {
@@ -31,7 +40,10 @@ interface Outcome {
   readonly conflicts: readonly Conflict[]
 }
 
-/** Checks the merged value against the value at the fork, which the comparison itself does not know. Null if it is correct. */
+/**
+ * Checks the merged value against the value at the fork, which the comparison itself does not know. Null if it is
+ * correct.
+ */
 function problemWith(name: string, fact: Fact, { base, old, now, united, conflicts }: Outcome): string | null {
   const [first, there, here, is] = [base, old, now, united].map((facts) => facts.get(name)?.value ?? false)
   const isShown = (facts: Facts): boolean => fact.id === null || facts.get(`${fact.id} presence`)?.value === true
@@ -58,8 +70,12 @@ function problemsOf({ base, old, now }: ReturnType<typeof fork>): readonly unkno
   const { commands, order } = diffLists(old, united, 0)
   const again = [...commands, ...(order === null ? [] : [order])]
   const outcome = { base: base.facts, old: old.facts, now: now.facts, united: united.facts, conflicts: found.conflicts }
-  const problems = [...old.facts].map(([name, fact]) => [name, problemWith(name, fact, outcome)]).filter(([, problem]) => problem !== null)
-  const lost = [...now.facts].filter(([name, { value }]) => !old.facts.has(name) && united.facts.get(name)?.value !== value)
+  const problems = [...old.facts]
+    .map(([name, fact]) => [name, problemWith(name, fact, outcome)])
+    .filter(([, problem]) => problem !== null)
+  const lost = [...now.facts].filter(
+    ([name, { value }]) => !old.facts.has(name) && united.facts.get(name)?.value !== value,
+  )
   return [...refused, ...again, ...problems, ...lost]
 }
 
@@ -70,11 +86,15 @@ const SMALL = [
   ),
 ]
 
-/** Lists the items that are in a section that neither state had them in, or that lost a move to a state that left them alone. */
+/**
+ * Lists the items that are in a section that neither state had them in, or that lost a move to a state that left them
+ * alone.
+ */
 function sectionProblemsOf({ base, old, now }: ReturnType<typeof fork>): readonly string[] {
   const united = now.clone()
   united.unite(old, diffLists(old, now, 0))
-  const isHeading = (id: string | null): boolean => id === null || united.agreed.view().items.some((one) => one.id === id && one.heading)
+  const isHeading = (id: string | null): boolean =>
+    id === null || united.agreed.view().items.some((one) => one.id === id && one.heading)
   const placerIn = ({ agreed }: Copy, id: string): string =>
     JSON.stringify([agreed.order.find(id)?.setBy.place, agreed.order.find(id)?.wentBackBy.place])
   return [...united.sections].flatMap(([id, section]) => {
@@ -159,21 +179,28 @@ describe('diffLists', () => {
 
   test('merges an older and a newer copy of the old state in either order', () => {
     fc.assert(
-      fc.property(modelSteps(6), modelSteps(4), modelSteps(4), modelSteps(4), fc.boolean(), (before, there, later, here, isOlderFirst) => {
-        const { old: older, now } = fork(before, there, here)
-        const newer = older.clone()
-        for (const one of later) perform(newer, one, BEFORE)
-        const listed = (isOlderFirst ? [older, newer] : [newer, older]).flatMap((copy) => {
-          const found = diffLists(copy, now, 0)
-          expect(now.unite(copy, found)).toEqual([])
-          return found.conflicts
-        })
-        for (const [name, fact] of newer.facts) {
-          const isShown = fact.id === null || newer.facts.get(`${fact.id} presence`)?.value === true
-          if (here.length === 0 && isShown) expect([name, now.facts.get(name)?.value]).toEqual([name, fact.value])
-        }
-        if (here.length === 0) expect(listed).toEqual([])
-      }),
+      fc.property(
+        modelSteps(6),
+        modelSteps(4),
+        modelSteps(4),
+        modelSteps(4),
+        fc.boolean(),
+        (before, there, later, here, isOlderFirst) => {
+          const { old: older, now } = fork(before, there, here)
+          const newer = older.clone()
+          for (const one of later) perform(newer, one, BEFORE)
+          const listed = (isOlderFirst ? [older, newer] : [newer, older]).flatMap((copy) => {
+            const found = diffLists(copy, now, 0)
+            expect(now.unite(copy, found)).toEqual([])
+            return found.conflicts
+          })
+          for (const [name, fact] of newer.facts) {
+            const isShown = fact.id === null || newer.facts.get(`${fact.id} presence`)?.value === true
+            if (here.length === 0 && isShown) expect([name, now.facts.get(name)?.value]).toEqual([name, fact.value])
+          }
+          if (here.length === 0) expect(listed).toEqual([])
+        },
+      ),
       { seed: 19, numRuns: 2_000 },
     )
   })

@@ -23,6 +23,14 @@ test.each([4, 5])(
 
 test('G9b: a conflict that a guest did not store is still found after a second guest merges the same copy', () => {
   const step = (what: Step['what'], where = 0, other = 0): Step => ({ what, where, item: 0, other })
-  const history = [step('add'), step('part'), step('edit'), step('guest', 1), step('add'), step('add'), step('guest', 1)]
+  const history = [
+    step('add'),
+    step('part'),
+    step('edit'),
+    step('guest', 1),
+    step('add'),
+    step('add'),
+    step('guest', 1),
+  ]
   expect(new Simulation(4).run(history)).toEqual([])
 })

@@ -1,6 +1,6 @@
 /**
- * Random histories of a list that forks into several clusters and merges again. Each is an array of choices, so that fast-check can shrink
- * it.
+ * Random histories of a list that forks into several clusters and merges again. Each is an array of choices, so that
+ * fast-check can shrink it.
  */
 import fc from '../support/fast-check.ts'
 import { unionOf } from '../../shared/list-client/union-plan.ts'
@@ -25,7 +25,12 @@ export interface Step {
 }
 
 export const histories: fc.Arbitrary<readonly Step[]> = fc.array(
-  fc.record({ what: fc.constantFrom(...KINDS), where: fc.nat({ max: 3 }), item: fc.nat({ max: 4 }), other: fc.nat({ max: 4 }) }),
+  fc.record({
+    what: fc.constantFrom(...KINDS),
+    where: fc.nat({ max: 3 }),
+    item: fc.nat({ max: 4 }),
+    other: fc.nat({ max: 4 }),
+  }),
   { maxLength: 16, size: 'max' },
 )
 
@@ -58,14 +63,18 @@ export class Simulation {
   run(history: readonly Step[]): readonly string[] {
     for (const step of history) this.#runStep(step)
     for (const from of this.#clusters.slice(1)) this.#merge(from, this.#clusters[0]!, null)
-    return this.#changes.filter((change) => change.text !== null && !this.#isAccountedFor(change)).map(({ text }) => text!)
+    return this.#changes
+      .filter((change) => change.text !== null && !this.#isAccountedFor(change))
+      .map(({ text }) => text!)
   }
 
   #runStep(step: Step): void {
     const at = step.where % this.#clusters.length
     const [cluster, other] = [this.#clusters[at]!, this.#clusters[step.other % this.#clusters.length]!]
     if (step.what === 'part') {
-      if (this.#clusters.length < CLUSTERS_MAX) this.#clusters.push({ copy: cluster.copy.clone(), seen: new Set(cluster.seen) })
+      if (this.#clusters.length < CLUSTERS_MAX) {
+        this.#clusters.push({ copy: cluster.copy.clone(), seen: new Set(cluster.seen) })
+      }
     } else if (step.what !== 'unite' && step.what !== 'guest') this.#edit(at, step)
     else if (other !== cluster) this.#merge(other, cluster, { ...step, what: 'edit' }, step.what === 'guest')
   }
@@ -93,7 +102,9 @@ export class Simulation {
     seen.add(change)
   }
 
-  /** `late` is an edit agreed between the comparison and the union. A guest does not store the conflicts that it finds. */
+  /**
+   * `late` is an edit agreed between the comparison and the union. A guest does not store the conflicts that it finds.
+   */
   #merge(from: Cluster, to: Cluster, late: Step | null, isGuest = false): void {
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
       const union = unionOf(from.copy.replica, to.copy.replica, 0, isGuest)
@@ -103,8 +114,11 @@ export class Simulation {
       const result = to.copy.merge(from.copy, sessionName(to.copy.replica.time, `union-${++this.#unions}`), union)
       if (result?.ok !== true) continue
       // Texts in conflicts that a guest did not store do not count as seen in the target cluster.
-      const left = isGuest ? union.unrecorded.flatMap(({ use }) => use.flatMap((command) => ('text' in command ? command.text : []))) : []
-      const isLeft = (id: CommandId): boolean => this.#changes.some((change) => change.id === id && left.includes(change.text ?? ''))
+      const left = isGuest
+        ? union.unrecorded.flatMap(({ use }) => use.flatMap((command) => ('text' in command ? command.text : [])))
+        : []
+      const isLeft = (id: CommandId): boolean =>
+        this.#changes.some((change) => change.id === id && left.includes(change.text ?? ''))
       for (const id of from.seen) if (!isLeft(id)) to.seen.add(id)
     }
     throw new Error('the union was refused on every attempt')

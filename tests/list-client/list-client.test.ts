@@ -20,7 +20,9 @@ describe('ListClient after forcing a new cluster', () => {
     const forced = phone.forceNewCluster()
     expect(await pending).toMatchObject({ ok: true })
     expect(await forced).toBe(true)
-    expect(await fixture.submit(phone, { type: 'edit', id: milk, revision: 1, text: 'soy milk' })).toMatchObject({ ok: true })
+    expect(await fixture.submit(phone, { type: 'edit', id: milk, revision: 1, text: 'soy milk' })).toMatchObject({
+      ok: true,
+    })
     expect(phone.host.cluster).not.toBe(laptop.host.cluster)
 
     fixture.laptop.net.get('a')!.heal()
@@ -76,7 +78,9 @@ describe('ListClient after forcing a new cluster', () => {
     expect(new Set(reported).size).toBe(reported.length)
     // The phone's own commands are still recognized as its own after the switch.
     expect(own).toEqual(['sugar', 'salt'])
-    await fixture.until(() => [...fixture.phone.storage.nodes.values(), ...fixture.laptop.storage.nodes.values()].length === 2)
+    await fixture.until(
+      () => [...fixture.phone.storage.nodes.values(), ...fixture.laptop.storage.nodes.values()].length === 2,
+    )
   })
 
   test('G7, G9: a guest merges an edit that only it and a lost device had, without delaying its next edit', async () => {
@@ -85,7 +89,9 @@ describe('ListClient after forcing a new cluster', () => {
     await fixture.submit(laptop, add('milk'))
     const phone = await fixture.tab(fixture.phone, 'b')
     const guest = await fixture.tab(new Machine(), 'g', () => {}, {}, null)
-    await fixture.until(() => texts(phone).length === 1 && texts(guest).length === 1 && phone.status.voters.length === 2)
+    await fixture.until(
+      () => texts(phone).length === 1 && texts(guest).length === 1 && phone.status.voters.length === 2,
+    )
     // The laptop becomes the only voter, and is then lost with everything that the phone never received.
     fixture.laptop.net.get('b')!.cut(['a', 'g'])
     await fixture.until(() => laptop.status.voters.length === 1)
@@ -110,7 +116,9 @@ describe('ListClient after forcing a new cluster', () => {
     await fixture.submit(laptop, add('milk'))
     const phone = await fixture.tab(fixture.phone, 'b')
     const guest = await fixture.tab(new Machine(), 'g', () => {}, {}, null)
-    await fixture.until(() => texts(phone).length === 1 && texts(guest).length === 1 && phone.status.voters.length === 2)
+    await fixture.until(
+      () => texts(phone).length === 1 && texts(guest).length === 1 && phone.status.voters.length === 2,
+    )
     const milk = phone.replica.agreed.view().items[0]!.id
     fixture.laptop.net.get('a')!.cut(['b', 'g'])
     await fixture.until(() => phone.canForceNewCluster)

@@ -47,7 +47,12 @@ test('C21: a command with fields above the current level is downgraded by droppi
   expect(fixture.replica.isValid(timed)).toBe(false)
   expect(fixture.replica.reworded(timed)).toEqual(packCommand({ type: 'add', after: null, text: 'milk' }))
   const take = packCommand({ type: 'take', id: 's.1', taken: true, from: null })
-  expect([milk, take, NONSENSE, NO_COMMAND].map((bytes) => fixture.replica.reworded(bytes))).toEqual([null, null, null, null])
+  expect([milk, take, NONSENSE, NO_COMMAND].map((bytes) => fixture.replica.reworded(bytes))).toEqual([
+    null,
+    null,
+    null,
+    null,
+  ])
 })
 
 test('an invalid command is refused and not reported to the applied callback', () => {
@@ -55,7 +60,10 @@ test('an invalid command is refused and not reported to the applied callback', (
   fixture.apply(level(LEVELS.min))
   for (const bytes of [NO_COMMAND, NONSENSE]) {
     expect([fixture.replica.isValid(bytes), fixture.replica.read(bytes)]).toEqual([false, null])
-    expect(fixture.replica.decide({ session: 's', seq: 1, bytes, since: 0 })).toEqual({ ok: false, reason: 'malformed' })
+    expect(fixture.replica.decide({ session: 's', seq: 1, bytes, since: 0 })).toEqual({
+      ok: false,
+      reason: 'malformed',
+    })
   }
   expect(fixture.apply(command(1, NO_COMMAND))).toMatchObject([{ result: { ok: false } }])
   expect([fixture.reported, fixture.texts]).toEqual([[], []])
@@ -80,7 +88,9 @@ test("C11: takes no snapshot after a batch whose state does not match the leader
     { type: 'checksum', index: 3, hash: new Uint8Array(8) },
     command(3, milk),
   ]
-  for (const [at, body] of bodies.entries()) replica.apply({ index: at + 1, term: 1, time: 0, body }, { first: 1, last: bodies.length })
+  for (const [at, body] of bodies.entries()) {
+    replica.apply({ index: at + 1, term: 1, time: 0, body }, { first: 1, last: bodies.length })
+  }
   expect(replica.stop).toBe(null)
   expect(replica.snapshot()).toBe(null)
   expect(replica.stop).toEqual({ type: 'checksum', index: 3 })

@@ -1,6 +1,7 @@
 /**
- * A model of word-level edits on a list that forks into several clusters. As in a real page, an edit carries its base text, and one that is
- * in flight during a cluster switch may be agreed in two clusters. Each item has three words, and each edit replaces one.
+ * A model of word-level edits on a list that forks into several clusters. As in a real page, an edit carries its base
+ * text, and one that is in flight during a cluster switch may be agreed in two clusters. Each item has three words, and
+ * each edit replaces one.
  */
 import fc from '../support/fast-check.ts'
 import { unionOf } from '../../shared/list-client/union-plan.ts'
@@ -24,7 +25,12 @@ interface Move {
 }
 
 export const moves: fc.Arbitrary<readonly Move[]> = fc.array(
-  fc.record({ what: fc.constantFrom(...KINDS), where: fc.nat({ max: 2 }), item: fc.nat({ max: 1 }), other: fc.nat({ max: 5 }) }),
+  fc.record({
+    what: fc.constantFrom(...KINDS),
+    where: fc.nat({ max: 2 }),
+    item: fc.nat({ max: 1 }),
+    other: fc.nat({ max: 5 }),
+  }),
   { maxLength: 14, size: 'max' },
 )
 
@@ -54,7 +60,9 @@ export class MergedWords {
     this.#runMove({ what: 'add', where: 0, item: 0, other: 0 })
     for (const move of all) this.#runMove(move)
     for (const from of this.#clusters.slice(1)) this.#merge(from, this.#clusters[0]!)
-    return this.#changes.flatMap((change) => (change.word === null || this.#isAccountedFor(change, change.word) ? [] : change.word))
+    return this.#changes.flatMap((change) =>
+      change.word === null || this.#isAccountedFor(change, change.word) ? [] : change.word,
+    )
   }
 
   #runMove({ what, where, item, other }: Move): void {
@@ -69,7 +77,9 @@ export class MergedWords {
   #add(here: Cluster): void {
     const words = PLACES.map((place) => place + ++this.#ids)
     const [added] = this.#commit([here], { type: 'add', after: null, text: words.join(' ') })
-    if (added?.ok === true) for (const word of words) this.#record([here], { item: added.id!, word, after: new Set(here.seen) })
+    if (added?.ok === true) {
+      for (const word of words) this.#record([here], { item: added.id!, word, after: new Set(here.seen) })
+    }
   }
 
   /** `by` are the clusters that agree on the change. Its author saw the first. */
@@ -85,8 +95,9 @@ export class MergedWords {
     const word = isEdit ? place + ++this.#ids : null
     const text = word === null ? was : was.replace(new RegExp(`\\b${place}\\d+`, 'u'), word)
     const results = this.#commit(by, isEdit ? { type: 'edit', id, revision, was, text } : { type: what, id })
-    if (what !== 'restore' && results.some((result) => result?.ok === true))
+    if (what !== 'restore' && results.some((result) => result?.ok === true)) {
       this.#record(by, { item: id, word, after: new Set([...seen, ...was.split(' ')]) })
+    }
   }
 
   /** Each command has a session of its own, so that several clusters can agree on it. */
@@ -97,8 +108,12 @@ export class MergedWords {
         command.type === 'edit' ? (copy.replica.agreed.order.find(command.id)?.item.text.split(' ') ?? []) : []
       const before = wordsNow()
       const result = copy.submit(session, 1, command)
-      if (result?.ok === true && result.overwrote) for (const word of before) if (!wordsNow().includes(word)) this.#reported.add(word)
-      if (result?.ok === false && command.type === 'edit') for (const word of command.text.split(' ')) this.#reported.add(word)
+      if (result?.ok === true && result.overwrote) {
+        for (const word of before) if (!wordsNow().includes(word)) this.#reported.add(word)
+      }
+      if (result?.ok === false && command.type === 'edit') {
+        for (const word of command.text.split(' ')) this.#reported.add(word)
+      }
       return result
     })
   }
@@ -111,10 +126,13 @@ export class MergedWords {
   #merge(from: Cluster, to: Cluster): void {
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
       const union = unionOf(from.copy.replica, to.copy.replica, 0)
-      const texts = union.conflicts.flatMap(({ use }) => use.flatMap((command) => ('text' in command ? command.text.split(' ') : [])))
+      const texts = union.conflicts.flatMap(({ use }) =>
+        use.flatMap((command) => ('text' in command ? command.text.split(' ') : [])),
+      )
       for (const word of texts) this.#reported.add(word)
-      if (union.commands.length > 0) to.copy.merge(from.copy, sessionName(to.copy.replica.time, `union-${++this.#ids}`), union)
-      else {
+      if (union.commands.length > 0) {
+        to.copy.merge(from.copy, sessionName(to.copy.replica.time, `union-${++this.#ids}`), union)
+      } else {
         for (const word of from.seen) to.seen.add(word)
         return
       }

@@ -26,7 +26,9 @@ function play(copy: Copy, steps: readonly ModelStep[], people: readonly string[]
     undos.set(person, inverse(agreed, command, commandId(person, copy.replica.lastSeq(person) + 1)))
     return submit(copy, person, command)
   }
-  for (const step of steps) perform({ agreed, do: run, undo: (person) => run(person, undos.get(person) ?? { type: 'skip' }) }, step, people)
+  for (const step of steps) {
+    perform({ agreed, do: run, undo: (person) => run(person, undos.get(person) ?? { type: 'skip' }) }, step, people)
+  }
 }
 
 function fork(steps: readonly ModelStep[] = []): { old: Copy; now: Copy } {
@@ -38,7 +40,9 @@ function fork(steps: readonly ModelStep[] = []): { old: Copy; now: Copy } {
   return { old, now }
 }
 
-/** Compares and merges until nothing is missing, as the reconciler does. Without `person`, everybody's edits are merged. */
+/**
+ * Compares and merges until nothing is missing, as the reconciler does. Without `person`, everybody's edits are merged.
+ */
 function merge(old: Copy, now: Copy, person?: string): void {
   const { replica } = old.clone()
   for (let round = 0; round < 4; round++) {
@@ -72,16 +76,23 @@ test.each<[string, Command]>([
   ['milk: eve edited', { type: 'convert', id: MILK, heading: true }],
   ['Spam: eve renamed', { type: 'rename', name: 'Spam' }],
   ['Camping: eve cleared', { type: 'clear' }],
-])('G25: a change that came through a union is listed as "%s", and takes effect only once accepted', (listed, command) => {
-  const { old, now } = fork()
-  const [ofEve, before] = [old.clone(), now.replica.agreed.view()]
-  submit(ofEve, EVE, command)
-  old.merge(ofEve, `${BEN}-union`)
-  merge(old, now, BEN)
-  expect([now.replica.agreed.view(), now.replica.agreed.clearedBy, question(old, now)]).toEqual([before, null, [listed]])
-  merge(old, now)
-  expect([now.replica.agreed.view(), question(old, now)]).toEqual([old.replica.agreed.view(), []])
-})
+])(
+  'G25: a change that came through a union is listed as "%s", and takes effect only once accepted',
+  (listed, command) => {
+    const { old, now } = fork()
+    const [ofEve, before] = [old.clone(), now.replica.agreed.view()]
+    submit(ofEve, EVE, command)
+    old.merge(ofEve, `${BEN}-union`)
+    merge(old, now, BEN)
+    expect([now.replica.agreed.view(), now.replica.agreed.clearedBy, question(old, now)]).toEqual([
+      before,
+      null,
+      [listed],
+    ])
+    merge(old, now)
+    expect([now.replica.agreed.view(), question(old, now)]).toEqual([old.replica.agreed.view(), []])
+  },
+)
 
 test('G25: the user’s item, text and tick arrive although another person overwrote them', () => {
   const { old, now } = fork()
@@ -109,7 +120,10 @@ const TEA = commandId(CLEO, 1)
 const editTea = (text: string, revision = 1): Command => ({ type: 'edit', id: TEA, revision, text })
 
 /** Ben's edits are merged before Cleo brings her item. Her copy has his commands `seen`, but none of `missed`. */
-function teaArrivesLate(seen: readonly Command[], ...missed: readonly (readonly [string, Command])[]): { old: Copy; now: Copy } {
+function teaArrivesLate(
+  seen: readonly Command[],
+  ...missed: readonly (readonly [string, Command])[]
+): { old: Copy; now: Copy } {
   const { old, now } = fork()
   submit(old, CLEO, add('tea'))
   for (const command of seen) submit(old, BEN, command)
@@ -163,11 +177,14 @@ test.each<[Command, Command]>([
     { type: 'restore', id: TEA },
     { type: 'delete', id: TEA },
   ],
-])('G25: the user’s last $type takes effect after the item has come with an earlier change of theirs', (last, earlier) => {
-  const { old, now } = teaArrivesLate([earlier], [BEN, last])
-  merge(old, now, BEN)
-  expect([now.texts, now.replica.conflicts.open]).toEqual([old.texts, []])
-})
+])(
+  'G25: the user’s last $type takes effect after the item has come with an earlier change of theirs',
+  (last, earlier) => {
+    const { old, now } = teaArrivesLate([earlier], [BEN, last])
+    merge(old, now, BEN)
+    expect([now.texts, now.replica.conflicts.open]).toEqual([old.texts, []])
+  },
+)
 
 test('G25: changes that followed a late item are not repeated after somebody has overwritten them', () => {
   const { old, now } = teaArrivesLate([editTea('green tea')], [BEN, { type: 'check', id: TEA, done: true }])

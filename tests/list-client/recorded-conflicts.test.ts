@@ -23,7 +23,9 @@ function commit(copy: Copy, person: string, command: object): void {
   expect(copy.commit(`t0_${person}${++sessions}`, 1, packCommand(command))).toMatchObject({ ok: true })
 }
 
-/** Merges `old` into `now`. Also checks that one union is enough, and that the result survives a snapshot round trip. */
+/**
+ * Merges `old` into `now`. Also checks that one union is enough, and that the result survives a snapshot round trip.
+ */
 function reconcile(old: Copy, now: Copy): void {
   expect(now.merge(old, `t0_keeper00${++sessions}`)).toMatchObject({ ok: true })
   const snapshot = now.replica.snapshot()
@@ -112,13 +114,19 @@ test('G13: a losing take is still offered after the winner has given the item ba
 test.each([
   ['number', 14, 'soy milk', 12],
   ['text', 12, 'あ'.repeat(2_000), 11],
-])('G13c: conflicts beyond the %s limit are not recorded, and their author still finds them', (_, items, text, recorded) => {
-  const { old, now } = conflicting(items, text)
-  const union = unionOf(old.replica, now.replica, 0, false, CHI)
-  expect(now.merge(old, 't0_tab', union)).toMatchObject({ ok: true })
-  expect([shown(now, BEN).length, union.unrecorded.length]).toEqual([recorded, items - recorded])
-  expect(unionOf(old.replica, now.replica, 0, false, BEN)).toMatchObject({ commands: [], unrecorded: union.unrecorded })
-})
+])(
+  'G13c: conflicts beyond the %s limit are not recorded, and their author still finds them',
+  (_, items, text, recorded) => {
+    const { old, now } = conflicting(items, text)
+    const union = unionOf(old.replica, now.replica, 0, false, CHI)
+    expect(now.merge(old, 't0_tab', union)).toMatchObject({ ok: true })
+    expect([shown(now, BEN).length, union.unrecorded.length]).toEqual([recorded, items - recorded])
+    expect(unionOf(old.replica, now.replica, 0, false, BEN)).toMatchObject({
+      commands: [],
+      unrecorded: union.unrecorded,
+    })
+  },
+)
 
 test('G13c: a list at its conflict limit refuses more, and makes space by closing a dismissed one', () => {
   const { old, now } = conflicting(LIMITS.conflicts)
@@ -193,17 +201,24 @@ test.each([
   [1, 'undo'],
   [LIMITS.tombstones, 'restore'],
   [LIMITS.tombstones, 'undo'],
-])('G7: an item without a tombstone stays deleted after %i other items came back by %s, whichever copy wins', (count, how) => {
-  const { old: inUse, now: away } = forgotten(5)
-  for (let seq = 1; seq < 2 * count; seq += 2) {
-    const id = `t0_shopping.${seq}`
-    commit(inUse, BEN, { type: 'restore', id, ...(how === 'undo' && { back: { from: `t0_shopping.${seq + 1}`, to: id } }) })
-  }
-  inUse.reload()
-  expect(unionOf(away.replica, inUse.replica, 0).conflicts).toEqual([])
-  reconcile(inUse, away)
-  expect([away.texts, away.replica.conflicts.open]).toEqual([Array(count).fill('bought'), []])
-})
+])(
+  'G7: an item without a tombstone stays deleted after %i other items came back by %s, whichever copy wins',
+  (count, how) => {
+    const { old: inUse, now: away } = forgotten(5)
+    for (let seq = 1; seq < 2 * count; seq += 2) {
+      const id = `t0_shopping.${seq}`
+      commit(inUse, BEN, {
+        type: 'restore',
+        id,
+        ...(how === 'undo' && { back: { from: `t0_shopping.${seq + 1}`, to: id } }),
+      })
+    }
+    inUse.reload()
+    expect(unionOf(away.replica, inUse.replica, 0).conflicts).toEqual([])
+    reconcile(inUse, away)
+    expect([away.texts, away.replica.conflicts.open]).toEqual([Array(count).fill('bought'), []])
+  },
+)
 
 test('G9: an item whose addition the other copy skipped is not taken for deleted while that copy has evicted nothing', () => {
   const { old, now } = forked()

@@ -20,65 +20,98 @@ async function stored(
   for (const [node, rows] of Object.entries(journals)) {
     storage.journals.set(node, new Map(rows.map(([number, value]) => [Number(number), bytesIn(value)])))
   }
-  for (const [, list] of origin.lists) storage.lists.set((list as unknown as ListRecord).room, list as unknown as ListRecord)
-  for (const [, node] of origin.nodes) storage.nodes.set((node as unknown as NodeRecord).node, node as unknown as NodeRecord)
+  for (const [, list] of origin.lists) {
+    storage.lists.set((list as unknown as ListRecord).room, list as unknown as ListRecord)
+  }
+  for (const [, node] of origin.nodes) {
+    storage.nodes.set((node as unknown as NodeRecord).node, node as unknown as NodeRecord)
+  }
   storage.machine = (origin.settings.find(([key]) => key === 'machine')![1] as { readonly id: string }).id
   const [list] = [...storage.lists.values()]
   const options = { ...machine.options('t1'), room: list!.room }
   for (const [key, value] of origin.settled) await options.outbox.settle(...(key as [string, string]), value as number)
-  for (const [key, value] of origin.commands) await options.outbox.put(...(key as [string, string, number]), bytesIn(value))
+  for (const [key, value] of origin.commands) {
+    await options.outbox.put(...(key as [string, string, number]), bytesIn(value))
+  }
   return { machine, options, agreed }
 }
 
-test.each(BUILDS)('a list stored by build %s opens with the same node, items, name and pending edits', async (build) => {
-  const { machine, options, agreed } = await stored(build)
-  const client = await ListClient.open(options, () => {})
-  await machine.clock.pass(1_000)
-  expect(client.phase).toEqual({ at: 'here' })
-  expect(client.status.id).toBe(agreed.node)
-  const { name, items } = client.replica.agreed.view()
-  expect(name).toBe(agreed.name)
-  expect(
-    items
-      .filter(({ heading }) => !heading)
-      .map(({ id, text, done, revision, holder }) => ({ id, text, done, revision, ...(holder !== undefined && { holder }) })),
-  ).toEqual(agreed.items.map((item) => ({ ...item, section: undefined })))
-  const rows = [...agreed.items.filter(({ section }) => !section), ...(agreed.sections ?? []).flatMap((one) => [one, ...one.items])]
-  expect(items.map(({ id, text }) => [id, text])).toEqual(rows.map(({ id, text }) => [id, text]))
-  const waiting = client.proposals.pending().map(({ session, seq, bytes }) => ({ ...client.replica.read(bytes), session, seq }))
-  expect(waiting).toEqual(agreed.pending)
-})
+test.each(BUILDS)(
+  'a list stored by build %s opens with the same node, items, name and pending edits',
+  async (build) => {
+    const { machine, options, agreed } = await stored(build)
+    const client = await ListClient.open(options, () => {})
+    await machine.clock.pass(1_000)
+    expect(client.phase).toEqual({ at: 'here' })
+    expect(client.status.id).toBe(agreed.node)
+    const { name, items } = client.replica.agreed.view()
+    expect(name).toBe(agreed.name)
+    expect(
+      items
+        .filter(({ heading }) => !heading)
+        .map(({ id, text, done, revision, holder }) => ({
+          id,
+          text,
+          done,
+          revision,
+          ...(holder !== undefined && { holder }),
+        })),
+    ).toEqual(agreed.items.map((item) => ({ ...item, section: undefined })))
+    const rows = [
+      ...agreed.items.filter(({ section }) => !section),
+      ...(agreed.sections ?? []).flatMap((one) => [one, ...one.items]),
+    ]
+    expect(items.map(({ id, text }) => [id, text])).toEqual(rows.map(({ id, text }) => [id, text]))
+    const waiting = client.proposals
+      .pending()
+      .map(({ session, seq, bytes }) => ({ ...client.replica.read(bytes), session, seq }))
+    expect(waiting).toEqual(agreed.pending)
+  },
+)
 
 test.each(BUILDS)(
   'a list stored by build %s keeps all items after forcing a new cluster, and its pending edits are agreed',
   async (build) => {
     const { machine, options, agreed } = await stored(build)
     // A new cluster starts at the lowest level with unions, unless the list already has a higher one.
-    const level = build === '5f98917a' ? 6 : build === 'c2ae9ae' || build === '17beb1e' ? REPLICA.eagerLevel : UNION_LEVEL
+    const level =
+      build === '5f98917a' ? 6 : build === 'c2ae9ae' || build === '17beb1e' ? REPLICA.eagerLevel : UNION_LEVEL
     const replication = { ...REPLICA, levels: { min: 1, max: level } }
     const list = await ListClient.open({ ...options, replication }, () => {})
     await machine.clock.pass(1_000)
     expect(await list.forceNewCluster()).toBe(true)
     await machine.clock.pass(5_000)
-    expect([list.status.role, list.replica.level, list.proposals.count, list.isSwitching]).toEqual(['leader', level, 0, false])
+    expect([list.status.role, list.replica.level, list.proposals.count, list.isSwitching]).toEqual([
+      'leader',
+      level,
+      0,
+      false,
+    ])
     const { name, items } = list.replica.agreed.view()
     expect(name).toBe(agreed.name)
     const texts = items.map(({ text }) => text)
     expect(texts).toEqual(expect.arrayContaining(agreed.items.map(({ text }) => text)))
     expect(texts).toHaveLength(
-      agreed.items.length + (agreed.sections?.length ?? 0) + agreed.pending.filter((command) => command['type'] === 'add').length,
+      agreed.items.length +
+        (agreed.sections?.length ?? 0) +
+        agreed.pending.filter((command) => command['type'] === 'add').length,
     )
   },
 )
 
-test.each(BUILDS)('K9: storedList reads a list of build %s as its page would show it, without writing', async (build) => {
-  const { machine, options, agreed } = await stored(build)
-  const before = JSON.stringify([...machine.storage.journals].map(([node, records]) => [node, records.size]))
-  const read = await storedList(options, options.room)
-  expect(JSON.stringify([...machine.storage.journals].map(([node, records]) => [node, records.size]))).toBe(before)
-  const list = await ListClient.open(options, () => {})
-  const pending = list.proposals.pending().map(({ session, seq, bytes }) => ({ session, seq, command: list.replica.readOwn(bytes)! }))
-  const { name, items } = overlay(list.replica.level, list.replica.agreed, pending)
-  expect(read).toMatchObject({ name, items })
-  expect(pending).toHaveLength(agreed.pending.length)
-})
+test.each(BUILDS)(
+  'K9: storedList reads a list of build %s as its page would show it, without writing',
+  async (build) => {
+    const { machine, options, agreed } = await stored(build)
+    const before = JSON.stringify([...machine.storage.journals].map(([node, records]) => [node, records.size]))
+    const read = await storedList(options, options.room)
+    expect(JSON.stringify([...machine.storage.journals].map(([node, records]) => [node, records.size]))).toBe(before)
+    const list = await ListClient.open(options, () => {})
+    const pending = list.proposals
+      .pending()
+      .map(({ session, seq, bytes }) => ({ session, seq, command: list.replica.readOwn(bytes)! }))
+    const { name, items } = overlay(list.replica.level, list.replica.agreed, pending)
+    expect(read).toMatchObject({ name, items })
+    expect(pending).toHaveLength(agreed.pending.length)
+  },
+)

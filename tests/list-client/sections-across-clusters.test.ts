@@ -25,12 +25,19 @@ class User {
   }
 
   do(command: Command): void {
-    expect(this.copy.submit(this.#session, this.copy.replica.lastSeq(this.#session) + 1, command)).toMatchObject({ ok: true })
+    expect(this.copy.submit(this.#session, this.copy.replica.lastSeq(this.#session) + 1, command)).toMatchObject({
+      ok: true,
+    })
   }
 
   add(line: string, after?: string): void {
     const heading = line.startsWith('#')
-    this.do({ type: 'add', after: after === undefined ? END : this.id(after), text: line.replace('#', ''), ...(heading && { heading }) })
+    this.do({
+      type: 'add',
+      after: after === undefined ? END : this.id(after),
+      text: line.replace('#', ''),
+      ...(heading && { heading }),
+    })
   }
 
   move(text: string, after: string | null): void {
@@ -195,7 +202,8 @@ test.each<[string, Edit, boolean]>([
   const [ada] = forked('milk cheese')
   edit(ada)
   const { replica } = new Copy(undefined, undefined, EAGER_LEVEL)
-  const planAt = (level: number): ReturnType<typeof unionOf> => unionOf(ada.copy.replica, replica, 0, false, undefined, level)
+  const planAt = (level: number): ReturnType<typeof unionOf> =>
+    unionOf(ada.copy.replica, replica, 0, false, undefined, level)
   expect([planAt(SECTION_LEVEL - 1).waitsForLevel, planAt(SECTION_LEVEL).waitsForLevel]).toEqual([needsLevel, false])
   const levels = planAt(SECTION_LEVEL).commands.map((part) => replica.onDemand.levelNeededBy(part))
   expect(levels).toEqual([needsLevel ? SECTION_LEVEL : 0])
@@ -216,5 +224,9 @@ test('G9, G16: a heading that the other cluster added as an item under the same 
   ada.add('#Dairy')
   new User(ben.copy, 'ada').add('Dairy:')
   merge(ada, ben)
-  expect(ben.copy.replica.conflicts.open.flatMap(({ use }) => use)).toContainEqual({ type: 'convert', id: ada.id('Dairy'), heading: true })
+  expect(ben.copy.replica.conflicts.open.flatMap(({ use }) => use)).toContainEqual({
+    type: 'convert',
+    id: ada.id('Dairy'),
+    heading: true,
+  })
 })

@@ -15,7 +15,9 @@ import { BrowsersFixture, texts } from '../supervisor/fixture.ts'
 /** The item texts that `storedList` reads from this machine. */
 async function copyOf(fixture: BrowsersFixture, machine: Machine): Promise<readonly string[] | null> {
   let read: readonly string[] | null | undefined
-  void storedList(fixture.options(machine, 'reader'), ROOM).then((list) => (read = list?.items.map(({ text }) => text) ?? null))
+  void storedList(fixture.options(machine, 'reader'), ROOM).then(
+    (list) => (read = list?.items.map(({ text }) => text) ?? null),
+  )
   await fixture.until(() => read !== undefined)
   return read!
 }
@@ -58,22 +60,26 @@ test("K9: the stored list includes this browser's uncommitted edits, but not tho
 test.each([
   ['has nothing of the other cluster', 0],
   ['has the new log but has not merged its own edits', 1],
-] as const)('K9: the stored list has every visible item if the page closes during a cluster switch when it %s', async (_, least) => {
-  const { fixture, laptop, phone } = await twoMachines(5)
-  fixture.laptop.net.get('a')!.cut(['b'])
-  await fixture.until(() => phone.canForceNewCluster)
-  await fixture.submit(laptop, add('bread'))
-  expect(await phone.forceNewCluster()).toBe(true)
-  await fixture.submit(phone, add('salt'))
-  fixture.laptop.net.get('a')!.heal()
-  const storedThere = ({ isSwitching, host }: ListClient): boolean => isSwitching && (host.main?.saves.durable.lastIndex ?? 0) >= least
-  while (!storedThere(phone) && !storedThere(laptop)) await fixture.pass(1)
-  const [mover, machine] = phone.isSwitching ? [phone, fixture.phone] : [laptop, fixture.laptop]
-  const shown = [...texts(mover)]
-  expect(shown).toHaveLength(2)
-  mover.leave()
-  expect(await copyOf(fixture, machine)).toEqual(shown)
-})
+] as const)(
+  'K9: the stored list has every visible item if the page closes during a cluster switch when it %s',
+  async (_, least) => {
+    const { fixture, laptop, phone } = await twoMachines(5)
+    fixture.laptop.net.get('a')!.cut(['b'])
+    await fixture.until(() => phone.canForceNewCluster)
+    await fixture.submit(laptop, add('bread'))
+    expect(await phone.forceNewCluster()).toBe(true)
+    await fixture.submit(phone, add('salt'))
+    fixture.laptop.net.get('a')!.heal()
+    const storedThere = ({ isSwitching, host }: ListClient): boolean =>
+      isSwitching && (host.main?.saves.durable.lastIndex ?? 0) >= least
+    while (!storedThere(phone) && !storedThere(laptop)) await fixture.pass(1)
+    const [mover, machine] = phone.isSwitching ? [phone, fixture.phone] : [laptop, fixture.laptop]
+    const shown = [...texts(mover)]
+    expect(shown).toHaveLength(2)
+    mover.leave()
+    expect(await copyOf(fixture, machine)).toEqual(shown)
+  },
+)
 
 test('K9: storedList returns null if the browser has no copy', async () => {
   const fixture = await BrowsersFixture.open()
@@ -118,21 +124,24 @@ test('K9: the stored list has an edit once if its session has expired and it is 
 test.each([
   ['with', true, SECTION_LEVEL, 1],
   ['without', undefined, LEVELS.min, 2],
-] as const)('a list created %s a heading starts at the level that it needs, and counts only items', async (_, heading, level, count) => {
-  const machine = new Machine()
-  const items = [
-    { text: 'Dairy', done: false, ...(heading && { heading }) },
-    { text: 'Milk', done: true },
-  ]
-  const browser = { ...machine.options('t'), randomId, remembered: { get: () => null, set: () => {} } }
-  await createList(browser, 'Shop', false, items)
-  const [record] = await machine.registry.lists()
-  expect(record!.items).toBe(count)
-  const stored = (await storedList(browser, record!.room))!
-  expect(stored.items.map(({ text, done, heading }) => ({ text, done, heading }))).toEqual(items)
-  const client = await ListClient.open({ ...browser, room: record!.room }, () => {})
-  expect(client.replica.level).toBe(level)
-})
+] as const)(
+  'a list created %s a heading starts at the level that it needs, and counts only items',
+  async (_, heading, level, count) => {
+    const machine = new Machine()
+    const items = [
+      { text: 'Dairy', done: false, ...(heading && { heading }) },
+      { text: 'Milk', done: true },
+    ]
+    const browser = { ...machine.options('t'), randomId, remembered: { get: () => null, set: () => {} } }
+    await createList(browser, 'Shop', false, items)
+    const [record] = await machine.registry.lists()
+    expect(record!.items).toBe(count)
+    const stored = (await storedList(browser, record!.room))!
+    expect(stored.items.map(({ text, done, heading }) => ({ text, done, heading }))).toEqual(items)
+    const client = await ListClient.open({ ...browser, room: record!.room }, () => {})
+    expect(client.replica.level).toBe(level)
+  },
+)
 
 test('K4: a list created with 5,000 items stores them in order with their ticks, and accepts further edits', async () => {
   const machine = new Machine()

@@ -68,7 +68,10 @@ export class Copy implements State {
     if (command !== undefined) this.agreed.apply(this.level, command, { id: this.#next(session) })
   }
 
-  /** Applies a diff and marks the other copy's commands as seen. Returns the diff if it was refused, and otherwise nothing. */
+  /**
+   * Applies a diff and marks the other copy's commands as seen. Returns the diff if it was refused, and otherwise
+   * nothing.
+   */
   unite(other: Copy, diff: ListDiff): readonly ListDiff[] {
     const commands = diff.commands.map(({ id, command }) => [id, command] as const)
     const isApplied = applyUnion(this.agreed, this.level, commands, diff.order === null ? [] : [diff.order])
@@ -82,7 +85,9 @@ export class Copy implements State {
     for (let slot = this.agreed.order.first; slot !== null; slot = slot.next) {
       const { id, text, done, heading, holder = false } = slot.item
       const values = { text, done: heading ? 'heading' : done, holder, presence: !slot.deleted }
-      for (const what of ['text', 'done', 'holder', 'presence'] as const) facts.set(`${id} ${what}`, { id, what, value: values[what] })
+      for (const what of ['text', 'done', 'holder', 'presence'] as const) {
+        facts.set(`${id} ${what}`, { id, what, value: values[what] })
+      }
     }
     return facts
   }
@@ -155,12 +160,45 @@ export function perform(
   copy.do(session, commands[what])
 }
 
-const KINDS = ['add', 'add', 'edit', 'edit', 'check', 'move', 'take', 'take', 'delete', 'restore', 'rename', 'undo'] as const
+const KINDS = [
+  'add',
+  'add',
+  'edit',
+  'edit',
+  'check',
+  'move',
+  'take',
+  'take',
+  'delete',
+  'restore',
+  'rename',
+  'undo',
+] as const
 /** With the commands of level 6. */
-export const SECTION_KINDS = [...KINDS, 'add', 'move', 'move', 'move', 'heading', 'heading', 'convert', 'convert', 'sort', 'clear'] as const
+export const SECTION_KINDS = [
+  ...KINDS,
+  'add',
+  'move',
+  'move',
+  'move',
+  'heading',
+  'heading',
+  'convert',
+  'convert',
+  'sort',
+  'clear',
+] as const
 
-export function modelSteps(maxLength: number, kinds: readonly ModelStep['what'][] = KINDS): fc.Arbitrary<readonly ModelStep[]> {
-  const step = fc.record({ what: fc.constantFrom(...kinds), who: fc.nat({ max: 2 }), item: fc.nat({ max: 5 }), other: fc.nat({ max: 7 }) })
+export function modelSteps(
+  maxLength: number,
+  kinds: readonly ModelStep['what'][] = KINDS,
+): fc.Arbitrary<readonly ModelStep[]> {
+  const step = fc.record({
+    what: fc.constantFrom(...kinds),
+    who: fc.nat({ max: 2 }),
+    item: fc.nat({ max: 5 }),
+    other: fc.nat({ max: 7 }),
+  })
   return fc.array(step, { maxLength, size: 'max' })
 }
 

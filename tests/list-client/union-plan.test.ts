@@ -25,7 +25,12 @@ describe('unionOf', () => {
     expect(now.merge(old, 't0_first-tab')).toEqual(OK)
     expect(now.texts).toEqual(['milk', 'bread'])
     expect(now.merge(old, 't0_second-tab', twice)).toEqual(OK)
-    expect(now.submit('t0_ada', 2, add('bread', 't0_ada.1'), 1)).toEqual({ ok: true, id: 't0_ada.2', revision: 1, overwrote: false })
+    expect(now.submit('t0_ada', 2, add('bread', 't0_ada.1'), 1)).toEqual({
+      ok: true,
+      id: 't0_ada.2',
+      revision: 1,
+      overwrote: false,
+    })
     expect(now.submit('t0_ada', 3, add('salt', 't0_ada.2'))).toMatchObject({ ok: true })
     expect(now.texts).toEqual(['milk', 'bread', 'salt'])
     expect(unionOf(old.replica, now.replica, 0)).toMatchObject({ commands: [], conflicts: [] })
@@ -73,7 +78,10 @@ describe('unionOf', () => {
     expect(now.submit('t0_ada', 3, edit('t0_ada.1', 'oat milk'), 1)).toEqual({ ok: false, reason: 'deleted' })
     now.submit('t0_ben', 2, { type: 'restore', id: 't0_ada.1' })
     now.submit('t0_ben', 3, edit('t0_ada.1', 'soy milk'))
-    expect(unionOf(old.replica, now.replica, 0)).toMatchObject({ commands: [], conflicts: [{ what: 'text', use: [{ text: 'oat milk' }] }] })
+    expect(unionOf(old.replica, now.replica, 0)).toMatchObject({
+      commands: [],
+      conflicts: [{ what: 'text', use: [{ text: 'oat milk' }] }],
+    })
   })
 
   test('a conflict that a guest did not store is found again by the next comparison of the same copy', () => {
@@ -95,7 +103,9 @@ describe('unionOf', () => {
     const late = { type: 'edit', id: 't0_ada.1', revision: 1, was: 'milk', text: 'milk, 2 bottles' } as const
     for (const copy of [old, now]) copy.submit('t0_chi', 1, late)
     expect([old.texts[0], now.texts[0]]).toEqual(['oat milk, 2 bottles', 'milk, 2 bottles'])
-    expect(unionOf(old.replica, now.replica, 0).conflicts).toMatchObject([{ what: 'text', use: [{ text: 'oat milk, 2 bottles' }] }])
+    expect(unionOf(old.replica, now.replica, 0).conflicts).toMatchObject([
+      { what: 'text', use: [{ text: 'oat milk, 2 bottles' }] },
+    ])
   })
 
   test.each([
@@ -138,7 +148,9 @@ describe('unionOf', () => {
     for (let seq = 1; seq <= LIMITS.tombstones; seq++) now.submit('t0_chi', seq, add('x'))
     const other = now.clone()
     now.submit('t0_ben', 1, { type: 'delete', id: 't0_ada.1' })
-    for (let seq = 1; seq < LIMITS.tombstones; seq++) now.submit('t0_ben', seq + 1, { type: 'delete', id: `t0_chi.${seq}` })
+    for (let seq = 1; seq < LIMITS.tombstones; seq++) {
+      now.submit('t0_ben', seq + 1, { type: 'delete', id: `t0_chi.${seq}` })
+    }
     other.submit('t0_dov', 1, add('salt', 't0_ada.1'))
     other.submit('t0_dov', 2, { type: 'delete', id: 't0_ada.2' })
     expect(now.merge(other, 't0_tab-2')).toEqual(OK)
@@ -191,7 +203,9 @@ describe('unionOf', () => {
     const { old, now } = forked()
     for (let seq = 1; seq < LIMITS.items; seq++) now.submit('t0_chi', seq, add('x'))
     const union = unionOf(old.replica, now.replica, 0)
-    expect(union.conflicts).toMatchObject([{ what: 'presence', use: [{ type: 'add', after: 't0_ada.1', text: 'bread' }] }])
+    expect(union.conflicts).toMatchObject([
+      { what: 'presence', use: [{ type: 'add', after: 't0_ada.1', text: 'bread' }] },
+    ])
     expect(now.merge(old, 't0_tab', union)).toEqual(OK)
     expect(now.replica.agreed.size).toBe(LIMITS.items)
   })
@@ -224,12 +238,14 @@ describe('unionOf', () => {
   test("C20: a union adds an item's intermediate texts to its history, in order", () => {
     const { old, now } = forked()
     const texts = ['oat milk', 'soy milk', 'rice milk']
-    for (const id of ['t0_ada.1', 't0_ada.2'])
+    for (const id of ['t0_ada.1', 't0_ada.2']) {
       texts.forEach((text, n) => old.submit(`t0_${id.at(-1)}${n}`, 1, { ...edit(id, text), at: 700 + 10 * n }))
+    }
     now.submit('t0_ben', 1, { type: 'check', id: 't0_ada.1', done: true })
     expect(now.merge(old, 't0_tab')).toEqual(OK)
     expect(now.texts).toEqual(['rice milk✓', 'rice milk'])
-    const editsOf = (id: string) => now.replica.agreed.past!.of(id).flatMap(({ at, was }) => (was === null ? [] : `${at} ${was}`))
+    const editsOf = (id: string) =>
+      now.replica.agreed.past!.of(id).flatMap(({ at, was }) => (was === null ? [] : `${at} ${was}`))
     expect(editsOf('t0_ada.1')).toEqual(['700 milk', '710 oat milk', '720 soy milk'])
     expect(editsOf('t0_ada.2')).toEqual(['700 bread', '710 oat milk', '720 soy milk'])
     expect(unionOf(old.replica, now.replica, 0)).toMatchObject({ commands: [], conflicts: [] })

@@ -4,7 +4,9 @@ import type { Command } from '../../shared/list/commands.ts'
 
 export const SESSIONS = ['ada', 'ben', 'chi'] as const
 
-const id = fc.tuple(fc.constantFrom(...SESSIONS), fc.integer({ min: 1, max: 14 })).map(([session, seq]) => `${session}.${seq}`)
+const id = fc
+  .tuple(fc.constantFrom(...SESSIONS), fc.integer({ min: 1, max: 14 }))
+  .map(([session, seq]) => `${session}.${seq}`)
 const after = fc.oneof({ weight: 3, arbitrary: id }, { weight: 1, arbitrary: fc.constantFrom(null, 'end') })
 const back = fc.option(fc.record({ from: id, to: fc.oneof(id, fc.constant(null)) }), { freq: 6, nil: undefined })
 const text = fc.string({ unit: 'grapheme', maxLength: 6 })
@@ -22,12 +24,23 @@ export const anyCommand: fc.Arbitrary<Command> = fc
     { weight: 3, arbitrary: fc.record({ type: fc.constant('move' as const), id, after, back }) },
     {
       weight: 4,
-      arbitrary: fc.record({ type: fc.constant('delete' as const), id, back, untouched: fc.constantFrom(undefined, undefined, true) }),
+      arbitrary: fc.record({
+        type: fc.constant('delete' as const),
+        id,
+        back,
+        untouched: fc.constantFrom(undefined, undefined, true),
+      }),
     },
     { weight: 2, arbitrary: fc.record({ type: fc.constant('restore' as const), id, back }) },
     {
       weight: 2,
-      arbitrary: fc.record({ type: fc.constant('take' as const), id, taken: fc.boolean(), from: fc.oneof(id, fc.constant(null)), back }),
+      arbitrary: fc.record({
+        type: fc.constant('take' as const),
+        id,
+        taken: fc.boolean(),
+        from: fc.oneof(id, fc.constant(null)),
+        back,
+      }),
     },
     { weight: 1, arbitrary: fc.record({ type: fc.constant('rename' as const), name: text, back }) },
     { weight: 1, arbitrary: fc.record({ type: fc.constant('skip' as const) }) },
@@ -41,10 +54,26 @@ const section = fc.oneof(id, fc.constantFrom(undefined, null))
 export const anyLevel6Command: fc.Arbitrary<Command> = fc
   .oneof(
     { weight: 10, arbitrary: anyCommand },
-    { weight: 5, arbitrary: fc.record({ type: fc.constant('add'), after, text, heading: flag, section, cleared: flag }) },
+    {
+      weight: 5,
+      arbitrary: fc.record({ type: fc.constant('add'), after, text, heading: flag, section, cleared: flag }),
+    },
     { weight: 4, arbitrary: fc.record({ type: fc.constant('move'), id, after, section, back }) },
-    { weight: 3, arbitrary: fc.record({ type: fc.constant('convert'), id, heading: fc.boolean(), wasDone: flag, wasTaken: flag, back }) },
-    { weight: 1, arbitrary: fc.record({ type: fc.constant('sort'), salt: fc.nat(), keys: fc.constant(new Uint8Array()), back }) },
+    {
+      weight: 3,
+      arbitrary: fc.record({
+        type: fc.constant('convert'),
+        id,
+        heading: fc.boolean(),
+        wasDone: flag,
+        wasTaken: flag,
+        back,
+      }),
+    },
+    {
+      weight: 1,
+      arbitrary: fc.record({ type: fc.constant('sort'), salt: fc.nat(), keys: fc.constant(new Uint8Array()), back }),
+    },
     { weight: 1, arbitrary: fc.record({ type: fc.constant('clear') }) },
   )
   .map(withoutUndefined)

@@ -17,7 +17,15 @@ describe.each([1, 2, 3, 4, 5, 6])('level %i', (level) => {
   test('the golden log covers every refusal and every kind of outcome', () => {
     const covered = [...tally(level, golden.rows).keys()]
     expect(covered).toEqual(
-      expect.arrayContaining([...REFUSALS, 'ok', 'repeated', 'settled', 'gap', 'none', ...(level >= 2 ? ['expired'] : [])]),
+      expect.arrayContaining([
+        ...REFUSALS,
+        'ok',
+        'repeated',
+        'settled',
+        'gap',
+        'none',
+        ...(level >= 2 ? ['expired'] : []),
+      ]),
     )
     expect(covered).not.toContain('stopped')
   })

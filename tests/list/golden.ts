@@ -31,8 +31,10 @@ export interface Golden {
 const UNHASHED = { every: Infinity, hash: () => new Uint8Array() }
 const pack = (value: unknown) => new TextEncoder().encode(JSON.stringify(value))
 /** Rows have the keys of a sort as an array of numbers. */
-const revive = (field: string, value: unknown): unknown => (field === 'keys' ? Uint8Array.from(value as readonly number[]) : value)
-const unpack = (bytes: Uint8Array) => ({ ok: true, value: JSON.parse(new TextDecoder().decode(bytes), revive) as unknown }) as const
+const revive = (field: string, value: unknown): unknown =>
+  field === 'keys' ? Uint8Array.from(value as readonly number[]) : value
+const unpack = (bytes: Uint8Array) =>
+  ({ ok: true, value: JSON.parse(new TextDecoder().decode(bytes), revive) as unknown }) as const
 
 /** The hashes of these rows, taken after each of these numbers of rows. */
 export function hash(level: number, rows: readonly Row[], counts: readonly number[]): Golden['hashes'] {
@@ -52,7 +54,10 @@ export function hash(level: number, rows: readonly Row[], counts: readonly numbe
 /** Converts a snapshot to the format of the level 1 hashes, in which sessions had no last-used time. */
 function asOfLevel1(value: unknown): unknown {
   const snapshot = value as { readonly sessions: readonly (readonly unknown[])[] }
-  return { ...snapshot, sessions: snapshot.sessions.map(([name, last, settled, , results]) => [name, last, settled, results]) }
+  return {
+    ...snapshot,
+    sessions: snapshot.sessions.map(([name, last, settled, , results]) => [name, last, settled, results]),
+  }
 }
 
 /** Counts the outcomes and refusals of each kind that these rows cause, to check that the log exercises every rule. */
@@ -94,13 +99,16 @@ function* bodies(row: Row, time: number): Generator<ReplicaBody> {
     case 'wait':
       return yield { type: 'noop' }
     case 'crowd':
-      for (let n = 1; n <= row[1]; n += 1) yield command(sessionName(time, `crowd-${n}`), 1, 0, { type: 'rename', name: `${n}` })
+      for (let n = 1; n <= row[1]; n += 1) {
+        yield command(sessionName(time, `crowd-${n}`), 1, 0, { type: 'rename', name: `${n}` })
+      }
       return
     case 'add':
     case 'delete': {
       const { session, count, of } = row[1] as { session: string; count: number; of?: string }
       for (let n = 1; n <= count; n += 1) {
-        const value = of === undefined ? { type: 'add', after: 'end', text: `${n}` } : { type: 'delete', id: `${of}.${n}` }
+        const value =
+          of === undefined ? { type: 'add', after: 'end', text: `${n}` } : { type: 'delete', id: `${of}.${n}` }
         yield command(session, n, n - 1, value)
       }
       return

@@ -107,7 +107,11 @@ describe('item history', () => {
     fixture.edit('ben', 'soy milk')
     fixture.now = NOON + 3
     fixture.edit('ben', 'rice milk')
-    expect(fixture.events().slice(2)).toEqual(['+1 ada edited milk, 2 bottles', '+1 ben edited oat milk', '+3 ben edited soy milk'])
+    expect(fixture.events().slice(2)).toEqual([
+      '+1 ada edited milk, 2 bottles',
+      '+1 ben edited oat milk',
+      '+3 ben edited soy milk',
+    ])
   })
 
   test('C20: the history records commands without a timestamp, and nothing below level 4', () => {
@@ -158,7 +162,11 @@ describe('history eviction', () => {
       fixture.list.apply(PAST_LEVEL, { type: 'add', after: null, text: 'x' }, { id })
       fixture.do('ben', { type: 'delete', id })
     }
-    expect([fixture.list.order.find(MILK), fixture.events(), fixture.list.past!.addedAt(MILK)]).toEqual([null, [], null])
+    expect([fixture.list.order.find(MILK), fixture.events(), fixture.list.past!.addedAt(MILK)]).toEqual([
+      null,
+      [],
+      null,
+    ])
   })
 })
 
@@ -179,9 +187,16 @@ test('C20: restore rejects a snapshot whose history is malformed or does not mat
     { ...past, incomplete: [1] },
     { ...past, incomplete: null },
     { ...past, deeds: [7] },
-    ...[[1], [0, 7], [0, 0, 1], [0, 0, 0, -1], [0, 0, 0, 1, 'noon'], [0, 0, 0, 1, 0, '\ud800'], [0, 0, 0, 1, 0, null], [0, 1]].map(
-      (start) => ({ ...past, deeds: [[...start, ...record!.slice(start.length)]] }),
-    ),
+    ...[
+      [1],
+      [0, 7],
+      [0, 0, 1],
+      [0, 0, 0, -1],
+      [0, 0, 0, 1, 'noon'],
+      [0, 0, 0, 1, 0, '\ud800'],
+      [0, 0, 0, 1, 0, null],
+      [0, 1],
+    ].map((start) => ({ ...past, deeds: [[...start, ...record!.slice(start.length)]] })),
     { ...past, deeds: [[0, 0, 0, 1, 0, 'x'.repeat(LIMITS.itemText + 1)]] },
     { ...past, deeds: Array.from({ length: LIMITS.historyEvents + 1 }, () => [0, 1, 0, 1, 0]) },
   ]

@@ -65,7 +65,12 @@ describe('editing', () => {
   test('the last edit in the log wins, and its result says if it overwrote an unseen text', () => {
     const fixture = new ListFixture()
     const id = fixture.add('ada', 'bread')
-    expect(fixture.do('ada', { type: 'edit', id, revision: 1, text: 'rye bread' })).toEqual({ ok: true, id, revision: 2, overwrote: false })
+    expect(fixture.do('ada', { type: 'edit', id, revision: 1, text: 'rye bread' })).toEqual({
+      ok: true,
+      id,
+      revision: 2,
+      overwrote: false,
+    })
     expect(fixture.do('ben', { type: 'edit', id, revision: 1, text: 'bread rolls' })).toEqual({
       ok: true,
       id,
@@ -80,13 +85,23 @@ describe('editing', () => {
     const id = fixture.add('ada', 'bread')
     fixture.do('ada', { type: 'rename', name: 'Food' })
     const before = fixture.list.view()
-    expect(fixture.do('ben', { type: 'edit', id, revision: 1, text: 'bread' })).toEqual({ ok: true, id, revision: 1, overwrote: false })
+    expect(fixture.do('ben', { type: 'edit', id, revision: 1, text: 'bread' })).toEqual({
+      ok: true,
+      id,
+      revision: 1,
+      overwrote: false,
+    })
     expect(fixture.do('ben', { type: 'check', id, done: false })).toEqual(yes)
     expect(fixture.do('ben', { type: 'move', id, after: null })).toEqual(yes)
     expect(fixture.do('ben', { type: 'move', id, after: 'end' })).toEqual(yes)
     expect(fixture.do('ben', { type: 'move', id, after: id })).toEqual(yes)
     expect(fixture.do('ben', { type: 'restore', id })).toEqual(yes)
-    expect(fixture.do('ben', { type: 'rename', name: 'Food' })).toEqual({ ok: true, id: null, revision: null, overwrote: false })
+    expect(fixture.do('ben', { type: 'rename', name: 'Food' })).toEqual({
+      ok: true,
+      id: null,
+      revision: null,
+      overwrote: false,
+    })
     expect(fixture.list.view()).toBe(before)
   })
 
@@ -170,7 +185,10 @@ describe('views, clones and invariants', () => {
     const early = fixture.list.clone()
     fixture.do('ada', { type: 'delete', id: goes })
     for (let n = 4; n <= 16_000; n += 1) {
-      fixture.do('ada', n % 2 === 0 ? { type: 'add', after: 'end', text: `${n}` } : { type: 'delete', id: `ada.${n - 1}` })
+      fixture.do(
+        'ada',
+        n % 2 === 0 ? { type: 'add', after: 'end', text: `${n}` } : { type: 'delete', id: `ada.${n - 1}` },
+      )
     }
     const late = fixture.list.clone()
     const last = fixture.add('ada', 'last')
@@ -190,7 +208,9 @@ describe('views, clones and invariants', () => {
   test('apply throws for a duplicate id or a command above the current level', () => {
     const fixture = new ListFixture()
     fixture.add('ada', 'bread')
-    expect(() => fixture.list.apply(1, { type: 'add', after: null, text: '' }, { id: 'ada.1' })).toThrow('an id is given once')
+    expect(() => fixture.list.apply(1, { type: 'add', after: null, text: '' }, { id: 'ada.1' })).toThrow(
+      'an id is given once',
+    )
     expect(() => fixture.list.apply(0, { type: 'skip' }, { id: 'ada.2' })).toThrow('level')
   })
 })

@@ -1,6 +1,6 @@
 /**
- * Creates the golden log of a new level: `npx tsx tests/list/make-golden.ts 2`. Never overwrites one: the meaning of an old level is
- * fixed, and a changed hash shows a bug in the change.
+ * Creates the golden log of a new level: `npx tsx tests/list/make-golden.ts 2`. Never overwrites one: the meaning of an
+ * old level is fixed, and a changed hash shows a bug in the change.
  */
 import { writeFileSync } from 'node:fs'
 import fc from '../support/fast-check.ts'
@@ -36,7 +36,10 @@ const lines = (all: readonly unknown[]) => all.map((one) => `    ${JSON.stringif
 const text = `{\n  "level": ${level},\n  "hashes": [\n${lines(golden.hashes)}\n  ],\n  "rows": [\n${lines(rows)}\n  ]\n}\n`
 writeFileSync(new URL(`golden-level-${level}.json`, import.meta.url), text, { flag: 'wx' })
 
-/** Handwritten cases that random commands would miss: levels, the first entries, unusual texts, invalid commands, duplicates and gaps. */
+/**
+ * Handwritten cases that random commands would miss: levels, the first entries, unusual texts, invalid commands,
+ * duplicates and gaps.
+ */
 function handwrittenRows(): readonly Row[] {
   return [
     ['noop'],
@@ -74,7 +77,12 @@ function unionRows(): readonly Row[] {
   const back = { from: 'kai.2', to: 'kai.2' }
   const ticked = ['bob.2', { type: 'check', id: 'kai.2', done: true, back }]
   const moved = ['bob.3', { type: 'move', id: 'kai.4', after: 'bob.1', back: { from: 'kai.4', to: 'bob.3' } }]
-  const first = union(0, true, [['bob', 3, 3, time, []]], [['bob.1', { type: 'add', after: null, text: 'of the other list' }]])
+  const first = union(
+    0,
+    true,
+    [['bob', 3, 3, time, []]],
+    [['bob.1', { type: 'add', after: null, text: 'of the other list' }]],
+  )
   const second = union(1, false, [], [ticked, moved])
   return [
     ['una', 1, 0, first],
@@ -94,7 +102,12 @@ function unionRows(): readonly Row[] {
         [['dov.1', { type: 'edit', id: 'kai.2', revision: 1, text: 'late', back: { from: 'bob.9', to: 'dov.1' } }]],
       ),
     ],
-    ['una', 7, 6, union(0, false, [['dov', 1, 1, time, []]], [['dov.1', { type: 'check', id: 'kai.2', done: false, back }]])],
+    [
+      'una',
+      7,
+      6,
+      union(0, false, [['dov', 1, 1, time, []]], [['dov.1', { type: 'check', id: 'kai.2', done: false, back }]]),
+    ],
     ['una', 8, 7, union(0, false, [['eva', 2, 1, time + 5_000, [{ ok: false, reason: 'gone' }]]], [])],
     ['eva', 2, 1, { type: 'skip' }],
     ['eva', 3, 2, { type: 'check', id: 'kai.2', done: false }],
@@ -131,7 +144,16 @@ function conditionRows(): readonly Row[] {
 /** From level 5 on: conflicts that are recorded, dismissed, used, closed by a union, and not opened again. */
 function conflictRows(): readonly Row[] {
   const union = (open: readonly unknown[], closed: readonly string[] = []) => {
-    return { type: 'union', at: 0, more: false, time: 0, sessions: [], forgottenAt: null, commands: [], conflicts: { open, closed } }
+    return {
+      type: 'union',
+      at: 0,
+      more: false,
+      time: 0,
+      sessions: [],
+      forgottenAt: null,
+      commands: [],
+      conflicts: { open, closed },
+    }
   }
   const conflict = (id: string, authors: readonly string[], dismissedBy: readonly string[] = []) => {
     return { id, what: 'text', use: [{ type: 'edit', id: 'kai.2', revision: 1, text: id }], authors, dismissedBy }
@@ -149,7 +171,10 @@ function conflictRows(): readonly Row[] {
   return commands.map((command, at) => ['cora', at + 1, at, command])
 }
 
-/** From level 6 on: random commands on headings and sections, with undos, and with sorts that were computed some commands earlier. */
+/**
+ * From level 6 on: random commands on headings and sections, with undos, and with sorts that were computed some
+ * commands earlier.
+ */
 function sectionRows(): readonly Row[] {
   const list = new List()
   let sort: Command | null = null
@@ -157,12 +182,15 @@ function sectionRows(): readonly Row[] {
   return fc.sample(anyLevel6Command, { seed: 6, numRuns: 300 }).map((random, at): Row => {
     // All commands are from one session, and refer to its items.
     const own = JSON.parse(JSON.stringify(random).replace(/"(ada|ben|chi)\./g, '"sol.')) as Command
-    const plain: Command = at < 14 ? { type: 'add', after: 'end', text: `${(at * 5) % 14}`, ...(at % 4 === 2 && { heading: true }) } : own
-    if (at % 20 === 15)
+    const plain: Command =
+      at < 14 ? { type: 'add', after: 'end', text: `${(at * 5) % 14}`, ...(at % 4 === 2 && { heading: true }) } : own
+    if (at % 20 === 15) {
       sort = sortCommand(
         list,
-        (one, other) => (one.text.length - other.text.length || one.id.length - other.id.length) * (at % 40 < 20 ? 1 : -1),
+        (one, other) =>
+          (one.text.length - other.text.length || one.id.length - other.id.length) * (at % 40 < 20 ? 1 : -1),
       )
+    }
     const chosen = (at % 20 === 19 ? sort : at > 14 && at % 8 === 4 ? undo : null) ?? plain
     const command: Command = chosen.type === 'sort' && !(chosen.keys instanceof Uint8Array) ? { type: 'skip' } : chosen
     undo = inverse(list, command, `sol.${at + 1}`)
@@ -177,18 +205,24 @@ function randomRows(): readonly Row[] {
   const rows: Row[] = []
   const seqs = new Map<string, number>()
   const undos = new Map<string, Command[]>()
-  const turns = fc.sample(fc.record({ who: fc.constantFrom(...SESSIONS), what: anyPlainCommand, chance: fc.nat({ max: 99 }) }), {
-    seed: 1,
-    numRuns: 700,
-  })
+  const turns = fc.sample(
+    fc.record({ who: fc.constantFrom(...SESSIONS), what: anyPlainCommand, chance: fc.nat({ max: 99 }) }),
+    {
+      seed: 1,
+      numRuns: 700,
+    },
+  )
   for (const { who, what, chance } of turns) {
     const undo = chance < 25 ? undos.get(who)?.pop() : undefined
     // From level 4 on, commands carry timestamps, here from skewed clocks.
-    const command = level < 4 ? (undo ?? what) : { ...(undo ?? what), at: 29_000_000 + Math.floor(rows.length / 5) + (chance % 3) }
+    const command =
+      level < 4 ? (undo ?? what) : { ...(undo ?? what), at: 29_000_000 + Math.floor(rows.length / 5) + (chance % 3) }
     const seq = (seqs.get(who) ?? 0) + 1
     const id = `${who}.${seq}`
     const inverted = inverse(list, command, id)
-    if (list.apply(level, command, { id }).ok && inverted !== null) undos.set(who, [...(undos.get(who) ?? []), inverted])
+    if (list.apply(level, command, { id }).ok && inverted !== null) {
+      undos.set(who, [...(undos.get(who) ?? []), inverted])
+    }
     seqs.set(who, seq)
     rows.push([who, seq, Math.max(0, seq - 1 - (chance % 4)), command])
     if (chance > 90) rows.push([who, Math.max(1, seq - (chance % 6)), 0, what], [who, seq + 2, seq, what])
@@ -199,7 +233,11 @@ function randomRows(): readonly Row[] {
 /** From level 2 on: sessions that expire, and sessions above the limit. */
 function expiryRows(): readonly Row[] {
   const begin = 1_700_000_000_000
-  const [young, old, late] = [sessionName(begin + SESSION_LIMITS.idle, 'young'), sessionName(begin, 'old'), sessionName(2 * begin, 'late')]
+  const [young, old, late] = [
+    sessionName(begin + SESSION_LIMITS.idle, 'young'),
+    sessionName(begin, 'old'),
+    sessionName(2 * begin, 'late'),
+  ]
   return [
     ['lou', 7, 6, { type: 'rename', name: 'just in time' }],
     ['wait', SESSION_LIMITS.idle],

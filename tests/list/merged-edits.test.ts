@@ -69,7 +69,12 @@ describe('concurrent edits of one item', () => {
     const shared = new SharedItem('Tent for four')
     for (const person of ['ada', 'ben']) shared.look(person)
     shared.edit('ada', () => 'Tent for six')
-    expect(shared.edit('ben', () => 'Tent for five, green')).toEqual({ ok: true, id: 'chi.1', revision: 3, overwrote: true })
+    expect(shared.edit('ben', () => 'Tent for five, green')).toEqual({
+      ok: true,
+      id: 'chi.1',
+      revision: 3,
+      overwrote: true,
+    })
     expect(shared.text).toBe('Tent for five, green')
   })
 
@@ -105,7 +110,12 @@ describe('concurrent edits of one item', () => {
 
   test("an undo never removes another user's words, for random concurrent edits", () => {
     const outcomes = { clean: 0, refused: 0 }
-    const turn = fc.record({ person: fc.constantFrom('ada', 'ben'), looks: fc.boolean(), at: fc.nat(), replaces: fc.boolean() })
+    const turn = fc.record({
+      person: fc.constantFrom('ada', 'ben'),
+      looks: fc.boolean(),
+      at: fc.nat(),
+      replaces: fc.boolean(),
+    })
     fc.assert(
       fc.property(fc.array(turn, { minLength: 2, maxLength: 8 }), (turns) => {
         const shared = new SharedItem('one two three four five six')

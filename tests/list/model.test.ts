@@ -66,8 +66,13 @@ describe('List compared with the reference implementation', () => {
         }
         expect(snapshot(list).items.map(([id]) => id)).toEqual(naive.rows.map((row) => row.id))
         expect(list.namedBy).toBe(naive.namedBy)
-        for (const row of naive.rows)
-          expect(list.order.find(row.id)).toMatchObject({ setBy: row.by, cleared: row.cleared, lastSection: row.lastSection })
+        for (const row of naive.rows) {
+          expect(list.order.find(row.id)).toMatchObject({
+            setBy: row.by,
+            cleared: row.cleared,
+            lastSection: row.lastSection,
+          })
+        }
       }),
       { numRuns: 500, seed: 7 },
     )
@@ -86,7 +91,10 @@ describe('List compared with the reference implementation', () => {
           for (let slot = list.order.last; slot !== null; slot = slot.previous) backwards.unshift(slot.item.id)
           expectSame(backwards, forwards)
           expectSame(new Set(forwards).size, forwards.length)
-          expectSame(forwards.filter((one) => list.order.find(one)?.deleted === true).sort(), [...list.tombstones].sort())
+          expectSame(
+            forwards.filter((one) => list.order.find(one)?.deleted === true).sort(),
+            [...list.tombstones].sort(),
+          )
         }
       }),
     )

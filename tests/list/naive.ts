@@ -85,7 +85,12 @@ export class Naive {
     if (command.type === 'add') {
       const by = { text: id, done: id, place: id, presence: id, holder: id }
       const row = { id, text: command.text, revision: 1, done: false, deletedAt: null, holder: null, by }
-      this.rows.splice(this.#place(command), 0, { ...row, heading: !!command.heading, cleared: !!command.cleared, lastSection: null })
+      this.rows.splice(this.#place(command), 0, {
+        ...row,
+        heading: !!command.heading,
+        cleared: !!command.cleared,
+        lastSection: null,
+      })
     } else if (command.type === 'convert') {
       const row = this.#row(command.id)!
       const changes = row.heading !== command.heading
@@ -138,18 +143,26 @@ export class Naive {
     if (command.type === 'skip') return 'skipped'
     const row = 'id' in command ? this.#row(command.id) : undefined
     if ('id' in command && !row) return 'gone'
-    if (row && row.deletedAt !== null && ['edit', 'check', 'move', 'take', 'convert'].includes(command.type)) return 'deleted'
+    if (row && row.deletedAt !== null && ['edit', 'check', 'move', 'take', 'convert'].includes(command.type)) {
+      return 'deleted'
+    }
     if ('text' in command && command.text.length > this.#limits.itemText) return 'too-long'
     if ('name' in command && command.name.length > this.#limits.listName) return 'too-long'
     if ('after' in command && this.#place(command) < 0) return 'gone'
-    if (row?.heading && ((command.type === 'check' && command.done) || (command.type === 'take' && command.taken))) return 'changed'
+    if (row?.heading && ((command.type === 'check' && command.done) || (command.type === 'take' && command.taken))) {
+      return 'changed'
+    }
     if (command.type === 'edit' && command.was !== undefined) {
       const { text, isConflict } = this.#merged(command)
       return command.back && isConflict ? 'changed' : text.length > this.#limits.itemText ? 'too-long' : null
     }
     if ('back' in command && command.back && this.#setter(command) !== command.back.from) return 'changed'
-    if (command.type === 'take' && command.taken && !command.back && ![null, command.from].includes(row!.holder)) return 'changed'
-    if (command.type === 'delete' && command.untouched && Object.values(row!.by).some((by) => by !== row!.id)) return 'changed'
+    if (command.type === 'take' && command.taken && !command.back && ![null, command.from].includes(row!.holder)) {
+      return 'changed'
+    }
+    if (command.type === 'delete' && command.untouched && Object.values(row!.by).some((by) => by !== row!.id)) {
+      return 'changed'
+    }
     const brings = command.type === 'add' || (command.type === 'restore' && row!.deletedAt !== null)
     return brings && this.items.length >= this.#limits.items ? 'full' : null
   }
@@ -181,7 +194,8 @@ export class Naive {
 
   /** The index at which to insert. Negative if the anchor is unknown. */
   #place({ after, section }: { after: string | null; section?: string | null }): number {
-    const at = after === null ? 0 : after === 'end' ? this.rows.length : this.rows.findIndex((row) => row.id === after) + 1 || -1
+    const at =
+      after === null ? 0 : after === 'end' ? this.rows.length : this.rows.findIndex((row) => row.id === after) + 1 || -1
     if (section === undefined || (section !== null && !this.#row(section))) return at
     const wanted = section === null ? null : this.#sectionOf(this.#row(section))
     return at >= 0 && this.#sectionOf(this.rows[at - 1]) === wanted ? at : this.#endOf(wanted)

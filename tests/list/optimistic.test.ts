@@ -75,15 +75,19 @@ describe('the optimistic list', () => {
 
   test('the agreed list equals the optimistic one once the pending commands are agreed in order', () => {
     fc.assert(
-      fc.property(fc.array(anyCommand, { maxLength: 15 }), fc.array(anyCommand, { maxLength: 15 }), (agreed, pending) => {
-        const list = new List()
-        agreed.forEach((command, at) => list.apply(4, command, { id: `ada.${at + 1}` }))
-        const seen = overlay(4, list, mine(...pending))
-        for (const { session, seq, command } of mine(...pending)) list.apply(4, command, { id: `${session}.${seq}` })
-        expect({ name: seen.name, items: seen.items }).toEqual(list.view())
-        // Only the agreed list has a history.
-        expect({ ...snapshot(seen.list), past: null }).toEqual({ ...snapshot(list), past: null })
-      }),
+      fc.property(
+        fc.array(anyCommand, { maxLength: 15 }),
+        fc.array(anyCommand, { maxLength: 15 }),
+        (agreed, pending) => {
+          const list = new List()
+          agreed.forEach((command, at) => list.apply(4, command, { id: `ada.${at + 1}` }))
+          const seen = overlay(4, list, mine(...pending))
+          for (const { session, seq, command } of mine(...pending)) list.apply(4, command, { id: `${session}.${seq}` })
+          expect({ name: seen.name, items: seen.items }).toEqual(list.view())
+          // Only the agreed list has a history.
+          expect({ ...snapshot(seen.list), past: null }).toEqual({ ...snapshot(list), past: null })
+        },
+      ),
     )
   })
 })

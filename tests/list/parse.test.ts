@@ -66,7 +66,9 @@ describe('parseCommand', () => {
     expect(parseCommand({ type: 'take', id: 'a.1', taken: true, from: null }, TAKE_LEVEL - 1)).toEqual(unknown('take'))
     expect(parseCommand({ type: 'toString' }, 1)).toEqual(unknown('toString'))
     expect(parseCommand({ type: 'add', after: null, text: '', colour: 'red' }, 1)).toEqual(unknown('add.colour'))
-    expect(parseCommand({ type: 'restore', id: 'a.1', back: { from: 'a.1', to: 'a.1', why: '' } }, 1)).toEqual(unknown('restore.why'))
+    expect(parseCommand({ type: 'restore', id: 'a.1', back: { from: 'a.1', to: 'a.1', why: '' } }, 1)).toEqual(
+      unknown('restore.why'),
+    )
     expect(parseCommand({ type: 'skip' }, 0)).toEqual(unknown('skip'))
   })
 
@@ -91,7 +93,9 @@ describe('parseCommand', () => {
     const command = { type: 'delete', id: 'a.1', if: [{ id: 'a.1', textHash: 7, done: true }] } as const
     expect(parseCommand(command, CONDITION_LEVEL)).toEqual({ ok: true, value: command })
     expect(parseCommand(command, CONDITION_LEVEL - 1)).toEqual(unknown('delete.if'))
-    expect(parseCommand({ ...command, if: [{ ...command.if[0], holder: null }] }, CONDITION_LEVEL)).toEqual(unknown('delete.holder'))
+    expect(parseCommand({ ...command, if: [{ ...command.if[0], holder: null }] }, CONDITION_LEVEL)).toEqual(
+      unknown('delete.holder'),
+    )
     expect(forLevel(1, { ...command, at: 29_000_000 })).toEqual(command)
   })
 

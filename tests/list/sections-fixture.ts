@@ -5,8 +5,14 @@ import { ListFixture } from './fixture.ts'
 export class SectionsFixture extends ListFixture {
   constructor(outline: string) {
     super()
-    for (const word of outline.split(' '))
-      this.do('ada', { type: 'add', after: END, text: word.replace('#', ''), ...(word.startsWith('#') && { heading: true }) })
+    for (const word of outline.split(' ')) {
+      this.do('ada', {
+        type: 'add',
+        after: END,
+        text: word.replace('#', ''),
+        ...(word.startsWith('#') && { heading: true }),
+      })
+    }
   }
 
   get outline(): string {
@@ -16,7 +22,9 @@ export class SectionsFixture extends ListFixture {
 
   /** The id of the item with this text, even if it is deleted. */
   id(text: string): ItemId {
-    for (let slot = this.list.order.first; slot !== null; slot = slot.next) if (slot.item.text === text) return slot.item.id
+    for (let slot = this.list.order.first; slot !== null; slot = slot.next) {
+      if (slot.item.text === text) return slot.item.id
+    }
     throw new Error(`no such item: ${text}`)
   }
 }

@@ -19,13 +19,20 @@ describe('C33: moving a heading', () => {
     ['Bakery', null, 'bags #Bakery rye #Dairy milk eggs #Fruit pears'],
     ['Dairy', 'milk', SHOP],
     ['Dairy', null, SHOP],
-  ])('moving %s after %s takes its items along to a section boundary, and one undo reverts it', (heading, after, expected) => {
-    const shop = new SectionsFixture(SHOP)
-    shop.do('ben', { type: 'move', id: shop.id(heading), after: after === null || after === END ? after : shop.id(after) })
-    expect(shop.outline).toBe(expected)
-    shop.undo('ben')
-    expect(shop.outline).toBe(SHOP)
-  })
+  ])(
+    'moving %s after %s takes its items along to a section boundary, and one undo reverts it',
+    (heading, after, expected) => {
+      const shop = new SectionsFixture(SHOP)
+      shop.do('ben', {
+        type: 'move',
+        id: shop.id(heading),
+        after: after === null || after === END ? after : shop.id(after),
+      })
+      expect(shop.outline).toBe(expected)
+      shop.undo('ben')
+      expect(shop.outline).toBe(SHOP)
+    },
+  )
 
   test('a deleted item moves with its section and is restored there', () => {
     const shop = new SectionsFixture(SHOP)
@@ -124,7 +131,11 @@ describe('C36: what suggestions are derived from', () => {
     shop.do('chi', { type: 'clear' })
     const later = shop.add('ben', 'jam')
     const list = restore(snapshot(shop.list))!
-    expect([shop.id('milk'), shop.id('eggs'), later].map((id) => list.order.find(id)!.cleared)).toEqual([true, true, false])
+    expect([shop.id('milk'), shop.id('eggs'), later].map((id) => list.order.find(id)!.cleared)).toEqual([
+      true,
+      true,
+      false,
+    ])
     expect(shop.undo('chi')).toBe(null)
     expect(['chi.1', 'chi.2'].map((id) => inferResult(list, { type: 'clear' }, id).ok)).toEqual([true, false])
   })
@@ -132,18 +143,24 @@ describe('C36: what suggestions are derived from', () => {
 
 test('a pending heading is shown while the list is still at level 4', () => {
   const { list } = new SectionsFixture('milk')
-  const { items } = overlay(4, list, [{ session: 'me', seq: 1, command: { type: 'convert', id: 'ada.1', heading: true } }])
+  const { items } = overlay(4, list, [
+    { session: 'me', seq: 1, command: { type: 'convert', id: 'ada.1', heading: true } },
+  ])
   expect(items).toMatchObject([{ text: 'milk', heading: true }])
 })
 
-test.each([{ headings: [9] }, { headings: [0] }, { cleared: [-1] }, { lastSections: [[1, 'ada.1']] }, { sortedBy: 7 }, { clearedBy: '' }])(
-  'a snapshot with the invalid field %j is rejected',
-  (fields) => {
-    const { list } = new SectionsFixture('milk eggs')
-    list.apply(LEVELS.max, { type: 'check', id: 'ada.1', done: true }, { id: 'ben.1' })
-    expect(restore({ ...snapshot(list), ...fields })).toBe(null)
-  },
-)
+test.each([
+  { headings: [9] },
+  { headings: [0] },
+  { cleared: [-1] },
+  { lastSections: [[1, 'ada.1']] },
+  { sortedBy: 7 },
+  { clearedBy: '' },
+])('a snapshot with the invalid field %j is rejected', (fields) => {
+  const { list } = new SectionsFixture('milk eggs')
+  list.apply(LEVELS.max, { type: 'check', id: 'ada.1', done: true }, { id: 'ben.1' })
+  expect(restore({ ...snapshot(list), ...fields })).toBe(null)
+})
 
 test('a snapshot stays readable after a heading is deleted with a section and then restored', () => {
   const shop = new SectionsFixture(SHOP)

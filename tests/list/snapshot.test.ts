@@ -58,7 +58,11 @@ describe('snapshot', () => {
       { ...good, deleted: [2] },
       { ...good, deleted: [0, 0] },
       { ...good, deleted: [-1] },
-      { ...good, items: Array.from({ length: 5_001 }, (_, n) => [`a.${n}`, '', 1, false, null, null, null, null]), deleted: [] },
+      {
+        ...good,
+        items: Array.from({ length: 5_001 }, (_, n) => [`a.${n}`, '', 1, false, null, null, null, null]),
+        deleted: [],
+      },
     ]
     expect(bad.map((value) => restore(value))).toEqual(bad.map(() => null))
     fc.assert(
@@ -100,7 +104,9 @@ describe('snapshot', () => {
       { ok: true, id: null, revision: null, overwrote: false },
       { ok: false, reason: 'full' },
     ]
-    expect(results.map((result) => JSON.stringify(readResult(result)))).toEqual(results.map((result) => JSON.stringify(result)))
+    expect(results.map((result) => JSON.stringify(readResult(result)))).toEqual(
+      results.map((result) => JSON.stringify(result)),
+    )
     const bad = [
       null,
       {},

@@ -75,7 +75,11 @@ test('C35: the sort of a full list from 6,000 sessions fits into one entry, and 
   const session = (n: number): string => `${n}`.padStart(40, 's')
   for (let n = 0; n < LIMITS.items + LIMITS.tombstones; n++) {
     const [id, isDeleted] = [`${session(n)}.1`, n < LIMITS.tombstones]
-    list.apply(LEVELS.max, { type: 'add', after: END, text: `${(n * 7919) % 6007}`, ...(isDeleted && { heading: true }) }, { id })
+    list.apply(
+      LEVELS.max,
+      { type: 'add', after: END, text: `${(n * 7919) % 6007}`, ...(isDeleted && { heading: true }) },
+      { id },
+    )
     if (isDeleted) list.apply(LEVELS.max, { type: 'delete', id }, { id: `${session(n)}.2` })
   }
   const transmitted = (command: Command): Command => {

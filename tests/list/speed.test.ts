@@ -14,7 +14,12 @@ function median(times: number, act: () => void): number {
   return all.sort((a, b) => a - b)[times >> 1]!
 }
 
-const edit = (n: number, size: number): Command => ({ type: 'edit', id: `s.${(n % size) + 1}`, revision: 1, text: `text ${n}` })
+const edit = (n: number, size: number): Command => ({
+  type: 'edit',
+  id: `s.${(n % size) + 1}`,
+  revision: 1,
+  text: `text ${n}`,
+})
 
 function listOf(size: number): List {
   const list = new List()

@@ -83,7 +83,9 @@ describe('takes', () => {
     tent.do('ben', { type: 'delete', id: 'chi.1' })
     expect(tent.take('ben', 'ada.1')).toEqual({ ok: false, reason: 'deleted' })
     tent.do('ben', { type: 'restore', id: 'chi.1' })
-    expect(tent.list.view().items).toEqual([{ id: 'chi.1', text: 'Big tent', revision: 2, done: true, holder: 'ada.1' }])
+    expect(tent.list.view().items).toEqual([
+      { id: 'chi.1', text: 'Big tent', revision: 2, done: true, holder: 'ada.1' },
+    ])
   })
 
   test('the undo of an add is refused once another user has taken the item', () => {
@@ -127,7 +129,10 @@ describe('takes', () => {
       [[0, false, 'ada.2', null]],
     ])
     for (const one of [taken, undone, free]) expect(snapshot(restore(structuredClone(one))!)).toEqual(one)
-    expect(restore(taken)!.view()).toEqual({ name: '', items: [{ id: 'chi.1', text: 'Tent', revision: 1, done: false, holder: 'ada.1' }] })
+    expect(restore(taken)!.view()).toEqual({
+      name: '',
+      items: [{ id: 'chi.1', text: 'Tent', revision: 1, done: false, holder: 'ada.1' }],
+    })
     for (const bad of [
       7,
       [[1, true, 'a.1', null]],
@@ -135,7 +140,8 @@ describe('takes', () => {
       [[0, true, null, null]],
       [[0, true, 'a.1']],
       [taken.holders![0], taken.holders![0]],
-    ])
+    ]) {
       expect(restore({ ...taken, holders: bad })).toBe(null)
+    }
   })
 })

@@ -29,7 +29,8 @@ describe("undo and redo of a user's own commands", () => {
     expect(fixture.summary).toBe(done)
     expect(fixture.undoAndRedo('ada')).toEqual({ undone: before, redone: done })
     fixture.undo('ada')
-    // The redo was not added to the undo steps, so this undoes the same command again, as if nothing had happened in between.
+    // The redo was not added to the undo steps, so this undoes the same command again, as if nothing had happened in
+    // between.
     expect(fixture.summary).toBe(before)
   })
 
@@ -62,7 +63,11 @@ describe("undo after other users' changes", () => {
   })
 
   test.each([
-    ['an edit', { type: 'edit', id: 'ben.1', revision: 1, text: 'rye' }, { type: 'edit', id: 'ben.1', revision: 2, text: 'rolls' }],
+    [
+      'an edit',
+      { type: 'edit', id: 'ben.1', revision: 1, text: 'rye' },
+      { type: 'edit', id: 'ben.1', revision: 2, text: 'rolls' },
+    ],
     ['a check', { type: 'check', id: 'ben.1', done: true }, { type: 'check', id: 'ben.1', done: false }],
     ['a move', { type: 'move', id: 'ben.1', after: 'end' }, { type: 'move', id: 'ben.1', after: null }],
     ['a delete', { type: 'delete', id: 'ben.1' }, { type: 'restore', id: 'ben.1' }],
@@ -124,16 +129,22 @@ describe("undo after other users' changes", () => {
 describe('undoing everything', () => {
   test("undoing all of a user's commands restores the original values and order if no other user intervened", () => {
     fc.assert(
-      fc.property(fc.array(anyPlainCommand, { maxLength: 12 }), fc.array(anyPlainCommand, { maxLength: 25 }), (theirs, mine) => {
-        const fixture = five()
-        for (const command of theirs) fixture.do('ben', command)
-        const before = propertiesOf(fixture)
-        const order = fixture.list.view().items.map((item) => item.id)
-        for (const command of mine) fixture.do('ada', command)
-        for (let undone = fixture.undo('ada'); undone !== null; undone = fixture.undo('ada')) expect(undone).toEqual(yes)
-        expect(fixture.list.view().items.map((item) => item.id)).toEqual(order)
-        expect(restrictedTo(before, propertiesOf(fixture))).toEqual(before)
-      }),
+      fc.property(
+        fc.array(anyPlainCommand, { maxLength: 12 }),
+        fc.array(anyPlainCommand, { maxLength: 25 }),
+        (theirs, mine) => {
+          const fixture = five()
+          for (const command of theirs) fixture.do('ben', command)
+          const before = propertiesOf(fixture)
+          const order = fixture.list.view().items.map((item) => item.id)
+          for (const command of mine) fixture.do('ada', command)
+          for (let undone = fixture.undo('ada'); undone !== null; undone = fixture.undo('ada')) {
+            expect(undone).toEqual(yes)
+          }
+          expect(fixture.list.view().items.map((item) => item.id)).toEqual(order)
+          expect(restrictedTo(before, propertiesOf(fixture))).toEqual(before)
+        },
+      ),
     )
   })
 
@@ -145,7 +156,9 @@ describe('undoing everything', () => {
         const fixture = five()
         for (const { person, command } of turns) fixture.do(person, command)
         const theirs = new Map([...propertiesOf(fixture)].filter(([, { by }]) => by.startsWith('ben.')))
-        for (let undone = fixture.undo('ada'); undone !== null; undone = fixture.undo('ada')) outcomes.add(undone.ok ? 'ok' : undone.reason)
+        for (let undone = fixture.undo('ada'); undone !== null; undone = fixture.undo('ada')) {
+          outcomes.add(undone.ok ? 'ok' : undone.reason)
+        }
         expect(restrictedTo(theirs, propertiesOf(fixture))).toEqual(theirs)
       }),
       { seed: 3, numRuns: 300 },

@@ -1,6 +1,6 @@
 /**
- * A test environment on separate hosts. The server runs on the host `server`, and each browser on the host named by the first letter of its
- * name.
+ * A test environment on separate hosts. The server runs on the host `server`, and each browser on the host named by the
+ * first letter of its name.
  */
 import { startChromium } from '../support/browser.ts'
 import type { StartProxy } from '../support/reverse-proxies.ts'
@@ -24,7 +24,10 @@ export function environmentOn(
     (site = await (startProxy === null ? serveByHttps(network, settings) : serveBehind(startProxy, network)))
   // The browsers accept any certificate, as a user would accept the server's self-signed one.
   const args = ['--ignore-certificate-errors', `--host-resolver-rules=MAP ${NAME} ${network.address('server')}`]
-  return [new TestEnvironment(serve, (name, options) => startChromium({ ...options, within: network.at(name[0]!), args })), () => site]
+  return [
+    new TestEnvironment(serve, (name, options) => startChromium({ ...options, within: network.at(name[0]!), args })),
+    () => site,
+  ]
 }
 
 async function serveByHttps(network: VirtualNetwork, settings: Readonly<Record<string, string>>): Promise<SiteProcess> {
@@ -36,7 +39,10 @@ async function serveByHttps(network: VirtualNetwork, settings: Readonly<Record<s
 async function serveBehind(startProxy: StartProxy, network: VirtualNetwork): Promise<SiteProcess> {
   const within = network.at('server')
   const url = `https://${NAME}/`
-  const site = await serveKeeper({ PUBLIC_URL: url, TRUST_PROXY: '1', STUN_PORT: 'off' }, { host: '127.0.0.1', port: PORT, within })
+  const site = await serveKeeper(
+    { PUBLIC_URL: url, TRUST_PROXY: '1', STUN_PORT: 'off' },
+    { host: '127.0.0.1', port: PORT, within },
+  )
   const endProxy = await startProxy({ url: new URL(url), port: PORT, within })
   return {
     ...site,

@@ -56,7 +56,9 @@ export function runMachineScenarios(isWanted: (isQuick: boolean) => boolean): vo
 function machinesAt(place: NetworkSetup): Machines {
   const wires = new VirtualNetwork(HOSTS, place === 'one network' ? 'one' : 'apart')
   const turn =
-    EXTRA_PROGRAM[place] !== 'turnserver' ? null : startTurn(wires, 'server', place === 'subnets' ? 'right password' : 'wrong password')
+    EXTRA_PROGRAM[place] !== 'turnserver'
+      ? null
+      : startTurn(wires, 'server', place === 'subnets' ? 'right password' : 'wrong password')
   const startProxy = place === 'behind nginx' ? startNginx : place === 'behind Caddy' ? startCaddy : null
   const [environment, site] = environmentOn(wires, turn?.settings ?? {}, startProxy)
   return {

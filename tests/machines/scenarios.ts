@@ -18,10 +18,15 @@ import type { Tab } from '../support/tab.ts'
 import type { VirtualNetwork } from './virtual-network.ts'
 
 /**
- * The network setup. In all but the first, hosts reach only the server's host. With `subnets` that host runs coturn; behind a proxy it
- * exposes only the proxy's ports.
+ * The network setup. In all but the first, hosts reach only the server's host. With `subnets` that host runs coturn;
+ * behind a proxy it exposes only the proxy's ports.
  */
-export type NetworkSetup = 'one network' | 'subnets' | 'subnets, and a wrong TURN password' | 'behind nginx' | 'behind Caddy'
+export type NetworkSetup =
+  | 'one network'
+  | 'subnets'
+  | 'subnets, and a wrong TURN password'
+  | 'behind nginx'
+  | 'behind Caddy'
 
 interface MachineScenario {
   readonly title: string
@@ -101,12 +106,14 @@ export const machineScenarios: readonly MachineScenario[] = [
   {
     title: 'N7: a leader and a follower that cannot reach each other are relayed by the third host',
     isQuick: true,
-    play: (scenario, network) => expectRelayDuring(scenario, (leader, follower) => network.part(leader, follower), network),
+    play: (scenario, network) =>
+      expectRelayDuring(scenario, (leader, follower) => network.part(leader, follower), network),
   },
   {
     title: 'N7: the third host relays when packets from the leader to a follower are dropped in one direction only',
     isQuick: false,
-    play: (scenario, network) => expectRelayDuring(scenario, (leader, follower) => network.blockIncoming(follower, leader), network),
+    play: (scenario, network) =>
+      expectRelayDuring(scenario, (leader, follower) => network.blockIncoming(follower, leader), network),
   },
   {
     title: 'A17: with a keeper, one host can edit alone, and a host that joins later gets all edits',
@@ -141,7 +148,9 @@ export const machineScenarios: readonly MachineScenario[] = [
       await scenario.until('edits are agreed', async () => tabs.every(({ agreed }) => agreed.length > 5))
       network.unplug(hostOf(leader))
       const before = others.map(({ agreed }) => agreed.length)
-      await scenario.until('the others go on', async () => others.every(({ agreed }, i) => agreed.length > before[i]! + 5))
+      await scenario.until('the others go on', async () =>
+        others.every(({ agreed }, i) => agreed.length > before[i]! + 5),
+      )
       network.plug(hostOf(leader))
       for (const tab of tabs) await tab.stopLoad()
       const texts = await scenario.agree(tabs)

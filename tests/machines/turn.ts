@@ -14,7 +14,20 @@ export function startTurn(
 ): { readonly settings: Readonly<Record<string, string>>; close(): Promise<void> } {
   const address = network.address(host)
   const [program, ...rest] = network.at(host)
-  const options = ['-n', '-L', address, '-E', address, '-p', String(PORT), '-a', '-u', `${USER}:right password`, '-r', USER]
+  const options = [
+    '-n',
+    '-L',
+    address,
+    '-E',
+    address,
+    '-p',
+    String(PORT),
+    '-a',
+    '-u',
+    `${USER}:right password`,
+    '-r',
+    USER,
+  ]
   const quiet = ['--no-cli', '--no-tls', '--no-dtls', '--pidfile', '/dev/null', '--log-file', 'stdout']
   const child = spawn(program, [...rest, 'turnserver', ...options, ...quiet], { stdio: 'ignore' })
   return {

@@ -1,6 +1,6 @@
 /**
- * Simulates separate hosts on this computer: a Linux network namespace for each, on one isolated bridge. Links can be cut, and packets
- * dropped or delayed. Needs root, iproute2 and nftables; delays also need vde2.
+ * Simulates separate hosts on this computer: a Linux network namespace for each, on one isolated bridge. Links can be
+ * cut, and packets dropped or delayed. Needs root, iproute2 and nftables; delays also need vde2.
  */
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -95,7 +95,9 @@ export class VirtualNetwork {
 
   /** Blocks multicast, as many company and guest networks do, so that WebRTC's mDNS names do not resolve. */
   dropMulticast(): void {
-    for (const host of this.#hosts) this.#on(host, 'nft', 'add', 'rule', 'inet', 'faults', 'groups', 'ip', 'daddr', '224.0.0.0/4', 'drop')
+    for (const host of this.#hosts) {
+      this.#on(host, 'nft', 'add', 'rule', 'inet', 'faults', 'groups', 'ip', 'daddr', '224.0.0.0/4', 'drop')
+    }
   }
 
   /** Randomly drops this percentage of all packets. */
@@ -171,8 +173,18 @@ export class VirtualNetwork {
   #isolate(host: string): void {
     const [first] = this.#hosts
     const subnets = this.#hosts.slice(1).map((_, i) => this.#subnetOf(i + 2))
-    if (host === first) return subnets.forEach((subnet) => this.#on(host, 'ip', 'address', 'add', `${subnet}.1/24`, 'dev', 'eth0'))
-    this.#on(host, 'ip', 'route', 'add', this.address(first!), 'via', `${this.#subnetOf(this.#hosts.indexOf(host) + 1)}.1`)
+    if (host === first) {
+      return subnets.forEach((subnet) => this.#on(host, 'ip', 'address', 'add', `${subnet}.1/24`, 'dev', 'eth0'))
+    }
+    this.#on(
+      host,
+      'ip',
+      'route',
+      'add',
+      this.address(first!),
+      'via',
+      `${this.#subnetOf(this.#hosts.indexOf(host) + 1)}.1`,
+    )
     return this.#onBridge('bridge', 'link', 'set', 'dev', `port-${host}`, 'isolated', 'on')
   }
 

@@ -3,7 +3,9 @@ import { expect, test } from 'vitest'
 import { remainingFailures, RETRY, retryDelay } from '../../shared/mesh/backoff.ts'
 
 test('the reconnect delay doubles up to ten seconds, with full jitter', () => {
-  expect([0, 1, 2, 3, 20, 1_000].map((failures) => Math.round(retryDelay(failures, 1)))).toEqual([250, 500, 1_000, 2_000, 10_000, 10_000])
+  expect([0, 1, 2, 3, 20, 1_000].map((failures) => Math.round(retryDelay(failures, 1)))).toEqual([
+    250, 500, 1_000, 2_000, 10_000, 10_000,
+  ])
   fc.assert(
     fc.property(fc.nat(), fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true }), (failures, random) => {
       const delay = retryDelay(failures, random)

@@ -32,7 +32,13 @@ test('tabs of one room discover each other over BroadcastChannel, and only the a
 test('malformed BroadcastChannel messages from another build are ignored', async () => {
   const a = tab('three', 'a')
   const other = new BroadcastChannel('flotilla:room:three')
-  const messages = [null, 'x', {}, { from: 1, to: null, isAnswer: false, piece: null }, { from: 'b', to: 'a', isAnswer: true, piece: null }]
+  const messages = [
+    null,
+    'x',
+    {},
+    { from: 1, to: null, isAnswer: false, piece: null },
+    { from: 'b', to: 'a', isAnswer: true, piece: null },
+  ]
   // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a BroadcastChannel has no target origin
   for (const message of messages) other.postMessage(message)
   await expect.poll(() => a.events).toEqual(['here b'])

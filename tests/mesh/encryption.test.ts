@@ -23,7 +23,9 @@ describe('Tab ids', () => {
       const changed = A[at] === 'f' ? '0' : 'f'
       expect(isProven(KEY, A.slice(0, at) + changed + A.slice(at + 1))).toBe(false)
     }
-    for (const other of ['', A.slice(0, 24), A.slice(0, -1), `${A}0`, 'a'.repeat(32)]) expect(isProven(KEY, other)).toBe(false)
+    for (const other of ['', A.slice(0, 24), A.slice(0, -1), `${A}0`, 'a'.repeat(32)]) {
+      expect(isProven(KEY, other)).toBe(false)
+    }
   })
 })
 
@@ -48,7 +50,12 @@ describe('PeerCipher', () => {
   test('replayed and out-of-order messages are rejected, and a lost message does not block later ones', () => {
     const [a, b, c] = [new PeerCipher(KEY, A), new PeerCipher(KEY, B), new PeerCipher(KEY, C)]
     const [first, , third, fourth] = ['1', '2', '3', '4'].map((word) => a.encrypt(B, bytes(word)))
-    expect([third, third, first, fourth].map((encrypted) => text(b.decrypt(A, encrypted!)))).toEqual(['3', null, null, '4'])
+    expect([third, third, first, fourth].map((encrypted) => text(b.decrypt(A, encrypted!)))).toEqual([
+      '3',
+      null,
+      null,
+      '4',
+    ])
     expect(text(b.decrypt(C, c.encrypt(B, bytes('of another'))))).toBe('of another')
   })
 

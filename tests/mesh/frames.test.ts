@@ -1,6 +1,14 @@
 import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
-import { assemble, decodeFrame, encodeFrame, partCount, partOf, type Assembly, type ChannelFrame } from '../../shared/mesh/frames.ts'
+import {
+  assemble,
+  decodeFrame,
+  encodeFrame,
+  partCount,
+  partOf,
+  type Assembly,
+  type ChannelFrame,
+} from '../../shared/mesh/frames.ts'
 import { LIMITS } from '../../shared/limits.ts'
 
 const FRAME = LIMITS.frameBytes
@@ -17,7 +25,11 @@ const frames: fc.Arbitrary<ChannelFrame> = fc.oneof(
   }),
   fc.record({ type: fc.constant('refuse' as const), reason: fc.string({ maxLength: 200 }) }),
   fc
-    .record({ number: fc.nat(0xffffffff), count: fc.integer({ min: 2, max: 257 }), piece: fc.uint8Array({ minLength: 1, maxLength: 200 }) })
+    .record({
+      number: fc.nat(0xffffffff),
+      count: fc.integer({ min: 2, max: 257 }),
+      piece: fc.uint8Array({ minLength: 1, maxLength: 200 }),
+    })
     .chain((part) => fc.nat(part.count - 1).map((index) => ({ type: 'part' as const, ...part, index }))),
 )
 
@@ -87,7 +99,9 @@ describe('Fragmentation', () => {
           const assembled = assemble(assembly, part)
           assembly = assembled.type === 'incomplete' ? assembled.assembly : null
           expect(assembly === null || assembly.bytes <= LIMITS.messageBytes).toBe(true)
-          if (assembled.type === 'complete') expect(messages.some((message) => Buffer.compare(message, assembled.message) === 0)).toBe(true)
+          if (assembled.type === 'complete') {
+            expect(messages.some((message) => Buffer.compare(message, assembled.message) === 0)).toBe(true)
+          }
         }
       }),
     )
@@ -101,6 +115,8 @@ describe('Fragmentation', () => {
       assembly = assembled.type === 'incomplete' ? assembled.assembly : null
       expect(assembled.type).toBe('incomplete')
     }
-    expect(assemble(assembly, { type: 'part', number: 1, index: 256, count: 257, piece: fragment })).toEqual({ type: 'gap' })
+    expect(assemble(assembly, { type: 'part', number: 1, index: 256, count: 257, piece: fragment })).toEqual({
+      type: 'gap',
+    })
   })
 })

@@ -1,6 +1,6 @@
 /**
- * Tests the mesh against a hostile signaling server that swaps, replays, reflects, forges and withholds signals. The server must learn
- * nothing.
+ * Tests the mesh against a hostile signaling server that swaps, replays, reflects, forges and withholds signals. The
+ * server must learn nothing.
  */
 import { beforeEach, describe, expect, test } from 'vitest'
 import { decodeFrame } from '../../shared/mesh/frames.ts'
@@ -69,8 +69,9 @@ test('replayed, delayed and reflected signals do not disturb a link or cause new
         [from.tab, to],
         [to, from.tab],
         [from.tab, from.tab],
-      ] as const)
+      ] as const) {
         network.deliver(sender, receiver, bytes)
+      }
     }
     replays.push(spread)
     spread()
@@ -92,15 +93,18 @@ describe('N12: a tab whose id does not prove the secret', () => {
     expect([a.eventLog, stranger.eventLog]).toEqual([[], [`refused ${A}`]])
   })
 
-  test.each(FORGED_IDS)('an unproven tab with id %s is linked once its HELLO shows that it hosts a member of the list', async (name) => {
-    const a = network.open(A, ours)
-    const older = network.open(name)
-    await clock.pass(1_000)
-    expect(framesAt(older)).toEqual([])
-    older.mesh.setHello(new TextEncoder().encode(MEMBER))
-    await clock.pass(1_000)
-    expect([a.eventLog, older.eventLog]).toEqual([[`up ${name}`], [`up ${A}`]])
-  })
+  test.each(FORGED_IDS)(
+    'an unproven tab with id %s is linked once its HELLO shows that it hosts a member of the list',
+    async (name) => {
+      const a = network.open(A, ours)
+      const older = network.open(name)
+      await clock.pass(1_000)
+      expect(framesAt(older)).toEqual([])
+      older.mesh.setHello(new TextEncoder().encode(MEMBER))
+      await clock.pass(1_000)
+      expect([a.eventLog, older.eventLog]).toEqual([[`up ${name}`], [`up ${A}`]])
+    },
+  )
 
   test('a refusal from an unproven tab is ignored', async () => {
     const a = network.open(A, ours)
@@ -137,12 +141,17 @@ test('a server-relayed message is delivered once, intact and only to its address
   const spy = network.open('zzzz')
   network.forwardSignal = (from, to, bytes) => {
     const changed = bytes.map((byte, at) => (at === bytes.length - 1 ? byte ^ 1 : byte))
-    for (const receiver of [to, from.tab, spy.tab]) for (const copy of [changed, bytes, bytes]) network.deliver(from.tab, receiver, copy)
+    for (const receiver of [to, from.tab, spy.tab]) {
+      for (const copy of [changed, bytes, bytes]) network.deliver(from.tab, receiver, copy)
+    }
   }
   await clock.pass(15_000)
   expect([a.mesh.pathTo(B), b.mesh.pathTo(A)]).toEqual(['server', 'server'])
   a.mesh.send(B, new TextEncoder().encode('Tent'))
   await clock.pass(1_000)
-  expect([a.eventLog, b.eventLog]).toEqual([[`up ${B}`], [`up ${A}`, `${A} says ${Buffer.from('Tent').toString('base64')}`]])
+  expect([a.eventLog, b.eventLog]).toEqual([
+    [`up ${B}`],
+    [`up ${A}`, `${A} says ${Buffer.from('Tent').toString('base64')}`],
+  ])
   expect([spy.eventLog, framesAt(spy)]).toEqual([[], []])
 })

@@ -1,4 +1,6 @@
-/** Tests the diagnosis of ICE problems, with results that Chromium and Firefox gathered on separate hosts with coturn. */
+/**
+ * Tests the diagnosis of ICE problems, with results that Chromium and Firefox gathered on separate hosts with coturn.
+ */
 import { expect, test } from 'vitest'
 import { findIceProblem, type IceGatheringResult } from '../../client/network/ice-diagnostics.ts'
 
@@ -20,8 +22,18 @@ const gathered = (candidates: readonly string[], rest: Partial<IceGatheringResul
 test.each([
   ['no problem if STUN and TURN both answer', [HIDDEN_NAME, OUTSIDE, RELAYED], {}, null],
   ['no problem if there is a relay candidate', [RELAYED], { isOver: false }, null],
-  ['a wrong TURN password is reported as turn-refused', [HIDDEN_NAME, OUTSIDE], { errors: [{ code: 401, url: TURN_URL }] }, 'turn-refused'],
-  ['a wrong TURN password is reported as turn-away if the browser gives no error codes', [HIDDEN_NAME, OUTSIDE], {}, 'turn-away'],
+  [
+    'a wrong TURN password is reported as turn-refused',
+    [HIDDEN_NAME, OUTSIDE],
+    { errors: [{ code: 401, url: TURN_URL }] },
+    'turn-refused',
+  ],
+  [
+    'a wrong TURN password is reported as turn-away if the browser gives no error codes',
+    [HIDDEN_NAME, OUTSIDE],
+    {},
+    'turn-away',
+  ],
   [
     'an unreachable TURN server is reported as turn-away',
     [HIDDEN_NAME, OUTSIDE],
@@ -36,7 +48,10 @@ test.each([
 })
 
 test('an ICE problem names the failing STUN or TURN server by host and port', () => {
-  expect(findIceProblem(gathered([HIDDEN_NAME], { isOver: false }), [STUN])).toEqual({ is: 'udp', server: 'lists.example.org:3000' })
+  expect(findIceProblem(gathered([HIDDEN_NAME], { isOver: false }), [STUN])).toEqual({
+    is: 'udp',
+    server: 'lists.example.org:3000',
+  })
   const refused = gathered([OUTSIDE], { errors: [{ code: 401, url: TURN_URL }] })
   expect(findIceProblem(refused, [STUN, TURN])).toEqual({ is: 'turn-refused', server: 'turn.example.org:3478' })
 })

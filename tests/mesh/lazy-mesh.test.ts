@@ -45,7 +45,11 @@ test('LazyMesh replays the newest HELLO and all cuts once the mesh has loaded, a
   later.send('b', Uint8Array.of(4))
   later.retryNow()
   later.close()
-  expect([reported.slice(6), later.reach, loads.length]).toEqual([['send b 4 false', 'retryNow', 'farewell '], 'apart', 1])
+  expect([reported.slice(6), later.reach, loads.length]).toEqual([
+    ['send b 4 false', 'retryNow', 'farewell '],
+    'apart',
+    1,
+  ])
 })
 
 test('LazyMesh retries a failed load after a backoff, or at once on retryNow', async () => {

@@ -44,9 +44,12 @@ class Ends {
 }
 
 describe('Link handshake and liveness', () => {
-  const schedule = fc.array(fc.constantFrom<['deliver' | 'pass', 0 | 1]>(['deliver', 0], ['deliver', 1], ['pass', 0], ['pass', 1]), {
-    maxLength: 40,
-  })
+  const schedule = fc.array(
+    fc.constantFrom<['deliver' | 'pass', 0 | 1]>(['deliver', 0], ['deliver', 1], ['pass', 0], ['pass', 1]),
+    {
+      maxLength: 40,
+    },
+  )
   /** An end that has just opened, or one that has been sending `ask` without an answer, as after a cut. */
   const start = fc.constantFrom(
     startHandshake(0),
@@ -65,8 +68,9 @@ describe('Link handshake and liveness', () => {
           else ends.take(end, tickLiveness(ends.links[end], now, false))
         }
         for (const each of steps) step(each)
-        for (let calm = 0; calm < 200; calm += 1)
+        for (let calm = 0; calm < 200; calm += 1) {
           for (const what of ['pass', 'deliver'] as const) for (const end of [0, 1] as const) step([what, end])
+        }
         expect([...ends.links.map(({ name }) => name), ends.received]).toEqual(['up', 'up', 2])
       }),
       { numRuns: 2_000 },

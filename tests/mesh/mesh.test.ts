@@ -22,7 +22,8 @@ async function linked(): Promise<readonly [FakeNetworkTab, FakeNetworkTab]> {
 }
 
 const last = (tab: FakeNetworkTab): MemoryEnd => tab.ends.at(-1)!
-const send = (from: FakeNetworkTab, to: FakeNetworkTab, text: string): void => from.mesh.send(to.tab, new TextEncoder().encode(text))
+const send = (from: FakeNetworkTab, to: FakeNetworkTab, text: string): void =>
+  from.mesh.send(to.tab, new TextEncoder().encode(text))
 const base64 = (text: string): string => Buffer.from(text).toString('base64')
 
 describe('Connecting', () => {
@@ -37,7 +38,9 @@ describe('Connecting', () => {
       ['up a', 'up c'],
       ['up a', 'up b'],
     ])
-    const offers = [a, b, c].map(({ signals }) => signals.flatMap(({ to, bytes }) => (decodeSignal(bytes)?.type === 'offer' ? [to] : [])))
+    const offers = [a, b, c].map(({ signals }) =>
+      signals.flatMap(({ to, bytes }) => (decodeSignal(bytes)?.type === 'offer' ? [to] : [])),
+    )
     expect(offers.map((to) => to.toSorted())).toEqual([['b', 'c'], ['c'], []])
     expect([a, b, c].map(({ ends }) => ends.length)).toEqual([2, 2, 2])
   })
@@ -100,7 +103,9 @@ describe('Connecting', () => {
 
   test('offers from 10,000 forged tab ids do not grow the peer table beyond its limit', async () => {
     const [a] = await linked()
-    for (let at = 0; at < 10_000; at += 1) a.receive(`stranger${at}`, encodeSignal({ type: 'offer', epoch: 1, sdp: decodedSdp(a) }))
+    for (let at = 0; at < 10_000; at += 1) {
+      a.receive(`stranger${at}`, encodeSignal({ type: 'offer', epoch: 1, sdp: decodedSdp(a) }))
+    }
     expect(a.mesh.links().length).toBeLessThanOrEqual(2 * LIMITS.roomTabs)
   })
 })

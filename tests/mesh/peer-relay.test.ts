@@ -26,7 +26,10 @@ async function canExchangeMessages(one: FakeNetworkTab, other: FakeNetworkTab, t
   one.mesh.send(other.tab, bytesOf(text))
   other.mesh.send(one.tab, bytesOf(text))
   await clock.pass(10)
-  return other.eventLog.includes(`${one.tab} says ${base64(text)}`) && one.eventLog.includes(`${other.tab} says ${base64(text)}`)
+  return (
+    other.eventLog.includes(`${one.tab} says ${base64(text)}`) &&
+    one.eventLog.includes(`${other.tab} says ${base64(text)}`)
+  )
 }
 const relayedCount = (tab: FakeNetworkTab): number => tab.mesh.counts['carried'] ?? 0
 
@@ -54,7 +57,10 @@ describe('N7: relaying through a third tab', () => {
     await clock.pass(2_500)
     expect(await canExchangeMessages(a!, b!, 'both ways')).toBe(true)
     await clock.pass(60_000)
-    expect([a!.eventLog.filter((event) => event === 'up b').length, b!.eventLog.filter((event) => event === 'up a').length]).toEqual([2, 2])
+    expect([
+      a!.eventLog.filter((event) => event === 'up b').length,
+      b!.eventLog.filter((event) => event === 'up a').length,
+    ]).toEqual([2, 2])
   })
 
   test('a new tab that can reach only one of two tabs is relayed to the other within four seconds', async () => {

@@ -51,8 +51,9 @@ describe('N10: relaying through the signaling server', () => {
       }
       await clock.pass(50)
     }
-    for (const { eventLog } of [leader!, ...others])
+    for (const { eventLog } of [leader!, ...others]) {
       expect(eventLog.filter((event) => /^(?:up|down) /.test(event))).toHaveLength(others.length)
+    }
   })
 
   test.each([100, 15_000])(

@@ -1,7 +1,14 @@
 import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
 import { decodeSignal, encodeSignal, readCandidate, type Signal } from '../../shared/mesh/signals.ts'
-import { readIceServer, readJoined, readJoinRequest, readSignal, readSignalRequest, readTabEvent } from '../../shared/signaling.ts'
+import {
+  readIceServer,
+  readJoined,
+  readJoinRequest,
+  readSignal,
+  readSignalRequest,
+  readTabEvent,
+} from '../../shared/signaling.ts'
 import { LIMITS } from '../../shared/limits.ts'
 
 /** Session descriptions as Chromium and Firefox write them. */
@@ -50,7 +57,9 @@ describe('Signal codec', () => {
     ['an answer from Firefox', { type: 'answer', epoch: 2, sdp: FIREFOX }],
     ['a `want` signal', { type: 'want' }],
     ['an empty candidate list', { type: 'candidates', epoch: 3, candidates: [] }],
-  ])('%s survives an encode and decode round trip', (_, signal) => expect(decodeSignal(encodeSignal(signal))).toEqual(signal))
+  ])('%s survives an encode and decode round trip', (_, signal) =>
+    expect(decodeSignal(encodeSignal(signal))).toEqual(signal),
+  )
 
   test.each([
     ['a missing line', (sdp: string) => sdp.replace(/a=ice-pwd.*\r\n/, '')],
@@ -62,7 +71,9 @@ describe('Signal codec', () => {
     ['no final line break', (sdp: string) => sdp.slice(0, -2)],
     ['too many bytes', (sdp: string) => `${sdp}${`a=${'x'.repeat(1_000)}\r\n`.repeat(17)}`],
   ])('an SDP offer with %s is refused', (_, change) => {
-    for (const sdp of [CHROMIUM, FIREFOX]) expect(decodeSignal(encodeSignal({ type: 'offer', epoch: 1, sdp: change(sdp) }))).toBeNull()
+    for (const sdp of [CHROMIUM, FIREFOX]) {
+      expect(decodeSignal(encodeSignal({ type: 'offer', epoch: 1, sdp: change(sdp) }))).toBeNull()
+    }
   })
 
   test.each([0, -1, 1.5, 2 ** 53, '1', null])('a signal with epoch %s is refused', (epoch) => {
@@ -159,7 +170,9 @@ describe('Signaling messages', () => {
     )
     fc.assert(
       fc.property(fc.oneof(fc.anything(), shaped), (value) => {
-        for (const read of [readJoined, readSignal, readTabEvent, readJoinRequest, readSignalRequest, readIceServer]) read(value)
+        for (const read of [readJoined, readSignal, readTabEvent, readJoinRequest, readSignalRequest, readIceServer]) {
+          read(value)
+        }
       }),
       { numRuns: 3_000 },
     )

@@ -14,7 +14,10 @@ beforeEach(() => {
   network.topologyRules = { others: 3, supportsSparse: (tab) => !tab.startsWith('old') }
 })
 
-/** Opens a tab for each letter; capital letters are voters. The first four briefly form a small room, so they are fully connected. */
+/**
+ * Opens a tab for each letter; capital letters are voters. The first four briefly form a small room, so they are fully
+ * connected.
+ */
 function room(letters: string): readonly FakeNetworkTab[] {
   return Array.from(letters, (letter) => {
     const tab = network.open(letter)
@@ -98,7 +101,9 @@ test('N15c: a tab with an older build gets a direct link to every tab in a large
   expect(tabs.map(links)).toEqual([4, 5, 4, 4, 2])
 })
 
-/** Opens a room with the production threshold for large rooms. The first two tabs vote, and all tabs reach each other. */
+/**
+ * Opens a room with the production threshold for large rooms. The first two tabs vote, and all tabs reach each other.
+ */
 async function roomOf(size: number): Promise<readonly FakeNetworkTab[]> {
   network.topologyRules = { ...network.topologyRules, others: LIMITS.linkedTabs }
   const tabs = room('ABcdefghijklmnopqrst'.slice(0, size))

@@ -25,7 +25,11 @@ export const PACE: readonly Mutant[] = [
   mutant(
     'learners set the pace',
     'ours',
-    pace('configurationOf(node).voters.map((voter) => role.progress.get(voter.node))', '[...role.progress.values()]', 'voterMeasurements'),
+    pace(
+      'configurationOf(node).voters.map((voter) => role.progress.get(voter.node))',
+      '[...role.progress.values()]',
+      'voterMeasurements',
+    ),
     pace('import { configurationOf, paced,', 'import { paced,'),
   ),
   mutant('lost heartbeats widen nothing', 'ours', pace('** lost) *', '** (0 * lost)) *', 'measure')),
@@ -37,7 +41,11 @@ export const PACE: readonly Mutant[] = [
   mutant(
     'heartbeats become rare before all wait longer',
     'ours',
-    pace('Math.min(node.pace, ...[...progress.values()].map(({ pace }) => pace))', 'node.pace + 0 * progress.size', 'heartbeatInterval'),
+    pace(
+      'Math.min(node.pace, ...[...progress.values()].map(({ pace }) => pace))',
+      'node.pace + 0 * progress.size',
+      'heartbeatInterval',
+    ),
   ),
   mutant(
     'check-quorum does not wait for the slowest voter',
@@ -72,7 +80,11 @@ export const PACE: readonly Mutant[] = [
       'handleVoteLatency',
     ),
   ),
-  mutant('only the last campaign counts', 'ours', pace('slice(1 - CAMPAIGNS_MAX)', 'slice(1_000 * CAMPAIGNS_MAX)', 'recordCampaign')),
+  mutant(
+    'only the last campaign counts',
+    'ours',
+    pace('slice(1 - CAMPAIGNS_MAX)', 'slice(1_000 * CAMPAIGNS_MAX)', 'recordCampaign'),
+  ),
   mutant(
     'the time that a late node took counts as a slow network',
     'ours',
@@ -130,11 +142,19 @@ export const PACE: readonly Mutant[] = [
     pace('stalls.toSorted((a, b) => b - a)[1] ?? 0', '0 * stalls.length', 'toleratedStall'),
   ),
   mutant('a large room has the pace of a small one', 'ours', pace(', minPace(node))', ')', 'setPace')),
-  mutant('a leader that was late once lets all wait longer', 'ours', pace('b - a)[1] ?? 0', 'b - a)[0] ?? 0', 'toleratedStall')),
+  mutant(
+    'a leader that was late once lets all wait longer',
+    'ours',
+    pace('b - a)[1] ?? 0', 'b - a)[0] ?? 0', 'toleratedStall'),
+  ),
   mutant(
     'a leader still measures the campaign that it won',
     'ours',
-    pace("campaign === undefined || node.role.name === 'leader' || isLate", 'campaign === undefined || isLate', 'handleVoteLatency'),
+    pace(
+      "campaign === undefined || node.role.name === 'leader' || isLate",
+      'campaign === undefined || isLate',
+      'handleVoteLatency',
+    ),
   ),
   mutant(
     'a quick answer to a campaign makes the next one impatient',
@@ -144,7 +164,11 @@ export const PACE: readonly Mutant[] = [
   mutant(
     'stickiness ends before timeouts do',
     'ours',
-    election('heardAt < paced(node, node.settings.electionMin)', 'heardAt < paced(node, 0) + node.settings.electionMin', 'isSticky'),
+    election(
+      'heardAt < paced(node, node.settings.electionMin)',
+      'heardAt < paced(node, 0) + node.settings.electionMin',
+      'isSticky',
+    ),
   ),
   mutant(
     'a transfer ends before an election can',

@@ -13,13 +13,21 @@ const PILOT_ONE = members(
   'const isHeldUp = node.currentTerm < 0 && isChangeInFlight(node)',
   'clusterStatus',
 )
-const PILOT_TERM = members('  if (node.log.termAt(node.commitIndex) !== node.currentTerm) return null\n', '', 'clusterStatus')
+const PILOT_TERM = members(
+  '  if (node.log.termAt(node.commitIndex) !== node.currentTerm) return null\n',
+  '',
+  'clusterStatus',
+)
 
 export const POLICY: readonly Mutant[] = [
   mutant(
     'a node that was just added counts as silent',
     'etcd a3afec7 / cb7538b',
-    members('Math.max(peer.ackedSentAt, peer.since, asksSince)', 'Math.max(peer.ackedSentAt, asksSince)', 'lastContact'),
+    members(
+      'Math.max(peer.ackedSentAt, peer.since, asksSince)',
+      'Math.max(peer.ackedSentAt, asksSince)',
+      'lastContact',
+    ),
   ),
   mutant(
     'a leader takes itself for silent',
@@ -27,11 +35,19 @@ export const POLICY: readonly Mutant[] = [
     members('return peer === undefined ? now :', 'return peer === undefined ? 0 :', 'lastContact'),
   ),
   mutant('the autopilot asks while a change is in flight', 'ours', PILOT_ONE),
-  mutant("the autopilot asks before an entry of the leader's term is committed", 'raft-dev 2015, single-server changes', PILOT_TERM),
+  mutant(
+    "the autopilot asks before an entry of the leader's term is committed",
+    'raft-dev 2015, single-server changes',
+    PILOT_TERM,
+  ),
   mutant(
     'a node that said farewell is removed at once, even if its tab only reloads',
     'ours',
-    autopilot('if (!hasNoSpareVoter && now - farewellAt < AUTOPILOT.reload) continue', 'void hasNoSpareVoter', 'removeLeaver'),
+    autopilot(
+      'if (!hasNoSpareVoter && now - farewellAt < AUTOPILOT.reload) continue',
+      'void hasNoSpareVoter',
+      'removeLeaver',
+    ),
   ),
   mutant(
     'a node that said farewell is never removed at once',
@@ -42,15 +58,19 @@ export const POLICY: readonly Mutant[] = [
     'a node that said farewell and answers again is removed all the same',
     'ours',
     members(
-      'return farewellAt !== undefined && member !== node.id && (progress.get(member)?.ackedSentAt ?? -Infinity) <= farewellAt',
-      'return farewellAt !== undefined && member !== node.id && progress.size >= 0',
+      'farewellAt !== undefined && member !== node.id && (progress.get(member)?.ackedSentAt ?? -Infinity) <= farewellAt',
+      'farewellAt !== undefined && member !== node.id && progress.size >= 0',
       'hasLeft',
     ),
   ),
   mutant(
     'the farewell of an older start counts',
     'ours',
-    pilot('if (incarnation >= routes.incarnationOf(node)) this', 'if (incarnation >= 0 || routes) this', 'handleFarewell'),
+    pilot(
+      'if (incarnation >= routes.incarnationOf(node)) this',
+      'if (incarnation >= 0 || routes) this',
+      'handleFarewell',
+    ),
   ),
   mutant(
     'a silent one of three is removed after ten seconds',
@@ -70,18 +90,30 @@ export const POLICY: readonly Mutant[] = [
   mutant(
     'a silent learner stays for ever',
     'ours',
-    autopilot('!isVoter(inForce, member) ? AUTOPILOT.silentLearner', '!isVoter(inForce, member) ? Infinity', 'removeSilent'),
+    autopilot(
+      '!isVoter(inForce, member) ? AUTOPILOT.silentLearner',
+      '!isVoter(inForce, member) ? Infinity',
+      'removeSilent',
+    ),
   ),
   mutant(
     'a learner becomes a voter before it has all committed entries',
     'ours',
     members('peer.matchIndex >= node.commitIndex && ', '', 'couldVote'),
   ),
-  mutant('a learner votes as soon as it is up', 'ours', members(' && now >= promotableFrom(cluster, learner)', ' && now > 0', 'couldVote')),
+  mutant(
+    'a learner votes as soon as it is up',
+    'ours',
+    members(' && now >= promotableFrom(cluster, learner)', ' && now > 0', 'couldVote'),
+  ),
   mutant(
     'a learner that fell silent is made a voter',
     'ours',
-    members('peer.matchIndex >= node.commitIndex && isLive(cluster, learner.node)', 'peer.matchIndex >= node.commitIndex', 'couldVote'),
+    members(
+      'peer.matchIndex >= node.commitIndex && isLive(cluster, learner.node)',
+      'peer.matchIndex >= node.commitIndex',
+      'couldVote',
+    ),
   ),
   mutant(
     'the autopilot asks for a vote for guests',
@@ -93,21 +125,37 @@ export const POLICY: readonly Mutant[] = [
     'ours',
     members('tab !== undefined && !tab.hosted.some((id) => isVoter(inForce, id))', 'tab !== undefined', 'couldVote'),
   ),
-  mutant('a node that said farewell counts as alive', 'ours', members(' && !hasLeft(cluster, member)\n}', '\n}', 'isLive')),
+  mutant(
+    'a node that said farewell counts as alive',
+    'ours',
+    members(' && !hasLeft(cluster, member)\n}', '\n}', 'isLive'),
+  ),
   mutant(
     'a learner that says farewell is removed at once',
     'ours',
-    autopilot('const hasNoSpareVoter = isVoter(inForce, member) && liveVoters', 'const hasNoSpareVoter = liveVoters', 'removeLeaver'),
+    autopilot(
+      'const hasNoSpareVoter = isVoter(inForce, member) && liveVoters',
+      'const hasNoSpareVoter = liveVoters',
+      'removeLeaver',
+    ),
   ),
   mutant(
     'a silent voter of four keeps its vote for minutes',
     'ours',
-    autopilot('const isEven = inForce.voters.length % 2 === 0', 'const isEven = inForce.voters.length < 0', 'removeSilent'),
+    autopilot(
+      'const isEven = inForce.voters.length % 2 === 0',
+      'const isEven = inForce.voters.length < 0',
+      'removeSilent',
+    ),
   ),
   mutant(
     'a silent one of three is removed before its replacement is ready',
     'ours',
-    autopilot('inForce.learners.some((learner) => isPromotable(cluster, learner))', 'inForce.learners.length > 0', 'removeSilent'),
+    autopilot(
+      'inForce.learners.some((learner) => isPromotable(cluster, learner))',
+      'inForce.learners.length > 0',
+      'removeSilent',
+    ),
   ),
   mutant(
     'a silent voter is removed before its replacement is added',
@@ -152,7 +200,11 @@ export const POLICY: readonly Mutant[] = [
   mutant(
     'any number of members is let in',
     'ours',
-    autopilot('.slice(0, membersMax - membersOf(inForce).length)', '.slice(0 * membersMax * membersOf(inForce).length)', 'admit'),
+    autopilot(
+      '.slice(0, membersMax - membersOf(inForce).length)',
+      '.slice(0 * membersMax * membersOf(inForce).length)',
+      'admit',
+    ),
   ),
   mutant(
     'new members are added before urgent changes are made',

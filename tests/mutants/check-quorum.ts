@@ -12,12 +12,19 @@ export const CHECK_QUORUM: readonly Mutant[] = [
   mutant(
     'in a cluster of two, a leader without answers steps down',
     'ours',
-    checkQuorum('isInEveryMajority(node) ? moment.now', 'isInEveryMajority(node) && moment.now < 0 ? moment.now', 'stepDownIfUnanswered'),
+    checkQuorum(
+      'isInEveryMajority(node) ? moment.now',
+      'isInEveryMajority(node) && moment.now < 0 ? moment.now',
+      'stepDownIfUnanswered',
+    ),
   ),
   mutant(
     'a leader counts on the newest configuration alone, though an older one may be in force',
     'ours',
-    inFile('membership')('configurations.slice(Math.max(settled, 0)).every', 'configurations.slice(Math.min(settled, -1)).every'),
+    inFile('membership')(
+      'configurations.slice(Math.max(settled, 0)).every',
+      'configurations.slice(Math.min(settled, -1)).every',
+    ),
   ),
   mutant(
     'a leader that gets no replies does not step down',

@@ -27,7 +27,11 @@ const REPLICAS: readonly Mutant[] = [
   mutant(
     'a repeat gets the result of another command',
     'thesis 6.3',
-    sessions('known.results[seq - known.settled - 1]', 'known.results[Math.max(seq - known.settled - 2, 0)]', 'classify'),
+    sessions(
+      'known.results[seq - known.settled - 1]',
+      'known.results[Math.max(seq - known.settled - 2, 0)]',
+      'classify',
+    ),
   ),
   mutant(
     'a result is forgotten one command too early',
@@ -42,12 +46,16 @@ const REPLICAS: readonly Mutant[] = [
   mutant(
     'results are kept for ever',
     'thesis 6.3',
-    sessions('session.results.splice(0, settled - session.settled)\n    session.settled = settled', 'void settled', 'confirmResults'),
+    sessions(
+      'session.results.splice(0, settled - session.settled)\n    session.settled = settled',
+      'void settled',
+      'confirmResults',
+    ),
   ),
   mutant(
     'a snapshot leaves out the results of clients',
     'thesis 6.3',
-    sessions('[name, last, settled, usedAt, [...results]]', '[name, last, last, usedAt, []]', 'snapshot'),
+    sessions('name, last, settled, usedAt, [...results]', 'name, last, last, usedAt, []', 'snapshot'),
   ),
   mutant(
     'a command of the future is skipped',
@@ -66,7 +74,11 @@ const REPLICAS: readonly Mutant[] = [
   mutant(
     'a level that this build does not know counts as its own',
     'ours',
-    replica("if (!reaches(this.levels, level)) return { type: 'stopped', stop: { type: 'level', level } }\n", '', '#raiseLevel'),
+    replica(
+      "if (!reaches(this.levels, level)) return { type: 'stopped', stop: { type: 'level', level } }\n",
+      '',
+      '#raiseLevel',
+    ),
   ),
   mutant(
     'commands are applied at a level that this build does not have',
@@ -83,7 +95,11 @@ const REPLICAS: readonly Mutant[] = [
     'ours',
     replica("if (outcome.type === 'stopped') this.#stop = outcome.stop\n    else", '', 'applyEntry'),
   ),
-  mutant('log time may fall from entry to entry', 'ours', replica('if (entry.time > this.#time) this.#time', 'this.#time', 'applyEntry')),
+  mutant(
+    'log time may fall from entry to entry',
+    'ours',
+    replica('if (entry.time > this.#time) this.#time', 'this.#time', 'applyEntry'),
+  ),
   mutant(
     'each tab applies commands with its own log time',
     'ours',
@@ -106,7 +122,11 @@ const GATES: readonly Mutant[] = [
   mutant(
     'the leader checks only applied commands for duplicates',
     'ours',
-    gate('Math.max(this.#appended.get(session) ?? 0, this.#replica.lastSeq(session))', 'this.#replica.lastSeq(session)', '#last'),
+    gate(
+      'Math.max(this.#appended.get(session) ?? 0, this.#replica.lastSeq(session))',
+      'this.#replica.lastSeq(session)',
+      '#last',
+    ),
   ),
   mutant(
     'the leader checks only the commands that it appended itself for duplicates',
@@ -132,7 +152,11 @@ const GATES: readonly Mutant[] = [
     'ours',
     gate('log = leaderExecution?.follow(log, body.command.bytes)', 'void body', '#scan'),
   ),
-  mutant('of commands in one turn each is judged alone', 'ours', gate('    stepSeqs.set(session, seq)\n', '', 'admitCommands')),
+  mutant(
+    'of commands in one turn each is judged alone',
+    'ours',
+    gate('    stepSeqs.set(session, seq)\n', '', 'admitCommands'),
+  ),
   mutant(
     'the leader appends commands that no replica can apply',
     'ours',
@@ -143,7 +167,11 @@ const GATES: readonly Mutant[] = [
     'ours',
     gate("if (refusal.reason !== 'gap' || !gaps.has(session))", '', 'admitCommands'),
   ),
-  mutant('a gap names the wrong place', 'ours', gate("reason: 'gap', expected: last + 1 }", "reason: 'gap', expected: seq }", '#check')),
+  mutant(
+    'a gap names the wrong place',
+    'ours',
+    gate("reason: 'gap', expected: last + 1 }", "reason: 'gap', expected: seq }", '#check'),
+  ),
   mutant(
     'commands are sent on and on',
     'ours',
@@ -158,7 +186,11 @@ const GATES: readonly Mutant[] = [
     'ours',
     core('commands.slice(0, end)', 'commands.slice(0, Math.max(end, Infinity))', 'accept'),
   ),
-  mutant('committed entries count as uncommitted', 'etcd a370b6f', core('(log.lastIndex - commitIndex)', 'log.lastIndex', 'capacityOf')),
+  mutant(
+    'committed entries count as uncommitted',
+    'etcd a370b6f',
+    core('(log.lastIndex - commitIndex)', 'log.lastIndex', 'capacityOf'),
+  ),
   mutant(
     'without a known leader, a client gets no answer',
     'ours',
@@ -172,7 +204,7 @@ const GATES: readonly Mutant[] = [
     'a node that is not the leader does not say so',
     'ours',
     core(
-      "    send(turn, { type: 'ProposeRefused', to: from, term, session, seq, reason: refusalReason(node), expected: 0, from: id })\n",
+      "    send(turn, { type: 'ProposeRefused', to: from, term, session, seq, reason: refusalReason(node), expected: 0, from: id, })\n",
       '    void [from, term, session, seq, refusalReason(node), id]\n',
       'handlePropose',
     ),

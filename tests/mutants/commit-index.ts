@@ -18,7 +18,11 @@ export const COMMIT_INDEX: readonly Mutant[] = [
   mutant(
     'a commit index is sent before an entry can carry it',
     'ours',
-    replication('const shouldAnnounce = node.commitIndex === turn.before.commitIndex ||', 'const shouldAnnounce = true ||', 'replicate'),
+    replication(
+      'const shouldAnnounce = node.commitIndex === turn.before.commitIndex ||',
+      'const shouldAnnounce = true ||',
+      'replicate',
+    ),
   ),
   mutant(
     'a commit index waits for the ack of the entries it commits',
@@ -68,7 +72,11 @@ export const COMMIT_INDEX: readonly Mutant[] = [
     'ours',
     replication(ANSWERS, 'if (append.entries.length > 0) acknowledge(turn, append, matchIndex)', 'handleAppendEntries'),
   ),
-  mutant('a probe need not be answered', 'ours', replication(QUIET, 'void state\n  return departing === null', 'isQuiet')),
+  mutant(
+    'a probe need not be answered',
+    'ours',
+    replication(QUIET, 'void state\n  return departing === null', 'isQuiet'),
+  ),
   mutant(
     'a node that is about to be removed does not answer a commit index',
     'ours',
@@ -92,7 +100,11 @@ export const COMMIT_INDEX: readonly Mutant[] = [
   mutant(
     'follower commit: two nodes count as a majority of any number of voters',
     'ours',
-    replication('isQuorum(inForce, (voter) => voter === node.id || voter === member)', 'isQuorum(inForce, () => true)', 'committableBy'),
+    replication(
+      'isQuorum(inForce, (voter) => voter === node.id || voter === member)',
+      'isQuorum(inForce, () => true)',
+      'committableBy',
+    ),
   ),
   mutant(
     'follower commit: an uncommitted configuration is counted with',

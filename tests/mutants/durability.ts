@@ -17,7 +17,11 @@ const SAVES: readonly Mutant[] = [
   mutant(
     'the vote is never saved',
     'liferaft index.js',
-    saves('return { number, term, votedFor, commitIndex, from,', 'return { number, term, votedFor: null, commitIndex, from,', 'issueSave'),
+    saves(
+      'return { number, term, votedFor, commitIndex, from,',
+      'return { number, term, votedFor: null, commitIndex, from,',
+      'issueSave',
+    ),
   ),
   mutant(
     'a vote is answered before it is saved',
@@ -69,7 +73,10 @@ const SAVES: readonly Mutant[] = [
       'const ownVote = saves.durable.term >= 0 && currentTerm > 0',
       'hasWon',
     ),
-    inFile('invariants')("assert(durable.term === node.currentTerm, 'a leader is durable in its term')", 'void durable'),
+    inFile('invariants')(
+      "assert(durable.term === node.currentTerm, 'a leader is durable in its term')",
+      'void durable',
+    ),
   ),
   mutant(
     'a leader counts itself for entries that it has not saved',
@@ -81,7 +88,10 @@ const SAVES: readonly Mutant[] = [
     'etcd 437bcb8',
     replication(
       OWN_COUNT,
-      OWN_COUNT.replace('saves.durable.lastIndex', '(configurationOf(node).voters.length === 1 ? log.lastIndex : saves.durable.lastIndex)'),
+      OWN_COUNT.replace(
+        'saves.durable.lastIndex',
+        '(configurationOf(node).voters.length === 1 ? log.lastIndex : saves.durable.lastIndex)',
+      ),
       'advanceCommitIndex',
     ),
   ),
@@ -97,11 +107,26 @@ const SAVES: readonly Mutant[] = [
     replication('    forgetDurable(turn, keep)\n', '', 'merge'),
     replication("import { forgetDurable } from './persistence.ts'\n", ''),
     saves('durable: { ...durable, lastIndex: Math.min(durable.lastIndex, differs - 1) }', 'durable', 'issueSave'),
-    inFile('invariants')("assert(after.saves.durable.lastIndex <= after.log.lastIndex, 'only what is in the log counts as durable')", ''),
+    inFile('invariants')(
+      "assert(after.saves.durable.lastIndex <= after.log.lastIndex, 'only what is in the log counts as durable')",
+      '',
+    ),
   ),
-  mutant('a new vote alone is not worth a save', '@ruvector/raft', saves('node.votedFor !== issued.votedFor || ', '', 'hasUnsavedChanges')),
-  mutant('a new term alone is not worth a save', '@ruvector/raft', saves('node.currentTerm !== issued.term || ', '', 'hasUnsavedChanges')),
-  mutant('new entries alone are not worth a save', 'ours', saves(' || node.log !== issued.log\n}', '\n}', 'hasUnsavedChanges')),
+  mutant(
+    'a new vote alone is not worth a save',
+    '@ruvector/raft',
+    saves('node.votedFor !== issued.votedFor || ', '', 'hasUnsavedChanges'),
+  ),
+  mutant(
+    'a new term alone is not worth a save',
+    '@ruvector/raft',
+    saves('node.currentTerm !== issued.term || ', '', 'hasUnsavedChanges'),
+  ),
+  mutant(
+    'new entries alone are not worth a save',
+    'ours',
+    saves(' || node.log !== issued.log\n}', '\n}', 'hasUnsavedChanges'),
+  ),
   mutant(
     'a save holds the added entries, not the replaced ones',
     'ours',
@@ -110,7 +135,11 @@ const SAVES: readonly Mutant[] = [
   mutant(
     'two saves are in flight',
     'ours',
-    saves('if (inFlight !== null || !hasUnsavedChanges(turn)) return null', 'if (!hasUnsavedChanges(turn)) return null', 'issueSave'),
+    saves(
+      'if (inFlight !== null || !hasUnsavedChanges(turn)) return null',
+      'if (!hasUnsavedChanges(turn)) return null',
+      'issueSave',
+    ),
   ),
   mutant(
     'a save done makes durable whatever is in the log by now',
@@ -141,7 +170,11 @@ const STARTS: readonly Mutant[] = [
   mutant(
     'a restart forgets its term',
     '@usex/raft',
-    node('settings,\n    currentTerm,\n    votedFor', 'settings,\n    currentTerm: log.lastTerm,\n    votedFor: null', 'start'),
+    node(
+      'settings,\n    currentTerm,\n    votedFor',
+      'settings,\n    currentTerm: log.lastTerm,\n    votedFor: null',
+      'start',
+    ),
   ),
   mutant(
     'a restart knows the configurations that were committed only',
@@ -171,7 +204,11 @@ const RUNNERS: readonly Mutant[] = [
   mutant(
     'messages that wait for a save leave when the save begins',
     'jraft 9f6f5dc2 (#1243, result of persist ignored)',
-    runner('void this.#append(write).then((error) => {', 'this.#release(number)\n    void this.#append(write).then((error) => {', '#write'),
+    runner(
+      'void this.#append(write).then((error) => {',
+      'this.#release(number)\n    void this.#append(write).then((error) => {',
+      '#write',
+    ),
   ),
   mutant(
     'a save counts as done when it begins',
@@ -214,11 +251,19 @@ const RUNNERS: readonly Mutant[] = [
     'ours',
     runner('after !== null && after <= number)', 'after !== null && after <= number + 1)', '#release'),
   ),
-  mutant('a hint is written beside a save', 'ours', runner('saves.inFlight === null && this.#hinting', 'this.#hinting', '#isHintDue')),
+  mutant(
+    'a hint is written beside a save',
+    'ours',
+    runner('saves.inFlight === null && this.#hinting', 'this.#hinting', '#isHintDue'),
+  ),
   mutant(
     'a save does not wait for the hint before it',
     'ours',
-    runner('if (this.#hinting === null) return this.#write(save)', 'if (this.#hinting !== undefined) return this.#write(save)', '#save'),
+    runner(
+      'if (this.#hinting === null) return this.#write(save)',
+      'if (this.#hinting !== undefined) return this.#write(save)',
+      '#save',
+    ),
   ),
   mutant(
     'the number of a hint that failed is skipped',
@@ -248,7 +293,11 @@ const RUNNERS: readonly Mutant[] = [
       'for (const input of inputs)',
       'deliver',
     ),
-    runner('this.#isStepDue = false\n    if (this.#stopped !== null || this.#isFrozen) return\n', 'this.#isStepDue = false\n', '#step'),
+    runner(
+      'this.#isStepDue = false\n    if (this.#stopped !== null || this.#isFrozen) return\n',
+      'this.#isStepDue = false\n',
+      '#step',
+    ),
     runner('if (this.#stopped !== null) return\n    const due', 'const due', '#release'),
     runner('if (this.#stopped !== null) return\n    const first', 'const first', '#write'),
     runner('    this.#cancelWake?.()\n    this.#journal.close()\n', '', 'stop'),
@@ -257,13 +306,21 @@ const RUNNERS: readonly Mutant[] = [
     'an observer is called before the messages are sent',
     'ours',
     runner('      this.#sendNow(output.send)\n', '', '#step'),
-    runner('      this.#handleOutput(output)\n', '      this.#sendNow(output.send)\n      this.#handleOutput(output)\n', '#step'),
+    runner(
+      '      this.#handleOutput(output)\n',
+      '      this.#sendNow(output.send)\n      this.#handleOutput(output)\n',
+      '#step',
+    ),
   ),
   mutant(
     'a save begins before messages that need no save leave',
     'ours',
     runner('      this.#sendNow(output.send)\n', '', '#step'),
-    runner('      this.#handleOutput(output)\n', '      this.#handleOutput(output)\n      this.#sendNow(output.send)\n', '#step'),
+    runner(
+      '      this.#handleOutput(output)\n',
+      '      this.#handleOutput(output)\n      this.#sendNow(output.send)\n',
+      '#step',
+    ),
   ),
   mutant(
     'timer deadlines are computed but not scheduled',

@@ -12,7 +12,11 @@ const INDEXES_COMPARED = 'return candidate.lastLogIndex >= log.lastIndex'
 const VOTE_OF_ROUND = "role.name === 'candidate' && !answer.preVote && answer.asked === node.currentTerm"
 
 const VOTES: readonly Mutant[] = [
-  mutant('the last terms are not compared (5.4.1)', 'yldio/skiff lib/states/base.js:157', election(TERMS_COMPARED, '', 'isUpToDate')),
+  mutant(
+    'the last terms are not compared (5.4.1)',
+    'yldio/skiff lib/states/base.js:157',
+    election(TERMS_COMPARED, '', 'isUpToDate'),
+  ),
   mutant(
     'a vote is refused only to a candidate whose last term and last index are both behind',
     'openraft a48a3282',
@@ -41,7 +45,11 @@ const VOTES: readonly Mutant[] = [
   mutant(
     'a vote is forgotten within its term',
     'Figure 2',
-    turn('    node.votedFor = null\n  }\n  const isAnew', '  }\n  node.votedFor = null\n  const isAnew', 'becomeFollower'),
+    turn(
+      '    node.votedFor = null\n  }\n  const isAnew',
+      '  }\n  node.votedFor = null\n  const isAnew',
+      'becomeFollower',
+    ),
   ),
   mutant(
     'two votes in a term',
@@ -60,7 +68,11 @@ const VOTES: readonly Mutant[] = [
   mutant(
     'a vote is given in a term that is over',
     'ours',
-    election('if (asked.term < node.currentTerm) return false\n  if (asked.preVote &&', 'if (asked.preVote &&', 'mayGrant'),
+    election(
+      'if (asked.term < node.currentTerm) return false\n  if (asked.preVote &&',
+      'if (asked.preVote &&',
+      'mayGrant',
+    ),
   ),
   mutant(
     'a vote given leaves the timer as it was',
@@ -74,7 +86,11 @@ const VOTES: readonly Mutant[] = [
   mutant(
     'a candidate sends its current term as the term of its last entry',
     'ours',
-    election('lastLogIndex: log.lastIndex, lastLogTerm: log.lastTerm', 'lastLogIndex: log.lastIndex, lastLogTerm: term - 1', 'request'),
+    election(
+      'lastLogIndex: log.lastIndex, lastLogTerm: log.lastTerm',
+      'lastLogIndex: log.lastIndex, lastLogTerm: term - 1',
+      'request',
+    ),
   ),
 ]
 
@@ -131,11 +147,19 @@ const COUNTING: readonly Mutant[] = [
       'hasWon',
     ),
   ),
-  mutant('half of an even number is a majority', 'ours', quorum('Math.floor(voters / 2) + 1', 'Math.ceil(voters / 2)', 'majorityOf')),
+  mutant(
+    'half of an even number is a majority',
+    'ours',
+    quorum('Math.floor(voters / 2) + 1', 'Math.ceil(voters / 2)', 'majorityOf'),
+  ),
   mutant(
     'a candidate that learns a newer term campaigns in that term',
     'openraft b06cbb37',
-    election('becomeFollower(turn, answer.term, null)\n    return', 'node.currentTerm = answer.term\n    return', 'handleVoteReply'),
+    election(
+      'becomeFollower(turn, answer.term, null)\n    return',
+      'node.currentTerm = answer.term\n    return',
+      'handleVoteReply',
+    ),
   ),
   mutant(
     'a refused pre-vote with a newer term is ignored',
@@ -160,7 +184,11 @@ const PRE_VOTES: readonly Mutant[] = [
   mutant(
     'nodes campaign without a pre-vote',
     'thesis 9.6',
-    election('if (node.settings.preVote) startPreVote', 'if (node.settings.preVote && moment.now < 0) startPreVote', 'campaignIfDue'),
+    election(
+      'if (node.settings.preVote) startPreVote',
+      'if (node.settings.preVote && moment.now < 0) startPreVote',
+      'campaignIfDue',
+    ),
   ),
   mutant(
     'asking whether it could win raises the term',
@@ -188,18 +216,30 @@ const PRE_VOTES: readonly Mutant[] = [
   mutant(
     'a node that hears a leader grants pre-votes against it',
     'decentralizedthoughts.github.io, 2020-12-12',
-    election("return node.role.name === 'follower' && moment.now", "return node.role.name === 'candidate' && moment.now", 'isSticky'),
+    election(
+      "return node.role.name === 'follower' && moment.now",
+      "return node.role.name === 'candidate' && moment.now",
+      'isSticky',
+    ),
     election('moment.now - node.role.heardAt < paced(node, node.settings.electionMin)', 'moment.now < 0', 'isSticky'),
   ),
   mutant(
     'a leader grants pre-votes against itself',
     'decentralizedthoughts.github.io, 2020-12-12',
-    election("if (node.role.name === 'leader') return asked.preVote", "if (node.role.name === 'leader') return false", 'isSticky'),
+    election(
+      "if (node.role.name === 'leader') return asked.preVote",
+      "if (node.role.name === 'leader') return false",
+      'isSticky',
+    ),
   ),
   mutant(
     'a leader ignores real vote requests too',
     'decentralizedthoughts.github.io, 2020-12-12',
-    election("if (node.role.name === 'leader') return asked.preVote", "if (node.role.name === 'leader') return true", 'isSticky'),
+    election(
+      "if (node.role.name === 'leader') return asked.preVote",
+      "if (node.role.name === 'leader') return true",
+      'isSticky',
+    ),
   ),
   mutant(
     'the stickiness of voters blocks a candidate that was asked to lead',

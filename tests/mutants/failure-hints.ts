@@ -12,7 +12,11 @@ export const GONE: readonly Mutant[] = [
     'ours',
     gone('isCertain ? { leader: null, heardAt: -Infinity } : role', 'role', 'handleGone'),
   ),
-  mutant('every node reported gone is taken for the leader', 'ours', gone(' || !nodes.includes(node.role.leader)', '', 'handleGone')),
+  mutant(
+    'every node reported gone is taken for the leader',
+    'ours',
+    gone(' || !nodes.includes(node.role.leader)', '', 'handleGone'),
+  ),
   mutant(
     "all nodes that learn of a leader's death campaign at once",
     'ours',
@@ -28,7 +32,11 @@ export const GONE: readonly Mutant[] = [
     'ours',
     gone('Math.min(role.deadline, from', 'Math.max(role.deadline, from', 'handleGone'),
   ),
-  mutant('a hint is a fact', 'ours', gone('const from = isCertain ?', 'const from = isCertain || !isCertain ?', 'handleGone')),
+  mutant(
+    'a hint is a fact',
+    'ours',
+    gone('const from = isCertain ?', 'const from = isCertain || !isCertain ?', 'handleGone'),
+  ),
   mutant(
     'a leader that is doubted is forgotten',
     'ours',
@@ -52,7 +60,11 @@ export const GONE: readonly Mutant[] = [
   mutant(
     'heartbeats that have become rare are owed as early as ever',
     'ours',
-    gone('MISSED_HEARTBEATS * paced(node, node.settings.heartbeat)', 'MISSED_HEARTBEATS * node.settings.heartbeat', 'handleGone'),
+    gone(
+      'MISSED_HEARTBEATS * paced(node, node.settings.heartbeat)',
+      'MISSED_HEARTBEATS * node.settings.heartbeat',
+      'handleGone',
+    ),
     gone('import { configurationOf, paced } from', 'import { configurationOf } from'),
   ),
   mutant(
@@ -65,8 +77,16 @@ export const GONE: readonly Mutant[] = [
     'ours',
     deaths('if (!tabs.includes(tab)) this.#forget(tab)', 'if (!tabs.includes(tab)) void tab', '#setWatched'),
   ),
-  mutant('a hidden tab is waited for again and again', 'ours', deaths('    this.#watched.get(tab)?.()\n', '', '#forget')),
-  mutant('a tab that becomes visible again is not waited for', 'ours', deaths('    this.#watched.delete(tab)\n', '', '#forget')),
+  mutant(
+    'a hidden tab is waited for again and again',
+    'ours',
+    deaths('    this.#watched.get(tab)?.()\n', '', '#forget'),
+  ),
+  mutant(
+    'a tab that becomes visible again is not waited for',
+    'ours',
+    deaths('    this.#watched.delete(tab)\n', '', '#forget'),
+  ),
   mutant(
     'a tab is watched again at every update',
     'ours',
@@ -77,7 +97,7 @@ export const GONE: readonly Mutant[] = [
     'locks of tabs of other machines are waited for',
     'ours',
     inFile('supervisor')(
-      '.filter(({ hello }) => hello.machine === this.host.options.machine).map(({ tab }) => tab)',
+      '.filter(({ hello }) => hello.machine === this.host.options.machine) .map(({ tab }) => tab)',
       '.map(({ tab }) => tab)',
       '#tick',
     ),
@@ -90,7 +110,11 @@ export const GONE: readonly Mutant[] = [
   mutant(
     'a hint from the signaling server counts as certain',
     'ours',
-    host('left: (tab) => this.handleTabGone(tab, false)', 'left: (tab) => this.handleTabGone(tab, true)', 'constructor'),
+    host(
+      'left: (tab) => this.handleTabGone(tab, false)',
+      'left: (tab) => this.handleTabGone(tab, true)',
+      'constructor',
+    ),
   ),
   mutant(
     'if a tab moved some nodes elsewhere, all its nodes count as gone',

@@ -7,7 +7,11 @@ const replication = inFile('replication')
 const snapshot = inFile('snapshot')
 
 export const FLOW: readonly Mutant[] = [
-  mutant('the number of messages in flight to one member has no limit', 'ours', flow('length >= limits.appendsInFlight || ', '', 'isFull')),
+  mutant(
+    'the number of messages in flight to one member has no limit',
+    'ours',
+    flow('length >= limits.appendsInFlight || ', '', 'isFull'),
+  ),
   mutant(
     'a message has no limit of bytes',
     'ours',
@@ -26,17 +30,33 @@ export const FLOW: readonly Mutant[] = [
   mutant(
     'any answer frees a message, as that to a heartbeat',
     'ours',
-    flow('if (newest === -1) return flow', 'if (newest === -1) return { ...flow, underWay: underWay.slice(1) }', 'acked'),
+    flow(
+      'if (newest === -1) return flow',
+      'if (newest === -1) return { ...flow, underWay: underWay.slice(1) }',
+      'acked',
+    ),
   ),
-  mutant('an ack frees all messages, also those that it does not cover', 'ours', flow('underWay.slice(newest + 1)', '[]', 'acked')),
-  mutant('an ack frees the oldest message only', 'ours', flow('underWay.slice(newest + 1)', 'underWay.slice(1)', 'acked')),
+  mutant(
+    'an ack frees all messages, also those that it does not cover',
+    'ours',
+    flow('underWay.slice(newest + 1)', '[]', 'acked'),
+  ),
+  mutant(
+    'an ack frees the oldest message only',
+    'ours',
+    flow('underWay.slice(newest + 1)', 'underWay.slice(1)', 'acked'),
+  ),
   mutant(
     'messages sent before a rejection count as in flight forever',
     'ours',
     replication('known.matchIndex) + 1,\n    flow: clearInFlight(known.flow),', 'known.matchIndex) + 1,', 'mismatched'),
   ),
   mutant('the window never shrinks', 'RFC 6817', flow('Math.floor(flow.window / 2)', 'flow.window', 'adjustWindow')),
-  mutant('the window never grows', 'ours', flow('flow.window + Math.floor(bytes * room)', 'flow.window + 0 * room', 'adjustWindow')),
+  mutant(
+    'the window never grows',
+    'ours',
+    flow('flow.window + Math.floor(bytes * room)', 'flow.window + 0 * room', 'adjustWindow'),
+  ),
   mutant(
     'the window grows without end',
     'ours',
@@ -64,13 +84,25 @@ export const FLOW: readonly Mutant[] = [
   mutant(
     'any ack is prompt',
     'RFC 6817',
-    flow('1 - (took - sampled.leastTook) / heartbeat', '1 - Math.min(took - sampled.leastTook, 0) / heartbeat', 'adjustWindow'),
+    flow(
+      '1 - (took - sampled.leastTook) / heartbeat',
+      '1 - Math.min(took - sampled.leastTook, 0) / heartbeat',
+      'adjustWindow',
+    ),
   ),
-  mutant('an answer that waited for a late leader narrows the window', 'ours', flow('if (isLate) return flow', '', 'adjustWindow')),
+  mutant(
+    'an answer that waited for a late leader narrows the window',
+    'ours',
+    flow('if (isLate) return flow', '', 'adjustWindow'),
+  ),
   mutant(
     'a longer round trip is never learnt',
     'RFC 6817',
-    flow('return now - flow.measuredAt < MEASURE_EVERY * took ? sampled :', 'return took >= 0 ? sampled :', 'adjustWindow'),
+    flow(
+      'return now - flow.measuredAt < MEASURE_EVERY * took ? sampled :',
+      'return took >= 0 ? sampled :',
+      'adjustWindow',
+    ),
   ),
   mutant(
     'the round trip is measured all the time',
@@ -80,7 +112,11 @@ export const FLOW: readonly Mutant[] = [
   mutant(
     'a message that was sent before the measurement began is measured',
     'ours',
-    flow('return isCurrent ? { ...flow, window: windowMin', 'return took >= 0 ? { ...flow, window: windowMin', 'adjustWindow'),
+    flow(
+      'return isCurrent ? { ...flow, window: windowMin',
+      'return took >= 0 ? { ...flow, window: windowMin',
+      'adjustWindow',
+    ),
   ),
   mutant(
     'a message that another overtook is sent again',
@@ -101,8 +137,8 @@ export const FLOW: readonly Mutant[] = [
     'the window outlives a silence',
     'ours',
     replication(
-      'nextIndex: known.matchIndex + 1, flow: newFlow(node.settings) }',
-      'nextIndex: known.matchIndex + 1, flow: clearInFlight(known.flow) }',
+      'nextIndex: known.matchIndex + 1, flow: newFlow(node.settings)',
+      'nextIndex: known.matchIndex + 1, flow: clearInFlight(known.flow)',
       'heartbeatIfDue',
     ),
   ),
@@ -114,6 +150,10 @@ export const FLOW: readonly Mutant[] = [
   mutant(
     'answers to chunks of a snapshot do not measure the round trip',
     'ours',
-    snapshot('const hasArrived = answer.offset === offset + bytes', 'const hasArrived = offset + bytes < 0', 'handleInstallReply'),
+    snapshot(
+      'const hasArrived = answer.offset === offset + bytes',
+      'const hasArrived = offset + bytes < 0',
+      'handleInstallReply',
+    ),
   ),
 ]

@@ -9,7 +9,11 @@ const farewell = inFile('farewell')
 const gone = inFile('failureHints')
 
 export const REST: readonly Mutant[] = [
-  mutant('a leader rests though an entry is not committed', 'ours', rest('node.commitIndex < lastIndex ||', '', 'isBusy')),
+  mutant(
+    'a leader rests though an entry is not committed',
+    'ours',
+    rest('node.commitIndex < lastIndex ||', '', 'isBusy'),
+  ),
   mutant(
     'a silent member prevents idle mode',
     'ours',
@@ -28,7 +32,11 @@ export const REST: readonly Mutant[] = [
   mutant(
     'after a rest all members count as silent',
     'ours',
-    rest('{ due: now, answered, endedAt: now }', '{ due: now, answered: answered + Infinity, endedAt: now }', 'leaveIdle'),
+    rest(
+      '{ due: now, answered, endedAt: now }',
+      '{ due: now, answered: answered + Infinity, endedAt: now }',
+      'leaveIdle',
+    ),
   ),
   mutant('a follower that is roused waits as long as before', 'ours', rest('deadline, graced', 'graced', 'leaveIdle')),
   mutant(
@@ -41,7 +49,11 @@ export const REST: readonly Mutant[] = [
     'ours',
     election('  if (node.rests) return leaveIdle(turn)\n', '', 'campaignIfDue'),
   ),
-  mutant('a vote request does not end idle mode', 'ours', election('  leaveIdle(turn, true)\n', '', 'handleRequestVote')),
+  mutant(
+    'a vote request does not end idle mode',
+    'ours',
+    election('  leaveIdle(turn, true)\n', '', 'handleRequestVote'),
+  ),
   mutant(
     'a leader that rests has no successors',
     'ours',

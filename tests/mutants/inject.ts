@@ -53,7 +53,13 @@ function functionsIn(file: string, text: string): ReadonlyMap<string, readonly R
   const ranges = new Map<string, readonly Range[]>()
   const visit = (value: unknown): void => {
     if (typeof value !== 'object' || value === null) return
-    const { type, id, key, start, end } = value as { type?: string; id?: Named; key?: Named; start: number; end: number }
+    const { type, id, key, start, end } = value as {
+      type?: string
+      id?: Named
+      key?: Named
+      start: number
+      end: number
+    }
     const named = id ?? key
     if (type !== undefined && HEADS.has(type) && named?.name !== undefined) {
       const name = named.type === 'PrivateIdentifier' ? `#${named.name}` : named.name

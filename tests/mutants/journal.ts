@@ -25,13 +25,17 @@ const RECORDS: readonly Mutant[] = [
   mutant(
     'half of a checksum is compared',
     'ours',
-    record('for (let k = 0; k < CHECKSUM_BYTES; k++)', 'for (let k = 0; k < CHECKSUM_BYTES / 2; k++)', 'hasValidChecksum'),
+    record(
+      'for (let k = 0; k < CHECKSUM_BYTES; k++)',
+      'for (let k = 0; k < CHECKSUM_BYTES / 2; k++)',
+      'hasValidChecksum',
+    ),
   ),
   mutant(
     'a record under a wrong key is taken',
     'ours',
     record(
-      "if (read.ok && read.value.number !== number) return reject({ type: 'bad-field', field: 'number', why: `is ${read.value.number}` })\n",
+      "if (read.ok && read.value.number !== number) { return reject({ type: 'bad-field', field: 'number', why: `is ${read.value.number}` }) }",
       '',
       'decodeRecord',
     ),
@@ -59,12 +63,20 @@ const RECORDS: readonly Mutant[] = [
   mutant(
     'entries of the future are read',
     'Figure 3',
-    entries("if (entries.length > 0 && term > lastTerm) refuse('entries', 'a term of the future')\n", '', 'readEntries'),
+    entries(
+      "if (entries.length > 0 && term > lastTerm) refuse('entries', 'a term of the future')\n",
+      '',
+      'readEntries',
+    ),
   ),
   mutant(
     'a configuration may name a node twice',
     'ours',
-    entries("if (nodes.size !== voters.length + learners.length) refuse('configuration', 'names a node twice')\n", '', 'checkMembers'),
+    entries(
+      "if (nodes.size !== voters.length + learners.length) refuse('configuration', 'names a node twice')\n",
+      '',
+      'checkMembers',
+    ),
   ),
   mutant(
     'a configuration without voters is read',
@@ -91,14 +103,22 @@ const REPLAYS: readonly Mutant[] = [
   mutant(
     'a missing number is not noticed',
     'ours',
-    replay("if (number !== first.number + k) return reject({ type: 'gap', expected: first.number + k, got: number })\n", '', 'replay'),
+    replay(
+      "if (number !== first.number + k) return reject({ type: 'gap', expected: first.number + k, got: number })\n",
+      '',
+      'replay',
+    ),
   ),
-  mutant('a term that falls is not noticed', 'ours', replay("  if (save.term < state.term) return 'the term falls'\n", '', 'validateSave')),
+  mutant(
+    'a term that falls is not noticed',
+    'ours',
+    replay("  if (save.term < state.term) return 'the term falls'\n", '', 'validateSave'),
+  ),
   mutant(
     'a second vote in a term is not noticed',
     'ours',
     replay(
-      "if (save.term === state.term && state.votedFor !== null && save.votedFor !== state.votedFor) return 'two votes in one term'\n",
+      "if (save.term === state.term && state.votedFor !== null && save.votedFor !== state.votedFor) { return 'two votes in one term' }",
       '',
       'validateSave',
     ),
@@ -120,13 +140,17 @@ const REPLAYS: readonly Mutant[] = [
   mutant(
     'a committed entry may be dropped',
     'ours',
-    replay("if (save.from + save.entries.length - 1 < committed) return 'a committed entry is dropped'\n", '', 'validateSave'),
+    replay(
+      "if (save.from + save.entries.length - 1 < committed) return 'a committed entry is dropped'\n",
+      '',
+      'validateSave',
+    ),
   ),
   mutant(
     'a committed entry may be replaced',
     'ours',
     replay(
-      "if (save.entries[index - save.from]!.term !== entries[index - base.index - 1]!.term) return 'a committed entry is replaced'\n",
+      "if (save.entries[index - save.from]!.term !== entries[index - base.index - 1]!.term) { return 'a committed entry is replaced' }",
       '',
       'validateSave',
     ),
@@ -134,7 +158,11 @@ const REPLAYS: readonly Mutant[] = [
   mutant(
     'an incarnation may be skipped',
     'ours',
-    replay('if (content.incarnation !== state.incarnation + 1)', 'if (content.incarnation <= state.incarnation)', 'advance'),
+    replay(
+      'if (content.incarnation !== state.incarnation + 1)',
+      'if (content.incarnation <= state.incarnation)',
+      'advance',
+    ),
   ),
   mutant(
     'a later save does not cut off the entries that it replaces',
@@ -145,7 +173,11 @@ const REPLAYS: readonly Mutant[] = [
       'applySave',
     ),
   ),
-  mutant('the vote is not read back', 'liferaft index.js', replay('  state.votedFor = save.votedFor\n', '', 'applySave')),
+  mutant(
+    'the vote is not read back',
+    'liferaft index.js',
+    replay('  state.votedFor = save.votedFor\n', '', 'applySave'),
+  ),
   mutant('the term is not read back', '@usex/raft', replay('  state.term = save.term\n', '', 'applySave')),
   mutant(
     'the commit index may lie beyond the log',
@@ -161,7 +193,7 @@ const REPLAYS: readonly Mutant[] = [
     'a rewrite without its end is taken',
     'ours',
     replay(
-      "if (isRewriteIncomplete(state)) return reject({ type: 'contradiction', number: last, why: 'a rewrite without its end' })\n",
+      "if (isRewriteIncomplete(state)) { return reject({ type: 'contradiction', number: last, why: 'a rewrite without its end' }) }",
       '',
       'replay',
     ),
@@ -180,23 +212,39 @@ const REPLAYS: readonly Mutant[] = [
     'ours',
     rewrite("{ ...state, kind: 'base'", "{ ...state, votedFor: null, kind: 'base'", 'baseRecord'),
   ),
-  mutant('a rewrite holds its first part only', 'ours', rewrite('const saves = all.map(', 'const saves = all.slice(1).map(', 'rewrite')),
+  mutant(
+    'a rewrite holds its first part only',
+    'ours',
+    rewrite('const saves = all.map(', 'const saves = all.slice(1).map(', 'rewrite'),
+  ),
   mutant(
     'a journal is never rewritten',
     'ours',
-    replay('const replace = state.records > LIMITS.journalRecordsBeforeRewrite', 'const replace = state.records > Infinity', 'beginStart'),
+    replay(
+      'const replace = state.records > LIMITS.journalRecordsBeforeRewrite',
+      'const replace = state.records > Infinity',
+      'beginStart',
+    ),
   ),
 ]
 
 const STARTS: readonly Mutant[] = [
-  mutant('a start is no new incarnation', 'ours', replay('incarnation: incarnation + 1, nonce }', 'incarnation, nonce }', 'beginStart')),
+  mutant(
+    'a start is no new incarnation',
+    'ours',
+    replay('incarnation: incarnation + 1, nonce }', 'incarnation, nonce }', 'beginStart'),
+  ),
   mutant('a start takes no number', 'ours', replay(START, ': []', 'beginStart')),
   mutant(
     'a start continues under the last number of its predecessor',
     'ours',
-    replay('last: state.last + records.length }', 'last: state.last }', 'beginStart'),
+    replay('last: state.last + records.length', 'last: state.last', 'beginStart'),
   ),
-  mutant('the founder of a list has not voted for itself', 'ours', birth('votedFor: identity.node,', 'votedFor: null,', 'createListNode')),
+  mutant(
+    'the founder of a list has not voted for itself',
+    'ours',
+    birth('votedFor: identity.node,', 'votedFor: null,', 'createListNode'),
+  ),
   mutant(
     'a list is founded with nothing in its log',
     'ours',
@@ -214,7 +262,11 @@ const STARTS: readonly Mutant[] = [
 ]
 
 const MESSAGES: readonly Mutant[] = [
-  mutant('a vote refused arrives as given', 'ours', messages('granted: bool', 'granted: { ...bool, put: (to) => to.push(true) }')),
+  mutant(
+    'a vote refused arrives as given',
+    'ours',
+    messages('granted: bool', 'granted: { ...bool, put: (to) => to.push(true) }'),
+  ),
   mutant(
     'an answer carries the term of its sender, not that of the request',
     'openraft 511f33c7',

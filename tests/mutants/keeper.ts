@@ -16,7 +16,11 @@ export const KEEPING: readonly Mutant[] = [
     besideKeeper('(tab?.seen === true && isListUsed)', 'tab?.seen === true', 'isEligibleVoter'),
   ),
   mutant('a keeper has a single other voter', 'ours', besideKeeper('most - (most % 2)', 'most', 'assignVoterPairs')),
-  mutant('a keeper that is started again waits before it leads', 'ours', inFile('autopilotDriver')(' || isToKeeper', '', 'advise')),
+  mutant(
+    'a keeper that is started again waits before it leads',
+    'ours',
+    inFile('autopilotDriver')(' || isToKeeper', '', 'advise'),
+  ),
   mutant(
     'a keeper that stops gives its vote to a tab that may be gone',
     'ours',

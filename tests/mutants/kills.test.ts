@@ -28,11 +28,15 @@ test('exactly the surviving mutants have a stated reason', () => {
 })
 
 test('the test or seed that killed each mutant in the last `npm run mutants` is part of `npm test`', () => {
-  expect([...kills.values()].filter((kill) => isCaught(kill) && !isCaughtSoon(kill)).map(({ name }) => name)).toEqual([])
+  expect([...kills.values()].filter((kill) => isCaught(kill) && !isCaughtSoon(kill)).map(({ name }) => name)).toEqual(
+    [],
+  )
 })
 
 test('every test file that killed a mutant still exists', () => {
-  const files = new Set([...kills.values()].flatMap(({ test: killer }) => (killer === null || killer.file === '' ? [] : [killer.file])))
+  const files = new Set(
+    [...kills.values()].flatMap(({ test: killer }) => (killer === null || killer.file === '' ? [] : [killer.file])),
+  )
   expect([...files].filter((file) => !existsSync(join(import.meta.dirname, '../..', file)))).toEqual([])
 })
 

@@ -34,7 +34,11 @@ export function isCaught({ test, swarm, bare }: Kill): boolean {
 /** False if `npm test` has neither the test nor the seed that killed the mutant. */
 export function isCaughtSoon({ test, swarm, bare }: Kill): boolean {
   const isTested = test !== null && !/\.(long|search|self)\.test\.ts$/.test(test.file)
-  return isTested || (isFound(swarm) && swarm!.seeds <= QUICK_COUNTS.whole) || (isFound(bare) && bare!.seeds <= QUICK_COUNTS.bare)
+  return (
+    isTested ||
+    (isFound(swarm) && swarm!.seeds <= QUICK_COUNTS.whole) ||
+    (isFound(bare) && bare!.seeds <= QUICK_COUNTS.bare)
+  )
 }
 
 function isFound(swarmed: SeedSearch | null | undefined): boolean {
@@ -45,7 +49,13 @@ function isFound(swarmed: SeedSearch | null | undefined): boolean {
 export function pageOf(kills: ReadonlyMap<string, Kill>): string {
   const head =
     '# Mutants, and what kills them\n\nWritten by `npm run mutants`. The last two columns give the seed and the invariant of the first violation, or the number of clean runs.'
-  return [head, numbers(kills), ...Object.entries(SUBJECTS).map(([subject, mutants]) => table(subject, mutants, kills))].join('\n\n') + '\n'
+  return (
+    [
+      head,
+      numbers(kills),
+      ...Object.entries(SUBJECTS).map(([subject, mutants]) => table(subject, mutants, kills)),
+    ].join('\n\n') + '\n'
+  )
 }
 
 function numbers(kills: ReadonlyMap<string, Kill>): string {
@@ -63,7 +73,14 @@ function table(subject: string, mutants: readonly Mutant[], kills: ReadonlyMap<s
   const rows = mutants.map(({ name, source }) => {
     const kill = kills.get(name)
     const why = SURVIVORS[name]
-    const test = kill === undefined ? '?' : kill.test === null ? (isCaught(kill) ? '-' : `survives: ${why}`) : describeTest(kill.test)
+    const test =
+      kill === undefined
+        ? '?'
+        : kill.test === null
+          ? isCaught(kill)
+            ? '-'
+            : `survives: ${why}`
+          : describeTest(kill.test)
     return `| ${cell(name)} | ${cell(source)} | ${cell(test)} | ${describeSwarm(kill?.swarm)} | ${describeSwarm(kill?.bare)} |`
   })
   return [

@@ -23,7 +23,11 @@ const FAREWELLS: readonly Mutant[] = [
   mutant(
     'a removal goes with a farewell while a change is in flight',
     'ours',
-    farewell('    (!isChangeInFlight(node) || isStoredPair(node)) &&\n    next.voters', '    next.voters', 'withOwnRemoval'),
+    farewell(
+      '    (!isChangeInFlight(node) || isStoredPair(node)) &&\n    next.voters',
+      '    next.voters',
+      'withOwnRemoval',
+    ),
   ),
   mutant(
     'a removal goes with a farewell before an entry of the term is committed',
@@ -51,7 +55,11 @@ const FAREWELLS: readonly Mutant[] = [
   mutant(
     'a farewell has no removal entry, so the last of two voters loses its quorum',
     'etcd#10563',
-    farewell('return isQuorum(next, getsRemoval) && !isQuorum(inForce, getsRemoval)', 'return getsRemoval(node.id)', 'withOwnRemoval'),
+    farewell(
+      'return isQuorum(next, getsRemoval) && !isQuorum(inForce, getsRemoval)',
+      'return getsRemoval(node.id)',
+      'withOwnRemoval',
+    ),
   ),
   mutant(
     'a removal is appended after a gap',
@@ -110,7 +118,11 @@ const FAREWELLS: readonly Mutant[] = [
   mutant(
     'successors take turns as on a fast network',
     'arXiv 2507.15154',
-    farewell('Math.max(place, 0) * paced(node, SUCCESSOR_STEP_MS)', 'Math.max(place, 0) * SUCCESSOR_STEP_MS', 'successorDelay'),
+    farewell(
+      'Math.max(place, 0) * paced(node, SUCCESSOR_STEP_MS)',
+      'Math.max(place, 0) * SUCCESSOR_STEP_MS',
+      'successorDelay',
+    ),
   ),
   mutant(
     'no successor campaigns at once',
@@ -120,7 +132,11 @@ const FAREWELLS: readonly Mutant[] = [
   mutant(
     'a node that was silent for long becomes a successor',
     'ours',
-    farewell(' && aliveUntil(role, known) > heardSince', ' && aliveUntil(role, known) > -heardSince * Infinity', 'successorsOf'),
+    farewell(
+      ' && aliveUntil(role, known) > heardSince',
+      ' && aliveUntil(role, known) > -heardSince * Infinity',
+      'successorsOf',
+    ),
   ),
   mutant(
     'successors stand in any order',
@@ -130,18 +146,30 @@ const FAREWELLS: readonly Mutant[] = [
   mutant(
     'a node of the same tab is made a successor',
     'ours',
-    farewell('.filter(({ id, known }) => !isLeaving(id) && known', '.filter(({ id, known }) => id !== node.id && known', 'successorsOf'),
+    farewell(
+      '.filter(({ id, known }) => !isLeaving(id) && known',
+      '.filter(({ id, known }) => id !== node.id && known',
+      'successorsOf',
+    ),
     farewell('[...successors, ...stay', '[...successors.filter((id) => stay.includes(id)), ...stay', 'farewells'),
   ),
   mutant(
     'a farewell leaves out the entries that were not acknowledged',
     'ours',
-    farewell('return fits(whole) ? whole : null', 'return fits(whole) && entries.length === 0 ? whole : null', 'suffixFor'),
+    farewell(
+      'return fits(whole) ? whole : null',
+      'return fits(whole) && entries.length === 0 ? whole : null',
+      'suffixFor',
+    ),
   ),
   mutant(
     'a farewell is larger than a closing tab can send',
     'ours',
-    frames('frame(one).length <= LIMITS.farewellBytes', 'frame(one).length <= 1_000 * LIMITS.farewellBytes', 'farewellFrames'),
+    frames(
+      'frame(one).length <= LIMITS.farewellBytes',
+      'frame(one).length <= 1_000 * LIMITS.farewellBytes',
+      'farewellFrames',
+    ),
   ),
   mutant(
     'the nodes of a tab still run after its farewell',
@@ -160,9 +188,17 @@ const TRANSFERS: readonly Mutant[] = [
   mutant(
     'a node whose log is behind is told to lead',
     'openraft d000ee20 (#1805)',
-    transfer('if (asked || role.progress.get(to)?.matchIndex !== node.log.lastIndex) return', 'if (asked) return', 'advanceTransfer'),
+    transfer(
+      'if (asked || role.progress.get(to)?.matchIndex !== node.log.lastIndex) return',
+      'if (asked) return',
+      'advanceTransfer',
+    ),
   ),
-  mutant('the chosen successor is told to lead again and again', 'ours', transfer('if (asked || role', 'if (role', 'advanceTransfer')),
+  mutant(
+    'the chosen successor is told to lead again and again',
+    'ours',
+    transfer('if (asked || role', 'if (role', 'advanceTransfer'),
+  ),
   mutant(
     'a transfer is never given up',
     'etcd 8b0d0e9',
@@ -171,13 +207,21 @@ const TRANSFERS: readonly Mutant[] = [
   mutant(
     'a transfer continues to a node that is no longer a voter',
     'etcd 8b0d0e9',
-    transfer('if (moment.now >= until || !isVoter(configurationOf(node), to)) {', 'if (moment.now >= until) {', 'advanceTransfer'),
+    transfer(
+      'if (moment.now >= until || !isVoter(configurationOf(node), to)) {',
+      'if (moment.now >= until) {',
+      'advanceTransfer',
+    ),
   ),
   mutant(
     'a learner is told to lead',
     'thesis 3.10',
-    transfer(' || !isVoter(configurationOf(node), to)) return\n', ') return\n', 'beginTransfer'),
-    transfer('if (moment.now >= until || !isVoter(configurationOf(node), to)) {', 'if (moment.now >= until) {', 'advanceTransfer'),
+    transfer(' || !isVoter(configurationOf(node), to)', '', 'beginTransfer'),
+    transfer(
+      'if (moment.now >= until || !isVoter(configurationOf(node), to)) {',
+      'if (moment.now >= until) {',
+      'advanceTransfer',
+    ),
   ),
   mutant(
     'TimeoutNow carries the wrong term',

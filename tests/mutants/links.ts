@@ -14,11 +14,27 @@ const silence = inFile('linkTimeouts')
 const ways = inFile('relayRouter')
 
 export const LINKS: readonly Mutant[] = [
-  mutant('both tabs of a pair begin an attempt', 'ours', direct('this.#isInitiator = owner.tab < tab', 'this.#isInitiator = true')),
-  mutant('an offer that comes again is taken for a new one', 'ours', direct('epoch <= this.#lastEpoch', 'epoch < 0', '#handleOffer')),
-  mutant('an end whose frames do not arrive considers its link up', 'ours', link('Math.min(heard, asked ?? Infinity)', 'heard', 'lostAt')),
+  mutant(
+    'both tabs of a pair begin an attempt',
+    'ours',
+    direct('this.#isInitiator = owner.tab < tab', 'this.#isInitiator = true'),
+  ),
+  mutant(
+    'an offer that comes again is taken for a new one',
+    'ours',
+    direct('epoch <= this.#lastEpoch', 'epoch < 0', '#handleOffer'),
+  ),
+  mutant(
+    'an end whose frames do not arrive considers its link up',
+    'ours',
+    link('Math.min(heard, asked ?? Infinity)', 'heard', 'lostAt'),
+  ),
   mutant('a late wake takes a link down', 'ours', link('isLate && !before.granted', 'false', 'tickLiveness')),
-  mutant('a silence is forgiven for as long as timers are late', 'ours', link('isLate && !before.granted', 'isLate', 'tickLiveness')),
+  mutant(
+    'a silence is forgiven for as long as timers are late',
+    'ours',
+    link('isLate && !before.granted', 'isLate', 'tickLiveness'),
+  ),
   mutant('sending a frame postpones the liveness probe', 'ours', link("link.name === 'up'", 'true', 'frameSent')),
   mutant('bulk goes out at once', 'ours', line(' && this.channel.buffered() + frame <= bulk', '', '#pump')),
   mutant(
@@ -26,14 +42,26 @@ export const LINKS: readonly Mutant[] = [
     'ours',
     pair("if (event.type === 'up' && this.#relayed.link !== null)", 'if (false)'),
   ),
-  mutant('a relay peer forwards frames that were relayed to it', 'ours', pair('return this.#direct.link', 'return this.link', 'direct')),
+  mutant(
+    'a relay peer forwards frames that were relayed to it',
+    'ours',
+    pair('return this.#direct.link', 'return this.link', 'direct'),
+  ),
   mutant(
     'a tab that loses its relay peer asks no other',
     'ours',
     carriers('if (by === relayPeer) this.#lose(tab)', 'if (by === tab) this.#lose(tab)'),
   ),
-  mutant('a relay peer has no rate limit', 'ours', carriers('this.#allowance < fragment.byteLength', 'false', '#forward')),
-  mutant('the signaling server gets every frame at once', 'ours', serverWay('SIGNAL_EVERY: Millis = 100', 'SIGNAL_EVERY: Millis = 0')),
+  mutant(
+    'a relay peer has no rate limit',
+    'ours',
+    carriers('this.#allowance < fragment.byteLength', 'false', '#forward'),
+  ),
+  mutant(
+    'the signaling server gets every frame at once',
+    'ours',
+    serverWay('SIGNAL_EVERY: Millis = 100', 'SIGNAL_EVERY: Millis = 0'),
+  ),
   mutant(
     'a link is lost while its tab waits for its turn at the server',
     'ours',
@@ -41,9 +69,21 @@ export const LINKS: readonly Mutant[] = [
   ),
   mutant('a large room pings as often as a small one', 'ours', silence(' + topology.extraTimeoutFor(tab)', '')),
   mutant('a large room that empties loses its idle links', 'ours', link('to >= from', 'true', 'shortenTimeout')),
-  mutant('a relay peer in a large room does not report a lost link', 'ours', ways('this.#peerRelay.withdraw(tab)', 'void tab')),
-  mutant('a signal is opened twice', 'ours', seal('number <= (this.#lastSequences.get(from) ?? 0)', 'number < 0', 'decrypt')),
-  mutant('the encryption of a signal is not bound to its sender and recipient', 'ours', seal('`${from} ${to}`', "''", '#cipher')),
+  mutant(
+    'a relay peer in a large room does not report a lost link',
+    'ours',
+    ways('this.#peerRelay.withdraw(tab)', 'void tab'),
+  ),
+  mutant(
+    'a signal is opened twice',
+    'ours',
+    seal('number <= (this.#lastSequences.get(from) ?? 0)', 'number < 0', 'decrypt'),
+  ),
+  mutant(
+    'the encryption of a signal is not bound to its sender and recipient',
+    'ours',
+    seal('`${from} ${to}`', "''", '#cipher'),
+  ),
   mutant(
     'any tab id proves the secret',
     'ours',

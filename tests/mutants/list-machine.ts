@@ -36,10 +36,22 @@ export const LISTS: readonly Mutant[] = [
   mutant(
     'the newest tombstone is forgotten first',
     'ours',
-    list('const [oldest] = this.#tombstones\n', 'const oldest = [...this.#tombstones].at(-1)\n', '#evictOldestTombstone'),
+    list(
+      'const [oldest] = this.#tombstones\n',
+      'const oldest = [...this.#tombstones].at(-1)\n',
+      '#evictOldestTombstone',
+    ),
   ),
-  mutant('a restore is not counted', 'ours', list('this.#size += deleted ? -1 : 1', 'this.#size += deleted ? -1 : 0', '#setDeleted')),
-  mutant('a clone shares its data with the original', 'ours', order('    return order\n', '    return this\n', 'clone')),
+  mutant(
+    'a restore is not counted',
+    'ours',
+    list('this.#size += deleted ? -1 : 1', 'this.#size += deleted ? -1 : 0', '#setDeleted'),
+  ),
+  mutant(
+    'a clone shares its data with the original',
+    'ours',
+    order('    return order\n', '    return this\n', 'clone'),
+  ),
   mutant(
     'a snapshot forgets in which order items were deleted',
     'ours',

@@ -23,7 +23,11 @@ export const LOGS: readonly Mutant[] = [
   mutant(
     'log time follows the clock of each leader',
     'ours',
-    turn('const time = node.log.lastTime + advance', 'const time = Math.floor(moment.now) + 0 * advance', 'appendAsLeader'),
+    turn(
+      'const time = node.log.lastTime + advance',
+      'const time = Math.floor(moment.now) + 0 * advance',
+      'appendAsLeader',
+    ),
   ),
   mutant(
     'log time includes the time that the leader slept',

@@ -18,7 +18,11 @@ export const LONG_LIVED: readonly Mutant[] = [
   mutant(
     'a log that is all in a snapshot ends in term 0',
     'ours',
-    inFile('log')('this.lastIndex === this.base.index ? this.base.term', 'this.lastIndex === this.base.index ? 0', 'lastTerm'),
+    inFile('log')(
+      'this.lastIndex === this.base.index ? this.base.term',
+      'this.lastIndex === this.base.index ? 0',
+      'lastTerm',
+    ),
   ),
   mutant(
     'a leader skips back by at most 64 entries',
@@ -41,6 +45,10 @@ export const LONG_LIVED: readonly Mutant[] = [
   mutant(
     'a newcomer that reads of members before it takes itself for removed',
     'ours',
-    inFile('hostedNodes')('other !== main && (other === node.id || leads)', '(other === node.id || leads)', 'removedNodes'),
+    inFile('hostedNodes')(
+      'other !== main && (other === node.id || leads)',
+      '(other === node.id || leads)',
+      'removedNodes',
+    ),
   ),
 ]

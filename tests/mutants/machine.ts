@@ -15,7 +15,11 @@ export const MACHINE: readonly Mutant[] = [
   mutant(
     'a replica continues after a checksum mismatch',
     'ours',
-    checksums('return isSameHash(own.hash(), hash)', 'return isSameHash(own.hash(), own.hash()) || hash.length < 0', 'agrees'),
+    checksums(
+      'return isSameHash(own.hash(), hash)',
+      'return isSameHash(own.hash(), own.hash()) || hash.length < 0',
+      'agrees',
+    ),
   ),
   mutant(
     'a replica without a checksum to compare counts as different',
@@ -25,7 +29,11 @@ export const MACHINE: readonly Mutant[] = [
   mutant(
     'checksums that arrive in a long batch are never compared',
     'ours',
-    checksums('return isSameHash(owed.own.hash(), owed.hash) ?', 'return isSameHash(owed.own.hash(), owed.own.hash()) ?', 'overdue'),
+    checksums(
+      'return isSameHash(owed.own.hash(), owed.hash) ?',
+      'return isSameHash(owed.own.hash(), owed.own.hash()) ?',
+      'overdue',
+    ),
   ),
   mutant(
     'checksums that arrive in a long batch are compared after a snapshot is stored',
@@ -60,7 +68,11 @@ export const MACHINE: readonly Mutant[] = [
   mutant(
     'a checksum that a transfer drops counts as noted',
     'ours',
-    marks("role.name !== 'leader' || role.transfer !== null) return null", "role.name !== 'leader') return null", 'due'),
+    marks(
+      "role.name !== 'leader' || role.transfer !== null) return null",
+      "role.name !== 'leader') return null",
+      'due',
+    ),
   ),
   mutant(
     'a leader that hands over notes checksums',
@@ -88,7 +100,11 @@ export const MACHINE: readonly Mutant[] = [
     'ours',
     marks('if (isChangeInFlight(node)) return null\n', 'void isChangeInFlight\n', '#raiseLevel'),
   ),
-  mutant('a node that cannot apply the current level campaigns', 'ours', node('if (node.abstains) return false\n', '', 'mayCampaign')),
+  mutant(
+    'a node that cannot apply the current level campaigns',
+    'ours',
+    node('if (node.abstains) return false\n', '', 'mayCampaign'),
+  ),
   mutant(
     'a leader that cannot apply the current level does not step down',
     'ours',

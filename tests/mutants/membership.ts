@@ -18,11 +18,23 @@ const PILOT_ONE = members(
   'const isHeldUp = node.currentTerm < 0 && isChangeInFlight(node)',
   'clusterStatus',
 )
-const MECHANISM_TERM = membership('    node.log.termAt(node.commitIndex) === node.currentTerm &&\n', '', 'isChangeAllowed')
-const PILOT_TERM = members('  if (node.log.termAt(node.commitIndex) !== node.currentTerm) return null\n', '', 'clusterStatus')
+const MECHANISM_TERM = membership(
+  '    node.log.termAt(node.commitIndex) === node.currentTerm &&\n',
+  '',
+  'isChangeAllowed',
+)
+const PILOT_TERM = members(
+  '  if (node.log.termAt(node.commitIndex) !== node.currentTerm) return null\n',
+  '',
+  'clusterStatus',
+)
 
 const MECHANISM: readonly Mutant[] = [
-  mutant('a second change does not wait for the first, neither in the autopilot nor in the core', 'ours', MECHANISM_ONE),
+  mutant(
+    'a second change does not wait for the first, neither in the autopilot nor in the core',
+    'ours',
+    MECHANISM_ONE,
+  ),
   mutant('a second change does not wait for the first', 'ours', MECHANISM_ONE, PILOT_ONE),
   mutant(
     "a change is made before an entry of the leader's term is committed, by autopilot and core",
@@ -79,7 +91,11 @@ const MECHANISM: readonly Mutant[] = [
   mutant(
     'with a configuration the one before it is rolled back too',
     'RedisLabs/raft#8',
-    replication('filter((placed) => placed.index <= keep)', 'filter((placed) => placed.index < turn.node.commitIndex)', 'merge'),
+    replication(
+      'filter((placed) => placed.index <= keep)',
+      'filter((placed) => placed.index < turn.node.commitIndex)',
+      'merge',
+    ),
   ),
   mutant(
     'configurations are forgotten before they are committed',
@@ -115,7 +131,11 @@ const MECHANISM: readonly Mutant[] = [
   mutant(
     'a removed node is told so for ever',
     'ours',
-    membership('moment.now >= departing.until', 'moment.now < departing.until && departing.until === -Infinity', 'dropDeparted'),
+    membership(
+      'moment.now >= departing.until',
+      'moment.now < departing.until && departing.until === -Infinity',
+      'dropDeparted',
+    ),
   ),
   mutant(
     'a removed node is forgotten before it learns that it was removed',
@@ -125,12 +145,20 @@ const MECHANISM: readonly Mutant[] = [
   mutant(
     'a node that was added again is still treated as removed',
     'ours',
-    membership('{ ...known, departing: null, since: moment.now }', '{ ...known, since: moment.now }', 'changeConfiguration'),
+    membership(
+      '{ ...known, departing: null, since: moment.now }',
+      '{ ...known, since: moment.now }',
+      'changeConfiguration',
+    ),
   ),
   mutant(
     'a silent node that was added again counts as silent since before its removal',
     'ours',
-    membership('{ ...known, departing: null, since: moment.now }', '{ ...known, departing: null }', 'changeConfiguration'),
+    membership(
+      '{ ...known, departing: null, since: moment.now }',
+      '{ ...known, departing: null }',
+      'changeConfiguration',
+    ),
   ),
 ]
 
@@ -156,7 +184,11 @@ const GUARD: readonly Mutant[] = [
       'committableChange',
     ),
   ),
-  mutant('an old ack counts', 'ours', members('Math.max(reasonKnownAt, freshFrom(cluster, peer))', 'reasonKnownAt', 'committableChange')),
+  mutant(
+    'an old ack counts',
+    'ours',
+    members('Math.max(reasonKnownAt, freshFrom(cluster, peer))', 'reasonKnownAt', 'committableChange'),
+  ),
   mutant(
     'the second node of a cluster becomes a voter before it answered',
     'ours',

@@ -1,9 +1,14 @@
-/** A mutant is a set of patches to the text of one or more files, applied while they are loaded. The product itself has no switches. */
+/**
+ * A mutant is a set of patches to the text of one or more files, applied while they are loaded. The product itself has
+ * no switches.
+ */
 import { FILES } from './files.ts'
 
 export interface Patch {
   readonly file: string
-  /** Must occur exactly once in the function `within`, or in the file without one. Any white space counts as one space. */
+  /**
+   * Must occur exactly once in the function `within`, or in the file without one. Any white space counts as one space.
+   */
   readonly find: string
   readonly replace: string
   readonly within?: string | undefined

@@ -40,7 +40,11 @@ export const OUTBOX: readonly Mutant[] = [
     'ours',
     writer('outbox.settle(room, session, settled)', 'outbox.settle(room, session, settled + 1)', '#writeSettled'),
   ),
-  mutant('a closing page does not persist its pending commands', 'ours', client('    this.#store.flush()\n', '', 'leave')),
+  mutant(
+    'a closing page does not persist its pending commands',
+    'ours',
+    client('    this.#store.flush()\n', '', 'leave'),
+  ),
   mutant(
     'commands that stay pending for long are never persisted',
     'ours',
@@ -49,7 +53,11 @@ export const OUTBOX: readonly Mutant[] = [
   mutant(
     'commands that another page stored remain if a filled number was never stored',
     'ours',
-    writer('    outbox.drop(room, session).catch', '    if (this.#written.get(session) !== 0) outbox.drop(room, session).catch', 'drop'),
+    writer(
+      '    outbox.drop(room, session).catch',
+      '    if (this.#written.get(session) !== 0) outbox.drop(room, session).catch',
+      'drop',
+    ),
   ),
   mutant(
     'the outbox is not told up to which number all is settled',
@@ -67,13 +75,25 @@ export const OUTBOX: readonly Mutant[] = [
     left('    try {\n', '    try {\n      const early = await outbox.sessions(room)\n', 'takeOver'),
     left('(await outbox.sessions(room)).filter(', 'early.filter(', 'takeOver'),
   ),
-  mutant('an outbox that does not answer keeps the locks taken', 'ours', left('} catch {\n', '} catch {\n      return\n', 'takeOver')),
+  mutant(
+    'an outbox that does not answer keeps the locks taken',
+    'ours',
+    left('} catch {\n', '} catch {\n      return\n', 'takeOver'),
+  ),
   mutant(
     'a session that was dropped is settled all the same',
     'ours',
-    writer('for (const known of [this.#written, this.#settled, this.#settledWritten]) known.delete(session)', '', 'drop'),
+    writer(
+      'for (const known of [this.#written, this.#settled, this.#settledWritten]) known.delete(session)',
+      '',
+      'drop',
+    ),
   ),
-  mutant('a command too long for any entry is taken', 'ours', client('if (bytes.length > LIMITS.entryBytes) return null\n', '', 'enqueue')),
+  mutant(
+    'a command too long for any entry is taken',
+    'ours',
+    client('if (bytes.length > LIMITS.entryBytes) return null\n', '', 'enqueue'),
+  ),
   mutant(
     'an edit is given up where an older build leads',
     'ours',
@@ -101,7 +121,11 @@ export const COPIES: readonly Mutant[] = [
   mutant(
     'a node that learns that it is a clone keeps running',
     'ours',
-    host("if (reason === 'copied') for (const runner of this.#runners.values()) runner.stop({ why: 'copied' })", '', '#handleRefusal'),
+    host(
+      "if (reason === 'copied') for (const runner of this.#runners.values()) runner.stop({ why: 'copied' })",
+      '',
+      '#handleRefusal',
+    ),
   ),
   mutant(
     'a HELLO that is still in flight makes a tab count as a clone',
@@ -125,6 +149,10 @@ export const COPIES: readonly Mutant[] = [
   mutant(
     'messages between the nodes of one tab are lost',
     'ours',
-    host("for (const message of messages) this.#runners.get(message.to)?.deliver([{ type: 'message', message }])\n", '', '#send'),
+    host(
+      "for (const message of messages) this.#runners.get(message.to)?.deliver([{ type: 'message', message }])\n",
+      '',
+      '#send',
+    ),
   ),
 ]

@@ -19,7 +19,11 @@ export const PROPOSERS: readonly Mutant[] = [
   mutant(
     'a refused command counts as sent',
     'ours',
-    proposals('for (const waiting of queue.waiting.values()) if (waiting.seq >= from) waiting.sent = false', 'void from', 'refused'),
+    proposals(
+      'for (const waiting of queue.waiting.values()) if (waiting.seq >= from) waiting.sent = false',
+      'void from',
+      'refused',
+    ),
   ),
   mutant(
     'a gap is not filled from where it is',
@@ -89,7 +93,11 @@ export const PROPOSERS: readonly Mutant[] = [
   mutant(
     'new commands do not wait for those of an older session',
     'ours',
-    proposals('const queues = this.#older.length > 0 ? this.#older : [this.#own]', 'const queues = [...this.#older, this.#own]', 'due'),
+    proposals(
+      'const queues = this.#older.length > 0 ? this.#older : [this.#own]',
+      'const queues = [...this.#older, this.#own]',
+      'due',
+    ),
   ),
   mutant(
     'commands taken over from another session are never settled',
@@ -111,7 +119,11 @@ export const PROPOSERS: readonly Mutant[] = [
     'ours',
     proposals('queue.unconfirmedFrom = Math.min(queue.unconfirmedFrom, seq)', 'void seq', 'keepResult'),
   ),
-  mutant('a pending edit is not persisted', 'ours', proposals('    this.#store.put(session, seq, bytes)\n', '', 'enqueue')),
+  mutant(
+    'a pending edit is not persisted',
+    'ours',
+    proposals('    this.#store.put(session, seq, bytes)\n', '', 'enqueue'),
+  ),
   mutant(
     'the number of commands in flight has no limit',
     'ours',

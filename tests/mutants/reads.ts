@@ -38,7 +38,11 @@ export const READS: readonly Mutant[] = [
   mutant(
     'reads are answered during a transfer',
     'openraft 1ef3e574',
-    core('if (node.role.transfer !== null) return refuseAll(turn)', 'if (node.role.transfer !== null) void refuseAll', 'serveReads'),
+    core(
+      'if (node.role.transfer !== null) return refuseAll(turn)',
+      'if (node.role.transfer !== null) void refuseAll',
+      'serveReads',
+    ),
   ),
   mutant(
     'an answer to a message from before the read confirms it',
@@ -78,7 +82,11 @@ export const READS: readonly Mutant[] = [
   mutant(
     'a leader that steps down drops the reads that it was asked for',
     'thesis 6.4',
-    turn("if (node.role.name === 'leader') turn.refusedReads.push", "if (node.role.name !== 'leader') [].push", 'becomeFollower'),
+    turn(
+      "if (node.role.name === 'leader') { turn.refusedReads.push",
+      "if (node.role.name !== 'leader') { [].push",
+      'becomeFollower',
+    ),
     turn('...(node.role.reads.round?.reads ?? []), ...node.role.reads.gathering', '', 'becomeFollower'),
   ),
   mutant(
@@ -87,7 +95,11 @@ export const READS: readonly Mutant[] = [
     host('reader.incarnation * IDS_PER_START + ++this.#requestCount', '++this.#requestCount', 'ask'),
     host('const IDS_PER_START = 2 ** 28\n', ''),
   ),
-  mutant('a read that got lost is not asked again', 'thesis 6.4', host(' || now >= this.#sentAt + TIMES.resend', '', 'ask')),
+  mutant(
+    'a read that got lost is not asked again',
+    'thesis 6.4',
+    host(' || now >= this.#sentAt + TIMES.resend', '', 'ask'),
+  ),
   mutant(
     'the moment to ask again for a read is computed in two ways that can differ',
     'ours',

@@ -56,12 +56,20 @@ export const RECOVERY: readonly Mutant[] = [
   mutant(
     'a silent one of two voters is never removed',
     'ours',
-    autopilot('if (silence < timeout) continue', 'if (silence < timeout || inForce.voters.length === 2) continue', 'removeSilent'),
+    autopilot(
+      'if (silence < timeout) continue',
+      'if (silence < timeout || inForce.voters.length === 2) continue',
+      'removeSilent',
+    ),
   ),
   mutant(
     'a leader that slept takes the others for silent',
     'ours',
-    members('Math.max(peer.ackedSentAt, peer.since, asksSince)', 'Math.max(peer.ackedSentAt, peer.since, 0 * asksSince)', 'lastContact'),
+    members(
+      'Math.max(peer.ackedSentAt, peer.since, asksSince)',
+      'Math.max(peer.ackedSentAt, peer.since, 0 * asksSince)',
+      'lastContact',
+    ),
   ),
   mutant(
     'with two voters, neither continues alone while the addition of the other is uncommitted',
@@ -72,7 +80,11 @@ export const RECOVERY: readonly Mutant[] = [
     'a voter is removed while a change is in flight, though the others have a quorum without the leader',
     'ours',
     membership('isVoter(next, node.id) && isInEveryMajority(node)', 'isVoter(next, node.id)', 'isChangeAllowed'),
-    members('(isHeldUp && !isInEveryMajority(node))', '(isHeldUp && !isInEveryMajority(node) && node.currentTerm < 0)', 'clusterStatus'),
+    members(
+      '(isHeldUp && !isInEveryMajority(node))',
+      '(isHeldUp && !isInEveryMajority(node) && node.currentTerm < 0)',
+      'clusterStatus',
+    ),
   ),
   mutant(
     'a machine keeps all its votes beside others',
@@ -82,7 +94,11 @@ export const RECOVERY: readonly Mutant[] = [
   mutant(
     'a machine gets a second vote beside others',
     'ours',
-    autopilot('couldVote(cluster, learner) && !isSecondOnMachine(cluster, learner)', 'couldVote(cluster, learner)', 'isPromotable'),
+    autopilot(
+      'couldVote(cluster, learner) && !isSecondOnMachine(cluster, learner)',
+      'couldVote(cluster, learner)',
+      'isPromotable',
+    ),
   ),
   mutant(
     'the leader gives its vote to another tab of its machine',

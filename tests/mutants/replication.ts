@@ -47,7 +47,11 @@ const FOLLOWERS: readonly Mutant[] = [
   mutant(
     'entries that the message does not cover are committed',
     'NuRaft 5214005',
-    replication('Math.min(append.leaderCommit, matchIndex)', 'Math.min(append.leaderCommit, node.log.lastIndex)', 'handleAppendEntries'),
+    replication(
+      'Math.min(append.leaderCommit, matchIndex)',
+      'Math.min(append.leaderCommit, node.log.lastIndex)',
+      'handleAppendEntries',
+    ),
   ),
   mutant(
     "a follower takes over the leader's commit index, even beyond its matching entries",
@@ -80,12 +84,20 @@ const FOLLOWERS: readonly Mutant[] = [
   mutant(
     'a follower acknowledges its whole log, not only what the message covers',
     'NuRaft 5214005',
-    replication('acknowledge(turn, append, matchIndex)', 'acknowledge(turn, append, node.log.lastIndex)', 'handleAppendEntries'),
+    replication(
+      'acknowledge(turn, append, matchIndex)',
+      'acknowledge(turn, append, node.log.lastIndex)',
+      'handleAppendEntries',
+    ),
   ),
   mutant(
     'AppendEntries of an older term are taken',
     'ours',
-    replication('if (append.term < node.currentTerm) return respond(turn, append, refusal(node, append))', '', 'handleAppendEntries'),
+    replication(
+      'if (append.term < node.currentTerm) return respond(turn, append, refusal(node, append))',
+      '',
+      'handleAppendEntries',
+    ),
   ),
   mutant(
     'AppendEntries of an older term are not answered',
@@ -172,7 +184,11 @@ const LEADERS: readonly Mutant[] = [
     'kanaka/raft.js base.js',
     quorum('.sort((a, b) => b - a)', '.sort().reverse()', 'quorumIndex'),
   ),
-  mutant('match indexes are not sorted', 'openraft f076cf6f (#1802)', quorum('.sort((a, b) => b - a)', '', 'quorumIndex')),
+  mutant(
+    'match indexes are not sorted',
+    'openraft f076cf6f (#1802)',
+    quorum('.sort((a, b) => b - a)', '', 'quorumIndex'),
+  ),
   mutant(
     'learners count towards a commit',
     'openraft d882e743, a10d9906',
@@ -281,7 +297,11 @@ const LEADERS: readonly Mutant[] = [
   mutant(
     'an ack counts as new as its arrival, not as the message that it answers',
     'ours',
-    replication('ackedSentAt: Math.max(known.ackedSentAt, answer.sentAt)', 'ackedSentAt: turn.moment.now', 'handleAppendReply'),
+    replication(
+      'ackedSentAt: Math.max(known.ackedSentAt, answer.sentAt)',
+      'ackedSentAt: turn.moment.now',
+      'handleAppendReply',
+    ),
   ),
 ]
 

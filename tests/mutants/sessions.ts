@@ -1,4 +1,7 @@
-/** Mutants for bugs in sessions that expire: a command takes effect twice, replicas differ, or a user is told something unknown. */
+/**
+ * Mutants for bugs in sessions that expire: a command takes effect twice, replicas differ, or a user is told something
+ * unknown.
+ */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
@@ -31,8 +34,16 @@ export const SESSIONS: readonly Mutant[] = [
     'ours',
     sessions('sessions.#forgottenAt = forgottenAt', 'void forgottenAt', 'restore'),
   ),
-  mutant('sessions expire below the level that introduced expiry', 'ours', sessions('if (!this.#isExpiring) return\n', '', 'expire')),
-  mutant('a session restored from a snapshot never expires', 'ours', sessions('    sessions.beginExpiry()\n', '', 'restore')),
+  mutant(
+    'sessions expire below the level that introduced expiry',
+    'ours',
+    sessions('if (!this.#isExpiring) return\n', '', 'expire'),
+  ),
+  mutant(
+    'a session restored from a snapshot never expires',
+    'ours',
+    sessions('    sessions.beginExpiry()\n', '', 'restore'),
+  ),
   mutant(
     'the oldest session is forgotten, not the one used longest ago',
     'thesis 6.3',
@@ -51,7 +62,11 @@ export const SESSIONS: readonly Mutant[] = [
   mutant(
     'a session that began just when the last forgotten one was used counts as newer',
     'ours',
-    sessions('sessionCreatedAt(session) <= this.#forgottenAt', 'sessionCreatedAt(session) < this.#forgottenAt', 'isExpired'),
+    sessions(
+      'sessionCreatedAt(session) <= this.#forgottenAt',
+      'sessionCreatedAt(session) < this.#forgottenAt',
+      'isExpired',
+    ),
   ),
   mutant(
     'a session may be born in the future',
@@ -79,7 +94,11 @@ export const SESSIONS: readonly Mutant[] = [
   mutant(
     'a page starts another session while commands are in flight',
     'ours',
-    proposals('if (waiting.size > 0 || !machine.isStale(session)) return', 'if (!machine.isStale(session)) return', 'expire'),
+    proposals(
+      'if (waiting.size > 0 || !machine.isStale(session)) return',
+      'if (!machine.isStale(session)) return',
+      'expire',
+    ),
   ),
   mutant(
     'a page keeps using a session that may expire',

@@ -49,6 +49,9 @@ export async function searchSeeds(
   }
 }
 
-async function runnerOf(mutant: Mutant, simulations: Simulations): Promise<(options: { readonly seed: number }) => Promise<RunResult>> {
+async function runnerOf(
+  mutant: Mutant,
+  simulations: Simulations,
+): Promise<(options: { readonly seed: number }) => Promise<RunResult>> {
   return simulations === 'whole' ? (await inject(mutant)).runSeed : (await injectIntoCore(mutant)).runCoreSeed
 }

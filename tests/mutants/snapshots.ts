@@ -17,30 +17,50 @@ const SAID_AT_ONCE = `  const result = { success: true, matchIndex: index } as c
 }`
 
 const TAKING: readonly Mutant[] = [
-  mutant('a snapshot covers entries that are not applied', '§7; thesis 5.1', snapshot('index > node.lastApplied || ', '', 'takeSnapshot')),
+  mutant(
+    'a snapshot covers entries that are not applied',
+    '§7; thesis 5.1',
+    snapshot('index > node.lastApplied || ', '', 'takeSnapshot'),
+  ),
   mutant(
     'a snapshot holds the newest configuration, not the one in force at its end',
     'thesis 5.1',
-    snapshot('node.configurations.findLast((placed) => placed.index <= index)', 'node.configurations.at(-1)', 'takeSnapshot'),
+    snapshot(
+      'node.configurations.findLast((placed) => placed.index <= index)',
+      'node.configurations.at(-1)',
+      'takeSnapshot',
+    ),
   ),
   mutant(
     'a new snapshot is not saved',
     '§7',
-    saves('snapshot === null || snapshot === issued.snapshot ? null : {', 'snapshot === null || log !== null ? null : {', 'issueSave'),
+    saves(
+      'snapshot === null || snapshot === issued.snapshot ? null : {',
+      'snapshot === null || log !== null ? null : {',
+      'issueSave',
+    ),
   ),
   mutant(
     'with a snapshot, only the new part of the log is saved',
     'ours',
     saves('compaction === null ? differs : log.base.index + 1', 'differs', 'issueSave'),
   ),
-  mutant('no tail is kept beside a snapshot', 'ours', snapshot('tailBase(node, index), ...needed', 'index', 'compactionIndex')),
+  mutant(
+    'no tail is kept beside a snapshot',
+    'ours',
+    snapshot('tailBase(node, index), ...needed', 'index', 'compactionIndex'),
+  ),
 ]
 
 const SENDING: readonly Mutant[] = [
   mutant(
     'a leader that has nothing but its snapshot never sends it',
     'openraft afd6508b (#1828)',
-    snapshot('return nextIndex <= log.base.index', 'return nextIndex <= log.base.index && log.lastIndex > log.base.index', 'needsSnapshot'),
+    snapshot(
+      'return nextIndex <= log.base.index',
+      'return nextIndex <= log.base.index && log.lastIndex > log.base.index',
+      'needsSnapshot',
+    ),
   ),
   mutant(
     'the next chunk of a snapshot does not wait for the answer to the last',
@@ -59,7 +79,11 @@ const SENDING: readonly Mutant[] = [
   mutant(
     'a member that has installed a snapshot is sent it again and again',
     'ours',
-    snapshot('if (sending === null || sending.snapshot.index <= known.matchIndex) return', 'if (sending === null) return', 'sendChunk'),
+    snapshot(
+      'if (sending === null || sending.snapshot.index <= known.matchIndex) return',
+      'if (sending === null) return',
+      'sendChunk',
+    ),
   ),
   mutant(
     'a snapshot begins from its first byte whatever is there',
@@ -144,10 +168,22 @@ const INSTALLING: readonly Mutant[] = [
   mutant(
     'a late chunk of an older snapshot throws away the newer',
     'NuRaft 9de4522; Figure 13, 5',
-    snapshot('if (!isSame && known !== null && known.inTerm === inTerm && index < known.index) return null\n', '', 'addChunk'),
+    snapshot(
+      'if (!isSame && known !== null && known.inTerm === inTerm && index < known.index) return null\n',
+      '',
+      'addChunk',
+    ),
   ),
-  mutant('entries that a snapshot covers are applied again', '§7', snapshot('  node.handedOut = snapshot.index\n', '', 'replaceLog')),
-  mutant('an installed snapshot does not reach the state machine', '§7', snapshot('  turn.restore = snapshot\n', '', 'replaceLog')),
+  mutant(
+    'entries that a snapshot covers are applied again',
+    '§7',
+    snapshot('  node.handedOut = snapshot.index\n', '', 'replaceLog'),
+  ),
+  mutant(
+    'an installed snapshot does not reach the state machine',
+    '§7',
+    snapshot('  turn.restore = snapshot\n', '', 'replaceLog'),
+  ),
   mutant(
     'a snapshot ends without log time',
     'ours',
@@ -211,9 +247,21 @@ const STORED: readonly Mutant[] = [
   mutant(
     'a stored snapshot loses the entries after it',
     'ours',
-    rewrite('return [first, ...pieces]', 'state = { ...state, entries: [] }\n  return [first, ...pieces]', 'snapshotRecords'),
-    rewrite('const lastIndex = base.index + state.entries.length', 'const lastIndex = snapshot.index', 'snapshotRecords'),
-    rewrite('return [...head, ...saves].map', 'return [...head, ...(state.compaction === null ? saves : [])].map', 'rewrite'),
+    rewrite(
+      'return [first, ...pieces]',
+      'state = { ...state, entries: [] }\n  return [first, ...pieces]',
+      'snapshotRecords',
+    ),
+    rewrite(
+      'const lastIndex = base.index + state.entries.length',
+      'const lastIndex = snapshot.index',
+      'snapshotRecords',
+    ),
+    rewrite(
+      'return [...head, ...saves].map',
+      'return [...head, ...(state.compaction === null ? saves : [])].map',
+      'rewrite',
+    ),
   ),
   mutant(
     'a journal is read with the commit index before its snapshot',

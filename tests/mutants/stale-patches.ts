@@ -23,7 +23,9 @@ export function stalePatches({ patches }: Mutant): readonly string[] {
         textOf(file),
         patches.filter((patch) => patch.file === file),
       )
-      return text === textOf(file) ? [`${file} stays as it is`] : parseSync(file, text).errors.map(({ message }) => `${file}: ${message}`)
+      return text === textOf(file)
+        ? [`${file} stays as it is`]
+        : parseSync(file, text).errors.map(({ message }) => `${file}: ${message}`)
     } catch (error) {
       return [String(error)]
     }

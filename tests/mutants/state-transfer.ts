@@ -28,7 +28,11 @@ export const LENDING: readonly Mutant[] = [
   mutant(
     'a member takes over what it is lent',
     'ours',
-    snapshot('leaderOf(node) !== null || isMember(configurationOf(node), node.id)', 'leaderOf(node) !== null', 'installTransferred'),
+    snapshot(
+      'leaderOf(node) !== null || isMember(configurationOf(node), node.id)',
+      'leaderOf(node) !== null',
+      'installTransferred',
+    ),
   ),
   mutant(
     'a second-hand copy counts as the log of a member',

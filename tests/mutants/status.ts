@@ -19,18 +19,34 @@ export const STATUS: readonly Mutant[] = [
     'ours',
     status('measured?.roundTrip ?? null', 'measured?.roundTrip ?? 0', 'progressOf'),
   ),
-  mutant('learners are reported as voters', 'ours', status('statusOfMember(node, false)', 'statusOfMember(node, true)', 'membersOf')),
+  mutant(
+    'learners are reported as voters',
+    'ours',
+    status('statusOfMember(node, false)', 'statusOfMember(node, true)', 'membersOf'),
+  ),
   mutant(
     'reports to other tabs are not weighed',
     'ours',
-    frames('+= frame.byteLength\n    this.#transport', '+= frame[0] === 1 ? 0 : frame.byteLength\n    this.#transport', 'send'),
+    frames(
+      '+= frame.byteLength\n    this.#transport',
+      '+= frame[0] === 1 ? 0 : frame.byteLength\n    this.#transport',
+      'send',
+    ),
   ),
   mutant(
     'the bytes of unreadable frames are not counted',
     'ours',
-    host('    this.frames.countReceived(bytes)\n', '    if (frameKind(bytes) !== null) this.frames.countReceived(bytes)\n', '#receive'),
+    host(
+      '    this.frames.countReceived(bytes)\n',
+      '    if (frameKind(bytes) !== null) this.frames.countReceived(bytes)\n',
+      '#receive',
+    ),
   ),
-  mutant('heartbeats count as messages with entries', 'ours', frames(' || message.entries.length === 0', '', '#countEntries')),
+  mutant(
+    'heartbeats count as messages with entries',
+    'ours',
+    frames(' || message.entries.length === 0', '', '#countEntries'),
+  ),
   mutant(
     'an election counts once for every term that it took',
     'ours',

@@ -18,7 +18,11 @@ const ORPHANS: readonly Mutant[] = [
     'ours',
     nodeState('here === undefined || cluster === here', 'here === undefined || cluster !== undefined', 'stateOf'),
   ),
-  mutant('the oldest log is taken first', 'ours', decisions('|| compareLogs(b, a))\n}', '|| compareLogs(a, b))\n}', 'candidates')),
+  mutant(
+    'the oldest log is taken first',
+    'ours',
+    decisions('|| compareLogs(b, a))\n}', '|| compareLogs(a, b))\n}', 'candidates'),
+  ),
   mutant(
     'the node hosted before a reload is none to prefer',
     'ours',
@@ -36,7 +40,11 @@ const ORPHANS: readonly Mutant[] = [
   mutant(
     'a copy that is known to be old is shown first',
     'ours',
-    orphans('compareLogs(record, lastOf(alive.saved)) > 0', 'compareLogs(record, lastOf(alive.saved)) > Infinity', 'openAtStart'),
+    orphans(
+      'compareLogs(record, lastOf(alive.saved)) > 0',
+      'compareLogs(record, lastOf(alive.saved)) > Infinity',
+      'openAtStart',
+    ),
   ),
   mutant(
     'the others that a majority needs are left where they are',
@@ -46,7 +54,11 @@ const ORPHANS: readonly Mutant[] = [
   mutant(
     'a node whose lock another tab holds is no reason to wait',
     'ours',
-    decisions('isHere(node) || (trustsHeld && held.has(nodeLock(node)))', 'isHere(node) || (trustsHeld && held.size < 0)', 'isProvided'),
+    decisions(
+      'isHere(node) || (trustsHeld && held.has(nodeLock(node)))',
+      'isHere(node) || (trustsHeld && held.size < 0)',
+      'isProvided',
+    ),
   ),
   mutant(
     'a held lock is trusted for ever',
@@ -88,17 +100,29 @@ const ORPHANS: readonly Mutant[] = [
   mutant(
     'without a leader for long nothing more is taken',
     'ours',
-    shortage('this.#isUrgent = this.#leaderlessSince !== null && now', 'this.#isUrgent = this.#leaderlessSince === -1 && now', 'isDue'),
+    shortage(
+      'this.#isUrgent = this.#leaderlessSince !== null && now',
+      'this.#isUrgent = this.#leaderlessSince === -1 && now',
+      'isDue',
+    ),
   ),
   mutant(
     'a tab looks for missing nodes only once',
     'ours',
-    shortage('    this.#since = now\n    this.#attempts++', '    this.#since = Infinity\n    this.#attempts++', 'isDue'),
+    shortage(
+      '    this.#since = now\n    this.#attempts++',
+      '    this.#since = Infinity\n    this.#attempts++',
+      'isDue',
+    ),
   ),
   mutant(
     'a tab that leaves gets no time to come back',
     'ours',
-    shortage('Math.min(now - this.#since, quiet) < delay', 'Math.min(now - this.#since, Math.max(quiet, delay)) < delay', 'isDue'),
+    shortage(
+      'Math.min(now - this.#since, quiet) < delay',
+      'Math.min(now - this.#since, Math.max(quiet, delay)) < delay',
+      'isDue',
+    ),
   ),
 ]
 
@@ -115,7 +139,11 @@ const LOCKS: readonly Mutant[] = [
   mutant(
     'a reload does not wait for the document it replaces',
     'ours',
-    orphans('this.#open(record, record.node === mine ? RELOAD_MS : 0)', 'this.#open(record, record.node === mine ? 0 : 0)', '#openFirst'),
+    orphans(
+      'this.#open(record, record.node === mine ? RELOAD_MS : 0)',
+      'this.#open(record, record.node === mine ? 0 : 0)',
+      '#openFirst',
+    ),
   ),
   mutant(
     'a duplicated tab waits for the node of the first',
@@ -134,23 +162,39 @@ const LOCKS: readonly Mutant[] = [
   mutant(
     'the lock of a node that stopped is kept',
     'ours',
-    client('    this.#held.release(nodeLock(node))\n    this.#updateAnswers()', '    this.#updateAnswers()', '#handleStopped'),
+    client(
+      '    this.#held.release(nodeLock(node))\n    this.#updateAnswers()',
+      '    this.#updateAnswers()',
+      '#handleStopped',
+    ),
   ),
   mutant(
     'a lock that is granted after the farewell is kept',
     'ours',
     held('if (this.#isClosed) lock.release()\n    else this', 'this', 'take'),
   ),
-  mutant('a node that is opened after the farewell runs', 'ours', client('      return alive.journal.close()\n', '', '#hostNode')),
+  mutant(
+    'a node that is opened after the farewell runs',
+    'ours',
+    client('      return alive.journal.close()\n', '', '#hostNode'),
+  ),
   mutant(
     'a damaged journal is replaced by a new node',
     '@usex/raft',
-    orphans('return this.#retire(record, error.error)', 'return this.#retire(record, error.error).then(() => NONE)', '#open'),
+    orphans(
+      'return this.#retire(record, error.error)',
+      'return this.#retire(record, error.error).then(() => NONE)',
+      '#open',
+    ),
   ),
   mutant(
     'a damaged journal is not retired',
     'ours',
-    orphans('    await this.#options.registry.putNode({ ...record, lastTerm: 0, lastIndex: 0, retired: true, isCopied })\n', '', '#retire'),
+    orphans(
+      '    await this.#options.registry.putNode({ ...record, lastTerm: 0, lastIndex: 0, retired: true, isCopied })\n',
+      '',
+      '#retire',
+    ),
   ),
   mutant(
     'a journal that was rolled back is used',
@@ -175,17 +219,28 @@ const LOCKS: readonly Mutant[] = [
   mutant(
     'a tab does not answer for the nodes it hosts',
     'ours',
-    client('this.#options.locks?.answerFor(this.host.hosted.map(({ id }) => id))', 'this.#options.locks?.answerFor([])'),
+    client(
+      'this.#options.locks?.answerFor(this.host.hosted.map(({ id }) => id))',
+      'this.#options.locks?.answerFor([])',
+    ),
   ),
   mutant(
     'a new node replaces one that is damaged',
     'ours',
-    client("this.#phase.at !== 'looking' || this.host.main !== null) return", 'this.host.main !== null) return', '#join'),
+    client(
+      "this.#phase.at !== 'looking' || this.host.main !== null) return",
+      'this.host.main !== null) return',
+      '#join',
+    ),
   ),
   mutant(
     'a sleep is not noticed',
     'ours',
-    client('if (late > SLEPT_MS - TICK_MS) this.host.suspended()', 'if (late > SLEPT_MS * Infinity) this.host.suspended()', '#tick'),
+    client(
+      'if (late > SLEPT_MS - TICK_MS) this.host.suspended()',
+      'if (late > SLEPT_MS * Infinity) this.host.suspended()',
+      '#tick',
+    ),
   ),
   mutant('the newest log is not remembered', 'ours', client('    this.#registryWriter.tick(now)\n', '', '#tick')),
 ]

@@ -34,7 +34,11 @@ export const TIMERS: readonly Mutant[] = [
   mutant(
     "a slow disk eats a candidate's time to win",
     'LogCabin 745f2bb (#200)',
-    step('saveDone(turn, input.number)\n      return restartCandidateTimeout(turn)', 'return saveDone(turn, input.number)', 'receive'),
+    step(
+      'saveDone(turn, input.number)\n      return restartCandidateTimeout(turn)',
+      'return saveDone(turn, input.number)',
+      'receive',
+    ),
     step('restartCandidateTimeout, hasWon, }', 'hasWon }'),
   ),
   mutant(
@@ -77,7 +81,11 @@ export const TIMERS: readonly Mutant[] = [
   mutant(
     'a wake is named too late',
     'ours',
-    pace("if (role.name !== 'leader') return role.deadline", "if (role.name !== 'leader') return role.deadline + 500", 'wakeAt'),
+    pace(
+      "if (role.name !== 'leader') return role.deadline",
+      "if (role.name !== 'leader') return role.deadline + 500",
+      'wakeAt',
+    ),
   ),
   mutant(
     'a learner believes for ever in a leader that fell silent',
@@ -127,7 +135,11 @@ export const CANDIDATES: readonly Mutant[] = [
   mutant(
     'a new leader assumes that all logs match its own',
     'ours',
-    election('return { matchIndex: 0, matchedAt: since, nextIndex,', 'return { matchIndex: nextIndex - 1, nextIndex,', 'newProgress'),
+    election(
+      'return { matchIndex: 0, matchedAt: since, nextIndex,',
+      'return { matchIndex: nextIndex - 1, nextIndex,',
+      'newProgress',
+    ),
   ),
   mutant(
     'a new leader sends everybody the log from its beginning',

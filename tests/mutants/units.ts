@@ -1,4 +1,7 @@
-/** Runs the tests of the core and of the code around it in one Vitest, repeatedly, each time with another mutant in the loaded code. */
+/**
+ * Runs the tests of the core and of the code around it in one Vitest, repeatedly, each time with another mutant in the
+ * loaded code.
+ */
 import { basename, join, relative } from 'node:path'
 import { svelte } from '@sveltejs/vite-plugin-svelte'
 import { createVitest } from 'vitest/node'
@@ -40,7 +43,9 @@ export interface CaughtByTest {
 }
 
 export interface Units {
-  /** The first test that fails. Null if all pass. The order is: tests of the same name, of the same folder, all others. */
+  /**
+   * The first test that fails. Null if all pass. The order is: tests of the same name, of the same folder, all others.
+   */
   run(patches: readonly Patch[]): Promise<CaughtByTest | null>
   close(): Promise<void>
 }
@@ -61,7 +66,9 @@ export async function unitTests(started: (title: string) => void): Promise<Units
       for (const batch of batches(all, patches)) {
         const { testModules } = await vitest.runTestSpecifications(batch)
         // The result also has the modules of earlier runs.
-        const failed = firstFailure(testModules.filter(({ moduleId }) => batch.some((one) => one.moduleId === moduleId)))
+        const failed = firstFailure(
+          testModules.filter(({ moduleId }) => batch.some((one) => one.moduleId === moduleId)),
+        )
         if (failed !== null) return failed
       }
       return null
@@ -77,7 +84,10 @@ async function begin(planted: () => readonly Patch[], started: (title: string) =
       root: ROOT,
       config: false,
       watch: false,
-      include: [...FOLDERS.map((folder) => `tests/${folder}/**/*.test.ts`), ...OF_SERVER.map((path) => `tests/${path}`)],
+      include: [
+        ...FOLDERS.map((folder) => `tests/${folder}/**/*.test.ts`),
+        ...OF_SERVER.map((path) => `tests/${path}`),
+      ],
       exclude: LEFT_OUT.map((path) => `tests/${path}`),
       bail: 1,
       pool: 'threads',
@@ -108,7 +118,9 @@ function batches(all: readonly TestSpecification[], patches: readonly Patch[]): 
   const isInKeeper = patches.some(({ file }) => file.startsWith('shared/keeper/'))
   const fitting = all.filter((one) => (OF_SERVER.includes(pathOf(one)) ? isInServer || isInKeeper : !isInServer))
   const inOrder = fitting.toSorted((a, b) => rank(pathOf(a)) - rank(pathOf(b)) || (pathOf(a) < pathOf(b) ? -1 : 1))
-  return [0, 1, 2, 3].map((far) => inOrder.filter((one) => distance(pathOf(one)) === far)).filter(({ length }) => length > 0)
+  return [0, 1, 2, 3]
+    .map((far) => inOrder.filter((one) => distance(pathOf(one)) === far))
+    .filter(({ length }) => length > 0)
 }
 
 function firstFailure(modules: readonly TestModule[]): CaughtByTest | null {

@@ -31,7 +31,11 @@ export const GIVING_WAY: readonly Mutant[] = [
   mutant(
     'a candidate defers without limit',
     'ours',
-    election("if (role.name !== 'follower' || role.graced) return", "if (role.name !== 'follower') return", 'deferToCandidate'),
+    election(
+      "if (role.name !== 'follower' || role.graced) return",
+      "if (role.name !== 'follower') return",
+      'deferToCandidate',
+    ),
   ),
   mutant(
     'deferring to a candidate shortens the election timeout',

@@ -4,7 +4,9 @@ import { onTestFinished, vi } from 'vitest'
 import { freePort } from '../support/free-port.ts'
 
 /** The environment without the variables of this test run, such as VITEST and NODE_ENV. */
-export const userEnv = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(?:VITEST|NODE_ENV$|TEST$)/.test(name)))
+export const userEnv = Object.fromEntries(
+  Object.entries(process.env).filter(([name]) => !/^(?:VITEST|NODE_ENV$|TEST$)/.test(name)),
+)
 
 /** Runs the command with a free port in PORT until the test ends. Returns the app's address once it answers. */
 export async function startApp(folder: string, command: string): Promise<string> {

@@ -1,4 +1,7 @@
-/** An app built only from the packed tarball: its own server stores the room, and its pages use React, Svelte and plain JavaScript. */
+/**
+ * An app built only from the packed tarball: its own server stores the room, and its pages use React, Svelte and plain
+ * JavaScript.
+ */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -104,7 +107,13 @@ beforeAll(async () => {
   const copied = { 'built/seats.js': FILES['seats.js'], 'counter.js': exampleIn('docs/embedding.md') }
   for (const [name, text] of Object.entries({ ...FILES, ...copied })) writeFileSync(join(folder, name), text)
   const to = { outDir: 'built', emptyOutDir: false, target: 'es2023', rollupOptions: { input } }
-  await build({ root: folder, configFile: false, logLevel: 'error', plugins: [svelte({ configFile: false })], build: to })
+  await build({
+    root: folder,
+    configFile: false,
+    logLevel: 'error',
+    plugins: [svelte({ configFile: false })],
+    build: to,
+  })
 }, 300_000)
 afterAll(async () => {
   await (await browser).close()
@@ -117,7 +126,10 @@ function exampleIn(page: string): string {
 
 /** Starts the app's server. Returns its room's link and a function that stops it. */
 async function serve(port = 0): Promise<{ readonly link: string; end(this: void): Promise<void> }> {
-  const server = spawn(process.execPath, ['server.js', String(port)], { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] })
+  const server = spawn(process.execPath, ['server.js', String(port)], {
+    cwd: folder,
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
   onTestFinished(() => void server.kill('SIGKILL'))
   const [output] = (await once(server.stdout, 'data')) as [Buffer]
   return {

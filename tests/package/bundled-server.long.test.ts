@@ -29,8 +29,18 @@ test('in a bundled server signaling works, and room.js and a folder fail with th
   onTestFinished(() => rmSync(root, { recursive: true }))
   writeFileSync(join(root, 'server.js'), SERVER)
   writeFileSync(join(root, 'package.json'), '{ "type": "module" }')
-  const alias = { 'flotilla/server': join(ROOT, 'library/server.ts'), flotilla: join(ROOT, 'library/room/open-in-node.ts') }
-  await build({ root, configFile: false, logLevel: 'error', resolve: { alias }, ssr: { noExternal: true }, build: { ssr: 'server.js' } })
+  const alias = {
+    'flotilla/server': join(ROOT, 'library/server.ts'),
+    flotilla: join(ROOT, 'library/room/open-in-node.ts'),
+  }
+  await build({
+    root,
+    configFile: false,
+    logLevel: 'error',
+    resolve: { alias },
+    ssr: { noExternal: true },
+    build: { ssr: 'server.js' },
+  })
   // Without NODE_PATH, through which the bundle could find this checkout's packages.
   const { stdout } = await run(process.execPath, ['dist/server.js'], { cwd: root, env: {} })
   const setting = expect.stringMatching(/serverExternalPackages.*ssr\.external/)

@@ -1,6 +1,6 @@
 /**
- * The first app and the deployment recipes of docs/rooms.md, taken from that page's code blocks. They run on this checkout's Vite. With
- * NPM_INSTALL=1, npm downloads each major version of Vite that the package supports.
+ * The first app and the deployment recipes of docs/rooms.md, taken from that page's code blocks. They run on this
+ * checkout's Vite. With NPM_INSTALL=1, npm downloads each major version of Vite that the package supports.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
@@ -29,7 +29,8 @@ const browser = launchChromium()
 afterAll(async () => (await browser).close())
 
 /** The first code block with this text in its first line. */
-const block = (text: string): string => BLOCKS.find((code) => code.split('\n')[0]!.includes(text)) ?? expect.fail(`No block has ${text}.`)
+const block = (text: string): string =>
+  BLOCKS.find((code) => code.split('\n')[0]!.includes(text)) ?? expect.fail(`No block has ${text}.`)
 
 async function expectSharedSeat(address: string): Promise<void> {
   const [ada, ben] = [await (await browser).newPage(), await (await browser).newPage()]
@@ -59,7 +60,8 @@ describe.skipIf(!isPosix).each(majors)('the first app of the manual on Vite %i',
     onTestFinished(() => void http.close())
     return `http://localhost:${port}/`
   }
-  const flotillaServer = () => startApp(folder, 'HOST=127.0.0.1 HTTPS_PORT=off STUN_PORT=off KEEP=off npx --no -- flotilla')
+  const flotillaServer = () =>
+    startApp(folder, 'HOST=127.0.0.1 HTTPS_PORT=off STUN_PORT=off KEEP=off npx --no -- flotilla')
 
   beforeAll(async () => {
     write('package.json', '{}')
@@ -80,7 +82,10 @@ describe.skipIf(!isPosix).each(majors)('the first app of the manual on Vite %i',
     await page.goto(`${await startApp(folder, 'npx --no -- vite --port $PORT')}flotilla/players`)
     const ben = page.frameLocator('[title=Ben]')
     await ben.getByText('Free').waitFor()
-    await Promise.all([page.waitForEvent('console', (line) => line.text().includes('Ben: take(')), ben.getByRole('button').click()])
+    await Promise.all([
+      page.waitForEvent('console', (line) => line.text().includes('Ben: take(')),
+      ben.getByRole('button').click(),
+    ])
     await page.frameLocator('[title=Dee]').getByText('Taken').waitFor()
   })
 
@@ -97,10 +102,13 @@ describe.skipIf(!isPosix).each(majors)('the first app of the manual on Vite %i',
     await expectSharedSeat(await staticHost('bundled/dist'))
   })
 
-  test.runIf(major === newest)('shares the seat from a static host when it imports room.js from another origin', async () => {
-    const library = `'${await flotillaServer()}flotilla/room.js'`
-    await sh('mkdir plain')
-    for (const name of ['index.html', 'seat.js']) write(`plain/${name}`, block(name).replace("'flotilla'", library))
-    await expectSharedSeat(await staticHost('plain'))
-  })
+  test.runIf(major === newest)(
+    'shares the seat from a static host when it imports room.js from another origin',
+    async () => {
+      const library = `'${await flotillaServer()}flotilla/room.js'`
+      await sh('mkdir plain')
+      for (const name of ['index.html', 'seat.js']) write(`plain/${name}`, block(name).replace("'flotilla'", library))
+      await expectSharedSeat(await staticHost('plain'))
+    },
+  )
 })

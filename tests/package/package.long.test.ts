@@ -1,4 +1,7 @@
-/** The package from `npm pack` works in an empty folder, with its declared dependencies and nothing else of this checkout. */
+/**
+ * The package from `npm pack` works in an empty folder, with its declared dependencies and nothing else of this
+ * checkout.
+ */
 import { spawn } from 'node:child_process'
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -18,7 +21,8 @@ test('publint and attw report no problems in the packed package', async () => {
   expect((await publint({ pkgDir: installed, strict: true })).messages).toEqual([])
   const found = await checkPackage(createPackageFromTarballData(readFileSync(packed.file)))
   // Like attw's `esm-only` profile: the package supports only `import`, and TypeScript versions that know `exports`.
-  const isForOthers = (one: object): boolean => 'resolutionKind' in one && /^node(?:10|16-cjs)$/.test(String(one.resolutionKind))
+  const isForOthers = (one: object): boolean =>
+    'resolutionKind' in one && /^node(?:10|16-cjs)$/.test(String(one.resolutionKind))
   expect('problems' in found && found.problems.filter((one) => !isForOthers(one))).toEqual([])
 })
 
@@ -43,7 +47,9 @@ test('TypeScript resolves the types of host, raft and replica, and rejects a wro
   writeFileSync(join(folder, 'typed.mts'), lines.join('\n'))
   const options = ['--noEmit', '--strict', '--module', 'nodenext', '--lib', 'es2023,dom', 'typed.mts']
   const compiler = join(ROOT, 'node_modules/typescript/bin/tsc')
-  const { stdout } = await run(process.execPath, [compiler, ...options], { cwd: folder }).catch((error: { stdout: string }) => error)
+  const { stdout } = await run(process.execPath, [compiler, ...options], { cwd: folder }).catch(
+    (error: { stdout: string }) => error,
+  )
   expect(stdout.match(/^\S+: error/gm)).toEqual(['typed.mts(6,14): error', 'typed.mts(6,41): error'])
 })
 
@@ -81,19 +87,46 @@ test("TypeScript infers a room's types from its options, and rejects five wrong 
     "room.show({ nmae: 'Ben' })",
   ]
   writeFileSync(join(folder, 'room.mts'), lines.join('\n'))
-  const options = ['--noEmit', '--strict', '--skipLibCheck', '--target', 'es2023', '--module', 'nodenext', '--types', 'node', 'room.mts']
+  const options = [
+    '--noEmit',
+    '--strict',
+    '--skipLibCheck',
+    '--target',
+    'es2023',
+    '--module',
+    'nodenext',
+    '--types',
+    'node',
+    'room.mts',
+  ]
   const compiler = join(ROOT, 'node_modules/typescript/bin/tsc')
-  const { stdout } = await run(process.execPath, [compiler, ...options], { cwd: folder }).catch((error: { stdout: string }) => error)
-  expect(stdout.match(/^\S+: error/gm)).toEqual([26, 27, 28, 29, 30].map((line) => expect.stringContaining(`room.mts(${line},`)))
+  const { stdout } = await run(process.execPath, [compiler, ...options], { cwd: folder }).catch(
+    (error: { stdout: string }) => error,
+  )
+  expect(stdout.match(/^\S+: error/gm)).toEqual(
+    [26, 27, 28, 29, 30].map((line) => expect.stringContaining(`room.mts(${line},`)),
+  )
 })
 
-test.each(['typescript', '@typescript/native'])('the compiler of %s accepts room-types.ts and finds each mistake in it', async (name) => {
-  const source = readFileSync(join(import.meta.dirname, 'room-types.ts'), 'utf8')
-  writeFileSync(join(folder, 'room-types.mts'), source.replace('../../library/room/types.ts', 'flotilla'))
-  const options = ['--noEmit', '--strict', '--skipLibCheck', '--target', 'es2023', '--module', 'nodenext', 'room-types.mts']
-  const compiler = join(ROOT, 'node_modules', name, 'bin/tsc')
-  await expect(run(process.execPath, [compiler, ...options], { cwd: folder })).resolves.toMatchObject({ stdout: '' })
-})
+test.each(['typescript', '@typescript/native'])(
+  'the compiler of %s accepts room-types.ts and finds each mistake in it',
+  async (name) => {
+    const source = readFileSync(join(import.meta.dirname, 'room-types.ts'), 'utf8')
+    writeFileSync(join(folder, 'room-types.mts'), source.replace('../../library/room/types.ts', 'flotilla'))
+    const options = [
+      '--noEmit',
+      '--strict',
+      '--skipLibCheck',
+      '--target',
+      'es2023',
+      '--module',
+      'nodenext',
+      'room-types.mts',
+    ]
+    const compiler = join(ROOT, 'node_modules', name, 'bin/tsc')
+    await expect(run(process.execPath, [compiler, ...options], { cwd: folder })).resolves.toMatchObject({ stdout: '' })
+  },
+)
 
 test('flotilla/test runs a timer in plain Node, and its types reject a wrong argument', async () => {
   const lines = [
@@ -107,7 +140,9 @@ test('flotilla/test runs a timer in plain Node, and its types reject a wrong arg
   writeFileSync(join(folder, 'tested.mts'), [...lines, "room.as('ada').add(1)"].join('\n'))
   const options = ['--noEmit', '--strict', '--skipLibCheck', '--target', 'es2023', '--module', 'nodenext', 'tested.mts']
   const compiler = join(ROOT, 'node_modules/typescript/bin/tsc')
-  const { stdout } = await run(process.execPath, [compiler, ...options], { cwd: folder }).catch((error: { stdout: string }) => error)
+  const { stdout } = await run(process.execPath, [compiler, ...options], { cwd: folder }).catch(
+    (error: { stdout: string }) => error,
+  )
   expect(stdout.match(/^\S+: error/gm)).toEqual([expect.stringContaining('tested.mts(5,')])
 })
 
@@ -132,30 +167,36 @@ async function takeSeat(address: string): Promise<void> {
   }
 }
 
-test.skipIf(!isPosix)('the flotilla command serves the built page and the examples without writing any file', async () => {
-  const home = join(folder, 'home')
-  mkdirSync(home)
-  const before = readdirSync(folder, { recursive: true })
-  const env = { PATH: process.env['PATH'], HOME: home, USERPROFILE: home, STUN_PORT: 'off', HTTPS_PORT: '0' }
-  const server = spawn(process.execPath, [join(modules, '.bin/flotilla'), '--port', '0', '--host', '127.0.0.1'], { cwd: folder, env })
-  const ended = new Promise((resolve) => server.once('exit', resolve))
-  try {
-    const address = await new Promise<string>((resolve, reject) => {
-      let output = ''
-      server.stdout.on('data', (chunk) => {
-        output += String(chunk)
-        const [, found] = /Flotilla is at (http:\S+)/.exec(output) ?? []
-        if (found !== undefined) resolve(found)
-      })
-      void ended.then(() => reject(new Error(`it ended: ${output}`)))
+test.skipIf(!isPosix)(
+  'the flotilla command serves the built page and the examples without writing any file',
+  async () => {
+    const home = join(folder, 'home')
+    mkdirSync(home)
+    const before = readdirSync(folder, { recursive: true })
+    const env = { PATH: process.env['PATH'], HOME: home, USERPROFILE: home, STUN_PORT: 'off', HTTPS_PORT: '0' }
+    const server = spawn(process.execPath, [join(modules, '.bin/flotilla'), '--port', '0', '--host', '127.0.0.1'], {
+      cwd: folder,
+      env,
     })
-    const page = await (await fetch(address)).text()
-    const [, script] = /src="\.\/(assets\/[^"]+\.js)"/.exec(page)!
-    expect((await fetch(address + script!)).status).toBe(200)
-    await takeSeat(`${address}examples/seats.html`)
-  } finally {
-    server.kill()
-  }
-  expect(await ended).toBe(0)
-  expect(readdirSync(folder, { recursive: true })).toEqual(before)
-})
+    const ended = new Promise((resolve) => server.once('exit', resolve))
+    try {
+      const address = await new Promise<string>((resolve, reject) => {
+        let output = ''
+        server.stdout.on('data', (chunk) => {
+          output += String(chunk)
+          const [, found] = /Flotilla is at (http:\S+)/.exec(output) ?? []
+          if (found !== undefined) resolve(found)
+        })
+        void ended.then(() => reject(new Error(`it ended: ${output}`)))
+      })
+      const page = await (await fetch(address)).text()
+      const [, script] = /src="\.\/(assets\/[^"]+\.js)"/.exec(page)!
+      expect((await fetch(address + script!)).status).toBe(200)
+      await takeSeat(`${address}examples/seats.html`)
+    } finally {
+      server.kill()
+    }
+    expect(await ended).toBe(0)
+    expect(readdirSync(folder, { recursive: true })).toEqual(before)
+  },
+)

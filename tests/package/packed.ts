@@ -1,4 +1,7 @@
-/** Installs the package from `npm pack` in an empty folder, with its declared dependencies and nothing else of this checkout. */
+/**
+ * Installs the package from `npm pack` in an empty folder, with its declared dependencies and nothing else of this
+ * checkout.
+ */
 import { execFile } from 'node:child_process'
 import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -11,7 +14,8 @@ export const run = promisify(execFile)
 export const shell = process.platform === 'win32'
 
 /** Packing builds the library in this checkout, so `flock` serializes tests that run in parallel. */
-const PACK = process.platform === 'linux' ? (['flock', 'package.json', 'npm', 'pack'] as const) : (['npm', 'pack'] as const)
+const PACK =
+  process.platform === 'linux' ? (['flock', 'package.json', 'npm', 'pack'] as const) : (['npm', 'pack'] as const)
 
 const FOLDERS = ['client', 'docs', 'examples', 'library', 'scripts', 'server', 'shared']
 const SOURCES = [...FOLDERS, ...readdirSync(ROOT).filter((name) => /^LICENSE|\.(?:json|md|ts)$/.test(name))]
@@ -30,15 +34,17 @@ export class Packed {
   readonly file = join(this.folder, 'flotilla.tgz')
 
   /**
-   * Unpacks the tarball like npm, but symlinks its dependencies and the packages in `others` from this checkout instead of downloading
-   * them.
+   * Unpacks the tarball like npm, but symlinks its dependencies and the packages in `others` from this checkout instead
+   * of downloading them.
    */
   async install(...others: readonly string[]): Promise<void> {
     copyFileSync(await packedTarball(), this.file)
     mkdirSync(this.installed, { recursive: true })
     await run('tar', ['-xzf', this.file, '-C', this.installed, '--strip-components=1'])
     const { dependencies } = this.#manifest('flotilla')
-    for (const name of new Set([...Object.keys(dependencies), ...others])) this.#link(join(ROOT, 'node_modules', name), name)
+    for (const name of new Set([...Object.keys(dependencies), ...others])) {
+      this.#link(join(ROOT, 'node_modules', name), name)
+    }
     for (const name of ['flotilla', ...others]) {
       const { bin = {} } = this.#manifest(name)
       for (const [command, file] of Object.entries(bin)) this.#link(join(this.modules, name, file), `.bin/${command}`)

@@ -1,6 +1,6 @@
 /**
- * The planning poker example, copied out of the packed file into an empty folder. Its dependencies are linked from this checkout. With
- * NPM_INSTALL=1, npm downloads them as it does for a user.
+ * The planning poker example, copied out of the packed file into an empty folder. Its dependencies are linked from this
+ * checkout. With NPM_INSTALL=1, npm downloads them as it does for a user.
  */
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -95,12 +95,20 @@ test.skipIf(!isPosix)(
   },
 )
 
-/** Changes `ask` on disk: a round lasts 15 seconds, and its story names the player whose tab ran the command, which is the leader. */
+/**
+ * Changes `ask` on disk: a round lasts 15 seconds, and its story names the player whose tab ran the command, which is
+ * the leader.
+ */
 async function editAskCommand(players: readonly Player[]): Promise<void> {
-  const updates = players.map(({ page }) => page.waitForEvent('console', (message) => message.text().includes('hot updated: /src/App.tsx')))
+  const updates = players.map(({ page }) =>
+    page.waitForEvent('console', (message) => message.text().includes('hot updated: /src/App.tsx')),
+  )
   const file = join(folder, 'src/poker.ts')
   const source = readFileSync(file, 'utf8').replace('now + VOTING_MS', 'now + 15_000')
-  writeFileSync(file, source.replace('state.story = story', "state.story = story + ', led by ' + localStorage.getItem('poker-name')"))
+  writeFileSync(
+    file,
+    source.replace('state.story = story', "state.story = story + ', led by ' + localStorage.getItem('poker-name')"),
+  )
   await Promise.all(updates)
 }
 

@@ -1,5 +1,6 @@
 /**
- * Uses of the room's public types. This file is never run: package.long.test.ts compiles it against the packed package with TypeScript 6
+ * Uses of the room's public types. This file is never run: package.long.test.ts compiles it against the packed package
+ * with TypeScript 6
  * and 7. Each `@ts-expect-error` marks a mistake that the types must refuse.
  */
 import {
@@ -15,8 +16,14 @@ import {
 /** Unlike an assignment, this also fails for `any`. */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the usual way to compare two types exactly
 type Equal<A, B> = (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false
-declare function typeOf<Actual>(value: Actual): { is<Expected>(...proof: Equal<Actual, Expected> extends true ? [] : [never]): void }
-declare function useSyncExternalStore<T>(subscribe: (changed: () => void) => () => void, get: () => T, getOnServer: () => T): T
+declare function typeOf<Actual>(value: Actual): {
+  is<Expected>(...proof: Equal<Actual, Expected> extends true ? [] : [never]): void
+}
+declare function useSyncExternalStore<T>(
+  subscribe: (changed: () => void) => () => void,
+  get: () => T,
+  getOnServer: () => T,
+): T
 
 const names: Record<string, string> = {}
 const poker = defineRoom({
@@ -162,7 +169,9 @@ export async function refusedDefinitions(): Promise<void> {
 }
 
 export async function commandsDeclaredSeparately(): Promise<void> {
-  const commands = { add: (state: { count: number }, step: number, { now }: CommandContext) => (state.count = now + step) }
+  const commands = {
+    add: (state: { count: number }, step: number, { now }: CommandContext) => (state.count = now + step),
+  }
   const room = await openRoom({ start: { count: 0 }, commands })
   typeOf(await room.do.add(1)).is<number>()
   await Promise.all([1, 2].map(room.do.add))
@@ -186,13 +195,18 @@ export function genericParts<State extends object, Commands extends Record<strin
 }
 
 export async function genericValue<Value>(value: Value, history: Value[]): Promise<void> {
-  const room = await openRoom({ start: { value, history }, commands: { set: (state, next: Value) => (state.value = next) } })
+  const room = await openRoom({
+    start: { value, history },
+    commands: { set: (state, next: Value) => (state.value = next) },
+  })
   void room.state.history.length
 }
 
 export async function callerOfGenericWrapper(): Promise<void> {
-  const open = <State extends object, Commands extends Record<string, Command<State>>>(start: State, commands: Commands) =>
-    openRoom({ start, commands })
+  const open = <State extends object, Commands extends Record<string, Command<State>>>(
+    start: State,
+    commands: Commands,
+  ) => openRoom({ start, commands })
   const room = await open({ count: 0 }, { add: (state, step: number) => (state.count += step) })
   typeOf(await room.do.add(1)).is<number>()
 }

@@ -13,13 +13,15 @@ const ABC = ['A', 'B', 'C']
 const FIVE = ['A', 'B', 'C', 'D', 'E']
 const { electionMin, electionMax, heartbeat, checkQuorum } = SETTINGS
 
-const withLeader = (voters = ABC, learners: readonly string[] = []): Cluster => Cluster.with(voters, { learners }).timeout('A').settle()
+const withLeader = (voters = ABC, learners: readonly string[] = []): Cluster =>
+  Cluster.with(voters, { learners }).timeout('A').settle()
 const latencyOf =
   (oneWay: number): LatencyModel =>
   () =>
     oneWay
 const paces = (cluster: Cluster): readonly number[] => cluster.ids.map((id) => cluster.node(id).pace)
-const appends = (cluster: Cluster): readonly AppendEntries[] => cluster.network.sent.filter((message) => message.type === 'AppendEntries')
+const appends = (cluster: Cluster): readonly AppendEntries[] =>
+  cluster.network.sent.filter((message) => message.type === 'AppendEntries')
 const progressOf = (cluster: Cluster, member: string): Progress =>
   (cluster.node('A').role as { progress: ReadonlyMap<string, Progress> }).progress.get(member)!
 
@@ -47,19 +49,22 @@ describe('adaptive election timeout', () => {
     expect(new Set(intervals(cluster))).toEqual(new Set([heartbeat]))
   })
 
-  test.each([400, 1_000, 2_000])('E21 E23: a new cluster elects a stable leader with round trips of %i ms', (roundTrip) => {
-    const cluster = Cluster.of(...ABC)
-    const links = new DelayedNetwork(cluster, latencyOf(roundTrip / 2)).pass(30_000)
-    const { leader } = cluster
-    expect(leader).not.toBe(null)
-    const { currentTerm } = cluster.node(leader!)
-    links.pass(60_000)
-    expect(ABC.map((id) => cluster.node(id).currentTerm)).toEqual([currentTerm, currentTerm, currentTerm])
-    cluster.propose(leader!, 'x')
-    links.pass(2 * roundTrip)
-    expect(ABC.map((id) => cluster.applied(id))).toEqual([['x'], ['x'], ['x']])
-    for (const pace of paces(cluster)) expect(pace).toBeGreaterThanOrEqual(Math.min(roundTrip, PACE_MAX))
-  })
+  test.each([400, 1_000, 2_000])(
+    'E21 E23: a new cluster elects a stable leader with round trips of %i ms',
+    (roundTrip) => {
+      const cluster = Cluster.of(...ABC)
+      const links = new DelayedNetwork(cluster, latencyOf(roundTrip / 2)).pass(30_000)
+      const { leader } = cluster
+      expect(leader).not.toBe(null)
+      const { currentTerm } = cluster.node(leader!)
+      links.pass(60_000)
+      expect(ABC.map((id) => cluster.node(id).currentTerm)).toEqual([currentTerm, currentTerm, currentTerm])
+      cluster.propose(leader!, 'x')
+      links.pass(2 * roundTrip)
+      expect(ABC.map((id) => cluster.applied(id))).toEqual([['x'], ['x'], ['x']])
+      for (const pace of paces(cluster)) expect(pace).toBeGreaterThanOrEqual(Math.min(roundTrip, PACE_MAX))
+    },
+  )
 
   test('E23: elects a stable leader without pre-vote when the first elections time out before their replies arrive', () => {
     const cluster = Cluster.with(ABC, { settings: { preVote: false } })
@@ -85,8 +90,9 @@ describe('adaptive election timeout', () => {
       .slice(before)
       .filter(({ to }) => to === 'B')
       .map(({ pace }) => pace)
-    for (const [k, pace] of sentPaces.slice(1).entries())
+    for (const [k, pace] of sentPaces.slice(1).entries()) {
       expect(pace, 'one step back').toBeGreaterThanOrEqual(Math.floor(sentPaces[k]! * 0.9))
+    }
     expect(cluster.node('A')).toMatchObject({ currentTerm: 1, role: { name: 'leader' } })
   })
 
@@ -111,7 +117,9 @@ describe('adaptive election timeout', () => {
   test('E21: packet loss lengthens the timeout, and an outage does not count as loss', () => {
     const cluster = withLeader()
     const prng = prngOf(2)
-    const links = new DelayedNetwork(cluster, ({ type }) => (type === 'AppendEntries' && prng() < 0.5 ? null : 5)).pass(10_000)
+    const links = new DelayedNetwork(cluster, ({ type }) => (type === 'AppendEntries' && prng() < 0.5 ? null : 5)).pass(
+      10_000,
+    )
     // With 50% loss, ten consecutive heartbeats are lost one time in a thousand.
     expect(progressOf(cluster, 'B').measured!.loss).toBeGreaterThan(0.3)
     for (const pace of paces(cluster)) expect(pace).toBeGreaterThan(5 * heartbeat)

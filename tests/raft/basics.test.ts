@@ -113,10 +113,14 @@ describe('basic statements about Raft', () => {
       .timeout('A')
       .timeout('D')
     cluster.deliver({ from: 'A', to: 'B' }).deliver({ from: 'D', to: 'C' }).settle()
-    expect(cluster.picture).toBe(lines('A candidate  t1  |', 'B follower   t1  |', 'C follower   t1  |', 'D candidate  t1  |'))
+    expect(cluster.picture).toBe(
+      lines('A candidate  t1  |', 'B follower   t1  |', 'C follower   t1  |', 'D candidate  t1  |'),
+    )
 
     cluster.timeout('D').settle()
-    expect(cluster.picture).toBe(lines('A follower  t2  2 |', 'B follower  t2  2 |', 'C follower  t2  2 |', 'D leader    t2  2 |'))
+    expect(cluster.picture).toBe(
+      lines('A follower  t2  2 |', 'B follower  t2  2 |', 'C follower  t2  2 |', 'D leader    t2  2 |'),
+    )
   })
 
   test('P6 R3: in a three-two partition only the majority commits, and healing overwrites the uncommitted entries of the minority', () => {

@@ -101,7 +101,9 @@ describe('thesis 6.2 check-quorum', () => {
     const cluster = withLeader()
     const end = cluster.now + 3 * checkQuorum
     while (cluster.now < end) {
-      const wake = Math.min(...ABC.map((id) => (cluster.node(id).role.name === 'leader' ? cluster.now + heartbeat : deadline(cluster, id))))
+      const wake = Math.min(
+        ...ABC.map((id) => (cluster.node(id).role.name === 'leader' ? cluster.now + heartbeat : deadline(cluster, id))),
+      )
       cluster.advance(Math.max(wake - cluster.now, 1))
       for (const id of ABC) cluster.act(id, { type: 'wake' })
       for (let k = 0; k < 4; k++) {
@@ -122,15 +124,18 @@ describe('thesis 6.2 check-quorum', () => {
     expect(role(cluster, 'A')).toBe('leader')
   })
 
-  test.each([1_000, 60_000])('E20: a leader throttled to one wake per %i ms stays if followers reply, and steps down if not', (every) => {
-    const answered = withLeader()
-    throttled(answered, every, 10, true)
-    expect(role(answered, 'A')).toBe('leader')
+  test.each([1_000, 60_000])(
+    'E20: a leader throttled to one wake per %i ms stays if followers reply, and steps down if not',
+    (every) => {
+      const answered = withLeader()
+      throttled(answered, every, 10, true)
+      expect(role(answered, 'A')).toBe('leader')
 
-    const alone = withLeader()
-    throttled(alone, every, 10, false)
-    expect(role(alone, 'A')).toBe('follower')
-  })
+      const alone = withLeader()
+      throttled(alone, every, 10, false)
+      expect(role(alone, 'A')).toBe('follower')
+    },
+  )
 })
 
 describe('check-quorum deadline', () => {
@@ -138,19 +143,31 @@ describe('check-quorum deadline', () => {
   const silent = (ackedSentAt: number, more: { readonly graced?: boolean } = {}): RaftNode => {
     const node = draw('A leader t4  1 |', ABC)
     if (node.role.name !== 'leader') throw new Error('it leads')
-    const progress = new Map([...node.role.progress].map(([id, known]) => [id, id === 'B' ? { ...known, ackedSentAt } : known]))
+    const progress = new Map(
+      [...node.role.progress].map(([id, known]) => [id, id === 'B' ? { ...known, ackedSentAt } : known]),
+    )
     return { ...node, role: { ...node.role, ...more, progress, beats: [{ sentAt: 1_900, stalled: 0 }] } }
   }
-  const woken = (node: RaftNode, now: number): RaftNode['role'] => step(node, [{ type: 'wake' }], { now, random: 0 }).node.role
+  const woken = (node: RaftNode, now: number): RaftNode['role'] =>
+    step(node, [{ type: 'wake' }], { now, random: 0 }).node.role
 
   test('E19 E20: a leader without replies steps down exactly at the deadline, unless its timer is over 50 ms late', () => {
-    expect([1_999, 2_000, 2_050, 2_051].map((now) => woken(silent(0), now).name)).toEqual(['leader', 'follower', 'follower', 'leader'])
+    expect([1_999, 2_000, 2_050, 2_051].map((now) => woken(silent(0), now).name)).toEqual([
+      'leader',
+      'follower',
+      'follower',
+      'leader',
+    ])
   })
 
   test('E20: a late timer extends the check-quorum deadline once, and a reply makes another extension possible', () => {
     expect(woken(silent(0), 2_051)).toMatchObject({ deadline: 4_051, graced: true })
     expect(woken(silent(0, { graced: true }), 2_051).name).toBe('follower')
-    expect(woken(silent(1_500, { graced: true }), 2_000)).toMatchObject({ name: 'leader', deadline: 3_500, graced: false })
+    expect(woken(silent(1_500, { graced: true }), 2_000)).toMatchObject({
+      name: 'leader',
+      deadline: 3_500,
+      graced: false,
+    })
   })
 })
 

@@ -1,4 +1,7 @@
-/** How members learn what is committed if they do not count for themselves (R23): learners, older builds, and all among five voters. */
+/**
+ * How members learn what is committed if they do not count for themselves (R23): learners, older builds, and all among
+ * five voters.
+ */
 import { describe, expect, test } from 'vitest'
 import type { AppendEntriesReply, Message } from '../../shared/raft/messages.ts'
 import type { Progress, RaftNode } from '../../shared/raft/node.ts'
@@ -11,7 +14,8 @@ const ABC = ['A', 'B', 'C']
 
 type Leader = Extract<RaftNode['role'], { name: 'leader' }>
 
-const progressOf = (cluster: Cluster, member: string): Progress => (cluster.node('A').role as Leader).progress.get(member)!
+const progressOf = (cluster: Cluster, member: string): Progress =>
+  (cluster.node('A').role as Leader).progress.get(member)!
 
 /** A leads, and an entry is in flight to both followers. */
 const proposed = (): Cluster =>
@@ -31,14 +35,19 @@ describe('R12: a new commit index', () => {
   test('R12: a new commit index piggybacks on new entries instead of being sent alone', () => {
     const cluster = acked()
     const ack = cluster.messages({ from: 'B' })[0]!
-    const { node, output } = step(cluster.node('A'), [{ type: 'message', message: ack }], { now: cluster.now, random: 0 })
+    const { node, output } = step(cluster.node('A'), [{ type: 'message', message: ack }], {
+      now: cluster.now,
+      random: 0,
+    })
     expect([output.apply.length, output.send]).toEqual([1, []])
     const next: Input[] = [
       { type: 'applied', index: 2 },
       { type: 'proposal', commands: [cluster.command('A', 'bread')] },
     ]
     const sent = step(node, next, { now: cluster.now, random: 0 }).output.send.map(({ message }) => message)
-    expect(sent.filter(({ to }) => to === 'B')).toMatchObject([{ type: 'AppendEntries', entries: [{ index: 3 }], leaderCommit: 2 }])
+    expect(sent.filter(({ to }) => to === 'B')).toMatchObject([
+      { type: 'AppendEntries', entries: [{ index: 3 }], leaderCommit: 2 },
+    ])
   })
 
   test('R12: a member that has not acked an entry gets its commit index, and applies it before saving it', () => {
@@ -75,7 +84,10 @@ describe('R12: a new commit index', () => {
     cluster.propose('A', 'bread').deliver({ to: 'B' }).deliver({ from: 'B' })
     expect(cluster.messages({ to: 'C' })).toMatchObject([{ entries: [{ index: 3 }] }])
     cluster.receive(entry).deliver({ from: 'C' })
-    expect(cluster.messages({ to: 'C' })).toMatchObject([{ entries: [{ index: 3 }] }, { ...commitOnly, leaderCommit: 3 }])
+    expect(cluster.messages({ to: 'C' })).toMatchObject([
+      { entries: [{ index: 3 }] },
+      { ...commitOnly, leaderCommit: 3 },
+    ])
     cluster.settle()
     expect(cluster.applied('C')).toEqual(['milk', 'bread'])
   })
@@ -103,7 +115,9 @@ describe('R12: a new commit index', () => {
 
   test('R20: an entry that has arrived and is waiting for a slow disk is not resent', () => {
     const cluster = proposed().settle().slow('C').propose('A', 'bread').settle().pass(200).propose('A', 'eggs')
-    const [entry] = cluster.messages({ to: 'C' }).filter((message) => message.type === 'AppendEntries' && message.entries.length > 0)
+    const [entry] = cluster
+      .messages({ to: 'C' })
+      .filter((message) => message.type === 'AppendEntries' && message.entries.length > 0)
     cluster.drop({ to: 'C' }).deliver({ to: 'B' }).deliver({ from: 'B' }).deliver({ to: 'C' }).deliver({ from: 'C' })
     expect(progressOf(cluster, 'C')).toMatchObject({ state: 'stream', nextIndex: 5 })
     cluster.receive(entry!).saved('C').fast('C').settle()
@@ -154,7 +168,9 @@ describe('R21: commit-only messages', () => {
     ['a commit-only message to a probed member requests a reply', { state: 'probe' }, false],
     ['a commit-only message to a removed member requests a reply', { departing: { index: 2, until: 1e9 } }, false],
   ] as const)('R21: %s', (_, more, quiet) => {
-    expect(announcement({ ...more, flow: { ...emptyFlow, underWay: [] } })).toMatchObject([{ message: { ...commitOnly, quiet } }])
+    expect(announcement({ ...more, flow: { ...emptyFlow, underWay: [] } })).toMatchObject([
+      { message: { ...commitOnly, quiet } },
+    ])
   })
 })
 

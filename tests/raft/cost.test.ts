@@ -1,4 +1,6 @@
-/** Checks that a step's cost does not grow with the log, by counting entry reads and copies instead of measuring time. */
+/**
+ * Checks that a step's cost does not grow with the log, by counting entry reads and copies instead of measuring time.
+ */
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { Log } from '../../shared/raft/log.ts'
 import type { AppendEntries } from '../../shared/raft/messages.ts'
@@ -69,7 +71,10 @@ function count(node: RaftNode, steps: readonly ((last: Step | null) => readonly 
 
 function nodeWith(entries: number): RaftNode {
   const log = Array.from({ length: entries }, (_, at) => new CountedEntry(at + 1, 1))
-  const node = start('A', { currentTerm: 2, votedFor: null, entries: log, commitIndex: entries - 1 }, SETTINGS, { now: 9_900, random: 0.5 })
+  const node = start('A', { currentTerm: 2, votedFor: null, entries: log, commitIndex: entries - 1 }, SETTINGS, {
+    now: 9_900,
+    random: 0.5,
+  })
   const configurations = [{ index: 0, configuration: configuration(['A', 'B', 'C']) }]
   // Everything committed has been applied.
   return {
@@ -128,11 +133,14 @@ describe('cost of a step', () => {
     expect(count(nodeWith(2_000), STEPS['a commit']!(2_000))).toBeGreaterThan(0)
   })
 
-  test.each(Object.entries(STEPS))('R15: %s accesses as many entries with a log of 200,000 as with one of 2,000', (_, steps) => {
-    const [short, long] = [2_000, 200_000].map((entries) => count(nodeWith(entries), steps(entries)))
-    expect(long).toBeLessThanOrEqual(short! + 8)
-    expect(long).toBeLessThan(3_000)
-  })
+  test.each(Object.entries(STEPS))(
+    'R15: %s accesses as many entries with a log of 200,000 as with one of 2,000',
+    (_, steps) => {
+      const [short, long] = [2_000, 200_000].map((entries) => count(nodeWith(entries), steps(entries)))
+      expect(long).toBeLessThanOrEqual(short! + 8)
+      expect(long).toBeLessThan(3_000)
+    },
+  )
 
   test('R15: rejecting AppendEntries finds its hint by binary search', () => {
     const accessed = count(nodeWith(200_000), [() => [append(199_999, { prevLogTerm: 7 })]])

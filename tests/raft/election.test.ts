@@ -15,22 +15,29 @@ describe('§5.1 terms', () => {
   const higher: readonly (readonly [string, Message])[] = [
     ['RequestVote', requestVote({ term: 9, from: 'C' })],
     ['RequestVoteReply', vote('C', 9, { asked: 4, granted: false })],
-    ['AppendEntriesReply', appendReply('C', { term: 9, result: { success: false, prevLogIndex: 2, hintIndex: 0, hintTerm: 0 } })],
+    [
+      'AppendEntriesReply',
+      appendReply('C', { term: 9, result: { success: false, prevLogIndex: 2, hintIndex: 0, hintTerm: 0 } }),
+    ],
   ]
-  test.each(higher.flatMap(([type, message]) => ['follower', 'candidate', 'leader'].map((name) => [name, type, message] as const)))(
-    'E7: a %s that sees a higher term in a %s becomes a follower with no known leader',
-    (name, _type, message) => {
+  test.each(
+    higher.flatMap(([type, message]) =>
+      ['follower', 'candidate', 'leader'].map((name) => [name, type, message] as const),
+    ),
+  )('E7: a %s that sees a higher term in a %s becomes a follower with no known leader', (name, _type, message) => {
+    const { node } = step(draw(`A ${name} t4  1 | 2`, ABC), [{ type: 'message', message }], { now: 1, random: 0 })
+    expect(node.currentTerm).toBe(9)
+    expect(node.role).toMatchObject({ name: 'follower', leader: null })
+  })
+
+  test.each(['follower', 'candidate', 'leader'])(
+    'E7: a %s follows a leader that sends AppendEntries with a higher term',
+    (name) => {
+      const message = appendEntries({ from: 'C', term: 9 })
       const { node } = step(draw(`A ${name} t4  1 | 2`, ABC), [{ type: 'message', message }], { now: 1, random: 0 })
-      expect(node.currentTerm).toBe(9)
-      expect(node.role).toMatchObject({ name: 'follower', leader: null })
+      expect(node).toMatchObject({ currentTerm: 9, role: { name: 'follower', leader: 'C' } })
     },
   )
-
-  test.each(['follower', 'candidate', 'leader'])('E7: a %s follows a leader that sends AppendEntries with a higher term', (name) => {
-    const message = appendEntries({ from: 'C', term: 9 })
-    const { node } = step(draw(`A ${name} t4  1 | 2`, ABC), [{ type: 'message', message }], { now: 1, random: 0 })
-    expect(node).toMatchObject({ currentTerm: 9, role: { name: 'follower', leader: 'C' } })
-  })
 
   test('E8: a stale leader learns the newer term from a rejection and steps down', () => {
     const cluster = Cluster.draw('A leader t1  1 |', 'B leader t2  1 | 2', 'C follower t2  1 | 2')
@@ -50,7 +57,10 @@ describe('§5.1 terms', () => {
   })
 
   test('E8: votes and acks from an older term are ignored', () => {
-    const { node: candidate } = step(draw('A candidate t4 |', ABC), [{ type: 'message', message: vote('B', 3) }], { now: 1, random: 0 })
+    const { node: candidate } = step(draw('A candidate t4 |', ABC), [{ type: 'message', message: vote('B', 3) }], {
+      now: 1,
+      random: 0,
+    })
     expect(candidate.role).toMatchObject({ name: 'candidate', granted: new Set() })
 
     const message = appendReply('B', { term: 3, matchIndex: 1 })
@@ -62,7 +72,9 @@ describe('§5.1 terms', () => {
     const { node: follower } = step(draw('A follower t5 |', ABC), [{ type: 'message', message: appendEntries() }], NOW)
     const asked = requestVote({ term: 3 })
     const { output } = step(follower, [{ type: 'message', message: asked }], NOW)
-    expect(output.send).toMatchObject([{ message: { type: 'RequestVoteReply', to: 'B', term: 5, asked: 3, granted: false } }])
+    expect(output.send).toMatchObject([
+      { message: { type: 'RequestVoteReply', to: 'B', term: 5, asked: 3, granted: false } },
+    ])
   })
 })
 
@@ -84,15 +96,18 @@ describe('§5.2 leader election', () => {
     expect(cluster.messages()).toMatchObject([{ type: 'RequestVote', term: 5, lastLogIndex: 3, lastLogTerm: 3 }])
   })
 
-  test.each([1, 2, 3, 4, 5, 6, 7])('E6: with %i voters, a candidate wins with a majority and not with fewer votes', (size) => {
-    const ids = Array.from({ length: size }, (_, at) => `N${at + 1}`)
-    for (let votes = 1; votes <= size; votes++) {
-      const cluster = Cluster.with(ids, PAPER).timeout('N1')
-      for (const voter of ids.slice(1, votes)) cluster.deliver({ to: voter, type: 'RequestVote' })
-      cluster.drop({ type: 'RequestVote' }).settle()
-      expect(role(cluster, 'N1'), `${votes} of ${size}`).toBe(votes > size / 2 ? 'leader' : 'candidate')
-    }
-  })
+  test.each([1, 2, 3, 4, 5, 6, 7])(
+    'E6: with %i voters, a candidate wins with a majority and not with fewer votes',
+    (size) => {
+      const ids = Array.from({ length: size }, (_, at) => `N${at + 1}`)
+      for (let votes = 1; votes <= size; votes++) {
+        const cluster = Cluster.with(ids, PAPER).timeout('N1')
+        for (const voter of ids.slice(1, votes)) cluster.deliver({ to: voter, type: 'RequestVote' })
+        cluster.drop({ type: 'RequestVote' }).settle()
+        expect(role(cluster, 'N1'), `${votes} of ${size}`).toBe(votes > size / 2 ? 'leader' : 'candidate')
+      }
+    },
+  )
 
   test('E6: duplicate votes count once, and votes from non-members do not count', () => {
     const cluster = Cluster.with(['A', 'B', 'C', 'D', 'E'], PAPER).timeout('A')
@@ -111,7 +126,9 @@ describe('§5.2 leader election', () => {
   })
 
   test('E4: a pre-candidate that votes for another node stops its own campaign', () => {
-    const cluster = Cluster.draw('A follower t4  1 |', 'B follower t4  1 |', 'C candidate t4  1 |').timeout('A').deliver({ to: 'B' })
+    const cluster = Cluster.draw('A follower t4  1 |', 'B follower t4  1 |', 'C candidate t4  1 |')
+      .timeout('A')
+      .deliver({ to: 'B' })
     cluster.receive(requestVote({ from: 'C', term: 4, lastLogIndex: 1, lastLogTerm: 1 })).deliver({ to: 'C' })
     expect(role(cluster, 'C')).toBe('leader')
     cluster.deliver({ from: 'B', to: 'A' }).settle()
@@ -119,13 +136,27 @@ describe('§5.2 leader election', () => {
   })
 
   test('E4: a voter grants a repeated request from the same candidate and refuses another candidate', () => {
-    const cluster = Cluster.with(ABC, PAPER).timeout('A').repeat({ to: 'C' }).repeat({ to: 'C' }).timeout('B').deliver({ to: 'C' })
-    expect(cluster.messages({ from: 'C', to: 'A' })).toMatchObject([{ granted: true }, { granted: true }, { granted: true }])
+    const cluster = Cluster.with(ABC, PAPER)
+      .timeout('A')
+      .repeat({ to: 'C' })
+      .repeat({ to: 'C' })
+      .timeout('B')
+      .deliver({ to: 'C' })
+    expect(cluster.messages({ from: 'C', to: 'A' })).toMatchObject([
+      { granted: true },
+      { granted: true },
+      { granted: true },
+    ])
     expect(cluster.messages({ from: 'C', to: 'B' })).toMatchObject([{ granted: false }])
   })
 
   test('E4: a vote survives a crash and restart', () => {
-    const cluster = Cluster.with(ABC, PAPER).timeout('A').timeout('B').deliver({ from: 'A', to: 'C' }).crash('C').restart('C')
+    const cluster = Cluster.with(ABC, PAPER)
+      .timeout('A')
+      .timeout('B')
+      .deliver({ from: 'A', to: 'C' })
+      .crash('C')
+      .restart('C')
     cluster.deliver({ from: 'B', to: 'C' })
     expect(cluster.messages({ from: 'C', to: 'B' })).toMatchObject([{ granted: false }])
   })
@@ -138,7 +169,11 @@ describe('§5.2 leader election', () => {
   })
 
   test('E6: votes from a lost election do not count in the next', () => {
-    const cluster = Cluster.with(['A', 'B', 'C', 'D', 'E'], PAPER).timeout('A').deliver({ to: 'B' }).deliver({ from: 'B' }).drop()
+    const cluster = Cluster.with(['A', 'B', 'C', 'D', 'E'], PAPER)
+      .timeout('A')
+      .deliver({ to: 'B' })
+      .deliver({ from: 'B' })
+      .drop()
     cluster.timeout('A').deliver({ to: 'C' }).deliver({ from: 'C' })
     expect(cluster.picture.split('\n')[0]).toBe('A candidate  t2  |')
   })
@@ -178,12 +213,19 @@ describe('§5.2 leader election', () => {
       .receive(appendEntries({ from: 'B', term: 1 }))
     const before = deadline(cluster, 'A')
     cluster.advance(5).saved('A')
-    expect(cluster.node('A')).toMatchObject({ role: { name: 'follower' }, saves: { durable: { term: 1, votedFor: 'A' } } })
+    expect(cluster.node('A')).toMatchObject({
+      role: { name: 'follower' },
+      saves: { durable: { term: 1, votedFor: 'A' } },
+    })
     expect(deadline(cluster, 'A')).toBe(before)
   })
 
   test('E4: a follower that grants a vote in the current term keeps following its leader', () => {
-    const follower = step(draw('A follower t5 |', ABC), [{ type: 'message', message: appendEntries({ from: 'C' }) }], NOW).node
+    const follower = step(
+      draw('A follower t5 |', ABC),
+      [{ type: 'message', message: appendEntries({ from: 'C' }) }],
+      NOW,
+    ).node
     const voted = step(follower, [{ type: 'message', message: requestVote({ reason: 'transfer' }) }], NOW).node
     expect(voted).toMatchObject({ votedFor: 'B', role: { name: 'follower', leader: 'C' } })
   })
@@ -235,7 +277,11 @@ describe('a node whose state machine has stopped', () => {
     cluster.timeout('B').receive({ type: 'TimeoutNow', from: 'A', to: 'B', term: currentTerm })
     expect([cluster.node('B').role.name, cluster.node('B').currentTerm]).toEqual(['follower', currentTerm])
     cluster.cut(['A'], ['B', 'C']).timeout('C').settle().propose('C', 'one').settle()
-    expect([cluster.node('C').role.name, cluster.node('B').log.lastIndex, cluster.node('C').commitIndex]).toEqual(['leader', 3, 3])
+    expect([cluster.node('C').role.name, cluster.node('B').log.lastIndex, cluster.node('C').commitIndex]).toEqual([
+      'leader',
+      3,
+      3,
+    ])
   })
 
   test('C13: a leader or pre-candidate that abstains becomes a follower', () => {

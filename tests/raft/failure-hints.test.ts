@@ -55,7 +55,10 @@ describe('certain failure hints', () => {
       .advance(10)
     const before = cluster.node('L')
     cluster.act('L', gone(true, 'A'))
-    expect(cluster.node('L')).toMatchObject({ currentTerm: before.currentTerm, role: { name: 'follower', leader: null } })
+    expect(cluster.node('L')).toMatchObject({
+      currentTerm: before.currentTerm,
+      role: { name: 'follower', leader: null },
+    })
     expect(cluster.messages({ from: 'L' })).toEqual([])
   })
 

@@ -4,7 +4,9 @@ import { step } from '../../shared/raft/step.ts'
 import { appendReply } from '../support/cluster-messages.ts'
 import { Cluster, draw, lines } from '../support/cluster.ts'
 
-/** The leader of Figure 7 at the start of term 8. Its configuration has only itself and one of the followers at a time. */
+/**
+ * The leader of Figure 7 at the start of term 8. Its configuration has only itself and one of the followers at a time.
+ */
 const LEADER = 'L leader t8  1 1 1 4 4 5 5 6 6 6 |'
 const FOLLOWERS: Readonly<Record<string, string>> = {
   a: '1 1 1 4 4 5 5 6 6',
@@ -23,7 +25,9 @@ describe('Figure 7', () => {
     (name, log) => {
       const cluster = Cluster.draw(LEADER, `${name} follower t7  ${log} |`.replace('|', ''))
       cluster.propose('L', 'x').settle().heartbeat('L').settle()
-      expect(cluster.picture).toBe(lines('L leader    t8  1 1 1 4 4 5 5 6 6 6 8 |', `${name} follower  t8  1 1 1 4 4 5 5 6 6 6 8 |`))
+      expect(cluster.picture).toBe(
+        lines('L leader    t8  1 1 1 4 4 5 5 6 6 6 8 |', `${name} follower  t8  1 1 1 4 4 5 5 6 6 6 8 |`),
+      )
       const refusals = cluster.network.sent.filter((sent) => sent.type === 'AppendEntriesReply' && !sent.result.success)
       expect(refusals.length).toBeLessThanOrEqual(Math.max(DIFFERING[name]!, 1))
     },

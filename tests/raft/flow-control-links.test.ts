@@ -20,10 +20,12 @@ const progress = (cluster: Cluster): Progress | undefined =>
 const windowOf = (cluster: Cluster): number => progress(cluster)!.flow.window
 
 describe('flow control on simulated links', () => {
-  const texts = (count: number, length: number): readonly string[] => Array.from({ length: count }, () => 'x'.repeat(length))
+  const texts = (count: number, length: number): readonly string[] =>
+    Array.from({ length: count }, () => 'x'.repeat(length))
 
   /**
-   * Connects the cluster by identical bandwidth-limited links. `waits` collects how long each heartbeat was queued behind earlier messages.
+   * Connects the cluster by identical bandwidth-limited links. `waits` collects how long each heartbeat was queued
+   * behind earlier messages.
    */
   function linksOf(
     cluster: Cluster,

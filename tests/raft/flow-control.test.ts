@@ -1,6 +1,18 @@
-/** How much data may be in flight to one member, and how a leader handles a silent one. See also flow-control-links.test.ts. */
+/**
+ * How much data may be in flight to one member, and how a leader handles a silent one. See also
+ * flow-control-links.test.ts.
+ */
 import { describe, expect, test } from 'vitest'
-import { acked, adjustWindow, bytesUnderWay, chunkBytes, isFull, messageBytes, newFlow, sent } from '../../shared/raft/flow-control.ts'
+import {
+  acked,
+  adjustWindow,
+  bytesUnderWay,
+  chunkBytes,
+  isFull,
+  messageBytes,
+  newFlow,
+  sent,
+} from '../../shared/raft/flow-control.ts'
 import type { Flow } from '../../shared/raft/flow-control.ts'
 import type { AppendEntries } from '../../shared/raft/messages.ts'
 import type { Progress, Role } from '../../shared/raft/node.ts'
@@ -10,13 +22,17 @@ import { Cluster, SETTINGS } from '../support/cluster.ts'
 
 const ABC = ['A', 'B', 'C']
 
-const progressOfB = (cluster: Cluster): Progress => (cluster.node('A').role as Extract<Role, { name: 'leader' }>).progress.get('B')!
+const progressOfB = (cluster: Cluster): Progress =>
+  (cluster.node('A').role as Extract<Role, { name: 'leader' }>).progress.get('B')!
 const withEntries = (cluster: Cluster): readonly AppendEntries[] =>
   (cluster.messages({ from: 'A', to: 'B' }) as readonly AppendEntries[]).filter(({ entries }) => entries.length > 0)
 
 describe('flow control', () => {
   test('R10: an ack frees exactly the in-flight messages that it covers', () => {
-    const three = [2, 4, 7].reduce((flow, last) => sent(flow, { last, bytes: 100 * last, sentAt: last }), newFlow(SETTINGS))
+    const three = [2, 4, 7].reduce(
+      (flow, last) => sent(flow, { last, bytes: 100 * last, sentAt: last }),
+      newFlow(SETTINGS),
+    )
     const left = (matchIndex: number): readonly number[] =>
       acked(three, matchIndex, { now: 9, isLate: false }, SETTINGS).underWay.map(({ last }) => last)
     expect([1, 2, 3, 4, 6, 7].map(left)).toEqual([[2, 4, 7], [4, 7], [4, 7], [7], [7], []])
@@ -110,9 +126,13 @@ describe('flow control', () => {
     const counts = (cluster.network.sent as readonly AppendEntries[]).filter(
       ({ type, entries }) => type === 'AppendEntries' && entries.length > 0,
     )
-    expect(Math.max(...counts.filter(({ to, prevLogIndex }) => to === 'B' && prevLogIndex >= 2).map(({ entries }) => entries.length))).toBe(
-      2,
-    )
+    expect(
+      Math.max(
+        ...counts
+          .filter(({ to, prevLogIndex }) => to === 'B' && prevLogIndex >= 2)
+          .map(({ entries }) => entries.length),
+      ),
+    ).toBe(2)
   })
 
   test('R8: the leader resends acked entries that a member lost by being restored from a backup', () => {
@@ -130,7 +150,9 @@ describe('flow control', () => {
     const probe = (cluster.messages({ to: 'B' }) as readonly AppendEntries[]).at(-1)!
     const { prevLogIndex, term, sentAt } = probe
     const result = { success: false, prevLogIndex, hintIndex: 1, hintTerm: 0 } as const
-    cluster.drop().receive({ type: 'AppendEntriesReply', from: 'B', to: 'A', term, sentAt, commitIndex: 1, result, pace: 0 })
+    cluster
+      .drop()
+      .receive({ type: 'AppendEntriesReply', from: 'B', to: 'A', term, sentAt, commitIndex: 1, result, pace: 0 })
     expect(cluster.messages({ to: 'B' })).toMatchObject([
       { prevLogIndex: 0, entries: [{ index: 1 }, { index: 2 }, { index: 3 }, { index: 4 }] },
     ])
@@ -159,7 +181,9 @@ describe('flow control', () => {
       .slow('A')
       .propose('A', 'one', 'two', 'three', 'four')
     const appends = cluster.messages({ to: 'B' })
-    expect(appends.map((append) => (append.type === 'AppendEntries' ? append.prevLogIndex : null))).toEqual([1, 2, 3, 4])
+    expect(appends.map((append) => (append.type === 'AppendEntries' ? append.prevLogIndex : null))).toEqual([
+      1, 2, 3, 4,
+    ])
   })
 })
 
@@ -232,20 +256,30 @@ describe('flow-control window', () => {
     cluster.propose('A', 'x'.repeat(40_000)).settle()
     expect(progressOfB(cluster).flow.window).toBeGreaterThan(SETTINGS.windowMin)
     cluster.propose('A', 'y').advance(400).heartbeat('A')
-    expect(progressOfB(cluster).flow).toEqual({ ...newFlow(SETTINGS), underWay: [{ last: 2, bytes: 0, sentAt: cluster.now }] })
+    expect(progressOfB(cluster).flow).toEqual({
+      ...newFlow(SETTINGS),
+      underWay: [{ last: 2, bytes: 0, sentAt: cluster.now }],
+    })
   })
 
   test('I8: a snapshot chunk is limited by the window, and its reply adjusts the window', () => {
-    expect([chunkBytes(wide, { ...LIMITED, chunkBytes: 9_000 }), chunkBytes(wide, { ...LIMITED, chunkBytes: 7_000 })]).toEqual([
-      8_000, 7_000,
-    ])
+    expect([
+      chunkBytes(wide, { ...LIMITED, chunkBytes: 9_000 }),
+      chunkBytes(wide, { ...LIMITED, chunkBytes: 7_000 }),
+    ]).toEqual([8_000, 7_000])
     const windowAfter = (took: Millis): number =>
-      adjustWindow(wide, { bytes: 7_000, bytesUnderWay: 7_000, sentAt: 0 }, { now: took, isLate: false }, LIMITED).window
+      adjustWindow(wide, { bytes: 7_000, bytesUnderWay: 7_000, sentAt: 0 }, { now: took, isLate: false }, LIMITED)
+        .window
     expect([windowAfter(20), windowAfter(200)]).toEqual([15_000, 4_000])
-    const cluster = Cluster.with(ABC, { settings: { logTail: 0, windowMin: 1_000, chunkBytes: 100_000 } }).cut(['A', 'C'], ['B'])
+    const cluster = Cluster.with(ABC, { settings: { logTail: 0, windowMin: 1_000, chunkBytes: 100_000 } }).cut(
+      ['A', 'C'],
+      ['B'],
+    )
     cluster.timeout('A').settle()
     cluster.propose('A', 'x'.repeat(10_000)).settle().snapshot('A').heal().heartbeat('A').settle()
-    const chunks = cluster.network.sent.filter((message) => message.type === 'InstallSnapshot').map(({ bytes }) => bytes.length)
+    const chunks = cluster.network.sent
+      .filter((message) => message.type === 'InstallSnapshot')
+      .map(({ bytes }) => bytes.length)
     expect(chunks.slice(0, 5)).toEqual([0, 1_000, 2_000, 4_000, cluster.node('A').snapshot!.bytes.length - 7_000])
   })
 })

@@ -12,13 +12,17 @@ const appendsTo = (cluster: Cluster, to: string): readonly AppendEntries[] =>
 const durableSentTo = (cluster: Cluster, to: string): readonly number[] =>
   appendsTo(cluster, to).flatMap(({ leaderDurable }) => leaderDurable ?? [])
 /** The message as a build before protocol 9 would send it. */
-const withoutCounts = (message: Message): Message => (message.type === 'AppendEntriesReply' ? { ...message, counts: false } : message)
+const withoutCounts = (message: Message): Message =>
+  message.type === 'AppendEntriesReply' ? { ...message, counts: false } : message
 
 describe('R23: a follower commits without waiting for the leader', () => {
-  test.each(['AB', 'ABC'])('R23: among the voters %s, a follower applies an entry before the leader has any ack', (voters) => {
-    const cluster = led(voters).propose('A', 'milk').deliver({ to: 'B' })
-    expect([cluster.applied('A'), cluster.applied('B')]).toEqual([[], ['milk']])
-  })
+  test.each(['AB', 'ABC'])(
+    'R23: among the voters %s, a follower applies an entry before the leader has any ack',
+    (voters) => {
+      const cluster = led(voters).propose('A', 'milk').deliver({ to: 'B' })
+      expect([cluster.applied('A'), cluster.applied('B')]).toEqual([[], ['milk']])
+    },
+  )
 
   test("R23: a follower waits for the leader's save", () => {
     const cluster = led().slow('A').propose('A', 'milk').heartbeat('A').deliver({ to: 'B' })
@@ -39,7 +43,10 @@ describe('R23: a follower commits without waiting for the leader', () => {
 
   test("R23 R12: the leader's durable index replaces the commit index, so an entry takes no more messages", () => {
     const cluster = led().propose('A', 'milk')
-    expect(appendsTo(cluster, 'B')).toMatchObject([{ entries: [{ index: 2 }] }, { entries: [], quiet: true, leaderDurable: 2 }])
+    expect(appendsTo(cluster, 'B')).toMatchObject([
+      { entries: [{ index: 2 }] },
+      { entries: [], quiet: true, leaderDurable: 2 },
+    ])
     cluster.deliver({ from: 'A' }).deliver({ to: 'A' })
     expect([cluster.applied('A'), cluster.messages()]).toEqual([['milk'], []])
   })
@@ -55,7 +62,15 @@ describe('R23: a follower commits without waiting for the leader', () => {
     // B has heard that A saved entry 2. C wins without it, and B saves C's entry 2 before C does.
     const cluster = led('ABC').slow('B').propose('A', 'milk').deliver({ to: 'B' }).drop()
     const entries = [{ index: 2, term: 2, time: 0, body: { type: 'noop' } }] as const
-    const append = { type: 'AppendEntries', from: 'C', to: 'B', term: 2, prevLogIndex: 1, prevLogTerm: 1, entries } as const
+    const append = {
+      type: 'AppendEntries',
+      from: 'C',
+      to: 'B',
+      term: 2,
+      prevLogIndex: 1,
+      prevLogTerm: 1,
+      entries,
+    } as const
     cluster.receive({ ...append, leaderCommit: 1, sentAt: 0, matches: [], pace: 150, quiet: false }).fast('B')
     expect(cluster.node('B')).toMatchObject({ commitIndex: 1, saves: { durable: { term: 2, lastIndex: 2 } } })
   })
@@ -68,7 +83,11 @@ describe('R23: a follower commits without waiting for the leader', () => {
     cluster.slow('A')
     while (!isLeader()) cluster.deliver()
     cluster.settle('A', 'B')
-    expect(cluster.node('B')).toMatchObject({ commitIndex: 1, role: { leaderDurable: 2 }, saves: { durable: { lastIndex: 3 } } })
+    expect(cluster.node('B')).toMatchObject({
+      commitIndex: 1,
+      role: { leaderDurable: 2 },
+      saves: { durable: { lastIndex: 3 } },
+    })
   })
 
   test('R23: the durable index is not sent among four voters, where two are no majority', () => {

@@ -34,7 +34,9 @@ describe('E34: heartbeats while entries flow', () => {
     const start = cluster.now
     proposeSteadily(cluster, () => oneWay, 50)
     expect(heartbeatsSince(cluster, start)).toEqual([])
-    expect(cluster.node('A').role).toMatchObject({ progress: new Map(['B', 'C'].map((id) => [id, { measured: { loss: 0 } }])) })
+    expect(cluster.node('A').role).toMatchObject({
+      progress: new Map(['B', 'C'].map((id) => [id, { measured: { loss: 0 } }])),
+    })
   })
 
   test('the first heartbeat follows one interval after the last entries', () => {
@@ -61,7 +63,13 @@ describe('E34: heartbeats while entries flow', () => {
   })
 
   test('a read starts its round at once, even just after entries', () => {
-    const cluster = withLeader().advance(GAP).propose('A', 'one').settle().advance(1).act('A', { type: 'read', id: 7 }).settle()
+    const cluster = withLeader()
+      .advance(GAP)
+      .propose('A', 'one')
+      .settle()
+      .advance(1)
+      .act('A', { type: 'read', id: 7 })
+      .settle()
     expect(cluster.reads('A').get(7)).toBe(cluster.node('A').commitIndex)
   })
 

@@ -11,12 +11,20 @@ const { electionMin, electionMax, heartbeat, checkQuorum } = SETTINGS
 
 /** A leads, and all nodes are idle. */
 function idleCluster(voters: readonly string[] = ABC): Cluster {
-  return Cluster.with(voters, {}).timeout('A').settle().heartbeat('A').settle().act('A', { type: 'rest' }).settle().pass(100)
+  return Cluster.with(voters, {})
+    .timeout('A')
+    .settle()
+    .heartbeat('A')
+    .settle()
+    .act('A', { type: 'rest' })
+    .settle()
+    .pass(100)
 }
 
 const idleFlags = (cluster: Cluster): readonly boolean[] => cluster.ids.map((id) => cluster.node(id).rests)
 const terms = (cluster: Cluster): readonly number[] => cluster.ids.map((id) => cluster.node(id).currentTerm)
-const timeToDeadline = (cluster: Cluster, id: string): number => (cluster.node(id).role as { deadline: number }).deadline - cluster.now
+const timeToDeadline = (cluster: Cluster, id: string): number =>
+  (cluster.node(id).role as { deadline: number }).deadline - cluster.now
 const appendsSince = (cluster: Cluster, since: number): readonly AppendEntries[] =>
   cluster.network.sent.filter((message) => message.type === 'AppendEntries').filter(({ sentAt }) => sentAt > since)
 
@@ -115,7 +123,9 @@ describe('leaving idle mode', () => {
   test('E29: an idle leader that gets a pre-vote request sends heartbeats immediately and stays leader', () => {
     const cluster = idleCluster().pass(3_000)
     const since = cluster.now
-    cluster.advance(1).receive(requestVote({ preVote: true, term: 2, from: 'B', to: 'A', lastLogIndex: 9, lastLogTerm: 1 }))
+    cluster
+      .advance(1)
+      .receive(requestVote({ preVote: true, term: 2, from: 'B', to: 'A', lastLogIndex: 9, lastLogTerm: 1 }))
     expect(appendsSince(cluster, since).map(({ to }) => to)).toEqual(['B', 'C'])
     cluster.settle().pass(10_000)
     expect(terms(cluster)).toEqual([1, 1, 1])
@@ -158,7 +168,8 @@ describe('a node without a leader', () => {
       .cut(['A', 'B'], ['C'])
       .timeout('C')
       .act('C', { type: 'rest' })
-  const asked = (cluster: Cluster): number => cluster.network.sent.filter(({ type, to }) => type === 'RequestVote' && to === 'A').length
+  const asked = (cluster: Cluster): number =>
+    cluster.network.sent.filter(({ type, to }) => type === 'RequestVote' && to === 'A').length
 
   test('E30: an idle leaderless node requests votes only every 15 to 30 s', () => {
     const cluster = alone()

@@ -8,7 +8,12 @@ import { ROOMY } from '../support/settings.ts'
 
 const member = (node: string): Member => ({ node, machine: node, levels: { min: 1, max: 1 }, votes: true })
 const ENTRIES: readonly Entry[] = [
-  { index: 1, term: 1, time: 0, body: { type: 'configuration', configuration: { voters: [member('A'), member('B')], learners: [] } } },
+  {
+    index: 1,
+    term: 1,
+    time: 0,
+    body: { type: 'configuration', configuration: { voters: [member('A'), member('B')], learners: [] } },
+  },
   { index: 2, term: 1, time: 0, body: { type: 'noop' } },
 ]
 
@@ -39,7 +44,10 @@ describe('R17 R22: a leader whose log contradicts the committed log of a followe
   test.each<[string, Partial<AppendEntries>]>([
     ['flags and does not answer an entry whose term differs from the committed one', { entries: [noop(2, 2, 0)] }],
     ['flags and does not answer an entry whose log time differs from the committed one', { entries: [noop(2, 1, 1)] }],
-    ['flags and does not answer a prevLogTerm that differs from the committed entry', { prevLogIndex: 2, prevLogTerm: 2 }],
+    [
+      'flags and does not answer a prevLogTerm that differs from the committed entry',
+      { prevLogIndex: 2, prevLogTerm: 2 },
+    ],
     [
       'R22: flags and does not answer a probe whose previous entry has the same term but another log time',
       { prevLogIndex: 2, prevLogTerm: 1, prevLogTime: 1, entries: [] },
@@ -63,9 +71,14 @@ describe('R17 R22: a leader whose log contradicts the committed log of a followe
 })
 
 function leader(): RaftNode {
-  const progress = new Map([['B', { ...newProgress(ROOMY, 3, 0), matchIndex: 1, state: 'stream', ackedSentAt: 0, commitSent: 2 } as const]])
+  const progress = new Map([
+    ['B', { ...newProgress(ROOMY, 3, 0), matchIndex: 1, state: 'stream', ackedSentAt: 0, commitSent: 2 } as const],
+  ])
   const times = { heartbeatDue: 1_000, beats: [], asksSince: 0, stampedAt: 0, deadline: 2_000, graced: false }
-  return { ...follower(), role: { name: 'leader', progress, transfer: null, reads: NO_READS, rest: NOT_IDLE, ...times } }
+  return {
+    ...follower(),
+    role: { name: 'leader', progress, transfer: null, reads: NO_READS, rest: NOT_IDLE, ...times },
+  }
 }
 
 test('R17, G10a: a node flags a second leader in the same term as a contradiction', () => {

@@ -19,7 +19,10 @@ type Change = Partial<RaftNode>
 /** The log up to `keep`, then entries of a newer term. */
 const replaced = (node: RaftNode, keep: Index): Change => {
   const fresh = [1, 2, 3].map((at) => drawnEntry(keep + at, 6))
-  return { log: node.log.truncate(keep).append(fresh), saves: { ...node.saves, durable: { ...node.saves.durable, lastIndex: keep } } }
+  return {
+    log: node.log.truncate(keep).append(fresh),
+    saves: { ...node.saves, durable: { ...node.saves.durable, lastIndex: keep } },
+  }
 }
 
 const durable = (node: RaftNode, more: Partial<RaftNode['saves']['durable']>): Change => ({
@@ -33,7 +36,12 @@ const snapshot = (index: Index): Snapshot => {
 
 const withProgress = (members: readonly string[], more: Partial<Progress> = {}): Change => {
   if (leader.role.name !== 'leader') throw new Error('it leads')
-  return { role: { ...leader.role, progress: new Map(members.map((member) => [member, { ...newProgress(SETTINGS, 6, 0), ...more }])) } }
+  return {
+    role: {
+      ...leader.role,
+      progress: new Map(members.map((member) => [member, { ...newProgress(SETTINGS, 6, 0), ...more }])),
+    },
+  }
 }
 
 const NOTHING: Change = {}
@@ -49,10 +57,25 @@ describe('Figure 3 invariants between two steps of a node', () => {
     ['only what is committed is applied', follower, NOTHING, { lastApplied: 1 }],
     ['only what is committed is applied', follower, NOTHING, { handedOut: 4 }],
     ['what is committed is never cut off', follower, NOTHING, replaced(follower, 2)],
-    ['the configuration in force is in the log', follower, NOTHING, { configurations: [{ index: 6, configuration: configuration(ABC) }] }],
+    [
+      'the configuration in force is in the log',
+      follower,
+      NOTHING,
+      { configurations: [{ index: 6, configuration: configuration(ABC) }] },
+    ],
     ['only what is in the log counts as durable', follower, NOTHING, durable(follower, { lastIndex: 6 })],
-    ['a snapshot is never replaced by an older one', follower, { snapshot: snapshot(3) }, { snapshot: snapshot(2), handedOut: 3 }],
-    ['a snapshot is never replaced by an older one', follower, { snapshot: snapshot(3) }, { snapshot: null, handedOut: 3 }],
+    [
+      'a snapshot is never replaced by an older one',
+      follower,
+      { snapshot: snapshot(3) },
+      { snapshot: snapshot(2), handedOut: 3 },
+    ],
+    [
+      'a snapshot is never replaced by an older one',
+      follower,
+      { snapshot: snapshot(3) },
+      { snapshot: null, handedOut: 3 },
+    ],
     ['a snapshot holds only what was handed out', follower, NOTHING, { snapshot: snapshot(3), handedOut: 2 }],
     ['only what a snapshot covers is gone from the log', follower, NOTHING, { log: follower.log.compact(2) }],
     ['Leader Append-Only', leader, NOTHING, replaced(leader, 4)],
@@ -69,8 +92,18 @@ describe('Figure 3 invariants between two steps of a node', () => {
     ['the first vote of a term', follower, NOTHING, { votedFor: 'B' }],
     ['a different vote in a new term', follower, { currentTerm: 5, votedFor: 'B' }, { votedFor: 'C' }],
     ['replacing uncommitted entries', follower, NOTHING, replaced(follower, 3)],
-    ['compacting the log up to the snapshot', follower, NOTHING, { log: follower.log.compact(2), snapshot: snapshot(2), handedOut: 2 }],
-    ['replaced entries in the step in which a node becomes leader', leader, { role: follower.role }, replaced(leader, 4)],
+    [
+      'compacting the log up to the snapshot',
+      follower,
+      NOTHING,
+      { log: follower.log.compact(2), snapshot: snapshot(2), handedOut: 2 },
+    ],
+    [
+      'replaced entries in the step in which a node becomes leader',
+      leader,
+      { role: follower.role },
+      replaced(leader, 4),
+    ],
     ['replaced entries when a leader leads again in a later term', leader, { currentTerm: 5 }, replaced(leader, 4)],
   ])('checkStep allows %s', (_, node, before, after) => {
     expect(() => checkStep({ ...node, ...before }, { ...node, ...after })).not.toThrow()
@@ -96,6 +129,8 @@ describe('Figure 3 invariants across nodes', () => {
   test('checkCluster throws if a leader is not in its committed configuration', () => {
     const stranger = { ...leader, configurations: [{ index: 0, configuration: configuration(['B', 'C']) }] }
     expect(() => checkCluster([stranger])).toThrow('a leader was a member')
-    expect(() => checkCluster([{ ...stranger, configurations: [{ index: 5, configuration: configuration(['B', 'C']) }] }])).not.toThrow()
+    expect(() =>
+      checkCluster([{ ...stranger, configurations: [{ index: 5, configuration: configuration(['B', 'C']) }] }]),
+    ).not.toThrow()
   })
 })

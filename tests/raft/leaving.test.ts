@@ -14,8 +14,10 @@ const started = (...ids: readonly string[]): Cluster =>
     .settle()
     .heartbeat('A')
     .settle()
-const farewellsIn = (cluster: Cluster): readonly Farewell[] => cluster.messages({ type: 'Farewell' }) as readonly Farewell[]
-const voters = (cluster: Cluster, id: string): string[] => configurationOf(cluster.node(id)).voters.map(({ node }) => node)
+const farewellsIn = (cluster: Cluster): readonly Farewell[] =>
+  cluster.messages({ type: 'Farewell' }) as readonly Farewell[]
+const voters = (cluster: Cluster, id: string): string[] =>
+  configurationOf(cluster.node(id)).voters.map(({ node }) => node)
 
 describe('thesis 3.10 transfer', () => {
   test('L1 E13: the transfer target gets TimeoutNow once it has caught up, and wins despite leader stickiness', () => {
@@ -90,7 +92,11 @@ describe('thesis 3.10 transfer', () => {
   })
 
   test("L1: a transfer input does not change a follower's state", () => {
-    const follower = step(draw('A follower t5  1 |', ABC), [{ type: 'message', message: appendEntries({ matches: [['B', 7]] }) }], NOW).node
+    const follower = step(
+      draw('A follower t5  1 |', ABC),
+      [{ type: 'message', message: appendEntries({ matches: [['B', 7]] }) }],
+      NOW,
+    ).node
     expect(step(follower, [{ type: 'transfer', to: 'B' }], NOW).node).toEqual(follower)
   })
 })
@@ -164,7 +170,9 @@ describe('farewell', () => {
       .leave('A')
       .deliver({ to: 'B' })
     expect(cluster.node('B')).toMatchObject({ currentTerm: 2, role: { name: 'candidate' } })
-    expect(cluster.messages({ from: 'B', to: 'C', type: 'RequestVote' })).toMatchObject([{ reason: 'transfer', preVote: false }])
+    expect(cluster.messages({ from: 'B', to: 'C', type: 'RequestVote' })).toMatchObject([
+      { reason: 'transfer', preVote: false },
+    ])
     cluster.deliver({ from: 'B', to: 'C' }).settle()
     expect(cluster.leader).toBe('B')
   })
@@ -283,7 +291,14 @@ describe('farewell', () => {
   })
 
   test('L9: a leader that left restarts from its stored state, and rejoins under the new leader without losing agreed entries', () => {
-    const cluster = started('A', 'B').propose('A', 'one').settle().heartbeat('A').settle().leave('A').settle().propose('B', 'two')
+    const cluster = started('A', 'B')
+      .propose('A', 'one')
+      .settle()
+      .heartbeat('A')
+      .settle()
+      .leave('A')
+      .settle()
+      .propose('B', 'two')
     cluster.restart('A').pass(2_000)
     expect(cluster.leader).toBe('B')
     expect(cluster.node('A').log.lastIndex).toBe(2)
@@ -293,7 +308,11 @@ describe('farewell', () => {
 
   test('L9: computing farewells does not modify the node', () => {
     const node = started(...ABC).node('A')
-    const before = structuredClone({ term: node.currentTerm, last: node.log.lastIndex, saves: node.saves.issued.number })
+    const before = structuredClone({
+      term: node.currentTerm,
+      last: node.log.lastIndex,
+      saves: node.saves.issued.number,
+    })
     farewells(node, [{ node: 'A', incarnation: 1 }], { now: 10_000, random: 0 }, () => true)
     expect({ term: node.currentTerm, last: node.log.lastIndex, saves: node.saves.issued.number }).toEqual(before)
   })
@@ -353,7 +372,11 @@ describe('farewell', () => {
   })
 
   test('L10: a farewell from an older term does not depose the same node leading in a newer term', () => {
-    const { node: follower } = step(draw('A follower t5 |', ABC), [{ type: 'message', message: appendEntries({ from: 'B' }) }], NOW)
+    const { node: follower } = step(
+      draw('A follower t5 |', ABC),
+      [{ type: 'message', message: appendEntries({ from: 'B' }) }],
+      NOW,
+    )
     const nodes = [{ node: 'B', incarnation: 1 }]
     const farewell = { type: 'Farewell', from: 'B', to: 'A', nodes, successors: ['A'], append: null } as const
     const late = step(follower, [{ type: 'message', message: { ...farewell, term: 4 } }], NOW)

@@ -21,7 +21,9 @@ const cut = ({ log, model }: Pair, at: Index): Pair => ({ log: log.truncate(at),
 
 const rises = fc.array(fc.integer({ min: 0, max: 2 }), { maxLength: 40 })
 /** Term increments for up to 2,200 entries, enough to span several segments. */
-const many = fc.integer({ min: 0, max: 2_200 }).map((count) => Array.from({ length: count }, (_, at) => (at % 97 === 0 ? 1 : 0)))
+const many = fc
+  .integer({ min: 0, max: 2_200 })
+  .map((count) => Array.from({ length: count }, (_, at) => (at % 97 === 0 ? 1 : 0)))
 const steps = fc.array(
   fc.oneof(
     { weight: 5, arbitrary: fc.record({ type: fc.constant('append' as const), of: fc.nat(), rises }) },
@@ -99,7 +101,12 @@ describe('R15 R3 the log, compared with a plain array', () => {
   })
 
   test('R10: slice returns as many entries as fit the size limit, in order, and at least one', () => {
-    const sized = fc.record({ made: rises, from: fc.integer({ min: -1, max: 45 }), to: fc.integer({ min: 0, max: 45 }), max: fc.nat(100) })
+    const sized = fc.record({
+      made: rises,
+      from: fc.integer({ min: -1, max: 45 }),
+      to: fc.integer({ min: 0, max: 45 }),
+      max: fc.nat(100),
+    })
     fc.assert(
       fc.property(sized, ({ made, from, to, max }) => {
         const { log, model } = extend({ log: Log.empty, model: [] }, made)
@@ -122,9 +129,15 @@ describe('R15 R3 the log, compared with a plain array', () => {
         const at = (index: number): number => Math.min(index, whole.log.lastIndex)
         const compacted = whole.log.compact(at(first)).compact(at(second))
         const gone = Math.max(at(first), at(second))
-        expect(compacted.base).toEqual({ index: gone, term: whole.log.termAt(gone), time: whole.log.at(gone)?.time ?? 0 })
+        expect(compacted.base).toEqual({
+          index: gone,
+          term: whole.log.termAt(gone),
+          time: whole.log.at(gone)?.time ?? 0,
+        })
         const cutAt = Math.max(keep, gone)
-        const [one, other] = [whole.log, compacted].map((log) => extend(cut({ log, model: whole.model }, cutAt), more).log) as [Log, Log]
+        const [one, other] = [whole.log, compacted].map(
+          (log) => extend(cut({ log, model: whole.model }, cutAt), more).log,
+        ) as [Log, Log]
         const old = extend({ log: whole.log, model: whole.model }, [3]).log
         expect(old.divergence(other)).toBe(old.divergence(one))
         for (const index of [gone - 1, gone, gone + 1, other.lastIndex, other.lastIndex + 1]) {
@@ -132,7 +145,9 @@ describe('R15 R3 the log, compared with a plain array', () => {
           expect(other.termAt(index)).toBe(index < gone ? null : one.termAt(index))
           const known = one.lastIndexOfTermAtMost(2, index)
           if (known >= gone) expect(other.lastIndexOfTermAtMost(2, index)).toBe(known)
-          else expect(other.lastIndexOfTermAtMost(2, index)).toBeLessThanOrEqual(Math.max(gone - 1, Math.min(index, gone)))
+          else {
+            expect(other.lastIndexOfTermAtMost(2, index)).toBeLessThanOrEqual(Math.max(gone - 1, Math.min(index, gone)))
+          }
         }
         expect([other.lastIndex, other.lastTerm, other.lastTime]).toEqual([one.lastIndex, one.lastTerm, one.lastTime])
         expect(other.slice(0)).toEqual(one.slice(gone + 1))
@@ -170,10 +185,13 @@ describe('R15 R3 the log, compared with a plain array', () => {
 
   const filled = Array.from({ length: 1_024 }, (_, at) => drawnEntry(at + 1, 1))
 
-  test.each([1_022, 1_023])('S1: divergence finds a difference after %i equal entries at the end of a segment', (same) => {
-    const log = Log.of(filled)
-    expect(log.divergence(log.truncate(same).append([drawnEntry(same + 1, 2)]))).toBe(same + 1)
-  })
+  test.each([1_022, 1_023])(
+    'S1: divergence finds a difference after %i equal entries at the end of a segment',
+    (same) => {
+      const log = Log.of(filled)
+      expect(log.divergence(log.truncate(same).append([drawnEntry(same + 1, 2)]))).toBe(same + 1)
+    },
+  )
 
   test('I1: a log compacted or forked at a segment boundary accepts further entries', () => {
     const log = Log.of(filled)

@@ -1,4 +1,6 @@
-/** Cases that arise only in long-running clusters: large clock values, compacted logs, and members that are far behind. */
+/**
+ * Cases that arise only in long-running clusters: large clock values, compacted logs, and members that are far behind.
+ */
 import { describe, expect, test } from 'vitest'
 import type { TabReport } from '../../shared/autopilot/member-health.ts'
 import { autopilot } from '../../shared/autopilot/autopilot.ts'
@@ -33,7 +35,14 @@ test('A7: a leader of two voters that slept for an hour contacts the other befor
   const cluster = Cluster.of('A', 'B').timeout('A').settle().pass(2_000).advance(3_600_000)
   const tabs = ['A', 'B'].map((id): TabReport => ({ main: member(id), hosted: [id], since: 0, late: false }))
   const advice = (): unknown =>
-    autopilot(cluster.node('A'), { now: cluster.now, tabs, farewells: new Map(), votersMax: 5, membersMax: 64, level: 1 })
+    autopilot(cluster.node('A'), {
+      now: cluster.now,
+      tabs,
+      farewells: new Map(),
+      votersMax: 5,
+      membersMax: 64,
+      level: 1,
+    })
   cluster.act('A', { type: 'wake' })
   expect(cluster.messages({ to: 'B' }).length).toBeGreaterThan(0)
   expect(advice()).toBe(null)
@@ -86,7 +95,11 @@ test('R7: a new leader needs two probes to find that a member is missing a thous
 })
 
 test('R7: logs that differ in many terms find their common entry in two probes, as in the example in replication.ts', () => {
-  const cluster = Cluster.draw('L leader t6  1 | 3 3 3 5 5 5 5 5 6', 'F follower t5  1 | 1 1 1 2 2', 'X follower t5  1 |')
+  const cluster = Cluster.draw(
+    'L leader t6  1 | 3 3 3 5 5 5 5 5 6',
+    'F follower t5  1 | 1 1 1 2 2',
+    'X follower t5  1 |',
+  )
   cluster.heartbeat('L')
   const asked = (): unknown => cluster.messages({ to: 'F' })
   expect(asked()).toMatchObject([{ prevLogIndex: 10, prevLogTerm: 6 }])
@@ -101,7 +114,10 @@ test("E2: a local or forwarded proposal does not reset a follower's election tim
   const command = { header: { session: 's', seq: 1, settled: 0 }, bytes: Uint8Array.of(1) }
   const passedOn = { type: 'Propose', from: 'B', to: 'A', term: 5, commands: [command] } as const
   const moment = { now: 100, random: 0.9 }
-  for (const input of [{ type: 'proposal', commands: [command] } as const, { type: 'message', message: passedOn } as const]) {
+  for (const input of [
+    { type: 'proposal', commands: [command] } as const,
+    { type: 'message', message: passedOn } as const,
+  ]) {
     const { node } = step(follower, [input], moment)
     expect(node.role).toEqual(follower.role)
   }

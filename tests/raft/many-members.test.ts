@@ -12,7 +12,9 @@ function clusterOf(members: number): Cluster {
 /** The times between the messages to a member in the last two seconds. */
 function intervals(cluster: Cluster, to: string): ReadonlySet<number> {
   const times = cluster.network.sent.flatMap((message) =>
-    message.type === 'AppendEntries' && message.to === to && message.sentAt > cluster.now - 2_000 ? [message.sentAt] : [],
+    message.type === 'AppendEntries' && message.to === to && message.sentAt > cluster.now - 2_000
+      ? [message.sentAt]
+      : [],
   )
   return new Set(times.slice(1).map((time, k) => time - times[k]!))
 }
@@ -21,15 +23,18 @@ test.each([
   [8, 150, 50],
   [10, 450, 150],
   [40, 1_950, 650],
-])('E31: %i members use a timeout of %i ms and a %i ms heartbeat, and entries are still sent immediately', (members, pace, heartbeat) => {
-  const cluster = clusterOf(members)
-  const links = new DelayedNetwork(cluster, () => 5).pass(4_000)
-  for (const member of ['B', 'L0']) expect(intervals(cluster, member)).toEqual(new Set([heartbeat]))
-  expect(new Set(cluster.ids.map((id) => cluster.node(id).pace))).toEqual(new Set([pace]))
-  cluster.propose('A', 'x')
-  links.pass(50)
-  expect(cluster.ids.map((id) => cluster.applied(id))).toEqual(cluster.ids.map(() => ['x']))
-})
+])(
+  'E31: %i members use a timeout of %i ms and a %i ms heartbeat, and entries are still sent immediately',
+  (members, pace, heartbeat) => {
+    const cluster = clusterOf(members)
+    const links = new DelayedNetwork(cluster, () => 5).pass(4_000)
+    for (const member of ['B', 'L0']) expect(intervals(cluster, member)).toEqual(new Set([heartbeat]))
+    expect(new Set(cluster.ids.map((id) => cluster.node(id).pace))).toEqual(new Set([pace]))
+    cluster.propose('A', 'x')
+    links.pass(50)
+    expect(cluster.ids.map((id) => cluster.applied(id))).toEqual(cluster.ids.map(() => ['x']))
+  },
+)
 
 test('E31: forty members keep their leader when every message suddenly takes three seconds', () => {
   const cluster = clusterOf(40)

@@ -10,8 +10,10 @@ import { Cluster, configuration, draw, lines, member, SETTINGS } from '../suppor
 
 const ABC = ['A', 'B', 'C']
 const NOW = { now: 1, random: 0 }
-const voters = (cluster: Cluster, id: string): string[] => configurationOf(cluster.node(id)).voters.map(({ node }) => node)
-const started = (learners: readonly string[] = []): Cluster => Cluster.with(ABC, { learners }).timeout('A').settle().heartbeat('A').settle()
+const voters = (cluster: Cluster, id: string): string[] =>
+  configurationOf(cluster.node(id)).voters.map(({ node }) => node)
+const started = (learners: readonly string[] = []): Cluster =>
+  Cluster.with(ABC, { learners }).timeout('A').settle().heartbeat('A').settle()
 const progress = (cluster: Cluster, id: string): ReadonlyMap<string, Progress> =>
   (cluster.node(id).role as { progress: ReadonlyMap<string, Progress> }).progress
 
@@ -137,7 +139,9 @@ describe('thesis 4.1 single-server changes', () => {
       .settle('A', 'B')
       .crash('A')
       .timeout('B')
-    for (const type of ['RequestVote', 'RequestVoteReply', 'RequestVote', 'RequestVoteReply'] as const) cluster.deliver({ type })
+    for (const type of ['RequestVote', 'RequestVoteReply', 'RequestVote', 'RequestVoteReply'] as const) {
+      cluster.deliver({ type })
+    }
     expect(cluster.node('B').role.name).toBe('leader')
     cluster.change('B', [...ABC, 'L', 'M'])
     expect(voters(cluster, 'B')).toEqual([...ABC, 'L'])
@@ -145,12 +149,20 @@ describe('thesis 4.1 single-server changes', () => {
 
   test('M5: a leader makes no change before it has committed an entry of its term, even after an ack in that term', () => {
     const cluster = Cluster.draw('A follower t4  1 1 |', 'B follower t4  1 |', 'C follower t4  1 |').timeout('A')
-    for (const type of ['RequestVote', 'RequestVoteReply', 'RequestVote', 'RequestVoteReply'] as const) cluster.deliver({ type })
+    for (const type of ['RequestVote', 'RequestVoteReply', 'RequestVote', 'RequestVoteReply'] as const) {
+      cluster.deliver({ type })
+    }
     const [append] = cluster.messages({ to: 'B' }) as readonly AppendEntries[]
     // A batch that ends before the entry of the new term.
     cluster
       .drop()
-      .receive({ ...append!, prevLogIndex: 1, prevLogTerm: 1, entries: [cluster.node('A').log.at(2)!], leaderCommit: 2 })
+      .receive({
+        ...append!,
+        prevLogIndex: 1,
+        prevLogTerm: 1,
+        entries: [cluster.node('A').log.at(2)!],
+        leaderCommit: 2,
+      })
       .deliver({ from: 'B' })
     expect(progress(cluster, 'A').get('B')?.matchIndex).toBe(2)
     cluster.change('A', ['A', 'B'])
@@ -200,7 +212,14 @@ describe('thesis 4.1 single-server changes', () => {
   })
 
   test('M9: the leader of two voters can remove itself, and the other continues alone', () => {
-    const cluster = Cluster.of('A', 'B').timeout('A').settle().heartbeat('A').settle().change('A', ['B']).settle().pass(2_000)
+    const cluster = Cluster.of('A', 'B')
+      .timeout('A')
+      .settle()
+      .heartbeat('A')
+      .settle()
+      .change('A', ['B'])
+      .settle()
+      .pass(2_000)
     expect(cluster.leader).toBe('B')
     cluster.propose('B', 'milk')
     expect(cluster.applied('B')).toEqual(['milk'])
@@ -329,20 +348,25 @@ describe('uncommitted configurations at a learner', () => {
   }
   const stranger = start('A', { currentTerm: 0, votedFor: null, entries: [], commitIndex: 0 }, SETTINGS, NOW)
   const withCommitIndex = (leaderCommit: number): RaftNode => {
-    const message = appendEntries({ entries: [configurationEntry(1, 'B'), configurationEntry(2, 'B', 'C')], leaderCommit })
+    const message = appendEntries({
+      entries: [configurationEntry(1, 'B'), configurationEntry(2, 'B', 'C')],
+      leaderCommit,
+    })
     return step(stranger, [{ type: 'message', message }], NOW).node
   }
 
   test('M2: a node retains all uncommitted configurations and the latest committed one', () => {
-    expect([0, 1, 2].map((leaderCommit) => withCommitIndex(leaderCommit).configurations.map(({ index }) => index))).toEqual([
-      [1, 2],
-      [1, 2],
-      [2],
-    ])
+    expect(
+      [0, 1, 2].map((leaderCommit) => withCommitIndex(leaderCommit).configurations.map(({ index }) => index)),
+    ).toEqual([[1, 2], [1, 2], [2]])
   })
 
   test('E14: a learner does not campaign while a change is in flight, with or without a previous configuration', () => {
-    const first = step(stranger, [{ type: 'message', message: appendEntries({ entries: [configurationEntry(1, 'B')] }) }], NOW).node
+    const first = step(
+      stranger,
+      [{ type: 'message', message: appendEntries({ entries: [configurationEntry(1, 'B')] }) }],
+      NOW,
+    ).node
     for (const node of [first, withCommitIndex(0), withCommitIndex(1)]) {
       const woken = step(node, [{ type: 'wake' }], { now: node.role.deadline, random: 0 }).node
       expect(woken).toMatchObject({ currentTerm: 5, role: { name: 'follower' } })

@@ -21,11 +21,27 @@ describe('saves', () => {
   test('S1: a save holds the term, the vote, and the log from the first changed entry', () => {
     const node = draw('A follower t4  1 | 2 2 3', ABC)
     const [voted] = run(node, [ask({ lastLogTerm: 4 })])
-    expect(voted?.output.save).toEqual({ compaction: null, number: 1, term: 5, votedFor: 'B', commitIndex: 1, from: 5, entries: [] })
+    expect(voted?.output.save).toEqual({
+      compaction: null,
+      number: 1,
+      term: 5,
+      votedFor: 'B',
+      commitIndex: 1,
+      from: 5,
+      entries: [],
+    })
 
     const entries = [drawnEntry(3, 5)]
     const [replaced] = run(node, [append({ prevLogIndex: 2, prevLogTerm: 2, entries })])
-    expect(replaced?.output.save).toEqual({ compaction: null, number: 1, term: 5, votedFor: null, commitIndex: 1, from: 3, entries })
+    expect(replaced?.output.save).toEqual({
+      compaction: null,
+      number: 1,
+      term: 5,
+      votedFor: null,
+      commitIndex: 1,
+      from: 3,
+      entries,
+    })
 
     const [nothing] = run(node, [append({ term: 4, prevLogIndex: 4, prevLogTerm: 3, leaderCommit: 4 })])
     expect(nothing?.output.save, 'a commit index alone is nothing to wait for').toBe(null)
@@ -108,7 +124,10 @@ describe('saves', () => {
       .timeout('A')
       .settle()
     expect(cluster.node('A').role.name).toBe('candidate')
-    expect(cluster.network.sent.filter(({ type }) => type === 'RequestVote')).toMatchObject([{ preVote: true }, { preVote: true }])
+    expect(cluster.network.sent.filter(({ type }) => type === 'RequestVote')).toMatchObject([
+      { preVote: true },
+      { preVote: true },
+    ])
     cluster.saved('A')
     expect(cluster.messages()).toMatchObject([
       { type: 'RequestVote', preVote: false },
@@ -255,14 +274,20 @@ describe('saves', () => {
     expect(cluster.messages({ from: 'B' })).toEqual([])
     cluster.saved('B')
     const acked = (): number[] =>
-      (cluster.messages({ from: 'B' }) as readonly AppendEntriesReply[]).map(({ result }) => (result.success ? result.matchIndex : 0))
+      (cluster.messages({ from: 'B' }) as readonly AppendEntriesReply[]).map(({ result }) =>
+        result.success ? result.matchIndex : 0,
+      )
     expect(acked()).toEqual([2])
     cluster.saved('B')
     expect(acked()).toEqual([2, 3, 4])
   })
 
   test('S1 E4: a vote in an already known term is saved before the reply, and granted only once', () => {
-    const { node, output } = step(draw('A follower t5 |', ABC), [{ type: 'message', message: requestVote({ reason: 'transfer' }) }], NOW)
+    const { node, output } = step(
+      draw('A follower t5 |', ABC),
+      [{ type: 'message', message: requestVote({ reason: 'transfer' }) }],
+      NOW,
+    )
     expect(output.save).toMatchObject({ term: 5, votedFor: 'B' })
     expect(output.send).toMatchObject([{ after: 1, message: { granted: true } }])
     const other = step(node, [{ type: 'message', message: requestVote({ from: 'C', reason: 'transfer' }) }], NOW)

@@ -30,7 +30,9 @@ describe('thesis 9.6 pre-vote', () => {
   })
 
   test('E10 E5: a node with an outdated log gets no pre-votes and raises no term', () => {
-    const cluster = Cluster.draw('A follower t4  1 |', 'B follower t4  1 | 4', 'C follower t4  1 | 4').timeout('A').settle()
+    const cluster = Cluster.draw('A follower t4  1 |', 'B follower t4  1 | 4', 'C follower t4  1 | 4')
+      .timeout('A')
+      .settle()
     expect(terms(cluster)).toEqual([4, 4, 4])
     expect(cluster.node('A').role.name).toBe('pre-candidate')
   })
@@ -75,7 +77,12 @@ describe('thesis 9.6 pre-vote', () => {
   })
 
   test('E11: pre-votes from different rounds are not added up', () => {
-    const cluster = Cluster.with(['A', 'B', 'C', 'D', 'E']).timeout('A').deliver({ to: 'B' }).deliver({ from: 'B' }).drop().timeout('A')
+    const cluster = Cluster.with(['A', 'B', 'C', 'D', 'E'])
+      .timeout('A')
+      .deliver({ to: 'B' })
+      .deliver({ from: 'B' })
+      .drop()
+      .timeout('A')
     cluster.deliver({ to: 'C' }).deliver({ from: 'C' })
     expect(cluster.node('A').role, 'two in two rounds are no majority of five').toMatchObject({
       name: 'pre-candidate',
@@ -84,7 +91,9 @@ describe('thesis 9.6 pre-vote', () => {
   })
 
   test('E7: a pre-candidate adopts the higher term from a refusal, so that it can win later', () => {
-    const cluster = Cluster.draw('A follower t2  1 2 |', 'B follower t7  1 2 |', 'C down t2  1 2 |').timeout('A').settle()
+    const cluster = Cluster.draw('A follower t2  1 2 |', 'B follower t7  1 2 |', 'C down t2  1 2 |')
+      .timeout('A')
+      .settle()
     expect(cluster.node('A')).toMatchObject({ currentTerm: 7, role: { name: 'follower' } })
     cluster.timeout('A').settle()
     expect(cluster.node('A')).toMatchObject({ currentTerm: 8, role: { name: 'leader' } })
@@ -105,12 +114,19 @@ describe('thesis 9.6 pre-vote', () => {
   })
 
   test('E10: nodes with widely different terms still elect a leader with pre-vote', () => {
-    const cluster = Cluster.draw('A follower t9  1 |', 'B follower t1  1 |', 'C follower t1  1 |').timeout('B').settle().pass(2_000)
+    const cluster = Cluster.draw('A follower t9  1 |', 'B follower t1  1 |', 'C follower t1  1 |')
+      .timeout('B')
+      .settle()
+      .pass(2_000)
     expect(cluster.leader).not.toBe(null)
   })
 
   test('E9: a pre-vote is refused for a term in which the node has voted for another candidate', () => {
-    const voted = step(draw('A follower t5 |', ABC), [{ type: 'message', message: requestVote({ from: 'C' }) }], NOW).node
+    const voted = step(
+      draw('A follower t5 |', ABC),
+      [{ type: 'message', message: requestVote({ from: 'C' }) }],
+      NOW,
+    ).node
     const { output } = step(voted, [{ type: 'message', message: requestVote({ preVote: true }) }], NOW)
     expect(output.send).toMatchObject([{ message: { preVote: true, granted: false } }])
   })
@@ -129,7 +145,8 @@ describe('deferring to another candidate', () => {
     type: 'message',
     message: requestVote({ from, to: 'B', ...asked, ...more }),
   })
-  const after = (node: RaftNode, now: number, ...inputs: readonly Input[]): RaftNode => step(node, inputs, { now, random: 0 }).node
+  const after = (node: RaftNode, now: number, ...inputs: readonly Input[]): RaftNode =>
+    step(node, inputs, { now, random: 0 }).node
   const due = ({ role }: RaftNode): number => role.deadline
   const follower = draw('B follower t1  1 |', ABC)
   const shortlyBefore = due(follower) - 10
@@ -153,14 +170,18 @@ describe('deferring to another candidate', () => {
     const longer = draw('B follower t1  1 1 |', ABC)
     expect(due(after(longer, shortlyBefore, preVoteFrom('C')))).toBe(due(longer))
     const real = preVoteFrom('C', { preVote: false })
-    expect(after(longer, shortlyBefore, real)).toMatchObject({ votedFor: null, role: { deadline: shortlyBefore + SETTINGS.heartbeat } })
+    expect(after(longer, shortlyBefore, real)).toMatchObject({
+      votedFor: null,
+      role: { deadline: shortlyBefore + SETTINGS.heartbeat },
+    })
     const withoutPreVote = { ...longer, settings: { ...longer.settings, preVote: false } }
     expect(due(after(withoutPreVote, shortlyBefore, real))).toBe(due(longer))
   })
 
   test('E27: of two simultaneous pre-candidates, the one with the longer log continues, or on a tie the one with the lower id', () => {
     const asking = after(follower, due(follower), { type: 'wake' })
-    const met = (from: string, lastLogIndex: number): string => after(asking, due(follower), preVoteFrom(from, { lastLogIndex })).role.name
+    const met = (from: string, lastLogIndex: number): string =>
+      after(asking, due(follower), preVoteFrom(from, { lastLogIndex })).role.name
     expect([met('A', 1), met('C', 1)]).toEqual(['follower', 'pre-candidate'])
     expect([met('A', 2), met('C', 2)]).toEqual(['follower', 'follower'])
     expect([met('A', 0), met('C', 0)]).toEqual(['pre-candidate', 'pre-candidate'])
@@ -255,12 +276,20 @@ describe('thesis 4.2.3 stickiness', () => {
       .deliver()
     cluster
       .heal()
-      .receive(cluster.network.sent.find((sent) => sent.type === 'RequestVote' && !sent.preVote && sent.from === 'B' && sent.to === 'A')!)
+      .receive(
+        cluster.network.sent.find(
+          (sent) => sent.type === 'RequestVote' && !sent.preVote && sent.from === 'B' && sent.to === 'A',
+        )!,
+      )
     expect(cluster.node('A')).toMatchObject({ currentTerm: 2, role: { name: 'follower' } })
   })
 
   test('E12: a follower in contact with its leader drops a vote request for the same term', () => {
-    const follower = step(draw('A follower t5 |', ABC), [{ type: 'message', message: appendEntries({ from: 'C' }) }], NOW).node
+    const follower = step(
+      draw('A follower t5 |', ABC),
+      [{ type: 'message', message: appendEntries({ from: 'C' }) }],
+      NOW,
+    ).node
     const { node, output } = step(follower, [{ type: 'message', message: requestVote() }], NOW)
     expect(node.votedFor).toBe(null)
     expect(output.send).toEqual([])

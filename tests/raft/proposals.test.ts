@@ -13,7 +13,10 @@ test('C10: the leader appends a state machine mark with its term and log time, a
   expect(cluster.node('A').log.at(2)).toEqual({ index: 2, term: 1, time: 5, body: CHECKSUM.mark })
   cluster.settle().heartbeat('A').settle()
   expect(cluster.node('B').log.at(2)).toEqual(cluster.node('A').log.at(2))
-  expect(cluster.transfer('A', 'B').act('A', CHECKSUM).node('A').log.lastIndex, 'M12, L2: nothing during a transfer').toBe(2)
+  expect(
+    cluster.transfer('A', 'B').act('A', CHECKSUM).node('A').log.lastIndex,
+    'M12, L2: nothing during a transfer',
+  ).toBe(2)
 })
 
 describe('proposals', () => {
@@ -24,7 +27,10 @@ describe('proposals', () => {
       { session: 'B', seq: 2, reason: 'not-leader', expected: 0 },
     ])
     expect(cluster.messages()).toEqual([])
-    expect(cluster.timeout('B').propose('B', 'three').refused('B').at(-1), 'nor does one that campaigns know').toMatchObject({ seq: 3 })
+    expect(
+      cluster.timeout('B').propose('B', 'three').refused('B').at(-1),
+      'nor does one that campaigns know',
+    ).toMatchObject({ seq: 3 })
   })
 
   test('P2 P4: a former leader refuses each forwarded proposal once and does not forward it again', () => {
@@ -113,7 +119,11 @@ describe('proposals', () => {
   })
 
   test('P1: a follower does not forward an empty proposal', () => {
-    const follower = step(draw('A follower t5  1 |', ABC), [{ type: 'message', message: appendEntries({ matches: [['B', 7]] }) }], NOW).node
+    const follower = step(
+      draw('A follower t5  1 |', ABC),
+      [{ type: 'message', message: appendEntries({ matches: [['B', 7]] }) }],
+      NOW,
+    ).node
     expect(step(follower, [{ type: 'proposal', commands: [] }], NOW).output.send).toEqual([])
   })
 })

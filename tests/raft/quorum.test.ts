@@ -1,6 +1,15 @@
 import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
-import { NO_CONFIGURATION, isMember, isQuorum, isVoter, majorityOf, membersOf, quorumIndex, without } from '../../shared/raft/quorum.ts'
+import {
+  NO_CONFIGURATION,
+  isMember,
+  isQuorum,
+  isVoter,
+  majorityOf,
+  membersOf,
+  quorumIndex,
+  without,
+} from '../../shared/raft/quorum.ts'
 import type { NodeId } from '../../shared/raft/types.ts'
 import { configuration } from '../support/cluster.ts'
 
@@ -69,7 +78,12 @@ describe('quorums', () => {
   test('M1: the configuration helpers distinguish voters, learners and non-members', () => {
     const all = configuration(['A', 'B'], ['L'])
     expect(membersOf(all).map(({ node }) => node)).toEqual(['A', 'B', 'L'])
-    expect([isVoter(all, 'A'), isVoter(all, 'L'), isMember(all, 'L'), isMember(all, 'X')]).toEqual([true, false, true, false])
+    expect([isVoter(all, 'A'), isVoter(all, 'L'), isMember(all, 'L'), isMember(all, 'X')]).toEqual([
+      true,
+      false,
+      true,
+      false,
+    ])
     expect(without(without(all, 'A'), 'L')).toEqual(configuration(['B']))
   })
 })

@@ -80,14 +80,21 @@ describe('linearizable reads', () => {
   })
 
   test('Q3: a leader answers no read before it has committed an entry of its own term', () => {
-    const cluster = Cluster.draw('A leader t2  1 | 1', 'B follower t2  1 1 |', 'C follower t2  1 1 |').advance(1).act('A', read(1))
+    const cluster = Cluster.draw('A leader t2  1 | 1', 'B follower t2  1 1 |', 'C follower t2  1 1 |')
+      .advance(1)
+      .act('A', read(1))
     expect(cluster.settle().pass(100).node('A').commitIndex).toBe(1)
     expect(cluster.reads('A').size, 'the second entry may have been committed in term 1').toBe(0)
     expect(cluster.propose('A', 'own').settle().reads('A')).toEqual(new Map([[1, 3]]))
   })
 
   test('Q3 S9: a restarted sole voter answers a read only after saving an entry of its new term', () => {
-    const cluster = Cluster.of('A').timeout('A').propose('A', 'one').advance(1).act('A', read(1)).act('A', { type: 'wake' })
+    const cluster = Cluster.of('A')
+      .timeout('A')
+      .propose('A', 'one')
+      .advance(1)
+      .act('A', read(1))
+      .act('A', { type: 'wake' })
     expect(cluster.reads('A')).toEqual(new Map([[1, 2]]))
     cluster.crash('A').restart('A').timeout('A').slow('A')
     cluster.crash('A').restart('A').timeout('A').saved('A').advance(1).act('A', read(2))
@@ -116,11 +123,20 @@ describe('linearizable reads', () => {
     expect(cluster.messages({ type: 'ReadIndexReply' })).toMatchObject([{ to: 'C', id: 5, index: null }])
     cluster.act('A', read(2))
     expect(cluster.reads('A').get(2), 'no leader is known').toBe(null)
-    expect(cluster.receive({ type: 'ReadIndex', from: 'C', to: 'A', term: 1, id: 6 }).settle().reads('C').get(6)).toBe(null)
+    expect(cluster.receive({ type: 'ReadIndex', from: 'C', to: 'A', term: 1, id: 6 }).settle().reads('C').get(6)).toBe(
+      null,
+    )
   })
 
   test("Q5: a follower answers a read only once it has applied the leader's read index", () => {
-    const cluster = withLeader().slow('A').propose('A', 'one').deliver().deliver({ to: 'A' }).drop().advance(1).act('C', read(1))
+    const cluster = withLeader()
+      .slow('A')
+      .propose('A', 'one')
+      .deliver()
+      .deliver({ to: 'A' })
+      .drop()
+      .advance(1)
+      .act('C', read(1))
     cluster.deliver().deliver({ to: 'B' }).deliver({ from: 'B' }).deliver({ type: 'ReadIndexReply' })
     expect([cluster.node('A').commitIndex, cluster.node('C').commitIndex]).toEqual([2, 1])
     expect(cluster.reads('C').size, 'it does not know that more is committed').toBe(0)
@@ -143,7 +159,13 @@ describe('linearizable reads', () => {
   })
 
   test('Q6: reads that arrive during a confirmation round are batched into the next round', () => {
-    const cluster = withLeader().act('A', read(1)).advance(1).act('A', read(2)).advance(1).act('B', read(1)).deliver({ type: 'ReadIndex' })
+    const cluster = withLeader()
+      .act('A', read(1))
+      .advance(1)
+      .act('A', read(2))
+      .advance(1)
+      .act('B', read(1))
+      .deliver({ type: 'ReadIndex' })
     expect(cluster.messages({ type: 'AppendEntries' }).length).toBe(2)
     cluster.deliver({ to: 'B' }).deliver({ from: 'B' })
     expect([...cluster.reads('A').keys()], 'the first only').toEqual([1])

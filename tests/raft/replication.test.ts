@@ -17,7 +17,8 @@ const receive = (node: RaftNode, ...messages: readonly Message[]): RaftNode =>
     { now: 1, random: 0 },
   ).node
 const terms = (node: RaftNode): number[] => node.log.slice(1).map((entry) => entry.term)
-const progress = (node: RaftNode, id: string): Progress => (node.role as { progress: ReadonlyMap<string, Progress> }).progress.get(id)!
+const progress = (node: RaftNode, id: string): Progress =>
+  (node.role as { progress: ReadonlyMap<string, Progress> }).progress.get(id)!
 
 describe('§5.3 log replication, receiver', () => {
   test.each([
@@ -30,7 +31,12 @@ describe('§5.3 log replication, receiver', () => {
       [
         {
           type: 'message',
-          message: appendEntries({ prevLogIndex, prevLogTerm, entries: [drawnEntry(prevLogIndex + 1, 5)], leaderCommit: 9 }),
+          message: appendEntries({
+            prevLogIndex,
+            prevLogTerm,
+            entries: [drawnEntry(prevLogIndex + 1, 5)],
+            leaderCommit: 9,
+          }),
         },
       ],
       { now: 1, random: 0 },
@@ -78,14 +84,20 @@ describe('§5.3 log replication, receiver', () => {
     'R4: with %i matching entries plus new ones %j and leaderCommit %i, a follower commits up to %i',
     (prevLogIndex, more, leaderCommit, commitIndex) => {
       const entries = more.map((term, at) => drawnEntry(prevLogIndex + 1 + at, term))
-      const node = receive(draw('A follower t5 | 5 5 5 5', ABC), appendEntries({ prevLogIndex, prevLogTerm: 5, entries, leaderCommit }))
+      const node = receive(
+        draw('A follower t5 | 5 5 5 5', ABC),
+        appendEntries({ prevLogIndex, prevLogTerm: 5, entries, leaderCommit }),
+      )
       expect(node.commitIndex).toBe(commitIndex)
       expect(node.log.lastIndex, 'an unverified suffix stays, uncommitted').toBe(4)
     },
   )
 
   test("R4: a lower leaderCommit does not decrease a follower's commit index", () => {
-    const node = receive(draw('A follower t5  5 5 5 |', ABC), appendEntries({ prevLogIndex: 1, prevLogTerm: 5, leaderCommit: 1 }))
+    const node = receive(
+      draw('A follower t5  5 5 5 |', ABC),
+      appendEntries({ prevLogIndex: 1, prevLogTerm: 5, leaderCommit: 1 }),
+    )
     expect(node.commitIndex).toBe(3)
   })
 
@@ -93,20 +105,28 @@ describe('§5.3 log replication, receiver', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
-    for (let count = 0; count < 5; count++)
+    for (let count = 0; count < 5; count++) {
       cluster
         .propose('ABC'[count % 3]!, `${count}`, `${count}'`)
         .settle()
         .heartbeat('A')
         .settle()
-    for (const id of ABC)
-      expect(cluster.appliedEntries(id).map(({ index }) => index)).toEqual(Array.from({ length: 11 }, (_, at) => at + 1))
+    }
+    for (const id of ABC) {
+      expect(cluster.appliedEntries(id).map(({ index }) => index)).toEqual(
+        Array.from({ length: 11 }, (_, at) => at + 1),
+      )
+    }
     cluster.pass(1_000).crash('C').restart('C').pass(1_000)
     expect(cluster.appliedEntries('C').map(({ index }) => index)).toEqual(Array.from({ length: 11 }, (_, at) => at + 1))
   })
 
   test('R13: a follower reports the match indexes from its leader, and a pre-candidate reports none', () => {
-    const follower = step(draw('A follower t5  1 |', ABC), [{ type: 'message', message: appendEntries({ matches: [['B', 7]] }) }], NOW).node
+    const follower = step(
+      draw('A follower t5  1 |', ABC),
+      [{ type: 'message', message: appendEntries({ matches: [['B', 7]] }) }],
+      NOW,
+    ).node
     expect(matchesOf(follower)).toEqual([['B', 7]])
     expect(
       matchesOf(
@@ -125,7 +145,9 @@ describe('§5.3 log replication, leader', () => {
       .settle()
       .slow('A')
       .propose('A', 'milk')
-    expect(cluster.messages({ to: 'B' })).toMatchObject([{ prevLogIndex: 1, prevLogTerm: 1, entries: [{ index: 2, term: 1 }] }])
+    expect(cluster.messages({ to: 'B' })).toMatchObject([
+      { prevLogIndex: 1, prevLogTerm: 1, entries: [{ index: 2, term: 1 }] },
+    ])
   })
 
   test('R5: the leader commits the highest index that a majority has, comparing indexes numerically', () => {
@@ -160,7 +182,9 @@ describe('§5.3 log replication, leader', () => {
   })
 
   test('R6: a leader keeps its own log and overwrites the divergent logs of followers', () => {
-    const cluster = Cluster.draw('A leader t4  1 | 2 4', 'B follower t4  1 | 3 3 3 3', 'C follower t4  1 |').heartbeat('A').settle()
+    const cluster = Cluster.draw('A leader t4  1 | 2 4', 'B follower t4  1 | 3 3 3 3', 'C follower t4  1 |')
+      .heartbeat('A')
+      .settle()
     expect(cluster.picture).toBe(lines('A leader    t4  1 2 4 |', 'B follower  t4  1 2 4 |', 'C follower  t4  1 2 4 |'))
   })
 
@@ -172,7 +196,10 @@ describe('§5.3 log replication, leader', () => {
       .settle()
     const before = progress(cluster.node('A'), 'B')
     cluster.receive(appendReply('B', { matchIndex: 1, term: 1 })).receive(appendReply('B', { matchIndex: 0, term: 1 }))
-    expect(progress(cluster.node('A'), 'B')).toMatchObject({ matchIndex: before.matchIndex, nextIndex: before.nextIndex })
+    expect(progress(cluster.node('A'), 'B')).toMatchObject({
+      matchIndex: before.matchIndex,
+      nextIndex: before.nextIndex,
+    })
   })
 
   test("R8: a stale rejection does not change a follower's progress", () => {
@@ -183,9 +210,15 @@ describe('§5.3 log replication, leader', () => {
       .settle()
     const before = progress(cluster.node('A'), 'B')
     for (const prevLogIndex of [0, 1, 2, 3]) {
-      cluster.receive(appendReply('B', { term: 1, result: { success: false, prevLogIndex, hintIndex: 0, hintTerm: 0 } }))
+      cluster.receive(
+        appendReply('B', { term: 1, result: { success: false, prevLogIndex, hintIndex: 0, hintTerm: 0 } }),
+      )
     }
-    expect(progress(cluster.node('A'), 'B')).toMatchObject({ matchIndex: before.matchIndex, nextIndex: before.nextIndex, state: 'stream' })
+    expect(progress(cluster.node('A'), 'B')).toMatchObject({
+      matchIndex: before.matchIndex,
+      nextIndex: before.nextIndex,
+      state: 'stream',
+    })
   })
 
   test('R8: a reordered rejection does not move nextIndex back beyond matchIndex', () => {
@@ -196,7 +229,9 @@ describe('§5.3 log replication, leader', () => {
       .settle()
       .propose('A', 'three')
       .drop()
-    const [late, early] = [4, 0].map((prevLogIndex) => ({ success: false, prevLogIndex, hintIndex: 0, hintTerm: 0 }) as const)
+    const [late, early] = [4, 0].map(
+      (prevLogIndex) => ({ success: false, prevLogIndex, hintIndex: 0, hintTerm: 0 }) as const,
+    )
     cluster.now += SETTINGS.heartbeat
     cluster.receive(appendReply('B', { term: 1, result: early! })).receive(appendReply('B', { term: 1, result: late! }))
     expect(progress(cluster.node('A'), 'B')).toMatchObject({ matchIndex: 3, nextIndex: 4, state: 'probe' })
@@ -227,7 +262,10 @@ describe('§5.3 log replication, leader', () => {
       .advance(20)
       .settle()
     expect(progress(cluster.node('A'), 'B').flow.leastTook).toBe(0)
-    const rejection = appendReply('C', { term: 1, result: { success: false, prevLogIndex: 2, hintIndex: 1, hintTerm: 1 } })
+    const rejection = appendReply('C', {
+      term: 1,
+      result: { success: false, prevLogIndex: 2, hintIndex: 1, hintTerm: 1 },
+    })
     cluster.advance(SETTINGS.heartbeat - 21).receive(rejection)
     expect(progress(cluster.node('A'), 'C')).toMatchObject({ state: 'stream', nextIndex: 3 })
     cluster.advance(1).receive(rejection).settle()
@@ -257,7 +295,10 @@ describe('§5.3 log replication, leader', () => {
       .timeout('A')
       .settle()
     const saves = cluster.saves.length
-    const proposals = Array.from({ length: 20 }, (_, at) => ({ type: 'proposal', commands: [cluster.command('A', `${at}`)] }) as const)
+    const proposals = Array.from(
+      { length: 20 },
+      (_, at) => ({ type: 'proposal', commands: [cluster.command('A', `${at}`)] }) as const,
+    )
     cluster.slow('A').act('A', ...proposals)
     expect(cluster.messages({ to: 'B' })).toMatchObject([{ entries: { length: 20 } }])
     expect(cluster.saves.slice(saves)).toMatchObject([{ id: 'A', save: { entries: { length: 20 } } }])

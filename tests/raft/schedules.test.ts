@@ -1,6 +1,6 @@
 /**
- * The shortest schedules that cause a violation if one rule is disabled, most of them found by a model checker. Here all rules are enabled:
- * the invariants are checked after every step, and each test asserts the correct outcome.
+ * The shortest schedules that cause a violation if one rule is disabled, most of them found by a model checker. Here
+ * all rules are enabled: the invariants are checked after every step, and each test asserts the correct outcome.
  */
 import { describe, expect, test } from 'vitest'
 import type { AppendEntries } from '../../shared/raft/messages.ts'
@@ -8,11 +8,14 @@ import { configurationOf } from '../../shared/raft/node.ts'
 import { Cluster, configuration, lines } from '../support/cluster.ts'
 
 const PAPER = { settings: { preVote: false } }
-const voters = (cluster: Cluster, id: string): string[] => configurationOf(cluster.node(id)).voters.map(({ node }) => node)
+const voters = (cluster: Cluster, id: string): string[] =>
+  configurationOf(cluster.node(id)).voters.map(({ node }) => node)
 const removals = (cluster: Cluster): readonly unknown[] =>
   cluster
     .messages({ type: 'Farewell' })
-    .filter((sent) => sent.type === 'Farewell' && sent.append?.entries.some(({ body }) => body.type === 'configuration'))
+    .filter(
+      (sent) => sent.type === 'Farewell' && sent.append?.entries.some(({ body }) => body.type === 'configuration'),
+    )
 
 describe('votes and saves', () => {
   test('S3: a duplicate vote request gets no reply while the vote is being saved, so a crash cannot cause a double vote', () => {
@@ -28,7 +31,12 @@ describe('votes and saves', () => {
   })
 
   test('S3: a duplicate AppendEntries is not acked while its entries are being saved, so a crash loses nothing committed', () => {
-    const cluster = Cluster.of('n1', 'n2', 'n3').timeout('n1').settle().slow('n2').propose('n1', 'milk').drop({ to: 'n3' })
+    const cluster = Cluster.of('n1', 'n2', 'n3')
+      .timeout('n1')
+      .settle()
+      .slow('n2')
+      .propose('n1', 'milk')
+      .drop({ to: 'n3' })
     cluster.repeat({ to: 'n2' }).deliver({ to: 'n2' }).settle()
     expect(cluster.node('n1').commitIndex).toBe(1)
     cluster.crash('n2').restart('n2')
@@ -124,7 +132,13 @@ describe('changes of membership', () => {
   })
 
   test('L7: a farewell adds no removal while a configuration change is in flight', () => {
-    const cluster = Cluster.of('n1', 'n2', 'n3').timeout('n1').settle().heartbeat('n1').settle().change('n1', ['n1', 'n3']).drop()
+    const cluster = Cluster.of('n1', 'n2', 'n3')
+      .timeout('n1')
+      .settle()
+      .heartbeat('n1')
+      .settle()
+      .change('n1', ['n1', 'n3'])
+      .drop()
     cluster.leave('n1')
     expect(removals(cluster).length, 'the unacked change itself goes').toBe(1)
     cluster.deliver({ to: 'n3' })
@@ -152,7 +166,9 @@ describe('changes of membership', () => {
     expect(cluster.node('n1').commitIndex).toBe(1)
     // n2 is elected by n3 and n4, and tries to remove n1 before it has committed anything.
     cluster.cut(['n1', 'n5'], ['n2', 'n3', 'n4']).timeout('n2')
-    for (const type of ['RequestVote', 'RequestVoteReply', 'RequestVote', 'RequestVoteReply'] as const) cluster.deliver({ type })
+    for (const type of ['RequestVote', 'RequestVoteReply', 'RequestVote', 'RequestVoteReply'] as const) {
+      cluster.deliver({ type })
+    }
     expect(cluster.node('n2')).toMatchObject({ currentTerm: 2, role: { name: 'leader' }, commitIndex: 1 })
     cluster.change('n2', ['n2', 'n3', 'n4'], ['n5'])
     expect(voters(cluster, 'n2')).toEqual(['n1', 'n2', 'n3', 'n4'])
@@ -171,12 +187,25 @@ describe('changes of membership', () => {
   })
 
   test('L7: a leader of four voters sends no removal before committing in its term, even after two acks in that term', () => {
-    const cluster = Cluster.draw('n1 follower t1  1 1 |', 'n2 follower t1  1 |', 'n3 follower t1  1 |', 'n4 follower t1  1 |').timeout('n1')
-    for (const type of ['RequestVote', 'RequestVoteReply', 'RequestVote', 'RequestVoteReply'] as const) cluster.deliver({ type })
+    const cluster = Cluster.draw(
+      'n1 follower t1  1 1 |',
+      'n2 follower t1  1 |',
+      'n3 follower t1  1 |',
+      'n4 follower t1  1 |',
+    ).timeout('n1')
+    for (const type of ['RequestVote', 'RequestVoteReply', 'RequestVote', 'RequestVoteReply'] as const) {
+      cluster.deliver({ type })
+    }
     // A batch that ends before the entry of the new term.
     for (const to of ['n2', 'n3']) {
       const append = cluster.messages({ to })[0] as AppendEntries
-      cluster.receive({ ...append, prevLogIndex: 1, prevLogTerm: 1, entries: [cluster.node('n1').log.at(2)!], leaderCommit: 2 })
+      cluster.receive({
+        ...append,
+        prevLogIndex: 1,
+        prevLogTerm: 1,
+        entries: [cluster.node('n1').log.at(2)!],
+        leaderCommit: 2,
+      })
     }
     cluster.drop({ from: 'n1' }).deliver({ to: 'n1' }).drop()
     expect(cluster.node('n1')).toMatchObject({ role: { name: 'leader' }, commitIndex: 2, log: { lastIndex: 3 } })
@@ -192,7 +221,13 @@ describe('changes of membership', () => {
 
 describe('known liveness limitation: membership changes that wait for a lost node', () => {
   test('U1: a removal stalls while another of the three voters is down, and commits when it returns', () => {
-    const cluster = Cluster.of('n1', 'n2', 'n3').timeout('n1').settle().leave('n2').settle().crash('n3').change('n1', ['n1', 'n3'])
+    const cluster = Cluster.of('n1', 'n2', 'n3')
+      .timeout('n1')
+      .settle()
+      .leave('n2')
+      .settle()
+      .crash('n3')
+      .change('n1', ['n1', 'n3'])
     cluster.restart('n2').pass(3_000)
     expect(cluster.node('n1').commitIndex).toBe(1)
     cluster.restart('n3').pass(3_000)
@@ -213,7 +248,13 @@ describe('known liveness limitation: membership changes that wait for a lost nod
   })
 
   test('U3: no leader is elected if the leader crashes while removing a live voter, until it returns', () => {
-    const cluster = Cluster.of('n1', 'n2', 'n3').timeout('n1').settle().change('n1', ['n1', 'n2']).deliver({ to: 'n2' }).drop().crash('n1')
+    const cluster = Cluster.of('n1', 'n2', 'n3')
+      .timeout('n1')
+      .settle()
+      .change('n1', ['n1', 'n2'])
+      .deliver({ to: 'n2' })
+      .drop()
+      .crash('n1')
     cluster.pass(3_000)
     expect(cluster.leader).toBe(null)
     cluster.restart('n1').pass(3_000)

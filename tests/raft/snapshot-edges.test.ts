@@ -18,21 +18,47 @@ const STATE = Uint8Array.from([1, 2, 3, 4, 5, 6])
 const PLACED = { index: 2, configuration: configuration(['A', 'L', 'C']) }
 
 function install(more: Partial<InstallSnapshot> = {}): InstallSnapshot {
-  const covered = { index: 6, lastTerm: 4, lastTime: 77, configuration: PLACED, size: STATE.length, hash: hashOf(STATE) }
-  return { type: 'InstallSnapshot', from: 'L', to: 'A', term: 5, ...covered, offset: 0, bytes: STATE, sentAt: 9, ...more }
+  const covered = {
+    index: 6,
+    lastTerm: 4,
+    lastTime: 77,
+    configuration: PLACED,
+    size: STATE.length,
+    hash: hashOf(STATE),
+  }
+  return {
+    type: 'InstallSnapshot',
+    from: 'L',
+    to: 'A',
+    term: 5,
+    ...covered,
+    offset: 0,
+    bytes: STATE,
+    sentAt: 9,
+    ...more,
+  }
 }
 
 const chunk = (offset: number, to: number, more: Partial<InstallSnapshot> = {}): InstallSnapshot =>
   install({ offset, bytes: STATE.slice(offset, to), ...more })
 
-const snapshotAt = (index: Index): Snapshot => ({ index, term: 1, time: 0, configuration: PLACED, bytes: STATE, hash: hashOf(STATE) })
+const snapshotAt = (index: Index): Snapshot => ({
+  index,
+  term: 1,
+  time: 0,
+  configuration: PLACED,
+  bytes: STATE,
+  hash: hashOf(STATE),
+})
 
 const receive = (node: RaftNode, message: InstallSnapshot | InstallSnapshotReply): Step =>
   step(node, [{ type: 'message', message }], { now: 10, random: 0.5 })
 
 const sentBy = ({ output }: Step): readonly unknown[] => output.send.map(({ message }) => message)
 
-/** A leader that has applied fourteen entries and keeps a tail of two. B has everything. `known` is what it knows of C. */
+/**
+ * A leader that has applied fourteen entries and keeps a tail of two. B has everything. `known` is what it knows of C.
+ */
 function leading(known: Partial<Progress>): RaftNode {
   const node = draw(`A leader t1  ${'1 '.repeat(14)}|`, ABC, { ...SETTINGS, logTail: 2 })
   if (node.role.name !== 'leader') throw new Error('it leads')
@@ -69,14 +95,19 @@ describe('taking a snapshot', () => {
   test('I1: no snapshot is taken at or before the index of the last one, even if it could remove more entries', () => {
     const taken = snapshotTaken(leading({}), 10)
     const eager = { ...taken, settings: { ...SETTINGS, logTail: 0 } }
-    for (const index of [9, 10])
+    for (const index of [9, 10]) {
       expect(snapshotTaken(eager, index)).toMatchObject({ snapshot: taken.snapshot, log: { base: { index: 8 } } })
+    }
     expect(snapshotTaken(eager, 11)).toMatchObject({ snapshot: { index: 11 }, log: { base: { index: 11 } } })
   })
 
   test('I1: no snapshot is taken without a known configuration', () => {
     const durable = { currentTerm: 1, votedFor: null, entries: [drawnEntry(1, 1), drawnEntry(2, 1)], commitIndex: 2 }
-    const node = { ...start('A', durable, { ...SETTINGS, logTail: 0 }, { now: 0, random: 0 }), handedOut: 2, lastApplied: 2 }
+    const node = {
+      ...start('A', durable, { ...SETTINGS, logTail: 0 }, { now: 0, random: 0 }),
+      handedOut: 2,
+      lastApplied: 2,
+    }
     expect(snapshotTaken(node, 2).snapshot).toBe(null)
   })
 
@@ -94,7 +125,8 @@ describe('sending a snapshot', () => {
     cluster.timeout('A').settle().propose('A', 'a', 'b', 'c').settle().snapshot('A').heal().heartbeat('A')
     return cluster.deliver({ type: 'AppendEntries' }).deliver({ type: 'AppendEntriesReply' })
   }
-  const sent = (cluster: Cluster): readonly InstallSnapshot[] => cluster.messages({ type: 'InstallSnapshot' }) as readonly InstallSnapshot[]
+  const sent = (cluster: Cluster): readonly InstallSnapshot[] =>
+    cluster.messages({ type: 'InstallSnapshot' }) as readonly InstallSnapshot[]
 
   test('I6: a member that went silent with a chunk in flight is asked for its offset as soon as it replies again', () => {
     const cluster = asked().deliver({ type: 'InstallSnapshot' }).deliver({ type: 'InstallSnapshotReply' })
@@ -123,13 +155,16 @@ describe('sending a snapshot', () => {
     const measured = { roundTrip: 500, variation: 50, loss: 0 }
     const leader = snapshotTaken(leading({ nextIndex: 1, ackedSentAt: 500, sending, measured }), 14)
     const asks = (now: Millis): number =>
-      step(leader, [], { now, random: 0 }).output.send.filter(({ message }) => message.type === 'InstallSnapshot').length
+      step(leader, [], { now, random: 0 }).output.send.filter(({ message }) => message.type === 'InstallSnapshot')
+        .length
     expect([asks(1_350), asks(1_400)]).toEqual([0, 1])
   })
 
   test("I2: a member that finishes a snapshot older than the leader's log is sent the newer one immediately", () => {
     const cluster = asked()
-    for (let count = 0; count < 2; count++) cluster.deliver({ type: 'InstallSnapshot' }).deliver({ type: 'InstallSnapshotReply' })
+    for (let count = 0; count < 2; count++) {
+      cluster.deliver({ type: 'InstallSnapshot' }).deliver({ type: 'InstallSnapshotReply' })
+    }
     cluster.propose('A', 'd').deliver({ to: 'B' }).deliver({ from: 'B' }).snapshot('A').drop({ to: 'B' })
     expect(cluster.node('A').log.base.index).toBe(5)
     cluster.deliver({ type: 'InstallSnapshot' }).deliver({ from: 'C' })
@@ -145,7 +180,8 @@ describe('InstallSnapshotReply', () => {
   const answer = (more: Partial<InstallSnapshotReply> = {}): InstallSnapshotReply => {
     return { type: 'InstallSnapshotReply', from: 'C', to: 'A', term: 1, sentAt: 9, index: 6, offset: 3, ...more }
   }
-  const knownOfC = ({ node }: Step): Progress | undefined => (node.role.name === 'leader' ? node.role.progress.get('C') : undefined)
+  const knownOfC = ({ node }: Step): Progress | undefined =>
+    node.role.name === 'leader' ? node.role.progress.get('C') : undefined
 
   test.each<[string, Partial<InstallSnapshotReply>, Partial<OutgoingSnapshot>, Millis]>([
     ['an InstallSnapshotReply sets the offset of the transfer', {}, { offset: 3, isOut: false }, 9],
@@ -156,7 +192,10 @@ describe('InstallSnapshotReply', () => {
     ['an InstallSnapshotReply to an earlier request does not move the offset', { sentAt: 8 }, {}, 8],
     ['an InstallSnapshotReply from an older term is ignored', { term: 0 }, {}, -Infinity],
   ])('I3 E8: %s', (_, more, changes, ackedSentAt) => {
-    expect(knownOfC(receive(leaderThatSends(sending), answer(more)))).toMatchObject({ sending: { ...sending, ...changes }, ackedSentAt })
+    expect(knownOfC(receive(leaderThatSends(sending), answer(more)))).toMatchObject({
+      sending: { ...sending, ...changes },
+      ackedSentAt,
+    })
   })
 
   test('I3: an InstallSnapshotReply only marks the member as alive if no snapshot is being sent', () => {
@@ -171,7 +210,10 @@ describe('InstallSnapshotReply', () => {
   })
 
   test('E7: an InstallSnapshotReply with a higher term makes the leader step down', () => {
-    expect(receive(leaderThatSends(sending), answer({ term: 2 })).node).toMatchObject({ currentTerm: 2, role: { name: 'follower' } })
+    expect(receive(leaderThatSends(sending), answer({ term: 2 })).node).toMatchObject({
+      currentTerm: 2,
+      role: { name: 'follower' },
+    })
   })
 })
 
@@ -180,17 +222,23 @@ describe('receiving a snapshot', () => {
   const begun = receive(blank, chunk(0, 2)).node
 
   test("R13: a snapshot chunk leaves a follower's match indexes unchanged, and gives a candidate none", () => {
-    const heard = step(blank, [{ type: 'message', message: appendEntries({ matches: [['B', 7]] }) }], { now: 1, random: 0 }).node
+    const heard = step(blank, [{ type: 'message', message: appendEntries({ matches: [['B', 7]] }) }], {
+      now: 1,
+      random: 0,
+    }).node
     expect(matchesOf(receive(heard, chunk(0, 2)).node)).toEqual([['B', 7]])
     expect(matchesOf(receive(draw('A candidate t4 |', ABC), chunk(0, 2)).node)).toEqual([])
   })
 
-  test.each([3, 5])('R17: a snapshot that contradicts committed entry %i of five is flagged and not installed', (index) => {
-    const ahead = draw('A follower t5  1 1 2 2 4 |', ABC)
-    const { node, output } = receive(ahead, install({ index, lastTerm: 3 }))
-    expect([node.log, node.commitIndex, node.gathering, output.restore]).toEqual([ahead.log, 5, null, null])
-    expect([node.isContradicted, output.send]).toEqual([true, []])
-  })
+  test.each([3, 5])(
+    'R17: a snapshot that contradicts committed entry %i of five is flagged and not installed',
+    (index) => {
+      const ahead = draw('A follower t5  1 1 2 2 4 |', ABC)
+      const { node, output } = receive(ahead, install({ index, lastTerm: 3 }))
+      expect([node.log, node.commitIndex, node.gathering, output.restore]).toEqual([ahead.log, 5, null, null])
+      expect([node.isContradicted, output.send]).toEqual([true, []])
+    },
+  )
 
   test('I5: a snapshot older than the installed one is acknowledged without effect', () => {
     const covered = receive(blank, install()).node

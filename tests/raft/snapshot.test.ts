@@ -15,8 +15,25 @@ const STATE = Uint8Array.from([1, 2, 3, 4, 5, 6])
 /** A whole snapshot in one chunk, from the leader of term 5. */
 function install(more: Partial<InstallSnapshot> = {}): InstallSnapshot {
   const placed = { index: 2, configuration: configuration(['A', 'L', 'C']) }
-  const covered = { index: 6, lastTerm: 4, lastTime: 77, configuration: placed, size: STATE.length, hash: hashOf(STATE) }
-  return { type: 'InstallSnapshot', from: 'L', to: 'A', term: 5, ...covered, offset: 0, bytes: STATE, sentAt: 9, ...more }
+  const covered = {
+    index: 6,
+    lastTerm: 4,
+    lastTime: 77,
+    configuration: placed,
+    size: STATE.length,
+    hash: hashOf(STATE),
+  }
+  return {
+    type: 'InstallSnapshot',
+    from: 'L',
+    to: 'A',
+    term: 5,
+    ...covered,
+    offset: 0,
+    bytes: STATE,
+    sentAt: 9,
+    ...more,
+  }
 }
 
 function receive(node: RaftNode, ...messages: readonly (InstallSnapshot | AppendEntries)[]): Step {
@@ -47,7 +64,10 @@ describe('taking a snapshot', () => {
     expect(snapshot).toMatchObject({ index: 6, term: 1, time: log.lastTime, configuration: { index: 0 } })
     expect(new TextDecoder().decode(snapshot!.bytes)).toBe('a\nb\nc\nd\ne')
     expect([log.base.index, log.lastIndex, log.lastTerm]).toEqual([4, 6, 1])
-    expect(cluster.saves.at(-1)).toMatchObject({ id: 'B', save: { from: 5, compaction: { base: { index: 4, term: 1 } } } })
+    expect(cluster.saves.at(-1)).toMatchObject({
+      id: 'B',
+      save: { from: 5, compaction: { base: { index: 4, term: 1 } } },
+    })
   })
 
   test('I1: no snapshot is taken beyond the applied entries, or at or before the last snapshot', () => {
@@ -62,7 +82,9 @@ describe('taking a snapshot', () => {
     expect(take(2)).toBe(2)
     expect(take(3)).toBe(3)
     const applied = draw('A follower t2  1 1 1 1 1 1 1 1 |', ABC)
-    expect(step(applied, [{ type: 'snapshot', index: 8, bytes: STATE }], { now: 0, random: 0 }).node.snapshot).toBe(null)
+    expect(step(applied, [{ type: 'snapshot', index: 8, bytes: STATE }], { now: 0, random: 0 }).node.snapshot).toBe(
+      null,
+    )
   })
 
   test('I1: a snapshot holds the configuration in effect at its index, not a later one', () => {
@@ -71,12 +93,18 @@ describe('taking a snapshot', () => {
     const at = configurationIndex(cluster.node('A'))
     cluster.change('A', ABC, ['D', 'E'])
     cluster.act('A', { type: 'snapshot', index: at, bytes: STATE })
-    expect(cluster.node('A').snapshot?.configuration).toMatchObject({ index: at, configuration: { learners: [{ node: 'D' }] } })
+    expect(cluster.node('A').snapshot?.configuration).toMatchObject({
+      index: at,
+      configuration: { learners: [{ node: 'D' }] },
+    })
     expect(configurationOf(cluster.node('A')).learners.length).toBe(2)
   })
 
   test('I1: a leader retains extra entries for a responsive member that is behind, up to four times logTail', () => {
-    const lagging = withCPartitioned(['a'], { logTail: 2, appendBytes: 1, appendsInFlight: 1 }).heal().heartbeat('A').settle()
+    const lagging = withCPartitioned(['a'], { logTail: 2, appendBytes: 1, appendsInFlight: 1 })
+      .heal()
+      .heartbeat('A')
+      .settle()
     lagging.propose('A', ...'b c d e f g h i j k l m n'.split(' ')).deliver({ to: 'B' })
     for (let count = 0; count < 13; count++) lagging.deliver({ from: 'B' }).deliver({ to: 'B' })
     lagging.snapshot('A')
@@ -90,7 +118,9 @@ describe('installing a snapshot', () => {
 
   test('I2: a member that needs compacted entries catches up by snapshot while edits continue', () => {
     const cluster = withCPartitioned(['a', 'b', 'c', 'd'], { chunkBytes: 3 }).snapshot('A').heal().heartbeat('A')
-    for (let count = 0; count < 12; count++) cluster.propose('A', `${count}`).deliver({ from: 'A' }).deliver({ to: 'A' })
+    for (let count = 0; count < 12; count++) {
+      cluster.propose('A', `${count}`).deliver({ from: 'A' }).deliver({ to: 'A' })
+    }
     cluster.heartbeat('A').settle()
     expect(cluster.applied('C')).toEqual(cluster.applied('A'))
     expect(cluster.applied('C').length).toBe(16)
@@ -104,16 +134,25 @@ describe('installing a snapshot', () => {
   test('I2: installing a snapshot restores its term, log time, configuration and state, and the log starts after it', () => {
     const { node, output } = receive(behind, install())
     expect(node.log.base).toEqual({ index: 6, term: 4, time: 77 })
-    expect([node.log.lastIndex, node.log.lastTerm, node.log.lastTime, node.commitIndex, node.handedOut]).toEqual([6, 4, 77, 6, 6])
+    expect([node.log.lastIndex, node.log.lastTerm, node.log.lastTime, node.commitIndex, node.handedOut]).toEqual([
+      6, 4, 77, 6, 6,
+    ])
     expect(configurationOf(node)).toEqual(configuration(['A', 'L', 'C']))
     expect(output.restore?.bytes).toEqual(STATE)
     expect(output.apply).toEqual([])
-    expect(output.save).toMatchObject({ term: 5, from: 7, entries: [], compaction: { base: { index: 6 }, snapshot: { index: 6 } } })
+    expect(output.save).toMatchObject({
+      term: 5,
+      from: 7,
+      entries: [],
+      compaction: { base: { index: 6 }, snapshot: { index: 6 } },
+    })
   })
 
   test('I4: an installed snapshot is acked with an AppendEntriesReply once it is durable', () => {
     const { output } = receive(behind, install())
-    expect(output.send).toEqual([{ message: expect.objectContaining({ type: 'AppendEntriesReply', sentAt: 9 }) as unknown, after: 1 }])
+    expect(output.send).toEqual([
+      { message: expect.objectContaining({ type: 'AppendEntriesReply', sentAt: 9 }) as unknown, after: 1 },
+    ])
     expect(output.send[0]?.message).toMatchObject({ result: { success: true, matchIndex: 6 }, commitIndex: 6 })
   })
 
@@ -124,9 +163,9 @@ describe('installing a snapshot', () => {
     expect(cluster.node('C').saves.durable.lastIndex).toBe(0)
     cluster.saved('C')
     expect(cluster.node('C').saves.durable.lastIndex).toBe(0)
-    expect(cluster.messages({ from: 'C', to: 'A' }).filter(({ type }) => type === 'AppendEntriesReply')).not.toContainEqual(
-      expect.objectContaining({ result: { success: true, matchIndex: 5 } }),
-    )
+    expect(
+      cluster.messages({ from: 'C', to: 'A' }).filter(({ type }) => type === 'AppendEntriesReply'),
+    ).not.toContainEqual(expect.objectContaining({ result: { success: true, matchIndex: 5 } }))
     cluster.saved('C')
     expect(cluster.node('C').saves.durable.lastIndex).toBe(5)
   })
@@ -160,7 +199,17 @@ describe('installing a snapshot', () => {
     const cluster = Cluster.with(ABC, { settings: { logTail: 0 } })
     cluster.timeout('C').settle().cut(['A', 'B'], ['C']).change('C', ['A', 'C'])
     expect(configurationOf(cluster.node('C')).voters.length).toBe(2)
-    cluster.timeout('A').settle().propose('A', 'a').settle().snapshot('A').heal().heartbeat('A').settle().heartbeat('A').settle()
+    cluster
+      .timeout('A')
+      .settle()
+      .propose('A', 'a')
+      .settle()
+      .snapshot('A')
+      .heal()
+      .heartbeat('A')
+      .settle()
+      .heartbeat('A')
+      .settle()
     expect(configurationOf(cluster.node('C')).voters.length).toBe(3)
     expect(cluster.applied('C')).toEqual(['a'])
   })
@@ -230,9 +279,14 @@ describe('snapshot chunks', () => {
   })
 
   test('I3: a chunk from an older term is rejected, and one from a newer term makes a leader step down', () => {
-    expect(sentBy(receive(blank, install({ term: 3 })))).toMatchObject([{ type: 'InstallSnapshotReply', term: 4, offset: 0 }])
+    expect(sentBy(receive(blank, install({ term: 3 })))).toMatchObject([
+      { type: 'InstallSnapshotReply', term: 4, offset: 0 },
+    ])
     expect(receive(blank, install({ term: 3 })).node.gathering).toBe(null)
-    expect(receive(draw('A leader t4 |', ABC), chunk(0, 2)).node).toMatchObject({ currentTerm: 5, role: { name: 'follower', leader: 'L' } })
+    expect(receive(draw('A leader t4 |', ABC), chunk(0, 2)).node).toMatchObject({
+      currentTerm: 5,
+      role: { name: 'follower', leader: 'L' },
+    })
   })
 })
 
@@ -245,7 +299,8 @@ describe('sending a snapshot', () => {
       .deliver()
       .deliver()
       .deliver()
-    const sent = (): readonly InstallSnapshot[] => cluster.messages({ type: 'InstallSnapshot' }) as readonly InstallSnapshot[]
+    const sent = (): readonly InstallSnapshot[] =>
+      cluster.messages({ type: 'InstallSnapshot' }) as readonly InstallSnapshot[]
     cluster.deliver({ type: 'InstallSnapshotReply' })
     expect(sent()).toMatchObject([{ offset: 0, bytes: { length: 3 } }])
     cluster.deliver({ type: 'InstallSnapshot' }).drop({ type: 'InstallSnapshotReply' })
@@ -256,9 +311,15 @@ describe('sending a snapshot', () => {
   })
 
   test('I6: heartbeats continue during a snapshot transfer, so the receiver does not campaign', () => {
-    const cluster = withCPartitioned(['a', 'b', 'c', 'd'], { chunkBytes: 1 }).snapshot('A').heal().heartbeat('A').settle('A', 'B')
+    const cluster = withCPartitioned(['a', 'b', 'c', 'd'], { chunkBytes: 1 })
+      .snapshot('A')
+      .heal()
+      .heartbeat('A')
+      .settle('A', 'B')
     const { currentTerm } = cluster.node('A')
-    for (let beat = 0; beat < 40; beat++) cluster.heartbeat('A').deliver({ type: 'AppendEntries' }).deliver({ type: 'AppendEntriesReply' })
+    for (let beat = 0; beat < 40; beat++) {
+      cluster.heartbeat('A').deliver({ type: 'AppendEntries' }).deliver({ type: 'AppendEntriesReply' })
+    }
     expect(cluster.node('C')).toMatchObject({ currentTerm, role: { leader: 'A' }, commitIndex: 0 })
     cluster.settle()
     expect(cluster.applied('C')).toEqual(['a', 'b', 'c', 'd'])
@@ -281,7 +342,10 @@ describe('sending a snapshot', () => {
   test('I7: from an AppendEntries that starts inside the snapshot, a follower appends the entries after it', () => {
     const { log } = draw('A follower t4  1 1 2 2 4 4 4 |', ABC)
     const { node } = receive(draw('A follower t4 |', ABC), install({ lastTime: log.timeAt(6)! }))
-    const late = receive(node, appendEntries({ prevLogIndex: 3, prevLogTerm: 2, entries: log.slice(4), leaderCommit: 7 }))
+    const late = receive(
+      node,
+      appendEntries({ prevLogIndex: 3, prevLogTerm: 2, entries: log.slice(4), leaderCommit: 7 }),
+    )
     expect([late.node.log.lastIndex, late.node.commitIndex]).toEqual([7, 7])
     expect(late.output.send.map(({ message }) => message)).toContainEqual(
       expect.objectContaining({ result: { success: true, matchIndex: 7 } }),
@@ -296,7 +360,13 @@ describe('sending a snapshot', () => {
     expect(sentBy(receive(node, appendEntries({ prevLogIndex: 8, prevLogTerm: 4 }))).at(-1)).toMatchObject({
       result: { success: false, hintIndex: 6, hintTerm: 4 },
     })
-    const cluster = withCPartitioned(['a', 'b', 'c']).snapshot('A').snapshot('B').crash('A').heal().timeout('B').settle()
+    const cluster = withCPartitioned(['a', 'b', 'c'])
+      .snapshot('A')
+      .snapshot('B')
+      .crash('A')
+      .heal()
+      .timeout('B')
+      .settle()
     expect(cluster.applied('C')).toEqual(['a', 'b', 'c'])
     cluster.restart('A').heartbeat('B').settle().heartbeat('B').settle()
     expect(new Set(ABC.map((id) => cluster.node(id).log.lastIndex)).size).toBe(1)

@@ -26,13 +26,21 @@ const members = (index: number, term: Term, ...ids: readonly string[]): Entry =>
 const noop = (index: number, term: Term): Entry => ({ index, term, time: 0, body: { type: 'noop' } })
 
 const node = (entries: readonly Entry[], currentTerm: Term, votedFor: string | null = null): RaftNode =>
-  start('D', { currentTerm, votedFor, entries, commitIndex: Math.min(1, entries.length) }, SETTINGS, { now: 0, random: 0.5 })
+  start('D', { currentTerm, votedFor, entries, commitIndex: Math.min(1, entries.length) }, SETTINGS, {
+    now: 0,
+    random: 0.5,
+  })
 
 const after = (before: RaftNode, snapshot: Snapshot) => step(before, [{ type: 'lent', snapshot }], MOMENT)
 
 test('I9: a new node installs a transferred snapshot and adopts the term of its last entry', () => {
   const { node: now, output } = after(node([], 0), lent(6, 4))
-  expect(now).toMatchObject({ currentTerm: 4, votedFor: null, commitIndex: 6, log: { lastIndex: 6, lastTerm: 4, lastTime: 7 } })
+  expect(now).toMatchObject({
+    currentTerm: 4,
+    votedFor: null,
+    commitIndex: 6,
+    log: { lastIndex: 6, lastTerm: 4, lastTime: 7 },
+  })
   expect([output.restore?.index, output.save?.compaction?.snapshot.index]).toEqual([6, 6])
 })
 
@@ -63,7 +71,10 @@ test('I9: members, and nodes that know a leader, ignore a transferred snapshot',
 
 test("I10a: a node that starts from a fetched log never campaigns, and matches the leader's first probe", () => {
   const entries = [members(1, 1, 'A', 'B'), noop(2, 4)]
-  const created = start('D', { currentTerm: 4, votedFor: null, entries, commitIndex: 2 }, SETTINGS, { now: 0, random: 0.5 })
+  const created = start('D', { currentTerm: 4, votedFor: null, entries, commitIndex: 2 }, SETTINGS, {
+    now: 0,
+    random: 0.5,
+  })
   const later = { now: 60_000, random: 0.5 }
   const waiting = step(created, [{ type: 'wake' }], later)
   expect([waiting.node.role.name, waiting.output.send, waiting.output.apply]).toEqual(['follower', [], entries])

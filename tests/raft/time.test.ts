@@ -35,7 +35,12 @@ describe('log time', () => {
   })
 
   test('T2: one entry advances log time by at most ten seconds, so a suspension is skipped', () => {
-    const cluster = Cluster.of('A').timeout('A').advance(3_600_000).propose('A', 'late').advance(5).propose('A', 'soon after')
+    const cluster = Cluster.of('A')
+      .timeout('A')
+      .advance(3_600_000)
+      .propose('A', 'late')
+      .advance(5)
+      .propose('A', 'soon after')
     expect(times(cluster, 'A')).toEqual([0, 10_000, 10_005])
   })
 
@@ -84,12 +89,20 @@ describe('deadlines', () => {
       before.log.lastIndex,
       [...(before.role as { progress: ReadonlyMap<string, unknown> }).progress],
     ])
-    step(before, [{ type: 'proposal', commands: [{ header: { session: 's', seq: 1, settled: 0 }, bytes: new Uint8Array() }] }], {
-      now: 60,
-      random: 0,
-    })
+    step(
+      before,
+      [{ type: 'proposal', commands: [{ header: { session: 's', seq: 1, settled: 0 }, bytes: new Uint8Array() }] }],
+      {
+        now: 60,
+        random: 0,
+      },
+    )
     expect(
-      JSON.stringify([before.currentTerm, before.log.lastIndex, [...(before.role as { progress: ReadonlyMap<string, unknown> }).progress]]),
+      JSON.stringify([
+        before.currentTerm,
+        before.log.lastIndex,
+        [...(before.role as { progress: ReadonlyMap<string, unknown> }).progress],
+      ]),
     ).toBe(serialized)
     expect(before.log.at(2)).toBe(null)
   })

@@ -110,7 +110,11 @@ describe('late browser timers', () => {
       .node('A')
     const graced = step(draw('A follower t5 |', ABC), [{ type: 'wake' }], { ...NOW, now: 1_000 }).node
     const voted = step(graced, [{ type: 'message', message: requestVote() }], { ...NOW, now: 1_001 }).node
-    expect([asking, campaigning, voted].map(({ role }) => role)).toMatchObject([{ graced: false }, { graced: false }, { graced: false }])
+    expect([asking, campaigning, voted].map(({ role }) => role)).toMatchObject([
+      { graced: false },
+      { graced: false },
+      { graced: false },
+    ])
     for (const node of [asking, campaigning, voted]) {
       const woken = step(node, [{ type: 'wake' }], late).node
       expect(woken).toMatchObject({ currentTerm: node.currentTerm, role: { name: node.role.name, graced: true } })

@@ -22,7 +22,9 @@ describe('choosing a cluster', () => {
 })
 
 test("G6: a new cluster's id is lower than the old one, or higher if most machines are disconnected", () => {
-  const id = fc.integer({ min: 0x1000, max: 0xffffefff }).map((digits) => digits.toString(16).padStart(8, '0') + '7'.repeat(24))
+  const id = fc
+    .integer({ min: 0x1000, max: 0xffffefff })
+    .map((digits) => digits.toString(16).padStart(8, '0') + '7'.repeat(24))
   fc.assert(
     fc.property(id, fc.double({ min: 0, max: 0.999, noNaN: true }), (left, prng) => {
       const [before, after] = [false, true].map((isMinority) => nextClusterId(left, isMinority, () => prng))
@@ -34,10 +36,12 @@ test("G6: a new cluster's id is lower than the old one, or higher if most machin
 })
 
 test("G5: after a failed switch, a tab ignores only the peers that reported that cluster's leader", () => {
-  const peer = (tab: string, led: boolean, cluster = 'a'): PeerTab => ({ tab, since: 0, hello: { cluster, led } }) as PeerTab
+  const peer = (tab: string, led: boolean, cluster = 'a'): PeerTab =>
+    ({ tab, since: 0, hello: { cluster, led } }) as PeerTab
   const clusters = new ClustersWithLeader()
   clusters.recordFailedSwitch('a', [peer('one', true), peer('other', false), peer('elsewhere', true, 'b')], 0)
-  const clustersVia = (tab: string): readonly string[] => [1_000, 3_000].map((now) => clusters.update([peer(tab, true)], now)).at(-1)!
+  const clustersVia = (tab: string): readonly string[] =>
+    [1_000, 3_000].map((now) => clusters.update([peer(tab, true)], now)).at(-1)!
   expect(clustersVia('one')).toEqual([])
   expect(clustersVia('other')).toEqual(['a'])
   expect(clustersVia('elsewhere')).toEqual(['a'])

@@ -28,9 +28,12 @@ interface Fixture {
   readonly join: (machine: Machine, tab: string) => Promise<ListClient>
 }
 
-const isAdmitted = ({ host: { main } }: ListClient): boolean => main !== null && isMember(configurationOf(main), main.id)
+const isAdmitted = ({ host: { main } }: ListClient): boolean =>
+  main !== null && isMember(configurationOf(main), main.id)
 
-/** Sets up the conflict and lets a member of this kind reconcile it. `level`: the highest level that all builds support. */
+/**
+ * Sets up the conflict and lets a member of this kind reconcile it. `level`: the highest level that all builds support.
+ */
 async function reconciledBy(kind: Reconciler, level: number): Promise<Fixture> {
   const fixture = await BrowsersFixture.open()
   const open = async (machine: Machine, tab: string, options: Partial<SupervisorOptions> = {}): Promise<ListClient> => {
@@ -42,7 +45,10 @@ async function reconciledBy(kind: Reconciler, level: number): Promise<Fixture> {
   const ann = await open(fixture.laptop, 'ann')
   await fixture.submit(ann, add('Meet at 8'))
   const ben = await open(fixture.phone, 'ben')
-  await fixture.until(() => texts(ben).length === 1 && ben.status.voters.length === 2 && ben.replica.level === Math.min(level, EAGER_LEVEL))
+  await fixture.until(
+    () =>
+      texts(ben).length === 1 && ben.status.voters.length === 2 && ben.replica.level === Math.min(level, EAGER_LEVEL),
+  )
   const { id } = ben.replica.agreed.view().items[0]!
   fixture.laptop.net.get('ann')!.cut(['ben', 'third'])
   await fixture.until(() => ben.canForceNewCluster)
@@ -118,7 +124,10 @@ test('G9b: a conflict that a browser stored at level 4 is still shown at level 5
   const ben = await join(fixture.phone, 'ben-again')
   for (const list of [ann, reconciler, ben]) list.leave()
   const openEagerly = async (machine: Machine, tab: string): Promise<ListClient> => {
-    const opened = ListClient.open({ ...fixture.options(machine, tab), replication: { ...REPLICA, eagerLevel: CONFLICT_LEVEL } }, () => {})
+    const opened = ListClient.open(
+      { ...fixture.options(machine, tab), replication: { ...REPLICA, eagerLevel: CONFLICT_LEVEL } },
+      () => {},
+    )
     await fixture.pass(50)
     return opened
   }
@@ -135,7 +144,9 @@ test('C32c: an older build can join a list of new builds after a delete and a fo
   const { laptop, phone } = await fixture.twoVoters()
   const milk = phone.replica.agreed.view().items[0]!
   await fixture.submit(phone, add('tea'))
-  expect(await fixture.submit(phone, { type: 'delete', id: milk.id, if: [conditionOf(milk)] })).toMatchObject({ ok: true })
+  expect(await fixture.submit(phone, { type: 'delete', id: milk.id, if: [conditionOf(milk)] })).toMatchObject({
+    ok: true,
+  })
   fixture.laptop.net.get('b')!.cut(['a'])
   await fixture.until(() => phone.canForceNewCluster)
   await phone.forceNewCluster()

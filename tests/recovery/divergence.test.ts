@@ -1,6 +1,6 @@
 /**
- * A keeper, the only voter, is restored from a backup while no tab has the list open. Browsers that visited before and after then have
- * different histories.
+ * A keeper, the only voter, is restored from a backup while no tab has the list open. Browsers that visited before and
+ * after then have different histories.
  */
 import { describe, expect, test } from 'vitest'
 import { createNextCluster } from '../../shared/recovery/new-cluster.ts'
@@ -37,14 +37,22 @@ class KeptList {
 
   async startKeeper(): Promise<void> {
     const { clock } = this.fixture.laptop
-    const drawn = { now: () => clock.now(), wall: () => clock.wall(), wake: clock.wake.bind(clock), random: () => this.draw }
+    const drawn = {
+      now: () => clock.now(),
+      wall: () => clock.wall(),
+      wake: clock.wake.bind(clock),
+      random: () => this.draw,
+    }
     this.keeper = await this.open(this.fixture.laptop, { device: 'server', clock: drawn })
     await this.fixture.until(() => this.keeper.status.leader !== null)
   }
 
   async open(machine: Machine, options: Partial<SupervisorOptions> = {}): Promise<ListClient> {
     const tab = `tab${this.#tabs.size}`
-    const opening = ListClient.open({ ...this.fixture.options(machine, tab), isSeen: () => true, ...this.#options, ...options }, () => {})
+    const opening = ListClient.open(
+      { ...this.fixture.options(machine, tab), isSeen: () => true, ...this.#options, ...options },
+      () => {},
+    )
     await this.fixture.pass(50)
     this.#tabs.set(await opening, tab)
     return opening
@@ -175,11 +183,14 @@ test('G12: an agreed edit survives a restore although its browser had not stored
   const ann = new Machine()
   const first = await kept.visit(ann, 'lamp')
   await kept.close(first)
-  // Simulate a crash before any commit index of this visit was stored: the journal keeps the entries, but knows of no commit.
+  // Simulate a crash before any commit index of this visit was stored: the journal keeps the entries, but knows of no
+  // commit.
   for (const records of ann.storage.journals.values()) {
     for (const [number, bytes] of records) {
       const read = decodeRecord(number, bytes)
-      if (read.ok && 'commitIndex' in read.value) records.set(number, encodeRecord(number, { ...read.value, commitIndex: 0 }))
+      if (read.ok && 'commitIndex' in read.value) {
+        records.set(number, encodeRecord(number, { ...read.value, commitIndex: 0 }))
+      }
     }
   }
   await restore(0.75)
@@ -220,12 +231,15 @@ test('G10c: a diverged node with an empty log is replaced by a new node in the s
   await fixture.until(() => newcomer.host.main !== null)
   expect(newcomer.host.main!.log.lastIndex).toBe(0)
   const options = fixture.phone.options('any')
-  expect(await createNextCluster(options, () => new ListReplica(options.replication), newcomer.host, 1)).toBe(newcomer.host.cluster)
+  expect(await createNextCluster(options, () => new ListReplica(options.replication), newcomer.host, 1)).toBe(
+    newcomer.host.cluster,
+  )
 })
 
 describe('a follower whose state differs although its log matches', () => {
   /** Changes the state without a log entry, as a bug in the state machine would. */
-  const corrupt = (list: ListClient): unknown => list.replica.agreed.apply(list.replica.level, add('ghost'), { id: 't0_ghost.1' })
+  const corrupt = (list: ListClient): unknown =>
+    list.replica.agreed.apply(list.replica.level, add('ghost'), { id: 't0_ghost.1' })
 
   test("C23: a follower's corrupted state is detected when the cluster goes idle, and is rebuilt from the logs", async () => {
     const kept = await KeptList.create()

@@ -14,8 +14,8 @@ interface SplitClusters {
 }
 
 /**
- * The phone forces a new cluster without the laptop, and a guest follows it. Both sides edit the item "milk", and the phone then adds
- * "tea".
+ * The phone forces a new cluster without the laptop, and a guest follows it. Both sides edit the item "milk", and the
+ * phone then adds "tea".
  */
 async function splitClusters(fixture: BrowsersFixture): Promise<SplitClusters> {
   const laptop = await fixture.tab(fixture.laptop, 'a')

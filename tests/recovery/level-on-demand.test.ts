@@ -13,12 +13,17 @@ import { add } from '../supervisor/replicas.ts'
 async function joined(max: number): Promise<{ fixture: BrowsersFixture; laptop: ListClient; phone: ListClient }> {
   const fixture = await BrowsersFixture.open(5)
   const options = fixture.options(fixture.laptop, 'a')
-  const opened = ListClient.open({ ...options, replication: { ...options.replication, levels: { min: 1, max } } }, () => {})
+  const opened = ListClient.open(
+    { ...options, replication: { ...options.replication, levels: { min: 1, max } } },
+    () => {},
+  )
   await fixture.pass(50)
   const laptop = await opened
   await fixture.submit(laptop, add('bags'))
   const phone = await fixture.tab(fixture.phone, 'b')
-  await fixture.until(() => texts(phone).length === 1 && phone.status.voters.length === 2 && phone.replica.level === EAGER_LEVEL)
+  await fixture.until(
+    () => texts(phone).length === 1 && phone.status.voters.length === 2 && phone.replica.level === EAGER_LEVEL,
+  )
   return { fixture, laptop, phone }
 }
 
@@ -40,7 +45,11 @@ test('C32a: the first heading raises a list to level 6, and is readable while it
   addSection(phone)
   expect(pendingCommands(phone)[0]?.command).toMatchObject({ text: 'Dairy', heading: true })
   await fixture.until(() => texts(laptop).length === 4)
-  expect([laptop.replica.level, texts(laptop), laptop.replica.agreed.hasHeadings]).toEqual([6, ['cash', 'bags', 'Dairy', 'milk'], true])
+  expect([laptop.replica.level, texts(laptop), laptop.replica.agreed.hasHeadings]).toEqual([
+    6,
+    ['cash', 'bags', 'Dairy', 'milk'],
+    true,
+  ])
 })
 
 test('C32b: beside an older member a heading is added as an item, a sort is refused, and later commands are applied', async () => {
@@ -48,7 +57,12 @@ test('C32b: beside an older member a heading is added as an item, a sort is refu
   const results = addSection(phone)
   const sorted = phone.submit(packCommand({ type: 'sort', salt: 0, keys: new Uint8Array() }))
   await fixture.submit(phone, { type: 'rename', name: 'Shop' })
-  expect([...results, await sorted]).toMatchObject([{ ok: true }, { ok: true }, { ok: true }, { ok: false, reason: 'skipped' }])
+  expect([...results, await sorted]).toMatchObject([
+    { ok: true },
+    { ok: true },
+    { ok: true },
+    { ok: false, reason: 'skipped' },
+  ])
   expect([phone.replica.level, texts(phone)]).toEqual([EAGER_LEVEL, ['cash', 'bags', 'Dairy:', 'milk']])
 })
 

@@ -24,10 +24,14 @@ function command(session: string, seq: number, text: string): Body {
 
 /** The log of a follower, which may not know that its entries are committed. */
 function drawnLog(...bodies: readonly Body[]): StoredLog {
-  return { snapshot: null, entries: bodies.map((body, at): Entry => ({ index: at + 1, term: 7, time: 1_000 + at, body })) }
+  return {
+    snapshot: null,
+    entries: bodies.map((body, at): Entry => ({ index: at + 1, term: 7, time: 1_000 + at, body })),
+  }
 }
 
-const replayList = (log: StoredLog, settings: ReplicaSettings): ListReplica | null => replayLog(new ListReplica(settings), log)
+const replayList = (log: StoredLog, settings: ReplicaSettings): ListReplica | null =>
+  replayLog(new ListReplica(settings), log)
 
 async function seedFrom(
   disk: Disk,
@@ -42,7 +46,12 @@ async function seedFrom(
 describe('G3: seeding a new cluster', () => {
   test('G2: a new cluster starts with one voter and the whole old log applied, in a journal that can be replayed', async () => {
     const machine = new Machine()
-    const created = await seedFrom(machine.disk, IDENTITY, drawnLog(command('t0_ada', 1, 'milk'), command('t0_ada', 2, 'bread')), SETTINGS)
+    const created = await seedFrom(
+      machine.disk,
+      IDENTITY,
+      drawnLog(command('t0_ada', 1, 'milk'), command('t0_ada', 2, 'bread')),
+      SETTINGS,
+    )
     if (created?.ok !== true) throw new Error('the node was not created')
     const { saved } = created.value
     expect([saved.cluster, saved.votedFor, saved.commitIndex]).toEqual([IDENTITY.cluster, 'new', 3])
@@ -63,7 +72,14 @@ describe('G3: seeding a new cluster', () => {
     const log = drawnLog(command('t0_ada', 1, 'milk'))
     const created = await seedFrom(machine.disk, identity, log, { ...SETTINGS, levels: { min: 1, max: 2 } })
     if (created?.ok === true) created.value.journal.close()
-    await machine.registry.putNode({ node: 'new', room: ROOM, lastTerm: 1, lastIndex: 2, incarnation: 1, retired: false })
+    await machine.registry.putNode({
+      node: 'new',
+      room: ROOM,
+      lastTerm: 1,
+      lastIndex: 2,
+      incarnation: 1,
+      retired: false,
+    })
     const client = await ListClient.open(machine.options('t1'), () => {})
     await machine.clock.pass(2_000)
     void client.submit(packCommand(add('bread')))
@@ -77,7 +93,10 @@ describe('G3: seeding a new cluster', () => {
     const machine = new Machine()
     const items = Array.from({ length: 500 }, (_, at) => command('t0_ada', at + 1, 'x'.repeat(LIMITS.itemText)))
     machine.storage.capacity = 700_000
-    expect(await seedFrom(machine.disk, IDENTITY, drawnLog(...items), SETTINGS)).toEqual({ ok: false, error: { type: 'full' } })
+    expect(await seedFrom(machine.disk, IDENTITY, drawnLog(...items), SETTINGS)).toEqual({
+      ok: false,
+      error: { type: 'full' },
+    })
     expect(machine.storage.journals.size).toBe(0)
     machine.storage.capacity = Infinity
     expect(await seedFrom(machine.disk, IDENTITY, drawnLog(...items), SETTINGS)).toMatchObject({ ok: true })

@@ -11,7 +11,10 @@ test('C15: an edit made during a cluster switch is agreed, even if the new clust
   const fixture = await BrowsersFixture.open()
   const open = async (machine: Machine, name: string): Promise<ListClient> => {
     const options = fixture.options(machine, name)
-    const opened = ListClient.open({ ...options, replication: { ...options.replication, sessions: { ...SESSIONS, count: 6 } } }, () => {})
+    const opened = ListClient.open(
+      { ...options, replication: { ...options.replication, sessions: { ...SESSIONS, count: 6 } } },
+      () => {},
+    )
     await fixture.pass(2_000)
     return opened
   }

@@ -64,16 +64,32 @@ test('G5a: a tab with an empty log switches at once to a cluster at a lower leve
   await withOlder(fixture)
   const machine = new Machine()
   const [node, cluster] = ['empty', 'f'.repeat(32)]
-  const created = await createEmptyNode(machine.disk, { node, machine: await machine.registry.machine(), cluster, nonce: 'n', at: 0 })
+  const created = await createEmptyNode(machine.disk, {
+    node,
+    machine: await machine.registry.machine(),
+    cluster,
+    nonce: 'n',
+    at: 0,
+  })
   if (created.ok) created.value.journal.close()
-  await machine.registry.putNode({ node, room: ROOM, lastTerm: 0, lastIndex: 0, incarnation: 1, retired: false, cluster, epoch: 1 })
+  await machine.registry.putNode({
+    node,
+    room: ROOM,
+    lastTerm: 0,
+    lastIndex: 0,
+    incarnation: 1,
+    retired: false,
+    cluster,
+    epoch: 1,
+  })
   const newcomer = await fixture.tab(machine, 'd')
   await fixture.until(() => texts(newcomer).join() === 'milk')
   expect(await fixture.submit(newcomer, add('tea'))).toMatchObject({ ok: true })
 })
 
 /** Picks out the user's edits, because the commands that merge the old log are pending too. */
-const isAdd = ({ bytes }: PendingCommand): boolean => (unpackCommand(bytes) as { value?: { type: string } }).value?.type === 'add'
+const isAdd = ({ bytes }: PendingCommand): boolean =>
+  (unpackCommand(bytes) as { value?: { type: string } }).value?.type === 'add'
 
 test('C21: edits made during a switch to a cluster at a lower level are agreed there', async () => {
   const fixture = await BrowsersFixture.open()
@@ -85,7 +101,9 @@ test('C21: edits made during a switch to a cluster at a lower level are agreed t
   let hidden = 0
   await fixture.until(() => {
     given.push(`item ${given.length}`)
-    if (given.length < 200) void phone.submit(packCommand(forLevel(phone.replica.level, { ...add(given.at(-1)!), at: 29_000_000 })))
+    if (given.length < 200) {
+      void phone.submit(packCommand(forLevel(phone.replica.level, { ...add(given.at(-1)!), at: 29_000_000 })))
+    }
     hidden += phone.proposals.pending().filter(isAdd).length - pendingCommands(phone).length
     return phone.host.cluster === tablet.host.cluster && !phone.isSwitching
   })
@@ -97,7 +115,10 @@ test('C8, G5b: an older tab that would switch to a cluster of newer builds is re
   const fixture = await BrowsersFixture.open()
   const older = (tab: string): Promise<ListClient> => {
     const options = fixture.options(fixture.laptop, tab)
-    return ListClient.open({ ...options, replication: { ...options.replication, levels: { min: 1, max: 3 } } }, () => {})
+    return ListClient.open(
+      { ...options, replication: { ...options.replication, levels: { min: 1, max: 3 } } },
+      () => {},
+    )
   }
   const before = await older('a')
   await fixture.until(() => before.status.role === 'leader')
@@ -148,7 +169,9 @@ test('C13: a voter with an older build is not refused, because the others may ne
   const phone = await fixture.tab(fixture.phone, 'b')
   const tablet = new Machine()
   const third = await fixture.tab(tablet, 'c')
-  await fixture.until(() => [laptop, phone, third].every((one) => one.status.voters.length === 3 && one.replica.level === EAGER_LEVEL))
+  await fixture.until(() =>
+    [laptop, phone, third].every((one) => one.status.voters.length === 3 && one.replica.level === EAGER_LEVEL),
+  )
   // The farewell is lost, because the leader might otherwise remove the voter before it is back.
   const transport = fixture.laptop.net.get('c')!
   transport.close()
@@ -183,7 +206,9 @@ test('C19, G7: a take that a lower-level cluster could not merge is restored onc
   const milk = (): Item => phone.replica.agreed.view().items[0]!
   await fixture.submit(phone, { type: 'take', id: milk().id, taken: true, from: null })
   fixture.laptop.net.get('a')!.heal()
-  await fixture.until(() => phone.host.cluster === laptop.host.cluster && !phone.isSwitching && phone.status.voters.length === 2)
+  await fixture.until(
+    () => phone.host.cluster === laptop.host.cluster && !phone.isSwitching && phone.status.voters.length === 2,
+  )
   await fixture.pass(10_000)
   expect(milk().holder).toBe(undefined)
   laptop.leave()

@@ -1,5 +1,6 @@
 /**
- * A browser switches to another cluster of its list, loses contact before it becomes a voter there, and returns to its previous cluster.
+ * A browser switches to another cluster of its list, loses contact before it becomes a voter there, and returns to its
+ * previous cluster.
  */
 import { describe, expect, test } from 'vitest'
 import type { ListClient } from '../../shared/list-client/list-client.ts'
@@ -19,8 +20,8 @@ interface Met {
 }
 
 /**
- * The phone forces its own cluster and both sides edit "milk". They reconnect briefly, and the laptop is cut off again. `isLong`: they stay
- * connected until the conflict is recorded.
+ * The phone forces its own cluster and both sides edit "milk". They reconnect briefly, and the laptop is cut off again.
+ * `isLong`: they stay connected until the conflict is recorded.
  */
 async function metBriefly(fixture: BrowsersFixture, isLong = true): Promise<Met> {
   const { laptop, phone } = await fixture.twoVoters()
@@ -40,7 +41,10 @@ async function metBriefly(fixture: BrowsersFixture, isLong = true): Promise<Met>
   return { laptop, phone, own }
 }
 
-/** Limits clusters to one voter. The phone would otherwise become a voter within two seconds, about as long as merging takes. */
+/**
+ * Limits clusters to one voter. The phone would otherwise become a voter within two seconds, about as long as merging
+ * takes.
+ */
 async function withOneVoter(work: () => Promise<void>): Promise<void> {
   const { votersMax } = LIMITS
   Object.assign(LIMITS, { votersMax: 1 })
@@ -105,7 +109,9 @@ describe('returning to the previous cluster', () => {
     fixture.laptop.net.get('a')!.heal()
     await fixture.until(() => phone.host.cluster === laptop.host.cluster && phone.status.voters.length === 2)
     await fixture.pass(10_000)
-    const listed = phone.conflicts.flatMap(({ use }) => use.flatMap((command) => ('text' in command ? command.text : [])))
+    const listed = phone.conflicts.flatMap(({ use }) =>
+      use.flatMap((command) => ('text' in command ? command.text : [])),
+    )
     expect([...new Set([...texts(phone), ...listed])].toSorted()).toEqual(['oat milk', 'soy milk'])
   })
 })

@@ -20,22 +20,27 @@ function backup({ journals, nodes }: MemoryStorage): () => void {
 test.each([
   ['a browser', undefined],
   ['a guest', null],
-])('G10c: after the sole voter is restored, edits that only %s still has are merged, and both can edit', async (_, locks) => {
-  const fixture = await BrowsersFixture.open()
-  const laptop = await fixture.tab(fixture.laptop, 'a')
-  await fixture.submit(laptop, add('milk'))
-  const restore = backup(fixture.laptop.storage)
-  await fixture.submit(laptop, add('salt'))
-  const phone = await fixture.tab(fixture.phone, 'b', () => {}, {}, locks)
-  await fixture.until(() => texts(phone).length === 2)
-  fixture.laptop.net.get('a')!.cut(['b'])
-  laptop.leave()
-  restore()
-  const restored = await fixture.tab(fixture.laptop, 'c')
-  await fixture.until(() => [restored, phone].every((list) => texts(list).join() === 'salt,milk' && !list.isSwitching))
-  await Promise.all([fixture.submit(restored, add('tea')), fixture.submit(phone, add('rice'))])
-  await fixture.until(() => texts(restored).length === 4 && texts(phone).join() === texts(restored).join())
-})
+])(
+  'G10c: after the sole voter is restored, edits that only %s still has are merged, and both can edit',
+  async (_, locks) => {
+    const fixture = await BrowsersFixture.open()
+    const laptop = await fixture.tab(fixture.laptop, 'a')
+    await fixture.submit(laptop, add('milk'))
+    const restore = backup(fixture.laptop.storage)
+    await fixture.submit(laptop, add('salt'))
+    const phone = await fixture.tab(fixture.phone, 'b', () => {}, {}, locks)
+    await fixture.until(() => texts(phone).length === 2)
+    fixture.laptop.net.get('a')!.cut(['b'])
+    laptop.leave()
+    restore()
+    const restored = await fixture.tab(fixture.laptop, 'c')
+    await fixture.until(() =>
+      [restored, phone].every((list) => texts(list).join() === 'salt,milk' && !list.isSwitching),
+    )
+    await Promise.all([fixture.submit(restored, add('tea')), fixture.submit(phone, add('rice'))])
+    await fixture.until(() => texts(restored).length === 4 && texts(phone).join() === texts(restored).join())
+  },
+)
 
 test('G10c: edits that a restored device agreed alone are merged, although peers have seen a newer incarnation of its node', async () => {
   const fixture = await BrowsersFixture.open()
@@ -73,7 +78,9 @@ test('K3, G5: a page that was refused as a clone does not switch clusters until 
   await fixture.until(() => texts(tablet).length === 1)
   fixture.laptop.net.get('b')!.refuse('a', 'copied')
   fixture.laptop.net.get('a')!.heal()
-  await fixture.until(() => laptop.phase.at === 'stopped' && laptop.host.routes.peers.some(({ hello }) => hello.led === true))
+  await fixture.until(
+    () => laptop.phase.at === 'stopped' && laptop.host.routes.peers.some(({ hello }) => hello.led === true),
+  )
   await fixture.pass(30_000)
   expect(laptop.phase.at).toBe('stopped')
   laptop.leave()
@@ -86,7 +93,9 @@ test('J6, K3: a browser reopens its own journal after meeting a clone of its pro
   const fixture = await BrowsersFixture.open()
   const laptop = await fixture.tab(fixture.laptop, 'a')
   await fixture.submit(laptop, add('milk'))
-  for (const [node, records] of fixture.laptop.storage.journals) fixture.phone.storage.journals.set(node, new Map(records))
+  for (const [node, records] of fixture.laptop.storage.journals) {
+    fixture.phone.storage.journals.set(node, new Map(records))
+  }
   for (const [node, record] of fixture.laptop.storage.nodes) fixture.phone.storage.nodes.set(node, record)
   await fixture.submit(laptop, add('salt'))
   const copy = await fixture.tab(fixture.phone, 'b')

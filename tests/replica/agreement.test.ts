@@ -11,11 +11,15 @@ import { anyCommand, SESSIONS } from '../list/arbitrary.ts'
 import { ENDLESS } from './log.ts'
 
 const pack = (value: unknown) => new TextEncoder().encode(JSON.stringify(value))
-const unpack = (bytes: Uint8Array) => ({ ok: true, value: JSON.parse(new TextDecoder().decode(bytes)) as unknown }) as const
+const unpack = (bytes: Uint8Array) =>
+  ({ ok: true, value: JSON.parse(new TextDecoder().decode(bytes)) as unknown }) as const
 
 function replica() {
   const machine = new ListMachine(unpack)
-  return { machine, replica: new Replica<CommandResult>(machine, { min: 1, max: 1 }, { every: Infinity, hash: pack }, ENDLESS) }
+  return {
+    machine,
+    replica: new Replica<CommandResult>(machine, { min: 1, max: 1 }, { every: Infinity, hash: pack }, ENDLESS),
+  }
 }
 
 const atLevel1 = anyCommand.filter(({ type }) => COMMANDS[type].since === 1).map((command) => forLevel(1, command))
@@ -24,7 +28,11 @@ const atLevel1 = anyCommand.filter(({ type }) => COMMANDS[type].since === 1).map
 const clients = fc.record({
   commands: fc.tuple(...SESSIONS.map(() => fc.array(atLevel1, { minLength: 1, maxLength: 15 }))),
   sendings: fc.array(
-    fc.record({ session: fc.nat({ max: SESSIONS.length - 1 }), seq: fc.integer({ min: 1, max: 15 }), settles: fc.nat({ max: 15 }) }),
+    fc.record({
+      session: fc.nat({ max: SESSIONS.length - 1 }),
+      seq: fc.integer({ min: 1, max: 15 }),
+      settles: fc.nat({ max: 15 }),
+    }),
     {
       maxLength: 120,
       size: 'max',
@@ -43,11 +51,17 @@ function entries(commands: readonly (readonly Command[])[], sendings: readonly S
   const sent = sendings.filter(({ session, seq }) => seq <= commands[session]!.length)
   return sent.map(({ session, seq, settles }, at) => {
     const header = { session: SESSIONS[session]!, seq, settled: Math.min(settles, seq - 1) }
-    return { index: at + 1, time: at, body: { type: 'command', command: { header, bytes: pack(commands[session]![seq - 1]) } } }
+    return {
+      index: at + 1,
+      time: at,
+      body: { type: 'command', command: { header, bytes: pack(commands[session]![seq - 1]) } },
+    }
   })
 }
 
-/** Reference model of exactly-once delivery: applies a command only if its seq directly follows the session's last one. */
+/**
+ * Reference model of exactly-once delivery: applies a command only if its seq directly follows the session's last one.
+ */
 function applyOnce(commands: readonly (readonly Command[])[], sendings: readonly Sending[]) {
   const list = new List()
   const results = new Map<string, CommandResult>()

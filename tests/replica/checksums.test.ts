@@ -94,7 +94,9 @@ describe('checksums', () => {
 
     const begun = new Fixture()
     begun.catchUp([1, 2, 3, 4, 5, 6], wrong, [7])
-    expect(begun.replica.restore(new Fixture().add(...Array.from({ length: 9 }, () => 1)).replica.snapshot())).toBe(true)
+    expect(begun.replica.restore(new Fixture().add(...Array.from({ length: 9 }, () => 1)).replica.snapshot())).toBe(
+      true,
+    )
     expect(begun.add(8).replica.stop, 'of a state that is no more').toBeNull()
   })
 
@@ -107,7 +109,9 @@ describe('checksums', () => {
     const [leader, other] = [new Fixture().add(1, 2, 3), new Fixture().add(1, 2, 3)]
     other.machine.sum++
     const logged = leader.checksum!
-    for (const one of [leader.add(4), other.add(4)]) expect(one.compare(logged), 'it went wrong after that').toEqual({ type: 'none' })
+    for (const one of [leader.add(4), other.add(4)]) {
+      expect(one.compare(logged), 'it went wrong after that').toEqual({ type: 'none' })
+    }
     leader.add(5)
     other.add(5)
     const stopped = { type: 'stopped', stop: { type: 'checksum', index: 6 } }

@@ -1,7 +1,13 @@
 /** Logs for tests: commands of sessions as entries, and a state machine that adds numbers. */
 import type { Hashing } from '../../shared/replica/checksum.ts'
 import type { SessionLimits } from '../../shared/replica/sessions.ts'
-import type { Applied, CommandContext, StateMachine, ReplicaBody, ReplicaEntry } from '../../shared/replica/state-machine.ts'
+import type {
+  Applied,
+  CommandContext,
+  StateMachine,
+  ReplicaBody,
+  ReplicaEntry,
+} from '../../shared/replica/state-machine.ts'
 
 export function command(session: string, seq: number, bytes: readonly number[], settled = 0): ReplicaBody {
   return { type: 'command', command: { header: { session, seq, settled }, bytes: Uint8Array.from(bytes) } }

@@ -29,7 +29,15 @@ describe('dissertation 6.3: a command is applied exactly once', () => {
   test('a duplicate command returns its original result and is not applied again, even with different bytes', () => {
     const { apply, machine } = replica()
     expect(
-      apply(log(command('a', 1, [5]), command('a', 2, [1]), command('b', 1, [2]), command('a', 1, [5]), command('a', 2, [99]))).slice(3),
+      apply(
+        log(
+          command('a', 1, [5]),
+          command('a', 2, [1]),
+          command('b', 1, [2]),
+          command('a', 1, [5]),
+          command('a', 2, [99]),
+        ),
+      ).slice(3),
     ).toEqual([
       { type: 'repeated', session: 'a', seq: 1, result: 5 },
       { type: 'repeated', session: 'a', seq: 2, result: 6 },
@@ -41,7 +49,11 @@ describe('dissertation 6.3: a command is applied exactly once', () => {
     const { apply, replica: one } = replica()
     apply(log(command('a', 1, [1]), command('a', 2, [1]), command('a', 3, [1], 1)))
     expect(one.snapshot()).toMatchObject({ sessions: [['a', 3, 1, 1_002, [2, 3]]] })
-    expect(one.applyEntry({ index: 4, time: 0, body: command('a', 1, [1]) })).toEqual({ type: 'settled', session: 'a', seq: 1 })
+    expect(one.applyEntry({ index: 4, time: 0, body: command('a', 1, [1]) })).toEqual({
+      type: 'settled',
+      session: 'a',
+      seq: 1,
+    })
     expect(one.applyEntry({ index: 5, time: 0, body: command('a', 3, [1], 2) })).toEqual({
       type: 'repeated',
       session: 'a',
@@ -73,15 +85,23 @@ describe('dissertation 6.3: a command is applied exactly once', () => {
 
   test.each([0, -1, 1.5, Number.NaN, Number.POSITIVE_INFINITY])('a command with seq %d is rejected as a gap', (seq) => {
     const { replica: one } = replica()
-    expect(one.applyEntry({ index: 1, time: 0, body: command('a', seq, [1]) })).toEqual({ type: 'gap', session: 'a', seq, expected: 1 })
+    expect(one.applyEntry({ index: 1, time: 0, body: command('a', seq, [1]) })).toEqual({
+      type: 'gap',
+      session: 'a',
+      seq,
+      expected: 1,
+    })
     expect(one.applyEntry({ index: 2, time: 0, body: command('a', 1, [1]) }).type).toBe('applied')
   })
 
-  test.each([0.5, Number.NaN, Number.POSITIVE_INFINITY])('a command with settled %d is rejected as a gap', (settled) => {
-    const { replica: one } = replica()
-    expect(one.applyEntry({ index: 1, time: 0, body: command('a', 1, [1], settled) })).toMatchObject({ type: 'gap' })
-    expect(one.applyEntry({ index: 2, time: 0, body: command('a', 1, [1]) }).type).toBe('applied')
-  })
+  test.each([0.5, Number.NaN, Number.POSITIVE_INFINITY])(
+    'a command with settled %d is rejected as a gap',
+    (settled) => {
+      const { replica: one } = replica()
+      expect(one.applyEntry({ index: 1, time: 0, body: command('a', 1, [1], settled) })).toMatchObject({ type: 'gap' })
+      expect(one.applyEntry({ index: 2, time: 0, body: command('a', 1, [1]) }).type).toBe('applied')
+    },
+  )
 })
 
 describe('applying log entries', () => {
@@ -115,7 +135,13 @@ describe('applying log entries', () => {
   test('a level entry can raise the level passed to commands but not lower it', () => {
     const { apply, machine } = replica()
     const outcomes = apply(
-      log(command('a', 1, [1]), { type: 'level', level: 2 }, command('a', 2, [1]), { type: 'level', level: 1 }, command('a', 3, [1])),
+      log(
+        command('a', 1, [1]),
+        { type: 'level', level: 2 },
+        command('a', 2, [1]),
+        { type: 'level', level: 1 },
+        command('a', 3, [1]),
+      ),
     )
     expect(outcomes[1]).toEqual({ type: 'level', level: 2 })
     expect(outcomes[3]).toEqual({ type: 'none' })
@@ -125,14 +151,21 @@ describe('applying log entries', () => {
   test("C8: a level entry beyond this build's maximum stops the replica permanently before that entry", () => {
     const { apply, replica: one } = replica()
     const stopped = { type: 'stopped', stop: { type: 'level', level: 4 } }
-    expect(apply(log({ type: 'noop' }, { type: 'level', level: 4 }, command('a', 1, [1])))).toEqual([{ type: 'none' }, stopped, stopped])
+    expect(apply(log({ type: 'noop' }, { type: 'level', level: 4 }, command('a', 1, [1])))).toEqual([
+      { type: 'none' },
+      stopped,
+      stopped,
+    ])
     expect(one.lastApplied).toBe(1)
     expect(one.stop).toEqual(stopped.stop)
   })
 
   test("a command at a level below this build's minimum stops the replica", () => {
     const { apply } = replica({ min: 2, max: 3 })
-    expect(apply(log({ type: 'noop' }, command('a', 1, [1])))[1]).toEqual({ type: 'stopped', stop: { type: 'level', level: 1 } })
+    expect(apply(log({ type: 'noop' }, command('a', 1, [1])))[1]).toEqual({
+      type: 'stopped',
+      stop: { type: 'level', level: 1 },
+    })
   })
 
   test('C8: an unknown command stops the replica without being applied or recorded', () => {
@@ -184,12 +217,16 @@ describe('replica snapshots', () => {
 
   test('a snapshot at a level beyond this build is restored and stops the replica immediately', () => {
     const { replica: one } = replica()
-    expect(one.restore({ version: 1, lastApplied: 0, level: 4, time: 0, sessions: [], forgottenAt: null, machine: 0 })).toBe(true)
+    expect(
+      one.restore({ version: 1, lastApplied: 0, level: 4, time: 0, sessions: [], forgottenAt: null, machine: 0 }),
+    ).toBe(true)
     expect(one.stop).toEqual({ type: 'level', level: 4 })
     const stopped = { type: 'stopped', stop: { type: 'level', level: 4 } }
     expect(one.applyEntry({ index: 1, time: 0, body: { type: 'noop' } })).toEqual(stopped)
     const { replica: other } = replica()
-    expect(other.restore({ version: 1, lastApplied: 0, level: 3, time: 0, sessions: [], forgottenAt: null, machine: 0 })).toBe(true)
+    expect(
+      other.restore({ version: 1, lastApplied: 0, level: 3, time: 0, sessions: [], forgottenAt: null, machine: 0 }),
+    ).toBe(true)
     expect(other.stop).toBe(null)
   })
 

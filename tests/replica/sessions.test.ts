@@ -42,7 +42,16 @@ describe('session names', () => {
   })
 
   test('C14: a session name from an older build has creation time 0 and is its own owner', () => {
-    for (const name of ['0123456789abcdef0123456789abcdef', 't', 't5', 't_own', 'x5_own', 'at5_own', 't5_own.', 'tzzzzzzzzzzz_own']) {
+    for (const name of [
+      '0123456789abcdef0123456789abcdef',
+      't',
+      't5',
+      't_own',
+      'x5_own',
+      'at5_own',
+      't5_own.',
+      'tzzzzzzzzzzz_own',
+    ]) {
       expect([sessionCreatedAt(name), ownerOf(name)]).toEqual([0, name])
     }
   })
@@ -51,11 +60,11 @@ describe('session names', () => {
 describe('session expiry', () => {
   test('C14: a session expires when the idle limit has passed in log time since its last command', () => {
     const fixture = new Fixture(BRIEF)
-    expect([fixture.say(1_000, named(1_000), 1), fixture.say(1_080, named(1_000), 2), fixture.say(1_180, named(1_000), 3)]).toEqual([
-      'applied',
-      'applied',
-      'applied',
-    ])
+    expect([
+      fixture.say(1_000, named(1_000), 1),
+      fixture.say(1_080, named(1_000), 2),
+      fixture.say(1_180, named(1_000), 3),
+    ]).toEqual(['applied', 'applied', 'applied'])
     expect(fixture.replica.isExpired(named(1_000))).toBe(false)
     fixture.apply(1_281, { type: 'noop' })
     expect(fixture.replica.isExpired(named(1_000))).toBe(true)
@@ -119,7 +128,12 @@ describe('session expiry', () => {
       expect(copy.isExpired(named(1_000))).toBe(fixture.replica.isExpired(named(1_000)))
       return fixture.replica.isExpired(named(1_000))
     }
-    expect([isForgotten(1, 1), isForgotten(2, 1), isForgotten(2, 2), isForgotten(3, 2)]).toEqual([true, false, true, false])
+    expect([isForgotten(1, 1), isForgotten(2, 1), isForgotten(2, 2), isForgotten(3, 2)]).toEqual([
+      true,
+      false,
+      true,
+      false,
+    ])
   })
 
   test('C14: a session is stale once half of its idle limit has passed', () => {
@@ -158,8 +172,9 @@ describe('session expiry and levels', () => {
       [10, 'a'],
       [20, 'b'],
       [30, 'c'],
-    ] as const)
+    ] as const) {
       fixture.say(time, session, 1)
+    }
     fixture.say(40, 'a', 2)
     fixture.apply(50, LEVEL_2)
     expect(fixture.replica.snapshot()).toMatchObject({
@@ -201,14 +216,21 @@ describe('snapshots with session expiry', () => {
 })
 
 /**
- * Session limits and commands in log order. Each command has a client, a delay since the previous one, and flags for a duplicate and for a
- * restore from a snapshot.
+ * Session limits and commands in log order. Each command has a client, a delay since the previous one, and flags for a
+ * duplicate and for a restore from a snapshot.
  */
 const scenario = fc.record({
-  limits: fc.record({ from: fc.constant(2), count: fc.integer({ min: 1, max: 3 }), idle: fc.integer({ min: 5, max: 40 }) }),
-  sayings: fc.array(fc.record({ who: fc.nat({ max: 4 }), pause: fc.nat({ max: 12 }), isRepeat: fc.boolean(), restarts: fc.boolean() }), {
-    maxLength: 60,
+  limits: fc.record({
+    from: fc.constant(2),
+    count: fc.integer({ min: 1, max: 3 }),
+    idle: fc.integer({ min: 5, max: 40 }),
   }),
+  sayings: fc.array(
+    fc.record({ who: fc.nat({ max: 4 }), pause: fc.nat({ max: 12 }), isRepeat: fc.boolean(), restarts: fc.boolean() }),
+    {
+      maxLength: 60,
+    },
+  ),
 })
 
 test('C15: no command is applied twice despite duplicates and expiry, and a replica restored from snapshots agrees', () => {
@@ -221,8 +243,9 @@ test('C15: no command is applied twice despite duplicates and expiry, and a repl
       let time = 0
       for (const { who, pause, isRepeat, restarts } of sayings) {
         time += pause
-        if (!sessions.has(who) || (!isRepeat && one.replica.isStale(sessions.get(who)!)))
+        if (!sessions.has(who) || (!isRepeat && one.replica.isStale(sessions.get(who)!))) {
           sessions.set(who, sessionName(one.replica.time, `own${who}`))
+        }
         const session = sessions.get(who)!
         const seq = isRepeat ? 1 : (seqs.get(session) ?? 0) + 1
         seqs.set(session, Math.max(seq, seqs.get(session) ?? 0))

@@ -11,7 +11,8 @@ import { applyAlone } from '../../shared/room/apply-alone.ts'
 
 const SESSION = 't0_ben'
 const numbered = (seq: number): CommandNumber => ({ session: SESSION, seq })
-const callOf = (name: string, argument: unknown = null): Uint8Array => packCall({ name, argument, by: 'ben', version: 1 })
+const callOf = (name: string, argument: unknown = null): Uint8Array =>
+  packCall({ name, argument, by: 'ben', version: 1 })
 const ASK = callOf('ask', 'why')
 
 /** The replica of a cluster in which the command `ask` does `answer`. */
@@ -203,7 +204,10 @@ test('O7: large answers are dropped from the history, oldest first, and their co
   const replica = clusterWith(() => 'x'.repeat(10_000))
   for (let seq = 1; seq <= 120; seq++) run(replica, numbered(seq))
   const { records } = throughSnapshot(replica).history
-  expect([records.length, records.findIndex(({ answer }) => answer !== undefined)]).toEqual([120, 120 - Math.floor(ANSWER_BYTES / 10_005)])
+  expect([records.length, records.findIndex(({ answer }) => answer !== undefined)]).toEqual([
+    120,
+    120 - Math.floor(ANSWER_BYTES / 10_005),
+  ])
 })
 
 test('O10: an answer that is too large for the history is reported, and displaces no other', async () => {

@@ -18,7 +18,10 @@ async function two(): Promise<{ readonly rooms: Rooms; readonly tabs: readonly [
 }
 
 /** Partitions two browsers. The leader continues alone by itself, and the other one forces a new cluster. */
-async function partition(rooms: Rooms, tabs: readonly [RoomTab, RoomTab]): Promise<{ readonly stuck: RoomTab; readonly leader: RoomTab }> {
+async function partition(
+  rooms: Rooms,
+  tabs: readonly [RoomTab, RoomTab],
+): Promise<{ readonly stuck: RoomTab; readonly leader: RoomTab }> {
   tabs[0].host.options.transport.cut([tabs[1].host.options.tab])
   const [stuck, leader] = tabs[0].status.role === 'leader' ? [tabs[1], tabs[0]] : tabs
   await rooms.until(() => stuck.canForceNewCluster)
@@ -38,8 +41,13 @@ test("O5: after two clusters of a room reconnect, each side's agreed commands ar
   tabs[0].host.options.transport.heal()
   await rooms.until(() => tabs.every((tab) => said(tab).length === 7 && !tab.isSwitching))
   expect(said(tabs[0])).toEqual(said(tabs[1]))
-  for (const side of ['a', 'b'])
-    expect(said(tabs[0]).filter((word) => word.startsWith(`${side} `))).toEqual([`${side} one`, `${side} two`, `${side} three`])
+  for (const side of ['a', 'b']) {
+    expect(said(tabs[0]).filter((word) => word.startsWith(`${side} `))).toEqual([
+      `${side} one`,
+      `${side} two`,
+      `${side} three`,
+    ])
+  }
 })
 
 test("O5: commands that are pending when two clusters reconnect run after that side's agreed ones", async () => {

@@ -9,7 +9,8 @@ import { beginOpening, open } from './opened-rooms.ts'
 import { Rooms, type RoomTab } from './rooms.ts'
 
 const START = { names: [] as unknown[] }
-const listNames = (state: typeof START, people: readonly Person[]): void => void (state.names = people.map(({ name }) => name))
+const listNames = (state: typeof START, people: readonly Person[]): void =>
+  void (state.names = people.map(({ name }) => name))
 
 async function ledByAda(onPeople: Rules['onPeople']): Promise<{ readonly rooms: Rooms; readonly ada: RoomTab }> {
   const rooms = await Rooms.begin(START, { commands: {}, onPeople })
@@ -30,7 +31,10 @@ async function reopened(): ReturnType<typeof ledByAda> {
 
 test("O24: a newcomer is in the state when it opens a room during a new leader's grace period", async () => {
   const { rooms } = await reopened()
-  expect((await open(rooms, new Machine(), 'cy', START)).atOpening).toEqual({ state: { names: ['ada', 'cy'] }, waiting: null })
+  expect((await open(rooms, new Machine(), 'cy', START)).atOpening).toEqual({
+    state: { names: ['ada', 'cy'] },
+    waiting: null,
+  })
 })
 
 test.each<[string, Rules['onPeople'], string[]]>([
@@ -77,7 +81,9 @@ test('O24: the founder and each distant newcomer are in the state, although a ne
   for (let k = 0; k < 4; k++) {
     const name = `player-${k}`
     const { handle, room } = await rooms.open(name, { start: START, me: { name }, onPeople: listNames as never })
-    expect(await rooms.settle(handle.waitForState().then(() => room.state))).toEqual({ names: expect.arrayContaining([name]) })
+    expect(await rooms.settle(handle.waitForState().then(() => room.state))).toEqual({
+      names: expect.arrayContaining([name]),
+    })
     await rooms.clock.pass(2_000)
   }
 })

@@ -16,7 +16,12 @@ async function add(rooms: Rooms, { room }: Member, times: number): Promise<void>
 }
 
 /** Ada leads, and Ben is the other voter. */
-async function two(): Promise<{ readonly rooms: Rooms; readonly ada: Member; readonly ben: Member; readonly bensBrowser: Machine }> {
+async function two(): Promise<{
+  readonly rooms: Rooms
+  readonly ada: Member
+  readonly ben: Member
+  readonly bensBrowser: Machine
+}> {
   const [rooms, bensBrowser] = [await Rooms.begin(START, RULES), new Machine()]
   const ada = await open(rooms, rooms.first, 'ada', START)
   const ben = await open(rooms, bensBrowser, 'ben', START)
@@ -55,7 +60,10 @@ test.each([
 test('O16: a returning member opens the room with the agreed state, not its stored one, even if connecting is slow', async () => {
   const { rooms, bensBrowser } = await afterBenLeft()
   let isConnecting = true
-  const ben = await beginOpening(rooms, bensBrowser, 'ben-again', START, { cut: ['ada'], isConnecting: () => isConnecting })
+  const ben = await beginOpening(rooms, bensBrowser, 'ben-again', START, {
+    cut: ['ada'],
+    isConnecting: () => isConnecting,
+  })
   await rooms.pass(1_500)
   expect(ben.atOpening).toBeNull()
   ben.client.host.options.transport.heal()
@@ -101,7 +109,9 @@ test('a leader that has lost its majority names the missing person after a secon
   expect(ada.room.waiting).toBeNull()
   await rooms.pass(200)
   expect(ada.client.status.role).toBe('leader')
-  for (const { room } of [ada, guest]) expect(room.waiting).toEqual({ for: 'people', people: [{ id: ben.room.me.id, name: 'ben' }] })
+  for (const { room } of [ada, guest]) {
+    expect(room.waiting).toEqual({ for: 'people', people: [{ id: ben.room.me.id, name: 'ben' }] })
+  }
   await rooms.until(() => ada.room.state.count === 2 && guest.room.state.count === 2)
   expect([ada.room.waiting, guest.room.waiting]).toEqual([null, null])
 })

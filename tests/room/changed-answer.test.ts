@@ -17,7 +17,9 @@ const commands = {
   measure: (_: Seats, text: string): number => text.length,
   take(state: Seats, [seat, name]: readonly [string, string]): string {
     const owner = state.seats[seat]
-    if (owner !== undefined) throw Object.assign(new Error('That seat is taken.'), { name: 'SeatTaken', owner, seats: state.seats })
+    if (owner !== undefined) {
+      throw Object.assign(new Error('That seat is taken.'), { name: 'SeatTaken', owner, seats: state.seats })
+    }
     return (state.seats[seat] = name)
   },
 }
@@ -46,7 +48,8 @@ async function openMember(rooms: Rooms, browser: Machine, name: string): Promise
     return { room: ports.room, client, leave: async () => {} }
   }
   const reports: Member['reports'] = []
-  const onChangedAnswer = (change: ChangedAnswer<typeof commands>): void => void reports.push([change, room.state.seats])
+  const onChangedAnswer = (change: ChangedAnswer<typeof commands>): void =>
+    void reports.push([change, room.state.seats])
   const onLostChanges = vi.fn<() => void>()
   const options = { start, commands, onChangedAnswer, onLostChanges } as unknown as UntypedRoomOptions
   const opening = openRoomIn(
@@ -93,7 +96,9 @@ test('O10: when both sides got the same seat after goOn, the one that loses it i
   const { seats } = ann.room.state
   const [winner, loser, name] = seats['1'] === 'Ann' ? [ann, ben, 'Ben'] : [ben, ann, 'Ann']
   const after = { status: 'rejected', reason: expect.objectContaining({ name: 'SeatTaken', owner: seats['1'] }) }
-  expect(loser.reports).toEqual([[{ command: 'take', argument: ['1', name], before: { status: 'fulfilled', value: name }, after }, seats]])
+  expect(loser.reports).toEqual([
+    [{ command: 'take', argument: ['1', name], before: { status: 'fulfilled', value: name }, after }, seats],
+  ])
   expect(winner.reports).toEqual([])
   expect(loser.onLostChanges).not.toHaveBeenCalled()
 })
@@ -112,7 +117,9 @@ test('O20: commands that are too old to run again are reported to their caller, 
   ben.client.host.options.transport.heal()
   await rooms.until(() => ann.reports.length > 0)
   const lost = { status: 'rejected', reason: expect.objectContaining({ code: 'lost' }) }
-  expect(ann.reports.map(([{ command, after }]) => [command, after])).toEqual(['take', 'measure', 'measure'].map((name) => [name, lost]))
+  expect(ann.reports.map(([{ command, after }]) => [command, after])).toEqual(
+    ['take', 'measure', 'measure'].map((name) => [name, lost]),
+  )
   expect(ann.room.state.seats).toEqual({ 1: 'Ben' })
   expect(ann.onLostChanges).toHaveBeenCalledExactlyOnceWith({ commands: 3, tasks: 0 })
   expect(error).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('are lost: 3'))

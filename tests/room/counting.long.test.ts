@@ -30,11 +30,15 @@ test.each(Array.from({ length: 6 }, (_, seed) => seed))(
         tabs[k]!.leave()
         tabs[k] = await rooms.tab(browsers[k]!, `tab${k}-${round}`)
       }
-      for (const tab of tabs) for (let n = prng() * 4; n > 1; n--) void rooms.submit(tab, 'add').then(([, answer]) => answers.push(answer))
+      for (const tab of tabs) {
+        for (let n = prng() * 4; n > 1; n--) void rooms.submit(tab, 'add').then(([, answer]) => answers.push(answer))
+      }
       await rooms.pass(prng() * 400)
     }
     for (const tab of tabs) tab.host.options.transport.heal()
-    await rooms.until(() => tabs.every(({ proposals }) => proposals.count === 0) && new Set(tabs.map(countOf)).size === 1)
+    await rooms.until(
+      () => tabs.every(({ proposals }) => proposals.count === 0) && new Set(tabs.map(countOf)).size === 1,
+    )
     expect(answers.length).toBeGreaterThan(20)
     expect(new Set(answers).size).toBe(answers.length)
     expect(countOf(tabs[0]!)).toBeGreaterThanOrEqual(Math.max(...(answers as number[])))

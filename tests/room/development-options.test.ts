@@ -6,16 +6,23 @@ import flotilla from '../../library/vite.ts'
 import { attachSignaling } from '../../server/attach.ts'
 
 test('attachSignaling rejects ICE servers with which no tab could join', () => {
-  for (const ice of [[{ urls: 'turn:localhost' }], [{ urls: 'localhost' }], Array.from({ length: 9 }, () => ({ urls: 'stun:localhost' }))])
+  for (const ice of [
+    [{ urls: 'turn:localhost' }],
+    [{ urls: 'localhost' }],
+    Array.from({ length: 9 }, () => ({ urls: 'stun:localhost' })),
+  ]) {
     expect(() => attachSignaling(createServer(), { ice })).toThrow('`ice` must be an array')
+  }
 })
 
 test('the Vite plug-in rejects players that would not be separate persons', () => {
-  for (const players of [['Ada', 'Ada'], [''], 4 as never]) expect(() => flotilla({ players })).toThrow('`players` must be an array')
+  for (const players of [['Ada', 'Ada'], [''], 4 as never]) {
+    expect(() => flotilla({ players })).toThrow('`players` must be an array')
+  }
 })
 
 test('in Node, openRoom rejects `as` together with a folder', async () => {
-  await expect(openRoom({ start: {}, commands: {}, link: 'http://localhost/', folder: 'unused', as: 'ben' })).rejects.toThrow(
-    'the `folder` is the person',
-  )
+  await expect(
+    openRoom({ start: {}, commands: {}, link: 'http://localhost/', folder: 'unused', as: 'ben' }),
+  ).rejects.toThrow('the `folder` is the person')
 })

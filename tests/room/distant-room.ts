@@ -32,7 +32,8 @@ export class DistantRoom extends MeshedRooms {
   dropToNewcomer(isDropped: (frame: Uint8Array) => boolean): void {
     for (const { mesh } of this.network.tabs.values()) {
       const send = mesh.send.bind(mesh)
-      mesh.send = (to, frame, mayBeLost) => (to === NEWCOMER && isDropped(frame) ? undefined : send(to, frame, mayBeLost))
+      mesh.send = (to, frame, mayBeLost) =>
+        to === NEWCOMER && isDropped(frame) ? undefined : send(to, frame, mayBeLost)
     }
   }
 

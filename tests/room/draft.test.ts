@@ -94,15 +94,22 @@ test.each([...NAMES, '__proto__'])('the typed name %s reads as undefined in an o
 })
 
 test('a player named constructor gets points like any other', () => {
-  const score = ({ points }: { points: Record<string, number> }, name: string) => (points[name] = (points[name] ?? 0) + 1)
-  expect(edit({ points: {} }, (draft) => [score(draft, 'constructor'), score(draft, 'constructor')]).answer).toEqual([1, 2])
+  const score = ({ points }: { points: Record<string, number> }, name: string) =>
+    (points[name] = (points[name] ?? 0) + 1)
+  expect(edit({ points: {} }, (draft) => [score(draft, 'constructor'), score(draft, 'constructor')]).answer).toEqual([
+    1, 2,
+  ])
 })
 
-test.each([[{}], [[]]])('writing the key __proto__ into %j is refused, and leaves the prototypes unchanged', (players) => {
-  const vote = (draft: { players: Record<string, { vote?: number }> }) => ((draft.players['__proto__'] ??= {}).vote = 5)
-  expect(() => edit({ players: players as never }, vote)).toThrow('cannot have the key __proto__')
-  expect([{}, []].map((one) => 'vote' in one)).toEqual([false, false])
-})
+test.each([[{}], [[]]])(
+  'writing the key __proto__ into %j is refused, and leaves the prototypes unchanged',
+  (players) => {
+    const vote = (draft: { players: Record<string, { vote?: number }> }) =>
+      ((draft.players['__proto__'] ??= {}).vote = 5)
+    expect(() => edit({ players: players as never }, vote)).toThrow('cannot have the key __proto__')
+    expect([{}, []].map((one) => 'vote' in one)).toEqual([false, false])
+  },
+)
 
 test('drafts still support hasOwnProperty and conversion to text', () => {
   // oxlint-disable-next-line no-prototype-builtins, typescript/no-base-to-string -- released apps may do both
@@ -125,29 +132,39 @@ const POINTS: Record<string, (state: Game) => Points> = {
   'a chain of ??=': (state) => ((state.rounds!['a'] ??= {})['b'] ??= {}),
   'a spread copy in the state': (state) => (state.points = { ...state.points }),
   'a part of a new object': (state) => (state.list = [{ points: {} }])[0]!.points,
-  'an element pushed to a new array': (state) => ((state.list = []), state.list.push({ points: {} }), state.list[0]!.points),
+  'an element pushed to a new array': (state) => (
+    (state.list = []),
+    state.list.push({ points: {} }),
+    state.list[0]!.points
+  ),
 }
 
-test.each(Object.entries(POINTS))('names from Object.prototype are ordinary keys of %s, and __proto__ is refused', (_, pointsOf) => {
-  const start = plain<Game>({ points: {}, rounds: {} }, 'start')
-  for (const name of NAMES) {
-    const { state, answer } = edit(start, (draft) => {
-      const points = pointsOf(draft)
-      points[name] = (points[name] ?? 0) + 1
-      return points
-    })
-    expect(JSON.stringify(answer)).toBe(`{"${name}":1}`)
-    expect(JSON.stringify(state)).toContain(`{"${name}":1}`)
-  }
-  const vote = (draft: Game) => (((pointsOf(draft) as unknown as Record<string, Points>)['__proto__'] ??= {})['vote'] = 5)
-  expect(() => edit(start, vote)).toThrow('key __proto__. Prefix keys')
-  expect('vote' in {}).toBe(false)
-})
+test.each(Object.entries(POINTS))(
+  'names from Object.prototype are ordinary keys of %s, and __proto__ is refused',
+  (_, pointsOf) => {
+    const start = plain<Game>({ points: {}, rounds: {} }, 'start')
+    for (const name of NAMES) {
+      const { state, answer } = edit(start, (draft) => {
+        const points = pointsOf(draft)
+        points[name] = (points[name] ?? 0) + 1
+        return points
+      })
+      expect(JSON.stringify(answer)).toBe(`{"${name}":1}`)
+      expect(JSON.stringify(state)).toContain(`{"${name}":1}`)
+    }
+    const vote = (draft: Game) =>
+      (((pointsOf(draft) as unknown as Record<string, Points>)['__proto__'] ??= {})['vote'] = 5)
+    expect(() => edit(start, vote)).toThrow('key __proto__. Prefix keys')
+    expect('vote' in {}).toBe(false)
+  },
+)
 
 test.each([[JSON.parse('{"__proto__": 1}')], [Object.assign({}, JSON.parse('{"__proto__": {"vote": 1}}'))]])(
   'an object that got the key __proto__ outside the state is refused with advice',
   (value: unknown) => {
-    expect(() => edit<{ x?: unknown }>({}, (draft) => void (draft.x = value))).toThrow('state.x has a key __proto__. Prefix keys')
+    expect(() => edit<{ x?: unknown }>({}, (draft) => void (draft.x = value))).toThrow(
+      'state.x has a key __proto__. Prefix keys',
+    )
   },
 )
 

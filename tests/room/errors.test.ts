@@ -17,8 +17,16 @@ class TableFull extends Error {
 const withFields = (fields: object): Error => Object.assign(new Error('No.'), fields)
 
 test('O2: an error keeps its name, its plain fields and a plain cause', () => {
-  expect(refusalOf(new TableFull('Full.'))).toEqual([1, 'Full.', { name: 'TableFull', code: 'full', seats: { taken: [1, 2] } }])
-  expect(refusalOf(new RangeError('Far.', { cause: { seat: 9 } }))).toEqual([1, 'Far.', { name: 'RangeError', cause: { seat: 9 } }])
+  expect(refusalOf(new TableFull('Full.'))).toEqual([
+    1,
+    'Full.',
+    { name: 'TableFull', code: 'full', seats: { taken: [1, 2] } },
+  ])
+  expect(refusalOf(new RangeError('Far.', { cause: { seat: 9 } }))).toEqual([
+    1,
+    'Far.',
+    { name: 'RangeError', cause: { seat: 9 } },
+  ])
   expect(refusalOf(new Error('No.'))).toEqual([1, 'No.'])
   const error = errorOf(refusalOf(new TableFull('Full.')))
   expect([error instanceof Error, String(error), error]).toMatchObject([true, 'TableFull: Full.', { code: 'full' }])
@@ -38,7 +46,9 @@ test('a part of the state in an error is copied as the command saw it', () => {
       table.seats.push(2)
       throw withFields({ table })
     })
-  expect(run).toThrow(expect.toSatisfy((error) => JSON.stringify(refusalOf(error)) === '[1,"No.",{"table":{"seats":[1,2]}}]'))
+  expect(run).toThrow(
+    expect.toSatisfy((error) => JSON.stringify(refusalOf(error)) === '[1,"No.",{"table":{"seats":[1,2]}}]'),
+  )
 })
 
 test.each<[string, unknown, unknown]>([
@@ -53,10 +63,17 @@ test.each<[string, unknown, unknown]>([
 })
 
 test("fields cannot replace the prototype, the stack or a method of the caller's error", async () => {
-  const fields = JSON.parse('{"__proto__":{"a":1},"then":1,"toString":2,"stack":"x","message":"No."}') as Record<string, unknown>
+  const fields = JSON.parse('{"__proto__":{"a":1},"then":1,"toString":2,"stack":"x","message":"No."}') as Record<
+    string,
+    unknown
+  >
   expect(Object.keys(refusalOf(fields)[2]!)).toEqual(['then'])
   const error = await Promise.resolve(errorOf([1, 'Full.', fields]))
-  expect([Object.getPrototypeOf(error), String(error), Object.keys(error)]).toEqual([Error.prototype, 'Error: Full.', ['then']])
+  expect([Object.getPrototypeOf(error), String(error), Object.keys(error)]).toEqual([
+    Error.prototype,
+    'Error: Full.',
+    ['then'],
+  ])
 })
 
 test('an error keeps its message and loses its fields if the argument leaves no space for them', () => {

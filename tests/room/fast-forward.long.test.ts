@@ -4,7 +4,10 @@ import { Machine } from '../supervisor/machine.ts'
 import type { Rooms, RoomTab } from './rooms.ts'
 import { beginAuction, HISTORY_LENGTH, meet, onPeople, sell, split, stateOf } from './split-room.ts'
 
-/** Calls `interrupt` once, when Ann's browser has stored the journal of a cluster below `cluster`, before it registers that node. */
+/**
+ * Calls `interrupt` once, when Ann's browser has stored the journal of a cluster below `cluster`, before it registers
+ * that node.
+ */
 function duringFastForward({ first: { registry } }: Rooms, cluster: string, interrupt: () => Promise<unknown>): void {
   const putNode = registry.putNode.bind(registry)
   const spy = vi.spyOn(registry, 'putNode').mockImplementation(async (record) => {
@@ -74,13 +77,16 @@ test('O19: a timer run that a crashed leader never got agreed does not replace t
   expect(rooms.losses).toEqual([{ commands: 0, tasks: 1 }])
 })
 
-test.each([[[30, 20]], [[]]])('O19: while a timer ticks on both sides, they settle on the sales %j of one side', async (amounts) => {
-  const rooms = await beginAuction()
-  const { ann, ben } = await split(rooms, (tab) => rooms.submitAndWait(tab, 'tick', 1e6))
-  const sold = await sell(rooms, ann, ...amounts)
-  await rooms.pass(2_000)
-  expect((await meet(rooms, ann, ben)).sold).toEqual(sold)
-})
+test.each([[[30, 20]], [[]]])(
+  'O19: while a timer ticks on both sides, they settle on the sales %j of one side',
+  async (amounts) => {
+    const rooms = await beginAuction()
+    const { ann, ben } = await split(rooms, (tab) => rooms.submitAndWait(tab, 'tick', 1e6))
+    const sold = await sell(rooms, ann, ...amounts)
+    await rooms.pass(2_000)
+    expect((await meet(rooms, ann, ben)).sold).toEqual(sold)
+  },
+)
 
 test.each(['together', 'shorter first', 'longer first'])(
   'O19: of two copies that return %s, the longer one is the result',

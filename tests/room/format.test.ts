@@ -28,13 +28,22 @@ const notesOf = ({ leaderExecution }: RoomReplica): readonly unknown[] => [
 ]
 
 function replicaOf(rules: Partial<Rules> = {}, from?: RoomReplica, length = 1_000): RoomReplica {
-  const replica = new RoomReplica(replicationOf(rules.version ?? 1, REPLICA), { version: 1, commands, wall: () => 0, ...rules })
+  const replica = new RoomReplica(replicationOf(rules.version ?? 1, REPLICA), {
+    version: 1,
+    commands,
+    wall: () => 0,
+    ...rules,
+  })
   if (from === undefined) replica.begin(plain(listOf(length), 'start'), 0)
   else expect(replica.restore(from.snapshot()!)).toBe(true)
   return replica
 }
 
-function run(replica: RoomReplica, name: string, argument: unknown = null): { entries: readonly Entry[]; answer: RoomAnswer | null } {
+function run(
+  replica: RoomReplica,
+  name: string,
+  argument: unknown = null,
+): { entries: readonly Entry[]; answer: RoomAnswer | null } {
   const seq = replica.lastSeq('t0_ada') + 1
   const bytes = packCall({ name, argument, by: 'ada', version: 1 })
   const entries = applyAlone(replica, { header: { session: 't0_ada', seq, settled: seq - 1 }, bytes })
@@ -51,17 +60,22 @@ test('O11: a room stays at format 1 while its commands fit into one entry or are
   expect(room.level).toBe(3)
 })
 
-test.each(['command', 'upgrade'])('O11: a follower at format 1 applies a large %s that rewrites the whole state', (kind) => {
-  const rewrite = (state: object): void => void Object.assign(state, { n: 1, todos: 'x'.repeat(10_000) })
-  const stamp: Rules['commands'][string] = (state, _, { now }) => (rewrite(state), now)
-  const rules: Partial<Rules> =
-    kind === 'command' ? { commands: { add: stamp }, wall: () => Date.UTC(2030, 0) } : { version: 2, upgrade: rewrite, commands: {} }
-  const old = replicaOf({}, undefined, 0)
-  const [leader, follower] = [replicaOf(rules, old), replicaOf(rules, old)]
-  append(follower, ...run(leader, 'add').entries)
-  expect([formatOf(follower.level), (follower.leaderExecution.applied().value[0] as List).n]).toEqual([1, 1])
-  expect(follower.stateHash()).toEqual(leader.stateHash())
-})
+test.each(['command', 'upgrade'])(
+  'O11: a follower at format 1 applies a large %s that rewrites the whole state',
+  (kind) => {
+    const rewrite = (state: object): void => void Object.assign(state, { n: 1, todos: 'x'.repeat(10_000) })
+    const stamp: Rules['commands'][string] = (state, _, { now }) => (rewrite(state), now)
+    const rules: Partial<Rules> =
+      kind === 'command'
+        ? { commands: { add: stamp }, wall: () => Date.UTC(2030, 0) }
+        : { version: 2, upgrade: rewrite, commands: {} }
+    const old = replicaOf({}, undefined, 0)
+    const [leader, follower] = [replicaOf(rules, old), replicaOf(rules, old)]
+    append(follower, ...run(leader, 'add').entries)
+    expect([formatOf(follower.level), (follower.leaderExecution.applied().value[0] as List).n]).toEqual([1, 1])
+    expect(follower.stateHash()).toEqual(leader.stateHash())
+  },
+)
 
 test('O11: a build that only knows format 1 stops at the level entry, and at a snapshot of format 2', () => {
   const settings = { ...replicationOf(1, REPLICA), levels: { min: 1, max: 3 } }
@@ -80,13 +94,23 @@ test('O11: the format and the app version of a room rise independently, and neit
   expect([2, 3].map((version) => reaches(replicationOf(version, REPLICA, 2).levels, room.level))).toEqual([false, true])
 })
 
-test.each([1, 2])('O11: a patch of the bookkeeping applies only in format 2, and survives a snapshot (format %i)', (format) => {
-  const room = replicaOf()
-  const bytes = packCompleted({ name: '', argument: null, by: '', version: 1, patch: [[[3], { fired: 7 }]], answer: [0] })
-  const command = { header: { session: 't0_ben', seq: 1, settled: 0 }, bytes }
-  append(room, { body: { type: 'level', level: withFormat(3, format) } }, { body: { type: 'command', command } })
-  expect(replicaOf({}, room).leaderExecution.applied().value[3]).toEqual(format === 2 ? { fired: 7 } : null)
-})
+test.each([1, 2])(
+  'O11: a patch of the bookkeeping applies only in format 2, and survives a snapshot (format %i)',
+  (format) => {
+    const room = replicaOf()
+    const bytes = packCompleted({
+      name: '',
+      argument: null,
+      by: '',
+      version: 1,
+      patch: [[[3], { fired: 7 }]],
+      answer: [0],
+    })
+    const command = { header: { session: 't0_ben', seq: 1, settled: 0 }, bytes }
+    append(room, { body: { type: 'level', level: withFormat(3, format) } }, { body: { type: 'command', command } })
+    expect(replicaOf({}, room).leaderExecution.applied().value[3]).toEqual(format === 2 ? { fired: 7 } : null)
+  },
+)
 
 test('O12: a follower applies a large command with its last entry, also if it restores a snapshot between the parts', () => {
   const [leader, follower] = [replicaOf(), replicaOf()]
@@ -148,7 +172,11 @@ test('O4 O11: at format 2 a newcomer becomes a voter, and a newer version leads 
 
 test.each([0, 1])('O5 O11: a large command of a split room survives the reunion, run on side %i', async (side) => {
   const rooms = await Rooms.begin(listOf(300), { commands })
-  const tabs = [await rooms.tab(rooms.first, 'ada'), await rooms.tab(new Machine(), 'ben'), await rooms.tab(new Machine(), 'cy')]
+  const tabs = [
+    await rooms.tab(rooms.first, 'ada'),
+    await rooms.tab(new Machine(), 'ben'),
+    await rooms.tab(new Machine(), 'cy'),
+  ]
   await rooms.until(() => tabs.every(({ status }) => status.voters.length === 3 && status.leader !== null))
   const alone = tabs.find(({ status }) => status.role !== 'leader')!
   const others = tabs.filter((tab) => tab !== alone)
@@ -162,7 +190,9 @@ test.each([0, 1])('O5 O11: a large command of a split room survives the reunion,
   expect(formatsOf(large, small)).toEqual([2, 1])
   alone.host.options.transport.heal()
   await rooms.until(() =>
-    tabs.every(({ replica }) => replica.lastApplied > 0 && notesOf(replica)[0] !== undefined && (replica.agreed as List).n === 1),
+    tabs.every(
+      ({ replica }) => replica.lastApplied > 0 && notesOf(replica)[0] !== undefined && (replica.agreed as List).n === 1,
+    ),
   )
   expect(formatsOf(...tabs)).toEqual([2, 2, 2])
 })

@@ -1,4 +1,7 @@
-/** The commands that a room's snapshot carries, and which of them another cluster is missing. Replicas only, without nodes. */
+/**
+ * The commands that a room's snapshot carries, and which of them another cluster is missing. Replicas only, without
+ * nodes.
+ */
 import { expect, test } from 'vitest'
 import type { Copy } from '../../shared/recovery/strategy.ts'
 import { LIMITS, REPLICA } from '../../shared/limits.ts'
@@ -47,7 +50,9 @@ function callOf(session: string, seq: number, argument: unknown, name = 'say'): 
 
 const filler = (session: string, seq: number): NumberedCall => callOf(session, seq, null, '')
 
-/** The copy of a member that got this state as a snapshot, without the log. `history` replaces the one in the snapshot. */
+/**
+ * The copy of a member that got this state as a snapshot, without the log. `history` replaces the one in the snapshot.
+ */
 function stateOnly(room: RoomReplica, replaced?: { readonly history: unknown }): Copy<RoomReplica> {
   const read = unpackState(room.snapshot()!)
   const bytes = packState({ ...Object(read.ok && read.value), ...replaced })

@@ -9,7 +9,10 @@ import { attachSignaling } from '../../server/attach.ts'
 import { startServer } from '../../server/server.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'room-'))
-const page = startServer({ port: 0, host: 'localhost' }).then((server) => ({ server, link: `http://localhost:${server.port}/seats.html` }))
+const page = startServer({ port: 0, host: 'localhost' }).then((server) => ({
+  server,
+  link: `http://localhost:${server.port}/seats.html`,
+}))
 afterAll(async () => {
   await (await page).server.close()
   rmSync(folder, { recursive: true })
@@ -90,7 +93,10 @@ test('openRoom rejects a missing link, a malformed link and an unusable folder w
 test("three members share a room through their own process's signaling server", async () => {
   const server = attachSignaling(createServer())
   const first = await openRoom({ ...APP, link: 'http://localhost/', server })
-  const others = [await openRoom({ ...APP, link: first.link, server }), await openRoom({ ...APP, link: first.link, server })]
+  const others = [
+    await openRoom({ ...APP, link: first.link, server }),
+    await openRoom({ ...APP, link: first.link, server }),
+  ]
   expect([await others[0]!.do.count(), await others[1]!.do.count(), await first.do.count()]).toEqual([1, 2, 3])
   for (const room of [...others, first]) await room.leave()
   await server.close()

@@ -1,4 +1,6 @@
-/** What a newcomer sees when `openRoom` resolves before its admission. Whole members on the real mesh, in virtual time. */
+/**
+ * What a newcomer sees when `openRoom` resolves before its admission. Whole members on the real mesh, in virtual time.
+ */
 import { expect, test } from 'vitest'
 import { frameKind } from '../../shared/wire/envelope.ts'
 import { COUNTER } from './meshed-rooms.ts'
@@ -28,7 +30,12 @@ test('O25: `waiting` stays null while admission is slow, and is set when the oth
 test('O25: a newcomer opens after its own read if the leader ignores the request, as an older build does', async () => {
   const distant = await DistantRoom.of(3)
   distant.dropToNewcomer((frame) => frameKind(frame) === 'read reply')
-  expect((await distant.join()).atOpening).toMatchObject({ state: { count: 1 }, waiting: null, people: 4, leader: expect.any(String) })
+  expect((await distant.join()).atOpening).toMatchObject({
+    state: { count: 1 },
+    waiting: null,
+    people: 4,
+    leader: expect.any(String),
+  })
 })
 
 test('O25: a newcomer to eight tabs, whose requests are paced, opens with all of them in `people`', async () => {

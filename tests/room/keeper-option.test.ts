@@ -10,7 +10,13 @@ test.each([
   ['in a page makes it a screen', page, { keeper: true }, 'keeping', []],
   ['may be false', page, { keeper: false }, undefined, []],
   ["ignores an app's own value, with a warning", page, { keeper: 'Ada' as never }, undefined, ['true or false']],
-  ['warns in a page without storage', { ...page, ports: { locks: null } }, { keeper: true }, 'keeping', ['cannot store']],
+  [
+    'warns in a page without storage',
+    { ...page, ports: { locks: null } },
+    { keeper: true },
+    'keeping',
+    ['cannot store'],
+  ],
   ['warns in Node without a folder', node, { keeper: true }, undefined, ['`folder`']],
   ['changes nothing in Node with a folder', node, { keeper: true, folder: 'room' }, undefined, []],
 ])('O22: `keeper` %s', (_, environment, given, state, warnings) => {

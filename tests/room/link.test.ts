@@ -11,7 +11,8 @@ afterEach(() => void vi.useRealTimers().unstubAllGlobals().restoreAllMocks())
 async function load(address: string, session = new Map<string, string>()) {
   const reload = vi.fn<() => void>()
   const location = Object.assign(new URL(address, SITE), { reload })
-  const navigate = (_state: unknown, _title: string, url: string): void => void (location.href = new URL(url, location).href)
+  const navigate = (_state: unknown, _title: string, url: string): void =>
+    void (location.href = new URL(url, location).href)
   const history = { pushState: navigate, replaceState: navigate }
   const listeners = new Map<string, (event: object) => void>()
   const sessionStorage = {
@@ -87,14 +88,17 @@ test.each<[string, number, (page: Page, leave: () => void) => unknown]>([
   ['opens that room by its link and leaves it', 0, (page) => [page.allowSecretInUrl(B)(), page.route(`/over#${B}`)]],
   ['routes back', 0, (page) => page.route(`/#${A}`)],
   ['opens that room and routes back with both open', 0, (page) => [page.pinSecretInUrl(B), page.route(`/#${A}`)]],
-])("O21: an app that routes to another room's link and a second later %s is reloaded %i times", async (_, reloads, act) => {
-  const page = await load('/')
-  const leave = page.pinSecretInUrl(A)
-  page.route(`/play#${B}`)
-  vi.advanceTimersByTime(1_000)
-  act(page, leave)
-  expect(page.reloads()).toBe(reloads)
-})
+])(
+  "O21: an app that routes to another room's link and a second later %s is reloaded %i times",
+  async (_, reloads, act) => {
+    const page = await load('/')
+    const leave = page.pinSecretInUrl(A)
+    page.route(`/play#${B}`)
+    vi.advanceTimersByTime(1_000)
+    act(page, leave)
+    expect(page.reloads()).toBe(reloads)
+  },
+)
 
 test('O21: an app may route to a second room that it has already opened with a link', async () => {
   const page = await load('/')

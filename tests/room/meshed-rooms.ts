@@ -10,7 +10,10 @@ import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
 import { FakeNetwork } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
-export const COUNTER: UntypedRoomOptions = { start: { count: 0 }, commands: { add: (state) => ++(state as { count: number }).count } }
+export const COUNTER: UntypedRoomOptions = {
+  start: { count: 0 },
+  commands: { add: (state) => ++(state as { count: number }).count },
+}
 
 export interface MeshedMember {
   readonly member: RoomMember
@@ -24,7 +27,10 @@ export class MeshedRooms {
   readonly network = new FakeNetwork(this.clock)
   #secret: string | null = null
 
-  /** The first call creates the room. Members with the same `ports` are tabs of one browser. Does not wait for the state. */
+  /**
+   * The first call creates the room. Members with the same `ports` are tabs of one browser. Does not wait for the
+   * state.
+   */
   async open(tab: string, more: Partial<UntypedRoomOptions> = {}, ports = this.#newBrowser()): Promise<MeshedMember> {
     const options = { ...COUNTER, ...more }
     let restarts = 0

@@ -6,7 +6,10 @@ import { expect, onTestFinished, test } from 'vitest'
 import { openRoom } from '../../library/room/open-in-node.ts'
 import { startServer } from '../../server/server.ts'
 
-const APP = { start: { note: '' }, commands: { note: (state: { note: string }, note: string) => void (state.note = note) } }
+const APP = {
+  start: { note: '' },
+  commands: { note: (state: { note: string }, note: string) => void (state.note = note) },
+}
 
 test('O23a: members in Node exchange messages, of which their folder holds nothing', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'room-'))
@@ -19,7 +22,9 @@ test('O23a: members in Node exchange messages, of which their folder holds nothi
   await bot.do.note('first')
   const values = Array.from({ length: 300 }, (_, at) => `fleeting ${at}`)
   values.forEach(bot.send)
-  await expect.poll(() => received, { timeout: 10_000 }).toEqual(values.map((value) => [[value, bot.me.id], echo.me.id]))
+  await expect
+    .poll(() => received, { timeout: 10_000 })
+    .toEqual(values.map((value) => [[value, bot.me.id], echo.me.id]))
   await bot.do.note('lasting')
   expect([bot.online, echo.online]).toEqual([true, true])
   await Promise.all([bot.leave(), echo.leave()])

@@ -15,7 +15,11 @@ interface Listener extends MeshedMember {
 const NODE_MEMBER = '00000000ffff'
 const valuesOf = ({ received }: Listener): readonly unknown[] => received.map(([value]) => value)
 
-async function reopen(rooms: MeshedRooms, { member }: MeshedMember, more: Partial<UntypedRoomOptions>): Promise<UntypedRoom> {
+async function reopen(
+  rooms: MeshedRooms,
+  { member }: MeshedMember,
+  more: Partial<UntypedRoomOptions>,
+): Promise<UntypedRoom> {
   const options = { ...COUNTER, ...more }
   return rooms.settle(member.reopen(options).then((handle) => member.whenReady(handle, options)))
 }
@@ -26,10 +30,16 @@ async function openAll(rooms: MeshedRooms, tabs: readonly string[]): Promise<rea
   for (const tab of tabs) {
     const opened = await rooms.open(tab, {}, rooms.network.browser === null ? undefined : all[0]?.ports)
     const received: Listener['received'] = []
-    all.push({ ...opened, received, room: await reopen(rooms, opened, { onMessage: (...given) => received.push(given) }) })
+    all.push({
+      ...opened,
+      received,
+      room: await reopen(rooms, opened, { onMessage: (...given) => received.push(given) }),
+    })
     await opened.room.leave()
   }
-  await rooms.until(() => all.every(({ member, room }) => member.client.host.routes.peers.length === tabs.length - 1 && !room.waiting))
+  await rooms.until(() =>
+    all.every(({ member, room }) => member.client.host.routes.peers.length === tabs.length - 1 && !room.waiting),
+  )
   await rooms.clock.pass(2_000)
   return all
 }
@@ -73,11 +83,12 @@ test.each(PATHS)(
       await rooms.clock.pass(8)
     }
     await rooms.clock.pass(1_000)
-    for (const listener of all)
+    for (const listener of all) {
       senders.forEach((sender, pen) => {
         const stroke = listener.received.filter(([value]) => (value as { pen: number }).pen === pen)
         expect(stroke).toEqual(listener === sender ? [] : points.map((x) => [{ pen, x }, sender.room.me.id]))
       })
+    }
     expect(await rooms.settle(Promise.all(answers))).toEqual([1, 2, 3, 4])
   },
 )
@@ -154,7 +165,11 @@ test('O23a: a receiver drops messages that are malformed, too large, too deep or
 test('O23: each handle receives until it leaves, and a handler that two handles share is called once', async () => {
   const { rooms, ada, ben } = await two()
   const onMessage = vi.fn()
-  const handles = [await reopen(rooms, ben, { onMessage }), await reopen(rooms, ben, { onMessage }), await reopen(rooms, ben, {})]
+  const handles = [
+    await reopen(rooms, ben, { onMessage }),
+    await reopen(rooms, ben, { onMessage }),
+    await reopen(rooms, ben, {}),
+  ]
   for (const [at, handle] of handles.entries()) {
     ada.room.send(at)
     await rooms.clock.pass(100)
@@ -204,8 +219,9 @@ test('O23: the errors of a handler are logged, and other handlers and later mess
   const logged = vi.spyOn(console, 'error').mockImplementation(() => {})
   onTestFinished(() => logged.mockRestore())
   const last = vi.fn()
-  for (const onMessage of [(): unknown => JSON.parse('{'), () => Promise.reject(new RangeError()), last])
+  for (const onMessage of [(): unknown => JSON.parse('{'), () => Promise.reject(new RangeError()), last]) {
     await reopen(rooms, ben, { onMessage })
+  }
   for (const value of [1, 2]) ada.room.send(value)
   await rooms.clock.pass(100)
   expect(last).toHaveBeenCalledTimes(2)

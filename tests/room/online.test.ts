@@ -2,7 +2,10 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { COUNTER, MeshedRooms } from './meshed-rooms.ts'
 
-/** A founder whose first attempt to reach the signaling server is pending. `seen` has each new value that a listener got. */
+/**
+ * A founder whose first attempt to reach the signaling server is pending. `seen` has each new value that a listener
+ * got.
+ */
 async function connecting() {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
   onTestFinished(() => warn.mockRestore())

@@ -43,14 +43,24 @@ export async function beginOpening<State extends object>(
   const transport = Object.defineProperty(net.open(name), 'isConnecting', { get: isConnecting })
   transport.cut(cut)
   let ids = 0
-  const options = { ...ports, replication, clock, transport, presence: () => shown.text, randomId: () => `${name}-${++ids}` }
+  const options = {
+    ...ports,
+    replication,
+    clock,
+    transport,
+    presence: () => shown.text,
+    randomId: () => `${name}-${++ids}`,
+  }
   const { id: me } = await ports.registry.person()
   let handle: RoomHandle | null = null
   const client = await new ClusterClient(options, roomRecoveryStrategy(replication, rules, me), {
     changed: () => handle?.changed(),
   }).begin()
   const names = new KnownPeople(new Map(), ROOM)
-  const [submit, leave] = [(bytes: Uint8Array) => client.submit(bytes), () => beforeLeaving().then(() => client.leave())]
+  const [submit, leave] = [
+    (bytes: Uint8Array) => client.submit(bytes),
+    () => beforeLeaving().then(() => client.leave()),
+  ]
   handle = new RoomHandle({
     client,
     rules,
@@ -74,7 +84,9 @@ export async function beginOpening<State extends object>(
 }
 
 /** Returns when `openRoom` would resolve. */
-export async function open<State extends object>(...given: Parameters<typeof beginOpening<State>>): Promise<Opened<State>> {
+export async function open<State extends object>(
+  ...given: Parameters<typeof beginOpening<State>>
+): Promise<Opened<State>> {
   const opened = await beginOpening(...given)
   await given[0].until(() => opened.atOpening !== null)
   return opened

@@ -38,7 +38,8 @@ function patchBytes(change: (draft: Large) => unknown, canMove = false): number 
 const OPERATIONS: Record<string, (state: Large, at: number) => unknown> = {
   edit: (state, at) => (state.todos[at]!.done = true),
   'edit by map': (state, at) => (state.todos = state.todos.map((one, k) => (k === at ? { ...one, done: true } : one))),
-  'edit by spreading all': (state, at) => (state.todos = state.todos.map((one, k) => ({ ...one, done: one.done || k === at }))),
+  'edit by spreading all': (state, at) =>
+    (state.todos = state.todos.map((one, k) => ({ ...one, done: one.done || k === at }))),
   push: (state, at) => state.todos.push(todo(-at)),
   prepend: (state, at) => (state.todos = [todo(-at), ...state.todos]),
   insert: (state, at) => state.todos.splice(at, 0, todo(-at)),
@@ -55,7 +56,9 @@ test('O1: the patch of random array and object operations on a large state repro
   const step = fc.tuple(fc.constantFrom(...Object.keys(OPERATIONS)), fc.nat(900))
   fc.assert(
     fc.property(fc.array(step, { minLength: 1, maxLength: 8 }), (steps) => {
-      expect(patchBytes((state) => steps.forEach(([name, at]) => OPERATIONS[name]!(state, at)))).toBeLessThan(120 * steps.length)
+      expect(patchBytes((state) => steps.forEach(([name, at]) => OPERATIONS[name]!(state, at)))).toBeLessThan(
+        120 * steps.length,
+      )
     }),
     { numRuns: 40 },
   )
@@ -93,15 +96,22 @@ test('O6: elements that a command only copied keep their identity', () => {
 })
 
 type Operation = readonly [maxBytes: number, run: (state: Large, at: number) => unknown]
-const byHash = (at: number) => (a: { id: number }, b: { id: number }) => Math.sin(a.id * (at + 1)) - Math.sin(b.id * (at + 1))
+const byHash = (at: number) => (a: { id: number }, b: { id: number }) =>
+  Math.sin(a.id * (at + 1)) - Math.sin(b.id * (at + 1))
 
-/** Operations that move values, with the bytes that each may add to a patch. An element that gets a new neighbour may cost three. */
+/**
+ * Operations that move values, with the bytes that each may add to a patch. An element that gets a new neighbour may
+ * cost three.
+ */
 const MOVES: Record<string, Operation> = {
   reverse: [40, (state) => (state.todos = state.todos.toReversed())],
   rotate: [40, (state, at) => state.todos.push(...state.todos.splice(0, at))],
   sort: [3_100, (state, at) => state.todos.sort(byHash(at))],
   'sort copies': [3_100, (state, at) => (state.todos = state.todos.map((one) => ({ ...one })).toSorted(byHash(at)))],
-  'reverse a deep copy': [40, (state) => (state.todos = (JSON.parse(JSON.stringify(state.todos)) as Large['todos']).toReversed())],
+  'reverse a deep copy': [
+    40,
+    (state) => (state.todos = (JSON.parse(JSON.stringify(state.todos)) as Large['todos']).toReversed()),
+  ],
   'filter many': [400, (state, at) => (state.todos = state.todos.filter((_, k) => k % 50 !== at % 50))],
   'swap large cards': [60, ({ deck }) => ([deck[0], deck[5]] = [deck[5]!, deck[0]!])],
   'draw a card': [100, (state, at) => state.hands.ada.push(...state.deck.splice(at % 10, 1))],
@@ -142,7 +152,8 @@ test.each<[string, ...Operation]>([
 })
 
 test('O1: editing every element and removing one from the middle costs only the edits', () => {
-  const change = (state: Large) => (state.todos = state.todos.filter(({ id }) => id !== 500).map((one) => ({ ...one, done: true })))
+  const change = (state: Large) =>
+    (state.todos = state.todos.filter(({ id }) => id !== 500).map((one) => ({ ...one, done: true })))
   expect(patchBytes(change)).toBeLessThan(1_000 * 18)
 })
 

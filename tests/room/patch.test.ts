@@ -117,7 +117,16 @@ test('O2: patched never throws for an invalid patch, and skips changes that do n
 test('O1: for any two states that share parts in any places, the patch with moves turns one into the other', () => {
   const long = 'A text that is long enough to be worth a move. '.repeat(3)
   const card = plain({ art: [long, `${long}!`], back: { long: `${long}?` } }, 'card')
-  const parts = [card, card.art, card.back, long, plain([card, 1], 'pair'), plain({ id: 1, text: `${long}.` }, 'note'), null, 1]
+  const parts = [
+    card,
+    card.art,
+    card.back,
+    long,
+    plain([card, 1], 'pair'),
+    plain({ id: 1, text: `${long}.` }, 'note'),
+    null,
+    1,
+  ]
   const { shared } = fc.letrec((tie) => ({
     shared: fc.oneof(
       { maxDepth: 3 },
@@ -145,14 +154,21 @@ test('order and move have the documented encoding, and are skipped without the f
     [['seats', '2'], null],
     [['seats'], 'move', ['2'], [], [1]],
   ]
-  expect(patched(STATE, patch, true)).toEqual({ ...STATE, queue: ['finn', 'eve', 'dov', 'ada'], seats: { 1: 'ada', 2: 'cleo' } })
+  expect(patched(STATE, patch, true)).toEqual({
+    ...STATE,
+    queue: ['finn', 'eve', 'dov', 'ada'],
+    seats: { 1: 'ada', 2: 'cleo' },
+  })
   expect(patched(STATE, patch)).toEqual({ ...STATE, seats: { 1: 'ada', 2: null } })
 })
 
 test('O2: no sequence of valid and invalid moves throws, duplicates a value or leaves a part unfrozen', () => {
   const before = plain({ a: [['x1', 'x2'], { a: 'x3' }, null, 'x4'], b: { a: null, b: [null, 'x5', null] } }, 'start')
   const key = fc.constantFrom<unknown>('a', 'b', 0, 0, 1, 2, -1, 'length', '__proto__', { toString: 1 })
-  const path = fc.oneof(fc.constantFrom<unknown>([], ['a'], ['b'], ['b', 'b'], ['a', 0], ['a', 2], [0]), fc.array(key, { maxLength: 2 }))
+  const path = fc.oneof(
+    fc.constantFrom<unknown>([], ['a'], ['b'], ['b', 'b'], ['a', 0], ['a', 2], [0]),
+    fc.array(key, { maxLength: 2 }),
+  )
   const runs = fc.array(fc.oneof(key, fc.constantFrom([0, 1], [2, 0], [0, 2 ** 40], [0.5, 1], [])), { maxLength: 3 })
   const change = fc.oneof(
     fc.tuple(path),
@@ -204,7 +220,8 @@ test('patched adds 200,000 elements in one splice without overflowing the stack'
 })
 
 test('largestPath names the part of the state that has most of a patch', () => {
-  const pathOf = (after: object): string => largestPath(compare([{ n: 0, game: { log: [], photo: '' } }, 0], [after, 1]))
+  const pathOf = (after: object): string =>
+    largestPath(compare([{ n: 0, game: { log: [], photo: '' } }, 0], [after, 1]))
   const long = 'x'.repeat(500)
   expect(pathOf({ n: 1, game: { log: [1], photo: long } })).toBe('state.game.photo')
   expect(pathOf({ n: 1, game: { log: [long], photo: long } })).toBe('state.game')

@@ -9,7 +9,9 @@ const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
 
 test('W2: submitted and completed room commands encode to fixed bytes', () => {
   expect(hex(packCall(GIVEN))).toBe('9501a474616b650ca361646101')
-  expect(hex(packCompleted(COMPLETED))).toBe('9701a474616b650ca36164610191929300a57365617473a23132a3616461920081a5796f7572730c')
+  expect(hex(packCompleted(COMPLETED))).toBe(
+    '9701a474616b650ca36164610191929300a57365617473a23132a3616461920081a5796f7572730c',
+  )
 })
 
 test('room commands round-trip, and a completed one also decodes as the submitted one', () => {
@@ -34,9 +36,18 @@ test('W2: an omitted argument is null for older builds, which ignore the flag at
 
 test('W1: malformed room commands decode to null', () => {
   const given = [1, 'take', 12, 'ada', 1]
-  const wrong = [[], [2, ...given.slice(1)], [1, 7, 12, 'ada', 1], [1, 'take', 12, null, 1], [1, 'take', 12, 'ada', 0.5], 'take', null]
+  const wrong = [
+    [],
+    [2, ...given.slice(1)],
+    [1, 7, 12, 'ada', 1],
+    [1, 'take', 12, null, 1],
+    [1, 'take', 12, 'ada', 0.5],
+    'take',
+    null,
+  ]
   for (const one of wrong) expect(readCall(pack(one)), JSON.stringify(one)).toBeNull()
-  for (const answer of [[], [1], [1, 7], [2, 'x'], [0, 1, 2], 'x'])
+  for (const answer of [[], [1], [1, 7], [2, 'x'], [0, 1, 2], 'x']) {
     expect(readCompleted(pack([...given, [], answer])), JSON.stringify(answer)).toBeNull()
+  }
   expect(readCall(Uint8Array.of(0xc1))).toBeNull()
 })

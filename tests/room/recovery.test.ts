@@ -6,7 +6,9 @@ import { Rooms, type RoomTab } from './rooms.ts'
 interface Talk {
   said: string[]
 }
-const RULES = { commands: { say: (state: Talk, { word }: { word: string }) => void state.said.push(word), nod: () => {} } }
+const RULES = {
+  commands: { say: (state: Talk, { word }: { word: string }) => void state.said.push(word), nod: () => {} },
+}
 const said = (tab: RoomTab): readonly string[] => (tab.replica.agreed as Talk).said
 const cut = (tab: RoomTab, ...others: string[]): void => tab.host.options.transport.cut(others)
 
@@ -17,10 +19,13 @@ async function forceNewCluster(rooms: Rooms, tab: RoomTab): Promise<void> {
 }
 
 /**
- * Ben is isolated and forces a cluster with a low id. Ann agrees on `words` with two others, loses them for good, and forces a cluster with
- * a high id. So her side switches to Ben's when they reconnect.
+ * Ben is isolated and forces a cluster with a low id. Ann agrees on `words` with two others, loses them for good, and
+ * forces a cluster with a high id. So her side switches to Ben's when they reconnect.
  */
-async function bothForced(words: readonly string[], padding = ''): Promise<{ rooms: Rooms; ann: RoomTab; ben: RoomTab }> {
+async function bothForced(
+  words: readonly string[],
+  padding = '',
+): Promise<{ rooms: Rooms; ann: RoomTab; ben: RoomTab }> {
   const rooms = await Rooms.begin({ said: [] }, RULES)
   const [ann, ben] = [await rooms.tab(rooms.first, 'ann'), await rooms.tab(new Machine(), 'ben')]
   await rooms.until(() => ben.status.voters.length === 2 && ann.status.role === 'leader')
@@ -41,7 +46,9 @@ async function bothForced(words: readonly string[], padding = ''): Promise<{ roo
 
 async function reconnect(rooms: Rooms, tab: RoomTab, ben: RoomTab): Promise<void> {
   ben.host.options.transport.heal()
-  await rooms.until(() => tab.host.cluster === ben.host.cluster && tab.isReconciled && said(ben).length === said(tab).length)
+  await rooms.until(
+    () => tab.host.cluster === ben.host.cluster && tab.isReconciled && said(ben).length === said(tab).length,
+  )
 }
 
 test('O5: a command from before a forced new cluster is rerun when that cluster merges into another, even after a reload', async () => {

@@ -1,11 +1,21 @@
-/** Programs written against 0.3.0 and 0.4.0 give the same results as there, in `testRoom` and between two real members. */
+/**
+ * Programs written against 0.3.0 and 0.4.0 give the same results as there, in `testRoom` and between two real members.
+ */
 import fastDeepEqual from 'fast-deep-equal'
 import _ from 'lodash'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { testRoom } from '../../library/test.ts'
 import { Machine } from '../supervisor/machine.ts'
 import { open } from './opened-rooms.ts'
-import { ARGUMENT, CALLBACK_PROGRAMS, enter, LIBRARY_PROGRAMS, namedPrograms, START, type UntypedCommand } from './released-programs.ts'
+import {
+  ARGUMENT,
+  CALLBACK_PROGRAMS,
+  enter,
+  LIBRARY_PROGRAMS,
+  namedPrograms,
+  START,
+  type UntypedCommand,
+} from './released-programs.ts'
 import { Rooms } from './rooms.ts'
 
 const NAMES = ['constructor', 'toString', 'valueOf', 'hasOwnProperty']
@@ -28,7 +38,10 @@ async function inTestRoom(command: UntypedCommand, call: Caller, stored = {}): P
 async function inCluster(command: UntypedCommand, call: Caller, stored = {}): Promise<unknown> {
   const rooms = await Rooms.begin({ ...START, ...stored }, { commands: { run: storing(command) } })
   const [ada, ben] = [await open(rooms, rooms.first, 'ada', START), await open(rooms, new Machine(), 'ben', START)]
-  await Promise.all([call(ben.room.do['run']!), rooms.until(() => ada.room.state.out !== null && ben.room.state.out !== null)])
+  await Promise.all([
+    call(ben.room.do['run']!),
+    rooms.until(() => ada.room.state.out !== null && ben.room.state.out !== null),
+  ])
   expect(ada.room.state.out).toEqual(ben.room.state.out)
   return ben.room.state.out
 }
@@ -37,9 +50,12 @@ describe.each([
   ['testRoom', inTestRoom, NAMES],
   ['a cluster', inCluster, ['constructor']],
 ] as const)('in %s', (_where, resultOf, names) => {
-  test.each(Object.entries(LIBRARY_PROGRAMS))('a command that uses %s gives the result of 0.3.0', async (_name, [command, result]) => {
-    expect(await resultOf(command, (run) => run(ARGUMENT))).toEqual(result)
-  })
+  test.each(Object.entries(LIBRARY_PROGRAMS))(
+    'a command that uses %s gives the result of 0.3.0',
+    async (_name, [command, result]) => {
+      expect(await resultOf(command, (run) => run(ARGUMENT))).toEqual(result)
+    },
+  )
 
   test.each(Object.entries(CALLBACK_PROGRAMS))('a command works as a callback of %s', async (_name, call) => {
     const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
@@ -47,24 +63,36 @@ describe.each([
     expect(await resultOf((_state, argument) => argument, call)).toBe('a')
   })
 
-  test.each(Object.keys(namedPrograms('')))('an inherited name is an ordinary key as in 0.4.0 when it is %s', async (source) => {
-    for (const name of names) {
-      const { command, argument, stored } = namedPrograms(name)[source]!
-      expect(JSON.stringify(await resultOf(command, (run) => run(argument), stored))).toBe(`{"${name}":0}`)
-    }
-  })
+  test.each(Object.keys(namedPrograms('')))(
+    'an inherited name is an ordinary key as in 0.4.0 when it is %s',
+    async (source) => {
+      for (const name of names) {
+        const { command, argument, stored } = namedPrograms(name)[source]!
+        expect(JSON.stringify(await resultOf(command, (run) => run(argument), stored))).toBe(`{"${name}":0}`)
+      }
+    },
+  )
 })
 
-test.each(Object.entries(LIBRARY_PROGRAMS))('%s is unaffected by texts that are inherited names', async (_name, [command, result]) => {
-  for (const text of [...NAMES, '__proto__', NAMES.join(' ')]) {
-    expect(await inTestRoom(command, (run) => run({ ...ARGUMENT, text }))).toEqual(result)
-    expect(await inTestRoom(command, (run) => run(ARGUMENT), { text })).toEqual(result)
-  }
-})
+test.each(Object.entries(LIBRARY_PROGRAMS))(
+  '%s is unaffected by texts that are inherited names',
+  async (_name, [command, result]) => {
+    for (const text of [...NAMES, '__proto__', NAMES.join(' ')]) {
+      expect(await inTestRoom(command, (run) => run({ ...ARGUMENT, text }))).toEqual(result)
+      expect(await inTestRoom(command, (run) => run(ARGUMENT), { text })).toEqual(result)
+    }
+  },
+)
 
 test.each(NAMES)('lodash merge loses nothing in a command that also uses the name %s as a key', async (name) => {
-  const command: UntypedCommand = (state, patch) => [enter((state.scores = {}), patch.name), _.merge(state, patch).players]
-  expect(await inTestRoom(command, (run) => run({ ...ARGUMENT, name }))).toEqual([{ [name]: 0 }, { ada: { score: 1, level: 2 } }])
+  const command: UntypedCommand = (state, patch) => [
+    enter((state.scores = {}), patch.name),
+    _.merge(state, patch).players,
+  ]
+  expect(await inTestRoom(command, (run) => run({ ...ARGUMENT, name }))).toEqual([
+    { [name]: 0 },
+    { ada: { score: 1, level: 2 } },
+  ])
 })
 
 test.each(NAMES)('a deep comparison works in a command that also uses the name %s as a key', async (name) => {
@@ -85,7 +113,10 @@ test.each(NAMES)('the name %s is an ordinary key in upgrade, a timer and onPeopl
       upgrade: (state) => void enter(state.upgraded, state.stored[0]!),
       onPeople: (state, people) => people.forEach((person) => enter(state.joined, person.name)),
       timers: { ring: () => 1 },
-      commands: { ring: (state) => enter(state.timed, state.stored[0]!), call: (state, _none: void, { by }) => enter(state.called, by) },
+      commands: {
+        ring: (state) => enter(state.timed, state.stored[0]!),
+        call: (state, _none: void, { by }) => enter(state.called, by),
+      },
     },
     { upgradeFrom: { version: 1, state: start } },
   )

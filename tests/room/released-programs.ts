@@ -1,4 +1,7 @@
-/** Programs that worked with a release, and their results there. They import nothing of Flotilla, so that a release can run them too. */
+/**
+ * Programs that worked with a release, and their results there. They import nothing of Flotilla, so that a release can
+ * run them too.
+ */
 /* oxlint-disable typescript/no-explicit-any, typescript/unbound-method, no-prototype-builtins -- these are JavaScript programs */
 import { EventEmitter } from 'node:events'
 import { createRequire } from 'node:module'
@@ -11,8 +14,8 @@ import _ from 'lodash'
 import { legacy_createStore } from 'redux'
 import { createStore } from 'zustand/vanilla'
 
-// boardgame.io's entry points are folders, which `import` cannot load. Its server and debug panel need over 100 packages, so `overrides`
-// in package.json puts a tiny one in their place.
+// boardgame.io's entry points are folders, which `import` cannot load. Its server and debug panel need over 100
+// packages, so `overrides` in package.json puts a tiny one in their place.
 const require = createRequire(import.meta.url)
 const { CreateGameReducer, InitializeGame } = require('boardgame.io/internal')
 
@@ -21,7 +24,12 @@ export type UntypedCommand = (state: any, argument: any, context: { readonly by:
 const game = { setup: () => ({ cells: [] }), moves: { place: ({ G }: any, cell: unknown) => void G.cells.push(cell) } }
 const comparing =
   (isEqual: (a: unknown, b: unknown) => boolean): UntypedCommand =>
-  (state, { pos }) => [isEqual(state.pos, { x: 1 }), isEqual({ x: 1 }, pos), isEqual(state.pos, pos), isEqual(state.pos, { x: 2 })]
+  (state, { pos }) => [
+    isEqual(state.pos, { x: 1 }),
+    isEqual({ x: 1 }, pos),
+    isEqual(state.pos, pos),
+    isEqual(state.pos, { x: 2 }),
+  ]
 const COMPARED = [true, true, true, false]
 
 export const START = { pos: { x: 1 }, players: { ada: { score: 1 } }, scores: {}, out: null }
@@ -31,13 +39,19 @@ export const ARGUMENT = { type: 'move', pos: { x: 1 }, players: { ada: { level: 
 export const LIBRARY_PROGRAMS: Readonly<Record<string, readonly [UntypedCommand, unknown]>> = {
   'lodash merge': [(state, patch) => _.merge(state, patch).players, { ada: { score: 1, level: 2 } }],
   'lodash defaultsDeep': [(state, patch) => _.defaultsDeep(state, patch).players, { ada: { score: 1, level: 2 } }],
-  'lodash isPlainObject': [(state, given) => [state.pos, given, (state.added = {})].map(_.isPlainObject), [true, true, true]],
+  'lodash isPlainObject': [
+    (state, given) => [state.pos, given, (state.added = {})].map(_.isPlainObject),
+    [true, true, true],
+  ],
   'lodash cloneDeep': [(state, given) => _.cloneDeep([state.pos, given.pos]), [{ x: 1 }, { x: 1 }]],
   'lodash isEqual': [comparing(_.isEqual), COMPARED],
   'fast-deep-equal': [comparing(fastDeepEqual), COMPARED],
   dequal: [comparing(dequal), COMPARED],
   isDeepStrictEqual: [comparing(isDeepStrictEqual), COMPARED],
-  'Immer on the argument': [(_state, { pos }) => [produce(pos, (draft: any) => void draft.x++), pos], [{ x: 2 }, { x: 1 }]],
+  'Immer on the argument': [
+    (_state, { pos }) => [produce(pos, (draft: any) => void draft.x++), pos],
+    [{ x: 2 }, { x: 1 }],
+  ],
   'Immer on the state': [(state) => produce(state.pos, (draft: any) => void draft.x++), { x: 2 }],
   Redux: [
     (state, action) => {
@@ -63,14 +77,21 @@ export const LIBRARY_PROGRAMS: Readonly<Record<string, readonly [UntypedCommand,
     [true, true, {}],
   ],
   'inherited methods': [
-    ({ pos }, given) => [pos.toString(), String(given), pos.valueOf() === pos, given.hasOwnProperty('pos'), 'toString' in pos],
+    ({ pos }, given) => [
+      pos.toString(),
+      String(given),
+      pos.valueOf() === pos,
+      given.hasOwnProperty('pos'),
+      'toString' in pos,
+    ],
     ['[object Object]', '[object Object]', true, true, true],
   ],
 }
 
 /** Each calls `command` back with 'a' and further arguments, which 0.3.0 ignored. */
 export const CALLBACK_PROGRAMS: Readonly<Record<string, (command: (...given: any[]) => any) => unknown>> = {
-  'TanStack Query': (command) => new MutationObserver<unknown, Error, string>(new QueryClient(), { mutationFn: command }).mutate('a'),
+  'TanStack Query': (command) =>
+    new MutationObserver<unknown, Error, string>(new QueryClient(), { mutationFn: command }).mutate('a'),
   zustand(command) {
     const store = createStore(() => '')
     store.subscribe(command)
@@ -94,24 +115,53 @@ export interface NamedProgram {
 export const namedPrograms = (name: string): Readonly<Record<string, NamedProgram>> => ({
   'the argument': { argument: name, command: (state, given) => enter(state.scores, given) },
   'a nested value': { argument: { team: [{ name }] }, command: (state, { team }) => enter(state.scores, team[0].name) },
-  'a key of the argument': { argument: { [name]: 1 }, command: (state, given) => enter(state.scores, Object.keys(given)[0]!) },
-  'a part of a text': { argument: `ada, ${name} `, command: (state, text) => enter(state.scores, text.split(',')[1].trim()) },
-  'a normalized text': { argument: _.upperCase(name), command: (state, text) => enter(state.scores, _.camelCase(text)) },
-  'a JSON text': { argument: JSON.stringify([name]), command: (state, text) => enter(state.scores, JSON.parse(text)[0]) },
-  'a word that is checked first': { argument: name, command: (state, word) => word === name && enter((state.used ??= {}), word) },
+  'a key of the argument': {
+    argument: { [name]: 1 },
+    command: (state, given) => enter(state.scores, Object.keys(given)[0]!),
+  },
+  'a part of a text': {
+    argument: `ada, ${name} `,
+    command: (state, text) => enter(state.scores, text.split(',')[1].trim()),
+  },
+  'a normalized text': {
+    argument: _.upperCase(name),
+    command: (state, text) => enter(state.scores, _.camelCase(text)),
+  },
+  'a JSON text': {
+    argument: JSON.stringify([name]),
+    command: (state, text) => enter(state.scores, JSON.parse(text)[0]),
+  },
+  'a word that is checked first': {
+    argument: name,
+    command: (state, word) => word === name && enter((state.used ??= {}), word),
+  },
   'a word that is checked before cloneDeep': {
     argument: name,
     command: (state, word) => _.last([word === name && enter(state.scores, word), _.cloneDeep(state.scores)]),
   },
-  'a stored value': { stored: { turn: [{ name }] }, command: (state) => enter((state.scores = {}), state.turn[0].name) },
-  'a stored key': { stored: { seats: { [name]: {} } }, command: (state) => enter(state.scores, Object.keys(state.seats)[0]!) },
-  'a key in the argument’s object': { argument: { name, scores: {} }, command: (_state, given) => enter(given.scores, given.name) },
-  'a key after cloneDeep': { argument: name, command: (state, given) => enter((state.scores = _.cloneDeep(state.scores)), given) },
+  'a stored value': {
+    stored: { turn: [{ name }] },
+    command: (state) => enter((state.scores = {}), state.turn[0].name),
+  },
+  'a stored key': {
+    stored: { seats: { [name]: {} } },
+    command: (state) => enter(state.scores, Object.keys(state.seats)[0]!),
+  },
+  'a key in the argument’s object': {
+    argument: { name, scores: {} },
+    command: (_state, given) => enter(given.scores, given.name),
+  },
+  'a key after cloneDeep': {
+    argument: name,
+    command: (state, given) => enter((state.scores = _.cloneDeep(state.scores)), given),
+  },
   'a key for `in`': { argument: name, command: ({ scores }, given) => (given in scores ? null : { [given]: 0 }) },
   'a key for hasOwnProperty': {
     argument: [name, 'hasOwnProperty'],
     command: ({ scores }, [given]) => (scores.hasOwnProperty(given) || (scores[given] = 0), scores),
   },
   'a counted word of the app': { command: ({ scores }) => ((scores[name] = (scores[name] ?? -1) + 1), scores) },
-  'a word of the app with a record': { command: ({ scores }) => (((scores[name] ??= {}).n = 0), _.mapValues(scores, 'n')) },
+  'a word of the app with a record': {
+    command: ({ scores }) => (((scores[name] ??= {}).n = 0), _.mapValues(scores, 'n')),
+  },
 })

@@ -1,6 +1,6 @@
 /**
- * A room stored by build 17beb1e: 40 commands, a snapshot without a history, and the last 21 commands in the log. The fixture file has the
- * machine's id, the node's registry record, and its journal records as base64.
+ * A room stored by build 17beb1e: 40 commands, a snapshot without a history, and the last 21 commands in the log. The
+ * fixture file has the machine's id, the node's registry record, and its journal records as base64.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -22,7 +22,9 @@ interface StoredRoom {
   readonly records: readonly (readonly [number, string])[]
 }
 
-const RULES = { commands: { say: (state: { said: string[] }, { word }: { word: string }) => void state.said.push(word) } }
+const RULES = {
+  commands: { say: (state: { said: string[] }, { word }: { word: string }) => void state.said.push(word) },
+}
 const WORDS = Array.from({ length: 40 }, (_, k) => `word ${k + 1}`)
 
 async function openReleased(): Promise<{ readonly rooms: Rooms; readonly browser: Machine; readonly tab: RoomTab }> {
@@ -32,7 +34,10 @@ async function openReleased(): Promise<{ readonly rooms: Rooms; readonly browser
   const { storage } = browser
   storage.machine = machine
   storage.nodes.set(node.node, node)
-  storage.journals.set(node.node, new Map(records.map(([number, bytes]) => [number, new Uint8Array(Buffer.from(bytes, 'base64'))])))
+  storage.journals.set(
+    node.node,
+    new Map(records.map(([number, bytes]) => [number, new Uint8Array(Buffer.from(bytes, 'base64'))])),
+  )
   const tab = await rooms.tab(browser, 'ann')
   await rooms.until(() => tab.status.role === 'leader')
   return { rooms, browser, tab }
@@ -47,7 +52,12 @@ test('a room stored by build 17beb1e opens with its full state and accepts new c
 test('O7: the logged commands of a room stored by build 17beb1e survive a forced new cluster', async () => {
   const { rooms, browser, tab } = await openReleased()
   const empty = (): RoomReplica => new RoomReplica(replicationOf(1, REPLICA), rooms.rules(1))
-  const cluster = await createNextCluster({ ...browser.options('founder'), randomId: () => 'founder' }, empty, tab.host, 1)
+  const cluster = await createNextCluster(
+    { ...browser.options('founder'), randomId: () => 'founder' },
+    empty,
+    tab.host,
+    1,
+  )
   const founder = (await browser.registry.nodes(ROOM)).find((record) => record.cluster === cluster)!
   const read = await readJournal(browser.disk, founder.node)
   if (!read.ok) throw new Error('the founder has no journal')
@@ -56,7 +66,10 @@ test('O7: the logged commands of a room stored by build 17beb1e survive a forced
   expect(missing.map(({ argument }) => argument)).toEqual(WORDS.slice(-21).map((word) => ({ word })))
 })
 
-/** The state of a room of format 2 in a Chromium. `cards` was logged in parts, `ring` has fired, and `close` is due in a minute. */
+/**
+ * The state of a room of format 2 in a Chromium. `cards` was logged in parts, `ring` has fired, and `close` is due in a
+ * minute.
+ */
 interface Auction {
   cards: string[]
   names: string[]
@@ -68,12 +81,18 @@ interface Auction {
 test('O13: a room stored by build 5f98917a opens with its full state, and fires only the timer that was still due', async () => {
   const { state, origin, journals } = readFixture('released-room-6') as StoredBrowser & { readonly state: Auction }
   const commands = { ring: (auction: Auction) => ++auction.rung, close: (auction: Auction) => ++auction.closed }
-  const rooms = await Rooms.begin({}, { commands, timers: { ring: () => 1, close: (auction: Auction) => auction.closesAt } })
+  const rooms = await Rooms.begin(
+    {},
+    { commands, timers: { ring: () => 1, close: (auction: Auction) => auction.closesAt } },
+  )
   const browser = new Machine()
   const node = origin.nodes[0]![1] as unknown as NodeRecord
   browser.storage.machine = (origin.settings.find(([key]) => key === 'machine')![1] as { readonly id: string }).id
   browser.storage.nodes.set(node.node, { ...node, room: ROOM })
-  browser.storage.journals.set(node.node, new Map(journals[node.node]!.map(([number, value]) => [Number(number), bytesIn(value)])))
+  browser.storage.journals.set(
+    node.node,
+    new Map(journals[node.node]!.map(([number, value]) => [Number(number), bytesIn(value)])),
+  )
   const tab = await rooms.tab(browser, 'ann', { skew: state.closesAt - 30_000 - rooms.first.clock.wall() })
   await rooms.pass(20_000)
   expect(tab.replica.agreed).toEqual(state)

@@ -1,4 +1,7 @@
-/** An app's folder is restored from a backup or emptied, while a browser has newer commands. Real signaling and a real database. */
+/**
+ * An app's folder is restored from a backup or emptied, while a browser has newer commands. Real signaling and a real
+ * database.
+ */
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -32,12 +35,16 @@ async function openPage(browser: NodeBrowser, link: string): Promise<SeatRoom> {
   const meshOptions = { clock: ports.clock, signalingFor: signalingAt(server, ports.clock), isInServer: false }
   const page = { ports, newTab, watch: () => () => {}, build: 'test', device: 'phone', isSeen: () => true } as const
   const open: RoomEnvironment['open'] = async (about, begin) => {
-    const opened = await openLink({ ...about, ...page, connect: (tab, keys) => openHeadlessMesh(tab, keys, meshOptions) }, (given) =>
-      begin(given),
+    const opened = await openLink(
+      { ...about, ...page, connect: (tab, keys) => openHeadlessMesh(tab, keys, meshOptions) },
+      (given) => begin(given),
     )
     return { ...opened, leave: async () => opened.leave() }
   }
-  const room = await openRoomIn({ ports, notes: new Map(), server, secret, linkTo: () => link, open }, APP as unknown as UntypedRoomOptions)
+  const room = await openRoomIn(
+    { ports, notes: new Map(), server, secret, linkTo: () => link, open },
+    APP as unknown as UntypedRoomOptions,
+  )
   return room as unknown as SeatRoom
 }
 
@@ -92,10 +99,14 @@ describe.concurrent("an app's folder", { timeout: 60_000 }, () => {
     leaveLater(ann)
     const app = await restart('restored')
     const answers = [app.do.take(['3', 'Ben'])]
-    app.subscribe(({ waiting }) => waiting?.for === 'reload' && answers.length === 1 && answers.push(app.do.take(['4', 'Cleo'])))
+    app.subscribe(
+      ({ waiting }) => waiting?.for === 'reload' && answers.length === 1 && answers.push(app.do.take(['4', 'Cleo'])),
+    )
     await Promise.all([app, ann].map((room) => until(room, ({ state }) => Object.keys(state.seats).length === 4)))
     context.expect(await Promise.all(answers)).toEqual(['Ben', 'Cleo'])
-    for (const { state } of [app, ann]) context.expect(state.seats).toEqual({ 1: 'Host', 2: 'Ann', 3: 'Ben', 4: 'Cleo' })
+    for (const { state } of [app, ann]) {
+      context.expect(state.seats).toEqual({ 1: 'Host', 2: 'Ann', 3: 'Ben', 4: 'Cleo' })
+    }
   })
 
   test('O5: an app whose folder was emptied gets the room back from a browser', async (context) => {

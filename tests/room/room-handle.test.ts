@@ -104,7 +104,9 @@ function counter(length: number) {
 
 test('2,000 pending commands that are agreed one by one run a few times each', () => {
   const { work, queue, optimistic } = counter(2_000)
-  for (let count = 0; count <= queue.length; count++) expect(optimistic.of({ count }, queue.slice(count))).toEqual({ count: queue.length })
+  for (let count = 0; count <= queue.length; count++) {
+    expect(optimistic.of({ count }, queue.slice(count))).toEqual({ count: queue.length })
+  }
   expect(work.runs).toBeLessThan(6 * queue.length)
 })
 

@@ -54,7 +54,9 @@ test('O1: a counter never returns a number twice while leaders leave', async () 
   const { rooms, tabs } = await three()
   const answers: unknown[] = []
   for (let round = 0; round < 12; round++) {
-    for (const tab of tabs) for (let k = 0; k < 3; k++) void rooms.submit(tab, 'add').then(([, answer]) => answers.push(answer))
+    for (const tab of tabs) {
+      for (let k = 0; k < 3; k++) void rooms.submit(tab, 'add').then(([, answer]) => answers.push(answer))
+    }
     await rooms.pass(round * 7)
     const leader = tabs.findIndex(leads)
     if (round % 4 === 1 && leader >= 0 && tabs.length > 1) {
@@ -101,7 +103,10 @@ test('O2: a command whose patch exceeds the limit is refused with a message that
   const rooms = await Rooms.begin(START, RULES)
   const tab = await rooms.tab(rooms.first, 'ada')
   const [isRefused, why] = await rooms.submitAndWait(tab, 'grow', 150_000)
-  expect([isRefused, why]).toEqual([1, expect.stringContaining(`room for ${LIMITS.roomChangeBytes / 1024}. Most of it is in state.prng.`)])
+  expect([isRefused, why]).toEqual([
+    1,
+    expect.stringContaining(`room for ${LIMITS.roomChangeBytes / 1024}. Most of it is in state.prng.`),
+  ])
   expect(await rooms.submitAndWait(tab, 'add')).toEqual([0, 1])
 })
 

@@ -41,7 +41,9 @@ export class Rooms {
     const machine = new RoomReplica(replicationOf(1, REPLICA), rooms.rules(1))
     machine.begin(plain(start, 'start'), 0)
     const options = { ...rooms.first.options('founding'), room: ROOM }
-    const created = await storeFirstNode(options, { cluster }, (identity) => createSeededNode(options.disk, identity, machine))
+    const created = await storeFirstNode(options, { cluster }, (identity) =>
+      createSeededNode(options.disk, identity, machine),
+    )
     expect(created?.ok).toBe(true)
     return rooms
   }
@@ -51,17 +53,34 @@ export class Rooms {
   }
 
   /** Opens a tab. `skew` is how many ms its wall clock is ahead. A guest has no storage. `me` is its presence. */
-  async tab(browser: Machine, name: string, { version = 1, skew = 0, isGuest = false, me = {} } = {}): Promise<RoomTab> {
+  async tab(
+    browser: Machine,
+    name: string,
+    { version = 1, skew = 0, isGuest = false, me = {} } = {},
+  ): Promise<RoomTab> {
     const { clock, net } = this.first
     const replication = replicationOf(version, { ...REPLICA, historyLength: this.#historyLength })
     const ports = { ...browser.options(name), ...(isGuest && { locks: null }) }
-    const options = { ...ports, replication, clock, transport: net.open(name), randomId: () => `${name}-${++this.#ids}` }
+    const options = {
+      ...ports,
+      replication,
+      clock,
+      transport: net.open(name),
+      randomId: () => `${name}-${++this.#ids}`,
+    }
     const roomClock = new RoomClock(() => clock.wall() + skew)
     const scheduler = new Scheduler(roomClock)
     const { people, handleClockFrame, changed } = scheduler
     const rules = { ...this.rules(version, skew), clock: roomClock, people }
-    const strategy = roomRecoveryStrategy(replication, rules, name, (loss) => loss.commands + loss.tasks > 0 && this.losses.push(loss))
-    const opening = new ClusterClient({ ...options, handleClockFrame, presence: () => JSON.stringify(me) }, strategy, { changed }).begin()
+    const strategy = roomRecoveryStrategy(
+      replication,
+      rules,
+      name,
+      (loss) => loss.commands + loss.tasks > 0 && this.losses.push(loss),
+    )
+    const opening = new ClusterClient({ ...options, handleClockFrame, presence: () => JSON.stringify(me) }, strategy, {
+      changed,
+    }).begin()
     await this.pass(50)
     const tab = await opening
     this.#schedulers.set(tab, scheduler)

@@ -53,7 +53,11 @@ export interface SplitRoom {
 
 export function beginAuction(more: { readonly onPeople?: typeof onPeople } = {}): Promise<Rooms> {
   // Like a real id, this one leaves space for lower ones.
-  return Rooms.begin(START, { commands, timers, upgrade, ...more }, { cluster: '8'.padEnd(32, '0'), historyLength: HISTORY_LENGTH })
+  return Rooms.begin(
+    START,
+    { commands, timers, upgrade, ...more },
+    { cluster: '8'.padEnd(32, '0'), historyLength: HISTORY_LENGTH },
+  )
 }
 
 /** Ben's cluster has the lower id, so Ann's side joins it when they meet. */

@@ -41,7 +41,9 @@ test.each(TASKS)('in testRoom, an error of %s has its stack', (_, task) => {
 })
 
 test('in testRoom, an error of upgrade has its stack', () => {
-  expect(() => testRoom({ start, commands, version: 2, upgrade: readPoints }, { upgradeFrom: { version: 1, state: start } })).toThrow(BUG)
+  expect(() =>
+    testRoom({ start, commands, version: 2, upgrade: readPoints }, { upgradeFrom: { version: 1, state: start } }),
+  ).toThrow(BUG)
 })
 
 test.each([...TASKS, ['upgrade', { upgrade: readPoints }] as const])(
@@ -58,7 +60,10 @@ test.each([...TASKS, ['upgrade', { upgrade: readPoints }] as const])(
 
 type Commands = Opened<State>['room']['do']
 
-async function rejection(state: State, play: (leader: Commands, follower: Commands) => Promise<unknown>[]): Promise<Error> {
+async function rejection(
+  state: State,
+  play: (leader: Commands, follower: Commands) => Promise<unknown>[],
+): Promise<Error> {
   const rooms = await Rooms.begin(state, { commands })
   const [ada, ben] = [await open(rooms, rooms.first, 'ada', state), await open(rooms, new Machine(), 'ben', state)]
   const errors: Error[] = []

@@ -6,7 +6,13 @@ import { defineRoom } from '../../library/room/define-room.ts'
 import { testRoom } from '../../library/test.ts'
 
 const quiz = defineRoom({
-  start: { ends: null as number | null, hint: null as number | null, events: [] as [string, number][], here: [] as string[], notes: [''] },
+  start: {
+    ends: null as number | null,
+    hint: null as number | null,
+    events: [] as [string, number][],
+    here: [] as string[],
+    notes: [''],
+  },
   me: { name: 'Somebody' },
   commands: {
     ask(state, seconds: number, { by, now }) {
@@ -44,7 +50,9 @@ test("a command that throws changes nothing, and the test gets the error's name 
   const room = testRoom(quiz)
   room.as('ada').ask(20)
   const before = room.state
-  expect(() => room.as('ben').ask(5)).toThrow(expect.objectContaining({ name: 'RangeError', message: 'Wait.', code: 'busy', events: [] }))
+  expect(() => room.as('ben').ask(5)).toThrow(
+    expect.objectContaining({ name: 'RangeError', message: 'Wait.', code: 'busy', events: [] }),
+  )
   expect(room.state).toBe(before)
 })
 
@@ -145,7 +153,9 @@ test('testRoom names a wrong definition, time or person', () => {
 test('flotilla/test loads no native module, socket or Node module', () => {
   const [files, packages] = [new Set([join(import.meta.dirname, '../../library/test.ts')]), new Set<string>()]
   for (const file of files) {
-    for (const [, from] of readFileSync(file, 'utf8').matchAll(/^(?:import|export) (?!type )(?:[^'=]*? from )?'(.+)'$/gm)) {
+    for (const [, from] of readFileSync(file, 'utf8').matchAll(
+      /^(?:import|export) (?!type )(?:[^'=]*? from )?'(.+)'$/gm,
+    )) {
       if (from!.startsWith('.')) files.add(join(dirname(file), from!))
       else packages.add(from!.split('/')[0]!)
     }

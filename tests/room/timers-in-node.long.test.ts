@@ -25,14 +25,20 @@ const QUIZ = {
     },
   },
   timers: { reveal: (state: Quiz) => state.endsAt, fail: (state: Quiz) => state.endsAt },
-  onPeople: (state: Quiz, people: readonly { readonly name: string }[]) => void (state.names = people.map(({ name }) => name)),
+  onPeople: (state: Quiz, people: readonly { readonly name: string }[]) =>
+    void (state.names = people.map(({ name }) => name)),
 }
 
 test('the next leader fires the timer of a leader that has left, and tells onPeople', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'timers-'))
   const server = await startServer({ port: 0, host: 'localhost' })
   const errors = vi.spyOn(console, 'error').mockImplementation(() => {})
-  const ada = await openRoom({ ...QUIZ, me: { name: 'Ada' }, link: `http://localhost:${server.port}/`, folder: join(folder, 'ada') })
+  const ada = await openRoom({
+    ...QUIZ,
+    me: { name: 'Ada' },
+    link: `http://localhost:${server.port}/`,
+    folder: join(folder, 'ada'),
+  })
   const ben = await openRoom({ ...QUIZ, me: { name: 'Ben' }, link: ada.link, folder: join(folder, 'ben') })
   onTestFinished(async () => {
     await Promise.all([ada.leave(), ben.leave()])

@@ -47,7 +47,13 @@ function leaderWith(given: Partial<Rules>): {
 } {
   let wall = 0
   const errors: string[] = []
-  const rules = { ...TIMERS, version: 1, wall: () => wall, report: (message: string) => void errors.push(message), ...given }
+  const rules = {
+    ...TIMERS,
+    version: 1,
+    wall: () => wall,
+    report: (message: string) => void errors.push(message),
+    ...given,
+  }
   const replica = new RoomReplica(replicationOf(1, REPLICA, 2), rules)
   replica.begin(START, 0)
   let position = replica.leaderExecution.applied()
@@ -98,7 +104,8 @@ describe("the leader's decision", () => {
   })
 
   test("a timer's command gets no argument, an empty `by` and the current time", () => {
-    const first = (state: State, argument: unknown, { by, now }: Context): void => void state.runs.push(`${typeof argument} "${by}" ${now}`)
+    const first = (state: State, argument: unknown, { by, now }: Context): void =>
+      void state.runs.push(`${typeof argument} "${by}" ${now}`)
     const leader = leaderWith({ commands: { ...TIMERS.commands, first } })
     leader.run('set', { first: 100 })
     expect(leader.fireAt(150).runs).toEqual(['undefined "" 150'])
@@ -127,8 +134,15 @@ describe("the leader's decision", () => {
   })
 
   test('onPeople can store 64 people who show 1 KB each', () => {
-    const people = Array.from({ length: LIMITS.roomTabs }, (_, k) => ({ id: `${k}`.padEnd(32, 'p'), name: `${k}`.padEnd(1_000, 'n') }))
-    const leader = leaderWith({ ...PEOPLE, timers: {}, people: () => people.map((person) => ({ key: personKey(person), person })) })
+    const people = Array.from({ length: LIMITS.roomTabs }, (_, k) => ({
+      id: `${k}`.padEnd(32, 'p'),
+      name: `${k}`.padEnd(1_000, 'n'),
+    }))
+    const leader = leaderWith({
+      ...PEOPLE,
+      timers: {},
+      people: () => people.map((person) => ({ key: personKey(person), person })),
+    })
     expect(leader.fireAt(0).runs).toEqual([people.map(({ name }) => name).join()])
   })
 })
@@ -140,8 +154,9 @@ async function three(
 ): Promise<{ readonly rooms: Rooms; readonly tabs: RoomTab[]; readonly browsers: Machine[] }> {
   const rooms = await Rooms.begin(START, rules)
   const [browsers, tabs] = [[rooms.first, new Machine(), new Machine()], [] as RoomTab[]]
-  for (const [k, name] of ['ada', 'ben', 'cleo'].entries())
+  for (const [k, name] of ['ada', 'ben', 'cleo'].entries()) {
     tabs.push(await rooms.tab(browsers[k]!, name, { skew: skews[k]!, me: { name } }))
+  }
   await rooms.until(() => tabs.every(({ status }) => status.voters.length === 3 && status.leader !== null))
   expect(leads(tabs[0]!)).toBe(true)
   return { rooms, tabs, browsers }
@@ -183,7 +198,9 @@ describe('timers in a room', () => {
     await rooms.until(() => tabs.every((tab) => runsIn(tab).length > 0))
     expect(cleo.host.cluster).not.toBe(ada.host.cluster)
     cleo.host.options.transport.heal()
-    await rooms.until(() => tabs.every((tab) => tab.host.cluster === ada.host.cluster && tab.isReconciled && tab.proposals.count === 0))
+    await rooms.until(() =>
+      tabs.every((tab) => tab.host.cluster === ada.host.cluster && tab.isReconciled && tab.proposals.count === 0),
+    )
     await rooms.submitAndWait(ben, 'set', {})
     expect(runsIn(ben)).toEqual(['first'])
   })
@@ -191,19 +208,22 @@ describe('timers in a room', () => {
   test.each([
     ['fast', [5 * MINUTES, 0, -MINUTES]],
     ['slow', [-5 * MINUTES, 0, MINUTES]],
-  ])("O15: all members read the leader's clock, and a countdown keeps its length after a %s leader has left", async (_, skews) => {
-    const { rooms, tabs } = await three(TIMERS, skews)
-    const [ada, ben, cleo] = tabs as [RoomTab, RoomTab, RoomTab]
-    const [, endsAt] = await rooms.submitAndWait(ada, 'setIn', 8_000)
-    await rooms.pass(4_000)
-    const secondsLeft = (tab: RoomTab): number => Math.round(((endsAt as number) - rooms.now(tab)) / 1_000)
-    expect(tabs.map(secondsLeft)).toEqual([4, 4, 4])
-    rooms.close(ada)
-    await rooms.pass(3_000)
-    expect([leads(ben) || leads(cleo), secondsLeft(ben), secondsLeft(cleo), runsIn(ben)]).toEqual([true, 1, 1, []])
-    await rooms.pass(1_300)
-    expect(runsIn(ben)).toEqual(['first'])
-  })
+  ])(
+    "O15: all members read the leader's clock, and a countdown keeps its length after a %s leader has left",
+    async (_, skews) => {
+      const { rooms, tabs } = await three(TIMERS, skews)
+      const [ada, ben, cleo] = tabs as [RoomTab, RoomTab, RoomTab]
+      const [, endsAt] = await rooms.submitAndWait(ada, 'setIn', 8_000)
+      await rooms.pass(4_000)
+      const secondsLeft = (tab: RoomTab): number => Math.round(((endsAt as number) - rooms.now(tab)) / 1_000)
+      expect(tabs.map(secondsLeft)).toEqual([4, 4, 4])
+      rooms.close(ada)
+      await rooms.pass(3_000)
+      expect([leads(ben) || leads(cleo), secondsLeft(ben), secondsLeft(cleo), runsIn(ben)]).toEqual([true, 1, 1, []])
+      await rooms.pass(1_300)
+      expect(runsIn(ben)).toEqual(['first'])
+    },
+  )
 
   test("a room's clock does not go back when the device's clock is set back", () => {
     let wall = 10 * MINUTES
@@ -257,7 +277,8 @@ describe('onPeople in a room', () => {
     const arrivals = runsIn(tabs[0]!)
     for (const tab of tabs.toReversed()) rooms.close(tab)
     await rooms.pass(2 * GRACE)
-    const open = (k: number, name: string): Promise<RoomTab> => rooms.tab(browsers[k]!, `${name}-again`, { me: { name } })
+    const open = (k: number, name: string): Promise<RoomTab> =>
+      rooms.tab(browsers[k]!, `${name}-again`, { me: { name } })
     const [ada, ben] = [await open(0, 'ada'), await open(1, 'ben')]
     await rooms.until(() => leads(ada) || leads(ben))
     await rooms.pass(GRACE / 2)

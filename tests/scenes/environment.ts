@@ -20,7 +20,14 @@ interface Observed {
   readonly saves: number
 }
 
-const NOTHING: Observed = { lines: new Map(), applied: new Map(), refused: new Map(), answered: new Map(), sent: 0, saves: 0 }
+const NOTHING: Observed = {
+  lines: new Map(),
+  applied: new Map(),
+  refused: new Map(),
+  answered: new Map(),
+  sent: 0,
+  saves: 0,
+}
 
 export class SceneEnvironment {
   readonly cluster: Cluster
@@ -82,8 +89,12 @@ export class SceneEnvironment {
   /** Lets time pass. Messages arrive immediately, or after `latency` milliseconds. */
   pass(ms: number, latency = 0): void {
     const terms = new Map(this.cluster.ids.map((id) => [id, this.cluster.node(id).currentTerm]))
-    this.#summarize(() => (latency === 0 ? this.cluster.pass(ms) : new DelayedNetwork(this.cluster, () => latency).pass(ms)))
-    if (this.cluster.ids.every((id) => this.cluster.node(id).currentTerm === terms.get(id))) this.#output.push('  no term has changed')
+    this.#summarize(() =>
+      latency === 0 ? this.cluster.pass(ms) : new DelayedNetwork(this.cluster, () => latency).pass(ms),
+    )
+    if (this.cluster.ids.every((id) => this.cluster.node(id).currentTerm === terms.get(id))) {
+      this.#output.push('  no term has changed')
+    }
   }
 
   reads(id: NodeId): void {
@@ -131,7 +142,9 @@ export class SceneEnvironment {
     this.#observed = now
     if (before === NOTHING) return
     for (const [id, line] of now.lines) if (line !== before.lines.get(id)) this.#print(line)
-    for (const { id, save } of cluster.saves.slice(before.saves)) if (this.#slow.has(id)) this.#print(saveLine(id, save))
+    for (const { id, save } of cluster.saves.slice(before.saves)) {
+      if (this.#slow.has(id)) this.#print(saveLine(id, save))
+    }
     for (const id of cluster.ids) this.#printClientEvents(id, before)
     for (const message of cluster.network.sent.slice(before.sent)) {
       if (!cluster.network.queue.includes(message)) this.#print(`cut off: ${messageLine(message)}`)
@@ -154,11 +167,14 @@ export class SceneEnvironment {
   #printClientEvents(id: NodeId, before: Observed): void {
     const applied = this.cluster.appliedEntries(id).slice(before.applied.get(id))
     if (applied.length > 0) this.#print(`${id} applies ${applied.map(entryText).join(', ')}`)
-    for (const { seq, reason } of this.cluster.refused(id).slice(before.refused.get(id))) this.#print(`${id} refuses its ${seq}: ${reason}`)
+    for (const { seq, reason } of this.cluster.refused(id).slice(before.refused.get(id))) {
+      this.#print(`${id} refuses its ${seq}: ${reason}`)
+    }
     const known = before.answered.get(id) ?? new Map<number, Index | null>()
     for (const [read, index] of this.cluster.reads(id)) {
-      if (known.get(read) !== index)
+      if (known.get(read) !== index) {
         this.#print(index === null ? `${id} serves read ${read} not now` : `${id} answers read ${read} as of ${index}`)
+      }
     }
   }
 

@@ -1,6 +1,6 @@
 /**
- * The `.scene` file format: a title and comments (`#`), and commands (`>`), each followed by its output. Only the commands are interpreted.
- * Playing a scene regenerates the whole file, so a diff shows a change in behaviour.
+ * The `.scene` file format: a title and comments (`#`), and commands (`>`), each followed by its output. Only the
+ * commands are interpreted. Playing a scene regenerates the whole file, so a diff shows a change in behaviour.
  */
 import type { Message } from '../../shared/raft/messages.ts'
 import type { Settings } from '../../shared/raft/node.ts'
@@ -39,17 +39,22 @@ export function play(scene: string): string {
   return `${played.join('\n').trimEnd()}\n`
 }
 
-/** `voters n1 n2 n3[, learners n4][, strangers n5][, no pre-vote][, followers commit][, 2 in flight][, 64 bytes][, 3 uncommitted][, 9 bytes a chunk][, a tail of 2][, a window of 400]`. */
+/**
+ * `voters n1 n2 n3[, learners n4][, strangers n5][, no pre-vote][, followers commit][, 2 in flight][, 64 bytes][, 3
+ * uncommitted][, 9 bytes a chunk][, a tail of 2][, a window of 400]`.
+ */
 function createCluster(command: string): Cluster {
   const [head = '', ...more] = command.split(/,\s*/)
   const [word, ...voters] = names(head)
   if (word !== 'voters') throw new Error('a scene begins with voters, or draws them')
-  const of = (kind: string): readonly NodeId[] => more.filter((part) => part.startsWith(kind)).flatMap((part) => names(part).slice(1))
+  const of = (kind: string): readonly NodeId[] =>
+    more.filter((part) => part.startsWith(kind)).flatMap((part) => names(part).slice(1))
   const number = (unit: string): number | null => {
     const found = more.find((part) => part.endsWith(unit))
     return found === undefined ? null : Number.parseInt(found, 10)
   }
-  const after = (prefix: string): string | undefined => more.find((part) => part.startsWith(prefix))?.slice(prefix.length)
+  const after = (prefix: string): string | undefined =>
+    more.find((part) => part.startsWith(prefix))?.slice(prefix.length)
   const [chunk, tail, window] = [number('bytes a chunk'), after('a tail of '), after('a window of ')]
   const [inFlight, bytes, uncommitted] = [number('in flight'), number('bytes'), number('uncommitted')]
   const settings: Partial<Settings> = {
@@ -77,7 +82,10 @@ const COMMANDS: readonly (readonly [RegExp, Handler])[] = [
   [/^heal$/, ({ cluster }) => cluster.heal()],
   [/^show$/, (environment) => environment.all()],
   [/^(\S+) leads$/, (environment, id) => environment.leads(id)],
-  [/^(\d+) ms pass(?: at (\d+) ms a way)?$/, (environment, ms, latency) => environment.pass(Number(ms), Number(latency ?? 0))],
+  [
+    /^(\d+) ms pass(?: at (\d+) ms a way)?$/,
+    (environment, ms, latency) => environment.pass(Number(ms), Number(latency ?? 0)),
+  ],
   [/^(\d+) ms later$/, ({ cluster }, ms) => cluster.advance(Number(ms))],
   [/^(\S+) times out$/, ({ cluster }, id) => cluster.timeout(id)],
   [/^(\S+) beats$/, ({ cluster }, id) => cluster.heartbeat(id)],
@@ -92,7 +100,10 @@ const COMMANDS: readonly (readonly [RegExp, Handler])[] = [
   [/^(\S+) leaves$/, ({ cluster }, id) => cluster.leave(id)],
   [/^(\S+) takes a snapshot$/, ({ cluster }, id) => cluster.snapshot(id)],
   [/^(\S+) hands over to (\S+)$/, ({ cluster }, id, to) => cluster.transfer(id, to)],
-  [/^(\S+) sets voters ([^,]+)(?:, learners (.+))?$/, ({ cluster }, id, voters, more) => cluster.change(id, names(voters), names(more))],
+  [
+    /^(\S+) sets voters ([^,]+)(?:, learners (.+))?$/,
+    ({ cluster }, id, voters, more) => cluster.change(id, names(voters), names(more)),
+  ],
 ]
 
 function run(environment: SceneEnvironment, command: string): void {

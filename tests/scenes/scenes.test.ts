@@ -1,5 +1,6 @@
 /**
- * Replays every `.scene` file and compares the output with the file. After an intended change, run `npm run scenes` and review the diff.
+ * Replays every `.scene` file and compares the output with the file. After an intended change, run `npm run scenes` and
+ * review the diff.
  */
 import { readFileSync, readdirSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'

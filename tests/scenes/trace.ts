@@ -64,7 +64,16 @@ function messageText(message: Message): string {
 }
 
 /** Includes the adaptive timeout only if it differs from the default. */
-function appendText({ term, prevLogIndex, prevLogTerm, entries, leaderCommit, leaderDurable, pace, quiet }: AppendEntries): string {
+function appendText({
+  term,
+  prevLogIndex,
+  prevLogTerm,
+  entries,
+  leaderCommit,
+  leaderDurable,
+  pace,
+  quiet,
+}: AppendEntries): string {
   const durable = leaderDurable === undefined ? '' : `, durable ${leaderDurable}`
   const waits = pace === SETTINGS.electionMin ? '' : `, wait ${pace} ms`
   return `AppendEntries t${term} after ${place(prevLogIndex, prevLogTerm)}${listed(entries)} commit ${leaderCommit}${durable}${quiet ? ', quiet' : ''}${waits}`

@@ -32,11 +32,11 @@ test('attached signaling and the app each serve only their own paths, and the ap
   try {
     expect(await (await fetch(`${url}/flotilla/room.js.map`)).json()).toMatchObject({ version: 3, file: 'room.js' })
     const library = await fetch(`${url}/flotilla/room.js`)
-    expect([library.status, library.headers.get('content-type'), library.headers.get('access-control-allow-origin')]).toEqual([
-      200,
-      'text/javascript; charset=utf-8',
-      '*',
-    ])
+    expect([
+      library.status,
+      library.headers.get('content-type'),
+      library.headers.get('access-control-allow-origin'),
+    ]).toEqual([200, 'text/javascript; charset=utf-8', '*'])
     expect(library.headers.get('x-late')).toBeNull()
     expect(await library.text()).toContain('openRoom')
     expect(await (await fetch(`${url}/flotilla/else`)).text()).toBe('the app: /flotilla/else')
@@ -53,14 +53,18 @@ test('attached signaling and the app each serve only their own paths, and the ap
 
 test("attached signaling accepts WebSockets in an app without any, and the app's own Upgrade requests stay ordinary requests", async () => {
   await builtPage()
-  const http = createServer(async (request, response) => response.end(`${request.method} ${request.url} ${await text(request)}`))
+  const http = createServer(async (request, response) =>
+    response.end(`${request.method} ${request.url} ${await text(request)}`),
+  )
   const attached = attachSignaling(http)
   await new Promise<void>((resolve) => http.listen(0, '127.0.0.1', resolve))
   const url = `http://127.0.0.1:${(http.address() as AddressInfo).port}`
   try {
     expect(await connected(url, '/flotilla/socket.io/')).toBe('{"ok":false,"refusal":"malformed"}')
     // Java's HttpClient offers an h2c upgrade with every request.
-    const offer = ask(`${url}/orders`, { method: 'POST', headers: { connection: 'Upgrade', upgrade: 'h2c' } }).end('two teas')
+    const offer = ask(`${url}/orders`, { method: 'POST', headers: { connection: 'Upgrade', upgrade: 'h2c' } }).end(
+      'two teas',
+    )
     expect(await text((await once(offer, 'response'))[0])).toBe('POST /orders two teas')
     await attached.close()
     expect(http.listenerCount('upgrade')).toBe(0)

@@ -2,7 +2,18 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { restoreBackup, writeBackup } from '../../server/keeper/backup.ts'
-import { changeFile, fileIn, filesIn, flipped, modeOf, newFolder, put, recordsOf, releasedFolder, withStorage } from './folders.ts'
+import {
+  changeFile,
+  fileIn,
+  filesIn,
+  flipped,
+  modeOf,
+  newFolder,
+  put,
+  recordsOf,
+  releasedFolder,
+  withStorage,
+} from './folders.ts'
 import { isPosix } from '../support/platform.ts'
 
 async function backupOf(folder: string): Promise<string> {
@@ -19,7 +30,9 @@ test.skipIf(!isPosix).each(['keeper', 'room'] as const)(
     const file = await backupOf(folder)
     expect(filesIn(folder)).toEqual(before)
     expect(await restoreBackup(target, file)).toBeNull()
-    expect(new Set([file, ...readdirSync(target).map((name) => join(target, name))].map(modeOf))).toEqual(new Set([0o600]))
+    expect(new Set([file, ...readdirSync(target).map((name) => join(target, name))].map(modeOf))).toEqual(
+      new Set([0o600]),
+    )
     expect(modeOf(target)).toBe(0o700)
     expect(await recordsOf(target)).toEqual(await recordsOf(folder))
   },
@@ -52,7 +65,9 @@ test('K32: a truncated or damaged backup is refused before the folder is touched
     writeFileSync(file, content)
     for (const target of [folder, missing]) await expect(restoreBackup(target, file)).rejects.toThrow(message)
   }
-  for (const length of [0, 5, bytes.indexOf('\n', 500) + 1, bytes.length - 1]) await refused(bytes.subarray(0, length), 'truncated')
+  for (const length of [0, 5, bytes.indexOf('\n', 500) + 1, bytes.length - 1]) {
+    await refused(bytes.subarray(0, length), 'truncated')
+  }
   for (const at of [0, 30, bytes.length >> 1, bytes.length - 5]) await refused(flipped(bytes, at, 1), 'damaged')
   await refused(Buffer.from('flotilla-backup 2\n'), 'newer Flotilla')
   expect([filesIn(folder), existsSync(missing)]).toEqual([before, false])

@@ -89,7 +89,11 @@ describe.runIf(process.getuid?.() === 0)("root's commands on a service user's fo
 
   test.each(['restore', 'delete'])("`%s` leaves no file of root's when it is killed midway", async (command) => {
     const { state, folder, file } = await installation(await largeFolder())
-    await flotilla(folder, command, command === 'delete' ? ID : file).killWhenCreated(folder, /staging|\.ldb$/, 'SIGKILL')
+    await flotilla(folder, command, command === 'delete' ? ID : file).killWhenCreated(
+      folder,
+      /staging|\.ldb$/,
+      'SIGKILL',
+    )
     expect(ownedByRoot(state)).toEqual([])
   })
 

@@ -85,7 +85,9 @@ describe("Commands for a keeper's folder", () => {
     expect(output).not.toContain(second.secret)
     expect(await flotilla(folder, 'restore', file).ended).toEqual(fails('another process is using it. Stop it first.'))
     await server.close()
-    expect(await flotilla(folder, 'restore', file).ended).toEqual(succeeds(`The previous contents are in ${folder}.before-restore-`))
+    expect(await flotilla(folder, 'restore', file).ended).toEqual(
+      succeeds(`The previous contents are in ${folder}.before-restore-`),
+    )
     expect(await (await startKeeper(folder)).itemsOf(first)).toEqual(first.items)
   })
 
@@ -139,29 +141,45 @@ describe('flotilla keep', () => {
   test('`flotilla keep` fails with the reason if the port is closed or belongs to another program', async () => {
     const [other, closed] = [createServer((_, response) => response.writeHead(404).end()), createServer()]
     const [otherPort, closedPort] = await Promise.all(
-      [other, closed].map((server) => once(server.listen(0, '127.0.0.1'), 'listening').then(() => (server.address() as AddressInfo).port)),
+      [other, closed].map((server) =>
+        once(server.listen(0, '127.0.0.1'), 'listening').then(() => (server.address() as AddressInfo).port),
+      ),
     )
     cleanups.push(() => other.close())
     closed.close()
     const links = [`http://127.0.0.1:${closedPort}/#${first.secret}`, `http://127.0.0.1:${otherPort}/#${second.secret}`]
     const ended = await flotilla(newFolder(), 'keep', ...links).ended
-    for (const why of ['nothing listens at that port', 'status 404', 'Nothing is kept']) expect(ended).toEqual(fails(why))
+    for (const why of ['nothing listens at that port', 'status 404', 'Nothing is kept']) {
+      expect(ended).toEqual(fails(why))
+    }
     expect(ended.output).not.toContain(KEEPS)
   })
 
-  test.skipIf(!isPosix)('`flotilla keep` refuses a self-signed certificate unless --trust names its fingerprint', async () => {
-    const certificate = await ownCertificate(null, ['localhost'])
-    let httpsPort: unknown
-    const log = (_: string, fields?: Readonly<Record<string, unknown>>): void => void (httpsPort ??= fields?.['https'])
-    const server = await startServer({ port: 0, host: '127.0.0.1', https: { port: 0, ...certificate }, keep: releasedFolder(), log })
-    cleanups.push(server.close)
-    const link = `https://127.0.0.1:${Number(httpsPort)}/#${first.secret}`
-    const { fingerprint256 } = new X509Certificate(certificate.cert)
-    expect(await flotilla(newFolder(), 'keep', link, '--trust', 'ab'.repeat(32)).ended).toEqual(fails(`--trust ${fingerprint256}`))
-    const keep = flotilla(newFolder(), 'keep', link, '--trust', fingerprint256)
-    await keep.prints(KEEPS)
-    await interrupt(keep.child, 'SIGTERM')
-  })
+  test.skipIf(!isPosix)(
+    '`flotilla keep` refuses a self-signed certificate unless --trust names its fingerprint',
+    async () => {
+      const certificate = await ownCertificate(null, ['localhost'])
+      let httpsPort: unknown
+      const log = (_: string, fields?: Readonly<Record<string, unknown>>): void =>
+        void (httpsPort ??= fields?.['https'])
+      const server = await startServer({
+        port: 0,
+        host: '127.0.0.1',
+        https: { port: 0, ...certificate },
+        keep: releasedFolder(),
+        log,
+      })
+      cleanups.push(server.close)
+      const link = `https://127.0.0.1:${Number(httpsPort)}/#${first.secret}`
+      const { fingerprint256 } = new X509Certificate(certificate.cert)
+      expect(await flotilla(newFolder(), 'keep', link, '--trust', 'ab'.repeat(32)).ended).toEqual(
+        fails(`--trust ${fingerprint256}`),
+      )
+      const keep = flotilla(newFolder(), 'keep', link, '--trust', fingerprint256)
+      await keep.prints(KEEPS)
+      await interrupt(keep.child, 'SIGTERM')
+    },
+  )
 
   test.skipIf(!isPosix)('`flotilla keep` keeps serving its other lists when one is damaged', async () => {
     const folder = releasedFolder()
@@ -171,7 +189,11 @@ describe('flotilla keep', () => {
       await storage.write([put(key, flipped(Buffer.from((await storage.get(key))!), 20))])
     })
     const server = await startKeeper(newFolder())
-    const keep = flotilla(folder, 'keep', ...[first, second].map(({ secret }) => `http://localhost:${server.port}/#${secret}`))
+    const keep = flotilla(
+      folder,
+      'keep',
+      ...[first, second].map(({ secret }) => `http://localhost:${server.port}/#${secret}`),
+    )
     await Promise.all([keep.prints('damaged'), keep.prints(`Link 2: ${KEEPS}`)])
     expect(await server.itemsOf(second)).toEqual(second.items)
     await interrupt(keep.child, 'SIGHUP')
@@ -191,7 +213,10 @@ test.skipIf(!isPosix).each(['SIGINT', 'SIGHUP'] as const)(
   },
 )
 
-/** Expects a graceful exit. With a tab, the signal is repeated in the middle of the hand-over: when the tab has been given a vote. */
+/**
+ * Expects a graceful exit. With a tab, the signal is repeated in the middle of the hand-over: when the tab has been
+ * given a vote.
+ */
 async function interrupt(child: ChildProcess, signal: NodeJS.Signals, tab?: NodeTab): Promise<void> {
   const exit = once(child, 'exit')
   await tab?.until(isKept)

@@ -1,6 +1,6 @@
 /**
- * Tests the server's limits against clients that do not read, or never finish sending. Every loop is bounded, and every server is on
- * loopback.
+ * Tests the server's limits against clients that do not read, or never finish sending. Every loop is bounded, and every
+ * server is on loopback.
  */
 import { once } from 'node:events'
 import { createServer } from 'node:http'
@@ -81,8 +81,9 @@ test('N5: a client that keeps polling but never reads the responses is disconnec
   const sender = using(await joined(port, 'sender'))
   const polls = connectTcp(port, 'localhost').on('error', () => {})
   ended.push(() => polls.destroy())
-  for (let round = 0; round < 64 && (await send(sender, 'stalled', MEGABYTE / 2)); round++)
+  for (let round = 0; round < 64 && (await send(sender, 'stalled', MEGABYTE / 2)); round++) {
     polls.write(`GET ${pathname}${search} HTTP/1.1\r\nhost: localhost\r\n\r\n`)
+  }
   expect(counts()['hung-up:slow-reader']).toBe(1)
 })
 
@@ -98,18 +99,21 @@ test('N5: a WebSocket that sends pings and never reads the pongs is disconnected
   expect(counts()['hung-up:slow-reader']).toBe(1)
 })
 
-test.each(['websocket', 'polling'])('N5: a %s client that keeps reading can receive more than its send buffer limit', async (transport) => {
-  const { port, counts } = await start(FAST)
-  const reader = using(await connect(port, [transport]))
-  await reader.ask('join', { room: ROOM, tab: 'reader', token: randomToken() })
-  const sender = using(await joined(port, 'sender'))
-  for (let round = 0; round < 6; round++) {
-    expect(await send(sender, 'reader', MEGABYTE / 2)).toBe(true)
-    // The acknowledgement arrives after the signals, so they have all been read by then.
-    await reader.ask('signal', { to: 'sender', bytes: new Uint8Array(1) })
-  }
-  expect(counts()['hung-up:slow-reader']).toBeUndefined()
-})
+test.each(['websocket', 'polling'])(
+  'N5: a %s client that keeps reading can receive more than its send buffer limit',
+  async (transport) => {
+    const { port, counts } = await start(FAST)
+    const reader = using(await connect(port, [transport]))
+    await reader.ask('join', { room: ROOM, tab: 'reader', token: randomToken() })
+    const sender = using(await joined(port, 'sender'))
+    for (let round = 0; round < 6; round++) {
+      expect(await send(sender, 'reader', MEGABYTE / 2)).toBe(true)
+      // The acknowledgement arrives after the signals, so they have all been read by then.
+      await reader.ask('signal', { to: 'sender', bytes: new Uint8Array(1) })
+    }
+    expect(counts()['hung-up:slow-reader']).toBeUndefined()
+  },
+)
 
 test('N5: the largest send buffer is dropped when the connections of one address exceed their shared limit', async () => {
   const { port, counts } = await start({ ...FAST, sendBuffers: { ...SERVER_LIMITS.sendBuffers, address: MEGABYTE } })
@@ -132,7 +136,12 @@ test("N5: signaling inside an app's own server disconnects a client that does no
   )
   await stalledPolling((http.address() as AddressInfo).port, 'stalled', '/flotilla/')
   const left: string[] = []
-  const listener = { joined() {}, left: ({ tab }: { readonly tab: string }) => void left.push(tab), signal() {}, replaced() {} }
+  const listener = {
+    joined() {},
+    left: ({ tab }: { readonly tab: string }) => void left.push(tab),
+    signal() {},
+    replaced() {},
+  }
   const sender = signaling.takeSeat({ room: ROOM, tab: 'sender', token: randomToken() }, listener)
   for (let sent = 0; sent < 3 * MEGABYTE; sent += SIGNAL.length) sender.signal('stalled', SIGNAL)
   await new Promise(setImmediate)
@@ -146,15 +155,19 @@ test('N5: the sockets of one address share one byte rate limit', async () => {
   expect(await b.ask('signal', { to: 'a', bytes: SIGNAL })).toEqual({ ok: false, refusal: 'too-fast' })
 })
 
-test.each(['addressConnections', 'connections'])('N5: connections without a socket count towards the limit %s', async (limit) => {
-  const { port, counts } = await start({ [limit]: 1 })
-  const handshake = async (): Promise<number> => (await fetch(`http://localhost:${port}/socket.io/?EIO=4&transport=polling`)).status
-  const first = await openWebSocket(port)
-  expect(await handshake()).toBe(403)
-  expect(counts()).toEqual({ 'refused:too-many-connections': 1 })
-  first.close()
-  await expect.poll(handshake).toBe(200)
-})
+test.each(['addressConnections', 'connections'])(
+  'N5: connections without a socket count towards the limit %s',
+  async (limit) => {
+    const { port, counts } = await start({ [limit]: 1 })
+    const handshake = async (): Promise<number> =>
+      (await fetch(`http://localhost:${port}/socket.io/?EIO=4&transport=polling`)).status
+    const first = await openWebSocket(port)
+    expect(await handshake()).toBe(403)
+    expect(counts()).toEqual({ 'refused:too-many-connections': 1 })
+    first.close()
+    await expect.poll(handshake).toBe(200)
+  },
+)
 
 test.each(['address', 'total'])('N5: http and https connections both count towards the %s TCP limit', async (limit) => {
   const https = { port: await freePort(), ...(await ownCertificate(null, ['localhost'])) }
@@ -186,7 +199,15 @@ test("K10: a room's Keep requests are refused while too many are pending at the 
   } as Partial<ListKeeper> as ListKeeper
   const http = createServer().listen(0, 'localhost')
   const limits = { ...SERVER_LIMITS, pendingKeeps: 1 }
-  const socketServer = new SocketServer({ http, limits, ice: [], stun: null, trustProxy: false, keeper, log: logNothing })
+  const socketServer = new SocketServer({
+    http,
+    limits,
+    ice: [],
+    stun: null,
+    trustProxy: false,
+    keeper,
+    log: logNothing,
+  })
   ended.push(() => socketServer.close())
   await once(http, 'listening')
   const socket = using(await joined((http.address() as AddressInfo).port, 'a'))

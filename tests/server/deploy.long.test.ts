@@ -1,7 +1,7 @@
 /**
- * Tests the files in server/deploy without root or a container engine: runs each Containerfile step in a folder that stands in for the
- * image, and runs the systemd unit's command. The build stage gets the tarball that the package tests share. With NPM_INSTALL=1, it runs
- * `npm ci` and `npm pack` itself, which takes minutes.
+ * Tests the files in server/deploy without root or a container engine: runs each Containerfile step in a folder that
+ * stands in for the image, and runs the systemd unit's command. The build stage gets the tarball that the package tests
+ * share. With NPM_INSTALL=1, it runs `npm ci` and `npm pack` itself, which takes minutes.
  */
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -39,7 +39,10 @@ beforeAll(async () => {
   stub('chown', '')
   if (process.env['NPM_INSTALL'] !== '1') {
     const pack = `'pack --pack-destination') cp '${await packedTarball()}' "$3"`
-    stub('npm', `case "$1 $2" in 'ci ') test -f package-lock.json ;; ${pack} ;; *) exec '${findProgram('npm')!}' "$@" ;; esac`)
+    stub(
+      'npm',
+      `case "$1 $2" in 'ci ') test -f package-lock.json ;; ${pack} ;; *) exec '${findProgram('npm')!}' "$@" ;; esac`,
+    )
   }
   image = await imageOf(readFileSync(join(DEPLOY, 'Containerfile'), 'utf8'))
 }, 900_000)
@@ -66,7 +69,12 @@ async function imageOf(file: string): Promise<Image> {
   return image!
 }
 
-async function runInstruction(image: Image, word: string, rest: string, stages: ReadonlyMap<string, Image>): Promise<void> {
+async function runInstruction(
+  image: Image,
+  word: string,
+  rest: string,
+  stages: ReadonlyMap<string, Image>,
+): Promise<void> {
   switch (word) {
     case 'WORKDIR':
       image.workdir = rest
@@ -74,11 +82,16 @@ async function runInstruction(image: Image, word: string, rest: string, stages: 
     case 'COPY': {
       const [, stage, from, to] = /^(?:--from=(\w+) )?(\S+) (\S+)$/.exec(rest)!
       const isWanted = (path: string): boolean => !IGNORED.includes(relative(ROOT, path))
-      if (stage === undefined) return cpSync(join(ROOT, from!), join(image.root, image.workdir, to!), { recursive: true, filter: isWanted })
+      if (stage === undefined) {
+        return cpSync(join(ROOT, from!), join(image.root, image.workdir, to!), { recursive: true, filter: isWanted })
+      }
       return cpSync(stages.get(stage)!.root + from!, image.root + to!, { recursive: true })
     }
     case 'RUN':
-      return void (await run('sh', ['-c', inside(image, rest)], { cwd: image.root + image.workdir, env: environmentOf(image) }))
+      return void (await run('sh', ['-c', inside(image, rest)], {
+        cwd: image.root + image.workdir,
+        env: environmentOf(image),
+      }))
     case 'ENV':
       for (const [, name, value] of rest.matchAll(/(\w+)=(\S+)/g)) image.env[name!] = inside(image, value!)
       return undefined
@@ -105,7 +118,9 @@ const environmentOf = ({ env }: Image): NodeJS.ProcessEnv => ({
   PATH: `${folder}${delimiter}${process.env['PATH']}`,
 })
 
-/** Starts the command, waits for `isUp`, and sends SIGTERM. Returns the exit code and the shutdown time in milliseconds. */
+/**
+ * Starts the command, waits for `isUp`, and sends SIGTERM. Returns the exit code and the shutdown time in milliseconds.
+ */
 async function runUntilUp(
   [program, ...args]: readonly string[],
   options: object,
@@ -127,14 +142,18 @@ test.skipIf(!isPosix)(
   'the Containerfile builds a server that passes its health check on another PORT, keeps lists in its volume, and exits cleanly',
   async () => {
     const port = await freePort()
-    const options = { cwd: image.root + image.workdir, env: { ...environmentOf(image), PORT: String(port), STUN_PORT: 'off' } }
+    const options = {
+      cwd: image.root + image.workdir,
+      env: { ...environmentOf(image), PORT: String(port), STUN_PORT: 'off' },
+    }
     const isHealthy = () =>
       run(image.check[0]!, image.check.slice(1), options).then(
         () => true,
         () => false,
       )
     expect(await isHealthy()).toBe(false)
-    const isUp = async () => (await isHealthy()) && (await (await fetch(`http://localhost:${port}/`)).text()).includes('<script')
+    const isUp = async () =>
+      (await isHealthy()) && (await (await fetch(`http://localhost:${port}/`)).text()).includes('<script')
     expect(await runUntilUp(image.command, options, isUp)).toMatchObject({ code: 0 })
     expect(image.env['KEEP']).toBe(join(image.root, 'data/lists'))
   },
@@ -142,26 +161,32 @@ test.skipIf(!isPosix)(
 
 const unit = readFileSync(join(DEPLOY, 'flotilla.service'), 'utf8')
 
-test.skipIf(!isPosix)("the systemd unit's command starts and exits cleanly with the unit's environment and no home folder", async () => {
-  const [, command] = /^ExecStart=(.*)$/m.exec(unit)!
-  const [, settings] = /^Environment=(.*)$/m.exec(unit)!
-  const port = await freePort()
-  const state = join(folder, 'state')
-  const env = {
-    ...Object.fromEntries(
-      [...settings!.matchAll(/(\w+)=(\S+)/g)].map(([, name, value]) => [name, value!.replace('/var/lib/flotilla', state)]),
-    ),
-    HOME: '/',
-    PATH: `${image.root}${image.workdir}/node_modules/.bin${delimiter}${process.env['PATH']}`,
-    PORT: String(port),
-  }
-  const isReady = () =>
-    fetch(`http://127.0.0.1:${port}/readyz`).then(
-      ({ ok }) => ok,
-      () => false,
-    )
-  expect(await runUntilUp(command!.split(' '), { cwd: '/', env }, isReady)).toMatchObject({ code: 0 })
-})
+test.skipIf(!isPosix)(
+  "the systemd unit's command starts and exits cleanly with the unit's environment and no home folder",
+  async () => {
+    const [, command] = /^ExecStart=(.*)$/m.exec(unit)!
+    const [, settings] = /^Environment=(.*)$/m.exec(unit)!
+    const port = await freePort()
+    const state = join(folder, 'state')
+    const env = {
+      ...Object.fromEntries(
+        [...settings!.matchAll(/(\w+)=(\S+)/g)].map(([, name, value]) => [
+          name,
+          value!.replace('/var/lib/flotilla', state),
+        ]),
+      ),
+      HOME: '/',
+      PATH: `${image.root}${image.workdir}/node_modules/.bin${delimiter}${process.env['PATH']}`,
+      PORT: String(port),
+    }
+    const isReady = () =>
+      fetch(`http://127.0.0.1:${port}/readyz`).then(
+        ({ ok }) => ok,
+        () => false,
+      )
+    expect(await runUntilUp(command!.split(' '), { cwd: '/', env }, isReady)).toMatchObject({ code: 0 })
+  },
+)
 
 test.runIf(findProgram('systemd-analyze') !== null)('systemd-analyze reports no problem in the unit file', async () => {
   const { stdout, stderr } = await run(findProgram('systemd-analyze')!, ['verify', join(DEPLOY, 'flotilla.service')])

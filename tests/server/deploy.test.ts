@@ -21,7 +21,10 @@ test("compose.yaml enables IPv6, so that Caddy sees each IPv6 visitor's own addr
 })
 
 test('the docs never run the package through an npx that could fetch its name from the registry', () => {
-  const pages = ['README.md', ...readdirSync(join(ROOT, 'docs')).flatMap((name) => (name.endsWith('.md') ? `docs/${name}` : []))]
+  const pages = [
+    'README.md',
+    ...readdirSync(join(ROOT, 'docs')).flatMap((name) => (name.endsWith('.md') ? `docs/${name}` : [])),
+  ]
   // Without the dashes, npx would take options such as --port for its own.
   expect(pages.filter((page) => /npx (?:--no )?flotilla/.test(readFileSync(join(ROOT, page), 'utf8')))).toEqual([])
 })
@@ -30,7 +33,9 @@ test('backups and their partial files stay out of Git and the build context, in 
   const patterns = ['*.backup', '*.partial']
   expect(read('../../.gitignore').split('\n')).toEqual(expect.arrayContaining(patterns))
   // Unlike Git, Docker matches a bare pattern only at the top.
-  expect(read('../../.dockerignore').split('\n')).toEqual(expect.arrayContaining(patterns.map((pattern) => `**/${pattern}`)))
+  expect(read('../../.dockerignore').split('\n')).toEqual(
+    expect.arrayContaining(patterns.map((pattern) => `**/${pattern}`)),
+  )
   expect(read('../../docs/kept-lists.md')).not.toMatch(/--volume "?(?:\$PWD|\.)/)
 })
 

@@ -25,7 +25,13 @@ export async function connect(
   extraHeaders: { readonly [name: string]: string } = {},
   auth: object = {},
 ): Promise<TestSocket> {
-  const socket = io(`http://localhost:${port}`, { transports: [...transports], extraHeaders, auth, forceNew: true, reconnection: false })
+  const socket = io(`http://localhost:${port}`, {
+    transports: [...transports],
+    extraHeaders,
+    auth,
+    forceNew: true,
+    reconnection: false,
+  })
   const heard: (readonly unknown[])[] = []
   let waiting: (() => void)[] = []
   const record = (...said: readonly unknown[]) => {
@@ -68,7 +74,10 @@ afterEach(async () => {
   for (const end of ended.splice(0).toReversed()) await end()
 })
 
-export async function start(limits: Partial<ServerLimits> = {}, options: Partial<ServerOptions> = {}): Promise<RunningServer> {
+export async function start(
+  limits: Partial<ServerLimits> = {},
+  options: Partial<ServerOptions> = {},
+): Promise<RunningServer> {
   const server = await startServer({ port: 0, host: 'localhost', limits, ...options })
   ended.push(() => server.close())
   return server

@@ -27,7 +27,11 @@ export function filesIn(folder: string): Record<string, Buffer> {
   return Object.fromEntries(files.map(({ name }) => [name, readFileSync(join(folder, name))]))
 }
 
-export const put = (key: string, value: string | Uint8Array): KeyChange => ({ type: 'put', key, value: Buffer.from(value) })
+export const put = (key: string, value: string | Uint8Array): KeyChange => ({
+  type: 'put',
+  key,
+  value: Buffer.from(value),
+})
 
 interface ReleasedFolders {
   /** A keeper's folder with three lists in a LevelDB table and a fourth in the write-ahead log. */
@@ -45,8 +49,8 @@ interface ReleasedList {
 export const RELEASED = readFixture('released-folders') as ReleasedFolders
 
 /**
- * Written by release 5f98917a. The keeper has one list with a heading, whose link was replaced, and `backup` is its backup file as base64.
- * The room has format 2, and its timer `count: () => 1` has fired.
+ * Written by release 5f98917a. The keeper has one list with a heading, whose link was replaced, and `backup` is its
+ * backup file as base64. The room has format 2, and its timer `count: () => 1` has fired.
  */
 export const RELEASED_WITH_BACKUP = readFixture('released-folders-6') as ReleasedFolders & { readonly backup: string }
 
@@ -55,7 +59,9 @@ export function releasedFolder(kind: keyof ReleasedFolders = 'keeper', release =
   const folder = newFolder()
   mkdirSync(folder)
   chmodSync(folder, 0o755)
-  for (const [name, base64] of Object.entries(release[kind].files)) writeFileSync(join(folder, name), Buffer.from(base64, 'base64'))
+  for (const [name, base64] of Object.entries(release[kind].files)) {
+    writeFileSync(join(folder, name), Buffer.from(base64, 'base64'))
+  }
   return folder
 }
 

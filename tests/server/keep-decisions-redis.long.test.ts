@@ -35,7 +35,7 @@ describe.runIf(hasRedis).concurrent('Keep and Stop on servers that share a Redis
   for (const [state, restAfter] of [
     ['active', Infinity],
     ['idle', 500],
-  ] as const)
+  ] as const) {
     test(
       `A18: after a Stop on one of two servers, the tab of an ${state} list becomes the only voter of the same cluster`,
       LONG,
@@ -53,17 +53,22 @@ describe.runIf(hasRedis).concurrent('Keep and Stop on servers that share a Redis
         await vi.waitFor(() => expect(servers.flatMap(({ folder }) => filesWith(folder, secret))).toEqual([]), SOON)
       },
     )
+  }
 
-  test('K11: a Stop made during a Redis outage reaches the other server afterwards, which logs the deletion', LONG, async () => {
-    const { servers, keptLists, untilKept, withoutRedis } = await installation(0, 0)
-    const { tab } = await keptList(servers[0], 2)
-    await withoutRedis(async () => {
-      expect(await tab.keep(false)).toBeNull()
-      expect(await keptLists()).toEqual([0, 1])
-    })
-    await untilKept([0, 0])
-    expect(servers[1].events).toContain('forgotten')
-  })
+  test(
+    'K11: a Stop made during a Redis outage reaches the other server afterwards, which logs the deletion',
+    LONG,
+    async () => {
+      const { servers, keptLists, untilKept, withoutRedis } = await installation(0, 0)
+      const { tab } = await keptList(servers[0], 2)
+      await withoutRedis(async () => {
+        expect(await tab.keep(false)).toBeNull()
+        expect(await keptLists()).toEqual([0, 1])
+      })
+      await untilKept([0, 0])
+      expect(servers[1].events).toContain('forgotten')
+    },
+  )
 
   test('K11: a Keep wins over an earlier Stop that reappears in Redis', LONG, async () => {
     const { client, servers, keptLists } = await installation(0)
@@ -119,26 +124,30 @@ describe.runIf(hasRedis).concurrent('Keep and Stop on servers that share a Redis
     expect(await keptLists()).toEqual([1, 1, 0])
   })
 
-  test("G4: if the server with the only vote is lost, the user can force a new cluster from the other server's copy", LONG, async () => {
-    const { servers } = await installation(0, 0)
-    const { tab, secret } = await keptList(servers[0], 2, new NodeBrowser(servers[0].port, { restAfter: 500 }))
-    // Wait for the disks, because a keeper becomes a member before the list is stored.
-    for (const { folder } of servers) await vi.waitFor(() => expect(filesWith(folder, 'Tent')).not.toEqual([]), SOON)
-    await vi.waitFor(() => expect(tab.client.status.voters).toHaveLength(1), SOON)
-    tab.close()
-    await Promise.all(servers.map((server) => server.close()))
-    // Try both servers, because either may have been the voter.
-    const offers: boolean[] = []
-    for (const server of servers) {
-      await server.restart()
-      const next = await new NodeBrowser(server.port).open(secret)
-      await vi.waitFor(() => expect(next.items).toEqual(['Tent']), SOON)
-      await vi.waitFor(() => expect(isLedByKeeper(next) || next.client.canForceNewCluster).toBe(true), SOON)
-      offers.push(await next.client.forceNewCluster())
-      expect(await next.add('Lamp')).toMatchObject({ ok: true })
-      next.close()
-      await server.close()
-    }
-    expect(offers).toContain(true)
-  })
+  test(
+    "G4: if the server with the only vote is lost, the user can force a new cluster from the other server's copy",
+    LONG,
+    async () => {
+      const { servers } = await installation(0, 0)
+      const { tab, secret } = await keptList(servers[0], 2, new NodeBrowser(servers[0].port, { restAfter: 500 }))
+      // Wait for the disks, because a keeper becomes a member before the list is stored.
+      for (const { folder } of servers) await vi.waitFor(() => expect(filesWith(folder, 'Tent')).not.toEqual([]), SOON)
+      await vi.waitFor(() => expect(tab.client.status.voters).toHaveLength(1), SOON)
+      tab.close()
+      await Promise.all(servers.map((server) => server.close()))
+      // Try both servers, because either may have been the voter.
+      const offers: boolean[] = []
+      for (const server of servers) {
+        await server.restart()
+        const next = await new NodeBrowser(server.port).open(secret)
+        await vi.waitFor(() => expect(next.items).toEqual(['Tent']), SOON)
+        await vi.waitFor(() => expect(isLedByKeeper(next) || next.client.canForceNewCluster).toBe(true), SOON)
+        offers.push(await next.client.forceNewCluster())
+        expect(await next.add('Lamp')).toMatchObject({ ok: true })
+        next.close()
+        await server.close()
+      }
+      expect(offers).toContain(true)
+    },
+  )
 })

@@ -41,7 +41,9 @@ describe.concurrent('Keep and Stop on one server', () => {
       inFolder(server, async (storage) => {
         const registry = new KeeperRegistry(storage)
         for (const list of await registry.lists()) await registry.putList({ ...list, visitedAt: 0 })
-        for (const node of await registry.nodes(keysOf(secret).room)) await registry.putNode({ ...node, lastTerm: 0, lastIndex: 0 })
+        for (const node of await registry.nodes(keysOf(secret).room)) {
+          await registry.putNode({ ...node, lastTerm: 0, lastIndex: 0 })
+        }
       }),
     )
     expect(await server.keptLists()).toBe(1)
@@ -76,7 +78,8 @@ describe.concurrent('Keep and Stop on one server', () => {
   })
 })
 
-// The tests below run after the concurrent ones, because their mocks break the database of every server in this process.
+// The tests below run after the concurrent ones, because their mocks break the database of every server in this
+// process.
 test('K11: a Stop that could not be stored leaves the list kept, and the next one deletes it', async () => {
   const server = await TestServer.start()
   const { tab } = await keptList(server)
@@ -92,7 +95,9 @@ test('K11: a Stop that could not be stored leaves the list kept, and the next on
 test('K11: a Stop that was stored but whose deletion failed is completed at the next start', async () => {
   const server = await TestServer.start()
   const { secret, tab } = await keptList(server)
-  const forget = vi.spyOn(KeeperRegistry.prototype, 'forgetList').mockRejectedValue(new Error('No space left on device'))
+  const forget = vi
+    .spyOn(KeeperRegistry.prototype, 'forgetList')
+    .mockRejectedValue(new Error('No space left on device'))
   const refusal = await tab.keep(false)
   forget.mockRestore()
   expect(refusal).toBe('not-stored')

@@ -70,7 +70,9 @@ export class TestServer {
   }
 
   async keptLists(): Promise<number> {
-    const metrics = await (await fetch(`http://localhost:${this.port}/metrics`, { headers: { connection: 'close' } })).text()
+    const metrics = await (
+      await fetch(`http://localhost:${this.port}/metrics`, { headers: { connection: 'close' } })
+    ).text()
     return Number(/^flotilla_kept_lists (\d+)$/m.exec(metrics)?.[1])
   }
 }
@@ -87,7 +89,10 @@ interface KeptList {
   readonly tab: NodeTab
 }
 
-/** Creates a kept list with the item Tent, open in one tab. Waits until `keepers` keepers are members and one of them leads. */
+/**
+ * Creates a kept list with the item Tent, open in one tab. Waits until `keepers` keepers are members and one of them
+ * leads.
+ */
 export async function keptList({ port }: TestServer, keepers = 1, browser = new NodeBrowser(port)): Promise<KeptList> {
   const secret = await browser.createList('Tent')
   const tab = await browser.open(secret)

@@ -1,4 +1,7 @@
-/** K20: a kept list is damaged while the server is stopped. The keeper was its only voter, and recovery must need no user action. */
+/**
+ * K20: a kept list is damaged while the server is stopped. The keeper was its only voter, and recovery must need no
+ * user action.
+ */
 import { describe, expect, test, vi } from 'vitest'
 import { KeeperStorage, type KeyChange } from '../../server/keeper/storage.ts'
 import { startServer, type RunningServer } from '../../server/server.ts'
@@ -19,7 +22,8 @@ const corrupt = ([key, value]: Records[number]): KeyChange =>
     value.map((byte, at) => (at === value.length >> 1 ? byte ^ 1 : byte)),
   )
 const remove = ([key]: Records[number]): KeyChange => ({ type: 'del', key })
-const withText = (journal: Records, text: string): Records[number] => journal.find(([, value]) => Buffer.from(value).includes(text))!
+const withText = (journal: Records, text: string): Records[number] =>
+  journal.find(([, value]) => Buffer.from(value).includes(text))!
 
 async function inFolder<T>(folder: string, use: (storage: KeeperStorage) => Promise<T>): Promise<T> {
   const storage = new KeeperStorage(folder)
@@ -87,7 +91,10 @@ describe.concurrent('Repair of a damaged kept list', () => {
     await tab.until(() => isKept(tab) && tab.items.length === 4 && !tab.client.isSwitching)
     tab.close()
     await expectOnServer(list, ['Tent', 'Lamp', 'Rope', 'Stove'])
-    expect(list.events.filter((event) => event === 'damaged-list' || event === 'resolved')).toEqual(['damaged-list', 'resolved'])
+    expect(list.events.filter((event) => event === 'damaged-list' || event === 'resolved')).toEqual([
+      'damaged-list',
+      'resolved',
+    ])
   })
 
   test("K20: a repair preserves an edit that exists only in the journal's readable part, and does not delete the damaged record", async () => {

@@ -39,23 +39,29 @@ async function expectServed(server: KeeperServer, expected = lists): Promise<voi
 }
 
 describe.concurrent("a keeper's folder", () => {
-  test.skipIf(!isPosix)('K30: the lists in a folder written by release 17beb1e open intact, and the folder gets mode 700', async () => {
-    const folder = releasedFolder()
-    const server = await startKeeper(folder)
-    await expectServed(server)
-    expect([await server.problems(), modeOf(folder)]).toEqual([{}, 0o700])
-  })
+  test.skipIf(!isPosix)(
+    'K30: the lists in a folder written by release 17beb1e open intact, and the folder gets mode 700',
+    async () => {
+      const folder = releasedFolder()
+      const server = await startKeeper(folder)
+      await expectServed(server)
+      expect([await server.problems(), modeOf(folder)]).toEqual([{}, 0o700])
+    },
+  )
 
-  test.skipIf(!isPosix)('K30: the room in a folder written by release 17beb1e opens intact, and the folder gets mode 700', async () => {
-    const [folder, { port }] = [releasedFolder('room'), await startKeeper(newFolder())]
-    const opened = await openRoom({ ...COUNTER, link: `http://localhost:${port}/`, folder })
-    expect([opened.link.split('#')[1], await opened.do.count(), modeOf(folder)]).toEqual([
-      RELEASED.room.secret,
-      RELEASED.room.count + 1,
-      0o700,
-    ])
-    await opened.leave()
-  })
+  test.skipIf(!isPosix)(
+    'K30: the room in a folder written by release 17beb1e opens intact, and the folder gets mode 700',
+    async () => {
+      const [folder, { port }] = [releasedFolder('room'), await startKeeper(newFolder())]
+      const opened = await openRoom({ ...COUNTER, link: `http://localhost:${port}/`, folder })
+      expect([opened.link.split('#')[1], await opened.do.count(), modeOf(folder)]).toEqual([
+        RELEASED.room.secret,
+        RELEASED.room.count + 1,
+        0o700,
+      ])
+      await opened.leave()
+    },
+  )
 
   test.skipIf(!isPosix)('K30: a new keeper folder has mode 700', async () => {
     const folder = newFolder()
@@ -63,25 +69,31 @@ describe.concurrent("a keeper's folder", () => {
     expect(modeOf(folder)).toBe(0o700)
   })
 
-  test.each([['20261224.log'], ['123456.log'], ['notes.txt']])('K30: a folder with only %s is refused and left untouched', async (name) => {
-    const folder = newFolder()
-    mkdirSync(folder)
-    writeFileSync(join(folder, name), 'Not ours')
-    const before = [filesIn(folder), modeOf(folder)]
-    const server = await startKeeper(folder)
-    expect(server.failure()).toContain(`files that are not Flotilla's (${name})`)
-    expect([filesIn(folder), modeOf(folder)]).toEqual(before)
-  })
+  test.each([['20261224.log'], ['123456.log'], ['notes.txt']])(
+    'K30: a folder with only %s is refused and left untouched',
+    async (name) => {
+      const folder = newFolder()
+      mkdirSync(folder)
+      writeFileSync(join(folder, name), 'Not ours')
+      const before = [filesIn(folder), modeOf(folder)]
+      const server = await startKeeper(folder)
+      expect(server.failure()).toContain(`files that are not Flotilla's (${name})`)
+      expect([filesIn(folder), modeOf(folder)]).toEqual(before)
+    },
+  )
 
-  test.skipIf(!isPosix)('K30: a database opens beside a foreign file, unless LevelDB would delete that file', async () => {
-    const folder = releasedFolder()
-    writeFileSync(join(folder, 'notes.txt'), 'Not ours')
-    const server = await startKeeper(folder)
-    expect([await server.problems(), server.events[0], modeOf(folder)]).toEqual([{}, 'not-private', 0o755])
-    await server.close()
-    writeFileSync(join(folder, '20261224.log'), 'Not ours')
-    await expect(recordsOf(folder)).rejects.toThrow('(20261224.log)')
-  })
+  test.skipIf(!isPosix)(
+    'K30: a database opens beside a foreign file, unless LevelDB would delete that file',
+    async () => {
+      const folder = releasedFolder()
+      writeFileSync(join(folder, 'notes.txt'), 'Not ours')
+      const server = await startKeeper(folder)
+      expect([await server.problems(), server.events[0], modeOf(folder)]).toEqual([{}, 'not-private', 0o755])
+      await server.close()
+      writeFileSync(join(folder, '20261224.log'), 'Not ours')
+      await expect(recordsOf(folder)).rejects.toThrow('(20261224.log)')
+    },
+  )
 
   test('K30: a folder in which the creation of the database was interrupted counts as empty', async () => {
     const folder = newFolder()
@@ -98,9 +110,17 @@ describe.concurrent("a keeper's folder", () => {
     expect(filesIn(folder)).toEqual(before)
     expect(failure()).toContain('CURRENT is missing')
     expect(events).toContain('no-keeper')
-    expect(await (await get('/healthz')).json()).toMatchObject({ ok: false, problems: { 'no-keeper': 1 }, failures: { 'no-keeper': 1 } })
-    expect(await (await get('/metrics')).text()).toMatch(/failures_total{kind="no-keeper"} 1\n[^]*problems{kind="no-keeper"} 1\n/)
-    const statuses = ['/healthz', '/readyz', '/healthz?strict', '/readyz?strict'].map(async (path) => (await get(path)).status)
+    expect(await (await get('/healthz')).json()).toMatchObject({
+      ok: false,
+      problems: { 'no-keeper': 1 },
+      failures: { 'no-keeper': 1 },
+    })
+    expect(await (await get('/metrics')).text()).toMatch(
+      /failures_total{kind="no-keeper"} 1\n[^]*problems{kind="no-keeper"} 1\n/,
+    )
+    const statuses = ['/healthz', '/readyz', '/healthz?strict', '/readyz?strict'].map(
+      async (path) => (await get(path)).status,
+    )
     expect(await Promise.all(statuses)).toEqual([200, 200, 503, 503])
   })
 
@@ -162,7 +182,9 @@ describe.concurrent("a keeper's folder", () => {
     'K31: all lists are still served when the records under %s are unreadable',
     async (prefix) => {
       const folder = releasedFolder()
-      await withStorage(folder, async (storage) => storage.write((await storage.keysUnder(prefix)).map((key) => put(prefix + key, '{"'))))
+      await withStorage(folder, async (storage) =>
+        storage.write((await storage.keysUnder(prefix)).map((key) => put(prefix + key, '{"'))),
+      )
       const server = await startKeeper(folder)
       await expectServed(server)
       const tab = await new NodeBrowser(server.port).open(first.secret)
@@ -193,7 +215,10 @@ describe.concurrent("a keeper's folder", () => {
     const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
     const opened = await openRoom({ ...COUNTER, link: `http://localhost:${port}/`, folder })
     expect(await opened.do.count()).toBe(RELEASED.room.count + 1)
-    expect(warn).toHaveBeenCalledWith(expect.stringContaining('nothing is lost'), { type: 'FlotillaWarning', code: 'damaged-folder' })
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining('nothing is lost'), {
+      type: 'FlotillaWarning',
+      code: 'damaged-folder',
+    })
     warn.mockRestore()
     await opened.leave()
   })

@@ -8,7 +8,13 @@ import { NodeBrowser } from '../support/node-tab.ts'
 import { emptyPage, spawnServer } from '../support/site.ts'
 
 /** Expects that the server ends up with each edit exactly once. */
-export async function expectEditsSurviveKills({ kills, edits }: { readonly kills: number; readonly edits: number }): Promise<void> {
+export async function expectEditsSurviveKills({
+  kills,
+  edits,
+}: {
+  readonly kills: number
+  readonly edits: number
+}): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'keeper-'))
   onTestFinished(() => rmSync(folder, { recursive: true, maxRetries: 5 }))
   const page = emptyPage()

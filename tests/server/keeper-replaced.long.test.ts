@@ -40,7 +40,8 @@ async function replace(tab: NodeTab): Promise<string> {
   return replaced.value
 }
 
-const isLedByKeeper = ({ client: { status } }: NodeTab): boolean => status.leader !== null && status.leader !== status.id
+const isLedByKeeper = ({ client: { status } }: NodeTab): boolean =>
+  status.leader !== null && status.leader !== status.id
 
 function contains(folder: string, text: string): boolean {
   const files = readdirSync(folder).map((name) => join(folder, name))
@@ -116,7 +117,10 @@ test('K22: a full server keeps the new list in place of the old one, even if its
 })
 
 /** Runs `flotilla keep` in this process. */
-function keepRemotely(port: number, secret: string): { readonly folder: string; readonly states: readonly RemoteListState['is'][] } {
+function keepRemotely(
+  port: number,
+  secret: string,
+): { readonly folder: string; readonly states: readonly RemoteListState['is'][] } {
   const [folder, clock] = [emptyFolder(), systemClock()]
   const storage = new KeeperStorage(folder, new Problems(() => {}))
   const states: RemoteListState['is'][] = []

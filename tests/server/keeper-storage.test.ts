@@ -21,7 +21,8 @@ test.each([
   }
   if (age > 1) await storage.purge()
   await storage.write([{ type: 'del', key: 'list/a' }])
-  const isInFiles = (bytes: Buffer): boolean => Object.values(filesIn(folder)).some((file) => file.includes(bytes.subarray(50, 80)))
+  const isInFiles = (bytes: Buffer): boolean =>
+    Object.values(filesIn(folder)).some((file) => file.includes(bytes.subarray(50, 80)))
   expect(isInFiles(secret)).toBe(true)
   await Promise.all([storage.under(''), storage.purge(), storage.purge(), storage.write([put('list/c', 'c')])])
   expect([isInFiles(secret), isInFiles(other)]).toEqual([false, true])
@@ -30,7 +31,10 @@ test.each([
 
 test.each([
   ['a purge', (storage: KeeperStorage) => storage.purge()],
-  ['the hourly check', (storage: KeeperStorage) => vi.advanceTimersByTimeAsync(60 * 60_000).then(() => storage.settled())],
+  [
+    'the hourly check',
+    (storage: KeeperStorage) => vi.advanceTimersByTimeAsync(60 * 60_000).then(() => storage.settled()),
+  ],
 ])('K31: %s corrects a bit that flipped while the database was open', async (_, check) => {
   const [folder, value] = [newFolder(), randomBytes(200)]
   await withStorage(folder, (storage) => storage.write([put('list/a', value)]))
@@ -39,7 +43,10 @@ test.each([
     await storage.size()
     changeFile(fileIn(folder, /\.ldb$/), (bytes) => flipped(bytes, 100))
     await check(storage)
-    expect([await storage.get('list/a'), storage.problems.current]).toEqual([new Uint8Array(value), { 'damaged-folder': 1 }])
+    expect([await storage.get('list/a'), storage.problems.current]).toEqual([
+      new Uint8Array(value),
+      { 'damaged-folder': 1 },
+    ])
   }).finally(() => vi.useRealTimers())
 })
 

@@ -33,7 +33,10 @@ async function start(options: Partial<ServerOptions> = { keep: emptyFolder() }):
 }
 
 /** Creates a kept list that is open in one tab and led by the keeper. */
-async function createKeptList(port: number, ...items: readonly string[]): Promise<{ readonly secret: string; readonly tab: NodeTab }> {
+async function createKeptList(
+  port: number,
+  ...items: readonly string[]
+): Promise<{ readonly secret: string; readonly tab: NodeTab }> {
   const browser = new NodeBrowser(port)
   const secret = await browser.createList(...items)
   const tab = await browser.open(secret)
@@ -120,7 +123,9 @@ describe.concurrent('Keeper', () => {
     expect(await tab.add('Lamp')).toMatchObject({ ok: true })
     tab.close()
     const next = await new NodeBrowser(port).open(secret)
-    await new Promise((resolve) => next.client.host.options.clock.wake(next.client.host.options.clock.now() + 1_000, () => resolve(null)))
+    await new Promise((resolve) =>
+      next.client.host.options.clock.wake(next.client.host.options.clock.now() + 1_000, () => resolve(null)),
+    )
     expect(next.client.phase).toEqual({ at: 'looking' })
     next.close()
   })
@@ -179,25 +184,32 @@ describe.concurrent('Keeper', () => {
     for (const one of [next, back]) one.close()
   })
 
-  test.skipIf(!isPosix)('`flotilla keep LINK` keeps a list from another process when the server has no keeper', async () => {
-    const { port } = await start({})
-    const browser = new NodeBrowser(port)
-    const secret = await browser.createList('Tent')
-    const tab = await browser.open(secret)
-    const child = spawn(process.execPath, [await bundledProgram('keeper/main'), `http://localhost:${port}/#${secret}`], {
-      env: { ...process.env, KEEP: emptyFolder() },
-      stdio: ['ignore', 'pipe', 'inherit'],
-    })
-    cleanups.push(() => child.kill('SIGKILL'))
-    await tab.until(isKept)
-    tab.close()
-    const next = await new NodeBrowser(port).open(secret)
-    await next.until(({ items }) => items.length === 1)
-    expect(await next.add('Rope')).toMatchObject({ ok: true })
-    next.close()
-    child.kill('SIGTERM')
-    expect(await once(child, 'exit')).toEqual([0, null])
-  })
+  test.skipIf(!isPosix)(
+    '`flotilla keep LINK` keeps a list from another process when the server has no keeper',
+    async () => {
+      const { port } = await start({})
+      const browser = new NodeBrowser(port)
+      const secret = await browser.createList('Tent')
+      const tab = await browser.open(secret)
+      const child = spawn(
+        process.execPath,
+        [await bundledProgram('keeper/main'), `http://localhost:${port}/#${secret}`],
+        {
+          env: { ...process.env, KEEP: emptyFolder() },
+          stdio: ['ignore', 'pipe', 'inherit'],
+        },
+      )
+      cleanups.push(() => child.kill('SIGKILL'))
+      await tab.until(isKept)
+      tab.close()
+      const next = await new NodeBrowser(port).open(secret)
+      await next.until(({ items }) => items.length === 1)
+      expect(await next.add('Rope')).toMatchObject({ ok: true })
+      next.close()
+      child.kill('SIGTERM')
+      expect(await once(child, 'exit')).toEqual([0, null])
+    },
+  )
 })
 
 // Runs after the concurrent tests, because its mock breaks the database of every server in this process.

@@ -44,7 +44,8 @@ test('the server retains no memory, rooms or tabs after a thousand tabs join and
     for (const { socket } of tabs) socket.disconnect()
   })
   expect(growth).toBeLessThan(3)
-  const health = async (): Promise<{ rooms: number; tabs: number }> => (await fetch(`http://localhost:${port}/healthz`)).json()
+  const health = async (): Promise<{ rooms: number; tabs: number }> =>
+    (await fetch(`http://localhost:${port}/healthz`)).json()
   await expect.poll(health).toMatchObject({ rooms: 0, tabs: 0 })
 })
 
@@ -58,7 +59,12 @@ test('opening and closing a kept list a hundred times leaks no memory', async ()
   if (!created.ok) throw new Error(created.error.type)
   const takeSeat = () => ({ joined: { tabs: [], ice: [] }, signal() {}, leave() {} })
   const growth = await heapGrowth(100, async () => {
-    const list = await serveList(openPorts(), created.value, (request) => localSignaling(takeSeat, request, clock, () => {}), true)
+    const list = await serveList(
+      openPorts(),
+      created.value,
+      (request) => localSignaling(takeSeat, request, clock, () => {}),
+      true,
+    )
     await list.close(0)
   })
   expect(growth).toBeLessThan(3)
@@ -118,7 +124,9 @@ test("memory and the keeper's journal do not grow between 5,000 and 10,000 edits
     const texts = Array.from({ length: 100 }, (_, k) => `${k} `.padEnd(500, 'tent '))
     await Promise.all(texts.map((text) => tab.add(text)))
     const { items } = tab.client.replica.agreed.view()
-    await Promise.all(items.map(({ id }) => tab.client.submit(bytesOf({ type: 'delete', id }, tab.client.replica.level))))
+    await Promise.all(
+      items.map(({ id }) => tab.client.submit(bytesOf({ type: 'delete', id }, tab.client.replica.level))),
+    )
     // The files' size is a sawtooth whose peaks depend on when LevelDB flushes, so count the live records.
     const records = await storage.under('journal/')
     sizes.push(records.reduce((sum, [, bytes]) => sum + bytes.length, 0))

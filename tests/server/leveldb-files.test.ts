@@ -31,7 +31,8 @@ test('a database snapshot is consistent while LevelDB writes, deletes and compac
   const states = new Map<string, Record<string, string>>()
   const write = async (step: number): Promise<void> => {
     const [key, deleted] = [`key/${(step * 7) % 23}`, `key/${(step * 11 + 1) % 23}`]
-    const value = step % 2 === 0 ? randomBytes((step * 997) % 40_000) : Buffer.alloc((step * 997) % 70_000, `text ${step} `)
+    const value =
+      step % 2 === 0 ? randomBytes((step * 997) % 40_000) : Buffer.alloc((step * 997) % 70_000, `text ${step} `)
     delete model[deleted]
     Object.assign(model, { [key]: value.toString('hex'), step: Buffer.from(String(step)).toString('hex') })
     states.set(model['step']!, { ...model })
@@ -85,7 +86,9 @@ test('K31: a truncated table is reported, and its blocks before the cut are stil
 
 test('a write-ahead log that ends within a record, as after a crash, is not reported as damaged', () => {
   const file = readFileSync(fileIn(releasedFolder(), /\.log$/))
-  for (let length = 0; length < file.length; length += 3) expect(read(recordsIn, file.subarray(0, length)).outcomes).toBe('')
+  for (let length = 0; length < file.length; length += 3) {
+    expect(read(recordsIn, file.subarray(0, length)).outcomes).toBe('')
+  }
 })
 
 test.each([
@@ -129,7 +132,10 @@ test('K31: a destroyed write-ahead log record is reported, and later records are
 test.each([
   ['an empty CURRENT', (folder: string) => changeFile(fileIn(folder, /^CURRENT/), () => Buffer.alloc(0))],
   ['a missing manifest', (folder: string) => rmSync(fileIn(folder, /^MANIFEST/))],
-  ['a truncated manifest', (folder: string) => changeFile(fileIn(folder, /^MANIFEST/), (bytes) => bytes.subarray(0, -10))],
+  [
+    'a truncated manifest',
+    (folder: string) => changeFile(fileIn(folder, /^MANIFEST/), (bytes) => bytes.subarray(0, -10)),
+  ],
   ['a manifest of zeros', (folder: string) => changeFile(fileIn(folder, /^MANIFEST/), (bytes) => bytes.fill(0))],
 ])('K31: %s is reported, and no record is lost', async (_, damage) => {
   const folder = releasedFolder()

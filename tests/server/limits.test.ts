@@ -22,7 +22,11 @@ describe('Rate limits', () => {
   test('AddressRate limits each address separately, and forgets an address when its window ends', async () => {
     vi.useFakeTimers()
     const rate = new AddressRate('test', { perSecond: 0.5, burst: 2 }, null)
-    const taken = async (address: string) => [await rate.take(address), await rate.take(address), await rate.take(address)]
+    const taken = async (address: string) => [
+      await rate.take(address),
+      await rate.take(address),
+      await rate.take(address),
+    ]
     expect(await taken('one')).toEqual([true, true, false])
     expect(await taken('other')).toEqual([true, true, false])
     vi.advanceTimersByTime(3_900)

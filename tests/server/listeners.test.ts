@@ -56,7 +56,9 @@ describe('Self-signed certificate', () => {
 
 /** Sends an https GET that accepts any certificate. */
 const getHttps = (url: string): Promise<IncomingMessage> =>
-  new Promise((resolve, reject) => void get(url, { rejectUnauthorized: false, agent: false }, resolve).on('error', reject))
+  new Promise(
+    (resolve, reject) => void get(url, { rejectUnauthorized: false, agent: false }, resolve).on('error', reject),
+  )
 
 describe('https', () => {
   const certificate = async (): Promise<Certificate> => ownCertificate(await folder(), ['localhost'])
@@ -67,9 +69,15 @@ describe('https', () => {
     const port = Number(/<meta name="secure" content="(\d+)" \/>/.exec(page)![1])
     expect(await text(await getHttps(`https://localhost:${port}/`))).toBe(page)
     for (const transport of ['websocket', 'polling']) {
-      const socket = io(`https://localhost:${port}`, { transports: [transport], rejectUnauthorized: false, forceNew: true })
+      const socket = io(`https://localhost:${port}`, {
+        transports: [transport],
+        rejectUnauthorized: false,
+        forceNew: true,
+      })
       ended.push(() => socket.disconnect())
-      expect(await socket.emitWithAck('join', { room: ROOM, tab: transport, token: randomToken() })).toMatchObject({ ok: true })
+      expect(await socket.emitWithAck('join', { room: ROOM, tab: transport, token: randomToken() })).toMatchObject({
+        ok: true,
+      })
     }
     await server.close()
     await expect(getHttps(`https://localhost:${port}/`)).rejects.toThrow('ECONNREFUSED')
@@ -112,7 +120,10 @@ test('the server process uses the certificate from TLS_CERT and TLS_KEY, and the
   }
   const port = Number(/"https":(\d+)/.exec(output)![1])
   const { socket, statusCode } = await getHttps(`https://localhost:${port}/ours/healthz`)
-  expect([statusCode, (socket as TLSSocket).getPeerCertificate().subjectaltname]).toEqual([200, 'DNS:lists.example.org'])
+  expect([statusCode, (socket as TLSSocket).getPeerCertificate().subjectaltname]).toEqual([
+    200,
+    'DNS:lists.example.org',
+  ])
 }, 60_000)
 
 describe('Behind a proxy with a path prefix', () => {
@@ -124,9 +135,15 @@ describe('Behind a proxy with a path prefix', () => {
       expect(await (await fetch(url)).text()).toContain('<meta name="secure" content="https://example.net/lists/" />')
       expect((await fetch(`${url}healthz`)).status).toBe(200)
       for (const transport of ['websocket', 'polling']) {
-        const socket = io(`http://localhost:${port}`, { path: `${prefix}socket.io/`, transports: [transport], forceNew: true })
+        const socket = io(`http://localhost:${port}`, {
+          path: `${prefix}socket.io/`,
+          transports: [transport],
+          forceNew: true,
+        })
         ended.push(() => socket.disconnect())
-        expect(await socket.emitWithAck('join', { room: ROOM, tab: transport, token: randomToken() })).toMatchObject({ ok: true })
+        expect(await socket.emitWithAck('join', { room: ROOM, tab: transport, token: randomToken() })).toMatchObject({
+          ok: true,
+        })
       }
     },
   )
@@ -177,17 +194,31 @@ describe('Addresses for other devices', () => {
   test.each([
     [
       'Windows',
-      { 'vEthernet (WSL)': '172.20.0.1', 'VirtualBox Host-Only Network': '192.168.56.1', 'VMware Network Adapter VMnet8': '192.168.8.1' },
+      {
+        'vEthernet (WSL)': '172.20.0.1',
+        'VirtualBox Host-Only Network': '192.168.56.1',
+        'VMware Network Adapter VMnet8': '192.168.8.1',
+      },
     ],
     [
       'containers',
-      { podman0: '10.88.0.1', docker0: '172.17.0.1', 'br-1f2e': '172.18.0.1', 'cni-podman0': '10.89.0.1', lxdbr0: '10.1.1.1' },
+      {
+        podman0: '10.88.0.1',
+        docker0: '172.17.0.1',
+        'br-1f2e': '172.18.0.1',
+        'cni-podman0': '10.89.0.1',
+        lxdbr0: '10.1.1.1',
+      },
     ],
     ['tunnels', { tun0: '10.8.0.2', wg0: '10.9.0.2', tailscale0: '100.64.0.3', utun4: '10.7.0.2' }],
   ])('virtual interfaces are omitted from the addresses for other devices: %s', (_, others) => {
     const virtual = Object.fromEntries(Object.entries(others).map(([name, address]) => [name, [network(address)]]))
     expect(
-      reachable({ lo: [network('127.0.0.1')], ...virtual, 'Wi-Fi': [network('fe80::1', '', 'IPv6'), network('192.168.1.7')] }),
+      reachable({
+        lo: [network('127.0.0.1')],
+        ...virtual,
+        'Wi-Fi': [network('fe80::1', '', 'IPv6'), network('192.168.1.7')],
+      }),
     ).toEqual(['192.168.1.7'])
   })
 
@@ -233,7 +264,13 @@ describe('Addresses for other devices', () => {
         socket: { remoteAddress, localPort: 3000 },
         headers: { host: 'localhost:3000', connection: 'keep-alive' },
       } as unknown as IncomingMessage)
-    expect(['127.0.0.1', '::1', '::ffff:127.0.0.1', '192.0.2.1', '::ffff:192.0.2.1'].map(from)).toEqual([true, true, true, false, false])
+    expect(['127.0.0.1', '::1', '::ffff:127.0.0.1', '192.0.2.1', '::ffff:192.0.2.1'].map(from)).toEqual([
+      true,
+      true,
+      true,
+      false,
+      false,
+    ])
   })
 
   test('/addresses includes the localhost URL for a local page opened under another host name', async () => {

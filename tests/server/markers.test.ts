@@ -12,7 +12,8 @@ const SECRET = 'A'.repeat(22)
 const SUCCESSOR = successorId('Q'.repeat(22))
 const [ID, MARKER] = [markerId(SECRET), createMarker(SECRET, SUCCESSOR)]
 
-const junk = (count: number): readonly string[] => Array.from({ length: count }, () => createMarker(randomToken(), SUCCESSOR))
+const junk = (count: number): readonly string[] =>
+  Array.from({ length: count }, () => createMarker(randomToken(), SUCCESSOR))
 const smallStore = (now = (): number => 0): MarkerStore => new MarkerStore(now, { total: 10, perSource: 6 })
 
 function flood(store: MarkerStore, source: string, count = 20): void {
@@ -88,8 +89,9 @@ test('G26: the server sends a marker to a tab that is connected and to one that 
 
 test('G26: the server refuses markers that are malformed, too many, or from a socket that has not joined', async () => {
   const { port } = await start()
-  for (const markers of [MARKER, null, [], [1], [`${MARKER}x`]])
+  for (const markers of [MARKER, null, [], [1], [`${MARKER}x`]]) {
     expect(await publish(port, markers)).toMatchObject({ refusal: 'malformed' })
+  }
   expect(await using(await connect(port)).ask('markers', [MARKER])).toMatchObject({ refusal: 'not-joined' })
   const tab = using(await joined(port, 'a'))
   expect(await tab.ask('markers', junk(LIMITS.tabMarkers))).toEqual({ ok: true })

@@ -13,7 +13,11 @@ const list = (room: string, address: string, rest: Partial<ListUsage> = {}): Lis
 })
 
 test('K21: an idle list is evicted first, then an empty one', () => {
-  const [used, empty, idle] = [list('used', 'a'), list('empty', 'b', { isEmpty: true }), list('idle', 'c', { isIdle: true })]
+  const [used, empty, idle] = [
+    list('used', 'a'),
+    list('empty', 'b', { isEmpty: true }),
+    list('idle', 'c', { isIdle: true }),
+  ]
   expect(listToEvict([used, empty, idle], 'a')).toBe('idle')
   expect(listToEvict([used, empty], 'a')).toBe('empty')
 })
@@ -24,7 +28,11 @@ test('K21: an active list is evicted only for an address that has at least two f
 })
 
 test('K21: when open lists are too large together, an idle list is evicted, or else the largest of the address with the most bytes', () => {
-  const open = [list('largest', 'modest', { bytes: 10 }), list('small', 'greedy', { bytes: 6 }), list('medium', 'greedy', { bytes: 7 })]
+  const open = [
+    list('largest', 'modest', { bytes: 10 }),
+    list('small', 'greedy', { bytes: 6 }),
+    list('medium', 'greedy', { bytes: 7 }),
+  ]
   expect(listToShed(open)).toBe('medium')
   expect(listToShed([...open, list('idle', 'modest', { isIdle: true })])).toBe('idle')
 })

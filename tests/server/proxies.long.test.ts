@@ -1,4 +1,7 @@
-/** Tests the server behind nginx and Caddy, configured as in docs/running.md and server/deploy. `tests/machines` tests both on port 443. */
+/**
+ * Tests the server behind nginx and Caddy, configured as in docs/running.md and server/deploy. `tests/machines` tests
+ * both on port 443.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { get } from 'node:http'
 import { tmpdir } from 'node:os'
@@ -15,7 +18,10 @@ async function behindProxy(publicUrl: string): Promise<number> {
   const dist = mkdtempSync(join(tmpdir(), 'flotilla-page-'))
   ended.push(() => rmSync(dist, { recursive: true }))
   writeFileSync(join(dist, 'index.html'), '<!doctype html><head></head>')
-  const server = await start({ connects: { perSecond: 0.001, burst: 4 } }, { publicUrl, trustProxy: true, dist, host: '127.0.0.1' })
+  const server = await start(
+    { connects: { perSecond: 0.001, burst: 4 } },
+    { publicUrl, trustProxy: true, dist, host: '127.0.0.1' },
+  )
   return server.port
 }
 
@@ -25,7 +31,13 @@ async function expectAll(url: string): Promise<void> {
   const { origin, pathname } = new URL(url)
   const connect = (transport: string, spoofed: string) => {
     const extraHeaders = { 'x-forwarded-for': spoofed }
-    const socket = io(origin, { path: `${pathname}socket.io/`, transports: [transport], extraHeaders, forceNew: true, reconnection: false })
+    const socket = io(origin, {
+      path: `${pathname}socket.io/`,
+      transports: [transport],
+      extraHeaders,
+      forceNew: true,
+      reconnection: false,
+    })
     ended.push(() => socket.disconnect())
     return socket
   }
@@ -36,7 +48,9 @@ async function expectAll(url: string): Promise<void> {
   expect(await join('ccc', 'websocket')).toMatchObject({ ok: true, tabs: ['a', 'bb'] })
   expect(await join('dddd', 'websocket')).toMatchObject({ ok: true })
   const refused = connect('websocket', '192.0.2.9')
-  expect(await new Promise((resolve) => refused.once('connect_error', ({ message }) => resolve(message)))).toBe('too-fast')
+  expect(await new Promise((resolve) => refused.once('connect_error', ({ message }) => resolve(message)))).toBe(
+    'too-fast',
+  )
 }
 
 test.runIf(findProgram('nginx') !== null).each(['/', '/lists/'])(
@@ -70,8 +84,18 @@ for (const [name, startProxy, folder] of [
       ended.push(await startProxy({ url, port }))
       expect(await statusOf(port, '/metrics')).toBe(200)
       for (const path of ['', 'healthz']) expect(await statusOf(url.port, folder + path)).toBe(200)
-      for (const path of ['metrics', 'metrics?a', 'metrics#a', 'metrics%3Fa', '%6detrics', '/metrics', 'flotilla/metrics', 'lists/metrics'])
+      for (const path of [
+        'metrics',
+        'metrics?a',
+        'metrics#a',
+        'metrics%3Fa',
+        '%6detrics',
+        '/metrics',
+        'flotilla/metrics',
+        'lists/metrics',
+      ]) {
         expect([path, await statusOf(url.port, folder + path)]).not.toEqual([path, 200])
+      }
     },
   )
 }
@@ -88,7 +112,11 @@ for (const [name, startProxy, trustProxy] of [
     const { port } = await start({ connects: { perSecond: 0.001, burst: 1 } }, { trustProxy, host: '127.0.0.1' })
     ended.push(await startProxy({ url, port, cdn }))
     const visit = (forwarded: string): Promise<string> => {
-      const socket = io(url.origin, { transports: ['websocket'], extraHeaders: { 'x-forwarded-for': forwarded }, forceNew: true })
+      const socket = io(url.origin, {
+        transports: ['websocket'],
+        extraHeaders: { 'x-forwarded-for': forwarded },
+        forceNew: true,
+      })
       ended.push(() => socket.disconnect())
       return new Promise((resolve) =>
         socket.on('connect', () => resolve('connected')).on('connect_error', ({ message }) => resolve(message)),

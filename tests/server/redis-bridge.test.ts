@@ -35,7 +35,8 @@ describe.runIf(hasRedis)('Signaling servers that share a Redis', () => {
     const b = using(await joined(two.port, 'b'))
     await a.until(said('joined'))
     expect(
-      (b.answer as { tabs: string[] }).tabs.length + b.received.filter((event) => String(event) === 'joined,[object Object]').length,
+      (b.answer as { tabs: string[] }).tabs.length +
+        b.received.filter((event) => String(event) === 'joined,[object Object]').length,
     ).toBe(1)
   })
 
@@ -57,7 +58,12 @@ describe.runIf(hasRedis)('Signaling servers that share a Redis', () => {
 
   test('N14: a tab keeps its room slot when a slow server belatedly announces its old socket joining and leaving', async () => {
     let deliver: (message: object) => unknown = () => null
-    const connection = { onMessage: (listener: typeof deliver) => (deliver = listener), onReconnect() {}, publish() {}, end() {} }
+    const connection = {
+      onMessage: (listener: typeof deliver) => (deliver = listener),
+      onReconnect() {},
+      publish() {},
+      end() {},
+    }
     const bridge = new RedisBridge(connection as never, () => {})
     ended.push(() => bridge.end())
     const rooms: Rooms = new Map()

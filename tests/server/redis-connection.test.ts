@@ -1,4 +1,7 @@
-/** N14: how a server separates installations on one Redis, and reports a Redis that refuses it. Each test has its own Redis. */
+/**
+ * N14: how a server separates installations on one Redis, and reports a Redis that refuses it. Each test has its own
+ * Redis.
+ */
 import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
@@ -17,18 +20,23 @@ import { meet, ownRedis, statusOf, temporaryFolder } from './redis-fixture.ts'
 /** Another socket.io server with the Redis adapter's default channels, which 0.3.0 used too. */
 async function socketIoApp(redis: Awaited<ReturnType<typeof ownRedis>>): Promise<Server> {
   const subscriber = redis.client()
-  const app = new Server(createServer(), { adapter: createAdapter(redis.client(), subscriber, { requestsTimeout: 500 }) })
+  const app = new Server(createServer(), {
+    adapter: createAdapter(redis.client(), subscriber, { requestsTimeout: 500 }),
+  })
   await subscriber.ping()
   return app
 }
 
 describe.runIf(hasRedis)('installations that share a Redis', () => {
-  test.each(['/1', '/0?keyPrefix=shop:'])('N14: a server at %s shares no room with servers on database 0', async (path) => {
-    const { url } = await ownRedis()
-    const other = await start({}, { redis: url + path })
-    await meet(await start({}, { redis: url }), await start({}, { redis: url }))
-    expect(using(await joined(other.port, 'c')).answer).toMatchObject({ tabs: [] })
-  })
+  test.each(['/1', '/0?keyPrefix=shop:'])(
+    'N14: a server at %s shares no room with servers on database 0',
+    async (path) => {
+      const { url } = await ownRedis()
+      const other = await start({}, { redis: url + path })
+      await meet(await start({}, { redis: url }), await start({}, { redis: url }))
+      expect(using(await joined(other.port, 'c')).answer).toMatchObject({ tabs: [] })
+    },
+  )
 
   test.each([false, true])(
     'N14: another socket.io app cannot reach or list the sockets (legacy channel: %s)',
@@ -51,7 +59,10 @@ describe.runIf(hasRedis)('installations that share a Redis', () => {
     const older = await socketIoApp(redis)
     const heard: object[] = []
     older.on('neighbour', (message: object) => heard.push(message))
-    const [between, upgraded] = [await start({}, { redis: redis.url, redisLegacyChannel: true }), await start({}, { redis: redis.url })]
+    const [between, upgraded] = [
+      await start({}, { redis: redis.url, redisLegacyChannel: true }),
+      await start({}, { redis: redis.url }),
+    ]
     const a = await meet(between, upgraded)
     const seat = { room: ROOM, tab: 'old', token: 'token', socket: 'socket' }
     older.serverSideEmit('neighbour', { is: 'seated', from: 'older', placed: { seat, address: null } })
@@ -125,12 +136,23 @@ describe.runIf(hasRedis)('a Redis that is unusable at startup', () => {
   })
 
   test('the message names a database that does not exist, and a closed port', async () => {
-    await expect(start({}, { redis: `${(await ownRedis()).url}/99` })).rejects.toThrow(/refuses the connection \(ERR DB index/)
-    await expect(start({}, { redis: `redis://localhost:${await freePort()}` })).rejects.toThrow(/does not answer \(connect ECONNREFUSED/)
+    await expect(start({}, { redis: `${(await ownRedis()).url}/99` })).rejects.toThrow(
+      /refuses the connection \(ERR DB index/,
+    )
+    await expect(start({}, { redis: `redis://localhost:${await freePort()}` })).rejects.toThrow(
+      /does not answer \(connect ECONNREFUSED/,
+    )
   })
 
   test('cluster mode is refused, because Keep and Stop need two keys in one script', async () => {
-    const { url } = await ownRedis('--cluster-enabled', 'yes', '--cluster-port', String(await freePort()), '--dir', temporaryFolder())
+    const { url } = await ownRedis(
+      '--cluster-enabled',
+      'yes',
+      '--cluster-port',
+      String(await freePort()),
+      '--dir',
+      temporaryFolder(),
+    )
     await expect(start({}, { redis: url })).rejects.toThrow('runs in cluster mode')
   })
 
@@ -138,7 +160,16 @@ describe.runIf(hasRedis)('a Redis that is unusable at startup', () => {
     const { cert, key } = await ownCertificate(null, ['localhost'])
     const [pem, port] = [join(temporaryFolder(), 'redis.pem'), await freePort()]
     writeFileSync(pem, `${cert}\n${key}`)
-    await ownRedis('--tls-port', String(port), '--tls-cert-file', pem, '--tls-key-file', pem, '--tls-auth-clients', 'no')
+    await ownRedis(
+      '--tls-port',
+      String(port),
+      '--tls-cert-file',
+      pem,
+      '--tls-key-file',
+      pem,
+      '--tls-auth-clients',
+      'no',
+    )
     const redis = `rediss://127.0.0.1:${port}`
     await expect(start({}, { redis })).rejects.toThrow(/certificate that is not trusted \(self-signed certificate\)/)
     expect(await statusOf(await start({}, { redis, redisTlsVerify: false }), '/readyz')).toBe(200)
@@ -155,6 +186,8 @@ test('a rediss:// connection sends the host name, by which hosted services route
   }).listen(0, 'localhost')
   ended.push(() => service.close())
   await once(service, 'listening')
-  await expect(start({}, { redis: `rediss://localhost:${(service.address() as AddressInfo).port}` })).rejects.toThrow('Redis at localhost')
+  await expect(start({}, { redis: `rediss://localhost:${(service.address() as AddressInfo).port}` })).rejects.toThrow(
+    'Redis at localhost',
+  )
   expect(names).toContain('localhost')
 })

@@ -45,30 +45,34 @@ describe.runIf(hasRedis)('a Redis that refuses writes', () => {
     ['READONLY', 'replicaof 127.0.0.1 PORT', 'replicaof no one'],
     ['NOREPLICAS', 'config set min-replicas-to-write 1', 'config set min-replicas-to-write 0'],
     ['NOPERM', 'acl setuser default resetkeys', 'acl setuser default allkeys'],
-  ])('N14: %s is a problem until it ends, while the servers stay ready and their tabs meet', async (code, cause, remedy) => {
-    const folder = temporaryFolder()
-    const redis = await ownRedis('--dir', folder, '--save', '3600 1')
-    // A folder in the snapshot's place makes saving fail, even for root.
-    mkdirSync(join(folder, 'dump.rdb'))
-    const admin = redis.client()
-    const run = ([name, ...args]: readonly string[]) => admin.call(name!, ...args)
-    const reasons: unknown[] = []
-    const one = await start({}, { redis: redis.url, log: (_, fields) => void reasons.push(fields?.['why']) })
-    try {
-      await run(cause.replace('PORT', String(await freePort())).split(' '))
-      await expect.poll(() => admin.set('key', '').catch(String)).toContain(code)
-      const two = await start({}, { redis: redis.url })
-      await meet(one, two)
-      expect(reasons.join()).toContain(code)
-      for (const server of [one, two])
-        expect([await statusOf(server, '/readyz'), await statusOf(server, '/readyz?strict')]).toEqual([200, 503])
-      await run(remedy.split(' '))
-      await expect.poll(() => statusOf(one, '/readyz?strict')).toBe(200)
-    } finally {
-      // Redis does not exit while it cannot save.
-      await admin.config('SET', 'save', '')
-    }
-  })
+  ])(
+    'N14: %s is a problem until it ends, while the servers stay ready and their tabs meet',
+    async (code, cause, remedy) => {
+      const folder = temporaryFolder()
+      const redis = await ownRedis('--dir', folder, '--save', '3600 1')
+      // A folder in the snapshot's place makes saving fail, even for root.
+      mkdirSync(join(folder, 'dump.rdb'))
+      const admin = redis.client()
+      const run = ([name, ...args]: readonly string[]) => admin.call(name!, ...args)
+      const reasons: unknown[] = []
+      const one = await start({}, { redis: redis.url, log: (_, fields) => void reasons.push(fields?.['why']) })
+      try {
+        await run(cause.replace('PORT', String(await freePort())).split(' '))
+        await expect.poll(() => admin.set('key', '').catch(String)).toContain(code)
+        const two = await start({}, { redis: redis.url })
+        await meet(one, two)
+        expect(reasons.join()).toContain(code)
+        for (const server of [one, two]) {
+          expect([await statusOf(server, '/readyz'), await statusOf(server, '/readyz?strict')]).toEqual([200, 503])
+        }
+        await run(remedy.split(' '))
+        await expect.poll(() => statusOf(one, '/readyz?strict')).toBe(200)
+      } finally {
+        // Redis does not exit while it cannot save.
+        await admin.config('SET', 'save', '')
+      }
+    },
+  )
 
   test('N14: a server moves to the new primary when its Redis has become a replica', async () => {
     const [old, next] = [await ownRedis(), await ownRedis()]

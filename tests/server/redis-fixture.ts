@@ -31,4 +31,5 @@ export async function meet(one: { port: number }, two: { port: number }, room = 
   return a
 }
 
-export const statusOf = async ({ port }: { port: number }, path: string) => (await fetch(`http://localhost:${port}${path}`)).status
+export const statusOf = async ({ port }: { port: number }, path: string) =>
+  (await fetch(`http://localhost:${port}${path}`)).status

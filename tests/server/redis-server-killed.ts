@@ -7,7 +7,10 @@ import { emptyPage, spawnServer } from '../support/site.ts'
 import { ended } from './fixture.ts'
 import { within, WrittenRoom } from './written-room.ts'
 
-/** Set `ROOMS=200 MINUTES=10 EVERY=60 RELAYED=20` for a stress run (docs/benchmarks.md), which prints its progress and results. */
+/**
+ * Set `ROOMS=200 MINUTES=10 EVERY=60 RELAYED=20` for a stress run (docs/benchmarks.md), which prints its progress and
+ * results.
+ */
 const IS_STRESS_RUN = process.env['ROOMS'] !== undefined
 const ROOMS = Number(process.env['ROOMS'] ?? 10)
 const MINUTES = Number(process.env['MINUTES'] ?? 0.75)
@@ -52,7 +55,9 @@ export async function expectEditsSurviveServerKills(kills: number): Promise<void
   const rooms: WrittenRoom[] = []
   ended.push(() => rooms.forEach((room) => room.close()))
   let doing = 'opening'
-  if (IS_STRESS_RUN) ended.push(reportPeriodically(() => ({ doing, killed: killed.count, ...countsOf(rooms), ...slowestOf(rooms) })))
+  if (IS_STRESS_RUN) {
+    ended.push(reportPeriodically(() => ({ doing, killed: killed.count, ...countsOf(rooms), ...slowestOf(rooms) })))
+  }
 
   while (rooms.length < ROOMS) {
     const next = Array.from({ length: Math.min(OPENED_AT_ONCE, ROOMS - rooms.length) }, (_, k) => rooms.length + k)
@@ -96,13 +101,19 @@ export async function expectEditsSurviveServerKills(kills: number): Promise<void
 }
 
 function countsOf(rooms: readonly WrittenRoom[]): object {
-  return { rooms: rooms.length, agreed: sum(rooms.map(({ agreed }) => agreed)), pending: sum(rooms.map(({ pending }) => pending)) }
+  return {
+    rooms: rooms.length,
+    agreed: sum(rooms.map(({ agreed }) => agreed)),
+    pending: sum(rooms.map(({ pending }) => pending)),
+  }
 }
 
 /** The room with the oldest pending edit, if that has waited for at least `LONG_MS`. */
 function slowestOf(rooms: readonly WrittenRoom[]): object {
   const [slowest] = rooms.toSorted((a, b) => b.waitsFor - a.waitsFor)
-  return slowest === undefined || slowest.waitsFor < LONG_MS ? {} : { waitsMs: Math.round(slowest.waitsFor), in: slowest.state }
+  return slowest === undefined || slowest.waitsFor < LONG_MS
+    ? {}
+    : { waitsMs: Math.round(slowest.waitsFor), in: slowest.state }
 }
 
 /** Periodically prints the run's progress and this process's load. Returns a function that stops it. */

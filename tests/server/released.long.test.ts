@@ -19,14 +19,19 @@ async function restoredFolder(): Promise<string> {
   return folder
 }
 
-test.each(['folder', 'backup'])('K30, K32: a keeper with a %s of 5f98917a serves its list and reports the replaced link', async (kind) => {
-  const server = await startKeeper(kind === 'folder' ? releasedFolder('keeper', RELEASED_WITH_BACKUP) : await restoredFolder())
-  const tab = await new NodeBrowser(server.port).open(secrets.replaced)
-  await expect.poll(() => tab.keepStatus, { timeout: 10_000 }).toMatchObject({ keeps: false, decidedAt: REPLACED })
-  tab.close()
-  expect(await server.itemsOf(keeper.lists[0]!)).toEqual(['Baking', 'Marzipan', 'Flour'])
-  expect(await server.problems()).toEqual({})
-})
+test.each(['folder', 'backup'])(
+  'K30, K32: a keeper with a %s of 5f98917a serves its list and reports the replaced link',
+  async (kind) => {
+    const server = await startKeeper(
+      kind === 'folder' ? releasedFolder('keeper', RELEASED_WITH_BACKUP) : await restoredFolder(),
+    )
+    const tab = await new NodeBrowser(server.port).open(secrets.replaced)
+    await expect.poll(() => tab.keepStatus, { timeout: 10_000 }).toMatchObject({ keeps: false, decidedAt: REPLACED })
+    tab.close()
+    expect(await server.itemsOf(keeper.lists[0]!)).toEqual(['Baking', 'Marzipan', 'Flour'])
+    expect(await server.problems()).toEqual({})
+  },
+)
 
 test('K30: the room of format 2 in a folder of 5f98917a opens with its link and state', async () => {
   const opened = await openRoom({

@@ -2,7 +2,12 @@ import { describe, expect, test } from 'vitest'
 import { join, leave, route, tabCount, type Rooms, type RoomSlot } from '../../server/signaling/rooms.ts'
 
 const LIMITS = { rooms: 2, roomTabs: 3 }
-const slot = (room: string, tab: string, socket = `socket of ${tab}`, token = `token of ${tab}`): RoomSlot => ({ room, tab, token, socket })
+const slot = (room: string, tab: string, socket = `socket of ${tab}`, token = `token of ${tab}`): RoomSlot => ({
+  room,
+  tab,
+  token,
+  socket,
+})
 
 function fill(...slots: readonly RoomSlot[]): Rooms {
   const rooms: Rooms = new Map()
@@ -13,7 +18,11 @@ function fill(...slots: readonly RoomSlot[]): Rooms {
 describe('Signaling rooms', () => {
   test('joining a room returns the tabs that were already in it', () => {
     const rooms = fill(slot('r', 'a'), slot('r', 'b'), slot('other', 'x'))
-    expect(join(rooms, slot('r', 'c'), LIMITS)).toEqual({ type: 'joined', others: [slot('r', 'a'), slot('r', 'b')], replaced: null })
+    expect(join(rooms, slot('r', 'c'), LIMITS)).toEqual({
+      type: 'joined',
+      others: [slot('r', 'a'), slot('r', 'b')],
+      replaced: null,
+    })
     expect(tabCount(rooms)).toBe(4)
   })
 

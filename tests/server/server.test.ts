@@ -68,23 +68,26 @@ describe('Joining in the handshake', () => {
   const connectWith = async (port: number, request: unknown, transport = 'websocket') =>
     using(await connect(port, [transport], {}, { join: request }))
 
-  test.each(['websocket', 'polling'])('N17: a join in the handshake over %s is answered unasked, and counted once', async (transport) => {
-    const { port, counts } = await start()
-    const other = using(await joined(port, 'other'))
-    const request = requestOf('a')
-    const a = await connectWith(port, request, transport)
-    const answer = { ok: true, tabs: ['other'], ice: [], weighted: true }
-    expect(await a.until(said('welcome'))).toEqual(['welcome', answer])
-    expect(await a.ask('join', request)).toEqual(answer)
-    expect(counts()).toEqual({ connected: 2, joined: 2 })
-    expect(await a.ask('join', request)).toEqual({ ok: false, refusal: 'already-joined' })
-    a.socket.disconnect()
-    await other.until(said('left'))
-    expect(other.received).toEqual([
-      ['joined', { tab: 'a' }],
-      ['left', { tab: 'a' }],
-    ])
-  })
+  test.each(['websocket', 'polling'])(
+    'N17: a join in the handshake over %s is answered unasked, and counted once',
+    async (transport) => {
+      const { port, counts } = await start()
+      const other = using(await joined(port, 'other'))
+      const request = requestOf('a')
+      const a = await connectWith(port, request, transport)
+      const answer = { ok: true, tabs: ['other'], ice: [], weighted: true }
+      expect(await a.until(said('welcome'))).toEqual(['welcome', answer])
+      expect(await a.ask('join', request)).toEqual(answer)
+      expect(counts()).toEqual({ connected: 2, joined: 2 })
+      expect(await a.ask('join', request)).toEqual({ ok: false, refusal: 'already-joined' })
+      a.socket.disconnect()
+      await other.until(said('left'))
+      expect(other.received).toEqual([
+        ['joined', { tab: 'a' }],
+        ['left', { tab: 'a' }],
+      ])
+    },
+  )
 
   test.each([
     ['malformed', null],
@@ -117,9 +120,18 @@ describe('Refusals', () => {
     expect(using(await joined(port, 'c')).answer).toEqual({ ok: false, refusal: 'room-full' })
     const stranger = using(await joined(port, 'd', 's'.repeat(22)))
     expect(stranger.answer).toEqual({ ok: false, refusal: 'too-many-rooms' })
-    expect(await stranger.ask('signal', { to: 'a', bytes: new Uint8Array(1) })).toEqual({ ok: false, refusal: 'not-joined' })
-    expect(await a.ask('join', { room: ROOM, tab: 'z', token: randomToken() })).toEqual({ ok: false, refusal: 'already-joined' })
-    expect(await a.ask('signal', { to: 'nobody', bytes: new Uint8Array(1) })).toEqual({ ok: false, refusal: 'not-here' })
+    expect(await stranger.ask('signal', { to: 'a', bytes: new Uint8Array(1) })).toEqual({
+      ok: false,
+      refusal: 'not-joined',
+    })
+    expect(await a.ask('join', { room: ROOM, tab: 'z', token: randomToken() })).toEqual({
+      ok: false,
+      refusal: 'already-joined',
+    })
+    expect(await a.ask('signal', { to: 'nobody', bytes: new Uint8Array(1) })).toEqual({
+      ok: false,
+      refusal: 'not-here',
+    })
   })
 
   test('a signal at the size limit is accepted, and one byte more is refused', async () => {
@@ -127,14 +139,19 @@ describe('Refusals', () => {
     const a = using(await joined(port, 'a'))
     using(await joined(port, 'b'))
     expect(await a.ask('signal', { to: 'b', bytes: new Uint8Array(LIMITS.signalBytes) })).toEqual({ ok: true })
-    expect(await a.ask('signal', { to: 'b', bytes: new Uint8Array(LIMITS.signalBytes + 1) })).toEqual({ ok: false, refusal: 'too-large' })
+    expect(await a.ask('signal', { to: 'b', bytes: new Uint8Array(LIMITS.signalBytes + 1) })).toEqual({
+      ok: false,
+      refusal: 'too-large',
+    })
   })
 
   test('signals beyond the rate limit are refused, and the socket stays connected', async () => {
     const { port, counts } = await start({ signals: { perSecond: 0, burst: 5 } })
     const a = using(await joined(port, 'a'))
     using(await joined(port, 'b'))
-    const answers = await Promise.all(Array.from({ length: 7 }, () => a.ask('signal', { to: 'b', bytes: new Uint8Array(1) })))
+    const answers = await Promise.all(
+      Array.from({ length: 7 }, () => a.ask('signal', { to: 'b', bytes: new Uint8Array(1) })),
+    )
     expect(answers.filter((answer) => (answer as { readonly ok: boolean }).ok)).toHaveLength(5)
     expect(answers.at(-1)).toEqual({ ok: false, refusal: 'too-fast' })
     expect(counts()['refused:too-fast']).toBe(2)
@@ -145,13 +162,18 @@ describe('Refusals', () => {
     { from: 'a', to: '00000000a', bytes: 200, accepted: 25 },
     { from: '00000000a', to: 'a', bytes: 200, accepted: 25 },
     { from: 'a', to: '00000000a', bytes: LIMITS.signalBytes, accepted: 2 },
-  ])('N13: two and a half tokens allow $accepted signals of $bytes bytes from $from to $to', async ({ from, to, bytes, accepted }) => {
-    const { port } = await start({ signals: { perSecond: 0, burst: 2.55 } })
-    const sender = using(await joined(port, from))
-    using(await joined(port, to))
-    const answers = await Promise.all(Array.from({ length: 30 }, () => sender.ask('signal', { to, bytes: new Uint8Array(bytes) })))
-    expect(answers.filter((answer) => (answer as { readonly ok: boolean }).ok)).toHaveLength(accepted)
-  })
+  ])(
+    'N13: two and a half tokens allow $accepted signals of $bytes bytes from $from to $to',
+    async ({ from, to, bytes, accepted }) => {
+      const { port } = await start({ signals: { perSecond: 0, burst: 2.55 } })
+      const sender = using(await joined(port, from))
+      using(await joined(port, to))
+      const answers = await Promise.all(
+        Array.from({ length: 30 }, () => sender.ask('signal', { to, bytes: new Uint8Array(bytes) })),
+      )
+      expect(answers.filter((answer) => (answer as { readonly ok: boolean }).ok)).toHaveLength(accepted)
+    },
+  )
 
   test('connections are refused when an address exceeds its socket limit or its connection rate', async () => {
     const few = await start({ addressTabs: 1 })
@@ -281,7 +303,12 @@ describe('Malformed input', () => {
     ]) {
       expect((await fetch(`http://localhost:${port}/socket.io/${query}`)).status).toBe(400)
     }
-    for (const text of ['\0\0\0', 'GET\r\n\r\n', 'GET / HTTP/9.9\r\n\r\n', `GET /${'x'.repeat(100_000)} HTTP/1.1\r\n\r\n`]) {
+    for (const text of [
+      '\0\0\0',
+      'GET\r\n\r\n',
+      'GET / HTTP/9.9\r\n\r\n',
+      `GET /${'x'.repeat(100_000)} HTTP/1.1\r\n\r\n`,
+    ]) {
       const socket = connectTcp(port, 'localhost')
       socket.on('error', () => {})
       socket.end(text)
@@ -306,7 +333,9 @@ describe('Startup and shutdown', () => {
     const taken = createServer().listen(0, 'localhost')
     await once(taken, 'listening')
     ended.push(() => taken.close())
-    await expect(startServer({ port: (taken.address() as AddressInfo).port, host: 'localhost' })).rejects.toThrow('EADDRINUSE')
+    await expect(startServer({ port: (taken.address() as AddressInfo).port, host: 'localhost' })).rejects.toThrow(
+      'EADDRINUSE',
+    )
   })
 
   // Through tsx, as `npm start` runs it. The other tests of the process use a bundle.

@@ -51,7 +51,10 @@ test.each([
   ['HTTPS_PORT', ['none', '99999']],
   ['STUN_PORT', ['no', '3478/udp']],
   ['PUBLIC_URL', ['example.org', 'ftp://example.org/', 'https://example.org/?list', 'https://example.org/#list']],
-  ['SIGNALING_ORIGINS', ['signals.example.org', 'https://signals.example.org nothing', "https://a.example; script-src 'unsafe-inline'"]],
+  [
+    'SIGNALING_ORIGINS',
+    ['signals.example.org', 'https://signals.example.org nothing', "https://a.example; script-src 'unsafe-inline'"],
+  ],
   ['TRUST_PROXY', ['-1', '1.5', '10', '10.0.0.1']],
   ['REDIS_TLS_VERIFY', ['maybe']],
   ['REDIS_LEGACY_CHANNEL', ['socket.io']],
@@ -81,7 +84,9 @@ test.each([
     ],
   ],
 ])('an invalid %s is reported with its name and the expected format', (name, texts) => {
-  for (const text of texts) expect(wrong({ ...TURN, [name]: text }), text).toEqual([expect.stringMatching(`^${name}=.*: expected `)])
+  for (const text of texts) {
+    expect(wrong({ ...TURN, [name]: text }), text).toEqual([expect.stringMatching(`^${name}=.*: expected `)])
+  }
 })
 
 test('a TURN server without user or password is refused, because browsers open no connection with it', () => {
@@ -97,8 +102,11 @@ test('TLS_CERT and TLS_KEY must both be set, readable and matching', async () =>
     file('other.pem', other.key.replace(/^[^]*?(?=-----BEGIN PRIV)/, '')),
   ]
   expect(wrong({ TLS_CERT })).toEqual([expect.stringContaining('expected both or neither')])
-  for (const key of [TLS_KEY, join(folder, 'missing.pem'), file('text.pem', 'no key')])
-    expect(wrong({ TLS_CERT, TLS_KEY: key })).toEqual([expect.stringMatching(/^TLS_CERT=.*TLS_KEY=.*: expected a certificate and its key/)])
+  for (const key of [TLS_KEY, join(folder, 'missing.pem'), file('text.pem', 'no key')]) {
+    expect(wrong({ TLS_CERT, TLS_KEY: key })).toEqual([
+      expect.stringMatching(/^TLS_CERT=.*TLS_KEY=.*: expected a certificate and its key/),
+    ])
+  }
 })
 
 test('equal http and https ports are refused, and all invalid settings are reported together', () => {
@@ -126,7 +134,11 @@ test('valid ICE, host, URL and proxy settings are parsed', () => {
     trustProxy: 1,
     ice: [
       { urls: ['stun:stun.example.org', 'stuns:[2001:db8::1]:5349'] },
-      { urls: ['turn:turn.example.org:3478?transport=udp', 'turns:192.0.2.1?transport=tcp'], username: 'fleet', credential: 'secret' },
+      {
+        urls: ['turn:turn.example.org:3478?transport=udp', 'turns:192.0.2.1?transport=tcp'],
+        username: 'fleet',
+        credential: 'secret',
+      },
     ],
   })
 })
@@ -187,9 +199,12 @@ test.each([
   expect(message).toContain('percent-encode')
 })
 
-test.each(['redis://:sec%2Fret@localhost', 'rediss://fleet:p@ss=+@[::1]:6380/2', 'redis://localhost?family=6&keyPrefix=shop:'])(
-  'the REDIS_URL %s is accepted',
-  (REDIS_URL) => expect(readSettings({ REDIS_URL }, folder)).toMatchObject({ redis: REDIS_URL }),
+test.each([
+  'redis://:sec%2Fret@localhost',
+  'rediss://fleet:p@ss=+@[::1]:6380/2',
+  'redis://localhost?family=6&keyPrefix=shop:',
+])('the REDIS_URL %s is accepted', (REDIS_URL) =>
+  expect(readSettings({ REDIS_URL }, folder)).toMatchObject({ redis: REDIS_URL }),
 )
 
 test.each([

@@ -22,10 +22,20 @@ const clock: Clock = {
 const isNew = ({ url = '' }: IncomingMessage): boolean => !url.includes('sid=')
 
 /** A proxy that delays new polling sessions by `delay`, and leaves WebSocket upgrades hanging without an error. */
-async function proxy(port: number, delay: number): Promise<{ readonly port: number; readonly swallowed: () => number }> {
+async function proxy(
+  port: number,
+  delay: number,
+): Promise<{ readonly port: number; readonly swallowed: () => number }> {
   let swallowed = 0
   const forward = (incoming: IncomingMessage) =>
-    request({ host: 'localhost', port, path: incoming.url, method: incoming.method, headers: incoming.headers, agent: false })
+    request({
+      host: 'localhost',
+      port,
+      path: incoming.url,
+      method: incoming.method,
+      headers: incoming.headers,
+      agent: false,
+    })
   const http = createServer((incoming, answer) => {
     setTimeout(
       () => {
@@ -62,7 +72,11 @@ describe.each([
     ended.push(() => other.socket.disconnect())
     let up: (tabs: readonly string[]) => void
     const isUp = new Promise<readonly string[]>((resolve) => (up = resolve))
-    const options = { url: `http://localhost:${port}`, request: { room: ROOM, tab: 'hung', token: randomToken() }, clock }
+    const options = {
+      url: `http://localhost:${port}`,
+      request: { room: ROOM, tab: 'hung', token: randomToken() },
+      clock,
+    }
     const client = connectSignaling(options, {
       up: ({ tabs }) => up(tabs),
       down: () => {},
@@ -84,7 +98,14 @@ test('the signaling client retries WebSockets after one hung, when polling fails
   const [one, other] = [await start(), await start()]
   const http = createServer((incoming, answer) => {
     const { url: path, method, headers } = incoming
-    const upstream = request({ host: 'localhost', port: isNew(incoming) ? one.port : other.port, path, method, headers, agent: false })
+    const upstream = request({
+      host: 'localhost',
+      port: isNew(incoming) ? one.port : other.port,
+      path,
+      method,
+      headers,
+      agent: false,
+    })
     upstream.on('response', (got) => got.pipe(answer.writeHead(got.statusCode!, got.headers)))
     incoming.pipe(upstream)
   })
@@ -106,7 +127,14 @@ test('the signaling client retries WebSockets after one hung, when polling fails
       request: { room: ROOM, tab: 'a', token: randomToken() },
       clock,
     }
-    const ignored = { down: () => {}, full: () => {}, joined: () => {}, left: () => {}, signal: () => {}, count: () => {} }
+    const ignored = {
+      down: () => {},
+      full: () => {},
+      joined: () => {},
+      left: () => {},
+      signal: () => {},
+      count: () => {},
+    }
     const client = connectSignaling(options, { up: () => resolve(), ...ignored })
     ended.push(() => client.close())
   })
@@ -116,10 +144,24 @@ test('the signaling client retries WebSockets after one hung, when polling fails
 test("the signaling client adds the server's own STUN port to the ICE servers, under the host name that it connected to", async () => {
   const { port } = await start({}, { stun: 0, ice: [{ urls: ['stun:stun.example.net'] }] })
   const ice = await new Promise<Joined['ice']>((resolve) => {
-    const options = { url: `http://localhost:${port}`, request: { room: ROOM, tab: 'asks', token: randomToken() }, clock }
-    const ignored = { down: () => {}, full: () => {}, joined: () => {}, left: () => {}, signal: () => {}, count: () => {} }
+    const options = {
+      url: `http://localhost:${port}`,
+      request: { room: ROOM, tab: 'asks', token: randomToken() },
+      clock,
+    }
+    const ignored = {
+      down: () => {},
+      full: () => {},
+      joined: () => {},
+      left: () => {},
+      signal: () => {},
+      count: () => {},
+    }
     const client = connectSignaling(options, { up: (joined) => resolve(joined.ice), ...ignored })
     ended.push(() => client.close())
   })
-  expect(ice.map(({ urls }) => urls)).toEqual([['stun:stun.example.net'], [expect.stringMatching(/^stun:localhost:\d+$/)]])
+  expect(ice.map(({ urls }) => urls)).toEqual([
+    ['stun:stun.example.net'],
+    [expect.stringMatching(/^stun:localhost:\d+$/)],
+  ])
 })

@@ -70,16 +70,19 @@ test.each([
   { to: '00000000k', reply: { weighted: true }, sent: 200 },
   { to: 'b', reply: { weighted: true }, sent: 192 },
   { to: '00000000k', reply: {}, sent: 192 },
-])('N13: of 200 small signals to $to, $sent leave at once if the reply to `join` has $reply', async ({ to, reply, sent }) => {
-  let received = 0
-  const { client, events } = await connectTo((socket) => {
-    socket.on('join', (_, ack: Ack) => ack({ ...JOINED, ...reply }))
-    socket.on('signal', () => (received += 1))
-    socket.on('keep', (_, ack: Ack) => ack({ ok: true }))
-  })
-  await expect.poll(() => events).toEqual(['up'])
-  for (let k = 0; k < 200; k += 1) client.signal(to, new Uint8Array(100))
-  // The server receives this request after every signal that was sent.
-  await client.keep!({ secret: ROOM, on: true })
-  expect(received).toBe(sent)
-})
+])(
+  'N13: of 200 small signals to $to, $sent leave at once if the reply to `join` has $reply',
+  async ({ to, reply, sent }) => {
+    let received = 0
+    const { client, events } = await connectTo((socket) => {
+      socket.on('join', (_, ack: Ack) => ack({ ...JOINED, ...reply }))
+      socket.on('signal', () => (received += 1))
+      socket.on('keep', (_, ack: Ack) => ack({ ok: true }))
+    })
+    await expect.poll(() => events).toEqual(['up'])
+    for (let k = 0; k < 200; k += 1) client.signal(to, new Uint8Array(100))
+    // The server receives this request after every signal that was sent.
+    await client.keep!({ secret: ROOM, on: true })
+    expect(received).toBe(sent)
+  },
+)

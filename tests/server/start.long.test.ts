@@ -15,7 +15,9 @@ import { bundledProgram } from '../support/server-bundle.ts'
 vi.setConfig({ testTimeout: 60_000 })
 
 /** Starts the server, and returns its output once it is ready or has exited. */
-async function started(env: Readonly<Record<string, string>>): Promise<{ readonly said: string; readonly code: number | null }> {
+async function started(
+  env: Readonly<Record<string, string>>,
+): Promise<{ readonly said: string; readonly code: number | null }> {
   const folder = await mkdtemp(join(tmpdir(), 'flotilla-start-'))
   await writeFile(join(folder, 'index.html'), '<!doctype html>')
   ended.push(() => rm(folder, { recursive: true }))
@@ -29,7 +31,9 @@ async function started(env: Readonly<Record<string, string>>): Promise<{ readonl
   const isReady = new Promise<null>((resolve) => {
     child.stdout.on('data', (chunk) => {
       said += String(chunk)
-      if (/^Flotilla is at .*\n(?!.)/m.test(said) && (env['HOST'] === '127.0.0.1' || said.includes('On phones'))) resolve(null)
+      if (/^Flotilla is at .*\n(?!.)/m.test(said) && (env['HOST'] === '127.0.0.1' || said.includes('On phones'))) {
+        resolve(null)
+      }
     })
   })
   const stderr = text(child.stderr)
@@ -55,7 +59,9 @@ test('on a platform without a LevelDB binary the server names the cause, keeps n
   const folder = await mkdtemp(join(tmpdir(), 'flotilla-keep-'))
   ended.push(() => rm(folder, { recursive: true }))
   const { said } = await started({ HOST: '127.0.0.1', KEEP: join(folder, 'lists'), npm_config_platform: 'freebsd' })
-  expect(said).toMatch(/keeps no lists: LevelDB does not load on this platform \(No native build was found for platform=freebsd/)
+  expect(said).toMatch(
+    /keeps no lists: LevelDB does not load on this platform \(No native build was found for platform=freebsd/,
+  )
   const health = await fetch(`${/^Flotilla is at (.*)$/m.exec(said)![1]}healthz`)
   expect(await health.json()).toMatchObject({ problems: { 'no-keeper': 1 } })
 })
@@ -69,14 +75,20 @@ test.skipIf(!isPosix)(
     const { said } = await started({ HOME: file, CERTIFICATES: '' })
     expect(said).toContain(`The certificate for https cannot be kept in ${join(file, '.flotilla')}`)
     const port = Number(/"https":(\d+)/.exec(said)![1])
-    const status = new Promise((resolve) => void get({ port, rejectUnauthorized: false }, (answer) => resolve(answer.resume().statusCode)))
+    const status = new Promise(
+      (resolve) => void get({ port, rejectUnauthorized: false }, (answer) => resolve(answer.resume().statusCode)),
+    )
     expect(await status).toBe(200)
   },
 )
 
 test('an https port in use is explained at startup, and a public URL that depends on it is not printed', async () => {
   const port = await takenPort()
-  const { said } = await started({ HOST: '127.0.0.1', HTTPS_PORT: String(port), PUBLIC_URL: `https://lists.example.org:${port}/` })
+  const { said } = await started({
+    HOST: '127.0.0.1',
+    HTTPS_PORT: String(port),
+    PUBLIC_URL: `https://lists.example.org:${port}/`,
+  })
   expect(said).toContain(`There is no https: another program uses port ${port}. HTTPS_PORT can name another one.\n`)
   expect(said).not.toContain('lists.example.org')
   // No phone can reach 127.0.0.1, so the hint about phones is omitted.
@@ -86,7 +98,10 @@ test('an https port in use is explained at startup, and a public URL that depend
 test('the server exits with a message that names PORT if that port is in use', async () => {
   const port = await takenPort()
   const busy = await started({ HOST: '127.0.0.1', PORT: String(port) })
-  expect(busy).toEqual({ said: expect.stringContaining(`another program uses port ${port}. PORT can name another one.\n`), code: 1 })
+  expect(busy).toEqual({
+    said: expect.stringContaining(`another program uses port ${port}. PORT can name another one.\n`),
+    code: 1,
+  })
 })
 
 test('the server exits and lists all invalid settings at once', async () => {
@@ -96,19 +111,23 @@ test('the server exits and lists all invalid settings at once', async () => {
 })
 
 /** Without a timeout, closing a WebSocket waits half a minute for the peer's close frame. */
-test('an unresponsive WebSocket client, such as a sleeping phone, does not delay shutdown', { timeout: 20_000 }, async () => {
-  const { port, close } = await start()
-  const phone = connect(port, 'localhost')
-  phone.on('error', () => {})
-  const headers = [
-    'host: localhost',
-    'connection: upgrade',
-    'upgrade: websocket',
-    'sec-websocket-version: 13',
-    `sec-websocket-key: ${'A'.repeat(22)}==`,
-  ]
-  phone.write(`GET /socket.io/?EIO=4&transport=websocket HTTP/1.1\r\n${headers.join('\r\n')}\r\n\r\n`)
-  await once(phone, 'data')
-  phone.pause()
-  await close()
-})
+test(
+  'an unresponsive WebSocket client, such as a sleeping phone, does not delay shutdown',
+  { timeout: 20_000 },
+  async () => {
+    const { port, close } = await start()
+    const phone = connect(port, 'localhost')
+    phone.on('error', () => {})
+    const headers = [
+      'host: localhost',
+      'connection: upgrade',
+      'upgrade: websocket',
+      'sec-websocket-version: 13',
+      `sec-websocket-key: ${'A'.repeat(22)}==`,
+    ]
+    phone.write(`GET /socket.io/?EIO=4&transport=websocket HTTP/1.1\r\n${headers.join('\r\n')}\r\n\r\n`)
+    await once(phone, 'data')
+    phone.pause()
+    await close()
+  },
+)

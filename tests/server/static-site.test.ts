@@ -55,9 +55,13 @@ describe('Static files and monitoring endpoints', () => {
     const { port } = await start({}, { dist: await dist() })
     const ask = (accept: string, tag = '') =>
       fetch(`http://localhost:${port}/`, { headers: { 'accept-encoding': accept, 'if-none-match': tag } })
-    const tags = await Promise.all(['br', 'gzip', 'identity'].map(async (accept) => (await ask(accept)).headers.get('etag')!))
+    const tags = await Promise.all(
+      ['br', 'gzip', 'identity'].map(async (accept) => (await ask(accept)).headers.get('etag')!),
+    )
     expect(new Set(tags).size).toBe(3)
-    for (const tag of [tags[1]!, `W/${tags[1]}`, `"other", W/${tags[1]}`, '*']) expect((await ask('gzip', tag)).status).toBe(304)
+    for (const tag of [tags[1]!, `W/${tags[1]}`, `"other", W/${tags[1]}`, '*']) {
+      expect((await ask('gzip', tag)).status).toBe(304)
+    }
     for (const tag of [tags[0]!, '"other"']) expect((await ask('gzip', tag)).status).toBe(200)
   })
 
@@ -90,14 +94,20 @@ describe('Static files and monitoring endpoints', () => {
     ['LF', '\n'],
     ['CRLF', '\r\n'],
     ['CR', '\r'],
-  ])('the CSP allows an inline script with %s line ends by the hash of its text with LF, as browsers compute it', async (_, lineEnd) => {
-    const folder = await dist()
-    const script = '\nconst a = 1\n\nconst b = 2\n'
-    await writeFile(join(folder, 'index.html'), `<!doctype html><script type="module">${script.replaceAll('\n', lineEnd)}</script>`)
-    const { port } = await start({}, { dist: folder })
-    const policy = (await fetch(`http://localhost:${port}/`)).headers.get('content-security-policy')!
-    expect(policy).toContain(`script-src 'self' 'sha256-${createHash('sha256').update(script).digest('base64')}'`)
-  })
+  ])(
+    'the CSP allows an inline script with %s line ends by the hash of its text with LF, as browsers compute it',
+    async (_, lineEnd) => {
+      const folder = await dist()
+      const script = '\nconst a = 1\n\nconst b = 2\n'
+      await writeFile(
+        join(folder, 'index.html'),
+        `<!doctype html><script type="module">${script.replaceAll('\n', lineEnd)}</script>`,
+      )
+      const { port } = await start({}, { dist: folder })
+      const policy = (await fetch(`http://localhost:${port}/`)).headers.get('content-security-policy')!
+      expect(policy).toContain(`script-src 'self' 'sha256-${createHash('sha256').update(script).digest('base64')}'`)
+    },
+  )
 
   test("a configured signaling origin appears in the page's meta tag and in the CSP, for both https and WebSockets", async () => {
     const folder = await dist()
@@ -108,21 +118,32 @@ describe('Static files and monitoring endpoints', () => {
     expect(await page.text()).toContain('<meta name="signaling" content="https://signals.example" />')
     const allowed = /connect-src ([^;]*)/.exec(page.headers.get('content-security-policy')!)![1]!.split(' ')
     expect(allowed).toEqual(
-      expect.arrayContaining([...connectTo, 'https://signals.example', 'wss://signals.example', 'https://more.example:81']),
+      expect.arrayContaining([
+        ...connectTo,
+        'https://signals.example',
+        'wss://signals.example',
+        'https://more.example:81',
+      ]),
     )
   })
 
-  test.each(['/..%2f..%2fpackage.json', '/../package.json', '//etc/passwd', '/assets', '/assets/', '/%00', '/index.html/', '/socket.io'])(
-    'a request for %s gets a 404',
-    async (path) => {
-      const { port } = await start({}, { dist: await dist() })
-      const socket = connectTcp(port, 'localhost')
-      socket.end(`GET ${path} HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n`)
-      let text = ''
-      for await (const chunk of socket) text += String(chunk)
-      expect(text).toMatch(/^HTTP\/1.1 404 /)
-    },
-  )
+  test.each([
+    '/..%2f..%2fpackage.json',
+    '/../package.json',
+    '//etc/passwd',
+    '/assets',
+    '/assets/',
+    '/%00',
+    '/index.html/',
+    '/socket.io',
+  ])('a request for %s gets a 404', async (path) => {
+    const { port } = await start({}, { dist: await dist() })
+    const socket = connectTcp(port, 'localhost')
+    socket.end(`GET ${path} HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n`)
+    let text = ''
+    for await (const chunk of socket) text += String(chunk)
+    expect(text).toMatch(/^HTTP\/1.1 404 /)
+  })
 
   test('a POST gets a 405, and a request for a page that is not built gets a 503 that says so', async () => {
     const { port } = await start({}, { dist: '/nowhere' })
@@ -136,7 +157,12 @@ describe('Static files and monitoring endpoints', () => {
     using(await joined(port, 'a'))
     using(await joined(port, 'a'))
     const response = await fetch(`http://localhost:${port}/healthz`)
-    expect(await response.json()).toMatchObject({ ok: true, rooms: 1, tabs: 1, counts: { joined: 1, 'refused:tab-taken': 1 } })
+    expect(await response.json()).toMatchObject({
+      ok: true,
+      rooms: 1,
+      tabs: 1,
+      counts: { joined: 1, 'refused:tab-taken': 1 },
+    })
   })
 
   test('/metrics reports rooms, tabs and refusals for Prometheus, and /readyz reports ready', async () => {
@@ -145,19 +171,32 @@ describe('Static files and monitoring endpoints', () => {
     using(await joined(server.port, 'a'))
     using(await joined(server.port, 'a'))
     const text = await (await at('/metrics')).text()
-    const lines = ['flotilla_rooms 1', 'flotilla_tabs 1', 'flotilla_kept_lists 0', 'flotilla_refusals_total{kind="tab-taken"} 1']
+    const lines = [
+      'flotilla_rooms 1',
+      'flotilla_tabs 1',
+      'flotilla_kept_lists 0',
+      'flotilla_refusals_total{kind="tab-taken"} 1',
+    ]
     for (const line of [...lines, 'flotilla_events_total{kind="joined"} 1']) expect(text.split('\n')).toContain(line)
     expect((await at('/readyz')).status).toBe(200)
   })
 
   test('log events contain no room id, tab id or IP address', async () => {
     const lines: string[] = []
-    const { port } = await start({ malformed: 1 }, { log: (event, fields) => lines.push(JSON.stringify({ event, ...fields })) })
+    const { port } = await start(
+      { malformed: 1 },
+      { log: (event, fields) => lines.push(JSON.stringify({ event, ...fields })) },
+    )
     const a = using(await joined(port, 'tabtabtab'))
     a.socket.emit('junk')
     await a.until(said('disconnect'))
     const text = lines.join('\n')
-    expect(lines.map((line) => (JSON.parse(line) as { readonly event: string }).event)).toEqual(['listening', 'joined', 'hung-up', 'left'])
+    expect(lines.map((line) => (JSON.parse(line) as { readonly event: string }).event)).toEqual([
+      'listening',
+      'joined',
+      'hung-up',
+      'left',
+    ])
     for (const secret of [ROOM, 'tabtabtab', '127.0.0.1', '::1']) expect(text).not.toContain(secret)
   })
 })

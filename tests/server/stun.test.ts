@@ -35,10 +35,14 @@ describe('STUN responses', () => {
     ['a wrong length', `0001 0004 ${TRANSACTION}`],
     ['an attribute beyond the end', `0001 0004 ${TRANSACTION} 8022 0004`],
     ['an unknown comprehension-required attribute', `0001 0008 ${TRANSACTION} 0003 0004 00000006`],
-  ])('the STUN server does not answer %s', (_, packet) => expect(answerTo(hex(packet), { address: '192.0.2.1', port: 1 })).toBeNull())
+  ])('the STUN server does not answer %s', (_, packet) =>
+    expect(answerTo(hex(packet), { address: '192.0.2.1', port: 1 })).toBeNull(),
+  )
 
   test('the STUN parser does not throw on random bytes', () => {
-    const packets = fc.uint8Array({ maxLength: 60 }).map((rest) => Buffer.concat([REQUEST.subarray(0, 3), Buffer.from(rest)]))
+    const packets = fc
+      .uint8Array({ maxLength: 60 })
+      .map((rest) => Buffer.concat([REQUEST.subarray(0, 3), Buffer.from(rest)]))
     fc.assert(fc.property(packets, (packet) => void answerTo(packet, { address: '::1', port: 1 })))
   })
 })

@@ -1,4 +1,7 @@
-/** A test room in which three browsers edit one list. It records which edits were agreed, and can describe its state on failure. */
+/**
+ * A test room in which three browsers edit one list. It records which edits were agreed, and can describe its state on
+ * failure.
+ */
 import { expect } from 'vitest'
 import { openDirect } from '../support/direct-links.ts'
 import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
@@ -34,7 +37,10 @@ export class WrittenRoom {
     this.#tabs = tabs
   }
 
-  /** Resolves once all three tabs are members. Without `isDirect`, all traffic is relayed by the servers, as on some networks. */
+  /**
+   * Resolves once all three tabs are members. Without `isDirect`, all traffic is relayed by the servers, as on some
+   * networks.
+   */
   static async open(name: string, port: number, isDirect: boolean): Promise<WrittenRoom> {
     const browsers = Array.from({ length: 3 }, () => new NodeBrowser(port, isDirect ? { openChannel: openDirect } : {}))
     const secret = await browsers[0]!.createList()

@@ -4,7 +4,16 @@ import type { Fault } from './harness/fault-schedule.ts'
 import { runSeed, scheduleOf } from './harness/run.ts'
 
 const ARRIVALS: readonly Fault[] = [10, 20].map((at) => ({ at, kind: 'new-machine', who: 0, other: 0, lasts: 0 }))
-const CALM = { loss: 0, duplicate: 0, reorder: 0, spike: 0, farewellLoss: 0, farewellCut: 0, delayMax: 2, handshake: [20, 60] as const }
+const CALM = {
+  loss: 0,
+  duplicate: 0,
+  reorder: 0,
+  spike: 0,
+  farewellLoss: 0,
+  farewellCut: 0,
+  delayMax: 2,
+  handshake: [20, 60] as const,
+}
 
 async function runWithFaults(
   checksumEvery: number,

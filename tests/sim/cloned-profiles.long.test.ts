@@ -13,7 +13,16 @@ async function runWithFaults(
   ...faults: readonly Fault[]
 ): Promise<{ readonly verdict: FullStackResult; readonly lines: readonly string[] }> {
   const { network, disk, settings } = scheduleOf(seed).profile
-  const calm = { loss: 0, duplicate: 0, reorder: 0, spike: 0, farewellLoss: 0, farewellCut: 0, delayMax: 2, handshake: [20, 60] as const }
+  const calm = {
+    loss: 0,
+    duplicate: 0,
+    reorder: 0,
+    spike: 0,
+    farewellLoss: 0,
+    farewellCut: 0,
+    delayMax: 2,
+    handshake: [20, 60] as const,
+  }
   const lines: string[] = []
   const verdict = await runSeed({
     seed,
@@ -60,7 +69,13 @@ describe('cloned and moved profiles', () => {
     const partition: Fault = { at: 5_900, kind: 'partition', who: 0.9, other: 0.1, lasts: 2_000 }
     const harmed: string[] = []
     for (let seed = 1; seed <= 6 && harmed.length === 0; seed++) {
-      const { verdict } = await runWithFaults(seed, partition, { at: 6_000, kind: 'copy', who: 0, other: 0, lasts: 300 })
+      const { verdict } = await runWithFaults(seed, partition, {
+        at: 6_000,
+        kind: 'copy',
+        who: 0,
+        other: 0,
+        lasts: 300,
+      })
       expect(verdict.violation).toBeNull()
       if (verdict.tolerated !== null) harmed.push(verdict.tolerated.invariant)
     }

@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest'
 import { mutantNamed, injectIntoCore } from '../mutants/inject.ts'
 
 /**
- * Seeds to try per mutant. `KILLED_BY` lists the invariants that may be violated first; `nothing throws` means an assertion in the core.
+ * Seeds to try per mutant. `KILLED_BY` lists the invariants that may be violated first; `nothing throws` means an
+ * assertion in the core.
  */
 const SEEDS = 60
 const KILLED_BY: Readonly<Record<string, RegExp>> = {
@@ -19,7 +20,9 @@ describe(`core-only simulator self-test, with up to ${SEEDS} seeds`, () => {
   test.each(Object.entries(KILLED_BY))('the core-only simulation kills the mutant "%s"', async (name, invariant) => {
     const mutated = await injectIntoCore(mutantNamed(name))
     let found: string | null = null
-    for (let seed = 1; seed <= SEEDS && found === null; seed++) found = (await mutated.runCoreSeed({ seed })).violation?.invariant ?? null
+    for (let seed = 1; seed <= SEEDS && found === null; seed++) {
+      found = (await mutated.runCoreSeed({ seed })).violation?.invariant ?? null
+    }
     expect(found).toMatch(invariant)
   })
 })

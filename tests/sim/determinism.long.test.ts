@@ -5,7 +5,10 @@ import { runSeed } from './harness/run.ts'
 
 const SEEDS = [3, 41]
 
-async function traceOf(seed: number, drain?: () => Promise<void>): Promise<{ readonly lines: number; readonly hash: string }> {
+async function traceOf(
+  seed: number,
+  drain?: () => Promise<void>,
+): Promise<{ readonly lines: number; readonly hash: string }> {
   const hash = createHash('sha256')
   let lines = 0
   const trace = (line: string): void => {
@@ -31,11 +34,14 @@ describe('determinism of the full-stack simulation', () => {
     expect(await traceOf(seed)).toEqual(first)
   })
 
-  test.each(SEEDS)('full-stack seed %i gives the same trace when promises are drained with setImmediate', async (seed) => {
-    // An immediate runs after all microtasks, so an equal trace shows that the fast drain never stops too early.
-    const drainFully = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
-    expect(await traceOf(seed, drainFully)).toEqual(await firstOf(seed))
-  })
+  test.each(SEEDS)(
+    'full-stack seed %i gives the same trace when promises are drained with setImmediate',
+    async (seed) => {
+      // An immediate runs after all microtasks, so an equal trace shows that the fast drain never stops too early.
+      const drainFully = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
+      expect(await traceOf(seed, drainFully)).toEqual(await firstOf(seed))
+    },
+  )
 
   test('a full-stack run has the same result with and without tracing', async () => {
     const result = await runSeed({ seed: 7 })

@@ -1,5 +1,6 @@
 /**
- * Simulations in which sessions of open tabs expire. Results that cannot be known are reported as unknown, and nothing takes effect twice.
+ * Simulations in which sessions of open tabs expire. Results that cannot be known are reported as unknown, and nothing
+ * takes effect twice.
  */
 import { expect, test } from 'vitest'
 import { SESSIONS } from '../../shared/limits.ts'
@@ -10,7 +11,10 @@ const SEEDS = 4
 const FEW: SessionLimits = { ...SESSIONS, count: 3 }
 const BRIEF: SessionLimits = { ...SESSIONS, idle: 1_000 }
 
-/** Runs all seeds. Returns the number of commands with an unknown result, of sessions, and of sessions that replaced an expired one. */
+/**
+ * Runs all seeds. Returns the number of commands with an unknown result, of sessions, and of sessions that replaced an
+ * expired one.
+ */
 async function runSeeds(sessions: SessionLimits): Promise<readonly [number, number, number]> {
   const asked = new Set<string>()
   let unknown = 0

@@ -1,5 +1,6 @@
 /**
- * Self-test of the full-stack simulator: it must kill a sample of the mutants that it finds quickly. `npm run mutants` runs all of them.
+ * Self-test of the full-stack simulator: it must kill a sample of the mutants that it finds quickly. `npm run mutants`
+ * runs all of them.
  */
 import { describe, expect, test } from 'vitest'
 import { readKills } from '../mutants/kills.ts'
@@ -15,13 +16,16 @@ const SLOW = /livelock|progress|never ends/
 /** Picks a few mutants for each invariant, the fastest to kill first. */
 function sample(kills: readonly Kill[]): readonly string[] {
   const found = kills.filter(
-    ({ swarm }) => swarm?.invariant !== undefined && swarm.invariant !== null && swarm.seeds === 1 && !SLOW.test(swarm.invariant),
+    ({ swarm }) =>
+      swarm?.invariant !== undefined && swarm.invariant !== null && swarm.seeds === 1 && !SLOW.test(swarm.invariant),
   )
   const byInvariant = new Map<string, readonly Kill[]>()
   for (const kill of found.toSorted((a, b) => a.swarm!.seeds - b.swarm!.seeds)) {
     byInvariant.set(kill.swarm!.invariant!, [...(byInvariant.get(kill.swarm!.invariant!) ?? []), kill])
   }
-  const inTurn = Array.from({ length: SAMPLE }, (_, at) => [...byInvariant.values()].flatMap((kills) => kills[at] ?? [])).flat()
+  const inTurn = Array.from({ length: SAMPLE }, (_, at) =>
+    [...byInvariant.values()].flatMap((kills) => kills[at] ?? []),
+  ).flat()
   return inTurn.slice(0, SAMPLE).map(({ name }) => name)
 }
 

@@ -29,10 +29,15 @@ export function coreSwarm(part: Shard): void {
 }
 
 /**
- * Defines one test per batch of seeds. A failure prints `command`, which replays the seed. `run` comes from a bundle, because the test
- * runner's module lookups would take longer than the checks.
+ * Defines one test per batch of seeds. A failure prints `command`, which replays the seed. `run` comes from a bundle,
+ * because the test runner's module lookups would take longer than the checks.
  */
-function testSeeds(kind: 'bare' | 'whole', { part, of }: Shard, command: string, run: (seed: number) => Promise<RunResult>): void {
+function testSeeds(
+  kind: 'bare' | 'whole',
+  { part, of }: Shard,
+  command: string,
+  run: (seed: number) => Promise<RunResult>,
+): void {
   const [from, to] = [part - 1, part].map((parts) => Math.ceil((parts * COUNTS[kind]) / of)) as [number, number]
   let [seeds, events] = [0, 0]
   for (let first = from + 1; first <= to; first += BATCH) {

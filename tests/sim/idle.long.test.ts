@@ -20,7 +20,14 @@ async function idleCluster(
     ...drawn,
     network: { ...drawn.network, ...CALM },
     disk: { ...drawn.disk, slow: 0, failure: 0, saveMin: 1, saveMax: 4 },
-    settings: { ...settings, electionMax: 300, checkQuorum: 2_000, preVote: true, appendBytes: 10_000, uncommittedMax: 100 },
+    settings: {
+      ...settings,
+      electionMax: 300,
+      checkQuorum: 2_000,
+      preVote: true,
+      appendBytes: 10_000,
+      uncommittedMax: 100,
+    },
     clock: { drift: 0, rounding: 0 },
     restAfter: 10_000,
     lag: 0,
@@ -41,7 +48,8 @@ async function idleCluster(
 }
 
 const leads = ({ nodes }: SimPage): boolean => nodes.some(({ role }) => role.name === 'leader')
-const terms = ({ pages }: Cluster): readonly number[] => pages.flatMap(({ nodes }) => nodes.map(({ currentTerm }) => currentTerm))
+const terms = ({ pages }: Cluster): readonly number[] =>
+  pages.flatMap(({ nodes }) => nodes.map(({ currentTerm }) => currentTerm))
 
 /** Submits an edit, and returns the virtual time until it is agreed in its tab. */
 async function agreedAfter(simulation: Simulation, page: SimPage): Promise<number> {
@@ -49,7 +57,9 @@ async function agreedAfter(simulation: Simulation, page: SimPage): Promise<numbe
   const since = simulation.now
   page.deliver(() => page.client!.host.idle.recordActivity())
   page.deliver(() => void page.client!.submit(new Uint8Array(1)))
-  while (page.client!.proposals.count > 0 || page.client!.replica.lastApplied === before) await simulation.run(simulation.now + 5)
+  while (page.client!.proposals.count > 0 || page.client!.replica.lastApplied === before) {
+    await simulation.run(simulation.now + 5)
+  }
   return simulation.now - since
 }
 

@@ -23,7 +23,9 @@ export async function searchKeeperSeeds(
     const result = await runKeptSeed({ seed })
     looked += result.looked
     paired += result.paired
-    if (result.violation !== null) broken.push(`seed ${seed}: ${result.violation.invariant}: ${result.violation.detail}`)
+    if (result.violation !== null) {
+      broken.push(`seed ${seed}: ${result.violation.invariant}: ${result.violation.detail}`)
+    }
     if (stopsAtFirst && broken.length > 0) break
   }
   return { broken, looked, paired }

@@ -35,11 +35,17 @@ describe('linearize on a register', () => {
     ['sequential writes and reads', [write(1, 1, 2), read(1, 3, 4), write(2, 5, 6), read(2, 7, 8)]],
     ['a read concurrent with a write sees the old value', [write(1, 1, 10), read(0, 2, 3)]],
     ['a read concurrent with a write sees the new value', [write(1, 1, 10), read(1, 2, 3)]],
-    ['two reads concurrent with a write see the old value, then the new one', [write(1, 1, 10), read(0, 2, 3), read(1, 4, 5)]],
+    [
+      'two reads concurrent with a write see the old value, then the new one',
+      [write(1, 1, 10), read(0, 2, 3), read(1, 4, 5)],
+    ],
     ['a read sees either of two concurrent writes', [write(1, 1, 10), write(2, 1, 10), read(2, 11, 12)]],
     ['a write of unknown outcome took effect late', [write(1, 1, Infinity), read(0, 2, 3), read(1, 4, 5)]],
     ['a write of unknown outcome never took effect', [write(1, 1, Infinity), read(0, 2, 3), read(0, 4, 5)]],
-    ['a write of unknown outcome took effect after a later write', [write(1, 1, Infinity), write(2, 2, 3), read(1, 4, 5)]],
+    [
+      'a write of unknown outcome took effect after a later write',
+      [write(1, 1, Infinity), write(2, 2, 3), read(1, 4, 5)],
+    ],
   ])('accepts as linearizable: %s', (_, history) => {
     const found = linearize(REGISTER, history)
     expect(found.is).toBe('found')
@@ -49,9 +55,18 @@ describe('linearize on a register', () => {
   test.each([
     ['a stale read', [write(1, 1, 2), read(0, 3, 4)]],
     ['a read of a value that was never written', [write(1, 1, 2), read(7, 3, 4)]],
-    ['reads that see the new value, then the old one, during one write', [write(1, 1, 10), read(1, 2, 3), read(0, 4, 5)]],
-    ['two readers that disagree on the order of two writes', [write(1, 1, 4), write(2, 1, 4), read(1, 5, 6), read(2, 7, 8)]],
-    ['a write of unknown outcome that took effect twice', [write(1, 1, Infinity), read(1, 2, 3), write(2, 4, 5), read(1, 6, 7)]],
+    [
+      'reads that see the new value, then the old one, during one write',
+      [write(1, 1, 10), read(1, 2, 3), read(0, 4, 5)],
+    ],
+    [
+      'two readers that disagree on the order of two writes',
+      [write(1, 1, 4), write(2, 1, 4), read(1, 5, 6), read(2, 7, 8)],
+    ],
+    [
+      'a write of unknown outcome that took effect twice',
+      [write(1, 1, Infinity), read(1, 2, 3), write(2, 4, 5), read(1, 6, 7)],
+    ],
     ['an effect before its call', [read(1, 1, 2), write(1, 3, 4)]],
   ])('rejects as not linearizable: %s', (_, history) => {
     expect(linearize(REGISTER, history).is).toBe('none')

@@ -10,7 +10,11 @@ import { clientOf, LinkBrowsers, successorOf, textsOf } from './replacement/brow
 async function threeDevices(): Promise<{ all: LinkBrowsers; ann: BrowserTab; ben: BrowserTab; eve: BrowserTab }> {
   const all = new LinkBrowsers(3)
   onTestFinished(() => expect(all.simulation.violation).toBeNull())
-  const [ann, ben, eve] = [await all.createList(), all.open(all.newMachine(), all.first), all.open(all.newMachine(), all.first)]
+  const [ann, ben, eve] = [
+    await all.createList(),
+    all.open(all.newMachine(), all.first),
+    all.open(all.newMachine(), all.first),
+  ]
   await all.pass(4_000)
   all.add(ann, 'milk')
   await all.pass(500)
@@ -60,7 +64,11 @@ test('G26: after a restart of the server, a device that only ever had the newest
   await all.pass(2_000)
   expect(clientOf(ben)!.link.isReplaced).toBe(false)
   all.open(phone, third, cleo)
-  expect([await isNewcomerNotified(all, second), clientOf(ben)!.link.isReplaced, all.server.has(third)]).toEqual([true, true, false])
+  expect([await isNewcomerNotified(all, second), clientOf(ben)!.link.isReplaced, all.server.has(third)]).toEqual([
+    true,
+    true,
+    false,
+  ])
 })
 
 test('G22, G26: a device whose own replacement never left it makes no second successor, and brings its pending edit to the real one', async () => {

@@ -13,12 +13,15 @@ async function resultsOf(kind: Kind, fault: SenderFault): Promise<readonly Trans
 }
 
 describe.each(KINDS)('I10: a newcomer to a %s', (kind) => {
-  test.each(FAULTS)('becomes a member with the agreed state if the fault of the peer that it asks is: %s', async (fault) => {
-    const results = await resultsOf(kind, fault)
-    expect(results.map(({ violation }) => violation)).toEqual(SEEDS.map(() => null))
-    expect(results.map(({ isFetched }) => isFetched)).toEqual(SEEDS.map(() => fault === 'none'))
-    const isSilent = fault === 'crashes' || fault === 'is partitioned'
-    // The loss of the link ends the wait for a silent peer, before the request times out.
-    expect(Math.max(...results.map(({ waited }) => waited))).toBeLessThan(isSilent ? TIMES.resend : PROMPTLY)
-  })
+  test.each(FAULTS)(
+    'becomes a member with the agreed state if the fault of the peer that it asks is: %s',
+    async (fault) => {
+      const results = await resultsOf(kind, fault)
+      expect(results.map(({ violation }) => violation)).toEqual(SEEDS.map(() => null))
+      expect(results.map(({ isFetched }) => isFetched)).toEqual(SEEDS.map(() => fault === 'none'))
+      const isSilent = fault === 'crashes' || fault === 'is partitioned'
+      // The loss of the link ends the wait for a silent peer, before the request times out.
+      expect(Math.max(...results.map(({ waited }) => waited))).toBeLessThan(isSilent ? TIMES.resend : PROMPTLY)
+    },
+  )
 })

@@ -86,7 +86,11 @@ test('stored data and pending timers do not grow over eight hours of periodic ed
     const stores = cluster.machines.map(({ storage }) => storage)
     const records = stores.flatMap(({ journals }) => [...journals.values()].flatMap((journal) => [...journal.values()]))
     const bytes = records.reduce((sum, { byteLength }) => sum + byteLength, 0)
-    held.push({ bytes, records: records.length + stores.reduce((sum, { unsettled }) => sum + unsettled, 0), planned: simulation.planned })
+    held.push({
+      bytes,
+      records: records.length + stores.reduce((sum, { unsettled }) => sum + unsettled, 0),
+      planned: simulation.planned,
+    })
   }
   expect(simulation.violation).toBeNull()
   expect(cluster.pages.map(({ client }) => client!.proposals.count)).toEqual([0, 0, 0])
@@ -94,7 +98,9 @@ test('stored data and pending timers do not grow over eight hours of periodic ed
   expect(cluster.pages[0]!.client!.replica.lastApplied).toBeGreaterThan(TIMES * EDITS_IN_A_ROW)
   const most = (what: keyof (typeof held)[0], some: typeof held): number => Math.max(...some.map((one) => one[what]))
   const [first, last] = [held.slice(0, TIMES / 4), held.slice(-TIMES / 4)]
-  for (const what of ['bytes', 'records', 'planned'] as const) expect(most(what, last), what).toBeLessThanOrEqual(1.1 * most(what, first))
+  for (const what of ['bytes', 'records', 'planned'] as const) {
+    expect(most(what, last), what).toBeLessThanOrEqual(1.1 * most(what, first))
+  }
 })
 
 function edit(page: SimPage): void {

@@ -34,7 +34,13 @@ interface CalmOptions {
 }
 
 /** Runs browsers with one tab each, with only the requested faults. */
-async function calmSimulation({ browsers, chaos, faults = [], delay = 20, isCut = () => () => false }: CalmOptions): Promise<RunResult> {
+async function calmSimulation({
+  browsers,
+  chaos,
+  faults = [],
+  delay = 20,
+  isCut = () => () => false,
+}: CalmOptions): Promise<RunResult> {
   const seed = 1
   const { network, disk, settings } = scheduleOf(seed).profile
   return runSeed({
@@ -44,7 +50,14 @@ async function calmSimulation({ browsers, chaos, faults = [], delay = 20, isCut 
       ...CALM,
       machinesMax: browsers,
       chaos,
-      network: { ...network, loss: 0, spike: 0, delayMin: delay / 2, delayMax: delay, handshake: [6 * delay, 8 * delay] },
+      network: {
+        ...network,
+        loss: 0,
+        spike: 0,
+        delayMin: delay / 2,
+        delayMax: delay,
+        handshake: [6 * delay, 8 * delay],
+      },
       disk: { ...disk, slow: 0, failure: 0 },
       settings: { ...settings, electionMax: TIMES.electionMax, preVote: true },
     },
@@ -87,6 +100,11 @@ test('N15a: twelve browsers in a sparse topology keep their leader', async () =>
 })
 
 test('A10: a returning tab becomes a member again when round trips take more than a second', async () => {
-  const { violation, reigns } = await calmSimulation({ browsers: 3, chaos: 38_000, delay: 1_100, faults: [fault('close-tab', 25_000)] })
+  const { violation, reigns } = await calmSimulation({
+    browsers: 3,
+    chaos: 38_000,
+    delay: 1_100,
+    faults: [fault('close-tab', 25_000)],
+  })
   expect([violation, reigns]).toEqual([null, 2])
 })

@@ -1,4 +1,7 @@
-/** Runs the mesh simulation over a range of seeds, optionally with a mutant. Two browsers never connect directly, so frames are relayed. */
+/**
+ * Runs the mesh simulation over a range of seeds, optionally with a mutant. Two browsers never connect directly, so
+ * frames are relayed.
+ */
 import type { Patch } from '../mutants/mutant.ts'
 import { buildWithMutant } from '../mutants/inject.ts'
 import type * as MeshSimulation from './mesh/run.ts'
@@ -10,7 +13,11 @@ interface SearchResult {
 }
 
 /** Runs `count` seeds. With `stopsAtFirst`, stops at the first violation. */
-export async function searchMeshSeeds(patches: readonly Patch[], count: number, stopsAtFirst = false): Promise<SearchResult> {
+export async function searchMeshSeeds(
+  patches: readonly Patch[],
+  count: number,
+  stopsAtFirst = false,
+): Promise<SearchResult> {
   const { runMeshSeed } = await buildWithMutant<typeof MeshSimulation>('tests/sim/mesh/run.ts', patches)
   const broken: string[] = []
   let [carried, byServer] = [0, 0]
@@ -19,7 +26,9 @@ export async function searchMeshSeeds(patches: readonly Patch[], count: number, 
     carried += result.carried
     byServer += result.byServer
     const { violation } = result
-    if (violation !== null) broken.push(`npm run sim -- --mesh --seed ${seed}: ${violation.invariant}: ${violation.detail}`)
+    if (violation !== null) {
+      broken.push(`npm run sim -- --mesh --seed ${seed}: ${violation.invariant}: ${violation.detail}`)
+    }
     if (stopsAtFirst && broken.length > 0) break
   }
   return { broken, carried, byServer }

@@ -16,7 +16,10 @@ describe('quorum-loss simulation self-test', () => {
     [
       'only what is known to be committed goes on and comes in',
       41,
-      keptLog('entries: log.slice(log.base.index + 1)', 'entries: log.slice(log.base.index + 1, arguments[0].commitIndex)'),
+      keptLog(
+        'entries: log.slice(log.base.index + 1)',
+        'entries: log.slice(log.base.index + 1, arguments[0].commitIndex)',
+      ),
       keptLog('return { snapshot: compaction?.snapshot ?? null, entries }', COMMITTED),
     ],
     [
@@ -33,7 +36,10 @@ describe('quorum-loss simulation self-test', () => {
     [
       'nobody has what was taken in another cluster',
       16,
-      inFile('diff')("if (isNew && had !== undefined && has === undefined) this.#set('holder', old, now)\n    else ", 'if (!isNew) '),
+      inFile('diff')(
+        "if (isNew && had !== undefined && has === undefined) this.#set('holder', old, now)\n    else ",
+        'if (!isNew) ',
+      ),
     ],
     [
       'a page opens with the copy from before, which is kept for a minute',

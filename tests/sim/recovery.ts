@@ -1,6 +1,6 @@
 /**
- * Runs the quorum-loss simulation over a range of seeds: devices are lost, users force new clusters whether needed or not, and all
- * reconnect.
+ * Runs the quorum-loss simulation over a range of seeds: devices are lost, users force new clusters whether needed or
+ * not, and all reconnect.
  */
 import type * as Parted from './recovery/run.ts'
 import type { Patch } from '../mutants/mutant.ts'
@@ -19,7 +19,10 @@ interface SearchResult {
   readonly sectionCommands: number
 }
 
-/** Runs `count` seeds, starting at `first`. With `stopsAtFirst`, stops at the first violation. With `hasSections`, users also give the commands of level 6. */
+/**
+ * Runs `count` seeds, starting at `first`. With `stopsAtFirst`, stops at the first violation. With `hasSections`, users
+ * also give the commands of level 6.
+ */
 export async function searchQuorumLossSeeds(
   patches: readonly Patch[],
   first: number,
@@ -39,7 +42,9 @@ export async function searchQuorumLossSeeds(
     listed += result.listed
     borrowed += result.borrowed
     sectionCommands += result.sectionCommands ?? 0
-    if (result.violation !== null) broken.push(`seed ${seed}: ${result.violation.invariant}: ${result.violation.detail}`)
+    if (result.violation !== null) {
+      broken.push(`seed ${seed}: ${result.violation.invariant}: ${result.violation.detail}`)
+    }
     if (stopsAtFirst && broken.length > 0) break
   }
   return { broken, clusters, survivors, steps, unions, listed, borrowed, sectionCommands }

@@ -18,7 +18,9 @@ test('C1 C6: many refused commands from a follower are all reported as skipped w
   const page = cluster.pages.find(({ nodes }) => nodes.every(({ role }) => role.name === 'follower'))!
   const { client } = page
   const results: unknown[] = []
-  for (let k = 0; k < COMMANDS; k++) page.deliver(() => void client!.submit(new Uint8Array(1)).then((result) => results.push(result)))
+  for (let k = 0; k < COMMANDS; k++) {
+    page.deliver(() => void client!.submit(new Uint8Array(1)).then((result) => results.push(result)))
+  }
   await simulation.run(15_000)
   expect(simulation.violation).toBeNull()
   expect(results).toEqual(Array.from({ length: COMMANDS }, () => ({ ok: false, reason: 'skipped' })))

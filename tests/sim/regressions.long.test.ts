@@ -1,4 +1,7 @@
-/** Regression tests: simulation runs, most of them shrunk, that once violated an invariant. Each title starts with its seed. */
+/**
+ * Regression tests: simulation runs, most of them shrunk, that once violated an invariant. Each title starts with its
+ * seed.
+ */
 import { expect, test } from 'vitest'
 import { runSeed } from './harness/run.ts'
 
@@ -50,11 +53,41 @@ test('3155: a tab with an outdated log adopts a voter stored in its browser, eve
       { at: 10, kind: 'new-machine', who: 0.35775757883675396, other: 0.35045699984766543, lasts: 0 },
       { at: 25.552206058055162, kind: 'new-machine', who: 0.3094572478439659, other: 0.9372547776438296, lasts: 0 },
       { at: 78.19528853520751, kind: 'open-tab', who: 0.7002195168752223, other: 0.38582906499505043, lasts: 0 },
-      { at: 3168.0448949337006, kind: 'duplicate', who: 0.8488624910824001, other: 0.9383820204529911, lasts: 1101.8837876617908 },
-      { at: 3620.9993831813335, kind: 'strand-leader', who: 0.5886673736386001, other: 0.5933190456125885, lasts: 2894.221374951303 },
-      { at: 8722.100414708257, kind: 'cut-pair', who: 0.3714816274587065, other: 0.032581043895334005, lasts: 1800.9129859041423 },
-      { at: 4976.3167809502975, kind: 'roll-back', who: 0.7572621591389179, other: 0.48843931523151696, lasts: 330.60062556760386 },
-      { at: 10563.706232372308, kind: 'roll-back', who: 0.5302051738835871, other: 0.3054173190612346, lasts: 1990.9706358099356 },
+      {
+        at: 3168.0448949337006,
+        kind: 'duplicate',
+        who: 0.8488624910824001,
+        other: 0.9383820204529911,
+        lasts: 1101.8837876617908,
+      },
+      {
+        at: 3620.9993831813335,
+        kind: 'strand-leader',
+        who: 0.5886673736386001,
+        other: 0.5933190456125885,
+        lasts: 2894.221374951303,
+      },
+      {
+        at: 8722.100414708257,
+        kind: 'cut-pair',
+        who: 0.3714816274587065,
+        other: 0.032581043895334005,
+        lasts: 1800.9129859041423,
+      },
+      {
+        at: 4976.3167809502975,
+        kind: 'roll-back',
+        who: 0.7572621591389179,
+        other: 0.48843931523151696,
+        lasts: 330.60062556760386,
+      },
+      {
+        at: 10563.706232372308,
+        kind: 'roll-back',
+        who: 0.5302051738835871,
+        other: 0.3054173190612346,
+        lasts: 1990.9706358099356,
+      },
     ],
   })
   expect(violation).toBeNull()
@@ -112,9 +145,27 @@ test('517: a tab that has been out of contact for long adopts any node stored in
       { at: 10, kind: 'new-machine', who: 0.735809315694496, other: 0.179993927013129, lasts: 0 },
       { at: 3285.3207687148824, kind: 'open-tab', who: 0.7350412292871624, other: 0.6154351131990552, lasts: 0 },
       { at: 3644.345839531161, kind: 'reload', who: 0.4809137836564332, other: 0.9242981371935457, lasts: 664 },
-      { at: 5307.057390199043, kind: 'partition', who: 0.7547111616004258, other: 0.09522394649684429, lasts: 323.79888618923724 },
-      { at: 6341.467688069679, kind: 'kill-browser', who: 0.3474179592449218, other: 0.3733791650738567, lasts: 392.69949622103013 },
-      { at: 7757.154664234258, kind: 'crash-tab', who: 0.21273259911686182, other: 0.9388722595758736, lasts: 2192.1958224847913 },
+      {
+        at: 5307.057390199043,
+        kind: 'partition',
+        who: 0.7547111616004258,
+        other: 0.09522394649684429,
+        lasts: 323.79888618923724,
+      },
+      {
+        at: 6341.467688069679,
+        kind: 'kill-browser',
+        who: 0.3474179592449218,
+        other: 0.3733791650738567,
+        lasts: 392.69949622103013,
+      },
+      {
+        at: 7757.154664234258,
+        kind: 'crash-tab',
+        who: 0.21273259911686182,
+        other: 0.9388722595758736,
+        lasts: 2192.1958224847913,
+      },
       { at: 8428.427701839246, kind: 'crash-tab', who: 0.5416913770604879, other: 0.47504343930631876, lasts: 792 },
     ],
   })

@@ -10,7 +10,8 @@ const idOf = (tab: BrowserTab, text: string): string =>
   clientOf(tab)!
     .replica.agreed.view()
     .items.find((item) => item.text === text)!.id
-const askedAbout = (tab: BrowserTab): readonly string[] => clientOf(tab)!.heldCopies.request?.changes.map(({ text }) => text) ?? []
+const askedAbout = (tab: BrowserTab): readonly string[] =>
+  clientOf(tab)!.heldCopies.request?.changes.map(({ text }) => text) ?? []
 
 function answer(tab: BrowserTab, isAccepted: boolean): void {
   const { heldCopies } = clientOf(tab)!
@@ -56,17 +57,20 @@ async function benOpensNewLink(pending?: (added: string, deleted: string) => Com
 test.each([
   ['accepts', true, ['door code', 'from Eve']],
   ['declines', false, ['door code', 'milk']],
-])('G25: other people’s edits wait through a reload and in two tabs, until the user %s them', async (_, isAccepted, expected) => {
-  const { all, ann, ben, phone, secret } = await benOpensNewLink()
-  expect(textsOf(ann)).toEqual(['door code', 'milk'])
-  const tabs = [all.open(phone, secret, ben), all.open(phone, secret)]
-  await all.pass(3_000)
-  for (const tab of tabs) expect(askedAbout(tab)).toEqual(['from Eve', 'milk'])
-  answer(ben, isAccepted)
-  await all.pass(8_000)
-  expect([textsOf(ann), ...tabs.map(askedAbout)]).toEqual([expected, [], []])
-  expect([...phone.storage.nodes.values()].filter(({ heldFor, merges }) => heldFor ?? merges)).toEqual([])
-})
+])(
+  'G25: other people’s edits wait through a reload and in two tabs, until the user %s them',
+  async (_, isAccepted, expected) => {
+    const { all, ann, ben, phone, secret } = await benOpensNewLink()
+    expect(textsOf(ann)).toEqual(['door code', 'milk'])
+    const tabs = [all.open(phone, secret, ben), all.open(phone, secret)]
+    await all.pass(3_000)
+    for (const tab of tabs) expect(askedAbout(tab)).toEqual(['from Eve', 'milk'])
+    answer(ben, isAccepted)
+    await all.pass(8_000)
+    expect([textsOf(ann), ...tabs.map(askedAbout)]).toEqual([expected, [], []])
+    expect([...phone.storage.nodes.values()].filter(({ heldFor, merges }) => heldFor ?? merges)).toEqual([])
+  },
+)
 
 test('G25: the question follows a second replacement, and ends when the other person brings the edits', async () => {
   const { all, ann, ben, eve, phone } = await benOpensNewLink()

@@ -13,7 +13,9 @@ import { clientOf, LinkBrowsers, successorOf, textsOf } from './replacement/brow
 type Three<T> = readonly [T, T, T]
 
 /** Three devices that vote, and have the item `milk`. `older`: the devices that run the previous build. */
-async function threeDevices(older: readonly number[] = []): Promise<{ all: LinkBrowsers; tabs: Three<BrowserTab>; on: Three<SimMachine> }> {
+async function threeDevices(
+  older: readonly number[] = [],
+): Promise<{ all: LinkBrowsers; tabs: Three<BrowserTab>; on: Three<SimMachine> }> {
   const all = new LinkBrowsers(3)
   onTestFinished(() => expect(all.simulation.violation).toBeNull())
   const join = (index: number): BrowserTab => {
@@ -40,7 +42,8 @@ async function replace(all: LinkBrowsers, tab: BrowserTab): Promise<string> {
   return result.value
 }
 
-const secretsOn = ({ storage }: SimMachine): readonly string[] => [...storage.lists.values()].map(({ secret }) => secret)
+const secretsOn = ({ storage }: SimMachine): readonly string[] =>
+  [...storage.lists.values()].map(({ secret }) => secret)
 
 async function submit(all: LinkBrowsers, tab: BrowserTab, command: Command): Promise<void> {
   void clientOf(tab)!.submit(packCommand(command))
@@ -59,7 +62,9 @@ test('G20: of two concurrent replacements the first wins, and a later edit stays
   expect([textsOf(tabs[2]), clientOf(tabs[2])!.proposals.count]).toEqual([['milk'], 1])
   const secret = successorOf(tabs[0]) ?? successorOf(tabs[1])!
   const loser = on[results.findIndex((result) => result?.ok === false)]!
-  for (const unused of all.parents.keys()) expect(JSON.stringify([...loser.storage.nodes.values()])).not.toContain(unused)
+  for (const unused of all.parents.keys()) {
+    expect(JSON.stringify([...loser.storage.nodes.values()])).not.toContain(unused)
+  }
   tabs.forEach((tab, at) => all.open(on[at]!, secret, tab))
   await all.pass(6_000)
   for (const tab of tabs) expect(textsOf(tab)).toEqual(['late', 'milk'])
@@ -149,7 +154,12 @@ function stateWith(session: string, commands: readonly Command[]): ListReplica {
   state.apply({ index: 1, term: 1, time, body: { type: 'level', level: 6 } })
   for (const [at, command] of commands.entries()) {
     const header = { session, seq: at + 1, settled: 0 }
-    state.apply({ index: at + 2, term: 1, time, body: { type: 'command', command: { header, bytes: packCommand(command) } } })
+    state.apply({
+      index: at + 2,
+      term: 1,
+      time,
+      body: { type: 'command', command: { header, bytes: packCommand(command) } },
+    })
   }
   expect(state.lastSeq(session)).toBe(commands.length)
   return state
@@ -235,7 +245,11 @@ test('G24: a device continues its copy with its pending edits under its own link
   const own = await resultOf(all, clientOf(tabs[2])!.link.continueAlone())
   all.open(on[2], own?.ok === true ? own.value : '', tabs[2])
   await all.pass(2_000)
-  expect([textsOf(tabs[2]), textsOf(tabs[0]), clientOf(tabs[2])!.link.state]).toEqual([['milk', 'pending'], ['milk'], { is: 'current' }])
+  expect([textsOf(tabs[2]), textsOf(tabs[0]), clientOf(tabs[2])!.link.state]).toEqual([
+    ['milk', 'pending'],
+    ['milk'],
+    { is: 'current' },
+  ])
   all.open(on[2], secret, tabs[2])
   await all.pass(6_000)
   expect(textsOf(tabs[0])).toEqual(['milk', 'pending'])
@@ -246,15 +260,20 @@ test('G22: a device whose node is retired while it merges its old copy does not 
   const secret = await replace(all, tabs[0])
   all.open(on[0], secret, tabs[0])
   await all.pass(3_000)
-  const hasMovedNode = (): boolean => [...on[1].storage.nodes.values()].some((one) => one.room === keysOf(secret).room && one.isCopied)
+  const hasMovedNode = (): boolean =>
+    [...on[1].storage.nodes.values()].some((one) => one.room === keysOf(secret).room && one.isCopied)
   all.open(on[1], secret, tabs[1])
   await all.pass(10_000, hasMovedNode)
   expect(hasMovedNode()).toBe(true)
   tabs[1].page!.crash()
   await all.pass(100)
   const { nodes } = on[1].storage
-  for (const record of nodes.values()) if (!record.retired) nodes.set(record.node, { ...record, retired: true, isCopied: true })
+  for (const record of nodes.values()) {
+    if (!record.retired) nodes.set(record.node, { ...record, retired: true, isCopied: true })
+  }
   all.open(on[1], secret, tabs[1])
   await all.pass(10_000)
-  for (const tab of [tabs[0], tabs[1]]) expect([clientOf(tab)!.link.state, textsOf(tab)]).toEqual([{ is: 'current' }, ['milk']])
+  for (const tab of [tabs[0], tabs[1]]) {
+    expect([clientOf(tab)!.link.state, textsOf(tab)]).toEqual([{ is: 'current' }, ['milk']])
+  }
 })

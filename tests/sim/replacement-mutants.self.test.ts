@@ -6,12 +6,24 @@ import { searchReplacementSeeds } from './replacement/search.ts'
 
 const MUTANT_SEEDS = 30
 
-const patch = (name: string, find: string, replace: string): Patch => ({ file: `shared/list-client/${name}.ts`, find, replace })
+const patch = (name: string, find: string, replace: string): Patch => ({
+  file: `shared/list-client/${name}.ts`,
+  find,
+  replace,
+})
 
 test.each<[string, string, Patch]>([
-  ['no page tells the server of a replacement', IS_NOTIFIED, patch('marker-exchange', 'this.#server.publishMarkers(markers)', 'return')],
+  [
+    'no page tells the server of a replacement',
+    IS_NOTIFIED,
+    patch('marker-exchange', 'this.#server.publishMarkers(markers)', 'return'),
+  ],
   ['an old copy is merged whole', NEEDS_CONSENT, patch('predecessors', "merges = 'own'", "merges = 'all'")],
-  ['pages do not tell a restarted server again', IS_NOTIFIED, patch('marker-exchange', 'this.#send([...this.#known])', 'undefined')],
+  [
+    'pages do not tell a restarted server again',
+    IS_NOTIFIED,
+    patch('marker-exchange', 'this.#send([...this.#known])', 'undefined'),
+  ],
   ['declined edits are merged', NEEDS_CONSENT, patch('held-copies', "isAccepted ? 'all' : 'own'", "'all'")],
   ['accepted edits are dropped', NOTHING_LOST, patch('held-copies', "isAccepted ? 'all' : 'own'", "'own'")],
   [
@@ -19,7 +31,11 @@ test.each<[string, string, Patch]>([
     NOTHING_LOST,
     patch('union-plan', 'withOrphansUnseen(old, now, person)', '[old, now]'),
   ],
-  ['a pending edit overtakes a withheld one', NOTHING_LOST, patch('predecessors', 'mayFollow(command, change)', 'false')],
+  [
+    'a pending edit overtakes a withheld one',
+    NOTHING_LOST,
+    patch('predecessors', 'mayFollow(command, change)', 'false'),
+  ],
 ])('the simulation of replaced links finds a violation if %s', async (_, invariant, mutant) => {
   const results = await searchReplacementSeeds([mutant], MUTANT_SEEDS)
   expect(results.at(-1)?.violation?.invariant).toBe(invariant)

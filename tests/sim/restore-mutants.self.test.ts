@@ -1,4 +1,7 @@
-/** Each mutant undoes a part of recovery. The search goes on until the first violation, because any change to the product shifts the seeds. */
+/**
+ * Each mutant undoes a part of recovery. The search goes on until the first violation, because any change to the
+ * product shifts the seeds.
+ */
 import { expect, test } from 'vitest'
 import type { Scenario } from './restore/scenario.ts'
 import type { Patch } from '../mutants/mutant.ts'

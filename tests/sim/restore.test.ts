@@ -6,7 +6,8 @@ const SEEDS = COUNTS.recovery
 
 test('G10 to G13, K12, K20: after storage faults, Keep and Stop, all members have the same state and no agreed edit is lost silently', async () => {
   const results = await runSeeds(1, SEEDS)
-  const total = (what: 'survivors' | 'restored' | 'clusters'): number => results.reduce((sum, result) => sum + result[what], 0)
+  const total = (what: 'survivors' | 'restored' | 'clusters'): number =>
+    results.reduce((sum, result) => sum + result[what], 0)
   expect(violationsIn(results)).toEqual([])
   expect(total('survivors')).toBeGreaterThan(5 * SEEDS)
   expect(total('restored')).toBeGreaterThan(SEEDS / 2)

@@ -22,7 +22,11 @@ export function violationsIn(results: readonly Recovery.RecoveryResult[]): reado
 }
 
 /** The first violation with these patches, from seed 1 on. Null if there is none in `count` seeds. */
-export async function firstViolation(patches: readonly Patch[], fixed: Partial<Scenario>, count: number): Promise<Violation | null> {
+export async function firstViolation(
+  patches: readonly Patch[],
+  fixed: Partial<Scenario>,
+  count: number,
+): Promise<Violation | null> {
   const { runRecoverySeed } = await buildWithMutant<typeof Recovery>(ENTRY, patches)
   for (let seed = 1; seed <= count; seed++) {
     const { violation } = await runRecoverySeed({ seed, fixed })

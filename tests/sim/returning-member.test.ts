@@ -34,20 +34,24 @@ async function sharedList({ count, latency, isKept = false }: { count: number; l
 }
 
 const clientOf = ({ pages }: SimMachine) => pages[0]!.client!
-const add = (machine: SimMachine) => void clientOf(machine).submit(packCommand({ type: 'add', after: null, text: 'milk' }))
+const add = (machine: SimMachine) =>
+  void clientOf(machine).submit(packCommand({ type: 'add', after: null, text: 'milk' }))
 
-test.each([25, 250])('A2, A5: a member that returns after its farewell is admitted once, at a latency of %i ms', async (latency) => {
-  const { machines, pass, reopen } = await sharedList({ count: 2, latency })
-  const [leader, phone] = [clientOf(machines[0]!), machines[1]!]
-  phone.pages[0]!.leave()
-  await pass(8_000)
-  const before = leader.host.main!.log.lastIndex
-  reopen(phone)
-  await pass(10_000)
-  expect(leader.status.voters).toHaveLength(2)
-  // One entry admits it, and one promotes it.
-  expect(leader.host.main!.log.lastIndex - before).toBe(2)
-})
+test.each([25, 250])(
+  'A2, A5: a member that returns after its farewell is admitted once, at a latency of %i ms',
+  async (latency) => {
+    const { machines, pass, reopen } = await sharedList({ count: 2, latency })
+    const [leader, phone] = [clientOf(machines[0]!), machines[1]!]
+    phone.pages[0]!.leave()
+    await pass(8_000)
+    const before = leader.host.main!.log.lastIndex
+    reopen(phone)
+    await pass(10_000)
+    expect(leader.status.voters).toHaveLength(2)
+    // One entry admits it, and one promotes it.
+    expect(leader.host.main!.log.lastIndex - before).toBe(2)
+  },
+)
 
 test.each([
   { gap: 250, returns: 'last', waits: false },

@@ -12,7 +12,11 @@ describe('room simulation self-test', () => {
   test.each<[string, Patch]>([
     [
       'a new leader goes on from the state with which it led before',
-      gate('log] = [lastApplied, leaderExecution?.applied()]', 'log] = [lastApplied, log ?? leaderExecution?.applied()]', '#scan'),
+      gate(
+        'log] = [lastApplied, leaderExecution?.applied()]',
+        'log] = [lastApplied, log ?? leaderExecution?.applied()]',
+        '#scan',
+      ),
     ],
     [
       'a new leader does not run again what its log has beyond the applied state',

@@ -24,10 +24,17 @@ test('O25: under faults, a room opens with everything that was agreed before the
 test.each<[string, Patch]>([
   [
     'a leader does not confirm that it still leads',
-    { file, find: 'reads.linearizable(() => options.replica.lastApplied)', replace: 'Promise.resolve(options.replica.lastApplied)' },
+    {
+      file,
+      find: 'reads.linearizable(() => options.replica.lastApplied)',
+      replace: 'Promise.resolve(options.replica.lastApplied)',
+    },
   ],
   ['a newcomer takes any fetched log as current', { file, find: '>= this.#reply.index', replace: '> 0' }],
-  ['a second call uses the read of the first', { file: 'library/room/catch-up.ts', find: 'isFirstCall &&', replace: '' }],
+  [
+    'a second call uses the read of the first',
+    { file: 'library/room/catch-up.ts', find: 'isFirstCall &&', replace: '' },
+  ],
 ])('the opening simulation finds a stale state with the mutant in which %s', async (_, patch) => {
   expect((await search([patch])).at(-1)?.violation?.invariant).toBe(Opening.OPENS_CURRENT)
 })

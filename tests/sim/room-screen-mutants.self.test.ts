@@ -20,11 +20,17 @@ test.each<[string, (typeof COMPANIONS)[number], string, Patch]>([
     KEEPER_LEADS,
     inFile('autopilot')('isKeeper(cluster, member)', 'false', 'isSecondOnMachine'),
   ],
-  ['a screen does not defer to a server', 'server', KEEPER_LEADS, inFile('autopilotDriver')('rankKeepers(', '(', 'advise')],
+  [
+    'a screen does not defer to a server',
+    'server',
+    KEEPER_LEADS,
+    inFile('autopilotDriver')('rankKeepers(', '(', 'advise'),
+  ],
 ])('the screen simulation finds a violation if %s', async (_, companion, invariant, patch) => {
   const { runScreenSeed } = await buildWithMutant<typeof Screen>('tests/sim/room/screen-run.ts', [patch])
   let found: string | undefined
-  for (let k = 1; k <= MUTANT_SEEDS && found === undefined; k++)
+  for (let k = 1; k <= MUTANT_SEEDS && found === undefined; k++) {
     found = (await runScreenSeed({ seed: k * COMPANIONS.length + COMPANIONS.indexOf(companion) })).violation?.invariant
+  }
   expect(found).toBe(invariant)
 })

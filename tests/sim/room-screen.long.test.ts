@@ -5,9 +5,12 @@ import { COUNTS } from './seed-counts.ts'
 
 const SEEDS = Array.from({ length: Math.max(COMPANIONS.length, COUNTS.counted) }, (_, k) => k + 1)
 
-test.each(SEEDS)('O22: a countdown never waits for phones, and losing the screen loses no command (seed %i)', async (seed) => {
-  expect((await runScreenSeed({ seed })).violation).toBeNull()
-})
+test.each(SEEDS)(
+  'O22: a countdown never waits for phones, and losing the screen loses no command (seed %i)',
+  async (seed) => {
+    expect((await runScreenSeed({ seed })).violation).toBeNull()
+  },
+)
 
 test('A17: a fifth phone does not take the extra vote of a screen that is still catching up', async () => {
   expect((await runScreenSeed({ seed: 36 })).violation).toBeNull()
@@ -43,17 +46,20 @@ test('O22: a screen without storage takes no vote from the phones, also beside a
   expect(party.voters).toHaveLength(3)
 })
 
-test.each(['screen', 'server'] as const)('O22: a screen and a phone in use go on when the leading %s crashes', async (kind) => {
-  const party = await threePhones()
-  const first = kind === 'screen' ? party.openScreen() : party.open(party.newMachine(kind))
-  await party.play()
-  const second = party.openScreen()
-  await party.play()
-  expect([party.leader?.name, party.voters]).toEqual([first.name, [expect.any(String), first.name, second.name]])
-  first.page!.crash()
-  await party.play()
-  expect(party.voters).toEqual([second.name])
-})
+test.each(['screen', 'server'] as const)(
+  'O22: a screen and a phone in use go on when the leading %s crashes',
+  async (kind) => {
+    const party = await threePhones()
+    const first = kind === 'screen' ? party.openScreen() : party.open(party.newMachine(kind))
+    await party.play()
+    const second = party.openScreen()
+    await party.play()
+    expect([party.leader?.name, party.voters]).toEqual([first.name, [expect.any(String), first.name, second.name]])
+    first.page!.crash()
+    await party.play()
+    expect(party.voters).toEqual([second.name])
+  },
+)
 
 test.each([
   ['an ordinary tab', 4],

@@ -1,4 +1,7 @@
-/** The simulation of a room that splits and meets again must find injected bugs. All of them were the behaviour of 0.4.0. */
+/**
+ * The simulation of a room that splits and meets again must find injected bugs. All of them were the behaviour of
+ * 0.4.0.
+ */
 import { expect, test } from 'vitest'
 import { inFile, type Patch } from '../mutants/mutant.ts'
 import { searchSplits } from './room.ts'
@@ -10,8 +13,16 @@ const MUTANT_SEEDS = 40
 
 test.each<[string, readonly string[], Patch]>([
   ['an idle side keeps its state', [STATE_STAYS], inFile('reconciler')('newer === undefined', 'true', '#fastForward')],
-  ['ticks fill the history', [WITHIN_HISTORY, STATE_STAYS], inFile('taskSession')("session.includes('_task-')", 'false')],
-  ['a command overtakes one that waits for format 2', [IN_ORDER, WITHIN_HISTORY], inFile('admission')('&& !isBlocked', '', 'admit')],
+  [
+    'ticks fill the history',
+    [WITHIN_HISTORY, STATE_STAYS],
+    inFile('taskSession')("session.includes('_task-')", 'false'),
+  ],
+  [
+    'a command overtakes one that waits for format 2',
+    [IN_ORDER, WITHIN_HISTORY],
+    inFile('admission')('&& !isBlocked', '', 'admit'),
+  ],
   ['losses are not reported', [LOSS_REPORTED], inFile('roomStrategy')('!reported.has(node)', 'false')],
 ])('the split simulation finds a violation if %s', async (_, invariants, patch) => {
   const last = (await searchSplits([patch], FIRST_SEED, MUTANT_SEEDS)).at(-1)

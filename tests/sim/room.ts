@@ -18,13 +18,18 @@ export async function searchRoomSeeds(
   for (let seed = first; seed < first + count; seed++) {
     const result = await runCountedSeed({ seed })
     answered += result.answered
-    if (result.violation !== null) broken.push(`seed ${seed}: ${result.violation.invariant}: ${result.violation.detail}`)
+    if (result.violation !== null) {
+      broken.push(`seed ${seed}: ${result.violation.invariant}: ${result.violation.detail}`)
+    }
     if (stopsAtFirst && broken.length > 0) break
   }
   return { broken, answered }
 }
 
-/** Runs the recovery simulation of rooms for `count` seeds from `first` on. With patches, it stops at the first violation. */
+/**
+ * Runs the recovery simulation of rooms for `count` seeds from `first` on. With patches, it stops at the first
+ * violation.
+ */
 export async function searchRecovery(
   patches: readonly Patch[],
   first: number,
@@ -41,9 +46,15 @@ export async function searchRecovery(
 }
 
 /** Runs the split simulation for `count` seeds from `first` on, and stops at the first violation. */
-export async function searchSplits(patches: readonly Patch[], first: number, count: number): Promise<readonly Split.SplitResult[]> {
+export async function searchSplits(
+  patches: readonly Patch[],
+  first: number,
+  count: number,
+): Promise<readonly Split.SplitResult[]> {
   const { runSplitSeed } = await buildWithMutant<typeof Split>('tests/sim/room/split-run.ts', patches)
   const results: Split.SplitResult[] = []
-  for (let seed = first; seed < first + count && !results.at(-1)?.violation; seed++) results.push(await runSplitSeed({ seed }))
+  for (let seed = first; seed < first + count && !results.at(-1)?.violation; seed++) {
+    results.push(await runSplitSeed({ seed }))
+  }
   return results
 }

@@ -1,9 +1,14 @@
 /** How many seeds each kind of simulation runs. `npm test` takes the number of core-only runs from seed-counts.json. */
 import { readFileSync } from 'node:fs'
 
-const WORLDS = JSON.parse(readFileSync(new URL('seed-counts.json', import.meta.url), 'utf8')) as { readonly quick: number }
+const WORLDS = JSON.parse(readFileSync(new URL('seed-counts.json', import.meta.url), 'utf8')) as {
+  readonly quick: number
+}
 
-/** The other kinds cost more than a core-only run, so they get fewer seeds. Each minimum reaches the coverage that its test asserts. */
+/**
+ * The other kinds cost more than a core-only run, so they get fewer seeds. Each minimum reaches the coverage that its
+ * test asserts.
+ */
 function countsFor(runs: number) {
   const share = (divisor: number, min = 1): number => Math.max(min, Math.ceil(runs / divisor))
   return {

@@ -24,7 +24,9 @@ test("shrinks a mutant's failing run to fewer faults and milder parameters, and 
   // The printed test is complete: it gives the same schedule, and passes without the mutant.
   const text = asTest(small, drawn)
   const options = text.slice(text.indexOf('runSeed(') + 'runSeed('.length, text.lastIndexOf(')\n  expect'))
-  const { pasted } = (await import(`data:text/javascript,${encodeURIComponent(`export const pasted = ${options}`)}`)) as {
+  const { pasted } = (await import(
+    `data:text/javascript,${encodeURIComponent(`export const pasted = ${options}`)}`
+  )) as {
     readonly pasted: Schedule
   }
   expect(scheduleOf(pasted.seed, pasted)).toEqual(small.schedule)

@@ -1,6 +1,6 @@
 /**
- * `npm run soak`: three browsers edit a kept list for an hour, or for `MINUTES`, while a fourth tab joins and leaves. No resource may keep
- * growing.
+ * `npm run soak`: three browsers edit a kept list for an hour, or for `MINUTES`, while a fourth tab joins and leaves.
+ * No resource may keep growing.
  */
 import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -14,12 +14,18 @@ import type { Tab } from '../support/tab.ts'
 import { beginCounting, resourcesOf } from './resources.ts'
 
 const LASTS_MS = Number(process.env['MINUTES'] ?? 60) * 60_000
-/** In a one-hour run, the cluster has time to go idle between rounds. A shorter run makes the same edits with shorter pauses. */
+/**
+ * In a one-hour run, the cluster has time to go idle between rounds. A shorter run makes the same edits with shorter
+ * pauses.
+ */
 const ROUNDS = 90
 /** Each tab adds, edits, checks and deletes this many items per round. */
 const ITEMS = 30
 const MACHINES = ['a', 'b', 'c']
-/** Logs and databases grow until they are compacted, so peaks are compared. A peak may grow by this factor plus this constant. */
+/**
+ * Logs and databases grow until they are compacted, so peaks are compared. A peak may grow by this factor plus this
+ * constant.
+ */
 const NOISE = { factor: 1.2, more: 5 }
 
 type Sample = Readonly<Record<string, number>>
@@ -75,10 +81,14 @@ async function edit(items: number): Promise<void> {
 }
 
 function peaks(samples: readonly Sample[]): Sample {
-  return Object.fromEntries(Object.keys(samples[0]!).map((what) => [what, Math.max(...samples.map((sample) => sample[what]!))]))
+  return Object.fromEntries(
+    Object.keys(samples[0]!).map((what) => [what, Math.max(...samples.map((sample) => sample[what]!))]),
+  )
 }
 
 function sizeKb(): number {
-  const sizes = readdirSync(folder, { recursive: true }).map((name) => statSync(join(folder, String(name)), { throwIfNoEntry: false }))
+  const sizes = readdirSync(folder, { recursive: true }).map((name) =>
+    statSync(join(folder, String(name)), { throwIfNoEntry: false }),
+  )
   return Math.round(sizes.reduce((sum, file) => sum + (file?.size ?? 0), 0) / 1_000)
 }

@@ -31,7 +31,9 @@ export function beginCounting(): void {
   }
 }
 
-/** Measures the page after a garbage collection. Closed connections count as long as something still references them. */
+/**
+ * Measures the page after a garbage collection. Closed connections count as long as something still references them.
+ */
 export async function resourcesOf(page: Page) {
   const session = await page.context().newCDPSession(page)
   await session.send('HeapProfiler.collectGarbage')
@@ -42,7 +44,13 @@ export async function resourcesOf(page: Page) {
     connections: window.counted.connections.filter((one) => one.deref() !== undefined).length,
     timers: window.counted.timers.size,
   }))
-  return { heapKb: Math.round((usedSize + backingStorageSize) / 1_000), nodes, listeners, ...open, ...(await page.evaluate(stored)) }
+  return {
+    heapKb: Math.round((usedSize + backingStorageSize) / 1_000),
+    nodes,
+    listeners,
+    ...open,
+    ...(await page.evaluate(stored)),
+  }
 }
 
 /** Counts databases and stored bytes. Each Raft node has a database in its own storage bucket. */

@@ -17,7 +17,11 @@ export interface Action<P> {
 /** All actions with their guards, in the order of definition. */
 export const ACTIONS: Action<never>[] = []
 
-export function action<P>(name: string, guards: Action<P>['guards'], effect: Action<P>['effect'] = () => ({})): Action<P> {
+export function action<P>(
+  name: string,
+  guards: Action<P>['guards'],
+  effect: Action<P>['effect'] = () => ({}),
+): Action<P> {
   const made = { name, guards, effect }
   ACTIONS.push(made)
   return made

@@ -1,9 +1,23 @@
 /**
- * Self-test of the specification checker: histories that start correctly and then break a log or membership rule. Each names the guard that
- * must fail.
+ * Self-test of the specification checker: histories that start correctly and then break a log or membership rule. Each
+ * names the guard that must fail.
  */
 import { acks, answers, appends, asks, configuration, entry, refuses } from './history.ts'
-import { ackOf, campaign, change, EDIT, edited, elected, grant, guardOf, LOG, matches, propose, toOthers, trio } from './trio.ts'
+import {
+  ackOf,
+  campaign,
+  change,
+  EDIT,
+  edited,
+  elected,
+  grant,
+  guardOf,
+  LOG,
+  matches,
+  propose,
+  toOthers,
+  trio,
+} from './trio.ts'
 import { print } from './print.ts'
 import { describe, expect, test } from 'vitest'
 import type { History, StepSpec } from './history.ts'
@@ -54,7 +68,11 @@ describe('invalid replication and membership changes', () => {
   test('the checker rejects appending entries without a matching previous entry (5.3)', () => {
     const history = propose(trio())
     const more = appends('n1', 'n2', 2, '7@2', [entry(2, 'more')], 6)
-    history.step('n1', { inputs: [{ type: 'proposal', commands: ['more'] }], entries: [entry(2, 'more')], sent: [more] })
+    history.step('n1', {
+      inputs: [{ type: 'proposal', commands: ['more'] }],
+      entries: [entry(2, 'more')],
+      sent: [more],
+    })
     history.receive('n2', more, { entries: [entry(2, 'more')], save: true, held: [acks(more, 6)] })
     expect(guardOf(history)).toBe('AcceptEntries: the log has an entry of prevLogTerm at prevLogIndex')
   })
@@ -126,7 +144,9 @@ describe('invalid replication and membership changes', () => {
     const removal = entry(2, configuration('n2 n3'))
     const appends = toOthers('6@2', [removal], 6)
     const history = change(trio(), 6, removal, appends)
-    history.receive('n2', appends[0]!, { entries: [removal], save: true, held: [acks(appends[0]!, 6)] }).saved('n2', [acks(appends[0]!, 6)])
+    history
+      .receive('n2', appends[0]!, { entries: [removal], save: true, held: [acks(appends[0]!, 6)] })
+      .saved('n2', [acks(appends[0]!, 6)])
     history.saved('n1', [], {
       inputs: [ackOf('n2', 7)],
       after: {
@@ -137,7 +157,9 @@ describe('invalid replication and membership changes', () => {
         commitIndex: 7,
       },
     })
-    expect(guardOf(history)).toBe('AdvanceCommitIndex: a majority of the voters in force has it, itself only what is durable')
+    expect(guardOf(history)).toBe(
+      'AdvanceCommitIndex: a majority of the voters in force has it, itself only what is durable',
+    )
   })
 
   test('the checker requires a removed leader to step down once its removal commits', () => {
@@ -146,12 +168,16 @@ describe('invalid replication and membership changes', () => {
     const removed = (): History => {
       const history = change(trio(), 6, removal, appends)
       for (const append of appends) {
-        history.receive(append.to, append, { entries: [removal], save: true, held: [acks(append, 6)] }).saved(append.to, [acks(append, 6)])
+        history
+          .receive(append.to, append, { entries: [removal], save: true, held: [acks(append, 6)] })
+          .saved(append.to, [acks(append, 6)])
       }
       return history
     }
     const acked: StepSpec = { inputs: [ackOf('n2', 7), ackOf('n3', 7)], after: { ...matches(7), commitIndex: 7 } }
-    expect(guardOf(removed().saved('n1', [], acked))).toBe('Conform: who removed itself leads until that is committed, and no longer')
+    expect(guardOf(removed().saved('n1', [], acked))).toBe(
+      'Conform: who removed itself leads until that is committed, and no longer',
+    )
     const after = { role: 'follower', matchIndex: [], commitIndex: 7 } as const
     expect(print(removed().saved('n1', [], { ...acked, after }).deviation)).toBe('a behaviour of the specification')
   })
@@ -197,15 +223,27 @@ describe('invalid replication and membership changes', () => {
     const history = change(trio(), 6, entry(2, configuration('n1 n2', 'n3')))
     const removal = entry(2, configuration('n2', 'n3'))
     const append = appends('n1', 'n2', 2, '6@2', [entry(2, configuration('n1 n2', 'n3')), removal], 6)
-    const said: Farewell = { type: 'Farewell', from: 'n1', to: 'n2', term: 2, nodes: ['n1'], successors: ['n2'], append }
+    const said: Farewell = {
+      type: 'Farewell',
+      from: 'n1',
+      to: 'n2',
+      term: 2,
+      nodes: ['n1'],
+      successors: ['n2'],
+      append,
+    }
     history.see({ type: 'left', node: 'n1', said: [said] })
-    expect(guardOf(history)).toBe('Farewell: it adds its removal only with no change in flight, or as one of two voters on its disk')
+    expect(guardOf(history)).toBe(
+      'Farewell: it adds its removal only with no change in flight, or as one of two voters on its disk',
+    )
   })
 
   test('the checker rejects a message that was never sent, and an entry that was never proposed', () => {
     const [append] = toOthers('6@2', [EDIT], 6)
     expect(guardOf(trio().receive('n2', append!, { entries: [EDIT] }))).toBe('Receive: it was sent')
-    expect(guardOf(trio().step('n1', { entries: [EDIT], save: true }))).toBe('Conform: the log is what the actions make it')
+    expect(guardOf(trio().step('n1', { entries: [EDIT], save: true }))).toBe(
+      'Conform: the log is what the actions make it',
+    )
   })
 
   test("the checker rejects a rejection hint that does not match the follower's log", () => {

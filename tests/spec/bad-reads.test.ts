@@ -1,4 +1,7 @@
-/** Self-test of the specification checker: reads that could miss an entry agreed earlier. Each names the guard that must fail. */
+/**
+ * Self-test of the specification checker: reads that could miss an entry agreed earlier. Each names the guard that must
+ * fail.
+ */
 import { describe, expect, test } from 'vitest'
 import { acks, appends, answers, asks, entry } from './history.ts'
 import type { History } from './history.ts'
@@ -10,7 +13,8 @@ const READ = { type: 'read', id: 1 } as const
 const ANSWER = { id: 1, index: 6 } as const
 const APPLIED = { type: 'applied', index: 6 } as const
 
-const beats = (sentAt: number): readonly AppendEntries[] => ['n2', 'n3'].map((to) => appends('n1', to, 2, '6@2', [], 6, sentAt))
+const beats = (sentAt: number): readonly AppendEntries[] =>
+  ['n2', 'n3'].map((to) => appends('n1', to, 2, '6@2', [], 6, sentAt))
 
 /** n1 receives a read and sends heartbeats to confirm its leadership. */
 function asked(): History {

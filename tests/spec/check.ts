@@ -30,7 +30,10 @@ export class Check {
   steps = 0
   deviation: Deviation | null = null
 
-  /** Takes observations in an order in which every message is sent before it is received. Stops after the first deviation. */
+  /**
+   * Takes observations in an order in which every message is sent before it is received. Stops after the first
+   * deviation.
+   */
   see(observation: Observation): void {
     if (this.deviation !== null) return
     this.observed++
@@ -52,7 +55,9 @@ export class Check {
       case 'stepped':
         return explainStep(actor, observation)
       case 'saved':
-        for (const message of observation.sent) actor.take(incarnations.releaseHeld, { message, number: observation.number })
+        for (const message of observation.sent) {
+          actor.take(incarnations.releaseHeld, { message, number: observation.number })
+        }
         actor.take(incarnations.saveDone, observation)
         for (const message of observation.sent) actor.take(incarnations.send, { message, wasHeld: true })
         return
@@ -83,7 +88,9 @@ export class Check {
     const removal = ends.find(({ end }) => end > log.length)?.entry ?? null
     actor.take(membership.farewell, { said, nodes, removal })
     for (const message of said) {
-      if (message.append !== null) actor.take(replication.appendEntries, { message: message.append, mayEndWith: removal })
+      if (message.append !== null) {
+        actor.take(replication.appendEntries, { message: message.append, mayEndWith: removal })
+      }
       this.cluster.network.add(messageKey(message))
     }
   }

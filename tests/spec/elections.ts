@@ -12,7 +12,10 @@ export const updateTerm = action<{ readonly term: number }>(
 /** Any candidate may give up. */
 export const giveUp = action<null>(
   'GiveUp',
-  { 'it stands, or asked whether it could': ({ server }) => server.role === 'candidate' || server.role === 'pre-candidate' },
+  {
+    'it stands, or asked whether it could': ({ server }) =>
+      server.role === 'candidate' || server.role === 'pre-candidate',
+  },
   () => FOLLOWING,
 )
 
@@ -21,7 +24,10 @@ export const abstain = action<null>('Abstain', {}, ({ server }) => (server.role 
 
 export const preCampaign = action<null>(
   'PreCampaign',
-  { 'it does not lead': ({ server }) => server.role !== 'leader', 'it may campaign': ({ server }) => mayCampaign(server) },
+  {
+    'it does not lead': ({ server }) => server.role !== 'leader',
+    'it may campaign': ({ server }) => mayCampaign(server),
+  },
   () => ({ ...FOLLOWING, role: 'pre-candidate' }),
 )
 
@@ -34,7 +40,8 @@ export const timeout = action<{ readonly why: 'time' | 'TimeoutNow' | 'Farewell'
     'it asked first, and a majority of the voters would vote for it': ({ server }, { why }) =>
       why !== 'time' ||
       !server.asksFirst ||
-      (server.role === 'pre-candidate' && isMajority(configurationOf(server), (voter) => voter === server.id || server.votes.has(voter))),
+      (server.role === 'pre-candidate' &&
+        isMajority(configurationOf(server), (voter) => voter === server.id || server.votes.has(voter))),
   },
   ({ server }) => ({ ...FOLLOWING, role: 'candidate', currentTerm: server.currentTerm + 1, votedFor: server.id }),
 )
@@ -59,17 +66,23 @@ export function candidacyOf(server: Server): Candidacy {
   }
 }
 
-export const requestVote = action<{ readonly message: RequestVote; readonly candidacies: readonly Candidacy[] }>('RequestVote', {
-  'it stands in that term': (_, { message, candidacies }) => candidacies.some((candidacy) => isOf(message, candidacy)),
-  'it claims the log that it has': (_, { message, candidacies }) =>
-    candidacies.some(
-      (candidacy) =>
-        isOf(message, candidacy) && candidacy.lastLogIndex === message.lastLogIndex && candidacy.lastLogTerm === message.lastLogTerm,
-    ),
-  'it asks other members': ({ server }, { message, candidacies }) =>
-    candidacies.some((candidacy) => isOf(message, candidacy) && membersOf(candidacy.inForce).includes(message.to)) &&
-    message.to !== server.id,
-})
+export const requestVote = action<{ readonly message: RequestVote; readonly candidacies: readonly Candidacy[] }>(
+  'RequestVote',
+  {
+    'it stands in that term': (_, { message, candidacies }) =>
+      candidacies.some((candidacy) => isOf(message, candidacy)),
+    'it claims the log that it has': (_, { message, candidacies }) =>
+      candidacies.some(
+        (candidacy) =>
+          isOf(message, candidacy) &&
+          candidacy.lastLogIndex === message.lastLogIndex &&
+          candidacy.lastLogTerm === message.lastLogTerm,
+      ),
+    'it asks other members': ({ server }, { message, candidacies }) =>
+      candidacies.some((candidacy) => isOf(message, candidacy) && membersOf(candidacy.inForce).includes(message.to)) &&
+      message.to !== server.id,
+  },
+)
 
 export const grantVote = action<RequestVote>(
   'GrantVote',
@@ -121,8 +134,11 @@ export const becomeLeader = action<{ readonly first: Entry | undefined }>(
   {
     'it stands as a candidate': ({ server }) => server.role === 'candidate',
     'a majority of the voters in force granted it; its own vote counts once it is durable': ({ server }) =>
-      isMajority(configurationOf(server), (voter) => (voter === server.id ? hasOwnVote(server) : server.votes.has(voter))),
-    'it begins with an entry of its own term': ({ server }, { first }) => first?.term === server.currentTerm && first.body === 'noop',
+      isMajority(configurationOf(server), (voter) =>
+        voter === server.id ? hasOwnVote(server) : server.votes.has(voter),
+      ),
+    'it begins with an entry of its own term': ({ server }, { first }) =>
+      first?.term === server.currentTerm && first.body === 'noop',
     'Election Safety: nobody else led this term': ({ cluster, server }) => !cluster.leaders.has(server.currentTerm),
   },
   ({ cluster, server }, { first }) => {

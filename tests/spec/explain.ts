@@ -1,6 +1,7 @@
 /**
- * Maps a recorded step to a sequence of specification actions. Inputs are taken in order. Where a server has a choice (when to campaign,
- * what to send, whether to accept a proposal), the record shows the choice, and its guards are checked.
+ * Maps a recorded step to a sequence of specification actions. Inputs are taken in order. Where a server has a choice
+ * (when to campaign, what to send, whether to accept a proposal), the record shows the choice, and its guards are
+ * checked.
  */
 import type { Actor } from './action.ts'
 import * as elections from './elections.ts'
@@ -14,7 +15,17 @@ import * as reads from './reads.ts'
 import * as replication from './replication.ts'
 import * as snapshots from './snapshots.ts'
 import { configurationOf, isMajority, mayCampaign } from './state.ts'
-import type { AppendEntries, AppendEntriesReply, Entries, Entry, Farewell, Id, Message, RequestVote, RequestVoteReply } from './state.ts'
+import type {
+  AppendEntries,
+  AppendEntriesReply,
+  Entries,
+  Entry,
+  Farewell,
+  Id,
+  Message,
+  RequestVote,
+  RequestVoteReply,
+} from './state.ts'
 
 interface StepContext {
   readonly actor: Actor
@@ -256,7 +267,9 @@ function explainLeadership(context: StepContext): void {
 
 function explainFollowerCommit({ actor, step: { after } }: StepContext): void {
   const { leaderDurable, commitIndex } = actor.server
-  if (leaderDurable > commitIndex && after.commitIndex > commitIndex) actor.take(replication.commitAsFollower, { to: after.commitIndex })
+  if (leaderDurable > commitIndex && after.commitIndex > commitIndex) {
+    actor.take(replication.commitAsFollower, { to: after.commitIndex })
+  }
 }
 
 /** Explains local reads that the leader confirmed without a ReadIndexReply. */
@@ -302,5 +315,9 @@ function explainStepDown({ actor, step: { after } }: StepContext): void {
 }
 
 function isReply(message: Message): message is Reply {
-  return message.type === 'RequestVoteReply' || message.type === 'AppendEntriesReply' || message.type === 'InstallSnapshotReply'
+  return (
+    message.type === 'RequestVoteReply' ||
+    message.type === 'AppendEntriesReply' ||
+    message.type === 'InstallSnapshotReply'
+  )
 }

@@ -12,7 +12,17 @@ import * as Q from './reads.ts'
 import * as R from './replication.ts'
 import * as S from './snapshots.ts'
 import { configurationOf, emptyCluster } from './state.ts'
-import type { AppendEntries, AppendEntriesReply, Cluster, Entry, Farewell, InstallSnapshot, Message, RequestVote, Server } from './state.ts'
+import type {
+  AppendEntries,
+  AppendEntriesReply,
+  Cluster,
+  Entry,
+  Farewell,
+  InstallSnapshot,
+  Message,
+  RequestVote,
+  Server,
+} from './state.ts'
 import { EDIT, LOG, trio } from './trio.ts'
 
 /** n1 leads term 2, and n2 and n3 follow. All nodes know that all six entries are committed. */
@@ -47,16 +57,23 @@ function elections(): void {
   row(E.preCampaign, 'it does not lead', null)
   row(E.preCampaign, 'it may campaign', null, 'n2', { log: [] })
   row(E.timeout, 'it does not lead', { why: 'time' })
-  row(E.timeout, 'it may campaign: a voter, or one that only its own uncommitted log removes', { why: 'time' }, 'n2', { log: [] })
+  row(E.timeout, 'it may campaign: a voter, or one that only its own uncommitted log removes', { why: 'time' }, 'n2', {
+    log: [],
+  })
   const alone = { asksFirst: true, role: 'pre-candidate' } as const
   row(E.timeout, 'it asked first, and a majority of the voters would vote for it', { why: 'time' }, 'n2', alone)
   const candidacy = { term: 3, preVote: false, lastLogIndex: 6, lastLogTerm: 2, inForce: configuration('n1 n2 n3') }
-  const request = (message: RequestVote): Parameters<(typeof E.requestVote)['effect']>[1] => ({ message, candidacies: [candidacy] })
+  const request = (message: RequestVote): Parameters<(typeof E.requestVote)['effect']>[1] => ({
+    message,
+    candidacies: [candidacy],
+  })
   row(E.requestVote, 'it stands in that term', request(asks('n2', 'n3', 4, '6@2')), 'n2')
   row(E.requestVote, 'it claims the log that it has', request(asks('n2', 'n3', 3, '7@2')), 'n2')
   row(E.requestVote, 'it asks other members', request(asks('n2', 'n9', 3, '6@2')), 'n2')
   row(E.grantVote, 'the term is the current one', asks('n3', 'n2', 3, '6@2'), 'n2')
-  row(E.grantVote, 'one vote a term: none was given, or to the same candidate', asks('n3', 'n2', 2, '6@2'), 'n2', { votedFor: 'n1' })
+  row(E.grantVote, 'one vote a term: none was given, or to the same candidate', asks('n3', 'n2', 2, '6@2'), 'n2', {
+    votedFor: 'n1',
+  })
   row(E.grantVote, 'the candidate is at least as up to date', asks('n3', 'n2', 2, '5@2'), 'n2')
   row(E.grantVote, 'a leader votes for nobody else', asks('n3', 'n1', 2, '6@2'), 'n1', { votedFor: null })
   const pre = { preVote: true }
@@ -66,9 +83,13 @@ function elections(): void {
   row(E.grantPreVote, 'the candidate is at least as up to date', asks('n3', 'n2', 3, '6@1', pre), 'n2')
   row(E.grantPreVote, 'a leader tells nobody to try', asks('n3', 'n1', 3, '6@2', pre))
   row(E.refuseVote, 'there is a reason to refuse', asks('n3', 'n2', 3, '6@2'), 'n2')
-  row(E.ignoreRequestVote, 'it hears a leader, and is asked because of a timeout', asks('n3', 'n2', 3, '6@2'), 'n2', { leader: null })
+  row(E.ignoreRequestVote, 'it hears a leader, and is asked because of a timeout', asks('n3', 'n2', 3, '6@2'), 'n2', {
+    leader: null,
+  })
   row(E.countVote, 'it was granted', answers(asks('n2', 'n3', 2, '6@2'), false), 'n2', { role: 'candidate' })
-  row(E.countVote, 'the answer is of this very round', answers(asks('n2', 'n3', 1, '6@2'), true), 'n2', { role: 'candidate' })
+  row(E.countVote, 'the answer is of this very round', answers(asks('n2', 'n3', 1, '6@2'), true), 'n2', {
+    role: 'candidate',
+  })
   row(E.becomeLeader, 'it stands as a candidate', { first: entry(2, 'noop') }, 'n2')
   const won = { role: 'candidate', votes: new Set(['n1', 'n3']) } as const
   const majority = 'a majority of the voters in force granted it; its own vote counts once it is durable'
@@ -94,14 +115,24 @@ function replication(): void {
   append('it looks no further back than what is known to match', appends('n1', 'n2', 2, '5@2', [], 6))
   append('leaderCommit is no more than it knows committed', appends('n1', 'n2', 2, '6@2', [], 7))
   const quiet = { message: { ...appends('n1', 'n2', 2, '6@2', [], 6), quiet: true }, mayEndWith: null }
-  row(R.appendEntries, 'quiet is only what tells a commit index to one that stays', quiet, 'n1', { departing: new Set(['n2']) })
+  row(R.appendEntries, 'quiet is only what tells a commit index to one that stays', quiet, 'n1', {
+    departing: new Set(['n2']),
+  })
   const durable = (guard: string, leaderDurable: number, change: Partial<Server> = {}): void =>
-    row(R.appendEntries, guard, { message: { ...appends('n1', 'n2', 2, '6@2', [], 5), leaderDurable }, mayEndWith: null }, 'n1', change)
+    row(
+      R.appendEntries,
+      guard,
+      { message: { ...appends('n1', 'n2', 2, '6@2', [], 5), leaderDurable }, mayEndWith: null },
+      'n1',
+      change,
+    )
   durable('leaderDurable is durable on the leader', 7, { log: [...LOG, EDIT] })
   durable('leaderDurable is sent only under a committed configuration', 6, { commitIndex: 5 })
   const four = { log: [...LOG, entry(2, configuration('n1 n2 n3 n4'))], commitIndex: 7 }
   durable('leaderDurable is sent only to a member that forms a majority with the leader', 6, four)
-  row(R.commitAsFollower, 'the leader of this term reported the entry as durable', { to: 6 }, 'n2', { leaderDurable: 5 })
+  row(R.commitAsFollower, 'the leader of this term reported the entry as durable', { to: 6 }, 'n2', {
+    leaderDurable: 5,
+  })
   row(R.commitAsFollower, 'the entry is of the current term (5.4.2)', { to: 1 }, 'n2', { leaderDurable: 6 })
   row(R.commitAsFollower, 'the entry is durable here', { to: 7 }, 'n2', { leaderDurable: 7, log: [...LOG, EDIT] })
   row(R.followLeader, 'the term is the current one', appends('n1', 'n2', 1, '6@2', [], 6), 'n2')
@@ -116,8 +147,16 @@ function replication(): void {
     if (!answer.result.success) row(R.rejectEntries, guard, { append, result: answer.result }, 'n2')
   }
   const beyond = appends('n1', 'n2', 2, '9@2', [], 6)
-  reject('the term is over, or the log has no such entry', appends('n1', 'n2', 2, '6@2', [], 6), refuses(beyond, 2, '6@2'))
-  reject('the refusal names the message that it refuses', beyond, refuses(appends('n1', 'n2', 2, '8@2', [], 6), 2, '6@2'))
+  reject(
+    'the term is over, or the log has no such entry',
+    appends('n1', 'n2', 2, '6@2', [], 6),
+    refuses(beyond, 2, '6@2'),
+  )
+  reject(
+    'the refusal names the message that it refuses',
+    beyond,
+    refuses(appends('n1', 'n2', 2, '8@2', [], 6), 2, '6@2'),
+  )
   reject("its hint is an entry of its log that may be the leader's too", beyond, refuses(beyond, 2, '7@2'))
   row(R.countAck, 'it leads the term of the answer', acks(appends('n2', 'n3', 2, '6@2', [], 6), 6), 'n2')
   row(R.countAck, 'nobody matches beyond its log', acks(appends('n1', 'n3', 2, '7@2', [], 6), 6))
@@ -149,7 +188,11 @@ function reads(): void {
   confirm('it committed an entry of its own term before', { ...asked('n2'), commitIndex: 1 })
   confirm('it tells what it knows committed', asked('n2'), 5)
   confirm('a majority of the voters in force vouches for it, itself only if it votes', asked('n9'))
-  confirm('it has committed all that a follower could commit when the read arrived', { ...asked('n2'), commitIndex: 5 }, 5)
+  confirm(
+    'it has committed all that a follower could commit when the read arrived',
+    { ...asked('n2'), commitIndex: 5 },
+    5,
+  )
   row(Q.handleReadIndexReply, 'a client asked it', { id: 9, index: 6 }, 'n2')
   const confirmed = new Set(['1 5'])
   const simulation: Cluster = { ...cluster, reads: new Map([['n2 1', 6]]) }
@@ -165,7 +208,8 @@ type Changed = Parameters<(typeof M.changeConfiguration)['effect']>[1]
 type Left = Parameters<(typeof M.farewell)['effect']>[1]
 
 function membership(): void {
-  const to = (voters: string, learners = '', term = 2): Changed['entry'] => entry(term, configuration(voters, learners)) as Changed['entry']
+  const to = (voters: string, learners = '', term = 2): Changed['entry'] =>
+    entry(term, configuration(voters, learners)) as Changed['entry']
   const change = (guard: string, given: Partial<Changed>, node = 'n1', change: Partial<Server> = {}): void =>
     row(M.changeConfiguration, guard, { at: 6, entry: to('n1 n2', 'n3'), ...given }, node, change)
   change('it leads', {}, 'n2')
@@ -185,15 +229,30 @@ function membership(): void {
   row(M.handOver, 'to another voter', { to: 'n1' })
   row(M.timeoutNow, 'it leads the term it speaks for', { to: 'n3', term: 2 }, 'n2')
   row(M.timeoutNow, 'it hands over to this voter', { to: 'n2', term: 2 })
-  row(M.timeoutNow, 'the target has everything', { to: 'n2', term: 2 }, 'n1', { handingTo: 'n2', matchIndex: new Map() })
+  row(M.timeoutNow, 'the target has everything', { to: 'n2', term: 2 }, 'n1', {
+    handingTo: 'n2',
+    matchIndex: new Map(),
+  })
   const bye: Farewell = { type: 'Farewell', from: 'n1', to: 'n2', term: 2, nodes: ['n1'], successors: [], append: null }
-  const leave = (guard: string, said: Partial<Farewell>, removal: Entry | null, node = 'n1', change: Partial<Server> = {}): void =>
+  const leave = (
+    guard: string,
+    said: Partial<Farewell>,
+    removal: Entry | null,
+    node = 'n1',
+    change: Partial<Server> = {},
+  ): void =>
     row(M.farewell, guard, { said: [{ ...bye, ...said }], nodes: [node], removal } satisfies Left, node, change)
   leave('in its own term, by one of those that leave', { term: 1 }, null)
   leave('to members that stay', { to: 'n9' }, null)
   leave('a leader alone names successors, voters that stay', { to: 'n3', successors: ['n3'] }, null, 'n2')
   leave('it adds its removal only as a leader that committed in its term', { to: 'n3' }, to('n1 n3'), 'n2')
-  leave('it adds its removal only with no change in flight, or as one of two voters on its disk', {}, to('n2 n3'), 'n1', { commitIndex: 5 })
+  leave(
+    'it adds its removal only with no change in flight, or as one of two voters on its disk',
+    {},
+    to('n2 n3'),
+    'n1',
+    { commitIndex: 5 },
+  )
   leave('it removes itself and nobody else, and somebody else votes', {}, to('n1 n2'))
   leave('those that hear of its removal are a majority without it, but not with it', {}, to('n2 n3'))
   row(M.handleFarewell, 'it follows, and the leader is among those that leave', bye)
@@ -206,8 +265,14 @@ function incarnations(): void {
   row(L.createCluster, 'no cluster was founded before', start)
   row(L.createCluster, 'the founder is the only voter', start, 'n1', {}, emptyCluster())
   const fetched = { currentTerm: 2, votedFor: null, log: LOG }
-  row(L.createNodeFromLog, 'it has no vote, and the term of its last entry', { ...start, stored: { ...fetched, votedFor: 'n1' } })
-  row(L.createNodeFromLog, 'its log is a prefix of the committed log', { ...start, stored: { ...fetched, log: [...LOG, EDIT] } })
+  row(L.createNodeFromLog, 'it has no vote, and the term of its last entry', {
+    ...start,
+    stored: { ...fetched, votedFor: 'n1' },
+  })
+  row(L.createNodeFromLog, 'its log is a prefix of the committed log', {
+    ...start,
+    stored: { ...fetched, log: [...LOG, EDIT] },
+  })
   row(L.createNodeFromLog, 'its commit index lies within its log', { ...start, stored: fetched, commitIndex: 7 })
   row(L.createNode, 'a new id has nothing', { ...start, stored: { ...blank, currentTerm: 1 } })
   row(L.createNode, 'and knows of nothing committed', { ...start, commitIndex: 1 })
@@ -225,7 +290,11 @@ function incarnations(): void {
   const sends = (guard: string, message: Message, wasHeld: boolean, change: Partial<Server> = {}): void =>
     row(L.send, guard, { message, wasHeld }, 'n2', change)
   sends('a vote leaves once it is durable', answers(asks('n3', 'n2', 3, '6@2'), true), true)
-  sends('RequestVote leaves once term, own vote and the log that it claims are durable', asks('n2', 'n3', 3, '6@2'), true)
+  sends(
+    'RequestVote leaves once term, own vote and the log that it claims are durable',
+    asks('n2', 'n3', 3, '6@2'),
+    true,
+  )
   sends('an ack leaves once all that it vouches for is durable', acks(appends('n1', 'n2', 2, '7@2', [], 6), 6), true)
   const old = acks(appends('n1', 'n2', 2, '6@2', [], 6), 6)
   sends('what waited for a save and is of an older term is dropped', old, true, { currentTerm: 3 })
@@ -234,7 +303,9 @@ function incarnations(): void {
   row(L.run, 'it runs: it neither left nor stopped', { incarnation: 1 }, 'n2', { runs: false })
   row(L.run, 'it is its newest incarnation', { incarnation: 2 }, 'n2')
   row(L.handleSaved, 'that save is done', { number: 99 }, 'n2')
-  row(L.checkSaving, 'what is not durable is being saved, or waits for the save in flight', null, 'n2', { votedFor: 'n3' })
+  row(L.checkSaving, 'what is not durable is being saved, or waits for the save in flight', null, 'n2', {
+    votedFor: 'n3',
+  })
   row(L.hold, 'it waits for a save that is issued or owed', { message: old, after: 99 }, 'n2')
   row(L.releaseHeld, 'it waited for this save', { message: old, number: 99 }, 'n2')
 }
@@ -249,7 +320,12 @@ function outcomes(): void {
     { append: appends('n1', 'n2', 2, '6@2', [], 6), reply: null },
     'n2',
   )
-  row(O.answerAppend, 'it brings back when that was sent', { append: appends('n1', 'n2', 2, '6@2', [], 6, 5), reply: ack }, 'n2')
+  row(
+    O.answerAppend,
+    'it brings back when that was sent',
+    { append: appends('n1', 'n2', 2, '6@2', [], 6, 5), reply: ack },
+    'n2',
+  )
   const install = chunk({})
   const answered = 'each InstallSnapshot is answered: with how much is here, or as AppendEntries once it is all here'
   row(O.answerInstall, answered, { install, reply: null }, 'n2')
@@ -267,7 +343,13 @@ function outcomes(): void {
   const nothing = { inputs: [], log: { from: 7, entries: [] }, save: null, sent: [], ...ended }
   const step: Stepped = { type: 'stepped', node: 'n1', incarnation: 1, after, ...nothing }
   const ends = (guard: string, other: Partial<View>, change: Partial<Server> = {}, log = step.log): void =>
-    row(O.conform, guard, { step: { ...step, after: { ...after, ...other }, log }, logBefore: server.log }, 'n1', change)
+    row(
+      O.conform,
+      guard,
+      { step: { ...step, after: { ...after, ...other }, log }, logBefore: server.log },
+      'n1',
+      change,
+    )
   ends('currentTerm is what the actions make it', { currentTerm: 3 })
   ends('votedFor is what the actions make it', { votedFor: 'n2' })
   ends('the role is what the actions make it', { role: 'follower' })
@@ -288,7 +370,18 @@ function outcomes(): void {
 }
 
 const chunk = (more: Partial<InstallSnapshot>): InstallSnapshot => {
-  return { type: 'InstallSnapshot', from: 'n1', to: 'n2', term: 2, index: 6, lastTerm: 2, hash: 1, offset: 0, bytes: '', ...more }
+  return {
+    type: 'InstallSnapshot',
+    from: 'n1',
+    to: 'n2',
+    term: 2,
+    index: 6,
+    lastTerm: 2,
+    hash: 1,
+    offset: 0,
+    bytes: '',
+    ...more,
+  }
 }
 
 function snapshots(): void {
@@ -301,7 +394,12 @@ function snapshots(): void {
   const lent = { index: 6, lastTerm: 2 }
   row(S.acceptStateTransfer, 'its log does not name it', lent, 'n2', { leader: null })
   row(S.acceptStateTransfer, 'it knows no leader', lent, 'n2', { log: [entry(1, configuration('n1'))], leader: 'n1' })
-  row(S.restore, 'the state machine goes on from the snapshot that was installed', { restored: null, installed: 6 }, 'n2')
+  row(
+    S.restore,
+    'the state machine goes on from the snapshot that was installed',
+    { restored: null, installed: 6 },
+    'n2',
+  )
 }
 
 for (const addRows of [elections, replication, reads, membership, incarnations, outcomes, snapshots]) addRows()

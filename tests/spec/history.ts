@@ -68,7 +68,15 @@ export class History {
 
   start(node: Id, start: Partial<Started> = {}): this {
     const incarnation = (this.#nodes.get(node)?.incarnation ?? 0) + 1
-    const nothing = { currentTerm: 0, votedFor: null, log: [], compacted: 0, applied: 0, commitIndex: 0, asksFirst: false }
+    const nothing = {
+      currentTerm: 0,
+      votedFor: null,
+      log: [],
+      compacted: 0,
+      applied: 0,
+      commitIndex: 0,
+      asksFirst: false,
+    }
     const started: Started = { type: 'started', node, incarnation, ...nothing, ...start }
     const { log, currentTerm, votedFor, commitIndex } = started
     const view: View = { ...INITIAL_VIEW, currentTerm, votedFor, commitIndex, configuration: newest(log) }
@@ -85,7 +93,14 @@ export class History {
     const view: View = { ...before.view, configuration: newest(log), ...spec.after }
     const saves = before.saves + (spec.save === undefined ? 0 : 1)
     const from = Math.min(keep, this.#saved.get(node)!) + 1
-    const whole = { number: saves, currentTerm: view.currentTerm, votedFor: view.votedFor, from, entries: log.slice(from - 1), snapshot: 0 }
+    const whole = {
+      number: saves,
+      currentTerm: view.currentTerm,
+      votedFor: view.votedFor,
+      from,
+      entries: log.slice(from - 1),
+      snapshot: 0,
+    }
     if (spec.save !== undefined) this.#saved.set(node, log.length)
     const applied = log.slice(this.#applied.get(node) ?? 0, view.commitIndex)
     this.#applied.set(node, Math.max(this.#applied.get(node) ?? 0, view.commitIndex))
@@ -98,7 +113,10 @@ export class History {
       after: view,
       log: { from: keep + 1, entries },
       save: spec.save === undefined ? null : { ...whole, ...(spec.save === true ? {} : spec.save) },
-      sent: [...sent.map((message) => ({ message, after: null })), ...held.map((message) => ({ message, after: saves }))],
+      sent: [
+        ...sent.map((message) => ({ message, after: null })),
+        ...held.map((message) => ({ message, after: saves })),
+      ],
       restored: null,
       applied,
       confirmed: spec.confirmed ?? spec.answered ?? [],
@@ -121,7 +139,15 @@ export class History {
   }
 }
 
-const INITIAL_VIEW = { role: 'follower', leader: null, votes: [], matchIndex: [], nextIndex: [], handingTo: null, snapshot: 0 } as const
+const INITIAL_VIEW = {
+  role: 'follower',
+  leader: null,
+  votes: [],
+  matchIndex: [],
+  nextIndex: [],
+  handingTo: null,
+  snapshot: 0,
+} as const
 
 function newest(log: Entries): Configuration {
   return log.findLast(({ configuration }) => configuration !== null)?.configuration ?? configuration('')
@@ -133,12 +159,39 @@ export function asks(from: Id, to: Id, term: number, last: string, more: Partial
 }
 
 export function answers(asked: RequestVote, granted: boolean, term: number = asked.term): RequestVoteReply {
-  return { type: 'RequestVoteReply', from: asked.to, to: asked.from, term, preVote: asked.preVote, granted, asked: asked.term }
+  return {
+    type: 'RequestVoteReply',
+    from: asked.to,
+    to: asked.from,
+    term,
+    preVote: asked.preVote,
+    granted,
+    asked: asked.term,
+  }
 }
 
-export function appends(from: Id, to: Id, term: number, prev: string, entries: Entries, leaderCommit: number, sentAt = 0): AppendEntries {
+export function appends(
+  from: Id,
+  to: Id,
+  term: number,
+  prev: string,
+  entries: Entries,
+  leaderCommit: number,
+  sentAt = 0,
+): AppendEntries {
   const [prevLogIndex, prevLogTerm] = prev.split('@').map(Number) as [number, number]
-  return { type: 'AppendEntries', from, to, term, prevLogIndex, prevLogTerm, entries, leaderCommit, sentAt, quiet: false }
+  return {
+    type: 'AppendEntries',
+    from,
+    to,
+    term,
+    prevLogIndex,
+    prevLogTerm,
+    entries,
+    leaderCommit,
+    sentAt,
+    quiet: false,
+  }
 }
 
 export function acks(
@@ -160,5 +213,13 @@ export function acks(
 export function refuses(append: AppendEntries, term: number, hint: string, commitIndex = 0): AppendEntriesReply {
   const [hintIndex, hintTerm] = hint.split('@').map(Number) as [number, number]
   const result = { success: false, prevLogIndex: append.prevLogIndex, hintIndex, hintTerm } as const
-  return { type: 'AppendEntriesReply', from: append.to, to: append.from, term, sentAt: append.sentAt, commitIndex, result }
+  return {
+    type: 'AppendEntriesReply',
+    from: append.to,
+    to: append.from,
+    term,
+    sentAt: append.sentAt,
+    commitIndex,
+    result,
+  }
 }

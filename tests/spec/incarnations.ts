@@ -32,7 +32,8 @@ export const createCluster = action<Start>(
 export const createNode = action<Start>(
   'Mint',
   {
-    'a new id has nothing': (_, { stored }) => stored.currentTerm === 0 && stored.votedFor === null && stored.log.length === 0,
+    'a new id has nothing': (_, { stored }) =>
+      stored.currentTerm === 0 && stored.votedFor === null && stored.log.length === 0,
     'and knows of nothing committed': (_, { commitIndex }) => commitIndex === 0,
   },
   (_, start) => startedFrom(start),
@@ -44,7 +45,8 @@ export const createNodeFromLog = action<Start>(
   {
     'it has no vote, and the term of its last entry': (_, { stored }) =>
       stored.votedFor === null && stored.currentTerm === lastTerm(stored.log),
-    'its log is a prefix of the committed log': ({ cluster }, { stored }) => areEqual(stored.log, cluster.committed, 1, stored.log.length),
+    'its log is a prefix of the committed log': ({ cluster }, { stored }) =>
+      areEqual(stored.log, cluster.committed, 1, stored.log.length),
     'its commit index lies within its log': (_, { stored, commitIndex }) => commitIndex <= stored.log.length,
   },
   (_, start) => startedFrom(start),
@@ -111,7 +113,9 @@ export const send = action<Departure>(
     'RequestVote leaves once term, own vote and the log that it claims are durable': ({ server }, { message }) =>
       message.type !== 'RequestVote' ||
       message.preVote ||
-      (server.disk.currentTerm === message.term && server.disk.votedFor === message.from && claimsNoMore(server, message)),
+      (server.disk.currentTerm === message.term &&
+        server.disk.votedFor === message.from &&
+        claimsNoMore(server, message)),
     'an ack leaves once all that it vouches for is durable': ({ server }, { message }) =>
       message.type !== 'AppendEntriesReply' ||
       !message.result.success ||
@@ -136,13 +140,34 @@ export const stop = action<null>('Stop', {}, () => ({ runs: false }))
 
 export function blank(id: Id): Server {
   const nothing: Stored = { currentTerm: 0, votedFor: null, log: [] }
-  return { id, ...startedFrom({ incarnation: 0, stored: nothing, commitIndex: 0, applied: 0, asksFirst: true }), runs: false }
+  return {
+    id,
+    ...startedFrom({ incarnation: 0, stored: nothing, commitIndex: 0, applied: 0, asksFirst: true }),
+    runs: false,
+  }
 }
 
 /** Every server starts as a follower, with only what is durable (5.2). */
 function startedFrom({ incarnation, stored, commitIndex, applied, asksFirst }: Start): Omit<Server, 'id'> {
-  const fresh = { runs: true, applied, machine: applied, isSaving: false, held: [], sentAt: -Infinity, confirmed: new Set<string>() }
-  return { ...FOLLOWING, ...fresh, ...stored, incarnation, commitIndex, asksFirst, disk: stored, issued: { number: 0, ...stored } }
+  const fresh = {
+    runs: true,
+    applied,
+    machine: applied,
+    isSaving: false,
+    held: [],
+    sentAt: -Infinity,
+    confirmed: new Set<string>(),
+  }
+  return {
+    ...FOLLOWING,
+    ...fresh,
+    ...stored,
+    incarnation,
+    commitIndex,
+    asksFirst,
+    disk: stored,
+    issued: { number: 0, ...stored },
+  }
 }
 
 function storedOf({ currentTerm, votedFor, log }: Stored): Stored {

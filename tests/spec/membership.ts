@@ -1,4 +1,7 @@
-/** Actions for membership changes (dissertation 4.1, 4.2 and the 2015 correction), leadership transfer (3.10) and farewells (L4 to L10, L14). */
+/**
+ * Actions for membership changes (dissertation 4.1, 4.2 and the 2015 correction), leadership transfer (3.10) and
+ * farewells (L4 to L10, L14).
+ */
 import { action } from './action.ts'
 import { FOLLOWING } from './elections.ts'
 import { configurationOf, inForce, isMajority, isSameEntry, membersOf, termAt } from './state.ts'
@@ -18,7 +21,8 @@ export const changeConfiguration = action<Change>(
     'it replaces the configuration that is in force': ({ server }, { at }) => inForce(server.log).index === at,
     'no other change is in flight': ({ server }, { entry: { configuration } }) =>
       inForce(server.log).index <= server.commitIndex || isSafeEarlyRemoval(server, configuration),
-    'it committed an entry of its own term before': ({ server }) => termAt(server.log, server.commitIndex) === server.currentTerm,
+    'it committed an entry of its own term before': ({ server }) =>
+      termAt(server.log, server.commitIndex) === server.currentTerm,
     'the lead is not being handed over': ({ server }) => server.handingTo === null,
     'one voter at most is added or removed': ({ server }, { entry: { configuration } }) =>
       difference(configurationOf(server).voters, configuration.voters).length <= 1,
@@ -37,9 +41,14 @@ export const changeConfiguration = action<Change>(
   },
 )
 
-/** M13: true if the change removes another voter, and the leader is in every majority of all configurations that could be in effect. */
+/**
+ * M13: true if the change removes another voter, and the leader is in every majority of all configurations that could
+ * be in effect.
+ */
 function isSafeEarlyRemoval(server: Server, { voters }: Configuration): boolean {
-  return voters.includes(server.id) && voters.length < configurationOf(server).voters.length && isInEveryMajority(server)
+  return (
+    voters.includes(server.id) && voters.length < configurationOf(server).voters.length && isInEveryMajority(server)
+  )
 }
 
 function isInEveryMajority(server: Server): boolean {
@@ -58,7 +67,9 @@ export const stepDown = action<null>(
   () => FOLLOWING,
 )
 
-/** Check-quorum (dissertation 6.2). The specification has no time, so any leader that needs other voters may step down. */
+/**
+ * Check-quorum (dissertation 6.2). The specification has no time, so any leader that needs other voters may step down.
+ */
 export const loseQuorum = action<null>(
   'LoseQuorum',
   {
@@ -84,7 +95,8 @@ export const handOver = action<{ readonly to: Id }>(
 
 export const timeoutNow = action<{ readonly to: Id; readonly term: number }>('TimeoutNow', {
   'it leads the term it speaks for': ({ server }, { term }) => server.role === 'leader' && server.currentTerm === term,
-  'it hands over to this voter': ({ server }, { to }) => server.handingTo === to && configurationOf(server).voters.includes(to),
+  'it hands over to this voter': ({ server }, { to }) =>
+    server.handingTo === to && configurationOf(server).voters.includes(to),
   'the target has everything': ({ server }, { to }) => (server.matchIndex.get(to) ?? 0) === server.log.length,
 })
 
@@ -104,11 +116,16 @@ export const farewell = action<Leaving>(
       said.every(({ to }) => !nodes.includes(to) && membersOf(configurationOf(server)).includes(to)),
     'a leader alone names successors, voters that stay': ({ server }, { said, nodes }) =>
       said.every(({ successors }) =>
-        successors.every((id) => server.role === 'leader' && !nodes.includes(id) && configurationOf(server).voters.includes(id)),
+        successors.every(
+          (id) => server.role === 'leader' && !nodes.includes(id) && configurationOf(server).voters.includes(id),
+        ),
       ),
     'it adds its removal only as a leader that committed in its term': ({ server }, { removal }) =>
       removal === null || (server.role === 'leader' && termAt(server.log, server.commitIndex) === server.currentTerm),
-    'it adds its removal only with no change in flight, or as one of two voters on its disk': ({ server }, { removal }) =>
+    'it adds its removal only with no change in flight, or as one of two voters on its disk': (
+      { server },
+      { removal },
+    ) =>
       removal === null ||
       inForce(server.log).index <= server.commitIndex ||
       (isInEveryMajority(server) && configurationOf(server.disk).voters.length === 2),
@@ -116,11 +133,17 @@ export const farewell = action<Leaving>(
       if (removal === null) return true
       const next = removal.configuration?.voters ?? []
       const before = configurationOf(server).voters
-      return next.length > 0 && !next.includes(server.id) && difference(before, next).length <= 1 && removal.term === server.currentTerm
+      return (
+        next.length > 0 &&
+        !next.includes(server.id) &&
+        difference(before, next).length <= 1 &&
+        removal.term === server.currentTerm
+      )
     },
     'those that hear of its removal are a majority without it, but not with it': ({ server }, { said, removal }) => {
       if (removal === null) return true
-      const getsRemoval = (id: Id): boolean => said.some(({ to, append }) => to === id && isSameEntry(append?.entries.at(-1), removal))
+      const getsRemoval = (id: Id): boolean =>
+        said.some(({ to, append }) => to === id && isSameEntry(append?.entries.at(-1), removal))
       return isMajority(removal.configuration!, getsRemoval) && !isMajority(configurationOf(server), getsRemoval)
     },
   },

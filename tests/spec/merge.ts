@@ -21,13 +21,14 @@ interface Event extends TimedObservation {
 }
 
 /**
- * Records end at different times. A message received later than this margin before the end of its sender's record may be missing from it.
+ * Records end at different times. A message received later than this margin before the end of its sender's record may
+ * be missing from it.
  */
 const SLACK_MS = 100
 
 /**
- * A record is truncated where it depends on messages sent after the end of the sender's record. If no event has its dependencies met, the
- * earliest one is emitted anyway, and the checker reports what is missing.
+ * A record is truncated where it depends on messages sent after the end of the sender's record. If no event has its
+ * dependencies met, the earliest one is emitted anyway, and the checker reports what is missing.
  */
 export function merge(streams: readonly (readonly TimedObservation[])[]): readonly Observation[] {
   const queues = streams.map((stream) => eventsOf(stream).toReversed())
@@ -66,7 +67,9 @@ export function merge(streams: readonly (readonly TimedObservation[])[]): readon
 /** When the record of each node ends. */
 function endsOf(streams: readonly (readonly TimedObservation[])[]): Map<string, number> {
   const ends = new Map<string, number>()
-  for (const { at, observation } of streams.flat()) ends.set(observation.node, Math.max(ends.get(observation.node) ?? at, at))
+  for (const { at, observation } of streams.flat()) {
+    ends.set(observation.node, Math.max(ends.get(observation.node) ?? at, at))
+  }
   return ends
 }
 
@@ -85,7 +88,12 @@ function eventsOf(stream: readonly TimedObservation[]): readonly Event[] {
     if (observation.type === 'started') incarnations.set(observation.node, observation.incarnation)
     const own = new Set(givenBy(observation))
     const needs = neededBy(observation).filter(({ what }) => !own.has(what))
-    return { ...seen, incarnationKey: `${observation.node} ${incarnations.get(observation.node)}`, needs, gives: [...own] }
+    return {
+      ...seen,
+      incarnationKey: `${observation.node} ${incarnations.get(observation.node)}`,
+      needs,
+      gives: [...own],
+    }
   })
 }
 
@@ -94,7 +102,8 @@ function neededBy(observation: Observation): readonly Need[] {
   return observation.inputs.flatMap((input) => {
     if (input.type !== 'message' || input.message.type === 'ProposeRefused') return []
     const { message } = input
-    const whats = message.type === 'Propose' ? message.commands.map((command) => `command ${command}`) : [messageKey(message)]
+    const whats =
+      message.type === 'Propose' ? message.commands.map((command) => `command ${command}`) : [messageKey(message)]
     return whats.map((what) => ({ from: message.from, what }))
   })
 }

@@ -17,7 +17,9 @@ const EXPECTED_GUARDS: Readonly<Record<string, readonly string[]>> = {
     'GrantPreVote: in the current term its vote is not given to another',
   ],
   // The simulator's invariants kill this mutant only if it causes harm, which takes many seeds.
-  'an entry of an older term is committed by counting (5.4.2)': ['AdvanceCommitIndex: the entry is of its own term (5.4.2)'],
+  'an entry of an older term is committed by counting (5.4.2)': [
+    'AdvanceCommitIndex: the entry is of its own term (5.4.2)',
+  ],
   'entries that the message does not cover are committed': [
     'Reply: an answer tells the commit index of its sender',
     'Conform: commitIndex goes as far as a message verified, or a majority has it',
@@ -29,22 +31,29 @@ const EXPECTED_GUARDS: Readonly<Record<string, readonly string[]>> = {
   'a leader answers reads without asking whether it leads': [UNCONFIRMED_READ],
   // The simulator's invariants kill this mutant only if the leader was replaced without knowing it.
   'an answer to a message from before the read confirms it': [UNCONFIRMED_READ],
-  'a leader answers reads before it committed an entry of its term': ['ConfirmRead: it committed an entry of its own term before'],
+  'a leader answers reads before it committed an entry of its term': [
+    'ConfirmRead: it committed an entry of its own term before',
+  ],
   'a follower answers reads from its own commit index': ['ConfirmRead: it leads'],
-  'follower commit: the leader reports entries that it has not saved': ['AppendEntries: leaderDurable is durable on the leader'],
+  'follower commit: the leader reports entries that it has not saved': [
+    'AppendEntries: leaderDurable is durable on the leader',
+  ],
   'follower commit: the follower counts entries that it has not saved': ['CommitAsFollower: the entry is durable here'],
 }
 
 describe('the specification checker on mutants', () => {
-  test.each(Object.entries(EXPECTED_GUARDS))('the checker names the expected guard for the mutant: %s', async (name, expected) => {
-    const { runSeed } = await inject(mutantNamed(name))
-    let found: string | null = null
-    for (let seed = 1; seed <= SEEDS && found === null; seed++) {
-      // Skip cloned profiles, which violate the specification whatever the core does.
-      const faults = scheduleOf(seed).faults.filter(({ kind }) => kind !== 'copy')
-      const { deviation } = (await checkSimulation(runSeed, { seed, faults })).check
-      if (deviation !== null) found = `${deviation.action}: ${deviation.guard}`
-    }
-    expect(expected).toContain(found)
-  })
+  test.each(Object.entries(EXPECTED_GUARDS))(
+    'the checker names the expected guard for the mutant: %s',
+    async (name, expected) => {
+      const { runSeed } = await inject(mutantNamed(name))
+      let found: string | null = null
+      for (let seed = 1; seed <= SEEDS && found === null; seed++) {
+        // Skip cloned profiles, which violate the specification whatever the core does.
+        const faults = scheduleOf(seed).faults.filter(({ kind }) => kind !== 'copy')
+        const { deviation } = (await checkSimulation(runSeed, { seed, faults })).check
+        if (deviation !== null) found = `${deviation.action}: ${deviation.guard}`
+      }
+      expect(expected).toContain(found)
+    },
+  )
 })

@@ -24,15 +24,22 @@ export const reply = action<RequestVoteReply | AppendEntriesReply | InstallSnaps
 export const answerAppend = action<{ readonly append: AppendEntries; readonly reply: Message | null }>('AnswerAppend', {
   'each AppendEntries is answered, a quiet one by who refuses': (_, { append, reply }) =>
     reply?.type === 'AppendEntriesReply' && reply.to === append.from,
-  'it brings back when that was sent': (_, { append, reply }) => reply?.type === 'AppendEntriesReply' && reply.sentAt === append.sentAt,
+  'it brings back when that was sent': (_, { append, reply }) =>
+    reply?.type === 'AppendEntriesReply' && reply.sentAt === append.sentAt,
 })
 
-export const answerInstall = action<{ readonly install: InstallSnapshot; readonly reply: Message | null }>('AnswerInstall', {
-  'each InstallSnapshot is answered: with how much is here, or as AppendEntries once it is all here': (_, { install, reply }) =>
-    reply?.to === install.from &&
-    ((reply.type === 'InstallSnapshotReply' && reply.index === install.index) ||
-      (reply.type === 'AppendEntriesReply' && reply.result.success && reply.result.matchIndex === install.index)),
-})
+export const answerInstall = action<{ readonly install: InstallSnapshot; readonly reply: Message | null }>(
+  'AnswerInstall',
+  {
+    'each InstallSnapshot is answered: with how much is here, or as AppendEntries once it is all here': (
+      _,
+      { install, reply },
+    ) =>
+      reply?.to === install.from &&
+      ((reply.type === 'InstallSnapshotReply' && reply.index === install.index) ||
+        (reply.type === 'AppendEntriesReply' && reply.result.success && reply.result.matchIndex === install.index)),
+  },
+)
 
 export const answer = action<{ readonly unexplained: readonly Message[] }>('Answer', {
   'nothing is said that nobody asked for': (_, { unexplained }) => unexplained.length === 0,
@@ -74,7 +81,9 @@ export const conform = action<Ended>(
     'matchIndex is what was acknowledged': ({ server }, { step }) =>
       step.after.matchIndex.every(([member, index]) => index === (server.matchIndex.get(member) ?? 0)),
     'matchIndex < nextIndex <= last index + 1': ({ server }, { step }) =>
-      step.after.nextIndex.every(([member, index]) => index > (server.matchIndex.get(member) ?? 0) && index <= server.log.length + 1),
+      step.after.nextIndex.every(
+        ([member, index]) => index > (server.matchIndex.get(member) ?? 0) && index <= server.log.length + 1,
+      ),
     'the lead is handed to whom it was said, or to nobody': ({ server }, { step }) =>
       step.after.handingTo === null || step.after.handingTo === server.handingTo,
     'who removed itself leads until that is committed, and no longer': ({ server }) =>

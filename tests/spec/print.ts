@@ -26,12 +26,15 @@ function serverText(server: Server): string {
     `disk ${storedText(disk)}`,
     ...(isSaving ? [`saving ${issued.number}: ${storedText(issued)}`] : []),
     ...(votes.size > 0 ? [`votes ${[...votes].join()}`] : []),
-    ...(matchIndex.size > 0 ? [`matches ${[...matchIndex].map(([member, index]) => `${member}:${index}`).join(' ')}`] : []),
+    ...(matchIndex.size > 0
+      ? [`matches ${[...matchIndex].map(([member, index]) => `${member}:${index}`).join(' ')}`]
+      : []),
   ]
   return parts.join('; ')
 }
 
-const storedText = ({ currentTerm, votedFor, log }: Stored): string => `term ${currentTerm} vote ${votedFor ?? '-'} log ${logText(log)}`
+const storedText = ({ currentTerm, votedFor, log }: Stored): string =>
+  `term ${currentTerm} vote ${votedFor ?? '-'} log ${logText(log)}`
 
 function configurationText({ voters, learners }: Configuration): string {
   return `{${voters.join()}${learners.length > 0 ? ` / ${learners.join()}` : ''}}`
@@ -54,8 +57,13 @@ function observedLines(observed: Observation): readonly string[] {
         ...(log.entries.length > 0 ? [`log   from ${log.from}: ${logText(log.entries)}`] : []),
         ...(save === null
           ? []
-          : [`save  ${save.number}: term ${save.currentTerm} vote ${save.votedFor ?? '-'} from ${save.from}: ${logText(save.entries)}`]),
-        ...sent.map(({ message, after: number }) => `out   ${messageText(message)}${number === null ? '' : `, after save ${number}`}`),
+          : [
+              `save  ${save.number}: term ${save.currentTerm} vote ${save.votedFor ?? '-'} from ${save.from}: ${logText(save.entries)}`,
+            ]),
+        ...sent.map(
+          ({ message, after: number }) =>
+            `out   ${messageText(message)}${number === null ? '' : `, after save ${number}`}`,
+        ),
       ]
     }
     case 'saved':

@@ -23,19 +23,30 @@ export const sendReadIndex = action<ReadIndex>('SendReadIndex', {
 })
 
 /** The leader registers a read. Only messages sent from now on can confirm it. */
-export const gatherRead = action<Read>('GatherRead', { 'it leads': ({ server }) => server.role === 'leader' }, ({ server }, read) => {
-  if (server.asked.has(keyOf(read))) return {}
-  return { asked: new Map(server.asked).set(keyOf(read), { after: server.sentAt, vouched: new Set(), awaited: server.durableSent }) }
-})
+export const gatherRead = action<Read>(
+  'GatherRead',
+  { 'it leads': ({ server }) => server.role === 'leader' },
+  ({ server }, read) => {
+    if (server.asked.has(keyOf(read))) return {}
+    return {
+      asked: new Map(server.asked).set(keyOf(read), {
+        after: server.sentAt,
+        vouched: new Set(),
+        awaited: server.durableSent,
+      }),
+    }
+  },
+)
 
 /**
- * A successful AppendEntries reply shows that its sender still followed this leader, so it counts for all reads registered before the
- * request was sent.
+ * A successful AppendEntries reply shows that its sender still followed this leader, so it counts for all reads
+ * registered before the request was sent.
  */
 export const countReadAck = action<AppendEntriesReply>(
   'Vouch',
   {
-    'it leads the term of the answer': ({ server }, { term }) => server.role === 'leader' && server.currentTerm === term,
+    'it leads the term of the answer': ({ server }, { term }) =>
+      server.role === 'leader' && server.currentTerm === term,
     'a refusal may be of an older term': (_, { result }) => result.success,
   },
   ({ server }, { from, sentAt }) => {
@@ -57,10 +68,14 @@ export const confirmRead = action<Confirmation>(
     'it leads': ({ server }) => server.role === 'leader',
     'it was asked': ({ server }, read) => server.asked.has(keyOf(read)),
     'the lead is not being handed over': ({ server }) => server.handingTo === null,
-    'it committed an entry of its own term before': ({ server }) => termAt(server.log, server.commitIndex) === server.currentTerm,
+    'it committed an entry of its own term before': ({ server }) =>
+      termAt(server.log, server.commitIndex) === server.currentTerm,
     'it tells what it knows committed': ({ server }, { index }) => index === server.commitIndex,
     'a majority of the voters in force vouches for it, itself only if it votes': ({ server }, read) =>
-      isMajority(configurationOf(server), (voter) => voter === server.id || server.asked.get(keyOf(read))!.vouched.has(voter)),
+      isMajority(
+        configurationOf(server),
+        (voter) => voter === server.id || server.asked.get(keyOf(read))!.vouched.has(voter),
+      ),
     'it has committed all that a follower could commit when the read arrived': ({ server }, read) =>
       server.commitIndex >= server.asked.get(keyOf(read))!.awaited,
   },
@@ -89,6 +104,9 @@ function isAsked({ cluster, server }: ActionContext, { id }: { readonly id: numb
   return cluster.reads.has(keyOf({ node: server.id, id }))
 }
 
-function confirmed({ confirmed }: Server, { id, index }: { readonly id: number; readonly index: number }): Partial<Server> {
+function confirmed(
+  { confirmed }: Server,
+  { id, index }: { readonly id: number; readonly index: number },
+): Partial<Server> {
   return { confirmed: new Set(confirmed).add(`${id} ${index}`) }
 }

@@ -36,9 +36,11 @@ export interface Append {
 export const appendEntries = action<Append>(
   'AppendEntries',
   {
-    'it leads the term it speaks for': ({ server }, { message }) => server.role === 'leader' && server.currentTerm === message.term,
+    'it leads the term it speaks for': ({ server }, { message }) =>
+      server.role === 'leader' && server.currentTerm === message.term,
     'to a member, or to one that it removed': ({ server }, { message }) =>
-      message.to !== server.id && (membersOf(configurationOf(server)).includes(message.to) || server.departing.has(message.to)),
+      message.to !== server.id &&
+      (membersOf(configurationOf(server)).includes(message.to) || server.departing.has(message.to)),
     'prevLogTerm is the term at prevLogIndex of its log': ({ server }, { message }) =>
       termAt(server.log, message.prevLogIndex) === message.prevLogTerm,
     'the entries are those of its log': ({ server }, { message, mayEndWith }) => {
@@ -47,7 +49,8 @@ export const appendEntries = action<Append>(
     },
     'it looks no further back than what is known to match': ({ server }, { message }) =>
       message.prevLogIndex >= (server.matchIndex.get(message.to) ?? 0),
-    'leaderCommit is no more than it knows committed': ({ server }, { message }) => message.leaderCommit <= server.commitIndex,
+    'leaderCommit is no more than it knows committed': ({ server }, { message }) =>
+      message.leaderCommit <= server.commitIndex,
     'quiet is only what tells a commit index to one that stays': ({ server }, { message }) =>
       !message.quiet || (message.entries.length === 0 && !server.departing.has(message.to)),
     'leaderDurable is durable on the leader': ({ server }, { message: { leaderDurable } }) =>
@@ -55,7 +58,8 @@ export const appendEntries = action<Append>(
     'leaderDurable is sent only under a committed configuration': ({ server }, { message }) =>
       message.leaderDurable === undefined || inForce(server.log).index <= server.commitIndex,
     'leaderDurable is sent only to a member that forms a majority with the leader': ({ server }, { message }) =>
-      message.leaderDurable === undefined || isMajority(configurationOf(server), (voter) => voter === server.id || voter === message.to),
+      message.leaderDurable === undefined ||
+      isMajority(configurationOf(server), (voter) => voter === server.id || voter === message.to),
   },
   ({ server }, { message }) => ({
     sentAt: Math.max(server.sentAt, message.sentAt),
@@ -87,7 +91,9 @@ export const acceptEntries = action<Answered<Success>>(
     'the term is the current one': ({ server }, { append }) => append.term === server.currentTerm,
     'the log has an entry of prevLogTerm at prevLogIndex': ({ server }, { append }) => isConsistent(server, append),
     'nothing that is committed here is contradicted': ({ server }, { append: { prevLogIndex, entries } }) =>
-      entries.every(({ term }, k) => prevLogIndex + k >= server.commitIndex || termAt(server.log, prevLogIndex + k + 1) === term),
+      entries.every(
+        ({ term }, k) => prevLogIndex + k >= server.commitIndex || termAt(server.log, prevLogIndex + k + 1) === term,
+      ),
     'it acknowledges what the message verified': (_, { append, result }) =>
       result.matchIndex === append.prevLogIndex + append.entries.length,
   },
@@ -102,7 +108,8 @@ export const acceptEntries = action<Answered<Success>>(
 export const rejectEntries = action<Answered<Failure>>('RejectEntries', {
   'the term is over, or the log has no such entry': ({ server }, { append }) =>
     append.term < server.currentTerm || !isConsistent(server, append),
-  'the refusal names the message that it refuses': (_, { append, result }) => append.prevLogIndex === result.prevLogIndex,
+  'the refusal names the message that it refuses': (_, { append, result }) =>
+    append.prevLogIndex === result.prevLogIndex,
   "its hint is an entry of its log that may be the leader's too": ({ server }, { append, result }) =>
     result.hintIndex <= append.prevLogIndex &&
     result.hintTerm <= append.prevLogTerm &&
@@ -112,8 +119,10 @@ export const rejectEntries = action<Answered<Failure>>('RejectEntries', {
 export const countAck = action<AppendEntriesReply>(
   'CountAck',
   {
-    'it leads the term of the answer': ({ server }, { term }) => server.role === 'leader' && server.currentTerm === term,
-    'nobody matches beyond its log': ({ server }, { result }) => result.success && result.matchIndex <= server.log.length,
+    'it leads the term of the answer': ({ server }, { term }) =>
+      server.role === 'leader' && server.currentTerm === term,
+    'nobody matches beyond its log': ({ server }, { result }) =>
+      result.success && result.matchIndex <= server.log.length,
   },
   ({ server }, { from, result }) => {
     const matched = result.success ? result.matchIndex : 0
@@ -151,7 +160,8 @@ export const apply = action<{ readonly entries: Entries }>(
   {
     'what is committed and was not yet handed out, in order': ({ server }, { entries }) =>
       areEqual(entries, server.log.slice(server.applied, server.commitIndex)),
-    'State Machine Safety: nobody has another entry committed there': (context, { entries }) => isAgreed(context, entries),
+    'State Machine Safety: nobody has another entry committed there': (context, { entries }) =>
+      isAgreed(context, entries),
   },
   ({ cluster, server }, { entries }) => {
     entries.forEach((entry, k) => (cluster.committed[server.applied + k] ??= entry))

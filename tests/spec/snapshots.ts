@@ -1,6 +1,6 @@
 /**
- * Actions for snapshots (7 and Figure 13). A snapshot stands for the committed log up to its index. The specification keeps complete logs
- * and ignores compaction.
+ * Actions for snapshots (7 and Figure 13). A snapshot stands for the committed log up to its index. The specification
+ * keeps complete logs and ignores compaction.
  */
 import { action } from './action.ts'
 import { FOLLOWING } from './elections.ts'
@@ -31,12 +31,16 @@ export const installSnapshot = action<SnapshotEnd>(
   'InstallWhole',
   {
     'it goes beyond what is committed here': ({ server }, { index }) => index > server.commitIndex,
-    'what it covers is committed': ({ cluster }, { index, lastTerm }) => cluster.committed[index - 1]?.term === lastTerm,
+    'what it covers is committed': ({ cluster }, { index, lastTerm }) =>
+      cluster.committed[index - 1]?.term === lastTerm,
   },
   ({ cluster }, { index }) => ({ log: cluster.committed.slice(0, index), commitIndex: index, applied: index }),
 )
 
-/** A state transfer from another tab (I9, not in the paper). The log is then retained or replaced as for InstallSnapshot. */
+/**
+ * A state transfer from another tab (I9, not in the paper). The log is then retained or replaced as for
+ * InstallSnapshot.
+ */
 export const acceptStateTransfer = action<SnapshotEnd>(
   'TakeLent',
   {
@@ -48,5 +52,6 @@ export const acceptStateTransfer = action<SnapshotEnd>(
 
 /** Checked at the end of each step: the state machine restores exactly the snapshot that was installed. */
 export const restore = action<{ readonly restored: number | null; readonly installed: number | null }>('Restore', {
-  'the state machine goes on from the snapshot that was installed': (_, { restored, installed }) => restored === installed,
+  'the state machine goes on from the snapshot that was installed': (_, { restored, installed }) =>
+    restored === installed,
 })

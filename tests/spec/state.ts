@@ -1,6 +1,6 @@
 /**
- * The state of a whole cluster as in the paper (Figure 2, dissertation 4). What is durable is separate from what is only in memory.
- * Nothing here uses the product's code.
+ * The state of a whole cluster as in the paper (Figure 2, dissertation 4). What is durable is separate from what is
+ * only in memory. Nothing here uses the product's code.
  */
 
 export type Id = string
@@ -93,7 +93,11 @@ export type TimeoutNow = Addressed & { readonly type: 'TimeoutNow' }
 export type Propose = Addressed & { readonly type: 'Propose'; readonly commands: readonly string[] }
 export type ProposeRefused = Addressed & { readonly type: 'ProposeRefused' }
 export type ReadIndex = Addressed & { readonly type: 'ReadIndex'; readonly id: number }
-export type ReadIndexReply = Addressed & { readonly type: 'ReadIndexReply'; readonly id: number; readonly index: number | null }
+export type ReadIndexReply = Addressed & {
+  readonly type: 'ReadIndexReply'
+  readonly id: number
+  readonly index: number | null
+}
 
 export type Message =
   | RequestVote
@@ -142,10 +146,13 @@ export interface Server extends Stored {
   /** When the server last sent AppendEntries. */
   readonly sentAt: number
   /**
-   * A leader's pending reads, by node and id: the last send time before the read arrived, the members that have confirmed it since, and
-   * `durableSent` at its arrival.
+   * A leader's pending reads, by node and id: the last send time before the read arrived, the members that have
+   * confirmed it since, and `durableSent` at its arrival.
    */
-  readonly asked: ReadonlyMap<string, { readonly after: number; readonly vouched: ReadonlySet<Id>; readonly awaited: number }>
+  readonly asked: ReadonlyMap<
+    string,
+    { readonly after: number; readonly vouched: ReadonlySet<Id>; readonly awaited: number }
+  >
   /** Local reads, each with its confirmed index. */
   readonly confirmed: ReadonlySet<string>
   /** Uses pre-vote (dissertation 9.6). */
@@ -160,7 +167,10 @@ export interface Server extends Stored {
 
 export interface Cluster {
   readonly servers: Map<Id, Server>
-  /** Every message ever sent. A server may receive any of them at any time or never, which models loss, duplication and delay. */
+  /**
+   * Every message ever sent. A server may receive any of them at any time or never, which models loss, duplication and
+   * delay.
+   */
   readonly network: Set<string>
   /** All commands that clients submitted. */
   readonly commands: Set<string>
@@ -188,7 +198,10 @@ export function emptyCluster(): Cluster {
 const NO_MEMBERS: Configuration = { voters: [], learners: [], guests: [] }
 
 /** The newest configuration in a log, committed or not, with its index (dissertation 4.1). */
-export function inForce(log: Entries, before: number = log.length + 1): { readonly index: number; readonly configuration: Configuration } {
+export function inForce(
+  log: Entries,
+  before: number = log.length + 1,
+): { readonly index: number; readonly configuration: Configuration } {
   for (let index = Math.min(before - 1, log.length); index > 0; index--) {
     const { configuration } = log[index - 1]!
     if (configuration !== null) return { index, configuration }
@@ -235,7 +248,12 @@ export function isSameEntry(one: Entry | undefined, other: Entry | undefined): b
 }
 
 /** True if both logs are equal in this range, both ends included. */
-export function areEqual(one: Entries, other: Entries, from = 1, to: number = Math.max(one.length, other.length)): boolean {
+export function areEqual(
+  one: Entries,
+  other: Entries,
+  from = 1,
+  to: number = Math.max(one.length, other.length),
+): boolean {
   if (one === other) return true
   for (let index = from; index <= to; index++) if (!isSameEntry(one[index - 1], other[index - 1])) return false
   return true

@@ -1,4 +1,6 @@
-/** A valid history in which three nodes become voters of one list: n1 creates it, leads term 2 and admits the others. */
+/**
+ * A valid history in which three nodes become voters of one list: n1 creates it, leads term 2 and admits the others.
+ */
 import { acks, answers, appends, asks, configuration, entry, History } from './history.ts'
 import { print } from './print.ts'
 import type { AppendEntries, Entries, Entry } from './state.ts'
@@ -6,9 +8,12 @@ import type { AppendEntries, Entries, Entry } from './state.ts'
 const INITIAL = entry(1, configuration('n1'))
 const NOOP = entry(2, 'noop')
 /** n2 and n3 become learners and then voters, one after the other. */
-const CHANGES = [configuration('n1', 'n2'), configuration('n1', 'n2 n3'), configuration('n1 n2', 'n3'), configuration('n1 n2 n3')].map(
-  (next) => entry(2, next),
-)
+const CHANGES = [
+  configuration('n1', 'n2'),
+  configuration('n1', 'n2 n3'),
+  configuration('n1 n2', 'n3'),
+  configuration('n1 n2 n3'),
+].map((next) => entry(2, next))
 export const LOG: Entries = [INITIAL, NOOP, ...CHANGES]
 
 /** n1 is the sole voter and leads term 2, with two committed entries. */
@@ -44,7 +49,11 @@ export function trio(): History {
   const sixth = toOthers('5@2', [voter3], 5)
   change(history, 5, voter3, sixth)
   for (const append of sixth) follow(history, append)
-  history.saved('n1', [], { inputs: acksOf(sixth, 5), after: { ...matches(6), commitIndex: 6 }, sent: toOthers('6@2', [], 6) })
+  history.saved('n1', [], {
+    inputs: acksOf(sixth, 5),
+    after: { ...matches(6), commitIndex: 6 },
+    sent: toOthers('6@2', [], 6),
+  })
   for (const append of toOthers('6@2', [], 6)) {
     history.receive(append.to, append, { after: { commitIndex: 6 }, sent: [acks(append, 6)] })
   }
@@ -60,7 +69,9 @@ function follow(history: History, append: AppendEntries): void {
   const commitIndex = Math.min(append.leaderCommit, append.prevLogIndex + append.entries.length)
   const reply = acks(append, commitIndex)
   const after = { currentTerm: append.term, leader: append.from, commitIndex }
-  history.receive(append.to, append, { after, entries: append.entries, save: true, held: [reply] }).saved(append.to, [reply])
+  history
+    .receive(append.to, append, { after, entries: append.entries, save: true, held: [reply] })
+    .saved(append.to, [reply])
 }
 
 function acksOf(
@@ -85,7 +96,10 @@ export function guardOf({ deviation }: History): string {
   return deviation === null ? print(null) : `${deviation.action}: ${deviation.guard}`
 }
 
-export function ackOf(from: string, matchIndex: number): { readonly type: 'message'; readonly message: ReturnType<typeof acks> } {
+export function ackOf(
+  from: string,
+  matchIndex: number,
+): { readonly type: 'message'; readonly message: ReturnType<typeof acks> } {
   return { type: 'message', message: acks(appends('n1', from, 2, '6@2', [], 6), 6, matchIndex) }
 }
 
@@ -110,7 +124,8 @@ export function grant(history: History, voter: string, candidate: string, last =
 }
 
 /**
- * n1 restarts and leads term 3 with the vote of n2. `first` runs before the crash, and `more` lists the entries that it adds to the log.
+ * n1 restarts and leads term 3 with the vote of n2. `first` runs before the crash, and `more` lists the entries that it
+ * adds to the log.
  */
 export function elected(first: (history: History) => History = (history) => history, more: typeof LOG = []): History {
   const log = [...LOG, ...more]
@@ -118,7 +133,11 @@ export function elected(first: (history: History) => History = (history) => hist
   const history = campaign(restartFirst(first(trio()), log), 'n1', last)
   grant(history, 'n2', 'n1', last)
   const after = { role: 'leader', votes: [], ...matches(0) } as const
-  return history.receive('n1', answers(asks('n1', 'n2', 3, last), true), { after, entries: [entry(3, 'noop')], save: true })
+  return history.receive('n1', answers(asks('n1', 'n2', 3, last), true), {
+    after,
+    entries: [entry(3, 'noop')],
+    save: true,
+  })
 }
 
 /** A client of n1 submits an edit, and n1 sends it to both others. */

@@ -16,7 +16,10 @@ test('the activity feed reports a sort and marks headings, and omits the clearin
   const whole = { by: null, item: null, text: null }
   feed.add({ type: 'sort', salt: 0, keys: new Uint8Array() }, whole)
   feed.add({ type: 'clear' }, whole)
-  feed.add({ type: 'convert', id: 't0_ben.1', heading: true }, { by: null, item: 't0_ben.1', text: 'Dairy', heading: true })
+  feed.add(
+    { type: 'convert', id: 't0_ben.1', heading: true },
+    { by: null, item: 't0_ben.1', text: 'Dairy', heading: true },
+  )
   expect(feed.all).toMatchObject([
     { did: 'sorted', item: null },
     { did: 'edited', what: 'Dairy', heading: true },

@@ -1,6 +1,7 @@
 /**
- * The work for one edit, from the action until the agreed item is rendered. V8's block coverage counts every function call, loop iteration
- * and branch in the product's code, so no clock is needed. It does not see inside native array methods.
+ * The work for one edit, from the action until the agreed item is rendered. V8's block coverage counts every function
+ * call, loop iteration and branch in the product's code, so no clock is needed. It does not see inside native array
+ * methods.
  */
 import { Session } from 'node:inspector/promises'
 import { setFlagsFromString } from 'node:v8'
@@ -27,8 +28,12 @@ const { Machine } = await import('../supervisor/machine.ts')
 /** The blocks that have run since the last call. */
 async function blocksRun(): Promise<number> {
   const { result } = await inspector.post('Profiler.takePreciseCoverage')
-  const scripts = result.filter(({ url }) => /\/(client\/state|shared\/list|shared\/replica\/(replica|checksum|sessions))/.test(url))
-  return scripts.flatMap(({ functions }) => functions.flatMap(({ ranges }) => ranges)).reduce((sum, { count }) => sum + count, 0)
+  const scripts = result.filter(({ url }) =>
+    /\/(client\/state|shared\/list|shared\/replica\/(replica|checksum|sessions))/.test(url),
+  )
+  return scripts
+    .flatMap(({ functions }) => functions.flatMap(({ ranges }) => ranges))
+    .reduce((sum, { count }) => sum + count, 0)
 }
 
 const ACTIONS: Readonly<Record<string, (edits: EditsType, item: Item) => void>> = {
@@ -50,7 +55,13 @@ async function workByAction(size: number): Promise<Readonly<Record<string, numbe
   const items = new Items(0, { version: 0, holderBy: () => expect.unreachable() }, () => null)
   const render = (): readonly Item[] => {
     const { overlay, own } = edits.view()
-    return items.build({ list: overlay.list, own, log: storedIn(client), refused: edits.refused, overwritten: new Map() })
+    return items.build({
+      list: overlay.list,
+      own,
+      log: storedIn(client),
+      refused: edits.refused,
+      overwritten: new Map(),
+    })
   }
   const renderUntilAgreed = async (): Promise<void> => {
     render()

@@ -19,7 +19,8 @@ async function open() {
   return { edits, client, seen: settledTexts }
 }
 const saw = ({ revision, text }: { revision: number; text: string }) => ({ revision, was: text })
-const items = (...texts: readonly string[]) => texts.map((text) => ({ text: text.replace('✓', ''), done: text.startsWith('✓') }))
+const items = (...texts: readonly string[]) =>
+  texts.map((text) => ({ text: text.replace('✓', ''), done: text.startsWith('✓') }))
 
 test('adding several items, some of them done, is one step for undo and redo', async () => {
   const { edits, client, seen: settledTexts } = await open()

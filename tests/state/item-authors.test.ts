@@ -23,7 +23,9 @@ test('attribution lists who changed an item and which items are deleted, and a r
   edits.delete(tent!.id)
   await machine.clock.pass(1_000)
   expect(texts()).toEqual(['Kite'])
-  expect(who.deleted()).toEqual([tent!, rope!].map(({ id, text, done }) => ({ id, text, done, by: null, at: expect.any(Number) })))
+  expect(who.deleted()).toEqual(
+    [tent!, rope!].map(({ id, text, done }) => ({ id, text, done, by: null, at: expect.any(Number) })),
+  )
   edits.do({ type: 'restore', id: tent!.id }, 'restore')
   await machine.clock.pass(1_000)
   expect(texts()).toEqual(['Tent', 'Kite'])

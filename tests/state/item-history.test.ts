@@ -51,7 +51,12 @@ test("an item's history lists each text with its author, newest first", () => {
     .edit('ben', 'oat milk')
     .do('chi', { type: 'check', id: MILK, done: true })
     .edit('ada', 'soy')
-  expect(fixture.events).toEqual(['ada edited 120: soy', 'somebody finished 115', 'ben edited 110: oat milk', 'ada added 105: milk'])
+  expect(fixture.events).toEqual([
+    'ada edited 120: soy',
+    'somebody finished 115',
+    'ben edited 110: oat milk',
+    'ada added 105: milk',
+  ])
   expect(fixture.history.isWhole).toBe(true)
 })
 

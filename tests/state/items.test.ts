@@ -53,7 +53,9 @@ class Inputs {
     const aimed = { ...command, ...('id' in command && { id }), ...('after' in command && { after }) }
     if (does === 'remote') this.#applyRemote(aimed)
     if (does === 'submit') this.pending.push({ session: 'me', seq: ++this.#seq, command: aimed })
-    if (does === 'agree') for (const own of this.pending.splice(0, 1)) this.agreed.apply(LEVELS.max, own.command, { id: `me.${own.seq}` })
+    if (does === 'agree') {
+      for (const own of this.pending.splice(0, 1)) this.agreed.apply(LEVELS.max, own.command, { id: `me.${own.seq}` })
+    }
     if (does === 'overwrite') this.overwritten.set(id, { text: 'item 3', session: 'ben' })
     if (does === 'refuse') {
       const status = { is: 'refused', why: 'deleted', by: null } as const
@@ -115,7 +117,9 @@ test('incrementally updated items equal those computed from scratch, and unchang
         const known = new Map(before.map((item) => [JSON.stringify(item), item]))
         expect(built.every((item) => (known.get(JSON.stringify(item)) ?? item) === item)).toBe(true)
         before = built
-        if (inputs.refused.length > 0) expect(items.build(inputs.sources(reused))).toEqual(plainWithRefused(plain, inputs.refused))
+        if (inputs.refused.length > 0) {
+          expect(items.build(inputs.sources(reused))).toEqual(plainWithRefused(plain, inputs.refused))
+        }
       }
     }),
     { numRuns: 150 },

@@ -50,7 +50,10 @@ test.each([300, 5_000])(
     void first.submit(packCommand(add('tea')))
     await fixture.pass(5_000)
     const second = await fixture.tab(fixture.phone, 'c')
-    const progress = new JoinProgress({ client: second, reach: () => 'linked', hasMetOlder: () => false }, fixture.laptop.clock.now())
+    const progress = new JoinProgress(
+      { client: second, reach: () => 'linked', hasMetOlder: () => false },
+      fixture.laptop.clock.now(),
+    )
     await fixture.pass(later)
     const node = first.host.main!.id
     first.leave()

@@ -5,7 +5,15 @@ import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { diffLists } from '../../shared/list-client/diff.ts'
 import { add, Copy } from '../supervisor/replicas.ts'
 
-const INPUT = { clusterView: { tabs: [] }, missing: [], leaderlessSince: null, hasList: true, agreedAt: null, now: 0, wall: 0 }
+const INPUT = {
+  clusterView: { tabs: [] },
+  missing: [],
+  leaderlessSince: null,
+  hasList: true,
+  agreedAt: null,
+  now: 0,
+  wall: 0,
+}
 
 test('G9: a conflict between an edit and a deletion becomes a text conflict when the item is restored', () => {
   const [laptop, phone] = [new Copy(), new Copy()]
@@ -14,7 +22,8 @@ test('G9: a conflict between an edit and a deletion becomes a text conflict when
   laptop.submit('t0_chi', 1, { type: 'delete', id: 't0_ada.1' })
   const conflicts = diffLists(phone.replica, laptop.replica, 0).conflicts
   const client = { conflicts, replica: laptop.replica, canGoOn: false, isSwitching: false } as unknown as ListClient
-  const shown = () => new RecoveryState(client, {} as Edits, () => 0).view({ ...INPUT, status: { leader: 'a' } } as never)?.conflicts
+  const shown = () =>
+    new RecoveryState(client, {} as Edits, () => 0).view({ ...INPUT, status: { leader: 'a' } } as never)?.conflicts
   expect(shown()).toMatchObject([{ is: 'gone', had: 'soy milk' }])
   laptop.submit('t0_chi', 2, { type: 'restore', id: 't0_ada.1' })
   expect(shown()).toMatchObject([{ is: 'text', had: 'soy milk' }])
@@ -25,7 +34,9 @@ test('G9: a conflict between an edit and a deletion becomes a text conflict when
 test('G9: a conversion that lost a conflict is offered to its author', () => {
   const copy = new Copy()
   copy.submit('t0_ada', 1, add('Dairy'))
-  const conflicts = [{ id: 'one', what: 'done', use: [{ type: 'convert', id: 't0_ada.1', heading: true }], isOwn: true }]
+  const conflicts = [
+    { id: 'one', what: 'done', use: [{ type: 'convert', id: 't0_ada.1', heading: true }], isOwn: true },
+  ]
   const state = new RecoveryState({ conflicts, replica: copy.replica } as unknown as ListClient, {} as Edits, () => 0)
   const shown = state.view({ ...INPUT, status: { leader: 'a' } } as never)?.conflicts
   expect(shown).toMatchObject([{ is: 'heading', item: 't0_ada.1', text: 'Dairy', had: true }])

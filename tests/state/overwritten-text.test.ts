@@ -1,6 +1,6 @@
 /**
- * A text that another user overwrote without having seen it stays available to its author, across reloads and in all tabs of the browser,
- * until they pick a version.
+ * A text that another user overwrote without having seen it stays available to its author, across reloads and in all
+ * tabs of the browser, until they pick a version.
  */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { OverwrittenTexts } from '../../client/state/overwritten-text.ts'
@@ -12,8 +12,8 @@ import { ownerFor, sessionName } from '../../shared/replica/session-name.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 
 const [ANA, BEN, CHI] = ['anaanaana', 'benbenben', 'chichichi']
-const [ana, anaToo, ben, chi] = [ownerFor(ANA, '1'), ownerFor(ANA, '2'), ownerFor(BEN, '1'), ownerFor(CHI, '1')].map((owner) =>
-  sessionName(0, owner),
+const [ana, anaToo, ben, chi] = [ownerFor(ANA, '1'), ownerFor(ANA, '2'), ownerFor(BEN, '1'), ownerFor(CHI, '1')].map(
+  (owner) => sessionName(0, owner),
 ) as [string, string, string, string]
 const TENT = `${ana}.1`
 const edit = (revision: number, text: string): Command => ({ type: 'edit', id: TENT, revision, text })
@@ -40,7 +40,9 @@ class Log {
   /** The overwritten texts of a page of this person that opens and replays the whole log. */
   openedBy(person: string): OverwrittenTexts {
     const texts = new OverwrittenTexts('room', person, () => false)
-    const replica = new ListReplica({ ...REPLICA, levels: { min: 1, max: UNION_LEVEL } }, (applied) => texts.handleApplied(applied))
+    const replica = new ListReplica({ ...REPLICA, levels: { min: 1, max: UNION_LEVEL } }, (applied) =>
+      texts.handleApplied(applied),
+    )
     for (const entry of this.#entries) replica.apply(entry)
     return texts
   }
@@ -100,11 +102,21 @@ describe('overwritten texts', () => {
   })
 
   test.each([
-    ['a text with words of two users is offered to both when it is overwritten', 'Low tent for four', 'Hut', [['Low tent for six', chi]]],
+    [
+      'a text with words of two users is offered to both when it is overwritten',
+      'Low tent for four',
+      'Hut',
+      [['Low tent for six', chi]],
+    ],
     ['an overwritten text is not offered to a user whose words survived', 'Green Tent for four', 'Tent for five', []],
   ])('%s', (_, theirs, last, toBen) => {
     const merged = (text: string): Command => ({ type: 'edit', id: TENT, revision: 2, was: 'Tent for four', text })
-    const log = new Log([ana, edit(1, 'Tent for four')], [ana, merged('Tent for six')], [ben, merged(theirs)], [chi, merged(last)])
+    const log = new Log(
+      [ana, edit(1, 'Tent for four')],
+      [ana, merged('Tent for six')],
+      [ben, merged(theirs)],
+      [chi, merged(last)],
+    )
     expect(offered(log.openedBy(ANA))).toEqual([[theirs.replace('four', 'six'), chi]])
     vi.unstubAllGlobals()
     expect(offered(log.openedBy(BEN))).toEqual(toBen)
@@ -141,7 +153,10 @@ describe('overwritten texts', () => {
     const log = new Log()
     for (let k = 1; k <= 60; k++) {
       const id = `${ana}.${2 * k}`
-      log.add([ana, { type: 'add', text: 'Tent', after: null }], [ana, { type: 'edit', id, revision: 1, text: `Tent ${k}` }])
+      log.add(
+        [ana, { type: 'add', text: 'Tent', after: null }],
+        [ana, { type: 'edit', id, revision: 1, text: `Tent ${k}` }],
+      )
       log.add([chi, { type: 'edit', id, revision: 1, text: 'Big tent' }])
     }
     const texts = offered(log.openedBy(ANA)).map(([text]) => text)

@@ -23,7 +23,12 @@ test('absent people without names get distinct flag names, even if they prefer t
 
 test('missed lists people who were last connected between a day and a month ago', () => {
   const [wall, day] = [Date.UTC(2026, 10, 24), 86_400_000]
-  const met = (person: typeof BEN, daysAgo: number) => ({ node: person.id, person, device: null, at: wall - daysAgo * day })
+  const met = (person: typeof BEN, daysAgo: number) => ({
+    node: person.id,
+    person,
+    device: null,
+    at: wall - daysAgo * day,
+  })
   const missed = (...members: readonly ReturnType<typeof met>[]) =>
     new People({ members }).missed({ id: 'me', name: 'Ana' }, wall).map(({ name }) => name)
   expect(missed(met(BEN, 2), met(CHI, 0.5))).toEqual(['Ben'])
@@ -59,7 +64,10 @@ describe('People.ofSession', () => {
 
   test('a recently seen person is still known when the limit of remembered people is exceeded', () => {
     const people = new People()
-    const everyone = Array.from({ length: LIMITS.peopleKnown + 1 }, (_, i) => ({ id: `${i}`.padStart(32, '0'), name: `${i}` }))
+    const everyone = Array.from({ length: LIMITS.peopleKnown + 1 }, (_, i) => ({
+      id: `${i}`.padStart(32, '0'),
+      name: `${i}`,
+    }))
     people.remember([BEN, ...everyone.slice(1)])
     people.remember([BEN])
     expect(people.ofSession(sessionName(0, ownerFor(BEN.id, PAGE)))?.name).toBe('Ben')
@@ -75,7 +83,9 @@ describe('flags', () => {
     for (let seed = 1; seed <= 200; seed++) {
       const prng = prngOf(seed)
       const people = new People()
-      const everyone = Array.from({ length: 12 }, () => page(`node ${prng()}`, { id: `${prng()}`.padStart(32, '0'), name: '' }))
+      const everyone = Array.from({ length: 12 }, () =>
+        page(`node ${prng()}`, { id: `${prng()}`.padStart(32, '0'), name: '' }),
+      )
       const flagNames = new Map<string, string>()
       let members: readonly (typeof everyone)[number][] = []
       for (let turn = 0; turn < 30; turn++) {
@@ -99,7 +109,9 @@ describe('flags', () => {
     for (let seed = 1; seed <= 200; seed++) {
       const prng = prngOf(seed)
       const shuffled = <T>(all: readonly T[]): readonly T[] => all.toSorted(() => prng() - 0.5)
-      const everyone = Array.from({ length: 6 }, () => page(`node ${prng()}`, { id: `${prng()}`.padStart(32, '0'), name: '' }))
+      const everyone = Array.from({ length: 6 }, () =>
+        page(`node ${prng()}`, { id: `${prng()}`.padStart(32, '0'), name: '' }),
+      )
       const tabs = new Map(everyone.map((one) => [one, new People()]))
       const look = (one: Page, linked: readonly Page[], members: readonly Page[]): void => {
         const own = { device: null, votes: true, nodes: one.nodes, leads: false }
@@ -176,6 +188,10 @@ describe('a keeper among the members', () => {
     const copies = [true, undefined, false].map((isKept) => new People({ members }).elsewhere(CHI, isKept).serverCopy)
     expect(copies).toEqual(['present', 'present', 'former'])
     expect(new People({ onlyHere: true }).elsewhere(CHI, false)).toEqual({ others: [], onlyHere: true })
-    expect(new People({ onlyHere: true }).elsewhere(CHI, true)).toEqual({ others: [], onlyHere: false, serverCopy: 'present' })
+    expect(new People({ onlyHere: true }).elsewhere(CHI, true)).toEqual({
+      others: [],
+      onlyHere: false,
+      serverCopy: 'present',
+    })
   })
 })

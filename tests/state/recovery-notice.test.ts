@@ -9,7 +9,9 @@ test('G7: a tab that switches clusters reports its own union, but not earlier un
   const fixture = await BrowsersFixture.open()
   const reported: string[] = []
   const open = (machine: Machine, tab: string): Promise<ListClient> =>
-    fixture.tab(machine, tab, () => {}, { handleUnion: ({ changes }) => void reported.push(`${tab}: ${changes.length}`) })
+    fixture.tab(machine, tab, () => {}, {
+      handleUnion: ({ changes }) => void reported.push(`${tab}: ${changes.length}`),
+    })
   const laptop = await open(fixture.laptop, 'a')
   await fixture.submit(laptop, add('milk'))
   const [phone, tablet] = [await open(fixture.phone, 'b'), await open(new Machine(), 'c')]

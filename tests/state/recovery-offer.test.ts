@@ -17,7 +17,14 @@ test('G2: the offer to force a new cluster exists at once, and is due after a da
   await fixture.until(() => phone.canForceNewCluster)
   const offer = (away: number, hasList = true) => {
     const lost = { reach: 'lost', voter: true, lastHere: 0 }
-    const seen = { status: phone.status, clusterView: { tabs: [lost] }, missing: [lost], leaderlessSince: 0, hasList, agreedAt: 0 }
+    const seen = {
+      status: phone.status,
+      clusterView: { tabs: [lost] },
+      missing: [lost],
+      leaderlessSince: 0,
+      hasList,
+      agreedAt: 0,
+    }
     return new RecoveryState(phone, {} as Edits, () => DAY).view({ ...seen, now: DAY, wall: away } as never)?.offer
   }
   expect(offer(0)).toMatchObject({ isDue: false })

@@ -55,7 +55,13 @@ test('damaged localStorage counts as no refused texts, and without localStorage 
 })
 
 test('refused texts are read and written in the format of released builds', async () => {
-  const item = { id: 'ana.1', text: 'Tent', revision: 0, done: false, standing: { is: 'refused', why: 'deleted', by: null } }
+  const item = {
+    id: 'ana.1',
+    text: 'Tent',
+    revision: 0,
+    done: false,
+    standing: { is: 'refused', why: 'deleted', by: null },
+  }
   const released = JSON.stringify([['ana.1', { item, after: null }]])
   stored['flotilla:refused:room'] = released
   const { open, shown } = await pages()

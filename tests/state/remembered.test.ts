@@ -27,7 +27,8 @@ function shoppingList() {
     remembered,
     add: (text: string) => apply({ type: 'add', after: END, text }),
     addHeading: (text: string) => apply({ type: 'add', after: END, text, heading: true }),
-    sections: (...pending: readonly Command[]) => remembered(...pending).map(({ text, section }) => [text, section?.text]),
+    sections: (...pending: readonly Command[]) =>
+      remembered(...pending).map(({ text, section }) => [text, section?.text]),
   }
 }
 
@@ -50,7 +51,9 @@ test('a deleted item is remembered under the heading that it was last under, als
 test('pending edits are remembered before they are agreed', () => {
   const { addHeading, sections } = shoppingList()
   addHeading('Dairy')
-  expect(sections({ type: 'add', after: END, text: 'Milk' }, { type: 'delete', id: 'p.1' })).toEqual([['Milk', 'Dairy']])
+  expect(sections({ type: 'add', after: END, text: 'Milk' }, { type: 'delete', id: 'p.1' })).toEqual([
+    ['Milk', 'Dairy'],
+  ])
 })
 
 test('each untick counts as another time on the list', () => {

@@ -65,7 +65,9 @@ describe('RenderScheduler', () => {
   test('pauses for at most 250 ms plus frame alignment after a slow render', async () => {
     const { drawn: renders, pour: changeContinuously } = setUp({ cost: 100 })
     await changeContinuously(2_000)
-    for (const [k, at] of renders.slice(1).entries()) expect(at - (renders[k]! + 100)).toBeLessThanOrEqual(250 + 2 * FRAME)
+    for (const [k, at] of renders.slice(1).entries()) {
+      expect(at - (renders[k]! + 100)).toBeLessThanOrEqual(250 + 2 * FRAME)
+    }
   })
 
   test('pauses for longer than 250 ms after a slow render in a list with forty tabs', async () => {
@@ -76,8 +78,14 @@ describe('RenderScheduler', () => {
   })
 
   test.each([
-    ['if no render was requested yet', (scheduler: RenderScheduler) => (scheduler.skipPause(), scheduler.requestRender())],
-    ['if a render is already waiting', (scheduler: RenderScheduler) => (scheduler.requestRender(), scheduler.skipPause())],
+    [
+      'if no render was requested yet',
+      (scheduler: RenderScheduler) => (scheduler.skipPause(), scheduler.requestRender()),
+    ],
+    [
+      'if a render is already waiting',
+      (scheduler: RenderScheduler) => (scheduler.requestRender(), scheduler.skipPause()),
+    ],
   ])("renders the user's own change in the next frame despite a pause, %s", async (_, action) => {
     const { clock, now, pacer: scheduler, drawn: renders } = setUp({ cost: 20 })
     scheduler.requestRender()
@@ -164,7 +172,9 @@ function setUpEdits({ cost = 20, tabs = 3, isHidden = false } = {}) {
     unrendered.push(clock.now())
     scheduler.requestRender()
   }
-  /** Applies an edit at each of these times. As in a real tab, its arrival and the peers' progress request renders too. */
+  /**
+   * Applies an edit at each of these times. As in a real tab, its arrival and the peers' progress request renders too.
+   */
   const play = async (times: readonly number[]): Promise<void> => {
     for (const at of times) {
       clock.wake(at, apply)
@@ -188,11 +198,14 @@ describe('RenderScheduler with agreed edits', () => {
     { gap: 190, cost: 25, tabs: 5 },
     { gap: 200, cost: 15, tabs: 40 },
     { gap: 450, cost: 25, tabs: 3 },
-  ])('renders edits $gap ms apart within two frames, with $tabs tabs and renders of $cost ms', async ({ gap, ...page }) => {
-    const { delays, play } = setUpEdits(page)
-    await play(every(gap, 30))
-    expect(Math.max(...delays)).toBeLessThanOrEqual(2 * FRAME)
-  })
+  ])(
+    'renders edits $gap ms apart within two frames, with $tabs tabs and renders of $cost ms',
+    async ({ gap, ...page }) => {
+      const { delays, play } = setUpEdits(page)
+      await play(every(gap, 30))
+      expect(Math.max(...delays)).toBeLessThanOrEqual(2 * FRAME)
+    },
+  )
 
   test('renders five edits a second within two frames when they arrive unevenly', async () => {
     const { delays, play } = setUpEdits()
@@ -221,12 +234,15 @@ describe('RenderScheduler with agreed edits', () => {
   test.each([
     { gap: 50, cost: 20, tabs: 3 },
     { gap: 200, cost: 15, tabs: 40 },
-  ])('spends a tenth of the time on edits $gap ms apart, with $tabs tabs and renders of $cost ms', async ({ gap, ...page }) => {
-    const { renders, play } = setUpEdits(page)
-    await play(every(gap, 6_000 / gap))
-    const steady = renders.filter((at) => at >= 1_000 && at < 6_000)
-    expect(steady.length * page.cost).toBeLessThanOrEqual(5_000 / 10 + page.cost)
-  })
+  ])(
+    'spends a tenth of the time on edits $gap ms apart, with $tabs tabs and renders of $cost ms',
+    async ({ gap, ...page }) => {
+      const { renders, play } = setUpEdits(page)
+      await play(every(gap, 6_000 / gap))
+      const steady = renders.filter((at) => at >= 1_000 && at < 6_000)
+      expect(steady.length * page.cost).toBeLessThanOrEqual(5_000 / 10 + page.cost)
+    },
+  )
 
   test.each([
     ['renders are slow', { cost: 120 }],

@@ -58,7 +58,10 @@ test('refused texts of the old link are added to those of the new link', () => {
   refuse(OLD.room, 'Tent')
   refuse(NEW.room, 'Rope')
   inheritSettings(OLD, NEW, 'all')
-  expect([OLD, NEW].map(({ room }) => new Refusals(room).all.map(({ item }) => item.text))).toEqual([[], ['Rope', 'Tent']])
+  expect([OLD, NEW].map(({ room }) => new Refusals(room).all.map(({ item }) => item.text))).toEqual([
+    [],
+    ['Rope', 'Tent'],
+  ])
 })
 
 test('members under the old link keep their names across a reload, but do not count as having the new list', () => {

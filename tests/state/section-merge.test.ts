@@ -23,11 +23,15 @@ async function openPage(fixture: BrowsersFixture, machine: Machine, name: string
   const { clock } = fixture.laptop
   let page: { readonly edits: Edits; readonly merger: SectionMerger } | null = null
   const changed = (): void => void clock.wake(clock.now() + 16, () => page?.merger.update())
-  const client = await fixture.tab(machine, name, changed, { handleResult: (...result) => page?.edits.handleResult(...result) })
+  const client = await fixture.tab(machine, name, changed, {
+    handleResult: (...result) => page?.edits.handleResult(...result),
+  })
   const edits = new Edits(client)
   page = { edits, merger: new SectionMerger(client, edits.arrivals, clock, changed) }
   const type = (rows: string): void => {
-    for (const row of rows.split(' ')) edits.add(edits.view().overlay.items.at(-1)?.id ?? null, [{ ...lineOf(row), done: false }])
+    for (const row of rows.split(' ')) {
+      edits.add(edits.view().overlay.items.at(-1)?.id ?? null, [{ ...lineOf(row), done: false }])
+    }
   }
   const close = (): void => {
     page = null
@@ -39,7 +43,11 @@ async function openPage(fixture: BrowsersFixture, machine: Machine, name: string
 
 async function twoPages() {
   const fixture = await BrowsersFixture.open(5)
-  return { fixture, laptop: await openPage(fixture, fixture.laptop, 'a'), phone: await openPage(fixture, fixture.phone, 'b') }
+  return {
+    fixture,
+    laptop: await openPage(fixture, fixture.laptop, 'a'),
+    phone: await openPage(fixture, fixture.phone, 'b'),
+  }
 }
 
 const ONE_SECTION = /^#Bakery (bread rolls|rolls bread)$/
@@ -47,22 +55,25 @@ const ONE_SECTION = /^#Bakery (bread rolls|rolls bread)$/
 test.each([
   ['laptop', '#Bakery rolls'],
   ['phone', '#Bakery bread'],
-] as const)('C37: simultaneous headings become one section, which stays when the %s undoes its adds', async (who, left) => {
-  const { fixture, ...pages } = await twoPages()
-  pages.laptop.type('#Bakery bread')
-  pages.phone.type('#Bakery rolls')
-  await fixture.pass(3_000)
-  const { edits, rows } = pages[who]
-  expect(rows()).toMatch(ONE_SECTION)
-  expect(edits.toasts).toEqual([])
-  edits.undo(null)
-  edits.undo(null)
-  await fixture.pass(3_000)
-  expect(rows()).toBe(left)
-  edits.redo()
-  await fixture.pass(3_000)
-  expect(rows()).toMatch(ONE_SECTION)
-})
+] as const)(
+  'C37: simultaneous headings become one section, which stays when the %s undoes its adds',
+  async (who, left) => {
+    const { fixture, ...pages } = await twoPages()
+    pages.laptop.type('#Bakery bread')
+    pages.phone.type('#Bakery rolls')
+    await fixture.pass(3_000)
+    const { edits, rows } = pages[who]
+    expect(rows()).toMatch(ONE_SECTION)
+    expect(edits.toasts).toEqual([])
+    edits.undo(null)
+    edits.undo(null)
+    await fixture.pass(3_000)
+    expect(rows()).toBe(left)
+    edits.redo()
+    await fixture.pass(3_000)
+    expect(rows()).toMatch(ONE_SECTION)
+  },
+)
 
 test('C37: a heading from the outbox of a closed page is merged', async () => {
   const { fixture, laptop, phone } = await twoPages()
@@ -76,8 +87,9 @@ test('C37: a heading from the outbox of a closed page is merged', async () => {
 /** A list to which each session has added its rows. */
 function listWith(rowsBySession: Readonly<Record<string, string>>): Copy {
   const copy = new Copy()
-  for (const [session, rows] of Object.entries(rowsBySession))
+  for (const [session, rows] of Object.entries(rowsBySession)) {
     for (const row of rows.split(' ')) copy.do(session, { type: 'add', after: END, ...lineOf(row) })
+  }
   return copy
 }
 
@@ -89,8 +101,16 @@ function merge(copy: Copy, commands = mergeCommands(copy.agreed), session = 'mer
 const TWICE = { ada: '#Bakery bread #Dairy milk', ben: '#bakery rolls' }
 
 test.each<[string, Command, string]>([
-  ['adds to the second', { type: 'add', after: END, section: 'ben.1', text: 'pie' }, '#Bakery bread rolls pie #Dairy milk'],
-  ['renames the second', { type: 'edit', id: 'ben.1', revision: 1, text: 'Buns' }, '#Bakery bread #Dairy milk #Buns rolls'],
+  [
+    'adds to the second',
+    { type: 'add', after: END, section: 'ben.1', text: 'pie' },
+    '#Bakery bread rolls pie #Dairy milk',
+  ],
+  [
+    'renames the second',
+    { type: 'edit', id: 'ben.1', revision: 1, text: 'Buns' },
+    '#Bakery bread #Dairy milk #Buns rolls',
+  ],
   ['deletes the first', { type: 'delete', id: 'ada.1' }, 'bread #Dairy milk #bakery rolls'],
   ['moves the second', { type: 'move', id: 'ben.1', after: null }, '#bakery rolls bread #Dairy milk'],
   ['converts the second', { type: 'convert', id: 'ben.1', heading: false }, '#Bakery bakery bread #Dairy milk rolls'],

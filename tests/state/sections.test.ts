@@ -14,9 +14,11 @@ import { Machine } from '../supervisor/machine.ts'
 
 /** Rows are written as "#Dairy ✓Milk Eggs". */
 const linesOf = (rows: string): readonly NewItem[] =>
-  rows
-    .split(' ')
-    .map((row) => ({ text: row.replace(/^[#✓]/, ''), done: row.startsWith('✓'), ...(row.startsWith('#') && { heading: true }) }))
+  rows.split(' ').map((row) => ({
+    text: row.replace(/^[#✓]/, ''),
+    done: row.startsWith('✓'),
+    ...(row.startsWith('#') && { heading: true }),
+  }))
 const rowsOf = (items: readonly NewItem[]): string =>
   items.map(({ text, done, heading }) => `${heading ? '#' : done ? '✓' : ''}${text}`).join(' ')
 
@@ -90,7 +92,10 @@ test('the history of a heading that became an item does not say that it was unti
   edits.convert(id('Dairy'), false)
   expect(await agreed()).toBe('Dairy')
   const { order, past } = client.replica.agreed
-  expect(historyOf(order.find(id('Dairy'))!, past!, () => null).events.map(({ did }) => did)).toEqual(['edited', 'added'])
+  expect(historyOf(order.find(id('Dairy'))!, past!, () => null).events.map(({ did }) => did)).toEqual([
+    'edited',
+    'added',
+  ])
 })
 
 test('a heading moves with its items in one command, and is deleted without them', async () => {
@@ -140,7 +145,10 @@ test('a list that starts with a heading turns the row into which it is pasted in
 })
 
 test.each([
-  ['leading emoji, quotes and brackets', ['Apples', '🍌 Bananas', '(Corn)', '"Dates"', '¿Eggs?', '🇬🇷 Feta', '👍🏽 Gum', '🍅 Tomatoes']],
+  [
+    'leading emoji, quotes and brackets',
+    ['Apples', '🍌 Bananas', '(Corn)', '"Dates"', '¿Eggs?', '🇬🇷 Feta', '👍🏽 Gum', '🍅 Tomatoes'],
+  ],
   ['keycaps and letter-like emoji', ['9 eggs', '#10 cans', 'ℹ️ Ask', '2️⃣ Bake', 'Cook', '1️⃣ Dine', '🍎 りんご']],
   ['decoration inside a text', ['Tea', 'Tea black', '**Tea** green', 'Tea 🌿 mint', 'Tea (white)']],
   ['symbols, unless nothing else differs', ['???', '🍅', '🍌', 'Apples', '🔴 Pepper', '🟢 Pepper']],

@@ -16,7 +16,10 @@ const BEN: Person = { id: 'ben', name: 'Ben', flag: { hue: 'plum', pattern: 'dis
 async function open(level: number, ...texts: readonly string[]) {
   const fixture = await BrowsersFixture.open(5)
   const replication = { ...REPLICA, eagerLevel: level, levels: { min: 1, max: level } }
-  const opening = ListClient.open({ ...fixture.options(fixture.laptop, 'a'), replication, isSeen: () => true }, () => {})
+  const opening = ListClient.open(
+    { ...fixture.options(fixture.laptop, 'a'), replication, isSeen: () => true },
+    () => {},
+  )
   await fixture.pass(50)
   const laptop = await opening
   await fixture.until(() => laptop.replica.level === level)
@@ -27,8 +30,12 @@ async function open(level: number, ...texts: readonly string[]) {
   )
   let away: Edits | null = null
   const openPhone = async (tab: string): Promise<ListClient> => {
-    const list = await fixture.tab(fixture.phone, tab, () => {}, { handleResult: (command, result) => away?.handleResult(command, result) })
-    away = new Edits(list, undefined, undefined, (id) => (list.proposals.isOwn(id.slice(0, id.lastIndexOf('.'))) ? 'me' : BEN))
+    const list = await fixture.tab(fixture.phone, tab, () => {}, {
+      handleResult: (command, result) => away?.handleResult(command, result),
+    })
+    away = new Edits(list, undefined, undefined, (id) =>
+      list.proposals.isOwn(id.slice(0, id.lastIndexOf('.'))) ? 'me' : BEN,
+    )
     return list
   }
   let phone = await openPhone('b')
@@ -55,9 +62,12 @@ async function open(level: number, ...texts: readonly string[]) {
     settle,
     id: (text: string) => item(away!, text).id,
     saw: (text: string) => saw(away!, text),
-    rewrite: (was: string, text: string) => home.do({ type: 'edit', id: item(home, was).id, ...saw(home, was), text }, 'edit'),
+    rewrite: (was: string, text: string) =>
+      home.do({ type: 'edit', id: item(home, was).id, ...saw(home, was), text }, 'edit'),
     tick: (text: string, done: boolean) => home.do({ type: 'check', id: item(home, text).id, done }, 'check'),
-    /** Like `apart`, but the phone forces a new cluster and the two are reconciled. Also returns the conflicts of both. */
+    /**
+     * Like `apart`, but the phone forces a new cluster and the two are reconciled. Also returns the conflicts of both.
+     */
     reconciled: async (act: () => void) => {
       link.cut(['a'])
       await fixture.until(() => laptop.status.voters.length === 1 && phone.canForceNewCluster)
@@ -219,7 +229,8 @@ describe.each([
 })
 
 describe.each([CONDITION_LEVEL, CONDITION_LEVEL - 1])('the message about an outcome, at level %i', (level) => {
-  const lines = (...texts: readonly string[]) => texts.map((text) => ({ text: text.replace('✓', ''), done: text.startsWith('✓') }))
+  const lines = (...texts: readonly string[]) =>
+    texts.map((text) => ({ text: text.replace('✓', ''), done: text.startsWith('✓') }))
 
   test('a partial undo names the item, the person and the change at once, and its redo succeeds', async () => {
     const { away, settle, tick, message } = await open(level, 'Tent')
@@ -267,7 +278,11 @@ describe.each([CONDITION_LEVEL, CONDITION_LEVEL - 1])('the message about an outc
     home.do({ type: 'rename', name: 'Camp' }, 'rename')
     await settle()
     away().undo(null)
-    expect([await settle(), message(), away().refused]).toEqual(['', 'Could not undo. “Tent” was skipped, because Ben deleted it.', []])
+    expect([await settle(), message(), away().refused]).toEqual([
+      '',
+      'Could not undo. “Tent” was skipped, because Ben deleted it.',
+      [],
+    ])
     away().undo(null)
     await settle()
     expect(message()).toBe('Could not undo. Ben renamed the list to “Camp”.')
@@ -284,15 +299,20 @@ describe.each([CONDITION_LEVEL, CONDITION_LEVEL - 1])('the message about an outc
 
   test.each([
     ['delete-done', ['Milk'], 'Deleted 1 done item. “Milk” stays, because Ben unticked it.'],
-    ['delete-done', ['Milk', 'Eggs'], 'Nothing deleted. “Milk” stays, because Ben unticked it. “Eggs” stays, because Ben unticked it.'],
+    [
+      'delete-done',
+      ['Milk', 'Eggs'],
+      'Nothing deleted. “Milk” stays, because Ben unticked it. “Eggs” stays, because Ben unticked it.',
+    ],
     ['untick-done', ['Milk'], 'Unticked 1 item. “Milk” was skipped, because Ben deleted it.'],
     ['untick-done', ['Milk', 'Eggs'], expect.stringMatching(/^Nothing unticked\. “Milk”/)],
   ] as const)('%s counts only what took effect when Ben has changed %j', async (action, changed, expected) => {
     const { away, apart, tick, remove, message } = await open(level, '✓Milk', '✓Eggs')
     await apart(() => {
-      for (const text of changed)
+      for (const text of changed) {
         if (action === 'delete-done') tick(text, false)
         else remove(text)
+      }
       away().allDone(action)
     })
     expect(message()).toEqual(expected)
@@ -312,6 +332,9 @@ describe.each([CONDITION_LEVEL, CONDITION_LEVEL - 1])('the message about an outc
   test('a paste counts only the lines that fit, and adds those below a line that is too long', async () => {
     const { away, settle, message } = await open(level, 'Tent')
     away().add(null, lines('Cups', 'x'.repeat(2_001), 'Forks'), '')
-    expect([await settle(), message()]).toEqual(['Cups, Forks, Tent', expect.stringMatching(/^Added 2 items\. Too long/)])
+    expect([await settle(), message()]).toEqual([
+      'Cups, Forks, Tent',
+      expect.stringMatching(/^Added 2 items\. Too long/),
+    ])
   })
 })

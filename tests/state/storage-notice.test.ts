@@ -53,11 +53,15 @@ test("a list's creator is asked for a name only once another person connects", a
     setItem: (key: string) => dismissed.add(key),
   })
   const client = await ListClient.open((await Machine.withList(5)).options('t1'), () => {})
-  const [slate, ben] = ['slate', 'ben'].map((name) => ({ id: name, name, flag: { hue: 'slate', pattern: 'bars' } }) as const)
+  const [slate, ben] = ['slate', 'ben'].map(
+    (name) => ({ id: name, name, flag: { hue: 'slate', pattern: 'bars' } }) as const,
+  )
   const fixture = inputOf(client)
   const asked = (others: readonly Person[], unnamed: Person | null = slate!, device: Tab['device'] = 'phone') => {
     const tabs = others.map((person) => ({ person, mine: person === slate, device, reach: 'up' }) as Tab)
-    return noticesOf({ ...fixture, unnamed, clusterView: { ...fixture.clusterView, tabs } }).filter(({ is }) => is === 'name-prompt')
+    return noticesOf({ ...fixture, unnamed, clusterView: { ...fixture.clusterView, tabs } }).filter(
+      ({ is }) => is === 'name-prompt',
+    )
   }
   expect(asked([slate!])).toEqual([])
   expect(asked([slate!, ben!])).toEqual([{ is: 'name-prompt', me: slate, by: ben }])
@@ -72,10 +76,17 @@ test("a list's creator is asked for a name only once another person connects", a
 test('a second tab of the same browser gets the twin notice instead of the request for a name', async () => {
   vi.stubGlobal('localStorage', { getItem: () => null })
   const machine = await Machine.withList(5)
-  const tabs = [await ListClient.open(machine.options('t1'), () => {}), await ListClient.open(machine.options('t2'), () => {})]
+  const tabs = [
+    await ListClient.open(machine.options('t1'), () => {}),
+    await ListClient.open(machine.options('t2'), () => {}),
+  ]
   const unnamed = { id: 'rose', name: 'Rose', flag: { hue: 'rose', pattern: 'bars' } } as const
   const welcomes = () =>
-    tabs.map((client) => noticesOf({ ...inputOf(client), unnamed }).flatMap(({ is }) => (is === 'name-prompt' || is === 'sibling-tab' ? [is] : [])))
+    tabs.map((client) =>
+      noticesOf({ ...inputOf(client), unnamed }).flatMap(({ is }) =>
+        is === 'name-prompt' || is === 'sibling-tab' ? [is] : [],
+      ),
+    )
   expect(welcomes()).toEqual([[], ['name-prompt']])
   await machine.clock.pass(2_000)
   expect(welcomes()).toEqual([['sibling-tab'], ['sibling-tab']])

@@ -18,7 +18,14 @@ function logOf(...changes: readonly (string | number)[]): Log {
   let time = 0
   for (const change of changes) {
     if (typeof change === 'number') time = change
-    else entries.push({ index: entries.length + 1, term: 1, time, body: { type: 'configuration', configuration: configurationOf(change) } })
+    else {
+      entries.push({
+        index: entries.length + 1,
+        term: 1,
+        time,
+        body: { type: 'configuration', configuration: configurationOf(change) },
+      })
+    }
   }
   return Log.of(entries)
 }
@@ -27,7 +34,13 @@ function logOf(...changes: readonly (string | number)[]): Log {
 function pageOf(id: string) {
   const people = new People()
   return (log: Log, met: string, more: object = {}) => {
-    const hello = (node: string) => ({ person: personOf(node), votes: true, hosted: [{ node }], machine: node[0], cluster: 'one' })
+    const hello = (node: string) => ({
+      person: personOf(node),
+      votes: true,
+      hosted: [{ node }],
+      machine: node[0],
+      cluster: 'one',
+    })
     const host = {
       options: { votes: true },
       main: { id, log, commitIndex: log.lastIndex, snapshot: null, ...more },
@@ -38,7 +51,13 @@ function pageOf(id: string) {
       cluster: 'one',
     }
     const status = { tab: id, id, leader: null, voters: [], learners: [], hosted: [id] }
-    const open = { client: { host }, mesh: { awaitsTabs: false }, faults: null, pathTo: () => 'straight', iceProblem: () => null }
+    const open = {
+      client: { host },
+      mesh: { awaitsTabs: false },
+      faults: null,
+      pathTo: () => 'straight',
+      iceProblem: () => null,
+    }
     const { tabs } = clusterViewOf(open as never, status as never, people, personOf(id))
     return {
       numbers: Object.fromEntries(tabs.map((tab) => [tab.id, tab.boat!.number])),

@@ -36,7 +36,16 @@ async function fixture() {
     const take = client.replica.agreed.order.find(item)!.item.holder
     return take === undefined ? null : shown.holderBy(take)
   }
-  return { machine, client, edits, takes: shown, item, holder, applied, isMine: () => ownTakes.add(client.proposals.session) }
+  return {
+    machine,
+    client,
+    edits,
+    takes: shown,
+    item,
+    holder,
+    applied,
+    isMine: () => ownTakes.add(client.proposals.session),
+  }
 }
 
 test('after a lost race for an item, the holder is marked wasFirst until the user acknowledges it', async () => {

@@ -51,7 +51,9 @@ test('a deleted or nothing-to-undo toast disappears when it is no longer true', 
 test('Delete done and Untick all are one undo step each', async () => {
   const { edits, shown } = await open('Milk', 'Bread', 'Eggs', 'Rice')
   const items = () => edits.view().overlay.items.map(({ text, done }) => (done ? `✓${text}` : text))
-  for (const { id, text } of edits.view().overlay.items) if (text !== 'Eggs') edits.do({ type: 'check', id, done: true }, 'check')
+  for (const { id, text } of edits.view().overlay.items) {
+    if (text !== 'Eggs') edits.do({ type: 'check', id, done: true }, 'check')
+  }
   edits.allDone('delete-done')
   expect(items()).toEqual(['Eggs'])
   expect(shown()).toEqual(['deleted-done'])

@@ -15,7 +15,9 @@ const LINES = ['✓A', '✓B', 'open', '✓C', '✓D', '✓E', 'last', '✓F']
 async function open() {
   const machine = await Machine.withList()
   const edit: { settled?: Edits['handleResult'] } = {}
-  const client = await ListClient.open(machine.options('t1'), () => {}, { handleResult: (...settled) => edit.settled?.(...settled) })
+  const client = await ListClient.open(machine.options('t1'), () => {}, {
+    handleResult: (...settled) => edit.settled?.(...settled),
+  })
   await machine.clock.pass(3_000)
   const edits = new Edits(client)
   edit.settled = (...settled) => edits.handleResult(...settled)

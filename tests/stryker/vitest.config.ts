@@ -3,8 +3,28 @@ import { defineConfig } from 'vitest/config'
 import { BaseSequencer } from 'vitest/node'
 import type { TestSpecification } from 'vitest/node'
 
-const FOLDERS = ['raft', 'autopilot', 'scenes', 'replica', 'supervisor', 'recovery', 'list-client', 'state', 'tab', 'host', 'list']
-const SLOW = ['raft/random-walk', 'autopilot/in-cluster', 'raft/cost', 'raft/log', 'raft/basics', 'replica/agreement', 'scenes/scenes']
+const FOLDERS = [
+  'raft',
+  'autopilot',
+  'scenes',
+  'replica',
+  'supervisor',
+  'recovery',
+  'list-client',
+  'state',
+  'tab',
+  'host',
+  'list',
+]
+const SLOW = [
+  'raft/random-walk',
+  'autopilot/in-cluster',
+  'raft/cost',
+  'raft/log',
+  'raft/basics',
+  'replica/agreement',
+  'scenes/scenes',
+]
 
 /** The first failure ends a run, so the nearest tests come first and slow ones last. */
 class QuickFirst extends BaseSequencer {

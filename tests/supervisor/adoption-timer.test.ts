@@ -17,7 +17,10 @@ interface Tab {
 /** A tab on machine `here`. */
 function hostOf({ voting, peers = [] }: Tab): Host {
   const voters = (voting ?? []).map((machine, k) => member(`n${k}`, { machine }))
-  const main = { ...draw('A follower t1 |', ['A']), configurations: [{ index: 1, configuration: { voters, learners: [] } }] }
+  const main = {
+    ...draw('A follower t1 |', ['A']),
+    configurations: [{ index: 1, configuration: { voters, learners: [] } }],
+  }
   const routes = { peers: peers.map((hosted) => ({ hello: { hosted } })) }
   return { main: voting === null ? null : main, options: { machine: 'here' }, routes } as unknown as Host
 }
@@ -69,4 +72,6 @@ test.each<[string, Tab, number, number]>([
   ['there is no configuration and a peer hosts a node', { voting: [], peers: [[], ['n1']] }, 0, 5_000],
   ['there is no node and a peer hosts one', { voting: null, peers: [['n1']] }, 0, 5_000],
   ['there is no configuration and no peer hosts a node', { voting: [], peers: [[]] }, 0, 500],
-])('K2: chooses the adoption delay when %s', (_, tab, age, delay) => expect(adoptionDelay(hostOf(tab), age)).toBe(delay))
+])('K2: chooses the adoption delay when %s', (_, tab, age, delay) =>
+  expect(adoptionDelay(hostOf(tab), age)).toBe(delay),
+)

@@ -1,7 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import type { Host } from '../../shared/host/host.ts'
 import { neededBy } from '../../shared/supervisor/orphans.ts'
-import { AdoptionTimer, candidates, isAllHere, nodesToAdopt, type AdoptionInput } from '../../shared/supervisor/adoption.ts'
+import {
+  AdoptionTimer,
+  candidates,
+  isAllHere,
+  nodesToAdopt,
+  type AdoptionInput,
+} from '../../shared/supervisor/adoption.ts'
 import { draw, member } from '../support/cluster.ts'
 import { nodeLock } from '../../shared/supervisor/held-locks.ts'
 import type { NodeRecord } from '../../shared/supervisor/ports.ts'
@@ -16,7 +22,12 @@ const stored = (node: string, lastTerm: number, lastIndex: number): NodeRecord =
   retired: false,
 })
 const voters = (...nodes: string[]): Configuration => ({
-  voters: nodes.map((node) => ({ node, machine: node.startsWith('far') ? 'far' : 'here', levels: { min: 1, max: 1 }, votes: true })),
+  voters: nodes.map((node) => ({
+    node,
+    machine: node.startsWith('far') ? 'far' : 'here',
+    levels: { min: 1, max: 1 },
+    votes: true,
+  })),
   learners: [],
 })
 const adopt = (fixture: Partial<AdoptionInput>): readonly string[] =>
@@ -52,7 +63,9 @@ describe('K2: adopting further orphans', () => {
   })
 
   test('adopts nothing while held locks or connected tabs provide a majority', () => {
-    expect(adopt({ configuration: voters('a', 'b', 'c'), hosted: ['a'], held: new Set([nodeLock('b')]), stored: all })).toEqual([])
+    expect(
+      adopt({ configuration: voters('a', 'b', 'c'), hosted: ['a'], held: new Set([nodeLock('b')]), stored: all }),
+    ).toEqual([])
     expect(adopt({ configuration: voters('a', 'b', 'far'), hosted: ['a'], linked: ['far'], stored: all })).toEqual([])
     const seven = ['a', 'b', 'c', 'far1', 'far2', 'far3', 'far4']
     expect(adopt({ configuration: voters(...seven), hosted: ['a'], linked: seven.slice(3), stored: all })).toEqual([])
@@ -69,7 +82,9 @@ describe('K2: adopting further orphans', () => {
   })
 
   test('never adopts a non-voter whose lock another tab holds', () => {
-    expect(adopt({ configuration: voters('a', 'b', 'far'), hosted: ['a'], held: new Set([nodeLock('c')]), stored: all })).toEqual(['b'])
+    expect(
+      adopt({ configuration: voters('a', 'b', 'far'), hosted: ['a'], held: new Set([nodeLock('c')]), stored: all }),
+    ).toEqual(['b'])
   })
 
   test('a tab without a configuration adopts the free node with the newest non-empty log', () => {
@@ -80,7 +95,12 @@ describe('K2: adopting further orphans', () => {
   })
 
   test('after a long leaderless period, adopts a stored voter even if that does not complete a majority (simulator, seed 1569)', () => {
-    const fixture = { configuration: voters('b', 'far1', 'far2'), votersByAny: ['b', 'far1', 'far2'], hosted: ['a'], stored: all }
+    const fixture = {
+      configuration: voters('b', 'far1', 'far2'),
+      votersByAny: ['b', 'far1', 'far2'],
+      hosted: ['a'],
+      stored: all,
+    }
     expect(adopt(fixture)).toEqual([])
     expect(adopt({ ...fixture, isUrgent: true })).toEqual(['b'])
   })
@@ -111,7 +131,13 @@ describe('K2: adopting further orphans', () => {
   })
 
   test('after a long leaderless period, adopts a learner of any hosted log, however old its recorded position (simulator, seed 3155)', () => {
-    const fixture = { configuration: voters('far'), hosted: ['b'], linked: ['far'], newest: { lastTerm: 2, lastIndex: 9 }, stored: all }
+    const fixture = {
+      configuration: voters('far'),
+      hosted: ['b'],
+      linked: ['far'],
+      newest: { lastTerm: 2, lastIndex: 9 },
+      stored: all,
+    }
     expect(adopt({ ...fixture, isUrgent: true })).toEqual([])
     expect(adopt({ ...fixture, membersByAny: ['far', 'a', 'b'] })).toEqual([])
     expect(adopt({ ...fixture, membersByAny: ['far', 'a', 'b'], isUrgent: true })).toEqual(['a'])

@@ -1,4 +1,6 @@
-/** Test fixture: separate browsers on one fake clock and network. The laptop has created the list; the phone is empty. */
+/**
+ * Test fixture: separate browsers on one fake clock and network. The laptop has created the list; the phone is empty.
+ */
 import { expect } from 'vitest'
 import { conflictsIn } from '../../shared/list-client/conflicts.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
@@ -27,11 +29,23 @@ export class BrowsersFixture {
 
   options(machine: Machine, tab: string): SupervisorOptions {
     const { clock, net } = this.laptop
-    return { ...machine.options(tab), replication: REPLICA, clock, transport: net.open(tab), randomId: () => `${tab}-${++this.#ids}` }
+    return {
+      ...machine.options(tab),
+      replication: REPLICA,
+      clock,
+      transport: net.open(tab),
+      randomId: () => `${tab}-${++this.#ids}`,
+    }
   }
   #ids = 0
 
-  async tab(machine: Machine, name: string, changed = () => {}, events: ListClientEvents = {}, locks?: null): Promise<ListClient> {
+  async tab(
+    machine: Machine,
+    name: string,
+    changed = () => {},
+    events: ListClientEvents = {},
+    locks?: null,
+  ): Promise<ListClient> {
     const options = this.options(machine, name)
     const opened = ListClient.open(locks === null ? { ...options, locks } : options, changed, events)
     await this.pass(50)

@@ -1,4 +1,7 @@
-/** A frozen tab holds the lock of the node that has the list, while another tab of the browser runs. Later the frozen tab is closed. */
+/**
+ * A frozen tab holds the lock of the node that has the list, while another tab of the browser runs. Later the frozen
+ * tab is closed.
+ */
 import { expect, test } from 'vitest'
 import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { add } from './replicas.ts'

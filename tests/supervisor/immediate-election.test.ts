@@ -25,7 +25,16 @@ describe('E33: a tab that hosts a majority of the voters', () => {
   test('a follower keeps its leader when its tab starts a second voter', async () => {
     const fixture = new HostFixture('n1')
     fixture.connect('t3', CLUSTER, first('n3'))
-    const log = { prevLogIndex: 1, prevLogTerm: 1, entries: [], leaderCommit: 1, matches: [], sentAt: 0, pace: 0, quiet: false }
+    const log = {
+      prevLogIndex: 1,
+      prevLogTerm: 1,
+      entries: [],
+      leaderCommit: 1,
+      matches: [],
+      sentAt: 0,
+      pace: 0,
+      quiet: false,
+    }
     await fixture.receive('t3', { type: 'AppendEntries', from: 'n3', to: 'n1', term: 2, ...log })
     fixture.host.add(voter('n2'), JOURNAL)
     await fixture.pass(1)

@@ -242,19 +242,28 @@ test('K4: a tab that lost its storage joins as a new node', async () => {
   await ListClient.open(machine.options('t1'), () => {})
   other.remembered = 'lost'
   const supervisor = await ListClient.open({ ...other.options('t2'), transport: machine.net.open('t2') }, () => {})
-  for (let k = 0; k < 200 && supervisor.status.hosted.length === 0; k++) await new Promise((resolve) => setTimeout(resolve, 5))
+  for (let k = 0; k < 200 && supervisor.status.hosted.length === 0; k++) {
+    await new Promise((resolve) => setTimeout(resolve, 5))
+  }
   expect(supervisor.status.hosted.length).toBe(1)
   const [node] = supervisor.status.hosted
   expect(node).not.toBe('lost')
   // The node starts with the log that it fetched from the leader of term 2.
-  expect(await other.registry.nodes(ROOM)).toMatchObject([{ node, room: ROOM, lastTerm: 2, lastIndex: 5, incarnation: 1, retired: false }])
+  expect(await other.registry.nodes(ROOM)).toMatchObject([
+    { node, room: ROOM, lastTerm: 2, lastIndex: 5, incarnation: 1, retired: false },
+  ])
 })
 
 test('A4: a guest joins a list without adding its node to the registry', async () => {
   const [machine, other] = [await Machine.withList(), new Machine()]
   await ListClient.open(machine.options('t1'), () => {})
-  const guest = await ListClient.open({ ...other.options('t2'), locks: null, transport: machine.net.open('t2') }, () => {})
-  for (let k = 0; k < 200 && guest.status.hosted.length === 0; k++) await new Promise((resolve) => setTimeout(resolve, 5))
+  const guest = await ListClient.open(
+    { ...other.options('t2'), locks: null, transport: machine.net.open('t2') },
+    () => {},
+  )
+  for (let k = 0; k < 200 && guest.status.hosted.length === 0; k++) {
+    await new Promise((resolve) => setTimeout(resolve, 5))
+  }
   expect([guest.status.hosted.length, guest.phase]).toEqual([1, { at: 'here' }])
   await other.clock.pass(5_000)
   expect(await other.registry.nodes(ROOM)).toEqual([])
@@ -265,7 +274,9 @@ test('K4: a tab with a damaged journal does not join as a new node, even with a 
   await ListClient.open(machine.options('t1'), () => {})
   other.storage.journals.get('founder')!.get(1)![20]! ^= 1
   const supervisor = await ListClient.open({ ...other.options('t2'), transport: machine.net.open('t2') }, () => {})
-  for (let k = 0; k < 200 && supervisor.host.routes.peers.length === 0; k++) await new Promise((resolve) => setTimeout(resolve, 5))
+  for (let k = 0; k < 200 && supervisor.host.routes.peers.length === 0; k++) {
+    await new Promise((resolve) => setTimeout(resolve, 5))
+  }
   await nextTask()
   expect(supervisor.host.routes.peers.length).toBe(1)
   expect(supervisor.phase).toMatchObject({ at: 'stopped', why: { why: 'damaged' } })

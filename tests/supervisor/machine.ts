@@ -1,4 +1,7 @@
-/** An in-memory browser profile for tests: storage, locks, clock and network, and the options for tabs that open its list. */
+/**
+ * An in-memory browser profile for tests: storage, locks, clock and network, and the options for tabs that open its
+ * list.
+ */
 import { MemoryDisk, MemoryOutbox, MemoryRegistry, MemoryStorage } from '../../shared/adapters/memory-storage.ts'
 import type { Millis, NodeId } from '../../shared/host/ports.ts'
 import { createEmptyNode } from '../../shared/host/node-start.ts'
@@ -42,13 +45,26 @@ export class Machine {
       'first',
     )
     if (created.ok) created.value.journal.close()
-    await machine.registry.putNode({ node: 'founder', room: ROOM, lastTerm: 1, lastIndex: 3, incarnation: 1, retired: false })
+    await machine.registry.putNode({
+      node: 'founder',
+      room: ROOM,
+      lastTerm: 1,
+      lastIndex: 3,
+      incarnation: 1,
+      retired: false,
+    })
     return machine
   }
 
   /** Stores a node with an empty log. */
   async newcomer(node: NodeId, cluster = CLUSTER): Promise<void> {
-    const created = await createEmptyNode(this.disk, { node, machine: await this.registry.machine(), cluster, nonce: 'n', at: 0 })
+    const created = await createEmptyNode(this.disk, {
+      node,
+      machine: await this.registry.machine(),
+      cluster,
+      nonce: 'n',
+      at: 0,
+    })
     if (created.ok) created.value.journal.close()
     await this.registry.putNode({ node, room: ROOM, lastTerm: 0, lastIndex: 0, incarnation: 1, retired: false })
   }

@@ -1,4 +1,7 @@
-/** State transfer without a leader (I9): a tab that was never admitted fetches the list, persists it, passes it on, and can edit. */
+/**
+ * State transfer without a leader (I9): a tab that was never admitted fetches the list, persists it, passes it on, and
+ * can edit.
+ */
 import { describe, expect, test } from 'vitest'
 import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
@@ -111,8 +114,8 @@ test('G4, G6: two newcomers each force a cluster, merge them, and later rejoin t
 
 describe('a newcomer that fetched its state from a member of an abandoned cluster', () => {
   /**
-   * Of three voters, one forces its own cluster while the other two agree on a conflicting edit. Then only one of those two remains, and a
-   * newcomer fetches its state.
+   * Of three voters, one forces its own cluster while the other two agree on a conflicting edit. Then only one of those
+   * two remains, and a newcomer fetches its state.
    */
   async function abandonedCluster() {
     const fixture = await BrowsersFixture.open(5)
@@ -142,7 +145,9 @@ describe('a newcomer that fetched its state from a member of an abandoned cluste
   test('G9 G13b: a conflict whose author is away is recorded once and shown on every connected page', async () => {
     const { fixture, on: forced, member, newcomer } = await abandonedCluster()
     fixture.laptop.net.get('c')!.heal()
-    await fixture.until(() => [member, newcomer].every((one) => one.host.cluster === forced.host.cluster && !one.isSwitching))
+    await fixture.until(() =>
+      [member, newcomer].every((one) => one.host.cluster === forced.host.cluster && !one.isSwitching),
+    )
     await fixture.pass(30_000)
     expect([forced, member, newcomer].map(conflictTexts)).toEqual([['soy milk'], ['soy milk'], ['soy milk']])
   })

@@ -14,7 +14,10 @@ const record = (node: string, more: Partial<NodeRecord> = {}): NodeRecord => ({
   ...more,
 })
 
-/** Every combination of flags that a release has written, with the expected state for a tab in cluster `a`, in none, and in any. */
+/**
+ * Every combination of flags that a release has written, with the expected state for a tab in cluster `a`, in none, and
+ * in any.
+ */
 const CASES = [
   ['a node of this cluster', { cluster: 'a' }, 'usable', 'left', 'usable'],
   ['a node from version 0.1.0', {}, 'unplaced', 'unplaced', 'usable'],
@@ -38,7 +41,12 @@ test('ARCHITECTURE.md documents every node state', () => {
 })
 
 test('filters registry records by node state', () => {
-  const nodes = [record('here', { cluster: 'a' }), record('old'), record('there', { cluster: 'b' }), record('dead', { retired: true })]
+  const nodes = [
+    record('here', { cluster: 'a' }),
+    record('old'),
+    record('there', { cluster: 'b' }),
+    record('dead', { retired: true }),
+  ]
   expect(nodesInState(['usable', 'left'], nodes, 'a').map(({ node }) => node)).toEqual(['here', 'there'])
 })
 
@@ -46,16 +54,21 @@ describe('the cluster to open', () => {
   test('no cluster is selected when all usable nodes are in the same one', () => {
     expect(latestCluster([])).toEqual({ cluster: undefined, epoch: 0 })
     expect(latestCluster([record('n1', {})])).toEqual({ cluster: undefined, epoch: 0 })
-    expect(latestCluster([record('n1', { cluster: 'a', epoch: 2 }), record('n2', { cluster: 'a', epoch: 3 })])).toEqual({
-      cluster: undefined,
-      epoch: 3,
-    })
+    expect(latestCluster([record('n1', { cluster: 'a', epoch: 2 }), record('n2', { cluster: 'a', epoch: 3 })])).toEqual(
+      {
+        cluster: undefined,
+        epoch: 3,
+      },
+    )
   })
 
   test('the cluster with the highest epoch is opened, regardless of its id and log length', () => {
     const old = record('n1', { cluster: 'a', epoch: 1, lastIndex: 900 })
     expect(latestCluster([old, record('n2', { cluster: 'b', epoch: 2 })])).toEqual({ cluster: 'b', epoch: 2 })
-    expect(latestCluster([old, record('n2', { cluster: 'b', epoch: 2, retired: true })])).toEqual({ cluster: undefined, epoch: 1 })
+    expect(latestCluster([old, record('n2', { cluster: 'b', epoch: 2, retired: true })])).toEqual({
+      cluster: undefined,
+      epoch: 1,
+    })
   })
 
   test('the newest cluster is opened even if an older build left a node without a cluster in the first one', () => {

@@ -29,7 +29,16 @@ export class OrphanFixture {
       ...Array.from({ length: lastIndex - configurations.length }, () => ({ type: 'noop' }) as const),
     ]
     const entries = bodies.map((body, at): Entry => ({ index: at + 1, term: 1, time: 0, body }))
-    const creation = { node, machine: HERE, cluster: '0'.repeat(32), nonce: 'n', createdAt: 0, term: 1, votedFor: null, commitIndex: 0 }
+    const creation = {
+      node,
+      machine: HERE,
+      cluster: '0'.repeat(32),
+      nonce: 'n',
+      createdAt: 0,
+      term: 1,
+      votedFor: null,
+      commitIndex: 0,
+    }
     await this.machine.disk.create(node, encodeRecord(1, { kind: 'birth', incarnation: 1, ...creation, entries }))
     await this.remember(node, lastIndex)
     return this
@@ -64,7 +73,10 @@ export class OrphanFixture {
   }
 
   async open(): Promise<string> {
-    const { first, more } = await this.orphans.openAtStart(HERE, splitRecords(await this.machine.registry.nodes(ROOM)).nodes)
+    const { first, more } = await this.orphans.openAtStart(
+      HERE,
+      splitRecords(await this.machine.registry.nodes(ROOM)).nodes,
+    )
     return more === null ? describeOpened(first) : `${describeOpened(first)}, then ${describeOpened(await more())}`
   }
 }

@@ -26,7 +26,14 @@ describe('K2: opening orphans at start', () => {
   test('does not wait for a retired node, however new its log is', async () => {
     const fixture = await threeVoters()
     for (const node of ['b', 'c']) await fixture.remember(node, 4)
-    await fixture.machine.registry.putNode({ node: 'old', room: ROOM, lastTerm: 9, lastIndex: 9, incarnation: 1, retired: true })
+    await fixture.machine.registry.putNode({
+      node: 'old',
+      room: ROOM,
+      lastTerm: 9,
+      lastIndex: 9,
+      incarnation: 1,
+      retired: true,
+    })
     expect(await fixture.open()).toBe('a, then b')
   })
 
@@ -101,7 +108,11 @@ describe('K2: a page that opens with orphans', () => {
     await clock.pass(1_000)
     others()
     await clock.pass(1_000)
-    expect([supervisor.status.hosted, supervisor.status.role, supervisor.phase]).toEqual([['a', 'b'], 'leader', { at: 'here' }])
+    expect([supervisor.status.hosted, supervisor.status.role, supervisor.phase]).toEqual([
+      ['a', 'b'],
+      'leader',
+      { at: 'here' },
+    ])
   })
 
   test('a page continues with its first node when another is damaged, and later adopts a third', async () => {
@@ -152,11 +163,15 @@ describe('K2: a page that opens with orphans', () => {
     const { machine: elsewhere } = await new OrphanFixture().store('other', 3, voting('other', 'far'))
     await ListClient.open(elsewhere.options('t0'), () => {})
     const supervisor = await ListClient.open({ ...fixture.options, transport: elsewhere.net.open('t1') }, () => {})
-    for (let k = 0; k < 200 && supervisor.status.hosted.length === 0; k++) await new Promise((resolve) => setTimeout(resolve, 5))
+    for (let k = 0; k < 200 && supervisor.status.hosted.length === 0; k++) {
+      await new Promise((resolve) => setTimeout(resolve, 5))
+    }
     expect(supervisor.host.main?.log.lastIndex).toBe(0)
     await fixture.store('stored', 9, voting('stored'))
     elsewhere.net.crash('t0')
-    for (let k = 0; k < 200 && supervisor.host.routes.peers.length > 0; k++) await new Promise((resolve) => setTimeout(resolve, 5))
+    for (let k = 0; k < 200 && supervisor.host.routes.peers.length > 0; k++) {
+      await new Promise((resolve) => setTimeout(resolve, 5))
+    }
     await fixture.machine.clock.pass(10_000)
     expect(supervisor.status.hosted[0]).toBe('stored')
     expect(supervisor.hadStored).toBe(false)
@@ -218,7 +233,10 @@ describe('K1: which orphan is opened', () => {
     const open = fixture.machine.disk.open.bind(fixture.machine.disk)
     for (const error of [{ type: 'full' }, { type: 'collision' }, { type: 'aborted', why: 'test' }] as const) {
       fixture.machine.disk.open = () => Promise.resolve({ ok: false, error })
-      const opened = await fixture.orphans.openAtStart(HERE, splitRecords(await fixture.machine.registry.nodes(ROOM)).nodes)
+      const opened = await fixture.orphans.openAtStart(
+        HERE,
+        splitRecords(await fixture.machine.registry.nodes(ROOM)).nodes,
+      )
       expect(opened).toEqual({ first: { nodes: [], failure: { why: 'storage', error } }, more: null })
     }
     fixture.machine.disk.open = open
@@ -254,7 +272,9 @@ test('K5: a guest, which has no locks, opens no stored node', async () => {
   const { machine, options } = await new OrphanFixture().store('a', 4, voting('a'))
   const guest = new Orphans({ ...options, locks: null }, new HeldLocks(null))
   machine.remembered = 'a'
-  expect(describeOpened((await guest.openAtStart(HERE, splitRecords(await machine.registry.nodes(ROOM)).nodes)).first)).toBe('')
+  expect(
+    describeOpened((await guest.openAtStart(HERE, splitRecords(await machine.registry.nodes(ROOM)).nodes)).first),
+  ).toBe('')
   const defaults = {
     cluster: null,
     hosted: [],

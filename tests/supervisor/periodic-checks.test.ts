@@ -57,7 +57,8 @@ test('C5 K2: a tab waits two seconds for a closed tab of its machine to reload b
   while (supervisor.host.routes.peers.length > 0) await arrival()
   const goneAt = machine.clock.now() - openedAt
   await pass(machine, 3_000)
-  const since = (times: readonly number[]): readonly number[] => times.filter((at) => at > goneAt).map((at) => at - goneAt)
+  const since = (times: readonly number[]): readonly number[] =>
+    times.filter((at) => at > goneAt).map((at) => at - goneAt)
   expect(since(polls.sessions)).toHaveLength(1)
   expect(since(polls.sessions)[0]).toBeGreaterThanOrEqual(2_000)
   expect(since(polls.sessions)[0]).toBeLessThanOrEqual(2_250)

@@ -28,7 +28,9 @@ test('conflicts and held copies are stored as retired nodes with `clashes`', asy
 test('conflicts that an early build stored in the record of a node are updated there', async () => {
   const registry = new MemoryRegistry()
   const early = { ...NODE, retired: true, clashes: [{ id: 'c' }, { id: 'd' }], isIn: true }
-  for (const record of splitRecords([early]).conflicts) await updateConflicts(registry, record, { conflicts: [{ id: 'd' }] })
+  for (const record of splitRecords([early]).conflicts) {
+    await updateConflicts(registry, record, { conflicts: [{ id: 'd' }] })
+  }
   expect(await registry.nodes('r')).toEqual([{ ...early, clashes: [{ id: 'd' }] }])
 })
 

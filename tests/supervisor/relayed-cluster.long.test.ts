@@ -93,6 +93,8 @@ test("N7: every tab's edits are agreed when any two of the peer links among five
       await clock.pass(2_000)
       expect(agreed, `seed ${seed}, round ${round}`).toBe(room.clients.size)
     }
-    for (const client of room.clients.values()) expect(client.replica.agreed.view().items.length, `seed ${seed}`).toBe(count)
+    for (const client of room.clients.values()) {
+      expect(client.replica.agreed.view().items.length, `seed ${seed}`).toBe(count)
+    }
   }
 })

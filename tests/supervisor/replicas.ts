@@ -40,16 +40,28 @@ export class Copy {
     return this.commit(session, seq, packCommand(command), settled)
   }
 
-  /** Commits a command and returns its result. Null if the client has acknowledged the result, or if there will never be one. */
+  /**
+   * Commits a command and returns its result. Null if the client has acknowledged the result, or if there will never be
+   * one.
+   */
   commit(session: string, seq: number, bytes: Uint8Array, settled = seq - 1): CommandResult | null {
     if (bytes.length > LIMITS.entryBytes || !this.replica.isValid(bytes)) throw new Error('a leader would refuse it')
     const command = { header: { session, seq, settled }, bytes }
-    const entry = { index: this.replica.lastApplied + 1, term: 1, time: this.#time++, body: { type: 'command', command } } as const
+    const entry = {
+      index: this.replica.lastApplied + 1,
+      term: 1,
+      time: this.#time++,
+      body: { type: 'command', command },
+    } as const
     return this.replica.apply(entry)?.result ?? null
   }
 
   /** Merges the other copy into this one with union commands. Returns the result of the last one. */
-  merge(other: Copy, session: string, union: UnionPlan = unionOf(other.replica, this.replica, 0)): CommandResult | null {
+  merge(
+    other: Copy,
+    session: string,
+    union: UnionPlan = unionOf(other.replica, this.replica, 0),
+  ): CommandResult | null {
     const results = union.commands.map((bytes, at) => this.commit(session, at + 1, bytes))
     return results.at(-1) ?? null
   }

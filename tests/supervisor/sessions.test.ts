@@ -34,9 +34,13 @@ class Fixture {
       fixture?.results.push([`${command.session}.${command.seq}`, result])
       fixture?.edits.handleResult(command, result)
     }
-    const supervisor = await ListClient.open({ ...machine.options('t1'), replication: { ...REPLICA, sessions } }, () => {}, {
-      handleResult: settled,
-    })
+    const supervisor = await ListClient.open(
+      { ...machine.options('t1'), replication: { ...REPLICA, sessions } },
+      () => {},
+      {
+        handleResult: settled,
+      },
+    )
     fixture = new Fixture(machine, supervisor)
     await machine.clock.pass(3_000)
     return fixture
@@ -51,7 +55,10 @@ class Fixture {
     await this.machine.clock.pass(500)
   }
 
-  /** Leaves these commands in the outbox, as a tab that closed before learning their results, and waits for the takeover. */
+  /**
+   * Leaves these commands in the outbox, as a tab that closed before learning their results, and waits for the
+   * takeover.
+   */
   async leave(session: string, ...commands: readonly Command[]): Promise<void> {
     const { outbox } = this.machine.options('t2')
     for (const [at, command] of commands.entries()) await outbox.put(ROOM, session, at + 1, packCommand(command))
@@ -66,7 +73,9 @@ describe('commands that a closed tab left in an expired session', () => {
     await fixture.leave(GONE, add('bread'))
     expect(fixture.results.at(-1)).toEqual([`${GONE}.1`, { ok: false, reason: 'unknown' }])
     expect([fixture.texts, fixture.supervisor.proposals.count]).toEqual([['milk'], 0])
-    expect((await fixture.machine.options('t3').outbox.sessions(ROOM)).map(({ session }) => session)).not.toContain(GONE)
+    expect((await fixture.machine.options('t3').outbox.sessions(ROOM)).map(({ session }) => session)).not.toContain(
+      GONE,
+    )
     expect(fixture.edits.refused.map(({ item }) => [item.text, item.status])).toEqual([
       ['bread', { is: 'refused', why: 'unknown', by: null }],
     ])
@@ -98,7 +107,10 @@ describe('commands that a closed tab left in an expired session', () => {
     fixture.edits.resubmit(id)
     fixture.edits.sendAgain(fixture.edits.toasts[0]!.id)
     await fixture.machine.clock.pass(500)
-    expect(fixture.supervisor.replica.agreed.view()).toMatchObject({ name: 'Alps', items: [{ id, text: 'oat milk', done: true }] })
+    expect(fixture.supervisor.replica.agreed.view()).toMatchObject({
+      name: 'Alps',
+      items: [{ id, text: 'oat milk', done: true }],
+    })
     expect(fixture.edits.toasts).toEqual([])
   })
 
@@ -113,7 +125,10 @@ describe('commands that a closed tab left in an expired session', () => {
     await fixture.submit(add('milk'))
     expect([fixture.texts, fixture.supervisor.replica.lastSeq(session)]).toEqual([['milk', 'bread'], 0])
     await fixture.leave(session, add('bread'))
-    expect(fixture.results.at(-1)).toEqual([`${session}.1`, { ok: true, id: `${session}.1`, revision: 1, overwrote: false }])
+    expect(fixture.results.at(-1)).toEqual([
+      `${session}.1`,
+      { ok: true, id: `${session}.1`, revision: 1, overwrote: false },
+    ])
     expect([fixture.texts, fixture.edits.refused]).toEqual([['milk', 'bread'], []])
   })
 })

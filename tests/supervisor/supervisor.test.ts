@@ -18,7 +18,9 @@ test('commands submitted together are not proposed one by one, and are appended 
   await machine.clock.pass(3_000)
   appended.length = 0
   const propose = vi.spyOn(supervisor.host, 'propose')
-  const results = Array.from({ length: 50 }, (_, n) => supervisor.submit(packCommand({ type: 'rename', name: `name ${n}` })))
+  const results = Array.from({ length: 50 }, (_, n) =>
+    supervisor.submit(packCommand({ type: 'rename', name: `name ${n}` })),
+  )
   expect(propose).toHaveBeenCalledTimes(1)
   await machine.clock.pass(0)
   await Promise.all(results)
@@ -124,7 +126,9 @@ test('K4: a tab whose disk is too full for a new node does not join, and reports
   await ListClient.open(machine.options('t1'), () => {})
   other.disk.create = () => Promise.resolve({ ok: false, error: { type: 'full' } })
   const supervisor = await ListClient.open({ ...other.options('t2'), transport: machine.net.open('t2') }, () => {})
-  for (let k = 0; k < 200 && supervisor.phase.at !== 'stopped'; k++) await new Promise((resolve) => setTimeout(resolve, 5))
+  for (let k = 0; k < 200 && supervisor.phase.at !== 'stopped'; k++) {
+    await new Promise((resolve) => setTimeout(resolve, 5))
+  }
   expect(supervisor.phase).toEqual({ at: 'stopped', why: { why: 'storage', error: { type: 'full' } } })
   expect(supervisor.status.hosted).toEqual([])
 })
@@ -140,7 +144,12 @@ test("K1: a node's registry record is written only when it changes, and again af
   const supervisor = await ListClient.open(machine.options('t1'), () => {})
   await machine.clock.pass(10_000)
   const [record] = await machine.registry.nodes(ROOM)
-  expect(record).toMatchObject({ node: 'founder', lastIndex: supervisor.host.main!.log.lastIndex, incarnation: 2, retired: false })
+  expect(record).toMatchObject({
+    node: 'founder',
+    lastIndex: supervisor.host.main!.log.lastIndex,
+    incarnation: 2,
+    retired: false,
+  })
   const known = asked.length
   await machine.clock.pass(10_000)
   expect(asked.length).toBe(known)

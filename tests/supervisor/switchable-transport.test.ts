@@ -56,5 +56,15 @@ test('replays the connected peers and their last HELLOs to a new listener, and s
   await Promise.resolve()
   expect(events).toEqual(['three: signaling up', 'three: refused by e', 'three: a up 2'])
   expect(calls.splice(-1)).toEqual(['rest with 0'])
-  expect(calls).toEqual(['refuse d', 'rest with 0', 'hello', 'send a', 'cut', 'heal', 'rest with 1', 'farewell', 'close'])
+  expect(calls).toEqual([
+    'refuse d',
+    'rest with 0',
+    'hello',
+    'send a',
+    'cut',
+    'heal',
+    'rest with 1',
+    'farewell',
+    'close',
+  ])
 })

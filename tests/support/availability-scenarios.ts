@@ -1,6 +1,7 @@
 /**
- * Availability scenarios: a list stays usable while its members are offline. `tests/machines` runs them on separate computers, and
- * `tests/e2e` some of them on one. The first letter of a browser's name, `a` to `d`, selects its computer.
+ * Availability scenarios: a list stays usable while its members are offline. `tests/machines` runs them on separate
+ * computers, and `tests/e2e` some of them on one. The first letter of a browser's name, `a` to `d`, selects its
+ * computer.
  */
 import { expect } from 'vitest'
 import { untilAgreed } from './force-new-cluster.ts'
@@ -21,7 +22,8 @@ interface AvailabilityScenario {
 const itemStatuses = async (tab: Tab) => (await tab.shown()).map(({ text, status }) => `${text} ${status}`)
 
 export const newcomerWithoutLeader: AvailabilityScenario = {
-  title: 'I9: with two of three browsers killed, a newcomer gets the list, keeps it and its edits offline, and they are later agreed once',
+  title:
+    'I9: with two of three browsers killed, a newcomer gets the list, keeps it and its edits offline, and they are later agreed once',
   async play(scenario, site) {
     const { environment } = scenario
     scenario.allowErrors(SERVER_DOWN_ERRORS)
@@ -58,10 +60,12 @@ export const newcomerWithoutLeader: AvailabilityScenario = {
 }
 
 export const mixedVersionsWithoutLeader: AvailabilityScenario = {
-  title: 'I9: without a leader, a protocol 6 page and a current page share the list read-only, and can edit once the older one reloads',
+  title:
+    'I9: without a leader, a protocol 6 page and a current page share the list read-only, and can edit once the older one reloads',
   async play(scenario) {
     const { environment } = scenario
-    // For a page that a route served, Chromium's local network access check blocks the WebSocket, and the tab starts with polling.
+    // For a page that a route served, Chromium's local network access check blocks the WebSocket, and the tab starts
+    // with polling.
     scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS/)
     const { context } = await environment.machine('a older')
     await releasedPage(context, 'c2ae9ae')
@@ -73,7 +77,10 @@ export const mixedVersionsWithoutLeader: AvailabilityScenario = {
 
     const expectReadOnly = async (tab: Tab, notice: string): Promise<void> => {
       await tab.notice(notice).waitFor()
-      expect([await tab.row('Tent').count(), await tab.page.getByRole('combobox', { name: 'Add an item' }).count()]).toEqual([1, 0])
+      expect([
+        await tab.row('Tent').count(),
+        await tab.page.getByRole('combobox', { name: 'Add an item' }).count(),
+      ]).toEqual([1, 0])
     }
     const newcomer = await scenario.open('d', 'Today', left.link)
     await expectReadOnly(newcomer, 'Read-only for now')
@@ -95,7 +102,8 @@ export const mixedVersionsWithoutLeader: AvailabilityScenario = {
 }
 
 export const keeperAlone: AvailabilityScenario = {
-  title: 'K10: with a keeper, a new browser opens and edits the list after all tabs have closed, also after a server restart',
+  title:
+    'K10: with a keeper, a new browser opens and edits the list after all tabs have closed, also after a server restart',
   async play(scenario, site) {
     const first = await scenario.createList('a', 'a1', 'Cabin')
     await first.add('Tent')
@@ -121,8 +129,8 @@ export const frozenPhones: AvailabilityScenario = {
     const tabs = await scenario.cluster(['a', 'b', 'c'], 'Pockets')
     await enableKeeper(tabs[0]!)
     await untilServerLeads(scenario, tabs[2]!)
-    // Freeze the two browsers that vote beside the keeper: if they stayed voters, nothing could commit. Browsers vote while they are in
-    // use, so edit first.
+    // Freeze the two browsers that vote beside the keeper: if they stayed voters, nothing could commit. Browsers vote
+    // while they are in use, so edit first.
     for (const tab of tabs) await tab.add(`by ${tab.name}`)
     await scenario.agree(tabs)
     let third: Tab | undefined
@@ -132,7 +140,9 @@ export const frozenPhones: AvailabilityScenario = {
       third = others[0]
       return others.length === 1
     })
-    const phones = await Promise.all(tabs.filter((tab) => tab !== third).map(({ name }) => scenario.environment.machine(name[0]!)))
+    const phones = await Promise.all(
+      tabs.filter((tab) => tab !== third).map(({ name }) => scenario.environment.machine(name[0]!)),
+    )
     try {
       freezeMachine(phones[0]!)
       await new Promise((resolve) => setTimeout(resolve, 60_000))

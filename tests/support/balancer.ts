@@ -9,8 +9,12 @@ export interface Balancer {
   readonly close: () => void
 }
 
-/** Varies the source address, so that many tabs do not hit the server's per-address limit. Only Linux routes all of 127.0.0.0/8. */
-const sourceAddress = (nth: number): object => (process.platform === 'linux' ? { localAddress: `127.0.0.${2 + (nth % 100)}` } : {})
+/**
+ * Varies the source address, so that many tabs do not hit the server's per-address limit. Only Linux routes all of
+ * 127.0.0.0/8.
+ */
+const sourceAddress = (nth: number): object =>
+  process.platform === 'linux' ? { localAddress: `127.0.0.${2 + (nth % 100)}` } : {}
 
 /** Forwards each connection, round robin, to a server that accepts it. The servers listen on 127.0.0.1. */
 export async function balance(ports: readonly number[]): Promise<Balancer> {

@@ -1,7 +1,10 @@
 /** Makes the signaling server unreachable for one page, as a failed proxy does. */
 import type { Page } from 'playwright-core'
 
-/** Playwright's routed sockets close without an `error` event, so socket.io would wait for its timeout. These really fail. */
+/**
+ * Playwright's routed sockets close without an `error` event, so socket.io would wait for its timeout. These really
+ * fail.
+ */
 const MISDIRECT_SOCKETS = `WebSocket = class extends WebSocket {
   constructor(url, protocols) {
     super(window.isSignalingBack ? url : String(url).replace('socket.io', 'missing'), protocols)

@@ -1,7 +1,10 @@
 /** Init scripts that break WebRTC in a browser context. */
 import type { BrowserContext } from 'playwright-core'
 
-/** Allows only TURN candidates. No TURN server is configured, so ICE finds no candidates, as between two networks that block each other. */
+/**
+ * Allows only TURN candidates. No TURN server is configured, so ICE finds no candidates, as between two networks that
+ * block each other.
+ */
 export const relaysOnly = (context: BrowserContext): Promise<unknown> =>
   context.addInitScript(() => {
     const Real = RTCPeerConnection

@@ -1,6 +1,6 @@
 /**
- * Real browsers for tests. Two pages of one Chromium are two tabs of one machine, with common locks and IndexedDB. Two Chromiums are two
- * machines. Nothing is downloaded here.
+ * Real browsers for tests. Two pages of one Chromium are two tabs of one machine, with common locks and IndexedDB. Two
+ * Chromiums are two machines. Nothing is downloaded here.
  */
 import { existsSync } from 'node:fs'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
@@ -65,7 +65,8 @@ export interface ChromiumOptions {
 export async function startChromium(options: ChromiumOptions = {}): Promise<Machine> {
   const path = requireChromium(options.whole === true ? findChromium() : findShell())
   const profile = options.profile ?? (await mkdtemp(join(tmpdir(), 'flotilla-chromium-')))
-  const executablePath = options.within === undefined ? path : await writeWrapperScript([...options.within, path], profile)
+  const executablePath =
+    options.within === undefined ? path : await writeWrapperScript([...options.within, path], profile)
   const context = await chromium.launchPersistentContext(profile, {
     executablePath,
     headless: true,
@@ -75,7 +76,12 @@ export async function startChromium(options: ChromiumOptions = {}): Promise<Mach
     ...(options.isPhone === true && { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }),
   })
   const close = () => context.close()
-  return { context, profile, close, discard: () => close().then(() => rm(profile, { recursive: true, force: true, maxRetries: 5 })) }
+  return {
+    context,
+    profile,
+    close,
+    discard: () => close().then(() => rm(profile, { recursive: true, force: true, maxRetries: 5 })),
+  }
 }
 
 /** Playwright accepts only a single executable, so this writes a wrapper script for the command. */

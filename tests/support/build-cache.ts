@@ -1,6 +1,16 @@
 /** Build outputs that test files share, stored in node_modules/.cache under a hash of their sources. */
 import { createHash } from 'node:crypto'
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync, utimesSync } from 'node:fs'
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  utimesSync,
+} from 'node:fs'
 import { join } from 'node:path'
 
 const ROOT = join(import.meta.dirname, '../..')
@@ -9,10 +19,15 @@ const CACHE = join(ROOT, 'node_modules/.cache/flotilla-tests')
 const UNUSED_MS = 24 * 60 * 60_000
 
 /**
- * Returns a folder that `build` has filled from the current `sources`, which are paths in this checkout. Concurrent workers may each build,
- * but none sees a partial output, because a folder gets its final name only when it is complete.
+ * Returns a folder that `build` has filled from the current `sources`, which are paths in this checkout. Concurrent
+ * workers may each build, but none sees a partial output, because a folder gets its final name only when it is
+ * complete.
  */
-export async function cachedBuild(name: string, sources: readonly string[], build: (folder: string) => Promise<unknown>): Promise<string> {
+export async function cachedBuild(
+  name: string,
+  sources: readonly string[],
+  build: (folder: string) => Promise<unknown>,
+): Promise<string> {
   const hash = hashOf(sources)
   const folder = join(CACHE, `${name}-${hash}`)
   if (existsSync(folder)) {
@@ -38,7 +53,9 @@ export async function cachedBuild(name: string, sources: readonly string[], buil
 function removeUnused(): void {
   for (const name of readdirSync(CACHE)) {
     const stats = statSync(join(CACHE, name), { throwIfNoEntry: false })
-    if (stats !== undefined && Date.now() - stats.mtimeMs > UNUSED_MS) rmSync(join(CACHE, name), { recursive: true, force: true })
+    if (stats !== undefined && Date.now() - stats.mtimeMs > UNUSED_MS) {
+      rmSync(join(CACHE, name), { recursive: true, force: true })
+    }
   }
 }
 

@@ -1,6 +1,6 @@
 /**
- * A text notation for nodes, modelled on the figures of the Raft paper. `S1 leader t4  1 | 2 4` leads term 4 and has entries of terms 1, 2
- * and 4, of which the first is committed.
+ * A text notation for nodes, modelled on the figures of the Raft paper. `S1 leader t4  1 | 2 4` leads term 4 and has
+ * entries of terms 1, 2 and 4, of which the first is committed.
  */
 import { newProgress } from '../../shared/raft/election.ts'
 import { start, NO_READS, NOT_IDLE, type RaftNode, type Role, type Settings } from '../../shared/raft/node.ts'
@@ -41,7 +41,13 @@ export function parse(line: string): Drawn {
   const [, id, role, term, log] = match as unknown as [string, NodeId, string, string, string]
   const marks = log.split(/\s+/).filter((mark) => mark !== '')
   const bar = marks.indexOf('|')
-  return { id, role, term: Number(term), terms: marks.filter((mark) => mark !== '|').map(Number), commitIndex: Math.max(bar, 0) }
+  return {
+    id,
+    role,
+    term: Number(term),
+    terms: marks.filter((mark) => mark !== '|').map(Number),
+    commitIndex: Math.max(bar, 0),
+  }
 }
 
 /** The same index and term always give the same entry. */
@@ -51,7 +57,9 @@ export function drawnEntry(index: Index, term: Term): Entry {
   return { index, term, time: 0, body: { type: 'command', command: { header, bytes } } }
 }
 
-/** Creates a node from a diagram line. Its whole log is durable and its clock is at 0. `voters` is its configuration. */
+/**
+ * Creates a node from a diagram line. Its whole log is durable and its clock is at 0. `voters` is its configuration.
+ */
 export function draw(line: string, voters: readonly NodeId[] = [], settings: Settings = SETTINGS): RaftNode {
   const { id, role, term, terms, commitIndex } = parse(line)
   const entries = terms.map((of, at) => drawnEntry(at + 1, of))
@@ -74,11 +82,18 @@ export function diagramOf(nodes: readonly { readonly node: RaftNode; readonly is
     .join('\n')
 }
 
-/** The terms of the log, with a bar after the committed ones: `(4) 2 | 3` if a snapshot replaced the first four entries. */
+/**
+ * The terms of the log, with a bar after the committed ones: `(4) 2 | 3` if a snapshot replaced the first four entries.
+ */
 export function termsOf({ log, commitIndex }: Pick<RaftNode, 'log' | 'commitIndex'>): readonly string[] {
   const { index: gone } = log.base
   const terms = log.slice(1).map((entry) => String(entry.term))
-  return [...(gone > 0 ? [`(${gone})`] : []), ...terms.slice(0, commitIndex - gone), '|', ...terms.slice(commitIndex - gone)]
+  return [
+    ...(gone > 0 ? [`(${gone})`] : []),
+    ...terms.slice(0, commitIndex - gone),
+    '|',
+    ...terms.slice(commitIndex - gone),
+  ]
 }
 
 function drawnRole(role: string, node: RaftNode, voters: readonly NodeId[]): Role {

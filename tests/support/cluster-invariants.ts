@@ -1,6 +1,6 @@
 /**
- * Checks the safety properties of the Raft paper's Figure 3 after every step of a scripted cluster, over its whole history including
- * crashes.
+ * Checks the safety properties of the Raft paper's Figure 3 after every step of a scripted cluster, over its whole
+ * history including crashes.
  */
 import { assert } from '../../shared/assert.ts'
 import type { Message } from '../../shared/raft/messages.ts'
@@ -11,7 +11,10 @@ import type { Input } from '../../shared/raft/step.ts'
 import type { Entry, Index, NodeId, Term } from '../../shared/raft/types.ts'
 
 export class Invariants {
-  /** For each index and term that was ever in a log: the entry and the preceding term. If these agree everywhere, Log Matching holds. */
+  /**
+   * For each index and term that was ever in a log: the entry and the preceding term. If these agree everywhere, Log
+   * Matching holds.
+   */
   readonly #entries = new Map<string, string>()
   readonly #committed = new Map<Index, { readonly term: Term; readonly print: string }>()
   readonly #leaderships = new Map<Term, string>()
@@ -20,8 +23,17 @@ export class Invariants {
   /** For each read, the highest commit index on any node when the read was first requested. */
   readonly #readFloors = new Map<string, Index>()
 
-  /** `start` counts how often the node was started, so that leading the same term before and after a crash counts as two leaders. */
-  checkStep(before: RaftNode, after: RaftNode, start: number, running: Iterable<RaftNode>, disk: (id: NodeId) => Durable): void {
+  /**
+   * `start` counts how often the node was started, so that leading the same term before and after a crash counts as two
+   * leaders.
+   */
+  checkStep(
+    before: RaftNode,
+    after: RaftNode,
+    start: number,
+    running: Iterable<RaftNode>,
+    disk: (id: NodeId) => Durable,
+  ): void {
     checkCluster(running)
     if (after.log !== before.log) this.#checkLogMatching(before, after)
     this.#checkCommits(before, after, disk)
@@ -31,7 +43,11 @@ export class Invariants {
   }
 
   /** Linearizability: a read must see every entry that any node knew to be committed when the read was requested. */
-  checkReads(id: NodeId, inputs: readonly Input[], answers: readonly { readonly id: number; readonly index: Index }[]): void {
+  checkReads(
+    id: NodeId,
+    inputs: readonly Input[],
+    answers: readonly { readonly id: number; readonly index: Index }[],
+  ): void {
     for (const input of inputs) {
       if (input.type !== 'read') continue
       const name = `${id} ${input.id}`
@@ -39,7 +55,10 @@ export class Invariants {
     }
     for (const answer of answers) {
       const asked = this.#readFloors.get(`${id} ${answer.id}`)
-      assert(asked !== undefined && answer.index >= asked, `Linearizability: read ${answer.id} of ${id} sees ${answer.index}, not ${asked}`)
+      assert(
+        asked !== undefined && answer.index >= asked,
+        `Linearizability: read ${answer.id} of ${id} sees ${answer.index}, not ${asked}`,
+      )
     }
   }
 
@@ -120,7 +139,8 @@ const fingerprintOf = ({ term, time, body }: Entry): string => {
 }
 
 /** One character per byte, for speed: megabyte entries are fingerprinted thousands of times. */
-const latin1 = (bytes: Uint8Array): string => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('latin1')
+const latin1 = (bytes: Uint8Array): string =>
+  Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('latin1')
 
 /** Election Safety (Figure 3) at one moment: at most one leader per term. */
 export function checkCluster(nodes: Iterable<RaftNode>): void {

@@ -32,7 +32,10 @@ export function twoLanes(cluster: Cluster, bytesPerMs: number, oneWay: Millis): 
 function sizeOf(message: Message): number {
   if (message.type === 'InstallSnapshot') return 100 + message.bytes.length
   if (message.type !== 'AppendEntries') return 100
-  return message.entries.reduce((size, { body }) => size + 50 + (body.type === 'command' ? body.command.bytes.length : 0), 100)
+  return message.entries.reduce(
+    (size, { body }) => size + 50 + (body.type === 'command' ? body.command.bytes.length : 0),
+    100,
+  )
 }
 
 export class DelayedNetwork {
@@ -54,7 +57,9 @@ export class DelayedNetwork {
       if (count > EVENTS_MAX) throw new Error('too many events: the cluster never becomes idle')
       this.#scheduleQueued()
       const arrival = this.#inFlight.toSorted((a, b) => a.at - b.at)[0]
-      const nextToWake = cluster.ids.filter((id) => !cluster.isDown(id)).toSorted((a, b) => this.#wakeTime(a) - this.#wakeTime(b))[0]!
+      const nextToWake = cluster.ids
+        .filter((id) => !cluster.isDown(id))
+        .toSorted((a, b) => this.#wakeTime(a) - this.#wakeTime(b))[0]!
       const next = Math.min(arrival?.at ?? Infinity, this.#wakeTime(nextToWake))
       if (next > end) break
       cluster.now = Math.max(cluster.now, next)

@@ -33,7 +33,10 @@ export class Network {
     return this.queue.splice(at, 1)[0]!
   }
 
-  /** Partitions the network into groups and drops the messages in flight between groups. An empty array heals the partition. */
+  /**
+   * Partitions the network into groups and drops the messages in flight between groups. An empty array heals the
+   * partition.
+   */
   cut(groups: readonly (readonly NodeId[])[]): void {
     this.#groups = groups
     this.queue = this.queue.filter((message) => this.#isReachable(message))

@@ -1,5 +1,6 @@
 /**
- * One node of a scripted cluster: a core-only server whose state machine is a list of texts, plus the results of its proposals and reads.
+ * One node of a scripted cluster: a core-only server whose state machine is a list of texts, plus the results of its
+ * proposals and reads.
  */
 import { farewells } from '../../shared/raft/farewell.ts'
 import type { Farewell, ReadId } from '../../shared/raft/messages.ts'
@@ -83,7 +84,9 @@ export function restart(scripted: ScriptedNode, moment: Moment): void {
 /** The farewells that a closing tab's nodes send, limited to frames of `bytes` JSON characters. */
 export function farewellsOf(nodes: readonly ScriptedNode[], moment: Moment, bytes: number): readonly Farewell[] {
   const leavers = nodes.map(({ server }) => ({ node: server.id, incarnation: server.starts }))
-  return nodes.flatMap((scripted) => farewells(nodeOf(scripted), leavers, moment, (farewell) => JSON.stringify(farewell).length <= bytes))
+  return nodes.flatMap((scripted) =>
+    farewells(nodeOf(scripted), leavers, moment, (farewell) => JSON.stringify(farewell).length <= bytes),
+  )
 }
 
 /** If the node's election timeout has expired, extends it as if a longer one had been drawn. */
@@ -122,5 +125,7 @@ function wrapNode(node: RaftNode, initial: Configuration | null): ScriptedNode {
 }
 
 function withInitial(node: RaftNode, initial: Configuration | null): RaftNode {
-  return initial === null ? node : { ...node, configurations: [{ index: 0, configuration: initial }, ...node.configurations] }
+  return initial === null
+    ? node
+    : { ...node, configurations: [{ index: 0, configuration: initial }, ...node.configurations] }
 }

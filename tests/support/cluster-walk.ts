@@ -1,5 +1,6 @@
 /**
- * A random walk over a scripted cluster: a seed picks each next event among all possible ones. The invariants are checked after every step.
+ * A random walk over a scripted cluster: a seed picks each next event among all possible ones. The invariants are
+ * checked after every step.
  */
 import { configurationOf } from '../../shared/raft/node.ts'
 import { PACE_MAX } from '../../shared/raft/adaptive-timeout.ts'
@@ -20,7 +21,10 @@ export interface Walk {
 
 type WeightedAction = readonly [weight: number, act: (cluster: Cluster, id: NodeId, count: number) => unknown]
 
-export function walk(seed: number, { voters, learners = [], steps, preVote = true, changes = false, farewells = false }: Walk): Cluster {
+export function walk(
+  seed: number,
+  { voters, learners = [], steps, preVote = true, changes = false, farewells = false }: Walk,
+): Cluster {
   const prng = prngOf(seed)
   const below = (limit: number): number => Math.floor(prng() * limit)
   const any = <T>(of: readonly T[]): T => of[below(of.length)]!
@@ -48,12 +52,13 @@ export function walk(seed: number, { voters, learners = [], steps, preVote = tru
 export function endFaults(cluster: Cluster): Cluster {
   cluster.heal().fast(...cluster.ids)
   for (const id of cluster.ids) if (cluster.isDown(id)) cluster.restart(id)
-  // The longest adaptive election timeout is twice PACE_MAX. Wait for two of them, because a clock jump may have inflated a latency
-  // measurement.
+  // The longest adaptive election timeout is twice PACE_MAX. Wait for two of them, because a clock jump may have
+  // inflated a latency measurement.
   return cluster.pass(4 * PACE_MAX)
 }
 
-const isLeader = (cluster: Cluster, id: NodeId): boolean => !cluster.isDown(id) && cluster.node(id).role.name === 'leader'
+const isLeader = (cluster: Cluster, id: NodeId): boolean =>
+  !cluster.isDown(id) && cluster.node(id).role.name === 'leader'
 
 const ACTIONS: readonly WeightedAction[] = [
   [3, (cluster, id) => !cluster.isDown(id) && !isLeader(cluster, id) && cluster.timeout(id)],
@@ -89,19 +94,19 @@ const CHANGES = (any: <T>(of: readonly T[]) => T): readonly WeightedAction[] => 
       const voters = configuration.voters.map(({ node }) => node)
       const learners = configuration.learners.map(({ node }) => node)
       const chosen = any(cluster.ids)
-      if (voters.includes(chosen))
+      if (voters.includes(chosen)) {
         cluster.change(
           id,
           voters.filter((voter) => voter !== chosen),
           learners,
         )
-      else if (learners.includes(chosen))
+      } else if (learners.includes(chosen)) {
         cluster.change(
           id,
           [...voters, chosen],
           learners.filter((learner) => learner !== chosen),
         )
-      else cluster.change(id, voters, [...learners, chosen])
+      } else cluster.change(id, voters, [...learners, chosen])
     },
   ],
   [

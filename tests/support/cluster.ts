@@ -1,6 +1,7 @@
 /**
- * A cluster of Raft cores that a test drives step by step. The clock stands still, messages wait in one queue until they are delivered, and
- * saves on slow disks finish when the test says so. The invariants of the paper's Figure 3 are checked after every step.
+ * A cluster of Raft cores that a test drives step by step. The clock stands still, messages wait in one queue until
+ * they are delivered, and saves on slow disks finish when the test says so. The invariants of the paper's Figure 3 are
+ * checked after every step.
  */
 import type { Message } from '../../shared/raft/messages.ts'
 import { configurationIndex, type RaftNode } from '../../shared/raft/node.ts'
@@ -41,7 +42,10 @@ export class Cluster {
     return Cluster.with(voters)
   }
 
-  static with(voters: readonly NodeId[], { learners = [], settings = {}, strangers = [], seed = 1 }: Options = {}): Cluster {
+  static with(
+    voters: readonly NodeId[],
+    { learners = [], settings = {}, strangers = [], seed = 1 }: Options = {},
+  ): Cluster {
     const cluster = new Cluster(seed)
     const initial = configuration(voters, learners)
     for (const id of [...voters, ...learners, ...strangers]) {
@@ -120,7 +124,9 @@ export class Cluster {
     const { core: before, writing } = server
     if (before === null) throw new Error(`${id} is down`)
     const { output, leaving } = server.step(inputs, this.#moment())
-    if (output.save !== null && writing !== null) throw new Error(`${id} issued save ${output.save.number} while one is in flight`)
+    if (output.save !== null && writing !== null) {
+      throw new Error(`${id} issued save ${output.save.number} while one is in flight`)
+    }
     if (output.save !== null) this.saves.push({ id, save: output.save })
     server.apply(output)
     refused.push(...output.refused)
@@ -129,12 +135,21 @@ export class Cluster {
     this.#send(leaving)
     const node = this.node(id)
     this.#invariants.checkReads(id, inputs, output.answer)
-    this.#invariants.checkStep(before, node, server.starts, this.#running(), (of) => this.#nodes.get(of)?.server.durable ?? NOTHING_DURABLE)
+    this.#invariants.checkStep(
+      before,
+      node,
+      server.starts,
+      this.#running(),
+      (of) => this.#nodes.get(of)?.server.durable ?? NOTHING_DURABLE,
+    )
     if (server.writing !== null && !isSlow) return this.saved(id)
     return node.lastApplied < node.handedOut ? this.act(id, { type: 'applied', index: node.handedOut }) : this
   }
 
-  /** Fires this node's election timeout. Other nodes whose timeouts would have expired are treated as if they had drawn longer ones. */
+  /**
+   * Fires this node's election timeout. Other nodes whose timeouts would have expired are treated as if they had drawn
+   * longer ones.
+   */
   timeout(id: NodeId): this {
     const { role } = this.node(id)
     if (role.name === 'leader') throw new Error(`${id} leads`)
@@ -161,7 +176,11 @@ export class Cluster {
   }
 
   change(id: NodeId, voters: readonly NodeId[], learners: readonly NodeId[] = []): this {
-    return this.act(id, { type: 'change', at: configurationIndex(this.node(id)), configuration: configuration(voters, learners) })
+    return this.act(id, {
+      type: 'change',
+      at: configurationIndex(this.node(id)),
+      configuration: configuration(voters, learners),
+    })
   }
 
   transfer(from: NodeId, to: NodeId): this {
@@ -245,7 +264,10 @@ export class Cluster {
     return this
   }
 
-  /** Finishes the save in flight and sends all messages that waited for it, including those of an older term, which the host would drop. */
+  /**
+   * Finishes the save in flight and sends all messages that waited for it, including those of an older term, which the
+   * host would drop.
+   */
   saved(id: NodeId): this {
     const save = this.saving(id)
     if (save === null) throw new Error(`${id} saves nothing`)
@@ -253,7 +275,10 @@ export class Cluster {
     return this.act(id, { type: 'saved', number: save.number })
   }
 
-  /** Stops the node, which loses unsaved state. With `landed`, the save in flight reached the disk but was never acknowledged. */
+  /**
+   * Stops the node, which loses unsaved state. With `landed`, the save in flight reached the disk but was never
+   * acknowledged.
+   */
   crash(id: NodeId, { landed = false } = {}): this {
     nodes.crash(this.#scripted(id), landed, this.#moment())
     return this

@@ -27,7 +27,10 @@ export function originOf(bare: BarePage, name: string): string {
 }
 
 /** Runs `before`, kills the browser with SIGKILL, restarts it with the same profile and runs `after`. */
-export async function acrossKill(before: (machine: Machine) => Promise<void>, after: (machine: Machine) => Promise<void>): Promise<void> {
+export async function acrossKill(
+  before: (machine: Machine) => Promise<void>,
+  after: (machine: Machine) => Promise<void>,
+): Promise<void> {
   let machine = await startChromium()
   try {
     await before(machine)
@@ -41,6 +44,7 @@ export async function acrossKill(before: (machine: Machine) => Promise<void>, af
 }
 
 /** The contract scenarios that failed. */
-export const failedScenarios = (results: readonly Played[]): readonly Played[] => results.filter(({ error }) => error !== null)
+export const failedScenarios = (results: readonly Played[]): readonly Played[] =>
+  results.filter(({ error }) => error !== null)
 
 const ready = (page: Page): Promise<unknown> => page.waitForFunction(() => 'contract' in window)

@@ -1,5 +1,14 @@
-/** Direct connections between tabs in this process. Signaling uses the real server, as in browsers, and frames then pass in memory. */
-import { DIRECT_CAPACITY, type Channel, type ChannelEvents, type ChannelSignal, type OpenChannel } from '../../shared/mesh/types.ts'
+/**
+ * Direct connections between tabs in this process. Signaling uses the real server, as in browsers, and frames then pass
+ * in memory.
+ */
+import {
+  DIRECT_CAPACITY,
+  type Channel,
+  type ChannelEvents,
+  type ChannelSignal,
+  type OpenChannel,
+} from '../../shared/mesh/types.ts'
 import { fakeSdp, endpointOf } from './fake-sdp.ts'
 
 const ends = new Map<number, LinkEnd>()
@@ -24,7 +33,9 @@ class LinkEnd implements Channel {
     if (signal.type === 'candidate') return
     const other = ends.get(endpointOf(signal.sdp))
     if (other === undefined) return
-    if (signal.type === 'offer') return this.#defer(() => this.#events.signal({ type: 'answer', sdp: fakeSdp(this.#number) }))
+    if (signal.type === 'offer') {
+      return this.#defer(() => this.#events.signal({ type: 'answer', sdp: fakeSdp(this.#number) }))
+    }
     this.#join(other)
     other.#join(this)
   }

@@ -1,6 +1,6 @@
 /**
- * The environment of end-to-end tests: the signaling server with the built page, and machines (browsers with a profile on disk). All
- * scenarios of a test file share them. Each scenario opens and closes its own tabs.
+ * The environment of end-to-end tests: the signaling server with the built page, and machines (browsers with a profile
+ * on disk). All scenarios of a test file share them. Each scenario opens and closes its own tabs.
  */
 import { mkdirSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
@@ -42,7 +42,9 @@ export class TestEnvironment {
     return this.#site
   }
 
-  /** Returns the browser with this name, starting it with its own profile if needed. `options` apply only at the start. */
+  /**
+   * Returns the browser with this name, starting it with its own profile if needed. `options` apply only at the start.
+   */
   async machine(name: string, options: ChromiumOptions = {}): Promise<Machine> {
     const running = this.#machines.get(name)
     if (running !== undefined) return running
@@ -95,7 +97,10 @@ export class Scenario {
     this.environment = environment
     this.url = url
     this.#allowedHosts = new Set([new URL(url).host])
-    this.#screenshots = join(SCREENSHOTS, (expect.getState().currentTestName ?? 'scene').replaceAll(/[^a-z0-9]+/gi, '-').slice(0, 80))
+    this.#screenshots = join(
+      SCREENSHOTS,
+      (expect.getState().currentTestName ?? 'scene').replaceAll(/[^a-z0-9]+/gi, '-').slice(0, 80),
+    )
   }
 
   /** All open tabs of this scenario. */
@@ -136,25 +141,32 @@ export class Scenario {
   }
 
   /**
-   * Opens a list in several tabs that all become members. `['A', 'A', 'B']` opens two on one machine and one on another, named A1, A2 and
-   * B3.
+   * Opens a list in several tabs that all become members. `['A', 'A', 'B']` opens two on one machine and one on
+   * another, named A1, A2 and B3.
    */
   async cluster(machines: readonly string[], list: string): Promise<readonly Tab[]> {
     const first = await this.createList(machines[0]!, `${machines[0]}1`, list)
     const tabs = [first]
-    for (const [i, machine] of machines.entries()) if (i > 0) tabs.push(await this.open(machine, `${machine}${i + 1}`, first.link))
+    for (const [i, machine] of machines.entries()) {
+      if (i > 0) tabs.push(await this.open(machine, `${machine}${i + 1}`, first.link))
+    }
     await this.untilJoined(tabs)
     return tabs
   }
 
-  /** Waits until these tabs are the only members, all know the same leader, and the right tabs vote in a committed configuration (A14). */
+  /**
+   * Waits until these tabs are the only members, all know the same leader, and the right tabs vote in a committed
+   * configuration (A14).
+   */
   async untilJoined(tabs: readonly WatchedTab[]): Promise<void> {
     const voters = expectedVoters(tabs)
     // Edits may be in flight, so this waits only for the log as it was when the configuration was complete.
     let joinedAt: number | null = null
     await this.until(`${voters} voters of ${tabs.length} tabs with a leader`, async () => {
       const all = await this.statuses(tabs)
-      const areMembers = all.every(({ id, members }) => members.some(({ node }) => node === id) && members.length === tabs.length)
+      const areMembers = all.every(
+        ({ id, members }) => members.some(({ node }) => node === id) && members.length === tabs.length,
+      )
       const isComplete = areMembers && haveLeaderAndVoters(all, voters)
       const index = isComplete ? (joinedAt ?? Math.max(...all.map(({ lastIndex }) => lastIndex))) : null
       joinedAt = index
@@ -163,14 +175,20 @@ export class Scenario {
   }
 
   /**
-   * Waits until all tabs know one leader and this many voters, have applied the same whole log, and have nothing pending. Call it before
-   * closing, killing or cutting off a tab, unless the test is about work in flight.
+   * Waits until all tabs know one leader and this many voters, have applied the same whole log, and have nothing
+   * pending. Call it before closing, killing or cutting off a tab, unless the test is about work in flight.
    */
-  async settled(tabs: readonly WatchedTab[], { voters = expectedVoters(tabs) }: { readonly voters?: number } = {}): Promise<void> {
+  async settled(
+    tabs: readonly WatchedTab[],
+    { voters = expectedVoters(tabs) }: { readonly voters?: number } = {},
+  ): Promise<void> {
     await this.until(`${tabs.length} tabs have settled with ${voters} voters`, async () => {
       const all = await this.statuses(tabs)
       const end = Math.max(...all.map(({ lastIndex }) => lastIndex))
-      return haveLeaderAndVoters(all, voters) && all.every(({ lastApplied, pending }) => lastApplied === end && pending === 0)
+      return (
+        haveLeaderAndVoters(all, voters) &&
+        all.every(({ lastApplied, pending }) => lastApplied === end && pending === 0)
+      )
     })
   }
 
@@ -214,7 +232,9 @@ export class Scenario {
       const items = await agreedBy(tabs)
       if (items === null) return false
       const expected = JSON.stringify(items.map(({ text, done }): ShownItem => ({ text, done, status: 'agreed' })))
-      if ((await Promise.all(tabs.map((tab) => tab.shown()))).some((shown) => JSON.stringify(shown) !== expected)) return false
+      if ((await Promise.all(tabs.map((tab) => tab.shown()))).some((shown) => JSON.stringify(shown) !== expected)) {
+        return false
+      }
       agreed = items
       // Check again: an item typed right after another is submitted only once the earlier one is rendered.
       return JSON.stringify(await agreedBy(tabs)) === JSON.stringify(items)
@@ -234,7 +254,9 @@ export class Scenario {
 
   expectNoExternalRequests(): void {
     const requested = this.#tabs.flatMap((tab) => (tab instanceof Tab ? tab.requests : []))
-    const outside = requested.filter((url) => !this.#allowedHosts.has(new URL(url).host) && !/^(?:data|blob):/.test(url))
+    const outside = requested.filter(
+      (url) => !this.#allowedHosts.has(new URL(url).host) && !/^(?:data|blob):/.test(url),
+    )
     expect(requested.length).toBeGreaterThan(0)
     expect(outside).toEqual([])
   }

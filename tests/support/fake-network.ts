@@ -1,6 +1,6 @@
 /**
- * In-memory channels and signaling, so that tests can run the real mesh in virtual time with silent peers, late timers, stale signals and
- * lost connections.
+ * In-memory channels and signaling, so that tests can run the real mesh in virtual time with silent peers, late timers,
+ * stale signals and lost connections.
  */
 import { TOPOLOGY_RULES } from '../../shared/mesh/topology.ts'
 import { Mesh } from '../../shared/mesh/mesh.ts'
@@ -34,8 +34,8 @@ export class FakeNetwork {
   hasSignaling = true
   arrivesAfter: Millis = 1
   /**
-   * If set, it replaces `arrivesAfter`, and each step takes as many round trips as on a real network where every tab is this far from the
-   * server and from the other tabs.
+   * If set, it replaces `arrivesAfter`, and each step takes as many round trips as on a real network where every tab is
+   * this far from the server and from the other tabs.
    */
   roundTrip: Millis | null = null
   /** Set if all tabs are in the same browser. */
@@ -95,11 +95,17 @@ export class FakeNetwork {
   }
 
   later(action: () => void, roundTrips: number = ROUND_TRIPS.frame): void {
-    this.#clock.wake(this.#clock.now() + (this.roundTrip === null ? this.arrivesAfter : roundTrips * this.roundTrip), action)
+    this.#clock.wake(
+      this.#clock.now() + (this.roundTrip === null ? this.arrivesAfter : roundTrips * this.roundTrip),
+      action,
+    )
   }
 }
 
-/** Signal encryption and admission, as in the current build. A tab without it signals unencrypted to every peer, as older builds do. */
+/**
+ * Signal encryption and admission, as in the current build. A tab without it signals unencrypted to every peer, as
+ * older builds do.
+ */
 export interface Secrecy {
   readonly signalKey: Uint8Array
   readonly admits: (hello: Uint8Array) => boolean
@@ -143,7 +149,10 @@ export class FakeNetworkTab {
       isProven: knows,
       admits: secrecy?.admits ?? (() => false),
       topologyRules: network.topologyRules,
-      openSignaling: secrecy === undefined ? introduce : withEncryptedSignals(new PeerCipher(secrecy.signalKey, tab), knows, introduce),
+      openSignaling:
+        secrecy === undefined
+          ? introduce
+          : withEncryptedSignals(new PeerCipher(secrecy.signalKey, tab), knows, introduce),
     })
   }
 
@@ -189,7 +198,9 @@ export class FakeNetworkTab {
     const others = [...this.#network.tabs.values()].filter((other) => other !== this && other.isInRoom)
     this.isInRoom = true
     this.#events!.up({ tabs: others.map(({ tab }) => tab), ice: [] } satisfies Joined)
-    for (const other of others) this.#network.later(() => other.isInRoom && other.#events!.joined(this.tab), ROUND_TRIPS.none)
+    for (const other of others) {
+      this.#network.later(() => other.isInRoom && other.#events!.joined(this.tab), ROUND_TRIPS.none)
+    }
   }
 
   leave(): void {
@@ -239,7 +250,12 @@ export class MemoryEnd implements Channel {
     this.#network = network
     this.#events = events
     this.#number = network.ends.length
-    if (initiator) network.later(() => !this.isClosed && events.signal({ type: 'offer', sdp: fakeSdp(this.#number) }), ROUND_TRIPS.none)
+    if (initiator) {
+      network.later(
+        () => !this.isClosed && events.signal({ type: 'offer', sdp: fakeSdp(this.#number) }),
+        ROUND_TRIPS.none,
+      )
+    }
   }
 
   send(frame: Uint8Array): boolean {
@@ -276,9 +292,12 @@ export class MemoryEnd implements Channel {
     if (signal.type === 'candidate' || this.isClosed) return
     const other = this.#network.ends[endpointOf(signal.sdp)]
     if (other === undefined) return
-    if (signal.type === 'offer')
-      this.#network.later(() => !this.isClosed && this.#events.signal({ type: 'answer', sdp: fakeSdp(this.#number) }), ROUND_TRIPS.none)
-    else if (this.#canConnect(other)) this.#join(other)
+    if (signal.type === 'offer') {
+      this.#network.later(
+        () => !this.isClosed && this.#events.signal({ type: 'answer', sdp: fakeSdp(this.#number) }),
+        ROUND_TRIPS.none,
+      )
+    } else if (this.#canConnect(other)) this.#join(other)
   }
 
   isConnected(): boolean {
@@ -309,6 +328,8 @@ export class MemoryEnd implements Channel {
   #join(other: MemoryEnd): void {
     this.#other = other
     other.#other = this
-    for (const end of [this, other]) this.#network.later(() => !end.isClosed && end.#events.opened(), ROUND_TRIPS.connect)
+    for (const end of [this, other]) {
+      this.#network.later(() => !end.isClosed && end.#events.opened(), ROUND_TRIPS.connect)
+    }
   }
 }

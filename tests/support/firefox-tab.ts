@@ -1,4 +1,6 @@
-/** A tab of a real Firefox. Puppeteer has fewer selectors than Playwright, so elements are found by their attributes. */
+/**
+ * A tab of a real Firefox. Puppeteer has fewer selectors than Playwright, so elements are found by their attributes.
+ */
 import type { Page } from 'puppeteer-core'
 import { WatchedTab, type DrivenPage } from './watched-tab.ts'
 

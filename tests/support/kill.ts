@@ -3,8 +3,8 @@ import { execFileSync } from 'node:child_process'
 import type { Machine } from './browser.ts'
 
 /**
- * Sends SIGKILL to every process of this machine's browser. Resolves once the browser is gone, with the time of the first signal in ms
- * since the epoch. The profile can be reused.
+ * Sends SIGKILL to every process of this machine's browser. Resolves once the browser is gone, with the time of the
+ * first signal in ms since the epoch. The profile can be reused.
  */
 export async function killMachine({ context, profile }: Machine): Promise<number> {
   const gone = new Promise<void>((resolve) => context.once('close', () => resolve()))
@@ -38,7 +38,10 @@ function signalTo(profile: string, signal: NodeJS.Signals): number {
 
 /** The ids of a browser's processes. The main process comes first, so that it cannot clean up after its children. */
 function processesOf(profile: string): ReadonlySet<number> {
-  const table = execFileSync('ps', ['-axww', '-o', 'pid=,ppid=,command='], { encoding: 'utf8', maxBuffer: 64 * 1024 * 1024 })
+  const table = execFileSync('ps', ['-axww', '-o', 'pid=,ppid=,command='], {
+    encoding: 'utf8',
+    maxBuffer: 64 * 1024 * 1024,
+  })
   const all = [...table.matchAll(/^ *(\d+) +(\d+) (.*)$/gm)].map(([, pid, parent, command]) => ({
     pid: Number(pid),
     parent: Number(parent),
@@ -47,7 +50,8 @@ function processesOf(profile: string): ReadonlySet<number> {
   const named = all.filter(({ command }) => command.includes(`--user-data-dir=${profile}`))
   named.sort((a, b) => Number(a.command.includes('--type=')) - Number(b.command.includes('--type=')))
   const pids = new Set(named.map(({ pid }) => pid))
-  // The headless shell's renderers do not name the profile, so add all descendants. The loop also visits the ids that it adds.
+  // The headless shell's renderers do not name the profile, so add all descendants. The loop also visits the ids that
+  // it adds.
   for (const ancestor of pids) {
     for (const { pid, parent } of all) if (parent === ancestor) pids.add(pid)
   }

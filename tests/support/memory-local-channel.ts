@@ -15,7 +15,9 @@ export class MemoryBrowser {
     return {
       probe: (to) => {
         for (const other of to === null ? this.#tabs.keys() : [to]) {
-          if (other !== tab) this.#deliver(other, (receiver) => (receiver.here(tab), this.#deliver(tab, (caller) => caller.here(other))))
+          if (other !== tab) {
+            this.#deliver(other, (receiver) => (receiver.here(tab), this.#deliver(tab, (caller) => caller.here(other))))
+          }
         }
       },
       send: (to, fragment) => this.#deliver(to, (receiver) => receiver.arrived(tab, fragment)),

@@ -129,6 +129,9 @@ export async function until(tab: PageTab, matches: (event: TransportEvent) => bo
   }
 }
 
-export const isUp = (other: { readonly id: string }) => (event: TransportEvent) => event.type === 'up' && event.tab === other.id
-export const isSignaling = (state: 'up' | 'down') => (event: TransportEvent) => event.type === 'signaling' && event.state === state
-export const isMessage = (text: string) => (event: TransportEvent) => event.type === 'message' && event.message === bytesOf(text)
+export const isUp = (other: { readonly id: string }) => (event: TransportEvent) =>
+  event.type === 'up' && event.tab === other.id
+export const isSignaling = (state: 'up' | 'down') => (event: TransportEvent) =>
+  event.type === 'signaling' && event.state === state
+export const isMessage = (text: string) => (event: TransportEvent) =>
+  event.type === 'message' && event.message === bytesOf(text)

@@ -61,7 +61,11 @@ export class NodeBrowser {
     const signalingFor = signalingAt(this.#address, clock)
     const changes = new Set<() => void>()
     const visibility = { isSeen: true }
-    const link = { secret, createSecret: () => createSecret(crypto.getRandomValues(new Uint8Array(16))), isKept: () => false }
+    const link = {
+      secret,
+      createSecret: () => createSecret(crypto.getRandomValues(new Uint8Array(16))),
+      isKept: () => false,
+    }
     const opened = await openLink(
       {
         secret,
@@ -76,7 +80,12 @@ export class NodeBrowser {
         isSeen: () => visibility.isSeen,
       },
       (options, server) =>
-        ListClient.open({ ...options, restAfter }, () => changes.forEach((changed) => changed()), {}, { ...link, server }),
+        ListClient.open(
+          { ...options, restAfter },
+          () => changes.forEach((changed) => changed()),
+          {},
+          { ...link, server },
+        ),
     )
     return new NodeTab(opened, secret, changes, visibility)
   }
@@ -89,7 +98,12 @@ export class NodeTab {
   readonly #changes: Set<() => void>
   readonly #visibility: { isSeen: boolean }
 
-  constructor({ client, mesh }: OpenLink<Mesh, ListClient>, secret: string, changes: Set<() => void>, visibility: { isSeen: boolean }) {
+  constructor(
+    { client, mesh }: OpenLink<Mesh, ListClient>,
+    secret: string,
+    changes: Set<() => void>,
+    visibility: { isSeen: boolean },
+  ) {
     this.client = client
     this.#mesh = mesh
     this.#secret = secret

@@ -1,4 +1,6 @@
-/** A test environment whose server can be stopped and restarted, with browsers that cache the page in a service worker. */
+/**
+ * A test environment whose server can be stopped and restarted, with browsers that cache the page in a service worker.
+ */
 import { startServer } from '../../server/server.ts'
 import { startChromium } from './browser.ts'
 import { builtPage } from './site.ts'

@@ -1,6 +1,6 @@
 /**
- * A Chromium without Playwright's launch defaults: hidden tabs are really hidden and throttled, and the back-forward cache is on. In a
- * Chromium that Playwright launches, every page counts as visible and none is cached.
+ * A Chromium without Playwright's launch defaults: hidden tabs are really hidden and throttled, and the back-forward
+ * cache is on. In a Chromium that Playwright launches, every page counts as visible and none is cached.
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -13,7 +13,14 @@ import { CHROMIUM_ARGS, findChromium, type Machine } from './browser.ts'
 
 export async function startPlainChromium(flags: readonly string[] = []): Promise<Machine> {
   const profile = await mkdtemp(join(tmpdir(), 'flotilla-plain-'))
-  const args = ['--headless=new', ...CHROMIUM_ARGS, ...flags, `--user-data-dir=${profile}`, '--remote-debugging-port=0', 'about:blank']
+  const args = [
+    '--headless=new',
+    ...CHROMIUM_ARGS,
+    ...flags,
+    `--user-data-dir=${profile}`,
+    '--remote-debugging-port=0',
+    'about:blank',
+  ]
   const child = spawn(findChromium()!, args, { stdio: 'ignore' })
   const browser = await chromium.connectOverCDP(await addressOf(profile), { noDefaults: true })
   const close = async (): Promise<void> => {

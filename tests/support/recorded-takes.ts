@@ -1,4 +1,6 @@
-/** Has tabs concurrently take, give back, take over and read items, and records the history for a linearizability check. */
+/**
+ * Has tabs concurrently take, give back, take over and read items, and records the history for a linearizability check.
+ */
 import type { ConsoleItem, Flotilla } from '../../client/tab/console.ts'
 import type { Command, CommandId, CommandResult, ItemId } from '../../shared/list/commands.ts'
 import { History, seenOf } from '../../shared/sim/client-history.ts'
@@ -32,12 +34,18 @@ export class RecordedTakes {
   readonly looks: RecordedRead[] = []
   #moment = 0
 
-  /** Gives the tabs a shared logical clock. An operation takes effect between the clock values that its tab reads before and after it. */
+  /**
+   * Gives the tabs a shared logical clock. An operation takes effect between the clock values that its tab reads before
+   * and after it.
+   */
   async watch(tabs: readonly Tab[]): Promise<void> {
     await Promise.all(tabs.map(({ page }) => page.exposeFunction('moment', () => ++this.#moment)))
   }
 
-  /** The tab takes and reads each item in order. Depending on `seed`, it then gives the item back, takes it over, or leaves it. */
+  /**
+   * The tab takes and reads each item in order. Depending on `seed`, it then gives the item back, takes it over, or
+   * leaves it.
+   */
   async run({ page }: Tab, items: readonly ItemId[], seed: number): Promise<void> {
     const [takes, looks] = await page.evaluate(
       async ([items, seed]) => {

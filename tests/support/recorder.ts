@@ -1,6 +1,7 @@
 /**
- * Records the events of a transport, in order and as text, so that they can be passed from a page to a test. Long messages are described
- * by their length alone, because megabytes of base64 would block the page for seconds. Runs in pages and in Node.
+ * Records the events of a transport, in order and as text, so that they can be passed from a page to a test. Long
+ * messages are described by their length alone, because megabytes of base64 would block the page for seconds. Runs in
+ * pages and in Node.
  */
 import type { Transport } from '../../shared/host/ports.ts'
 
@@ -75,8 +76,8 @@ export class Recorder {
 const PATTERN = /^pattern:(\d+)$/
 
 /**
- * Encodes a short message as base64. A long one becomes `pattern:<length>` if it is the test pattern of `decodeMessage`, or else
- * `changed:<length>`.
+ * Encodes a short message as base64. A long one becomes `pattern:<length>` if it is the test pattern of
+ * `decodeMessage`, or else `changed:<length>`.
  */
 function encodeMessage(bytes: Uint8Array): string {
   if (bytes.byteLength < 10_000) return toBase64(bytes)

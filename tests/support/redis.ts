@@ -12,9 +12,13 @@ export async function startRedis(
   options: readonly string[] = [],
 ): Promise<{ readonly url: string; readonly port: number; stop(): Promise<void> }> {
   const port = samePort ?? (await freePort())
-  const child = spawn(PROGRAM!, ['--port', String(port), '--bind', '127.0.0.1', '--save', '', '--appendonly', 'no', ...options], {
-    stdio: ['ignore', 'pipe', 'inherit'],
-  })
+  const child = spawn(
+    PROGRAM!,
+    ['--port', String(port), '--bind', '127.0.0.1', '--save', '', '--appendonly', 'no', ...options],
+    {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    },
+  )
   await new Promise<void>((resolve) => {
     child.stdout.on('data', (chunk) => String(chunk).includes('Ready to accept connections') && resolve())
   })

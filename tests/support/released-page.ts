@@ -1,4 +1,7 @@
-/** Serves the page of a released build in place of the current one, through Playwright routes. Signaling still uses the current server. */
+/**
+ * Serves the page of a released build in place of the current one, through Playwright routes. Signaling still uses the
+ * current server.
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'

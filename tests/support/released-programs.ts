@@ -1,6 +1,6 @@
 /**
- * The server and the room library of a release. The server is its `server/main.ts`, bundled by esbuild with all packages left
- * external, and `room.js` is from its `dist`.
+ * The server and the room library of a release. The server is its `server/main.ts`, bundled by esbuild with all
+ * packages left external, and `room.js` is from its `dist`.
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -16,7 +16,10 @@ export interface ReleasedPrograms {
   remove(): void
 }
 
-/** Unpacks the programs inside `node_modules`, where the server finds its packages. Only 17beb1e still needs `@scure/base`. */
+/**
+ * Unpacks the programs inside `node_modules`, where the server finds its packages. Only 17beb1e still needs
+ * `@scure/base`.
+ */
 export function unpackReleasedPrograms(build: keyof typeof FILES = '17beb1e'): ReleasedPrograms {
   const cache = join(import.meta.dirname, '../../node_modules/.cache')
   mkdirSync(cache, { recursive: true })
@@ -24,5 +27,9 @@ export function unpackReleasedPrograms(build: keyof typeof FILES = '17beb1e'): R
   const packed = gunzipSync(readFileSync(join(import.meta.dirname, `${FILES[build]}.json.gz`)))
   const files = JSON.parse(packed.toString()) as Readonly<Record<string, string>>
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text)
-  return { server: join(folder, 'main.mjs'), roomLibrary: join(folder, 'room.js'), remove: () => rmSync(folder, { recursive: true }) }
+  return {
+    server: join(folder, 'main.mjs'),
+    roomLibrary: join(folder, 'room.js'),
+    remove: () => rmSync(folder, { recursive: true }),
+  }
 }

@@ -5,20 +5,30 @@ import type { Tab } from './tab.ts'
 
 /** `tab` must show the front page. The data is in use from the next page load on. */
 export async function fillStorage(scenario: Scenario, tab: Tab, stored: StoredBrowser): Promise<void> {
-  await scenario.until('the page made its database', () => tab.page.evaluate(async () => (await indexedDB.databases()).length > 0))
+  await scenario.until('the page made its database', () =>
+    tab.page.evaluate(async () => (await indexedDB.databases()).length > 0),
+  )
   // Passed as JSON, because the type is too deep for Playwright's serialization types.
   await tab.page.evaluate(async (text) => {
     const { origin, journals, localStorage: settings } = JSON.parse(text) as StoredBrowser
     Object.assign(localStorage, settings)
-    const buckets = (navigator as unknown as { storageBuckets: { open(name: string): Promise<{ indexedDB: IDBFactory }> } }).storageBuckets
+    const buckets = (
+      navigator as unknown as { storageBuckets: { open(name: string): Promise<{ indexedDB: IDBFactory }> } }
+    ).storageBuckets
     const valueOf = (value: unknown): unknown =>
       typeof value === 'object' && value !== null && 'bytes' in value
         ? Uint8Array.from(atob(String(value.bytes)), (letter) => letter.charCodeAt(0))
         : value
-    const fill = (factory: IDBFactory, name: string, stores: Readonly<Record<string, readonly (readonly [IDBValidKey, unknown])[]>>) =>
+    const fill = (
+      factory: IDBFactory,
+      name: string,
+      stores: Readonly<Record<string, readonly (readonly [IDBValidKey, unknown])[]>>,
+    ) =>
       new Promise<void>((resolve, reject) => {
         const request = factory.open(name, 1)
-        request.addEventListener('upgradeneeded', () => Object.keys(stores).forEach((store) => request.result.createObjectStore(store)))
+        request.addEventListener('upgradeneeded', () =>
+          Object.keys(stores).forEach((store) => request.result.createObjectStore(store)),
+        )
         request.addEventListener('success', () => {
           const transaction = request.result.transaction(Object.keys(stores), 'readwrite')
           for (const [name, rows] of Object.entries(stores)) {

@@ -24,9 +24,16 @@ export type StartProxy = (front: ProxyOptions) => Promise<() => Promise<void>>
 
 export const startNginx: StartProxy = async ({ url, port, within, cdn }) => {
   const home = newHome()
-  const block = documented('location').replace('\n', `\n${cdn === undefined ? '' : documented('set_real_ip_from', cdn)}`)
-  const location = block.replace('location /lists/', `location ${url.pathname}`).replace('127.0.0.1:3000', `127.0.0.1:${port}`)
-  const temporary = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((name) => `${name}_temp_path ${home}/${name};`).join('\n')
+  const block = documented('location').replace(
+    '\n',
+    `\n${cdn === undefined ? '' : documented('set_real_ip_from', cdn)}`,
+  )
+  const location = block
+    .replace('location /lists/', `location ${url.pathname}`)
+    .replace('127.0.0.1:3000', `127.0.0.1:${port}`)
+  const temporary = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi']
+    .map((name) => `${name}_temp_path ${home}/${name};`)
+    .join('\n')
   let listen = `listen ${url.port};`
   if (url.protocol === 'https:') {
     await ownCertificate(home, [url.hostname])
@@ -67,7 +74,9 @@ export const startCaddy: StartProxy = async ({ url, port, within, cdn }) => {
 
 /** The code block of docs/running.md that begins with this directive. */
 function documented(directive: string, cdn = ''): string {
-  const [, block] = new RegExp(`\`{3}\\w+\\n(${directive} [^\`]*)`).exec(readFileSync(join(ROOT, 'docs/running.md'), 'utf8'))!
+  const [, block] = new RegExp(`\`{3}\\w+\\n(${directive} [^\`]*)`).exec(
+    readFileSync(join(ROOT, 'docs/running.md'), 'utf8'),
+  )!
   return block!.replace('203.0.113.0/24', cdn)
 }
 

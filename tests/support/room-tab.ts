@@ -58,7 +58,12 @@ export class RoomTab {
   }
 
   view(): Promise<Pick<SomeRoom, 'state' | 'people' | 'waiting' | 'link'>> {
-    return this.page.evaluate(() => ({ state: room.state, people: room.people, waiting: room.waiting, link: room.link }))
+    return this.page.evaluate(() => ({
+      state: room.state,
+      people: room.people,
+      waiting: room.waiting,
+      link: room.link,
+    }))
   }
 
   goOn(): Promise<void> {
@@ -74,7 +79,9 @@ export class RoomEnvironment {
   /** The options of each app that was opened. */
   readonly #apps: string[] = []
   #signaling: AttachedSignaling | null = null
-  readonly #http = createServer((request, response) => response.setHeader('content-type', 'text/html').end(this.#pageFor(request.url!)))
+  readonly #http = createServer((request, response) =>
+    response.setHeader('content-type', 'text/html').end(this.#pageFor(request.url!)),
+  )
   readonly #address = this.#listen()
 
   /** Opens the app in a new tab of this browser, in a new room or in that of `link`. */
@@ -82,7 +89,9 @@ export class RoomEnvironment {
     const { context } = await this.machine(machine)
     const page = await context.newPage()
     if (!this.#apps.includes(options)) this.#apps.push(options)
-    await page.goto(`${await this.#address}?name=${name}&app=${this.#apps.indexOf(options)}${new URL(link, 'http://localhost').hash}`)
+    await page.goto(
+      `${await this.#address}?name=${name}&app=${this.#apps.indexOf(options)}${new URL(link, 'http://localhost').hash}`,
+    )
     await page.evaluate(() => (window as unknown as { opened: Promise<unknown> }).opened.then(() => null))
     return new RoomTab(name, page)
   }

@@ -1,14 +1,27 @@
-/** The server's programs as plain JavaScript. A process starts from the bundle in a quarter of the CPU time that it needs through tsx. */
+/**
+ * The server's programs as plain JavaScript. A process starts from the bundle in a quarter of the CPU time that it
+ * needs through tsx.
+ */
 import { join } from 'node:path'
 import { cachedBuild } from './build-cache.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 const PROGRAMS = ['main', 'keeper/main', 'keeper/commands'] as const
-const SOURCES = ['server', 'shared', 'client', 'library', 'tsconfig.base.json', 'package-lock.json', 'tests/support/server-bundle.ts']
+const SOURCES = [
+  'server',
+  'shared',
+  'client',
+  'library',
+  'tsconfig.base.json',
+  'package-lock.json',
+  'tests/support/server-bundle.ts',
+]
 
 let bundle: Promise<string> | undefined
 
-/** The path of the bundled `server/<program>.ts`. The bundled server does not find the built page unless DIST is set. */
+/**
+ * The path of the bundled `server/<program>.ts`. The bundled server does not find the built page unless DIST is set.
+ */
 export async function bundledProgram(program: (typeof PROGRAMS)[number]): Promise<string> {
   bundle ??= cachedBuild('server', SOURCES, buildInto)
   return join(await bundle, `${program}.mjs`)

@@ -10,8 +10,8 @@ import { bundledProgram } from './server-bundle.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 /**
- * `PACKED` is the CLI of an installed package, `node_modules/flotilla/scripts/flotilla.mjs`. If it is set, server processes run that
- * instead of the sources.
+ * `PACKED` is the CLI of an installed package, `node_modules/flotilla/scripts/flotilla.mjs`. If it is set, server
+ * processes run that instead of the sources.
  */
 const PACKED = process.env['PACKED'] ?? ''
 
@@ -31,7 +31,10 @@ export interface SiteProcess extends Site {
   whileSuspended(action: () => Promise<void>): Promise<void>
 }
 
-/** Starts an in-process server. It serves the page in DIST if that is set, and otherwise builds the page if its sources changed. */
+/**
+ * Starts an in-process server. It serves the page in DIST if that is set, and otherwise builds the page if its sources
+ * changed.
+ */
 export async function serveSite(): Promise<Site> {
   const server = await startServer({ port: 0, stun: 0, dist: await builtPage() })
   return { url: `http://localhost:${server.port}/`, close: () => server.close() }
@@ -74,7 +77,10 @@ export async function serveSiteProcess(
 }
 
 /** Starts a server process with the keeper enabled, in a temporary data folder. */
-export async function serveKeeper(settings: Readonly<Record<string, string>> = {}, place?: Place): Promise<SiteProcess> {
+export async function serveKeeper(
+  settings: Readonly<Record<string, string>> = {},
+  place?: Place,
+): Promise<SiteProcess> {
   const folder = mkdtempSync(join(tmpdir(), 'keeper-'))
   const site = await serveSiteProcess({ KEEP: join(folder, 'lists'), ...settings }, place)
   return {
@@ -94,8 +100,8 @@ export function emptyPage(): string {
 }
 
 /**
- * Spawns the server and resolves once it listens. `within` is a command prefix, and `settings` are the environment variables of
- * docs/running.md. `serverArgs` tell Node which server to run.
+ * Spawns the server and resolves once it listens. `within` is a command prefix, and `settings` are the environment
+ * variables of docs/running.md. `serverArgs` tell Node which server to run.
  */
 export async function spawnServer(
   dist: string,
@@ -108,7 +114,15 @@ export async function spawnServer(
   const [program, ...rest] = [...within, process.execPath, ...(serverArgs ?? (await defaultServerArgs()))]
   const child = spawn(program!, rest, {
     cwd: ROOT,
-    env: { ...process.env, PORT: String(port), HOST: host, HTTPS_PORT: 'off', KEEP: 'off', DIST: PACKED === '' ? dist : '', ...settings },
+    env: {
+      ...process.env,
+      PORT: String(port),
+      HOST: host,
+      HTTPS_PORT: 'off',
+      KEEP: 'off',
+      DIST: PACKED === '' ? dist : '',
+      ...settings,
+    },
     stdio: ['ignore', 'pipe', 'inherit'],
   })
   // Not `for await`: leaving such a loop closes the pipe, but the server continues to write.

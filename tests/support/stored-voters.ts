@@ -11,7 +11,9 @@ export async function storedVoterCounts(page: Page): Promise<readonly number[]> 
     }
     const result = <T>(request: IDBRequest<T>): Promise<T> =>
       new Promise((resolve) => request.addEventListener('success', () => resolve(request.result)))
-    const nodes = Object.entries<string>(sessionStorage).flatMap(([key, node]) => (key.startsWith('flotilla:node') ? node : []))
+    const nodes = Object.entries<string>(sessionStorage).flatMap(([key, node]) =>
+      key.startsWith('flotilla:node') ? node : [],
+    )
     const all = []
     for (const bucket of await storageBuckets.keys()) {
       if (!nodes.some((node) => bucket.includes(node))) continue

@@ -86,7 +86,11 @@ export abstract class WatchedTab {
       return rows.map((row) => {
         const box = row.querySelector<HTMLInputElement>('input[type=checkbox]')
         // Pages up to 0.4.0 name the attribute `data-standing`.
-        return { text: box?.ariaLabel ?? '', done: box?.checked ?? false, status: row.dataset['status'] ?? row.dataset['standing'] ?? '' }
+        return {
+          text: box?.ariaLabel ?? '',
+          done: box?.checked ?? false,
+          status: row.dataset['status'] ?? row.dataset['standing'] ?? '',
+        }
       })
     }, null)
   }
@@ -100,7 +104,10 @@ export abstract class WatchedTab {
     if (refused.length > 0) throw new Error(`${this.name}: refused ${JSON.stringify(refused)}`)
   }
 
-  /** Submits edits `prefix 1`, `prefix 2` and so on until `stopLoad`, with several in flight. Agreed ones are collected in `agreed`. */
+  /**
+   * Submits edits `prefix 1`, `prefix 2` and so on until `stopLoad`, with several in flight. Agreed ones are collected
+   * in `agreed`.
+   */
   async startLoad(prefix: string): Promise<void> {
     if (!this.#isCallbackExposed) await this.#page.exposeFunction('agreed', (text) => void this.agreed.push(text))
     this.#isCallbackExposed = true

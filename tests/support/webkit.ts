@@ -1,4 +1,7 @@
-/** Debian's WebKitGTK, as a stand-in for Safari, on Xvfb and driven by WebDriver. It runs scripts but accepts no key presses. */
+/**
+ * Debian's WebKitGTK, as a stand-in for Safari, on Xvfb and driven by WebDriver. It runs scripts but accepts no key
+ * presses.
+ */
 import { spawn, type ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
@@ -24,7 +27,9 @@ export class WebKit {
 
   static async start(): Promise<WebKit> {
     // Xvfb picks a free display and writes its number to file descriptor 3.
-    const screen = spawn(SCREEN!, ['-displayfd', '3', '-screen', '0', '1200x900x24'], { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] })
+    const screen = spawn(SCREEN!, ['-displayfd', '3', '-screen', '0', '1200x900x24'], {
+      stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
+    })
     const [number] = (await once(screen.stdio[3]!, 'data')) as [Buffer]
     const port = await freePort()
     const driver = spawn(DRIVER!, [`--port=${port}`, '--host=127.0.0.1'], {
@@ -39,7 +44,9 @@ export class WebKit {
     const url = `http://127.0.0.1:${port}/session`
     const binary = BROWSERS.find((path) => existsSync(path))
     const wanted = { 'webkitgtk:browserOptions': { binary, args: ['--automation'] } }
-    const { sessionId } = (await retryUntilListening(() => call('POST', url, { capabilities: { alwaysMatch: wanted } }))) as {
+    const { sessionId } = (await retryUntilListening(() =>
+      call('POST', url, { capabilities: { alwaysMatch: wanted } }),
+    )) as {
       sessionId: string
     }
     return new WebKit(screen, driver, `${url}/${sessionId}`)

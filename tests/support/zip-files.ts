@@ -13,7 +13,9 @@ const CONTENT_TYPES = '<Types xmlns="http://schemas.openxmlformats.org/package/2
 
 /** Level 0 stores the files uncompressed. */
 export function zip(files: Readonly<Record<string, string | Uint8Array>>, level: 0 | 1 = 1): Uint8Array<ArrayBuffer> {
-  const entries = Object.entries(files).map(([name, content]) => [name, typeof content === 'string' ? strToU8(content) : content] as const)
+  const entries = Object.entries(files).map(
+    ([name, content]) => [name, typeof content === 'string' ? strToU8(content) : content] as const,
+  )
   return zipSync(Object.fromEntries(entries), { level })
 }
 
@@ -25,12 +27,15 @@ export function workbook(
   const names = Object.keys(sheets)
   const parts = Object.values(sheets).map((rows, at) => {
     const xml = rows.map(
-      (cells, row) => `<row r="${row + 1}">${cells.map((value, column) => cell(addressOf(row, column), value)).join('')}</row>`,
+      (cells, row) =>
+        `<row r="${row + 1}">${cells.map((value, column) => cell(addressOf(row, column), value)).join('')}</row>`,
     )
     const merged = rows.flatMap((cells, row) =>
       cells.flatMap((value, column) =>
         typeof value === 'object' && (value.columns ?? value.rows) !== undefined
-          ? [`<mergeCell ref="${addressOf(row, column)}:${addressOf(row + (value.rows ?? 1) - 1, column + (value.columns ?? 1) - 1)}"/>`]
+          ? [
+              `<mergeCell ref="${addressOf(row, column)}:${addressOf(row + (value.rows ?? 1) - 1, column + (value.columns ?? 1) - 1)}"/>`,
+            ]
           : [],
       ),
     )
@@ -41,7 +46,8 @@ export function workbook(
     ] as const
   })
   const tags = names.map(
-    (name, at) => `<sheet name="${name}" sheetId="${at + 1}"${name in states ? ` state="${states[name]}"` : ''} r:id="r${at + 1}"/>`,
+    (name, at) =>
+      `<sheet name="${name}" sheetId="${at + 1}"${name in states ? ` state="${states[name]}"` : ''} r:id="r${at + 1}"/>`,
   )
   return zip({
     '[Content_Types].xml': CONTENT_TYPES,
@@ -62,7 +68,9 @@ const addressOf = (row: number, column: number): string => `${'ABCDEFGH'[column]
 
 /** An empty string gives a cell that is only formatted. */
 function cell(address: string, value: Cell): string {
-  if (typeof value === 'object') return cell(address, value.text).replace('<c', `<c s="${Number(value.struck === true)}"`)
+  if (typeof value === 'object') {
+    return cell(address, value.text).replace('<c', `<c s="${Number(value.struck === true)}"`)
+  }
   if (value === '') return `<c r="${address}" s="0"/>`
   if (typeof value === 'string') return `<c r="${address}" t="inlineStr"><is><t>${value}</t></is></c>`
   return `<c r="${address}"${typeof value === 'boolean' ? ' t="b"' : ''}><v>${Number(value)}</v></c>`
@@ -79,6 +87,8 @@ export function wordDocument(body: string, part = 'word/document.xml'): Uint8Arr
 }
 
 function relationships(type: string, targets: readonly string[]): string {
-  const tags = targets.map((target, at) => `<Relationship Id="r${at + 1}" Type="${OFFICE}/${type}" Target="${target}"/>`)
+  const tags = targets.map(
+    (target, at) => `<Relationship Id="r${at + 1}" Type="${OFFICE}/${type}" Target="${target}"/>`,
+  )
   return `<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships">${tags.join('')}</Relationships>`
 }

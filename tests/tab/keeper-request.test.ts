@@ -81,7 +81,11 @@ test('K10: a keeper on another computer is not shown as this server', () => {
 
 test('K10: a page on plain http offers no Stop, which would send the secret unencrypted', () => {
   vi.stubGlobal('isSecureContext', false)
-  expect(pageWith({ keeps: true }).copy.update([phone, keeper], true)).toEqual({ is: 'on', problem: null, isReadOnly: true })
+  expect(pageWith({ keeps: true }).copy.update([phone, keeper], true)).toEqual({
+    is: 'on',
+    problem: null,
+    isReadOnly: true,
+  })
 })
 
 test('K10: while the server is unreachable, neither Keep nor Stop is offered, and a kept list is still shown as kept', () => {

@@ -6,7 +6,15 @@ import { ListClient } from '../../shared/list-client/list-client.ts'
 import { add } from '../supervisor/replicas.ts'
 import { BrowsersFixture, texts } from '../supervisor/fixture.ts'
 
-const progress = { state: 'stream', matchIndex: 9, nextIndex: 10, inFlight: 0, bytesInFlight: 0, windowBytes: 1, roundTripMs: 1 }
+const progress = {
+  state: 'stream',
+  matchIndex: 9,
+  nextIndex: 10,
+  inFlight: 0,
+  bytesInFlight: 0,
+  windowBytes: 1,
+  roundTripMs: 1,
+}
 const other = { node: 'b', voter: true, progress }
 const STATUS = {
   voters: ['a', 'b'],
@@ -26,8 +34,14 @@ test.each([
   ['is false without a leader', { leader: null }, false],
   ['is false while an edit is pending', { pending: 1 }, false],
   ['is false if only one of two other voters is connected', { voters: ['a', 'b', 'c'] }, false],
-  ['is true on a follower, which does not know progress', { leader: 'b', members: [{ ...other, progress: null }] }, true],
-])('K7: canSpare %s', (_, differs, expected) => expect(canSpare({ ...STATUS, ...differs } as unknown as Status)).toBe(expected))
+  [
+    'is true on a follower, which does not know progress',
+    { leader: 'b', members: [{ ...other, progress: null }] },
+    true,
+  ],
+])('K7: canSpare %s', (_, differs, expected) =>
+  expect(canSpare({ ...STATUS, ...differs } as unknown as Status)).toBe(expected),
+)
 
 test("K7, G7: a browser that forced its own cluster leaves the list only after that cluster's changes are merged", async () => {
   const fixture = await BrowsersFixture.open(30)
@@ -61,7 +75,8 @@ test("K7, L14: a sole voter with a slow disk leaves only after it has stored its
     if (!opened.ok) return opened
     const { journal } = opened.value
     const append = journal.append.bind(journal)
-    journal.append = (number, record) => new Promise((resolve) => clock.wake(clock.now() + 130, () => resolve(append(number, record))))
+    journal.append = (number, record) =>
+      new Promise((resolve) => clock.wake(clock.now() + 130, () => resolve(append(number, record))))
     return opened
   }
   const opening = ListClient.open(options, () => {}, {})

@@ -138,7 +138,10 @@ test('a host without fault injection counts a faults frame as unknown and keeps 
   fixture.connect('t2', CLUSTER, first('n2'))
   await fixture.pass(400)
   const term = fixture.term!
-  fixture.listener.message('t2', encodeFaults({ cluster: CLUSTER, by: 'Ana', cut: ['t2'], paused: true, slow: 1_000, lose: 100 }))
+  fixture.listener.message(
+    't2',
+    encodeFaults({ cluster: CLUSTER, by: 'Ana', cut: ['t2'], paused: true, slow: 1_000, lose: 100 }),
+  )
   const before = fixture.sent.length
   await fixture.pass(1_000)
   expect(fixture.sent.length).toBeGreaterThan(before)

@@ -28,7 +28,15 @@ test('G10d: a fresh copy retires the nodes that no other tab runs, and keeps the
 
 test('a fresh copy does not retire nodes of another cluster, which may have unmerged edits', async () => {
   const machine = await Machine.withList()
-  const before = { node: 'before', room: ROOM, lastTerm: 1, lastIndex: 9, incarnation: 1, retired: false, cluster: 'f'.repeat(32) }
+  const before = {
+    node: 'before',
+    room: ROOM,
+    lastTerm: 1,
+    lastIndex: 9,
+    incarnation: 1,
+    retired: false,
+    cluster: 'f'.repeat(32),
+  }
   const options = machine.options('t1')
   const client = await ListClient.open(options, () => {})
   await machine.registry.putNode(before)
@@ -36,5 +44,8 @@ test('a fresh copy does not retire nodes of another cluster, which may have unme
   await machine.clock.pass(5_000)
   await retiring
   const nodes = await machine.registry.nodes(ROOM)
-  expect(Object.fromEntries(nodes.map(({ node, retired }) => [node, retired]))).toEqual({ before: false, founder: true })
+  expect(Object.fromEntries(nodes.map(({ node, retired }) => [node, retired]))).toEqual({
+    before: false,
+    founder: true,
+  })
 })

@@ -1,7 +1,20 @@
 import { describe, expect, test } from 'vitest'
 import { clean, cleanLine, linesIn } from '../../client/text/clean.ts'
 
-const INVISIBLE = ['\u200b', '\u200c', '\u200d', '\u200e', '\u200f', '\u2060', '\ufeff', '\u00ad', '\u2028', '\u0000', '\u001b', '\u007f']
+const INVISIBLE = [
+  '\u200b',
+  '\u200c',
+  '\u200d',
+  '\u200e',
+  '\u200f',
+  '\u2060',
+  '\ufeff',
+  '\u00ad',
+  '\u2028',
+  '\u0000',
+  '\u001b',
+  '\u007f',
+]
 const MORE_INVISIBLE = [
   '\u061c',
   '\u034f',

@@ -2,7 +2,11 @@
 import { expect, test } from 'vitest'
 import { DONE_VALUE, isDate, isPlaceholderDate } from '../../client/text/done-words.ts'
 
-const readings = (value: string): readonly boolean[] => [isPlaceholderDate(value), isDate(value), DONE_VALUE.test(value)]
+const readings = (value: string): readonly boolean[] => [
+  isPlaceholderDate(value),
+  isDate(value),
+  DONE_VALUE.test(value),
+]
 
 test.each([
   '0001-01-01T00:00:00Z',
@@ -19,7 +23,11 @@ test.each([
   'NULL',
 ])('the placeholder %s is not a completion date', (value) => expect(readings(value)).toEqual([true, false, false]))
 
-test.each(['2026-01-01T00:00:00.0001Z', '01.01.2026', '1/1/26', 'Dec 20, 2026 at 10:00', '20-Dec-26', '2026-03-01 1900'])(
-  '%s is a completion date',
-  (value) => expect(readings(value)).toEqual([false, true, true]),
-)
+test.each([
+  '2026-01-01T00:00:00.0001Z',
+  '01.01.2026',
+  '1/1/26',
+  'Dec 20, 2026 at 10:00',
+  '20-Dec-26',
+  '2026-03-01 1900',
+])('%s is a completion date', (value) => expect(readings(value)).toEqual([false, true, true]))

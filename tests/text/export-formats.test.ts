@@ -36,8 +36,9 @@ describe('export formats', () => {
     (text) => {
       const items = [true, false, false].map((done) => ({ text, done }))
       const copies = { 'a.txt': asText, 'a.md': asMarkdown, 'a.json': asJson, '': asMessage }
-      for (const [file, write] of Object.entries(copies))
+      for (const [file, write] of Object.entries(copies)) {
         expect(listsIn(file, write('Trip', items)), file).toEqual([{ name: 'Trip', items }])
+      }
     },
   )
 
@@ -61,6 +62,8 @@ describe('export formats', () => {
   )
 
   test('the chat format has the list name and one checkbox line per item', () => {
-    expect(asMessage('Trip', [ITEMS[0]!, ITEMS[4]!, ITEMS[5]!])).toBe('Trip\n☐ Tent, *the big one*\n☐ Two\n   lines\n☑ C:\\files')
+    expect(asMessage('Trip', [ITEMS[0]!, ITEMS[4]!, ITEMS[5]!])).toBe(
+      'Trip\n☐ Tent, *the big one*\n☐ Two\n   lines\n☑ C:\\files',
+    )
   })
 })

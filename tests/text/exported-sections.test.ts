@@ -94,7 +94,10 @@ describe('exporting a list with sections', () => {
   })
 
   test('a copy of all lists imports as the same lists, even if their names look like headings', () => {
-    const anyList = fc.record({ name: fc.constantFrom('Shop', 'Shop:', '# Shop', '## Shop'), items: anyItems(['\n', '\n\n']) })
+    const anyList = fc.record({
+      name: fc.constantFrom('Shop', 'Shop:', '# Shop', '## Shop'),
+      items: anyItems(['\n', '\n\n']),
+    })
     fc.assert(
       fc.property(fc.array(anyList, { minLength: 1, maxLength: 3 }), (lists) => {
         expect(listsIn('Flotilla.txt', asTexts(lists))).toEqual(lists)
@@ -104,6 +107,8 @@ describe('exporting a list with sections', () => {
   })
 
   test('the further lines of an item do not become headings when a list is copied as text', () => {
-    expect(itemsOf(asMessage('', [{ text: 'Cake\nWith:\nnuts', done: false }])).filter(({ heading }) => heading)).toEqual([])
+    expect(
+      itemsOf(asMessage('', [{ text: 'Cake\nWith:\nnuts', done: false }])).filter(({ heading }) => heading),
+    ).toEqual([])
   })
 })

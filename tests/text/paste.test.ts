@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest'
 import { pastedInto } from '../../client/ui/browser/paste.ts'
 
-/** Pastes `text` into `field`, where "|" marks the caret. Returns the inserted text, or the items with "✓" before done ones. */
+/**
+ * Pastes `text` into `field`, where "|" marks the caret. Returns the inserted text, or the items with "✓" before done
+ * ones.
+ */
 const paste = (field: string, text: string) => {
   const [before = '', after = ''] = field.split('|')
   const pasted = pastedInto({ before, after }, text)
@@ -26,7 +29,12 @@ test.each([
 test.each([
   ['slide text with vertical tabs', '|', 'Tea\vCoffee\vSugar', ['Tea', 'Coffee', 'Sugar']],
   ['a ticked line in an empty field', '|', '[x] Salt', ['✓Salt']],
-  ['several lines in the middle of a text', 'Buy |for Ana', '- [x] bread\n- [x] milk\n- rye ', ['Buy bread', '✓milk', 'rye for Ana']],
+  [
+    'several lines in the middle of a text',
+    'Buy |for Ana',
+    '- [x] bread\n- [x] milk\n- rye ',
+    ['Buy bread', '✓milk', 'rye for Ana'],
+  ],
   ['complete lines in the middle of a text', 'Tent|Stove', '\nRope\nKite\n', ['Tent', 'Rope', 'Kite', 'Stove']],
   ['several lines after a word', 'Sugar|', ' brown\nMilk', ['Sugar brown', 'Milk']],
   ['a list with invisible lines', '|', 'Milk\n\u200b\n\u200e\n\u2060\nEggs', ['Milk', 'Eggs']],

@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { itemsOf } from '../../client/text/pasted.ts'
 
 /** Parses the lines as one paste. Returns the item texts, with "✓" before done ones. */
-const read = (...lines: readonly string[]) => itemsOf(lines.join('\n')).map(({ text, done }) => (done ? `✓${text}` : text))
+const read = (...lines: readonly string[]) =>
+  itemsOf(lines.join('\n')).map(({ text, done }) => (done ? `✓${text}` : text))
 
 describe('parsing a pasted list', () => {
   test('strips mixed bullets, numbers and checkboxes from a paste, but keeps temperatures, amounts and dates', () => {
@@ -72,7 +73,11 @@ describe('parsing a pasted list', () => {
     ['Outlook bullets', ['o\u00a0\u00a0 Rice', '§  Beans'], ['Rice', 'Beans']],
     ['keycap emoji as bullets', ['*️⃣ Rice', '*️⃣ Beans'], ['Rice', 'Beans']],
     ['tree diagram branches', ['├── Rice', '│   └── brown', '└── Beans'], ['Rice', 'brown', 'Beans']],
-    ['various tick characters in brackets', ['[✔️] Rice', '[✅] Beans', '[*] Milk', '[ ] Salt'], ['✓Rice', '✓Beans', '✓Milk', 'Salt']],
+    [
+      'various tick characters in brackets',
+      ['[✔️] Rice', '[✅] Beans', '[*] Milk', '[ ] Salt'],
+      ['✓Rice', '✓Beans', '✓Milk', 'Salt'],
+    ],
     ['trailing ticks', ['Rice ✅', 'Beans', '- Milk ✔️', 'Salt☑'], ['✓Rice', 'Beans', '✓Milk', '✓Salt']],
     ['strikethrough', ['- ~~Rice~~', '- Beans', '~Milk~'], ['✓Rice', 'Beans', '✓Milk']],
     ['headings', ['# Food', '## Dry', '- Rice', '- Beans'], ['Food', 'Dry', 'Rice', 'Beans']],
@@ -80,7 +85,11 @@ describe('parsing a pasted list', () => {
     ['Korean syllables', ['가. 쌀', '나. 콩'], ['쌀', '콩']],
     ['Arabic letters', ['أ) أرز', 'ب) فول', 'ج) حليب'], ['أرز', 'فول', 'حليب']],
     ['nested numbering', ['1. Milk', '1.1. oat', '1.2 soy', '2. Eggs'], ['Milk', 'oat', 'soy', 'Eggs']],
-    ['copied chat messages', ['[12/12, 18:04] Ana: Rice', '[12/12, 18:05] Ben: - Beans', '- Milk'], ['Rice', 'Beans', 'Milk']],
+    [
+      'copied chat messages',
+      ['[12/12, 18:04] Ana: Rice', '[12/12, 18:05] Ben: - Beans', '- Milk'],
+      ['Rice', 'Beans', 'Milk'],
+    ],
     [
       'a WhatsApp export from Android',
       [
@@ -111,7 +120,11 @@ describe('parsing a pasted list', () => {
       ],
       ['Rice', 'Beans (two)'],
     ],
-    ['Telegram messages below their senders', ['Robin, [20.12.26 18:04]', 'Rice', '', 'Kim, [20.12.26 18:05]', 'Beans'], ['Rice', 'Beans']],
+    [
+      'Telegram messages below their senders',
+      ['Robin, [20.12.26 18:04]', 'Rice', '', 'Kim, [20.12.26 18:05]', 'Beans'],
+      ['Rice', 'Beans'],
+    ],
     ['tab-separated chat messages', ['18:04\tRobin\tRice', '18:05\tKim\tBeans'], ['Rice', 'Beans']],
     [
       'an exported chat with a single message',
@@ -123,7 +136,11 @@ describe('parsing a pasted list', () => {
       ],
       ['Rice', 'Beans'],
     ],
-    ['chat times written as "18 h 04"', ['2026-12-20 18 h 04 - Ana: Riz', '2026-12-20 18 h 05 - Ben: Lait'], ['Riz', 'Lait']],
+    [
+      'chat times written as "18 h 04"',
+      ['2026-12-20 18 h 04 - Ana: Riz', '2026-12-20 18 h 05 - Ben: Lait'],
+      ['Riz', 'Lait'],
+    ],
     [
       'an exported chat with a line for each day, and a list in one message',
       [

@@ -11,7 +11,24 @@ const SEED = 20_261_217
 const anyText = fc
   .array(
     fc.oneof(
-      fc.constantFrom('[ ]', '[x]', '[', '\\', '- ', '1. ', '☑', '\n', '\n\n', '    ', ' ', '>', '“', '"', '✅', 'TRUE'),
+      fc.constantFrom(
+        '[ ]',
+        '[x]',
+        '[',
+        '\\',
+        '- ',
+        '1. ',
+        '☑',
+        '\n',
+        '\n\n',
+        '    ',
+        ' ',
+        '>',
+        '“',
+        '"',
+        '✅',
+        'TRUE',
+      ),
       fc.string({ unit: 'grapheme', maxLength: 4 }),
     ),
     {
@@ -19,7 +36,10 @@ const anyText = fc
     },
   )
   .map((parts) => clean(parts.join('')))
-const anyItems = fc.array(fc.record({ text: anyText.filter((text) => text !== ''), done: fc.boolean() }), { minLength: 1, maxLength: 6 })
+const anyItems = fc.array(fc.record({ text: anyText.filter((text) => text !== ''), done: fc.boolean() }), {
+  minLength: 1,
+  maxLength: 6,
+})
 
 describe('text export of one list', () => {
   test('a text export has the name, a blank line and one checkbox line per item', () => {
@@ -28,7 +48,9 @@ describe('text export of one list', () => {
       { text: 'Food\nfor two days', done: false },
       { text: '- 5 °C bag', done: false },
     ]
-    expect(asText('Island weekend', items)).toBe('Island weekend\n\n[x] Tent, the big one\n[ ] Food\n    for two days\n[ ] - 5 °C bag\n')
+    expect(asText('Island weekend', items)).toBe(
+      'Island weekend\n\n[x] Tent, the big one\n[ ] Food\n    for two days\n[ ] - 5 °C bag\n',
+    )
   })
 
   test('a text export parses back to the same items, for any item texts and list name', () => {
@@ -53,7 +75,11 @@ describe('text export of one list', () => {
 
   test('keeps the first line as an item when a text only resembles a text export', () => {
     expect(itemsOf('Bread\n\n[ ] Milk\nEggs').map(({ text }) => text)).toEqual(['Bread', 'Milk', 'Eggs'])
-    expect(itemsOf('[ ] Fruit\n    [x] Apples\n    [ ] Pears').map(({ text }) => text)).toEqual(['Fruit', 'Apples', 'Pears'])
+    expect(itemsOf('[ ] Fruit\n    [x] Apples\n    [ ] Pears').map(({ text }) => text)).toEqual([
+      'Fruit',
+      'Apples',
+      'Pears',
+    ])
   })
 
   test('an export’s file name drops forbidden characters and is truncated between graphemes', () => {
@@ -95,7 +121,10 @@ describe('text export of several lists', () => {
 
   test('a multi-list export parses back to the same lists, for any names and item texts', () => {
     const anyName = anyText.map(cleanLine).filter((name) => name !== '' && !/^“.*”$/u.test(name))
-    const anyLists = fc.array(fc.record({ name: anyName, items: fc.oneof(anyItems, fc.constant([])) }), { minLength: 1, maxLength: 4 })
+    const anyLists = fc.array(fc.record({ name: anyName, items: fc.oneof(anyItems, fc.constant([])) }), {
+      minLength: 1,
+      maxLength: 4,
+    })
     fc.assert(
       fc.property(anyLists, (generated) => {
         expect(copiesIn(asTexts(generated))).toEqual(generated)
@@ -128,8 +157,9 @@ describe('text export of several lists', () => {
       ['a.txt', asText(name, items)],
       ['b.json', asJson(name, items)],
       ['c.md', asMarkdown(name, items)],
-    ] as const)
+    ] as const) {
       expect(listsIn(file, text)).toEqual([camping])
+    }
     expect(listsIn('Market.csv', 'Item;Done\r\nMilk;TRUE\r\nBread;FALSE\r\n')).toEqual([
       {
         name: 'Market',

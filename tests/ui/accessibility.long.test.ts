@@ -9,7 +9,9 @@ interface Axe {
   run(
     context: Document,
     options: object,
-  ): Promise<{ readonly violations: readonly { readonly id: string; readonly nodes: readonly { readonly html: string }[] }[] }>
+  ): Promise<{
+    readonly violations: readonly { readonly id: string; readonly nodes: readonly { readonly html: string }[] }[]
+  }>
 }
 
 const AXE = createRequire(import.meta.url).resolve('axe-core/axe.min.js')
@@ -79,38 +81,50 @@ describe.each([
     expect(Object.entries(found).filter(([, broken]) => broken.length > 0)).toEqual([])
   })
 
-  test('the sheets of the front page have no axe violations, and return the focus when closed', { timeout: 60_000 }, async () => {
-    const page = await openPage('state=front', phone)
-    await page.emulateMedia({ colorScheme })
-    const checkSheet = async (opener: Locator, entry: string | null, sheet: string): Promise<void> => {
-      await opener.focus()
-      await page.keyboard.press('Enter')
-      if (entry !== null) await page.getByRole('menuitem', { name: entry }).press('Enter')
-      await page.getByRole('dialog', { name: sheet, exact: true }).waitFor()
+  test(
+    'the sheets of the front page have no axe violations, and return the focus when closed',
+    { timeout: 60_000 },
+    async () => {
+      const page = await openPage('state=front', phone)
+      await page.emulateMedia({ colorScheme })
+      const checkSheet = async (opener: Locator, entry: string | null, sheet: string): Promise<void> => {
+        await opener.focus()
+        await page.keyboard.press('Enter')
+        if (entry !== null) await page.getByRole('menuitem', { name: entry }).press('Enter')
+        await page.getByRole('dialog', { name: sheet, exact: true }).waitFor()
+        expect(await violations(page)).toEqual([])
+        await page.keyboard.press('Escape')
+        await page.getByRole('dialog').waitFor({ state: 'detached' })
+        await expect.poll(() => opener.evaluate((button) => button === document.activeElement)).toBe(true)
+      }
+      await checkSheet(page.getByRole('button', { name: 'Actions for Flat chores' }), 'Save a copy…', 'Save a copy')
+      await checkSheet(page.getByRole('button', { name: 'Settings' }), 'Import…', 'Import')
+      await checkSheet(
+        page.getByRole('button', { name: 'Save a copy of everything' }),
+        null,
+        'Save a copy of everything',
+      )
+    },
+  )
+
+  test(
+    'the Share sheet, the History sheet and an item being edited have no axe violations',
+    { timeout: 60_000 },
+    async () => {
+      const page = await openPage('state=list', phone)
+      await page.emulateMedia({ colorScheme })
+      await page.getByRole('button', { name: 'Share' }).click()
+      await page.getByRole('dialog').waitFor()
       expect(await violations(page)).toEqual([])
       await page.keyboard.press('Escape')
-      await page.getByRole('dialog').waitFor({ state: 'detached' })
-      await expect.poll(() => opener.evaluate((button) => button === document.activeElement)).toBe(true)
-    }
-    await checkSheet(page.getByRole('button', { name: 'Actions for Flat chores' }), 'Save a copy…', 'Save a copy')
-    await checkSheet(page.getByRole('button', { name: 'Settings' }), 'Import…', 'Import')
-    await checkSheet(page.getByRole('button', { name: 'Save a copy of everything' }), null, 'Save a copy of everything')
-  })
-
-  test('the Share sheet, the History sheet and an item being edited have no axe violations', { timeout: 60_000 }, async () => {
-    const page = await openPage('state=list', phone)
-    await page.emulateMedia({ colorScheme })
-    await page.getByRole('button', { name: 'Share' }).click()
-    await page.getByRole('dialog').waitFor()
-    expect(await violations(page)).toEqual([])
-    await page.keyboard.press('Escape')
-    await page.getByRole('checkbox').first().press('m')
-    await page.getByRole('menuitem', { name: 'History…' }).click()
-    await page.getByRole('dialog', { name: 'History' }).getByRole('listitem').first().waitFor()
-    expect(await violations(page)).toEqual([])
-    await page.keyboard.press('Escape')
-    await page.locator('[data-item] .text').first().click()
-    await page.locator('textarea:focus').waitFor()
-    expect(await violations(page)).toEqual([])
-  })
+      await page.getByRole('checkbox').first().press('m')
+      await page.getByRole('menuitem', { name: 'History…' }).click()
+      await page.getByRole('dialog', { name: 'History' }).getByRole('listitem').first().waitFor()
+      expect(await violations(page)).toEqual([])
+      await page.keyboard.press('Escape')
+      await page.locator('[data-item] .text').first().click()
+      await page.locator('textarea:focus').waitFor()
+      expect(await violations(page)).toEqual([])
+    },
+  )
 })

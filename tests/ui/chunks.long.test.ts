@@ -1,4 +1,7 @@
-/** A long list is split into DOM chunks. Checks which rows keep their position and their element when other users move items. */
+/**
+ * A long list is split into DOM chunks. Checks which rows keep their position and their element when other users move
+ * items.
+ */
 import type { Page } from 'playwright-core'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { CHUNK } from '../../client/ui/rows/chunks.ts'
@@ -23,7 +26,9 @@ async function moveFar(): Promise<void> {
       return [...rest.slice(0, 600), items[30]!, ...rest.slice(600)]
     })
   })
-  await page.waitForFunction(() => document.querySelector('[data-item="m.31"]')!.previousElementSibling?.matches('[data-item="m.29"]'))
+  await page.waitForFunction(() =>
+    document.querySelector('[data-item="m.31"]')!.previousElementSibling?.matches('[data-item="m.29"]'),
+  )
   await frame(page)
 }
 
@@ -31,7 +36,10 @@ describe('UI 3 a long list in chunks', { timeout: TEST_MS }, () => {
   test('chunks near the viewport have content-visibility `visible`, and distant ones `auto`', async () => {
     await renderAllRows(page)
     const visibilityOf = (id: string) =>
-      page.evaluate((id) => getComputedStyle(document.querySelector(`[data-item="${id}"]`)!.parentElement!).contentVisibility, id)
+      page.evaluate(
+        (id) => getComputedStyle(document.querySelector(`[data-item="${id}"]`)!.parentElement!).contentVisibility,
+        id,
+      )
     await page.evaluate(() => document.querySelector('[data-item="m.50"]')!.scrollIntoView())
     await expect.poll(() => visibilityOf('m.50')).toBe('visible')
     expect(await visibilityOf('m.500')).toBe('auto')
@@ -52,7 +60,9 @@ describe('UI 3 a long list in chunks', { timeout: TEST_MS }, () => {
         const row = document.elementFromPoint(innerWidth / 2, 120)!.closest('[data-item]')!
         const before = row.getBoundingClientRect().top
         window.scrollBy({ top: -300, behavior: 'instant' })
-        for (let frames = 0; frames < 2; frames++) await new Promise((done) => requestAnimationFrame(() => setTimeout(done)))
+        for (let frames = 0; frames < 2; frames++) {
+          await new Promise((done) => requestAnimationFrame(() => setTimeout(done)))
+        }
         return row.getBoundingClientRect().top - before
       })
       expect(Math.abs(moved - 300)).toBeLessThan(2)
@@ -103,7 +113,11 @@ describe('UI 3 a long list in chunks', { timeout: TEST_MS }, () => {
       for (let k = 0; k < 2 * CHUNK; k += AT_ONCE) {
         const ids = Array.from({ length: AT_ONCE }, (_, more) => `${name}.${k + more}`)
         await page.evaluate((ids) => {
-          window.fake.remote((items) => [...items.slice(0, 10), ...ids.map((id) => ({ ...items[0]!, id, text: id })), ...items.slice(10)])
+          window.fake.remote((items) => [
+            ...items.slice(0, 10),
+            ...ids.map((id) => ({ ...items[0]!, id, text: id })),
+            ...items.slice(10),
+          ])
         }, ids)
         await page.locator(`[data-item="${ids[0]}"]`).waitFor({ state: 'attached' })
       }
@@ -115,7 +129,10 @@ describe('UI 3 a long list in chunks', { timeout: TEST_MS }, () => {
     const field = await page.locator('[data-draft] textarea').elementHandle()
     await addRowsAbove('one')
     await page.keyboard.type(' and eggs')
-    expect(await field.evaluate((field: HTMLTextAreaElement) => [field.isConnected, field.value])).toEqual([true, 'milk and eggs'])
+    expect(await field.evaluate((field: HTMLTextAreaElement) => [field.isConnected, field.value])).toEqual([
+      true,
+      'milk and eggs',
+    ])
     await page.keyboard.press('Escape')
 
     const box = await page.locator('[data-item="m.30"] input').elementHandle()
@@ -123,7 +140,9 @@ describe('UI 3 a long list in chunks', { timeout: TEST_MS }, () => {
     await page.mouse.down()
     await addRowsAbove('two')
     await page.mouse.up()
-    await expect.poll(() => box.evaluate((box: HTMLInputElement) => [box.isConnected, box.checked])).toEqual([true, true])
+    await expect
+      .poll(() => box.evaluate((box: HTMLInputElement) => [box.isConnected, box.checked]))
+      .toEqual([true, true])
   })
 
   test("closing an item's menu focuses the item even after another user moved it far away", async () => {
@@ -133,14 +152,19 @@ describe('UI 3 a long list in chunks', { timeout: TEST_MS }, () => {
     await page.getByRole('menu', { name: 'Item 31' }).waitFor()
     await moveFar()
     await page.keyboard.press('Escape')
-    await expect.poll(() => page.evaluate(() => document.activeElement?.closest<HTMLElement>('[data-item]')?.dataset['item'])).toBe('m.30')
+    await expect
+      .poll(() => page.evaluate(() => document.activeElement?.closest<HTMLElement>('[data-item]')?.dataset['item']))
+      .toBe('m.30')
   })
 
   test('a row can be moved across a chunk boundary by keyboard and by mouse, and keeps the focus', async () => {
     await renderAllRows(page)
     const order = () =>
-      page.evaluate(() => [...document.querySelectorAll<HTMLElement>('[data-item]')].slice(44, 56).map((row) => row.dataset['item']))
-    const focused = () => page.evaluate(() => document.activeElement?.closest<HTMLElement>('[data-item]')?.dataset['item'])
+      page.evaluate(() =>
+        [...document.querySelectorAll<HTMLElement>('[data-item]')].slice(44, 56).map((row) => row.dataset['item']),
+      )
+    const focused = () =>
+      page.evaluate(() => document.activeElement?.closest<HTMLElement>('[data-item]')?.dataset['item'])
     await page.locator('[data-item="m.47"] input').focus()
     for (let k = 0; k < 4; k++) await page.keyboard.press('Alt+ArrowDown')
     await expect.poll(order).toEqual([44, 45, 46, 48, 49, 50, 51, 47, 52, 53, 54, 55].map((k) => `m.${k}`))

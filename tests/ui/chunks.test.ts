@@ -1,6 +1,6 @@
 /**
- * Splitting a long list into chunks. Rows stay in their chunk where possible, because a row that changes chunk gets a new DOM
- * element.
+ * Splitting a long list into chunks. Rows stay in their chunk where possible, because a row that changes chunk gets a
+ * new DOM element.
  */
 import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
@@ -40,7 +40,8 @@ describe('UI 3 chunks of a long list', () => {
     let rows = rowsOf(CHUNK)
     let before = chunks.of(rows, nowhere)
     for (let k = 0; k < CHUNK; k++) {
-      // Add rows alternately near the start and near the end. Near the end, more rows precede the new one than a new chunk holds.
+      // Add rows alternately near the start and near the end. Near the end, more rows precede the new one than a new
+      // chunk holds.
       rows = rows.toSpliced(k % 2 === 0 ? 10 : rows.length - 5, 0, row(`new${k}`))
       const after = chunks.of(rows, nowhere)
       expect(recreated(before, after)).toEqual([])
@@ -104,7 +105,11 @@ describe('UI 3 chunks of a long list', () => {
         for (const [nth, step] of steps.entries()) {
           rows = Array.isArray(step)
             ? step.map((id) => row(`r${id}`))
-            : rows.toSpliced(step.at, step.removed, ...Array.from({ length: step.added }, (_, k) => row(`new${nth}.${k}`)))
+            : rows.toSpliced(
+                step.at,
+                step.removed,
+                ...Array.from({ length: step.added }, (_, k) => row(`new${nth}.${k}`)),
+              )
           const parts = chunks.of(rows, nowhere)
           expect(flat(parts)).toEqual(rows)
           expect(new Set(parts.map(({ id }) => id)).size).toBe(parts.length)

@@ -5,7 +5,10 @@ import { HUES } from '../../client/flags.ts'
 
 const css = readFileSync(new URL('../../client/ui/flotilla.css', import.meta.url), 'utf8')
 const colours = new Map(
-  [...css.matchAll(/--([\w-]+): light-dark\((#\w{6}), (#\w{6})\)/g)].map(([, name, light, dark]) => [name!, [light!, dark!]]),
+  [...css.matchAll(/--([\w-]+): light-dark\((#\w{6}), (#\w{6})\)/g)].map(([, name, light, dark]) => [
+    name!,
+    [light!, dark!],
+  ]),
 )
 
 type Theme = 0 | 1
@@ -46,9 +49,12 @@ describe.each(THEMES)('UI 4 contrast, %s', (_, theme) => {
     follower: [5.7, 6.0],
   }
 
-  test.each(Object.entries(CLAIMS))('--%s has at least its documented contrast on every text background', (colour, claim) => {
-    expect(worst(colour, TEXT_BACKGROUNDS, theme)).toBeGreaterThanOrEqual(claim[theme] - 0.05)
-  })
+  test.each(Object.entries(CLAIMS))(
+    '--%s has at least its documented contrast on every text background',
+    (colour, claim) => {
+      expect(worst(colour, TEXT_BACKGROUNDS, theme)).toBeGreaterThanOrEqual(claim[theme] - 0.05)
+    },
+  )
 
   test('on-accent on accent, and ink-2 on water-deep, have enough contrast', () => {
     expect(contrast('on-accent', 'accent', theme)).toBeGreaterThanOrEqual([6.7, 8.3][theme]! - 0.05)

@@ -15,7 +15,9 @@ const scrollOf = (page: Page) => page.evaluate(() => Math.round(window.scrollY))
 const focused = (page: Page) =>
   page.evaluate(() => {
     const element = document.activeElement!
-    return element.matches('[data-item] input') ? element.closest<HTMLElement>('[data-item]')!.dataset['item'] : element.localName
+    return element.matches('[data-item] input')
+      ? element.closest<HTMLElement>('[data-item]')!.dataset['item']
+      : element.localName
   })
 
 /** Opens a page without CSS scroll anchoring, as in Safari. */
@@ -45,7 +47,12 @@ async function scrollToRow(page: Page, at: number): Promise<void> {
   await settled(page)
 }
 
-async function openScrolled(count: number, at: number, setting?: 'hides-done' | 'done-at-end', phone = true): Promise<Page> {
+async function openScrolled(
+  count: number,
+  at: number,
+  setting?: 'hides-done' | 'done-at-end',
+  phone = true,
+): Promise<Page> {
   const page = await open(`many=${count}`, phone)
   if (setting === 'hides-done') await page.locator('[data-below] button').first().dispatchEvent('click')
   if (setting === 'done-at-end') await toggleDoneAtEnd(page)
@@ -65,7 +72,9 @@ async function remotely(page: Page, act: 'delete' | 'tick', from: number, to = f
     ([act, from, to]) => {
       const isHit = ({ id }: { id: string }): boolean => Number(id.slice(2)) >= from && Number(id.slice(2)) <= to
       window.fake.remote((items) =>
-        act === 'delete' ? items.filter((item) => !isHit(item)) : items.map((item) => (isHit(item) ? { ...item, done: true } : item)),
+        act === 'delete'
+          ? items.filter((item) => !isHit(item))
+          : items.map((item) => (isHit(item) ? { ...item, done: true } : item)),
       )
     },
     [act, from, to] as const,
@@ -77,61 +86,66 @@ async function checkboxCentre(page: Page, at: number): Promise<[number, number]>
   return [x + width / 2, y + height / 2]
 }
 
-describe.each(['hides-done', 'done-at-end'] as const)('with the setting %s on a phone', { timeout: TEST_MS }, (setting) => {
-  test.each([60, 3_000])('a tick among %i items keeps the scroll position, and focus passes to the next row', async (count) => {
-    const page = await openScrolled(count, 30, setting)
-    const before = [await scrollOf(page), await topOf(page, 29)]
-    const place = await topOf(page, 30)
-    await page.touchscreen.tap(...(await checkboxCentre(page, 30)))
-    await expect.poll(() => topOf(page, 31), PATIENT).toBe(place)
-    await settled(page)
-    expect([await scrollOf(page), await topOf(page, 29)]).toEqual(before)
-    expect(await focused(page)).toBe('m.31')
-  })
+describe.each(['hides-done', 'done-at-end'] as const)(
+  'with the setting %s on a phone',
+  { timeout: TEST_MS },
+  (setting) => {
+    test.each([60, 3_000])(
+      'a tick among %i items keeps the scroll position, and focus passes to the next row',
+      async (count) => {
+        const page = await openScrolled(count, 30, setting)
+        const before = [await scrollOf(page), await topOf(page, 29)]
+        const place = await topOf(page, 30)
+        await page.touchscreen.tap(...(await checkboxCentre(page, 30)))
+        await expect.poll(() => topOf(page, 31), PATIENT).toBe(place)
+        await settled(page)
+        expect([await scrollOf(page), await topOf(page, 29)]).toEqual(before)
+        expect(await focused(page)).toBe('m.31')
+      },
+    )
 
-  test('rows close up only after the last of several taps that are 1.2 s apart', async () => {
-    const page = await openScrolled(60, 30, setting)
-    const place = await topOf(page, 30)
-    const targets = [await checkboxCentre(page, 30), await checkboxCentre(page, 32), await checkboxCentre(page, 33)]
-    await stopTime(page)
-    for (const target of targets) {
-      await page.touchscreen.tap(...target)
-      await page.clock.runFor(1_200)
+    test('rows close up only after the last of several taps that are 1.2 s apart', async () => {
+      const page = await openScrolled(60, 30, setting)
+      const place = await topOf(page, 30)
+      const targets = [await checkboxCentre(page, 30), await checkboxCentre(page, 32), await checkboxCentre(page, 33)]
+      await stopTime(page)
+      for (const target of targets) {
+        await page.touchscreen.tap(...target)
+        await page.clock.runFor(1_200)
+        expect(await topOf(page, 30)).toBe(place)
+      }
+      expect(
+        await page.evaluate(() => window.fake.actions.flatMap((one) => (one.do === 'check' ? one.id : []))),
+      ).toEqual(['m.30', 'm.32', 'm.33'])
+      await page.clock.runFor(3_000)
+      expect(await topOf(page, 31)).toBe(place)
+    })
+
+    test('when another user ticks the focused row and the rows at the top edge, the other rows stay', async () => {
+      const page = await openScrolled(60, 30, setting)
+      await row(page, 24).getByRole('checkbox').focus()
+      await scrollToRow(page, 30)
+      const place = await topOf(page, 30)
+      await remotely(page, 'tick', 10, 24)
+      await expect.poll(() => focused(page), PATIENT).toBe('m.25')
       expect(await topOf(page, 30)).toBe(place)
-    }
-    expect(await page.evaluate(() => window.fake.actions.flatMap((one) => (one.do === 'check' ? one.id : [])))).toEqual([
-      'm.30',
-      'm.32',
-      'm.33',
-    ])
-    await page.clock.runFor(3_000)
-    expect(await topOf(page, 31)).toBe(place)
-  })
+    })
 
-  test('when another user ticks the focused row and the rows at the top edge, the other rows stay', async () => {
-    const page = await openScrolled(60, 30, setting)
-    await row(page, 24).getByRole('checkbox').focus()
-    await scrollToRow(page, 30)
-    const place = await topOf(page, 30)
-    await remotely(page, 'tick', 10, 24)
-    await expect.poll(() => focused(page), PATIENT).toBe('m.25')
-    expect(await topOf(page, 30)).toBe(place)
-  })
-
-  test('a row that another user ticks during editing stays until the edit ends, and then focus passes to the next row', async () => {
-    const page = await openScrolled(60, 30, setting)
-    await row(page, 30).getByRole('checkbox').press('Enter')
-    await settled(page)
-    const place = await topOf(page, 30)
-    await stopTime(page)
-    await remotely(page, 'tick', 30)
-    await page.clock.runFor(5_000)
-    expect([await focused(page), await topOf(page, 30)]).toEqual(['textarea', place])
-    await page.keyboard.press('Escape')
-    await page.clock.runFor(5_000)
-    expect([await focused(page), await topOf(page, 31)]).toEqual(['m.31', place])
-  })
-})
+    test('a row that another user ticks during editing stays until the edit ends, and then focus passes to the next row', async () => {
+      const page = await openScrolled(60, 30, setting)
+      await row(page, 30).getByRole('checkbox').press('Enter')
+      await settled(page)
+      const place = await topOf(page, 30)
+      await stopTime(page)
+      await remotely(page, 'tick', 30)
+      await page.clock.runFor(5_000)
+      expect([await focused(page), await topOf(page, 30)]).toEqual(['textarea', place])
+      await page.keyboard.press('Escape')
+      await page.clock.runFor(5_000)
+      expect([await focused(page), await topOf(page, 31)]).toEqual(['m.31', place])
+    })
+  },
+)
 
 describe.each([
   [60, 30],
@@ -159,7 +173,10 @@ describe.each([
 
   test('undo of an added row passes focus on, and the other rows stay', async () => {
     const page = await openScrolled(count, at)
-    await page.evaluate((at) => window.fake.action({ do: 'add', after: `m.${at}`, items: [{ text: 'Rope', done: false }] }), at)
+    await page.evaluate(
+      (at) => window.fake.action({ do: 'add', after: `m.${at}`, items: [{ text: 'Rope', done: false }] }),
+      at,
+    )
     await page.getByRole('checkbox', { name: 'Rope' }).focus()
     const place = await topOf(page, at)
     await page.keyboard.press('Control+z')
@@ -167,19 +184,26 @@ describe.each([
     expect([await focused(page), await topOf(page, at)]).toEqual([`m.${at + 1}`, place])
   })
 
-  test.each(['delete-done', 'untick-done'] as const)('%s with done items at the end keeps the visible rows in place', async (act) => {
-    const page = await openScrolled(count, at, 'done-at-end')
-    await row(page, at).getByRole('checkbox').focus()
-    const place = await topOf(page, at)
-    await page.evaluate((act) => window.fake.action({ do: act }), act)
-    await settled(page)
-    // Two rows above is a done item, which returns to its place after a delay.
-    if (act === 'untick-done')
-      await expect
-        .poll(() => row(page, at - 2).evaluateAll(([one]) => one?.nextElementSibling?.getAttribute('data-item')), PATIENT)
-        .toBe(`m.${at - 1}`)
-    expect([await focused(page), await topOf(page, at)]).toEqual([`m.${at}`, place])
-  })
+  test.each(['delete-done', 'untick-done'] as const)(
+    '%s with done items at the end keeps the visible rows in place',
+    async (act) => {
+      const page = await openScrolled(count, at, 'done-at-end')
+      await row(page, at).getByRole('checkbox').focus()
+      const place = await topOf(page, at)
+      await page.evaluate((act) => window.fake.action({ do: act }), act)
+      await settled(page)
+      // Two rows above is a done item, which returns to its place after a delay.
+      if (act === 'untick-done') {
+        await expect
+          .poll(
+            () => row(page, at - 2).evaluateAll(([one]) => one?.nextElementSibling?.getAttribute('data-item')),
+            PATIENT,
+          )
+          .toBe(`m.${at - 1}`)
+      }
+      expect([await focused(page), await topOf(page, at)]).toEqual([`m.${at}`, place])
+    },
+  )
 
   test('closing the menu of a row that another user deleted focuses the next row', async () => {
     const page = await openScrolled(count, at)
@@ -244,7 +268,9 @@ describe('rows', { timeout: TEST_MS }, () => {
     await page.keyboard.press('/')
     await page.keyboard.type('number 3')
     await row(page, 31).getByRole('checkbox').focus()
-    await page.evaluate(() => window.fake.remote((items) => items.map((item) => (item.id === 'm.31' ? { ...item, text: 'Rope' } : item))))
+    await page.evaluate(() =>
+      window.fake.remote((items) => items.map((item) => (item.id === 'm.31' ? { ...item, text: 'Rope' } : item))),
+    )
     await expect.poll(() => focused(page)).toBe('m.32')
   })
 })
@@ -263,18 +289,21 @@ describe('other elements', { timeout: TEST_MS }, () => {
     await settled(page)
   }
 
-  test.each(['none', 'auto'])('conflict lines above the viewport come and go without a shift (overflow-anchor: %s)', async (anchoring) => {
-    const page = await open('many=60', true, anchoring)
-    await scrollToRow(page, 30)
-    const place = await topOf(page, 30)
-    await showConflicts(page, [3])
-    expect(await topOf(page, 30)).toBe(place)
-    for (const conflict of ['3', 'name']) {
-      await page.evaluate((conflict) => window.fake.action({ do: 'dismiss-conflict', conflict }), conflict)
-      await settled(page)
+  test.each(['none', 'auto'])(
+    'conflict lines above the viewport come and go without a shift (overflow-anchor: %s)',
+    async (anchoring) => {
+      const page = await open('many=60', true, anchoring)
+      await scrollToRow(page, 30)
+      const place = await topOf(page, 30)
+      await showConflicts(page, [3])
       expect(await topOf(page, 30)).toBe(place)
-    }
-  })
+      for (const conflict of ['3', 'name']) {
+        await page.evaluate((conflict) => window.fake.action({ do: 'dismiss-conflict', conflict }), conflict)
+        await settled(page)
+        expect(await topOf(page, 30)).toBe(place)
+      }
+    },
+  )
 
   test('a tapped conflict button passes focus to its own row', async () => {
     const page = await openScrolled(60, 30)
@@ -291,7 +320,9 @@ describe('other elements', { timeout: TEST_MS }, () => {
     ['bar of done items', 'list', '[data-below] button'],
   ])('a tapped %s passes focus on without scrolling or opening the keyboard', async (_, state, buttons) => {
     const page = await open(`state=${state}`)
-    await page.evaluate(() => window.fake.remote((items) => [...items, ...items.map((item, at) => ({ ...item, id: `m.${at}` }))]))
+    await page.evaluate(() =>
+      window.fake.remote((items) => [...items, ...items.map((item, at) => ({ ...item, id: `m.${at}` }))]),
+    )
     await settled(page)
     const button = page.locator(buttons).nth(state === 'list' ? 1 : -1)
     await page.evaluate(() => window.scrollTo(0, 200))
@@ -299,7 +330,9 @@ describe('other elements', { timeout: TEST_MS }, () => {
     await settled(page)
     const scroll = await scrollOf(page)
     await button.tap()
-    if (state === 'own-tabs') await page.evaluate(() => window.fake.action({ do: 'dismiss-notice', notice: 'own-tabs' }))
+    if (state === 'own-tabs') {
+      await page.evaluate(() => window.fake.action({ do: 'dismiss-notice', notice: 'own-tabs' }))
+    }
     await page.locator(buttons).first().waitFor({ state: 'detached' })
     await settled(page)
     expect(['body', 'textarea']).not.toContain(await focused(page))
@@ -324,7 +357,11 @@ describe('other elements', { timeout: TEST_MS }, () => {
       await page.evaluate((without) => {
         const screen = window.screens['front']!()
         if (screen.at !== 'front') throw new Error('Not the front page.')
-        const lists = Array.from({ length: 40 }, (_, at) => ({ ...screen.lists![0]!, id: `${at}`, name: `List ${at}.` }))
+        const lists = Array.from({ length: 40 }, (_, at) => ({
+          ...screen.lists![0]!,
+          id: `${at}`,
+          name: `List ${at}.`,
+        }))
         window.fake.show({ ...screen, lists: lists.filter((_, at) => !without.includes(at)) })
       }, without)
       await settled(page)

@@ -6,7 +6,10 @@ import { en as visualizer } from '../../client/visualizer/i18n/en.ts'
 import { entriesOf, filled } from './dictionary-entries.ts'
 
 const ROOT = new URL('../../', import.meta.url)
-const PAGES = ['README.md', ...readdirSync(new URL('docs', ROOT)).flatMap((name) => (name.endsWith('.md') ? `docs/${name}` : []))]
+const PAGES = [
+  'README.md',
+  ...readdirSync(new URL('docs', ROOT)).flatMap((name) => (name.endsWith('.md') ? `docs/${name}` : [])),
+]
 
 /** Menus add an ellipsis to an entry that opens a dialog. */
 const withoutEllipsis = (label: string): string => label.replace(/…$/, '')

@@ -3,7 +3,8 @@ import { expect, test } from 'vitest'
 import { Duplicates } from '../../client/ui/list/duplicates.ts'
 import type { Item, NewItem } from '../../client/view.ts'
 
-const lines = (...texts: readonly string[]): NewItem[] => texts.map((text) => ({ text: text.replace('✓', ''), done: text.startsWith('✓') }))
+const lines = (...texts: readonly string[]): NewItem[] =>
+  texts.map((text) => ({ text: text.replace('✓', ''), done: text.startsWith('✓') }))
 const items = (...texts: readonly string[]): Item[] =>
   lines(...texts).map((line, at) => ({ ...line, id: `s.${at}`, revision: 1, status: { is: 'agreed' } }))
 const listOf = (...texts: readonly string[]): Duplicates => new Duplicates().of(items(...texts))

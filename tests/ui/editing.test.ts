@@ -3,8 +3,21 @@ import { expect, test } from 'vitest'
 import { rebaseEdit, type Editing } from '../../client/ui/rows/editing.ts'
 import type { Item } from '../../client/view.ts'
 
-const item = (id: string, text: string, revision = 1): Item => ({ id, text, revision, done: false, status: { is: 'agreed' } })
-const typed = (text: string): Editing => ({ what: 'item', id: 'a', from: 'Milk', revision: 1, text, caret: text.length })
+const item = (id: string, text: string, revision = 1): Item => ({
+  id,
+  text,
+  revision,
+  done: false,
+  status: { is: 'agreed' },
+})
+const typed = (text: string): Editing => ({
+  what: 'item',
+  id: 'a',
+  from: 'Milk',
+  revision: 1,
+  text,
+  caret: text.length,
+})
 const SHOWN = [item('a', 'Milk'), item('b', 'Tea'), item('c', 'Jam')]
 const among = (items: readonly Item[]) => (id: string) => items.find((one) => one.id === id)
 
@@ -23,7 +36,11 @@ test('an open field with no typed changes follows a remote edit', () => {
 
 test('text that the user has already submitted becomes the new base of the open edit', () => {
   const editing = { ...typed('Milk, 2 l'), sent: 'Milk, 2' }
-  expect(rebaseEdit(editing, SHOWN, among([item('a', 'Milk, 2', 2)]))).toMatchObject({ text: 'Milk, 2 l', from: 'Milk, 2', revision: 2 })
+  expect(rebaseEdit(editing, SHOWN, among([item('a', 'Milk, 2', 2)]))).toMatchObject({
+    text: 'Milk, 2 l',
+    from: 'Milk, 2',
+    revision: 2,
+  })
 })
 
 test('a new line stays in its place when the items above it are deleted', () => {

@@ -29,7 +29,9 @@ const RETIRED: readonly (readonly [pattern: RegExp, instead: string])[] = [
 
 /** These entries take arrays as arguments, so `filled` cannot call them. */
 const ARRAY_ENTRIES = new Set(['events.madeBy', 'events.sum'])
-const TEXTS = [...entriesOf(en)].filter(([path]) => !ARRAY_ENTRIES.has(path)).map(([path, entry]) => ({ path, text: filled(entry) }))
+const TEXTS = [...entriesOf(en)]
+  .filter(([path]) => !ARRAY_ENTRIES.has(path))
+  .map(([path, entry]) => ({ path, text: filled(entry) }))
 
 test.each(RETIRED)('no English text matches %s, for which the usual wording is "%s"', (pattern) => {
   expect(TEXTS.filter(({ text }) => pattern.test(text))).toEqual([])

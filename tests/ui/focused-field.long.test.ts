@@ -15,13 +15,15 @@ const coversOf = (page: Page, selector: string) =>
     const hits = parts.flatMap((x) => parts.map((y) => document.elementFromPoint(left + x * width, top + y * height)))
     return hits.filter((hit) => !element.contains(hit)).map((hit) => hit?.outerHTML.slice(0, 60))
   })
-const expectUncovered = (page: Page, selector: string) => expect.poll(() => coversOf(page, selector), { message: selector }).toEqual([])
+const expectUncovered = (page: Page, selector: string) =>
+  expect.poll(() => coversOf(page, selector), { message: selector }).toEqual([])
 
 async function showToast(page: Page, state: string): Promise<void> {
   await page.evaluate((state) => {
     const screen = window.screens[state]!()
-    if (screen.at === 'list')
+    if (screen.at === 'list') {
       window.fake.show({ ...screen, view: { ...screen.view, toasts: [{ id: 1, is: 'deleted', text: 'Sunscreen' }] } })
+    }
   }, state)
   await page.locator('.toast').waitFor()
 }
@@ -30,7 +32,10 @@ async function showToast(page: Page, state: string): Promise<void> {
 const shrink = (page: Page, height: number) => page.setViewportSize({ ...page.viewportSize()!, height })
 /** Safari's keyboard shrinks only the visual viewport. */
 const overlay = (page: Page, height: number) =>
-  page.evaluate((value) => void Object.defineProperty(visualViewport!, 'height', { value }).dispatchEvent(new Event('resize')), height)
+  page.evaluate(
+    (value) => void Object.defineProperty(visualViewport!, 'height', { value }).dispatchEvent(new Event('resize')),
+    height,
+  )
 
 async function openNameSheet(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'List menu' }).click()
@@ -89,7 +94,10 @@ test('a notice does not cover a field that leaves it no room at either edge', as
 test('the hint about a duplicate stands beside the typed text', async () => {
   const page = await openPage('state=list', true)
   await page.locator('[data-add]').fill('Tent, the big one')
-  const [field, hint] = [await page.locator('[data-add]').boundingBox(), await page.locator('.there', { hasText: /\w/ }).boundingBox()]
+  const [field, hint] = [
+    await page.locator('[data-add]').boundingBox(),
+    await page.locator('.there', { hasText: /\w/ }).boundingBox(),
+  ]
   expect(field!.x + field!.width).toBeLessThanOrEqual(hint!.x)
 })
 
@@ -107,7 +115,9 @@ test('a toast that has made way for the editor stays under the pointer when a pr
   await page.locator('[data-item] .text').last().click()
   await showToast(page, 'list')
   await page.evaluate(() => {
-    const [field, toast] = [':focus', '.toast'].map((selector) => document.querySelector(selector)!.getBoundingClientRect().top)
+    const [field, toast] = [':focus', '.toast'].map(
+      (selector) => document.querySelector(selector)!.getBoundingClientRect().top,
+    )
     scrollBy({ top: field! - toast!, behavior: 'instant' })
   })
   await expectUncovered(page, ':focus')

@@ -15,10 +15,17 @@ test('exporting all lists saves the readable ones and names those that could not
   })
   await page.getByRole('button', { name: 'Save a copy of everything' }).click()
   const sheet = page.getByRole('dialog')
-  const [file] = await Promise.all([page.waitForEvent('download'), sheet.getByRole('button', { name: 'Save', exact: true }).click()])
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    sheet.getByRole('button', { name: 'Save', exact: true }).click(),
+  ])
   await sheet.getByRole('alert').getByText('Not in the copy: Saturday market').waitFor()
   const text = await readFile(await file.path(), 'utf8')
-  expect(text.split('\n').filter((line) => /^[^[ ]/.test(line))).toEqual(['Island weekend', 'Flat chores', 'Board games to bring'])
+  expect(text.split('\n').filter((line) => /^[^[ ]/.test(line))).toEqual([
+    'Island weekend',
+    'Flat chores',
+    'Board games to bring',
+  ])
 
   await page.keyboard.press('Escape')
   await page.getByRole('button', { name: 'Actions for Saturday market' }).click()

@@ -1,4 +1,7 @@
-/** Gallery pages for the tests of one file. After each test the page is unloaded, and the test fails if the page threw an error. */
+/**
+ * Gallery pages for the tests of one file. After each test the page is unloaded, and the test fails if the page threw
+ * an error.
+ */
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, vi } from 'vitest'
 import { Gallery } from './gallery-site.ts'
@@ -15,8 +18,8 @@ interface Tab {
 }
 
 /**
- * Registers the setup and teardown hooks, so call it at the top level of a test file. Opening a page unloads the previous one. Pages have
- * no animations unless `isAnimated` is set, or the test calls `animate`.
+ * Registers the setup and teardown hooks, so call it at the top level of a test file. Opening a page unloads the
+ * previous one. Pages have no animations unless `isAnimated` is set, or the test calls `animate`.
  *
  * Tests reuse a tab where they can, because a warm renderer loads the gallery in half the time.
  */

@@ -8,9 +8,14 @@ import { fileURLToPath } from 'node:url'
 import type { Browser, Page } from 'playwright-core'
 import { launchChromium } from '../support/browser.ts'
 
-const TYPES: { readonly [ending: string]: string } = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css' }
+const TYPES: { readonly [ending: string]: string } = {
+  '.html': 'text/html',
+  '.js': 'text/javascript',
+  '.css': 'text/css',
+}
 /** Has the gallery's origin, so it can clear what the gallery stored while it unloaded. */
-const BLANK = '<!doctype html><link rel="icon" href="data:,"><script>localStorage.clear(); sessionStorage.clear()</script>'
+const BLANK =
+  '<!doctype html><link rel="icon" href="data:,"><script>localStorage.clear(); sessionStorage.clear()</script>'
 
 const viewportOf = (phone: boolean) => (phone ? { width: 390, height: 844 } : { width: 1280, height: 900 })
 
@@ -38,7 +43,9 @@ export class Gallery {
       const path = pathname === '/' ? 'index.html' : pathname
       readFile(join(folder, path)).then(
         (file) =>
-          response.writeHead(200, { 'content-type': TYPES[extname(path)] ?? 'text/html', 'cache-control': 'max-age=3600' }).end(file),
+          response
+            .writeHead(200, { 'content-type': TYPES[extname(path)] ?? 'text/html', 'cache-control': 'max-age=3600' })
+            .end(file),
         () => response.writeHead(404).end(),
       )
     })
@@ -46,7 +53,10 @@ export class Gallery {
     return new Gallery(built === '' ? folder : null, server, browser)
   }
 
-  /** Opens a state in a new browser context, without animations. `onError` is called with every uncaught error on the page. */
+  /**
+   * Opens a state in a new browser context, without animations. `onError` is called with every uncaught error on the
+   * page.
+   */
   async open(query: string, phone: boolean, onError: (message: string) => void, locale = 'en-US'): Promise<Page> {
     const page = await this.newPage(phone, onError, locale)
     await this.load(page, query)
@@ -77,7 +87,13 @@ export class Gallery {
     await Promise.all([
       page.mouse.move(-1, -1),
       page.setViewportSize(viewportOf(phone)),
-      page.emulateMedia({ media: null, colorScheme: 'light', forcedColors: 'none', contrast: 'no-preference', reducedMotion: 'reduce' }),
+      page.emulateMedia({
+        media: null,
+        colorScheme: 'light',
+        forcedColors: 'none',
+        contrast: 'no-preference',
+        reducedMotion: 'reduce',
+      }),
     ])
   }
 
@@ -96,6 +112,11 @@ async function buildGallery(): Promise<string> {
   const { build } = await import('vite')
   const folder = await mkdtemp(join(tmpdir(), 'flotilla-gallery-'))
   const gallery = fileURLToPath(new URL('./gallery', import.meta.url))
-  await build({ root: gallery, configFile: join(gallery, 'vite.config.ts'), logLevel: 'error', build: { outDir: folder } })
+  await build({
+    root: gallery,
+    configFile: join(gallery, 'vite.config.ts'),
+    logLevel: 'error',
+    build: { outDir: folder },
+  })
   return folder
 }

@@ -1,6 +1,6 @@
 /**
- * IME composition, with the event orders of different browser engines. A composed word stays whole, and the key that ends it has no other
- * effect.
+ * IME composition, with the event orders of different browser engines. A composed word stays whole, and the key that
+ * ends it has no other effect.
  */
 import type { CDPSession, Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
@@ -19,7 +19,8 @@ async function open(query: string): Promise<void> {
 
 const texts = () => page.locator('[data-item] .text').allInnerTexts()
 const actions = () => page.evaluate(() => window.fake.actions.map((action) => action.do))
-const frames = () => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
+const frames = () =>
+  page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
 const box = () => addBox(page)
 const typedIn = () => page.evaluate(() => (document.activeElement as HTMLTextAreaElement).value)
 
@@ -49,7 +50,9 @@ describe('IME composition', { timeout: TEST_MS }, () => {
         field.dispatchEvent(new CompositionEvent('compositionstart', { bubbles: true }))
         document.execCommand('insertText', false, '牛乳')
         field.dispatchEvent(new CompositionEvent('compositionend', { data: '牛乳', bubbles: true }))
-        field.dispatchEvent(new KeyboardEvent('keydown', { key, code: key, keyCode: 229, bubbles: true, cancelable: true }))
+        field.dispatchEvent(
+          new KeyboardEvent('keydown', { key, code: key, keyCode: 229, bubbles: true, cancelable: true }),
+        )
         return field === document.activeElement
       }, key)
       await frames()
@@ -94,7 +97,9 @@ describe('IME composition', { timeout: TEST_MS }, () => {
             if (does === 'to the top') return [edited, ...rest]
             if (does === 'to the end') return [...rest, edited]
             if (does === 'turn') return items.toReversed()
-            return items.map((item) => (item === edited ? { ...item, done: true, text: 'Dark bread', revision: 2 } : item))
+            return items.map((item) =>
+              item === edited ? { ...item, done: true, text: 'Dark bread', revision: 2 } : item,
+            )
           })
         }, does)
       for (const does of ['surround', 'to the top', 'edit and tick', 'turn', 'to the end']) {

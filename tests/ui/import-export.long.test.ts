@@ -20,7 +20,9 @@ const open = async (query: string) => {
 const items = () =>
   page
     .locator('[data-item]')
-    .evaluateAll((rows) => rows.map((row) => `${row.querySelector('input')!.checked ? '✓' : ''}${row.querySelector('.text')!.textContent}`))
+    .evaluateAll((rows) =>
+      rows.map((row) => `${row.querySelector('input')!.checked ? '✓' : ''}${row.querySelector('.text')!.textContent}`),
+    )
 const paste = (field: Locator, text: string, html = '') =>
   field.evaluate(
     (area, [text, html]) => {
@@ -95,7 +97,8 @@ describe('copying rows', { timeout: 60_000 }, () => {
   const copy = (from: readonly [number, number], to: readonly [number, number]) =>
     page.evaluate(
       ([from, to]) => {
-        const textNode = (row: number) => document.querySelectorAll('[data-item] .text')[row]!.querySelector('span')!.firstChild!
+        const textNode = (row: number) =>
+          document.querySelectorAll('[data-item] .text')[row]!.querySelector('span')!.firstChild!
         document.getSelection()!.setBaseAndExtent(textNode(from[0]), from[1], textNode(to[0]), to[1])
         const clipboardData = new DataTransfer()
         document.body.dispatchEvent(new ClipboardEvent('copy', { clipboardData, bubbles: true, cancelable: true }))
@@ -135,13 +138,20 @@ test('Ctrl+C copies the selected rows, including those that are not rendered', {
     return page.evaluate(() => window.copied)
   }
   // This listener runs after the page's own.
-  await page.evaluate(() => addEventListener('copy', (event) => (window.copied = event.clipboardData!.getData('text/plain'))))
+  await page.evaluate(() =>
+    addEventListener('copy', (event) => (window.copied = event.clipboardData!.getData('text/plain'))),
+  )
   const all = await items()
   const asLine = (text: string) => `[${text.startsWith('✓') ? 'x' : ' '}] ${text.replace('✓', '')}`
   await drag(2, 5)
   expect(await copied()).toBe(all.slice(2, 6).map(asLine).join('\n'))
 
-  const many = Array.from({ length: 2_000 }, (_, at) => ({ id: `m.${at}`, text: `Item ${at}`, revision: 1, done: at % 2 === 1 }))
+  const many = Array.from({ length: 2_000 }, (_, at) => ({
+    id: `m.${at}`,
+    text: `Item ${at}`,
+    revision: 1,
+    done: at % 2 === 1,
+  }))
   await holdIdleCallbacks(page)
   await page.evaluate((many) => {
     window.fake.remote(() => many.map((item) => ({ ...item, status: { is: 'agreed' } })))
@@ -161,19 +171,27 @@ test('"Copy as text" in the Share sheet copies the list\'s name and items', { ti
   await page.getByRole('button', { name: 'Share' }).click()
   await page.getByRole('dialog').getByRole('button', { name: 'Copy as text' }).click()
   await page.getByText('Copied 12 items').first().waitFor()
-  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/^Island weekend\n☐ Tent, the big one\n/)
+  await expect
+    .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+    .toMatch(/^Island weekend\n☐ Tent, the big one\n/)
 })
 
-test('a list name is truncated between grapheme clusters at its length limit, with a validation message', { timeout: 60_000 }, async () => {
-  await open('state=first')
-  const field = page.getByRole('textbox', { name: 'Name a new list' })
-  await field.fill('a')
-  await page.keyboard.insertText('👨‍👩‍👧'.repeat(30))
-  await expect.poll(() => field.inputValue()).toBe(`a${'👨‍👩‍👧'.repeat(24)}`)
-  await expect.poll(() => field.evaluate((input) => (input as HTMLInputElement).validationMessage)).toContain('Up to 200 characters')
-  await field.press('Enter')
-  await page.getByRole('heading', { name: '👨‍👩‍👧' }).waitFor()
-})
+test(
+  'a list name is truncated between grapheme clusters at its length limit, with a validation message',
+  { timeout: 60_000 },
+  async () => {
+    await open('state=first')
+    const field = page.getByRole('textbox', { name: 'Name a new list' })
+    await field.fill('a')
+    await page.keyboard.insertText('👨‍👩‍👧'.repeat(30))
+    await expect.poll(() => field.inputValue()).toBe(`a${'👨‍👩‍👧'.repeat(24)}`)
+    await expect
+      .poll(() => field.evaluate((input) => (input as HTMLInputElement).validationMessage))
+      .toContain('Up to 200 characters')
+    await field.press('Enter')
+    await page.getByRole('heading', { name: '👨‍👩‍👧' }).waitFor()
+  },
+)
 
 test('a deleted item can be restored from the Deleted items sheet', { timeout: 60_000 }, async () => {
   await open('state=list')

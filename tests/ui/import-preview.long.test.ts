@@ -15,7 +15,8 @@ const UNCLEAR = 'Item,In the van\nKite,yes\nSail,no\n'
 
 const cellsOf = (csv: string) => csv.split('\n').map((line) => line.split(','))
 const sheetOf = (page: Page): Locator => page.getByRole('dialog', { name: 'Import' })
-const createdLists = (page: Page) => page.evaluate(() => window.fake.actions.flatMap((one) => (one.do === 'create-all' ? one.lists : [])))
+const createdLists = (page: Page) =>
+  page.evaluate(() => window.fake.actions.flatMap((one) => (one.do === 'create-all' ? one.lists : [])))
 
 /** The items that a screen reader announces with the given state. */
 async function announcedAs(page: Page, name: 'Done' | 'Not done'): Promise<readonly string[]> {
@@ -23,17 +24,20 @@ async function announcedAs(page: Page, name: 'Done' | 'Not done'): Promise<reado
   return sheetOf(page).getByRole('img', { name, exact: true }).locator('+ span').allTextContents()
 }
 
-test.each(['list', 'front'])('the preview on the %s page announces each tick, and warns only of an uncertain guess', async (state) => {
-  const page = await openPage(`state=${state}`)
-  await dropOrPaste(page, 'drop', FOOD, 'Food.csv')
-  expect([await announcedAs(page, 'Done'), await announcedAs(page, 'Not done')]).toEqual([['Oats'], ['Rye']])
-  const warning = sheetOf(page).getByRole('status').getByText(en.importExport.uncertain)
-  expect(await warning.count()).toBe(0)
-  await sheetOf(page)
-    .locator('input[type=file]')
-    .setInputFiles({ name: 'Van.csv', mimeType: 'text/csv', buffer: Buffer.from(UNCLEAR) })
-  await warning.waitFor()
-})
+test.each(['list', 'front'])(
+  'the preview on the %s page announces each tick, and warns only of an uncertain guess',
+  async (state) => {
+    const page = await openPage(`state=${state}`)
+    await dropOrPaste(page, 'drop', FOOD, 'Food.csv')
+    expect([await announcedAs(page, 'Done'), await announcedAs(page, 'Not done')]).toEqual([['Oats'], ['Rye']])
+    const warning = sheetOf(page).getByRole('status').getByText(en.importExport.uncertain)
+    expect(await warning.count()).toBe(0)
+    await sheetOf(page)
+      .locator('input[type=file]')
+      .setInputFiles({ name: 'Van.csv', mimeType: 'text/csv', buffer: Buffer.from(UNCLEAR) })
+    await warning.waitFor()
+  },
+)
 
 test('importing into a list leaves out a total and a sheet of notes, and says why', async () => {
   const page = await openPage('state=list')
@@ -41,7 +45,9 @@ test('importing into a list leaves out a total and a sheet of notes, and says wh
   await sheetOf(page).getByRole('listitem').filter({ hasText: 'Total' }).getByText('looks like a total').waitFor()
   await page.keyboard.press('Escape')
   await sheetOf(page).waitFor({ state: 'detached' })
-  await dropOrPasteAll(page, 'drop', '', { 'Trip.xlsx': [...workbook({ Sheet1: cellsOf(NOTES), Food: cellsOf(FOOD) })] })
+  await dropOrPasteAll(page, 'drop', '', {
+    'Trip.xlsx': [...workbook({ Sheet1: cellsOf(NOTES), Food: cellsOf(FOOD) })],
+  })
   await page.getByRole('button', { name: 'Add 2 items' }).waitFor()
   await expect.poll(() => sheetOf(page).getByText('looks like notes').count()).toBe(2)
 })
@@ -65,7 +71,10 @@ test('on the front page, a sheet of notes is left out until the user includes it
 
 test('on the front page, each of many lists shows its first items, and the others on request', async () => {
   const page = await openPage('state=front')
-  const files = Array.from({ length: 80 }, (_, n) => [`Trip ${n}.txt`, `[x] Kite ${n}\n[ ] Sail\n[ ] Oar\n[ ] Bait\n[x] Net ${n}`] as const)
+  const files = Array.from(
+    { length: 80 },
+    (_, n) => [`Trip ${n}.txt`, `[x] Kite ${n}\n[ ] Sail\n[ ] Oar\n[ ] Bait\n[x] Net ${n}`] as const,
+  )
   await dropOrPasteAll(page, 'drop', '', Object.fromEntries(files))
   await expect.poll(() => announcedAs(page, 'Done')).toEqual(files.map((_, n) => `Kite ${n}`))
   await sheetOf(page).getByText('2 more').last().press('Enter')

@@ -7,7 +7,10 @@ import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()
 
-/** The lines of the import preview: done lines start with ✓, headings with §, and lines that are left out are in parentheses. */
+/**
+ * The lines of the import preview: done lines start with ✓, headings with §, and lines that are left out are in
+ * parentheses.
+ */
 const preview = async (page: Page): Promise<readonly string[]> => {
   const rows = page.getByRole('dialog', { name: 'Import' }).getByRole('list', { name: 'Preview' }).getByRole('listitem')
   await rows.first().waitFor()
@@ -88,13 +91,22 @@ test('items are imported from a zip archive and from Word documents', async () =
   const page = await openPage('state=list')
   const zip = (files: Readonly<Record<string, string>>) =>
     Array.from(zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)]))))
-  const line = (...text: readonly string[]) => `<w:p><w:r>${text.map((one) => `<w:t>${one}</w:t>`).join('</w:r><w:r>')}</w:r></w:p>`
+  const line = (...text: readonly string[]) =>
+    `<w:p><w:r>${text.map((one) => `<w:t>${one}</w:t>`).join('</w:r><w:r>')}</w:r></w:p>`
   const word = (body: string) =>
-    zip({ '[Content_Types].xml': '<Types/>', 'word/document.xml': `<w:document xmlns:w="w"><w:body>${body}</w:body></w:document>` })
-  const row = (...cells: readonly string[]) => `<w:tr>${cells.map((cell) => `<w:tc>${line(cell)}</w:tc>`).join('')}</w:tr>`
-  const struck = (is: string, text: string) => `<w:p><w:r><w:rPr><w:strike w:val="${is}"/></w:rPr><w:t>${text}</w:t></w:r></w:p>`
+    zip({
+      '[Content_Types].xml': '<Types/>',
+      'word/document.xml': `<w:document xmlns:w="w"><w:body>${body}</w:body></w:document>`,
+    })
+  const row = (...cells: readonly string[]) =>
+    `<w:tr>${cells.map((cell) => `<w:tc>${line(cell)}</w:tc>`).join('')}</w:tr>`
+  const struck = (is: string, text: string) =>
+    `<w:p><w:r><w:rPr><w:strike w:val="${is}"/></w:rPr><w:t>${text}</w:t></w:r></w:p>`
   for (const [name, bytes] of [
-    ['takeout.zip', zip({ 'Keep/Trip.json': '{"title":"Trip","listContent":[{"text":"Kite","isChecked":true},{"text":"Sail"}]}' })],
+    [
+      'takeout.zip',
+      zip({ 'Keep/Trip.json': '{"title":"Trip","listContent":[{"text":"Kite","isChecked":true},{"text":"Sail"}]}' }),
+    ],
     ['trip.docx', word(line('☒ Ki', 'te') + line('☐ Sail'))],
     ['table.docx', word(`<w:tbl>${row('☒', 'Kite')}${row('☐', 'Sail')}</w:tbl>`)],
     ['breaks.docx', word('<w:p><w:r><w:t>☒ Kite</w:t><w:br/><w:t>☐ Sail</w:t></w:r></w:p>')],
@@ -109,9 +121,15 @@ test('items are imported from a zip archive and from Word documents', async () =
 
 test('headings in a web page and in a Word document become sections', async () => {
   const page = await openPage('state=list')
-  const body = '<w:p><w:pPr><w:pStyle w:val="Heading2"/></w:pPr><w:r><w:t>Toys</w:t></w:r></w:p><w:p><w:r><w:t>Kite</w:t></w:r></w:p>'
-  const parts = { '[Content_Types].xml': '<Types/>', 'word/document.xml': `<w:document xmlns:w="w"><w:body>${body}</w:body></w:document>` }
-  const word = Array.from(zipSync(Object.fromEntries(Object.entries(parts).map(([name, text]) => [name, strToU8(text)]))))
+  const body =
+    '<w:p><w:pPr><w:pStyle w:val="Heading2"/></w:pPr><w:r><w:t>Toys</w:t></w:r></w:p><w:p><w:r><w:t>Kite</w:t></w:r></w:p>'
+  const parts = {
+    '[Content_Types].xml': '<Types/>',
+    'word/document.xml': `<w:document xmlns:w="w"><w:body>${body}</w:body></w:document>`,
+  }
+  const word = Array.from(
+    zipSync(Object.fromEntries(Object.entries(parts).map(([name, text]) => [name, strToU8(text)]))),
+  )
   for (const files of [{ 'a.html': '<h1>Trip</h1><h2>Toys</h2><ul><li>Kite</li></ul>' }, { 'a.docx': word }]) {
     await dropOrPasteAll(page, 'drop', '', files)
     await expect.poll(() => preview(page)).toEqual(['§Toys', 'Kite'])
@@ -145,7 +163,9 @@ test('copied HTML keeps its done marks when pasted on the page or into the impor
         'text/html',
         '<ul><li role="checkbox" aria-checked="true"><p>Kite</p></li><li role="checkbox" aria-checked="false"><p>Sail</p></li></ul>',
       )
-      document.querySelector(selector)!.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }))
+      document
+        .querySelector(selector)!
+        .dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }))
     }, selector)
   await paste('body')
   await expect.poll(() => preview(page)).toEqual(['✓Kite', 'Sail'])
@@ -171,7 +191,10 @@ test('several dropped files are imported together, and an unreadable one is name
 
 test('on the front page, several files and a pasted text become new lists', async () => {
   const page = await openPage('state=front')
-  await dropOrPasteAll(page, 'drop', '', { 'Trip.txt': '[x] Kite\n[ ] Sail', 'Food.csv': 'Item,Done\nRye,yes\nOats,no\n' })
+  await dropOrPasteAll(page, 'drop', '', {
+    'Trip.txt': '[x] Kite\n[ ] Sail',
+    'Food.csv': 'Item,Done\nRye,yes\nOats,no\n',
+  })
   await page.getByRole('button', { name: 'Leave out Food' }).click()
   await page.getByRole('button', { name: 'Create 1 list' }).waitFor()
   await page.getByRole('button', { name: 'Include Food' }).click()
@@ -184,7 +207,10 @@ test('on the front page, several files and a pasted text become new lists', asyn
     items: items.map(([text, done]) => ({ text, done })),
   })
   expect(actions).toEqual([
-    { do: 'create-all', lists: [list('Trip', ['Kite', true], ['Sail', false]), list('Food', ['Rye', true], ['Oats', false])] },
+    {
+      do: 'create-all',
+      lists: [list('Trip', ['Kite', true], ['Sail', false]), list('Food', ['Rye', true], ['Oats', false])],
+    },
     { do: 'create-all', lists: [list('List', ['Oil', false], ['Salt', false])] },
   ])
 })

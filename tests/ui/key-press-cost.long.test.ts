@@ -12,8 +12,8 @@ const PRESSES = 12
 const open = galleryPages({ isAnimated: true })
 
 /**
- * The median CPU time of scripts and style recalculation for a key press and the next frame, in ms. Thread time is unaffected by other
- * processes.
+ * The median CPU time of scripts and style recalculation for a key press and the next frame, in ms. Thread time is
+ * unaffected by other processes.
  */
 async function costOf(count: number, enter: (page: Page) => Promise<void>, key: string): Promise<number> {
   const page = await open(`many=${count}`)

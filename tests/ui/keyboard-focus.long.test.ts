@@ -9,7 +9,9 @@ const openPage = galleryPages()
 const focused = (page: Page) =>
   page.evaluate(() => {
     const element = document.activeElement
-    return element === null || element === document.body ? null : (element.getAttribute('aria-label') ?? element.textContent?.trim() ?? '')
+    return element === null || element === document.body
+      ? null
+      : (element.getAttribute('aria-label') ?? element.textContent?.trim() ?? '')
   })
 
 describe('buttons that disappear when pressed', { timeout: 60_000 }, () => {

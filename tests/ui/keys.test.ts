@@ -1,5 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { pageShortcut, letterOf, itemShortcut, typingShortcut, type CaretPosition, type Key } from '../../client/ui/list/keys.ts'
+import {
+  pageShortcut,
+  letterOf,
+  itemShortcut,
+  typingShortcut,
+  type CaretPosition,
+  type Key,
+} from '../../client/ui/list/keys.ts'
 
 /** Builds a key event from a combination such as "Ctrl+Shift+ArrowUp". */
 function press(combination: string, isComposing = false): Key {
@@ -16,7 +23,14 @@ function press(combination: string, isComposing = false): Key {
     isComposing,
   }
 }
-const middle: CaretPosition = { atStart: false, within: false, onFirstLine: false, onLastLine: false, empty: false, typed: true }
+const middle: CaretPosition = {
+  atStart: false,
+  within: false,
+  onFirstLine: false,
+  onLastLine: false,
+  empty: false,
+  typed: true,
+}
 
 describe('UI 7 keys on an item', () => {
   test.each([
@@ -71,7 +85,9 @@ describe('UI 7 keys while typing', () => {
 
   test('no key is handled during an IME composition', () => {
     for (const key of ['Enter', 'Escape', 'ArrowUp', 'Backspace']) {
-      expect(typingShortcut(press(key, true), { ...middle, atStart: true, onFirstLine: true, empty: true }, false)).toBeNull()
+      expect(
+        typingShortcut(press(key, true), { ...middle, atStart: true, onFirstLine: true, empty: true }, false),
+      ).toBeNull()
     }
     expect(itemShortcut(press('Enter', true), false)).toBeNull()
   })
@@ -121,7 +137,9 @@ describe('UI 7 keyboard layouts', () => {
     expect(pageShortcut({ ...press('Meta+Shift+Я'), code: 'KeyZ' }, at)).toBe('redo')
     expect(pageShortcut({ ...press('Ctrl+н'), code: 'KeyY' }, at)).toBe('redo')
     expect(pageShortcut({ ...press('Ctrl+w'), code: 'KeyZ' }, at)).toBeNull()
-    expect(typingShortcut({ ...press('Ctrl+я'), code: 'KeyZ' }, { ...middle, typed: false }, false)).toEqual({ do: 'undo' })
+    expect(typingShortcut({ ...press('Ctrl+я'), code: 'KeyZ' }, { ...middle, typed: false }, false)).toEqual({
+      do: 'undo',
+    })
   })
 
   test.each([

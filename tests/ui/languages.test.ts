@@ -15,7 +15,9 @@ const ARRAY_ENTRIES = new Set(['events.madeBy', 'events.sum'])
 
 /** Arguments that are a device kind are translated, so they do not appear verbatim. */
 const isDeviceKind = (path: string, mark: string): boolean =>
-  path === 'people.device' ? mark === '⟨1⟩' : mark === '⟨0⟩' && /^(missing\.consequence|back\.(wentOn|had.*))$/.test(path)
+  path === 'people.device'
+    ? mark === '⟨1⟩'
+    : mark === '⟨0⟩' && /^(missing\.consequence|back\.(wentOn|had.*))$/.test(path)
 
 const ENGLISH = entriesOf(en)
 
@@ -28,7 +30,9 @@ describe.each(OTHERS)('%s', (code, texts) => {
 
   test('the dictionary has every English entry, and none is empty', () => {
     expect([...entries.keys()].toSorted()).toEqual([...ENGLISH.keys()].toSorted())
-    const empty = [...entries].filter(([path, entry]) => !ARRAY_ENTRIES.has(path) && filled(entry).trim() === '').map(([path]) => path)
+    const empty = [...entries]
+      .filter(([path, entry]) => !ARRAY_ENTRIES.has(path) && filled(entry).trim() === '')
+      .map(([path]) => path)
     // Japanese has no space between sentences.
     expect(empty.filter((path) => path !== 'general.space')).toEqual([])
   })
@@ -82,7 +86,8 @@ describe.each(OTHERS)('%s', (code, texts) => {
 })
 
 /** The number of distinct word forms for the counts 1, 2, 5, 11 and 100. */
-const forms = (counted: (n: number) => string) => new Set([1, 2, 5, 11, 100].map((n) => counted(n).replaceAll(/[\d\s]/g, ''))).size
+const forms = (counted: (n: number) => string) =>
+  new Set([1, 2, 5, 11, 100].map((n) => counted(n).replaceAll(/[\d\s]/g, ''))).size
 
 test.each([
   ['en', en, 2],

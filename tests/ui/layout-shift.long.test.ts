@@ -10,13 +10,18 @@ const DELAYS_MS = 2_500
 const TOAST_MS = 11_000
 
 interface Shift extends PerformanceEntry {
-  readonly sources: readonly { readonly node: Node | null; readonly previousRect: DOMRect; readonly currentRect: DOMRect }[]
+  readonly sources: readonly {
+    readonly node: Node | null
+    readonly previousRect: DOMRect
+    readonly currentRect: DOMRect
+  }[]
 }
 
 const openPage = galleryPages({ isAnimated: true })
 
 /**
- * Opens a state and records layout shifts from the first frame, including those right after an input, which the browser marks as expected.
+ * Opens a state and records layout shifts from the first frame, including those right after an input, which the browser
+ * marks as expected.
  */
 async function open(state: string, phone: boolean): Promise<Page> {
   const page = await openPage(`state=${state}`, phone)
@@ -56,11 +61,14 @@ declare global {
 async function shiftsAfter(page: Page, ms = DELAYS_MS): Promise<readonly string[]> {
   await page.clock.runFor(ms)
   return page.evaluate(async () => {
-    // The browser reports a shift after the frame. Web Animations use real frames, whereas requestAnimationFrame follows the fake clock.
+    // The browser reports a shift after the frame. Web Animations use real frames, whereas requestAnimationFrame
+    // follows the fake clock.
     await document.body.animate([], 50).finished
     // An animation may start another when it ends.
     const running = () => document.getAnimations().filter(({ playState }) => playState !== 'finished')
-    for (let all = running(); all.length > 0; all = running()) await Promise.allSettled(all.map((animation) => animation.finished))
+    for (let all = running(); all.length > 0; all = running()) {
+      await Promise.allSettled(all.map((animation) => animation.finished))
+    }
     return window.moved()
   })
 }
@@ -115,10 +123,14 @@ describe.each([
   test('neither the first render nor entering or leaving a state shifts the layout', async () => {
     expect(await shiftsAfter(page)).toEqual([])
     const others = [...SECOND_LINES, ...RECOVERY_STATES, ...ELSEWHERE]
-    const states = (await page.evaluate(() => Object.keys(window.screens))).filter((name) => !others.includes(name) && !PANEL.test(name))
+    const states = (await page.evaluate(() => Object.keys(window.screens))).filter(
+      (name) => !others.includes(name) && !PANEL.test(name),
+    )
     expect(states.length).toBeGreaterThan(20)
     expect(await shiftsThrough(states.flatMap((state) => [state, 'list']))).toEqual({})
-    expect(await shiftsThrough(['looking', 'waiting', 'copying', 'list', 'no-majority', 'choosing', 'sending', 'stopped'])).toEqual({})
+    expect(
+      await shiftsThrough(['looking', 'waiting', 'copying', 'list', 'no-majority', 'choosing', 'sending', 'stopped']),
+    ).toEqual({})
   })
 
   test('the states before and after forcing a new cluster cause no layout shift', async () => {

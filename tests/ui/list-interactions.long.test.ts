@@ -1,4 +1,6 @@
-/** Common list interactions in the gallery: bulk actions on done items, the add field, web links, printing and dragging. */
+/**
+ * Common list interactions in the gallery: bulk actions on done items, the add field, web links, printing and dragging.
+ */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import type { ListScreen, Screen } from '../../client/view.ts'
@@ -40,7 +42,10 @@ describe('common list interactions', { timeout: 60_000 }, () => {
     const settled = await text()
     await page.evaluate(() => {
       const screen = window.screens['empty']!() as ListScreen
-      window.fake.show({ ...screen, view: { ...screen.view, clusterView: { ...screen.view.clusterView, health: 'electing' } } })
+      window.fake.show({
+        ...screen,
+        view: { ...screen.view, clusterView: { ...screen.view.clusterView, health: 'electing' } },
+      })
       return new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))
     })
     expect(settled).toContain('Only you have this list.')
@@ -52,7 +57,9 @@ describe('common list interactions', { timeout: 60_000 }, () => {
     await page.getByRole('checkbox').first().focus()
     await page.keyboard.press('ArrowDown')
     const shadows = () =>
-      page.locator('[data-item]').evaluateAll((rows) => new Set(rows.map((row) => getComputedStyle(row).boxShadow)).size)
+      page
+        .locator('[data-item]')
+        .evaluateAll((rows) => new Set(rows.map((row) => getComputedStyle(row).boxShadow)).size)
     await expect.poll(shadows).toBe(2)
     await page.emulateMedia({ media: 'print' })
     await expect.poll(shadows).toBe(1)
@@ -61,7 +68,9 @@ describe('common list interactions', { timeout: 60_000 }, () => {
   test('a printed list names the holder of each taken item', async () => {
     const page = await openPage('state=taken')
     await page.emulateMedia({ media: 'print' })
-    const names = await page.locator('.held').evaluateAll((flags) => flags.map((flag) => getComputedStyle(flag, '::after').content))
+    const names = await page
+      .locator('.held')
+      .evaluateAll((flags) => flags.map((flag) => getComputedStyle(flag, '::after').content))
     expect(names.map((name) => /\w+/.exec(name)?.[0])).toEqual(['Ben', 'Ana', 'Chi', 'Ana', 'Somebody'])
   })
 
@@ -93,7 +102,9 @@ describe('common list interactions', { timeout: 60_000 }, () => {
     await page.getByRole('button', { name: 'Show', exact: true }).last().click()
     // Longer than the delay after which a ticked item moves.
     await page.clock.runFor(2_000)
-    expect(await page.getByRole('checkbox', { name: 'Sunscreen' }).evaluate((row) => row === document.activeElement)).toBe(true)
+    expect(
+      await page.getByRole('checkbox', { name: 'Sunscreen' }).evaluate((row) => row === document.activeElement),
+    ).toBe(true)
   })
 
   test('a web link in an item opens in a new tab by click or menu, and clicking the text beside it edits the item', async () => {
@@ -115,7 +126,9 @@ describe('common list interactions', { timeout: 60_000 }, () => {
     await page.getByRole('checkbox', { name: 'Filter, see https://isle.example/pack.' }).press('m')
     await open(() => page.getByRole('menuitem', { name: 'Open link' }).click())
     await page.getByText('Filter, see').click({ position: { x: 5, y: 5 } })
-    await expect.poll(() => page.getByRole('textbox', { name: /^Edit Filter/ }).inputValue()).toBe('Filter, see https://isle.example/pack.')
+    await expect
+      .poll(() => page.getByRole('textbox', { name: /^Edit Filter/ }).inputValue())
+      .toBe('Filter, see https://isle.example/pack.')
   })
 
   test.each([
@@ -127,7 +140,9 @@ describe('common list interactions', { timeout: 60_000 }, () => {
       await page.getByRole('button', { name: 'List menu' }).click()
       await page.getByRole('menuitem', { name: 'Settings' }).click()
       await page.getByRole('menuitemcheckbox', { name: 'Done items at the end' }).click()
-      await page.evaluate(() => window.fake.remote((items) => items.map((item, at) => ({ ...item, done: at % 2 === 1 }))))
+      await page.evaluate(() =>
+        window.fake.remote((items) => items.map((item, at) => ({ ...item, done: at % 2 === 1 }))),
+      )
     }
     const box = page.getByRole('combobox', { name: 'Add an item', exact: true })
     await page.keyboard.press('n')
@@ -144,7 +159,9 @@ describe('common list interactions', { timeout: 60_000 }, () => {
   test('"Done items at the end" moves done items shortly after the last tick, persists, and leaves the shared order unchanged', async () => {
     const page = await openPage('state=list')
     const order = () =>
-      page.evaluate(() => [...document.querySelectorAll<HTMLElement>('[data-item]')].map((row) => row.dataset['item']!.slice(3)))
+      page.evaluate(() =>
+        [...document.querySelectorAll<HTMLElement>('[data-item]')].map((row) => row.dataset['item']!.slice(3)),
+      )
     const choose = async () => {
       await page.getByRole('button', { name: 'List menu' }).click()
       await page.getByRole('menuitem', { name: 'Settings' }).click()
@@ -179,7 +196,9 @@ describe('common list interactions', { timeout: 60_000 }, () => {
   test('dragging a row opens a gap at the drop position, and no row moves on the drop', async () => {
     const page = await openPage('state=list')
     const tops = () =>
-      page.evaluate(() => [...document.querySelectorAll('[data-item]:not(.dragged)')].map((row) => row.getBoundingClientRect().top))
+      page.evaluate(() =>
+        [...document.querySelectorAll('[data-item]:not(.dragged)')].map((row) => row.getBoundingClientRect().top),
+      )
     const grip = page.getByRole('button', { name: 'Move Water filter' })
     await page.getByRole('checkbox', { name: 'Water filter' }).hover()
     const from = (await grip.boundingBox())!

@@ -30,7 +30,8 @@ const insertRemotelyAtTop = () =>
     const item: Item = { id: 'r.1', text: 'Rope', revision: 1, done: false, status: { is: 'agreed' } }
     window.fake.remote((items) => [item, ...items])
   })
-const frames = () => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
+const frames = () =>
+  page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
 
 describe('the cluster panel', { timeout: TEST_MS }, () => {
   test('the cluster table fits a phone even with long names', async () => {
@@ -50,7 +51,12 @@ describe('UI 7 keyboard', { timeout: TEST_MS }, () => {
     await page.keyboard.type('Rope\nKite\n')
     await page.keyboard.press('Escape')
     await expect.poll(texts).toEqual(expect.arrayContaining(['Kite']))
-    expect((await texts()).slice(0, 4)).toEqual(['Tent, the big one and pegs', 'Rope', 'Kite', 'Camping stove and two gas cartridges'])
+    expect((await texts()).slice(0, 4)).toEqual([
+      'Tent, the big one and pegs',
+      'Rope',
+      'Kite',
+      'Camping stove and two gas cartridges',
+    ])
     await expect.poll(() => checkbox('Kite').evaluate((box) => box === document.activeElement)).toBe(true)
   })
 
@@ -61,7 +67,9 @@ describe('UI 7 keyboard', { timeout: TEST_MS }, () => {
     await page.keyboard.press('ArrowDown')
     await page.keyboard.press('Alt+ArrowUp')
     await expect.poll(async () => (await texts())[0]).toBe('Camping stove and two gas cartridges')
-    await expect.poll(() => checkbox('Camping stove and two gas cartridges').evaluate((box) => box === document.activeElement)).toBe(true)
+    await expect
+      .poll(() => checkbox('Camping stove and two gas cartridges').evaluate((box) => box === document.activeElement))
+      .toBe(true)
     await page.keyboard.press('Delete')
     await page.getByRole('button', { name: 'Undo' }).waitFor()
     expect((await texts())[0]).toBe('Tent, the big one')
@@ -86,7 +94,10 @@ describe('UI 7 keyboard', { timeout: TEST_MS }, () => {
     await open('state=list')
     await checkbox('Water filter').focus()
     await page.keyboard.press('s')
-    await page.getByRole('dialog', { name: 'Share "Island weekend"' }).getByRole('link', { name: 'Open another tab' }).waitFor()
+    await page
+      .getByRole('dialog', { name: 'Share "Island weekend"' })
+      .getByRole('link', { name: 'Open another tab' })
+      .waitFor()
     await page.keyboard.press('Escape')
     await page.keyboard.press('?')
     await page.getByRole('dialog', { name: 'Keyboard' }).waitFor()
@@ -136,7 +147,11 @@ describe('UI 7 mouse and touch', { timeout: TEST_MS }, () => {
     await page.getByRole('toolbar', { name: 'Water filter' }).getByRole('button', { name: 'Move up' }).tap()
     await expect.poll(async () => (await actions()).includes('move')).toBe(true)
     await frames()
-    expect(await page.getByRole('textbox', { name: 'Edit Water filter' }).evaluate((area) => area === document.activeElement)).toBe(true)
+    expect(
+      await page
+        .getByRole('textbox', { name: 'Edit Water filter' })
+        .evaluate((area) => area === document.activeElement),
+    ).toBe(true)
     await page.getByRole('button', { name: 'OK' }).tap()
     await expect.poll(() => page.getByRole('toolbar').count()).toBe(0)
   })
@@ -154,7 +169,9 @@ describe('UI 7 mouse and touch', { timeout: TEST_MS }, () => {
         ([selector, side]) => [...document.querySelectorAll(selector!)].at(-1)!.getBoundingClientRect()[side as 'top'],
         [selector, side],
       )
-    await expect.poll(async () => (await edgeOf('[data-item]', 'bottom')) <= (await edgeOf('.notice', 'top'))).toBe(true)
+    await expect
+      .poll(async () => (await edgeOf('[data-item]', 'bottom')) <= (await edgeOf('.notice', 'top')))
+      .toBe(true)
   })
 })
 
@@ -162,7 +179,8 @@ describe('UI 10 stability guarantees', { timeout: TEST_MS }, () => {
   test('1: a remote insert does not move the row under the pointer', async () => {
     await open('state=list')
     await animate(page)
-    const under = () => page.evaluate(() => document.elementFromPoint(500, 400)?.closest<HTMLElement>('[data-item]')?.dataset['item'])
+    const under = () =>
+      page.evaluate(() => document.elementFromPoint(500, 400)?.closest<HTMLElement>('[data-item]')?.dataset['item'])
     await page.mouse.move(500, 400)
     const id = await under()
     await page.mouse.move(501, 400)
@@ -178,11 +196,13 @@ describe('UI 10 stability guarantees', { timeout: TEST_MS }, () => {
     await open('state=list')
     await animate(page)
     const { under, edited } = await page.evaluate(async (scrolled) => {
-      const framesOf = (): Promise<unknown> => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))
+      const framesOf = (): Promise<unknown> =>
+        new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))
       const itemOf = (id: string): Item => ({ id, text: id, revision: 1, done: false, status: { is: 'agreed' } })
       window.fake.remote((items) => [...items, ...Array.from({ length: 40 }, (_, i) => itemOf(`more.${i}`))])
       await framesOf()
-      const idAt = (): string => document.elementFromPoint(500, 400)!.closest<HTMLElement>('[data-item]')!.dataset['item']!
+      const idAt = (): string =>
+        document.elementFromPoint(500, 400)!.closest<HTMLElement>('[data-item]')!.dataset['item']!
       let under = idAt()
       const press = new MouseEvent('click', { clientX: 500, clientY: 400, detail: 1, bubbles: true })
       window.fake.remote((items) => [itemOf('rope'), ...items])

@@ -12,7 +12,8 @@ function withoutBrackets(value: string): string {
 }
 
 /**
- * Finds margins and paddings that differ between left and right: shorthands like `margin: 0 1px 2px 0`, and `-left` or `-right` properties.
+ * Finds margins and paddings that differ between left and right: shorthands like `margin: 0 1px 2px 0`, and `-left` or
+ * `-right` properties.
  */
 function physicalSpacingRules(styles: string): readonly string[] {
   const rules = styles.match(/(?<![\w-])(?:padding|margin)(?:-left|-right)?: [^;}]+/g) ?? []
@@ -29,9 +30,13 @@ test('no client stylesheet has a margin or padding that differs between left and
     'padding: 0 1px 2px 0',
     'margin-left: 1px',
   ])
-  const files = readdirSync(CLIENT, { recursive: true, encoding: 'utf8' }).filter((file) => /\.(svelte|css)$/.test(file))
-  expect(files.length).toBeGreaterThan(50)
-  expect(files.flatMap((file) => physicalSpacingRules(readFileSync(join(CLIENT, file), 'utf8')).map((rule) => `${file}: ${rule}`))).toEqual(
-    [],
+  const files = readdirSync(CLIENT, { recursive: true, encoding: 'utf8' }).filter((file) =>
+    /\.(svelte|css)$/.test(file),
   )
+  expect(files.length).toBeGreaterThan(50)
+  expect(
+    files.flatMap((file) =>
+      physicalSpacingRules(readFileSync(join(CLIENT, file), 'utf8')).map((rule) => `${file}: ${rule}`),
+    ),
+  ).toEqual([])
 })

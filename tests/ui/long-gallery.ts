@@ -57,5 +57,7 @@ export const frame = (page: Page): Promise<unknown> =>
 /** Releases the idle callbacks and waits until all rows are rendered. */
 export async function renderAllRows(page: Page): Promise<void> {
   await page.evaluate(() => window.idle())
-  await page.waitForFunction((count) => document.querySelectorAll('[data-item]').length === count, COUNT, { polling: 100 })
+  await page.waitForFunction((count) => document.querySelectorAll('[data-item]').length === count, COUNT, {
+    polling: 100,
+  })
 }

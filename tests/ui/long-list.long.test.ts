@@ -1,4 +1,7 @@
-/** Incremental rendering of a list of hundreds: which rows are rendered, and when. Idle callbacks run only when the test allows them. */
+/**
+ * Incremental rendering of a list of hundreds: which rows are rendered, and when. Idle callbacks run only when the test
+ * allows them.
+ */
 import type { Page } from 'playwright-core'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { galleryPages } from './gallery-pages.ts'
@@ -17,11 +20,15 @@ beforeEach(async () => {
 })
 
 const renderedCount = () => page.locator('[data-item]').count()
-/** What is at every 20 px of the viewport below the masthead: an item's id, 'a gap' for unrendered rows, or 'no row'. */
+/**
+ * What is at every 20 px of the viewport below the masthead: an item's id, 'a gap' for unrendered rows, or 'no row'.
+ */
 const viewportRows = () =>
   page.evaluate(() =>
     Array.from({ length: 40 }, (_, k) => {
-      const row = document.elementFromPoint(innerWidth / 2, 80 + k * 20)?.closest<HTMLElement>('[data-item], [data-gap]')
+      const row = document
+        .elementFromPoint(innerWidth / 2, 80 + k * 20)
+        ?.closest<HTMLElement>('[data-item], [data-gap]')
       return row == null ? 'no row' : (row.dataset['item'] ?? 'a gap')
     }),
   )
@@ -40,7 +47,10 @@ describe('UI 3 a list of hundreds', { timeout: TEST_MS }, () => {
 
   test('rows scrolled into view are rendered in the same frame, and do not move when the rest is rendered', async () => {
     for (const part of [0.5, 0.9, 0.2]) {
-      await page.evaluate((to) => window.scrollTo({ top: to * document.documentElement.scrollHeight, behavior: 'instant' }), part)
+      await page.evaluate(
+        (to) => window.scrollTo({ top: to * document.documentElement.scrollHeight, behavior: 'instant' }),
+        part,
+      )
       await frame(page)
       expect(await viewportRows()).not.toContain('a gap')
     }
@@ -63,7 +73,8 @@ describe('UI 3 a list of hundreds', { timeout: TEST_MS }, () => {
   })
 
   test('the keyboard reaches rows that are not rendered yet', async () => {
-    const focused = () => page.evaluate(() => document.activeElement?.closest<HTMLElement>('[data-item]')?.dataset['item'])
+    const focused = () =>
+      page.evaluate(() => document.activeElement?.closest<HTMLElement>('[data-item]')?.dataset['item'])
     await page.locator('[data-item="m.0"] input').focus()
     await page.keyboard.press('End')
     await expect.poll(focused).toBe(`m.${COUNT - 1}`)
@@ -125,20 +136,27 @@ describe('UI 3 a list of hundreds', { timeout: TEST_MS }, () => {
     expect(drawnOf.first).toBe('r.0')
     expect(drawnOf.count).toBeLessThan(BURST / 2)
     expect(await viewportRows()).not.toContain('a gap')
-    await page.waitForFunction((count) => document.querySelectorAll('[data-item]').length === count, COUNT + BURST, { polling: 100 })
+    await page.waitForFunction((count) => document.querySelectorAll('[data-item]').length === count, COUNT + BURST, {
+      polling: 100,
+    })
   })
 
   test('a hundred rows added outside the viewport of a long list are rendered only when the browser is idle', async () => {
     await renderAllRows(page)
     await holdIdleCallbacks(page)
     const count = await page.evaluate(async () => {
-      window.fake.remote((items) => [...items, ...Array.from({ length: 100 }, (_, k) => ({ ...items[0]!, id: `r.${k}` }))])
+      window.fake.remote((items) => [
+        ...items,
+        ...Array.from({ length: 100 }, (_, k) => ({ ...items[0]!, id: `r.${k}` })),
+      ])
       await new Promise((done) => requestAnimationFrame(() => setTimeout(done)))
       return document.querySelectorAll('[data-item]').length
     })
     expect(count).toBeLessThan(COUNT + 100)
     await page.evaluate(() => window.idle())
-    await page.waitForFunction((count) => document.querySelectorAll('[data-item]').length === count, COUNT + 100, { polling: 100 })
+    await page.waitForFunction((count) => document.querySelectorAll('[data-item]').length === count, COUNT + 100, {
+      polling: 100,
+    })
   })
 
   test('the focused add field stays visible while others add items, unless the user has scrolled away', async () => {
@@ -167,10 +185,19 @@ describe('UI 3 a list of hundreds', { timeout: TEST_MS }, () => {
     const touched = await page.evaluate(async () => {
       const rows = new Set<string | undefined>()
       const observer = new MutationObserver((records) => {
-        for (const { target } of records) rows.add((target as Element).parentElement?.closest<HTMLElement>('[data-item]')?.dataset['item'])
+        for (const { target } of records) {
+          rows.add((target as Element).parentElement?.closest<HTMLElement>('[data-item]')?.dataset['item'])
+        }
       })
-      observer.observe(document.querySelector('[role=list]')!, { childList: true, characterData: true, attributes: true, subtree: true })
-      window.fake.remote((items) => items.map((item) => (item.id === 'm.500' ? { ...item, text: 'Rope', revision: 2 } : item)))
+      observer.observe(document.querySelector('[role=list]')!, {
+        childList: true,
+        characterData: true,
+        attributes: true,
+        subtree: true,
+      })
+      window.fake.remote((items) =>
+        items.map((item) => (item.id === 'm.500' ? { ...item, text: 'Rope', revision: 2 } : item)),
+      )
       await new Promise((done) => requestAnimationFrame(() => setTimeout(done)))
       return [...rows]
     })

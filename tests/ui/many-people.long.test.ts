@@ -17,7 +17,10 @@ test.each(['en-US', 'de-DE', 'fr-FR', 'ar-EG'])(
           const text = bold.parentElement!
           const [box, button] = [text.getBoundingClientRect(), text.parentElement!.getBoundingClientRect()]
           const isInside = box.top >= button.top && box.left >= button.left && box.right <= button.right
-          return !text.checkVisibility() || (isInside && text.scrollWidth <= text.clientWidth && text.scrollHeight <= text.clientHeight)
+          return (
+            !text.checkVisibility() ||
+            (isInside && text.scrollWidth <= text.clientWidth && text.scrollHeight <= text.clientHeight)
+          )
         })
       expect(isWhole, `${width} px`).toBe(true)
     }
@@ -27,6 +30,8 @@ test.each(['en-US', 'de-DE', 'fr-FR', 'ar-EG'])(
 test('the front page names three of thirty users, and keeps the list name on one line', async () => {
   const page = await openPage('state=front-class')
   const entry = page.getByRole('link', { name: /Class trip/ })
-  expect((await entry.innerText()).replaceAll(/[\u2066-\u2069]/g, '')).toMatch(/with Pupil 1, Pupil 2, Pupil 3 and 27 others/)
+  expect((await entry.innerText()).replaceAll(/[\u2066-\u2069]/g, '')).toMatch(
+    /with Pupil 1, Pupil 2, Pupil 3 and 27 others/,
+  )
   expect(await entry.getByText('Class trip').evaluate((name) => name.clientHeight)).toBeLessThan(40)
 })

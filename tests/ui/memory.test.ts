@@ -1,4 +1,7 @@
-/** Suggestions, and the sections that new lines go to. A text that begins with ✓ is ticked, and one that ends in a colon is a heading. */
+/**
+ * Suggestions, and the sections that new lines go to. A text that begins with ✓ is ticked, and one that ends in a colon
+ * is a heading.
+ */
 import { expect, test } from 'vitest'
 import { Duplicates } from '../../client/ui/list/duplicates.ts'
 import { Memory } from '../../client/ui/list/memory.ts'
@@ -8,7 +11,13 @@ import type { Item, RememberedItem } from '../../client/view.ts'
 
 /** Each item's id is its text as given. */
 const items = (...texts: readonly string[]): Item[] =>
-  texts.map((id) => ({ ...typedLines(id.replace('✓', ''))[0]!, id, done: id.startsWith('✓'), revision: 1, status: { is: 'agreed' } }))
+  texts.map((id) => ({
+    ...typedLines(id.replace('✓', ''))[0]!,
+    id,
+    done: id.startsWith('✓'),
+    revision: 1,
+    status: { is: 'agreed' },
+  }))
 const listOf = (...texts: readonly string[]): Duplicates => new Duplicates().of(items(...texts))
 const was = (text: string, more: Partial<RememberedItem> = {}): RememberedItem => ({
   text,
@@ -19,7 +28,11 @@ const was = (text: string, more: Partial<RememberedItem> = {}): RememberedItem =
 })
 const under = (text: string, id = `${text}:`): Partial<RememberedItem> => ({ section: { id, text } })
 
-function suggested(typed: string, remembered: readonly (string | RememberedItem)[], list = listOf()): readonly string[] {
+function suggested(
+  typed: string,
+  remembered: readonly (string | RememberedItem)[],
+  list = listOf(),
+): readonly string[] {
   const memory = new Memory().of(remembered.map((one) => (typeof one === 'string' ? was(one) : one)))
   return memory.suggest(typed, list).map(({ text }) => text)
 }
@@ -44,7 +57,13 @@ test('a match inside a word needs three characters and follows the matches at wo
 
 test('open items are not suggested and take none of the five places, but done items are suggested', () => {
   const known = ['Tea 1', 'Tea 2', 'Tea 3', 'Tea 4', 'Tea 5', 'Tea 6', 'Tea 7']
-  expect(suggested('te', known, listOf('tea 7', '✓Tea 6', 'Tea 5:'))).toEqual(['Tea 6', 'Tea 5', 'Tea 4', 'Tea 3', 'Tea 2'])
+  expect(suggested('te', known, listOf('tea 7', '✓Tea 6', 'Tea 5:'))).toEqual([
+    'Tea 6',
+    'Tea 5',
+    'Tea 4',
+    'Tea 3',
+    'Tea 2',
+  ])
 })
 
 test('a text that was deleted at once is not suggested if the list kept nearly the same text', () => {

@@ -19,9 +19,14 @@ const read =
     withoutIsolates(text(...given))
 const { clusterStatusText: statusParts, tabStatusText } = cluster
 const { count, when } = general
-const [leadershipText, nameOfTab, forgetText] = [read(cluster.leadershipText), read(cluster.nameOfTab), read(forgetWarning)]
+const [leadershipText, nameOfTab, forgetText] = [
+  read(cluster.leadershipText),
+  read(cluster.nameOfTab),
+  read(forgetWarning),
+]
 const [named, refusalText, toastText] = [read(general.listUsers), read(items.refusalText), read(items.toastText)]
-const noticeTexts = (...given: Parameters<typeof notices.noticeTexts>) => notices.noticeTexts(...given).map(withoutIsolates)
+const noticeTexts = (...given: Parameters<typeof notices.noticeTexts>) =>
+  notices.noticeTexts(...given).map(withoutIsolates)
 
 const person = (name: string): Person => ({ id: name, name, flag: { hue: 'plum', pattern: 'disc' } })
 const [BEN, CHI, DOV] = [person('Ben'), person('Chi'), person('Dov')]
@@ -48,7 +53,8 @@ function viewOf(inTouch: number, all: number, more: Partial<ClusterView> = {}): 
   })
   return { tabs, inTouch, leader: 't1', sending: 0, health: 'healthy', ...more }
 }
-const statusText = (of: ClusterView, sending = false, choosing = false) => statusParts(of, { sending, choosing }).join('')
+const statusText = (of: ClusterView, sending = false, choosing = false) =>
+  statusParts(of, { sending, choosing }).join('')
 
 test.each([
   [1, '1 item'],
@@ -75,23 +81,31 @@ describe('UI 6 cluster status texts', () => {
   })
 
   test('without a majority, the cluster status shows the tab count even while edits are pending', () => {
-    expect(statusText(viewOf(2, 5, { health: 'no-majority', leader: null, sending: 3 }), true, true)).toBe('2 of 5 tabs connected')
+    expect(statusText(viewOf(2, 5, { health: 'no-majority', leader: null, sending: 3 }), true, true)).toBe(
+      '2 of 5 tabs connected',
+    )
   })
 
   test('the cluster description gives the role, the term and the leader, or the missing majority', () => {
     expect(leadershipText(viewOf(5, 5))).toBe('This tab is a follower in term 7. Ben leads.')
     expect(leadershipText(viewOf(5, 5, { leader: null }))).toBe('This tab is a follower in term 7. No leader is known.')
     const few = viewOf(2, 5, { health: 'no-majority', leader: null })
-    expect(leadershipText(few)).toBe('This tab is a follower in term 7, but too few tabs are connected to agree on anything.')
+    expect(leadershipText(few)).toBe(
+      'This tab is a follower in term 7, but too few tabs are connected to agree on anything.',
+    )
     const [me, ...others] = few.tabs
     const old = { ...few, tabs: [{ ...me!, role: 'leader' as const }, ...others] }
-    expect(leadershipText(old)).toBe('This tab is the leader in term 7, but too few tabs are connected to agree on anything.')
+    expect(leadershipText(old)).toBe(
+      'This tab is the leader in term 7, but too few tabs are connected to agree on anything.',
+    )
     expect(tabStatusText(old.tabs[0]!, old, 0)).toBe('Leader, without a majority')
   })
 
   test('without a majority, the cluster status counts only voters if some tabs do not vote', () => {
     const { tabs, ...few } = viewOf(2, 3, { health: 'no-majority', leader: null })
-    expect(statusText({ ...few, tabs: tabs.map((tab, i) => ({ ...tab, voter: i !== 1 })) })).toBe('1 of 2 voting tabs connected')
+    expect(statusText({ ...few, tabs: tabs.map((tab, i) => ({ ...tab, voter: i !== 1 })) })).toBe(
+      '1 of 2 voting tabs connected',
+    )
   })
 
   test('a tab has the same name in its row, as the leader and as a relay', () => {
@@ -102,7 +116,9 @@ describe('UI 6 cluster status texts', () => {
       const all = { ...view, tabs: [me!, second, third!] }
       expect(nameOfTab(second)).toBe('Ben 2')
       expect(leadershipText(all)).toBe('This tab is a follower in term 7. Ben 2 leads.')
-      expect(withoutIsolates(tabStatusText({ ...third!, way: { over: second.id } }, all, 0))).toBe('Follower, via Ben 2')
+      expect(withoutIsolates(tabStatusText({ ...third!, way: { over: second.id } }, all, 0))).toBe(
+        'Follower, via Ben 2',
+      )
     }
   })
 
@@ -116,7 +132,10 @@ describe('UI 6 notice and toast texts', () => {
   const tooFew: Notice = { is: 'no-majority', missing: 1, kept: 3, whom: [] }
 
   test('when the missing tabs are unknown, the no-majority notice gives their number and says whether edits are stored', () => {
-    expect(noticeTexts(tooFew, 0)).toEqual(['Waiting for one more tab', 'Your edits are kept here. Ask the others to open the list.'])
+    expect(noticeTexts(tooFew, 0)).toEqual([
+      'Waiting for one more tab',
+      'Your edits are kept here. Ask the others to open the list.',
+    ])
     expect(noticeTexts({ ...tooFew, missing: 2 }, 0)[0]).toBe('Waiting for two more tabs')
     expect(noticeTexts({ ...tooFew, kept: null }, 0)[1]).toContain('lost if you close this tab')
     for (const is of ['unreachable', 'no-webrtc'] as const) {
@@ -242,7 +261,12 @@ describe("UI 5 the summary of others' changes", () => {
   const sum = (...all: readonly ActivityEntry[]) => withoutIsolates(summarizeChanges(all, at, now))
 
   test("the summary of others' changes counts each item once per kind of change", () => {
-    const all = [activity(BEN, 'added', '1'), activity(BEN, 'added', '2'), activity(BEN, 'finished', '1'), activity(BEN, 'finished', '1')]
+    const all = [
+      activity(BEN, 'added', '1'),
+      activity(BEN, 'added', '2'),
+      activity(BEN, 'finished', '1'),
+      activity(BEN, 'finished', '1'),
+    ]
     expect(sum(...all)).toBe('Since yesterday: Ben added 2 and finished 1')
     expect(sum(activity(BEN, 'renamed', null), activity(null, 'deleted', '3'))).toBe(
       'Since yesterday: Ben renamed the list, somebody deleted 1',
@@ -262,7 +286,10 @@ describe("UI 5 the summary of others' changes", () => {
   })
 
   test('a summary that is too long for one line gives only the number of changes', () => {
-    const all = (['added', 'edited', 'moved'] as const).flatMap((did) => [activity(BEN, did, '1'), activity(CHI, did, '2')])
+    const all = (['added', 'edited', 'moved'] as const).flatMap((did) => [
+      activity(BEN, did, '1'),
+      activity(CHI, did, '2'),
+    ])
     expect(sum(...all)).toBe('Since yesterday: 6 changes by Ben and Chi')
   })
 })

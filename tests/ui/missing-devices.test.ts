@@ -17,7 +17,12 @@ test('the no-majority notice is hidden while a new cluster is being forced', () 
   const shown = (isUnderWay: boolean): readonly string[] => {
     const recovery = { copy: null, offer: null, isUnderWay, conflicts: [], back: null }
     // `noticesIn` reads no other part of the view.
-    const view = { list: { at: 'here' }, clusterView: { health: 'electing', tabs: [] }, notices: [WAITS], recovery } as unknown as View
+    const view = {
+      list: { at: 'here' },
+      clusterView: { health: 'electing', tabs: [] },
+      notices: [WAITS],
+      recovery,
+    } as unknown as View
     return noticesIn(view).map(({ is }) => is)
   }
   expect([shown(false), shown(true)]).toEqual([['no-majority'], []])

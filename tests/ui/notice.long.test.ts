@@ -45,7 +45,9 @@ describe('UI 3 the notice', { timeout: TEST_MS }, () => {
     // Scroll the field to where the notice is.
     await scrollBy(page, before.top - notice.top)
     await expect.poll(seen).toBe(true)
-    expect(overlap(await edgesOf(page, '.notice'), await edgesOf(page, 'textarea[aria-label="Edit Water filter"]'))).toBe(false)
+    expect(
+      overlap(await edgesOf(page, '.notice'), await edgesOf(page, 'textarea[aria-label="Edit Water filter"]')),
+    ).toBe(false)
     await page.keyboard.press('Escape')
     await scrollBy(page, 5_000)
     expect(await seen()).toBe(true)
@@ -64,15 +66,18 @@ describe('UI 3 the notice', { timeout: TEST_MS }, () => {
   test.each([
     ['a wide', false, 844],
     ['a narrow', true, 390],
-  ])('in %s short window, the header and add field scroll away, and the header sticks only during a search', async (_, phone, width) => {
-    const page = await openPage('many=40', phone)
-    await page.setViewportSize({ width, height: 390 })
-    await scrollBy(page, 300)
-    expect((await edgesOf(page, 'header')).bottom).toBeLessThanOrEqual(0)
-    expect((await edgesOf(page, '[data-add]')).top).toBeGreaterThan(390)
-    await page.keyboard.press('/')
-    await page.keyboard.type('item')
-    await scrollBy(page, 300)
-    expect((await edgesOf(page, 'header')).top).toBe(0)
-  })
+  ])(
+    'in %s short window, the header and add field scroll away, and the header sticks only during a search',
+    async (_, phone, width) => {
+      const page = await openPage('many=40', phone)
+      await page.setViewportSize({ width, height: 390 })
+      await scrollBy(page, 300)
+      expect((await edgesOf(page, 'header')).bottom).toBeLessThanOrEqual(0)
+      expect((await edgesOf(page, '[data-add]')).top).toBeGreaterThan(390)
+      await page.keyboard.press('/')
+      await page.keyboard.type('item')
+      await scrollBy(page, 300)
+      expect((await edgesOf(page, 'header')).top).toBe(0)
+    },
+  )
 })

@@ -7,7 +7,8 @@ import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()
 const langAndDir = (page: Page) => page.evaluate(() => [document.documentElement.lang, document.documentElement.dir])
-const horizontalOverflow = (page: Page) => page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth)
+const horizontalOverflow = (page: Page) =>
+  page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth)
 /** These are the same in every language. */
 const NAMES = new Set(['Flotilla', 'Raft', 'Wi', 'Fi', 'VPN', 'WebRTC', 'https'])
 
@@ -49,7 +50,9 @@ describe('UI 6 other languages', { timeout: 60_000 }, () => {
     const page = await openPage('state=list', true, 'ar')
     expect(await langAndDir(page)).toEqual(['ar', 'rtl'])
     expect(await horizontalOverflow(page)).toBe(0)
-    const [box, text] = await Promise.all(['.check', '.text'].map((part) => page.locator(`[data-item] ${part}`).first().boundingBox()))
+    const [box, text] = await Promise.all(
+      ['.check', '.text'].map((part) => page.locator(`[data-item] ${part}`).first().boundingBox()),
+    )
     expect(box!.x).toBeGreaterThan(text!.x)
     // The arrow in reading direction opens the menu, and the opposite arrow closes it.
     await rows(page).first().press('ArrowLeft')
@@ -90,7 +93,10 @@ describe('UI 6 other languages', { timeout: 60_000 }, () => {
       await page.evaluate((two) => {
         const screen = window.screens['out-of-step']!() as ListScreen
         const missed = two.map((one) => ({ ...screen.view.missed[0]!, ...one }))
-        window.fake.show({ ...screen, view: { ...screen.view, missed, elsewhere: { others: missed, onlyHere: false } } })
+        window.fake.show({
+          ...screen,
+          view: { ...screen.view, missed, elsewhere: { others: missed, onlyHere: false } },
+        })
       }, two)
       const line = page.locator('.since').filter({ hasText: 'Konstantinos' })
       await line.waitFor()

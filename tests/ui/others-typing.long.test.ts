@@ -14,7 +14,10 @@ const typing = (page: Page, ...at: readonly (readonly [item: string, at: number]
     window.fake.typing(all.map(([item, place], nth): Typist => ({ tab: `t${nth}`, by, me: false, item, at: place })))
   }, at)
 
-/** The horizontal and vertical distance, in px, between the item's first remote caret and the given side of the character at `at`. */
+/**
+ * The horizontal and vertical distance, in px, between the item's first remote caret and the given side of the
+ * character at `at`.
+ */
 const offBy = (page: Page, item: string, at: number, side: 'left' | 'right') =>
   page.locator(`[data-item="${item}"]`).evaluate(
     (row, [place, edge]) => {
@@ -23,7 +26,10 @@ const offBy = (page: Page, item: string, at: number, side: 'left' | 'right') =>
       range.setStart(text, place)
       range.setEnd(text, place + 1)
       const [box, caret] = [range.getBoundingClientRect(), row.querySelector('[data-caret]')!.getBoundingClientRect()]
-      return [Math.round(Math.abs((caret.left + caret.right) / 2 - box[edge])), Math.round(Math.abs(caret.top - box.top))]
+      return [
+        Math.round(Math.abs((caret.left + caret.right) / 2 - box[edge])),
+        Math.round(Math.abs(caret.top - box.top)),
+      ]
     },
     [at, side] as const,
   )
@@ -51,14 +57,18 @@ describe('UI 5 remote carets', { timeout: 60_000 }, () => {
     const page = await openPage('state=list')
     const rain = page.getByRole('checkbox', { name: RAIN })
     const places = () =>
-      page.locator('[data-item] .text').evaluateAll((all) => all.map((text) => JSON.stringify(text.getBoundingClientRect())))
+      page
+        .locator('[data-item] .text')
+        .evaluateAll((all) => all.map((text) => JSON.stringify(text.getBoundingClientRect())))
     const before = await places()
     await typing(page, ['s1.9', 4], ['s1.9', 9], ['s1.2', 0])
     await expect.poll(() => page.locator('[data-caret]').count()).toBe(3)
     expect(await places()).toEqual(before)
-    expect(await rain.evaluate((box) => document.querySelector(`#${CSS.escape(box.getAttribute('aria-describedby')!)}`)!.textContent)).toBe(
-      'Chi is editing',
-    )
+    expect(
+      await rain.evaluate(
+        (box) => document.querySelector(`#${CSS.escape(box.getAttribute('aria-describedby')!)}`)!.textContent,
+      ),
+    ).toBe('Chi is editing')
 
     await rain.press('Enter')
     await page.keyboard.press('Home')

@@ -1,11 +1,20 @@
-/** On a practice list, a simulated partition leaves the peer links up. The header must count only the tabs on its own side. */
+/**
+ * On a practice list, a simulated partition leaves the peer links up. The header must count only the tabs on its own
+ * side.
+ */
 import { expect, test } from 'vitest'
 import { clusterViewOf, statusIn } from '../../client/state/cluster-view.ts'
 import { People } from '../../client/state/people.ts'
 import { clusterStatusText } from '../../client/ui/messages/cluster.ts'
 
 const NODES = ['a', 'b', 'c', 'd', 'e']
-const hello = (node: string) => ({ person: { id: node, name: node }, votes: true, hosted: [{ node }], machine: node, cluster: 'one' })
+const hello = (node: string) => ({
+  person: { id: node, name: node },
+  votes: true,
+  hosted: [{ node }],
+  machine: node,
+  cluster: 'one',
+})
 const quiet = { sending: false, choosing: false }
 
 /** The header text of tab `a` while the tabs in `cut` are partitioned from it. */

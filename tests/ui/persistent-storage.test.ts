@@ -15,9 +15,13 @@ test.each([
   vi.stubGlobal('matchMedia', (query: string) => ({ matches: installed && query === '(display-mode: standalone)' }))
   vi.stubGlobal('navigator', {
     storage: answering('storage'),
-    storageBuckets: { keys: () => Promise.resolve(['flotilla-node-1']), open: (name: string) => Promise.resolve(answering(name)) },
+    storageBuckets: {
+      keys: () => Promise.resolve(['flotilla-node-1']),
+      open: (name: string) => Promise.resolve(answering(name)),
+    },
   })
-  const { requestPersistenceIfInstalled: keepWhereInstalled } = await import('../../client/ui/list/persistent-storage.ts')
+  const { requestPersistenceIfInstalled: keepWhereInstalled } =
+    await import('../../client/ui/list/persistent-storage.ts')
   keepWhereInstalled()
   expect(requested).toEqual([])
   page.dispatchEvent(new Event('click'))

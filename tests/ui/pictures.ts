@@ -1,6 +1,7 @@
 /**
- * `npm run pictures [-- <folder>]`: saves a screenshot of every gallery state to artefacts/pictures, in light and dark, on a desktop and a
- * phone. Given a folder of design drawings, the generated `index.html` shows each beside the screenshot of the same name.
+ * `npm run pictures [-- <folder>]`: saves a screenshot of every gallery state to artefacts/pictures, in light and dark,
+ * on a desktop and a phone. Given a folder of design drawings, the generated `index.html` shows each beside the
+ * screenshot of the same name.
  */
 import { copyFileSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,7 +10,8 @@ import { Gallery } from './gallery-site.ts'
 
 const OUT_DIR = join(import.meta.dirname, '../../artefacts/pictures')
 
-const press = (role: 'button' | 'menuitem', name: string) => async (page: Page) => page.getByRole(role, { name }).first().click()
+const press = (role: 'button' | 'menuitem', name: string) => async (page: Page) =>
+  page.getByRole(role, { name }).first().click()
 const menu = async (page: Page, ...entries: readonly string[]): Promise<void> => {
   await press('button', 'List menu')(page)
   for (const entry of entries) await press('menuitem', entry)(page)
@@ -45,11 +47,18 @@ const SIZES = {
   '-low': { width: 740, height: 360 },
 } as const
 
-async function take(gallery: Gallery, name: string, state: string, act: ((page: Page) => Promise<void>) | null): Promise<void> {
+async function take(
+  gallery: Gallery,
+  name: string,
+  state: string,
+  act: ((page: Page) => Promise<void>) | null,
+): Promise<void> {
   for (const [size, viewport] of Object.entries(SIZES)) {
     // The tablet and the short window differ only in layout, so one state is enough.
     if ((size === '-tablet' || size === '-low') && name !== 'list') continue
-    const page = await gallery.open(`state=${state}`, size === '-phone', (error) => console.error(`${name}${size}: ${error}`))
+    const page = await gallery.open(`state=${state}`, size === '-phone', (error) =>
+      console.error(`${name}${size}: ${error}`),
+    )
     await page.setViewportSize(viewport)
     await act?.(page)
     for (const colorScheme of ['light', 'dark'] as const) {
@@ -79,7 +88,8 @@ const drawings = process.argv[2]
 const pictures = readdirSync(OUT_DIR).toSorted()
 const rows = pictures.map((picture) => {
   const names = [picture, picture.replace('.png', '-light.png')]
-  const drawing = drawings === undefined ? undefined : names.map((name) => join(drawings, name)).find((path) => existsSync(path))
+  const drawing =
+    drawings === undefined ? undefined : names.map((name) => join(drawings, name)).find((path) => existsSync(path))
   const drawn = drawing === undefined ? null : `drawn/${picture}`
   if (drawing !== undefined && drawn !== null) {
     mkdirSync(join(OUT_DIR, 'drawn'), { recursive: true })

@@ -18,7 +18,10 @@ declare global {
   }
 }
 
-/** Keeps adding, editing, ticking, moving and deleting items. The item with the text `spared` is only moved, and only if `mayMove`. */
+/**
+ * Keeps adding, editing, ticking, moving and deleting items. The item with the text `spared` is only moved, and only if
+ * `mayMove`.
+ */
 function startRemoteEdits(page: Page, spared: string, mayMove = true): Promise<void> {
   return page.evaluate(
     ({ spared, mayMove, every }) => {
@@ -30,11 +33,19 @@ function startRemoteEdits(page: Page, spared: string, mayMove = true): Promise<v
         const item = items[at]!
         const rest = items.filter((one) => one !== item)
         const kind = items.length < 20 ? 0 : prng(5)
-        if (kind === 0)
-          return [...items.slice(0, at), { ...item, id: `r.${window.edits}`, text: `Rope ${window.edits}` }, ...items.slice(at)]
+        if (kind === 0) {
+          return [
+            ...items.slice(0, at),
+            { ...item, id: `r.${window.edits}`, text: `Rope ${window.edits}` },
+            ...items.slice(at),
+          ]
+        }
         if (item.text === spared && !(kind === 4 && mayMove)) return items
-        if (kind === 1)
-          return items.map((one) => (one === item ? { ...one, text: `${one.text}!`.slice(-40), revision: one.revision + 1 } : one))
+        if (kind === 1) {
+          return items.map((one) =>
+            one === item ? { ...one, text: `${one.text}!`.slice(-40), revision: one.revision + 1 } : one,
+          )
+        }
         if (kind === 2) return items.map((one) => (one === item ? { ...one, done: !one.done } : one))
         return kind === 3 ? rest : [...rest.slice(0, at >> 1), item, ...rest.slice(at >> 1)]
       }
@@ -96,7 +107,9 @@ describe('under fifty remote edits a second', { timeout: TEST_MS }, () => {
     await animate(page)
     await page.evaluate(() => window.scrollTo({ top: 3_000, behavior: 'instant' }))
     await page.mouse.move(500, 400)
-    const text = await page.evaluate(() => document.elementFromPoint(500, 400)!.closest<HTMLElement>('[data-item]')!.innerText.trim())
+    const text = await page.evaluate(() =>
+      document.elementFromPoint(500, 400)!.closest<HTMLElement>('[data-item]')!.innerText.trim(),
+    )
     await startRemoteEdits(page, text, false)
     const seen = await page.evaluate(async () => {
       const under = new Set<string | undefined>()

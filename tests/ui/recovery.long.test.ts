@@ -1,6 +1,6 @@
 /**
- * The recovery UI: a tab without a majority, forcing a new cluster, conflicts when the lost device returns, and the summary after an
- * absence.
+ * The recovery UI: a tab without a majority, forcing a new cluster, conflicts when the lost device returns, and the
+ * summary after an absence.
  */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
@@ -16,7 +16,9 @@ const ask = (page: Page) => page.getByRole('button', { name: 'Go on without it�
 describe('UI 5 a tab without a majority', { timeout: 60_000 }, () => {
   test('a lone tab shows the age of its copy and whom its edits wait for, without a notice or alert', async () => {
     const page = await openPage('state=alone')
-    const copy = page.getByRole('main').getByText(/^Your copy from yesterday\. Ben may have newer changes; open the list at/)
+    const copy = page
+      .getByRole('main')
+      .getByText(/^Your copy from yesterday\. Ben may have newer changes; open the list at/)
     await copy.waitFor()
     await expect.poll(() => copy.locator('bdi[translate=no]').textContent()).toBe('Ben')
     await page.getByRole('button', { name: 'Cluster: Only you right now' }).waitFor()
@@ -52,13 +54,16 @@ describe('UI 6 forcing a new cluster', { timeout: 60_000 }, () => {
     await expect.poll(() => actions(page)).toEqual([{ do: 'force-cluster' }])
   })
 
-  test.each(['go-on', 'newcomer'])('in state %s, the notice offers to force a new cluster and fits a phone', async (state) => {
-    const page = await openPage(`state=${state}`, true)
-    await ask(page).tap()
-    await question(page).getByRole('button', { name: 'Go on', exact: true }).tap()
-    await expect.poll(() => actions(page)).toEqual([{ do: 'force-cluster' }])
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
-  })
+  test.each(['go-on', 'newcomer'])(
+    'in state %s, the notice offers to force a new cluster and fits a phone',
+    async (state) => {
+      const page = await openPage(`state=${state}`, true)
+      await ask(page).tap()
+      await question(page).getByRole('button', { name: 'Go on', exact: true }).tap()
+      await expect.poll(() => actions(page)).toEqual([{ do: 'force-cluster' }])
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
+    },
+  )
 
   test('the confirmation for forcing a new cluster closes when the missing device returns', async () => {
     const page = await openPage('state=go-on')
@@ -88,12 +93,20 @@ describe('UI 6 the lost device returns', { timeout: 60_000 }, () => {
     await expect.poll(() => row.getByRole('checkbox').evaluate((box) => box === document.activeElement)).toBe(true)
     await row.getByRole('button', { name: 'Use my version' }).tap()
     await page.getByRole('checkbox', { name: 'Oat milk, barista', exact: true }).waitFor()
-    await expect.poll(() => actions(page)).toEqual([{ do: 'dismiss-device-back' }, { do: 'use-conflicting', conflict: '1' }])
+    await expect
+      .poll(() => actions(page))
+      .toEqual([{ do: 'dismiss-device-back' }, { do: 'use-conflicting', conflict: '1' }])
   })
 
   test('every kind of conflict has its own text, and dismissing it leaves the list unchanged', async () => {
     const page = await openPage('state=conflicts')
-    const texts = ['had “Market”', 'had it done', 'had it in another position', 'You had deleted it', 'Somebody deleted “Lemons, two”']
+    const texts = [
+      'had “Market”',
+      'had it done',
+      'had it in another position',
+      'You had deleted it',
+      'Somebody deleted “Lemons, two”',
+    ]
     for (const text of texts) await page.getByText(text).waitFor()
     const before = await page.locator('[data-item] .text').allInnerTexts()
     for (let left = 6; left > 0; left--) {
@@ -114,7 +127,10 @@ describe('UI 6 the lost device returns', { timeout: 60_000 }, () => {
       const screen = window.screens['met']!()
       if (screen.at !== 'list' || screen.view.recovery === null) throw new Error('no list')
       const conflict: ShownConflict = { id: '1', is: 'text', item: 'm.2', had }
-      window.fake.show({ ...screen, view: { ...screen.view, recovery: { ...screen.view.recovery, conflicts: [conflict] } } })
+      window.fake.show({
+        ...screen,
+        view: { ...screen.view, recovery: { ...screen.view.recovery, conflicts: [conflict] } },
+      })
     }, had)
     await page.locator('bdi[translate=no]', { hasText: '<b>חלב</b> “&amp;”' }).waitFor()
   })
@@ -130,7 +146,9 @@ describe('UI 5 while you were away', { timeout: 60_000 }, () => {
     await page.getByRole('button', { name: line }).waitFor()
     await expect.poll(() => edges(page)).toBe(5)
     const lantern = page.getByRole('checkbox', { name: 'Lantern', exact: true })
-    expect(await page.locator(`[id="${await lantern.getAttribute('aria-describedby')}"]`).textContent()).toBe('Ben added this')
+    expect(await page.locator(`[id="${await lantern.getAttribute('aria-describedby')}"]`).textContent()).toBe(
+      'Ben added this',
+    )
     await page.reload()
     await page.getByRole('button', { name: line }).waitFor()
     await page.clock.runFor(11_000)

@@ -1,4 +1,7 @@
-/** Layout around the rows: at most one remark per row, the stacking of the add field, text alignment in any script, and focus keys. */
+/**
+ * Layout around the rows: at most one remark per row, the stacking of the add field, text alignment in any script, and
+ * focus keys.
+ */
 import { expect, test } from 'vitest'
 import { galleryPages } from './gallery-pages.ts'
 import { frame } from './long-gallery.ts'
@@ -17,7 +20,8 @@ test('a row shows at most one remark, even while hovered', { timeout: TEST_MS },
       await row.hover()
       const said = await row.evaluate((row) => {
         const offer = row.querySelector('.take')
-        const offered = offer === null ? [] : [getComputedStyle(offer, '::after')].filter(({ display }) => display !== 'none')
+        const offered =
+          offer === null ? [] : [getComputedStyle(offer, '::after')].filter(({ display }) => display !== 'none')
         return [...row.querySelectorAll('.say')].filter((said) => said.checkVisibility()).length + offered.length
       })
       remarks += said
@@ -61,7 +65,9 @@ test.each(['en-US', 'ar-EG'])(
     const page = await openPage('state=list', false, locale)
     await page.evaluate(() => {
       const texts = ['קנה חלב', 'Milk', 'حليب']
-      window.fake.remote(() => texts.map((text, at) => ({ id: `x${at}`, text, revision: 1, done: false, status: { is: 'agreed' } })))
+      window.fake.remote(() =>
+        texts.map((text, at) => ({ id: `x${at}`, text, revision: 1, done: false, status: { is: 'agreed' } })),
+      )
     })
     await page.getByRole('checkbox', { name: 'Milk' }).waitFor()
     const gaps = () =>

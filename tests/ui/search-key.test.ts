@@ -21,7 +21,11 @@ describe('UI 5 search: texts that look alike have the same key', () => {
     ['ligatures', 'ﬁsh œuf Ægir eﬄux', 'fish oeuf aegir efflux'],
     ['characters without width', 'co\u00adop\u200b \u200emi\u2060lk\ufeff ❤\ufe0f', 'coop milk ❤'],
     ['Hebrew with and without points', 'שָׁלוֹם', 'שלום'],
-    ['Arabic with vowels, longer strokes and other forms of a letter', 'حَلِيبٌ شـــاي أرز ﺧﺒﺰ چای', 'حليب شاي ارز خبز چاي'],
+    [
+      'Arabic with vowels, longer strokes and other forms of a letter',
+      'حَلِيبٌ شـــاي أرز ﺧﺒﺰ چای',
+      'حليب شاي ارز خبز چاي',
+    ],
     ['Korean in letters and in syllables', '우유'.normalize('NFD'), '우유'],
   ])('the search key ignores the difference: %s', (_, one, other) => {
     expect(searchKey(one)).toBe(searchKey(other))
@@ -37,7 +41,8 @@ describe('UI 5 search: texts that look alike have the same key', () => {
 })
 
 describe('UI 5 search: match positions', () => {
-  const marked = (text: string, query: string) => matchRanges(text, searchKey(query)).map(([from, to]) => text.slice(from, to))
+  const marked = (text: string, query: string) =>
+    matchRanges(text, searchKey(query)).map(([from, to]) => text.slice(from, to))
 
   test.each([
     ['Rope and towrope', 'ROPE', ['Rope', 'rope']],

@@ -25,32 +25,36 @@ const place = (page: Page) =>
   page.evaluate(() => ({
     scrolled: window.scrollY,
     row: Math.round(document.querySelector('[data-item="more.40"]')!.getBoundingClientRect().top),
-    focus: document.activeElement?.closest<HTMLElement>('[data-item]')?.dataset['item'] ?? document.activeElement?.ariaLabel,
+    focus:
+      document.activeElement?.closest<HTMLElement>('[data-item]')?.dataset['item'] ?? document.activeElement?.ariaLabel,
   }))
 
 describe('UI 5 search', { timeout: TEST_MS }, () => {
   test.each([
     ['from the keyboard', false],
     ['from the menu of a phone', true],
-  ])('a search opened far down the list %s is visible, and Escape restores the scroll position and the focus', async (_, phone) => {
-    const page = await openPage('state=list', phone)
-    await scrolledFar(page)
-    if (phone) await page.getByRole('button', { name: 'List menu' }).tap()
-    else await page.locator('[data-item="more.40"] input').focus()
-    const before = { ...(await place(page)), ...(phone && { focus: 'List menu' }) }
-    if (phone) await page.getByRole('menuitem', { name: 'Search', exact: true }).tap()
-    else await page.keyboard.press('/')
-    const box = (await field(page).boundingBox())!
-    expect(box.y).toBeGreaterThanOrEqual(0)
-    expect(box.y + box.height).toBeLessThanOrEqual(60)
-    if (phone) expect(box.width).toBeGreaterThan(150)
-    await expect.poll(() => field(page).evaluate((input) => input === document.activeElement)).toBe(true)
-    await page.keyboard.type('WATER filter')
-    await expect.poll(() => shown(page)).toEqual(['Water filter'])
-    await page.getByText('1 of 72').waitFor()
-    await page.keyboard.press('Escape')
-    await expect.poll(() => place(page)).toEqual(before)
-  })
+  ])(
+    'a search opened far down the list %s is visible, and Escape restores the scroll position and the focus',
+    async (_, phone) => {
+      const page = await openPage('state=list', phone)
+      await scrolledFar(page)
+      if (phone) await page.getByRole('button', { name: 'List menu' }).tap()
+      else await page.locator('[data-item="more.40"] input').focus()
+      const before = { ...(await place(page)), ...(phone && { focus: 'List menu' }) }
+      if (phone) await page.getByRole('menuitem', { name: 'Search', exact: true }).tap()
+      else await page.keyboard.press('/')
+      const box = (await field(page).boundingBox())!
+      expect(box.y).toBeGreaterThanOrEqual(0)
+      expect(box.y + box.height).toBeLessThanOrEqual(60)
+      if (phone) expect(box.width).toBeGreaterThan(150)
+      await expect.poll(() => field(page).evaluate((input) => input === document.activeElement)).toBe(true)
+      await page.keyboard.type('WATER filter')
+      await expect.poll(() => shown(page)).toEqual(['Water filter'])
+      await page.getByText('1 of 72').waitFor()
+      await page.keyboard.press('Escape')
+      await expect.poll(() => place(page)).toEqual(before)
+    },
+  )
 
   test.each([
     ['Rope', ''],
@@ -87,7 +91,9 @@ describe('UI 5 search', { timeout: TEST_MS }, () => {
     const page = await openPage('state=list')
     await page.keyboard.press('/')
     await page.keyboard.type('cartridges stove')
-    await expect.poll(() => page.locator('[data-item] .text').allInnerTexts()).toEqual(['Camping stove and two gas cartridges'])
+    await expect
+      .poll(() => page.locator('[data-item] .text').allInnerTexts())
+      .toEqual(['Camping stove and two gas cartridges'])
   })
 
   test('search finds hidden done items, and hides the "Delete done" button below the list', async () => {

@@ -21,7 +21,11 @@ function list(spec: string): readonly Item[] {
 const idsOf = (items: readonly Item[]): string => items.map(({ id }) => id).join(' ')
 
 /** `atEnd`: the display order if done items are at the end. */
-function arrange(id: string, all: string, { visible, atEnd }: { visible?: string; atEnd?: string }): readonly [Arrangement, Item] {
+function arrange(
+  id: string,
+  all: string,
+  { visible, atEnd }: { visible?: string; atEnd?: string },
+): readonly [Arrangement, Item] {
   const items = list(all)
   const pick = (ids: string): readonly Item[] => ids.split(' ').map((one) => items.find((item) => item.id === one)!)
   const row = pick(id)[0]!
@@ -35,11 +39,19 @@ function step(id: string, to: Destination, all: string, display = {}): string {
 }
 
 /** The visible rows with a bar at the gap, and the list after the drop. */
-function drop(id: string, half: 'above' | 'below', over: string, all: string, display = {}): readonly string[] | 'stays' {
+function drop(
+  id: string,
+  half: 'above' | 'below',
+  over: string,
+  all: string,
+  display = {},
+): readonly string[] | 'stays' {
   const [arrangement, row] = arrange(id, all, display)
   const ids = arrangement.visible.map((one) => one.id)
   const target = dropTarget(arrangement, row, ids.indexOf(over), half === 'below')
-  return target === null ? 'stays' : [ids.toSpliced(target.gap, 0, '|').join(' '), idsOf(moved(list(all), id, target.after))]
+  return target === null
+    ? 'stays'
+    : [ids.toSpliced(target.gap, 0, '|').join(' '), idsOf(moved(list(all), id, target.after))]
 }
 
 describe('moving a heading', () => {
@@ -115,8 +127,14 @@ describe('visible rows', () => {
     const rows = list('A p+ B q+ r C')
     const hiding = { isHidden: ({ done }: Item) => done }
     expect(shown(rows, hiding)).toBe('B r C')
-    for (const need of [{ edited: 'A' }, { draftAfter: 'A' }, { draftAfter: rows[1]!.id }, { hasConflict: () => true }])
+    for (const need of [
+      { edited: 'A' },
+      { draftAfter: 'A' },
+      { draftAfter: rows[1]!.id },
+      { hasConflict: () => true },
+    ]) {
       expect(shown(rows, { ...hiding, ...need })).toBe('A B r C')
+    }
     expect(shown(rows, { ...hiding, terms: [searchKey('p')] })).toBe('A p+')
   })
 

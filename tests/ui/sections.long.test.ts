@@ -7,7 +7,8 @@ import { galleryPages } from './gallery-pages.ts'
 const openPage = galleryPages()
 const START = 'Birthday Fruit Bananas Tomatoes Lemons Dairy Oat Butter Greek Bakery Sourdough Croissants Household'
 const DAIRY_FOLDED = START.replace(' Oat Butter Greek', '')
-const DAIRY_FIRST = 'Birthday Dairy Oat Butter Greek Fruit Bananas Tomatoes Lemons Bakery Sourdough Croissants Household'
+const DAIRY_FIRST =
+  'Birthday Dairy Oat Butter Greek Fruit Bananas Tomatoes Lemons Bakery Sourdough Croissants Household'
 
 async function open(phone = false): Promise<Page> {
   const page = await openPage('state=sections', phone)
@@ -17,7 +18,9 @@ const row = (page: Page, id: string): Locator => page.locator(`[data-item="${id}
 const fold = (page: Page, id: string): Locator => row(page, id).locator('[aria-expanded]')
 const box = (page: Page, id: string): Locator => row(page, id).getByRole('checkbox')
 const rows = (page: Page) =>
-  expect.poll(() => page.locator('[data-item]').evaluateAll((all) => all.map((one) => one.getAttribute('data-item')).join(' ')))
+  expect.poll(() =>
+    page.locator('[data-item]').evaluateAll((all) => all.map((one) => one.getAttribute('data-item')).join(' ')),
+  )
 const focused = (page: Page) =>
   expect.poll(() => page.evaluate(() => document.activeElement?.closest('[data-item]')?.getAttribute('data-item')))
 
@@ -157,9 +160,13 @@ describe('sections', { timeout: 30_000 }, () => {
     await page.getByRole('button', { name: 'List menu' }).click()
     await page.getByRole('menuitem', { name: 'Settings' }).click()
     await page.getByRole('menuitemcheckbox', { name: 'at the end' }).click()
-    await rows(page).toBe('Birthday Fruit Tomatoes Lemons Bananas Dairy Oat Greek Butter Bakery Sourdough Croissants Household')
+    await rows(page).toBe(
+      'Birthday Fruit Tomatoes Lemons Bananas Dairy Oat Greek Butter Bakery Sourdough Croissants Household',
+    )
     await fold(page, 'Fruit').press('Alt+ArrowDown')
-    await rows(page).toBe('Birthday Dairy Oat Greek Butter Fruit Tomatoes Lemons Bananas Bakery Sourdough Croissants Household')
+    await rows(page).toBe(
+      'Birthday Dairy Oat Greek Butter Fruit Tomatoes Lemons Bananas Bakery Sourdough Croissants Household',
+    )
   })
 
   test('a dragged heading opens a gap only between sections, and an item can be dropped into a folded one', async () => {
@@ -224,7 +231,11 @@ describe('sections', { timeout: 30_000 }, () => {
     const page = await open()
     await page.evaluate(() =>
       window.fake.remote(([item, heading]) =>
-        Array.from({ length: 3_000 }, (_, k) => ({ ...(k % 1_000 === 0 ? heading! : item!), id: `m.${k}`, text: `Row ${k}` })),
+        Array.from({ length: 3_000 }, (_, k) => ({
+          ...(k % 1_000 === 0 ? heading! : item!),
+          id: `m.${k}`,
+          text: `Row ${k}`,
+        })),
       ),
     )
     const before = await pointIn(row(page, 'm.0'))

@@ -19,7 +19,9 @@ test('Share promises that no server reads the list only if the server keeps no l
     expect(whoCanRead('former', onServer)).toBe(`${server.link} ${serverCopy.wasKept}`)
   }
   expect(whoCanRead('present', null)).toContain(serverCopy.wasKept)
-  for (const is of ['coming', 'on', 'stuck', 'away', 'going'] as const) expect(whoCanRead('present', status(is))).toBe(server.link)
+  for (const is of ['coming', 'on', 'stuck', 'away', 'going'] as const) {
+    expect(whoCanRead('present', status(is))).toBe(server.link)
+  }
 })
 
 test('Share on the front page says that the operator can read a kept list', () => {

@@ -21,13 +21,21 @@ describe('share link addresses', () => {
     stubAddresses({ addresses: ['https://anas-laptop.local:3443/', 'https://192.168.1.20:3443/'] })
     expect(await phoneLinks('https://example.net/lists/#secret')).toEqual(['https://example.net/lists/#secret'])
     const phone = ['https://anas-laptop.local:3443/#secret', 'https://192.168.1.20:3443/#secret']
-    for (const host of ['localhost', '127.0.0.1', '[::1]']) expect(await phoneLinks(`http://${host}:3000/#secret`)).toEqual(phone)
+    for (const host of ['localhost', '127.0.0.1', '[::1]']) {
+      expect(await phoneLinks(`http://${host}:3000/#secret`)).toEqual(phone)
+    }
   })
 
   test("links to this computer's other addresses put localhost first and omit insecure origins", async () => {
-    stubAddresses({ addresses: ['https://anas-laptop.local:3443/', 'http://192.168.1.20:3000/', 'http://localhost:3000/'] })
-    expect(await linksAtOtherOrigins('https://anas-laptop.local:3443/#secret')).toEqual(['http://localhost:3000/#secret'])
-    expect(await linksAtOtherOrigins('http://localhost:3000/#secret')).toEqual(['https://anas-laptop.local:3443/#secret'])
+    stubAddresses({
+      addresses: ['https://anas-laptop.local:3443/', 'http://192.168.1.20:3000/', 'http://localhost:3000/'],
+    })
+    expect(await linksAtOtherOrigins('https://anas-laptop.local:3443/#secret')).toEqual([
+      'http://localhost:3000/#secret',
+    ])
+    expect(await linksAtOtherOrigins('http://localhost:3000/#secret')).toEqual([
+      'https://anas-laptop.local:3443/#secret',
+    ])
     expect(await linksAtOtherOrigins('https://192.168.1.20:3443/#secret')).toEqual([
       'http://localhost:3000/#secret',
       'https://anas-laptop.local:3443/#secret',
@@ -89,7 +97,8 @@ test('a QR code has three finder patterns and a quiet zone of four modules', () 
   const { size, path } = qrCode('https://anas-laptop.local:3443/#AAECAwQFBgcICQoLDA0ODw')
   const dark = new Set([...path.matchAll(/M(\d+) (\d+)h1v1h-1z/g)].map(([, x, y]) => `${x} ${y}`))
   expect(dark.size).toBe(path.split('M').length - 1)
-  const row = (y: number, from: number): string => Array.from({ length: 7 }, (_, x) => (dark.has(`${from + x} ${y}`) ? '#' : '.')).join('')
+  const row = (y: number, from: number): string =>
+    Array.from({ length: 7 }, (_, x) => (dark.has(`${from + x} ${y}`) ? '#' : '.')).join('')
   const far = size - 11
   for (const [x, y] of [
     [4, 4],
@@ -106,5 +115,7 @@ test('a QR code has three finder patterns and a quiet zone of four modules', () 
       '#######',
     ])
   }
-  expect([...dark].filter((place) => place.split(' ').some((at) => Number(at) < 4 || Number(at) >= size - 4))).toEqual([])
+  expect([...dark].filter((place) => place.split(' ').some((at) => Number(at) < 4 || Number(at) >= size - 4))).toEqual(
+    [],
+  )
 })

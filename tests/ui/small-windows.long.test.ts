@@ -1,6 +1,6 @@
 /**
- * Small windows: 400 % zoom, a short window, and a phone in landscape with its keyboard open. Nothing is clipped, and the focused control
- * is always visible.
+ * Small windows: 400 % zoom, a short window, and a phone in landscape with its keyboard open. Nothing is clipped, and
+ * the focused control is always visible.
  */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
@@ -17,7 +17,10 @@ const WINDOWS = [
 
 const openPage = galleryPages()
 
-/** Controls and texts that reach beyond the sides of the window, and the width of the page if it is wider than the window. */
+/**
+ * Controls and texts that reach beyond the sides of the window, and the width of the page if it is wider than the
+ * window.
+ */
 const cutOff = (page: Page) =>
   page.evaluate(() => {
     const { scrollWidth, clientWidth } = document.documentElement
@@ -52,7 +55,10 @@ const focused = (page: Page) =>
   })
 
 /** Presses the key until the focus leaves the page or is back at the first control. */
-async function walk(page: Page, key: 'Tab' | 'ArrowDown'): Promise<{ readonly reached: number; readonly hidden: readonly string[] }> {
+async function walk(
+  page: Page,
+  key: 'Tab' | 'ArrowDown',
+): Promise<{ readonly reached: number; readonly hidden: readonly string[] }> {
   const names: string[] = []
   const hidden: string[] = []
   while (names.length < STOPS_MAX) {
@@ -81,48 +87,60 @@ describe.each(WINDOWS)('%s', (_, viewport, phone) => {
     expect(wrong).toEqual({})
   })
 
-  test('in a small window menus and sheets are not clipped, and all their controls can be reached', { timeout: TEST_MS }, async () => {
-    const page = await openPage('state=list', phone)
-    await page.setViewportSize(viewport)
-    await page.getByRole('button', { name: 'List menu' }).click()
-    expect(await cutOff(page)).toEqual([])
-    const { reached, hidden } = await walk(page, 'ArrowDown')
-    expect(hidden).toEqual([])
-    expect(reached).toBeGreaterThan(6)
-    await page.keyboard.press('Escape')
-    for (const name of ['Share', 'Keyboard', 'You are Ana', 'Save a copy']) {
-      if (name !== 'Share') await page.getByRole('button', { name: 'List menu' }).click()
-      if (name !== 'Share') await page.getByRole('menuitem', { name: name === 'Save a copy' ? 'More' : 'Settings' }).click()
-      await page
-        .getByRole(name === 'Share' ? 'button' : 'menuitem', { name })
-        .first()
-        .click()
-      await page.getByRole('dialog').waitFor()
-      expect([name, await cutOff(page)]).toEqual([name, []])
-      expect([name, (await walk(page, 'Tab')).hidden]).toEqual([name, []])
+  test(
+    'in a small window menus and sheets are not clipped, and all their controls can be reached',
+    { timeout: TEST_MS },
+    async () => {
+      const page = await openPage('state=list', phone)
+      await page.setViewportSize(viewport)
+      await page.getByRole('button', { name: 'List menu' }).click()
+      expect(await cutOff(page)).toEqual([])
+      const { reached, hidden } = await walk(page, 'ArrowDown')
+      expect(hidden).toEqual([])
+      expect(reached).toBeGreaterThan(6)
       await page.keyboard.press('Escape')
-    }
-  })
+      for (const name of ['Share', 'Keyboard', 'You are Ana', 'Save a copy']) {
+        if (name !== 'Share') await page.getByRole('button', { name: 'List menu' }).click()
+        if (name !== 'Share') {
+          await page.getByRole('menuitem', { name: name === 'Save a copy' ? 'More' : 'Settings' }).click()
+        }
+        await page
+          .getByRole(name === 'Share' ? 'button' : 'menuitem', { name })
+          .first()
+          .click()
+        await page.getByRole('dialog').waitFor()
+        expect([name, await cutOff(page)]).toEqual([name, []])
+        expect([name, (await walk(page, 'Tab')).hidden]).toEqual([name, []])
+        await page.keyboard.press('Escape')
+      }
+    },
+  )
 })
 
-test.each([false, true])('in forced-colours mode, the focused control has an outline (phone: %s)', { timeout: TEST_MS }, async (phone) => {
-  const page = await openPage('state=no-majority', phone)
-  await page.emulateMedia({ forcedColors: 'active' })
-  const without: string[] = []
-  let stops = 0
-  for (; stops < STOPS_MAX; stops++) {
-    await page.keyboard.press('Tab')
-    const found = await page.evaluate(() => {
-      const control = document.activeElement
-      if (control === null || control === document.body) return null
-      // For rows and the add field, the outline is on the container.
-      const around = [control, control.closest('[data-item]'), control.closest('form')].filter((element) => element !== null)
-      const isOutlined = around.some((element) => getComputedStyle(element).outlineStyle !== 'none')
-      return { isOutlined, name: control.outerHTML.slice(0, 120) }
-    })
-    if (found === null) break
-    if (!found.isOutlined) without.push(found.name)
-  }
-  expect(without).toEqual([])
-  expect(stops).toBeGreaterThan(5)
-})
+test.each([false, true])(
+  'in forced-colours mode, the focused control has an outline (phone: %s)',
+  { timeout: TEST_MS },
+  async (phone) => {
+    const page = await openPage('state=no-majority', phone)
+    await page.emulateMedia({ forcedColors: 'active' })
+    const without: string[] = []
+    let stops = 0
+    for (; stops < STOPS_MAX; stops++) {
+      await page.keyboard.press('Tab')
+      const found = await page.evaluate(() => {
+        const control = document.activeElement
+        if (control === null || control === document.body) return null
+        // For rows and the add field, the outline is on the container.
+        const around = [control, control.closest('[data-item]'), control.closest('form')].filter(
+          (element) => element !== null,
+        )
+        const isOutlined = around.some((element) => getComputedStyle(element).outlineStyle !== 'none')
+        return { isOutlined, name: control.outerHTML.slice(0, 120) }
+      })
+      if (found === null) break
+      if (!found.isOutlined) without.push(found.name)
+    }
+    expect(without).toEqual([])
+    expect(stops).toBeGreaterThan(5)
+  },
+)

@@ -40,7 +40,9 @@ describe('UI 7 while typing', { timeout: 60_000 }, () => {
     await typeAt(5)
     await page.evaluate(async () => {
       for (let times = 0; times < 2; times++) {
-        document.activeElement!.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, cancelable: true }))
+        document.activeElement!.dispatchEvent(
+          new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, cancelable: true }),
+        )
         // Let the new row render, without waiting for a frame.
         for (let k = 0; k < 10; k++) await Promise.resolve()
       }
@@ -81,7 +83,9 @@ describe('UI 7 while typing', { timeout: 60_000 }, () => {
 test('an open field with no typed changes shows a remote edit and keeps the caret', { timeout: 60_000 }, async () => {
   await typeAt(4)
   await page.evaluate(() =>
-    window.fake.remote((items) => items.map((item, at) => (at === 0 ? { ...item, text: 'Tents, both', revision: 7 } : item))),
+    window.fake.remote((items) =>
+      items.map((item, at) => (at === 0 ? { ...item, text: 'Tents, both', revision: 7 } : item)),
+    ),
   )
   await expect.poll(field).toBe('Tent|s, both')
   await page.keyboard.type('!')
@@ -91,16 +95,20 @@ test('an open field with no typed changes shows a remote edit and keeps the care
     .toEqual([{ do: 'edit', id: 's1.1', revision: 7, was: 'Tents, both', text: 'Tent!s, both' }])
 })
 
-test('a click edits the pressed row even if closing an empty new row above shifts it', { timeout: 60_000 }, async () => {
-  await typeAt(0)
-  await page.keyboard.press('End')
-  await page.keyboard.press('Enter')
-  await expect.poll(field).toBe('|')
-  const last = page.getByText('Oats, raisins, honey')
-  const { x, y } = (await last.boundingBox())!
-  await page.mouse.move(x + 10, y + 5)
-  await page.mouse.down()
-  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
-  await page.mouse.up()
-  await expect.poll(() => page.evaluate(() => document.activeElement?.ariaLabel)).toBe('Edit Oats, raisins, honey')
-})
+test(
+  'a click edits the pressed row even if closing an empty new row above shifts it',
+  { timeout: 60_000 },
+  async () => {
+    await typeAt(0)
+    await page.keyboard.press('End')
+    await page.keyboard.press('Enter')
+    await expect.poll(field).toBe('|')
+    const last = page.getByText('Oats, raisins, honey')
+    const { x, y } = (await last.boundingBox())!
+    await page.mouse.move(x + 10, y + 5)
+    await page.mouse.down()
+    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
+    await page.mouse.up()
+    await expect.poll(() => page.evaluate(() => document.activeElement?.ariaLabel)).toBe('Edit Oats, raisins, honey')
+  },
+)

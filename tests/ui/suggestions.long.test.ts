@@ -30,11 +30,20 @@ async function secondWeek(phone = false): Promise<Page> {
       done: false,
       status: { is: 'agreed' },
     }))
-    const was = (text: string, times: number, id: string): RememberedItem => ({ text, times, section: { id, text: id }, isBrief: false })
+    const was = (text: string, times: number, id: string): RememberedItem => ({
+      text,
+      times,
+      section: { id, text: id },
+      isBrief: false,
+    })
     const remembered = [was('Milk', 3, 'Dairy'), was('Mint', 1, 'Herbs'), was('牛乳パック', 1, 'Dairy')]
     const { screen } = window.fake
-    if (screen.at === 'list')
-      window.fake.show({ ...screen, view: { ...screen.view, list: { at: 'here', name: 'Shopping', items }, remembered: () => remembered } })
+    if (screen.at === 'list') {
+      window.fake.show({
+        ...screen,
+        view: { ...screen.view, list: { at: 'here', name: 'Shopping', items }, remembered: () => remembered },
+      })
+    }
   })
   await page.getByText('Bakery').waitFor()
   await addBox(page).focus()
@@ -48,38 +57,43 @@ async function enter(page: Page, ...lines: readonly string[]): Promise<void> {
   }
 }
 
-test('Enter adds the typed text unless an arrow key has chosen a suggestion, and Escape closes the suggestions first', TEST, async () => {
-  const page = await secondWeek()
-  await page.keyboard.type('mi')
-  await expect.poll(() => options(page)).toEqual(['Milk\nDairy', 'Mint\nHerbs'])
-  await page.getByRole('option').first().hover()
-  await page.keyboard.press('Enter')
-  expect(await rows(page)).toBe('Dairy: Herbs: Bakery: mi')
+test(
+  'Enter adds the typed text unless an arrow key has chosen a suggestion, and Escape closes the suggestions first',
+  TEST,
+  async () => {
+    const page = await secondWeek()
+    await page.keyboard.type('mi')
+    await expect.poll(() => options(page)).toEqual(['Milk\nDairy', 'Mint\nHerbs'])
+    await page.getByRole('option').first().hover()
+    await page.keyboard.press('Enter')
+    expect(await rows(page)).toBe('Dairy: Herbs: Bakery: mi')
 
-  await page.keyboard.type('min')
-  await page.keyboard.press('Escape')
-  await expect.poll(() => addBox(page).getAttribute('aria-expanded')).toBe('false')
-  await page.keyboard.press('ArrowDown')
-  expect(await addBox(page).getAttribute('aria-activedescendant')).toBe(
-    await page.getByRole('option', { selected: true }).getAttribute('id'),
-  )
-  await expect.poll(() => addBox(page).inputValue()).toBe('min')
-  await page.keyboard.press('Enter')
-  await expect.poll(() => rows(page)).toBe('Dairy: Herbs: Mint Bakery: mi')
-  await expect.poll(() => page.locator('.toast').innerText()).toMatch(/Added “.?Mint.?” to .?Herbs/)
+    await page.keyboard.type('min')
+    await page.keyboard.press('Escape')
+    await expect.poll(() => addBox(page).getAttribute('aria-expanded')).toBe('false')
+    await page.keyboard.press('ArrowDown')
+    expect(await addBox(page).getAttribute('aria-activedescendant')).toBe(
+      await page.getByRole('option', { selected: true }).getAttribute('id'),
+    )
+    await expect.poll(() => addBox(page).inputValue()).toBe('min')
+    await page.keyboard.press('Enter')
+    await expect.poll(() => rows(page)).toBe('Dairy: Herbs: Mint Bakery: mi')
+    await expect.poll(() => page.locator('.toast').innerText()).toMatch(/Added “.?Mint.?” to .?Herbs/)
 
-  await page.keyboard.type('mil')
-  await page.keyboard.press('ArrowDown')
-  await enter(page, 'd')
-  await expect.poll(() => rows(page)).toBe('Dairy: Herbs: Mint Bakery: mi mild')
-})
+    await page.keyboard.type('mil')
+    await page.keyboard.press('ArrowDown')
+    await enter(page, 'd')
+    await expect.poll(() => rows(page)).toBe('Dairy: Herbs: Mint Bakery: mi mild')
+  },
+)
 
 test('suggestions appear during IME composition and leave its keys and text alone', TEST, async () => {
   const page = await secondWeek()
   const cdp = await page.context().newCDPSession(page)
   await cdp.send('Input.imeSetComposition', { text: '牛乳', selectionStart: 2, selectionEnd: 2 })
-  for (const key of ['ArrowDown', 'Escape', 'Enter'])
+  for (const key of ['ArrowDown', 'Escape', 'Enter']) {
     await cdp.send('Input.dispatchKeyEvent', { type: 'rawKeyDown', key, windowsVirtualKeyCode: 229 })
+  }
   await expect.poll(() => page.getByRole('option', { selected: false }).count()).toBe(1)
   await cdp.send('Input.insertText', { text: '牛乳' })
   await page.keyboard.press('Enter')
@@ -102,11 +116,15 @@ test('on a phone the suggestions are above the box, and a tap adds one and keeps
   await expect.poll(() => addBox(page).evaluate((field) => field === document.activeElement)).toBe(true)
 })
 
-test('typed lines go below the heading typed last, which is added only once, unless they are remembered', TEST, async () => {
-  const page = await secondWeek()
-  await enter(page, '# Tins', 'Beans', 'herbs:', 'Dill', 'milk', 'Sage', 'Frozen:', 'Peas')
-  await expect.poll(() => rows(page)).toBe('Dairy: milk Herbs: Dill Sage Bakery: Tins: Beans Frozen: Peas')
-})
+test(
+  'typed lines go below the heading typed last, which is added only once, unless they are remembered',
+  TEST,
+  async () => {
+    const page = await secondWeek()
+    await enter(page, '# Tins', 'Beans', 'herbs:', 'Dill', 'milk', 'Sage', 'Frozen:', 'Peas')
+    await expect.poll(() => rows(page)).toBe('Dairy: milk Herbs: Dill Sage Bakery: Tins: Beans Frozen: Peas')
+  },
+)
 
 test('remembered lines among pasted ones return to their sections in one action', TEST, async () => {
   const page = await secondWeek()

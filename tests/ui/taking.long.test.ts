@@ -21,7 +21,9 @@ describe('UI 5 taking items', { timeout: 60_000 }, () => {
     const page = await openPage('state=list')
     await animate(page)
     const places = () =>
-      page.locator('[data-item] .text').evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())))
+      page
+        .locator('[data-item] .text')
+        .evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())))
     const before = await places()
     await page.getByRole('checkbox', { name: 'Water filter' }).hover()
     await button(page, 'I’m on it: Water filter').click()
@@ -79,7 +81,9 @@ describe('UI 5 taking items', { timeout: 60_000 }, () => {
     const page = await openPage('state=list')
     await page.evaluate(() => {
       const screen = window.screens['list']!()
-      if (screen.at === 'list') window.fake.show({ ...screen, view: { ...screen.view, can: { ...screen.view.can, take: false } } })
+      if (screen.at === 'list') {
+        window.fake.show({ ...screen, view: { ...screen.view, can: { ...screen.view.can, take: false } } })
+      }
     })
     await expect.poll(() => page.getByRole('button', { name: /^I’m on it/ }).count()).toBe(0)
     await page.getByRole('checkbox', { name: 'Water filter' }).press('t')

@@ -34,7 +34,9 @@ describe('UI 4 text direction', { timeout: 60_000 }, () => {
   test("right-to-left items and list names align with the page's start edge, on screen and in print", async () => {
     const page = await withHebrew()
     const boxes = () =>
-      page.locator('[data-item] .check').evaluateAll((all) => new Set(all.map((box) => box.getBoundingClientRect().left)).size)
+      page
+        .locator('[data-item] .check')
+        .evaluateAll((all) => new Set(all.map((box) => box.getBoundingClientRect().left)).size)
     for (const media of ['screen', 'print'] as const) {
       await page.emulateMedia({ media })
       expect((await sides(page, '[data-item] .text > span')).slice(0, 3)).toEqual(['left', 'left', 'left'])

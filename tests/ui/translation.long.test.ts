@@ -1,4 +1,7 @@
-/** Browser translation must not break rendering: a translated page keeps showing the same content as an untranslated one. */
+/**
+ * Browser translation must not break rendering: a translated page keeps showing the same content as an untranslated
+ * one.
+ */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { animate } from './gallery-pages.ts'
@@ -14,7 +17,10 @@ beforeAll(async () => {
 }, TEST_MS)
 afterAll(() => gallery?.close())
 
-/** The page's text without translation marks. Leaves out live regions, whose content depends on timing when events coincide. */
+/**
+ * The page's text without translation marks. Leaves out live regions, whose content depends on timing when events
+ * coincide.
+ */
 const pageText = (page: Page) =>
   page.evaluate(() => {
     for (const spoken of document.querySelectorAll<HTMLElement>('.hide[role]')) spoken.hidden = true
@@ -78,7 +84,9 @@ describe('in each translator mode', { timeout: TEST_MS }, () => {
     for (const state of states) {
       await pages.each((page) => page.evaluate((state) => window.fake.show(window.screens[state]!()), state))
     }
-    for (const page of pages.translated) expect(await page.evaluate(() => document.body.innerText.split('‹').length - 1)).toBeGreaterThan(5)
+    for (const page of pages.translated) {
+      expect(await page.evaluate(() => document.body.innerText.split('‹').length - 1)).toBeGreaterThan(5)
+    }
     await pages.close()
   })
 

@@ -20,7 +20,9 @@ export function translate(mode: TranslatorMode): void {
     } else inner.textContent = content
   }
   const isToTranslate = (text: Text): boolean =>
-    text.data.trim() !== '' && !text.data.startsWith('‹') && text.parentElement!.closest('font, [translate=no], textarea, svg') === null
+    text.data.trim() !== '' &&
+    !text.data.startsWith('‹') &&
+    text.parentElement!.closest('font, [translate=no], textarea, svg') === null
   const all = (): void => {
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
     const found: Text[] = []
@@ -33,14 +35,19 @@ export function translate(mode: TranslatorMode): void {
 
 /** Simulates "Show original", which replaces the translator's elements with text nodes. */
 export function showOriginal(): void {
-  for (const outer of document.querySelectorAll('font:not(font font)')) outer.replaceWith(outer.textContent.slice(1, -1))
+  for (const outer of document.querySelectorAll('font:not(font font)')) {
+    outer.replaceWith(outer.textContent.slice(1, -1))
+  }
 }
 
-/** Returns the elements that a browser would translate and whose text or label contains one of the `written` strings. */
+/**
+ * Returns the elements that a browser would translate and whose text or label contains one of the `written` strings.
+ */
 export const translatableUserText = (page: Page, written: readonly string[]) =>
   page.evaluate((written) => {
     const isTheirs = (text: string | null): boolean =>
-      text !== null && written.some((content) => new RegExp(`(?<!\\p{L})${content.replace(/[.()]/g, '\\$&')}(?!\\p{L})`, 'u').test(text))
+      text !== null &&
+      written.some((content) => new RegExp(`(?<!\\p{L})${content.replace(/[.()]/g, '\\$&')}(?!\\p{L})`, 'u').test(text))
     return [...document.querySelectorAll('body *')]
       .filter((element) => element.closest('[translate]')?.getAttribute('translate') !== 'no')
       .filter(

@@ -14,7 +14,8 @@ async function open(query: string, phone = false): Promise<void> {
 }
 
 const texts = () => page.locator('[data-item] .text').allInnerTexts()
-const frames = () => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
+const frames = () =>
+  page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
 const box = () => addBox(page)
 
 /** Pastes into the focused field. With `undo`, Ctrl+Z follows before the next frame. */
@@ -27,7 +28,9 @@ const paste = (text: string, undo = false) =>
       field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }))
       // Let the page react, without waiting for a frame.
       for (let k = 0; k < 10; k++) await Promise.resolve()
-      if (undo) field.dispatchEvent(new KeyboardEvent('keydown', { key: 'z', ctrlKey: true, bubbles: true, cancelable: true }))
+      if (undo) {
+        field.dispatchEvent(new KeyboardEvent('keydown', { key: 'z', ctrlKey: true, bubbles: true, cancelable: true }))
+      }
     },
     [text, undo] as const,
   )
@@ -93,7 +96,10 @@ describe('undo and unsubmitted text', { timeout: TEST_MS }, () => {
       await page.keyboard.type(' and dice')
       const typed = await field()
       await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
-      await page.evaluate((text) => navigator.clipboard.writeText(text), where === 'the name' ? ' wrong\nwords' : ' wrong words\n')
+      await page.evaluate(
+        (text) => navigator.clipboard.writeText(text),
+        where === 'the name' ? ' wrong\nwords' : ' wrong words\n',
+      )
       await page.keyboard.press('Control+v')
       await expect.poll(field).toMatch(/ and dice wrong words\|$/)
       await page.keyboard.press('Control+z')

@@ -15,7 +15,8 @@ async function open(query: string, phone = false): Promise<void> {
 
 const texts = () => page.locator('[data-item] .text').allInnerTexts()
 const actions = () => page.evaluate(() => window.fake.actions.map((action) => action.do))
-const frames = () => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
+const frames = () =>
+  page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
 const box = () => addBox(page)
 const typedIn = () => page.evaluate(() => (document.activeElement as HTMLTextAreaElement).value)
 
@@ -30,7 +31,9 @@ describe('a virtual keyboard that sends no Enter key event', { timeout: TEST_MS 
     page.evaluate((text) => {
       const field = document.activeElement!
       if (text !== '') document.execCommand('insertText', false, text)
-      field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Unidentified', keyCode: 229, bubbles: true, cancelable: true }))
+      field.dispatchEvent(
+        new KeyboardEvent('keydown', { key: 'Unidentified', keyCode: 229, bubbles: true, cancelable: true }),
+      )
       document.execCommand('insertText', false, '\n')
     }, text)
 
@@ -52,17 +55,20 @@ describe('a virtual keyboard that sends no Enter key event', { timeout: TEST_MS 
     await page.getByRole('button', { name: 'Beach' }).waitFor()
   })
 
-  test.each([false, true])('the Add button is large enough, adds the item and keeps the field focused (phone: %s)', async (phone) => {
-    await open('state=empty', phone)
-    await box().fill('Milk')
-    const button = page.getByRole('button', { name: 'Add', exact: true })
-    const size = (await button.boundingBox())!
-    expect(Math.min(size.width, size.height)).toBeGreaterThanOrEqual(phone ? 44 : 24)
-    if (phone) await button.tap()
-    else await button.press('Enter')
-    await expect.poll(texts).toEqual(['Milk'])
-    await expect.poll(() => box().evaluate((field) => field === document.activeElement)).toBe(true)
-  })
+  test.each([false, true])(
+    'the Add button is large enough, adds the item and keeps the field focused (phone: %s)',
+    async (phone) => {
+      await open('state=empty', phone)
+      await box().fill('Milk')
+      const button = page.getByRole('button', { name: 'Add', exact: true })
+      const size = (await button.boundingBox())!
+      expect(Math.min(size.width, size.height)).toBeGreaterThanOrEqual(phone ? 44 : 24)
+      if (phone) await button.tap()
+      else await button.press('Enter')
+      await expect.poll(texts).toEqual(['Milk'])
+      await expect.poll(() => box().evaluate((field) => field === document.activeElement)).toBe(true)
+    },
+  )
 
   test('the Add button submits an unfinished IME composition once', async () => {
     await open('state=empty', true)
@@ -180,13 +186,17 @@ test(
   },
 )
 
-test('done items stay hidden across a reload, and items ticked later are hidden too', { timeout: TEST_MS }, async () => {
-  await open('state=list')
-  await page.getByRole('button', { name: 'Hide 4 done' }).click()
-  await reload()
-  await page.getByRole('button', { name: 'Show 4 done' }).waitFor()
-  await expect.poll(texts).toHaveLength(8)
-  await page.getByRole('checkbox', { name: 'Water filter' }).press('Space')
-  await page.getByRole('button', { name: 'Show 5 done' }).click()
-  await expect.poll(texts).toHaveLength(12)
-})
+test(
+  'done items stay hidden across a reload, and items ticked later are hidden too',
+  { timeout: TEST_MS },
+  async () => {
+    await open('state=list')
+    await page.getByRole('button', { name: 'Hide 4 done' }).click()
+    await reload()
+    await page.getByRole('button', { name: 'Show 4 done' }).waitFor()
+    await expect.poll(texts).toHaveLength(8)
+    await page.getByRole('checkbox', { name: 'Water filter' }).press('Space')
+    await page.getByRole('button', { name: 'Show 5 done' }).click()
+    await expect.poll(texts).toHaveLength(12)
+  },
+)

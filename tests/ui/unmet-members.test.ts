@@ -1,13 +1,27 @@
-/** The header and the boats of a tab that has not yet connected to all members, as in its first minute in a large room. */
+/**
+ * The header and the boats of a tab that has not yet connected to all members, as in its first minute in a large room.
+ */
 import { expect, test } from 'vitest'
 import { clusterViewOf } from '../../client/state/cluster-view.ts'
 import { People } from '../../client/state/people.ts'
 import { clusterStatusText } from '../../client/ui/messages/cluster.ts'
 
-const hello = (node: string) => ({ person: { id: node, name: node }, votes: true, hosted: [{ node }], machine: node, cluster: 'one' })
+const hello = (node: string) => ({
+  person: { id: node, name: node },
+  votes: true,
+  hosted: [{ node }],
+  machine: node,
+  cluster: 'one',
+})
 
-/** What learner `a` shows. Each letter is a node: `b` to `d` vote, `e` and `f` do not. `left` were connected earlier. */
-function shown(connected: string, left: string, mesh: { readonly awaitsTabs: boolean; readonly reach: string }): readonly string[] {
+/**
+ * What learner `a` shows. Each letter is a node: `b` to `d` vote, `e` and `f` do not. `left` were connected earlier.
+ */
+function shown(
+  connected: string,
+  left: string,
+  mesh: { readonly awaitsTabs: boolean; readonly reach: string },
+): readonly string[] {
   const routes = {
     peers: Array.from(connected, (tab) => ({ tab, hello: hello(tab) })),
     personOf: (node: string) => ((connected + left).includes(node) ? hello(node).person : null),

@@ -5,7 +5,12 @@ import type { View } from '../../client/view.ts'
 /** Each word is an item. `✓` marks a done one, `#` a heading, and `!` one that this user added or unticked. */
 function viewOf(spec: string): View {
   const all = spec.split(' ').map((word) => ({ word, id: word.replaceAll(/[✓#!]/g, '') }))
-  const items = all.map(({ word, id }) => ({ id, done: word.includes('✓'), heading: word.includes('#'), status: { is: 'agreed' } }))
+  const items = all.map(({ word, id }) => ({
+    id,
+    done: word.includes('✓'),
+    heading: word.includes('#'),
+    status: { is: 'agreed' },
+  }))
   const did = (item: string) => {
     const by = { id: all.find(({ id }) => id === item)!.word.includes('!') ? 'me' : 'other' }
     return ['added', 'reopened'].map((action) => ({ by, did: action }))
@@ -13,7 +18,8 @@ function viewOf(spec: string): View {
   return { list: { at: 'here', items }, did, me: { id: 'me' } } as unknown as View
 }
 
-const idsOf = (additions: UnseenAdditions, spec: string, isHidden: boolean) => additions.update(viewOf(spec), isHidden).map(({ id }) => id)
+const idsOf = (additions: UnseenAdditions, spec: string, isHidden: boolean) =>
+  additions.update(viewOf(spec), isHidden).map(({ id }) => id)
 
 test("a hidden tab counts the items that others added or unticked, but no headings, done items or the user's own", () => {
   const additions = new UnseenAdditions()

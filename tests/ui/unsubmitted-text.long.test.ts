@@ -15,7 +15,8 @@ async function open(query: string, phone = false): Promise<void> {
 
 const texts = () => page.locator('[data-item] .text').allInnerTexts()
 const actions = () => page.evaluate(() => window.fake.actions.map((action) => action.do))
-const frames = () => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
+const frames = () =>
+  page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
 const box = () => addBox(page)
 const typedIn = () => page.evaluate(() => (document.activeElement as HTMLTextAreaElement).value)
 
@@ -114,7 +115,9 @@ describe('unsubmitted text', { timeout: TEST_MS }, () => {
     await page.keyboard.type('!')
     await crash()
     await page.evaluate(() =>
-      window.fake.remote((items) => items.map((item) => (item.text === 'Playing cards' ? { ...item, text: 'Chess', revision: 5 } : item))),
+      window.fake.remote((items) =>
+        items.map((item) => (item.text === 'Playing cards' ? { ...item, text: 'Chess', revision: 5 } : item)),
+      ),
     )
     await frames()
     await expect.poll(typedIn).toBe('Playing cards!')
@@ -139,12 +142,13 @@ describe('unsubmitted text', { timeout: TEST_MS }, () => {
   test('items can be added when Web Storage throws a SecurityError', async () => {
     await open('state=list')
     await page.evaluate(() => {
-      for (const kind of ['sessionStorage', 'localStorage'] as const)
+      for (const kind of ['sessionStorage', 'localStorage'] as const) {
         Object.defineProperty(window, kind, {
           get: () => {
             throw new DOMException('forbidden', 'SecurityError')
           },
         })
+      }
     })
     await box().focus()
     await page.keyboard.type('Rope\n')

@@ -1,4 +1,6 @@
-/** A list of thousands renders only the rows near the viewport. Every way to reach an item must still reach all of them. */
+/**
+ * A list of thousands renders only the rows near the viewport. Every way to reach an item must still reach all of them.
+ */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { RENDERED_MAX } from '../../client/ui/rows/gradual-rows.svelte.ts'
@@ -34,7 +36,10 @@ const middleRow = () =>
   })
 
 async function scrollTo(share: number): Promise<void> {
-  await page.evaluate((share) => window.scrollTo({ top: share * document.documentElement.scrollHeight, behavior: 'instant' }), share)
+  await page.evaluate(
+    (share) => window.scrollTo({ top: share * document.documentElement.scrollHeight, behavior: 'instant' }),
+    share,
+  )
   await frame(page)
 }
 
@@ -50,25 +55,34 @@ describe('UI 3 a virtualized list', { timeout: TEST_MS }, () => {
     expect(await isOnScreen(FULL - 1)).toBe(true)
   })
 
-  test.each([false, true])('rows of different heights move exactly as far as the page is scrolled (phone: %s)', async (phone) => {
-    await openList(FULL, phone)
-    await scrollTo(0.5)
-    const { errors, corrections } = await page.evaluate(async () => {
-      const step = async (by: number): Promise<{ error: number; correction: number }> => {
-        const row = document.elementFromPoint(innerWidth / 2, innerHeight / 2)!.closest('[data-item]')!
-        const [top, scroll] = [row.getBoundingClientRect().top, scrollY]
-        window.scrollBy({ top: by, behavior: 'instant' })
-        await new Promise((done) => requestAnimationFrame(() => setTimeout(done)))
-        return { error: Math.abs(top - by - row.getBoundingClientRect().top), correction: Math.abs(scrollY - scroll - by) }
-      }
-      const steps = []
-      for (const by of [-700, 700]) for (let k = 0; k < 14; k++) steps.push(await step(by))
-      return { errors: steps.map(({ error }) => error), corrections: steps.slice(14).map(({ correction }) => correction) }
-    })
-    expect(Math.max(...errors)).toBeLessThan(2)
-    // Released chunks keep their height. A correction would stop momentum scrolling on a phone.
-    expect(Math.max(...corrections)).toBeLessThan(2)
-  })
+  test.each([false, true])(
+    'rows of different heights move exactly as far as the page is scrolled (phone: %s)',
+    async (phone) => {
+      await openList(FULL, phone)
+      await scrollTo(0.5)
+      const { errors, corrections } = await page.evaluate(async () => {
+        const step = async (by: number): Promise<{ error: number; correction: number }> => {
+          const row = document.elementFromPoint(innerWidth / 2, innerHeight / 2)!.closest('[data-item]')!
+          const [top, scroll] = [row.getBoundingClientRect().top, scrollY]
+          window.scrollBy({ top: by, behavior: 'instant' })
+          await new Promise((done) => requestAnimationFrame(() => setTimeout(done)))
+          return {
+            error: Math.abs(top - by - row.getBoundingClientRect().top),
+            correction: Math.abs(scrollY - scroll - by),
+          }
+        }
+        const steps = []
+        for (const by of [-700, 700]) for (let k = 0; k < 14; k++) steps.push(await step(by))
+        return {
+          errors: steps.map(({ error }) => error),
+          corrections: steps.slice(14).map(({ correction }) => correction),
+        }
+      })
+      expect(Math.max(...errors)).toBeLessThan(2)
+      // Released chunks keep their height. A correction would stop momentum scrolling on a phone.
+      expect(Math.max(...corrections)).toBeLessThan(2)
+    },
+  )
 
   test('End, Home, the arrows and Tab reach rows that are not rendered, and a moved row stays on screen', async () => {
     await openList()
@@ -153,7 +167,9 @@ describe('UI 3 a virtualized list', { timeout: TEST_MS }, () => {
     async (count) => {
       await openList(count)
       await page.keyboard.press('Control+f')
-      const values = await page.locator('.chunk').evaluateAll((chunks) => chunks.map((chunk) => getComputedStyle(chunk).contentVisibility))
+      const values = await page
+        .locator('.chunk')
+        .evaluateAll((chunks) => chunks.map((chunk) => getComputedStyle(chunk).contentVisibility))
       expect(new Set(values)).toEqual(new Set(['visible']))
     },
   )
@@ -199,10 +215,17 @@ describe('UI 3 a virtualized list', { timeout: TEST_MS }, () => {
     await openList(JUST_OVER)
     await scrollTo(0.5)
     const { k } = await middleRow()
-    expect([await row(k).getAttribute('aria-posinset'), await row(k).getAttribute('aria-setsize')]).toEqual([`${k + 1}`, `${JUST_OVER}`])
+    expect([await row(k).getAttribute('aria-posinset'), await row(k).getAttribute('aria-setsize')]).toEqual([
+      `${k + 1}`,
+      `${JUST_OVER}`,
+    ])
     await row(k).locator('input').focus()
     await page.keyboard.press('Shift+Tab')
-    expect(await page.getByRole('button', { name: 'Show all items at once' }).evaluate((one) => one === document.activeElement)).toBe(true)
+    expect(
+      await page
+        .getByRole('button', { name: 'Show all items at once' })
+        .evaluate((one) => one === document.activeElement),
+    ).toBe(true)
     await page.keyboard.press('Enter')
     await expect.poll(focused).toBe(`m.${k}`)
     expect(await renderedCount()).toBe(JUST_OVER)
@@ -255,7 +278,10 @@ describe('UI 3 a virtualized list', { timeout: TEST_MS }, () => {
   })
 })
 
-/** For each of several edits near the end of the list: how many distinct items the UI reads, and how many rows change in the DOM. */
+/**
+ * For each of several edits near the end of the list: how many distinct items the UI reads, and how many rows change in
+ * the DOM.
+ */
 async function workWith(count: number): Promise<readonly { reads: number; rows: number }[]> {
   page = await open(`many=${count}&agree=never`)
   const work = await page.evaluateHandle(() => {
@@ -274,9 +300,15 @@ async function workWith(count: number): Promise<readonly { reads: number; rows: 
       return 0
     }
     new MutationObserver((records) => {
-      for (const { target } of records)
+      for (const { target } of records) {
         work.rows.add((target instanceof Element ? target : target.parentElement)?.closest('[data-item]') ?? null)
-    }).observe(document.querySelector('[role=list]')!, { childList: true, characterData: true, attributes: true, subtree: true })
+      }
+    }).observe(document.querySelector('[role=list]')!, {
+      childList: true,
+      characterData: true,
+      attributes: true,
+      subtree: true,
+    })
     return work
   })
   const measure = async (...keys: string[]): Promise<{ reads: number; rows: number }> => {
@@ -288,7 +320,8 @@ async function workWith(count: number): Promise<readonly { reads: number; rows: 
     return work.evaluate(({ read, rows }) => ({ reads: read.size, rows: rows.size }))
   }
   await frame(page)
-  // A pending row gets its progress ring and label from timers, which would be counted for whichever edit is being measured then.
+  // A pending row gets its progress ring and label from timers, which would be counted for whichever edit is being
+  // measured then.
   await stopTimers(page)
   await row(0).locator('input').focus()
   // The first letter in the add field indexes all texts.

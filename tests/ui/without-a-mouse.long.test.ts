@@ -15,44 +15,48 @@ const shown = (page: Page) =>
       ),
     )
 
-test('a keyboard-only user can add, tick, edit, reorder, delete, undo, search and share', { timeout: 60_000 }, async () => {
-  const page = await openPage('state=empty')
-  const { keyboard } = page
-  const press = async (...keys: readonly string[]) => {
-    for (const key of keys) await keyboard.press(key)
-  }
-  for (const item of ['Milk', 'Bread', 'Rice', 'Tea']) {
-    await keyboard.type(item)
-    await press('Enter')
-  }
-  await expect.poll(() => shown(page)).toEqual(['Milk', 'Bread', 'Rice', 'Tea'])
-  // Go up from the empty add field, tick the last item, and append a word to the one above it.
-  await press('ArrowUp', 'Space', 'ArrowUp', 'Enter', 'End')
-  await keyboard.type(', brown')
-  await press('Escape')
-  await expect.poll(() => shown(page)).toEqual(['Milk', 'Bread', 'Rice, brown', '✓Tea'])
-  await press('Alt+Home')
-  await expect.poll(() => shown(page)).toEqual(['Rice, brown', 'Milk', 'Bread', '✓Tea'])
-  await press('ArrowDown', 'Delete')
-  await expect.poll(() => shown(page)).toEqual(['Rice, brown', 'Bread', '✓Tea'])
-  await press('Control+z')
-  await expect.poll(() => shown(page)).toEqual(['Rice, brown', 'Milk', 'Bread', '✓Tea'])
-  await press('/')
-  await keyboard.type('brea')
-  await expect.poll(() => shown(page)).toEqual(['Bread'])
-  await press('Escape')
-  await expect.poll(() => shown(page)).toHaveLength(4)
-  for (const [key, name] of [
-    ['s', /^Share/],
-    ['?', 'Keyboard'],
-  ] as const) {
-    await press(key)
-    await page.getByRole('dialog', { name }).waitFor()
+test(
+  'a keyboard-only user can add, tick, edit, reorder, delete, undo, search and share',
+  { timeout: 60_000 },
+  async () => {
+    const page = await openPage('state=empty')
+    const { keyboard } = page
+    const press = async (...keys: readonly string[]) => {
+      for (const key of keys) await keyboard.press(key)
+    }
+    for (const item of ['Milk', 'Bread', 'Rice', 'Tea']) {
+      await keyboard.type(item)
+      await press('Enter')
+    }
+    await expect.poll(() => shown(page)).toEqual(['Milk', 'Bread', 'Rice', 'Tea'])
+    // Go up from the empty add field, tick the last item, and append a word to the one above it.
+    await press('ArrowUp', 'Space', 'ArrowUp', 'Enter', 'End')
+    await keyboard.type(', brown')
     await press('Escape')
-    await expect.poll(() => page.getByRole('dialog').count()).toBe(0)
-  }
-  await expect.poll(() => page.evaluate(() => document.activeElement?.tagName)).not.toBe('BODY')
-})
+    await expect.poll(() => shown(page)).toEqual(['Milk', 'Bread', 'Rice, brown', '✓Tea'])
+    await press('Alt+Home')
+    await expect.poll(() => shown(page)).toEqual(['Rice, brown', 'Milk', 'Bread', '✓Tea'])
+    await press('ArrowDown', 'Delete')
+    await expect.poll(() => shown(page)).toEqual(['Rice, brown', 'Bread', '✓Tea'])
+    await press('Control+z')
+    await expect.poll(() => shown(page)).toEqual(['Rice, brown', 'Milk', 'Bread', '✓Tea'])
+    await press('/')
+    await keyboard.type('brea')
+    await expect.poll(() => shown(page)).toEqual(['Bread'])
+    await press('Escape')
+    await expect.poll(() => shown(page)).toHaveLength(4)
+    for (const [key, name] of [
+      ['s', /^Share/],
+      ['?', 'Keyboard'],
+    ] as const) {
+      await press(key)
+      await page.getByRole('dialog', { name }).waitFor()
+      await press('Escape')
+      await expect.poll(() => page.getByRole('dialog').count()).toBe(0)
+    }
+    await expect.poll(() => page.evaluate(() => document.activeElement?.tagName)).not.toBe('BODY')
+  },
+)
 
 test('items can be added, ticked, moved and deleted using only ARIA roles and names', { timeout: 60_000 }, async () => {
   const page = await openPage('state=empty')

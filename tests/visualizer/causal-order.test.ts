@@ -25,7 +25,9 @@ const step = (node: string, at: number, heard: readonly MessageSummary[], said: 
   now: {},
 })
 const summarize = (events: readonly Event[]) =>
-  events.map((event) => (event.is === 'turn' ? `${event.node} ${event.said.map(({ type }) => type).join()}`.trim() : event.is))
+  events.map((event) =>
+    event.is === 'turn' ? `${event.node} ${event.said.map(({ type }) => type).join()}`.trim() : event.is,
+  )
 
 test('causal ordering moves a receive after its send, and delays the events that depend on it', () => {
   const [asks, votes, wins, follows] = [

@@ -5,7 +5,9 @@ import { RecordingTimeline } from '../../client/visualizer/playback/timeline.ts'
 import type { NodeView } from '../../shared/trace/types.ts'
 import { drawn, entry, frameOf } from './fixture.ts'
 
-function timelineOf(...steps: readonly (readonly [at: number, node: string, now: Partial<NodeView>])[]): RecordingTimeline {
+function timelineOf(
+  ...steps: readonly (readonly [at: number, node: string, now: Partial<NodeView>])[]
+): RecordingTimeline {
   const log = { first: 1, cells: [entry(1), entry(1, 'Tent')] }
   const nodes = [drawn('ana', { log, commitIndex: 2 }), drawn('ben', { log, commitIndex: 1 })]
   const events = steps.map(([at, node, now]) => ({ is: 'turn', at, node, heard: [], said: [], now }) as const)

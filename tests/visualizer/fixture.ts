@@ -29,4 +29,7 @@ export function entry(term: number, text = ''): Cell {
 }
 
 /** A room in which every tab has been connected. Nodes are named by their ids. */
-export const SETTLED_ROOM: WatchedRoom = { participantOf: (node) => ({ node, person: node, name: node }), awaitsTabs: () => false }
+export const SETTLED_ROOM: WatchedRoom = {
+  participantOf: (node) => ({ node, person: node, name: node }),
+  awaitsTabs: () => false,
+}

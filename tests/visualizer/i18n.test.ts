@@ -10,7 +10,12 @@ import type { CampaignReason, VoteRefusalReason } from '../../client/visualizer/
 import { entriesOf, filled } from '../ui/dictionary-entries.ts'
 
 /** Entries that take lists or reasons instead of plain values. Reasons have their own test. */
-const OF_OTHERS = new Set(['narration.list', 'narration.turns.asksForVotes', 'narration.turns.asksWhether', 'narration.turns.refuses'])
+const OF_OTHERS = new Set([
+  'narration.list',
+  'narration.turns.asksForVotes',
+  'narration.turns.asksWhether',
+  'narration.turns.refuses',
+])
 /** An entry's kind is translated rather than inserted, so its placeholder does not appear in the text. */
 const isKind = (path: string, mark: string): boolean => path === 'edits.entry' && mark === '⟨2⟩'
 
@@ -45,10 +50,17 @@ describe.each(Object.entries({ ar, de, es, fr, ja }))("the visualizer's %s dicti
 
   test('a translation includes all details of each campaign and refusal reason', () => {
     const { asksForVotes, asksWhether, refuses } = texts.narration.turns
-    for (const why of WHY)
-      for (const say of [asksForVotes, asksWhether])
-        for (const value of ['Ben', 8, ...Object.values(why).slice(1)]) expect(say('Ben', why, 8)).toContain(String(value))
-    for (const why of WHY_NOT)
-      for (const value of ['Ben', 'Ana', ...Object.values(why).slice(1)]) expect(refuses('Ben', 'Ana', why)).toContain(String(value))
+    for (const why of WHY) {
+      for (const say of [asksForVotes, asksWhether]) {
+        for (const value of ['Ben', 8, ...Object.values(why).slice(1)]) {
+          expect(say('Ben', why, 8)).toContain(String(value))
+        }
+      }
+    }
+    for (const why of WHY_NOT) {
+      for (const value of ['Ben', 'Ana', ...Object.values(why).slice(1)]) {
+        expect(refuses('Ben', 'Ana', why)).toContain(String(value))
+      }
+    }
   })
 })

@@ -11,7 +11,10 @@ const [WIDE, PHONE, PANEL] = [
   { width: 384, height: 276 },
 ]
 
-/** The number of `count` nodes whose label is crossed or out of bounds. `others`: how many are on the far side of a partition. */
+/**
+ * The number of `count` nodes whose label is crossed or out of bounds. `others`: how many are on the far side of a
+ * partition.
+ */
 function badLabels(space: Space, count: number, others: number): number {
   const ids = NAMES.slice(0, count)
   const parts = others === 0 ? [ids] : [ids.slice(others), ids.slice(0, others)]
@@ -43,6 +46,9 @@ test.each([
   [PANEL, 3, 0],
   [PANEL, 4, 0],
   [PANEL, 5, 0],
-])('no label is crossed or clipped in a diagram of %j with %i nodes, %i of them partitioned off', (space, count, others) => {
-  expect(badLabels(space, count, others)).toBe(0)
-})
+])(
+  'no label is crossed or clipped in a diagram of %j with %i nodes, %i of them partitioned off',
+  (space, count, others) => {
+    expect(badLabels(space, count, others)).toBe(0)
+  },
+)

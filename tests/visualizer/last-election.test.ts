@@ -12,7 +12,10 @@ import { recordPractice } from '../../client/visualizer/practice/simulation.ts'
 
 const sentenceAt = (at: number, kind: Sentence['kind'], text: string): Sentence => ({ at, kind, text, nodes: [] })
 
-const FIRST = [sentenceAt(0, 'leader', 'Two nodes. Ana leads in term 1.'), sentenceAt(10, 'heartbeat', 'Ana sends heartbeats.')]
+const FIRST = [
+  sentenceAt(0, 'leader', 'Two nodes. Ana leads in term 1.'),
+  sentenceAt(10, 'heartbeat', 'Ana sends heartbeats.'),
+]
 const ELECTION = [
   sentenceAt(9_000, 'log', 'Ana knows that “Rope” is committed.'),
   sentenceAt(9_100, 'action', 'Ana is gone.'),
@@ -23,7 +26,9 @@ const ELECTION = [
 
 test('the last election starts at the event that triggered it', () => {
   expect(lastElection([...FIRST, ...ELECTION])).toBe(9_100)
-  expect(lastElection([...FIRST, ...ELECTION, sentenceAt(20_000, 'elected', 'Ben has 3 of 3 votes. It leads term 3.')])).toBe(20_000)
+  expect(
+    lastElection([...FIRST, ...ELECTION, sentenceAt(20_000, 'elected', 'Ben has 3 of 3 votes. It leads term 3.')]),
+  ).toBe(20_000)
 })
 
 test('the last election starts at the loss of the leader, however long the cluster was leaderless', () => {
@@ -32,7 +37,11 @@ test('the last election starts at the loss of the leader, however long the clust
 })
 
 test('the last election is found at the same time in every language', async () => {
-  const { crew: participants, from, events } = await recordPractice({ seed: 1, nodes: 5, rules: 'ours', actions: [] }, 400)
+  const {
+    crew: participants,
+    from,
+    events,
+  } = await recordPractice({ seed: 1, nodes: 5, rules: 'ours', actions: [] }, 400)
   const found = [en, ar, de, es, fr, ja].map(({ narration }) => {
     const narrator = new Narrator(participants, from, narration)
     for (const event of events) narrator.handleEvent(event)

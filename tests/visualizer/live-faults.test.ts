@@ -45,7 +45,8 @@ test("clearing a node's faults ends its own pause and slowness, and ends partiti
     { do: 'pause', node: 'a' },
   ] as const
   const cut = { do: 'cut', some: ['a'], others: ['b'] } as const
-  const cleared = (...actions: readonly UserAction[]) => faults(...actions, ...actionsToClearFaults(['a'], after(...actions)))
+  const cleared = (...actions: readonly UserAction[]) =>
+    faults(...actions, ...actionsToClearFaults(['a'], after(...actions)))
   expect(cleared(slowA, slowB, pause)).toEqual({ 'tab-b': { ...NONE, slow: 100 } })
   expect(cleared(pause, cut)).toEqual({})
   expect(cleared({ do: 'lose', share: 0.5 })).toEqual({})

@@ -1,4 +1,7 @@
-/** Tests the guide that leads the user through an election in real tabs: it shows the next step, and detects when that is done. */
+/**
+ * Tests the guide that leads the user through an election in real tabs: it shows the next step, and detects when that
+ * is done.
+ */
 import { expect, test } from 'vitest'
 import { PracticeGuide } from '../../client/state/practice-guide.ts'
 import type { ClusterView, Tab } from '../../client/view.ts'

@@ -7,7 +7,9 @@ const FIRST = [entry(0), entry(0), entry(0)]
 
 const written = (cell: DrawnCell): string => {
   if (cell.is === 'room') return ''
-  return cell.is === 'early' ? cell.label : `${cell.begins ? 'term ' : ''}${cell.cell.term}${cell.cell.text}${cell.committed ? '' : '?'}`
+  return cell.is === 'early'
+    ? cell.label
+    : `${cell.begins ? 'term ' : ''}${cell.cell.term}${cell.cell.text}${cell.committed ? '' : '?'}`
 }
 
 function textOf(cells: readonly DrawnCell[]): string {

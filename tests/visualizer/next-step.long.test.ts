@@ -37,7 +37,12 @@ interface Stop {
 /** Presses Next until the scenario ends: with animation under the paper's rules, and with reduced motion under ours. */
 const walk = once(async (id: Scenario['id'], rules: 'paper' | 'ours') => {
   const run = await begin(scenarioOf(id), rules, rules === 'ours')
-  const stop = (): Stop => ({ chapter: run.chapter, sentence: sentenceOf(run), hasQuestion: run.question !== null, shown: shown(run) })
+  const stop = (): Stop => ({
+    chapter: run.chapter,
+    sentence: sentenceOf(run),
+    hasQuestion: run.question !== null,
+    shown: shown(run),
+  })
   const stops = [stop()]
   while (!run.chapter.isLast && stops.length <= PRESSES_MAX) {
     await press(run)
@@ -115,7 +120,9 @@ test('the sleep button is disabled while the phone falls asleep, and enabled aga
 test('the one-edit scenario has a separate step for forwarding the edit to the leader', async () => {
   const run = await begin(scenarioOf('one-edit'), 'paper')
   await press(run)
-  expect(run.chapter.text).toMatch(/^\w+ is a follower, so it cannot add to the log itself\. It sends the edit to the leader, \w+\.$/)
+  expect(run.chapter.text).toMatch(
+    /^\w+ is a follower, so it cannot add to the log itself\. It sends the edit to the leader, \w+\.$/,
+  )
   expect(run.playhead.frame.flights.map(({ type }) => type)).toContain('Propose')
   run.close()
 })

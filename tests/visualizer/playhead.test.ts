@@ -6,7 +6,10 @@ import { RecordingTimeline } from '../../client/visualizer/playback/timeline.ts'
 import { frameOf } from './fixture.ts'
 
 const stop = (at: number, sentence: number, chapter = 0): PlaybackStop => ({ at, sentence, chapter, halts: false })
-/** The second scenario step has the same time as the first. The fourth and fifth stops are repeated rounds of heartbeats. */
+/**
+ * The second scenario step has the same time as the first. The fourth and fifth stops are repeated rounds of
+ * heartbeats.
+ */
 const STOPS = [stop(0, 0), stop(0, 0, 1), stop(10, 1, 1), stop(60, 1, 1), stop(110, 1, 1), stop(130, 2, 1)]
 
 /** These tests run no animation frames. */

@@ -22,12 +22,16 @@ interface Outcome {
   readonly turns: readonly StepEvent[]
 }
 
-/** For each answer, whether it came true. The scenarios that have a test file of their own check their answers there. */
+/**
+ * For each answer, whether it came true. The scenarios that have a test file of their own check their answers there.
+ */
 const CAME_TRUE: { readonly [id in Scenario['id']]?: (outcome: Outcome) => Record<string, boolean> } = {
   election: ({ asked, turns }) => {
     const candidate = asked.nodes.find(({ role }) => role === 'candidate')!.id
     const others = turns.filter(({ node }) => node !== candidate)
-    const replies = others.flatMap(({ said }) => said).filter(({ type, to }) => type === 'RequestVoteReply' && to === candidate)
+    const replies = others
+      .flatMap(({ said }) => said)
+      .filter(({ type, to }) => type === 'RequestVoteReply' && to === candidate)
     return {
       Refuse: replies.some(({ yes }) => yes === false),
       'Vote for it': replies.some(({ yes }) => yes === true),
@@ -93,20 +97,27 @@ const cases = SCENARIOS.flatMap(({ id, isOnlyOnPaper }) => [
   ...(isOnlyOnPaper === true ? [] : [[id, 'ours', true] as const]),
 ])
 
-test.each(cases)('answering the question of %s under the %s rules shows its outcome (reduced motion: %s)', async (id, rules, jumps) => {
-  const run = await beginAtQuestion(scenarioOf(id), rules, jumps)
-  const [{ question, nth }, asked] = [run.chapter, run.playhead.frame]
-  const { answers, right } = question!
-  expect([2, 3]).toContain(new Set(answers).size)
-  expect(run.verdict).toBeNull()
-  await predict(run, right)
-  expect([run.chapter.nth, run.verdict]).toEqual([nth + 1, { isRight: true, answer: answers[right] }])
-  const [{ timeline }, shown] = [run.source, run.playhead.frame]
-  const turns = timeline.events.flatMap((event) => (event.is === 'turn' && event.at > asked.at && event.at <= shown.at ? [event] : []))
-  const cameTrue = CAME_TRUE[id]?.({ timeline, asked, shown, turns })
-  if (cameTrue !== undefined) expect(cameTrue).toEqual(Object.fromEntries(answers.map((answer, k) => [answer, k === right])))
-  run.close()
-})
+test.each(cases)(
+  'answering the question of %s under the %s rules shows its outcome (reduced motion: %s)',
+  async (id, rules, jumps) => {
+    const run = await beginAtQuestion(scenarioOf(id), rules, jumps)
+    const [{ question, nth }, asked] = [run.chapter, run.playhead.frame]
+    const { answers, right } = question!
+    expect([2, 3]).toContain(new Set(answers).size)
+    expect(run.verdict).toBeNull()
+    await predict(run, right)
+    expect([run.chapter.nth, run.verdict]).toEqual([nth + 1, { isRight: true, answer: answers[right] }])
+    const [{ timeline }, shown] = [run.source, run.playhead.frame]
+    const turns = timeline.events.flatMap((event) =>
+      event.is === 'turn' && event.at > asked.at && event.at <= shown.at ? [event] : [],
+    )
+    const cameTrue = CAME_TRUE[id]?.({ timeline, asked, shown, turns })
+    if (cameTrue !== undefined) {
+      expect(cameTrue).toEqual(Object.fromEntries(answers.map((answer, k) => [answer, k === right])))
+    }
+    run.close()
+  },
+)
 
 test('a wrong prediction is told the right answer, and a skipped question has no verdict', async () => {
   const run = await beginAtQuestion(scenarioOf('election'), 'paper')

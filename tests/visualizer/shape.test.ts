@@ -26,7 +26,9 @@ test('two simultaneous leaders are shown with different terms, and the older one
     const timeline = new RecordingTimeline(await recordPractice({ seed, nodes: 5, rules: 'paper', actions }, 1_200))
     for (const { at } of timeline.events) {
       const frame = timeline.frameAt(at)
-      const leaders = frame.nodes.filter(({ role, state }) => role === 'leader' && state === 'up').toSorted((a, b) => b.term - a.term)
+      const leaders = frame.nodes
+        .filter(({ role, state }) => role === 'leader' && state === 'up')
+        .toSorted((a, b) => b.term - a.term)
       if (leaders.length < 2) continue
       pairs++
       expect(leaders.map((node) => shapeOf(node, frame))).toEqual(['leader', ...leaders.slice(1).map(() => 'old')])
@@ -41,9 +43,22 @@ test('two simultaneous leaders are shown with different terms, and the older one
 /** Figure 8 of the Raft paper: an entry of an older term, stored by a majority, may still be lost. */
 test('an entry that a majority has stored is not shown as committed until its leader commits it', () => {
   const rope: Cell = { ...entry(2, 'Rope'), edit: 'session.1' }
-  const step = (at: number, node: string, now: Partial<NodeView>): Event => ({ is: 'turn', at, node, heard: [], said: [], now })
+  const step = (at: number, node: string, now: Partial<NodeView>): Event => ({
+    is: 'turn',
+    at,
+    node,
+    heard: [],
+    said: [],
+    now,
+  })
   const nodes = ['ana', 'ben', 'chi', 'dov', 'eve'].map((id) =>
-    drawn(id, { term: 4, leader: 'ana', role: id === 'ana' ? 'leader' : 'follower', log: { first: 1, cells: [entry(1)] }, commitIndex: 1 }),
+    drawn(id, {
+      term: 4,
+      leader: 'ana',
+      role: id === 'ana' ? 'leader' : 'follower',
+      log: { first: 1, cells: [entry(1)] },
+      commitIndex: 1,
+    }),
   )
   const stored = ['ana', 'ben', 'chi'].map((node, nth) => step(nth + 1, node, { log: { first: 2, cells: [rope] } }))
   const asked: Event = { is: 'asked', at: 0, node: 'ana', edit: rope.edit!, text: 'Rope' }
@@ -54,7 +69,9 @@ test('an entry that a majority has stored is not shown as committed until its le
     timeline
       .frameAt(at)
       .nodes.flatMap((node: DrawnNode) =>
-        stripOf(node, 19).cells.flatMap((cell) => (cell.is === 'entry' && cell.cell.text !== '' ? [!cell.committed] : [])),
+        stripOf(node, 19).cells.flatMap((cell) =>
+          cell.is === 'entry' && cell.cell.text !== '' ? [!cell.committed] : [],
+        ),
       )
   expect([isOpen(10), timeline.frameAt(10).edits[0]?.agreed]).toEqual([[true, true, true], false])
   expect([isOpen(20), timeline.frameAt(20).edits[0]?.agreed]).toEqual([[false, true, true], true])
@@ -75,12 +92,18 @@ test("a follower's status shows its remaining timeout once its leader cannot rea
   const cut = [{ do: 'cut', some: ['ana'], others: ['ben'] }] as const
   expect(nodeStatus(ben, frameOf({ nodes }), nameOf)).toBe('Follower, term 1')
   expect(nodeStatus(ben, frameOf({ nodes, faults: cut }), nameOf)).toBe('Follower, 150 ms left')
-  expect(nodeStatus(ben, frameOf({ nodes: [{ ...nodes[0]!, state: 'gone' }, ben] }), nameOf)).toBe('Follower, 150 ms left')
+  expect(nodeStatus(ben, frameOf({ nodes: [{ ...nodes[0]!, state: 'gone' }, ben] }), nameOf)).toBe(
+    'Follower, 150 ms left',
+  )
 })
 
 test('E10: the legend and the node status do not call a pre-vote a vote', () => {
   const asking = drawn('ana', { role: 'pre-candidate', term: 4 })
-  expect(votesLegend(frameOf({ nodes: [asking, drawn('ben')] }))).toEqual({ asks: 'pre-vote request', yes: 'yes', no: 'no' })
+  expect(votesLegend(frameOf({ nodes: [asking, drawn('ben')] }))).toEqual({
+    asks: 'pre-vote request',
+    yes: 'yes',
+    no: 'no',
+  })
   expect(votesLegend(frameOf({ nodes: [asking, drawn('ben', { role: 'candidate' })] }))?.asks).toBe('vote request')
   expect(votesLegend(frameOf({ nodes: [drawn('ben')] }))).toBeNull()
   expect(briefNodeStatus(asking, frameOf({ nodes: [asking] }), nameOf)).toBe('term 5 pre-vote')

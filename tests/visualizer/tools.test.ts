@@ -4,7 +4,8 @@ import { toolsFor } from '../../client/visualizer/tools.ts'
 import { drawn, frameOf } from './fixture.ts'
 
 const frame = frameOf({ nodes: [drawn('ana'), drawn('dov', { state: 'gone' })] })
-const toolOf = (node: string, sign: string) => toolsFor(frame, new Set([node])).ofBoats.find((tool) => tool.sign === sign)
+const toolOf = (node: string, sign: string) =>
+  toolsFor(frame, new Set([node])).ofBoats.find((tool) => tool.sign === sign)
 
 test('the toolbar offers a restart for a stopped node, and a crash for a running one', () => {
   expect(toolOf('dov', 'open')).toMatchObject({ label: 'Restart', actions: [{ do: 'open', node: 'dov' }] })

@@ -11,7 +11,9 @@ const [ELECTION] = SCENARIOS
 /** Grows a timeline in steps, as the Worker does, and returns the transcript after each step. */
 async function grown(steps: readonly number[]): Promise<readonly ReturnType<RecordingTranscript['until']>[]> {
   const { practice } = (await findSeed(ELECTION!, 'paper'))!
-  const simulation = await PracticeSimulation.begin(withActions(practice, 300, [{ do: 'add', node: 'ben', text: 'Rope' }]))
+  const simulation = await PracticeSimulation.begin(
+    withActions(practice, 300, [{ do: 'add', node: 'ben', text: 'Rope' }]),
+  )
   const { crew: participants, from } = simulation.timeline.recording
   const timeline = new RecordingTimeline({ crew: participants, from, events: [] })
   const transcript = new RecordingTranscript(timeline, ELECTION!)

@@ -20,13 +20,22 @@ describe('W4: compact frames', () => {
 
   test('payloads made of ids, parts of ids and escape sequences are restored byte for byte', () => {
     const random = prng(1)
-    const ids = [FROM, TO, STRANGER].flatMap((id) => [pack(id), pack(id).subarray(0, 33), pack(id).subarray(2), pack(id).subarray(6)])
+    const ids = [FROM, TO, STRANGER].flatMap((id) => [
+      pack(id),
+      pack(id).subarray(0, 33),
+      pack(id).subarray(2),
+      pack(id).subarray(6),
+    ])
     const pieces = [
       ...ids,
-      ...[[0xc1], [0xc1, 0], [0xc1, 1], [0xc1, 2], [0xc1, 3], [0x0a], [0x24, 0x26]].map((bytes) => Uint8Array.from(bytes)),
+      ...[[0xc1], [0xc1, 0], [0xc1, 1], [0xc1, 2], [0xc1, 3], [0x0a], [0x24, 0x26]].map((bytes) =>
+        Uint8Array.from(bytes),
+      ),
     ]
     for (let round = 0; round < 1_000; round++) {
-      const payload = Array.from({ length: random.below(12) }, () => (random.below(4) === 0 ? random.bytes(3) : random.pick(pieces)))
+      const payload = Array.from({ length: random.below(12) }, () =>
+        random.below(4) === 0 ? random.bytes(3) : random.pick(pieces),
+      )
       const plain = frameWith(Buffer.concat(payload))
       const restored = expandFrame(compactFrame(plain, ADDRESS), [ADDRESS])
       expect(restored.ok && Buffer.compare(restored.value, plain)).toBe(0)
@@ -64,6 +73,8 @@ describe('W4: compact frames', () => {
     ['a reference to an id that has not occurred', [0xc1, 9], 'malformed'],
     ['more than 2 KiB', Array.from({ length: 2_048 }, () => 0), 'too-large'],
   ])('a frame with %s is refused', (_, tail, type) => {
-    expect(expandFrame(Uint8Array.from([...compactFrame(HEARTBEAT, ADDRESS), ...tail]), [ADDRESS])).toMatchObject({ error: { type } })
+    expect(expandFrame(Uint8Array.from([...compactFrame(HEARTBEAT, ADDRESS), ...tail]), [ADDRESS])).toMatchObject({
+      error: { type },
+    })
   })
 })

@@ -13,7 +13,10 @@ const STATE = Uint8Array.from({ length: 1_200_000 }, (_, k) => (k * k) % 251)
 const configuration = { index: 2, configuration: { voters: [member('a')], learners: [] } }
 
 function compaction(bytes = STATE): Compaction {
-  return { snapshot: { index: 10, term: 3, time: 70, configuration, bytes, hash: hashOf(bytes) }, base: { index: 8, term: 2, time: 60 } }
+  return {
+    snapshot: { index: 10, term: 3, time: 70, configuration, bytes, hash: hashOf(bytes) },
+    base: { index: 8, term: 2, time: 60 },
+  }
 }
 
 const TAIL: readonly Entry[] = [entry(9, 3), entry(10, 3), entry(11, 4)]
@@ -37,7 +40,8 @@ interface Raw {
   readonly bytes: Uint8Array
 }
 
-const raw = (records: readonly Uint8Array[], first: number): Raw[] => records.map((bytes, k) => ({ number: first + k, bytes }))
+const raw = (records: readonly Uint8Array[], first: number): Raw[] =>
+  records.map((bytes, k) => ({ number: first + k, bytes }))
 const contents = (all: readonly RecordContent[], first: number): Raw[] =>
   all.map((content, k) => ({ number: first + k, bytes: encodeRecord(first + k, content) }))
 const save = (from: number, more: Partial<Extract<RecordContent, { kind: 'save' }>> = {}): RecordContent => {
@@ -78,15 +82,19 @@ describe('J7: compacted journals', () => {
     const late = contents([save(1, { term: 9, votedFor: 'z' })], 14)
     const lateRewrite = raw(rewrite({ ...WHOLE, term: 9, compaction: compaction(STATE.slice(0, 10)) }, 16), 16)
     const whole = { ok: true, value: { ...WHOLE, records: 5, last: 24 } }
-    for (const before of [retained, late, lateRewrite, [...retained, ...late, ...lateRewrite]])
+    for (const before of [retained, late, lateRewrite, [...retained, ...late, ...lateRewrite]]) {
       expect(same(replay([...before, ...raw(records, 20)]), whole)).toBe(true)
+    }
   })
 
   test('replay rejects an incomplete or reordered compaction', () => {
     const all = raw(records, 20)
-    for (let length = 1; length < all.length; length++)
+    for (let length = 1; length < all.length; length++) {
       expect(replayOutcome(all.slice(0, length)), `${length}`).toBe('a rewrite without its end')
-    expect(replayOutcome([...all.slice(0, 2), ...contents([{ kind: 'hint', commitIndex: 3 }], 22)])).toBe('a rewrite without its end')
+    }
+    expect(replayOutcome([...all.slice(0, 2), ...contents([{ kind: 'hint', commitIndex: 3 }], 22)])).toBe(
+      'a rewrite without its end',
+    )
     expect(replayOutcome([...all.slice(0, 3), all[4]!])).toBe('gap')
     const [first, one, two, three] = all as [Raw, Raw, Raw, Raw]
     const moved = [one, three, two].map(({ bytes }, k) => ({ number: 21 + k, bytes }))
@@ -99,7 +107,9 @@ describe('J7: compacted journals', () => {
     const wrong = STATE.slice()
     wrong[7]! ^= 1
     expect(replayOutcome([...raw([first!], 1), ...pieces(wrong)])).toBe('a snapshot of another hash')
-    expect(replayOutcome([...raw([first!], 1), ...pieces(new Uint8Array(STATE.length + 1))])).toBe('a snapshot of another size')
+    expect(replayOutcome([...raw([first!], 1), ...pieces(new Uint8Array(STATE.length + 1))])).toBe(
+      'a snapshot of another size',
+    )
     expect(replayOutcome([...raw([first!], 1), ...pieces(new Uint8Array(0))])).toBe('a snapshot of another size')
     expect(replayOutcome([...raw(records, 20), ...contents([{ kind: 'piece', bytes: STATE.slice(0, 3) }], 25)])).toBe(
       'a piece of no snapshot',
@@ -111,15 +121,18 @@ describe('J7: compacted journals', () => {
       'entries from before the snapshot',
     )
     expect(replayOutcome([...raw(records, 20), ...contents([save(9)], 25)])).toBe('a committed entry is dropped')
-    expect(replayOutcome([...raw(records, 20), ...contents([save(9, { entries: [entry(9, 1), entry(10, 3)] })], 25)])).toBe(
-      'a term in the log falls',
-    )
+    expect(
+      replayOutcome([...raw(records, 20), ...contents([save(9, { entries: [entry(9, 1), entry(10, 3)] })], 25)]),
+    ).toBe('a term in the log falls')
     const hinted = replay([...raw(records, 20), ...contents([{ kind: 'hint', commitIndex: 1 }], 25)])
     expect(hinted.ok && hinted.value.commitIndex).toBe(10)
   })
 
   test('a start rewrites a compacted journal with too many records, and preserves its snapshot', () => {
-    const hints = Array.from({ length: LIMITS.journalRecordsBeforeRewrite }, (): RecordContent => ({ kind: 'hint', commitIndex: 11 }))
+    const hints = Array.from({ length: LIMITS.journalRecordsBeforeRewrite }, (): RecordContent => ({
+      kind: 'hint',
+      commitIndex: 11,
+    }))
     const started = beginStart('fresh')([...raw(records, 20), ...contents(hints, 25)])
     if (!started.ok) throw new Error(started.error.type)
     const { replace, records: rewritten, state } = started.value

@@ -49,7 +49,10 @@ describe('message frames', () => {
       from: 'a',
       to: 'b',
       term: 3,
-      commands: Array.from({ length: LIMITS.proposalsInFlight }, (_, k) => command(k + 1, new Uint8Array(size)).command),
+      commands: Array.from(
+        { length: LIMITS.proposalsInFlight },
+        (_, k) => command(k + 1, new Uint8Array(size)).command,
+      ),
     }
     const arrived = decodeAll(encodeFrames(CLUSTER, [propose]))
     expect(arrived.length).toBeGreaterThan(1)
@@ -104,7 +107,10 @@ describe('message frames', () => {
     expect(frameKind(encodeReport(REPORT))).toBe('report')
     expect(frameKind(Uint8Array.of(255))).toBe(null)
     expect(frameKind(new Uint8Array(0))).toBe(null)
-    expect(decodeReport(encodeFrame(CLUSTER, all))).toEqual({ ok: false, error: { type: 'unknown', what: 'frame', got: 0 } })
+    expect(decodeReport(encodeFrame(CLUSTER, all))).toEqual({
+      ok: false,
+      error: { type: 'unknown', what: 'frame', got: 0 },
+    })
   })
 
   test('encoding a frame throws for an invalid cluster id', () => {

@@ -1,4 +1,7 @@
-/** Golden bytes for every format. If one of these changes, the format needs a new version, and the old one must still be readable. */
+/**
+ * Golden bytes for every format. If one of these changes, the format needs a new version, and the old one must still be
+ * readable.
+ */
 import { describe, expect, test } from 'vitest'
 import { decodeBroadcast, encodeBroadcast } from '../../shared/wire/broadcast-frame.ts'
 import { decodeClock, encodeClock } from '../../shared/wire/clock-frame.ts'
@@ -10,7 +13,14 @@ import { decodeFrame, encodeFrame } from '../../shared/wire/envelope.ts'
 import { decodeHello, encodeHello } from '../../shared/wire/hello.ts'
 import { decodeMessage, encodeMessage, inProtocol } from '../../shared/wire/messages.ts'
 import { decodeRecord, encodeRecord } from '../../shared/wire/journal-record.ts'
-import { decodeFaults, decodeSeen, decodeWatch, encodeFaults, encodeSeen, encodeWatch } from '../../shared/wire/trace-frames.ts'
+import {
+  decodeFaults,
+  decodeSeen,
+  decodeWatch,
+  encodeFaults,
+  encodeSeen,
+  encodeWatch,
+} from '../../shared/wire/trace-frames.ts'
 import { decodeReadReply, encodeReadReply, encodeReadRequest } from '../../shared/wire/join-read.ts'
 import { decodeLogChunk, encodeLogChunk, encodeLogRequest, packLog } from '../../shared/wire/log-transfer.ts'
 import { decodeBorrow, decodeLend, encodeBorrow, encodeLend } from '../../shared/wire/state-transfer.ts'
@@ -168,7 +178,10 @@ describe('golden encodings', () => {
 
   test('clock frames match their golden bytes', () => {
     const reply = { request: 7, time: 300 }
-    expect([hex(encodeClock({ request: 7, time: null })), hex(encodeClock(reply))]).toEqual(['0b930107c0', '0b930107cd012c'])
+    expect([hex(encodeClock({ request: 7, time: null })), hex(encodeClock(reply))]).toEqual([
+      '0b930107c0',
+      '0b930107cd012c',
+    ])
     expect(decodeClock(unhex('0b930107cd012c'))).toEqual({ ok: true, value: reply })
   })
 
@@ -207,7 +220,15 @@ describe('golden encodings', () => {
   })
 
   test('an AppendEntries probe ends with quiet, rests and prevLogTime, which are stripped below protocol 8', () => {
-    const addressed = { type: 'AppendEntries', from: 'a', to: 'b', term: 3, sentAt: 0, pace: 150, quiet: false } as const
+    const addressed = {
+      type: 'AppendEntries',
+      from: 'a',
+      to: 'b',
+      term: 3,
+      sentAt: 0,
+      pace: 150,
+      quiet: false,
+    } as const
     const heartbeat = { ...addressed, prevLogIndex: 7, prevLogTerm: 2, leaderCommit: 6, entries: [], matches: [] }
     const probe = { ...heartbeat, prevLogTime: 300 }
     expect(hex(encodeMessage(probe))).toBe('9e02a161a16203070206009090cc96c2c2cd012c')

@@ -34,8 +34,18 @@ describe('HELLO', () => {
 
   test('a HELLO with the longest name and 64 hosted nodes fits LIMITS.helloBytes', () => {
     const id = (k: number): string => String(k).padStart(32, 'n')
-    const hosted = Array.from({ length: LIMITS.membersMax }, (_, k) => ({ node: id(k), incarnation: 1_000_000, nonce: id(k) }))
-    const hello: Hello = { ...HELLO, tab: id(1), machine: id(2), person: { id: id(3), name: 'ﷺ'.repeat(LIMITS.listName) }, hosted }
+    const hosted = Array.from({ length: LIMITS.membersMax }, (_, k) => ({
+      node: id(k),
+      incarnation: 1_000_000,
+      nonce: id(k),
+    }))
+    const hello: Hello = {
+      ...HELLO,
+      tab: id(1),
+      machine: id(2),
+      person: { id: id(3), name: 'ﷺ'.repeat(LIMITS.listName) },
+      hosted,
+    }
     const bytes = encodeHello(hello)
     expect(bytes.length).toBeLessThanOrEqual(LIMITS.helloBytes)
     expect(decodeHello(bytes)).toEqual({ ok: true, value: hello })
@@ -62,7 +72,12 @@ describe('HELLO', () => {
       'hosted: names a node twice',
     ],
     ['incarnation zero', 12, [['a', 0, 'n']], 'hosted.incarnation: zero'],
-    ['65 nodes', 12, Array.from({ length: 65 }, (_, k) => [`n${k}`, 1, 'n']), 'hosted: has 65 items, at most 64 may be'],
+    [
+      '65 nodes',
+      12,
+      Array.from({ length: 65 }, (_, k) => [`n${k}`, 1, 'n']),
+      'hosted: has 65 items, at most 64 may be',
+    ],
   ])('a HELLO with %s is rejected', (_, field, value, expected) => {
     expect(changed(field, value)).toEqual(expected)
   })
@@ -104,7 +119,9 @@ describe("HELLO's device field", () => {
   test('a missing or unknown device in a HELLO is read as undefined', () => {
     const read = unpack(encodeHello(HELLO), LIMITS.helloBytes)
     const fields = read.ok ? (read.value as unknown[]) : []
-    for (const more of [[], [9], ['fridge']]) expect(decodeHello(pack([...fields, ...more]))).toEqual({ ok: true, value: HELLO })
+    for (const more of [[], [9], ['fridge']]) {
+      expect(decodeHello(pack([...fields, ...more]))).toEqual({ ok: true, value: HELLO })
+    }
   })
 })
 

@@ -1,7 +1,14 @@
 import { createHmac, hkdfSync } from 'node:crypto'
 import { describe, expect, test } from 'vitest'
 import { keysOf } from '../../shared/wire/keys.ts'
-import { formatLink, isPractice, isSecret, createPracticeSecret, createSecret, parseFragment } from '../../shared/wire/share-link.ts'
+import {
+  formatLink,
+  isPractice,
+  isSecret,
+  createPracticeSecret,
+  createSecret,
+  parseFragment,
+} from '../../shared/wire/share-link.ts'
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
 const ZERO = 'AAAAAAAAAAAAAAAAAAAAAA'
@@ -74,12 +81,15 @@ describe('key derivation', () => {
 })
 
 describe('share links', () => {
-  test.each(['list', 'cluster', 'lab'] as const)('a share link to the %s page survives formatting and parsing', (page) => {
-    const link = formatLink({ secret: COUNTING, page })
-    expect(link).toBe(page === 'list' ? `/#${COUNTING}` : `/#${COUNTING}/${page}`)
-    expect(parseFragment(new URL(link, 'https://example.org').hash)).toEqual({ secret: COUNTING, page })
-    expect(parseFragment(link.slice(2))).toEqual({ secret: COUNTING, page })
-  })
+  test.each(['list', 'cluster', 'lab'] as const)(
+    'a share link to the %s page survives formatting and parsing',
+    (page) => {
+      const link = formatLink({ secret: COUNTING, page })
+      expect(link).toBe(page === 'list' ? `/#${COUNTING}` : `/#${COUNTING}/${page}`)
+      expect(parseFragment(new URL(link, 'https://example.org').hash)).toEqual({ secret: COUNTING, page })
+      expect(parseFragment(link.slice(2))).toEqual({ secret: COUNTING, page })
+    },
+  )
 
   test.each([
     '',

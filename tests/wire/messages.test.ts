@@ -51,8 +51,20 @@ describe('message validation', () => {
     ['entries and the quiet flag', { ...APPEND, quiet: true }, [11], true, 'quiet: with entries'],
     ['a numeric rests flag', sample('AppendEntries at rest'), [12], 1, 'rests: not true'],
     ['a field after leaderDurable', { ...APPEND, leaderDurable: 500 }, [15], 1, 'AppendEntries: has 16 fields, not 11'],
-    ['a leaderDurable that does not exceed leaderCommit', { ...APPEND, leaderDurable: 500 }, [14], 0, 'leaderDurable: zero'],
-    ['a trailing prevLogTime that is null', { ...APPEND, prevLogTime: 5 }, [13], null, 'prevLogTime: not a whole number in range'],
+    [
+      'a leaderDurable that does not exceed leaderCommit',
+      { ...APPEND, leaderDurable: 500 },
+      [14],
+      0,
+      'leaderDurable: zero',
+    ],
+    [
+      'a trailing prevLogTime that is null',
+      { ...APPEND, prevLogTime: 5 },
+      [13],
+      null,
+      'prevLogTime: not a whole number in range',
+    ],
     ['a numeric counts flag', sample('AppendEntriesReply at rest'), [9], 1, 'counts: not true'],
     ['a field after the counts flag', COUNTING, [10], 1, 'AppendEntriesReply: has 11 fields, not 8'],
     ['an incomplete pair in matches', APPEND, [9], ['a'], 'matches: not pairs'],
@@ -97,7 +109,12 @@ describe('message validation', () => {
     ['a null checksum', ENTRY(4, 7), null, 'entry.checksum: not an array'],
     ['a checksum that is too long', [8, 4, 7, 1], new Uint8Array(65), 'entry.checksum.hash: more than 64 bytes'],
     ['a command of no session', ENTRY(2, 4), '', 'header.session: not an id'],
-    ['a command larger than an entry', ENTRY(2, 7), new Uint8Array(LIMITS.entryBytes + 1), 'command.bytes: more than 16384 bytes'],
+    [
+      'a command larger than an entry',
+      ENTRY(2, 7),
+      new Uint8Array(LIMITS.entryBytes + 1),
+      'command.bytes: more than 16384 bytes',
+    ],
     ['a command whose reserved field is set', ENTRY(2, 8), new Uint8Array(1), 'command: more than its bytes'],
     ['a configuration without learners', [8, 0, 7], [[]], 'configuration: has 1 fields, not 2'],
     ['a configuration without voters', [8, 0, 7, 0], [], 'voters: none'],
@@ -150,11 +167,16 @@ describe('message validation', () => {
   })
 
   test('rejects a message above LIMITS.messageBytes without decoding it', () => {
-    expect(decodeMessage(new Uint8Array(LIMITS.messageBytes + 1))).toMatchObject({ ok: false, error: { type: 'too-large' } })
+    expect(decodeMessage(new Uint8Array(LIMITS.messageBytes + 1))).toMatchObject({
+      ok: false,
+      error: { type: 'too-large' },
+    })
   })
 
   test('encoding throws for entries with a gap', () => {
-    expect(() => encodeMessage({ ...APPEND, entries: [entry(1, 1), entry(3, 1)] })).toThrow('packed entries follow each other')
+    expect(() => encodeMessage({ ...APPEND, entries: [entry(1, 1), entry(3, 1)] })).toThrow(
+      'packed entries follow each other',
+    )
     expect(() => encodeMessage({ ...APPEND, prevLogIndex: 1, prevLogTerm: 1, entries: [entry(1, 1)] })).toThrow(
       'packed entries follow each other',
     )
@@ -165,7 +187,12 @@ test('R23: leaderDurable and counts match their golden bytes, and are left out f
   const addressed = { from: 'a', to: 'b', term: 3, sentAt: 0, pace: 150 }
   const entries = { prevLogIndex: 7, prevLogTerm: 2, leaderCommit: 6, entries: [], matches: [], quiet: true }
   const append = { type: 'AppendEntries', ...addressed, ...entries } as const
-  const reply = { type: 'AppendEntriesReply', ...addressed, commitIndex: 6, result: { success: true, matchIndex: 7 } } as const
+  const reply = {
+    type: 'AppendEntriesReply',
+    ...addressed,
+    commitIndex: 6,
+    result: { success: true, matchIndex: 7 },
+  } as const
   for (const [older, newer, bytes] of [
     [append, { ...append, leaderDurable: 7 }, '9f02a161a16203070206009090cc96c3c2c001'],
     [reply, { ...reply, counts: true }, '9a03a161a1620300069107cc96c2c3'],

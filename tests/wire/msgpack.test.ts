@@ -40,11 +40,14 @@ describe('MessagePack round trips', () => {
     )
   })
 
-  test.each([0, 1, 100, 197, 198, 200, 252, 253, 300, 70_000])('a byte order mark before %i characters is preserved', (length) => {
-    const text = `\u{feff}${'x'.repeat(length)}`
-    const value = [text, { [text]: text }, `\u{feff}${text}`, 'tail']
-    expect(unpack(pack(value), LIMIT)).toEqual({ ok: true, value })
-  })
+  test.each([0, 1, 100, 197, 198, 200, 252, 253, 300, 70_000])(
+    'a byte order mark before %i characters is preserved',
+    (length) => {
+      const text = `\u{feff}${'x'.repeat(length)}`
+      const value = [text, { [text]: text }, `\u{feff}${text}`, 'tail']
+      expect(unpack(pack(value), LIMIT)).toEqual({ ok: true, value })
+    },
+  )
 
   test('byte strings unpacked from a Buffer are plain Uint8Arrays', () => {
     const result = unpack(Buffer.from(pack([Uint8Array.of(1, 2)])), LIMIT)

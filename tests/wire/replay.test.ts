@@ -16,7 +16,12 @@ const EMPTY: RecordContent = { ...BIRTH, term: 0, commitIndex: 0, entries: [] }
 const journal = (contents: readonly RecordContent[], first = 1): { number: number; bytes: Uint8Array }[] =>
   contents.map((content, k) => ({ number: first + k, bytes: encodeRecord(first + k, content) }))
 
-const save = (term: number, from: number, terms: readonly number[] = [], more: Partial<SaveRecord> = {}): SaveRecord => ({
+const save = (
+  term: number,
+  from: number,
+  terms: readonly number[] = [],
+  more: Partial<SaveRecord> = {},
+): SaveRecord => ({
   kind: 'save',
   term,
   votedFor: null,
@@ -53,7 +58,10 @@ describe('replaying a valid journal', () => {
   })
 
   test('a journal with only a `birth` record replays as incarnation 1', () => {
-    expect(replay(journal([BIRTH]))).toMatchObject({ ok: true, value: { incarnation: 1, nonce: 'n1', records: 1, last: 1 } })
+    expect(replay(journal([BIRTH]))).toMatchObject({
+      ok: true,
+      value: { incarnation: 1, nonce: 'n1', records: 1, last: 1 },
+    })
   })
 
   test('a save truncates the log at its `from` index', () => {
@@ -64,8 +72,12 @@ describe('replaying a valid journal', () => {
   test("replay clamps commitIndex to the last index, and uses the newest record's value", () => {
     const contents = [EMPTY, save(1, 1, [1, 1], { commitIndex: 4 })]
     expect(replay(journal(contents))).toMatchObject({ value: { commitIndex: 2 } })
-    expect(replay(journal([...contents, save(2, 3, [2, 2], { commitIndex: 2 })]))).toMatchObject({ value: { commitIndex: 2 } })
-    expect(replay(journal([...contents, { kind: 'hint', commitIndex: 1 }]))).toMatchObject({ value: { commitIndex: 1 } })
+    expect(replay(journal([...contents, save(2, 3, [2, 2], { commitIndex: 2 })]))).toMatchObject({
+      value: { commitIndex: 2 },
+    })
+    expect(replay(journal([...contents, { kind: 'hint', commitIndex: 1 }]))).toMatchObject({
+      value: { commitIndex: 1 },
+    })
   })
 
   test('a save may rewrite committed entries unchanged', () => {
@@ -108,24 +120,51 @@ describe('replaying a damaged journal', () => {
   test('replay rejects a record stored under another number', () => {
     const [a, b] = journal([EMPTY, save(1, 1, [1])])
     const error = { type: 'bad-field', field: 'number', why: 'is 2' }
-    expect(replay([a!, b!, { number: 3, bytes: b!.bytes }])).toEqual({ ok: false, error: { type: 'unreadable', number: 3, error } })
+    expect(replay([a!, b!, { number: 3, bytes: b!.bytes }])).toEqual({
+      ok: false,
+      error: { type: 'unreadable', number: 3, error },
+    })
   })
 
   test.each<[string, readonly RecordContent[], string]>([
     ['a decreasing term', [EMPTY, save(2, 1), save(1, 1)], 'the term falls'],
-    ['two votes in one term', [EMPTY, save(2, 1, [], { votedFor: 'a' }), save(2, 1, [], { votedFor: 'b' })], 'two votes in one term'],
+    [
+      'two votes in one term',
+      [EMPTY, save(2, 1, [], { votedFor: 'a' }), save(2, 1, [], { votedFor: 'b' })],
+      'two votes in one term',
+    ],
     ['a vote taken back', [EMPTY, save(2, 1, [], { votedFor: 'a' }), save(2, 1)], 'two votes in one term'],
     ['entries that are missing', [EMPTY, save(1, 2, [1])], 'entries are missing'],
     ['terms that fall from record to record', [EMPTY, save(2, 1, [2]), save(2, 2, [1])], 'a term in the log falls'],
-    ['a committed entry dropped', [EMPTY, save(1, 1, [1, 1], { commitIndex: 2 }), save(2, 2)], 'a committed entry is dropped'],
-    ['a committed entry replaced', [EMPTY, save(1, 1, [1, 1], { commitIndex: 2 }), save(2, 2, [2])], 'a committed entry is replaced'],
+    [
+      'a committed entry dropped',
+      [EMPTY, save(1, 1, [1, 1], { commitIndex: 2 }), save(2, 2)],
+      'a committed entry is dropped',
+    ],
+    [
+      'a committed entry replaced',
+      [EMPTY, save(1, 1, [1, 1], { commitIndex: 2 }), save(2, 2, [2])],
+      'a committed entry is replaced',
+    ],
     ['a second birth record', [EMPTY, EMPTY], 'a birth after other records'],
     ['a rewrite after other records', [EMPTY, BASE], 'a base after other records'],
-    ['an incarnation skipped', [EMPTY, { kind: 'start', incarnation: 3, nonce: 'n' }], 'an incarnation that does not follow'],
-    ['a repeated incarnation', [EMPTY, { kind: 'start', incarnation: 1, nonce: 'n' }], 'an incarnation that does not follow'],
+    [
+      'an incarnation skipped',
+      [EMPTY, { kind: 'start', incarnation: 3, nonce: 'n' }],
+      'an incarnation that does not follow',
+    ],
+    [
+      'a repeated incarnation',
+      [EMPTY, { kind: 'start', incarnation: 1, nonce: 'n' }],
+      'an incarnation that does not follow',
+    ],
     ['a rewrite without its end', [BASE], 'a rewrite without its end'],
     ['a rewrite cut by a start', [BASE, { kind: 'start', incarnation: 4, nonce: 'n' }], 'a rewrite without its end'],
-    ['a rewrite that continues at the wrong index', [BASE, save(2, 5, [2], { votedFor: 'b' })], 'a rewrite without its end'],
+    [
+      'a rewrite that continues at the wrong index',
+      [BASE, save(2, 5, [2], { votedFor: 'b' })],
+      'a rewrite without its end',
+    ],
   ])('replay rejects a journal with %s', (_, contents, why) => {
     expect(terms(contents)).toEqual({ type: 'contradiction', number: contents.length, why })
   })
@@ -142,8 +181,15 @@ describe('replaying a damaged journal', () => {
   test('replay accepts a log that is truncated after a rewrite has completed', () => {
     const cut = save(3, 4, [], { votedFor: 'c', commitIndex: 3 })
     expect(terms([{ ...BASE, lastIndex: 5, commitIndex: 3 }, cut], 4)).toBe('1 1 1')
-    expect(terms([{ ...BASE, lastIndex: 5, commitIndex: 3 }, cut, RECORDS['hint']!, save(3, 4, [3], { votedFor: 'c' })], 4)).toBe('1 1 1 3')
-    const inTwo = [{ ...BASE, lastIndex: 6, commitIndex: 3 }, save(2, 6, [2], { votedFor: 'b', commitIndex: 3 }), cut, cut]
+    expect(
+      terms([{ ...BASE, lastIndex: 5, commitIndex: 3 }, cut, RECORDS['hint']!, save(3, 4, [3], { votedFor: 'c' })], 4),
+    ).toBe('1 1 1 3')
+    const inTwo = [
+      { ...BASE, lastIndex: 6, commitIndex: 3 },
+      save(2, 6, [2], { votedFor: 'b', commitIndex: 3 }),
+      cut,
+      cut,
+    ]
     expect(terms(inTwo, 4)).toBe('1 1 1')
   })
 
@@ -154,7 +200,10 @@ describe('replaying a damaged journal', () => {
   test('a journal with a `retired` record can be neither replayed nor started', () => {
     expect(terms([EMPTY, RECORDS['retired']!])).toEqual({ type: 'retired', number: 2, why: 'removed' })
     expect(terms([RECORDS['retired']!])).toEqual({ type: 'retired', number: 1, why: 'removed' })
-    expect(beginStart('n')(journal([EMPTY, RECORDS['retired']!]))).toMatchObject({ ok: false, error: { type: 'retired' } })
+    expect(beginStart('n')(journal([EMPTY, RECORDS['retired']!]))).toMatchObject({
+      ok: false,
+      error: { type: 'retired' },
+    })
   })
 
   test('rejects a `birth` record whose incarnation is not 1', () => {
@@ -162,7 +211,10 @@ describe('replaying a damaged journal', () => {
     if (!packed.ok) throw new Error('the sample is broken')
     const changed = pack((packed.value as unknown[]).with(7, 2))
     const bytes = Uint8Array.from([...recordSum(changed), ...changed])
-    expect(decodeRecord(1, bytes)).toEqual({ ok: false, error: { type: 'bad-field', field: 'incarnation', why: 'of a birth is 1' } })
+    expect(decodeRecord(1, bytes)).toEqual({
+      ok: false,
+      error: { type: 'bad-field', field: 'incarnation', why: 'of a birth is 1' },
+    })
   })
 
   test('encodeRecord throws for a record that could not be decoded again', () => {
@@ -187,7 +239,10 @@ describe('beginStart', () => {
   })
 
   test('a start fails for a rolled-back or empty journal', () => {
-    expect(beginStart('fresh', 2)(journal([EMPTY]))).toEqual({ ok: false, error: { type: 'rolled-back', incarnation: 1, remembered: 2 } })
+    expect(beginStart('fresh', 2)(journal([EMPTY]))).toEqual({
+      ok: false,
+      error: { type: 'rolled-back', incarnation: 1, remembered: 2 },
+    })
     expect(beginStart('fresh', 1)(journal([EMPTY])).ok).toBe(true)
     expect(beginStart('fresh')([])).toEqual({ ok: false, error: { type: 'empty' } })
   })
@@ -196,7 +251,10 @@ describe('beginStart', () => {
     const saves = Array.from({ length: LIMITS.journalRecordsBeforeRewrite }, (_, k) => save(1, k + 1, [1]))
     const found = journal([EMPTY, ...saves])
     expect(beginStart('n')(found.slice(0, -1))).toMatchObject({ ok: true, value: { replace: false } })
-    expect(beginStart('n')(found)).toMatchObject({ ok: true, value: { replace: true, state: { incarnation: 2, nonce: 'n' } } })
+    expect(beginStart('n')(found)).toMatchObject({
+      ok: true,
+      value: { replace: true, state: { incarnation: 2, nonce: 'n' } },
+    })
   })
 
   test('a rewrite of large entries uses several records below 1 MiB, and replays to the same state', () => {
@@ -212,7 +270,15 @@ describe('beginStart', () => {
     expect(Math.max(...records.map((bytes) => bytes.length))).toBeLessThan(1024 * 1024)
     const written = records.map((bytes, k) => ({ number: 1_002 + k, bytes }))
     expect(same(replay(written), { ok: true, value: state })).toBe(true)
-    expect(same(state, { ...before.value, incarnation: 2, nonce: 'n', records: records.length, last: 1_001 + records.length })).toBe(true)
+    expect(
+      same(state, {
+        ...before.value,
+        incarnation: 2,
+        nonce: 'n',
+        records: records.length,
+        last: 1_001 + records.length,
+      }),
+    ).toBe(true)
     for (let kept = 0; kept < records.length; kept++) expect(replay(written.slice(0, kept)).ok).toBe(false)
   })
 })
@@ -241,7 +307,14 @@ const anyAct: fc.Arbitrary<Act> = fc.oneof(
 test('replay returns the last state after any sequence of saves, truncations, hints and restarts', () => {
   fc.assert(
     fc.property(fc.array(anyAct, { maxLength: 40 }), (acts) => {
-      let node = { term: 1, votedFor: null as string | null, commitIndex: 0, entries: [] as Entry[], incarnation: 1, nonce: 'n1' }
+      let node = {
+        term: 1,
+        votedFor: null as string | null,
+        commitIndex: 0,
+        entries: [] as Entry[],
+        incarnation: 1,
+        nonce: 'n1',
+      }
       const found = journal([{ ...EMPTY, term: 1 }])
       const write = (content: RecordContent): unknown =>
         found.push({ number: found.length + 1, bytes: encodeRecord(found.length + 1, content) })
@@ -252,7 +325,10 @@ test('replay returns the last state after any sequence of saves, truncations, hi
           found.push({ number: found.length + 1, bytes: started.value.records[0]! })
           node = { ...node, incarnation: node.incarnation + 1, nonce: `n${found.length - 1}` }
         } else if (act.do === 'hint') {
-          node = { ...node, commitIndex: node.entries.length >> 1 > node.commitIndex ? node.entries.length >> 1 : node.commitIndex }
+          node = {
+            ...node,
+            commitIndex: node.entries.length >> 1 > node.commitIndex ? node.entries.length >> 1 : node.commitIndex,
+          }
           write({ kind: 'hint', commitIndex: node.commitIndex })
         } else {
           const term = node.term + act.up

@@ -12,7 +12,12 @@ import type { Report } from '../../shared/wire/report.ts'
 
 export const CLUSTER = '000102030405060708090a0b0c0d0e0f'
 
-export const member = (node: string, votes = true): Member => ({ node, machine: `m${node}`, levels: { min: 1, max: 2 }, votes })
+export const member = (node: string, votes = true): Member => ({
+  node,
+  machine: `m${node}`,
+  levels: { min: 1, max: 2 },
+  votes,
+})
 
 export const command = (seq: number, bytes = Uint8Array.of(1, 2, 3)): Extract<Body, { type: 'command' }> => ({
   type: 'command',
@@ -28,7 +33,10 @@ export const entry = (index: number, term: number, body: Body = command(index)):
 
 /** One entry of each kind, from index 1. */
 export const ENTRIES: readonly Entry[] = [
-  entry(1, 1, { type: 'configuration', configuration: { voters: [member('a'), member('b')], learners: [member('c', false)] } }),
+  entry(1, 1, {
+    type: 'configuration',
+    configuration: { voters: [member('a'), member('b')], learners: [member('c', false)] },
+  }),
   entry(2, 1, { type: 'level', level: 1 }),
   entry(3, 1, {
     type: 'command',
@@ -74,9 +82,30 @@ const INSTALL = {
 
 /** Every message, with a name that describes its variant. */
 export const MESSAGES: Readonly<Record<string, Message>> = {
-  'RequestVote by timeout': { type: 'RequestVote', ...address, preVote: true, reason: 'timeout', lastLogIndex: 300, lastLogTerm: 2 },
-  'RequestVote by transfer': { type: 'RequestVote', ...address, preVote: false, reason: 'transfer', lastLogIndex: 0, lastLogTerm: 0 },
-  'RequestVote, leader gone': { type: 'RequestVote', ...address, preVote: false, reason: 'leader-gone', lastLogIndex: 7, lastLogTerm: 2 },
+  'RequestVote by timeout': {
+    type: 'RequestVote',
+    ...address,
+    preVote: true,
+    reason: 'timeout',
+    lastLogIndex: 300,
+    lastLogTerm: 2,
+  },
+  'RequestVote by transfer': {
+    type: 'RequestVote',
+    ...address,
+    preVote: false,
+    reason: 'transfer',
+    lastLogIndex: 0,
+    lastLogTerm: 0,
+  },
+  'RequestVote, leader gone': {
+    type: 'RequestVote',
+    ...address,
+    preVote: false,
+    reason: 'leader-gone',
+    lastLogIndex: 7,
+    lastLogTerm: 2,
+  },
   RequestVoteReply: { type: 'RequestVoteReply', ...address, preVote: false, granted: true, asked: 3 },
   'AppendEntries with one of each kind': APPEND,
   'AppendEntries with a pace': { ...APPEND, prevLogIndex: 5, prevLogTerm: 2, entries: [], matches: [] },
@@ -124,7 +153,13 @@ export const MESSAGES: Readonly<Record<string, Message>> = {
   'InstallSnapshot, a chunk': { ...INSTALL, offset: 2, bytes: Uint8Array.of(0xca, 0xfe) },
   'InstallSnapshot, a progress probe': INSTALL,
   InstallSnapshotReply: { type: 'InstallSnapshotReply', ...address, sentAt: 1234.5, index: 5, offset: 2 },
-  'Farewell of a follower': { type: 'Farewell', ...address, nodes: [{ node: 'a', incarnation: 2 }], successors: [], append: null },
+  'Farewell of a follower': {
+    type: 'Farewell',
+    ...address,
+    nodes: [{ node: 'a', incarnation: 2 }],
+    successors: [],
+    append: null,
+  },
   'Farewell of a leader': {
     type: 'Farewell',
     ...address,
@@ -165,7 +200,16 @@ const identity = { cluster: CLUSTER, node: 'a', machine: 'mach', createdAt: 1_79
 
 /** Every kind of record. */
 export const RECORDS: Readonly<Record<string, RecordContent>> = {
-  birth: { kind: 'birth', incarnation: 1, ...identity, nonce: 'n1', term: 1, votedFor: null, commitIndex: 2, entries: ENTRIES.slice(0, 2) },
+  birth: {
+    kind: 'birth',
+    incarnation: 1,
+    ...identity,
+    nonce: 'n1',
+    term: 1,
+    votedFor: null,
+    commitIndex: 2,
+    entries: ENTRIES.slice(0, 2),
+  },
   start: { kind: 'start', incarnation: 2, nonce: 'n2' },
   save: { kind: 'save', term: 2, votedFor: 'b', commitIndex: 2, from: 3, entries: ENTRIES.slice(2) },
   hint: { kind: 'hint', commitIndex: 5 },
@@ -209,7 +253,11 @@ export const LEND: Lend = {
     { node: 'n1', person: { id: 'p1', name: 'Ada' } },
     { node: 'n2', person: null },
   ],
-  covered: { term: 3, time: 1_790_000_000_009, configuration: { index: 4, configuration: { voters: [member('n1')], learners: [] } } },
+  covered: {
+    term: 3,
+    time: 1_790_000_000_009,
+    configuration: { index: 4, configuration: { voters: [member('n1')], learners: [] } },
+  },
 }
 
 export const WATCH: WatchRequest = { cluster: CLUSTER, looking: 300 }
@@ -259,7 +307,10 @@ export const CHECKSUM: ChecksumFrame = { cluster: CLUSTER, index: 300, hash: Uin
 const [LEADER, FOLLOWER, THIRD] = ['a1'.repeat(16), 'b2'.repeat(16), 'c3'.repeat(16)]
 export const ADDRESS: Address = [CLUSTER, LEADER, FOLLOWER]
 
-/** A message with ids of the real length, a repeated session, and a payload that contains the escape byte of compact frames. */
+/**
+ * A message with ids of the real length, a repeated session, and a payload that contains the escape byte of compact
+ * frames.
+ */
 export const APPEND_WITH_IDS: AppendEntries = {
   type: 'AppendEntries',
   from: LEADER,

@@ -60,7 +60,9 @@ describe('finding a share link in text', () => {
   })
 
   test('a secret of dashes and underscores is read whole', () => {
-    for (const text of [DASHES, `${DASHES}-`, `#${DASHES}-`, `(${LINK.replace(SECRET, DASHES)}_)`]) expect(read(text)).toBe(`#${DASHES}`)
+    for (const text of [DASHES, `${DASHES}-`, `#${DASHES}-`, `(${LINK.replace(SECRET, DASHES)}_)`]) {
+      expect(read(text)).toBe(`#${DASHES}`)
+    }
   })
 
   test('finds a share link with any secret and any trailing text', () => {
@@ -120,7 +122,17 @@ test('readAddress considers only the URL fragment', () => {
 
 test('recognises a share link pasted as a list name, but not an ordinary name', () => {
   const isLink = (name: string) => isLinkAsName(name, { host: HOST })
-  expect([LINK, `Our list: ${LINK}`, `https://${HOST}/#${SECRET.slice(0, 9)}`, `https://${HOST}/`].map(isLink)).toEqual(Array(4).fill(true))
-  const names = ['Groceries', 'Team #1', '#party', SECRET, `${HOST} ideas`, 'https://example.org/recipes', 'https://example.org/#recipes']
+  expect([LINK, `Our list: ${LINK}`, `https://${HOST}/#${SECRET.slice(0, 9)}`, `https://${HOST}/`].map(isLink)).toEqual(
+    Array(4).fill(true),
+  )
+  const names = [
+    'Groceries',
+    'Team #1',
+    '#party',
+    SECRET,
+    `${HOST} ideas`,
+    'https://example.org/recipes',
+    'https://example.org/#recipes',
+  ]
   expect(names.map(isLink)).toEqual(Array(names.length).fill(false))
 })

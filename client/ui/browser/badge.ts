@@ -1,4 +1,7 @@
-/** The installed app's badge: the sum of the unseen items of all open lists. Tabs publish counts in lock names, which end with the tab. */
+/**
+ * The installed app's badge: the sum of the unseen items of all open lists. Tabs publish counts in lock names, which
+ * end with the tab.
+ */
 
 /** The lock of the tab that notifies and counts for a list, and the tag of its notification. */
 export const alertsLock = (list: string): string => `alerts:${list}`
@@ -28,8 +31,9 @@ async function showSum(): Promise<void> {
   for (const { name = '', clientId } of held) {
     const [kind, list = '', count] = name.split(':')
     // A suspended tab cannot withdraw its count when another tab takes over.
-    if (kind === 'unseen' && held.some((lock) => lock.name === alertsLock(list) && lock.clientId === clientId))
+    if (kind === 'unseen' && held.some((lock) => lock.name === alertsLock(list) && lock.clientId === clientId)) {
       counts.set(list, Number(count))
+    }
   }
   const sum = [...counts.values()].reduce((a, b) => a + b, 0)
   await (sum > 0 ? navigator.setAppBadge(sum) : navigator.clearAppBadge())

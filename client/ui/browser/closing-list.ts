@@ -8,7 +8,8 @@ export function beforeListCloses(handler: () => void): () => void {
 }
 
 /**
- * Call while the list is still open. Component teardown is too late: Svelte exposes stale state there, so text would be submitted twice.
+ * Call while the list is still open. Component teardown is too late: Svelte exposes stale state there, so text would be
+ * submitted twice.
  */
 export function submitTypedText(): void {
   for (const handler of handlers) handler()

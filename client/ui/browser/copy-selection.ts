@@ -1,4 +1,7 @@
-/** Copies selected rows as plain lines, without button labels or blank lines. Done items get checkboxes, as in a saved copy. */
+/**
+ * Copies selected rows as plain lines, without button labels or blank lines. Done items get checkboxes, as in a saved
+ * copy.
+ */
 import type { Item, NewItem } from '../../view.ts'
 import { itemsOf } from '../../text/pasted.ts'
 import { asLines, formatItems, FORMULA } from '../../text/saved-copy.ts'
@@ -6,8 +9,8 @@ import { asLines, formatItems, FORMULA } from '../../text/saved-copy.ts'
 type Expand = (rows: readonly Item[]) => readonly Item[]
 
 /**
- * Attachment for the list element. `visible`: its items in display order, including rows that are not rendered yet. `withFolded` adds the
- * items of folded sections to the selected rows.
+ * Attachment for the list element. `visible`: its items in display order, including rows that are not rendered yet.
+ * `withFolded` adds the items of folded sections to the selected rows.
  */
 export function copySelection(visible: () => readonly Item[], withFolded: Expand): (list: HTMLElement) => () => void {
   return (list) => {
@@ -37,7 +40,8 @@ function selectedText(list: HTMLElement, visible: readonly Item[], withFolded: E
   const [first, end] = [touched[0], touched.at(-1)]
   if (first === undefined || end === undefined) return null
   if (first === end && !isGap(first)) return selectedIn(range, first)
-  const rowsBefore = (part: HTMLElement): number => parts.slice(0, parts.indexOf(part)).reduce((sum, one) => sum + rowsIn(one), 0)
+  const rowsBefore = (part: HTMLElement): number =>
+    parts.slice(0, parts.indexOf(part)).reduce((sum, one) => sum + rowsIn(one), 0)
   return linesOf(withFolded(visible.slice(rowsBefore(first), rowsBefore(end) + rowsIn(end))))
 }
 
@@ -49,17 +53,28 @@ const rowsIn = (part: HTMLElement): number => Number(part.dataset['gap'] ?? 1)
 function selectedIn(range: Range, row: HTMLElement): string {
   const textRange = document.createRange()
   textRange.selectNodeContents(row.querySelector('.text') ?? row)
-  if (range.compareBoundaryPoints(Range.START_TO_START, textRange) > 0) textRange.setStart(range.startContainer, range.startOffset)
-  if (range.compareBoundaryPoints(Range.END_TO_END, textRange) < 0) textRange.setEnd(range.endContainer, range.endOffset)
+  if (range.compareBoundaryPoints(Range.START_TO_START, textRange) > 0) {
+    textRange.setStart(range.startContainer, range.startOffset)
+  }
+  if (range.compareBoundaryPoints(Range.END_TO_END, textRange) < 0) {
+    textRange.setEnd(range.endContainer, range.endOffset)
+  }
   return textRange.toString()
 }
 
-/** Adds checkboxes only if an item is done, or if the plain text would be misread when pasted here or into a spreadsheet. */
+/**
+ * Adds checkboxes only if an item is done, or if the plain text would be misread when pasted here or into a
+ * spreadsheet.
+ */
 export function linesOf(items: readonly NewItem[]): string {
   const plain = formatItems(items, (item) => (item.heading === true ? asLines(item) : item.text)).join('\n')
   const read = itemsOf(plain)
   const isSame = ({ text, done, heading }: NewItem, at: number): boolean =>
-    !done && read[at]!.text === text && !read[at]!.done && read[at]!.heading === heading && (heading === true || !FORMULA.test(text))
+    !done &&
+    read[at]!.text === text &&
+    !read[at]!.done &&
+    read[at]!.heading === heading &&
+    (heading === true || !FORMULA.test(text))
   return read.length === items.length && items.every(isSame) ? plain : formatItems(items, asLines).join('\n')
 }
 

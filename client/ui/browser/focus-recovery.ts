@@ -1,6 +1,7 @@
 /**
- * Passes focus to a neighbour when the focused element disappears, whoever caused it. Browsers remember the position only for the next Tab
- * press: until then no other key works, and a screen reader starts again at the top. Recovery never scrolls or opens an on-screen keyboard.
+ * Passes focus to a neighbour when the focused element disappears, whoever caused it. Browsers remember the position
+ * only for the next Tab press: until then no other key works, and a screen reader starts again at the top. Recovery
+ * never scrolls or opens an on-screen keyboard.
  */
 
 /** An element that has or had focus, and its position in the document. */
@@ -22,7 +23,12 @@ export function keepFocus(): () => void {
   let input = 'key'
   const check = (): void => {
     const lost = focused
-    if (lost === null || (lost.element.isConnected && !lost.element.matches(':disabled') && lost.element === document.activeElement)) return
+    if (
+      lost === null ||
+      (lost.element.isConnected && !lost.element.matches(':disabled') && lost.element === document.activeElement)
+    ) {
+      return
+    }
     // Wait one frame, so that code that moves focus deliberately goes first.
     requestAnimationFrame(() => {
       if (focused !== lost || isUsable(lost.element)) return
@@ -51,7 +57,10 @@ export function keepFocus(): () => void {
   }
 }
 
-/** Call when a dialog, menu or panel opens. The returned function focuses the opener again, or its neighbour if it has disappeared. */
+/**
+ * Call when a dialog, menu or panel opens. The returned function focuses the opener again, or its neighbour if it has
+ * disappeared.
+ */
 export function rememberFocus(opener: Element | null = document.activeElement): () => void {
   const position = positionOf(opener)
   return () => {
@@ -60,12 +69,16 @@ export function rememberFocus(opener: Element | null = document.activeElement): 
   }
 }
 
-/** Attachment for a widget with a single tab stop, such as the list. Focus that is lost inside it goes to `tabStop()`. */
+/**
+ * Attachment for a widget with a single tab stop, such as the list. Focus that is lost inside it goes to `tabStop()`.
+ */
 export function recoverFocusTo(tabStop: () => HTMLElement | null): (widget: Element) => void {
   return (widget) => void tabStops.set(widget, tabStop)
 }
 
-/** Focuses without scrolling. Returns false if the element is hidden or disabled, or would open an on-screen keyboard. */
+/**
+ * Focuses without scrolling. Returns false if the element is hidden or disabled, or would open an on-screen keyboard.
+ */
 export function focusInPlace(element: HTMLElement | null): boolean {
   if (element === null || (element.matches(TEXT_FIELD) && matchMedia('(pointer: coarse)').matches)) return false
   element.focus({ preventScroll: true })
@@ -110,7 +123,10 @@ function focusNeighbour({ range }: FocusPosition): void {
   if (!candidates.some((element) => isInViewport(element) && focusInPlace(element))) candidates.some(focusInPlace)
 }
 
-/** Following elements come first. Among preceding ones, buttons come last, because a repeated key press would trigger an unexpected action. */
+/**
+ * Following elements come first. Among preceding ones, buttons come last, because a repeated key press would trigger an
+ * unexpected action.
+ */
 function neighboursIn(ancestor: Element, position: Range): readonly HTMLElement[] {
   const all = [...ancestor.querySelectorAll<HTMLElement>(FOCUSABLE)]
   const following = all.filter((element) => position.comparePoint(element, 0) > 0)

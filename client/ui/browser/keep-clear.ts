@@ -5,8 +5,9 @@ import { focusedField, visibleSpan, type VerticalSpan } from './screen-keyboard.
 const GAP_PX = 8
 
 /**
- * Returns a cleanup function. Checks in every frame, because no event reports all that can move a field, and a toast is short-lived.
- * `isHeld`: the user is about to press the toast. That blurs the field, and the toast must not move before the click.
+ * Returns a cleanup function. Checks in every frame, because no event reports all that can move a field, and a toast is
+ * short-lived. `isHeld`: the user is about to press the toast. That blurs the field, and the toast must not move before
+ * the click.
  */
 export function keepClear(toast: HTMLElement, isHeld: () => boolean): () => void {
   const marked = document.getElementsByClassName('keep-clear')

@@ -1,6 +1,6 @@
 /**
- * Runs handlers on `pagehide`. The listener is added at module load, so that it runs before the listeners that close the list: browsers
- * call window listeners in registration order, capturing or not.
+ * Runs handlers on `pagehide`. The listener is added at module load, so that it runs before the listeners that close
+ * the list: browsers call window listeners in registration order, capturing or not.
  */
 const handlers = new Set<() => void>()
 

@@ -1,5 +1,6 @@
 /**
- * Handles pasting into an item field. A single line is inserted at the caret. A list becomes items, merged with the text around the caret.
+ * Handles pasting into an item field. A single line is inserted at the caret. A list becomes items, merged with the
+ * text around the caret.
  */
 import type { NewItem } from '../../view.ts'
 import { clean, cleanLine } from '../../text/clean.ts'
@@ -16,8 +17,8 @@ interface CaretSides {
 export type Pasted = { readonly text: string } | { readonly items: readonly NewItem[] }
 
 /**
- * `onpaste` handler for an item field. Inserts a single line itself. For a list, calls `add` with items that include the field's existing
- * text.
+ * `onpaste` handler for an item field. Inserts a single line itself. For a list, calls `add` with items that include
+ * the field's existing text.
  */
 export function handlePaste(
   event: ClipboardEvent & { readonly currentTarget: HTMLTextAreaElement },
@@ -34,7 +35,10 @@ export function handlePaste(
   else if (pasted.text !== '') insert(event.currentTarget, pasted.text)
 }
 
-/** `onpaste` handler for a single-line field. Joins the lines before inserting them, so that the browser's undo still works. */
+/**
+ * `onpaste` handler for a single-line field. Joins the lines before inserting them, so that the browser's undo still
+ * works.
+ */
 export function pasteAsLine(event: ClipboardEvent & { readonly currentTarget: HTMLTextAreaElement }): void {
   const text = event.clipboardData?.getData('text/plain') ?? ''
   if (!/[\r\n]/.test(text)) return
@@ -43,27 +47,45 @@ export function pasteAsLine(event: ClipboardEvent & { readonly currentTarget: HT
 }
 
 /** Decides whether a paste becomes inline text or items. Has no side effects. */
-export function pastedInto({ before, after }: CaretSides, text: string, ticked: ReadonlySet<string> = new Set()): Pasted {
-  const items = itemsOf(text).map((item) => (item.heading !== true && ticked.has(item.text) ? { ...item, done: true } : item))
+export function pastedInto(
+  { before, after }: CaretSides,
+  text: string,
+  ticked: ReadonlySet<string> = new Set(),
+): Pasted {
+  const items = itemsOf(text).map((item) =>
+    item.heading !== true && ticked.has(item.text) ? { ...item, done: true } : item,
+  )
   const [first] = items
   if (first === undefined) return { text: '' }
   const isAll = before.trim() === '' && after.trim() === ''
   const isOneLine = items.length === 1 && !first.text.includes('\n')
-  // A marked line pasted into an empty field becomes an item if inline text would lose its tick, or turn "[ ] Note:" into a heading.
+  // A marked line pasted into an empty field becomes an item if inline text would lose its tick, or turn "[ ] Note:"
+  // into a heading.
   const needsMark = first.done || (first.heading !== true && parseHeading(first.text) !== null)
-  if (isOneLine && !(isAll && needsMark))
-    return { text: withSpacing({ before, after }, text, before.trim() === '' && first.heading !== true ? first.text : clean(text)) }
+  if (isOneLine && !(isAll && needsMark)) {
+    return {
+      text: withSpacing(
+        { before, after },
+        text,
+        before.trim() === '' && first.heading !== true ? first.text : clean(text),
+      ),
+    }
+  }
   return { items: mergeAtCaret({ before, after }, text, items) }
 }
 
 /** Normalizes whitespace around pasted text: one space where it separates words, otherwise none. */
 function withSpacing({ before, after }: CaretSides, text: string, content: string): string {
   const leading = /^\s/.test(text) && /\S$/.test(before) ? ' ' : ''
-  const isBetween = after === '' ? /[ \u00a0]\s*$/.test(text) : /\s$/.test(text) && !/^[\s.,;:!?…)\]}»”’、。،؛؟]/.test(after)
+  const isBetween =
+    after === '' ? /[ \u00a0]\s*$/.test(text) : /\s$/.test(text) && !/^[\s.,;:!?…)\]}»”’、。،؛؟]/.test(after)
   return `${leading}${content}${isBetween ? ' ' : ''}`
 }
 
-/** Joins the first item to the text before the caret, and the last to the text after it, unless a line break separates them. Headings are never joined. */
+/**
+ * Joins the first item to the text before the caret, and the last to the text after it, unless a line break separates
+ * them. Headings are never joined.
+ */
 function mergeAtCaret({ before, after }: CaretSides, text: string, items: readonly NewItem[]): readonly NewItem[] {
   const all = [...items]
   const toItem = (content: string): NewItem => ({ text: clean(content), done: false })

@@ -1,6 +1,6 @@
 /**
- * Keeps what the user looks at in place when content above it disappears or changes its height. Safari has no CSS scroll anchoring, and the
- * list turns it off, because browsers would follow a row that moves away.
+ * Keeps what the user looks at in place when content above it disappears or changes its height. Safari has no CSS
+ * scroll anchoring, and the list turns it off, because browsers would follow a row that moves away.
  */
 
 export class ScrollAnchor {
@@ -10,7 +10,10 @@ export class ScrollAnchor {
   #places: readonly { readonly element: HTMLElement; readonly top: number }[] = []
   #wasHidden = false
 
-  /** `candidates` returns visible elements of the container. The first one that outlasts a change keeps its position on screen. */
+  /**
+   * `candidates` returns visible elements of the container. The first one that outlasts a change keeps its position on
+   * screen.
+   */
   constructor(candidates: (container: HTMLElement) => readonly HTMLElement[]) {
     this.#candidates = candidates
   }
@@ -35,7 +38,8 @@ export class ScrollAnchor {
     if (this.#isHidden()) this.#wasHidden = true
     if (this.#wasHidden || this.#container === null) return
     this.#scroll = window.scrollY
-    this.#places = this.#scroll > 0 ? this.#candidates(this.#container).map((element) => ({ element, top: layoutTop(element) })) : []
+    this.#places =
+      this.#scroll > 0 ? this.#candidates(this.#container).map((element) => ({ element, top: layoutTop(element) })) : []
   }
 
   #restore(): void {
@@ -43,7 +47,8 @@ export class ScrollAnchor {
     const { scrollY, innerHeight } = window
     const isClamped = scrollY < this.#scroll && scrollY + innerHeight >= document.documentElement.scrollHeight - 1
     const place = this.#places.find(({ element }) => element.isConnected)
-    // Any other scrolling since the last save came from the user, the page or the browser's own anchoring, and takes precedence.
+    // Any other scrolling since the last save came from the user, the page or the browser's own anchoring, and takes
+    // precedence.
     if (place !== undefined && (scrollY === this.#scroll || isClamped || this.#wasHidden)) {
       const top = this.#scroll + layoutTop(place.element) - place.top
       if (Math.abs(top - scrollY) > 1) window.scrollTo({ top, behavior: 'instant' })

@@ -1,6 +1,6 @@
 /**
- * Coordinates the alerts of one list's tabs in this browser: whether any is visible, and which one notifies. That is the tab that was
- * visible last, because a phone suspends it last. Without Web Locks, every tab acts alone.
+ * Coordinates the alerts of one list's tabs in this browser: whether any is visible, and which one notifies. That is
+ * the tab that was visible last, because a phone suspends it last. Without Web Locks, every tab acts alone.
  */
 import { alertsLock, updateBadge } from './badge.ts'
 
@@ -66,8 +66,9 @@ export class SiblingTabs {
 }
 
 /**
- * Holds a lock until the returned function is called, and queues again if it is stolen. Stealing is safe because these locks guard no
- * data, and needed because a suspended tab releases nothing. Where locks are unavailable, it counts as held.
+ * Holds a lock until the returned function is called, and queues again if it is stolen. Stealing is safe because these
+ * locks guard no data, and needed because a suspended tab releases nothing. Where locks are unavailable, it counts as
+ * held.
  */
 function holdLock(name: string, { steal }: { steal: boolean }, onchange: (isHeld: boolean) => void): () => void {
   const controller = new AbortController()

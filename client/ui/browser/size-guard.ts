@@ -1,9 +1,14 @@
-/** Keeps text that is far too large for a list out of a field, before it is parsed or laid out. The field's own text stays. */
+/**
+ * Keeps text that is far too large for a list out of a field, before it is parsed or laid out. The field's own text
+ * stays.
+ */
 import { itemsOf } from '../../text/pasted.ts'
 import { OFFERED_ITEMS_MAX, checkSize, countLines, type SizeFailure } from '../../text/size.ts'
 import { sizeFailureText } from '../messages/items.ts'
 
-/** An attachment for a field. It also covers dropped text and a phone keyboard's clipboard, which send no paste event. */
+/**
+ * An attachment for a field. It also covers dropped text and a phone keyboard's clipboard, which send no paste event.
+ */
 export function refuseHugeText(showMessage: (text: string) => void): (field: HTMLElement) => () => void {
   const check = (event: Event, text: string | null | undefined): void => {
     const why = failureOf(text ?? '')

@@ -1,7 +1,8 @@
 /**
- * Keeps the page correct under the browser's built-in translation. The translator replaces text nodes with its own elements, but Svelte
- * keeps writing to the original nodes and uses them as anchors for removal. So each original is reinserted, empty, next to its translation.
- * When Svelte changes or removes the original, the translation is removed, and the browser translates any new text.
+ * Keeps the page correct under the browser's built-in translation. The translator replaces text nodes with its own
+ * elements, but Svelte keeps writing to the original nodes and uses them as anchors for removal. So each original is
+ * reinserted, empty, next to its translation. When Svelte changes or removes the original, the translation is removed,
+ * and the browser translates any new text.
  */
 
 /** The node that shows the translation of a text node. */
@@ -34,7 +35,9 @@ class Translations {
     const written = new Set<Text>()
     for (const record of [...records, ...twoStepReplacements(records)]) {
       if (record.type === 'characterData') written.add(record.target as Text)
-      const removed = [...record.removedNodes].flatMap((node): readonly ChildNode[] => this.#originals.get(node) ?? [node as ChildNode])
+      const removed = [...record.removedNodes].flatMap(
+        (node): readonly ChildNode[] => this.#originals.get(node) ?? [node as ChildNode],
+      )
       for (const node of removed) {
         if (!(node instanceof Text)) continue
         touched.add(node)
@@ -42,8 +45,9 @@ class Translations {
       }
       const replacement = record.addedNodes[0] as ChildNode | undefined
       // Only a translator replaces one node with another in a single mutation. Svelte never does.
-      if (replacement !== undefined && !removed.includes(replacement) && removed.some((node) => this.#hasText(node)))
+      if (replacement !== undefined && !removed.includes(replacement) && removed.some((node) => this.#hasText(node))) {
         replaced.set(replacement, removed)
+      }
     }
     for (const text of written) if (this.#byOriginal.has(text)) touched.add(text)
     for (const [replacement, nodes] of replaced) this.#reinsert(replacement, nodes, written)
@@ -95,9 +99,14 @@ class Translations {
 
 type NodeChange = Pick<MutationRecord, 'type' | 'target' | 'removedNodes' | 'addedNodes'>
 
-/** Some browsers insert a `<font>` beside the text and then remove the text, or the other way round. Both count as a replacement. */
+/**
+ * Some browsers insert a `<font>` beside the text and then remove the text, or the other way round. Both count as a
+ * replacement.
+ */
 function twoStepReplacements(records: readonly MutationRecord[]): readonly NodeChange[] {
-  const fonts = records.filter(({ addedNodes, removedNodes }) => removedNodes.length === 0 && addedNodes[0]?.nodeName === 'FONT')
+  const fonts = records.filter(
+    ({ addedNodes, removedNodes }) => removedNodes.length === 0 && addedNodes[0]?.nodeName === 'FONT',
+  )
   return fonts.flatMap((added): readonly NodeChange[] => {
     const font = added.addedNodes[0]!
     const removal = records.find(

@@ -1,15 +1,28 @@
 <script lang="ts">
   /**
-   * A tab's icon, a boat whose shape shows the Raft role without relying on colour. Two sails: follower. Hollow dashed sails: candidate.
-   * Taller, with a pennant: leader. Hollow pennant: leader of an older term. Mainsail only: learner. Bare mast with two bars: paused.
-   * Dashed without sails: disconnected. A question mark for sails: unknown. The keeper is a lighthouse, lit while it leads.
+   * A tab's icon, a boat whose shape shows the Raft role without relying on colour. Two sails: follower. Hollow dashed
+   * sails: candidate. Taller, with a pennant: leader. Hollow pennant: leader of an older term. Mainsail only: learner.
+   * Bare mast with two bars: paused. Dashed without sails: disconnected. A question mark for sails: unknown. The keeper
+   * is a lighthouse, lit while it leads.
    */
   import type { Hue } from '../../view.ts'
 
   interface Props {
-    is: 'follower' | 'candidate' | 'leader' | 'old' | 'learner' | 'paused' | 'unknown' | 'lost' | 'keeper' | 'keeper-leads'
+    is:
+      | 'follower'
+      | 'candidate'
+      | 'leader'
+      | 'old'
+      | 'learner'
+      | 'paused'
+      | 'unknown'
+      | 'lost'
+      | 'keeper'
+      | 'keeper-leads'
     hue: Hue | 'pending'
-    /** In px. Defaults to the size used in the page header, where the leader's boat is drawn larger in the same space. */
+    /**
+     * In px. Defaults to the size used in the page header, where the leader's boat is drawn larger in the same space.
+     */
     size?: number | null
   }
   let { is, hue, size = null }: Props = $props()
@@ -33,7 +46,10 @@
     <path class="lamp" d="M10.2 3.8h3.6v3.2h-3.6z" />
     {#if is === 'keeper-leads'}<path class="beams" d="M16 4.6 22 2.6M16 6.2l6 2M8 4.6 2 2.6M8 6.2l-6 2" />{/if}
   {:else}
-    <path class="mast" d={is === 'unknown' ? 'M8.6 6.4a3.4 3.4 0 1 1 5 3c-1 .6-1.6 1.2-1.6 2.6M12 15v.4' : 'M12 2v16.4'} />
+    <path
+      class="mast"
+      d={is === 'unknown' ? 'M8.6 6.4a3.4 3.4 0 1 1 5 3c-1 .6-1.6 1.2-1.6 2.6M12 15v.4' : 'M12 2v16.4'}
+    />
     {#if is !== 'lost' && is !== 'paused' && is !== 'unknown'}
       <path class="main" d="M13 3.4c4 4 6.2 8.4 6.7 13.2H13z" />
       {#if is !== 'learner'}

@@ -1,8 +1,8 @@
 <script lang="ts">
   /**
-   * The header button that summarizes the cluster as a status text and one boat icon per tab. This tab's boat comes first, and the leader's
-   * is always visible. Short-lived states are hidden, so that a normal edit or leadership transfer does not flicker. The button has a fixed
-   * size and boats slide in and out, to avoid layout jumps.
+   * The header button that summarizes the cluster as a status text and one boat icon per tab. This tab's boat comes
+   * first, and the leader's is always visible. Short-lived states are hidden, so that a normal edit or leadership
+   * transfer does not flicker. The button has a fixed size and boats slide in and out, to avoid layout jumps.
    */
   import { isAlone } from '../list/offline-status.ts'
   import Boat from './Boat.svelte'
@@ -36,13 +36,20 @@
   const sending = sustained(() => clusterView.sending > 0, 400)
   const choosing = sustained(() => clusterView.health === 'electing', 600)
 
-  let status = $derived(statusOverride ?? clusterStatusText(clusterView, { sending: sending.on, choosing: choosing.on }))
+  let status = $derived(
+    statusOverride ?? clusterStatusText(clusterView, { sending: sending.on, choosing: choosing.on }),
+  )
   let pending = $derived(
-    statusOverride === null && !isAlone(clusterView) && (clusterView.health === 'no-majority' || sending.on || choosing.on),
+    statusOverride === null &&
+      !isAlone(clusterView) &&
+      (clusterView.health === 'no-majority' || sending.on || choosing.on),
   )
   let count = $derived(clusterView.tabs.length)
   let drawn: readonly SmallBoat[] = []
-  /** Returns the same array while the boats are unchanged. A new array would force a layout, to measure the slide animations. */
+  /**
+   * Returns the same array while the boats are unchanged. A new array would force a layout, to measure the slide
+   * animations.
+   */
   let boats = $derived.by(() => {
     const next = displayOrder(clusterView)
       .slice(0, SLIDING_MAX)
@@ -62,7 +69,9 @@
     return line
   }
 
-  function shape(tab: Tab): 'follower' | 'candidate' | 'leader' | 'learner' | 'unknown' | 'lost' | 'keeper' | 'keeper-leads' {
+  function shape(
+    tab: Tab,
+  ): 'follower' | 'candidate' | 'leader' | 'learner' | 'unknown' | 'lost' | 'keeper' | 'keeper-leads' {
     if (tab.reach !== 'up') return tab.reach
     if (tab.device === 'server') return tab.id === clusterView.leader ? 'keeper-leads' : 'keeper'
     if (!tab.voter) return 'learner'
@@ -87,7 +96,10 @@
   function slide(node: Element, { from, to }: { from: DOMRect; to: DOMRect }) {
     void node
     const by = from.left - to.left
-    return { duration: skipsAnimation() ? 0 : 180, css: (_: number, rest: number) => `transform: translateX(${rest * by}px)` }
+    return {
+      duration: skipsAnimation() ? 0 : 180,
+      css: (_: number, rest: number) => `transform: translateX(${rest * by}px)`,
+    }
   }
 </script>
 
@@ -100,9 +112,12 @@
   aria-expanded={open}
   {onclick}
 >
-  {#key `${status.join('')} ${count}`}<span class="status-text"><b><UserText text={status[0]} /></b>{status[1]}</span>{/key}
+  {#key `${status.join('')} ${count}`}<span class="status-text"><b><UserText text={status[0]} /></b>{status[1]}</span
+    >{/key}
   {#each boats.slice(0, WIDE_MAX) as { id, is, hue }, nth (id)}
-    <span class="place" class:wide={nth >= NARROW_MAX} transition:along={{ nth }} animate:slide><Boat {is} {hue} /></span>
+    <span class="place" class:wide={nth >= NARROW_MAX} transition:along={{ nth }} animate:slide
+      ><Boat {is} {hue} /></span
+    >
   {/each}
   {#if count === 0}<span class="place"><Boat is="lost" hue="slate" /></span>{/if}
   {#if count > WIDE_MAX}<span class="more wide" data-more="+{count - WIDE_MAX}"></span>{/if}

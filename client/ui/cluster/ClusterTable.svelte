@@ -12,7 +12,15 @@
   import UserText from '../components/UserText.svelte'
   import MissingDevicesCard from '../list/MissingDevicesCard.svelte'
   import { isKnown } from '../list/offline-status.ts'
-  import { CLUSTER, deviceOfTab, labelOfTab, leadershipText, nameOfTab, roleOf, tabStatusText } from '../messages/cluster.ts'
+  import {
+    CLUSTER,
+    deviceOfTab,
+    labelOfTab,
+    leadershipText,
+    nameOfTab,
+    roleOf,
+    tabStatusText,
+  } from '../messages/cluster.ts'
   import { sentences, GENERAL } from '../messages/general.ts'
   import { iceProblemText } from '../messages/ice-problems.ts'
 
@@ -40,7 +48,10 @@
     }
   }
 
-  /** The state that the visualizer shows: slightly behind the live cluster, or a moment the user rewound to. Null without a visualizer. */
+  /**
+   * The state that the visualizer shows: slightly behind the live cluster, or a moment the user rewound to. Null
+   * without a visualizer.
+   */
   let drawn = $state.raw<(() => ClusterView) | null>(null)
   let shown = $derived(drawn?.() ?? clusterView)
   let term = $derived(shown.tabs.find((tab) => tab.me)?.term ?? null)
@@ -51,7 +62,9 @@
     return tab.id === shown.leader ? 0 : tab.me ? 1 : { up: 2, unknown: 3, lost: 4 }[tab.reach]
   }
 
-  function shape(tab: Tab): 'follower' | 'candidate' | 'leader' | 'old' | 'learner' | 'unknown' | 'lost' | 'keeper' | 'keeper-leads' {
+  function shape(
+    tab: Tab,
+  ): 'follower' | 'candidate' | 'leader' | 'old' | 'learner' | 'unknown' | 'lost' | 'keeper' | 'keeper-leads' {
     if (tab.reach !== 'up') return tab.reach
     if (tab.device === 'server') return tab.id === shown.leader ? 'keeper-leads' : 'keeper'
     if (!tab.voter) return 'learner'
@@ -116,16 +129,24 @@
       >
         <Icon name="expand" />
       </button>
-      <button type="button" class="button square" aria-label={GENERAL.closeCluster} onclick={() => onaction({ do: 'panel', open: false })}
-        ><Icon name="close" /></button
+      <button
+        type="button"
+        class="button square"
+        aria-label={GENERAL.closeCluster}
+        onclick={() => onaction({ do: 'panel', open: false })}><Icon name="close" /></button
       >
     </header>
     <p><UserText text={leadershipText(shown)} /></p>{/if}
-  <Lazy load={parts.cluster} props={{ clusterView, ondrawn: (then: () => ClusterView) => (drawn = then), table, whole, onaction }}>
+  <Lazy
+    load={parts.cluster}
+    props={{ clusterView, ondrawn: (then: () => ClusterView) => (drawn = then), table, whole, onaction }}
+  >
     <div class="room"></div>
     {@render table(null)}
   </Lazy>
-  {#if clusterView.iceProblem}<p class="ice-problem">{sentences(GENERAL.notDirect, iceProblemText(clusterView.iceProblem))}</p>{/if}
+  {#if clusterView.iceProblem}<p class="ice-problem">
+      {sentences(GENERAL.notDirect, iceProblemText(clusterView.iceProblem))}
+    </p>{/if}
 </aside>
 
 <style>

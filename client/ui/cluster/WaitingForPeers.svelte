@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** Shown until the list arrives: first that the page is searching for peers, then why it is still waiting and what the user can do. */
+  /**
+   * Shown until the list arrives: first that the page is searching for peers, then why it is still waiting and what the
+   * user can do.
+   */
   import { onMount } from 'svelte'
   import Icon from '../components/Icon.svelte'
   import { linksAtOtherOrigins } from '../list/phone-links.ts'
@@ -27,7 +30,10 @@
 
   const REASONS: { readonly [why in WaitReason]: readonly [string, string] } = $derived({
     nobody: [GENERAL.waiting, GENERAL.waitingMore],
-    networks: [GENERAL.unreachable, sentences(iceProblem === null ? GENERAL.unreachableHelp : iceProblemText(iceProblem), GENERAL.unreachableMore)],
+    networks: [
+      GENERAL.unreachable,
+      sentences(iceProblem === null ? GENERAL.unreachableHelp : iceProblemText(iceProblem), GENERAL.unreachableMore),
+    ],
     older: [GENERAL.older, GENERAL.olderMore],
     browser: [GENERAL.noWebRtc, GENERAL.noWebRtcMore],
     server: [GENERAL.noServer, GENERAL.noServerMore],
@@ -35,7 +41,10 @@
     replaced: [REPLACE_LINK.replaced, REPLACE_LINK.ask],
   })
 
-  /** Other origins of this computer that may have stored the list. Fetched up front, so that the answer causes no layout shift. */
+  /**
+   * Other origins of this computer that may have stored the list. Fetched up front, so that the answer causes no layout
+   * shift.
+   */
   const elsewhere = linksAtOtherOrigins(location.href)
 
   const keeperOffer = async () => (await import('../list/KeeperOffer.svelte')).default
@@ -73,7 +82,10 @@
       <a class="button text" href="./">{GENERAL.goToMyLists}</a>
     </div>
     {#if why === 'nobody' && onServer !== null}<div class="server">
-        <Lazy load={keeperOffer} props={{ copy: onServer, isWaiting: true, onkeep: (on) => onaction({ do: 'keep-on-server', on }) }} />
+        <Lazy
+          load={keeperOffer}
+          props={{ copy: onServer, isWaiting: true, onkeep: (on) => onaction({ do: 'keep-on-server', on }) }}
+        />
       </div>{/if}
   {/if}
 </div>

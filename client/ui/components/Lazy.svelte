@@ -1,6 +1,7 @@
 <script lang="ts" generics="Props extends Record<string, unknown>">
   /**
-   * Loads a component on demand. If a newer build was deployed in the meantime, the old chunk may be gone, so a failure offers a reload.
+   * Loads a component on demand. If a newer build was deployed in the meantime, the old chunk may be gone, so a failure
+   * offers a reload.
    */
   import type { Component, Snippet } from 'svelte'
   import { GENERAL } from '../messages/general.ts'
@@ -24,7 +25,8 @@
 {:catch}
   {@render children?.()}
   <p role="alert">
-    {GENERAL.partNotLoaded} <button type="button" class="button line small" onclick={() => location.reload()}>{GENERAL.reload}</button>
+    {GENERAL.partNotLoaded}
+    <button type="button" class="button line small" onclick={() => location.reload()}>{GENERAL.reload}</button>
   </p>
 {/await}
 

@@ -27,8 +27,8 @@
 
 <script lang="ts">
   /**
-   * A popup menu next to its opener, or at the bottom on a phone. Arrow keys navigate, Esc or an outside click closes it, and focus returns
-   * to the opener.
+   * A popup menu next to its opener, or at the bottom on a phone. Arrow keys navigate, Esc or an outside click closes
+   * it, and focus returns to the opener.
    */
   import { untrack } from 'svelte'
   import Icon from './Icon.svelte'

@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** A margin note for an edit that takes unusually long to commit: "not yet agreed", or which members it is waiting for. */
+  /**
+   * A margin note for an edit that takes unusually long to commit: "not yet agreed", or which members it is waiting
+   * for.
+   */
   import { deadlinePassed } from './delayed.svelte.ts'
   import UserText from './UserText.svelte'
   import type { Millis, Person } from '../../view.ts'

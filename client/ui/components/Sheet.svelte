@@ -29,14 +29,15 @@
     document.activeElement?.scrollIntoView({ block: 'nearest' })
     return () => {
       isClosed = true
-      // The browser has not restored focus if the opener is gone, or if the parent unmounted the dialog without closing it.
+      // The browser has not restored focus if the opener is gone, or if the parent unmounted the dialog without closing
+      // it.
       if (document.activeElement === document.body) restoreFocus()
     }
   }
 
   /**
-   * Closes the dialog while it is still in the document, so that the browser restores focus. Calls `onclose` directly, because the `close`
-   * event is asynchronous.
+   * Closes the dialog while it is still in the document, so that the browser restores focus. Calls `onclose` directly,
+   * because the `close` event is asynchronous.
    */
   function close(): void {
     if (isClosed) return
@@ -68,7 +69,9 @@
   <div class="inside">
     <header>
       <h2 {id}><UserText text={title} /></h2>
-      <button type="button" class="button square" aria-label={GENERAL.close} onclick={close}><Icon name="close" /></button>
+      <button type="button" class="button square" aria-label={GENERAL.close} onclick={close}
+        ><Icon name="close" /></button
+      >
     </header>
     <div class="body">{@render children()}</div>
   </div>

@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** A toast at the bottom of the page. It stays for 6 s, or 10 s if it has an action, and as long as it is hovered or focused. */
+  /**
+   * A toast at the bottom of the page. It stays for 6 s, or 10 s if it has an action, and as long as it is hovered or
+   * focused.
+   */
   import { keepClear } from '../browser/keep-clear.ts'
   import Icon from './Icon.svelte'
   import UserText from './UserText.svelte'
@@ -35,7 +38,9 @@
   {#each buttons as { label, act } (label)}
     <button type="button" class="button small act" onclick={act}>{label}</button>
   {:else}
-    <button type="button" class="button small square" aria-label={GENERAL.dismiss} onclick={onend}><Icon name="close" /></button>
+    <button type="button" class="button small square" aria-label={GENERAL.dismiss} onclick={onend}
+      ><Icon name="close" /></button
+    >
   {/each}
 </div>
 

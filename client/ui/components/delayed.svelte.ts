@@ -5,7 +5,10 @@ interface DelayedFlag {
   readonly on: boolean
 }
 
-/** Turns on once `condition` has been true continuously for `ms`, and off as soon as it is false. Call during component initialization. */
+/**
+ * Turns on once `condition` has been true continuously for `ms`, and off as soon as it is false. Call during component
+ * initialization.
+ */
 export function sustained(condition: () => boolean, ms: number): DelayedFlag {
   const holds = $derived(condition())
   let lasted = $state(false)

@@ -28,7 +28,10 @@ export interface ClusterRowDetails {
 
 export interface ClusterProps extends Record<string, unknown> {
   readonly clusterView: ClusterView
-  /** Called once, with a getter for the state that the visualizer shows, so that the panel's text and table stay in sync with it. */
+  /**
+   * Called once, with a getter for the state that the visualizer shows, so that the panel's text and table stay in sync
+   * with it.
+   */
   readonly ondrawn: (then: () => ClusterView) => void
   readonly table: Snippet<[ClusterRowDetails]>
   /** The panel fills the whole window. */

@@ -19,7 +19,11 @@ import { SUGGESTIONS } from '../messages/suggestions.ts'
 import { holderText, TAKING } from '../messages/taking.ts'
 import { isolate } from '../messages/user-text.ts'
 
-export function itemMenu(item: Item, controls: Controls, view: Pick<View, 'stored' | 'did' | 'history' | 'me'>): readonly MenuEntry[] {
+export function itemMenu(
+  item: Item,
+  controls: Controls,
+  view: Pick<View, 'stored' | 'did' | 'history' | 'me'>,
+): readonly MenuEntry[] {
   const step = (label: string, to: 'up' | 'down' | 'top' | 'end', keys: string): MenuEntry => ({
     is: 'act',
     label,
@@ -41,21 +45,36 @@ export function itemMenu(item: Item, controls: Controls, view: Pick<View, 'store
     ...linksIn(item.text).map((link) => openEntry(link, linksIn(item.text).length > 1)),
     { is: 'act', label: GENERAL.edit, keys: 'Enter', act: () => controls.edit(item.id) },
     ...(item.heading ? [foldEntry(item.id, controls)] : [doneEntry(item, controls), ...takeEntries(item, controls)]),
-    { is: 'act', label: item.heading ? SECTIONS.toItem : SECTIONS.toHeading, keys: 'H', act: () => controls.convert(item.id) },
+    {
+      is: 'act',
+      label: item.heading ? SECTIONS.toItem : SECTIONS.toHeading,
+      keys: 'H',
+      act: () => controls.convert(item.id),
+    },
     { is: 'line' },
     step(GENERAL.moveUp, 'up', 'Alt ↑'),
     step(GENERAL.moveDown, 'down', 'Alt ↓'),
     step(GENERAL.moveToTop, 'top', 'Alt Home'),
     step(GENERAL.moveToEnd, 'end', 'Alt End'),
     { is: 'line' },
-    { is: 'act', label: DELETED.history, off: view.history(item.id) === null, act: () => controls.showHistory(item.id) },
+    {
+      is: 'act',
+      label: DELETED.history,
+      off: view.history(item.id) === null,
+      act: () => controls.showHistory(item.id),
+    },
     { is: 'act', label: GENERAL.copy, act: () => void copy(item.text, controls) },
     { is: 'act', label: GENERAL.delete, keys: 'Del', tone: 'trouble', act: () => controls.delete(item.id) },
   ]
 }
 
 function doneEntry({ id, done }: Item, controls: Controls): MenuEntry {
-  return { is: 'act', label: done ? GENERAL.notDone : GENERAL.done, keys: 'Space', act: () => controls.check(id, !done) }
+  return {
+    is: 'act',
+    label: done ? GENERAL.notDone : GENERAL.done,
+    keys: 'Space',
+    act: () => controls.check(id, !done),
+  }
 }
 
 function foldEntry(id: ItemId, controls: Controls): MenuEntry {
@@ -68,7 +87,14 @@ function takeEntries({ id, done, holder }: Item, controls: Controls): readonly M
   if (!controls.canTake || (done && holder?.me !== true)) return []
   const label = holder === undefined ? TAKING.take : holder.me ? TAKING.unassign : TAKING.takeOver
   const from = holder?.take ?? null
-  return [{ is: 'act', label, keys: 'T', act: () => controls.action({ do: holder?.me === true ? 'unassign' : 'take', id, from }) }]
+  return [
+    {
+      is: 'act',
+      label,
+      keys: 'T',
+      act: () => controls.action({ do: holder?.me === true ? 'unassign' : 'take', id, from }),
+    },
+  ]
 }
 
 function openEntry({ text, href }: WebLink, isOneOfMany: boolean): MenuEntry {
@@ -110,8 +136,16 @@ export function listMenu(view: View, controls: Controls, actions: ListMenuAction
   return [
     // Wider layouts have a separate search button.
     ...(narrow.matches ? [{ is: 'act', label: GENERAL.search, keys: '/', act: actions.search } as const] : []),
-    { is: 'act', label: GENERAL.undo, keys: 'Ctrl Z', off: view.can.undo === null, act: () => controls.action({ do: 'undo', of: null }) },
-    ...(view.can.redo === null ? [] : [{ is: 'act', label: GENERAL.redo, act: () => controls.action({ do: 'redo' }) } as const]),
+    {
+      is: 'act',
+      label: GENERAL.undo,
+      keys: 'Ctrl Z',
+      off: view.can.undo === null,
+      act: () => controls.action({ do: 'undo', of: null }),
+    },
+    ...(view.can.redo === null
+      ? []
+      : [{ is: 'act', label: GENERAL.redo, act: () => controls.action({ do: 'redo' }) } as const]),
     { is: 'line' },
     controls.hiddenCount > 0
       ? { is: 'act', label: ALL_DONE.showCount(controls.hiddenCount), act: () => controls.showDone() }
@@ -141,7 +175,12 @@ export function moreMenu({ can }: View, controls: Controls, rename: () => void):
 /** The submenu of per-browser settings. */
 export function settingsMenu(me: Person, controls: Controls): readonly MenuEntry[] {
   return [
-    { is: 'switch', label: GENERAL.doneAtEnd, chosen: controls.done.atEnd, act: () => controls.putDoneAtEnd(!controls.done.atEnd) },
+    {
+      is: 'switch',
+      label: GENERAL.doneAtEnd,
+      chosen: controls.done.atEnd,
+      act: () => controls.putDoneAtEnd(!controls.done.atEnd),
+    },
     ...('wakeLock' in navigator ? [screenOnEntry()] : []),
     ...(isSecureContext && 'Notification' in window ? [notificationsEntry(controls)] : []),
     themeEntry(),

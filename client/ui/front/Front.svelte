@@ -22,7 +22,8 @@
   import { EVERYTHING, IMPORT_EXPORT } from '../messages/import-export.ts'
   import { isolate } from '../messages/user-text.ts'
 
-  let { screen, parts, onaction }: { screen: FrontScreen; parts: LazyParts; onaction: (action: Action) => void } = $props()
+  let { screen, parts, onaction }: { screen: FrontScreen; parts: LazyParts; onaction: (action: Action) => void } =
+    $props()
 
   const SERVER = textsOf('server')
   const fieldSheet = async () => (await import('../components/FieldSheet.svelte')).default
@@ -46,7 +47,9 @@
   // The page at the site's old address opens this one to hand its lists over.
   $effect(() => {
     if (location.search !== '?import') return
-    void import('./list-transfer.ts').then(({ receiveLists }) => receiveLists((file) => (sheet = { is: 'bring-in', what: [file] })))
+    void import('./list-transfer.ts').then(({ receiveLists }) =>
+      receiveLists((file) => (sheet = { is: 'bring-in', what: [file] })),
+    )
   })
 
   function onsubmit(event: SubmitEvent): void {
@@ -163,7 +166,10 @@
   />
 {/if}
 {#if sheet?.is === 'share'}
-  <Lazy load={parts.share} props={{ name: sheet.list.name, link: sheet.list.link, serverCopy: sheet.list.serverCopy, onclose }} />
+  <Lazy
+    load={parts.share}
+    props={{ name: sheet.list.name, link: sheet.list.link, serverCopy: sheet.list.serverCopy, onclose }}
+  />
 {:else if sheet?.is === 'save'}
   {@const { id } = sheet.list}
   <Lazy load={parts.save} props={{ read: () => screen.copyOf(id), onclose }} />
@@ -191,7 +197,8 @@
       title: GENERAL.pasteTheLink,
       label: GENERAL.pasteTheLink,
       act: GENERAL.open,
-      problem: screen.problem === 'not-a-link' || screen.problem === 'truncated-link' ? problemText(screen.problem) : null,
+      problem:
+        screen.problem === 'not-a-link' || screen.problem === 'truncated-link' ? problemText(screen.problem) : null,
       onkeep: (link) => onaction({ do: 'open', link }),
       onclose,
     }}

@@ -49,7 +49,8 @@
     <ul>
       {#each kept as list (list.id)}
         <li>
-          <a class="button text" href={to + new URL(list.link).hash} target="_blank" rel="noopener"><bdi translate="no">{list.name}</bdi></a
+          <a class="button text" href={to + new URL(list.link).hash} target="_blank" rel="noopener"
+            ><bdi translate="no">{list.name}</bdi></a
           >
         </li>
       {/each}

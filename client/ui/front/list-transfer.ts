@@ -15,7 +15,9 @@ export function sendLists(address: string, file: Promise<File>): void {
   if (target !== null) addEventListener('message', listener)
 }
 
-/** Asks the window that opened this one for its file. Any site can be that window, so `onfile` must only show a preview. */
+/**
+ * Asks the window that opened this one for its file. Any site can be that window, so `onfile` must only show a preview.
+ */
 export function receiveLists(onfile: (file: File) => void): void {
   history.replaceState(null, '', location.pathname)
   // The DOM types declare `opener` as any.

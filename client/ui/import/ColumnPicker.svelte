@@ -26,7 +26,11 @@
 {#if table.columns.length > 1}
   <div>
     <span>{IMPORT_EXPORT.itemColumn}</span>
-    <Choice label={IMPORT_EXPORT.column} options={optionsOf(table.columns)} bind:value={() => String(choice.items), chooseItems} />
+    <Choice
+      label={IMPORT_EXPORT.column}
+      options={optionsOf(table.columns)}
+      bind:value={() => String(choice.items), chooseItems}
+    />
   </div>
 {/if}
 {#if table.boxes.length > (table.likelyBoxes === null || table.uncertain ? 0 : 1)}

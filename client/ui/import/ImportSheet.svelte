@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * A dialog that previews the items to import from a text or file. The user can exclude lines, or include those that were excluded by
-   * default.
+   * A dialog that previews the items to import from a text or file. The user can exclude lines, or include those that
+   * were excluded by default.
    */
   import Icon from '../components/Icon.svelte'
   import type { ImportProps } from '../components/lazy-parts.ts'
@@ -29,7 +29,9 @@
   let lists = $derived(content === null ? listsInFiles(sources.good) : [])
   let found = $derived(choice?.lines ?? (content?.is === 'lines' ? content.lines : linesOfLists(lists)))
   let isUncertain = $derived(
-    content?.is === 'lines' ? content.uncertain : (choice?.table.uncertain ?? lists.some((list) => list.uncertain && !list.isNotes)),
+    content?.is === 'lines'
+      ? content.uncertain
+      : (choice?.table.uncertain ?? lists.some((list) => list.uncertain && !list.isNotes)),
   )
   /** Headings that come from a column are not lines of the file. */
   let lineCount = $derived(choice === null || choice.sections === null ? found.length : countItems(found))
@@ -86,14 +88,20 @@
         <PreviewLine text={line.text} done={line.done} heading={line.heading} isTaken={line.isTaken}>
           {#if line.isTaken}
             {#if line.outcome === 'untick'}<small class="note">{GENERAL.willBeUnticked}</small>{/if}
-            <button type="button" class="button small square" aria-label={IMPORT_EXPORT.leaveOut(line.text)} onclick={() => toggle(at)}
-              ><Icon name="close" /></button
+            <button
+              type="button"
+              class="button small square"
+              aria-label={IMPORT_EXPORT.leaveOut(line.text)}
+              onclick={() => toggle(at)}><Icon name="close" /></button
             >
           {:else}
             <small>{line.why ?? ''}</small>
             {#if line.text.length <= TEXT_MAX}
-              <button type="button" class="button small text" aria-label={IMPORT_EXPORT.includeOf(line.text)} onclick={() => toggle(at)}
-                >{IMPORT_EXPORT.include}</button
+              <button
+                type="button"
+                class="button small text"
+                aria-label={IMPORT_EXPORT.includeOf(line.text)}
+                onclick={() => toggle(at)}>{IMPORT_EXPORT.include}</button
               >
             {/if}
           {/if}

@@ -30,7 +30,9 @@
       return { list, items, choice, why: exclusionReason(items), isLeft: list.isNotes !== toggled.has(list) }
     }),
   )
-  let taken = $derived(lists.flatMap(({ list, items, why, isLeft }) => (why === null && !isLeft ? [{ name: list.name, items }] : [])))
+  let taken = $derived(
+    lists.flatMap(({ list, items, why, isLeft }) => (why === null && !isLeft ? [{ name: list.name, items }] : [])),
+  )
   let shownMax = $derived(Math.max(SHOWN.perListMin, Math.floor(SHOWN.inAll / found.length)))
 
   function emptySetFor(_: readonly FoundList[]): ReadonlySet<FoundList> {

@@ -10,7 +10,9 @@ export function withTicks(text: string, markup: string): string {
   const ticked = tickedIn(markup)
   const items = ticked.size === 0 || text.includes('\t') ? [] : itemsOf(text)
   if (!items.some((item) => ticked.has(item.text))) return text
-  return items.map((item) => asLines(item.heading !== true && ticked.has(item.text) ? { ...item, done: true } : item)).join('\n')
+  return items
+    .map((item) => asLines(item.heading !== true && ticked.has(item.text) ? { ...item, done: true } : item))
+    .join('\n')
 }
 
 /** `onpaste` handler for the import field. */

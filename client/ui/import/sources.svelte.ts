@@ -1,5 +1,12 @@
 /** The input of an import dialog: pasted text or files, read and parsed. */
-import { checkPasted, readFiles, readPasted, type ImportSource, type ImportTarget, type Refused } from '../../import/read-sources.ts'
+import {
+  checkPasted,
+  readFiles,
+  readPasted,
+  type ImportSource,
+  type ImportTarget,
+  type Refused,
+} from '../../import/read-sources.ts'
 import type { Unread } from '../../import/types.ts'
 
 export class Sources {
@@ -21,7 +28,10 @@ export class Sources {
     this.#target = target
   }
 
-  /** Whether a text is small enough to be put into the field, whose layout would otherwise freeze the page. If not, shows why. */
+  /**
+   * Whether a text is small enough to be put into the field, whose layout would otherwise freeze the page. If not,
+   * shows why.
+   */
   admit(text: string): boolean {
     this.#refusedPaste = checkPasted(text, this.#target)
     return this.#refusedPaste === null

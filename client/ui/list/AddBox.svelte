@@ -1,7 +1,8 @@
 <script lang="ts">
   /**
-   * The field for new items: the list's last row, or docked at the bottom on a phone. Enter adds an item and keeps focus. Several lines
-   * become several items. It is a combobox: Enter adds a suggestion only after the arrow keys have chosen it.
+   * The field for new items: the list's last row, or docked at the bottom on a phone. Enter adds an item and keeps
+   * focus. Several lines become several items. It is a combobox: Enter adds a suggestion only after the arrow keys have
+   * chosen it.
    */
   import { untrack } from 'svelte'
   import type { Controls } from './controls.svelte.ts'
@@ -26,7 +27,9 @@
 
   /** Focuses the field when the list is empty, except on a phone, where the keyboard would cover the page. */
   function focusIfEmpty(box: HTMLTextAreaElement): void {
-    if (untrack(() => empty) && !narrow.matches && document.activeElement === document.body) box.focus({ preventScroll: true })
+    if (untrack(() => empty) && !narrow.matches && document.activeElement === document.body) {
+      box.focus({ preventScroll: true })
+    }
   }
 
   /** These keys return from a suggestion to the typed text. */
@@ -43,7 +46,9 @@
   const listboxId = $props.id()
   /** True from typing until Escape or blur. */
   let isSuggesting = $state(false)
-  let options = $derived(isSuggesting && text !== '' && !text.includes('\n') ? controls.memory.suggest(text, controls.duplicates) : [])
+  let options = $derived(
+    isSuggesting && text !== '' && !text.includes('\n') ? controls.memory.suggest(text, controls.duplicates) : [],
+  )
   let isOpen = $derived(options.length > 0)
   /** The suggestion chosen with the arrow keys. Held by text, because other users' edits may reorder the options. */
   let activeText = $state<string | null>(null)
@@ -61,7 +66,9 @@
     if (items.some(({ section }) => section === undefined)) end.isHere = true
     if (items.length === 1) reportSection(items[0]!)
     const heading = lines.findLast((line) => line.heading)
-    if (heading !== undefined) typedHeading = { text: heading.text, id: controls.duplicates.findHeading(heading.text)?.id ?? null }
+    if (heading !== undefined) {
+      typedHeading = { text: heading.text, id: controls.duplicates.findHeading(heading.text)?.id ?? null }
+    }
     if (heading !== undefined && chosen !== null) controls.announcer.announce(placeholder)
     drafts.box = ''
     close()
@@ -108,7 +115,10 @@
     field?.focus()
   }
 
-  /** If the box is not sticky, the browser scrolls to it on focus, and rows laid out only then may push it out of view again. */
+  /**
+   * If the box is not sticky, the browser scrolls to it on focus, and rows laid out only then may push it out of view
+   * again.
+   */
   function onfocus(): void {
     end.isHere ||= !isSticking(field!.form!)
     controls.finishEditing()
@@ -154,7 +164,12 @@
       if (command === null) return
       event.preventDefault()
       controls.action(command === 'redo' ? { do: 'redo' } : { do: 'undo', of: null })
-    } else if ((event.key === 'ArrowDown' || event.key === 'ArrowUp') && !event.shiftKey && !event.ctrlKey && !event.metaKey) {
+    } else if (
+      (event.key === 'ArrowDown' || event.key === 'ArrowUp') &&
+      !event.shiftKey &&
+      !event.ctrlKey &&
+      !event.metaKey
+    ) {
       arrow(event)
     } else if (CARET_KEYS.has(event.key)) {
       activeText = null
@@ -170,8 +185,13 @@
   data-foot={end.isDocked ? 'docked' : ''}
   onsubmit={(event) => event.preventDefault()}
 >
-  <button type="button" class="plus" aria-label={GENERAL.add} onpointerdown={keepFocus} onmousedown={keepFocus} onclick={press}
-    ><Icon name="plus" /></button
+  <button
+    type="button"
+    class="plus"
+    aria-label={GENERAL.add}
+    onpointerdown={keepFocus}
+    onmousedown={keepFocus}
+    onclick={press}><Icon name="plus" /></button
   >
   <span class="field autosize">
     <span class="size" dir="auto" translate="no" aria-hidden="true">{text === '' ? placeholder : text}{'\u200b'}</span>
@@ -200,7 +220,9 @@
       {@attach focusIfEmpty}></textarea>
   </span>
   <span class="there" class:shown={duplicate !== null}>
-    <span role="status">{duplicate === null ? '' : duplicate.done ? GENERAL.doneAlready : GENERAL.onTheListAlready}</span>
+    <span role="status"
+      >{duplicate === null ? '' : duplicate.done ? GENERAL.doneAlready : GENERAL.onTheListAlready}</span
+    >
     {#if duplicate?.done === true}
       <button
         type="button"
@@ -300,8 +322,8 @@
       z-index: 2;
     }
     /*
-     * The box is always visible, but the browser would still scroll to honour the scroll padding. The full path keeps `:has` from searching
-     * all rows on each key press.
+     * The box is always visible, but the browser would still scroll to honour the scroll padding. The full path keeps
+     * `:has` from searching all rows on each key press.
      */
     :global(html:has(> body > #page > div > div > main > form > span > [data-add]:focus)) {
       scroll-padding-bottom: 0;

@@ -1,12 +1,20 @@
 <script lang="ts">
-  /** Marks an item that another user changed while this one was away: a coloured edge, and a margin note saying who did what. */
+  /**
+   * Marks an item that another user changed while this one was away: a coloured edge, and a margin note saying who did
+   * what.
+   */
   import type { Controls } from './controls.svelte.ts'
   import { SEEN_MS } from './missed-changes.svelte.ts'
   import type { ActivityEntry, ItemId } from '../../view.ts'
   import UserText from '../components/UserText.svelte'
   import { changeText } from '../messages/missed-changes.ts'
 
-  let { item, activity, controls, quiet }: { item: ItemId; activity: ActivityEntry; controls: Controls; quiet: boolean } = $props()
+  let {
+    item,
+    activity,
+    controls,
+    quiet,
+  }: { item: ItemId; activity: ActivityEntry; controls: Controls; quiet: boolean } = $props()
 
   function markSeenWhenVisible(edge: HTMLElement): () => void {
     let timer: ReturnType<typeof setTimeout> | undefined

@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** A conflict line below an item: what happened to the user's version, an optional button to apply it, and one to dismiss it. */
+  /**
+   * A conflict line below an item: what happened to the user's version, an optional button to apply it, and one to
+   * dismiss it.
+   */
   import UserText from '../components/UserText.svelte'
   import { GENERAL } from '../messages/general.ts'
 

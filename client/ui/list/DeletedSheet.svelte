@@ -43,7 +43,9 @@
         <button type="button" class="button small square" aria-label={historyLabel(text)} onclick={() => onhistory(id)}>
           <Icon name="clock" />
         </button>
-        <button type="button" class="button small line" aria-label={restoreLabel(text)} onclick={() => onback(id)}>{DELETED.restore}</button>
+        <button type="button" class="button small line" aria-label={restoreLabel(text)} onclick={() => onback(id)}
+          >{DELETED.restore}</button
+        >
       </li>
     {/each}
   </ul>

@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** The list page's header. The cluster's boat icons sit on its bottom border, which is solid while this tab can commit. */
+  /**
+   * The list page's header. The cluster's boat icons sit on its bottom border, which is solid while this tab can
+   * commit.
+   */
   import type { Snippet } from 'svelte'
   import Boat from '../cluster/Boat.svelte'
   import Logo from '../components/Logo.svelte'

@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** While no tab shows the list, counts what others added, for the title and the app's badge, and notifies if the user wants that. */
+  /**
+   * While no tab shows the list, counts what others added, for the title and the app's badge, and notifies if the user
+   * wants that.
+   */
   import { untrack } from 'svelte'
   import type { Item, View } from '../../view.ts'
   import { keyOf } from '../../storage/web-storage.ts'

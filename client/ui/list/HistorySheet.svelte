@@ -25,8 +25,11 @@
         </span>
         {#if event.text !== null && event.text !== currentText}
           {@const earlier = event.text}
-          <button type="button" class="button small line" aria-label={restoreLabel(earlier)} onclick={() => onuse(earlier)}
-            >{DELETED.restore}</button
+          <button
+            type="button"
+            class="button small line"
+            aria-label={restoreLabel(earlier)}
+            onclick={() => onuse(earlier)}>{DELETED.restore}</button
           >
         {/if}
       </li>

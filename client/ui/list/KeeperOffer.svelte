@@ -33,7 +33,8 @@
   <p class="fine">
     {isWaiting ? SERVER.waiting : ''}
     {isOff || copy.is === 'coming' ? SERVER.keepHelp : SERVER.keepsHelp}
-    {#if canStop}<button type="button" class="button small text" onclick={() => onkeep(false)}>{SERVER.stop}</button>{/if}
+    {#if canStop}<button type="button" class="button small text" onclick={() => onkeep(false)}>{SERVER.stop}</button
+      >{/if}
   </p>
   {#if copy.problem !== null}<p class="fine trouble" role="alert">{SERVER[copy.problem]}</p>{/if}
 </div>

@@ -32,4 +32,10 @@
   })
 </script>
 
-<Menu label={typeof of === 'string' ? LABELS[of] : isolate(of.text)} isNamed={typeof of !== 'string'} {entries} {opener} {onclose} />
+<Menu
+  label={typeof of === 'string' ? LABELS[of] : isolate(of.text)}
+  isNamed={typeof of !== 'string'}
+  {entries}
+  {opener}
+  {onclose}
+/>

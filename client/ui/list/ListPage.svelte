@@ -52,8 +52,8 @@
 
   let { screen: newest, onaction: send, parts }: ListProps = $props()
 
-  // Timers, blur handlers and teardown can run after navigation to another URL. Pin the screen and link, so that their actions still go to
-  // this list.
+  // Timers, blur handlers and teardown can run after navigation to another URL. Pin the screen and link, so that their
+  // actions still go to this list.
   let ownScreen = untrack(() => newest)
   const { link } = ownScreen
   const onaction = (action: Action): void => send(action, link)
@@ -84,7 +84,9 @@
   })
   let notice = $derived(topNotice(noticesIn(view).filter(isDue)))
   let toast = $derived(view.toasts.at(-1) ?? null)
-  /** Delayed, because most edits commit sooner and each would make the browser redraw the tab's title and favicon twice. */
+  /**
+   * Delayed, because most edits commit sooner and each would make the browser redraw the tab's title and favicon twice.
+   */
   const hasPendingEdits = sustained(() => 'items' in list && controls.index.of(list.items).pending.length > 0, 150)
   let editedItem = $derived(controls.editing?.what === 'item' ? (controls.item(controls.editing.id) ?? null) : null)
   const choosing = sustained(() => view.clusterView.health === 'electing', 600)
@@ -122,7 +124,9 @@
     // A local toast dismisses the view's older toast, unless that one warns of possibly lost edits.
     if (controls.toast === null) return
     const older = untrack(() => toast)
-    if (older !== null && older.is !== 'outcome-unknown') untrack(() => onaction({ do: 'dismiss-toast', toast: older.id }))
+    if (older !== null && older.is !== 'outcome-unknown') {
+      untrack(() => onaction({ do: 'dismiss-toast', toast: older.id }))
+    }
   })
   $effect(() => {
     const text = copy
@@ -150,7 +154,9 @@
     return ownCopyText(view.recovery?.copy ?? null, away, Date.now())
   })
   let line = $derived.by((): 'solid' | 'dashed' | 'still' => {
-    if (list.at === 'waiting' || list.at === 'reading' || notice?.is === 'replaced' || controls.offline.away !== null) return 'still'
+    if (list.at === 'waiting' || list.at === 'reading' || notice?.is === 'replaced' || controls.offline.away !== null) {
+      return 'still'
+    }
     if (list.at !== 'here') return 'solid'
     return view.clusterView.health === 'no-majority' || choosing.on ? 'dashed' : 'solid'
   })
@@ -197,7 +203,12 @@
     const field = (event.target as Element).closest('input:not([type=checkbox]), textarea, select, [contenteditable]')
     const shortcut = pageShortcut(event, { inField: field !== null, single: settings.singleKeys })
     const isAvailable = list.at === 'here' || shortcut === 'share' || shortcut === 'cluster' || shortcut === 'keys'
-    const act = event.key === 'Escape' && field === null ? escapeAction() : shortcut !== null && isAvailable ? ACTIONS[shortcut] : null
+    const act =
+      event.key === 'Escape' && field === null
+        ? escapeAction()
+        : shortcut !== null && isAvailable
+          ? ACTIONS[shortcut]
+          : null
     // The dialog check searches the whole page, so it comes last and most keys skip it.
     if (act === null || document.querySelector('dialog[open]') !== null) return
     event.preventDefault()
@@ -207,15 +218,16 @@
 
 <svelte:head
   ><title
-    >{unseenCount > 0 ? `(${unseenCount}) ` : ''}{hasPendingEdits.on ? '• ' : ''}{name === '' ? '' : `${name} · `}{screen.panel
-      ? `${GENERAL.cluster} · `
-      : ''}{GENERAL.app}</title
+    >{unseenCount > 0 ? `(${unseenCount}) ` : ''}{hasPendingEdits.on ? '• ' : ''}{name === ''
+      ? ''
+      : `${name} · `}{screen.panel ? `${GENERAL.cluster} · ` : ''}{GENERAL.app}</title
   ></svelte:head
 >
 <HiddenTabAlerts {view} {link} {name} oncount={(count) => (unseenCount = count)} />
 <svelte:window {onkeydown} onkeydowncapture={(event) => (hasUsedFind ||= isFindShortcut(event))} />
 <svelte:document
-  onvisibilitychange={() => (document.visibilityState === 'hidden' ? controls.leave() : controls.offline.missedChanges.receive(view))}
+  onvisibilitychange={() =>
+    document.visibilityState === 'hidden' ? controls.leave() : controls.offline.missedChanges.receive(view)}
 />
 
 <div
@@ -242,7 +254,9 @@
     {/if}
     <!-- Space for these buttons is reserved while the list is not loaded yet. -->
     <div class="tools" class:away={list.at === 'looking' || list.at === 'waiting' || list.at === 'copying'}>
-      <button type="button" class="button square wide" aria-label={GENERAL.search} onclick={ACTIONS.search}><Icon name="search" /></button>
+      <button type="button" class="button square wide" aria-label={GENERAL.search} onclick={ACTIONS.search}
+        ><Icon name="search" /></button
+      >
       <button
         type="button"
         class="button square"
@@ -265,7 +279,9 @@
             {notice}
             aboveDock={list.at === 'here' && view.can.edit}
             onact={(act) =>
-              shown.is === 'keeper-refused' ? (isProblemUnread = false) : handleNoticeAction(shown, act, controls, onaction)}
+              shown.is === 'keeper-refused'
+                ? (isProblemUnread = false)
+                : handleNoticeAction(shown, act, controls, onaction)}
           />
         {/key}
       {/if}
@@ -284,7 +300,12 @@
           bind:editing={renaming}
           onrename={(to) => onaction({ do: 'rename', name: to })}
         />
-        <Rows {controls} {locked} arriving={list.at === 'copying'} onmenu={(item, opener) => (menu = { of: item, opener })} />
+        <Rows
+          {controls}
+          {locked}
+          arriving={list.at === 'copying'}
+          onmenu={(item, opener) => (menu = { of: item, opener })}
+        />
         {#if !locked && gone.length > 0}<div class="conflict"><Conflicts conflicts={gone} {controls} /></div>{/if}
         {#if controls.search !== null}<NothingFound {controls} onclose={endSearch} />{/if}
         {#if list.at === 'here' && view.can.edit}

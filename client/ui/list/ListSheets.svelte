@@ -36,7 +36,9 @@
     // There is a leader again, so forcing a new cluster is no longer offered.
     if (controls.sheet === 'force-cluster' && !view.recovery?.offer) controls.sheet = null
     // Another user was first, which the notice says.
-    if (controls.sheet === 'replace-link' && view.replacement?.isReplaced === true && !view.replacement.isUnderWay) controls.sheet = null
+    if (controls.sheet === 'replace-link' && view.replacement?.isReplaced === true && !view.replacement.isUnderWay) {
+      controls.sheet = null
+    }
     // The answer is stored, by this tab or another.
     if (controls.sheet === 'old-changes' && !view.replacement?.oldChanges) controls.sheet = null
     // The item's history is no longer available.
@@ -87,7 +89,12 @@
     {onclose}
   />
 {:else if controls.sheet === 'deleted'}
-  <DeletedSheet items={view.deleted()} onback={(id) => controls.restore(id)} onhistory={(id) => controls.showHistory(id)} {onclose} />
+  <DeletedSheet
+    items={view.deleted()}
+    onback={(id) => controls.restore(id)}
+    onhistory={(id) => controls.showHistory(id)}
+    {onclose}
+  />
 {:else if controls.sheet === 'history' && controls.openHistory !== null}
   {@const { of, from } = controls.openHistory}
   {@const history = view.history(of)}

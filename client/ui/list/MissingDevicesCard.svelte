@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** A card in the cluster panel: which devices are missing, since when, and a button to force a new cluster without them. */
+  /**
+   * A card in the cluster panel: which devices are missing, since when, and a button to force a new cluster without
+   * them.
+   */
   import Icon from '../components/Icon.svelte'
   import { deviceIcon } from './notices.ts'
   import UserText from '../components/UserText.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * The current notice, in reserved space below the header, or above the add box on a phone. It stays visible while scrolling, and moves to
-   * the opposite edge of the window if it would cover the focused field.
+   * The current notice, in reserved space below the header, or above the add box on a phone. It stays visible while
+   * scrolling, and moves to the opposite edge of the window if it would cover the focused field.
    */
   import { flushSync } from 'svelte'
   import { focusedField } from '../browser/screen-keyboard.ts'
@@ -45,7 +45,9 @@
     const { signal } = controller
     // Focus events can fire during rendering, when state must not change, so wait for the next frame.
     const scheduleCheck = () => requestAnimationFrame(() => signal.aborted || avoidFocusedField())
-    for (const type of ['focusin', 'focusout', 'input', 'scroll']) document.addEventListener(type, scheduleCheck, { signal, passive: true })
+    for (const type of ['focusin', 'focusout', 'input', 'scroll']) {
+      document.addEventListener(type, scheduleCheck, { signal, passive: true })
+    }
     window.addEventListener('resize', scheduleCheck, { signal })
     window.visualViewport?.addEventListener('resize', scheduleCheck, { signal })
     scheduleCheck()
@@ -76,8 +78,11 @@
     </div>
     <div class="acts">
       {#each appearance.acts as act, i (act)}
-        <button type="button" class="button small" class:line={i === appearance.acts.length - 1} onclick={() => onact(act)}
-          >{labelOf(act, notice)}</button
+        <button
+          type="button"
+          class="button small"
+          class:line={i === appearance.acts.length - 1}
+          onclick={() => onact(act)}>{labelOf(act, notice)}</button
         >
       {/each}
     </div>

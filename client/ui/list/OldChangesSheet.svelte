@@ -19,7 +19,9 @@
   const EVENTS = textsOf('events')
 
   function describe({ events }: OldChange): string {
-    const parts = events.flatMap(({ did, by }) => (did === 'cleared' ? [] : { did, who: by?.id === me.id ? null : authorName(by) }))
+    const parts = events.flatMap(({ did, by }) =>
+      did === 'cleared' ? [] : { did, who: by?.id === me.id ? null : authorName(by) },
+    )
     return parts.length > 0 ? EVENTS.madeBy(parts) : TEXTS.cleared(authorName(events[0]?.by ?? null))
   }
 

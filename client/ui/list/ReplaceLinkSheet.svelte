@@ -30,11 +30,18 @@
   {#if view.replacement?.problem === 'not-stored'}<p class="trouble" role="alert">{TEXTS.failed}</p>{/if}
   <div class="sheet-actions">
     <!-- svelte-ignore a11y_autofocus: the safe choice gets the focus. -->
-    <button type="button" class="button" autofocus onclick={onclose}>{isUnderWay ? GENERAL.close : GENERAL.cancel}</button>
-    {#if offer !== null}<button type="button" class="button line" onclick={ongoon}>{forceClusterLabel(offer.missing)}</button>{/if}
+    <button type="button" class="button" autofocus onclick={onclose}
+      >{isUnderWay ? GENERAL.close : GENERAL.cancel}</button
+    >
+    {#if offer !== null}<button type="button" class="button line" onclick={ongoon}
+        >{forceClusterLabel(offer.missing)}</button
+      >{/if}
     <!-- Not `disabled`, which would drop the focus. -->
-    <button type="button" class="button solid" aria-disabled={isOff} onclick={() => isOff || onaction({ do: 'replace-link' })}
-      >{TEXTS.action}</button
+    <button
+      type="button"
+      class="button solid"
+      aria-disabled={isOff}
+      onclick={() => isOff || onaction({ do: 'replace-link' })}>{TEXTS.action}</button
     >
   </div>
 </Sheet>

@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** What a user can do with a list whose link was replaced: open the new link, save the copy, or continue it under another link. */
+  /**
+   * What a user can do with a list whose link was replaced: open the new link, save the copy, or continue it under
+   * another link.
+   */
   import FieldSheet from '../components/FieldSheet.svelte'
   import type { Action, Replacement } from '../../view.ts'
   import { textsOf } from '../../i18n/language.svelte.ts'

@@ -1,5 +1,7 @@
 <script lang="ts">
-  /** The search field in the header. It filters the rows and stays visible while scrolling. Esc shows all rows again. */
+  /**
+   * The search field in the header. It filters the rows and stays visible while scrolling. Esc shows all rows again.
+   */
   import Icon from '../components/Icon.svelte'
   import type { Controls } from './controls.svelte.ts'
   import { GENERAL } from '../messages/general.ts'
@@ -36,7 +38,9 @@
     {@attach (field) => field.focus({ preventScroll: true })}
   />
   <span class="found" role="status">{ITEM.found(found, controls.order.index.itemCount)}</span>
-  <button type="button" class="button small square" aria-label={GENERAL.closeSearch} onclick={onclose}><Icon name="close" /></button>
+  <button type="button" class="button small square" aria-label={GENERAL.closeSearch} onclick={onclose}
+    ><Icon name="close" /></button
+  >
 </div>
 
 <style>

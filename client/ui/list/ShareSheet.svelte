@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * The share dialog: copy the share link, open it in another tab, or scan it as a QR code. On phones, the system's share sheet is offered
-   * first. On localhost, it shows a link that works from other devices.
+   * The share dialog: copy the share link, open it in another tab, or scan it as a QR code. On phones, the system's
+   * share sheet is offered first. On localhost, it shows a link that works from other devices.
    */
   import { onMount } from 'svelte'
   import Icon from '../components/Icon.svelte'
@@ -49,7 +49,10 @@
   let canSend = 'share' in navigator && matchMedia('(pointer: coarse)').matches
   let shownLink = $derived(shortened(best))
 
-  /** Elides the middle of the secret. The displayed link only has to be recognizable, because the button copies the full one. */
+  /**
+   * Elides the middle of the secret. The displayed link only has to be recognizable, because the button copies the full
+   * one.
+   */
   function shortened(whole: string): string {
     const bare = whole.replace(/^https?:\/\//, '')
     const [site, secret = ''] = bare.split('#')
@@ -64,7 +67,9 @@
 
   function send(): void {
     // Rejects when the user cancels, which is not an error.
-    navigator.share({ title: name, url: best, ...(willWarn(best) && { text: GENERAL.certificateWarningInMessage }) }).catch(() => {})
+    navigator
+      .share({ title: name, url: best, ...(willWarn(best) && { text: GENERAL.certificateWarningInMessage }) })
+      .catch(() => {})
   }
 </script>
 
@@ -73,7 +78,9 @@
   {#if canSend}
     <div class="send">
       <button type="button" class="button solid" onclick={send}><Icon name="send" />{GENERAL.send}</button>
-      {#if oncopy !== undefined}<button type="button" class="button line" onclick={oncopy}>{IMPORT_EXPORT.copyAsText}</button>{/if}
+      {#if oncopy !== undefined}<button type="button" class="button line" onclick={oncopy}
+          >{IMPORT_EXPORT.copyAsText}</button
+        >{/if}
     </div>
   {/if}
   {#if isReachable}

@@ -1,5 +1,7 @@
 <script lang="ts">
-  /** The add box's listbox. The focus stays in the field. It opens below the box if it fits there, and otherwise above. */
+  /**
+   * The add box's listbox. The focus stays in the field. It opens below the box if it fits there, and otherwise above.
+   */
   import type { Suggestion } from './memory.ts'
   import { SUGGESTIONS } from '../messages/suggestions.ts'
 

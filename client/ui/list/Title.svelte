@@ -109,7 +109,12 @@
   }
 
   const attachInput = (field: HTMLTextAreaElement) =>
-    handleInput(field, { text: () => text, typed, enter: () => void leave(true), lines: (lines) => typed(cleanLine(lines)) })
+    handleInput(field, {
+      text: () => text,
+      typed,
+      enter: () => void leave(true),
+      lines: (lines) => typed(cleanLine(lines)),
+    })
 
   function focusAndSelect(field: HTMLTextAreaElement): void {
     field.focus()
@@ -137,7 +142,9 @@
     {:else if locked}
       <span dir="auto">{name}</span>
     {:else}
-      <button type="button" bind:this={opener} onclick={() => (editing = true)}><span class="name" dir="auto">{name}</span></button>
+      <button type="button" bind:this={opener} onclick={() => (editing = true)}
+        ><span class="name" dir="auto">{name}</span></button
+      >
     {/if}
   </h1>
 </div>
@@ -167,8 +174,10 @@
   <p class="since">
     {#if copy !== null}
       {#key copy}<UserText text={copy} />{/key}
-      {#if offersServer}{GENERAL.stop}{GENERAL.space}<button type="button" class="offer" onclick={() => (controls.sheet = 'share')}
-          >{SERVER.keep}</button
+      {#if offersServer}{GENERAL.stop}{GENERAL.space}<button
+          type="button"
+          class="offer"
+          onclick={() => (controls.sheet = 'share')}>{SERVER.keep}</button
         >{/if}
     {:else if missedChanges.activity.length > 0}
       <button type="button" onclick={() => scrollToNextChange(controls)}>

@@ -1,6 +1,6 @@
 /**
- * Screen reader announcements: other users' changes, batched for 3 s, and delayed edits that became agreed. Problems are announced
- * immediately. The user's own edits in this tab are not echoed.
+ * Screen reader announcements: other users' changes, batched for 3 s, and delayed edits that became agreed. Problems
+ * are announced immediately. The user's own edits in this tab are not echoed.
  */
 import { isAlone } from './offline-status.ts'
 import { diffRows } from '../rows/diff.ts'
@@ -27,7 +27,8 @@ export function describeActivity(activity: readonly ActivityEntry[], me: PersonI
   }
   return [...groups.values()]
     .map(([first, ...more]) => {
-      const who = first!.by === null ? GENERAL.somebody : first!.by.id === me ? null : withoutIsolates(nameOf(first!.by))
+      const who =
+        first!.by === null ? GENERAL.somebody : first!.by.id === me ? null : withoutIsolates(nameOf(first!.by))
       const { did, what, heading } = more.at(-1) ?? first!
       if (did === 'sorted') return EVENT_TEXTS.announcement(who, did, EVENT_TEXTS.theList)
       return EVENT_TEXTS.announcement(
@@ -66,7 +67,9 @@ export class Announcer {
     this.#announceQuorumLoss(view)
     const leader = view.clusterView.tabs.find((tab) => tab.id === view.clusterView.leader)
     if (leader !== undefined && leader.id !== this.#leader) {
-      if (panel && this.#leader !== null) this.announce(CLUSTER.newLeader(leader.me ? null : nameOfTab(leader), leader.term))
+      if (panel && this.#leader !== null) {
+        this.announce(CLUSTER.newLeader(leader.me ? null : nameOfTab(leader), leader.term))
+      }
       this.#leader = leader.id
     }
   }

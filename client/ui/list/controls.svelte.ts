@@ -1,6 +1,6 @@
 /**
- * The UI-only state of an open list: typed text, focused row, hidden done items, folded sections, search and local toasts. It turns user
- * input into actions, without knowing how they are executed.
+ * The UI-only state of an open list: typed text, focused row, hidden done items, folded sections, search and local
+ * toasts. It turns user input into actions, without knowing how they are executed.
  */
 import { tick } from 'svelte'
 import { focusInPlace } from '../browser/focus-recovery.ts'
@@ -68,7 +68,10 @@ export class Controls extends RowEditing {
   openHistory = $state.raw<{ readonly of: ItemId; readonly from: SheetName | null } | null>(null)
   /** An item whose row is rendered even if it is far from the viewport, so that the page can scroll to it. */
   revealed = $state.raw<ItemId | null>(null)
-  /** Where the focus was before the rows were reordered. A field that loses focus in the reorder gets it back in the same frame. */
+  /**
+   * Where the focus was before the rows were reordered. A field that loses focus in the reorder gets it back in the
+   * same frame.
+   */
   rearranging: RowPositions['focus'] = null
 
   readonly #draftAfter = $derived(this.editing?.what === 'draft' ? this.editing.after : null)
@@ -102,7 +105,9 @@ export class Controls extends RowEditing {
   /** A search is filtering the rows. */
   readonly isFiltered = $derived(searchTerms(this.search).length > 0)
   /** The items of each section, hidden or not, by the id of its heading. */
-  readonly sectionItems = $derived(new Map(sectionsOf(this.order.shown).map(({ heading, items }) => [heading?.id, items])))
+  readonly sectionItems = $derived(
+    new Map(sectionsOf(this.order.shown).map(({ heading, items }) => [heading?.id, items])),
+  )
 
   constructor(link: string, action: (action: Action) => void) {
     super(link, (given) => {
@@ -121,7 +126,11 @@ export class Controls extends RowEditing {
   /** Whether the current search would hide an item that this action adds. */
   #hides(action: Action): boolean {
     const terms = searchTerms(this.search)
-    return terms.length > 0 && (action.do === 'add' || action.do === 'paste') && !action.items.every((item) => matchesSearch(item, terms))
+    return (
+      terms.length > 0 &&
+      (action.do === 'add' || action.do === 'paste') &&
+      !action.items.every((item) => matchesSearch(item, terms))
+    )
   }
 
   override get visible(): readonly Item[] {
@@ -168,19 +177,22 @@ export class Controls extends RowEditing {
   }
 
   /**
-   * After a paste is undone, restores the text that the field had before it: into the empty draft row if there is one, otherwise into the
-   * add box.
+   * After a paste is undone, restores the text that the field had before it: into the empty draft row if there is one,
+   * otherwise into the add box.
    */
   #putBack(returned: View['returned']): void {
     for (const { number, text } of returned) {
       if (number <= this.#returned) continue
       this.#returned = number
-      if (this.editing?.what === 'draft' && this.editing.text === '') this.editing = { ...this.editing, text, caret: text.length }
-      else {
+      if (this.editing?.what === 'draft' && this.editing.text === '') {
+        this.editing = { ...this.editing, text, caret: text.length }
+      } else {
         this.drafts.putBack(text)
         // The "Undo" button is about to disappear, so move focus to the add box.
         const { activeElement } = document
-        if (activeElement === document.body || activeElement?.closest('.toast')) focusInPlace(document.querySelector('[data-add]'))
+        if (activeElement === document.body || activeElement?.closest('.toast')) {
+          focusInPlace(document.querySelector('[data-add]'))
+        }
       }
     }
   }
@@ -198,10 +210,14 @@ export class Controls extends RowEditing {
   }
 
   /**
-   * Adds remembered lines to their sections, and others to the section `chosen` or else at the end. `textBeforePaste`: the field's text before a list
-   * was pasted, or null if nothing was pasted.
+   * Adds remembered lines to their sections, and others to the section `chosen` or else at the end. `textBeforePaste`:
+   * the field's text before a list was pasted, or null if nothing was pasted.
    */
-  addAtEnd(what: string | readonly NewItem[], textBeforePaste: string | null = null, chosen: ItemId | null = null): Additions {
+  addAtEnd(
+    what: string | readonly NewItem[],
+    textBeforePaste: string | null = null,
+    chosen: ItemId | null = null,
+  ): Additions {
     return this.add(
       this.items.at(-1)?.id ?? null,
       this.#inSections(typeof what === 'string' ? linesOf(what) : what, chosen),
@@ -237,8 +253,9 @@ export class Controls extends RowEditing {
     const { holder, text, done } = item
     const takeFrom = (from: string | null): void => this.dispatch({ do: 'take', id, from })
     if (holder?.me === true) this.dispatch({ do: 'unassign', id, from: holder.take })
-    else if (holder !== undefined) this.showToast(heldItemText(holder, text), TAKING.takeOver, () => takeFrom(holder.take))
-    else if (!done) takeFrom(null)
+    else if (holder !== undefined) {
+      this.showToast(heldItemText(holder, text), TAKING.takeOver, () => takeFrom(holder.take))
+    } else if (!done) takeFrom(null)
   }
 
   delete(id: ItemId): void {
@@ -254,7 +271,8 @@ export class Controls extends RowEditing {
     this.order.expectOwn()
     this.dispatch({ do: 'delete', id, ...(was !== undefined && { was }) })
     if (neighbour !== null) this.current = neighbour
-    // The row disappears only in a later frame, and a repeated key press must already reach the next one. An editor may continue elsewhere.
+    // The row disappears only in a later frame, and a repeated key press must already reach the next one. An editor may
+    // continue elsewhere.
     if (!isEdited) focusInPlace(focusTargetOf(neighbour))
   }
 
@@ -284,7 +302,9 @@ export class Controls extends RowEditing {
     if (row === undefined) return
     const heading = row.heading ? null : headingOf(this.order.shown, id)
     const rows = this.positionOf(id) < 0 ? this.order.shown : this.visible
-    const among = row.heading ? rows.filter((one) => one.heading) : sectionsOf(rows).find((one) => one.heading === heading)!.items
+    const among = row.heading
+      ? rows.filter((one) => one.heading)
+      : sectionsOf(rows).find((one) => one.heading === heading)!.items
     const place = [short(row.text), among.indexOf(row) + 1, among.length] as const
     this.announcer.announce(heading === null ? ITEM.place(...place) : SECTIONS.place(...place, short(heading.text)))
   }
@@ -300,7 +320,8 @@ export class Controls extends RowEditing {
 
   /** The rows among which this one moves. */
   arrangementFor(row: Item): Arrangement {
-    const shown = this.done.hidden && !this.isFiltered ? inVisibleSections(this.order.shown, this.visible) : this.order.shown
+    const shown =
+      this.done.hidden && !this.isFiltered ? inVisibleSections(this.order.shown, this.visible) : this.order.shown
     return { items: this.items, shown, visible: this.visible, isSibling: (other) => this.done.isSibling(row, other) }
   }
 
@@ -355,7 +376,9 @@ export class Controls extends RowEditing {
   withFolded(rows: readonly Item[]): readonly Item[] {
     return sectionsOf(rows).flatMap(({ heading, items }) => {
       if (heading === null) return items
-      const all = this.isFolded(heading.id) ? this.sectionItems.get(heading.id)?.filter((item) => !this.done.hides(item)) : items
+      const all = this.isFolded(heading.id)
+        ? this.sectionItems.get(heading.id)?.filter((item) => !this.done.hides(item))
+        : items
       return [heading, ...(all ?? [])]
     })
   }
@@ -401,4 +424,5 @@ const searchTerms = (search: string | null): readonly string[] =>
   searchKey(search ?? '')
     .split(' ')
     .filter(Boolean)
-const isSame = (a: readonly Item[], b: readonly Item[]): boolean => a.length === b.length && a.every((item, at) => item === b[at])
+const isSame = (a: readonly Item[], b: readonly Item[]): boolean =>
+  a.length === b.length && a.every((item, at) => item === b[at])

@@ -1,4 +1,6 @@
-/** UI state about disconnection: which members pending edits wait for, and the conflicts to resolve after reconnecting. */
+/**
+ * UI state about disconnection: which members pending edits wait for, and the conflicts to resolve after reconnecting.
+ */
 import { absentees, isAlone } from './offline-status.ts'
 import type { ShownConflict, ItemId, Person, View } from '../../view.ts'
 import { MissedChanges } from './missed-changes.svelte.ts'
@@ -32,6 +34,8 @@ export class OfflineState {
 
 function byItem(conflicts: readonly ShownConflict[]): ReadonlyMap<ItemId, readonly ShownConflict[]> {
   const found = new Map<ItemId, ShownConflict[]>()
-  for (const conflict of conflicts) if ('item' in conflict) found.set(conflict.item, [...(found.get(conflict.item) ?? []), conflict])
+  for (const conflict of conflicts) {
+    if ('item' in conflict) found.set(conflict.item, [...(found.get(conflict.item) ?? []), conflict])
+  }
   return found
 }

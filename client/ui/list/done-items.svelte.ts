@@ -1,6 +1,7 @@
 /**
- * The settings that hide done items or move them to the end of their section, stored per browser and list. A ticked or unticked item moves only after a
- * short delay, so that a mistake can be corrected, and not while the user is still tapping rows or editing that item.
+ * The settings that hide done items or move them to the end of their section, stored per browser and list. A ticked or
+ * unticked item moves only after a short delay, so that a mistake can be corrected, and not while the user is still
+ * tapping rows or editing that item.
  */
 import type { ItemIndex } from './item-index.ts'
 import { diffRows } from '../rows/diff.ts'
@@ -26,7 +27,11 @@ export class DoneItems {
   /** The previous state of items that were ticked or unticked within the delay. */
   #before = $state.raw<ReadonlyMap<ItemId, boolean>>(new Map())
   #timer: ReturnType<typeof setTimeout> | undefined
-  #ordered: { readonly of: readonly Item[]; readonly before: ReadonlyMap<ItemId, boolean>; readonly items: readonly Item[] } | null = null
+  #ordered: {
+    readonly of: readonly Item[]
+    readonly before: ReadonlyMap<ItemId, boolean>
+    readonly items: readonly Item[]
+  } | null = null
   readonly #host: DoneItemsHost
 
   constructor(list: string, host: DoneItemsHost) {
@@ -61,7 +66,9 @@ export class DoneItems {
   /** How many of the indexed items are hidden. */
   hiddenCount(index: ItemIndex): number {
     if (!this.#hidden) return 0
-    return index.doneCount - [...this.#before].filter(([id, wasDone]) => !wasDone && index.get(id)?.done === true).length
+    return (
+      index.doneCount - [...this.#before].filter(([id, wasDone]) => !wasDone && index.get(id)?.done === true).length
+    )
   }
 
   /** The items in display order. Returns the same array if nothing changed. */
@@ -69,7 +76,10 @@ export class DoneItems {
     if (!this.#atEnd) return items
     if (this.#ordered?.of === items && this.#ordered.before === this.#before) return this.#ordered.items
     const ordered = sectionsOf(items).flatMap(({ heading, items: all }) =>
-      rowsOf({ heading, items: [...all.filter((item) => !this.#wasDone(item)), ...all.filter((item) => this.#wasDone(item))] }),
+      rowsOf({
+        heading,
+        items: [...all.filter((item) => !this.#wasDone(item)), ...all.filter((item) => this.#wasDone(item))],
+      }),
     )
     this.#ordered = { of: items, before: this.#before, items: ordered }
     return ordered

@@ -1,7 +1,7 @@
 /**
- * Persists typed but unsubmitted text, per tab and list, across reloads, crashes and tab discards. The next tab to open the list adopts the
- * draft of a closed tab. A page can be killed without any event, for example when a phone needs memory, so every change is also written to
- * localStorage immediately.
+ * Persists typed but unsubmitted text, per tab and list, across reloads, crashes and tab discards. The next tab to open
+ * the list adopts the draft of a closed tab. A page can be killed without any event, for example when a phone needs
+ * memory, so every change is also written to localStorage immediately.
  */
 import type { Editing } from '../rows/editing.ts'
 import { forgetKey, keysOf, read, write } from '../../storage/web-storage.ts'
@@ -18,7 +18,9 @@ interface StoredDraft {
   readonly isLeft?: true
 }
 
-/** Ownership check between tabs: `ask` queries whether an open tab has this draft id, and that tab replies with `mine`. */
+/**
+ * Ownership check between tabs: `ask` queries whether an open tab has this draft id, and that tab replies with `mine`.
+ */
 type DraftMessage = { readonly ask: string } | { readonly mine: string }
 
 const CHANNEL = 'flotilla-drafts'
@@ -112,7 +114,10 @@ export class Drafts {
     write('localStorage', sharedKey(this.#list, this.#typed), typed)
   }
 
-  /** Asks other tabs whether the restored draft is theirs, as happens after duplicating a tab, and answers their queries. */
+  /**
+   * Asks other tabs whether the restored draft is theirs, as happens after duplicating a tab, and answers their
+   * queries.
+   */
   #checkOwnership(found: StoredDraft | null, drop: () => void): void {
     if (!('BroadcastChannel' in window)) return
     const channel = new BroadcastChannel(CHANNEL)
@@ -157,10 +162,13 @@ function reclaim(list: string, typed: StoredDraft | null): StoredDraft | null {
 }
 
 /**
- * Adopts the draft of another tab, preferably a closed one. A tab that closed cleanly has already submitted its edits of existing items.
+ * Adopts the draft of another tab, preferably a closed one. A tab that closed cleanly has already submitted its edits
+ * of existing items.
  */
 function adopt(list: string): StoredDraft | null {
-  const all = keysOf('localStorage', `${SHARED_PREFIX}${list}:`).flatMap((key) => parseDraft(read('localStorage', key)) ?? [])
+  const all = keysOf('localStorage', `${SHARED_PREFIX}${list}:`).flatMap(
+    (key) => parseDraft(read('localStorage', key)) ?? [],
+  )
   const typed = all.find(({ isLeft }) => isLeft) ?? all[0]
   if (typed === undefined) return null
   const { isLeft, ...own } = typed

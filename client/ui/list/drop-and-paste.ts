@@ -3,7 +3,10 @@
 const FIELDS = 'input:not([type=checkbox]), textarea, [contenteditable]'
 
 /** Listens on the document, and calls `take` with the files or the text. Returns a cleanup function. */
-export function watchDropAndPaste(take: (what: readonly File[] | string) => void, dragging: (isOver: boolean) => void): () => void {
+export function watchDropAndPaste(
+  take: (what: readonly File[] | string) => void,
+  dragging: (isOver: boolean) => void,
+): () => void {
   const controller = new AbortController()
   const { signal } = controller
   const isOutsideFields = ({ target }: Event): boolean =>
@@ -11,7 +14,9 @@ export function watchDropAndPaste(take: (what: readonly File[] | string) => void
   /** The drag started on this page. */
   let isOwn = false
   const isWanted = (event: DragEvent): boolean =>
-    !isOwn && event.dataTransfer?.types.some((type) => type === 'Files' || type === 'text/plain') === true && isOutsideFields(event)
+    !isOwn &&
+    event.dataTransfer?.types.some((type) => type === 'Files' || type === 'text/plain') === true &&
+    isOutsideFields(event)
 
   document.addEventListener('dragstart', () => (isOwn = true), { signal })
   document.addEventListener('dragend', () => (isOwn = false), { signal })
@@ -41,7 +46,13 @@ export function watchDropAndPaste(take: (what: readonly File[] | string) => void
     'paste',
     (event) => {
       const hasOnlyFile = event.clipboardData?.getData('text/plain') === '' && event.clipboardData.files.length > 0
-      if (event.defaultPrevented || document.querySelector('dialog[open]') !== null || !(hasOnlyFile || isOutsideFields(event))) return
+      if (
+        event.defaultPrevented ||
+        document.querySelector('dialog[open]') !== null ||
+        !(hasOnlyFile || isOutsideFields(event))
+      ) {
+        return
+      }
       event.preventDefault()
       readTransfer(event.clipboardData, take)
     },
@@ -54,7 +65,9 @@ function readTransfer(data: DataTransfer | null, take: (what: readonly File[] | 
   const files = [...(data?.files ?? [])]
   const dropped = [...(data?.items ?? [])].flatMap((item) => item.webkitGetAsEntry() ?? [])
   if (dropped.some((entry) => entry.isDirectory)) {
-    import('../../import/folders.ts').then(({ collectFiles: filesIn }) => filesIn(dropped)).then(take, () => take(files))
+    import('../../import/folders.ts')
+      .then(({ collectFiles: filesIn }) => filesIn(dropped))
+      .then(take, () => take(files))
     return
   }
   if (files.length > 0) return take(files)

@@ -1,7 +1,8 @@
 /**
- * The rule for lines that the list has already, whether they are typed, pasted, dropped or imported. An open line unticks a done item. Any
- * other duplicate is skipped, unless the user has seen the warning and adds it anyway. A ticked line never changes an existing item. Headings
- * are compared only with headings: one that the list has is not added again, and the lines below it go to the end of its section.
+ * The rule for lines that the list has already, whether they are typed, pasted, dropped or imported. An open line
+ * unticks a done item. Any other duplicate is skipped, unless the user has seen the warning and adds it anyway. A
+ * ticked line never changes an existing item. Headings are compared only with headings: one that the list has is not
+ * added again, and the lines below it go to the end of its section.
  */
 import { diffRows } from '../rows/diff.ts'
 import { duplicateKey } from '../../text/duplicate-key.ts'
@@ -29,8 +30,11 @@ export class Duplicates {
       this.#byKey.get(key)?.delete(item)
       if (this.#byKey.get(key)?.size === 0) this.#byKey.delete(key)
     }
-    for (const item of added)
-      if (item.status.is !== 'refused') this.#byKey.set(keyOf(item), (this.#byKey.get(keyOf(item)) ?? new Set<Item>()).add(item))
+    for (const item of added) {
+      if (item.status.is !== 'refused') {
+        this.#byKey.set(keyOf(item), (this.#byKey.get(keyOf(item)) ?? new Set<Item>()).add(item))
+      }
+    }
     for (const key of [...removed, ...added].map(keyOf)) {
       if ((this.#byKey.get(key)?.size ?? 0) > 1) this.#sharedKeys.add(key)
       else this.#sharedKeys.delete(key)
@@ -83,8 +87,8 @@ export class Duplicates {
   }
 
   /**
-   * Applies the rule to `lines`. `isWarned`: the duplicates were pointed out before the user confirmed. New lines that repeat each other
-   * are all added, because a list may repeat a line on purpose.
+   * Applies the rule to `lines`. `isWarned`: the duplicates were pointed out before the user confirmed. New lines that
+   * repeat each other are all added, because a list may repeat a line on purpose.
    */
   plan(lines: readonly NewItem[], isWarned: boolean): Additions {
     const items: NewItem[] = []

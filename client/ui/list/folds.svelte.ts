@@ -1,4 +1,7 @@
-/** Which sections are folded, stored per browser and list. A section unfolds when the user's own action would put an item out of sight. */
+/**
+ * Which sections are folded, stored per browser and list. A section unfolds when the user's own action would put an
+ * item out of sight.
+ */
 import { diffRows } from '../rows/diff.ts'
 import { predecessor } from '../rows/order.ts'
 import { headingOf, sectionsOf } from '../rows/sections.ts'
@@ -15,7 +18,9 @@ export class Folds {
   readonly #awaited = { texts: new Set<string>(), ids: new Set<ItemId>() }
 
   constructor(list: string) {
-    this.#stored = new SharedValue<readonly string[]>(`flotilla-folded:${list}`, (ids) => (Array.isArray(ids) ? (ids as ItemId[]) : []))
+    this.#stored = new SharedValue<readonly string[]>(`flotilla-folded:${list}`, (ids) =>
+      Array.isArray(ids) ? (ids as ItemId[]) : [],
+    )
     this.#folded = new Set(this.#stored.value)
   }
 
@@ -25,7 +30,10 @@ export class Folds {
 
   set(heading: ItemId, isFolded: boolean): void {
     if (this.#folded.has(heading) === isFolded) return
-    const changed = (ids: Iterable<ItemId>): ItemId[] => [...[...ids].filter((id) => id !== heading), ...(isFolded ? [heading] : [])]
+    const changed = (ids: Iterable<ItemId>): ItemId[] => [
+      ...[...ids].filter((id) => id !== heading),
+      ...(isFolded ? [heading] : []),
+    ]
     this.#folded = new Set(changed(this.#folded))
     // Other tabs fold on their own, so change only this heading in the stored value, and drop deleted ones.
     const headings = new Set(this.#items.flatMap((item) => (item.heading ? [item.id] : [])))
@@ -62,11 +70,14 @@ export class Folds {
     const { removed, added } = diffRows(previous, items)
     const before = new Map(removed.map((item) => [item.id, item]))
     const own = new Set(
-      added.filter((item) => (ids.has(item.id) ? before.get(item.id) !== item : !before.has(item.id) && texts.has(item.text))),
+      added.filter((item) =>
+        ids.has(item.id) ? before.get(item.id) !== item : !before.has(item.id) && texts.has(item.text),
+      ),
     )
     if (own.size === 0) return
     for (const { id, text } of own) if (!ids.delete(id)) texts.delete(text)
-    for (const { heading, items } of sectionsOf(this.#items))
+    for (const { heading, items } of sectionsOf(this.#items)) {
       if (heading !== null && items.some((item) => own.has(item))) this.set(heading.id, false)
+    }
   }
 }

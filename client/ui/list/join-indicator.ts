@@ -1,7 +1,10 @@
 /** The join progress indicator: this tab's boat icon moves along the header until the list has arrived. */
 import type { Hue, View } from '../../view.ts'
 
-/** `along`: the boat's position, from 0 to 1. `wake`: the fraction of the list received, or null before the transfer starts. */
+/**
+ * `along`: the boat's position, from 0 to 1. `wake`: the fraction of the list received, or null before the transfer
+ * starts.
+ */
 export interface JoinIndicator {
   readonly hue: Hue
   readonly along: number

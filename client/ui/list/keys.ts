@@ -55,7 +55,9 @@ export function itemShortcut(key: Key, mac: boolean, direction: Direction = 'ltr
   if (key.key === 'Delete' || (mac && key.key === 'Backspace')) return { do: 'delete' }
   if (letterOf(key) === 't') return { do: 'take' }
   if (letterOf(key) === 'h') return { do: 'convert' }
-  if (arrowOf(key.key, direction) === 'forward' || key.key === 'ContextMenu' || letterOf(key) === 'm') return { do: 'menu' }
+  if (arrowOf(key.key, direction) === 'forward' || key.key === 'ContextMenu' || letterOf(key) === 'm') {
+    return { do: 'menu' }
+  }
   return null
 }
 
@@ -73,20 +75,34 @@ export function typingShortcut(key: Key, caret: CaretPosition, mac: boolean): Ty
     if (hasNoModifier(key) && (step === 'up' ? caret.onFirstLine : caret.onLastLine)) return { do: 'go', to: step }
     return null
   }
-  if (key.key === 'Backspace' && hasNoModifier(key) && caret.atStart) return { do: caret.empty ? 'delete-empty' : 'join' }
+  if (key.key === 'Backspace' && hasNoModifier(key) && caret.atStart) {
+    return { do: caret.empty ? 'delete-empty' : 'join' }
+  }
   const command = undoShortcut(key)
   return command !== null && !caret.typed ? { do: command } : null
 }
 
-/** Page-wide shortcuts. `inField`: focus is in a text field. `single`: shortcuts without a modifier key are enabled (WCAG 2.1.4). */
-export function pageShortcut(key: Key, at: { readonly inField: boolean; readonly single: boolean }): PageShortcut | null {
+/**
+ * Page-wide shortcuts. `inField`: focus is in a text field. `single`: shortcuts without a modifier key are enabled
+ * (WCAG 2.1.4).
+ */
+export function pageShortcut(
+  key: Key,
+  at: { readonly inField: boolean; readonly single: boolean },
+): PageShortcut | null {
   if (isComposed(key) || at.inField) return null
   const command = undoShortcut(key)
   if (command !== null) return command
   // Some keyboards need AltGr for `/` and `?`, which Windows reports as Ctrl and Alt.
   const isAltGr = (key.key === '/' || key.key === '?') && key.altKey
   if (!at.single || key.metaKey || ((key.ctrlKey || key.altKey) && !isAltGr)) return null
-  const shortcuts: { readonly [key: string]: PageShortcut } = { n: 'add', '/': 'search', s: 'share', c: 'cluster', '?': 'keys' }
+  const shortcuts: { readonly [key: string]: PageShortcut } = {
+    n: 'add',
+    '/': 'search',
+    s: 'share',
+    c: 'cluster',
+    '?': 'keys',
+  }
   return shortcuts[letterOf(key)] ?? null
 }
 
@@ -94,8 +110,8 @@ export function pageShortcut(key: Key, at: { readonly inField: boolean; readonly
 const NON_LATIN = /[^\p{ASCII}\p{scx=Latin}\p{scx=Common}\p{scx=Inherited}]/u
 
 /**
- * The letter that a key stands for in shortcuts. Latin layouts such as AZERTY and Dvorak use the typed character. Layouts for other scripts
- * use the key's physical position.
+ * The letter that a key stands for in shortcuts. Latin layouts such as AZERTY and Dvorak use the typed character.
+ * Layouts for other scripts use the key's physical position.
  */
 export function letterOf({ key, code, shiftKey }: Pick<Key, 'key' | 'code' | 'shiftKey'>): string {
   // On Russian and Hebrew keyboards this position has a full stop or a comma.

@@ -17,8 +17,8 @@ export class ListEnd {
   }
 
   /**
-   * Keeps the end of the list visible as the list grows, unless the user has scrolled away. `end` is the element directly before the add
-   * box.
+   * Keeps the end of the list visible as the list grows, unless the user has scrolled away. `end` is the element
+   * directly before the add box.
    */
   watch(end: HTMLElement): () => void {
     const box = end.nextElementSibling!

@@ -61,15 +61,17 @@ export class Memory {
     return this
   }
 
-  /** The heading that this text was last under or, if that is gone, one with the same text. Null if `list` has neither. */
+  /**
+   * The heading that this text was last under or, if that is gone, one with the same text. Null if `list` has neither.
+   */
   headingOf(text: string, list: Duplicates): Item | null {
     const section = this.#entries.get(duplicateKey(text))?.section ?? null
     return section === null ? null : list.findHeading(section.text, section.id)
   }
 
   /**
-   * Empty for fewer than two characters. Leaves out what is open on `list`. Matches at the start of a word come first, then the most
-   * frequent, then the most recent.
+   * Empty for fewer than two characters. Leaves out what is open on `list`. Matches at the start of a word come first,
+   * then the most frequent, then the most recent.
    */
   suggest(typed: string, list: Duplicates): readonly Suggestion[] {
     const [, second] = characters(typed.trim())
@@ -95,7 +97,9 @@ export class Memory {
   /** True for a text that was deleted at once, if the list has kept one that is nearly the same. */
   #isTypo({ isBrief, keys }: Entry): boolean {
     if (!isBrief || keys.duplicate.length < TYPO_LENGTH_MIN) return false
-    for (const other of this.#entries.values()) if (!other.isBrief && differInOneLetter(keys.duplicate, other.keys.duplicate)) return true
+    for (const other of this.#entries.values()) {
+      if (!other.isBrief && differInOneLetter(keys.duplicate, other.keys.duplicate)) return true
+    }
     return false
   }
 }
@@ -105,12 +109,16 @@ function byFrequency(a: Entry, b: Entry): number {
 }
 
 function startsWord(text: string, term: string): boolean {
-  for (let at = text.indexOf(term); at >= 0; at = text.indexOf(term, at + 1))
+  for (let at = text.indexOf(term); at >= 0; at = text.indexOf(term, at + 1)) {
     if (!WORD_END.test(text.slice(Math.max(at - 2, 0), at)) || UNSPACED.test(text.slice(at - 1, at + 1))) return true
+  }
   return false
 }
 
-/** True if one letter was added, left out, replaced, or swapped with the next. Texts with another number are different things. */
+/**
+ * True if one letter was added, left out, replaced, or swapped with the next. Texts with another number are different
+ * things.
+ */
 function differInOneLetter(a: string, b: string): boolean {
   if (Math.abs(a.length - b.length) > 1) return false
   const most = Math.min(a.length, b.length)

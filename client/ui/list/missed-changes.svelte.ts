@@ -1,6 +1,6 @@
 /**
- * Collects other users' changes made while this tab was hidden or disconnected for over a minute. Each changed item stays marked until it
- * has been visible for a while, and one line summarizes the changes.
+ * Collects other users' changes made while this tab was hidden or disconnected for over a minute. Each changed item
+ * stays marked until it has been visible for a while, and one line summarizes the changes.
  */
 import type { ActivityEntry, ItemId, Millis, PersonId, View } from '../../view.ts'
 import { read, write } from '../../storage/web-storage.ts'
@@ -38,7 +38,8 @@ export class MissedChanges {
     if (this.changed.size > 0 && 'items' in list) this.#prune(new Set(list.items.map(({ id }) => id)))
     else if (this.activity.length > 0 && now - this.#recordedAt > SEEN_MS) this.activity = []
     if (this.#backAt !== null && now - this.#backAt > CATCH_UP_MS) this.#awaySince = null
-    const isHere = document.visibilityState === 'visible' && (clusterView.health === 'healthy' || clusterView.health === 'alone')
+    const isHere =
+      document.visibilityState === 'visible' && (clusterView.health === 'healthy' || clusterView.health === 'alone')
     if (!isHere) {
       this.#awaySince ??= now
       this.#backAt = null
@@ -46,11 +47,12 @@ export class MissedChanges {
     const newest = activity.at(-1)?.number ?? this.#lastNumber ?? 0
     const lastNumber = this.#lastNumber ?? 0
     this.#lastNumber = Math.max(newest, lastNumber)
-    if (this.#awaySince !== null && now - this.#awaySince >= AWAY_MS)
+    if (this.#awaySince !== null && now - this.#awaySince >= AWAY_MS) {
       this.#record(
         activity.filter(({ number }) => number > lastNumber),
         this.#awaySince,
       )
+    }
   }
 
   /** Unmarks a change that the user has seen. The summary line disappears with the last mark. */

@@ -3,7 +3,10 @@ import { flushSync } from 'svelte'
 import type { Controls } from './controls.svelte.ts'
 import { rowElement, rowOf, rowsBelow } from '../rows/steady-order.svelte.ts'
 
-/** Unfolds the sections with changes, and scrolls to the next off-screen one. If all were visible, clears the marks and the summary. */
+/**
+ * Unfolds the sections with changes, and scrolls to the next off-screen one. If all were visible, clears the marks and
+ * the summary.
+ */
 export function scrollToNextChange(controls: Controls): void {
   const missed = controls.offline.missedChanges
   const list = document.querySelector<HTMLElement>('[role=list]')

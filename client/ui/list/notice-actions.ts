@@ -4,7 +4,12 @@ import type { NoticeAction, ShownNotice } from './notices.ts'
 import type { Action } from '../../view.ts'
 
 /** `onaction` receives the actions that are not edits of the list. */
-export function handleNoticeAction(notice: ShownNotice, act: NoticeAction, controls: Controls, onaction: (action: Action) => void): void {
+export function handleNoticeAction(
+  notice: ShownNotice,
+  act: NoticeAction,
+  controls: Controls,
+  onaction: (action: Action) => void,
+): void {
   // The page dismisses this one itself.
   if (notice.is === 'keeper-refused') return
   if (notice.is === 'keeper-lost') onaction({ do: 'keep-on-server', on: true })
@@ -32,7 +37,9 @@ export function handleNoticeAction(notice: ShownNotice, act: NoticeAction, contr
   else if (act === 'reload' || act === 'fresh-copy' || act === 'end-faults') onaction({ do: act })
 }
 
-/** Sends an edit. Also dismisses the name prompt, since a user who starts editing has read it or chosen to ignore it. */
+/**
+ * Sends an edit. Also dismisses the name prompt, since a user who starts editing has read it or chosen to ignore it.
+ */
 export function sendEdit(action: Action, notice: ShownNotice | null, onaction: (action: Action) => void): void {
   if (notice?.is === 'name-prompt' && action.do !== 'caret') onaction({ do: 'dismiss-notice', notice: 'name-prompt' })
   onaction(action)

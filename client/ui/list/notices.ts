@@ -52,7 +52,10 @@ export function topNotice(notices: readonly ShownNotice[]): ShownNotice | null {
   return null
 }
 
-/** The view's notices plus the recovery notices. A tab that is offline with its own copy shows that below the title instead. */
+/**
+ * The view's notices plus the recovery notices. A tab that is offline with its own copy shows that below the title
+ * instead.
+ */
 export function noticesIn(view: View): readonly ShownNotice[] {
   const { notices, list, clusterView, recovery } = view
   const keeper = keeperProblem(view)
@@ -74,7 +77,8 @@ function keeperProblem({ onServer, elsewhere, clusterView }: View): KeeperProble
   return onServer.is === 'stuck' || (onServer.is === 'away' && onServer.isReadOnly !== true) ? onServer.is : null
 }
 
-const isAboutWaiting = ({ is }: ShownNotice): boolean => ['no-majority', 'read-only', 'force-cluster', 'newcomer'].includes(is)
+const isAboutWaiting = ({ is }: ShownNotice): boolean =>
+  ['no-majority', 'read-only', 'force-cluster', 'newcomer'].includes(is)
 
 function keeperNotices({ onServer, list, notices }: View): readonly RecoveryNotice[] {
   // The waiting screen shows the keeper's status itself.
@@ -89,11 +93,20 @@ function recoveryNotices({ recovery, list, clusterView }: View): readonly Recove
   const { offer = null, back = null, conflicts = [] } = recovery ?? {}
   const notices: RecoveryNotice[] = []
   if (offer !== null && list.at === 'reading') notices.push({ is: 'newcomer', missing: offer.missing })
-  if (offer?.isDue === true && list.at === 'here') notices.push({ is: 'force-cluster', missing: offer.missing, kept: clusterView.sending })
+  if (offer?.isDue === true && list.at === 'here') {
+    notices.push({ is: 'force-cluster', missing: offer.missing, kept: clusterView.sending })
+  }
   if (back !== null) {
-    const tabs = clusterView.tabs.filter(({ me, person, reach }) => (back.me ? me : person.id === back.who?.id && reach === 'up'))
+    const tabs = clusterView.tabs.filter(({ me, person, reach }) =>
+      back.me ? me : person.id === back.who?.id && reach === 'up',
+    )
     const devices = new Set(tabs.map(({ device }) => device))
-    notices.push({ is: 'back', back, device: devices.size === 1 ? [...devices][0]! : null, conflicts: conflicts.length })
+    notices.push({
+      is: 'back',
+      back,
+      device: devices.size === 1 ? [...devices][0]! : null,
+      conflicts: conflicts.length,
+    })
   }
   return notices
 }
@@ -121,7 +134,9 @@ const labels = () => ({
 })
 
 export function labelOf(act: NoticeAction, notice: ShownNotice): string {
-  return labels()[act] ?? forceClusterLabel(notice.is === 'force-cluster' || notice.is === 'newcomer' ? notice.missing : [])
+  return (
+    labels()[act] ?? forceClusterLabel(notice.is === 'force-cluster' || notice.is === 'newcomer' ? notice.missing : [])
+  )
 }
 
 type DeviceIcon = 'phone' | 'tablet' | 'computer'
@@ -156,7 +171,7 @@ const APPEARANCES: { readonly [is in ShownNotice['is']]: NoticeAppearance } = {
   'keeper-refused': { tone: 'trouble', icon: 'warning', acts: ['got-it'] },
   'no-majority': { tone: 'pending', icon: 'boat', acts: ['who'] },
   'read-only': { tone: 'plain', icon: 'info', acts: [] },
-  'unreachable': { tone: 'plain', icon: 'info', acts: [] },
+  unreachable: { tone: 'plain', icon: 'info', acts: [] },
   'no-webrtc': { tone: 'plain', icon: 'info', acts: ['got-it'] },
   'force-cluster': { tone: 'plain', icon: 'info', acts: ['force-cluster'] },
   newcomer: { tone: 'plain', icon: 'info', acts: ['force-cluster'] },
@@ -179,10 +194,13 @@ const TUTORIAL_ACTIONS: { readonly [step in PracticeGuideStep['step']]: NoticeAp
 
 export function appearanceOf(notice: ShownNotice): NoticeAppearance {
   const appearance = APPEARANCES[notice.is]
-  if (notice.is === 'storage-full' && notice.lacks !== 'edits')
+  if (notice.is === 'storage-full' && notice.lacks !== 'edits') {
     return { ...appearance, acts: notice.lacks === 'copy' ? ['save', 'reload'] : ['reload'] }
+  }
   if (notice.is === 'force-cluster' || notice.is === 'newcomer') return { ...appearance, icon: iconOf(notice.missing) }
-  if (notice.is === 'back') return { ...appearance, icon: deviceIcon([notice.device]), acts: [notice.conflicts > 0 ? 'look' : 'got-it'] }
+  if (notice.is === 'back') {
+    return { ...appearance, icon: deviceIcon([notice.device]), acts: [notice.conflicts > 0 ? 'look' : 'got-it'] }
+  }
   if (notice.is === 'moved' && notice.unstored === true) return { ...appearance, acts: ['later', 'new-address'] }
   if (notice.is === 'own-tabs') return { ...appearance, acts: TUTORIAL_ACTIONS[notice.step] }
   if (notice.is === 'guest' && notice.byHttps !== null) return { ...appearance, acts: ['got-it', 'by-https'] }
@@ -191,7 +209,9 @@ export function appearanceOf(notice: ShownNotice): NoticeAppearance {
   return notice.is === 'stopped' && notice.canRefetch ? { ...appearance, acts: ['save', 'fresh-copy'] } : appearance
 }
 
-/** Sets `data-notice` on the root element. The CSS avoids `html:has()`, which would repeatedly search the whole page. */
+/**
+ * Sets `data-notice` on the root element. The CSS avoids `html:has()`, which would repeatedly search the whole page.
+ */
 export function setNoticeAttribute(hasNotice: boolean): void {
   document.documentElement.toggleAttribute('data-notice', hasNotice)
 }

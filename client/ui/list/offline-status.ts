@@ -1,6 +1,6 @@
 /**
- * Detects that this tab is offline with its own copy. That is a normal state: the list stays editable, and edits wait for the other
- * members.
+ * Detects that this tab is offline with its own copy. That is a normal state: the list stays editable, and edits wait
+ * for the other members.
  */
 import type { ClusterView, Person, Tab } from '../../view.ts'
 

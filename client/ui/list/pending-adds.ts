@@ -1,4 +1,7 @@
-/** Tracks items that were submitted but are not in the view yet, so that focus and the draft row can move below them when they appear. */
+/**
+ * Tracks items that were submitted but are not in the view yet, so that focus and the draft row can move below them
+ * when they appear.
+ */
 import type { SteadyOrder } from '../rows/steady-order.svelte.ts'
 import { arrivedAfter } from '../rows/order.ts'
 import type { Additions, Item, ItemId, Action } from '../../view.ts'
@@ -33,7 +36,13 @@ export class PendingAdds {
     // Lines with a section appear elsewhere.
     if (!this.#isWaiting && additions.items.some(({ section }) => section === undefined)) this.#await(after)
     else if (additions.items.length > 0 || additions.untick !== undefined) this.#order.expectOwn()
-    this.#action({ do: 'add', after, ...additions, ...(follows && { follows }), ...(textBeforePaste !== null && { textBeforePaste }) })
+    this.#action({
+      do: 'add',
+      after,
+      ...additions,
+      ...(follows && { follows }),
+      ...(textBeforePaste !== null && { textBeforePaste }),
+    })
   }
 
   get #isWaiting(): boolean {

@@ -26,5 +26,7 @@ export async function requestPersistence(): Promise<void> {
 
 /** If the page is installed as an app, requests persistent storage on the first click. */
 export function requestPersistenceIfInstalled(): void {
-  if (matchMedia('(display-mode: standalone)').matches) addEventListener('click', () => void requestPersistence(), { once: true })
+  if (matchMedia('(display-mode: standalone)').matches) {
+    addEventListener('click', () => void requestPersistence(), { once: true })
+  }
 }

@@ -1,4 +1,7 @@
-/** Share links to the same list at the server's other addresses, mainly for other devices, where a localhost link does not work. */
+/**
+ * Share links to the same list at the server's other addresses, mainly for other devices, where a localhost link does
+ * not work.
+ */
 import { reminder } from '../messages/front.ts'
 import { GENERAL } from '../messages/general.ts'
 
@@ -13,8 +16,9 @@ export async function phoneLinks(link: string): Promise<readonly string[]> {
 }
 
 /**
- * Links to the same list at this computer's other origins. Browser storage is per origin, so the list may be stored there. Empty if the
- * server runs on another computer. Plain http origins other than localhost are left out, because they store nothing.
+ * Links to the same list at this computer's other origins. Browser storage is per origin, so the list may be stored
+ * there. Empty if the server runs on another computer. Plain http origins other than localhost are left out, because
+ * they store nothing.
  */
 export async function linksAtOtherOrigins(link: string): Promise<readonly string[]> {
   const others = (await knownLinks(link)).filter((other) => new URL(other).origin !== new URL(link).origin)
@@ -23,7 +27,8 @@ export async function linksAtOtherOrigins(link: string): Promise<readonly string
 }
 
 /**
- * The link at each address that the server reports. The server reports them only to pages on its own computer, and never sees the secret.
+ * The link at each address that the server reports. The server reports them only to pages on its own computer, and
+ * never sees the secret.
  */
 async function knownLinks(link: string): Promise<readonly string[]> {
   try {

@@ -20,8 +20,8 @@ export interface TypedHeading {
 }
 
 /**
- * The heading under which the lines after `typed` go, even if it was merged or another user has added a section below it. Null for the end
- * of the list, which is where a new heading starts out.
+ * The heading under which the lines after `typed` go, even if it was merged or another user has added a section below
+ * it. Null for the end of the list, which is where a new heading starts out.
  */
 export function chosenHeading(typed: TypedHeading, rows: readonly Item[], list: Duplicates): Item | null {
   const headings = rows.filter(({ heading }) => heading)
@@ -40,7 +40,10 @@ export interface Sections {
   readonly chosen: ItemId | null
 }
 
-/** Sends lines for the end of the list to the sections that they were last in. Lines below a heading among them stay with it. */
+/**
+ * Sends lines for the end of the list to the sections that they were last in. Lines below a heading among them stay
+ * with it.
+ */
 export function inSections(lines: readonly NewItem[], { memory, list, last, chosen }: Sections): readonly NewItem[] {
   const firstHeading = lines.findIndex(({ heading }) => heading)
   return lines.map((line, at) => {

@@ -18,5 +18,8 @@ export function qrCode(text: string): QrCode {
   const count = code.getModuleCount()
   const places = Array.from({ length: count * count }, (_, at) => [Math.floor(at / count), at % count] as const)
   const dark = places.filter(([row, column]) => code.isDark(row, column))
-  return { size: count + 2 * QUIET_ZONE, path: dark.map(([row, column]) => `M${column + QUIET_ZONE} ${row + QUIET_ZONE}h1v1h-1z`).join('') }
+  return {
+    size: count + 2 * QUIET_ZONE,
+    path: dark.map(([row, column]) => `M${column + QUIET_ZONE} ${row + QUIET_ZONE}h1v1h-1z`).join(''),
+  }
 }

@@ -6,7 +6,15 @@ import { Folds } from './folds.svelte.ts'
 import { ItemIndex } from './item-index.ts'
 import { typedLines } from './placement.ts'
 import { keyOf } from '../../storage/web-storage.ts'
-import { rebaseEdit, hasTyped, joinLines, resumeEdit, editBase, type EditedItem, type Editing } from '../rows/editing.ts'
+import {
+  rebaseEdit,
+  hasTyped,
+  joinLines,
+  resumeEdit,
+  editBase,
+  type EditedItem,
+  type Editing,
+} from '../rows/editing.ts'
 import { Ghost } from '../rows/ghost.ts'
 import { linesOf, predecessor } from '../rows/order.ts'
 import { RowStates } from '../rows/row-states.svelte.ts'
@@ -36,7 +44,10 @@ export abstract class RowEditing {
   protected readonly editedId = $derived(this.#editing?.what === 'item' ? this.#editing.id : null)
   /** Whether the draft from before a reload has been restored. */
   #isResumed = false
-  /** The item that got focus when a draft row closed. Focus moves on to the added item once it appears, unless the user has moved it. */
+  /**
+   * The item that got focus when a draft row closed. Focus moves on to the added item once it appears, unless the user
+   * has moved it.
+   */
   #provisionalFocus: ItemId | null = null
 
   constructor(link: string, dispatch: (action: Action) => void) {
@@ -174,13 +185,24 @@ export abstract class RowEditing {
       if (this.ghost.is(editing.id) || this.item(editing.id)?.revision !== editing.revision) return
       const below = editBase(this.#flush(editing)).was
       this.order.expectOwn()
-      this.dispatch({ do: 'join', id: editing.id, below, to: item.id, revision: item.revision, was: item.text, text: clean(text) })
+      this.dispatch({
+        do: 'join',
+        id: editing.id,
+        below,
+        to: item.id,
+        revision: item.revision,
+        was: item.text,
+        text: clean(text),
+      })
       this.editing = { ...joined, sent: clean(text) }
     }
     this.current = item.id
   }
 
-  /** Handles a list pasted into a row. The first line to add replaces this row's text, and the others become items below it. */
+  /**
+   * Handles a list pasted into a row. The first line to add replaces this row's text, and the others become items below
+   * it.
+   */
   pasteItems(items: readonly NewItem[]): void {
     const { editing } = this
     if (editing === null) return
@@ -193,13 +215,18 @@ export abstract class RowEditing {
     this.editing = null
     // The row's own text stays in it, even if another item has the same.
     const own = items.slice(0, 1).filter(({ text }) => duplicateKey(text) === duplicateKey(editing.text))
-    const remains = ({ id, text }: Item): boolean => id !== editing.id || own.some((line) => duplicateKey(line.text) === duplicateKey(text))
+    const remains = ({ id, text }: Item): boolean =>
+      id !== editing.id || own.some((line) => duplicateKey(line.text) === duplicateKey(text))
     const plan = new Duplicates().of(this.order.latest.filter(remains)).plan(items.slice(own.length), false)
     const lines = [...own, ...plan.items]
     this.order.expectOwn()
     // A line for another section must not replace this row's text.
     const keepsRow = lines.length === 0 || lines[0]!.section !== undefined
-    this.dispatch(keepsRow ? { do: 'add', after: editing.id, ...plan } : { do: 'paste', id: editing.id, ...saw, ...plan, items: lines })
+    this.dispatch(
+      keepsRow
+        ? { do: 'add', after: editing.id, ...plan }
+        : { do: 'paste', id: editing.id, ...saw, ...plan, items: lines },
+    )
     this.focus(editing.id)
   }
 
@@ -253,11 +280,15 @@ export abstract class RowEditing {
 
   /** Adapts the current edit to the view's items, which are about to replace the displayed ones. */
   protected follow(items: readonly Item[]): void {
-    const find = (id: ItemId): Item | undefined => (this.ghost.item?.id === id ? this.ghost.item : this.index.of(items).get(id))
+    const find = (id: ItemId): Item | undefined =>
+      this.ghost.item?.id === id ? this.ghost.item : this.index.of(items).get(id)
     if (this.editing !== null) this.editing = rebaseEdit(this.editing, this.order.shown, find)
   }
 
-  /** Once a pending add is in the view, moves the draft row below the new item, continues editing in that item, or focuses it. */
+  /**
+   * Once a pending add is in the view, moves the draft row below the new item, continues editing in that item, or
+   * focuses it.
+   */
   protected followAddedItem(items: readonly Item[]): void {
     const arrived = this.adding.arrived(items)
     if (arrived === null) return
@@ -270,8 +301,13 @@ export abstract class RowEditing {
       if (own === undefined) this.editing = { ...editing, after: last }
       else this.#continueIn(own, editing.text)
     }
-    if (this.#provisionalFocus !== null && this.editing === null && rowOf(document.activeElement) === this.#provisionalFocus)
+    if (
+      this.#provisionalFocus !== null &&
+      this.editing === null &&
+      rowOf(document.activeElement) === this.#provisionalFocus
+    ) {
       this.focus(last)
+    }
     this.#provisionalFocus = null
   }
 
@@ -286,8 +322,9 @@ export abstract class RowEditing {
   #submit(editing: Editing): void {
     const text = clean(editing.text)
     if (editing.what === 'draft') {
-      if (text !== '' && !(editing.isAdded && editing.text === editing.from))
+      if (text !== '' && !(editing.isAdded && editing.text === editing.from)) {
         this.add(editing.after, (editing.isAdded ? linesOf : typedLines)(text))
+      }
     } else if (text === '') {
       this.order.expectOwn()
       this.dispatch({ do: 'delete', id: editing.id, was: editBase(editing).was })

@@ -1,6 +1,6 @@
 /**
- * Normalizes texts for search. Texts that look the same get the same key, whatever their Unicode encoding. Case, accents, invisible
- * characters, and the variants of spaces, dashes and quotes are ignored.
+ * Normalizes texts for search. Texts that look the same get the same key, whatever their Unicode encoding. Case,
+ * accents, invisible characters, and the variants of spaces, dashes and quotes are ignored.
  */
 import type { Item } from '../../view.ts'
 
@@ -11,8 +11,8 @@ const LONE_ACCENTS = /[´`]/g
 /** Invisible characters other than spaces, and the Arabic tatweel, which only stretches a word. */
 const INVISIBLE = /[\p{Default_Ignorable_Code_Point}\u0640]|(?!\s)\p{Cc}/gu
 /**
- * Accents and vowel marks that users omit when typing. Excludes the marks of Indic and some other scripts, and kana voicing marks, which
- * act as letters.
+ * Accents and vowel marks that users omit when typing. Excludes the marks of Indic and some other scripts, and kana
+ * voicing marks, which act as letters.
  */
 const ACCENTS =
   /(?![\u3099\u309a])(?=\p{Mn})[\p{Script=Inherited}\p{Script=Latin}\p{Script=Greek}\p{Script=Cyrillic}\p{Script=Hebrew}\p{Script=Arabic}\p{Script=Syriac}]/gu
@@ -58,7 +58,8 @@ export function searchKey(text: string): string {
       .replaceAll(/\s+/g, ' ')
       .replaceAll(DASHES, '-')
       .replaceAll(SINGLE_QUOTES, "'")
-      // Upper case, because the lower case of a Greek sigma depends on its position, and the Turkish letters would stay different.
+      // Upper case, because the lower case of a Greek sigma depends on its position, and the Turkish letters would stay
+      // different.
       .toUpperCase()
       .replaceAll(UNDECOMPOSED, (letter) => LETTERS[letter]!)
   )
@@ -97,7 +98,9 @@ export function matchRanges(text: string, queryKey: string): readonly Range[] {
 
 function rangesOf(query: string, key: string): readonly Range[] {
   const ranges: Range[] = []
-  for (let at = key.indexOf(query); at >= 0; at = key.indexOf(query, at + query.length)) ranges.push([at, at + query.length])
+  for (let at = key.indexOf(query); at >= 0; at = key.indexOf(query, at + query.length)) {
+    ranges.push([at, at + query.length])
+  }
   return ranges
 }
 

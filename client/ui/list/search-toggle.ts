@@ -13,7 +13,10 @@ interface PositionBeforeSearch {
   readonly restoreFocus: () => void
   /** The row that contained the focus. Stored by id, because rows that do not match are destroyed and recreated. */
   readonly row: ItemId | null
-  /** The first visible row and its position, as a scroll anchor: rows above it may not be laid out yet when the search closes. */
+  /**
+   * The first visible row and its position, as a scroll anchor: rows above it may not be laid out yet when the search
+   * closes.
+   */
   readonly first: { readonly id: ItemId; readonly top: number } | null
 }
 
@@ -47,7 +50,8 @@ export class SearchToggle {
     this.#controls.revealed = null
     if (from === null) return
     const visible = new Set(this.#controls.visible.map(({ id }) => id))
-    const remaining = (id: ItemId): ItemId | null => (visible.has(id) ? id : nearestRemaining(from.rows, id, (other) => visible.has(other)))
+    const remaining = (id: ItemId): ItemId | null =>
+      visible.has(id) ? id : nearestRemaining(from.rows, id, (other) => visible.has(other))
     // Making a row current or revealing it renders it immediately, even if it is off screen.
     if (from.row !== null) this.#controls.current = remaining(from.row)
     const anchor = from.first === null ? null : remaining(from.first.id)
@@ -71,7 +75,9 @@ function firstVisibleRow(): PositionBeforeSearch['first'] {
 function restoreScroll(anchor: ItemId | null, { first }: PositionBeforeSearch): void {
   const rows = list()
   const row = anchor === null || rows === null ? null : rowElement(rows, anchor)
-  if (row !== null && first !== null) window.scrollBy({ top: row.getBoundingClientRect().top - first.top, behavior: 'instant' })
+  if (row !== null && first !== null) {
+    window.scrollBy({ top: row.getBoundingClientRect().top - first.top, behavior: 'instant' })
+  }
 }
 
 const list = (): HTMLElement | null => document.querySelector<HTMLElement>('[role=list]')

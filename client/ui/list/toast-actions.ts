@@ -10,7 +10,11 @@ export interface ToastButton {
 }
 
 /** Each button also dismisses the toast. `onaction` receives the actions that are not edits of the list. */
-export function toastButtons(toast: Toast, controls: Controls, onaction: (action: Action) => void): readonly ToastButton[] {
+export function toastButtons(
+  toast: Toast,
+  controls: Controls,
+  onaction: (action: Action) => void,
+): readonly ToastButton[] {
   const { id } = toast
   return buttonsOf(toast, id, controls).map(({ label, act }) => ({
     label,
@@ -27,13 +31,24 @@ function buttonsOf(toast: Toast | StepSummary | FailedStep, id: ToastId, control
   const { is } = toast
   if (is === 'outcome-unknown') return [button(GENERAL.sendAgain, { do: 'send-again', toast: id })]
   if (is === 'renamed') return [button(ITEM.useMine, { do: 'rename', name: toast.mine })]
-  if (is === 'failed') return toast.summary === null || toast.of === null ? [] : buttonsOf(toast.summary, toast.of, controls)
-  if (is === 'added') return [...duplicateButtons(toast, controls), ...(toast.count > 0 || toast.untick?.length ? [undo] : [])]
-  return is === 'deleted' || is === 'deleted-done' || is === 'unticked' || is === 'restored' || is === 'sorted' ? [undo] : []
+  if (is === 'failed') {
+    return toast.summary === null || toast.of === null ? [] : buttonsOf(toast.summary, toast.of, controls)
+  }
+  if (is === 'added') {
+    return [...duplicateButtons(toast, controls), ...(toast.count > 0 || toast.untick?.length ? [undo] : [])]
+  }
+  return is === 'deleted' || is === 'deleted-done' || is === 'unticked' || is === 'restored' || is === 'sorted'
+    ? [undo]
+    : []
 }
 
 /** Offers to add the skipped lines, or else to show the unticked item, which may be off screen. */
-function duplicateButtons({ skipped = [], untick = [], after = null }: AddSummary, controls: Controls): readonly ToastButton[] {
-  if (skipped.length > 0) return [{ label: GENERAL.addAnyway, act: () => controls.addPlanned(after, { items: skipped }) }]
+function duplicateButtons(
+  { skipped = [], untick = [], after = null }: AddSummary,
+  controls: Controls,
+): readonly ToastButton[] {
+  if (skipped.length > 0) {
+    return [{ label: GENERAL.addAnyway, act: () => controls.addPlanned(after, { items: skipped }) }]
+  }
   return untick.slice(0, 1).map(({ id }) => ({ label: GENERAL.show, act: () => controls.focus(id) }))
 }

@@ -1,11 +1,16 @@
-/** Finds what other users added while this tab was hidden. It compares states, so additions that arrive in a snapshot or a union count too. */
+/**
+ * Finds what other users added while this tab was hidden. It compares states, so additions that arrive in a snapshot or
+ * a union count too.
+ */
 import type { Item, ItemId, View } from '../../view.ts'
 
 export class UnseenAdditions {
   /** The items that the user last saw. Null until the list has loaded. */
   #seen: readonly Item[] | null = null
 
-  /** The open items that others added or unticked since the tab was last visible. Adding a done item again unticks it. */
+  /**
+   * The open items that others added or unticked since the tab was last visible. Adding a done item again unticks it.
+   */
   update({ list, did, me }: Pick<View, 'list' | 'did' | 'me'>, isHidden: boolean): readonly Item[] {
     if (list.at !== 'here') return []
     if (!isHidden || this.#seen === null) this.#seen = list.items

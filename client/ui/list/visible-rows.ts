@@ -27,7 +27,8 @@ export function visibleRows(rows: readonly Item[], filter: RowFilter): readonly 
     }
     if (isHiddenWhole(section, filter)) return []
     const folded = heading !== null && isFolded(heading.id)
-    const isVisible = (item: Item): boolean => item.id === edited || (!isHidden(item) && (!folded || needsDecision(item)))
+    const isVisible = (item: Item): boolean =>
+      item.id === edited || (!isHidden(item) && (!folded || needsDecision(item)))
     return rowsOf({ heading, items: section.items.filter(isVisible) })
   })
 }
@@ -35,13 +36,19 @@ export function visibleRows(rows: readonly Item[], filter: RowFilter): readonly 
 /** `rows` without the sections that are hidden with their heading, so that a moved item does not land in one. */
 export function inVisibleSections(rows: readonly Item[], visible: readonly Item[]): readonly Item[] {
   const headings = new Set(visible.filter(({ heading }) => heading))
-  return sectionsOf(rows).flatMap((section) => (section.heading === null || headings.has(section.heading) ? rowsOf(section) : []))
+  return sectionsOf(rows).flatMap((section) =>
+    section.heading === null || headings.has(section.heading) ? rowsOf(section) : [],
+  )
 }
 
 /** A heading is hidden with its last item. One without items stays, because the user is about to fill it. */
 function isHiddenWhole({ heading, items }: Section, { edited, draftAfter, hasConflict, isHidden }: RowFilter): boolean {
   if (heading === null || items.length === 0 || !items.every(isHidden)) return false
-  return !needsDecision(heading) && !hasConflict(heading.id) && ![heading, ...items].some(({ id }) => id === edited || id === draftAfter)
+  return (
+    !needsDecision(heading) &&
+    !hasConflict(heading.id) &&
+    ![heading, ...items].some(({ id }) => id === edited || id === draftAfter)
+  )
 }
 
 /** The user's text was refused or overwritten, which a fold must not conceal. */

@@ -22,12 +22,19 @@ export function clusterStatusText(
   if (all <= 1) return CLUSTER.oneTab
   if (cluster.isConnecting === true) return CLUSTER.connecting(all)
   if (cluster.inTouch < all) return CLUSTER.connected(cluster.inTouch, all)
-  return cluster.tabs.some(({ device }) => device === 'server') ? CLUSTER.allWithServer(all - 1) : CLUSTER.allConnected(all)
+  return cluster.tabs.some(({ device }) => device === 'server')
+    ? CLUSTER.allWithServer(all - 1)
+    : CLUSTER.allConnected(all)
 }
 
-/** Replaces `clusterStatusText` while this tab has no copy of the list, or while a new cluster is being forced. Otherwise null. */
+/**
+ * Replaces `clusterStatusText` while this tab has no copy of the list, or while a new cluster is being forced.
+ * Otherwise null.
+ */
 export function joinStatusText({ list, clusterView: cluster, recovery }: View): readonly [string, string] | null {
-  if (list.at === 'waiting') return list.why === 'networks' || list.why === 'older' ? CLUSTER.somebodyUnreachable : CLUSTER.nobodyElse
+  if (list.at === 'waiting') {
+    return list.why === 'networks' || list.why === 'older' ? CLUSTER.somebodyUnreachable : CLUSTER.nobodyElse
+  }
   if (recovery?.isUnderWay === true) return [RECOVERY.resuming, '']
   if (list.at !== 'copying' && list.at !== 'reading') return null
   const others = cluster.tabs.filter((tab) => !tab.me && tab.reach === 'up').map((tab) => tab.person)
@@ -39,10 +46,14 @@ export function joinStatusText({ list, clusterView: cluster, recovery }: View): 
 function voterCountText({ tabs }: ClusterView): readonly [string, string] {
   const voting = tabs.filter(({ voter }) => voter)
   const connected = voting.filter(({ reach }) => reach === 'up').length
-  return voting.length < tabs.length ? CLUSTER.votersConnected(connected, voting.length) : CLUSTER.connected(connected, voting.length)
+  return voting.length < tabs.length
+    ? CLUSTER.votersConnected(connected, voting.length)
+    : CLUSTER.connected(connected, voting.length)
 }
 
-/** Describes this tab's role and term and the leader, for the cluster button's description and the panel's first line. */
+/**
+ * Describes this tab's role and term and the leader, for the cluster button's description and the panel's first line.
+ */
 export function leadershipText(cluster: ClusterView): string {
   return sentences(roleAndLeaderText(cluster), cluster.rests === true && cluster.leader !== null ? CLUSTER.idle : '')
 }
@@ -70,7 +81,9 @@ export function roleOf(tab: Tab): 'leader' | 'candidate' | 'follower' | 'learner
 /** A tab's role and connection state, for its row in the cluster table. */
 export function tabStatusText(tab: Tab, { leader, tabs }: ClusterView, now: Millis): string {
   if (tab.reach === 'unknown') return CLUSTER.notYetConnected
-  if (tab.reach === 'lost') return tab.lastHere === null ? CLUSTER.disconnected : CLUSTER.lastSeen(when(tab.lastHere, now))
+  if (tab.reach === 'lost') {
+    return tab.lastHere === null ? CLUSTER.disconnected : CLUSTER.lastSeen(when(tab.lastHere, now))
+  }
   return withRelay(CLUSTER.roles[tab.role === 'leader' && tab.id !== leader ? 'stranded' : roleOf(tab)], tab, tabs)
 }
 

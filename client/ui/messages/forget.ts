@@ -12,7 +12,11 @@ export function forgetTitle(name: string): string {
 }
 
 /** `pending`: how many of this browser's edits are not agreed yet. `fromServer`: the server's copy is deleted too. */
-export function forgetWarning({ others, onlyHere, serverCopy }: Elsewhere, pending: number, fromServer = false): string {
+export function forgetWarning(
+  { others, onlyHere, serverCopy }: Elsewhere,
+  pending: number,
+  fromServer = false,
+): string {
   if (onlyHere) return FRONT.willBeDeleted
   const people = new Set(others.map((person) => person.id)).size
   const lostEdits = pending > 0 ? FRONT.wouldBeLost(pending) : ''
@@ -25,5 +29,7 @@ export function forgetWarning({ others, onlyHere, serverCopy }: Elsewhere, pendi
   }
   const theyKeep = FRONT.theyKeep(listUsers(others), people)
   if (staysOnServer) return sentences(theyKeep, SERVER_COPY.stays, lostEdits)
-  return fromServer ? sentences(theyKeep, FRONT.whileOpen, SERVER_COPY.unseenLost) : sentences(theyKeep, lostEdits || FRONT.whileOpen)
+  return fromServer
+    ? sentences(theyKeep, FRONT.whileOpen, SERVER_COPY.unseenLost)
+    : sentences(theyKeep, lostEdits || FRONT.whileOpen)
 }

@@ -20,7 +20,10 @@ export function count(n: number, what: keyof Texts['counted']): string {
   return COUNTED[what](n)
 }
 
-/** Lists users by name, each once: "Ben", "Ben and Chi", "Ben, Chi and Dov". A long list is cut to "Ben, Chi, Dov and 27 others". */
+/**
+ * Lists users by name, each once: "Ben", "Ben and Chi", "Ben, Chi and Dov". A long list is cut to "Ben, Chi, Dov and 27
+ * others".
+ */
 export function listUsers(people: readonly Person[], last: 'and' | 'or' = 'and'): string {
   const names = [...new Map(people.map((person) => [person.id, nameOf(person)])).values()]
   return FORMAT.list(
@@ -86,9 +89,13 @@ function relativeTime(at: Millis, now: Millis, texts: Texts['when']): string {
   const then = new Date(at)
   const today = new Date(now)
   if (then.toDateString() === today.toDateString()) return texts.today(FORMAT.time(then))
-  if (then.toDateString() === new Date(today.getFullYear(), today.getMonth(), today.getDate() - 1).toDateString()) return texts.yesterday
+  if (then.toDateString() === new Date(today.getFullYear(), today.getMonth(), today.getDate() - 1).toDateString()) {
+    return texts.yesterday
+  }
   const isThisWeek = at < now && at >= new Date(today.getFullYear(), today.getMonth(), today.getDate() - 6).getTime()
-  return isThisWeek ? texts.weekday(FORMAT.weekday(then)) : texts.date(FORMAT.date(then, then.getFullYear() !== today.getFullYear()))
+  return isThisWeek
+    ? texts.weekday(FORMAT.weekday(then))
+    : texts.date(FORMAT.date(then, then.getFullYear() !== today.getFullYear()))
 }
 
 /** Collapses a text to one line and truncates it to `max` grapheme clusters. */
@@ -96,11 +103,13 @@ export function short(text: string, max = 40): string {
   const line = text.replaceAll(/\s+/g, ' ')
   if (line.length <= max) return line
   const prefix: string[] = []
-  for (const character of characters(line))
-    if (prefix.push(character) > max)
+  for (const character of characters(line)) {
+    if (prefix.push(character) > max) {
       return `${prefix
         .slice(0, max - 1)
         .join('')
         .trimEnd()}…`
+    }
+  }
   return line
 }

@@ -36,7 +36,10 @@ export function typingText({ by, me }: Typist, too: boolean): string {
   return too ? ITEM.isTypingToo(nameOf(by)) : ITEM.isTyping(nameOf(by))
 }
 
-/** The limit is in UTF-16 units, of which an emoji takes several. For such texts, the message says how many characters to remove. */
+/**
+ * The limit is in UTF-16 units, of which an emoji takes several. For such texts, the message says how many characters
+ * to remove.
+ */
 export function tooLong(text: string): string {
   // Skip the grapheme count for very long texts.
   const isCounted = text.length <= 10 * TEXT_MAX && charactersFrom(text, 0) < text.length

@@ -27,13 +27,17 @@ export function summarizeChanges(changes: readonly ActivityEntry[], from: Millis
   // Headings are not items, so they count only if nothing else changed.
   const counted = changes.every(({ heading }) => heading) ? changes : changes.filter(({ heading }) => !heading)
   for (const { by, did, item, number } of counted) {
-    const person = people.get(by?.id ?? null) ?? { by, did: new Map<ActivityEntry['did'], Set<string | null | number>>() }
+    const person = people.get(by?.id ?? null) ?? {
+      by,
+      did: new Map<ActivityEntry['did'], Set<string | null | number>>(),
+    }
     people.set(by?.id ?? null, person)
     person.did.set(did, (person.did.get(did) ?? new Set()).add(item ?? number))
   }
   const each = [...people.values()]
-  if (each.reduce((parts, { did }) => parts + did.size, 0) > PARTS_MAX)
+  if (each.reduce((parts, { did }) => parts + did.size, 0) > PARTS_MAX) {
     return EVENT_TEXTS.changes(since(from, now), changes.length, listUsers(each.flatMap(({ by }) => by ?? [])))
+  }
   return EVENT_TEXTS.sum(
     since(from, now),
     each.map(({ by, did }) => ({

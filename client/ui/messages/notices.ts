@@ -9,7 +9,10 @@ import { iceProblemText } from './ice-problems.ts'
 import { isolate } from './user-text.ts'
 
 type NoticeFormatters = {
-  readonly [is in ShownNotice['is']]: (notice: Extract<ShownNotice, { is: is }>, now: Millis) => readonly [string, string]
+  readonly [is in ShownNotice['is']]: (
+    notice: Extract<ShownNotice, { is: is }>,
+    now: Millis,
+  ) => readonly [string, string]
 }
 
 const TEXTS = textsOf('notices')
@@ -29,7 +32,10 @@ const NOTICES: NoticeFormatters = {
     OLD_CHANGES.title,
     OLD_CHANGES.by(by.every((one) => one !== null) ? listUsers(by) : listNames(by.map(authorName))),
   ],
-  stopped: ({ canRefetch }) => [TEXTS.stopped, sentences(TEXTS.copyDamaged, canRefetch ? TEXTS.freshCopyAvailable : '')],
+  stopped: ({ canRefetch }) => [
+    TEXTS.stopped,
+    sentences(TEXTS.copyDamaged, canRefetch ? TEXTS.freshCopyAvailable : ''),
+  ],
   'storage-full': ({ lacks }) => [TEXTS.storageFull, TEXTS.storageFullFor[lacks]],
   'too-old': () => TEXTS.tooOld,
   'sign-in': ({ unstored }) => [SIGN_IN.title, whereEditsAre(unstored)],
@@ -44,11 +50,14 @@ const NOTICES: NoticeFormatters = {
     const edits = kept === null || areServers(people) ? whereEditsAre(kept === null) : TEXTS.keptUntil(kept)
     return [TEXTS.waitingFor(whom(people, missing, tabs.map(nameOfDevice))), edits]
   },
-  'read-only': ({ missing, needed }) => [TEXTS.readOnly, (areServers(missing) ? TEXTS.waitingFor : TEXTS.toEdit)(whom(missing, needed))],
+  'read-only': ({ missing, needed }) => [
+    TEXTS.readOnly,
+    (areServers(missing) ? TEXTS.waitingFor : TEXTS.toEdit)(whom(missing, needed)),
+  ],
   newcomer: ({ missing }) => newcomerTexts(missing),
   'force-cluster': ({ missing, kept }, now) => awayTexts(missing, kept, now),
   back: ({ back, device, conflicts }) => deviceBackTexts(back, device, conflicts),
-  'unreachable': ({ unstored, iceProblem }) => [
+  unreachable: ({ unstored, iceProblem }) => [
     GENERAL.unreachable,
     sentences(iceProblem === undefined ? TEXTS.tryingIndirect : iceProblemText(iceProblem), whereEditsAre(unstored)),
   ],
@@ -75,7 +84,8 @@ const areServers = (people: readonly Person[]): boolean => people.every(({ isSer
 const whereEditsAre = (isOnlyHeld = false): string => (isOnlyHeld ? TEXTS.held : TEXTS.kept)
 
 /**
- * Names the members being waited for: "Ben", "Ben and Chi", "Ben, Chi or Dov", "two tabs of Ben, Chi and Dov". `names`: the label for each.
+ * Names the members being waited for: "Ben", "Ben and Chi", "Ben, Chi or Dov", "two tabs of Ben, Chi and Dov". `names`:
+ * the label for each.
  */
 function whom(people: readonly Person[], needed: number, names = people.map(nameOf)): string {
   if (needed >= people.length) return listNames(names)
@@ -86,6 +96,9 @@ function whom(people: readonly Person[], needed: number, names = people.map(name
 /** A notice's bold heading and its body. */
 export function noticeTexts(notice: ShownNotice, now: Millis): readonly [string, string] {
   // The table has an entry for each kind of notice, but TypeScript cannot correlate the key with the argument.
-  const [title, body] = (NOTICES[notice.is] as (notice: ShownNotice, now: Millis) => readonly [string, string])(notice, now)
+  const [title, body] = (NOTICES[notice.is] as (notice: ShownNotice, now: Millis) => readonly [string, string])(
+    notice,
+    now,
+  )
   return [title, notice.keeper === undefined ? body : sentences(SERVER[notice.keeper] + GENERAL.stop, body)]
 }

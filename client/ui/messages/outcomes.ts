@@ -14,7 +14,9 @@ const NAMED_MAX = 3
 /** One phrase has no full stop. Several become sentences. */
 export function phrases(all: readonly string[]): string {
   const given = [...new Set(all)].filter((phrase) => phrase !== '')
-  return given.length < 2 ? (given[0] ?? '') : sentences(...given.map((one) => (one.endsWith(GENERAL.stop) ? one : one + GENERAL.stop)))
+  return given.length < 2
+    ? (given[0] ?? '')
+    : sentences(...given.map((one) => (one.endsWith(GENERAL.stop) ? one : one + GENERAL.stop)))
 }
 
 export function summaryPhrases(summary: StepSummary | FailedStep): readonly string[] {
@@ -41,7 +43,11 @@ export function summaryPhrases(summary: StepSummary | FailedStep): readonly stri
 }
 
 function addedPhrases({ count, untick = [], skipped = [], repeated = [] }: AddSummary): readonly string[] {
-  const about = (texts: readonly string[], named: (texts: string) => string, counted: (items: number) => string): string => {
+  const about = (
+    texts: readonly string[],
+    named: (texts: string) => string,
+    counted: (items: number) => string,
+  ): string => {
     if (texts.length > NAMED_MAX) return counted(texts.length)
     const quoted = texts.map((text) => TOASTS.quoted(isolate(short(text))))
     return texts.length === 0 ? '' : named(FORMAT.list(quoted, 'and'))

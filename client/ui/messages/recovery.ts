@@ -79,7 +79,9 @@ export function missingTexts(missing: readonly Tab[], pendingEdits: number, now:
   const who = whoIsMissing(missing)
   const last = lastHere(missing)
   return [
-    last === null ? MISSING.disconnected(who, pluralCount(missing)) : MISSING.lastSeen(who, pluralCount(missing), when(last, now)),
+    last === null
+      ? MISSING.disconnected(who, pluralCount(missing))
+      : MISSING.lastSeen(who, pluralCount(missing), when(last, now)),
     MISSING.goesToThem(pendingEdits, isSingleDevice(missing)),
   ]
 }
@@ -89,10 +91,15 @@ export function ownCopyText(copy: OwnCopy | null, away: readonly Person[] | null
   const asOf = copy?.asOf ?? null
   const own = asOf === null ? null : MISSING.yourCopy(when(asOf, now))
   if (away === null) return own
-  return own === null ? newerChangesText(away) : sentences(`${own}${GENERAL.stop}`, newerChangesText(away, SHORT_NAMES_MAX))
+  return own === null
+    ? newerChangesText(away)
+    : sentences(`${own}${GENERAL.stop}`, newerChangesText(away, SHORT_NAMES_MAX))
 }
 
-/** Warns that these users, who are not online when this browser is, may have newer changes. A server cannot be asked to open the list. */
+/**
+ * Warns that these users, who are not online when this browser is, may have newer changes. A server cannot be asked to
+ * open the list.
+ */
 export function newerChangesText(away: readonly Person[], max = NAMES_MAX): string {
   const users = away.filter(({ isServer }) => isServer !== true)
   if (users.length === 0 && away.length > 0) return SERVER_COPY.notConnected
@@ -101,8 +108,9 @@ export function newerChangesText(away: readonly Person[], max = NAMES_MAX): stri
 
 /** "waits for Ben", "2 wait for Ben" */
 export function waitsFor(away: readonly Person[], edits?: number): string {
-  if (away.length > 0 && away.every(({ isServer }) => isServer === true))
+  if (away.length > 0 && away.every(({ isServer }) => isServer === true)) {
     return edits === undefined ? SERVER_COPY.waits : SERVER_COPY.editsWait(edits)
+  }
   const who = whomItWaitsFor(away)
   return edits === undefined ? MISSING.waits(who) : MISSING.editsWait(edits, who)
 }
@@ -112,8 +120,15 @@ function whomItWaitsFor(away: readonly Person[], max = NAMES_MAX): string {
   return away.length === 0 || away.length > 2 || letters > max ? MISSING.others : listNames(away.map(nameOf))
 }
 
-/** The notice after reconciliation. `device`: the type of device that returned. `conflicts`: how many of its changes conflict. */
-export function deviceBackTexts({ who, me, changes }: DeviceBack, device: string | null, conflicts: number): readonly [string, string] {
+/**
+ * The notice after reconciliation. `device`: the type of device that returned. `conflicts`: how many of its changes
+ * conflict.
+ */
+export function deviceBackTexts(
+  { who, me, changes }: DeviceBack,
+  device: string | null,
+  conflicts: number,
+): readonly [string, string] {
   const conflictSummary = conflicts === 0 ? '' : BACK.conflicts(conflicts)
   if (me) return [BACK.wentOn(device), sentences(BACK.allMerged, conflictSummary)]
   return [
@@ -123,10 +138,13 @@ export function deviceBackTexts({ who, me, changes }: DeviceBack, device: string
 }
 
 /**
- * Describes the version that lost a conflict, and labels the button that restores it. Another user's take has no button, since a user can
- * only take items for themselves.
+ * Describes the version that lost a conflict, and labels the button that restores it. Another user's take has no
+ * button, since a user can only take items for themselves.
  */
-export function conflictTexts(conflict: ShownConflict, device: string | null): readonly [text: string, use: string | null] {
+export function conflictTexts(
+  conflict: ShownConflict,
+  device: string | null,
+): readonly [text: string, use: string | null] {
   const isOwn = conflict.isOfOthers !== true
   const useVersion = isOwn ? RECOVERY.useMine : RECOVERY.useOther
   switch (conflict.is) {
@@ -145,7 +163,10 @@ export function conflictTexts(conflict: ShownConflict, device: string | null): r
     case 'deleted':
       return [isOwn ? BACK.youDeleted : OTHER_COPY.deleted, BACK.deleteIt]
     case 'gone':
-      return [isOwn ? BACK.somebodyDeleted(isolate(conflict.had)) : OTHER_COPY.had(isolate(conflict.had)), GENERAL.addAgain]
+      return [
+        isOwn ? BACK.somebodyDeleted(isolate(conflict.had)) : OTHER_COPY.had(isolate(conflict.had)),
+        GENERAL.addAgain,
+      ]
   }
 }
 

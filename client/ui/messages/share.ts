@@ -11,7 +11,9 @@ export function whoCanRead(serverCopy: Elsewhere['serverCopy'], onServer: Server
   const isKeptNow = onServer?.is !== undefined && !['off', 'lost', 'unreachable'].includes(onServer.is)
   // The keeper's status, shown right below, says that the operator can read the list.
   if (isKeptNow) return SERVER.link
-  if (serverCopy === 'present' && onServer === undefined) return sentences(SERVER.link, SERVER.keeps + GENERAL.stop, SERVER.keepsHelp)
+  if (serverCopy === 'present' && onServer === undefined) {
+    return sentences(SERVER.link, SERVER.keeps + GENERAL.stop, SERVER.keepsHelp)
+  }
   if (serverCopy !== undefined) return sentences(SERVER.link, SERVER_COPY.wasKept)
   return onServer === null ? GENERAL.whoeverHasTheLink : sentences(SERVER.link, SERVER_COPY.unlessKept)
 }

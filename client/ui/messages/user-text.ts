@@ -1,6 +1,6 @@
 /**
- * Wraps user content, such as names, in Unicode bidi isolates inside UI sentences. The isolates give it its own text direction, and let
- * UserText.svelte exclude it from browser translation.
+ * Wraps user content, such as names, in Unicode bidi isolates inside UI sentences. The isolates give it its own text
+ * direction, and let UserText.svelte exclude it from browser translation.
  */
 const [ISOLATE_START, ISOLATE_END] = ['\u2068', '\u2069']
 const MARKS = new RegExp(`[${ISOLATE_START}${ISOLATE_END}]`, 'g')

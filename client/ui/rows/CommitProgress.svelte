@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * A ring around an item's checkbox that shows replication progress. After 150 ms it draws one arc per voter, filled for each that has
-   * stored the edit. After a slow commit, it turns green and disappears. An agreed item has no ring.
+   * A ring around an item's checkbox that shows replication progress. After 150 ms it draws one arc per voter, filled
+   * for each that has stored the edit. After a slow commit, it turns green and disappears. An agreed item has no ring.
    */
   import { deadlinePassed } from '../components/delayed.svelte.ts'
   import type { Millis, ItemStatus } from '../../view.ts'
@@ -13,7 +13,8 @@
   const LATE_MS = 2_000
   const CLOSED_MS = 1_200
   /** The outline of a rounded square, whose length is set to 100 by `pathLength`. */
-  const RING_PATH = 'M16 2.2h5.3a8.5 8.5 0 0 1 8.5 8.5v10.6a8.5 8.5 0 0 1-8.5 8.5H10.7a8.5 8.5 0 0 1-8.5-8.5V10.7a8.5 8.5 0 0 1 8.5-8.5z'
+  const RING_PATH =
+    'M16 2.2h5.3a8.5 8.5 0 0 1 8.5 8.5v10.6a8.5 8.5 0 0 1-8.5 8.5H10.7a8.5 8.5 0 0 1-8.5-8.5V10.7a8.5 8.5 0 0 1 8.5-8.5z'
   const GAP = 4
 
   const showsRing = deadlinePassed(() => (status.is === 'pending' ? status.since + QUIET_MS : null))
@@ -57,7 +58,9 @@
     <span class="plain" aria-hidden="true">{status.storedIn}/{status.of}</span>
   </span>
 {:else if isClosed}
-  <span class="commit-progress"><svg class="closed" viewBox="0 0 32 32" aria-hidden="true"><path d={RING_PATH} /></svg></span>
+  <span class="commit-progress"
+    ><svg class="closed" viewBox="0 0 32 32" aria-hidden="true"><path d={RING_PATH} /></svg></span
+  >
 {/if}
 
 <style>

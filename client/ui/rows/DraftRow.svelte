@@ -1,5 +1,7 @@
 <script lang="ts">
-  /** A new row that is not an item yet. Enter opens it next to the current row, and it becomes an item when submitted. */
+  /**
+   * A new row that is not an item yet. Enter opens it next to the current row, and it becomes an item when submitted.
+   */
   import type { Controls, Editing } from '../list/controls.svelte.ts'
   import Editor from './Editor.svelte'
   import { GENERAL } from '../messages/general.ts'
@@ -8,7 +10,9 @@
   let { controls, editing }: { controls: Controls; editing: Editing } = $props()
 
   let duplicate = $derived(
-    editing.text.trim() === '' || (editing.what === 'draft' && editing.isAdded) ? null : controls.duplicates.findTyped(editing.text),
+    editing.text.trim() === '' || (editing.what === 'draft' && editing.isAdded)
+      ? null
+      : controls.duplicates.findTyped(editing.text),
   )
 </script>
 
@@ -16,7 +20,8 @@
   <span class="check" aria-hidden="true"><i></i></span>
   <div class="text"><Editor {controls} {editing} label={GENERAL.addAnItemHere} /></div>
   {#if editing.text.length > TEXT_MAX}<span class="why" role="status">{tooLong(editing.text)}</span>{/if}
-  {#if duplicate !== null}<span class="why hint" role="status">{duplicate.done ? GENERAL.willBeUnticked : GENERAL.onTheListAlready}</span
+  {#if duplicate !== null}<span class="why hint" role="status"
+      >{duplicate.done ? GENERAL.willBeUnticked : GENERAL.onTheListAlready}</span
     >{/if}
 </div>
 

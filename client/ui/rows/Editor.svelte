@@ -21,8 +21,8 @@
   let { controls, editing, label, description = null }: Props = $props()
 
   /**
-   * Keeps the field clear of the toolbar and the on-screen keyboard, also as the text grows. A field that was merely recreated does not
-   * scroll, because the user may have scrolled away from it.
+   * Keeps the field clear of the toolbar and the on-screen keyboard, also as the text grows. A field that was merely
+   * recreated does not scroll, because the user may have scrolled away from it.
    */
   function keepVisible(field: HTMLTextAreaElement): () => void {
     const reveal = (): void => {
@@ -36,7 +36,9 @@
     })
     growth.observe(field)
     const controller = new AbortController()
-    window.visualViewport?.addEventListener('resize', () => requestAnimationFrame(reveal), { signal: controller.signal })
+    window.visualViewport?.addEventListener('resize', () => requestAnimationFrame(reveal), {
+      signal: controller.signal,
+    })
     return () => {
       growth.disconnect()
       controller.abort()
@@ -62,16 +64,22 @@
       const now = controls.editing
       const item = now?.what === 'item' ? controls.item(now.id) : undefined
       if (item === undefined || document.activeElement !== field) return
-      controls.action({ do: 'caret', at: { item: item.id, at: mapCaret(field.value, item.text, field.selectionStart) } })
+      controls.action({
+        do: 'caret',
+        at: { item: item.id, at: mapCaret(field.value, item.text, field.selectionStart) },
+      })
     }
-    for (const type of ['selectionchange', 'input']) document.addEventListener(type, publish, { signal: controller.signal })
+    for (const type of ['selectionchange', 'input']) {
+      document.addEventListener(type, publish, { signal: controller.signal })
+    }
     return () => {
       controller.abort()
       controls.action({ do: 'caret', at: null })
     }
   }
 
-  const isWithin = (text: string, at: number): boolean => text.slice(0, at).trim() !== '' && text.slice(at).trim() !== ''
+  const isWithin = (text: string, at: number): boolean =>
+    text.slice(0, at).trim() !== '' && text.slice(at).trim() !== ''
 
   /** Preserves the caret when the text is changed programmatically. The browser would move it to the end. */
   function keepCaret(field: HTMLTextAreaElement): void {
@@ -159,7 +167,11 @@
   function go(here: string | null, to: 'up' | 'down', column: number): void {
     // For a draft row, the item above is the one it was opened after.
     const neighbour =
-      editing.what === 'draft' && to === 'up' ? here : here === null ? (controls.visible[0]?.id ?? null) : controls.neighbour(here, to)
+      editing.what === 'draft' && to === 'up'
+        ? here
+        : here === null
+          ? (controls.visible[0]?.id ?? null)
+          : controls.neighbour(here, to)
     if (neighbour !== null) return controls.edit(neighbour, to === 'up' && column === 0 ? Infinity : column)
     if (to === 'down') {
       controls.finishEditing()
@@ -191,7 +203,8 @@
   function onblur(event: FocusEvent & { currentTarget: HTMLTextAreaElement }): void {
     // Keep editing if the rows are being reordered, or if only the window lost focus.
     if (controls.rearranging !== null || document.activeElement === event.currentTarget) return
-    // Closing an empty draft row shifts the rows below it. Wait until the pointer is released, or the click would be lost.
+    // Closing an empty draft row shifts the rows below it. Wait until the pointer is released, or the click would be
+    // lost.
     const left = editing
     controls.order.afterPress(() => controls.isTyping(left) && controls.finishEditing())
   }

@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** Shows who has taken the item: a flag at the end of the row and a margin note. Clicking one's own flag releases the take. */
+  /**
+   * Shows who has taken the item: a flag at the end of the row and a margin note. Clicking one's own flag releases the
+   * take.
+   */
   import Flag from '../cluster/Flag.svelte'
   import type { Controls } from '../list/controls.svelte.ts'
   import Icon from '../components/Icon.svelte'

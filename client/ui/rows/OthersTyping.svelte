@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** Shows other users editing this item: their carets in the text, the first one's flag at the end of the row, and a margin note. */
+  /**
+   * Shows other users editing this item: their carets in the text, the first one's flag at the end of the row, and a
+   * margin note.
+   */
   import Flag from '../cluster/Flag.svelte'
   import { measureCaret, type CaretPlace } from './caret-place.ts'
   import UserText from '../components/UserText.svelte'
@@ -25,8 +28,9 @@
     const measure = (): void => {
       // While this user is editing, measure the editor's invisible sizing copy.
       const textElement = text.querySelector<HTMLElement>('.size') ?? text.querySelector<HTMLElement>(':scope > span')
-      if (textElement !== null)
+      if (textElement !== null) {
         places = typists.map(({ at }) => measureCaret(textElement, mapCaret(item.text, typed ?? item.text, at), row))
+      }
     }
     $effect(measure)
     $effect(() => {
@@ -43,8 +47,11 @@
   {#each typists as { tab, by }, nth (tab)}
     {@const place = places[nth]}
     {#if place !== undefined}
-      <i data-caret style:translate="{place.left}px {place.top}px" style:height="{place.height}px" style:--hue="var(--{by.flag.hue})"
-        ><Flag flag={by.flag} size={10} /></i
+      <i
+        data-caret
+        style:translate="{place.left}px {place.top}px"
+        style:height="{place.height}px"
+        style:--hue="var(--{by.flag.hue})"><Flag flag={by.flag} size={10} /></i
       >
     {/if}
   {/each}

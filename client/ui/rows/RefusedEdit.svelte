@@ -6,12 +6,16 @@
   import { GENERAL } from '../messages/general.ts'
   import { refusalText } from '../messages/items.ts'
 
-  let { item, status, controls }: { item: Item; status: Extract<ItemStatus, { is: 'refused' }>; controls: Controls } = $props()
+  let { item, status, controls }: { item: Item; status: Extract<ItemStatus, { is: 'refused' }>; controls: Controls } =
+    $props()
 
   let remedy = $derived.by((): { readonly label: string; readonly act: () => void } | null => {
     if (status.why === 'too-long') return { label: GENERAL.edit, act: () => controls.edit(item.id) }
     if (status.why === 'full') return null
-    return { label: status.why === 'unknown' ? GENERAL.sendAgain : GENERAL.addAgain, act: () => controls.resubmit(item.id) }
+    return {
+      label: status.why === 'unknown' ? GENERAL.sendAgain : GENERAL.addAgain,
+      act: () => controls.resubmit(item.id),
+    }
   })
 </script>
 
@@ -21,7 +25,9 @@
     <button type="button" class="button line small" tabindex="-1" onclick={remedy.act}>{remedy.label}</button>
   {/if}
   {#if status.why !== 'too-long'}
-    <button type="button" class="button small" tabindex="-1" onclick={() => controls.dismiss(item.id)}>{GENERAL.acknowledge}</button>
+    <button type="button" class="button small" tabindex="-1" onclick={() => controls.dismiss(item.id)}
+      >{GENERAL.acknowledge}</button
+    >
   {/if}
 </div>
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * The row of an item or a heading. Its grid reserves space for every state, so that a state change causes no layout shift. The focus
-   * target is an item's native checkbox, or a heading's fold button.
+   * The row of an item or a heading. Its grid reserves space for every state, so that a state change causes no layout
+   * shift. The focus target is an item's native checkbox, or a heading's fold button.
    */
   import ChangeMarker from '../list/ChangeMarker.svelte'
   import Conflicts from '../list/Conflicts.svelte'
@@ -32,7 +32,10 @@
     controls: Controls
     state: RowState
     locked: boolean
-    /** For screen readers, because the browser counts only the rows that it has laid out. The size is -1 if unknown, and null in a short list. */
+    /**
+     * For screen readers, because the browser counts only the rows that it has laid out. The size is -1 if unknown, and
+     * null in a short list.
+     */
     setSize: number | null
     position: number | null
     dragged: boolean
@@ -50,14 +53,22 @@
     const status = item.status.is !== 'agreed' ? `mark-${item.id}` : changed === undefined ? null : `changed-${item.id}`
     const held = item.holder === undefined ? null : `held-${item.id}`
     const repeated = own.isRepeated ? `repeated-${item.id}` : null
-    return [typists === undefined ? null : `typing-${item.id}`, held, repeated, status].filter((id) => id !== null).join(' ') || null
+    return (
+      [typists === undefined ? null : `typing-${item.id}`, held, repeated, status]
+        .filter((id) => id !== null)
+        .join(' ') || null
+    )
   })
 
-  // A list may have thousands of rows, nearly all idle. Until a row becomes active, it is plain markup without timers or child components.
+  // A list may have thousands of rows, nearly all idle. Until a row becomes active, it is plain markup without timers
+  // or child components.
   let isActive = $state(false)
   $effect.pre(() => {
-    const isMarked = conflicts !== undefined || changed !== undefined || item.other !== undefined || item.holder?.wasFirst === true
-    if (isMarked || own.isRepeated || item.status.is !== 'agreed' || typists !== undefined || own.editing !== null) isActive = true
+    const isMarked =
+      conflicts !== undefined || changed !== undefined || item.other !== undefined || item.holder?.wasFirst === true
+    if (isMarked || own.isRepeated || item.status.is !== 'agreed' || typists !== undefined || own.editing !== null) {
+      isActive = true
+    }
   })
   let links = $derived(HAS_LINK.test(item.text) ? withLinks(item.text) : null)
   /** Getters instead of calls in the markup, which would add two signals to each of thousands of rows. */
@@ -111,7 +122,12 @@
   {/if}
   <div class="text" role={item.heading ? 'heading' : null} aria-level={item.heading ? 2 : null}>
     {#if editing !== null}
-      <Editor {controls} {editing} label={ITEM.edit(item.text)} description={typists === undefined ? null : `typing-${item.id}`} />
+      <Editor
+        {controls}
+        {editing}
+        label={ITEM.edit(item.text)}
+        description={typists === undefined ? null : `typing-${item.id}`}
+      />
     {:else}
       <span dir="auto" translate="no"
         >{#if links === null}{item.text}{:else}{#each links as piece, i (i)}{#if typeof piece === 'string'}{piece}{:else}<a

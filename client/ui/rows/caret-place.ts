@@ -14,7 +14,10 @@ export function measureCaret(element: HTMLElement, at: number, frame: HTMLElemen
   return { left: box.x - left, top: box.top - top, height: box.height }
 }
 
-function boxAt(element: HTMLElement, at: number): { readonly x: number; readonly top: number; readonly height: number } {
+function boxAt(
+  element: HTMLElement,
+  at: number,
+): { readonly x: number; readonly top: number; readonly height: number } {
   const isRtl = getComputedStyle(element).direction === 'rtl'
   const [text, offset] = textAt(element, at)
   if (text !== null) {
@@ -32,7 +35,11 @@ function boxAt(element: HTMLElement, at: number): { readonly x: number; readonly
     }
   }
   const all = element.getBoundingClientRect()
-  return { x: isRtl ? all.right : all.left, top: all.top, height: Number.parseFloat(getComputedStyle(element).lineHeight) }
+  return {
+    x: isRtl ? all.right : all.left,
+    top: all.top,
+    height: Number.parseFloat(getComputedStyle(element).lineHeight),
+  }
 }
 
 /** The text node and offset for `at`. A text with links has several text nodes. */

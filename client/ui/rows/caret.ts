@@ -6,7 +6,8 @@ const MARGIN = 8
 
 export function showCaret(field: HTMLTextAreaElement): void {
   const box = field.getBoundingClientRect()
-  const ceiling = Math.max(visibleSpan().top, document.querySelector('header')?.getBoundingClientRect().bottom ?? 0) + MARGIN
+  const ceiling =
+    Math.max(visibleSpan().top, document.querySelector('header')?.getBoundingClientRect().bottom ?? 0) + MARGIN
   const floor = visibleBottom() - MARGIN
   // Show the whole text if it fits, otherwise the caret's line.
   const { top, bottom } = box.height <= floor - ceiling ? box : caretLine(field)

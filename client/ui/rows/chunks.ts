@@ -1,7 +1,7 @@
 /**
- * Divides a long list into chunks. Browsers check every child of a list before each frame, which is too slow with thousands, so
- * consecutive rows share a wrapper element. A row stays in its chunk while the order is unchanged. A row that moves to another chunk is
- * recreated there.
+ * Divides a long list into chunks. Browsers check every child of a list before each frame, which is too slow with
+ * thousands, so consecutive rows share a wrapper element. A row stays in its chunk while the order is unchanged. A row
+ * that moves to another chunk is recreated there.
  */
 import { diffRows } from './diff.ts'
 import type { ItemId } from '../../view.ts'
@@ -31,8 +31,8 @@ export class Chunks<E extends RowEntry> {
   #nextId = 0
 
   /**
-   * Divides rows into chunks, reusing the objects of unchanged ones. When a chunk is split, the part with the row `held()` keeps its
-   * DOM elements, because the user may be about to click or type there. Call it from a $derived.
+   * Divides rows into chunks, reusing the objects of unchanged ones. When a chunk is split, the part with the row
+   * `held()` keeps its DOM elements, because the user may be about to click or type there. Call it from a $derived.
    */
   of(rows: readonly E[], held: () => ItemId | null): readonly Chunk<E>[] {
     const before = this.#rows
@@ -83,7 +83,8 @@ function draft<E extends RowEntry>(
   for (let at = 0; at < rows.length; at++) {
     const home = homes[at]!
     const isWithin: boolean = open !== null && open.home !== null && open.home === (home ?? ahead[at])
-    const hasSpace: boolean = open !== null && (home === null ? open.rows.length < CHUNK : canMerge(open, chunks[home]!))
+    const hasSpace: boolean =
+      open !== null && (home === null ? open.rows.length < CHUNK : canMerge(open, chunks[home]!))
     if (!isWithin && !hasSpace) parts.push((open = { home: null, rows: [] }))
     if (home !== null) open!.home = home
     open!.rows.push(rows[at]!)
@@ -105,8 +106,8 @@ function canMerge<E>({ home, rows }: Draft<E>, chunk: Chunk<E>): boolean {
 }
 
 /**
- * For each row, the index of its current chunk if it can stay there. Null for new and moved rows. As few rows as possible count as
- * moved.
+ * For each row, the index of its current chunk if it can stay there. Null for new and moved rows. As few rows as
+ * possible count as moved.
  */
 function homesOf<E extends RowEntry>(rows: readonly E[], chunks: readonly Chunk<E>[]): readonly (number | null)[] {
   const before = chunks.flatMap(({ rows }) => rows)

@@ -1,6 +1,6 @@
 /**
- * Finds what changed between two versions of a list. Unchanged rows keep their object identity, so only references are compared, and the
- * callers read only the changed rows.
+ * Finds what changed between two versions of a list. Unchanged rows keep their object identity, so only references are
+ * compared, and the callers read only the changed rows.
  */
 
 interface Identified {

@@ -1,6 +1,7 @@
 /**
- * Drag-and-drop reordering: by the handle with a mouse or pen, or by long press on touch. The row follows the pointer, a gap opens at the
- * drop position, and the page scrolls near its edges. Esc cancels. A long press without movement opens the row's menu.
+ * Drag-and-drop reordering: by the handle with a mouse or pen, or by long press on touch. The row follows the pointer,
+ * a gap opens at the drop position, and the page scrolls near its edges. Esc cancels. A long press without movement
+ * opens the row's menu.
  */
 import { rowElement, rowOf } from './steady-order.svelte.ts'
 import { DropGap } from './drop-gap.ts'
@@ -114,7 +115,11 @@ export class Drag {
     const row = this.#pointer === null || this.#rows === null ? null : rowElement(this.#rows, this.#pointer.item)
     if (this.#pointer === null || row === null) return
     this.#controls.finishEditing()
-    this.#gap = new DropGap(this.#rows!, row, new Set(movedWith(this.#controls.visible, this.#pointer.item).map(({ id }) => id)))
+    this.#gap = new DropGap(
+      this.#rows!,
+      row,
+      new Set(movedWith(this.#controls.visible, this.#pointer.item).map(({ id }) => id)),
+    )
     this.#controls.order.dragging = true
     this.#controls.current = this.#pointer.item
     this.id = this.#pointer.item
@@ -137,12 +142,21 @@ export class Drag {
     if (over === null) return
     const row = this.#controls.item(id)
     const to = this.#controls.positionOf(over.id)
-    const drop = row === undefined ? null : dropTarget(this.#controls.arrangementFor(row), row, to, y > (over.top + over.bottom) / 2)
+    const drop =
+      row === undefined
+        ? null
+        : dropTarget(this.#controls.arrangementFor(row), row, to, y > (over.top + over.bottom) / 2)
     this.#after = drop?.after
     if (drop === null) this.dropGap = this.#gap.open(null)
-    else if (drop.gap === to || drop.gap === to + 1) this.dropGap = this.#gap.open(drop.gap === to ? over.top : over.bottom)
+    else if (drop.gap === to || drop.gap === to + 1) {
+      this.dropGap = this.#gap.open(drop.gap === to ? over.top : over.bottom)
+    }
     // A row that is not rendered is far from the viewport, so the list's edge on that side can stand in for it.
-    else this.dropGap = this.#gap.open(this.#gap.topOf(this.#controls.visible[drop.gap]?.id) ?? (drop.gap > to ? list.bottom : list.top))
+    else {
+      this.dropGap = this.#gap.open(
+        this.#gap.topOf(this.#controls.visible[drop.gap]?.id) ?? (drop.gap > to ? list.bottom : list.top),
+      )
+    }
   }
 
   #scrollNearEdges(): void {

@@ -1,4 +1,7 @@
-/** Opens a gap at a dragged row's drop position by shifting the other rows. Each row's position is measured once, before it is shifted. */
+/**
+ * Opens a gap at a dragged row's drop position by shifting the other rows. Each row's position is measured once, before
+ * it is shifted.
+ */
 import { reducedMotion } from '../browser/clipboard-and-files.ts'
 import { rowElement } from './steady-order.svelte.ts'
 import type { ItemId } from '../../view.ts'
@@ -24,7 +27,9 @@ export class DropGap {
   readonly #moving: ReadonlySet<ItemId>
   readonly #places = new Map<HTMLElement, RowPlace>()
 
-  /** `own`: the row that will be dragged. `moving`: the rows that will follow it when it is dropped, which are dimmed. */
+  /**
+   * `own`: the row that will be dragged. `moving`: the rows that will follow it when it is dropped, which are dimmed.
+   */
   constructor(rows: HTMLElement, own: HTMLElement, moving: ReadonlySet<ItemId>) {
     this.#moving = moving
     this.#rows = rows
@@ -50,8 +55,8 @@ export class DropGap {
   }
 
   /**
-   * `landing`: the y coordinate of the row boundary at which the dragged row would be inserted, or null if it would not move. Returns the
-   * gap's position in px from the top of the list.
+   * `landing`: the y coordinate of the row boundary at which the dragged row would be inserted, or null if it would not
+   * move. Returns the gap's position in px from the top of the list.
    */
   open(landing: number | null): { readonly top: number; readonly height: number } {
     const { top: own, bottom } = this.#measure(this.#dragged)
@@ -80,7 +85,9 @@ export class DropGap {
       const { top, bottom } = chunk.getBoundingClientRect()
       if (bottom < 0) continue
       if (top > window.innerHeight) return
-      for (const row of chunk.children) if (row instanceof HTMLElement && row.dataset['item'] !== undefined) yield this.#measure(row)
+      for (const row of chunk.children) {
+        if (row instanceof HTMLElement && row.dataset['item'] !== undefined) yield this.#measure(row)
+      }
     }
   }
 

@@ -7,8 +7,8 @@ import type { Item, ItemId, EditBase } from '../../view.ts'
 export const DRAFT = ' draft'
 
 /**
- * `from` and `revision`: the text that the user began to edit, and its revision. `sent`: the text that was submitted since, but has not
- * appeared in the list yet.
+ * `from` and `revision`: the text that the user began to edit, and its revision. `sent`: the text that was submitted
+ * since, but has not appeared in the list yet.
  */
 export type Editing = { readonly text: string; readonly from: string; readonly caret: number } & (
   | { readonly what: 'item'; readonly id: ItemId; readonly revision: number; readonly sent?: string }
@@ -33,11 +33,14 @@ export function rebaseEdit(editing: Editing, shown: readonly Item[], find: (id: 
     const item = find(editing.id)
     if (item === undefined) return editing
     // The user has not typed anything yet, so adopt the new text.
-    if (editing.text === editing.from && item.text !== editing.from)
+    if (editing.text === editing.from && item.text !== editing.from) {
       return { ...editing, text: item.text, from: item.text, revision: item.revision }
+    }
     // The user's own text, submitted while the page was hidden, gets its revision only now.
     const isOwn = item.text === editing.from || item.text === editing.sent || item.text === clean(editing.text)
-    return isOwn && item.revision !== editing.revision ? { ...editing, from: item.text, revision: item.revision } : editing
+    return isOwn && item.revision !== editing.revision
+      ? { ...editing, from: item.text, revision: item.revision }
+      : editing
   }
   // A draft row keeps its position when the item above it is deleted.
   let { after } = editing
@@ -53,7 +56,8 @@ export function resumeEdit(row: Editing): Editing | null {
   const caret = row.text.length
   if (clean(row.text) === '') return null
   if (row.what === 'draft') return row.isAdded ? null : { ...row, caret }
-  // Text submitted during unload may not have been persisted, so forget that it was sent. If it was, the list will show it.
+  // Text submitted during unload may not have been persisted, so forget that it was sent. If it was, the list will show
+  // it.
   const { sent: _, ...typed } = row
   return { ...typed, caret }
 }
@@ -64,7 +68,8 @@ const WITHOUT_SPACES = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Thai}\
 /** Joins two lines, with a space unless their script uses none. The caret goes at the join. */
 export function joinLines(above: string, below: string): { readonly text: string; readonly caret: number } {
   const [last = '', next = ''] = [above.at(-1), below.trimStart()[0]]
-  const needsNoSpace = last === '' || next === '' || /\s/.test(last) || (WITHOUT_SPACES.test(last) && WITHOUT_SPACES.test(next))
+  const needsNoSpace =
+    last === '' || next === '' || /\s/.test(last) || (WITHOUT_SPACES.test(last) && WITHOUT_SPACES.test(next))
   const start = needsNoSpace ? above : `${above} `
   return { text: start + below.trimStart(), caret: start.length }
 }

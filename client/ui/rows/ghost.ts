@@ -1,4 +1,6 @@
-/** A ghost row: an item that another user deleted while it is being edited here. It stays visible with the typed text. */
+/**
+ * A ghost row: an item that another user deleted while it is being edited here. It stays visible with the typed text.
+ */
 import type { SteadyOrder } from './steady-order.svelte.ts'
 import type { ItemIndex } from '../list/item-index.ts'
 import { predecessor } from './order.ts'
@@ -27,7 +29,11 @@ export class Ghost {
   }
 
   /** Returns `items`, with the edited item reinserted at its old position if it was deleted. */
-  mergeInto(items: readonly Item[], edited: ItemId | null, deletedBy: (item: ItemId) => Person | null): readonly Item[] {
+  mergeInto(
+    items: readonly Item[],
+    edited: ItemId | null,
+    deletedBy: (item: ItemId) => Person | null,
+  ): readonly Item[] {
     const { shown } = this.#order
     const id = edited ?? this.item?.id
     if (id === undefined || this.#index.of(items).get(id) !== undefined) {

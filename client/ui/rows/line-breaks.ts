@@ -1,4 +1,7 @@
-/** Some phone keyboards insert a line break instead of sending an Enter key. This module detects that and treats it as Enter. */
+/**
+ * Some phone keyboards insert a line break instead of sending an Enter key. This module detects that and treats it as
+ * Enter.
+ */
 
 export type InsertedBreak =
   /** An Enter at offset `at`. `text` does not include the line break. */

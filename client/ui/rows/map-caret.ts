@@ -1,6 +1,7 @@
 /**
- * Maps the offset `at` in `from` to the corresponding offset in `to`, treating everything between their common prefix and suffix as
- * replaced. Needed because two users see different texts of an item until their edits are agreed. Offsets are in UTF-16 units.
+ * Maps the offset `at` in `from` to the corresponding offset in `to`, treating everything between their common prefix
+ * and suffix as replaced. Needed because two users see different texts of an item until their edits are agreed. Offsets
+ * are in UTF-16 units.
  */
 export function mapCaret(from: string, to: string, at: number): number {
   const common = Math.min(from.length, to.length)

@@ -1,6 +1,6 @@
 /**
- * Animates list changes. Moved rows slide to their new position, rows that others added or deleted fade, and the anchor row keeps its
- * position on screen.
+ * Animates list changes. Moved rows slide to their new position, rows that others added or deleted fade, and the anchor
+ * row keeps its position on screen.
  */
 import { FOCUS_TARGET, rowElement, rowOf, rowsBelow } from './steady-order.svelte.ts'
 import { reducedMotion } from '../browser/clipboard-and-files.ts'
@@ -19,14 +19,26 @@ export interface AnchorRow {
 
 export interface RowPositions {
   readonly rows: HTMLElement
-  readonly at: readonly { readonly id: ItemId; readonly element: HTMLElement; readonly top: number; readonly bottom: number }[]
+  readonly at: readonly {
+    readonly id: ItemId
+    readonly element: HTMLElement
+    readonly top: number
+    readonly bottom: number
+  }[]
   readonly anchor: { readonly id: ItemId; readonly element: HTMLElement | null; readonly top: number } | null
   /** The element below the list, if there is one. */
   readonly below: { readonly element: HTMLElement; readonly top: number } | null
-  readonly focus: { readonly element: HTMLElement; readonly row: ItemId | null; readonly caret: readonly [number, number] | null } | null
+  readonly focus: {
+    readonly element: HTMLElement
+    readonly row: ItemId | null
+    readonly caret: readonly [number, number] | null
+  } | null
 }
 
-/** Call this before the rows change. Returns the positions of visible rows, the row to keep in place, and the focused element. */
+/**
+ * Call this before the rows change. Returns the positions of visible rows, the row to keep in place, and the focused
+ * element.
+ */
 export function measureRows(rows: HTMLElement, anchor: AnchorRow | null): RowPositions {
   const at: { id: ItemId; element: HTMLElement; top: number; bottom: number }[] = []
   for (const element of rowsBelow(0, rows)) {
@@ -61,7 +73,10 @@ export function affectsViewport({ at, focus }: RowPositions, isAboveChanges: (ro
   return focus !== null || last === undefined || last.bottom < window.innerHeight || !isAboveChanges(last.id)
 }
 
-/** Call after the rows have changed, in the same frame. Unless `moves` is set, it only restores focus and scroll position. */
+/**
+ * Call after the rows have changed, in the same frame. Unless `moves` is set, it only restores focus and scroll
+ * position.
+ */
 export function animateChange(before: RowPositions, moves: boolean, keepsAnchor: boolean): void {
   const { rows } = before
   keepFocus(before)
@@ -80,13 +95,15 @@ export function animateChange(before: RowPositions, moves: boolean, keepsAnchor:
     const id = element.dataset['item']
     if (id === undefined || known.has(id)) continue
     if (element.getBoundingClientRect().top > window.innerHeight) break
-    if (element.dataset['status'] === 'agreed') element.animate({ opacity: [0, 1] }, { duration: FADE_MS, easing: 'ease-out' })
+    if (element.dataset['status'] === 'agreed') {
+      element.animate({ opacity: [0, 1] }, { duration: FADE_MS, easing: 'ease-out' })
+    }
   }
 }
 
 /**
- * Restores focus to an element that lost it by moving, or to its replacement if the row was recreated. Does nothing if another element has
- * been focused deliberately.
+ * Restores focus to an element that lost it by moving, or to its replacement if the row was recreated. Does nothing if
+ * another element has been focused deliberately.
  */
 function keepFocus({ rows, focus }: RowPositions): void {
   if (focus === null || (document.activeElement ?? document.body) !== document.body) return
@@ -134,6 +151,7 @@ function fadeOut(rows: HTMLElement, place: RowPositions['at'][number]): void {
 function focusIn(rows: HTMLElement): RowPositions['focus'] {
   const element = document.activeElement
   if (!(element instanceof HTMLElement) || !rows.contains(element)) return null
-  const caret = element instanceof HTMLTextAreaElement ? ([element.selectionStart, element.selectionEnd] as const) : null
+  const caret =
+    element instanceof HTMLTextAreaElement ? ([element.selectionStart, element.selectionEnd] as const) : null
   return { element, row: rowOf(element), caret }
 }

@@ -1,4 +1,7 @@
-/** Where a row goes when the user moves it by a step or drops it. An item may enter any section. A heading passes only whole sections. */
+/**
+ * Where a row goes when the user moves it by a step or drops it. An item may enter any section. A heading passes only
+ * whole sections.
+ */
 import type { Destination } from '../list/keys.ts'
 import { afterStep, predecessor } from './order.ts'
 import { sectionRange } from './sections.ts'
@@ -23,10 +26,14 @@ export interface Drop {
 }
 
 /**
- * The row that `row` follows after a step (null: at the start), or undefined if it would not move. An item goes to the top or end of its
- * section first, and from there to that of the list.
+ * The row that `row` follows after a step (null: at the start), or undefined if it would not move. An item goes to the
+ * top or end of its section first, and from there to that of the list.
  */
-export function stepTarget({ items, shown, visible, isSibling }: Arrangement, row: Item, step: Destination): ItemId | null | undefined {
+export function stepTarget(
+  { items, shown, visible, isSibling }: Arrangement,
+  row: Item,
+  step: Destination,
+): ItemId | null | undefined {
   if (row.heading) return sectionStep(items, visible, row, step)
   const [all, seen] = [shown.filter(isSibling), visible.filter(isSibling)]
   const at = seen.indexOf(row)
@@ -37,14 +44,24 @@ export function stepTarget({ items, shown, visible, isSibling }: Arrangement, ro
   return afterStep(all, seen, row.id, step)
 }
 
-function sectionStep(items: readonly Item[], visible: readonly Item[], row: Item, step: Destination): ItemId | null | undefined {
+function sectionStep(
+  items: readonly Item[],
+  visible: readonly Item[],
+  row: Item,
+  step: Destination,
+): ItemId | null | undefined {
   const headings = (step === 'up' || step === 'down' ? visible : items).filter(({ heading }) => heading)
   const at = headings.findIndex(({ id }) => id === row.id)
   const passed = headings[{ up: at - 1, down: at + 1, top: 0, end: headings.length - 1 }[step]]
-  return at < 0 || passed === undefined || passed.id === row.id ? undefined : beside(items, passed, step === 'down' || step === 'end')
+  return at < 0 || passed === undefined || passed.id === row.id
+    ? undefined
+    : beside(items, passed, step === 'down' || step === 'end')
 }
 
-/** The row to follow in order to be directly above or below the section of `row`. Undefined if another user has just deleted `row`. */
+/**
+ * The row to follow in order to be directly above or below the section of `row`. Undefined if another user has just
+ * deleted `row`.
+ */
 function beside(items: readonly Item[], row: Item, below: boolean): ItemId | null | undefined {
   const at = items.findIndex(({ id }) => id === row.id)
   if (at < 0) return undefined

@@ -6,10 +6,15 @@ import { clean, linesIn } from '../../text/clean.ts'
 import type { Item, ItemId, NewItem } from '../../view.ts'
 
 /**
- * The item that `id` follows after a move step (null: at the start), or undefined if it would not move. Steps count visible items, but the
- * result is valid in `all`, which includes hidden ones.
+ * The item that `id` follows after a move step (null: at the start), or undefined if it would not move. Steps count
+ * visible items, but the result is valid in `all`, which includes hidden ones.
  */
-export function afterStep(all: readonly Item[], visible: readonly Item[], id: ItemId, step: Destination): ItemId | null | undefined {
+export function afterStep(
+  all: readonly Item[],
+  visible: readonly Item[],
+  id: ItemId,
+  step: Destination,
+): ItemId | null | undefined {
   const at = visible.findIndex((item) => item.id === id)
   const before = visible[at - 1]
   const next = visible[at + 1]
@@ -25,11 +30,21 @@ export function predecessor(all: readonly Item[], id: ItemId): ItemId | null {
   return all[all.findIndex((item) => item.id === id) - 1]?.id ?? null
 }
 
-/** The row that takes over from row `id` of `before`: the next one that stays, else the previous one. Null if there is none. */
-export function nearestRemaining(before: readonly { readonly id: ItemId }[], id: ItemId, stays: (id: ItemId) => boolean): ItemId | null {
+/**
+ * The row that takes over from row `id` of `before`: the next one that stays, else the previous one. Null if there is
+ * none.
+ */
+export function nearestRemaining(
+  before: readonly { readonly id: ItemId }[],
+  id: ItemId,
+  stays: (id: ItemId) => boolean,
+): ItemId | null {
   const at = before.findIndex((row) => row.id === id)
   if (at < 0) return null
-  return (before.slice(at + 1).find((row) => stays(row.id)) ?? before.slice(0, at).findLast((row) => stays(row.id)))?.id ?? null
+  return (
+    (before.slice(at + 1).find((row) => stays(row.id)) ?? before.slice(0, at).findLast((row) => stays(row.id)))?.id ??
+    null
+  )
 }
 
 /** Moves an item, or a heading with its items. */
@@ -47,7 +62,9 @@ export function heldBack(shown: readonly Item[], next: readonly Item[]): readonl
   return shown.map((item) => latest.get(item.id) ?? item)
 }
 
-/** Applies the additions, deletions and values of `next`, but keeps the relative order of items that are already shown. */
+/**
+ * Applies the additions, deletions and values of `next`, but keeps the relative order of items that are already shown.
+ */
 export function inPlace(shown: readonly Item[], next: readonly Item[]): readonly Item[] {
   const latest = new Map(next.map((item) => [item.id, item]))
   const stay = shown.flatMap((item) => latest.get(item.id) ?? [])

@@ -1,6 +1,6 @@
 /**
- * Per-row state that few rows have at a time, such as the open edit and the tab stop. If all rows read one shared signal instead, every
- * key press would make Svelte check thousands of rows.
+ * Per-row state that few rows have at a time, such as the open edit and the tab stop. If all rows read one shared
+ * signal instead, every key press would make Svelte check thousands of rows.
  */
 import type { Editing } from './editing.ts'
 import type { ItemId } from '../../view.ts'

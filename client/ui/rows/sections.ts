@@ -29,7 +29,9 @@ export function sectionRange(rows: readonly Item[], at: number): { readonly star
   return { start, end }
 }
 
-/** The heading of the row's section, which may be the row itself. Null above the first heading, and for an unknown id. */
+/**
+ * The heading of the row's section, which may be the row itself. Null above the first heading, and for an unknown id.
+ */
 export function headingOf(rows: readonly Item[], id: ItemId | null): Item | null {
   const at = rows.findIndex((row) => row.id === id)
   const first = at < 0 ? undefined : rows[sectionRange(rows, at).start]

@@ -1,7 +1,8 @@
 /**
- * The display order of rows. A remote change must not move rows under the pointer. It is shown immediately if the row under the pointer
- * stays in place, or scrolling can keep it there. Otherwise it waits until the pointer is idle, for at most 3 s. While the user ticks
- * one item after another, no visible row closes up. Only the order is delayed, never the text.
+ * The display order of rows. A remote change must not move rows under the pointer. It is shown immediately if the row
+ * under the pointer stays in place, or scrolling can keep it there. Otherwise it waits until the pointer is idle, for
+ * at most 3 s. While the user ticks one item after another, no visible row closes up. Only the order is delayed, never
+ * the text.
  */
 import { tick } from 'svelte'
 import { isInViewport } from '../browser/focus-recovery.ts'
@@ -105,11 +106,19 @@ export class SteadyOrder {
   }
 
   pointer(event: PointerEvent, down: boolean): void {
-    this.#pointer = { at: performance.now(), x: event.clientX, y: event.clientY, down, hovers: event.pointerType !== 'touch' }
+    this.#pointer = {
+      at: performance.now(),
+      x: event.clientX,
+      y: event.clientY,
+      down,
+      hovers: event.pointerType !== 'touch',
+    }
     if (event.type === 'pointermove' || !(event.target instanceof Element)) return
     // A tap on a checkbox starts a series of taps, and any press on a row continues it.
     const isTapping = this.#pointer.at - this.#tappedAt < TAP_PAUSE_MS
-    if (event.target.closest(isTapping ? '[data-item]' : '[data-item] .check') !== null) this.#tappedAt = this.#pointer.at
+    if (event.target.closest(isTapping ? '[data-item]' : '[data-item] .check') !== null) {
+      this.#tappedAt = this.#pointer.at
+    }
   }
 
   /** The ms until the user counts as having stopped tapping or clicking rows. Zero if they have. */
@@ -117,7 +126,9 @@ export class SteadyOrder {
     return Math.max(this.#tappedAt + TAP_PAUSE_MS - performance.now(), this.#pointer.down ? POINTER_IDLE_MS : 0)
   }
 
-  /** Runs `callback` once the pointer is released and the click has been handled, or immediately if it is not pressed. */
+  /**
+   * Runs `callback` once the pointer is released and the click has been handled, or immediately if it is not pressed.
+   */
   afterPress(callback: () => void): void {
     if (!this.#pointer.down) return callback()
     const controller = new AbortController()
@@ -125,12 +136,16 @@ export class SteadyOrder {
       controller.abort()
       setTimeout(callback)
     }
-    for (const type of ['pointerup', 'pointercancel']) window.addEventListener(type, end, { capture: true, signal: controller.signal })
+    for (const type of ['pointerup', 'pointercancel']) {
+      window.addEventListener(type, end, { capture: true, signal: controller.signal })
+    }
   }
 
   /** The item that a click was aimed at, if rows have just moved. Null otherwise, or if the user has scrolled since. */
   intendedRow({ clientY, timeStamp }: MouseEvent): ItemId | null {
-    if (this.#before === null || timeStamp - this.#before.at > PRESS_MS || window.scrollY !== this.#before.scroll) return null
+    if (this.#before === null || timeStamp - this.#before.at > PRESS_MS || window.scrollY !== this.#before.scroll) {
+      return null
+    }
     return this.#before.places.find((place) => place.top <= clientY && clientY < place.bottom)?.id ?? null
   }
 
@@ -140,13 +155,15 @@ export class SteadyOrder {
   }
 
   /**
-   * The row that must keep its screen position: the one under the pointer, else the focused one if visible, else the first visible one.
-   * Rows for which `stays` is false are passed over. If that leaves none, it is the first visible row all the same.
+   * The row that must keep its screen position: the one under the pointer, else the focused one if visible, else the
+   * first visible one. Rows for which `stays` is false are passed over. If that leaves none, it is the first visible
+   * row all the same.
    */
   anchor(stays: (id: ItemId) => boolean = () => true): ItemId | null {
     const rows = this.#rows()
     if (rows === null) return null
-    const isAnchor = (id: ItemId | null): boolean => id !== null && id !== this.dropped && !this.leaving.has(id) && stays(id)
+    const isAnchor = (id: ItemId | null): boolean =>
+      id !== null && id !== this.dropped && !this.leaving.has(id) && stays(id)
     const { at, x, y, down, hovers } = this.#pointer
     // The place of a tap says nothing about where the user looks later.
     const under = hovers || down || performance.now() - at < TAP_PAUSE_MS ? document.elementFromPoint(x, y) : null
@@ -212,7 +229,10 @@ export class SteadyOrder {
   }
 }
 
-/** After the next render, focuses this row, or for null the add box. If the row is gone by then, focus recovery takes over. */
+/**
+ * After the next render, focuses this row, or for null the add box. If the row is gone by then, focus recovery takes
+ * over.
+ */
 export async function focusOn(id: ItemId | null): Promise<void> {
   await tick()
   const place = id === null ? document.querySelector<HTMLElement>('[data-add]') : focusTargetOf(id)
@@ -234,7 +254,10 @@ export function rowOf(element: Element | null): ItemId | null {
   return element?.closest<HTMLElement>('[data-item]')?.dataset['item'] ?? null
 }
 
-/** Yields the visible rows below the header. Yields none while the title is visible, because that is the scroll anchor then. */
+/**
+ * Yields the visible rows below the header. Yields none while the title is visible, because that is the scroll anchor
+ * then.
+ */
 export function* scrolledRows(rows: HTMLElement): Generator<HTMLElement, undefined> {
   const ceiling = document.querySelector('header')?.getBoundingClientRect().bottom ?? 0
   if (rows.getBoundingClientRect().top < ceiling) yield* visibleRows(ceiling, rows)
@@ -247,7 +270,10 @@ function* visibleRows(ceiling: number, rows: HTMLElement): Generator<HTMLElement
   }
 }
 
-/** Yields the rows from the first one that ends below `height`. Skips whole chunks above it, because distant rows are not laid out. */
+/**
+ * Yields the rows from the first one that ends below `height`. Skips whole chunks above it, because distant rows are
+ * not laid out.
+ */
 export function* rowsBelow(height: number, rows: HTMLElement): Generator<HTMLElement, undefined> {
   const chunks = rows.children
   const first = firstBelow(height, chunks)

@@ -1,4 +1,7 @@
-/** Tracks who is editing which item in other tabs. A row re-renders only when one of its typists arrives, leaves or moves the caret. */
+/**
+ * Tracks who is editing which item in other tabs. A row re-renders only when one of its typists arrives, leaves or
+ * moves the caret.
+ */
 import { SvelteMap } from 'svelte/reactivity'
 import type { ItemId, Typist } from '../../view.ts'
 
@@ -21,6 +24,8 @@ export class Typists {
   }
 }
 
-const withOne = (typists: ItemTypists | undefined, one: Typist): ItemTypists => (typists === undefined ? [one] : [...typists, one])
+const withOne = (typists: ItemTypists | undefined, one: Typist): ItemTypists =>
+  typists === undefined ? [one] : [...typists, one]
 
-const isSame = (typists: ItemTypists, others: ItemTypists | undefined): boolean => JSON.stringify(typists) === JSON.stringify(others)
+const isSame = (typists: ItemTypists, others: ItemTypists | undefined): boolean =>
+  JSON.stringify(typists) === JSON.stringify(others)

@@ -70,8 +70,10 @@ const narration: NarrationTexts = {
     handsOver: (who, to) => `${who} bittet ${to}, als Nächstes zu führen.`,
     asksForVotes: (who, reason, term) => `${why(who, reason)} Es folgt die Bitte um Stimmen für Term ${term}.`,
     asksWhether: (who, reason, term) => `${why(who, reason)} Es folgt die Frage, ob Term ${term} zu gewinnen wäre.`,
-    asksAgain: (who, term) => `${who} bekam von keiner Mehrheit ein Ja und fragt noch einmal, ob Term ${term} zu gewinnen wäre.`,
-    votes: (who, areMany, candidate, term) => `${who} ${areMany ? 'stimmen' : 'stimmt'} für ${candidate}, Term ${term}.`,
+    asksAgain: (who, term) =>
+      `${who} bekam von keiner Mehrheit ein Ja und fragt noch einmal, ob Term ${term} zu gewinnen wäre.`,
+    votes: (who, areMany, candidate, term) =>
+      `${who} ${areMany ? 'stimmen' : 'stimmt'} für ${candidate}, Term ${term}.`,
     learnerVotes: (who, areMany, candidate) =>
       `${who} ${areMany ? 'stimmen' : 'stimmt'} für ${candidate}, aber ${areMany ? 'Stimmen von Learnern zählen' : 'die Stimme eines Learners zählt'} nicht.`,
     refuses: (who, candidate, reason) => `${who} stimmt nicht für ${candidate}: ${whyNot(reason)}.`,
@@ -98,7 +100,8 @@ const narration: NarrationTexts = {
       `${who} bekommt ${count === 1 ? 'eine Änderung' : `${count} Änderungen`}${edits === null ? '' : `: ${edits}`}.`,
     passesOn: (who, edits, leader) => `${who} schickt ${edits} an den Leader, ${leader}.`,
     drops: (who, edits) => `${who} verwirft ${edits}: Das war nie committet.`,
-    writes: (who, edits, sends) => `${who} schreibt ${edits} ins eigene Log${sends ? ' und schickt es an alle anderen' : ''}.`,
+    writes: (who, edits, sends) =>
+      `${who} schreibt ${edits} ins eigene Log${sends ? ' und schickt es an alle anderen' : ''}.`,
     stored: (who, areMany, edits) => `${who} ${areMany ? 'haben' : 'hat'} ${edits} gespeichert.`,
     commits: (who, entries, count) =>
       `${who} weiß, dass eine Mehrheit ${entries} gespeichert hat. Damit ${count > 1 ? 'sind sie committet und bleiben' : 'ist das committet und bleibt'}.`,
@@ -162,11 +165,13 @@ const narration: NarrationTexts = {
       'Ein Knoten hat je Term eine Stimme, und keine für ein Log, das älter ist als das eigene. Drei von fünf gewinnen, also hat kein Term zwei Leader.',
     leader: (who) =>
       `${who} führt. Eine AppendEntries-Nachricht mit dem ersten Eintrag sagt es den anderen. Spätere ohne Einträge sind die Heartbeats.`,
-    heartbeats: 'Wer einen Heartbeat empfängt, startet den eigenen Timer neu. Solange sie rechtzeitig kommen, wird niemand sonst Kandidat.',
+    heartbeats:
+      'Wer einen Heartbeat empfängt, startet den eigenen Timer neu. Solange sie rechtzeitig kommen, wird niemand sonst Kandidat.',
   },
   oneEdit: {
     add: 'Alle Änderungen gehen über den Leader. Füge bei einem Follower einen Eintrag hinzu.',
-    sends: (who, leader) => `${who} ist Follower und schreibt von sich aus nichts ins Log. Die Änderung geht an den Leader, ${leader}.`,
+    sends: (who, leader) =>
+      `${who} ist Follower und schreibt von sich aus nichts ins Log. Die Änderung geht an den Leader, ${leader}.`,
     written: (who) => `${who} hat ihn ins Log geschrieben. Er ist noch nicht committet: Die Zelle ist schraffiert.`,
     committed: (who) =>
       `${who} schrieb ihn und weiß, dass eine Mehrheit ihn hat. Damit ist er committet: Er bleibt, wer auch immer führt. ${who} sagt es den anderen.`,
@@ -174,20 +179,25 @@ const narration: NarrationTexts = {
   },
   leaderGone: {
     stop: (who) => `${who} führt, solange die anderen die Heartbeats empfangen. Halte das an.`,
-    farewell: (who) => `${who} hat sich abgemeldet und einen Nachfolger benannt. Dieser Knoten muss nicht auf seinen Timer warten.`,
+    farewell: (who) =>
+      `${who} hat sich abgemeldet und einen Nachfolger benannt. Dieser Knoten muss nicht auf seinen Timer warten.`,
     silence: 'Die anderen empfangen keine Heartbeats, also startet nichts ihre Timer neu. Einer wird ablaufen.',
-    asks: (who, term) => `${who} bittet um Stimmen, Term ${term}. Nötig sind weiter drei von fünf: Der fehlende Knoten zählt mit.`,
+    asks: (who, term) =>
+      `${who} bittet um Stimmen, Term ${term}. Nötig sind weiter drei von fünf: Der fehlende Knoten zählt mit.`,
     bringBack: (who, term, old) => `${who} führt in Term ${term}. Hol ${old} zurück.`,
     leadsStill: (who, term) => `${who} ist zurück, bevor jemand den Platz einnehmen konnte, und führt in Term ${term}.`,
-    follows: (who) => `${who} ist jetzt Follower und bekommt, was fehlt. Fünf Knoten arbeiten weiter, solange drei verbunden sind.`,
+    follows: (who) =>
+      `${who} ist jetzt Follower und bekommt, was fehlt. Fünf Knoten arbeiten weiter, solange drei verbunden sind.`,
   },
   splitVote: {
     together: 'Vier Knoten: Eine Mehrheit sind drei. Zwei Timer laufen gleich zusammen ab.',
     both: 'Beide bitten um Stimmen. Ein Knoten hat in jedem Term eine Stimme und gibt sie dem Kandidaten, der zuerst fragt.',
-    nobody: 'Zwei Stimmen für jeden, und mehr gibt es in diesem Term nicht: Niemand gewinnt. Sie warten auf neue, zufällige Timeouts.',
+    nobody:
+      'Zwei Stimmen für jeden, und mehr gibt es in diesem Term nicht: Niemand gewinnt. Sie warten auf neue, zufällige Timeouts.',
     notSplit: (who, term) =>
       `${who} hat Term ${term} sofort gewonnen: Diesmal waren die Stimmen nicht geteilt. Drück auf den Namen des Szenarios, um neu zu beginnen.`,
-    won: (who, term) => `${who} war diesmal schneller und führt in Term ${term}. Timeouts sind zufällig, damit das selten lange dauert.`,
+    won: (who, term) =>
+      `${who} war diesmal schneller und führt in Term ${term}. Timeouts sind zufällig, damit das selten lange dauert.`,
   },
   cutInTwo: {
     cut: 'Trenne das Netz: der Leader und ein Follower hier, drei dort.',
@@ -195,17 +205,20 @@ const narration: NarrationTexts = {
     twoLeaders: 'Zwei Leader in verschiedenen Terms. Füge auf jeder Seite einen Eintrag hinzu.',
     onlyOne: (agreed, waiting, few) =>
       `„${agreed}“ ist committet: Eine Mehrheit von fünf hat es gespeichert. „${waiting}“ nicht: ${few} von 5 sind keine Mehrheit. Repariere das Netz.`,
-    laterTerm: (old) => `${old} hat von einem späteren Term gehört und ist jetzt Follower. Das Log muss zu dem des neuen Leaders passen.`,
+    laterTerm: (old) =>
+      `${old} hat von einem späteren Term gehört und ist jetzt Follower. Das Log muss zu dem des neuen Leaders passen.`,
     rolledBack: (text) =>
       `„${text}“ wurde zurückgenommen. Das gibt es nur, solange etwas nicht committet ist. Der Tab, der es bekam, hat es noch einmal geschickt.`,
     leadsStill: (old) => `Das Netz wurde repariert, bevor jemand anders führen konnte: ${old} führt weiter.`,
     same: 'Alle folgen wieder einem Leader, und jedes Log ist gleich.',
-    onEveryList: (edits) => `${edits === 2 ? 'Beide' : 'Alle'} stehen auf jeder Liste, einmal und in derselben Reihenfolge.`,
+    onEveryList: (edits) =>
+      `${edits === 2 ? 'Beide' : 'Alle'} stehen auf jeder Liste, einmal und in derselben Reihenfolge.`,
   },
   keptList: {
     leads: (server, phone) =>
       `${server}, der Leuchtturm, ist ein Server: immer an, und er führt. Die Boote sind Handys. Lass ${phone} einschlafen.`,
-    noVote: (phone, next) => `Ein Handy, das schläft, hat keine Stimme. Also wartet niemand auf ${phone}. Lass auch ${next} einschlafen.`,
+    noVote: (phone, next) =>
+      `Ein Handy, das schläft, hat keine Stimme. Also wartet niemand auf ${phone}. Lass auch ${next} einschlafen.`,
     add: (phone) => `Nur ${phone} ist noch wach. Füge dort einen Eintrag hinzu.`,
     agreed: (text) => `„${text}“ gilt trotzdem, denn der Server hat es gespeichert. Weck die Handys.`,
     woken: 'Die Handys sind wach und haben es auch.',
@@ -256,7 +269,8 @@ export const de: VisualizerTexts = {
     practice: 'Übung öffnen',
     practiceList: 'Übungsliste erstellen',
     nameOfPractice: 'Übung',
-    practiceListHelp: 'Das ist eine Übungsliste: Öffne sie in mehreren Tabs, und was du hier tust, geschieht dort. Zum Abstürzen schließe einen Tab.',
+    practiceListHelp:
+      'Das ist eine Übungsliste: Öffne sie in mehreren Tabs, und was du hier tust, geschieht dort. Zum Abstürzen schließe einen Tab.',
   },
   roles: {
     follower: 'Follower',
@@ -277,7 +291,8 @@ export const de: VisualizerTexts = {
   },
   outline: {
     leads: (name, term) => `${name} führt in Term ${term}.`,
-    campaigns: (name, term, votes, voters) => `${name} kandidiert in Term ${term} und hat ${votes} von ${voters} Stimmen.`,
+    campaigns: (name, term, votes, voters) =>
+      `${name} kandidiert in Term ${term} und hat ${votes} von ${voters} Stimmen.`,
     noLeader: 'Es gibt keinen Leader.',
     nobody: 'Noch ist niemand da.',
     count: (n) => `${nodes(n)}.`,
@@ -351,13 +366,15 @@ export const de: VisualizerTexts = {
     scenario: 'Szenario',
     scenarios: 'Szenarien',
     others: (title) => `${title}: andere Szenarien`,
-    ownTabs: 'Jetzt mit eigenen Tabs: Öffne eine Liste in fünf davon, drück auf die Boote darüber, und schließ den Tab des Leaders.',
+    ownTabs:
+      'Jetzt mit eigenen Tabs: Öffne eine Liste in fünf davon, drück auf die Boote darüber, und schließ den Tab des Leaders.',
     fullSpeed: 'Volles Tempo',
     rules: 'Regeln:',
     paper: 'Raft-Paper',
     ours: 'Echte Tabs',
     aboutPaper: 'Ein Knoten, dessen Timer abläuft, bittet sofort um Stimmen.',
-    aboutOurs: 'Ein Knoten fragt erst, ob er gewinnen könnte, und wartet kürzer, wenn er erfährt, dass der Leader weg ist.',
+    aboutOurs:
+      'Ein Knoten fragt erst, ob er gewinnen könnte, und wartet kürzer, wenn er erfährt, dass der Leader weg ist.',
   },
   files: {
     save: 'Aufnahme speichern',
@@ -365,6 +382,7 @@ export const de: VisualizerTexts = {
     saved: 'Aufnahme der Übung',
     recording: 'Aufnahme',
     back: 'Zurück zur Übung',
-    about: (n, time) => `Eine Aufnahme von ${n} Knoten, ${time} lang. Geh Schritt für Schritt durch, oder zieh an der Zeitachse.`,
+    about: (n, time) =>
+      `Eine Aufnahme von ${n} Knoten, ${time} lang. Geh Schritt für Schritt durch, oder zieh an der Zeitachse.`,
   },
 }

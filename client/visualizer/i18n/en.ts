@@ -52,7 +52,8 @@ export const en = {
     practice: 'Open practice',
     practiceList: 'Create a practice list',
     nameOfPractice: 'Practice',
-    practiceListHelp: 'This is a practice list: open it in several tabs, and the tools will act on them. To crash a tab, close it.',
+    practiceListHelp:
+      'This is a practice list: open it in several tabs, and the tools will act on them. To crash a tab, close it.',
   },
 
   roles: {
@@ -80,14 +81,23 @@ export const en = {
     noLeader: 'There is no leader.',
     nobody: 'There are no nodes yet.',
     count: (n: number) => `${nodes(n)}.`,
-    followers: (n: number, term: number) => `${nodes(n)} ${n === 1 ? 'is a follower' : 'are followers'} in term ${term}.`,
+    followers: (n: number, term: number) =>
+      `${nodes(n)} ${n === 1 ? 'is a follower' : 'are followers'} in term ${term}.`,
   },
 
   edits: {
     committed: '✓ committed',
     waits: 'no answer yet',
     /** The description of a log cell. `text`: what was typed, if anything. */
-    entry: (index: number, term: number, kind: keyof typeof ENTRY, text: string, stored: number, of: number, isCommitted: boolean) => {
+    entry: (
+      index: number,
+      term: number,
+      kind: keyof typeof ENTRY,
+      text: string,
+      stored: number,
+      of: number,
+      isCommitted: boolean,
+    ) => {
       const what = text === '' ? ENTRY[kind] : `“${text}”`
       return `Entry ${index}, term ${term}${what === '' ? '' : `: ${what}`}. In ${stored} of ${of} logs, ${isCommitted ? 'committed' : 'not committed here yet'}`
     },
@@ -141,7 +151,16 @@ export const en = {
   },
 
   /** Timeline labels for user actions. */
-  marks: { cut: 'cut', mend: 'repaired', pause: 'paused', crash: 'crashed', leave: 'left', open: 'restarted', slow: 'slow', lose: 'drops' },
+  marks: {
+    cut: 'cut',
+    mend: 'repaired',
+    pause: 'paused',
+    crash: 'crashed',
+    leave: 'left',
+    open: 'restarted',
+    slow: 'slow',
+    lose: 'drops',
+  },
 
   guide: {
     practice: 'Practice',
@@ -165,7 +184,8 @@ export const en = {
     saved: 'Practice recording',
     recording: 'Recording',
     back: 'Back to practice',
-    about: (nodes: number, time: string) => `A recording of ${nodes} nodes, ${time} long. Step through it, or drag the timeline.`,
+    about: (nodes: number, time: string) =>
+      `A recording of ${nodes} nodes, ${time} long. Step through it, or drag the timeline.`,
   },
 }
 

@@ -70,7 +70,8 @@ const narration: NarrationTexts = {
     handsOver: (who, to) => `${who} le pide a ${to} que lidere a continuación.`,
     asksForVotes: (who, reason, term) => `${why(who, reason)} Pide votos para el mandato ${term}.`,
     asksWhether: (who, reason, term) => `${why(who, reason)} Pregunta si podría ganar el mandato ${term}.`,
-    asksAgain: (who, term) => `Una mayoría no le ha dicho que sí a ${who}. Pregunta otra vez si podría ganar el mandato ${term}.`,
+    asksAgain: (who, term) =>
+      `Una mayoría no le ha dicho que sí a ${who}. Pregunta otra vez si podría ganar el mandato ${term}.`,
     votes: (who, areMany, candidate, term) => `${who} ${areMany ? 'votan' : 'vota'} por ${candidate}, mandato ${term}.`,
     learnerVotes: (who, areMany, candidate) =>
       `${who} ${areMany ? 'votan' : 'vota'} por ${candidate}, pero ${areMany ? 'los votos de aprendices no cuentan' : 'el voto de un aprendiz no cuenta'}.`,
@@ -79,7 +80,9 @@ const narration: NarrationTexts = {
       `${who} tiene ${votes} de ${voters} votos. Lidera el mandato ${term}.${unled === null ? '' : ` Durante ${unled} ms no hubo líder.`}`,
     stepsDown: (who, why) => {
       if (why === 'unanswered') return `A ${who} no le respondió una mayoría, y deja de liderar.`
-      return why === 'removed' ? `${who} ya no es votante, y deja de liderar.` : `${who} ha oído del mandato ${why}, y deja de liderar.`
+      return why === 'removed'
+        ? `${who} ya no es votante, y deja de liderar.`
+        : `${who} ha oído del mandato ${why}, y deja de liderar.`
     },
     givesUp: (who, term) => `${who} ha oído del mandato ${term}, y ya no pide votos.`,
     follows: (who, areMany, leader, term) => `${who} ${areMany ? 'siguen' : 'sigue'} a ${leader}, mandato ${term}.`,
@@ -94,10 +97,12 @@ const narration: NarrationTexts = {
   },
 
   log: {
-    given: (who, count, edits) => `${who} recibe ${count === 1 ? 'un cambio' : `${count} cambios`}${edits === null ? '' : `: ${edits}`}.`,
+    given: (who, count, edits) =>
+      `${who} recibe ${count === 1 ? 'un cambio' : `${count} cambios`}${edits === null ? '' : `: ${edits}`}.`,
     passesOn: (who, edits, leader) => `${who} envía ${edits} al líder, ${leader}.`,
     drops: (who, edits) => `${who} descarta ${edits}: nunca se comprometió.`,
-    writes: (who, edits, sends) => `${who} escribe ${edits} en su registro${sends ? ' y lo envía a todos los demás' : ''}.`,
+    writes: (who, edits, sends) =>
+      `${who} escribe ${edits} en su registro${sends ? ' y lo envía a todos los demás' : ''}.`,
     stored: (who, areMany, edits) => `${who} ${areMany ? 'han' : 'ha'} guardado ${edits}.`,
     commits: (who, entries, count) =>
       `${who} sabe que una mayoría ha guardado ${entries}. ${count > 1 ? 'Quedan comprometidos y permanecen' : 'Queda comprometido y permanece'}.`,
@@ -174,9 +179,11 @@ const narration: NarrationTexts = {
   },
   leaderGone: {
     stop: (who) => `${who} lidera mientras los demás oigan sus latidos. Haz que pare.`,
-    farewell: (who) => `${who} ha nombrado a un sucesor antes de salir. Ese nodo no tiene que esperar a su temporizador.`,
+    farewell: (who) =>
+      `${who} ha nombrado a un sucesor antes de salir. Ese nodo no tiene que esperar a su temporizador.`,
     silence: 'Los demás no reciben latidos, así que nada reinicia sus temporizadores. Uno vencerá.',
-    asks: (who, term) => `${who} pide votos, mandato ${term}. Sigue necesitando tres de cinco: el nodo que falta también cuenta.`,
+    asks: (who, term) =>
+      `${who} pide votos, mandato ${term}. Sigue necesitando tres de cinco: el nodo que falta también cuenta.`,
     bringBack: (who, term, old) => `${who} lidera el mandato ${term}. Trae de vuelta a ${old}.`,
     leadsStill: (who, term) => `${who} ha vuelto antes de que nadie ocupara su lugar, y lidera el mandato ${term}.`,
     follows: (who) =>
@@ -197,7 +204,8 @@ const narration: NarrationTexts = {
     twoLeaders: 'Dos líderes, en mandatos distintos. Añade un elemento en cada lado.',
     onlyOne: (agreed, waiting, few) =>
       `«${agreed}» está comprometido: lo ha guardado una mayoría de cinco. «${waiting}» no: ${few} de 5 no son mayoría. Repara la red.`,
-    laterTerm: (old) => `${old} oyó de un mandato posterior y ahora sigue al líder. Su registro debe coincidir con el del nuevo líder.`,
+    laterTerm: (old) =>
+      `${old} oyó de un mandato posterior y ahora sigue al líder. Su registro debe coincidir con el del nuevo líder.`,
     rolledBack: (text) =>
       `«${text}» se deshizo, como solo pasa con entradas no comprometidas. La pestaña donde se escribió lo ha enviado de nuevo.`,
     leadsStill: (old) => `La red se ha reparado antes de que nadie más pudiera liderar: ${old} sigue liderando.`,
@@ -207,9 +215,11 @@ const narration: NarrationTexts = {
   keptList: {
     leads: (server, phone) =>
       `${server}, el faro, es un servidor: siempre está encendido, y lidera. Los barcos son teléfonos. Deja que ${phone} se duerma.`,
-    noVote: (phone, next) => `Un teléfono dormido no tiene voto. Así nadie espera a ${phone}. Deja que ${next} se duerma también.`,
+    noVote: (phone, next) =>
+      `Un teléfono dormido no tiene voto. Así nadie espera a ${phone}. Deja que ${next} se duerma también.`,
     add: (phone) => `Solo ${phone} sigue despierto. Añade un elemento ahí.`,
-    agreed: (text) => `«${text}» queda acordado de todos modos, porque el servidor lo ha guardado. Despierta los teléfonos.`,
+    agreed: (text) =>
+      `«${text}» queda acordado de todos modos, porque el servidor lo ha guardado. Despierta los teléfonos.`,
     woken: 'Los teléfonos están despiertos y también lo tienen.',
   },
 }
@@ -280,7 +290,8 @@ export const es: VisualizerTexts = {
   },
   outline: {
     leads: (name, term) => `${name} lidera el mandato ${term}.`,
-    campaigns: (name, term, votes, voters) => `${name} pide votos para el mandato ${term} y tiene ${votes} de ${voters}.`,
+    campaigns: (name, term, votes, voters) =>
+      `${name} pide votos para el mandato ${term} y tiene ${votes} de ${voters}.`,
     noLeader: 'No hay líder.',
     nobody: 'Aún no hay nadie.',
     count: (n) => `${nodes(n)}.`,
@@ -354,7 +365,8 @@ export const es: VisualizerTexts = {
     scenario: 'Escenario',
     scenarios: 'Escenarios',
     others: (title) => `${title}: otros escenarios`,
-    ownTabs: 'Ahora con tus propias pestañas: abre una lista en cinco, pulsa los barcos de arriba y cierra la pestaña del líder.',
+    ownTabs:
+      'Ahora con tus propias pestañas: abre una lista en cinco, pulsa los barcos de arriba y cierra la pestaña del líder.',
     fullSpeed: 'Velocidad real',
     rules: 'Reglas:',
     paper: 'Artículo de Raft',

@@ -72,15 +72,20 @@ const narration: NarrationTexts = {
     handsOver: (who, to) => `${who} demande à ${to} d’être le prochain leader.`,
     asksForVotes: (who, reason, term) => `${why(who, reason)} Ce nœud demande des votes, mandat ${term}.`,
     asksWhether: (who, reason, term) => `${why(who, reason)} Ce nœud demande s’il pourrait gagner le mandat ${term}.`,
-    asksAgain: (who, term) => `${who} n’a pas reçu de oui d’une majorité et redemande s’il pourrait gagner le mandat ${term}.`,
-    votes: (who, areMany, candidate, term) => `${who} ${areMany ? 'votent' : 'vote'} pour ${candidate}, mandat ${term}.`,
+    asksAgain: (who, term) =>
+      `${who} n’a pas reçu de oui d’une majorité et redemande s’il pourrait gagner le mandat ${term}.`,
+    votes: (who, areMany, candidate, term) =>
+      `${who} ${areMany ? 'votent' : 'vote'} pour ${candidate}, mandat ${term}.`,
     learnerVotes: (who, areMany, candidate) =>
       `${who} ${areMany ? 'votent' : 'vote'} pour ${candidate}, mais ${areMany ? 'les votes d’apprentis ne comptent' : 'le vote d’un apprenti ne compte'} pas.`,
     refuses: (who, candidate, reason) => `${who} ne vote pas pour ${candidate} : ${whyNot(reason)}.`,
     leads: (who, votes, voters, term, unled) =>
       `${who} a ${votes} votes sur ${voters} et devient leader du mandat ${term}.${unled === null ? '' : ` Il n’y avait pas eu de leader pendant ${unled} ms.`}`,
     stepsDown: (who, why) => {
-      const reason = { unanswered: 'n’a pas reçu de réponse d’une majorité', removed: 'ne fait plus partie des votants' }
+      const reason = {
+        unanswered: 'n’a pas reçu de réponse d’une majorité',
+        removed: 'ne fait plus partie des votants',
+      }
       return `${who} ${typeof why === 'number' ? `a entendu parler du mandat ${why}` : reason[why]} et n’est plus leader.`
     },
     givesUp: (who, term) => `${who} a entendu parler du mandat ${term} et ne demande plus de votes.`,
@@ -100,7 +105,8 @@ const narration: NarrationTexts = {
       `${who} reçoit ${count === 1 ? 'une modification' : `${count} modifications`}${edits === null ? '' : ` : ${edits}`}.`,
     passesOn: (who, edits, leader) => `${who} envoie ${edits} au leader, ${leader}.`,
     drops: (who, edits) => `${who} retire ${edits}, qui n’a jamais été validé.`,
-    writes: (who, edits, sends) => `${who} écrit ${edits} dans son journal${sends ? ' et l’envoie à tous les autres' : ''}.`,
+    writes: (who, edits, sends) =>
+      `${who} écrit ${edits} dans son journal${sends ? ' et l’envoie à tous les autres' : ''}.`,
     stored: (who, areMany, edits) => `${who} ${areMany ? 'ont' : 'a'} enregistré ${edits}.`,
     commits: (who, entries) => `${who} sait qu’une majorité a enregistré ${entries}. C’est validé, et cela reste.`,
     commitsEarlier: (who, entries) =>
@@ -163,7 +169,8 @@ const narration: NarrationTexts = {
       'Un nœud a un vote par mandat, jamais pour un journal plus ancien que le sien. Il faut trois votes sur cinq, donc aucun mandat n’a deux leaders.',
     leader: (who) =>
       `${who} est leader. Un message AppendEntries avec sa première entrée l’annonce aux autres. Les suivants, sans entrées, sont ses battements.`,
-    heartbeats: 'Un nœud qui entend un battement relance son minuteur. Tant qu’ils arrivent à temps, personne d’autre ne devient candidat.',
+    heartbeats:
+      'Un nœud qui entend un battement relance son minuteur. Tant qu’ils arrivent à temps, personne d’autre ne devient candidat.',
   },
   oneEdit: {
     add: 'Toutes les modifications passent par le leader. Ajoutez un élément chez un suiveur.',
@@ -177,16 +184,21 @@ const narration: NarrationTexts = {
   leaderGone: {
     stop: (who) => `${who} est leader tant que les autres entendent ses battements. Arrêtez-le.`,
     farewell: (who) => `${who} a nommé un successeur avant de partir. Ce nœud n’a pas besoin d’attendre son minuteur.`,
-    silence: 'Les autres ne reçoivent pas de battements, donc rien ne relance leurs minuteurs. L’un d’eux va s’écouler.',
-    asks: (who, term) => `${who} demande des votes, mandat ${term}. Il en faut toujours trois sur cinq : le nœud absent compte.`,
+    silence:
+      'Les autres ne reçoivent pas de battements, donc rien ne relance leurs minuteurs. L’un d’eux va s’écouler.',
+    asks: (who, term) =>
+      `${who} demande des votes, mandat ${term}. Il en faut toujours trois sur cinq : le nœud absent compte.`,
     bringBack: (who, term, old) => `${who} est leader du mandat ${term}. Faites revenir ${old}.`,
-    leadsStill: (who, term) => `${who} est de retour avant que quelqu’un ait pu prendre sa place, et reste leader, mandat ${term}.`,
-    follows: (who) => `${who} suit maintenant le leader et reçoit ce qui lui manque. Cinq nœuds continuent tant que trois sont connectés.`,
+    leadsStill: (who, term) =>
+      `${who} est de retour avant que quelqu’un ait pu prendre sa place, et reste leader, mandat ${term}.`,
+    follows: (who) =>
+      `${who} suit maintenant le leader et reçoit ce qui lui manque. Cinq nœuds continuent tant que trois sont connectés.`,
   },
   splitVote: {
     together: 'Quatre nœuds : la majorité est de trois. Deux minuteurs vont s’écouler ensemble.',
     both: 'Les deux demandent des votes. Un nœud a un vote par mandat et le donne au premier candidat qui le demande.',
-    nobody: 'Deux votes chacun, et il n’y en a plus dans ce mandat : personne ne gagne. Ils attendent de nouveaux délais aléatoires.',
+    nobody:
+      'Deux votes chacun, et il n’y en a plus dans ce mandat : personne ne gagne. Ils attendent de nouveaux délais aléatoires.',
     notSplit: (who, term) =>
       `${who} a gagné le mandat ${term} tout de suite : cette fois, les votes n’étaient pas partagés. Appuyez sur le nom du scénario pour recommencer.`,
     won: (who, term) =>
@@ -194,21 +206,26 @@ const narration: NarrationTexts = {
   },
   cutInTwo: {
     cut: 'Coupez le réseau : le leader et un suiveur ici, trois là-bas.',
-    silence: (others, old) => `${others} ne reçoivent pas de battements ${of(old)}. L’un de leurs minuteurs va s’écouler.`,
+    silence: (others, old) =>
+      `${others} ne reçoivent pas de battements ${of(old)}. L’un de leurs minuteurs va s’écouler.`,
     twoLeaders: 'Deux leaders, dans des mandats différents. Ajoutez un élément de chaque côté.',
     onlyOne: (agreed, waiting, few) =>
       `« ${agreed} » est validé : une majorité de cinq l’a enregistré. « ${waiting} » ne l’est pas : ${few} sur 5 ne font pas une majorité. Réparez le réseau.`,
     laterTerm: (old) =>
       `${old} a entendu parler d’un mandat plus récent et n’est plus leader. Son journal doit correspondre à celui du nouveau leader.`,
-    rolledBack: (text) => `« ${text} » a été annulé, comme seules le sont les entrées non validées. L’onglet où c’était écrit l’a renvoyé.`,
-    leadsStill: (old) => `Le réseau a été réparé avant que quelqu’un d’autre ait pu devenir leader : c’est toujours ${old}.`,
+    rolledBack: (text) =>
+      `« ${text} » a été annulé, comme seules le sont les entrées non validées. L’onglet où c’était écrit l’a renvoyé.`,
+    leadsStill: (old) =>
+      `Le réseau a été réparé avant que quelqu’un d’autre ait pu devenir leader : c’est toujours ${old}.`,
     same: 'Tous suivent de nouveau un seul leader, et tous les journaux sont identiques.',
-    onEveryList: (edits) => `${edits === 2 ? 'Les deux' : 'Tous'} sont sur chaque liste, une fois et dans le même ordre.`,
+    onEveryList: (edits) =>
+      `${edits === 2 ? 'Les deux' : 'Tous'} sont sur chaque liste, une fois et dans le même ordre.`,
   },
   keptList: {
     leads: (server, phone) =>
       `${server}, le phare, est un serveur : toujours allumé, il est leader. Les bateaux sont des téléphones. Laissez ${phone} s’endormir.`,
-    noVote: (phone, next) => `Un téléphone endormi n’a pas de vote. Personne n’attend donc ${phone}. Laissez aussi ${next} s’endormir.`,
+    noVote: (phone, next) =>
+      `Un téléphone endormi n’a pas de vote. Personne n’attend donc ${phone}. Laissez aussi ${next} s’endormir.`,
     add: (phone) => `Seul le téléphone de ${phone} est éveillé. Ajoutez-y un élément.`,
     agreed: (text) => `« ${text} » est accepté malgré tout, car le serveur l’a enregistré. Réveillez les téléphones.`,
     woken: 'Les téléphones sont réveillés et l’ont aussi.',
@@ -281,7 +298,8 @@ export const fr: VisualizerTexts = {
   },
   outline: {
     leads: (name, term) => `${name} est leader du mandat ${term}.`,
-    campaigns: (name, term, votes, voters) => `${name} se présente au mandat ${term} et a ${votes} votes sur ${voters}.`,
+    campaigns: (name, term, votes, voters) =>
+      `${name} se présente au mandat ${term} et a ${votes} votes sur ${voters}.`,
     noLeader: 'Il n’y a pas de leader.',
     nobody: 'Personne n’est encore là.',
     count: (n) => `${nodes(n)}.`,
@@ -362,7 +380,8 @@ export const fr: VisualizerTexts = {
     paper: 'Article sur Raft',
     ours: 'Vrais onglets',
     aboutPaper: 'Un nœud dont le minuteur s’écoule demande aussitôt des votes.',
-    aboutOurs: 'Un nœud demande d’abord s’il pourrait gagner, et attend moins s’il apprend que le leader n’est plus là.',
+    aboutOurs:
+      'Un nœud demande d’abord s’il pourrait gagner, et attend moins s’il apprend que le leader n’est plus là.',
   },
   files: {
     save: 'Exporter l’enregistrement',
@@ -370,6 +389,7 @@ export const fr: VisualizerTexts = {
     saved: 'Enregistrement de l’entraînement',
     recording: 'Enregistrement',
     back: 'Retour à l’entraînement',
-    about: (n, time) => `Un enregistrement de ${n} nœuds, long de ${time}. Avancez pas à pas, ou faites glisser la chronologie.`,
+    about: (n, time) =>
+      `Un enregistrement de ${n} nœuds, long de ${time}. Avancez pas à pas, ou faites glisser la chronologie.`,
   },
 }

@@ -69,7 +69,8 @@ const narration: NarrationTexts = {
     handsOver: (who, to) => `${who}が${to}に、次のリーダーになるよう頼みます。`,
     asksForVotes: (who, reason, term) => `${why(who, reason)}任期${term}への投票を求めます。`,
     asksWhether: (who, reason, term) => `${why(who, reason)}任期${term}で勝てるかどうかを尋ねます。`,
-    asksAgain: (who, term) => `${who}は過半数の賛成を得られませんでした。任期${term}で勝てるかどうかをもう一度尋ねます。`,
+    asksAgain: (who, term) =>
+      `${who}は過半数の賛成を得られませんでした。任期${term}で勝てるかどうかをもう一度尋ねます。`,
     votes: (who, _areMany, candidate, term) => `${who}が${candidate}に投票しました。任期${term}です。`,
     learnerVotes: (who, _areMany, candidate) => `${who}が${candidate}に投票しましたが、ラーナーの票は数えられません。`,
     refuses: (who, candidate, reason) => `${who}は${candidate}に投票しません。${whyNot(reason)}。`,
@@ -82,7 +83,9 @@ const narration: NarrationTexts = {
     givesUp: (who, term) => `${who}は任期${term}のことを知り、投票を求めるのをやめました。`,
     follows: (who, _areMany, leader, term) => `${who}が${leader}に従います。任期${term}です。`,
     heartbeats: (who, deaf, later) => {
-      if (deaf === '' && later === '') return `${who}がハートビートを送り、ほかのノードはタイマーを最初から計り直します。`
+      if (deaf === '' && later === '') {
+        return `${who}がハートビートを送り、ほかのノードはタイマーを最初から計り直します。`
+      }
       return `${who}がハートビートを送ります。${deaf === '' ? '' : `${deaf}には届きません。`}${later === '' ? '' : `${later}は、より新しい任期なので拒否します。`}`
     },
   },
@@ -149,14 +152,17 @@ const narration: NarrationTexts = {
       'それぞれ、選挙タイムアウトが終わるまでリーダーを待ちます。長さは 150〜300 ms で、毎回ランダムに決まります。船のまわりの輪は残り時間です。',
     candidate: (who, term) =>
       `${who}のタイマーが最初に切れました。候補者として任期${term}を始め、自分に投票し、ほかの全ノードに投票を求めます。`,
-    votes: 'ノードは任期ごとに1票を持ち、自分より古いログには投票しません。5票のうち3票で勝つので、1つの任期にリーダーは1人までです。',
+    votes:
+      'ノードは任期ごとに1票を持ち、自分より古いログには投票しません。5票のうち3票で勝つので、1つの任期にリーダーは1人までです。',
     leader: (who) =>
       `${who}がリーダーです。最初のエントリを AppendEntries で送って知らせます。その後に続くエントリなしのものがハートビートです。`,
-    heartbeats: 'ハートビートを受け取ると、タイマーを最初から計り直します。間に合っている限り、ほかの誰も候補者になりません。',
+    heartbeats:
+      'ハートビートを受け取ると、タイマーを最初から計り直します。間に合っている限り、ほかの誰も候補者になりません。',
   },
   oneEdit: {
     add: '変更はすべてリーダーを通ります。フォロワーで項目を追加してください。',
-    sends: (who, leader) => `${who}はフォロワーなので、自分だけではログに何も書きません。変更をリーダーの${leader}に送ります。`,
+    sends: (who, leader) =>
+      `${who}はフォロワーなので、自分だけではログに何も書きません。変更をリーダーの${leader}に送ります。`,
     written: (who) => `${who}がログに書きました。まだコミットされていないので、マスに斜線があります。`,
     committed: (who) =>
       `書いた${who}が、過半数の保存を知りました。これでコミットされ、誰がリーダーになっても消えません。次に、ほかへ知らせます。`,
@@ -166,15 +172,18 @@ const narration: NarrationTexts = {
     stop: (who) => `ほかのノードにハートビートが届いている間、${who}がリーダーです。止めてください。`,
     farewell: (who) => `${who}は離脱する前に、次のリーダーを指名しました。そのノードはタイマーを待つ必要がありません。`,
     silence: 'ハートビートが届かないので、タイマーは計り直されません。そのうち1つが切れます。',
-    asks: (who, term) => `${who}が投票を求めます。任期${term}です。いないノードも数えるので、必要なのは変わらず5票のうち3票です。`,
+    asks: (who, term) =>
+      `${who}が投票を求めます。任期${term}です。いないノードも数えるので、必要なのは変わらず5票のうち3票です。`,
     bringBack: (who, term, old) => `${who}が任期${term}のリーダーです。${old}を戻してください。`,
     leadsStill: (who, term) => `${who}は誰かに代わられる前に戻り、任期${term}のリーダーを続けます。`,
-    follows: (who) => `${who}はフォロワーになり、足りない分を受け取ります。5つのノードは、3つがつながっていれば続けられます。`,
+    follows: (who) =>
+      `${who}はフォロワーになり、足りない分を受け取ります。5つのノードは、3つがつながっていれば続けられます。`,
   },
   splitVote: {
     together: 'ノードは4つなので、過半数は3です。2つのタイマーがほぼ同時に切れます。',
     both: '両方が投票を求めます。ノードは任期ごとに1票を持ち、先に求めた候補者に投票します。',
-    nobody: '2票ずつで、この任期にはもう票がありません。誰も勝てないので、ランダムに決まる新しいタイムアウトを待ちます。',
+    nobody:
+      '2票ずつで、この任期にはもう票がありません。誰も勝てないので、ランダムに決まる新しいタイムアウトを待ちます。',
     notSplit: (who, term) =>
       `${who}がすぐに任期${term}を獲得しました。今回は票が割れませんでした。シナリオ名を押すと、最初からやり直せます。`,
     won: (who, term) =>
@@ -186,7 +195,8 @@ const narration: NarrationTexts = {
     twoLeaders: '任期の違うリーダーが2つになりました。それぞれの側で項目を追加してください。',
     onlyOne: (agreed, waiting, few) =>
       `「${agreed}」は過半数が保存したので、コミットされました。「${waiting}」は5つのうち${few}つだけなので、まだです。分断を修復してください。`,
-    laterTerm: (old) => `${old}は、より新しい任期を知ってフォロワーになりました。ログを新しいリーダーに合わせる必要があります。`,
+    laterTerm: (old) =>
+      `${old}は、より新しい任期を知ってフォロワーになりました。ログを新しいリーダーに合わせる必要があります。`,
     rolledBack: (text) =>
       `「${text}」は取り消されました。取り消されるのは、コミットされていないエントリだけです。入力したタブが送り直しました。`,
     leadsStill: (old) => `ほかの誰かがリーダーになる前に、ネットワークが元に戻りました。${old}がリーダーを続けます。`,
@@ -196,7 +206,8 @@ const narration: NarrationTexts = {
   keptList: {
     leads: (server, phone) =>
       `灯台の${server}はいつも動いているサーバーで、リーダーです。船はスマホです。${phone}をスリープさせてください。`,
-    noVote: (phone, next) => `スリープ中のスマホには投票権がありません。だから誰も${phone}を待ちません。${next}もスリープさせてください。`,
+    noVote: (phone, next) =>
+      `スリープ中のスマホには投票権がありません。だから誰も${phone}を待ちません。${next}もスリープさせてください。`,
     add: (phone) => `起きているのは${phone}だけです。そこで項目を追加してください。`,
     agreed: (text) => `それでも「${text}」は確定しました。サーバーが保存したからです。スマホを起こしてください。`,
     woken: 'スマホが起きて、同じ項目が入りました。',
@@ -268,7 +279,8 @@ export const ja: VisualizerTexts = {
   },
   outline: {
     leads: (name, term) => `${name}が任期${term}のリーダーです。`,
-    campaigns: (name, term, votes, voters) => `${name}は任期${term}の候補者で、${voters}票のうち${votes}票を得ています。`,
+    campaigns: (name, term, votes, voters) =>
+      `${name}は任期${term}の候補者で、${voters}票のうち${votes}票を得ています。`,
     noLeader: 'リーダーはいません。',
     nobody: 'まだ誰もいません。',
     count: (n) => `ノードは${n}個です。`,
@@ -325,7 +337,16 @@ export const ja: VisualizerTexts = {
     edit: '変更',
     other: 'その他の通信',
   },
-  marks: { cut: '分断', mend: '修復', pause: '一時停止', crash: 'クラッシュ', leave: '離脱', open: '再起動', slow: '遅延', lose: '損失' },
+  marks: {
+    cut: '分断',
+    mend: '修復',
+    pause: '一時停止',
+    crash: 'クラッシュ',
+    leave: '離脱',
+    open: '再起動',
+    slow: '遅延',
+    lose: '損失',
+  },
   guide: {
     practice: '練習',
     soon: '5つのタブを開いています…',
@@ -333,7 +354,8 @@ export const ja: VisualizerTexts = {
     scenario: 'シナリオ',
     scenarios: 'シナリオ',
     others: (title) => `${title}：ほかのシナリオ`,
-    ownTabs: '次は自分のタブで試しましょう。1つのリストを5つのタブで開き、上の船を押してから、リーダーのタブを閉じてください。',
+    ownTabs:
+      '次は自分のタブで試しましょう。1つのリストを5つのタブで開き、上の船を押してから、リーダーのタブを閉じてください。',
     fullSpeed: '実際の速さ',
     rules: 'ルール：',
     paper: 'Raft の論文',

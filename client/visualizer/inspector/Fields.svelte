@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** Field names with their values. `timer` adds a node's election timer, which screen readers skip while it `isChanging`. */
+  /**
+   * Field names with their values. `timer` adds a node's election timer, which screen readers skip while it
+   * `isChanging`.
+   */
   import UserText from '../../ui/components/UserText.svelte'
   import type { Field } from './fields.ts'
   import { INSPECTOR } from './texts.ts'
@@ -19,7 +22,9 @@
         <dd><bdi><UserText text={value} /></bdi></dd>
       {:else}
         {#each value as { text, term }, nth (nth)}
-          <dd class="item" style:background={term === undefined ? null : `var(--term-${term % 6})`}><UserText {text} /></dd>
+          <dd class="item" style:background={term === undefined ? null : `var(--term-${term % 6})`}>
+            <UserText {text} />
+          </dd>
         {/each}
       {/if}
     </div>

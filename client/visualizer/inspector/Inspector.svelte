@@ -49,7 +49,9 @@
   let sentence = $derived.by(() => {
     if (message === null || delivery === 'notSent') return ''
     if (isAsking) return INSPECTOR.withheld
-    return delivery === 'inFlight' && message.flight.arrives !== null ? INSPECTOR.onArrival(message.reason) : message.reason
+    return delivery === 'inFlight' && message.flight.arrives !== null
+      ? INSPECTOR.onArrival(message.reason)
+      : message.reason
   })
 
   /** Moves the focus to the heading. Screen readers then read the title and the receiver's reason. */
@@ -72,7 +74,11 @@
         {#if node !== null}<span>{roleName(node)}</span>{/if}
       {:else if message !== null && delivery !== null}
         <b translate="no">{message.flight.type}</b>
-        <span><UserText text={INSPECTOR.route(nameOf(message.flight.from), nameOf(message.flight.to))} /> · {INSPECTOR[delivery]}</span>
+        <span
+          ><UserText text={INSPECTOR.route(nameOf(message.flight.from), nameOf(message.flight.to))} /> · {INSPECTOR[
+            delivery
+          ]}</span
+        >
       {:else}
         <b>{INSPECTOR.messages}</b>
       {/if}
@@ -92,7 +98,11 @@
     {/if}
     <button type="button" class="all" onclick={() => onselect({ list: true })}>{INSPECTOR.allMessages}</button>
   {:else}
-    <MessageList flights={recentFlights(source.timeline, frame.at)} {nameOf} onselect={(flight) => onselect({ message: flight })} />
+    <MessageList
+      flights={recentFlights(source.timeline, frame.at)}
+      {nameOf}
+      onselect={(flight) => onselect({ message: flight })}
+    />
   {/if}
 </section>
 

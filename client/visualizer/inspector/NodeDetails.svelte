@@ -13,7 +13,9 @@
 
   let followers = $derived(node.role === 'leader' ? (node.progress ?? []) : [])
   /** A follower always has a timer, so without a deadline the recording lacks it. */
-  let timer = $derived(timeLeft(node, { at }) ?? (node.role === 'leader' || node.state !== 'up' ? INSPECTOR.noTimer : null))
+  let timer = $derived(
+    timeLeft(node, { at }) ?? (node.role === 'leader' || node.state !== 'up' ? INSPECTOR.noTimer : null),
+  )
 </script>
 
 {#if node.state === 'gone'}<p>{INSPECTOR.lastKnown}</p>{/if}

@@ -39,14 +39,19 @@ export function messageFields(fields: MessageFields, nameOf: NodeNames): readonl
     ...fields,
     candidateId: candidateId && nameOf(candidateId),
     leaderId: leaderId && nameOf(leaderId),
-    entries: entries?.map(({ index, term, text }) => ({ term, text: `${INSPECTOR.entry(index, term)}${text && `: ${isolate(text)}`}` })),
+    entries: entries?.map(({ index, term, text }) => ({
+      term,
+      text: `${INSPECTOR.entry(index, term)}${text && `: ${isolate(text)}`}`,
+    })),
     commands: commands?.map(({ text }) => ({ text: text === '' ? '…' : isolate(text) })),
     successors: successors?.map((node) => ({ text: nameOf(node) })),
     data: data === undefined ? undefined : INSPECTOR.bytes(data),
   })
 }
 
-function present(values: Readonly<Record<string, string | number | boolean | readonly FieldItem[] | undefined>>): readonly Field[] {
+function present(
+  values: Readonly<Record<string, string | number | boolean | readonly FieldItem[] | undefined>>,
+): readonly Field[] {
   return Object.entries(values).flatMap(([name, value]) =>
     value === undefined ? [] : [{ name, value: typeof value === 'object' ? shortened(value) : String(value) }],
   )
@@ -54,5 +59,7 @@ function present(values: Readonly<Record<string, string | number | boolean | rea
 
 function shortened(items: readonly FieldItem[]): Field['value'] {
   if (items.length === 0) return '[]'
-  return items.length <= ITEMS_MAX ? items : [...items.slice(0, ITEMS_MAX - 1), { text: INSPECTOR.more(items.length - ITEMS_MAX + 1) }]
+  return items.length <= ITEMS_MAX
+    ? items
+    : [...items.slice(0, ITEMS_MAX - 1), { text: INSPECTOR.more(items.length - ITEMS_MAX + 1) }]
 }

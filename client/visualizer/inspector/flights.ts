@@ -4,7 +4,9 @@ import { nameOf } from '../../../shared/trace/message-summary.ts'
 import type { Flight } from '../../../shared/trace/types.ts'
 import type { RecordingTimeline } from '../playback/timeline.ts'
 
-/** How many delivered messages are listed, and how far back they are looked for. An idle leader is silent for seconds. */
+/**
+ * How many delivered messages are listed, and how far back they are looked for. An idle leader is silent for seconds.
+ */
 const DELIVERED_MAX = 12
 const RECENT_MS: Millis = 10_000
 /** Upper bound on how far a send time shifts when a live timeline is rebuilt. */
@@ -18,7 +20,10 @@ export function flightKey(flight: Flight): string {
 }
 
 /** The messages in flight at `at`, oldest first, and the last ones delivered, newest first. */
-export function recentFlights(timeline: RecordingTimeline, at: Millis): Record<'inFlight' | 'delivered', readonly Flight[]> {
+export function recentFlights(
+  timeline: RecordingTimeline,
+  at: Millis,
+): Record<'inFlight' | 'delivered', readonly Flight[]> {
   const delivered = timeline
     .sentBetween(at - RECENT_MS, at)
     .filter(({ arrives }) => arrives !== null && arrives <= at)
@@ -26,11 +31,15 @@ export function recentFlights(timeline: RecordingTimeline, at: Millis): Record<'
   return { inFlight: distinct(timeline.frameAt(at).flights), delivered: distinct(delivered.slice(0, DELIVERED_MAX)) }
 }
 
-/** The message as the timeline has it now: it may have arrived since. Null if a user action has removed it from the run. */
+/**
+ * The message as the timeline has it now: it may have arrived since. Null if a user action has removed it from the run.
+ */
 export function currentFlight(timeline: RecordingTimeline, flight: Flight): Flight | null {
   const name = nameOf(flight)
   const distance = ({ left }: Flight): Millis => Math.abs(left - flight.left)
-  const same = timeline.sentBetween(flight.left - MOVED_MS, flight.left + MOVED_MS).filter((one) => nameOf(one) === name)
+  const same = timeline
+    .sentBetween(flight.left - MOVED_MS, flight.left + MOVED_MS)
+    .filter((one) => nameOf(one) === name)
   return same.toSorted((a, b) => distance(a) - distance(b))[0] ?? null
 }
 

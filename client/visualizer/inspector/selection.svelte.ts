@@ -11,7 +11,9 @@ export class Selection {
   #subjects = $state.raw<readonly Subject[]>([])
   #isByStep = $state(false)
 
-  readonly nodes: ReadonlySet<NodeId> = $derived(new Set(this.#subjects.flatMap((one) => ('node' in one ? [one.node] : []))))
+  readonly nodes: ReadonlySet<NodeId> = $derived(
+    new Set(this.#subjects.flatMap((one) => ('node' in one ? [one.node] : []))),
+  )
 
   /** What the inspector shows. Null if it is closed. */
   get subject(): Subject | null {
@@ -44,7 +46,10 @@ export class Selection {
     this.#isByStep = false
   }
 
-  /** Call when a scenario step begins. A step without a subject ends the previous step's selection, and keeps the user's. */
+  /**
+   * Call when a scenario step begins. A step without a subject ends the previous step's selection, and keeps the
+   * user's.
+   */
   followStep(subject: Inspected | null): void {
     if (subject === null && !this.#isByStep) return
     this.select(subject)

@@ -44,7 +44,10 @@ export function describeReason(reason: Reason, message: MessageSummary, nameOf: 
     case 'snapshot-not-needed':
       return REASONS.snapshotNotNeeded(who)
     case 'snapshot-incomplete':
-      return (message.type === 'InstallSnapshot' ? REASONS.snapshotIncomplete : REASONS.snapshotContinues)(who, reason.offset)
+      return (message.type === 'InstallSnapshot' ? REASONS.snapshotIncomplete : REASONS.snapshotContinues)(
+        who,
+        reason.offset,
+      )
     case 'stepped-down':
     case 'outdated':
     case 'vote-refused':

@@ -1,4 +1,7 @@
-/** Adjusts event times so that no message is received before it was sent. Clock offsets are known only to a few milliseconds. */
+/**
+ * Adjusts event times so that no message is received before it was sent. Clock offsets are known only to a few
+ * milliseconds.
+ */
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import { nameOf } from '../../../shared/trace/message-summary.ts'
 import type { Event } from '../../../shared/trace/types.ts'
@@ -24,7 +27,9 @@ export function inCausalOrder(events: readonly Event[]): readonly Event[] {
 /** Delays each event until after its received messages were sent. Returns the same array if nothing moved. */
 function delayEffects(events: readonly Event[]): readonly Event[] {
   const sentAt = new Map<string, Millis>()
-  for (const event of events) if (event.is === 'turn') for (const message of event.said) sentAt.set(nameOf(message), event.at)
+  for (const event of events) {
+    if (event.is === 'turn') for (const message of event.said) sentAt.set(nameOf(message), event.at)
+  }
   const last = new Map<NodeId, Millis>()
   let isSame = true
   const moved = events.map((event) => {

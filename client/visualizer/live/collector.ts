@@ -1,4 +1,7 @@
-/** Collects trace events from a list's tabs into a growing timeline. While the panel is open, it keeps asking the tabs for them. */
+/**
+ * Collects trace events from a list's tabs into a growing timeline. While the panel is open, it keeps asking the tabs
+ * for them.
+ */
 import type { Host } from '../../../shared/host/host.ts'
 import type { Clock, TabId } from '../../../shared/host/ports.ts'
 import type { PeerTab } from '../../../shared/host/routes.ts'
@@ -55,7 +58,9 @@ export class TraceCollector {
     host.idle.recordActivity()
     this.#stop = host.trace.open((from, seen) => {
       const peer = host.routes.peer(from)
-      if (peer !== null && this.#watches.get(from)?.looking !== this.#watchId(peer)) this.timeline.markDisconnected(from)
+      if (peer !== null && this.#watches.get(from)?.looking !== this.#watchId(peer)) {
+        this.timeline.markDisconnected(from)
+      }
       this.timeline.handleReport(from, seen, clock.now())
       if (this.#isIdle && !host.idle.isIdle) this.#tick()
     })
@@ -94,7 +99,8 @@ export class TraceCollector {
     const looking = this.#watchId(peer)
     const last = this.#watches.get(peer.tab)
     if (cluster === null || (last?.looking === looking && now - last.at < RENEW_MS)) return
-    // The link may have gone down and up since the last tick. Reports that are in flight belong to the old watch, and may follow a gap.
+    // The link may have gone down and up since the last tick. Reports that are in flight belong to the old watch, and
+    // may follow a gap.
     if (last?.looking !== looking) this.timeline.markDisconnected(peer.tab)
     this.#watches.set(peer.tab, { at: now, looking })
     frames.send(peer.tab, encodeWatch({ cluster, looking }))
@@ -107,7 +113,11 @@ export class TraceCollector {
 
   #addLegacyReports(peer: PeerTab, cluster: ClusterId, now: Millis): void {
     this.#watches.set(peer.tab, { at: now, looking: this.#watchId(peer) })
-    this.timeline.handleReport(peer.tab, { cluster, of: 'now', until: now, events: this.#legacyReports.of(peer, now) }, now)
+    this.timeline.handleReport(
+      peer.tab,
+      { cluster, of: 'now', until: now, events: this.#legacyReports.of(peer, now) },
+      now,
+    )
   }
 
   #handleLostTabs(connected: ReadonlySet<TabId>, now: Millis): void {

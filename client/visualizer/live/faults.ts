@@ -1,4 +1,7 @@
-/** Injects faults into the real tabs of a practice list. Faults are resent periodically, and cleared by sending an empty set. */
+/**
+ * Injects faults into the real tabs of a practice list. Faults are resent periodically, and cleared by sending an empty
+ * set.
+ */
 import type { TabId } from '../../../shared/host/ports.ts'
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import type { UserAction, ClusterFrame } from '../../../shared/trace/types.ts'
@@ -26,7 +29,8 @@ export class LiveFaults {
     this.#cancel()
     const { client, clock } = this.#list
     const { routes, hosted, options } = client.host
-    const tabOf = (node: NodeId): TabId | null => (hosted.some(({ id }) => id === node) ? options.tab : routes.tabOf(node))
+    const tabOf = (node: NodeId): TabId | null =>
+      hosted.some(({ id }) => id === node) ? options.tab : routes.tabOf(node)
     const faults = faultsIn(frame, tabOf)
     for (const tab of new Set([...this.#faultyTabs, ...faults.keys()])) this.#send(tab, faults.get(tab) ?? NONE)
     this.#faultyTabs.clear()
@@ -54,11 +58,16 @@ export class LiveFaults {
 
 const NONE: TabFaults = { cut: [], paused: false, slow: 0, lose: 0 }
 
-/** The actions that clear all faults of these nodes. Partitions and message loss involve other nodes, so they are cleared for all. */
+/**
+ * The actions that clear all faults of these nodes. Partitions and message loss involve other nodes, so they are
+ * cleared for all.
+ */
 export function actionsToClearFaults(nodes: readonly NodeId[], frame: ClusterFrame): readonly UserAction[] {
   const paused = frame.nodes.filter(({ id, state }) => state === 'paused' && nodes.includes(id))
   const resumed = paused.map(({ id }): UserAction => ({ do: 'resume', node: id }))
-  const isShared = frame.faults.some((fault) => fault.do === 'lose' || (fault.do === 'cut' && nodes.some((id) => concerns(fault, id))))
+  const isShared = frame.faults.some(
+    (fault) => fault.do === 'lose' || (fault.do === 'cut' && nodes.some((id) => concerns(fault, id))),
+  )
   if (isShared) return [...resumed, { do: 'mend' }]
   const slow = nodes.filter((node) => frame.faults.some((fault) => fault.do === 'slow' && fault.node === node))
   return [...resumed, ...slow.map((node): UserAction => ({ do: 'slow', node, by: 0 }))]
@@ -69,7 +78,10 @@ function concerns({ some, others }: Extract<UserAction, { do: 'cut' }>, node: No
 }
 
 /** The faults per tab, omitting tabs that have none. A partition is listed for the tabs on both sides. */
-export function faultsIn({ nodes, faults }: ClusterFrame, tabOf: (node: NodeId) => TabId | null): ReadonlyMap<TabId, TabFaults> {
+export function faultsIn(
+  { nodes, faults }: ClusterFrame,
+  tabOf: (node: NodeId) => TabId | null,
+): ReadonlyMap<TabId, TabFaults> {
   const all = new Map<TabId, TabFaults>()
   const add = (node: NodeId, more: (had: TabFaults) => Partial<TabFaults>): void => {
     const tab = tabOf(node)

@@ -1,4 +1,7 @@
-/** Synthesizes events for tabs of older builds, which send no trace. Uses their status reports: role, term and log length. */
+/**
+ * Synthesizes events for tabs of older builds, which send no trace. Uses their status reports: role, term and log
+ * length.
+ */
 import type { Host } from '../../../shared/host/host.ts'
 import type { PeerTab } from '../../../shared/host/routes.ts'
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
@@ -27,7 +30,11 @@ export class LegacyReports {
   }
 }
 
-function eventOf({ node, role, term, leader, logLength, commitIndex }: NodeReport, voters: readonly NodeId[], at: Millis): Event {
+function eventOf(
+  { node, role, term, leader, logLength, commitIndex }: NodeReport,
+  voters: readonly NodeId[],
+  at: Millis,
+): Event {
   const log = { first: logLength + 1, cells: [] }
   return {
     is: 'turn',

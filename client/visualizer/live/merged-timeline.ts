@@ -1,4 +1,7 @@
-/** Merges all tabs' trace reports, live events and past elections, into one timeline. Converts each tab's times to the local clock. */
+/**
+ * Merges all tabs' trace reports, live events and past elections, into one timeline. Converts each tab's times to the
+ * local clock.
+ */
 import { shifted } from '../../../shared/host/trace-recorder.ts'
 import type { TabId } from '../../../shared/host/ports.ts'
 import type { PeerTab } from '../../../shared/host/routes.ts'
@@ -18,7 +21,10 @@ const REPORT_TIMEOUT_MS: Millis = 1_500
 const RECENT_EVENTS = 2_000
 /** Above this many events, old heartbeats are dropped. */
 const EVENTS_MAX = 12_000
-/** Clock offsets are accurate to a few milliseconds. An event that is late by less than this is appended at the timeline's end. */
+/**
+ * Clock offsets are accurate to a few milliseconds. An event that is late by less than this is appended at the
+ * timeline's end.
+ */
 const SKEW_MS: Millis = 5
 /** If a clock offset is wrong by more than this, it is corrected and the tab's events are retimed. */
 const OFFSET_ERROR_MS: Millis = 10
@@ -28,11 +34,13 @@ const DRIFT = 0.000_1
 /** How long a lost tab's messages may still be in flight. Later messages come from another tab that hosts its node. */
 const IN_FLIGHT_MS: Millis = 50
 
-/** Tabs start reporting at different times. A node first reported within this window counts as present from the start. */
+/**
+ * Tabs start reporting at different times. A node first reported within this window counts as present from the start.
+ */
 const OPENING_MS: Millis = 1_000
 /**
- * Time that a tab needs to report its last ten elections, at four per second. Until then, a missing report does not mean that its node was
- * absent.
+ * Time that a tab needs to report its last ten elections, at four per second. Until then, a missing report does not
+ * mean that its node was absent.
  */
 const HISTORY_WAIT_MS: Millis = 3_000
 
@@ -47,12 +55,15 @@ interface ReportedEvent {
 
 interface Reporter {
   /**
-   * How far the tab's clock is ahead of the local one, estimated from its fastest report. It is too low by the latency, so events are drawn
-   * when this tab could first know of them.
+   * How far the tab's clock is ahead of the local one, estimated from its fastest report. It is too low by the latency,
+   * so events are drawn when this tab could first know of them.
    */
   ahead: Millis
   until: Millis
-  /** The periods, on the tab's own clock, for which its reports are complete. The last one is extended while the tab is connected. */
+  /**
+   * The periods, on the tab's own clock, for which its reports are complete. The last one is extended while the tab is
+   * connected.
+   */
   readonly live: { readonly from: Millis; to: Millis }[]
   isHere: boolean
   readonly nodes: Set<NodeId>
@@ -102,11 +113,19 @@ export class MergedTimeline {
     const events = mergeLogResets(reported)
     // Until now, this tab's nodes were inferred from its peers' reports.
     if (!this.#reporters.has(tab)) this.#needsRebuild = true
-    const reporter = this.#reporters.get(tab) ?? { ahead: -Infinity, until: 0, live: [], isHere: false, nodes: new Set<NodeId>() }
+    const reporter = this.#reporters.get(tab) ?? {
+      ahead: -Infinity,
+      until: 0,
+      live: [],
+      isHere: false,
+      nodes: new Set<NodeId>(),
+    }
     this.#reporters.set(tab, reporter)
     if (of === 'past') {
       // A tab resends its past elections after a reconnect, so drop duplicates.
-      const known = new Set(this.#pasts.flatMap((past) => (past.tab === tab ? past.events.map((event) => JSON.stringify(event)) : [])))
+      const known = new Set(
+        this.#pasts.flatMap((past) => (past.tab === tab ? past.events.map((event) => JSON.stringify(event)) : [])),
+      )
       const isLive = ({ at }: Event): boolean => reporter.live.some(({ from, to }) => at >= from && at <= to)
       const unseen = events.filter((event) => !isLive(event) && !known.has(JSON.stringify(event)))
       if (unseen.length === 0) return
@@ -147,13 +166,18 @@ export class MergedTimeline {
     const there = nodesOf(peers)
     const awaited = nodesOf(peers.filter(({ tab }) => now < this.#firstConnectedAt.get(tab)! + HISTORY_WAIT_MS))
     // A node that left or is no longer awaited may now be inferred to be gone, so rebuild.
-    if ([...before.there].some((node) => !there.has(node)) || [...before.awaited].some((node) => !awaited.has(node)))
+    if ([...before.there].some((node) => !there.has(node)) || [...before.awaited].some((node) => !awaited.has(node))) {
       this.#needsRebuild = true
-    if ([...this.#participants.keys()].some((node) => this.#isUnknown(node) !== this.#unknown.has(node))) this.#needsRebuild = true
+    }
+    if ([...this.#participants.keys()].some((node) => this.#isUnknown(node) !== this.#unknown.has(node))) {
+      this.#needsRebuild = true
+    }
     this.#present = { there, awaited }
   }
 
-  /** Updates the clock offsets. A first report gives only a rough estimate, so a large correction rebuilds the timeline. */
+  /**
+   * Updates the clock offsets. A first report gives only a rough estimate, so a large correction rebuilds the timeline.
+   */
   #updateOffsets(): void {
     for (const [tab, { ahead }] of this.#reporters) {
       const before = this.#ahead.get(tab)
@@ -174,7 +198,9 @@ export class MergedTimeline {
   /** Records user actions. The timeline counts as complete up to `at`. */
   do(actions: readonly UserAction[], at: Millis): void {
     this.#updateOffsets()
-    this.#fresh.push(...actions.map((action): ReportedEvent => ({ tab: null, reported: { is: 'deed', at, deed: action } })))
+    this.#fresh.push(
+      ...actions.map((action): ReportedEvent => ({ tab: null, reported: { is: 'deed', at, deed: action } })),
+    )
     this.#completeTo(at)
   }
 
@@ -185,7 +211,8 @@ export class MergedTimeline {
   }
 
   /**
-   * Records that a tab has been disconnected since `missedAt`. Called again with `isFinal` once its peers have reported its last messages.
+   * Records that a tab has been disconnected since `missedAt`. Called again with `isFinal` once its peers have reported
+   * its last messages.
    */
   markLost(tab: TabId, missedAt: Millis, isFinal: boolean): void {
     const reporter = this.#reporters.get(tab)
@@ -228,9 +255,13 @@ export class MergedTimeline {
       this.#needsRebuild = true
     }
     const events = reported.map(({ event }) => event)
-    if (this.#needsRebuild || events.some((event) => 'node' in event && !this.#participants.has(event.node)) || this.#isRenamed)
+    if (
+      this.#needsRebuild ||
+      events.some((event) => 'node' in event && !this.#participants.has(event.node)) ||
+      this.#isRenamed
+    ) {
       this.#rebuild()
-    else this.#append(inCausalOrder(events).map((event) => (event.at < ends ? { ...event, at: ends } : event)))
+    } else this.#append(inCausalOrder(events).map((event) => (event.at < ends ? { ...event, at: ends } : event)))
   }
 
   #thinOut(now: Millis): void {
@@ -278,7 +309,8 @@ export class MergedTimeline {
 }
 
 /**
- * The `gone` event for a node whose tab was lost. It precedes any report from another tab of the same browser that has adopted the node.
+ * The `gone` event for a node whose tab was lost. It precedes any report from another tab of the same browser that has
+ * adopted the node.
  */
 function lostIn(events: readonly Event[], node: NodeId, since: Millis, until: Millis): Event {
   const hostedAgain = events.reduce(
@@ -308,7 +340,8 @@ function openingOf(events: readonly Event[]): ClusterFrame {
   return { ...there.reduce(frameAfter, blankFrame(begins)), at: begins }
 }
 
-// Thinning. Quiet periods consist of heartbeats and their replies. Old heartbeats are dropped unless they are close to another event.
+// Thinning. Quiet periods consist of heartbeats and their replies. Old heartbeats are dropped unless they are close to
+// another event.
 
 /** Events newer than this are never dropped. */
 const KEEP_ALL_MS: Millis = 10_000

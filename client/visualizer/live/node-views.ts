@@ -1,6 +1,6 @@
 /**
- * Helpers for full node views, which a tab resends whenever a watch restarts. For a known node, one counts as an event only if something
- * differs.
+ * Helpers for full node views, which a tab resends whenever a watch restarts. For a known node, one counts as an event
+ * only if something differs.
  */
 import type { Cell, DrawnNode, Event, NodeView } from '../../../shared/trace/types.ts'
 
@@ -11,9 +11,11 @@ export function mergeLogResets(events: readonly Event[]): readonly Event[] {
   const joined: Event[] = []
   for (const event of events) {
     const last = joined.at(-1)
-    const followsReset = last?.is === 'turn' && event.is === 'turn' && last.node === event.node && last.at === event.at && isEmptied(last)
-    if (followsReset && event.now.log !== undefined) joined[joined.length - 1] = { ...event, now: { ...last.now, ...event.now } }
-    else joined.push(event)
+    const followsReset =
+      last?.is === 'turn' && event.is === 'turn' && last.node === event.node && last.at === event.at && isEmptied(last)
+    if (followsReset && event.now.log !== undefined) {
+      joined[joined.length - 1] = { ...event, now: { ...last.now, ...event.now } }
+    } else joined.push(event)
   }
   return joined
 }
@@ -40,6 +42,7 @@ function isSame(one: unknown, other: unknown): boolean {
 
 function hasLog({ log: { first, cells } }: DrawnNode, log: NodeView['log']): boolean {
   const start = log.first - first
-  const isSameCell = ({ term, edit }: Cell, nth: number): boolean => cells[start + nth]?.term === term && cells[start + nth]?.edit === edit
+  const isSameCell = ({ term, edit }: Cell, nth: number): boolean =>
+    cells[start + nth]?.term === term && cells[start + nth]?.edit === edit
   return start >= 0 && start + log.cells.length === cells.length && log.cells.every(isSameCell)
 }

@@ -24,8 +24,9 @@ export interface Present {
 }
 
 /**
- * The events of past elections on the local clock. Nodes that sent no report are inferred from the messages that others received. `later`:
- * the live events. They overlap an election that a tab reports after it reconnected or connected late.
+ * The events of past elections on the local clock. Nodes that sent no report are inferred from the messages that others
+ * received. `later`: the live events. They overlap an election that a tab reports after it reconnected or connected
+ * late.
  */
 export function electionsOf(
   reports: readonly TabEvents[],
@@ -33,7 +34,9 @@ export function electionsOf(
   { there, awaited }: Present,
   isUnknown: (node: NodeId) => boolean,
 ): readonly Event[] {
-  const spans = reports.map((one) => ({ one, from: edge(one, Math.min), to: edge(one, Math.max) })).toSorted((a, b) => a.from - b.from)
+  const spans = reports
+    .map((one) => ({ one, from: edge(one, Math.min), to: edge(one, Math.max) }))
+    .toSorted((a, b) => a.from - b.from)
   const elections: TabEvents[][] = []
   let end = -Infinity
   for (const { one, from, to } of spans) {
@@ -51,8 +54,12 @@ export function electionsOf(
     .map(aligned)
     .toReversed()
     .flatMap((events) => {
-      const inferred = [...inferAdoptedLeader(events), ...inferSilentNodes(events, nodesIn(events), { later: heard, awaited, isUnknown })]
-      // Steps report only what changed, so an inferred state would stay in place of the one that a node has already reported live.
+      const inferred = [
+        ...inferAdoptedLeader(events),
+        ...inferSilentNodes(events, nodesIn(events), { later: heard, awaited, isUnknown }),
+      ]
+      // Steps report only what changed, so an inferred state would stay in place of the one that a node has already
+      // reported live.
       const begins = events.reduce((first, { at }) => Math.min(first, at), Infinity)
       const live = new Set(later.flatMap((event) => (event.is === 'turn' && event.at <= begins ? [event.node] : [])))
       for (const node of nodesIn(events.map(withoutVoters))) heard.add(node)
@@ -61,12 +68,15 @@ export function electionsOf(
 }
 
 /**
- * Converts one election's reports to the local clock. Clocks drift, so each offset is re-estimated against the new leader's tab, as half
- * the difference between the fastest messages in the two directions.
+ * Converts one election's reports to the local clock. Clocks drift, so each offset is re-estimated against the new
+ * leader's tab, as half the difference between the fastest messages in the two directions.
  */
 function aligned(election: readonly TabEvents[]): readonly Event[] {
   const wonAt = ({ events, ahead }: TabEvents): Millis =>
-    events.reduce((last, event) => (event.is === 'turn' && event.now.role === 'leader' ? event.at - ahead : last), -Infinity)
+    events.reduce(
+      (last, event) => (event.is === 'turn' && event.now.role === 'leader' ? event.at - ahead : last),
+      -Infinity,
+    )
   const hub = election.reduce((one, other) => (wonAt(other) > wonAt(one) ? other : one))
   const fastest = fastestIn(election)
   return election.flatMap((one) => {
@@ -78,7 +88,9 @@ function aligned(election: readonly TabEvents[]): readonly Event[] {
 
 /** The minimum send-to-receive time for each ordered pair of tabs, each end measured by its own clock. */
 function fastestIn(election: readonly TabEvents[]): ReadonlyMap<string, Millis> {
-  const steps = election.flatMap(({ tab, events }) => events.flatMap((event) => (event.is === 'turn' ? [{ tab, ...event }] : [])))
+  const steps = election.flatMap(({ tab, events }) =>
+    events.flatMap((event) => (event.is === 'turn' ? [{ tab, ...event }] : [])),
+  )
   const said = new Map(steps.flatMap((step) => step.said.map((message) => [nameOf(message), step] as const)))
   const fastest = new Map<string, Millis>()
   for (const { tab, at, heard } of steps) {

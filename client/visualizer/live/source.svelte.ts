@@ -16,7 +16,10 @@ export class LiveSource implements Source {
   #until = $state<Millis>(0)
   #isConstructed = false
 
-  /** `changed` is called when the timeline has grown. `isRebuilt`: an earlier part changed too, so the timeline is a new object. */
+  /**
+   * `changed` is called when the timeline has grown. `isRebuilt`: an earlier part changed too, so the timeline is a new
+   * object.
+   */
   constructor(host: Host, clock: Clock, room: WatchedRoom, changed: (isRebuilt: boolean) => void) {
     this.#collector = new TraceCollector(host, clock, room, ({ timeline, until }) => {
       const isRebuilt = this.#timeline !== timeline

@@ -1,7 +1,18 @@
-/** Applies an event to a `ClusterFrame`. Messages in flight are handled in timeline.ts, because they outlast the event. */
+/**
+ * Applies an event to a `ClusterFrame`. Messages in flight are handled in timeline.ts, because they outlast the event.
+ */
 import { doesVoteCount } from './queries.ts'
 import { CELLS_MAX, UNKNOWN_LOG } from '../../../shared/trace/node-view.ts'
-import type { Cell, UserAction, DrawnNode, Edit, Event, StepEvent, ClusterFrame, NodeView } from '../../../shared/trace/types.ts'
+import type {
+  Cell,
+  UserAction,
+  DrawnNode,
+  Edit,
+  Event,
+  StepEvent,
+  ClusterFrame,
+  NodeView,
+} from '../../../shared/trace/types.ts'
 
 /** A frame holds at most this many of the newest edits. */
 const EDITS_MAX = 50
@@ -40,8 +51,11 @@ function afterStep(frame: ClusterFrame, { at, node: id, now, heard, said }: Step
   const known = frame.nodes.find((node) => node.id === id)
   const before: DrawnNode = known ?? { ...UNSEEN, id, timerSince: at, state: 'up' }
   const { votes, voters } = { ...before, ...now }
-  // A step reports only what changed, and an earlier one may be missing from a live trace. These messages imply a lower bound for the term.
-  const implied = [...heard, ...said].filter(({ type, yes }) => type === 'AppendEntries' || (now.role === 'leader' && yes === true))
+  // A step reports only what changed, and an earlier one may be missing from a live trace. These messages imply a lower
+  // bound for the term.
+  const implied = [...heard, ...said].filter(
+    ({ type, yes }) => type === 'AppendEntries' || (now.role === 'leader' && yes === true),
+  )
   const node: DrawnNode = {
     ...before,
     ...now,
@@ -67,7 +81,9 @@ function spliceLog(before: NodeView['log'], { first, cells }: NodeView['log']): 
   return { first: before.first + surplus, cells: all.slice(surplus) }
 }
 
-/** Marks the node's edits as agreed. A session's commands commit in order, so a committed one implies all earlier ones. */
+/**
+ * Marks the node's edits as agreed. A session's commands commit in order, so a committed one implies all earlier ones.
+ */
 function markAgreed(edits: readonly Edit[], { id: node, log, commitIndex }: DrawnNode): readonly Edit[] {
   if (!edits.some((edit) => !edit.agreed && edit.askedOf === node)) return edits
   const newest = new Map<string, number>()
@@ -117,6 +133,11 @@ function afterAction(frame: ClusterFrame, action: UserAction): ClusterFrame {
 }
 
 /** Sets a node's state. With `only`, does so only if the node is in that state. */
-function withState({ nodes }: ClusterFrame, id: string, state: DrawnNode['state'], only?: DrawnNode['state']): readonly DrawnNode[] {
+function withState(
+  { nodes }: ClusterFrame,
+  id: string,
+  state: DrawnNode['state'],
+  only?: DrawnNode['state'],
+): readonly DrawnNode[] {
   return nodes.map((node) => (node.id === id && node.state === (only ?? node.state) ? { ...node, state } : node))
 }

@@ -11,14 +11,26 @@ export function isLogReportedAgain(was: DrawnNode, { now }: StepEvent): boolean 
   return was.log.first === 1 && was.log.cells.length === 0 && now.log !== undefined && now.log.first > 1
 }
 
-export function configurationSentences(turn: StepEvent, was: DrawnNode, is: DrawnNode, { membership }: NarrationTexts): readonly Say[] {
+export function configurationSentences(
+  turn: StepEvent,
+  was: DrawnNode,
+  is: DrawnNode,
+  { membership }: NarrationTexts,
+): readonly Say[] {
   const appends = is.role === 'leader' && turn.now.log?.cells.some(({ kind }) => kind === 'configuration') === true
   const count = is.voters.length
-  return appends && count > 0 && !isLogReportedAgain(was, turn) ? [(who) => membership.appends(who, majorityOf(count), count)] : []
+  return appends && count > 0 && !isLogReportedAgain(was, turn)
+    ? [(who) => membership.appends(who, majorityOf(count), count)]
+    : []
 }
 
 /** Empty for real tabs, whose recordings hold neither `snapshotIndex` nor the fields of messages. */
-export function snapshotSentences(turn: StepEvent, was: DrawnNode, names: NodeNames, { snapshot }: NarrationTexts): readonly Say[] {
+export function snapshotSentences(
+  turn: StepEvent,
+  was: DrawnNode,
+  names: NodeNames,
+  { snapshot }: NarrationTexts,
+): readonly Say[] {
   const sent = turn.said.flatMap(({ type, to, fields }): readonly Say[] => {
     if (type !== 'InstallSnapshot' || fields === undefined) return []
     return [(who) => (fields.data === 0 ? snapshot.asks : snapshot.transfers)(who, names(to))]

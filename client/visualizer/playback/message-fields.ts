@@ -1,4 +1,7 @@
-/** The fields of a message. Practice records them; for real tabs they are derived from the summary and the sender's state. */
+/**
+ * The fields of a message. Practice records them; for real tabs they are derived from the summary and the sender's
+ * state.
+ */
 import type { Index } from '../../../shared/raft/types.ts'
 import { isPreVote } from '../../../shared/trace/message-summary.ts'
 import type { Flight, MessageFields, MessageSummary, NodeView, Participant } from '../../../shared/trace/types.ts'
@@ -13,7 +16,8 @@ export function fieldsOf(timeline: RecordingTimeline, flight: Flight): MessageFi
   const lastIndex = sender === undefined ? null : lastIndexIn(sender.log)
   if (sender === undefined || lastIndex === null) return fields
   // A request may wait for a save. If the sender's role or term has changed since, so may its log.
-  const isCampaigning = sender.role === (fields.preVote ? 'pre-candidate' : 'candidate') && (fields.preVote ?? sender.term === flight.term)
+  const isCampaigning =
+    sender.role === (fields.preVote ? 'pre-candidate' : 'candidate') && (fields.preVote ?? sender.term === flight.term)
   if (flight.type === 'RequestVote' && isCampaigning) {
     const lastLogTerm = termIn(sender.log, lastIndex)
     return { ...fields, lastLogIndex: lastIndex, ...(lastLogTerm !== null && { lastLogTerm }) }
@@ -25,8 +29,13 @@ export function fieldsOf(timeline: RecordingTimeline, flight: Flight): MessageFi
 function appendFields({ log, commitIndex }: NodeView, prevLogIndex: Index, count: number): Partial<MessageFields> {
   const prevLogTerm = termIn(log, prevLogIndex)
   const start = prevLogIndex + 1 - log.first
-  const entries = start < 0 ? [] : log.cells.slice(start, start + count).map((cell, k) => ({ index: prevLogIndex + 1 + k, ...cell }))
-  return { ...(prevLogTerm !== null && { prevLogTerm }), ...(entries.length === count && { entries }), leaderCommit: commitIndex }
+  const entries =
+    start < 0 ? [] : log.cells.slice(start, start + count).map((cell, k) => ({ index: prevLogIndex + 1 + k, ...cell }))
+  return {
+    ...(prevLogTerm !== null && { prevLogTerm }),
+    ...(entries.length === count && { entries }),
+    leaderCommit: commitIndex,
+  }
 }
 
 /** The recorded fields, or else those that the summary alone gives. */
@@ -44,7 +53,11 @@ export function summaryFields(message: MessageSummary, participants: readonly Pa
     case 'AppendEntries':
       return { term, leaderId: from, ...(index !== null && { prevLogIndex: index }) }
     case 'AppendEntriesReply':
-      return { term, success: yes === true, ...(index !== null && (yes ? { matchIndex: index } : { prevLogIndex: index })) }
+      return {
+        term,
+        success: yes === true,
+        ...(index !== null && (yes ? { matchIndex: index } : { prevLogIndex: index })),
+      }
     case 'InstallSnapshot':
       return { term, leaderId: from, ...(number !== null && { offset: number }) }
     case 'InstallSnapshotReply':
@@ -66,7 +79,10 @@ export function numberInKey({ key }: MessageSummary): number | null {
   return digits === undefined ? null : Number(digits)
 }
 
-/** A practice saved without fields draws its logs without the three bootstrap entries, but its keys count them. Real ids are random. */
+/**
+ * A practice saved without fields draws its logs without the three bootstrap entries, but its keys count them. Real ids
+ * are random.
+ */
 function hiddenEntries(participants: readonly Participant[]): number {
   return participants.some(({ node }) => node === 'ana') ? 3 : 0
 }

@@ -1,6 +1,6 @@
 /**
- * The English narration of recordings. Each entry is one or more whole sentences. `who` names one node or several (`areMany`), and `edit`
- * quotes edits. The visualizer's other dictionaries have the same keys.
+ * The English narration of recordings. Each entry is one or more whole sentences. `who` names one node or several
+ * (`areMany`), and `edit` quotes edits. The visualizer's other dictionaries have the same keys.
  */
 import type { Cell } from '../../../shared/trace/types.ts'
 import { figure8 } from '../i18n/figure-8/en.ts'
@@ -81,14 +81,18 @@ export const ENGLISH = {
     isGone: (who: string) => `${who} is gone.`,
     isBack: (who: string, term: number) => `${who} is back, as a follower in term ${term}.`,
     handsOver: (who: string, to: string) => `${who} asks ${to} to take over as leader.`,
-    asksForVotes: (who: string, reason: CampaignReason, term: number) => `${who} ${why(reason)}. It requests votes for term ${term}.`,
-    asksWhether: (who: string, reason: CampaignReason, term: number) => `${who} ${why(reason)}. It asks whether it could win term ${term}.`,
-    asksAgain: (who: string, term: number) => `No majority has said yes to ${who}. It asks again whether it could win term ${term}.`,
+    asksForVotes: (who: string, reason: CampaignReason, term: number) =>
+      `${who} ${why(reason)}. It requests votes for term ${term}.`,
+    asksWhether: (who: string, reason: CampaignReason, term: number) =>
+      `${who} ${why(reason)}. It asks whether it could win term ${term}.`,
+    asksAgain: (who: string, term: number) =>
+      `No majority has said yes to ${who}. It asks again whether it could win term ${term}.`,
     votes: (who: string, areMany: boolean, candidate: string, term: number) =>
       `${who} ${areMany ? 'vote' : 'votes'} for ${candidate} in term ${term}.`,
     learnerVotes: (who: string, areMany: boolean, candidate: string) =>
       `${who} ${areMany ? 'vote' : 'votes'} for ${candidate}, but ${areMany ? 'learners’ votes do' : 'a learner’s vote does'} not count.`,
-    refuses: (who: string, candidate: string, reason: VoteRefusalReason) => `${who} does not vote for ${candidate}: ${whyNot(reason)}.`,
+    refuses: (who: string, candidate: string, reason: VoteRefusalReason) =>
+      `${who} does not vote for ${candidate}: ${whyNot(reason)}.`,
     /** `leaderlessMs`: how long the cluster had no leader, or null if unknown. */
     leads: (who: string, votes: number, voters: number, term: number, leaderlessMs: number | null) =>
       `${who} has ${votes} of ${voters} votes. It leads term ${term}.${leaderlessMs === null ? '' : ` There was no leader for ${leaderlessMs} ms.`}`,
@@ -129,7 +133,8 @@ export const ENGLISH = {
 
   actions: {
     cutLink: (one: string, other: string) => `The link between ${one} and ${other} is cut.`,
-    cutNetwork: (some: string, others: string) => `The network is partitioned. On one side: ${some}; on the other: ${others}.`,
+    cutNetwork: (some: string, others: string) =>
+      `The network is partitioned. On one side: ${some}; on the other: ${others}.`,
     mend: 'The network is repaired.',
     slow: (who: string, ms: number) => `Messages to and from ${who} are delayed by ${ms} ms.`,
     quick: (who: string) => `${who} is back to normal speed.`,
@@ -181,7 +186,8 @@ export const ENGLISH = {
       'A node votes once per term, and never for a candidate whose log is older than its own. It takes three of five to win, so no term has two leaders.',
     leader: (who: string) =>
       `${who} leads. An AppendEntries message with its first entry tells the others. Later ones without entries are its heartbeats.`,
-    heartbeats: 'Each heartbeat resets a follower’s timer. As long as they arrive in time, no other node becomes a candidate.',
+    heartbeats:
+      'Each heartbeat resets a follower’s timer. As long as they arrive in time, no other node becomes a candidate.',
   },
   oneEdit: {
     add: 'All changes go through the leader. Add an item on a follower.',
@@ -194,13 +200,15 @@ export const ENGLISH = {
   },
   leaderGone: {
     stop: (who: string) => `${who} leads as long as the others receive its heartbeats. Stop it.`,
-    farewell: (who: string) => `${who} named a successor before leaving. That node does not have to wait for its timer.`,
+    farewell: (who: string) =>
+      `${who} named a successor before leaving. That node does not have to wait for its timer.`,
     silence: 'The others receive no heartbeats, so nothing resets their timers. One will expire.',
     asks: (who: string, term: number) =>
       `${who} requests votes for term ${term}. It still needs three of five: the missing node still counts.`,
     bringBack: (who: string, term: number, old: string) => `${who} leads term ${term}. Bring ${old} back.`,
     leadsStill: (who: string, term: number) => `${who} returned before another node took over, and leads term ${term}.`,
-    follows: (who: string) => `${who} is now a follower and catches up. A cluster of five keeps working while three nodes are connected.`,
+    follows: (who: string) =>
+      `${who} is now a follower and catches up. A cluster of five keeps working while three nodes are connected.`,
   },
   splitVote: {
     together: 'Four nodes: a majority is three. Two timers are about to expire together.',
@@ -213,13 +221,15 @@ export const ENGLISH = {
   },
   cutInTwo: {
     cut: 'Split the network: the leader and one follower, and the other three.',
-    silence: (others: string, old: string) => `${others} receive no heartbeats from ${old}. One of their timers will expire.`,
+    silence: (others: string, old: string) =>
+      `${others} receive no heartbeats from ${old}. One of their timers will expire.`,
     twoLeaders: 'Two leaders, in different terms. Add an item on each side.',
     /** `few`: how many nodes of five are on the side without a majority. */
     onlyOne: (agreed: string, waiting: string, few: number) =>
       `“${agreed}” is committed: a majority of five has stored it. “${waiting}” is not: ${few} of 5 is not a majority. Repair the network.`,
     laterTerm: (old: string) => `${old} saw a higher term and became a follower. Its log must match the new leader’s.`,
-    rolledBack: (text: string) => `“${text}” was not committed, so it was rolled back. The tab it was typed in has sent it again.`,
+    rolledBack: (text: string) =>
+      `“${text}” was not committed, so it was rolled back. The tab it was typed in has sent it again.`,
     leadsStill: (old: string) => `The network was repaired before another node took over: ${old} still leads.`,
     same: 'All nodes follow one leader again, and all logs match.',
     onEveryList: (edits: number) => `${edits === 2 ? 'Both' : 'All'} are on every list, once, in the same order.`,
@@ -227,7 +237,8 @@ export const ENGLISH = {
   keptList: {
     leads: (server: string, phone: string) =>
       `${server}, the lighthouse, is a server: it is always on, and leads. The boats are phones. Put ${phone} to sleep.`,
-    noVote: (phone: string, next: string) => `A sleeping phone has no vote, so nobody waits for ${phone}. Put ${next} to sleep, too.`,
+    noVote: (phone: string, next: string) =>
+      `A sleeping phone has no vote, so nobody waits for ${phone}. Put ${next} to sleep, too.`,
     add: (phone: string) => `Only ${phone} is awake. Add an item there.`,
     agreed: (text: string) => `“${text}” is still agreed, because the server has stored it. Wake the phones.`,
     woken: 'The phones are awake and have the item, too.',

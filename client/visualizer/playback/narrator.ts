@@ -56,7 +56,8 @@ export class Narrator {
     const isSame = fact.together !== null && fact.together === last?.together
     const isNow = before?.at === at
     // Simultaneous facts share one sentence, because they share one frame.
-    const extendsLast = before !== undefined && (isNow || (isSame && this.#parts.length === 1 && at - before.at <= MERGE_WINDOW_MS))
+    const extendsLast =
+      before !== undefined && (isNow || (isSame && this.#parts.length === 1 && at - before.at <= MERGE_WINDOW_MS))
     if (isNow && fact.kind === 'heartbeat') return
     if (!extendsLast) this.#parts = [fact]
     else if (isSame) this.#parts = [...this.#parts.slice(0, -1), this.#merge(last, fact)]
@@ -71,7 +72,9 @@ export class Narrator {
   }
 
   #merge(one: Fact, other: Fact): Fact {
-    const nodes = this.#participants.flatMap(({ node }) => (one.nodes.includes(node) || other.nodes.includes(node) ? [node] : []))
+    const nodes = this.#participants.flatMap(({ node }) =>
+      one.nodes.includes(node) || other.nodes.includes(node) ? [node] : [],
+    )
     return { ...other, nodes, edits: [...one.edits, ...other.edits] }
   }
 }

@@ -6,10 +6,21 @@ import type { NarrationTexts, CampaignReason, VoteRefusalReason } from './narrat
 import type { NodeNames } from './node-names.ts'
 import { isPreVote } from '../../../shared/trace/message-summary.ts'
 import { isFullState } from '../../../shared/trace/node-view.ts'
-import type { DrawnNode, Event, StepEvent, MessageSummary, ClusterFrame, UserAction, Cell } from '../../../shared/trace/types.ts'
+import type {
+  DrawnNode,
+  Event,
+  StepEvent,
+  MessageSummary,
+  ClusterFrame,
+  UserAction,
+  Cell,
+} from '../../../shared/trace/types.ts'
 
 export interface Fact {
-  /** `elected`: a new leader. `leader`: a leader stepping down, or the opening frame. `heartbeat`: a routine round of heartbeats. */
+  /**
+   * `elected`: a new leader. `leader`: a leader stepping down, or the opening frame. `heartbeat`: a routine round of
+   * heartbeats.
+   */
   readonly kind: 'elected' | 'leader' | 'election' | 'log' | 'action' | 'heartbeat'
   readonly nodes: readonly NodeId[]
   /** Merge key: consecutive facts with the same key become one sentence about all their nodes. */
@@ -28,7 +39,10 @@ interface ObservedStep {
 }
 
 /** Messages that only a leader sends. */
-const LEADER_MESSAGES: ReadonlySet<MessageSummary['type']> = new Set<MessageSummary['type']>(['AppendEntries', 'InstallSnapshot'])
+const LEADER_MESSAGES: ReadonlySet<MessageSummary['type']> = new Set<MessageSummary['type']>([
+  'AppendEntries',
+  'InstallSnapshot',
+])
 
 /** A node that campaigns this long before its timer expires was notified that its leader is gone. */
 const EARLY_MS: Millis = 5
@@ -74,13 +88,16 @@ export class NotableEvents {
         return []
       case 'gone': {
         const wasThere = before.nodes.some(({ id, state }) => id === event.node && state !== 'gone')
-        return wasThere && this.#stoppedNode !== event.node ? [factFor('action', event.node, this.#texts.turns.isGone)] : []
+        return wasThere && this.#stoppedNode !== event.node
+          ? [factFor('action', event.node, this.#texts.turns.isGone)]
+          : []
       }
       case 'deed': {
         // An added item is narrated when it is submitted.
         if (event.deed.do === 'add') return []
-        if (event.deed.do === 'open' && nodeIn(before, event.deed.node) === null)
+        if (event.deed.do === 'open' && nodeIn(before, event.deed.node) === null) {
           return [factFor('action', event.deed.node, this.#texts.membership.opens)]
+        }
         this.#stoppedNode = event.deed.do === 'crash' || event.deed.do === 'leave' ? event.deed.node : null
         const { nodes, text } = describeAction(event.deed, this.#names, this.#texts)
         return [{ kind: 'action', nodes, together: null, edits: [], say: () => text }]
@@ -93,8 +110,16 @@ export class NotableEvents {
     if (is.state === 'gone') return []
     if (was.state === 'gone') {
       // A restarted node has lost its volatile state.
-      for (const known of [this.#campaignReasons, this.#leaderContactAt, this.#lost, this.#failedPreVotes, this.#storing, this.#followed])
+      for (const known of [
+        this.#campaignReasons,
+        this.#leaderContactAt,
+        this.#lost,
+        this.#failedPreVotes,
+        this.#storing,
+        this.#followed,
+      ]) {
         known.delete(is.id)
+      }
       return [factFor('action', is.id, (who) => this.#texts.turns.isBack(who, is.term))]
     }
     const why = this.#campaignReason(step)
@@ -102,10 +127,14 @@ export class NotableEvents {
     const { heard, now, at } = step.turn
     const hasLeaderContact = heard.some(({ type, from }) => LEADER_MESSAGES.has(type) && from === is.leader)
     // A leader that steps down counts its silence from this moment.
-    if (hasLeaderContact || typeof now.leader === 'string' || was.role === 'leader') this.#leaderContactAt.set(is.id, at)
+    if (hasLeaderContact || typeof now.leader === 'string' || was.role === 'leader') {
+      this.#leaderContactAt.set(is.id, at)
+    }
     if (hasLeaderContact) this.#failedPreVotes.delete(is.id)
     if (hasLeaderContact) this.#lost.delete(is.id)
-    else if (was.leader !== null && (wasTimeoutShortened(step) || hasFarewellFrom(was.leader, step.turn))) this.#lost.set(is.id, was.leader)
+    else if (was.leader !== null && (wasTimeoutShortened(step) || hasFarewellFrom(was.leader, step.turn))) {
+      this.#lost.set(is.id, was.leader)
+    }
     // A full node view shows state from before tracing began, not changes, so it is not narrated.
     if (isFullState(step.turn)) return []
     return [...this.#election(step), ...this.#roles(step), ...this.#log(step), ...this.#heartbeats(step)]
@@ -115,7 +144,9 @@ export class NotableEvents {
   #election({ turn, is, frame }: ObservedStep): readonly Fact[] {
     const facts: Fact[] = []
     const next = turn.said.find(({ type }) => type === 'TimeoutNow')
-    if (next !== undefined) facts.push(factFor('election', is.id, (who) => this.#texts.turns.handsOver(who, this.#names(next.to))))
+    if (next !== undefined) {
+      facts.push(factFor('election', is.id, (who) => this.#texts.turns.handsOver(who, this.#names(next.to))))
+    }
     const asked = turn.said.find(({ type }) => type === 'RequestVote')
     if (asked !== undefined) facts.push(...this.#campaign(is, asked))
     for (const message of turn.said) {
@@ -175,7 +206,9 @@ export class NotableEvents {
   #refusalReason({ to, key }: MessageSummary, is: DrawnNode): VoteRefusalReason {
     if (is.term > Number(key)) return { is: 'later-term', term: is.term }
     if (is.votedFor === is.id) return { is: 'own-vote', term: is.term }
-    if (is.votedFor !== null && is.votedFor !== to) return { is: 'other-vote', term: is.term, name: this.#names(is.votedFor) }
+    if (is.votedFor !== null && is.votedFor !== to) {
+      return { is: 'other-vote', term: is.term, name: this.#names(is.votedFor) }
+    }
     return { is: 'newer-log' }
   }
 
@@ -198,8 +231,8 @@ export class NotableEvents {
       return [factFor('election', is.id, (who) => turns.givesUp(who, is.term))]
     }
     if (is.leader === null || is.leader === was.leader || is.role === 'leader') return []
-    // A learner does not campaign. If its tab often lags, it keeps forgetting and rediscovering the same leader, which is narrated only
-    // once.
+    // A learner does not campaign. If its tab often lags, it keeps forgetting and rediscovering the same leader, which
+    // is narrated only once.
     const followed = `${is.leader} ${is.term}`
     if (!is.voters.includes(is.id) && this.#followed.get(is.id) === followed) return []
     this.#followed.set(is.id, followed)
@@ -216,7 +249,9 @@ export class NotableEvents {
     const dropped = quoted(droppedFrom(was, turn), this.#texts)
     if (dropped !== null) facts.push(factFor('log', is.id, (who) => log.drops(who, dropped)))
     const written = isLogReportedAgain(was, turn) ? null : quoted(editTexts(turn.now.log?.cells ?? []), this.#texts)
-    if (is.role === 'leader' && written !== null) facts.push(factFor('log', is.id, (who) => log.writes(who, written, is.voters.length > 1)))
+    if (is.role === 'leader' && written !== null) {
+      facts.push(factFor('log', is.id, (who) => log.writes(who, written, is.voters.length > 1)))
+    }
     const storing = turn.heard.findLast(({ type, entries }) => type === 'AppendEntries' && entries > 0)
     if (storing !== undefined) this.#storing.set(is.id, sentAt(storing))
     const stored = turn.said.some(
@@ -224,20 +259,27 @@ export class NotableEvents {
     )
     if (stored) {
       this.#storing.delete(is.id)
-      const quotedEdits = quoted(editTexts(is.log.cells.slice(Math.max(0, is.commitIndex + 1 - is.log.first))), this.#texts)
+      const quotedEdits = quoted(
+        editTexts(is.log.cells.slice(Math.max(0, is.commitIndex + 1 - is.log.first))),
+        this.#texts,
+      )
       if (quotedEdits !== null) {
         const say: Fact['say'] = (who, areMany) => log.stored(who, areMany, quotedEdits)
         facts.push({ kind: 'log', nodes: [is.id], together: `${quotedEdits} is stored in ${is.term}`, edits: [], say })
       }
     }
-    const others = [...configurationSentences(turn, was, is, this.#texts), ...snapshotSentences(turn, was, this.#names, this.#texts)]
+    const others = [
+      ...configurationSentences(turn, was, is, this.#texts),
+      ...snapshotSentences(turn, was, this.#names, this.#texts),
+    ]
     return [...facts, ...this.#committed(was, is, frame), ...others.map((say) => factFor('log', is.id, say))]
   }
 
   /** The fact for a proposal forwarded to the leader. Of a batch, only the first edit's text is known. */
   #forwarded(node: NodeId, { key, to, entries }: MessageSummary, { edits }: ClusterFrame): Fact {
     const [text, leader] = [edits.find(({ id }) => id === key)?.text ?? '', this.#names(to)]
-    const say: Fact['say'] = (who, _, all) => this.#texts.log.passesOn(who, this.#texts.edit(all[0]!, all.length), leader)
+    const say: Fact['say'] = (who, _, all) =>
+      this.#texts.log.passesOn(who, this.#texts.edit(all[0]!, all.length), leader)
     const rest = Array<string>(Math.max(0, entries - 1)).fill('')
     return { kind: 'log', nodes: [node], together: `${node} passes on to ${to}`, edits: [text, ...rest], say }
   }
@@ -247,7 +289,9 @@ export class NotableEvents {
     const beats = turn.said.filter(({ type, entries }) => type === 'AppendEntries' && entries === 0)
     if (was.role !== 'leader' || beats.length < 2 || turn.now.commitIndex !== undefined) return []
     const voters = nodes.filter(({ id }) => is.voters.includes(id))
-    const unreachable = voters.filter(({ id, state }) => state === 'gone' || state === 'paused' || isCut(faults, is.id, id))
+    const unreachable = voters.filter(
+      ({ id, state }) => state === 'gone' || state === 'paused' || isCut(faults, is.id, id),
+    )
     const later = voters.filter((node) => node.state === 'up' && node.term > is.term && !unreachable.includes(node))
     const all = (some: readonly DrawnNode[]): string => this.#texts.list(some.map(({ id }) => this.#names(id)))
     const say: Fact['say'] = (who) => this.#texts.turns.heartbeats(who, all(unreachable), all(later))
@@ -268,7 +312,11 @@ export class NotableEvents {
     const hasCounted = quotedEdits !== null && leader?.role === 'leader' && leader.commitIndex < is.commitIndex
     if (is.role === 'leader' || hasCounted) {
       const isEarlier = committed.some(({ edit, term }) => edit !== null && term < is.term)
-      return [factFor('log', is.id, (who) => (isEarlier ? log.commitsEarlier(who, what) : log.commits(who, what, edits.length)))]
+      return [
+        factFor('log', is.id, (who) =>
+          isEarlier ? log.commitsEarlier(who, what) : log.commits(who, what, edits.length),
+        ),
+      ]
     }
     if (quotedEdits === null) return []
     const say: Fact['say'] = (who, areMany) => log.hearsCommitted(who, areMany, what, edits.length)
@@ -276,12 +324,16 @@ export class NotableEvents {
   }
 
   #submitted(node: NodeId, text: string): Fact {
-    const say: Fact['say'] = (who, _, edits) => this.#texts.log.given(who, edits.length, text === '' ? null : quoted(edits, this.#texts))
+    const say: Fact['say'] = (who, _, edits) =>
+      this.#texts.log.given(who, edits.length, text === '' ? null : quoted(edits, this.#texts))
     return { kind: 'log', nodes: [node], together: `${node} is given`, edits: [text], say }
   }
 }
 
-/** True if the election deadline moved closer without a message, which means that the node was notified that its leader is gone. */
+/**
+ * True if the election deadline moved closer without a message, which means that the node was notified that its leader
+ * is gone.
+ */
 function wasTimeoutShortened({ turn, was, is }: ObservedStep): boolean {
   const isSooner = is.deadline !== null && was.deadline !== null && is.deadline < was.deadline
   return isSooner && is.role === 'follower' && was.role === 'follower' && was.leader !== null && turn.heard.length === 0
@@ -318,10 +370,16 @@ function describeAction(
       return { nodes: [], text: texts.actions.mend }
     case 'slow': {
       const who = names(action.node)
-      return { nodes: [action.node], text: action.by > 0 ? texts.actions.slow(who, action.by) : texts.actions.quick(who) }
+      return {
+        nodes: [action.node],
+        text: action.by > 0 ? texts.actions.slow(who, action.by) : texts.actions.quick(who),
+      }
     }
     case 'lose':
-      return { nodes: [], text: action.share > 0 ? texts.actions.lose(Math.round(action.share * 100)) : texts.actions.loseNone }
+      return {
+        nodes: [],
+        text: action.share > 0 ? texts.actions.lose(Math.round(action.share * 100)) : texts.actions.loseNone,
+      }
     case 'pause':
     case 'resume':
     case 'crash':
@@ -338,7 +396,10 @@ function editTexts(cells: readonly Cell[]): readonly string[] {
   return cells.flatMap(({ edit, text }) => (edit === null ? [] : [text]))
 }
 
-/** Quotes edits for a sentence. Null if there are none. The texts may be empty, because recordings can be saved without them. */
+/**
+ * Quotes edits for a sentence. Null if there are none. The texts may be empty, because recordings can be saved without
+ * them.
+ */
 function quoted(labels: readonly string[], texts: NarrationTexts): string | null {
   return labels[0] === undefined ? null : texts.edit(labels[0], labels.length)
 }

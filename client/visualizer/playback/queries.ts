@@ -33,7 +33,8 @@ export function doAllFollow(frame: ClusterFrame): boolean {
 
 /** True if all running nodes follow the leader and have committed their whole log. */
 export function isSettledCluster(frame: ClusterFrame): boolean {
-  const isSettled = ({ state, commitIndex, log }: DrawnNode): boolean => state !== 'up' || commitIndex === log.first + log.cells.length - 1
+  const isSettled = ({ state, commitIndex, log }: DrawnNode): boolean =>
+    state !== 'up' || commitIndex === log.first + log.cells.length - 1
   return doAllFollow(frame) && frame.nodes.every(isSettled)
 }
 
@@ -51,7 +52,9 @@ export function isJoining({ voters, log }: Pick<DrawnNode, 'voters' | 'log'>): b
   return voters.length === 0 && log.first === 1 && log.cells.length === 0
 }
 
-/** E6: votes of learners do not count. If `voters` is empty (a node known only from a status report), every vote counts. */
+/**
+ * E6: votes of learners do not count. If `voters` is empty (a node known only from a status report), every vote counts.
+ */
 export function doesVoteCount(voter: NodeId, { voters }: Pick<DrawnNode, 'voters'>): boolean {
   return voters.length === 0 || voters.includes(voter)
 }
@@ -71,7 +74,10 @@ export function termOf({ log }: DrawnNode, { id }: Edit): Term {
   return log.cells.find(({ edit }) => edit === id)?.term ?? Infinity
 }
 
-/** True if this node knows that the edit is committed. That depends on its `commitIndex`, not on how many nodes have stored it. */
+/**
+ * True if this node knows that the edit is committed. That depends on its `commitIndex`, not on how many nodes have
+ * stored it.
+ */
 export function knowsCommitted({ log, commitIndex }: DrawnNode, { id }: Edit): boolean {
   const offset = log.cells.findIndex(({ edit }) => edit === id)
   return offset >= 0 && log.first + offset <= commitIndex
@@ -81,7 +87,8 @@ export function knowsCommitted({ log, commitIndex }: DrawnNode, { id }: Edit): b
 export function isCut(faults: ClusterFrame['faults'], a: NodeId, b: NodeId): boolean {
   return faults.some(
     (fault) =>
-      fault.do === 'cut' && ((fault.some.includes(a) && fault.others.includes(b)) || (fault.some.includes(b) && fault.others.includes(a))),
+      fault.do === 'cut' &&
+      ((fault.some.includes(a) && fault.others.includes(b)) || (fault.some.includes(b) && fault.others.includes(a))),
   )
 }
 
@@ -89,8 +96,9 @@ export function isCut(faults: ClusterFrame['faults'], a: NodeId, b: NodeId): boo
 export function sideOf({ nodes, faults }: ClusterFrame, id: NodeId): readonly NodeId[] {
   const reached = [id]
   // `reached` grows during this loop.
-  for (const one of reached)
+  for (const one of reached) {
     for (const { id: other } of nodes) if (!reached.includes(other) && !isCut(faults, one, other)) reached.push(other)
+  }
   return reached
 }
 

@@ -1,7 +1,10 @@
 /** Why a receiver accepted or rejected a message, and what a reply made it do. */
 import type { Index, NodeId, Term } from '../../../shared/raft/types.ts'
 
-/** All values are the receiver's. A request with a pre-vote has the same reasons as a real one; `isPreVote` tells them apart. */
+/**
+ * All values are the receiver's. A request with a pre-vote has the same reasons as a real one; `isPreVote` tells them
+ * apart.
+ */
 export type Reason =
   | { readonly is: 'lost' }
   /** The message has not arrived at the displayed time. */
@@ -58,7 +61,10 @@ export type ReplyReason =
   | { readonly is: 'matched'; readonly matchIndex: Index }
   /** As `matched`, and the leader's commitIndex rose. */
   | { readonly is: 'committed'; readonly matchIndex: Index; readonly commitIndex: Index }
-  /** As `matched`, and a majority has the entry at `matchIndex`. It is not committed, because it is from the earlier `term` (5.4.2). */
+  /**
+   * As `matched`, and a majority has the entry at `matchIndex`. It is not committed, because it is from the earlier
+   * `term` (5.4.2).
+   */
   | { readonly is: 'earlier-term'; readonly matchIndex: Index; readonly term: Term }
   /** The leader already knew `matchIndex`. The reply shows only that the follower is alive. */
   | { readonly is: 'confirmed'; readonly matchIndex: Index }

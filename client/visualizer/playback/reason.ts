@@ -1,4 +1,6 @@
-/** Tells why the receiver accepted or rejected a message, from its reply and from its state before and after the step. */
+/**
+ * Tells why the receiver accepted or rejected a message, from its reply and from its state before and after the step.
+ */
 import type { Index, Millis } from '../../../shared/raft/types.ts'
 import { isPreVote, nameOf } from '../../../shared/trace/message-summary.ts'
 import { UNKNOWN_LOG } from '../../../shared/trace/node-view.ts'
@@ -19,7 +21,9 @@ interface Delivery {
   readonly step: RecordedStep
   readonly message: MessageSummary
   readonly fields: MessageFields
-  /** The receiver just before this message. A step may handle several, so this includes the effects of the earlier ones. */
+  /**
+   * The receiver just before this message. A step may handle several, so this includes the effects of the earlier ones.
+   */
   readonly node: DrawnNode
 }
 
@@ -28,7 +32,8 @@ export function reasonOf(timeline: RecordingTimeline, selected: Flight, at: Mill
   const name = nameOf(selected)
   // The arrival may have been recorded after the message was selected.
   const isSame = (other: Flight): boolean => other.left === selected.left && nameOf(other) === name
-  const flight = selected.arrives === null ? (timeline.frameAt(selected.left).flights.find(isSame) ?? selected) : selected
+  const flight =
+    selected.arrives === null ? (timeline.frameAt(selected.left).flights.find(isSame) ?? selected) : selected
   if (flight.arrives === null) return isLost(timeline, flight) ? { is: 'lost' } : UNKNOWN
   if (at < flight.arrives) return { is: 'in-flight' }
   const step = stepOf(timeline, flight, 'heard')
@@ -47,9 +52,15 @@ export function reasonOf(timeline: RecordingTimeline, selected: Flight, at: Mill
 
 /** A paused node may still get the message, and a node that reports nothing may have got it. */
 function isLost(timeline: RecordingTimeline, { to, left }: Flight): boolean {
-  if (timeline.ends - left < LOST_AFTER_MS || nodeIn(timeline.frameAt(timeline.ends), to)?.state === 'paused') return false
+  if (timeline.ends - left < LOST_AFTER_MS || nodeIn(timeline.frameAt(timeline.ends), to)?.state === 'paused') {
+    return false
+  }
   const receiver = nodeIn(timeline.frameAt(left), to)
-  return receiver !== null && receiver.state !== 'unknown' && (receiver.state === 'gone' || lastIndexIn(receiver.log) !== null)
+  return (
+    receiver !== null &&
+    receiver.state !== 'unknown' &&
+    (receiver.state === 'gone' || lastIndexIn(receiver.log) !== null)
+  )
 }
 
 function reasonFor(delivery: Delivery): Reason {
@@ -66,20 +77,29 @@ function reasonFor(delivery: Delivery): Reason {
     case 'InstallSnapshot':
       return staleTerm ?? snapshotReason(delivery)
     case 'TimeoutNow':
-      return staleTerm ?? { is: step.after.term > message.term && step.after.votedFor === node.id ? 'campaigned' : 'received' }
+      return (
+        staleTerm ?? {
+          is: step.after.term > message.term && step.after.votedFor === node.id ? 'campaigned' : 'received',
+        }
+      )
     case 'RequestVoteReply':
       return steppedDown ?? voteReplyReason(delivery)
     case 'AppendEntriesReply':
       return steppedDown ?? outdated ?? (message.yes ? ackReason(delivery) : rejectionReason(delivery))
     case 'InstallSnapshotReply': {
       const offset = numberInKey(message)
-      const continues = offset !== null && answers(delivery, 'InstallSnapshot').some((chunk) => numberInKey(chunk) === offset)
+      const continues =
+        offset !== null && answers(delivery, 'InstallSnapshot').some((chunk) => numberInKey(chunk) === offset)
       return steppedDown ?? outdated ?? (continues ? { is: 'snapshot-incomplete', offset } : { is: 'received' })
     }
     case 'Propose':
       return proposalReason(delivery)
     case 'ReadIndex':
-      return { is: answers(delivery, 'ReadIndexReply').some(({ key, yes }) => key === message.key && !yes) ? 'refused' : 'received' }
+      return {
+        is: answers(delivery, 'ReadIndexReply').some(({ key, yes }) => key === message.key && !yes)
+          ? 'refused'
+          : 'received',
+      }
     case 'ProposeRefused':
     case 'ReadIndexReply':
     case 'Farewell':
@@ -102,11 +122,21 @@ function voteReason(delivery: Delivery): Reason {
   if (reply?.yes ?? (step.after.term === message.term && step.after.votedFor === message.from)) return { is: 'granted' }
   const isIgnored = reply === undefined && (step.after.term < message.term || (isInTerm && node.leader !== null))
   if (isIgnored || (isPreVote(message) && node.role === 'leader')) return { is: 'has-leader' }
-  if (isInTerm && node.votedFor !== null && node.votedFor !== message.from) return { is: 'already-voted', votedFor: node.votedFor }
+  if (isInTerm && node.votedFor !== null && node.votedFor !== message.from) {
+    return { is: 'already-voted', votedFor: node.votedFor }
+  }
   const lastLogIndex = lastIndexIn(node.log)
   const lastLogTerm = lastLogIndex === null ? null : termIn(node.log, lastLogIndex)
-  if (lastLogIndex === null || lastLogTerm === null || fields.lastLogIndex === undefined || fields.lastLogTerm === undefined) return UNKNOWN
-  const isBehind = fields.lastLogTerm === lastLogTerm ? fields.lastLogIndex < lastLogIndex : fields.lastLogTerm < lastLogTerm
+  if (
+    lastLogIndex === null ||
+    lastLogTerm === null ||
+    fields.lastLogIndex === undefined ||
+    fields.lastLogTerm === undefined
+  ) {
+    return UNKNOWN
+  }
+  const isBehind =
+    fields.lastLogTerm === lastLogTerm ? fields.lastLogIndex < lastLogIndex : fields.lastLogTerm < lastLogTerm
   if (isBehind) return { is: 'log-behind', lastLogIndex, lastLogTerm }
   return isPreVote(message) ? { is: 'has-leader' } : UNKNOWN
 }
@@ -158,8 +188,9 @@ function snapshotReason(delivery: Delivery): Reason {
     const isReplaced = step.after.log.cells.length === 0 && index > (lastIndexIn(node.log) ?? Infinity)
     return isReplaced ? { is: 'snapshot-installed', lastIncludedIndex: index } : UNKNOWN
   }
-  if (lastIncludedIndex <= node.commitIndex || termIn(node.log, lastIncludedIndex) === lastIncludedTerm)
+  if (lastIncludedIndex <= node.commitIndex || termIn(node.log, lastIncludedIndex) === lastIncludedTerm) {
     return { is: 'snapshot-not-needed' }
+  }
   return step.after.commitIndex >= lastIncludedIndex ? { is: 'snapshot-installed', lastIncludedIndex } : UNKNOWN
 }
 
@@ -168,7 +199,8 @@ function proposalReason(delivery: Delivery): Reason {
   if (answers(delivery, 'ProposeRefused').some(({ key }) => key === message.key)) return { is: 'refused' }
   // The key is the id of the first command.
   const { first, cells } = step.after.log
-  const from = cells.findIndex(({ edit }, k) => edit === message.key && first + k > (lastIndexIn(node.log) ?? Infinity)) + first
+  const from =
+    cells.findIndex(({ edit }, k) => edit === message.key && first + k > (lastIndexIn(node.log) ?? Infinity)) + first
   const to = from + message.entries - 1
   return from >= first && to < first + cells.length ? { is: 'appended', from, to } : { is: 'received' }
 }
@@ -184,7 +216,9 @@ function voteReplyReason({ message, node, step }: Delivery): Reason {
   const votes = node.voters.filter((voter) => [node.id, message.from, ...node.votes].includes(voter)).length
   const needed = majorityOf(node)
   if (votes < needed) return { is: 'vote-counted', votes, needed }
-  return (isPreVote(message) ? step.after.term === term : step.after.role === 'leader') ? { is: 'majority', votes } : UNKNOWN
+  return (isPreVote(message) ? step.after.term === term : step.after.role === 'leader')
+    ? { is: 'majority', votes }
+    : UNKNOWN
 }
 
 function ackReason({ message, fields: { matchIndex }, node, step }: Delivery): Reason {
@@ -199,10 +233,14 @@ function ackReason({ message, fields: { matchIndex }, node, step }: Delivery): R
   if (known === undefined) return { is: 'outdated' }
   if (matchIndex <= known.matchIndex) return { is: 'confirmed', matchIndex: known.matchIndex }
   const isOnMajority = (index: Index): boolean => {
-    const others = node.progress!.filter((one) => (one === known ? matchIndex : one.matchIndex) >= index).map((one) => one.node)
+    const others = node
+      .progress!.filter((one) => (one === known ? matchIndex : one.matchIndex) >= index)
+      .map((one) => one.node)
     return node.voters.filter((voter) => voter === node.id || others.includes(voter)).length >= majorityOf(node)
   }
-  if (hasCommitted && matchIndex >= commitIndex && isOnMajority(commitIndex)) return { is: 'committed', matchIndex, commitIndex }
+  if (hasCommitted && matchIndex >= commitIndex && isOnMajority(commitIndex)) {
+    return { is: 'committed', matchIndex, commitIndex }
+  }
   const term = termIn(node.log, matchIndex)
   const isEarlier = term !== null && term < node.term && matchIndex > commitIndex && isOnMajority(matchIndex)
   return isEarlier ? { is: 'earlier-term', matchIndex, term } : { is: 'matched', matchIndex }
@@ -217,7 +255,9 @@ function rejectionReason(delivery: Delivery): Reason {
     const probed = probe === undefined ? undefined : summaryFields(probe, timeline.participants).prevLogIndex
     return probed !== undefined && probed < rejected ? { is: 'stepped-back', nextIndex: probed + 1 } : UNKNOWN
   }
-  const [was, nextIndex] = [node, step.after].map(({ progress }) => progress?.find((one) => one.node === message.from)?.nextIndex)
+  const [was, nextIndex] = [node, step.after].map(
+    ({ progress }) => progress?.find((one) => one.node === message.from)?.nextIndex,
+  )
   if (was === undefined) return { is: 'outdated' }
   if (nextIndex === undefined) return UNKNOWN
   return nextIndex < was && nextIndex <= rejected ? { is: 'stepped-back', nextIndex } : { is: 'rejection-ignored' }
@@ -246,19 +286,26 @@ function nodeAfter({ message, fields, node: before, step }: Delivery, reason: Re
       : { ...node, progress: node.progress.map((one) => (one.node === from ? { ...one, ...change } : one)) }
   if (reason.is === 'granted' && isVoteRequest) return { ...node, role: 'follower', votedFor: from }
   if (reason.is === 'vote-counted') return { ...node, votes: [...node.votes, from] }
-  if (reason.is === 'majority' && isPreVote(message))
+  if (reason.is === 'majority' && isPreVote(message)) {
     return { ...node, role: 'candidate', term: node.term + 1, votedFor: node.id, votes: [] }
+  }
   if (reason.is === 'majority') return { ...node, role: 'leader', leader: node.id }
   if (reason.is === 'stepped-back') return withProgress({ nextIndex: reason.nextIndex })
   if (reason.is === 'matched' || reason.is === 'earlier-term') return withProgress({ matchIndex: reason.matchIndex })
-  if (reason.is === 'committed') return { ...withProgress({ matchIndex: reason.matchIndex }), commitIndex: reason.commitIndex }
+  if (reason.is === 'committed') {
+    return { ...withProgress({ matchIndex: reason.matchIndex }), commitIndex: reason.commitIndex }
+  }
   if (reason.is === 'snapshot-installed') {
     return { ...node, log: { first: reason.lastIncludedIndex + 1, cells: [] }, commitIndex: reason.lastIncludedIndex }
   }
   if (reason.is !== 'appended' && reason.is !== 'overwrote') return node
   const { log } = step.after
   const added =
-    fields.entries?.filter(({ index }) => index >= reason.from) ?? log.cells.slice(reason.from - log.first, reason.to + 1 - log.first)
+    fields.entries?.filter(({ index }) => index >= reason.from) ??
+    log.cells.slice(reason.from - log.first, reason.to + 1 - log.first)
   const cells = [...node.log.cells.slice(0, reason.from - node.log.first), ...added]
-  return { ...node, log: node.log.first + cells.length - 1 === reason.to ? { first: node.log.first, cells } : UNKNOWN_LOG }
+  return {
+    ...node,
+    log: node.log.first + cells.length - 1 === reason.to ? { first: node.log.first, cells } : UNKNOWN_LOG,
+  }
 }

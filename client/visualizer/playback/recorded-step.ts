@@ -18,13 +18,20 @@ export interface RecordedStep {
 /** Half of the resolution of a recording's clock. */
 const INSTANT_MS: Millis = 0.0005
 
-/** The sender's step (`said`) or the receiver's (`heard`). Null if the recording does not hold it, or the node's state before it. */
+/**
+ * The sender's step (`said`) or the receiver's (`heard`). Null if the recording does not hold it, or the node's state
+ * before it.
+ */
 export function stepOf(timeline: RecordingTimeline, flight: Flight, side: 'said' | 'heard'): RecordedStep | null {
   const { events } = timeline
   const [time, name] = [side === 'said' ? flight.left : flight.arrives, nameOf(flight)]
   if (time === null) return null
   const place = events.findLastIndex(
-    (event) => event.at <= time && event.at >= time - SKEW_MS && event.is === 'turn' && event[side].some((one) => nameOf(one) === name),
+    (event) =>
+      event.at <= time &&
+      event.at >= time - SKEW_MS &&
+      event.is === 'turn' &&
+      event[side].some((one) => nameOf(one) === name),
   )
   const event = events[place]
   if (event?.is !== 'turn') return null
@@ -34,7 +41,10 @@ export function stepOf(timeline: RecordingTimeline, flight: Flight, side: 'said'
   const earlier = events.slice(first, place)
   const cleared = earlier.findLast((other) => other.is === 'turn' && other.node === event.node)
   const start = timeline.frameAt(event.at - INSTANT_MS)
-  const before = nodeIn(earlier.filter((other) => other !== cleared || !clearsLog(other)).reduce(frameAfter, start), event.node)
+  const before = nodeIn(
+    earlier.filter((other) => other !== cleared || !clearsLog(other)).reduce(frameAfter, start),
+    event.node,
+  )
   const after = nodeIn([...earlier, event].reduce(frameAfter, start), event.node)
   return before && after && { event, place, before, after }
 }
@@ -43,7 +53,12 @@ export function stepOf(timeline: RecordingTimeline, flight: Flight, side: 'said'
 function clearsLog(event: Event): boolean {
   if (event.is !== 'turn') return false
   const { heard, said, now } = event
-  return heard.length + said.length === 0 && Object.keys(now).length === 1 && now.log?.first === 1 && now.log.cells.length === 0
+  return (
+    heard.length + said.length === 0 &&
+    Object.keys(now).length === 1 &&
+    now.log?.first === 1 &&
+    now.log.cells.length === 0
+  )
 }
 
 /** Null if no tab has reported the log. */

@@ -5,9 +5,14 @@ import { LIMITS } from '../../../shared/limits.ts'
 import { CELLS_MAX } from '../../../shared/trace/node-view.ts'
 import type { MessageFields, Recording } from '../../../shared/trace/types.ts'
 
-export type OpenedRecording = { readonly ok: true; readonly recording: Recording } | { readonly ok: false; readonly why: string }
+export type OpenedRecording =
+  | { readonly ok: true; readonly recording: Recording }
+  | { readonly ok: false; readonly why: string }
 
-/** Serializes a recording as JSON. Readers of version 1 refuse message fields and node details, so a file with them has version 2. */
+/**
+ * Serializes a recording as JSON. Readers of version 1 refuse message fields and node details, so a file with them has
+ * version 2.
+ */
 export function writeRecording(recording: Recording): string {
   return JSON.stringify({ ...recording, version: hasDetails(recording) ? 2 : 1 })
 }
@@ -16,12 +21,15 @@ function hasDetails({ from, events }: Recording): boolean {
   const steps = events.filter((event) => event.is === 'turn')
   const messages = [...from.flights, ...steps.flatMap(({ heard, said }) => [...heard, ...said])]
   const views = [...from.nodes, ...steps.map(({ now }) => now)]
-  return messages.some(({ fields }) => fields !== undefined) || views.some((view) => Object.keys(NODE_DETAILS).some((key) => key in view))
+  return (
+    messages.some(({ fields }) => fields !== undefined) ||
+    views.some((view) => Object.keys(NODE_DETAILS).some((key) => key in view))
+  )
 }
 
 /**
- * Parses a recording, or returns a user-facing reason why the text is not one. Strings in a recording are untrusted: render them only as
- * text.
+ * Parses a recording, or returns a user-facing reason why the text is not one. Strings in a recording are untrusted:
+ * render them only as text.
  */
 export function readRecording(text: string): OpenedRecording {
   if (text.length > LIMITS.recordingText) return { ok: false, why: 'This file is too large for a recording.' }
@@ -188,7 +196,12 @@ const EVENT = v.variant('is', [
 const FRAME = v.strictObject({
   at: time,
   nodes: listOf(
-    v.strictObject({ ...NODE_VIEW.entries, id, timerSince: time, state: v.picklist(['up', 'paused', 'gone', 'unknown']) }),
+    v.strictObject({
+      ...NODE_VIEW.entries,
+      id,
+      timerSince: time,
+      state: v.picklist(['up', 'paused', 'gone', 'unknown']),
+    }),
     NODES_MAX,
   ),
   flights: listOf(v.strictObject({ ...MESSAGE_SUMMARY.entries, left: time, arrives: v.nullable(time) }), EVENTS_MAX),

@@ -2,7 +2,14 @@
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import { nameOf } from '../../../shared/trace/message-summary.ts'
 import { frameAfter } from './apply-event.ts'
-import type { Event, Flight, MessageSummary, ClusterFrame, Recording, Participant } from '../../../shared/trace/types.ts'
+import type {
+  Event,
+  Flight,
+  MessageSummary,
+  ClusterFrame,
+  Recording,
+  Participant,
+} from '../../../shared/trace/types.ts'
 
 /** Above this many events, the oldest are folded into the first frame. */
 const EVENTS_MAX = 30_000
@@ -89,7 +96,9 @@ export class RecordingTimeline {
       for (const note of event.said) this.#addSent(note, event.at)
       for (const note of event.heard) this.#addReceived(note, event.at)
     }
-    if (this.#events.length > EVENTS_MAX) this.foldTo(this.#events[this.#events.length - EVENTS_MAX + EVENTS_MAX / 10]!.at)
+    if (this.#events.length > EVENTS_MAX) {
+      this.foldTo(this.#events[this.#events.length - EVENTS_MAX + EVENTS_MAX / 10]!.at)
+    }
   }
 
   /** The frame at `at`, including events at exactly that time. Before the start it is the first frame. */
@@ -117,7 +126,9 @@ export class RecordingTimeline {
     this.#last = { count: 0, frame: this.#keyframes[0]! }
     this.#sent = this.#sent.filter((sent) => isInFlight(sent, at) || sent.left > at)
     for (const [name, sent] of this.#unreceived) if (!this.#sent.includes(sent)) this.#unreceived.delete(name)
-    for (const [name, receivedAt] of this.#receivedEarly) if (receivedAt < at - SKEW_MS) this.#receivedEarly.delete(name)
+    for (const [name, receivedAt] of this.#receivedEarly) {
+      if (receivedAt < at - SKEW_MS) this.#receivedEarly.delete(name)
+    }
   }
 
   #insert(event: Event): void {
@@ -202,8 +213,8 @@ function upTo<T>(sorted: readonly T[], at: Millis, timeOf: (one: T) => Millis): 
 const timelines = new WeakMap<Recording, RecordingTimeline>()
 
 /**
- * The frame at `at`, including events at exactly that time. Before the first event it is `from`. Repeated calls are fast in any order,
- * because a timeline is cached per recording.
+ * The frame at `at`, including events at exactly that time. Before the first event it is `from`. Repeated calls are
+ * fast in any order, because a timeline is cached per recording.
  */
 export function frameAt(recording: Recording, at: Millis): ClusterFrame {
   const timeline = timelines.get(recording) ?? new RecordingTimeline(recording)

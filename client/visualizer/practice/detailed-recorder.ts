@@ -1,4 +1,7 @@
-/** Records what only practice holds: the fields of messages, and each node's lastApplied, snapshot index, nextIndex and matchIndex. */
+/**
+ * Records what only practice holds: the fields of messages, and each node's lastApplied, snapshot index, nextIndex and
+ * matchIndex.
+ */
 import { Recorder } from '../../../shared/host/trace-recorder.ts'
 import type { Transition } from '../../../shared/host/transition.ts'
 import type { Message } from '../../../shared/raft/messages.ts'
@@ -13,7 +16,9 @@ export class DetailedRecorder extends Recorder {
   readonly #label: CommandLabeler
   readonly #hidden: number
 
-  /** The first `hidden` entries of every log are not drawn. The indexes in the details count from the entry after them. */
+  /**
+   * The first `hidden` entries of every log are not drawn. The indexes in the details count from the entry after them.
+   */
   constructor(label: CommandLabeler, hidden: number) {
     super(label)
     this.#label = label
@@ -27,13 +32,23 @@ export class DetailedRecorder extends Recorder {
     const step = events.at(-1)
     if (step?.is !== 'turn') {
       const hasChanged = Object.keys(details).length > 0
-      return hasChanged ? [...events, { at, is: 'turn', node: transition.node, heard: [], said: [], now: details }] : events
+      return hasChanged
+        ? [...events, { at, is: 'turn', node: transition.node, heard: [], said: [], now: details }]
+        : events
     }
     const { heard, said } = messagesOf(transition)
-    const withFields = (summaries: readonly MessageSummary[], messages: readonly Message[]): readonly MessageSummary[] =>
+    const withFields = (
+      summaries: readonly MessageSummary[],
+      messages: readonly Message[],
+    ): readonly MessageSummary[] =>
       summaries.map((summary, k) => ({ ...summary, fields: this.#fieldsOf(messages[k]!) }))
     const now = { ...step.now, ...details }
-    const detailed: StepEvent = { ...step, heard: withFields(step.heard, heard), said: withFields(step.said, said), now }
+    const detailed: StepEvent = {
+      ...step,
+      heard: withFields(step.heard, heard),
+      said: withFields(step.said, said),
+      now,
+    }
     return [...events.slice(0, -1), detailed]
   }
 
@@ -67,7 +82,13 @@ export class DetailedRecorder extends Recorder {
     switch (message.type) {
       case 'RequestVote': {
         const { lastLogIndex, lastLogTerm, preVote } = message
-        return { term, candidateId: from, lastLogIndex: this.#drawn(lastLogIndex), lastLogTerm, ...(preVote && { preVote }) }
+        return {
+          term,
+          candidateId: from,
+          lastLogIndex: this.#drawn(lastLogIndex),
+          lastLogTerm,
+          ...(preVote && { preVote }),
+        }
       }
       case 'RequestVoteReply':
         return { term, voteGranted: message.granted, ...(message.preVote && { preVote: true }) }
@@ -86,12 +107,26 @@ export class DetailedRecorder extends Recorder {
         const { result } = message
         if (result.success) return { term, success: true, matchIndex: this.#drawn(result.matchIndex) }
         const { prevLogIndex, hintIndex, hintTerm } = result
-        return { term, success: false, prevLogIndex: this.#drawn(prevLogIndex), hintIndex: this.#drawn(hintIndex), hintTerm }
+        return {
+          term,
+          success: false,
+          prevLogIndex: this.#drawn(prevLogIndex),
+          hintIndex: this.#drawn(hintIndex),
+          hintTerm,
+        }
       }
       case 'InstallSnapshot': {
         const { index, lastTerm: lastIncludedTerm, offset, bytes, size } = message
         const done = offset + bytes.length === size
-        return { term, leaderId: from, lastIncludedIndex: this.#drawn(index), lastIncludedTerm, offset, data: bytes.length, done }
+        return {
+          term,
+          leaderId: from,
+          lastIncludedIndex: this.#drawn(index),
+          lastIncludedTerm,
+          offset,
+          data: bytes.length,
+          done,
+        }
       }
       case 'InstallSnapshotReply':
         return { term, lastIncludedIndex: this.#drawn(message.index), offset: message.offset }
@@ -100,7 +135,11 @@ export class DetailedRecorder extends Recorder {
       case 'ProposeRefused':
         return { term, reason: message.reason }
       case 'ReadIndexReply':
-        return { term, success: message.index !== null, ...(message.index !== null && { readIndex: this.#drawn(message.index) }) }
+        return {
+          term,
+          success: message.index !== null,
+          ...(message.index !== null && { readIndex: this.#drawn(message.index) }),
+        }
       case 'Farewell':
         return { ...(message.append && this.#fieldsOf(message.append)), term, successors: message.successors }
       case 'ReadIndex':

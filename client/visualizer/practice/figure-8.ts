@@ -1,6 +1,6 @@
 /**
- * Figure 8 of the Raft paper (5.4.2): an entry of an earlier term is stored on a majority, and is then overwritten. Partitions take the
- * place of the paper's crashes, so that the first leader's state stays visible.
+ * Figure 8 of the Raft paper (5.4.2): an entry of an earlier term is stored on a majority, and is then overwritten.
+ * Partitions take the place of the paper's crashes, so that the first leader's state stays visible.
  *
  * The logs when the entry is on a majority, as the terms of their entries:
  *
@@ -87,7 +87,11 @@ const SCRIPT: Script = {
     },
     { when: (now) => hasLeaderSince(now, 3), expects: (now, first) => leads(now, rolesIn(first).old, 3) },
     // The leader has just sent its entry of term 3 to the voter that answered. The partition drops it.
-    { when: isOnMajority, expects: (now, first) => doVotersHave(1, now, first), actions: (_, first) => [{ do: 'mend' }, split(first)] },
+    {
+      when: isOnMajority,
+      expects: (now, first) => doVotersHave(1, now, first),
+      actions: (_, first) => [{ do: 'mend' }, split(first)],
+    },
     {
       when: (now) => latestTerm(now) > 3,
       expects: (now, first) => nodeIn(now, rolesIn(first).rival)?.term === 4,
@@ -101,7 +105,13 @@ type Names = Readonly<Record<keyof Roles | 'item', string>>
 
 function namesIn({ began, name, texts }: ScenarioContext): Names {
   const { old, follower, voters, rival } = rolesIn(began)
-  return { old: name(old), follower: name(follower), voters: texts.list(voters.map(name)), rival: name(rival), item: ITEM }
+  return {
+    old: name(old),
+    follower: name(follower),
+    voters: texts.list(voters.map(name)),
+    rival: name(rival),
+    item: ITEM,
+  }
 }
 
 /** A step's text, from the display names and this scenario's dictionary. */
@@ -161,7 +171,10 @@ export const FIGURE_8: Scenario = {
   script: SCRIPT,
   steps: [
     // An action of the user cancels the rest of the script, so it skips to the last step.
-    ...STEPS.map((step): ScenarioStep => ({ ...step, until: (context) => hasUserActed(context) || step.until?.(context) === true })),
+    ...STEPS.map((step): ScenarioStep => ({
+      ...step,
+      until: (context) => hasUserActed(context) || step.until?.(context) === true,
+    })),
     {
       text: (context) => {
         const { old, rival, item } = namesIn(context)

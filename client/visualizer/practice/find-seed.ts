@@ -27,8 +27,8 @@ const CUE_TIMEOUT_MS: Millis = 3_000
 const ACTED_MS: Millis = 0.002
 
 /**
- * Tries seeds starting at `from`. About one run in fifty has a split vote, so that search takes about a second. Returns null if the
- * scenario cannot happen under these rules.
+ * Tries seeds starting at `from`. About one run in fifty has a split vote, so that search takes about a second. Returns
+ * null if the scenario cannot happen under these rules.
  */
 export async function findSeed(scenario: Scenario, rules: Practice['rules'], from = 1): Promise<ScenarioStart | null> {
   if (scenario.isOnlyOnPaper === true && rules !== 'paper') return null
@@ -36,7 +36,9 @@ export async function findSeed(scenario: Scenario, rules: Practice['rules'], fro
   const first = Math.max(from, script?.seed ?? 1)
   for (let seed = first; seed < first + SEEDS_MAX; seed++) {
     const practice = practiceOf(scenario, rules, seed)
-    const start = await (script === undefined ? plainStart(scenario, practice) : scriptedStart(scenario, script, practice))
+    const start = await (script === undefined
+      ? plainStart(scenario, practice)
+      : scriptedStart(scenario, script, practice))
     if (start !== null) return start
   }
   return null
@@ -51,8 +53,15 @@ async function plainStart(scenario: Scenario, practice: Practice): Promise<Scena
   return at === null ? null : { practice, at }
 }
 
-/** Turns the cues into timed actions. Null if one of them does not fire in this run, or the outcome is not the intended one. */
-async function scriptedStart({ isLucky }: Scenario, { prelude, cues }: Script, practice: Practice): Promise<ScenarioStart | null> {
+/**
+ * Turns the cues into timed actions. Null if one of them does not fire in this run, or the outcome is not the intended
+ * one.
+ */
+async function scriptedStart(
+  { isLucky }: Scenario,
+  { prelude, cues }: Script,
+  practice: Practice,
+): Promise<ScenarioStart | null> {
   let simulation = await PracticeSimulation.begin(practice)
   const settled = await firstFrame(simulation, 0, isSettledCluster)
   if (settled === null) return null
@@ -62,7 +71,9 @@ async function scriptedStart({ isLucky }: Scenario, { prelude, cues }: Script, p
     if (frame === null || cue.expects?.(frame, settled) === false) return null
     const actions = (cue.actions?.(frame, settled) ?? []).map(scripted)
     // The simulation has already run past this moment, so it starts again.
-    if (actions.length > 0) simulation = await PracticeSimulation.begin(withActions(simulation.practice, frame.at, actions))
+    if (actions.length > 0) {
+      simulation = await PracticeSimulation.begin(withActions(simulation.practice, frame.at, actions))
+    }
     now = frame
     from = frame.at + ACTED_MS
     if (nth < prelude.length) begins = from
@@ -70,7 +81,12 @@ async function scriptedStart({ isLucky }: Scenario, { prelude, cues }: Script, p
   return isLucky?.(now) === false ? null : { practice: simulation.practice, at: begins }
 }
 
-async function frameOfCue(simulation: PracticeSimulation, from: Millis, cue: Cue, settled: ClusterFrame): Promise<ClusterFrame | null> {
+async function frameOfCue(
+  simulation: PracticeSimulation,
+  from: Millis,
+  cue: Cue,
+  settled: ClusterFrame,
+): Promise<ClusterFrame | null> {
   const frame = await firstFrame(simulation, from, (now) => cue.when(now, settled))
   if (frame === null || cue.afterMs === undefined) return frame
   await simulation.runTo(frame.at + cue.afterMs)
@@ -102,7 +118,9 @@ async function startTimeOf(scenario: Scenario, practice: Practice): Promise<Mill
     await simulation.runTo(until)
     const settled = timeline.events.find(({ at }) => isSettledCluster(timeline.frameAt(at)))
     if (settled === undefined) continue
-    if (scenario.begins === 'with a leader') return (await passesTrial(scenario, simulation, settled.at)) ? settled.at : null
+    if (scenario.begins === 'with a leader') {
+      return (await passesTrial(scenario, simulation, settled.at)) ? settled.at : null
+    }
     // The cluster has settled, so a scenario that needs no user action must be complete.
     const stages = stagesOf(scenario, timeline.recording, timeline.begins)
     const isComplete = stages.length === scenario.steps.length
@@ -112,7 +130,11 @@ async function startTimeOf(scenario: Scenario, practice: Practice): Promise<Mill
 }
 
 /** True if the scenario turns out as intended for a user who immediately presses the first step's button. */
-async function passesTrial(scenario: Scenario, { practice, timeline }: PracticeSimulation, at: Millis): Promise<boolean> {
+async function passesTrial(
+  scenario: Scenario,
+  { practice, timeline }: PracticeSimulation,
+  at: Millis,
+): Promise<boolean> {
   if (scenario.isLucky === undefined) return true
   const [first] = stagesOf(scenario, timeline.recording, at)
   const trial = await PracticeSimulation.begin(withActions(practice, at, first?.offers[0]?.actions ?? []))

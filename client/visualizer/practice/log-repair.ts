@@ -5,13 +5,21 @@
  *   leader        1 2 2 3    nextIndex 4
  *   cut-off node  1 1 1
  *
- * Two elections are needed for that. The leader of term 2 starts with nextIndex 2, and would overwrite the conflict without a rejection.
+ * Two elections are needed for that. The leader of term 2 starts with nextIndex 2, and would overwrite the conflict
+ * without a rejection.
  */
 import type { Index } from '../../../shared/raft/types.ts'
 import { nameOf } from '../../../shared/trace/message-summary.ts'
 import type { ClusterFrame, DrawnNode, Flight, FollowerProgress, UserAction } from '../../../shared/trace/types.ts'
 import { hasEdit, isCut, latestTerm, leaderIn, nodeIn } from '../playback/queries.ts'
-import { displayName, hasSuccessor, oldLeader, type Inspected, type Scenario, type ScenarioContext } from './scenario-steps.ts'
+import {
+  displayName,
+  hasSuccessor,
+  oldLeader,
+  type Inspected,
+  type Scenario,
+  type ScenarioContext,
+} from './scenario-steps.ts'
 import type { Cue } from './script.ts'
 
 /** The first index at which the two logs differ. */
@@ -144,11 +152,17 @@ function isRepaired(context: ScenarioContext): boolean {
 }
 
 /** The messages that `from` has sent to `to` in the initial leader's term. Their arrival is not known here. */
-function sentBetween({ events, began }: ScenarioContext, from: DrawnNode | null, to: DrawnNode | null): readonly Flight[] {
+function sentBetween(
+  { events, began }: ScenarioContext,
+  from: DrawnNode | null,
+  to: DrawnNode | null,
+): readonly Flight[] {
   const term = latestTerm(began)
   return events.flatMap((event) =>
     event.is === 'turn' && event.node === from?.id
-      ? event.said.filter((sent) => sent.to === to?.id && sent.term === term).map((sent) => ({ ...sent, left: event.at, arrives: null }))
+      ? event.said
+          .filter((sent) => sent.to === to?.id && sent.term === term)
+          .map((sent) => ({ ...sent, left: event.at, arrives: null }))
       : [],
   )
 }
@@ -163,7 +177,9 @@ function lastReceived(context: ScenarioContext): Flight | undefined {
 }
 
 function hasRejected(context: ScenarioContext): boolean {
-  return sentBetween(context, follower(context), oldLeader(context)).some(({ type, yes }) => type === 'AppendEntriesReply' && yes === false)
+  return sentBetween(context, follower(context), oldLeader(context)).some(
+    ({ type, yes }) => type === 'AppendEntriesReply' && yes === false,
+  )
 }
 
 function isOverwritten(context: ScenarioContext): boolean {

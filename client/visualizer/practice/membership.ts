@@ -1,4 +1,7 @@
-/** The membership scenario: a tab joins as a learner and gets a vote, and another leaves. The autopilot makes each change. */
+/**
+ * The membership scenario: a tab joins as a learner and gets a vote, and another leaves. The autopilot makes each
+ * change.
+ */
 import { majorityOf } from '../../../shared/raft/quorum.ts'
 import type { NodeId } from '../../../shared/raft/types.ts'
 import type { ClusterFrame, DrawnNode } from '../../../shared/trace/types.ts'
@@ -16,7 +19,9 @@ export const MEMBERSHIP: Scenario = {
   steps: [
     {
       text: ({ now, name, texts }) => texts.membership.open(...quorumIn(now), name(NEWCOMER)),
-      offers: ({ name, texts }) => [{ label: texts.membership.openButton(name(NEWCOMER)), actions: [{ do: 'open', node: NEWCOMER }] }],
+      offers: ({ name, texts }) => [
+        { label: texts.membership.openButton(name(NEWCOMER)), actions: [{ do: 'open', node: NEWCOMER }] },
+      ],
       until: ({ now }) => nodeIn(now, NEWCOMER) !== null,
     },
     {
@@ -43,7 +48,8 @@ export const MEMBERSHIP: Scenario = {
       until: ({ now }) => hasVote(now) && isConfigurationCommitted(now),
     },
     {
-      text: (context) => context.texts.membership.leave(context.name(NEWCOMER), displayName(context, leaverIn(context.now))),
+      text: (context) =>
+        context.texts.membership.leave(context.name(NEWCOMER), displayName(context, leaverIn(context.now))),
       offers: ({ now, name, texts }) => {
         const leaver = leaverIn(now)
         return leaver === null
@@ -53,7 +59,8 @@ export const MEMBERSHIP: Scenario = {
       until: (context) => removedVoters(context).length > 0 && isConfigurationCommitted(context.now),
     },
     {
-      text: (context) => context.texts.membership.removed(context.name(removedVoters(context)[0]!), ...quorumIn(context.now)),
+      text: (context) =>
+        context.texts.membership.removed(context.name(removedVoters(context)[0]!), ...quorumIn(context.now)),
     },
   ],
 }
@@ -82,13 +89,18 @@ function isCaughtUp(frame: ClusterFrame): boolean {
 
 function isConfigurationCommitted(frame: ClusterFrame): boolean {
   const leader = leaderIn(frame)
-  return leader?.log.cells.every(({ kind }, k) => kind !== 'configuration' || leader.log.first + k <= leader.commitIndex) === true
+  return (
+    leader?.log.cells.every(({ kind }, k) => kind !== 'configuration' || leader.log.first + k <= leader.commitIndex) ===
+    true
+  )
 }
 
 /** The voter that is asked to leave: one of the first members, and a running one if possible. */
 function leaverIn(frame: ClusterFrame): DrawnNode | null {
   const leader = leaderIn(frame)
-  const others = frame.nodes.filter(({ id }) => id !== NEWCOMER && id !== leader?.id && leader?.voters.includes(id) === true)
+  const others = frame.nodes.filter(
+    ({ id }) => id !== NEWCOMER && id !== leader?.id && leader?.voters.includes(id) === true,
+  )
   return others.findLast(({ state }) => state === 'up') ?? others.at(-1) ?? null
 }
 

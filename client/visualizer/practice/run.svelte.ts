@@ -24,7 +24,9 @@ export class Run {
   readonly #jumps: () => boolean
   /** Playback was running when the user acted, so it resumes afterwards. */
   #wasPlaying = false
-  /** The last user actions and their time. A phone takes a moment to fall asleep, and the action is recorded only then. */
+  /**
+   * The last user actions and their time. A phone takes a moment to fall asleep, and the action is recorded only then.
+   */
   #last = $state.raw<{ readonly at: Millis; readonly actions: readonly UserAction[] } | null>(null)
 
   /** The index of the answer that the user chose, by the text of its question. */
@@ -57,14 +59,20 @@ export class Run {
   readonly offers = $derived.by((): readonly (StepButton & { readonly done: boolean })[] =>
     this.chapter.offers.map((offer) => ({
       ...offer,
-      done: this.#isPending(offer) || wasDone(this.source.timeline, offer.actions, this.chapter.since, this.playhead.at),
+      done:
+        this.#isPending(offer) || wasDone(this.source.timeline, offer.actions, this.chapter.since, this.playhead.at),
     })),
   )
 
-  /** The actions that the current step waits for. Empty if they were done, possibly after the playhead, or if another event comes first. */
+  /**
+   * The actions that the current step waits for. Empty if they were done, possibly after the playhead, or if another
+   * event comes first.
+   */
   get due(): readonly UserAction[] {
     const { newest, stops, sentences } = this.source
-    const hasOnlyHeartbeats = stops.slice(this.playhead.stop + 1).every(({ sentence }) => sentences[sentence]?.kind === 'heartbeat')
+    const hasOnlyHeartbeats = stops
+      .slice(this.playhead.stop + 1)
+      .every(({ sentence }) => sentences[sentence]?.kind === 'heartbeat')
     return hasOnlyHeartbeats && this.chapter === newest ? (this.offers.find(({ done }) => !done)?.actions ?? []) : []
   }
 
@@ -75,7 +83,10 @@ export class Run {
     else this.playhead.next(this.#jumps())
   }
 
-  /** The current step's question. Unanswered, it is shown only where the step begins: later sentences may reveal the outcome. */
+  /**
+   * The current step's question. Unanswered, it is shown only where the step begins: later sentences may reveal the
+   * outcome.
+   */
   get question(): Question | null {
     const isAtStart = this.playhead.stop === 0 || this.source.chapterAt(this.playhead.stop - 1) !== this.chapter
     return isAtStart || this.prediction !== null ? this.chapter.question : null
@@ -91,7 +102,10 @@ export class Run {
   get verdict(): Verdict | null {
     const question = this.chapter.outcomeOf
     if (question === null || !this.#predictions.has(question.text)) return null
-    return { isRight: this.#predictions.get(question.text) === question.right, answer: question.answers[question.right]! }
+    return {
+      isRight: this.#predictions.get(question.text) === question.right,
+      answer: question.answers[question.right]!,
+    }
   }
 
   /** Records an answer to the current step's question, and goes on to its outcome. */
@@ -109,7 +123,10 @@ export class Run {
     if (actions.length > 0) this.do(actions)
   }
 
-  /** Presses Next until the goal is reached. It waits for the Worker after each request, so the run does not depend on timing. */
+  /**
+   * Presses Next until the goal is reached. It waits for the Worker after each request, so the run does not depend on
+   * timing.
+   */
   #skipToGoal(): void {
     while (this.#goal !== null && !this.source.isBusy) {
       this.playhead.pause()

@@ -73,7 +73,16 @@ export class ScenarioProgress {
     const question = isAsOffered ? (step?.question?.(context) ?? null) : null
     const outcomeOf = isAsOffered ? (this.#stages.at(-1)?.question ?? null) : null
     const inspect = step?.inspect?.(context) ?? null
-    this.#stages.push({ since: this.#frame.at, nth, text, offers, question, outcomeOf, inspect, isLast: step?.until === undefined })
+    this.#stages.push({
+      since: this.#frame.at,
+      nth,
+      text,
+      offers,
+      question,
+      outcomeOf,
+      inspect,
+      isLast: step?.until === undefined,
+    })
   }
 
   #wasOffered(action: UserAction): boolean {
@@ -82,7 +91,14 @@ export class ScenarioProgress {
   }
 
   #context(): ScenarioContext {
-    return { now: this.#frame, began: this.#began, actions: this.#actions, events: this.#events, name: this.#name, texts: this.#texts }
+    return {
+      now: this.#frame,
+      began: this.#began,
+      actions: this.#actions,
+      events: this.#events,
+      name: this.#name,
+      texts: this.#texts,
+    }
   }
 }
 

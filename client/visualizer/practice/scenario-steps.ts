@@ -5,7 +5,15 @@ import type { NarrationTexts } from '../playback/narration-en.ts'
 import type { NodeNames } from '../playback/node-names.ts'
 import type { Script } from './script.ts'
 import type { ClusterSetup } from './simulation.ts'
-import type { UserAction, DrawnNode, Edit, Event, ClusterFrame, Flight, Participant } from '../../../shared/trace/types.ts'
+import type {
+  UserAction,
+  DrawnNode,
+  Edit,
+  Event,
+  ClusterFrame,
+  Flight,
+  Participant,
+} from '../../../shared/trace/types.ts'
 
 /** The input of a step's condition and text. */
 export interface ScenarioContext {
@@ -64,8 +72,8 @@ export interface Scenario {
   /** Early filter for the seed search: whether the scenario can still happen, judged from the first frame. */
   readonly mayCome?: (beginning: ClusterFrame) => boolean
   /**
-   * Whether a seed gave the intended outcome. If the scenario starts with a leader, this is checked some time after its first button is
-   * pressed. With a script, it is checked at the last cue.
+   * Whether a seed gave the intended outcome. If the scenario starts with a leader, this is checked some time after its
+   * first button is pressed. With a script, it is checked at the last cue.
    */
   readonly isLucky?: (end: ClusterFrame) => boolean
   /** The scenario needs the Raft paper's rules, because it hardly ever happens with pre-vote. */

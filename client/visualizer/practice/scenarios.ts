@@ -53,7 +53,8 @@ const ELECTION: Scenario = {
       until: (context) => campaigning(context).length > 0,
     },
     {
-      text: (context) => context.texts.election.candidate(displayName(context, candidateIn(context.now)), latestTerm(context.now)),
+      text: (context) =>
+        context.texts.election.candidate(displayName(context, candidateIn(context.now)), latestTerm(context.now)),
       question: ({ texts: { questions } }) => ({
         text: questions.election.text,
         answers: [questions.election.refuse, questions.election.grant, questions.election.compete],
@@ -89,13 +90,18 @@ const ONE_EDIT: Scenario = {
       ],
       // The leader's own edits need no message.
       until: (context) =>
-        someEdit(context, (edit) => isAtLeader(context.now, edit, (leader) => edit.askedOf !== leader.id || hasEdit(leader, edit))),
+        someEdit(context, (edit) =>
+          isAtLeader(context.now, edit, (leader) => edit.askedOf !== leader.id || hasEdit(leader, edit)),
+        ),
     },
     {
       text: (context) => {
         const leader = leaderIn(context.now)
         const sent = editsSince(context.now, context.began).find(({ askedOf }) => askedOf !== leader?.id)
-        return context.texts.oneEdit.sends(displayName(context, nodeIn(context.now, sent?.askedOf ?? null)), displayName(context, leader))
+        return context.texts.oneEdit.sends(
+          displayName(context, nodeIn(context.now, sent?.askedOf ?? null)),
+          displayName(context, leader),
+        )
       },
       until: (context) => someEdit(context, (edit) => isAtLeader(context.now, edit, hasEdit)),
     },
@@ -111,10 +117,15 @@ const ONE_EDIT: Scenario = {
       text: (context) => {
         const [leader, { oneEdit, log, edit }] = [leaderIn(context.now), context.texts]
         const who = displayName(context, leader)
-        const earlier = editsSince(context.now, context.began).find((one) => leader !== null && termOf(leader, one) < leader.term)
+        const earlier = editsSince(context.now, context.began).find(
+          (one) => leader !== null && termOf(leader, one) < leader.term,
+        )
         return earlier === undefined ? oneEdit.committed(who) : log.commitsEarlier(who, edit(earlier.text, 1))
       },
-      until: (context) => someEdit(context, (edit) => context.now.nodes.every((node) => node.state !== 'up' || knowsCommitted(node, edit))),
+      until: (context) =>
+        someEdit(context, (edit) =>
+          context.now.nodes.every((node) => node.state !== 'up' || knowsCommitted(node, edit)),
+        ),
     },
     { text: ({ texts }) => texts.oneEdit.known },
   ],
@@ -130,17 +141,22 @@ const LEADER_GONE: Scenario = {
       text: (context) => context.texts.leaderGone.stop(displayName(context, leaderIn(context.began))),
       offers: ({ began, name, texts }) => {
         const old = leaderIn(began)
-        return old === null ? [] : [{ label: texts.offers.crash(name(old.id)), actions: [{ do: 'crash', node: old.id }] }]
+        return old === null
+          ? []
+          : [{ label: texts.offers.crash(name(old.id)), actions: [{ do: 'crash', node: old.id }] }]
       },
       until: (context) => isOldAway(context) || hasChallenger(context) || hasSuccessor(context),
     },
     {
       text: (context) =>
-        hasLeft(context) ? context.texts.leaderGone.farewell(displayName(context, oldLeader(context))) : context.texts.leaderGone.silence,
+        hasLeft(context)
+          ? context.texts.leaderGone.farewell(displayName(context, oldLeader(context)))
+          : context.texts.leaderGone.silence,
       until: (context) => hasChallenger(context) || hasSuccessor(context) || isOldBack(context),
     },
     {
-      text: (context) => context.texts.leaderGone.asks(displayName(context, candidateIn(context.now)), latestTerm(context.now)),
+      text: (context) =>
+        context.texts.leaderGone.asks(displayName(context, candidateIn(context.now)), latestTerm(context.now)),
       until: (context) => hasSuccessor(context) || isOldBack(context),
     },
     {
@@ -168,7 +184,10 @@ const LEADER_GONE: Scenario = {
   ],
 }
 
-/** Two nodes campaign together only if their timers expire within this time. Otherwise the later one is asked for its vote first. */
+/**
+ * Two nodes campaign together only if their timers expire within this time. Otherwise the later one is asked for its
+ * vote first.
+ */
 const TOGETHER_MS: Millis = 15
 
 const SPLIT_VOTE: Scenario = {
@@ -186,11 +205,13 @@ const SPLIT_VOTE: Scenario = {
     {
       text: ({ texts }) => texts.splitVote.together,
       until: (context) =>
-        leaderIn(context.now) !== null || campaigning(context).filter(({ term }) => term === latestTerm(context.now)).length === 2,
+        leaderIn(context.now) !== null ||
+        campaigning(context).filter(({ term }) => term === latestTerm(context.now)).length === 2,
     },
     {
       text: ({ texts }) => texts.splitVote.both,
-      until: ({ now }) => leaderIn(now) !== null || [...votesIn(now).values()].filter((voters) => voters.length === 2).length === 2,
+      until: ({ now }) =>
+        leaderIn(now) !== null || [...votesIn(now).values()].filter((voters) => voters.length === 2).length === 2,
     },
     {
       text: ({ texts }) => texts.splitVote.nobody,
@@ -227,7 +248,10 @@ const CUT_IN_TWO: Scenario = {
     },
     {
       text: (context) =>
-        context.texts.cutInTwo.silence(context.texts.list(sidesOf(context)[1].map(context.name)), displayName(context, oldLeader(context))),
+        context.texts.cutInTwo.silence(
+          context.texts.list(sidesOf(context)[1].map(context.name)),
+          displayName(context, oldLeader(context)),
+        ),
       question: ({ texts }) => {
         const { text, none, one, two } = texts.questions.cutInTwo
         return { text, answers: [none, one, two], right: 2 }
@@ -245,11 +269,16 @@ const CUT_IN_TWO: Scenario = {
           ],
         },
       ],
-      until: (context) => (agreedEdit(context) !== undefined && pendingEdit(context) !== undefined) || isHealed(context),
+      until: (context) =>
+        (agreedEdit(context) !== undefined && pendingEdit(context) !== undefined) || isHealed(context),
     },
     {
       text: (context) =>
-        context.texts.cutInTwo.onlyOne(agreedEdit(context)?.text ?? '', pendingEdit(context)?.text ?? '', sidesOf(context)[0].length),
+        context.texts.cutInTwo.onlyOne(
+          agreedEdit(context)?.text ?? '',
+          pendingEdit(context)?.text ?? '',
+          sidesOf(context)[0].length,
+        ),
       offers: ({ texts }) => [{ label: texts.offers.mend, actions: [{ do: 'mend' }] }],
       until: (context) => isOldFollowing(context) || isHealed(context),
     },
@@ -258,7 +287,8 @@ const CUT_IN_TWO: Scenario = {
       until: (context) => doLogsAgree(context.now) || doesOldLead(context),
     },
     {
-      text: ({ now, began, texts }) => texts.cutInTwo.rolledBack(editsSince(now, began).find(({ agreed }) => !agreed)?.text ?? ''),
+      text: ({ now, began, texts }) =>
+        texts.cutInTwo.rolledBack(editsSince(now, began).find(({ agreed }) => !agreed)?.text ?? ''),
       until: (context) => editsSince(context.now, context.began).every(({ agreed }) => agreed) || doesOldLead(context),
     },
     {
@@ -309,12 +339,19 @@ function sidesOf({ now, began }: ScenarioContext): readonly [here: readonly Node
   return [here, now.nodes.flatMap(({ id }) => (here.includes(id) ? [] : [id]))]
 }
 
-/** The candidates whose vote requests have left. A candidate first saves its own vote, and a step about the requests must show them. */
+/**
+ * The candidates whose vote requests have left. A candidate first saves its own vote, and a step about the requests
+ * must show them.
+ */
 function campaigning({ now, events }: ScenarioContext): readonly DrawnNode[] {
-  const requests = events.flatMap((event) => (event.is === 'turn' ? event.said : [])).filter((sent) => sent.type === 'RequestVote')
+  const requests = events
+    .flatMap((event) => (event.is === 'turn' ? event.said : []))
+    .filter((sent) => sent.type === 'RequestVote')
   return now.nodes.filter(
     ({ id, role, term, state }) =>
-      role === 'candidate' && state === 'up' && requests.some((sent) => sent.from === id && sent.term === term && !isPreVote(sent)),
+      role === 'candidate' &&
+      state === 'up' &&
+      requests.some((sent) => sent.from === id && sent.term === term && !isPreVote(sent)),
   )
 }
 
@@ -339,7 +376,10 @@ function partitionButtons({ now, began, texts }: ScenarioContext): readonly Step
   if (old === null || companion === undefined) return []
   const some = [old.id, companion.id]
   return [
-    { label: texts.offers.cut, actions: [{ do: 'cut', some, others: now.nodes.flatMap(({ id }) => (some.includes(id) ? [] : [id])) }] },
+    {
+      label: texts.offers.cut,
+      actions: [{ do: 'cut', some, others: now.nodes.flatMap(({ id }) => (some.includes(id) ? [] : [id])) }],
+    },
   ]
 }
 
@@ -362,7 +402,10 @@ export const KEEPER_SCENARIO: Scenario = {
     },
     {
       text: (context) =>
-        context.texts.keptList.noVote(displayName(context, asleep(context.now)[0] ?? null), displayName(context, awake(context.now))),
+        context.texts.keptList.noVote(
+          displayName(context, asleep(context.now)[0] ?? null),
+          displayName(context, awake(context.now)),
+        ),
       offers: sleepButtons,
       until: ({ now }) => asleep(now).length > 1,
     },
@@ -377,9 +420,13 @@ export const KEEPER_SCENARIO: Scenario = {
       until: (context) => someEdit(context, ({ agreed }) => agreed),
     },
     {
-      text: ({ now, began, texts }) => texts.keptList.agreed(editsSince(now, began).find(({ agreed }) => agreed)?.text ?? ''),
+      text: ({ now, began, texts }) =>
+        texts.keptList.agreed(editsSince(now, began).find(({ agreed }) => agreed)?.text ?? ''),
       offers: wakeButtons,
-      until: (context) => someEdit(context, (edit) => context.now.nodes.every((node) => node.state === 'up' && knowsCommitted(node, edit))),
+      until: (context) =>
+        someEdit(context, (edit) =>
+          context.now.nodes.every((node) => node.state === 'up' && knowsCommitted(node, edit)),
+        ),
     },
     { text: ({ texts }) => texts.keptList.woken },
   ],

@@ -1,8 +1,14 @@
-/** Actions that a scenario performs by itself, at moments that a user could not hit. The nodes' reactions are not scripted. */
+/**
+ * Actions that a scenario performs by itself, at moments that a user could not hit. The nodes' reactions are not
+ * scripted.
+ */
 import type { Millis } from '../../../shared/raft/types.ts'
 import type { ClusterFrame, UserAction } from '../../../shared/trace/types.ts'
 
-/** Actions and their moment. `settled` is the first frame in which all nodes follow a leader and have committed their logs. */
+/**
+ * Actions and their moment. `settled` is the first frame in which all nodes follow a leader and have committed their
+ * logs.
+ */
 export interface Cue {
   /** Checked at the time of the previous cue, and then after every event. Frames include the messages in flight. */
   readonly when: (now: ClusterFrame, settled: ClusterFrame) => boolean

@@ -1,5 +1,6 @@
 /**
- * The simulation behind practice: a small cluster of full-stack tabs in virtual time, fully determined by a seed and the user's actions.
+ * The simulation behind practice: a small cluster of full-stack tabs in virtual time, fully determined by a seed and
+ * the user's actions.
  */
 import type { Millis, NodeId } from '../../../shared/host/ports.ts'
 import { atClock, shifted } from '../../../shared/host/trace-recorder.ts'
@@ -65,8 +66,8 @@ const VOTING_PHONES = 2
 const SLEEP_DELAY_MS: Millis = 200
 
 /**
- * Records a practice up to `until` and a little beyond, so that messages in flight are seen to arrive. Deterministic for a given
- * `practice`.
+ * Records a practice up to `until` and a little beyond, so that messages in flight are seen to arrive. Deterministic
+ * for a given `practice`.
  */
 export async function recordPractice(practice: Practice, until: Millis): Promise<Recording> {
   const simulation = await PracticeSimulation.begin(practice)
@@ -75,11 +76,14 @@ export async function recordPractice(practice: Practice, until: Millis): Promise
 }
 
 /**
- * Returns the practice with `actions` added at the displayed time `at`. Drops all later actions and those at exactly `at`: they take effect
- * a microsecond later, so the user has not seen them yet.
+ * Returns the practice with `actions` added at the displayed time `at`. Drops all later actions and those at exactly
+ * `at`: they take effect a microsecond later, so the user has not seen them yet.
  */
 export function withActions(practice: Practice, at: Millis, actions: readonly UserAction[]): Practice {
-  return { ...practice, actions: [...practice.actions.filter((before) => before.at < at), ...actions.map((action) => ({ at, action }))] }
+  return {
+    ...practice,
+    actions: [...practice.actions.filter((before) => before.at < at), ...actions.map((action) => ({ at, action }))],
+  }
 }
 
 interface Fault {
@@ -158,7 +162,9 @@ export class PracticeSimulation {
     const members = participants
       .slice(0, setup?.hasNewcomer === true ? -1 : undefined)
       .map(({ node }, k): Member => ({ node, machine: machines[k]!.id, levels: LEVELS, votes: true }))
-    if (keeper !== undefined) for (const [k, { node }] of participants.entries()) machines[k]!.isKeeper = node === keeper.node
+    if (keeper !== undefined) {
+      for (const [k, { node }] of participants.entries()) machines[k]!.isKeeper = node === keeper.node
+    }
     const voters = keeper === undefined ? members.length : VOTING_PHONES + 1
     const entries = bootstrapEntries({ voters: members.slice(0, voters), learners: members.slice(voters) })
     for (const [k, { node }] of participants.entries()) {
@@ -171,7 +177,10 @@ export class PracticeSimulation {
     }
   }
 
-  /** Writes a node's journal. The safety checker takes a `birth` record with entries as a new cluster, so only the first node gets one. */
+  /**
+   * Writes a node's journal. The safety checker takes a `birth` record with entries as a new cluster, so only the first
+   * node gets one.
+   */
   #store({ id, storage }: SimMachine, node: NodeId, entries: readonly Entry[], isCreator: boolean): void {
     const state = { term: 0, votedFor: null, commitIndex: entries.length } as const
     const identity = { node, machine: id, cluster: '0'.repeat(32), nonce: this.#simulation.randomId(), createdAt: 0 }
@@ -182,14 +191,22 @@ export class PracticeSimulation {
           encodeRecord(2, { kind: 'save', ...state, from: 1, entries }),
         ]
     storage.journals.set(node, new Map(records.map((record, k) => [k + 1, record])))
-    storage.nodes.set(node, { node, room: ROOM, lastTerm: 0, lastIndex: entries.length, incarnation: 1, retired: false })
+    storage.nodes.set(node, {
+      node,
+      room: ROOM,
+      lastTerm: 0,
+      lastIndex: entries.length,
+      incarnation: 1,
+      retired: false,
+    })
     for (const [k, record] of records.entries()) this.#cluster.landed(node, k + 1, record, k === 0)
   }
 
   #do(action: UserAction): void {
     const hasKeeper = this.practice.keeper !== undefined
-    if (hasKeeper && (action.do === 'pause' || action.do === 'resume' || action.do === 'open')) this.#changeVisibility(action, action.node)
-    else this.#act(action)
+    if (hasKeeper && (action.do === 'pause' || action.do === 'resume' || action.do === 'open')) {
+      this.#changeVisibility(action, action.node)
+    } else this.#act(action)
   }
 
   #act(action: UserAction): void {
@@ -198,7 +215,9 @@ export class PracticeSimulation {
     switch (action.do) {
       case 'cut': {
         const [some, others] = [this.#endpoints(action.some), this.#endpoints(action.others)]
-        return network.block(this.#addFault(null, (from, to) => (some(from) && others(to)) || (others(from) && some(to))))
+        return network.block(
+          this.#addFault(null, (from, to) => (some(from) && others(to)) || (others(from) && some(to))),
+        )
       }
       case 'mend':
         this.#lose(0)
@@ -248,13 +267,21 @@ export class PracticeSimulation {
     }
   }
 
-  /** With a keeper, a phone announces that it is hidden before it falls asleep, and announces itself again when it wakes. */
+  /**
+   * With a keeper, a phone announces that it is hidden before it falls asleep, and announces itself again when it
+   * wakes.
+   */
   #changeVisibility(action: UserAction, node: NodeId): void {
     const tab = this.#machines.get(node)?.tabs[0]
     if (tab === undefined) return
     tab.isHidden = action.do === 'pause'
     if (action.do !== 'pause') this.#act(action)
-    else this.#simulation.after(SLEEP_DELAY_MS, () => tab.isHidden === true && tab.page?.isFrozen === false && this.#act(action))
+    else {
+      this.#simulation.after(
+        SLEEP_DELAY_MS,
+        () => tab.isHidden === true && tab.page?.isFrozen === false && this.#act(action),
+      )
+    }
     const { page } = tab
     page?.deliver(() => page.client?.host.announce())
   }
@@ -266,7 +293,10 @@ export class PracticeSimulation {
     if (page === undefined || page.isFrozen || proposals === undefined) return
     const command: Command = { type: 'add', after: END, text }
     const header = { session: proposals.session, seq: proposals.nextSeq, settled: 0 }
-    this.#record(this.#recorder.recordCommand(node, { header, bytes: packCommand(command) }, this.#simulation.now), -OPENING_MS)
+    this.#record(
+      this.#recorder.recordCommand(node, { header, bytes: packCommand(command) }, this.#simulation.now),
+      -OPENING_MS,
+    )
     this.#cluster.clients.submit(page, command)
   }
 
@@ -287,7 +317,11 @@ export class PracticeSimulation {
 function profileOf({ rules, setup = {} }: Practice): Profile {
   const isPaper = rules === 'paper'
   return {
-    settings: { ...SETTINGS, ...(isPaper && { checkQuorum: Infinity, preVote: false, followerCommit: false }), ...setup.settings },
+    settings: {
+      ...SETTINGS,
+      ...(isPaper && { checkQuorum: Infinity, preVote: false, followerCommit: false }),
+      ...setup.settings,
+    },
     network: {
       delayMin: 7,
       delayMax: 10,
@@ -318,7 +352,8 @@ function profileOf({ rules, setup = {} }: Practice): Profile {
   }
 }
 
-// The bootstrap entries of every practice. The user did not cause them, so they are hidden and the logs appear empty at first.
+// The bootstrap entries of every practice. The user did not cause them, so they are hidden and the logs appear empty at
+// first.
 
 /** The entries have term 0, so that the first election has term 1. */
 function bootstrapEntries(configuration: Configuration): readonly Entry[] {

@@ -1,4 +1,7 @@
-/** The snapshot scenario: the leader compacts entries that an absent node needs, and sends it InstallSnapshot when it returns. */
+/**
+ * The snapshot scenario: the leader compacts entries that an absent node needs, and sends it InstallSnapshot when it
+ * returns.
+ */
 import type { Index, NodeId } from '../../../shared/raft/types.ts'
 import type { DrawnNode, Flight, MessageSummary } from '../../../shared/trace/types.ts'
 import { leaderIn, nodeIn } from '../playback/queries.ts'
@@ -33,7 +36,8 @@ export const SNAPSHOT: Scenario = {
       until: (context) => isBack(context) || needsSnapshot(context),
     },
     {
-      text: (context) => context.texts.snapshot.compacted(leaderName(context), leaderIn(context.now)?.snapshotIndex ?? 0),
+      text: (context) =>
+        context.texts.snapshot.compacted(leaderName(context), leaderIn(context.now)?.snapshotIndex ?? 0),
       offers: (context) => [addButton(context, 'Oats', writer(context))],
       until: (context) => {
         const leader = leaderIn(context.now)
@@ -48,9 +52,14 @@ export const SNAPSHOT: Scenario = {
       offers: (context) => restoreButtons(context, absent(context)),
       question: (context) => {
         const { question, answers } = context.texts.snapshot
-        return { text: question(absentName(context)), answers: [answers.entries, answers.nothing, answers.snapshot], right: 2 }
+        return {
+          text: question(absentName(context)),
+          answers: [answers.entries, answers.nothing, answers.snapshot],
+          right: 2,
+        }
       },
-      until: (context) => snapshotSent(context) !== null || isCaughtUp(context) || (isBack(context) && !needsSnapshot(context)),
+      until: (context) =>
+        snapshotSent(context) !== null || isCaughtUp(context) || (isBack(context) && !needsSnapshot(context)),
     },
     {
       text: (context) => {
@@ -79,8 +88,8 @@ export const SNAPSHOT: Scenario = {
 }
 
 /**
- * Enough items to trigger a compaction. The user's own items may have caused one already, and the next is due only once the log is as
- * large as that snapshot.
+ * Enough items to trigger a compaction. The user's own items may have caused one already, and the next is due only once
+ * the log is as large as that snapshot.
  */
 function itemsToCompact({ actions }: ScenarioContext): readonly string[] {
   const own = actions.filter((action) => action.do === 'add').length
@@ -93,7 +102,9 @@ function lastFollower({ began }: ScenarioContext): NodeId {
 
 /** The first node that the user stopped, in its current state. */
 function absent({ now, actions }: ScenarioContext): DrawnNode | null {
-  const [stopped = null] = actions.flatMap((one) => (one.do === 'crash' || one.do === 'leave' || one.do === 'pause' ? [one.node] : []))
+  const [stopped = null] = actions.flatMap((one) =>
+    one.do === 'crash' || one.do === 'leave' || one.do === 'pause' ? [one.node] : [],
+  )
   return nodeIn(now, stopped)
 }
 
@@ -138,7 +149,9 @@ function isLastChunk({ type, fields }: MessageSummary): boolean {
 function snapshotSent(context: ScenarioContext): Flight | null {
   const to = absent(context)?.id
   const sent = context.events.flatMap((event) =>
-    event.is === 'turn' ? event.said.filter((one) => one.to === to && isLastChunk(one)).map((one) => ({ ...one, left: event.at })) : [],
+    event.is === 'turn'
+      ? event.said.filter((one) => one.to === to && isLastChunk(one)).map((one) => ({ ...one, left: event.at }))
+      : [],
   )
   const newest = sent.at(-1)
   return newest === undefined ? null : { ...newest, arrives: null }
@@ -147,6 +160,10 @@ function snapshotSent(context: ScenarioContext): Flight | null {
 function hasInstalled(context: ScenarioContext): boolean {
   const id = absent(context)?.id
   return context.events.some(
-    (event) => event.is === 'turn' && event.node === id && event.now.snapshotIndex !== undefined && event.heard.some(isLastChunk),
+    (event) =>
+      event.is === 'turn' &&
+      event.node === id &&
+      event.now.snapshotIndex !== undefined &&
+      event.heard.some(isLastChunk),
   )
 }

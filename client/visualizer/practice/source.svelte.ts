@@ -1,4 +1,7 @@
-/** A visualizer `Source` for practice: the Worker's recording plus a scenario's texts. Nothing is stored or sent over the network. */
+/**
+ * A visualizer `Source` for practice: the Worker's recording plus a scenario's texts. Nothing is stored or sent over
+ * the network.
+ */
 import type { Millis } from '../../../shared/raft/types.ts'
 import { RecordingTimeline, blankFrame } from '../playback/timeline.ts'
 import type { ReachedStep } from './scenario-progress.ts'
@@ -30,10 +33,15 @@ export class PracticeSource implements Source {
   #pendingActions: Extract<WorkerRequest, { is: 'actions' }> | null = null
 
   /**
-   * `onreplaced` is called when the timeline is replaced. After user actions, the new one is identical up to their time. `onidle` is called
-   * when the Worker has answered every request.
+   * `onreplaced` is called when the timeline is replaced. After user actions, the new one is identical up to their
+   * time. `onidle` is called when the Worker has answered every request.
    */
-  constructor(scenario: Scenario, rules: 'paper' | 'ours', onreplaced: (after: 'beginning' | 'actions') => void, onidle: () => void) {
+  constructor(
+    scenario: Scenario,
+    rules: 'paper' | 'ours',
+    onreplaced: (after: 'beginning' | 'actions') => void,
+    onidle: () => void,
+  ) {
     this.#onidle = onidle
     this.#scenario = scenario
     this.#onreplaced = onreplaced

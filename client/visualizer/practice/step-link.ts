@@ -9,8 +9,8 @@ export interface LinkedStep {
 }
 
 /**
- * The step that a path such as `figure-8/4` names. An unknown scenario gives the start of the first one, a number past the end gives the
- * last step, and anything else gives the first step.
+ * The step that a path such as `figure-8/4` names. An unknown scenario gives the start of the first one, a number past
+ * the end gives the last step, and anything else gives the first step.
  */
 export function stepAt(path: string): LinkedStep {
   const [id, step = ''] = path.split('/')

@@ -47,7 +47,8 @@ async function handleRequest(request: WorkerRequest): Promise<void> {
     running = await start({ practice: withActions(practice, request.at, request.actions), at })
   }
   const { beginning, simulation, sent } = running
-  const until = request.is === 'begin' ? beginning.at + MORE_MS : request.is === 'actions' ? request.at + MORE_MS : request.until
+  const until =
+    request.is === 'begin' ? beginning.at + MORE_MS : request.is === 'actions' ? request.at + MORE_MS : request.until
   await simulation.runTo(until)
   const { crew, from } = simulation.timeline.recording
   const events = simulation.timeline.since(sent)

@@ -50,7 +50,9 @@ function Status() {
   const { state, me } = useRoom()
   const average = averageOf(state.votes)
   let text = state.votes[me.id] ? 'Your card is hidden until voting ends.' : 'Pick a card.'
-  if (state.ends === null) text = average === null ? 'Voting has ended.' : `The average is ${Number(average.toFixed(1))}.`
+  if (state.ends === null) {
+    text = average === null ? 'Voting has ended.' : `The average is ${Number(average.toFixed(1))}.`
+  }
   return <p role="status">{state.round === 0 ? 'Invite your team, then enter a story.' : text}</p>
 }
 
@@ -64,7 +66,11 @@ function Table() {
       <ul className="table" aria-label="Players">
         {players.map((player) => {
           const vote = state.votes[player.id]
-          const [look, label] = !vote ? ['empty', 'no card'] : vote.card === null ? ['hidden', 'hidden card'] : ['open', vote.card]
+          const [look, label] = !vote
+            ? ['empty', 'no card']
+            : vote.card === null
+              ? ['hidden', 'hidden card']
+              : ['open', vote.card]
           return (
             <li key={player.id} className={player.isMe ? 'me' : undefined}>
               <span className={`card ${look}`} role="img" aria-label={`${nameOf(player)}: ${label}`}>
@@ -99,7 +105,9 @@ function Hand() {
   const [error, setError] = useState('')
   const chosen = findBallot(optimistic.votes[me.id]?.hash)?.card
   const vote = (card: string) =>
-    room.do.vote({ round: state.round, name: nameOf(me), hash: createBallot(me.id, card) }).catch(({ message }: Error) => setError(message))
+    room.do
+      .vote({ round: state.round, name: nameOf(me), hash: createBallot(me.id, card) })
+      .catch(({ message }: Error) => setError(message))
   return (
     <fieldset className="hand" aria-label="Your cards" disabled={state.ends === null}>
       {CARDS.map((card) => (

@@ -1,4 +1,7 @@
-/** The parts around the game, which any room can use: the user's name, the link with its QR code, and any problem with the room. */
+/**
+ * The parts around the game, which any room can use: the user's name, the link with its QR code, and any problem with
+ * the room.
+ */
 import createQrCode from 'qrcode-generator'
 import { useMemo, useState } from 'react'
 import { nameOf, room, setName, useRoom } from './room.ts'
@@ -31,7 +34,13 @@ export function Header() {
         {isCopied ? 'Copied' : 'Copy link'}
       </button>
       <label>
-        Your name <input defaultValue={me.name} maxLength={30} autoComplete="given-name" onChange={({ target }) => setName(target.value)} />
+        Your name{' '}
+        <input
+          defaultValue={me.name}
+          maxLength={30}
+          autoComplete="given-name"
+          onChange={({ target }) => setName(target.value)}
+        />
       </label>
     </header>
   )
@@ -55,8 +64,8 @@ export function Waiting() {
       {waiting.for === 'people' ? (
         <>
           <p>
-            Waiting for {waiting.people.map(nameOf).join(', ') || 'the others'}. If you go on while they are still playing, results may
-            change when they return.
+            Waiting for {waiting.people.map(nameOf).join(', ') || 'the others'}. If you go on while they are still
+            playing, results may change when they return.
           </p>
           {/* After goOn, both sides may agree on different things. So a person decides, never the page. */}
           <button onClick={() => void room.goOn()}>Go on without those who left</button>
@@ -99,7 +108,13 @@ function QrCode({ text }: { text: string }) {
     return { size, path: modules.map(([x, y]) => (code.isDark(y, x) ? `M${x} ${y}h1v1h-1z` : '')).join('') }
   }, [text])
   return (
-    <svg id="qr" role="img" aria-label="QR code of the link" viewBox={`-4 -4 ${size + 8} ${size + 8}`} shapeRendering="crispEdges">
+    <svg
+      id="qr"
+      role="img"
+      aria-label="QR code of the link"
+      viewBox={`-4 -4 ${size + 8} ${size + 8}`}
+      shapeRendering="crispEdges"
+    >
       <path d={path} />
     </svg>
   )

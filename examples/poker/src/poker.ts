@@ -6,7 +6,9 @@ import { defineRoom } from 'flotilla'
 export const CARDS = ['1', '2', '3', '5', '8', '13', '21', '?']
 const VOTING_MS = 60_000
 
-/** What a voter keeps secret until voting ends. Without the random salt, anybody could try all cards against the hash. */
+/**
+ * What a voter keeps secret until voting ends. Without the random salt, anybody could try all cards against the hash.
+ */
 export interface Ballot {
   card: string
   salt: string
@@ -68,7 +70,9 @@ export const poker = defineRoom({
     reveal(state, ballot: Ballot, { by }) {
       const vote = state.votes[by]
       if (state.ends !== null) throw new Error('Voting has not ended yet.')
-      if (vote?.hash !== hashOf(by, ballot) || !CARDS.includes(ballot.card)) throw new Error('This is not the card that you chose.')
+      if (vote?.hash !== hashOf(by, ballot) || !CARDS.includes(ballot.card)) {
+        throw new Error('This is not the card that you chose.')
+      }
       vote.card = ballot.card
     },
   },

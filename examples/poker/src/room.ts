@@ -1,4 +1,7 @@
-/** Opens the room in the page's address, or a new one. A hot reload runs this module again, and the room takes over the new commands. */
+/**
+ * Opens the room in the page's address, or a new one. A hot reload runs this module again, and the room takes over the
+ * new commands.
+ */
 import { openRoom } from 'flotilla'
 import { useSyncExternalStore } from 'react'
 import { explainFailure } from './failure.ts'

@@ -7,7 +7,10 @@ const TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
   return crc
 })
 const MASK = 0xa2_82_ea_d8
-/** Longer data is not corrected: the chance of mistaking worse damage for one wrong byte is 255 in 2^32 per byte of length. */
+/**
+ * Longer data is not corrected: the chance of mistaking worse damage for one wrong byte is 255 in 2^32 per byte of
+ * length.
+ */
 const CORRECTABLE_BYTES = 64 * 1024
 
 const masked = (crc: number): number => (((crc >>> 15) | (crc << 17)) + MASK) >>> 0
@@ -27,7 +30,10 @@ export function matches(bytes: Uint8Array, stored: number): boolean {
   return masked(crcOf(bytes)) === stored
 }
 
-/** The length of the shortest prefix whose checksum is `storedFor(length)`, or null. Finds the end of data whose length is lost. */
+/**
+ * The length of the shortest prefix whose checksum is `storedFor(length)`, or null. Finds the end of data whose length
+ * is lost.
+ */
 export function matchingLength(bytes: Uint8Array, storedFor: (length: number) => number): number | null {
   let crc = -1
   for (let at = 0; at < bytes.length; at++) {
@@ -38,7 +44,8 @@ export function matchingLength(bytes: Uint8Array, storedFor: (length: number) =>
 }
 
 /**
- * Given bytes that fail their checksum, returns the original if exactly one byte of the data or the checksum is wrong, and otherwise null.
+ * Given bytes that fail their checksum, returns the original if exactly one byte of the data or the checksum is wrong,
+ * and otherwise null.
  */
 export function corrected(bytes: Buffer, stored: number): Buffer | null {
   const crc = crcOf(bytes)

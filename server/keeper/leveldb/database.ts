@@ -17,17 +17,20 @@ export class FolderInUse extends Error {
 export class LevelDbMissing extends Error {
   constructor(cause: unknown) {
     const reason = (cause instanceof Error ? cause.message : String(cause)).trim().split('\n')[0]
-    super(`LevelDB does not load on this platform (${reason}). To compile it, allow its install script and run "npm rebuild classic-level"`)
+    super(
+      `LevelDB does not load on this platform (${reason}). To compile it, allow its install script and run "npm rebuild classic-level"`,
+    )
   }
 }
 
 /**
- * Throws `LevelDbMissing` if the native module does not load. It is required, not imported, because Node 20 reports a failed import of
- * CommonJS as an unhandled rejection even if it is caught.
+ * Throws `LevelDbMissing` if the native module does not load. It is required, not imported, because Node 20 reports a
+ * failed import of CommonJS as an unhandled rejection even if it is caught.
  */
 export function loadLevelDb(): typeof ClassicLevel {
   try {
-    return (createRequire(import.meta.url)('classic-level') as { readonly ClassicLevel: typeof ClassicLevel }).ClassicLevel
+    return (createRequire(import.meta.url)('classic-level') as { readonly ClassicLevel: typeof ClassicLevel })
+      .ClassicLevel
   } catch (error) {
     throw new LevelDbMissing(error)
   }
@@ -74,7 +77,9 @@ export async function createDatabase(folder: string, records: AsyncIterable<Stor
   }
   const reopened = await openDatabase(folder, { createIfMissing: false })
   try {
-    if (!(await written.matches(reopened.iterator()))) throw new Error('the disk returns other records than were written')
+    if (!(await written.matches(reopened.iterator()))) {
+      throw new Error('the disk returns other records than were written')
+    }
   } finally {
     await reopened.close()
   }

@@ -1,4 +1,7 @@
-/** Reads a write-ahead log (`.log`) or a MANIFEST, and verifies its checksums. See doc/log_format.md in LevelDB's source. */
+/**
+ * Reads a write-ahead log (`.log`) or a MANIFEST, and verifies its checksums. See doc/log_format.md in LevelDB's
+ * source.
+ */
 import { corrected, matches, matchingLength } from './checksum.ts'
 import { ByteReader, type KeyVersion, type OnDamage } from './encoding.ts'
 
@@ -9,12 +12,16 @@ const HEADER_BYTES = 6
 const [FULL, FIRST, MIDDLE, LAST] = [1, 2, 3, 4]
 
 /**
- * Where the zeros may begin that some file systems leave at the end of a file, in place of a write that a power cut interrupted. LevelDB
- * opens a write-ahead log with either kind, but refuses a MANIFEST in which they begin within a record.
+ * Where the zeros may begin that some file systems leave at the end of a file, in place of a write that a power cut
+ * interrupted. LevelDB opens a write-ahead log with either kind, but refuses a MANIFEST in which they begin within a
+ * record.
  */
 type TrailingZeros = 'nowhere' | 'after-record' | 'within-record'
 
-/** Returns the records that are intact or correctable. An incomplete last record is not damage: a crash or an active writer leaves one. */
+/**
+ * Returns the records that are intact or correctable. An incomplete last record is not damage: a crash or an active
+ * writer leaves one.
+ */
 export function recordsIn(file: Buffer, onDamage: OnDamage, zeros: TrailingZeros = 'nowhere'): readonly Buffer[] {
   const zerosAt = zeros === 'nowhere' ? Infinity : file.findLastIndex((byte) => byte !== 0) + 1
   const records: Buffer[] = []
@@ -42,10 +49,15 @@ export function recordsIn(file: Buffer, onDamage: OnDamage, zeros: TrailingZeros
 }
 
 /**
- * Yields the record fragments in a block, each starting with its type byte. Yields null for a lost fragment. From `zerosAt` on, the file has
- * only zeros: a fragment is `unwritten` if it begins there, and `torn` if its last sectors lie there.
+ * Yields the record fragments in a block, each starting with its type byte. Yields null for a lost fragment. From
+ * `zerosAt` on, the file has only zeros: a fragment is `unwritten` if it begins there, and `torn` if its last sectors
+ * lie there.
  */
-function* fragmentsIn(block: Buffer, zerosAt: number, onDamage: OnDamage): Generator<Buffer | null | 'unwritten' | 'torn'> {
+function* fragmentsIn(
+  block: Buffer,
+  zerosAt: number,
+  onDamage: OnDamage,
+): Generator<Buffer | null | 'unwritten' | 'torn'> {
   const emptySectorAt = Math.ceil(zerosAt / SECTOR_BYTES) * SECTOR_BYTES
   for (let at = 0; at + HEADER_BYTES < block.length;) {
     if (at >= zerosAt) return yield 'unwritten'
@@ -79,7 +91,11 @@ export function versionsInBatch(record: Buffer): readonly KeyVersion[] {
   const versions: KeyVersion[] = []
   while (versions.length < count) {
     const isPut = reader.uint(1) === 1
-    versions.push({ key: reader.prefixed().toString(), sequence: first + versions.length, value: isPut ? reader.prefixed() : null })
+    versions.push({
+      key: reader.prefixed().toString(),
+      sequence: first + versions.length,
+      value: isPut ? reader.prefixed() : null,
+    })
   }
   return versions
 }
@@ -92,7 +108,10 @@ export interface Manifest {
   readonly lastSequence: number
 }
 
-/** Applies the records of a MANIFEST. The tags are those of db/version_edit.cc. Throws a RangeError if they are malformed. */
+/**
+ * Applies the records of a MANIFEST. The tags are those of db/version_edit.cc. Throws a RangeError if they are
+ * malformed.
+ */
 export function manifestOf(records: readonly Buffer[]): Manifest {
   if (records.length === 0) throw new RangeError('the manifest is empty')
   const manifest = { tables: new Set<number>(), firstLog: 0, lastSequence: 0 }

@@ -1,6 +1,7 @@
 /**
- * Reads a LevelDB from its files, without writing and without its lock. LevelDB itself cannot be used for this: only one process may open
- * it, classic-level never lets it verify a table's checksums, and it drops damaged parts of a write-ahead log without an error.
+ * Reads a LevelDB from its files, without writing and without its lock. LevelDB itself cannot be used for this: only
+ * one process may open it, classic-level never lets it verify a table's checksums, and it drops damaged parts of a
+ * write-ahead log without an error.
  */
 import { open, readdir, readFile, type FileHandle } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -10,7 +11,9 @@ import { dataBlocksOf, versionsIn } from './table-file.ts'
 
 export type StoredRecord = readonly [key: string, value: Uint8Array]
 
-/** An attempt to take a snapshot fails only if the writer starts or finishes a file within the same few milliseconds. */
+/**
+ * An attempt to take a snapshot fails only if the writer starts or finishes a file within the same few milliseconds.
+ */
 const ATTEMPTS = 50
 
 /** A point-in-time view of the database, consistent even while another process writes. */
@@ -23,7 +26,9 @@ export class DatabaseSnapshot {
 
   private constructor() {}
 
-  /** Verifies the manifest and the write-ahead logs. Tables are verified when they are read. Call `close` afterwards. */
+  /**
+   * Verifies the manifest and the write-ahead logs. Tables are verified when they are read. Call `close` afterwards.
+   */
   static async take(folder: string): Promise<DatabaseSnapshot> {
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
       const before = await indexOf(folder)
@@ -88,7 +93,9 @@ export class DatabaseSnapshot {
   async *#versions(): AsyncGenerator<readonly KeyVersion[]> {
     for (const [file, handle] of this.#tables) {
       const onDamage = this.#onDamageIn(file)
-      yield dataBlocksOf(await readWhole(handle), onDamage).flatMap((block) => orLost(() => versionsIn(block), onDamage))
+      yield dataBlocksOf(await readWhole(handle), onDamage).flatMap((block) =>
+        orLost(() => versionsIn(block), onDamage),
+      )
     }
     yield this.#logged
   }
@@ -101,9 +108,14 @@ export class DatabaseSnapshot {
     let lastSequence = manifest?.lastSequence ?? Infinity
     for (const file of index.logs.filter((log) => numberOf(log) >= (manifest?.firstLog ?? 0))) {
       const onDamage = this.#onDamageIn(file)
-      const records = recordsIn(await readFile(join(folder, file)), onDamage, file === index.logs.at(-1) ? 'within-record' : 'nowhere')
+      const records = recordsIn(
+        await readFile(join(folder, file)),
+        onDamage,
+        file === index.logs.at(-1) ? 'within-record' : 'nowhere',
+      )
       const versions = records.flatMap((record) => orLost(() => versionsInBatch(record), onDamage))
-      // An archive was unpacked over a later state of the folder. LevelDB would apply that state's last writes to the earlier one.
+      // An archive was unpacked over a later state of the folder. LevelDB would apply that state's last writes to the
+      // earlier one.
       if (!this.hasLoss && (versions[0]?.sequence ?? 0) > lastSequence + 1) {
         this.#damage.set(file, { what: 'belongs to another state of the folder', isLoss: true })
         return
@@ -113,7 +125,10 @@ export class DatabaseSnapshot {
     }
   }
 
-  /** Parses the manifest. Returns null if it cannot be trusted; all files are then read, and sequence numbers decide which version wins. */
+  /**
+   * Parses the manifest. Returns null if it cannot be trusted; all files are then read, and sequence numbers decide
+   * which version wins.
+   */
   #manifestIn({ manifestName, manifest: bytes, tables, logs }: FolderIndex): Manifest | null {
     if (bytes === null) {
       this.#damage.set('CURRENT', { what: 'is missing or names no manifest', isLoss: true })
@@ -125,7 +140,10 @@ export class DatabaseSnapshot {
     if (manifest === null || (manifest.firstLog === 0 && tables.length > 0)) onDamage('lost')
     if (manifest === null || this.hasLoss) return null
     const present = new Set([...tables, ...logs].map(numberOf))
-    const expected = [...[...manifest.tables].map((number) => [number, 'ldb'] as const), [manifest.firstLog, 'log'] as const]
+    const expected = [
+      ...[...manifest.tables].map((number) => [number, 'ldb'] as const),
+      [manifest.firstLog, 'log'] as const,
+    ]
     for (const [number, type] of expected) {
       if (number === 0 || present.has(number)) continue
       this.#damage.set(`${String(number).padStart(6, '0')}.${type}`, { what: 'is missing', isLoss: true })
@@ -136,7 +154,9 @@ export class DatabaseSnapshot {
   #onDamageIn(file: string): OnDamage {
     return (outcome) => {
       if (outcome === 'lost') this.#damage.set(file, { what: 'has parts that cannot be read', isLoss: true })
-      else if (!this.#damage.has(file)) this.#damage.set(file, { what: 'has errors that can be corrected', isLoss: false })
+      else if (!this.#damage.has(file)) {
+        this.#damage.set(file, { what: 'has errors that can be corrected', isLoss: false })
+      }
     }
   }
 }
@@ -165,13 +185,16 @@ async function indexOf(folder: string): Promise<FolderIndex> {
     readFile(join(folder, file)).catch((error: unknown) => (isMissing(error) ? null : Promise.reject(error)))
   const [, manifestName = ''] = /^(MANIFEST-\d+)\n$/.exec(String(await read('CURRENT'))) ?? []
   const manifest = manifestName === '' ? null : await read(manifestName)
-  const files = (await readdir(folder)).filter((file) => /^\d+\.\w+$/.test(file)).toSorted((a, b) => numberOf(a) - numberOf(b))
+  const files = (await readdir(folder))
+    .filter((file) => /^\d+\.\w+$/.test(file))
+    .toSorted((a, b) => numberOf(a) - numberOf(b))
   const ending = (type: string): readonly string[] => files.filter((file) => file.endsWith(type))
   return { manifestName, manifest, tables: ending('.ldb'), logs: ending('.log') }
 }
 
 function isSameIndex(one: FolderIndex, other: FolderIndex): boolean {
-  const summaryOf = ({ manifestName, manifest, logs }: FolderIndex): string => [manifestName, manifest?.length, ...logs].join()
+  const summaryOf = ({ manifestName, manifest, logs }: FolderIndex): string =>
+    [manifestName, manifest?.length, ...logs].join()
   return summaryOf(one) === summaryOf(other)
 }
 
@@ -195,4 +218,5 @@ async function readWhole(handle: FileHandle): Promise<Buffer> {
 
 const numberOf = (file: string): number => Number.parseInt(file, 10)
 
-export const isMissing = (error: unknown): boolean => error instanceof Error && 'code' in error && error.code === 'ENOENT'
+export const isMissing = (error: unknown): boolean =>
+  error instanceof Error && 'code' in error && error.code === 'ENOENT'

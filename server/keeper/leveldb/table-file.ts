@@ -31,12 +31,21 @@ export function dataBlocksOf(file: Buffer, onDamage: OnDamage): readonly Buffer[
 export function versionsIn(block: Buffer): readonly KeyVersion[] {
   return entriesIn(block).map(([key, value]) => {
     const tag = key.readBigUInt64LE(key.length - 8)
-    return { key: key.toString('utf8', 0, key.length - 8), sequence: Number(tag >> 8n), value: (tag & 0xffn) === 0n ? null : value }
+    return {
+      key: key.toString('utf8', 0, key.length - 8),
+      sequence: Number(tag >> 8n),
+      value: (tag & 0xffn) === 0n ? null : value,
+    }
   })
 }
 
-function layoutOf(file: Buffer, onDamage: OnDamage): { readonly data: readonly Extent[]; readonly filters: readonly Extent[] } {
-  if (file.length < FOOTER_BYTES || file.readBigUInt64LE(file.length - 8) !== MAGIC) throw new RangeError('the footer is missing')
+function layoutOf(
+  file: Buffer,
+  onDamage: OnDamage,
+): { readonly data: readonly Extent[]; readonly filters: readonly Extent[] } {
+  if (file.length < FOOTER_BYTES || file.readBigUInt64LE(file.length - 8) !== MAGIC) {
+    throw new RangeError('the footer is missing')
+  }
   const footer = new ByteReader(file.subarray(-FOOTER_BYTES))
   const listedIn = (extent: Extent): readonly Extent[] => {
     const block = blockAt(file, extent, onDamage)
@@ -61,7 +70,9 @@ function blockAt(file: Buffer, { start, end }: Extent, onDamage: OnDamage): Buff
   return original
 }
 
-/** Finds the data blocks of a table without an index, such as a truncated file: a block ends where its checksum follows. */
+/**
+ * Finds the data blocks of a table without an index, such as a truncated file: a block ends where its checksum follows.
+ */
 function scan(file: Buffer, onDamage: OnDamage): readonly Buffer[] {
   const blocks: Buffer[] = []
   for (let start = 0; ;) {

@@ -3,7 +3,9 @@ import { IndexeddbPersistence } from 'y-indexeddb'
 import * as Y from 'yjs'
 import { given, noteIn } from './seats.ts'
 
-export async function openSeats(connect: (server: string, name: string, doc: Y.Doc) => { destroy(): void }): Promise<void> {
+export async function openSeats(
+  connect: (server: string, name: string, doc: Y.Doc) => { destroy(): void },
+): Promise<void> {
   const name = given.get('room')!
   const doc = new Y.Doc()
   const taken = doc.getMap<string>('taken')

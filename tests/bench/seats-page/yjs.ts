@@ -3,4 +3,7 @@ import { WebrtcProvider } from 'y-webrtc'
 import { openSeats } from './yjs-seats.ts'
 
 // All defaults except the servers, which would be outside this machine.
-await openSeats((server, name, doc) => new WebrtcProvider(name, doc, { signaling: [server], peerOpts: { config: { iceServers: [] } } }))
+await openSeats(
+  (server, name, doc) =>
+    new WebrtcProvider(name, doc, { signaling: [server], peerOpts: { config: { iceServers: [] } } }),
+)

@@ -1,6 +1,6 @@
 /**
- * The same list with Yjs, in the usual combination: y-webrtc between tabs, y-indexeddb for storage, and each item is drawn when it
- * arrives.
+ * The same list with Yjs, in the usual combination: y-webrtc between tabs, y-indexeddb for storage, and each item is
+ * drawn when it arrives.
  */
 import { IndexeddbPersistence } from 'y-indexeddb'
 import { WebrtcProvider } from 'y-webrtc'

@@ -17,7 +17,9 @@ const advised =
     return advice?.type === 'change' ? [advice.configuration] : []
   }
 
-/** Move filter: these nodes may crash only before n1's clock advances, and n1 changes the configuration only afterwards. */
+/**
+ * Move filter: these nodes may crash only before n1's clock advances, and n1 changes the configuration only afterwards.
+ */
 const crashEarly =
   (ids: readonly NodeId[], before: Millis) =>
   (move: Move, { places }: State): boolean => {

@@ -40,5 +40,8 @@ export const FOLLOWER_COMMIT: readonly Model[] = [
 
 function isFollowerAhead({ places: [first, ...others] }: State): boolean {
   const leader = first!.core
-  return leader?.role.name === 'leader' && others.some(({ core }) => core?.currentTerm === 1 && core.commitIndex > leader.commitIndex)
+  return (
+    leader?.role.name === 'leader' &&
+    others.some(({ core }) => core?.currentTerm === 1 && core.commitIndex > leader.commitIndex)
+  )
 }

@@ -19,7 +19,9 @@ export const IDLE_MODELS: readonly Model[] = [
       'some are awake and others rest': ({ places }) =>
         places.some(({ core }) => core?.rests === true) && places.some(({ core }) => core?.rests === false),
       'another leads while the old leader rests': ({ places: [old, ...others] }) =>
-        old!.core?.rests === true && old!.core.role.name === 'leader' && others.some(({ core }) => core?.role.name === 'leader'),
+        old!.core?.rests === true &&
+        old!.core.role.name === 'leader' &&
+        others.some(({ core }) => core?.role.name === 'leader'),
       'something was agreed after the rest': ({ past }) => past.agreed.length > 2,
     },
     asksProgress: true,
@@ -35,7 +37,8 @@ export const IDLE_MODELS: readonly Model[] = [
     statesMax: 25_000,
     statesMin: 19_848,
     events: {
-      'both rest': ({ places }) => places.every(({ core }) => core?.rests === true && core.role.name === 'pre-candidate'),
+      'both rest': ({ places }) =>
+        places.every(({ core }) => core?.rests === true && core.role.name === 'pre-candidate'),
       'a leader is elected': ({ places }) => places.some(({ core }) => core?.role.name === 'leader'),
     },
     asksProgress: true,

@@ -11,7 +11,9 @@ const removals = (leader: RaftNode): readonly Configuration[] =>
     .voters.filter(({ node }) => node !== leader.id)
     .map(({ node }) => without(configurationOf(leader), node))
 
-const promotions = (leader: RaftNode): readonly Configuration[] => [{ voters: membersOf(configurationOf(leader)), learners: [] }]
+const promotions = (leader: RaftNode): readonly Configuration[] => [
+  { voters: membersOf(configurationOf(leader)), learners: [] },
+]
 
 const agreedVoters = (state: State): number => committedConfiguration(state).voters.length
 
@@ -83,7 +85,8 @@ export const LEAVING: readonly Model[] = [
     events: {
       'the promotion and the removal arrive in one farewell': ({ flight }) =>
         flight.some(({ message }) => message.type === 'Farewell' && message.append?.entries.length === 2),
-      'the former learner leads and commits alone': (state) => committedConfiguration(state).voters.every(({ node }) => node === 'n2'),
+      'the former learner leads and commits alone': (state) =>
+        committedConfiguration(state).voters.every(({ node }) => node === 'n2'),
     },
     asksProgress: true,
   },
@@ -96,7 +99,9 @@ export const LEAVING: readonly Model[] = [
     termMax: 2,
     statesMax: 20_000,
     statesMin: 20_000,
-    events: { 'its successor leads': ({ places }) => places.some(({ id, core }) => id !== 'n1' && core?.role.name === 'leader') },
+    events: {
+      'its successor leads': ({ places }) => places.some(({ id, core }) => id !== 'n1' && core?.role.name === 'leader'),
+    },
     asksProgress: true,
     forbidsWaiting: true,
   },
@@ -128,7 +133,8 @@ export const LEAVING: readonly Model[] = [
     events: {
       'the leader left with a change in flight': ({ flight }) =>
         flight.some(
-          ({ message }) => message.type === 'Farewell' && message.append?.entries.some(({ body }) => body.type === 'configuration'),
+          ({ message }) =>
+            message.type === 'Farewell' && message.append?.entries.some(({ body }) => body.type === 'configuration'),
         ),
     },
     asksProgress: true,

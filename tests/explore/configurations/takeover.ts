@@ -10,7 +10,8 @@ export const TAKEOVER: readonly Model[] = [
     voters: THREE,
     alike: ['n1', 'n3'],
     bounds: { timeouts: 2, crashes: 2 },
-    may: (move) => move.type !== 'crash' && (move.type !== 'late' || move.at === 1) && (move.type !== 'timeout' || move.at !== 1),
+    may: (move) =>
+      move.type !== 'crash' && (move.type !== 'late' || move.at === 1) && (move.type !== 'timeout' || move.at !== 1),
     termMax: 1,
     lateWrites: true,
     statesMax: 10_000,

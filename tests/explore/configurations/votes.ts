@@ -53,7 +53,8 @@ export const VOTES: readonly Model[] = [
     statesMax: 8_000,
     statesMin: 3_988,
     events: {
-      'two were told that they could win': ({ places }) => places.filter(({ core }) => core?.role.name === 'candidate').length > 1,
+      'two were told that they could win': ({ places }) =>
+        places.filter(({ core }) => core?.role.name === 'candidate').length > 1,
       'one leads, and the other answer to its question is still on the way': ({ places, flight }) =>
         places.some(({ core }) => core?.role.name === 'leader') &&
         flight.some(({ message }) => message.type === 'RequestVoteReply' && message.preVote),
@@ -89,7 +90,8 @@ export const VOTES: readonly Model[] = [
     events: {
       'what is committed is known from a hint alone': ({ places }) =>
         places.some(
-          ({ core, disk }) => core !== null && disk.durable.commitIndex === disk.durable.entries.length && disk.durable.commitIndex > 1,
+          ({ core, disk }) =>
+            core !== null && disk.durable.commitIndex === disk.durable.entries.length && disk.durable.commitIndex > 1,
         ),
     },
   },

@@ -16,7 +16,9 @@ export interface ImportOutcome {
 
 async function importFile(name: string, bytes: readonly number[]): Promise<ImportOutcome> {
   const unread: Unread[] = []
-  const results = await readFiles([new File([Uint8Array.from(bytes)], name)], 'one-list', ['en'], (one) => unread.push(one))
+  const results = await readFiles([new File([Uint8Array.from(bytes)], name)], 'one-list', ['en'], (one) =>
+    unread.push(one),
+  )
   const sources = results.filter((one) => 'content' in one)
   const lists = sources.flatMap(({ file, text }) => listsIn(file, text))
   const columns = sources

@@ -44,8 +44,12 @@ export class CheckedBrowsers extends Browsers {
       isGuest && pages.length === 0 ? [] : [...storage.journals.values()],
     )
     return journals.flatMap((records) => {
-      const read = replay([...records].map(([number, bytes]) => ({ number, bytes })).toSorted((a, b) => a.number - b.number))
-      const replica = read.ok ? replayLog(new ListReplica({ levels: LEVELS, checksumEvery, sessions }), storedLog(read.value)) : null
+      const read = replay(
+        [...records].map(([number, bytes]) => ({ number, bytes })).toSorted((a, b) => a.number - b.number),
+      )
+      const replica = read.ok
+        ? replayLog(new ListReplica({ levels: LEVELS, checksumEvery, sessions }), storedLog(read.value))
+        : null
       return replica === null || replica.lastApplied === 0 ? [] : [replica]
     })
   }
@@ -57,7 +61,8 @@ export class CheckedBrowsers extends Browsers {
   }
 
   /**
-   * Checks that no agreed edit was lost silently. Call it after all clusters have merged and their pages have had time to show conflicts.
+   * Checks that no agreed edit was lost silently. Call it after all clusters have merged and their pages have had time
+   * to show conflicts.
    */
   checkEdits(): void {
     for (const machine of this.machines) this.recordConflicts(machine)
@@ -103,7 +108,10 @@ export class CheckedBrowsers extends Browsers {
     this.#recordShown(page)
   }
 
-  /** Counts stored conflicts as reported only if older builds ran, whose lists cannot record them. A keeper's never count. */
+  /**
+   * Counts stored conflicts as reported only if older builds ran, whose lists cannot record them. A keeper's never
+   * count.
+   */
   override recordConflicts(machine: SimMachine): void {
     if (this.#hadOlderBuilds && machine.isKeeper !== true) super.recordConflicts(machine)
   }
@@ -112,7 +120,9 @@ export class CheckedBrowsers extends Browsers {
     const { client, home } = page
     if (!(client instanceof ListClient) || this.#shown.get(page) === client.conflicts) return
     this.#shown.set(page, client.conflicts)
-    if (client.conflicts.length > 0) this.simulation.trace(page.name, `has conflicts: ${client.conflicts.map(({ id }) => id).join('; ')}`)
+    if (client.conflicts.length > 0) {
+      this.simulation.trace(page.name, `has conflicts: ${client.conflicts.map(({ id }) => id).join('; ')}`)
+    }
     if (home.isKeeper === true) return
     this.truth.show(home.id, client.conflicts)
     this.truth.list(client.conflicts)
@@ -133,7 +143,9 @@ export class CheckedBrowsers extends Browsers {
       if (phase?.at !== 'stopped') return
       const why = phase.why.why === 'broken' ? String(phase.why.error) : JSON.stringify(phase.why)
       this.simulation.trace(page.name, `stops ${node}: ${why}`)
-      if (this.restored === 0 || phase.why.why === 'broken') this.simulation.fail('no page stops', `${page.name} stopped ${node}: ${why}`)
+      if (this.restored === 0 || phase.why.why === 'broken') {
+        this.simulation.fail('no page stops', `${page.name} stopped ${node}: ${why}`)
+      }
     })
   }
 
@@ -182,8 +194,8 @@ export class CheckedBrowsers extends Browsers {
 }
 
 /**
- * Pads a machine id to eight characters. A session name starts with eight characters of the person's id, which the simulated registry takes
- * from the machine id.
+ * Pads a machine id to eight characters. A session name starts with eight characters of the person's id, which the
+ * simulated registry takes from the machine id.
  */
 function asPersonId(id: MachineId): MachineId {
   return id.padEnd(8, 'x')

@@ -1,8 +1,10 @@
 /**
- * Invariant: every agreed edit that any member still has ends up in the final state, or one of its author's pages shows it as a conflict.
+ * Invariant: every agreed edit that any member still has ends up in the final state, or one of its author's pages shows
+ * it as a conflict.
  *
- * An edit is agreed once a page has applied it. It is excused only by a fault that destroys its last copy, never because the product
- * dropped one. It also counts as present if a later command replaced or deleted it in a state that had it.
+ * An edit is agreed once a page has applied it. It is excused only by a fault that destroys its last copy, never
+ * because the product dropped one. It also counts as present if a later command replaced or deleted it in a state that
+ * had it.
  */
 import { commandId, COMMANDS, sessionOf } from '../../../shared/list/commands.ts'
 import type { Command, CommandId, ItemId } from '../../../shared/list/commands.ts'
@@ -36,7 +38,15 @@ export class EditChecker extends HistoryChecker {
     super.given(id, command, by)
     this.sections.given(id, command)
     const item = command.type === 'add' ? id : 'id' in command ? command.id : null
-    const edit = { id, command, item, after: new Set<CommandId>(), isObserved: false, isAgreed: false, isDestroyed: false }
+    const edit = {
+      id,
+      command,
+      item,
+      after: new Set<CommandId>(),
+      isObserved: false,
+      isAgreed: false,
+      isDestroyed: false,
+    }
     this.#order(edit, by.replica)
     this.#edits.set(id, edit)
   }
@@ -69,8 +79,8 @@ export class EditChecker extends HistoryChecker {
   }
 
   /**
-   * Describes the first edit that was lost silently. `authors`: the users whose browsers still exist, since no others can be shown a
-   * conflict.
+   * Describes the first edit that was lost silently. `authors`: the users whose browsers still exist, since no others
+   * can be shown a conflict.
    */
   lostIn(final: ListReplica, authors: readonly string[]): string | null {
     for (const id of this.required) {
@@ -79,8 +89,9 @@ export class EditChecker extends HistoryChecker {
       const what = `${id} ${JSON.stringify(edit.command)}`
       if (!hasSeen(final, id)) return `${what} was agreed and never arrived`
       if (author === undefined || holds(final, edit) || this.#isReplaced(final, edit)) continue
-      if (![...(this.#shown.get(author) ?? [])].some((conflict) => isAbout(conflict, edit)))
+      if (![...(this.#shown.get(author) ?? [])].some((conflict) => isAbout(conflict, edit))) {
         return `${what} was agreed and is gone, and no page of ${author} showed a conflict`
+      }
     }
     return null
   }
@@ -94,13 +105,15 @@ export class EditChecker extends HistoryChecker {
   }
 
   /**
-   * True if a later edit deliberately replaced this one. Two edits that set the same value do not conflict, so replacing either replaces
-   * both.
+   * True if a later edit deliberately replaced this one. Two edits that set the same value do not conflict, so
+   * replacing either replaces both.
    */
   #isReplaced(final: ListReplica, edit: Edit): boolean {
     const edits = this.#of(edit.item)
     const alike = edits.filter((other) => other === edit || haveSameEffect(other.command, edit.command))
-    const later = edits.filter((other) => !alike.includes(other) && replaces(other.command, edit.command) && hasSeen(final, other.id))
+    const later = edits.filter(
+      (other) => !alike.includes(other) && replaces(other.command, edit.command) && hasSeen(final, other.id),
+    )
     return later.some(({ after, isObserved }) => !isObserved || alike.some(({ id }) => after.has(id)))
   }
 }
@@ -113,7 +126,8 @@ function hasSeen(replica: ListReplica, id: CommandId): boolean {
 /** True if the replica has applied the edit itself, and not a `skip` that filled its sequence number. */
 function has(copy: ListReplica, { id, command }: Edit): boolean {
   const [session, seq] = sessionOf(id)!
-  const isFilled = copy.resultOf(session, seq)?.ok === false || (command.type === 'add' && copy.agreed.order.find(id) === null)
+  const isFilled =
+    copy.resultOf(session, seq)?.ok === false || (command.type === 'add' && copy.agreed.order.find(id) === null)
   return copy.lastSeq(session) >= seq && !isFilled
 }
 
@@ -158,6 +172,7 @@ function haveSameEffect(a: Command, b: Command): boolean {
 }
 
 function isAbout({ id, use }: Conflict, edit: Edit): boolean {
-  const isSameItem = (command: Command): boolean => ('id' in command ? command.id === edit.item : command.type === edit.command.type)
+  const isSameItem = (command: Command): boolean =>
+    'id' in command ? command.id === edit.item : command.type === edit.command.type
   return id.split(/,? /).includes(edit.id) || use.some((command) => command.type !== 'add' && isSameItem(command))
 }

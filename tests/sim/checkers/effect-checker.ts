@@ -1,6 +1,7 @@
 /**
- * Invariant: a committed command adds or removes no item but its own, and changes the section of no other item unless it adds or removes
- * that item's heading. A single cluster has one log, so this compares the list before and after each command.
+ * Invariant: a committed command adds or removes no item but its own, and changes the section of no other item unless
+ * it adds or removes that item's heading. A single cluster has one log, so this compares the list before and after each
+ * command.
  */
 import { LEVELS } from '../../../shared/limits.ts'
 import type { Command, CommandId, CommandResult, ItemId } from '../../../shared/list/commands.ts'
@@ -47,22 +48,33 @@ export class EffectChecker {
     const subject = command?.type === 'add' ? id : command !== null && 'id' in command ? command.id : undefined
     const isSectionMove = command?.type === 'move' && before.get(command.id) === command.id
     if (command?.type === 'add' && command.heading) this.counts.heading++
-    if (command?.type === 'convert' || command?.type === 'sort' || command?.type === 'clear') this.counts[command.type]++
+    if (command?.type === 'convert' || command?.type === 'sort' || command?.type === 'clear') {
+      this.counts[command.type]++
+    }
     if (isSectionMove) this.counts.moveSection++
 
     const expected = new Set(before.keys())
     if (command?.type === 'add' || command?.type === 'restore') expected.add(subject!)
     if (command?.type === 'delete') expected.delete(command.id)
     const ids = list.view().items.map((item) => item.id)
-    if (ids.length !== expected.size || ![...expected].every((item) => after.has(item)))
-      return simulation.fail('no item is lost or duplicated', `${id} leaves ${ids.join()} instead of ${[...expected].join()}`)
+    if (ids.length !== expected.size || ![...expected].every((item) => after.has(item))) {
+      return simulation.fail(
+        'no item is lost or duplicated',
+        `${id} leaves ${ids.join()} instead of ${[...expected].join()}`,
+      )
+    }
 
     for (const [item, was] of before) {
       const now = after.get(item)
       if (now === undefined || now === was) continue
-      const isExplained = command?.type === 'move' ? item === subject && !isSectionMove : was === subject || now === subject
-      if (!isExplained)
-        return simulation.fail('no item changes section unless someone moved it', `${id} takes ${item} from ${was} to ${now}`)
+      const isExplained =
+        command?.type === 'move' ? item === subject && !isSectionMove : was === subject || now === subject
+      if (!isExplained) {
+        return simulation.fail(
+          'no item changes section unless someone moved it',
+          `${id} takes ${item} from ${was} to ${now}`,
+        )
+      }
     }
   }
 }

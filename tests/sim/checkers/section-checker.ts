@@ -1,6 +1,7 @@
 /**
- * Invariant: an item is only ever in a section that a user put it in, by adding, moving or restoring it, or by adding, restoring,
- * converting or deleting a heading around it. Sorts, section moves and unions put no item into another section.
+ * Invariant: an item is only ever in a section that a user put it in, by adding, moving or restoring it, or by adding,
+ * restoring, converting or deleting a heading around it. Sorts, section moves and unions put no item into another
+ * section.
  */
 import type { AppliedCommand } from '../../../shared/list-client/list-replica.ts'
 import { commandId } from '../../../shared/list/commands.ts'
@@ -16,7 +17,10 @@ export class SectionChecker {
   readonly #sections = new Map<ItemId, Set<Section>>()
   /** For each heading, the sections that its items would have joined if it had been removed, in any cluster. */
   readonly #above = new Map<ItemId, Set<Section>>()
-  /** The submitted commands that no page was seen applying. They may still take effect, from the uncommitted end of a log. */
+  /**
+   * The submitted commands that no page was seen applying. They may still take effect, from the uncommitted end of a
+   * log.
+   */
   readonly #unobserved = new Map<CommandId, Command>()
   /** The items for which a deletion or a conversion to an item was submitted. */
   readonly #removed = new Set<ItemId>()
@@ -46,7 +50,9 @@ export class SectionChecker {
   observe({ session, seq, command, result }: AppliedCommand, list: List): string | null {
     if (!result.ok) return null
     const id = commandId(session, seq)
-    if (this.#unobserved.delete(id) && ('heading' in command || command.type === 'sort' || command.type === 'clear')) this.#commands++
+    if (this.#unobserved.delete(id) && ('heading' in command || command.type === 'sort' || command.type === 'clear')) {
+      this.#commands++
+    }
     if (command.type === 'clear') {
       const covered = [...list.view().items.map((item) => item.id), ...list.tombstones]
       this.#cleared.set(id, this.#cleared.get(id)?.filter((item) => covered.includes(item)) ?? covered)
@@ -72,8 +78,9 @@ export class SectionChecker {
       const isExplained = [...applied, ...this.#unobserved].some(([by, command]) => places(by, command, id, section))
       // A heading can be added above a deleted item that another cluster restores.
       if (slot.deleted && !isExplained) continue
-      if (!isExplained && !this.#afterRemovals(known).has(section))
+      if (!isExplained && !this.#afterRemovals(known).has(section)) {
         return `${id} is under ${section}, but was put only under ${[...known].map(String).join(', ')}`
+      }
       known.add(section)
     }
     return null
@@ -93,7 +100,9 @@ export class SectionChecker {
   #afterRemovals(sections: ReadonlySet<Section>): ReadonlySet<Section> {
     const reached = new Set(sections)
     for (const heading of reached) {
-      if (heading !== null && this.#mayBeRemoved(heading)) for (const above of this.#above.get(heading) ?? []) reached.add(above)
+      if (heading !== null && this.#mayBeRemoved(heading)) {
+        for (const above of this.#above.get(heading) ?? []) reached.add(above)
+      }
     }
     return reached
   }

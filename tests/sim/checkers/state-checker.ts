@@ -1,8 +1,9 @@
 /**
  * Invariant: connected members of one cluster that have applied the same index have the same state.
  *
- * After a cluster's storage was rolled back, two members can have different histories before they meet. They must then detect that within
- * `DETECTED_WITHIN`, counted while both are awake, connected and know a leader. In any other cluster, the first difference is a violation.
+ * After a cluster's storage was rolled back, two members can have different histories before they meet. They must then
+ * detect that within `DETECTED_WITHIN`, counted while both are awake, connected and know a leader. In any other
+ * cluster, the first difference is a violation.
  */
 import { hasKnownLeader } from '../../../shared/host/hosted-nodes.ts'
 import type { Millis } from '../../../shared/host/ports.ts'
@@ -46,7 +47,9 @@ export class StateChecker {
 
   #tick(): void {
     const { pages, simulation } = this.#browsers
-    const members = pages.filter(({ isFrozen, client }) => !isFrozen && client?.phase.at === 'here' && hasKnownLeader(client.host.main))
+    const members = pages.filter(
+      ({ isFrozen, client }) => !isFrozen && client?.phase.at === 'here' && hasKnownLeader(client.host.main),
+    )
     const differing = new Map<string, Millis>()
     for (const [at, a] of members.entries()) {
       for (const b of members.slice(at + 1)) {
@@ -60,14 +63,19 @@ export class StateChecker {
         differing.set(pair, since)
         if (this.#browsers.isUnchecked(cluster) && simulation.now - since < DETECTED_WITHIN) continue
         const lists = [a, b].map((page) => `${page.name} has [${textsOf(page)}]`).join(', ')
-        simulation.fail('same index, same state', `different at ${index}, connected since ${since.toFixed(0)}: ${lists}`)
+        simulation.fail(
+          'same index, same state',
+          `different at ${index}, connected since ${since.toFixed(0)}: ${lists}`,
+        )
       }
     }
     this.#differing = differing
     simulation.after(TICK, () => this.#tick())
   }
 
-  /** The newest index that both have applied, if their states differed there. A snapshot may have replaced older states. */
+  /**
+   * The newest index that both have applied, if their states differed there. A snapshot may have replaced older states.
+   */
   #difference(a: SimPage, b: SimPage): Index | null {
     const [ours, theirs] = [a, b].map((page) => this.#hashes.get(replicaOf(page)!))
     const index = [...(ours?.keys() ?? [])].findLast((one) => theirs?.has(one))
@@ -78,7 +86,10 @@ export class StateChecker {
   }
 }
 
-/** The replica of the page's current cluster. During a cluster switch, `client.replica` is still that of the previous one. */
+/**
+ * The replica of the page's current cluster. During a cluster switch, `client.replica` is still that of the previous
+ * one.
+ */
 export function replicaOf({ client }: SimPage): ListReplica | null {
   const replica = client?.host.options.replica
   return replica instanceof ListReplica ? replica : null

@@ -84,8 +84,9 @@ export class CoreSimCluster implements ServerOwner {
     const times = prng.chance(network.duplicate) ? 2 : 1
     for (let k = 0; k < times; k++) {
       const latency = prng.between(network.delay[0], network.delay[1])
-      if (prng.chance(network.straggle)) this.#arriveAt(simulation.now + latency + prng.between(0, network.straggleMax), link, message)
-      else {
+      if (prng.chance(network.straggle)) {
+        this.#arriveAt(simulation.now + latency + prng.between(0, network.straggleMax), link, message)
+      } else {
         const at = Math.max(simulation.now + latency, this.#lastAt.get(link) ?? 0)
         this.#lastAt.set(link, at)
         this.#arriveAt(at, link, message)
@@ -98,14 +99,20 @@ export class CoreSimCluster implements ServerOwner {
     for (const { id: read, index } of answer) {
       this.answered++
       const floor = this.#readFloors.get(`${id} ${read}`)!
-      if (index < floor)
-        this.simulation.fail('reads see what was agreed', `${id} reads at ${index}, and ${floor} was committed when it asked`)
+      if (index < floor) {
+        this.simulation.fail(
+          'reads see what was agreed',
+          `${id} reads at ${index}, and ${floor} was committed when it asked`,
+        )
+      }
     }
   }
 
   #refuse(session: string): void {
     this.#refused.add(session)
-    if (this.#committed.has(session)) this.simulation.fail('one outcome a proposal', `${session} was committed, then refused`)
+    if (this.#committed.has(session)) {
+      this.simulation.fail('one outcome a proposal', `${session} was committed, then refused`)
+    }
   }
 
   #arriveAt(at: Millis, link: string, message: Message): void {
@@ -119,7 +126,9 @@ export class CoreSimCluster implements ServerOwner {
     const { session } = body.command.header
     this.#committed.add(session)
     if (!this.#proposed.has(session)) this.simulation.fail('nothing from nowhere', `${session} at ${index}`)
-    if (this.#refused.has(session)) this.simulation.fail('one outcome a proposal', `${session} was refused, then committed`)
+    if (this.#refused.has(session)) {
+      this.simulation.fail('one outcome a proposal', `${session} was refused, then committed`)
+    }
   }
 }
 
@@ -130,7 +139,9 @@ export function memberOf(node: NodeId): Member {
 /** Copies the message, so that no two nodes share objects. */
 function copyMessage(message: Message): Message {
   if (message.type === 'AppendEntries') {
-    return message.entries.length === 0 ? message : { ...message, entries: message.entries.map((entry) => ({ ...entry })) }
+    return message.entries.length === 0
+      ? message
+      : { ...message, entries: message.entries.map((entry) => ({ ...entry })) }
   }
   if (message.type !== 'Farewell' || message.append === null) return message
   return { ...message, append: copyMessage(message.append) as typeof message.append }

@@ -29,8 +29,8 @@ const KINDS = [
 const BURST = 8
 
 /**
- * Latency range of writes and messages once faults have ended, in ms. It is below the smallest difference between two timeouts, and clock
- * rounding and input batching are off, so votes cannot keep splitting.
+ * Latency range of writes and messages once faults have ended, in ms. It is below the smallest difference between two
+ * timeouts, and clock rounding and input batching are off, so votes cannot keep splitting.
  */
 const CALM: readonly [Millis, Millis] = [0.1, 0.3]
 
@@ -127,7 +127,9 @@ export class CoreFaultInjector {
 
   #cut(some: readonly TimedServer[], others: readonly TimedServer[], isBothWays: boolean): void {
     const { cuts, simulation } = this.#cluster
-    const links = some.flatMap(({ id: a }) => others.flatMap(({ id: b }) => (isBothWays ? [`${a}>${b}`, `${b}>${a}`] : [`${a}>${b}`])))
+    const links = some.flatMap(({ id: a }) =>
+      others.flatMap(({ id: b }) => (isBothWays ? [`${a}>${b}`, `${b}>${a}`] : [`${a}>${b}`])),
+    )
     for (const link of links) cuts.add(link)
     simulation.after(this.#randomDuration([100, 800, 4_000]), () => {
       for (const link of links) cuts.delete(link)
@@ -150,7 +152,9 @@ export class CoreFaultInjector {
     leader.deliver({ type: 'transfer', to: to.id })
   }
 
-  /** Requests any configuration change that Raft allows, sensible or not. Choosing sensible ones is the autopilot's job. */
+  /**
+   * Requests any configuration change that Raft allows, sensible or not. Choosing sensible ones is the autopilot's job.
+   */
   #change(): void {
     const leader = this.#cluster.leaders[0]
     const core = leader?.core
@@ -164,7 +168,9 @@ export class CoreFaultInjector {
     const inForce = configurationOf(core)
     const outside = servers.filter(({ id }) => !isMember(inForce, id))
     const roll = prng.next()
-    if (outside.length > 0 && roll < 0.4) return { ...inForce, learners: [...inForce.learners, memberOf(prng.pick(outside).id)] }
+    if (outside.length > 0 && roll < 0.4) {
+      return { ...inForce, learners: [...inForce.learners, memberOf(prng.pick(outside).id)] }
+    }
     if (inForce.learners.length > 0 && roll < 0.7) {
       const learner = prng.pick(inForce.learners)
       return { voters: [...inForce.voters, learner], learners: inForce.learners.filter((one) => one !== learner) }

@@ -22,7 +22,10 @@ export interface CoreProfile {
     readonly save: readonly [Millis, Millis]
     readonly slow: number
     readonly slowMax: Millis
-    /** The probabilities that a write interrupted by a crash is lost, or lands after the next start. Otherwise it lands in time. */
+    /**
+     * The probabilities that a write interrupted by a crash is lost, or lands after the next start. Otherwise it lands
+     * in time.
+     */
     readonly lost: number
     readonly late: number
   }
@@ -58,7 +61,9 @@ export function drawCoreProfile(prng: Prng): CoreProfile {
   const settings = { ...drawn, chunkBytes: prng.pick([5, 10, LIMITS.chunkBytes]), logTail: prng.pick([0, 2, 10]) }
   const profile: CoreProfile = {
     // With small batches, successive leader crashes produce the cases of Figures 7 and 8 of the Raft paper.
-    settings: isAtLeaders ? { ...settings, appendBytes: prng.pick([1, 200]), appendsInFlight: prng.pick([1, 2]) } : settings,
+    settings: isAtLeaders
+      ? { ...settings, appendBytes: prng.pick([1, 200]), appendsInFlight: prng.pick([1, 2]) }
+      : settings,
     isAtLeaders,
     servers,
     voters: prng.chance(0.7) ? servers : 1 + prng.below(servers),

@@ -1,6 +1,6 @@
 /**
- * The core-only simulation: Raft cores with a disk, a clock and a network, but no encoding, tabs or lists. It checks the same invariants as
- * the full-stack simulation, over many more steps in the same time.
+ * The core-only simulation: Raft cores with a disk, a clock and a network, but no encoding, tabs or lists. It checks
+ * the same invariants as the full-stack simulation, over many more steps in the same time.
  */
 import { configurationOf, configurationsIn } from '../../../shared/raft/node.ts'
 import { isMember, isQuorum } from '../../../shared/raft/quorum.ts'
@@ -26,7 +26,13 @@ const SETTLE: Millis = 60_000
 /** Interval between probe proposals. With a shorter one, small batches would never catch up. */
 const PROBE_MS: Millis = 2_000
 
-export async function runCoreSeed({ seed, trace = null }: { readonly seed: number; readonly trace?: Trace | null }): Promise<RunResult> {
+export async function runCoreSeed({
+  seed,
+  trace = null,
+}: {
+  readonly seed: number
+  readonly trace?: Trace | null
+}): Promise<RunResult> {
   const simulation = new Simulation({ seed, budget: BUDGET, trace })
   const profile = drawCoreProfile(new Prng(seed, 'bare profile'))
   if (simulation.isTracing) simulation.trace('seed', `${seed} ${JSON.stringify(profile)}`)
@@ -34,7 +40,8 @@ export async function runCoreSeed({ seed, trace = null }: { readonly seed: numbe
   const injector = new CoreFaultInjector(cluster)
   await simulation.run(FAULT_PHASE_MS, () => simulation.steps >= FAULT_STEPS)
   injector.end()
-  // Wait until all requested configuration changes have arrived, so that none arrives after the nodes that it needs are down for good.
+  // Wait until all requested configuration changes have arrived, so that none arrives after the nodes that it needs are
+  // down for good.
   await simulation.run(simulation.now + DRAIN_MS)
   await checkProgress(cluster, randomQuorum(cluster))
   await checkProgress(cluster, cluster.servers)
@@ -53,8 +60,8 @@ export async function runCoreSeed({ seed, trace = null }: { readonly seed: numbe
 /** Liveness check: with these servers up and the others down, a new command must commit. */
 async function checkProgress(cluster: CoreSimCluster, up: readonly TimedServer[]): Promise<void> {
   const { simulation, invariants, profile } = cluster
-  // Without pre-vote there is no leader stickiness, so a removed node that does not know of its removal would disrupt the others forever
-  // (dissertation §4.2.3).
+  // Without pre-vote there is no leader stickiness, so a removed node that does not know of its removal would disrupt
+  // the others forever (dissertation §4.2.3).
   const isUp = (server: TimedServer): boolean =>
     up.includes(server) && (profile.settings.preVote || isMember(invariants.configuration, server.id))
   for (const server of cluster.servers) {
@@ -81,7 +88,10 @@ function randomQuorum({ servers, invariants, prng }: CoreSimCluster): readonly T
   ])
   const committed = stored.filter(({ configuration }) => configuration === invariants.configuration)
   const since = Math.max(0, ...committed.map(({ index }) => index))
-  const mayBe = [invariants.configuration, ...stored.filter(({ index }) => index > since).map(({ configuration }) => configuration)]
+  const mayBe = [
+    invariants.configuration,
+    ...stored.filter(({ index }) => index > since).map(({ configuration }) => configuration),
+  ]
   const enough: TimedServer[] = []
   for (const server of servers.map((one) => ({ one, at: prng.next() })).toSorted((a, b) => a.at - b.at)) {
     enough.push(server.one)
@@ -104,7 +114,9 @@ function areEqual({ leaders, servers, invariants }: CoreSimCluster): boolean {
 async function waitFor({ simulation, servers }: CoreSimCluster, what: string, condition: () => boolean): Promise<void> {
   const end = simulation.now + SETTLE
   while (simulation.violation === null && !condition()) {
-    if (simulation.now >= end) return simulation.fail('progress once all is well', `never: ${what}\n${servers.map(describe).join('\n')}`)
+    if (simulation.now >= end) {
+      return simulation.fail('progress once all is well', `never: ${what}\n${servers.map(describe).join('\n')}`)
+    }
     await simulation.run(simulation.now + STEP)
   }
 }

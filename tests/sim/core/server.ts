@@ -1,7 +1,7 @@
 /**
- * One Raft core with its disk and state machine. It does what the real runner does, with values instead of bytes. It has no clock or
- * network: its user (the core-only simulation, scripted clusters or the calibration) decides when it steps, when a write completes and
- * where a message goes.
+ * One Raft core with its disk and state machine. It does what the real runner does, with values instead of bytes. It
+ * has no clock or network: its user (the core-only simulation, scripted clusters or the calibration) decides when it
+ * steps, when a write completes and where a message goes.
  */
 import { Log } from '../../../shared/raft/log.ts'
 import type { Message } from '../../../shared/raft/messages.ts'
@@ -29,7 +29,12 @@ export class CoreServer<M extends { apply(entry: Entry): void }> {
   /** The write in flight. */
   writing: CoreWrite | null = null
   readonly #machineFrom: (snapshot: Snapshot | null) => M
-  #disk: Omit<Durable, 'entries'> & { readonly log: Log } = { currentTerm: 0, votedFor: null, log: Log.empty, commitIndex: 0 }
+  #disk: Omit<Durable, 'entries'> & { readonly log: Log } = {
+    currentTerm: 0,
+    votedFor: null,
+    log: Log.empty,
+    commitIndex: 0,
+  }
   /** The number of the newest record on the disk. */
   #stored = 0
   /** The number of the newest record that was written or read since the last start. */
@@ -85,15 +90,22 @@ export class CoreServer<M extends { apply(entry: Entry): void }> {
   /** Makes a write durable. Returns false if its record number is taken, which aborts the whole write (J1). */
   store({ record, save: { term, votedFor, commitIndex, from, entries, compaction } }: CoreWrite): boolean {
     if (record !== this.#stored + 1) return false
-    const log = compaction === null ? this.#disk.log.truncate(from - 1).append(entries) : Log.of(entries, compaction.base)
-    this.#disk = { currentTerm: term, votedFor, log, commitIndex, compaction: compaction ?? this.#disk.compaction ?? null }
+    const log =
+      compaction === null ? this.#disk.log.truncate(from - 1).append(entries) : Log.of(entries, compaction.base)
+    this.#disk = {
+      currentTerm: term,
+      votedFor,
+      log,
+      commitIndex,
+      compaction: compaction ?? this.#disk.compaction ?? null,
+    }
     this.#stored = record
     return true
   }
 
   /**
-   * Completes a save and returns the messages that waited for it, or null if it was aborted. The caller sends them, then gives the core the
-   * `saved` input.
+   * Completes a save and returns the messages that waited for it, or null if it was aborted. The caller sends them,
+   * then gives the core the `saved` input.
    */
   finish(save: Save): readonly Message[] | null {
     this.writing = null

@@ -1,4 +1,7 @@
-/** A server of the core-only simulation: its clock drifts, its timers are late, its writes take time, and it may be frozen. */
+/**
+ * A server of the core-only simulation: its clock drifts, its timers are late, its writes take time, and it may be
+ * frozen.
+ */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { farewells } from '../../../shared/raft/farewell.ts'
 import type { Message } from '../../../shared/raft/messages.ts'
@@ -52,7 +55,15 @@ export class TimedServer {
     this.name = id
     this.#rate = 1 + prng.between(-1, 1) * profile.clock.drift
     this.#offset = prng.between(0, 1_000_000)
-    const first = initialEntry && { number: 0, term: 0, votedFor: null, commitIndex: 1, from: 1, entries: [initialEntry], compaction: null }
+    const first = initialEntry && {
+      number: 0,
+      term: 0,
+      votedFor: null,
+      commitIndex: 1,
+      from: 1,
+      entries: [initialEntry],
+      compaction: null,
+    }
     this.#server = new CoreServer(id, first, HashMachine.from)
     if (first !== null) this.#stored(first)
   }
@@ -73,7 +84,10 @@ export class TimedServer {
     if (this.core !== null) return
     const { simulation, invariants, profile } = this.#owner
     const isOld = simulation.prng(`core ${this.name} ${this.#server.starts}`).chance(profile.oldCores)
-    const core = this.#server.start(isOld ? { ...profile.settings, followerCommit: false } : profile.settings, this.#moment())
+    const core = this.#server.start(
+      isOld ? { ...profile.settings, followerCommit: false } : profile.settings,
+      this.#moment(),
+    )
     if (simulation.isTracing) simulation.trace(this.name, `starts, its ${this.#server.starts}th life`)
     invariants.checkNodes(this, [core])
     this.#step([{ type: 'wake' }])
@@ -90,7 +104,9 @@ export class TimedServer {
     if (simulation.isTracing) simulation.trace(this.name, `crashes${writing === null ? '' : `, its write is ${fate}`}`)
     if (writing !== null && fate === 'landed') this.#land(writing)
     if (writing !== null && fate === 'late') simulation.after(prng.between(0, 2_000), () => this.#land(writing))
-    for (const planned of [writing && this.#landing, this.#nextStep, this.#timer]) if (planned !== null) planned.run = null
+    for (const planned of [writing && this.#landing, this.#nextStep, this.#timer]) {
+      if (planned !== null) planned.run = null
+    }
     this.#server.crash()
     this.#landing = this.#nextStep = this.#timer = null
     this.#wakeAt = Infinity
@@ -103,15 +119,24 @@ export class TimedServer {
   leave(): void {
     if (this.core === null) return
     if (this.#owner.simulation.isTracing) this.#owner.simulation.trace(this.name, 'leaves')
-    const messages = farewells(this.core, [{ node: this.id, incarnation: this.#server.starts }], this.#moment(), () => true)
+    const messages = farewells(
+      this.core,
+      [{ node: this.id, incarnation: this.#server.starts }],
+      this.#moment(),
+      () => true,
+    )
     for (const farewell of messages) this.#send(farewell)
     this.crash()
   }
 
-  /** Suspends the server for `lasts` ms while its inputs queue up. `isNotified`: the core then gets a `suspended` input. */
+  /**
+   * Suspends the server for `lasts` ms while its inputs queue up. `isNotified`: the core then gets a `suspended` input.
+   */
   freeze(lasts: Millis, isNotified: boolean): void {
     if (this.core === null) return
-    if (this.#owner.simulation.isTracing) this.#owner.simulation.trace(this.name, `is frozen for ${lasts.toFixed(0)} ms`)
+    if (this.#owner.simulation.isTracing) {
+      this.#owner.simulation.trace(this.name, `is frozen for ${lasts.toFixed(0)} ms`)
+    }
     this.#frozenUntil = this.#owner.simulation.now + lasts
     if (isNotified) this.#inbox.push({ type: 'suspended' })
     this.#scheduleStep(lasts)
@@ -130,8 +155,9 @@ export class TimedServer {
     if (this.#nextStep !== null) this.#nextStep.run = null
     this.#nextStep = this.#owner.simulation.after(wait, () => {
       this.#nextStep = null
-      if (this.#owner.simulation.now < this.#frozenUntil) this.#scheduleStep(this.#frozenUntil - this.#owner.simulation.now)
-      else this.#takeInbox()
+      if (this.#owner.simulation.now < this.#frozenUntil) {
+        this.#scheduleStep(this.#frozenUntil - this.#owner.simulation.now)
+      } else this.#takeInbox()
     })
   }
 
@@ -159,16 +185,22 @@ export class TimedServer {
     if (output.save !== null) this.#save(output.save)
     for (const message of leaving) this.#send(message)
     this.#apply(output)
-    if (output.refused.length > 0 || output.answer.length > 0 || output.unanswered.length > 0) this.#owner.reportToClients(this, output)
+    if (output.refused.length > 0 || output.answer.length > 0 || output.unanswered.length > 0) {
+      this.#owner.reportToClients(this, output)
+    }
     this.#wake(output.wake)
   }
 
-  /** Applies entries immediately. The core learns of that in a later step, together with any inputs that arrive before it. */
+  /**
+   * Applies entries immediately. The core learns of that in a later step, together with any inputs that arrive before
+   * it.
+   */
   #apply(output: Output): void {
     const { restore, apply } = output
     if (restore === null && apply.length === 0) return
-    if (restore !== null && this.#owner.simulation.isTracing)
+    if (restore !== null && this.#owner.simulation.isTracing) {
       this.#owner.simulation.trace(this.name, `installs a snapshot up to ${restore.index}`)
+    }
     this.#server.apply(output)
     const { index } = this.#server.machine
     this.#inbox.push({ type: 'applied', index })
@@ -190,8 +222,8 @@ export class TimedServer {
   }
 
   /**
-   * Completes a save. As in the host, held messages of an older term are dropped. If another write took the record number, the server
-   * stops.
+   * Completes a save. As in the host, held messages of an older term are dropped. If another write took the record
+   * number, the server stops.
    */
   #saved(save: Save): void {
     const due = this.#server.finish(save)
@@ -207,11 +239,16 @@ export class TimedServer {
 
   #stored(save: Save): void {
     const { journals } = this.#owner.invariants
-    if (save.compaction !== null) journals.compacted(this.id, { ...save, base: save.compaction.base, covered: save.compaction.snapshot })
+    if (save.compaction !== null) {
+      journals.compacted(this.id, { ...save, base: save.compaction.base, covered: save.compaction.snapshot })
+    }
     journals.saved(this.id, save)
   }
 
-  /** Sets the timer only if `at` is earlier. Deadlines mostly move later, so a timer that fires too early is rearmed without a step. */
+  /**
+   * Sets the timer only if `at` is earlier. Deadlines mostly move later, so a timer that fires too early is rearmed
+   * without a step.
+   */
   #wake(at: Millis): void {
     if (at >= this.#wakeAt) return
     this.#wakeAt = at
@@ -263,7 +300,9 @@ export class HashMachine {
   }
 
   static from(this: void, snapshot: Snapshot | null): HashMachine {
-    return snapshot === null ? new HashMachine(0, 0) : new HashMachine(snapshot.index, new DataView(snapshot.bytes.buffer).getUint32(0))
+    return snapshot === null
+      ? new HashMachine(0, 0)
+      : new HashMachine(snapshot.index, new DataView(snapshot.bytes.buffer).getUint32(0))
   }
 
   apply({ index, term, time }: Entry): void {

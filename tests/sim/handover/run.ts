@@ -1,6 +1,7 @@
 /**
- * One run of the handover simulation (A19, L14): the host of a list or room closes its tab shortly after a newcomer has arrived, and opens
- * it again later from what it stored. Raft's invariants are checked throughout, and nobody forces a new cluster.
+ * One run of the handover simulation (A19, L14): the host of a list or room closes its tab shortly after a newcomer has
+ * arrived, and opens it again later from what it stored. Raft's invariants are checked throughout, and nobody forces a
+ * new cluster.
  */
 import type { Host } from '../../../shared/host/host.ts'
 import type { Millis } from '../../../shared/host/ports.ts'
@@ -73,7 +74,8 @@ export async function runHandoverSeed({ seed, kind, variant, closesAfter, trace 
   await until('the newcomer has a node', () => mainOf(newcomer) !== null, 1)
   const isPromoted = ({ configurations, log, saves }: RaftNode): boolean =>
     configurations.some(
-      ({ index, configuration }) => configuration.voters.length > 1 && index <= (closesAfter === 'stored' ? saves.durable : log).lastIndex,
+      ({ index, configuration }) =>
+        configuration.voters.length > 1 && index <= (closesAfter === 'stored' ? saves.durable : log).lastIndex,
     )
   if (typeof closesAfter === 'number') await pass(closesAfter)
   else await until('the host promotes a newcomer', () => isPromoted(mainOf(first)!), 0.1)
@@ -86,7 +88,8 @@ export async function runHandoverSeed({ seed, kind, variant, closesAfter, trace 
   if (variant === 'reloads') browsers.open(first, first.tabs[0])
   editIn(newcomer)
   await pass(AWAY)
-  const hasContinued = mainOf(newcomer)!.commitIndex > closing.log.lastIndex && hostIn(newcomer)!.options.proposals.count === 0
+  const hasContinued =
+    mainOf(newcomer)!.commitIndex > closing.log.lastIndex && hostIn(newcomer)!.options.proposals.count === 0
 
   // Both sides edit while they cannot reach each other. At most one of them may commit.
   if (variant === 'returns behind a partition') network.block(isHostApart)

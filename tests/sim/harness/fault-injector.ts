@@ -29,8 +29,8 @@ export class FaultInjector {
   }
 
   /**
-   * Ends the fault phase for these browsers only: they are healed, have at least one open tab, and reach each other but no others. The rest
-   * stay as they are.
+   * Ends the fault phase for these browsers only: they are healed, have at least one open tab, and reach each other but
+   * no others. The rest stay as they are.
    */
   healOnly(spared: readonly SimMachine[]): void {
     const { network, simulation } = this.#cluster
@@ -165,7 +165,8 @@ export class FaultInjector {
         return crash(leader, soon)
       case 'strand-leader': {
         // Creates entries that only a few nodes have, while other nodes become leader.
-        const barrier: Barrier = (from, to) => (from === leader) !== (to === leader) && groupOf(`${from.name}${to.name}`, fault) === 0
+        const barrier: Barrier = (from, to) =>
+          (from === leader) !== (to === leader) && groupOf(`${from.name}${to.name}`, fault) === 0
         network.block(fault.other < 0.5 ? (from, to) => from === leader || to === leader : barrier)
         for (let k = 0; k < 10; k++) clients.submit(leader)
         return this.#later(fault, () => {

@@ -31,7 +31,10 @@ const NETWORK_FAULTS = ['partition', 'isolate', 'one-way', 'cut-pair', 'clog', '
 const MEMORY_FAULTS = ['corrupt'] as const
 
 export type PageFault = (typeof PAGE_FAULTS)[number] | (typeof MEMORY_FAULTS)[number]
-export type BrowserFault = (typeof BROWSER_FAULTS)[number] | (typeof RARE_FAULTS)[number] | (typeof PROFILE_FAULTS)[number]
+export type BrowserFault =
+  | (typeof BROWSER_FAULTS)[number]
+  | (typeof RARE_FAULTS)[number]
+  | (typeof PROFILE_FAULTS)[number]
 export type NetworkFault = (typeof NETWORK_FAULTS)[number]
 export type LeaderFault = (typeof LEADER_FAULTS)[number]
 export type FaultKind = PageFault | BrowserFault | LeaderFault | NetworkFault
@@ -48,7 +51,8 @@ const KINDS: readonly FaultKind[] = [
   'reload',
 ]
 
-const isOneOf = <T extends string>(kind: string, kinds: readonly T[]): kind is T => (kinds as readonly string[]).includes(kind)
+const isOneOf = <T extends string>(kind: string, kinds: readonly T[]): kind is T =>
+  (kinds as readonly string[]).includes(kind)
 export const isPageFault = (kind: FaultKind): kind is PageFault => isOneOf(kind, [...PAGE_FAULTS, ...MEMORY_FAULTS])
 export const isLeaderFault = (kind: FaultKind): kind is LeaderFault => isOneOf(kind, LEADER_FAULTS)
 export const isNetworkFault = (kind: FaultKind): kind is NetworkFault => isOneOf(kind, NETWORK_FAULTS)
@@ -65,15 +69,27 @@ export interface Fault {
 /** Each run uses only some kinds, because a frequent fault can hide the effects of others (swarm testing). */
 export function drawFaults(prng: Prng, profile: Profile): readonly Fault[] {
   const { quiet, chaos, faultEvery, moves, copies } = profile
-  const kinds = profile.isAtLeaders ? [...LEADER_FAULTS, 'crash-at-save' as const] : KINDS.filter(() => prng.chance(0.6))
+  const kinds = profile.isAtLeaders
+    ? [...LEADER_FAULTS, 'crash-at-save' as const]
+    : KINDS.filter(() => prng.chance(0.6))
   const faults: Fault[] = [...drawArrivals(prng, profile)]
-  for (let at = quiet + prng.between(0, 500); at < quiet + chaos && kinds.length > 0; at += prng.between(0, 2 * faultEvery)) {
+  for (
+    let at = quiet + prng.between(0, 500);
+    at < quiet + chaos && kinds.length > 0;
+    at += prng.between(0, 2 * faultEvery)
+  ) {
     const lasts = prng.chance(0.5) ? prng.between(1, 400) : prng.between(200, 4_000)
     faults.push({ at, kind: prng.pick(kinds), who: prng.next(), other: prng.next(), lasts })
   }
   for (let count = prng.pick([0, 0, 1, 2, 3]); count > 0; count--) {
     const at = quiet + prng.between(0, chaos)
-    faults.push({ at, kind: prng.pick(RARE_FAULTS), who: prng.next(), other: prng.next(), lasts: prng.between(50, 2_000) })
+    faults.push({
+      at,
+      kind: prng.pick(RARE_FAULTS),
+      who: prng.next(),
+      other: prng.next(),
+      lasts: prng.between(50, 2_000),
+    })
   }
   for (const kind of PROFILE_FAULTS) {
     for (let count = kind === 'move' ? moves : copies; count > 0; count--) {

@@ -18,7 +18,12 @@ interface Fixture {
 }
 
 /** `network` overrides the parameters that the seed draws. */
-export function fixtureOf(simulation: Simulation, kind: 'list' | 'room', seed: number, network: Partial<Profile['network']> = {}): Fixture {
+export function fixtureOf(
+  simulation: Simulation,
+  kind: 'list' | 'room',
+  seed: number,
+  network: Partial<Profile['network']> = {},
+): Fixture {
   const drawn = profileOf(seed)
   const profile = { ...drawn, network: { ...drawn.network, ...network }, restAfter: Infinity }
   if (kind === 'room') {

@@ -1,4 +1,7 @@
-/** The liveness check of the full-stack simulation: after the faults are healed, all tabs must agree within a time limit. */
+/**
+ * The liveness check of the full-stack simulation: after the faults are healed, all tabs must agree within a time
+ * limit.
+ */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { configurationOf } from '../../../shared/raft/node.ts'
 import type { RaftNode } from '../../../shared/raft/node.ts'
@@ -45,8 +48,9 @@ function checkLinearizable({ clients, oracle, simulation }: Cluster): void {
 }
 
 /**
- * The liveness check after a profile was cloned. With the network healed, no node may run twice for long, and no retired node may run
- * again. If a majority of the voters was never cloned and no cluster-wide invariant was violated, the other browsers must make progress.
+ * The liveness check after a profile was cloned. With the network healed, no node may run twice for long, and no
+ * retired node may run again. If a majority of the voters was never cloned and no cluster-wide invariant was violated,
+ * the other browsers must make progress.
  */
 async function checkClonesStop(cluster: Cluster, injector: FaultInjector): Promise<void> {
   const { copies, machines, oracle, simulation } = cluster
@@ -67,8 +71,8 @@ async function checkClonesStop(cluster: Cluster, injector: FaultInjector): Promi
 }
 
 /**
- * Checks that these browsers' pending commands are agreed, and then one more command and read per page. `mustWait` excuses a cluster that
- * cannot progress.
+ * Checks that these browsers' pending commands are agreed, and then one more command and read per page. `mustWait`
+ * excuses a cluster that cannot progress.
  */
 async function checkProgress(
   cluster: Cluster,
@@ -76,7 +80,10 @@ async function checkProgress(
   machines: readonly SimMachine[],
   mustWait: () => boolean = () => false,
 ): Promise<void> {
-  const who = machines.length < cluster.machines.length ? `of browsers ${machines.map(({ index }) => index + 1).join()}` : 'of all'
+  const who =
+    machines.length < cluster.machines.length
+      ? `of browsers ${machines.map(({ index }) => index + 1).join()}`
+      : 'of all'
   await waitFor(cluster, `everybody ${who} is here and nothing is pending`, () => {
     injector.reloadStopped(machines.flatMap(({ pages }) => pages))
     return isSettled(machines) || mustWait()
@@ -98,8 +105,8 @@ async function checkProgress(
 }
 
 /**
- * A random set of browsers whose disks hold a majority of the voters in every configuration that may be in force among them. They must make
- * progress even if the others never return. All browsers if no smaller set suffices.
+ * A random set of browsers whose disks hold a majority of the voters in every configuration that may be in force among
+ * them. They must make progress even if the others never return. All browsers if no smaller set suffices.
  */
 function drawQuorum({ machines, losses, simulation }: Cluster): readonly SimMachine[] {
   const enough: SimMachine[] = []
@@ -121,7 +128,9 @@ async function waitFor(cluster: Cluster, what: string, condition: () => boolean)
   const { simulation } = cluster
   const end = simulation.now + SETTLE
   while (simulation.violation === null && !condition()) {
-    if (simulation.now >= end) return simulation.fail('progress once all is well', `never: ${what}\n${describeMachines(cluster)}`)
+    if (simulation.now >= end) {
+      return simulation.fail('progress once all is well', `never: ${what}\n${describeMachines(cluster)}`)
+    }
     await simulation.run(simulation.now + STEP)
   }
 }
@@ -130,17 +139,22 @@ async function waitFor(cluster: Cluster, what: string, condition: () => boolean)
 function isSettled(machines: readonly SimMachine[]): boolean {
   const pages = machines.flatMap((machine) => machine.pages)
   return (
-    pages.every(({ client }) => client?.phase.at === 'here' && client.host.main !== null && client.proposals.count === 0) &&
-    machines.every(({ storage }) => storage.unsettled === 0)
+    pages.every(
+      ({ client }) => client?.phase.at === 'here' && client.host.main !== null && client.proposals.count === 0,
+    ) && machines.every(({ storage }) => storage.unsettled === 0)
   )
 }
 
-/** True if all running members have the leader's log. Removed nodes are skipped, because they may not know of their removal yet. */
+/**
+ * True if all running members have the leader's log. Removed nodes are skipped, because they may not know of their
+ * removal yet.
+ */
 function haveEqualLogs({ pages, invariants, oracle }: Cluster): boolean {
   const nodes = pages.flatMap((page) => page.nodes)
   const leader = nodes.find(({ role }) => role.name === 'leader')
   if (leader === undefined) return false
-  const isEqual = (node: RaftNode): boolean => node.commitIndex === invariants.lastCommitted && node.log.lastIndex === leader.log.lastIndex
+  const isEqual = (node: RaftNode): boolean =>
+    node.commitIndex === invariants.lastCommitted && node.log.lastIndex === leader.log.lastIndex
   const inForce = configurationOf(leader)
   const areMembersEqual = nodes.every((node) => !isMember(inForce, node.id) || isEqual(node))
   return areMembersEqual && pages.every(({ client }) => client?.replica.lastApplied === oracle.lastApplied)

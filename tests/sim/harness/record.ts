@@ -10,7 +10,9 @@ import { runSeed } from './run.ts'
 import type { RunOptions, FullStackResult } from './run.ts'
 
 /** Like `runSeed`, with the same result, plus a recording of at most the last 30,000 events. */
-export async function recordSeed(options: RunOptions): Promise<{ readonly verdict: FullStackResult; readonly recording: Recording }> {
+export async function recordSeed(
+  options: RunOptions,
+): Promise<{ readonly verdict: FullStackResult; readonly recording: Recording }> {
   const log = new RunRecorder()
   const verdict = await runSeed({ ...options, transition: (transition, page, now) => log.note(transition, page, now) })
   return { verdict, recording: log.recording }
@@ -26,7 +28,9 @@ class RunRecorder {
   note(transition: Transition, page: SimPage, now: number): void {
     this.#pollHosts(now)
     const { node } = transition
-    if (!this.#participants.has(node)) this.#participants.set(node, { node, person: page.home.id, name: `Tab ${page.name}` })
+    if (!this.#participants.has(node)) {
+      this.#participants.set(node, { node, person: page.home.id, name: `Tab ${page.name}` })
+    }
     if (transition.type === 'stopped') this.#hosts.delete(node)
     else if (this.#hosts.get(node)?.page !== page) this.#hosts.set(node, { page, isFrozen: false })
     const clock = page.clock.now()
@@ -48,7 +52,11 @@ class RunRecorder {
   }
 
   get recording(): Recording {
-    const timeline = new RecordingTimeline({ crew: [...this.#participants.values()], from: blankFrame(0), events: this.#events })
+    const timeline = new RecordingTimeline({
+      crew: [...this.#participants.values()],
+      from: blankFrame(0),
+      events: this.#events,
+    })
     return timeline.recording
   }
 }

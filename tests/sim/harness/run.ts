@@ -53,8 +53,20 @@ export function scheduleOf(seed: number, given: Pick<RunOptions, 'profile' | 'fa
   return { seed, profile, faults: given.faults ?? drawFaults(new Prng(seed, 'plan'), profile) }
 }
 
-export async function runSeed({ seed, trace, drain, transition, surround, ...given }: RunOptions): Promise<FullStackResult> {
-  const simulation = new Simulation({ seed, budget: BUDGET, trace: trace ?? null, ...(drain === undefined ? {} : { drain }) })
+export async function runSeed({
+  seed,
+  trace,
+  drain,
+  transition,
+  surround,
+  ...given
+}: RunOptions): Promise<FullStackResult> {
+  const simulation = new Simulation({
+    seed,
+    budget: BUDGET,
+    trace: trace ?? null,
+    ...(drain === undefined ? {} : { drain }),
+  })
   const { profile, faults } = scheduleOf(seed, given)
   if (simulation.isTracing) {
     simulation.trace('seed', `${seed} ${JSON.stringify(profile)}`)

@@ -7,7 +7,9 @@ import { mayEdit } from '../../../shared/sim/clients.ts'
 import type { Cluster } from '../../../shared/sim/cluster.ts'
 import { sectionCommand } from '../recovery/section-workload.ts'
 
-/** Submits random commands from random pages until `until`. Each is based on what its page shows, which may be outdated. */
+/**
+ * Submits random commands from random pages until `until`. Each is based on what its page shows, which may be outdated.
+ */
 export function startSectionEditing(cluster: Cluster, until: Millis): void {
   const { simulation, clients, profile } = cluster
   const prng = simulation.prng('sections')

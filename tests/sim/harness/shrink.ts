@@ -1,6 +1,6 @@
 /**
- * Shrinks a failing run to fewer and shorter faults, simpler settings and an earlier end, while the same invariant is violated. Uses
- * Zeller's ddmin for the faults and one try for each other change, within a budget of steps.
+ * Shrinks a failing run to fewer and shorter faults, simpler settings and an earlier end, while the same invariant is
+ * violated. Uses Zeller's ddmin for the faults and one try for each other change, within a budget of steps.
  */
 import { LIMITS, SESSIONS, TIMES } from '../../../shared/limits.ts'
 import type { Profile } from '../../../shared/sim/parameters.ts'
@@ -42,7 +42,9 @@ export async function shrink(
     await earlierEnd(best, stillFails)
     for (const simplify of SIMPLIFICATIONS) {
       const profile = simplify(best.schedule.profile)
-      if (JSON.stringify(profile) !== JSON.stringify(best.schedule.profile)) await stillFails({ ...best.schedule, profile })
+      if (JSON.stringify(profile) !== JSON.stringify(best.schedule.profile)) {
+        await stillFails({ ...best.schedule, profile })
+      }
     }
     await shorterFaults(best.schedule, stillFails)
   }
@@ -73,7 +75,15 @@ async function earlierEnd({ schedule, violation }: Shrunk, stillFails: StillFail
   for (const end of [violation.at / 2, violation.at * 0.75, violation.at + 1]) {
     if (end >= whole - 1) continue
     const [quiet, chaos] = [Math.min(profile.quiet, end), Math.max(end - profile.quiet, 0)]
-    if (await stillFails({ ...schedule, profile: { ...profile, quiet, chaos }, faults: faults.filter(({ at }) => at < end) })) return
+    if (
+      await stillFails({
+        ...schedule,
+        profile: { ...profile, quiet, chaos },
+        faults: faults.filter(({ at }) => at < end),
+      })
+    ) {
+      return
+    }
   }
 }
 
@@ -124,7 +134,9 @@ export function asTest({ schedule, violation }: Pick<Shrunk, 'schedule' | 'viola
     `test(${quoted(`seed ${seed}: ${violation.invariant}`)}, async () => {`,
     '  const { violation } = await runSeed({',
     `    seed: ${seed},`,
-    ...(changed.length > 0 ? ['    profile: {', ...changed.map(([key, value]) => `      ${key}: ${literal(value)},`), '    },'] : []),
+    ...(changed.length > 0
+      ? ['    profile: {', ...changed.map(([key, value]) => `      ${key}: ${literal(value)},`), '    },']
+      : []),
     '    faults: [',
     ...faults.map((fault) => `      ${literal(fault)},`),
     '    ],',

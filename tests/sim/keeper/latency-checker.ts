@@ -1,4 +1,7 @@
-/** Invariant of the keeper simulation: an edit from a page that is connected to the keeper is agreed within five seconds. */
+/**
+ * Invariant of the keeper simulation: an edit from a page that is connected to the keeper is agreed within five
+ * seconds.
+ */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { configurationOf } from '../../../shared/raft/node.ts'
 import { isVoter } from '../../../shared/raft/quorum.ts'
@@ -38,14 +41,18 @@ export class LatencyChecker {
   vanish(page: SimPage, how: () => void): void {
     const { now } = this.#browsers.simulation
     const [keeperPage] = this.#keeper.pages
-    const isVoting = keeperPage?.nodes.some((node) => page.nodes.some(({ id }) => isVoter(configurationOf(node), id))) === true
+    const isVoting =
+      keeperPage?.nodes.some((node) => page.nodes.some(({ id }) => isVoter(configurationOf(node), id))) === true
     if (isVoting) this.#vanished = [...this.#vanished.filter((at) => now - at < TOGETHER_MS), now]
     this.#isExcused ||= this.#vanished.length > 1
     this.#browsers.simulation.trace(page.name, `vanishes${isVoting ? ' with a vote' : ''}`)
     how()
   }
 
-  /** Notes that the keeper stops. If its only other voter vanishes meanwhile, the keeper has to wait for it, which is excused. */
+  /**
+   * Notes that the keeper stops. If its only other voter vanishes meanwhile, the keeper has to wait for it, which is
+   * excused.
+   */
   stop(): void {
     this.#isExcused = true
   }
@@ -65,8 +72,9 @@ export class LatencyChecker {
         keeperPage !== undefined &&
         client?.host.routes.peer(keeperPage.tab) !== null &&
         keeperPage.client?.host.routes.peer(page.tab) !== null
-      if (!isLinked || page.isFrozen || this.#isExcused || client === null || client.proposals.count === 0) this.#waiting.delete(page)
-      else this.#check(page, simulation.now)
+      if (!isLinked || page.isFrozen || this.#isExcused || client === null || client.proposals.count === 0) {
+        this.#waiting.delete(page)
+      } else this.#check(page, simulation.now)
     }
     simulation.after(TICK_MS, () => this.#tick())
   }

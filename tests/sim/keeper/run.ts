@@ -1,6 +1,6 @@
 /**
- * One run of the keeper simulation: a keeper that seldom stops, and phones that are hidden, freeze, vanish and return. While the keeper
- * runs, no page connected to it may stall (A17).
+ * One run of the keeper simulation: a keeper that seldom stops, and phones that are hidden, freeze, vanish and return.
+ * While the keeper runs, no page connected to it may stall (A17).
  */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { CheckedBrowsers } from '../checkers/checked-browsers.ts'
@@ -26,7 +26,13 @@ const BUDGET = 400_000
 const FAULT_PHASE_MS: Millis = 90_000
 const PHONES_MAX = 5
 
-export async function runKeeperSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<KeeperRunResult> {
+export async function runKeeperSeed({
+  seed,
+  trace,
+}: {
+  readonly seed: number
+  readonly trace?: Trace
+}): Promise<KeeperRunResult> {
   const simulation = new Simulation({ seed, budget: BUDGET, trace: trace ?? null })
   const browsers = new CheckedBrowsers(simulation, {
     ...profileOf(seed),
@@ -45,7 +51,13 @@ export async function runKeeperSeed({ seed, trace }: { readonly seed: number; re
   latency.end()
   for (const { seat } of browsers.pages) seat.isHidden = false
   if (simulation.violation === null) await checkClustersMerge(browsers)
-  return { seed, violation: simulation.violation, steps: simulation.steps, looked: latency.looked, paired: latency.paired }
+  return {
+    seed,
+    violation: simulation.violation,
+    steps: simulation.steps,
+    looked: latency.looked,
+    paired: latency.paired,
+  }
 }
 
 function machineOf(browsers: Browsers, isKeeper: boolean): SimMachine {
@@ -58,7 +70,8 @@ function machineOf(browsers: Browsers, isKeeper: boolean): SimMachine {
 function runWorkload(browsers: Browsers, keeper: SimMachine, latency: LatencyChecker, prng: Prng, end: Millis): void {
   const { simulation } = browsers
   let count = 0
-  const later = (run: () => void): void => void simulation.after(prng.between(1_000, 20_000), () => simulation.now < end && run())
+  const later = (run: () => void): void =>
+    void simulation.after(prng.between(1_000, 20_000), () => simulation.now < end && run())
   const step = (): void => {
     if (simulation.now >= end) return
     const phones = browsers.pages.filter((page) => page.home !== keeper && !page.isFrozen)
@@ -94,7 +107,10 @@ function open(browsers: Browsers, keeper: SimMachine, prng: Prng): void {
 function hide(browsers: Browsers, page: SimPage, prng: Prng, later: (run: () => void) => void): void {
   setVisible(browsers, page, false)
   if (prng.chance(0.5)) return
-  browsers.simulation.after(prng.chance(0.3) ? 0 : prng.between(0, 4_000), () => page.seat.isHidden === true && page.freeze())
+  browsers.simulation.after(
+    prng.chance(0.3) ? 0 : prng.between(0, 4_000),
+    () => page.seat.isHidden === true && page.freeze(),
+  )
   later(() => {
     page.thaw()
     setVisible(browsers, page, true)

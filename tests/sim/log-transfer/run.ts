@@ -1,6 +1,7 @@
 /**
- * One run of the log transfer simulation (I10): a newcomer to a list, a room or a kept list reaches only one peer at first, and that peer
- * has a fault. Afterwards the network heals, and the newcomer must become a member with the same state.
+ * One run of the log transfer simulation (I10): a newcomer to a list, a room or a kept list reaches only one peer at
+ * first, and that peer has a fault. Afterwards the network heals, and the newcomer must become a member with the same
+ * state.
  */
 import type { Host } from '../../../shared/host/host.ts'
 import { hasKnownLeader } from '../../../shared/host/hosted-nodes.ts'
@@ -47,8 +48,10 @@ export async function runTransferSeed({ seed, kind, fault, trace }: Scenario): P
       else await simulation.run(simulation.now + step)
     }
   }
-  const newMachine = (isKeeper = false): SimMachine => Object.assign(browsers.newMachine(), kind === 'kept list' ? { isKeeper } : {})
-  const mainOf = ({ pages: [page] }: SimMachine): Host['main'] => (page === undefined ? null : (hostOf(page)?.main ?? null))
+  const newMachine = (isKeeper = false): SimMachine =>
+    Object.assign(browsers.newMachine(), kind === 'kept list' ? { isKeeper } : {})
+  const mainOf = ({ pages: [page] }: SimMachine): Host['main'] =>
+    page === undefined ? null : (hostOf(page)?.main ?? null)
   const commitOf = (machine: SimMachine): number => mainOf(machine)?.commitIndex ?? 0
   const editOften = async (machine: SimMachine): Promise<void> => {
     for (let k = 0; k < 20; k++) {
@@ -72,14 +75,17 @@ export async function runTransferSeed({ seed, kind, fault, trace }: Scenario): P
   browsers.open(sender, sender.tabs[0])
   const senderPage = sender.pages[0]!
   // Slow acks keep the reopened sender behind for a while, although it knows the leader.
-  if (fault === 'is catching up') network.clog((from, to) => from.machine === sender.index && to.machine <= second.index, 400)
+  if (fault === 'is catching up') {
+    network.clog((from, to) => from.machine === sender.index && to.machine <= second.index, 400)
+  }
   if (fault === 'has protocol 7') announceProtocol(senderPage, 7)
   await until('the sender has a leader', () => hasKnownLeader(mainOf(sender)), 1)
   if (fault !== 'is catching up') await until('the sender catches up', () => commitOf(sender) >= committed)
 
   const newcomer = newMachine()
   const isNewcomerApart: Barrier = (from, to) =>
-    [from, to].some(({ machine }) => machine === newcomer.index) && ![from, to].some(({ machine }) => machine === sender.index)
+    [from, to].some(({ machine }) => machine === newcomer.index) &&
+    ![from, to].some(({ machine }) => machine === sender.index)
   network.block(isNewcomerApart)
   beforeSendingLog(senderPage, () => {
     if (fault === 'crashes') senderPage.crash()

@@ -1,5 +1,11 @@
 /** One end of a simulated data channel: ordered, lossless, and stalled while its network path is cut. */
-import { DIRECT_CAPACITY, DRAINED_BYTES, type Channel, type ChannelEvents, type ChannelSignal } from '../../../shared/mesh/types.ts'
+import {
+  DIRECT_CAPACITY,
+  DRAINED_BYTES,
+  type Channel,
+  type ChannelEvents,
+  type ChannelSignal,
+} from '../../../shared/mesh/types.ts'
 import type { Millis } from '../../../shared/host/ports.ts'
 import type { Endpoint } from '../../../shared/sim/transport.ts'
 import type { Simulation } from '../../../shared/sim/simulation.ts'
@@ -59,12 +65,16 @@ export class SimChannel implements Channel {
     if (signal.type === 'candidate') return
     const other = [...this.#network.channels].find((one) => one.#number === endpointOf(signal.sdp))
     if (other === undefined) return
-    if (signal.type === 'offer') this.#later(1, () => this.#events.signal({ type: 'answer', sdp: fakeSdp(this.#number) }))
-    else this.#network.simulation.after(this.#network.handshake(), () => this.#connect(other))
+    if (signal.type === 'offer') {
+      this.#later(1, () => this.#events.signal({ type: 'answer', sdp: fakeSdp(this.#number) }))
+    } else this.#network.simulation.after(this.#network.handshake(), () => this.#connect(other))
   }
 
   isConnected(): boolean {
-    return this.#other !== null && (this.#cutSince === null || this.#network.simulation.now - this.#cutSince < ICE.missedAfter)
+    return (
+      this.#other !== null &&
+      (this.#cutSince === null || this.#network.simulation.now - this.#cutSince < ICE.missedAfter)
+    )
   }
 
   destroy(): void {
@@ -90,7 +100,10 @@ export class SimChannel implements Channel {
     if (!isCut) this.#cutSince = null
     else if (this.#cutSince === null) {
       const since = (this.#cutSince = this.#network.simulation.now)
-      this.#network.simulation.after(ICE.lostAfter, () => this.#cutSince === since && this.endpoint.deliver(() => this.#close()))
+      this.#network.simulation.after(
+        ICE.lostAfter,
+        () => this.#cutSince === since && this.endpoint.deliver(() => this.#close()),
+      )
     }
   }
 
@@ -98,8 +111,9 @@ export class SimChannel implements Channel {
   #connect(other: SimChannel): void {
     if (this.#isOver || other.#isOver || !this.endpoint.isAlive || !other.endpoint.isAlive) return
     const ends = [this.endpoint, other.endpoint] as const
-    if (!this.#network.passes(...ends) || !this.#network.passes(ends[1], ends[0]))
+    if (!this.#network.passes(...ends) || !this.#network.passes(ends[1], ends[0])) {
       return void this.#network.simulation.after(CHECK_EVERY, () => this.#connect(other))
+    }
     this.#other = other
     other.#other = this
     for (const end of [this, other]) end.#later(0, () => end.#events.opened())
@@ -107,7 +121,10 @@ export class SimChannel implements Channel {
 
   #enqueue(bytes: number, arrive: () => void): void {
     if (this.isMute) return
-    const at = Math.max(this.#lastAt, this.#network.simulation.now + this.#network.delay(this.endpoint, this.#other!.endpoint))
+    const at = Math.max(
+      this.#lastAt,
+      this.#network.simulation.now + this.#network.delay(this.endpoint, this.#other!.endpoint),
+    )
     this.#lastAt = at
     this.#bufferedBytes += bytes
     this.#inFlight.push({ at, bytes, arrive })

@@ -1,6 +1,6 @@
 /**
- * A simulated network on which every page runs the real mesh, with data channels, a signaling server and a local channel between the tabs
- * of one browser.
+ * A simulated network on which every page runs the real mesh, with data channels, a signaling server and a local
+ * channel between the tabs of one browser.
  */
 import { Mesh } from '../../../shared/mesh/mesh.ts'
 import type { TopologyRules } from '../../../shared/mesh/topology.ts'
@@ -79,9 +79,16 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
       openSignaling: (events) => this.#connectSignaling(meshTab, events),
     }
     const leaving = (): void => {
-      for (const one of this.channels) if (one.endpoint === endpoint) one.isMute = this.prng.chance(this.#profile().farewellLoss)
+      for (const one of this.channels) {
+        if (one.endpoint === endpoint) one.isMute = this.prng.chance(this.#profile().farewellLoss)
+      }
     }
-    const mesh = new ObservedMesh(options, endpoint, (tab, message) => this.#reportSent(endpoint, tab, message), leaving)
+    const mesh = new ObservedMesh(
+      options,
+      endpoint,
+      (tab, message) => this.#reportSent(endpoint, tab, message),
+      leaving,
+    )
     this.#meshes.push(mesh)
     return mesh
   }
@@ -138,7 +145,9 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
   delay(from: Endpoint, to: Endpoint): Millis {
     const { delayMin = 0.5, delayMax, spike, spikeMax } = this.#profile()
     const late = this.prng.chance(spike) ? this.prng.between(0, spikeMax) : 0
-    return this.prng.between(delayMin, from.machine === to.machine ? 1 : delayMax) + this.#barriers.delay(from, to) + late
+    return (
+      this.prng.between(delayMin, from.machine === to.machine ? 1 : delayMax) + this.#barriers.delay(from, to) + late
+    )
   }
 
   handshake(): Millis {
@@ -179,14 +188,17 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
 
   #died(meshTab: MeshTab): void {
     this.#meshTabs.delete(meshTab.endpoint.tab)
-    if (meshTab.isSignaled)
+    if (meshTab.isSignaled) {
       this.simulation.after(this.prng.chance(0.8) ? 0 : this.prng.between(0, MISSED_AFTER), () => this.#leave(meshTab))
+    }
   }
 
   #leave(meshTab: MeshTab): void {
     if (!meshTab.isSignaled) return
     meshTab.isSignaled = false
-    for (const other of this.#meshTabs.values()) if (other.isSignaled) this.#notify(other, (events) => events.left(meshTab.endpoint.tab))
+    for (const other of this.#meshTabs.values()) {
+      if (other.isSignaled) this.#notify(other, (events) => events.left(meshTab.endpoint.tab))
+    }
   }
 
   #openLocalChannel(meshTab: MeshTab, events: LocalChannelEvents): LocalChannel {
@@ -206,7 +218,8 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
           if (other.near !== null) notify(meshTab, (events) => events.here(other.endpoint.tab))
         }
       },
-      send: (to, fragment) => neighbours(to).forEach((other) => notify(other, (events) => events.arrived(tab, fragment))),
+      send: (to, fragment) =>
+        neighbours(to).forEach((other) => notify(other, (events) => events.arrived(tab, fragment))),
       close() {
         meshTab.near = null
       },
@@ -220,7 +233,12 @@ class ObservedMesh extends Mesh {
   readonly #onSend: (tab: TabId, message: Uint8Array) => void
   readonly #leaving: () => void
 
-  constructor(options: MeshOptions, endpoint: Endpoint, onSend: (tab: TabId, message: Uint8Array) => void, leaving: () => void) {
+  constructor(
+    options: MeshOptions,
+    endpoint: Endpoint,
+    onSend: (tab: TabId, message: Uint8Array) => void,
+    leaving: () => void,
+  ) {
     super(options)
     this.#endpoint = endpoint
     this.#onSend = onSend

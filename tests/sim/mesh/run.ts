@@ -1,6 +1,6 @@
 /**
- * One run of the mesh simulation: pages use the real mesh, including relays, and two of the browsers are permanently cut off from each
- * other in one or both directions. All tabs must still agree.
+ * One run of the mesh simulation: pages use the real mesh, including relays, and two of the browsers are permanently
+ * cut off from each other in one or both directions. All tabs must still agree.
  */
 import { LIMITS } from '../../../shared/limits.ts'
 import { Prng } from '../../../shared/sim/prng.ts'
@@ -17,7 +17,13 @@ export interface MeshRunResult extends RunResult {
   readonly byServer: number
 }
 
-export async function runMeshSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<MeshRunResult> {
+export async function runMeshSeed({
+  seed,
+  trace,
+}: {
+  readonly seed: number
+  readonly trace?: Trace
+}): Promise<MeshRunResult> {
   let network: MeshNetwork | null = null
   const prng = new Prng(seed, 'apart')
   const permanentCut = drawPermanentCut(prng)
@@ -26,7 +32,8 @@ export async function runMeshSeed({ seed, trace }: { readonly seed: number; read
   const linkedTabs = prng.pick([LIMITS.linkedTabs, LIMITS.linkedTabs, 1, 0])
   const result = await runSeed({
     seed,
-    surround: (simulation, profile, sent) => (network = new MeshNetwork(simulation, profile, sent, permanentCut, linkedTabs)),
+    surround: (simulation, profile, sent) =>
+      (network = new MeshNetwork(simulation, profile, sent, permanentCut, linkedTabs)),
     profile,
     ...(trace === undefined ? {} : { trace }),
   })
@@ -42,5 +49,6 @@ function drawPermanentCut(prng: Prng): Barrier {
     [2, 0],
   ] as const)
   const isOneWay = prng.chance(0.3)
-  return ({ machine: from }, { machine: to }) => (from === one && to === other) || (!isOneWay && from === other && to === one)
+  return ({ machine: from }, { machine: to }) =>
+    (from === one && to === other) || (!isOneWay && from === other && to === one)
 }

@@ -37,8 +37,8 @@ export class Browsers implements PageOwner {
     handleUnion: (): void => void this.unions++,
   }
   /**
-   * This browser is wiped as soon as another has stored its next edit. It shows the edit as agreed, but no other browser learns of the
-   * commit.
+   * This browser is wiped as soon as another has stored its next edit. It shows the edit as agreed, but no other
+   * browser learns of the commit.
    */
   doomed: SimMachine | null = null
   readonly #invariants = new Map<ClusterId, SafetyChecker>()
@@ -55,7 +55,11 @@ export class Browsers implements PageOwner {
     this.simulation = simulation
     this.profile = profile
     this.settings = profile.settings
-    this.prng = { clock: simulation.prng('clock'), disk: simulation.prng('disk'), machines: simulation.prng('machines') }
+    this.prng = {
+      clock: simulation.prng('clock'),
+      disk: simulation.prng('disk'),
+      machines: simulation.prng('machines'),
+    }
     this.network = new Network(
       simulation,
       () => this.profile.network,
@@ -80,8 +84,8 @@ export class Browsers implements PageOwner {
   }
 
   /**
-   * Reloads the pages that ask for it, as users would. With `areOlderToo`, also all pages of an older build. Reloaded pages get the current
-   * build.
+   * Reloads the pages that ask for it, as users would. With `areOlderToo`, also all pages of an older build. Reloaded
+   * pages get the current build.
    */
   reloadAsked(areOlderToo = false): void {
     for (const page of this.pages) {
@@ -148,10 +152,13 @@ export class Browsers implements PageOwner {
         this.#invariants.set(cluster, invariants)
         if (read.value.kind === 'compacted') invariants.begin(read.value.covered)
       }
-      if (read.value.kind === 'compacted' && !isMember(read.value.covered.configuration.configuration, node)) this.borrowed++
+      if (read.value.kind === 'compacted' && !isMember(read.value.covered.configuration.configuration, node)) {
+        this.borrowed++
+      }
     }
     this.#invariantsOf(place)?.journals.landed(place, number, record, replaces)
-    const hasEdit = read.ok && read.value.kind === 'save' && read.value.entries.some(({ body }) => body.type === 'command')
+    const hasEdit =
+      read.ok && read.value.kind === 'save' && read.value.entries.some(({ body }) => body.type === 'command')
     const holder = this.machines.find(({ storage }) => storage.journals.has(place))
     if (hasEdit && this.doomed !== null && holder !== this.doomed && holder?.isGuest === false) this.#lose(this.doomed)
   }
@@ -203,7 +210,10 @@ export class Browsers implements PageOwner {
     return this.#unchecked.has(cluster)
   }
 
-  /** Stops checking Raft's invariants in the clusters of this storage's nodes, because it may lose or repeat what it promised. */
+  /**
+   * Stops checking Raft's invariants in the clusters of this storage's nodes, because it may lose or repeat what it
+   * promised.
+   */
   protected distrust({ journals }: Storage): void {
     for (const node of journals.keys()) this.#forgetInvariants(this.#clusterOf.get(node))
   }
@@ -214,10 +224,14 @@ export class Browsers implements PageOwner {
     this.#unchecked.add(cluster)
   }
 
-  /** Records the conflicts that this browser and its list hold, because the browser may be lost before it can show them. */
+  /**
+   * Records the conflicts that this browser and its list hold, because the browser may be lost before it can show them.
+   */
   recordConflicts({ storage, pages }: SimMachine): void {
     for (const { client } of pages) this.truth.list(client?.replica.conflicts.open ?? [])
-    this.truth.list(conflictsIn(splitRecords([...storage.nodes.values()]).conflicts.map((record) => ({ ...record, isMerged: true }))))
+    this.truth.list(
+      conflictsIn(splitRecords([...storage.nodes.values()]).conflicts.map((record) => ({ ...record, isMerged: true }))),
+    )
   }
 
   #lose(machine: SimMachine): void {
@@ -275,8 +289,12 @@ export class Browsers implements PageOwner {
   #sent(from: Endpoint, to: Endpoint, bytes: Uint8Array): void {
     for (const message of messagesInFrame(from, to, bytes)) {
       this.#invariantsOf(message.from)?.sent(message)
-      if (this.simulation.isTracing && message.type !== 'AppendEntries' && message.type !== 'AppendEntriesReply')
-        this.simulation.trace(from.name, `-> ${to.name} ${message.type} of ${message.from} to ${message.to} t${message.term}`)
+      if (this.simulation.isTracing && message.type !== 'AppendEntries' && message.type !== 'AppendEntriesReply') {
+        this.simulation.trace(
+          from.name,
+          `-> ${to.name} ${message.type} of ${message.from} to ${message.to} t${message.term}`,
+        )
+      }
     }
   }
 }

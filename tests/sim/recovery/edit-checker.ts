@@ -1,4 +1,7 @@
-/** Tracks the commands that any page showed as agreed, in any cluster, and checks that the merged list accounts for them. */
+/**
+ * Tracks the commands that any page showed as agreed, in any cluster, and checks that the merged list accounts for
+ * them.
+ */
 import type { AppliedCommand, ListReplica } from '../../../shared/list-client/list-replica.ts'
 import type { Conflict } from '../../../shared/list-client/diff.ts'
 import { commandId, sessionOf } from '../../../shared/list/commands.ts'
@@ -63,13 +66,14 @@ export class HistoryChecker {
   }
 
   /**
-   * The agreed commands that one of these replicas has. If every replica with a command was lost, a `skip` may have filled its sequence
-   * number.
+   * The agreed commands that one of these replicas has. If every replica with a command was lost, a `skip` may have
+   * filled its sequence number.
    */
   survivors(copies: readonly ListReplica[]): readonly string[] {
     const isIn = (id: string, command: Command, copy: ListReplica): boolean => {
       const [session, seq] = sessionOf(id)!
-      const isFilled = copy.resultOf(session, seq)?.ok === false || (command.type === 'add' && copy.agreed.order.find(id) === null)
+      const isFilled =
+        copy.resultOf(session, seq)?.ok === false || (command.type === 'add' && copy.agreed.order.find(id) === null)
       return copy.lastSeq(session) >= seq && !isFilled
     }
     return [...this.#shown].flatMap(([id, command]) => (copies.some((copy) => isIn(id, command, copy)) ? [id] : []))
@@ -82,12 +86,16 @@ export class HistoryChecker {
     if (twice !== undefined) return `"${twice}" is there twice`
     for (const id of survivors) {
       const [session, seq] = sessionOf(id)!
-      if (replica.lastSeq(session) < seq && !replica.isExpired(session)) return `${id} was shown as agreed and never seen again`
+      if (replica.lastSeq(session) < seq && !replica.isExpired(session)) {
+        return `${id} was shown as agreed and never seen again`
+      }
       const command = this.#shown.get(id)!
-      if (command.type === 'add' && !this.#isAccountedFor(id, command.text, replica))
+      if (command.type === 'add' && !this.#isAccountedFor(id, command.text, replica)) {
         return `${id} ("${command.text}") was agreed and is gone`
-      if (command.type === 'edit' && !this.#hasText(id, command, replica))
+      }
+      if (command.type === 'edit' && !this.#hasText(id, command, replica)) {
         return `${id} changed ${command.id} to "${command.text}", which is gone`
+      }
     }
     const sure = new Set(survivors)
     const isListed = (item: ItemId | null): boolean =>
@@ -99,10 +107,18 @@ export class HistoryChecker {
     const slot = replica.agreed.order.find(id)
     // A conflict about a missing item names the item by its last text.
     const texts = [text, ...[...this.#edits.values()].flatMap((edit) => (edit.id === id ? edit.text : []))]
-    return (slot !== null && !slot.deleted) || this.#deleted.has(id) || this.#listed.has(id) || texts.some((one) => this.#listed.has(one))
+    return (
+      (slot !== null && !slot.deleted) ||
+      this.#deleted.has(id) ||
+      this.#listed.has(id) ||
+      texts.some((one) => this.#listed.has(one))
+    )
   }
 
-  /** True if an edit's text is in the item, in its history or in a conflict, or was replaced by an edit for which that holds. */
+  /**
+   * True if an edit's text is in the item, in its history or in a conflict, or was replaced by an edit for which that
+   * holds.
+   */
   #hasText(id: string, { id: item, text }: Edit, replica: ListReplica, visited = new Set<string>()): boolean {
     visited.add(id)
     const slot = replica.agreed.order.find(item)

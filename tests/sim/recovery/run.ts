@@ -1,4 +1,7 @@
-/** One run of the quorum-loss simulation: devices are lost, users force new clusters whether needed or not, and all reconnect. */
+/**
+ * One run of the quorum-loss simulation: devices are lost, users force new clusters whether needed or not, and all
+ * reconnect.
+ */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { ListClient } from '../../../shared/list-client/list-client.ts'
 import { EAGER_LEVEL, LEVELS, SESSIONS, UNION_LEVEL } from '../../../shared/limits.ts'
@@ -48,7 +51,11 @@ const STEP: Millis = 250
 /** Time limit for merging, longer than the log of a previous cluster is retained. */
 const SETTLE: Millis = 200_000
 
-export async function runQuorumLossSeed({ seed, trace, hasSections = false }: QuorumLossOptions): Promise<QuorumLossResult> {
+export async function runQuorumLossSeed({
+  seed,
+  trace,
+  hasSections = false,
+}: QuorumLossOptions): Promise<QuorumLossResult> {
   const simulation = new Simulation({ seed, budget: BUDGET, trace: trace ?? null })
   const browsers = new CheckedBrowsers(simulation, profileOf(seed))
   const prng = simulation.prng('people')
@@ -93,7 +100,8 @@ function runWorkload(browsers: Browsers, prng: Prng, end: Millis, choose: Choose
   let count = 0
   const hasBackups = prng.chance(0.3)
   const hasOlder = prng.chance(0.2)
-  const later = (run: () => void): void => void simulation.after(prng.between(1_000, 40_000), () => simulation.now < end && run())
+  const later = (run: () => void): void =>
+    void simulation.after(prng.between(1_000, 40_000), () => simulation.now < end && run())
   const step = (): void => {
     if (simulation.now >= end) return
     browsers.reloadAsked()
@@ -103,9 +111,11 @@ function runWorkload(browsers: Browsers, prng: Prng, end: Millis, choose: Choose
     if (kind < 57 && page !== null) edit(browsers, page, prng, `text ${++count}`, choose)
     else if (kind < 59 && page !== null) resolveConflict(browsers, page, prng)
     else if (kind < 70 && page !== null) pressForceNewCluster(browsers, page)
-    else if (kind < 71)
-      for (const one of browsers.pages) simulation.after(prng.between(0, 1_000), () => pressForceNewCluster(browsers, one))
-    else if (kind < 75 && page !== null) page.leave()
+    else if (kind < 71) {
+      for (const one of browsers.pages) {
+        simulation.after(prng.between(0, 1_000), () => pressForceNewCluster(browsers, one))
+      }
+    } else if (kind < 75 && page !== null) page.leave()
     else if (kind < 77 && page !== null) {
       page.freeze()
       later(() => page.thaw())
@@ -116,7 +126,8 @@ function runWorkload(browsers: Browsers, prng: Prng, end: Millis, choose: Choose
     else if (kind < 91) loseLeader(browsers, prng, `text ${++count}`, choose)
     else if (kind < 98) {
       const alone = prng.below(browsers.machines.length)
-      const barrier = (from: { machine: number }, to: { machine: number }): boolean => from.machine <= alone !== to.machine <= alone
+      const barrier = (from: { machine: number }, to: { machine: number }): boolean =>
+        from.machine <= alone !== to.machine <= alone
       browsers.network.block(barrier)
       later(() => browsers.network.free(barrier))
     } else if (hasBackups && kind < 99) browsers.backUp(machine)
@@ -127,7 +138,10 @@ function runWorkload(browsers: Browsers, prng: Prng, end: Millis, choose: Choose
   step()
 }
 
-/** Opens a page in an empty, new or duplicated tab. With `isOlder`, the page comes from the browser's cache and has an older build. */
+/**
+ * Opens a page in an empty, new or duplicated tab. With `isOlder`, the page comes from the browser's cache and has an
+ * older build.
+ */
 function openTab(browsers: Browsers, machine: SimMachine, isOlder: boolean): void {
   const tab = machine.tabs.find(({ page }) => page === null) ?? machine.newTab(machine.tabs[0]?.remembered ?? null)
   tab.isOlder = isOlder
@@ -137,7 +151,9 @@ function openTab(browsers: Browsers, machine: SimMachine, isOlder: boolean): voi
 
 /** If at least two machines run, makes a leader show one more edit as agreed and then wipes its browser. */
 function loseLeader(browsers: Browsers, prng: Prng, text: string, choose: ChooseCommand): void {
-  const leading = browsers.pages.find(({ nodes }) => nodes.some(({ role, log }) => role.name === 'leader' && log.lastIndex > 0))
+  const leading = browsers.pages.find(({ nodes }) =>
+    nodes.some(({ role, log }) => role.name === 'leader' && log.lastIndex > 0),
+  )
   const isAlone = new Set(browsers.pages.map(({ machine }) => machine)).size < 2
   if (leading === undefined || isAlone) return
   browsers.doomed = browsers.machines[leading.machine]!
@@ -147,8 +163,11 @@ function loseLeader(browsers: Browsers, prng: Prng, text: string, choose: Choose
 /** Wipes a browser or its journals, unless that would destroy the last copy of the list. */
 function lose(browsers: Browsers, machine: SimMachine, onlyJournals: boolean): void {
   const isStored = ({ storage }: SimMachine): boolean =>
-    [...storage.nodes.values()].some(({ node, lastIndex, retired }) => lastIndex > 0 && !retired && storage.journals.has(node))
-  const isOpen = ({ pages }: SimMachine): boolean => pages.some(({ nodes }) => nodes.some(({ log }) => log.lastIndex > 0))
+    [...storage.nodes.values()].some(
+      ({ node, lastIndex, retired }) => lastIndex > 0 && !retired && storage.journals.has(node),
+    )
+  const isOpen = ({ pages }: SimMachine): boolean =>
+    pages.some(({ nodes }) => nodes.some(({ log }) => log.lastIndex > 0))
   const hasList = (one: SimMachine): boolean => (one.isGuest ? isOpen(one) : isStored(one))
   if (!browsers.machines.some((other) => other !== machine && hasList(other))) return
   if (onlyJournals) browsers.loseJournals(machine)

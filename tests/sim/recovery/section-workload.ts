@@ -13,10 +13,14 @@ export function sectionCommand(seen: List, level: number, prng: Prng, text: stri
   const headings = items.filter(({ heading }) => heading)
   const kind = prng.below(40)
   const anchor = items.length === 0 ? null : prng.pick(items).id
-  if (kind < (headings.length < 3 ? 12 : 1)) return { type: 'add', after: prng.pick([END, anchor]), text, heading: true }
+  if (kind < (headings.length < 3 ? 12 : 1)) {
+    return { type: 'add', after: prng.pick([END, anchor]), text, heading: true }
+  }
   if (anchor === null || kind < 24) return withSection(randomCommand(seen, level, prng, text), seen)
   if (kind < 29) return withSection({ type: 'move', id: prng.pick(items).id, after: anchor }, seen)
-  if (kind < 33 && headings.length > 0) return { type: 'move', id: prng.pick(headings).id, after: prng.pick([null, END, anchor]) }
+  if (kind < 33 && headings.length > 0) {
+    return { type: 'move', id: prng.pick(headings).id, after: prng.pick([null, END, anchor]) }
+  }
   if (kind < 35) return { type: 'convert', id: anchor, heading: !headings.some(({ id }) => id === anchor) }
   if (kind < 36) return { type: 'clear' }
   const direction = prng.pick([1, -1])

@@ -1,6 +1,6 @@
 /**
- * Checks the values that a command sets as a whole: whether an item is done, whether it exists, who holds it, and the list's name. Each
- * final value must come from a command that no agreed command knowingly overwrote.
+ * Checks the values that a command sets as a whole: whether an item is done, whether it exists, who holds it, and the
+ * list's name. Each final value must come from a command that no agreed command knowingly overwrote.
  */
 import type { ListReplica } from '../../../shared/list-client/list-replica.ts'
 import { COMMANDS, sessionOf } from '../../../shared/list/commands.ts'
@@ -55,10 +55,14 @@ export class ValueChecker {
   }
 
   /**
-   * Describes the first wrong value, or returns null. `isSure`: the command took effect, and the list must have it. `isListed`: a conflict
-   * covers this item, or the name if null.
+   * Describes the first wrong value, or returns null. `isSure`: the command took effect, and the list must have it.
+   * `isListed`: a conflict covers this item, or the name if null.
    */
-  problemWith(replica: ListReplica, isSure: (id: CommandId) => boolean, isListed: (item: ItemId | null) => boolean): string | null {
+  problemWith(
+    replica: ListReplica,
+    isSure: (id: CommandId) => boolean,
+    isListed: (item: ItemId | null) => boolean,
+  ): string | null {
     const { agreed } = replica
     for (let slot = agreed.order.first; slot !== null; slot = slot.next) {
       const { id, done, heading, holder = null } = slot.item
@@ -67,17 +71,26 @@ export class ValueChecker {
       for (const [what, value] of Object.entries(now)) {
         if (what === 'holder' && value === null && this.#converted.has(id)) continue
         // Beside an older build, a heading is added as an item that ends in a colon.
-        const wasOnlyItem = !this.#addedAsHeadings.has(id) && (agreed.past?.firstText(id) ?? slot.item.text).endsWith(':')
+        const wasOnlyItem =
+          !this.#addedAsHeadings.has(id) && (agreed.past?.firstText(id) ?? slot.item.text).endsWith(':')
         const wasHeading = this.#headings.has(id) && (heading === true || !wasOnlyItem)
         const before = what === 'done' && wasHeading ? HEADING : INITIAL[what as keyof typeof INITIAL]
         const problem = this.#problemAt(placeOf(what as Single, id), value, value === before, replica, isSure)
         if (problem !== null) return problem
       }
     }
-    return isListed(null) ? null : this.#problemAt(placeOf('name', ''), agreed.name, agreed.name === 'the list', replica, isSure)
+    return isListed(null)
+      ? null
+      : this.#problemAt(placeOf('name', ''), agreed.name, agreed.name === 'the list', replica, isSure)
   }
 
-  #problemAt(place: string, value: Value, isFirst: boolean, replica: ListReplica, isSure: (id: CommandId) => boolean): string | null {
+  #problemAt(
+    place: string,
+    value: Value,
+    isFirst: boolean,
+    replica: ListReplica,
+    isSure: (id: CommandId) => boolean,
+  ): string | null {
     const all = this.#writes.get(place) ?? []
     const sure = all.filter(({ id }) => isSure(id))
     const isCurrent = ({ id }: ValueWrite): boolean => hasSeen(replica, id) && !sure.some(({ over }) => over.has(id))

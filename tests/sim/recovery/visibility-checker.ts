@@ -1,4 +1,7 @@
-/** Invariant: an item that a browser has shown for a while stays visible there, whichever cluster its next page opens in. */
+/**
+ * Invariant: an item that a browser has shown for a while stays visible there, whichever cluster its next page opens
+ * in.
+ */
 import { ListClient } from '../../../shared/list-client/list-client.ts'
 import { ownCopy } from '../../../shared/list-client/queries.ts'
 import type { Millis } from '../../../shared/host/ports.ts'
@@ -12,7 +15,10 @@ import type { HistoryChecker } from './edit-checker.ts'
 const INTERVAL_MS: Millis = 500
 /** After an item has been visible for this long, the browser has stored that it is agreed. */
 const SEEN_MS: Millis = 6_000
-/** How long a seen item may be missing. Longer than a tab waits for a leader before it switches clusters, and then for its own items. */
+/**
+ * How long a seen item may be missing. Longer than a tab waits for a leader before it switches clusters, and then for
+ * its own items.
+ */
 const MISSING_MAX_MS: Millis = 16_000
 
 interface ObservedBrowsers {
@@ -72,8 +78,9 @@ export class VisibilityChecker {
       if (ids.has(id)) missingSince.delete(id)
       else if (truth.isDeleted(id) || (!missingSince.has(id) && simulation.now - since < SEEN_MS)) known.delete(id)
       else if (!missingSince.has(id)) missingSince.set(id, simulation.now)
-      else if (simulation.now - missingSince.get(id)! >= MISSING_MAX_MS)
+      else if (simulation.now - missingSince.get(id)! >= MISSING_MAX_MS) {
         simulation.fail('what was seen stays visible', `${page.name} lacks "${text}" (${id})`)
+      }
     }
   }
 
@@ -81,7 +88,10 @@ export class VisibilityChecker {
   #hasArrived(page: SimPage, client: ListClient): boolean {
     const copy = ownCopy(client)
     const isCaughtUp =
-      copy !== null && copy.isMember && copy.committedElsewhere > 0 && client.replica.lastApplied >= copy.committedElsewhere
+      copy !== null &&
+      copy.isMember &&
+      copy.committedElsewhere > 0 &&
+      client.replica.lastApplied >= copy.committedElsewhere
     if (client.replica.lastApplied > 0 && (client.hadStored || isCaughtUp)) this.#arrived.add(page)
     // A page of an older build cannot read all of a newer list, and asks its user to reload.
     return this.#arrived.has(page) && client.phase.at === 'here' && client.replica.stop === null

@@ -25,7 +25,13 @@ export type ChooseCommand = (seen: List, level: number, prng: Prng, text: string
 const stacksOf = new WeakMap<SimPage, UndoStacks>()
 
 /** Makes a random edit in this page, or undoes or redoes the last one. */
-export function edit(browsers: Browsers, page: SimPage, prng: Prng, text: string, choose: ChooseCommand = randomCommand): void {
+export function edit(
+  browsers: Browsers,
+  page: SimPage,
+  prng: Prng,
+  text: string,
+  choose: ChooseCommand = randomCommand,
+): void {
   page.deliver(() => {
     const { client } = page
     if (client === null || client.host.main === null) return
@@ -35,14 +41,22 @@ export function edit(browsers: Browsers, page: SimPage, prng: Prng, text: string
     stacksOf.set(page, stacks)
     const roll = prng.below(12)
     const back = roll === 0 ? stacks.undo.pop() : roll === 1 ? stacks.redo.pop() : undefined
-    const command = forLevel(level, back ?? withCondition(choose(seen, level, prng, text), seen, client.replica.levels.max))
+    const command = forLevel(
+      level,
+      back ?? withCondition(choose(seen, level, prng, text), seen, client.replica.levels.max),
+    )
     const undo = inverse(seen, command, submit(browsers, page, client, command))
     if (undo !== null) (back !== undefined && roll === 0 ? stacks.redo : stacks.undo).push(undo)
     if (back === undefined) stacks.redo.length = 0
   })
 }
 
-function submit({ truth, simulation }: Browsers, page: SimPage, client: NonNullable<SimPage['client']>, command: Command): CommandId {
+function submit(
+  { truth, simulation }: Browsers,
+  page: SimPage,
+  client: NonNullable<SimPage['client']>,
+  command: Command,
+): CommandId {
   const { replica, proposals } = client
   const id = commandId(proposals.session, proposals.nextSeq)
   truth.given(id, command, { page: page.tab, replica })
@@ -88,7 +102,8 @@ export function resolveConflict(browsers: Browsers, page: SimPage, prng: Prng): 
     for (const wanted of isUsed ? conflict.use : []) {
       const { replica } = client
       const item = wanted.type === 'edit' ? replica.agreed.order.find(wanted.id)?.item : undefined
-      const newest = wanted.type !== 'edit' || item === undefined ? wanted : { ...wanted, revision: item.revision, was: item.text }
+      const newest =
+        wanted.type !== 'edit' || item === undefined ? wanted : { ...wanted, revision: item.revision, was: item.text }
       submit(browsers, page, client, newest)
     }
     void client.decide(conflict.id, isUsed)

@@ -70,7 +70,8 @@ export class LinkBrowsers implements PageOwner {
   /** The secrets of the successors that some browser stores. */
   get created(): readonly string[] {
     return [...this.parents.keys()].filter(
-      (secret) => this.#successors.has(secret) && this.machines.some(({ storage }) => storage.lists.has(keysOf(secret).room)),
+      (secret) =>
+        this.#successors.has(secret) && this.machines.some(({ storage }) => storage.lists.has(keysOf(secret).room)),
     )
   }
 
@@ -95,7 +96,9 @@ export class LinkBrowsers implements PageOwner {
     const machine = this.newMachine()
     const page = new SimPage(this, machine, machine.newTab(null))
     const options = { ...page.options, room: keysOf(this.first).room }
-    void storeFirstNode(options, { cluster: FIRST }, (identity) => createListNode(options.disk, identity, 'Shopping', 'first'))
+    void storeFirstNode(options, { cluster: FIRST }, (identity) =>
+      createListNode(options.disk, identity, 'Shopping', 'first'),
+    )
     await this.pass(1_000)
     page.crash()
     page.seat.isOlder = isOlder
@@ -162,14 +165,17 @@ export class LinkBrowsers implements PageOwner {
   }
 
   changed(page: SimPage): void {
-    if (clientOf(page.seat)?.link.isReplaced === true && !this.#machinesAtReplacement.has(page))
+    if (clientOf(page.seat)?.link.isReplaced === true && !this.#machinesAtReplacement.has(page)) {
       this.#machinesAtReplacement.set(page, this.machines.length)
+    }
   }
 
   stopped(page: SimPage, node: string): void {
     this.simulation.after(1, () => {
       const phase = page.client?.phase
-      if (phase?.at === 'stopped') this.simulation.fail('no page stops', `${page.name} stopped ${node}: ${JSON.stringify(phase.why)}`)
+      if (phase?.at === 'stopped') {
+        this.simulation.fail('no page stops', `${page.name} stopped ${node}: ${JSON.stringify(phase.why)}`)
+      }
     })
   }
 
@@ -201,15 +207,21 @@ export class LinkBrowsers implements PageOwner {
   #sent(from: Endpoint, to: Endpoint, frame: Uint8Array): void {
     this.#checkForSecrets(frame, `a frame of ${from.name}`)
     const known = this.#machinesAtReplacement.get(from)
-    if (known !== undefined && (to.machine >= known || this.machines[to.machine]!.storage.journals.size === 0))
-      this.simulation.fail('a newcomer gets nothing from a member that knows of the replacement', `${from.name} sent to ${to.name}`)
+    if (known !== undefined && (to.machine >= known || this.machines[to.machine]!.storage.journals.size === 0)) {
+      this.simulation.fail(
+        'a newcomer gets nothing from a member that knows of the replacement',
+        `${from.name} sent to ${to.name}`,
+      )
+    }
   }
 
   #checkForSecrets(bytes: Uint8Array, where: string): void {
     const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
-    for (const secret of this.parents.keys())
-      if (buffer.includes(secret) || buffer.includes(Buffer.from(secret, 'base64url')))
+    for (const secret of this.parents.keys()) {
+      if (buffer.includes(secret) || buffer.includes(Buffer.from(secret, 'base64url'))) {
         this.simulation.fail('no secret is sent or logged', where)
+      }
+    }
   }
 
   /** Adapts the page's ports, which hold a single list, to several. */
@@ -227,8 +239,9 @@ export class LinkBrowsers implements PageOwner {
       const successor = splitRecords([record]).link.newSecret
       if (successor !== null) this.#successors.add(successor)
       const client = clientOf(seat)
-      if (client?.link.state.is === 'replacing' && !record.retired && record.room !== keysOf(secret).room)
+      if (client?.link.state.is === 'replacing' && !record.retired && record.room !== keysOf(secret).room) {
         for (const state of [client.replica, client.currentReplica]) this.handleSuccessor(state)
+      }
       return putNode(record)
     }
     registry.forgetList = async (room) => {
@@ -256,7 +269,8 @@ function byRoom(outbox: Outbox): Outbox {
 /** The id of a machine's user. The simulator's own ids are too short to be recognised in a session name. */
 export const personOn = (machine: number): string => `user-${String(machine).padStart(3, '0')}`
 
-export const clientOf = ({ page }: BrowserTab): ListClient | null => (page?.client instanceof ListClient ? page.client : null)
+export const clientOf = ({ page }: BrowserTab): ListClient | null =>
+  page?.client instanceof ListClient ? page.client : null
 
 /** The agreed items, sorted. */
 export function textsOf(tab: BrowserTab): readonly string[] {

@@ -1,4 +1,7 @@
-/** What the simulation of replaced links checks. It judges by what the users did and were shown, and by the lists' contents. */
+/**
+ * What the simulation of replaced links checks. It judges by what the users did and were shown, and by the lists'
+ * contents.
+ */
 import type { Millis } from '../../../shared/host/ports.ts'
 import type { ConsentRequest } from '../../../shared/list-client/held-copies.ts'
 import type { ListReplica } from '../../../shared/list-client/list-replica.ts'
@@ -74,12 +77,15 @@ export class LinkInvariants {
   check(online: readonly SimPage[]): void {
     const { simulation, pages } = this.#browsers
     // If another user deleted an item too, a merge may attribute the deletion to either of them.
-    const deletions = this.changes.filter(({ machine, command }) => command.type === 'delete' && machine.index !== EXCLUDED)
+    const deletions = this.changes.filter(
+      ({ machine, command }) => command.type === 'delete' && machine.index !== EXCLUDED,
+    )
     const alsoDeleted = new Set(deletions.map(({ key }) => `deleted ${key}`))
     for (const { seat, name } of pages) {
       const replica = clientOf(seat)?.currentReplica
       const intruder =
-        replica?.link.predecessors && editsOfExcluded(replica).find((edit) => !this.#allowed.has(edit) && !alsoDeleted.has(edit))
+        replica?.link.predecessors &&
+        editsOfExcluded(replica).find((edit) => !this.#allowed.has(edit) && !alsoDeleted.has(edit))
       if (intruder !== undefined) simulation.fail(NEEDS_CONSENT, `${name} has "${intruder}"`)
     }
     const before = this.#unnotified
@@ -90,11 +96,16 @@ export class LinkInvariants {
       const known = before.get(page)
       const since = known?.witness === witness ? known.since : simulation.now
       this.#unnotified.set(page, { since, witness })
-      if (simulation.now - since > NOTIFIED_WITHIN_MS) simulation.fail(IS_NOTIFIED, `${page.name} is not told by ${witness.name}`)
+      if (simulation.now - since > NOTIFIED_WITHIN_MS) {
+        simulation.fail(IS_NOTIFIED, `${page.name} is not told by ${witness.name}`)
+      }
     }
   }
 
-  /** Null if the machine's tabs show a list that can be edited, equal on all machines, with what its user did and accepted. */
+  /**
+   * Null if the machine's tabs show a list that can be edited, equal on all machines, with what its user did and
+   * accepted.
+   */
   problemOf(machine: SimMachine): string | null {
     const browsers = this.#browsers
     const lists: ListReplica[] = []
@@ -119,14 +130,20 @@ export class LinkInvariants {
     if (missing.length > 0) return `it lacks ${missing.join()}`
     const lost =
       this.lastChanges.find((one) => one.machine === machine && !lists.some((list) => this.#showsChange(list, one))) ??
-      this.changes.find((one) => one.machine === machine && one.isAgreed && !lists.some((list) => this.#hasChange(list, one)))
+      this.changes.find(
+        (one) => one.machine === machine && one.isAgreed && !lists.some((list) => this.#hasChange(list, one)),
+      )
     return lost === undefined ? null : `it lacks ${JSON.stringify(lost.command)}`
   }
 
   #hasSuccessorOf({ seat }: SimPage, old: SimPage): boolean {
     const browsers = this.#browsers
     const [secret, earlier] = [browsers.secretOf(seat), browsers.secretOf(old.seat)]
-    return secret !== earlier && browsers.descends(secret, earlier) && clientOf(seat)?.currentReplica.link.predecessors !== undefined
+    return (
+      secret !== earlier &&
+      browsers.descends(secret, earlier) &&
+      clientOf(seat)?.currentReplica.link.predecessors !== undefined
+    )
   }
 
   #hasItem({ agreed, conflicts }: ListReplica, key: string): boolean {
@@ -160,8 +177,14 @@ function editsOfExcluded({ agreed }: ListReplica): readonly string[] {
   const editsOf = (slot: Slot): readonly (string | false)[] => {
     const { id, text, done } = slot.item
     if (slot.deleted) return [!isTheirs(id) && isTheirs(slot.setBy.presence) && 'deleted']
-    return [isTheirs(id) && 'added', text.endsWith(personOn(EXCLUDED)) && 'edited', done && isTheirs(changedBy(slot, 'done')) && 'finished']
+    return [
+      isTheirs(id) && 'added',
+      text.endsWith(personOn(EXCLUDED)) && 'edited',
+      done && isTheirs(changedBy(slot, 'done')) && 'finished',
+    ]
   }
-  const ofItems = allSlots(agreed.order).flatMap((slot) => editsOf(slot).flatMap((did) => (did ? `${did} ${keyOf(slot.item.text)}` : [])))
+  const ofItems = allSlots(agreed.order).flatMap((slot) =>
+    editsOf(slot).flatMap((did) => (did ? `${did} ${keyOf(slot.item.text)}` : [])),
+  )
   return isTheirs(agreed.namedBy) ? [...ofItems, `renamed ${agreed.name}`] : ofItems
 }

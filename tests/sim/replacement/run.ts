@@ -1,6 +1,6 @@
 /**
- * One run of the simulation of replaced links. Three users edit and replace the link, and a fourth never gets a new one. Tabs crash, devices
- * stay away, the network splits, and the server is down or restarts without its markers.
+ * One run of the simulation of replaced links. Three users edit and replace the link, and a fourth never gets a new
+ * one. Tabs crash, devices stay away, the network splits, and the server is down or restarts without its markers.
  */
 import type { Millis } from '../../../shared/host/ports.ts'
 import type { ListClient } from '../../../shared/list-client/list-client.ts'
@@ -33,7 +33,13 @@ const changesOf = (id: ItemId, revision: number, text: string): readonly Change[
   { type: 'delete', id },
 ]
 
-export function runReplacementSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<ReplacementResult> {
+export function runReplacementSeed({
+  seed,
+  trace,
+}: {
+  readonly seed: number
+  readonly trace?: Trace
+}): Promise<ReplacementResult> {
   return new ReplacementRun(new LinkBrowsers(seed, trace)).run()
 }
 
@@ -99,8 +105,9 @@ class ReplacementRun {
   }
 
   /**
-   * Under the old link, a user changes an item whose author has left, and reverts a change of the excluded person without a majority. Both
-   * users then open the new link. Random edits leave these two items alone, so their outcome is known exactly.
+   * Under the old link, a user changes an item whose author has left, and reverts a change of the excluded person
+   * without a majority. Both users then open the new link. Random edits leave these two items alone, so their outcome
+   * is known exactly.
    */
   async #buildOnOthersEdits(): Promise<void> {
     const [browsers, prng] = [this.#browsers, this.#prng]
@@ -147,7 +154,9 @@ class ReplacementRun {
 
   async #pass(duration: Millis): Promise<void> {
     await this.#browsers.pass(duration)
-    this.#invariants.check(this.#browsers.pages.filter(({ machine }) => this.#isServerUp && !this.#isolated.has(machine)))
+    this.#invariants.check(
+      this.#browsers.pages.filter(({ machine }) => this.#isServerUp && !this.#isolated.has(machine)),
+    )
   }
 
   #act(machine: SimMachine, tab: BrowserTab): void {
@@ -184,9 +193,12 @@ class ReplacementRun {
     const { id, revision, text } = this.#prng.pick(items)
     if (kind === 10) return void client.submit(packCommand({ type: 'rename', name: `name-${this.#prng.below(1e9)}` }))
     if (kind === 11) return void client.submit(packCommand({ type: 'move', id, after: null }))
-    const command = this.#prng.pick(changesOf(id, revision, `${keyOf(text)} ${changes.length} ${personOn(machine.index)}`))
+    const command = this.#prng.pick(
+      changesOf(id, revision, `${keyOf(text)} ${changes.length} ${personOn(machine.index)}`),
+    )
     // A command that repeats another changes nothing, so the list does not record it as this user's.
-    const isRepeat = command.type !== 'edit' && changes.some((one) => one.command.type === command.type && one.command.id === id)
+    const isRepeat =
+      command.type !== 'edit' && changes.some((one) => one.command.type === command.type && one.command.id === id)
     const change = { machine, key: keyOf(text), command, isAgreed: false }
     changes.push(change)
     this.#trace(tab, `changes ${keyOf(text)}: ${JSON.stringify(command)}`)
@@ -262,11 +274,12 @@ class ReplacementRun {
         return problem === null ? [] : `machine ${machine.index + 1}: ${problem}`
       })
     for (let round = 0; round < 30 && simulation.violation === null && (round < 3 || problems().length > 0); round++) {
-      for (const machine of members)
+      for (const machine of members) {
         for (const tab of machine.tabs) {
           this.#openNewest(machine, tab)
           this.#answer(machine, tab, 0)
         }
+      }
       await this.#pass(4_000)
       // A list may have lost its majority to devices that never opened it, or that have moved on to another successor.
       if (round % 5 === 4) for (const tab of members.flatMap(({ tabs }) => tabs)) void clientOf(tab)?.forceNewCluster()

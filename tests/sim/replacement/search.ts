@@ -3,9 +3,14 @@ import type { Patch } from '../../mutants/mutant.ts'
 import type * as Replacement from './run.ts'
 
 /** Runs the seeds from 1 on, and stops at the first violation. */
-export async function searchReplacementSeeds(patches: readonly Patch[], count: number): Promise<readonly Replacement.ReplacementResult[]> {
+export async function searchReplacementSeeds(
+  patches: readonly Patch[],
+  count: number,
+): Promise<readonly Replacement.ReplacementResult[]> {
   const { runReplacementSeed } = await buildWithMutant<typeof Replacement>('tests/sim/replacement/run.ts', patches)
   const results: Replacement.ReplacementResult[] = []
-  for (let seed = 1; seed <= count && !results.at(-1)?.violation; seed++) results.push(await runReplacementSeed({ seed }))
+  for (let seed = 1; seed <= count && !results.at(-1)?.violation; seed++) {
+    results.push(await runReplacementSeed({ seed }))
+  }
   return results
 }

@@ -46,7 +46,10 @@ export class Deployment extends CheckedBrowsers {
       if (page.client?.phase.at !== 'stopped' || this.#stopped.has(page)) continue
       this.#stopped.add(page)
       const disagrees = page.client.phase.why.why === 'disagrees'
-      this.simulation.after(RELOADS_AFTER, () => page.isAlive && (disagrees ? this.getFreshCopy(page) : this.reload(page)))
+      this.simulation.after(
+        RELOADS_AFTER,
+        () => page.isAlive && (disagrees ? this.getFreshCopy(page) : this.reload(page)),
+      )
     }
   }
 
@@ -64,7 +67,9 @@ export class Deployment extends CheckedBrowsers {
     })
   }
 
-  /** Flips a bit in a journal of a machine that is not running, or deletes a record, the last records or the journal. */
+  /**
+   * Flips a bit in a journal of a machine that is not running, or deletes a record, the last records or the journal.
+   */
   damage(machine: SimMachine, prng: Prng): void {
     if (machine.storage.journals.size === 0) return
     this.storageFaults++
@@ -80,8 +85,11 @@ export class Deployment extends CheckedBrowsers {
       const kind = prng.pick(['bit', 'bit', 'record', 'tail', 'journal'] as const)
       const at = prng.below(bytes.length)
       if (kind === 'bit') records.set(number, bytes.with(at, bytes[at]! ^ (1 << prng.below(8))))
-      else
-        for (const one of records.keys()) if (kind === 'journal' || one === number || (kind === 'tail' && one > number)) records.delete(one)
+      else {
+        for (const one of records.keys()) {
+          if (kind === 'journal' || one === number || (kind === 'tail' && one > number)) records.delete(one)
+        }
+      }
       if (records.size === 0) journals.delete(node)
       this.simulation.trace(`machine ${machine.index + 1}`, `has damage (${kind}) at record ${number} of ${node}`)
     })

@@ -49,7 +49,9 @@ export class KeepClient {
       const { routes } = this.#client.host
       this.#deployment.simulation.trace(this.#page.name, keeps === true ? 'presses Stop' : 'presses Keep')
       const nodes = this.#keeperNodes()
-      void (keeps === true ? this.#requests.stop(nodes) : this.#requests.keep(nodes.filter((node) => routes.tabOf(node) === null)))
+      void (keeps === true
+        ? this.#requests.stop(nodes)
+        : this.#requests.keep(nodes.filter((node) => routes.tabOf(node) === null)))
     })
   }
 

@@ -1,10 +1,16 @@
 /**
- * A server that can keep the list. Its member is a page without a user, supervised by the product's code (`shared/keeper`). Only what
- * `server/keeper` adds to that is modelled here: when the list is opened, closed and deleted.
+ * A server that can keep the list. Its member is a page without a user, supervised by the product's code
+ * (`shared/keeper`). Only what `server/keeper` adds to that is modelled here: when the list is opened, closed and
+ * deleted.
  */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { isNewer, type KeepDecision } from '../../../shared/keeper/decision.ts'
-import { HAND_OVER_WITHIN, HeadlessMember, STOP_WITHIN, type ReasonToClose } from '../../../shared/keeper/headless-member.ts'
+import {
+  HAND_OVER_WITHIN,
+  HeadlessMember,
+  STOP_WITHIN,
+  type ReasonToClose,
+} from '../../../shared/keeper/headless-member.ts'
 import { ListRepair } from '../../../shared/keeper/list-repair.ts'
 import type { ListClient } from '../../../shared/list-client/list-client.ts'
 import type { CheckedBrowsers } from '../checkers/checked-browsers.ts'
@@ -56,7 +62,9 @@ export class SimKeeper {
     return this.machine.pages[0] ?? null
   }
 
-  /** Stores and carries out a Keep or Stop decision from a tab or the other server, if it is newer than the current one. */
+  /**
+   * Stores and carries out a Keep or Stop decision from a tab or the other server, if it is newer than the current one.
+   */
   apply(decision: KeepDecision): void {
     if (!this.isReady || !isNewer(decision, this.decision)) return
     this.#deployment.simulation.trace(this.name, decision.on ? 'keeps the list' : 'stops keeping the list')
@@ -78,7 +86,10 @@ export class SimKeeper {
   /** Loads the list in this page, as `serveList` does. */
   load(page: SimPage, open: (changed: () => void) => Promise<ListClient>): void {
     const { simulation } = this.#deployment
-    const reports = { report: (_: string, why: string) => simulation.trace(this.name, `reports that ${why}`), resolve() {} }
+    const reports = {
+      report: (_: string, why: string) => simulation.trace(this.name, `reports that ${why}`),
+      resolve() {},
+    }
     const repair = new ListRepair(page.options, reports, page.options.room)
     this.#repair = repair
     page.load(

@@ -1,6 +1,7 @@
 /**
- * One run in which the storage of servers and browsers is restored, emptied or damaged, and users press Keep, Stop and "Go on without it".
- * At the end, every browser opens the list. See `StateChecker` and `EditChecker` for the invariants.
+ * One run in which the storage of servers and browsers is restored, emptied or damaged, and users press Keep, Stop and
+ * "Go on without it". At the end, every browser opens the list. See `StateChecker` and `EditChecker` for the
+ * invariants.
  */
 import { hasKnownLeader } from '../../../shared/host/hosted-nodes.ts'
 import type { Millis } from '../../../shared/host/ports.ts'
@@ -64,7 +65,8 @@ export async function runRecoverySeed({ seed, trace, fixed }: RecoveryOptions): 
 }
 
 /**
- * Ticks the deployment and checks that no edit is stuck. `waiting`: since when each page's oldest command has been pending with a leader.
+ * Ticks the deployment and checks that no edit is stuck. `waiting`: since when each page's oldest command has been
+ * pending with a leader.
  */
 function watch(deployment: Deployment, waiting: ReadonlyMap<string, Millis>): void {
   const { simulation, tabs } = deployment
@@ -76,8 +78,9 @@ function watch(deployment: Deployment, waiting: ReadonlyMap<string, Millis>): vo
     const command = `${oldest.session}.${oldest.seq} of ${name} (${tab})`
     const since = waiting.get(command) ?? simulation.now
     still.set(command, since)
-    if (simulation.now - since >= AGREED_WITHIN)
+    if (simulation.now - since >= AGREED_WITHIN) {
       simulation.fail('no edit is stuck', `${command} waits beside a leader\n${describeBrowsers(deployment)}`)
+    }
   }
   simulation.after(TICK, () => watch(deployment, still))
 }
@@ -99,7 +102,10 @@ async function checkMerge(deployment: Deployment): Promise<void> {
   if (await runUntilMerged(deployment)) deployment.checkEdits()
 }
 
-/** Runs until all clusters have merged. Returns false after a violation, or if faults have destroyed every copy of the list. */
+/**
+ * Runs until all clusters have merged. Returns false after a violation, or if faults have destroyed every copy of the
+ * list.
+ */
 async function runUntilMerged(deployment: Deployment): Promise<boolean> {
   const { simulation } = deployment
   const end = simulation.now + MERGED_WITHIN
@@ -120,8 +126,8 @@ async function runUntilMerged(deployment: Deployment): Promise<boolean> {
 }
 
 /**
- * True if no user action should be needed: every voter is present, or was a keeper that is stopped (K12) or damaged (K20). Guests rule that
- * out, because a guest forgets that it pressed Stop.
+ * True if no user action should be needed: every voter is present, or was a keeper that is stopped (K12) or damaged
+ * (K20). Guests rule that out, because a guest forgets that it pressed Stop.
  */
 function isIntact({ storageFaults, damaged, browsers }: Deployment): boolean {
   return storageFaults === damaged && browsers.every(({ isGuest }) => !isGuest)

@@ -1,4 +1,7 @@
-/** The parameters of one restore simulation. Each run uses only some kinds of fault, so that rare sequences of them occur. */
+/**
+ * The parameters of one restore simulation. Each run uses only some kinds of fault, so that rare sequences of them
+ * occur.
+ */
 import type { Prng } from '../../../shared/sim/prng.ts'
 
 const FAULTS = [

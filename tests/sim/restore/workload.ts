@@ -25,7 +25,10 @@ export class Workload {
     this.#scenario = scenario
   }
 
-  /** Users open the list one after another, never at the same time. Faults happen between visits, and sometimes during one. */
+  /**
+   * Users open the list one after another, never at the same time. Faults happen between visits, and sometimes during
+   * one.
+   */
   async visits(count: number): Promise<void> {
     const prng = this.#prng
     for (const page of this.#deployment.tabs) page.leave()
@@ -94,14 +97,17 @@ export class Workload {
   #browser(): SimMachine {
     const { browsers } = this.#deployment
     const isNew = browsers.length < BROWSERS_MAX && this.#prng.chance(1 / (1 + browsers.length))
-    return isNew ? this.#deployment.newMachine(this.#scenario.hasGuests && this.#prng.chance(0.5)) : this.#prng.pick(browsers)
+    return isNew
+      ? this.#deployment.newMachine(this.#scenario.hasGuests && this.#prng.chance(0.5))
+      : this.#prng.pick(browsers)
   }
 
   #open(): void {
     const machine = this.#browser()
     const closed = machine.tabs.find(({ page }) => page === null)
-    if (closed !== undefined || machine.tabs.length === 0 || (machine.tabs.length < 2 && this.#prng.chance(0.3)))
+    if (closed !== undefined || machine.tabs.length === 0 || (machine.tabs.length < 2 && this.#prng.chance(0.3))) {
       this.#deployment.open(machine, closed)
+    }
   }
 
   #close(page: SimPage): void {

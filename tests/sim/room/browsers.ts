@@ -1,4 +1,7 @@
-/** Simulated browsers in a room with the app of counter.ts. Within one history, each number may be returned only once (O1). */
+/**
+ * Simulated browsers in a room with the app of counter.ts. Within one history, each number may be returned only once
+ * (O1).
+ */
 import { ClusterClient } from '../../../shared/recovery/cluster-client.ts'
 import { hasKnownLeader } from '../../../shared/host/hosted-nodes.ts'
 import type { Millis, NodeId } from '../../../shared/host/ports.ts'
@@ -161,7 +164,15 @@ export class RoomBrowsers extends Browsers {
       const client = this.clientOf(page)
       if (client === null || client.isSwitching || page.isFrozen) return []
       const { cluster, main, routes } = client.host
-      return [{ page, cluster, replica: client.replica, peers: routes.peers.map(({ tab }) => tab), hasLeader: hasKnownLeader(main) }]
+      return [
+        {
+          page,
+          cluster,
+          replica: client.replica,
+          peers: routes.peers.map(({ tab }) => tab),
+          hasLeader: hasKnownLeader(main),
+        },
+      ]
     })
     this.#divergence.check(members, this.restored > 0)
     this.simulation.after(COMPARE_EVERY, () => this.#compareStates())
@@ -178,7 +189,11 @@ export class RoomBrowsers extends Browsers {
 
   get #replication(): ReturnType<typeof replicationOf> {
     const { checksumEvery, sessions } = this.profile
-    return replicationOf(1, { checksumEvery, sessions, historyLength: this.app.historyLength }, this.app.hasTasks ? 2 : 1)
+    return replicationOf(
+      1,
+      { checksumEvery, sessions, historyLength: this.app.historyLength },
+      this.app.hasTasks ? 2 : 1,
+    )
   }
 
   #replicaWith(wall: Rules['wall']): RoomReplica {

@@ -1,6 +1,6 @@
 /**
- * The app of the room simulation. `add` counts, and records how often it was run for each id. The other commands depend on their order,
- * throw, draw random numbers, start a timer and change more than fits into an entry.
+ * The app of the room simulation. `add` counts, and records how often it was run for each id. The other commands depend
+ * on their order, throw, draw random numbers, start a timer and change more than fits into an entry.
  */
 import { LIMITS } from '../../../shared/limits.ts'
 import { plain } from '../../../shared/room/draft.ts'
@@ -33,7 +33,18 @@ const TICKS = 40
 const TICK_MS = 100
 
 export const START = plain<Counter>(
-  { count: 0, runs: {}, answers: {}, order: [], rolls: [], lastTaskRoll: null, decks: {}, padding: '', ticksLeft: 0, nextTick: null },
+  {
+    count: 0,
+    runs: {},
+    answers: {},
+    order: [],
+    rolls: [],
+    lastTaskRoll: null,
+    decks: {},
+    padding: '',
+    ticksLeft: 0,
+    nextTick: null,
+  },
   'start',
 )
 
@@ -70,7 +81,11 @@ export function appWith(random: () => number, hasTasks: boolean): Omit<Rules, 'w
       state.nextTick = --state.ticksLeft > 0 ? now + TICK_MS : null
     },
   }
-  return { version: 1, commands, ...(hasTasks && { timers: { tick: (state: Counter) => state.nextTick }, onPeople: recordTask }) }
+  return {
+    version: 1,
+    commands,
+    ...(hasTasks && { timers: { tick: (state: Counter) => state.nextTick }, onPeople: recordTask }),
+  }
 }
 
 export function addCommand(id: string): Uint8Array {

@@ -1,4 +1,7 @@
-/** One run of the format simulation: large commands and a large upgrade, while leaders fail, often between the parts of a command. */
+/**
+ * One run of the format simulation: large commands and a large upgrade, while leaders fail, often between the parts of
+ * a command.
+ */
 import type { Millis } from '../../../shared/host/ports.ts'
 import type { RaftNode } from '../../../shared/raft/node.ts'
 import { isPart } from '../../../shared/raft/proposal.ts'
@@ -27,7 +30,8 @@ const BUDGET = 300_000
 const PHASE_MS: Millis = 6_000
 const SETTLE_MS: Millis = 90_000
 
-const holdsPart = (entry: Entry | null | undefined): boolean => entry?.body.type === 'command' && isPart(entry.body.command)
+const holdsPart = (entry: Entry | null | undefined): boolean =>
+  entry?.body.type === 'command' && isPart(entry.body.command)
 
 class TodoBrowsers extends Browsers {
   /** The app version that a page gets when it loads. */
@@ -36,7 +40,10 @@ class TodoBrowsers extends Browsers {
   killsLeft = 0
   readonly answered = new Set<string>()
   readonly interrupted = new Set<number>()
-  readonly clients = new WeakMap<SimPage, { readonly client: ClusterClient<RoomAnswer, RoomReplica>; readonly version: number }>()
+  readonly clients = new WeakMap<
+    SimPage,
+    { readonly client: ClusterClient<RoomAnswer, RoomReplica>; readonly version: number }
+  >()
   readonly #choices = this.simulation.prng('commands')
   readonly #checked = new WeakSet<object>()
   /** The state at each index of each cluster. */
@@ -51,7 +58,9 @@ class TodoBrowsers extends Browsers {
     const replica = new RoomReplica(this.#replication, this.#rules(page))
     replica.begin(START, Math.round(page.clock.wall()))
     this.simulation.answered()
-    await storeFirstNode(page.options, { cluster: FIRST }, (identity) => createSeededNode(page.options.disk, identity, replica))
+    await storeFirstNode(page.options, { cluster: FIRST }, (identity) =>
+      createSeededNode(page.options.disk, identity, replica),
+    )
     page.crash()
     this.open(machine, tab)
   }
@@ -77,9 +86,13 @@ class TodoBrowsers extends Browsers {
     if (this.#checked.has(value)) return
     this.#checked.add(value)
     const flaw = flawOf(value[0] as Todos, value[2])
-    if (flaw !== null) this.simulation.fail('each command and upgrade is applied once and whole', `${page.name}: ${flaw}`)
+    if (flaw !== null) {
+      this.simulation.fail('each command and upgrade is applied once and whole', `${page.name}: ${flaw}`)
+    }
     const [key, text] = [`${client.host.cluster} ${client.replica.lastApplied}`, JSON.stringify(value)]
-    if ((this.#states.get(key) ?? text) !== text) this.simulation.fail('members have the same state at the same index', key)
+    if ((this.#states.get(key) ?? text) !== text) {
+      this.simulation.fail('members have the same state at the same index', key)
+    }
     this.#states.set(key, text)
   }
 
@@ -87,7 +100,9 @@ class TodoBrowsers extends Browsers {
     const [replication, rules] = [this.#replication, this.#rules(page)]
     page.load(
       (changed) =>
-        new ClusterClient({ ...page.options, replication }, roomRecoveryStrategy(replication, rules, page.name), { changed }).begin(),
+        new ClusterClient({ ...page.options, replication }, roomRecoveryStrategy(replication, rules, page.name), {
+          changed,
+        }).begin(),
       (client) => this.clients.set(page, { client, version: rules.version }),
     )
   }
@@ -95,7 +110,9 @@ class TodoBrowsers extends Browsers {
   /** Crashes a leader that is sending parts, and counts the commands that this interrupts. */
   #watchParts(page: SimPage, { role, log, commitIndex }: RaftNode): void {
     if (role.name !== 'leader') return
-    if (log.at(log.lastIndex)?.body.type === 'noop' && holdsPart(log.at(log.lastIndex - 1))) this.interrupted.add(log.lastIndex)
+    if (log.at(log.lastIndex)?.body.type === 'noop' && holdsPart(log.at(log.lastIndex - 1))) {
+      this.interrupted.add(log.lastIndex)
+    }
     if (this.killsLeft === 0 || this.#dying.has(page) || !holdsPart(log.at(commitIndex + 1))) return
     this.killsLeft--
     this.#dying.add(page)
@@ -136,13 +153,21 @@ export async function runFormatSeed(seed: number): Promise<FormatRunResult> {
   await simulation.run(6_000)
   // With even seeds, the upgrade is the first change that needs format 2.
   await runPhase(seed % 2 === 0 ? ['editAndPush'] : Object.keys(COMMANDS))
-  const isNeedless = seed % 2 === 0 && browsers.pages.some((page) => formatOf(browsers.clients.get(page)?.client.replica.level ?? 1) > 1)
+  const isNeedless =
+    seed % 2 === 0 && browsers.pages.some((page) => formatOf(browsers.clients.get(page)?.client.replica.level ?? 1) > 1)
   if (isNeedless) simulation.fail('a room with small changes stays at format 1', '')
   browsers.version = 2
-  for (const page of browsers.pages) simulation.after(prng.between(0, 3_000), () => page.isAlive && browsers.reload(page))
+  for (const page of browsers.pages) {
+    simulation.after(prng.between(0, 3_000), () => page.isAlive && browsers.reload(page))
+  }
   await runPhase(Object.keys(COMMANDS))
   await checkFinalState(browsers)
-  return { seed, violation: simulation.violation, answered: browsers.answered.size, interrupted: browsers.interrupted.size }
+  return {
+    seed,
+    violation: simulation.violation,
+    answered: browsers.answered.size,
+    interrupted: browsers.interrupted.size,
+  }
 }
 
 /** Heals everything, then checks that all pages reach the same upgraded state, which has every answered command. */
@@ -153,21 +178,25 @@ async function checkFinalState(browsers: TodoBrowsers): Promise<void> {
   for (const machine of machines) if (machine.pages.length === 0) browsers.open(machine, machine.tabs[0])
   const clients = () => browsers.pages.map((page) => browsers.clients.get(page)?.client)
   const isDone = (): boolean =>
-    clients().every((client) => client?.proposals.count === 0 && client.replica.leaderExecution.applied().value[2] === 2) &&
-    new Set(clients().map((client) => client!.replica.lastApplied)).size === 1
+    clients().every(
+      (client) => client?.proposals.count === 0 && client.replica.leaderExecution.applied().value[2] === 2,
+    ) && new Set(clients().map((client) => client!.replica.lastApplied)).size === 1
   const end = simulation.now + SETTLE_MS
   while (simulation.violation === null && !isDone() && simulation.now < end) {
-    for (const page of browsers.pages) if (browsers.clients.get(page)?.client.replica.isOutdated === true) browsers.add(page)
+    for (const page of browsers.pages) {
+      if (browsers.clients.get(page)?.client.replica.isOutdated === true) browsers.add(page)
+    }
     await simulation.run(simulation.now + 100)
   }
   if (simulation.violation !== null) return
-  if (!isDone())
+  if (!isDone()) {
     return simulation.fail(
       'all reach the upgraded state',
       clients()
         .map((client) => client?.replica.lastApplied)
         .join(),
     )
+  }
   for (const client of clients()) {
     const lost = [...browsers.answered].filter((id) => (client!.replica.agreed as Todos).runs[id] === undefined)
     if (lost.length > 0) simulation.fail('no answered command is lost', lost.join())

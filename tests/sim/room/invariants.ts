@@ -1,4 +1,7 @@
-/** The invariants of room simulations: members do not diverge, no agreed command is lost or run twice, and callers know their answers. */
+/**
+ * The invariants of room simulations: members do not diverge, no agreed command is lost or run twice, and callers know
+ * their answers.
+ */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { replayLog, agreedLog, storedLog, type StoredLog } from '../../../shared/supervisor/stored-log.ts'
 import type { RoomReplica } from '../../../shared/room/room-replica.ts'
@@ -36,8 +39,8 @@ export class DivergenceChecker {
   }
 
   /**
-   * Compares all pairs of members. Call it periodically. `wasRestored`: a disk was rolled back, so two histories may exist until a leader
-   * compares them.
+   * Compares all pairs of members. Call it periodically. `wasRestored`: a disk was rolled back, so two histories may
+   * exist until a leader compares them.
    */
   check(members: readonly ActiveMember[], wasRestored: boolean): void {
     const { now } = this.#simulation
@@ -48,8 +51,12 @@ export class DivergenceChecker {
         const pair = `${a.page.tab} ${b.page.tab}`
         const since = this.#differsSince.get(pair) ?? now
         differsSince.set(pair, since)
-        if (!wasRestored || now - since >= DETECTED_WITHIN)
-          this.#simulation.fail(SAME_STATE, `${a.page.name} and ${b.page.name} differ at index ${a.replica.lastApplied}`)
+        if (!wasRestored || now - since >= DETECTED_WITHIN) {
+          this.#simulation.fail(
+            SAME_STATE,
+            `${a.page.name} and ${b.page.name} differ at index ${a.replica.lastApplied}`,
+          )
+        }
       }
     }
     this.#differsSince = differsSince
@@ -57,13 +64,14 @@ export class DivergenceChecker {
 }
 
 function differ(a: ActiveMember, b: ActiveMember): boolean {
-  const areComparable = a.cluster === b.cluster && a.peers.includes(b.page.tab) && a.replica.lastApplied === b.replica.lastApplied
+  const areComparable =
+    a.cluster === b.cluster && a.peers.includes(b.page.tab) && a.replica.lastApplied === b.replica.lastApplied
   return areComparable && JSON.stringify(counterOf(a.replica)) !== JSON.stringify(counterOf(b.replica))
 }
 
 /**
- * Checks that no agreed command is lost or run twice. A command is owed from the moment that a page shows it as agreed. It is excused only
- * if a fault destroys its last copy, not if the code under test discards one.
+ * Checks that no agreed command is lost or run twice. A command is owed from the moment that a page shows it as agreed.
+ * It is excused only if a fault destroys its last copy, not if the code under test discards one.
  */
 export class CommandChecker {
   readonly #simulation: Simulation
@@ -88,7 +96,9 @@ export class CommandChecker {
     const before = this.#inMemory.get(page)
     if (before?.state === state) return
     const ids = page.home.isGuest === true ? (before?.ids ?? new Set<string>()) : new Set<string>()
-    if (new Set(state.order).size < state.order.length) this.#simulation.fail(RUN_ONCE, `${page.name} ran ${state.order.join()}`)
+    if (new Set(state.order).size < state.order.length) {
+      this.#simulation.fail(RUN_ONCE, `${page.name} ran ${state.order.join()}`)
+    }
     for (const [id, runs] of Object.entries(state.runs)) {
       if (runs > 1) this.#simulation.fail(RUN_ONCE, `${page.name} ran ${id} ${runs} times`)
       ids.add(id)
@@ -118,8 +128,8 @@ export class CommandChecker {
   }
 
   /**
-   * Excuses those of `ids` that have no copy left. An entry that its holder does not know to be committed is not a copy, because a restored
-   * leader may overwrite it.
+   * Excuses those of `ids` that have no copy left. An entry that its holder does not know to be committed is not a
+   * copy, because a restored leader may overwrite it.
    */
   #excuseIfLastCopy(ids: Iterable<string>): void {
     const open = [...this.#inMemory.values()]
@@ -136,7 +146,9 @@ export class CommandChecker {
   #storedIn({ isGuest, storage }: SimMachine, logOf: (journal: Replayed) => StoredLog): ReadonlySet<string> {
     const ids = new Set<string>()
     for (const [node, records] of isGuest ? [] : storage.journals) {
-      const read = replay([...records].map(([number, bytes]) => ({ number, bytes })).toSorted((a, b) => a.number - b.number))
+      const read = replay(
+        [...records].map(([number, bytes]) => ({ number, bytes })).toSorted((a, b) => a.number - b.number),
+      )
       // A journal is found only through its record in the registry.
       if (!read.ok || !storage.nodes.has(node)) continue
       for (const id of Object.keys(counterOf(replayLog(this.#empty(), logOf(read.value))).runs)) ids.add(id)
@@ -163,11 +175,12 @@ export class AnswerChecker {
   handleChange(page: SimPage, id: string, before: RoomAnswer, after: RoomAnswer): void {
     const held = this.#held.get(id)
     const isReal = held?.page === page && held.answer[1] === before[1] && before[1] !== after[1]
-    if (!isReal)
+    if (!isReal) {
       this.#simulation.fail(
         REAL_CHANGES,
         `${page.name} holds ${JSON.stringify(held?.answer)} for ${id}: ${JSON.stringify([before, after])}`,
       )
+    }
     this.#held.set(id, { page, answer: after })
     this.changes++
   }
@@ -175,8 +188,12 @@ export class AnswerChecker {
   /** A command that is missing from the state is left to `CommandChecker`. */
   checkFinal({ answers }: Readonly<Counter>): void {
     for (const [id, { page, answer }] of this.#held) {
-      if (page.isAlive && answers[id] !== undefined && answers[id] !== answer[1])
-        this.#simulation.fail(ANSWERS_HOLD, `${page.name} holds ${JSON.stringify(answer)} for ${id}, whose answer is ${answers[id]}`)
+      if (page.isAlive && answers[id] !== undefined && answers[id] !== answer[1]) {
+        this.#simulation.fail(
+          ANSWERS_HOLD,
+          `${page.name} holds ${JSON.stringify(answer)} for ${id}, whose answer is ${answers[id]}`,
+        )
+      }
     }
   }
 }

@@ -1,6 +1,7 @@
 /**
- * One run of the opening simulation (O16, O25). Newcomers arrive during the usual faults, and some of them reach only a deposed leader,
- * or fetch their log from a follower that is behind. Some pages behave like older builds, and every page opens the room a second time.
+ * One run of the opening simulation (O16, O25). Newcomers arrive during the usual faults, and some of them reach only a
+ * deposed leader, or fetch their log from a follower that is behind. Some pages behave like older builds, and every
+ * page opens the room a second time.
  */
 import { CatchUp } from '../../../library/room/catch-up.ts'
 import type { RaftNode } from '../../../shared/raft/node.ts'
@@ -37,7 +38,9 @@ export async function runOpeningSeed(seed: number): Promise<OpeningResult> {
   return { seed, violation: simulation.violation, early: browsers.early }
 }
 
-/** Separates one page from the other members while they agree on commands, and then lets a newcomer stay for a moment. */
+/**
+ * Separates one page from the other members while they agree on commands, and then lets a newcomer stay for a moment.
+ */
 async function visit(browsers: OpeningBrowsers, prng: Prng): Promise<void> {
   const { simulation, network, pages } = browsers
   const pass = (ms: number): Promise<unknown> => simulation.run(simulation.now + ms)
@@ -95,7 +98,9 @@ class OpeningBrowsers extends RoomBrowsers {
   #announce({ tab }: SimPage, to: SimPage): void {
     const { transport } = to.options
     if (!(transport instanceof SimTransport)) return
-    this.simulation.after(this.#random.between(1, 50), () => to.deliver(() => transport.notify((listener) => listener.joined?.(tab))))
+    this.simulation.after(this.#random.between(1, 50), () =>
+      to.deliver(() => transport.notify((listener) => listener.joined?.(tab))),
+    )
   }
 
   #call(page: SimPage, isFirstCall: boolean): void {
@@ -111,7 +116,9 @@ class OpeningBrowsers extends RoomBrowsers {
     const call = new CatchUp(member, () => {
       const { replica, status } = member.client
       if (status.leader === null) this.early++
-      if (replica.lastApplied < agreed) this.simulation.fail(OPENS_CURRENT, `${page.name} has ${replica.lastApplied} of ${agreed} entries`)
+      if (replica.lastApplied < agreed) {
+        this.simulation.fail(OPENS_CURRENT, `${page.name} has ${replica.lastApplied} of ${agreed} entries`)
+      }
     })
     this.#calls.set(page, [...(this.#calls.get(page) ?? []), call])
     this.#update(page)
@@ -120,6 +127,8 @@ class OpeningBrowsers extends RoomBrowsers {
   /** Deferred, because changes are reported in the middle of a step. */
   #update(page: SimPage): void {
     if (this.clientOf(page) === null) return
-    for (const call of this.#calls.get(page) ?? []) if (!call.isDone) this.simulation.after(0, () => page.deliver(() => call.update()))
+    for (const call of this.#calls.get(page) ?? []) {
+      if (!call.isDone) this.simulation.after(0, () => page.deliver(() => call.update()))
+    }
   }
 }

@@ -1,6 +1,6 @@
 /**
- * One run of a room whose members are partitioned, force new clusters again and again, and have their storage restored or emptied. Some
- * members are guests, and one may be an app's server with a folder.
+ * One run of a room whose members are partitioned, force new clusters again and again, and have their storage restored
+ * or emptied. Some members are guests, and one may be an app's server with a folder.
  */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { SESSIONS } from '../../../shared/limits.ts'
@@ -28,7 +28,10 @@ const BUDGET = 400_000
 const FAULTS_FOR: Millis = 90_000
 const MACHINES_MAX = 5
 
-/** What `npm run sim -- --rooms` runs for a seed: random faults, clean splits and a party with a screen, each in a new room. */
+/**
+ * What `npm run sim -- --rooms` runs for a seed: random faults, clean splits and a party with a screen, each in a new
+ * room.
+ */
 export async function runRoomRecoverySeed(options: Parameters<typeof runFaultSeed>[0]): Promise<RoomRecoveryResult> {
   let result = await runFaultSeed(options)
   for (const run of [runSplitSeed, runScreenSeed]) {
@@ -39,7 +42,13 @@ export async function runRoomRecoverySeed(options: Parameters<typeof runFaultSee
   return result
 }
 
-export async function runFaultSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<RoomRecoveryResult> {
+export async function runFaultSeed({
+  seed,
+  trace,
+}: {
+  readonly seed: number
+  readonly trace?: Trace
+}): Promise<RoomRecoveryResult> {
   const simulation = new Simulation({ seed, budget: BUDGET, trace: trace ?? null })
   // Each cluster has its own counter, so numbers may repeat.
   simulation.suspend([UNIQUE_ANSWERS])
@@ -124,13 +133,17 @@ class RoomFaults {
   #partition(): void {
     const { machines, network, simulation } = this.#browsers
     const side = new Set(machines.filter(() => this.#prng.chance(0.4)).map(({ index }) => index))
-    const barrier = (from: { machine: number }, to: { machine: number }): boolean => side.has(from.machine) !== side.has(to.machine)
+    const barrier = (from: { machine: number }, to: { machine: number }): boolean =>
+      side.has(from.machine) !== side.has(to.machine)
     simulation.trace('network', `cuts off machines ${[...side].map((index) => index + 1).join()}`)
     network.block(barrier)
     this.#later(() => network.free(barrier))
   }
 
-  /** Restores or empties the storage of a machine and starts it again, while the other tabs stay open or after all have closed. */
+  /**
+   * Restores or empties the storage of a machine and starts it again, while the other tabs stay open or after all have
+   * closed.
+   */
   #damageStorage(machine: SimMachine): void {
     const [browsers, prng] = [this.#browsers, this.#prng]
     if (machine.isGuest) return

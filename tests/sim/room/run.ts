@@ -18,7 +18,13 @@ const FAULT_PHASE_MS: Millis = 30_000
 const SETTLE: Millis = 60_000
 const MACHINES_MAX = 4
 
-export async function runRoomSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<RoomRunResult> {
+export async function runRoomSeed({
+  seed,
+  trace,
+}: {
+  readonly seed: number
+  readonly trace?: Trace
+}): Promise<RoomRunResult> {
   const simulation = new Simulation({ seed, budget: BUDGET, trace: trace ?? null })
   const browsers = new RoomBrowsers(simulation, { ...profileOf(seed), restAfter: Infinity })
   browsers.screens = randomScreens(simulation)
@@ -36,9 +42,11 @@ export async function runRoomSeed({ seed, trace }: { readonly seed: number; read
 /** Schedules random commands and faults, one after another, until `end`. */
 export function runWorkload(browsers: Browsers & Pick<RoomBrowsers, 'add'>, prng: Prng, end: Millis): void {
   const { simulation, network } = browsers
-  const later = (run: () => void): void => void simulation.after(prng.between(100, 5_000), () => simulation.now < end && run())
+  const later = (run: () => void): void =>
+    void simulation.after(prng.between(100, 5_000), () => simulation.now < end && run())
   const cutOff = (alone: SimPage): void => {
-    const barrier = (from: { name: string }, to: { name: string }): boolean => (from.name === alone.name) !== (to.name === alone.name)
+    const barrier = (from: { name: string }, to: { name: string }): boolean =>
+      (from.name === alone.name) !== (to.name === alone.name)
     network.block(barrier)
     later(() => network.free(barrier))
   }
@@ -70,7 +78,8 @@ function reopen(browsers: Browsers, prng: Prng): void {
 }
 
 /**
- * Heals everything, then checks that nothing stays pending and that all pages show the same count, which is at least the highest answer.
+ * Heals everything, then checks that nothing stays pending and that all pages show the same count, which is at least
+ * the highest answer.
  */
 async function checkSameCount(browsers: RoomBrowsers): Promise<void> {
   const { simulation, network, machines } = browsers
@@ -87,5 +96,7 @@ async function checkSameCount(browsers: RoomBrowsers): Promise<void> {
   if (!isDone()) return simulation.fail('all come to the same count', browsers.counts.join())
   browsers.commands.checkFinal(counterOf(browsers.clientOf(browsers.pages[0]!)?.replica))
   const most = Math.max(...[...browsers.answers].map(Number))
-  if (browsers.counts[0]! < most) simulation.fail('no answer is lost', `${most} was answered, and the count is ${browsers.counts[0]!}`)
+  if (browsers.counts[0]! < most) {
+    simulation.fail('no answer is lost', `${most} was answered, and the count is ${browsers.counts[0]!}`)
+  }
 }

@@ -1,6 +1,6 @@
 /**
- * One run of a party: in each round a countdown runs on the screen while phones freeze, crash or lose their network, and the screen may
- * reload. At the end the screen is lost, the phones go on without it, and it may return.
+ * One run of a party: in each round a countdown runs on the screen while phones freeze, crash or lose their network,
+ * and the screen may reload. At the end the screen is lost, the phones go on without it, and it may return.
  */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { SESSIONS } from '../../../shared/limits.ts'
@@ -22,7 +22,10 @@ export const KEEPER_LEADS = 'a keeper leads, and one on a server before a screen
 export const COMPANIONS = ['nothing', 'tab in its browser', 'screen in its browser', 'screen', 'server'] as const
 const ROUNDS = 3
 const SETTLE: Millis = 15_000
-/** The longest pause between two ticks of the countdown, which are due every 100 ms. Noticing a silent voter would take longer. */
+/**
+ * The longest pause between two ticks of the countdown, which are due every 100 ms. Noticing a silent voter would take
+ * longer.
+ */
 const PAUSE_MAX: Millis = 800
 const RELOAD_WITHIN: Millis = 6_000
 
@@ -50,11 +53,14 @@ export async function runScreenSeed({
   for (let round = 0; round < ROUNDS && simulation.violation === null; round++) {
     await party.wake(phones)
     const { leader } = party
-    if (server === null ? leader?.screen === undefined : leader !== server) simulation.fail(KEEPER_LEADS, `${leader?.name} leads`)
+    if (server === null ? leader?.screen === undefined : leader !== server) {
+      simulation.fail(KEEPER_LEADS, `${leader?.name} leads`)
+    }
     party.browsers.submit(screen.page!, 'wind', 'deck')
     const together = prng.between(0, 1_000)
-    for (const phone of phones.filter(() => prng.chance(0.75)))
+    for (const phone of phones.filter(() => prng.chance(0.75))) {
       simulation.after(prng.chance(0.6) ? together : prng.between(0, 1_000), () => losePhone(party, phone, prng))
+    }
     await party.checkCountdown(screen, PAUSE_MAX, 3_000)
     if (prng.chance(0.6)) {
       screen.page![prng.pick(['leave', 'crash'] as const)]()
@@ -70,8 +76,9 @@ export async function runScreenSeed({
 
 function losePhone({ browsers }: Party, phone: SimMachine, prng: Prng): void {
   const fault = prng.pick(['freeze', 'freeze', 'crash', 'leave', 'cut'] as const)
-  if (fault === 'cut') browsers.network.block((from, to) => (from.machine === phone.index) !== (to.machine === phone.index))
-  else for (const page of phone.pages) page[fault]()
+  if (fault === 'cut') {
+    browsers.network.block((from, to) => (from.machine === phone.index) !== (to.machine === phone.index))
+  } else for (const page of phone.pages) page[fault]()
 }
 
 async function loseScreen(party: Party, home: SimMachine, prng: Prng): Promise<void> {

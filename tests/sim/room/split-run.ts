@@ -1,6 +1,6 @@
 /**
- * One run of a room that splits in two and meets again, several times. Each side plays or stays idle. Both states are known just before the
- * sides meet, so the result can be checked exactly (O5, O7, O19, O20).
+ * One run of a room that splits in two and meets again, several times. Each side plays or stays idle. Both states are
+ * known just before the sides meet, so the result can be checked exactly (O5, O7, O19, O20).
  */
 import { hasKnownLeader } from '../../../shared/host/hosted-nodes.ts'
 import type { Millis } from '../../../shared/host/ports.ts'
@@ -37,7 +37,13 @@ const ROUNDS = 3
 const HISTORY_LENGTH = 30
 const TIMEOUT: Millis = 90_000
 
-export async function runSplitSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<SplitResult> {
+export async function runSplitSeed({
+  seed,
+  trace,
+}: {
+  readonly seed: number
+  readonly trace?: Trace
+}): Promise<SplitResult> {
   const simulation = new Simulation({ seed, budget: 600_000, trace: trace ?? null })
   simulation.suspend([UNIQUE_ANSWERS])
   const browsers = new RoomBrowsers(simulation, { ...profileOf(seed), sessions: SESSIONS })
@@ -45,7 +51,9 @@ export async function runSplitSeed({ seed, trace }: { readonly seed: number; rea
   browsers.app = { hasTasks: prng.chance(0.5), historyLength: HISTORY_LENGTH }
   void browsers.createRoom(browsers.newMachine())
   await simulation.run(2_000)
-  for (let k = prng.below(3); k >= 0; k--) browsers.open(browsers.newMachine(browsers.machines.length > 1 && prng.chance(0.3)))
+  for (let k = prng.below(3); k >= 0; k--) {
+    browsers.open(browsers.newMachine(browsers.machines.length > 1 && prng.chance(0.3)))
+  }
   for (const machine of browsers.machines.slice(0, 2)) if (prng.chance(0.6)) browsers.open(machine)
   for (let round = 0; round < ROUNDS && simulation.violation === null; round++) await new Split(browsers, prng).run()
   return { seed, violation: simulation.violation, steps: simulation.steps, lost: browsers.reported.commands }
@@ -62,7 +70,10 @@ class Split {
     this.#simulation = browsers.simulation
     this.#prng = prng
     const sideOf = browsers.machines.map(({ index }) => (index < 2 ? index : prng.below(2)))
-    this.#sides = [0, 1].map((side) => ({ machines: browsers.machines.filter(({ index }) => sideOf[index] === side), submitted: 0 }))
+    this.#sides = [0, 1].map((side) => ({
+      machines: browsers.machines.filter(({ index }) => sideOf[index] === side),
+      submitted: 0,
+    }))
   }
 
   async run(): Promise<void> {
@@ -83,7 +94,9 @@ class Split {
       await this.#play(side, count, side === dealer ? ['deal', 'draw', 'wind'] : ['draw', 'wind'])
     }
     const [before, reported] = [sides.map((side) => this.#stateOf(side)), browsers.reported]
-    if (prng.chance(0.4)) this.#simulation.after(prng.between(1_000, 3_500), () => browsers.reload(prng.pick(browsers.pages)))
+    if (prng.chance(0.4)) {
+      this.#simulation.after(prng.between(1_000, 3_500), () => browsers.reload(prng.pick(browsers.pages)))
+    }
     browsers.network.heal()
     await this.#pass(4_000)
     await reunite(browsers)
@@ -103,7 +116,9 @@ class Split {
     await this.#until(() => {
       for (const side of this.#sides) browsers.forceNewCluster(pagesOf(side)[0]!)
       // An idle leader that is cut off keeps its role for a while.
-      return this.#sides.every((side) => this.#isQuiet(pagesOf(side)) && browsers.clientOf(pagesOf(side)[0]!)?.status.majority)
+      return this.#sides.every(
+        (side) => this.#isQuiet(pagesOf(side)) && browsers.clientOf(pagesOf(side)[0]!)?.status.majority,
+      )
     })
   }
 
@@ -120,29 +135,42 @@ class Split {
   #check(k: number, shared: Counter, before: Counter, reported: RoomBrowsers['reported']): void {
     const [side, other] = [this.#sides[k]!, this.#sides[1 - k]!]
     const after = this.#stateOf(side)
-    const fail = (invariant: string, detail: unknown): void => this.#simulation.fail(invariant, `side ${k + 1}: ${JSON.stringify(detail)}`)
+    const fail = (invariant: string, detail: unknown): void =>
+      this.#simulation.fail(invariant, `side ${k + 1}: ${JSON.stringify(detail)}`)
     const hasRolls = before.rolls.every((roll, at) => after.rolls[at] === roll)
     const own = before.order.slice(shared.order.length)
     const [kept, lost] = [after.order.filter((id) => own.includes(id)), own.filter((id) => !after.order.includes(id))]
-    if (side.submitted > 0 && other.submitted === 0 && (!hasRolls || lost.length > 0)) fail(STATE_STAYS, { hasRolls, lost })
+    if (side.submitted > 0 && other.submitted === 0 && (!hasRolls || lost.length > 0)) {
+      fail(STATE_STAYS, { hasRolls, lost })
+    }
     // The other side may have led at first, and logged a run or two before it forced its cluster.
     const hasStayedActive = !side.hasForced && other.hasForced && before.rolls.length > shared.rolls.length + 2
-    if (hasStayedActive && other.submitted === 0 && !hasRolls) fail(STATE_STAYS, 'a forced cluster replaced the original one')
+    if (hasStayedActive && other.submitted === 0 && !hasRolls) {
+      fail(STATE_STAYS, 'a forced cluster replaced the original one')
+    }
     // A member with a longer log may bring in older commands after the others.
     const fitsHistory = side.submitted < HISTORY_LENGTH
     if (fitsHistory && kept.join() !== own.filter((id) => kept.includes(id)).join()) fail(IN_ORDER, { own, kept })
-    if (fitsHistory && (lost.length > 0 || (other.submitted < HISTORY_LENGTH && reported.commands > 0)))
+    if (fitsHistory && (lost.length > 0 || (other.submitted < HISTORY_LENGTH && reported.commands > 0))) {
       fail(WITHIN_HISTORY, { lost, reported })
+    }
     // A `draw` may run again and throw, but `add` never does.
     if (lost.filter((id) => id in before.runs).length > reported.commands) fail(LOSS_REPORTED, { lost, reported })
-    if (before.lastTaskRoll !== null && !after.rolls.includes(before.lastTaskRoll) && reported.tasks === 0) fail(LOSS_REPORTED, reported)
+    if (before.lastTaskRoll !== null && !after.rolls.includes(before.lastTaskRoll) && reported.tasks === 0) {
+      fail(LOSS_REPORTED, reported)
+    }
   }
 
   /** True if the pages are in one cluster with a leader, and have applied the same commands. */
   #isQuiet(pages: readonly SimPage[]): boolean {
     const clients = pages.map((page) => this.#browsers.clientOf(page))
-    const places = new Set(clients.map((client) => `${client?.host.cluster} ${client?.replica.history.records.at(-1)?.id}`))
-    return places.size === 1 && clients.every((one) => one?.isReconciled && one.proposals.count === 0 && hasKnownLeader(one.host.main))
+    const places = new Set(
+      clients.map((client) => `${client?.host.cluster} ${client?.replica.history.records.at(-1)?.id}`),
+    )
+    return (
+      places.size === 1 &&
+      clients.every((one) => one?.isReconciled && one.proposals.count === 0 && hasKnownLeader(one.host.main))
+    )
   }
 
   #clusterOf(side: Side): string | null | undefined {

@@ -1,6 +1,6 @@
 /**
- * One run of a room with a timer and `onPeople`, on devices whose clocks are minutes apart. Leaders crash or are cut off while they fire
- * the timer, and in every second run members force new clusters.
+ * One run of a room with a timer and `onPeople`, on devices whose clocks are minutes apart. Leaders crash or are cut
+ * off while they fire the timer, and in every second run members force new clusters.
  */
 import type { Millis, NodeId } from '../../../shared/host/ports.ts'
 import { SESSIONS } from '../../../shared/limits.ts'
@@ -58,7 +58,13 @@ const CLOCK_ERROR: Millis = 1_000
 
 const leads = ({ nodes }: SimPage): boolean => nodes.some(({ role }) => role.name === 'leader')
 
-export async function runTimersSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<TimersResult> {
+export async function runTimersSeed({
+  seed,
+  trace,
+}: {
+  readonly seed: number
+  readonly trace?: Trace
+}): Promise<TimersResult> {
   const simulation = new Simulation({ seed, budget: 400_000, trace: trace ?? null })
   const browsers = new AlarmBrowsers(simulation, { ...profileOf(seed), sessions: SESSIONS })
   void browsers.createRoom()
@@ -76,7 +82,13 @@ export async function runTimersSeed({ seed, trace }: { readonly seed: number; re
   const { times } = browsers
   if (Math.max(...times) - Math.min(...times) > CLOCK_ERROR) simulation.fail(SAME_TIME, times.join())
   const fired = browsers.stateOf(browsers.pages[0]).rings.filter((count) => count > 0).length
-  return { seed, violation: simulation.violation, fired, interrupted: browsers.interrupted, clusters: browsers.clusters }
+  return {
+    seed,
+    violation: simulation.violation,
+    fired,
+    interrupted: browsers.interrupted,
+    clusters: browsers.clusters,
+  }
 }
 
 class AlarmBrowsers extends Browsers {
@@ -102,7 +114,9 @@ class AlarmBrowsers extends Browsers {
     const replica = new RoomReplica(this.#replication, this.#rulesOf(page))
     replica.begin(START, page.clock.wall())
     this.simulation.answered()
-    await storeFirstNode(page.options, { cluster: FIRST }, (identity) => createSeededNode(page.options.disk, identity, replica))
+    await storeFirstNode(page.options, { cluster: FIRST }, (identity) =>
+      createSeededNode(page.options.disk, identity, replica),
+    )
     page.crash()
     this.open(machine, tab)
   }
@@ -115,13 +129,16 @@ class AlarmBrowsers extends Browsers {
     const page = this.pages[prng.below(this.pages.length)]
     const client = page && this.#members.get(page)?.client
     if (page === undefined || client === undefined) return
-    const submit = (name: string, argument: unknown): void => void client.submit(packCall({ name, argument, by: page.name, version: 1 }))
+    const submit = (name: string, argument: unknown): void =>
+      void client.submit(packCall({ name, argument, by: page.name, version: 1 }))
     const { endsAt, rings } = this.stateOf(page)
     const kind = prng.below(100)
     if (kind < 4) for (const one of this.pages) this.#crash(one)
     else if (kind < 10) this.#cutOff(page)
     else if (kind < 15) page.deliver(() => submit('cancel', null))
-    else if (kind < 20 || endsAt === null || rings.at(-1) === 1) page.deliver(() => submit('set', Math.round(prng.between(0, 5_000))))
+    else if (kind < 20 || endsAt === null || rings.at(-1) === 1) {
+      page.deliver(() => submit('set', Math.round(prng.between(0, 5_000))))
+    }
     // The next leader inherits a running timer.
     else if (kind < 45) this.pages.filter(leads).forEach((leader) => this.#crash(leader))
     if (mayForce) for (const one of this.pages) if (prng.chance(0.3)) one.deliver(() => this.#forceNewCluster(one))
@@ -140,8 +157,12 @@ class AlarmBrowsers extends Browsers {
   /** What is still to happen. Null once the timer has fired, `onPeople` has everybody, and the members agree. */
   get unsettled(): string | null {
     const members = this.pages.flatMap((page) => this.#members.get(page) ?? [])
-    if (members.length < this.machines.length || members.some(({ client }) => !client.isReconciled || client.proposals.count > 0))
+    if (
+      members.length < this.machines.length ||
+      members.some(({ client }) => !client.isReconciled || client.proposals.count > 0)
+    ) {
       return 'a member is busy'
+    }
     if (new Set(this.pages.map((page) => JSON.stringify(this.stateOf(page)))).size > 1) return 'the states differ'
     const { endsAt, rings, people } = this.stateOf(this.pages[0])
     if (endsAt !== null && rings.at(-1) !== 1) return 'the timer has not fired'
@@ -154,7 +175,9 @@ class AlarmBrowsers extends Browsers {
 
   /** The room's time in each page. */
   get times(): readonly Millis[] {
-    return this.pages.flatMap((page) => this.#members.get(page) ?? []).map(({ client, scheduler }) => scheduler.now(client))
+    return this.pages
+      .flatMap((page) => this.#members.get(page) ?? [])
+      .map(({ client, scheduler }) => scheduler.now(client))
   }
 
   override changed(page: SimPage, nodes: readonly RaftNode[]): void {
@@ -167,7 +190,9 @@ class AlarmBrowsers extends Browsers {
   override stopped(page: SimPage, node: NodeId): void {
     this.simulation.after(1, () => {
       const phase = this.#members.get(page)?.client.phase
-      if (phase?.at === 'stopped') this.simulation.fail('no page stops', `${page.name} stopped ${node}: ${JSON.stringify(phase.why)}`)
+      if (phase?.at === 'stopped') {
+        this.simulation.fail('no page stops', `${page.name} stopped ${node}: ${JSON.stringify(phase.why)}`)
+      }
     })
   }
 
@@ -235,7 +260,8 @@ class AlarmBrowsers extends Browsers {
   }
 
   #cutOff({ machine }: SimPage): void {
-    const barrier = (from: { machine: number }, to: { machine: number }): boolean => (from.machine === machine) !== (to.machine === machine)
+    const barrier = (from: { machine: number }, to: { machine: number }): boolean =>
+      (from.machine === machine) !== (to.machine === machine)
     this.network.block(barrier)
     this.simulation.after(this.#prng.between(500, 12_000), () => this.network.free(barrier))
   }

@@ -23,7 +23,13 @@ const COUNT = 300
 const NOTE = `${'upgraded '.repeat(20)}\n`
 
 export const START = plain<Todos>(
-  { todos: Array.from({ length: COUNT }, (_, id) => ({ id, edits: 0, mark: '', notes: '' })), mark: '', notes: '', edits: 0, runs: {} },
+  {
+    todos: Array.from({ length: COUNT }, (_, id) => ({ id, edits: 0, mark: '', notes: '' })),
+    mark: '',
+    notes: '',
+    edits: 0,
+    runs: {},
+  },
   'start',
 )
 
@@ -58,7 +64,9 @@ export function flawOf({ todos, mark, notes, edits, runs }: Todos, version: numb
   if (notes !== NOTE.repeat(version - 1)) return `version ${version} was upgraded ${notes.length / NOTE.length} times`
   if (todos.some((todo) => todo.notes !== notes)) return 'the upgrade reached only some items'
   if (todos.some((todo) => todo.mark !== mark)) return 'markAll reached only some items'
-  if (todos.length !== COUNT + edits || new Set(todos.map(({ id }) => id)).size !== todos.length) return 'an item is lost or doubled'
+  if (todos.length !== COUNT + edits || new Set(todos.map(({ id }) => id)).size !== todos.length) {
+    return 'an item is lost or doubled'
+  }
   if (todos.reduce((sum, todo) => sum + todo.edits, 0) !== edits) return 'an edit is lost or doubled'
   return Object.values(runs).some((times) => times > 1) ? 'a command ran twice' : null
 }

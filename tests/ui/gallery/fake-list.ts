@@ -1,6 +1,6 @@
 /**
- * An in-memory list that answers actions as a cluster would: an edit appears at once as pending, and is agreed a moment later. It has no
- * Raft, only enough behaviour to exercise the UI.
+ * An in-memory list that answers actions as a cluster would: an edit appears at once as pending, and is agreed a moment
+ * later. It has no Raft, only enough behaviour to exercise the UI.
  */
 import type {
   Additions,
@@ -72,7 +72,9 @@ export class FakeList {
         return this.#editItem(action.id, withoutHolder)
       case 'dismiss-taken-first':
         return this.#set({
-          items: this.#items.map((item) => (item.holder ? { ...item, holder: { ...item.holder, wasFirst: false } } : item)),
+          items: this.#items.map((item) =>
+            item.holder ? { ...item, holder: { ...item.holder, wasFirst: false } } : item,
+          ),
         })
       case 'move':
         return this.#editItem(action.id, (item) => item, moving(action.id, action.after))
@@ -82,17 +84,26 @@ export class FakeList {
         return this.#delete(action.id)
       case 'restore': {
         const { text } = action
-        if (text !== undefined && this.#items.some(({ id }) => id === action.id))
+        if (text !== undefined && this.#items.some(({ id }) => id === action.id)) {
           return this.#editItem(action.id, (item) => ({ ...item, text }))
-        return this.#add(null, [{ text: text ?? this.#list.view.deleted().find(({ id }) => id === action.id)!.text, done: false }])
+        }
+        return this.#add(null, [
+          { text: text ?? this.#list.view.deleted().find(({ id }) => id === action.id)!.text, done: false },
+        ])
       }
       case 'resubmit':
       case 'dismiss':
         return this.#editItem(action.id, (item) => ({ ...item, status: AGREED }))
       case 'use-other':
-        return this.#editItem(action.id, ({ other, ...item }) => ({ ...item, text: other!.text, revision: item.revision + 1 }))
+        return this.#editItem(action.id, ({ other, ...item }) => ({
+          ...item,
+          text: other!.text,
+          revision: item.revision + 1,
+        }))
       case 'keep-this':
-        return this.#set({ items: this.#items.map(({ other, ...item }) => (item.id === action.id || !other ? item : { ...item, other })) })
+        return this.#set({
+          items: this.#items.map(({ other, ...item }) => (item.id === action.id || !other ? item : { ...item, other })),
+        })
       case 'force-cluster':
         return this.#view({ recovery: null, clusterView: clusterOfOne() })
       case 'dismiss-device-back':
@@ -147,7 +158,9 @@ export class FakeList {
   /** Applies another user's change, optionally with an activity entry. */
   remote(change: Change, activity: Omit<ActivityEntry, 'number'> | null = null): void {
     const { view } = this.#list
-    if (activity !== null) this.#view({ activity: [...view.activity, { ...activity, number: (view.activity.at(-1)?.number ?? 0) + 1 }] })
+    if (activity !== null) {
+      this.#view({ activity: [...view.activity, { ...activity, number: (view.activity.at(-1)?.number ?? 0) + 1 }] })
+    }
     this.#set({ items: change(this.#items) })
   }
 
@@ -167,7 +180,9 @@ export class FakeList {
   }
 
   #onFront(action: Action): void {
-    if (action.do === 'create') this.show({ ...list({ list: { at: 'here', name: action.name, items: [] } }), link: `${LINK}2` })
+    if (action.do === 'create') {
+      this.show({ ...list({ list: { at: 'here', name: action.name, items: [] } }), link: `${LINK}2` })
+    }
     if (action.do === 'open' && this.screen.at === 'front') this.show({ ...this.screen, problem: 'not-a-link' })
     if (action.do === 'forget' && this.screen.at === 'front') {
       this.show({ ...this.screen, lists: this.screen.lists?.filter((one) => one.id !== action.list) ?? null })
@@ -194,14 +209,27 @@ export class FakeList {
       }
       return all
     }
-    this.#set({ items: change(this.#items).map((item) => (untick.some(({ id }) => id === item.id) ? { ...item, done: false } : item)) })
-    if (items.length > (textBeforePaste === undefined ? 20 : 1) || untick.length + skipped.length + repeated.length > 0)
+    this.#set({
+      items: change(this.#items).map((item) =>
+        untick.some(({ id }) => id === item.id) ? { ...item, done: false } : item,
+      ),
+    })
+    if (
+      items.length > (textBeforePaste === undefined ? 20 : 1) ||
+      untick.length + skipped.length + repeated.length > 0
+    ) {
       this.#showToast({ is: 'added', count: items.length, untick, skipped, repeated, after: added.at(-1)?.id ?? after })
+    }
     this.#agree(added.map((item) => item.id))
   }
 
   #paste(id: ItemId, [first, ...more]: readonly NewItem[], duplicates: Additions): void {
-    this.#editItem(id, (item) => ({ ...item, text: first!.text, done: item.done || first!.done, revision: item.revision + 1 }))
+    this.#editItem(id, (item) => ({
+      ...item,
+      text: first!.text,
+      done: item.done || first!.done,
+      revision: item.revision + 1,
+    }))
     this.#add(id, more, undefined, duplicates)
     // The edit and the added items form a single undo step.
     this.#undoStack.pop()
@@ -222,7 +250,9 @@ export class FakeList {
   }
 
   #editItem(id: ItemId, edit: (item: Item) => Item, order: Change = (items) => items): void {
-    this.#change((items) => order(items.map((item) => (item.id === id ? edit({ ...item, status: this.#pending() }) : item))))
+    this.#change((items) =>
+      order(items.map((item) => (item.id === id ? edit({ ...item, status: this.#pending() }) : item))),
+    )
     this.#agree([id])
   }
 
@@ -237,7 +267,9 @@ export class FakeList {
     this.#updateRecovery({ conflicts: conflicts.filter((one) => one !== conflict) })
     if (act === 'dismiss-conflict' || conflict === undefined) return
     if (conflict.is === 'name') this.#set({ name: conflict.had })
-    if (conflict.is === 'text') this.#editItem(conflict.item, (item) => ({ ...item, text: conflict.had, revision: item.revision + 1 }))
+    if (conflict.is === 'text') {
+      this.#editItem(conflict.item, (item) => ({ ...item, text: conflict.had, revision: item.revision + 1 }))
+    }
     if (conflict.is === 'done') this.#editItem(conflict.item, (item) => ({ ...item, done: conflict.had }))
     if (conflict.is === 'deleted') this.#delete(conflict.item)
     if (conflict.is === 'gone') this.#add(this.#items.at(-1)?.id ?? null, [{ text: conflict.had, done: false }])
@@ -249,8 +281,9 @@ export class FakeList {
     this.#redoStack.push(this.#items)
     this.#set({ items: before.items.map((item) => ({ ...item, status: AGREED })) })
     const { returned } = this.#list.view
-    if (before.textBeforePaste !== undefined)
+    if (before.textBeforePaste !== undefined) {
       this.#view({ returned: [...returned, { number: returned.length + 1, text: before.textBeforePaste }] })
+    }
     this.#showToast({ is: 'undone' })
   }
 
@@ -275,7 +308,9 @@ export class FakeList {
     setTimeout(() => {
       if (this.screen.at !== 'list') return
       this.#set({
-        items: this.#items.map((item) => (ids.includes(item.id) && item.status.is === 'pending' ? { ...item, status: AGREED } : item)),
+        items: this.#items.map((item) =>
+          ids.includes(item.id) && item.status.is === 'pending' ? { ...item, status: AGREED } : item,
+        ),
       })
     }, this.#agreeAfter)
   }

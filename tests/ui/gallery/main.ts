@@ -1,6 +1,6 @@
 /**
- * The gallery: the page without a cluster. `?state=<name>` shows a state, and `?many=5000` a long list. `?agree=800` sets the ms until an
- * edit is agreed, and `?seen=90000` the ms since the user last saw the list.
+ * The gallery: the page without a cluster. `?state=<name>` shows a state, and `?many=5000` a long list. `?agree=800`
+ * sets the ms until an edit is agreed, and `?seen=90000` the ms since the user last saw the list.
  */
 import { mount } from 'svelte'
 import type { FakeList } from './fake-list.ts'

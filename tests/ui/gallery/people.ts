@@ -43,9 +43,21 @@ export function clusterOfFive(lost = 0): ClusterView {
       ...(away ? { term: null, log: null } : {}),
     })
   })
-  return { tabs, inTouch: tabs.length - lost, leader: lost < 3 ? tabs[2]!.id : null, sending: 0, health: lost < 3 ? 'healthy' : 'no-majority' }
+  return {
+    tabs,
+    inTouch: tabs.length - lost,
+    leader: lost < 3 ? tabs[2]!.id : null,
+    sending: 0,
+    health: lost < 3 ? 'healthy' : 'no-majority',
+  }
 }
 
 export function clusterOfOne(): ClusterView {
-  return { tabs: [tab('a3f9q', ANA, { me: true, role: 'leader' })], inTouch: 1, leader: 'a3f9q', sending: 0, health: 'alone' }
+  return {
+    tabs: [tab('a3f9q', ANA, { me: true, role: 'leader' })],
+    inTouch: 1,
+    leader: 'a3f9q',
+    sending: 0,
+    health: 'alone',
+  }
 }

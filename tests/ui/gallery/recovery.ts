@@ -1,9 +1,29 @@
-/** Gallery states for recovery: Ana is alone, forces a new cluster without Ben's phone, and sees its changes merged when it returns. */
-import type { ShownConflict, RecoveryView, ClusterView, Item, ListScreen, Notice, Person, ItemStatus } from '../../../client/view.ts'
+/**
+ * Gallery states for recovery: Ana is alone, forces a new cluster without Ben's phone, and sees its changes merged when
+ * it returns.
+ */
+import type {
+  ShownConflict,
+  RecoveryView,
+  ClusterView,
+  Item,
+  ListScreen,
+  Notice,
+  Person,
+  ItemStatus,
+} from '../../../client/view.ts'
 import { ANA, BEN, tab } from './people.ts'
 import { AGREED, items, list } from './screens.ts'
 
-const TEXTS = ['Tomatoes, the small ones', '+Sourdough', 'Oat milk × 2', 'Basil in a pot', '+Eggs', 'Dark chocolate', 'Flowers for Eva']
+const TEXTS = [
+  'Tomatoes, the small ones',
+  '+Sourdough',
+  'Oat milk × 2',
+  'Basil in a pot',
+  '+Eggs',
+  'Dark chocolate',
+  'Flowers for Eva',
+]
 const DAY_MS = 86_400_000
 const ROSE: Person = { id: 'rose', name: 'Rose', flag: { hue: 'plum', pattern: 'disc' } }
 
@@ -15,13 +35,25 @@ const market = (statuses: { readonly [text: string]: ItemStatus } = {}): readonl
     return { id: `m.${i}`, text, revision: 1, done: line.startsWith('+'), status: statuses[text] ?? AGREED }
   })
 
-const pendingFor = (days: number): ItemStatus => ({ is: 'pending', since: Date.now() - days * DAY_MS, storedIn: 1, needed: 2, of: 2 })
+const pendingFor = (days: number): ItemStatus => ({
+  is: 'pending',
+  since: Date.now() - days * DAY_MS,
+  storedIn: 1,
+  needed: 2,
+  of: 2,
+})
 const waiting = (days: number) => market({ 'Oat milk × 2': pendingFor(days), 'Dark chocolate': pendingFor(days) })
 const here = (items: readonly Item[]) => ({ at: 'here', name: 'Saturday market', items }) as const
 
 /** Ben's phone is not connected. */
 function apart(days: number): ClusterView {
-  const lost = tab('b3f9q', BEN, { device: 'phone', reach: 'lost', lastHere: Date.now() - days * DAY_MS, term: null, log: null })
+  const lost = tab('b3f9q', BEN, {
+    device: 'phone',
+    reach: 'lost',
+    lastHere: Date.now() - days * DAY_MS,
+    term: null,
+    log: null,
+  })
   return { tabs: [tab('a3f9q', ANA, { me: true }), lost], inTouch: 1, leader: null, sending: 2, health: 'no-majority' }
 }
 
@@ -33,13 +65,25 @@ function apartFor(days: number, isDue = false): RecoveryView {
 
 function alone(days: number, isDue = false, panel = false): ListScreen {
   const waits: Notice = { is: 'no-majority', missing: 1, kept: 2, whom: apart(days).tabs.slice(1) }
-  return list({ list: here(waiting(days)), clusterView: apart(days), recovery: apartFor(days, isDue), notices: [waits] }, panel)
+  return list(
+    { list: here(waiting(days)), clusterView: apart(days), recovery: apartFor(days, isDue), notices: [waits] },
+    panel,
+  )
 }
 
 /** Ben's phone has returned and its changes are merged. Shows Ben's tab if `isOwn`, otherwise Ana's. */
 function back(isOwn: boolean, conflicts: readonly ShownConflict[] = []): ListScreen {
-  const added = ['Candles', 'Matches'].map((text, i): Item => ({ id: `b.${i}`, text, revision: 1, done: false, status: AGREED }))
-  const [anas, bens] = [tab('a3f9q', ANA, { role: 'leader', mine: !isOwn }), tab('b3f9q', BEN, { device: 'phone', mine: isOwn })]
+  const added = ['Candles', 'Matches'].map((text, i): Item => ({
+    id: `b.${i}`,
+    text,
+    revision: 1,
+    done: false,
+    status: AGREED,
+  }))
+  const [anas, bens] = [
+    tab('a3f9q', ANA, { role: 'leader', mine: !isOwn }),
+    tab('b3f9q', BEN, { device: 'phone', mine: isOwn }),
+  ]
   const tabs = isOwn ? [{ ...bens, me: true }, anas] : [{ ...anas, me: true }, bens]
   return list({
     me: isOwn ? BEN : ANA,
@@ -50,7 +94,11 @@ function back(isOwn: boolean, conflicts: readonly ShownConflict[] = []): ListScr
 }
 
 function newcomer(): ListScreen {
-  const tabs = [tab('r3f9q', ROSE, { me: true, mine: true }), tab('a3f9q', ANA, { mine: false }), ...apart(1).tabs.slice(1)]
+  const tabs = [
+    tab('r3f9q', ROSE, { me: true, mine: true }),
+    tab('a3f9q', ANA, { mine: false }),
+    ...apart(1).tabs.slice(1),
+  ]
   return list({
     me: ROSE,
     list: { at: 'reading', from: ANA, asOf: Date.now() - DAY_MS, name: 'Saturday market', items: market() },
@@ -73,7 +121,11 @@ function later(): ListScreen {
     status: AGREED,
   }))
   const all = [...items().slice(0, 3), added[0]!, ...items().slice(3), ...added.slice(1)]
-  const did = [...added.map(({ id }) => ['added', id] as const), ['finished', 's1.7'] as const, ['finished', 's1.11'] as const]
+  const did = [
+    ...added.map(({ id }) => ['added', id] as const),
+    ['finished', 's1.7'] as const,
+    ['finished', 's1.11'] as const,
+  ]
   const activity = did.map(([did, item], i) => ({ number: i + 1, by: BEN, did, item, what: '' }))
   return list({ list: { at: 'here', name: 'Island weekend', items: all }, activity })
 }

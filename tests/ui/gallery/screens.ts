@@ -129,7 +129,12 @@ const HISTORIES = {
       { by: BEN, did: 'edited', at: Date.now() - 60_000, text: 'Tent, the big one' },
       { by: ANA, did: 'reopened', at: Date.now() - DAY, text: null },
       { by: CHI, did: 'finished', at: Date.now() - DAY, text: null },
-      { by: null, did: 'edited', at: Date.now() - 3 * DAY, text: 'Tent for four, and the poles that Dov has had since the summer' },
+      {
+        by: null,
+        did: 'edited',
+        at: Date.now() - 3 * DAY,
+        text: 'Tent for four, and the poles that Dov has had since the summer',
+      },
       { by: null, did: 'earlier', at: null, text: 'Tent' },
       { by: BEN, did: 'added', at: NOON, text: null },
     ],
@@ -139,7 +144,12 @@ const HISTORIES = {
 
 const readOnly = { can: { edit: false, take: false, sections: false, undo: null, redo: null } } as const
 const here = (all: readonly Item[], name = 'Island weekend') => ({ at: 'here', name, items: all }) as const
-const waits: Notice = { is: 'no-majority', missing: 1, kept: 3, whom: clusterOfFive(3).tabs.filter(({ reach }) => reach === 'lost') }
+const waits: Notice = {
+  is: 'no-majority',
+  missing: 1,
+  kept: 3,
+  whom: clusterOfFive(3).tabs.filter(({ reach }) => reach === 'lost'),
+}
 const nobody = { ...clusterOfOne(), tabs: [...clusterOfOne().tabs, tab('z1', BEN, { reach: 'lost' })] }
 
 function summary(name: string, count: number, more: Partial<ListSummary>): ListSummary {
@@ -157,7 +167,12 @@ function summary(name: string, count: number, more: Partial<ListSummary>): ListS
     ...more,
   }
 }
-const boat = (id: string, person: Person, leads = false, inTouch = true): SummaryBoat => ({ tab: id, person, leads, inTouch })
+const boat = (id: string, person: Person, leads = false, inTouch = true): SummaryBoat => ({
+  tab: id,
+  person,
+  leads,
+  inTouch,
+})
 
 export function front(lists: readonly ListSummary[], problem: FrontScreen['problem'] = null): FrontScreen {
   const copyOf: FrontScreen['copyOf'] = async (id) => {
@@ -173,7 +188,11 @@ export const SUMMARIES: readonly ListSummary[] = [
     others: [BEN, CHI, DOV],
     boats: [boat('1', ANA), boat('2', ANA), boat('3', BEN, true), boat('4', CHI), boat('5', DOV)],
   }),
-  summary('Saturday market', 9, { agreedAt: new Date().setHours(9, 15), others: [DOV], boats: [boat('1', ANA), boat('2', DOV, true)] }),
+  summary('Saturday market', 9, {
+    agreedAt: new Date().setHours(9, 15),
+    others: [DOV],
+    boats: [boat('1', ANA), boat('2', DOV, true)],
+  }),
   summary('Flat chores', 21, { agreedAt: Date.now() - 86_400_000, boats: [boat('1', ANA, true)] }),
   summary('Board games to bring', 6, {
     agreedAt: new Date(2026, 10, 2).getTime(),
@@ -229,14 +248,20 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
   list: () => list({ list: here(items({ 7: pending(1, 160) })) }),
   sections: () => list({ list: here(shopping(), 'Groceries') }),
   late: () => list({ list: here(items({ 7: pending(1), 8: pending(2) })) }),
-  refused: () => list({ list: here(items({ 0: refused('deleted'), 5: refused('gone'), 7: refused('full'), 8: refused('too-long') })) }),
+  refused: () =>
+    list({
+      list: here(items({ 0: refused('deleted'), 5: refused('gone'), 7: refused('full'), 8: refused('too-long') })),
+    }),
   replaced: () =>
     list({
       list: here(
-        items().map((item, i) => (i === 0 || i === 5 ? { ...item, other: { text: 'Tent for six', by: i === 0 ? CHI : null } } : item)),
+        items().map((item, i) =>
+          i === 0 || i === 5 ? { ...item, other: { text: 'Tent for six', by: i === 0 ? CHI : null } } : item,
+        ),
       ),
     }),
-  unknown: () => list({ list: here(items({ 5: refused('unknown') })), toasts: [{ id: 1, is: 'outcome-unknown', count: 2 }] }),
+  unknown: () =>
+    list({ list: here(items({ 5: refused('unknown') })), toasts: [{ id: 1, is: 'outcome-unknown', count: 2 }] }),
   'no-majority': () =>
     list({
       list: here(items({ 2: pending(2), 7: pending(1), 9: pending(2) })),
@@ -249,25 +274,57 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
     list({
       clusterView: {
         ...clusterOfFive(),
-        tabs: [...clusterOfFive().tabs, ...Array.from({ length: 9 }, (_, i) => tab(`x${i}`, i % 2 === 0 ? CHI : DOV, { voter: false }))],
+        tabs: [
+          ...clusterOfFive().tabs,
+          ...Array.from({ length: 9 }, (_, i) => tab(`x${i}`, i % 2 === 0 ? CHI : DOV, { voter: false })),
+        ],
         inTouch: 14,
       },
     }),
   class: () => {
-    const tabs = [...clusterOfFive().tabs, tab('s1', ROSE, { device: 'server' }), ...PUPILS.map((of) => tab(of.id, of, { voter: false }))]
+    const tabs = [
+      ...clusterOfFive().tabs,
+      tab('s1', ROSE, { device: 'server' }),
+      ...PUPILS.map((of) => tab(of.id, of, { voter: false })),
+    ]
     return list({ clusterView: { ...clusterOfFive(), tabs, inTouch: tabs.length } })
   },
   'front-class': () => front([summary('Class trip', 12, { others: PUPILS, boats: [boat('1', ANA, true)] })]),
-  looking: () => list({ list: { at: 'looking' }, clusterView: { ...clusterOfOne(), health: 'electing', leader: null }, ...readOnly }),
+  looking: () =>
+    list({
+      list: { at: 'looking' },
+      clusterView: { ...clusterOfOne(), health: 'electing', leader: null },
+      ...readOnly,
+    }),
   waiting: () =>
-    list({ list: { at: 'waiting', why: 'nobody' }, clusterView: { ...nobody, health: 'electing', leader: null }, ...readOnly }),
-  copying: () => list({ list: { at: 'copying', from: BEN, share: 0.93, name: 'Island weekend', items: items().slice(0, 8) }, ...readOnly }),
+    list({
+      list: { at: 'waiting', why: 'nobody' },
+      clusterView: { ...nobody, health: 'electing', leader: null },
+      ...readOnly,
+    }),
+  copying: () =>
+    list({
+      list: { at: 'copying', from: BEN, share: 0.93, name: 'Island weekend', items: items().slice(0, 8) },
+      ...readOnly,
+    }),
   apart: () =>
-    list({ list: { at: 'waiting', why: 'networks' }, clusterView: { ...nobody, health: 'electing', leader: null }, ...readOnly }),
+    list({
+      list: { at: 'waiting', why: 'networks' },
+      clusterView: { ...nobody, health: 'electing', leader: null },
+      ...readOnly,
+    }),
   'no-server': () =>
-    list({ list: { at: 'waiting', why: 'server' }, clusterView: { ...nobody, health: 'electing', leader: null }, ...readOnly }),
+    list({
+      list: { at: 'waiting', why: 'server' },
+      clusterView: { ...nobody, health: 'electing', leader: null },
+      ...readOnly,
+    }),
   'no-links': () =>
-    list({ list: { at: 'waiting', why: 'browser' }, clusterView: { ...nobody, health: 'electing', leader: null }, ...readOnly }),
+    list({
+      list: { at: 'waiting', why: 'browser' },
+      clusterView: { ...nobody, health: 'electing', leader: null },
+      ...readOnly,
+    }),
   'apart-here': notice({ is: 'unreachable' }),
   reading: () =>
     list({
@@ -276,18 +333,34 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
       ...readOnly,
     }),
   /** Ben uses the list, too, but never at the same time. */
-  'out-of-step': () => list({ clusterView: clusterOfOne(), elsewhere: { others: [BEN], onlyHere: false }, missed: [BEN] }),
+  'out-of-step': () =>
+    list({ clusterView: clusterOfOne(), elsewhere: { others: [BEN], onlyHere: false }, missed: [BEN] }),
   empty: () => list({ list: here([], 'Game night'), clusterView: clusterOfOne() }),
   'empty-together': () => list({ list: here([], 'Game night') }),
   stopped: () =>
-    list({ list: { at: 'stopped', name: 'Island weekend', items: items() }, notices: [{ is: 'stopped', canRefetch: true }], ...readOnly }),
+    list({
+      list: { at: 'stopped', name: 'Island weekend', items: items() },
+      notices: [{ is: 'stopped', canRefetch: true }],
+      ...readOnly,
+    }),
   'was-first': () =>
-    list({ list: here(items().map((item, at) => (at === 5 ? { ...item, holder: heldBy(DOV, false, { wasFirst: true }) } : item))) }),
+    list({
+      list: here(
+        items().map((item, at) => (at === 5 ? { ...item, holder: heldBy(DOV, false, { wasFirst: true }) } : item)),
+      ),
+    }),
   'taken-now': () => list({ toasts: [{ id: 1, is: 'taken', text: 'Tent, the big one' }] }),
   'old-changes': () =>
     list({
       notices: [{ is: 'old-changes', by: [BEN, DOV] }],
-      replacement: { isReplaced: false, obstacle: null, isUnderWay: false, problem: null, isNew: false, oldChanges: OLD_CHANGES },
+      replacement: {
+        isReplaced: false,
+        obstacle: null,
+        isUnderWay: false,
+        problem: null,
+        isNew: false,
+        oldChanges: OLD_CHANGES,
+      },
     }),
   'no-room': notice({ is: 'storage-full', lacks: 'edits' }),
   'too-old': notice({ is: 'too-old' }),
@@ -306,17 +379,30 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
   'cluster-long-names': () => {
     const { tabs, ...clusterView } = clusterOfFive(1)
     const names = ['Vermilion', 'Vermilion', 'Donaudampfschifffahrt', 'Vermilion', 'Viridian']
-    const called = tabs.map((tab, i) => ({ ...tab, device: 'Windows', term: 1_234, person: { ...tab.person, name: names[i]! } }))
+    const called = tabs.map((tab, i) => ({
+      ...tab,
+      device: 'Windows',
+      term: 1_234,
+      person: { ...tab.person, name: names[i]! },
+    }))
     return list({ clusterView: { ...clusterView, tabs: called } }, true)
   },
   'cluster-round': () => {
     const { tabs, ...clusterView } = clusterOfFive()
     const ways = ['straight', 'straight', { over: tabs[3]!.id }, 'straight', 'server'] as const
-    return list({ clusterView: { ...clusterView, tabs: tabs.map((tab, i) => ({ ...tab, device: 'laptop', way: ways[i]! })) } }, true)
+    return list(
+      { clusterView: { ...clusterView, tabs: tabs.map((tab, i) => ({ ...tab, device: 'laptop', way: ways[i]! })) } },
+      true,
+    )
   },
   'cluster-lost': () => list({ clusterView: clusterOfFive(3), notices: [waits] }, true),
   typing: () => list({ typing: TYPING }),
-  taken: () => list({ list: here(items({ 7: pending(1) }).map((item, at) => ({ ...item, ...(HOLDERS[at] && { holder: HOLDERS[at] }) }))) }),
+  taken: () =>
+    list({
+      list: here(
+        items({ 7: pending(1) }).map((item, at) => ({ ...item, ...(HOLDERS[at] && { holder: HOLDERS[at] }) })),
+      ),
+    }),
   long: () =>
     list({
       list: here([

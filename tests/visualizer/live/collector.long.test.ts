@@ -23,7 +23,9 @@ function narrated({ timeline }: TraceCollector): readonly string[] {
 /** Asserts that the clocks are aligned: no message arrives noticeably before it was sent, or is in flight for long. */
 function expectClocksSet(events: readonly Event[]): void {
   const turns = events.filter((event) => event.is === 'turn')
-  const said = new Map(turns.flatMap(({ at, said: messages }) => messages.map((message) => [JSON.stringify(message), at] as const)))
+  const said = new Map(
+    turns.flatMap(({ at, said: messages }) => messages.map((message) => [JSON.stringify(message), at] as const)),
+  )
   const latencies = turns.flatMap(({ at, heard }) =>
     heard.flatMap((message) => (said.has(JSON.stringify(message)) ? [at - said.get(JSON.stringify(message))!] : [])),
   )
@@ -36,36 +38,39 @@ test.each([
   ['closed', 'one each'],
   ['closed', 'one for all'],
   ['killed', 'one for all'],
-] as const)('a panel opened after an election narrates it in order (leader %s, browsers: %s)', async (end, browsers) => {
-  const tabs = await SimTabs.open(1, 5, browsers)
-  const { page: closed, node: old } = tabs.leader!
-  if (end === 'closed') closed.leave()
-  else closed.crash()
-  await tabs.until('another leads', () => tabs.leader !== null && tabs.leader.node.id !== old.id)
-  await tabs.pass(3_000)
-  const leader = tabs.leader!
-  const collector = openPanel(tabs.pages.find((page) => page !== leader.page)!)
-  await tabs.pass(5_000)
-  const { id, currentTerm } = leader.node
-  const sentences = narrated(collector)
-  const places = [
-    `${old.id} is gone.`,
-    `requests votes for term ${currentTerm}.`,
-    `for ${id} in term ${currentTerm}.`,
-    `${id} has 3 of 5 votes. It leads term ${currentTerm}. There was no leader for `,
-    `follow ${id} in term ${currentTerm}.`,
-  ].map((expected) => sentences.findIndex((text) => text.includes(expected)))
-  expect(places, sentences.join('\n')).toEqual(places.toSorted((a, b) => a - b))
-  expect(places[0], sentences.join('\n')).toBeGreaterThanOrEqual(0)
-  // The timeline starts with all nodes that were present, however much their clocks differ.
-  const { timeline } = collector.timeline
-  const first = timeline.frameAt(timeline.begins).nodes.map(({ term, leader }) => `${leader} leads ${term}`)
-  expect(first).toEqual(Array(5).fill(`${old.id} leads ${currentTerm - 1}`))
-  // No node is narrated as back if it was never away.
-  expect(sentences.filter((text) => text.includes('is back'))).toEqual([])
-  expectClocksSet(timeline.events)
-  collector.close()
-})
+] as const)(
+  'a panel opened after an election narrates it in order (leader %s, browsers: %s)',
+  async (end, browsers) => {
+    const tabs = await SimTabs.open(1, 5, browsers)
+    const { page: closed, node: old } = tabs.leader!
+    if (end === 'closed') closed.leave()
+    else closed.crash()
+    await tabs.until('another leads', () => tabs.leader !== null && tabs.leader.node.id !== old.id)
+    await tabs.pass(3_000)
+    const leader = tabs.leader!
+    const collector = openPanel(tabs.pages.find((page) => page !== leader.page)!)
+    await tabs.pass(5_000)
+    const { id, currentTerm } = leader.node
+    const sentences = narrated(collector)
+    const places = [
+      `${old.id} is gone.`,
+      `requests votes for term ${currentTerm}.`,
+      `for ${id} in term ${currentTerm}.`,
+      `${id} has 3 of 5 votes. It leads term ${currentTerm}. There was no leader for `,
+      `follow ${id} in term ${currentTerm}.`,
+    ].map((expected) => sentences.findIndex((text) => text.includes(expected)))
+    expect(places, sentences.join('\n')).toEqual(places.toSorted((a, b) => a - b))
+    expect(places[0], sentences.join('\n')).toBeGreaterThanOrEqual(0)
+    // The timeline starts with all nodes that were present, however much their clocks differ.
+    const { timeline } = collector.timeline
+    const first = timeline.frameAt(timeline.begins).nodes.map(({ term, leader }) => `${leader} leads ${term}`)
+    expect(first).toEqual(Array(5).fill(`${old.id} leads ${currentTerm - 1}`))
+    // No node is narrated as back if it was never away.
+    expect(sentences.filter((text) => text.includes('is back'))).toEqual([])
+    expectClocksSet(timeline.events)
+    collector.close()
+  },
+)
 
 test('a panel opened later narrates a killed leader as gone, then as back once another tab adopted its node', async () => {
   const tabs = await SimTabs.open(2, 5, 'by turns in two')
@@ -77,8 +82,8 @@ test('a panel opened later narrates a killed leader as gone, then as back once a
   const collector = openPanel(leader.page)
   await tabs.pass(5_000)
   const sentences = narrated(collector)
-  const story = [`${old.id} is gone.`, `${old.id} is back`, `${leader.node.id} has 2 of 2 votes. It leads`].map((expected) =>
-    sentences.findIndex((text) => text.includes(expected)),
+  const story = [`${old.id} is gone.`, `${old.id} is back`, `${leader.node.id} has 2 of 2 votes. It leads`].map(
+    (expected) => sentences.findIndex((text) => text.includes(expected)),
   )
   expect(story[0], sentences.join('\n')).toBeGreaterThanOrEqual(0)
   expect(story, sentences.join('\n')).toEqual(story.toSorted((a, b) => a - b))
@@ -134,7 +139,9 @@ test('a node that another tab of its browser adopts is narrated as gone, then as
   const { real: collector, sentences } = readAlong(tabs.pages.find((page) => page !== old.page)!)
   await tabs.pass(2_000)
   old.page.crash()
-  await tabs.until('its node is hosted again', () => tabs.pages.some(({ nodes }) => nodes.some(({ id }) => id === old.node.id)))
+  await tabs.until('its node is hosted again', () =>
+    tabs.pages.some(({ nodes }) => nodes.some(({ id }) => id === old.node.id)),
+  )
   await tabs.pass(6_000)
   const [gone, back] = [`${old.node.id} is gone.`, `${old.node.id} is back`].map((expected) =>
     sentences().findIndex((text) => text.includes(expected)),
@@ -179,7 +186,10 @@ test('with two browsers, a killed leader is shown as gone within two seconds, an
   collector.close()
 })
 
-test.each([1])('a panel shows all tabs from its first frame on, including those that have not reported yet (seed %i)', checkFirstFrames)
+test.each([1])(
+  'a panel shows all tabs from its first frame on, including those that have not reported yet (seed %i)',
+  checkFirstFrames,
+)
 
 test('elections that a tab reports again, as after a reconnect, are narrated only once', async () => {
   const tabs = await SimTabs.open(9, 3)

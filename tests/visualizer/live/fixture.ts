@@ -35,8 +35,9 @@ export class SimTabs {
   }
 
   /**
-   * Opens `count` tabs and waits for a leader and for all eligible tabs to become voters. `browsers` selects the layout. With several
-   * browsers, only one tab of each votes (A14). `saves`: the minimum and maximum duration of a save, in ms.
+   * Opens `count` tabs and waits for a leader and for all eligible tabs to become voters. `browsers` selects the
+   * layout. With several browsers, only one tab of each votes (A14). `saves`: the minimum and maximum duration of a
+   * save, in ms.
    */
   static async open(
     seed: number,
@@ -56,7 +57,10 @@ export class SimTabs {
       tabs.cluster.openTab(machine, null)
       await tabs.pass(400)
     }
-    await tabs.until('everybody votes', () => tabs.leader !== null && configurationOf(tabs.leader.node).voters.length === voting)
+    await tabs.until(
+      'everybody votes',
+      () => tabs.leader !== null && configurationOf(tabs.leader.node).voters.length === voting,
+    )
     await tabs.pass(1_000)
     return tabs
   }

@@ -19,7 +19,10 @@ test('a tab of an older build gets no watch request, and is drawn from its statu
     levels: { min: 1, max: 1 },
     late: false,
   }
-  fixture.listener.up('t2', encodeHello({ ...old, protocol: { min: 1, max: 3 }, cluster: CLUSTER, hosted: [first('n2')] }))
+  fixture.listener.up(
+    't2',
+    encodeHello({ ...old, protocol: { min: 1, max: 3 }, cluster: CLUSTER, hosted: [first('n2')] }),
+  )
   fixture.connect('t3', CLUSTER, first('n3'))
   const report = { node: 'n2', role: 'leader', term: 7, leader: 'n2', logLength: 40, commitIndex: 39 } as const
   fixture.listener.message('t2', encodeReport({ cluster: CLUSTER, nodes: [report] }))
@@ -34,7 +37,14 @@ test('a tab of an older build gets no watch request, and is drawn from its statu
 
 test('a tab that briefly disconnects gets a new watch request, and its reports are ignored until the next full node view', async () => {
   const fixture = new HostFixture('n1')
-  const fullView = { role: 'follower', votedFor: null, leader: null, votes: [], deadline: null, voters: ['n1', 'n2'] } as const
+  const fullView = {
+    role: 'follower',
+    votedFor: null,
+    leader: null,
+    votes: [],
+    deadline: null,
+    voters: ['n1', 'n2'],
+  } as const
   const report = (now: Partial<NodeView>): void => {
     const until = fixture.clock.now()
     const event = { is: 'turn', at: until, node: 'n2', heard: [], said: [], now } as const

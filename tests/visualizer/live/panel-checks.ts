@@ -22,7 +22,8 @@ export function readAlong(
   return { real: collector, sentences: () => textsOf(story!) }
 }
 
-const textsOf = (story: RecordingTranscript): readonly string[] => story.until(Infinity).sentences.map(({ text }) => text)
+const textsOf = (story: RecordingTranscript): readonly string[] =>
+  story.until(Infinity).sentences.map(({ text }) => text)
 
 export async function checkLiveTranscript(seed: number): Promise<void> {
   const tabs = await SimTabs.open(seed, 5)
@@ -42,15 +43,18 @@ export async function checkLiveTranscript(seed: number): Promise<void> {
     `requests votes for term ${currentTerm}.`,
     `for ${id} in term ${currentTerm}.`,
     `It leads term ${currentTerm}.`,
-  ])
+  ]) {
     expect(sentences().join('\n')).toContain(expected)
+  }
   collector.close()
 }
 
 export async function checkFirstFrames(seed: number): Promise<void> {
   const tabs = await SimTabs.open(seed, 3, 'one and another')
   const { id, currentTerm } = tabs.leader!.node
-  const nodes = tabs.pages.flatMap((page) => page.nodes.map(({ id: node }) => `${node} up, ${id} leads term ${currentTerm}`)).toSorted()
+  const nodes = tabs.pages
+    .flatMap((page) => page.nodes.map(({ id: node }) => `${node} up, ${id} leads term ${currentTerm}`))
+    .toSorted()
   for (const page of tabs.pages) {
     const [frames, texts] = [new Set<string>(), new Set<string>()]
     const { real: collector } = readAlong(page, (timeline, sentences) => {

@@ -7,7 +7,9 @@ import { drawn } from '../fixture.ts'
 const NONE_PRESENT = { there: new Set<string>(), awaited: new Set<string>() }
 
 function step(node: string, at: number, now: Partial<NodeView> = {}, from: readonly string[] = []): Event {
-  const heard = from.map((one) => ({ type: 'RequestVote', from: one, to: node, term: 1, key: `${at}`, entries: 0, yes: null }) as const)
+  const heard = from.map(
+    (one) => ({ type: 'RequestVote', from: one, to: node, term: 1, key: `${at}`, entries: 0, yes: null }) as const,
+  )
   return { is: 'turn', at, node, heard, said: [], now }
 }
 

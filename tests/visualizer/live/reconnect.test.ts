@@ -1,4 +1,7 @@
-/** Tests the timeline of a cluster panel after a link went down and up again, as it does when a direct link replaces a relayed one. */
+/**
+ * Tests the timeline of a cluster panel after a link went down and up again, as it does when a direct link replaces a
+ * relayed one.
+ */
 import { expect, test } from 'vitest'
 import { TraceCollector } from '../../../client/visualizer/live/collector.ts'
 import type { Event, NodeView } from '../../../shared/trace/types.ts'
@@ -24,7 +27,14 @@ async function openPanel() {
   fixture.connect('t2', CLUSTER, first('n2'))
   fixture.connect('t3', CLUSTER, first('n3'))
   const collector = new TraceCollector(fixture.host, fixture.clock, SETTLED_ROOM, () => {})
-  const step = (node: string, now: Partial<NodeView>): Event => ({ is: 'turn', at: fixture.clock.now(), node, heard: [], said: [], now })
+  const step = (node: string, now: Partial<NodeView>): Event => ({
+    is: 'turn',
+    at: fixture.clock.now(),
+    node,
+    heard: [],
+    said: [],
+    now,
+  })
   const report = (tab: string, of: 'now' | 'past', ...events: readonly Event[]): void =>
     fixture.listener.message(tab, encodeSeen({ cluster: CLUSTER, of, until: events.at(-1)!.at, events }))
   /** Closes the panel once it has drawn all reports. Returns the distinct states that it drew for a node. */

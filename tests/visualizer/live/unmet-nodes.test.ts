@@ -12,7 +12,12 @@ async function openPanel() {
   const fixture = new HostFixture('n1')
   const room = { awaitsTabs: true }
   fixture.connect('t2', CLUSTER, first('n2'))
-  const collector = new TraceCollector(fixture.host, fixture.clock, { ...SETTLED_ROOM, awaitsTabs: () => room.awaitsTabs }, () => {})
+  const collector = new TraceCollector(
+    fixture.host,
+    fixture.clock,
+    { ...SETTLED_ROOM, awaitsTabs: () => room.awaitsTabs },
+    () => {},
+  )
   const report = (tab: string, node: string, of: 'now' | 'past', at = fixture.clock.now()): void => {
     const { id: _, state: _state, timerSince: _since, ...now } = drawn(node, { voters: ['n2', 'n3'] })
     const events = [{ is: 'turn', at, node, heard: [], said: [], now }] as const

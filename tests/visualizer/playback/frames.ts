@@ -11,7 +11,10 @@ import { drawnIn } from './events.ts'
 
 const describeBytes = (bytes: Uint8Array): string => `${bytes.length} bytes`
 
-/** Records a run with many faults: crashes, lost profiles and tiny snapshots. Times are step numbers, not clock readings. */
+/**
+ * Records a run with many faults: crashes, lost profiles and tiny snapshots. Times are step numbers, not clock
+ * readings.
+ */
 async function timeline(
   seed: number,
 ): Promise<{ readonly timeline: RecordingTimeline; readonly truth: readonly (readonly [NodeId, NodeView])[] }> {
@@ -19,8 +22,9 @@ async function timeline(
   const recorder = new Recorder(describeBytes)
   const truth: (readonly [NodeId, NodeView])[] = []
   const onTransition = (transition: Transition): void => {
-    if (transition.type !== 'started' && transition.type !== 'stepped')
+    if (transition.type !== 'started' && transition.type !== 'stepped') {
       return timeline.add(recorder.handleTransition(transition, truth.length))
+    }
     truth.push([transition.node, nodeViewOf(transition.after, describeBytes)])
     timeline.add(recorder.handleTransition(transition, truth.length))
   }

@@ -3,7 +3,15 @@ import { blankFrame } from '../../../client/visualizer/playback/timeline.ts'
 import { frameAfter } from '../../../client/visualizer/playback/apply-event.ts'
 import type { Event, MessageSummary } from '../../../shared/trace/types.ts'
 
-const message = (type: MessageSummary['type'], yes: boolean | null) => ({ type, from: 'b', to: 'a', term: 3, key: '', entries: 0, yes })
+const message = (type: MessageSummary['type'], yes: boolean | null) => ({
+  type,
+  from: 'b',
+  to: 'a',
+  term: 3,
+  key: '',
+  entries: 0,
+  yes,
+})
 
 function termAfter(now: object, heard: MessageSummary) {
   const steps = [

@@ -138,7 +138,11 @@ test('narrates a split vote and the election after it', async () => {
 })
 
 test('narrates a pre-vote, a farewell, a restart and a pause under the rules of real tabs', async () => {
-  const actions = [at(450, { do: 'leave', node: 'ana' }), at(700, { do: 'open', node: 'ana' }), at(850, { do: 'pause', node: 'dov' })]
+  const actions = [
+    at(450, { do: 'leave', node: 'ana' }),
+    at(700, { do: 'open', node: 'ana' }),
+    at(850, { do: 'pause', node: 'dov' }),
+  ]
   expect(await narrate({ rules: 'ours', actions }, 850)).toMatchInlineSnapshot(`
     [
       "Ana timed out waiting for a leader. It asks whether it could win term 1.",
@@ -162,9 +166,14 @@ test('narrates a pre-vote, a farewell, a restart and a pause under the rules of 
 })
 
 test('a heartbeat sentence names the members that the heartbeats do not reach', async () => {
-  const actions = [at(300, { do: 'cut', some: ['ana', 'ben'], others: ['chi', 'dov', 'eve'] }), at(400, { do: 'crash', node: 'ben' })]
+  const actions = [
+    at(300, { do: 'cut', some: ['ana', 'ben'], others: ['chi', 'dov', 'eve'] }),
+    at(400, { do: 'crash', node: 'ben' }),
+  ]
   const recording = await recordPractice({ seed: 1, nodes: 5, rules: 'paper', actions }, 450)
-  const beats = narrateAll(recording).flatMap(({ kind, text }) => (kind === 'heartbeat' && text.startsWith('Ana') ? [text] : []))
+  const beats = narrateAll(recording).flatMap(({ kind, text }) =>
+    kind === 'heartbeat' && text.startsWith('Ana') ? [text] : [],
+  )
   expect([...new Set(beats)]).toEqual([
     'Ana sends heartbeats, which reset the others’ timers.',
     'Ana sends heartbeats. They do not reach Chi, Dov and Eve.',
@@ -193,7 +202,9 @@ test('R5: an entry of an earlier term is narrated as committed through an entry 
     at(0, { do: 'add', node: other!, text: 'Rope' }),
     at(30, { do: 'crash', node: leader }),
   ])
-  const commits = withoutHeartbeats(narrateAll(recording)).filter((text) => text.includes('committed') && text.includes('“Rope”'))
+  const commits = withoutHeartbeats(narrateAll(recording)).filter(
+    (text) => text.includes('committed') && text.includes('“Rope”'),
+  )
   expect(commits[0]).toMatch(
     /^\w+ knows that a majority has stored an entry of its own term\. That entry and all earlier ones are now committed: “Rope”\.$/,
   )
@@ -211,8 +222,13 @@ test('edits that are forwarded at the same time share one sentence', () => {
   const said = [1, 2].map(
     (nth) => ({ type: 'Propose', from: 'ben', to: 'ana', term: 1, key: `s.${nth}`, entries: nth, yes: null }) as const,
   )
-  const events = said.map((message) => ({ is: 'turn', at: 5, node: 'ben', heard: [], said: [message], now: {} }) as const)
-  const from = frameOf({ nodes: [drawn('ana'), drawn('ben')], edits: [{ id: 's.1', text: 'Rope', askedOf: 'ben', agreed: false }] })
+  const events = said.map(
+    (message) => ({ is: 'turn', at: 5, node: 'ben', heard: [], said: [message], now: {} }) as const,
+  )
+  const from = frameOf({
+    nodes: [drawn('ana'), drawn('ben')],
+    edits: [{ id: 's.1', text: 'Rope', askedOf: 'ben', agreed: false }],
+  })
   const texts = narrateAll({ version: 1, crew: PARTICIPANTS, from, events }).map(({ text }) => text)
   expect(texts).toEqual(['Ben sends “Rope” and 2 more to the leader, Ana.'])
 })
@@ -221,7 +237,10 @@ test('R23: a follower that commits before its leader is said to know the majorit
   const log = { first: 1, cells: [entry(1, 'Rope')] }
   const events = [{ is: 'turn', at: 5, node: 'ben', heard: [], said: [], now: { commitIndex: 1 } }] as const
   const textsAt = (commitIndex: number): readonly string[] => {
-    const nodes = [drawn('ana', { role: 'leader', log, commitIndex }), drawn('ben', { leader: 'ana', log, commitIndex: 0 })]
+    const nodes = [
+      drawn('ana', { role: 'leader', log, commitIndex }),
+      drawn('ben', { leader: 'ana', log, commitIndex: 0 }),
+    ]
     return narrateAll({ version: 1, crew: PARTICIPANTS, from: frameOf({ nodes }), events }).map(({ text }) => text)
   }
   expect(textsAt(0).at(-1)).toBe('Ben knows that a majority has stored “Rope”, so it is committed.')

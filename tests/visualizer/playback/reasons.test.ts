@@ -9,9 +9,14 @@ test('M9: a leader that steps down after its removal is narrated as removed, not
   const ana = drawn('ana', { role: 'leader', leader: 'ana', deadline: null })
   const turn = (now: Partial<NodeView>): Event => ({ is: 'turn', at: 5, node: 'ana', heard: [], said: [], now })
   const textOf = (event: Event): string =>
-    narrateAll({ version: 1, crew: PARTICIPANTS, from: frameOf({ nodes: [ana, drawn('ben')] }), events: [event] })[0]!.text
-  expect(textOf(turn({ role: 'follower', leader: null, voters: ['ben', 'chi'] }))).toBe('Ana is no longer a voter and becomes a follower.')
-  expect(textOf(turn({ role: 'follower', leader: null }))).toBe('Ana got no response from a majority and becomes a follower.')
+    narrateAll({ version: 1, crew: PARTICIPANTS, from: frameOf({ nodes: [ana, drawn('ben')] }), events: [event] })[0]!
+      .text
+  expect(textOf(turn({ role: 'follower', leader: null, voters: ['ben', 'chi'] }))).toBe(
+    'Ana is no longer a voter and becomes a follower.',
+  )
+  expect(textOf(turn({ role: 'follower', leader: null }))).toBe(
+    'Ana got no response from a majority and becomes a follower.',
+  )
 })
 
 test('L1: the narration of a leadership transfer names the target', () => {
@@ -24,7 +29,11 @@ test('L1: the narration of a leadership transfer names the target', () => {
 })
 
 test('a learner that rediscovers its leader is narrated once per term, and a voter every time', () => {
-  const nodes = [drawn('ana', { role: 'leader', deadline: null }), drawn('ben'), drawn('chi', { voters: ['ana', 'ben'] })]
+  const nodes = [
+    drawn('ana', { role: 'leader', deadline: null }),
+    drawn('ben'),
+    drawn('chi', { voters: ['ana', 'ben'] }),
+  ]
   const turn = (at: number, node: string, leader: string | null, term = 1): Event => ({
     is: 'turn',
     at,
@@ -36,7 +45,12 @@ test('a learner that rediscovers its leader is narrated once per term, and a vot
   const events = ['chi', 'ben'].flatMap((node, nth) =>
     [0, 200, 400].flatMap((at) => [turn(nth * 1_000 + at + 1, node, 'ana'), turn(nth * 1_000 + at + 100, node, null)]),
   )
-  const texts = narrateAll({ version: 1, crew: PARTICIPANTS, from: frameOf({ nodes }), events: [...events, turn(3_000, 'chi', 'ben', 2)] })
+  const texts = narrateAll({
+    version: 1,
+    crew: PARTICIPANTS,
+    from: frameOf({ nodes }),
+    events: [...events, turn(3_000, 'chi', 'ben', 2)],
+  })
   expect(texts.map(({ text }) => text)).toEqual([
     'Chi follows Ana in term 1.',
     ...Array<string>(3).fill('Ben follows Ana in term 1.'),
@@ -91,7 +105,12 @@ test('the narration never reports a leader silence of 0 ms', () => {
     { ...turn, said: [], now: { leader: 'ana', deadline: 5 } },
     { ...turn, said: [asks], now: { role: 'pre-candidate', leader: null, deadline: 300 } },
   ] as const
-  const [last] = narrateAll({ version: 1, crew: PARTICIPANTS, from: frameOf({ nodes: [drawn('ana'), drawn('ben')] }), events }).slice(-1)
+  const [last] = narrateAll({
+    version: 1,
+    crew: PARTICIPANTS,
+    from: frameOf({ nodes: [drawn('ana'), drawn('ben')] }),
+    events,
+  }).slice(-1)
   expect(last?.text).toContain('Ben timed out waiting for a leader. It asks whether it could win term 2.')
 })
 
@@ -100,11 +119,25 @@ test('a failed candidate gives its lost election as the reason for its next pre-
   const timeoutNow = { type: 'TimeoutNow', from: 'ben', to: 'ana', term: 1, key: '', entries: 0, yes: null } as const
   const turn = { is: 'turn', node: 'ana' } as const
   const events: readonly Event[] = [
-    { ...turn, at: 5, heard: [timeoutNow], said: [{ ...asks, term: 2, key: '2' }], now: { role: 'candidate', term: 2, deadline: 205 } },
-    { ...turn, at: 205, heard: [], said: [{ ...asks, term: 3, key: 'pre 3' }], now: { role: 'pre-candidate', deadline: 400 } },
+    {
+      ...turn,
+      at: 5,
+      heard: [timeoutNow],
+      said: [{ ...asks, term: 2, key: '2' }],
+      now: { role: 'candidate', term: 2, deadline: 205 },
+    },
+    {
+      ...turn,
+      at: 205,
+      heard: [],
+      said: [{ ...asks, term: 3, key: 'pre 3' }],
+      now: { role: 'pre-candidate', deadline: 400 },
+    },
   ]
   expect(
-    narrateAll({ version: 1, crew: PARTICIPANTS, from: frameOf({ nodes: [drawn('ana'), drawn('ben')] }), events }).map(({ text }) => text),
+    narrateAll({ version: 1, crew: PARTICIPANTS, from: frameOf({ nodes: [drawn('ana'), drawn('ben')] }), events }).map(
+      ({ text }) => text,
+    ),
   ).toEqual([
     'Ana is asked to take over as leader. It requests votes for term 2.',
     'Ana did not win term 2 within 200 ms. It asks whether it could win term 3.',

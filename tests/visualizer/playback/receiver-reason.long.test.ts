@@ -22,7 +22,15 @@ test('in practice runs with faults, each reason of the paper occurs and is what 
   const expected: readonly Reason['is'][] = [
     ...(['lost', 'stale-term', 'granted', 'already-voted', 'log-behind', 'has-leader'] as const),
     ...(['no-entry', 'other-term', 'heartbeat', 'appended', 'overwrote', 'had-entries'] as const),
-    ...(['snapshot-installed', 'snapshot-incomplete', 'stepped-down', 'outdated', 'vote-refused', 'vote-counted', 'majority'] as const),
+    ...([
+      'snapshot-installed',
+      'snapshot-incomplete',
+      'stepped-down',
+      'outdated',
+      'vote-refused',
+      'vote-counted',
+      'majority',
+    ] as const),
     ...(['matched', 'committed', 'earlier-term', 'confirmed', 'stepped-back', 'rejection-ignored', 'refused'] as const),
   ]
   expect(expected.filter((is) => !counts.has(is))).toEqual([])
@@ -31,7 +39,15 @@ test('in practice runs with faults, each reason of the paper occurs and is what 
 
 test('in a recording without fields, as real tabs make it, the reasons are still true', () => {
   const counts = checkReasons('plain', runs.slice(0, 4))
-  const expected = ['granted', 'log-behind', 'no-entry', 'other-term', 'overwrote', 'committed', 'stepped-back'] as const
+  const expected = [
+    'granted',
+    'log-behind',
+    'no-entry',
+    'other-term',
+    'overwrote',
+    'committed',
+    'stepped-back',
+  ] as const
   expect(expected.filter((is) => !counts.has(is))).toEqual([])
 })
 
@@ -49,14 +65,25 @@ test('recorded fields are those of the real message, and derived fields agree wi
       } else if (message?.type === 'AppendEntries') {
         const { prevLogIndex, prevLogTerm, leaderCommit } = message
         const entries = message.entries.map(({ index, term }) => ({ index: drawn(index), term }))
-        expect(fields).toMatchObject({ prevLogIndex: drawn(prevLogIndex), prevLogTerm, entries, leaderCommit: drawn(leaderCommit) })
+        expect(fields).toMatchObject({
+          prevLogIndex: drawn(prevLogIndex),
+          prevLogTerm,
+          entries,
+          leaderCommit: drawn(leaderCommit),
+        })
       } else if (message?.type === 'InstallSnapshot') {
         const done = message.offset + message.bytes.length === message.size
-        expect(fields).toMatchObject({ lastIncludedIndex: drawn(message.index), lastIncludedTerm: message.lastTerm, done })
+        expect(fields).toMatchObject({
+          lastIncludedIndex: drawn(message.index),
+          lastIncludedTerm: message.lastTerm,
+          done,
+        })
       }
     }
   }
-  expect([...derivedNames]).toEqual(expect.arrayContaining(['lastLogIndex', 'lastLogTerm', 'prevLogTerm', 'entries', 'leaderCommit']))
+  expect([...derivedNames]).toEqual(
+    expect.arrayContaining(['lastLogIndex', 'lastLogTerm', 'prevLogTerm', 'entries', 'leaderCommit']),
+  )
 })
 
 test('a message has no reason before it arrives', () => {

@@ -5,7 +5,12 @@ import { reasonOf } from '../../../client/visualizer/playback/reason.ts'
 import type { Reason } from '../../../client/visualizer/playback/reason-types.ts'
 import { frameAt, RecordingTimeline } from '../../../client/visualizer/playback/timeline.ts'
 import { DetailedRecorder } from '../../../client/visualizer/practice/detailed-recorder.ts'
-import { PARTICIPANTS, PracticeSimulation, recordPractice, type Practice } from '../../../client/visualizer/practice/simulation.ts'
+import {
+  PARTICIPANTS,
+  PracticeSimulation,
+  recordPractice,
+  type Practice,
+} from '../../../client/visualizer/practice/simulation.ts'
 import type { Transition } from '../../../shared/host/transition.ts'
 import { handleRequestVote, handleVoteReply, isUpToDate } from '../../../shared/raft/election.ts'
 import { handleFarewell } from '../../../shared/raft/farewell.ts'
@@ -64,10 +69,16 @@ export function practiceOf(seed: number): Practice {
       ],
     ])
     actions.push({ at, action: fault })
-    for (const [k, id] of ids.entries()) actions.push({ at: at + 5 + 30 * k, action: { do: 'add', node: id, text: `Item ${at} ${k}` } })
+    for (const [k, id] of ids.entries()) {
+      actions.push({ at: at + 5 + 30 * k, action: { do: 'add', node: id, text: `Item ${at} ${k}` } })
+    }
     actions.push({ at: at + 500, action: repair })
   }
-  const setup = [{}, { settings: { appendBytes: 1 } }, { settings: { logTail: 1, chunkBytes: 200 }, snapshotAfter: 300 }][seed % 3]!
+  const setup = [
+    {},
+    { settings: { appendBytes: 1 } },
+    { settings: { logTail: 1, chunkBytes: 200 }, snapshotAfter: 300 },
+  ][seed % 3]!
   return { seed, nodes: 5, rules: seed % 2 === 0 ? 'paper' : 'ours', setup, actions }
 }
 
@@ -78,25 +89,41 @@ export async function directedPractices(): Promise<readonly Practice[]> {
   const leaderAt = async (actions: Practice['actions'], at: number): Promise<string> =>
     leaderIn(frameAt(await recordPractice({ ...base, actions }, at), at))!.id
   const timed = (at: number, action: UserAction): Practice['actions'][number] => ({ at, action })
-  const cutOff = (...some: string[]): UserAction => ({ do: 'cut', some, others: ids.filter((id) => !some.includes(id)) })
+  const cutOff = (...some: string[]): UserAction => ({
+    do: 'cut',
+    some,
+    others: ids.filter((id) => !some.includes(id)),
+  })
   const adds = (at: number, node: string, count: number): Practice['actions'] =>
     Array.from({ length: count }, (_, k) => timed(at + 10 * k, { do: 'add', node, text: `Item ${k}` }))
   const leader = await leaderAt([], 600)
   const [follower, other] = ids.filter((id) => id !== leader) as [string, string]
   const isolated = [timed(600, cutOff(leader)), ...adds(605, leader, 3)]
-  const conflict = [...isolated, timed(1_300, { do: 'crash', node: await leaderAt(isolated, 1_300) }), timed(1_301, { do: 'mend' })]
+  const conflict = [
+    ...isolated,
+    timed(1_300, { do: 'crash', node: await leaderAt(isolated, 1_300) }),
+    timed(1_301, { do: 'mend' }),
+  ]
   const inherited = [
     timed(600, cutOff(leader, follower)),
     ...adds(605, leader, 2),
     ...[leader, other].map((node) => timed(660, { do: 'crash', node })),
     timed(661, { do: 'mend' }),
   ]
-  const absent = [timed(600, { do: 'crash', node: follower }), ...adds(1_000, leader, 40), timed(2_000, { do: 'open', node: follower })]
+  const absent = [
+    timed(600, { do: 'crash', node: follower }),
+    ...adds(1_000, leader, 40),
+    timed(2_000, { do: 'open', node: follower }),
+  ]
   return [
     { ...base, actions: conflict },
     { ...base, actions: inherited, setup: { settings: { appendBytes: 1 } } },
     { ...base, actions: absent, setup: { settings: { logTail: 1, chunkBytes: 200 }, snapshotAfter: 300 } },
-    { ...base, actions: [...adds(600, follower, 3), ...adds(600, other, 3)], setup: { settings: { uncommittedMax: 1 } } },
+    {
+      ...base,
+      actions: [...adds(600, follower, 3), ...adds(600, other, 3)],
+      setup: { settings: { uncommittedMax: 1 } },
+    },
   ]
 }
 
@@ -123,17 +150,29 @@ function handledIn(transition: Transition, now: number): readonly Handled[] {
     if (input.type !== 'message') return []
     const [before, sent] = [copy(turn.node), turn.sent.length]
     handle(turn, input.message)
-    return [{ message: input.message, before, after: copy(turn.node), end: transition.after, reply: turn.sent[sent]?.message }]
+    return [
+      {
+        message: input.message,
+        before,
+        after: copy(turn.node),
+        end: transition.after,
+        reply: turn.sent[sent]?.message,
+      },
+    ]
   })
 }
 
 function withoutDetails(recording: Recording): Recording {
   const details = ['fields', 'lastApplied', 'snapshotIndex', 'progress']
-  return JSON.parse(JSON.stringify(recording, (key, value: unknown) => (details.includes(key) ? undefined : value))) as Recording
+  return JSON.parse(
+    JSON.stringify(recording, (key, value: unknown) => (details.includes(key) ? undefined : value)),
+  ) as Recording
 }
 
 function flightsIn(timeline: RecordingTimeline): readonly Flight[] {
-  const times = new Set(timeline.events.flatMap((event) => (event.is === 'turn' && event.said.length > 0 ? [event.at] : [])))
+  const times = new Set(
+    timeline.events.flatMap((event) => (event.is === 'turn' && event.said.length > 0 ? [event.at] : [])),
+  )
   return [...times].flatMap((at) => timeline.frameAt(at).flights.filter(({ left }) => left === at))
 }
 
@@ -150,13 +189,19 @@ export async function recordRun(practice: Practice): Promise<Run> {
     const name = nameOf(summarizeMessage(one.message))
     handled.set(name, [...(handled.get(name) ?? []), one])
   }
-  return { timeline, plain: new RecordingTimeline(withoutDetails(timeline.recording)), flights: flightsIn(timeline), handled }
+  return {
+    timeline,
+    plain: new RecordingTimeline(withoutDetails(timeline.recording)),
+    flights: flightsIn(timeline),
+    handled,
+  }
 }
 
 export const drawn = (index: number): number => Math.max(0, index - HIDDEN)
 
 function isTrue(reason: Reason, { message, before, after, end, reply }: Handled): boolean {
-  const progressIn = ({ role }: RaftNode): Progress | undefined => (role.name === 'leader' ? role.progress.get(message.from) : undefined)
+  const progressIn = ({ role }: RaftNode): Progress | undefined =>
+    role.name === 'leader' ? role.progress.get(message.from) : undefined
   const [was, known] = [progressIn(before), progressIn(after)]
   const isRejected = reply?.type === 'AppendEntriesReply' && !reply.result.success
   const isGranted = reply?.type === 'RequestVoteReply' && reply.granted
@@ -167,10 +212,17 @@ function isTrue(reason: Reason, { message, before, after, end, reply }: Handled)
   const votesIn = ({ role }: RaftNode): number => ('granted' in role ? role.granted.size + 1 : 0)
   const needed = Math.floor(configurationOf(before).voters.length / 2) + 1
   const holders = (index: number): number =>
-    after.role.name === 'leader' ? [...after.role.progress.values()].filter(({ matchIndex }) => matchIndex >= index + HIDDEN).length + 1 : 0
+    after.role.name === 'leader'
+      ? [...after.role.progress.values()].filter(({ matchIndex }) => matchIndex >= index + HIDDEN).length + 1
+      : 0
   switch (reason.is) {
     case 'stale-term':
-      return message.term < before.currentTerm && reason.currentTerm === before.currentTerm && !isGranted && after.log === before.log
+      return (
+        message.term < before.currentTerm &&
+        reason.currentTerm === before.currentTerm &&
+        !isGranted &&
+        after.log === before.log
+      )
     case 'granted':
       return isGranted
     case 'already-voted':
@@ -180,12 +232,23 @@ function isTrue(reason: Reason, { message, before, after, end, reply }: Handled)
       return isRefusedVote && !isUpToDate(message, before) && isOwnLog
     }
     case 'has-leader':
-      return isRefusedVote && (before.role.name === 'leader' || (before.role.name === 'follower' && before.role.heardAt > -Infinity))
+      return (
+        isRefusedVote &&
+        (before.role.name === 'leader' || (before.role.name === 'follower' && before.role.heardAt > -Infinity))
+      )
     case 'no-entry':
-      return isAppend && isRejected && before.log.lastIndex < message.prevLogIndex && drawn(before.log.lastIndex) === reason.lastLogIndex
+      return (
+        isAppend &&
+        isRejected &&
+        before.log.lastIndex < message.prevLogIndex &&
+        drawn(before.log.lastIndex) === reason.lastLogIndex
+      )
     case 'other-term':
       return (
-        isAppend && isRejected && before.log.termAt(reason.prevLogIndex + HIDDEN) === reason.term && reason.term !== message.prevLogTerm
+        isAppend &&
+        isRejected &&
+        before.log.termAt(reason.prevLogIndex + HIDDEN) === reason.term &&
+        reason.term !== message.prevLogTerm
       )
     case 'heartbeat':
       return isAppend && !isRejected && message.entries.length === 0
@@ -194,7 +257,8 @@ function isTrue(reason: Reason, { message, before, after, end, reply }: Handled)
     case 'appended':
     case 'overwrote': {
       const from = after.log.divergence(before.log)
-      const isChanged = after.log !== before.log && drawn(from) === reason.from && drawn(after.log.lastIndex) === reason.to
+      const isChanged =
+        after.log !== before.log && drawn(from) === reason.from && drawn(after.log.lastIndex) === reason.to
       return isChanged && from <= before.log.lastIndex === (reason.is === 'overwrote')
     }
     case 'snapshot-installed':
@@ -207,21 +271,34 @@ function isTrue(reason: Reason, { message, before, after, end, reply }: Handled)
       return after.role.name === 'follower' && after.currentTerm === reason.term && reason.term > before.currentTerm
     case 'outdated':
       if (message.type !== 'RequestVoteReply') return was === undefined || message.term < before.currentTerm
-      return votesIn(before) >= needed || (votesIn(after) === votesIn(before) && after.currentTerm === before.currentTerm)
+      return (
+        votesIn(before) >= needed || (votesIn(after) === votesIn(before) && after.currentTerm === before.currentTerm)
+      )
     case 'vote-refused':
       return message.type === 'RequestVoteReply' && !message.granted && after.currentTerm === before.currentTerm
     case 'vote-counted':
       return reason.votes === votesIn(after) && reason.needed === needed && reason.votes < needed
     case 'majority':
       return (
-        votesIn(before) === needed - 1 && reason.votes === needed && (end.role.name === 'leader' || after.currentTerm > before.currentTerm)
+        votesIn(before) === needed - 1 &&
+        reason.votes === needed &&
+        (end.role.name === 'leader' || after.currentTerm > before.currentTerm)
       )
     case 'matched':
       return isAck && known !== undefined && drawn(known.matchIndex) >= reason.matchIndex
     case 'confirmed':
-      return isAck && known !== undefined && drawn(known.matchIndex) === reason.matchIndex && drawn(was!.matchIndex) === reason.matchIndex
+      return (
+        isAck &&
+        known !== undefined &&
+        drawn(known.matchIndex) === reason.matchIndex &&
+        drawn(was!.matchIndex) === reason.matchIndex
+      )
     case 'committed':
-      return drawn(end.commitIndex) === reason.commitIndex && end.commitIndex > before.commitIndex && holders(reason.commitIndex) >= needed
+      return (
+        drawn(end.commitIndex) === reason.commitIndex &&
+        end.commitIndex > before.commitIndex &&
+        holders(reason.commitIndex) >= needed
+      )
     case 'earlier-term': {
       const isEarlier = after.log.termAt(reason.matchIndex + HIDDEN) === reason.term && reason.term < after.currentTerm
       return isEarlier && holders(reason.matchIndex) >= needed && drawn(end.commitIndex) < reason.matchIndex
@@ -253,7 +330,8 @@ export function checkReasons(which: 'timeline' | 'plain', checked: readonly Run[
       const reason = reasonOf(timeline, flight)
       if (flight.arrives !== null || reason.is === 'lost') counts.set(reason.is, (counts.get(reason.is) ?? 0) + 1)
       const copies = handled.get(nameOf(flight)) ?? []
-      const isRight = flight.arrives === null ? ['lost', 'unknown'].includes(reason.is) : copies.some((one) => isTrue(reason, one))
+      const isRight =
+        flight.arrives === null ? ['lost', 'unknown'].includes(reason.is) : copies.some((one) => isTrue(reason, one))
       if (!isRight) wrong.push(`run ${k} at ${flight.arrives}: ${nameOf(flight)}: ${JSON.stringify(reason)}`)
     }
   }

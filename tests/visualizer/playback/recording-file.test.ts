@@ -1,7 +1,11 @@
 /** Checks that an untrusted recording file is either read completely or refused with a reason. */
 import { beforeAll, describe, expect, test } from 'vitest'
 import { LIMITS } from '../../../shared/limits.ts'
-import { readRecording, anonymizeRecording, writeRecording } from '../../../client/visualizer/playback/recording-file.ts'
+import {
+  readRecording,
+  anonymizeRecording,
+  writeRecording,
+} from '../../../client/visualizer/playback/recording-file.ts'
 import { frameAt } from '../../../client/visualizer/playback/timeline.ts'
 import { narrateAll } from '../../support/narrate.ts'
 import type { Recording } from '../../../shared/trace/types.ts'
@@ -35,18 +39,34 @@ test('a recording is unchanged by writing and reading it', () => {
 describe('invalid recording files', () => {
   test.each<readonly [string, (good: Recording) => unknown, string]>([
     ['an empty file', () => '', 'This file is no recording, or only a part of one.'],
-    ['a truncated file', (good) => writeRecording(good).slice(0, 5_000), 'This file is no recording, or only a part of one.'],
+    [
+      'a truncated file',
+      (good) => writeRecording(good).slice(0, 5_000),
+      'This file is no recording, or only a part of one.',
+    ],
     ['JSON of another format', () => ({ items: [] }), 'This file is no recording: version is wrong.'],
     ['JSON that is not an object', () => 7, 'This file is no recording.'],
-    ['a recording of a newer version', (good) => ({ ...good, version: 3, more: 1 }), 'A newer version of Flotilla wrote this recording.'],
+    [
+      'a recording of a newer version',
+      (good) => ({ ...good, version: 3, more: 1 }),
+      'A newer version of Flotilla wrote this recording.',
+    ],
     ['an unknown field', (good) => ({ ...good, more: 1 }), 'This file is no recording: more is wrong.'],
     [
       'a time that is not a number',
       (good) => ({ ...good, from: { ...good.from, at: null } }),
       'This file is no recording: from.at is wrong.',
     ],
-    ['an unknown role', (good) => withFirst(good, { role: 'king' }), 'This file is no recording: events.0.now.role is wrong.'],
-    ['events out of order', (good) => ({ ...good, events: good.events.toReversed() }), 'This file is no recording: events is wrong.'],
+    [
+      'an unknown role',
+      (good) => withFirst(good, { role: 'king' }),
+      'This file is no recording: events.0.now.role is wrong.',
+    ],
+    [
+      'events out of order',
+      (good) => ({ ...good, events: good.events.toReversed() }),
+      'This file is no recording: events is wrong.',
+    ],
     ['an oversized file', () => ' '.repeat(LIMITS.recordingText + 1), 'This file is too large for a recording.'],
   ])('readRecording refuses %s, and gives the reason', (_, change, why) => {
     expect(refusalOf(change(recording))).toBe(why)
@@ -65,7 +85,8 @@ test('a randomly damaged recording is either refused, or can be drawn and narrat
   for (let round = 0; round < 300; round++) {
     const at = prng.below(text.length)
     const other = prng.below(text.length)
-    const damaged = text.slice(0, at) + prng.pick(['', '0', '9', '-', 'x', '"', text.slice(other, other + 1)]) + text.slice(at + 1)
+    const damaged =
+      text.slice(0, at) + prng.pick(['', '0', '9', '-', 'x', '"', text.slice(other, other + 1)]) + text.slice(at + 1)
     const read = readRecording(damaged)
     if (!read.ok) continue
     opened++

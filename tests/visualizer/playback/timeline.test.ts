@@ -4,11 +4,24 @@ import { RecordingTimeline, blankFrame, frameAt } from '../../../client/visualiz
 import type { Event, MessageSummary } from '../../../shared/trace/types.ts'
 import { recordPractice } from '../../../client/visualizer/practice/simulation.ts'
 
-const beat = (key: string): MessageSummary => ({ type: 'AppendEntries', from: 'ana', to: 'ben', term: 1, key, entries: 0, yes: null })
-const step = (at: number, node: string, notes: Partial<Pick<Extract<Event, { is: 'turn' }>, 'heard' | 'said' | 'now'>>): Event => {
+const beat = (key: string): MessageSummary => ({
+  type: 'AppendEntries',
+  from: 'ana',
+  to: 'ben',
+  term: 1,
+  key,
+  entries: 0,
+  yes: null,
+})
+const step = (
+  at: number,
+  node: string,
+  notes: Partial<Pick<Extract<Event, { is: 'turn' }>, 'heard' | 'said' | 'now'>>,
+): Event => {
   return { at, is: 'turn', node, heard: [], said: [], now: {}, ...notes }
 }
-const timelineOf = (...events: readonly Event[]): RecordingTimeline => new RecordingTimeline({ crew: [], from: blankFrame(0), events })
+const timelineOf = (...events: readonly Event[]): RecordingTimeline =>
+  new RecordingTimeline({ crew: [], from: blankFrame(0), events })
 const flights = (timeline: RecordingTimeline, at: number): readonly string[] =>
   timeline.frameAt(at).flights.map(({ key, left, arrives }) => `${key}: ${left} to ${arrives}`)
 

@@ -35,18 +35,30 @@ const node = ({ nodes }: ClusterFrame, id: string): DrawnNode => nodes.find((one
 
 /** Each log as the terms of its entries, each followed by its item if it has one. */
 function logs({ nodes }: ClusterFrame): Record<string, string> {
-  return Object.fromEntries(nodes.map(({ id, log }) => [id, log.cells.map(({ term, text }) => `${term}${text}`).join(' ')]))
+  return Object.fromEntries(
+    nodes.map(({ id, log }) => [id, log.cells.map(({ term, text }) => `${term}${text}`).join(' ')]),
+  )
 }
 
 function cuts({ faults }: ClusterFrame): readonly string[] {
-  return faults.map((fault) => (fault.do === 'cut' ? `${fault.some.toSorted().join()} | ${fault.others.toSorted().join()}` : fault.do))
+  return faults.map((fault) =>
+    fault.do === 'cut' ? `${fault.some.toSorted().join()} | ${fault.others.toSorted().join()}` : fault.do,
+  )
 }
 
 test('Next alone shows an entry on a majority being overwritten, and every sentence of the figure-8 scenario is true', async () => {
   const run = await begin(FIGURE_8, 'paper')
   const shown = await walk(run, () => run.next())
   expect(shown.map(({ nth }) => nth)).toEqual([0, 1, 2, 3, 4, 5, 6])
-  const [minority, rival, again, majority, votes, overwritten, safe] = shown as [Shown, Shown, Shown, Shown, Shown, Shown, Shown]
+  const [minority, rival, again, majority, votes, overwritten, safe] = shown as [
+    Shown,
+    Shown,
+    Shown,
+    Shown,
+    Shown,
+    Shown,
+    Shown,
+  ]
   const { timeline } = run.source
   const turns = timeline.events.filter((event) => event.is === 'turn')
   const sent = turns.flatMap(({ said }) => said)
@@ -54,7 +66,9 @@ test('Next alone shows an entry on a majority being overwritten, and every sente
     turns.flatMap(({ at, heard }) => (at > from && at <= to ? heard : []))
   const indexesSent = (to: string, term: number): readonly (readonly [number, number])[] =>
     received(0, Infinity).flatMap((one) =>
-      one.to === to && one.term === term ? (one.fields?.entries ?? []).map((entry) => [entry.index, entry.term] as const) : [],
+      one.to === to && one.term === term
+        ? (one.fields?.entries ?? []).map((entry) => [entry.index, entry.term] as const)
+        : [],
     )
 
   expect(minority.text).toMatch(
@@ -65,30 +79,49 @@ test('Next alone shows an entry on a majority being overwritten, and every sente
   expect(logs(minority.frame)).toEqual({ ana: '1 1Rope', ben: '1', chi: '1 1Rope', dov: '1', eve: '1' })
   expect(Math.max(...sent.map(({ entries }) => entries))).toBe(1)
 
-  expect(rival.text).toMatch(/^Eve wins term 2 .* a different entry at index 2\. It is cut off before anyone receives that entry/)
+  expect(rival.text).toMatch(
+    /^Eve wins term 2 .* a different entry at index 2\. It is cut off before anyone receives that entry/,
+  )
   expect(node(rival.frame, 'eve')).toMatchObject({ role: 'leader', term: 2 })
   expect(logs(rival.frame)).toEqual({ ...logs(minority.frame), eve: '1 2' })
   expect(cuts(again.frame)).toEqual(['eve | ana,ben,chi,dov'])
 
-  expect(again.text).toMatch(/^Chi leads again, in term 3, and writes an empty entry at index 3\. It must first copy “Rope” to Ben and Dov/)
+  expect(again.text).toMatch(
+    /^Chi leads again, in term 3, and writes an empty entry at index 3\. It must first copy “Rope” to Ben and Dov/,
+  )
   expect(node(again.frame, 'chi')).toMatchObject({ role: 'leader', term: 3 })
   expect(node(again.frame, 'chi').log.cells[2]).toMatchObject({ term: 3, kind: 'noop' })
   expect(logs(again.frame)).toMatchObject({ ben: '1', dov: '1', eve: '1 2' })
   for (const voter of ['ben', 'dov']) expect(indexesSent(voter, 3)).toContainEqual([2, 1])
 
-  expect(majority.text).toMatch(/^“Rope” is on a majority \(see matchIndex\), yet commitIndex stays 1: .* term 3 reaches Ben and Dov/)
+  expect(majority.text).toMatch(
+    /^“Rope” is on a majority \(see matchIndex\), yet commitIndex stays 1: .* term 3 reaches Ben and Dov/,
+  )
   expect(majority.inspect).toEqual({ node: 'chi' })
-  expect(logs(majority.frame)).toEqual({ ana: '1 1Rope 3', ben: '1 1Rope', chi: '1 1Rope 3', dov: '1 1Rope', eve: '1 2' })
+  expect(logs(majority.frame)).toEqual({
+    ana: '1 1Rope 3',
+    ben: '1 1Rope',
+    chi: '1 1Rope 3',
+    dov: '1 1Rope',
+    eve: '1 2',
+  })
   const matches = node(majority.frame, 'chi').progress!.map(({ matchIndex }) => matchIndex)
   expect(matches.filter((index) => index >= 2).length + 1).toBeGreaterThanOrEqual(3)
   expect(cuts(votes.frame)).toEqual(cuts(minority.frame))
   expect(logs(votes.frame)).toEqual(logs(majority.frame))
 
-  expect(votes.text).toMatch(/^Eve asks with lastLogTerm 2, and the logs of Ben and Dov end in term 1\. .* both vote for Eve\.$/)
-  expect(votes.inspect).toMatchObject({ message: { type: 'RequestVote', from: 'eve', to: 'ben', fields: { lastLogTerm: 2 } } })
+  expect(votes.text).toMatch(
+    /^Eve asks with lastLogTerm 2, and the logs of Ben and Dov end in term 1\. .* both vote for Eve\.$/,
+  )
+  expect(votes.inspect).toMatchObject({
+    message: { type: 'RequestVote', from: 'eve', to: 'ben', fields: { lastLogTerm: 2 } },
+  })
   expect(votes.frame.flights).toContainEqual(expect.objectContaining({ type: 'RequestVote', from: 'eve', to: 'ben' }))
   const replies = received(votes.since, overwritten.since).filter(({ type }) => type === 'RequestVoteReply')
-  expect(replies.map(({ from, to, yes }) => `${from} ${to} ${yes}`).toSorted()).toEqual(['ben eve true', 'dov eve true'])
+  expect(replies.map(({ from, to, yes }) => `${from} ${to} ${yes}`).toSorted()).toEqual([
+    'ben eve true',
+    'dov eve true',
+  ])
   expect(majority.question!.text).toBe('Eve lacks “Rope”. Will Ben and Dov, who have it, vote for Eve?')
   expect(majority.question!.answers[majority.question!.right]).toMatch(/^Yes/)
   expect(votes.outcomeOf).toEqual(majority.question)
@@ -117,7 +150,9 @@ test('had the entry of term 3 reached a majority, the rival would be refused and
   const { practice } = (await findSeed(FIGURE_8, 'paper'))!
   const splitAt = practice.actions.findLast(({ action }) => action.do === 'cut')!.at
   // The same run, but the second split comes a round trip later and stays.
-  const actions = practice.actions.filter(({ at }) => at <= splitAt).map((one) => (one.at === splitAt ? { ...one, at: splitAt + 40 } : one))
+  const actions = practice.actions
+    .filter(({ at }) => at <= splitAt)
+    .map((one) => (one.at === splitAt ? { ...one, at: splitAt + 40 } : one))
   const recording = await recordPractice({ ...practice, actions }, splitAt + 1_500)
   const replies = recording.events
     .flatMap((event) => (event.is === 'turn' && event.at > splitAt ? event.said : []))
@@ -147,7 +182,11 @@ test.each([0, 1, 2, 3, 4, 5])(
     run.do([{ do: 'mend' }])
     await settle(run)
     await walk(run, () => run.next())
-    expect(run.source.newest).toMatchObject({ text: expect.stringMatching(/^You changed the run/), outcomeOf: null, inspect: null })
+    expect(run.source.newest).toMatchObject({
+      text: expect.stringMatching(/^You changed the run/),
+      outcomeOf: null,
+      inspect: null,
+    })
     expect(run.chapter).toBe(run.source.newest)
     run.close()
   },

@@ -1,4 +1,7 @@
-/** Walks the membership and snapshot scenarios by Next alone, and checks each text and answer against the nodes' recorded steps. */
+/**
+ * Walks the membership and snapshot scenarios by Next alone, and checks each text and answer against the nodes'
+ * recorded steps.
+ */
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { messageLabel, nodeStatus } from '../../../client/visualizer/descriptions.ts'
 import { marksOf } from '../../../client/visualizer/lanes.ts'
@@ -34,7 +37,11 @@ interface Walk {
 }
 
 /** Presses Next up to the last step. `instead` gives the user's own actions for the first press at a step. */
-async function walk(scenario: Scenario, rules: 'paper' | 'ours', instead?: (run: Run) => readonly UserAction[]): Promise<Walk> {
+async function walk(
+  scenario: Scenario,
+  rules: 'paper' | 'ours',
+  instead?: (run: Run) => readonly UserAction[],
+): Promise<Walk> {
   const run = await begin(scenario, rules, true)
   const steps: SeenStep[] = []
   for (let presses = 0; presses < PRESSES_MAX; presses++) {
@@ -55,13 +62,22 @@ async function walk(scenario: Scenario, rules: 'paper' | 'ours', instead?: (run:
 const nameOf = (id: string): string => id[0]!.toUpperCase() + id.slice(1)
 const lastIndex = ({ log }: DrawnNode): number => log.first + log.cells.length - 1
 
-/** The nodes from which the leader knew that they had stored `index` when it committed it, itself included, and before that step. */
-function acknowledged({ turns }: Walk, leader: string, index: number): { readonly before: number; readonly atCommit: readonly string[] } {
+/**
+ * The nodes from which the leader knew that they had stored `index` when it committed it, itself included, and before
+ * that step.
+ */
+function acknowledged(
+  { turns }: Walk,
+  leader: string,
+  index: number,
+): { readonly before: number; readonly atCommit: readonly string[] } {
   const own = turns.filter(({ node }) => node === leader)
   const commit = own.findIndex(({ now }) => (now.commitIndex ?? 0) >= index)
   expect(commit).toBeGreaterThan(0)
   const upTo = (end: number): readonly string[] => {
-    const replies = own.slice(0, end).flatMap(({ heard }) => heard.filter(({ fields }) => (fields?.matchIndex ?? 0) >= index))
+    const replies = own
+      .slice(0, end)
+      .flatMap(({ heard }) => heard.filter(({ fields }) => (fields?.matchIndex ?? 0) >= index))
     return [...new Set([leader, ...replies.map(({ from }) => from)])]
   }
   return { before: upTo(commit).length, atCommit: upTo(commit + 1) }
@@ -115,7 +131,9 @@ describe.each(['paper', 'ours'] as const)('under the %s rules', (rules) => {
     expect(leave!.text).toBe(`The change is committed, and Dov is a voter. Now let ${nameOf(leaver)} leave.`)
     expect(leaderAt(leave).commitIndex).toBe(promotion)
 
-    expect(removed!.text).toContain(`${nameOf(leaver)} is removed, and a majority is 2 of 3. Voters change one at a time`)
+    expect(removed!.text).toContain(
+      `${nameOf(leaver)} is removed, and a majority is 2 of 3. Voters change one at a time`,
+    )
     expect(leaderAt(removed).voters.toSorted()).toEqual(['ana', 'ben', 'chi', 'dov'].filter((id) => id !== leaver))
     expect(acknowledged(walked, leader, lastIndex(leaderAt(removed))).atCommit).toHaveLength(2)
     const changes = walked.turns.filter(({ node, now }) => node === leader && now.log !== undefined)
@@ -128,7 +146,9 @@ describe.each(['paper', 'ours'] as const)('under the %s rules', (rules) => {
 
     expect(sentences.join(' ').match(/\w+ (opens|restarts|appends)[^.]*\./g)).toEqual([
       'Dov opens the list for the first time.',
-      ...['2 of 3', '3 of 4', '2 of 3'].map((size) => `${nameOf(leader)} appends a new list of members, in which a majority is ${size}.`),
+      ...['2 of 3', '3 of 4', '2 of 3'].map(
+        (size) => `${nameOf(leader)} appends a new list of members, in which a majority is ${size}.`,
+      ),
     ])
     expect(marksOf(timeline, Infinity).map(({ label }) => label)).toEqual(['opened', 'left'])
   })
@@ -154,7 +174,9 @@ describe.each(['paper', 'ours'] as const)('under the %s rules', (rules) => {
     expect([lastIndex(absentAt(restart)), leaderAt(restart).log.first]).toEqual([1, 5])
 
     const stored = turns.filter(({ node, heard, now }) => node === absent && heard.length > 0 && now.log !== undefined)
-    expect(stored.map(({ heard, now }) => [heard.at(-1)!.type, now.log!.first, now.log!.cells.map(({ text }) => text)])).toEqual([
+    expect(
+      stored.map(({ heard, now }) => [heard.at(-1)!.type, now.log!.first, now.log!.cells.map(({ text }) => text)]),
+    ).toEqual([
       ['InstallSnapshot', 5, []],
       ['AppendEntries', 5, ['Oats']],
     ])
@@ -167,7 +189,9 @@ describe.each(['paper', 'ours'] as const)('under the %s rules', (rules) => {
     expect(sends!.inspect).toMatchObject({ message: { key: flight.key, left: flight.left } })
     expect(legendKinds(sends!.frame).map(messageLabel)).toContain('snapshot')
 
-    expect(installed!.text).toContain(`${who} has replaced its log and its list with the snapshot. Its commitIndex jumps to 4`)
+    expect(installed!.text).toContain(
+      `${who} has replaced its log and its list with the snapshot. Its commitIndex jumps to 4`,
+    )
     expect(installed!.inspect).toEqual({ node: absent })
     expect(absentAt(sends).commitIndex).toBeLessThanOrEqual(1)
     expect([absentAt(installed).commitIndex, lastIndex(absentAt(installed))]).toEqual([4, 4])
@@ -194,12 +218,19 @@ test('the snapshot scenario claims no snapshot if the node returns before the lo
   expect(steps.map(({ text }) => text).join(' ')).not.toMatch(/has replaced|InstallSnapshot/)
 })
 
-test.each([1, 2, 3, 4, 6, 12])('Next alone leads to a snapshot transfer after the user has first added %i items', async (count) => {
-  const { steps } = await walk(SNAPSHOT, 'paper', ({ chapter, playhead }) =>
-    Array.from({ length: chapter.nth === 0 ? count : 0 }, (_, k) => ({ do: 'add', node: leaderIn(playhead.frame)!.id, text: `Own ${k}` })),
-  )
-  expect(steps.at(-1)!.text).toMatch(/has caught up\. Entries after the snapshot/)
-})
+test.each([1, 2, 3, 4, 6, 12])(
+  'Next alone leads to a snapshot transfer after the user has first added %i items',
+  async (count) => {
+    const { steps } = await walk(SNAPSHOT, 'paper', ({ chapter, playhead }) =>
+      Array.from({ length: chapter.nth === 0 ? count : 0 }, (_, k) => ({
+        do: 'add',
+        node: leaderIn(playhead.frame)!.id,
+        text: `Own ${k}`,
+      })),
+    )
+    expect(steps.at(-1)!.text).toMatch(/has caught up\. Entries after the snapshot/)
+  },
+)
 
 test('the membership scenario gives the true majority, and asks no question, if a voter leaves before the learner is promoted', async () => {
   const { steps } = await walk(MEMBERSHIP, 'paper', ({ chapter, playhead }) =>
@@ -209,7 +240,9 @@ test('the membership scenario gives the true majority, and asks no question, if 
   expect(steps.filter(({ question }) => question !== null)).toEqual([])
   const claims = steps.flatMap(({ text, frame }) => {
     const [, majority, voters] = /(\d) of (\d)/.exec(text) ?? []
-    return voters === undefined ? [] : [{ said: [Number(majority), Number(voters)], count: leaderIn(frame)!.voters.length }]
+    return voters === undefined
+      ? []
+      : [{ said: [Number(majority), Number(voters)], count: leaderIn(frame)!.voters.length }]
   })
   expect(steps.find(({ nth }) => nth === 4)!.text).toContain('already needs 2 of 3')
   for (const { said, count } of claims) expect(said).toEqual([Math.floor(count / 2) + 1, count])

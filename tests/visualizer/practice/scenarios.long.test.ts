@@ -1,4 +1,7 @@
-/** The texts of scenarios, also when the user does something else than they ask. `next-step.long.test.ts` plays each one to its end. */
+/**
+ * The texts of scenarios, also when the user does something else than they ask. `next-step.long.test.ts` plays each one
+ * to its end.
+ */
 import { expect, test } from 'vitest'
 import type { NodeId } from '../../../shared/raft/types.ts'
 import { frameAt } from '../../../client/visualizer/playback/timeline.ts'
@@ -51,12 +54,15 @@ test('the leader-gone scenario advances whether the leader is paused, leaves or 
   const [node = '', ...others] = begun.nodes
   const cutOff: UserAction = { do: 'cut', some: [node], others }
   expect(await textAfter(begun, [0, { do: 'crash', node: others[0]! }])).toMatch(/^1: \w+ leads as long as/)
-  for (const action of [{ do: 'pause', node }, { do: 'leave', node }, cutOff] as const)
+  for (const action of [{ do: 'pause', node }, { do: 'leave', node }, cutOff] as const) {
     expect(await textAfter(begun, [0, action])).toMatch(/^4: \w+ leads term \d\. Bring \w+ back\.$/)
+  }
   expect(await textAfter(begun, [0, cutOff], [500, { do: 'mend' }])).toMatch(
     /^5: \w+ is now a follower and catches up\. A cluster of five keeps working while three/,
   )
-  expect(await textAfter(begun, [0, { do: 'pause', node }], [60, { do: 'resume', node }])).toMatch(/^5: \w+ returned before/)
+  expect(await textAfter(begun, [0, { do: 'pause', node }], [60, { do: 'resume', node }])).toMatch(
+    /^5: \w+ returned before/,
+  )
 })
 
 test('the leader-gone scenario mentions the farewell when the leader leaves gracefully', async () => {
@@ -92,7 +98,8 @@ test('the texts of the cut-in-two scenario name the nodes and edits involved', a
   const stages = await play(scenario, beginning)
   const times = stages.map(({ since }) => since)
   expect(times).toEqual(times.toSorted((a, b) => a - b))
-  expect(stages.map(({ text, offers }) => [text, ...offers.map(({ label }) => `[${label}]`)].join(' '))).toMatchInlineSnapshot(`
+  expect(stages.map(({ text, offers }) => [text, ...offers.map(({ label }) => `[${label}]`)].join(' ')))
+    .toMatchInlineSnapshot(`
     [
       "Split the network: the leader and one follower, and the other three. [Split]",
       "Chi, Dov and Eve receive no heartbeats from Ana. One of their timers will expire.",

@@ -1,11 +1,17 @@
-/** Every scenario reaches its end if the user presses its buttons, also with other seeds than the one that the page uses. */
+/**
+ * Every scenario reaches its end if the user presses its buttons, also with other seeds than the one that the page
+ * uses.
+ */
 import { expect, test } from 'vitest'
 import { findSeed } from '../../../client/visualizer/practice/find-seed.ts'
 import type { Scenario } from '../../../client/visualizer/practice/scenario-steps.ts'
 import { SCENARIOS } from '../../../client/visualizer/practice/scenarios.ts'
 import { play } from './play.ts'
 
-/** How many seeds are played per scenario. Split votes are rare, so finding them is slow. The default is the one seed that the page uses. */
+/**
+ * How many seeds are played per scenario. Split votes are rare, so finding them is slow. The default is the one seed
+ * that the page uses.
+ */
 const RUNS: Partial<Record<Scenario['id'], number>> = {
   election: 25,
   'one-edit': 25,
@@ -15,7 +21,9 @@ const RUNS: Partial<Record<Scenario['id'], number>> = {
   'kept-list': 5,
 }
 
-const cases = SCENARIOS.flatMap((scenario) => (['paper', 'ours'] as const).map((rules) => [scenario.id, rules, scenario] as const))
+const cases = SCENARIOS.flatMap((scenario) =>
+  (['paper', 'ours'] as const).map((rules) => [scenario.id, rules, scenario] as const),
+)
 
 test.each(cases)(
   'the scenario %s reaches its last step under the %s rules when its buttons are pressed',

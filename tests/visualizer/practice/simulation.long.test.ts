@@ -63,8 +63,12 @@ describe('PracticeSimulation', () => {
         expect(simulation.violation, `seed ${seed}`).toBeNull()
         const { nodeViews: portraits, timeline } = simulation
         const shown = timeline.frameAt(timeline.ends)
-        for (const [node, view] of portraits) expect(drawnIn(shown, node), `seed ${seed} at ${timeline.ends}: ${node}`).toEqual(view)
-        for (const { id, state } of shown.nodes) if (state !== 'up') expect(portraits.has(id), `${state} ${id}`).toBe(state === 'paused')
+        for (const [node, view] of portraits) {
+          expect(drawnIn(shown, node), `seed ${seed} at ${timeline.ends}: ${node}`).toEqual(view)
+        }
+        for (const { id, state } of shown.nodes) {
+          if (state !== 'up') expect(portraits.has(id), `${state} ${id}`).toBe(state === 'paused')
+        }
         checks += portraits.size
       }
     }
@@ -87,7 +91,8 @@ describe('PracticeSimulation', () => {
   test('A17: with a keeper, a hidden phone loses its vote before it sleeps, and two other phones then vote', async () => {
     const { practice, at } = (await findSeed(KEEPER_SCENARIO, 'ours'))!
     const recording = await recordPractice(withActions(practice, at, [{ do: 'pause', node: 'ana' }]), at + 1_500)
-    const votersAt = (when: Millis): readonly NodeId[] | undefined => leaderIn(frameAt(recording, when))?.voters.toSorted()
+    const votersAt = (when: Millis): readonly NodeId[] | undefined =>
+      leaderIn(frameAt(recording, when))?.voters.toSorted()
     expect(votersAt(at)).toEqual(['ana', 'ben', 'pharos'])
     expect(votersAt(recording.events.find(({ is }) => is === 'deed')!.at)).toEqual(['pharos'])
     expect(votersAt(at + 1_500)).toEqual(['ben', 'chi', 'pharos'])
@@ -108,10 +113,16 @@ describe('PracticeSimulation', () => {
 
 describe('network faults in a practice', () => {
   /** Summarizes loss and latency of the messages sent in this period, on Ana's links and on all others. */
-  async function linkSummary(actions: Practice['actions'], from: number, to: number): Promise<readonly [ana: string, others: string]> {
+  async function linkSummary(
+    actions: Practice['actions'],
+    from: number,
+    to: number,
+  ): Promise<readonly [ana: string, others: string]> {
     const recording = await recordPractice({ seed: 1, nodes: 5, rules: 'paper', actions }, to)
     const flights = new Map<string, Flight>()
-    for (let at = from; at < to; at += 2) for (const flight of frameAt(recording, at).flights) flights.set(JSON.stringify(flight), flight)
+    for (let at = from; at < to; at += 2) {
+      for (const flight of frameAt(recording, at).flights) flights.set(JSON.stringify(flight), flight)
+    }
     const summarize = (some: readonly Flight[]): string => {
       const lost = some.filter(({ arrives }) => arrives === null).length
       const slowest = Math.max(...some.map(({ left, arrives }) => (arrives ?? left) - left))
@@ -136,13 +147,17 @@ describe('network faults in a practice', () => {
 
   test('a slowed node stays slow until its delay is reset or the network is mended', async () => {
     expect((await linkSummary([slow], 350, 700))[0]).toBe('none lost, slow')
-    expect((await linkSummary([slow, { at: 400, action: { ...slow.action, by: 0 } }], 500, 700))[0]).toBe('none lost, quick')
+    expect((await linkSummary([slow, { at: 400, action: { ...slow.action, by: 0 } }], 500, 700))[0]).toBe(
+      'none lost, quick',
+    )
     expect((await linkSummary([slow, mend], 950, 1_200))[0]).toBe('none lost, quick')
   })
 
   test('random message loss affects all links until it is turned off', async () => {
     expect((await linkSummary([lose], 350, 700))[0]).toBe('some lost, quick')
-    expect((await linkSummary([lose, { at: 400, action: { do: 'lose', share: 0 } }], 410, 700))[0]).toBe('none lost, quick')
+    expect((await linkSummary([lose, { at: 400, action: { do: 'lose', share: 0 } }], 410, 700))[0]).toBe(
+      'none lost, quick',
+    )
     expect((await linkSummary([lose, elect], 500, 900))[1]).toBe('some lost, quick')
   })
 })

@@ -20,11 +20,17 @@ test.each([
   expect([linked?.scenario.id, linked?.nth]).toEqual([id, nth])
 })
 
-test.each(['', '#practiceAbCdEfGhIjKlMn', '#practiceAbCdEfGhIjKlMn/lab'])('the fragment “%s” is not a link to a step', (fragment) => {
-  expect(stepInFragment(fragment)).toBeNull()
-})
+test.each(['', '#practiceAbCdEfGhIjKlMn', '#practiceAbCdEfGhIjKlMn/lab'])(
+  'the fragment “%s” is not a link to a step',
+  (fragment) => {
+    expect(stepInFragment(fragment)).toBeNull()
+  },
+)
 
 test('the link to each step of each scenario is read as that step', () => {
-  for (const scenario of SCENARIOS)
-    for (const nth of scenario.steps.keys()) expect(stepInFragment(fragmentOf({ scenario, nth }))).toEqual({ scenario, nth })
+  for (const scenario of SCENARIOS) {
+    for (const nth of scenario.steps.keys()) {
+      expect(stepInFragment(fragmentOf({ scenario, nth }))).toEqual({ scenario, nth })
+    }
+  }
 })

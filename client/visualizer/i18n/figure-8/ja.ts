@@ -10,7 +10,8 @@ export const figure8: typeof english = {
     `${old}が任期3で再びリーダーになり、インデックス3に空のエントリを書きます。先に「${item}」を${voters}へ複製する必要があり、そのエントリの任期は1のままです。`,
   majority: (voters, item) =>
     `「${item}」は過半数にあります（matchIndexを参照）が、commitIndexは1のままです。リーダーが複製を数えるのは、自分の任期のエントリだけだからです。任期3のエントリが${voters}に届く前に、ネットワークが再び分断されます。`,
-  question: (voters, rival, item) => `${rival}には「${item}」がありません。それを持つ${voters}は、${rival}に投票するでしょうか？`,
+  question: (voters, rival, item) =>
+    `${rival}には「${item}」がありません。それを持つ${voters}は、${rival}に投票するでしょうか？`,
   refuse: 'いいえ、拒否します',
   grant: 'はい、投票します',
   votes: (voters, rival) =>
@@ -19,5 +20,6 @@ export const figure8: typeof english = {
     `${rival}がリーダーになり、過半数が保存していた「${item}」を上書きします。コミットはされていなかったので、${old}のタブはまだ待っていて、この編集を新しいエントリとして送り直します。`,
   safe: (old, rival, item) =>
     `${rival}は、自分の任期のエントリが過半数に届いた今、初めてインデックス2をコミットします。「${item}」も同じ条件で安全になったはずです。${old}の任期3のエントリを持つ過半数は、${rival}に投票しないからです。`,
-  interrupted: '操作で流れが変わったため、Raft論文の図8のとおりには進まないかもしれません。シナリオ名を押すと、最初からやり直せます。',
+  interrupted:
+    '操作で流れが変わったため、Raft論文の図8のとおりには進まないかもしれません。シナリオ名を押すと、最初からやり直せます。',
 }

@@ -38,9 +38,11 @@ export const reasons: typeof english.reasons = {
   heartbeat: (who) => `تُقبل النبضة لأن سجل ${who} مطابق عند prevLogIndex.`,
   appended: (who, index) => `تُقبل لأن سجل ${who} مطابق عند prevLogIndex، وتُضاف الإدخالات حتى الفهرس ${index}.`,
   proposed: (who, index) => `القيادة لدى ${who}، فتُضاف الأوامر إلى السجل حتى الفهرس ${index}.`,
-  overwrote: (who, index) => `تُقبل لأن سجل ${who} مطابق عند prevLogIndex، وتحل إدخالات القائد محل الإدخالات المتعارضة بدءًا من الفهرس ${index}.`,
+  overwrote: (who, index) =>
+    `تُقبل لأن سجل ${who} مطابق عند prevLogIndex، وتحل إدخالات القائد محل الإدخالات المتعارضة بدءًا من الفهرس ${index}.`,
   hadEntries: (who) => `تُقبل، وهذه الإدخالات موجودة أصلًا لدى ${who}.`,
-  snapshotInstalled: (who, index) => `إدخال القائد عند الفهرس ${index} غير موجود لدى ${who}، فتحل اللقطة محل السجل والحالة.`,
+  snapshotInstalled: (who, index) =>
+    `إدخال القائد عند الفهرس ${index} غير موجود لدى ${who}، فتحل اللقطة محل السجل والحالة.`,
   snapshotNotNeeded: (who) => `لا حاجة إلى اللقطة لأن آخر إدخال فيها موجود لدى ${who}.`,
   snapshotIncomplete: (who, bytes) => `لدى ${who} ${bytes} بايت من اللقطة، والباقي لم يصل بعد.`,
   snapshotContinues: (who, bytes) => `يصل إلى ${who} أن لدى التابع ${bytes} بايت من اللقطة.`,
@@ -55,7 +57,8 @@ export const reasons: typeof english.reasons = {
     `يرتفع لدى ${who} matchIndex لهذا التابع إلى ${index}، وcommitIndex إلى ${commit}: فذلك الإدخال من الفترة الحالية وتملكه أغلبية.`,
   earlierTerm: (who, index, term) =>
     `الإدخال ${index} تملكه أغلبية، لكنه لا يُعتمد لدى ${who}: فهو من الفترة ${term}، والقائد لا يعدّ النسخ إلا لإدخالات فترته.`,
-  confirmed: (who, index) => `معروف لدى ${who} أن سجل هذا التابع مطابق حتى الفهرس ${index}، فالرد لا يدل إلا على أنه يعمل.`,
+  confirmed: (who, index) =>
+    `معروف لدى ${who} أن سجل هذا التابع مطابق حتى الفهرس ${index}، فالرد لا يدل إلا على أنه يعمل.`,
   steppedBack: (who, index) => `لم يتطابق سجل التابع، فيصبح nextIndex له لدى ${who} ${index} وتُعاد المحاولة.`,
   rejectionIgnored: (who) => `لا تراجع لدى ${who}، لأن إدخالات أو لقطة في طريقها إلى هذا التابع.`,
   refused: (who) => `تتعذر تلبية هذا الطلب لدى ${who}، فيأتي الرد بالرفض.`,

@@ -38,7 +38,8 @@ export const reasons: typeof english.reasons = {
   hasLeader: (who) => `${who} gibt die Stimme nicht, weil es aus eigener Sicht noch einen Leader gibt.`,
   noEntry: (who, index, last) =>
     `${who} lehnt ab: Das eigene Log endet bei Index ${last}, hat also keinen Eintrag bei prevLogIndex ${index}.`,
-  otherTerm: (who, index, term) => `${who} lehnt ab: Der eigene Eintrag bei Index ${index} hat Term ${term}, nicht prevLogTerm.`,
+  otherTerm: (who, index, term) =>
+    `${who} lehnt ab: Der eigene Eintrag bei Index ${index} hat Term ${term}, nicht prevLogTerm.`,
   heartbeat: (who) => `${who} nimmt den Heartbeat an, weil das eigene Log bei prevLogIndex übereinstimmt.`,
   appended: (who, index) =>
     `${who} nimmt an, weil das eigene Log bei prevLogIndex übereinstimmt, und hängt die Einträge bis Index ${index} an.`,
@@ -57,7 +58,8 @@ export const reasons: typeof english.reasons = {
   voteCounted: (who, votes, needed) => `${who} hat jetzt ${votes} der ${needed} Stimmen, die eine Mehrheit ergeben.`,
   elected: (who, votes) => `${who} hat jetzt mit ${votes} Stimmen die Mehrheit und wird Leader.`,
   preVoteWon: (who, votes) => `${who} hat jetzt mit ${votes} Pre-Votes die Mehrheit und beginnt eine Wahl.`,
-  matched: (who, index) => `${who} erhöht den matchIndex dieses Followers auf ${index}, weil er das Log bis dahin gespeichert hat.`,
+  matched: (who, index) =>
+    `${who} erhöht den matchIndex dieses Followers auf ${index}, weil er das Log bis dahin gespeichert hat.`,
   committed: (who, index, commit) =>
     `${who} erhöht den matchIndex dieses Followers auf ${index} und commitIndex auf ${commit}: Eine Mehrheit hat diesen Eintrag des aktuellen Terms.`,
   earlierTerm: (who, index, term) =>
@@ -66,8 +68,10 @@ export const reasons: typeof english.reasons = {
     `${who} weiß schon, dass das Log dieses Followers bis Index ${index} übereinstimmt; die Antwort zeigt nur, dass er läuft.`,
   steppedBack: (who, index) =>
     `Das Log des Followers stimmte nicht überein, deshalb setzt ${who} dessen nextIndex auf ${index} und versucht es erneut.`,
-  rejectionIgnored: (who) => `${who} geht nicht zurück, weil Einträge oder ein Snapshot schon zu diesem Follower unterwegs sind.`,
+  rejectionIgnored: (who) =>
+    `${who} geht nicht zurück, weil Einträge oder ein Snapshot schon zu diesem Follower unterwegs sind.`,
   refused: (who) => `${who} kann diese Anfrage nicht erfüllen und antwortet mit einer Ablehnung.`,
   campaigned: (who) => `${who} beginnt sofort eine Wahl, weil der Leader dazu auffordert.`,
-  received: (who) => `${who} empfängt sie; das Paper hat keine Regel, nach der diese Nachricht angenommen oder abgelehnt wird.`,
+  received: (who) =>
+    `${who} empfängt sie; das Paper hat keine Regel, nach der diese Nachricht angenommen oder abgelehnt wird.`,
 }

@@ -30,16 +30,19 @@ export const reasons: typeof english.reasons = {
   staleTerm: (who, term) => `${who} lo rechaza, porque su currentTerm ya es ${term}.`,
   granted: (who) =>
     `${who} concede el voto: no ha votado por nadie más en este mandato y el log del candidato está al menos tan actualizado como el suyo.`,
-  wouldGrant: (who) => `${who} votaría por el remitente, cuyo log está al menos tan actualizado como el suyo; un prevoto no promete nada.`,
+  wouldGrant: (who) =>
+    `${who} votaría por el remitente, cuyo log está al menos tan actualizado como el suyo; un prevoto no promete nada.`,
   alreadyVoted: (who, other) => `${who} niega el voto, porque ya votó por ${other} en este mandato.`,
   logBehind: (who, index, term) =>
     `${who} niega el voto, porque su log está más actualizado: termina en el índice ${index} con el mandato ${term}.`,
   hasLeader: (who) => `${who} no concede el voto, porque cree que aún hay un líder.`,
   noEntry: (who, index, last) =>
     `${who} lo rechaza: su log termina en el índice ${last}, así que no tiene entrada en prevLogIndex ${index}.`,
-  otherTerm: (who, index, term) => `${who} lo rechaza: su entrada en el índice ${index} es del mandato ${term}, que no es prevLogTerm.`,
+  otherTerm: (who, index, term) =>
+    `${who} lo rechaza: su entrada en el índice ${index} es del mandato ${term}, que no es prevLogTerm.`,
   heartbeat: (who) => `${who} acepta el latido, porque su log coincide en prevLogIndex.`,
-  appended: (who, index) => `${who} lo acepta, porque su log coincide en prevLogIndex, y añade las entradas hasta el índice ${index}.`,
+  appended: (who, index) =>
+    `${who} lo acepta, porque su log coincide en prevLogIndex, y añade las entradas hasta el índice ${index}.`,
   proposed: (who, index) => `${who} es el líder, así que añade los comandos a su log, hasta el índice ${index}.`,
   overwrote: (who, index) =>
     `${who} lo acepta, porque su log coincide en prevLogIndex, y sustituye sus entradas en conflicto desde el índice ${index} por las del líder.`,
@@ -55,15 +58,18 @@ export const reasons: typeof english.reasons = {
   voteCounted: (who, votes, needed) => `${who} tiene ahora ${votes} de los ${needed} votos que forman una mayoría.`,
   elected: (who, votes) => `${who} tiene ahora ${votes} votos, una mayoría, y pasa a ser líder.`,
   preVoteWon: (who, votes) => `${who} tiene ahora ${votes} prevotos, una mayoría, e inicia una elección.`,
-  matched: (who, index) => `${who} sube el matchIndex de este seguidor a ${index}, porque este ha guardado el log hasta ahí.`,
+  matched: (who, index) =>
+    `${who} sube el matchIndex de este seguidor a ${index}, porque este ha guardado el log hasta ahí.`,
   committed: (who, index, commit) =>
     `${who} sube el matchIndex de este seguidor a ${index} y su commitIndex a ${commit}: una mayoría tiene esa entrada del mandato actual.`,
   earlierTerm: (who, index, term) =>
     `${who} sabe que una mayoría tiene la entrada ${index}, pero no la compromete: es del mandato ${term}, y un líder solo cuenta copias de entradas de su propio mandato.`,
   confirmed: (who, index) =>
     `${who} ya sabe que el log de este seguidor coincide hasta el índice ${index}, así que la respuesta solo indica que sigue activo.`,
-  steppedBack: (who, index) => `El log del seguidor no coincidía, así que ${who} pone su nextIndex en ${index} y vuelve a intentarlo.`,
-  rejectionIgnored: (who) => `${who} no retrocede, porque ya hay entradas o una instantánea en camino hacia este seguidor.`,
+  steppedBack: (who, index) =>
+    `El log del seguidor no coincidía, así que ${who} pone su nextIndex en ${index} y vuelve a intentarlo.`,
+  rejectionIgnored: (who) =>
+    `${who} no retrocede, porque ya hay entradas o una instantánea en camino hacia este seguidor.`,
   refused: (who) => `${who} no puede atender esta solicitud y responde con un rechazo.`,
   campaigned: (who) => `${who} inicia una elección de inmediato, porque el líder se lo pide.`,
   received: (who) => `${who} lo recibe; el artículo no tiene ninguna regla para aceptar o rechazar este mensaje.`,

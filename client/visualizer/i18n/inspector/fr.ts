@@ -30,14 +30,19 @@ export const reasons: typeof english.reasons = {
   staleTerm: (who, term) => `${who} le rejette, car son currentTerm vaut déjà ${term}.`,
   granted: (who) =>
     `${who} accorde sa voix : elle n’est allée à personne d’autre dans ce mandat, et le log du candidat est au moins aussi à jour que le sien.`,
-  wouldGrant: (who) => `${who} voterait pour l’expéditeur, dont le log est au moins aussi à jour que le sien ; un prévote n’engage à rien.`,
+  wouldGrant: (who) =>
+    `${who} voterait pour l’expéditeur, dont le log est au moins aussi à jour que le sien ; un prévote n’engage à rien.`,
   alreadyVoted: (who, other) => `${who} refuse sa voix, déjà donnée à ${other} dans ce mandat.`,
-  logBehind: (who, index, term) => `${who} refuse sa voix, car son log est plus à jour : il finit à l’index ${index}, au mandat ${term}.`,
+  logBehind: (who, index, term) =>
+    `${who} refuse sa voix, car son log est plus à jour : il finit à l’index ${index}, au mandat ${term}.`,
   hasLeader: (who) => `${who} n’accorde pas sa voix, car il y a encore un leader à sa connaissance.`,
-  noEntry: (who, index, last) => `${who} le rejette : son log finit à l’index ${last}, et n’a donc pas d’entrée à prevLogIndex ${index}.`,
-  otherTerm: (who, index, term) => `${who} le rejette : son entrée à l’index ${index} est du mandat ${term}, et non de prevLogTerm.`,
+  noEntry: (who, index, last) =>
+    `${who} le rejette : son log finit à l’index ${last}, et n’a donc pas d’entrée à prevLogIndex ${index}.`,
+  otherTerm: (who, index, term) =>
+    `${who} le rejette : son entrée à l’index ${index} est du mandat ${term}, et non de prevLogTerm.`,
   heartbeat: (who) => `${who} accepte le battement, car son log concorde à prevLogIndex.`,
-  appended: (who, index) => `${who} l’accepte, car son log concorde à prevLogIndex, et ajoute les entrées jusqu’à l’index ${index}.`,
+  appended: (who, index) =>
+    `${who} l’accepte, car son log concorde à prevLogIndex, et ajoute les entrées jusqu’à l’index ${index}.`,
   proposed: (who, index) => `${who} est leader, et ajoute donc les commandes à son log, jusqu’à l’index ${index}.`,
   overwrote: (who, index) =>
     `${who} l’accepte, car son log concorde à prevLogIndex, et remplace ses entrées en conflit dès l’index ${index} par celles du leader.`,
@@ -53,15 +58,18 @@ export const reasons: typeof english.reasons = {
   voteCounted: (who, votes, needed) => `${who} a maintenant ${votes} des ${needed} voix qui font une majorité.`,
   elected: (who, votes) => `${who} a maintenant ${votes} voix, soit une majorité, et devient leader.`,
   preVoteWon: (who, votes) => `${who} a maintenant ${votes} prévotes, soit une majorité, et lance une élection.`,
-  matched: (who, index) => `${who} porte le matchIndex de ce suiveur à ${index}, car celui-ci a stocké le log jusque-là.`,
+  matched: (who, index) =>
+    `${who} porte le matchIndex de ce suiveur à ${index}, car celui-ci a stocké le log jusque-là.`,
   committed: (who, index, commit) =>
     `${who} porte le matchIndex de ce suiveur à ${index}, et son commitIndex à ${commit} : une majorité a cette entrée du mandat en cours.`,
   earlierTerm: (who, index, term) =>
     `${who} sait qu’une majorité a l’entrée ${index}, mais ne la valide pas : elle est du mandat ${term}, et un leader ne compte les copies que pour les entrées de son propre mandat.`,
   confirmed: (who, index) =>
     `${who} sait déjà que le log de ce suiveur concorde jusqu’à l’index ${index} ; la réponse montre seulement qu’il est actif.`,
-  steppedBack: (who, index) => `Le log du suiveur ne concordait pas : ${who} met donc son nextIndex à ${index} et réessaie.`,
-  rejectionIgnored: (who) => `${who} ne recule pas, car des entrées ou un instantané sont déjà en route vers ce suiveur.`,
+  steppedBack: (who, index) =>
+    `Le log du suiveur ne concordait pas : ${who} met donc son nextIndex à ${index} et réessaie.`,
+  rejectionIgnored: (who) =>
+    `${who} ne recule pas, car des entrées ou un instantané sont déjà en route vers ce suiveur.`,
   refused: (who) => `${who} ne peut pas traiter cette demande, et répond par un refus.`,
   campaigned: (who) => `${who} lance aussitôt une élection, à la demande du leader.`,
   received: (who) => `${who} le reçoit ; l’article n’a pas de règle pour accepter ou rejeter ce message.`,

@@ -29,14 +29,19 @@ export const reasons: typeof english.reasons = {
   unknown: (who) => `${who}が受理または拒否する理由は記録にありません。`,
   staleTerm: (who, term) => `${who}のcurrentTermはすでに${term}なので、拒否します。`,
   granted: (who) => `${who}はこの任期でほかに投票しておらず、候補者のログも自分と同等以上に新しいので、投票します。`,
-  wouldGrant: (who) => `送信元のログは自分と同等以上に新しいので、${who}は投票できると答えますが、事前投票は約束ではありません。`,
+  wouldGrant: (who) =>
+    `送信元のログは自分と同等以上に新しいので、${who}は投票できると答えますが、事前投票は約束ではありません。`,
   alreadyVoted: (who, other) => `${who}はこの任期ですでに${other}に投票しているので、拒否します。`,
-  logBehind: (who, index, term) => `${who}のログのほうが新しい（末尾はインデックス${index}、任期${term}）ので、拒否します。`,
+  logBehind: (who, index, term) =>
+    `${who}のログのほうが新しい（末尾はインデックス${index}、任期${term}）ので、拒否します。`,
   hasLeader: (who) => `${who}はまだリーダーがいると考えているので、投票しません。`,
-  noEntry: (who, index, last) => `${who}のログはインデックス${last}までで、prevLogIndex ${index}にエントリがないので、拒否します。`,
-  otherTerm: (who, index, term) => `${who}のインデックス${index}のエントリは任期${term}で、prevLogTermと異なるので、拒否します。`,
+  noEntry: (who, index, last) =>
+    `${who}のログはインデックス${last}までで、prevLogIndex ${index}にエントリがないので、拒否します。`,
+  otherTerm: (who, index, term) =>
+    `${who}のインデックス${index}のエントリは任期${term}で、prevLogTermと異なるので、拒否します。`,
   heartbeat: (who) => `${who}のログはprevLogIndexで一致するので、ハートビートを受理します。`,
-  appended: (who, index) => `${who}のログはprevLogIndexで一致するので受理し、インデックス${index}までエントリを追加します。`,
+  appended: (who, index) =>
+    `${who}のログはprevLogIndexで一致するので受理し、インデックス${index}までエントリを追加します。`,
   proposed: (who, index) => `${who}はリーダーなので、コマンドをログのインデックス${index}まで追加します。`,
   overwrote: (who, index) =>
     `${who}のログはprevLogIndexで一致するので受理し、インデックス${index}以降の競合するエントリをリーダーのもので置き換えます。`,

@@ -6,7 +6,8 @@ export const logRepair: typeof english = {
     `كانت قيادة الفترة 1 لدى ${who} ثم انقطع الاتصال، فلم يُعتمد الإدخالان 2 و3 هناك. لدى الآخرين في هذين الموضعين إدخالان من الفترة 2.`,
   guess: (leader, who) =>
     `بدأت قيادة ${leader} للفترة 3 بثلاثة إدخالات، بافتراض أنها لدى الجميع: بدأ nextIndex من 4. لم يصل رد من ${who}، فما زال matchIndex يساوي 0.`,
-  check: 'تحدد كل رسالة AppendEntries الإدخال الذي يسبق nextIndex مباشرة: هنا prevLogIndex يساوي 3 وprevLogTerm يساوي 2.',
+  check:
+    'تحدد كل رسالة AppendEntries الإدخال الذي يسبق nextIndex مباشرة: هنا prevLogIndex يساوي 3 وprevLogTerm يساوي 2.',
   mend: 'أصلح الشبكة.',
   question: (who) => `الإدخال 3 لدى ${who} من الفترة 1. ماذا يحدث عند وصول رسالة كهذه؟`,
   accepts: 'تُقبل: الإدخال 3 موجود',

@@ -18,7 +18,8 @@ export const logRepair: typeof english = {
     `${leader} senkt nextIndex für ${who} von 4 auf 2 und versucht es erneut. Die Grundregel des Papers geht je einen Eintrag zurück; mit dem Hinweis wird Term 2 ganz übersprungen.`,
   overwritten: (leader, who) =>
     `In beiden Logs hat Eintrag 1 den Term 1, also gelingt die Prüfung diesmal. ${who} löscht die eigenen Einträge ab 2 und speichert dafür die von ${leader}.`,
-  matches: (who, index) => `matchIndex für ${who} ist jetzt ${index}. Überschrieben werden nur Einträge, die nicht committet sind.`,
+  matches: (who, index) =>
+    `matchIndex für ${who} ist jetzt ${index}. Überschrieben werden nur Einträge, die nicht committet sind.`,
   resent: (who) => `Der Tab von ${who} hat seine Änderungen noch einmal geschickt, und sie wurden neue Einträge.`,
   interrupted: (leader) =>
     `${leader} hat die Führung verloren, bevor die Reparatur bestätigt war. Jeder neue Leader prüft das Log jedes Followers auf dieselbe Weise.`,

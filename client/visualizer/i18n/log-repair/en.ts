@@ -17,7 +17,8 @@ export const logRepair = {
     `${leader} lowers nextIndex for ${who} from 4 to 2 and tries again. The paper’s basic rule goes back one entry at a time; the hint lets it skip all of term 2.`,
   overwritten: (leader: string, who: string) =>
     `Both logs have entry 1 with term 1, so this time the check passes. ${who} deletes its entries from 2 on, and stores ${leader}’s instead.`,
-  matches: (who: string, index: number) => `matchIndex for ${who} is now ${index}. Only uncommitted entries are ever overwritten.`,
+  matches: (who: string, index: number) =>
+    `matchIndex for ${who} is now ${index}. Only uncommitted entries are ever overwritten.`,
   resent: (who: string) => `${who}’s tab has sent its items again, and they became new entries.`,
   interrupted: (leader: string) =>
     `${leader} lost the leadership before it saw the repair succeed. Every new leader checks each follower’s log in the same way.`,

@@ -18,7 +18,8 @@ export const logRepair: typeof english = {
     `${leader} abaisse nextIndex de 4 à 2 pour ${who} et réessaie. La règle de base de l’article recule d’une entrée à la fois ; l’indice permet de sauter tout le mandat 2.`,
   overwritten: (leader, who) =>
     `Dans les deux journaux, l’entrée 1 est du mandat 1 : cette fois, la vérification réussit. ${who} supprime ses entrées à partir de la 2 et enregistre celles envoyées par ${leader}.`,
-  matches: (who, index) => `Pour ${who}, matchIndex vaut maintenant ${index}. Seules des entrées non validées peuvent être écrasées.`,
+  matches: (who, index) =>
+    `Pour ${who}, matchIndex vaut maintenant ${index}. Seules des entrées non validées peuvent être écrasées.`,
   resent: (who) => `${who} a renvoyé ses éléments, qui sont devenus de nouvelles entrées.`,
   interrupted: (leader) =>
     `${leader} a cessé d’être leader avant de voir la réparation aboutir. Chaque nouveau leader vérifie de la même façon le journal de chaque suiveur.`,

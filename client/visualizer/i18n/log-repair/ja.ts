@@ -18,7 +18,8 @@ export const logRepair: typeof english = {
     `${leader}は${who}のnextIndexを4から2に戻して再送します。論文の基本ルールでは1つずつ戻りますが、ヒントがあるので任期2をまとめて飛ばせます。`,
   overwritten: (leader, who) =>
     `どちらのログもエントリ1は任期1なので、今度は検査に通ります。${who}は自分のエントリ2以降を削除し、代わりに${leader}のエントリを保存します。`,
-  matches: (who, index) => `${who}のmatchIndexは${index}になりました。上書きされるのは、コミットされていないエントリだけです。`,
+  matches: (who, index) =>
+    `${who}のmatchIndexは${index}になりました。上書きされるのは、コミットされていないエントリだけです。`,
   resent: (who) => `${who}のタブが項目を送り直し、新しいエントリになりました。`,
   interrupted: (leader) =>
     `${leader}は修復の完了を確認する前にリーダーではなくなりました。新しいリーダーも、同じ方法で各フォロワーのログを検査します。`,

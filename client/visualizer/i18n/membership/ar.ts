@@ -2,7 +2,8 @@
 import type { membership as english } from './en.ts'
 
 export const membership: typeof english = {
-  open: (majority, voters, who) => `تصوّت ثلاثة تبويبات، فالأغلبية ${majority} من ${voters}. افتح القائمة في تبويب رابع، ${who}.`,
+  open: (majority, voters, who) =>
+    `تصوّت ثلاثة تبويبات، فالأغلبية ${majority} من ${voters}. افتح القائمة في تبويب رابع، ${who}.`,
   openButton: (who) => `فتح ${who}`,
   notMember: (who) => `سجل ${who} فارغ، ولا عضوية له بعد. قائمة الأعضاء، وتسمى التكوين، لا تتغير إلا بإدخال في السجل.`,
   learner: (who, majority, voters) =>

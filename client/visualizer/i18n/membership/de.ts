@@ -9,7 +9,8 @@ export const membership: typeof english = {
     `${who} hat ein leeres Log und ist noch kein Mitglied. Die Mitgliederliste, Konfiguration genannt, ändert sich nur durch einen Eintrag im Log.`,
   learner: (who, majority, voters) =>
     `Der Leader hat ${who} als Learner aufgenommen: mit Einträgen, aber ohne Stimme. Die Mehrheit ist ${majority} von ${voters}, also wartet kein Commit, bis ${who} aufholt.`,
-  caughtUp: (who) => `${who} hat aufgeholt. Als Nächstes hängt der Leader eine Konfiguration an, die ${who} eine Stimme gibt.`,
+  caughtUp: (who) =>
+    `${who} hat aufgeholt. Als Nächstes hängt der Leader eine Konfiguration an, die ${who} eine Stimme gibt.`,
   question: 'Wie viele Knoten müssen diesen Eintrag für den Commit speichern?',
   someOf: (some, of) => `${some} von ${of}`,
   appended: (majority, voters) =>
@@ -20,7 +21,8 @@ export const membership: typeof english = {
     `${who} ist entfernt, die Mehrheit ist ${majority} von ${voters}. Es ändert sich immer nur eine Stimme, also überschneiden sich alte und neue Mehrheiten, und kein Term hat zwei Leader.`,
 
   opens: (who) => `${who} öffnet die Liste zum ersten Mal.`,
-  appends: (who, majority, voters) => `${who} hängt eine neue Mitgliederliste an, in der die Mehrheit ${majority} von ${voters} ist.`,
+  appends: (who, majority, voters) =>
+    `${who} hängt eine neue Mitgliederliste an, in der die Mehrheit ${majority} von ${voters} ist.`,
   joining: 'Tritt bei',
   openedMark: 'geöffnet',
 }

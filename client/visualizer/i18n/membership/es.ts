@@ -20,7 +20,8 @@ export const membership: typeof english = {
     `${who} ya no es miembro, y la mayoría es ${majority} de ${voters}. Los votantes cambian de uno en uno: toda mayoría antigua se solapa con toda nueva, y ningún mandato tiene dos líderes.`,
 
   opens: (who) => `${who} abre la lista por primera vez.`,
-  appends: (who, majority, voters) => `${who} añade una nueva lista de miembros, en la que la mayoría es ${majority} de ${voters}.`,
+  appends: (who, majority, voters) =>
+    `${who} añade una nueva lista de miembros, en la que la mayoría es ${majority} de ${voters}.`,
   joining: 'Entrando',
   openedMark: 'apertura',
 }

@@ -20,7 +20,8 @@ export const membership: typeof english = {
     `${who} n’est plus membre, et la majorité est de ${majority} sur ${voters}. Les votants changent un par un : ancienne et nouvelle majorités se recoupent toujours, et aucun mandat n’a deux leaders.`,
 
   opens: (who) => `${who} ouvre la liste pour la première fois.`,
-  appends: (who, majority, voters) => `${who} ajoute une nouvelle liste des membres, où la majorité est de ${majority} sur ${voters}.`,
+  appends: (who, majority, voters) =>
+    `${who} ajoute une nouvelle liste des membres, où la majorité est de ${majority} sur ${voters}.`,
   joining: 'Arrive',
   openedMark: 'ouverture',
 }

@@ -6,7 +6,8 @@ export const snapshot: typeof english = {
   away: (who, index) =>
     `في غياب ${who} ينتهي سجله عند الإدخال ${index}. أضف عناصر حتى يضغط القائد سجله، وهذا يحدث هنا أبكر بكثير من التبويبات الحقيقية.`,
   addButton: 'إضافة عناصر',
-  compacted: (leader, index) => `حلّت لدى ${leader} لقطة محل كل الإدخالات حتى ${index}، وهي القائمة كما صارت بعدها. أضف عنصرًا آخر.`,
+  compacted: (leader, index) =>
+    `حلّت لدى ${leader} لقطة محل كل الإدخالات حتى ${index}، وهي القائمة كما صارت بعدها. أضف عنصرًا آخر.`,
   restart: (who, needed, leader, first) =>
     `الإدخال التالي اللازم لدى ${who} هو ${needed}، لكن سجل ${leader} يبدأ الآن عند ${first}. أعد ${who}.`,
   question: (who) => `كيف يتم لحاق ${who}؟`,
@@ -17,7 +18,8 @@ export const snapshot: typeof english = {
   },
   sends: (leader, index) =>
     `لا يمكن إرسال إدخالات حُذفت لدى ${leader}، فتُرسل InstallSnapshot. تقوم اللقطة مقام كل الإدخالات حتى lastIncludedIndex، أي ${index}.`,
-  installed: (who, index) => `حلّت اللقطة محل السجل والقائمة لدى ${who}. يقفز commitIndex إلى ${index}، لأن اللقطة لا تضم إلا إدخالات معتمدة.`,
+  installed: (who, index) =>
+    `حلّت اللقطة محل السجل والقائمة لدى ${who}. يقفز commitIndex إلى ${index}، لأن اللقطة لا تضم إلا إدخالات معتمدة.`,
   caughtUp: (who) => `اكتمل لحاق ${who}. تصل الإدخالات التي بعد اللقطة في رسائل AppendEntries عادية.`,
   catchesUp: (who) => `تمت عودة ${who}، وما زال في سجل القائد ما يلزم بعد ذلك.`,
   notNeeded: (who) => `اكتمل لحاق ${who} دون لقطة. اضغط اسم السيناريو للبدء من جديد.`,

@@ -21,7 +21,8 @@ export const snapshot: typeof english = {
     `${leader} kann verworfene Einträge nicht senden und sendet deshalb InstallSnapshot. Der Snapshot steht für alle Einträge bis lastIncludedIndex, ${index}.`,
   installed: (who, index) =>
     `${who} hat Log und Liste durch den Snapshot ersetzt. Der commitIndex springt auf ${index}, denn ein Snapshot enthält nur committete Einträge.`,
-  caughtUp: (who) => `${who} hat aufgeholt. Einträge nach dem Snapshot kommen in gewöhnlichen AppendEntries-Nachrichten.`,
+  caughtUp: (who) =>
+    `${who} hat aufgeholt. Einträge nach dem Snapshot kommen in gewöhnlichen AppendEntries-Nachrichten.`,
   catchesUp: (who) => `${who} ist zurück, und das Log des Leaders hat noch, was als Nächstes fehlt.`,
   notNeeded: (who) => `${who} hat ohne Snapshot aufgeholt. Drück auf den Namen des Szenarios, um neu zu beginnen.`,
 

@@ -1,7 +1,8 @@
 /** The texts of the snapshot scenario in English. */
 
 export const snapshot = {
-  crash: (who: string) => `A log cannot grow forever, so nodes discard old entries. What if another node still needs them? Crash ${who}.`,
+  crash: (who: string) =>
+    `A log cannot grow forever, so nodes discard old entries. What if another node still needs them? Crash ${who}.`,
   away: (who: string, index: number) =>
     `${who} is away, and its log ends at entry ${index}. Add items until the leader compacts its log, which happens far sooner here than in real tabs.`,
   addButton: 'Add items',
@@ -19,7 +20,8 @@ export const snapshot = {
     `${leader} cannot send entries that it has discarded, so it sends InstallSnapshot. The snapshot stands for all entries up to lastIncludedIndex, ${index}.`,
   installed: (who: string, index: number) =>
     `${who} has replaced its log and its list with the snapshot. Its commitIndex jumps to ${index}, because a snapshot holds only committed entries.`,
-  caughtUp: (who: string) => `${who} has caught up. Entries after the snapshot reach it in ordinary AppendEntries messages.`,
+  caughtUp: (who: string) =>
+    `${who} has caught up. Entries after the snapshot reach it in ordinary AppendEntries messages.`,
   catchesUp: (who: string) => `${who} is back, and the leader’s log still has what it needs next.`,
   notNeeded: (who: string) => `${who} has caught up without a snapshot. Press the scenario’s name to start over.`,
 

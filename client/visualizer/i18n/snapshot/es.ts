@@ -21,7 +21,8 @@ export const snapshot: typeof english = {
     `${leader} no puede enviar entradas que descartó, así que envía InstallSnapshot. La instantánea equivale a todas las entradas hasta lastIncludedIndex, ${index}.`,
   installed: (who, index) =>
     `${who} sustituyó su registro y su lista por la instantánea. Su commitIndex salta a ${index}, porque una instantánea solo contiene entradas comprometidas.`,
-  caughtUp: (who) => `${who} se ha puesto al día. Las entradas posteriores a la instantánea le llegan en mensajes AppendEntries normales.`,
+  caughtUp: (who) =>
+    `${who} se ha puesto al día. Las entradas posteriores a la instantánea le llegan en mensajes AppendEntries normales.`,
   catchesUp: (who) => `${who} ha vuelto, y el registro del líder aún tiene lo que necesita ahora.`,
   notNeeded: (who) => `${who} se puso al día sin instantánea. Pulsa el nombre del escenario para empezar de nuevo.`,
 
