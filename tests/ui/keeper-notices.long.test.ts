@@ -7,11 +7,13 @@ import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()
 
+/** Resolves once the view is rendered. Of two views in one frame, the page would get only the second. */
 const show = (page: Page, state: string, onServer: ServerCopy) =>
   page.evaluate(
     ({ state, onServer }) => {
       const screen = window.screens[state]!()
       if (screen.at === 'list') window.fake.show({ ...screen, view: { ...screen.view, onServer } })
+      return new Promise((resolve) => requestAnimationFrame(resolve))
     },
     { state, onServer },
   )
