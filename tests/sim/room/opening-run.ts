@@ -29,7 +29,10 @@ export async function runOpeningSeed(seed: number): Promise<OpeningResult> {
   const prng = simulation.prng('visits')
   void browsers.createRoom(browsers.newMachine())
   await simulation.run(2_000)
-  for (let k = 2 + prng.below(2); k > 0; k--) browsers.open(browsers.newMachine())
+  // The second machine always waits for admission, so the others come once it votes.
+  browsers.open(browsers.newMachine())
+  await simulation.run(3_500)
+  for (let k = 1 + prng.below(2); k > 0; k--) browsers.open(browsers.newMachine())
   await simulation.run(6_000)
   for (let k = 0; k < VISITS && simulation.violation === null; k++) {
     if (k === VISITS / 2) runWorkload(browsers, prng, Infinity)
