@@ -10,6 +10,7 @@ import { blockSignaling } from '../support/block-signaling.ts'
 import { startChromium, type Machine } from '../support/browser.ts'
 import { killMachine } from '../support/kill.ts'
 import { isPosix } from '../support/platform.ts'
+import { storedVoterCounts } from '../support/stored-voters.ts'
 import { startApp, userEnv } from './app-server.ts'
 import { Packed, ROOT, run, shell } from './packed.ts'
 
@@ -134,6 +135,9 @@ test.skipIf(!isPosix)(
     await card(cy, '13').click()
     for (const player of players) await reads(player, 'The average is 8.')
     await sees(cy, 'Ben: 8')
+
+    // The reload made Ben a learner for a second (A3, A5), and two voters cannot survive their leader's crash.
+    for (const { page } of players) await expect.poll(() => storedVoterCounts(page), { timeout: 60_000 }).toEqual([3])
 
     await ask(ben, 'Search')
     await reads(ada, 'Pick a card.')
