@@ -3,6 +3,7 @@ import { afterAll, expect, test } from 'vitest'
 import { en } from '../../client/i18n/en.ts'
 import { TestEnvironment } from '../support/environment.ts'
 import { forceNewCluster, untilAgreed } from '../support/force-new-cluster.ts'
+import { replaceLink } from '../support/replace-link.ts'
 import type { Tab } from '../support/tab.ts'
 
 const environment = new TestEnvironment()
@@ -25,10 +26,9 @@ test('G25: the user’s own edit reaches the new link at once, and another perso
     await forceNewCluster(ann)
     await ann.add('Milk')
     await untilAgreed(scenario, ann, 'Milk')
-    for (const name of [en.general.share, `${en.replaceLink.action}…`, en.replaceLink.action]) await press(ann, name)
-    await ann.page.getByText(en.replaceLink.isNew).waitFor()
+    const newLink = await replaceLink(ann)
 
-    const back = await scenario.open('ben', 'Ben again', ann.page.url())
+    const back = await scenario.open('ben', 'Ben again', newLink)
     await untilAgreed(scenario, ann, 'Door code')
     await back.notice(en.oldChanges.title).waitFor()
     await back.reload()

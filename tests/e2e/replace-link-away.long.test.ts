@@ -5,6 +5,7 @@ import { startChromium } from '../support/browser.ts'
 import { TestEnvironment } from '../support/environment.ts'
 import { forceNewCluster, untilAgreed } from '../support/force-new-cluster.ts'
 import { SERVER_DOWN_ERRORS } from '../support/offline-environment.ts'
+import { replaceLink } from '../support/replace-link.ts'
 import { serveSiteProcess, type SiteProcess } from '../support/site.ts'
 import type { Tab } from '../support/tab.ts'
 
@@ -29,11 +30,7 @@ test('G26: after a restart of the server, the old link ends for every page as so
       await tab.close()
       await scenario.until('the closed tab has no vote', async () => (await first.status())?.voters.length === 2 - at)
     }
-    for (const name of [en.general.share, `${TEXTS.action}…`, TEXTS.action]) {
-      await first.page.getByRole('button', { name, exact: true }).press('Enter')
-    }
-    await first.page.getByText(TEXTS.isNew).waitFor()
-    const newLink = first.page.url()
+    const newLink = await replaceLink(first)
 
     await site.restart()
     const guest = await scenario.open('eve', 'guest', oldLink.replace('localhost', INSECURE_HOST))

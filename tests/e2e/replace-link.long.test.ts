@@ -4,6 +4,7 @@ import { en } from '../../client/i18n/en.ts'
 import { startChromium } from '../support/browser.ts'
 import { enableKeeper, untilServerLeads } from '../support/enable-keeper.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
+import { confirmButton, openConfirmation, replaceLink } from '../support/replace-link.ts'
 import { serveKeeper } from '../support/site.ts'
 import type { Tab } from '../support/tab.ts'
 
@@ -19,21 +20,6 @@ const TEXTS = en.replaceLink
 const button = ({ page }: Tab, name: string) => page.getByRole('button', { name, exact: true })
 const addBox = ({ page }: Tab) => page.getByLabel(en.general.addAnItem, { exact: true })
 const shownTexts = async (tab: Tab): Promise<readonly string[]> => (await tab.shown()).map(({ text }) => text)
-
-async function openConfirmation(tab: Tab): Promise<void> {
-  await button(tab, en.general.share).press('Enter')
-  await button(tab, `${TEXTS.action}…`).press('Enter')
-  await tab.page.getByText(TEXTS.limit).waitFor()
-}
-
-/** Replaces the link by keyboard, and returns the new one. */
-async function replaceLink(tab: Tab): Promise<string> {
-  await openConfirmation(tab)
-  await button(tab, TEXTS.action).press('Enter')
-  await tab.page.getByText(TEXTS.isNew).waitFor()
-  await tab.page.keyboard.press('Escape')
-  return tab.page.url()
-}
 
 /** Cuts the tab off from its peers, including the keeper. */
 async function isolate(tab: Tab): Promise<void> {
@@ -200,6 +186,7 @@ test('of two users who replace the link at once, one gets the new link and the o
   environment.play(async (scenario) => {
     const tabs = await scenario.cluster(['ann', 'ben'], 'Party')
     for (const tab of tabs) await openConfirmation(tab)
+    for (const tab of tabs) await confirmButton(tab).waitFor()
     await Promise.all(tabs.map((tab) => button(tab, TEXTS.action).dispatchEvent('click')))
     const outcomes = await Promise.all(
       tabs.map(({ page }) => page.getByText(TEXTS.isNew).or(page.getByText(TEXTS.tooLate)).textContent()),
