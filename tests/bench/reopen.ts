@@ -1,9 +1,11 @@
 /** Opens a tab while no other is open. */
 import type { BrowserContext, Page } from 'playwright-core'
+import { p50 } from './figures.ts'
 import { LATEST_MS, createList } from './tabs.ts'
 
 const REOPENINGS = 10
 const LOG = 50_000
+const LONG_LISTS = 5
 /** Longer than any pause between two batches of rows. */
 const ROWS_SETTLED_MS = 1_000
 
@@ -24,10 +26,17 @@ export async function reopenings(context: BrowserContext, url: string): Promise<
   return times
 }
 
+/** The median of several lists. Each is reloaded once, because later reloads are faster than the first. */
+export async function openLong(context: BrowserContext, base: string): Promise<number> {
+  const times: number[] = []
+  for (let k = 0; k < LONG_LISTS; k++) times.push(await reloadLong(context, base))
+  return p50(times)
+}
+
 /**
  * A list with a long log, reloaded by its only tab: from navigation until everything is applied and the list is drawn.
  */
-export async function openLong(context: BrowserContext, base: string): Promise<number> {
+async function reloadLong(context: BrowserContext, base: string): Promise<number> {
   const page = await createList(context, base)
   const lastIndex = await lengthenLog(page, LOG)
   await page.reload({ waitUntil: 'commit' })
