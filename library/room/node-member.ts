@@ -3,8 +3,8 @@
  * a backup (O9).
  */
 import type { RoomInFolder } from '../../server/keeper/room-store.ts'
-import type { OpenPorts } from '../../server/keeper/ports.ts'
-import { HAND_OVER_WITHIN, type ReasonToClose, type ServerMember } from '../../server/keeper/headless-member.ts'
+import type { OpenPorts } from '../../shared/keeper/ports.ts'
+import { HAND_OVER_WITHIN, type ReasonToClose, type ServerMember } from '../../shared/keeper/server-member.ts'
 import { inheritCommands } from './open.ts'
 import type { RoomClient } from './room-client.ts'
 

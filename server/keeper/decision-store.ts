@@ -6,7 +6,8 @@ import type { Millis } from '../../shared/host/ports.ts'
 import type { KeepDecision } from '../../shared/keeper/decision.ts'
 import { isDecisionNumber } from '../../shared/signaling.ts'
 import { STOP_TTL } from '../signaling/virtual-peers.ts'
-import type { KeeperStorage, KeyChange } from './storage.ts'
+import type { KeyChange } from '../../shared/keeper/key-value.ts'
+import type { KeeperStorage } from './storage.ts'
 
 /**
  * The state of a stopped list's data on this server. `pending`: it may still be in the folder. `erased`: it is gone.

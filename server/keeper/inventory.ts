@@ -5,7 +5,7 @@
 import { decodeRecord } from '../../shared/wire/journal-record.ts'
 import { inspectFolder } from './folder-files.ts'
 import { withSnapshot, type DatabaseSnapshot } from './leveldb/snapshot.ts'
-import { readListRecord, readNodeRecord } from './registry.ts'
+import { readListRecord, readNodeRecord } from '../../shared/keeper/registry.ts'
 import { checkVersion, INCOMPLETE, VERSION_KEY } from './storage.ts'
 
 export interface InventoryEntry {

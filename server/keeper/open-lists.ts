@@ -14,11 +14,11 @@ import { Backoff, type Delays } from './backoff.ts'
 import { BufferGuard } from './buffer-guard.ts'
 import { MeteredDisk } from './metered-disk.ts'
 import { listToEvict, listToShed, memoryOf, type ListUsage, type OpenListLimits } from './open-list-limits.ts'
-import { portsOn } from './ports.ts'
-import { KeyedQueue } from './keyed-queue.ts'
+import { portsOn } from '../../shared/keeper/ports.ts'
+import { KeyedQueue } from '../../shared/keeper/keyed-queue.ts'
 import { localSignaling } from './local-signaling.ts'
-import { serveList, type ServedList } from './list-member.ts'
-import { HAND_OVER_WITHIN, type ReasonToClose } from './headless-member.ts'
+import { serveList, type ServedList } from '../../shared/keeper/list-member.ts'
+import { HAND_OVER_WITHIN, type ReasonToClose } from '../../shared/keeper/server-member.ts'
 import type { KeeperStorage } from './storage.ts'
 
 interface OpenListsOptions {
@@ -180,9 +180,13 @@ export class OpenLists {
       if (!(await storage.hasSpace())) throw new Error('the disk is nearly full')
       await this.#measureFolder()
       const metered = { ...opening, ports: { ...opening.ports, disk } }
-      list.member = await serveList(metered, secret, signalingFor, true, onFailure, beforeLoad, () =>
-        onReplaced?.(list.room),
-      )
+      list.member = await serveList(metered, secret, {
+        signalingFor,
+        isInServer: true,
+        onFailure,
+        beforeLoad,
+        onReplaced: () => onReplaced?.(list.room),
+      })
       measure()
       return this.#isOpen(list) ? list.member : null
     } catch (error) {

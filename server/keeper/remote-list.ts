@@ -10,10 +10,10 @@ import type { EditSecret } from '../../shared/wire/share-link.ts'
 import { putFact, splitRecords } from '../../shared/supervisor/records.ts'
 import { reasonOf } from '../log.ts'
 import { CLOSE_REASON_TEXTS } from './open-lists.ts'
-import type { KeeperPorts } from './ports.ts'
+import type { KeeperPorts } from '../../shared/keeper/ports.ts'
 import type { RemoteServer } from './remote-server.ts'
-import { serveList, type ServedList } from './list-member.ts'
-import { HAND_OVER_WITHIN, type ReasonToClose } from './headless-member.ts'
+import { serveList, type ServedList } from '../../shared/keeper/list-member.ts'
+import { HAND_OVER_WITHIN, type ReasonToClose } from '../../shared/keeper/server-member.ts'
 
 export type RemoteListState =
   | { readonly is: 'kept' | 'waiting' | 'replaced' }
@@ -91,7 +91,8 @@ export class RemoteList {
     if (this.#isClosed) return null
     const closeReasons: ReasonToClose[] = []
     const signalingFor = signalingAt(server.url, clock, server.agent)
-    this.#opened = serveList(opening, secret, signalingFor, false, (reason) => void closeReasons.push(reason)).catch(
+    const onFailure = (reason: ReasonToClose): void => void closeReasons.push(reason)
+    this.#opened = serveList(opening, secret, { signalingFor, isInServer: false, onFailure }).catch(
       (error: unknown) => {
         opening.release()
         this.#report({ is: 'failed', why: reasonOf(error) })

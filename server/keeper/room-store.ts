@@ -4,7 +4,7 @@ import { systemClock } from '../../shared/adapters/clock.ts'
 import { IF_BUNDLED, reasonOf } from '../log.ts'
 import { Problems } from '../problems.ts'
 import { loadLevelDb } from './leveldb/database.ts'
-import { portsOn, type OpenPorts } from './ports.ts'
+import { portsOn, type OpenPorts } from '../../shared/keeper/ports.ts'
 import { KeeperStorage } from './storage.ts'
 
 interface Folder {

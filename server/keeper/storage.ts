@@ -9,12 +9,9 @@ import { Problems } from '../problems.ts'
 import { inspectFolder, makePrivate, removeStaging } from './folder-files.ts'
 import { FolderInUse, isCorruption, isInUse, openDatabase, type Database } from './leveldb/database.ts'
 import { withSnapshot } from './leveldb/snapshot.ts'
-import { KeyedQueue } from './keyed-queue.ts'
+import type { KeyChange, KeyValueStore } from '../../shared/keeper/key-value.ts'
+import { KeyedQueue } from '../../shared/keeper/keyed-queue.ts'
 import { repairFolder } from './salvage.ts'
-
-export type KeyChange =
-  | { readonly type: 'put'; readonly key: string; readonly value: Uint8Array }
-  | { readonly type: 'del'; readonly key: string }
 
 /** The storage format's version (docs/formats.md). A database with a newer one is not opened. */
 const VERSION = '1'
@@ -31,7 +28,7 @@ const VERIFY_EVERY_MS = 60 * 60_000
 export const INCOMPLETE =
   'its file CURRENT is missing, as after an incomplete copy. Copy the folder again, or use `flotilla restore` or `flotilla repair`'
 
-export class KeeperStorage {
+export class KeeperStorage implements KeyValueStore {
   /** Where all users of this folder report problems. */
   readonly problems: Problems
   readonly #folder: string
@@ -58,19 +55,16 @@ export class KeeperStorage {
     return value === undefined ? undefined : new Uint8Array(value)
   }
 
-  /** All records under a prefix, in key order. The prefix is stripped from the keys. */
   async under(prefix: string): Promise<readonly (readonly [key: string, value: Uint8Array])[]> {
     const all = await this.#read((database) => database.iterator({ gte: prefix, lt: prefix + END }).all())
     return all.map(([key, value]) => [key.slice(prefix.length), new Uint8Array(value)])
   }
 
-  /** At most `limit` keys, without the prefix. */
   async keysUnder(prefix: string, limit = Infinity): Promise<readonly string[]> {
     const keys = await this.#read((database) => database.keys({ gte: prefix, lt: prefix + END, limit }).all())
     return keys.map((key) => key.slice(prefix.length))
   }
 
-  /** Writes the changes atomically. After a failure it is unknown whether they were stored. */
   write(changes: readonly KeyChange[]): Promise<void> {
     return this.#queues.run(Symbol('write'), () => this.#write(changes))
   }
@@ -164,7 +158,10 @@ export class KeeperStorage {
     return this.#closing
   }
 
-  /** Runs read-modify-write tasks sequentially per key. */
+  saveErrorOf(error: unknown): SaveError {
+    return { type: /no space|disk quota|file too large/i.test(reasonOf(error)) ? 'full' : 'lost' }
+  }
+
   serialized<T>(key: string, run: () => Promise<T>): Promise<T> {
     return this.#queues.run(key, run)
   }
@@ -234,12 +231,4 @@ export function checkVersion(value: Uint8Array): void {
 export async function hasFreeSpace(folder: string): Promise<boolean> {
   const { bavail, bsize } = await statfs(folder)
   return bavail * bsize >= FREE_BYTES_MIN
-}
-
-/**
- * Maps a database error to a SaveError. The write may or may not have been stored, so the caller must repeat the same
- * write.
- */
-export function saveErrorOf(error: unknown): SaveError {
-  return { type: /no space|disk quota|file too large/i.test(reasonOf(error)) ? 'full' : 'lost' }
 }

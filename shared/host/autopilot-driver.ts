@@ -66,7 +66,10 @@ export class AutopilotDriver {
   advise(
     node: RaftNode,
     tabs: () => readonly TabReport[],
-    applied: Pick<AutopilotContext, 'level' | 'editedBy' | 'cannotStore'> & { readonly policy: ClusterPolicy },
+    applied: Pick<AutopilotContext, 'level' | 'editedBy' | 'cannotStore'> & {
+      readonly policy: ClusterPolicy
+      readonly votersMax?: number | undefined
+    },
     now: Millis,
   ): AutopilotAction | null {
     this.#timerLag.tolerance = (TIMES.heartbeat * minPace(node)) / node.settings.electionMin
@@ -78,7 +81,6 @@ export class AutopilotDriver {
       return null
     }
     this.#ranAt = now
-    const { votersMax, membersMax } = LIMITS
     const { lastIndex } = node.log
     if (lastIndex !== this.#logEnd.index) this.#logEnd = { index: lastIndex, since: now }
     const editedBy = now - this.#logEnd.since < QUIET_MS ? null : (applied.editedBy ?? null)
@@ -88,9 +90,9 @@ export class AutopilotDriver {
       now,
       tabs: policy.ranksKeepers ? rankKeepers(reports) : reports,
       farewells: this.#farewells,
-      votersMax,
-      membersMax,
       ...applied,
+      votersMax: applied.votersMax ?? LIMITS.votersMax,
+      membersMax: LIMITS.membersMax,
       editedBy,
     }
     const isSettled = [...node.role.progress.values()].every(({ since }) => now - since >= SETTLE_MS)

@@ -14,14 +14,11 @@ import { configurationOf } from '../raft/node.ts'
 import { isMember } from '../raft/quorum.ts'
 import { replay } from '../wire/journal-replay.ts'
 import { rewrite } from '../wire/journal-rewrite.ts'
+import type { DamageReports } from './key-value.ts'
 
 type RepairPorts = Pick<SupervisorPorts, 'disk' | 'registry'>
 
-/** Reports damage to the operator. */
-interface DamageReports {
-  report(kind: 'damaged-list', why: string, room: string): void
-  resolve(kind: 'damaged-list', room: string): void
-}
+type RepairReports = Omit<DamageReports, 'warn'>
 
 interface RepairedMember {
   readonly client: { readonly host: Host }
@@ -31,13 +28,13 @@ interface RepairedMember {
 
 export class ListRepair {
   readonly #ports: RepairPorts
-  readonly #problems: DamageReports
+  readonly #problems: RepairReports
   readonly #room: string
   readonly #damaged: NodeRecord[] = []
   #isForcing = false
   #isRepaired = false
 
-  constructor(ports: RepairPorts, problems: DamageReports, room: string) {
+  constructor(ports: RepairPorts, problems: RepairReports, room: string) {
     this.#ports = ports
     this.#problems = problems
     this.#room = room

@@ -6,6 +6,7 @@
  * sends nothing that the other would drop.
  */
 import type { Millis } from '../host/ports.ts'
+import { equalBytes } from '../wire/fields.ts'
 import { TIMES } from '../limits.ts'
 import type { ChannelFrame } from './frames.ts'
 
@@ -67,7 +68,7 @@ export function handleFrame(
         ? before.asked
         : null
   const link: Liveness = { ...before, heard: now, granted: false, asked, hello }
-  const isNew = hello !== null && (before.hello === null || !isSame(hello, before.hello))
+  const isNew = hello !== null && (before.hello === null || !equalBytes(hello, before.hello))
   const due = now + silence / PINGS
   if (link.name === 'up') return { link, send: frame.type === 'ask' ? ['answer'] : [], event: isNew ? 'hello' : null }
   if (frame.type === 'ask') return { link: { ...link, due }, send: ['ask', 'answer'], event: null }
@@ -131,7 +132,3 @@ export function dueAt(link: Liveness, silence: Millis): Millis {
 const lostAt = ({ heard, asked }: Liveness, silence: Millis): Millis => Math.min(heard, asked ?? Infinity) + silence
 
 const stay = (link: Liveness): LinkStep => ({ link, send: [], event: null })
-
-function isSame(one: Uint8Array, other: Uint8Array): boolean {
-  return one.byteLength === other.byteLength && one.every((byte, at) => byte === other[at])
-}

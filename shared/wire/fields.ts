@@ -141,13 +141,13 @@ export function cluster(value: unknown, field: string): ClusterId {
 let last: { readonly text: ClusterId; readonly bytes: Uint8Array } | null = null
 
 export function clusterText(bytes: Uint8Array): ClusterId {
-  if (last !== null && isSame(last.bytes, bytes)) return last.text
+  if (last !== null && equalBytes(last.bytes, bytes)) return last.text
   let hex = ''
   for (const byte of bytes) hex += HEX[byte]!
   return hex
 }
 
-function isSame(one: Uint8Array, other: Uint8Array): boolean {
+export function equalBytes(one: Uint8Array, other: Uint8Array): boolean {
   if (one.length !== other.length) return false
   for (let k = 0; k < one.length; k++) if (one[k] !== other[k]) return false
   return true

@@ -40,7 +40,10 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
   'shared/host': { ours: BELOW_HOST, packages: [] },
   'shared/supervisor': { ours: UP_TO_HOST, packages: [] },
   'shared/recovery': { ours: UP_TO_SUPERVISOR, packages: [] },
-  'shared/keeper': { ours: [...UP_TO_SUPERVISOR, 'shared/signaling.ts'], packages: [] },
+  'shared/keeper': {
+    ours: [...UP_TO_SUPERVISOR, 'shared/list-client', 'shared/mesh', 'shared/adapters', 'shared/signaling.ts'],
+    packages: [],
+  },
   'shared/list-client': {
     ours: [...UP_TO_SUPERVISOR, 'shared/recovery', 'shared/list', 'shared/signaling.ts'],
     packages: [],

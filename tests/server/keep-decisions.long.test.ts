@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { ClassicLevel } from 'classic-level'
 import { describe, expect, test, vi } from 'vitest'
-import { KeeperRegistry } from '../../server/keeper/registry.ts'
+import { KeeperRegistry } from '../../shared/keeper/registry.ts'
 import { KeeperStorage } from '../../server/keeper/storage.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { filesWith, keptList, SOON, TestServer } from './keep-decisions.ts'

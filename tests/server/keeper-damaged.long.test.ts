@@ -3,7 +3,8 @@
  * user action.
  */
 import { describe, expect, test, vi } from 'vitest'
-import { KeeperStorage, type KeyChange } from '../../server/keeper/storage.ts'
+import { KeeperStorage } from '../../server/keeper/storage.ts'
+import type { KeyChange } from '../../shared/keeper/key-value.ts'
 import { startServer, type RunningServer } from '../../server/server.ts'
 import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
 import { cleanups, newFolder, put } from './folders.ts'

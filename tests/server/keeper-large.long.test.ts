@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { createList } from '../../client/tab/create-list.ts'
 import { systemClock } from '../../shared/adapters/clock.ts'
-import { portsOn } from '../../server/keeper/ports.ts'
+import { portsOn } from '../../shared/keeper/ports.ts'
 import { KeeperStorage } from '../../server/keeper/storage.ts'
 import { MEGABYTE } from '../../server/signaling/limits.ts'
 import { LIMITS } from '../../shared/limits.ts'

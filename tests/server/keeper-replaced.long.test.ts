@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { portsOn } from '../../server/keeper/ports.ts'
+import { portsOn } from '../../shared/keeper/ports.ts'
 import { RemoteList, type RemoteListState } from '../../server/keeper/remote-list.ts'
 import { RemoteServer } from '../../server/keeper/remote-server.ts'
 import { KeeperStorage } from '../../server/keeper/storage.ts'

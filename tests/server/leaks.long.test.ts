@@ -6,9 +6,9 @@ import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
 import { systemClock } from '../../shared/adapters/clock.ts'
-import { portsOn } from '../../server/keeper/ports.ts'
+import { portsOn } from '../../shared/keeper/ports.ts'
 import { localSignaling } from '../../server/keeper/local-signaling.ts'
-import { serveList } from '../../server/keeper/list-member.ts'
+import { serveList } from '../../shared/keeper/list-member.ts'
 import { KeeperStorage } from '../../server/keeper/storage.ts'
 import { createList } from '../../client/tab/create-list.ts'
 import { balance } from '../support/balancer.ts'
@@ -59,12 +59,10 @@ test('opening and closing a kept list a hundred times leaks no memory', async ()
   if (!created.ok) throw new Error(created.error.type)
   const takeSeat = () => ({ joined: { tabs: [], ice: [] }, signal() {}, leave() {} })
   const growth = await heapGrowth(100, async () => {
-    const list = await serveList(
-      openPorts(),
-      created.value,
-      (request) => localSignaling(takeSeat, request, clock, () => {}),
-      true,
-    )
+    const list = await serveList(openPorts(), created.value, {
+      signalingFor: (request) => localSignaling(takeSeat, request, clock, () => {}),
+      isInServer: true,
+    })
     await list.close(0)
   })
   expect(growth).toBeLessThan(3)

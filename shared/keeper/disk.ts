@@ -1,15 +1,7 @@
 /** The Disk adapter of a keeper. The journals of all nodes are in its one database, as `journal/<node>/<number>`. */
-import type {
-  Disk,
-  Journal,
-  JournalRecord,
-  JournalStart,
-  NodeId,
-  OpenError,
-  Result,
-  SaveError,
-} from '../../shared/host/ports.ts'
-import { saveErrorOf, type KeyChange, type KeeperStorage } from './storage.ts'
+import type { Disk, Journal, JournalRecord, JournalStart, NodeId, OpenError, Result, SaveError } from '../host/ports.ts'
+import { equalBytes } from '../wire/fields.ts'
+import type { KeyChange, KeyValueStore } from './key-value.ts'
 
 const DIGITS = 12
 const OK = { ok: true, value: null } as const
@@ -27,9 +19,9 @@ interface Failed {
 }
 
 export class KeeperDisk implements Disk {
-  readonly #storage: KeeperStorage
+  readonly #storage: KeyValueStore
 
-  constructor(storage: KeeperStorage) {
+  constructor(storage: KeyValueStore) {
     this.#storage = storage
   }
 
@@ -75,7 +67,7 @@ export class KeeperDisk implements Disk {
   #serialized<R>(node: NodeId, run: () => Promise<R>): Promise<R | Failed> {
     const failed = (error: unknown): Failed => {
       if (error instanceof CallbackError) throw error.cause
-      return { ok: false, error: saveErrorOf(error) }
+      return { ok: false, error: this.#storage.saveErrorOf(error) }
     }
     return this.#storage.serialized(node, () => run().catch(failed))
   }
@@ -92,7 +84,7 @@ function runCallback<T>(run: () => T): T {
 }
 
 class KeeperJournal implements Journal {
-  readonly #storage: KeeperStorage
+  readonly #storage: KeyValueStore
   readonly #node: NodeId
   /** The number of the first record added when the journal was opened. Compaction never deletes it. */
   readonly #openingRecord: number
@@ -100,7 +92,7 @@ class KeeperJournal implements Journal {
   #lastWriteFailed = false
   #isOpen = true
 
-  constructor(storage: KeeperStorage, node: NodeId, openingRecord: number) {
+  constructor(storage: KeyValueStore, node: NodeId, openingRecord: number) {
     this.#storage = storage
     this.#node = node
     this.#openingRecord = openingRecord
@@ -134,7 +126,7 @@ class KeeperJournal implements Journal {
       try {
         const stored = await Promise.all(records.map((_, k) => this.#storage.get(keyOf(this.#node, first + k))))
         const isStored =
-          this.#lastWriteFailed && stored.every((one, k) => one !== undefined && isSame(one, records[k]!))
+          this.#lastWriteFailed && stored.every((one, k) => one !== undefined && equalBytes(one, records[k]!))
         if (!isStored && stored.some((one) => one !== undefined)) return COLLISION
         const isGone = (await this.#storage.keysUnder(journalOf(this.#node), 1)).length === 0
         if (isGone) return { ok: false, error: { type: 'aborted', why: 'the journal is gone' } }
@@ -144,10 +136,8 @@ class KeeperJournal implements Journal {
         return OK
       } catch (error) {
         this.#lastWriteFailed = true
-        return { ok: false, error: saveErrorOf(error) }
+        return { ok: false, error: this.#storage.saveErrorOf(error) }
       }
     })
   }
 }
-
-const isSame = (one: Uint8Array, other: Uint8Array): boolean => Buffer.compare(one, other) === 0

@@ -2,13 +2,13 @@
  * The keeper's Registry adapter, which indexes the kept lists and their nodes as JSON records. A damaged record affects
  * only its own list.
  */
-import { randomId } from '../../shared/adapters/random-id.ts'
-import type { MachineId, NodeId } from '../../shared/host/ports.ts'
-import type { ListRecord, RegistryRecord, Person, Registry } from '../../shared/supervisor/ports.ts'
-import { conflictsKey } from '../../shared/supervisor/records.ts'
-import { keysOf } from '../../shared/wire/keys.ts'
-import { isSecret } from '../../shared/wire/share-link.ts'
-import type { KeyChange, KeeperStorage } from './storage.ts'
+import { randomId } from '../adapters/random-id.ts'
+import type { MachineId, NodeId } from '../host/ports.ts'
+import type { ListRecord, RegistryRecord, Person, Registry } from '../supervisor/ports.ts'
+import { conflictsKey } from '../supervisor/records.ts'
+import { keysOf } from '../wire/keys.ts'
+import { isSecret } from '../wire/share-link.ts'
+import type { KeyChange, KeyValueStore } from './key-value.ts'
 
 type Unchecked<T> = { readonly [K in keyof T]?: unknown }
 
@@ -18,9 +18,11 @@ const nodesOf = (room: string): string => `node/${room}/`
 const roomOf = (node: NodeId): string => `room-of/${node}`
 
 export class KeeperRegistry implements Registry {
-  readonly #storage: KeeperStorage
+  readonly #storage: KeyValueStore
+  readonly #newId: () => string
 
-  constructor(storage: KeeperStorage) {
+  constructor(storage: KeyValueStore, newId = randomId) {
+    this.#newId = newId
     this.#storage = storage
   }
 
@@ -113,7 +115,7 @@ export class KeeperRegistry implements Registry {
       if (known !== undefined) {
         this.#storage.problems.warn('damaged-record', `the id of the ${key} is replaced by a new one`)
       }
-      const created = { id: randomId(), name: '' }
+      const created = { id: this.#newId(), name: '' }
       await this.#storage.write([put(key, created)])
       return created
     })

@@ -1,13 +1,12 @@
-/** The supervisor's ports on a server: storage in one folder, and in-process locks. */
-import { randomId } from '../../shared/adapters/random-id.ts'
-import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
-import type { Clock } from '../../shared/host/ports.ts'
-import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
-import type { Problems } from '../problems.ts'
+/** The supervisor's ports for a keeper: one key-value store, and in-process locks. */
+import { randomId } from '../adapters/random-id.ts'
+import { MemoryMachine } from '../adapters/memory-locks.ts'
+import type { Clock } from '../host/ports.ts'
+import type { SupervisorPorts } from '../supervisor/options.ts'
 import { KeeperDisk } from './disk.ts'
 import { KeeperOutbox } from './outbox.ts'
 import { KeeperRegistry } from './registry.ts'
-import type { KeeperStorage } from './storage.ts'
+import type { DamageReports, KeyValueStore } from './key-value.ts'
 
 /** The ports for one open instance of a list. */
 export interface OpenPorts {
@@ -17,18 +16,18 @@ export interface OpenPorts {
 }
 
 export interface KeeperPorts extends OpenPorts {
-  readonly problems: Problems
+  readonly problems: DamageReports
 }
 
 /** Returns a factory to call each time a list is opened. */
-export function portsOn(storage: KeeperStorage, clock: Clock): () => KeeperPorts {
+export function portsOn(storage: KeyValueStore, clock: Clock, newId = randomId): () => KeeperPorts {
   const machine = new MemoryMachine(clock)
   const shared = {
     clock,
     disk: new KeeperDisk(storage),
-    registry: new KeeperRegistry(storage),
+    registry: new KeeperRegistry(storage, newId),
     outbox: new KeeperOutbox(storage),
-    randomId,
+    randomId: newId,
     // No node is remembered, so each open behaves like a new tab and takes the node with the newest log.
     remembered: { get: () => null, set() {} },
   }

@@ -1,21 +1,24 @@
 /**
- * A cluster member on a server. It runs the same supervisor as a tab, but has no page, and its peer links go through
- * the signaling server.
+ * A cluster member without a page of its own. It runs the same supervisor as a tab, and its peer links go through the
+ * signaling server.
  */
-import { openHeadlessMesh } from '../../shared/adapters/headless-mesh.ts'
-import type { Mesh } from '../../shared/mesh/mesh.ts'
-import { generateKeeperId } from '../../shared/mesh/tab-id.ts'
-import type { OpenSignaling } from '../../shared/mesh/types.ts'
-import { HeadlessMember, type HeadlessClient, type HeadlessPorts } from '../../shared/keeper/headless-member.ts'
-import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
-import { openLink, type RunningMember, type Opening } from '../../shared/supervisor/connect.ts'
-import { BUILD } from '../../shared/limits.ts'
-import type { JoinRequest, KeepStatus } from '../../shared/signaling.ts'
+import { openHeadlessMesh } from '../adapters/headless-mesh.ts'
+import type { Mesh } from '../mesh/mesh.ts'
+import { generateKeeperId } from '../mesh/tab-id.ts'
+import type { OpenSignaling } from '../mesh/types.ts'
+import { HeadlessMember, type HeadlessClient, type HeadlessPorts } from './headless-member.ts'
+import type { SupervisorOptions } from '../supervisor/options.ts'
+import { openLink, type RunningMember, type Opening } from '../supervisor/connect.ts'
+import { BUILD } from '../limits.ts'
+import type { JoinRequest, KeepStatus } from '../signaling.ts'
+import type { TabId } from '../host/ports.ts'
+import { derive } from '../wire/hash.ts'
+import type { ListKeys } from '../wire/keys.ts'
 import type { OpenPorts } from './ports.ts'
 
-export { HAND_OVER_WITHIN, type ReasonToClose } from '../../shared/keeper/headless-member.ts'
+export { HAND_OVER_WITHIN, type ReasonToClose } from './headless-member.ts'
 
-interface ServerMemberOptions
+export interface ServerMemberOptions
   extends
     Pick<Opening<Mesh>, 'secret' | 'replication' | 'settings' | 'presence' | 'app'>,
     Pick<HeadlessPorts, 'onFailure'> {
@@ -25,7 +28,13 @@ interface ServerMemberOptions
   readonly isInServer: boolean
   /** True for a keeper, which persists everything and is long-lived. */
   readonly keeps: boolean
+  /** The member's id in the signaling room. Default: a new one. */
+  readonly tab?: TabId
 }
+
+/** `random` is a result of `SupervisorPorts.randomId`. */
+export const newKeeperId = ({ signalKey }: ListKeys, random: string, isRemote: boolean): TabId =>
+  generateKeeperId(signalKey, derive(signalKey, `keeper ${random}`, 12), isRemote)
 
 export class ServerMember<L extends HeadlessClient & RunningMember> extends HeadlessMember<L> {
   readonly room: string
@@ -46,7 +55,7 @@ export class ServerMember<L extends HeadlessClient & RunningMember> extends Head
    * Opens the member. `begin` creates its client, and must call `changed` whenever the client's state may have changed.
    */
   static async open<L extends HeadlessClient & RunningMember>(
-    { opening, signalingFor, isInServer, keeps, onFailure, ...rest }: ServerMemberOptions,
+    { opening, signalingFor, isInServer, keeps, tab, onFailure, ...rest }: ServerMemberOptions,
     begin: (options: SupervisorOptions, changed: () => void, mesh: Mesh) => Promise<L>,
   ): Promise<ServerMember<L>> {
     const { ports } = opening
@@ -56,8 +65,8 @@ export class ServerMember<L extends HeadlessClient & RunningMember> extends Head
       {
         ...rest,
         ports,
-        newTab: ({ signalKey }) => generateKeeperId(signalKey, crypto.getRandomValues(new Uint8Array(12)), !isInServer),
-        connect: (tab, keys) => openHeadlessMesh(tab, keys, { clock: ports.clock, signalingFor, isInServer }),
+        newTab: (keys) => tab ?? newKeeperId(keys, ports.randomId(), !isInServer),
+        connect: (id, keys) => openHeadlessMesh(id, keys, { clock: ports.clock, signalingFor, isInServer }),
         watch: () => () => {},
         build: BUILD,
         device: 'server',

@@ -3,8 +3,8 @@
  * cluster's changes (G7), and they must survive a restart. Commands are stored as `outbox/<room>/<session>/<seq>`;
  * `…/settled` holds the last seq with a known result.
  */
-import type { Outbox, OutboxSession } from '../../shared/supervisor/ports.ts'
-import type { KeyChange, KeeperStorage } from './storage.ts'
+import type { Outbox, OutboxSession } from '../supervisor/ports.ts'
+import type { KeyChange, KeyValueStore } from './key-value.ts'
 
 const DIGITS = 12
 const SETTLED = 'settled'
@@ -12,9 +12,9 @@ const roomPrefix = (room: string): string => `outbox/${room}/`
 const sessionPrefix = (room: string, session: string): string => `${roomPrefix(room)}${session}/`
 
 export class KeeperOutbox implements Outbox {
-  readonly #storage: KeeperStorage
+  readonly #storage: KeyValueStore
 
-  constructor(storage: KeeperStorage) {
+  constructor(storage: KeyValueStore) {
     this.#storage = storage
   }
 

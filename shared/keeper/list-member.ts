@@ -1,0 +1,53 @@
+/** Runs the keeper's member for one list while tabs have the list open. */
+import { ListClient } from '../list-client/list-client.ts'
+import { SETTINGS } from '../host/settings.ts'
+import { ListRepair } from './list-repair.ts'
+import { REPLICA } from '../limits.ts'
+import type { SupervisorOptions } from '../supervisor/options.ts'
+import { keysOf } from '../wire/keys.ts'
+import type { EditSecret } from '../wire/share-link.ts'
+import type { KeeperPorts } from './ports.ts'
+import { ServerMember, type ReasonToClose, type ServerMemberOptions } from './server-member.ts'
+
+export type ServedList = ServerMember<ListClient>
+
+interface ServeOptions extends Pick<ServerMemberOptions, 'signalingFor' | 'isInServer' | 'tab'> {
+  /** Overrides the settings that tabs use. */
+  readonly tuning?: Partial<Pick<SupervisorOptions, 'settings' | 'snapshotAfter' | 'votersMax'>>
+  /** Reports why the member must be closed. */
+  readonly onFailure?: (reason: ReasonToClose) => void
+  /** Called once the journals have been checked. May throw to refuse the list. */
+  readonly beforeLoad?: () => void
+  /** Called once, when the list learns that its link was replaced. */
+  readonly onReplaced?: () => void
+}
+
+/** Opens the list, and repairs it if it is damaged. */
+export async function serveList(
+  opening: KeeperPorts,
+  secret: EditSecret,
+  { tuning, onFailure = () => {}, beforeLoad, onReplaced, ...network }: ServeOptions,
+): Promise<ServedList> {
+  const repair = new ListRepair(opening.ports, opening.problems, keysOf(secret).room)
+  await repair.inspect()
+  beforeLoad?.()
+  const common = { replication: REPLICA, settings: SETTINGS, keeps: true, onFailure }
+  let list: ServedList | null = null
+  let isReplaced = false
+  const update = (): void => {
+    if (list === null || isReplaced) return
+    isReplaced = list.client.link.isReplaced
+    if (isReplaced) onReplaced?.()
+    else repair.update(list)
+  }
+  list = await ServerMember.open({ ...common, opening, secret, ...network }, (options, changed, server) => {
+    const handleChange = (): void => {
+      changed()
+      // Deferred, because the repair may force a new cluster, which must not happen during a node's step.
+      void Promise.resolve().then(update)
+    }
+    return ListClient.open({ ...options, ...tuning }, handleChange, {}, { secret, server })
+  })
+  void Promise.resolve().then(update)
+  return list
+}
