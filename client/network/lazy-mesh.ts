@@ -74,6 +74,9 @@ export class LazyMesh implements Transport, MarkerPort {
   keep(request: KeepRequest): Promise<KeepFailure | null> {
     return this.#mesh?.keep(request) ?? Promise.resolve('no-keeper')
   }
+  get store(): Mesh['store'] {
+    return this.#mesh?.store
+  }
   watchMarker(watcher: MarkerWatcher): void {
     this.#whenLoaded((mesh) => mesh.watchMarker(watcher))
   }

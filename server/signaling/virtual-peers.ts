@@ -3,6 +3,7 @@
  * No limits apply to them.
  */
 import type { KeepDecision } from '../../shared/keeper/decision.ts'
+import type { StoreEvent } from '../../shared/keeper/encrypted/protocol.ts'
 import type {
   Joined,
   JoinRequest,
@@ -20,6 +21,12 @@ export interface VirtualPeerSlot {
   leave(): void
 }
 export type TakeSeat = (request: JoinRequest, listener: ServerToClient) => VirtualPeerSlot
+
+/** A socket that sends `store` requests. The same object stands for it as long as it is connected. */
+export interface StoreClient {
+  readonly address: string
+  emit(event: StoreEvent): void
+}
 
 /** A signaling server in this process. */
 export interface SignalingHere {

@@ -26,7 +26,7 @@ import {
 } from '../signaling.ts'
 import { retryDelay } from '../mesh/backoff.ts'
 import { isKeeper } from '../mesh/tab-id.ts'
-import type { OpenSignaling, SignalingClient, SignalingEvents } from '../mesh/types.ts'
+import type { OpenSignaling, SignalingClient, SignalingEvents, StoreChannel } from '../mesh/types.ts'
 import type { EarlySocket } from './early-socket.ts'
 
 interface Options {
@@ -82,6 +82,7 @@ export function connectSignaling(options: Options, events: SignalingEvents): Sig
     signal: (to, bytes) => session.signal({ to, bytes }),
     retryNow: () => session.retryNow(),
     keep: (request) => session.keep(request),
+    store: session.store,
     publishMarkers: (markers) => void socket.emit('markers', markers),
     close: () => session.close(),
   }
@@ -110,6 +111,10 @@ function transportsAdopting(early: EarlySocket): [typeof WebSocketTransport, typ
 }
 
 class SignalingSession {
+  readonly store: StoreChannel = {
+    request: async (request) => (this.#isUp ? this.#socket.emitWithAck('store', request).catch(() => null) : null),
+    holder: null,
+  }
   readonly #socket: Socket<ServerToClient, ClientToServer>
   readonly #request: JoinRequest
   readonly #host: string
@@ -158,6 +163,7 @@ class SignalingSession {
 
   signal(request: SignalRequest): void {
     if (!this.#isUp) return this.#events.count('dropped:signal')
+    if (request.to === this.store.holder?.keeper) return this.store.holder.signal(request.bytes)
     if (this.#queue.length >= QUEUE_MAX) return this.#events.count('dropped:signal')
     this.#queue.push(request)
     return this.#flush()
@@ -234,6 +240,7 @@ class SignalingSession {
     this.#queue = []
     if (this.#isUp) this.#events.down()
     this.#isUp = false
+    this.store.holder?.down()
     if (isFinal) this.#reconnectLater()
   }
 
@@ -251,6 +258,7 @@ class SignalingSession {
     const tab = readTabEvent(argument)
     if (event === 'joined' && tab !== null) return this.#events.joined(tab)
     if (event === 'left' && tab !== null) return this.#events.left(tab)
+    if (event === 'store') return this.store.holder?.event(argument)
     if (event === 'kept') return this.#events.kept?.(readKeepStatus(argument))
     if (event === 'marker' && isMarker(argument)) return this.#events.markerWatcher?.found(argument)
     const signal = event === 'signal' ? readSignal(argument) : null

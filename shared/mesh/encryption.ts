@@ -13,13 +13,31 @@ import { encodeUtf8 } from './utf8.ts'
 const VERSION = 2
 const NONCE_BYTES = 24
 const NUMBER_BYTES = 4
+export const TAG_BYTES = 16
 /** The overhead per message: version, nonce, sequence number and authentication tag. */
-export const ENCRYPTION_OVERHEAD = 1 + NONCE_BYTES + NUMBER_BYTES + 16
+export const ENCRYPTION_OVERHEAD = 1 + NONCE_BYTES + NUMBER_BYTES + TAG_BYTES
 /**
  * The number of senders whose last sequence number is remembered. Only tabs with the key count, and a closed page sends
  * nothing new.
  */
 const SENDERS_MAX = 1_000
+
+/** Returns a random nonce, the ciphertext and the tag. `key` must have 32 bytes. */
+export function encrypt(key: Uint8Array, associatedData: Uint8Array, plaintext: Uint8Array): Uint8Array {
+  const nonce = randomBytes(NONCE_BYTES)
+  return concatBytes(nonce, xchacha20poly1305(key, nonce, associatedData).encrypt(plaintext))
+}
+
+/** Null if the key or the associated data differ, or the bytes were modified. */
+export function decrypt(key: Uint8Array, associatedData: Uint8Array, message: Uint8Array): Uint8Array | null {
+  try {
+    return xchacha20poly1305(key, message.subarray(0, NONCE_BYTES), associatedData).decrypt(
+      message.subarray(NONCE_BYTES),
+    )
+  } catch {
+    return null
+  }
+}
 
 /**
  * Encrypts and decrypts for one page, with replay protection. Both tab ids are authenticated, and each sender's
@@ -43,32 +61,18 @@ export class PeerCipher {
     const numbered = new Uint8Array(NUMBER_BYTES + bytes.byteLength)
     new DataView(numbered.buffer).setUint32(0, (this.#sequence += 1))
     numbered.set(bytes, NUMBER_BYTES)
-    const nonce = randomBytes(NONCE_BYTES)
-    return concatBytes(Uint8Array.of(VERSION), nonce, this.#cipher(this.#tab, to, nonce).encrypt(numbered))
+    return concatBytes(Uint8Array.of(VERSION), encrypt(this.#key, encodeUtf8(`${this.#tab} ${to}`), numbered))
   }
 
   /** Returns null unless `from` encrypted the message for this tab and no newer one was decrypted before. */
   decrypt(from: TabId, encrypted: Uint8Array): Uint8Array | null {
     if (encrypted[0] !== VERSION || encrypted.byteLength < ENCRYPTION_OVERHEAD) return null
-    const numbered = this.#tryDecrypt(from, encrypted.subarray(1))
+    const numbered = decrypt(this.#key, encodeUtf8(`${from} ${this.#tab}`), encrypted.subarray(1))
     if (numbered === null) return null
     const number = new DataView(numbered.buffer, numbered.byteOffset).getUint32(0)
     if (number <= (this.#lastSequences.get(from) ?? 0)) return null
     this.#remember(from, number)
     return numbered.subarray(NUMBER_BYTES)
-  }
-
-  #tryDecrypt(from: TabId, message: Uint8Array): Uint8Array | null {
-    try {
-      return this.#cipher(from, this.#tab, message.subarray(0, NONCE_BYTES)).decrypt(message.subarray(NONCE_BYTES))
-    } catch {
-      // Authentication failed: the key or tab ids differ, or the bytes were modified.
-      return null
-    }
-  }
-
-  #cipher(from: TabId, to: TabId, nonce: Uint8Array): ReturnType<typeof xchacha20poly1305> {
-    return xchacha20poly1305(this.#key, nonce, encodeUtf8(`${from} ${to}`))
   }
 
   #remember(from: TabId, number: number): void {

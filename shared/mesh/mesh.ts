@@ -13,7 +13,7 @@ import { encodeFrame } from './frames.ts'
 import type { MeshOptions, MeshPeerEvent, MeshPeerOwner, MeshPeerState, Reach } from './options.ts'
 import { MeshPeer, worstReach } from './peer.ts'
 import { isKeeper } from './tab-id.ts'
-import type { SignalingClient, PeerPath } from './types.ts'
+import type { SignalingClient, PeerPath, StoreChannel } from './types.ts'
 import { RelayRouter } from './relay-router.ts'
 
 export type LinkState = MeshPeerState | 'gone' | 'refused'
@@ -107,6 +107,11 @@ export class Mesh implements Transport, MarkerPort {
     // An older server sends no `kept` event, so derive the status from its answer.
     if (refusal === null && this.keepStatus.decidedAt === undefined) this.#setKeepStatus({ keeps: request.on })
     return refusal
+  }
+
+  /** Undefined until the mesh has started. */
+  get store(): StoreChannel | undefined {
+    return this.#signaling?.store
   }
 
   watchMarker(watcher: MarkerWatcher): void {

@@ -77,9 +77,24 @@ export interface SignalingClient {
    * keeper never calls this.
    */
   keep?(request: KeepRequest): Promise<KeepFailure | null>
+  readonly store?: StoreChannel
   /** See `MarkerPort`. */
   publishMarkers?(markers: readonly LinkMarker[]): void
   close(): void
+}
+
+/** The `store` event on a tab's socket. `shared/keeper/encrypted` validates its contents, and loads on demand. */
+export interface StoreChannel {
+  /** Requests arrive in order. Resolves to the answer, or to null if the socket is or gets disconnected. */
+  request(request: object): Promise<unknown>
+  /** Set while this tab runs an encrypted keeper. */
+  holder: {
+    readonly keeper: TabId
+    event(event: unknown): void
+    /** Receives this tab's own signals to the keeper, which need not pass the server. */
+    signal(bytes: Uint8Array): void
+    down(): void
+  } | null
 }
 
 export interface SignalingEvents {

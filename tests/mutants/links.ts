@@ -82,7 +82,8 @@ export const LINKS: readonly Mutant[] = [
   mutant(
     'the encryption of a signal is not bound to its sender and recipient',
     'ours',
-    seal('`${from} ${to}`', "''", '#cipher'),
+    seal('`${this.#tab} ${to}`', "''"),
+    seal('`${from} ${this.#tab}`', "''"),
   ),
   mutant(
     'any tab id proves the secret',

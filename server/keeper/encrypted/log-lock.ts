@@ -1,0 +1,150 @@
+/**
+ * Grants a room's encrypted log to one tab at a time (K41, K42). Timeouts only decide when a silent holder is
+ * displaced. Safety rests on the fence. All I/O comes through ports, so that the simulator runs this code.
+ */
+import type { Clock, Millis, TabId } from '../../../shared/host/ports.ts'
+import type { HolderRequest, LogGrant } from '../../../shared/keeper/encrypted/protocol.ts'
+import type { Answer, ServerToClient, SignalingRefusal } from '../../../shared/signaling.ts'
+import type { StoreClient, VirtualPeerSlot } from '../../signaling/virtual-peers.ts'
+import { Hold, type OpenLog } from './hold.ts'
+
+interface LogLockPorts {
+  readonly clock: Pick<Clock, 'now' | 'wake'>
+  /** Called only after the previous holder's log was closed. */
+  readonly openLog: (client: StoreClient) => Promise<OpenLog | SignalingRefusal>
+  /** Seats the keeper in the room. Throws if the id is taken. */
+  readonly takeSeat: (keeper: TabId, listener: ServerToClient) => VirtualPeerSlot
+  /** Called when `keeper` has changed. */
+  readonly changed: () => void
+}
+
+const PROBE_TIMEOUT: Millis = 1_000
+const DOUBLINGS_MAX = 4
+/** Each takeover doubles the probe timeout for this long, so that two slow phones do not displace each other forever. */
+const TAKEOVER_MEMORY: Millis = 60_000
+
+export class LogLock {
+  readonly #ports: LogLockPorts
+  #hold: Hold | null = null
+  /** Resolves once the previous holder's last write has settled. */
+  #previousClosed: Promise<void> = Promise.resolve()
+  #applicant: { readonly client: StoreClient; isCancelled: boolean } | null = null
+  #acquiring: Promise<unknown> = Promise.resolve()
+  #endProbe: ((isAlive: boolean) => void) | null = null
+  readonly #releaseWaiters: (() => void)[] = []
+  #takeovers: readonly Millis[] = []
+  #isClosed = false
+
+  constructor(ports: LogLockPorts) {
+    this.#ports = ports
+  }
+
+  /** The id under which the holder's keeper is seated. Null if the log is free. */
+  get keeper(): TabId | null {
+    return this.#hold?.keeper ?? null
+  }
+
+  /** The caller has checked the token. */
+  async acquire(client: StoreClient, keeper: TabId): Promise<Answer<LogGrant>> {
+    if (this.#isClosed) return { ok: false, refusal: 'not-here' }
+    if (this.#applicant !== null) return { ok: false, refusal: 'held' }
+    this.#applicant = { client, isCancelled: false }
+    const granting = this.#grant(client, keeper).catch((): SignalingRefusal => 'not-stored')
+    this.#acquiring = granting
+    const grant = await granting
+    this.#applicant = null
+    return typeof grant === 'string' ? { ok: false, refusal: grant } : { ok: true, ...grant }
+  }
+
+  /** Call in the order of arrival. */
+  async request(client: StoreClient, request: HolderRequest | { readonly type: 'alive' }): Promise<Answer<object>> {
+    if (request.type === 'release') this.#cancel(client)
+    if (this.#hold?.client !== client) return { ok: false, refusal: 'fenced' }
+    this.#endProbe?.(true)
+    return request.type === 'alive' ? { ok: true } : this.#hold.request(request)
+  }
+
+  /** Call if a request of this client is refused elsewhere, because its later ones must not be carried out. */
+  fence(client: StoreClient, refusal: SignalingRefusal): void {
+    if (this.#hold?.client === client) this.#hold.fence(refusal)
+  }
+
+  disconnected(client: StoreClient): void {
+    this.#cancel(client)
+    if (this.#hold?.client === client) this.#hold.finish()
+  }
+
+  /** Grants nothing more, and gives the holder this long to hand over (K48). Resolves once the log is closed. */
+  async close(timeout: Millis): Promise<void> {
+    const { clock } = this.#ports
+    this.#isClosed = true
+    this.#endProbe?.(true)
+    await this.#acquiring
+    if (this.#hold !== null && timeout > 0) {
+      this.#hold.emit({ type: 'stopping' })
+      const cancel = clock.wake(clock.now() + timeout, () => this.#hold?.fence())
+      await new Promise<void>((resolve) => this.#releaseWaiters.push(resolve))
+      cancel()
+    }
+    this.#hold?.fence()
+    await this.#previousClosed
+  }
+
+  #cancel(client: StoreClient): void {
+    if (this.#applicant?.client === client) this.#applicant.isCancelled = true
+  }
+
+  async #grant(client: StoreClient, keeper: TabId): Promise<LogGrant | SignalingRefusal> {
+    if (this.#hold !== null && this.#hold.client !== client && (await this.#probe(this.#hold))) return 'held'
+    this.#hold?.fence()
+    await this.#previousClosed
+    const log = await this.#ports.openLog(client)
+    if (typeof log === 'string') return log
+    try {
+      const bytes = await log.read(0)
+      if (this.#isClosed || this.#applicant!.isCancelled) return 'not-here'
+      return { tabs: this.#seat(client, keeper, log), size: log.size, bytes }
+    } finally {
+      if (this.#hold === null) log.close()
+    }
+  }
+
+  /** Starts the hold, and returns the other tabs in the room. */
+  #seat(client: StoreClient, keeper: TabId, log: OpenLog): readonly TabId[] {
+    const seat = this.#ports.takeSeat(keeper, {
+      joined: ({ tab }) => client.emit({ type: 'joined', keeper, tab }),
+      left: ({ tab }) => client.emit({ type: 'left', keeper, tab }),
+      signal: (signal) => client.emit({ type: 'signal', keeper, ...signal }),
+      replaced() {},
+    })
+    this.#hold = new Hold({ client, keeper, log, seat, onEnd: (closed) => this.#handleEnd(closed) })
+    this.#ports.changed()
+    return seat.joined.tabs
+  }
+
+  #handleEnd(closed: Promise<void>): void {
+    this.#hold = null
+    this.#previousClosed = closed
+    this.#endProbe?.(false)
+    for (const resolve of this.#releaseWaiters.splice(0)) resolve()
+    this.#ports.changed()
+  }
+
+  /** Resolves to whether the holder sends anything in time. */
+  #probe(hold: Hold): Promise<boolean> {
+    const { clock } = this.#ports
+    this.#takeovers = this.#takeovers.filter((at) => clock.now() - at < TAKEOVER_MEMORY).slice(-DOUBLINGS_MAX)
+    return new Promise((resolve) => {
+      const cancel = clock.wake(clock.now() + PROBE_TIMEOUT * 2 ** this.#takeovers.length, () => {
+        this.#takeovers = [...this.#takeovers, clock.now()]
+        this.#endProbe?.(false)
+      })
+      this.#endProbe = (isAlive) => {
+        cancel()
+        this.#endProbe = null
+        resolve(isAlive)
+      }
+      hold.emit({ type: 'probe' })
+    })
+  }
+}

@@ -1,0 +1,97 @@
+/** Decides when this tab runs the list's encrypted keeper (K40), and backs off after failures. */
+import { hasKnownLeader } from '../../host/hosted-nodes.ts'
+import type { Millis } from '../../host/ports.ts'
+import type { ListClient } from '../../list-client/list-client.ts'
+import type { KeepStatus } from '../../signaling.ts'
+import type { ServedList } from '../list-member.ts'
+import { KeeperRun, type KeeperRunPorts, type RunEnd } from './keeper-run.ts'
+import type { LogProblem } from './records.ts'
+
+export interface LogHolderPorts extends KeeperRunPorts {
+  /** This tab's own member. */
+  readonly client: Pick<ListClient, 'host' | 'status' | 'link'>
+  readonly server: { readonly keepStatus: KeepStatus }
+  readonly isVisible: () => boolean
+  /** Called when `problem` changes. */
+  readonly changed: () => void
+}
+
+const RETRY_AFTER: Millis = 1_000
+const BACKOFF_MAX: Millis = 30_000
+/** These ends say nothing against the next run. */
+const HARMLESS: ReadonlySet<RunEnd> = new Set(['held', 'fenced', 'no-reply', 'not-here', 'released', 'copied'])
+
+export class LogHolder {
+  readonly #ports: LogHolderPorts
+  #run: KeeperRun | null = null
+  #last: { readonly end: RunEnd; readonly status: KeepStatus; readonly retryAt: Millis } | null = null
+  #failures = 0
+  #cancelTimer: (() => void) | null = null
+  #isClosed = false
+
+  constructor(ports: LogHolderPorts) {
+    this.#ports = ports
+  }
+
+  /** The keeper, while this tab runs it. */
+  get member(): ServedList | null {
+    return this.#run?.member ?? null
+  }
+
+  /** Why this tab cannot use the log of the current Keep (K46, K47). */
+  get problem(): LogProblem | null {
+    const end = this.#last?.end
+    const isCurrent = this.#last?.status.decidedAt === this.#ports.server.keepStatus.decidedAt
+    return isCurrent && this.member === null && (end === 'unreadable' || end === 'newer') ? end : null
+  }
+
+  /** Call whenever the list, the server's status or the page's visibility may have changed. */
+  update(): void {
+    const { server, clock } = this.#ports
+    if (this.#isClosed) return
+    if (this.#run !== null) return this.#run.checkLevel()
+    const status = server.keepStatus
+    if (!this.#needsKeeper(status)) return
+    const retryAt = this.#retryAt(status)
+    const startedAt = clock.now()
+    this.#cancelTimer?.()
+    const onEnd = (end: RunEnd): void => this.#handleEnd(end, status, startedAt)
+    if (startedAt < retryAt) this.#cancelTimer = clock.wake(retryAt, () => this.update())
+    else this.#run = new KeeperRun(this.#ports, this.#last?.end === 'copied', onEnd)
+  }
+
+  /** Call before the tab's mesh closes, because the keeper's farewell needs its socket. */
+  close(): void {
+    this.#isClosed = true
+    this.#cancelTimer?.()
+    this.#run?.release()
+  }
+
+  #needsKeeper({ store }: KeepStatus): boolean {
+    const { client, isVisible } = this.#ports
+    if (store?.keeps !== true || client.link.isReplaced || this.problem === 'newer') return false
+    const { main, routes } = client.host
+    if (hasKnownLeader(main) && routes.peers.some(({ tab }) => tab === store.keeper)) return false
+    const { signaling, pending } = client.status
+    return signaling === 'up' && (isVisible() || pending > 0)
+  }
+
+  /** A new Keep ends any backoff. So does a log that has become free since another tab was found holding it. */
+  #retryAt(status: KeepStatus): Millis {
+    const last = this.#last
+    if (last === null || last.status.decidedAt !== status.decidedAt) return -Infinity
+    return last.end === 'held' && status !== last.status && status.store?.keeper === undefined
+      ? -Infinity
+      : last.retryAt
+  }
+
+  #handleEnd(end: RunEnd, status: KeepStatus, startedAt: Millis): void {
+    const now = this.#ports.clock.now()
+    this.#run = null
+    this.#failures = HARMLESS.has(end) || now - startedAt > BACKOFF_MAX ? 0 : this.#failures + 1
+    const backoff = Math.min(RETRY_AFTER * 2 ** this.#failures, BACKOFF_MAX)
+    this.#last = { end, status, retryAt: startedAt + backoff }
+    this.#ports.changed()
+    this.update()
+  }
+}

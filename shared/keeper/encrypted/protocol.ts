@@ -1,0 +1,161 @@
+/**
+ * The `store` event between a tab and the server, which stores an encrypted keeper's log (K40 to K48). To the server
+ * the log is a string of bytes. Both sides validate what they receive.
+ */
+import type { TabId } from '../../host/ports.ts'
+import {
+  isDecisionNumber,
+  isId,
+  isRecord,
+  isTab,
+  readBytes,
+  readSignal,
+  readSignalRequest,
+  type RelayedSignal,
+  type SignalRequest,
+} from '../../signaling.ts'
+import { LIMITS } from '../../limits.ts'
+
+/** The most bytes of the log in one request or answer. */
+export const PART_BYTES = 48 * 1024
+/** A holder has at most this much unanswered, by `windowCost`. The server fences one that sends more. */
+export const WINDOW_BYTES = 256 * 1024
+/** A tab does not download a longer log, and no server stores one. */
+export const LOG_BYTES_MAX = 3 * LIMITS.snapshotBytes
+
+export type DecisionRequest =
+  | {
+      readonly type: 'keep'
+      readonly token: string
+      /** The first bytes of the log. A Keep never overwrites a log. */
+      readonly checkpoint: Uint8Array
+      /** The server deletes the list when it learns this marker (K22). */
+      readonly markerId: string
+      /** The list, readable or encrypted, whose link this one replaces. The server deletes it first. */
+      readonly replaces?: { readonly room: string; readonly token: string }
+    }
+  /** Stops a readable list, too. For `repeats` and `isFinal` see `KeepRequest`. */
+  | { readonly type: 'stop'; readonly token: string; readonly repeats?: number; readonly isFinal?: true }
+
+/** Asks for the log, and seats the keeper in the room under this id. The answer is a `LogGrant`. */
+export interface AcquireRequest {
+  readonly type: 'acquire'
+  readonly token: string
+  readonly keeper: TabId
+}
+
+export interface LogGrant {
+  /** The other tabs in the room. */
+  readonly tabs: readonly TabId[]
+  /** The length of the log in bytes. */
+  readonly size: number
+  /** Its first `PART_BYTES`. */
+  readonly bytes: Uint8Array
+}
+
+/** A part of a record. The record counts once its last part is stored. A checkpoint then replaces the whole log. */
+export interface AppendRequest {
+  readonly type: 'append'
+  readonly bytes: Uint8Array
+  readonly more: boolean
+  readonly isCheckpoint: boolean
+}
+
+/** The server carries these out in order, each after the earlier appends are durable (K43). */
+export type HolderRequest =
+  /** The answer has `bytes`: `PART_BYTES` of the log from this offset, or the rest. */
+  | { readonly type: 'read'; readonly offset: number }
+  | AppendRequest
+  | ({ readonly type: 'signal' } & SignalRequest)
+  | { readonly type: 'release' }
+
+/** `alive` answers a probe, and bypasses the window and the order. */
+export type StoreRequest = DecisionRequest | AcquireRequest | HolderRequest | { readonly type: 'alive' }
+
+export type RoomEvent =
+  | { readonly type: 'joined' | 'left'; readonly tab: TabId }
+  | ({ readonly type: 'signal' } & RelayedSignal)
+
+/** `stopping`: a user has pressed Stop, so the keeper should hand over and release the log (K48). */
+export type HolderEvent =
+  | RoomEvent
+  | { readonly type: 'probe' }
+  | { readonly type: 'fenced' }
+  | { readonly type: 'stopping' }
+
+/** `keeper` tells the holds of one socket apart. */
+export type StoreEvent = HolderEvent & { readonly keeper: TabId }
+
+/** The bytes that a request or its answer occupies. The constant bounds the number of small requests. */
+export function windowCost(request: HolderRequest): number {
+  return 512 + ('bytes' in request ? request.bytes.length : request.type === 'read' ? PART_BYTES : 0)
+}
+
+/** Null if the value is not a valid request. */
+export function readStoreRequest(value: unknown): StoreRequest | null {
+  if (!isRecord(value)) return null
+  const { type, token, keeper, offset, more, isCheckpoint } = value
+  switch (type) {
+    case 'keep':
+      return readKeep(value)
+    case 'stop':
+      return readStop(value)
+    case 'acquire':
+      return isId(token) && isTab(keeper) ? { type, token, keeper } : null
+    case 'read':
+      return isLogOffset(offset) ? { type, offset } : null
+    case 'append': {
+      const bytes = readPart(value['bytes'])
+      if (bytes === null || bytes.length === 0) return null
+      return typeof more === 'boolean' && typeof isCheckpoint === 'boolean' ? { type, bytes, more, isCheckpoint } : null
+    }
+    case 'signal': {
+      const signal = readSignalRequest(value)
+      return signal === null || signal === 'too-large' ? null : { type, ...signal }
+    }
+    default:
+      return type === 'release' || type === 'alive' ? { type } : null
+  }
+}
+
+function readKeep({ token, markerId, replaces, ...rest }: Record<string, unknown>): DecisionRequest | null {
+  const checkpoint = readPart(rest['checkpoint'])
+  if (checkpoint === null || !isId(token) || !isId(markerId)) return null
+  const request = { type: 'keep', token, checkpoint, markerId } as const
+  if (replaces === undefined) return request
+  if (!isRecord(replaces) || !isId(replaces['room']) || !isId(replaces['token'])) return null
+  return { ...request, replaces: { room: replaces['room'], token: replaces['token'] } }
+}
+
+function readStop({ token, repeats, isFinal }: Record<string, unknown>): DecisionRequest | null {
+  if (!isId(token)) return null
+  if (isFinal === true) return { type: 'stop', token, isFinal }
+  if (repeats === undefined) return { type: 'stop', token }
+  return isDecisionNumber(repeats) ? { type: 'stop', token, repeats } : null
+}
+
+export function readGrant(value: unknown): LogGrant | null {
+  if (!isRecord(value) || value['ok'] !== true) return null
+  const { tabs, size } = value
+  const bytes = readPart(value['bytes'])
+  if (!Array.isArray(tabs) || tabs.length > 2 * LIMITS.roomTabs || !tabs.every(isTab)) return null
+  return isLogOffset(size) && bytes?.length === Math.min(size, PART_BYTES) ? { tabs, size, bytes } : null
+}
+
+export function readStoreEvent(value: unknown): StoreEvent | null {
+  if (!isRecord(value)) return null
+  const { type, keeper, tab } = value
+  if (!isTab(keeper)) return null
+  if (type === 'probe' || type === 'fenced' || type === 'stopping') return { type, keeper }
+  if (type === 'joined' || type === 'left') return isTab(tab) ? { type, keeper, tab } : null
+  const signal = type === 'signal' ? readSignal(value) : null
+  return signal && { type: 'signal', keeper, ...signal }
+}
+
+export function readPart(value: unknown): Uint8Array | null {
+  const bytes = readBytes(value)
+  return bytes !== null && bytes.length <= PART_BYTES ? bytes : null
+}
+
+const isLogOffset = (value: unknown): value is number =>
+  Number.isInteger(value) && Number(value) >= 0 && Number(value) <= LOG_BYTES_MAX
