@@ -1,13 +1,16 @@
-/** The contracts of Disk, Registry and Outbox for the database of a keeper. */
+/** The contracts of Disk, Registry and Outbox on a keeper's database and on its encrypted log. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { ClassicLevel } from 'classic-level'
 import { afterAll, describe, expect, test, vi } from 'vitest'
 import { KeeperDisk } from '../../shared/keeper/disk.ts'
+import type { KeyValueStore } from '../../shared/keeper/key-value.ts'
+import { KeyedQueue } from '../../shared/keeper/keyed-queue.ts'
 import { KeeperOutbox } from '../../shared/keeper/outbox.ts'
 import { KeeperRegistry } from '../../shared/keeper/registry.ts'
 import { KeeperStorage } from '../../server/keeper/storage.ts'
+import { MemoryLog } from '../keeper/memory-log.ts'
 import { created } from './disk-environment.ts'
 import { diskScenarios } from './disk.ts'
 import { outboxScenarios } from './outbox.ts'
@@ -33,8 +36,7 @@ afterAll(async () => {
   for (const folder of folders) rmSync(folder, { recursive: true })
 })
 
-const diskEnvironment = () => {
-  const storage = emptyStorage()
+const diskEnvironment = (storage: KeyValueStore) => {
   return {
     disk: () => new KeeperDisk(storage),
     node: unused,
@@ -52,15 +54,38 @@ const diskEnvironment = () => {
   }
 }
 
-const originEnvironment = () => {
-  const storage = emptyStorage()
+const originEnvironment = (storage: KeyValueStore) => {
   return { page: () => ({ registry: new KeeperRegistry(storage), outbox: new KeeperOutbox(storage) }), room: unused }
 }
 
-describe("a keeper's database", () => {
-  test.each(playable(diskScenarios, diskEnvironment()))('Disk: $title', ({ play }) => play(diskEnvironment()))
-  test.each(registryScenarios)('Registry: $title', ({ play }) => play(originEnvironment()))
-  test.each(outboxScenarios)('Outbox: $title', ({ play }) => play(originEnvironment()))
+/** Restarts from the log after every write, so that the contracts hold for what the server has. */
+function emptyLog(): KeyValueStore {
+  const log = new MemoryLog()
+  const queues = new KeyedQueue()
+  let store = log.open()
+  return {
+    problems: store.problems,
+    get: (key) => store.get(key),
+    under: (prefix) => store.under(prefix),
+    keysUnder: (prefix, limit) => store.keysUnder(prefix, limit),
+    serialized: (key, run) => queues.run(key, run),
+    saveErrorOf: () => store.saveErrorOf(),
+    async write(changes) {
+      log.write(store, changes)
+      store = log.open()
+    },
+  }
+}
+
+describe.each([
+  ["a keeper's database", emptyStorage],
+  ['an encrypted log', emptyLog],
+])('%s', (_, empty) => {
+  test.each(playable(diskScenarios, diskEnvironment(empty())))('Disk: $title', ({ play }) =>
+    play(diskEnvironment(empty())),
+  )
+  test.each(registryScenarios)('Registry: $title', ({ play }) => play(originEnvironment(empty())))
+  test.each(outboxScenarios)('Outbox: $title', ({ play }) => play(originEnvironment(empty())))
 })
 
 test("a keeper's journal can be read after its folder was closed and reopened", async () => {

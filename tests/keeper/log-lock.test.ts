@@ -1,0 +1,142 @@
+/** The server's lock on an encrypted log, with a disk whose writes the test completes. */
+import { expect, test } from 'vitest'
+import { LogLock } from '../../server/keeper/encrypted/log-lock.ts'
+import { LogStream } from '../../shared/keeper/encrypted/log-stream.ts'
+import { PART_BYTES, type HolderRequest } from '../../shared/keeper/encrypted/protocol.ts'
+import type { SignalingRefusal } from '../../shared/signaling.ts'
+import { MemoryClock } from '../support/memory-clock.ts'
+
+const settle = () => new Promise((resolve) => setImmediate(resolve))
+const append = (size = 1) =>
+  ({ type: 'append', bytes: new Uint8Array(size), more: false, isCheckpoint: false }) as const
+const signal = (to: string) => ({ type: 'signal', to, bytes: new Uint8Array(1) }) as const
+
+function newTab() {
+  const events: string[] = []
+  return { address: '', events, emit: ({ type }: { type: string }) => void events.push(type) }
+}
+
+/** Ann holds the log. */
+async function heldLog() {
+  const clock = new MemoryClock()
+  const server = { size: 0, forwarded: [] as string[], writes: [] as ((refusal: SignalingRefusal | null) => void)[] }
+  const lock = new LogLock({
+    clock,
+    openLog: async () => ({
+      size: server.size,
+      read: async () => new Uint8Array(0),
+      async append(parts) {
+        const refusal = await new Promise<SignalingRefusal | null>((resolve) => server.writes.push(resolve))
+        if (refusal === null) for (const { bytes } of parts) server.size += bytes.length
+        return refusal
+      },
+      close() {},
+    }),
+    takeSeat: () => ({ joined: { tabs: [], ice: [] }, signal: (to) => void server.forwarded.push(to), leave() {} }),
+    changed() {},
+  })
+  const ann = newTab()
+  await lock.acquire(ann, 'ann')
+  const send = async (...requests: HolderRequest[]) => {
+    for (const request of requests) void lock.request(ann, request)
+    await settle()
+  }
+  const finishWrite = async (refusal: SignalingRefusal | null = null) => {
+    server.writes.shift()!(refusal)
+    await settle()
+  }
+  return { clock, server, lock, ann, send, finishWrite }
+}
+
+test('K43: a signal is forwarded only once the appends before it are durable, and waiting appends share a write', async () => {
+  const { server, send, finishWrite } = await heldLog()
+  await send(signal('a'), append(), signal('b'))
+  await send(append(), signal('c'), append(), signal('d'))
+  expect(server.forwarded).toEqual(['a'])
+  await finishWrite()
+  expect(server.forwarded).toEqual(['a', 'b'])
+  await finishWrite()
+  expect(server).toEqual({ size: 3, forwarded: ['a', 'b', 'c', 'd'], writes: [] })
+})
+
+test('K42: nothing is stored or forwarded after a refused append', async () => {
+  const { server, lock, send, finishWrite } = await heldLog()
+  await send(append(), signal('a'))
+  await finishWrite('not-stored')
+  await send(append(), signal('b'))
+  expect([lock.keeper, server]).toEqual([null, { size: 0, forwarded: [], writes: [] }])
+})
+
+test("K42: a new holder gets the log after its predecessor's write in progress, and the predecessor is fenced", async () => {
+  const { clock, server, lock, send, finishWrite } = await heldLog()
+  await send(append(5), signal('a'))
+  const grant = lock.acquire(newTab(), 'ben')
+  await clock.pass(1_000)
+  await finishWrite()
+  expect(await grant).toMatchObject({ ok: true, size: 5 })
+  await send(signal('b'), append())
+  expect(server).toEqual({ size: 5, forwarded: [], writes: [] })
+})
+
+test('K41: a holder that answers the probe keeps the log, even while its write is slow', async () => {
+  const { lock, ann, send } = await heldLog()
+  await send(append())
+  const grant = lock.acquire(newTab(), 'ben')
+  expect(ann.events).toEqual(['probe'])
+  await lock.request(ann, { type: 'alive' })
+  expect([await grant, lock.keeper]).toEqual([{ ok: false, refusal: 'held' }, 'ann'])
+})
+
+test('K41: the probe timeout doubles with each takeover up to 16 s, and is reset after a quiet minute', async () => {
+  const { clock, lock } = await heldLog()
+  const takeOver = async (keeper: string) => {
+    const start = clock.now()
+    void lock.acquire(newTab(), keeper)
+    while (lock.keeper !== keeper && clock.now() - start < 60_000) await clock.pass(500)
+    return (clock.now() - start) / 1_000
+  }
+  const seconds = []
+  for (const keeper of 'abcdef') seconds.push(await takeOver(keeper))
+  await clock.pass(60_000)
+  expect([...seconds, await takeOver('g')]).toEqual([1, 2, 4, 8, 16, 16, 1])
+})
+
+test('what a closing page has sent is stored before its log is free', async () => {
+  const { server, lock, ann, send, finishWrite } = await heldLog()
+  await send(append())
+  await send(append())
+  lock.disconnected(ann)
+  await finishWrite()
+  await finishWrite()
+  expect([lock.keeper, server.size]).toEqual([null, 2])
+})
+
+test('a holder that exceeds the window is fenced', async () => {
+  const { lock, send } = await heldLog()
+  await send(...Array.from({ length: 6 }, () => append(PART_BYTES)))
+  expect(lock.keeper).toBeNull()
+})
+
+test("a holder's stream uploads a megabyte to a slow disk within the window", async () => {
+  const { server, lock, ann, finishWrite } = await heldLog()
+  const stream = new LogStream({ request: (request) => lock.request(ann, request as HolderRequest) }, () => {})
+  stream.append({ bytes: new Uint8Array(2 ** 20), isCheckpoint: true })
+  void stream.send(signal('a'))
+  await settle()
+  while (server.writes.length > 0) await finishWrite()
+  expect(server).toMatchObject({ size: 2 ** 20, forwarded: ['a'] })
+})
+
+test.each(['releases it', 'stays silent'])(
+  'K48: after a Stop nobody gets the log, and it closes if the holder %s',
+  async (how) => {
+    const { clock, lock, ann, send } = await heldLog()
+    const closed = lock.close(10_000)
+    expect(await lock.acquire(newTab(), 'ben')).toEqual({ ok: false, refusal: 'not-here' })
+    await settle()
+    expect([ann.events, lock.keeper]).toEqual([['stopping'], 'ann'])
+    await (how === 'releases it' ? send({ type: 'release' }) : clock.pass(10_000))
+    await closed
+    expect(lock.keeper).toBeNull()
+  },
+)
