@@ -2,7 +2,8 @@
  * Chooses the voters while a keeper leads (A17). With three fixed voters, the keeper could commit nothing once two
  * phones went to sleep. So other machines vote only in pairs, and only while in use. With one phone, the keeper is the
  * only voter. With two phones in use there are three voters, and the phones keep a majority if the keeper fails. A room
- * with a screen gives that up, so that it never waits for a phone (O22).
+ * with a screen gives that up, so that it never waits for a phone (O22). So does an encrypted keeper, whose tab
+ * may close between two demotions (K45).
  */
 import type { Member, Millis, NodeId } from '../raft/types.ts'
 import {
@@ -31,7 +32,7 @@ export function assignVoterPairs(cluster: LeaderClusterStatus): AutopilotAction 
     ({ machine }) => !others.some((voter) => voter.machine === machine),
   )
   const most = Math.min(staying.length + candidates.length, cluster.votersMax - 1)
-  const wanted = most - (most % 2)
+  const wanted = cluster.votesAlone === true ? 0 : most - (most % 2)
   const [next] = candidates
   if (staying.length < others.length || others.length > wanted) {
     // Demote ineligible voters first: the eligible ones are needed to commit those changes.

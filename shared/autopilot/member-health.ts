@@ -39,6 +39,8 @@ export interface AutopilotContext {
   readonly farewells: ReadonlyMap<NodeId, Millis>
   readonly votersMax: number
   readonly membersMax: number
+  /** The leader is a keeper that shares its vote only to hand it over (K45). */
+  readonly votesAlone?: boolean | undefined
   /** The level of the state machine. */
   readonly level: number
   /** The node whose client sent the last command. Null or undefined if there was none. */

@@ -66,9 +66,8 @@ export class AutopilotDriver {
   advise(
     node: RaftNode,
     tabs: () => readonly TabReport[],
-    applied: Pick<AutopilotContext, 'level' | 'editedBy' | 'cannotStore'> & {
+    applied: Pick<AutopilotContext, 'level' | 'editedBy' | 'cannotStore' | 'votesAlone'> & {
       readonly policy: ClusterPolicy
-      readonly votersMax?: number | undefined
     },
     now: Millis,
   ): AutopilotAction | null {
@@ -91,7 +90,7 @@ export class AutopilotDriver {
       tabs: policy.ranksKeepers ? rankKeepers(reports) : reports,
       farewells: this.#farewells,
       ...applied,
-      votersMax: applied.votersMax ?? LIMITS.votersMax,
+      votersMax: LIMITS.votersMax,
       membersMax: LIMITS.membersMax,
       editedBy,
     }

@@ -53,8 +53,8 @@ export interface HostOptions extends HelloOptions {
   readonly proposals: Proposals<unknown>
   /** A snapshot is taken after this many bytes of log at least. */
   readonly snapshotAfter?: number | undefined
-  /** The maximum number of voters while a node of this tab leads. The default is in LIMITS. */
-  readonly votersMax?: number | undefined
+  /** This keeper demotes all other voters while it leads (K45). */
+  readonly votesAlone?: boolean | undefined
   /** The cluster goes idle after this long without user activity. Default: ten seconds. */
   readonly restAfter?: Millis | undefined
   /**

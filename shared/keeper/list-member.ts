@@ -13,7 +13,7 @@ export type ServedList = ServerMember<ListClient>
 
 interface ServeOptions extends Pick<ServerMemberOptions, 'signalingFor' | 'isInServer' | 'tab'> {
   /** Overrides the settings that tabs use. */
-  readonly tuning?: Partial<Pick<SupervisorOptions, 'settings' | 'snapshotAfter' | 'votersMax'>>
+  readonly tuning?: Partial<Pick<SupervisorOptions, 'settings' | 'snapshotAfter' | 'votesAlone'>>
   /** Reports why the member must be closed. */
   readonly onFailure?: (reason: ReasonToClose) => void
   /** Called once the journals have been checked. May throw to refuse the list. */

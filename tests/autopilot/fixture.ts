@@ -27,6 +27,7 @@ export interface Situation {
   /** The nodes whose tabs have late timers. */
   readonly late?: readonly NodeId[]
   readonly max?: number
+  readonly votesAlone?: boolean
   readonly leader?: string
   /** Ids with the same letter are tabs of one machine, such as A1 and A2. */
   readonly shares?: boolean
@@ -131,6 +132,7 @@ function contextOf(of: Situation): AutopilotContext {
     tabs: seen,
     farewells: farewellTimes,
     votersMax: max,
+    votesAlone: of.votesAlone,
     membersMax: 64,
     level: 1,
     ...(cannotStore === undefined ? {} : { cannotStore }),

@@ -158,3 +158,46 @@ describe('A18: a keeper that is about to leave', () => {
     expect(ask(situation)).toBe(expected)
   })
 })
+
+describe('K45: an encrypted keeper', () => {
+  const encrypted = { ...keeperLeads, votesAlone: true, used: ['B', 'C', 'D', 'E', 'F'] }
+
+  test.each([1, 2, 3, 4, 5])('an encrypted keeper demotes one of %i other voters although all are in use', (count) => {
+    const others = encrypted.used.slice(0, count)
+    expect(ask({ ...encrypted, voters: ['A', ...others] })).toBe(`${['A', ...others.slice(1)].join(' ')} / B`)
+  })
+
+  test.each<[string, Situation, string]>([
+    ['an encrypted keeper promotes no pair of phones', { voters: ['A'], learners: ['B', 'C'] }, 'nothing'],
+    [
+      'an encrypted keeper demotes a silent voter first',
+      { voters: ['A', 'B', 'C'], known: { C: { ago: 2_000 } } },
+      'A B / C',
+    ],
+    ['an encrypted keeper demotes another keeper', { keepers: ['A', 'K'], voters: ['A', 'K', 'B'] }, 'A B / K'],
+    [
+      'an encrypted keeper does not pair another keeper with a phone',
+      { keepers: ['A', 'K'], voters: ['A'], learners: ['K', 'B'] },
+      'nothing',
+    ],
+    [
+      'K48: a stopping encrypted keeper promotes a successor',
+      { keepers: [], leaving: ['A'], voters: ['A'], learners: ['B'] },
+      'A B',
+    ],
+    [
+      'K48: a stopping encrypted keeper demotes itself once it has a successor',
+      { keepers: [], leaving: ['A'], voters: ['A', 'B'] },
+      'B / A',
+    ],
+  ])('%s', (_, situation, expected) => {
+    expect(ask({ ...encrypted, ...situation })).toBe(expected)
+  })
+
+  test.each([true, false])(
+    'a leading keeper does not transfer leadership to another keeper (encrypted: %s)',
+    (votesAlone) => {
+      expect(askForTransfer({ votesAlone, keepers: ['A', 'K'], voters: ['A', 'K', 'B'], used: ['B'] })).toBe('nothing')
+    },
+  )
+})

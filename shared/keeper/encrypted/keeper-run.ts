@@ -32,7 +32,7 @@ export interface KeeperRunPorts {
 export type RunEnd = KeepFailure | ReasonToClose | LogProblem | 'released'
 
 /** The keeper votes alone (K45), and compacts early because every run downloads its journal. */
-export const ENCRYPTED_TUNING = { votersMax: 1, snapshotAfter: 32 * 1024, settings: { ...SETTINGS, logTail: 100 } }
+export const ENCRYPTED_TUNING = { votesAlone: true, snapshotAfter: 32 * 1024, settings: { ...SETTINGS, logTail: 100 } }
 
 /** Beyond this many waiting events or requests, signals are dropped. The mesh tolerates that. */
 const BACKLOG_MAX = 2_000
