@@ -60,6 +60,8 @@ export interface BrowserTab {
   isHidden?: boolean
   /** Set if the tab opens its room with `keeper: true`. */
   screen?: ScreenState | undefined
+  /** Overrides the options of the tab's pages. */
+  tuning?: Partial<SupervisorOptions>
 }
 
 /** The environment of a page, and the callbacks that observe it. */
@@ -166,6 +168,7 @@ export class SimPage implements Endpoint {
           seat.remembered = node
         },
       },
+      ...seat.tuning,
     }
   }
 

@@ -197,6 +197,6 @@ export class CheckedBrowsers extends Browsers {
  * Pads a machine id to eight characters. A session name starts with eight characters of the person's id, which the
  * simulated registry takes from the machine id.
  */
-function asPersonId(id: MachineId): MachineId {
+export function asPersonId(id: MachineId): MachineId {
   return id.padEnd(8, 'x')
 }

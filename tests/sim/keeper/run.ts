@@ -13,6 +13,8 @@ import { checkClustersMerge, profileOf } from '../recovery/run.ts'
 import type { RunResult } from '../harness/run-result.ts'
 import { Simulation } from '../../../shared/sim/simulation.ts'
 import type { Trace } from '../../../shared/sim/simulation.ts'
+import type { Barrier } from '../../../shared/sim/transport.ts'
+import { SimHolder } from './holder.ts'
 import { LatencyChecker } from './latency-checker.ts'
 
 export interface KeeperRunResult extends Pick<RunResult, 'seed' | 'violation' | 'steps'> {
@@ -20,19 +22,30 @@ export interface KeeperRunResult extends Pick<RunResult, 'seed' | 'violation' | 
   readonly looked: number
   /** How many checks found the keeper leading with other voters. */
   readonly paired: number
+  /** How many times a tab started the encrypted keeper. */
+  readonly starts: number
+}
+
+interface KeeperRunOptions {
+  readonly seed: number
+  readonly trace?: Trace
+  /** The keeper is encrypted, so it also freezes and vanishes with the phone that runs it. */
+  readonly isEncrypted?: boolean
+}
+
+interface KeeperServer {
+  readonly machine: SimMachine
+  readonly isEncrypted: boolean
+  /** The index of the machine that each barrier cuts off. */
+  readonly cutOff: Map<Barrier, number>
+  isRunning: boolean
 }
 
 const BUDGET = 400_000
 const FAULT_PHASE_MS: Millis = 90_000
 const PHONES_MAX = 5
 
-export async function runKeeperSeed({
-  seed,
-  trace,
-}: {
-  readonly seed: number
-  readonly trace?: Trace
-}): Promise<KeeperRunResult> {
+export async function runKeeperSeed({ seed, trace, isEncrypted = false }: KeeperRunOptions): Promise<KeeperRunResult> {
   const simulation = new Simulation({ seed, budget: BUDGET, trace: trace ?? null })
   const browsers = new CheckedBrowsers(simulation, {
     ...profileOf(seed),
@@ -42,14 +55,17 @@ export async function runKeeperSeed({
   void browsers.createList(machineOf(browsers, false))
   await simulation.run(2_000)
   const keeper = machineOf(browsers, true)
-  browsers.open(keeper)
+  const server: KeeperServer = { machine: keeper, isEncrypted, cutOff: new Map(), isRunning: true }
+  const holder = isEncrypted ? runInTabs(browsers, server) : null
+  if (holder === null) browsers.open(keeper)
   for (let k = prng.below(3); k >= 0; k--) browsers.open(machineOf(browsers, false))
   await simulation.run(10_000)
   const latency = new LatencyChecker(browsers, keeper)
-  runWorkload(browsers, keeper, latency, prng, simulation.now + FAULT_PHASE_MS)
+  runWorkload(browsers, server, latency, prng, simulation.now + FAULT_PHASE_MS)
   await simulation.run(simulation.now + FAULT_PHASE_MS)
   latency.end()
   for (const { seat } of browsers.pages) seat.isHidden = false
+  if (isEncrypted) await awaitHolder(browsers, server)
   if (simulation.violation === null) await checkClustersMerge(browsers)
   return {
     seed,
@@ -57,7 +73,30 @@ export async function runKeeperSeed({
     steps: simulation.steps,
     looked: latency.looked,
     paired: latency.paired,
+    starts: holder?.starts ?? 0,
   }
+}
+
+function runInTabs(browsers: CheckedBrowsers, server: KeeperServer): SimHolder {
+  const { machine, cutOff } = server
+  const tab = machine.newTab(null)
+  return new SimHolder(browsers, {
+    machine,
+    isGranting: () => server.isRunning,
+    isConnected: (page) => ![...cutOff.values()].includes(page.machine),
+    startKeeper: () => browsers.open(machine, tab),
+    endKeeper: (page, isGraceful) => (isGraceful ? page.leave() : page.crash()),
+  })
+}
+
+/** Waits until a phone runs the keeper, because `checkClustersMerge` would start it without a holder. */
+async function awaitHolder(browsers: CheckedBrowsers, { machine, cutOff }: KeeperServer): Promise<void> {
+  const { simulation } = browsers
+  cutOff.clear()
+  browsers.network.heal()
+  for (const page of browsers.tabs) page.thaw()
+  browsers.open(machineOf(browsers, false))
+  await simulation.run(simulation.now + 30_000, () => machine.pages.length > 0)
 }
 
 function machineOf(browsers: Browsers, isKeeper: boolean): SimMachine {
@@ -67,8 +106,9 @@ function machineOf(browsers: Browsers, isKeeper: boolean): SimMachine {
 }
 
 /** Schedules random user actions and faults, one after another, until `end`. */
-function runWorkload(browsers: Browsers, keeper: SimMachine, latency: LatencyChecker, prng: Prng, end: Millis): void {
+function runWorkload(browsers: Browsers, server: KeeperServer, latency: LatencyChecker, prng: Prng, end: Millis): void {
   const { simulation } = browsers
+  const keeper = server.machine
   let count = 0
   const later = (run: () => void): void =>
     void simulation.after(prng.between(1_000, 20_000), () => simulation.now < end && run())
@@ -83,12 +123,16 @@ function runWorkload(browsers: Browsers, keeper: SimMachine, latency: LatencyChe
     else if (kind < 85) setVisible(browsers, page, true)
     else if (kind < 90) latency.vanish(page, () => page.leave())
     else if (kind < 94) latency.vanish(page, () => page.crash())
-    else if (kind < 96) restart(browsers, keeper, latency, prng)
+    else if (kind < 96) restart(browsers, server, latency, prng)
     else {
       const isCut = (from: { machine: number }, to: { machine: number }): boolean =>
         (from.machine === page.machine) !== (to.machine === page.machine)
       latency.vanish(page, () => browsers.network.block(isCut))
-      later(() => browsers.network.free(isCut))
+      server.cutOff.set(isCut, page.machine)
+      later(() => {
+        server.cutOff.delete(isCut)
+        browsers.network.free(isCut)
+      })
     }
     simulation.after(prng.between(50, 2_000), step)
   }
@@ -127,11 +171,16 @@ function setVisible(browsers: Browsers, page: SimPage, isVisible: boolean): void
 }
 
 /** Crashes or shuts down the keeper, and restarts it later. */
-function restart(browsers: Browsers, keeper: SimMachine, latency: LatencyChecker, prng: Prng): void {
-  const [page] = keeper.pages
+function restart(browsers: Browsers, server: KeeperServer, latency: LatencyChecker, prng: Prng): void {
+  const { machine, isEncrypted } = server
+  const [page] = machine.pages
   if (page === undefined) return
   latency.stop()
-  if (prng.chance(0.5)) page.crash()
+  server.isRunning = false
+  if (isEncrypted || prng.chance(0.5)) page.crash()
   else page.leave()
-  browsers.simulation.after(prng.between(500, 10_000), () => browsers.open(keeper, keeper.tabs[0]))
+  browsers.simulation.after(prng.between(500, 10_000), () => {
+    server.isRunning = true
+    if (!isEncrypted) browsers.open(machine, machine.tabs[0])
+  })
 }

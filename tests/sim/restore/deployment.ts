@@ -9,6 +9,7 @@ import type { SimMachine } from '../../../shared/sim/machine.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 import { Storage } from '../../../shared/sim/storage.ts'
 import type { Endpoint } from '../../../shared/sim/transport.ts'
+import { SimEncryptedKeeper, type LogVersion } from './encrypted-keeper.ts'
 import { KeepClient } from './keep-client.ts'
 import { SimKeeper } from './keeper.ts'
 
@@ -32,10 +33,10 @@ export class Deployment extends CheckedBrowsers {
     return machine
   }
 
-  addKeeper(): void {
+  addKeeper(isEncrypted: boolean): void {
     const machine = this.newMachine()
     machine.isKeeper = true
-    this.keepers.push(new SimKeeper(this, machine))
+    this.keepers.push(isEncrypted ? new SimEncryptedKeeper(this, machine) : new SimKeeper(this, machine))
   }
 
   tick(): void {
@@ -69,8 +70,11 @@ export class Deployment extends CheckedBrowsers {
 
   /**
    * Flips a bit in a journal of a machine that is not running, or deletes a record, the last records or the journal.
+   * An encrypted log is authenticated, so damage can only take it back to an earlier version (K46).
    */
   damage(machine: SimMachine, prng: Prng): void {
+    const keeper = this.keepers.find((one) => one.machine === machine)
+    if (keeper instanceof SimEncryptedKeeper) return this.#rollBack(machine, keeper.earlierVersion(prng))
     if (machine.storage.journals.size === 0) return
     this.storageFaults++
     this.damaged++
@@ -93,6 +97,18 @@ export class Deployment extends CheckedBrowsers {
       if (records.size === 0) journals.delete(node)
       this.simulation.trace(`machine ${machine.index + 1}`, `has damage (${kind}) at record ${number} of ${node}`)
     })
+  }
+
+  #rollBack(machine: SimMachine, version: LogVersion | null): void {
+    if (version === null) return
+    const { decision } = machine.storage
+    this.simulation.trace(`machine ${machine.index + 1}`, 'has its log rolled back')
+    this.storageFaults++
+    this.restored++
+    for (const storage of [machine.storage, version.storage]) this.distrust(storage)
+    this.destroy(() => machine.restore(version.storage.copy('')))
+    machine.id = version.id
+    machine.storage.decision = decision
   }
 
   /** A server deletes the list after Stop. */

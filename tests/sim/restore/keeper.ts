@@ -17,7 +17,7 @@ import type { CheckedBrowsers } from '../checkers/checked-browsers.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 
-interface KeeperEnvironment extends Pick<CheckedBrowsers, 'simulation' | 'tabs' | 'open'> {
+export interface KeeperEnvironment extends Pick<CheckedBrowsers, 'simulation' | 'tabs' | 'open'> {
   deleteList(machine: SimMachine): void
 }
 
@@ -36,7 +36,7 @@ export class SimKeeper {
   /** Called once the member that is being closed has left. */
   #onClosed: (() => void) | null = null
   /** A tab has refused the last member as a clone. */
-  #wasRestored = false
+  protected wasRestored = false
 
   constructor(deployment: KeeperEnvironment, machine: SimMachine) {
     this.#deployment = deployment
@@ -103,12 +103,12 @@ export class SimKeeper {
     this.#member = new HeadlessMember(client, {
       clock: page.clock,
       beginLeaving: () => void (page.seat.isHidden = true),
-      leave: () => this.#left(page),
+      leave: () => this.end(page),
       onFailure: (reason) => this.#deployment.simulation.after(0, () => this.#giveUp(page, reason)),
     })
     this.#member.update()
-    if (this.#wasRestored) this.#member.forceWhenPossible()
-    this.#wasRestored = false
+    if (this.wasRestored) this.#member.forceWhenPossible()
+    this.wasRestored = false
   }
 
   /** Updates the member and the repair logic. Call it whenever the member may have changed. */
@@ -122,7 +122,7 @@ export class SimKeeper {
   shutDown(isGraceful: boolean, onStopped: () => void): void {
     if (!this.isRunning) return
     this.#deployment.simulation.trace(this.name, isGraceful ? 'shuts down' : 'is killed')
-    this.isRunning = this.#wasRestored = false
+    this.isRunning = this.wasRestored = false
     if (isGraceful && this.#onClosed === null) return this.#close(HAND_OVER_WITHIN, onStopped)
     this.#onClosed = null
     this.#page?.crash()
@@ -147,24 +147,25 @@ export class SimKeeper {
   #giveUp(page: SimPage, reason: ReasonToClose): void {
     if (!page.isAlive) return
     this.#deployment.simulation.trace(this.name, `closes the list: ${reason}`)
-    this.#wasRestored = reason === 'copied'
-    this.#left(page)
-    this.#deployment.simulation.after(this.#wasRestored ? 50 : RETRY_AFTER, () => this.open())
+    this.wasRestored = reason === 'copied'
+    this.end(page)
+    this.#deployment.simulation.after(this.wasRestored ? 50 : RETRY_AFTER, () => this.open())
   }
 
   #close(timeout: Millis, onClosed: () => void): void {
     const [page, member] = [this.#page, this.#member]
     if (page === null) return onClosed()
     this.#onClosed = onClosed
-    if (member === null) this.#left(page)
+    if (member === null) this.end(page)
     else page.deliver(() => void member.close(timeout))
   }
 
-  #left(page: SimPage): void {
+  protected end(page: SimPage, isGraceful = true): void {
     if (!page.isAlive) return
     const onClosed = this.#onClosed
     this.#onClosed = null
-    page.leave()
+    if (isGraceful) page.leave()
+    else page.crash()
     onClosed?.()
   }
 }

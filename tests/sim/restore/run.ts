@@ -46,10 +46,10 @@ export async function runRecoverySeed({ seed, trace, fixed }: RecoveryOptions): 
   const profile = { ...profileOf(seed), ...REPLICA, restAfter: 10_000 }
   const deployment = new Deployment(simulation, profile)
   const prng = simulation.prng('people')
-  const scenario = { ...drawScenario(simulation.prng('scenario')), ...fixed }
+  const scenario = { ...drawScenario(simulation.prng('scenario'), fixed?.isEncrypted), ...fixed }
   simulation.trace('run', JSON.stringify(scenario))
   void deployment.createList(deployment.newMachine())
-  for (let k = scenario.servers; k > 0; k--) deployment.addKeeper()
+  for (let k = scenario.servers; k > 0; k--) deployment.addKeeper(scenario.isEncrypted === true)
   watch(deployment, new Map())
   await simulation.run(1_000)
   const workload = new Workload(deployment, scenario, prng)

@@ -19,6 +19,8 @@ type Fault = (typeof FAULTS)[number]
 
 export interface Scenario {
   readonly servers: number
+  /** The list is kept encrypted, which needs exactly one server. */
+  readonly isEncrypted?: boolean
   readonly faults: readonly Fault[]
   /** If false, users open the list one after another, and are never online together before the end. */
   readonly usersMeet: boolean
@@ -29,11 +31,11 @@ export interface Scenario {
   readonly hasGuests: boolean
 }
 
-export function drawScenario(prng: Prng): Scenario {
-  const servers = prng.pick([0, 1, 1, 1, 2])
+export function drawScenario(prng: Prng, isEncrypted = false): Scenario {
+  const servers = isEncrypted ? 1 : prng.pick([0, 1, 1, 1, 2])
   const possible = FAULTS.filter((fault) => servers > 0 || !/server|keep/.test(fault))
   const restore = servers > 0 ? 'restore server' : 'restore browser'
-  const certain = prng.pick([restore, restore, 'partition', prng.pick(possible)])
+  const certain = prng.pick([restore, isEncrypted ? 'damage server' : restore, 'partition', prng.pick(possible)])
   return {
     servers,
     faults: possible.filter((fault) => fault === certain || prng.chance(0.25)),
