@@ -7,6 +7,7 @@ import { compressed } from './scripts/compressed.ts'
 import { preload } from './scripts/preload.ts'
 import { serviceWorker } from './scripts/service-worker.ts'
 import { simplePeer } from './scripts/simple-peer.ts'
+import { stubbed } from './scripts/stubbed.ts'
 import type { TestSequencer, TestSpecification, Vitest } from 'vitest/node'
 
 /** The estimate for a `*.long.test.ts` file that has not run yet. */
@@ -59,7 +60,7 @@ export default defineConfig({
   root: 'client',
   // Relative URLs, because a proxy may serve the page under any path.
   base: './',
-  plugins: [svelte({ configFile: false }), preload(), simplePeer(), serviceWorker(), compressed()],
+  plugins: [svelte({ configFile: false }), preload(), stubbed(), simplePeer(), serviceWorker(), compressed()],
   build: {
     outDir: '../dist',
     emptyOutDir: true,

@@ -19,6 +19,7 @@ const SOURCES = [
   'scripts/room.config.ts',
   'scripts/service-worker.ts',
   'scripts/simple-peer.ts',
+  'scripts/stubbed.ts',
   'client',
   ...EXAMPLES,
   'library',

@@ -3,22 +3,18 @@ import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vite'
 import { compressed } from './compressed.ts'
 import { simplePeer } from './simple-peer.ts'
+import { stubbed } from './stubbed.ts'
 
 const at = (file: string): string => fileURLToPath(new URL(`../library/${file}`, import.meta.url))
 
-/** Imports of code that never runs in a room, but that tree shaking cannot remove. */
-const UNUSED = [
-  /^\.\/(?:trace-publisher|carets|election-stats|fault-switch)\.ts$/,
-  /^\.\/(?:transports\/)?webtransport\.js$/,
-  /^\.\/ExtensionCodec\.mjs$/,
-]
+/** Imports of code that only lists use. */
+const UNUSED = /^\.\/(?:trace-publisher|carets|election-stats|fault-switch)\.ts$/
 
 export default defineConfig({
   root: 'library',
   base: './',
   publicDir: false,
-  resolve: { alias: UNUSED.map((find) => ({ find, replacement: at('room/stubs.ts') })) },
-  plugins: [simplePeer(), compressed()],
+  plugins: [stubbed(UNUSED), simplePeer(), compressed()],
   worker: { format: 'es' },
   build: {
     outDir: '../dist',

@@ -1,7 +1,6 @@
 /**
- * Rooms have no cluster panel, carets or injected faults. To keep the bundle small, `scripts/room.config.ts`
- * substitutes this file for their modules, and for two parts of libraries that are never used: socket.io's WebTransport
- * and MessagePack's extensions.
+ * To keep downloads small, `scripts/stubbed.ts` substitutes this file for unused parts of libraries. In room.js it also
+ * replaces the cluster panel's traces, carets and injected faults, which rooms do not have.
  */
 class NoopHandler {
   handleFrame(): void {}

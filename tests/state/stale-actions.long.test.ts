@@ -1,7 +1,7 @@
 /** A phone acts on an outdated list while it is offline, and reconnects after the laptop has changed the same items. */
 import { describe, expect, test } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
-import { toastText } from '../../client/ui/messages/items.ts'
+import { toastText } from '../../client/ui/messages/toasts.ts'
 import { withoutIsolates } from '../../client/ui/messages/user-text.ts'
 import type { Person } from '../../client/view.ts'
 import { CONDITION_LEVEL, REPLICA } from '../../shared/limits.ts'

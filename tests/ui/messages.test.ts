@@ -8,6 +8,7 @@ import * as general from '../../client/ui/messages/general.ts'
 import * as recovery from '../../client/ui/messages/recovery.ts'
 import { historyEventText } from '../../client/ui/messages/history.ts'
 import * as items from '../../client/ui/messages/items.ts'
+import * as toasts from '../../client/ui/messages/toasts.ts'
 import { changeText, summarizeChanges } from '../../client/ui/messages/missed-changes.ts'
 import * as notices from '../../client/ui/messages/notices.ts'
 import { piecesOf, isolate, withoutIsolates } from '../../client/ui/messages/user-text.ts'
@@ -24,7 +25,7 @@ const [leadershipText, nameOfTab, forgetText] = [
   read(cluster.nameOfTab),
   read(forgetWarning),
 ]
-const [named, refusalText, toastText] = [read(general.listUsers), read(items.refusalText), read(items.toastText)]
+const [named, refusalText, toastText] = [read(general.listUsers), read(items.refusalText), read(toasts.toastText)]
 const noticeTexts = (...given: Parameters<typeof notices.noticeTexts>) =>
   notices.noticeTexts(...given).map(withoutIsolates)
 

@@ -48,7 +48,7 @@
   import { joinStatusText } from '../messages/cluster.ts'
   import { copyingText, othersCopyText, GENERAL } from '../messages/general.ts'
   import { newerChangesText, ownCopyText } from '../messages/recovery.ts'
-  import { toastText } from '../messages/items.ts'
+  import { toastText } from '../messages/toasts.ts'
 
   let { screen: newest, onaction: send, parts }: ListProps = $props()
 

@@ -1,12 +1,9 @@
-/** UI texts about items: their status, why an edit was refused, and toasts. */
+/** UI texts about items: their status, and why an edit was refused. */
 import { textsOf } from '../../i18n/language.svelte.ts'
 import { charactersFrom } from '../../text/graphemes.ts'
 import type { SizeFailure } from '../../text/size.ts'
-import type { Item, Person, EditRefusal, Stored, Toast, Typist } from '../../view.ts'
-import { nameOf, sentences, short, authorName, GENERAL } from './general.ts'
-import { leftAloneText, phrases, summaryPhrases } from './outcomes.ts'
-import { releasedText, TAKING } from './taking.ts'
-import { isolate } from './user-text.ts'
+import type { Item, Person, EditRefusal, Stored, Typist } from '../../view.ts'
+import { nameOf } from './general.ts'
 
 export const TEXT_MAX = 2_000
 
@@ -16,7 +13,6 @@ export const ITEM = textsOf('items')
 /** Texts for the bulk actions on done items. */
 export const ALL_DONE = textsOf('allDone')
 export const SECTIONS = textsOf('sections')
-const TOASTS = textsOf('toasts')
 
 /** The label of the commit progress ring around a checkbox. */
 export function pendingText({ storedIn, of }: Stored): string {
@@ -65,41 +61,5 @@ export function refusalText(why: EditRefusal, by: Person | null, text = ''): str
       return ITEM.isFull(ITEMS_MAX)
     case 'unknown':
       return ITEM.mayNotBeAgreed
-  }
-}
-
-export function toastText(toast: Toast): string {
-  switch (toast.is) {
-    case 'deleted':
-    case 'restored':
-    case 'deleted-done':
-    case 'unticked':
-    case 'added':
-    case 'sorted':
-    case 'undone':
-    case 'redone':
-      return phrases(summaryPhrases(toast))
-    case 'taken':
-      return TAKING.takenNow(isolate(short(toast.text)))
-    case 'unassigned':
-      return releasedText(toast.by, toast.text)
-    case 'renamed':
-      return TOASTS.renamed(authorName(toast.by), isolate(short(toast.mine)))
-    case 'reconnected':
-      return sentences(toast.withOthers ? TOASTS.reconnected : '', TOASTS.areAgreed(toast.agreed))
-    case 'failed':
-      return leftAloneText(toast, (why) => refusalText(why, null))
-    case 'outcome-unknown':
-      return TOASTS.outcomeUnknown(toast.count)
-    case 'full':
-      return ITEM.isFull(ITEMS_MAX)
-    case 'already-sorted':
-    case 'older-member':
-      return TOASTS[toast.is]
-    case 'not-loaded':
-      return GENERAL.partNotLoaded
-    case 'nothing-to-undo':
-    case 'nothing-to-redo':
-      return phrases([TOASTS[toast.is], toast.hadNoEffect ? TOASTS.hadNoEffect : ''])
   }
 }

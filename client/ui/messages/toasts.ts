@@ -1,0 +1,46 @@
+/** The texts of toasts. */
+import { textsOf } from '../../i18n/language.svelte.ts'
+import type { Toast } from '../../view.ts'
+import { sentences, short, authorName, GENERAL } from './general.ts'
+import { ITEM, ITEMS_MAX, refusalText } from './items.ts'
+import { leftAloneText, phrases, summaryPhrases } from './outcomes.ts'
+import { releasedText, TAKING } from './taking.ts'
+import { isolate } from './user-text.ts'
+
+const TOASTS = textsOf('toasts')
+
+export function toastText(toast: Toast): string {
+  switch (toast.is) {
+    case 'deleted':
+    case 'restored':
+    case 'deleted-done':
+    case 'unticked':
+    case 'added':
+    case 'sorted':
+    case 'undone':
+    case 'redone':
+      return phrases(summaryPhrases(toast))
+    case 'taken':
+      return TAKING.takenNow(isolate(short(toast.text)))
+    case 'unassigned':
+      return releasedText(toast.by, toast.text)
+    case 'renamed':
+      return TOASTS.renamed(authorName(toast.by), isolate(short(toast.mine)))
+    case 'reconnected':
+      return sentences(toast.withOthers ? TOASTS.reconnected : '', TOASTS.areAgreed(toast.agreed))
+    case 'failed':
+      return leftAloneText(toast, (why) => refusalText(why, null))
+    case 'outcome-unknown':
+      return TOASTS.outcomeUnknown(toast.count)
+    case 'full':
+      return ITEM.isFull(ITEMS_MAX)
+    case 'already-sorted':
+    case 'older-member':
+      return TOASTS[toast.is]
+    case 'not-loaded':
+      return GENERAL.partNotLoaded
+    case 'nothing-to-undo':
+    case 'nothing-to-redo':
+      return phrases([TOASTS[toast.is], toast.hadNoEffect ? TOASTS.hadNoEffect : ''])
+  }
+}
