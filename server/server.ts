@@ -193,6 +193,7 @@ function createSocketServer(
   service?.start((keeper) => {
     options.neighbours?.attachKeeper(keeper, socketServer)
     for (const room of socketServer.rooms.keys()) keeper.entered(room)
+    socketServer.announceKeeper(keeper)
   })
   return socketServer
 }

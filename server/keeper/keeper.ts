@@ -1,31 +1,31 @@
 /**
  * Keeps lists on the server for users who never have them open at the same time (K10). Persists each Keep and Stop
- * decision before acting on it (K11), and opens a list while tabs are in its room. A closed list costs only its secret
- * in memory.
+ * decision before acting on it (K11), and limits the number of lists. A list is kept either readable or encrypted, and
+ * its `ListKind` stores and serves it.
  */
 import type { Millis } from '../../shared/host/ports.ts'
 import { decideOn, FINAL_STOP, isNewer, newest, type KeepDecision } from '../../shared/keeper/decision.ts'
 import { HAND_OVER_WITHIN, STOP_WITHIN } from '../../shared/keeper/headless-member.ts'
 import type { MarkerStore } from '../../shared/marker-store.ts'
-import { lastOf, readJournal } from '../../shared/supervisor/stored-log.ts'
-import { stateOf } from '../../shared/supervisor/node-state.ts'
-import { splitRecords } from '../../shared/supervisor/records.ts'
+import type { DecisionRequest } from '../../shared/keeper/encrypted/protocol.ts'
 import type { KeepRequest, KeepStatus, SignalingRefusal } from '../../shared/signaling.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
-import { markerId } from '../../shared/wire/link-marker.ts'
 import { isSecret, type EditSecret } from '../../shared/wire/share-link.ts'
 import { AddressRate } from '../signaling/limits.ts'
 import { reasonOf, type Logger } from '../log.ts'
 import type { Problems } from '../problems.ts'
-import type { ListKeeper, SharedDecisions, TakeSeat } from '../signaling/virtual-peers.ts'
+import type { EncryptedLogs, ListKeeper, SharedDecisions, TakeSeat } from '../signaling/virtual-peers.ts'
 import { DecisionStore } from './decision-store.ts'
-import { KeeperDisk } from '../../shared/keeper/disk.ts'
+import { EncryptedLists } from './encrypted/encrypted-lists.ts'
+import type { KeptList, ListKind, LoadedList, RequestedList } from './list-kind.ts'
+import { ListQuota } from './list-quota.ts'
 import { OPEN_LIST_LIMITS, type OpenListLimits } from './open-list-limits.ts'
 import { OpenLists } from './open-lists.ts'
 import { KeyedQueue } from '../../shared/keeper/keyed-queue.ts'
 import { MarkerArchive } from './marker-archive.ts'
-import { KeeperRegistry } from '../../shared/keeper/registry.ts'
+import { ReadableLists } from './readable-lists.ts'
 import { KeeperStorage } from './storage.ts'
+import { matchesHash } from './token-hash.ts'
 
 export interface KeeperLimits extends OpenListLimits {
   /** The maximum number of kept lists. */
@@ -74,15 +74,18 @@ interface KeeperOptions {
 
 type Outcome = Promise<SignalingRefusal | null>
 
+const STOP_FOR_GOOD = { on: false, isFinal: true } as const
+
 export class Keeper implements ListKeeper {
   readonly #options: KeeperOptions
   readonly #storage: KeeperStorage
-  readonly #registry: KeeperRegistry
-  readonly #disk: KeeperDisk
+  readonly #readable: ReadableLists
+  readonly #encrypted: EncryptedLists
+  readonly #kinds: readonly ListKind[]
   readonly #decisions: DecisionStore
   readonly #markerArchive: MarkerArchive | undefined
-  readonly #unwatchMarkers: ((() => void) | undefined)[] = []
-  readonly #secrets = new Map<string, EditSecret>()
+  readonly #unwatchMarkers = new Map<string, () => void>()
+  readonly #kept = new Map<string, KeptList>()
   /** The time of the Keep for each list whose data is not known to have arrived, oldest first. */
   readonly #awaited = new Map<string, Millis>()
   /** Serializes, per room, every operation that changes whether a list is kept. */
@@ -91,7 +94,7 @@ export class Keeper implements ListKeeper {
   readonly #newLists: AddressRate
   /** Rate-limits Stops for lists that no server is known to keep. */
   readonly #unknownStops: AddressRate
-  readonly #openLists: OpenLists
+  readonly #quota: ListQuota
   #others: SharedDecisions | null = null
   #sweepTimer: NodeJS.Timeout | undefined
   /** Set when a list that never arrived was deleted. The next sweep purges all such lists at once. */
@@ -104,16 +107,25 @@ export class Keeper implements ListKeeper {
     this.#options = options
     this.#isNew = isNew
     this.#storage = new KeeperStorage(options.folder, options.problems)
-    this.#registry = new KeeperRegistry(this.#storage)
-    this.#disk = new KeeperDisk(this.#storage)
     this.#decisions = new DecisionStore(this.#storage, limits.stops)
     this.#markerArchive = options.markers && new MarkerArchive(this.#storage, options.markers)
     const rate = { perSecond: (1_000 * limits.newAnHour) / HOUR, burst: limits.newAnHour }
     this.#newLists = new AddressRate('new-lists', rate, redis)
     this.#unknownStops = new AddressRate('unknown-stops', rate, redis)
-    const secretOf = (room: string): EditSecret | undefined => this.#secrets.get(room)
-    const onReplaced = (room: string): void => void this.#stopReplaced(room)
-    this.#openLists = new OpenLists({ count() {}, ...options, storage: this.#storage, secretOf, onReplaced })
+    this.#quota = new ListQuota(this.#storage, limits)
+    const common = { count() {}, ...options, storage: this.#storage, quota: this.#quota }
+    const openLists = new OpenLists({
+      ...common,
+      secretOf: (room) => this.#kept.get(room)?.secret ?? undefined,
+      onReplaced: (room) => void this.#stopReplaced(room),
+    })
+    this.#readable = new ReadableLists(this.#storage, openLists, options.name)
+    this.#encrypted = new EncryptedLists({
+      ...common,
+      isKept: (room) => this.#keepsEncrypted(room),
+      onHolderChanged: (room) => this.#notify(room),
+    })
+    this.#kinds = [this.#readable, this.#encrypted]
   }
 
   /**
@@ -133,9 +145,12 @@ export class Keeper implements ListKeeper {
     return keeper
   }
 
-  /** The secret of each kept list, by room id. */
   get lists(): ReadonlyMap<string, EditSecret> {
-    return this.#secrets
+    return new Map([...this.#kept].flatMap(([room, { secret }]) => (secret === null ? [] : [[room, secret]])))
+  }
+
+  get logs(): EncryptedLogs {
+    return this.#encrypted
   }
 
   get decisions(): ReadonlyMap<string, KeepDecision> {
@@ -144,21 +159,27 @@ export class Keeper implements ListKeeper {
 
   /** The number of kept lists. */
   get size(): number {
-    return this.#secrets.size
+    return this.#kept.size
   }
 
   /** The number of kept lists that are open. */
   get open(): number {
-    return this.#openLists.size
+    return this.#quota.open
   }
 
   keeps(room: string): boolean {
-    return this.#secrets.has(room)
+    return this.#kept.has(room)
   }
 
   statusOf(room: string): KeepStatus {
     const decision = this.#decisions.get(room)
-    return { keeps: this.keeps(room), ...(decision === null ? {} : { decidedAt: decision.at }) }
+    const keeps = this.#keepsEncrypted(room)
+    const keeper = this.#encrypted.lockOf(room)?.keeper ?? null
+    return {
+      ...(!keeps && !this.#encrypted.isDamaged(room) && { keeps: this.keeps(room) }),
+      ...(decision !== null && { decidedAt: decision.at }),
+      ...(this.#acceptsTokens(room) && { store: { keeps, ...(keeper !== null && { keeper }) } }),
+    }
   }
 
   watch(room: string, listener: (status: KeepStatus) => void): () => void {
@@ -172,24 +193,20 @@ export class Keeper implements ListKeeper {
   }
 
   entered(room: string, address: string | null = null): void {
-    this.#openLists.entered(room, address)
+    this.#readable.entered(room, address)
   }
 
-  async keep(request: KeepRequest, room: string, address: string | null): Outcome {
-    const { secret, replaces } = request
-    if (!isSecretOf(room, secret)) return 'malformed'
-    // The old list goes first, because the new one may need its place.
-    if (replaces !== undefined && replaces !== secret && isSecret(replaces)) {
-      await this.#stopReplaced(keysOf(replaces).room, address)
-    }
-    const refusal = await this.#requests.run(room, () => this.#decide(room, request, secret, address))
+  async keep(request: KeepRequest | DecisionRequest, room: string, address: string | null): Outcome {
+    const refusal = await ('secret' in request
+      ? this.#requestBySecret(request, room, address)
+      : this.#requestByToken(request, room, address))
     if (this.#decisions.all.size > this.size + this.#options.limits.stops) await this.#dropSurplusStops()
     return refusal
   }
 
   /** The operator's Stop, which needs no secret. */
   stop(room: string): Outcome {
-    return this.#requests.run(room, () => this.#decide(room, { on: false }, this.#secrets.get(room) ?? null, null))
+    return this.#requests.run(room, () => this.#decide(room, { on: false }, null, null))
   }
 
   async adopt(room: string, decision: KeepDecision, secret: string | null): Outcome {
@@ -198,59 +215,128 @@ export class Keeper implements ListKeeper {
       const known = this.#decisions.get(room)
       if (known !== null && isNewer(known, decision)) return null
       const isKnown = known !== null && !isNewer(decision, known)
-      if (decision.on) return isKnown && this.keeps(room) ? null : this.#keep(room, decision, secret, null)
+      const requested = secret === null ? null : this.#readable.requested(room, secret)
+      if (decision.on) return isKnown && this.keeps(room) ? null : this.#keep(room, decision, requested, null)
       if (known === null || isKnown) return null
       if (this.keeps(room)) this.#options.log('forgotten', { why: 'it was stopped on another server' })
       return this.#stop(room, decision)
     })
   }
 
-  /** Hands the open lists over to their connected tabs, and closes the storage. */
+  /** Hands the open readable lists over to their connected tabs, and closes the storage. */
   async close(): Promise<void> {
     clearInterval(this.#sweepTimer)
-    for (const unwatch of this.#unwatchMarkers) unwatch?.()
-    await this.#openLists.closeAll()
+    for (const unwatch of this.#unwatchMarkers.values()) unwatch()
+    await Promise.all(this.#kinds.map((kind) => kind.closeAll()))
     await this.#requests.settled()
     this.#markerArchive?.close()
     await this.#storage.close()
   }
 
+  #keepsEncrypted(room: string): boolean {
+    return this.#kept.get(room)?.kind === this.#encrypted
+  }
+
+  /** Several servers cannot share a log or check each other's tokens. With Redis, only existing logs are served. */
+  #acceptsTokens(room: string): boolean {
+    return this.#options.redis === null || this.#keepsEncrypted(room) || this.#encrypted.isDamaged(room)
+  }
+
+  async #requestBySecret(request: KeepRequest, room: string, address: string | null): Outcome {
+    const { secret, replaces } = request
+    if (!isSecretOf(room, secret)) return 'malformed'
+    // The old list goes first, because the new one may need its place.
+    if (replaces !== undefined && replaces !== secret && isSecret(replaces)) {
+      await this.#stopReplaced(keysOf(replaces).room, address)
+    }
+    return this.#requests.run(room, async () => {
+      if (this.#keepsEncrypted(room)) return 'not-stored'
+      return this.#decide(room, request, this.#readable.requested(room, secret), address)
+    })
+  }
+
+  async #requestByToken(request: DecisionRequest, room: string, address: string | null): Outcome {
+    const replaces = request.type === 'keep' ? request.replaces : undefined
+    if (replaces !== undefined && replaces.room !== room) {
+      await this.#requestByToken({ type: 'stop', token: replaces.token, isFinal: true }, replaces.room, address)
+    }
+    return this.#requests.run(room, async () => {
+      const kept = this.#kept.get(room)
+      if (!this.#acceptsTokens(room)) return 'no-keeper'
+      if (kept !== undefined && !matchesHash(request.token, kept.tokenHash)) return 'malformed'
+      if (request.type === 'keep') {
+        if (kept?.kind === this.#readable) return 'not-stored'
+        return this.#decide(room, { on: true }, this.#encrypted.requested(room, request), address)
+      }
+      // Without a list, the token cannot be checked. Such a Stop clears damaged records, but must not ban the list.
+      const isFinal = kept !== undefined && request.isFinal === true
+      const { repeats } = request
+      return this.#decide(
+        room,
+        isFinal ? STOP_FOR_GOOD : { on: false, ...(repeats !== undefined && { repeats }) },
+        null,
+        address,
+      )
+    })
+  }
+
   /** Deletes a list whose link was replaced, for good. Resolves once its place is free. */
   #stopReplaced(room: string, address: string | null = null): Outcome {
-    return this.#requests.run(room, () => {
-      if (this.keeps(room)) this.#options.log('forgotten', { why: 'its link was replaced' })
-      return this.#decide(room, { on: false, isFinal: true }, this.#secrets.get(room) ?? null, address)
-    })
+    return this.#requests.run(room, () => this.#decide(room, STOP_FOR_GOOD, null, address))
   }
 
   async #load(): Promise<void> {
     await this.#decisions.load()
-    for (const { room, secret, visitedAt } of (await this.#registry.lists()).toReversed()) {
-      const decision = this.#decisions.get(room)
-      if (decision?.remains === 'pending') continue
-      if (decision?.at === FINAL_STOP) {
-        await this.#decisions.put(room, decision, 'pending')
-        continue
+    const readable = await this.#readable.load()
+    const lists = new Map(readable.map((list) => [list.room, list]))
+    for (const list of await this.#encrypted.load()) {
+      if (!lists.has(list.room)) lists.set(list.room, list)
+      else {
+        this.#options.log('forgotten', { why: 'an older version has kept this encrypted list readable since' })
+        await this.#tryChange('not-forgotten', null, () => this.#encrypted.delete(list.room))
+        this.#needsPurge = true
       }
-      // A server version that stores no decisions started keeping this list, perhaps after a Stop that is still stored.
-      if (decision?.on !== true) {
-        this.#decisions.assumeKept(room, Math.max(Math.floor(visitedAt), (decision?.at ?? 0) + 1))
-      }
-      this.#secrets.set(room, secret)
-      this.#awaited.set(room, visitedAt)
-      // The folder may come from a backup that is older than the replacement, and nobody may ever open the old link
-      // again.
-      this.#unwatchMarkers.push(this.#options.markers?.watch(markerId(secret), () => void this.#stopReplaced(room)))
     }
+    for (const list of [...lists.values()].toSorted((a, b) => a.keptAt - b.keptAt)) await this.#resume(list)
     await this.#markerArchive?.load()
     this.#markerArchive?.open()
+  }
+
+  /** Keeps a list from the folder, unless it was stopped. */
+  async #resume(list: LoadedList): Promise<void> {
+    const { room, keptAt } = list
+    const decision = this.#decisions.get(room)
+    if (decision?.remains === 'pending') return
+    // A version that knows no encrypted lists leaves their records behind at a Stop.
+    const isLeftOver = list.kind === this.#encrypted && decision?.on === false && decision.at >= keptAt
+    if (isLeftOver || decision?.at === FINAL_STOP) return this.#decisions.put(room, decision, 'pending')
+    // A server version that stores no decisions started keeping this list, perhaps after a Stop that is still stored.
+    if (decision?.on !== true) this.#decisions.assumeKept(room, Math.max(Math.floor(keptAt), (decision?.at ?? 0) + 1))
+    this.#add(room, list)
+    this.#awaited.set(room, keptAt)
+  }
+
+  #add(room: string, list: KeptList): void {
+    const { markers } = this.#options
+    this.#kept.set(room, list)
+    if (markers === undefined) return
+    // Only its marker reveals that a list was replaced if it is encrypted, or comes from an older backup.
+    const stop = (): void => void this.#stopReplaced(room)
+    this.#unwatchMarkers.set(room, markers.watch(list.markerId, stop))
+    if (markers.get(list.markerId) !== undefined) stop()
+  }
+
+  #remove(room: string): void {
+    this.#kept.delete(room)
+    this.#unwatchMarkers.get(room)?.()
+    this.#unwatchMarkers.delete(room)
   }
 
   /** Turns a Keep or Stop request into a decision, applies it, and publishes it to the other servers. */
   async #decide(
     room: string,
     request: Omit<KeepRequest, 'secret'>,
-    secret: EditSecret | null,
+    requested: RequestedList | null,
     address: string | null,
   ): Outcome {
     const known = newest((await this.#others?.newest(room)) ?? null, this.#decisions.get(room))
@@ -258,9 +344,10 @@ export class Keeper implements ListKeeper {
     if (isFinal && request.on) return 'not-stored'
     const decision = isFinal ? { on: false, at: FINAL_STOP } : decideOn(request, known, Date.now())
     if (decision === null) return null
+    const secret = (requested?.list ?? this.#kept.get(room))?.secret ?? null
     const publish = (): void => this.#others?.decided(room, decision, secret)
     if (decision.on) {
-      const refusal = await this.#keep(room, decision, secret, address)
+      const refusal = await this.#keep(room, decision, requested, address)
       if (refusal === null) publish()
       return refusal
     }
@@ -269,58 +356,50 @@ export class Keeper implements ListKeeper {
       // Store the Stop anyway: another server may keep the list while Redis is unreachable.
       if (address !== null && !(await this.#unknownStops.take(address))) return 'too-fast'
     }
-    if (request.repeats !== undefined && this.keeps(room)) {
+    if (isFinal && this.keeps(room)) this.#options.log('forgotten', { why: 'its link was replaced' })
+    else if (request.repeats !== undefined && this.keeps(room)) {
       this.#options.log('forgotten', { why: 'a browser has repeated an earlier Stop' })
     }
     return this.#stop(room, decision, publish)
   }
 
-  async #keep(room: string, decision: KeepDecision, secret: EditSecret | null, address: string | null): Outcome {
+  async #keep(room: string, decision: KeepDecision, requested: RequestedList | null, address: string | null): Outcome {
     const unerased = await this.#finishStop(room)
     if (unerased !== null) return unerased
     if (this.keeps(room)) return this.#tryChange('not-kept', room, () => this.#decisions.put(room, decision))
     // Other servers keep the list again, so the Stop stored here is obsolete.
-    if (secret === null) return this.#tryChange('not-kept', room, () => this.#decisions.remove(room))
-    const refusal = await this.#reserve(room, secret, address)
+    if (requested === null) return this.#tryChange('not-kept', room, () => this.#decisions.remove(room))
+    const { list } = requested
+    const refusal = await this.#reserve(room, list, address)
     if (refusal !== null) return refusal
     const failure = await this.#tryChange('not-kept', room, async () => {
       try {
+        // The list may have been kept the other way until its record was damaged.
+        for (const kind of this.#kinds) {
+          if (kind !== list.kind && (await kind.hasRecords(room))) await this.#erase(room, [kind])
+        }
         await this.#decisions.put(room, decision)
-        await this.#registry.setPersonName(this.#options.name)
-        await this.#registry.putList({
-          room,
-          secret,
-          name: '',
-          visitedAt: Date.now(),
-          items: 0,
-          pending: 0,
-          agreedAt: null,
-        })
+        await requested.save(decision)
       } catch (error) {
-        this.#secrets.delete(room)
+        this.#remove(room)
         throw error
       }
     })
     if (failure !== null) return failure
     this.#markerArchive?.open()
     this.#awaited.set(room, Date.now())
-    if (
-      (await this.#openLists.open(room, address)) === null &&
-      (await this.#forgetIfAwaited(room, 'it could not be opened'))
-    ) {
-      return 'not-stored'
-    }
-    return null
+    if (await list.kind.open(room, address)) return null
+    return (await this.#forgetIfAwaited(room, 'it could not be opened')) ? 'not-stored' : null
   }
 
   /**
    * Reserves a slot for a list. If none is free, evicts the oldest list whose data never arrived, because any client
    * can invent such lists.
    */
-  async #reserve(room: string, secret: EditSecret, address: string | null): Outcome {
+  async #reserve(room: string, list: KeptList, address: string | null): Outcome {
     const { limits } = this.#options
     this.#isNew = false
-    if ((await this.#storage.size().catch(() => 0)) >= limits.bytes || !this.#openLists.hasSlot(address)) {
+    if ((await this.#storage.size().catch(() => 0)) >= limits.bytes || !this.#quota.hasSlot(address)) {
       return 'too-many-lists'
     }
     const unused = this.size < limits.lists ? undefined : await this.#oldestUnused()
@@ -330,13 +409,13 @@ export class Keeper implements ListKeeper {
       await this.#requests.run(unused, () => this.#forgetIfAwaited(unused, 'another list needed its place'))
     }
     if (this.size >= limits.lists) return 'too-many-lists'
-    this.#secrets.set(room, secret)
+    this.#add(room, list)
     return null
   }
 
   async #oldestUnused(): Promise<string | null> {
     for (const room of this.#awaited.keys()) {
-      if (!this.#openLists.isReceiving(room) && !(await this.#hasArrived(room))) return room
+      if (this.#kept.get(room)?.kind.isReceiving(room) === false && !(await this.#hasArrived(room))) return room
     }
     return null
   }
@@ -347,7 +426,7 @@ export class Keeper implements ListKeeper {
       const remains = (await this.#hasStoredData(room)) ? 'pending' : (this.#decisions.get(room)?.remains ?? 'none')
       await this.#decisions.put(room, decision, remains)
       this.#isNew = false
-      this.#secrets.delete(room)
+      this.#remove(room)
       this.#awaited.delete(room)
       stored()
     })
@@ -359,23 +438,21 @@ export class Keeper implements ListKeeper {
   async #finishStop(room: string): Outcome {
     const stop = this.#decisions.get(room)
     if (stop?.remains !== 'pending') return null
-    return this.#tryChange('not-forgotten', null, async () => {
-      await this.#openLists.close(room, stop.at === FINAL_STOP ? HAND_OVER_WITHIN : STOP_WITHIN)
-      // A node that was being created when the list closed is registered late, so repeat until no record is left.
-      do {
-        await this.#delete(room)
-        await this.#storage.purge()
-      } while (await this.#registry.hasRecords(room))
+    // The status of a damaged encrypted list changes once more when its records are gone.
+    return this.#tryChange('not-forgotten', this.#encrypted.isDamaged(room) ? room : null, async () => {
+      for (const kind of this.#kinds) await kind.close(room, stop.at === FINAL_STOP ? HAND_OVER_WITHIN : STOP_WITHIN)
+      await this.#erase(room, this.#kinds)
       await this.#decisions.put(room, stop, 'erased')
     })
   }
 
-  /** Deletes the records of a list, which must be closed. The bytes stay in the folder's files until the next purge. */
-  async #delete(room: string): Promise<void> {
-    // Wait for the registry write that the list made when it closed.
-    await this.#storage.settled()
-    for (const key of splitRecords(await this.#registry.nodes(room)).contentKeys) await this.#disk.remove(key)
-    await this.#registry.forgetList(room)
+  /** Removes a closed list from the folder's files. */
+  async #erase(room: string, kinds: readonly ListKind[]): Promise<void> {
+    // A node that was being created when the list closed is registered late, so repeat until no record is left.
+    do {
+      for (const kind of kinds) await kind.delete(room)
+      await this.#storage.purge()
+    } while (await hasRecords(room, kinds))
   }
 
   /**
@@ -383,18 +460,18 @@ export class Keeper implements ListKeeper {
    */
   async #hasStoredData(room: string): Promise<boolean> {
     const decision = this.#decisions.get(room)
+    if (this.#encrypted.isDamaged(room)) return true
     if (decision !== null) return decision.on || decision.remains === 'pending'
-    return !this.#isNew && this.#registry.hasRecords(room).catch(() => true)
+    return !this.#isNew && hasRecords(room, this.#kinds).catch(() => true)
   }
 
   /**
    * Finishes failed or interrupted Stops and replacements, and forgets lists whose data never arrived. Never rejects.
    */
   async #sweep(): Promise<void> {
-    for (const room of this.#secrets.keys()) {
-      if (splitRecords(await this.#registry.nodes(room).catch(() => [])).link.replacedBy !== null) {
-        await this.#stopReplaced(room)
-      }
+    for (const [room, { markerId }] of this.#kept) {
+      const hasMarker = this.#options.markers?.get(markerId) !== undefined
+      if (hasMarker || (await this.#readable.isReplaced(room))) await this.#stopReplaced(room)
     }
     for (const [room, { remains }] of this.#decisions.all) {
       if (remains === 'pending') await this.#requests.run(room, () => this.#finishStop(room))
@@ -422,47 +499,34 @@ export class Keeper implements ListKeeper {
   }
 
   /**
-   * Forgets a list for which only the secret is stored. This is not a Stop, because other servers may have the list.
+   * Forgets a list whose data has not arrived. This is not a Stop, because other servers may have the list.
    */
   async #forgetIfAwaited(room: string, why: string): Promise<boolean> {
-    const secret = this.#secrets.get(room)
-    if (secret === undefined || (await this.#hasArrived(room))) return false
-    this.#secrets.delete(room)
-    await this.#openLists.close(room, 0)
+    const list = this.#kept.get(room)
+    if (list === undefined || (await this.#hasArrived(room))) return false
+    this.#remove(room)
+    await list.kind.close(room, 0)
     await this.#storage.settled()
-    if (await this.#hasArrived(room)) {
+    if (await this.#hasArrived(room, list)) {
       // The data arrived while the list was being closed.
-      this.#secrets.set(room, secret)
-      void this.#openLists.open(room)
+      this.#add(room, list)
+      void list.kind.open(room, null)
+      this.#notify(room)
       return false
     }
     this.#awaited.delete(room)
     this.#options.log('forgotten', { why })
     await this.#tryChange('not-forgotten', room, async () => {
-      await this.#delete(room)
+      await list.kind.delete(room)
       this.#needsPurge = true
       await this.#decisions.remove(room)
     })
     return true
   }
 
-  /**
-   * False only if every journal of the list is missing or provably empty. The registry's hints may be seconds behind.
-   */
-  async #hasArrived(room: string): Promise<boolean> {
-    if (!this.#awaited.has(room)) return true
-    const stored = await this.#registry.nodes(room).catch(() => null)
-    if (stored === null) return true
-    const { nodes, hasOnlyNodes } = splitRecords(stored)
-    let isEmpty = hasOnlyNodes
-    for (const record of nodes) {
-      if (!isEmpty) break
-      const read =
-        record.lastIndex === 0 && stateOf(record) === 'usable' ? await readJournal(this.#disk, record.node) : null
-      isEmpty = read !== null && (read.ok ? lastOf(read.value).lastIndex === 0 : read.error === 'missing')
-    }
-    if (!isEmpty) this.#awaited.delete(room)
-    return !isEmpty
+  async #hasArrived(room: string, list = this.#kept.get(room)): Promise<boolean> {
+    if (this.#awaited.has(room) && (await list?.kind.hasData(room)) === true) this.#awaited.delete(room)
+    return !this.#awaited.has(room)
   }
 
   /** Runs a storage change and logs a failure as `event`. Then notifies the tabs in `room` of the list's status. */
@@ -474,10 +538,17 @@ export class Keeper implements ListKeeper {
       this.#options.log(event, { why: reasonOf(error) })
       return 'not-stored'
     } finally {
-      if (room !== null) for (const listener of this.#watchers.get(room) ?? []) listener(this.statusOf(room))
+      if (room !== null) this.#notify(room)
     }
   }
+
+  #notify(room: string): void {
+    for (const listener of this.#watchers.get(room) ?? []) listener(this.statusOf(room))
+  }
 }
+
+const hasRecords = async (room: string, kinds: readonly ListKind[]): Promise<boolean> =>
+  (await Promise.all(kinds.map((kind) => kind.hasRecords(room)))).includes(true)
 
 const isSecretOf = (room: string, secret: string): secret is EditSecret =>
   isSecret(secret) && keysOf(secret).room === room

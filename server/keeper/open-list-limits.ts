@@ -5,7 +5,7 @@ import { MEGABYTE } from '../signaling/limits.ts'
 export interface OpenListLimits {
   /** The maximum number of lists open at a time. */
   readonly openLists: number
-  /** The maximum size of one list: its journals plus the memory of its unfinished unions. */
+  /** The maximum size of one list: its journals plus the memory of its unfinished unions, or its encrypted log. */
   readonly listBytes: number
   /** The maximum total size of all open lists. */
   readonly openBytes: number
@@ -29,6 +29,8 @@ export const OPEN_LIST_LIMITS: OpenListLimits = {
   fullFolderBytes: 2_048 * MEGABYTE,
   smallListBytes: 8 * MEGABYTE,
 }
+
+export type LimitRefusal = 'too-many-open-lists' | 'open-lists-too-large' | 'list-too-large'
 
 export interface ListUsage {
   readonly room: string

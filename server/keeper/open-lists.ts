@@ -13,7 +13,8 @@ import type { TakeSeat } from '../signaling/virtual-peers.ts'
 import { Backoff, type Delays } from './backoff.ts'
 import { BufferGuard } from './buffer-guard.ts'
 import { MeteredDisk } from './metered-disk.ts'
-import { listToEvict, listToShed, memoryOf, type ListUsage, type OpenListLimits } from './open-list-limits.ts'
+import type { ListQuota } from './list-quota.ts'
+import { listToShed, memoryOf, type LimitRefusal, type ListUsage, type OpenListLimits } from './open-list-limits.ts'
 import { portsOn } from '../../shared/keeper/ports.ts'
 import { KeyedQueue } from '../../shared/keeper/keyed-queue.ts'
 import { localSignaling } from './local-signaling.ts'
@@ -24,6 +25,7 @@ import type { KeeperStorage } from './storage.ts'
 interface OpenListsOptions {
   readonly storage: KeeperStorage
   readonly limits: OpenListLimits
+  readonly quota: ListQuota
   /** Undefined if the list is not kept. */
   readonly secretOf: (room: string) => EditSecret | undefined
   /** Called when an open list learns that its link was replaced. */
@@ -51,8 +53,6 @@ interface OpenList {
   cancelIdleClose: (() => void) | null
 }
 
-type LimitRefusal = 'too-many-open-lists' | 'open-lists-too-large' | 'list-too-large'
-
 /** How long a list stays open after the last tab has left, to cover a reload or a brief app switch on a phone. */
 const CLOSE_AFTER: Millis = 60_000
 const RETRY: Delays = { first: 2_000, max: 60_000 }
@@ -60,7 +60,6 @@ const RETRY: Delays = { first: 2_000, max: 60_000 }
 const RETRY_LARGE: Delays = { first: 30_000, max: 600_000 }
 /** A list that was open for this long has recovered from its earlier failures. */
 const STABLE_AFTER: Millis = 600_000
-const MEASURE_FOLDER_EVERY: Millis = 5_000
 
 export const CLOSE_REASON_TEXTS: Readonly<Record<ReasonToClose, string>> = {
   full: 'the disk is full',
@@ -82,7 +81,6 @@ export class OpenLists {
   readonly #buffers: BufferGuard
   /** Lists that were closed for their size. A joining tab does not reopen them before their next retry. */
   readonly #oversized = new Map<string, LimitRefusal>()
-  #folder: { readonly bytes: number; readonly at: Millis } = { bytes: 0, at: -Infinity }
   #isClosed = false
 
   constructor(options: OpenListsOptions, clock: Clock & { close(): void } = systemClock()) {
@@ -102,11 +100,6 @@ export class OpenLists {
     const list = this.#open.get(room)
     if (list !== undefined) cancelIdleClose(list)
     if (this.#keeps(room)) void this.open(room, address)
-  }
-
-  /** False if too many lists are open for a tab from this address to open another. */
-  hasSlot(address: string | null): boolean {
-    return this.size < this.#options.limits.openLists || listToEvict(this.#usage(), address) !== null
   }
 
   /**
@@ -130,7 +123,7 @@ export class OpenLists {
     if (known !== undefined || this.#isClosed) return known ?? Promise.resolve(null)
     const ending = this.#closing.get(room)
     if (ending !== undefined) return ending.then(() => (this.#keeps(room) ? this.open(room, address) : null))
-    const refusal = this.#oversized.get(room) ?? (this.#takeSlot(address) ? null : 'too-many-open-lists')
+    const refusal = this.#oversized.get(room) ?? (this.#takeSlot(room, address) ? null : 'too-many-open-lists')
     if (refusal !== null) {
       this.#options.count(`refused:${refusal}`)
       this.#retryLater(room, address, RETRY)
@@ -162,7 +155,7 @@ export class OpenLists {
   }
 
   async #load(list: OpenList): Promise<ServedList | null> {
-    const { storage, secretOf, onReplaced, log } = this.#options
+    const { quota, secretOf, onReplaced, log } = this.#options
     const secret = secretOf(list.room)
     if (secret === undefined || !this.#isOpen(list)) return null
     const opening = this.#openPorts()
@@ -177,8 +170,7 @@ export class OpenLists {
       if (!this.#isOpen(list)) throw new Error('the list was closed')
     }
     try {
-      if (!(await storage.hasSpace())) throw new Error('the disk is nearly full')
-      await this.#measureFolder()
+      await quota.checkSpace()
       const metered = { ...opening, ports: { ...opening.ports, disk } }
       list.member = await serveList(metered, secret, {
         signalingFor,
@@ -220,23 +212,20 @@ export class OpenLists {
     }
   }
 
-  /** Returns whether another list may open. Evicts an open one if that is necessary and fair. */
-  #takeSlot(address: string | null): boolean {
-    if (this.size < this.#options.limits.openLists) return true
-    const room = listToEvict(this.#usage(), address)
-    if (room !== null) this.#evict(this.#open.get(room)!, 'too-many-open-lists')
-    return room !== null
+  #takeSlot(room: string, address: string | null): boolean {
+    // A list has its slot exactly while it is in `#open`.
+    return this.#options.quota.takeSlot(room, address, {
+      usage: () => this.#usageOf(this.#open.get(room)!),
+      evict: () => this.#evict(this.#open.get(room)!, 'too-many-open-lists'),
+    })
   }
 
   #resize(list: OpenList, bytes: number): void {
     if (!this.#isOpen(list)) return
-    const { listBytes, openBytes, fullFolderBytes, smallListBytes } = this.#options.limits
+    const { limits, quota } = this.#options
     list.bytes = bytes
-    void this.#measureFolder()
-    if (bytes > (this.#folder.bytes >= fullFolderBytes ? smallListBytes : listBytes)) {
-      this.#evict(list, 'list-too-large')
-    }
-    while ([...this.#open.values()].reduce((sum, one) => sum + one.bytes, 0) > openBytes) {
+    if (bytes > quota.listBytes()) this.#evict(list, 'list-too-large')
+    while ([...this.#open.values()].reduce((sum, one) => sum + one.bytes, 0) > limits.openBytes) {
       this.#evict(this.#open.get(listToShed(this.#usage()))!, 'open-lists-too-large')
     }
   }
@@ -293,27 +282,25 @@ export class OpenLists {
     const list = this.#open.get(room)
     if (list === undefined) return this.#closing.get(room)
     this.#open.delete(room)
+    this.#options.quota.releaseSlot(room)
     cancelIdleClose(list)
     const ended = list.loaded.then(() => list.member?.close(timeout)).finally(() => this.#closing.delete(room))
     this.#closing.set(room, ended)
     return ended
   }
 
-  async #measureFolder(): Promise<void> {
-    const at = this.#clock.now()
-    if (at - this.#folder.at < MEASURE_FOLDER_EVERY) return
-    this.#folder = { ...this.#folder, at }
-    this.#folder = { bytes: await this.#options.storage.size().catch(() => this.#folder.bytes), at }
+  #usage(weigh = (list: OpenList): number => list.bytes): readonly ListUsage[] {
+    return [...this.#open.values()].map((list) => ({ ...this.#usageOf(list), bytes: weigh(list) }))
   }
 
-  #usage(weigh = (list: OpenList): number => list.bytes): readonly ListUsage[] {
-    return [...this.#open.values()].map((list) => ({
+  #usageOf(list: OpenList): ListUsage {
+    return {
       room: list.room,
       address: list.address,
-      bytes: weigh(list),
+      bytes: list.bytes,
       isIdle: list.cancelIdleClose !== null,
       isEmpty: list.member !== null && !hasCopy(list.member.client.host) && !this.isReceiving(list.room),
-    }))
+    }
   }
 
   /** False once this instance has been closed, even if the same list was reopened since. */

@@ -55,6 +55,16 @@ export class KeeperStorage implements KeyValueStore {
     return value === undefined ? undefined : new Uint8Array(value)
   }
 
+  getMany(keys: readonly string[]): Promise<readonly (Uint8Array | undefined)[]> {
+    return this.#read((database) => database.getMany([...keys]))
+  }
+
+  async lastUnder(prefix: string): Promise<readonly [key: string, value: Uint8Array] | undefined> {
+    const range = { gte: prefix, lt: prefix + END, reverse: true, limit: 1 }
+    const [last] = await this.#read((database) => database.iterator(range).all())
+    return last && [last[0].slice(prefix.length), last[1]]
+  }
+
   async under(prefix: string): Promise<readonly (readonly [key: string, value: Uint8Array])[]> {
     const all = await this.#read((database) => database.iterator({ gte: prefix, lt: prefix + END }).all())
     return all.map(([key, value]) => [key.slice(prefix.length), new Uint8Array(value)])

@@ -26,6 +26,10 @@ export interface ServerLimits {
   readonly signals: Rate
   /** Signal bytes per IP address. */
   readonly addressBytes: Rate
+  /** The bytes that the holders of encrypted logs read, append and signal, per IP address. More are delayed. */
+  readonly storeBytes: Rate
+  /** Requests for an encrypted log, per socket. A waiting tab makes one a second. */
+  readonly acquires: Rate
   /** Limits on the bytes queued for clients. Beyond them, the slowest readers are disconnected. */
   readonly sendBuffers: SendBufferLimits
   /** The maximum number of unanswered Keep and Stop requests per room. */
@@ -48,6 +52,8 @@ export const SERVER_LIMITS: ServerLimits = {
   connects: { perSecond: 50, burst: 500 },
   signals: { perSecond: LIMITS.signalsPerSecond, burst: 4 * LIMITS.roomTabs },
   addressBytes: { perSecond: 8 * MEGABYTE, burst: 32 * MEGABYTE },
+  storeBytes: { perSecond: 8 * MEGABYTE, burst: 32 * MEGABYTE },
+  acquires: { perSecond: 2, burst: 20 },
   sendBuffers: { connection: 2 * MEGABYTE, address: 16 * MEGABYTE, total: 128 * MEGABYTE },
   pendingKeeps: 16,
   malformed: 100,
@@ -82,5 +88,23 @@ export class AddressRate {
       () => true,
       () => false,
     )
+  }
+}
+
+/** A rate limit that delays instead of refusing: a token bucket that can go into debt. */
+export class Throttle {
+  readonly #rate: Rate
+  /** When the bucket will be full again. */
+  #fullAt = -Infinity
+
+  constructor(rate: Rate) {
+    this.#rate = rate
+  }
+
+  /** Takes `cost` tokens, and returns the milliseconds until the bucket is out of debt. */
+  charge(cost: number, now = performance.now()): number {
+    const { perSecond, burst } = this.#rate
+    this.#fullAt = Math.max(this.#fullAt, now) + (1_000 * cost) / perSecond
+    return Math.max(0, this.#fullAt - now - (1_000 * burst) / perSecond)
   }
 }

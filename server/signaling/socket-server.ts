@@ -4,6 +4,7 @@
  */
 import type { Server as HttpServer, IncomingMessage } from 'node:http'
 import { Server, type Socket } from 'socket.io'
+import { readStoreRequest, type DecisionRequest } from '../../shared/keeper/encrypted/protocol.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { MarkerStore } from '../../shared/marker-store.ts'
 import { isKeeper } from '../../shared/mesh/tab-id.ts'
@@ -18,6 +19,7 @@ import {
   type IceServer,
   type Joined,
   type JoinRequest,
+  type KeepRequest,
   type SignalingRefusal,
   type ServerToClient,
   type RelayedSignal,
@@ -26,11 +28,12 @@ import {
 import { addressKey, forwardedAddress } from '../ip-address.ts'
 import { Connections, FRAME_BYTES } from './connections.ts'
 import { take, type Bucket } from '../../shared/token-bucket.ts'
-import { AddressRate, type ServerLimits } from './limits.ts'
+import { AddressRate, Throttle, type ServerLimits } from './limits.ts'
 import { createAnonymizer, type Logger } from '../log.ts'
 import type { RedisBridge } from './redis-bridge.ts'
 import type { ListKeeper, VirtualPeerSlot } from './virtual-peers.ts'
 import { join, leave, route, type Rooms, type RoomSlot } from './rooms.ts'
+import { StoreSession } from './store-session.ts'
 import { limitTcp } from '../tcp-limits.ts'
 
 type Io = Server<ClientToServer, Required<ServerToClient>>
@@ -71,6 +74,7 @@ interface OpenSocket {
   /** How many markers the socket has published. */
   markers: number
   joinTimer: NodeJS.Timeout | undefined
+  store?: StoreSession
   unwatchMarker?: () => void
   unwatchKeeper?: (() => void) | undefined
 }
@@ -79,6 +83,7 @@ interface OpenSocket {
 interface AddressUsage {
   sockets: number
   bytes: Bucket | undefined
+  storeBytes?: Throttle
 }
 
 export class SocketServer {
@@ -88,6 +93,7 @@ export class SocketServer {
   readonly #io: Io
   readonly #counts = new Map<string, number>()
   readonly #connects: AddressRate
+  readonly #clients = new Set<OpenSocket>()
   readonly #usage = new Map<string, AddressUsage>()
   /** The number of unanswered Keep and Stop requests, by room id. */
   readonly #pendingKeeps = new Map<string, number>()
@@ -166,6 +172,15 @@ export class SocketServer {
     this.#emit({ socket }, 'signal', signal)
   }
 
+  /** Tells the tabs that joined before the keeper's folder was usable. An encrypted list waits until they know. */
+  announceKeeper(keeper: ListKeeper): void {
+    for (const client of this.#clients) {
+      if (client.seat === null || client.unwatchKeeper !== undefined) continue
+      client.unwatchKeeper = keeper.watch(client.seat.room, (status) => client.socket.emit('kept', status))
+      client.socket.emit('kept', keeper.statusOf(client.seat.room))
+    }
+  }
+
   /** Disconnects every socket and closes the HTTP server. */
   async close(): Promise<void> {
     this.#options.neighbours?.handOver()
@@ -192,6 +207,7 @@ export class SocketServer {
       joinTimer: undefined,
     }
     this.count('connected')
+    this.#clients.add(client)
     const usage = this.#usage.get(client.address) ?? { sockets: 0, bytes: undefined }
     usage.sockets += 1
     this.#usage.set(client.address, usage)
@@ -216,7 +232,8 @@ export class SocketServer {
       // counted again.
       reply(client.welcome)
       client.welcome = null
-    } else if (event === 'keep') void this.#queueKeep(client, args[0]).then(answered)
+    } else if (event === 'keep') void this.#queueKeep(client, readKeepRequest(args[0])).then(answered)
+    else if (event === 'store') void this.#store(client, args[0]).then(answered)
     else answered(this.#answer(client, event, args[0]))
   }
 
@@ -315,18 +332,41 @@ export class SocketServer {
     return left !== null
   }
 
+  /** Must not await anything, because a holder's requests count in their order of arrival. */
+  async #store(client: OpenSocket, value: unknown): Promise<Answer<object>> {
+    const request = readStoreRequest(value)
+    if (request === null) return client.store?.refuse('malformed') ?? refuse('malformed')
+    if (request.type === 'keep' || request.type === 'stop') return this.#queueKeep(client, request)
+    const { keeper, limits } = this.#options
+    const { seat, address, socket } = client
+    const usage = this.#usage.get(address)
+    // socket.io may deliver an event after the disconnect, when nothing would release the log any more.
+    if (seat === null || usage === undefined || !this.#clients.has(client)) return refuse('not-joined')
+    if (keeper === null) return refuse('no-keeper')
+    client.store ??= new StoreSession({
+      room: seat.room,
+      client: { address, emit: (event) => void socket.emit('store', event) },
+      logs: keeper.logs,
+      acquires: limits.acquires,
+      bytes: (usage.storeBytes ??= new Throttle(limits.storeBytes)),
+      isInRoom: (tab) => route(this.rooms, seat, tab) !== null,
+      count: (what, by) => this.count(what, by),
+    })
+    return client.store.request(request)
+  }
+
   /**
    * Limits the pending Keep and Stop requests per room. The keeper handles them one at a time, and each may take
    * seconds.
    */
-  async #queueKeep(client: OpenSocket, value: unknown): Promise<Answer<object>> {
-    if (client.seat === null) return this.#keep(client, value)
+  async #queueKeep(client: OpenSocket, request: KeepRequest | DecisionRequest | null): Promise<Answer<object>> {
+    if (client.seat === null) return this.#keep(client, request)
     const { room } = client.seat
     const pending = this.#pendingKeeps.get(room) ?? 0
     if (pending >= this.#options.limits.pendingKeeps) return refuse('too-fast')
     this.#pendingKeeps.set(room, pending + 1)
     try {
-      return await this.#keep(client, value)
+      return await this.#keep(client, request)
     } finally {
       const left = this.#pendingKeeps.get(room)! - 1
       if (left > 0) this.#pendingKeeps.set(room, left)
@@ -334,17 +374,17 @@ export class SocketServer {
     }
   }
 
-  async #keep(client: OpenSocket, value: unknown): Promise<Answer<object>> {
+  async #keep(client: OpenSocket, request: KeepRequest | DecisionRequest | null): Promise<Answer<object>> {
     const { keeper, limits } = this.#options
     const signals = take(client.signals, limits.signals, performance.now())
     if (signals === null) return refuse('too-fast')
     client.signals = signals
-    const request = readKeepRequest(value)
     if (request === null) return refuse('malformed')
     if (client.seat === null) return refuse('not-joined')
     if (keeper === null) return refuse('no-keeper')
     const refusal = await keeper.keep(request, client.seat.room, client.address)
-    this.#options.log('keep', { room: this.#anonymize(client.seat.room), on: request.on, refusal })
+    const on = 'on' in request ? request.on : request.type === 'keep'
+    this.#options.log('keep', { room: this.#anonymize(client.seat.room), on, refusal })
     return refusal === null ? { ok: true } : refuse(refusal)
   }
 
@@ -358,6 +398,8 @@ export class SocketServer {
 
   #close(client: OpenSocket): void {
     clearTimeout(client.joinTimer)
+    this.#clients.delete(client)
+    client.store?.close()
     client.unwatchKeeper?.()
     client.unwatchMarker?.()
     const usage = this.#usage.get(client.address)!

@@ -3,8 +3,15 @@
  * No limits apply to them.
  */
 import type { KeepDecision } from '../../shared/keeper/decision.ts'
-import type { StoreEvent } from '../../shared/keeper/encrypted/protocol.ts'
 import type {
+  AcquireRequest,
+  DecisionRequest,
+  HolderRequest,
+  LogGrant,
+  StoreEvent,
+} from '../../shared/keeper/encrypted/protocol.ts'
+import type {
+  Answer,
   Joined,
   JoinRequest,
   KeepRequest,
@@ -28,6 +35,20 @@ export interface StoreClient {
   emit(event: StoreEvent): void
 }
 
+/** The encrypted logs of a server's keeper. */
+export interface EncryptedLogs {
+  acquire(room: string, client: StoreClient, request: AcquireRequest): Promise<Answer<LogGrant>>
+  /** Undefined until a tab has asked for the room's log. */
+  lockOf(room: string): HolderPort | undefined
+}
+
+/** See `LogLock`. */
+interface HolderPort {
+  request(client: StoreClient, request: HolderRequest | { readonly type: 'alive' }): Promise<Answer<object>>
+  fence(client: StoreClient, refusal: SignalingRefusal): void
+  disconnected(client: StoreClient): void
+}
+
 /** A signaling server in this process. */
 export interface SignalingHere {
   readonly takeSeat: TakeSeat
@@ -46,8 +67,9 @@ export interface SharedDecisions {
 
 /** Keeps lists on this server (K10). */
 export interface ListKeeper {
-  /** The secret of each kept list, by room id. */
+  /** The secret of each readable list, by room id. */
   readonly lists: ReadonlyMap<string, string>
+  readonly logs: EncryptedLogs
   /** The newest Keep or Stop that this server knows, by room id. Every kept list has one. */
   readonly decisions: ReadonlyMap<string, KeepDecision>
   keeps(room: string): boolean
@@ -60,7 +82,7 @@ export interface ListKeeper {
    * Handles a Keep or Stop, and resolves to null on success. `room` and `address` are the requesting tab's. A null
    * address means that another server has already rate-limited the request.
    */
-  keep(request: KeepRequest, room: string, address: string | null): Promise<SignalingRefusal | null>
+  keep(request: KeepRequest | DecisionRequest, room: string, address: string | null): Promise<SignalingRefusal | null>
   /**
    * Adopts another server's decision, unless this server knows a newer one. Starting to keep a list requires `secret`.
    */

@@ -9,7 +9,7 @@ import { afterAll, describe, expect, test, vi } from 'vitest'
 import { isKeeper } from '../../shared/mesh/tab-id.ts'
 import { startServer, type RunningServer, type ServerOptions } from '../../server/server.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
-import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
+import { KEEP_KINDS, NodeBrowser, type KeepKind, type NodeTab } from '../support/node-tab.ts'
 import { isPosix } from '../support/platform.ts'
 import { bundledProgram } from '../support/server-bundle.ts'
 import { joined } from './fixture.ts'
@@ -34,12 +34,13 @@ async function start(options: Partial<ServerOptions> = { keep: emptyFolder() }):
 
 /** Creates a kept list that is open in one tab and led by the keeper. */
 async function createKeptList(
+  kind: KeepKind,
   port: number,
   ...items: readonly string[]
 ): Promise<{ readonly secret: string; readonly tab: NodeTab }> {
   const browser = new NodeBrowser(port)
   const secret = await browser.createList(...items)
-  const tab = await browser.open(secret)
+  const tab = await browser.open(secret, kind)
   expect(await tab.keep(true)).toBeNull()
   await tab.until(isKept)
   return { secret, tab }
@@ -49,12 +50,12 @@ async function createKeptList(
 const isKept = ({ client: { status } }: NodeTab): boolean =>
   status.leader !== null && status.leader !== status.id && status.voters.length === 1
 
-describe.concurrent('Keeper', () => {
+describe.concurrent.each(KEEP_KINDS)('Keeper, %s', (kind) => {
   test('K10: after all tabs have closed, a new browser gets the kept list and can edit it', async () => {
     const { port } = await start()
     const home = new NodeBrowser(port)
     const secret = await home.createList('Tent')
-    const first = await home.open(secret)
+    const first = await home.open(secret, kind)
     await first.add('Lamp')
     expect(await first.keep(true)).toBeNull()
     await first.until(({ client }) => client.status.leader !== null && client.status.leader !== client.status.id)
@@ -68,7 +69,7 @@ describe.concurrent('Keeper', () => {
 
   test('K10: a room has one keeper however many tabs join, and none after a Stop', async () => {
     const { port } = await start()
-    const { secret, tab } = await createKeptList(port, 'Tent')
+    const { secret, tab } = await createKeptList(kind, port, 'Tent')
     const { room } = keysOf(secret)
     const keepers = async (as: string): Promise<readonly string[]> => {
       const { answer, socket } = await joined(port, as, room)
@@ -84,7 +85,7 @@ describe.concurrent('Keeper', () => {
   test('K10: a kept list survives a server restart', async () => {
     const keep = emptyFolder()
     const server = await start({ keep })
-    const { secret, tab } = await createKeptList(server.port, 'Tent')
+    const { secret, tab } = await createKeptList(kind, server.port, 'Tent')
     tab.close()
     await server.close()
     const { port } = await start({ keep })
@@ -94,30 +95,10 @@ describe.concurrent('Keeper', () => {
     next.close()
   })
 
-  test('K10: an open tab can still edit a kept list after the server shuts down', async () => {
-    const server = await start()
-    const { tab } = await createKeptList(server.port, 'Tent')
-    await server.close()
-    expect(await tab.add('Lamp')).toMatchObject({ ok: true })
-    tab.close()
-  })
-
-  test('A17: two active tabs vote alongside the keeper, which is the only voter again once one tab is hidden', async () => {
-    const server = await start()
-    const { secret, tab } = await createKeptList(server.port, 'Tent')
-    const other = await new NodeBrowser(server.port).open(secret)
-    await other.until(({ client }) => client.status.voters.length === 3)
-    expect(other.client.status.voters).toContain(tab.client.status.id)
-    other.hide()
-    await tab.until(isKept)
-    expect(await tab.add('Lamp')).toMatchObject({ ok: true })
-    for (const one of [other, tab]) one.close()
-  })
-
   test('K10: after a Stop the open tab leads the list, and the server no longer serves it', async () => {
     const keep = emptyFolder()
     const { port } = await start({ keep })
-    const { secret, tab } = await createKeptList(port, 'Tent')
+    const { secret, tab } = await createKeptList(kind, port, 'Tent')
     expect(await tab.keep(false)).toBeNull()
     await tab.until(({ client }) => client.status.role === 'leader')
     expect(await tab.add('Lamp')).toMatchObject({ ok: true })
@@ -132,7 +113,7 @@ describe.concurrent('Keeper', () => {
 
   test('K10: a list stays kept when a Stop is immediately followed by a Keep', async () => {
     const { port } = await start()
-    const { secret, tab } = await createKeptList(port, 'Tent')
+    const { secret, tab } = await createKeptList(kind, port, 'Tent')
     expect(await Promise.all([tab.keep(false), tab.keep(true)])).toEqual([null, null])
     await tab.until(isKept)
     tab.close()
@@ -144,14 +125,14 @@ describe.concurrent('Keeper', () => {
   test('K10: Keep is refused with a reason for a wrong secret, a full folder, too many lists or too many new lists', async () => {
     const { port: small } = await start({ keep: emptyFolder(), keeperLimits: { bytes: 0 } })
     const home = new NodeBrowser(small)
-    const third = await home.open(await home.createList())
+    const third = await home.open(await home.createList(), kind)
     expect(await third.keep(true)).toBe('too-many-lists')
     third.close()
     const { port } = await start({ keep: emptyFolder(), keeperLimits: { lists: 1, newAnHour: 2 } })
-    const { tab } = await createKeptList(port)
+    const { tab } = await createKeptList(kind, port)
     const browser = new NodeBrowser(port)
-    const second = await browser.open(await browser.createList())
-    expect(await second.keep(true, 'A'.repeat(22))).toBe('malformed')
+    const second = await browser.open(await browser.createList(), kind)
+    expect(await tab.keep(true, 'A'.repeat(22))).toBe('malformed')
     expect(await second.keep(true)).toBe('too-many-lists')
     await tab.keep(false)
     expect(await second.keep(true)).toBeNull()
@@ -163,14 +144,36 @@ describe.concurrent('Keeper', () => {
   test('a server without a keeper folder refuses Keep with `no-keeper`', async () => {
     const { port } = await start({})
     const browser = new NodeBrowser(port)
-    const tab = await browser.open(await browser.createList())
+    const tab = await browser.open(await browser.createList(), kind)
     expect(await tab.keep(true)).toBe('no-keeper')
     tab.close()
+  })
+})
+
+describe.concurrent('Keeper, readable only', () => {
+  test('K10: an open tab can still edit a kept list after the server shuts down', async () => {
+    const server = await start()
+    const { tab } = await createKeptList('readable', server.port, 'Tent')
+    await server.close()
+    expect(await tab.add('Lamp')).toMatchObject({ ok: true })
+    tab.close()
+  })
+
+  test('A17: two active tabs vote alongside the keeper, which is the only voter again once one tab is hidden', async () => {
+    const server = await start()
+    const { secret, tab } = await createKeptList('readable', server.port, 'Tent')
+    const other = await new NodeBrowser(server.port).open(secret)
+    await other.until(({ client }) => client.status.voters.length === 3)
+    expect(other.client.status.voters).toContain(tab.client.status.id)
+    other.hide()
+    await tab.until(isKept)
+    expect(await tab.add('Lamp')).toMatchObject({ ok: true })
+    for (const one of [other, tab]) one.close()
   })
 
   test('A17 I9: when both voting tabs of a kept list close at once, a new tab gets the list, and its edits are agreed once one voter returns', async () => {
     const { port } = await start()
-    const { secret, tab } = await createKeptList(port, 'Tent')
+    const { secret, tab } = await createKeptList('readable', port, 'Tent')
     const home = new NodeBrowser(port)
     const other = await home.open(secret)
     await other.until(({ client }) => client.status.voters.length === 3)
@@ -213,16 +216,19 @@ describe.concurrent('Keeper', () => {
 })
 
 // Runs after the concurrent tests, because its mock breaks the database of every server in this process.
-test('K10: a keeper with a full disk logs the failure and closes the list, so its tab can force a new cluster', async () => {
-  const events: string[] = []
-  const { port } = await start({ keep: emptyFolder(), log: (event) => void events.push(event) })
-  const { tab } = await createKeptList(port, 'Tent')
-  const batch = vi.spyOn(ClassicLevel.prototype, 'batch').mockRejectedValue(new Error('No space left on device'))
-  const added = tab.add('Lamp')
-  await tab.until(({ client }) => client.canForceNewCluster)
-  expect(await tab.client.forceNewCluster()).toBe(true)
-  expect(await added).toMatchObject({ ok: true })
-  expect(events).toContain('not-stored')
-  batch.mockRestore()
-  tab.close()
-})
+test.each(KEEP_KINDS)(
+  'K10: a keeper with a full disk logs the failure and closes the %s list, so its tab can force a new cluster',
+  async (kind) => {
+    const events: string[] = []
+    const { port } = await start({ keep: emptyFolder(), log: (event) => void events.push(event) })
+    const { tab } = await createKeptList(kind, port, 'Tent')
+    const batch = vi.spyOn(ClassicLevel.prototype, 'batch').mockRejectedValue(new Error('No space left on device'))
+    const added = tab.add('Lamp')
+    await tab.until(({ client }) => client.canForceNewCluster)
+    expect(await tab.client.forceNewCluster()).toBe(true)
+    expect(await added).toMatchObject({ ok: true })
+    expect(events).toContain('not-stored')
+    batch.mockRestore()
+    tab.close()
+  },
+)

@@ -2,6 +2,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { createList } from '../../client/tab/create-list.ts'
 import { OPEN_LIST_LIMITS, type OpenListLimits } from '../../server/keeper/open-list-limits.ts'
+import { ListQuota } from '../../server/keeper/list-quota.ts'
 import { OpenLists } from '../../server/keeper/open-lists.ts'
 import { portsOn } from '../../shared/keeper/ports.ts'
 import { KeeperStorage } from '../../server/keeper/storage.ts'
@@ -19,14 +20,17 @@ class Fixture {
   /** The rooms that the keeper has joined. Each also contains one silent socket. */
   readonly joined = new Set<string>()
   readonly handlers = new Map<string, ServerToClient>()
+  readonly quota: ListQuota
   readonly lists: OpenLists
   readonly #secrets = new Map<string, EditSecret>()
 
   constructor(limits: Partial<OpenListLimits> = {}) {
+    this.quota = new ListQuota(this.storage, { ...OPEN_LIST_LIMITS, ...limits }, () => this.clock.now())
     this.lists = new OpenLists(
       {
         storage: this.storage,
         limits: { ...OPEN_LIST_LIMITS, ...limits },
+        quota: this.quota,
         secretOf: (room) => this.#secrets.get(room),
         takeSeat: ({ room }, handlers) => {
           this.handlers.set(room, handlers)
@@ -63,7 +67,7 @@ test('K21: a list beyond the limit of open lists is refused and counted, and ope
   const { lists, clock, counted } = fixture
   const [first, second] = [await fixture.stored(), await fixture.stored()]
   expect(await lists.open(first, 'a')).not.toBeNull()
-  expect(lists.hasSlot('a')).toBe(false)
+  expect(fixture.quota.hasSlot('a')).toBe(false)
   expect(await lists.open(second, 'a')).toBeNull()
   expect(counted).toEqual(['refused:too-many-open-lists'])
   await lists.close(first, 0)

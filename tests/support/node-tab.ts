@@ -16,7 +16,10 @@ import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import type { CommandResult } from '../../shared/list/commands.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
-import type { KeepFailure, KeepStatus } from '../../shared/signaling.ts'
+import { randomId } from '../../shared/adapters/random-id.ts'
+import { withoutSecret } from '../../shared/keeper/encrypted/decisions.ts'
+import { LogHolder } from '../../shared/keeper/encrypted/holder.ts'
+import { readRefusal, type KeepFailure, type KeepStatus } from '../../shared/signaling.ts'
 import { createSecret } from '../../shared/wire/share-link.ts'
 
 interface NodeBrowserOptions {
@@ -25,6 +28,10 @@ interface NodeBrowserOptions {
   /** Time until a tab goes idle. The default is never, so that tests do not depend on this computer's speed. */
   readonly restAfter?: number | undefined
 }
+
+/** The ways in which a server keeps a list. */
+export const KEEP_KINDS = ['readable', 'encrypted'] as const
+export type KeepKind = (typeof KEEP_KINDS)[number]
 
 /** A browser with its storage. */
 export class NodeBrowser {
@@ -55,7 +62,8 @@ export class NodeBrowser {
     return created.value
   }
 
-  async open(secret: string): Promise<NodeTab> {
+  /** `kind` is what the tab's Keep asks for. Every tab runs the keeper of an encrypted list when needed. */
+  async open(secret: string, kind: KeepKind = 'readable'): Promise<NodeTab> {
     const { clock } = this
     const { openChannel = neverOpens, restAfter } = this.#options
     const signalingFor = signalingAt(this.#address, clock)
@@ -87,7 +95,7 @@ export class NodeBrowser {
           { ...link, server },
         ),
     )
-    return new NodeTab(opened, secret, changes, visibility)
+    return new NodeTab(opened, secret, changes, visibility, kind)
   }
 }
 
@@ -97,18 +105,37 @@ export class NodeTab {
   readonly #secret: string
   readonly #changes: Set<() => void>
   readonly #visibility: { isSeen: boolean }
+  readonly #kind: KeepKind
+  readonly holder: LogHolder
 
   constructor(
     { client, mesh }: OpenLink<Mesh, ListClient>,
     secret: string,
     changes: Set<() => void>,
     visibility: { isSeen: boolean },
+    kind: KeepKind,
   ) {
     this.client = client
     this.#mesh = mesh
     this.#secret = secret
     this.#changes = changes
     this.#visibility = visibility
+    this.#kind = kind
+    this.holder = new LogHolder({
+      secret,
+      tab: client.host.options.tab,
+      get channel() {
+        return mesh.store!
+      },
+      clock: client.host.options.clock,
+      randomId,
+      client,
+      server: mesh,
+      isVisible: () => visibility.isSeen,
+      changed: () => changes.forEach((changed) => changed()),
+    })
+    changes.add(() => this.holder.update())
+    this.holder.update()
   }
 
   /** See `Mesh.counts`. */
@@ -146,7 +173,10 @@ export class NodeTab {
   /** Asks the keeper to keep or forget the list. Returns the server's refusal, or null on success. */
   async keep(on: boolean, secret = this.#secret, replaces?: string): Promise<KeepFailure | null> {
     await this.until(({ client }) => client.status.signaling === 'up')
-    return this.#mesh.keep({ secret, on, ...(replaces !== undefined && { replaces }) })
+    const request = { secret, on, ...(replaces !== undefined && { replaces }) }
+    if (this.#kind === 'readable') return this.#mesh.keep(request)
+    const answer = await this.#mesh.store!.request(await withoutSecret(request, 'localhost', randomId))
+    return answer === null ? 'no-reply' : readRefusal(answer)
   }
 
   hide(): void {
@@ -155,6 +185,7 @@ export class NodeTab {
   }
 
   close(): void {
+    this.holder.close()
     this.client.leave()
   }
 }

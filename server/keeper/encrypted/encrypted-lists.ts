@@ -1,0 +1,223 @@
+/** The kept lists that the server cannot read. It stores their logs, and grants each to one tab at a time (K41). */
+import { randomBytes } from 'node:crypto'
+import { systemClock } from '../../../shared/adapters/clock.ts'
+import type { Millis, TabId } from '../../../shared/host/ports.ts'
+import type { KeepDecision } from '../../../shared/keeper/decision.ts'
+import {
+  LOG_BYTES_MAX,
+  type AcquireRequest,
+  type AppendRequest,
+  type DecisionRequest,
+  type LogGrant,
+} from '../../../shared/keeper/encrypted/protocol.ts'
+import type { Answer, ServerToClient, SignalingRefusal } from '../../../shared/signaling.ts'
+import { reasonOf, type Logger } from '../../log.ts'
+import type { EncryptedLogs, StoreClient, TakeSeat, VirtualPeerSlot } from '../../signaling/virtual-peers.ts'
+import type { ListKind, LoadedList, RequestedList } from '../list-kind.ts'
+import type { ListQuota } from '../list-quota.ts'
+import type { LimitRefusal } from '../open-list-limits.ts'
+import type { KeeperStorage } from '../storage.ts'
+import { hashToken, matchesHash } from '../token-hash.ts'
+import type { OpenLog } from './hold.ts'
+import { LogLock } from './log-lock.ts'
+import { deleteLog, discardUnfinished, extentOf, PagedLog, pageWrites, UNFINISHED_PREFIX } from './paged-log.ts'
+import { encodeStoreRecord, readStoreRecord, STORE_PREFIX, type StoreRecord } from './store-record.ts'
+
+interface EncryptedListsOptions {
+  readonly storage: KeeperStorage
+  readonly quota: ListQuota
+  /** False as soon as a list is stopped, although its records are still there. */
+  readonly isKept: (room: string) => boolean
+  readonly onHolderChanged: (room: string) => void
+  readonly takeSeat: TakeSeat
+  readonly log: Logger
+  readonly count: (event: string) => void
+}
+
+export class EncryptedLists implements ListKind, EncryptedLogs {
+  readonly #options: EncryptedListsOptions
+  readonly #clock = systemClock()
+  /** By room id. Null stands for a damaged record. */
+  readonly #records = new Map<string, StoreRecord | null>()
+  readonly #locks = new Map<string, LogLock>()
+  /** The rooms whose log has a slot of the quota. */
+  readonly #open = new Set<string>()
+  #isClosed = false
+
+  constructor(options: EncryptedListsOptions) {
+    this.#options = options
+  }
+
+  async load(): Promise<readonly LoadedList[]> {
+    const { storage } = this.#options
+    for (const room of await storage.keysUnder(UNFINISHED_PREFIX)) await this.#discardUnfinished(room)
+    return (await storage.under(STORE_PREFIX)).flatMap(([room, value]) => {
+      const record = readStoreRecord(value)
+      this.#records.set(room, record)
+      if (record !== null) return { ...record, kind: this, secret: null, room }
+      storage.problems.report('damaged-list', 'its token is lost, until somebody asks to keep it again', room)
+      return []
+    })
+  }
+
+  requested(room: string, { token, markerId, checkpoint }: DecisionRequest & { type: 'keep' }): RequestedList {
+    const { storage } = this.#options
+    const tokenHash = hashToken(token)
+    const save = async ({ at }: KeepDecision): Promise<void> => {
+      const initial = (await extentOf(storage, room)).end === 0 ? checkpoint : new Uint8Array()
+      const record = { tokenHash, markerId, keptAt: at, initialBytes: initial.length }
+      await storage.write([
+        { type: 'put', key: STORE_PREFIX + room, value: encodeStoreRecord(record) },
+        ...pageWrites(room, 0, initial),
+      ])
+      this.#records.set(room, record)
+      storage.problems.resolve('damaged-list', room)
+    }
+    return { list: { kind: this, secret: null, tokenHash, markerId }, save }
+  }
+
+  isDamaged(room: string): boolean {
+    return this.#records.get(room) === null
+  }
+
+  async acquire(room: string, client: StoreClient, { token, keeper }: AcquireRequest): Promise<Answer<LogGrant>> {
+    const record = this.#records.get(room) ?? null
+    if (record === null || this.#isClosed || !this.#options.isKept(room)) return { ok: false, refusal: 'not-here' }
+    if (!matchesHash(token, record.tokenHash)) return { ok: false, refusal: 'malformed' }
+    return (this.lockOf(room) ?? this.#createLock(room)).acquire(client, keeper)
+  }
+
+  lockOf(room: string): LogLock | undefined {
+    return this.#locks.get(room)
+  }
+
+  /** Only checks that a tab could acquire the log. */
+  async open(): Promise<boolean> {
+    return (await this.#attempt('not-opened', () => this.#options.quota.checkSpace())) !== 'not-stored'
+  }
+
+  isReceiving(room: string): boolean {
+    return this.#open.has(room)
+  }
+
+  hasData(room: string): Promise<boolean> {
+    return extentOf(this.#options.storage, room).then(
+      ({ end }) => end !== this.#records.get(room)?.initialBytes,
+      () => true,
+    )
+  }
+
+  async hasRecords(room: string): Promise<boolean> {
+    return this.#records.has(room) || (await extentOf(this.#options.storage, room)).end > 0
+  }
+
+  async close(room: string, timeout: Millis): Promise<void> {
+    await this.lockOf(room)?.close(timeout)
+    this.#locks.delete(room)
+  }
+
+  /** Hands nothing over. A tab that became the only voter and then closed would make the other devices wait. */
+  async closeAll(): Promise<void> {
+    this.#isClosed = true
+    await Promise.all([...this.#locks.keys()].map((room) => this.close(room, 0)))
+    this.#clock.close()
+  }
+
+  async delete(room: string): Promise<void> {
+    const { storage } = this.#options
+    await deleteLog(storage, room, STORE_PREFIX + room)
+    this.#records.delete(room)
+    storage.problems.resolve('damaged-list', room)
+  }
+
+  #createLock(room: string): LogLock {
+    const lock = new LogLock({
+      clock: this.#clock,
+      openLog: (client) => this.#openLog(room, client),
+      takeSeat: (keeper, listener) => this.#takeSeat(room, keeper, listener),
+      changed: () => this.#options.onHolderChanged(room),
+    })
+    this.#locks.set(room, lock)
+    return lock
+  }
+
+  #takeSeat(room: string, tab: TabId, listener: ServerToClient): VirtualPeerSlot {
+    if (!this.#open.has(room)) throw new Error('the log was evicted while it was being opened')
+    // With a token that nobody knows, the keeper neither replaces a tab nor can be replaced.
+    return this.#options.takeSeat({ room, tab, token: randomBytes(16).toString('base64url') }, listener)
+  }
+
+  async #openLog(room: string, client: StoreClient): Promise<OpenLog | SignalingRefusal> {
+    const { storage, quota, count } = this.#options
+    if (!this.#takeSlot(room, client)) {
+      count('refused:too-many-open-lists')
+      return 'too-many-lists'
+    }
+    const log = await this.#attempt('not-opened', async () => {
+      await quota.checkSpace()
+      const opened = await PagedLog.open(storage, room)
+      if (opened.size <= this.#bytesMax()) return opened
+      this.#reportLimit('list-too-large')
+      return 'too-large' as const
+    })
+    if (typeof log === 'string') {
+      this.#releaseSlot(room)
+      return log
+    }
+    return {
+      size: log.size,
+      read: (offset) => log.read(offset),
+      append: (parts) => this.#append(log, parts),
+      close: () => {
+        this.#releaseSlot(room)
+        void this.#discardUnfinished(room)
+      },
+    }
+  }
+
+  async #append(log: PagedLog, parts: readonly AppendRequest[]): Promise<SignalingRefusal | null> {
+    const refusal = await this.#attempt('not-stored', () => log.append(parts, this.#bytesMax()))
+    if (refusal === 'too-large') this.#reportLimit('list-too-large')
+    return refusal
+  }
+
+  /** After a failure, the log's next opening tries again. */
+  async #discardUnfinished(room: string): Promise<void> {
+    await this.#attempt('not-stored', () => discardUnfinished(this.#options.storage, room))
+  }
+
+  #takeSlot(room: string, client: StoreClient): boolean {
+    const { address } = client
+    const isTaken = this.#options.quota.takeSlot(room, address, {
+      usage: () => ({ room, address, bytes: 0, isIdle: false, isEmpty: false }),
+      evict: () => {
+        this.#reportLimit('too-many-open-lists')
+        this.#releaseSlot(room)
+        this.lockOf(room)?.fence(client, 'too-many-lists')
+      },
+    })
+    if (isTaken) this.#open.add(room)
+    return isTaken
+  }
+
+  #releaseSlot(room: string): void {
+    if (this.#open.delete(room)) this.#options.quota.releaseSlot(room)
+  }
+
+  #bytesMax(): number {
+    return Math.min(this.#options.quota.listBytes(), LOG_BYTES_MAX)
+  }
+
+  #reportLimit(refusal: LimitRefusal): void {
+    this.#options.count(`refused:${refusal}`)
+    this.#options.log('over-limit', { why: refusal })
+  }
+
+  /** Logs a failure as `event`. */
+  #attempt<T>(event: 'not-opened' | 'not-stored', action: () => Promise<T>): Promise<T | 'not-stored'> {
+    return action().catch((error: unknown) => {
+      this.#options.log(event, { why: reasonOf(error) })
+      return 'not-stored'
+    })
+  }
+}

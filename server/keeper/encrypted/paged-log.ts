@@ -1,0 +1,146 @@
+/**
+ * An encrypted log in LevelDB (docs/formats.md). Its bytes are cut into numbered pages, so the number of keys depends
+ * only on its size, and an open log needs one page of memory. A position counts bytes from the start of page 0.
+ *
+ * Parts are written as they arrive. While a record is incomplete, `unfinished/<room>` has the position to roll back to.
+ * A checkpoint starts on a new page, and the write that completes it deletes all pages before that.
+ */
+import { PART_BYTES, type AppendRequest } from '../../../shared/keeper/encrypted/protocol.ts'
+import type { KeyChange } from '../../../shared/keeper/key-value.ts'
+import type { KeeperStorage } from '../storage.ts'
+
+export const PAGE_BYTES = 4096
+export const UNFINISHED_PREFIX = 'unfinished/'
+
+interface Extent {
+  /** Always the start of a page. */
+  readonly start: number
+  readonly end: number
+}
+
+const pagesOf = (room: string): string => `record/${room}/`
+const pageKey = (room: string, page: number): string => pagesOf(room) + String(page).padStart(12, '0')
+const pageAt = (position: number): number => Math.floor(position / PAGE_BYTES)
+const pagesUpTo = (position: number): number => Math.ceil(position / PAGE_BYTES)
+
+/** Must be discarded after an append that was refused or has failed. */
+export class PagedLog {
+  readonly #storage: KeeperStorage
+  readonly #room: string
+  #extent: Extent
+  /** The extent that the log will have with the record that is arriving, so far. */
+  #unfinished: (Extent & { readonly isCheckpoint: boolean }) | null = null
+  /** The bytes of the last page, unless it is full. */
+  #tail: Uint8Array
+
+  private constructor(storage: KeeperStorage, room: string, extent: Extent, tail: Uint8Array) {
+    this.#storage = storage
+    this.#room = room
+    this.#extent = extent
+    this.#tail = tail
+  }
+
+  static async open(storage: KeeperStorage, room: string): Promise<PagedLog> {
+    await discardUnfinished(storage, room)
+    const extent = await extentOf(storage, room)
+    const tail = await storage.get(pageKey(room, pageAt(extent.end)))
+    return new PagedLog(storage, room, extent, tail ?? new Uint8Array())
+  }
+
+  get size(): number {
+    return this.#extent.end - this.#extent.start
+  }
+
+  /** A lost page reads as zeros, so the tab uses the records before it (K46). */
+  async read(offset: number): Promise<Uint8Array> {
+    const from = this.#extent.start + offset
+    const to = Math.min(from + PART_BYTES, this.#extent.end)
+    if (to <= from) return new Uint8Array()
+    const keys = this.#keysOf(pageAt(from), pagesUpTo(to))
+    const bytes = new Uint8Array(keys.length * PAGE_BYTES)
+    for (const [k, page] of (await this.#storage.getMany(keys)).entries()) {
+      if (page !== undefined) bytes.set(page.subarray(0, PAGE_BYTES), k * PAGE_BYTES)
+      else this.#storage.problems.warn('damaged-record', 'a part of an encrypted log is lost', this.#room)
+    }
+    return bytes.subarray(from % PAGE_BYTES).slice(0, to - from)
+  }
+
+  /** Stores all parts with one atomic write, or none. */
+  async append(parts: readonly AppendRequest[], bytesMax: number): Promise<'malformed' | 'too-large' | null> {
+    const changes = new Map<string, KeyChange>()
+    const key = UNFINISHED_PREFIX + this.#room
+    if (this.#unfinished !== null) changes.set(key, { type: 'del', key })
+    for (const part of parts) {
+      const before = this.#unfinished ?? this.#beginRecord(part.isCheckpoint)
+      const after = { ...before, end: before.end + part.bytes.length }
+      if (part.isCheckpoint !== before.isCheckpoint) return 'malformed'
+      if (after.end - after.start > bytesMax) return 'too-large'
+      const bytes = Buffer.concat([this.#tail, part.bytes])
+      for (const put of pageWrites(this.#room, pageAt(before.end), bytes)) changes.set(put.key, put)
+      this.#tail = new Uint8Array(bytes.subarray(pageAt(bytes.length) * PAGE_BYTES))
+      this.#unfinished = part.more ? after : null
+      if (part.more) continue
+      const replaced = this.#keysOf(pageAt(this.#extent.start), pageAt(after.start))
+      for (const key of replaced) changes.set(key, { type: 'del', key })
+      this.#extent = after
+    }
+    if (this.#unfinished !== null) changes.set(key, { type: 'put', key, value: Buffer.from(String(this.#extent.end)) })
+    await this.#storage.write([...changes.values()])
+    return null
+  }
+
+  #beginRecord(isCheckpoint: boolean): Extent & { readonly isCheckpoint: boolean } {
+    if (!isCheckpoint) return { ...this.#extent, isCheckpoint }
+    const start = pagesUpTo(this.#extent.end) * PAGE_BYTES
+    this.#tail = new Uint8Array()
+    return { start, end: start, isCheckpoint }
+  }
+
+  #keysOf(firstPage: number, endPage: number): readonly string[] {
+    return Array.from({ length: endPage - firstPage }, (_, k) => pageKey(this.#room, firstPage + k))
+  }
+}
+
+export function pageWrites(room: string, firstPage: number, bytes: Uint8Array): readonly KeyChange[] {
+  return Array.from({ length: pagesUpTo(bytes.length) }, (_, k) => ({
+    type: 'put',
+    key: pageKey(room, firstPage + k),
+    value: bytes.subarray(k * PAGE_BYTES, (k + 1) * PAGE_BYTES),
+  }))
+}
+
+/** Includes an incomplete record. `end` is 0 if there is no log. */
+export async function extentOf(storage: KeeperStorage, room: string): Promise<Extent> {
+  const [[first], last] = await Promise.all([storage.keysUnder(pagesOf(room), 1), storage.lastUnder(pagesOf(room))])
+  if (first === undefined || last === undefined) return { start: 0, end: 0 }
+  const [page, bytes] = last
+  return { start: Number(first) * PAGE_BYTES, end: Number(page) * PAGE_BYTES + Math.min(bytes.length, PAGE_BYTES) }
+}
+
+/** Rolls back an incomplete record of a log that is not open. */
+export function discardUnfinished(storage: KeeperStorage, room: string): Promise<void> {
+  return storage.serialized(pagesOf(room), async () => {
+    const stored = await storage.get(UNFINISHED_PREFIX + room)
+    if (stored === undefined) return
+    const position = Buffer.from(stored).toString()
+    // If the position is damaged, the incomplete record stays. Tabs ignore it.
+    await storage.write(await truncation(storage, room, /^\d+$/.test(position) ? Number(position) : Infinity))
+  })
+}
+
+/** Deletes a log that is not open, atomically with the key `also`. */
+export function deleteLog(storage: KeeperStorage, room: string, also: string): Promise<void> {
+  return storage.serialized(pagesOf(room), async () => {
+    await storage.write([...(await truncation(storage, room, 0)), { type: 'del', key: also }])
+  })
+}
+
+async function truncation(storage: KeeperStorage, room: string, end: number): Promise<readonly KeyChange[]> {
+  const pages = (await storage.keysUnder(pagesOf(room))).filter((page) => Number(page) >= pageAt(end))
+  const keys = [UNFINISHED_PREFIX + room, ...pages.map((page) => pagesOf(room) + page)]
+  const last = (await storage.get(pageKey(room, pageAt(end)))) ?? new Uint8Array()
+  return [
+    ...keys.map((key): KeyChange => ({ type: 'del', key })),
+    ...pageWrites(room, pageAt(end), last.subarray(0, end % PAGE_BYTES)),
+  ]
+}

@@ -1,0 +1,31 @@
+/** The record `store/<room>`, which says that a list is kept encrypted (docs/formats.md). */
+import { createHash } from 'node:crypto'
+
+export const STORE_PREFIX = 'store/'
+
+export interface StoreRecord {
+  readonly tokenHash: string
+  readonly markerId: string
+  /** The number of the Keep, which is about its wall time. */
+  readonly keptAt: number
+  /** How many bytes of the log came with the Keep. */
+  readonly initialBytes: number
+}
+
+const CHECKSUM_LENGTH = 8
+
+/** Has a checksum, because a wrong token hash would lock the list's users out for good. */
+export function encodeStoreRecord(record: StoreRecord): Uint8Array {
+  const json = JSON.stringify(record)
+  return Buffer.from(checksumOf(json) + json)
+}
+
+/** Null if the record is damaged. */
+export function readStoreRecord(value: Uint8Array): StoreRecord | null {
+  const text = Buffer.from(value).toString()
+  const json = text.slice(CHECKSUM_LENGTH)
+  // The checksum shows that `encodeStoreRecord` wrote it.
+  return text.startsWith(checksumOf(json)) ? (JSON.parse(json) as StoreRecord) : null
+}
+
+const checksumOf = (json: string): string => createHash('sha256').update(json).digest('hex').slice(0, CHECKSUM_LENGTH)
