@@ -178,7 +178,7 @@ export class Keeper implements ListKeeper {
     return {
       ...(!keeps && !this.#encrypted.isDamaged(room) && { keeps: this.keeps(room) }),
       ...(decision !== null && { decidedAt: decision.at }),
-      ...(this.#acceptsTokens(room) && { store: { keeps, ...(keeper !== null && { keeper }) } }),
+      ...(this.#offersEncryption(room) && { store: { keeps, ...(keeper !== null && { keeper }) } }),
     }
   }
 
@@ -238,7 +238,7 @@ export class Keeper implements ListKeeper {
   }
 
   /** Several servers cannot share a log or check each other's tokens. With Redis, only existing logs are served. */
-  #acceptsTokens(room: string): boolean {
+  #offersEncryption(room: string): boolean {
     return this.#options.redis === null || this.#keepsEncrypted(room) || this.#encrypted.isDamaged(room)
   }
 
@@ -262,7 +262,7 @@ export class Keeper implements ListKeeper {
     }
     return this.#requests.run(room, async () => {
       const kept = this.#kept.get(room)
-      if (!this.#acceptsTokens(room)) return 'no-keeper'
+      if (kept === undefined && !this.#offersEncryption(room)) return 'no-keeper'
       if (kept !== undefined && !matchesHash(request.token, kept.tokenHash)) return 'malformed'
       if (request.type === 'keep') {
         if (kept?.kind === this.#readable) return 'not-stored'

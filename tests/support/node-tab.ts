@@ -135,6 +135,7 @@ export class NodeTab {
       changed: () => changes.forEach((changed) => changed()),
     })
     changes.add(() => this.holder.update())
+    mesh.onKeepStatus = () => changes.forEach((changed) => changed())
     this.holder.update()
   }
 
