@@ -100,8 +100,15 @@ export interface DeviceBack {
 
 /** Notices about recovery, in addition to those in `Notice`. */
 export type RecoveryNotice =
-  /** Edits wait for a keeper that the server no longer has. `problem`: why keeping the list again failed. */
-  | { readonly is: 'keeper-lost'; readonly problem: ServerCopy['problem'] }
+  /**
+   * Edits wait for a keeper that the server no longer has. `problem`: why keeping the list again failed. `keep`: what
+   * the button does. It asks first if the list was encrypted and this server cannot do that.
+   */
+  | {
+      readonly is: 'keeper-lost'
+      readonly problem: ServerCopy['problem']
+      readonly keep: 'encrypted' | 'readable' | 'ask'
+    }
   /** The last Keep or Stop failed. */
   | { readonly is: 'keeper-refused'; readonly problem: NonNullable<ServerCopy['problem']> }
   /** `kept`: the number of own edits that are waiting. */
@@ -119,14 +126,24 @@ export interface ServerCopy {
    * cannot be asked, and is not known to keep it.
    */
   readonly is: 'off' | 'lost' | 'coming' | 'on' | 'stuck' | 'away' | 'going' | 'unreachable'
-  readonly problem: 'full' | 'failed' | 'notDeleted' | null
+  /** `refused`: the server does not grant or extend the encrypted log. */
+  readonly problem: 'full' | 'failed' | 'notDeleted' | 'refused' | null
   /** This page cannot ask the server to stop. */
   readonly isReadOnly?: true
+  readonly canEncrypt?: true
+}
+
+/** What this browser knows about whether a server can read the list. */
+export interface Privacy {
+  /** The list is kept encrypted, or was when it was last kept. */
+  readonly isEncrypted?: boolean
+  /** A server has had the link, so encryption hides nothing from it. */
+  readonly isLinkKnown?: boolean
 }
 
 export type RecoveryAction =
   /** Asks the signaling server to keep the list, or to forget it. */
-  | { readonly do: 'keep-on-server'; readonly on: boolean }
+  | { readonly do: 'keep-on-server'; readonly on: boolean; readonly encrypt?: boolean }
   /** Forces a new cluster without the missing devices. Sent after the user has confirmed. */
   | { readonly do: 'force-cluster' }
   | { readonly do: 'use-conflicting' | 'dismiss-conflict'; readonly conflict: string }

@@ -16,6 +16,7 @@ import type {
   Millis,
   Person,
   PracticeGuideStep,
+  Privacy,
   RecoveryAction,
   RecoveryView,
   ServerCopy,
@@ -489,11 +490,10 @@ export interface OldChange {
 
 export type ReplacementAction =
   | { readonly do: 'answer-old-changes'; readonly copies: OldChanges['copies']; readonly add: boolean }
-  /**
-   * `replace-link` is sent after the user has confirmed. `own-link` continues a replaced list's copy as a separate
-   * list. Both navigate.
-   */
-  | { readonly do: 'replace-link' | 'own-link' }
+  /** Sent after the user has confirmed, and navigates. `encrypt` is missing if the user was given no choice. */
+  | { readonly do: 'replace-link'; readonly encrypt?: boolean }
+  /** Continues a replaced list's copy as a separate list, and navigates. */
+  | { readonly do: 'own-link' }
   /** Navigates from a replaced list to the pasted text `link`, or sets `problem`. */
   | { readonly do: 'open-new-link'; readonly link: string }
 
@@ -529,6 +529,7 @@ export interface Elsewhere {
    * none has.
    */
   readonly serverCopy?: 'present' | 'former' | undefined
+  readonly privacy?: Privacy
 }
 
 export interface SummaryBoat {

@@ -351,9 +351,22 @@ export const de: Texts = {
   server: {
     keep: 'Auch auf diesem Server behalten',
     keepHelp:
-      'Sie bleibt verfügbar, wenn niemand sie offen hat, und Änderungen warten nicht auf Geräte, die offline sind. Wer den Server betreibt, kann sie lesen.',
+      'Sie bleibt verfügbar, wenn niemand sie offen hat, und Änderungen warten nicht auf Geräte, die offline sind.',
     keeps: 'Dieser Server hat die Liste auch',
-    keepsHelp: 'Sie ist verfügbar, auch wenn niemand sie offen hat. Wer den Server betreibt, kann sie lesen.',
+    keepsHelp: 'Sie ist verfügbar, auch wenn niemand sie offen hat.',
+    canRead: 'Wer den Server betreibt, kann sie lesen.',
+    encrypt: 'Verschlüsseln, damit der Server sie nicht lesen kann',
+    encryptOnly: 'Verschlüsseln',
+    neverGetsLink: 'Der Server speichert sie verschlüsselt und bekommt den Link nie.',
+    storedEncrypted: 'Der Server speichert sie verschlüsselt.',
+    keepsEncrypted: 'Dieser Server hat eine verschlüsselte Kopie',
+    cannotRead: 'Der Server kann sie nicht lesen.',
+    linkKnown:
+      'Ein Server hatte diesen Link schon. Wer ihn betreibt, kann die Liste vielleicht trotzdem lesen. Ersetze den Link, um das zu verhindern.',
+    replaceToEncrypt: 'Ersetze den Link, um sie verschlüsselt zu speichern.',
+    cannotEncrypt: 'Dieser Server kann sie nicht verschlüsselt speichern.',
+    refused:
+      'Der Server speichert keine Änderungen. Vielleicht ist er voll oder die Liste zu groß. Frag, wer ihn betreibt.',
     stop: 'Dort nicht mehr behalten',
     coming: 'Liste wird auf den Server kopiert',
     going: 'Liste wird vom Server gelöscht',
@@ -362,8 +375,7 @@ export const de: Texts = {
     lost: 'Dieser Server hat die Liste nicht, und Änderungen warten auf einen Server, der sie hatte. Wenn du sie hier behältst, geht es mit der Kopie auf diesem Gerät weiter.',
     unavailable: 'Der Server läuft, aber seine Kopie der Liste ist nicht verfügbar. Frag, wer ihn betreibt',
     lacksList: 'Dieser Server hat die Liste nicht',
-    keepAgain:
-      'Behalte sie hier, um mit der Kopie auf diesem Gerät weiterzumachen. Wer den Server betreibt, kann sie lesen.',
+    keepAgain: 'Behalte sie hier, um mit der Kopie auf diesem Gerät weiterzumachen.',
     keepHere: 'Hier behalten',
     requestFailed: 'Die Anfrage an den Server ist fehlgeschlagen',
     notDeleted:
@@ -377,7 +389,7 @@ export const de: Texts = {
   serverCopy: {
     waits: 'wartet auf den Server',
     editsWait: (edits) => `${edits} ${edits === 1 ? 'wartet' : 'warten'} auf den Server`,
-    unlessKept: 'Der Server kann sie nur lesen, wenn jemand sie dort speichern lässt.',
+    unlessKept: 'Der Server kann sie nur lesen, wenn jemand sie dort unverschlüsselt speichern lässt.',
     wasKept: 'Sie lag schon auf einem Server. Wer ihn betreibt, kennt vielleicht den Link.',
     isKept: 'auf dem Server gespeichert',
     notConnected: 'Der Server ist nicht verbunden',

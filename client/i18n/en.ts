@@ -355,10 +355,21 @@ export const en = {
   /** Texts about the keeper. `keepHelp` is shown before the server keeps the list, `keepsHelp` while it does. */
   server: {
     keep: 'Keep it on this server, too',
-    keepHelp:
-      'It stays available when nobody has it open, and edits do not wait for offline devices. Whoever runs the server can read it.',
+    keepHelp: 'It stays available when nobody has it open, and edits do not wait for offline devices.',
     keeps: 'This server keeps the list, too',
-    keepsHelp: 'It is available even when nobody has it open. Whoever runs the server can read it.',
+    keepsHelp: 'It is available even when nobody has it open.',
+    canRead: 'Whoever runs the server can read it.',
+    encrypt: 'Encrypt it, so that the server cannot read it',
+    encryptOnly: 'Encrypt it',
+    neverGetsLink: 'The server stores it encrypted and never gets the link.',
+    storedEncrypted: 'The server stores it encrypted.',
+    keepsEncrypted: 'This server keeps an encrypted copy',
+    cannotRead: 'The server cannot read it.',
+    linkKnown:
+      'A server has had this link, so whoever runs it may still read the list. Replace the link to prevent that.',
+    replaceToEncrypt: 'Replace the link to keep it encrypted.',
+    cannotEncrypt: 'This server cannot keep it encrypted.',
+    refused: 'The server is not storing changes. It may be full, or the list too large. Ask whoever runs it.',
     stop: 'Stop keeping it there',
     coming: 'Copying the list to the server',
     going: 'Deleting the list from the server',
@@ -367,7 +378,7 @@ export const en = {
     lost: 'This server does not have the list, and edits wait for a server that had it. If you keep it here, it continues from the copy on this device.',
     unavailable: 'The server is running, but its copy of the list is unavailable. Ask whoever runs it',
     lacksList: 'This server does not have the list',
-    keepAgain: 'Keep it here to continue from this device’s copy. Whoever runs the server can read it.',
+    keepAgain: 'Keep it here to continue from this device’s copy.',
     keepHere: 'Keep it here',
     requestFailed: 'The request to the server failed',
     notDeleted: 'The server has not confirmed that the list is deleted. Try again, or ask whoever runs it.',
@@ -381,7 +392,7 @@ export const en = {
   serverCopy: {
     waits: 'waits for the server',
     editsWait: (edits: number) => `${edits} ${edits === 1 ? 'waits' : 'wait'} for the server`,
-    unlessKept: 'The server cannot read it unless somebody chooses to keep it there.',
+    unlessKept: 'The server cannot read it unless somebody chooses to keep it there unencrypted.',
     wasKept: 'A server has kept it before, so whoever runs that server may know the link.',
     isKept: 'kept on the server',
     notConnected: 'The server is not connected',

@@ -340,9 +340,22 @@ export const es: Texts = {
   server: {
     keep: 'Guardarla también en este servidor',
     keepHelp:
-      'Así estará disponible aunque nadie la tenga abierta, y los cambios no esperan a dispositivos sin conexión. Quien administra el servidor puede leerla.',
+      'Así estará disponible aunque nadie la tenga abierta, y los cambios no esperan a dispositivos sin conexión.',
     keeps: 'Este servidor también guarda la lista',
-    keepsHelp: 'Está disponible aunque nadie la tenga abierta. Quien administra el servidor puede leerla.',
+    keepsHelp: 'Está disponible aunque nadie la tenga abierta.',
+    canRead: 'Quien administra el servidor puede leerla.',
+    encrypt: 'Cifrarla para que el servidor no pueda leerla',
+    encryptOnly: 'Cifrarla',
+    neverGetsLink: 'El servidor la guarda cifrada y nunca recibe el enlace.',
+    storedEncrypted: 'El servidor la guarda cifrada.',
+    keepsEncrypted: 'Este servidor guarda una copia cifrada',
+    cannotRead: 'El servidor no puede leerla.',
+    linkKnown:
+      'Un servidor ya tuvo este enlace, así que quien lo administra aún podría leer la lista. Reemplaza el enlace para evitarlo.',
+    replaceToEncrypt: 'Reemplaza el enlace para guardarla cifrada.',
+    cannotEncrypt: 'Este servidor no puede guardarla cifrada.',
+    refused:
+      'El servidor no está guardando los cambios. Puede que esté lleno o que la lista sea demasiado grande. Pregunta a quien lo administra.',
     stop: 'Dejar de guardarla allí',
     coming: 'Copiando la lista al servidor',
     going: 'Eliminando la lista del servidor',
@@ -351,7 +364,7 @@ export const es: Texts = {
     lost: 'Este servidor no tiene la lista, y los cambios esperan a un servidor que la tenía. Si la guardas aquí, seguirá con la copia de este dispositivo.',
     unavailable: 'El servidor funciona, pero su copia de la lista no está disponible. Pregunta a quien lo administra',
     lacksList: 'Este servidor no tiene la lista',
-    keepAgain: 'Guárdala aquí para seguir con la copia de este dispositivo. Quien administra el servidor puede leerla.',
+    keepAgain: 'Guárdala aquí para seguir con la copia de este dispositivo.',
     keepHere: 'Guardarla aquí',
     requestFailed: 'La solicitud al servidor ha fallado',
     notDeleted:
@@ -365,7 +378,7 @@ export const es: Texts = {
   serverCopy: {
     waits: 'espera al servidor',
     editsWait: (edits) => `${edits} ${edits === 1 ? 'espera' : 'esperan'} al servidor`,
-    unlessKept: 'El servidor no puede leerla, salvo que alguien decida guardarla allí.',
+    unlessKept: 'El servidor no puede leerla, salvo que alguien decida guardarla allí sin cifrar.',
     wasKept: 'Ya estuvo guardada en un servidor, así que quien lo administra puede conocer el enlace.',
     isKept: 'guardada en el servidor',
     notConnected: 'El servidor no está conectado',

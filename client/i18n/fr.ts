@@ -344,9 +344,22 @@ export const fr: Texts = {
   server: {
     keep: 'La garder aussi sur ce serveur',
     keepHelp:
-      'Elle reste disponible quand personne ne l’a ouverte, et les modifications n’attendent pas les appareils hors ligne. Qui gère le serveur peut la lire.',
+      'Elle reste disponible quand personne ne l’a ouverte, et les modifications n’attendent pas les appareils hors ligne.',
     keeps: 'Ce serveur garde aussi la liste',
-    keepsHelp: 'Elle est disponible même quand personne ne l’a ouverte. Qui gère le serveur peut la lire.',
+    keepsHelp: 'Elle est disponible même quand personne ne l’a ouverte.',
+    canRead: 'Qui gère le serveur peut la lire.',
+    encrypt: 'La chiffrer pour que le serveur ne puisse pas la lire',
+    encryptOnly: 'La chiffrer',
+    neverGetsLink: 'Le serveur la garde chiffrée et ne reçoit jamais le lien.',
+    storedEncrypted: 'Le serveur la garde chiffrée.',
+    keepsEncrypted: 'Ce serveur garde une copie chiffrée',
+    cannotRead: 'Le serveur ne peut pas la lire.',
+    linkKnown:
+      'Un serveur a déjà eu ce lien, donc qui le gère pourrait encore lire la liste. Remplacez le lien pour l’éviter.',
+    replaceToEncrypt: 'Remplacez le lien pour la garder chiffrée.',
+    cannotEncrypt: 'Ce serveur ne peut pas la garder chiffrée.',
+    refused:
+      'Le serveur n’enregistre pas les modifications. Il est peut-être plein, ou la liste trop grande. Demandez à qui le gère.',
     stop: 'Ne plus la garder là-bas',
     coming: 'Copie de la liste sur le serveur',
     going: 'Suppression de la liste du serveur',
@@ -355,7 +368,7 @@ export const fr: Texts = {
     lost: 'Ce serveur n’a pas la liste, et les modifications attendent un serveur qui l’avait. Si vous la gardez ici, elle continue avec la copie de cet appareil.',
     unavailable: 'Le serveur fonctionne, mais sa copie de la liste est indisponible. Demandez à qui le gère',
     lacksList: 'Ce serveur n’a pas la liste',
-    keepAgain: 'Gardez-la ici pour continuer avec la copie de cet appareil. Qui gère le serveur peut la lire.',
+    keepAgain: 'Gardez-la ici pour continuer avec la copie de cet appareil.',
     keepHere: 'La garder ici',
     requestFailed: 'La demande au serveur a échoué',
     notDeleted: 'Le serveur n’a pas confirmé que la liste est supprimée. Réessayez, ou demandez à qui le gère.',
@@ -368,7 +381,7 @@ export const fr: Texts = {
   serverCopy: {
     waits: 'attend le serveur',
     editsWait: (edits) => `${edits} ${edits === 1 ? 'attend' : 'attendent'} le serveur`,
-    unlessKept: 'Le serveur ne peut la lire que si quelqu’un choisit de l’y garder.',
+    unlessKept: 'Le serveur ne peut la lire que si quelqu’un choisit de l’y garder sans la chiffrer.',
     wasKept: 'Un serveur l’a déjà gardée : qui le gère connaît peut-être le lien.',
     isKept: 'gardée sur le serveur',
     notConnected: 'Le serveur n’est pas connecté',

@@ -8,7 +8,7 @@ export const loadAndOpenMesh: OpenMesh = async (options) =>
  * Firefox before 155 caches a failed dynamic import and never requests the file again. This retries with a
  * cache-busting parameter, taking the URL from the error message.
  */
-async function importWithRetry<T>(load: () => Promise<T>): Promise<T> {
+export async function importWithRetry<T>(load: () => Promise<T>): Promise<T> {
   try {
     return await load()
   } catch (error) {

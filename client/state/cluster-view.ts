@@ -14,9 +14,15 @@ type Open = Pick<OpenList, 'client' | 'mesh' | 'pathTo' | 'iceProblem' | 'faults
 
 /**
  * The client's status with injected faults applied: on a practice list, a tab that is cut off counts as disconnected
- * although its peer link is up.
+ * although its peer link is up. The start of an encrypted keeper is shown as an election, not as a lost majority.
  */
-export function statusIn({ client: { status }, faults }: Pick<Open, 'client' | 'faults'>): Status {
+export function statusIn({
+  client: { status },
+  faults,
+  onServer,
+}: Pick<OpenList, 'client' | 'faults' | 'onServer'>): Status {
+  if (!status.majority && status.id !== null && onServer.logState === 'starting')
+    return { ...status, majority: true, leader: null }
   const cut = faults?.cut ?? []
   if (cut.length === 0) return status
   const peers = status.peers.filter(({ tab }) => !cut.includes(tab))

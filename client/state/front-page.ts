@@ -5,6 +5,7 @@ import { nodesInState } from '../../shared/supervisor/node-state.ts'
 import type { Person as Known } from '../../shared/supervisor/ports.ts'
 import { splitRecords } from '../../shared/supervisor/records.ts'
 import type { Browser } from '../tab/browser.ts'
+import { KeeperMemory } from '../tab/keeper-memory.ts'
 import type { Lists } from './list-api.ts'
 import { People } from './people.ts'
 import { flagOf } from '../flags.ts'
@@ -31,6 +32,8 @@ export async function summaries(browser: Browser, me: Person): Promise<readonly 
         const records = splitRecords(await registry.nodes(room))
         const nodes = nodesInState(['usable'], records.nodes).filter(({ node }) => held.has(nodeLock(node)))
         const boats = nodes.map(({ node }) => ({ tab: node, person: me, leads: false, inTouch: true }))
+        const memory = new KeeperMemory(room)
+        memory.restore({ isKept, members })
         return {
           id: room,
           link: linkTo(secret),
@@ -39,7 +42,8 @@ export async function summaries(browser: Browser, me: Person): Promise<readonly 
           pending,
           agreedAt,
           boats: boats.length > 0 ? boats : [{ tab: room, person: me, leads: false, inTouch: false }],
-          ...new People({ members, onlyHere }).elsewhere(me, isKept),
+          ...new People({ members, onlyHere }).elsewhere(me, memory.isKept),
+          privacy: memory.facts,
           latest: null,
           isReplaced: records.link.replacedBy !== null,
         }

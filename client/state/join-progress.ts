@@ -58,7 +58,7 @@ export class JoinProgress {
     return this.#isHere
   }
 
-  update(now: number): JoinStage {
+  update(now: number, isKeeperStarting = false): JoinStage {
     const copy = ownCopy(this.#client)
     this.#reached = this.#reach()
     this.#isHere ||= copy !== null && this.#isCaughtUp(copy)
@@ -67,7 +67,7 @@ export class JoinProgress {
     // The lent list stays visible until the tab's own copy is complete.
     if (page !== null) return { at: 'reading', page, missing: copy?.isLed === true ? null : missing }
     const from = this.#lender()
-    if (copy === null || from === null) return this.#stageWithoutSource(now)
+    if (copy === null || from === null) return isKeeperStarting ? { at: 'looking' } : this.#stageWithoutSource(now)
     const target = copy.committedElsewhere
     return { at: 'copying', from, share: target === 0 ? 0 : Math.min(this.#client.replica.lastApplied / target, 1) }
   }

@@ -89,7 +89,7 @@ function dispatchClusterAction(list: ListState, action: ClusterAction): void {
     case 'dismiss-notice':
       return list.dismiss(action.notice)
     case 'keep-on-server':
-      return void list.open.onServer.request(action.on)
+      return void list.open.onServer.request(action.on, action.encrypt)
     case 'replace-link':
     case 'own-link':
     case 'answer-old-changes':

@@ -31,6 +31,8 @@ export interface RecoveryInput {
   readonly missing: readonly Tab[]
   /** Since when no majority has been connected. Null while one is. */
   readonly leaderlessSince: number | null
+  /** An encrypted keeper is about to connect, so nothing has to be recovered. */
+  readonly isKeeperStarting?: boolean
   readonly hasList: boolean
   readonly agreedAt: number | null
   readonly now: number
@@ -58,11 +60,12 @@ export class RecoveryState {
     this.#back = { who: people.ofSession(session), me: isSessionOf(me, session), changes: changes.length }
   }
 
-  view({ status, clusterView, missing, leaderlessSince, hasList, agreedAt, now, wall }: RecoveryInput): RecoveryView {
+  view(input: RecoveryInput): RecoveryView {
+    const { status, clusterView, missing, leaderlessSince, isKeeperStarting, hasList, agreedAt, now, wall } = input
     const lost = hasList ? clusterView.tabs.filter(({ reach, voter }) => voter && reach !== 'up') : missing
     // Shorter times without a majority are caused by elections and slow links.
     const isLeaderless = status.leader === null && (status.majority || now - (leaderlessSince ?? now) >= LEADERLESS_MS)
-    const canForce = isLeaderless && this.#client.canForceNewCluster
+    const canForce = isLeaderless && isKeeperStarting !== true && this.#client.canForceNewCluster
     const isStuck = isLeaderless && (canForce || !status.majority)
     const isUnderWay = now - this.#pressedAt < IN_PROGRESS_MS && (isStuck || this.#client.isSwitching)
     const hasNewConflict = this.#client.conflicts.some(({ id, isOwn }) => isOwn && !this.#noticed.has(id))

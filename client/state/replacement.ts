@@ -139,7 +139,9 @@ export class ReplacementState {
     }
     if (action.do === 'own-link') return void this.#continueAlone()
     write('sessionStorage', ASKED + this.#open.room, 'yes')
-    void this.#open.client.link.replace().then((result) => this.#report(result))
+    const { memory } = this.#open.onServer
+    const isEncrypted = memory.facts.isEncrypted === true || (action.encrypt ?? !memory.isReadable)
+    void this.#open.client.link.replace(isEncrypted).then((result) => this.#report(result))
   }
 
   #oldChanges(): OldChanges | null {

@@ -1,14 +1,18 @@
 /** The status of the list's keeper on the signaling server (K10), and the handling of the Keep and Stop buttons. */
-import type { KeepRequests, RememberedStop } from '../../shared/keeper/keep-requests.ts'
+import { keepsList, type KeepRequests, type RememberedStop } from '../../shared/keeper/keep-requests.ts'
 import type { Status } from '../../shared/host/status.ts'
 import { isDecisionNumber, type KeepStatus } from '../../shared/signaling.ts'
-import { isRemoteKeeper } from '../../shared/mesh/tab-id.ts'
+import { isKeeper, isRemoteKeeper } from '../../shared/mesh/tab-id.ts'
+import { read } from '../storage/web-storage.ts'
+import { LINK_SENT, type KeeperMemory } from './keeper-memory.ts'
+import type { LogState } from './tab-keeper.ts'
 
 /** Mirrors `ServerCopy` in client/view.ts. */
 interface ServerCopy {
   readonly is: 'off' | 'lost' | 'coming' | 'on' | 'stuck' | 'away' | 'going' | 'unreachable'
-  readonly problem: 'full' | 'failed' | 'notDeleted' | null
+  readonly problem: 'full' | 'failed' | 'notDeleted' | 'refused' | null
   readonly isReadOnly?: true
+  readonly canEncrypt?: true
 }
 
 /** A tab or keeper in the list's cluster. */
@@ -25,10 +29,16 @@ interface KeeperControlOptions {
   readonly server: { readonly keepStatus: KeepStatus }
   readonly client: { readonly status: Pick<Status, 'peers' | 'majority' | 'signaling'> }
   readonly requests: Pick<KeepRequests, 'keep' | 'stop' | 'isRecovering'>
+  readonly memory: KeeperMemory
+  readonly log: { readonly state: LogState | null }
   readonly changed: () => void
 }
 
+const READABLE = { ...LINK_SENT, isEncrypted: false }
+const KEEPER_IDS_MAX = 16
+
 export class KeeperControl {
+  readonly memory: KeeperMemory
   readonly #options: KeeperControlOptions
   /** True if a keeper has been connected since Keep was last pressed. */
   #hasSeenKeeper = false
@@ -36,14 +46,38 @@ export class KeeperControl {
   #keepers: readonly ClusterTab[] = []
   #wanted: boolean | null = null
   #problem: ServerCopy['problem'] = null
-  /**
-   * Whether the server kept the list when it was last connected. Undefined if unknown. The owner sets the stored value
-   * at the start.
-   */
-  isKept: boolean | undefined
+  /** The ids that the server has named as the encrypted keeper. A keeper may stay connected after its hold. */
+  #encryptedKeepers: readonly string[] = []
+  #hasReadableKeeper = false
 
   constructor(options: KeeperControlOptions) {
     this.#options = options
+    this.memory = options.memory
+  }
+
+  get logState(): LogState | null {
+    return this.#options.log.state
+  }
+
+  /** Mirrors `Privacy` in client/view.ts. */
+  get privacy(): { readonly isEncrypted: boolean; readonly isLinkKnown: boolean } {
+    const { isEncrypted = false, isLinkKnown = false } = this.memory.facts
+    return { isEncrypted, isLinkKnown: isLinkKnown || this.#hasReadableKeeper }
+  }
+
+  /** Remembers how the list is kept. A keeper's id proves that it has the link, so it outranks the server's status. */
+  observe(): void {
+    const { server, client, memory } = this.#options
+    const { keeps, store } = server.keepStatus
+    const connected = client.status.peers.map(({ tab }) => tab).filter(isKeeper)
+    const earlier = this.#encryptedKeepers.filter((id) => id !== store?.keeper).slice(-KEEPER_IDS_MAX)
+    this.#encryptedKeepers = earlier.concat(store?.keeper ?? [])
+    this.#hasReadableKeeper = connected.some((id) => !this.#encryptedKeepers.includes(id))
+    if (!connected.every(isRemoteKeeper)) memory.remember(READABLE)
+    else if (store?.keeps === true) memory.remember({ isEncrypted: true })
+    else if (keeps === true || (keeps === false && memory.hadKeeper && memory.facts.isEncrypted !== true)) {
+      memory.remember({ isLinkKnown: true })
+    }
   }
 
   /**
@@ -51,26 +85,33 @@ export class KeeperControl {
    * can be requested, because the server keeps no lists or the secret would cross the network unencrypted.
    */
   update(tabs: readonly ClusterTab[], hasList: boolean): ServerCopy | null {
+    const { memory, server } = this.#options
+    this.observe()
     const copy = this.#status(tabs, hasList)
-    if (copy === null) this.isKept ??= false
-    else if (copy.is === 'off' || copy.is === 'lost') this.isKept = copy.problem === 'notDeleted'
-    else if (copy.is !== 'going' && copy.is !== 'unreachable') this.isKept = true
-    return copy
+    if (copy === null) memory.isKept ??= false
+    else if (copy.is === 'off' || copy.is === 'lost') memory.isKept = copy.problem === 'notDeleted'
+    else if (copy.is !== 'going' && copy.is !== 'unreachable') memory.isKept = true
+    if (copy === null) return null
+    if (copy.is !== 'unreachable') memory.remember({ isKept: memory.isKept === true && !memory.isReadable })
+    return server.keepStatus.store === undefined ? copy : { ...copy, canEncrypt: true }
   }
 
   #status(tabs: readonly ClusterTab[], hasList: boolean): ServerCopy | null {
     // Keep and Stop do not concern a keeper on another computer.
-    this.#keepers = tabs.filter(({ id, device }) => device === 'server' && !isRemoteKeeper(id))
+    this.#keepers = tabs.filter(
+      ({ id, device }) => device === 'server' && (!isRemoteKeeper(id) || this.#encryptedKeepers.includes(id)),
+    )
     const isHere = this.#keepers.some(({ reach }) => reach === 'up')
     this.#hasSeenKeeper ||= isHere
     if (this.#options.client.status.signaling === 'down' && !isHere) {
-      return { is: this.isKept === true ? 'away' : 'unreachable', problem: this.#problem, isReadOnly: true }
+      return { is: this.memory.isKept === true ? 'away' : 'unreachable', problem: this.#problem, isReadOnly: true }
     }
-    if (this.#options.server.keepStatus.keeps === undefined || !isSecureContext) {
+    if (keepsList(this.#options.server.keepStatus) === undefined || !isSecureContext) {
       return isHere ? { is: this.#withKeeper(tabs, hasList), problem: null, isReadOnly: true } : null
     }
     if (this.#wanted !== null) return { is: this.#wanted ? 'coming' : 'going', problem: null, isReadOnly: true }
-    return { is: isHere ? this.#withKeeper(tabs, hasList) : this.#withoutKeeper(hasList), problem: this.#problem }
+    const problem = this.#problem ?? (this.logState === 'refused' ? 'refused' : null)
+    return { is: isHere ? this.#withKeeper(tabs, hasList) : this.#withoutKeeper(hasList), problem }
   }
 
   /** True if a Keep or Stop can be sent now. */
@@ -79,22 +120,24 @@ export class KeeperControl {
     return (
       isSecureContext &&
       client.status.signaling === 'up' &&
-      server.keepStatus.keeps !== undefined &&
+      keepsList(server.keepStatus) !== undefined &&
       this.#wanted === null
     )
   }
 
   /** Sends a Keep or a Stop. Resolves to whether the server confirmed it. */
-  async request(on: boolean): Promise<boolean> {
+  async request(on: boolean, isEncrypted = false): Promise<boolean> {
     if (this.#wanted !== null) return false
     const { client, requests, changed } = this.#options
     this.#wanted = on
+    if (on) this.memory.remember(isEncrypted ? { isEncrypted } : READABLE)
     changed()
     const missing = this.#keepers.filter(({ reach }) => reach !== 'up').map(({ id }) => id)
     const connected = client.status.peers.flatMap(({ tab, nodes }) =>
       this.#keepers.some(({ id }) => id === tab) ? nodes : [],
     )
-    const refusal = await (on ? requests.keep(missing) : requests.stop([...missing, ...connected]))
+    const options = { isEncrypted, isLogUnreadable: this.logState === 'unreadable' }
+    const refusal = await (on ? requests.keep(missing, options) : requests.stop([...missing, ...connected]))
     this.#wanted = null
     if (on) this.#hasSeenKeeper = false
     const isFull = refusal === 'too-many-lists' || refusal === 'too-many-new-lists'
@@ -105,21 +148,29 @@ export class KeeperControl {
 
   #withKeeper(tabs: readonly ClusterTab[], hasList: boolean): ServerCopy['is'] {
     const { server, client, requests } = this.#options
-    const { keeps, decidedAt } = server.keepStatus
+    const { decidedAt, store } = server.keepStatus
     // After Stop, a keeper stays until it has handed over. If this server recorded no decision, the keeper runs on
     // another server behind the same address.
-    if (keeps === false && decidedAt !== undefined) return 'going'
+    if (keepsList(server.keepStatus) === false && decidedAt !== undefined) return 'going'
     if (!hasList) return 'on'
     if (!client.status.majority) return requests.isRecovering ? 'coming' : 'stuck'
     // A17: the keeper becomes leader once it has caught up. With exactly two voters, it could commit nothing after the
-    // other has left.
-    const leads = tabs.some(({ device, role }) => device === 'server' && role === 'leader')
-    return leads && tabs.filter(({ voter }) => voter).length !== 2 ? 'on' : 'coming'
+    // other has left. An encrypted keeper votes alone (K45).
+    const leader = tabs.find(({ device, role }) => device === 'server' && role === 'leader')
+    const voters = tabs.filter(({ voter }) => voter).length
+    if (store?.keeps === true && voters === 1 && this.#keepers.some(({ voter }) => voter)) return 'on'
+    return leader !== undefined && leader.id !== store?.keeper && voters !== 2 ? 'on' : 'coming'
   }
 
   #withoutKeeper(hasList: boolean): ServerCopy['is'] {
     const { server, client, requests } = this.#options
-    const { keeps, decidedAt } = server.keepStatus
+    const { decidedAt, store } = server.keepStatus
+    const { logState } = this
+    if (logState === 'starting')
+      return !hasList || (this.#keepers.length > 0 && !requests.isRecovering) ? 'on' : 'coming'
+    // An unreadable log counts as a lost list (K46).
+    if (store?.keeps === true && logState !== 'unreadable') return 'away'
+    const { keeps } = server.keepStatus
     if (keeps === true && !this.#hasSeenKeeper) return hasList ? 'coming' : 'on'
     // An older server does not report that another user pressed Stop.
     if (keeps === true) return decidedAt === undefined ? 'off' : 'away'
@@ -128,14 +179,19 @@ export class KeeperControl {
   }
 }
 
-/** The last Stop request made in this browser. Without localStorage it lasts as long as the page. */
-export function rememberedStop(room: string): { value: RememberedStop | null } {
-  const key = `flotilla:stop:${room}`
+/**
+ * The last Stop request made in this browser. Without localStorage it lasts as long as the page. A 0.4.0 page repeats
+ * a Stop with the secret, so its key is used only for a readable list.
+ */
+export function rememberedStop(room: string, memory: KeeperMemory): { value: RememberedStop | null } {
+  const [readableKey, tokenKey] = [`flotilla:stop:${room}`, `flotilla:token-stop:${room}`]
+  if (read('localStorage', readableKey) !== null) memory.remember(LINK_SENT)
   let unstored: RememberedStop | null = null
   return {
     get value() {
       try {
-        const { at, nodes } = JSON.parse(localStorage.getItem(key) ?? '{}') as Record<string, unknown>
+        const stored = localStorage.getItem(readableKey) ?? localStorage.getItem(tokenKey)
+        const { at, nodes } = JSON.parse(stored ?? '{}') as Record<string, unknown>
         return isDecisionNumber(at) && Array.isArray(nodes) ? { at, nodes: nodes.map(String) } : unstored
       } catch {
         return unstored
@@ -144,6 +200,8 @@ export function rememberedStop(room: string): { value: RememberedStop | null } {
     set value(stop) {
       unstored = null
       try {
+        const [key, otherKey] = memory.isReadable ? [readableKey, tokenKey] : [tokenKey, readableKey]
+        localStorage.removeItem(otherKey)
         if (stop === null) localStorage.removeItem(key)
         else localStorage.setItem(key, JSON.stringify(stop))
       } catch {

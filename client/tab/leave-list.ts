@@ -30,7 +30,9 @@ const POLL_MS = 100
  */
 export async function leaveAfterStop(browser: Browser, secret: string, open: OpenList | null): Promise<boolean> {
   const { clock } = browser
+  const record = (await browser.registry.lists()).find((known) => known.secret === secret)
   const list = open ?? (await openList(browser, secret, () => {}, {}))
+  list.onServer.memory.restore(record)
   const deadline = clock.now() + CONNECT_MS
   await until(clock, () => list.onServer.canRequest || clock.now() >= deadline)
   const isStopped = list.onServer.canRequest && (await list.onServer.request(false))

@@ -68,6 +68,9 @@ export async function openList(
   let faults: Faults | null = null
   let hasMetOlder = false
   const link = new ServerLink(browser, secret)
+  // Added before the listener that closes the mesh.
+  const closeLink = (): void => link.close()
+  addEventListener('pagehide', closeLink)
   const handleChange = (): void => {
     link.update()
     changed()
@@ -113,6 +116,7 @@ export async function openList(
     allowsSections: () => allowsSections(client),
     submit: (command) => client.submit(bytesOf(command, client.replica.level)),
     leave() {
+      removeEventListener('pagehide', closeLink)
       link.close()
       access.close()
       leave()

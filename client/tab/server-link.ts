@@ -3,39 +3,53 @@
  * keeps the new one.
  */
 import { FINAL_STOP } from '../../shared/keeper/decision.ts'
-import { KeepRequests } from '../../shared/keeper/keep-requests.ts'
+import { KeepRequests, keepsList } from '../../shared/keeper/keep-requests.ts'
 import type { LinkOptions } from '../../shared/list-client/link-replacement.ts'
 import type { ListClient } from '../../shared/list-client/list-client.ts'
-import type { KeepRequest, KeepStatus } from '../../shared/signaling.ts'
+import type { KeepFailure, KeepRequest, KeepStatus } from '../../shared/signaling.ts'
 import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
 import { removeFact, splitRecords } from '../../shared/supervisor/records.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { createPracticeSecret, createSecret, isPractice } from '../../shared/wire/share-link.ts'
 import type { LazyMesh } from '../network/lazy-mesh.ts'
+import { KeeperMemory } from './keeper-memory.ts'
 import { KeeperControl, rememberedStop } from './keeper-request.ts'
+import { LazyKeeper, loadTabKeeper } from './lazy-keeper.ts'
+
+type ServerLinkPorts = Pick<SupervisorPorts, 'registry' | 'clock' | 'randomId'>
+
+/** The list that the server kept before this one, and whether this one is to be encrypted. */
+interface KeptPredecessor {
+  readonly secret: string
+  readonly isEncrypted: boolean
+}
 
 interface Connection {
   readonly mesh: LazyMesh
   readonly client: ListClient
   readonly requests: KeepRequests
   readonly control: KeeperControl
+  readonly keeper: LazyKeeper
 }
 
 export class ServerLink {
   readonly secret: string
   readonly #room: string
-  readonly #ports: Pick<SupervisorPorts, 'registry' | 'clock'>
+  readonly #ports: ServerLinkPorts
+  readonly #memory: KeeperMemory
   #connection: Connection | null = null
-  /** The secret of the list that the server kept before this one, until the server has been asked. */
-  #predecessor: string | null = null
+  /** Set until the server has been asked. */
+  #predecessor: KeptPredecessor | null = null
   #isAsking = false
   /** The status in answer to which the final Stop was last sent. */
   #stoppedAt: KeepStatus | null = null
 
-  constructor(ports: Pick<SupervisorPorts, 'registry' | 'clock'>, secret: string) {
+  constructor(ports: ServerLinkPorts, secret: string) {
     this.secret = secret
     this.#room = keysOf(secret).room
     this.#ports = ports
+    this.#memory = new KeeperMemory(this.#room)
+    if (this.#memory.facts.isKept === true) void loadTabKeeper()
   }
 
   optionsFor(mesh: LazyMesh): LinkOptions {
@@ -44,7 +58,7 @@ export class ServerLink {
       server: mesh,
       createSecret: () =>
         (isPractice(this.secret) ? createPracticeSecret : createSecret)(crypto.getRandomValues(new Uint8Array(16))),
-      isKept: () => mesh.keepStatus.keeps ?? this.#connection?.control.isKept === true,
+      isKept: () => keepsList(mesh.keepStatus) ?? this.#memory.isKept === true,
     }
   }
 
@@ -52,27 +66,33 @@ export class ServerLink {
   connect(mesh: LazyMesh, client: ListClient, changed: () => void): KeeperControl {
     const { secret } = this
     const { clock, registry } = this.#ports
+    const memory = this.#memory
+    const keeper = new LazyKeeper({ ...this.#ports, secret, tab: client.status.tab, client, server: mesh, changed })
     const server = {
       get keepStatus(): KeepStatus {
         return mesh.keepStatus
       },
-      keep: (request: KeepRequest) =>
-        mesh.keep({ ...request, ...(this.#predecessor !== null && { replaces: this.#predecessor }) }),
+      keep: (request: KeepRequest, isEncrypted: boolean) => this.#send(request, isEncrypted),
     }
-    const requests = new KeepRequests({ clock, client, server, secret, stop: rememberedStop(this.#room) })
-    const control = new KeeperControl({ server, client, requests, changed })
-    this.#connection = { mesh, client, requests, control }
-    mesh.onKeepStatus = () => {
+    const requests = new KeepRequests({ clock, client, server, secret, stop: rememberedStop(this.#room, memory) })
+    const control = new KeeperControl({ server, client, requests, memory, log: keeper, changed })
+    this.#connection = { mesh, client, requests, control, keeper }
+    const handleStatus = (): void => {
+      control.observe()
       requests.update()
       this.update()
+    }
+    mesh.onKeepStatus = () => {
+      handleStatus()
       changed()
     }
-    requests.update()
-    this.update()
+    handleStatus()
     void registry
       .nodes(this.#room)
       .then((records) => {
-        this.#predecessor = splitRecords(records).link.keptPredecessor
+        const { keptPredecessor, encryptedPredecessor } = splitRecords(records).link
+        const old = encryptedPredecessor ?? keptPredecessor
+        if (old !== null) this.#predecessor = { secret: old, isEncrypted: encryptedPredecessor !== null }
         this.update()
       })
       .catch(() => {}) // The next page load reads it again.
@@ -82,29 +102,55 @@ export class ServerLink {
   /** Call whenever the list or the server's status may have changed. */
   update(): void {
     if (this.#connection === null) return
-    const { mesh, client, control } = this.#connection
+    const { mesh, client, control, keeper } = this.#connection
     const status = mesh.keepStatus
     if (status.decidedAt === FINAL_STOP) client.link.handleServerReport()
+    keeper.update()
     if (client.link.isReplaced) {
-      // The keeper usually notices by itself, but not if it could not open the list, or has an older build.
-      if (status.keeps !== true || status === this.#stoppedAt || !isSecureContext) return
+      // A readable keeper usually notices by itself, but not if it could not open the list, or has an older build.
+      if (keepsList(status) !== true || status === this.#stoppedAt || !isSecureContext) return
       this.#stoppedAt = status
-      void mesh.keep({ secret: this.secret, on: false, isFinal: true })
+      void this.#send({ secret: this.secret, on: false, isFinal: true })
     } else if (this.#predecessor !== null && !this.#isAsking && control.canRequest) {
-      void this.#keepSuccessor(status, control)
+      void this.#keepSuccessor(status, control, this.#predecessor)
     }
   }
 
+  /** Call before the mesh closes, because a keeper in this tab needs its socket for its last writes. */
   close(): void {
+    this.#connection?.keeper.close()
     this.#connection?.requests.close()
     this.#connection = null
   }
 
+  /**
+   * The only place that gives the server a secret (K49): with a readable Keep, or with a Stop if the server has the
+   * link already and takes no tokens.
+   */
+  async #send(request: KeepRequest, isEncrypted = false): Promise<KeepFailure | null> {
+    if (this.#connection === null) return 'no-reply'
+    const { mesh, keeper } = this.#connection
+    if (!request.on) {
+      return mesh.keepStatus.store === undefined && this.#memory.isReadable
+        ? mesh.keep(request)
+        : keeper.decide(request)
+    }
+    const old = this.#predecessor
+    const keep = old !== null && (isEncrypted || !old.isEncrypted) ? { ...request, replaces: old.secret } : request
+    return isEncrypted ? keeper.decide(keep) : mesh.keep(keep)
+  }
+
   /** Asks once per page load until the server agrees, unless a user has pressed Keep or Stop for this list since. */
-  async #keepSuccessor({ decidedAt }: KeepStatus, control: KeeperControl): Promise<void> {
+  async #keepSuccessor(
+    { decidedAt }: KeepStatus,
+    control: KeeperControl,
+    { isEncrypted }: KeptPredecessor,
+  ): Promise<void> {
     this.#isAsking = true
-    if (decidedAt === undefined && !(await control.request(true))) return
+    const encrypts = isEncrypted || this.#memory.facts.isEncrypted === true
+    if (decidedAt === undefined && !(await control.request(true, encrypts))) return
     this.#predecessor = null
-    await removeFact(this.#ports.registry, this.#room, 'keptPredecessor').catch(() => {}) // The next page load finds the decision.
+    const fact = isEncrypted ? 'encryptedPredecessor' : 'keptPredecessor'
+    await removeFact(this.#ports.registry, this.#room, fact).catch(() => {}) // The next page load finds the decision.
   }
 }

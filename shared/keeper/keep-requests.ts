@@ -17,13 +17,23 @@ export interface RememberedStop {
   readonly nodes: readonly NodeId[]
 }
 
+export interface KeepOptions {
+  readonly isEncrypted?: boolean
+  /** The server has a log that this tab cannot authenticate. It is stopped first, because no Keep overwrites it (K46). */
+  readonly isLogUnreadable?: boolean
+}
+
+/** Whether the server keeps the list, readable or encrypted. Undefined if it keeps no lists. */
+export const keepsList = ({ keeps, store }: KeepStatus): boolean | undefined => store?.keeps === true || keeps
+
 interface KeepRequestsPorts {
   readonly clock: Clock
   readonly client: { readonly host: Host; readonly canForceNewCluster: boolean; forceNewCluster(): Promise<boolean> }
   readonly server: {
     /** The server's latest status. Every message from the server yields a new object. */
     readonly keepStatus: KeepStatus
-    keep(request: KeepRequest): Promise<KeepFailure | null>
+    /** `isEncrypted` is the user's choice for a Keep. */
+    keep(request: KeepRequest, isEncrypted: boolean): Promise<KeepFailure | null>
   }
   readonly secret: string
   /** Persisted across page loads, and shared by the tabs of a browser. */
@@ -57,10 +67,15 @@ export class KeepRequests {
   }
 
   /** Asks the server to keep the list. `missing`: the nodes of keepers that are not connected. */
-  async keep(missing: readonly NodeId[]): Promise<KeepFailure | null> {
+  async keep(
+    missing: readonly NodeId[],
+    { isEncrypted, isLogUnreadable }: KeepOptions = {},
+  ): Promise<KeepFailure | null> {
     const { server, stop } = this.#ports
-    const hadList = server.keepStatus.keeps === true
-    const refusal = await this.#send({ on: true })
+    const stopRefusal = isLogUnreadable === true ? await this.#send({ on: false }) : null
+    if (stopRefusal !== null) return stopRefusal
+    const hadList = keepsList(server.keepStatus) === true
+    const refusal = await this.#send({ on: true }, isEncrypted)
     if (refusal !== null) return refusal
     stop.value = null
     this.#replaced = hadList ? [] : missing
@@ -76,7 +91,8 @@ export class KeepRequests {
     stop.value = { at: least, nodes }
     this.#replaced = []
     const refusal = await this.#send({ on: false })
-    const { keeps, decidedAt = least } = server.keepStatus
+    const { decidedAt = least } = server.keepStatus
+    const keeps = keepsList(server.keepStatus)
     // Closing the page disconnects the socket, which ends the request with `no-reply` while the status is still the old
     // one.
     if (refusal !== null && refusal !== 'no-reply' && keeps === true) stop.value = null
@@ -93,7 +109,7 @@ export class KeepRequests {
     this.#status = status
     const remembered = stop.value
     // An older server does not number its decisions, so its Keep cannot be compared with the remembered Stop.
-    if (remembered !== null && status.keeps === true && status.decidedAt !== undefined) {
+    if (remembered !== null && keepsList(status) === true && status.decidedAt !== undefined) {
       if (status.decidedAt > remembered.at) stop.value = null
       else void this.#send({ on: false, repeats: remembered.at }).then(() => this.#check())
     }
@@ -105,17 +121,19 @@ export class KeepRequests {
     this.#cancelCheck?.()
   }
 
-  async #send(request: Omit<KeepRequest, 'secret'>): Promise<KeepFailure | null> {
+  async #send(request: Omit<KeepRequest, 'secret'>, isEncrypted = false): Promise<KeepFailure | null> {
     const { server, secret } = this.#ports
     this.#inFlight++
-    const refusal = await server.keep({ ...request, secret })
+    const refusal = await server.keep({ ...request, secret }, isEncrypted)
     this.#inFlight--
     return refusal
   }
 
   get #abandoned(): readonly NodeId[] {
     const { server, stop } = this.#ports
-    return this.#replaced.length > 0 || server.keepStatus.keeps !== false ? this.#replaced : (stop.value?.nodes ?? [])
+    return this.#replaced.length > 0 || keepsList(server.keepStatus) !== false
+      ? this.#replaced
+      : (stop.value?.nodes ?? [])
   }
 
   /**

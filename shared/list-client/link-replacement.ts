@@ -121,8 +121,11 @@ export class LinkReplacement {
     return this.#replaced.successor !== null
   }
 
-  /** Replaces the link. Waits for a leader. After a `storage` error the replacement may still be completed later. */
-  async replace(): Promise<NewLink> {
+  /**
+   * Replaces the link. Waits for a leader. After a `storage` error the replacement may still be completed later.
+   * `isEncrypted`: how the server is to keep the successor, if it keeps this list.
+   */
+  async replace(isEncrypted = false): Promise<NewLink> {
     const { registry, room } = this.#options
     const link = this.#link
     if (link === null) return { ok: false, error: 'guest' }
@@ -133,7 +136,8 @@ export class LinkReplacement {
         const stored = splitRecords(await registry.nodes(room)).link.newSecret ?? this.#newSecret
         if (stored !== null) return stored
         const secret = link.createSecret()
-        if (link.isKept()) await putFact(registry, keysOf(secret).room, 'keptPredecessor', link.secret)
+        const fact = isEncrypted ? 'encryptedPredecessor' : 'keptPredecessor'
+        if (link.isKept()) await putFact(registry, keysOf(secret).room, fact, link.secret)
         await putFact(registry, room, 'newSecret', secret)
         return secret
       })
@@ -316,6 +320,7 @@ export class LinkReplacement {
   async #discard(secret: string): Promise<void> {
     const { registry, room } = this.#options
     await removeFact(registry, keysOf(secret).room, 'keptPredecessor')
+    await removeFact(registry, keysOf(secret).room, 'encryptedPredecessor')
     await removeFact(registry, room, 'newSecret')
     this.#newSecret = null
   }

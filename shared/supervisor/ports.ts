@@ -42,7 +42,7 @@ export interface ListRecord {
   /** True if no other browser ever had the list. Absent in records of builds that do not track this. */
   readonly onlyHere?: boolean | undefined
   readonly members?: readonly KnownMember[] | undefined
-  /** Whether the server kept the list when it was last connected. Absent if that is unknown. */
+  /** Whether the server kept the list readable when it was last connected. Absent if that is unknown. */
   readonly isKept?: boolean | undefined
 }
 

@@ -66,6 +66,8 @@ export interface LinkFacts {
   readonly copySecret: string | null
   /** The predecessor's secret, until the server has been asked to keep this list in its place. */
   readonly keptPredecessor: string | null
+  /** The same for a list that is to be kept encrypted. 0.4.0 would answer `keptPredecessor` by sending both secrets. */
+  readonly encryptedPredecessor: string | null
   /** Markers of earlier links, separated by spaces. The list itself may lack them. */
   readonly markers: string | null
 }
@@ -76,6 +78,7 @@ const STORED_FACT_NAMES: Readonly<Record<keyof LinkFacts, string>> = {
   successorRoom: 'successor',
   copySecret: 'copy secret',
   keptPredecessor: 'kept predecessor',
+  encryptedPredecessor: 'encrypted predecessor',
   markers: 'markers',
 }
 
@@ -164,6 +167,7 @@ function factsIn(all: readonly RegistryRecord[]): LinkFacts {
     successorRoom: read('successorRoom'),
     copySecret: read('copySecret'),
     keptPredecessor: read('keptPredecessor'),
+    encryptedPredecessor: read('encryptedPredecessor'),
     markers: read('markers'),
   }
 }

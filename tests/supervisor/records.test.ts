@@ -40,6 +40,7 @@ test.each([
   ['successorRoom', 'successor of r'],
   ['copySecret', 'copy secret of r'],
   ['keptPredecessor', 'kept predecessor of r'],
+  ['encryptedPredecessor', 'encrypted predecessor of r'],
   ['markers', 'markers of r'],
 ] as const)('the link fact %s is stored under "%s"', async (fact, key) => {
   const registry = new MemoryRegistry()

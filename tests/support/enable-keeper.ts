@@ -2,11 +2,22 @@
 import type { Scenario } from './environment.ts'
 import type { Tab } from './tab.ts'
 
+const KEPT = { readable: 'This server keeps the list, too', encrypted: 'This server keeps an encrypted copy' }
+
 /** Presses Keep in the Share sheet, and resolves when the sheet shows `answer`. */
-export async function enableKeeper(tab: Tab, answer = 'This server keeps the list, too'): Promise<void> {
+export async function enableKeeper(
+  tab: Tab,
+  kind: keyof typeof KEPT = 'readable',
+  answer: string = KEPT[kind],
+): Promise<void> {
   await tab.page.getByRole('button', { name: 'Share' }).click()
   const sheet = tab.page.getByRole('dialog', { name: 'Share' })
-  await sheet.getByRole('button', { name: 'Keep it on this server, too' }).click()
+  const keep = sheet.getByRole('button', { name: 'Keep it on this server, too' })
+  await keep.waitFor()
+  // Released pages and servers offer no encryption.
+  const checkbox = sheet.getByRole('checkbox')
+  if (kind === 'encrypted' || (await checkbox.count()) > 0) await checkbox.setChecked(kind === 'encrypted')
+  await keep.click()
   await sheet.getByText(answer).waitFor()
   await tab.page.keyboard.press('Escape')
 }

@@ -1,5 +1,7 @@
 /** The keeper's status on the page, and the Keep and Stop buttons. */
 import { afterAll, beforeEach, expect, test, vi } from 'vitest'
+import { KeeperMemory } from '../../client/tab/keeper-memory.ts'
+import type { LogState } from '../../client/tab/tab-keeper.ts'
 import { KeeperControl } from '../../client/tab/keeper-request.ts'
 import type { KeepFailure, KeepStatus } from '../../shared/signaling.ts'
 
@@ -19,9 +21,11 @@ function pageWith(keepStatus: KeepStatus) {
       return server.refusal
     })
   const requests = { keep: request(true), stop: request(false), isRecovering: false }
-  const copy = new KeeperControl({ server, client: { status }, requests, changed() {} })
+  const log = { state: null as LogState | null }
+  const memory = new KeeperMemory('room')
+  const copy = new KeeperControl({ server, client: { status }, requests, memory, log, changed() {} })
   const shown = (...tabs: Parameters<KeeperControl['update']>[0]) => copy.update(tabs, true)?.is
-  return { server, status, requests, copy, shown }
+  return { server, status, requests, log, copy, shown }
 }
 
 test('K10: in a tab without the list, Keep and Stop switch the status at once, and refusals are shown as problems', async () => {
@@ -55,7 +59,7 @@ test('K12: the status is lost if the list waits for a keeper that the server no 
   expect(shown(phone, { ...missing, device: 'phone' })).toBe('off')
   expect(shown(phone, missing, { ...missing, id: 'other node', device: 'phone' })).toBe('lost')
   await copy.request(true)
-  expect(requests.keep).toHaveBeenCalledWith([missing.id])
+  expect(requests.keep).toHaveBeenCalledWith([missing.id], { isEncrypted: false, isLogUnreadable: false })
 })
 
 test('K10: the status is stuck for a connected keeper without a majority, and away for a disconnected one', () => {
@@ -94,6 +98,6 @@ test('K10: while the server is unreachable, neither Keep nor Stop is offered, an
     copy.update([phone], true)
     status.signaling = 'down'
     expect(copy.update([phone], true)).toEqual({ is: keeps ? 'away' : 'unreachable', problem: null, isReadOnly: true })
-    expect([copy.isKept, copy.canRequest]).toEqual([keeps, false])
+    expect([copy.memory.isKept, copy.canRequest]).toEqual([keeps, false])
   }
 })

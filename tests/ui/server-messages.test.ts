@@ -25,7 +25,7 @@ test('Share promises that no server reads the list only if the server keeps no l
 })
 
 test('Share on the front page says that the operator can read a kept list', () => {
-  expect(whoCanRead('present', undefined)).toContain(server.keepsHelp)
+  expect(whoCanRead('present', undefined)).toContain(server.canRead)
 })
 
 test("Forget says whether the server's copy stays, and warns when the last known copy goes", () => {

@@ -84,7 +84,12 @@
     {#if why === 'nobody' && onServer !== null}<div class="server">
         <Lazy
           load={keeperOffer}
-          props={{ copy: onServer, isWaiting: true, onkeep: (on) => onaction({ do: 'keep-on-server', on }) }}
+          props={{
+            copy: onServer,
+            privacy: view.elsewhere.privacy,
+            isWaiting: true,
+            onkeep: (on, encrypt) => onaction({ do: 'keep-on-server', on, encrypt }),
+          }}
         />
       </div>{/if}
   {/if}

@@ -54,9 +54,10 @@ export interface ShareProps extends Record<string, unknown> {
   /** Copies the items as text, for recipients who need no link. Absent if the items are not loaded. */
   readonly oncopy?: () => void
   readonly serverCopy: Elsewhere['serverCopy']
+  readonly privacy: Elsewhere['privacy']
   /** The keeper's status. Null if the server keeps no lists. Absent if the list is not open. */
   readonly onServer?: ServerCopy | null
-  readonly onkeep?: (on: boolean) => void
+  readonly onkeep?: (on: boolean, encrypt: boolean) => void
   /** Asks to replace the link. Absent if the list is not open. */
   readonly onreplace?: (() => void) | undefined
   /** The user has just made this link. */

@@ -168,7 +168,13 @@
 {#if sheet?.is === 'share'}
   <Lazy
     load={parts.share}
-    props={{ name: sheet.list.name, link: sheet.list.link, serverCopy: sheet.list.serverCopy, onclose }}
+    props={{
+      name: sheet.list.name,
+      link: sheet.list.link,
+      serverCopy: sheet.list.serverCopy,
+      privacy: sheet.list.privacy,
+      onclose,
+    }}
   />
 {:else if sheet?.is === 'save'}
   {@const { id } = sheet.list}

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Asks before a list is deleted from this browser, and offers to delete the server's copy too. */
   import AskSheet from '../components/AskSheet.svelte'
+  import Checkbox from '../components/Checkbox.svelte'
   import type { ForgetProps } from '../components/lazy-parts.ts'
   import { textsOf } from '../../i18n/language.svelte.ts'
   import { forgetTitle, forgetWarning } from '../messages/forget.ts'
@@ -23,23 +24,5 @@
   onyes={() => onforget(fromServer)}
   {onclose}
 >
-  {#if canDelete}<label><input type="checkbox" bind:checked={isChecked} />{SERVER_COPY.deleteToo}</label>{/if}
+  {#if canDelete}<Checkbox label={SERVER_COPY.deleteToo} isDestructive bind:checked={isChecked} />{/if}
 </AskSheet>
-
-<style>
-  label {
-    display: flex;
-    align-items: center;
-    gap: var(--s3);
-    min-height: 2.75rem;
-    margin-top: var(--s3);
-    cursor: pointer;
-  }
-  input {
-    flex: none;
-    width: 1.25rem;
-    height: 1.25rem;
-    margin: 0;
-    accent-color: var(--trouble);
-  }
-</style>

@@ -1,16 +1,21 @@
 <script lang="ts">
   /** Turns the keeper on or off for this list, and explains the benefit and the privacy cost. */
+  import Checkbox from '../components/Checkbox.svelte'
   import Icon from '../components/Icon.svelte'
-  import type { ServerCopy } from '../../view.ts'
+  import type { Privacy, ServerCopy } from '../../view.ts'
   import { textsOf } from '../../i18n/language.svelte.ts'
+  import { sentences } from '../messages/general.ts'
+  import { keptTitle, privacyText } from '../messages/share.ts'
+  import { ENCRYPTS_BY_DEFAULT } from './encryption-default.ts'
 
   interface Props extends Record<string, unknown> {
     copy: ServerCopy
+    privacy: Privacy | undefined
     /** No peer that has the list is connected yet. */
     isWaiting?: boolean
-    onkeep: (on: boolean) => void
+    onkeep: (on: boolean, encrypt: boolean) => void
   }
-  let { copy, isWaiting = false, onkeep }: Props = $props()
+  let { copy, privacy = {}, isWaiting = false, onkeep }: Props = $props()
 
   const SERVER = textsOf('server')
   const SERVER_COPY = textsOf('serverCopy')
@@ -19,21 +24,44 @@
   let isBusy = $derived(copy.is === 'coming' || copy.is === 'going')
   let title = $derived.by(() => {
     if (copy.is === 'unreachable') return SERVER_COPY.notConnected
-    return copy.is === 'off' || copy.is === 'lost' ? SERVER.keep : copy.is === 'on' ? SERVER.keeps : SERVER[copy.is]
+    return copy.is === 'off' || copy.is === 'lost'
+      ? SERVER.keep
+      : copy.is === 'on'
+        ? keptTitle(privacy)
+        : SERVER[copy.is]
+  })
+  let choice = $state<boolean | null>(null)
+  let encrypt = $derived(copy.canEncrypt === true && (choice ?? (privacy.isEncrypted === true || ENCRYPTS_BY_DEFAULT)))
+  let whoReads = $derived.by(() => {
+    if (!isOff) {
+      const canMigrate = copy.is === 'on' && canStop && !isWaiting && copy.canEncrypt && !privacy.isEncrypted
+      return sentences(privacyText(privacy), canMigrate ? SERVER.replaceToEncrypt : '')
+    }
+    const warning = privacy.isEncrypted && !copy.canEncrypt ? SERVER.cannotEncrypt : ''
+    return sentences(warning, privacyText({ ...privacy, isEncrypted: encrypt }, SERVER.neverGetsLink))
   })
 </script>
 
 <div class="server">
   {#if copy.is === 'lost'}<p class="lost" role="status">{SERVER.lost}</p>{/if}
   {#if isOff}
-    <button type="button" class="button line" onclick={() => onkeep(true)}><Icon name="lighthouse" />{title}</button>
+    <button type="button" class="button line" onclick={() => onkeep(true, encrypt)}
+      ><Icon name="lighthouse" />{title}</button
+    >
+    {#if copy.canEncrypt}
+      <Checkbox
+        label={privacy.isLinkKnown ? SERVER.encryptOnly : SERVER.encrypt}
+        bind:checked={() => encrypt, (checked) => (choice = checked)}
+      />
+    {/if}
   {:else}
     <p class="is" role="status"><Icon name="lighthouse" />{title}{isBusy ? '…' : ''}</p>
   {/if}
   <p class="fine">
     {isWaiting ? SERVER.waiting : ''}
-    {isOff || copy.is === 'coming' ? SERVER.keepHelp : SERVER.keepsHelp}
-    {#if canStop}<button type="button" class="button small text" onclick={() => onkeep(false)}>{SERVER.stop}</button
+    {sentences(isOff || copy.is === 'coming' ? SERVER.keepHelp : SERVER.keepsHelp, whoReads)}
+    {#if canStop}<button type="button" class="button small text" onclick={() => onkeep(false, false)}
+        >{SERVER.stop}</button
       >{/if}
   </p>
   {#if copy.problem !== null}<p class="fine trouble" role="alert">{SERVER[copy.problem]}</p>{/if}

@@ -65,8 +65,9 @@
       void copyAll(view, controls)
     }}
     serverCopy={view.elsewhere.serverCopy}
+    privacy={view.elsewhere.privacy}
     onServer={view.onServer}
-    onkeep={(on) => onaction({ do: 'keep-on-server', on })}
+    onkeep={(on, encrypt) => onaction({ do: 'keep-on-server', on, encrypt })}
     onreplace={view.replacement && (() => (controls.sheet = 'replace-link'))}
     isNew={controls.sheet === 'new-link'}
     {onclose}

@@ -1,10 +1,12 @@
 <script lang="ts">
   /** Asks before the list's link is replaced, or says why that is not possible now. */
+  import Checkbox from '../components/Checkbox.svelte'
   import Sheet from '../components/Sheet.svelte'
   import type { Action, View } from '../../view.ts'
   import { textsOf } from '../../i18n/language.svelte.ts'
   import { GENERAL, sentences } from '../messages/general.ts'
   import { forceClusterLabel } from '../messages/recovery.ts'
+  import { ENCRYPTS_BY_DEFAULT } from './encryption-default.ts'
 
   interface Props {
     view: View
@@ -15,6 +17,11 @@
   let { view, onaction, ongoon, onclose }: Props = $props()
 
   const TEXTS = textsOf('replaceLink')
+  const SERVER = textsOf('server')
+  let isKept = $derived(view.elsewhere.serverCopy === 'present')
+  let isEncrypted = $derived(view.elsewhere.privacy?.isEncrypted === true)
+  let hasChoice = $derived(isKept && !isEncrypted && view.onServer?.canEncrypt === true)
+  let encrypt = $state(ENCRYPTS_BY_DEFAULT)
   let obstacle = $derived(view.replacement?.obstacle ?? null)
   let isUnderWay = $derived(view.replacement?.isUnderWay === true)
   let offer = $derived(obstacle === 'noMajority' ? (view.recovery?.offer ?? null) : null)
@@ -23,9 +30,13 @@
 </script>
 
 <Sheet title={TEXTS.question} {onclose}>
-  <p>{sentences(TEXTS.effect, view.elsewhere.serverCopy === 'present' ? TEXTS.keeper : '')}</p>
+  <p>{TEXTS.effect}</p>
   <p>{TEXTS.oldPages}</p>
   <p>{TEXTS.limit}</p>
+  {#if isKept}
+    <p>{sentences(TEXTS.keeper, isEncrypted || (hasChoice && encrypt) ? SERVER.neverGetsLink : SERVER.canRead)}</p>
+  {/if}
+  {#if hasChoice}<Checkbox label={SERVER.encrypt} disabled={isUnderWay} bind:checked={encrypt} />{/if}
   <p class="status" role="status">{status}</p>
   {#if view.replacement?.problem === 'not-stored'}<p class="trouble" role="alert">{TEXTS.failed}</p>{/if}
   <div class="sheet-actions">
@@ -41,7 +52,7 @@
       type="button"
       class="button solid"
       aria-disabled={isOff}
-      onclick={() => isOff || onaction({ do: 'replace-link' })}>{TEXTS.action}</button
+      onclick={() => isOff || onaction({ do: 'replace-link', ...(hasChoice && { encrypt }) })}>{TEXTS.action}</button
     >
   </div>
 </Sheet>

@@ -17,7 +17,18 @@
   import { IMPORT_EXPORT } from '../messages/import-export.ts'
   import { whoCanRead } from '../messages/share.ts'
 
-  let { name, link, oncopy, serverCopy, onServer, onkeep, onreplace, isNew = false, onclose }: ShareProps = $props()
+  let {
+    name,
+    link,
+    oncopy,
+    serverCopy,
+    privacy,
+    onServer,
+    onkeep,
+    onreplace,
+    isNew = false,
+    onclose,
+  }: ShareProps = $props()
 
   const REPLACE_LINK = textsOf('replaceLink')
 
@@ -133,8 +144,10 @@
       <button type="button" class="button small text" onclick={onreplace}>{REPLACE_LINK.action}…</button>
     {/if}
   </p>
-  <p class="fine">{whoCanRead(serverCopy, onServer)}</p>
-  {#if onServer && onServer.is !== 'unreachable' && onkeep !== undefined}<KeeperOffer copy={onServer} {onkeep} />{/if}
+  <p class="fine">{whoCanRead(serverCopy, onServer, privacy)}</p>
+  {#if onServer && onServer.is !== 'unreachable' && onkeep !== undefined}
+    <KeeperOffer copy={onServer} {privacy} {onkeep} />
+  {/if}
 </Sheet>
 
 <style>

@@ -80,12 +80,14 @@ function keeperProblem({ onServer, elsewhere, clusterView }: View): KeeperProble
 const isAboutWaiting = ({ is }: ShownNotice): boolean =>
   ['no-majority', 'read-only', 'force-cluster', 'newcomer'].includes(is)
 
-function keeperNotices({ onServer, list, notices }: View): readonly RecoveryNotice[] {
+function keeperNotices({ onServer, list, notices, elsewhere }: View): readonly RecoveryNotice[] {
   // The waiting screen shows the keeper's status itself.
   if (!onServer || list.at === 'waiting') return []
-  const { is, problem } = onServer
+  const { is, problem, canEncrypt = false } = onServer
+  const { isEncrypted = false, isLinkKnown = false } = elsewhere.privacy ?? {}
+  const keep = canEncrypt && (isEncrypted || !isLinkKnown) ? 'encrypted' : isEncrypted ? 'ask' : 'readable'
   // The notices about waiting are delayed, which gives the keeper of another server at this address time to connect.
-  if (is === 'lost' && notices.some(isAboutWaiting)) return [{ is: 'keeper-lost', problem }]
+  if (is === 'lost' && notices.some(isAboutWaiting)) return [{ is: 'keeper-lost', problem, keep }]
   return problem === null ? [] : [{ is: 'keeper-refused', problem }]
 }
 

@@ -41,7 +41,10 @@ const NOTICES: NoticeFormatters = {
   'sign-in': ({ unstored }) => [SIGN_IN.title, whereEditsAre(unstored)],
   moved: ({ to, unstored }) => [MOVED.title(isolate(new URL(to).host)), unstored === true ? '' : TEXTS.kept],
   'injected-fault': ({ by }) => TEXTS.injectedFault(nameOf({ name: by })),
-  'keeper-lost': ({ problem }) => [SERVER.lacksList, SERVER[problem ?? 'keepAgain']],
+  'keeper-lost': ({ problem, keep }) => [
+    SERVER.lacksList,
+    sentences(SERVER[problem ?? 'keepAgain'], keep === 'encrypted' ? SERVER.storedEncrypted : SERVER.canRead),
+  ],
   'keeper-refused': ({ problem }) => [SERVER.requestFailed, SERVER[problem]],
   'no-majority': ({ missing, kept, whom: tabs }) => {
     const areKnown = tabs.length > 0 && tabs.every(isKnown)

@@ -12,8 +12,8 @@ export interface LogHolderPorts extends KeeperRunPorts {
   readonly client: Pick<ListClient, 'host' | 'status' | 'link'>
   readonly server: { readonly keepStatus: KeepStatus }
   readonly isVisible: () => boolean
-  /** Called when `problem` changes. */
-  readonly changed: () => void
+  /** Called after each run, which may have changed `problem`. */
+  readonly changed: (end: RunEnd) => void
 }
 
 const RETRY_AFTER: Millis = 1_000
@@ -91,7 +91,7 @@ export class LogHolder {
     this.#failures = HARMLESS.has(end) || now - startedAt > BACKOFF_MAX ? 0 : this.#failures + 1
     const backoff = Math.min(RETRY_AFTER * 2 ** this.#failures, BACKOFF_MAX)
     this.#last = { end, status, retryAt: startedAt + backoff }
-    this.#ports.changed()
+    this.#ports.changed(end)
     this.update()
   }
 }

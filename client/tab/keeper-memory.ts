@@ -1,0 +1,61 @@
+/**
+ * What this browser remembers about how a server keeps a list. It decides whether the secret may be sent, because the
+ * server's own report may be false (K49).
+ */
+import type { ListRecord } from '../../shared/supervisor/ports.ts'
+import { SharedValue } from '../storage/web-storage.ts'
+
+interface KeeperFacts {
+  /** The list is kept encrypted, or was when it was last kept. */
+  readonly isEncrypted?: boolean
+  /** Stands in for `ListRecord.isKept` unless the list is readable. */
+  readonly isKept?: boolean
+  /** This browser has sent the link, or has met a keeper that runs in the server. */
+  readonly wasLinkSent?: boolean
+  /** A server has had the link, or says so. */
+  readonly isLinkKnown?: boolean
+}
+
+export const LINK_SENT: KeeperFacts = { wasLinkSent: true, isLinkKnown: true }
+
+export class KeeperMemory {
+  readonly #stored: SharedValue<KeeperFacts>
+  /** Whether the server kept the list when it was last connected. Undefined if unknown. */
+  isKept: boolean | undefined
+  /** Whether the list's record names a keeper of any kind among its members. */
+  hadKeeper = false
+
+  constructor(room: string) {
+    this.#stored = new SharedValue<KeeperFacts>(`flotilla:keeper:${room}`, Object)
+  }
+
+  get facts(): KeeperFacts {
+    return this.#stored.value
+  }
+
+  /** True if the server provably has the link, and the list has not been encrypted since. */
+  get isReadable(): boolean {
+    const { wasLinkSent, isEncrypted } = this.facts
+    return wasLinkSent === true && isEncrypted !== true
+  }
+
+  /** The value for `ListRecord.isKept`. If it is true, a 0.4.0 page sends both links after Replace link. */
+  get isKeptReadable(): boolean | undefined {
+    return this.isReadable && this.isKept
+  }
+
+  /** Adds what the list's record says, which an older build may have written. */
+  restore({ isKept, members = [] }: Pick<ListRecord, 'isKept' | 'members'> = {}): void {
+    this.hadKeeper = members.some(({ device }) => device === 'server')
+    this.isKept = this.facts.isKept === true || isKept
+    if (isKept ?? this.hadKeeper) this.remember(LINK_SENT)
+  }
+
+  /** Writes only if a fact changes. */
+  remember(news: KeeperFacts): void {
+    const { facts } = this
+    if (Object.entries(news).some(([fact, value]) => value !== (Reflect.get(facts, fact) === true))) {
+      this.#stored.value = { ...facts, ...news }
+    }
+  }
+}
