@@ -24,7 +24,8 @@ export interface KeepOptions {
 }
 
 /** Whether the server keeps the list, readable or encrypted. Undefined if it keeps no lists. */
-export const keepsList = ({ keeps, store }: KeepStatus): boolean | undefined => store?.keeps === true || keeps
+export const keepsList = ({ keeps, store }: KeepStatus): boolean | undefined =>
+  store?.keeps === true || (keeps ?? store?.keeps)
 
 interface KeepRequestsPorts {
   readonly clock: Clock

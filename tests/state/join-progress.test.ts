@@ -62,3 +62,10 @@ test.each([300, 5_000])(
     expect(texts(second)).toEqual(['milk'])
   },
 )
+
+test('a joining tab stays in the looking stage while an encrypted keeper starts', async () => {
+  const client = await ListClient.open(new Machine().options('t1'), () => {})
+  const progress = new JoinProgress({ client, reach: () => 'linked', hasMetOlder: () => false }, 0)
+  expect([progress.update(10_000, true).at, progress.update(10_000).at]).toEqual(['looking', 'waiting'])
+  client.leave()
+})

@@ -15,7 +15,7 @@ test('G2: the offer to force a new cluster exists at once, and is due after a da
   await fixture.until(() => phone.status.voters.length === 2)
   fixture.laptop.net.get('a')!.cut(['b'])
   await fixture.until(() => phone.canForceNewCluster)
-  const offer = (away: number, hasList = true) => {
+  const offer = (away: number, hasList = true, isKeeperStarting = false) => {
     const lost = { reach: 'lost', voter: true, lastHere: 0 }
     const seen = {
       status: phone.status,
@@ -23,6 +23,7 @@ test('G2: the offer to force a new cluster exists at once, and is due after a da
       missing: [lost],
       leaderlessSince: 0,
       hasList,
+      isKeeperStarting,
       agreedAt: 0,
     }
     return new RecoveryState(phone, {} as Edits, () => DAY).view({ ...seen, now: DAY, wall: away } as never)?.offer
@@ -30,5 +31,6 @@ test('G2: the offer to force a new cluster exists at once, and is due after a da
   expect(offer(0)).toMatchObject({ isDue: false })
   expect(offer(DAY - 1)).toMatchObject({ isDue: false })
   expect(offer(DAY)).toMatchObject({ isDue: true })
+  expect(offer(DAY, true, true), 'while an encrypted keeper starts').toBeNull()
   expect(offer(0, false)).toMatchObject({ isDue: true })
 })

@@ -5,16 +5,7 @@ import { People } from '../../client/state/people.ts'
 import { Refusals } from '../../client/state/refused-edits.ts'
 import { keyOf } from '../../client/storage/web-storage.ts'
 import type { KnownMember } from '../../shared/supervisor/ports.ts'
-
-/** As in a browser, its own keys are the stored keys. */
-function fakeStorage(): Record<string, string> {
-  const stored = Object.create({
-    getItem: (key: string) => stored[key] ?? null,
-    setItem: (key: string, value: string) => void (stored[key] = value),
-    removeItem: (key: string) => delete stored[key],
-  }) as Record<string, string>
-  return stored
-}
+import { fakeStorage } from '../support/fake-storage.ts'
 
 beforeEach(() => {
   vi.stubGlobal('localStorage', fakeStorage())

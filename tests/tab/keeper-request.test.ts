@@ -1,7 +1,6 @@
 /** The keeper's status on the page, and the Keep and Stop buttons. */
 import { afterAll, beforeEach, expect, test, vi } from 'vitest'
 import { KeeperMemory } from '../../client/tab/keeper-memory.ts'
-import type { LogState } from '../../client/tab/tab-keeper.ts'
 import { KeeperControl } from '../../client/tab/keeper-request.ts'
 import type { KeepFailure, KeepStatus } from '../../shared/signaling.ts'
 
@@ -21,11 +20,11 @@ function pageWith(keepStatus: KeepStatus) {
       return server.refusal
     })
   const requests = { keep: request(true), stop: request(false), isRecovering: false }
-  const log = { state: null as LogState | null }
+  const log = { state: null }
   const memory = new KeeperMemory('room')
   const copy = new KeeperControl({ server, client: { status }, requests, memory, log, changed() {} })
   const shown = (...tabs: Parameters<KeeperControl['update']>[0]) => copy.update(tabs, true)?.is
-  return { server, status, requests, log, copy, shown }
+  return { server, status, requests, copy, shown }
 }
 
 test('K10: in a tab without the list, Keep and Stop switch the status at once, and refusals are shown as problems', async () => {
@@ -100,4 +99,37 @@ test('K10: while the server is unreachable, neither Keep nor Stop is offered, an
     expect(copy.update([phone], true)).toEqual({ is: keeps ? 'away' : 'unreachable', problem: null, isReadOnly: true })
     expect([copy.memory.isKept, copy.canRequest]).toEqual([keeps, false])
   }
+})
+
+const encrypted = { ...keeper, id: '00000000ffffee' }
+const HELD = { decidedAt: 1, store: { keeps: true, keeper: encrypted.id } }
+
+test("K45, K48: an encrypted keeper is on once it votes alone, and is still recognized during Stop's handover", async () => {
+  const { status, requests, copy, shown } = pageWith(HELD)
+  status.peers = [{ tab: encrypted.id, nodes: ['node'] }]
+  const voter = { ...phone, voter: true }
+  expect(shown(voter, voter, encrypted)).toBe('coming')
+  expect(shown(phone, encrypted)).toBe('on')
+  await copy.request(false)
+  expect(requests.stop).toHaveBeenCalledWith(['node'])
+  expect([shown(phone, encrypted), copy.privacy]).toEqual(['going', { isEncrypted: true, isLinkKnown: false }])
+})
+
+test.each([keeper.id, '00000000ffffaa'])(
+  'the page promises no privacy while the readable keeper %s is connected',
+  (tab) => {
+    const { status, copy, shown } = pageWith(HELD)
+    status.peers = [{ tab, nodes: ['node'] }]
+    shown(phone)
+    expect(copy.privacy.isLinkKnown).toBe(true)
+  },
+)
+
+test('the page promises no privacy for a link that the server kept readable before', () => {
+  const { server, status, copy, shown } = pageWith({ keeps: true })
+  status.peers = []
+  shown(phone)
+  server.keepStatus = HELD
+  shown(phone)
+  expect(copy.privacy).toEqual({ isEncrypted: true, isLinkKnown: true })
 })

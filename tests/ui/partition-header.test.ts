@@ -59,3 +59,11 @@ test('during a simulated partition, the header counts only the tabs on its own s
   expect(header(['d', 'e'], ['a', 'b', 'c'])).toBe('3 of 5 tabs connected')
   expect(header(['c', 'd', 'e'])).toBe('2 of 5 tabs connected')
 })
+
+test.each([
+  ['starting', { majority: true, leader: null }],
+  ['refused', { majority: false }],
+])('without its encrypted keeper, which is %s, a tab shows the status %j', (logState, shown) => {
+  const status = { id: 'a', majority: false, leader: 'keeper' }
+  expect(statusIn({ client: { status }, faults: null, onServer: { logState } } as never)).toMatchObject(shown)
+})

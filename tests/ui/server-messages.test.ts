@@ -47,3 +47,11 @@ test('the status line never asks the user to open the list at the same time as t
 test('pending edits wait for "the server", not for its host name', () => {
   expect([waitsFor([HOST]), waitsFor([HOST], 2)]).toEqual(['waits for the server', '2 wait for the server'])
 })
+
+test('Share says that the server cannot read an encrypted list, unless a server has had its link', () => {
+  const [secret, known] = [{ isEncrypted: true }, { isEncrypted: true, isLinkKnown: true }]
+  expect(whoCanRead('present', undefined, secret)).toContain(server.cannotRead)
+  expect(whoCanRead('present', undefined, known)).toContain(server.linkKnown)
+  expect(whoCanRead('former', status('off'), secret)).toContain(serverCopy.unlessKept)
+  expect(whoCanRead('former', status('off'), known)).toContain(serverCopy.wasKept)
+})

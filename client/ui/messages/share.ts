@@ -18,7 +18,7 @@ export function whoCanRead(
   if (serverCopy === 'present' && onServer === undefined) {
     return sentences(SERVER.link, keptTitle(privacy) + GENERAL.stop, SERVER.keepsHelp, privacyText(privacy))
   }
-  const wasReadable = serverCopy !== undefined && (privacy.isEncrypted !== true || privacy.isLinkKnown === true)
+  const wasReadable = privacy.isLinkKnown === true || (serverCopy !== undefined && privacy.isEncrypted !== true)
   if (wasReadable) return sentences(SERVER.link, SERVER_COPY.wasKept)
   return onServer === null ? GENERAL.whoeverHasTheLink : sentences(SERVER.link, SERVER_COPY.unlessKept)
 }

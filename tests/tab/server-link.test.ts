@@ -1,0 +1,204 @@
+/** What a page sends to a server whose status may be false, and what it shows while an encrypted keeper is missing. */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { LazyKeeper, loadTabKeeper } from '../../client/tab/lazy-keeper.ts'
+import { ServerLink } from '../../client/tab/server-link.ts'
+import { MemoryRegistry } from '../../shared/adapters/memory-storage.ts'
+import { randomId } from '../../shared/adapters/random-id.ts'
+import { FINAL_STOP } from '../../shared/keeper/decision.ts'
+import { storeKeyOf } from '../../shared/keeper/encrypted/keys.ts'
+import type { StoreRequest } from '../../shared/keeper/encrypted/protocol.ts'
+import { encodeLogRecord } from '../../shared/keeper/encrypted/records.ts'
+import type { KeepRequest, KeepStatus } from '../../shared/signaling.ts'
+import { putFact } from '../../shared/supervisor/records.ts'
+import { keysOf } from '../../shared/wire/keys.ts'
+import { createSecret } from '../../shared/wire/share-link.ts'
+import { fakeStorage } from '../support/fake-storage.ts'
+import { MemoryClock } from '../support/memory-clock.ts'
+
+const SECRET = createSecret(new Uint8Array(16).fill(1))
+const OLD_SECRET = createSecret(new Uint8Array(16).fill(2))
+const { room } = keysOf(SECRET)
+const UNKEPT = { keeps: false, store: { keeps: false } }
+const ENCRYPTED = { decidedAt: 5, store: { keeps: true } }
+const READABLE_WITHOUT_STORE = { keeps: true, decidedAt: 5 }
+const MISSING_KEEPER = { id: 'node', device: 'server', reach: 'lost', role: 'follower', voter: true }
+
+beforeEach(() => {
+  vi.stubGlobal('isSecureContext', true)
+  vi.stubGlobal('localStorage', fakeStorage())
+  vi.stubGlobal('location', { hostname: 'example.org' })
+  vi.stubGlobal('document', Object.assign(new EventTarget(), { visibilityState: 'visible' }))
+})
+afterEach(() => vi.unstubAllGlobals())
+
+const grantOf = (bytes: Uint8Array): object => ({ ok: true, tabs: [], size: bytes.length, bytes })
+
+/** A leaderless page. Its server accepts every decision, and answers `acquire` with `grant`. */
+async function openPage(
+  keepStatus: KeepStatus,
+  { registry = new MemoryRegistry(), grant = { ok: false, refusal: 'held' } as object } = {},
+) {
+  const clock = new MemoryClock()
+  const withSecret: KeepRequest[] = []
+  const byToken: StoreRequest[] = []
+  const peers: { tab: string; nodes: string[] }[] = []
+  const mesh = {
+    keepStatus,
+    onKeepStatus() {},
+    async keep(request: KeepRequest) {
+      withSecret.push(request)
+      return null
+    },
+    store: {
+      holder: null,
+      async request(request: StoreRequest) {
+        if (request.type === 'keep' || request.type === 'stop') byToken.push(request)
+        return request.type === 'acquire' ? grant : { ok: true }
+      },
+    },
+  }
+  const client = {
+    status: { tab: 'tab', peers, majority: false, signaling: 'up', pending: 0 },
+    host: { main: null, routes: { peers } },
+    link: { isReplaced: false, handleServerReport: (): boolean => (client.link.isReplaced = true) },
+  }
+  const link = new ServerLink({ registry, clock, randomId }, SECRET)
+  const control = link.connect(mesh as never, client as never, () => {})
+  const shown = () => control.update([MISSING_KEEPER], true)
+  const report = (status: KeepStatus): Promise<void> => {
+    mesh.keepStatus = status
+    mesh.onKeepStatus()
+    return vi.dynamicImportSettled()
+  }
+  await vi.dynamicImportSettled()
+  shown()
+  return { clock, mesh, client, control, peers, withSecret, byToken, shown, report }
+}
+
+test.each([
+  ['has never seen the list', async () => {}],
+  ['has seen it encrypted', () => openPage(ENCRYPTED)],
+  [
+    'has kept it readable and then seen it encrypted',
+    async () => {
+      await (await openPage(UNKEPT)).control.request(true)
+      await openPage(ENCRYPTED)
+    },
+  ],
+])(
+  'K49: no Stop carries the secret to a server that claims a readable list, from a browser that %s',
+  async (_, before) => {
+    await before()
+    const { control, report, withSecret, byToken } = await openPage(READABLE_WITHOUT_STORE)
+    await control.request(false)
+    await report({ ...READABLE_WITHOUT_STORE })
+    // With either of these, a 0.4.0 page would send the secret.
+    expect([localStorage.getItem(`flotilla:stop:${room}`), control.memory.isKeptReadable]).toEqual([null, false])
+    await report({ keeps: true, decidedAt: FINAL_STOP })
+    expect(withSecret).toEqual([])
+    expect(byToken).toMatchObject([{ type: 'stop' }, { repeats: 6 }, { isFinal: true }])
+  },
+)
+
+test.each(['a readable Keep', 'a connected keeper', 'a 0.4.0 record'])(
+  'K49: with %s as proof that the server has the link, Stop carries the secret only if the server takes no token',
+  async (proof) => {
+    const { control, peers, shown, report, withSecret, byToken } = await openPage(READABLE_WITHOUT_STORE)
+    if (proof === 'a readable Keep') await control.request(true)
+    else if (proof === 'a connected keeper') peers.push({ tab: '00000000aa', nodes: [] })
+    else control.memory.restore({ isKept: true })
+    shown()
+    expect(control.memory.isKeptReadable).toBe(true)
+    await control.request(false)
+    await report({ keeps: true, decidedAt: 9, store: { keeps: false } })
+    await control.request(false)
+    expect(withSecret.filter(({ on }) => !on)).toEqual([{ secret: SECRET, on: false }])
+    expect(byToken).toMatchObject([{ type: 'stop' }])
+  },
+)
+
+test('K12: a Stop that 0.4.0 remembered is repeated to an older server', async () => {
+  localStorage.setItem(`flotilla:stop:${room}`, '{"at":7,"nodes":[]}')
+  expect((await openPage(READABLE_WITHOUT_STORE)).withSecret).toEqual([{ secret: SECRET, on: false, repeats: 7 }])
+})
+
+test.each([UNKEPT, { keeps: false }])(
+  'K49: an encrypted successor sends neither secret to a server that reports %j',
+  async (status) => {
+    const registry = new MemoryRegistry()
+    await putFact(registry, room, 'encryptedPredecessor', OLD_SECRET)
+    const { withSecret, byToken } = await openPage(status, { registry })
+    expect(byToken).toMatchObject([{ type: 'keep', replaces: { room: keysOf(OLD_SECRET).room } }])
+    expect([withSecret, await registry.nodes(room)]).toEqual([[], []])
+  },
+)
+
+test('K49: a readable Keep does not reveal the secret of an encrypted predecessor', async () => {
+  const registry = new MemoryRegistry()
+  await putFact(registry, room, 'encryptedPredecessor', OLD_SECRET)
+  const { control, withSecret } = await openPage({}, { registry })
+  await control.request(true)
+  expect(withSecret).toEqual([{ secret: SECRET, on: true }])
+})
+
+test('an encrypted list counts as kept after a reload without the server, although its record says otherwise', async () => {
+  const isKept = (await openPage(ENCRYPTED)).control.memory.isKeptReadable
+  const { memory } = (await openPage({})).control
+  memory.restore({ isKept })
+  expect([isKept, memory.isKept]).toEqual([false, true])
+})
+
+test('a missing encrypted keeper is shown as away only once it is overdue, counted from when the page became visible', async () => {
+  const { clock, shown } = await openPage(ENCRYPTED)
+  await clock.pass(10_000)
+  expect(shown()?.is).toBe('on')
+  await clock.pass(20_000)
+  expect(shown()?.is).toBe('away')
+  document.dispatchEvent(new Event('visibilitychange'))
+  expect(shown()?.is).toBe('on')
+})
+
+test('K21: a refused log is shown as a problem until a keeper connects', async () => {
+  const { shown, peers, report } = await openPage(ENCRYPTED, { grant: { ok: false, refusal: 'too-large' } })
+  expect(shown()).toMatchObject({ is: 'away', problem: 'refused' })
+  peers.push({ tab: '00000000ffffaa', nodes: [] })
+  await report({ ...ENCRYPTED, store: { keeps: true, keeper: '00000000ffffaa' } })
+  await report(ENCRYPTED)
+  expect(shown()).toMatchObject({ is: 'on', problem: null })
+})
+
+test('K46: an unreadable log is shown as lost, and Keep stops it first', async () => {
+  const { control, shown, byToken } = await openPage(ENCRYPTED, { grant: grantOf(new Uint8Array(80)) })
+  expect(shown()?.is).toBe('lost')
+  await control.request(true, true)
+  expect(byToken.map(({ type }) => type)).toEqual(['stop', 'keep'])
+})
+
+test('K47: a log of a newer build is not shown as lost', async () => {
+  const { control, shown } = await openPage(ENCRYPTED, {
+    grant: grantOf(encodeLogRecord(storeKeyOf(SECRET), null, [], 2)),
+  })
+  expect([control.logState, shown()?.is]).toEqual(['newer', 'away'])
+})
+
+test("K12: Keep is offered if the server's record of an encrypted list is damaged", async () => {
+  expect((await openPage({ store: { keeps: false } })).shown()).toEqual({ is: 'lost', problem: null, canEncrypt: true })
+})
+
+test("the keeper's code loads only for an encrypted list, and again after a failure", async () => {
+  const { clock, mesh, client } = await openPage(UNKEPT)
+  const load = vi
+    .fn<typeof loadTabKeeper>()
+    .mockResolvedValueOnce(null)
+    .mockResolvedValue(await loadTabKeeper())
+  const ports = { secret: SECRET, tab: 'tab', clock, randomId, server: mesh, client, changed() {} }
+  const keeper = new LazyKeeper(ports as never, load)
+  keeper.update()
+  expect(load).not.toHaveBeenCalled()
+  mesh.keepStatus = ENCRYPTED
+  keeper.update()
+  await vi.dynamicImportSettled()
+  expect(keeper.state).toBeNull()
+  await clock.pass(5_000)
+  expect([load.mock.calls.length, keeper.state]).toEqual([2, 'starting'])
+})

@@ -1,0 +1,92 @@
+/** The choice between an encrypted and a readable keeper, wherever the page offers Keep. All by keyboard. */
+import type { Page } from 'playwright-core'
+import { expect, test } from 'vitest'
+import { en } from '../../client/i18n/en.ts'
+import { ENCRYPTS_BY_DEFAULT } from '../../client/ui/list/encryption-default.ts'
+import type { Privacy, ServerCopy } from '../../client/view.ts'
+import { galleryPages } from './gallery-pages.ts'
+
+const openPage = galleryPages()
+const { server, general, replaceLink } = en
+
+async function open(is: ServerCopy['is'], privacy: Privacy, canEncrypt = true): Promise<Page> {
+  const page = await openPage(is === 'lost' ? 'state=alone' : 'state=list', true)
+  const changes = {
+    onServer: { is, problem: null, ...(canEncrypt && { canEncrypt }) },
+    elsewhere: { others: [], onlyHere: false, serverCopy: is === 'on' ? 'present' : undefined, privacy },
+    replacement: {
+      isReplaced: false,
+      obstacle: null,
+      isUnderWay: false,
+      problem: null,
+      isNew: false,
+      oldChanges: null,
+    },
+  } as const
+  await page.evaluate((view) => {
+    const { screen } = window.fake
+    if (screen.at === 'list') window.fake.show({ ...screen, view: { ...screen.view, ...view } })
+  }, changes)
+  return page
+}
+
+const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).press('Enter')
+const sheetSays = (page: Page, text: string) => page.getByRole('dialog').getByText(text).waitFor()
+const checkbox = (page: Page) => page.getByRole('dialog').getByRole('checkbox')
+const actions = (page: Page) => page.evaluate(() => window.fake.actions)
+
+async function choose(page: Page, encrypt: boolean): Promise<void> {
+  if (encrypt !== ENCRYPTS_BY_DEFAULT) await page.getByRole('checkbox', { name: server.encrypt }).press('Space')
+  await sheetSays(page, encrypt ? server.neverGetsLink : server.canRead)
+}
+
+test.each([true, false])('Keep does what the checkbox and its help text say (encrypt: %s)', async (encrypt) => {
+  const page = await open('off', {})
+  await press(page, general.share)
+  await choose(page, encrypt)
+  await press(page, server.keep)
+  expect(await actions(page)).toEqual([{ do: 'keep-on-server', on: true, encrypt }])
+})
+
+test.each([true, false])('Replace link offers the choice for a readable list (encrypt: %s)', async (encrypt) => {
+  const page = await open('on', { isLinkKnown: true })
+  await press(page, general.share)
+  await sheetSays(page, server.replaceToEncrypt)
+  await press(page, `${replaceLink.action}…`)
+  await choose(page, encrypt)
+  await press(page, replaceLink.action)
+  expect(await actions(page)).toEqual([{ do: 'replace-link', encrypt }])
+})
+
+test('K49: Replace link offers no readable successor for an encrypted list', async () => {
+  const page = await open('on', { isEncrypted: true })
+  await press(page, general.share)
+  await sheetSays(page, server.keepsEncrypted)
+  await press(page, `${replaceLink.action}…`)
+  await sheetSays(page, server.neverGetsLink)
+  expect(await checkbox(page).count()).toBe(0)
+})
+
+test('Share promises no privacy for a link that a server has had', async () => {
+  const page = await open('off', { isEncrypted: true, isLinkKnown: true })
+  await press(page, general.share)
+  await sheetSays(page, server.linkKnown)
+  expect(await page.getByRole('dialog').innerText()).not.toMatch(/cannot read|never gets/)
+})
+
+test.each([true, false])('K12: "Keep it here" keeps a lost list as it was (encrypted: %s)', async (encrypt) => {
+  const page = await open('lost', { isEncrypted: encrypt, isLinkKnown: true })
+  await page
+    .locator('.notice')
+    .getByText(encrypt ? server.storedEncrypted : server.canRead)
+    .waitFor()
+  await press(page, server.keepHere)
+  expect(await actions(page)).toEqual([{ do: 'keep-on-server', on: true, encrypt }])
+})
+
+test('K49: "Keep it here" warns first if the list was encrypted and the server cannot encrypt', async () => {
+  const page = await open('lost', { isEncrypted: true }, false)
+  await press(page, server.keepHere)
+  await sheetSays(page, `${server.cannotEncrypt} ${server.canRead}`)
+  expect([await actions(page), await checkbox(page).count()]).toEqual([[], 0])
+})
