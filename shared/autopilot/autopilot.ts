@@ -6,7 +6,7 @@ import type { RaftNode } from '../raft/node.ts'
 import { isMember, isVoter, majorityOf, membersOf, without } from '../raft/quorum.ts'
 import type { Configuration, MachineId, Member, Millis, NodeId } from '../raft/types.ts'
 import { LIMITS } from '../limits.ts'
-import { assignVoterPairs } from './keeper-voters.ts'
+import { assignVoterPairs, isAlwaysOn } from './keeper-voters.ts'
 import {
   AUTOPILOT,
   committableChange,
@@ -235,8 +235,9 @@ function promote(cluster: LeaderClusterStatus): AutopilotAction | null {
   const isSlotReserved = inForce.voters.length >= cluster.votersMax && !inForce.voters.some(mayGo)
   for (const learner of inForce.learners.toSorted((a, b) => priorityOf(cluster, b) - priorityOf(cluster, a))) {
     if (!isPromotable(cluster, learner) || (isSlotReserved && !isKeeper(cluster, learner.node))) continue
-    // A screen will lead, and its round trip may only reflect the slow network of the phone that leads now.
-    if (isTooSlow(cluster, learner) && tabOf(cluster, learner.node)?.isScreen !== true) continue
+    // A keeper or screen will lead. Its round trip may only reflect the slow network of the phone that leads now, and
+    // that of an encrypted keeper includes its holder's.
+    if (isTooSlow(cluster, learner) && !isAlwaysOn(cluster, learner.node)) continue
     const next = {
       voters: [...inForce.voters, learner],
       learners: inForce.learners.filter((other) => other !== learner),

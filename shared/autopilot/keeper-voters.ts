@@ -63,7 +63,7 @@ function withKeeperMajority(cluster: LeaderClusterStatus, eligible: readonly Mem
   return onePerMachine([...keepers, ...elsewhere]).slice(0, Math.min(2 * keepers.length, cluster.votersMax - 1))
 }
 
-const isAlwaysOn = (cluster: LeaderClusterStatus, member: NodeId): boolean =>
+export const isAlwaysOn = (cluster: LeaderClusterStatus, member: NodeId): boolean =>
   isKeeper(cluster, member) || tabOf(cluster, member)?.isScreen === true
 
 /**

@@ -101,6 +101,11 @@ describe('A17: voters while a keeper leads', () => {
     expect(askForTransfer({ keepers: ['K'], voters: ['A', 'K'], known: { K: { matchIndex: 0 } } })).toBe('nothing')
   })
 
+  test('A16a: promotes a keeper beside three voters although its round trip is long', () => {
+    const known = { K: { measured: { roundTrip: 400, variation: 0, loss: 0 } } }
+    expect(ask({ keepers: ['K'], voters: ['A', 'B', 'C'], learners: ['K'], known })).toBe('A B C K')
+  })
+
   test('reserves the sixth vote for a keeper that is still catching up', () => {
     const voters = ['A', 'B', 'C', 'D', 'E']
     expect(ask({ keepers: ['K'], voters, learners: ['F', 'K'], known: { K: { matchIndex: 0 } } })).toBe('nothing')

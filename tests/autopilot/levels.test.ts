@@ -17,10 +17,18 @@ interface Fixture {
    */
   readonly tabs?: readonly (readonly [hosted: readonly NodeId[], max: number, since?: number, min?: number])[]
   readonly level?: number
+  /** A is an encrypted keeper. */
+  readonly votesAlone?: boolean
   readonly silent?: readonly NodeId[]
 }
 
-function decide({ records = {}, tabs = [], level = 1, silent = [] }: Fixture): AutopilotAction | null {
+function decide({
+  records = {},
+  tabs = [],
+  level = 1,
+  silent = [],
+  votesAlone = false,
+}: Fixture): AutopilotAction | null {
   const node = draw('A leader t2  1 2 |', ['A', 'B'])
   if (node.role.name !== 'leader') throw new Error('A leads')
   const of = (id: NodeId, max: number, min = 1) => member(id, { levels: { min, max } })
@@ -39,9 +47,18 @@ function decide({ records = {}, tabs = [], level = 1, silent = [] }: Fixture): A
     hosted,
     since,
     late: false,
+    isKeeper: votesAlone && hosted[0] === 'A',
   }))
   const leader = { ...node, configurations: [{ index: 1, configuration }], role: { ...node.role, progress } }
-  return autopilot(leader, { now: NOW, tabs: seen, farewells: new Map(), votersMax: 5, membersMax: 64, level })
+  return autopilot(leader, {
+    now: NOW,
+    tabs: seen,
+    farewells: new Map(),
+    votersMax: 5,
+    membersMax: 64,
+    level,
+    votesAlone,
+  })
 }
 
 /** `A1 B2 / L1`: the voters and learners after the change, with the newest level of each. */
@@ -62,6 +79,16 @@ describe('levels of members', () => {
       'A1 B1 / L1',
     ],
     ["A12: records a change in the leader's own levels", { tabs: [[['A'], 2]] }, 'A2 B1 / L1'],
+    [
+      'A12: an encrypted keeper records the levels of a newer holder',
+      { votesAlone: true, tabs: [[['A'], 2]] },
+      'A2 B1 / L1',
+    ],
+    [
+      'A12: an encrypted keeper records the levels of an older holder',
+      { votesAlone: true, records: { A: 2 }, tabs: [own] },
+      'A1 B1 / L1',
+    ],
     [
       'A12: records new levels for a node that is not the main node of its tab',
       { tabs: [own, [['X', 'B'], 2]] },
