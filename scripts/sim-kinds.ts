@@ -10,7 +10,16 @@ import type { RunResult } from '../tests/sim/harness/run-result.ts'
 import type { Trace } from '../shared/sim/simulation.ts'
 import { runMeshSeed } from '../tests/sim/mesh/run.ts'
 
-export type SimulationKind = 'whole' | 'bare' | 'mesh' | 'parted' | 'sections' | 'restore' | 'rooms' | 'links'
+export type SimulationKind =
+  | 'whole'
+  | 'bare'
+  | 'mesh'
+  | 'parted'
+  | 'sections'
+  | 'restore'
+  | 'restore-encrypted'
+  | 'rooms'
+  | 'links'
 export type AnyResult = RunResult | QuorumLossResult | RoomRecoveryResult | ReplacementResult
 
 export const runIn: Readonly<
@@ -23,5 +32,6 @@ export const runIn: Readonly<
   sections: (options) => runQuorumLossSeed({ ...options, hasSections: true }),
   links: runReplacementSeed,
   restore: runRecoverySeed,
+  'restore-encrypted': (options) => runRecoverySeed({ ...options, fixed: { isEncrypted: true } }),
   rooms: runRoomRecoverySeed,
 }

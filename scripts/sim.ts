@@ -11,6 +11,7 @@
 //   npm run sim -- --parted ...          quorum loss: devices are lost and users force new clusters
 //   npm run sim -- --sections ...        the same with headings, conversions, section moves, sorts and clears
 //   npm run sim -- --restore ...         keepers and browsers whose storage is restored, emptied or damaged
+//   npm run sim -- --restore-encrypted   the same with an encrypted keeper, whose log is rolled back or forked
 //   npm run sim -- --rooms ...           rooms with forced new clusters and restored or emptied storage
 //   npm run sim -- --links ...           replaced links, with absent devices, an excluded person and a server that restarts
 import { writeFileSync } from 'node:fs'
@@ -38,6 +39,7 @@ const { values } = parseArgs({
     parted: { type: 'boolean', default: false },
     sections: { type: 'boolean', default: false },
     restore: { type: 'boolean', default: false },
+    'restore-encrypted': { type: 'boolean', default: false },
     rooms: { type: 'boolean', default: false },
     links: { type: 'boolean', default: false },
     shrink: { type: 'boolean', default: false },
@@ -51,7 +53,9 @@ process.on('unhandledRejection', (error) => {
 })
 
 const kind: SimulationKind =
-  (['bare', 'mesh', 'parted', 'sections', 'restore', 'rooms', 'links'] as const).find((flag) => values[flag]) ?? 'whole'
+  (['bare', 'mesh', 'parted', 'sections', 'restore', 'restore-encrypted', 'rooms', 'links'] as const).find(
+    (flag) => values[flag],
+  ) ?? 'whole'
 if (kind !== 'whole' && (values.record !== undefined || values.shrink)) {
   console.error('--record and --shrink are for full-stack simulations only.')
   process.exit(2)

@@ -23,7 +23,7 @@ describe('keeper simulation self-test', () => {
       besideKeeper('others.filter((voter) => !staying.includes(voter))', 'others.toReversed()'),
     ],
   ])('the keeper simulation finds a violation with the mutant in which %s', async (_, first, ...patches) => {
-    const { broken } = await searchKeeperSeeds(patches, first, SEEDS, true)
+    const { broken } = await searchKeeperSeeds(patches, first, SEEDS, { stopsAtFirst: true })
     expect(broken).toHaveLength(1)
   })
 })

@@ -10,3 +10,10 @@ test('A17: with a keeper, edits never stall and no agreed edit is lost while pho
   expect(looked).toBeGreaterThan(2 * SEEDS)
   expect(paired).toBeGreaterThan(5 * SEEDS)
 })
+
+test('K44 K45: edits never stall and no agreed edit is lost while an encrypted keeper moves between phones', async () => {
+  const { broken, looked, starts } = await searchKeeperSeeds([], 1, SEEDS, { isEncrypted: true })
+  expect(broken).toEqual([])
+  expect(looked).toBeGreaterThan(2 * SEEDS)
+  expect(starts).toBeGreaterThan(3 * SEEDS)
+})

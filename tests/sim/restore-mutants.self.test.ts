@@ -15,6 +15,13 @@ const RESTORES: Scenario = { ...VISITS, faults: ['restore server'] }
 
 const NO_SNAPSHOT_CHECK = inFile('divergence')('if (sessions.length === 0) return false', 'return false')
 
+const REUSED_TERM: readonly Patch[] = [
+  inFile('termSkip')('return 1 + Math.floor(clock.random() * SKIP_MAX)', 'return 0'),
+  inFile('replication')('time: append.prevLogTime', 'time: undefined'),
+  inFile('host')('this.#divergence.tick()', ''),
+  NO_SNAPSHOT_CHECK,
+]
+
 interface Case {
   readonly name: string
   readonly scenario: Partial<Scenario>
@@ -27,12 +34,7 @@ const CASES: readonly Case[] = [
     name: 'G10 G11: a restored keeper reuses a term, and nobody compares times or checksums',
     scenario: RESTORES,
     invariant: /same state|lost silently|stuck/,
-    patches: [
-      inFile('termSkip')('return 1 + Math.floor(clock.random() * SKIP_MAX)', 'return 0'),
-      inFile('replication')('time: append.prevLogTime', 'time: undefined'),
-      inFile('host')('this.#divergence.tick()', ''),
-      NO_SNAPSHOT_CHECK,
-    ],
+    patches: REUSED_TERM,
   },
   {
     name: 'G13: a keeper stores the conflicts that it finds in its own registry',
@@ -60,6 +62,18 @@ const CASES: readonly Case[] = [
     scenario: { ...VISITS, faults: ['damage server'] },
     invariant: /without a press/,
     patches: [inFile('listRepair')('member.forceWhenPossible()', '')],
+  },
+  {
+    name: 'K48: an encrypted keeper promotes no successor after Stop',
+    scenario: { ...VISITS, isEncrypted: true, usersMeet: true, faults: ['keep and stop'] },
+    invariant: /hands over/,
+    patches: [inFile('autopilot')('>= voterSlots)', '>= voterSlots || cluster.votesAlone)')],
+  },
+  {
+    name: 'G10 G11: an encrypted keeper reuses a term after a rollback, and nobody compares times or checksums',
+    scenario: { ...VISITS, isEncrypted: true, faults: ['damage server'] },
+    invariant: /same state|lost silently|stuck/,
+    patches: REUSED_TERM,
   },
 ]
 

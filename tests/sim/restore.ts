@@ -7,17 +7,22 @@ import { buildWithMutant } from '../mutants/inject.ts'
 
 const ENTRY = 'tests/sim/restore/run.ts'
 
-export async function runSeeds(first: number, count: number): Promise<readonly Recovery.RecoveryResult[]> {
+export async function runSeeds(
+  first: number,
+  count: number,
+  isEncrypted = false,
+): Promise<readonly Recovery.RecoveryResult[]> {
   const { runRecoverySeed } = await buildWithMutant<typeof Recovery>(ENTRY)
   const results: Recovery.RecoveryResult[] = []
-  for (let seed = first; seed < first + count; seed++) results.push(await runRecoverySeed({ seed }))
+  for (let seed = first; seed < first + count; seed++)
+    results.push(await runRecoverySeed({ seed, fixed: isEncrypted ? { isEncrypted } : {} }))
   return results
 }
 
 /** Describes each violation, with the command that reproduces it. */
-export function violationsIn(results: readonly Recovery.RecoveryResult[]): readonly string[] {
+export function violationsIn(results: readonly Recovery.RecoveryResult[], flag = 'restore'): readonly string[] {
   return results.flatMap(({ seed, violation }) =>
-    violation === null ? [] : `npm run sim -- --restore --seed ${seed}: ${violation.invariant}: ${violation.detail}`,
+    violation === null ? [] : `npm run sim -- --${flag} --seed ${seed}: ${violation.invariant}: ${violation.detail}`,
   )
 }
 

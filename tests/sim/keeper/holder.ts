@@ -50,7 +50,7 @@ export class SimHolder {
     this.#environment = environment
     this.#server = server
     this.#prng = environment.simulation.prng('holder')
-    this.#hop = this.#prng.pick([10, 25, 50])
+    this.#hop = this.#prng.pick([10, 25, 50, 50, 150])
     // The profile's settings make the keeper compact even in a short run.
     const { settings, snapshotAfter } = this.#prng.pick([ENCRYPTED_TUNING, environment.profile])
     server.machine.tabs[0]!.tuning = { ...ENCRYPTED_TUNING, settings, snapshotAfter }
