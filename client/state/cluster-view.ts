@@ -21,8 +21,9 @@ export function statusIn({
   faults,
   onServer,
 }: Pick<OpenList, 'client' | 'faults' | 'onServer'>): Status {
-  if (!status.majority && status.id !== null && onServer.logState === 'starting')
+  if (!status.majority && status.id !== null && onServer.logState === 'starting') {
     return { ...status, majority: true, leader: null }
+  }
   const cut = faults?.cut ?? []
   if (cut.length === 0) return status
   const peers = status.peers.filter(({ tab }) => !cut.includes(tab))

@@ -166,8 +166,9 @@ export class KeeperControl {
     const { server, client, requests } = this.#options
     const { decidedAt, store } = server.keepStatus
     const { logState } = this
-    if (logState === 'starting')
+    if (logState === 'starting') {
       return !hasList || (this.#keepers.length > 0 && !requests.isRecovering) ? 'on' : 'coming'
+    }
     // An unreadable log counts as a lost list (K46).
     if (store?.keeps === true && logState !== 'unreadable') return 'away'
     const { keeps } = server.keepStatus

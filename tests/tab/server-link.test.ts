@@ -21,6 +21,7 @@ const { room } = keysOf(SECRET)
 const UNKEPT = { keeps: false, store: { keeps: false } }
 const ENCRYPTED = { decidedAt: 5, store: { keeps: true } }
 const READABLE_WITHOUT_STORE = { keeps: true, decidedAt: 5 }
+const HELD: object = { ok: false, refusal: 'held' }
 const MISSING_KEEPER = { id: 'node', device: 'server', reach: 'lost', role: 'follower', voter: true }
 
 beforeEach(() => {
@@ -34,10 +35,7 @@ afterEach(() => vi.unstubAllGlobals())
 const grantOf = (bytes: Uint8Array): object => ({ ok: true, tabs: [], size: bytes.length, bytes })
 
 /** A leaderless page. Its server accepts every decision, and answers `acquire` with `grant`. */
-async function openPage(
-  keepStatus: KeepStatus,
-  { registry = new MemoryRegistry(), grant = { ok: false, refusal: 'held' } as object } = {},
-) {
+async function openPage(keepStatus: KeepStatus, { registry = new MemoryRegistry(), grant = HELD } = {}) {
   const clock = new MemoryClock()
   const withSecret: KeepRequest[] = []
   const byToken: StoreRequest[] = []

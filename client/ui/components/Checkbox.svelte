@@ -18,6 +18,7 @@
     gap: var(--s3);
     min-height: 2.75rem;
     margin-top: var(--s2);
+    text-wrap: balance;
     cursor: pointer;
   }
   input {
