@@ -54,6 +54,8 @@ const GROUPS = [
   // These chunks include their dependencies.
   { name: 'list', test: /ui.list.ListPage\.svelte$/ },
   { name: 'cluster', test: /state.list-api\.ts$/ },
+  // Otherwise the part that the encrypted keeper shares would become another chunk.
+  { name: 'open-mesh', test: /network.open-mesh\.ts$/ },
 ]
 
 export default defineConfig({

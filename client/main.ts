@@ -72,6 +72,7 @@ function prefetchParts(): void {
     parts.language,
     parts.saveAll,
     parts.newLists,
+    () => import('./ui/cluster/ClusterTable.svelte'),
     () => import('./tab/sort-by-text.ts'),
     ...('serviceWorker' in navigator ? [] : [parts.cluster]),
   ]

@@ -9,7 +9,7 @@ type LazyKeeperPorts = Omit<TabKeeperPorts, 'channel'> & { readonly server: Pick
 
 /** Resolves to null if the code could not be loaded. */
 export const loadTabKeeper = (): Promise<{ readonly TabKeeper: typeof TabKeeper } | null> =>
-  importWithRetry(() => import('./tab-keeper.ts')).catch(() => null)
+  importWithRetry(() => import('./tab-keeper.ts'), 'TabKeeper').catch(() => null)
 
 export class LazyKeeper {
   readonly #ports: LazyKeeperPorts

@@ -1,7 +1,7 @@
 /**
  * Download sizes in KiB, with each file compressed by gzip. The page is index.html and the files that it references.
  */
-import { readFileSync } from 'node:fs'
+import { readFileSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { round, type Figures } from './figures.ts'
@@ -40,6 +40,13 @@ export function meshSize(dist: string): number {
     dist,
     filesOf(dist).filter((file) => file.includes('/open-mesh-')),
   )
+}
+
+/** The encrypted keeper's chunk, which is not part of `pageSize`. */
+export function keeperSize(dist: string): number {
+  const chunk = readdirSync(join(dist, 'assets')).find((file) => /^tab-keeper-.*\.js$/.test(file))
+  if (chunk === undefined) throw new Error('the encrypted keeper has no chunk of its own')
+  return sizeOf(dist, [`assets/${chunk}`])
 }
 
 function filesOf(dist: string): readonly string[] {

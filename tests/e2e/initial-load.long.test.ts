@@ -2,15 +2,17 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { startChromium, type Machine } from '../support/browser.ts'
-import { frontSize, meshSize, pageSize } from '../bench/size.ts'
-import { builtPage, serveSite, type Site } from '../support/site.ts'
+import { frontSize, keeperSize, meshSize, pageSize } from '../bench/size.ts'
+import { enableKeeper } from '../support/enable-keeper.ts'
+import { builtPage, serveKeeper, type Site } from '../support/site.ts'
+import type { Tab } from '../support/tab.ts'
 
 let site: Site
 let machine: Machine
 let page: Page
 
 beforeAll(async () => {
-  site = await serveSite()
+  site = await serveKeeper()
   machine = await startChromium()
   page = await machine.context.newPage()
 })
@@ -58,3 +60,38 @@ test('the front page loads less than 73.7 kB, a list page less than 261 kB, and 
   expect(pageSize(dist) - meshSize(dist)).toBeLessThan(261)
   expect(meshSize(dist)).toBeLessThan(41.3)
 })
+
+test("the encrypted keeper's chunk has less than 9 kB", async () => {
+  expect(keeperSize(await builtPage())).toBeLessThan(9)
+})
+
+test("a page loads the encrypted keeper's chunk only for a list that is kept encrypted", async () => {
+  const tab = await machine.context.newPage()
+  let requests = 0
+  tab.on('request', (request) => (requests += Number(request.url().includes('/tab-keeper-'))))
+  const prefetched = tab.waitForResponse(/\/ListSheets-.*\.js$/)
+  await createConnectedList(tab)
+  await prefetched
+  expect(requests).toBe(0)
+  await enableKeeper({ page: tab } as Tab, 'readable')
+  expect(requests).toBe(0)
+  await createConnectedList(tab)
+  await enableKeeper({ page: tab } as Tab, 'encrypted')
+  expect(requests).toBe(1)
+  await tab.close()
+})
+
+test("a list connects when the mesh's chunk loads only under another URL, as in older Firefox after a failure", async () => {
+  const tab = await machine.context.newPage()
+  await tab.route(/\/open-mesh-[^/?]*\.js$/, (route) => route.abort())
+  await createConnectedList(tab)
+  await tab.close()
+})
+
+async function createConnectedList(tab: Page): Promise<void> {
+  await tab.goto(site.url)
+  const name = tab.getByRole('textbox', { name: 'Name a new list' })
+  await name.fill('Island weekend')
+  await name.press('Enter')
+  await expect.poll(() => tab.evaluate(() => window.flotilla.status()?.signaling)).toBe('up')
+}

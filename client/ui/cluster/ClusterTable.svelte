@@ -24,7 +24,7 @@
   import { sentences, GENERAL } from '../messages/general.ts'
   import { iceProblemText } from '../messages/ice-problems.ts'
 
-  interface Props {
+  interface Props extends Record<string, unknown> {
     clusterView: ClusterView
     parts: LazyParts
     whole: boolean

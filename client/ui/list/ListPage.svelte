@@ -11,7 +11,6 @@
   import DoneItemsBar from './DoneItemsBar.svelte'
   import Conflicts from './Conflicts.svelte'
   import { beforeListCloses } from '../browser/closing-list.ts'
-  import ClusterTable from '../cluster/ClusterTable.svelte'
   import DropZone from './DropZone.svelte'
   import { Controls } from './controls.svelte.ts'
   import EmptyListHints from './EmptyListHints.svelte'
@@ -184,6 +183,7 @@
     return screen.panel && rowOf(document.activeElement) === null ? () => onaction({ do: 'panel', open: false }) : null
   }
 
+  const clusterTable = async () => (await import('../cluster/ClusterTable.svelte')).default
   let isPanelByKey = $state(false)
   const ACTIONS: { readonly [act in PageShortcut]: () => void } = {
     add: () => document.querySelector<HTMLElement>('[data-add]')?.focus(),
@@ -319,14 +319,17 @@
       {/if}
     </main>
     {#if screen.panel}
-      <ClusterTable
-        clusterView={view.clusterView}
-        {parts}
-        whole={screen.whole === true}
-        offer={view.recovery?.offer ?? null}
-        {onaction}
-        byKey={isPanelByKey}
-        ongoon={() => (controls.sheet = 'force-cluster')}
+      <Lazy
+        load={clusterTable}
+        props={{
+          clusterView: view.clusterView,
+          parts,
+          whole: screen.whole === true,
+          offer: view.recovery?.offer ?? null,
+          onaction,
+          byKey: isPanelByKey,
+          ongoon: () => (controls.sheet = 'force-cluster'),
+        }}
       />
     {/if}
   </div>
