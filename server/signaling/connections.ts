@@ -16,7 +16,7 @@ interface Engine extends EventEmitter {
 interface EngineSocket extends EventEmitter {
   /** The handshake request. */
   readonly request: IncomingMessage
-  readonly transport: { readonly sid: string }
+  readonly transport: { readonly sid: string; maxHttpBufferSize?: number }
   close(discard: boolean): void
 }
 
@@ -36,6 +36,11 @@ interface Packet {
 
 /** Larger frames end the connection. Between signalBytes and this size the socket gets a refusal with a reason. */
 export const FRAME_BYTES = 4 * LIMITS.signalBytes
+/**
+ * The limit on a POST of long polling. It exceeds the `FRAME_BYTES` that clients are told, because they underestimate
+ * base64 when they batch packets, and because a full part of an encrypted log takes one byte more.
+ */
+const POST_BYTES = FRAME_BYTES + 1024
 /** A queued packet's approximate overhead in bytes. */
 const PACKET_OVERHEAD = 256
 /** A client has at most a poll, a POST and a WebSocket in flight. */
@@ -81,6 +86,7 @@ export class Connections {
     const { addressOf, dropped } = this.#options
     const address = addressOf(socket.request)
     const { sid } = socket.transport
+    socket.transport.maxHttpBufferSize = POST_BYTES
     const connection = new Connection(socket, address, this.#buffers, (why) => dropped(why, address))
     this.#bySession.set(sid, connection)
     this.#countByAddress.set(address, (this.#countByAddress.get(address) ?? 0) + 1)
