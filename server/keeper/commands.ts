@@ -34,11 +34,11 @@ const COMMANDS: Readonly<Record<string, OperatorCommand>> = {
 async function showLists(folder: string): Promise<void> {
   const { lists, damage } = await inventoryOf(folder)
   const row = (id: string, since: string, entries: string, size: string, state: string): string =>
-    `${id.padEnd(22)}  ${since.padEnd(16)}  ${entries.padStart(8)}  ${size.padStart(9)}  ${state}`
+    `${id.padEnd(22)}  ${since.padEnd(16)} ${entries.padStart(9)}  ${size.padStart(9)}  ${state}`
   if (lists.length > 0) print(row('ID', 'SINCE (UTC)', 'ENTRIES', 'SIZE', 'STATE'))
   for (const { id, since, entries, bytes, isDamaged } of lists) {
     const time = since === null ? '?' : new Date(since).toISOString().slice(0, 16).replace('T', ' ')
-    print(row(id, time, String(entries), `${Math.ceil(bytes / 1024)} KB`, isDamaged ? 'damaged' : 'ok'))
+    print(row(id, time, String(entries ?? 'encrypted'), `${Math.ceil(bytes / 1024)} KB`, isDamaged ? 'damaged' : 'ok'))
   }
   print(`${countOf(lists)} in ${folder}.`)
   if (damage.length > 0) {
@@ -93,7 +93,10 @@ async function backUp(folder: string, file: string): Promise<void> {
   for (const { id } of lists.filter(({ isDamaged }) => isDamaged)) {
     warn(`The list ${id} is damaged, and is so in the backup.`)
   }
-  print(`Backed up ${countOf(lists)} from ${folder} to ${file}, and verified it. Whoever has this file can open them.`)
+  const readable = lists.some(({ entries }) => entries === null) ? 'any that are not encrypted' : 'them'
+  print(
+    `Backed up ${countOf(lists)} from ${folder} to ${file}, and verified it. Whoever has this file can open ${readable}.`,
+  )
 }
 
 async function restore(folder: string, file: string): Promise<void> {

@@ -3,6 +3,7 @@
  * folder.
  */
 import { decodeRecord } from '../../shared/wire/journal-record.ts'
+import { readStoreRecord } from './encrypted/store-record.ts'
 import { inspectFolder } from './folder-files.ts'
 import { withSnapshot, type DatabaseSnapshot } from './leveldb/snapshot.ts'
 import { readListRecord, readNodeRecord } from '../../shared/keeper/registry.ts'
@@ -13,8 +14,8 @@ export interface InventoryEntry {
   readonly id: string
   /** When a user asked to keep the list, or when a room was last opened. Null if that record is damaged. */
   readonly since: number | null
-  /** The last recorded length of the Raft log. */
-  readonly entries: number
+  /** The last recorded length of the Raft log. Null if the list is encrypted. */
+  readonly entries: number | null
   readonly bytes: number
   readonly isDamaged: boolean
 }
@@ -39,10 +40,14 @@ export function inventoryOf(folder: string): Promise<Inventory> {
     const since = new Map<string, number | null>()
     const nodes = new Map<string, { readonly node: string; readonly entries: number }[]>()
     const journals = new Map<string, { readonly bytes: number; readonly isDamaged: boolean }>()
+    const encryptedSince = new Map<string, number | null>()
+    const logs = new Map<string, LogPages>()
     for await (const [key, value] of snapshot.records()) {
       const [table, first = '', second = ''] = key.split('/')
       if (table === VERSION_KEY) checkVersion(value)
       else if (table === 'list') since.set(first, readListRecord(first, value)?.visitedAt ?? null)
+      else if (table === 'store') encryptedSince.set(first, readStoreRecord(value)?.keptAt ?? null)
+      else if (table === 'record') logs.set(first, withPage(logs.get(first) ?? NO_PAGES, Number(second), value))
       else if (table === 'node') {
         nodes.set(first, [
           ...(nodes.get(first) ?? []),
@@ -71,6 +76,24 @@ export function inventoryOf(folder: string): Promise<Inventory> {
         isDamaged: at === null || own.some(({ isDamaged }) => isDamaged),
       }
     })
+    for (const [id, at] of encryptedSince) {
+      const { first, last, count, bytes } = logs.get(id) ?? NO_PAGES
+      lists.push({ id, since: at, entries: null, bytes, isDamaged: at === null || count !== last - first + 1 })
+    }
     return { lists: lists.toSorted((a, b) => (a.since ?? 0) - (b.since ?? 0)), damage: snapshot.damage }
   })
+}
+
+/** The pages of an encrypted log. A missing one is the only damage that shows without the key. */
+interface LogPages {
+  readonly first: number
+  readonly last: number
+  readonly count: number
+  readonly bytes: number
+}
+
+const NO_PAGES: LogPages = { first: Infinity, last: 0, count: 0, bytes: 0 }
+
+function withPage({ first, last, count, bytes }: LogPages, page: number, { length }: Uint8Array): LogPages {
+  return { first: Math.min(first, page), last: Math.max(last, page), count: count + 1, bytes: bytes + length }
 }

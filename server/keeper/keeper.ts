@@ -175,8 +175,9 @@ export class Keeper implements ListKeeper {
     const decision = this.#decisions.get(room)
     const keeps = this.#keepsEncrypted(room)
     const keeper = this.#encrypted.lockOf(room)?.keeper ?? null
+    const isEncrypted = this.keeps(room) ? keeps : this.#encrypted.isDamaged(room)
     return {
-      ...(!keeps && !this.#encrypted.isDamaged(room) && { keeps: this.keeps(room) }),
+      ...(!isEncrypted && { keeps: this.keeps(room) }),
       ...(decision !== null && { decidedAt: decision.at }),
       ...(this.#offersEncryption(room) && { store: { keeps, ...(keeper !== null && { keeper }) } }),
     }
@@ -270,13 +271,8 @@ export class Keeper implements ListKeeper {
       }
       // Without a list, the token cannot be checked. Such a Stop clears damaged records, but must not ban the list.
       const isFinal = kept !== undefined && request.isFinal === true
-      const { repeats } = request
-      return this.#decide(
-        room,
-        isFinal ? STOP_FOR_GOOD : { on: false, ...(repeats !== undefined && { repeats }) },
-        null,
-        address,
-      )
+      const stop = { on: false, ...(request.repeats !== undefined && { repeats: request.repeats }) }
+      return this.#decide(room, isFinal ? STOP_FOR_GOOD : stop, null, address)
     })
   }
 

@@ -20,16 +20,18 @@ export function repairFolder(folder: string, scope: 'all' | 'logs'): Promise<str
 
 /**
  * The readable records, with the references between them restored (docs/formats.md). An empty value stands for a lost
- * record, and the registry treats it as damaged.
+ * record, and its reader treats it as damaged.
  */
 async function* salvaged(snapshot: DatabaseSnapshot): AsyncGenerator<StoredRecord> {
   const keys = await snapshot.keys()
   if (!snapshot.hasLoss) return yield* snapshot.records()
   const roomOfNode = new Map<string, string>()
+  const expected = new Set<string>()
   for await (const [key, value] of snapshot.records()) {
     const [table, first = '', second = ''] = key.split('/')
     const [, room] = table === 'room-of' ? (/^"([\w-]+)"$/.exec(Buffer.from(value).toString()) ?? []) : []
     if (table === 'node') roomOfNode.set(second, first)
+    else if (table === 'record') expected.add(`store/${first}`)
     else if (room !== undefined) roomOfNode.set(first, room)
   }
   for await (const record of snapshot.records()) {
@@ -37,8 +39,6 @@ async function* salvaged(snapshot: DatabaseSnapshot): AsyncGenerator<StoredRecor
     // Drop journals that belong to no list: nothing would ever open or delete them.
     if (table !== 'journal' || roomOfNode.has(node)) yield record
   }
-  const expected = new Set(
-    [...roomOfNode].flatMap(([node, room]) => [`list/${room}`, `node/${room}/${node}`, `room-of/${node}`]),
-  )
+  for (const [node, room] of roomOfNode) expected.add(`list/${room}`).add(`node/${room}/${node}`).add(`room-of/${node}`)
   for (const key of expected) if (!keys.has(key)) yield [key, new Uint8Array()]
 }

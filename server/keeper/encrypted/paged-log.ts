@@ -20,6 +20,9 @@ interface Extent {
 
 const pagesOf = (room: string): string => `record/${room}/`
 const pageKey = (room: string, page: number): string => pagesOf(room) + String(page).padStart(12, '0')
+const pageKeys = (room: string, firstPage: number, endPage: number): readonly string[] =>
+  Array.from({ length: endPage - firstPage }, (_, k) => pageKey(room, firstPage + k))
+const deletion = (key: string): KeyChange => ({ type: 'del', key })
 const pageAt = (position: number): number => Math.floor(position / PAGE_BYTES)
 const pagesUpTo = (position: number): number => Math.ceil(position / PAGE_BYTES)
 
@@ -56,7 +59,7 @@ export class PagedLog {
     const from = this.#extent.start + offset
     const to = Math.min(from + PART_BYTES, this.#extent.end)
     if (to <= from) return new Uint8Array()
-    const keys = this.#keysOf(pageAt(from), pagesUpTo(to))
+    const keys = pageKeys(this.#room, pageAt(from), pagesUpTo(to))
     const bytes = new Uint8Array(keys.length * PAGE_BYTES)
     for (const [k, page] of (await this.#storage.getMany(keys)).entries()) {
       if (page !== undefined) bytes.set(page.subarray(0, PAGE_BYTES), k * PAGE_BYTES)
@@ -69,7 +72,7 @@ export class PagedLog {
   async append(parts: readonly AppendRequest[], bytesMax: number): Promise<'malformed' | 'too-large' | null> {
     const changes = new Map<string, KeyChange>()
     const key = UNFINISHED_PREFIX + this.#room
-    if (this.#unfinished !== null) changes.set(key, { type: 'del', key })
+    if (this.#unfinished !== null) changes.set(key, deletion(key))
     for (const part of parts) {
       const before = this.#unfinished ?? this.#beginRecord(part.isCheckpoint)
       const after = { ...before, end: before.end + part.bytes.length }
@@ -80,8 +83,8 @@ export class PagedLog {
       this.#tail = new Uint8Array(bytes.subarray(pageAt(bytes.length) * PAGE_BYTES))
       this.#unfinished = part.more ? after : null
       if (part.more) continue
-      const replaced = this.#keysOf(pageAt(this.#extent.start), pageAt(after.start))
-      for (const key of replaced) changes.set(key, { type: 'del', key })
+      const replaced = pageKeys(this.#room, pageAt(this.#extent.start), pageAt(after.start))
+      for (const key of replaced) changes.set(key, deletion(key))
       this.#extent = after
     }
     if (this.#unfinished !== null) changes.set(key, { type: 'put', key, value: Buffer.from(String(this.#extent.end)) })
@@ -94,10 +97,6 @@ export class PagedLog {
     const start = pagesUpTo(this.#extent.end) * PAGE_BYTES
     this.#tail = new Uint8Array()
     return { start, end: start, isCheckpoint }
-  }
-
-  #keysOf(firstPage: number, endPage: number): readonly string[] {
-    return Array.from({ length: endPage - firstPage }, (_, k) => pageKey(this.#room, firstPage + k))
   }
 }
 
@@ -122,25 +121,22 @@ export function discardUnfinished(storage: KeeperStorage, room: string): Promise
   return storage.serialized(pagesOf(room), async () => {
     const stored = await storage.get(UNFINISHED_PREFIX + room)
     if (stored === undefined) return
-    const position = Buffer.from(stored).toString()
+    const { start, end } = await extentOf(storage, room)
+    const position = Number.parseInt(Buffer.from(stored).toString())
     // If the position is damaged, the incomplete record stays. Tabs ignore it.
-    await storage.write(await truncation(storage, room, /^\d+$/.test(position) ? Number(position) : Infinity))
+    const cut = position >= start && position <= end ? position : end
+    const last = (await storage.get(pageKey(room, pageAt(cut)))) ?? new Uint8Array()
+    await storage.write([
+      ...[UNFINISHED_PREFIX + room, ...pageKeys(room, pageAt(cut), pagesUpTo(end))].map(deletion),
+      ...pageWrites(room, pageAt(cut), last.subarray(0, cut % PAGE_BYTES)),
+    ])
   })
 }
 
 /** Deletes a log that is not open, atomically with the key `also`. */
 export function deleteLog(storage: KeeperStorage, room: string, also: string): Promise<void> {
   return storage.serialized(pagesOf(room), async () => {
-    await storage.write([...(await truncation(storage, room, 0)), { type: 'del', key: also }])
+    const pages = (await storage.keysUnder(pagesOf(room))).map((page) => pagesOf(room) + page)
+    await storage.write([also, UNFINISHED_PREFIX + room, ...pages].map(deletion))
   })
-}
-
-async function truncation(storage: KeeperStorage, room: string, end: number): Promise<readonly KeyChange[]> {
-  const pages = (await storage.keysUnder(pagesOf(room))).filter((page) => Number(page) >= pageAt(end))
-  const keys = [UNFINISHED_PREFIX + room, ...pages.map((page) => pagesOf(room) + page)]
-  const last = (await storage.get(pageKey(room, pageAt(end)))) ?? new Uint8Array()
-  return [
-    ...keys.map((key): KeyChange => ({ type: 'del', key })),
-    ...pageWrites(room, pageAt(end), last.subarray(0, end % PAGE_BYTES)),
-  ]
 }
