@@ -16,6 +16,8 @@ import { isPosix } from '../support/platform.ts'
 import { bundledProgram } from '../support/server-bundle.ts'
 import {
   cleanups,
+  ENCRYPTED,
+  encryptedFolder,
   fileIn,
   filesIn,
   flipped,
@@ -89,6 +91,22 @@ describe("Commands for a keeper's folder", () => {
       succeeds(`The previous contents are in ${folder}.before-restore-`),
     )
     expect(await (await startKeeper(folder)).itemsOf(first)).toEqual(first.items)
+  })
+
+  test('K32: `lists`, `backup`, `delete`, `restore` and `repair` cover an encrypted list', async () => {
+    const [folder, file, id] = [encryptedFolder(), newFolder(), idOf(ENCRYPTED)]
+    expect((await flotilla(folder, 'lists').ended).output).toMatch(new RegExp(`^${id} .* encrypted +\\d+ KB  ok$`, 'm'))
+    expect(await flotilla(folder, 'backup', file).ended).toEqual(succeeds('Backed up 1 list'))
+    expect(await flotilla(folder, 'delete', id).ended).toEqual(succeeds('Deleted'))
+    expect(Object.keys(await recordsOf(folder))).toEqual([`decision/${id}`, 'version'])
+    expect(await flotilla(folder, 'restore', file).ended).toEqual(succeeds('Restored 1 list'))
+    rmSync(fileIn(folder, /^CURRENT$/))
+    expect(await flotilla(folder, 'repair').ended).toEqual(succeeds('was rebuilt'))
+    const tab = await new NodeBrowser((await startKeeper(folder)).port).open(ENCRYPTED.secret)
+    await tab.until(({ items }) => items.length === ENCRYPTED.items.length)
+    expect(await flotilla(folder, 'delete', id).ended).toEqual(succeeds('Deleted'))
+    expect(await tab.add('Map')).toMatchObject({ ok: true })
+    tab.close()
   })
 
   test('K32: `delete` removes even a damaged list by id while no server runs, and leaves the other lists', async () => {

@@ -55,12 +55,24 @@ export const RELEASED = readFixture('released-folders') as ReleasedFolders
  */
 export const RELEASED_WITH_BACKUP = readFixture('released-folders-6') as ReleasedFolders & { readonly backup: string }
 
+/**
+ * A folder with one encrypted list in the first format: a later checkpoint, records after it, and an incomplete record.
+ * Never regenerate it.
+ */
+export const ENCRYPTED = readFixture('encrypted-folder') as ReleasedList & Pick<ReleasedFolders['room'], 'files'>
+
+export const encryptedFolder = (): string => folderWith(ENCRYPTED.files)
+
 /** A fresh copy of a released folder, with the file modes of 17beb1e. */
 export function releasedFolder(kind: keyof ReleasedFolders = 'keeper', release = RELEASED): string {
+  return folderWith(release[kind].files)
+}
+
+function folderWith(files: Readonly<Record<string, string>>): string {
   const folder = newFolder()
   mkdirSync(folder)
   chmodSync(folder, 0o755)
-  for (const [name, base64] of Object.entries(release[kind].files)) {
+  for (const [name, base64] of Object.entries(files)) {
     writeFileSync(join(folder, name), Buffer.from(base64, 'base64'))
   }
   return folder

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterAll, expect } from 'vitest'
 import { isKeeper } from '../../shared/mesh/tab-id.ts'
 import { startServer, type RunningServer, type ServerOptions } from '../../server/server.ts'
-import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
+import { NodeBrowser, type KeepKind, type NodeTab } from '../support/node-tab.ts'
 
 /** Cleanup functions, called in reverse order after all tests of a file. */
 export const cleanups: (() => unknown)[] = []
@@ -31,16 +31,19 @@ export class TestServer {
   readonly folder = newFolder()
   /** The names of the events that the server has logged. */
   readonly events: string[] = []
+  /** How the tests' lists are kept here. */
+  readonly kind: KeepKind
   readonly #options: Partial<ServerOptions>
   #server: RunningServer | null = null
   port = 0
 
-  private constructor(options: Partial<ServerOptions>) {
+  private constructor(options: Partial<ServerOptions>, kind: KeepKind) {
+    this.kind = kind
     this.#options = options
   }
 
-  static async start(options: Partial<ServerOptions> = {}): Promise<TestServer> {
-    const server = new TestServer(options)
+  static async start(options: Partial<ServerOptions> = {}, kind: KeepKind = 'readable'): Promise<TestServer> {
+    const server = new TestServer(options, kind)
     cleanups.push(() => server.close())
     await server.restart()
     return server
@@ -93,9 +96,13 @@ interface KeptList {
  * Creates a kept list with the item Tent, open in one tab. Waits until `keepers` keepers are members and one of them
  * leads.
  */
-export async function keptList({ port }: TestServer, keepers = 1, browser = new NodeBrowser(port)): Promise<KeptList> {
+export async function keptList(
+  { port, kind }: TestServer,
+  keepers = 1,
+  browser = new NodeBrowser(port),
+): Promise<KeptList> {
   const secret = await browser.createList('Tent')
-  const tab = await browser.open(secret)
+  const tab = await browser.open(secret, kind)
   cleanups.push(() => tab.close())
   expect(await tab.keep(true)).toBeNull()
   await tab.until(() => isLedByKeeper(tab) && tab.client.status.members.length === keepers + 1)

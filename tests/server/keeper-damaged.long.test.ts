@@ -3,16 +3,18 @@
  * user action.
  */
 import { describe, expect, test, vi } from 'vitest'
+import { PAGE_BYTES } from '../../server/keeper/encrypted/paged-log.ts'
 import { KeeperStorage } from '../../server/keeper/storage.ts'
 import type { KeyChange } from '../../shared/keeper/key-value.ts'
 import { startServer, type RunningServer } from '../../server/server.ts'
-import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
-import { cleanups, newFolder, put } from './folders.ts'
+import { KEEP_KINDS, NodeBrowser, type KeepKind, type NodeTab } from '../support/node-tab.ts'
+import { cleanups, flipped, newFolder, put } from './folders.ts'
 
 // The tests mostly wait for the keeper's timeouts, so all of them wait at once.
-vi.setConfig({ maxConcurrency: 10 })
+vi.setConfig({ maxConcurrency: 15 })
 
 type Records = readonly (readonly [key: string, value: Uint8Array])[]
+/** For an encrypted list, the arguments are its pages and its `store/` record. */
 type Damage = (journal: Records, nodes: Records) => readonly KeyChange[]
 
 const isKept = ({ client: { status } }: NodeTab): boolean =>
@@ -45,13 +47,13 @@ interface DamagedList {
   readonly changes: readonly KeyChange[]
 }
 
-async function damagedList(damage: Damage): Promise<DamagedList> {
+async function damagedList(damage: Damage, kind: KeepKind = 'readable'): Promise<DamagedList> {
   const keep = newFolder()
   const first = await startServer({ port: 0, host: 'localhost', keep })
   const { port } = first
   const [stale, author] = [new NodeBrowser(port), new NodeBrowser(port)]
   const secret = await stale.createList('Tent')
-  const creator = await stale.open(secret)
+  const creator = await stale.open(secret, kind)
   expect(await creator.keep(true)).toBeNull()
   await creator.until(isKept)
   creator.close()
@@ -61,7 +63,10 @@ async function damagedList(damage: Damage): Promise<DamagedList> {
   tab.close()
   await first.close()
   const changes = await inFolder(keep, async (storage) => {
-    const made = damage(await under(storage, 'journal/'), await under(storage, 'node/'))
+    const made =
+      kind === 'readable'
+        ? damage(await under(storage, 'journal/'), await under(storage, 'node/'))
+        : damage(await under(storage, 'record/'), await under(storage, 'store/'))
     await storage.write(made)
     return made
   })
@@ -108,13 +113,63 @@ describe.concurrent('Repair of a damaged kept list', () => {
     expect(await inFolder(list.keep, (storage) => storage.get(list.changes[0]!.key))).toBeDefined()
   })
 
-  test('K20: after a repair from a stale tab, a tab with a newer copy merges its edits back in', async () => {
-    const list = await damagedList((journal) => [corrupt(journal[0]!)])
-    const stale = await list.stale.open(list.secret)
-    expect(await stale.add('Stove')).toMatchObject({ ok: true })
-    const author = await list.author.open(list.secret)
-    await stale.until(({ items }) => items.length === 4)
-    for (const tab of [stale, author]) tab.close()
-    expect(stale.items.toSorted()).toEqual(['Lamp', 'Rope', 'Stove', 'Tent'])
+  test.each(KEEP_KINDS)(
+    'K20: after a repair from a stale tab, a tab with a newer copy merges its edits back in (%s)',
+    async (kind) => {
+      const list = await damagedList(kind === 'readable' ? (journal) => [corrupt(journal[0]!)] : inRecord(1), kind)
+      const stale = await list.stale.open(list.secret)
+      expect(await stale.add('Stove')).toMatchObject({ ok: true })
+      const author = await list.author.open(list.secret)
+      await stale.until(({ items }) => items.length === 4)
+      for (const tab of [stale, author]) tab.close()
+      expect(stale.items.toSorted()).toEqual(['Lamp', 'Rope', 'Stove', 'Tent'])
+    },
+  )
+})
+
+/** Flips a bit in the log's record with this index, which may be negative. */
+const inRecord =
+  (index: number): Damage =>
+  (pages) => {
+    const log = Buffer.concat(pages.map(([, page]) => page))
+    const starts: number[] = []
+    for (let at = 0; at < log.length; at += 4 + log.readUint32BE(at)) starts.push(at)
+    const at = starts.at(index)! + 10
+    const [key, page] = pages[Math.floor(at / PAGE_BYTES)]!
+    return [put(key, flipped(Buffer.from(page), at % PAGE_BYTES))]
+  }
+
+describe.concurrent('Repair of a damaged encrypted list', () => {
+  test.each([1, -3])("K46: a log whose record %i is damaged is repaired from a tab's copy", async (index) => {
+    const list = await damagedList(inRecord(index), 'encrypted')
+    const tab = await list.author.open(list.secret)
+    expect(await tab.add('Stove')).toMatchObject({ ok: true })
+    await tab.until(() => isKept(tab) && tab.items.length === 4 && !tab.client.isSwitching)
+    tab.close()
+    await expectOnServer(list, ['Tent', 'Lamp', 'Rope', 'Stove'])
+  })
+
+  test.each<readonly [string, Damage]>([
+    ['has a damaged checkpoint', inRecord(0)],
+    ['is missing', (pages) => pages.map(remove)],
+  ])('K46: a log that %s counts as lost, and a tab with a copy can keep the list again', async (_, damage) => {
+    const list = await damagedList(damage, 'encrypted')
+    const tab = await list.author.open(list.secret, 'encrypted')
+    await tab.until(({ holder }) => holder.problem === 'unreadable')
+    expect([await tab.keep(false), await tab.keep(true)]).toEqual([null, null])
+    await tab.until(({ client }) => client.canForceNewCluster)
+    expect(await tab.client.forceNewCluster()).toBe(true)
+    await tab.until(isKept)
+    tab.close()
+    await expectOnServer(list, ['Tent', 'Lamp', 'Rope'])
+  })
+
+  test('K31: a list whose token hash is damaged is reported, and the next Keep brings its log back', async () => {
+    const list = await damagedList((_, [record]) => [corrupt(record!)], 'encrypted')
+    const tab = await list.stale.open(list.secret, 'encrypted')
+    expect(await tab.keep(true)).toBeNull()
+    await tab.until(({ items }) => items.length === 3)
+    tab.close()
+    expect(list.events).toEqual(expect.arrayContaining(['damaged-list', 'resolved']))
   })
 })

@@ -1,10 +1,11 @@
 import { test } from 'vitest'
+import { KEEP_KINDS } from '../support/node-tab.ts'
 import { expectEditsSurviveKills } from './keeper-killed.ts'
 
-test(
-  "K10: no agreed edit is lost or duplicated when the keeper's process is killed five times",
+test.each(KEEP_KINDS)(
+  'K10: no agreed edit is lost or duplicated when the server is killed five times (%s)',
   { timeout: 180_000 },
-  async () => {
-    await expectEditsSurviveKills({ kills: 5, edits: 200 })
+  async (kind) => {
+    await expectEditsSurviveKills({ kind, kills: 5, edits: 200 })
   },
 )

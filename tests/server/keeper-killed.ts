@@ -4,14 +4,16 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished } from 'vitest'
-import { NodeBrowser } from '../support/node-tab.ts'
+import { NodeBrowser, type KeepKind } from '../support/node-tab.ts'
 import { emptyPage, spawnServer } from '../support/site.ts'
 
 /** Expects that the server ends up with each edit exactly once. */
 export async function expectEditsSurviveKills({
+  kind,
   kills,
   edits,
 }: {
+  readonly kind: KeepKind
   readonly kills: number
   readonly edits: number
 }): Promise<void> {
@@ -23,7 +25,7 @@ export async function expectEditsSurviveKills({
   onTestFinished(() => void child.kill('SIGKILL'))
   const browser = new NodeBrowser(port)
   const secret = await browser.createList()
-  const tab = await browser.open(secret)
+  const tab = await browser.open(secret, kind)
   expect(await tab.keep(true)).toBeNull()
   await tab.until(({ client: { status } }) => status.leader !== null && status.leader !== status.id)
   const added: Promise<unknown>[] = []

@@ -11,7 +11,8 @@ import { Problems } from '../../server/problems.ts'
 import { startServer, type RunningServer, type ServerOptions } from '../../server/server.ts'
 import { systemClock } from '../../shared/adapters/clock.ts'
 import { FINAL_STOP } from '../../shared/keeper/decision.ts'
-import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
+import { markerId } from '../../shared/wire/link-marker.ts'
+import { KEEP_KINDS, NodeBrowser, type KeepKind, type NodeTab } from '../support/node-tab.ts'
 
 const ITEM = 'Quince-jelly'
 const PATIENTLY = { timeout: 20_000 }
@@ -28,8 +29,8 @@ async function start(options: Partial<ServerOptions>): Promise<RunningServer> {
   return server
 }
 
-async function open(browser: NodeBrowser, secret: string): Promise<NodeTab> {
-  const tab = await browser.open(secret)
+async function open(browser: NodeBrowser, secret: string, kind?: KeepKind): Promise<NodeTab> {
+  const tab = await browser.open(secret, kind)
   onTestFinished(() => tab.close())
   return tab
 }
@@ -48,37 +49,46 @@ function contains(folder: string, text: string): boolean {
   return files.some((file) => statSync(file).isFile() && readFileSync(file).includes(text))
 }
 
-test('K22: a keeper erases a replaced list by itself, and after a restart still refuses to keep it and tells newcomers', async () => {
-  const keep = emptyFolder()
-  const server = await start({ keep })
-  const home = new NodeBrowser(server.port)
-  const secret = await home.createList(ITEM)
-  const tab = await open(home, secret)
-  await tab.keep(true)
-  await tab.until(isLedByKeeper)
-  expect(contains(keep, ITEM)).toBe(true)
-  await replace(tab)
-  expect(tab.client.replica.link.replacedBy).toBeDefined()
-  await vi.waitFor(() => expect([contains(keep, ITEM), contains(keep, secret)]).toEqual([false, false]), PATIENTLY)
-  tab.close()
-  await server.close()
+/** A text that the folder contains as long as it has the list. Compression may replace the ends of an id. */
+const traceOf = (kind: KeepKind, secret: string): string => (kind === 'readable' ? ITEM : markerId(secret).slice(4, -4))
 
-  const newcomer = await open(new NodeBrowser((await start({ keep })).port), secret)
-  expect(await newcomer.keep(true)).toBe('not-stored')
-  expect([newcomer.keepStatus, newcomer.items]).toMatchObject([{ keeps: false, decidedAt: FINAL_STOP }, []])
-  // A `NodeTab` ignores the final Stop, so only the saved marker can have told it.
-  expect(newcomer.client.link.isReplaced).toBe(true)
-})
+test.each(KEEP_KINDS)(
+  'K22: a keeper erases a replaced list by itself, and after a restart still refuses to keep it and tells newcomers (%s)',
+  async (kind) => {
+    const keep = emptyFolder()
+    const server = await start({ keep })
+    const home = new NodeBrowser(server.port)
+    const secret = await home.createList(ITEM)
+    const tab = await open(home, secret, kind)
+    await tab.keep(true)
+    await tab.until(isLedByKeeper)
+    expect(contains(keep, traceOf(kind, secret))).toBe(true)
+    await replace(tab)
+    expect(tab.client.replica.link.replacedBy).toBeDefined()
+    await vi.waitFor(
+      () => expect([contains(keep, traceOf(kind, secret)), contains(keep, secret)]).toEqual([false, false]),
+      PATIENTLY,
+    )
+    tab.close()
+    await server.close()
 
-test.each(['old', 'new'])(
-  'K22: a server restored from an earlier backup erases the list once the replacing device has opened the %s link',
-  async (link) => {
+    const newcomer = await open(new NodeBrowser((await start({ keep })).port), secret, kind)
+    expect(await newcomer.keep(true)).toBe('not-stored')
+    expect([newcomer.keepStatus, newcomer.items]).toMatchObject([{ keeps: false, decidedAt: FINAL_STOP }, []])
+    // A `NodeTab` ignores the final Stop, so only the saved marker can have told it.
+    expect(newcomer.client.link.isReplaced).toBe(true)
+  },
+)
+
+test.each(KEEP_KINDS.flatMap((kind) => ['old', 'new'].map((link) => [kind, link] as const)))(
+  'K22: a server restored from an earlier backup erases the %s list once the replacing device has opened the %s link',
+  async (kind, link) => {
     const [keep, backup] = [emptyFolder(), emptyFolder()]
     const first = await start({ keep })
     const { port } = first
     const home = new NodeBrowser(port)
     const secret = await home.createList(ITEM)
-    const before = await open(home, secret)
+    const before = await open(home, secret, kind)
     await before.keep(true)
     await before.until(isLedByKeeper)
     before.close()
@@ -86,16 +96,16 @@ test.each(['old', 'new'])(
     cpSync(keep, backup, { recursive: true })
 
     const second = await start({ keep, port })
-    const tab = await open(home, secret)
+    const tab = await open(home, secret, kind)
     expect(await tab.add('Lamp')).toMatchObject({ ok: true })
     const successor = await replace(tab)
     tab.close()
     await second.close()
 
     await start({ keep: backup, port })
-    expect(contains(backup, ITEM)).toBe(true)
+    expect(contains(backup, traceOf(kind, secret))).toBe(true)
     const visitor = await open(home, link === 'old' ? secret : successor)
-    await vi.waitFor(() => expect(contains(backup, ITEM)).toBe(false), PATIENTLY)
+    await vi.waitFor(() => expect(contains(backup, traceOf(kind, secret))).toBe(false), PATIENTLY)
     visitor.close()
     const newcomer = await open(new NodeBrowser(port), secret)
     await vi.waitFor(() => expect(newcomer.keepStatus.decidedAt).toBe(FINAL_STOP), PATIENTLY)
@@ -103,18 +113,21 @@ test.each(['old', 'new'])(
   },
 )
 
-test('K22: a full server keeps the new list in place of the old one, even if its keeper has not noticed the replacement', async () => {
-  const { port } = await start({ keep: emptyFolder(), keeperLimits: { lists: 1 } })
-  const home = new NodeBrowser(port)
-  const [old, secret] = [await home.createList(ITEM), await home.createList(ITEM)]
-  const [oldTab, tab] = [await open(home, old), await open(home, secret)]
-  await oldTab.keep(true)
-  await oldTab.until(isLedByKeeper)
-  expect(await tab.keep(true)).toBe('too-many-lists')
-  expect(await tab.keep(true, secret, old)).toBeNull()
-  await tab.until(isLedByKeeper)
-  expect(oldTab.keepStatus).toEqual({ keeps: false, decidedAt: FINAL_STOP })
-})
+test.each(KEEP_KINDS.flatMap((kind) => KEEP_KINDS.map((oldKind) => [kind, oldKind] as const)))(
+  'K22: a full server keeps the new %s list in place of the old %s one, even if its keeper has not noticed the replacement',
+  async (kind, oldKind) => {
+    const { port } = await start({ keep: emptyFolder(), keeperLimits: { lists: 1 } })
+    const home = new NodeBrowser(port)
+    const [old, secret] = [await home.createList(ITEM), await home.createList(ITEM)]
+    const [oldTab, tab] = [await open(home, old, oldKind), await open(home, secret, kind)]
+    await oldTab.keep(true)
+    await oldTab.until(isLedByKeeper)
+    expect(await tab.keep(true)).toBe('too-many-lists')
+    expect(await tab.keep(true, secret, old)).toBeNull()
+    await tab.until(isLedByKeeper)
+    expect(oldTab.keepStatus).toEqual({ keeps: false, store: { keeps: false }, decidedAt: FINAL_STOP })
+  },
+)
 
 /** Runs `flotilla keep` in this process. */
 function keepRemotely(
