@@ -49,6 +49,8 @@ export class KeeperControl {
   /** The ids that the server has named as the encrypted keeper. A keeper may stay connected after its hold. */
   #encryptedKeepers: readonly string[] = []
   #hasReadableKeeper = false
+  /** True until a new encrypted keeper leads alone. If this page closed earlier, other devices might wait for it. */
+  #isKeeperNew = false
 
   constructor(options: KeeperControlOptions) {
     this.#options = options
@@ -69,6 +71,7 @@ export class KeeperControl {
   observe(): void {
     const { server, client, memory } = this.#options
     const { keeps, store } = server.keepStatus
+    this.#isKeeperNew ||= store?.keeps === false
     const connected = client.status.peers.map(({ tab }) => tab).filter(isKeeper)
     const earlier = this.#encryptedKeepers.filter((id) => id !== store?.keeper).slice(-KEEPER_IDS_MAX)
     this.#encryptedKeepers = earlier.concat(store?.keeper ?? [])
@@ -158,7 +161,10 @@ export class KeeperControl {
     // other has left. An encrypted keeper votes alone (K45).
     const leader = tabs.find(({ device, role }) => device === 'server' && role === 'leader')
     const voters = tabs.filter(({ voter }) => voter).length
-    if (store?.keeps === true && voters === 1 && this.#keepers.some(({ voter }) => voter)) return 'on'
+    if (store?.keeps === true && voters === 1 && this.#keepers.some(({ voter }) => voter)) {
+      this.#isKeeperNew &&= leader === undefined
+      return this.#isKeeperNew ? 'coming' : 'on'
+    }
     return leader !== undefined && leader.id !== store?.keeper && voters !== 2 ? 'on' : 'coming'
   }
 
@@ -167,7 +173,7 @@ export class KeeperControl {
     const { decidedAt, store } = server.keepStatus
     const { logState } = this
     if (logState === 'starting') {
-      return !hasList || (this.#keepers.length > 0 && !requests.isRecovering) ? 'on' : 'coming'
+      return !hasList || (this.#keepers.length > 0 && !this.#isKeeperNew) ? 'on' : 'coming'
     }
     // An unreadable log counts as a lost list (K46).
     if (store?.keeps === true && logState !== 'unreadable') return 'away'

@@ -133,3 +133,11 @@ test('the page promises no privacy for a link that the server kept readable befo
   shown(phone)
   expect(copy.privacy).toEqual({ isEncrypted: true, isLinkKnown: true })
 })
+
+test('a new encrypted keeper is coming until it has led, and stays on through later elections', () => {
+  const { server, shown } = pageWith({ keeps: false, store: { keeps: false } })
+  shown(phone)
+  server.keepStatus = HELD
+  const roles = ['candidate', 'leader', 'candidate']
+  expect(roles.map((role) => shown(phone, { ...encrypted, role }))).toEqual(['coming', 'on', 'on'])
+})
