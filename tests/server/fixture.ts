@@ -13,7 +13,7 @@ export interface TestSocket {
   /** Everything that the server has sent, in order. */
   readonly received: readonly unknown[]
   /** Emits an event and resolves to the server's acknowledgement. */
-  ask(event: string, ...args: readonly unknown[]): Promise<unknown>
+  ask(this: void, event: string, ...args: readonly unknown[]): Promise<unknown>
   /** Resolves to the first matching event, whether already received or still to come. */
   until(matches: (said: readonly unknown[]) => boolean): Promise<unknown>
 }

@@ -215,6 +215,19 @@ describe.concurrent('Keeper, readable only', () => {
   )
 })
 
+test.concurrent('K40: when both active tabs of an encrypted list close at once, a new tab edits it alone', async () => {
+  const { port } = await start()
+  const { secret, tab } = await createKeptList('encrypted', port, 'Tent')
+  const other = await new NodeBrowser(port).open(secret)
+  await other.until(({ client }) => client.status.members.length === 3)
+  await other.add('Lamp')
+  for (const one of [tab, other]) one.close()
+  const next = await new NodeBrowser(port).open(secret)
+  expect(await next.add('Rope')).toMatchObject({ ok: true })
+  expect(next.items.toSorted()).toEqual(['Lamp', 'Rope', 'Tent'])
+  next.close()
+})
+
 // Runs after the concurrent tests, because its mock breaks the database of every server in this process.
 test.each(KEEP_KINDS)(
   'K10: a keeper with a full disk logs the failure and closes the %s list, so its tab can force a new cluster',

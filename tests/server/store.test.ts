@@ -27,8 +27,9 @@ describe('Access to an encrypted list', () => {
     const server = await serve()
     const own = await holder(server)
     const [other, token] = [await storeSocket(server, own.secret), randomToken()]
-    for (const ask of [other.acquire, other.keep, other.stop])
+    for (const ask of [other.acquire, other.keep, other.stop]) {
       expect(await ask({ token })).toEqual(refused('malformed'))
+    }
     expect(await other.send({ type: 'read', offset: 0 })).toEqual(refused('fenced'))
     await (await storeSocket(server)).keep({ replaces: { room: own.room, token } })
     expect(await own.send(part('!'))).toEqual(OK)
@@ -168,8 +169,9 @@ describe('Limits of encrypted lists', () => {
     expect(await ask('keep', { secret, on: true })).toEqual(OK)
     expect([await first.send(part('!')), await second.send(part('!'))]).toEqual([OK, refused('fenced')])
     const metrics = await (await fetch(`http://localhost:${server.port}/metrics`)).text()
-    for (const line of ['kept_lists 4', 'kept_lists_open 2', '"too-many-open-lists"} 2'])
+    for (const line of ['kept_lists 4', 'kept_lists_open 2', '"too-many-open-lists"} 2']) {
       expect(metrics).toContain(line)
+    }
   })
 
   test('K30: a nearly full disk refuses new lists and grants, until there is space again', async () => {
