@@ -14,8 +14,8 @@ export async function runSeeds(
 ): Promise<readonly Recovery.RecoveryResult[]> {
   const { runRecoverySeed } = await buildWithMutant<typeof Recovery>(ENTRY)
   const results: Recovery.RecoveryResult[] = []
-  for (let seed = first; seed < first + count; seed++)
-    results.push(await runRecoverySeed({ seed, fixed: isEncrypted ? { isEncrypted } : {} }))
+  const fixed = isEncrypted ? { isEncrypted } : {}
+  for (let seed = first; seed < first + count; seed++) results.push(await runRecoverySeed({ seed, fixed }))
   return results
 }
 

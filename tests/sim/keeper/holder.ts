@@ -51,9 +51,10 @@ export class SimHolder {
     this.#server = server
     this.#prng = environment.simulation.prng('holder')
     this.#hop = this.#prng.pick([10, 25, 50, 50, 150])
-    // The profile's settings make the keeper compact even in a short run.
-    const { settings, snapshotAfter } = this.#prng.pick([ENCRYPTED_TUNING, environment.profile])
-    server.machine.tabs[0]!.tuning = { ...ENCRYPTED_TUNING, settings, snapshotAfter }
+    // The profile makes the keeper compact even in a short run. Its tiny chunks would take seconds on these links.
+    const compaction = this.#prng.pick([ENCRYPTED_TUNING, environment.profile])
+    const settings = { ...ENCRYPTED_TUNING.settings, logTail: compaction.settings.logTail }
+    server.machine.tabs[0]!.tuning = { ...ENCRYPTED_TUNING, settings, snapshotAfter: compaction.snapshotAfter }
     environment.simulation.after(0, () => this.#tick())
   }
 
