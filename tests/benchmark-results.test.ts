@@ -94,6 +94,11 @@ test.each<[string, Figures, readonly string[]]>([
   expect(lines).toEqual(expected.map((text) => expect.stringContaining(text)))
 })
 
+test('the comparison with stored figures skips those that a run of only some cases lacks', () => {
+  const stored = readResults()
+  expect(regressions(stored, { ...stored, latency: measured({}) })).toEqual([])
+})
+
 test('a run with fewer closings or a shorter log is not stored', () => {
   expect(isStored('crashes', readOptions(['--closings=2']))).toBe(false)
   expect(isStored('join', readOptions(['--entries=6000']))).toBe(false)

@@ -3,6 +3,8 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { BrowserContext } from 'playwright-core'
+import type { Machine } from '../support/browser.ts'
+import { freezeMachine, thawMachine } from '../support/kill.ts'
 import { serveKeeper, type SiteProcess } from '../support/site.ts'
 import { startDelayedBrowser } from './delayed-browser.ts'
 import { DelayedNetwork, LOOPBACK } from './delayed-network.ts'
@@ -22,6 +24,7 @@ export class Testbed {
   #server!: SiteProcess
   /** The ports of the seats pages and of the server that each one uses. They are started on first use. */
   #seatsPorts: Promise<Readonly<Record<SeatsKind | 'pages', number>>> | null = null
+  readonly #machines = new Map<BrowserContext, Machine>()
   readonly #cleanups: (() => unknown)[] = []
 
   constructor(options: Options) {
@@ -35,6 +38,7 @@ export class Testbed {
     const startBrowser = async (): Promise<BrowserContext> => {
       const machine = await startDelayedBrowser(this.network)
       this.#cleanups.push(() => machine.discard())
+      this.#machines.set(machine.context, machine)
       return machine.context
     }
     this.browsers = [await startBrowser(), await startBrowser(), await startBrowser()]
@@ -71,6 +75,13 @@ export class Testbed {
     } finally {
       this.network.roundTrip = before
     }
+  }
+
+  /** Runs `work` while all processes of this browser are stopped. Its connections stay open. */
+  async whileFrozen<T>(browser: BrowserContext, work: () => Promise<T>): Promise<T> {
+    const machine = this.#machines.get(browser)!
+    freezeMachine(machine)
+    return work().finally(() => thawMachine(machine))
   }
 
   /** Measures as often as `--samples` says. */

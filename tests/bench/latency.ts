@@ -2,32 +2,31 @@
  * Waiting times on a network with delay. y-webrtc and y-websocket are measured in the same browsers, through the same
  * delay.
  */
-import type { BrowserContext, Page } from 'playwright-core'
+import type { Page } from 'playwright-core'
 import { LIMITS } from '../../shared/limits.ts'
-import { enableKeeper } from '../support/enable-keeper.ts'
-import type { Tab } from '../support/tab.ts'
 import { startDelayedBrowser } from './delayed-browser.ts'
-import { oneByOne, type EditTimes } from './edits.ts'
 import { p50, round } from './figures.ts'
 import type { Figures } from './figures.ts'
+import { encryptedEdit, encryptedLink, encryptedTakeover } from './latency-encrypted.ts'
+import {
+  EDITS,
+  ITEMS,
+  SETTLE_MS,
+  editFigures,
+  filledList,
+  firstVisitFigures,
+  keptList,
+  openingFigures,
+  timelineFigures,
+  visit,
+} from './latency-lists.ts'
 import { Testbed, type SeatsKind } from './latency-testbed.ts'
 import type { LatencyCase, Options } from './options.ts'
 import { takeSeats, timeUntilSeen, untilSeen } from './seats-site.ts'
 import { addItems, closeTabs, createList, leaderFirst, openCluster, openTab, pause, untilVoters } from './tabs.ts'
 import { openRecorded, stepsOf } from './timeline.ts'
 
-const ITEMS = 100
 const MANY_ITEMS = LIMITS.items - ITEMS
-const EDITS = 25
-/** Not a multiple of the heartbeat interval, so that edits fall on all its phases. */
-const EDIT_GAP_MS = 87
-/** Lets the tabs finish connecting, saving and rendering before a measurement. */
-const SETTLE_MS = 1_000
-/** Round trips in sequence are the slope of the waiting time between the given round trip and this multiple of it. */
-const SLOW_FACTOR = 3
-
-/** The steps of each sample of an opening. */
-type Openings = readonly Figures[]
 
 const CASES: Readonly<Record<LatencyCase, (testbed: Testbed) => Promise<Figures>>> = {
   room,
@@ -42,6 +41,9 @@ const CASES: Readonly<Record<LatencyCase, (testbed: Testbed) => Promise<Figures>
   reopen,
   edit,
   'keeper-edit': keeperEdit,
+  'encrypted-link': encryptedLink,
+  'encrypted-edit': encryptedEdit,
+  'encrypted-takeover': encryptedTakeover,
 }
 
 export async function latency(options: Options): Promise<Figures> {
@@ -143,7 +145,7 @@ async function visitOpenList(testbed: Testbed, items: number, roundTrip: number)
 async function keeperLink(testbed: Testbed): Promise<Figures> {
   const hashes: string[] = []
   for (let k = 0; k < 2 * testbed.options.samples; k++) {
-    const holder = await keptList(testbed)
+    const holder = await keptList(testbed, 'readable')
     hashes.push(new URL(holder.url()).hash)
     await holder.close()
   }
@@ -199,7 +201,7 @@ async function edit(testbed: Testbed): Promise<Figures> {
 
 /** Two browsers and the keeper vote, and the keeper leads. */
 async function keeperEdit(testbed: Testbed): Promise<Figures> {
-  const one = await keptList(testbed)
+  const one = await keptList(testbed, 'readable')
   const other = await openTab(testbed.browsers[1], one.url())
   // Beside a keeper, only tabs that are in use have a vote.
   const use = setInterval(
@@ -221,89 +223,4 @@ async function keeperEdit(testbed: Testbed): Promise<Figures> {
     latency_edit_y_websocket_ms: round(theirs, 1),
     latency_keeper_edit_over_y_websocket: round(ours['latency_keeper_edit_ms']! / theirs),
   }
-}
-
-function filledList(testbed: Testbed, items: number): Promise<Page> {
-  return testbed.withRoundTrip(0, async () => {
-    const page = await createList(testbed.browsers[0], testbed.homeOrigin)
-    await addItems(page, items)
-    return page
-  })
-}
-
-async function keptList(testbed: Testbed): Promise<Page> {
-  const page = await filledList(testbed, ITEMS)
-  await testbed.withRoundTrip(0, async () => {
-    await enableKeeper({ page } as Tab)
-    const isFollowing = (): boolean =>
-      window.flotilla.status()!.role !== 'leader' && window.flotilla.status()!.leader !== null
-    await page.waitForFunction(isFollowing, null, { polling: 50 })
-  })
-  return page
-}
-
-/** Opens a list, waits until this tab's first edit is agreed, and closes it. */
-async function visit(context: BrowserContext, url: string, items: number): Promise<Figures> {
-  const page = await openRecorded(context, url, items)
-  await page.waitForFunction(() => 'agreed' in window.steps, null, { polling: 100, timeout: 60_000 })
-  return stepsOf(page).finally(() => page.close())
-}
-
-async function firstVisitFigures(
-  testbed: Testbed,
-  name: string,
-  visitAt: (roundTrip: number) => Promise<Figures>,
-): Promise<Figures> {
-  const { roundTrip } = testbed.options
-  const openings = await testbed.sample(() => visitAt(roundTrip))
-  const figures = openingFigures(testbed, name, openings)
-  if (roundTrip === 0) return figures
-  const slow = await testbed.sample(() => visitAt(SLOW_FACTOR * roundTrip))
-  const trips = (medianOf(slow, 'editable') - medianOf(openings, 'editable')) / ((SLOW_FACTOR - 1) * roundTrip)
-  return { ...figures, [`latency_${name}_trips`]: round(trips, 1) }
-}
-
-function openingFigures(testbed: Testbed, name: string, openings: Openings): Figures {
-  return {
-    [`latency_${name}_ms`]: medianOf(openings, 'editable'),
-    [`latency_${name}_agreed_ms`]: medianOf(openings, 'agreed'),
-    ...timelineFigures(testbed, name, openings),
-  }
-}
-
-function timelineFigures({ options }: Testbed, name: string, openings: Openings): Figures {
-  const steps = options.timeline ? Object.keys(openings[0]!) : []
-  return Object.fromEntries(steps.map((step) => [`latency_${name}_step_${step}_ms`, medianOf(openings, step)]))
-}
-
-function medianOf(openings: Openings, step: string): number {
-  return round(p50(openings.flatMap((steps) => steps[step] ?? [])), 0)
-}
-
-async function editFigures({ options }: Testbed, name: string, from: Page, to: Page): Promise<Figures> {
-  const times: EditTimes = { agreed: [], seen: [] }
-  const rows = await to.evaluateHandle(recordRows)
-  const starts = await oneByOne(from, to, { count: EDITS, gap: EDIT_GAP_MS }, times)
-  await to.waitForFunction(([shown, ids]) => ids.every((id) => shown.has(id)), [rows, [...starts.keys()]] as const, {
-    polling: 50,
-  })
-  const shownAt = new Map(await rows.evaluate((shown) => [...shown]))
-  return {
-    [`latency_${name}_ms`]: round(p50(times.seen), 1),
-    [`latency_${name}_shown_ms`]: round(p50([...starts].map(([id, start]) => shownAt.get(id)! - start)), 1),
-    [`latency_${name}_own_ms`]: round(p50(times.agreed), 1),
-    ...(options.roundTrip > 0 && { [`latency_${name}_trips`]: round(p50(times.seen) / options.roundTrip) }),
-  }
-}
-
-/** Runs in a page. Returns a map that receives the time at which each item's row is first in the DOM. */
-function recordRows(): Map<string, number> {
-  const shownAt = new Map<string, number>()
-  new MutationObserver(() => {
-    const now = performance.timeOrigin + performance.now()
-    for (const { dataset } of document.querySelectorAll<HTMLElement>('[data-item]')) {
-      if (!shownAt.has(dataset['item']!)) shownAt.set(dataset['item']!, now)
-    }
-  }).observe(document.body, { subtree: true, childList: true })
-  return shownAt
 }

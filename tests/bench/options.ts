@@ -27,7 +27,18 @@ export type Part = (typeof PARTS)[number]
 /** `oversized` needs a build of its own, and measures a list that no user can have. */
 export const DEFAULT_PARTS: readonly Part[] = PARTS.filter((part) => part !== 'oversized')
 
-const LATENCY_CASES = ['room', 'link', 'long-link', 'keeper-link', 'reopen', 'edit', 'keeper-edit'] as const
+const LATENCY_CASES = [
+  'room',
+  'link',
+  'long-link',
+  'keeper-link',
+  'reopen',
+  'edit',
+  'keeper-edit',
+  'encrypted-link',
+  'encrypted-edit',
+  'encrypted-takeover',
+] as const
 export type LatencyCase = (typeof LATENCY_CASES)[number]
 
 export const DEFAULT_ROUND_TRIP_MS = 100

@@ -1,19 +1,25 @@
 /** Finds the published figures that have become worse. */
 import type { Results } from './results.ts'
 import { allRows, type TableRow } from './table-rows.ts'
-import { comparisonOf, format, lookupIn } from './tables.ts'
+import { comparisonOf, figuresIn, format } from './tables.ts'
 
 const TOLERATED_FACTOR = 1.2
 
 /** A line for each row that is more than a fifth worse in `after`. */
 export function regressions(before: Results, after: Results): readonly string[] {
-  const oldRows = allRows(lookupIn(before))
-  return allRows(lookupIn(after)).flatMap((row, k) => {
+  const oldRows = rowsOf(before)
+  return rowsOf(after).flatMap((row, k) => {
     const old = oldRows[k]!
     return costOf(row) > TOLERATED_FACTOR * costOf(old)
       ? [`${row.measurement}: ${valuesOf(row)}, was ${valuesOf(old)}`]
       : []
   })
+}
+
+/** Figures may be missing, because a row is new or only some cases have run. */
+function rowsOf(results: Results): readonly TableRow[] {
+  const figures = figuresIn(results)
+  return allRows((figure) => figures.get(figure) ?? Number.NaN)
 }
 
 /** Relative to the row's comparison, if it has one, because a slower machine affects both. */

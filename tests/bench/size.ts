@@ -13,6 +13,7 @@ export function downloadSizes(dist: string): Figures {
   return {
     front_gzip_kb: frontSize(dist),
     page_gzip_kb: pageSize(dist),
+    keeper_gzip_kb: keeperSize(dist),
     room_gzip_kb: librarySize(readFileSync(join(dist, 'room.js'), 'utf8')),
   }
 }

@@ -89,6 +89,42 @@ export function rowsWithDelay(at: FigureLookup): readonly TableRow[] {
         ...README,
       },
     ),
+    ...encryptedRows(at),
+  ]
+}
+
+function encryptedRows(at: FigureLookup): readonly TableRow[] {
+  const { row, versus } = buildersFor(at)
+  const edit = (measurement: string, name: string, details: Details): TableRow =>
+    row(measurement, `latency_encrypted_${name}_edit_ms`, 'ms', {
+      relative: [at(`latency_encrypted_${name}_edit_trips`), 'R'],
+      ...details,
+    })
+  const opening = (measurement: string, name: string): TableRow =>
+    versus(
+      measurement,
+      `latency_encrypted_${name}_agreed_ms`,
+      'ms',
+      ['kept readable', `latency_readable_${name}_agreed_ms`],
+      atMost(1.3),
+    )
+  const yWebsocket: Details = { comparison: ['y-websocket', at('latency_edit_y_websocket_ms')] }
+  return [
+    edit("A lone user's edit is agreed in a list that the server keeps encrypted", 'lone', {
+      comparison: ['kept readable', at('latency_readable_lone_edit_ms')],
+      ...atMost(1.3),
+      ...README,
+    }),
+    opening('A first visit to an encrypted list, until an edit is agreed', 'link'),
+    opening('A second visit to an encrypted list, until an edit is agreed', 'return'),
+    edit('An edit by the tab that runs the encrypted keeper is agreed in another tab', 'holder', yWebsocket),
+    edit("The other tab's edit is agreed in the first", 'other', yWebsocket),
+    row(
+      "The other tab's edit is agreed after the first one freezes",
+      'latency_encrypted_takeover_ms',
+      'ms',
+      atMost(3_000),
+    ),
   ]
 }
 
@@ -172,6 +208,8 @@ function resourceRows(at: FigureLookup): readonly TableRow[] {
   return [
     row('The front page', 'front_gzip_kb', 'KiB', atMost(70)),
     row('A first visit to a list', 'page_gzip_kb', 'KiB', atMost(150)),
+    row("The encrypted keeper's code", 'keeper_gzip_kb', 'KiB'),
+    row('Its log of 100 items, at each start', 'latency_encrypted_log_kb', 'KiB'),
     versus('The room library', 'room_gzip_kb', 'KiB', ['Yjs with its providers', 'room_gzip_yjs_kb']),
     versus('Traffic for one room command', 'room_bytes', 'bytes', ['y-webrtc', 'room_bytes_yjs'], atMost(3)),
     versus(

@@ -79,9 +79,13 @@ function verdictOf({ aim, result, relative }: TableRow): string {
   return `${text}: ${isMet ? 'met' : 'missed'}`
 }
 
+export function figuresIn(results: Results): ReadonlyMap<string, number> {
+  return new Map(DEFAULT_PARTS.flatMap((part) => Object.entries(results[part]?.figures ?? {})))
+}
+
 /** A missing figure is NaN while some part has never run. After that it is a mistake in a row, and throws. */
-export function lookupIn(results: Results): FigureLookup {
-  const figures = new Map(DEFAULT_PARTS.flatMap((part) => Object.entries(results[part]?.figures ?? {})))
+function lookupIn(results: Results): FigureLookup {
+  const figures = figuresIn(results)
   const hasAllParts = DEFAULT_PARTS.every((part) => part in results)
   return (figure) => {
     const value = figures.get(figure)

@@ -40,7 +40,14 @@ function recordSteps(items: number): void {
       super(url, protocols)
       reach('socket_created')
       this.addEventListener('open', () => reach('socket_open'))
-      this.addEventListener('message', ({ data }) => String(data).includes('"tabs"') && reach('joined'))
+      this.addEventListener('message', ({ data }) => {
+        if (String(data).includes('"tabs"')) reach(String(data).includes('"size"') ? 'log_granted' : 'joined')
+      })
+    }
+    override send(data: Parameters<WebSocket['send']>[0]): void {
+      if (typeof data === 'string' && data.includes('"acquire"')) reach('log_requested')
+      if (typeof data === 'string' && data.includes('"append"')) reach('log_appended')
+      super.send(data)
     }
   }
   window.RTCPeerConnection = class extends RTCPeerConnection {
