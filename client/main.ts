@@ -44,6 +44,7 @@ const parts: LazyParts = {
   newLists: async () => (await import('./ui/import/NewLists.svelte')).default,
   language: async () => (await import('./ui/components/LanguageSheet.svelte')).default,
   practice: async () => (await import('./visualizer/Practice.svelte')).default,
+  clusterTable: async () => (await import('./ui/cluster/ClusterTable.svelte')).default,
   cluster: async () => (await import('./visualizer/ClusterPanel.svelte')).default,
 }
 
@@ -72,7 +73,7 @@ function prefetchParts(): void {
     parts.language,
     parts.saveAll,
     parts.newLists,
-    () => import('./ui/cluster/ClusterTable.svelte'),
+    parts.clusterTable,
     () => import('./tab/sort-by-text.ts'),
     ...('serviceWorker' in navigator ? [] : [parts.cluster]),
   ]

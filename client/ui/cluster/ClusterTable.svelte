@@ -5,9 +5,9 @@
   import Boat from './Boat.svelte'
   import Flag from './Flag.svelte'
   import { byNumber, hueOf } from '../../flags.ts'
-  import type { Offer, ClusterView, Tab, Action } from '../../view.ts'
+  import type { ClusterView, Tab } from '../../view.ts'
   import Icon from '../components/Icon.svelte'
-  import type { ClusterRowDetails, LazyParts } from '../components/lazy-parts.ts'
+  import type { ClusterRowDetails, ClusterTableProps } from '../components/lazy-parts.ts'
   import Lazy from '../components/Lazy.svelte'
   import UserText from '../components/UserText.svelte'
   import MissingDevicesCard from '../list/MissingDevicesCard.svelte'
@@ -24,18 +24,7 @@
   import { sentences, GENERAL } from '../messages/general.ts'
   import { iceProblemText } from '../messages/ice-problems.ts'
 
-  interface Props extends Record<string, unknown> {
-    clusterView: ClusterView
-    parts: LazyParts
-    whole: boolean
-    /** Set if there is no leader and the user may force a new cluster without the missing devices. */
-    offer: Offer | null
-    onaction: (action: Action) => void
-    ongoon: () => void
-    /** The panel was opened by keyboard, so it takes focus. */
-    byKey: boolean
-  }
-  let { clusterView, parts, whole, offer, onaction, ongoon, byKey }: Props = $props()
+  let { clusterView, parts, whole, offer, onaction, ongoon, byKey }: ClusterTableProps = $props()
 
   /** Attachment that returns focus to the previously focused element when the panel closes. */
   function manageFocus(panel: HTMLElement): () => void {

@@ -11,6 +11,7 @@ import type {
   ListCopy,
   ListScreen,
   NewItem,
+  Offer,
   Person,
   ServerCopy,
   Tab,
@@ -24,6 +25,18 @@ export interface ClusterRowDetails {
   readonly nameOf: (tab: Tab) => string | null
   /** Renders the tail of the tab's log. */
   readonly log: Snippet<[Tab]>
+}
+
+export interface ClusterTableProps extends Record<string, unknown> {
+  readonly clusterView: ClusterView
+  readonly parts: LazyParts
+  readonly whole: boolean
+  /** Set if there is no leader and the user may force a new cluster without the missing devices. */
+  readonly offer: Offer | null
+  readonly onaction: (action: Action) => void
+  readonly ongoon: () => void
+  /** The panel was opened by keyboard, so it takes focus. */
+  readonly byKey: boolean
 }
 
 export interface ClusterProps extends Record<string, unknown> {
@@ -134,6 +147,7 @@ export interface PracticeProps extends Record<string, unknown> {
 }
 
 export interface LazyParts {
+  readonly clusterTable: () => Promise<Component<ClusterTableProps>>
   /** The animated cluster visualizer, which also renders the table. */
   readonly cluster: () => Promise<Component<ClusterProps>>
   readonly sheets: () => Promise<Component<SheetsProps>>

@@ -183,7 +183,6 @@
     return screen.panel && rowOf(document.activeElement) === null ? () => onaction({ do: 'panel', open: false }) : null
   }
 
-  const clusterTable = async () => (await import('../cluster/ClusterTable.svelte')).default
   let isPanelByKey = $state(false)
   const ACTIONS: { readonly [act in PageShortcut]: () => void } = {
     add: () => document.querySelector<HTMLElement>('[data-add]')?.focus(),
@@ -320,7 +319,7 @@
     </main>
     {#if screen.panel}
       <Lazy
-        load={clusterTable}
+        load={parts.clusterTable}
         props={{
           clusterView: view.clusterView,
           parts,

@@ -1,5 +1,6 @@
 <script lang="ts">
   import App from '../../../client/ui/App.svelte'
+  import ClusterTable from '../../../client/ui/cluster/ClusterTable.svelte'
   import ListPage from '../../../client/ui/list/ListPage.svelte'
   import type { Screen, Action } from '../../../client/view.ts'
   import { FakeList } from './fake-list.ts'
@@ -35,6 +36,8 @@
     save,
     moved: never,
     practice: never,
+    // Not loaded on demand, so that a state with an open panel is complete when a test reads it.
+    clusterTable: async () => ClusterTable,
     cluster: () => new Promise<never>(() => {}),
   }
   const onaction = (action: Action) => fake.action(action)
