@@ -119,7 +119,11 @@ test('a holder that exceeds the window is fenced', async () => {
 
 test("a holder's stream uploads a megabyte to a slow disk within the window", async () => {
   const { server, lock, ann, finishWrite } = await heldLog()
-  const stream = new LogStream({ request: (request) => lock.request(ann, request as HolderRequest) }, () => {})
+  const stream = new LogStream(
+    { request: (request) => lock.request(ann, request as HolderRequest) },
+    { now: () => 0 },
+    () => {},
+  )
   stream.append({ bytes: new Uint8Array(2 ** 20), isCheckpoint: true })
   void stream.send(signal('a'))
   await settle()

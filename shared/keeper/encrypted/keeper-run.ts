@@ -37,6 +37,9 @@ export const ENCRYPTED_TUNING = { votesAlone: true, snapshotAfter: 32 * 1024, se
 /** Beyond this many waiting events or requests, signals are dropped. The mesh tolerates that. */
 const BACKLOG_MAX = 2_000
 
+/** How long after its start a keeper may still be waiting for its first peer link, and how often it looks. */
+const FIRST_LINK = { within: 2_000, checkEvery: 50 } as const
+
 export class KeeperRun {
   readonly #ports: KeeperRunPorts
   readonly #onEnd: (end: RunEnd) => void
@@ -47,6 +50,7 @@ export class KeeperRun {
   #events: SignalingEvents | null = null
   #store: EncryptedStore | null = null
   #member: ServedList | null = null
+  #linkDueAt: Millis = 0
   #isFlushDue = false
   #isStopping = false
   #isReleasing = false
@@ -58,7 +62,7 @@ export class KeeperRun {
     this.#onEnd = onEnd
     // Older pages offer no Stop for a remote keeper. Their Stop would send the secret.
     this.#id = newKeeperId(keysOf(ports.secret), ports.randomId(), true)
-    this.#stream = new LogStream(ports.channel, (failure) => this.#end(failure))
+    this.#stream = new LogStream(ports.channel, ports.clock, (failure) => this.#end(failure))
     ports.channel.holder = {
       keeper: this.#id,
       event: (value) => {
@@ -115,6 +119,7 @@ export class KeeperRun {
       onFailure: (reason) => this.#after(0, () => this.release(reason)),
     })
     if (!this.#isActive) return this.#closeMember()
+    this.#linkDueAt = clock.now() + FIRST_LINK.within
     if (this.#isStopping) return this.#handOver()
     if (wasRestored) this.#member.forceWhenPossible()
     this.checkLevel()
@@ -169,6 +174,10 @@ export class KeeperRun {
 
   #handOver(): void {
     this.#isStopping = true
+    // A keeper without peers would conclude that no tab needs its vote.
+    if (this.#member?.client.host.routes.peers.length === 0 && this.#ports.clock.now() < this.#linkDueAt) {
+      return this.#after(FIRST_LINK.checkEvery, () => this.#handOver())
+    }
     void this.#member?.close(STOP_WITHIN).then(() => this.release())
   }
 

@@ -2,6 +2,7 @@
  * A holder's ordered, flow-controlled stream of requests. The first failure ends it, and nothing is retried, so the
  * server carries out a prefix of what was sent (K44).
  */
+import type { Clock, Millis } from '../../host/ports.ts'
 import type { StoreChannel } from '../../mesh/types.ts'
 import { isRecord, readRefusal, type KeepFailure } from '../../signaling.ts'
 import { PART_BYTES, readPart, WINDOW_BYTES, windowCost, type HolderRequest, type LogGrant } from './protocol.ts'
@@ -9,16 +10,30 @@ import type { OutgoingRecord } from './store.ts'
 
 type Reply = Record<string, unknown> | null
 
+const WINDOW_MIN = PART_BYTES + 4 * 1024
+/**
+ * The window holds what the network carries in this time. Pings wait behind it, so a full window on a slow network
+ * would end the socket in every run.
+ */
+const WINDOW_TIME: Millis = 2_000
+
 export class LogStream {
   readonly #channel: Pick<StoreChannel, 'request'>
+  readonly #clock: Pick<Clock, 'now'>
   readonly #onFailure: (failure: KeepFailure) => void
   readonly #queue: { readonly request: HolderRequest; readonly resolve: (reply: Reply) => void }[] = []
   readonly #drainWaiters: (() => void)[] = []
   #inFlight = 0
+  #window = WINDOW_MIN
   #isClosed = false
 
-  constructor(channel: Pick<StoreChannel, 'request'>, onFailure: (failure: KeepFailure) => void) {
+  constructor(
+    channel: Pick<StoreChannel, 'request'>,
+    clock: Pick<Clock, 'now'>,
+    onFailure: (failure: KeepFailure) => void,
+  ) {
     this.#channel = channel
+    this.#clock = clock
     this.#onFailure = onFailure
   }
 
@@ -71,7 +86,7 @@ export class LogStream {
   }
 
   #flush(): void {
-    while (this.#queue.length > 0 && this.#inFlight + windowCost(this.#queue[0]!.request) <= WINDOW_BYTES) {
+    while (this.#queue.length > 0 && this.#inFlight + windowCost(this.#queue[0]!.request) <= this.#window) {
       const { request, resolve } = this.#queue.shift()!
       void this.#request(request).then(resolve)
     }
@@ -80,8 +95,13 @@ export class LogStream {
 
   async #request(request: HolderRequest): Promise<Reply> {
     this.#inFlight += windowCost(request)
+    const [sentAt, carried] = [this.#clock.now(), this.#inFlight]
     const answer = await this.#channel.request(request)
     this.#inFlight -= windowCost(request)
+    // Each burst is measured anew, because a fast download says nothing about the uplink.
+    const isIdle = this.#inFlight === 0 && this.backlog === 0
+    const capacity = isIdle ? 0 : (carried * WINDOW_TIME) / (this.#clock.now() - sentAt)
+    this.#window = Math.min(Math.max(capacity, WINDOW_MIN), WINDOW_BYTES)
     const reply = isRecord(answer) && answer['ok'] === true ? answer : null
     if (reply === null) this.#fail(readRefusal(answer) ?? 'no-reply')
     else this.#flush()

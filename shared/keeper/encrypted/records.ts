@@ -55,7 +55,7 @@ export function decodeLog(key: Uint8Array, log: Uint8Array): DecodedLog | LogPro
     if (packed === null) break
     if (version !== VERSION) return 'newer'
     const changes = unpack(packed, Infinity)
-    if (!changes.ok || !areChanges(changes.value)) break
+    if (!changes.ok || !areChanges(changes.value)) return 'newer'
     records.push({ bytes, changes: changes.value })
     at = end
   }
