@@ -1,5 +1,6 @@
 /** The kinds of simulation, by the flag of `npm run sim` that selects each. */
 import { runCoreSeed } from '../tests/sim/core/run.ts'
+import { runEncryptedSeed } from '../tests/sim/encrypted/run.ts'
 import { runRoomRecoverySeed, type RoomRecoveryResult } from '../tests/sim/room/recovery-run.ts'
 import { runQuorumLossSeed } from '../tests/sim/recovery/run.ts'
 import type { QuorumLossResult } from '../tests/sim/recovery/run.ts'
@@ -18,6 +19,7 @@ export type SimulationKind =
   | 'sections'
   | 'restore'
   | 'restore-encrypted'
+  | 'encrypted'
   | 'rooms'
   | 'links'
 export type AnyResult = RunResult | QuorumLossResult | RoomRecoveryResult | ReplacementResult
@@ -33,5 +35,6 @@ export const runIn: Readonly<
   links: runReplacementSeed,
   restore: runRecoverySeed,
   'restore-encrypted': (options) => runRecoverySeed({ ...options, fixed: { isEncrypted: true } }),
+  encrypted: runEncryptedSeed,
   rooms: runRoomRecoverySeed,
 }

@@ -12,6 +12,7 @@
 //   npm run sim -- --sections ...        the same with headings, conversions, section moves, sorts and clears
 //   npm run sim -- --restore ...         keepers and browsers whose storage is restored, emptied or damaged
 //   npm run sim -- --restore-encrypted   the same with an encrypted keeper, whose log is rolled back or forked
+//   npm run sim -- --encrypted ...       the encrypted keeper's real holder, log and lock, with faulty sockets and disks
 //   npm run sim -- --rooms ...           rooms with forced new clusters and restored or emptied storage
 //   npm run sim -- --links ...           replaced links, with absent devices, an excluded person and a server that restarts
 import { writeFileSync } from 'node:fs'
@@ -40,6 +41,7 @@ const { values } = parseArgs({
     sections: { type: 'boolean', default: false },
     restore: { type: 'boolean', default: false },
     'restore-encrypted': { type: 'boolean', default: false },
+    encrypted: { type: 'boolean', default: false },
     rooms: { type: 'boolean', default: false },
     links: { type: 'boolean', default: false },
     shrink: { type: 'boolean', default: false },
@@ -53,7 +55,7 @@ process.on('unhandledRejection', (error) => {
 })
 
 const kind: SimulationKind =
-  (['bare', 'mesh', 'parted', 'sections', 'restore', 'restore-encrypted', 'rooms', 'links'] as const).find(
+  (['bare', 'mesh', 'parted', 'sections', 'restore', 'restore-encrypted', 'encrypted', 'rooms', 'links'] as const).find(
     (flag) => values[flag],
   ) ?? 'whole'
 if (kind !== 'whole' && (values.record !== undefined || values.shrink)) {

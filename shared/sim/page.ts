@@ -73,6 +73,8 @@ export interface PageOwner {
   readonly oldSettings?: Settings
   readonly network: Pick<SimulationNetwork, 'transport' | 'updateLinks'>
   readonly prng: { readonly clock: Prng; readonly disk: Prng }
+  /** For meshes whose tab ids must prove knowledge of the secret. */
+  newTabId?(): TabId
   /** Called when a record is durable. `place` identifies the node's journal and its browser. */
   landed(place: string, number: number, record: Uint8Array, replaces: boolean): void
   retired(page: SimPage, node: NodeId): void
@@ -121,7 +123,7 @@ export class SimPage implements Endpoint {
     // After a wipe or a move, this profile no longer belongs to the browser.
     const isInUse = (): boolean => home.storage === storage
     this.#owner = owner
-    this.tab = simulation.randomId()
+    this.tab = owner.newTabId?.() ?? simulation.randomId()
     this.name = seat.name
     this.machine = home.index
     this.home = home

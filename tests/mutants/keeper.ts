@@ -4,6 +4,22 @@ import type { Mutant } from './mutant.ts'
 
 const besideKeeper = inFile('keeperVoters')
 
+export const EARLY_GRANT = mutant(
+  'an encrypted log is granted during a write of its previous holder',
+  'ours',
+  inFile('logLock')('await this.#previousClosed', '', '#grant'),
+)
+
+export const EARLY_SIGNAL = mutant(
+  'a signal is forwarded before the encrypted log is durable',
+  'ours',
+  inFile('hold')("if (request.type === 'signal') seat.signal(request.to, request.bytes)", ''),
+  inFile('hold')(
+    'this.#queue.push({ request, reply })',
+    "this.#queue.push({ request, reply }); if (request.type === 'signal') this.#options.seat.signal(request.to, request.bytes)",
+  ),
+)
+
 export const KEEPING: readonly Mutant[] = [
   mutant(
     'beside a keeper, a hidden phone keeps its vote',
@@ -44,5 +60,17 @@ export const KEEPING: readonly Mutant[] = [
     'a keeper counts as stored what the disk has not taken',
     'ours',
     inFile('storage')('batch([...changes], { sync: true })', 'batch([...changes], { sync: false })', '#write'),
+  ),
+  EARLY_GRANT,
+  EARLY_SIGNAL,
+  mutant(
+    'the previous holder of an encrypted log is not fenced',
+    'ours',
+    inFile('logLock')('this.#hold?.fence()', '', '#grant'),
+  ),
+  mutant(
+    'the records of an encrypted log are not chained',
+    'ours',
+    inFile('logRecords')('tagOf(previous)', '[0]', 'associatedData'),
   ),
 ]

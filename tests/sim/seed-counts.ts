@@ -19,6 +19,7 @@ function countsFor(runs: number) {
     kept: share(100, 3),
     counted: share(100, 4),
     recovery: share(40, 3),
+    encrypted: share(4, 15),
     sections: share(133, 3),
     replacement: share(33, 2),
   }

@@ -151,14 +151,15 @@ export class CheckedBrowsers extends Browsers {
 
   protected override load(page: SimPage): void {
     this.#hadOlderBuilds ||= page.seat.isOlder === true
-    const isOnPage = page.home.isKeeper !== true
-    const applied = (command: AppliedCommand): void => {
-      this.truth.applied(command)
-      this.truth.observe(command, replicaOf(page), isOnPage)
-      const list = replicaOf(page)?.agreed
-      if (list !== undefined) this.#failOnSection(this.truth.sections.observe(command, list))
-    }
+    const applied = (command: AppliedCommand): void => this.applied(page, command)
     this.openList(page, (changed) => ListClient.open(page.options, changed, { ...this.goesOn, applied }))
+  }
+
+  protected applied(page: SimPage, command: AppliedCommand): void {
+    this.truth.applied(command)
+    this.truth.observe(command, replicaOf(page), page.home.isKeeper !== true)
+    const list = replicaOf(page)?.agreed
+    if (list !== undefined) this.#failOnSection(this.truth.sections.observe(command, list))
   }
 
   #failOnSection(problem: string | null): void {

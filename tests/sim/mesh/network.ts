@@ -64,9 +64,18 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
     this.#topologyRules = { others: linkedTabs, supportsSparse: () => true }
   }
 
-  transport(endpoint: Endpoint, clock: Clock): Transport {
+  /** Attaches a page to the network, and returns the adapters for its mesh. */
+  attach(endpoint: Endpoint): Pick<MeshOptions, 'openLocalChannel' | 'openChannel' | 'openSignaling'> {
     const meshTab: MeshTab = { endpoint, events: null, near: null, isSignaled: false, lastEventAt: 0 }
     this.#meshTabs.set(endpoint.tab, meshTab)
+    return {
+      openLocalChannel: (events) => this.#openLocalChannel(meshTab, events),
+      openChannel: ({ initiator }, events) => new SimChannel(this, endpoint, initiator, events),
+      openSignaling: (events) => this.#connectSignaling(meshTab, events),
+    }
+  }
+
+  transport(endpoint: Endpoint, clock: Clock): Transport {
     const options: MeshOptions = {
       tab: endpoint.tab,
       clock,
@@ -74,9 +83,7 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
       topologyRules: this.#topologyRules,
       isProven: () => true,
       admits: () => false,
-      openLocalChannel: (events) => this.#openLocalChannel(meshTab, events),
-      openChannel: ({ initiator }, events) => new SimChannel(this, endpoint, initiator, events),
-      openSignaling: (events) => this.#connectSignaling(meshTab, events),
+      ...this.attach(endpoint),
     }
     const leaving = (): void => {
       for (const one of this.channels) {

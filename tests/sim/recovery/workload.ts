@@ -51,7 +51,7 @@ export function edit(
   })
 }
 
-function submit(
+export function submit(
   { truth, simulation }: Browsers,
   page: SimPage,
   client: NonNullable<SimPage['client']>,

@@ -1,0 +1,37 @@
+/** Each mutant removes a rule of the encrypted keeper. The search goes on until the first violation. */
+import { expect, test } from 'vitest'
+import { buildWithMutant } from '../mutants/inject.ts'
+import { EARLY_GRANT, EARLY_SIGNAL } from '../mutants/keeper.ts'
+import { inFile, mutant, type Mutant } from '../mutants/mutant.ts'
+import type * as Run from './encrypted/run.ts'
+
+const SEEDS_MAX = 100
+const keeperRun = inFile('keeperRun')
+const SAFETY = /same state|stale read|one winner|lost silently|no page stops|retired/
+
+const CASES: readonly (Mutant & { readonly invariant: RegExp })[] = [
+  { ...EARLY_GRANT, invariant: /fenced/ },
+  { ...EARLY_SIGNAL, invariant: SAFETY },
+  {
+    ...mutant('K43: a signal leaves the tab before its writes', 'ours', keeperRun('this.#flush()', '', '#connect')),
+    invariant: SAFETY,
+  },
+  {
+    ...mutant(
+      'K45: phones vote beside an encrypted keeper',
+      'ours',
+      keeperRun('votesAlone: true', 'votesAlone: false'),
+    ),
+    invariant: /without a press/,
+  },
+]
+
+test.each(CASES)('$name: the encrypted simulation kills this mutant', async ({ patches, invariant }) => {
+  const { runEncryptedSeed } = await buildWithMutant<typeof Run>('tests/sim/encrypted/run.ts', patches)
+  let violated: string | undefined
+  // Multiples of five have no storage faults, so all invariants apply.
+  for (let k = 1; k <= SEEDS_MAX && violated === undefined; k++) {
+    violated = (await runEncryptedSeed({ seed: 5 * k })).violation?.invariant
+  }
+  expect(violated).toMatch(invariant)
+})

@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest'
+import { buildWithMutant } from '../mutants/inject.ts'
+import type { EncryptedResult } from './encrypted/run.ts'
+import type * as Scenarios from './encrypted/scenarios.ts'
+import { COUNTS } from './seed-counts.ts'
+
+const sim = await buildWithMutant<typeof Scenarios>('tests/sim/encrypted/scenarios.ts')
+
+test('K40 to K48: an encrypted list neither diverges nor loses an edit when holders, sockets and the log fail', async () => {
+  const results: EncryptedResult[] = []
+  for (let seed = 1; seed <= COUNTS.encrypted; seed++) results.push(await sim.runEncryptedSeed({ seed }))
+  const violations = results.flatMap(({ seed, violation }) =>
+    violation === null ? [] : `npm run sim -- --encrypted --seed ${seed}: ${violation.invariant}: ${violation.detail}`,
+  )
+  expect(violations).toEqual([])
+  for (const [what, least] of [
+    ['survivors', 10],
+    ['grants', 3],
+    ['reads', 3],
+    ['restored', 0.3],
+  ] as const) {
+    expect(results.reduce((sum, result) => sum + result[what], 0)).toBeGreaterThan(least * results.length)
+  }
+})
+
+test('a seed of the encrypted simulation has the same trace each time', async () => {
+  const traces: string[][] = [[], []]
+  for (const lines of traces) await sim.runEncryptedSeed({ seed: 1, trace: (line) => lines.push(line) })
+  expect(traces[1]).toEqual(traces[0])
+})
+
+test("K43, K45: a lone phone has its partner's edits, and its own is agreed in one round trip", async () => {
+  const visits = await sim.couple(30)
+  expect(visits).toHaveLength(20)
+  expect(
+    visits.filter(({ firstEdit, nextEdit, missing }) => firstEdit > 3_000 || nextEdit > 110 || missing > 0),
+  ).toEqual([])
+})
+
+test.each([1_000, 25_000])(
+  'K41: another tab continues within 3 s if the holder freezes %i ms after its last use',
+  async (pause) => {
+    expect(await sim.takeover(pause)).toBeLessThan(3_000)
+  },
+)
+
+test('K41: two devices do not displace each other forever if reading the log takes ten seconds', async () => {
+  expect(await sim.slowRead()).toBeLessThanOrEqual(4)
+})
+
+test('a holder uploads a checkpoint over a slow uplink without losing its socket', async () => {
+  expect(await sim.slowCheckpoint()).toBe(1)
+})
+
+test.each(['record version', 'record contents', 'journal version', 'level'] as const)(
+  'K47: a tab releases a log with a newer %s, repairs nothing and does not retry',
+  async (novelty) => {
+    expect(await sim.newerLog(novelty)).toEqual({ problem: 'newer', keeper: null, grants: 2, isIntact: true })
+  },
+)
+
+test('K48: a keeper that is stopped while it starts hands over, so that no cluster is forced', async () => {
+  expect(await sim.stopDuringRead()).toBe(1)
+})

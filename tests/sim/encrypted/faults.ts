@@ -1,0 +1,102 @@
+/** The faults of the encrypted keeper's simulation. `heal` ends those that last. */
+import { encodeLogRecord } from '../../../shared/keeper/encrypted/records.ts'
+import type { Prng } from '../../../shared/sim/prng.ts'
+import { FAST, type EncryptedDeployment } from './deployment.ts'
+import { SimServer, type ServerDisk } from './server.ts'
+import type { EncryptedTab } from './tab.ts'
+
+/** `tab` is the holder, if there is one. */
+export type Fault = (deployment: EncryptedDeployment, tab: EncryptedTab, prng: Prng) => void
+
+/** After these, other devices must continue by themselves. */
+export const HOLDER_FAULTS: Readonly<Record<string, Fault>> = {
+  close: (_, tab) => tab.close(),
+  crash: (_, tab) => tab.crash(),
+  'power loss': (_, { page }) => page.crash(),
+  freeze: (_, { page }) => page.freeze(),
+  'socket reset': (_, { socket }) => socket.reset(),
+  'lost acknowledgements': (deployment, { page }) => void (deployment.routeOf(page.machine).down = 0),
+  'stalled uplink': (deployment, { page }) => void (deployment.routeOf(page.machine).up = 0),
+  offline(deployment, { page: { machine } }) {
+    Object.assign(deployment.routeOf(machine), { up: 0, down: 0 })
+    deployment.directLinks.block((from, to) => (from.machine === machine) !== (to.machine === machine))
+  },
+  'failed write': ({ server }, _, prng) => void (server.nextWrite = prng.pick(['lost', 'stored'])),
+  'slow write and socket reset'({ server, simulation }, { socket }) {
+    const { writeTime } = server
+    server.writeTime = 1_500
+    simulation.after(300, () => {
+      server.writeTime = writeTime
+      socket.reset()
+    })
+  },
+  'killed server': (deployment, _, prng) => restart(deployment, prng),
+}
+
+export const DECISIONS: Readonly<Record<string, Fault>> = {
+  'Stop or Keep'({ server, awake }, _, prng) {
+    if (server.keeps) prng.pick(awake).stop()
+    else prng.pick(awake).keep()
+  },
+  'Stop or Keep without a holder'({ server, awake }, tab, prng) {
+    const other = awake.find((one) => one !== tab) ?? tab
+    if (other === tab) tab.socket.store.holder?.down()
+    else if (prng.chance(0.5)) tab.crash()
+    else tab.page.freeze()
+    if (server.keeps) other.stop()
+    else other.keep()
+  },
+}
+
+export const STORAGE_FAULTS: Readonly<Record<string, Fault>> = {
+  'restored backup': withDisk(({ history }, prng) => prng.pick(history)),
+  'earlier log': withLog(({ history }, prng) => prng.pick(history).records),
+  'first checkpoint': withLog(({ history }) => history.find(({ records }) => records.length > 0)!.records),
+  'truncated log': withLog(({ disk }, prng) => disk.records.slice(0, -1 - prng.below(8))),
+  'missing record': withLog(({ disk: { records } }, prng) => records.toSpliced(prng.below(records.length), 1)),
+  'flipped bit': withLog(({ disk: { records } }, prng) => {
+    const damaged = prng.pick(records)
+    return records.map((one) => {
+      const at = prng.below(one.length)
+      return one === damaged ? one.with(at, one[at]! ^ 1) : one
+    })
+  }),
+  'invented log': withLog(() => [encodeLogRecord(new Uint8Array(32), null, [])]),
+  'two holders'(deployment, { page }, prng) {
+    deployment.corrupt(() => {
+      const fork = new SimServer(deployment, prng.chance(0.5) ? deployment.server.seats : undefined)
+      fork.disk = deployment.server.disk
+      deployment.fork = fork
+      for (const { index } of deployment.browsers) if (index !== page.machine) deployment.routeOf(index).server = fork
+    })
+    for (const other of deployment.loaded) if (other.page.machine !== page.machine) other.socket.reset()
+  },
+}
+
+export function heal(deployment: EncryptedDeployment): void {
+  const { server, fork } = deployment
+  deployment.simulation.trace('run', 'heals')
+  fork?.kill()
+  if (fork !== null) deployment.corrupt(() => (deployment.fork = null))
+  for (const { index } of deployment.browsers) {
+    Object.assign(deployment.routeOf(index), { server, up: FAST, down: FAST })
+  }
+  deployment.directLinks.heal()
+  for (const tab of deployment.loaded) tab.thaw()
+}
+
+function restart({ server, simulation }: EncryptedDeployment, prng: Prng): void {
+  server.kill()
+  simulation.after(prng.between(100, 1_500), () => server.start())
+}
+
+function withDisk(change: (server: SimServer, prng: Prng) => ServerDisk): Fault {
+  return (deployment, _, prng) => {
+    restart(deployment, prng)
+    deployment.corrupt(() => (deployment.server.disk = change(deployment.server, prng)))
+  }
+}
+
+function withLog(change: (server: SimServer, prng: Prng) => ServerDisk['records']): Fault {
+  return withDisk((server, prng) => ({ ...server.disk, records: change(server, prng) }))
+}

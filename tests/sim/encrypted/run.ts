@@ -1,0 +1,94 @@
+/** One run of an encrypted list: a few visits with one fault each, after which every device opens the list. */
+import type { Trace } from '../../../shared/sim/simulation.ts'
+import type { QuorumLossResult } from '../recovery/run.ts'
+import { EncryptedDeployment } from './deployment.ts'
+import { DECISIONS, heal, HOLDER_FAULTS, STORAGE_FAULTS, type Fault } from './faults.ts'
+import { Users, Violated } from './users.ts'
+
+export interface EncryptedResult extends QuorumLossResult {
+  readonly grants: number
+  readonly reads: number
+  readonly presses: number
+}
+
+type Faults = Readonly<Record<string, Fault>>
+
+const VISITS = 3
+/** A seed selects one row, and each visit draws from it. */
+const MIXES: readonly (readonly Faults[])[] = [
+  [HOLDER_FAULTS],
+  [HOLDER_FAULTS, STORAGE_FAULTS, STORAGE_FAULTS],
+  [HOLDER_FAULTS],
+  [HOLDER_FAULTS, DECISIONS, DECISIONS],
+  [STORAGE_FAULTS, DECISIONS],
+]
+
+export async function runEncryptedSeed({
+  seed,
+  trace,
+}: {
+  readonly seed: number
+  readonly trace?: Trace
+}): Promise<EncryptedResult> {
+  const deployment = new EncryptedDeployment(seed, trace)
+  const users = new Users(deployment)
+  const { prng } = users
+  const mix = MIXES[seed % MIXES.length]!
+  deployment.roundTrip = prng.pick([10, 40, 100, 200])
+  deployment.server.writeTime = prng.pick([1, 5, 30])
+  try {
+    const [first] = await users.start(prng.pick([1, 1, 2]))
+    if (prng.chance(0.1)) await users.fill(first!, 30)
+    deployment.newMachine()
+    for (let k = 0; k < VISITS; k++) await visit(users, prng.pick(mix), mix.length === 1)
+    await users.finish()
+  } catch (error) {
+    if (!(error instanceof Violated)) throw error
+  }
+  const { simulation, clusters, unions, borrowed, restored, truth, server, agreement } = deployment
+  const counts = { clusters, unions, borrowed, restored, survivors: truth.required.length, listed: truth.listed }
+  const { violation, steps } = simulation
+  return { seed, violation, steps, ...counts, grants: server.grants, reads: agreement.reads, presses: users.presses }
+}
+
+/** `mustContinue`: every tab that reaches the server must get an edit agreed while the fault lasts. */
+async function visit(users: Users, faults: Faults, mustContinue: boolean): Promise<void> {
+  const { deployment, prng } = users
+  for (const tab of deployment.loaded) if (prng.chance(0.5)) tab.close()
+  await users.wait(prng.between(0, 300))
+  const tabs = prng.pick([1, 2, 2, 3])
+  while (deployment.loaded.length < tabs) await users.open(prng.pick(deployment.browsers))
+  const take = users.contest()
+  await users.wait(prng.pick([300, 3_000, 3_000]), () =>
+    deployment.loaded.every(({ client }) => client.proposals.count === 0),
+  )
+
+  const [name, inject] = prng.pick(Object.entries(faults))
+  const fault = (): void => {
+    const tab = deployment.holder ?? deployment.loaded[0]
+    if (tab === undefined) return
+    deployment.simulation.trace(tab.page.name, `FAULT ${name}`)
+    deployment.simulation.touch()
+    inject(deployment, tab, prng)
+  }
+  deployment.trap = { stage: prng.pick(['sent', 'received', 'durable', 'acknowledged']), fault }
+  take()
+  await work(users)
+  // Without a keeper nothing is appended.
+  if (deployment.trap !== null) deployment.reached(deployment.trap.stage)
+  await work(users)
+
+  const connected = deployment.awake.filter(({ page }) => {
+    const { up, down } = deployment.routeOf(page.machine)
+    return up > 0 && down > 0
+  })
+  if (mustContinue) await users.agree(connected)
+  else await users.wait(prng.between(0, 4_000))
+  heal(deployment)
+  await work(users)
+}
+
+async function work(users: Users): Promise<void> {
+  for (const tab of users.deployment.awake) users.act(tab)
+  await users.wait(users.prng.between(50, 400))
+}

@@ -1,0 +1,229 @@
+/** A signaling server with one room. It runs the real `LogLock`. Its disk, its seats, Keep and Stop are modelled. */
+import type { OpenLog } from '../../../server/keeper/encrypted/hold.ts'
+import { LogLock } from '../../../server/keeper/encrypted/log-lock.ts'
+import type { StoreClient, VirtualPeerSlot } from '../../../server/signaling/virtual-peers.ts'
+import type { Millis, TabId } from '../../../shared/host/ports.ts'
+import { decideOn, type KeepDecision } from '../../../shared/keeper/decision.ts'
+import {
+  PART_BYTES,
+  readStoreRequest,
+  type AppendRequest,
+  type DecisionRequest,
+} from '../../../shared/keeper/encrypted/protocol.ts'
+import { STOP_WITHIN } from '../../../shared/keeper/headless-member.ts'
+import type { Answer, KeepStatus, ServerToClient, SignalingRefusal } from '../../../shared/signaling.ts'
+import type { Simulation } from '../../../shared/sim/simulation.ts'
+import { joined } from '../../keeper/memory-log.ts'
+
+export interface ServerDisk {
+  readonly decision: KeepDecision | null
+  readonly records: readonly Uint8Array[]
+}
+
+/** The server's end of a socket. */
+export interface ServerSocket extends StoreClient {
+  kept(status: KeepStatus): void
+  close(): void
+}
+
+/** How far an append has come. */
+export type AppendStage = 'sent' | 'received' | 'durable' | 'acknowledged'
+
+interface ServerOwner {
+  readonly simulation: Simulation
+  reached(stage: AppendStage): void
+  /** Runs a deletion that may destroy the last copy of an edit. */
+  destroy(deletion: () => void): void
+}
+
+export class SimServer {
+  disk: ServerDisk = { decision: null, records: [] }
+  /** Every earlier state of the disk. */
+  readonly history: ServerDisk[] = []
+  readonly sockets = new Set<ServerSocket>()
+  readonly seats: Map<TabId, ServerToClient>
+  isRunning = true
+  writeTime: Millis = 2
+  /** The next write reports a failure, although it may be stored. */
+  nextWrite: 'lost' | 'stored' | null = null
+  /** How many times the log was opened for a holder. */
+  grants = 0
+  readonly #owner: ServerOwner
+  #lock: LogLock
+  #deciding: Promise<unknown> = Promise.resolve()
+  #kills = 0
+
+  /** Servers that share `seats` look like one server that grants its log twice. */
+  constructor(owner: ServerOwner, seats = new Map<TabId, ServerToClient>()) {
+    this.#owner = owner
+    this.seats = seats
+    this.#lock = this.#newLock()
+  }
+
+  get keeps(): boolean {
+    return this.disk.decision?.on === true
+  }
+
+  get keeper(): TabId | null {
+    return this.#lock.keeper
+  }
+
+  get status(): KeepStatus {
+    const { keeps, keeper, disk } = this
+    return {
+      ...(!keeps && { keeps }),
+      ...(disk.decision !== null && { decidedAt: disk.decision.at }),
+      store: { keeps, ...(keeper !== null && { keeper }) },
+    }
+  }
+
+  takeSeat(tab: TabId, listener: ServerToClient): VirtualPeerSlot {
+    const { seats } = this
+    seats.get(tab)?.replaced()
+    const tabs = [...seats.keys()]
+    for (const other of seats.values()) other.joined({ tab })
+    seats.set(tab, listener)
+    return {
+      joined: { tabs, ice: [], weighted: true, ...this.status },
+      signal: (to, bytes) => seats.get(to)?.signal({ from: tab, bytes }),
+      leave: () => this.#unseat(tab),
+    }
+  }
+
+  async request(socket: ServerSocket, value: object): Promise<Answer<object>> {
+    const request = readStoreRequest(value)
+    if (request === null) throw new Error('a tab sent a malformed request')
+    if (request.type === 'keep' || request.type === 'stop') {
+      const answer = this.#deciding.then(() => this.#decide(request))
+      this.#deciding = answer
+      return answer
+    }
+    if (request.type !== 'acquire') return this.#lock.request(socket, request)
+    return this.keeps ? this.#lock.acquire(socket, request.keeper) : { ok: false, refusal: 'not-here' }
+  }
+
+  disconnected(socket: ServerSocket): void {
+    this.sockets.delete(socket)
+    this.#lock.disconnected(socket)
+  }
+
+  /** Ends the process. A write in progress is lost. */
+  kill(): void {
+    const { keeper } = this
+    this.#owner.simulation.trace('server', 'is killed')
+    this.isRunning = false
+    this.#kills++
+    this.#lock = this.#newLock()
+    this.#deciding = Promise.resolve()
+    for (const socket of this.sockets) socket.close()
+    if (keeper !== null) this.#unseat(keeper)
+  }
+
+  start(): void {
+    this.isRunning = true
+    if (!this.keeps) this.#deleteLog()
+  }
+
+  #unseat(tab: TabId): void {
+    if (this.seats.delete(tab)) for (const other of this.seats.values()) other.left({ tab })
+  }
+
+  async #decide(request: DecisionRequest): Promise<Answer<object>> {
+    const { simulation } = this.#owner
+    const decision = decideOn({ ...request, on: request.type === 'keep' }, this.disk.decision, simulation.now)
+    if (decision === null) return { ok: true }
+    simulation.trace('server', `stores a ${request.type}`)
+    this.#store({
+      decision,
+      records: request.type === 'keep' && !this.keeps ? [request.checkpoint] : this.disk.records,
+    })
+    this.#announce()
+    if (request.type === 'stop') {
+      await this.#lock.close(STOP_WITHIN)
+      this.#lock = this.#newLock()
+      this.#deleteLog()
+    }
+    return { ok: true }
+  }
+
+  #deleteLog(): void {
+    this.#owner.destroy(() => this.#store({ ...this.disk, records: [] }))
+  }
+
+  #store(disk: ServerDisk): void {
+    this.history.push(this.disk)
+    this.disk = disk
+  }
+
+  #announce(): void {
+    this.#owner.simulation.trace('server', `reports ${JSON.stringify(this.status)}`)
+    for (const socket of this.sockets) socket.kept(this.status)
+  }
+
+  #newLock(): LogLock {
+    return new LogLock({
+      clock: { now: () => this.#owner.simulation.now, wake: (at, callback) => this.#wake(at, callback) },
+      openLog: async () => this.#openLog(++this.grants),
+      takeSeat: (keeper, listener) => {
+        const [seat, grant] = [this.takeSeat(keeper, listener), this.grants]
+        const signal = (to: TabId, bytes: Uint8Array): void => {
+          this.#checkFence(grant, 'forwarded a signal')
+          seat.signal(to, bytes)
+        }
+        return { ...seat, signal }
+      },
+      changed: () => this.#announce(),
+    })
+  }
+
+  #openLog(grant: number): OpenLog {
+    const log = joined(this.disk.records)
+    const incomplete: Uint8Array[] = []
+    const append = async (parts: readonly AppendRequest[]): Promise<SignalingRefusal | null> => {
+      this.#owner.reached('received')
+      await this.#sleep(this.writeTime)
+      const failure = this.nextWrite
+      this.nextWrite = null
+      if (failure === 'lost') return 'not-stored'
+      this.#checkFence(grant, 'stored a record')
+      for (const { bytes, more, isCheckpoint } of parts) {
+        incomplete.push(bytes)
+        if (more) continue
+        this.#store({
+          ...this.disk,
+          records: [...(isCheckpoint ? [] : this.disk.records), joined(incomplete.splice(0))],
+        })
+      }
+      this.#owner.reached('durable')
+      await this.#sleep(0)
+      if (failure === 'stored') throw new Error('the sync failed')
+      return null
+    }
+    const read = (offset: number): Promise<Uint8Array> =>
+      this.#sleep(1).then(() => log.slice(offset, offset + PART_BYTES))
+    return { size: log.length, read, append, close() {} }
+  }
+
+  #checkFence(grant: number, what: string): void {
+    if (grant === this.grants) return
+    this.#owner.simulation.fail(
+      'earlier holders are fenced',
+      `the server ${what} of grant ${grant} after grant ${this.grants}`,
+    )
+  }
+
+  #sleep(duration: Millis): Promise<void> {
+    return new Promise((resolve) => this.#wake(this.#owner.simulation.now + duration, resolve))
+  }
+
+  /** Timers die with the process. */
+  #wake(at: Millis, callback: () => void): () => void {
+    const { simulation } = this.#owner
+    const kills = this.#kills
+    const event = simulation.at(at, () => {
+      simulation.touch()
+      if (kills === this.#kills) callback()
+    })
+    return () => void (event.run = null)
+  }
+}

@@ -1,0 +1,214 @@
+/** A page's signaling client over a modelled socket: ordered, with latency, limited bandwidth and a ping timeout. */
+import type { VirtualPeerSlot } from '../../../server/signaling/virtual-peers.ts'
+import type { Millis, TabId } from '../../../shared/host/ports.ts'
+import type { SignalingEvents, StoreChannel } from '../../../shared/mesh/types.ts'
+import type { SimPage } from '../../../shared/sim/page.ts'
+import type { Simulation } from '../../../shared/sim/simulation.ts'
+import { containsPlaintext } from './secret.ts'
+import type { AppendStage, ServerSocket, SimServer } from './server.ts'
+
+/** A device's access to the server. */
+export interface Route {
+  server: SimServer
+  roundTrip: Millis
+  /** In bytes per millisecond. At 0, messages wait. */
+  up: number
+  down: number
+}
+
+interface SocketOwner {
+  readonly simulation: Simulation
+  reached(stage: AppendStage): void
+}
+
+interface Connection {
+  readonly server: SimServer
+  readonly up: Pipe
+  readonly down: Pipe
+  readonly socket: ServerSocket
+  seat: VirtualPeerSlot | null
+}
+
+/** The server's ping interval, and also its ping timeout. */
+const PING: Millis = 5_000
+const RECONNECT_AFTER: Millis = 300
+/** The size of a message without its payload. */
+const ENVELOPE_BYTES = 120
+
+export class SimSocket {
+  readonly store: StoreChannel = { request: (request) => this.#request(request), holder: null }
+  readonly #owner: SocketOwner
+  readonly #page: SimPage
+  readonly #route: Route
+  readonly #events: SignalingEvents
+  readonly #unanswered = new Set<(answer: unknown) => void>()
+  /** Set while the page considers itself connected. */
+  #connection: Connection | null = null
+  #isClosed = false
+
+  constructor(owner: SocketOwner, page: SimPage, route: Route, events: SignalingEvents) {
+    this.#owner = owner
+    this.#page = page
+    this.#route = route
+    this.#events = events
+    this.#connectAfter(route.roundTrip)
+  }
+
+  signal(to: TabId, bytes: Uint8Array): void {
+    if (this.#connection !== null && to === this.store.holder?.keeper) this.store.holder.signal(bytes)
+    else this.#send({ to, bytes }, ({ seat }) => seat?.signal(to, bytes))
+  }
+
+  /** Closes the socket after what was sent. */
+  close(): void {
+    this.#send({}, ({ socket }) => socket.close())
+    this.#isClosed = true
+    this.#connection = null
+  }
+
+  /** Breaks the connection, and loses what is in flight. */
+  reset(): void {
+    this.#connection?.socket.close()
+  }
+
+  async #request(request: object): Promise<unknown> {
+    if (this.#connection === null) return null
+    const isAppend = 'isCheckpoint' in request
+    if (isAppend) this.#owner.reached('sent')
+    return new Promise((resolve) => {
+      this.#unanswered.add(resolve)
+      this.#send(request, ({ server, socket, down }) => {
+        void server.request(socket, request).then((answer) =>
+          this.#receive(down, answer, () => {
+            if (isAppend) this.#owner.reached('acknowledged')
+            this.#unanswered.delete(resolve)
+            resolve(answer)
+          }),
+        )
+      })
+    })
+  }
+
+  #send(message: object, arrive: (connection: Connection) => void): void {
+    const connection = this.#connection
+    if (containsPlaintext(message)) {
+      this.#owner.simulation.fail(
+        'the server receives no plaintext',
+        `${this.#page.name} sent {${Object.keys(message).join()}}`,
+      )
+    }
+    if (this.#page.isAlive) connection?.up.send(message, () => arrive(connection))
+  }
+
+  #receive(down: Pipe, message: object, arrive: () => void): void {
+    down.send(message, () => this.#page.deliver(() => this.#isClosed || arrive()))
+  }
+
+  #connectAfter(delay: Millis): void {
+    this.#owner.simulation.after(delay, () => this.#page.deliver(() => this.#isClosed || this.#connect()))
+  }
+
+  #connect(): void {
+    const { simulation } = this.#owner
+    const [route, events, { server }] = [this.#route, this.#events, this.#route]
+    if (!server.isRunning || route.up === 0 || route.down === 0) return this.#connectAfter(RECONNECT_AFTER)
+    const [up, down] = [new Pipe(simulation, route, 'up'), new Pipe(simulation, route, 'down')]
+    const socket: ServerSocket = {
+      address: this.#page.name,
+      emit: (event) => this.#receive(down, event, () => this.store.holder?.event(event)),
+      kept: (status) => this.#receive(down, status, () => events.kept?.(status)),
+      close: () => this.#disconnect(connection),
+    }
+    const seat = server.takeSeat(this.#page.tab, {
+      joined: ({ tab }) => this.#receive(down, {}, () => events.joined(tab)),
+      left: ({ tab }) => this.#receive(down, {}, () => events.left(tab)),
+      signal: (signal) => this.#receive(down, signal, () => events.signal(signal.from, signal.bytes)),
+      replaced: () => socket.close(),
+    })
+    const connection: Connection = { server, up, down, socket, seat }
+    server.sockets.add(socket)
+    this.#receive(down, {}, () => {
+      this.#connection = connection
+      events.up(seat.joined)
+    })
+    this.#pingLater(connection)
+  }
+
+  /** As in socket.io, pings wait behind data. */
+  #pingLater(connection: Connection): void {
+    const { simulation } = this.#owner
+    const timeout = simulation.after(2 * PING, () => this.#disconnect(connection))
+    const handlePong = (): void => {
+      timeout.run = null
+      this.#pingLater(connection)
+    }
+    simulation.after(PING, () => this.#receive(connection.down, {}, () => connection.up.send({}, handlePong)))
+  }
+
+  #disconnect(connection: Connection): void {
+    const { simulation } = this.#owner
+    const { server, socket, seat, up, down } = connection
+    if (seat === null) return
+    simulation.trace(this.#page.name, 'loses its socket')
+    simulation.touch()
+    connection.seat = null
+    up.close()
+    down.close()
+    server.disconnected(socket)
+    seat.leave()
+    // A page that is cut off learns this only from its own timeout.
+    const delay = this.#route.down === 0 ? PING / 2 : this.#route.roundTrip / 2
+    simulation.after(delay, () => this.#page.deliver(() => this.#isClosed || this.#handleDown()))
+  }
+
+  #handleDown(): void {
+    if (this.#connection !== null) this.#events.down()
+    this.#connection = null
+    this.store.holder?.down()
+    for (const resolve of this.#unanswered) resolve(null)
+    this.#unanswered.clear()
+    this.#connectAfter(RECONNECT_AFTER)
+  }
+}
+
+const STALL_POLL: Millis = 100
+
+/** One direction of a connection. */
+class Pipe {
+  readonly #simulation: Simulation
+  readonly #route: Route
+  readonly #direction: 'up' | 'down'
+  readonly #queue: { readonly dueAt: Millis; readonly size: number; readonly arrive: () => void }[] = []
+  #isClosed = false
+
+  constructor(simulation: Simulation, route: Route, direction: 'up' | 'down') {
+    this.#simulation = simulation
+    this.#route = route
+    this.#direction = direction
+  }
+
+  send(message: object, arrive: () => void): void {
+    const size = ENVELOPE_BYTES + ('bytes' in message && message.bytes instanceof Uint8Array ? message.bytes.length : 0)
+    const dueAt = this.#simulation.now + this.#route.roundTrip / 2
+    if (this.#queue.push({ dueAt, size, arrive }) === 1) this.#transmit()
+  }
+
+  close(): void {
+    this.#isClosed = true
+  }
+
+  #transmit(): void {
+    const simulation = this.#simulation
+    const [next] = this.#queue
+    if (next === undefined || this.#isClosed) return
+    const rate = this.#route[this.#direction]
+    if (rate === 0) return void simulation.after(STALL_POLL, () => this.#transmit())
+    simulation.at(Math.max(next.dueAt, simulation.now) + next.size / rate, () => {
+      if (this.#isClosed || this.#route[this.#direction] === 0) return this.#transmit()
+      this.#queue.shift()
+      this.#transmit()
+      simulation.touch()
+      next.arrive()
+    })
+  }
+}
