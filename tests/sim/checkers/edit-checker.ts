@@ -89,6 +89,7 @@ export class EditChecker extends HistoryChecker {
       const what = `${id} ${JSON.stringify(edit.command)}`
       if (!hasSeen(final, id)) return `${what} was agreed and never arrived`
       if (author === undefined || holds(final, edit) || this.#isReplaced(final, edit)) continue
+      if (isStillTakenBy(author, final, edit)) continue
       if (![...(this.#shown.get(author) ?? [])].some((conflict) => isAbout(conflict, edit))) {
         return `${what} was agreed and is gone, and no page of ${author} showed a conflict`
       }
@@ -158,6 +159,13 @@ function holds({ agreed }: ListReplica, { id, command, item }: Edit): boolean {
     case 'skip':
       return true
   }
+}
+
+/** Two tabs of one user may take an item in different clusters. The user loses nothing if either take remains. */
+function isStillTakenBy(person: string, { agreed }: ListReplica, { command }: Edit): boolean {
+  const slot = command.type === 'take' && command.taken ? agreed.order.find(command.id) : null
+  const session = slot === null || slot.deleted ? undefined : sessionOf(slot.item.holder ?? '')?.[0]
+  return session !== undefined && isSessionOf(person, session)
 }
 
 function replaces(later: Command, earlier: Command): boolean {

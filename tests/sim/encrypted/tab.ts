@@ -62,7 +62,7 @@ export class EncryptedTab {
     })
   }
 
-  /** Like `stop`, this does nothing until the page shows the list. */
+  /** Users press Keep and Stop only once they see the list. Before that, a tab knows no keeper to give up (K12). */
   keep(): void {
     if (this.client.replica.lastApplied === 0) return
     const missing = this.#keeperNodes.filter((node) => this.client.host.routes.tabOf(node) === null)
