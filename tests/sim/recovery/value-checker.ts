@@ -5,6 +5,7 @@
 import type { ListReplica } from '../../../shared/list-client/list-replica.ts'
 import { COMMANDS, sessionOf } from '../../../shared/list/commands.ts'
 import type { Command, CommandId, ItemId, Settable } from '../../../shared/list/commands.ts'
+import { personOf } from '../../../shared/replica/session-name.ts'
 
 type Value = string | boolean | null
 
@@ -52,6 +53,15 @@ export class ValueChecker {
 
   applied(id: CommandId, command: Command): void {
     if (command.type === 'add' && command.heading) this.#addedAsHeadings.add(id)
+    if (command.type === 'take' && command.taken) this.#recordRetake(id, command.id)
+  }
+
+  /** A page repeats its user's lost take under a new id (`lostTakes`). */
+  #recordRetake(id: CommandId, item: ItemId): void {
+    const writes = this.#writes.get(placeOf('holder', item)) ?? []
+    if (writes.some((one) => one.id === id)) return
+    const lost = writes.findLast((one) => one.value !== null && authorOf(one.id) === authorOf(id))
+    if (lost !== undefined) writes.push({ ...lost, id, value: id })
   }
 
   /**
@@ -98,6 +108,8 @@ export class ValueChecker {
     return `${place} is ${String(value)}, after ${sure.map((one) => `${one.id} (${String(one.value)})`).join(', ')}`
   }
 }
+
+const authorOf = (id: CommandId): string => personOf(sessionOf(id)![0])
 
 const placeOf = (what: Single, item: ItemId): string => `${what} of ${item || 'the list'}`
 
