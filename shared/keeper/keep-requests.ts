@@ -78,8 +78,9 @@ export class KeepRequests {
     const hadList = keepsList(server.keepStatus) === true
     const refusal = await this.#send({ on: true }, isEncrypted)
     if (refusal !== null) return refusal
+    // A stopped keeper is gone too, even if its peer link was still up at the press.
+    this.#replaced = hadList ? [] : [...missing, ...(stop.value?.nodes ?? [])]
     stop.value = null
-    this.#replaced = hadList ? [] : missing
     this.#check()
     return null
   }
@@ -150,7 +151,14 @@ export class KeepRequests {
     const now = clock.now()
     this.#cancelCheck = clock.wake(now + CHECK_EVERY, () => this.#check())
     if (main === null || configurationOf(main).voters.length === 0) return
-    const needsThem = !isQuorum(configurationOf(main), (node) => !abandoned.includes(node))
+    // An uncommitted handover may never reach the successor, so the committed configuration counts too.
+    const committed = main.configurations.findLastIndex(({ index }) => index <= main.commitIndex)
+    const needsThem = main.configurations
+      .slice(Math.max(committed, 0))
+      .some(
+        ({ configuration }) =>
+          configuration.voters.length > 0 && !isQuorum(configuration, (node) => !abandoned.includes(node)),
+      )
     const areConnected = abandoned.some((node) => routes.tabOf(node) !== null)
     // After Stop, a keeper may still become a voter while it is connected. After Keep, a keeper that has reconnected
     // was not lost after all.

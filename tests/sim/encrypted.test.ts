@@ -62,3 +62,10 @@ test.each(['record version', 'record contents', 'journal version', 'level'] as c
 test('K48: a keeper that is stopped while it starts hands over, so that no cluster is forced', async () => {
   expect(await sim.stopDuringRead()).toBe(1)
 })
+
+test.each([
+  ['a stopping keeper hands its vote to its own closing tab', 20_093],
+  ['Keep is pressed while a stopped keeper still seems connected', 20_128],
+])('K12: the list gets a leader without a further press if %s', async (_, seed) => {
+  expect((await sim.runEncryptedSeed({ seed })).violation).toBeNull()
+})
