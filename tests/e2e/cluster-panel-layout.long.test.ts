@@ -46,11 +46,7 @@ test('the cluster panel has no broken words or overlaps on a phone at twice the 
     const [tab] = await scenario.cluster(['S', 'S', 'S'], 'Trip')
     const { page } = tab!
     await page.bringToFront()
-    await page.getByRole('button', { name: 'List menu' }).click()
-    await page.getByRole('menuitem', { name: 'Settings' }).click()
-    await page.getByRole('menuitem', { name: /^You are/ }).click()
-    await page.getByRole('textbox', { name: 'Your name' }).fill('Vermilion')
-    await page.keyboard.press('Enter')
+    await tab!.setUserName('Vermilion')
     await page.setViewportSize({ width: 360, height: 740 })
     const browser = await page.context().newCDPSession(page)
     await browser.send('Page.enable')

@@ -98,12 +98,7 @@ test('typing, pasting, dropping and importing untick a done item and point out o
 test('undoing a paste names the item that another person has ticked, and that person', () =>
   environment.play(async (scenario) => {
     const [ada, ben] = (await scenario.cluster(['A', 'B'], 'Picnic')) as [Tab, Tab]
-    await ben.page.getByRole('button', { name: 'List menu' }).click()
-    await ben.page.getByRole('menuitem', { name: 'Settings' }).click()
-    await ben.page.getByRole('menuitem', { name: /^You are/ }).click()
-    const name = ben.page.getByRole('dialog').getByRole('textbox', { name: 'Your name' })
-    await name.fill('Ben')
-    await name.press('Enter')
+    await ben.setUserName('Ben')
     await box(ada).focus()
     await paste(ada, 'Plates\nCups\nForks\nNapkins')
     await ben.check('Cups')

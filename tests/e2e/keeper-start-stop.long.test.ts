@@ -8,15 +8,15 @@ import { join } from 'node:path'
 import type { Locator } from 'playwright-core'
 import { afterAll, test } from 'vitest'
 import { untilAgreed } from '../support/force-new-cluster.ts'
-import { enableKeeper } from '../support/enable-keeper.ts'
 import { SERVER_DOWN_ERRORS } from '../support/offline-environment.ts'
 import { isPosix } from '../support/platform.ts'
 import { serveSiteProcess, type SiteProcess } from '../support/site.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
+import { enableKeeper, KEEPER_KINDS, KEPT_STATUS, keptLists, type KeeperKind } from '../support/enable-keeper.ts'
 import type { Tab } from '../support/tab.ts'
 
 const parent = mkdtempSync(join(tmpdir(), 'keeper-'))
-const [folder, backup] = [join(parent, 'lists'), join(parent, 'backup')]
+const folder = join(parent, 'lists')
 let site: SiteProcess
 const environment = new TestEnvironment(async () => (site = await serveSiteProcess({ KEEP: folder })))
 afterAll(async () => {
@@ -24,11 +24,11 @@ afterAll(async () => {
   rmSync(parent, { recursive: true })
 })
 
-async function keptList(scenario: Scenario, name: string): Promise<Tab> {
+async function keptList(scenario: Scenario, kind: KeeperKind, name: string): Promise<Tab> {
   scenario.allowErrors(SERVER_DOWN_ERRORS)
   const tab = await scenario.createList('ann', 'Ann', name)
   await tab.add('Tent')
-  await enableKeeper(tab)
+  await enableKeeper(tab, kind)
   return tab
 }
 
@@ -43,14 +43,11 @@ async function restartAfter(change: () => void): Promise<void> {
   await site.restart()
 }
 
-const keepsNothing = async (): Promise<boolean> =>
-  /^flotilla_kept_lists 0$/m.test(await (await fetch(`${site.url}metrics`)).text())
-
-test.skipIf(!isPosix)(
-  'K12: a user who stops the keeper and closes the page before the server replies can edit on the next visit',
-  () =>
+test.skipIf(!isPosix).each(KEEPER_KINDS)(
+  'K12: a user who stops the keeper and closes the page before the server replies can edit on the next visit (%s keeper)',
+  (kind) =>
     environment.play(async (scenario) => {
-      const tab = await keptList(scenario, 'Closed at once')
+      const tab = await keptList(scenario, kind, 'Closed at once')
       const { link } = tab
       const sheet = await share(tab)
       await site.whileSuspended(async () => {
@@ -60,26 +57,30 @@ test.skipIf(!isPosix)(
       const again = await scenario.open('ann', 'Ann again', link)
       await again.add('Lamp')
       await untilAgreed(scenario, again, 'Tent', 'Lamp')
-      await scenario.until('the server keeps nothing', keepsNothing)
+      await scenario.until('the server keeps nothing', async () => (await keptLists(scenario)) === 0)
     }),
 )
 
-test('K12: the browser that stopped the keeper repeats the request after the server is restored from an older backup', () =>
-  environment.play(async (scenario) => {
-    const tab = await keptList(scenario, 'Restored')
-    await restartAfter(() => cpSync(folder, backup, { recursive: true }))
-    const sheet = await share(tab)
-    await sheet.getByText('This server keeps the list, too').waitFor()
-    await sheet.getByRole('button', { name: 'Stop keeping it there' }).click()
-    await sheet.getByRole('button', { name: 'Keep it on this server, too' }).waitFor()
-    const { link } = tab
-    await tab.close()
-    await restartAfter(() => {
-      rmSync(folder, { recursive: true })
-      cpSync(backup, folder, { recursive: true })
-    })
-    const again = await scenario.open('ann', 'Ann again', link)
-    await scenario.until('the server keeps nothing', keepsNothing)
-    await again.add('Lamp')
-    await untilAgreed(scenario, again, 'Tent', 'Lamp')
-  }))
+test.each(KEEPER_KINDS)(
+  'K12: the browser that stopped the keeper repeats the request after the server is restored from an older backup (%s keeper)',
+  (kind) =>
+    environment.play(async (scenario) => {
+      const tab = await keptList(scenario, kind, 'Restored')
+      const backup = join(parent, `${kind} backup`)
+      await restartAfter(() => cpSync(folder, backup, { recursive: true }))
+      const sheet = await share(tab)
+      await sheet.getByText(KEPT_STATUS[kind]).waitFor()
+      await sheet.getByRole('button', { name: 'Stop keeping it there' }).click()
+      await sheet.getByRole('button', { name: 'Keep it on this server, too' }).waitFor()
+      const { link } = tab
+      await tab.close()
+      await restartAfter(() => {
+        rmSync(folder, { recursive: true })
+        cpSync(backup, folder, { recursive: true })
+      })
+      const again = await scenario.open('ann', 'Ann again', link)
+      await scenario.until('the server keeps nothing', async () => (await keptLists(scenario)) === 0)
+      await again.add('Lamp')
+      await untilAgreed(scenario, again, 'Tent', 'Lamp')
+    }),
+)

@@ -1,7 +1,7 @@
 /** In real browsers, a list with a keeper stays available while no tab has it open. */
 import { afterAll, test } from 'vitest'
 import { keeperAlone } from '../support/availability-scenarios.ts'
-import { enableKeeper, untilServerLeads } from '../support/enable-keeper.ts'
+import { enableKeeper, KEEPER_KINDS, untilServerLeads } from '../support/enable-keeper.ts'
 import { untilAgreed } from '../support/force-new-cluster.ts'
 import { isPosix } from '../support/platform.ts'
 import { releasedPage } from '../support/released-page.ts'
@@ -13,7 +13,9 @@ const environment = new TestEnvironment(async () => (site = await serveKeeper())
 afterAll(() => environment.close())
 
 // The scenario stops the server with SIGTERM.
-test.skipIf(!isPosix)(keeperAlone.title, () => environment.play((scenario) => keeperAlone.play(scenario, site)))
+for (const { title, play } of KEEPER_KINDS.map(keeperAlone)) {
+  test.skipIf(!isPosix)(title, () => environment.play((scenario) => play(scenario, site)))
+}
 
 test('a page of a released build opens and edits a list that only the keeper has online', () =>
   environment.play(async (scenario) => {

@@ -2,7 +2,7 @@
 import { afterAll, expect, test } from 'vitest'
 import { en } from '../../client/i18n/en.ts'
 import { startChromium } from '../support/browser.ts'
-import { enableKeeper, untilServerLeads } from '../support/enable-keeper.ts'
+import { enableKeeper, KEEPER_KINDS, keptLists, untilServerLeads } from '../support/enable-keeper.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import { confirmButton, openConfirmation, replaceLink } from '../support/replace-link.ts'
 import { serveKeeper } from '../support/site.ts'
@@ -69,67 +69,73 @@ function storedText({ page }: Tab): Promise<string> {
   })
 }
 
-test('a kept list moves to a new link with its other tabs and pending edits, and the old link gives a new browser nothing', () =>
-  environment.play(async (scenario) => {
-    const [ann, ben, chi] = (await scenario.cluster(['ann', 'ben', 'chi'], 'Groceries')) as [Tab, Tab, Tab]
-    const oldLink = ann.page.url()
-    await ann.add('Marzipan')
-    await scenario.agree()
-    await enableKeeper(ann)
-    await untilServerLeads(scenario, ann)
-    const twin = await scenario.open('ann', 'twin', oldLink)
-    await addBox(twin).fill('half a thou')
-    await isolate(chi)
-    await chi.add('Saffron')
-    await chi.row('Saffron').waitFor()
-    await addBox(chi).fill('Cardam')
-    await chi.close()
+test.each(KEEPER_KINDS)(
+  'a kept list moves to a new link with its other tabs and pending edits, and the old link gives a new browser nothing (%s keeper)',
+  (kind) =>
+    environment.play(async (scenario) => {
+      const name = `Groceries, ${kind}`
+      const keptBefore = await keptLists(scenario)
+      const [ann, ben, chi] = (await scenario.cluster(['ann', 'ben', 'chi'], name)) as [Tab, Tab, Tab]
+      const oldLink = ann.page.url()
+      await ann.add('Marzipan')
+      await scenario.agree()
+      await enableKeeper(ann, kind)
+      await untilServerLeads(scenario, ann)
+      const twin = await scenario.open('ann', 'twin', oldLink)
+      await addBox(twin).fill('half a thou')
+      await isolate(chi)
+      await chi.add('Saffron')
+      await chi.row('Saffron').waitFor()
+      await addBox(chi).fill('Cardam')
+      await chi.close()
 
-    const newLink = await replaceLink(ann)
-    expect(newLink).not.toBe(oldLink)
-    await untilServerLeads(scenario, ann)
-    await twin.page.waitForURL(newLink)
-    await expect.poll(() => addBox(twin).inputValue()).toBe('half a thou')
-    await scenario.until('the server keeps only the new list', async () =>
-      /^flotilla_kept_lists 1$/m.test(await (await fetch(`${scenario.url}metrics`)).text()),
-    )
-    expect((await frontEntries(scenario, 'ann', 'Groceries')).map(({ link }) => link)).toEqual([newLink])
-    await (await scenario.open('ann', 'bookmark', oldLink)).page.waitForURL(newLink)
+      const newLink = await replaceLink(ann, kind === 'readable' ? kind : undefined)
+      expect(newLink).not.toBe(oldLink)
+      await untilServerLeads(scenario, ann)
+      await twin.page.waitForURL(newLink)
+      await expect.poll(() => addBox(twin).inputValue()).toBe('half a thou')
+      await scenario.until(
+        'the server keeps only the new list',
+        async () => (await keptLists(scenario)) === keptBefore + 1,
+      )
+      expect((await frontEntries(scenario, 'ann', name)).map(({ link }) => link)).toEqual([newLink])
+      await (await scenario.open('ann', 'bookmark', oldLink)).page.waitForURL(newLink)
 
-    await ben.notice(/replaced this link/).waitFor()
-    expect([await shownTexts(ben), await addBox(ben).count()]).toEqual([['Marzipan'], 0])
-    const eve = await scenario.open('eve', 'Eve', oldLink)
-    await eve.page.getByRole('heading', { name: TEXTS.replaced }).waitFor()
-    expect(await eve.items()).toEqual([])
-    expect(await storedText(ben)).toContain('Marzipan')
-    expect(await storedText(eve)).not.toMatch(/Marzipan|Groceries/)
-    expect(await storedText(ben)).not.toContain(new URL(newLink).hash.slice(1))
-    expect((await frontEntries(scenario, 'ben', 'Groceries'))[0]!.text).toContain(TEXTS.mark)
+      await ben.notice(/replaced this link/).waitFor()
+      expect([await shownTexts(ben), await addBox(ben).count()]).toEqual([['Marzipan'], 0])
+      const eve = await scenario.open('eve', 'Eve', oldLink)
+      await eve.page.getByRole('heading', { name: TEXTS.replaced }).waitFor()
+      expect(await eve.items()).toEqual([])
+      expect(await storedText(ben)).toContain('Marzipan')
+      expect(await storedText(eve)).not.toMatch(/Marzipan|Groceries/)
+      expect(await storedText(ben)).not.toContain(new URL(newLink).hash.slice(1))
+      expect((await frontEntries(scenario, 'ben', name))[0]!.text).toContain(TEXTS.mark)
 
-    await button(ben, TEXTS.options).click()
-    const field = ben.page.getByRole('textbox', { name: TEXTS.paste })
-    await field.fill(oldLink)
-    await field.press('Enter')
-    await ben.page.getByText(TEXTS.oldLink).waitFor()
-    await field.fill(newLink)
-    await field.press('Enter')
-    await ben.notice(TEXTS.moved).waitFor()
+      await button(ben, TEXTS.options).click()
+      const field = ben.page.getByRole('textbox', { name: TEXTS.paste })
+      await field.fill(oldLink)
+      await field.press('Enter')
+      await ben.page.getByText(TEXTS.oldLink).waitFor()
+      await field.fill(newLink)
+      await field.press('Enter')
+      await ben.notice(TEXTS.moved).waitFor()
 
-    // Chi never saw the replacement.
-    const back = await scenario.open('chi', 'Chi', newLink)
-    await back.notice(TEXTS.carried(1)).waitFor()
-    await expect.poll(() => addBox(back).inputValue()).toBe('Cardam')
-    await back.reload()
-    const second = await scenario.open('chi', 'Chi again', newLink)
-    await ann.row('Saffron').waitFor()
-    expect(await scenario.agree([ann, twin, ben, back, second])).toEqual(['Marzipan', 'Saffron'])
-    for (const machine of ['ben', 'chi']) {
-      expect((await frontEntries(scenario, machine, 'Groceries')).map(({ link }) => link)).toEqual([newLink])
-    }
+      // Chi never saw the replacement.
+      const back = await scenario.open('chi', 'Chi', newLink)
+      await back.notice(TEXTS.carried(1)).waitFor()
+      await expect.poll(() => addBox(back).inputValue()).toBe('Cardam')
+      await back.reload()
+      const second = await scenario.open('chi', 'Chi again', newLink)
+      await ann.row('Saffron').waitFor()
+      expect(await scenario.agree([ann, twin, ben, back, second])).toEqual(['Marzipan', 'Saffron'])
+      for (const machine of ['ben', 'chi']) {
+        expect((await frontEntries(scenario, machine, name)).map(({ link }) => link)).toEqual([newLink])
+      }
 
-    await ann.page.goBack()
-    await ann.page.getByRole('textbox', { name: en.general.nameANewList }).waitFor()
-  }))
+      await ann.page.goBack()
+      await ann.page.getByRole('textbox', { name: en.general.nameANewList }).waitFor()
+    }),
+)
 
 test('replacing waits for a majority, and a device that is left out continues its copy and pending edit under its own link', () =>
   environment.play(async (scenario) => {

@@ -3,8 +3,8 @@ import type { RequestListener } from 'node:http'
 import { afterAll, expect, onTestFinished, test } from 'vitest'
 import { en } from '../../client/i18n/en.ts'
 import { startChromium } from '../support/browser.ts'
-import { enableKeeper } from '../support/enable-keeper.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
+import { enableKeeper, KEEPER_KINDS } from '../support/enable-keeper.ts'
 import { untilAgreed } from '../support/force-new-cluster.ts'
 import { listen, proxyOf } from '../support/proxy.ts'
 import { serveKeeper } from '../support/site.ts'
@@ -55,58 +55,64 @@ async function copyAndOpen(scenario: Scenario, { page }: Tab, to: string, list: 
   return scenario.adopt(opened, 'new address')
 }
 
-test('after a redirect, Sign in reaches the sign-in page without the secret, and returns to the pending edit', () =>
-  environment.play(async (scenario) => {
-    const gate = await gateOf(scenario)
-    const tab = await createList(scenario, gate.url, 'Camping')
-    const { page, link } = tab
-    await enableKeeper(tab)
-    gate.answer = (request, response) => {
-      if (request.url !== '/login') response.writeHead(302, { location: '/login' }).end()
-      else response.writeHead(200, { 'content-type': 'text/html' }).end('<a href="/">Log in</a>')
-    }
-    await tab.add('Lamp')
-    await tab.notice(en.signIn.title).waitFor()
-    await page.getByRole('button', { name: 'Share' }).click()
-    await page.getByText(en.server.away).waitFor()
-    await expect.poll(() => page.getByRole('button', { name: en.server.keep }).count()).toBe(0)
-    await page.keyboard.press('Escape')
+test.each(KEEPER_KINDS)(
+  'after a redirect, Sign in reaches the sign-in page without the secret, and returns to the pending edit (%s keeper)',
+  (kind) =>
+    environment.play(async (scenario) => {
+      const gate = await gateOf(scenario)
+      const tab = await createList(scenario, gate.url, 'Camping')
+      const { page, link } = tab
+      await enableKeeper(tab, kind)
+      gate.answer = (request, response) => {
+        if (request.url !== '/login') response.writeHead(302, { location: '/login' }).end()
+        else response.writeHead(200, { 'content-type': 'text/html' }).end('<a href="/">Log in</a>')
+      }
+      await tab.add('Lamp')
+      await tab.notice(en.signIn.title).waitFor()
+      await page.getByRole('button', { name: 'Share' }).click()
+      await page.getByText(en.server.away).waitFor()
+      await expect.poll(() => page.getByRole('button', { name: en.server.keep }).count()).toBe(0)
+      await page.keyboard.press('Escape')
 
-    await page.getByRole('button', { name: en.signIn.button }).press('Enter')
-    await page.getByRole('link', { name: 'Log in' }).waitFor()
-    expect(await page.evaluate(() => location.hash)).toBe('')
-    gate.answer = null
-    await page.getByRole('link', { name: 'Log in' }).click()
-    await untilAgreed(scenario, tab, 'Tent', 'Lamp')
-    expect(page.url()).toBe(link)
-  }))
+      await page.getByRole('button', { name: en.signIn.button }).press('Enter')
+      await page.getByRole('link', { name: 'Log in' }).waitFor()
+      expect(await page.evaluate(() => location.hash)).toBe('')
+      gate.answer = null
+      await page.getByRole('link', { name: 'Log in' }).click()
+      await untilAgreed(scenario, tab, 'Tent', 'Lamp')
+      expect(page.url()).toBe(link)
+    }),
+)
 
-test('when the old address redirects, its cached page copies the lists to the new one, links to kept lists, and deletes nothing', () =>
-  environment.play(async (scenario) => {
-    const gate = await gateOf(scenario)
-    const kept = await createList(scenario, gate.url, 'Kept')
-    await enableKeeper(kept)
-    await kept.page.getByRole('link', { name: en.general.allLists }).click()
-    await kept.page.getByText(en.serverCopy.isKept).waitFor()
-    await kept.close()
-    const tab = await createList(scenario, gate.url, 'Own')
-    const { page, link } = tab
-    gate.answer = (request, response) =>
-      void response.writeHead(301, { location: scenario.url + request.url!.slice(1) }).end()
-    scenario.allowHost(scenario.url)
-    await page.reload()
-    await page.getByRole('button', { name: en.moved.moveLists }).click()
+test.each(KEEPER_KINDS)(
+  'when the old address redirects, its cached page copies the lists to the new one, links to kept lists, and deletes nothing (%s keeper)',
+  (kind) =>
+    environment.play(async (scenario) => {
+      const gate = await gateOf(scenario)
+      const kept = await createList(scenario, gate.url, 'Kept')
+      await enableKeeper(kept, kind)
+      await kept.page.getByRole('link', { name: en.general.allLists }).click()
+      await kept.page.getByText(en.serverCopy.isKept).waitFor()
+      await kept.close()
+      const tab = await createList(scenario, gate.url, 'Own')
+      const { page, link } = tab
+      gate.answer = (request, response) =>
+        void response.writeHead(301, { location: scenario.url + request.url!.slice(1) }).end()
+      scenario.allowHost(scenario.url)
+      await page.reload()
+      await page.getByRole('button', { name: en.moved.moveLists }).click()
 
-    await (await copyAndOpen(scenario, tab, scenario.url, 'Own')).row('Tent').waitFor()
-    const [opened] = await Promise.all([
-      page.context().waitForEvent('page'),
-      page.getByRole('region').getByRole('link', { name: 'Kept' }).click(),
-    ])
-    await scenario.adopt(opened, 'kept').row('Tent').waitFor()
-    expect(new URL(opened.url()).origin).toBe(new URL(scenario.url).origin)
-    await page.goto(link)
-    await tab.row('Tent').waitFor()
-  }))
+      await (await copyAndOpen(scenario, tab, scenario.url, 'Own')).row('Tent').waitFor()
+      const [opened] = await Promise.all([
+        page.context().waitForEvent('page'),
+        page.getByRole('region').getByRole('link', { name: 'Kept' }).click(),
+      ])
+      await scenario.adopt(opened, 'kept').row('Tent').waitFor()
+      expect(new URL(opened.url()).origin).toBe(new URL(scenario.url).origin)
+      await page.goto(link)
+      await tab.row('Tent').waitFor()
+    }),
+)
 
 test('with MOVED_TO, the page at the old address offers to copy its lists to the new one', () =>
   environment.play(async (scenario) => {

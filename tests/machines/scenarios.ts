@@ -9,7 +9,7 @@ import {
   mixedVersionsWithoutLeader,
 } from '../support/availability-scenarios.ts'
 import { untilAgreed } from '../support/force-new-cluster.ts'
-import { enableKeeper, untilServerLeads } from '../support/enable-keeper.ts'
+import { enableKeeper, KEEPER_KINDS, untilServerLeads, type KeeperKind } from '../support/enable-keeper.ts'
 import { recordNotices, recordedNotices } from '../support/recorded-notices.ts'
 import { SERVER_DOWN_ERRORS } from '../support/offline-environment.ts'
 import type { SiteProcess } from '../support/site.ts'
@@ -115,13 +115,13 @@ export const machineScenarios: readonly MachineScenario[] = [
     play: (scenario, network) =>
       expectRelayDuring(scenario, (leader, follower) => network.blockIncoming(follower, leader), network),
   },
-  {
-    title: 'A17: with a keeper, one host can edit alone, and a host that joins later gets all edits',
+  ...KEEPER_KINDS.map((kind): MachineScenario => ({
+    title: `A17: with the ${kind} keeper, one host can edit alone, and a host that joins later gets all edits`,
     isQuick: false,
     async play(scenario, network) {
       scenario.allowErrors(SERVER_DOWN_ERRORS)
       const [a, b] = (await scenario.cluster(['a', 'b'], 'Kept')) as readonly [Tab, Tab]
-      await enableKeeper(a)
+      await enableKeeper(a, kind)
       await untilServerLeads(scenario, b)
       network.unplug('a')
       await b.add('Tent')
@@ -136,7 +136,7 @@ export const machineScenarios: readonly MachineScenario[] = [
       network.plug('a')
       expect(await scenario.agree([a, c])).toEqual(['Tent', 'Lamp'])
     },
-  },
+  })),
   {
     title: 'the followers continue when the leader is unplugged during edits, and no edit is lost once it is back',
     isQuick: true,
@@ -221,13 +221,17 @@ export const machineScenarios: readonly MachineScenario[] = [
       }
     },
   },
-  ...[newcomerWithoutLeader, mixedVersionsWithoutLeader, keeperAlone, frozenPhones, serverKilled].map(
-    ({ title, play }): MachineScenario => ({
-      title,
-      isQuick: false,
-      play: (scenario, _, site) => play(scenario, site),
-    }),
-  ),
+  ...[
+    newcomerWithoutLeader,
+    mixedVersionsWithoutLeader,
+    ...KEEPER_KINDS.map(keeperAlone),
+    frozenPhones,
+    serverKilled,
+  ].map(({ title, play }): MachineScenario => ({
+    title,
+    isQuick: false,
+    play: (scenario, _, site) => play(scenario, site),
+  })),
   {
     title: 'behind nginx with only port 443 open, tabs connect and the server keeps their list',
     isQuick: true,
@@ -235,7 +239,7 @@ export const machineScenarios: readonly MachineScenario[] = [
     async play(scenario, _, site) {
       scenario.allowErrors(SERVER_DOWN_ERRORS)
       await allEdit(scenario, await scenario.cluster(['a', 'b'], 'nginx'), 'by the server')
-      await keeperAlone.play(scenario, site)
+      for (const kind of KEEPER_KINDS) await keeperAlone(kind).play(scenario, site)
     },
   },
   {
@@ -244,14 +248,16 @@ export const machineScenarios: readonly MachineScenario[] = [
     place: 'behind Caddy',
     async play(scenario) {
       await allEdit(scenario, await scenario.cluster(['a', 'b'], 'Caddy'), 'by the server')
-      const ask = async (host: string, answer?: string): Promise<void> => {
+      const ask = async (host: string, kind: KeeperKind, answer?: string): Promise<void> => {
         const tab = await scenario.createList(host, `${host} new`, 'New')
-        await enableKeeper(tab, answer)
+        await enableKeeper(tab, kind, answer)
         await tab.close()
       }
-      for (let k = 0; k < KEEPER_LIMITS.newAnHour; k += 1) await ask('a')
-      await ask('a', 'This server is not accepting more lists')
-      await ask('b')
+      for (let k = 0; k < KEEPER_LIMITS.newAnHour; k += 1) await ask('a', KEEPER_KINDS[k % 2]!)
+      for (const kind of KEEPER_KINDS) {
+        await ask('a', kind, 'This server is not accepting more lists')
+        await ask('b', kind)
+      }
     },
   },
   delayed(60),

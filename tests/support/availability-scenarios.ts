@@ -5,7 +5,7 @@
  */
 import { expect } from 'vitest'
 import { untilAgreed } from './force-new-cluster.ts'
-import { enableKeeper, untilServerLeads } from './enable-keeper.ts'
+import { enableKeeper, untilServerLeads, type KeeperKind } from './enable-keeper.ts'
 import { freezeMachine, killMachine, thawMachine } from './kill.ts'
 import { SERVER_DOWN_ERRORS, untilPageCached } from './offline-environment.ts'
 import { releasedPage } from './released-page.ts'
@@ -101,13 +101,12 @@ export const mixedVersionsWithoutLeader: AvailabilityScenario = {
   },
 }
 
-export const keeperAlone: AvailabilityScenario = {
-  title:
-    'K10: with a keeper, a new browser opens and edits the list after all tabs have closed, also after a server restart',
+export const keeperAlone = (kind: KeeperKind): AvailabilityScenario => ({
+  title: `K10: with the ${kind} keeper, a new browser opens and edits the list after all tabs have closed, also after a server restart`,
   async play(scenario, site) {
     const first = await scenario.createList('a', 'a1', 'Cabin')
     await first.add('Tent')
-    await enableKeeper(first)
+    await enableKeeper(first, kind)
     const { link } = first
     await first.close()
     const second = await scenario.open('b', 'b2', link)
@@ -121,7 +120,7 @@ export const keeperAlone: AvailabilityScenario = {
     await third.add('Map')
     expect(await scenario.agree([third])).toEqual(['Tent', 'Rope', 'Map'])
   },
-}
+})
 
 export const frozenPhones: AvailabilityScenario = {
   title: 'A17: with a keeper, a third browser can edit at once after two voting phones freeze a minute apart',

@@ -2,13 +2,20 @@
 import type { Scenario } from './environment.ts'
 import type { Tab } from './tab.ts'
 
-const KEPT = { readable: 'This server keeps the list, too', encrypted: 'This server keeps an encrypted copy' }
+export const KEEPER_KINDS = ['readable', 'encrypted'] as const
+export type KeeperKind = (typeof KEEPER_KINDS)[number]
+
+/** What the Share sheet says while the server keeps the list. */
+export const KEPT_STATUS = {
+  readable: 'This server keeps the list, too',
+  encrypted: 'This server keeps an encrypted copy',
+}
 
 /** Presses Keep in the Share sheet, and resolves when the sheet shows `answer`. */
 export async function enableKeeper(
   tab: Tab,
-  kind: keyof typeof KEPT = 'readable',
-  answer: string = KEPT[kind],
+  kind: KeeperKind = 'readable',
+  answer: string = KEPT_STATUS[kind],
 ): Promise<void> {
   await tab.page.getByRole('button', { name: 'Share' }).click()
   const sheet = tab.page.getByRole('dialog', { name: 'Share' })
@@ -27,4 +34,9 @@ export function untilServerLeads(scenario: Scenario, tab: Tab): Promise<void> {
     const { leader, peers } = (await tab.status())!
     return leader !== null && peers.some(({ tab: id, nodes }) => id.startsWith('00000000') && nodes.includes(leader))
   })
+}
+
+/** The number of lists that the server keeps, of either kind. */
+export async function keptLists({ url }: Scenario): Promise<number> {
+  return Number(/^flotilla_kept_lists (\d+)$/m.exec(await (await fetch(`${url}metrics`)).text())![1])
 }

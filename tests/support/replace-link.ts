@@ -1,6 +1,7 @@
 /** Replaces a list's link by keyboard, through the share dialog. */
 import type { Locator } from 'playwright-core'
 import { en } from '../../client/i18n/en.ts'
+import type { KeeperKind } from './enable-keeper.ts'
 import type { Tab } from './tab.ts'
 
 const TEXTS = en.replaceLink
@@ -20,9 +21,11 @@ export async function openConfirmation(tab: Tab): Promise<void> {
   await tab.page.getByText(TEXTS.limit).waitFor()
 }
 
-/** Returns the new link. */
-export async function replaceLink(tab: Tab): Promise<string> {
+/** Returns the new link. For a list that is kept readable, `kind` chooses how the server keeps its successor. */
+export async function replaceLink(tab: Tab, kind?: KeeperKind): Promise<string> {
   await openConfirmation(tab)
+  if (kind !== undefined)
+    await tab.page.getByRole('checkbox', { name: en.server.encrypt }).setChecked(kind === 'encrypted')
   await confirmButton(tab).press('Enter')
   await tab.page.getByText(TEXTS.isNew).waitFor()
   await tab.page.keyboard.press('Escape')

@@ -29,6 +29,8 @@ export interface SiteProcess extends Site {
   restart(how?: 'SIGTERM' | 'SIGKILL'): Promise<void>
   /** Suspends the server with SIGSTOP while `action` runs. It then handles what has arrived in the meantime. */
   whileSuspended(action: () => Promise<void>): Promise<void>
+  /** Everything that the server has printed, in all its runs. */
+  output(): string
 }
 
 /**
@@ -53,7 +55,12 @@ export async function serveSiteProcess(
   { host, port: wanted, within }: Place = { host: 'localhost', port: 0, within: [] },
 ): Promise<SiteProcess> {
   const dist = await builtPage()
-  const start = (port: number) => spawnServer(dist, port, host, within, settings)
+  const runs: SpawnedServer[] = []
+  const start = async (port: number): Promise<SpawnedServer> => {
+    const run = await spawnServer(dist, port, host, within, settings)
+    runs.push(run)
+    return run
+  }
   let { child, port } = await start(wanted)
   const end = async (how: 'SIGTERM' | 'SIGKILL'): Promise<void> => {
     if (child.exitCode !== null || child.signalCode !== null) return
@@ -65,6 +72,7 @@ export async function serveSiteProcess(
     url: `http://${host}:${port}/`,
     kill,
     close: kill,
+    output: () => runs.map((run) => run.output()).join(''),
     async restart(how = 'SIGKILL') {
       await end(how)
       ;({ child, port } = await start(port))
@@ -99,6 +107,13 @@ export function emptyPage(): string {
   return folder
 }
 
+interface SpawnedServer {
+  readonly child: ChildProcess
+  readonly port: number
+  /** Its stdout and stderr so far. */
+  output(): string
+}
+
 /**
  * Spawns the server and resolves once it listens. `within` is a command prefix, and `settings` are the environment
  * variables of docs/running.md. `serverArgs` tell Node which server to run.
@@ -110,7 +125,7 @@ export async function spawnServer(
   within: readonly string[] = [],
   settings: Readonly<Record<string, string>> = {},
   serverArgs?: readonly string[],
-): Promise<{ readonly child: ChildProcess; readonly port: number }> {
+): Promise<SpawnedServer> {
   const [program, ...rest] = [...within, process.execPath, ...(serverArgs ?? (await defaultServerArgs()))]
   const child = spawn(program!, rest, {
     cwd: ROOT,
@@ -123,7 +138,12 @@ export async function spawnServer(
       DIST: PACKED === '' ? dist : '',
       ...settings,
     },
-    stdio: ['ignore', 'pipe', 'inherit'],
+    stdio: ['ignore', 'pipe', 'pipe'],
+  })
+  let stderr = ''
+  child.stderr.on('data', (chunk: Buffer) => {
+    stderr += String(chunk)
+    process.stderr.write(chunk)
   })
   // Not `for await`: leaving such a loop closes the pipe, but the server continues to write.
   return new Promise((resolve, reject) => {
@@ -131,7 +151,7 @@ export async function spawnServer(
     child.stdout.on('data', (chunk) => {
       stdout += String(chunk)
       const address = /Flotilla is at http:\/\/[^:]+:(\d+)\//.exec(stdout)
-      if (address !== null) resolve({ child, port: Number(address[1]) })
+      if (address !== null) resolve({ child, port: Number(address[1]), output: () => stdout + stderr })
     })
     child.once('exit', () => reject(new Error(`the server ended before it listened: ${stdout}`)))
   })

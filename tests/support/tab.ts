@@ -81,6 +81,16 @@ export class Tab extends WatchedTab {
     await field.press('Enter')
   }
 
+  async setUserName(name: string): Promise<void> {
+    await this.page.getByRole('button', { name: 'List menu' }).click()
+    await this.page.getByRole('menuitem', { name: 'Settings' }).click()
+    await this.page.getByRole('menuitem', { name: /^You are/ }).click()
+    const field = this.page.getByRole('dialog').getByRole('textbox', { name: 'Your name' })
+    await field.fill(name)
+    await field.press('Enter')
+    await field.waitFor({ state: 'hidden' })
+  }
+
   /** The cluster button. Its description has role, term and leader. */
   get cluster(): Locator {
     return this.page.getByRole('button', { name: /^Cluster:/ })
