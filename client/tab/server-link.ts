@@ -12,6 +12,7 @@ import { removeFact, splitRecords } from '../../shared/supervisor/records.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { createPracticeSecret, createSecret, isPractice } from '../../shared/wire/share-link.ts'
 import type { LazyMesh } from '../network/lazy-mesh.ts'
+import { SharedValue } from '../storage/web-storage.ts'
 import { KeeperMemory } from './keeper-memory.ts'
 import { KeeperControl, rememberedStop } from './keeper-request.ts'
 import { LazyKeeper, loadTabKeeper } from './lazy-keeper.ts'
@@ -74,7 +75,11 @@ export class ServerLink {
       },
       keep: (request: KeepRequest, isEncrypted: boolean) => this.#send(request, isEncrypted),
     }
-    const requests = new KeepRequests({ clock, client, server, secret, stop: rememberedStop(this.#room, memory) })
+    const stop = rememberedStop(this.#room, memory)
+    const lostKeepers = new SharedValue<readonly string[]>(`flotilla:lost-keepers:${this.#room}`, (nodes) =>
+      Array.isArray(nodes) ? nodes.map(String) : [],
+    )
+    const requests = new KeepRequests({ clock, client, server, secret, stop, lostKeepers })
     const control = new KeeperControl({ server, client, requests, memory, log: keeper, changed })
     this.#connection = { mesh, client, requests, control, keeper }
     const handleStatus = (): void => {

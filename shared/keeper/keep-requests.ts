@@ -39,6 +39,8 @@ interface KeepRequestsPorts {
   readonly secret: string
   /** Persisted across page loads, and shared by the tabs of a browser. */
   readonly stop: { value: RememberedStop | null }
+  /** The keepers' nodes that a Keep has given up, while the list may still wait for them. Persisted like `stop`. */
+  readonly lostKeepers: { value: readonly NodeId[] }
 }
 
 const CHECK_EVERY: Millis = 500
@@ -72,14 +74,18 @@ export class KeepRequests {
     missing: readonly NodeId[],
     { isEncrypted, isLogUnreadable }: KeepOptions = {},
   ): Promise<KeepFailure | null> {
-    const { server, stop } = this.#ports
+    const { server, stop, lostKeepers } = this.#ports
     const stopRefusal = isLogUnreadable === true ? await this.#send({ on: false }) : null
     if (stopRefusal !== null) return stopRefusal
     const hadList = keepsList(server.keepStatus) === true
-    const refusal = await this.#send({ on: true }, isEncrypted)
-    if (refusal !== null) return refusal
     // A stopped keeper is gone too, even if its peer link was still up at the press.
-    this.#replaced = hadList ? [] : [...missing, ...(stop.value?.nodes ?? [])]
+    const lost = hadList ? lostKeepers.value : [...missing, ...(stop.value?.nodes ?? [])]
+    // Remember them first, because the page may close before the reply.
+    this.#rememberLost(lost)
+    const refusal = await this.#send({ on: true }, isEncrypted)
+    if (refusal !== null && refusal !== 'no-reply' && !hadList) this.#rememberLost([])
+    if (refusal !== null) return refusal
+    this.#replaced = lost
     stop.value = null
     this.#check()
     return null
@@ -92,6 +98,7 @@ export class KeepRequests {
     // Remember the Stop first, because the page may close before the reply.
     stop.value = { at: least, nodes }
     this.#replaced = []
+    this.#rememberLost([])
     const refusal = await this.#send({ on: false })
     const { decidedAt = least } = server.keepStatus
     const keeps = keepsList(server.keepStatus)
@@ -109,6 +116,7 @@ export class KeepRequests {
     const status = server.keepStatus
     if (status === this.#status || this.#inFlight > 0) return
     this.#status = status
+    if (keepsList(status) === true) this.#replaced = this.#ports.lostKeepers.value
     const remembered = stop.value
     // An older server does not number its decisions, so its Keep cannot be compared with the remembered Stop.
     if (remembered !== null && keepsList(status) === true && status.decidedAt !== undefined) {
@@ -129,6 +137,11 @@ export class KeepRequests {
     const refusal = await server.keep({ ...request, secret }, isEncrypted)
     this.#inFlight--
     return refusal
+  }
+
+  #rememberLost(nodes: readonly NodeId[]): void {
+    const { lostKeepers } = this.#ports
+    if (nodes.length + lostKeepers.value.length > 0) lostKeepers.value = nodes
   }
 
   get #abandoned(): readonly NodeId[] {
@@ -176,6 +189,7 @@ export class KeepRequests {
   #finish(): void {
     const { stop } = this.#ports
     this.#replaced = []
+    this.#rememberLost([])
     this.#stuckSince = null
     if (stop.value !== null) stop.value = { ...stop.value, nodes: [] }
   }

@@ -20,6 +20,8 @@ export class Storage {
   decision: KeepDecision | null = null
   /** In a browser: the Stop request that its user made. */
   stop: RememberedStop | null = null
+  /** In a browser: the keepers that its user's Keep has given up. */
+  readonly lostKeepers: { value: readonly NodeId[] } = { value: [] }
 
   /** How many commands in the outbox have no known result. */
   get unsettled(): number {
@@ -50,6 +52,7 @@ export class Storage {
     }
     copy.decision = this.decision
     copy.stop = this.stop
+    copy.lostKeepers.value = this.lostKeepers.value
     return copy
   }
 

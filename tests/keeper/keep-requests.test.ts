@@ -9,7 +9,12 @@ import { draw } from '../support/cluster.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 /** A leaderless tab with no peers. */
-function tabWith(voters: readonly string[], keepStatus: KeepStatus, remembered: RememberedStop | null = null) {
+function tabWith(
+  voters: readonly string[],
+  keepStatus: KeepStatus,
+  remembered: RememberedStop | null = null,
+  lostKeepers = { value: [] },
+) {
   const clock = new MemoryClock()
   const host = { main: draw('A follower t2  1 2 |', voters), routes: { tabOf: () => null } }
   const client = {
@@ -33,7 +38,7 @@ function tabWith(voters: readonly string[], keepStatus: KeepStatus, remembered: 
     },
   }
   const stop = { value: remembered }
-  const requests = new KeepRequests({ clock, client, server, secret: 'secret', stop })
+  const requests = new KeepRequests({ clock, client, server, secret: 'secret', stop, lostKeepers })
   requests.update()
   return { clock, client, server, stop, requests }
 }
@@ -106,3 +111,23 @@ test.each([
   await clock.pass(60_000)
   expect(client.forced).toBe(forced)
 })
+
+test.each([
+  { refusal: null, status: KEPT, forced: 1 },
+  { refusal: 'no-reply', status: KEPT, forced: 1 },
+  { refusal: 'no-reply', status: { keeps: false }, forced: 0 },
+  { refusal: 'not-stored', status: KEPT, forced: 0 },
+  { refusal: null, status: {}, forced: 0 },
+] as const)(
+  'K12: the next page finishes a Keep of a lost list only if the server carried it out (%j)',
+  async ({ refusal, status, forced }) => {
+    const lostKeepers = { value: [] }
+    const first = tabWith(['K'], { keeps: false }, null, lostKeepers)
+    first.server.refusal = refusal
+    await first.requests.keep(['K'])
+    first.requests.close()
+    const next = tabWith(['K'], status, null, lostKeepers)
+    await next.clock.pass(60_000)
+    expect(next.client.forced).toBe(forced)
+  },
+)

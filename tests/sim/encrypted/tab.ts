@@ -48,7 +48,7 @@ export class EncryptedTab {
         return answer === null ? 'no-reply' : readRefusal(answer)
       },
     }
-    this.#requests = new KeepRequests({ ...common, stop, server })
+    this.#requests = new KeepRequests({ ...common, stop, server, lostKeepers: storage.lostKeepers })
     mesh.onKeepStatus = () => this.update()
   }
 

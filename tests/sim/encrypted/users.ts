@@ -177,7 +177,7 @@ export class Users {
 }
 
 /** True if the tab's newest configuration is committed, and only a keeper votes in it. */
-export function isKeeperOnlyVoter({ client }: EncryptedTab): boolean {
+function isKeeperOnlyVoter({ client }: EncryptedTab): boolean {
   const { main } = client.host
   const newest = main?.configurations.at(-1)
   if (main === null || newest === undefined || newest.index > main.commitIndex) return false

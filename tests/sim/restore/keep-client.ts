@@ -38,7 +38,14 @@ export class KeepClient {
         storage.stop = value
       },
     }
-    this.#requests = new KeepRequests({ clock, client, server: this, secret: '', stop })
+    this.#requests = new KeepRequests({
+      clock,
+      client,
+      server: this,
+      secret: '',
+      stop,
+      lostKeepers: storage.lostKeepers,
+    })
   }
 
   /** The user presses Stop if the server keeps the list, and otherwise Keep. With `isKeepOnly`, never Stop. */
