@@ -146,7 +146,7 @@ export class KeeperRun {
     else if (event.type === 'fenced') this.#end('fenced')
     else if (event.type === 'stopping') this.#handOver()
     // Deferred, because this tab's own signals arrive during its steps.
-    else if (this.#inbox.length < BACKLOG_MAX && this.#inbox.push(event) === 1) {
+    else if (this.#inbox.length < (event.type === 'signal' ? 1 : 2) * BACKLOG_MAX && this.#inbox.push(event) === 1) {
       void Promise.resolve().then(() => this.#deliver())
     }
   }
