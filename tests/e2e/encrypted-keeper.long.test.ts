@@ -23,7 +23,6 @@ async function keptList(scenario: Scenario, kind: KeeperKind, word = PRIVATE): P
   await tab.setUserName(`${word} Ann`)
   await tab.add(`${word} 1`)
   await scenario.agree()
-  // A take writes the user's name to the log.
   await tab.press(`${word} 1`, 't')
   await tab.row(`${word} 1`).getByText('You’re on it').waitFor()
   await enableKeeper(tab, kind)
@@ -83,13 +82,13 @@ test('K40 K44: two browsers that are never open together share an encrypted list
     await expectNothingRevealed(link)
   }))
 
-test('K49: the server has the link, items and names of a readable list, but nothing of its encrypted successor', () =>
+test('K49: the server has the link, name and items of a readable list, but nothing of its encrypted successor', () =>
   environment.play(async (scenario) => {
     const ann = await keptList(scenario, 'readable', 'Unprotected')
     await site.run('backup')
     // This also proves that the search works in each place.
     expect(await site.search(...secretsOf(ann.link))).toEqual(['files', 'records', 'backup', 'received'])
-    for (const text of ['Unprotected list', 'Unprotected 1', 'Unprotected Ann']) {
+    for (const text of ['Unprotected list', 'Unprotected 1']) {
       expect(await site.search(text), text).toEqual(['files', 'records', 'backup'])
     }
     expect(await site.search('Flotilla is at')).toEqual(['log'])

@@ -24,8 +24,9 @@ export async function openConfirmation(tab: Tab): Promise<void> {
 /** Returns the new link. For a list that is kept readable, `kind` chooses how the server keeps its successor. */
 export async function replaceLink(tab: Tab, kind?: KeeperKind): Promise<string> {
   await openConfirmation(tab)
-  if (kind !== undefined)
+  if (kind !== undefined) {
     await tab.page.getByRole('checkbox', { name: en.server.encrypt }).setChecked(kind === 'encrypted')
+  }
   await confirmButton(tab).press('Enter')
   await tab.page.getByText(TEXTS.isNew).waitFor()
   await tab.page.keyboard.press('Escape')
