@@ -66,6 +66,7 @@ test('K48: a keeper that is stopped while it starts hands over, so that no clust
 test.each([
   ['a stopping keeper hands its vote to its own closing tab', 20_093],
   ['Keep is pressed while a stopped keeper still seems connected', 20_128],
+  ['the page closes right after Keep', 30_638],
 ])('K12: the list gets a leader without a further press if %s', async (_, seed) => {
   expect((await sim.runEncryptedSeed({ seed })).violation).toBeNull()
 })
