@@ -266,7 +266,8 @@ export class Keeper implements ListKeeper {
       if (kept === undefined && !this.#offersEncryption(room)) return 'no-keeper'
       if (kept !== undefined && !matchesHash(request.token, kept.tokenHash)) return 'malformed'
       if (request.type === 'keep') {
-        if (kept?.kind === this.#readable) return 'not-stored'
+        const isReplaced = this.#options.markers?.get(request.markerId) !== undefined
+        if (isReplaced || kept?.kind === this.#readable) return 'not-stored'
         return this.#decide(room, { on: true }, this.#encrypted.requested(room, request), address)
       }
       // Without a list, the token cannot be checked. Such a Stop clears damaged records, but must not ban the list.
@@ -279,6 +280,15 @@ export class Keeper implements ListKeeper {
   /** Deletes a list whose link was replaced, for good. Resolves once its place is free. */
   #stopReplaced(room: string, address: string | null = null): Outcome {
     return this.#requests.run(room, () => this.#decide(room, STOP_FOR_GOOD, null, address))
+  }
+
+  /** An encrypted list's marker id is a tab's claim, so it ends only the Keep that made that claim. */
+  #stopMarked(room: string, list: KeptList): Outcome {
+    return this.#requests.run(room, async () =>
+      list.kind === this.#readable || this.#kept.get(room) === list
+        ? this.#decide(room, STOP_FOR_GOOD, null, null)
+        : null,
+    )
   }
 
   async #load(): Promise<void> {
@@ -317,7 +327,7 @@ export class Keeper implements ListKeeper {
     this.#kept.set(room, list)
     if (markers === undefined) return
     // Only its marker reveals that a list was replaced if it is encrypted, or comes from an older backup.
-    const stop = (): void => void this.#stopReplaced(room)
+    const stop = (): void => void this.#stopMarked(room, list)
     this.#unwatchMarkers.set(room, markers.watch(list.markerId, stop))
     if (markers.get(list.markerId) !== undefined) stop()
   }
@@ -338,7 +348,9 @@ export class Keeper implements ListKeeper {
     const known = newest((await this.#others?.newest(room)) ?? null, this.#decisions.get(room))
     const isFinal = request.isFinal === true || known?.at === FINAL_STOP
     if (isFinal && request.on) return 'not-stored'
-    const decision = isFinal ? { on: false, at: FINAL_STOP } : decideOn(request, known, Date.now())
+    // Anyone who knows a room id can keep it encrypted under an invented token, so that must not lead to a ban.
+    const decision =
+      isFinal && !this.#keepsEncrypted(room) ? { on: false, at: FINAL_STOP } : decideOn(request, known, Date.now())
     if (decision === null) return null
     const secret = (requested?.list ?? this.#kept.get(room))?.secret ?? null
     const publish = (): void => this.#others?.decided(room, decision, secret)
@@ -356,7 +368,7 @@ export class Keeper implements ListKeeper {
     else if (request.repeats !== undefined && this.keeps(room)) {
       this.#options.log('forgotten', { why: 'a browser has repeated an earlier Stop' })
     }
-    return this.#stop(room, decision, publish)
+    return this.#stop(room, decision, publish, isFinal)
   }
 
   async #keep(room: string, decision: KeepDecision, requested: RequestedList | null, address: string | null): Outcome {
@@ -417,7 +429,7 @@ export class Keeper implements ListKeeper {
   }
 
   /** Stops keeping a list. `stored` is called once the decision is durable. If storing fails, the list is unchanged. */
-  async #stop(room: string, decision: KeepDecision, stored = (): void => {}): Outcome {
+  async #stop(room: string, decision: KeepDecision, stored = (): void => {}, isReplaced = false): Outcome {
     const failure = await this.#tryChange('not-forgotten', room, async () => {
       const remains = (await this.#hasStoredData(room)) ? 'pending' : (this.#decisions.get(room)?.remains ?? 'none')
       await this.#decisions.put(room, decision, remains)
@@ -427,16 +439,17 @@ export class Keeper implements ListKeeper {
       stored()
     })
     if (failure !== null) return failure
-    return this.#finishStop(room)
+    return this.#finishStop(room, isReplaced)
   }
 
   /** Hands the list over to its tabs and erases it, if its Stop is stored and the deletion is still pending. */
-  async #finishStop(room: string): Outcome {
+  async #finishStop(room: string, isReplaced = false): Outcome {
     const stop = this.#decisions.get(room)
     if (stop?.remains !== 'pending') return null
     // The status of a damaged encrypted list changes once more when its records are gone.
     return this.#tryChange('not-forgotten', this.#encrypted.isDamaged(room) ? room : null, async () => {
-      for (const kind of this.#kinds) await kind.close(room, stop.at === FINAL_STOP ? HAND_OVER_WITHIN : STOP_WITHIN)
+      const timeout = isReplaced || stop.at === FINAL_STOP ? HAND_OVER_WITHIN : STOP_WITHIN
+      for (const kind of this.#kinds) await kind.close(room, timeout)
       await this.#erase(room, this.#kinds)
       await this.#decisions.put(room, stop, 'erased')
     })
@@ -465,9 +478,9 @@ export class Keeper implements ListKeeper {
    * Finishes failed or interrupted Stops and replacements, and forgets lists whose data never arrived. Never rejects.
    */
   async #sweep(): Promise<void> {
-    for (const [room, { markerId }] of this.#kept) {
-      const hasMarker = this.#options.markers?.get(markerId) !== undefined
-      if (hasMarker || (await this.#readable.isReplaced(room))) await this.#stopReplaced(room)
+    for (const [room, list] of this.#kept) {
+      const hasMarker = this.#options.markers?.get(list.markerId) !== undefined
+      if (hasMarker || (await this.#readable.isReplaced(room))) await this.#stopMarked(room, list)
     }
     for (const [room, { remains }] of this.#decisions.all) {
       if (remains === 'pending') await this.#requests.run(room, () => this.#finishStop(room))

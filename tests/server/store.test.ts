@@ -7,10 +7,9 @@ import type { KeeperLimits } from '../../server/keeper/keeper.ts'
 import { repairFolder } from '../../server/keeper/salvage.ts'
 import { KeeperStorage } from '../../server/keeper/storage.ts'
 import type { ServerLimits } from '../../server/signaling/limits.ts'
-import { FINAL_STOP } from '../../shared/keeper/decision.ts'
 import { storeTokenOf } from '../../shared/keeper/encrypted/keys.ts'
 import { PART_BYTES, WINDOW_BYTES } from '../../shared/keeper/encrypted/protocol.ts'
-import { createMarker } from '../../shared/wire/link-marker.ts'
+import { markerId, createMarker } from '../../shared/wire/link-marker.ts'
 import { randomToken, said, start } from './fixture.ts'
 import { ENCRYPTED, encryptedFolder, fileIn, newFolder, put, recordsOf, startKeeper, withStorage } from './folders.ts'
 import { filesWith } from './keep-decisions.ts'
@@ -79,12 +78,26 @@ describe('Access to an encrypted list', () => {
     expect(await own.send(part('!'))).toEqual(OK)
   })
 
-  test('K22: a list that is kept after its marker has arrived is stopped for good', async () => {
+  test('K22: a list whose marker has arrived is not kept', async () => {
     const own = await storeSocket(await serve())
     await own.ask('markers', [createMarker(own.secret, randomToken())])
-    await own.keep()
-    await expect.poll(own.status).toEqual({ keeps: false, decidedAt: FINAL_STOP, store: { keeps: false } })
+    expect(await own.keep()).toEqual(refused('not-stored'))
   })
+
+  test.each(['final Stop', 'marker', 'final Stop and marker'])(
+    'K22: an invented token and %s cannot ban a list',
+    async (how) => {
+      const own = await storeSocket(await serve())
+      const [token, invented] = [randomToken(), randomToken()]
+      const keep = { type: 'keep', token, checkpoint: Buffer.from('x'), markerId: markerId(invented) }
+      expect(await own.send(keep)).toEqual(OK)
+      await Promise.all([
+        how.includes('Stop') && own.send({ type: 'stop', token, isFinal: true }),
+        how.includes('marker') && own.ask('markers', [createMarker(invented, randomToken())]),
+      ])
+      expect(await own.keep()).toEqual(OK)
+    },
+  )
 })
 
 describe("A holder's requests", () => {
