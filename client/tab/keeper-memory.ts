@@ -48,7 +48,9 @@ export class KeeperMemory {
   restore({ isKept, members = [] }: Pick<ListRecord, 'isKept' | 'members'> = {}): void {
     this.hadKeeper = members.some(({ device }) => device === 'server')
     this.isKept = this.facts.isKept === true || isKept
-    if (isKept ?? this.hadKeeper) this.remember(LINK_SENT)
+    if (isKept === true) this.remember(LINK_SENT)
+    // A record of 0.3.0 does not say which kind of keeper it names.
+    else if (isKept === undefined && this.hadKeeper) this.remember({ isLinkKnown: true })
   }
 
   /** Writes only if a fact changes. */

@@ -134,11 +134,13 @@ export class LinkReplacement {
     try {
       this.#newSecret = await this.#exclusively(async () => {
         const stored = splitRecords(await registry.nodes(room)).link.newSecret ?? this.#newSecret
-        if (stored !== null) return stored
-        const secret = link.createSecret()
+        // A second attempt may ask for encryption that the first did not.
+        if (stored !== null && !isEncrypted) return stored
+        const secret = stored ?? link.createSecret()
         const fact = isEncrypted ? 'encryptedPredecessor' : 'keptPredecessor'
         if (link.isKept()) await putFact(registry, keysOf(secret).room, fact, link.secret)
-        await putFact(registry, room, 'newSecret', secret)
+        if (stored === null) await putFact(registry, room, 'newSecret', secret)
+        else await removeFact(registry, keysOf(secret).room, 'keptPredecessor')
         return secret
       })
     } catch {

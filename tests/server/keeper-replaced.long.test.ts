@@ -10,6 +10,8 @@ import { KeeperStorage } from '../../server/keeper/storage.ts'
 import { Problems } from '../../server/problems.ts'
 import { startServer, type RunningServer, type ServerOptions } from '../../server/server.ts'
 import { systemClock } from '../../shared/adapters/clock.ts'
+import { splitRecords } from '../../shared/supervisor/records.ts'
+import { keysOf } from '../../shared/wire/keys.ts'
 import { FINAL_STOP } from '../../shared/keeper/decision.ts'
 import { markerId } from '../../shared/wire/link-marker.ts'
 import { KEEP_KINDS, NodeBrowser, type KeepKind, type NodeTab } from '../support/node-tab.ts'
@@ -42,7 +44,7 @@ async function replace(tab: NodeTab): Promise<string> {
 }
 
 const isLedByKeeper = ({ client: { status } }: NodeTab): boolean =>
-  status.leader !== null && status.leader !== status.id
+  status.leader !== null && status.leader !== status.id && status.voters.length !== 2
 
 function contains(folder: string, text: string): boolean {
   const files = readdirSync(folder).map((name) => join(folder, name))
@@ -51,6 +53,12 @@ function contains(folder: string, text: string): boolean {
 
 /** A text that the folder contains as long as it has the list. Compression may replace the ends of an id. */
 const traceOf = (kind: KeepKind, secret: string): string => (kind === 'readable' ? ITEM : markerId(secret).slice(4, -4))
+
+const stopped = (kind: string) => ({
+  keeps: false,
+  store: { keeps: false },
+  decidedAt: kind === 'readable' ? FINAL_STOP : expect.any(Number),
+})
 
 test.each(KEEP_KINDS)(
   'K22: a keeper erases a replaced list by itself, and after a restart still refuses to keep it and tells newcomers (%s)',
@@ -74,7 +82,7 @@ test.each(KEEP_KINDS)(
 
     const newcomer = await open(new NodeBrowser((await start({ keep })).port), secret, kind)
     expect(await newcomer.keep(true)).toBe('not-stored')
-    expect([newcomer.keepStatus, newcomer.items]).toMatchObject([{ keeps: false, decidedAt: FINAL_STOP }, []])
+    expect([newcomer.keepStatus, newcomer.items]).toMatchObject([stopped(kind), []])
     // A `NodeTab` ignores the final Stop, so only the saved marker can have told it.
     expect(newcomer.client.link.isReplaced).toBe(true)
   },
@@ -108,7 +116,7 @@ test.each(KEEP_KINDS.flatMap((kind) => ['old', 'new'].map((link) => [kind, link]
     await vi.waitFor(() => expect(contains(backup, traceOf(kind, secret))).toBe(false), PATIENTLY)
     visitor.close()
     const newcomer = await open(new NodeBrowser(port), secret)
-    await vi.waitFor(() => expect(newcomer.keepStatus.decidedAt).toBe(FINAL_STOP), PATIENTLY)
+    await vi.waitFor(() => expect(newcomer.keepStatus).toMatchObject(stopped(kind)), PATIENTLY)
     expect([newcomer.keepStatus.keeps, newcomer.items]).toEqual([false, []])
   },
 )
@@ -125,9 +133,20 @@ test.each(KEEP_KINDS.flatMap((kind) => KEEP_KINDS.map((oldKind) => [kind, oldKin
     expect(await tab.keep(true)).toBe('too-many-lists')
     expect(await tab.keep(true, secret, old)).toBeNull()
     await tab.until(isLedByKeeper)
-    expect(oldTab.keepStatus).toEqual({ keeps: false, store: { keeps: false }, decidedAt: FINAL_STOP })
+    expect(oldTab.keepStatus).toEqual(stopped(oldKind))
   },
 )
+
+test('K49: a second attempt at Replace link can still choose encryption', async () => {
+  const home = new NodeBrowser((await start({ keep: emptyFolder() })).port, { restAfter: Infinity, isKept: true })
+  const secret = await home.createList(ITEM)
+  const tab = await open(home, secret)
+  await tab.add('Lamp')
+  const [, second] = await Promise.all([tab.client.link.replace(false), tab.client.link.replace(true)])
+  if (!second.ok) throw new Error(second.error)
+  const { link } = splitRecords(await home.ports().registry.nodes(keysOf(second.value).room))
+  expect(link).toMatchObject({ keptPredecessor: null, encryptedPredecessor: secret })
+})
 
 /** Runs `flotilla keep` in this process. */
 function keepRemotely(

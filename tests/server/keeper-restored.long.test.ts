@@ -6,7 +6,8 @@ import { expect, test } from 'vitest'
 import { KEEP_KINDS, NodeBrowser, type NodeTab } from '../support/node-tab.ts'
 import { ended, start } from './fixture.ts'
 
-const isServed = ({ client: { status } }: NodeTab): boolean => status.leader !== null && status.leader !== status.id
+const isServed = ({ client: { status } }: NodeTab): boolean =>
+  status.leader !== null && status.leader !== status.id && status.voters.length === 1
 
 test.each(KEEP_KINDS)(
   'K10 G10c: after a keeper is restored from a backup, an open tab merges its newer edits, and a new tab gets them all from the server (%s)',

@@ -58,7 +58,7 @@ describe.concurrent.each(KEEP_KINDS)('Keeper, %s', (kind) => {
     const first = await home.open(secret, kind)
     await first.add('Lamp')
     expect(await first.keep(true)).toBeNull()
-    await first.until(({ client }) => client.status.leader !== null && client.status.leader !== client.status.id)
+    await first.until(isKept)
     first.close()
     const next = await new NodeBrowser(port).open(secret)
     await next.until(({ items }) => items.length === 2)

@@ -23,6 +23,8 @@ import { readRefusal, type KeepFailure, type KeepStatus } from '../../shared/sig
 import { createSecret } from '../../shared/wire/share-link.ts'
 
 interface NodeBrowserOptions {
+  /** Whether Replace link records that the successor is to be kept. */
+  readonly isKept?: boolean
   /** Without direct connections, all traffic uses the server relay. */
   readonly openChannel?: OpenChannel
   /** Time until a tab goes idle. The default is never, so that tests do not depend on this computer's speed. */
@@ -72,7 +74,7 @@ export class NodeBrowser {
     const link = {
       secret,
       createSecret: () => createSecret(crypto.getRandomValues(new Uint8Array(16))),
-      isKept: () => false,
+      isKept: () => this.#options.isKept === true,
     }
     const opened = await openLink(
       {

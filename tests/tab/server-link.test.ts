@@ -115,6 +115,13 @@ test.each(['a readable Keep', 'a connected keeper', 'a 0.4.0 record'])(
   },
 )
 
+test('K49: a keeper among the members of a 0.3.0 record is no proof that the server has the link', async () => {
+  const { control, report, withSecret } = await openPage({})
+  control.memory.restore({ members: [{ device: 'server' }] as never })
+  await report({ keeps: true, decidedAt: FINAL_STOP })
+  expect(withSecret).toEqual([])
+})
+
 test('K12: a Stop that 0.4.0 remembered is repeated to an older server', async () => {
   localStorage.setItem(`flotilla:stop:${room}`, '{"at":7,"nodes":[]}')
   expect((await openPage(READABLE_WITHOUT_STORE)).withSecret).toEqual([{ secret: SECRET, on: false, repeats: 7 }])
