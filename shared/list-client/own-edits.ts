@@ -85,12 +85,20 @@ export class OwnEdits {
     const { clearedBy } = this.old.agreed
     let own: NewSlot = { ...slot, cleared: slot.cleared && (clearedBy === null || !this.isWithheld(clearedBy)) }
     for (const what of PROPERTIES) {
-      if (what === 'place' || !this.isWithheld(changedBy(slot, what))) continue
+      if (what === 'place' || !this.isWithheld(this.changerOf(slot, what))) continue
       const source = this.#overwritten(slot, what) ?? inList ?? this.#asAdded(slot, what)
       if (source === null) return null
       own = withValue(own, what, source)
     }
     return own
+  }
+
+  /**
+   * The command that is responsible for a value. A union sets values to themselves under the id of another change to the
+   * item, which may be the user's. So a withheld setter counts even if it was not the last to change the value.
+   */
+  changerOf(slot: Slot, what: keyof Setters): CommandId {
+    return this.isWithheld(slot.setBy[what]) ? slot.setBy[what] : changedBy(slot, what)
   }
 
   /**
@@ -112,8 +120,12 @@ export class OwnEdits {
   }
 
   /** The last value that a withheld command overwrote. Null if the history lacks it, or the list has it. */
-  #overwritten({ item: { id, revision, text }, setBy }: Slot, what: keyof Setters): NewSlot | null {
-    const events = (this.old.agreed.past?.of(id) ?? []).filter(({ did }) => SET_BY_EVENT[did] === what)
+  #overwritten(slot: Slot, what: keyof Setters): NewSlot | null {
+    const {
+      item: { id, revision, text },
+      setBy,
+    } = slot
+    const events = this.#eventsOf(slot, what)
     const at = events.findLastIndex(({ by }) => !this.isWithheld(by))
     const event = events[at]
     if (event === undefined) return null
@@ -130,6 +142,19 @@ export class OwnEdits {
     const value = { item, deleted: did === 'deleted', setBy: { ...setBy, [what]: by } }
     const isSeen = this.#isInList(by) && this.now.agreed.order.find(id) !== null
     return isSeen && !isOrphaned(value, what, this.old, this.now, this.#person) ? null : value
+  }
+
+  /**
+   * The history of a value. To change a deleted item, a union restores it and deletes it again under the id of that
+   * change. Those events are left out, also where only the deletion has reached this copy.
+   */
+  #eventsOf({ item, deleted, setBy, wentBackBy }: Slot, what: keyof Setters): readonly HistoryEvent[] {
+    const events = (this.old.agreed.past?.of(item.id) ?? []).filter(({ did }) => SET_BY_EVENT[did] === what)
+    if (what !== 'presence') return events
+    const repeatedBy = deleted && this.isWithheld(setBy.presence) ? wentBackBy.presence : undefined
+    return events.filter(
+      ({ by, did }) => by !== repeatedBy && !events.some((other) => other.by === by && other.did !== did),
+    )
   }
 
   /** Null if the first text is needed, and the history may have evicted it. */

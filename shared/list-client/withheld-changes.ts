@@ -66,7 +66,7 @@ function itemChange(edits: OwnEdits, slot: Slot): WithheldChange {
   const { id, text } = slot.item
   const eventOf = (what: keyof Setters): WithheldChange['events'][number] => ({
     did: verbOf(what, slot),
-    by: authorOf(changedBy(slot, what)),
+    by: authorOf(edits.changerOf(slot, what)),
   })
   const own = edits.slotOf(slot)
   if (own === null) {

@@ -106,6 +106,45 @@ test('G25: the user’s item, text and tick arrive although another person overw
   expect(now.texts).toEqual(['door code', 'cream', 'eggs✓'])
 })
 
+/** Eve deletes the milk in two clusters, after Ben has ticked it in one. Their union repeats the deletion under his id. */
+function deletedTwiceByEve(): { old: Copy; now: Copy } {
+  const { old, now } = fork()
+  const other = old.clone()
+  submit(other, BEN, { type: 'check', id: MILK, done: true })
+  submit(other, `${EVE}-phone`, { type: 'delete', id: MILK })
+  submit(old, EVE, { type: 'delete', id: MILK })
+  old.merge(other, `${BEN}-union`)
+  return { old, now }
+}
+
+test('G25a: another person’s deletion needs consent although a union has merged the user’s tick into the deleted item', () => {
+  const { old, now } = deletedTwiceByEve()
+  merge(old, now, BEN)
+  expect([now.texts, question(old, now)]).toEqual([['milk✓', 'eggs'], ['milk: eve deleted']])
+  merge(old, now)
+  expect([now.texts, question(old, now)]).toEqual([['eggs'], []])
+})
+
+test('G25a: a deletion that a union repeated under the user’s id is not merged after another person has restored the item', () => {
+  const { old, now } = deletedTwiceByEve()
+  submit(old, EVE, { type: 'restore', id: MILK })
+  merge(old, now, BEN)
+  expect(now.texts).toEqual(['milk✓', 'eggs'])
+})
+
+test('G25a: another person’s text needs consent although a union has merged the user’s deletion of the item', () => {
+  const { old, now } = fork()
+  submit(old, EVE, { type: 'edit', id: MILK, revision: 1, text: 'spam' })
+  const other = old.clone()
+  submit(other, BEN, { type: 'delete', id: MILK })
+  old.merge(other, `${BEN}-union`)
+  submit(old, BEN, { type: 'restore', id: MILK })
+  merge(old, now, BEN)
+  expect([now.texts, question(old, now)]).toEqual([['milk', 'eggs'], ['spam: eve edited']])
+  merge(old, now)
+  expect([now.texts, question(old, now)]).toEqual([['spam', 'eggs'], []])
+})
+
 test('G25: the user’s tick of another person’s item follows when that person brings the item', () => {
   const { old, now } = fork()
   submit(old, CLEO, add('tea'))
