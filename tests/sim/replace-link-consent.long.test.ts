@@ -4,6 +4,7 @@ import type { Command } from '../../shared/list/commands.ts'
 import type { BrowserTab } from '../../shared/sim/page.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { clientOf, LinkBrowsers, successorOf, textsOf } from './replacement/browsers.ts'
+import { runReplacementSeed } from './replacement/run.ts'
 
 const submit = (tab: BrowserTab, command: Command): void => void clientOf(tab)!.submit(packCommand(command))
 const idOf = (tab: BrowserTab, text: string): string =>
@@ -113,4 +114,12 @@ test('G25: a pending edit still waits for the answer after a second replacement'
   answer(ben, true)
   await all.pass(5_000)
   expect(textsOf(ann)).toContain('milk')
+})
+
+test.each([
+  [35, 'an accepted item may be missing if a deletion of it was agreed late'],
+  [42, 'a merge may attribute a deletion that the list has applied to the excluded person'],
+  [51, 'the excluded person’s deletion needs consent although a union repeated it under another user’s id'],
+])('G25a: seed %i of the simulation of replaced links: %s', async (seed) => {
+  expect((await runReplacementSeed({ seed })).violation).toBeNull()
 })

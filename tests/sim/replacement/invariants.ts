@@ -5,8 +5,9 @@
 import type { Millis } from '../../../shared/host/ports.ts'
 import type { ConsentRequest } from '../../../shared/list-client/held-copies.ts'
 import type { ListReplica } from '../../../shared/list-client/list-replica.ts'
-import type { Command } from '../../../shared/list/commands.ts'
+import { sessionOf, type Command, type ItemId } from '../../../shared/list/commands.ts'
 import { textOf } from '../../../shared/list/conflicts.ts'
+import type { HistoryEvent } from '../../../shared/list/history.ts'
 import { changedBy, type Slot } from '../../../shared/list/order.ts'
 import { allSlots } from '../../../shared/list/sections.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
@@ -28,6 +29,8 @@ export interface Change {
   readonly machine: SimMachine
   readonly key: string
   readonly command: Extract<Command, { type: 'edit' | 'check' | 'delete' }>
+  readonly session: string
+  readonly seq: number
   isAgreed: boolean
 }
 
@@ -41,10 +44,14 @@ export class LinkInvariants {
   readonly authors = new Map<string, SimMachine>()
   readonly changes: Change[] = []
   readonly lastChanges: LastChange[] = []
+  /** The items that anybody has tried to delete. */
+  readonly deletedItems = new Set<ItemId>()
   readonly answers = { accepted: 0, declined: 0 }
   readonly #browsers: LinkBrowsers
   /** The excluded person's edits that a successor started with, or that a user was shown and accepted. */
   readonly #allowed = new Set<string>()
+  /** The other users' deletions that have removed an item from a successor. */
+  readonly #deletions = new Set<Change>()
   readonly #acceptedItems: (readonly [key: string, by: SimMachine])[] = []
   /** `<machine> <key>` of the items that a user left out. */
   readonly #declined = new Set<string>()
@@ -76,16 +83,13 @@ export class LinkInvariants {
   /** Call often. `online`: the pages that reach the server. */
   check(online: readonly SimPage[]): void {
     const { simulation, pages } = this.#browsers
-    // If another user deleted an item too, a merge may attribute the deletion to either of them.
-    const deletions = this.changes.filter(
-      ({ machine, command }) => command.type === 'delete' && machine.index !== EXCLUDED,
-    )
-    const alsoDeleted = new Set(deletions.map(({ key }) => `deleted ${key}`))
-    for (const { seat, name } of pages) {
-      const replica = clientOf(seat)?.currentReplica
-      const intruder =
-        replica?.link.predecessors &&
-        editsOfExcluded(replica).find((edit) => !this.#allowed.has(edit) && !alsoDeleted.has(edit))
+    const successors = pages.flatMap(({ seat, name }) => {
+      const list = clientOf(seat)?.currentReplica
+      return list?.link.predecessors === undefined ? [] : { name, list }
+    })
+    for (const { list } of successors) this.#recordDeletions(list)
+    for (const { name, list } of successors) {
+      const intruder = editsOfExcluded(list).find((edit) => !this.#isAllowed(edit, list))
       if (intruder !== undefined) simulation.fail(NEEDS_CONSENT, `${name} has "${intruder}"`)
     }
     const before = this.#unnotified
@@ -136,6 +140,26 @@ export class LinkInvariants {
     return lost === undefined ? null : `it lacks ${JSON.stringify(lost.command)}`
   }
 
+  /** Once a list has applied another user's deletion of an item, a merge may attribute it to the excluded person. */
+  #isAllowed(edit: string, list: ListReplica): boolean {
+    return (
+      this.#allowed.has(edit) ||
+      [...this.#deletions].some(({ key, session, seq }) => edit === `deleted ${key}` && list.lastSeq(session) >= seq)
+    )
+  }
+
+  /** A session table alone would also count a deletion that was merged before its item, and so had no effect (G25c). */
+  #recordDeletions({ agreed }: ListReplica): void {
+    for (const change of this.changes) {
+      const { machine, command, seq } = change
+      if (command.type !== 'delete' || machine.index === EXCLUDED) continue
+      // A command that follows its item gets a new session, and keeps its number.
+      const isTheChange = ({ did, by }: HistoryEvent): boolean =>
+        did === 'deleted' && by.includes(personOn(machine.index)) && sessionOf(by)?.[1] === seq
+      if (agreed.past?.of(command.id).some(isTheChange) === true) this.#deletions.add(change)
+    }
+  }
+
   #hasSuccessorOf({ seat }: SimPage, old: SimPage): boolean {
     const browsers = this.#browsers
     const [secret, earlier] = [browsers.secretOf(seat), browsers.secretOf(old.seat)]
@@ -149,7 +173,7 @@ export class LinkInvariants {
   #hasItem({ agreed, conflicts }: ListReplica, key: string): boolean {
     const slot = allSlots(agreed.order).find(({ item }) => keyOf(item.text) === key)
     if (slot === undefined) return conflicts.open.some((conflict) => keyOf(textOf(conflict)) === key)
-    return !slot.deleted || this.changes.some(({ command }) => command.type === 'delete' && command.id === slot.item.id)
+    return !slot.deleted || this.deletedItems.has(slot.item.id)
   }
 
   /** A user who declines gives up the changes that depend on the declined ones. */

@@ -115,6 +115,7 @@ class ReplacementRun {
     const [replacer, author, user, excluded] = machines as [SimMachine, SimMachine, SimMachine, SimMachine] // `run` has created them.
     const submit = async ({ tabs }: SimMachine, command: Command): Promise<ItemId | null> => {
       let item: ItemId | null = null
+      if (command.type === 'delete') this.#invariants.deletedItems.add(command.id)
       void clientOf(tabs[0]!)
         ?.submit(packCommand(command))
         .then((result) => (item = result.ok ? result.id : null))
@@ -199,10 +200,12 @@ class ReplacementRun {
     // A command that repeats another changes nothing, so the list does not record it as this user's.
     const isRepeat =
       command.type !== 'edit' && changes.some((one) => one.command.type === command.type && one.command.id === id)
-    const change = { machine, key: keyOf(text), command, isAgreed: false }
-    changes.push(change)
     this.#trace(tab, `changes ${keyOf(text)}: ${JSON.stringify(command)}`)
-    void client.submit(packCommand(command)).then(({ ok }) => (change.isAgreed = ok && !isRepeat))
+    const { session, seq, result } = client.enqueue(packCommand(command))! // The command is short.
+    const change = { machine, key: keyOf(text), command, session, seq, isAgreed: false }
+    changes.push(change)
+    if (command.type === 'delete') this.#invariants.deletedItems.add(id)
+    void result.then(({ ok }) => (change.isAgreed = ok && !isRepeat))
   }
 
   #replace(tab: BrowserTab): void {
