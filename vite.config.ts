@@ -8,18 +8,22 @@ import { preload } from './scripts/preload.ts'
 import { serviceWorker } from './scripts/service-worker.ts'
 import { simplePeer } from './scripts/simple-peer.ts'
 import { stubbed } from './scripts/stubbed.ts'
+import { MOCKING, PURE } from './tests/support/pure-tests.ts'
 import type { TestSequencer, TestSpecification, Vitest } from 'vitest/node'
+
+/** The folders of the projects other than `unit` and `pure`. */
+const OTHERS = ['sim', 'spec', 'explore', 'e2e', 'machines', 'soak']
 
 /** The estimate for a `*.long.test.ts` file that has not run yet. */
 const LONG_MS = 60_000
 
-/** Timeouts only catch tests that hang. `npm test` raises them for the files that it runs at a low priority. */
-function timeouts(ms: number): { readonly testTimeout: number; readonly hookTimeout: number } {
-  const timeout = Number(process.env['FLOTILLA_TIMEOUT_MS'] ?? ms)
-  return { testTimeout: timeout, hookTimeout: timeout }
-}
+/** Timeouts only catch tests that hang. */
+const timeouts = (ms: number) => ({ testTimeout: ms, hookTimeout: ms })
 
-/** Starts the test files that take longest first, so that no core waits for the last one. */
+/**
+ * Starts the test files that take longest first, so that no core waits for the last one. Each project's files stay
+ * together, because Vitest reuses a worker only for the next file of the same project.
+ */
 class LongestFirst implements TestSequencer {
   readonly #vitest: Vitest
 
@@ -37,7 +41,7 @@ class LongestFirst implements TestSequencer {
 
   sort(files: TestSpecification[]): TestSpecification[] {
     const durations = new Map(files.map((file) => [file, this.#duration(file)]))
-    return files.toSorted((a, b) => durations.get(b)! - durations.get(a)!)
+    return files.toSorted((a, b) => b.project.name.localeCompare(a.project.name) || durations.get(b)! - durations.get(a)!)
   }
 
   shard(files: TestSpecification[]): TestSpecification[] {
@@ -92,12 +96,23 @@ export default defineConfig({
           root: '.',
           ...timeouts(120_000),
           // Everything that no other project has, so that the tests of a new folder cannot be forgotten.
-          include: ['tests/**/*.test.ts', '!tests/{sim,spec,explore,e2e,machines,soak}/**'],
+          include: [`tests/!(${[...PURE, ...OTHERS].join('|')})/**/*.test.ts`, 'tests/*.test.ts', ...MOCKING],
         },
       },
       {
         extends: true,
-        test: { name: 'sim', root: '.', include: ['tests/{sim,spec,explore}/**/*.test.ts'], ...timeouts(600_000) },
+        test: {
+          name: 'pure',
+          root: '.',
+          ...timeouts(600_000),
+          // Not `exclude`, which would override that of the command line.
+          include: [`tests/{${PURE.join(',')}}/**/*.test.ts`, ...MOCKING.map((file) => `!${file}`)],
+          isolate: false,
+        },
+      },
+      {
+        extends: true,
+        test: { name: 'sim', root: '.', include: ['tests/{sim,spec,explore}/**/*.test.ts'], ...timeouts(600_000), isolate: false },
       },
       {
         extends: true,

@@ -29,7 +29,7 @@ const FIREFOX = {
   places: ['/Applications/Firefox.app/Contents/MacOS/firefox', 'C:\\Program Files\\Mozilla Firefox\\firefox.exe'],
 }
 
-/** Optional programs, which the tests that need them detect. WebKit needs a display. */
+/** Optional programs for long tests, which are skipped without them. WebKit needs a display. */
 const OTHERS = [
   { debian: 'webkit2gtk-driver', names: ['WebKitWebDriver'] },
   { debian: 'xvfb', names: ['Xvfb'] },
@@ -38,29 +38,42 @@ const OTHERS = [
 
 export const HOW_TO_GET_CHROMIUM = [
   'There is no Chromium, so every test that needs it failed. One of these helps:',
-  '  Debian, as root:  apt-get install chromium firefox-esr',
+  '  Debian, as root:  apt-get install chromium',
   '  elsewhere:        npx playwright-core install chromium',
   '  one you have:     CHROMIUM_PATH=/path/to/chromium npm test',
 ].join('\n')
 
 /**
- * Returns the path of each browser, or null if it is unavailable. With `fetch`, missing ones are installed. The full
- * Chromium stands in for the headless shell if there is no shell, or if CHROMIUM_PATH is set.
+ * Returns the path of each browser, or null if it is unavailable. Missing programs are installed first, as far as the
+ * run `needs` them: 'nothing', one 'headless' Chromium, or 'everything'. The full Chromium stands in for the headless
+ * shell if there is no shell, or if CHROMIUM_PATH is set.
  */
-export async function findBrowsers({ fetch }) {
-  const wanted = isGiven(CHROMIUM) ? [CHROMIUM, FIREFOX] : [CHROMIUM, SHELL, FIREFOX]
-  const missing = [
-    ...wanted.filter((browser) => !isGiven(browser) && find(browser) === null),
-    ...OTHERS.filter(({ names }) => findOnPath(names) === null),
-  ]
-  if (fetch && missing.length > 0 && isDebianAsRoot()) await aptInstall(missing)
-  let chromium = find(CHROMIUM) ?? (await playwrightsOwn())
-  if (fetch && chromium === null && !isGiven(CHROMIUM)) {
-    await run(tool('playwright-core', ['install', 'chromium']), { limitMs: 10 * 60_000 })
-    chromium = await playwrightsOwn()
+export async function findBrowsers(needs) {
+  if (needs === 'everything' && isDebianAsRoot()) await aptInstall(missingPrograms())
+  const found = await findInstalled()
+  if (needs === 'nothing' || isGiven(CHROMIUM) || (needs === 'headless' ? found.shell : found.chromium) !== null) {
+    return found
   }
+  if (needs === 'headless' && isDebianAsRoot()) await aptInstall([SHELL])
+  else {
+    console.log("The tests need Chromium. Downloading it into Playwright's cache ...")
+    await run(tool('playwright-core', ['install', '--no-shell', 'chromium']), { limitMs: 10 * 60_000 })
+  }
+  return findInstalled()
+}
+
+async function findInstalled() {
+  const chromium = find(CHROMIUM) ?? (await playwrightsOwn())
   const shell = isGiven(CHROMIUM) && !isGiven(SHELL) ? null : find(SHELL)
   return { chromium, shell: shell ?? chromium, firefox: find(FIREFOX) }
+}
+
+function missingPrograms() {
+  const browsers = isGiven(CHROMIUM) ? [CHROMIUM, FIREFOX] : [CHROMIUM, SHELL, FIREFOX]
+  return [
+    ...browsers.filter((browser) => !isGiven(browser) && find(browser) === null),
+    ...OTHERS.filter(({ names }) => findOnPath(names) === null),
+  ]
 }
 
 /** A path that was given is used or refused, but never replaced by another browser. */
@@ -97,12 +110,13 @@ function isDebianAsRoot() {
   return /^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8'))
 }
 
-async function aptInstall(browsers) {
+async function aptInstall(programs) {
+  if (programs.length === 0) return
+  console.log(`The tests need ${programs.map(({ debian }) => debian).join(', ')}. Installing with apt-get ...`)
   const options = { env: { DEBIAN_FRONTEND: 'noninteractive' }, capture: true, limitMs: 10 * 60_000 }
   await run(['apt-get', 'update', '-qq'], options)
   // One package at a time, so that an unavailable one does not block the others.
-  for (const { debian } of browsers) {
-    console.log(`Installing ${debian} (apt-get) ...`)
+  for (const { debian } of programs) {
     const { code, output } = await run(['apt-get', 'install', '-y', '-qq', '--no-install-recommends', debian], options)
     if (code !== 0) console.error(output)
   }

@@ -12,7 +12,6 @@ const LIMIT_MS = 3 * 60_000
  * name.
  */
 const CHECKS = [
-  ['lint', 'oxlint', ['--deny-warnings']],
   [
     'types of client',
     'svelte-check',
@@ -33,10 +32,11 @@ const CHECKS = [
 
 /**
  * Runs every check, prints the output of those that fail, and returns the counts. With `quiet`, checks that pass print
- * nothing.
+ * nothing. The `typeAware` lint rules take about as long as all other checks together.
  */
-export async function check({ quiet = false } = {}) {
-  const jobs = CHECKS.map(([name, ...command]) => async () => {
+export async function check({ quiet = false, typeAware = true } = {}) {
+  const lint = ['lint', 'oxlint', ['--deny-warnings', ...(typeAware ? ['--type-aware'] : [])]]
+  const jobs = [lint, ...CHECKS].map(([name, ...command]) => async () => {
     const result = await run(tool(...command), { capture: true, limitMs: LIMIT_MS })
     if (!quiet || result.code !== 0) report(name, result)
     return result.code === 0

@@ -15,7 +15,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import { isCaught, isCaughtSoon, KILLS, PAGE, pageOf, readKills } from '../tests/mutants/kills.ts'
+import { isCaught, isCaughtInGate, KILLS, PAGE, pageOf, readKills } from '../tests/mutants/kills.ts'
 import type { Kill } from '../tests/mutants/kills.ts'
 import { MUTANTS } from '../tests/mutants/list.ts'
 import { stalePatches } from '../tests/mutants/stale-patches.ts'
@@ -158,9 +158,9 @@ async function main(): Promise<void> {
     console.log(`DOES NOT FIT: ${name}`)
   }
   for (const { name } of missed) console.log(`SURVIVED: ${name}`)
-  const late = [...kills.values()].filter((kill) => isCaught(kill) && !isCaughtSoon(kill))
-  for (const { name } of late) console.log(`KILLED ONLY BY npm test -- --all: ${name}`)
-  console.log(`${late.length} of ${kills.size} mutants are killed only by npm test -- --all.`)
+  const late = [...kills.values()].filter((kill) => isCaught(kill) && !isCaughtInGate(kill))
+  for (const { name } of late) console.log(`NOT KILLED BY npm test -- --all: ${name}`)
+  console.log(`${late.length} of ${kills.size} mutants are killed only by the long searches.`)
   for (const { name } of killed) console.log(`LISTED AS A SURVIVOR, BUT KILLED: ${name}`)
   if (missed.length + killed.length > 0) process.exitCode = 1
 }

@@ -1,19 +1,14 @@
 // Runs child programs. Each has its own process group, so that none is left over when this process is stopped or a time
 // limit is reached.
 import { spawn } from 'node:child_process'
-import { readFileSync, writeFileSync } from 'node:fs'
-import { constants, setPriority } from 'node:os'
+import { readFileSync } from 'node:fs'
+import { constants } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 export const ROOT = fileURLToPath(new URL('..', import.meta.url))
 
 const GRACE_MS = 5_000
-/**
- * About a third of a normal process's share. With less, browsers starve the background, which then runs alone at the
- * end.
- */
-const BACKGROUND_NICE = 5
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP']
 const running = new Set()
 const windows = process.platform === 'win32'
@@ -27,12 +22,12 @@ export function tool(name, args, packageName = name) {
 
 /**
  * Runs a program until it exits. `capture` returns its output instead of printing it, and also passes each chunk to
- * `onOutput`. `background` lowers its priority. After `limitMs` its whole process group is killed. Never throws; a
+ * `onOutput`. After `limitMs` its whole process group is killed. Never throws; a
  * program that cannot be started has code 127.
  */
 export function run(
   [command, ...args],
-  { env = {}, capture = false, onOutput, background = false, limitMs = null, shell = false } = {},
+  { env = {}, capture = false, onOutput, limitMs = null, shell = false } = {},
 ) {
   const startedAt = performance.now()
   const child = spawn(command, args, {
@@ -43,7 +38,6 @@ export function run(
     shell,
   })
   watch(child)
-  if (background && child.pid !== undefined) lowerPriority(child.pid)
   const chunks = []
   for (const stream of [child.stdout, child.stderr]) {
     stream?.on('data', (chunk) => {
@@ -83,17 +77,6 @@ export async function inParallel(jobs, width) {
   }
   await Promise.all(Array.from({ length: width }, worker))
   return results
-}
-
-function lowerPriority(pid) {
-  setPriority(pid, BACKGROUND_NICE)
-  try {
-    // Linux shares the CPU between sessions first, and a detached child has its own session. See "autogroup" in
-    // sched(7).
-    writeFileSync(`/proc/${pid}/autogroup`, String(BACKGROUND_NICE))
-  } catch {
-    // This system has no autogroups.
-  }
 }
 
 function end(child) {

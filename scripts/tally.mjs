@@ -1,4 +1,4 @@
-// A Vitest reporter. It writes each project's counts, the failures and each file's duration to the file that
+// A Vitest reporter. It writes the counts, the failures and each file's duration to the file that
 // FLOTILLA_TALLY names.
 import { writeFileSync } from 'node:fs'
 
@@ -6,15 +6,13 @@ const DETAILS_MAX = 2_000
 
 export default class Tally {
   onTestRunEnd(modules, unhandledErrors) {
-    const projects = {}
+    const counts = { passed: 0, failed: 0, skipped: 0 }
     const failures = []
     for (const module of modules) {
-      const project = module.project.name
-      const counts = (projects[project] ??= { passed: 0, failed: 0, skipped: 0 })
       const fail = (title, errors) => {
         counts.failed += 1
         const file = module.relativeModuleId
-        failures.push(`${file}${title}\n${describeErrors(errors)}\nTo repeat: npm test -- --only ${project} ${file}`)
+        failures.push(`${file}${title}\n${describeErrors(errors)}\nTo repeat: npm test -- ${file}`)
       }
       for (const test of module.children.allTests()) {
         const { state, errors } = test.result()
@@ -27,7 +25,7 @@ export default class Tally {
     const unhandled = unhandledErrors.map((error) => `an error outside any test\n${describeErrors([error])}`)
     writeFileSync(
       process.env.FLOTILLA_TALLY,
-      JSON.stringify({ projects, failures, unhandled, durations: modules.map(durationOf) }),
+      JSON.stringify({ counts, failures, unhandled, durations: modules.map(durationOf) }),
     )
   }
 }

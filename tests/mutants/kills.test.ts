@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { isCaught, isCaughtSoon, pageOf, readKills } from './kills.ts'
+import { isCaught, isCaughtInGate, pageOf, readKills } from './kills.ts'
 import { MUTANTS } from './list.ts'
 import { stalePatches } from './stale-patches.ts'
 import { SURVIVORS } from './survivors.ts'
@@ -27,8 +27,8 @@ test('exactly the surviving mutants have a stated reason', () => {
   expect(survivors.toSorted()).toEqual(Object.keys(SURVIVORS).toSorted())
 })
 
-test('the test or seed that killed each mutant in the last `npm run mutants` is part of `npm test`', () => {
-  expect([...kills.values()].filter((kill) => isCaught(kill) && !isCaughtSoon(kill)).map(({ name }) => name)).toEqual(
+test('the test or seed that killed each mutant in the last `npm run mutants` is part of `npm test -- --all`', () => {
+  expect([...kills.values()].filter((kill) => isCaught(kill) && !isCaughtInGate(kill)).map(({ name }) => name)).toEqual(
     [],
   )
 })

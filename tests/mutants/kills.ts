@@ -1,7 +1,7 @@
 /** The result for each mutant, as it is stored and as `kills.md` shows it. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { QUICK_COUNTS } from '../sim/seed-counts.ts'
+import { GATE_COUNTS } from '../sim/seed-counts.ts'
 import { SUBJECTS } from './list.ts'
 import type { Mutant } from './mutant.ts'
 import type { SeedSearch } from './simulations.ts'
@@ -31,13 +31,13 @@ export function isCaught({ test, swarm, bare }: Kill): boolean {
   return test !== null || isFound(swarm) || isFound(bare)
 }
 
-/** False if `npm test` has neither the test nor the seed that killed the mutant. */
-export function isCaughtSoon({ test, swarm, bare }: Kill): boolean {
-  const isTested = test !== null && !/\.(long|search|self)\.test\.ts$/.test(test.file)
+/** False if `npm test -- --all` has neither the test nor the seed that killed the mutant. */
+export function isCaughtInGate({ test, swarm, bare }: Kill): boolean {
+  const isTested = test !== null && !/\.(search|self)\.test\.ts$/.test(test.file)
   return (
     isTested ||
-    (isFound(swarm) && swarm!.seeds <= QUICK_COUNTS.whole) ||
-    (isFound(bare) && bare!.seeds <= QUICK_COUNTS.bare)
+    (isFound(swarm) && swarm!.seeds <= GATE_COUNTS.whole) ||
+    (isFound(bare) && bare!.seeds <= GATE_COUNTS.bare)
   )
 }
 
@@ -65,8 +65,8 @@ function numbers(kills: ReadonlyMap<string, Kill>): string {
   const byBare = all.filter(({ bare }) => isFound(bare)).length
   const inCore = all.filter(({ bare }) => bare != null).length
   const alive = all.filter((kill) => !isCaught(kill)).length
-  const late = all.filter((kill) => isCaught(kill) && !isCaughtSoon(kill)).length
-  return `Of ${all.length} mutants, ${byTest} fail a test, ${bySwarm} show in full-stack simulations, ${byBare} of ${inCore} in core-only ones, and ${alive} survive, each for the reason given. Only \`npm test -- --all\` kills ${late}.`
+  const late = all.filter((kill) => isCaught(kill) && !isCaughtInGate(kill)).length
+  return `Of ${all.length} mutants, ${byTest} fail a test, ${bySwarm} show in full-stack simulations, ${byBare} of ${inCore} in core-only ones, and ${alive} survive, each for the reason given. Only the long searches kill ${late}.`
 }
 
 function table(subject: string, mutants: readonly Mutant[], kills: ReadonlyMap<string, Kill>): string {

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 
 const WORLDS = JSON.parse(readFileSync(new URL('seed-counts.json', import.meta.url), 'utf8')) as {
   readonly quick: number
+  readonly all: number
 }
 
 /**
@@ -25,6 +26,7 @@ function countsFor(runs: number) {
   }
 }
 
-export const QUICK_COUNTS = countsFor(WORLDS.quick)
+/** For `npm test -- --all`. */
+export const GATE_COUNTS = countsFor(WORLDS.all)
 /** For this run. `WORLDS=n` scales all kinds. */
 export const COUNTS = countsFor(Number(process.env['WORLDS'] ?? WORLDS.quick))

@@ -1,0 +1,14 @@
+/** The folders whose tests keep no global state. They share loaded modules, which saves about a second a file. */
+export const PURE: readonly string[] = [
+  'autopilot', 'calibration', 'fuzz', 'host', 'import', 'keeper', 'list', 'list-client', 'mesh', 'mutants', 'raft', 'recovery', 'replica', 'room', 'scenes', 'state', 'supervisor', 'tab', 'text', 'visualizer', 'wire',
+]
+
+/** The files of those folders that mock a module. They are isolated, because a mock would leak into the next file. */
+export const MOCKING: readonly string[] = [
+  'tests/import/limits.long.test.ts',
+  'tests/list/model.test.ts',
+  'tests/list-client/histories.long.test.ts',
+  'tests/list-client/recorded-conflicts.test.ts',
+  'tests/state/items.test.ts',
+  'tests/state/undo-all.test.ts',
+]
