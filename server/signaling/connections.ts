@@ -86,6 +86,7 @@ export class Connections {
     const { addressOf, dropped } = this.#options
     const address = addressOf(socket.request)
     const { sid } = socket.transport
+    // A private field. engine.io's option would also change the limit that clients are told.
     socket.transport.maxHttpBufferSize = POST_BYTES
     const connection = new Connection(socket, address, this.#buffers, (why) => dropped(why, address))
     this.#bySession.set(sid, connection)

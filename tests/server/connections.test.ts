@@ -9,6 +9,7 @@ import { expect, test } from 'vitest'
 import { WebSocket } from 'ws'
 import { attachSignaling } from '../../server/attach.ts'
 import { ownCertificate } from '../../server/http/certificate.ts'
+import { FRAME_BYTES } from '../../server/signaling/connections.ts'
 import { MEGABYTE, SERVER_LIMITS, type ServerLimits } from '../../server/signaling/limits.ts'
 import type { ListKeeper } from '../../server/signaling/virtual-peers.ts'
 import { logNothing } from '../../server/log.ts'
@@ -186,6 +187,17 @@ test('N5: an event whose binary attachments together exceed the frame limit clos
   for (let k = 0; k < 5; k++) socket.send(SIGNAL)
   await once(socket, 'close')
   expect(counts()['hung-up:too-large']).toBe(1)
+})
+
+// The server raises this limit through a private field of engine.io's transport, which an upgrade may remove.
+test.each([
+  [1024, 200],
+  [1025, 413],
+])('N5: a POST of long polling that exceeds the frame limit by %i bytes gets status %i', async (excess, status) => {
+  const { port } = await start()
+  const url = await stalledPolling(port, 'a')
+  const body = `42["unknown"${' '.repeat(FRAME_BYTES + excess - '42["unknown"]'.length)}]`
+  expect((await fetch(url, { method: 'POST', body })).status).toBe(status)
 })
 
 test("K10: a room's Keep requests are refused while too many are pending at the keeper", async () => {
