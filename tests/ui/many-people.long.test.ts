@@ -17,10 +17,9 @@ test.each(['en-US', 'de-DE', 'fr-FR', 'ar-EG'])(
           const text = bold.parentElement!
           const [box, button] = [text.getBoundingClientRect(), text.parentElement!.getBoundingClientRect()]
           const isInside = box.top >= button.top && box.left >= button.left && box.right <= button.right
-          return (
-            !text.checkVisibility() ||
-            (isInside && text.scrollWidth <= text.clientWidth && text.scrollHeight <= text.clientHeight)
-          )
+          // A tall font's glyph boxes overflow their line by a pixel or two. A clipped line overflows by its height.
+          const hasAllLines = text.scrollHeight - text.clientHeight < parseFloat(getComputedStyle(text).lineHeight) / 2
+          return !text.checkVisibility() || (isInside && text.scrollWidth <= text.clientWidth && hasAllLines)
         })
       expect(isWhole, `${width} px`).toBe(true)
     }
