@@ -7,7 +7,6 @@ import { compressed } from './scripts/compressed.ts'
 import { preload } from './scripts/preload.ts'
 import { serviceWorker } from './scripts/service-worker.ts'
 import { simplePeer } from './scripts/simple-peer.ts'
-import { stubbed } from './scripts/stubbed.ts'
 import { MOCKING, PURE } from './tests/support/pure-tests.ts'
 import type { TestSequencer, TestSpecification, Vitest } from 'vitest/node'
 
@@ -66,7 +65,7 @@ export default defineConfig({
   root: 'client',
   // Relative URLs, because a proxy may serve the page under any path.
   base: './',
-  plugins: [svelte({ configFile: false }), preload(), stubbed(), simplePeer(), serviceWorker(), compressed()],
+  plugins: [svelte({ configFile: false }), preload(), simplePeer(), serviceWorker(), compressed()],
   build: {
     outDir: '../dist',
     emptyOutDir: true,

@@ -1,6 +1,7 @@
 /** Runs one node of a cluster in this process, with the caller's state machine. */
 import { create, createEmptyNode, reopen } from '../shared/host/node-start.ts'
 import type { OpenedNode } from '../shared/host/node-start.ts'
+import { ElectionStats } from '../shared/host/election-stats.ts'
 import { Host } from '../shared/host/host.ts'
 import type { Disk, OpenError, Result, Transport } from '../shared/host/ports.ts'
 import { Proposals, type CommandStore } from '../shared/host/proposals.ts'
@@ -111,6 +112,7 @@ class EmbeddedNode<R> implements RunningNode<R> {
           resolveStopped(why)
         },
       },
+      { elections: () => new ElectionStats() },
     )
   }
 

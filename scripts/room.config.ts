@@ -3,18 +3,14 @@ import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vite'
 import { compressed } from './compressed.ts'
 import { simplePeer } from './simple-peer.ts'
-import { stubbed } from './stubbed.ts'
 
 const at = (file: string): string => fileURLToPath(new URL(`../library/${file}`, import.meta.url))
-
-/** Imports of code that only lists use. */
-const UNUSED = /^\.\/(?:trace-publisher|carets|election-stats|fault-switch)\.ts$/
 
 export default defineConfig({
   root: 'library',
   base: './',
   publicDir: false,
-  plugins: [stubbed(UNUSED), simplePeer(), compressed()],
+  plugins: [simplePeer(), compressed()],
   worker: { format: 'es' },
   build: {
     outDir: '../dist',

@@ -1,8 +1,9 @@
-/** Loads the mesh code on demand. */
+/** Loads the mesh code on demand, and opens a list's mesh. */
+import { MeshFaults } from '../../shared/mesh/fault-switch.ts'
 import type { OpenMesh } from './lazy-mesh.ts'
 
 export const loadAndOpenMesh: OpenMesh = async (options) =>
-  (await importWithRetry(() => import('./open-mesh.ts'), 'openMesh')).openMesh(options)
+  (await importWithRetry(() => import('./open-mesh.ts'), 'openMesh')).openMesh({ ...options, faults: new MeshFaults() })
 
 /**
  * Firefox before 155 caches a failed dynamic import and never requests the file again. This retries with a

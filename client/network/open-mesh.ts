@@ -6,6 +6,7 @@ import { openChannel } from './webrtc-channel.ts'
 import type { EarlySocket } from '../../shared/adapters/early-socket.ts'
 import { connectSignaling } from '../../shared/adapters/signaling-client.ts'
 import { keyedMesh } from '../../shared/mesh/secure-mesh.ts'
+import type { MeshFaults } from '../../shared/mesh/fault-switch.ts'
 import type { Mesh } from '../../shared/mesh/mesh.ts'
 import { openLocalChannel } from './broadcast-channel.ts'
 
@@ -28,11 +29,13 @@ export interface OpenMeshOptions {
    * The signaling server's URL. Defaults to the page's `signaling` meta tag, or else the server that served the page.
    */
   readonly signalingUrl?: string
+  /** See `MeshOptions`. */
+  readonly faults?: MeshFaults
 }
 
 /** Calls `keyedMesh` with the browser's adapters. */
 export function openMesh(
-  { tab, keys, clock, admits, signalingUrl = defaultSignalingUrl() }: OpenMeshOptions,
+  { tab, keys, clock, admits, faults, signalingUrl = defaultSignalingUrl() }: OpenMeshOptions,
   earlySocket = takePageSocket(),
 ): Mesh {
   const request = { room: keys.room, tab, token: createSecret(crypto.getRandomValues(new Uint8Array(16))) }
@@ -41,6 +44,7 @@ export function openMesh(
     keys,
     clock,
     admits,
+    faults,
     openLocalChannel: 'BroadcastChannel' in globalThis ? (events) => openLocalChannel(keys.room, tab, events) : null,
     openChannel,
     openSignaling: (events) => connectSignaling({ url: signalingUrl, request, clock, earlySocket }, events),

@@ -1,6 +1,5 @@
 /** The options and events of `Host`. */
 import type { SharedClock } from './shared-clock.ts'
-import type { CommandLabeler } from '../trace/node-view.ts'
 import type { Settings } from '../raft/node.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 import type { Device } from '../wire/hello.ts'
@@ -42,8 +41,6 @@ export interface HostOptions extends HelloOptions {
   readonly handleBroadcastFrame?: ((tab: TabId, bytes: Uint8Array) => void) | undefined
   /** Rooms only. With it, a leader runs a read for each newcomer (O25). */
   readonly roomClock?: SharedClock | undefined
-  /** Gives a command a short label, for cluster panels. */
-  readonly labelOf?: CommandLabeler | undefined
   /** False for guests. */
   readonly votes: boolean
   readonly settings: Settings

@@ -19,7 +19,7 @@ const REPORT_MS: Millis = 250
  */
 const LEADERLESS_DELAY_MS: Millis = 8_000
 
-type ReportingHost = HostContext & { readonly trace: Pick<TracePublisher, 'isWatchedBy'>; resendHello(): void }
+type ReportingHost = HostContext & { readonly trace: Pick<TracePublisher, 'isWatchedBy'> | null; resendHello(): void }
 
 interface SentReport {
   readonly whole: string
@@ -113,7 +113,7 @@ export class Reports {
     const current = { whole: JSON.stringify(nodes), gist: nodes.map(summaryOf).join() }
     const report = encodeReport({ cluster, nodes })
     for (const { tab } of routes.peers) {
-      const needed = isSummaryEnough && !trace.isWatchedBy(tab) ? 'gist' : 'whole'
+      const needed = isSummaryEnough && trace?.isWatchedBy(tab) !== true ? 'gist' : 'whole'
       if (this.#sent.get(tab)?.[needed] === current[needed]) continue
       this.#sent.set(tab, current)
       frames.send(tab, report)

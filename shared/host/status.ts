@@ -113,8 +113,8 @@ export function statusOf(host: Host): Status {
     pending: proposals.count,
     bytes: frames.bytes,
     entriesPerMessage: frames.entriesPerMessage,
-    elections: elections.count,
-    electionMs: elections.lastMs,
+    elections: elections?.count ?? 0,
+    electionMs: elections?.lastMs ?? null,
   }
 }
 

@@ -1,6 +1,7 @@
 /** Streams the events of this tab's nodes to all tabs with an open cluster panel. Raft does not depend on this. */
 import { LIMITS } from '../limits.ts'
 import { decodeSeen, decodeWatch, encodeSeen, type SeenEvents } from '../wire/trace-frames.ts'
+import type { CommandLabeler } from '../trace/node-view.ts'
 import type { Event } from '../trace/types.ts'
 import { Recorder } from './trace-recorder.ts'
 import type { HostContext } from './host-context.ts'
@@ -17,7 +18,10 @@ const WATCHERS_MAX = 16
 /** Buffer limit: more events than one flush could send. */
 const BUFFER_MAX = 1_000
 
-type WatchedHost = HostContext & { readonly idle: Pick<IdleTracker, 'ticks'>; readonly reports: { schedule(): void } }
+export type WatchedHost = HostContext & {
+  readonly idle: Pick<IdleTracker, 'ticks'>
+  readonly reports: { schedule(): void }
+}
 
 type Panel = (tab: TabId, seen: SeenEvents) => void
 type EventBatch = Omit<SeenEvents, 'cluster'>
@@ -41,8 +45,7 @@ export class TracePublisher {
   /** This tab's own panel, which receives the events of every tab, including this one. */
   #ownPanel: Panel | null = null
 
-  constructor(host: WatchedHost) {
-    const label = (bytes: Uint8Array): string => host.options.labelOf?.(bytes) ?? ''
+  constructor(host: WatchedHost, label: CommandLabeler) {
     this.#host = host
     this.#electionHistory = new ElectionHistory(label, () => host.options.clock.now())
     this.#recorder = new Recorder(label)

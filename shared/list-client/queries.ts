@@ -205,12 +205,12 @@ export function announcePerson({ host }: Hosting, me: Person): void {
 
 /** Announces this tab's caret to the peers. Null if the user is not typing. */
 export function moveCaret({ host }: Hosting, caret: Caret | null): void {
-  host.carets.move(caret)
+  host.carets?.move(caret)
 }
 
 /** The carets in other tabs. Those in the same item are in order of arrival. */
 export function theirCarets({ host }: Hosting): readonly RemoteCaret[] {
-  return host.carets.all
+  return host.carets?.all ?? []
 }
 
 /** The state lent by a tab of protocol 6 or older, and the voters that it knew. Remove together with protocol 6. */

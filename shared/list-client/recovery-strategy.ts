@@ -14,8 +14,8 @@ import type { CommandResult } from '../list/commands.ts'
 import { sessionOf } from '../list/commands.ts'
 import type { UnionPart } from '../list/union.ts'
 import { packCommand } from '../wire/commands.ts'
-import { commandLabel } from './command-labels.ts'
 import { storeConflicts } from './conflicts.ts'
+import { LIST_PARTS } from './host-parts.ts'
 import { ListReplica, SKIP, type AppliedCommand, type AppliedUnion } from './list-replica.ts'
 import { OwnEdits } from './own-edits.ts'
 import { unionOf } from './union-plan.ts'
@@ -54,7 +54,7 @@ export function listRecoveryStrategy(
       const applied = (command: AppliedCommand): unknown => unreported.isNew(command) && watch.applied?.(command)
       const united = (copies: AppliedUnion): unknown => unreported.isBehind || watch.handleUnion?.(copies)
       const replica = new ListReplica(replication, applied, united)
-      return { ...watch, replica, filler: SKIP, tooLong: { ok: false, reason: 'too-long' }, labelOf: commandLabel }
+      return { ...watch, replica, filler: SKIP, tooLong: { ok: false, reason: 'too-long' }, parts: LIST_PARTS }
     },
     advanceTimeCommand: emptyUnion,
     hasAll(now, { replica }) {

@@ -8,7 +8,7 @@ import { LIMITS } from '../limits.ts'
 import type { Joined, KeepFailure, KeepRequest, KeepStatus } from '../signaling.ts'
 import type { LinkMarker, MarkerPort, MarkerWatcher } from '../wire/link-marker.ts'
 import { Topology, TOPOLOGY_RULES } from './topology.ts'
-import { MeshFaults } from './fault-switch.ts'
+import type { MeshFaults } from './fault-switch.ts'
 import { encodeFrame } from './frames.ts'
 import type { MeshOptions, MeshPeerEvent, MeshPeerOwner, MeshPeerState, Reach } from './options.ts'
 import { MeshPeer, worstReach } from './peer.ts'
@@ -26,7 +26,6 @@ export class Mesh implements Transport, MarkerPort {
   readonly #peers = new Map<TabId, MeshPeer>()
   readonly #closed = new ClosedTabs()
   readonly #counts = new Map<string, number>()
-  readonly #faults = new MeshFaults()
   readonly #topology: Topology
   #hello: Uint8Array | null = null
   #listener: TransportListener | null = null
@@ -53,8 +52,8 @@ export class Mesh implements Transport, MarkerPort {
       now: () => options.clock.now(),
       random: () => options.clock.random(),
       hello: () => this.#hello!,
-      isCut: (tab) => this.#faults.isCut(tab),
-      isParted: (tab) => this.#faults.isParted(tab),
+      isCut: (tab) => options.faults?.isCut(tab) === true,
+      isParted: (tab) => options.faults?.isParted(tab) === true,
       involvesKeeper: (tab) => isKeeper(tab) || isKeeper(options.tab),
       isInServer: options.isInServer === true,
       isProven: options.isProven,
@@ -131,7 +130,7 @@ export class Mesh implements Transport, MarkerPort {
     if (!this.#isSignalingUp) return this.#isRoomFull ? 'full' : 'linked'
     const now = this.#options.clock.now()
     const worst = worstReach(this.#peers.values(), now)
-    return worst === 'apart' && this.#faults.isHealing(now) ? 'trying' : worst
+    return worst === 'apart' && this.#options.faults?.isHealing(now) === true ? 'trying' : worst
   }
 
   /** True if the room has a tab whose first link is not up yet. In a large room that can take a minute (N16). */
@@ -221,6 +220,12 @@ export class Mesh implements Transport, MarkerPort {
   heal(): void {
     for (const tab of this.#faults.heal(this.#options.clock.now())) this.#peers.get(tab)?.retryNow()
     this.#alarm.reschedule()
+  }
+
+  get #faults(): MeshFaults {
+    const { faults } = this.#options
+    if (faults === undefined) throw new Error('this mesh was opened without fault injection')
+    return faults
   }
 
   rest(tabs: readonly TabId[]): void {

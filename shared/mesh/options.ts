@@ -5,6 +5,7 @@ import type { Topology, TopologyRules } from './topology.ts'
 import type { PeerLinkEvent } from './link.ts'
 import type { RelayRouter } from './relay-router.ts'
 import type { OpenSignaling, LocalChannel, LocalChannelEvents, OpenChannel } from './types.ts'
+import type { MeshFaults } from './fault-switch.ts'
 import type { PeerCipher } from './encryption.ts'
 
 export interface MeshOptions {
@@ -24,6 +25,8 @@ export interface MeshOptions {
   readonly isProven: (tab: TabId) => boolean
   /** Whether a tab without that proof may be answered, given its HELLO. Called for each HELLO. */
   readonly admits: (hello: Uint8Array) => boolean
+  /** Needed for `cut`, `part` and `heal`, which rooms do not offer. */
+  readonly faults?: MeshFaults | undefined
   /** Overrides the topology rules in tests. */
   readonly topologyRules?: TopologyRules
 }

@@ -11,7 +11,7 @@ import { lossOf, lostIn, supersedes, type Loss } from './fork.ts'
 import type { CommandNumber, NumberedCall } from './history.ts'
 import { isRetry, missingCommands } from './missing-commands.ts'
 import { RoomReplica, type Rules } from './room-replica.ts'
-import { packCall, readCall, type RoomAnswer } from './payload.ts'
+import { packCall, type RoomAnswer } from './payload.ts'
 
 /** Called once for each log that is merged, even if nothing of it is lost. `isLost` is valid only during the call. */
 export type ReportLoss = (loss: Loss, isLost: (command: CommandNumber) => boolean) => void
@@ -33,7 +33,6 @@ export function roomRecoveryStrategy(
       replica: empty(),
       filler: internalCommand(null),
       tooLong: [1, 'too long'],
-      labelOf: (bytes) => readCall(bytes)?.name ?? '',
     }),
     advanceTimeCommand: internalCommand,
     hasAll: (now, copy) => missingCommands(copy, now).length === 0 && !supersedes(copy, now),

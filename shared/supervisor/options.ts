@@ -2,6 +2,7 @@
 import type { SharedClock } from '../host/shared-clock.ts'
 import type { Clock, Disk, Millis, NodeId, SaveError, TabId, Transport } from '../host/ports.ts'
 import type { HelloOptions, Recovery } from '../host/options.ts'
+import type { HostParts } from '../host/parts.ts'
 import type { PendingCommand } from '../host/proposals.ts'
 import type { Stopped } from '../host/node-runner.ts'
 import type { Transition } from '../host/transition.ts'
@@ -60,8 +61,7 @@ export interface ReplicaSetup<R, M extends HostedReplica<R>> extends SupervisorE
   readonly filler: Uint8Array
   /** The result of a command that is too large for a log entry. */
   readonly tooLong: R
-  /** A short label for a command. Empty if the bytes are not a command. */
-  readonly labelOf: (bytes: Uint8Array) => string
+  readonly parts?: HostParts
 }
 
 /** Events for the supervisor's owner, besides the general change notification. */

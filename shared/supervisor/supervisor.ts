@@ -70,7 +70,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     changed: () => void,
   ) {
     const { machine, person, session, held } = identity
-    const { replica, labelOf } = setup
+    const { replica, parts } = setup
     this.#options = options
     this.#changed = changed
     this.#identity = identity
@@ -87,7 +87,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     this.#sessions = new AbandonedSessions(options, this.#held, this.proposals, replica)
     this.host = new Host(
       options.hasPeerInCluster === true ? (options.cluster ?? null) : null,
-      { ...options, machine, person, labelOf, votes: options.locks !== null, replica, proposals: this.proposals },
+      { ...options, machine, person, votes: options.locks !== null, replica, proposals: this.proposals },
       {
         changed,
         clusterDiscovered: () => void this.#join(),
@@ -96,6 +96,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
         waits: (node, error) => this.#storageErrors.set(node, error),
         transition: setup.transition,
       },
+      parts,
     )
     this.#registryWriter = new RegistryWriter(options, this.host)
   }

@@ -54,11 +54,11 @@ test('the front page opens when the cluster and list chunks fail to load, and cr
   await page.getByRole('alert').getByText('This part of the page could not be loaded').waitFor()
 })
 
-test('the front page loads less than 73.7 kB, a list page less than 261 kB, and its mesh less than 41.3 kB', async () => {
+test('the front page loads less than 73.8 kB, a list page less than 262 kB, and its mesh less than 44 kB', async () => {
   const dist = await builtPage()
-  expect(frontSize(dist)).toBeLessThan(73.7)
-  expect(pageSize(dist) - meshSize(dist)).toBeLessThan(261)
-  expect(meshSize(dist)).toBeLessThan(41.3)
+  expect(frontSize(dist)).toBeLessThan(73.8)
+  expect(pageSize(dist) - meshSize(dist)).toBeLessThan(262)
+  expect(meshSize(dist)).toBeLessThan(44)
 })
 
 test("the encrypted keeper's chunk has less than 9 kB", async () => {

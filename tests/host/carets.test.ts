@@ -23,19 +23,19 @@ function sentCarets(fixture: HostFixture): readonly (Caret | null)[] {
 
 const receiveCaret = (fixture: HostFixture, tab: string, caret: Caret | null, cluster = CLUSTER): void =>
   fixture.listener.message(tab, encodeEditing({ cluster, caret }))
-const remoteCarets = (fixture: HostFixture) => fixture.host.carets.all.map(({ tab, item, at }) => [tab, item, at])
+const remoteCarets = (fixture: HostFixture) => fixture.host.carets!.all.map(({ tab, item, at }) => [tab, item, at])
 const inMilk = (at: number): Caret => ({ item: 's.1', at })
 
 test('V5: a hundred caret moves in a second send about ten frames, including the last position', async () => {
   const fixture = connectedTo('t2')
   for (let at = 0; at < 100; at++) {
-    fixture.host.carets.move(inMilk(at))
+    fixture.host.carets!.move(inMilk(at))
     await fixture.clock.pass(10)
   }
   await fixture.clock.pass(1_000)
   expect(sentCarets(fixture).length).toBeLessThanOrEqual(11)
   expect(sentCarets(fixture).at(-1)).toEqual(inMilk(99))
-  fixture.host.carets.move(null)
+  fixture.host.carets!.move(null)
   await fixture.clock.pass(60_000)
   expect(sentCarets(fixture).at(-1)).toBeNull()
   expect(sentCarets(fixture).filter((caret) => caret === null)).toHaveLength(1)
@@ -43,14 +43,14 @@ test('V5: a hundred caret moves in a second send about ten frames, including the
 
 test('V5: an unmoved caret is resent only while the user types, and not when it is cleared and restored at once', async () => {
   const fixture = connectedTo('t2')
-  fixture.host.carets.move(inMilk(4))
+  fixture.host.carets!.move(inMilk(4))
   await fixture.clock.pass(60_000)
   expect(sentCarets(fixture)).toHaveLength(1)
-  fixture.host.carets.move(inMilk(4))
+  fixture.host.carets!.move(inMilk(4))
   await fixture.clock.pass(200)
   expect(sentCarets(fixture)).toHaveLength(2)
-  fixture.host.carets.move(null)
-  fixture.host.carets.move(inMilk(4))
+  fixture.host.carets!.move(null)
+  fixture.host.carets!.move(inMilk(4))
   await fixture.clock.pass(200)
   expect(sentCarets(fixture)).toHaveLength(2)
 })
@@ -59,7 +59,7 @@ test('V5: sends no caret frames to a tab with an older protocol', async () => {
   const fixture = new HostFixture('n1')
   const older = { ...HELLO, tab: 'old', cluster: CLUSTER, protocol: { min: 1, max: 5 } }
   fixture.listener.up('old', encodeHello(older))
-  fixture.host.carets.move(inMilk(4))
+  fixture.host.carets!.move(inMilk(4))
   await fixture.clock.pass(1_000)
   expect(sentCarets(fixture)).toEqual([])
 })

@@ -5,6 +5,7 @@ import type { Journal, NodeId, TabId, Transport, TransportListener } from '../..
 import { Proposals } from '../../shared/host/proposals.ts'
 import type { Transition } from '../../shared/host/transition.ts'
 import { DEFAULT_POLICY } from '../../shared/host/cluster-policy.ts'
+import { LIST_PARTS } from '../../shared/list-client/host-parts.ts'
 import type { Message } from '../../shared/raft/messages.ts'
 import type { Entry } from '../../shared/raft/types.ts'
 import { expandFrame, isCompactFrame, type Address } from '../../shared/wire/compact-frame.ts'
@@ -126,6 +127,7 @@ export class HostFixture {
         stopped: (node, { why }) => this.stopped.push(`${node}: ${why}`),
         transition: (transition) => this.transitions.push(transition),
       },
+      LIST_PARTS,
     )
     for (const node of nodes) this.host.add(voter(node), JOURNAL)
   }

@@ -65,7 +65,7 @@ export const STATUS: readonly Mutant[] = [
   mutant(
     'elections of every node of the tab are counted',
     'ours',
-    host('if (isMain) this.elections.update', 'this.elections.update', '#afterStep'),
+    host('if (isMain) this.elections?.update', 'this.elections?.update', '#afterStep'),
   ),
   mutant(
     'messages that waited for a save are not reported when they leave',

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs'
-import { SourceMap } from 'node:module'
+import { createRequire, SourceMap } from 'node:module'
 import { isAbsolute, join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { builtPage } from '../support/site.ts'
 
-test('room.js is a single file of at most 132.5 KiB gzipped', async () => {
+test('room.js is a single file of at most 136.1 KiB gzipped', async () => {
   const room = readFileSync(join(await builtPage(), 'room.js'))
-  expect(gzipSync(room, { level: 9 }).length).toBeLessThanOrEqual(132.5 * 1_024)
+  expect(gzipSync(room, { level: 9 }).length).toBeLessThanOrEqual(136.1 * 1_024)
   expect(room.toString()).not.toMatch(/\bimport\s*["'{*]|\bimport\(["'](?!data:)/)
 })
 
@@ -25,12 +25,14 @@ test("room.js keeps its libraries' error messages, and its source map leads to t
   }
 })
 
-test.each([
-  ["simple-peer's audio and video", 'ERR_ADD_TRACK|ERR_REMOVE_TRACK'],
-  ["simple-peer's statistics", 'googCandidatePair'],
-  ["simple-peer's debug messages", 'flushing sender queue'],
-  ["socket.io's WebTransport", 'new WebTransport'],
-  ["MessagePack's timestamps", 'Unrecognized data size for timestamp'],
-])('room.js does not contain %s', async (_, trace) => {
-  expect(new RegExp(trace).test(readFileSync(join(await builtPage(), 'room.js'), 'utf8'))).toBe(false)
+test("room.js contains neither the parts that only lists use nor Node's streams", async () => {
+  const { sources } = JSON.parse(readFileSync(join(await builtPage(), 'room.js.map'), 'utf8')) as { sources: string[] }
+  const unwanted = /\/(?:trace-publisher|carets|election-stats|fault-switch)\.ts$|node_modules\/readable-stream\//
+  expect(sources.filter((source) => unwanted.test(source))).toEqual([])
+})
+
+test("room.js contains simple-peer's source unedited", async () => {
+  const map = JSON.parse(readFileSync(join(await builtPage(), 'room.js.map'), 'utf8'))
+  const at = map.sources.findIndex((source: string) => source.endsWith('node_modules/simple-peer/index.js'))
+  expect(map.sourcesContent[at]).toBe(readFileSync(createRequire(import.meta.url).resolve('simple-peer'), 'utf8'))
 })

@@ -3,6 +3,7 @@
  * stale signals and lost connections.
  */
 import { TOPOLOGY_RULES } from '../../shared/mesh/topology.ts'
+import { MeshFaults } from '../../shared/mesh/fault-switch.ts'
 import { Mesh } from '../../shared/mesh/mesh.ts'
 import { isProven } from '../../shared/mesh/tab-id.ts'
 import { framesIn } from '../../shared/mesh/server-relay.ts'
@@ -146,6 +147,7 @@ export class FakeNetworkTab {
         this.ends.push(end)
         return end
       },
+      faults: new MeshFaults(),
       isProven: knows,
       admits: secrecy?.admits ?? (() => false),
       topologyRules: network.topologyRules,

@@ -56,6 +56,7 @@ export class TraceCollector {
     this.#legacyReports = new LegacyReports(host)
     // Opening the panel wakes an idle cluster. A panel that stays open does not keep it awake.
     host.idle.recordActivity()
+    if (host.trace === null) throw new Error('the cluster panel needs a host that publishes traces')
     this.#stop = host.trace.open((from, seen) => {
       const peer = host.routes.peer(from)
       if (peer !== null && this.#watches.get(from)?.looking !== this.#watchId(peer)) {

@@ -199,7 +199,7 @@ test('elections that a tab reports again, as after a reconnect, are narrated onl
   const before = narrated(collector)
   expect(before.join()).toContain('It leads term')
   for (const { client } of tabs.pages.filter((page) => page !== viewer)) {
-    const close = client!.host.trace.open((from, seen) => {
+    const close = client!.host.trace!.open((from, seen) => {
       const read = decodeSeen(encodeSeen(seen))
       if (read.ok && seen.of === 'past') collector.timeline.handleReport(from, read.value, viewer.clock.now())
     })

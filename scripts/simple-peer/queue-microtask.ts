@@ -1,0 +1,3 @@
+const enqueue = (task: () => void): void => queueMicrotask(task)
+
+export { enqueue as 'module.exports' }
