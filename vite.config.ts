@@ -40,7 +40,9 @@ class LongestFirst implements TestSequencer {
 
   sort(files: TestSpecification[]): TestSpecification[] {
     const durations = new Map(files.map((file) => [file, this.#duration(file)]))
-    return files.toSorted((a, b) => b.project.name.localeCompare(a.project.name) || durations.get(b)! - durations.get(a)!)
+    return files.toSorted(
+      (a, b) => b.project.name.localeCompare(a.project.name) || durations.get(b)! - durations.get(a)!,
+    )
   }
 
   shard(files: TestSpecification[]): TestSpecification[] {
@@ -111,7 +113,13 @@ export default defineConfig({
       },
       {
         extends: true,
-        test: { name: 'sim', root: '.', include: ['tests/{sim,spec,explore}/**/*.test.ts'], ...timeouts(600_000), isolate: false },
+        test: {
+          name: 'sim',
+          root: '.',
+          include: ['tests/{sim,spec,explore}/**/*.test.ts'],
+          ...timeouts(600_000),
+          isolate: false,
+        },
       },
       {
         extends: true,

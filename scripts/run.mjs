@@ -25,10 +25,7 @@ export function tool(name, args, packageName = name) {
  * `onOutput`. After `limitMs` its whole process group is killed. Never throws; a
  * program that cannot be started has code 127.
  */
-export function run(
-  [command, ...args],
-  { env = {}, capture = false, onOutput, limitMs = null, shell = false } = {},
-) {
+export function run([command, ...args], { env = {}, capture = false, onOutput, limitMs = null, shell = false } = {}) {
   const startedAt = performance.now()
   const child = spawn(command, args, {
     cwd: ROOT,

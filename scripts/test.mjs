@@ -236,7 +236,7 @@ function readOptions() {
   const repeat = Number(values.repeat ?? 1)
   if (!Number.isInteger(repeat) || repeat < 1) refuse('--repeat needs a whole number of at least 1.')
   if (repeat > 1 && !isChosen) {
-    refuse('--repeat needs a file: npm test -- --repeat 10 tests/e2e/cluster-failover.test.ts')
+    refuse('--repeat needs a file: npm test -- --repeat 10 tests/e2e/readme-steps.test.ts')
   }
   const depth = values.search ? 'search' : values.all || isChosen ? 'all' : 'quick'
   return { stages, files, isChosen, depth, repeat, bail: values.bail, verbose: values.verbose }

@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { findViolations, unusedImportRules } from './architecture/rules.ts'
 import { readTree } from './architecture/tree.ts'
+import { MOCKING, PURE } from './support/pure-tests.ts'
 
 const root = join(import.meta.dirname, '..')
 const read = (path: string): string => readFileSync(join(root, path), 'utf8')
@@ -19,6 +20,16 @@ test(
     expect(findViolations(tree).join('\n')).toBe('')
   },
 )
+
+test('exactly the test files that mock a module are isolated from the others of their folder', () => {
+  const mocking = [...readTree(root)]
+    .filter(
+      ([path, text]) =>
+        path.startsWith('tests/') && PURE.includes(path.split('/')[1]!) && /vi\.(doM|m)ock\(/.test(text),
+    )
+    .map(([path]) => path)
+  expect(mocking.toSorted()).toEqual(MOCKING.toSorted())
+})
 
 test('the architecture check reads every folder and file in the table of imports', () => {
   const tree = readTree(root)

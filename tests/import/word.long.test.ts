@@ -1,6 +1,6 @@
 /**
  * Tests the ways in which Word saves boxes, headings, tables and changes. The rules that all formats share are in
- * rules.test.ts.
+ * rules.long.test.ts.
  */
 import { expect, test } from 'vitest'
 import { importPage } from './import-page.ts'

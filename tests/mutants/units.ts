@@ -30,7 +30,7 @@ const FOLDERS = [
 /** Left out: tests that read SPEC.md, measure time, or are only about keys. */
 const LEFT_OUT = ['raft/spec.test.ts', 'list/speed.test.ts', 'wire/keys.test.ts']
 /** For mutants in the server or the keeper: most of these tests have real sockets. */
-const OF_SERVER = ['keeper/log-lock.test.ts', 'contract/keeper.test.ts', 'server/keeper.test.ts']
+const OF_SERVER = ['keeper/log-lock.test.ts', 'contract/keeper.test.ts', 'server/keeper.long.test.ts']
 /** These mock modules, which would affect the tests after them. */
 const ALONE = ['list/model.test.ts']
 

@@ -1,6 +1,26 @@
 /** The folders whose tests keep no global state. They share loaded modules, which saves about a second a file. */
 export const PURE: readonly string[] = [
-  'autopilot', 'calibration', 'fuzz', 'host', 'import', 'keeper', 'list', 'list-client', 'mesh', 'mutants', 'raft', 'recovery', 'replica', 'room', 'scenes', 'state', 'supervisor', 'tab', 'text', 'visualizer', 'wire',
+  'autopilot',
+  'calibration',
+  'fuzz',
+  'host',
+  'import',
+  'keeper',
+  'list',
+  'list-client',
+  'mesh',
+  'mutants',
+  'raft',
+  'recovery',
+  'replica',
+  'room',
+  'scenes',
+  'state',
+  'supervisor',
+  'tab',
+  'text',
+  'visualizer',
+  'wire',
 ]
 
 /** The files of those folders that mock a module. They are isolated, because a mock would leak into the next file. */

@@ -19,7 +19,7 @@ const CHANGED = `The costs in tests/bench/costs.md have changed. If that is inte
 const HEAD = `# Costs
 
 What a cluster of three does: real tabs, nodes and links on three machines, in virtual time, where a message and a save take a millisecond
-each and drawing takes none. The numbers are exact, so a test compares them (\`tests/bench/costs.test.ts\`). \`npm run costs\` writes this page.
+each and drawing takes none. The numbers are exact, so a test compares them (\`tests/bench/costs.long.test.ts\`). \`npm run costs\` writes this page.
 
 | Column | For each tab |
 | --- | --- |
