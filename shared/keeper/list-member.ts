@@ -1,9 +1,11 @@
 /** Runs the keeper's member for one list while tabs have the list open. */
 import { ListClient } from '../list-client/list-client.ts'
 import { SETTINGS } from '../host/settings.ts'
+import { peersReportExposure, runsInServer } from './link-exposure.ts'
 import { ListRepair } from './list-repair.ts'
 import { REPLICA } from '../limits.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
+import { putFact } from '../supervisor/records.ts'
 import { keysOf } from '../wire/keys.ts'
 import type { EditSecret } from '../wire/share-link.ts'
 import type { KeeperPorts } from './ports.ts'
@@ -28,8 +30,9 @@ export async function serveList(
   secret: EditSecret,
   { tuning, onFailure = () => {}, beforeLoad, onReplaced, ...network }: ServeOptions,
 ): Promise<ServedList> {
-  const repair = new ListRepair(opening.ports, opening.problems, keysOf(secret).room)
-  await repair.inspect()
+  const { room } = keysOf(secret)
+  const repair = new ListRepair(opening.ports, opening.problems, room)
+  let isExposed = (await repair.inspect()).exposed !== null
   beforeLoad?.()
   const common = { replication: REPLICA, settings: SETTINGS, keeps: true, onFailure }
   let list: ServedList | null = null
@@ -39,6 +42,12 @@ export async function serveList(
     isReplaced = list.client.link.isReplaced
     if (isReplaced) onReplaced?.()
     else repair.update(list)
+    const { host } = list.client
+    // A keeper in the server needs no record, which would also make an empty list count as received (K10b).
+    if (isExposed || isReplaced || runsInServer(host.options.tab) || !peersReportExposure(host)) return
+    isExposed = true
+    putFact(opening.ports.registry, room, 'exposed', 'yes').catch(() => {}) // The next run hears it again.
+    host.resendHello()
   }
   list = await ServerMember.open({ ...common, opening, secret, ...network }, (options, changed, server) => {
     const handleChange = (): void => {
@@ -46,7 +55,12 @@ export async function serveList(
       // Deferred, because the repair may force a new cluster, which must not happen during a node's step.
       void Promise.resolve().then(update)
     }
-    return ListClient.open({ ...options, ...tuning }, handleChange, {}, { secret, server })
+    return ListClient.open(
+      { ...options, ...tuning, isLinkExposed: () => isExposed },
+      handleChange,
+      {},
+      { secret, server },
+    )
   })
   void Promise.resolve().then(update)
   return list
