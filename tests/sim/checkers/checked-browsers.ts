@@ -2,6 +2,7 @@
 import type { MachineId, NodeId } from '../../../shared/host/ports.ts'
 import { replayLog, storedLog } from '../../../shared/supervisor/stored-log.ts'
 import { LEVELS } from '../../../shared/limits.ts'
+import type { LinkOptions } from '../../../shared/list-client/link-replacement.ts'
 import { ListClient } from '../../../shared/list-client/list-client.ts'
 import { ListReplica } from '../../../shared/list-client/list-replica.ts'
 import type { AppliedCommand } from '../../../shared/list-client/list-replica.ts'
@@ -21,6 +22,8 @@ export class CheckedBrowsers extends Browsers {
   readonly states = new StateChecker(this)
   /** How many times storage was restored, wiped or damaged. */
   storageFaults = 0
+  /** Lets pages replace the link. */
+  protected link: LinkOptions | undefined
   readonly #shown = new WeakMap<SimPage, readonly Conflict[]>()
   readonly #described = new WeakMap<SimPage, string>()
   readonly #idInBackup = new Map<SimMachine, MachineId>()
@@ -39,10 +42,16 @@ export class CheckedBrowsers extends Browsers {
 
   /** A replica replayed from each readable journal. A guest's journals count only while its page is open. */
   get copies(): readonly ListReplica[] {
-    const { checksumEvery, sessions } = this.profile
-    const journals = this.machines.flatMap(({ isGuest, pages, storage }) =>
-      isGuest && pages.length === 0 ? [] : [...storage.journals.values()],
+    return this.copiesOf(
+      this.machines.flatMap(({ isGuest, pages, storage }) =>
+        isGuest && pages.length === 0 ? [] : [...storage.journals.values()],
+      ),
     )
+  }
+
+  /** A replica replayed from each of these journals that is readable and not empty. */
+  copiesOf(journals: readonly ReadonlyMap<number, Uint8Array>[]): readonly ListReplica[] {
+    const { checksumEvery, sessions } = this.profile
     return journals.flatMap((records) => {
       const read = replay(
         [...records].map(([number, bytes]) => ({ number, bytes })).toSorted((a, b) => a.number - b.number),
@@ -69,7 +78,9 @@ export class CheckedBrowsers extends Browsers {
     for (const page of this.tabs) this.#recordShown(page)
     const { truth, tabs, browsers } = this
     const final = tabs[0]!.client!.replica
-    const authors = this.#hadOlderBuilds && this.storageFaults > 0 ? [] : browsers.map(({ id }) => id)
+    // A guest exists only while its page is open.
+    const existing = browsers.filter(({ isGuest, pages }) => !isGuest || pages.length > 0)
+    const authors = this.#hadOlderBuilds && this.storageFaults > 0 ? [] : existing.map(({ id }) => id)
     const problem = truth.lostIn(final, authors) ?? truth.problemWith(final, truth.required)
     if (problem !== null) this.simulation.fail('no agreed edit is lost silently', problem)
     this.#failOnSection(truth.sections.problemIn(final.agreed))
@@ -152,7 +163,7 @@ export class CheckedBrowsers extends Browsers {
   protected override load(page: SimPage): void {
     this.#hadOlderBuilds ||= page.seat.isOlder === true
     const applied = (command: AppliedCommand): void => this.applied(page, command)
-    this.openList(page, (changed) => ListClient.open(page.options, changed, { ...this.goesOn, applied }))
+    this.openList(page, (changed) => ListClient.open(page.options, changed, { ...this.goesOn, applied }, this.link))
   }
 
   protected applied(page: SimPage, command: AppliedCommand): void {

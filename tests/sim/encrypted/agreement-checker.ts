@@ -3,7 +3,7 @@
  * tabs are observed, because a keeper's memory may be ahead of its log.
  */
 import type { ListClient } from '../../../shared/list-client/list-client.ts'
-import type { AppliedCommand } from '../../../shared/list-client/list-replica.ts'
+import type { AppliedCommand, ListReplica } from '../../../shared/list-client/list-replica.ts'
 import { commandId, type CommandId, type ItemId } from '../../../shared/list/commands.ts'
 import type { Index } from '../../../shared/raft/types.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
@@ -20,6 +20,8 @@ export class AgreementChecker {
   readonly #browsers: CheckedBrowsers
   readonly #states = new Map<string, number>()
   readonly #positions = new WeakMap<SimPage, string>()
+  /** For each session, the number of the last addition that a tab has applied. */
+  readonly #added = new Map<string, number>()
   #lastApplied: Index = 0
 
   constructor(browsers: CheckedBrowsers) {
@@ -48,11 +50,21 @@ export class AgreementChecker {
   }
 
   applied({ session, seq, command, result }: AppliedCommand): void {
+    if (command.type === 'add') this.#added.set(session, Math.max(seq, this.#added.get(session) ?? 0))
     if (command.type !== 'take' || !result.ok || !this.contested.has(command.id) || !this.#hasOneOrder) return
     const id = commandId(session, seq)
     const winner = this.contested.get(command.id) ?? id
     if (winner !== id) this.#browsers.simulation.fail('a take has one winner', `${winner} and ${id} both won`)
     this.contested.set(command.id, winner)
+  }
+
+  /** An agreed addition that only the `erased` copies have, or null. */
+  lostWith(erased: readonly ListReplica[], remaining: readonly ListReplica[]): CommandId | null {
+    for (const [session, seq] of this.#added) {
+      const has = (copy: ListReplica): boolean => copy.lastSeq(session) >= seq
+      if (erased.some(has) && !remaining.some(has)) return commandId(session, seq)
+    }
+    return null
   }
 
   async read(client: ListClient): Promise<void> {

@@ -1,6 +1,7 @@
 /** The browsers and the server of one encrypted list, with the product's settings. */
 import type { Millis, TabId } from '../../../shared/host/ports.ts'
 import { SETTINGS } from '../../../shared/host/settings.ts'
+import { FINAL_STOP } from '../../../shared/keeper/decision.ts'
 import { decodeLog } from '../../../shared/keeper/encrypted/records.ts'
 import { REPLICA } from '../../../shared/limits.ts'
 import type { ListClient } from '../../../shared/list-client/list-client.ts'
@@ -18,7 +19,7 @@ import { CheckedBrowsers } from '../checkers/checked-browsers.ts'
 import { MeshNetwork } from '../mesh/network.ts'
 import { profileOf } from '../recovery/run.ts'
 import { AgreementChecker } from './agreement-checker.ts'
-import { KEYS, PRIVATE, STORE_KEY } from './secret.ts'
+import { KEYS, PRIVATE, SECRET, STORE_KEY, SUCCESSOR } from './secret.ts'
 import { SimServer, type AppendStage, type ServerDisk } from './server.ts'
 import { SimSocket, type Route } from './socket.ts'
 import { EncryptedTab } from './tab.ts'
@@ -43,8 +44,13 @@ export class EncryptedDeployment extends CheckedBrowsers {
   roundTrip: Millis = 100
   /** A fault that happens once the next append reaches this stage. */
   trap: { readonly stage: AppendStage; readonly fault: () => void } | null = null
+  /** True from when a user confirms that a Stop may lose changes, until the log is erased. */
+  isLossAccepted = false
+  /** How many times a page has asked that. */
+  questions = 0
   readonly #tabs = new WeakMap<SimPage, EncryptedTab>()
   readonly #routes = new Map<number, Route>()
+  readonly #namesKeeper = new Map<number, boolean>()
   readonly #ids = this.simulation.prng('ids')
   /** Presents the journals in the server's log to the checkers. */
   readonly #serverMachine = this.newMachine()
@@ -53,6 +59,7 @@ export class EncryptedDeployment extends CheckedBrowsers {
     const profile = { ...profileOf(seed), ...ORDINARY, ...REPLICA, settings: SETTINGS, restAfter: 10_000, oldCores: 0 }
     super(new Simulation({ seed, budget: BUDGET, trace, drain }), profile)
     this.#serverMachine.isKeeper = true
+    this.link = { secret: SECRET, createSecret: () => SUCCESSOR, isKept: () => this.server.keeps }
   }
 
   /** The tabs whose list has loaded. */
@@ -83,6 +90,19 @@ export class EncryptedDeployment extends CheckedBrowsers {
     return super.copies
   }
 
+  get serverCopies(): readonly ListReplica[] {
+    return this.copiesOf([...journalsOn(this.server.disk).values()])
+  }
+
+  get isLogReadable(): boolean {
+    return typeof decodeLog(STORE_KEY, joined(this.server.disk.records)) !== 'string'
+  }
+
+  /** True if the configuration that this device saw last names a keeper. */
+  hasMetKeeper(machine: SimMachine): boolean {
+    return this.#namesKeeper.get(machine.index) === true
+  }
+
   routeOf(machine: number): Route {
     const route = this.#routes.get(machine) ?? { server: this.server, roundTrip: this.roundTrip, up: FAST, down: FAST }
     this.#routes.set(machine, route)
@@ -109,16 +129,25 @@ export class EncryptedDeployment extends CheckedBrowsers {
     this.destroy(fault)
   }
 
-  override destroy(fault: () => void): void {
-    super.destroy(fault)
+  /** Runs the deletion after a Stop. Unless a user accepted a loss, a device must have stored each agreed item. */
+  erase(deletion: () => void): void {
+    const { decision } = this.server.disk
+    // A replaced link has its own invariant, and a restored Stop is a storage fault.
+    const { isLossAccepted } = this
+    this.isLossAccepted = false
+    if (isLossAccepted || decision?.at === FINAL_STOP || this.storageFaults > 0) return this.destroy(deletion)
+    const journals = this.browsers.flatMap(({ isGuest, storage }) => (isGuest ? [] : [...storage.journals.values()]))
+    const lost = this.agreement.lostWith(this.serverCopies, this.copiesOf(journals))
+    if (lost !== null) this.simulation.fail('Stop erases no agreed edit', `only the server had ${lost}`)
+    deletion()
   }
 
   newTabId(): TabId {
     return generateTabId(KEYS.signalKey, this.#randomBytes(12))
   }
 
-  override newMachine(): SimMachine {
-    const machine = super.newMachine()
+  override newMachine(isGuest = false): SimMachine {
+    const machine = super.newMachine(isGuest)
     machine.isKeeper = false
     return machine
   }
@@ -133,7 +162,9 @@ export class EncryptedDeployment extends CheckedBrowsers {
   override changed(page: SimPage, nodes: readonly RaftNode[]): void {
     super.changed(page, nodes)
     this.agreement.record(page)
-    this.#tabs.get(page)?.update()
+    const tab = this.#tabs.get(page)
+    tab?.update()
+    if (tab !== undefined) this.#namesKeeper.set(page.machine, tab.keeperNodes.length > 0)
   }
 
   override died(page: SimPage): void {
@@ -165,7 +196,7 @@ export class EncryptedDeployment extends CheckedBrowsers {
       (changed) => page.options.registry.setPersonName(PRIVATE).then(() => open(changed)),
       (client) => {
         page.client = client
-        this.#tabs.set(page, new EncryptedTab(page, client, mesh, socket, randomId))
+        this.#tabs.set(page, new EncryptedTab(page, client, mesh, socket, randomId, this))
       },
     )
   }

@@ -14,6 +14,7 @@ export const HOLDER_FAULTS: Readonly<Record<string, Fault>> = {
   crash: (_, tab) => tab.crash(),
   'power loss': (_, { page }) => page.crash(),
   freeze: (_, { page }) => page.freeze(),
+  sleep: (_, tab, prng) => tab.sleep(prng.pick([0, 50])),
   'socket reset': (_, { socket }) => socket.reset(),
   'lost acknowledgements': (deployment, { page }) => void (deployment.routeOf(page.machine).down = 0),
   'stalled uplink': (deployment, { page }) => void (deployment.routeOf(page.machine).up = 0),
@@ -48,10 +49,12 @@ export const DECISIONS: Readonly<Record<string, Fault>> = {
   },
 }
 
-export const STORAGE_FAULTS: Readonly<Record<string, Fault>> = {
+type LogFault = (deployment: EncryptedDeployment, prng: Prng) => void
+
+export const LOG_FAULTS: Readonly<Record<string, LogFault>> = {
   'restored backup': withDisk(({ history }, prng) => prng.pick(history)),
   'earlier log': withLog(({ history }, prng) => prng.pick(history).records),
-  'first checkpoint': withLog(({ history }) => history.find(({ records }) => records.length > 0)!.records),
+  'first checkpoint': withLog(({ history }) => history.find(({ records }) => records.length > 0)?.records ?? []),
   'truncated log': withLog(({ disk }, prng) => disk.records.slice(0, -1 - prng.below(8))),
   'missing record': withLog(({ disk: { records } }, prng) => records.toSpliced(prng.below(records.length), 1)),
   'flipped bit': withLog(({ disk: { records } }, prng) => {
@@ -62,6 +65,15 @@ export const STORAGE_FAULTS: Readonly<Record<string, Fault>> = {
     })
   }),
   'invented log': withLog(() => [encodeLogRecord(new Uint8Array(32), null, [])]),
+}
+
+export const STORAGE_FAULTS: Readonly<Record<string, Fault>> = {
+  ...Object.fromEntries(
+    Object.entries(LOG_FAULTS).map(([name, inject]): [string, Fault] => [
+      name,
+      (deployment, _, prng) => inject(deployment, prng),
+    ]),
+  ),
   'two holders'(deployment, { page }, prng) {
     deployment.corrupt(() => {
       const fork = new SimServer(deployment, prng.chance(0.5) ? deployment.server.seats : undefined)
@@ -90,13 +102,13 @@ function restart({ server, simulation }: EncryptedDeployment, prng: Prng): void 
   simulation.after(prng.between(100, 1_500), () => server.start())
 }
 
-function withDisk(change: (server: SimServer, prng: Prng) => ServerDisk): Fault {
-  return (deployment, _, prng) => {
+function withDisk(change: (server: SimServer, prng: Prng) => ServerDisk): LogFault {
+  return (deployment, prng) => {
     restart(deployment, prng)
     deployment.corrupt(() => (deployment.server.disk = change(deployment.server, prng)))
   }
 }
 
-function withLog(change: (server: SimServer, prng: Prng) => ServerDisk['records']): Fault {
+function withLog(change: (server: SimServer, prng: Prng) => ServerDisk['records']): LogFault {
   return withDisk((server, prng) => ({ ...server.disk, records: change(server, prng) }))
 }

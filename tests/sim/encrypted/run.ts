@@ -1,8 +1,13 @@
-/** One run of an encrypted list: a few visits with one fault each, after which every device opens the list. */
+/**
+ * One run of an encrypted list: joint visits with one fault each, or lone visits. Then every device opens the list, and
+ * one may replace the link.
+ */
 import type { Trace } from '../../../shared/sim/simulation.ts'
 import type { QuorumLossResult } from '../recovery/run.ts'
 import { EncryptedDeployment } from './deployment.ts'
 import { DECISIONS, heal, HOLDER_FAULTS, STORAGE_FAULTS, type Fault } from './faults.ts'
+import { LoneVisits } from './lone-visits.ts'
+import { replaceLink } from './replace-link.ts'
 import { Users, Violated } from './users.ts'
 
 export interface EncryptedResult extends QuorumLossResult {
@@ -15,10 +20,11 @@ type Faults = Readonly<Record<string, Fault>>
 
 const VISITS = 3
 /** A seed selects one row, and each visit draws from it. */
-const MIXES: readonly (readonly Faults[])[] = [
+const MIXES: readonly (readonly Faults[] | 'lone' | 'lone with damage')[] = [
   [HOLDER_FAULTS],
   [HOLDER_FAULTS, STORAGE_FAULTS, STORAGE_FAULTS],
-  [HOLDER_FAULTS],
+  'lone',
+  'lone with damage',
   [HOLDER_FAULTS, DECISIONS, DECISIONS],
   [STORAGE_FAULTS, DECISIONS],
 ]
@@ -37,11 +43,10 @@ export async function runEncryptedSeed({
   deployment.roundTrip = prng.pick([10, 40, 100, 200])
   deployment.server.writeTime = prng.pick([1, 5, 30])
   try {
-    const [first] = await users.start(prng.pick([1, 1, 2]))
-    if (prng.chance(0.1)) await users.fill(first!, 30)
-    deployment.newMachine()
-    for (let k = 0; k < VISITS; k++) await visit(users, prng.pick(mix), mix.length === 1)
+    if (typeof mix === 'string') await new LoneVisits(users).run(mix === 'lone with damage')
+    else await visitTogether(users, mix)
     await users.finish()
+    if (deployment.server.keeps && prng.chance(0.3)) await replaceLink(users)
   } catch (error) {
     if (!(error instanceof Violated)) throw error
   }
@@ -51,13 +56,24 @@ export async function runEncryptedSeed({
   return { seed, violation, steps, ...counts, grants: server.grants, reads: agreement.reads, presses: users.presses }
 }
 
+async function visitTogether(users: Users, mix: readonly Faults[]): Promise<void> {
+  const { deployment, prng } = users
+  const [first] = await users.start(prng.pick([1, 1, 2]))
+  if (prng.chance(0.1)) await users.fill(first!, 30)
+  deployment.newMachine()
+  if (prng.chance(0.5)) deployment.newMachine(true)
+  for (let k = 0; k < VISITS; k++) await visit(users, prng.pick(mix), mix.length === 1)
+}
+
 /** `mustContinue`: every tab that reaches the server must get an edit agreed while the fault lasts. */
 async function visit(users: Users, faults: Faults, mustContinue: boolean): Promise<void> {
   const { deployment, prng } = users
   for (const tab of deployment.loaded) if (prng.chance(0.5)) tab.close()
   await users.wait(prng.between(0, 300))
   const tabs = prng.pick([1, 2, 2, 3])
-  while (deployment.loaded.length < tabs) await users.open(prng.pick(deployment.browsers))
+  while (deployment.loaded.length < tabs) {
+    await users.open(prng.pick(deployment.browsers.filter(({ isGuest, pages }) => !isGuest || pages.length === 0)))
+  }
   const take = users.contest()
   await users.wait(prng.pick([300, 3_000, 3_000]), () =>
     deployment.loaded.every(({ client }) => client.proposals.count === 0),

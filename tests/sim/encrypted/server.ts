@@ -32,8 +32,8 @@ export type AppendStage = 'sent' | 'received' | 'durable' | 'acknowledged'
 interface ServerOwner {
   readonly simulation: Simulation
   reached(stage: AppendStage): void
-  /** Runs a deletion that may destroy the last copy of an edit. */
-  destroy(deletion: () => void): void
+  /** Runs the deletion of the log after a Stop. */
+  erase(deletion: () => void): void
 }
 
 export class SimServer {
@@ -99,7 +99,7 @@ export class SimServer {
       return answer
     }
     if (request.type !== 'acquire') return this.#lock.request(socket, request)
-    return this.keeps ? this.#lock.acquire(socket, request.keeper) : { ok: false, refusal: 'not-here' }
+    return this.keeps ? this.#lock.acquire(socket, request) : { ok: false, refusal: 'not-here' }
   }
 
   disconnected(socket: ServerSocket): void {
@@ -147,7 +147,7 @@ export class SimServer {
   }
 
   #deleteLog(): void {
-    this.#owner.destroy(() => this.#store({ ...this.disk, records: [] }))
+    this.#owner.erase(() => this.#store({ ...this.disk, records: [] }))
   }
 
   #store(disk: ServerDisk): void {

@@ -1,5 +1,6 @@
 /** What a page adds to its list client: a keyed mesh, the `LogHolder`, and the buttons Keep and Stop. */
-import type { NodeId } from '../../../shared/host/ports.ts'
+import type { Millis, NodeId } from '../../../shared/host/ports.ts'
+import { FINAL_STOP } from '../../../shared/keeper/decision.ts'
 import { withoutSecret } from '../../../shared/keeper/encrypted/decisions.ts'
 import { LogHolder } from '../../../shared/keeper/encrypted/holder.ts'
 import { KeepRequests, type RememberedStop } from '../../../shared/keeper/keep-requests.ts'
@@ -9,11 +10,18 @@ import { configurationOf } from '../../../shared/raft/node.ts'
 import { membersOf } from '../../../shared/raft/quorum.ts'
 import { readRefusal, type KeepFailure, type KeepRequest, type KeepStatus } from '../../../shared/signaling.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
+import type { Simulation } from '../../../shared/sim/simulation.ts'
 import { PRIVATE, SECRET } from './secret.ts'
 import type { SimSocket } from './socket.ts'
 
 /** A keeper draws ids as the product does, whereas those of simulated browsers are short. */
 export const isKeeperNode = (node: NodeId): boolean => node.length >= 32
+
+interface TabOwner {
+  readonly simulation: Simulation
+  isLossAccepted: boolean
+  questions: number
+}
 
 export class EncryptedTab {
   readonly page: SimPage
@@ -21,9 +29,20 @@ export class EncryptedTab {
   readonly socket: SimSocket
   readonly holder: LogHolder
   readonly #requests: KeepRequests
+  readonly #owner: TabOwner
+  readonly #updateLink: () => void
   #isUpdateDue = false
+  #requesting = 0
 
-  constructor(page: SimPage, client: ListClient, mesh: Mesh, socket: SimSocket, randomId: () => string) {
+  constructor(
+    page: SimPage,
+    client: ListClient,
+    mesh: Mesh,
+    socket: SimSocket,
+    randomId: () => string,
+    owner: TabOwner,
+  ) {
+    this.#owner = owner
     this.page = page
     this.client = client
     this.socket = socket
@@ -38,7 +57,16 @@ export class EncryptedTab {
     }
     const common = { clock, client, secret: SECRET, server: mesh }
     const isVisible = (): boolean => seat.isHidden !== true
-    this.holder = new LogHolder({ ...common, tab, channel: socket.store, randomId, isVisible, changed() {} })
+    this.holder = new LogHolder({
+      ...common,
+      tab,
+      channel: socket.store,
+      randomId,
+      isVisible,
+      name: PRIVATE,
+      hasKeeper: () => this.keeperNodes.length > 0,
+      changed() {},
+    })
     const server = {
       get keepStatus(): KeepStatus {
         return mesh.keepStatus
@@ -48,7 +76,22 @@ export class EncryptedTab {
         return answer === null ? 'no-reply' : readRefusal(answer)
       },
     }
-    this.#requests = new KeepRequests({ ...common, stop, server, lostKeepers: storage.lostKeepers })
+    this.#requests = new KeepRequests({
+      ...common,
+      stop,
+      server,
+      holder: this.holder,
+      lostKeepers: storage.lostKeepers,
+    })
+    let stoppedAt: KeepStatus | null = null
+    // As `ServerLink` does.
+    this.#updateLink = () => {
+      const status = mesh.keepStatus
+      if (status.decidedAt === FINAL_STOP) client.link.handleServerReport()
+      if (!client.link.isReplaced || status.store?.keeps !== true || status === stoppedAt) return
+      stoppedAt = status
+      void server.keep({ secret: SECRET, on: false, isFinal: true })
+    }
     mesh.onKeepStatus = () => this.update()
   }
 
@@ -59,19 +102,43 @@ export class EncryptedTab {
       this.#isUpdateDue = false
       this.#requests.update()
       this.holder.update()
+      this.#updateLink()
     })
   }
 
-  /** Users press Keep and Stop only once they see the list. Before that, a tab knows no keeper to give up (K12). */
+  get isRequesting(): boolean {
+    return this.#requesting > 0
+  }
+
+  /** The page offers Keep only with the list. */
   keep(): void {
     if (this.client.replica.lastApplied === 0) return
-    const missing = this.#keeperNodes.filter((node) => this.client.host.routes.tabOf(node) === null)
+    const missing = this.keeperNodes.filter((node) => this.client.host.routes.tabOf(node) === null)
+    this.#owner.simulation.trace(this.page.name, 'presses Keep')
     void this.#requests.keep(missing, { isEncrypted: true, isLogUnreadable: this.holder.problem === 'unreadable' })
   }
 
   stop(): void {
-    if (this.client.replica.lastApplied === 0) return
-    void this.#requests.stop(this.#keeperNodes)
+    this.#owner.simulation.trace(this.page.name, 'presses Stop')
+    this.#requesting++
+    void this.#stop().then(() => this.#requesting--)
+  }
+
+  async #stop(): Promise<void> {
+    if ((await this.#requests.stop(this.keeperNodes)) !== 'not-current') return
+    this.#owner.simulation.trace(this.page.name, 'confirms that changes may be lost')
+    this.#owner.questions++
+    this.#owner.isLossAccepted = true
+    await this.#requests.stop(this.keeperNodes, { isConfirmed: true })
+  }
+
+  /** As a phone is locked: the page becomes hidden, and is suspended after this long, without `pagehide`. */
+  sleep(after: Millis): void {
+    this.#setHidden(true)
+    this.#owner.simulation.after(
+      after,
+      () => this.page.isAlive && this.page.seat.isHidden === true && this.page.freeze(),
+    )
   }
 
   /** As on `pagehide`. */
@@ -87,12 +154,24 @@ export class EncryptedTab {
   }
 
   thaw(): void {
-    if (!this.page.isFrozen) return
-    this.page.thaw()
-    this.page.deliver(() => this.client.suspended())
+    if (this.page.isFrozen) {
+      this.page.thaw()
+      this.page.deliver(() => this.client.suspended())
+    }
+    if (this.page.seat.isHidden === true) this.#setHidden(false)
   }
 
-  get #keeperNodes(): readonly NodeId[] {
+  #setHidden(isHidden: boolean): void {
+    this.page.seat.isHidden = isHidden
+    this.#owner.simulation.trace(this.page.name, isHidden ? 'is hidden' : 'is visible')
+    this.page.deliver(() => {
+      this.client.host.announce()
+      if (!isHidden) this.client.host.idle.recordActivity()
+      this.holder.update()
+    })
+  }
+
+  get keeperNodes(): readonly NodeId[] {
     const { main } = this.client.host
     return (main === null ? [] : membersOf(configurationOf(main))).map(({ node }) => node).filter(isKeeperNode)
   }

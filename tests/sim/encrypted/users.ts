@@ -6,7 +6,7 @@ import type { SimMachine } from '../../../shared/sim/machine.ts'
 import type { Prng } from '../../../shared/sim/prng.ts'
 import { describeBrowsers } from '../recovery/run.ts'
 import { edit, pressForceNewCluster, randomCommand, submit } from '../recovery/workload.ts'
-import type { EncryptedDeployment } from './deployment.ts'
+import { journalsOn, type EncryptedDeployment } from './deployment.ts'
 import { PRIVATE } from './secret.ts'
 import { isKeeperNode, type EncryptedTab } from './tab.ts'
 
@@ -36,12 +36,18 @@ export class Users {
   /** Creates the list, opens it on this many devices, presses Keep, and waits until the keeper is the only voter. */
   async start(devices: number): Promise<readonly EncryptedTab[]> {
     const { deployment } = this
+    this.prng.pick(await this.create(devices)).keep()
+    await this.expect('the keeper becomes the only voter', () => deployment.loaded.every(isKeeperOnlyVoter))
+    return deployment.loaded
+  }
+
+  /** Creates the list, and opens it on this many devices. */
+  async create(devices: number): Promise<readonly EncryptedTab[]> {
+    const { deployment } = this
     void deployment.createList(deployment.newMachine())
     await this.expect('the list opens', () => deployment.loaded[0]?.client.status.signaling === 'up')
     for (let k = 1; k < devices; k++) await this.open(deployment.newMachine())
     await this.agree(deployment.loaded)
-    this.prng.pick(deployment.loaded).keep()
-    await this.expect('the keeper becomes the only voter', () => deployment.loaded.every(isKeeperOnlyVoter))
     return deployment.loaded
   }
 
@@ -114,7 +120,8 @@ export class Users {
   async finish(): Promise<void> {
     const { deployment } = this
     deployment.simulation.trace('run', 'everybody opens the list')
-    for (const machine of deployment.browsers) if (machine.pages.length === 0) await this.open(machine)
+    for (const machine of deployment.browsers)
+      if (machine.pages.length === 0 && !machine.isGuest) await this.open(machine)
     await this.#merge()
     for (const tab of deployment.loaded) this.add(tab)
     if (deployment.clusters > 1 || deployment.storageFaults > 0) await this.wait(SHOWN_WITHIN)
@@ -163,7 +170,12 @@ export class Users {
   }
 
   async #fail(invariant: string): Promise<void> {
-    this.deployment.simulation.fail(invariant, describeBrowsers(this.deployment))
+    const { deployment } = this
+    const keeper = deployment.holder?.holder.member?.client
+    const keeperLine =
+      keeper === undefined ? 'no keeper runs' : `keeper ${JSON.stringify([keeper.phase, keeper.status])}`
+    const stored = `the server stores ${[...journalsOn(deployment.server.disk).keys()].join()}`
+    deployment.simulation.fail(invariant, [describeBrowsers(deployment), keeperLine, stored].join('\n'))
     await this.wait(0)
   }
 
@@ -177,7 +189,7 @@ export class Users {
 }
 
 /** True if the tab's newest configuration is committed, and only a keeper votes in it. */
-function isKeeperOnlyVoter({ client }: EncryptedTab): boolean {
+export function isKeeperOnlyVoter({ client }: EncryptedTab): boolean {
   const { main } = client.host
   const newest = main?.configurations.at(-1)
   if (main === null || newest === undefined || newest.index > main.commitIndex) return false
