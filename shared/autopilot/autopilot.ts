@@ -321,17 +321,25 @@ function isTooSlow({ inForce, node, progress }: LeaderClusterStatus, learner: Me
   return (progress.get(learner.node)?.measured?.roundTrip ?? 0) > most
 }
 
-/** Adds all eligible tabs as learners in one change, because every member persists each change. */
+/**
+ * Adds all eligible tabs as learners in one change, because every member persists each change. That change also removes
+ * the disconnected learners if there is no room, or if the leader is an encrypted keeper, whose runs may all be too
+ * short for A8.
+ */
 function admit(cluster: LeaderClusterStatus): AutopilotAction | null {
   const { inForce, tabs, membersMax } = cluster
+  const makesRoom = cluster.votesAlone === true || membersOf(inForce).length >= membersMax
+  const staying = inForce.learners.filter(
+    ({ node }) => !makesRoom || tabOf(cluster, node) !== undefined || isLive(cluster, node),
+  )
   const joined = (some: readonly TabReport[]): Configuration => ({
     ...inForce,
-    learners: [...inForce.learners, ...some.map(({ main }) => main)],
+    learners: [...staying, ...some.map(({ main }) => main)],
   })
   const joining = new Map(tabs.filter(({ main }) => !isMember(inForce, main.node)).map((tab) => [tab.main.node, tab]))
   const ready = [...joining.values()]
     .filter((tab) => committableChange(cluster, joined([tab]), tab.main.node, tab.since) !== null)
-    .slice(0, membersMax - membersOf(inForce).length)
+    .slice(0, membersMax - inForce.voters.length - staying.length)
   const [first] = ready
   return first === undefined ? null : committableChange(cluster, joined(ready), first.main.node, first.since)
 }

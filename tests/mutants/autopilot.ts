@@ -201,7 +201,7 @@ export const POLICY: readonly Mutant[] = [
     'any number of members is let in',
     'ours',
     autopilot(
-      '.slice(0, membersMax - membersOf(inForce).length)',
+      '.slice(0, membersMax - inForce.voters.length - staying.length)',
       '.slice(0 * membersMax * membersOf(inForce).length)',
       'admit',
     ),
