@@ -17,6 +17,8 @@ interface TabPosition {
   readonly leaderlessFor: Millis
   /** The log names the tab's node as a member, so waiting for a leader makes sense. */
   readonly isAdmitted: boolean
+  /** The connected tabs are no majority, and a connected keeper has a leader in another cluster. */
+  readonly hasKeeperMoved?: boolean
 }
 
 /**
@@ -24,13 +26,13 @@ interface TabPosition {
  * the same direction. A leaderless tab switches to any cluster that has a leader.
  */
 export function chooseCluster(
-  { cluster, leaderlessFor, isAdmitted }: TabPosition,
+  { cluster, leaderlessFor, isAdmitted, hasKeeperMoved }: TabPosition,
   withLeader: readonly ClusterId[],
 ): ClusterId | null {
   const least = withLeader.filter((other) => other !== cluster).toSorted()[0]
   if (least === undefined || cluster === null) return null
   if (leaderlessFor === 0) return least < cluster ? least : null
-  return leaderlessFor >= LEADERLESS_MS || !isAdmitted ? least : null
+  return leaderlessFor >= LEADERLESS_MS || !isAdmitted || hasKeeperMoved === true ? least : null
 }
 
 /**
@@ -43,6 +45,11 @@ export function peersWithLeader(host: Host): readonly PeerTab[] {
     ({ hello: { led: withLeader, cluster, level = 0 } }) =>
       withLeader === true && (isNew || cluster === host.cluster || level >= UNION_LEVEL),
   )
+}
+
+/** The connected keepers whose storage is on a server and that are not leaving. */
+export function peersWithKeeper({ routes }: Host): readonly PeerTab[] {
+  return routes.peers.filter(({ hello }) => hello.device === 'server' && hello.seen === true && hello.screen !== true)
 }
 
 /** A leader must be reported for this long before it counts, because a new one may soon be replaced. */

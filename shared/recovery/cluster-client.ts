@@ -17,6 +17,7 @@ import type { ClusterId } from '../wire/envelope.ts'
 import { previousCluster, previousReplica } from './previous-cluster.ts'
 import {
   ClustersWithLeader,
+  peersWithKeeper,
   peersWithLeader,
   LeaderlessTimer,
   LEADERLESS_MS,
@@ -285,10 +286,12 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
     const leaderlessFor = this.#leaderless.lasts
     if (this.#asked !== null && (leaderlessFor === 0 || now - this.#asked.at >= ASKED_MS)) this.#asked = null
     if (this.#isAskedToCreate) return void this.forceNewCluster()
-    const next = chooseCluster(
-      { cluster, leaderlessFor, isAdmitted: main !== null && isMember(configurationOf(main), main.id) },
-      led,
-    )
+    const isAdmitted = main !== null && isMember(configurationOf(main), main.id)
+    const hasKeeperMoved =
+      leaderlessFor > 0 &&
+      peersWithKeeper(this.host).some(({ hello }) => hello.led === true && hello.cluster !== cluster) &&
+      !this.status.majority
+    const next = chooseCluster({ cluster, leaderlessFor, isAdmitted, hasKeeperMoved }, led)
     if (next !== null) return this.#switchTo(next)
     const isVoting = main !== null && isVoter(configurationOf(main), main.id)
     if (

@@ -24,12 +24,13 @@ import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
 import { splitRecords, type RecordsByKind } from '../supervisor/records.ts'
 import { nextClusterId } from './new-cluster.ts'
+import { peersWithKeeper } from './cluster-choice.ts'
 import { forgetNode, markAsMerged } from './node-records.ts'
 import { baseLevel } from '../replica/levels.ts'
 
 /**
- * A new single-voter cluster may be lost with that voter. So a merged log is retained until this browser votes in the
- * new cluster, or for this long.
+ * A new single-voter cluster may be lost with that voter. So a merged log is retained until this browser or a keeper
+ * votes in the new cluster, or for this long.
  */
 const RETAIN_MS: Millis = 60_000
 /**
@@ -370,7 +371,12 @@ export class Reconciler<R, M extends HostedReplica<R>> {
     const { clock, disk, registry, room } = this.#options
     const isStored = main !== null && main.saves.durable.lastIndex >= since.index
     const isVoting = main !== null && isVoter(configurationOf(main), main.id)
-    if (!isStored || (!isVoting && clock.now() - since.at < RETAIN_MS)) return
+    const isKept =
+      main !== null &&
+      peersWithKeeper(this.#supervisor.host).some(({ hello }) =>
+        hello.hosted.some(({ node: one }) => isVoter(configurationOf(main), one)),
+      )
+    if (!isStored || (!isVoting && !isKept && clock.now() - since.at < RETAIN_MS)) return
     if (this.#isAhead(copy)) return markAsMerged(registry, room, node)
     await disk.remove(node)
     await forgetNode(registry, room, node)
