@@ -4,7 +4,7 @@ import type { Status } from '../../shared/host/status.ts'
 import { isDecisionNumber, type KeepStatus } from '../../shared/signaling.ts'
 import { isKeeper, isRemoteKeeper } from '../../shared/mesh/tab-id.ts'
 import { read } from '../storage/web-storage.ts'
-import { LINK_REPORTED, LINK_SENT, type KeeperMemory } from './keeper-memory.ts'
+import { LINK_SENT, type KeeperMemory } from './keeper-memory.ts'
 import type { LogState } from './tab-keeper.ts'
 
 /** Mirrors `ServerCopy` in client/view.ts. */
@@ -49,7 +49,7 @@ export class KeeperControl {
   /** The ids that the server has named as the encrypted keeper. A keeper may stay connected after its hold. */
   #encryptedKeepers: readonly string[] = []
   #hasReadableKeeper = false
-  /** True until a new encrypted keeper leads alone. If this page closed earlier, other devices might wait for it. */
+  /** True until a new encrypted keeper leads alone. Until then, the server may not have the list yet. */
   #isKeeperNew = false
 
   constructor(options: KeeperControlOptions) {
@@ -62,25 +62,23 @@ export class KeeperControl {
   }
 
   /** Mirrors `Privacy` in client/view.ts. */
-  get privacy(): { readonly isEncrypted: boolean; readonly isLinkKnown: boolean; readonly isReadable?: true } {
-    const { facts, isReadable } = this.memory
-    const { isEncrypted = false, isLinkKnown = false } = facts
-    return { isEncrypted, isLinkKnown: isLinkKnown || this.#hasReadableKeeper, ...(isReadable && { isReadable }) }
+  get privacy(): { readonly isEncrypted: boolean; readonly isLinkKnown: boolean } {
+    const { isEncrypted = false, isLinkKnown = false } = this.memory.facts
+    return { isEncrypted, isLinkKnown: isLinkKnown || this.#hasReadableKeeper }
   }
 
   /** Remembers how the list is kept. A keeper's id proves that it has the link, so it outranks the server's status. */
   observe(): void {
     const { server, client, memory } = this.#options
-    const { keeps, hadLink, store } = server.keepStatus
+    const { keeps, store } = server.keepStatus
     this.#isKeeperNew ||= store?.keeps === false
     const connected = client.status.peers.map(({ tab }) => tab).filter(isKeeper)
     const earlier = this.#encryptedKeepers.filter((id) => id !== store?.keeper).slice(-KEEPER_IDS_MAX)
     this.#encryptedKeepers = earlier.concat(store?.keeper ?? [])
     this.#hasReadableKeeper = connected.some((id) => !this.#encryptedKeepers.includes(id))
-    if (keeps === true || hadLink === true) memory.learn(LINK_REPORTED)
-    if (!connected.every(isRemoteKeeper)) memory.learn(READABLE)
+    if (!connected.every(isRemoteKeeper)) memory.remember(READABLE)
     else if (store?.keeps === true) memory.remember({ isEncrypted: true })
-    else if (keeps === false && memory.hadKeeper && memory.facts.isEncrypted !== true) {
+    else if (keeps === true || (keeps === false && memory.hadKeeper && memory.facts.isEncrypted !== true)) {
       memory.remember({ isLinkKnown: true })
     }
   }
@@ -130,25 +128,50 @@ export class KeeperControl {
     )
   }
 
-  /** Sends a Keep or a Stop. Resolves to whether the server confirmed it. */
+  /** True if the list's members include this server's keeper, connected or not. */
+  get hasKeeper(): boolean {
+    return this.#keepers.length > 0
+  }
+
+  /** Sends a Keep or an unconfirmed Stop. Resolves to whether the server carried it out. */
   async request(on: boolean, isEncrypted = false): Promise<boolean> {
+    if (!on) return (await this.stop(false)) === 'stopped'
     if (this.#wanted !== null) return false
-    const { client, requests, changed } = this.#options
-    this.#wanted = on
-    if (on) this.memory.remember(isEncrypted ? { isEncrypted } : READABLE)
+    const { requests, changed } = this.#options
+    this.#wanted = true
+    this.memory.remember(isEncrypted ? { isEncrypted } : READABLE)
     changed()
-    const missing = this.#keepers.filter(({ reach }) => reach !== 'up').map(({ id }) => id)
+    const refusal = await requests.keep(this.#missing, { isEncrypted, isLogUnreadable: this.logState === 'unreadable' })
+    this.#wanted = null
+    this.#hasSeenKeeper = false
+    const isFull = refusal === 'too-many-lists' || refusal === 'too-many-new-lists'
+    this.#problem = refusal === null ? null : isFull ? 'full' : 'failed'
+    changed()
+    return refusal === null
+  }
+
+  /**
+   * Sends a Stop. `not-current`: it was not sent, because the server may have the only copy of an agreed edit.
+   * `isConfirmed`: the user accepts that loss.
+   */
+  async stop(isConfirmed: boolean): Promise<'stopped' | 'not-current' | 'failed'> {
+    if (this.#wanted !== null) return 'failed'
+    const { client, requests, changed } = this.#options
+    this.#wanted = false
+    changed()
     const connected = client.status.peers.flatMap(({ tab, nodes }) =>
       this.#keepers.some(({ id }) => id === tab) ? nodes : [],
     )
-    const options = { isEncrypted, isLogUnreadable: this.logState === 'unreadable' }
-    const refusal = await (on ? requests.keep(missing, options) : requests.stop([...missing, ...connected]))
+    const failure = await requests.stop([...this.#missing, ...connected], { isConfirmed })
+    const result = failure === null ? 'stopped' : failure === 'not-current' ? failure : 'failed'
     this.#wanted = null
-    if (on) this.#hasSeenKeeper = false
-    const isFull = refusal === 'too-many-lists' || refusal === 'too-many-new-lists'
-    this.#problem = refusal === null ? null : !on ? 'notDeleted' : isFull ? 'full' : 'failed'
+    this.#problem = result === 'failed' ? 'notDeleted' : null
     changed()
-    return refusal === null
+    return result
+  }
+
+  get #missing(): readonly string[] {
+    return this.#keepers.filter(({ reach }) => reach !== 'up').map(({ id }) => id)
   }
 
   #withKeeper(tabs: readonly ClusterTab[], hasList: boolean): ServerCopy['is'] {
@@ -200,8 +223,10 @@ export function rememberedStop(room: string, memory: KeeperMemory): { value: Rem
     get value() {
       try {
         const stored = localStorage.getItem(readableKey) ?? localStorage.getItem(tokenKey)
-        const { at, nodes } = JSON.parse(stored ?? '{}') as Record<string, unknown>
-        return isDecisionNumber(at) && Array.isArray(nodes) ? { at, nodes: nodes.map(String) } : unstored
+        const { at, nodes, isPending } = JSON.parse(stored ?? '{}') as Record<string, unknown>
+        return isDecisionNumber(at) && Array.isArray(nodes)
+          ? { at, nodes: nodes.map(String), ...(isPending === true && { isPending }) }
+          : unstored
       } catch {
         return unstored
       }

@@ -1,4 +1,5 @@
 /** Loads `TabKeeper` once a list needs it, and retries if that fails. */
+import type { StopFailure } from '../../shared/keeper/keep-requests.ts'
 import { retryDelay } from '../../shared/mesh/backoff.ts'
 import type { KeepFailure, KeepRequest } from '../../shared/signaling.ts'
 import type { LazyMesh } from '../network/lazy-mesh.ts'
@@ -38,6 +39,10 @@ export class LazyKeeper {
 
   async decide(request: KeepRequest): Promise<KeepFailure | null> {
     return (await this.#open())?.decide(request) ?? 'no-reply'
+  }
+
+  async afterHandover(stop: () => Promise<KeepFailure | null>): Promise<StopFailure | null> {
+    return (await this.#open())?.afterHandover(stop) ?? 'no-reply'
   }
 
   close(): void {

@@ -3,6 +3,7 @@ import type { Millis } from '../../shared/host/ports.ts'
 import { withoutSecret } from '../../shared/keeper/encrypted/decisions.ts'
 import { LogHolder, type LogHolderPorts } from '../../shared/keeper/encrypted/holder.ts'
 import type { RunEnd } from '../../shared/keeper/encrypted/keeper-run.ts'
+import type { StopFailure } from '../../shared/keeper/keep-requests.ts'
 import { readRefusal, type KeepFailure, type KeepRequest } from '../../shared/signaling.ts'
 
 /**
@@ -11,7 +12,7 @@ import { readRefusal, type KeepFailure, type KeepRequest } from '../../shared/si
  */
 export type LogState = 'starting' | 'refused' | 'unreadable' | 'newer'
 
-export type TabKeeperPorts = Omit<LogHolderPorts, 'isVisible' | 'changed'> & { readonly changed: () => void }
+export type TabKeeperPorts = Omit<LogHolderPorts, 'isVisible' | 'name' | 'changed'> & { readonly changed: () => void }
 
 /** Enough for the longest probe (K41), or for reading a long log on a slow network. */
 const START_WITHIN: Millis = 20_000
@@ -33,7 +34,7 @@ export class TabKeeper {
       this.#isRefused ||= REFUSED.has(end)
       ports.changed()
     }
-    this.#holder = new LogHolder({ ...ports, isVisible, changed })
+    this.#holder = new LogHolder({ ...ports, isVisible, name: location.hostname, changed })
     const handleVisibility = (): void => {
       // A hidden tab may not have tried to start the keeper.
       this.#missingSince = null
@@ -72,6 +73,11 @@ export class TabKeeper {
       void channel.request(decision).then(resolve).finally(cancel)
     })
     return answer === null ? 'no-reply' : readRefusal(answer)
+  }
+
+  /** See `LogHolder.afterHandover`. */
+  afterHandover(stop: () => Promise<KeepFailure | null>): Promise<StopFailure | null> {
+    return this.#holder.afterHandover(stop)
   }
 
   close(): void {

@@ -20,8 +20,6 @@ interface StoredDecision extends KeepDecision {
   readonly storedAt: Millis
   /** Absent for a Keep decision. */
   readonly remains?: DataState
-  /** A Stop has ended a readable Keep of this list. Later decisions inherit this (K50). */
-  readonly hadLink?: true
 }
 
 const PREFIX = 'decision/'
@@ -59,15 +57,8 @@ export class DecisionStore {
   }
 
   /** Stores a decision. It takes effect only once it is durable. */
-  async put(room: string, { on, at }: KeepDecision, remains?: DataState, wasReadable = false): Promise<void> {
-    const hadLink = wasReadable || this.get(room)?.hadLink === true
-    const decision: StoredDecision = {
-      on,
-      at,
-      storedAt: Date.now(),
-      ...(remains === undefined ? {} : { remains }),
-      ...(hadLink && { hadLink }),
-    }
+  async put(room: string, { on, at }: KeepDecision, remains?: DataState): Promise<void> {
+    const decision: StoredDecision = { on, at, storedAt: Date.now(), ...(remains === undefined ? {} : { remains }) }
     await this.#storage.write([
       { type: 'put', key: PREFIX + room, value: new TextEncoder().encode(JSON.stringify(decision)) },
     ])
@@ -96,15 +87,11 @@ export class DecisionStore {
 
 function parse(value: Uint8Array): StoredDecision | null {
   try {
-    const { on, at, storedAt, remains, hadLink } = JSON.parse(new TextDecoder().decode(value)) as Record<
-      string,
-      unknown
-    >
+    const { on, at, storedAt, remains } = JSON.parse(new TextDecoder().decode(value)) as Record<string, unknown>
     if (!isDecisionNumber(at) || typeof storedAt !== 'number') return null
-    const common = { at, storedAt, ...(hadLink === true && { hadLink }) }
-    if (on === true) return { on, ...common }
+    if (on === true) return { on, at, storedAt }
     return on === false && (remains === 'pending' || remains === 'erased' || remains === 'none')
-      ? { on, ...common, remains }
+      ? { on, at, storedAt, remains }
       : null
   } catch {
     return null

@@ -284,7 +284,9 @@ export class OpenLists {
     this.#open.delete(room)
     this.#options.quota.releaseSlot(room)
     cancelIdleClose(list)
-    const ended = list.loaded.then(() => list.member?.close(timeout)).finally(() => this.#closing.delete(room))
+    const ended = list.loaded
+      .then(async () => void (await list.member?.close(timeout)))
+      .finally(() => this.#closing.delete(room))
     this.#closing.set(room, ended)
     return ended
   }

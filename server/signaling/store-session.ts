@@ -9,6 +9,7 @@ import {
   WINDOW_BYTES,
   windowCost,
   type AcquireRequest,
+  type AliveRequest,
   type DecisionRequest,
   type HolderRequest,
   type StoreRequest,
@@ -91,7 +92,7 @@ export class StoreSession {
     return answer
   }
 
-  async #forward(request: HolderRequest | { readonly type: 'alive' }): Promise<Answer<object>> {
+  async #forward(request: HolderRequest | AliveRequest): Promise<Answer<object>> {
     const { logs, room, client } = this.#options
     return logs.lockOf(room)?.request(client, request) ?? { ok: false, refusal: 'fenced' }
   }

@@ -59,8 +59,11 @@ export class HeadlessMember<L extends HeadlessClient> {
     this.#ports = ports
   }
 
-  /** Leaves once the connected tabs no longer need this member, or after `timeout`. With 0 nothing is handed over. */
-  async close(timeout: Millis): Promise<void> {
+  /**
+   * Leaves once the connected tabs no longer need this member, or after `timeout`. With 0 nothing is handed over.
+   * Resolves to whether it left without a vote.
+   */
+  async close(timeout: Millis): Promise<boolean> {
     if (timeout > 0 && isNeeded(this.client.host)) {
       const { clock } = this.#ports
       this.#ports.beginLeaving()
@@ -73,8 +76,10 @@ export class HeadlessMember<L extends HeadlessClient> {
         }
       })
     }
+    const isVoting = this.client.host.hosted.some(hasVote)
     this.#end()
     this.#ports.leave()
+    return !isVoting
   }
 
   /**

@@ -1,20 +1,24 @@
 /**
- * A tab's side of Keep and Stop (K12). Each press is also the user's consent to force a new cluster without keeper
- * nodes that are gone permanently. A Stop is remembered, and repeated to a server that was restored from an older
- * backup.
+ * A tab's side of Keep and Stop (K12). A Stop is sent only once the tabs have every agreed edit. It is remembered, and
+ * repeated to a server that was restored from an older backup.
  */
+import { isLeavingServer } from '../host/autopilot-driver.ts'
 import type { Host } from '../host/host.ts'
 import { hasKnownLeader } from '../host/hosted-nodes.ts'
 import type { Clock, Millis, NodeId } from '../host/ports.ts'
-import { configurationOf } from '../raft/node.ts'
+import { isKeeper, isRemoteKeeper } from '../mesh/tab-id.ts'
+import { configurationOf, isChangeInFlight } from '../raft/node.ts'
 import { isQuorum } from '../raft/quorum.ts'
 import type { KeepFailure, KeepRequest, KeepStatus } from '../signaling.ts'
+import { StandingConsent, type ConsentState, type ForcingClient } from './standing-consent.ts'
 
 export interface RememberedStop {
   /** See `KeepDecision`. Until the server has answered, a lower bound for the number of its decision. */
   readonly at: number
-  /** The keepers' nodes, for as long as the list may still wait for them. */
+  /** The keepers' nodes that the tab knew, until the list has had a leader without a keeper. */
   readonly nodes: readonly NodeId[]
+  /** True for as long, even if the tab knew none. */
+  readonly isPending?: boolean
 }
 
 export interface KeepOptions {
@@ -23,50 +27,54 @@ export interface KeepOptions {
   readonly isLogUnreadable?: boolean
 }
 
+/** `not-current`: nothing was sent, because the server may have the only copy of an agreed edit. */
+export type StopFailure = KeepFailure | 'not-current'
+
 /** Whether the server keeps the list, readable or encrypted. Undefined if it keeps no lists. */
 export const keepsList = ({ keeps, store }: KeepStatus): boolean | undefined =>
   store?.keeps === true || (keeps ?? store?.keeps)
 
 interface KeepRequestsPorts {
   readonly clock: Clock
-  readonly client: { readonly host: Host; readonly canForceNewCluster: boolean; forceNewCluster(): Promise<boolean> }
+  readonly client: ForcingClient & { readonly host: Host; read(by: 'linearizable'): Promise<unknown> }
   readonly server: {
     /** The server's latest status. Every message from the server yields a new object. */
     readonly keepStatus: KeepStatus
     /** `isEncrypted` is the user's choice for a Keep. */
     keep(request: KeepRequest, isEncrypted: boolean): Promise<KeepFailure | null>
   }
+  /** See `LogHolder.afterHandover`. */
+  readonly holder: { afterHandover(stop: () => Promise<KeepFailure | null>): Promise<StopFailure | null> }
   readonly secret: string
   /** Persisted across page loads, and shared by the tabs of a browser. */
   readonly stop: { value: RememberedStop | null }
-  /** The keepers' nodes that a Keep has given up, while the list may still wait for them. Persisted like `stop`. */
+  /** The keepers' nodes that a readable Keep has given up, while the list may wait for them. Persisted like `stop`. */
   readonly lostKeepers: { value: readonly NodeId[] }
 }
 
-const CHECK_EVERY: Millis = 500
-/**
- * Delay before forcing a new cluster: time for an election among the other tabs, and for connecting to tabs that have a
- * leader.
- */
-const FORCE_AFTER: Millis = 3_000
+const READ_TIMEOUT: Millis = 8_000
 
 export class KeepRequests {
   readonly #ports: KeepRequestsPorts
+  readonly #consent: StandingConsent
   #status: KeepStatus | null = null
   #inFlight = 0
-  /** The nodes of a keeper that was missing when Keep was pressed. */
+  /** True while a repeated Stop waits for the handover, and after that has failed. */
+  #isRepeating = false
+  /** `lostKeepers`, once the server has carried that Keep out. */
   #replaced: readonly NodeId[] = []
-  #stuckSince: Millis | null = null
-  #cancelCheck: (() => void) | null = null
-  #isClosed = false
 
   constructor(ports: KeepRequestsPorts) {
     this.#ports = ports
+    this.#consent = new StandingConsent(ports.clock, ports.client, () => {
+      if (this.#replaced.length > 0) return this.#afterKeep()
+      return this.#isStopPending ? this.#afterStop() : 'done'
+    })
   }
 
-  /** True while this tab may still force a new cluster without the nodes that Keep or Stop abandoned. */
+  /** True while this tab may still force a new cluster because of a Keep or Stop. */
   get isRecovering(): boolean {
-    return this.#abandoned.length > 0
+    return this.#replaced.length > 0 || this.#isStopPending
   }
 
   /** Asks the server to keep the list. `missing`: the nodes of keepers that are not connected. */
@@ -79,7 +87,9 @@ export class KeepRequests {
     if (stopRefusal !== null) return stopRefusal
     const hadList = keepsList(server.keepStatus) === true
     // A stopped keeper is gone too, even if its peer link was still up at the press.
-    const lost = hadList ? lostKeepers.value : [...missing, ...(stop.value?.nodes ?? [])]
+    const gone = hadList ? lostKeepers.value : [...missing, ...(stop.value?.nodes ?? [])]
+    // An encrypted keeper forces a new cluster by itself.
+    const lost = isEncrypted === true ? [] : gone
     // Remember them first, because the page may close before the reply.
     this.#rememberLost(lost)
     const refusal = await this.#send({ on: true }, isEncrypted)
@@ -87,27 +97,19 @@ export class KeepRequests {
     if (refusal !== null) return refusal
     this.#replaced = lost
     stop.value = null
-    this.#check()
+    this.#consent.check()
     return null
   }
 
-  /** Asks the server to stop keeping the list. `nodes`: the nodes of its keepers, connected or not. */
-  async stop(nodes: readonly NodeId[]): Promise<KeepFailure | null> {
-    const { server, stop } = this.#ports
-    const least = (server.keepStatus.decidedAt ?? 0) + 1
-    // Remember the Stop first, because the page may close before the reply.
-    stop.value = { at: least, nodes }
-    this.#replaced = []
-    this.#rememberLost([])
-    const refusal = await this.#send({ on: false })
-    const { decidedAt = least } = server.keepStatus
-    const keeps = keepsList(server.keepStatus)
-    // Closing the page disconnects the socket, which ends the request with `no-reply` while the status is still the old
-    // one.
-    if (refusal !== null && refusal !== 'no-reply' && keeps === true) stop.value = null
-    else if (keeps === false) stop.value = { at: decidedAt, nodes }
-    this.#check()
-    return refusal
+  /**
+   * Asks the server to stop keeping the list. `nodes`: the nodes of its keepers, connected or not. `isConfirmed`: the
+   * user accepts that edits which only the server has are lost.
+   */
+  async stop(nodes: readonly NodeId[], { isConfirmed = false } = {}): Promise<StopFailure | null> {
+    const { server, holder } = this.#ports
+    if (isConfirmed || keepsList(server.keepStatus) === false) return this.#stop(nodes)
+    if (server.keepStatus.store?.keeps === true) return holder.afterHandover(() => this.#stop(nodes))
+    return (await this.#catchUp()) ? this.#stop(nodes) : 'not-current'
   }
 
   /** Call whenever the server's keep status may have changed. */
@@ -121,14 +123,63 @@ export class KeepRequests {
     // An older server does not number its decisions, so its Keep cannot be compared with the remembered Stop.
     if (remembered !== null && keepsList(status) === true && status.decidedAt !== undefined) {
       if (status.decidedAt > remembered.at) stop.value = null
-      else void this.#send({ on: false, repeats: remembered.at }).then(() => this.#check())
+      else void this.#repeat(remembered)
     }
-    this.#check()
+    this.#consent.check()
   }
 
   close(): void {
-    this.#isClosed = true
-    this.#cancelCheck?.()
+    this.#consent.close()
+  }
+
+  async #stop(nodes: readonly NodeId[]): Promise<KeepFailure | null> {
+    const { server, stop } = this.#ports
+    const least = (server.keepStatus.decidedAt ?? 0) + 1
+    // Remember the Stop first, because the page may close before the reply.
+    stop.value = { at: least, nodes, isPending: true }
+    this.#replaced = []
+    this.#rememberLost([])
+    const refusal = await this.#send({ on: false })
+    const { decidedAt = least } = server.keepStatus
+    const keeps = keepsList(server.keepStatus)
+    // Closing the page disconnects the socket, which ends the request with `no-reply` while the status is still the old
+    // one.
+    if (refusal !== null && refusal !== 'no-reply' && keeps === true) stop.value = null
+    else if (keeps === false) stop.value = { at: decidedAt, nodes, isPending: true }
+    this.#consent.check()
+    return refusal
+  }
+
+  /**
+   * An encrypted list may have agreed on edits since the Stop, so its keeper hands over first. If it cannot, the list
+   * stays kept until the next page tries again. A readable copy is erased at once.
+   */
+  async #repeat({ at }: RememberedStop): Promise<void> {
+    const { server, holder } = this.#ports
+    const send = (): Promise<KeepFailure | null> => this.#send({ on: false, repeats: at })
+    if (server.keepStatus.store?.keeps !== true) await send()
+    else if (!this.#isRepeating) {
+      this.#isRepeating = true
+      this.#isRepeating = (await holder.afterHandover(send)) === 'not-current'
+    }
+    this.#consent.check()
+  }
+
+  /** Resolves to true if this tab has every agreed edit, and it or a connected tab can store them. */
+  async #catchUp(): Promise<boolean> {
+    const { clock, client } = this.#ports
+    const isCurrent = await new Promise<boolean>((resolve) => {
+      const cancel = clock.wake(clock.now() + READ_TIMEOUT, () => resolve(false))
+      void client
+        .read('linearizable')
+        .then(
+          () => resolve(true),
+          () => resolve(false),
+        )
+        .finally(cancel)
+    })
+    const { options, routes } = client.host
+    return isCurrent && (options.votes || routes.peers.some(({ hello }) => hello.votes && hello.device !== 'server'))
   }
 
   async #send(request: Omit<KeepRequest, 'secret'>, isEncrypted = false): Promise<KeepFailure | null> {
@@ -144,53 +195,46 @@ export class KeepRequests {
     if (nodes.length + lostKeepers.value.length > 0) lostKeepers.value = nodes
   }
 
-  get #abandoned(): readonly NodeId[] {
+  /** A Stop of 0.5.0 or earlier has only its nodes. */
+  get #isStopPending(): boolean {
     const { server, stop } = this.#ports
-    return this.#replaced.length > 0 || keepsList(server.keepStatus) !== false
-      ? this.#replaced
-      : (stop.value?.nodes ?? [])
+    if (keepsList(server.keepStatus) !== false) return false
+    const remembered = stop.value
+    return remembered !== null && (remembered.isPending === true || remembered.nodes.length > 0)
   }
 
-  /**
-   * Forces a new cluster if no leader can be elected without the abandoned nodes. Repeats until that is done or no
-   * longer needed.
-   */
-  #check(): void {
-    const { clock, client } = this.#ports
-    this.#cancelCheck?.()
-    const abandoned = this.#abandoned
-    if (this.#isClosed || abandoned.length === 0) return
-    const { main, routes } = client.host
-    const now = clock.now()
-    this.#cancelCheck = clock.wake(now + CHECK_EVERY, () => this.#check())
-    if (main === null || configurationOf(main).voters.length === 0) return
+  /** The consent stands until this tab has seen a leader without the keeper, which may vote while it is connected. */
+  #afterStop(): ConsentState {
+    const { client, server, stop } = this.#ports
+    const { main, hosted, routes } = client.host
+    if (main === null || !hasKnownLeader(main)) return 'stuck'
+    // A keeper on another computer stays, unless it says that it is leaving.
+    const isKeeperHere =
+      server.keepStatus.store?.keeper !== undefined ||
+      routes.peers.some(({ tab, hello }) => isLeavingServer(hello) || (isKeeper(tab) && !isRemoteKeeper(tab)))
+    const isHere = (node: NodeId): boolean => hosted.some(({ id }) => id === node) || routes.tabOf(node) !== null
+    if (isKeeperHere || isChangeInFlight(main) || !isQuorum(configurationOf(main), isHere)) return 'waiting'
+    stop.value &&= { at: stop.value.at, nodes: [] }
+    return 'done'
+  }
+
+  /** After a readable Keep, the consent covers only the keepers that were lost. */
+  #afterKeep(): ConsentState {
+    const { main, routes } = this.#ports.client.host
+    const lost = this.#replaced
+    if (main === null || configurationOf(main).voters.length === 0) return 'waiting'
     // An uncommitted handover may never reach the successor, so the committed configuration counts too.
     const committed = main.configurations.findLastIndex(({ index }) => index <= main.commitIndex)
     const needsThem = main.configurations
       .slice(Math.max(committed, 0))
       .some(
         ({ configuration }) =>
-          configuration.voters.length > 0 && !isQuorum(configuration, (node) => !abandoned.includes(node)),
+          configuration.voters.length > 0 && !isQuorum(configuration, (node) => !lost.includes(node)),
       )
-    const areConnected = abandoned.some((node) => routes.tabOf(node) !== null)
-    // After Stop, a keeper may still become a voter while it is connected. After Keep, a keeper that has reconnected
-    // was not lost after all.
-    if (
-      this.#replaced.length > 0 ? !needsThem || (areConnected && hasKnownLeader(main)) : !needsThem && !areConnected
-    ) {
-      return this.#finish()
-    }
-    this.#stuckSince = needsThem && client.canForceNewCluster ? (this.#stuckSince ?? now) : null
-    if (this.#stuckSince === null || now - this.#stuckSince < FORCE_AFTER) return
-    this.#stuckSince = null
-    void client.forceNewCluster()
-  }
-
-  #finish(): void {
-    const { stop } = this.#ports
+    // A keeper that has reconnected was not lost after all.
+    if (needsThem && !(hasKnownLeader(main) && lost.some((node) => routes.tabOf(node) !== null))) return 'stuck'
     this.#replaced = []
     this.#rememberLost([])
-    this.#stuckSince = null
-    if (stop.value !== null) stop.value = { ...stop.value, nodes: [] }
+    return 'done'
   }
 }

@@ -1,11 +1,9 @@
 /** Runs the keeper's member for one list while tabs have the list open. */
 import { ListClient } from '../list-client/list-client.ts'
 import { SETTINGS } from '../host/settings.ts'
-import { peersReportExposure, runsInServer } from './link-exposure.ts'
 import { ListRepair } from './list-repair.ts'
 import { REPLICA } from '../limits.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
-import { putFact } from '../supervisor/records.ts'
 import { keysOf } from '../wire/keys.ts'
 import type { EditSecret } from '../wire/share-link.ts'
 import type { KeeperPorts } from './ports.ts'
@@ -22,17 +20,18 @@ interface ServeOptions extends Pick<ServerMemberOptions, 'signalingFor' | 'isInS
   readonly beforeLoad?: () => void
   /** Called once, when the list learns that its link was replaced. */
   readonly onReplaced?: () => void
+  /** Called whenever the member may have changed, but not during a step, and not after its link was replaced. */
+  readonly onChange?: () => void
 }
 
 /** Opens the list, and repairs it if it is damaged. */
 export async function serveList(
   opening: KeeperPorts,
   secret: EditSecret,
-  { tuning, onFailure = () => {}, beforeLoad, onReplaced, ...network }: ServeOptions,
+  { tuning, onFailure = () => {}, beforeLoad, onReplaced, onChange, ...network }: ServeOptions,
 ): Promise<ServedList> {
-  const { room } = keysOf(secret)
-  const repair = new ListRepair(opening.ports, opening.problems, room)
-  let isExposed = (await repair.inspect()).exposed !== null
+  const repair = new ListRepair(opening.ports, opening.problems, keysOf(secret).room)
+  await repair.inspect()
   beforeLoad?.()
   const common = { replication: REPLICA, settings: SETTINGS, keeps: true, onFailure }
   let list: ServedList | null = null
@@ -40,14 +39,9 @@ export async function serveList(
   const update = (): void => {
     if (list === null || isReplaced) return
     isReplaced = list.client.link.isReplaced
-    if (isReplaced) onReplaced?.()
-    else repair.update(list)
-    const { host } = list.client
-    // A keeper in the server needs no record, which would also make an empty list count as received (K10b).
-    if (isExposed || isReplaced || runsInServer(host.options.tab) || !peersReportExposure(host)) return
-    isExposed = true
-    putFact(opening.ports.registry, room, 'exposed', 'yes').catch(() => {}) // The next run hears it again.
-    host.resendHello()
+    if (isReplaced) return onReplaced?.()
+    repair.update(list)
+    onChange?.()
   }
   list = await ServerMember.open({ ...common, opening, secret, ...network }, (options, changed, server) => {
     const handleChange = (): void => {
@@ -55,12 +49,7 @@ export async function serveList(
       // Deferred, because the repair may force a new cluster, which must not happen during a node's step.
       void Promise.resolve().then(update)
     }
-    return ListClient.open(
-      { ...options, ...tuning, isLinkExposed: () => isExposed },
-      handleChange,
-      {},
-      { secret, server },
-    )
+    return ListClient.open({ ...options, ...tuning }, handleChange, {}, { secret, server })
   })
   void Promise.resolve().then(update)
   return list

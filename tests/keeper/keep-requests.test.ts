@@ -16,11 +16,17 @@ function tabWith(
   lostKeepers = { value: [] },
 ) {
   const clock = new MemoryClock()
-  const host = { main: draw('A follower t2  1 2 |', voters), routes: { tabOf: () => null } }
+  const host = {
+    main: draw('A follower t2  1 2 |', voters),
+    hosted: [{ id: 'A' }],
+    routes: { tabOf: () => null, peers: [] },
+    options: { votes: true },
+  }
   const client = {
     host: host as unknown as Host,
     canForceNewCluster: true,
     forced: 0,
+    read: (): Promise<unknown> => Promise.resolve(),
     async forceNewCluster() {
       client.forced++
       host.main = draw('A leader t2  1 2 |', ['A'])
@@ -38,9 +44,10 @@ function tabWith(
     },
   }
   const stop = { value: remembered }
-  const requests = new KeepRequests({ clock, client, server, secret: 'secret', stop, lostKeepers })
+  const holder = { afterHandover: async (): Promise<'not-current'> => 'not-current' }
+  const requests = new KeepRequests({ clock, client, server, holder, secret: 'secret', stop, lostKeepers })
   requests.update()
-  return { clock, client, server, stop, requests }
+  return { clock, host, client, server, stop, requests }
 }
 
 const KEPT = { keeps: true, decidedAt: 100 }
@@ -52,11 +59,40 @@ test('K12: after Stop, a tab forces a new cluster once if the keeper was the onl
   expect([client.forced, stop.value]).toEqual([1, { at: 900, nodes: [] }])
 })
 
-test('K12: after Stop, a tab waits for a missing device with which it could elect a leader', async () => {
-  const { clock, client, requests } = tabWith(['A', 'B', 'K'], KEPT)
+test('K12: after Stop, a tab forces a new cluster although its log names no keeper', async () => {
+  const { clock, client, requests } = tabWith(['A', 'B'], KEPT)
+  await requests.stop([])
+  await clock.pass(60_000)
+  expect(client.forced).toBe(1)
+})
+
+test('K12: a Stop is no consent any more once the tab has seen a leader without a keeper', async () => {
+  const { clock, host, client, requests } = tabWith(['A'], KEPT)
+  host.main = draw('A leader t2  1 2 |', ['A'])
   await requests.stop(['K'])
+  host.main = draw('A follower t2  1 2 |', ['A', 'B'])
   await clock.pass(60_000)
   expect(client.forced).toBe(0)
+})
+
+test.each(['cannot make a linearizable read', 'is a lone guest'])(
+  'K13: a tab that %s sends the Stop of a readable list only after a confirmation',
+  async (why) => {
+    const { clock, host, client, server, stop, requests } = tabWith(['K'], KEPT)
+    if (why === 'is a lone guest') host.options.votes = false
+    else client.read = () => new Promise(() => {})
+    const failure = requests.stop(['K'])
+    await clock.pass(10_000)
+    expect([await failure, server.sent, stop.value]).toEqual(['not-current', [], null])
+    expect(await requests.stop(['K'], { isConfirmed: true })).toBeNull()
+    expect(server.sent).toHaveLength(1)
+  },
+)
+
+test('K13: a remembered Stop is not repeated to an encrypted keeper that cannot hand over', async () => {
+  const { clock, server } = tabWith(['A'], { decidedAt: 100, store: { keeps: true } }, { at: 500, nodes: [] })
+  await clock.pass(60_000)
+  expect(server.sent).toEqual([])
 })
 
 test('K12: a Stop that the server refused is not remembered, and no new cluster is forced', async () => {

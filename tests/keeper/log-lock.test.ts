@@ -36,7 +36,7 @@ async function heldLog() {
     changed() {},
   })
   const ann = newTab()
-  await lock.acquire(ann, 'ann')
+  await lock.acquire(ann, { keeper: 'ann' })
   const send = async (...requests: HolderRequest[]) => {
     for (const request of requests) void lock.request(ann, request)
     await settle()
@@ -70,7 +70,7 @@ test('K42: nothing is stored or forwarded after a refused append', async () => {
 test("K42: a new holder gets the log after its predecessor's write in progress, and the predecessor is fenced", async () => {
   const { clock, server, lock, send, finishWrite } = await heldLog()
   await send(append(5), signal('a'))
-  const grant = lock.acquire(newTab(), 'ben')
+  const grant = lock.acquire(newTab(), { keeper: 'ben' })
   await clock.pass(1_000)
   await finishWrite()
   expect(await grant).toMatchObject({ ok: true, size: 5 })
@@ -81,24 +81,55 @@ test("K42: a new holder gets the log after its predecessor's write in progress, 
 test('K41: a holder that answers the probe keeps the log, even while its write is slow', async () => {
   const { lock, ann, send } = await heldLog()
   await send(append())
-  const grant = lock.acquire(newTab(), 'ben')
+  const grant = lock.acquire(newTab(), { keeper: 'ben' })
   expect(ann.events).toEqual(['probe'])
   await lock.request(ann, { type: 'alive' })
   expect([await grant, lock.keeper]).toEqual([{ ok: false, refusal: 'held' }, 'ann'])
 })
 
-test('K41: the probe timeout doubles with each takeover up to 16 s, and is reset after a quiet minute', async () => {
-  const { clock, lock } = await heldLog()
+/** Tabs displace each other in turn, and each displaced one answers after this delay. Returns the seconds of each. */
+async function takeoverTimes(answerAfter: number) {
+  const { clock, lock, ann } = await heldLog()
+  let holder = ann
   const takeOver = async (keeper: string) => {
-    const start = clock.now()
-    void lock.acquire(newTab(), keeper)
+    const [start, displaced] = [clock.now(), holder]
+    holder = newTab()
+    void lock.acquire(holder, { keeper })
     while (lock.keeper !== keeper && clock.now() - start < 60_000) await clock.pass(500)
-    return (clock.now() - start) / 1_000
+    const seconds = (clock.now() - start) / 1_000
+    await clock.pass(answerAfter)
+    await lock.request(displaced, { type: 'alive' })
+    return seconds
   }
   const seconds = []
   for (const keeper of 'abcdef') seconds.push(await takeOver(keeper))
   await clock.pass(60_000)
-  expect([...seconds, await takeOver('g')]).toEqual([1, 2, 4, 8, 16, 16, 1])
+  return [...seconds, await takeOver('g')]
+}
+
+test('K41: the probe timeout doubles with each slow holder up to 16 s, and is reset after a quiet minute', async () => {
+  expect(await takeoverTimes(500)).toEqual([1, 2, 4, 8, 16, 16, 1])
+})
+
+test('K41: holders that were suspended do not raise the probe timeout', async () => {
+  expect(await takeoverTimes(6_000)).toEqual([1, 1, 1, 1, 1, 1, 1])
+})
+
+test('K41: a visible tab displaces a hidden holder without a probe, and a hidden tab does not', async () => {
+  const { lock, ann } = await heldLog()
+  await lock.request(ann, { type: 'alive', isHidden: true })
+  const refused = lock.acquire(newTab(), { keeper: 'ben', isHidden: true })
+  await lock.request(ann, { type: 'alive', isHidden: true })
+  expect(await refused).toEqual({ ok: false, refusal: 'held' })
+  expect(await lock.acquire(newTab(), { keeper: 'cy' })).toMatchObject({ ok: true })
+  expect(ann.events).toEqual(['probe', 'fenced'])
+})
+
+test("K48: a tab whose user pressed Stop displaces a live holder, also during another tab's probe", async () => {
+  const { lock } = await heldLog()
+  const other = lock.acquire(newTab(), { keeper: 'ben' })
+  await lock.acquire(newTab(), { keeper: 'cy', preempts: true })
+  expect([await other, lock.keeper]).toEqual([{ ok: false, refusal: 'held' }, 'cy'])
 })
 
 test('what a closing page has sent is stored before its log is free', async () => {
@@ -136,7 +167,7 @@ test.each(['releases it', 'stays silent'])(
   async (how) => {
     const { clock, lock, ann, send } = await heldLog()
     const closed = lock.close(10_000)
-    expect(await lock.acquire(newTab(), 'ben')).toEqual({ ok: false, refusal: 'not-here' })
+    expect(await lock.acquire(newTab(), { keeper: 'ben' })).toEqual({ ok: false, refusal: 'not-here' })
     await settle()
     expect([ann.events, lock.keeper]).toEqual([['stopping'], 'ann'])
     await (how === 'releases it' ? send({ type: 'release' }) : clock.pass(10_000))

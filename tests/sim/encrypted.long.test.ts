@@ -44,6 +44,10 @@ test.each([1_000, 25_000])(
   },
 )
 
+test('K41: phones that are locked in turn delay each other by two seconds at most', async () => {
+  expect((await sim.lockedInTurn()).filter((time) => time > 2_000)).toEqual([])
+})
+
 test('K41: two devices do not displace each other forever if reading the log takes ten seconds', async () => {
   expect(await sim.slowRead()).toBeLessThanOrEqual(4)
 })

@@ -134,6 +134,8 @@ export class NodeTab {
       client,
       server: mesh,
       isVisible: () => visibility.isSeen,
+      name: 'the server',
+      hasKeeper: () => false,
       changed: () => changes.forEach((changed) => changed()),
     })
     changes.add(() => this.holder.update())

@@ -72,7 +72,7 @@ test('K12: Stop gives up the nodes of connected and missing keepers, and the sta
   const { requests, copy, shown } = pageWith({ keeps: true, decidedAt: 1 })
   shown(phone, keeper, missing)
   await copy.request(false)
-  expect(requests.stop).toHaveBeenCalledWith([missing.id, 'node'])
+  expect(requests.stop).toHaveBeenCalledWith([missing.id, 'node'], { isConfirmed: false })
   expect(shown(phone, keeper)).toBe('going')
 })
 
@@ -111,7 +111,7 @@ test("K45, K48: an encrypted keeper is on once it votes alone, and is still reco
   expect(shown(voter, voter, encrypted)).toBe('coming')
   expect(shown(phone, encrypted)).toBe('on')
   await copy.request(false)
-  expect(requests.stop).toHaveBeenCalledWith(['node'])
+  expect(requests.stop).toHaveBeenCalledWith(['node'], { isConfirmed: false })
   expect([shown(phone, encrypted), copy.privacy]).toEqual(['going', { isEncrypted: true, isLinkKnown: false }])
 })
 

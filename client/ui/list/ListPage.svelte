@@ -81,8 +81,7 @@
   $effect.pre(() => {
     isProblemUnread = keeperProblem !== null
   })
-  let encryptsLostList = $state<boolean | null>(null)
-  let notice = $derived(topNotice(noticesIn(view, encryptsLostList).filter(isDue)))
+  let notice = $derived(topNotice(noticesIn(view).filter(isDue)))
   let toast = $derived(view.toasts.at(-1) ?? null)
   /**
    * Delayed, because most edits commit sooner and each would make the browser redraw the tab's title and favicon twice.
@@ -278,7 +277,6 @@
           <NoticeBanner
             {notice}
             aboveDock={list.at === 'here' && view.can.edit}
-            onencrypt={(encrypt) => (encryptsLostList = encrypt)}
             onact={(act) =>
               shown.is === 'keeper-refused'
                 ? (isProblemUnread = false)

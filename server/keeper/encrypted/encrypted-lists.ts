@@ -80,11 +80,11 @@ export class EncryptedLists implements ListKind, EncryptedLogs {
     return this.#records.get(room) === null
   }
 
-  async acquire(room: string, client: StoreClient, { token, keeper }: AcquireRequest): Promise<Answer<LogGrant>> {
+  async acquire(room: string, client: StoreClient, request: AcquireRequest): Promise<Answer<LogGrant>> {
     const record = this.#records.get(room) ?? null
     if (record === null || this.#isClosed || !this.#options.isKept(room)) return { ok: false, refusal: 'not-here' }
-    if (!matchesHash(token, record.tokenHash)) return { ok: false, refusal: 'malformed' }
-    return (this.lockOf(room) ?? this.#createLock(room)).acquire(client, keeper)
+    if (!matchesHash(request.token, record.tokenHash)) return { ok: false, refusal: 'malformed' }
+    return (this.lockOf(room) ?? this.#createLock(room)).acquire(client, request)
   }
 
   lockOf(room: string): LogLock | undefined {

@@ -3,7 +3,12 @@
  * displaced. Safety rests on the fence. All I/O comes through ports, so that the simulator runs this code.
  */
 import type { Clock, Millis, TabId } from '../../../shared/host/ports.ts'
-import type { HolderRequest, LogGrant } from '../../../shared/keeper/encrypted/protocol.ts'
+import type {
+  AcquireRequest,
+  AliveRequest,
+  HolderRequest,
+  LogGrant,
+} from '../../../shared/keeper/encrypted/protocol.ts'
 import type { Answer, ServerToClient, SignalingRefusal } from '../../../shared/signaling.ts'
 import type { StoreClient, VirtualPeerSlot } from '../../signaling/virtual-peers.ts'
 import { Hold, type OpenLog } from './hold.ts'
@@ -20,8 +25,12 @@ interface LogLockPorts {
 
 const PROBE_TIMEOUT: Millis = 1_000
 const DOUBLINGS_MAX = 4
-/** Each takeover doubles the probe timeout for this long, so that two slow phones do not displace each other forever. */
+/** A displaced holder that answers within this time was slow. One that answers later was suspended. */
+const SLOW_WITHIN: Millis = 5_000
+/** Each slow holder doubles the probe timeout for this long, so that two of them do not displace each other forever. */
 const TAKEOVER_MEMORY: Millis = 60_000
+
+type LockRequest = Pick<AcquireRequest, 'keeper' | 'isHidden' | 'preempts'>
 
 export class LogLock {
   readonly #ports: LogLockPorts
@@ -32,6 +41,10 @@ export class LogLock {
   #acquiring: Promise<unknown> = Promise.resolve()
   #endProbe: ((isAlive: boolean) => void) | null = null
   readonly #releaseWaiters: (() => void)[] = []
+  #isHolderHidden = false
+  /** The holder that last missed a probe. */
+  #displaced: { readonly client: StoreClient; readonly at: Millis } | null = null
+  /** When slow holders were displaced. */
   #takeovers: readonly Millis[] = []
   #isClosed = false
 
@@ -45,11 +58,15 @@ export class LogLock {
   }
 
   /** The caller has checked the token. */
-  async acquire(client: StoreClient, keeper: TabId): Promise<Answer<LogGrant>> {
+  async acquire(client: StoreClient, request: LockRequest): Promise<Answer<LogGrant>> {
+    if (request.preempts === true && this.#applicant !== null) {
+      this.#endProbe?.(true)
+      await this.#acquiring
+    }
     if (this.#isClosed) return { ok: false, refusal: 'not-here' }
     if (this.#applicant !== null) return { ok: false, refusal: 'held' }
     this.#applicant = { client, isCancelled: false }
-    const granting = this.#grant(client, keeper).catch((): SignalingRefusal => 'not-stored')
+    const granting = this.#grant(client, request).catch((): SignalingRefusal => 'not-stored')
     this.#acquiring = granting
     const grant = await granting
     this.#applicant = null
@@ -57,11 +74,14 @@ export class LogLock {
   }
 
   /** Call in the order of arrival. */
-  async request(client: StoreClient, request: HolderRequest | { readonly type: 'alive' }): Promise<Answer<object>> {
+  async request(client: StoreClient, request: HolderRequest | AliveRequest): Promise<Answer<object>> {
     if (request.type === 'release') this.#cancel(client)
+    if (this.#displaced?.client === client) this.#handleLateAnswer(this.#displaced.at)
     if (this.#hold?.client !== client) return { ok: false, refusal: 'fenced' }
     this.#endProbe?.(true)
-    return request.type === 'alive' ? { ok: true } : this.#hold.request(request)
+    if (request.type !== 'alive') return this.#hold.request(request)
+    this.#isHolderHidden = request.isHidden === true
+    return { ok: true }
   }
 
   /** Call if a request of this client is refused elsewhere, because its later ones must not be carried out. */
@@ -94,8 +114,16 @@ export class LogLock {
     if (this.#applicant?.client === client) this.#applicant.isCancelled = true
   }
 
-  async #grant(client: StoreClient, keeper: TabId): Promise<LogGrant | SignalingRefusal> {
-    if (this.#hold !== null && this.#hold.client !== client && (await this.#probe(this.#hold))) return 'held'
+  #handleLateAnswer(displacedAt: Millis): void {
+    if (this.#ports.clock.now() - displacedAt < SLOW_WITHIN) this.#takeovers = [...this.#takeovers, displacedAt]
+    this.#displaced = null
+  }
+
+  async #grant(client: StoreClient, { keeper, isHidden, preempts }: LockRequest): Promise<LogGrant | SignalingRefusal> {
+    // Phones suspend a hidden page without notice, so a visible tab does not wait for its answer.
+    const skipsProbe = preempts === true || (this.#isHolderHidden && isHidden !== true)
+    if (this.#hold !== null && this.#hold.client !== client && !skipsProbe && (await this.#probe(this.#hold)))
+      return 'held'
     this.#hold?.fence()
     await this.#previousClosed
     const log = await this.#ports.openLog(client)
@@ -103,6 +131,7 @@ export class LogLock {
     try {
       const bytes = await log.read(0)
       if (this.#isClosed || this.#applicant!.isCancelled) return 'not-here'
+      this.#isHolderHidden = isHidden === true
       return { tabs: this.#seat(client, keeper, log), size: log.size, bytes }
     } finally {
       if (this.#hold === null) log.close()
@@ -136,7 +165,7 @@ export class LogLock {
     this.#takeovers = this.#takeovers.filter((at) => clock.now() - at < TAKEOVER_MEMORY).slice(-DOUBLINGS_MAX)
     return new Promise((resolve) => {
       const cancel = clock.wake(clock.now() + PROBE_TIMEOUT * 2 ** this.#takeovers.length, () => {
-        this.#takeovers = [...this.#takeovers, clock.now()]
+        this.#displaced = { client: hold.client, at: clock.now() }
         this.#endProbe?.(false)
       })
       this.#endProbe = (isAlive) => {

@@ -16,10 +16,7 @@ export async function withoutSecret(
   const token = storeTokenOf(secret)
   if (!on) return { type: 'stop', token, ...(repeats !== undefined && { repeats }), ...(isFinal && { isFinal }) }
   const store = new EncryptedStore(storeKeyOf(secret), null, async () => {})
-  const registry = new KeeperRegistry(store, randomId)
-  // With its machine id, a log that is rolled back to this checkpoint still recognizes its lost voter (K20b).
-  await registry.machine()
-  await registry.setPersonName(name)
+  await initializeStore(store, name, randomId)
   return {
     type: 'keep',
     token,
@@ -27,4 +24,12 @@ export async function withoutSecret(
     markerId: markerId(secret),
     ...(replaces !== undefined && { replaces: { room: keysOf(replaces).room, token: storeTokenOf(replaces) } }),
   }
+}
+
+/** Writes the first records of a keeper. */
+export async function initializeStore(store: EncryptedStore, name: string, randomId: () => string): Promise<void> {
+  const registry = new KeeperRegistry(store, randomId)
+  // With its machine id, a log that is rolled back to this checkpoint still recognizes its lost voter (K20b).
+  await registry.machine()
+  await registry.setPersonName(name)
 }

@@ -2,7 +2,8 @@
 import { hasKnownLeader } from '../../host/hosted-nodes.ts'
 import type { Millis } from '../../host/ports.ts'
 import type { ListClient } from '../../list-client/list-client.ts'
-import type { KeepStatus } from '../../signaling.ts'
+import type { KeepFailure, KeepStatus } from '../../signaling.ts'
+import type { StopFailure } from '../keep-requests.ts'
 import type { ServedList } from '../list-member.ts'
 import { KeeperRun, type KeeperRunPorts, type RunEnd } from './keeper-run.ts'
 import type { LogProblem } from './records.ts'
@@ -11,7 +12,6 @@ export interface LogHolderPorts extends KeeperRunPorts {
   /** This tab's own member. */
   readonly client: Pick<ListClient, 'host' | 'status' | 'link'>
   readonly server: { readonly keepStatus: KeepStatus }
-  readonly isVisible: () => boolean
   /** Called after each run, which may have changed `problem`. */
   readonly changed: (end: RunEnd) => void
 }
@@ -25,6 +25,7 @@ export class LogHolder {
   readonly #ports: LogHolderPorts
   #run: KeeperRun | null = null
   #last: { readonly end: RunEnd; readonly status: KeepStatus; readonly retryAt: Millis } | null = null
+  #stopping: Promise<StopFailure | null> | null = null
   #failures = 0
   #cancelTimer: (() => void) | null = null
   #isClosed = false
@@ -49,15 +50,24 @@ export class LogHolder {
   update(): void {
     const { server, clock } = this.#ports
     if (this.#isClosed) return
-    if (this.#run !== null) return this.#run.checkLevel()
+    if (this.#run !== null) return this.#run.update()
     const status = server.keepStatus
-    if (!this.#needsKeeper(status)) return
+    if (this.#stopping !== null || !this.#needsKeeper(status)) return
     const retryAt = this.#retryAt(status)
-    const startedAt = clock.now()
     this.#cancelTimer?.()
-    const onEnd = (end: RunEnd): void => this.#handleEnd(end, status, startedAt)
-    if (startedAt < retryAt) this.#cancelTimer = clock.wake(retryAt, () => this.update())
-    else this.#run = new KeeperRun(this.#ports, this.#last?.end === 'copied', onEnd)
+    if (clock.now() < retryAt) this.#cancelTimer = clock.wake(retryAt, () => this.update())
+    else this.#start(false)
+  }
+
+  /**
+   * Runs the keeper in this tab, lets it hand over, and calls `stop` while this tab still holds the log. So no edit is
+   * agreed between the handover and the Stop (K48).
+   */
+  afterHandover(stop: () => Promise<KeepFailure | null>): Promise<StopFailure | null> {
+    return (this.#stopping ??= this.#handOver(stop).finally(() => {
+      this.#stopping = null
+      this.update()
+    }))
   }
 
   /** Call before the tab's mesh closes, because the keeper's farewell needs its socket. */
@@ -65,6 +75,26 @@ export class LogHolder {
     this.#isClosed = true
     this.#cancelTimer?.()
     this.#run?.release()
+  }
+
+  async #handOver(stop: () => Promise<KeepFailure | null>): Promise<StopFailure | null> {
+    let run = this.#run
+    let isSafe = (await run?.handOver()) === true
+    // That run may have been refused the log, or displaced.
+    if (!isSafe && this.#run === null && !this.#isClosed) {
+      run = this.#start(true)
+      isSafe = await run.handOver()
+    }
+    const isStopped = this.#ports.server.keepStatus.store?.keeps === false
+    const failure = isSafe || isStopped ? await stop() : 'not-current'
+    run?.release()
+    return failure
+  }
+
+  #start(preempts: boolean): KeeperRun {
+    const { server, clock } = this.#ports
+    const [status, startedAt] = [server.keepStatus, clock.now()]
+    return (this.#run = new KeeperRun(this.#ports, preempts, (end) => this.#handleEnd(end, status, startedAt)))
   }
 
   #needsKeeper({ store }: KeepStatus): boolean {

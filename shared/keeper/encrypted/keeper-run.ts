@@ -2,8 +2,10 @@
  * One run of the keeper in this tab: acquires the log, reads it, and serves the list until the hold ends. To Raft, the
  * next run is a restart of the keeper, whichever tab makes it.
  */
+import { hasKnownLeader } from '../../host/hosted-nodes.ts'
 import type { Clock, Millis, TabId } from '../../host/ports.ts'
 import { SETTINGS } from '../../host/settings.ts'
+import type { ListClient } from '../../list-client/list-client.ts'
 import { isBehind } from '../../list-client/queries.ts'
 import type { StoreChannel } from '../../mesh/types.ts'
 import { readRefusal, type KeepFailure } from '../../signaling.ts'
@@ -14,6 +16,8 @@ import { STOP_WITHIN, type ReasonToClose } from '../headless-member.ts'
 import { serveList, type ServedList } from '../list-member.ts'
 import { portsOn } from '../ports.ts'
 import { newKeeperId } from '../server-member.ts'
+import { StandingConsent } from '../standing-consent.ts'
+import { initializeStore } from './decisions.ts'
 import { KeeperSignaling } from './keeper-signaling.ts'
 import { storeKeyOf, storeTokenOf } from './keys.ts'
 import { LogStream } from './log-stream.ts'
@@ -28,6 +32,11 @@ export interface KeeperRunPorts {
   readonly channel: StoreChannel
   readonly clock: Clock
   readonly randomId: () => string
+  readonly isVisible: () => boolean
+  /** What tabs call the keeper. */
+  readonly name: string
+  /** True if this tab's list names a keeper among its members. Only then is an unreadable log replaced (K46). */
+  readonly hasKeeper: () => boolean
 }
 
 export type RunEnd = KeepFailure | ReasonToClose | LogProblem | 'released'
@@ -35,31 +44,42 @@ export type RunEnd = KeepFailure | ReasonToClose | LogProblem | 'released'
 /** The keeper votes alone (K45), and compacts early because every run downloads its journal. */
 export const ENCRYPTED_TUNING = { votesAlone: true, snapshotAfter: 32 * 1024, settings: { ...SETTINGS, logTail: 100 } }
 
-/** How long after its start a keeper may still be waiting for its first peer link, and how often it looks. */
-const FIRST_LINK = { within: 2_000, checkEvery: 50 } as const
+/** How long a stopped keeper waits for its first peer link. Without one, it would think that no tab needs its vote. */
+const LINK_WITHIN: Millis = 2_000
+/** Time to elect a leader or force a new cluster, and for this tab to follow. */
+const READY_WITHIN: Millis = 8_000
+const POLL_EVERY: Millis = 50
 
 type Phase =
   /** Acquires and reads the log. */
-  | { readonly at: 'starting'; readonly isStopping: boolean }
-  | { readonly at: 'serving'; readonly member: ServedList }
+  | { readonly at: 'starting' }
+  | { readonly at: 'serving'; readonly member: ServedList; readonly consent: StandingConsent }
+  /** Holds the log while the keeper hands over, and afterwards. `left` resolves to whether it gave its vote away. */
+  | { readonly at: 'leaving'; readonly member: ServedList; readonly left: Promise<boolean> }
   /** `releasing`: the last writes are in flight. */
   | { readonly at: 'releasing' | 'ended' }
 
 export class KeeperRun {
+  /** Resolves after `onEnd`. */
+  readonly ended: Promise<void>
   readonly #ports: KeeperRunPorts
-  readonly #onEnd: (end: RunEnd) => void
+  #onEnd!: (end: RunEnd) => void
   readonly #id: TabId
   readonly #stream: LogStream
   readonly #signaling: KeeperSignaling
-  #phase: Phase = { at: 'starting', isStopping: false }
+  /** Resolves once the keeper serves, or the run has ended. */
+  readonly #started: Promise<void>
+  #phase: Phase = { at: 'starting' }
   #store: EncryptedStore | null = null
-  #linkDueAt: Millis = 0
+  /** As last told to the server. */
+  #isHidden: boolean
   #isFlushDue = false
 
-  /** `wasRestored`: the previous run ended as `copied`. `onEnd` is called once, and never synchronously. */
-  constructor(ports: KeeperRunPorts, wasRestored: boolean, onEnd: (end: RunEnd) => void) {
+  /** `preempts`: takes the log even from a live holder. `onEnd` is called once, and never synchronously. */
+  constructor(ports: KeeperRunPorts, preempts: boolean, onEnd: (end: RunEnd) => void) {
     this.#ports = ports
-    this.#onEnd = onEnd
+    this.#isHidden = !ports.isVisible()
+    this.ended = new Promise((resolve) => (this.#onEnd = (end) => resolve(onEnd(end))))
     // Older pages offer no Stop for a remote keeper. Their Stop would send the secret.
     this.#id = newKeeperId(keysOf(ports.secret), ports.randomId(), true)
     this.#stream = new LogStream(ports.channel, ports.clock, (failure) => this.#end(failure))
@@ -73,17 +93,34 @@ export class KeeperRun {
       signal: (bytes) => this.#handle({ type: 'signal', from: ports.tab, bytes }),
       down: () => this.#end('no-reply'),
     }
-    this.#start(wasRestored).catch(() => this.release('stopped'))
+    this.#started = this.#start(preempts)
+      .catch(() => this.release('stopped'))
+      .then(() => (this.#isActive ? undefined : this.ended))
   }
 
   /** Null until the log has been read, and after the run. */
   get member(): ServedList | null {
-    return this.#phase.at === 'serving' ? this.#phase.member : null
+    return 'member' in this.#phase ? this.#phase.member : null
   }
 
-  /** Call regularly. Gives the log up if the list needs a newer build (K47). */
-  checkLevel(): void {
-    if (this.member !== null && isBehind(this.member.client)) this.release('newer')
+  /** Call regularly. Tells the server if the tab's visibility has changed (K41), and checks the level (K47). */
+  update(): void {
+    const { member } = this
+    if (member !== null && isBehind(member.client)) return this.release('newer')
+    if (this.#isHidden === this.#ports.isVisible() && this.#store !== null) this.#sendAlive()
+  }
+
+  /**
+   * Gives the keeper's vote to the tabs, and keeps the log, so that no other keeper can agree on anything. Resolves to
+   * true if the tabs have then stored every agreed edit.
+   */
+  async handOver(): Promise<boolean> {
+    await this.#started
+    const isReady = ({ host, isReconciled }: ListClient): boolean =>
+      isReconciled &&
+      hasKnownLeader(host.main) &&
+      host.routes.peers.some(({ tab, hello }) => tab === this.#ports.tab && hello.cluster === host.cluster)
+    return (await this.#until(isReady, READY_WITHIN)) && this.#leave()
   }
 
   /** Sends the farewell and the last writes at once, as a closing page must, and gives the log up. */
@@ -95,19 +132,26 @@ export class KeeperRun {
   }
 
   get #isActive(): boolean {
-    return this.#phase.at === 'starting' || this.#phase.at === 'serving'
+    return this.#phase.at !== 'releasing' && this.#phase.at !== 'ended'
   }
 
-  async #start(wasRestored: boolean): Promise<void> {
+  async #start(preempts: boolean): Promise<void> {
     const { secret, channel, clock, randomId } = this.#ports
-    const answer = await channel.request({ type: 'acquire', token: storeTokenOf(secret), keeper: this.#id })
+    const answer = await channel.request({
+      type: 'acquire',
+      token: storeTokenOf(secret),
+      keeper: this.#id,
+      isHidden: this.#isHidden,
+      preempts,
+    })
     const grant = readGrant(answer)
     if (grant === null) return this.#end(readRefusal(answer) ?? 'no-reply')
     const bytes = await this.#stream.read(grant)
     if (bytes === null || !this.#isActive) return
     const log = decodeLog(storeKeyOf(secret), bytes)
-    if (typeof log === 'string') return this.release(log)
-    this.#store = new EncryptedStore(storeKeyOf(secret), log, () => this.#handleWrite())
+    if (log === 'newer' || (log === 'unreadable' && !this.#ports.hasKeeper())) return this.release(log)
+    this.#store = new EncryptedStore(storeKeyOf(secret), log === 'unreadable' ? null : log, () => this.#handleWrite())
+    if (log === 'unreadable') await initializeStore(this.#store, this.#ports.name, randomId)
     if (await hasNewerJournal(this.#store)) return this.release('newer')
     const member = await serveList(portsOn(this.#store, clock, randomId)(), secret, {
       tab: this.#id,
@@ -115,23 +159,31 @@ export class KeeperRun {
       // The stream's window paces the keeper's signals.
       isInServer: true,
       tuning: ENCRYPTED_TUNING,
+      onChange: () => this.#phase.at === 'serving' && this.#phase.consent.check(),
       // Deferred, so that the writes which record the failure are sent.
       onFailure: (reason) => this.#after(0, () => this.release(reason)),
     })
-    if (this.#phase.at !== 'starting') return member.close(0)
-    const { isStopping } = this.#phase
-    this.#phase = { at: 'serving', member }
-    this.#linkDueAt = clock.now() + FIRST_LINK.within
-    if (isStopping) return this.#handOver()
-    if (wasRestored) member.forceWhenPossible()
-    this.checkLevel()
+    if (!this.#isActive) return void member.close(0)
+    // A Keep is standing consent to go on without missing voters. The fence lets only one keeper act on it (K12).
+    const consent = new StandingConsent(clock, member.client, () => {
+      const { main, routes } = member.client.host
+      return hasKnownLeader(main) ? 'done' : routes.peers.length > 0 ? 'stuck' : 'waiting'
+    })
+    this.#phase = { at: 'serving', member, consent }
+    consent.check()
+    this.update()
   }
 
   #handle(event: HolderEvent): void {
-    if (event.type === 'probe') void this.#ports.channel.request({ type: 'alive' })
+    if (event.type === 'probe') this.#sendAlive()
     else if (event.type === 'fenced') this.#end('fenced')
-    else if (event.type === 'stopping') this.#handOver()
+    else if (event.type === 'stopping') void this.#handleStop()
     else this.#signaling.receive(event)
+  }
+
+  #sendAlive(): void {
+    this.#isHidden = !this.#ports.isVisible()
+    void this.#ports.channel.request({ type: 'alive', isHidden: this.#isHidden })
   }
 
   /** Writes leave with the next signal, or in the next task. */
@@ -147,19 +199,37 @@ export class KeeperRun {
     if (record !== null) this.#stream.append(record)
   }
 
-  #handOver(): void {
+  /** The server has a Stop, and deletes the log once it is released (K48). */
+  async #handleStop(): Promise<void> {
+    await this.#started
+    await this.#until(({ host }) => host.routes.peers.length > 0, LINK_WITHIN)
+    await this.#leave()
+    this.release()
+  }
+
+  async #leave(): Promise<boolean> {
     const phase = this.#phase
-    if (phase.at === 'starting') this.#phase = { at: 'starting', isStopping: true }
-    if (phase.at !== 'serving') return
-    // A keeper without peers would conclude that no tab needs its vote.
-    if (phase.member.client.host.routes.peers.length === 0 && this.#ports.clock.now() < this.#linkDueAt) {
-      return this.#after(FIRST_LINK.checkEvery, () => this.#handOver())
+    if (phase.at !== 'serving') return phase.at === 'leaving' && phase.left
+    phase.consent.close()
+    const left = phase.member.close(STOP_WITHIN)
+    this.#phase = { at: 'leaving', member: phase.member, left }
+    return Promise.race([left, this.ended.then(() => false)])
+  }
+
+  /** Resolves to false after `timeout`, or once the keeper no longer serves. */
+  async #until(isMet: (client: ListClient) => boolean, timeout: Millis): Promise<boolean> {
+    const { clock } = this.#ports
+    const deadline = clock.now() + timeout
+    while (this.#phase.at === 'serving' && clock.now() < deadline) {
+      if (isMet(this.#phase.member.client)) return true
+      await new Promise<void>((resolve) => clock.wake(clock.now() + POLL_EVERY, resolve))
     }
-    void phase.member.close(STOP_WITHIN).then(() => this.release())
+    return false
   }
 
   #stopServing(at: 'releasing' | 'ended'): void {
     const { member } = this
+    if (this.#phase.at === 'serving') this.#phase.consent.close()
     this.#phase = { at }
     this.#signaling.close()
     void member?.close(0)

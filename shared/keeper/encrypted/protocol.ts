@@ -42,6 +42,16 @@ export interface AcquireRequest {
   readonly type: 'acquire'
   readonly token: string
   readonly keeper: TabId
+  /** The tab is hidden, so it may be suspended at any moment (K41). */
+  readonly isHidden?: boolean
+  /** Displaces a live holder too, because this tab's user has pressed Stop (K48). */
+  readonly preempts?: boolean
+}
+
+/** Answers a probe, or reports a change of visibility. It bypasses the window and the order. */
+export interface AliveRequest {
+  readonly type: 'alive'
+  readonly isHidden?: boolean
 }
 
 export interface LogGrant {
@@ -69,8 +79,7 @@ export type HolderRequest =
   | ({ readonly type: 'signal' } & SignalRequest)
   | { readonly type: 'release' }
 
-/** `alive` answers a probe, and bypasses the window and the order. */
-export type StoreRequest = DecisionRequest | AcquireRequest | HolderRequest | { readonly type: 'alive' }
+export type StoreRequest = DecisionRequest | AcquireRequest | HolderRequest | AliveRequest
 
 export type RoomEvent =
   | { readonly type: 'joined' | 'left'; readonly tab: TabId }
@@ -95,13 +104,18 @@ export function windowCost(request: HolderRequest): number {
 export function readStoreRequest(value: unknown): StoreRequest | null {
   if (!isRecord(value)) return null
   const { type, token, keeper, offset, more, isCheckpoint } = value
+  const isHidden = value['isHidden'] === true
   switch (type) {
     case 'keep':
       return readKeep(value)
     case 'stop':
       return readStop(value)
     case 'acquire':
-      return isId(token) && isTab(keeper) ? { type, token, keeper } : null
+      return isId(token) && isTab(keeper)
+        ? { type, token, keeper, isHidden, preempts: value['preempts'] === true }
+        : null
+    case 'alive':
+      return { type, isHidden }
     case 'read':
       return isLogOffset(offset) ? { type, offset } : null
     case 'append': {
@@ -114,7 +128,7 @@ export function readStoreRequest(value: unknown): StoreRequest | null {
       return signal === null || signal === 'too-large' ? null : { type, ...signal }
     }
     default:
-      return type === 'release' || type === 'alive' ? { type } : null
+      return type === 'release' ? { type } : null
   }
 }
 

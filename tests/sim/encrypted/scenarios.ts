@@ -58,6 +58,25 @@ export async function takeover(pause: Millis): Promise<Millis> {
   return time
 }
 
+/** Two phones are locked and unlocked in turn. Returns how long each one's edit takes after the other was locked. */
+export async function lockedInTurn(): Promise<readonly Millis[]> {
+  const { deployment, users, holder, other } = await start(2)
+  const times: Millis[] = []
+  let [locked, used] = [holder, other]
+  for (const pause of [3_000, 1_000, 1_000, 25_000, 1_000, 3_000]) {
+    await users.wait(pause)
+    locked.sleep(1_000)
+    await users.wait(1_000)
+    times.push(await users.agree([used]))
+    await users.wait(pause)
+    locked.thaw()
+    ;[locked, used] = [used, locked]
+  }
+  heal(deployment)
+  await users.finish()
+  return times
+}
+
 /** Two devices open a list whose log takes ten seconds to read. Returns how often it was granted. */
 export async function slowRead(): Promise<number> {
   const { deployment, users, holder, other } = await start(2)

@@ -42,6 +42,8 @@ export class KeepClient {
       clock,
       client,
       server: this,
+      // These servers report no encrypted log.
+      holder: { afterHandover: (stop) => stop() },
       secret: '',
       stop,
       lostKeepers: storage.lostKeepers,
@@ -57,7 +59,7 @@ export class KeepClient {
       this.#deployment.simulation.trace(this.#page.name, keeps === true ? 'presses Stop' : 'presses Keep')
       const nodes = this.#keeperNodes()
       void (keeps === true
-        ? this.#requests.stop(nodes)
+        ? this.#stop(nodes)
         : this.#requests.keep(nodes.filter((node) => routes.tabOf(node) === null)))
     })
   }
@@ -97,6 +99,11 @@ export class KeepClient {
     if (server === null || (server === before && server.decision?.at === this.keepStatus.decidedAt)) return
     this.keepStatus = { keeps: server.keeps, ...(server.decision !== null && { decidedAt: server.decision.at }) }
     page.deliver(() => this.#requests.update())
+  }
+
+  /** If the page asks, the user stops anyway. */
+  async #stop(nodes: readonly NodeId[]): Promise<void> {
+    if ((await this.#requests.stop(nodes)) === 'not-current') await this.#requests.stop(nodes, { isConfirmed: true })
   }
 
   #keeperNodes(): readonly NodeId[] {
