@@ -75,7 +75,11 @@ test.each(BUILDS)(
     const { machine, options, agreed } = await stored(build)
     // A new cluster starts at the lowest level with unions, unless the list already has a higher one.
     const level =
-      build === '5f98917a' ? 6 : build === 'c2ae9ae' || build === '17beb1e' ? REPLICA.eagerLevel : UNION_LEVEL
+      build === '5f98917a' || build === '569c7f13'
+        ? 6
+        : build === 'c2ae9ae' || build === '17beb1e'
+          ? REPLICA.eagerLevel
+          : UNION_LEVEL
     const replication = { ...REPLICA, levels: { min: 1, max: level } }
     const list = await ListClient.open({ ...options, replication }, () => {})
     await machine.clock.pass(1_000)

@@ -78,24 +78,30 @@ interface Auction {
   closesAt: number
 }
 
-test('O13: a room stored by build 5f98917a opens with its full state, and fires only the timer that was still due', async () => {
-  const { state, origin, journals } = readFixture('released-room-6') as StoredBrowser & { readonly state: Auction }
-  const commands = { ring: (auction: Auction) => ++auction.rung, close: (auction: Auction) => ++auction.closed }
-  const rooms = await Rooms.begin(
-    {},
-    { commands, timers: { ring: () => 1, close: (auction: Auction) => auction.closesAt } },
-  )
-  const browser = new Machine()
-  const node = origin.nodes[0]![1] as unknown as NodeRecord
-  browser.storage.machine = (origin.settings.find(([key]) => key === 'machine')![1] as { readonly id: string }).id
-  browser.storage.nodes.set(node.node, { ...node, room: ROOM })
-  browser.storage.journals.set(
-    node.node,
-    new Map(journals[node.node]!.map(([number, value]) => [Number(number), bytesIn(value)])),
-  )
-  const tab = await rooms.tab(browser, 'ann', { skew: state.closesAt - 30_000 - rooms.first.clock.wall() })
-  await rooms.pass(20_000)
-  expect(tab.replica.agreed).toEqual(state)
-  await rooms.pass(20_000)
-  expect(tab.replica.agreed).toEqual({ ...state, rung: 1, closed: 1 })
-})
+test.each([
+  ['5f98917a', 'released-room-6'],
+  ['569c7f13', 'released-room-7'],
+])(
+  'O13: a room stored by build %s opens with its full state, and fires only the timer that was still due',
+  async (_, file) => {
+    const { state, origin, journals } = readFixture(file) as StoredBrowser & { readonly state: Auction }
+    const commands = { ring: (auction: Auction) => ++auction.rung, close: (auction: Auction) => ++auction.closed }
+    const rooms = await Rooms.begin(
+      {},
+      { commands, timers: { ring: () => 1, close: (auction: Auction) => auction.closesAt } },
+    )
+    const browser = new Machine()
+    const node = origin.nodes[0]![1] as unknown as NodeRecord
+    browser.storage.machine = (origin.settings.find(([key]) => key === 'machine')![1] as { readonly id: string }).id
+    browser.storage.nodes.set(node.node, { ...node, room: ROOM })
+    browser.storage.journals.set(
+      node.node,
+      new Map(journals[node.node]!.map(([number, value]) => [Number(number), bytesIn(value)])),
+    )
+    const tab = await rooms.tab(browser, 'ann', { skew: state.closesAt - 30_000 - rooms.first.clock.wall() })
+    await rooms.pass(20_000)
+    expect(tab.replica.agreed).toEqual(state)
+    await rooms.pass(20_000)
+    expect(tab.replica.agreed).toEqual({ ...state, rung: 1, closed: 1 })
+  },
+)

@@ -56,6 +56,12 @@ export const RELEASED = readFixture('released-folders') as ReleasedFolders
 export const RELEASED_WITH_BACKUP = readFixture('released-folders-6') as ReleasedFolders & { readonly backup: string }
 
 /**
+ * Written by release 569c7f13, whose server was then killed. The first list is encrypted, has been compacted, and ends
+ * with an item that no browser of `released-browsers-7` has. The second is readable. The room is like the one above.
+ */
+export const RELEASED_ENCRYPTED = readFixture('released-folders-7') as typeof RELEASED_WITH_BACKUP
+
+/**
  * A folder with one encrypted list in the first format: a later checkpoint, records after it, and an incomplete record.
  * Never regenerate it.
  */

@@ -14,6 +14,7 @@ const FILES: { readonly [build in Build]: string } = {
   c2ae9ae: 'released-page-4',
   '17beb1e': 'released-page-5',
   '5f98917a': 'released-page-6',
+  '569c7f13': 'released-page-7',
 }
 const TYPES: Readonly<Record<string, string>> = { html: 'text/html', js: 'text/javascript', css: 'text/css' }
 

@@ -6,7 +6,11 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 
-const FILES = { '17beb1e': 'released-programs-5', '5f98917a': 'released-programs-6' } as const
+const FILES = {
+  '17beb1e': 'released-programs-5',
+  '5f98917a': 'released-programs-6',
+  '569c7f13': 'released-programs-7',
+} as const
 
 export interface ReleasedPrograms {
   /** The path of the server's entry point, for `node`. */

@@ -4,7 +4,7 @@
  * voted and crashed. Then an item was added and another ticked, and these two edits wait in the outbox. Each file has
  * every store of `flotilla`, every record of the journal (bytes as base64), and the status of the page. In the later
  * builds, the other machine also edited an item. In d7a43f6 an edit was undone, and from c2ae9ae on an item was taken.
- * In 5f98917a two headings were added, one on each side of the snapshot, and the list was sorted.
+ * From 5f98917a on, two headings were added, one on each side of the snapshot, and the list was sorted.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -35,9 +35,10 @@ export interface StoredBrowser {
 
 /**
  * The released builds, by commit. The first is 0.1.0 (protocol 3), the second creates lists at level 3, the third has
- * protocol 6 and level 4, the fourth protocol 7, and the fifth (0.4.0) protocol 9 and level 6.
+ * protocol 6 and level 4, the fourth protocol 7, and the fifth (0.4.0) protocol 9 and level 6. The sixth
+ * is 0.5.0.
  */
-export const BUILDS = ['d1d1027', 'd7a43f6', 'c2ae9ae', '17beb1e', '5f98917a'] as const
+export const BUILDS = ['d1d1027', 'd7a43f6', 'c2ae9ae', '17beb1e', '5f98917a', '569c7f13'] as const
 export type Build = (typeof BUILDS)[number]
 
 const FILES: { readonly [build in Build]: string } = {
@@ -46,6 +47,7 @@ const FILES: { readonly [build in Build]: string } = {
   c2ae9ae: 'released-4',
   '17beb1e': 'released-5',
   '5f98917a': 'released-6',
+  '569c7f13': 'released-7',
 }
 
 export function released(build: Build = 'd1d1027'): Released {
