@@ -108,6 +108,9 @@ export type RecoveryNotice =
       readonly is: 'keeper-lost'
       readonly problem: ServerCopy['problem']
       readonly keep: 'encrypted' | 'readable' | 'ask'
+      /** The user can choose between the first two. */
+      readonly hasChoice?: boolean
+      readonly isLinkKnown?: boolean
     }
   /** The last Keep or Stop failed. */
   | { readonly is: 'keeper-refused'; readonly problem: NonNullable<ServerCopy['problem']> }
@@ -139,6 +142,10 @@ export interface Privacy {
   readonly isEncrypted?: boolean
   /** A server has had the link, so encryption hides nothing from it. */
   readonly isLinkKnown?: boolean
+  /** The list is kept readable, or was when it was last kept. A server's word is not enough for this. */
+  readonly isReadable?: boolean
+  /** The list has not arrived, so its members may know more than this browser. */
+  readonly isUnverified?: boolean
 }
 
 export type RecoveryAction =

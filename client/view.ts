@@ -225,6 +225,8 @@ export type Notice =
   | { readonly is: 'replaced'; readonly by: Person | null; readonly wasLate: boolean }
   /** This browser's copy continues under this link. `edits` of the old copy were not yet part of the list. */
   | { readonly is: 'new-link'; readonly edits: number }
+  /** A server has got the link of a list that was encrypted. `isEncrypted`: no readable keeper has been seen since. */
+  | { readonly is: 'exposed'; readonly isEncrypted: boolean }
   /**
    * `Replacement.oldChanges` waits for an answer. `by`: the other people who made them, with null for an unknown
    * person.

@@ -364,6 +364,8 @@ export const de: Texts = {
     linkKnown:
       'Ein Server hatte diesen Link schon. Wer ihn betreibt, kann die Liste vielleicht trotzdem lesen. Ersetze den Link, um das zu verhindern.',
     replaceToEncrypt: 'Ersetze den Link, um sie verschlüsselt zu speichern.',
+    nowReadable: 'Diese Liste ist auf dem Server nicht mehr verschlüsselt',
+    notPrivate: 'Ein Server kann diese Liste vielleicht lesen',
     cannotEncrypt: 'Dieser Server kann sie nicht verschlüsselt speichern.',
     refused:
       'Der Server speichert keine Änderungen. Vielleicht ist er voll oder die Liste zu groß. Frag, wer ihn betreibt.',
@@ -397,7 +399,8 @@ export const de: Texts = {
     stays: 'Der Server behält seine Kopie. Um sie später zu öffnen oder zu löschen, brauchst du den Link.',
     deleteToo: 'Auch die Kopie auf dem Server löschen',
     mayBeLast: 'Es ist kein anderes Gerät bekannt, das sie hat. Sie ist dann vielleicht endgültig weg.',
-    unseenLost: 'Änderungen, die noch kein anderes Gerät hat, gehen verloren.',
+    unseenLost:
+      'Änderungen, die nur auf dem Server oder in diesem Browser sind, gehen verloren, auch wenn sie bestätigt sind.',
   },
 
   signIn: {

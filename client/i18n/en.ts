@@ -368,6 +368,8 @@ export const en = {
     linkKnown:
       'A server has had this link, so whoever runs it may still read the list. Replace the link to prevent that.',
     replaceToEncrypt: 'Replace the link to keep it encrypted.',
+    nowReadable: 'This list is no longer encrypted on the server',
+    notPrivate: 'A server may be able to read this list',
     cannotEncrypt: 'This server cannot keep it encrypted.',
     refused: 'The server is not storing changes. It may be full, or the list too large. Ask whoever runs it.',
     stop: 'Stop keeping it there',
@@ -400,7 +402,7 @@ export const en = {
     stays: 'The server keeps its copy. You will need the link to open or delete it later.',
     deleteToo: 'Delete the server’s copy too',
     mayBeLast: 'No other device is known to have it, so it may be gone for good.',
-    unseenLost: 'Changes that have not reached another device will be lost.',
+    unseenLost: 'Changes that are only on the server or in this browser will be lost, even if they are agreed.',
   },
 
   /** A proxy in front of the server refuses requests until the user signs in. */

@@ -353,6 +353,8 @@ export const es: Texts = {
     linkKnown:
       'Un servidor ya tuvo este enlace, así que quien lo administra aún podría leer la lista. Reemplaza el enlace para evitarlo.',
     replaceToEncrypt: 'Reemplaza el enlace para guardarla cifrada.',
+    nowReadable: 'Esta lista ya no está cifrada en el servidor',
+    notPrivate: 'Es posible que un servidor pueda leer esta lista',
     cannotEncrypt: 'Este servidor no puede guardarla cifrada.',
     refused:
       'El servidor no está guardando los cambios. Puede que esté lleno o que la lista sea demasiado grande. Pregunta a quien lo administra.',
@@ -386,7 +388,7 @@ export const es: Texts = {
     stays: 'El servidor conserva su copia. Necesitarás el enlace para abrirla o borrarla más adelante.',
     deleteToo: 'Borrar también la copia del servidor',
     mayBeLast: 'No se conoce otro dispositivo que la tenga, así que puede perderse para siempre.',
-    unseenLost: 'Los cambios que no hayan llegado a otro dispositivo se perderán.',
+    unseenLost: 'Los cambios que solo estén en el servidor o en este navegador se perderán, aunque estén confirmados.',
   },
 
   signIn: {

@@ -357,6 +357,8 @@ export const fr: Texts = {
     linkKnown:
       'Un serveur a déjà eu ce lien, donc qui le gère pourrait encore lire la liste. Remplacez le lien pour l’éviter.',
     replaceToEncrypt: 'Remplacez le lien pour la garder chiffrée.',
+    nowReadable: 'Cette liste n’est plus chiffrée sur le serveur',
+    notPrivate: 'Un serveur pourrait lire cette liste',
     cannotEncrypt: 'Ce serveur ne peut pas la garder chiffrée.',
     refused:
       'Le serveur n’enregistre pas les modifications. Il est peut-être plein, ou la liste trop grande. Demandez à qui le gère.',
@@ -389,7 +391,8 @@ export const fr: Texts = {
     stays: 'Le serveur garde sa copie. Il vous faudra le lien pour l’ouvrir ou la supprimer plus tard.',
     deleteToo: 'Supprimer aussi la copie du serveur',
     mayBeLast: 'Aucun autre appareil connu ne l’a : elle peut être perdue définitivement.',
-    unseenLost: 'Les modifications qu’aucun autre appareil n’a reçues seront perdues.',
+    unseenLost:
+      'Les modifications qui ne sont que sur le serveur ou dans ce navigateur seront perdues, même si elles sont confirmées.',
   },
 
   signIn: {

@@ -33,6 +33,8 @@ export interface NoticeInput {
   readonly arriving: readonly Notice[]
   /** Why the server cannot be used at this address, if that is known. */
   readonly access?: AccessProblem | null
+  /** Set while the user must be told that an encrypted list is no longer private. */
+  readonly exposure?: { readonly isEncrypted: boolean } | null
   readonly dismissed: ReadonlySet<Notice['is']>
 }
 
@@ -96,6 +98,7 @@ function dismissibleNotices(input: NoticeInput): readonly Notice[] {
   if (isGuest(client) && !isWithoutRoom) {
     notices.push(globalThis.isSecureContext ? { is: 'no-storage' } : { is: 'guest', byHttps: secureLink() })
   }
+  if (input.exposure) notices.push({ is: 'exposed', isEncrypted: input.exposure.isEncrypted })
   if (isPrivate) notices.push({ is: 'private-window' })
   if (status.signaling === 'down' && status.peers.length > 0) {
     notices.push({ is: 'signaling-down', others: status.peers.length })

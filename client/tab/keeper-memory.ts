@@ -12,11 +12,16 @@ interface KeeperFacts {
   readonly isKept?: boolean
   /** This browser has sent the link, or has met a keeper that runs in the server. */
   readonly wasLinkSent?: boolean
-  /** A server has had the link, or says so. */
+  /** A server may have had the link. This includes guesses from the records of older builds. */
   readonly isLinkKnown?: boolean
+  /** A server or a member has said that a server has had the link. That is no reason to send it. */
+  readonly isLinkReported?: boolean
+  /** The list has lost the privacy that this browser knew it to have, and the user has not acknowledged that. */
+  readonly isWarningDue?: boolean
 }
 
 export const LINK_SENT: KeeperFacts = { wasLinkSent: true, isLinkKnown: true }
+export const LINK_REPORTED: KeeperFacts = { isLinkReported: true, isLinkKnown: true }
 
 export class KeeperMemory {
   readonly #stored: SharedValue<KeeperFacts>
@@ -39,6 +44,12 @@ export class KeeperMemory {
     return wasLinkSent === true && isEncrypted !== true
   }
 
+  /** What this browser tells the other members (K50). A guess must not spread, because nothing ever retracts it. */
+  get isLinkExposed(): boolean {
+    const { wasLinkSent, isLinkReported } = this.facts
+    return wasLinkSent === true || isLinkReported === true
+  }
+
   /** The value for `ListRecord.isKept`. If it is true, a 0.4.0 page sends both links after Replace link. */
   get isKeptReadable(): boolean | undefined {
     return this.isReadable && this.isKept
@@ -51,6 +62,13 @@ export class KeeperMemory {
     if (isKept === true) this.remember(LINK_SENT)
     // A record of 0.3.0 does not say which kind of keeper it names.
     else if (isKept === undefined && this.hadKeeper) this.remember({ isLinkKnown: true })
+  }
+
+  /** Remembers what others have done, and warns if an encrypted list is less private for it. */
+  learn(news: KeeperFacts): void {
+    const { isEncrypted, isLinkKnown } = this.facts
+    const isLoss = news.isEncrypted === false || (news.isLinkKnown === true && isLinkKnown !== true)
+    this.remember(isEncrypted === true && isLoss ? { ...news, isWarningDue: true } : news)
   }
 
   /** Writes only if a fact changes. */

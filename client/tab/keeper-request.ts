@@ -4,7 +4,7 @@ import type { Status } from '../../shared/host/status.ts'
 import { isDecisionNumber, type KeepStatus } from '../../shared/signaling.ts'
 import { isKeeper, isRemoteKeeper } from '../../shared/mesh/tab-id.ts'
 import { read } from '../storage/web-storage.ts'
-import { LINK_SENT, type KeeperMemory } from './keeper-memory.ts'
+import { LINK_REPORTED, LINK_SENT, type KeeperMemory } from './keeper-memory.ts'
 import type { LogState } from './tab-keeper.ts'
 
 /** Mirrors `ServerCopy` in client/view.ts. */
@@ -62,23 +62,25 @@ export class KeeperControl {
   }
 
   /** Mirrors `Privacy` in client/view.ts. */
-  get privacy(): { readonly isEncrypted: boolean; readonly isLinkKnown: boolean } {
-    const { isEncrypted = false, isLinkKnown = false } = this.memory.facts
-    return { isEncrypted, isLinkKnown: isLinkKnown || this.#hasReadableKeeper }
+  get privacy(): { readonly isEncrypted: boolean; readonly isLinkKnown: boolean; readonly isReadable?: true } {
+    const { facts, isReadable } = this.memory
+    const { isEncrypted = false, isLinkKnown = false } = facts
+    return { isEncrypted, isLinkKnown: isLinkKnown || this.#hasReadableKeeper, ...(isReadable && { isReadable }) }
   }
 
   /** Remembers how the list is kept. A keeper's id proves that it has the link, so it outranks the server's status. */
   observe(): void {
     const { server, client, memory } = this.#options
-    const { keeps, store } = server.keepStatus
+    const { keeps, hadLink, store } = server.keepStatus
     this.#isKeeperNew ||= store?.keeps === false
     const connected = client.status.peers.map(({ tab }) => tab).filter(isKeeper)
     const earlier = this.#encryptedKeepers.filter((id) => id !== store?.keeper).slice(-KEEPER_IDS_MAX)
     this.#encryptedKeepers = earlier.concat(store?.keeper ?? [])
     this.#hasReadableKeeper = connected.some((id) => !this.#encryptedKeepers.includes(id))
-    if (!connected.every(isRemoteKeeper)) memory.remember(READABLE)
+    if (keeps === true || hadLink === true) memory.learn(LINK_REPORTED)
+    if (!connected.every(isRemoteKeeper)) memory.learn(READABLE)
     else if (store?.keeps === true) memory.remember({ isEncrypted: true })
-    else if (keeps === true || (keeps === false && memory.hadKeeper && memory.facts.isEncrypted !== true)) {
+    else if (keeps === false && memory.hadKeeper && memory.facts.isEncrypted !== true) {
       memory.remember({ isLinkKnown: true })
     }
   }

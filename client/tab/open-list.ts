@@ -84,7 +84,8 @@ export async function openList(
   const begin = (options: SupervisorOptions, mesh: LazyMesh): Promise<ListClient> => {
     faults = practice && new practice.Faults(browser.clock, mesh, () => opened?.host.cluster ?? null, changed)
     const { clock, transport } = faults ?? options
-    return ListClient.open({ ...options, clock, transport }, handleChange, watch, link.optionsFor(mesh))
+    const isLinkExposed = (): boolean => link.isLinkExposed
+    return ListClient.open({ ...options, clock, transport, isLinkExposed }, handleChange, watch, link.optionsFor(mesh))
   }
   const opening = { secret, replication: REPLICA, settings: SETTINGS, openMesh: loadAndOpenMesh, admits }
   const { room, mesh, client, leave } = await openInTab(browser, opening, begin)

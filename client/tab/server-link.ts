@@ -4,6 +4,7 @@
  */
 import { FINAL_STOP } from '../../shared/keeper/decision.ts'
 import { KeepRequests, keepsList } from '../../shared/keeper/keep-requests.ts'
+import { peersReportExposure } from '../../shared/keeper/link-exposure.ts'
 import type { LinkOptions } from '../../shared/list-client/link-replacement.ts'
 import type { ListClient } from '../../shared/list-client/list-client.ts'
 import type { KeepFailure, KeepRequest, KeepStatus } from '../../shared/signaling.ts'
@@ -13,7 +14,7 @@ import { keysOf } from '../../shared/wire/keys.ts'
 import { createPracticeSecret, createSecret, isPractice } from '../../shared/wire/share-link.ts'
 import type { LazyMesh } from '../network/lazy-mesh.ts'
 import { SharedValue } from '../storage/web-storage.ts'
-import { KeeperMemory } from './keeper-memory.ts'
+import { KeeperMemory, LINK_REPORTED } from './keeper-memory.ts'
 import { KeeperControl, rememberedStop } from './keeper-request.ts'
 import { LazyKeeper, loadTabKeeper } from './lazy-keeper.ts'
 
@@ -44,13 +45,20 @@ export class ServerLink {
   #isAsking = false
   /** The status in answer to which the final Stop was last sent. */
   #stoppedAt: KeepStatus | null = null
+  /** What this tab's HELLO says (K50). */
+  #isLinkExposed: boolean
 
   constructor(ports: ServerLinkPorts, secret: string) {
     this.secret = secret
     this.#room = keysOf(secret).room
     this.#ports = ports
     this.#memory = new KeeperMemory(this.#room)
+    this.#isLinkExposed = this.#memory.isLinkExposed
     if (this.#memory.facts.isKept === true) void loadTabKeeper()
+  }
+
+  get isLinkExposed(): boolean {
+    return this.#isLinkExposed
   }
 
   optionsFor(mesh: LazyMesh): LinkOptions {
@@ -119,6 +127,7 @@ export class ServerLink {
     const { mesh, client, control, keeper } = this.#connection
     const status = mesh.keepStatus
     if (status.decidedAt === FINAL_STOP) client.link.handleServerReport()
+    this.#shareExposure(client)
     keeper.update()
     if (client.link.isReplaced) {
       // A readable keeper usually notices by itself, but not if it could not open the list, or has an older build.
@@ -135,6 +144,14 @@ export class ServerLink {
     this.#connection?.keeper.close()
     this.#connection?.requests.close()
     this.#connection = null
+  }
+
+  #shareExposure(client: ListClient): void {
+    if (this.#isLinkExposed) return
+    if (peersReportExposure(client.host)) this.#memory.learn(LINK_REPORTED)
+    this.#isLinkExposed = this.#memory.isLinkExposed
+    // Deferred, because `update` may be called during a node's step.
+    if (this.#isLinkExposed) queueMicrotask(() => this.#connection?.client.host.resendHello())
   }
 
   /**

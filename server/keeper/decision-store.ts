@@ -20,6 +20,8 @@ interface StoredDecision extends KeepDecision {
   readonly storedAt: Millis
   /** Absent for a Keep decision. */
   readonly remains?: DataState
+  /** A Stop has ended a readable Keep of this list. Later decisions inherit this (K50). */
+  readonly hadLink?: true
 }
 
 const PREFIX = 'decision/'
@@ -57,8 +59,15 @@ export class DecisionStore {
   }
 
   /** Stores a decision. It takes effect only once it is durable. */
-  async put(room: string, { on, at }: KeepDecision, remains?: DataState): Promise<void> {
-    const decision: StoredDecision = { on, at, storedAt: Date.now(), ...(remains === undefined ? {} : { remains }) }
+  async put(room: string, { on, at }: KeepDecision, remains?: DataState, wasReadable = false): Promise<void> {
+    const hadLink = wasReadable || this.get(room)?.hadLink === true
+    const decision: StoredDecision = {
+      on,
+      at,
+      storedAt: Date.now(),
+      ...(remains === undefined ? {} : { remains }),
+      ...(hadLink && { hadLink }),
+    }
     await this.#storage.write([
       { type: 'put', key: PREFIX + room, value: new TextEncoder().encode(JSON.stringify(decision)) },
     ])
@@ -87,11 +96,15 @@ export class DecisionStore {
 
 function parse(value: Uint8Array): StoredDecision | null {
   try {
-    const { on, at, storedAt, remains } = JSON.parse(new TextDecoder().decode(value)) as Record<string, unknown>
+    const { on, at, storedAt, remains, hadLink } = JSON.parse(new TextDecoder().decode(value)) as Record<
+      string,
+      unknown
+    >
     if (!isDecisionNumber(at) || typeof storedAt !== 'number') return null
-    if (on === true) return { on, at, storedAt }
+    const common = { at, storedAt, ...(hadLink === true && { hadLink }) }
+    if (on === true) return { on, ...common }
     return on === false && (remains === 'pending' || remains === 'erased' || remains === 'none')
-      ? { on, at, storedAt, remains }
+      ? { on, ...common, remains }
       : null
   } catch {
     return null

@@ -179,6 +179,7 @@ export class Keeper implements ListKeeper {
     return {
       ...(!isEncrypted && { keeps: this.keeps(room) }),
       ...(decision !== null && { decidedAt: decision.at }),
+      ...(decision?.hadLink === true && { hadLink: true }),
       ...(this.#offersEncryption(room) && { store: { keeps, ...(keeper !== null && { keeper }) } }),
     }
   }
@@ -432,7 +433,7 @@ export class Keeper implements ListKeeper {
   async #stop(room: string, decision: KeepDecision, stored = (): void => {}, isReplaced = false): Outcome {
     const failure = await this.#tryChange('not-forgotten', room, async () => {
       const remains = (await this.#hasStoredData(room)) ? 'pending' : (this.#decisions.get(room)?.remains ?? 'none')
-      await this.#decisions.put(room, decision, remains)
+      await this.#decisions.put(room, decision, remains, this.#kept.get(room)?.kind === this.#readable)
       this.#isNew = false
       this.#remove(room)
       this.#awaited.delete(room)

@@ -27,6 +27,8 @@ export interface HelloOptions {
   readonly presence?: (() => string | undefined) | undefined
   /** Lists only: tells peers that the link was replaced. Call `resendHello` when this changes. */
   readonly replacementNotice?: (() => string | undefined) | undefined
+  /** Lists only: true if a server has had the link (K50). Call `resendHello` when this changes. */
+  readonly isLinkExposed?: (() => boolean) | undefined
   /** HELLO's `app`, up to `LIMITS.roomShows`. Call `resendHello` when this changes. */
   readonly app?: (() => string | undefined) | undefined
 }

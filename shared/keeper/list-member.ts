@@ -1,9 +1,11 @@
 /** Runs the keeper's member for one list while tabs have the list open. */
 import { ListClient } from '../list-client/list-client.ts'
 import { SETTINGS } from '../host/settings.ts'
+import { peersReportExposure, runsInServer } from './link-exposure.ts'
 import { ListRepair } from './list-repair.ts'
 import { REPLICA } from '../limits.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
+import { putFact } from '../supervisor/records.ts'
 import { keysOf } from '../wire/keys.ts'
 import type { EditSecret } from '../wire/share-link.ts'
 import type { KeeperPorts } from './ports.ts'
@@ -30,8 +32,9 @@ export async function serveList(
   secret: EditSecret,
   { tuning, onFailure = () => {}, beforeLoad, onReplaced, onChange, ...network }: ServeOptions,
 ): Promise<ServedList> {
-  const repair = new ListRepair(opening.ports, opening.problems, keysOf(secret).room)
-  await repair.inspect()
+  const { room } = keysOf(secret)
+  const repair = new ListRepair(opening.ports, opening.problems, room)
+  let isExposed = (await repair.inspect()).exposed !== null
   beforeLoad?.()
   const common = { replication: REPLICA, settings: SETTINGS, keeps: true, onFailure }
   let list: ServedList | null = null
@@ -40,6 +43,13 @@ export async function serveList(
     if (list === null || isReplaced) return
     isReplaced = list.client.link.isReplaced
     if (isReplaced) return onReplaced?.()
+    const { host } = list.client
+    // A keeper in the server needs no record, which would also make an empty list count as received (K10b).
+    if (!isExposed && !runsInServer(host.options.tab) && peersReportExposure(host)) {
+      isExposed = true
+      putFact(opening.ports.registry, room, 'exposed', 'yes').catch(() => {}) // The next run hears it again.
+      host.resendHello()
+    }
     repair.update(list)
     onChange?.()
   }
@@ -49,7 +59,12 @@ export async function serveList(
       // Deferred, because the repair may force a new cluster, which must not happen during a node's step.
       void Promise.resolve().then(update)
     }
-    return ListClient.open({ ...options, ...tuning }, handleChange, {}, { secret, server })
+    return ListClient.open(
+      { ...options, ...tuning, isLinkExposed: () => isExposed },
+      handleChange,
+      {},
+      { secret, server },
+    )
   })
   void Promise.resolve().then(update)
   return list

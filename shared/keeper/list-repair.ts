@@ -9,7 +9,7 @@ import type { Disk, JournalRecord, NodeId } from '../host/ports.ts'
 import { stateOf } from '../supervisor/node-state.ts'
 import type { SupervisorPorts } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
-import { splitRecords } from '../supervisor/records.ts'
+import { splitRecords, type LinkFacts } from '../supervisor/records.ts'
 import { configurationOf } from '../raft/node.ts'
 import { isMember } from '../raft/quorum.ts'
 import { replay } from '../wire/journal-replay.ts'
@@ -40,10 +40,14 @@ export class ListRepair {
     this.#room = room
   }
 
-  /** Call before the list is opened. Retires the nodes with a damaged journal. Safe to repeat after a crash. */
-  async inspect(): Promise<void> {
+  /**
+   * Call before the list is opened. Retires the nodes with a damaged journal, and returns the facts that are stored
+   * beside them. Safe to repeat after a crash.
+   */
+  async inspect(): Promise<LinkFacts> {
     const { disk, registry } = this.#ports
-    for (const record of splitRecords(await registry.nodes(this.#room)).nodes) {
+    const { nodes, link } = splitRecords(await registry.nodes(this.#room))
+    for (const record of nodes) {
       if (stateOf(record) === 'retired' && record.isIn === true) continue
       const records = await readRecords(disk, record.node)
       // A reconciled journal is deleted before its record, so a missing one is damage only if the list turns out to
@@ -57,6 +61,7 @@ export class ListRepair {
       await this.#salvage(retired, readablePrefix(records))
       this.#damaged.push(retired)
     }
+    return link
   }
 
   /** Call whenever the member may have changed. */

@@ -46,7 +46,7 @@ export interface HeldCopyRecord {
 }
 
 /**
- * What a browser knows about the replacement of a link. Each fact has its own record, so that two tabs never overwrite
+ * What a browser knows about a link and its replacement. Each fact has its own record, so that two tabs never overwrite
  * each other.
  */
 export interface LinkFacts {
@@ -70,6 +70,8 @@ export interface LinkFacts {
   readonly encryptedPredecessor: string | null
   /** Markers of earlier links, separated by spaces. The list itself may lack them. */
   readonly markers: string | null
+  /** Set in a keeper's registry once a server has had the link (K50). */
+  readonly exposed: string | null
 }
 
 const STORED_FACT_NAMES: Readonly<Record<keyof LinkFacts, string>> = {
@@ -80,6 +82,7 @@ const STORED_FACT_NAMES: Readonly<Record<keyof LinkFacts, string>> = {
   keptPredecessor: 'kept predecessor',
   encryptedPredecessor: 'encrypted predecessor',
   markers: 'markers',
+  exposed: 'exposed',
 }
 
 const PLACEHOLDER_NODE = { lastTerm: 0, lastIndex: 0, incarnation: 1, retired: true } as const
@@ -169,6 +172,7 @@ function factsIn(all: readonly RegistryRecord[]): LinkFacts {
     keptPredecessor: read('keptPredecessor'),
     encryptedPredecessor: read('encryptedPredecessor'),
     markers: read('markers'),
+    exposed: read('exposed'),
   }
 }
 

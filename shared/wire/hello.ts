@@ -65,6 +65,8 @@ const OPTIONAL = {
   app: text(LIMITS.helloBytes),
   /** True if the sender is a page that keeps its room (O22). Its `device` is then `server`. */
   screen: bool,
+  /** True if the sender has learned that a server has had the list's link (K50). */
+  exposed: bool,
 }
 type OptionalFields = Row<typeof OPTIONAL>
 const OPTIONAL_FIELDS = Object.entries(OPTIONAL) as readonly [keyof OptionalFields, Format<unknown>][]

@@ -58,6 +58,7 @@ const stopped = (kind: string) => ({
   keeps: false,
   store: { keeps: false },
   decidedAt: kind === 'readable' ? FINAL_STOP : expect.any(Number),
+  ...(kind === 'readable' && { hadLink: true }),
 })
 
 test.each(KEEP_KINDS)(

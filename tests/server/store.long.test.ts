@@ -67,6 +67,17 @@ describe('Access to an encrypted list', () => {
     expect([await own.stop(), await own.keep()]).toEqual([OK, OK])
   })
 
+  test('K50: the server reports that it has kept a list readable, also after later decisions and a restart', async () => {
+    const server = await serve()
+    const [own, other] = [await storeSocket(server), await storeSocket(server)]
+    await own.ask('keep', { secret: own.secret, on: true })
+    for (const one of [own, other]) for (const press of [one.stop, one.keep, one.stop, one.keep]) await press()
+    await server.close()
+    const again = await serve({}, {}, server.keep)
+    expect((await storeSocket(again, own.secret)).status()).toMatchObject({ hadLink: true, store: { keeps: true } })
+    expect((await storeSocket(again, other.secret)).status()).not.toHaveProperty('hadLink')
+  })
+
   test("K41: a request for the log cannot take another member's id", async () => {
     const server = await serve()
     const own = await holder(server)

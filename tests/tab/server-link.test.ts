@@ -39,7 +39,7 @@ async function openPage(keepStatus: KeepStatus, { registry = new MemoryRegistry(
   const clock = new MemoryClock()
   const withSecret: KeepRequest[] = []
   const byToken: StoreRequest[] = []
-  const peers: { tab: string; nodes: string[] }[] = []
+  const peers: { tab: string; nodes: string[]; hello: { exposed?: boolean } }[] = []
   const mesh = {
     keepStatus,
     onKeepStatus() {},
@@ -57,7 +57,7 @@ async function openPage(keepStatus: KeepStatus, { registry = new MemoryRegistry(
   }
   const client = {
     status: { tab: 'tab', peers, majority: false, signaling: 'up', pending: 0 },
-    host: { main: null, routes: { peers }, options: { votes: true } },
+    host: { main: null, routes: { peers }, options: { votes: true }, resendHello: vi.fn<() => void>() },
     read: async () => {},
     link: { isReplaced: false, handleServerReport: (): boolean => (client.link.isReplaced = true) },
   }
@@ -71,7 +71,7 @@ async function openPage(keepStatus: KeepStatus, { registry = new MemoryRegistry(
   }
   await vi.dynamicImportSettled()
   shown()
-  return { clock, mesh, client, control, peers, withSecret, byToken, shown, report }
+  return { link, clock, mesh, client, control, peers, withSecret, byToken, shown, report }
 }
 
 test.each([
@@ -104,7 +104,7 @@ test.each(['a readable Keep', 'a connected keeper', 'a 0.4.0 record'])(
   async (proof) => {
     const { control, peers, shown, report, withSecret, byToken } = await openPage(READABLE_WITHOUT_STORE)
     if (proof === 'a readable Keep') await control.request(true)
-    else if (proof === 'a connected keeper') peers.push({ tab: '00000000aa', nodes: [] })
+    else if (proof === 'a connected keeper') peers.push({ tab: '00000000aa', nodes: [], hello: {} })
     else control.memory.restore({ isKept: true })
     shown()
     expect(control.memory.isKeptReadable).toBe(true)
@@ -121,6 +121,37 @@ test('K49: a keeper among the members of a 0.3.0 record is no proof that the ser
   control.memory.restore({ members: [{ device: 'server' }] as never })
   await report({ keeps: true, decidedAt: FINAL_STOP })
   expect(withSecret).toEqual([])
+})
+
+test.each(['a member', 'the server'])(
+  'K49, K50: if %s says that a server has had the link, the page warns and passes it on, but sends no secret',
+  async (source) => {
+    const { link, client, control, peers, report, withSecret } = await openPage(ENCRYPTED)
+    expect([link.isLinkExposed, control.privacy.isLinkKnown]).toEqual([false, false])
+    if (source === 'a member') peers.push({ tab: 'other', nodes: [], hello: { exposed: true } })
+    await report(source === 'a member' ? ENCRYPTED : { ...ENCRYPTED, hadLink: true })
+    expect(control.privacy).toEqual({ isEncrypted: true, isLinkKnown: true })
+    expect([control.memory.facts.isWarningDue, client.host.resendHello.mock.calls.length]).toEqual([true, 1])
+
+    const reloaded = await openPage(READABLE_WITHOUT_STORE)
+    await reloaded.control.request(false)
+    expect([reloaded.link.isLinkExposed, withSecret, reloaded.withSecret]).toEqual([true, [], []])
+  },
+)
+
+test('K50: a guess from a 0.3.0 record is not passed on to other members', async () => {
+  const { link, control, report } = await openPage({})
+  control.memory.restore({ members: [{ device: 'server' }] as never })
+  await report(UNKEPT)
+  expect([control.privacy.isLinkKnown, link.isLinkExposed]).toEqual([true, false])
+})
+
+test('K50: the browser that chooses the readable keeper for an encrypted list is not warned', async () => {
+  const { control, report } = await openPage(ENCRYPTED)
+  await report(UNKEPT)
+  await control.request(true)
+  await report({ keeps: true, decidedAt: 7, store: { keeps: false } })
+  expect([control.privacy.isEncrypted, control.memory.facts.isWarningDue]).toEqual([false, undefined])
 })
 
 test('K12: a Stop that 0.4.0 remembered is repeated to an older server', async () => {
@@ -167,7 +198,7 @@ test('a missing encrypted keeper is shown as away only once it is overdue, count
 test('K21: a refused log is shown as a problem until a keeper connects', async () => {
   const { shown, peers, report } = await openPage(ENCRYPTED, { grant: { ok: false, refusal: 'too-large' } })
   expect(shown()).toMatchObject({ is: 'away', problem: 'refused' })
-  peers.push({ tab: '00000000ffffaa', nodes: [] })
+  peers.push({ tab: '00000000ffffaa', nodes: [], hello: {} })
   await report({ ...ENCRYPTED, store: { keeps: true, keeper: '00000000ffffaa' } })
   await report(ENCRYPTED)
   expect(shown()).toMatchObject({ is: 'on', problem: null })

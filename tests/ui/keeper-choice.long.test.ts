@@ -8,6 +8,7 @@ import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()
 const { server, general, replaceLink } = en
+const READABLE: Privacy = { isLinkKnown: true, isReadable: true }
 
 async function open(is: ServerCopy['is'], privacy: Privacy, canEncrypt = true): Promise<Page> {
   const page = await openPage(is === 'lost' ? 'state=alone' : 'state=list', true)
@@ -35,8 +36,8 @@ const sheetSays = (page: Page, text: string) => page.getByRole('dialog').getByTe
 const checkbox = (page: Page) => page.getByRole('dialog').getByRole('checkbox')
 const actions = (page: Page) => page.evaluate(() => window.fake.actions)
 
-async function choose(page: Page, encrypt: boolean): Promise<void> {
-  if (encrypt !== ENCRYPTS_BY_DEFAULT) await page.getByRole('checkbox', { name: server.encrypt }).press('Space')
+async function choose(page: Page, encrypt: boolean, isChecked = ENCRYPTS_BY_DEFAULT): Promise<void> {
+  if (encrypt !== isChecked) await page.getByRole('checkbox', { name: server.encrypt }).press('Space')
   await sheetSays(page, encrypt ? server.neverGetsLink : server.canRead)
 }
 
@@ -53,7 +54,7 @@ test.each([true, false])('Replace link offers the choice for a readable list (en
   await press(page, general.share)
   await sheetSays(page, server.replaceToEncrypt)
   await press(page, `${replaceLink.action}…`)
-  await choose(page, encrypt)
+  await choose(page, encrypt, false)
   await press(page, replaceLink.action)
   expect(await actions(page)).toEqual([{ do: 'replace-link', encrypt }])
 })
@@ -75,12 +76,29 @@ test('Share promises no privacy for a link that a server has had', async () => {
 })
 
 test.each([true, false])('K12: "Keep it here" keeps a lost list as it was (encrypted: %s)', async (encrypt) => {
-  const page = await open('lost', { isEncrypted: encrypt, isLinkKnown: true })
+  const page = await open('lost', encrypt ? { isEncrypted: true } : READABLE)
   await page
     .locator('.notice')
     .getByText(encrypt ? server.storedEncrypted : server.canRead)
     .waitFor()
   await press(page, server.keepHere)
+  expect(await actions(page)).toEqual([{ do: 'keep-on-server', on: true, encrypt }])
+})
+
+test.each([
+  ['Share', 'off', server.keep],
+  ['the notice', 'lost', server.keepHere],
+] as const)('K50: in %s, the choice is above the Keep button, and comes first by keyboard', async (_, is, name) => {
+  const page = await open(is, READABLE)
+  if (is === 'off') await press(page, general.share)
+  const [box, keep] = [page.getByRole('checkbox', { name: server.encryptOnly }), page.getByRole('button', { name })]
+  const encrypt = !(await box.isChecked())
+  await box.press('Space')
+  await page.getByText(encrypt ? server.linkKnown : server.canRead).waitFor()
+  const [above, below] = [(await box.boundingBox())!, (await keep.boundingBox())!]
+  expect(above.y + above.height).toBeLessThan(below.y)
+  await page.keyboard.press('Tab')
+  await page.keyboard.press('Enter')
   expect(await actions(page)).toEqual([{ do: 'keep-on-server', on: true, encrypt }])
 })
 

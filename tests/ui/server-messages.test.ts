@@ -33,7 +33,7 @@ test("Forget says whether the server's copy stays, and warns when the last known
   const last = `${serverCopy.removed} ${serverCopy.mayBeLast}`
   expect(forgetWarning(kept, 0)).toBe(`${serverCopy.removed} ${serverCopy.stays}`)
   expect(forgetWarning(kept, 2)).toContain(front.wouldBeLost(2))
-  expect(forgetWarning(kept, 0, true)).toBe(last)
+  expect(forgetWarning(kept, 0, true)).toBe(`${last} ${serverCopy.unseenLost}`)
   expect(forgetWarning({ ...kept, serverCopy: 'former' }, 0)).toBe(last)
   expect(forgetWarning({ ...kept, others: [BEN] }, 0)).not.toContain(front.whileOpen)
   expect(forgetWarning({ ...kept, others: [BEN] }, 0, true)).toContain(serverCopy.unseenLost)

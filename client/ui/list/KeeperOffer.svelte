@@ -6,7 +6,7 @@
   import { textsOf } from '../../i18n/language.svelte.ts'
   import { sentences } from '../messages/general.ts'
   import { keptTitle, privacyText } from '../messages/share.ts'
-  import { ENCRYPTS_BY_DEFAULT } from './encryption-default.ts'
+  import { proposesEncryption } from './encryption-default.ts'
 
   interface Props extends Record<string, unknown> {
     copy: ServerCopy
@@ -31,7 +31,7 @@
         : SERVER[copy.is]
   })
   let choice = $state<boolean | null>(null)
-  let encrypt = $derived(copy.canEncrypt === true && (choice ?? (privacy.isEncrypted === true || ENCRYPTS_BY_DEFAULT)))
+  let encrypt = $derived(copy.canEncrypt === true && (choice ?? proposesEncryption(copy, privacy)))
   let whoReads = $derived.by(() => {
     if (!isOff) {
       const canMigrate = copy.is === 'on' && canStop && !isWaiting && copy.canEncrypt && !privacy.isEncrypted
@@ -45,12 +45,9 @@
 <div class="server">
   {#if copy.is === 'lost'}<p class="lost" role="status">{SERVER.lost}</p>{/if}
   {#if isOff}
-    <button type="button" class="button line" onclick={() => onkeep(true, encrypt)}
-      ><Icon name="lighthouse" />{title}</button
-    >
     {#if copy.canEncrypt}
       <Checkbox
-        label={privacy.isLinkKnown ? SERVER.encryptOnly : SERVER.encrypt}
+        label={privacy.isLinkKnown || privacy.isUnverified ? SERVER.encryptOnly : SERVER.encrypt}
         bind:checked={() => encrypt, (checked) => (choice = checked)}
       />
     {/if}
@@ -64,6 +61,12 @@
         >{SERVER.stop}</button
       >{/if}
   </p>
+  <!-- Last, so that a user who reads from the top knows the choice before a press can send the link. -->
+  {#if isOff}
+    <button type="button" class="button line keep" onclick={() => onkeep(true, encrypt)}
+      ><Icon name="lighthouse" />{title}</button
+    >
+  {/if}
   {#if copy.problem !== null}<p class="fine trouble" role="alert">{SERVER[copy.problem]}</p>{/if}
 </div>
 
@@ -76,6 +79,9 @@
     align-items: center;
     gap: var(--s2);
     font-weight: 600;
+  }
+  .keep {
+    margin-top: var(--s3);
   }
   .lost {
     margin-bottom: var(--s3);

@@ -81,7 +81,8 @@
   $effect.pre(() => {
     isProblemUnread = keeperProblem !== null
   })
-  let notice = $derived(topNotice(noticesIn(view).filter(isDue)))
+  let encryptsLostList = $state<boolean | null>(null)
+  let notice = $derived(topNotice(noticesIn(view, encryptsLostList).filter(isDue)))
   let toast = $derived(view.toasts.at(-1) ?? null)
   /**
    * Delayed, because most edits commit sooner and each would make the browser redraw the tab's title and favicon twice.
@@ -277,6 +278,7 @@
           <NoticeBanner
             {notice}
             aboveDock={list.at === 'here' && view.can.edit}
+            onencrypt={(encrypt) => (encryptsLostList = encrypt)}
             onact={(act) =>
               shown.is === 'keeper-refused'
                 ? (isProblemUnread = false)

@@ -7,9 +7,11 @@
   import { focusedField } from '../browser/screen-keyboard.ts'
   import Boat from '../cluster/Boat.svelte'
   import Flag from '../cluster/Flag.svelte'
+  import Checkbox from '../components/Checkbox.svelte'
   import Icon from '../components/Icon.svelte'
   import { labelOf, appearanceOf, type NoticeAction, type ShownNotice } from './notices.ts'
   import UserText from '../components/UserText.svelte'
+  import { textsOf } from '../../i18n/language.svelte.ts'
   import { noticeTexts } from '../messages/notices.ts'
 
   interface Props {
@@ -17,9 +19,12 @@
     /** On a phone, the add box is docked below the notice. */
     aboveDock: boolean
     onact: (act: NoticeAction) => void
+    /** The user has changed the checkbox of a notice that offers a Keep. */
+    onencrypt: (encrypt: boolean) => void
   }
-  let { notice, aboveDock, onact }: Props = $props()
+  let { notice, aboveDock, onact, onencrypt }: Props = $props()
 
+  const SERVER = textsOf('server')
   let appearance = $derived(appearanceOf(notice))
   let texts = $derived(noticeTexts(notice, Date.now()))
 
@@ -59,6 +64,7 @@
   <div
     class="notice keep-clear {appearance.tone}"
     style:visibility={lacksRoom ? 'hidden' : null}
+    class:choice={notice.is === 'keeper-lost' && notice.hasChoice}
     class:aside={aside !== null}
     bind:this={banner}
     role={appearance.tone === 'trouble' ? 'alert' : 'status'}
@@ -75,6 +81,10 @@
     <div>
       <b><UserText text={texts[0]} /></b>
       <p><UserText text={texts[1]} /></p>
+      {#if notice.is === 'keeper-lost' && notice.hasChoice}
+        {@const isChecked = notice.keep === 'encrypted'}
+        <Checkbox label={SERVER.encryptOnly} bind:checked={() => isChecked, onencrypt} />
+      {/if}
     </div>
     <div class="acts">
       {#each appearance.acts as act, i (act)}
@@ -139,6 +149,12 @@
     flex-wrap: wrap;
     gap: var(--s1);
     padding-inline-start: var(--s2);
+  }
+  /* The button comes below the choice. */
+  .choice .acts {
+    grid-column: 2 / -1;
+    flex-basis: 100%;
+    justify-content: flex-end;
   }
   .trouble {
     background: var(--trouble-tint);

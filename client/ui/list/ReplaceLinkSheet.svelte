@@ -6,7 +6,6 @@
   import { textsOf } from '../../i18n/language.svelte.ts'
   import { GENERAL, sentences } from '../messages/general.ts'
   import { forceClusterLabel } from '../messages/recovery.ts'
-  import { ENCRYPTS_BY_DEFAULT } from './encryption-default.ts'
 
   interface Props {
     view: View
@@ -21,7 +20,8 @@
   let isKept = $derived(view.elsewhere.serverCopy === 'present')
   let isEncrypted = $derived(view.elsewhere.privacy?.isEncrypted === true)
   let hasChoice = $derived(isKept && !isEncrypted && view.onServer?.canEncrypt === true)
-  let encrypt = $state(ENCRYPTS_BY_DEFAULT)
+  /** A readable list stays readable unless the user chooses otherwise. */
+  let encrypt = $state(false)
   let obstacle = $derived(view.replacement?.obstacle ?? null)
   let isUnderWay = $derived(view.replacement?.isUnderWay === true)
   let offer = $derived(obstacle === 'noMajority' ? (view.recovery?.offer ?? null) : null)

@@ -1,4 +1,5 @@
 /** Chooses the one notice to show, with its appearance and buttons. */
+import { proposesEncryption } from './encryption-default.ts'
 import { isAlone } from './offline-status.ts'
 import type { RecoveryNotice, Notice, PracticeGuideStep, Tab, View } from '../../view.ts'
 import { textsOf } from '../../i18n/language.svelte.ts'
@@ -26,6 +27,7 @@ const PRIORITY: readonly ShownNotice['is'][] = [
   'injected-fault',
   'keeper-lost',
   'keeper-refused',
+  'exposed',
   'force-cluster',
   'unreachable',
   'no-majority',
@@ -54,16 +56,16 @@ export function topNotice(notices: readonly ShownNotice[]): ShownNotice | null {
 
 /**
  * The view's notices plus the recovery notices. A tab that is offline with its own copy shows that below the title
- * instead.
+ * instead. `encrypt` is the user's choice in the notice that offers a Keep.
  */
-export function noticesIn(view: View): readonly ShownNotice[] {
+export function noticesIn(view: View, encrypt: boolean | null = null): readonly ShownNotice[] {
   const { notices, list, clusterView, recovery } = view
   const keeper = keeperProblem(view)
   const isOffline = list.at === 'here' && isAlone(clusterView) && keeper === null
   const isSettled = isOffline || recovery?.isUnderWay === true
   // Keep the notice if edits are not stored, because they would be lost with the tab.
   const remaining = notices.filter((notice) => !(notice.is === 'no-majority' && notice.kept !== null && isSettled))
-  const all = [...keeperNotices(view), ...recoveryNotices(view), ...remaining]
+  const all = [...keeperNotices(view, encrypt), ...recoveryNotices(view), ...remaining]
   return all.map((notice) => (keeper !== null && isAboutWaiting(notice) ? { ...notice, keeper } : notice))
 }
 
@@ -80,14 +82,20 @@ function keeperProblem({ onServer, elsewhere, clusterView }: View): KeeperProble
 const isAboutWaiting = ({ is }: ShownNotice): boolean =>
   ['no-majority', 'read-only', 'force-cluster', 'newcomer'].includes(is)
 
-function keeperNotices({ onServer, list, notices, elsewhere }: View): readonly RecoveryNotice[] {
+function keeperNotices(
+  { onServer, list, notices, elsewhere }: View,
+  encrypt: boolean | null,
+): readonly RecoveryNotice[] {
   // The waiting screen shows the keeper's status itself.
   if (!onServer || list.at === 'waiting') return []
   const { is, problem, canEncrypt = false } = onServer
-  const { isEncrypted = false, isLinkKnown = false } = elsewhere.privacy ?? {}
-  const keep = canEncrypt && (isEncrypted || !isLinkKnown) ? 'encrypted' : isEncrypted ? 'ask' : 'readable'
+  const { privacy = {} } = elsewhere
+  const { isEncrypted = false, isLinkKnown = false } = privacy
+  const chosen = (encrypt ?? proposesEncryption(onServer, privacy)) ? 'encrypted' : 'readable'
+  const keep = canEncrypt ? chosen : isEncrypted ? 'ask' : 'readable'
   // The notices about waiting are delayed, which gives the keeper of another server at this address time to connect.
-  if (is === 'lost' && notices.some(isAboutWaiting)) return [{ is: 'keeper-lost', problem, keep }]
+  if (is === 'lost' && notices.some(isAboutWaiting))
+    return [{ is: 'keeper-lost', problem, keep, hasChoice: canEncrypt, isLinkKnown }]
   return problem === null ? [] : [{ is: 'keeper-refused', problem }]
 }
 
@@ -171,6 +179,7 @@ const APPEARANCES: { readonly [is in ShownNotice['is']]: NoticeAppearance } = {
   'injected-fault': { tone: 'pending', icon: 'info', acts: ['end-faults'] },
   'keeper-lost': { tone: 'pending', icon: 'warning', acts: ['keep'] },
   'keeper-refused': { tone: 'trouble', icon: 'warning', acts: ['got-it'] },
+  exposed: { tone: 'pending', icon: 'warning', acts: ['got-it'] },
   'no-majority': { tone: 'pending', icon: 'boat', acts: ['who'] },
   'read-only': { tone: 'plain', icon: 'info', acts: [] },
   unreachable: { tone: 'plain', icon: 'info', acts: [] },

@@ -25,7 +25,7 @@ export function forgetWarning(
     if (serverCopy === undefined) return sentences(FRONT.othersKeep, lostEdits)
     return staysOnServer
       ? sentences(SERVER_COPY.removed, SERVER_COPY.stays, lostEdits)
-      : sentences(SERVER_COPY.removed, SERVER_COPY.mayBeLast)
+      : sentences(SERVER_COPY.removed, SERVER_COPY.mayBeLast, fromServer ? SERVER_COPY.unseenLost : '')
   }
   const theyKeep = FRONT.theyKeep(listUsers(others), people)
   if (staysOnServer) return sentences(theyKeep, SERVER_COPY.stays, lostEdits)

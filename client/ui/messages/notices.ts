@@ -41,10 +41,14 @@ const NOTICES: NoticeFormatters = {
   'sign-in': ({ unstored }) => [SIGN_IN.title, whereEditsAre(unstored)],
   moved: ({ to, unstored }) => [MOVED.title(isolate(new URL(to).host)), unstored === true ? '' : TEXTS.kept],
   'injected-fault': ({ by }) => TEXTS.injectedFault(nameOf({ name: by })),
-  'keeper-lost': ({ problem, keep }) => [
-    SERVER.lacksList,
-    sentences(SERVER[problem ?? 'keepAgain'], keep === 'encrypted' ? SERVER.storedEncrypted : SERVER.canRead),
-  ],
+  'keeper-lost': ({ problem, keep, isLinkKnown }) => {
+    const whoReads = keep !== 'encrypted' ? 'canRead' : isLinkKnown === true ? 'linkKnown' : 'storedEncrypted'
+    return [SERVER.lacksList, sentences(SERVER[problem ?? 'keepAgain'], SERVER[whoReads])]
+  },
+  exposed: ({ isEncrypted }) =>
+    isEncrypted
+      ? [SERVER.notPrivate, SERVER.linkKnown]
+      : [SERVER.nowReadable, sentences(SERVER.canRead, SERVER.replaceToEncrypt)],
   'keeper-refused': ({ problem }) => [SERVER.requestFailed, SERVER[problem]],
   'no-majority': ({ missing, kept, whom: tabs }) => {
     const areKnown = tabs.length > 0 && tabs.every(isKnown)

@@ -20,6 +20,7 @@ export function whoCanRead(
   }
   const wasReadable = privacy.isLinkKnown === true || (serverCopy !== undefined && privacy.isEncrypted !== true)
   if (wasReadable) return sentences(SERVER.link, SERVER_COPY.wasKept)
+  if (privacy.isUnverified === true) return SERVER.link
   return onServer === null ? GENERAL.whoeverHasTheLink : sentences(SERVER.link, SERVER_COPY.unlessKept)
 }
 
@@ -28,7 +29,11 @@ export function keptTitle({ isEncrypted }: Privacy): string {
 }
 
 /** Whether the operator can read a kept list. `promise` is the text for a list that is private. */
-export function privacyText({ isEncrypted, isLinkKnown }: Privacy, promise: string = SERVER.cannotRead): string {
+export function privacyText(
+  { isEncrypted, isLinkKnown, isUnverified }: Privacy,
+  promise: string = SERVER.cannotRead,
+): string {
   if (isEncrypted !== true) return SERVER.canRead
-  return isLinkKnown === true ? SERVER.linkKnown : promise
+  if (isLinkKnown === true) return SERVER.linkKnown
+  return isUnverified === true ? SERVER.storedEncrypted : promise
 }
