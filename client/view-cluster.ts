@@ -134,6 +134,8 @@ export interface ServerCopy {
   /** This page cannot ask the server to stop. */
   readonly isReadOnly?: true
   readonly canEncrypt?: true
+  /** Stop was pressed but not sent, because the server may have the only copy of an agreed edit. */
+  readonly needsConfirmation?: true
 }
 
 /** What this browser knows about whether a server can read the list. */
@@ -151,6 +153,8 @@ export interface Privacy {
 export type RecoveryAction =
   /** Asks the signaling server to keep the list, or to forget it. */
   | { readonly do: 'keep-on-server'; readonly on: boolean; readonly encrypt?: boolean }
+  /** The answer to `ServerCopy.needsConfirmation`. */
+  | { readonly do: 'answer-stop'; readonly isConfirmed: boolean }
   /** Forces a new cluster without the missing devices. Sent after the user has confirmed. */
   | { readonly do: 'force-cluster' }
   | { readonly do: 'use-conflicting' | 'dismiss-conflict'; readonly conflict: string }

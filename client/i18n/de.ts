@@ -370,6 +370,10 @@ export const de: Texts = {
     refused:
       'Der Server speichert keine Änderungen. Vielleicht ist er voll oder die Liste zu groß. Frag, wer ihn betreibt.',
     stop: 'Dort nicht mehr behalten',
+    stopQuestion: 'Die Kopie auf dem Server löschen?',
+    stopWarning:
+      'Dieses Gerät konnte nicht sicherstellen, dass es die neuesten Änderungen hat. Änderungen, die nur auf dem Server sind, können verloren gehen, auch wenn sie bestätigt sind. Um das zu vermeiden, brich ab und versuche es später noch einmal.',
+    stopAnyway: 'Trotzdem löschen',
     coming: 'Liste wird auf den Server kopiert',
     going: 'Liste wird vom Server gelöscht',
     stuck: 'Der Server wartet auf ein fehlendes Gerät',

@@ -373,6 +373,10 @@ export const en = {
     cannotEncrypt: 'This server cannot keep it encrypted.',
     refused: 'The server is not storing changes. It may be full, or the list too large. Ask whoever runs it.',
     stop: 'Stop keeping it there',
+    stopQuestion: 'Stop and delete the server’s copy?',
+    stopWarning:
+      'This device could not make sure that it has the latest changes. Changes that are only on the server may be lost, even if they are agreed. To avoid that, cancel and try again later.',
+    stopAnyway: 'Stop anyway',
     coming: 'Copying the list to the server',
     going: 'Deleting the list from the server',
     stuck: 'The server is waiting for an offline device',

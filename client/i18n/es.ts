@@ -359,6 +359,10 @@ export const es: Texts = {
     refused:
       'El servidor no está guardando los cambios. Puede que esté lleno o que la lista sea demasiado grande. Pregunta a quien lo administra.',
     stop: 'Dejar de guardarla allí',
+    stopQuestion: '¿Eliminar la copia del servidor?',
+    stopWarning:
+      'Este dispositivo no pudo comprobar que tiene los últimos cambios. Los cambios que solo estén en el servidor podrían perderse, aunque estén confirmados. Para evitarlo, cancela e inténtalo más tarde.',
+    stopAnyway: 'Eliminar de todos modos',
     coming: 'Copiando la lista al servidor',
     going: 'Eliminando la lista del servidor',
     stuck: 'El servidor espera a un dispositivo sin conexión',

@@ -363,6 +363,10 @@ export const fr: Texts = {
     refused:
       'Le serveur n’enregistre pas les modifications. Il est peut-être plein, ou la liste trop grande. Demandez à qui le gère.',
     stop: 'Ne plus la garder là-bas',
+    stopQuestion: 'Supprimer la copie du serveur ?',
+    stopWarning:
+      'Cet appareil n’a pas pu vérifier qu’il a les dernières modifications. Celles qui ne sont que sur le serveur risquent d’être perdues, même si elles sont confirmées. Pour l’éviter, annulez et réessayez plus tard.',
+    stopAnyway: 'Supprimer quand même',
     coming: 'Copie de la liste sur le serveur',
     going: 'Suppression de la liste du serveur',
     stuck: 'Le serveur attend un appareil hors ligne',

@@ -10,6 +10,7 @@ import type { PageAction } from './page-actions.ts'
 const CLUSTER_ACTIONS = [
   'dismiss-notice',
   'keep-on-server',
+  'answer-stop',
   'end-faults',
   'force-cluster',
   'use-conflicting',
@@ -90,6 +91,8 @@ function dispatchClusterAction(list: ListState, action: ClusterAction): void {
       return list.dismiss(action.notice)
     case 'keep-on-server':
       return void list.open.onServer.request(action.on, action.encrypt)
+    case 'answer-stop':
+      return action.isConfirmed ? void list.open.onServer.stop(true) : list.open.onServer.cancelStop()
     case 'replace-link':
     case 'own-link':
     case 'answer-old-changes':

@@ -78,7 +78,7 @@ export class RecoveryState {
     }
   }
 
-  action(action: Exclude<RecoveryAction, { do: 'keep-on-server' }>): void {
+  action(action: Exclude<RecoveryAction, { do: 'keep-on-server' | 'answer-stop' }>): void {
     switch (action.do) {
       case 'force-cluster':
         this.#pressedAt = this.#now()

@@ -13,6 +13,7 @@ interface ServerCopy {
   readonly problem: 'full' | 'failed' | 'notDeleted' | 'refused' | null
   readonly isReadOnly?: true
   readonly canEncrypt?: true
+  readonly needsConfirmation?: true
 }
 
 /** A tab or keeper in the list's cluster. */
@@ -49,6 +50,8 @@ export class KeeperControl {
   /** The ids that the server has named as the encrypted keeper. A keeper may stay connected after its hold. */
   #encryptedKeepers: readonly string[] = []
   #hasReadableKeeper = false
+  /** True if the last Stop was not sent, because it might have erased an agreed edit. */
+  #needsConfirmation = false
   /** True until a new encrypted keeper leads alone. Until then, the server may not have the list yet. */
   #isKeeperNew = false
 
@@ -98,7 +101,12 @@ export class KeeperControl {
     else if (copy.is !== 'going' && copy.is !== 'unreachable') memory.isKept = true
     if (copy === null) return null
     if (copy.is !== 'unreachable') memory.remember({ isKept: memory.isKept === true && !memory.isReadable })
-    return server.keepStatus.store === undefined ? copy : { ...copy, canEncrypt: true }
+    this.#needsConfirmation &&= keepsList(server.keepStatus) !== false
+    return {
+      ...copy,
+      ...(server.keepStatus.store !== undefined && { canEncrypt: true }),
+      ...(this.#needsConfirmation && { needsConfirmation: true }),
+    }
   }
 
   #status(tabs: readonly ClusterTab[], hasList: boolean): ServerCopy | null {
@@ -160,6 +168,7 @@ export class KeeperControl {
     if (this.#wanted !== null) return 'failed'
     const { client, requests, changed } = this.#options
     this.#wanted = false
+    this.#needsConfirmation = false
     changed()
     const connected = client.status.peers.flatMap(({ tab, nodes }) =>
       this.#keepers.some(({ id }) => id === tab) ? nodes : [],
@@ -167,9 +176,16 @@ export class KeeperControl {
     const failure = await requests.stop([...this.#missing, ...connected], { isConfirmed })
     const result = failure === null ? 'stopped' : failure === 'not-current' ? failure : 'failed'
     this.#wanted = null
+    this.#needsConfirmation = result === 'not-current'
     this.#problem = result === 'failed' ? 'notDeleted' : null
     changed()
     return result
+  }
+
+  /** The user does not want the Stop that was `not-current` after all. */
+  cancelStop(): void {
+    this.#needsConfirmation = false
+    this.#options.changed()
   }
 
   get #missing(): readonly string[] {

@@ -35,10 +35,20 @@ export async function leaveAfterStop(browser: Browser, secret: string, open: Ope
   list.onServer.memory.restore(record)
   const deadline = clock.now() + CONNECT_MS
   await until(clock, () => list.onServer.canRequest || clock.now() >= deadline)
-  const isStopped = list.onServer.canRequest && (await list.onServer.request(false))
+  const isStopped = await stopKeeping(list.onServer)
   if (isStopped) await leaveList(browser, list)
   else list.leave()
   return isStopped
+}
+
+/**
+ * Tries to fetch the server's edits first, for the other connected tabs. The question before Forget has said that edits
+ * which only the server has are lost, so it stops in any case.
+ */
+export async function stopKeeping(keeper: Pick<OpenList['onServer'], 'canRequest' | 'stop'>): Promise<boolean> {
+  if (!keeper.canRequest) return false
+  const result = await keeper.stop(false)
+  return (result === 'not-current' && keeper.canRequest ? await keeper.stop(true) : result) === 'stopped'
 }
 
 /** Opens a closed list only to leave it. Does nothing if another tab of this browser has it open. */

@@ -2,6 +2,8 @@
 import { afterAll, beforeEach, expect, test, vi } from 'vitest'
 import { KeeperMemory } from '../../client/tab/keeper-memory.ts'
 import { KeeperControl } from '../../client/tab/keeper-request.ts'
+import { stopKeeping } from '../../client/tab/leave-list.ts'
+import type { StopFailure } from '../../shared/keeper/keep-requests.ts'
 import type { KeepFailure, KeepStatus } from '../../shared/signaling.ts'
 
 beforeEach(() => void vi.stubGlobal('isSecureContext', true))
@@ -19,7 +21,8 @@ function pageWith(keepStatus: KeepStatus) {
       if (server.refusal === null) server.keepStatus = { keeps, decidedAt: 1 }
       return server.refusal
     })
-  const requests = { keep: request(true), stop: request(false), isRecovering: false }
+  const stop = vi.fn<(nodes: readonly string[]) => Promise<StopFailure | null>>(request(false))
+  const requests = { keep: request(true), stop, isRecovering: false }
   const log = { state: null }
   const memory = new KeeperMemory('room')
   const copy = new KeeperControl({ server, client: { status }, requests, memory, log, changed() {} })
@@ -74,6 +77,27 @@ test('K12: Stop gives up the nodes of connected and missing keepers, and the sta
   await copy.request(false)
   expect(requests.stop).toHaveBeenCalledWith([missing.id, 'node'], { isConfirmed: false })
   expect(shown(phone, keeper)).toBe('going')
+})
+
+test.each(['confirms', 'cancels', 'finds the list stopped'])(
+  'a Stop that might erase an agreed edit needs confirmation until the user %s',
+  async (end) => {
+    const { server, requests, copy } = pageWith({ keeps: true, decidedAt: 1 })
+    requests.stop.mockResolvedValueOnce('not-current')
+    await copy.request(false)
+    expect(copy.update([phone, keeper], true)).toEqual({ is: 'on', problem: null, needsConfirmation: true })
+    if (end === 'confirms') await copy.stop(true)
+    else if (end === 'cancels') copy.cancelStop()
+    else server.keepStatus = { keeps: false, decidedAt: 2 }
+    expect(copy.update([phone, keeper], true)).toEqual({ is: end === 'cancels' ? 'on' : 'going', problem: null })
+  },
+)
+
+test("Forget tries to fetch the server's edits, and then deletes its copy as the question has said", async () => {
+  const { requests, copy } = pageWith({ keeps: true, decidedAt: 1 })
+  requests.stop.mockResolvedValueOnce('not-current')
+  expect(await stopKeeping(copy)).toBe(true)
+  expect(requests.stop.mock.calls).toEqual([false, true].map((isConfirmed) => [[], { isConfirmed }]))
 })
 
 test('K10: a keeper on another computer is not shown as this server', () => {

@@ -96,6 +96,10 @@
   $effect(() => {
     if (hasNewLink) controls.sheet = 'new-link'
   })
+  let asksAboutStop = $derived(view.onServer?.needsConfirmation === true)
+  $effect(() => {
+    if (asksAboutStop) controls.sheet = 'stop-anyway'
+  })
   let isToRename = untrack(() => screen.toRename === true)
   $effect.pre(() => {
     if (locked || !isToRename) return

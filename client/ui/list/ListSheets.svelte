@@ -15,12 +15,14 @@
   import ShareSheet from './ShareSheet.svelte'
   import type { NewItem } from '../../view.ts'
   import { customName } from '../../i18n/default-names.ts'
+  import { textsOf } from '../../i18n/language.svelte.ts'
   import { GENERAL } from '../messages/general.ts'
   import { RECOVERY, forceClusterQuestion } from '../messages/recovery.ts'
   import { SUGGESTIONS } from '../messages/suggestions.ts'
 
   let { controls, view, name, link, parts, onaction }: SheetsProps = $props()
 
+  const SERVER = textsOf('server')
   let items = $derived('items' in view.list ? view.list.items : [])
 
   function add(more: readonly NewItem[], skipped: readonly NewItem[]): void {
@@ -32,7 +34,15 @@
     controls.sheet = null
   }
 
+  function answerStop(isConfirmed: boolean): void {
+    // Share shows how the Stop proceeds, as does the waiting page.
+    controls.sheet = isConfirmed && 'items' in view.list ? 'share' : null
+    onaction({ do: 'answer-stop', isConfirmed })
+  }
+
   $effect(() => {
+    // Another user has stopped the list.
+    if (controls.sheet === 'stop-anyway' && view.onServer?.needsConfirmation !== true) controls.sheet = null
     // There is a leader again, so forcing a new cluster is no longer offered.
     if (controls.sheet === 'force-cluster' && !view.recovery?.offer) controls.sheet = null
     // Another user was first, which the notice says.
@@ -75,6 +85,15 @@
 {:else if controls.sheet === 'old-changes' && view.replacement?.oldChanges}
   {@const { oldChanges, problem } = view.replacement}
   <OldChangesSheet request={oldChanges} me={view.me} hasFailed={problem === 'not-stored'} {onaction} {onclose} />
+{:else if controls.sheet === 'stop-anyway'}
+  <AskSheet
+    title={SERVER.stopQuestion}
+    text={SERVER.stopWarning}
+    yes={SERVER.stopAnyway}
+    no={GENERAL.cancel}
+    onyes={() => answerStop(true)}
+    onclose={() => answerStop(false)}
+  />
 {:else if controls.sheet === 'keys'}
   <KeyboardSheet {onclose} />
 {:else if controls.sheet === 'forget'}

@@ -39,6 +39,7 @@ export type SheetName =
   | 'share'
   | 'replace-link'
   | 'new-link'
+  | 'stop-anyway'
   | 'old-changes'
   | 'keys'
   | 'forget'

@@ -129,6 +129,8 @@ export class FakeList {
       case 'panel':
         this.screen = { ...this.#list, panel: action.open }
         return this.#schedulePublish()
+      case 'answer-stop':
+        return
       case 'keep-on-server':
         return this.#view({ onServer: { is: action.on ? 'on' : 'off', problem: null } })
       case 'end-faults':
