@@ -49,6 +49,15 @@ test.each([true, false])('Keep does what the checkbox and its help text say (enc
   expect(await actions(page)).toEqual([{ do: 'keep-on-server', on: true, encrypt }])
 })
 
+test('Keep encrypts by default, unless the server cannot', async () => {
+  for (const canEncrypt of [true, false]) {
+    const page = await open('off', {}, canEncrypt)
+    await press(page, general.share)
+    await press(page, server.keep)
+    expect(await actions(page)).toEqual([{ do: 'keep-on-server', on: true, encrypt: canEncrypt }])
+  }
+})
+
 test.each([true, false])('Replace link offers the choice for a readable list (encrypt: %s)', async (encrypt) => {
   const page = await open('on', { isLinkKnown: true })
   await press(page, general.share)

@@ -2,7 +2,7 @@
 import type { Privacy, ServerCopy } from '../../view.ts'
 
 /** Whether Keep proposes encryption for a list that is not kept, and has not been encrypted before. */
-export const ENCRYPTS_BY_DEFAULT: boolean = false
+export const ENCRYPTS_BY_DEFAULT: boolean = true
 
 /** A list that the server has lost is kept again as it was. */
 export function proposesEncryption({ is }: ServerCopy, { isEncrypted, isReadable }: Privacy): boolean {
