@@ -350,6 +350,7 @@ export const de: Texts = {
 
   server: {
     keep: 'Auch auf diesem Server behalten',
+    offer: 'Eine Kopie auf diesem Server',
     keepHelp:
       'Sie bleibt verfügbar, wenn niemand sie offen hat, und Änderungen warten nicht auf Geräte, die offline sind.',
     keeps: 'Dieser Server hat die Liste auch',

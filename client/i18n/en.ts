@@ -355,6 +355,7 @@ export const en = {
   /** Texts about the keeper. `keepHelp` is shown before the server keeps the list, `keepsHelp` while it does. */
   server: {
     keep: 'Keep it on this server, too',
+    offer: 'A copy on this server',
     keepHelp: 'It stays available when nobody has it open, and edits do not wait for offline devices.',
     keeps: 'This server keeps the list, too',
     keepsHelp: 'It is available even when nobody has it open.',

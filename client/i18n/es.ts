@@ -339,6 +339,7 @@ export const es: Texts = {
 
   server: {
     keep: 'Guardarla también en este servidor',
+    offer: 'Una copia en este servidor',
     keepHelp:
       'Así estará disponible aunque nadie la tenga abierta, y los cambios no esperan a dispositivos sin conexión.',
     keeps: 'Este servidor también guarda la lista',

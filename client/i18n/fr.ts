@@ -343,6 +343,7 @@ export const fr: Texts = {
 
   server: {
     keep: 'La garder aussi sur ce serveur',
+    offer: 'Une copie sur ce serveur',
     keepHelp:
       'Elle reste disponible quand personne ne l’a ouverte, et les modifications n’attendent pas les appareils hors ligne.',
     keeps: 'Ce serveur garde aussi la liste',

@@ -101,7 +101,7 @@ function parse(value: Uint8Array): StoredDecision | null {
       unknown
     >
     if (!isDecisionNumber(at) || typeof storedAt !== 'number') return null
-    const common = { at, storedAt, ...(hadLink === true && { hadLink }) }
+    const common = { at, storedAt, ...(hadLink === true && { hadLink: true as const }) }
     if (on === true) return { on, ...common }
     return on === false && (remains === 'pending' || remains === 'erased' || remains === 'none')
       ? { on, ...common, remains }

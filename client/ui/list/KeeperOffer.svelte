@@ -45,6 +45,7 @@
 <div class="server">
   {#if copy.is === 'lost'}<p class="lost" role="status">{SERVER.lost}</p>{/if}
   {#if isOff}
+    <p class="is">{SERVER.offer}</p>
     {#if copy.canEncrypt}
       <Checkbox
         label={privacy.isLinkKnown || privacy.isUnverified ? SERVER.encryptOnly : SERVER.encrypt}

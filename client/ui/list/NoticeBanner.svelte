@@ -60,11 +60,16 @@
   })
 </script>
 
-<div class="berth" class:lowest={!aboveDock} bind:this={slot} style:min-height={aside === null ? null : `${aside}px`}>
+<div
+  class="berth"
+  class:choice={notice.is === 'keeper-lost' && notice.hasChoice}
+  class:lowest={!aboveDock}
+  bind:this={slot}
+  style:min-height={aside === null ? null : `${aside}px`}
+>
   <div
     class="notice keep-clear {appearance.tone}"
     style:visibility={lacksRoom ? 'hidden' : null}
-    class:choice={notice.is === 'keeper-lost' && notice.hasChoice}
     class:aside={aside !== null}
     bind:this={banner}
     role={appearance.tone === 'trouble' ? 'alert' : 'status'}
@@ -149,6 +154,10 @@
     flex-wrap: wrap;
     gap: var(--s1);
     padding-inline-start: var(--s2);
+  }
+  /* A notice with a choice is higher than the slot, so it moves the title down. */
+  .choice {
+    height: auto;
   }
   /* The button comes below the choice. */
   .choice .acts {
