@@ -42,11 +42,11 @@ async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
     async open(about, begin) {
       const signalingOptions =
         typeof server === 'string'
-          ? { signalingFor: signalingAt(url, ports.clock), isInServer: false }
+          ? { signalingFor: signalingAt(url, ports.clock), hasUnlimitedSignals: false }
           : {
               signalingFor: (request: JoinRequest) =>
                 localSignaling(deferred(server.takeSeat), request, ports.clock, () => {}),
-              isInServer: true,
+              hasUnlimitedSignals: true,
             }
       const start: StartMember = (storage, onFailure) =>
         ServerMember.open(

@@ -174,7 +174,7 @@ export class OpenLists {
       const metered = { ...opening, ports: { ...opening.ports, disk } }
       list.member = await serveList(metered, secret, {
         signalingFor,
-        isInServer: true,
+        hasUnlimitedSignals: true,
         onFailure,
         beforeLoad,
         onReplaced: () => onReplaced?.(list.room),

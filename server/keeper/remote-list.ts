@@ -92,7 +92,7 @@ export class RemoteList {
     const closeReasons: ReasonToClose[] = []
     const signalingFor = signalingAt(server.url, clock, server.agent)
     const onFailure = (reason: ReasonToClose): void => void closeReasons.push(reason)
-    this.#opened = serveList(opening, secret, { signalingFor, isInServer: false, onFailure }).catch(
+    this.#opened = serveList(opening, secret, { signalingFor, hasUnlimitedSignals: false, onFailure }).catch(
       (error: unknown) => {
         opening.release()
         this.#report({ is: 'failed', why: reasonOf(error) })

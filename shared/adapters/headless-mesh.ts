@@ -11,8 +11,8 @@ import type { OpenSignaling, OpenChannel } from '../mesh/types.ts'
 interface Options {
   readonly clock: Clock
   readonly signalingFor: (request: JoinRequest) => OpenSignaling
-  /** See `MeshOptions.isInServer`. */
-  readonly isInServer: boolean
+  /** See `MeshOptions.hasUnlimitedSignals`. */
+  readonly hasUnlimitedSignals: boolean
   /** For tests whose tabs have direct links. */
   readonly openChannel?: OpenChannel
 }

@@ -13,7 +13,7 @@ import { ServerMember, type ReasonToClose, type ServerMemberOptions } from './se
 
 export type ServedList = ServerMember<ListClient>
 
-interface ServeOptions extends Pick<ServerMemberOptions, 'signalingFor' | 'isInServer' | 'tab'> {
+interface ServeOptions extends Pick<ServerMemberOptions, 'signalingFor' | 'hasUnlimitedSignals' | 'tab'> {
   /** Overrides the settings that tabs use. */
   readonly tuning?: Partial<Pick<SupervisorOptions, 'settings' | 'snapshotAfter' | 'votesAlone'>>
   /** Reports why the member must be closed. */

@@ -24,8 +24,8 @@ export interface ServerMemberOptions
     Pick<HeadlessPorts, 'onFailure'> {
   readonly opening: OpenPorts
   readonly signalingFor: (request: JoinRequest) => OpenSignaling
-  /** See `MeshOptions.isInServer`. */
-  readonly isInServer: boolean
+  /** See `MeshOptions.hasUnlimitedSignals`. */
+  readonly hasUnlimitedSignals: boolean
   /** True for a keeper, which persists everything and is long-lived. */
   readonly keeps: boolean
   /** The member's id in the signaling room. Default: a new one. */
@@ -55,7 +55,7 @@ export class ServerMember<L extends HeadlessClient & RunningMember> extends Head
    * Opens the member. `begin` creates its client, and must call `changed` whenever the client's state may have changed.
    */
   static async open<L extends HeadlessClient & RunningMember>(
-    { opening, signalingFor, isInServer, keeps, tab, onFailure, ...rest }: ServerMemberOptions,
+    { opening, signalingFor, hasUnlimitedSignals, keeps, tab, onFailure, ...rest }: ServerMemberOptions,
     begin: (options: SupervisorOptions, changed: () => void, mesh: Mesh) => Promise<L>,
   ): Promise<ServerMember<L>> {
     const { ports } = opening
@@ -65,8 +65,8 @@ export class ServerMember<L extends HeadlessClient & RunningMember> extends Head
       {
         ...rest,
         ports,
-        newTab: (keys) => tab ?? newKeeperId(keys, ports.randomId(), !isInServer),
-        connect: (id, keys) => openHeadlessMesh(id, keys, { clock: ports.clock, signalingFor, isInServer }),
+        newTab: (keys) => tab ?? newKeeperId(keys, ports.randomId(), !hasUnlimitedSignals),
+        connect: (id, keys) => openHeadlessMesh(id, keys, { clock: ports.clock, signalingFor, hasUnlimitedSignals }),
         watch: () => () => {},
         build: BUILD,
         device: 'server',

@@ -55,7 +55,7 @@ export class Mesh implements Transport, MarkerPort {
       isCut: (tab) => options.faults?.isCut(tab) === true,
       isParted: (tab) => options.faults?.isParted(tab) === true,
       involvesKeeper: (tab) => isKeeper(tab) || isKeeper(options.tab),
-      isInServer: options.isInServer === true,
+      hasUnlimitedSignals: options.hasUnlimitedSignals === true,
       isProven: options.isProven,
       admits: options.admits,
       ice: () => this.joined.ice,

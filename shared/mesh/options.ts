@@ -15,10 +15,8 @@ export interface MeshOptions {
   readonly openSignaling: OpenSignaling
   /** Opens the channel to other tabs of this browser. Null if there is no such channel. */
   readonly openLocalChannel: ((events: LocalChannelEvents) => LocalChannel) | null
-  /**
-   * True if this mesh runs inside the signaling server, which delivers its signals at once and without a rate limit.
-   */
-  readonly isInServer?: boolean
+  /** True if no rate limit applies to this mesh's signals, so that it need not pace them. */
+  readonly hasUnlimitedSignals?: boolean
   /** Encrypts the fragments that other peers relay. */
   readonly cipher: PeerCipher
   /** True if the tab's id proves that it knows the share link's secret. */
@@ -56,7 +54,7 @@ export interface MeshPeerOwner {
   isParted(tab: TabId): boolean
   /** True if this tab or the peer is a keeper, so that they connect only through the signaling server (N13). */
   involvesKeeper(tab: TabId): boolean
-  readonly isInServer: boolean
+  readonly hasUnlimitedSignals: boolean
   /** True if the tab's id proves that it knows the share link's secret. */
   isProven(tab: TabId): boolean
   /** Whether a tab without that proof may be answered. */

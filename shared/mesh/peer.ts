@@ -83,7 +83,7 @@ export class MeshPeer {
       isSlow: () => !involvesKeeper && owner.relays().pathTo(tab) === 'server',
       isSparse: () => !involvesKeeper && owner.topology.isSparse(tab),
       involvesKeeper,
-      isInServer: owner.isInServer,
+      hasUnlimitedSignals: owner.hasUnlimitedSignals,
       silence: () => relayedTimeout(tab, owner, this.#relayed.link?.isUp === true),
       extraDelay: () => (involvesKeeper || owner.topology.wants(tab) ? 0 : owner.topology.extraTimeoutFor(tab)),
       seek: () => owner.relays().seek(tab),

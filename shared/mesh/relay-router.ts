@@ -21,7 +21,7 @@ export interface RelayRouterOwner extends PeerRelayOwner {
   /** See `Joined.weighted`. */
   isRateWeighted(): boolean
   readonly topology: Topology
-  readonly isInServer: boolean
+  readonly hasUnlimitedSignals: boolean
   signal(to: TabId, bytes: Uint8Array): void
   /** Called when a deadline may have moved earlier. */
   reschedule(): void

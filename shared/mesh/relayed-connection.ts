@@ -118,7 +118,7 @@ export interface RelayChannelOwner {
   isSparse(): boolean
   /** True if this tab or the peer is a keeper (N13). */
   readonly involvesKeeper: boolean
-  readonly isInServer: boolean
+  readonly hasUnlimitedSignals: boolean
   /** Relays a fragment. Returns false if it was not sent. */
   relay(fragment: Uint8Array): boolean
   /** Relays a fragment outside the rate limit. Returns false if no burst is allowed now. */
@@ -199,7 +199,7 @@ export class RelayChannel implements Channel {
   finish(): void {}
 
   get #rate(): (typeof RATES)[keyof typeof RATES] {
-    if (this.#owner.involvesKeeper) return this.#owner.isInServer ? RATES.fromKeeper : RATES.toKeeper
+    if (this.#owner.involvesKeeper) return this.#owner.hasUnlimitedSignals ? RATES.fromKeeper : RATES.toKeeper
     return this.#owner.isSlow() ? RATES.slow : RATES.carried
   }
 

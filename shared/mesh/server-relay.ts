@@ -39,7 +39,7 @@ interface ServerRelayOwner {
   involvesKeeper(tab: TabId): boolean
   /** See `Joined.weighted`. */
   isRateWeighted(): boolean
-  readonly isInServer: boolean
+  readonly hasUnlimitedSignals: boolean
 }
 
 interface LowPriorityFrame {
@@ -165,7 +165,7 @@ export class ServerRelay {
   }
 
   #pauseAfter(to: TabId, { byteLength }: Uint8Array): Millis {
-    if (this.#owner.isInServer) return 0
+    if (this.#owner.hasUnlimitedSignals) return 0
     if (!this.#owner.involvesKeeper(to)) return Math.max(SIGNAL_EVERY, (byteLength / BYTES_PER_SECOND) * 1_000)
     return TO_KEEPER_EVERY * (this.#owner.isRateWeighted() ? keeperSignalCost(byteLength + ENCRYPTION_OVERHEAD) : 1)
   }

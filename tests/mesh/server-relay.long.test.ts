@@ -66,7 +66,7 @@ describe('N10: relaying through the signaling server', () => {
         signal: (_, bytes) => sent.push({ at: clock.now(), bytes: bytes.byteLength }),
         involvesKeeper: () => false,
         isRateWeighted: () => true,
-        isInServer: false,
+        hasUnlimitedSignals: false,
       })
       for (let at = 0; at < 30_000; at += 10) {
         relay.send(`tab${at % 7}`, new Uint8Array((at * 37) % maxBytes))
@@ -90,7 +90,7 @@ describe('N10: relaying through the signaling server', () => {
           signal: (_, bytes) => signals.push(bytes),
           involvesKeeper: () => false,
           isRateWeighted: () => true,
-          isInServer: false,
+          hasUnlimitedSignals: false,
         })
         for (const frame of frames) relay.send('b', frame)
         now = 1_000
@@ -150,7 +150,7 @@ function pacedRelay({ toKeeper, isWeighted }: { readonly toKeeper: boolean; read
     signal: (_, bytes) => signals.push(bytes),
     involvesKeeper: () => toKeeper,
     isRateWeighted: () => isWeighted,
-    isInServer: false,
+    hasUnlimitedSignals: false,
   })
   const advance = (): void => {
     now += 1

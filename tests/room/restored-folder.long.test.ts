@@ -32,7 +32,7 @@ type SeatRoom = Awaited<ReturnType<typeof openApp>>
 async function openPage(browser: NodeBrowser, link: string): Promise<SeatRoom> {
   const ports = browser.ports()
   const [server = '', secret = ''] = link.split('#')
-  const meshOptions = { clock: ports.clock, signalingFor: signalingAt(server, ports.clock), isInServer: false }
+  const meshOptions = { clock: ports.clock, signalingFor: signalingAt(server, ports.clock), hasUnlimitedSignals: false }
   const page = { ports, newTab, watch: () => () => {}, build: 'test', device: 'phone', isSeen: () => true } as const
   const open: RoomEnvironment['open'] = async (about, begin) => {
     const opened = await openLink(

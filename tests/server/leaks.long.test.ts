@@ -61,7 +61,7 @@ test('opening and closing a kept list a hundred times leaks no memory', async ()
   const growth = await heapGrowth(100, async () => {
     const list = await serveList(openPorts(), created.value, {
       signalingFor: (request) => localSignaling(takeSeat, request, clock, () => {}),
-      isInServer: true,
+      hasUnlimitedSignals: true,
     })
     await list.close(0)
   })

@@ -81,7 +81,8 @@ export class NodeBrowser {
         secret,
         ports: this.ports(),
         newTab,
-        connect: (tab, keys) => openHeadlessMesh(tab, keys, { clock, signalingFor, isInServer: false, openChannel }),
+        connect: (tab, keys) =>
+          openHeadlessMesh(tab, keys, { clock, signalingFor, hasUnlimitedSignals: false, openChannel }),
         watch: () => () => {},
         settings: SETTINGS,
         replication: REPLICA,

@@ -157,7 +157,7 @@ export class KeeperRun {
       tab: this.#id,
       signalingFor: () => (events) => this.#signaling.connect(events, grant.tabs),
       // The stream's window paces the keeper's signals.
-      isInServer: true,
+      hasUnlimitedSignals: true,
       tuning: ENCRYPTED_TUNING,
       onChange: () => this.#phase.at === 'serving' && this.#phase.consent.check(),
       // Deferred, so that the writes which record the failure are sent.
