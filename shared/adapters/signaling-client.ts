@@ -238,6 +238,9 @@ class SignalingSession {
 
   #handleDisconnect(isFinal: boolean): void {
     this.#queue = []
+    // socket.io buffers what is emitted after the ping deadline, as after sleep, and would send it on the next
+    // connection (K44). It rejects the open requests after this handler, except those in the buffer.
+    this.#socket.sendBuffer = []
     if (this.#isUp) this.#events.down()
     this.#isUp = false
     this.store.holder?.down()

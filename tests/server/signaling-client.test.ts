@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { Server, type Socket } from 'socket.io'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { connectSignaling } from '../../shared/adapters/signaling-client.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 import { ended, randomToken, ROOM } from './fixture.ts'
@@ -86,3 +86,22 @@ test.each([
     expect(received).toBe(sent)
   },
 )
+
+test('K44: a request made after the ping deadline has passed, as after sleep, fails and is never sent', async () => {
+  const received: unknown[] = []
+  const { client, events } = await connectTo((socket) => {
+    socket.emit('welcome', JOINED)
+    socket.on('store', (request, ack: Ack) => {
+      received.push(request)
+      ack({ ok: true })
+    })
+  })
+  await expect.poll(() => events).toEqual(['up'])
+  const wallClock = vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 3_600_000)
+  const late = client.store!.request({ type: 'late' })
+  wallClock.mockRestore()
+  expect(await late).toBeNull()
+  await expect.poll(() => events).toEqual(['up', 'down', 'up'])
+  await client.store!.request({ type: 'next' })
+  expect(received).toEqual([{ type: 'next' }])
+})
