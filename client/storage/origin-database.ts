@@ -2,6 +2,7 @@
 import type { SaveError } from '../../shared/host/ports.ts'
 import { NotStored, type ListRecord, type RegistryRecord } from '../../shared/supervisor/ports.ts'
 import { BucketNotes } from './bucket-metadata.ts'
+import { deleteLogCache } from './log-cache-name.ts'
 import { UnloadOutbox } from './unload-outbox.ts'
 import {
   ended,
@@ -53,6 +54,10 @@ export class OriginDatabase {
     this.#factory = factory
     this.unloadOutbox = unloadOutbox
     this.notes = notes
+  }
+
+  deleteLogCache(room: string): void {
+    deleteLogCache(room, this.#factory)
   }
 
   async read<T>(stores: StoreName[], query: (transaction: OriginTransaction<'readonly'>) => Promise<T>): Promise<T> {

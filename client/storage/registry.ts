@@ -44,6 +44,7 @@ export class DatabaseRegistry implements Registry {
 
   forgetList(room: string): Promise<void> {
     this.#database.unloadOutbox.forget(room)
+    this.#database.deleteLogCache(room)
     return this.#database.write(['lists', 'nodes', 'commands', 'settled'], async (transaction) => {
       const nodes = transaction.objectStore('nodes')
       const keys = await nodes.index('room').getAllKeys(room)

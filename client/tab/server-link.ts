@@ -13,12 +13,14 @@ import { removeFact, splitRecords } from '../../shared/supervisor/records.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { createPracticeSecret, createSecret, isPractice } from '../../shared/wire/share-link.ts'
 import type { LazyMesh } from '../network/lazy-mesh.ts'
+import { deleteLogCache } from '../storage/log-cache-name.ts'
 import { SharedValue } from '../storage/web-storage.ts'
 import { KeeperMemory, LINK_REPORTED } from './keeper-memory.ts'
 import { KeeperControl, rememberedStop } from './keeper-request.ts'
 import { LazyKeeper, loadTabKeeper } from './lazy-keeper.ts'
 
-type ServerLinkPorts = Pick<SupervisorPorts, 'registry' | 'clock' | 'randomId'>
+type ServerLinkPorts = Pick<SupervisorPorts, 'registry' | 'clock' | 'randomId'> &
+  Partial<Pick<SupervisorPorts, 'locks'>>
 
 /** The list that the server kept before this one, and whether this one is to be encrypted. */
 interface KeptPredecessor {
@@ -43,6 +45,7 @@ export class ServerLink {
   /** Set until the server has been asked. */
   #predecessor: KeptPredecessor | null = null
   #isAsking = false
+  #mayHaveLogCache: boolean
   /** The status in answer to which the final Stop was last sent. */
   #stoppedAt: KeepStatus | null = null
   /** What this tab's HELLO says (K50). */
@@ -54,6 +57,7 @@ export class ServerLink {
     this.#ports = ports
     this.#memory = new KeeperMemory(this.#room)
     this.#isLinkExposed = this.#memory.isLinkExposed
+    this.#mayHaveLogCache = this.#memory.facts.isEncrypted === true
     if (this.#memory.facts.isKept === true) void loadTabKeeper()
   }
 
@@ -129,6 +133,7 @@ export class ServerLink {
     if (status.decidedAt === FINAL_STOP) client.link.handleServerReport()
     this.#shareExposure(client)
     keeper.update()
+    this.#updateLogCache(client.link.isReplaced ? false : status.store?.keeps)
     if (client.link.isReplaced) {
       // A readable keeper usually notices by itself, but not if it could not open the list, or has an older build.
       if (keepsList(status) !== true || status === this.#stoppedAt || !isSecureContext) return
@@ -152,6 +157,12 @@ export class ServerLink {
     this.#isLinkExposed = this.#memory.isLinkExposed
     // Deferred, because `update` may be called during a node's step.
     if (this.#isLinkExposed) queueMicrotask(() => this.#connection?.client.host.resendHello())
+  }
+
+  /** Deletes the cached log once the server has none (K44a). `hasLog` is undefined while that is unknown. */
+  #updateLogCache(hasLog: boolean | undefined): void {
+    if (hasLog === false && this.#mayHaveLogCache) deleteLogCache(this.#room)
+    this.#mayHaveLogCache = hasLog ?? this.#mayHaveLogCache
   }
 
   /**

@@ -5,6 +5,9 @@ import { LogHolder, type LogHolderPorts } from '../../shared/keeper/encrypted/ho
 import type { RunEnd } from '../../shared/keeper/encrypted/keeper-run.ts'
 import type { StopFailure } from '../../shared/keeper/keep-requests.ts'
 import { readRefusal, type KeepFailure, type KeepRequest } from '../../shared/signaling.ts'
+import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
+import { keysOf } from '../../shared/wire/keys.ts'
+import { DatabaseLogCache } from '../storage/log-cache.ts'
 
 /**
  * Why this tab has no link to the encrypted keeper. `starting`: it is expected shortly. `refused`: the server does not
@@ -12,7 +15,8 @@ import { readRefusal, type KeepFailure, type KeepRequest } from '../../shared/si
  */
 export type LogState = 'starting' | 'refused' | 'unreadable' | 'newer'
 
-export type TabKeeperPorts = Omit<LogHolderPorts, 'isVisible' | 'name' | 'changed'> & { readonly changed: () => void }
+export type TabKeeperPorts = Omit<LogHolderPorts, 'isVisible' | 'name' | 'changed' | 'cache'> &
+  Partial<Pick<SupervisorPorts, 'locks'>> & { readonly changed: () => void }
 
 /** Enough for the longest probe (K41), or for reading a long log on a slow network. */
 const START_WITHIN: Millis = 20_000
@@ -34,7 +38,9 @@ export class TabKeeper {
       this.#isRefused ||= REFUSED.has(end)
       ports.changed()
     }
-    this.#holder = new LogHolder({ ...ports, isVisible, name: location.hostname, changed })
+    // A guest has no locks, and stores nothing.
+    const cache = ports.locks ? new DatabaseLogCache(keysOf(ports.secret).room) : undefined
+    this.#holder = new LogHolder({ ...ports, cache, isVisible, name: location.hostname, changed })
     const handleVisibility = (): void => {
       // A hidden tab may not have tried to start the keeper.
       this.#missingSince = null

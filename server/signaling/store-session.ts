@@ -87,7 +87,8 @@ export class StoreSession {
     this.#pendingAcquires += 1
     const answer = await logs.acquire(room, client, request)
     if (answer.ok) count('store-grants')
-    await this.#pace(answer.ok ? PART_BYTES : 0)
+    // The server has read the cached prefix, too, in order to compare it.
+    await this.#pace(answer.ok ? PART_BYTES + Math.min(request.first?.cached.size ?? 0, answer.size) : 0)
     this.#pendingAcquires -= 1
     return answer
   }

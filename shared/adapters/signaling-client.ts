@@ -113,6 +113,7 @@ function transportsAdopting(early: EarlySocket): [typeof WebSocketTransport, typ
 class SignalingSession {
   readonly store: StoreChannel = {
     request: async (request) => (this.#isUp ? this.#socket.emitWithAck('store', request).catch(() => null) : null),
+    deliver: (from, bytes) => this.#events.signal(from, bytes),
     holder: null,
   }
   readonly #socket: Socket<ServerToClient, ClientToServer>

@@ -87,6 +87,8 @@ export interface SignalingClient {
 export interface StoreChannel {
   /** Requests arrive in order. Resolves to the answer, or to null if the socket is or gets disconnected. */
   request(request: object): Promise<unknown>
+  /** Hands this tab a signal as if the server had forwarded it. */
+  deliver(from: TabId, bytes: Uint8Array): void
   /** Set while this tab runs an encrypted keeper. */
   holder: {
     readonly keeper: TabId

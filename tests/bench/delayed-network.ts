@@ -1,6 +1,6 @@
 /**
  * A network with delay, on loopback only. Every browser is one round trip from each server and from every other
- * browser. Bandwidth, loss and TCP's slow start are not modelled.
+ * browser. Loss, packet headers and TCP's slow start are not modelled.
  */
 import { createSocket, type Socket as UdpSocket } from 'node:dgram'
 import { once } from 'node:events'
@@ -12,10 +12,17 @@ export const LOOPBACK = '127.0.0.1'
 export const RELAY_ADDRESS = '127.0.0.2'
 /** TCP and TLS 1.3. */
 const HANDSHAKE_TRIPS = 2
+const SEGMENT_BYTES = 1_400
+
+type Direction = 'up' | 'down'
 
 export class DelayedNetwork {
   /** In ms. A change applies to open connections too. */
   roundTrip: number
+  /** In kbit/s, in each direction. All TCP connections share it. */
+  bandwidth = Infinity
+  /** When each direction has sent what is queued. */
+  readonly #idleAt: Record<Direction, number> = { up: 0, down: 0 }
   readonly #proxies = new Set<Server>()
   readonly #sockets = new Set<Socket>()
   readonly #relays = new Map<number, UdpSocket>()
@@ -31,8 +38,8 @@ export class DelayedNetwork {
   async proxy(serverPort: number): Promise<number> {
     const proxy = createServer((client) => {
       const server = connect(serverPort, LOOPBACK)
-      this.#pipe(client, server, performance.now() + HANDSHAKE_TRIPS * this.roundTrip)
-      this.#pipe(server, client, 0)
+      this.#pipe(client, server, 'up', performance.now() + HANDSHAKE_TRIPS * this.roundTrip)
+      this.#pipe(server, client, 'down', 0)
     })
     this.#proxies.add(proxy)
     await once(proxy.listen(0, LOOPBACK), 'listening')
@@ -67,17 +74,25 @@ export class DelayedNetwork {
   }
 
   /** Forwards data in order, half a round trip after it was sent or after the handshake ends at `connectedAt`. */
-  #pipe(from: Socket, to: Socket, connectedAt: number): void {
+  #pipe(from: Socket, to: Socket, direction: Direction, connectedAt: number): void {
     let queue = Promise.resolve()
-    const enqueue = (deliver: () => void): void => {
-      const dueAt = Math.max(performance.now(), connectedAt) + this.roundTrip / 2
+    const enqueue = (size: number, deliver: () => void): void => {
+      const sentAt = Math.max(performance.now(), this.#idleAt[direction]) + (8 * size) / this.bandwidth
+      this.#idleAt[direction] = sentAt
+      const dueAt = Math.max(sentAt, connectedAt) + this.roundTrip / 2
       queue = queue
         .then(() => (dueAt > performance.now() ? sleep(Math.ceil(dueAt - performance.now())) : undefined))
         .then(deliver)
     }
     this.#sockets.add(from.setNoDelay())
-    from.on('data', (bytes) => enqueue(() => void to.write(bytes)))
-    from.on('close', () => enqueue(() => void to.end()))
+    from.on('data', (bytes: Buffer) => {
+      const step = this.bandwidth === Infinity ? bytes.length : SEGMENT_BYTES
+      for (let at = 0; at < bytes.length; at += step) {
+        const segment = bytes.subarray(at, at + step)
+        enqueue(segment.length, () => void to.write(segment))
+      }
+    })
+    from.on('close', () => enqueue(0, () => void to.end()))
     // A reset is followed by `close`, which is forwarded.
     from.on('error', () => {})
   }

@@ -80,7 +80,7 @@ async function openPair(testbed: Testbed): Promise<readonly [holder: Page, other
   return [holder, other]
 }
 
-async function untilKeeperVotesAlone(page: Page): Promise<void> {
+export async function untilKeeperVotesAlone(page: Page): Promise<void> {
   await page.waitForFunction(() => window.flotilla.status()!.voters.length === 1, null, { polling: 50 })
 }
 

@@ -6,6 +6,7 @@ export const PARTS = [
   'size',
   'core',
   'latency',
+  'transfer',
   'long-list',
   'tabs',
   'y',
@@ -121,7 +122,7 @@ export function isStored(part: Part, options: Options): boolean {
     cases.length === defaults.cases.length &&
     samples >= defaults.samples &&
     !timeline
-  return part !== 'latency' || isDefault
+  return (part !== 'latency' && part !== 'transfer') || isDefault
 }
 
 function countOf(option: string, value: string, least = 1): number {

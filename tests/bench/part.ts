@@ -30,6 +30,7 @@ const MEASURES: Readonly<Record<Part, (options: Options) => Promise<Figures>>> =
     return served((base) => inOneBrowser((_, machine) => compareThroughput([machine, machine, machine], base)))
   },
   latency: async (options) => (await import('./latency.ts')).latency(options),
+  transfer: async (options) => (await import('./encrypted-transfer.ts')).encryptedTransfer(options),
   'long-list': async () => served((await import('./long-list.ts')).longList),
   room: async () => served((await import('./room.ts')).room),
   async crashes({ closings }) {

@@ -117,6 +117,15 @@ function encryptedRows(at: FigureLookup): readonly TableRow[] {
     }),
     opening('A first visit to an encrypted list, until an edit is agreed', 'link'),
     opening('A second visit to an encrypted list, until an edit is agreed', 'return'),
+    ...[64, 32].map((bandwidth) =>
+      versus(
+        `A second visit to 1,000 encrypted items at ${bandwidth} kbit/s, until an edit is agreed`,
+        `transfer_encrypted_${bandwidth}_agreed_ms`,
+        'ms',
+        ['kept readable', `transfer_readable_${bandwidth}_agreed_ms`],
+        bandwidth === 64 ? atMost(1.5) : {},
+      ),
+    ),
     edit('An edit by the tab that runs the encrypted keeper is agreed in another tab', 'holder', yWebsocket),
     edit("The other tab's edit is agreed in the first", 'other', yWebsocket),
     row(
@@ -209,7 +218,15 @@ function resourceRows(at: FigureLookup): readonly TableRow[] {
     row('The front page', 'front_gzip_kb', 'KiB', atMost(70)),
     row('A first visit to a list', 'page_gzip_kb', 'KiB', atMost(150)),
     row("The encrypted keeper's code", 'keeper_gzip_kb', 'KiB'),
-    row('Its log of 100 items, at each start', 'latency_encrypted_log_kb', 'KiB'),
+    row('Its log of 100 items, at the first visit', 'latency_encrypted_log_kb', 'KiB'),
+    row('A second visit to 1,000 encrypted items downloads', 'transfer_encrypted_return_down_kb', 'KiB', {
+      comparison: ['kept readable', at('transfer_readable_return_down_kb')],
+      ...atMost(30),
+    }),
+    row('A first visit to them uploads', 'transfer_encrypted_first_up_kb', 'KiB', {
+      comparison: ['kept readable', at('transfer_readable_first_up_kb')],
+      ...atMost(30),
+    }),
     versus('The room library', 'room_gzip_kb', 'KiB', ['Yjs with its providers', 'room_gzip_yjs_kb']),
     versus('Traffic for one room command', 'room_bytes', 'bytes', ['y-webrtc', 'room_bytes_yjs'], atMost(3)),
     versus(

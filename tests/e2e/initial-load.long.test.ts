@@ -61,8 +61,8 @@ test('the front page loads less than 73.8 kB, a list page less than 262 kB, and 
   expect(meshSize(dist)).toBeLessThan(44)
 })
 
-test("the encrypted keeper's chunk has less than 9 kB", async () => {
-  expect(keeperSize(await builtPage())).toBeLessThan(9)
+test("the encrypted keeper's chunk has less than 10.2 kB", async () => {
+  expect(keeperSize(await builtPage())).toBeLessThan(10.2)
 })
 
 test("a page loads the encrypted keeper's chunk only for a list that is kept encrypted", async () => {

@@ -155,7 +155,7 @@ test("a holder's stream uploads a megabyte to a slow disk within the window", as
     { now: () => 0 },
     () => {},
   )
-  stream.append({ bytes: new Uint8Array(2 ** 20), isCheckpoint: true })
+  void stream.append({ bytes: new Uint8Array(2 ** 20), isCheckpoint: true })
   void stream.send(signal('a'))
   await settle()
   while (server.writes.length > 0) await finishWrite()

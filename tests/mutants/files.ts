@@ -70,6 +70,8 @@ export const FILES = {
   hold: 'server/keeper/encrypted/hold.ts',
   logLock: 'server/keeper/encrypted/log-lock.ts',
   keeperRun: 'shared/keeper/encrypted/keeper-run.ts',
+  keeperSignaling: 'shared/keeper/encrypted/keeper-signaling.ts',
+  firstPart: 'server/keeper/encrypted/first-part.ts',
   logRecords: 'shared/keeper/encrypted/records.ts',
   keepRequests: 'shared/keeper/keep-requests.ts',
   listRepair: 'shared/keeper/list-repair.ts',

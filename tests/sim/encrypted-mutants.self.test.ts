@@ -7,14 +7,34 @@ import type * as Run from './encrypted/run.ts'
 
 const SEEDS_MAX = 100
 const keeperRun = inFile('keeperRun')
+const keeperSignaling = inFile('keeperSignaling')
 const SAFETY = /same state|stale read|one winner|lost silently|no page stops|retired/
 
 const CASES: readonly (Mutant & { readonly invariant: RegExp })[] = [
   { ...EARLY_GRANT, invariant: /fenced/ },
   { ...EARLY_SIGNAL, invariant: SAFETY },
   {
-    ...mutant('K43: a signal leaves the tab before its writes', 'ours', keeperRun('this.#flush()', '', '#connect')),
+    ...mutant('K43: a signal leaves the tab before its writes', 'ours', keeperSignaling('flush()', '', 'connect')),
     invariant: SAFETY,
+  },
+  {
+    ...mutant(
+      "K43: a signal reaches the keeper's own tab before its barrier",
+      'ours',
+      keeperSignaling(
+        'this.#withoutBarrier.push(bytes)',
+        'void Promise.resolve().then(() => this.#ports.deliverToTab(bytes))',
+      ),
+    ),
+    invariant: SAFETY,
+  },
+  {
+    ...mutant(
+      'K44a: the server trusts a cached prefix',
+      'ours',
+      inFile('firstPart')("hash.digest().toString('base64url', 0, CHECKSUM_BYTES) === sum", 'true'),
+    ),
+    invariant: /starts from the server's log/,
   },
   {
     ...mutant(

@@ -166,7 +166,7 @@ export class EncryptedLists implements ListKind, EncryptedLogs {
     }
     return {
       size: log.size,
-      read: (offset) => log.read(offset),
+      read: (offset, length) => log.read(offset, length),
       append: (parts) => this.#append(log, parts),
       close: () => {
         this.#releaseSlot(room)

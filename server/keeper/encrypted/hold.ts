@@ -4,6 +4,7 @@
  */
 import type { TabId } from '../../../shared/host/ports.ts'
 import {
+  payloadBytes,
   WINDOW_BYTES,
   windowCost,
   type AppendRequest,
@@ -17,8 +18,8 @@ import type { StoreClient, VirtualPeerSlot } from '../../signaling/virtual-peers
 export interface OpenLog {
   /** In bytes, when it was opened. */
   readonly size: number
-  /** `PART_BYTES` from this offset, or the rest. */
-  read(offset: number): Promise<Uint8Array>
+  /** This many bytes from this offset, or the rest. */
+  read(offset: number, length: number): Promise<Uint8Array>
   /** Resolves to null once the records that these parts complete are durable. */
   append(parts: readonly AppendRequest[]): Promise<SignalingRefusal | null>
   /** Discards an incomplete record. */
@@ -99,11 +100,12 @@ export class Hold {
     for (; this.#queue.length > 0; stored = Math.max(0, stored - 1)) {
       const { request, reply } = this.#queue[0]!
       if (request.type === 'append' && stored === 0) stored = await this.#storeQueued()
-      const answer = request.type === 'read' ? { bytes: await log.read(request.offset) } : {}
+      const answer = request.type === 'read' ? { bytes: await log.read(request.offset, payloadBytes(request)) } : {}
       if (this.#hasEnded) return
       this.#queue.shift()
       this.#queuedBytes -= windowCost(request)
       if (request.type === 'signal') seat.signal(request.to, request.bytes)
+      if (request.type === 'barrier') this.emit({ type: 'barrier' })
       reply({ ok: true, ...answer })
       if (request.type === 'release') this.#end('fenced')
     }

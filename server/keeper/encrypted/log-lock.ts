@@ -11,6 +11,7 @@ import type {
 } from '../../../shared/keeper/encrypted/protocol.ts'
 import type { Answer, ServerToClient, SignalingRefusal } from '../../../shared/signaling.ts'
 import type { StoreClient, VirtualPeerSlot } from '../../signaling/virtual-peers.ts'
+import { readFirstPart } from './first-part.ts'
 import { Hold, type OpenLog } from './hold.ts'
 
 interface LogLockPorts {
@@ -30,7 +31,7 @@ const SLOW_WITHIN: Millis = 5_000
 /** Each slow holder doubles the probe timeout for this long, so that two of them do not displace each other forever. */
 const TAKEOVER_MEMORY: Millis = 60_000
 
-type LockRequest = Pick<AcquireRequest, 'keeper' | 'isHidden' | 'preempts'>
+type LockRequest = Pick<AcquireRequest, 'keeper' | 'isHidden' | 'preempts' | 'first'>
 
 export class LogLock {
   readonly #ports: LogLockPorts
@@ -119,7 +120,10 @@ export class LogLock {
     this.#displaced = null
   }
 
-  async #grant(client: StoreClient, { keeper, isHidden, preempts }: LockRequest): Promise<LogGrant | SignalingRefusal> {
+  async #grant(
+    client: StoreClient,
+    { keeper, isHidden, preempts, first }: LockRequest,
+  ): Promise<LogGrant | SignalingRefusal> {
     // Phones suspend a hidden page without notice, so a visible tab does not wait for its answer.
     const skipsProbe = preempts === true || (this.#isHolderHidden && isHidden !== true)
     if (this.#hold !== null && this.#hold.client !== client && !skipsProbe && (await this.#probe(this.#hold)))
@@ -129,10 +133,10 @@ export class LogLock {
     const log = await this.#ports.openLog(client)
     if (typeof log === 'string') return log
     try {
-      const bytes = await log.read(0)
+      const part = await readFirstPart(log, first)
       if (this.#isClosed || this.#applicant!.isCancelled) return 'not-here'
       this.#isHolderHidden = isHidden === true
-      return { tabs: this.#seat(client, keeper, log), size: log.size, bytes }
+      return { tabs: this.#seat(client, keeper, log), size: log.size, ...part }
     } finally {
       if (this.#hold === null) log.close()
     }

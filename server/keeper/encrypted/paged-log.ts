@@ -55,9 +55,9 @@ export class PagedLog {
   }
 
   /** A lost page reads as zeros, so the tab uses the records before it (K46). */
-  async read(offset: number): Promise<Uint8Array> {
+  async read(offset: number, length = PART_BYTES): Promise<Uint8Array> {
     const from = this.#extent.start + offset
-    const to = Math.min(from + PART_BYTES, this.#extent.end)
+    const to = Math.min(from + length, this.#extent.end)
     if (to <= from) return new Uint8Array()
     const keys = pageKeys(this.#room, pageAt(from), pagesUpTo(to))
     const bytes = new Uint8Array(keys.length * PAGE_BYTES)

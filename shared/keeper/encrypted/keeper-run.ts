@@ -20,6 +20,8 @@ import { StandingConsent } from '../standing-consent.ts'
 import { initializeStore } from './decisions.ts'
 import { KeeperSignaling } from './keeper-signaling.ts'
 import { storeKeyOf, storeTokenOf } from './keys.ts'
+import { CachedLog, type LogCache } from './log-cache.ts'
+import { downloadLog, firstPartAfter } from './log-download.ts'
 import { LogStream } from './log-stream.ts'
 import { readGrant, readStoreEvent, type HolderEvent } from './protocol.ts'
 import { decodeLog, type LogProblem } from './records.ts'
@@ -37,11 +39,15 @@ export interface KeeperRunPorts {
   readonly name: string
   /** True if this tab's list names a keeper among its members. Only then is an unreadable log replaced (K46). */
   readonly hasKeeper: () => boolean
+  /** Without it, every run downloads the whole log. */
+  readonly cache?: LogCache | undefined
+  /** Lets a checker see the bytes from which a run starts. */
+  readonly onLogRead?: (bytes: Uint8Array) => void
 }
 
 export type RunEnd = KeepFailure | ReasonToClose | LogProblem | 'released'
 
-/** The keeper votes alone (K45), and compacts early because every run downloads its journal. */
+/** The keeper votes alone (K45), and compacts early because a tab without a cache downloads its journal. */
 export const ENCRYPTED_TUNING = { votesAlone: true, snapshotAfter: 32 * 1024, settings: { ...SETTINGS, logTail: 100 } }
 
 /** How long a stopped keeper waits for its first peer link. Without one, it would think that no tab needs its vote. */
@@ -66,6 +72,7 @@ export class KeeperRun {
   #onEnd!: (end: RunEnd) => void
   readonly #id: TabId
   readonly #stream: LogStream
+  readonly #cache: CachedLog
   readonly #signaling: KeeperSignaling
   /** Resolves once the keeper serves, or the run has ended. */
   readonly #started: Promise<void>
@@ -83,7 +90,14 @@ export class KeeperRun {
     // Older pages offer no Stop for a remote keeper. Their Stop would send the secret.
     this.#id = newKeeperId(keysOf(ports.secret), ports.randomId(), true)
     this.#stream = new LogStream(ports.channel, ports.clock, (failure) => this.#end(failure))
-    this.#signaling = new KeeperSignaling({ clock: ports.clock, stream: this.#stream, flush: () => this.#flush() })
+    this.#cache = new CachedLog(ports.cache, ports.clock)
+    this.#signaling = new KeeperSignaling({
+      clock: ports.clock,
+      tab: ports.tab,
+      stream: this.#stream,
+      flush: () => this.#flush(),
+      deliverToTab: (bytes) => ports.channel.deliver(this.#id, bytes),
+    })
     ports.channel.holder = {
       keeper: this.#id,
       event: (value) => {
@@ -128,6 +142,7 @@ export class KeeperRun {
     if (!this.#isActive) return
     this.#stopServing('releasing')
     this.#flush()
+    this.#cache.flush()
     void this.#stream.send({ type: 'release' }).then(() => this.#end(end))
   }
 
@@ -137,17 +152,22 @@ export class KeeperRun {
 
   async #start(preempts: boolean): Promise<void> {
     const { secret, channel, clock, randomId } = this.#ports
+    const cached = await this.#cache.load()
+    if (!this.#isActive) return
+    const [first, askedAt] = [firstPartAfter(cached), clock.now()]
     const answer = await channel.request({
       type: 'acquire',
       token: storeTokenOf(secret),
       keeper: this.#id,
       isHidden: this.#isHidden,
       preempts,
+      first,
     })
     const grant = readGrant(answer)
     if (grant === null) return this.#end(readRefusal(answer) ?? 'no-reply')
-    const bytes = await this.#stream.read(grant)
+    const bytes = await downloadLog(this.#stream, this.#cache, { cached, grant, duration: clock.now() - askedAt })
     if (bytes === null || !this.#isActive) return
+    this.#ports.onLogRead?.(bytes)
     const log = decodeLog(storeKeyOf(secret), bytes)
     if (log === 'newer' || (log === 'unreadable' && !this.#ports.hasKeeper())) return this.release(log)
     this.#store = new EncryptedStore(storeKeyOf(secret), log === 'unreadable' ? null : log, () => this.#handleWrite())
@@ -155,7 +175,7 @@ export class KeeperRun {
     if (await hasNewerJournal(this.#store)) return this.release('newer')
     const member = await serveList(portsOn(this.#store, clock, randomId)(), secret, {
       tab: this.#id,
-      signalingFor: () => (events) => this.#signaling.connect(events, grant.tabs),
+      signalingFor: () => (events) => this.#signaling.connect(events, grant),
       // The stream's window paces the keeper's signals.
       hasUnlimitedSignals: true,
       tuning: ENCRYPTED_TUNING,
@@ -178,6 +198,7 @@ export class KeeperRun {
     if (event.type === 'probe') this.#sendAlive()
     else if (event.type === 'fenced') this.#end('fenced')
     else if (event.type === 'stopping') void this.#handleStop()
+    else if (event.type === 'barrier') this.#signaling.passBarrier()
     else this.#signaling.receive(event)
   }
 
@@ -196,7 +217,9 @@ export class KeeperRun {
   #flush(): void {
     this.#isFlushDue = false
     const record = this.#store?.takeRecord() ?? null
-    if (record !== null) this.#stream.append(record)
+    if (record === null) return
+    void this.#stream.append(record).then((isStored) => isStored && this.#cache.append(record))
+    this.#signaling.handleAppend()
   }
 
   /** The server has a Stop, and deletes the log once it is released (K48). */
@@ -238,6 +261,7 @@ export class KeeperRun {
   #end(end: RunEnd): void {
     if (this.#phase.at === 'ended') return
     this.#stream.close()
+    this.#cache.close()
     this.#ports.channel.holder = null
     this.#stopServing('ended')
     this.#onEnd(end)

@@ -5,25 +5,30 @@
 import type { Clock, Millis } from '../../host/ports.ts'
 import type { StoreChannel } from '../../mesh/types.ts'
 import { isRecord, readRefusal, type KeepFailure } from '../../signaling.ts'
-import { PART_BYTES, readPart, WINDOW_BYTES, windowCost, type HolderRequest, type LogGrant } from './protocol.ts'
+import { PART_BYTES, payloadBytes, readPart, WINDOW_BYTES, windowCost, type HolderRequest } from './protocol.ts'
 import type { OutgoingRecord } from './store.ts'
 
 type Reply = Record<string, unknown> | null
 
-const WINDOW_MIN = PART_BYTES + 4 * 1024
+/** Three seconds at 32 kbit/s. A ping must be answered within five. */
+export const WINDOW_MIN = 12 * 1024
 /**
  * The window holds what the network carries in this time. Pings wait behind it, so a full window on a slow network
  * would end the socket in every run.
  */
 const WINDOW_TIME: Millis = 2_000
+const PARTS_PER_WINDOW = 4
+/** About the size of a request without its payload. */
+const ENVELOPE_BYTES = 128
 
 export class LogStream {
   readonly #channel: Pick<StoreChannel, 'request'>
   readonly #clock: Pick<Clock, 'now'>
   readonly #onFailure: (failure: KeepFailure) => void
-  readonly #queue: { readonly request: HolderRequest; readonly resolve: (reply: Reply) => void }[] = []
+  readonly #queue: { request: HolderRequest; readonly resolve: (reply: Reply) => void }[] = []
   readonly #drainWaiters: (() => void)[] = []
-  #inFlight = 0
+  /** The unanswered requests: their bytes on the network, and their `windowCost`, which the server limits. */
+  readonly #inFlight = { bytes: 0, cost: 0 }
   #window = WINDOW_MIN
   #isClosed = false
 
@@ -42,6 +47,15 @@ export class LogStream {
     return this.#queue.length
   }
 
+  /** The size of a part of the log that suits the network. */
+  get partBytes(): number {
+    return Math.min(Math.floor(this.#window / PARTS_PER_WINDOW), PART_BYTES)
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed
+  }
+
   /** Resolves to the answer, or to null if the stream has ended. */
   send(request: HolderRequest): Promise<Reply> {
     if (this.#isClosed) return Promise.resolve(null)
@@ -51,26 +65,22 @@ export class LogStream {
     })
   }
 
-  append({ bytes, isCheckpoint }: OutgoingRecord): void {
-    for (let at = 0; at < bytes.length; at += PART_BYTES) {
-      const more = at + PART_BYTES < bytes.length
-      void this.send({ type: 'append', bytes: bytes.slice(at, at + PART_BYTES), more, isCheckpoint })
-    }
+  /** Sends a record in parts. Resolves to whether the server has stored it. */
+  async append({ bytes, isCheckpoint }: OutgoingRecord): Promise<boolean> {
+    return (await this.send({ type: 'append', bytes, more: false, isCheckpoint })) !== null
   }
 
-  /** Downloads the rest of the log. Null if the stream has ended. */
-  async read({ size, bytes }: LogGrant): Promise<Uint8Array | null> {
-    const log = new Uint8Array(size)
-    log.set(bytes)
-    const readAt = async (offset: number): Promise<void> => {
-      const part = readPart((await this.send({ type: 'read', offset }))?.['bytes'])
-      if (part?.length === Math.min(PART_BYTES, size - offset)) log.set(part, offset)
-      else this.#fail('malformed')
-    }
-    const reads: Promise<void>[] = []
-    for (let offset = PART_BYTES; offset < size; offset += PART_BYTES) reads.push(readAt(offset))
-    await Promise.all(reads)
-    return this.#isClosed ? null : log
+  /** Resolves to the `expected` number of bytes, or to null if the stream has ended. */
+  async read(request: HolderRequest & { type: 'read' }, expected: number): Promise<Uint8Array | null> {
+    const part = readPart((await this.send(request))?.['bytes'])
+    if (part?.length === expected) return part
+    this.fail('malformed')
+    return null
+  }
+
+  /** Sizes the window for a network that has carried these bytes in this time (K44b). */
+  measured(bytes: number, duration: Millis): void {
+    this.#window = Math.min(Math.max((bytes * WINDOW_TIME) / Math.max(duration, 1), WINDOW_MIN), WINDOW_BYTES)
   }
 
   /** Resolves once there is no backlog. */
@@ -85,32 +95,53 @@ export class LogStream {
     this.#flush()
   }
 
-  #flush(): void {
-    while (this.#queue.length > 0 && this.#inFlight + windowCost(this.#queue[0]!.request) <= this.#window) {
-      const { request, resolve } = this.#queue.shift()!
-      void this.#request(request).then(resolve)
-    }
-    if (this.#queue.length === 0) for (const resolve of this.#drainWaiters.splice(0)) resolve()
-  }
-
-  async #request(request: HolderRequest): Promise<Reply> {
-    this.#inFlight += windowCost(request)
-    const [sentAt, carried] = [this.#clock.now(), this.#inFlight]
-    const answer = await this.#channel.request(request)
-    this.#inFlight -= windowCost(request)
-    // Each burst is measured anew, because a fast download says nothing about the uplink.
-    const isIdle = this.#inFlight === 0 && this.backlog === 0
-    const capacity = isIdle ? 0 : (carried * WINDOW_TIME) / (this.#clock.now() - sentAt)
-    this.#window = Math.min(Math.max(capacity, WINDOW_MIN), WINDOW_BYTES)
-    const reply = isRecord(answer) && answer['ok'] === true ? answer : null
-    if (reply === null) this.#fail(readRefusal(answer) ?? 'no-reply')
-    else this.#flush()
-    return reply
-  }
-
-  #fail(failure: KeepFailure): void {
+  fail(failure: KeepFailure): void {
     if (this.#isClosed) return
     this.close()
     this.#onFailure(failure)
   }
+
+  #flush(): void {
+    for (let next = this.#queue[0]; next !== undefined; next = this.#queue[0]) {
+      const [request, rest] = split(next.request, this.partBytes)
+      if (!this.#fits(request)) return
+      const reply = this.#request(request)
+      if (rest !== null) next.request = rest
+      else void reply.then(this.#queue.shift()!.resolve)
+    }
+    for (const resolve of this.#drainWaiters.splice(0)) resolve()
+  }
+
+  /** A request that is larger than the window is sent alone. */
+  #fits(request: HolderRequest): boolean {
+    const { bytes, cost } = this.#inFlight
+    return bytes === 0 || (bytes + networkBytes(request) <= this.#window && cost + windowCost(request) <= WINDOW_BYTES)
+  }
+
+  async #request(request: HolderRequest): Promise<Reply> {
+    const inFlight = this.#inFlight
+    inFlight.bytes += networkBytes(request)
+    inFlight.cost += windowCost(request)
+    const [sentAt, carried] = [this.#clock.now(), inFlight.bytes]
+    const answer = await this.#channel.request(request)
+    inFlight.bytes -= networkBytes(request)
+    inFlight.cost -= windowCost(request)
+    // Each burst is measured anew, because a fast download says nothing about the uplink.
+    const isIdle = inFlight.bytes === 0 && this.backlog === 0
+    this.measured(isIdle ? 0 : carried, this.#clock.now() - sentAt)
+    const reply = isRecord(answer) && answer['ok'] === true ? answer : null
+    if (reply === null) this.fail(readRefusal(answer) ?? 'no-reply')
+    else this.#flush()
+    return reply
+  }
+}
+
+const networkBytes = (request: HolderRequest): number => ENVELOPE_BYTES + payloadBytes(request)
+
+/** The first part of an append, and the rest. Other requests stay whole. */
+function split(request: HolderRequest, partBytes: number): readonly [first: HolderRequest, rest: HolderRequest | null] {
+  if (request.type !== 'append') return [request, null]
+  const more = request.bytes.length > partBytes
+  const first = { ...request, bytes: request.bytes.slice(0, partBytes), more }
+  return [first, more ? { ...request, bytes: request.bytes.subarray(partBytes) } : null]
 }

@@ -37,6 +37,20 @@ export type DecisionRequest =
   /** Stops a readable list, too. For `repeats` and `isFinal` see `KeepRequest`. */
   | { readonly type: 'stop'; readonly token: string; readonly repeats?: number; readonly isFinal?: true }
 
+/** The beginning of a log, as a tab has cached it. */
+export interface LogPrefix {
+  readonly size: number
+  /** Its `checksum`, in base64url. */
+  readonly sum: string
+}
+
+/** What a grant should contain (K44a, K44b). Without it, that is the first `PART_BYTES` of the log. */
+export interface FirstPartRequest {
+  readonly cached: LogPrefix
+  /** The most bytes. */
+  readonly length: number
+}
+
 /** Asks for the log, and seats the keeper in the room under this id. The answer is a `LogGrant`. */
 export interface AcquireRequest {
   readonly type: 'acquire'
@@ -46,6 +60,7 @@ export interface AcquireRequest {
   readonly isHidden?: boolean
   /** Displaces a live holder too, because this tab's user has pressed Stop (K48). */
   readonly preempts?: boolean
+  readonly first?: FirstPartRequest
 }
 
 /** Answers a probe, or reports a change of visibility. It bypasses the window and the order. */
@@ -59,7 +74,12 @@ export interface LogGrant {
   readonly tabs: readonly TabId[]
   /** The length of the log in bytes. */
   readonly size: number
-  /** Its first `PART_BYTES`. */
+  /**
+   * The size of the cached prefix if the log begins with it, and otherwise 0. A server of 0.5.0 omits it, and knows
+   * neither `first`, `length` nor `barrier`.
+   */
+  readonly offset?: number
+  /** The log's bytes from `offset` on, as many as were asked for. */
   readonly bytes: Uint8Array
 }
 
@@ -73,10 +93,12 @@ export interface AppendRequest {
 
 /** The server carries these out in order, each after the earlier appends are durable (K43). */
 export type HolderRequest =
-  /** The answer has `bytes`: `PART_BYTES` of the log from this offset, or the rest. */
-  | { readonly type: 'read'; readonly offset: number }
+  /** The answer has `bytes`: `length` or `PART_BYTES` of the log from this offset, or the rest. */
+  | { readonly type: 'read'; readonly offset: number; readonly length?: number }
   | AppendRequest
   | ({ readonly type: 'signal' } & SignalRequest)
+  /** The server sends the event `barrier` at the moment when it would forward a signal. */
+  | { readonly type: 'barrier' }
   | { readonly type: 'release' }
 
 export type StoreRequest = DecisionRequest | AcquireRequest | HolderRequest | AliveRequest
@@ -88,6 +110,7 @@ export type RoomEvent =
 /** `stopping`: a user has pressed Stop, so the keeper should hand over and release the log (K48). */
 export type HolderEvent =
   | RoomEvent
+  | { readonly type: 'barrier' }
   | { readonly type: 'probe' }
   | { readonly type: 'fenced' }
   | { readonly type: 'stopping' }
@@ -97,13 +120,17 @@ export type StoreEvent = HolderEvent & { readonly keeper: TabId }
 
 /** The bytes that a request or its answer occupies. The constant bounds the number of small requests. */
 export function windowCost(request: HolderRequest): number {
-  return 512 + ('bytes' in request ? request.bytes.length : request.type === 'read' ? PART_BYTES : 0)
+  return 512 + payloadBytes(request)
+}
+
+export function payloadBytes(request: HolderRequest): number {
+  return 'bytes' in request ? request.bytes.length : request.type === 'read' ? (request.length ?? PART_BYTES) : 0
 }
 
 /** Null if the value is not a valid request. */
 export function readStoreRequest(value: unknown): StoreRequest | null {
   if (!isRecord(value)) return null
-  const { type, token, keeper, offset, more, isCheckpoint } = value
+  const { type, token, keeper, offset, length, more, isCheckpoint } = value
   const isHidden = value['isHidden'] === true
   switch (type) {
     case 'keep':
@@ -112,12 +139,13 @@ export function readStoreRequest(value: unknown): StoreRequest | null {
       return readStop(value)
     case 'acquire':
       return isId(token) && isTab(keeper)
-        ? { type, token, keeper, isHidden, preempts: value['preempts'] === true }
+        ? { type, token, keeper, isHidden, preempts: value['preempts'] === true, ...readFirst(value['first']) }
         : null
     case 'alive':
       return { type, isHidden }
     case 'read':
-      return isLogOffset(offset) ? { type, offset } : null
+      if (!isLogOffset(offset)) return null
+      return length === undefined ? { type, offset } : isPartLength(length) ? { type, offset, length } : null
     case 'append': {
       const bytes = readPart(value['bytes'])
       if (bytes === null || bytes.length === 0) return null
@@ -128,8 +156,17 @@ export function readStoreRequest(value: unknown): StoreRequest | null {
       return signal === null || signal === 'too-large' ? null : { type, ...signal }
     }
     default:
-      return type === 'release' ? { type } : null
+      return type === 'barrier' || type === 'release' ? { type } : null
   }
+}
+
+/** An invalid value counts as none. */
+function readFirst(value: unknown): Pick<AcquireRequest, 'first'> {
+  if (!isRecord(value) || !isRecord(value['cached'])) return {}
+  const [{ length }, { size, sum }] = [value, value['cached']]
+  return isPartLength(length) && isLogOffset(size) && typeof sum === 'string'
+    ? { first: { cached: { size, sum }, length } }
+    : {}
 }
 
 function readKeep({ token, markerId, replaces, ...rest }: Record<string, unknown>): DecisionRequest | null {
@@ -150,17 +187,19 @@ function readStop({ token, repeats, isFinal }: Record<string, unknown>): Decisio
 
 export function readGrant(value: unknown): LogGrant | null {
   if (!isRecord(value) || value['ok'] !== true) return null
-  const { tabs, size } = value
+  const { tabs, size, offset } = value
   const bytes = readPart(value['bytes'])
   if (!Array.isArray(tabs) || tabs.length > 2 * LIMITS.roomTabs || !tabs.every(isTab)) return null
-  return isLogOffset(size) && bytes?.length === Math.min(size, PART_BYTES) ? { tabs, size, bytes } : null
+  if (!isLogOffset(size) || bytes === null) return null
+  if (offset === undefined) return bytes.length === Math.min(size, PART_BYTES) ? { tabs, size, bytes } : null
+  return isLogOffset(offset) && offset + bytes.length <= size ? { tabs, size, offset, bytes } : null
 }
 
 export function readStoreEvent(value: unknown): StoreEvent | null {
   if (!isRecord(value)) return null
   const { type, keeper, tab } = value
   if (!isTab(keeper)) return null
-  if (type === 'probe' || type === 'fenced' || type === 'stopping') return { type, keeper }
+  if (type === 'barrier' || type === 'probe' || type === 'fenced' || type === 'stopping') return { type, keeper }
   if (type === 'joined' || type === 'left') return isTab(tab) ? { type, keeper, tab } : null
   const signal = type === 'signal' ? readSignal(value) : null
   return signal && { type: 'signal', keeper, ...signal }
@@ -170,6 +209,8 @@ export function readPart(value: unknown): Uint8Array | null {
   const bytes = readBytes(value)
   return bytes !== null && bytes.length <= PART_BYTES ? bytes : null
 }
+
+const isPartLength = (value: unknown): value is number => isLogOffset(value) && value > 0 && value <= PART_BYTES
 
 const isLogOffset = (value: unknown): value is number =>
   Number.isInteger(value) && Number(value) >= 0 && Number(value) <= LOG_BYTES_MAX

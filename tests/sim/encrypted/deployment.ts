@@ -19,6 +19,7 @@ import { CheckedBrowsers } from '../checkers/checked-browsers.ts'
 import { MeshNetwork } from '../mesh/network.ts'
 import { profileOf } from '../recovery/run.ts'
 import { AgreementChecker } from './agreement-checker.ts'
+import { SimLogCaches } from './log-caches.ts'
 import { KEYS, PRIVATE, SECRET, STORE_KEY, SUCCESSOR } from './secret.ts'
 import { SimServer, type AppendStage, type ServerDisk } from './server.ts'
 import { SimSocket, type Route } from './socket.ts'
@@ -39,6 +40,7 @@ export class EncryptedDeployment extends CheckedBrowsers {
     () => this.profile.network,
     () => {},
   )
+  readonly logCaches: SimLogCaches = new SimLogCaches(this.simulation)
   /** A second server with a copy of the log. */
   fork: SimServer | null = null
   roundTrip: Millis = 100

@@ -42,6 +42,7 @@ export async function runEncryptedSeed({
   const mix = MIXES[seed % MIXES.length]!
   deployment.roundTrip = prng.pick([10, 40, 100, 200])
   deployment.server.writeTime = prng.pick([1, 5, 30])
+  deployment.server.isOld = seed % 7 === 0
   try {
     if (typeof mix === 'string') await new LoneVisits(users).run(mix === 'lone with damage')
     else await visitTogether(users, mix)

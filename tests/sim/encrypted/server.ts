@@ -5,7 +5,6 @@ import type { StoreClient, VirtualPeerSlot } from '../../../server/signaling/vir
 import type { Millis, TabId } from '../../../shared/host/ports.ts'
 import { decideOn, type KeepDecision } from '../../../shared/keeper/decision.ts'
 import {
-  PART_BYTES,
   readStoreRequest,
   type AppendRequest,
   type DecisionRequest,
@@ -46,6 +45,8 @@ export class SimServer {
   writeTime: Millis = 2
   /** The next write reports a failure, although it may be stored. */
   nextWrite: 'lost' | 'stored' | null = null
+  /** Behaves like a server of 0.5.0, which knows no cache, no length of a part and no barrier. */
+  isOld = false
   /** How many times the log was opened for a holder. */
   grants = 0
   readonly #owner: ServerOwner
@@ -91,8 +92,10 @@ export class SimServer {
   }
 
   async request(socket: ServerSocket, value: object): Promise<Answer<object>> {
-    const request = readStoreRequest(value)
-    if (request === null) throw new Error('a tab sent a malformed request')
+    const request = readStoreRequest(this.isOld ? { ...value, first: undefined, length: undefined } : value)
+    if (request === null || (this.isOld && request.type === 'barrier')) {
+      throw new Error('a tab sent a malformed request')
+    }
     if (request.type === 'keep' || request.type === 'stop') {
       const answer = this.#deciding.then(() => this.#decide(request))
       this.#deciding = answer
@@ -199,8 +202,8 @@ export class SimServer {
       if (failure === 'stored') throw new Error('the sync failed')
       return null
     }
-    const read = (offset: number): Promise<Uint8Array> =>
-      this.#sleep(1).then(() => log.slice(offset, offset + PART_BYTES))
+    const read = (offset: number, length: number): Promise<Uint8Array> =>
+      this.#sleep(1).then(() => log.slice(offset, offset + length))
     return { size: log.length, read, append, close() {} }
   }
 

@@ -4,6 +4,7 @@ import type { Millis, TabId } from '../../../shared/host/ports.ts'
 import type { SignalingEvents, StoreChannel } from '../../../shared/mesh/types.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 import type { Simulation } from '../../../shared/sim/simulation.ts'
+import { joined } from '../../keeper/memory-log.ts'
 import { containsPlaintext } from './secret.ts'
 import type { AppendStage, ServerSocket, SimServer } from './server.ts'
 
@@ -14,6 +15,8 @@ export interface Route {
   /** In bytes per millisecond. At 0, messages wait. */
   up: number
   down: number
+  /** If set, counts the bytes that are sent in each direction. */
+  traffic?: { up: number; down: number }
 }
 
 interface SocketOwner {
@@ -36,7 +39,11 @@ const RECONNECT_AFTER: Millis = 300
 const ENVELOPE_BYTES = 120
 
 export class SimSocket {
-  readonly store: StoreChannel = { request: (request) => this.#request(request), holder: null }
+  readonly store: StoreChannel = {
+    request: (request) => this.#request(request),
+    deliver: (from, bytes) => this.#events.signal(from, bytes),
+    holder: null,
+  }
   readonly #owner: SocketOwner
   readonly #page: SimPage
   readonly #route: Route
@@ -44,6 +51,8 @@ export class SimSocket {
   readonly #unanswered = new Set<(answer: unknown) => void>()
   /** Set while the page considers itself connected. */
   #connection: Connection | null = null
+  /** The server's log when it last granted it to this socket. */
+  #granted: readonly Uint8Array[] = []
   #isClosed = false
 
   constructor(owner: SocketOwner, page: SimPage, route: Route, events: SignalingEvents) {
@@ -71,6 +80,12 @@ export class SimSocket {
     this.#connection?.socket.close()
   }
 
+  /** Checks the bytes from which a run of the keeper starts. */
+  checkLog(bytes: Uint8Array): void {
+    if (Buffer.compare(bytes, joined(this.#granted)) === 0) return
+    this.#owner.simulation.fail("a run starts from the server's log", `${this.#page.name} has other bytes`)
+  }
+
   async #request(request: object): Promise<unknown> {
     if (this.#connection === null) return null
     const isAppend = 'isCheckpoint' in request
@@ -78,13 +93,15 @@ export class SimSocket {
     return new Promise((resolve) => {
       this.#unanswered.add(resolve)
       this.#send(request, ({ server, socket, down }) => {
-        void server.request(socket, request).then((answer) =>
+        void server.request(socket, request).then((answer) => {
+          const { records } = server.disk
           this.#receive(down, answer, () => {
+            if ('size' in answer) this.#granted = records
             if (isAppend) this.#owner.reached('acknowledged')
             this.#unanswered.delete(resolve)
             resolve(answer)
-          }),
-        )
+          })
+        })
       })
     })
   }
@@ -189,6 +206,7 @@ class Pipe {
 
   send(message: object, arrive: () => void): void {
     const size = ENVELOPE_BYTES + ('bytes' in message && message.bytes instanceof Uint8Array ? message.bytes.length : 0)
+    if (this.#route.traffic !== undefined) this.#route.traffic[this.#direction] += size
     const dueAt = this.#simulation.now + this.#route.roundTrip / 2
     if (this.#queue.push({ dueAt, size, arrive }) === 1) this.#transmit()
   }

@@ -11,6 +11,7 @@ import { membersOf } from '../../../shared/raft/quorum.ts'
 import { readRefusal, type KeepFailure, type KeepRequest, type KeepStatus } from '../../../shared/signaling.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 import type { Simulation } from '../../../shared/sim/simulation.ts'
+import type { SimLogCaches } from './log-caches.ts'
 import { PRIVATE, SECRET } from './secret.ts'
 import type { SimSocket } from './socket.ts'
 
@@ -19,6 +20,7 @@ export const isKeeperNode = (node: NodeId): boolean => node.length >= 32
 
 interface TabOwner {
   readonly simulation: Simulation
+  readonly logCaches: SimLogCaches
   isLossAccepted: boolean
   questions: number
 }
@@ -65,6 +67,8 @@ export class EncryptedTab {
       isVisible,
       name: PRIVATE,
       hasKeeper: () => this.keeperNodes.length > 0,
+      cache: page.options.locks === null ? undefined : owner.logCaches.of(page),
+      onLogRead: (bytes) => socket.checkLog(bytes),
       changed() {},
     })
     const server = {
