@@ -16,8 +16,10 @@ export function stepDownIfUnanswered(turn: StepContext): void {
   const { node, moment } = turn
   const { role } = node
   if (role.name !== 'leader' || moment.now < role.deadline) return
-  // A leader that is in every majority never steps down: no other node could be elected.
-  const deadline = (isInEveryMajority(node) ? moment.now : answeredUntil(node, moment.now)) + checkQuorumTime(node)
+  // A leader that is in every majority stays, because no other node could be elected, and removes the silent voter.
+  // Before its first commit it cannot do that, and would only keep its user from forcing a new cluster.
+  const stays = isInEveryMajority(node) && node.log.termAt(node.commitIndex) === node.currentTerm
+  const deadline = (stays ? moment.now : answeredUntil(node, moment.now)) + checkQuorumTime(node)
   if (deadline > moment.now) {
     node.role = { ...role, deadline, graced: false }
   } else if (!role.graced && moment.now - role.deadline > LATE_MS) {

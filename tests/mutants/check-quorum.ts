@@ -12,11 +12,7 @@ export const CHECK_QUORUM: readonly Mutant[] = [
   mutant(
     'in a cluster of two, a leader without answers steps down',
     'ours',
-    checkQuorum(
-      'isInEveryMajority(node) ? moment.now',
-      'isInEveryMajority(node) && moment.now < 0 ? moment.now',
-      'stepDownIfUnanswered',
-    ),
+    checkQuorum('stays ? moment.now', 'stays && moment.now < 0 ? moment.now', 'stepDownIfUnanswered'),
   ),
   mutant(
     'a leader counts on the newest configuration alone, though an older one may be in force',

@@ -90,6 +90,14 @@ describe('thesis 6.2 check-quorum', () => {
     expect(cluster.applied('B')).toEqual(['x'])
   })
 
+  test('E19b: with two voters, a leader without replies steps down if it has not committed in its term', () => {
+    const cluster = Cluster.of('A', 'B').timeout('A')
+    while (role(cluster, 'A') !== 'leader') cluster.deliver()
+    cluster.drop()
+    beat(cluster, 3 * checkQuorum)
+    expect(role(cluster, 'A')).toBe('follower')
+  })
+
   test('E19: a leader without replies steps down while a change from three voters to two is uncommitted', () => {
     const cluster = withLeader().settle()
     cluster.change('A', ['A', 'B']).drop()
