@@ -19,6 +19,8 @@ export interface RememberedStop {
   readonly nodes: readonly NodeId[]
   /** True for as long, even if the tab knew none. */
   readonly isPending?: boolean
+  /** The user accepted a loss of edits, and the server has not carried the Stop out yet. */
+  readonly isConfirmed?: boolean
 }
 
 export interface KeepOptions {
@@ -107,7 +109,7 @@ export class KeepRequests {
    */
   async stop(nodes: readonly NodeId[], { isConfirmed = false } = {}): Promise<StopFailure | null> {
     const { server, holder } = this.#ports
-    if (isConfirmed || keepsList(server.keepStatus) === false) return this.#stop(nodes)
+    if (isConfirmed || keepsList(server.keepStatus) === false) return this.#stop(nodes, isConfirmed)
     if (server.keepStatus.store?.keeps === true) return holder.afterHandover(() => this.#stop(nodes))
     return (await this.#catchUp()) ? this.#stop(nodes) : 'not-current'
   }
@@ -132,11 +134,11 @@ export class KeepRequests {
     this.#consent.close()
   }
 
-  async #stop(nodes: readonly NodeId[]): Promise<KeepFailure | null> {
+  async #stop(nodes: readonly NodeId[], isConfirmed = false): Promise<KeepFailure | null> {
     const { server, stop } = this.#ports
     const least = (server.keepStatus.decidedAt ?? 0) + 1
     // Remember the Stop first, because the page may close before the reply.
-    stop.value = { at: least, nodes, isPending: true }
+    stop.value = { at: least, nodes, isPending: true, ...(isConfirmed && { isConfirmed }) }
     this.#replaced = []
     this.#rememberLost([])
     const refusal = await this.#send({ on: false })
@@ -154,10 +156,10 @@ export class KeepRequests {
    * An encrypted list may have agreed on edits since the Stop, so its keeper hands over first. If it cannot, the list
    * stays kept until the next page tries again. A readable copy is erased at once.
    */
-  async #repeat({ at }: RememberedStop): Promise<void> {
+  async #repeat({ at, isConfirmed }: RememberedStop): Promise<void> {
     const { server, holder } = this.#ports
     const send = (): Promise<KeepFailure | null> => this.#send({ on: false, repeats: at })
-    if (server.keepStatus.store?.keeps !== true) await send()
+    if (server.keepStatus.store?.keeps !== true || isConfirmed === true) await send()
     else if (!this.#isRepeating) {
       this.#isRepeating = true
       this.#isRepeating = (await holder.afterHandover(send)) === 'not-current'

@@ -436,6 +436,15 @@ describe('autopilot membership decisions', () => {
   test('A1: does nothing for a sole voter with no tabs connected', () => {
     expect(ask({ voters: ['A'], ...alone })).toBe('nothing')
   })
+  test('A8: a full cluster removes a disconnected learner to admit a tab', () => {
+    const node = situation({ voters: ['A'], learners: ['L'] })
+    const tabs = ['A', 'B'].map((id) => ({ main: member(id), hosted: [id], since: 0, late: false }))
+    const context = { now: NOW + 5_000, tabs, farewells: new Map(), votersMax: 1, level: 1 }
+    expect([2, 3].map((membersMax) => autopilot(node, { ...context, membersMax }))).toMatchObject([
+      { configuration: { learners: [member('B')] } },
+      { configuration: { learners: [member('L'), member('B')] } },
+    ])
+  })
   test('A2: admits no tab when the cluster is at its member limit', () => {
     const node = situation({ voters: ['A'] })
     const tabs = ['A', 'B'].map((id) => ({ main: member(id), hosted: [id], since: 0, late: false }))

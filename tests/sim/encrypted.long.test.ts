@@ -68,6 +68,9 @@ test('K48: a keeper that is stopped while it starts hands over, so that no clust
 })
 
 test.each([
+  ['the keeper leaves before the leader has committed in its term', 1_095],
+  ['the keeper and the tab that presses Stop are in different clusters', 1_076],
+  ['Stop is pressed while the socket is down, and the log is damaged', 1_107],
   ['a stopping keeper hands its vote to its own closing tab', 20_093],
   ['Keep is pressed while a stopped keeper still seems connected', 20_128],
   ['the page closes right after Keep', 30_638],

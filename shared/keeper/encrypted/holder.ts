@@ -86,7 +86,8 @@ export class LogHolder {
       isSafe = await run.handOver()
     }
     const isStopped = this.#ports.server.keepStatus.store?.keeps === false
-    const failure = isSafe || isStopped ? await stop() : 'not-current'
+    const isUnreachable = this.#run === null && this.#last?.end === 'no-reply'
+    const failure = isSafe || isStopped ? await stop() : isUnreachable ? 'no-reply' : 'not-current'
     run?.release()
     return failure
   }

@@ -52,8 +52,8 @@ export const ENCRYPTED_TUNING = { votesAlone: true, snapshotAfter: 32 * 1024, se
 
 /** How long a stopped keeper waits for its first peer link. Without one, it would think that no tab needs its vote. */
 const LINK_WITHIN: Millis = 2_000
-/** Time to elect a leader or force a new cluster, and for this tab to follow. */
-const READY_WITHIN: Millis = 8_000
+/** Time for the keeper and this tab to meet in a cluster that has a leader, even if one must switch (G5a). */
+const READY_WITHIN: Millis = 15_000
 const POLL_EVERY: Millis = 50
 
 type Phase =
@@ -133,6 +133,8 @@ export class KeeperRun {
     const isReady = ({ host, isReconciled }: ListClient): boolean =>
       isReconciled &&
       hasKnownLeader(host.main) &&
+      // Otherwise the keeper may not know yet that it has a vote.
+      host.main?.log.termAt(host.main.commitIndex) === host.main?.currentTerm &&
       host.routes.peers.some(({ tab, hello }) => tab === this.#ports.tab && hello.cluster === host.cluster)
     return (await this.#until(isReady, READY_WITHIN)) && this.#leave()
   }

@@ -16,8 +16,6 @@ const OFFLINE_FOR: Millis = 20_000
 
 export class LoneVisits {
   readonly #users: Users
-  /** The phones that have merged their logs under a keeper, and have not been online since. */
-  readonly #merged = new Set<SimMachine>()
   #phones: readonly SimMachine[] = []
 
   constructor(users: Users) {
@@ -32,9 +30,8 @@ export class LoneVisits {
     for (let k = 0; k < VISITS; k++) {
       if (mayDamage && prng.chance(0.4)) await this.#damage()
       const phone = prng.pick(this.#phones)
-      const kind = prng.pick(['phone', 'phone', 'phone', 'guest', 'guest', 'once', 'offline', 'stop'])
-      if (kind === 'offline' && this.#merged.has(phone)) await this.#offlineVisit(phone)
-      else if (kind === 'stop') await this.#stopAndKeep(phone)
+      const kind = prng.pick(['phone', 'phone', 'phone', 'guest', 'guest', 'once', 'stop'])
+      if (kind === 'stop' && deployment.server.keeps) await this.#stopAndKeep(phone)
       else await this.#visit(kind === 'guest' || kind === 'once' ? deployment.newMachine(kind === 'guest') : phone)
     }
     for (const tab of deployment.loaded) tab.crash()
@@ -53,7 +50,7 @@ export class LoneVisits {
     await users.wait(prng.pick([500, 12_000]))
     first!.keep()
     await users.expect('the server keeps the list', () => deployment.server.keeps)
-    await this.#leave(first!, prng.between(0, 15 * deployment.roundTrip))
+    await this.#leave(first!, prng.pick([prng.between(0, 15 * deployment.roundTrip), 5_000]))
   }
 
   /** More guests than a cluster has places, each too briefly for A8. */
@@ -65,7 +62,7 @@ export class LoneVisits {
     const guest = users.deployment.newMachine(true)
     for (let k = 0; k < LIMITS.membersMax; k++) {
       const tab = await users.open(guest)
-      await users.agree([tab])
+      await users.agree([tab], undefined, 'any number of guests can edit')
       tab.close()
       await users.wait(1_000)
     }
@@ -77,13 +74,14 @@ export class LoneVisits {
     const isOwed = this.#canContinue(machine)
     const tab = await this.#open(machine)
     if (isOwed) await users.agree([tab])
-    const stay = prng.pick([0, 200, 3_000])
-    await users.wait(stay)
-    if (isOwed && stay >= 3_000 && tab.client.isReconciled && isKeeperOnlyVoter(tab)) {
-      await users.wait(2_000)
-      if (!machine.isGuest && deployment.server.keeps) this.#merged.add(machine)
-    }
+    await users.wait(prng.pick([0, 200, 3_000]))
+    const isMerged = (): boolean => tab.client.isReconciled && isKeeperOnlyVoter(tab) && deployment.server.keeps
+    // Only a phone that has been in several clusters could return to one.
+    const goesOffline = isOwed && !machine.isGuest && deployment.clusters > 1 && prng.chance(0.5)
+    const hasMerged =
+      goesOffline && (await users.wait(5_000, isMerged)) && !(await users.wait(2_000, () => !isMerged()))
     await this.#leave(tab, 0)
+    if (hasMerged) await this.#offlineVisit(machine)
   }
 
   /** Only the keeper votes, so a phone without a network must not lead. */
@@ -106,11 +104,15 @@ export class LoneVisits {
     const tab = await this.#open(phone)
     await users.expect('the server answers', () => tab.client.status.signaling === 'up')
     await users.wait(prng.between(0, 1_000))
-    this.#merged.clear()
     const { questions } = deployment
     const isWhole = deployment.storageFaults === 0
-    tab.stop()
-    await users.expect('the server stops keeping the list', () => !tab.isRequesting && !deployment.server.keeps, 60_000)
+    // The user presses again if the page reports a failure.
+    for (let presses = 0; presses < 3 && deployment.server.keeps; presses++) {
+      tab.stop()
+      await users.expect('Stop is answered', () => !tab.isRequesting, 60_000)
+      await users.wait(deployment.server.keeps ? 3_000 : 0)
+    }
+    await users.expect('the server stops keeping the list', () => !deployment.server.keeps, 0)
     await users.expect('Stop asks only if it cannot hand over', () => !isWhole || deployment.questions === questions, 0)
     await users.agree([tab])
     tab.keep()
@@ -138,7 +140,6 @@ export class LoneVisits {
   /** Wakes the device's suspended page, or opens a new one. */
   async #open(machine: SimMachine): Promise<EncryptedTab> {
     const { deployment, prng } = this.#users
-    this.#merged.delete(machine)
     const asleep = deployment.loaded.find(({ page }) => page.machine === machine.index)
     if (asleep !== undefined && prng.chance(0.7)) {
       asleep.thaw()

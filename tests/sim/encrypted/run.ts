@@ -8,7 +8,7 @@ import { EncryptedDeployment } from './deployment.ts'
 import { DECISIONS, heal, HOLDER_FAULTS, STORAGE_FAULTS, type Fault } from './faults.ts'
 import { LoneVisits } from './lone-visits.ts'
 import { replaceLink } from './replace-link.ts'
-import { Users, Violated } from './users.ts'
+import { isKeeperOnlyVoter, Users, Violated } from './users.ts'
 
 export interface EncryptedResult extends QuorumLossResult {
   readonly grants: number
@@ -47,7 +47,8 @@ export async function runEncryptedSeed({
     if (typeof mix === 'string') await new LoneVisits(users).run(mix === 'lone with damage')
     else await visitTogether(users, mix)
     await users.finish()
-    if (deployment.server.keeps && prng.chance(0.3)) await replaceLink(users)
+    const isKept = deployment.server.keeper !== null && deployment.loaded.every(isKeeperOnlyVoter)
+    if (isKept && prng.chance(0.3)) await replaceLink(users)
   } catch (error) {
     if (!(error instanceof Violated)) throw error
   }

@@ -35,6 +35,7 @@ export class EncryptedTab {
   readonly #updateLink: () => void
   #isUpdateDue = false
   #requesting = 0
+  #keeperLine = ''
 
   constructor(
     page: SimPage,
@@ -107,6 +108,7 @@ export class EncryptedTab {
       this.#requests.update()
       this.holder.update()
       this.#updateLink()
+      if (this.#owner.simulation.isTracing) this.#traceKeeper()
     })
   }
 
@@ -163,6 +165,16 @@ export class EncryptedTab {
       this.page.deliver(() => this.client.suspended())
     }
     if (this.page.seat.isHidden === true) this.#setHidden(false)
+  }
+
+  #traceKeeper(): void {
+    const client = this.holder.member?.client
+    if (client === undefined) return
+    const { id, role, term, lastIndex, commitIndex, voters, peers } = client.status
+    const cluster = client.host.cluster?.slice(0, 10)
+    const line = `runs keeper ${id} in ${cluster}: ${role} t${term} log ${lastIndex} commit ${commitIndex} {${voters.join()}}, ${peers.length} peers`
+    if (line !== this.#keeperLine) this.#owner.simulation.trace(this.page.name, line)
+    this.#keeperLine = line
   }
 
   #setHidden(isHidden: boolean): void {

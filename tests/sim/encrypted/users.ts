@@ -96,9 +96,13 @@ export class Users {
   }
 
   /** Each tab adds an item. Resolves to the time until all are agreed. */
-  async agree(tabs: readonly EncryptedTab[], within = AGREED_WITHIN): Promise<Millis> {
+  async agree(
+    tabs: readonly EncryptedTab[],
+    within = AGREED_WITHIN,
+    invariant = 'edits are agreed without a press',
+  ): Promise<Millis> {
     const { simulation } = this.deployment
-    const [start, invariant] = [simulation.now, 'edits are agreed without a press']
+    const start = simulation.now
     await this.expect(invariant, () => tabs.every(({ client }) => client.host.main !== null), within)
     for (const tab of tabs) this.add(tab)
     await this.expect(invariant, () => tabs.every(({ client }) => client.proposals.count === 0), within)
