@@ -77,16 +77,16 @@ export class LogMarks {
 
   /**
    * The next mark to append, each at most once per term: marks of earlier leaders were either applied or lost. Only the
-   * main node appends marks, because only its log is applied. `neededLevel`: the level that a command is waiting for,
+   * main node appends checksums, because only its log is applied. `neededLevel`: the level that a command is waiting for,
    * or 0.
    */
   due(node: RaftNode, isMain: boolean, replica: HostedReplica<unknown>, neededLevel = 0): Input | null {
     const { role, currentTerm } = node
     // A node whose state machine has stopped still stores and votes, but it must not lead.
     if (replica.stop !== null) return node.abstains ? null : { type: 'abstain' }
-    if (!isMain || role.name !== 'leader' || role.transfer !== null) return null
+    if (role.name !== 'leader' || role.transfer !== null) return null
     if (currentTerm !== this.#term) [this.#term, this.#checksumAt, this.#level] = [currentTerm, 0, 0]
-    const mark = this.#checksum(replica) ?? this.#raiseLevel(node, replica, neededLevel)
+    const mark = (isMain ? this.#checksum(replica) : null) ?? this.#raiseLevel(node, replica, neededLevel)
     return mark && { type: 'mark', mark }
   }
 

@@ -67,6 +67,10 @@ test('K48: a keeper that is stopped while it starts hands over, so that no clust
   expect(await sim.stopDuringRead()).toBe(1)
 })
 
+test("C12: a union gets its level although the leader is not its tab's main node", async () => {
+  expect((await sim.runEncryptedSeed({ seed: 50_087 })).violation).toBeNull()
+})
+
 test.each([
   ['the keeper leaves before the leader has committed in its term', 1_095],
   ['the keeper and the tab that presses Stop are in different clusters', 1_076],
