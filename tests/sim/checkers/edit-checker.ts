@@ -90,11 +90,19 @@ export class EditChecker extends HistoryChecker {
       if (!hasSeen(final, id)) return `${what} was agreed and never arrived`
       if (author === undefined || holds(final, edit) || this.#isReplaced(final, edit)) continue
       if (isStillTakenBy(author, final, edit)) continue
+      if (this.#isRepeatedDelete(edit)) continue
       if (![...(this.#shown.get(author) ?? [])].some((conflict) => isAbout(conflict, edit))) {
         return `${what} was agreed and is gone, and no page of ${author} showed a conflict`
       }
     }
     return null
+  }
+
+  /** A delete of a deleted item changes nothing, so the list reports a conflict only to the first one's author. */
+  #isRepeatedDelete({ command, item, after }: Edit): boolean {
+    const earlier = this.#of(item).filter(({ id, isAgreed }) => isAgreed && after.has(id))
+    const types = new Set(earlier.map((other) => other.command.type))
+    return command.type === 'delete' && types.has('delete') && !types.has('restore')
   }
 
   #order(edit: Edit, replica: ListReplica): void {

@@ -50,6 +50,8 @@ export class EncryptedDeployment extends CheckedBrowsers {
   isLossAccepted = false
   /** How many times a page has asked that. */
   questions = 0
+  /** A guest stores nothing, so the consent of its Stop ends with its page (K12a). */
+  hasGuestStopped = false
   readonly #tabs = new WeakMap<SimPage, EncryptedTab>()
   readonly #routes = new Map<number, Route>()
   readonly #namesKeeper = new Map<number, boolean>()

@@ -23,6 +23,7 @@ interface TabOwner {
   readonly logCaches: SimLogCaches
   isLossAccepted: boolean
   questions: number
+  hasGuestStopped: boolean
 }
 
 export class EncryptedTab {
@@ -127,6 +128,7 @@ export class EncryptedTab {
   stop(): void {
     this.#owner.simulation.trace(this.page.name, 'presses Stop')
     this.#requesting++
+    this.#owner.hasGuestStopped ||= this.page.home.isGuest === true
     void this.#stop().then(() => this.#requesting--)
   }
 

@@ -143,7 +143,7 @@ export class Users {
       deployment.reloadAsked()
       if (deployment.loaded.some(({ client }) => hasKnownLeader(client.host.main))) lastLeaderAt = simulation.now
       if (simulation.now - lastLeaderAt >= LEADERLESS) {
-        if (deployment.storageFaults === 0) await this.#fail('a leader without a press')
+        if (deployment.storageFaults === 0 && !deployment.hasGuestStopped) await this.#fail('a leader without a press')
         this.#press()
         lastLeaderAt = simulation.now
       }
