@@ -94,8 +94,9 @@ function keeperNotices(
   const chosen = (encrypt ?? proposesEncryption(onServer, privacy)) ? 'encrypted' : 'readable'
   const keep = canEncrypt ? chosen : isEncrypted ? 'ask' : 'readable'
   // The notices about waiting are delayed, which gives the keeper of another server at this address time to connect.
-  if (is === 'lost' && notices.some(isAboutWaiting))
+  if (is === 'lost' && notices.some(isAboutWaiting)) {
     return [{ is: 'keeper-lost', problem, keep, hasChoice: canEncrypt, isLinkKnown }]
+  }
   return problem === null ? [] : [{ is: 'keeper-refused', problem }]
 }
 

@@ -126,8 +126,9 @@ export class LogLock {
   ): Promise<LogGrant | SignalingRefusal> {
     // Phones suspend a hidden page without notice, so a visible tab does not wait for its answer.
     const skipsProbe = preempts === true || (this.#isHolderHidden && isHidden !== true)
-    if (this.#hold !== null && this.#hold.client !== client && !skipsProbe && (await this.#probe(this.#hold)))
+    if (this.#hold !== null && this.#hold.client !== client && !skipsProbe && (await this.#probe(this.#hold))) {
       return 'held'
+    }
     this.#hold?.fence()
     await this.#previousClosed
     const log = await this.#ports.openLog(client)

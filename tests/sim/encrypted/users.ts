@@ -124,8 +124,9 @@ export class Users {
   async finish(): Promise<void> {
     const { deployment } = this
     deployment.simulation.trace('run', 'everybody opens the list')
-    for (const machine of deployment.browsers)
+    for (const machine of deployment.browsers) {
       if (machine.pages.length === 0 && !machine.isGuest) await this.open(machine)
+    }
     await this.#merge()
     for (const tab of deployment.loaded) this.add(tab)
     if (deployment.clusters > 1 || deployment.storageFaults > 0) await this.wait(SHOWN_WITHIN)
