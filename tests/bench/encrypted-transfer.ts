@@ -20,34 +20,48 @@ interface Visit {
   readonly agreedMs: number
 }
 
+interface ListVisits {
+  readonly kind: KeeperKind
+  readonly url: string
+  readonly first: Visit
+  readonly at64: Visit[]
+  readonly at32: Visit[]
+}
+
 export async function encryptedTransfer(options: Options): Promise<Figures> {
   const testbed = new Testbed(options)
   try {
     await testbed.start()
-    return { ...(await takeTurns(testbed, 'readable')), ...(await takeTurns(testbed, 'encrypted')) }
+    return await takeTurns(testbed)
   } finally {
     await testbed.close()
   }
 }
 
-async function takeTurns(testbed: Testbed, kind: KeeperKind): Promise<Figures> {
+/** Alternates between the kinds of keeper, so that a change in the machine's load affects both. */
+async function takeTurns(testbed: Testbed): Promise<Figures> {
   const [creator, other] = testbed.browsers
-  const url = await testbed.withRoundTrip(0, () => closedList(testbed, kind))
-  const first = await visit(testbed, other, url, Infinity)
-  // A browser caches the rest of the page in the background, which must not share the slow network.
-  for (const browser of [creator, other]) await visit(testbed, browser, url, Infinity)
-  const rounds = await testbed.sample(async () => ({
-    at64: await visit(testbed, creator, url, 64),
-    at32: await visit(testbed, other, url, 32),
-  }))
-  const median = (speed: 'at64' | 'at32', figure: keyof Visit): number => p50(rounds.map((one) => one[speed][figure]))
+  const lists: ListVisits[] = []
+  for (const kind of ['readable', 'encrypted'] as const) {
+    const url = await testbed.withRoundTrip(0, () => closedList(testbed, kind))
+    lists.push({ kind, url, first: await visit(testbed, other, url, Infinity), at64: [], at32: [] })
+  }
+  await testbed.sample(async () => {
+    for (const { url, at64 } of lists) at64.push(await visit(testbed, creator, url, 64))
+    for (const { url, at32 } of lists) at32.push(await visit(testbed, other, url, 32))
+  })
+  return Object.assign({}, ...lists.map(figuresOf))
+}
+
+function figuresOf({ kind, first, at64, at32 }: ListVisits): Figures {
+  const median = (visits: readonly Visit[], figure: keyof Visit): number => p50(visits.map((one) => one[figure]))
   return {
     [`transfer_${kind}_first_down_kb`]: round(first.down, 1),
     [`transfer_${kind}_first_up_kb`]: round(first.up, 1),
-    [`transfer_${kind}_return_down_kb`]: round(median('at64', 'down'), 1),
-    [`transfer_${kind}_return_up_kb`]: round(median('at64', 'up'), 1),
-    [`transfer_${kind}_64_agreed_ms`]: round(median('at64', 'agreedMs'), 0),
-    [`transfer_${kind}_32_agreed_ms`]: round(median('at32', 'agreedMs'), 0),
+    [`transfer_${kind}_return_down_kb`]: round(median(at64, 'down'), 1),
+    [`transfer_${kind}_return_up_kb`]: round(median(at64, 'up'), 1),
+    [`transfer_${kind}_64_agreed_ms`]: round(median(at64, 'agreedMs'), 0),
+    [`transfer_${kind}_32_agreed_ms`]: round(median(at32, 'agreedMs'), 0),
   }
 }
 
@@ -78,6 +92,5 @@ async function visit({ network }: Testbed, browser: BrowserContext, url: string,
   await pause(SETTLE_MS)
   network.bandwidth = Infinity
   await page.close()
-  await pause(SETTLE_MS)
   return { up: bytes.up / 1_024, down: bytes.down / 1_024, agreedMs: steps['agreed']! }
 }
