@@ -241,13 +241,14 @@ export function rememberedStop(room: string, memory: KeeperMemory): { value: Rem
     get value() {
       try {
         const stored = localStorage.getItem(readableKey) ?? localStorage.getItem(tokenKey)
-        const { at, nodes, isPending, isConfirmed } = JSON.parse(stored ?? '{}') as Record<string, unknown>
+        const { at, nodes, isPending, isConfirmed, isUnsent } = JSON.parse(stored ?? '{}') as Record<string, unknown>
         return isDecisionNumber(at) && Array.isArray(nodes)
           ? {
               at,
               nodes: nodes.map(String),
               ...(isPending === true && { isPending }),
               ...(isConfirmed === true && { isConfirmed }),
+              ...(isUnsent === true && { isUnsent }),
             }
           : unstored
       } catch {

@@ -21,6 +21,8 @@ export interface RememberedStop {
   readonly isPending?: boolean
   /** The user accepted a loss of edits, and the server has not carried the Stop out yet. */
   readonly isConfirmed?: boolean
+  /** The tab has yet to make sure that the tabs have every agreed edit (K13a). */
+  readonly isUnsent?: boolean
 }
 
 export interface KeepOptions {
@@ -61,13 +63,17 @@ export class KeepRequests {
   readonly #consent: StandingConsent
   #status: KeepStatus | null = null
   #inFlight = 0
-  /** True while a repeated Stop waits for the handover, and after that has failed. */
-  #isRepeating = false
+  /** A repeated Stop could not be made safe, and is left to the next page. */
+  #hasGivenUp = false
+  /** False if an unsent Stop is that of another open tab, which this one must not disturb. */
+  #ownsUnsent: boolean
+  #isClosed = false
   /** `lostKeepers`, once the server has carried that Keep out. */
   #replaced: readonly NodeId[] = []
 
   constructor(ports: KeepRequestsPorts) {
     this.#ports = ports
+    this.#ownsUnsent = ports.stop.value?.isUnsent === true
     this.#consent = new StandingConsent(ports.clock, ports.client, () => {
       if (this.#replaced.length > 0) return this.#afterKeep()
       return this.#isStopPending ? this.#afterStop() : 'done'
@@ -108,10 +114,14 @@ export class KeepRequests {
    * user accepts that edits which only the server has are lost.
    */
   async stop(nodes: readonly NodeId[], { isConfirmed = false } = {}): Promise<StopFailure | null> {
-    const { server, holder } = this.#ports
+    const { server, stop } = this.#ports
     if (isConfirmed || keepsList(server.keepStatus) === false) return this.#stop(nodes, isConfirmed)
-    if (server.keepStatus.store?.keeps === true) return holder.afterHandover(() => this.#stop(nodes))
-    return (await this.#catchUp()) ? this.#stop(nodes) : 'not-current'
+    // If the page closes meanwhile, the next one finishes the Stop.
+    stop.value = { at: (server.keepStatus.decidedAt ?? 0) + 1, nodes, isPending: true, isUnsent: true }
+    this.#ownsUnsent = true
+    const failure = await this.#whenSafe(() => this.#stop(nodes))
+    if (failure === 'not-current' && !this.#isClosed) stop.value = null
+    return failure
   }
 
   /** Call whenever the server's keep status may have changed. */
@@ -125,12 +135,13 @@ export class KeepRequests {
     // An older server does not number its decisions, so its Keep cannot be compared with the remembered Stop.
     if (remembered !== null && keepsList(status) === true && status.decidedAt !== undefined) {
       if (status.decidedAt > remembered.at) stop.value = null
-      else void this.#repeat(remembered)
+      else if (remembered.isUnsent !== true || this.#ownsUnsent) void this.#repeat(remembered)
     }
     this.#consent.check()
   }
 
   close(): void {
+    this.#isClosed = true
     this.#consent.close()
   }
 
@@ -152,19 +163,29 @@ export class KeepRequests {
     return refusal
   }
 
-  /**
-   * An encrypted list may have agreed on edits since the Stop, so its keeper hands over first. If it cannot, the list
-   * stays kept until the next page tries again. A readable copy is erased at once.
-   */
-  async #repeat({ at, isConfirmed }: RememberedStop): Promise<void> {
-    const { server, holder } = this.#ports
-    const send = (): Promise<KeepFailure | null> => this.#send({ on: false, repeats: at })
-    if (server.keepStatus.store?.keeps !== true || isConfirmed === true) await send()
-    else if (!this.#isRepeating) {
-      this.#isRepeating = true
-      this.#isRepeating = (await holder.afterHandover(send)) === 'not-current'
+  /** An encrypted list may have agreed on edits since the Stop. A readable copy that was restored is erased at once. */
+  async #repeat({ at, nodes, isPending = false, isConfirmed, isUnsent }: RememberedStop): Promise<void> {
+    const { server, stop } = this.#ports
+    const send = async (): Promise<KeepFailure | null> => {
+      const refusal = await this.#send({ on: false, repeats: at })
+      if (refusal === null && (isConfirmed ?? isUnsent) === true) stop.value = { at, nodes, isPending }
+      return refusal
     }
+    if (isConfirmed === true || (server.keepStatus.store?.keeps !== true && isUnsent !== true)) await send()
+    else if (!this.#hasGivenUp) this.#hasGivenUp = (await this.#whenSafe(send)) === 'not-current'
     this.#consent.check()
+  }
+
+  /** Calls `send` once the tabs have every agreed edit (K13a). */
+  async #whenSafe(send: () => Promise<KeepFailure | null>): Promise<StopFailure | null> {
+    const { server, holder } = this.#ports
+    this.#inFlight++
+    try {
+      if (server.keepStatus.store?.keeps === true) return await holder.afterHandover(send)
+      return (await this.#catchUp()) ? await send() : 'not-current'
+    } finally {
+      this.#inFlight--
+    }
   }
 
   /** Resolves to true if this tab has every agreed edit, and it or a connected tab can store them. */

@@ -89,6 +89,26 @@ test.each(['cannot make a linearizable read', 'is a lone guest'])(
   },
 )
 
+test.each([true, false])(
+  'K13: the next page finishes an unsent Stop only after a linearizable read (%s)',
+  async (reads) => {
+    const first = tabWith(['K'], KEPT)
+    first.client.read = () => new Promise(() => {})
+    void first.requests.stop(['K'])
+    first.requests.close()
+    const next = tabWith(['K'], {}, first.stop.value)
+    if (!reads) next.client.read = first.client.read
+    next.server.keepStatus = KEPT
+    next.requests.update()
+    await new Promise(setImmediate)
+    await next.clock.pass(60_000)
+    expect([first.server.sent, next.server.sent]).toEqual([
+      [],
+      reads ? [{ secret: 'secret', on: false, repeats: 101 }] : [],
+    ])
+  },
+)
+
 test('K13: a remembered Stop is not repeated to an encrypted keeper that cannot hand over', async () => {
   const { clock, server } = tabWith(['A'], { decidedAt: 100, store: { keeps: true } }, { at: 500, nodes: [] })
   await clock.pass(60_000)
