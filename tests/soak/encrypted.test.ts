@@ -56,7 +56,7 @@ test(
         samples.push({ ...alone, ...Object.fromEntries(stayed), ...peaks(logs), keeperKb: sizeKb(folder) })
         process.stdout.write(`round ${round}: ${JSON.stringify(samples.at(-1))}\n`)
       }
-      expectNoGrowth(samples)
+      expectNoGrowth(withoutSpikes(samples))
     }),
 )
 
@@ -65,6 +65,18 @@ async function fillAndKeep(tab: Tab): Promise<void> {
   await tab.add('Tent')
   for (let deleted = 0; deleted < LIMITS.tombstones; deleted += 100) await tab.page.evaluate(edit, 100)
   await enableKeeper(tab, 'encrypted')
+}
+
+/** The median of each three samples. A database that is being compacted has its old and its new files for a moment. */
+function withoutSpikes(samples: readonly Sample[]): readonly Sample[] {
+  return samples.slice(2).map((sample, k) => {
+    const median = (what: string): number =>
+      samples
+        .slice(k, k + 3)
+        .map((one) => one[what]!)
+        .toSorted((a, b) => a - b)[1]!
+    return Object.fromEntries(Object.keys(sample).map((what) => [what, median(what)]))
+  })
 }
 
 const asGuest = (link: string): string => Object.assign(new URL(link), { hostname: GUEST_HOST }).href
@@ -79,6 +91,8 @@ async function visit(
   await untilAgreed(scenario, visitor, 'Tent')
   const tabs = beside === undefined ? [visitor] : [visitor, beside]
   await Promise.all(tabs.map(({ page }) => page.evaluate(edit, ITEMS)))
+  // A session retains the results of its last burst until it expires (C14), so the visit ends with single edits.
+  await visitor.page.evaluate(edit, 1)
   expect(await scenario.agree(tabs)).toEqual(['Tent'])
   const sample = isMeasured ? await measure(visitor) : {}
   await visitor.close()
