@@ -29,7 +29,7 @@ interface ClusterTab {
 interface KeeperControlOptions {
   readonly server: { readonly keepStatus: KeepStatus }
   readonly client: { readonly status: Pick<Status, 'peers' | 'majority' | 'signaling'> }
-  readonly requests: Pick<KeepRequests, 'keep' | 'stop' | 'isRecovering'>
+  readonly requests: Pick<KeepRequests, 'keep' | 'stop' | 'isRecovering' | 'needsConfirmation' | 'cancelStop'>
   readonly memory: KeeperMemory
   readonly log: { readonly state: LogState | null }
   readonly changed: () => void
@@ -105,7 +105,7 @@ export class KeeperControl {
     return {
       ...copy,
       ...(server.keepStatus.store !== undefined && { canEncrypt: true }),
-      ...(this.#needsConfirmation && { needsConfirmation: true }),
+      ...((this.#needsConfirmation || this.#options.requests.needsConfirmation) && { needsConfirmation: true }),
     }
   }
 
@@ -184,6 +184,7 @@ export class KeeperControl {
 
   /** The user does not want the Stop that was `not-current` after all. */
   cancelStop(): void {
+    this.#options.requests.cancelStop()
     this.#needsConfirmation = false
     this.#options.changed()
   }
@@ -241,13 +242,12 @@ export function rememberedStop(room: string, memory: KeeperMemory): { value: Rem
     get value() {
       try {
         const stored = localStorage.getItem(readableKey) ?? localStorage.getItem(tokenKey)
-        const { at, nodes, isPending, isConfirmed, isUnsent } = JSON.parse(stored ?? '{}') as Record<string, unknown>
+        const { at, nodes, isPending, isUnsent } = JSON.parse(stored ?? '{}') as Record<string, unknown>
         return isDecisionNumber(at) && Array.isArray(nodes)
           ? {
               at,
               nodes: nodes.map(String),
               ...(isPending === true && { isPending }),
-              ...(isConfirmed === true && { isConfirmed }),
               ...(isUnsent === true && { isUnsent }),
             }
           : unstored

@@ -100,7 +100,7 @@ export class ServerLink {
     const lostKeepers = new SharedValue<readonly string[]>(`flotilla:lost-keepers:${this.#room}`, (nodes) =>
       Array.isArray(nodes) ? nodes.map(String) : [],
     )
-    const requests = new KeepRequests({ clock, client, server, holder: keeper, secret, stop, lostKeepers })
+    const requests = new KeepRequests({ clock, client, server, holder: keeper, secret, stop, lostKeepers, changed })
     const control = new KeeperControl({ server, client, requests, memory, log: keeper, changed })
     this.#connection = { mesh, client, requests, control, keeper }
     const handleStatus = (): void => {

@@ -19,9 +19,7 @@ export interface RememberedStop {
   readonly nodes: readonly NodeId[]
   /** True for as long, even if the tab knew none. */
   readonly isPending?: boolean
-  /** The user accepted a loss of edits, and the server has not carried the Stop out yet. */
-  readonly isConfirmed?: boolean
-  /** The tab has yet to make sure that the tabs have every agreed edit (K13a). */
+  /** The server has not carried the Stop out yet, as far as this browser knows (K13c). */
   readonly isUnsent?: boolean
 }
 
@@ -49,6 +47,8 @@ interface KeepRequestsPorts {
   }
   /** See `LogHolder.afterHandover`. */
   readonly holder: { afterHandover(stop: () => Promise<KeepFailure | null>): Promise<StopFailure | null> }
+  /** Called when `needsConfirmation` may have changed. */
+  readonly changed?: () => void
   readonly secret: string
   /** Persisted across page loads, and shared by the tabs of a browser. */
   readonly stop: { value: RememberedStop | null }
@@ -63,7 +63,7 @@ export class KeepRequests {
   readonly #consent: StandingConsent
   #status: KeepStatus | null = null
   #inFlight = 0
-  /** A repeated Stop could not be made safe, and is left to the next page. */
+  /** A repeated Stop could not be made safe. */
   #hasGivenUp = false
   /** False if an unsent Stop is that of another open tab, which this one must not disturb. */
   #ownsUnsent: boolean
@@ -83,6 +83,17 @@ export class KeepRequests {
   /** True while this tab may still force a new cluster because of a Keep or Stop. */
   get isRecovering(): boolean {
     return this.#replaced.length > 0 || this.#isStopPending
+  }
+
+  /** True if a remembered Stop could not be repeated safely. The user must confirm it with `stop`, or cancel it. */
+  get needsConfirmation(): boolean {
+    const { server, stop } = this.#ports
+    return this.#hasGivenUp && stop.value !== null && keepsList(server.keepStatus) === true
+  }
+
+  cancelStop(): void {
+    if (this.needsConfirmation) this.#ports.stop.value = null
+    this.#hasGivenUp = false
   }
 
   /** Asks the server to keep the list. `missing`: the nodes of keepers that are not connected. */
@@ -115,10 +126,8 @@ export class KeepRequests {
    */
   async stop(nodes: readonly NodeId[], { isConfirmed = false } = {}): Promise<StopFailure | null> {
     const { server, stop } = this.#ports
-    if (isConfirmed || keepsList(server.keepStatus) === false) return this.#stop(nodes, isConfirmed)
-    // If the page closes meanwhile, the next one finishes the Stop.
-    stop.value = { at: (server.keepStatus.decidedAt ?? 0) + 1, nodes, isPending: true, isUnsent: true }
-    this.#ownsUnsent = true
+    if (isConfirmed || keepsList(server.keepStatus) === false) return this.#stop(nodes)
+    this.#rememberUnsent(nodes)
     const failure = await this.#whenSafe(() => this.#stop(nodes))
     if (failure === 'not-current' && !this.#isClosed) stop.value = null
     return failure
@@ -145,11 +154,9 @@ export class KeepRequests {
     this.#consent.close()
   }
 
-  async #stop(nodes: readonly NodeId[], isConfirmed = false): Promise<KeepFailure | null> {
+  async #stop(nodes: readonly NodeId[]): Promise<KeepFailure | null> {
     const { server, stop } = this.#ports
-    const least = (server.keepStatus.decidedAt ?? 0) + 1
-    // Remember the Stop first, because the page may close before the reply.
-    stop.value = { at: least, nodes, isPending: true, ...(isConfirmed && { isConfirmed }) }
+    const least = this.#rememberUnsent(nodes)
     this.#replaced = []
     this.#rememberLost([])
     const refusal = await this.#send({ on: false })
@@ -163,17 +170,20 @@ export class KeepRequests {
     return refusal
   }
 
-  /** An encrypted list may have agreed on edits since the Stop. A readable copy that was restored is erased at once. */
-  async #repeat({ at, nodes, isPending = false, isConfirmed, isUnsent }: RememberedStop): Promise<void> {
-    const { server, stop } = this.#ports
+  /** The list may have agreed on edits since the press. Only a readable copy that was restored is erased at once. */
+  async #repeat({ at, nodes, isPending = false, isUnsent }: RememberedStop): Promise<void> {
+    const { server, stop, changed } = this.#ports
     const send = async (): Promise<KeepFailure | null> => {
+      // The user may have cancelled it in another tab.
+      if (stop.value?.at !== at) return null
       const refusal = await this.#send({ on: false, repeats: at })
-      if (refusal === null && (isConfirmed ?? isUnsent) === true) stop.value = { at, nodes, isPending }
+      if (refusal === null && isUnsent === true) stop.value = { at, nodes, isPending }
       return refusal
     }
-    if (isConfirmed === true || (server.keepStatus.store?.keeps !== true && isUnsent !== true)) await send()
+    if (server.keepStatus.store?.keeps !== true && isUnsent !== true) await send()
     else if (!this.#hasGivenUp) this.#hasGivenUp = (await this.#whenSafe(send)) === 'not-current'
     this.#consent.check()
+    changed?.()
   }
 
   /** Calls `send` once the tabs have every agreed edit (K13a). */
@@ -211,6 +221,16 @@ export class KeepRequests {
     const refusal = await server.keep({ ...request, secret }, isEncrypted)
     this.#inFlight--
     return refusal
+  }
+
+  /** If the page closes before the reply, the next one finishes the Stop. Returns a lower bound for its number. */
+  #rememberUnsent(nodes: readonly NodeId[]): number {
+    const { server, stop } = this.#ports
+    const at = (server.keepStatus.decidedAt ?? 0) + 1
+    stop.value = { at, nodes, isPending: true, isUnsent: true }
+    this.#ownsUnsent = true
+    this.#hasGivenUp = false
+    return at
   }
 
   #rememberLost(nodes: readonly NodeId[]): void {

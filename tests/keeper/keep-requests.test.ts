@@ -109,10 +109,23 @@ test.each([true, false])(
   },
 )
 
-test('K13: a remembered Stop is not repeated to an encrypted keeper that cannot hand over', async () => {
-  const { clock, server } = tabWith(['A'], { decidedAt: 100, store: { keeps: true } }, { at: 500, nodes: [] })
+test('K13: if an encrypted keeper cannot hand over, the page asks before it repeats a Stop, and can cancel it', async () => {
+  const { server, stop, requests } = tabWith(['A'], { decidedAt: 100, store: { keeps: true } }, { at: 500, nodes: [] })
+  await new Promise(setImmediate)
+  expect([server.sent, requests.needsConfirmation]).toEqual([[], true])
+  requests.cancelStop()
+  expect([stop.value, requests.needsConfirmation]).toEqual([null, false])
+})
+
+test('K13: a confirmed Stop that never arrived is not repeated blindly, because edits may have been agreed since', async () => {
+  const { clock, client, server, requests } = tabWith(['K'], KEPT)
+  client.read = () => new Promise(() => {})
+  server.refusal = 'no-reply'
+  await requests.stop(['K'], { isConfirmed: true })
+  server.keepStatus = { ...KEPT }
+  requests.update()
   await clock.pass(60_000)
-  expect(server.sent).toEqual([])
+  expect([server.sent.length, requests.needsConfirmation]).toEqual([1, true])
 })
 
 test('K12: a Stop that the server refused is not remembered, and no new cluster is forced', async () => {
@@ -135,6 +148,7 @@ test.each([
   server.refusal = null
   server.keepStatus = status
   requests.update()
+  await new Promise(setImmediate)
   await clock.pass(60_000)
   expect([client.forced, server.sent.slice(1)]).toEqual([1, repeated])
 })

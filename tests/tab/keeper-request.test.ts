@@ -22,7 +22,7 @@ function pageWith(keepStatus: KeepStatus) {
       return server.refusal
     })
   const stop = vi.fn<(nodes: readonly string[]) => Promise<StopFailure | null>>(request(false))
-  const requests = { keep: request(true), stop, isRecovering: false }
+  const requests = { keep: request(true), stop, isRecovering: false, needsConfirmation: false, cancelStop() {} }
   const log = { state: null }
   const memory = new KeeperMemory('room')
   const copy = new KeeperControl({ server, client: { status }, requests, memory, log, changed() {} })

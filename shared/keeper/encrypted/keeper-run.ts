@@ -52,8 +52,8 @@ export const ENCRYPTED_TUNING = { votesAlone: true, snapshotAfter: 32 * 1024, se
 
 /** How long a stopped keeper waits for its first peer link. Without one, it would think that no tab needs its vote. */
 const LINK_WITHIN: Millis = 2_000
-/** Time for the keeper and this tab to meet in a cluster that has a leader, even if one must switch (G5a). */
-const READY_WITHIN: Millis = 15_000
+/** Time for the keeper and this tab to meet in a cluster that has a leader, even if one must be forced first (G5a). */
+const READY_WITHIN: Millis = 25_000
 const POLL_EVERY: Millis = 50
 
 type Phase =
