@@ -14,7 +14,7 @@ import type { CommandResult } from '../list/commands.ts'
 import { sessionOf } from '../list/commands.ts'
 import type { UnionPart } from '../list/union.ts'
 import { packCommand } from '../wire/commands.ts'
-import { storeConflicts } from './conflicts.ts'
+import { lostTakes, storeConflicts } from './conflicts.ts'
 import { LIST_PARTS } from './host-parts.ts'
 import { ListReplica, SKIP, type AppliedCommand, type AppliedUnion } from './list-replica.ts'
 import { OwnEdits } from './own-edits.ts'
@@ -104,8 +104,12 @@ async function unionSessions(
     reportWait(node)
     return null
   }
-  if (commands.length === 0) {
-    for (const { use } of retakes) for (const take of use) void supervisor.submit(packCommand(take))
+  if (commands.length === 0 && retakes.length > 0) {
+    const takes = retakes.map((one) => one.use.map((take) => supervisor.submit(packCommand(take))))
+    const results = await Promise.all(takes.map((one) => Promise.all(one)))
+    // If another user took an item meanwhile, the next comparison finds a conflict.
+    const refused = retakes.filter((_, k) => results[k]!.some(({ ok }) => !ok))
+    if (lostTakes(refused, replica.agreed, person.id).length < refused.length) return null
   }
   if (conflicts.length > 0 && isSecondHand && clock.now() - enteredAt < MEMBERS_FIRST_MS) return null
   // Retain these results, so that a later comparison of the same copy sees that the commands were refused.

@@ -67,6 +67,10 @@ test('K48: a keeper that is stopped while it starts hands over, so that no clust
   expect(await sim.stopDuringRead()).toBe(1)
 })
 
+test('G13b: a lost take that is repeated and then refused becomes a conflict', async () => {
+  expect((await sim.runEncryptedSeed({ seed: 80_849 })).violation).toBeNull()
+})
+
 test("C12: a union gets its level although the leader is not its tab's main node", async () => {
   expect((await sim.runEncryptedSeed({ seed: 50_087 })).violation).toBeNull()
 })
