@@ -301,7 +301,10 @@ class Comparison {
   #add(old: Slot): void {
     const { id, heading } = old.item
     // Add with the first text, so that the following edit puts it into the item's history.
-    const text = this.#old.agreed.past?.firstText(id) ?? old.item.text
+    // After an eviction, the oldest known text may be a withheld one.
+    const { past } = this.#old.agreed
+    const mayBeWithheld = this.#old.isWithheld !== undefined && past?.hasAllTexts(old.item) !== true
+    const text = (mayBeWithheld ? null : past?.firstText(id)) ?? old.item.text
     const { clearedBy } = this.#now.agreed
     // A clear in the new state also covers the items that the old state deleted without having seen it.
     const cleared = old.cleared || (old.deleted && clearedBy !== null && this.#diverged.isOnlyIn('now', clearedBy))

@@ -9,7 +9,7 @@ import { ListHistory, type HistoryEvent } from '../list/history.ts'
 import { List } from '../list/list.ts'
 import { changedBy, type NewSlot, type Setters, type Slot } from '../list/order.ts'
 import { allSlots } from '../list/sections.ts'
-import { addedSlot, buildItem } from '../list/item-fields.ts'
+import { addedSlot, buildItem, contentDiffers } from '../list/item-fields.ts'
 import { isSessionOf, personOf } from '../replica/session-name.ts'
 import type { SessionRow } from '../replica/sessions.ts'
 import { isOrphaned, PROPERTIES, sessionQueriesOf } from './orphaned-edits.ts'
@@ -157,12 +157,18 @@ export class OwnEdits {
     )
   }
 
-  /** Null if the first text is needed, and the history may have evicted it. */
-  #asAdded({ item: { id, text, revision } }: Slot, what: keyof Setters): NewSlot | null {
+  /** Null if the history is too incomplete to rule out that the result has another person's value. */
+  #asAdded({ item, deleted }: Slot, what: Exclude<keyof Setters, 'place'>): NewSlot | null {
+    const { id, text, revision } = item
     const { past } = this.old.agreed
-    const isEvicted = past === null || (past.addedAt(id) !== null && !past.isWhole(id))
-    const first = what !== 'text' || revision === 1 ? text : isEvicted ? null : past.firstText(id)
-    return first === null ? null : addedSlot(id, { text: first })
+    if (what === 'text' && revision > 1) {
+      const first = past?.hasAllTexts(item) === true ? past.firstText(id) : null
+      return first === null ? null : addedSlot(id, { text: first })
+    }
+    const added = addedSlot(id, { text })
+    // A withheld command that brought back the initial value may have reverted an evicted one of the user.
+    const isReverted = what === 'presence' ? !deleted : what !== 'text' && !contentDiffers(what, item, added.item)
+    return isReverted && past?.hasEvicted(id) === true ? null : added
   }
 
   #isInList(id: CommandId): boolean {

@@ -78,6 +78,18 @@ export class ListHistory {
     return this.#added.has(item) && !this.#incomplete.has(item)
   }
 
+  hasEvicted(item: ItemId): boolean {
+    return this.#incomplete.has(item)
+  }
+
+  /**
+   * True if `firstText` is the text with which the item was added. An item without a time may be older than the
+   * history, so its edits are counted.
+   */
+  hasAllTexts({ id, revision }: Item): boolean {
+    return this.isWhole(id) || this.of(id).filter(({ was }) => was !== null).length === revision - 1
+  }
+
   add(item: ItemId, at: Minutes | null): void {
     if (at !== null) this.#added.set(item, at)
   }

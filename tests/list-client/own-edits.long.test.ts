@@ -258,6 +258,52 @@ test('G25: a deletion whose tombstone was evicted is withheld too', () => {
   expect([now.texts, question(old, now)]).toEqual([['milk', 'eggs'], ['milk: somebody deleted']])
 })
 
+/** Eve edits an item until the history has lost its first text. Returns its revision. */
+function rewriteUntilEvicted(copy: Copy, id: string): number {
+  const edits = Math.ceil(LIMITS.pastText / LIMITS.itemText) + 2
+  for (let revision = 1; revision <= edits; revision++) {
+    submit(copy, EVE, { type: 'edit', id, revision, text: `spam ${revision}`.padEnd(LIMITS.itemText, '.') })
+  }
+  return edits + 1
+}
+
+test.each([
+  ['without times', {}],
+  ['with times', { at: 1 }],
+])('G25d: the user’s item is withheld whole once another person’s edits %s have evicted its first text', (_, time) => {
+  const { old, now } = fork()
+  submit(old, BEN, { ...add('door code'), ...time })
+  rewriteUntilEvicted(old, commandId(BEN, 1))
+  merge(old, now, BEN)
+  expect(now.texts).toEqual(['milk', 'eggs'])
+  expect(question(old, now)).toEqual([expect.stringMatching(/: ben added, eve edited$/)])
+  merge(old, now)
+  expect(offeredToBen(now)).toMatchObject([{ type: 'add', text: old.texts[0] }])
+})
+
+test('G25d: another person’s text does not enter the history of the user’s item in place of its evicted first text', () => {
+  const { old, now } = fork()
+  const id = commandId(BEN, 1)
+  submit(old, BEN, add('door code'))
+  submit(old, BEN, { type: 'edit', id, revision: rewriteUntilEvicted(old, id), text: 'gate code' })
+  merge(old, now, BEN)
+  expect(now.texts).toEqual(['gate code', 'milk', 'eggs'])
+  expect(now.replica.agreed.past!.of(id).filter(({ was }) => was?.startsWith('spam'))).toEqual([])
+})
+
+test('G25d: an item that the user deleted and another person restored is withheld once the history has evicted both', () => {
+  const { old, now } = fork()
+  const id = commandId(BEN, 1)
+  submit(old, BEN, add('door code'))
+  submit(old, BEN, { type: 'delete', id })
+  submit(old, EVE, { type: 'restore', id })
+  for (let count = 0; count < LIMITS.historyEvents; count++) {
+    submit(old, EVE, { type: 'check', id: MILK, done: count % 2 === 0 })
+  }
+  merge(old, now, BEN)
+  expect([now.texts, question(old, now)]).toEqual([['milk', 'eggs'], ['door code: ben added, eve restored']])
+})
+
 test('G25: an item of a session that has expired in the copy is still asked about after the user’s own edits are merged', () => {
   const { old, now } = fork()
   submit(old, EVE, add('spam'))
