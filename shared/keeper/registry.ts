@@ -5,7 +5,7 @@
 import { randomId } from '../adapters/random-id.ts'
 import type { MachineId, NodeId } from '../host/ports.ts'
 import type { ListRecord, RegistryRecord, Person, Registry } from '../supervisor/ports.ts'
-import { conflictsKey } from '../supervisor/records.ts'
+import { isNodeKey } from '../supervisor/records.ts'
 import { keysOf } from '../wire/keys.ts'
 import { isSecret } from '../wire/share-link.ts'
 import type { KeyChange, KeyValueStore } from './key-value.ts'
@@ -83,7 +83,7 @@ export class KeeperRegistry implements Registry {
       const record = readNodeRecord(room, node, value)
       if (record !== null) return record
       this.#storage.problems.warn('damaged-record', 'the record of a node cannot be read, so its journal decides', room)
-      if (node.startsWith(conflictsKey(''))) return []
+      if (!isNodeKey(node, room)) return []
       // Substitute hints for the damaged record. `lastIndex` is 1 because 0 would claim that the journal is empty.
       return { node, room, lastTerm: 0, lastIndex: 1, incarnation: 0, retired: false }
     })

@@ -16,6 +16,7 @@ export interface RecordsByKind {
   readonly link: LinkFacts
   /** The keys of all records but the link's facts. Each may also name a journal and a node lock. */
   readonly contentKeys: readonly string[]
+  /** The link's facts do not count. */
   readonly hasOnlyNodes: boolean
 }
 
@@ -101,7 +102,8 @@ export function splitRecords(all: readonly RegistryRecord[]): RecordsByKind {
     else conflicts.push({ key, cluster, lastIndex, conflicts: clashes, isMerged: isIn === true, stored })
   }
   const contentKeys = content.map(({ node }) => node)
-  return { nodes, conflicts, heldCopies, link: factsIn(all), contentKeys, hasOnlyNodes: nodes.length === all.length }
+  const hasOnlyNodes = nodes.length === content.length
+  return { nodes, conflicts, heldCopies, link: factsIn(all), contentKeys, hasOnlyNodes }
 }
 
 export async function findNode(registry: Registry, room: string, node: NodeId): Promise<NodeRecord | undefined> {
@@ -110,6 +112,10 @@ export async function findNode(registry: Registry, room: string, node: NodeId): 
 
 /** The key of the record that holds a node's merge conflicts. That record outlives the node's own. */
 export const conflictsKey = (node: NodeId): string => `clashes of ${node}`
+
+/** False for the key of conflicts, and of any build's fact about the link. For a record that cannot be read. */
+export const isNodeKey = (key: string, room: string): boolean =>
+  !key.startsWith(conflictsKey('')) && !key.endsWith(` of ${room}`)
 
 export async function findConflicts(
   registry: Registry,

@@ -3,7 +3,9 @@
  * exist.
  */
 import { expect, test } from 'vitest'
+import { MemoryRegistry } from '../../shared/adapters/memory-storage.ts'
 import { storedList } from '../../shared/list-client/stored-list.ts'
+import { putFact } from '../../shared/supervisor/records.ts'
 import type { Machine } from '../supervisor/machine.ts'
 import { ROOM } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
@@ -22,11 +24,12 @@ function restoreRegistry({ storage }: Machine, isNewestFirst: boolean): void {
 }
 
 test.each([
-  ['first', true],
-  ['last', false],
+  ['first', true, false],
+  ['last', false, false],
+  ['last, and a fact about the link is stored', false, true],
 ])(
   "K1, G1: after the registry is rebuilt, the newest cluster's node is opened when its bucket is listed %s",
-  async (_, isNewestFirst) => {
+  async (_, isNewestFirst, hasFact) => {
     const fixture = await BrowsersFixture.open()
     const laptop = await fixture.tab(fixture.laptop, 'a')
     await fixture.submit(laptop, add('milk'))
@@ -43,6 +46,7 @@ test.each([
     for (const tab of [phone, frozen]) tab.leave()
     fixture.phone.remembered = null
     restoreRegistry(fixture.phone, isNewestFirst)
+    if (hasFact) await putFact(new MemoryRegistry(fixture.phone.storage), ROOM, 'exposed', 'yes')
 
     // The front page can export the list before it is opened.
     const saved = await storedList(fixture.options(fixture.phone, 'e'), ROOM)
