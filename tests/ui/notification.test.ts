@@ -1,0 +1,58 @@
+/** A list's notification on an iPhone, which has it shown by the service worker and refuses to close a young one. */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { ListNotification } from '../../client/ui/browser/notification.ts'
+
+let shown: readonly { readonly body: string; close(): void }[] = []
+
+const registration = {
+  active: null,
+  getNotifications: async () => shown,
+  async showNotification(_: string, { body }: { body: string }) {
+    const at = Date.now()
+    const one = { body, close: () => void (shown = shown.filter((other) => other !== one || Date.now() - at < 30_000)) }
+    shown = [...shown, one]
+  },
+}
+
+beforeEach(() => {
+  shown = []
+  vi.useFakeTimers()
+  vi.stubGlobal('location', { href: 'https://example.com/' })
+  // An arrow function throws when it is used as a constructor, like a phone's `Notification`.
+  vi.stubGlobal(
+    'Notification',
+    Object.assign(() => {}, { permission: 'granted' }),
+  )
+  vi.stubGlobal('navigator', {
+    serviceWorker: { ready: Promise.resolve(registration), getRegistration: async () => registration },
+  })
+})
+
+afterEach(() => {
+  vi.useRealTimers()
+  vi.unstubAllGlobals()
+})
+
+async function bodiesAfter(ms: number): Promise<readonly string[]> {
+  await vi.advanceTimersByTimeAsync(ms)
+  return shown.map(({ body }) => body)
+}
+
+test('of several notifications within 30 s, the first is shown at once and the last replaces it afterwards', async () => {
+  const notification = new ListNotification('list')
+  for (const body of ['1 new', '2 new']) notification.show('Shop', body)
+  expect(await bodiesAfter(10_000)).toEqual(['1 new'])
+  notification.show('Shop', '3 new')
+  expect(await bodiesAfter(19_000)).toEqual(['1 new'])
+  expect(await bodiesAfter(1_000)).toEqual(['3 new'])
+  await bodiesAfter(30_000)
+  notification.show('Shop', '4 new')
+  expect(await bodiesAfter(0)).toEqual(['4 new'])
+})
+
+test('a notification that waits is dropped when the user has seen the list', async () => {
+  const notification = new ListNotification('list')
+  for (const body of ['1 new', '2 new']) notification.show('Shop', body)
+  notification.close()
+  expect(await bodiesAfter(60_000)).not.toContain('2 new')
+})
