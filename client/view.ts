@@ -233,15 +233,15 @@ export type Notice =
    */
   | { readonly is: 'old-changes'; readonly by: readonly (Person | null)[] }
   /**
-   * The node has stopped. `canRefetch`: peers are connected, so `{ do: 'fresh-copy' }` works. `isFixedByReload`: a
-   * reload continues from the stored data.
+   * The node has stopped. `canRefetch`: `{ do: 'fresh-copy' }` is needed, and works because peers are connected.
+   * Otherwise the page offers a reload. `byStorage`: the browser failed a write, as it does after clearing site data.
    */
-  | { readonly is: 'stopped'; readonly canRefetch: boolean; readonly isFixedByReload?: boolean }
+  | { readonly is: 'stopped'; readonly canRefetch: boolean; readonly byStorage?: boolean }
   /**
    * The quota is exhausted. `lacks` is what cannot be stored: new `edits`; the `copy` that peers sent since the page
-   * opened; or the `list`, which cannot be shown at all.
+   * opened; or the `list`, which cannot be shown at all. `isStopped`: freeing space takes effect only after a reload.
    */
-  | { readonly is: 'storage-full'; readonly lacks: 'edits' | 'copy' | 'list' }
+  | { readonly is: 'storage-full'; readonly lacks: 'edits' | 'copy' | 'list'; readonly isStopped?: boolean }
   /**
    * Nothing can be agreed before `missing` of the tabs `whom` are connected. `kept`: the number of own edits that are
    * waiting, or null if nothing is stored.

@@ -746,6 +746,9 @@ export const de: Texts = {
     stopped: 'Dieser Tab hat zur Sicherheit angehalten',
     copyDamaged: 'Seine Kopie der Liste ist beschädigt.',
     freshCopyAvailable: 'Du kannst von den anderen eine neue Kopie laden.',
+    dataDeleted: 'Der Browser hat die Daten dieser Website gelöscht oder das Speichern verweigert.',
+    saveAndReload:
+      'Lade neu, um weiterzumachen. Wenn sonst niemand deine letzten Änderungen hat, speichere vorher eine Kopie.',
     storageFull: 'Dieser Browser hat keinen Speicherplatz mehr',
     storageFullFor: {
       edits:

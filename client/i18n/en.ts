@@ -775,6 +775,8 @@ export const en = {
     stopped: 'This tab stopped to protect your list',
     copyDamaged: 'Its copy of the list is damaged.',
     freshCopyAvailable: 'You can get a fresh copy from the others.',
+    dataDeleted: 'The browser has deleted this site’s data, or refused to save.',
+    saveAndReload: 'Reload to continue. If nobody else has your latest edits, save a copy first.',
     storageFull: 'This browser is out of storage space',
     storageFullFor: {
       edits: 'New edits are kept only while this tab is open. Free up space or save a copy.',

@@ -734,6 +734,8 @@ export const es: Texts = {
     stopped: 'Esta pestaña se ha detenido por seguridad',
     copyDamaged: 'Su copia de la lista está dañada.',
     freshCopyAvailable: 'Puedes obtener una copia nueva de las demás.',
+    dataDeleted: 'El navegador ha borrado los datos de este sitio o se ha negado a guardar.',
+    saveAndReload: 'Vuelve a cargar para continuar. Si nadie más tiene tus últimos cambios, guarda antes una copia.',
     storageFull: 'Este navegador no tiene más espacio',
     storageFullFor: {
       edits:

@@ -750,6 +750,9 @@ export const fr: Texts = {
     stopped: 'Cet onglet s’est arrêté, par sécurité',
     copyDamaged: 'Sa copie de la liste est endommagée.',
     freshCopyAvailable: 'Vous pouvez obtenir une nouvelle copie auprès des autres.',
+    dataDeleted: 'Le navigateur a effacé les données de ce site ou refusé d’enregistrer.',
+    saveAndReload:
+      'Rechargez pour continuer. Si personne d’autre n’a vos dernières modifications, enregistrez d’abord une copie.',
     storageFull: 'Ce navigateur n’a plus d’espace de stockage',
     storageFullFor: {
       edits:

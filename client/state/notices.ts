@@ -78,10 +78,12 @@ function persistentNotices({
     (phase.at === 'stopped' && phase.why.why === 'storage' && phase.why.error.type === 'lost')
   if (isLost) notices.push({ is: 'no-storage' })
   else if (phase.at === 'stopped' && !isFull) {
-    notices.push({ is: 'stopped', canRefetch: canRefetch(client), isFixedByReload: isCloned(phase) })
+    const byStorage = phase.why.why === 'storage'
+    notices.push({ is: 'stopped', canRefetch: !byStorage && !isCloned(phase) && canOthersAgree(client), byStorage })
   }
   if (isWithoutRoom) notices.push({ is: 'storage-full', lacks: hasList ? 'copy' : 'list' })
-  else if (isFull || client.storageError === 'full') notices.push({ is: 'storage-full', lacks: 'edits' })
+  else if (isFull || client.storageError === 'full')
+    notices.push({ is: 'storage-full', lacks: 'edits', isStopped: isFull })
   if (withoutMajoritySince !== null && now - withoutMajoritySince >= NO_MAJORITY_AFTER_MS) {
     notices.push(noMajority(clusterView, status))
   }
@@ -139,12 +141,6 @@ function isCloned(phase: Phase): boolean {
 }
 
 const isGuest = (client: ListClientApi): boolean => !connectedTabsOf(client).own.votes
-
-/** True if this tab can get a new copy of the whole list from the others. */
-function canRefetch(client: ListClientApi): boolean {
-  const { phase } = client
-  return !(phase.at === 'stopped' && phase.why.why === 'storage') && canOthersAgree(client)
-}
 
 /**
  * The https URL of this page, from the server's `secure` meta tag. Null if there is none, or if this is already a

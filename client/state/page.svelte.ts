@@ -208,7 +208,7 @@ export class Page {
     if (isOvertaken()) return list.open.leave()
     if (from !== undefined) list.replacement.inherit(from, 'own')
     this.#list = list
-    this.#recordWriter = new ListRecordWriter(this.#browser, () => list.record())
+    this.#recordWriter = new ListRecordWriter(list.browser, () => list.record())
     this.#renderScheduler.render()
   }
 

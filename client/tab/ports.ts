@@ -37,11 +37,12 @@ export function portsOfBrowser(clock: TabClock, scope = ''): Ports {
 
 /**
  * False on plain http from another host, where there are no Web Locks, and if the user has blocked this site's data, so
- * that all lock and storage requests fail. The tab is then a guest and holds everything in memory.
+ * that all lock and storage requests fail. The tab is then a guest and holds everything in memory. A database that
+ * exists but does not open is noticed later, by `ListState.of`.
  */
 function mayStore(): boolean {
   try {
-    return 'locks' in navigator && sessionStorage !== null
+    return 'locks' in navigator && sessionStorage !== null && indexedDB !== null
   } catch {
     return false
   }

@@ -2,8 +2,10 @@
 import { expect, test, vi } from 'vitest'
 import { noticesOf, storeDismissal, type NoticeInput } from '../../client/state/notices.ts'
 import type { Person, Tab } from '../../client/view.ts'
-import { appearanceOf } from '../../client/ui/list/notices.ts'
+import { appearanceOf, topNotice } from '../../client/ui/list/notices.ts'
 import type { ShownNotice } from '../../client/ui/list/notices.ts'
+import { noticeTexts } from '../../client/ui/messages/notices.ts'
+import type { WhyStopped } from '../../shared/supervisor/options.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { Machine } from '../supervisor/machine.ts'
 
@@ -42,8 +44,34 @@ test('K3: a page that stopped because its profile was cloned offers a reload, wh
   machine.net.refuse('t2', 't1', 'copied')
   await machine.clock.pass(100)
   const [stopped] = noticesOf(inputOf(client))
-  expect(stopped).toEqual({ is: 'stopped', canRefetch: false, isFixedByReload: true })
+  expect(stopped).toEqual({ is: 'stopped', canRefetch: false, byStorage: false })
   expect(appearanceOf(stopped as ShownNotice).acts).toEqual(['save', 'reload'])
+})
+
+async function noticeAfter(why: WhyStopped): Promise<ShownNotice> {
+  const client = await ListClient.open((await Machine.withList()).options('t1'), () => {})
+  client.leave()
+  Object.defineProperty(client, 'phase', { value: { at: 'stopped', why } })
+  return topNotice(noticesOf(inputOf(client)))!
+}
+
+test.each<[string, WhyStopped]>([
+  ['its journal is gone', { why: 'storage', error: { type: 'aborted', why: 'the journal is gone' } }],
+  ['another tab wrote to its journal', { why: 'storage', error: { type: 'collision' } }],
+  ['the quota is exhausted', { why: 'storage', error: { type: 'full' } }],
+  ['the database is unreachable', { why: 'storage', error: { type: 'lost' } }],
+  ['an invariant broke', { why: 'broken', error: new Error('broken') }],
+  ['its checksum differs', { why: 'disagrees', index: 3 }],
+  ['its profile was cloned', { why: 'copied' }],
+])('a lone tab that stopped because %s offers a reload, and says so', async (_, why) => {
+  const notice = await noticeAfter(why)
+  expect(appearanceOf(notice).acts).toEqual(['save', 'reload'])
+  expect(noticeTexts(notice, 0)[1]).toMatch(/reload/i)
+})
+
+test('a tab whose site data was cleared does not call its copy damaged', async () => {
+  const notice = await noticeAfter({ why: 'storage', error: { type: 'aborted', why: 'the journal is gone' } })
+  expect(noticeTexts(notice, 0)[1]).toMatch(/^The browser has deleted/)
 })
 
 test("a list's creator is asked for a name only once another person connects", async () => {

@@ -163,7 +163,7 @@ const iconOf = (missing: readonly Tab[]): NoticeAppearance['icon'] => deviceIcon
 export interface NoticeAppearance {
   readonly tone: 'pending' | 'trouble' | 'plain'
   readonly icon: 'boat' | 'flag' | 'storage' | 'warning' | 'reload' | 'tabs' | 'info' | DeviceIcon
-  /** The primary button comes last, at the outer edge. A phone shows only that one. */
+  /** The primary button comes last, at the outer edge. A phone shows only that one, unless there is trouble. */
   readonly acts: readonly NoticeAction[]
 }
 
@@ -171,7 +171,7 @@ const APPEARANCES: { readonly [is in ShownNotice['is']]: NoticeAppearance } = {
   replaced: { tone: 'pending', icon: 'info', acts: ['options'] },
   'old-changes': { tone: 'pending', icon: 'info', acts: ['look'] },
   'new-link': { tone: 'plain', icon: 'info', acts: ['got-it'] },
-  stopped: { tone: 'trouble', icon: 'warning', acts: ['save'] },
+  stopped: { tone: 'trouble', icon: 'warning', acts: ['save', 'reload'] },
   'no-storage': { tone: 'trouble', icon: 'storage', acts: ['save', 'reload'] },
   'storage-full': { tone: 'trouble', icon: 'storage', acts: ['save'] },
   'too-old': { tone: 'plain', icon: 'reload', acts: ['reload'] },
@@ -206,8 +206,8 @@ const TUTORIAL_ACTIONS: { readonly [step in PracticeGuideStep['step']]: NoticeAp
 
 export function appearanceOf(notice: ShownNotice): NoticeAppearance {
   const appearance = APPEARANCES[notice.is]
-  if (notice.is === 'storage-full' && notice.lacks !== 'edits') {
-    return { ...appearance, acts: notice.lacks === 'copy' ? ['save', 'reload'] : ['reload'] }
+  if (notice.is === 'storage-full' && (notice.lacks !== 'edits' || notice.isStopped === true)) {
+    return { ...appearance, acts: notice.lacks === 'list' ? ['reload'] : ['save', 'reload'] }
   }
   if (notice.is === 'force-cluster' || notice.is === 'newcomer') return { ...appearance, icon: iconOf(notice.missing) }
   if (notice.is === 'back') {
@@ -217,7 +217,6 @@ export function appearanceOf(notice: ShownNotice): NoticeAppearance {
   if (notice.is === 'own-tabs') return { ...appearance, acts: TUTORIAL_ACTIONS[notice.step] }
   if (notice.is === 'guest' && notice.byHttps !== null) return { ...appearance, acts: ['got-it', 'by-https'] }
   if (notice.is === 'no-majority' && notice.byHttps !== undefined) return { ...appearance, acts: ['who', 'by-https'] }
-  if (notice.is === 'stopped' && notice.isFixedByReload === true) return { ...appearance, acts: ['save', 'reload'] }
   return notice.is === 'stopped' && notice.canRefetch ? { ...appearance, acts: ['save', 'fresh-copy'] } : appearance
 }
 

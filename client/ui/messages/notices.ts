@@ -32,11 +32,17 @@ const NOTICES: NoticeFormatters = {
     OLD_CHANGES.title,
     OLD_CHANGES.by(by.every((one) => one !== null) ? listUsers(by) : listNames(by.map(authorName))),
   ],
-  stopped: ({ canRefetch }) => [
+  stopped: ({ canRefetch, byStorage }) => [
     TEXTS.stopped,
-    sentences(TEXTS.copyDamaged, canRefetch ? TEXTS.freshCopyAvailable : ''),
+    sentences(
+      byStorage === true ? TEXTS.dataDeleted : TEXTS.copyDamaged,
+      canRefetch ? TEXTS.freshCopyAvailable : TEXTS.saveAndReload,
+    ),
   ],
-  'storage-full': ({ lacks }) => [TEXTS.storageFull, TEXTS.storageFullFor[lacks]],
+  'storage-full': ({ lacks, isStopped }) => [
+    TEXTS.storageFull,
+    sentences(TEXTS.storageFullFor[lacks], isStopped === true ? TEXTS.saveAndReload : ''),
+  ],
   'too-old': () => TEXTS.tooOld,
   'sign-in': ({ unstored }) => [SIGN_IN.title, whereEditsAre(unstored)],
   moved: ({ to, unstored }) => [MOVED.title(isolate(new URL(to).host)), unstored === true ? '' : TEXTS.kept],
