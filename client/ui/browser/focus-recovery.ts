@@ -11,7 +11,8 @@ interface FocusPosition {
   readonly range: Range
 }
 
-const FOCUSABLE = ':is(a[href], button, input, textarea, [tabindex]):not([tabindex="-1"])'
+/** `data-risky` marks a button that a key meant for the lost element must not press. */
+const FOCUSABLE = ':is(a[href], button, input, textarea, [tabindex]):not([tabindex="-1"], [data-risky])'
 const TEXT_FIELD = 'textarea, input:not([type=checkbox], [type=radio])'
 
 const tabStops = new WeakMap<Element, () => HTMLElement | null>()

@@ -97,6 +97,7 @@
           type="button"
           class="button small"
           class:line={i === appearance.acts.length - 1}
+          data-risky={act === 'reload' || act === 'fresh-copy' ? '' : null}
           onclick={() => onact(act)}>{labelOf(act, notice)}</button
         >
       {/each}
