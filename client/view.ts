@@ -326,6 +326,7 @@ export type Toast = { readonly id: ToastId } & (
   | { readonly is: 'already-sorted' }
   /** A member runs an older build, so the list cannot have headings, be sorted or have its suggestions cleared. */
   | { readonly is: 'older-member' }
+  | { readonly is: 'not-duplicated'; readonly problem: FrontProblem }
   /** The code for an action could not be loaded. */
   | { readonly is: 'not-loaded' }
 )
@@ -388,6 +389,8 @@ export type Action =
    */
   | { readonly do: 'forget'; readonly list: ListId | null; readonly fromServer?: boolean }
   // On a list.
+  /** Creates a list called `name` with this one's items, and navigates to it. `toRename` is as for `open`. */
+  | { readonly do: 'duplicate'; readonly name: string; readonly toRename: boolean }
   | Add
   /**
    * The first of `items` replaces the text of item `id` (and ticks it, if done); the others are added below. One undo

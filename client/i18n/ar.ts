@@ -529,6 +529,8 @@ export const ar: Texts = {
 
   importExport: {
     import: 'استيراد',
+    duplicate: 'تكرار القائمة',
+    duplicateName: (name) => `${name} (نسخة)`,
     copyAsText: 'نسخ كنص',
     pasteOrChoose: 'لصق قائمة',
     chooseAFile: 'اختيار ملف',

@@ -540,6 +540,8 @@ export const de: Texts = {
 
   importExport: {
     import: 'Importieren',
+    duplicate: 'Liste duplizieren',
+    duplicateName: (name) => `${name} (Kopie)`,
     copyAsText: 'Als Text kopieren',
     pasteOrChoose: 'Füge eine Liste ein',
     chooseAFile: 'Datei wählen',

@@ -547,6 +547,9 @@ export const en = {
 
   importExport: {
     import: 'Import',
+    duplicate: 'Duplicate list',
+    /** The name of a duplicate. `name` has no isolation marks, because the result is stored. */
+    duplicateName: (name: string) => `${name} (copy)`,
     copyAsText: 'Copy as text',
     pasteOrChoose: 'Paste a list',
     chooseAFile: 'Choose a file',

@@ -527,6 +527,8 @@ export const es: Texts = {
 
   importExport: {
     import: 'Importar',
+    duplicate: 'Duplicar la lista',
+    duplicateName: (name) => `${name} (copia)`,
     copyAsText: 'Copiar como texto',
     pasteOrChoose: 'Pega una lista',
     chooseAFile: 'Elegir un archivo',

@@ -531,6 +531,8 @@ export const fr: Texts = {
 
   importExport: {
     import: 'Importer',
+    duplicate: 'Dupliquer la liste',
+    duplicateName: (name) => `${name} (copie)`,
     copyAsText: 'Copier en texte',
     pasteOrChoose: 'Collez une liste',
     chooseAFile: 'Choisir un fichier',

@@ -487,6 +487,8 @@ export const ja: Texts = {
 
   importExport: {
     import: '取り込む',
+    duplicate: 'リストを複製',
+    duplicateName: (name) => `${name}（コピー）`,
     copyAsText: 'テキストとしてコピー',
     pasteOrChoose: 'リストを貼り付け',
     chooseAFile: 'ファイルを選択',

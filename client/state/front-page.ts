@@ -67,7 +67,7 @@ export const EMPTY_FRONT: FrontScreen = {
 
 export function creationProblem(created: Awaited<ReturnType<Lists['createList']>>): FrontProblem | null {
   if (created.ok) return null
-  if (created.error.type !== 'guest') return 'storage-full'
+  if (created.error.type !== 'guest') return created.error.type === 'full' ? 'storage-full' : 'no-storage'
   // In a secure context, a tab is a guest only if a browser setting blocks storage.
   return globalThis.isSecureContext ? 'no-storage' : 'guest'
 }

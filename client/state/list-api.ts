@@ -6,6 +6,7 @@ import { forgetList } from '../tab/delete-list.ts'
 import { createList } from '../tab/create-list.ts'
 import { retireStored } from '../tab/reset-list.ts'
 import { leaveAfterStop, leaveClosedList, leaveList } from '../tab/leave-list.ts'
+import { duplicateList } from './duplicate-list.ts'
 import { ListState } from './list-state.ts'
 import { dispatchListAction } from './list-actions.ts'
 import { storedList } from '../../shared/list-client/stored-list.ts'
@@ -19,6 +20,7 @@ export const lists = {
   openList: (...given: Parameters<typeof ListState.of>) => ListState.of(...given),
   actionOfList: dispatchListAction,
   createList,
+  duplicateList,
   retireStored,
   leaveList,
   leaveClosedList,

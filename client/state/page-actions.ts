@@ -1,14 +1,10 @@
 /** Distinguishes actions on the page from actions on the open list. */
 import type { Action } from '../view.ts'
 
-export type PageAction = Extract<
-  Action,
-  { do: 'create' | 'create-all' | 'open' | 'forget' | 'panel' | 'reload' | 'sign-in' | 'fresh-copy' | 'set-name' }
->
-
-const PAGE_ACTIONS: ReadonlySet<Action['do']> = new Set<PageAction['do']>([
+const PAGE_ACTIONS = [
   'create',
   'create-all',
+  'duplicate',
   'open',
   'forget',
   'panel',
@@ -16,8 +12,10 @@ const PAGE_ACTIONS: ReadonlySet<Action['do']> = new Set<PageAction['do']>([
   'sign-in',
   'fresh-copy',
   'set-name',
-])
+] as const
+
+export type PageAction = Extract<Action, { do: (typeof PAGE_ACTIONS)[number] }>
 
 export function isPageAction(action: Action): action is PageAction {
-  return PAGE_ACTIONS.has(action.do)
+  return PAGE_ACTIONS.some((one) => one === action.do)
 }

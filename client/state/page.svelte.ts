@@ -50,6 +50,7 @@ export class Page {
   #openedPanel = false
   /** The secret of the list that the user opened to rename it. */
   #toRename: string | null = null
+  #isDuplicating = false
   /** The timer that polls for view changes caused only by the passing of time. */
   #nextPoll: { readonly timer: ReturnType<typeof setTimeout>; readonly isRare: boolean } | null = null
   /** Lists that are being deleted from this browser. They are hidden while the other tabs take over. */
@@ -124,6 +125,8 @@ export class Page {
         return this.#run(this.#create(action.name, action.practice === true))
       case 'create-all':
         return this.#run(this.#createAll(action.lists))
+      case 'duplicate':
+        return this.#run(this.#duplicate(action.name, action.toRename))
       case 'open':
         return this.#openLink(action.link, action.toRename === true)
       case 'forget':
@@ -289,6 +292,21 @@ export class Page {
       this.#problem = creationProblem(created)
       await this.#showFront()
       if (!created.ok) return
+    }
+  }
+
+  async #duplicate(name: string, toRename: boolean): Promise<void> {
+    const list = this.#list
+    // Storing a long list takes a moment, in which the user may ask again.
+    if (list === null || this.#isDuplicating) return
+    this.#isDuplicating = true
+    try {
+      const secret = await (await this.#lists()).duplicateList(list.browser, list.edits, name)
+      if (secret !== null && list === this.#list) this.#openLink(linkTo(secret), toRename)
+      else if (this.#secret === null) await this.#showFront()
+      else this.#renderScheduler.requestRender()
+    } finally {
+      this.#isDuplicating = false
     }
   }
 

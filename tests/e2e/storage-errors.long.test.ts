@@ -93,6 +93,44 @@ test('while IndexedDB is unreachable the page shows a warning, and pending edits
     await scenario.until('the item was stored', async () => (await tab.items())[0]?.text === 'Tent')
   }))
 
+test('after the site data is cleared, a phone offers to save a copy and to reload, and the reload brings the list back', () =>
+  environment.play(async (scenario) => {
+    scenario.allowErrors(/this tab stopped/)
+    const [ana, ben] = (await scenario.cluster(['D', 'E', 'F'], 'Camping')) as [Tab, Tab]
+    await ana.page.setViewportSize({ width: 360, height: 640 })
+    const session = await ana.context.newCDPSession(ana.page)
+    await session.send('Storage.clearDataForOrigin', { origin: new URL(ana.link).origin, storageTypes: 'all' })
+    await ana.page.getByLabel('Add an item', { exact: true }).focus()
+    await ben.add('Tent')
+    const notice = ana.page.getByRole('alert').filter({ has: ana.page.getByRole('button') })
+    await expect.poll(() => notice.getByRole('button').allInnerTexts()).toEqual(['Save a copy', 'Reload'])
+    // The user may still be typing, and the next space must not reload.
+    await expect.poll(() => ana.page.locator('button:focus').innerText()).toBe('Save a copy')
+    await notice.getByRole('button', { name: 'Reload' }).click()
+    await ana.page.getByLabel('Add an item', { exact: true }).waitFor()
+    await ana.add('Rope')
+    expect(await scenario.agree()).toEqual(['Tent', 'Rope'])
+  }))
+
+test('K5: a browser in which IndexedDB does not open joins as a guest, and says why it cannot duplicate the list', () =>
+  environment.play(async (scenario) => {
+    const ana = await scenario.createList('C', 'Ana', 'Hiking')
+    const { context } = await environment.machine('G')
+    await context.addInitScript(() => {
+      IDBFactory.prototype.open = () => {
+        throw new DOMException('The operation is insecure.', 'SecurityError')
+      }
+    })
+    const guest = await scenario.open('G', 'Guest', ana.link)
+    await guest.add('Map')
+    expect(await scenario.agree()).toEqual(['Map'])
+    expect(await isAlertVisible(guest, 'This browser cannot save right now')).toBe(true)
+    await guest.page.getByRole('button', { name: 'List menu' }).click()
+    await guest.page.getByRole('menuitem', { name: 'Duplicate list' }).click()
+    await guest.page.getByText('This browser does not let the page store anything').first().waitFor()
+    expect(guest.page.url()).toBe(ana.link)
+  }))
+
 test.skipIf(findFirefox() === null)('a private Firefox window warns that it will forget the list', async () => {
   const { url } = await environment.site()
   firefox = await startFirefox({ 'browser.privatebrowsing.autostart': true })

@@ -113,6 +113,7 @@ test(
         'Delete 4 done',
         'Sort A to Z',
         'Copy as text',
+        'Duplicate list',
         'Import…',
         'More…',
         'Settings…',

@@ -12,7 +12,7 @@ import { linksIn, type WebLink } from '../../text/web-links.ts'
 import { DELETED } from '../messages/deleted.ts'
 import { short, GENERAL, youAre } from '../messages/general.ts'
 import { conflictTexts, keepLabel, RECOVERY } from '../messages/recovery.ts'
-import { copiedText, IMPORT_EXPORT } from '../messages/import-export.ts'
+import { copiedText, duplicateName, IMPORT_EXPORT } from '../messages/import-export.ts'
 import { ALL_DONE, typingText, ITEM, itemStatusText, SECTIONS } from '../messages/items.ts'
 import { madeBy } from '../messages/missed-changes.ts'
 import { SUGGESTIONS } from '../messages/suggestions.ts'
@@ -154,11 +154,24 @@ export function listMenu(view: View, controls: Controls, actions: ListMenuAction
     { is: 'act', label: GENERAL.sort, off: !can, act: () => controls.action({ do: 'sort', locale: sortLocale() }) },
     { is: 'line' },
     { is: 'act', label: IMPORT_EXPORT.copyAsText, act: () => void copyAll(view, controls) },
+    duplicateEntry(view, controls),
     { is: 'act', label: `${IMPORT_EXPORT.import}…`, off: !can, act: () => controls.openImport(null) },
     { is: 'line' },
     { is: 'act', label: `${GENERAL.more}…`, act: actions.more },
     { is: 'act', label: `${GENERAL.settings}…`, act: actions.settings },
   ]
+}
+
+/** The copy opens with its name selected, except where an on-screen keyboard would cover it. */
+function duplicateEntry({ list }: View, controls: Controls): MenuEntry {
+  const name = list.at === 'here' || list.at === 'stopped' ? list.name : null
+  const toRename = !matchMedia('(pointer: coarse)').matches
+  return {
+    is: 'act',
+    label: IMPORT_EXPORT.duplicate,
+    off: name === null,
+    act: () => controls.action({ do: 'duplicate', name: duplicateName(name ?? ''), toRename }),
+  }
 }
 
 export function moreMenu({ can }: View, controls: Controls, rename: () => void): readonly MenuEntry[] {

@@ -18,7 +18,7 @@
   import { textsOf } from '../../i18n/language.svelte.ts'
   import { customName } from '../../i18n/default-names.ts'
   import { problemText } from '../messages/front.ts'
-  import { GENERAL, youAre } from '../messages/general.ts'
+  import { GENERAL, youAre, NAME_MAX } from '../messages/general.ts'
   import { EVERYTHING, IMPORT_EXPORT } from '../messages/import-export.ts'
   import { isolate } from '../messages/user-text.ts'
 
@@ -27,7 +27,6 @@
 
   const SERVER = textsOf('server')
   const fieldSheet = async () => (await import('../components/FieldSheet.svelte')).default
-  const NAME_MAX = 200
   let name = $state('')
   let field = $state<HTMLInputElement | null>(null)
   let isFirst = $derived(screen.lists?.length === 0)

@@ -13,7 +13,7 @@
   import { cleanLine } from '../../text/clean.ts'
   import { limitLength } from '../browser/limited-input.ts'
   import { pasteAsLine } from '../browser/paste.ts'
-  import { count, GENERAL } from '../messages/general.ts'
+  import { count, GENERAL, NAME_MAX } from '../messages/general.ts'
   import { waitsFor } from '../messages/recovery.ts'
   import { ALL_DONE, ITEM } from '../messages/items.ts'
   import { summarizeChanges } from '../messages/missed-changes.ts'
@@ -48,7 +48,6 @@
   }: Props = $props()
 
   const SERVER = textsOf('server')
-  const NAME_MAX = 200
   const LATE_MS = 2_000
   let text = $state('')
   /** The name when editing began. Another user may rename the list in the meantime. */

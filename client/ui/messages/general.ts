@@ -5,6 +5,9 @@ import { characters } from '../../text/graphemes.ts'
 import type { ListView, Millis, Person } from '../../view.ts'
 import { isolate } from './user-text.ts'
 
+/** The longest name of a list, in UTF-16 code units. */
+export const NAME_MAX = 200
+
 export const GENERAL = textsOf('general')
 const FORMAT = textsOf('format')
 const COUNTED = textsOf('counted')

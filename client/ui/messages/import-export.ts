@@ -1,8 +1,9 @@
 /** UI texts for import and export. */
 import type { ArchiveFailure } from '../../import/archives.ts'
 import { textsOf } from '../../i18n/language.svelte.ts'
+import { truncateToFit } from '../../text/graphemes.ts'
 import { TOTAL_LINES_MAX } from '../../text/size.ts'
-import { count, listNames, GENERAL } from './general.ts'
+import { count, listNames, GENERAL, NAME_MAX } from './general.ts'
 import { ITEMS_MAX, sizeFailureText } from './items.ts'
 import { isolate } from './user-text.ts'
 
@@ -63,4 +64,10 @@ export function tooManyItemsText(over: number): string {
 /** Names the lists that could not be exported. Empty if there are none. */
 export function notInCopy(lists: readonly { readonly name: string }[]): string {
   return lists.length === 0 ? '' : EVERYTHING.notIn(listNames(lists.map(({ name }) => isolate(name))))
+}
+
+/** "Camping (copy)". A long name is shortened, so that the result is within the limit. */
+export function duplicateName(name: string): string {
+  const room = NAME_MAX - IMPORT_EXPORT.duplicateName('').length
+  return IMPORT_EXPORT.duplicateName(truncateToFit(name, room)).trim()
 }

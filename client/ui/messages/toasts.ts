@@ -1,6 +1,7 @@
 /** The texts of toasts. */
 import { textsOf } from '../../i18n/language.svelte.ts'
 import type { Toast } from '../../view.ts'
+import { problemText } from './front.ts'
 import { sentences, short, authorName, GENERAL } from './general.ts'
 import { ITEM, ITEMS_MAX, refusalText } from './items.ts'
 import { leftAloneText, phrases, summaryPhrases } from './outcomes.ts'
@@ -37,6 +38,8 @@ export function toastText(toast: Toast): string {
     case 'already-sorted':
     case 'older-member':
       return TOASTS[toast.is]
+    case 'not-duplicated':
+      return problemText(toast.problem)
     case 'not-loaded':
       return GENERAL.partNotLoaded
     case 'nothing-to-undo':

@@ -140,6 +140,7 @@ export class FakeList {
       case 'forget':
       case 'create':
       case 'create-all':
+      case 'duplicate':
       case 'open':
       case 'fresh-copy':
       case 'reload':
