@@ -82,8 +82,9 @@ function persistentNotices({
     notices.push({ is: 'stopped', canRefetch: !byStorage && !isCloned(phase) && canOthersAgree(client), byStorage })
   }
   if (isWithoutRoom) notices.push({ is: 'storage-full', lacks: hasList ? 'copy' : 'list' })
-  else if (isFull || client.storageError === 'full')
+  else if (isFull || client.storageError === 'full') {
     notices.push({ is: 'storage-full', lacks: 'edits', isStopped: isFull })
+  }
   if (withoutMajoritySince !== null && now - withoutMajoritySince >= NO_MAJORITY_AFTER_MS) {
     notices.push(noMajority(clusterView, status))
   }

@@ -236,6 +236,10 @@
       flex: 1 1 min(8rem, 100% - 36px);
       min-width: 0;
     }
+    .trouble .acts:has(.button + .button) {
+      flex-basis: 100%;
+      justify-content: flex-end;
+    }
     /* A reload may lose what only this tab has, so "Save a copy" stays beside it. */
     .notice:not(.trouble) .button:nth-last-child(n + 2) {
       display: none;
