@@ -11,6 +11,7 @@ import { logToStdout, reasonOf } from './log.ts'
 import { startServer } from './server.ts'
 import { readSettings, type ServerSettings } from './settings.ts'
 import { closeOnSignals } from './shutdown.ts'
+import { startupWarnings } from './startup-warnings.ts'
 import { describeListenError } from './http/listeners.ts'
 
 // LevelDB creates its files with the default mode, and they contain the secrets of share links.
@@ -33,6 +34,7 @@ const server = await startServer({
 )
 closeOnSignals(() => server.close())
 
+print(...startupWarnings(settings, Date.now()))
 const others = server.addresses().filter((address) => address !== server.here)
 if (server.noHttps !== null) {
   print(

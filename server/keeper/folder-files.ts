@@ -2,7 +2,7 @@
  * Manages the files in a keeper's folder: tells the database's files from foreign ones, sets permissions, and replaces
  * the database.
  */
-import { chmod, mkdir, mkdtemp, open, readdir, realpath, rename, rm } from 'node:fs/promises'
+import { chmod, lstat, mkdir, mkdtemp, open, readdir, realpath, rename, rm } from 'node:fs/promises'
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path'
 import { createDatabase, FolderInUse, isInUse } from './leveldb/database.ts'
 import { isMissing, type StoredRecord } from './leveldb/snapshot.ts'
@@ -73,6 +73,23 @@ export async function makePrivate(folder: string, { own, foreign }: FolderConten
     own.filter((name) => LEVELDB_NAMES.test(name)).map((name) => chmod(join(folder, name), 0o600)),
   )
   return `the folder keeps its mode, because it has files that are not Flotilla's (${listFirstFew(foreign)})`
+}
+
+/**
+ * Rejects if the missing folder cannot be created, and leaves it missing. It creates and removes another one, because
+ * permission bits reveal neither a read-only mount nor a quota.
+ */
+export async function checkCreatable(folder: string): Promise<void> {
+  await rm(await mkdtemp(join(await nearestEntry(folder), STAGING)), { recursive: true, force: true })
+}
+
+/** The path itself or its nearest ancestor that exists, even as a dangling link. */
+export function nearestEntry(path: string): Promise<string> {
+  return lstat(path).then(
+    () => path,
+    (error: unknown) =>
+      isMissing(error) && dirname(path) !== path ? nearestEntry(dirname(path)) : Promise.reject(error),
+  )
 }
 
 /** Removes what an interrupted restore or repair has left. Call it only with the database open. */

@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs'
 import { reasonOf } from '../log.ts'
 import { serveDeletions } from './delete-requests.ts'
-import { damagedCopiesOf, namesIn } from './folder-files.ts'
+import { checkCreatable, damagedCopiesOf, namesIn, nearestEntry } from './folder-files.ts'
 import { Keeper } from './keeper.ts'
 import { FolderInUse, LevelDbMissing, loadLevelDb } from './leveldb/database.ts'
 import { hasFreeSpace } from './storage.ts'
@@ -63,8 +63,9 @@ export class KeeperService {
   async #tryToOpen(): Promise<void> {
     const { folder, problems } = this.#options
     try {
-      // A missing folder is opened only at the first Keep, which would be too late to find this out.
+      // A missing folder is opened only at the first Keep, which would be too late to find these faults.
       loadLevelDb()
+      if (!existsSync(folder)) await checkCreatable(folder)
       this.keeper = await Keeper.open(this.#options, !existsSync(folder))
       this.failure = null
       problems.resolve('no-keeper')
@@ -107,7 +108,8 @@ export class KeeperService {
     else if (this.#hadDatabase) {
       problems.report('folder-lost', 'the folder or its file CURRENT was removed while the server runs')
     }
-    if (await hasFreeSpace(folder).catch(() => true)) problems.resolve('disk-full')
+    const hasSpace = nearestEntry(folder).then(hasFreeSpace)
+    if (await hasSpace.catch(() => true)) problems.resolve('disk-full')
     else problems.report('disk-full', 'the disk is nearly full, so no further list is opened')
     const [copy] = await damagedCopiesOf(folder).catch(() => [])
     if (copy === undefined) problems.resolve('damaged-folder')

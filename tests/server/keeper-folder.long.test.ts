@@ -1,5 +1,5 @@
 /** Tests how a server handles a folder that is old, foreign, in use or damaged, and what it reports to the operator. */
-import { mkdirSync, readdirSync, rmSync, statfsSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, rmSync, statfsSync, symlinkSync, writeFileSync } from 'node:fs'
 import { statfs } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
@@ -124,6 +124,21 @@ describe.concurrent("a keeper's folder", () => {
     expect(await Promise.all(statuses)).toEqual([200, 200, 503, 503])
   })
 
+  // These obstacles also stop root, which permission bits do not.
+  test.skipIf(!isPosix).each([
+    ['a file', (path: string) => writeFileSync(path, '')],
+    ['a link to a missing volume', (path: string) => symlinkSync(`${path}-unmounted`, path)],
+  ])('K30: a folder that cannot be created below %s is reported at startup, until it can be', async (_, obstruct) => {
+    const parent = newFolder()
+    obstruct(parent)
+    const server = await startKeeper(join(parent, 'lists'))
+    expect(server.events).toEqual(['no-keeper', 'listening'])
+    expect([await server.problems(), (await server.get('/readyz')).status]).toEqual([{ 'no-keeper': 1 }, 200])
+    rmSync(parent)
+    await vi.waitFor(async () => expect(await server.problems()).toEqual({}), SOON)
+    expect(readdirSync(dirname(parent))).toEqual([])
+  })
+
   test('K30: a server whose folder is locked serves a waiting tab as soon as the other server has stopped', async () => {
     const folder = releasedFolder()
     const old = await startKeeper(folder)
@@ -241,4 +256,11 @@ test('K30: a full disk is reported before any write fails, and resolved once the
   vi.mocked(statfs).mockReset()
   await expect.poll(server.problems, SOON).toEqual({})
   expect(server.events.filter((event) => event !== 'listening')).toEqual(['disk-full', 'resolved'])
+})
+
+test('K30: a full disk is reported at startup even if the folder does not exist yet', async () => {
+  vi.mocked(statfs).mockImplementation(async (path) => Object.assign(statfsSync(path), { bavail: 0 }) as never)
+  const problems = await (await startKeeper(newFolder())).problems()
+  vi.mocked(statfs).mockReset()
+  expect(problems).toEqual({ 'disk-full': 1 })
 })

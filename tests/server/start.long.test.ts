@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { expect, test, vi } from 'vitest'
+import { ownCertificate } from '../../server/http/certificate.ts'
 import { ended, start } from './fixture.ts'
 import { isPosix } from '../support/platform.ts'
 import { bundledProgram } from '../support/server-bundle.ts'
@@ -81,6 +82,16 @@ test.skipIf(!isPosix)(
     expect(await status).toBe(200)
   },
 )
+
+test('the server starts with an expired certificate and an impossible folder, and says so at once', async () => {
+  const pem = join(await mkdtemp(join(tmpdir(), 'flotilla-expired-')), 'own.pem')
+  ended.push(() => rm(join(pem, '..'), { recursive: true }))
+  await writeFile(pem, (await ownCertificate(null, ['localhost'], Date.UTC(2020, 0))).cert)
+  const { said, code } = await started({ HOST: '127.0.0.1', TLS_CERT: pem, TLS_KEY: pem, KEEP: join(pem, 'lists') })
+  expect(code).toBeNull()
+  expect(said).toContain('The certificate in TLS_CERT expired on 2022-03-10')
+  expect(said).toContain(`This server keeps no lists: ${join(pem, 'lists')} cannot be used (ENOTDIR`)
+})
 
 test('an https port in use is explained at startup, and a public URL that depends on it is not printed', async () => {
   const port = await takenPort()
