@@ -21,14 +21,20 @@ export interface AnnouncedSlot {
 type ServerPayload =
   /**
    * A heartbeat, sent every second, with the number of slot changes announced so far and whether the server keeps
-   * lists. A server that is silent for several seconds counts as gone.
+   * lists. A server that is silent for several seconds counts as gone. Older servers omit `comparesMarkers`.
    */
-  | { readonly is: 'here'; readonly changes: number; readonly keeps: boolean; readonly key?: string | undefined }
+  | {
+      readonly is: 'here'
+      readonly changes: number
+      readonly keeps: boolean
+      readonly key?: string | undefined
+      readonly comparesMarkers?: true
+    }
   /**
-   * Sent by a new server, or by one that missed a change during a Redis outage. The other servers reply with
-   * `everybody`.
+   * Sent by a new server, or by one that missed a change during a Redis outage. The server `to`, or else each
+   * one, replies with `everybody`. Older servers ignore `to`.
    */
-  | { readonly is: 'who' }
+  | { readonly is: 'who'; readonly to?: string }
   | { readonly is: 'everybody'; readonly placed: readonly AnnouncedSlot[]; readonly changes: number }
   | { readonly is: 'seated'; readonly placed: AnnouncedSlot }
   | { readonly is: 'left'; readonly socket: string }
@@ -82,6 +88,7 @@ export class RedisBridge {
   #markers: MarkerReplication | null = null
   #rounds = 0
   #changes = 0
+  #hasAnsweredSinceHeartbeat = false
   #isShuttingDown = false
   #timer: NodeJS.Timeout | undefined
 
@@ -109,7 +116,7 @@ export class RedisBridge {
     this.#publish({ is: 'who' })
     this.#markers = new MarkerReplication(socketServer.markers, (message) => this.#publish(message))
     this.#markers.synchronize()
-    this.#connection.onReconnect(() => this.#markers?.synchronize())
+    this.#connection.onGapEnded(() => this.#markers?.synchronize())
     if (keeper !== null) this.attachKeeper(keeper, socketServer)
     this.#timer = setInterval(() => this.#tick(), HEARTBEAT_INTERVAL_MS)
   }
@@ -149,6 +156,7 @@ export class RedisBridge {
   handOver(): void {
     this.#isShuttingDown = true
     clearInterval(this.#timer)
+    this.#markers?.close()
   }
 
   end(): void {
@@ -189,7 +197,7 @@ export class RedisBridge {
     other.heardAt = performance.now()
     switch (message.is) {
       case 'who':
-        return this.#publish({ is: 'everybody', placed: [...this.#localSlots.values()], changes: this.#changes })
+        return this.#answerWho(message.to)
       case 'everybody':
         return this.#replace(from, other, message)
       case 'seated':
@@ -202,7 +210,9 @@ export class RedisBridge {
         return message.to === this.#id ? this.#deliver(message) : undefined
       case 'markers':
       case 'markers-wanted':
-        return this.#markers?.handle(message)
+        return this.#markers?.handle(message, from)
+      case 'markers-differ':
+        return message.to === this.#id ? this.#markers?.handle(message, from) : undefined
       case 'decided':
         return void this.#redundancy?.handle(message, from)
       case 'copy':
@@ -211,8 +221,16 @@ export class RedisBridge {
       case 'here':
         other.keeps = message.keeps
         other.key = message.key
-        return message.changes === other.changes ? undefined : this.#publish({ is: 'who' })
+        if (message.comparesMarkers !== true) this.#markers?.heardOlderServer()
+        return message.changes === other.changes ? undefined : this.#publish({ is: 'who', to: from })
     }
+  }
+
+  /** All servers that ask because of the same heartbeat receive the first answer. */
+  #answerWho(to: string | undefined): void {
+    if (to !== undefined && (to !== this.#id || this.#hasAnsweredSinceHeartbeat)) return
+    this.#hasAnsweredSinceHeartbeat = true
+    this.#publish({ is: 'everybody', placed: [...this.#localSlots.values()], changes: this.#changes })
   }
 
   #replace(server: string, other: PeerServer, { placed, changes }: Extract<ServerPayload, { is: 'everybody' }>): void {
@@ -274,12 +292,15 @@ export class RedisBridge {
   }
 
   #tick(): void {
-    this.#publish({
+    this.#hasAnsweredSinceHeartbeat = false
+    this.#connection.publishHeartbeat({
       is: 'here',
+      from: this.#id,
       changes: this.#changes,
       keeps: this.#keeper !== null,
       key: this.#redundancy?.publicKey,
-    })
+      comparesMarkers: true,
+    } satisfies ServerMessage)
     if ((this.#rounds += 1) % KEEPERS_EVERY === 0) this.#redundancy?.tick()
     const now = performance.now()
     for (const [server, { heardAt }] of this.#peerServers) {

@@ -1,7 +1,7 @@
 /**
  * A server's connections to Redis: one for commands, and one subscribed to the installation's channel. An outage is
  * tolerated, but a refusal is permanent until the operator acts, so it is reported as a problem. A probe each second
- * finds dead connections, and tells whether a refusal still holds. Only this file uses ioredis.
+ * finds dead connections, and tells whether a refusal still holds. While all is well, the heartbeat is the probe. Only this file uses ioredis.
  */
 import { EventEmitter, once } from 'node:events'
 import { isIP } from 'node:net'
@@ -23,6 +23,8 @@ const CONNECTION = {
   // Nothing is queued while Redis is unreachable. Other servers detect the gap from the heartbeat and request the full
   // state.
   enableOfflineQueue: false,
+  // A command that was written to a lost connection would arrive late, or twice.
+  autoResendUnfulfilledCommands: false,
   commandTimeout: 2_000,
   socketTimeout: 2_000,
 } as const
@@ -82,6 +84,11 @@ export class RedisConnection {
   /** How many probes in a row Redis has accepted and not delivered. */
   #lostProbes = 0
   #hasProbePassed = false
+  /** True if the next heartbeat starts the next probe. After a failure, a timer does. */
+  #awaitsHeartbeat = false
+  /** True if messages may have been lost since `onGapEnded` last called its listener. */
+  #hasGap = false
+  #gapListener: () => void = () => {}
   #isCutOff = false
   #reconnectedAt = -Infinity
   #probeTimer: NodeJS.Timeout | undefined
@@ -130,18 +137,33 @@ export class RedisConnection {
     this.#listener = listener
   }
 
+  /** Calls `listener` when either connection returns, even if Redis passes no messages. */
   onReconnect(listener: () => void): void {
     for (const client of [this.#commands, this.#subscriber]) client.on('ready', listener)
+  }
+
+  /** Sets the listener that is called once messages pass in both directions again, after some may have been lost. */
+  onGapEnded(listener: () => void): void {
+    this.#gapListener = listener
   }
 
   /** The message is lost if Redis is unreachable. */
   publish(message: object): void {
     void this.#commands.publish(this.#channel, JSON.stringify(message))
-    if (!this.#usesLegacyChannel) return
-    void this.#commands.publish(
-      LEGACY.channel,
-      JSON.stringify({ uid: '', type: LEGACY.type, data: [LEGACY.event, message] }),
-    )
+    this.#publishLegacy(message)
+  }
+
+  /** Publishes a message that also serves as the probe, because hosted services charge by command. Call it each second. */
+  publishHeartbeat(message: object): void {
+    const isDue = this.#awaitsHeartbeat
+    this.#awaitsHeartbeat = false
+    if (isDue && !this.#needsFullProbe) {
+      void this.#probe(message)
+      return this.#publishLegacy(message)
+    }
+    // A full probe may wait for SUBSCRIBE, which must not delay the heartbeat.
+    this.publish(message)
+    if (isDue) void this.#probe()
   }
 
   /** Disconnects without waiting for anything, because Redis may be unreachable. */
@@ -149,6 +171,18 @@ export class RedisConnection {
     this.#isEnded = true
     clearTimeout(this.#probeTimer)
     for (const client of [this.#commands, this.#subscriber]) client.disconnect()
+  }
+
+  get #needsFullProbe(): boolean {
+    return !this.#hasProbePassed || this.#refusals.size > 0
+  }
+
+  #publishLegacy(message: object): void {
+    if (!this.#usesLegacyChannel) return
+    void this.#commands.publish(
+      LEGACY.channel,
+      JSON.stringify({ uid: '', type: LEGACY.type, data: [LEGACY.event, message] }),
+    )
   }
 
   /** Resolves to the error that makes this Redis unusable, or to null. */
@@ -177,21 +211,29 @@ export class RedisConnection {
     })
     client.on('connecting', () => (isAttemptRefused = false))
     client.on('close', () => isAttemptRefused || this.#lockedOut.delete(client))
-    client.on('ready', () => this.#lockedOut.delete(client))
-    client.onRejected = (command, error) =>
-      !HANDSHAKE_COMMANDS.has(command) && isRefusal(error) && this.#refused(command, error)
+    client.on('ready', () => {
+      this.#lockedOut.delete(client)
+      this.#hasGap = true
+    })
+    client.onRejected = (command, error) => {
+      if (command === 'publish') this.#hasGap = true
+      if (!HANDSHAKE_COMMANDS.has(command) && isRefusal(error)) this.#refused(command, error)
+    }
   }
 
   /**
    * Sends a message to this server itself. At startup and after any failure, it also tries each other kind of command
    * that the server needs. Schedules the next probe, and resolves to the errors.
    */
-  async #probe(): Promise<readonly unknown[]> {
-    const isFull = !this.#hasProbePassed || this.#refusals.size > 0
+  async #probe(heartbeat?: object): Promise<readonly unknown[]> {
+    const isFull = this.#needsFullProbe
+    // This probe says nothing about a gap that begins while it runs.
+    const hadGap = this.#hasGap
+    this.#hasGap = false
     const channels = [this.#channel, ...(this.#usesLegacyChannel ? [LEGACY.channel] : [])]
     // On a dead connection, SUBSCRIBE runs into the socket timeout, and ioredis reconnects.
     const channelErrors = isFull ? await errorsOf(this.#subscriber.subscribe(...channels)) : []
-    if (!channelErrors.some(isRefusal)) channelErrors.push(...(await errorsOf(this.#hearOwnMessage())))
+    if (!channelErrors.some(isRefusal)) channelErrors.push(...(await errorsOf(this.#hearOwnMessage(heartbeat))))
     const keyErrors = isFull
       ? await errorsOf(
           this.#commands.mget(...PROBE_KEYS),
@@ -212,17 +254,22 @@ export class RedisConnection {
     // Both connections answer, so they lead to different Redis servers.
     const isSplit = isFull && channelErrors[0] === PROBE_LOST
     if (isSplit || keyErrors.some((error) => describe(error).includes('READONLY'))) this.#reconnect()
-    this.#probeTimer = setTimeout(() => void this.#probe(), PROBE_EVERY_MS)
+    if (this.#needsFullProbe) this.#probeTimer = setTimeout(() => void this.#probe(), PROBE_EVERY_MS)
+    else this.#awaitsHeartbeat = true
+    if (channelErrors.length > 0) this.#hasGap = true
+    else if (hadGap && !this.#hasGap) this.#gapListener()
     return errors
   }
 
-  async #hearOwnMessage(): Promise<void> {
+  async #hearOwnMessage(heartbeat?: object): Promise<void> {
     const probe = crypto.randomUUID()
     const heard = once(this.#probes, probe, { signal: AbortSignal.timeout(PROBE_TIMEOUT_MS) }).then(
       () => true,
       () => false,
     )
-    await this.#commands.publish(this.#channel, JSON.stringify({ probe }))
+    // Servers of every release drop a message that has `probe`, so a heartbeat carries the id as `echo`.
+    const message = heartbeat === undefined ? { probe } : { ...heartbeat, echo: probe }
+    await this.#commands.publish(this.#channel, JSON.stringify(message))
     if (!(await heard)) throw PROBE_LOST
   }
 
@@ -246,6 +293,7 @@ export class RedisConnection {
   #receive(channel: string, text: string): void {
     const message = channel === LEGACY.channel ? fromLegacy(parseObject(text)) : parseObject(text)
     if (message === null) return
+    if ('echo' in message) this.#probes.emit(String(message.echo))
     if ('probe' in message) this.#probes.emit(String(message.probe))
     else this.#listener(message)
   }

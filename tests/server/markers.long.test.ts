@@ -5,6 +5,9 @@ import { MarkerStore } from '../../shared/marker-store.ts'
 import { createMarker, idOfMarker, markerId, verifyMarker } from '../../shared/wire/link-marker.ts'
 import { successorId } from '../../shared/wire/link-proofs.ts'
 import { hasRedis, startRedis } from '../support/redis.ts'
+import { unpackReleasedPrograms } from '../support/released-programs.ts'
+import { emptyPage, spawnServer } from '../support/site.ts'
+import { ownRedis } from './redis-fixture.ts'
 import { connect, ended, joined, randomToken, ROOM, said, start, using, type TestSocket } from './fixture.ts'
 
 const DAY_MS = 86_400_000
@@ -113,5 +116,42 @@ test.runIf(hasRedis).each(['up', 'down'])(
     await one.close()
     const { port } = await start({}, { redis: redis.url })
     await expect.poll(async () => (await watch(port)).marker, { timeout: 10_000 }).toBe(MARKER)
+  },
+)
+
+test.runIf(hasRedis)(
+  'G26: a marker published while Redis refuses messages reaches another server afterwards',
+  async () => {
+    const redis = await ownRedis()
+    const [one, two] = [await start({}, { redis: redis.url }), await start({}, { redis: redis.url })]
+    const admin = redis.client()
+    await admin.call('acl', 'setuser', 'default', '-publish')
+    await publish(one.port, [MARKER])
+    await expect.poll(async () => JSON.stringify(await admin.call('acl', 'log'))).toContain('publish')
+    await admin.call('acl', 'setuser', 'default', '+publish')
+    await expect.poll(async () => (await watch(two.port)).marker, { timeout: 10_000, interval: 500 }).toBe(MARKER)
+  },
+)
+
+test.runIf(hasRedis).each(['569c7f13', 'this build'])(
+  'G26: a server of 569c7f13 and one of this build exchange a marker that %s got while only the latter was cut off',
+  async (holder) => {
+    const [redis, programs] = [await ownRedis(), unpackReleasedPrograms('569c7f13')]
+    const env = { REDIS_URL: redis.url, KEEP: 'off' }
+    const released = await spawnServer(emptyPage(), 0, 'localhost', [], env, [programs.server])
+    ended.push(
+      () => programs.remove(),
+      () => released.child.kill('SIGKILL'),
+    )
+    const admin = redis.client()
+    await admin.call('acl', 'setuser', 'new', 'on', '>secret', '~*', '&*', '+@all')
+    const current = await start({}, { redis: redis.url.replace('//', '//new:secret@') })
+    const [from, to] = holder === 'this build' ? [current, released] : [released, current]
+    const tab = await watch(to.port)
+    await admin.call('acl', 'setuser', 'new', 'off')
+    await admin.call('client', 'kill', 'user', 'new')
+    await publish(from.port, [MARKER])
+    await admin.call('acl', 'setuser', 'new', 'on')
+    expect(await tab.until(said('marker'))).toEqual(['marker', MARKER])
   },
 )

@@ -60,7 +60,8 @@ describe.runIf(hasRedis)('Signaling servers that share a Redis', () => {
     let deliver: (message: object) => unknown = () => null
     const connection = {
       onMessage: (listener: typeof deliver) => (deliver = listener),
-      onReconnect() {},
+      onGapEnded() {},
+      publishHeartbeat() {},
       publish() {},
       end() {},
     }

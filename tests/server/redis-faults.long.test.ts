@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { freePort } from '../support/free-port.ts'
 import { hasRedis } from '../support/redis.ts'
-import { ended, start } from './fixture.ts'
+import { ended, joined, said, start, using } from './fixture.ts'
 import { meet, ownRedis, statusOf, temporaryFolder } from './redis-fixture.ts'
 
 /** A TCP proxy. `upstream` is the port for new connections; with null they are accepted and never answered. */
@@ -99,6 +99,27 @@ describe.runIf(hasRedis)('a lost connection to Redis', () => {
     await expect.poll(() => statusOf(server, '/readyz')).toBe(503)
     await redis.stop()
     await expect.poll(() => statusOf(server, '/readyz?strict')).toBe(200)
+  })
+
+  test('N14: a connection to a frozen Redis is logged and replaced, and its unanswered messages are not sent again', async () => {
+    const redis = await ownRedis()
+    const proxy = await proxyTo(redis.port)
+    const events: string[] = []
+    const server = await start({}, { redis: proxy.url, log: (event) => void events.push(event) })
+    const other = using(await joined((await start({}, { redis: redis.url })).port, 'other'))
+    const tab = using(await joined(server.port, 'tab'))
+    await other.until(said('joined'))
+    const signal = (byte: number) => tab.ask('signal', { to: 'other', bytes: Uint8Array.of(byte) })
+    await expect.poll(() => signal(0)).toEqual({ ok: true })
+    const texts: unknown[] = []
+    const subscriber = redis.client().on('message', (_, text: string) => texts.push(text))
+    await subscriber.subscribe('flotilla-db0')
+    proxy.silence('commands')
+    expect(await signal(1)).toEqual({ ok: true })
+    await expect.poll(() => events, { timeout: 10_000 }).toContain('redis')
+    using(await joined(server.port, 'later'))
+    await expect.poll(() => texts.join(), { timeout: 10_000 }).toContain('"tab":"later"')
+    expect(texts.join()).not.toContain(`"text":"${btoa('\x01')}"`)
   })
 
   test('N14: a subscriber connection that goes silent is replaced, and the server is not ready while that fails', async () => {
