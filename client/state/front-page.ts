@@ -5,8 +5,8 @@ import { nodesInState } from '../../shared/supervisor/node-state.ts'
 import type { Person as Known } from '../../shared/supervisor/ports.ts'
 import { splitRecords } from '../../shared/supervisor/records.ts'
 import type { Browser } from '../tab/browser.ts'
+import type { createList } from '../tab/create-list.ts'
 import { KeeperMemory } from '../tab/keeper-memory.ts'
-import type { Lists } from './list-api.ts'
 import { People } from './people.ts'
 import { flagOf } from '../flags.ts'
 import type { FrontProblem, FrontScreen, ListSummary, Person } from '../view.ts'
@@ -65,7 +65,7 @@ export const EMPTY_FRONT: FrontScreen = {
   copyOf: () => Promise.resolve(null),
 }
 
-export function creationProblem(created: Awaited<ReturnType<Lists['createList']>>): FrontProblem | null {
+export function creationProblem(created: Awaited<ReturnType<typeof createList>>): FrontProblem | null {
   if (created.ok) return null
   if (created.error.type !== 'guest') return created.error.type === 'full' ? 'storage-full' : 'no-storage'
   // In a secure context, a tab is a guest only if a browser setting blocks storage.

@@ -48,6 +48,11 @@ function mayStore(): boolean {
   }
 }
 
+/** For a page whose database fails, so that not even its identity can be read. */
+export function asGuest<B extends SupervisorPorts>(browser: B): B {
+  return { ...browser, ...portsInMemory(browser.clock) }
+}
+
 /**
  * In-memory ports, like a guest's, for a page whose storage quota is exhausted. The identity is preserved, and stored
  * data stays untouched.
