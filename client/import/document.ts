@@ -9,7 +9,7 @@ import { isEntry } from './line-states.ts'
 import { isProse, type Rows } from './table-cells.ts'
 import { findNamedHeader } from './table-header.ts'
 import { nonEmptyRows, tableOf, type Table } from './table.ts'
-import type { ImportedLine, ImportedList, ReportUnread } from './types.ts'
+import { isMostlyProse, itemsAmong, type ImportedLine, type ImportedList, type ReportUnread } from './types.ts'
 
 export interface DocumentLists {
   readonly lists: readonly ImportedList[]
@@ -85,7 +85,15 @@ function withTables(
         ...notes.map((text): ImportedLine => ({ text, done: false, excluded: true, kind: 'note' })),
       ]
     })
-  const lists = outlines.map((list) => ({ ...list, lines: fill(list, byDefault), ...(uncertain && { uncertain }) }))
+  const lists = outlines.map((list) => {
+    const lines = fill(list, byDefault)
+    // The outline's own guess counted each table as one item.
+    return {
+      name: list.name,
+      lines,
+      ...((uncertain || isMostlyProse(list.lines, itemsAmong(lines))) && { uncertain: true }),
+    }
+  })
   const main = Array.from(tables.values(), (table) => ({ table, size: byDefault(table).length })).toSorted(
     (a, b) => b.size - a.size,
   )[0]?.table

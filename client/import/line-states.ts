@@ -3,7 +3,7 @@
  * checkboxes remain.
  */
 import { linesIn } from '../text/clean.ts'
-import { readMark } from '../text/marks.ts'
+import { readMark, withTypedTicks } from '../text/marks.ts'
 import { isDiscardedWord } from './discarded.ts'
 import type { ReportUnread } from './types.ts'
 
@@ -42,7 +42,7 @@ export function withLeadingBoxes(text: string, report: ReportUnread): string {
   // Without one of these, a word in capitals is the user's text, as in "NEXT voucher".
   const hasKeywords = /^[ \t]*[-*+•] (?:TODO|DONE|DOING|LATER|NOW|WAITING|CANCELL?ED) /m.test(text)
   let cancelledIndent = Infinity
-  const lines = linesIn(text).flatMap((line) => {
+  const lines = withTypedTicks(linesIn(text)).flatMap((line) => {
     const indent = line.search(/\S/)
     if (indent < 0) return [line]
     if (indent > cancelledIndent) return []

@@ -1,7 +1,7 @@
 /** Reads lists from Markdown notes and documents. */
 import { cleanLine, linesIn } from '../text/clean.ts'
 import { HEADING_MARK, readHeading } from '../text/heading.ts'
-import { readMark } from '../text/marks.ts'
+import { readCross, readMark } from '../text/marks.ts'
 import { itemsOf } from '../text/pasted.ts'
 import type { NewItem } from '../view.ts'
 import { keyOf, type Fields } from './fields.ts'
@@ -9,7 +9,7 @@ import { ENTRY, isEntry, struckText, withLeadingBoxes } from './line-states.ts'
 import { nameOf } from './record-lists.ts'
 import { doneStateOf, isDiscarded } from './record-state.ts'
 import { headingOf } from './sections.ts'
-import type { ImportedLine, ImportedList, ReportUnread } from './types.ts'
+import { isMostlyProse, type ImportedLine, type ImportedList, type ReportUnread } from './types.ts'
 
 /** A setext heading: text underlined with = or -. */
 const UNDERLINED = /^(?![-*+>#|\s]|\d+[.)])(.+)\r?\n(?:(=+)|-+)[ \t]*$/gm
@@ -187,10 +187,8 @@ function listOf(
     const isAboveProse = parts[at + 1]?.is === 'prose' && parts[at + 2]?.is !== 'entries'
     return parts[at]!.is === 'heading' && first >= 0 && (at === title || isAboveProse)
   }
-  return {
-    name: read[title]?.[0]?.text ?? '',
-    lines: read.flatMap((items, at) => items.map((item) => ({ ...item, excluded: isExcluded(item, at) }))),
-  }
+  const lines = read.flatMap((items, at) => items.map((item) => ({ ...item, excluded: isExcluded(item, at) })))
+  return { name: read[title]?.[0]?.text ?? '', lines, ...(isMostlyProse(lines) && { uncertain: true }) }
 }
 
 /**
@@ -209,11 +207,13 @@ function titleIn(parts: readonly MarkdownPart[]): number {
 
 function partsOf(lines: readonly string[]): readonly MarkdownPart[] {
   const isList = lines.some((line) => ENTRY.test(line))
+  const hasSymbols = lines.filter(startsWithSymbol).length > 1
   const parts: MarkdownPart[] = []
   for (const line of lines) {
     const last = parts.at(-1)
     const heading = HEADING.exec(line)
-    const is = heading !== null ? 'heading' : !isList || isEntry(line) ? 'entries' : 'prose'
+    const isItem = !isList || isEntry(line) || (hasSymbols && startsWithSymbol(line))
+    const is = heading !== null ? 'heading' : isItem ? 'entries' : 'prose'
     // An indented line below an entry continues that entry.
     if (is === 'prose' && last?.is === 'entries' && /^\s{2,}\S/.test(line)) {
       last.lines.push(last.lines.pop()! + BREAK + line.trim())
@@ -222,6 +222,10 @@ function partsOf(lines: readonly string[]): readonly MarkdownPart[] {
   }
   return parts
 }
+
+/** Whether the line has a marker that Markdown does not know, such as "→" or "❌". */
+const startsWithSymbol = (line: string): boolean =>
+  !/^[-*+>]/.test(line) && (readCross(line) !== null || readMark(line)?.dash?.isApart === true)
 
 function itemsIn({ lines, is }: MarkdownPart, plain: (text: string) => string, isTitle: boolean): readonly NewItem[] {
   const content = is === 'heading' ? lines[0]!.replace(HEADING, '').replace(/(?<!\s)\s+#+\s*$/, '') : lines.join('\n')

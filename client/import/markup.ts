@@ -7,7 +7,7 @@ import { parseHeading } from '../text/heading.ts'
 import { parseHtml } from '../text/html.ts'
 import { STRUCK } from '../text/ticked.ts'
 import { readWithTables, type DocumentLists } from './document.ts'
-import { fieldsOf } from './fields.ts'
+import { fieldsOf, type Fields } from './fields.ts'
 import { gridAsLines } from './grid.ts'
 import { INDENT } from './line-states.ts'
 import { listsInLines } from './markdown.ts'
@@ -26,10 +26,10 @@ export function readXml(text: string, report: ReportUnread): DocumentLists {
 
 const parseXml = (text: string): Document => new DOMParser().parseFromString(text, 'text/xml')
 
+const textOf = (element: Element, name: string): string => element.querySelector(`:scope > ${name}`)?.textContent ?? ''
+
 /** Evernote embeds a note's body as HTML, and stores its newer tasks in separate elements. */
 function readNote(note: Element, report: ReportUnread): DocumentLists {
-  const textOf = (element: Element, name: string): string =>
-    element.querySelector(`:scope > ${name}`)?.textContent ?? ''
   const name = cleanLine(textOf(note, 'title'))
   if (isDiscarded(fieldsOf({ deleted: textOf(note, 'deleted') }))) {
     report({ name, why: 'deleted' })
@@ -38,21 +38,56 @@ function readNote(note: Element, report: ReportUnread): DocumentLists {
   for (const file of note.querySelectorAll(':scope > resource')) {
     report({ name: textOf(file, '* > file-name'), why: 'media' })
   }
-  const tasks = [...note.querySelectorAll(':scope > task')].map((task) =>
-    fieldsOf({ text: textOf(task, 'title'), status: textOf(task, 'taskStatus') }),
-  )
-  const body = readBody(parseHtml(textOf(note, 'content')).body, true, report)
-  const parts = [...body.lists, ...listsOfTasks(tasks, report)]
+  // HTML has no empty-element tags, so the rest of the note would become the content of such an element.
+  const page = parseHtml(textOf(note, 'content').replaceAll(/<(div\b[^<>]*)\/>/g, '<$1></div>'))
+  for (const cipher of page.querySelectorAll('en-crypt')) {
+    report({ name: '', why: 'hidden' })
+    cipher.remove()
+  }
+  const groups = taskGroupsOf(note, report)
+  const unplaced = placeTasks(page, groups)
+  const body = readBody(page.body, true, report)
+  const parts = [...body.lists, ...unplaced]
+  const uncertain = [...body.lists, ...[...groups.values()].flat()].some((part) => part.uncertain === true)
   // A note is one list, so its top-level headings start sections unless they repeat its title.
   const lines = parts.flatMap((part) =>
     part.lines.map((line, at) =>
       at === 0 && line.heading === true ? { ...line, excluded: line.text === name } : line,
     ),
   )
-  return {
-    ...(tasks.length === 0 && body),
-    lists: [{ name, lines, uncertain: parts.some(({ uncertain }) => uncertain === true) }],
+  return { ...(groups.size === 0 && body), lists: [{ name, lines, uncertain }] }
+}
+
+/** A note's tasks in order, by the id of their group. */
+type TaskGroups = ReadonlyMap<string, readonly ImportedList[]>
+
+function taskGroupsOf(note: Element, report: ReportUnread): TaskGroups {
+  const groups = new Map<string, Fields[]>()
+  for (const task of note.querySelectorAll(':scope > task')) {
+    const field = (name: string): string => textOf(task, name).trim()
+    const id = field('taskGroupNoteLevelID')
+    const records = groups.get(id) ?? []
+    records.push(fieldsOf({ text: field('title'), status: field('taskStatus'), order: field('sortWeight') }))
+    groups.set(id, records)
   }
+  return new Map(Array.from(groups, ([id, records]) => [id, listsOfTasks(records, report)]))
+}
+
+/**
+ * Writes each group's tasks over the notice that its element holds for older versions of Evernote. Returns the groups
+ * that have no element.
+ */
+function placeTasks(page: Document, groups: TaskGroups): readonly ImportedList[] {
+  const unplaced = new Map(groups)
+  for (const element of page.querySelectorAll('[style*="--en-task-group"]')) {
+    const [, id = ''] = /--en-id:\s*([^;\s]+)/.exec(element.getAttribute('style') ?? '') ?? []
+    element.replaceChildren()
+    for (const { text, done } of unplaced.get(id)?.flatMap(({ lines }) => lines) ?? []) {
+      element.appendChild(page.createElement('li')).append(`[${done ? 'x' : ' '}] ${text}`)
+    }
+    unplaced.delete(id)
+  }
+  return [...unplaced.values()].flat()
 }
 
 function listsInOutline(outline: Document, report: ReportUnread): readonly ImportedList[] {
@@ -115,7 +150,8 @@ function readBody(body: Element, hasTitle: boolean, report: ReportUnread): Docum
 
 const BLOCK =
   /^(?:address|article|blockquote|d[dlt]|div|figure|footer|form|h[1-6]|header|hr|li|main|nav|ol|p|pre|section|table|tr|ul)$/
-const SKIPPED = /^(?:head|script|style|svg|template|title)$/
+/** Elements whose text is code, or a notice for browsers that cannot show them. */
+const SKIPPED = /^(?:audio|canvas|head|iframe|script|style|svg|template|title|video)$/
 const TICKED =
   '.checkbox-on, [checked]:not([checked=false]), [aria-checked=true], [style*="--en-checked:true"], [data-checked=true]'
 const BOX = 'input[type=checkbox], en-todo, .checkbox, [role=checkbox], [style*="--en-checked"], [data-checked]'

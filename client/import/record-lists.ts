@@ -127,6 +127,31 @@ export function asOneBoard(lists: readonly NestedList[], name: string): NestedLi
   }
 }
 
+/**
+ * Joins `sections`, which are among `lists`, into the list called `name`. A section inside a section is named after
+ * both.
+ */
+export function withSections(
+  { name, folder }: Pick<NestedList, 'name' | 'folder'>,
+  lists: readonly NestedList[],
+  sections: ReadonlySet<NestedList>,
+): readonly NestedList[] {
+  if (sections.size === 0) return lists
+  const parts = new Set([...lists.filter((list) => list.name === name && !sections.has(list)), ...sections])
+  const entries = [...parts].flatMap((part) => {
+    const outer = sections.has(part) ? part.name : ''
+    let section = outer
+    return part.lines.flatMap((item) => {
+      if (item.heading !== true) return [{ item, section }]
+      section = outer === '' || outer === item.text ? item.text : `${outer} / ${item.text}`
+      return []
+    })
+  })
+  const uncertain = [...parts].some((part) => part.uncertain === true)
+  const joined = { name, folder, lines: asLines(groupBySection(entries)), ...(uncertain && { uncertain }) }
+  return [joined, ...lists.filter((list) => !parts.has(list))]
+}
+
 /** Puts the folder's name before a list's name if a list in another folder has the same name. */
 export function withDistinctNames(lists: readonly NestedList[]): readonly ImportedList[] {
   const folders = new Map<string, Set<string>>()

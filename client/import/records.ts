@@ -28,11 +28,13 @@ import {
   POSITION,
   SUBTASKS,
   withDistinctNames,
+  withSections,
   type ExportedList,
   type NestedList,
 } from './record-lists.ts'
 import { doneStateOf, isDeleted } from './record-state.ts'
 import { PLAIN_FIELD, hasDoneField, unrelatedTables, withCatalogNames, withTablesAsFields } from './record-tables.ts'
+import { holdsSections } from './sections.ts'
 import { asLines, type ImportedList, type ReportUnread } from './types.ts'
 import { unreadRecords } from './unread-records.ts'
 
@@ -57,6 +59,8 @@ interface Scope {
   readonly folder: string
   /** The way here led through a field whose name says nothing about tasks. */
   readonly isGuessed: boolean
+  /** The way here led through a record that the file calls a list. */
+  readonly isInList: boolean
   /** Every textual id in the file. A string among them refers to a record and is not an item. */
   readonly ids: ReadonlySet<string>
   /** Tasks that an enclosing record holds. Boards repeat them in their columns. */
@@ -73,6 +77,8 @@ const TASKS_SUFFIX = /(?:items|tasks|todos|list)$/
 const LIST_KINDS = ['list', 'project', 'category', 'calendar', 'stack', 'column', 'board', 'folder']
 const CONTAINERS =
   /(?:lists|projects|categories|calendars|boards|folders)$|^(?:project|category|board|(?:stack|column|bucket|section|group|swimlane|lane|area|space|namespace|workspace)s)$/
+/** Collections whose members are lists even inside a list. */
+const SUBLISTS = /(?:lists|projects|boards|folders|children)$/
 const METADATA =
   /(?:labels?|tags?|users?|members?|assignees?|owners?|collaborators|followers|accounts|(?<!re)views|filters?|smartlists|attachments|files|comments|annotations|settings|preferences|prefs|config|templates|customfields)$|^(?:notes|actions|activities|history|rewards|related.*|dependencies)$|archive|trash|deleted/
 /** Values of a record's `type` that say that it is not a task. */
@@ -91,7 +97,7 @@ export function listsInRecords(json: string, fileName = '', report: ReportUnread
   try {
     const value = withTablesAsFields(JSON.parse(json))
     const ids = new Set(Array.from(json.matchAll(/"(?:_?id|uuid)"\s*:\s*"([^"]+)"/g), ([, id = '']) => id))
-    const scope: Scope = { name: '', folder: '', isGuessed: false, ids, taken: new Set(), report }
+    const scope: Scope = { name: '', folder: '', isGuessed: false, isInList: false, ids, taken: new Set(), report }
     const root = collectionOf(
       Array.isArray(value) && holdsOtherRecords(keyOf(fileName)) ? fileName : 'data',
       value,
@@ -174,16 +180,33 @@ function listsInRecord(value: unknown, outer: Scope, label = ''): readonly Neste
     const isKnown = CONTENTS.includes(keyOf(key)) || CONTAINERS.test(keyOf(key))
     return listsInRecord(field, { ...inner, isGuessed: inner.isGuessed || !isKnown }, isKnown ? '' : key)
   })
-  const lists = [
-    ...(main === undefined ? [] : listsInCollection(main, collections, scope)),
-    ...below.flat(),
-    ...objects,
+  const own = main === undefined ? [] : listsInCollection(main, collections, scope)
+  const sections = [
+    ...(main === undefined ? [] : sectionsAmong(own, main, name, scope)),
+    ...others.flatMap((one, at) => sectionsAmong(below[at]!, one, name, scope)),
   ]
+  const lists = withSections(scope, [...own, ...below.flat(), ...objects], new Set(sections))
   const unread = others
     .filter((one, at) => below[at]!.length === 0 && !CONTAINERS.test(one.key))
     .flatMap(({ values }) => values)
   const unreadCount = unread.filter((one) => textOf(fieldsOf(one)) !== '').length
   return unreadCount > lists.reduce((sum, { lines }) => sum + lines.length, 0) ? lists.map(asUncertain) : lists
+}
+
+/**
+ * Those of the lists found in a collection that are sections of the record around it. `name`: that record's own name.
+ * Without one, its categories and groups are the user's lists.
+ */
+function sectionsAmong(
+  lists: readonly NestedList[],
+  { key, records }: Collection,
+  name: string,
+  scope: Scope,
+): readonly NestedList[] {
+  const isInside = name !== '' && (holdsSections(key) || (scope.isInList && !SUBLISTS.test(key)))
+  if (!isInside && key !== 'sections') return []
+  const names = new Set(records.map(nameOf).filter((one) => one !== '' && !isBinName(one)))
+  return lists.filter((list) => list.folder === scope.name && names.has(list.name))
 }
 
 /** Leaves out the tables of a backup that hold neither tasks nor their lists or subtasks. */
@@ -247,7 +270,10 @@ function listsInOther(
   const { key, label, values, records } = collection
   if (CONTAINERS.test(key)) {
     const folderOf = folderLookup(records)
-    return values.flatMap((one, at) => listsInRecord(one, { ...scope, name: folderOf(records[at]!) || scope.name }))
+    const isInList = key.endsWith('lists') || (scope.isInList && !SUBLISTS.test(key))
+    return values.flatMap((one, at) =>
+      listsInRecord(one, { ...scope, isInList, name: folderOf(records[at]!) || scope.name }),
+    )
   }
   if (isMap || TASKS_SUFFIX.test(key) || records.some(hasKnownState)) {
     const name = scope.name !== '' && scope.taken.size === 0 && !isMap ? scope.name : label

@@ -1,18 +1,26 @@
 /** Turns a category column or field into sections. */
 import { cleanLine } from '../text/clean.ts'
+import { qualified } from '../text/done-words.ts'
 import type { NewItem } from '../view.ts'
 
 const SECTION_COLUMN = new RegExp(
-  `^(?:${[
-    '(?:category|section|aisle|department)(?: ?name)?|kategorie|abschnitt|abteilung|gang|rubrik|warengruppe',
-    'categor[ií]a|secci[óo]n|pasillo|departamento|cat[ée]gorie|rayon|rubrique|allée',
-    'カテゴリー?|分類|セクション|売り?場|(?:ال)?(?:فئة|قسم|تصنيف|ممر)',
-  ].join('|')})$`,
+  `^${qualified(
+    [
+      '(?:category|section|aisle|department)(?: ?name)?|kategorie|abschnitt|abteilung|gang|rubrik|warengruppe',
+      'categor[ií]a|secci[óo]n|pasillo|departamento|cat[ée]gorie|rayon|rubrique|allée',
+      'カテゴリー?|分類|セクション|売り?場|(?:ال)?(?:فئة|قسم|تصنيف|ممر)',
+    ].join('|'),
+  )}$`,
   'iu',
 )
 
 /** Whether a column or field of this name says which section an item belongs to. */
 export const isSectionName = (name: string): boolean => SECTION_COLUMN.test(name)
+
+/** Whether a field of this name holds sections, as "sections", "subcategories" and "Abschnitte" do. */
+export const holdsSections = (key: string): boolean =>
+  /^(?:sub)?(?:groups|headings|categories)$/.test(key) ||
+  [/$/, /[sne]$/, /e[sn]$/].some((plural) => isSectionName(key.replace(/^sub/, '').replace(plural, '')))
 
 export const headingOf = (text: string): NewItem => ({ text, done: false, heading: true })
 

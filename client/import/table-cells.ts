@@ -1,5 +1,5 @@
 /** Tells what kind of value a table cell holds. */
-import { DONE_VALUE, OPEN_VALUE, isDoneHeader } from '../text/done-words.ts'
+import { DONE_VALUE, OPEN_VALUE, isDoneHeader, qualified } from '../text/done-words.ts'
 
 export type Rows = readonly (readonly string[])[]
 
@@ -17,11 +17,13 @@ const NUMBER = /^[\s\p{Sc}+\-−~]*\p{Nd}[\p{Nd}\s.,:/'’٫٬-]*(?:[\p{Sc}%°�
 const FORMULA_ERROR = /^#(?:N\/A|NV|[\p{L}/0]+[!?])$/u
 /** Column names for the day of completion, besides a word for "done" itself. */
 const COMPLETION_DATE = new RegExp(
-  `^(?:${[
-    'date (?:done|finished|bought|purchased|packed|of (?:completion|purchase))|purchase date|(?:kauf|abschluss|erledigungs)datum',
-    "(?:fait|acheté|terminé)e? le|date d['’](?:achat|achèvement)|(?:hech|comprad|completad|terminad)[oa] el|fecha de (?:compra|finalización)",
-    '完了日時?|購入日|تاريخ (?:الإنجاز|الإكمال|الشراء)',
-  ].join('|')})$`,
+  `^${qualified(
+    [
+      'date (?:done|finished|bought|purchased|packed|of (?:completion|purchase))|purchase date|(?:kauf|abschluss|erledigungs)datum',
+      "(?:fait|acheté|terminé)e? le|date d['’](?:achat|achèvement)|(?:hech|comprad|completad|terminad)[oa] el|fecha de (?:compra|finalización)",
+      '完了日時?|購入日|تاريخ (?:الإنجاز|الإكمال|الشراء)',
+    ].join('|'),
+  )}$`,
   'iu',
 )
 

@@ -1,5 +1,5 @@
 /** Finds a table's header row, and tells from a column's name what it holds. */
-import { DONE_VALUE, OPEN_STATE } from '../text/done-words.ts'
+import { DONE_VALUE, OPEN_STATE, qualified } from '../text/done-words.ts'
 import { isSectionName } from './sections.ts'
 import { isBox, isDoneName, isNumber, type Rows } from './table-cells.ts'
 
@@ -9,12 +9,13 @@ export const HEADER_SEARCH_ROWS = 20
 const HEADER_ROWS = 2
 
 const anyOf = (...words: readonly string[]): RegExp => new RegExp(`^(?:${words.join('|')})$`, 'iu')
+const columnOf = (...words: readonly string[]): RegExp => anyOf(qualified(words.join('|')))
 
-export const ITEM_COLUMN = anyOf(
+export const ITEM_COLUMN = columnOf(
   'items?|name|titles?|tasks?|to[ -]?dos?|texts?|what|products?|things?|content|description|subject|summary|articles?',
-  '(?:card|task|item|product) ?(?:name|title|description)|artikel(?:name|bezeichnung)?|aufgaben?|titel|betreff|produkte?|bezeichnung|was',
+  'artikel|aufgaben?|titel|betreff|produkte?|bezeichnung|was',
   'nombre|asunto|tareas?|art[ií]culos?|productos?|t[ií]tulo|nom|t[âa]ches?|titre|objet|produits?|quoi|attività|tarefas?|taa?k|taken',
-  'zadani[ea]|úkol|uppgift|opgave|oppgave|задач[аи]|名前|項目|品名|商品|品目|タスク|内容|名称|任务|商品名|품목|العنصر|الاسم|المهمة',
+  'zadani[ea]|úkol|uppgift|opgave|oppgave|задач[аи]|名前|項目|品名|商品|品目|タスク|内容|名称|任务|(?:タスク|項目|商品)名|품목|العنصر|(?:ال)?اسم|المهمة',
 )
 /**
  * Names of an item column that may also be an item or a category, so that one of them alone does not make a row the
@@ -28,12 +29,12 @@ const ITEM_KIND = anyOf(
 const DESCRIPTION = anyOf('description|content|beschreibung|descripci[óo]n|内容|説明|الوصف')
 /** Beside another item column, this one holds a person. */
 const NAME = anyOf('name|nombre|nom|名前|الاسم')
-const AMOUNT_COLUMN = anyOf(
+const AMOUNT_COLUMN = columnOf(
   'qty|quantity|amount|count|units?|(?:unit |total |estimated |actual )?(?:price|cost)|total|weight|size|#|id|nr',
   'menge|anzahl|einheit|(?:einzel|gesamt)?preis|kosten|betrag|gewicht|cantidad|unidad|precio|importe|coste|peso',
   'quantité|qté|unité|prix|montant|coût|poids|数量|個数|単位|単価|価格|値段|金額|الكمية|العدد|الوحدة|السعر|المبلغ',
 )
-const DETAIL_COLUMN = anyOf(
+const DETAIL_COLUMN = columnOf(
   'type|group|room|shop|store|where|location|brand|who|owner|person|assignee|assigned to|priority|date|due(?: date)?',
   'deadline|notes?|comments?|remarks?|tags?|link|url|laden|geschäft|wer|zuständig|priorität|datum|fällig|notiz(?:en)?',
   'bemerkung(?:en)?|tienda|quién|responsable|prioridad|fecha|notas?|magasin|qui|priorité|échéance|remarques?',
@@ -63,6 +64,17 @@ export function bareName(header: string): string {
     .slice(0, 100)
     .replaceAll(/[\s_]+/g, ' ')
     .replace(/ ?[(（].*[)）]| ?[:：*?？.]+$/gu, '')
+}
+
+/** Strips any prefix that hides both the item and the done column of a header, as in "wish_name, wish_bought". */
+export function withoutSharedPrefix(row: readonly string[]): readonly string[] {
+  const isItem = (cell: string): boolean => ITEM_COLUMN.test(cell)
+  if (row.some((cell) => isItem(bareName(cell)) || isDoneName(cell))) return row
+  const [, prefix] =
+    row.map((cell) => /^(.{1,30}[ _.-])(.+)$/.exec(cell)).find((parts) => isItem(parts?.[2] ?? '')) ?? []
+  if (prefix === undefined) return row
+  const names = row.map((cell) => (cell.startsWith(prefix) ? cell.slice(prefix.length) : cell))
+  return names.some(isDoneName) ? names : row
 }
 
 /** Index of the header row, or -1. Rows above it are the title. */
@@ -112,7 +124,7 @@ const isLabel = (cell = ''): boolean => /[:：]$/.test(cell)
  * Whether the cell is a value rather than a column name: "Done" is, if its column repeats it or contains its opposite.
  */
 function isState(rows: Rows, cell: string, column: number): boolean {
-  if (!DONE_VALUE.test(cell)) return false
+  if (!DONE_VALUE.test(cell) && !(isDoneName(cell) && DONE_VALUE.test(cell.replace(/^\S+ /, '')))) return false
   const own = rows.find((row) => row[column] === cell) ?? []
   const hasItemName = own.some((other) => ITEM_COLUMN.test(other))
   const isRepeated = rows.some((row) => row !== own && row[column]?.toLowerCase() === cell.toLowerCase())

@@ -11,7 +11,7 @@ import { struckText, withBoxFirst } from './line-states.ts'
 import { isRecurring } from './record-state.ts'
 import { groupBySection, headingOf } from './sections.ts'
 import { isBlank, isProse, type Rows, type TableColumn } from './table-cells.ts'
-import { HEADER_SEARCH_ROWS, ITEM_COLUMN, findNamedHeader, roleOf } from './table-header.ts'
+import { HEADER_SEARCH_ROWS, ITEM_COLUMN, findNamedHeader, roleOf, withoutSharedPrefix } from './table-header.ts'
 import { guessItems } from './table-items.ts'
 import { filledCount, partsOf } from './table-parts.ts'
 import { guessSections, sectionsIn } from './table-sections.ts'
@@ -144,7 +144,8 @@ function detectSeparator(text: string, candidates: readonly string[]): string | 
 
 /** Guesses the header, item column and done column. Null if no column holds items. */
 export function tableOf(source: Rows, report: ReportUnread = () => {}): Table | null {
-  const { title, header, below, discarded, isHeaderAgain, isStruck, recordOf, hasDoubtfulShape } = partsOf(source)
+  const rows = source.map((row, at) => (at < HEADER_SEARCH_ROWS ? withoutSharedPrefix(row) : row))
+  const { title, header, below, discarded, isHeaderAgain, isStruck, recordOf, hasDoubtfulShape } = partsOf(rows)
   const body = below.filter((row) => !isHeaderAgain(row) && !isTotalRow(row) && !isHeadingRow(row))
   const columns = columnsOf(header, body)
   const ticks = guessTicks(columns, body)

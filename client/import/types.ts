@@ -1,4 +1,5 @@
 /** The importer's result types, and the ordering of tasks and their subtasks. */
+import { countItems } from '../text/heading.ts'
 import type { NewItem } from '../view.ts'
 
 /** A line that may become an item or a heading. */
@@ -61,6 +62,11 @@ export function asLines(items: readonly NewItem[]): readonly ImportedLine[] {
 /** The lines that are imported by default. */
 export function itemsAmong(lines: readonly ImportedLine[]): readonly NewItem[] {
   return lines.filter(({ excluded }) => !excluded).map(asItem)
+}
+
+/** Whether a document has more prose than items. Its prose may then be items with a marker that is not known. */
+export function isMostlyProse(lines: readonly ImportedLine[], items = itemsAmong(lines)): boolean {
+  return countItems(lines.filter(({ excluded }) => excluded)) > countItems(items)
 }
 
 /** Sorts tasks depth-first: each task is followed by its subtasks. */

@@ -13,19 +13,28 @@ const UNFINISHED = [
   'à faire|en cours|da fare|не выполнен[оа]?|未完了|未完成|غير مكتملة?',
 ].join('|')
 const STATUS =
-  'status|state|progress|statut|état|estado|stato|stan|stav|статус|состояние|状态|狀態|状態|進捗状況|ステータス|상태|الحالة'
+  'status|state|progress|statut|état|estado|stato|stan|stav|статус|состояние|状态|狀態|状態|進捗状況|ステータス|상태|(?:ال)?حالة'
 const BOXES = 'check(?:box)?|チェック|date ?completed|completion ?date'
+/** What a row may be called. Singular only, because "tasks_done" is a count. */
+const ROW = [
+  'task|to[ _-]?do|item|card|product|article|entry|reminder|issue|chore|aufgaben?|artikel|produkt|eintrags?',
+  'tarea|art[ií]culo|producto|t[âa]che|produit|attività|tarefa|taak|タスク|項目|商品|任务|المهمة|العنصر|المنتج',
+].join('|')
+
+/** A pattern for a column's name that may also say what a row is, as in "task_done" and "Estado de la tarea". */
+export const qualified = (names: string): string =>
+  `(?:(?:${ROW})[ _.の-]?)?(?:${names})(?: (?:of |der |des |del? |de la |de l['’]|du )?(?:${ROW}))?`
 
 /**
  * Matches the header of a done column, with or without spaces. A yes/no column with another header ("Organic") does not
  * count.
  */
 export const DONE_COLUMN = new RegExp(
-  `^(?:(?:is[ _]?|% ?)?(?:${FINISHED})(?:[ _]?(?:at|on|date|am))?|${BOXES}|${STATUS})\\s*(?:[?:？]|\\(.*\\))?$`,
+  `^${qualified(`(?:is[ _]?|% ?)?(?:${FINISHED})(?:[ _]?(?:at|on|date|am))?|${BOXES}|${STATUS}`)}\\s*(?:[?:？]|\\(.*\\))?$`,
   'iu',
 )
 
-const STATUS_COLUMN = new RegExp(`^(?:${STATUS})\\s*(?:[?:？]|\\(.*\\))?$`, 'iu')
+const STATUS_COLUMN = new RegExp(`^${qualified(STATUS)}\\s*(?:[?:？]|\\(.*\\))?$`, 'iu')
 
 /** Whether a done header names a state, not completion. A date below it does not say that the item is done. */
 export const isStatusHeader = (name: string): boolean => STATUS_COLUMN.test(name)

@@ -53,6 +53,9 @@ const NUMBER = new RegExp(
 const NESTED_NUMBER = /^(\d{1,2}(?:\.\d{1,2}){1,3})[.)]?\s+/
 /** A single-character number: ①, ⑵, ⒊ or a keycap emoji. */
 const ENCLOSED = /^(?:([①-⒛⓵-⓾❶-❿➀-➓])|(\d)\ufe0f?\u20e3|(🔟))\s*/u
+/** A hand-written tick before a text. Before an operator or a bare number, it is a variable or means "times". */
+const TYPED_TICK = /^(\s*)[xX×√]\s+(?![\s\p{Sm}*/-]|[\d.,]*\s*$)/u
+const TYPED_BULLET = /^(?:[-–—*+]|\d+[.)])\s/
 
 const PLAIN = { done: null, isSure: false, dash: null, number: null }
 
@@ -70,6 +73,21 @@ export function readMark(line: string): Marked | null {
 export function readCross(line: string): string | null {
   const cross = CROSS.exec(line)
   return cross === null ? null : line.slice(cross[0].length)
+}
+
+/** Rewrites a leading "X" as a ticked checkbox if several lines have it before a word, and other lines have bullets. */
+export function withTypedTicks(lines: readonly string[]): readonly string[] {
+  const typed = lines.filter((line) => TYPED_TICK.test(line))
+  if (typed.length < 2) return lines
+  const marks = lines.map((line) => readMark(line.trim()))
+  const hasBullets = marks.some((mark) => mark?.isSure) || lines.some((line) => TYPED_BULLET.test(line.trim()))
+  // Among checkboxes, an indented line is a further line of an item.
+  const hasBoxes = marks.some((mark) => typeof mark?.done === 'boolean')
+  const ticked = typed.filter((line) => !hasBoxes || !/^\s/.test(line))
+  if (!hasBullets || ticked.filter((line) => !/^\d/.test(line.replace(TYPED_TICK, ''))).length < 2) return lines
+  const isTicked = new Set(ticked)
+  const box = (_: string, indent: string): string => (indent === '' ? '[x] ' : `${indent}- [x] `)
+  return lines.map((line) => (isTicked.has(line) ? line.replace(TYPED_TICK, box) : line))
 }
 
 function readBox(line: string): Marked | null {

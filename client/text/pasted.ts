@@ -6,7 +6,7 @@ import type { ListCopy, NewItem } from '../view.ts'
 import { stripChatPrefixes } from './chats.ts'
 import { clean, stripInvisible, linesIn, trimInvisible } from './clean.ts'
 import { hasHeadings, readHeading } from './heading.ts'
-import { readCross, readMark } from './marks.ts'
+import { readCross, readMark, withTypedTicks } from './marks.ts'
 import type { Dash, Marked, Numbered } from './marks.ts'
 import { unquoteCells, normalizeAppLines } from './app-quirks.ts'
 import { readCopies, readCopy } from './saved-copy.ts'
@@ -58,7 +58,7 @@ const HEADING = /^#{1,6}\s+(?=\S)/
 const TICKED = /^(.*\S)(?:\s*[✓✔✅☑🗹][\ufe0e\ufe0f]?|\s@done(?:\([^)]*\))?)$|^~~([^~]+)~~$|^~([^~]+)~$/u
 
 function readList(texts: readonly string[]): readonly NewItem[] {
-  const lines = texts
+  const lines = withTypedTicks(texts)
     .map((text) => ({ all: trimInvisible(text), isIndented: text.startsWith('   ') }))
     .filter(({ all }) => texts.length === 1 || !RULE.test(all))
     .map((line): PastedLine => ({ ...line, mark: readMark(line.all) }))

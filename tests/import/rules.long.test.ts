@@ -371,3 +371,40 @@ describe.each(Object.entries(RULES))('%s', (_, [expected, cells]) => {
     })
   }
 })
+
+describe('text that stands in for other content', () => {
+  const group = (id: string): string =>
+    `<div style="--en-task-group:true; --en-id:${id};"><div>Unsupported block</div><div>Update the app.</div></div>`
+  const task = (title: string, id: string, weight: string, status = 'open'): string =>
+    `<task><title>${title}</title><taskStatus>${status}</taskStatus><sortWeight>${weight}</sortWeight><taskGroupNoteLevelID>${id}</taskGroupNoteLevelID></task>`
+  const move = task('Keys', 'g1', 'F') + task('Van', 'g1', 'B') + task('Tape', 'g1', 'D', 'completed')
+
+  test.each([
+    ['one group', body(group('g1')) + move, 'Van | ✓Tape | Keys'],
+    [
+      'several groups among headings and checkboxes',
+      body(`<h2>Now</h2>${group('g10')}<div><en-todo/>Call</div><h2>Later</h2>${group('g1')}${group('empty')}`) +
+        move +
+        task('Buy &lt;b&gt; tags', 'g10', 'Z'),
+      '§Now | Buy <b> tags | Call | §Later | Van | ✓Tape | Keys',
+    ],
+    [
+      'a group that is an empty element',
+      body('<div style="--en-id: g1; --en-task-group: true"/><div><en-todo/>Call</div>') + move,
+      'Van | ✓Tape | Keys | Call',
+    ],
+    ['a group that the text lacks', body('<div>Call</div>') + move, 'Call | Van | ✓Tape | Keys'],
+  ])("Evernote's tasks arrive in their place and order, without its notice, from %s", async (_, note, items) =>
+    expect(await importFile('a.enex', enex(note))).toMatchObject({ items, unread: [] }),
+  )
+
+  test("Evernote's encrypted text is reported and gives no item", async () => {
+    const note = body('<div>Call</div><en-crypt cipher="AES">RU5DMI1mnQ7fKjBk</en-crypt>')
+    expect(await importFile('a.enex', enex(note))).toMatchObject({ items: 'Call', unread: ['hidden: '] })
+  })
+
+  test("a web page's fallback text for a video or frame gives no item", async () => {
+    const page = '<html><body><p>Call</p><video>No video support</video><iframe>No frames</iframe></body></html>'
+    expect((await importFile('a.html', page)).items).toBe('Call')
+  })
+})
