@@ -6,11 +6,32 @@ import { simplePeer } from './simple-peer.ts'
 
 const at = (file: string): string => fileURLToPath(new URL(`../library/${file}`, import.meta.url))
 
+/*
+ * room.js runs in other people's pages, where a classic script's `const history` or `class Map` hides the browser's
+ * global from every module. So neither Flotilla nor its dependencies read a global by its bare name there. A test
+ * reports any web API that these lists lack.
+ */
+const names = (text: string): readonly string[] => text.trim().split(/\s+/)
+/** Read once, which also lets the minifier shorten them. */
+const BUILT_INS = names(`
+  Array ArrayBuffer BigInt Boolean DataView Error Float64Array Function Int8Array Int16Array Int32Array JSON Map Math Number Object Promise Proxy RangeError
+  Reflect RegExp Set String Symbol TypeError Uint8Array Uint16Array Uint32Array WeakMap WeakSet decodeURIComponent encodeURIComponent
+  isFinite isNaN parseInt`)
+/** Read at each use, because some throw if the page may not store, and fake timers and polyfills replace others. */
+const WEB_APIS = names(`
+  AbortController AbortSignal BroadcastChannel DOMException Date File FileReader IDBCursor IDBDatabase IDBIndex
+  IDBKeyRange IDBObjectStore IDBRequest IDBTransaction MessageChannel RTCPeerConnection TextDecoder TextEncoder
+  TransformStream WebSocket WebTransport XMLHttpRequest atob attachEvent btoa clearInterval clearTimeout console crypto
+  frameElement history indexedDB localStorage navigator queueMicrotask sessionStorage setInterval setTimeout`)
+/** The exports of `page-globals.ts`. */
+const RECOVERED = names('Blob Event URL Worker addEventListener performance removeEventListener')
+
 export default defineConfig({
   root: 'library',
   base: './',
   publicDir: false,
   plugins: [simplePeer(), compressed()],
+  define: { self: 'globalThis', ...Object.fromEntries(WEB_APIS.map((name) => [name, `globalThis.${name}`])) },
   worker: { format: 'es' },
   build: {
     outDir: '../dist',
@@ -22,7 +43,8 @@ export default defineConfig({
       input: at('room.ts'),
       preserveEntrySignatures: 'strict',
       checks: { bundlerTimings: false },
-      output: { entryFileNames: 'room.js', codeSplitting: false },
+      transform: { inject: Object.fromEntries(RECOVERED.map((name) => [name, [at('room/page-globals.ts'), name]])) },
+      output: { entryFileNames: 'room.js', codeSplitting: false, intro: `const { ${BUILT_INS.join()} } = globalThis;` },
     },
   },
 })

@@ -21,7 +21,7 @@ export class UnloadOutbox {
    * `page` is the source of `pagehide` and `pageshow` events. `page` and `storage` are null where they are unavailable.
    * `scope` is that of `portsOfBrowser`.
    */
-  constructor(page: EventTarget | null = globalThis.window ?? null, storage = storageOf(), scope = '') {
+  constructor(page = pageEvents(), storage = storageOf(), scope = '') {
     this.#prefix = `flotilla-unsent${scope}:`
     this.#storage = storage
     const leave = (): void => {
@@ -88,4 +88,9 @@ function storageOf(): Storage | null {
   } catch {
     return null
   }
+}
+
+/** Not `window` itself, whose method an app's `function addEventListener` overwrites. room.js recovers the bare name. */
+function pageEvents(): Pick<EventTarget, 'addEventListener'> | null {
+  return typeof addEventListener === 'function' ? { addEventListener: addEventListener.bind(globalThis) } : null
 }

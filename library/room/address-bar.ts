@@ -71,9 +71,15 @@ export function pinSecretInUrl(secret: string): () => void {
   }
 }
 
-// The full URL, because a bare fragment would resolve against the page's <base>.
-const writeSecret = (secret: string): void =>
-  history.replaceState(history.state, '', new URL(`#${secret}`, location.href).href)
+function writeSecret(secret: string): void {
+  // The full URL, because a bare fragment would resolve against the page's <base>.
+  const { href } = new URL(`#${secret}`, location.href)
+  if (hasHistory()) history.replaceState(history.state, '', href)
+  else location.replace(href)
+}
+
+/** False if the page has overwritten it, as by `function history() {}`. */
+const hasHistory = (): boolean => typeof history?.replaceState === 'function'
 const pinnedSecret = (): string | undefined => [...rooms].findLast(({ isPinned }) => isPinned)?.secret
 const secretInUrl = (): string | null => (isSecret(location.hash.slice(1)) ? location.hash.slice(1) : null)
 /** Like `secretInUrl`, but also finds a secret in a hash router's route. */
@@ -98,8 +104,15 @@ function watchUrl(): void {
   addEventListener('beforeunload', () => [restoreTimer, switchTimer].forEach((timer) => clearTimeout(timer)))
   addEventListener('popstate', handleNavigation)
   addEventListener('hashchange', () => (urlNamesOtherRoom() ? location.reload() : restoreSecret()))
-  if ('navigation' in window) navigation.addEventListener('currententrychange', handleNavigation)
-  // These methods fire no event, and not every browser has the Navigation API.
+  // The page may have a variable or an element of that name.
+  const { navigation } = window as { readonly navigation?: Navigation }
+  if (Object.prototype.toString.call(navigation) === '[object Navigation]' && navigation?.currentEntry) {
+    navigation.addEventListener('currententrychange', handleNavigation)
+  } else if (hasHistory()) wrapHistory()
+}
+
+/** These methods fire no event. */
+function wrapHistory(): void {
   for (const method of ['pushState', 'replaceState'] as const) {
     const original = history[method].bind(history)
     history[method] = (...given) => {

@@ -38,7 +38,7 @@ export function prepareCall(
       `${name} takes one argument and ignores the others. To pass several values, use an object such as { x, y }.`,
     )
   }
-  const argument = checkedArgument(name, given[0])
+  const argument = checkedArgument(command, name, given[0])
   const bytes = packCall({ name, argument, by, version: rules.version })
   if (bytes.length > LIMITS.entryBytes) {
     throw usageError(
@@ -75,10 +75,14 @@ export function prepareCall(
   return { bytes, errorFor }
 }
 
-function checkedArgument(name: string, argument: unknown): unknown {
+function checkedArgument(command: object, name: string, argument: unknown): unknown {
   // React's events do not extend `Event`.
   if (isBranch(argument) && typeof argument['preventDefault'] === 'function') {
-    throw usageError(`argument is a ${argument.constructor?.name}. As an event handler, use () => room.do.${name}().`)
+    warnOnce(
+      command,
+      `${name} was given an event, and runs without it. As an event handler, use () => room.do.${name}().`,
+    )
+    return undefined
   }
   return argument === undefined ? undefined : plain(argument, 'argument')
 }

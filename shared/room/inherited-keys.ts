@@ -33,6 +33,8 @@ interface Run extends Plan {
   readonly prototypes: Map<object, object>
   /** How many elements of each array were visited. */
   readonly visited: Map<object, number>
+  /** The names that `names` lacks and that a text of the input spells apart. */
+  readonly spelledApart: Set<string>
   /** A name in the input that `names` lacks. It voids the run. */
   mentioned: string | null
   /** An inherited name that the command has evidently used as a key. It voids the run. */
@@ -45,9 +47,15 @@ type FinishedRun<T> = Run & { readonly result: () => T }
 const ORDINARY: Readonly<Record<string, object>> = {}
 const lettersOf = (text: string): string => text.toLowerCase().replace(/[^a-z]/g, '')
 const NAMES = new Map(Object.getOwnPropertyNames(Object.prototype).map((name) => [lettersOf(name), name]))
-const PATTERNS = [...NAMES].map(([letters, name]) => (name.startsWith('_') ? name : letters.split('').join('[^a-z]*')))
-/** Ignores case, punctuation and other words, because commands trim, split and normalize names. */
-const MENTION = new RegExp(`(?<![a-z])(?:${PATTERNS.join('|')})(?![a-z])`, 'gi')
+const anyName = (between: string): string =>
+  [...NAMES].map(([letters, name]) => (name.startsWith('_') ? name : letters.split('').join(between))).join('|')
+/** A name as one word of a text, in any letter case, because commands trim, split and lowercase names. */
+const MENTION = new RegExp(`(?<![a-z])(?:${anyName('')})(?![a-z])`, 'gi')
+/**
+ * A whole text such as `TO STRING`, from which a command may derive a name. It is also ordinary language, so it counts
+ * as a mention only if the command looks that name up.
+ */
+const SPELLED_APART = new RegExp(`^[^a-z]*(?:${anyName('[^a-z]*')})[^a-z]*$`, 'i')
 const misspelled = (name: string): string => `${name.slice(0, -1)}q`
 
 let current: Run | null = null
@@ -104,6 +112,7 @@ function runOnce<T>(command: () => T, isDraft: Run['isDraft'], plan: Plan): Fini
     hasHiddenInObject: false,
     prototypes: new Map(),
     visited: new Map(),
+    spelledApart: new Set(),
     mentioned: null,
     misused: null,
     ...plan,
@@ -118,6 +127,7 @@ function runOnce<T>(command: () => T, isDraft: Run['isDraft'], plan: Plan): Fini
     }
   }
   current = outer
+  run.mentioned ??= [...run.spelledApart].find((name) => run.lookups.has(name)) ?? null
   for (const [value, prototype] of run.prototypes) Reflect.setPrototypeOf(value, prototype)
   run.misused = guard.restore() ?? run.misused
   return Object.assign(run, { result })
@@ -129,13 +139,21 @@ function runOnce<T>(command: () => T, isDraft: Run['isDraft'], plan: Plan): Fini
  */
 export function screened<T>(value: T): T {
   const run = current
-  if (run === null || typeof value !== 'string' || value.search(MENTION) < 0) return value
+  if (run === null || typeof value !== 'string') return value
+  if (value.search(MENTION) < 0) return SPELLED_APART.test(value) ? (screenedApart(run, value) as T) : value
   return value.replace(MENTION, (mention) => {
     const name = NAMES.get(lettersOf(mention))!
     if (run.names.includes(name)) return run.isProbe ? misspelled(mention) : mention
     run.mentioned = name
     throw new Error('The command restarts.')
   }) as T
+}
+
+function screenedApart({ names, isProbe, spelledApart }: Run, text: string): string {
+  const name = NAMES.get(lettersOf(text))!
+  if (names.includes(name)) return isProbe ? text.replace(/[a-z](?=[^a-z]*$)/i, 'q') : text
+  spelledApart.add(name)
+  return text
 }
 
 /** True if `screened` changes keys and values. The result of such a run is discarded. */

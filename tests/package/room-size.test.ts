@@ -1,8 +1,10 @@
-import { readFileSync } from 'node:fs'
+import { spawnSync } from 'node:child_process'
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire, SourceMap } from 'node:module'
-import { isAbsolute, join } from 'node:path'
+import { tmpdir } from 'node:os'
+import { dirname, isAbsolute, join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { builtPage } from '../support/site.ts'
 
 test('room.js is a single file of at most 136.1 KiB gzipped', async () => {
@@ -23,6 +25,19 @@ test("room.js keeps its libraries' error messages, and its source map leads to t
     const { originalSource, originalLine } = entry as { originalSource: string; originalLine: number }
     expect(map.sourcesContent[map.sources.indexOf(originalSource)].split('\n')[originalLine]).toContain(message)
   }
+})
+
+test("room.js reads no web API by a name that the page's scripts can hide", async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'flotilla-globals-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  copyFileSync(join(await builtPage(), 'room.js'), join(folder, 'room.js'))
+  const config = { categories: { correctness: 'off' }, rules: { 'no-undef': ['error', { typeof: true }] } }
+  writeFileSync(join(folder, '.oxlintrc.json'), JSON.stringify(config))
+  const oxlint = join(dirname(createRequire(import.meta.url).resolve('oxlint/package.json')), 'bin', 'oxlint')
+  const { stdout } = spawnSync(process.execPath, [oxlint, '-f', 'unix', 'room.js'], { cwd: folder, encoding: 'utf8' })
+  const used = new Set(Array.from(stdout.matchAll(/'([\w$]+)' is not defined/g), ([, name]) => name))
+  // A page cannot declare these.
+  expect(used).toEqual(new Set(['document', 'location', 'window']))
 })
 
 test("room.js contains neither the parts that only lists use nor Node's streams", async () => {

@@ -11,8 +11,10 @@ import {
   ARGUMENT,
   CALLBACK_PROGRAMS,
   enter,
+  HANDLER_PROGRAMS,
   LIBRARY_PROGRAMS,
   namedPrograms,
+  ORDINARY_TEXTS,
   START,
   type UntypedCommand,
 } from './released-programs.ts'
@@ -63,6 +65,24 @@ describe.each([
     expect(await resultOf((_state, argument) => argument, call)).toBe('a')
   })
 
+  test.each(Object.entries(HANDLER_PROGRAMS))(
+    'a command that is given %s runs without an argument, and warns once',
+    async (_name, call) => {
+      const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
+      onTestFinished(() => warn.mockRestore())
+      const twice: Caller = (run) => Promise.all([call(run), call(run)])
+      expect(await resultOf((_state, argument) => typeof argument, twice)).toBe('undefined')
+      expect(warn.mock.calls).toEqual([[expect.stringContaining('() => room.do.run()')]])
+    },
+  )
+
+  test.each(ORDINARY_TEXTS)('a command sees the text "%s" only as it was typed', async (text) => {
+    const seen = new Set<string>()
+    const command: UntypedCommand = (state, given) => seen.add(given).add(state.text).size
+    await resultOf(command, (run) => run(text), { text })
+    expect([...seen]).toEqual([text])
+  })
+
   test.each(Object.keys(namedPrograms('')))(
     'an inherited name is an ordinary key as in 0.4.0 when it is %s',
     async (source) => {
@@ -83,6 +103,18 @@ test.each(Object.entries(LIBRARY_PROGRAMS))(
     }
   },
 )
+
+test('a sentence with "value of" is not misspelled for a command whose library looks up valueOf', async () => {
+  const seen = new Set<string>()
+  const command: UntypedCommand = (state, { text, pos }) => seen.add(text) && fastDeepEqual(state.pos, pos)
+  expect(await inTestRoom(command, (run) => run({ ...ARGUMENT, text: 'the value of x' }))).toBe(true)
+  expect([...seen]).toEqual(['the value of x'])
+})
+
+test('an inherited name is an ordinary key of a new object when it was typed in another letter case', async () => {
+  const command: UntypedCommand = (state, text) => enter((state.scores = {}), text.split(' ')[1].toLowerCase())
+  expect(JSON.stringify(await inTestRoom(command, (run) => run('the CONSTRUCTOR')))).toBe('{"constructor":0}')
+})
 
 test.each(NAMES)('lodash merge loses nothing in a command that also uses the name %s as a key', async (name) => {
   const command: UntypedCommand = (state, patch) => [

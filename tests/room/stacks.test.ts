@@ -93,8 +93,8 @@ test("O2: a command's own plain cause is not replaced", () => {
   expect(call.errorFor([1, 'No.', { cause: { seat: 9 } }], start).cause).toEqual({ seat: 9 })
 })
 
-test('a command that is given an event advises an arrow function, in an ordinary Error', async () => {
-  const error = await rejection(start, (ada) => [ada['set']!(new CustomEvent('click'))])
-  expect(error.message).toMatch(/^argument is a CustomEvent\. .*\(\) => room\.do\.set\(\)/)
+test('a command that is given an instance of a class is rejected with an ordinary Error', async () => {
+  const error = await rejection(start, (ada) => [ada['set']!(new Date())])
+  expect(error.message).toMatch(/^argument is a Date/)
   expect(error.constructor).toBe(Error)
 })

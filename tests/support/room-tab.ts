@@ -75,12 +75,14 @@ export class RoomTab {
 export class RoomEnvironment {
   /** The URL from which the pages import the library. By default their own server. */
   library = '/flotilla/room.js'
+  /** The HTML of further pages, by path. */
+  readonly pages = new Map<string, string>()
   readonly #machines = new Map<string, Machine>()
   /** The options of each app that was opened. */
   readonly #apps: string[] = []
   #signaling: AttachedSignaling | null = null
   readonly #http = createServer((request, response) =>
-    response.setHeader('content-type', 'text/html').end(this.#pageFor(request.url!)),
+    response.setHeader('content-type', 'text/html').end(this.pages.get(request.url!) ?? this.#pageFor(request.url!)),
   )
   readonly #address = this.#listen()
 
