@@ -19,6 +19,8 @@ const MIN_INTERVAL: Millis = 15
 const INTERVAL_PER_PEER: Millis = 5
 /** How long a message waits for a busy link. With the rate limit, this bounds the queues. */
 const EXPIRY: Millis = 2_000
+/** How much a pending `openRoom` holds, since it may wait indefinitely. The oldest messages stay. */
+const BACKLOG_BYTES = 1024 * 1024
 
 interface QueuedMessage {
   readonly json: Uint8Array
@@ -92,36 +94,96 @@ export class MessageSender {
 
 type MessageHandler = (value: unknown, from: string) => unknown
 
-export class MessageReceiver {
-  /** The option `onMessage` of each open handle. */
-  readonly handlers = new Map<object, MessageHandler>()
-  readonly #host: () => HostContext
-  readonly #buckets = new Map<TabId, Bucket>()
+/** What has arrived for a handler that may not be called yet. */
+interface Backlog {
+  readonly messages: (readonly [value: unknown, from: string])[]
+  cost: number
+}
 
-  constructor(host: () => HostContext) {
+export class MessageReceiver {
+  readonly #clock: Clock
+  /** Undefined while the member is starting. */
+  readonly #host: () => HostContext | undefined
+  /** The option `onMessage` of each open handle. */
+  readonly #handlers = new Map<object, MessageHandler>()
+  readonly #backlogs = new Map<MessageHandler, Backlog>()
+  readonly #buckets = new Map<TabId, Bucket>()
+  /** The frames that arrived while the member was starting, or before their sender's HELLO. */
+  readonly #early: (readonly [TabId, Uint8Array, expiresAt: Millis])[] = []
+
+  constructor(clock: Clock, host: () => HostContext | undefined) {
+    this.#clock = clock
     this.#host = host
+  }
+
+  /** Holds messages for the option `onMessage` of a pending `openRoom`, because others already see it in `people`. */
+  expect(handler: MessageHandler | undefined): void {
+    if (typeof handler !== 'function' || this.#backlogs.has(handler) || this.#isListening(handler)) return
+    this.#backlogs.set(handler, { messages: [], cost: 0 })
+  }
+
+  /** Call when the member has started, and when its peers may have changed. */
+  retryEarlyFrames(): void {
+    for (const frame of this.#early.splice(0)) this.#receive(...frame)
+  }
+
+  /** Delivers the held messages in a later task, because the handler may use the result of `openRoom`. */
+  listen(handle: object, handler: MessageHandler): void {
+    this.#handlers.set(handle, handler)
+    this.#clock.wake(this.#clock.now(), () => {
+      const held = this.#backlogs.get(handler)?.messages ?? []
+      this.#backlogs.delete(handler)
+      for (const [value, from] of held) if (this.#isListening(handler)) void deliver(handler, value, from)
+    })
+  }
+
+  remove(handle: object): void {
+    this.#handlers.delete(handle)
+  }
+
+  clear(): void {
+    this.#handlers.clear()
+    this.#backlogs.clear()
   }
 
   /** Counts and drops whatever `send` would have refused. */
   readonly handleFrame = (tab: TabId, bytes: Uint8Array): void => {
-    if (this.handlers.size === 0) return
-    const { routes, frames, options } = this.#host()
-    const [peer, batch] = [routes.peer(tab), decodeBroadcast(bytes)]
-    if (peer === null || !batch.ok) return frames.count('broadcast')
+    if (this.#handlers.size + this.#backlogs.size > 0) this.#receive(tab, bytes, this.#clock.now() + EXPIRY)
+  }
+
+  #receive(tab: TabId, bytes: Uint8Array, expiresAt: Millis): void {
+    const host = this.#host()
+    const [peer, batch] = [host?.routes.peer(tab) ?? null, decodeBroadcast(bytes)]
+    if (!batch.ok) return host?.frames.count('broadcast')
+    if (host === undefined || peer === null) {
+      const mayWait = this.#clock.now() < expiresAt && this.#early.length < BACKLOG_BYTES / BROADCAST_BYTES
+      return mayWait ? void this.#early.push([tab, bytes.slice(), expiresAt]) : host?.frames.count('broadcast')
+    }
+    const { routes, frames } = host
     for (const known of this.#buckets.keys()) if (routes.peer(known) === null) this.#buckets.delete(known)
     for (const json of batch.value) {
-      const bucket = take(this.#buckets.get(tab), RECEIVE_RATE, options.clock.now(), costOf(json))
+      const bucket = take(this.#buckets.get(tab), RECEIVE_RATE, this.#clock.now(), costOf(json))
       if (bucket === null) return frames.count('broadcast rate')
       this.#buckets.set(tab, bucket)
       const value = parse(json)
       if (value === undefined) frames.count('broadcast')
       // In a microtask, so that the app's code does not run inside the transport.
-      else {
-        queueMicrotask(() =>
-          new Set(this.handlers.values()).forEach((handler) => void deliver(handler, value, peer.hello.person.id)),
-        )
-      }
+      else queueMicrotask(() => this.#dispatch(value, peer.hello.person.id, costOf(json)))
     }
+  }
+
+  #dispatch(value: unknown, from: string, cost: number): void {
+    for (const backlog of this.#backlogs.values()) {
+      backlog.cost += cost
+      if (backlog.cost <= BACKLOG_BYTES) backlog.messages.push([value, from])
+    }
+    for (const handler of new Set(this.#handlers.values())) {
+      if (!this.#backlogs.has(handler)) void deliver(handler, value, from)
+    }
+  }
+
+  #isListening(handler: MessageHandler): boolean {
+    return [...this.#handlers.values()].includes(handler)
   }
 }
 

@@ -133,7 +133,8 @@ export class RoomMember {
     const host = (): Host => this.client.host
     this.#online = new OnlineTracker(place.ports.clock, host, () => this.#changed())
     this.#sender = new MessageSender(place.ports.clock, host)
-    this.#receiver = new MessageReceiver(host)
+    this.#receiver = new MessageReceiver(place.ports.clock, () => this.#opened?.client.host)
+    this.#receiver.expect(options.onMessage)
     this.onLeave.push(() => this.#sender.flush())
   }
 
@@ -225,8 +226,9 @@ export class RoomMember {
     // Replaced code will never call `leave`.
     if (isHotUpdate) {
       this.#holders.clear()
-      this.#receiver.handlers.clear()
+      this.#receiver.clear()
     }
+    this.#receiver.expect(options.onMessage)
     if (isNewVersion) await this.#restart(options)
     else if (this.#otherApps.adopt(next.version, next.commands)) Object.assign(rules, next, isHotUpdate ? {} : merged)
     else Object.assign(rules, { commands: { ...next.commands, ...rules.commands } })
@@ -242,7 +244,7 @@ export class RoomMember {
     await handle.waitForState()
     // Only now, because the handler may use the result of `openRoom`. A hot reload may have replaced it in the
     // meantime.
-    if (typeof onMessage === 'function' && this.#holders.has(handle)) this.#receiver.handlers.set(handle, onMessage)
+    if (typeof onMessage === 'function' && this.#holders.has(handle)) this.#receiver.listen(handle, onMessage)
     const { room } = handle
     if (room.waiting?.for !== 'reload' && !this.client.replica.isOutdated) {
       this.#otherApps.checkState(start, room.state)
@@ -298,6 +300,7 @@ export class RoomMember {
     if (this.#answers === undefined) return
     this.#scheduler.changed()
     this.#online.update()
+    this.#receiver.retryEarlyFrames()
     for (const handle of this.#handles) handle.changed()
     this.#answers.check()
     this.#otherApps.checkPeers(this.client.host.routes.peers)
@@ -306,7 +309,7 @@ export class RoomMember {
 
   async #release(handle: RoomHandle): Promise<void> {
     this.#holders.delete(handle)
-    this.#receiver.handlers.delete(handle)
+    this.#receiver.remove(handle)
     this.#keeper.update(this.#holders)
     if (this.#holders.size > 0) return void this.#handles.delete(handle)
     if (this.#leaving === undefined) {

@@ -180,17 +180,56 @@ test('O23: each handle receives until it leaves, and a handler that two handles 
   expect(onMessage.mock.calls).toEqual(ben.received.slice(0, 2))
 })
 
-test('O23: onMessage is not called before openRoom has resolved', async () => {
+test('O23: messages that arrive while openRoom is pending are delivered in order after it has resolved', async () => {
   const { rooms, ada } = await two()
   const options = { ...COUNTER, onMessage: vi.fn() }
   const { member, handle } = await rooms.open('cy', options)
   await rooms.until(() => ada.room.people.length === 3)
   ada.room.send('early')
   await rooms.clock.pass(3_000)
-  await rooms.settle(member.whenReady(handle, options))
+  const callsAtOpening = member.whenReady(handle, options).then(async () => {
+    // The app's own awaits come between `openRoom` and the assignment of its result.
+    for (let awaits = 0; awaits < 20; awaits++) await Promise.resolve()
+    return options.onMessage.mock.calls.length
+  })
+  expect(await rooms.settle(callsAtOpening)).toBe(0)
   ada.room.send('late')
   await rooms.clock.pass(100)
-  expect(options.onMessage.mock.calls).toEqual([['late', ada.room.me.id]])
+  expect(options.onMessage.mock.calls).toEqual(['early', 'late'].map((text) => [text, ada.room.me.id]))
+})
+
+// A member in Node has only signals, for which a message may wait until it expires (O23c).
+test.each(PATHS.filter(([, tabs]) => !tabs.includes(NODE_MEMBER)))(
+  'O23: a message that is sent as a newcomer appears in people reaches it over %s',
+  async (_, tabs, setUp) => {
+    const rooms = new MeshedRooms()
+    setUp(rooms)
+    const [host] = await openAll(rooms, tabs.slice(0, -1))
+    const stop = host!.room.subscribe(({ people }) => {
+      if (!people.some((person) => 'name' in person && person.name === 'New')) return
+      stop()
+      host!.room.send('welcome')
+    })
+    const options = { ...COUNTER, me: { name: 'New' }, onMessage: vi.fn() }
+    const { member, handle } = await rooms.open(tabs.at(-1)!, options)
+    await rooms.settle(member.whenReady(handle, options))
+    await rooms.clock.pass(3_000)
+    expect(options.onMessage.mock.calls).toEqual([['welcome', host!.room.me.id]])
+  },
+)
+
+test('O23d: a pending openRoom holds the first 1 MiB of messages, and drops the rest', async () => {
+  const { rooms, ada } = await two()
+  const options = { ...COUNTER, onMessage: vi.fn() }
+  const { member, handle } = await rooms.open('cy', options)
+  await rooms.clock.pass(3_000)
+  for (let sent = 0; sent < 300; sent++) {
+    ada.room.send(String(sent).padEnd(4_094))
+    await rooms.clock.pass(100)
+  }
+  await rooms.settle(member.whenReady(handle, options))
+  await rooms.clock.pass(100)
+  expect(options.onMessage.mock.calls.map(([text]) => Number(text))).toEqual(Array.from({ length: 256 }, (_, at) => at))
 })
 
 test('O23: a message that is sent just before leaving arrives', async () => {
