@@ -23,17 +23,18 @@ export function assignVoterPairs(cluster: LeaderClusterStatus): AutopilotAction 
   const others = inForce.voters.filter((voter) => voter.node !== node.id)
   const voters = others.filter((voter) => isEligibleVoter(cluster, voter))
   const eligible = [...voters, ...inForce.learners.filter((learner) => isEligibleLearner(cluster, learner))]
-  const allowed = cluster.tabs.some(({ isScreen }) => isScreen === true)
-    ? withKeeperMajority(cluster, eligible)
-    : eligible
+  const allowed = cluster.tabs.some((tab) => tab.isScreen === true) ? withKeeperMajority(cluster, eligible) : eligible
   // A surplus voter stays until the ineligible ones are demoted, because those changes may need its ack.
   const staying = voters.length < others.length ? voters : voters.filter((voter) => allowed.includes(voter))
   const candidates = onePerMachine(allowed.filter((member) => !voters.includes(member))).filter(
     ({ machine }) => !others.some((voter) => voter.machine === machine),
   )
   const most = Math.min(staying.length + candidates.length, cluster.votersMax - 1)
-  const wanted = cluster.votesAlone === true ? 0 : most - (most % 2)
   const [next] = candidates
+  // A closing tab can hand over only to a voter, and a screen cannot delay its shutdown as a server does (O22c).
+  const isSecondScreen =
+    most === 1 && isScreen(cluster, node.id) && [...staying, ...candidates].every((one) => isScreen(cluster, one.node))
+  const wanted = cluster.votesAlone === true ? 0 : isSecondScreen ? 1 : most - (most % 2)
   if (staying.length < others.length || others.length > wanted) {
     // Demote ineligible voters first: the eligible ones are needed to commit those changes.
     const leaving = staying.length < others.length ? others.filter((voter) => !staying.includes(voter)) : others
@@ -64,7 +65,9 @@ function withKeeperMajority(cluster: LeaderClusterStatus, eligible: readonly Mem
 }
 
 export const isAlwaysOn = (cluster: LeaderClusterStatus, member: NodeId): boolean =>
-  isKeeper(cluster, member) || tabOf(cluster, member)?.isScreen === true
+  isKeeper(cluster, member) || isScreen(cluster, member)
+
+const isScreen = (cluster: LeaderClusterStatus, member: NodeId): boolean => tabOf(cluster, member)?.isScreen === true
 
 /**
  * A visible, live voter keeps its vote while any tab is in use, so that a pause in one tab causes no membership change.

@@ -1,5 +1,6 @@
 /** Rooms with a screen, which is a page that was opened with `keeper: true`. */
 import { expect, onTestFinished, test } from 'vitest'
+import type { BrowserTab } from '../../shared/sim/page.ts'
 import { COMPANIONS, Party, runScreenSeed } from './room/screen-run.ts'
 import { COUNTS } from './seed-counts.ts'
 
@@ -16,8 +17,8 @@ test('A17: a fifth phone does not take the extra vote of a screen that is still 
   expect((await runScreenSeed({ seed: 36 })).violation).toBeNull()
 })
 
-async function threePhones(): Promise<Party> {
-  const party = new Party(1)
+async function threePhones(seed = 1): Promise<Party> {
+  const party = new Party(seed)
   onTestFinished(() => expect(party.simulation.violation).toBeNull())
   const phones = [party.newMachine(), party.newMachine(), party.newMachine()]
   await party.create(phones[0]!)
@@ -77,3 +78,33 @@ test.each([
   expect(party.voters).toContain(other.name)
   expect(party.voters).toHaveLength(voters)
 })
+
+async function twoScreensAlone(): Promise<readonly [Party, BrowserTab, BrowserTab]> {
+  // Some seeds lose farewells, and a close is then a crash.
+  const party = await threePhones(3)
+  const phones = party.browsers.pages
+  const first = party.openScreen()
+  await party.play()
+  for (const phone of phones) phone.leave()
+  const second = party.openScreen()
+  await party.play()
+  expect(party.leader).toBe(first)
+  return [party, first, second]
+}
+
+test('O22c: a screen that closes hands over to a screen in another browser while no phone is there', async () => {
+  const [party, first, second] = await twoScreensAlone()
+  first.page!.leave()
+  await party.play()
+  expect([party.leader?.name, party.voters]).toEqual([second.name, [second.name]])
+})
+
+test.each(['leave', 'crash', 'freeze'] as const)(
+  'O22c: the leading screen continues alone after a %s of the second one',
+  async (fault) => {
+    const [party, first, second] = await twoScreensAlone()
+    second.page![fault]()
+    await party.play()
+    expect([party.leader?.name, party.voters]).toEqual([first.name, [first.name]])
+  },
+)
