@@ -5,7 +5,7 @@
 import type { Copy } from '../recovery/strategy.ts'
 import { sessionCreatedAt } from '../replica/session-name.ts'
 import { idOf, type CommandNumber } from './history.ts'
-import { callsIn, isFiller, isRetry, missingCommands, retryOf } from './missing-commands.ts'
+import { callsIn, isFiller, isRetry, missingWithNumbers, retryOf } from './missing-commands.ts'
 import type { RoomReplica } from './room-replica.ts'
 import { isDueCommand } from './schedule.ts'
 import { isForcedMarker, isTaskSession } from './task-session.ts'
@@ -17,22 +17,54 @@ export interface Loss {
   readonly tasks: number
 }
 
+/** What one side has and the other lacks. Commands are given by their ids. */
+interface OwnWork {
+  /** True if an agreed command changed the state, or may have. */
+  readonly hasChanges: boolean
+  /** True if a command changed the state, but may never have been agreed. */
+  readonly hasUncommitted: boolean
+  /** The commands that changed nothing. */
+  readonly noops: readonly string[]
+  readonly runs: readonly number[]
+}
+
 /**
- * True if `copy` should replace `now`: it has all of the app's commands that `now` has, and more. If both have the same
- * commands, their runs of timers and `onPeople` decide.
+ * True if `copy` should replace `now`: of the two, only `copy` has agreed commands of its own that changed the state.
+ * If neither has, their runs of timers and `onPeople` decide. Members of 0.5.0 count every command, and so reverse that
+ * decision if `now` has commands that changed nothing. `mayOverrule` is then asked with their ids (O19d).
  */
-export function supersedes(copy: Copy<RoomReplica>, now: RoomReplica): boolean {
-  const current = { log: { snapshot: null, entries: [] }, replica: now }
+export function supersedes(
+  copy: Copy<RoomReplica>,
+  now: RoomReplica,
+  mayOverrule: (noops: readonly string[]) => boolean = () => true,
+): boolean {
   if (mayHaveForgottenCommands(now, copy.replica)) return false
-  const [ours, theirs] = [countLoss(current, copy.replica), countLoss(copy, now)]
-  if (ours.commands > 0 || !missingCommands(current, copy.replica).every(isFiller)) return false
-  if (theirs.commands > 0 || !missingCommands(copy, now).every(isFiller)) return true
+  const current = { log: { snapshot: null, entries: [] }, replica: now }
+  const [ours, theirs] = [ownWork(current, copy.replica), ownWork(copy, now)]
+  if (ours.hasChanges) return false
+  // A stored commit index lags, so an uncommitted command may have been agreed. It counts where that costs nothing.
+  if (theirs.hasChanges || (theirs.hasUncommitted && sum(ours.runs) === 0)) return true
   // A leader that crashed may have logged a run that was never agreed.
   if (sum(ours.runs) > 0 && sum(theirs.runs) <= uncommittedRuns(copy)) return false
   // The earliest cluster with any runs decides, so a side that stayed beats one that forced a new cluster. This order
   // has no cycles.
   const first = theirs.runs.findIndex((count, at) => count + (ours.runs[at] ?? 0) > 0)
-  return (theirs.runs[first] ?? 0) > (ours.runs[first] ?? 0)
+  return (theirs.runs[first] ?? 0) > (ours.runs[first] ?? 0) && mayOverrule(ours.noops)
+}
+
+function ownWork(side: Copy<RoomReplica>, other: RoomReplica): OwnWork {
+  const { commands, runs } = countLoss(side, other)
+  const noops = new Set(side.replica.history.records.filter(({ isNoop }) => isNoop).map(({ id }) => id))
+  const uncommitted = new Set(uncommittedIn(side).map(idOf))
+  const own = missingWithNumbers(side, other).flatMap(({ call }) => (isFiller(call) ? [] : [idOf(call)]))
+  const changes = own.filter((id) => !noops.has(id))
+  return {
+    // Nothing is known about a command that the history has dropped.
+    hasChanges: commands > 0 || changes.some((id) => !uncommitted.has(id)),
+    hasUncommitted: changes.some((id) => uncommitted.has(id)),
+    noops: own.filter((id) => noops.has(id)),
+    runs,
+  }
 }
 
 /**
@@ -127,11 +159,14 @@ function canRunAllAgain(copy: Copy<RoomReplica>, now: RoomReplica): boolean {
   )
 }
 
-function uncommittedRuns({ log, commitIndex = Infinity }: Copy<RoomReplica>): number {
-  return log.entries.filter(
-    ({ index, body }) => index > commitIndex && body.type === 'command' && isTaskSession(body.command.header.session),
-  ).length
+function uncommittedIn({ log, commitIndex = Infinity }: Copy<RoomReplica>): readonly CommandNumber[] {
+  return log.entries.flatMap(({ index, body }) =>
+    index > commitIndex && body.type === 'command' ? [body.command.header] : [],
+  )
 }
+
+const uncommittedRuns = (copy: Copy<RoomReplica>): number =>
+  uncommittedIn(copy).filter(({ session }) => isTaskSession(session)).length
 
 const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0)
 

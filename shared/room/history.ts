@@ -31,6 +31,8 @@ export interface HistoryRecord extends NumberedCall {
   readonly argument: Uint8Array
   /** The caller passed no argument. `argument` is then null, which is what older builds run the command with. */
   readonly isOmitted: boolean
+  /** The command is known to have left the app's state as it was (O19). */
+  readonly isNoop: boolean
   /**
    * Packed, with an error's fields. Undefined for the room's own commands unless they were refused, and once it has
    * been dropped.
@@ -38,7 +40,7 @@ export interface HistoryRecord extends NumberedCall {
   answer: Uint8Array | undefined
 }
 /** The fields that many commands share, stored once per snapshot. */
-type Caller = readonly [session: string, name: string, by: string, version: number, isOmitted?: true]
+type Caller = readonly [session: string, name: string, by: string, version: number, isOmitted?: boolean, isNoop?: true]
 type Row = readonly [caller: number, seq: number, argument: Uint8Array, answer?: Uint8Array]
 
 export class CommandHistory implements MachineHistory {
@@ -71,7 +73,7 @@ export class CommandHistory implements MachineHistory {
 
   /** Oldest first. */
   get calls(): readonly NumberedCall[] {
-    return this.#recorded.flatMap(({ id: _id, answer: _answer, isOmitted, ...recorded }) => {
+    return this.#recorded.flatMap(({ id: _id, answer: _answer, isNoop: _isNoop, isOmitted, ...recorded }) => {
       const read = unpack(recorded.argument, LIMITS.entryBytes)
       return read.ok ? [{ ...recorded, argument: isOmitted ? undefined : read.value }] : []
     })
@@ -81,6 +83,7 @@ export class CommandHistory implements MachineHistory {
     session: string,
     seq: number,
     { name, argument, by, version, answer, errorFields }: RoomCall & Partial<Logged>,
+    isNoop = false,
   ): void {
     const hasAnswer = answer !== undefined && (name !== '' || answer[0] === 1)
     const packed = hasAnswer ? pack(errorFields === undefined ? answer : [...answer, errorFields]) : undefined
@@ -90,6 +93,7 @@ export class CommandHistory implements MachineHistory {
       name,
       argument: pack(argument ?? null),
       isOmitted: argument === undefined,
+      isNoop,
       by,
       version,
       answer: packed,
@@ -99,8 +103,9 @@ export class CommandHistory implements MachineHistory {
   snapshot(): readonly [readonly Caller[], readonly Row[], fillers?: Fillers['ranges']] {
     const callers: Caller[] = []
     const positions = new Map<string, number>()
-    const rows = this.#recorded.map(({ session, seq, name, argument, isOmitted, by, version, answer }): Row => {
-      const caller: Caller = isOmitted ? [session, name, by, version, true] : [session, name, by, version]
+    const rows = this.#recorded.map(({ session, seq, name, argument, isOmitted, isNoop, by, version, answer }): Row => {
+      const flags = isNoop ? ([isOmitted, true] as const) : isOmitted ? ([true] as const) : ([] as const)
+      const caller: Caller = [session, name, by, version, ...flags]
       const key = JSON.stringify(caller)
       if (!positions.has(key)) positions.set(key, callers.push(caller) - 1)
       return answer === undefined ? [positions.get(key)!, seq, argument] : [positions.get(key)!, seq, argument, answer]
@@ -119,7 +124,7 @@ export class CommandHistory implements MachineHistory {
     this.#fillers = new Fillers(fillers)
     for (const row of rows ?? []) {
       const [caller, seq, argument, packed] = arrayOf(row)
-      const [session, name, by, version, isOmitted] = arrayOf(isInteger(caller) ? callers?.[caller] : null)
+      const [session, name, by, version, isOmitted, isNoop] = arrayOf(isInteger(caller) ? callers?.[caller] : null)
       const isCaller =
         typeof session === 'string' && typeof name === 'string' && typeof by === 'string' && isInteger(version)
       // Copies, because a view would keep the whole snapshot in memory.
@@ -131,6 +136,7 @@ export class CommandHistory implements MachineHistory {
           name,
           argument: new Uint8Array(argument),
           isOmitted: isOmitted === true,
+          isNoop: isNoop === true,
           by,
           version,
           answer,

@@ -15,6 +15,14 @@ const RETRY = '_retry-'
  * under which to submit it.
  */
 export function missingCommands(copy: Copy<RoomReplica>, now: RoomReplica): readonly NumberedCall[] {
+  return missingWithNumbers(copy, now).map(({ call, number }) => ({ ...call, ...number }))
+}
+
+/** Like `missingCommands`, but each `call` keeps the number under which it ran in `copy`. */
+export function missingWithNumbers(
+  copy: Copy<RoomReplica>,
+  now: RoomReplica,
+): readonly { readonly call: NumberedCall; readonly number: CommandNumber }[] {
   const calls = callsIn(copy)
   return [...calls.values()].flatMap((numbered) => {
     // A retry is represented by the filler that took its original number, because `now` may have the command under that
@@ -23,7 +31,7 @@ export function missingCommands(copy: Copy<RoomReplica>, now: RoomReplica): read
     const { session, seq } = numbered
     const call = (isFiller(numbered) ? calls.get(idOf(retryOf(numbered))) : undefined) ?? numbered
     const number = now.history.fillers.has(session, seq) && !isFiller(call) ? retryOf(numbered) : { session, seq }
-    return number.seq <= now.lastSeq(number.session) || now.isExpired(number.session) ? [] : [{ ...call, ...number }]
+    return number.seq <= now.lastSeq(number.session) || now.isExpired(number.session) ? [] : [{ call, number }]
   })
 }
 

@@ -80,8 +80,9 @@ export class PatchMachine implements StateMachine<RoomAnswer> {
         : readEntry(value, parts, bytes, formatOf(level))
     this.position = { value: to, parts: [] }
     if (logged === null) return { known: true, result: LOST }
-    this.history.add(session, seq, logged)
     const { name, argument: time, answer } = logged
+    // The patch of a refused command may hold an upgrade, which any other command would bring too.
+    this.history.add(session, seq, logged, name !== '' && (answer[0] === 1 || to[0] === value[0]))
     if (name !== '' || typeof time !== 'number') return { known: true, result: answer }
     return { known: true, union: { time, tables: [], apply: () => true, results: { done: answer, refused: answer } } }
   }

@@ -1,7 +1,7 @@
 /**
  * The recovery strategy for rooms. Commands that another cluster agreed on and this one never saw are run again under
- * their original sessions and sequence numbers, so each runs once however many tabs submit it. If this cluster has no
- * commands of its own, the other's state replaces it instead.
+ * their original sessions and sequence numbers, so each runs once however many tabs submit it. If no command of
+ * this cluster's own has changed its state, the other's state replaces it instead.
  */
 import type { RecoveryStrategy } from '../recovery/strategy.ts'
 import type { StoredSession } from '../host/proposals.ts'
@@ -27,16 +27,25 @@ export function roomRecoveryStrategy(
   const internalCommand = (argument: number | null): Uint8Array =>
     packCall({ name: '', argument, by, version: rules.version })
   const reported = new Set<string>()
+  /** Counts the clusters that this page has been in. */
+  let entered = 0
+  /** The commands that changed nothing and that this page has fast-forwarded over, each with `entered` at that time. */
+  const overruled = new Map<string, number>()
+  // Only once, or this page and a member of 0.5.0 would fast-forward in turn for ever.
+  const mayOverrule = (noops: readonly string[]): boolean => {
+    if (noops.some((id) => (overruled.get(id) ?? entered) !== entered)) return false
+    for (const id of noops) overruled.set(id, entered)
+    return true
+  }
   return {
     empty,
-    content: () => ({
-      replica: empty(),
-      filler: internalCommand(null),
-      tooLong: [1, 'too long'],
-    }),
+    content() {
+      entered++
+      return { replica: empty(), filler: internalCommand(null), tooLong: [1, 'too long'] }
+    },
     advanceTimeCommand: internalCommand,
     hasAll: (now, copy) => missingCommands(copy, now).length === 0 && !supersedes(copy, now),
-    supersedes,
+    supersedes: (copy, now) => supersedes(copy, now, mayOverrule),
     async missingCommands({ node, log, replica, supervisor, newSession, bindToCluster }) {
       const copy = { log, replica }
       if (!reported.has(node)) reportLoss?.(lossOf(copy, supervisor.replica), lostIn(copy, supervisor.replica))

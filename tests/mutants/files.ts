@@ -50,6 +50,7 @@ export const FILES = {
   order: 'shared/list/order.ts',
   history: 'shared/list/history.ts',
   roomHistory: 'shared/room/history.ts',
+  roomFork: 'shared/room/fork.ts',
   roomStrategy: 'shared/room/recovery-strategy.ts',
   taskSession: 'shared/room/task-session.ts',
   roomReplica: 'shared/room/room-replica.ts',

@@ -1,8 +1,11 @@
 /** One side of a split room has no commands of its own, so the other side's state is the result (O19). */
 import { expect, test, vi } from 'vitest'
+import { REPLICA } from '../../shared/limits.ts'
+import { roomRecoveryStrategy } from '../../shared/room/recovery-strategy.ts'
+import { replicationOf, type RoomReplica } from '../../shared/room/room-replica.ts'
 import { Machine } from '../supervisor/machine.ts'
 import type { Rooms, RoomTab } from './rooms.ts'
-import { beginAuction, HISTORY_LENGTH, meet, onPeople, sell, split, stateOf } from './split-room.ts'
+import { beginAuction, HISTORY_LENGTH, meet, onPeople, sell, split, stateOf, type SplitRoom } from './split-room.ts'
 
 /**
  * Calls `interrupt` once, when Ann's browser has stored the journal of a cluster below `cluster`, before it registers
@@ -17,6 +20,15 @@ function duringFastForward({ first: { registry } }: Rooms, cluster: string, inte
     }
     return putNode(record)
   })
+}
+
+/** Both sides' timers sell a lot that was bid on before the split. `sold` is the sale of the original cluster. */
+async function splitBeforeSale(): Promise<SplitRoom & { readonly sold: unknown }> {
+  const rooms = await beginAuction()
+  const room = await split(rooms, (ann) => rooms.submitAndWait(ann, 'bid', 30))
+  await rooms.until(() => [room.ann, room.ben].every((tab) => stateOf(tab).sold.length === 1))
+  expect(stateOf(room.ann).sold).not.toEqual(stateOf(room.ben).sold)
+  return { ...room, sold: stateOf(room.ann).sold }
 }
 
 test('O19: if the side with the commands has the lower cluster id, its cluster stays', async () => {
@@ -75,6 +87,62 @@ test('O19: a timer run that a crashed leader never got agreed does not replace t
   await visit(rooms, 'dan', [], [])
   expect((await meet(rooms, ben, await rooms.tab(rooms.first, 'ann2'))).visitors).toEqual(['dan'])
   expect(rooms.losses).toEqual([{ commands: 0, tasks: 1 }])
+})
+
+test.each([
+  ['threw', 'bid'],
+  ['only read the state', 'look'],
+])('O19: a command that %s does not cost the other side its sales, and runs again', async (_, name) => {
+  const { rooms, ann, ben } = await split(await beginAuction())
+  const sold = await sell(rooms, ann, 30, 20, 10)
+  await rooms.submitAndWait(ben, name, 0)
+  const { id } = ben.replica.history.records.at(-1)!
+  expect((await meet(rooms, ann, ben)).sold).toEqual(sold)
+  expect(ann.replica.history.records.at(-1)!.id).toBe(id)
+  expect(await rooms.submitAndWait(ben, 'note', 'later')).toEqual([0])
+})
+
+test.each(['ann', 'ben'] as const)(
+  'O19: a sale by the timer of the original cluster stays if a command threw in the tab of %s',
+  async (caller) => {
+    const { sold, ...room } = await splitBeforeSale()
+    await room.rooms.submitAndWait(room[caller], 'bid', 0)
+    expect((await meet(room.rooms, room.ann, room.ben)).sold).toEqual(sold)
+  },
+)
+
+test('O19d: a page does not fast-forward again over a command that a member of 0.5.0 has brought back', async () => {
+  const { rooms, ann, ben } = await splitBeforeSale()
+  await rooms.submitAndWait(ben, 'bid', 0)
+  const strategy = roomRecoveryStrategy(replicationOf(1, REPLICA), rooms.rules(1), 'ann')
+  const copy = { log: { snapshot: null, entries: [] }, replica: ann.replica }
+  const enterCluster = (): RoomReplica => {
+    const { replica } = strategy.content({ isNew: () => true, isBehind: false })
+    expect(replica.restore(ben.replica.snapshot()!)).toBe(true)
+    return replica
+  }
+  const first = enterCluster()
+  // The reconciler asks again after a storage error.
+  expect([strategy.supersedes!(copy, first), strategy.supersedes!(copy, first)]).toEqual([true, true])
+  expect(strategy.supersedes!(copy, enterCluster())).toBe(false)
+})
+
+test('O19: a bid that a crashed leader never got agreed does not undo an agreed sale, and runs again', async () => {
+  const rooms = await beginAuction()
+  const [ann, ben] = [await rooms.tab(rooms.first, 'ann'), await rooms.tab(new Machine(), 'ben')]
+  await rooms.until(() => ben.status.voters.length === 2 && ann.status.role === 'leader')
+  await rooms.submitAndWait(ben, 'bid', 30)
+  ben.host.options.transport.cut(['ann'])
+  void rooms.submit(ann, 'bid', 40)
+  await rooms.pass(20)
+  rooms.close(ann)
+  await rooms.until(() => ben.canForceNewCluster)
+  await ben.forceNewCluster()
+  await rooms.until(() => stateOf(ben).sold.length === 1)
+  const [sale] = stateOf(ben).sold
+  await meet(rooms, ben, await rooms.tab(rooms.first, 'ann2'))
+  await rooms.pass(3_000)
+  expect(stateOf(ben).sold).toEqual([sale, [40, expect.any(Number)]])
 })
 
 test.each([[[30, 20]], [[]]])(

@@ -28,6 +28,7 @@ const commands = {
     state.sold.push([state.best, Math.random()])
     ;[state.best, state.endsAt] = [0, null]
   },
+  look: (state: Auction, _: unknown, { now }: Context): number => (state.endsAt ?? now) - now,
   note: (state: Auction, text: string): void => void state.notes.push(text),
   print: (state: Auction, length: number): void => void state.catalogue.push(String(Math.random()).padEnd(length)),
   read: (state: Auction): void => void state.notes.push(`read ${state.catalogue.length}`),

@@ -1,6 +1,6 @@
 /**
  * The simulation of a room that splits and meets again must find injected bugs. All of them were the behaviour of
- * 0.4.0.
+ * 0.4.0 or 0.5.0.
  */
 import { expect, test } from 'vitest'
 import { inFile, type Patch } from '../mutants/mutant.ts'
@@ -13,6 +13,12 @@ const MUTANT_SEEDS = 40
 
 test.each<[string, readonly string[], Patch]>([
   ['an idle side keeps its state', [STATE_STAYS], inFile('reconciler')('newer === undefined', 'true', '#fastForward')],
+  ['a command that threw counts', [STATE_STAYS], inFile('roomFork')('!noops.has(id)', 'true', 'ownWork')],
+  [
+    'a command that was never agreed counts',
+    [STATE_STAYS],
+    inFile('roomFork')('!uncommitted.has(id)', 'true', 'ownWork'),
+  ],
   [
     'ticks fill the history',
     [WITHIN_HISTORY, STATE_STAYS],

@@ -15,7 +15,7 @@ import { RoomBrowsers, UNIQUE_ANSWERS } from './browsers.ts'
 import { counterOf, type Counter, type Move } from './counter.ts'
 import { reunite } from './reunion.ts'
 
-export const STATE_STAYS = 'the state of a side stays if the other side has no commands of its own'
+export const STATE_STAYS = 'the state of a side stays if no agreed command has changed that of the other side'
 export const IN_ORDER = 'the commands of a side keep their order'
 export const WITHIN_HISTORY = 'a side loses no command unless it has more than the history holds'
 export const LOSS_REPORTED = 'lost commands and discarded timer runs are reported'
@@ -56,6 +56,7 @@ export async function runSplitSeed({
   }
   for (const machine of browsers.machines.slice(0, 2)) if (prng.chance(0.6)) browsers.open(machine)
   for (let round = 0; round < ROUNDS && simulation.violation === null; round++) await new Split(browsers, prng).run()
+  if (simulation.violation === null) await new Split(browsers, prng).crashLeader()
   return { seed, violation: simulation.violation, steps: simulation.steps, lost: browsers.reported.commands }
 }
 
@@ -93,6 +94,7 @@ class Split {
       const count = side === idle ? 0 : prng.pick([0, 4, 12, 12, 20, 20, 2 * HISTORY_LENGTH])
       await this.#play(side, count, side === dealer ? ['deal', 'draw', 'wind'] : ['draw', 'wind'])
     }
+    if (idle !== null) await this.#submitFailing(idle)
     const [before, reported] = [sides.map((side) => this.#stateOf(side)), browsers.reported]
     if (prng.chance(0.4)) {
       this.#simulation.after(prng.between(1_000, 3_500), () => browsers.reload(prng.pick(browsers.pages)))
@@ -101,7 +103,33 @@ class Split {
     await this.#pass(4_000)
     await reunite(browsers)
     const [commands, tasks] = [browsers.reported.commands - reported.commands, browsers.reported.tasks - reported.tasks]
-    for (const k of [0, 1]) this.#check(k, shared, before[k]!, { commands, tasks })
+    for (const k of [0, 1]) this.#check(k, shared, before, { commands, tasks })
+  }
+
+  /** The leader crashes with a command that only it has, and returns after the others have gone on without it. */
+  async crashLeader(): Promise<void> {
+    const browsers = this.#browsers
+    await this.#pass(6_000)
+    browsers.submit(browsers.pages[0]!, 'wind', 'shared')
+    await this.#pass(500)
+    const leader = browsers.pages.find(({ nodes }) => nodes.some(({ role }) => role.name === 'leader'))
+    const home = browsers.machines.find(({ pages }) => pages.some((page) => page === leader))
+    if (leader === undefined || home === undefined) return
+    const others = { machines: browsers.machines.filter((machine) => machine !== home), submitted: 0 }
+    browsers.network.block((from, to) => (from.machine === home.index) !== (to.machine === home.index))
+    browsers.submit(leader, 'wind', 'shared')
+    await this.#pass(200)
+    const agreed = counterOf(browsers.clientOf(leader)?.replica)
+    for (const page of home.pages) page.crash()
+    await this.#pass(5_000)
+    await this.#goOn([others])
+    await this.#play(others, 0, [])
+    const before = this.#stateOf(others)
+    await reunite(browsers)
+    // A leader that was the only voter has agreed on its command.
+    if (keepsRolls(agreed, before) && !keepsRolls(before, this.#stateOf(others))) {
+      this.#simulation.fail(STATE_STAYS, 'a command that was never agreed replaced the state')
+    }
   }
 
   async #partition(): Promise<void> {
@@ -113,10 +141,16 @@ class Split {
     )
     browsers.network.block((from, to) => isLeft(from.machine) !== isLeft(to.machine))
     await this.#pass(5_000)
+    await this.#goOn(this.#sides)
+  }
+
+  /** Waits until each side has a leader, and forces new clusters where that is needed. */
+  async #goOn(sides: readonly Side[]): Promise<void> {
+    const browsers = this.#browsers
     await this.#until(() => {
-      for (const side of this.#sides) browsers.forceNewCluster(pagesOf(side)[0]!)
+      for (const side of sides) browsers.forceNewCluster(pagesOf(side)[0]!)
       // An idle leader that is cut off keeps its role for a while.
-      return this.#sides.every(
+      return sides.every(
         (side) => this.#isQuiet(pagesOf(side)) && browsers.clientOf(pagesOf(side)[0]!)?.status.majority,
       )
     })
@@ -132,20 +166,31 @@ class Split {
     await this.#until(() => this.#isQuiet(pagesOf(side)) && this.#stateOf(side).nextTick === null)
   }
 
-  #check(k: number, shared: Counter, before: Counter, reported: RoomBrowsers['reported']): void {
+  /** Submits a command that throws, here and when it runs again. */
+  async #submitFailing(side: Side): Promise<void> {
+    side.submitted++
+    this.#browsers.submit(pagesOf(side)[0]!, 'draw', 'no deck')
+    await this.#pass(100)
+    await this.#until(() => this.#isQuiet(pagesOf(side)))
+  }
+
+  #check(k: number, shared: Counter, states: readonly Counter[], reported: RoomBrowsers['reported']): void {
+    const before = states[k]!
+    // Judged by the state and not by the submitted commands, which is how the code under test might count.
+    const isOtherIdle = states[1 - k]!.order.length === shared.order.length
     const [side, other] = [this.#sides[k]!, this.#sides[1 - k]!]
     const after = this.#stateOf(side)
     const fail = (invariant: string, detail: unknown): void =>
       this.#simulation.fail(invariant, `side ${k + 1}: ${JSON.stringify(detail)}`)
-    const hasRolls = before.rolls.every((roll, at) => after.rolls[at] === roll)
+    const hasRolls = keepsRolls(before, after)
     const own = before.order.slice(shared.order.length)
     const [kept, lost] = [after.order.filter((id) => own.includes(id)), own.filter((id) => !after.order.includes(id))]
-    if (side.submitted > 0 && other.submitted === 0 && (!hasRolls || lost.length > 0)) {
+    if (own.length > 0 && isOtherIdle && (!hasRolls || lost.length > 0)) {
       fail(STATE_STAYS, { hasRolls, lost })
     }
     // The other side may have led at first, and logged a run or two before it forced its cluster.
     const hasStayedActive = !side.hasForced && other.hasForced && before.rolls.length > shared.rolls.length + 2
-    if (hasStayedActive && other.submitted === 0 && !hasRolls) {
+    if (hasStayedActive && isOtherIdle && !hasRolls) {
       fail(STATE_STAYS, 'a forced cluster replaced the original one')
     }
     // A member with a longer log may bring in older commands after the others.
@@ -193,5 +238,8 @@ class Split {
     await this.#simulation.run(this.#simulation.now + ms)
   }
 }
+
+const keepsRolls = (before: Counter, after: Counter): boolean =>
+  before.rolls.every((roll, at) => after.rolls[at] === roll)
 
 const pagesOf = ({ machines }: Side): readonly SimPage[] => machines.flatMap(({ pages }) => pages)
