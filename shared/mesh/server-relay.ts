@@ -134,8 +134,8 @@ export class ServerRelay {
     this.#queues.delete(to)
     if (count < frames.length) this.#queues.set(to, frames.slice(count))
     const due = frames.slice(0, count)
-    // In this order, because the last frame may close the link.
-    this.#signal(to, [...this.#takePiggybacked(to, due), ...due])
+    // The first frames may be the handshake, and the last one may close the link.
+    this.#signal(to, due.toSpliced(-1, 0, ...this.#takePiggybacked(to, due)))
   }
 
   /** Takes the low-priority frames that add nothing to the cost of a signal with the frames `due`. */

@@ -198,8 +198,7 @@ test('O23: messages that arrive while openRoom is pending are delivered in order
   expect(options.onMessage.mock.calls).toEqual(['early', 'late'].map((text) => [text, ada.room.me.id]))
 })
 
-// A member in Node has only signals, for which a message may wait until it expires (O23c).
-test.each(PATHS.filter(([, tabs]) => !tabs.includes(NODE_MEMBER)))(
+test.each(PATHS)(
   'O23: a message that is sent as a newcomer appears in people reaches it over %s',
   async (_, tabs, setUp) => {
     const rooms = new MeshedRooms()
