@@ -29,6 +29,8 @@ export function inheritSettings(from: ListAddress, to: ListAddress, drafts: 'own
       hasMoved = true
     }
   }
+  // An empty draft of its own keeps this tab from adopting one that another tab has moved but not yet reopened.
+  if (drafts === 'own' && ownDraft === '') write('sessionStorage', `flotilla-typed:${newKey}`, '{}')
   new Refusals(from.room).moveTo(new Refusals(to.room))
   return hasMoved
 }

@@ -4,6 +4,7 @@ import { inheritSettings } from '../../client/state/inherit-settings.ts'
 import { People } from '../../client/state/people.ts'
 import { Refusals } from '../../client/state/refused-edits.ts'
 import { keyOf } from '../../client/storage/web-storage.ts'
+import { Drafts } from '../../client/ui/list/drafts.svelte.ts'
 import type { KnownMember } from '../../shared/supervisor/ports.ts'
 import { fakeStorage } from '../support/fake-storage.ts'
 
@@ -38,6 +39,14 @@ test('a tab that follows to the new link leaves the drafts of other tabs for the
   for (const by of ['1.2.3', '4.5.6']) localStorage.setItem(`flotilla-left:${oldKey}:${by}`, 'draft')
   inheritSettings(OLD, NEW, 'own')
   expect(Object.keys(localStorage)).toEqual([`flotilla-left:${oldKey}:4.5.6`, `flotilla-left:${newKey}:1.2.3`])
+})
+
+test('a tab that follows to the new link does not adopt the draft of a tab that is following too', () => {
+  vi.stubGlobal('window', new EventTarget())
+  localStorage.setItem(`flotilla-left:${newKey}:4.5.6`, '{"by":"4.5.6","box":"half a thou"}')
+  inheritSettings(OLD, NEW, 'own')
+  expect(new Drafts(newKey!, () => {}).box).toBe('')
+  expect(new Drafts(newKey!, () => {}).box, 'a later opening').toBe('half a thou')
 })
 
 test('refused texts of the old link are added to those of the new link', () => {
