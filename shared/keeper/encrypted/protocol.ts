@@ -33,6 +33,8 @@ export type DecisionRequest =
       readonly markerId: string
       /** The list, readable or encrypted, whose link this one replaces. The server deletes it first. */
       readonly replaces?: { readonly room: string; readonly token: string }
+      /** The log is that of an app's room. It needs the operator's consent, has limits of its own, and expires. */
+      readonly isRoom?: true
     }
   /** Stops a readable list, too. For `repeats` and `isFinal` see `KeepRequest`. */
   | { readonly type: 'stop'; readonly token: string; readonly repeats?: number; readonly isFinal?: true }
@@ -81,6 +83,10 @@ export interface LogGrant {
   readonly offset?: number
   /** The log's bytes from `offset` on, as many as were asked for. */
   readonly bytes: Uint8Array
+  /** The server's time, in milliseconds since the epoch. Servers up to 0.5.0 omit it and `maxSize`. */
+  readonly now?: number
+  /** The length in bytes beyond which the server refuses appends. */
+  readonly maxSize?: number
 }
 
 /** A part of a record. The record counts once its last part is stored. A checkpoint then replaces the whole log. */
@@ -172,7 +178,13 @@ function readFirst(value: unknown): Pick<AcquireRequest, 'first'> {
 function readKeep({ token, markerId, replaces, ...rest }: Record<string, unknown>): DecisionRequest | null {
   const checkpoint = readPart(rest['checkpoint'])
   if (checkpoint === null || !isId(token) || !isId(markerId)) return null
-  const request = { type: 'keep', token, checkpoint, markerId } as const
+  const request = {
+    type: 'keep',
+    token,
+    checkpoint,
+    markerId,
+    ...(rest['isRoom'] === true && { isRoom: true }),
+  } as const
   if (replaces === undefined) return request
   if (!isRecord(replaces) || !isId(replaces['room']) || !isId(replaces['token'])) return null
   return { ...request, replaces: { room: replaces['room'], token: replaces['token'] } }
@@ -187,12 +199,13 @@ function readStop({ token, repeats, isFinal }: Record<string, unknown>): Decisio
 
 export function readGrant(value: unknown): LogGrant | null {
   if (!isRecord(value) || value['ok'] !== true) return null
-  const { tabs, size, offset } = value
+  const { tabs, size, offset, now, maxSize } = value
   const bytes = readPart(value['bytes'])
   if (!Array.isArray(tabs) || tabs.length > 2 * LIMITS.roomTabs || !tabs.every(isTab)) return null
   if (!isLogOffset(size) || bytes === null) return null
   if (offset === undefined) return bytes.length === Math.min(size, PART_BYTES) ? { tabs, size, bytes } : null
-  return isLogOffset(offset) && offset + bytes.length <= size ? { tabs, size, offset, bytes } : null
+  if (!isLogOffset(offset) || offset + bytes.length > size) return null
+  return { tabs, size, offset, bytes, ...(isCount(now) && { now }), ...(isCount(maxSize) && { maxSize }) }
 }
 
 export function readStoreEvent(value: unknown): StoreEvent | null {
@@ -209,6 +222,8 @@ export function readPart(value: unknown): Uint8Array | null {
   const bytes = readBytes(value)
   return bytes !== null && bytes.length <= PART_BYTES ? bytes : null
 }
+
+const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) > 0
 
 const isPartLength = (value: unknown): value is number => isLogOffset(value) && value > 0 && value <= PART_BYTES
 
