@@ -96,12 +96,15 @@ test('while IndexedDB is unreachable the page shows a warning, and pending edits
 test('after the site data is cleared, a phone offers to save a copy and to reload, and the reload brings the list back', () =>
   environment.play(async (scenario) => {
     scenario.allowErrors(/this tab stopped/)
-    const [ana, ben] = (await scenario.cluster(['D', 'E', 'F'], 'Camping')) as [Tab, Tab]
+    const [ana, ben, cleo] = (await scenario.cluster(['D', 'E', 'F'], 'Camping')) as [Tab, Tab, Tab]
     await ana.page.setViewportSize({ width: 360, height: 640 })
     const session = await ana.context.newCDPSession(ana.page)
     await session.send('Storage.clearDataForOrigin', { origin: new URL(ana.link).origin, storageTypes: 'all' })
+    // Chromium answers before it has deleted the buckets.
+    await expect.poll(() => ana.page.evaluate('navigator.storageBuckets.keys()')).toEqual([])
     await ana.page.getByLabel('Add an item', { exact: true }).focus()
     await ben.add('Tent')
+    expect(await scenario.agree([ben, cleo])).toEqual(['Tent'])
     const notice = ana.page.getByRole('alert').filter({ has: ana.page.getByRole('button') })
     await expect.poll(() => notice.getByRole('button').allInnerTexts()).toEqual(['Save a copy', 'Reload'])
     // The user may still be typing, and the next space must not reload.
