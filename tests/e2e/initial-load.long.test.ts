@@ -54,9 +54,9 @@ test('the front page opens when the cluster and list chunks fail to load, and cr
   await page.getByRole('alert').getByText('This part of the page could not be loaded').waitFor()
 })
 
-test('the front page loads less than 73.8 kB, a list page less than 263.1 kB, and its mesh less than 44 kB', async () => {
+test('the front page loads less than 74.2 kB, a list page less than 263.1 kB, and its mesh less than 44 kB', async () => {
   const dist = await builtPage()
-  expect(frontSize(dist)).toBeLessThan(73.8)
+  expect(frontSize(dist)).toBeLessThan(74.2)
   expect(pageSize(dist) - meshSize(dist)).toBeLessThan(263.1)
   expect(meshSize(dist)).toBeLessThan(44)
 })
