@@ -1,11 +1,10 @@
 /**
- * `room.send` and `onMessage`: best-effort messages to all connected tabs, which bypass Raft and are never stored
- * (O23).
+ * `room.send` and `onMessage`: best-effort messages to connected tabs, which bypass Raft and are never stored (O23).
  */
 import type { HostContext } from '../../shared/host/host-context.ts'
 import type { Clock, Millis, TabId } from '../../shared/host/ports.ts'
 import { decodeUtf8, encodeUtf8 } from '../../shared/mesh/utf8.ts'
-import { plain } from '../../shared/room/draft.ts'
+import { isBranch, plain } from '../../shared/room/draft.ts'
 import { take, type Bucket, type Rate } from '../../shared/token-bucket.ts'
 import { BATCH_MESSAGES, BROADCAST_BYTES, decodeBroadcast, encodeBroadcast } from '../../shared/wire/broadcast-frame.ts'
 
@@ -42,11 +41,8 @@ export class MessageSender {
   }
 
   /** Throws if the value is not plain data, or exceeds the size or rate limit. */
-  send(value: unknown): void {
-    const json = encodeUtf8(JSON.stringify(plain(value, 'message')))
-    if (json.length > BROADCAST_BYTES) {
-      throw new Error(`The message has ${json.length} bytes as JSON, and the limit is ${BROADCAST_BYTES}. ${ADVICE}`)
-    }
+  send(value: unknown, options?: unknown): void {
+    const [json, to] = [encodeMessage(value), recipientIn(options)]
     const now = this.#clock.now()
     const bucket = take(this.#bucket, SEND_RATE, now, costOf(json))
     const { perSecond } = SEND_RATE
@@ -57,7 +53,8 @@ export class MessageSender {
     }
     this.#bucket = bucket
     const message = { json, expiresAt: now + EXPIRY }
-    for (const { tab } of this.#host().routes.peers) {
+    for (const { tab, hello } of this.#host().routes.peers) {
+      if (to !== null && hello.person.id !== to) continue
       const queue = this.#queues.get(tab) ?? []
       queue.push(message)
       this.#queues.set(tab, queue)
@@ -90,6 +87,32 @@ export class MessageSender {
       this.#schedule()
     })
   }
+}
+
+/** Throws if the value is not plain data, or exceeds the size limit. */
+export function encodeMessage(value: unknown): Uint8Array {
+  const json = encodeUtf8(JSON.stringify(plain(value, 'message')))
+  if (json.length > BROADCAST_BYTES) {
+    throw new Error(`The message has ${json.length} bytes as JSON, and the limit is ${BROADCAST_BYTES}. ${ADVICE}`)
+  }
+  return json
+}
+
+let hasWarned = false
+
+/**
+ * The id of the person that the second argument of `send` names, or null for everybody (O23e). As a callback, `send`
+ * gets arbitrary values there, such as the previous move `{ from: 'e2', to: 'e4' }`, so only `{ to: id }` counts.
+ */
+export function recipientIn(options: unknown): string | null {
+  if (!isBranch(options) || !Object.hasOwn(options, 'to') || options['to'] === undefined) return null
+  if (typeof options['to'] === 'string' && Object.keys(options).length === 1) return options['to']
+  if (!hasWarned) {
+    // oxlint-disable-next-line no-console -- only the app's developer can act on this
+    console.warn('Flotilla: room.send sent a message to everybody. For one person, pass exactly { to: person.id }.')
+  }
+  hasWarned = true
+  return null
 }
 
 type MessageHandler = (value: unknown, from: string) => unknown

@@ -184,7 +184,7 @@ export class RoomMember {
       rules: this.#rules,
       start: plain(options.start, 'start'),
       shown: this.#presence,
-      send: (value) => this.#sender.send(value),
+      send: (value, recipient) => this.#sender.send(value, recipient),
       isOnline: () => this.#online.isOnline,
       me: this.#me,
       clock: this.#place.ports.clock,

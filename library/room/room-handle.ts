@@ -31,7 +31,7 @@ export interface RoomHandleOptions {
   readonly me: string
   readonly shown: Presence
   isOnline(): boolean
-  send(value: unknown): void
+  send(value: unknown, recipient: unknown): void
   /** Submits a command of the app. Unlike `client.submit`, it delivers an error's fields and tracks the answer. */
   submit(this: void, bytes: Uint8Array): Promise<RoomAnswer>
   /** The room's time. */
@@ -65,9 +65,9 @@ export class RoomHandle {
     this.#methods = {
       do: commandProxy(rules, (name, given) => this.#run(name, given)),
       show: (more) => this.#show(more),
-      send: (value) => {
+      send: (value: unknown, recipient?: unknown) => {
         if (this.#hasLeft) throw new Error('This page has left the room. Open it again to send messages.')
-        options.send(value)
+        options.send(value, recipient)
       },
       goOn: () => options.client.forceNewCluster().then(() => {}),
       subscribe: (listener) => this.#subscribe(listener),

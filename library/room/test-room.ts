@@ -1,6 +1,7 @@
 /** Implements `testRoom`: a real replica with a manual clock and a list of people. */
 import type { Millis } from '../../shared/host/ports.ts'
 import { REPLICA } from '../../shared/limits.ts'
+import { decodeUtf8 } from '../../shared/mesh/utf8.ts'
 import { sessionName } from '../../shared/replica/session-name.ts'
 import { applyAlone } from '../../shared/room/apply-alone.ts'
 import { isBranch, plain } from '../../shared/room/draft.ts'
@@ -8,6 +9,7 @@ import { errorOf } from '../../shared/room/errors.ts'
 import { packCall, readAnswer } from '../../shared/room/payload.ts'
 import { replicationOf, RoomReplica, type Rules } from '../../shared/room/room-replica.ts'
 import { dueCommand, handledIn, nextTask, personKey } from '../../shared/room/schedule.ts'
+import { encodeMessage, recipientIn } from './messages.ts'
 import { checkOptions, type UntypedRoomOptions } from './options.ts'
 import { prepareCall } from './prepare-call.ts'
 import { Presence } from './presence.ts'
@@ -25,6 +27,7 @@ export function createTestRoom(
 ): TestRoom<object, object, object> {
   checkOptions(definition)
   const room = new LocalRoom(definition, options)
+  const messages: { readonly value: unknown; readonly from: string; readonly recipients: readonly string[] }[] = []
   return {
     get state() {
       return room.replica.agreed as object
@@ -49,6 +52,14 @@ export function createTestRoom(
       if (!room.presences.delete(id)) throw new Error(`${id} has not joined the room.`)
       room.runTasksUntil(room.now)
     },
+    send(from, value, recipient) {
+      checkId(from)
+      const [json, to] = [decodeUtf8(encodeMessage(value)), recipientIn(recipient)]
+      const recipients = [...room.presences.keys()].filter((id) => id !== from && (to === null || id === to))
+      messages.push({ value: plain<unknown>(JSON.parse(json), 'message'), from, recipients })
+    },
+    received: (id) =>
+      messages.filter(({ recipients }) => recipients.includes(id)).map(({ value, from }) => [value, from]),
   }
 }
 

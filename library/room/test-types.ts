@@ -33,6 +33,13 @@ export interface TestRoom<State, Commands, Me> {
   join(id: string, me?: Partial<Me>): void
   /** Disconnects a person at once, without the grace period of a real room. Throws if they have not joined. */
   leave(id: string): void
+  /**
+   * `room.send` for the person with this id. Everybody has one tab, so the sender gets nothing. Throws as a real room
+   * does, but has no rate limit.
+   */
+  send(from: string, value: unknown, options?: { readonly to?: string | undefined }): void
+  /** The messages that reached this person while they had joined, oldest first, as the arguments of `onMessage`. */
+  received(id: string): readonly (readonly [value: unknown, from: string])[]
 }
 
 export type TestCommands<Commands> = {

@@ -207,6 +207,14 @@ export interface Room<State, Commands, Me> {
    */
   send(this: void, value: unknown): void
   /**
+   * Sends a value only to the tabs of the person whose id is `to`, or to everybody if that is undefined. It is no
+   * secret, because a member that relays it can read it.
+   */
+  send(this: void, value: unknown, options?: { readonly to?: string | undefined }): void
+  // TypeScript infers from the last overload where `send` is passed as a callback.
+  // oxlint-disable-next-line typescript/unified-signatures
+  send(this: void, value: unknown): void
+  /**
    * Forces a new cluster without the people in `waiting`. Both clusters may then agree on commands. When they
    * reconnect, one side's commands are run again after the other's, and may have a different result than their callers
    * received.

@@ -248,6 +248,12 @@ export async function messagesAndConnectivity(): Promise<void> {
   const { send, online } = room.getSnapshot()
   typeOf(online).is<boolean>()
   send(room.state.names)
+  send('hello', { to: room.people[1]?.id })
+  // @ts-expect-error -- the recipient is an id
+  send('hello', { to: room.me })
+  ;[1, 2].forEach(room.send)
+  const released: Pick<typeof room, 'send'> = { send: (value: unknown) => void value }
+  typeOf<Parameters<typeof released.send>>([1]).is<[value: unknown]>()
   await openRoom({ ...poker, onMessage: async ({ emoji }: { emoji: string }) => emoji })
   // @ts-expect-error -- the sender is an id
   await openRoom({ ...poker, onMessage: (_, from: { name: string }) => from.name })

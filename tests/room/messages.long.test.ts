@@ -6,6 +6,7 @@ import { encodeUtf8 } from '../../shared/mesh/utf8.ts'
 import { encodeBroadcast } from '../../shared/wire/broadcast-frame.ts'
 import { MemoryBrowser } from '../support/memory-local-channel.ts'
 import { COUNTER, MeshedRooms, type MeshedMember } from './meshed-rooms.ts'
+import { SEND_PROGRAMS } from './released-programs.ts'
 
 interface Listener extends MeshedMember {
   /** The arguments of each call of `onMessage`. */
@@ -92,6 +93,49 @@ test.each(PATHS)(
     expect(await rooms.settle(Promise.all(answers))).toEqual([1, 2, 3, 4])
   },
 )
+
+test.each(PATHS.filter(([path]) => !path.includes('one browser')))(
+  'O23e: a message for one person reaches nobody else over %s',
+  async (_, tabs, setUp) => {
+    const rooms = new MeshedRooms()
+    setUp(rooms)
+    const all = await openAll(rooms, tabs)
+    const sender = all.at(-1)!
+    for (const { room } of all) sender.room.send(room.me.id, { to: room.me.id })
+    await rooms.clock.pass(1_000)
+    expect(all.map(({ received }) => received)).toEqual(
+      all.map((one) => (one === sender ? [] : [[one.room.me.id, sender.room.me.id]])),
+    )
+  },
+)
+
+test('O23e: a message for one person reaches all their tabs, in order with those for everybody', async () => {
+  const { rooms, ada, ben } = await two()
+  const onMessage = vi.fn()
+  await reopen(rooms, await rooms.open('ben2', {}, ben.ports), { onMessage })
+  await rooms.until(() => [ada, ben].every(({ member }) => member.client.host.routes.peers.length === 2))
+  ada.room.send('all')
+  ada.room.send('ben', { to: ben.room.me.id })
+  ada.room.send('absent', { to: 'somebody-who-left' })
+  ada.room.send('all again', { to: undefined })
+  await rooms.clock.pass(1_000)
+  ben.room.send('own tabs', { to: ben.room.me.id })
+  await rooms.clock.pass(1_000)
+  expect([valuesOf(ada), valuesOf(ben)]).toEqual([[], ['all', 'ben', 'all again']])
+  expect(onMessage.mock.calls.map(([value]: unknown[]) => value)).toEqual(['all', 'ben', 'all again', 'own tabs'])
+})
+
+test('O23e: programs of 0.5.0 that pass send as a callback reach everybody, with one warning about `to`', async () => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
+  onTestFinished(() => warn.mockRestore())
+  const { rooms, ada, ben } = await two()
+  for (const [name, program] of Object.entries(SEND_PROGRAMS)) {
+    await program(ada.room.send)
+    await rooms.clock.pass(100)
+    expect(ben.received.splice(0), name).toEqual([['a', ada.room.me.id]])
+  }
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('{ to: person.id }')]])
+})
 
 test('O23a: a message changes no log, and a later newcomer does not get it', async () => {
   const { rooms, ada, ben } = await two()

@@ -174,3 +174,22 @@ test('onPeople can call a command through `this`', () => {
   room.join('ada')
   expect(room.state.seated).toEqual(['ada'])
 })
+
+test('O23e: testRoom delivers a message to the others who have joined, or to one of them', () => {
+  const room = testRoom({ start: {}, commands: {} })
+  for (const id of ['ada', 'ben', 'cy']) room.join(id)
+  room.send('ada', { wave: 1 })
+  room.send('ada', 'offer', { to: 'ben' })
+  room.send('ada', 'early', { to: 'dee' })
+  room.join('dee')
+  expect(['ada', 'ben', 'cy', 'dee'].map((id) => room.received(id))).toEqual([
+    [],
+    [
+      [{ wave: 1 }, 'ada'],
+      ['offer', 'ada'],
+    ],
+    [[{ wave: 1 }, 'ada']],
+    [],
+  ])
+  expect(() => room.send('ada', 'x'.repeat(5_000))).toThrow('the limit is 4096')
+})
