@@ -1,13 +1,14 @@
 /** The page's side of the encrypted keeper: runs it when needed, and sends Keep and Stop by token. Loaded on demand. */
 import type { Millis } from '../../shared/host/ports.ts'
 import { withoutSecret } from '../../shared/keeper/encrypted/decisions.ts'
-import { LogHolder, type LogHolderPorts } from '../../shared/keeper/encrypted/holder.ts'
+import { isRefusal, LogHolder, type LogHolderPorts } from '../../shared/keeper/encrypted/holder.ts'
 import type { RunEnd } from '../../shared/keeper/encrypted/keeper-run.ts'
 import type { StopFailure } from '../../shared/keeper/keep-requests.ts'
+import { LIST_KEEPER } from '../../shared/keeper/list-member.ts'
 import { readRefusal, type KeepFailure, type KeepRequest } from '../../shared/signaling.ts'
 import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
-import { DatabaseLogCache } from '../storage/log-cache.ts'
+import { logCacheOf } from './log-cache.ts'
 
 /**
  * Why this tab has no link to the encrypted keeper. `starting`: it is expected shortly. `refused`: the server does not
@@ -15,13 +16,12 @@ import { DatabaseLogCache } from '../storage/log-cache.ts'
  */
 export type LogState = 'starting' | 'refused' | 'unreadable' | 'newer'
 
-export type TabKeeperPorts = Omit<LogHolderPorts, 'isVisible' | 'name' | 'changed' | 'cache'> &
+export type TabKeeperPorts = Omit<LogHolderPorts, 'serve' | 'isVisible' | 'name' | 'changed' | 'cache'> &
   Partial<Pick<SupervisorPorts, 'locks'>> & { readonly changed: () => void }
 
 /** Enough for the longest probe (K41), or for reading a long log on a slow network. */
 const START_WITHIN: Millis = 20_000
 const DECISION_TIMEOUT: Millis = 20_000
-const REFUSED: ReadonlySet<RunEnd> = new Set(['too-large', 'too-many-lists', 'too-many-new-lists', 'not-stored'])
 
 const isVisible = (): boolean => document.visibilityState === 'visible'
 
@@ -35,12 +35,11 @@ export class TabKeeper {
   constructor(ports: TabKeeperPorts) {
     this.#ports = ports
     const changed = (end: RunEnd): void => {
-      this.#isRefused ||= REFUSED.has(end)
+      this.#isRefused ||= isRefusal(end)
       ports.changed()
     }
-    // A guest has no locks, and stores nothing.
-    const cache = ports.locks ? new DatabaseLogCache(keysOf(ports.secret).room) : undefined
-    this.#holder = new LogHolder({ ...ports, cache, isVisible, name: location.hostname, changed })
+    const cache = logCacheOf(ports, keysOf(ports.secret).room)
+    this.#holder = new LogHolder({ ...ports, ...LIST_KEEPER, cache, isVisible, name: location.hostname, changed })
     const handleVisibility = (): void => {
       // A hidden tab may not have tried to start the keeper.
       this.#missingSince = null

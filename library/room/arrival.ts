@@ -1,10 +1,11 @@
-/** Makes `openRoom` wait until `onPeople` has run with this user, so that the app finds them in its state (O24). */
+/** What `openRoom` waits for once it has the state: a keeper that is starting, and `onPeople`. */
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import { GRACE } from '../../shared/room/people-tracker.ts'
 import { connectedPeople } from '../../shared/room/people.ts'
 import type { Rules } from '../../shared/room/rules.ts'
 import { handledIn, idInKey } from '../../shared/room/schedule.ts'
 import type { RoomClient } from './room-client.ts'
+import type { KeeperView } from './view.ts'
 
 /**
  * Covers the fallback to a relay and a new leader's grace period. A leader whose app lacks `onPeople` never records an
@@ -19,13 +20,25 @@ interface ArrivingMember {
   readonly rules: Rules
   readonly clock: Clock
   readonly me: string
+  serverKeeper?(this: void): KeeperView | undefined
 }
 
-/** Also resolves when `isBlocked` returns true, and after `ARRIVAL_TIMEOUT`. A run of `onPeople` that threw counts. */
-export async function waitForArrival(member: ArrivingMember, isBlocked: () => boolean): Promise<void> {
-  const { clock } = member
+/** Lets a player close the page right after the first command, because the server then has it (O26b). */
+export function waitForKeeper({ clock, serverKeeper }: ArrivingMember): Promise<void> {
+  return waitWhile(clock, () => serverKeeper?.()?.wait === 'starting')
+}
+
+/**
+ * Waits until `onPeople` has run with this user, so that the app finds them in its state (O24). A run that threw counts.
+ * Also resolves when `isBlocked` returns true.
+ */
+export function waitForArrival(member: ArrivingMember, isBlocked: () => boolean): Promise<void> {
+  return waitWhile(member.clock, () => isArrivalPending(member) && !isBlocked())
+}
+
+async function waitWhile(clock: Clock, isPending: () => boolean): Promise<void> {
   const deadline = clock.now() + ARRIVAL_TIMEOUT
-  while (isArrivalPending(member) && !isBlocked() && clock.now() < deadline) {
+  while (isPending() && clock.now() < deadline) {
     await new Promise<void>((resolve) => clock.wake(clock.now() + POLL_INTERVAL, resolve))
   }
 }

@@ -7,6 +7,7 @@ import { hasKnownLeader } from '../../shared/host/hosted-nodes.ts'
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import { peersWithLeader } from '../../shared/recovery/cluster-choice.ts'
 import type { RoomClient } from './room-client.ts'
+import type { ServerKeeper } from './server-keeper.ts'
 
 /** The transport has no event for a failed connection attempt, so it is polled. */
 const POLL_INTERVAL: Millis = 50
@@ -28,6 +29,7 @@ interface CatchingMember {
    * True if this call of `openRoom` started the member. The leader's read for a newcomer may predate any later call.
    */
   readonly isFirstCall?: boolean
+  serverKeeper?(this: void): Pick<ServerKeeper, 'wait'> | undefined
 }
 
 export class CatchUp {
@@ -92,6 +94,7 @@ export class CatchUp {
       ) {
         deadline = Math.max(deadline, waited + POLL_INTERVAL)
       }
+      if (this.#member.serverKeeper?.()?.wait === 'starting') deadline = Math.max(deadline, waited + POLL_INTERVAL)
       const mayElect = status.majority || status.peers.length > 0
       if (waited >= deadline + (mayElect ? TIMEOUT.election : 0)) return
       await new Promise<void>((resolve) => clock.wake(clock.now() + POLL_INTERVAL, (this.#wake = resolve)))

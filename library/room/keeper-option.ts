@@ -1,10 +1,14 @@
-/** The option `keeper`: a page is its room's screen while a room object that was opened with it has not left (O22). */
+/**
+ * The option `keeper`. With `true`, a page is its room's screen while a room object that was opened with it has not
+ * left (O22). For `'server'` see `ServerKeeper`.
+ */
 import type { ScreenState } from '../../shared/host/options.ts'
 import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
 import type { UntypedRoomOptions } from './options.ts'
 
 interface KeeperEnvironment {
   readonly isPage?: boolean
+  readonly server: string
   readonly ports: Pick<SupervisorPorts, 'locks'>
 }
 
@@ -13,12 +17,25 @@ export class KeeperOption {
   readonly #announce: () => void
   readonly #keeping = new WeakSet<object>()
   #state: ScreenState | undefined
+  #wantsServer: boolean
+  readonly #warned = new Set<string>()
 
   /** Takes the first call's options, so that the first HELLO is already a screen's. */
   constructor(environment: KeeperEnvironment, options: UntypedRoomOptions, announce: () => void) {
     this.#environment = environment
     this.#announce = announce
     this.#state = this.#isRequested(options) ? 'keeping' : undefined
+    this.#wantsServer = asksServer(environment, options)
+  }
+
+  /** True once a call of `openRoom` has asked the server to keep the room. */
+  readonly wantsServer = (): boolean => this.#wantsServer
+
+  /** Says once for each reason why the server does not keep the room. */
+  readonly warnOfServer = (reason: string): void => {
+    if (this.#warned.has(reason)) return
+    this.#warned.add(reason)
+    warn(`${this.#environment.server} does not keep this room, because ${reason}.`)
   }
 
   /** For `HostOptions.screen`. */
@@ -28,8 +45,13 @@ export class KeeperOption {
   add(handle: object, options: UntypedRoomOptions): void {
     if (this.#isRequested(options)) this.#keeping.add(handle)
     const reason = whyIgnored(this.#environment, options)
-    // oxlint-disable-next-line no-console -- only the app's developer can act on this
-    if (reason !== null) console.warn(`Flotilla: this member is not the room's \`keeper\`, because ${reason}.`)
+    if (reason !== null) warn(`this member is not the room's \`keeper\`, because ${reason}.`)
+    this.#wantsServer ||= asksServer(this.#environment, options)
+    if (options.folder === undefined) return
+    if (this.#environment.isPage === true) {
+      warn("a page ignores `folder`, which is for Node. Use `keeper: 'server'` to let the server keep the room.")
+    } else if (options.keeper === 'server')
+      this.warnOfServer('this member keeps it in its `folder`. Use one of the two')
   }
 
   /** Call with the open handles whenever they change. */
@@ -50,10 +72,16 @@ export class KeeperOption {
   }
 }
 
+const asksServer = ({ isPage }: KeeperEnvironment, { keeper, folder }: UntypedRoomOptions): boolean =>
+  keeper === 'server' && (isPage === true || folder === undefined)
+
+// oxlint-disable-next-line no-console -- only the app's developer can act on this
+const warn = (text: string): void => console.warn(`Flotilla: ${text}`)
+
 /** No value throws, because apps spread their own objects into the options. */
 function whyIgnored({ isPage, ports }: KeeperEnvironment, { keeper, folder }: UntypedRoomOptions): string | null {
-  if (!keeper) return null
+  if (!keeper || keeper === 'server') return null
   if (isPage !== true) return folder === undefined ? 'in Node that needs a `folder`' : null
-  if (typeof keeper !== 'boolean') return 'the option must be true or false'
+  if (typeof keeper !== 'boolean') return "the option must be true, false or 'server'"
   return ports.locks === null ? 'the page cannot store anything. Use https or localhost, and allow site data' : null
 }

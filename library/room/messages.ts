@@ -29,13 +29,16 @@ interface QueuedMessage {
 export class MessageSender {
   readonly #clock: Clock
   readonly #host: () => HostContext
+  readonly #keeperTab: () => TabId | undefined
   /** The tab that has waited longest comes first, because several may share a relay's capacity. */
   readonly #queues = new Map<TabId, QueuedMessage[]>()
   #bucket: Bucket | undefined
   #flushedAt: Millis = -Infinity
   #isDue = false
 
-  constructor(clock: Clock, host: () => HostContext) {
+  /** `keeperTab`: the encrypted keeper, which has no `onMessage`. */
+  constructor(clock: Clock, host: () => HostContext, keeperTab = (): TabId | undefined => undefined) {
+    this.#keeperTab = keeperTab
     this.#clock = clock
     this.#host = host
   }
@@ -54,7 +57,7 @@ export class MessageSender {
     this.#bucket = bucket
     const message = { json, expiresAt: now + EXPIRY }
     for (const { tab, hello } of this.#host().routes.peers) {
-      if (to !== null && hello.person.id !== to) continue
+      if (tab === this.#keeperTab() || (to !== null && hello.person.id !== to)) continue
       const queue = this.#queues.get(tab) ?? []
       queue.push(message)
       this.#queues.set(tab, queue)

@@ -3,6 +3,7 @@ import ClockWorker from '../../client/tab/clock-worker.ts?worker&inline'
 import { pageSources, TabClock } from '../../shared/adapters/clock.ts'
 import { openEarlySocket } from '../../shared/adapters/early-socket.ts'
 import { openMesh, type OpenMeshOptions } from '../../client/network/open-mesh.ts'
+import { logCacheOf } from '../../client/tab/log-cache.ts'
 import { openInTab } from '../../client/tab/open-in-tab.ts'
 import { portsOfBrowser, type Ports } from '../../client/tab/ports.ts'
 import { leaveWithSuccessor } from './leave-with-successor.ts'
@@ -81,6 +82,11 @@ function environmentOf(
     secret,
     linkTo,
     onNavigation,
+    onPageHide(listener) {
+      addEventListener('pagehide', listener)
+      return () => removeEventListener('pagehide', listener)
+    },
+    logCache: (room) => logCacheOf(ports, room),
     async open(about, begin) {
       const earlySocket = unusedSocket
       unusedSocket = null
@@ -89,7 +95,7 @@ function environmentOf(
         admits: () => false,
         openMesh: async (given: OpenMeshOptions) => openMesh(given, earlySocket),
       }
-      const opened = await openInTab(ports, { ...mesh, ...about }, (given) => begin(given))
+      const opened = await openInTab(ports, { ...mesh, ...about }, (given, opening) => begin(given, undefined, opening))
       return { ...opened, leave: () => leaveWithSuccessor(opened.client, opened.leave) }
     },
   }

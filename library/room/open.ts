@@ -7,10 +7,12 @@ import type { Host } from '../../shared/host/host.ts'
 import { SETTINGS } from '../../shared/host/settings.ts'
 import type { SupervisorOptions, SupervisorPorts } from '../../shared/supervisor/options.ts'
 import type { Opening, OpenLink } from '../../shared/supervisor/connect.ts'
+import type { LogCache } from '../../shared/keeper/encrypted/log-cache.ts'
 import { LIMITS, REPLICA } from '../../shared/limits.ts'
 import type { AnswerTracker } from '../../shared/room/answer-tracker.ts'
 import { plain } from '../../shared/room/draft.ts'
 import { replicationOf, RoomReplica, type Rules } from '../../shared/room/room-replica.ts'
+import { PeopleTracker } from '../../shared/room/people-tracker.ts'
 import { roomRecoveryStrategy } from '../../shared/room/recovery-strategy.ts'
 import { RoomClock } from '../../shared/room/room-clock.ts'
 import { Scheduler } from '../../shared/room/scheduler.ts'
@@ -21,6 +23,7 @@ import { KeeperOption } from './keeper-option.ts'
 import { KnownPeople, type Notes } from './known-people.ts'
 import { RoomHandle, type UntypedRoom } from './room-handle.ts'
 import { warnOfNoServer } from './server-address.ts'
+import { ServerKeeper, type KeepingMesh } from './server-keeper.ts'
 import { Presence } from './presence.ts'
 import { checkOptions, type UntypedRoomOptions } from './options.ts'
 import { unpack } from '../../shared/wire/msgpack.ts'
@@ -47,10 +50,14 @@ export interface RoomEnvironment {
   linkTo(this: void, secret: string): string
   /** Calls the listener when the result of `linkTo` may have changed. Returns a function that stops this. */
   onNavigation?(listener: () => void): () => void
-  /** `begin` may be passed an additional change listener. */
+  /** Calls the listener when the page closes, before its mesh does. Returns a function that stops this. */
+  onPageHide?(listener: () => void): () => void
+  /** Without it, each run of an encrypted keeper downloads the whole log. */
+  readonly logCache?: (room: string) => LogCache | undefined
+  /** `begin` may be passed an additional change listener. Without `mesh`, the server never keeps the room. */
   open(
     about: RoomOpening,
-    begin: (options: SupervisorOptions, changed?: () => void) => Promise<RoomClient>,
+    begin: (options: SupervisorOptions, changed?: () => void, mesh?: KeepingMesh) => Promise<RoomClient>,
   ): Promise<OpenRoom>
 }
 
@@ -100,7 +107,8 @@ export class RoomMember {
   readonly #sender: MessageSender
   readonly #receiver: MessageReceiver
   readonly #clock = new RoomClock(() => this.#rules.wall())
-  readonly #scheduler = new Scheduler(this.#clock)
+  readonly #people = new PeopleTracker()
+  readonly #scheduler = new Scheduler(this.#clock, this.#people)
   /** The option `me` as it was last given, in JSON. */
   #givenPresence: string
   readonly #otherApps = new OtherAppDetector()
@@ -110,6 +118,8 @@ export class RoomMember {
   /** How many handles this member has had. */
   #calls = 0
   readonly #keeper: KeeperOption
+  /** Replaced with the client. */
+  #serverKeeper: ServerKeeper | undefined
   #me!: string
   #opened: OpenRoom | undefined
   #names!: KnownPeople
@@ -132,7 +142,7 @@ export class RoomMember {
     this.#givenPresence = this.#presence.text
     const host = (): Host => this.client.host
     this.#online = new OnlineTracker(place.ports.clock, host, () => this.#changed())
-    this.#sender = new MessageSender(place.ports.clock, host)
+    this.#sender = new MessageSender(place.ports.clock, host, () => this.#serverKeeper?.tab)
     this.#receiver = new MessageReceiver(place.ports.clock, () => this.#opened?.client.host)
     this.#receiver.expect(options.onMessage)
     this.onLeave.push(() => this.#sender.flush())
@@ -150,8 +160,13 @@ export class RoomMember {
     member.#names = new KnownPeople(notes, keysOf(member.secret).room)
     member.#clock.offset = member.#names.clockOffset
     member.#clock.onOffsetChanged = () => (member.#names.clockOffset = member.#clock.offset)
+    const closeKeeper = (): void => member.#serverKeeper?.close()
+    member.onLeave.push(closeKeeper)
+    if (place.onPageHide) member.onLeave.push(place.onPageHide(closeKeeper))
     await member.#connect()
-    member.#scheduler.start(() => member.client, rules)
+    // A keeper that is about to lead runs the tasks, by the server's clock (O26d).
+    const isPaused = (): boolean => member.#serverKeeper?.wait === 'starting'
+    member.#scheduler.start(() => member.client, rules, isPaused)
     member.onLeave.push(() => member.#scheduler.stop())
     if (place.onNavigation) {
       member.onLeave.push(place.onNavigation(() => member.#handles.forEach((handle) => handle.changed())))
@@ -186,6 +201,7 @@ export class RoomMember {
       shown: this.#presence,
       send: (value, recipient) => this.#sender.send(value, recipient),
       isOnline: () => this.#online.isOnline,
+      serverKeeper: () => this.#serverKeeper,
       me: this.#me,
       clock: this.#place.ports.clock,
       isFirstCall: this.#calls++ === 0,
@@ -200,6 +216,7 @@ export class RoomMember {
     this.#holders.add(handle)
     this.#keeper.add(handle, options)
     this.#keeper.update(this.#holders)
+    this.#serverKeeper?.changed()
     return handle
   }
 
@@ -263,7 +280,7 @@ export class RoomMember {
       presence: () => this.#presence.text,
       app: () => this.#otherApps.text,
     }
-    return (this.#opened = await this.#place.open(about, (given, changed) => {
+    return (this.#opened = await this.#place.open(about, async (given, changed, mesh) => {
       const notify = (): void => {
         this.#changed()
         changed?.()
@@ -279,8 +296,26 @@ export class RoomMember {
         this.#answers?.handleLoss(isLost)
         reportLoss(rules, loss)
       })
-      return new ClusterClient(options, strategy, { changed: notify }).begin()
+      const client = await new ClusterClient(options, strategy, { changed: notify }).begin()
+      this.#serverKeeper?.close()
+      this.#serverKeeper = mesh && this.#createServerKeeper(about, client, mesh)
+      return client
     }))
+  }
+
+  #createServerKeeper(about: RoomOpening, client: RoomClient, mesh: KeepingMesh): ServerKeeper {
+    const [{ ports, server, logCache }, rules] = [this.#place, this.#rules]
+    return new ServerKeeper({
+      ports,
+      server,
+      client,
+      mesh,
+      member: { about, rules, people: this.#people, reportLoss: (loss) => reportLoss(rules, loss) },
+      cache: logCache?.(keysOf(this.secret).room),
+      isWanted: this.#keeper.wantsServer,
+      warn: this.#keeper.warnOfServer,
+      changed: () => this.#changed(),
+    })
   }
 
   /** A node's levels follow from the app's version, and are fixed while it runs. */
@@ -288,6 +323,7 @@ export class RoomMember {
     const stopped = this.client
     this.#holders.add(options)
     this.#keeper.beginLeaving()
+    this.#serverKeeper?.close()
     await this.#opened?.leave()
     // Only now, because the old node may lead until it has left.
     Object.assign(this.#rules, rulesOf(options))
@@ -300,6 +336,7 @@ export class RoomMember {
     if (this.#answers === undefined) return
     this.#scheduler.changed()
     this.#online.update()
+    this.#serverKeeper?.changed()
     this.#receiver.retryEarlyFrames()
     for (const handle of this.#handles) handle.changed()
     this.#answers.check()

@@ -3,13 +3,13 @@ import { hasKnownLeader } from '../../shared/host/hosted-nodes.ts'
 import type { Clock } from '../../shared/host/ports.ts'
 import type { Rules } from '../../shared/room/room-replica.ts'
 import { packCall, type RoomAnswer } from '../../shared/room/payload.ts'
-import { waitForArrival } from './arrival.ts'
+import { waitForArrival, waitForKeeper } from './arrival.ts'
 import { CatchUp } from './catch-up.ts'
 import type { KnownPeople } from './known-people.ts'
 import type { RoomClient } from './room-client.ts'
 import { prepareCall, type PreparedCall } from './prepare-call.ts'
 import type { Presence } from './presence.ts'
-import { RoomViewBuilder, type RoomView } from './view.ts'
+import { RoomViewBuilder, type KeeperView, type RoomView } from './view.ts'
 import type { Room } from './types.ts'
 
 export type UntypedRoom = Room<object, object, object>
@@ -31,6 +31,7 @@ export interface RoomHandleOptions {
   readonly me: string
   readonly shown: Presence
   isOnline(): boolean
+  serverKeeper?(this: void): KeeperView | undefined
   send(value: unknown, recipient: unknown): void
   /** Submits a command of the app. Unlike `client.submit`, it delivers an error's fields and tracks the answer. */
   submit(this: void, bytes: Uint8Array): Promise<RoomAnswer>
@@ -99,11 +100,12 @@ export class RoomHandle {
   }
 
   /**
-   * Resolves when this member has caught up and `onPeople` has seen it, or cannot do so now. In that case `waiting`
+   * Resolves when this member has caught up, a new keeper votes alone and `onPeople` has seen the member, or cannot do so now. In that case `waiting`
    * gives the reason.
    */
   async waitForState(): Promise<void> {
     await this.#catchUp.wait(() => ['reload', 'storage'].includes(this.#view().waiting?.for ?? ''))
+    await waitForKeeper(this.#options)
     await waitForArrival(this.#options, () => this.#view().waiting !== null)
   }
 
@@ -192,7 +194,7 @@ function throwAsync(error: unknown): void {
 
 /** The live room object, whose getters always return the newest view. */
 function roomOf(methods: RoomMethods, getView: () => RoomView, getLink: () => string): UntypedRoom {
-  const parts = ['state', 'optimistic', 'people', 'me', 'waiting', 'online'] as const
+  const parts = ['state', 'optimistic', 'people', 'me', 'waiting', 'online', 'kept'] as const
   const getters = parts.map((part) => [part, { enumerable: true, get: () => getView()[part] }] as const)
   return Object.freeze(
     Object.defineProperties(

@@ -127,8 +127,12 @@ export interface RoomOptions<
    * In a browser: this tab leads and keeps the room going however many phones sleep, as a party game's big screen
    * should. In return, the room waits while this tab is gone. The tab is listed in `people` only if it shows something.
    * In Node, use `folder`.
+   *
+   * `'server'` asks the signaling server to keep the room encrypted, so that people need not be there together. In
+   * return, the room waits while that server is down. If the server does not offer it, the room is an ordinary one,
+   * `kept` stays false, and the console says why.
    */
-  readonly keeper?: boolean
+  readonly keeper?: boolean | 'server'
 }
 
 /** A person's presence and id. All tabs of one browser are one person. */
@@ -158,6 +162,8 @@ export type Waiting =
    * other voter continues by itself after ten seconds.
    */
   | { readonly for: 'people'; readonly people: readonly { readonly id: string; readonly name?: string }[] }
+  /** The server that keeps the room is down or refuses its log, or another tab is still taking that log over. */
+  | { readonly for: 'server' }
   /** No connected member has this room's state. */
   | { readonly for: 'anybody' }
   /**
@@ -190,6 +196,8 @@ export interface Room<State, Commands, Me> {
    * connecting, and during an interruption of up to two seconds.
    */
   readonly online: boolean
+  /** True while a command is agreed only once the server has stored it. See the option `keeper`. */
+  readonly kept: boolean
   /**
    * One function per command. Each takes one argument, ignores any others, and resolves with the command's result once
    * it is agreed. Rejects if the command throws or is unknown, if its argument is not plain data or too large, or after

@@ -15,8 +15,8 @@ import { connectedPeople, parsePresence, presenceIn } from '../../shared/room/pe
 import { isLeaderConnected } from './catch-up.ts'
 import type { KnownPeople } from './known-people.ts'
 import { OptimisticState, shareEqualParts } from './optimistic-state.ts'
+import { hasNewerPeer, type ServerKeeper } from './server-keeper.ts'
 import type { Waiting } from './types.ts'
-import { baseLevel } from '../../shared/replica/levels.ts'
 
 /** The parts of the room's cluster client that the view reads. */
 export interface RoomClientApi {
@@ -34,7 +34,10 @@ export interface RoomView {
   readonly me: Readonly<Record<string, unknown>>
   readonly waiting: Waiting | null
   readonly online: boolean
+  readonly kept: boolean
 }
+
+export type KeeperView = Pick<ServerKeeper, 'isKept' | 'wait'>
 
 interface ViewOptions {
   readonly client: RoomClientApi
@@ -46,6 +49,7 @@ interface ViewOptions {
   readonly me: string
   readonly shown: { readonly all: object; readonly text: string }
   isOnline(): boolean
+  serverKeeper?(this: void): KeeperView | undefined
 }
 
 /** How long a room may lack a leader or a majority before `waiting` is set. Longer than an election takes. */
@@ -69,7 +73,7 @@ export class RoomViewBuilder {
       clock,
       changed,
     )
-    this.#view = { state: start, optimistic: start, people: [], me: {}, waiting: null, online: true }
+    this.#view = { state: start, optimistic: start, people: [], me: {}, waiting: null, online: true, kept: false }
   }
 
   /** `isCaughtUp`: this member has applied what was agreed when it opened the room. */
@@ -86,6 +90,7 @@ export class RoomViewBuilder {
       me: people.find(({ isMe }) => isMe) ?? me,
       waiting: shareEqualParts(this.#view.waiting, this.#waiting(isCaughtUp)),
       online: this.#options.isOnline(),
+      kept: this.#options.serverKeeper?.()?.isKept === true,
     }
     const hasChanged = (Object.keys(next) as (keyof RoomView)[]).some((key) => next[key] !== this.#view[key])
     if (hasChanged) this.#view = next
@@ -107,11 +112,10 @@ export class RoomViewBuilder {
   #waiting(isCaughtUp: boolean): Waiting | null {
     const { client, clock } = this.#options
     const { host, replica, phase, storageError } = client
-    const { main, routes } = host
+    const { main } = host
+    const keeperWait = this.#options.serverKeeper?.()?.wait
     const isOlder =
-      replica.stop !== null ||
-      host.refusedBy === 'protocol' ||
-      routes.peers.some(({ hello }) => baseLevel(hello.levels.max) > baseLevel(replica.levels.max))
+      replica.stop !== null || host.refusedBy === 'protocol' || keeperWait === 'newer' || hasNewerPeer(client)
     if (isOlder || (phase.at === 'stopped' && phase.why.why !== 'storage')) return { for: 'reload' }
     if (phase.at === 'stopped' || storageError !== null) return { for: 'storage' }
     const now = clock.now()
@@ -123,6 +127,8 @@ export class RoomViewBuilder {
     if (this.#blockedSince === null || now - this.#blockedSince < BLOCKED_TIMEOUT) {
       return isCaughtUp ? null : { for: 'state' }
     }
+    if (keeperWait === 'starting' && !isCaughtUp) return { for: 'state' }
+    if (keeperWait === 'starting' || keeperWait === 'server') return { for: 'server' }
     return main === null || replica.lastApplied === 0
       ? { for: 'anybody' }
       : { for: 'people', people: this.#absentPeople() }

@@ -4,33 +4,29 @@ import { SETTINGS } from '../host/settings.ts'
 import { peersReportExposure, runsInServer } from './link-exposure.ts'
 import { ListRepair } from './list-repair.ts'
 import { REPLICA } from '../limits.ts'
-import type { SupervisorOptions } from '../supervisor/options.ts'
 import { putFact } from '../supervisor/records.ts'
 import { keysOf } from '../wire/keys.ts'
 import type { EditSecret } from '../wire/share-link.ts'
 import type { KeeperPorts } from './ports.ts'
-import { ServerMember, type ReasonToClose, type ServerMemberOptions } from './server-member.ts'
+import { ServerMember, type ServeOptions } from './server-member.ts'
 
 export type ServedList = ServerMember<ListClient>
 
-interface ServeOptions extends Pick<ServerMemberOptions, 'signalingFor' | 'hasUnlimitedSignals' | 'tab'> {
-  /** Overrides the settings that tabs use. */
-  readonly tuning?: Partial<Pick<SupervisorOptions, 'settings' | 'snapshotAfter' | 'votesAlone'>>
-  /** Reports why the member must be closed. */
-  readonly onFailure?: (reason: ReasonToClose) => void
+interface ListServeOptions extends ServeOptions {
   /** Called once the journals have been checked. May throw to refuse the list. */
   readonly beforeLoad?: () => void
   /** Called once, when the list learns that its link was replaced. */
   readonly onReplaced?: () => void
-  /** Called whenever the member may have changed, but not during a step, and not after its link was replaced. */
-  readonly onChange?: () => void
 }
+
+/** The ports of a `LogHolder` that are the same for all lists. */
+export const LIST_KEEPER = { serve: serveList, hasConsent: true } as const
 
 /** Opens the list, and repairs it if it is damaged. */
 export async function serveList(
   opening: KeeperPorts,
   secret: EditSecret,
-  { tuning, onFailure = () => {}, beforeLoad, onReplaced, onChange, ...network }: ServeOptions,
+  { tuning, onFailure = () => {}, beforeLoad, onReplaced, onChange, ...network }: ListServeOptions,
 ): Promise<ServedList> {
   const { room } = keysOf(secret)
   const repair = new ListRepair(opening.ports, opening.problems, room)

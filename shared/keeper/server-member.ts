@@ -6,7 +6,7 @@ import { openHeadlessMesh } from '../adapters/headless-mesh.ts'
 import type { Mesh } from '../mesh/mesh.ts'
 import { generateKeeperId } from '../mesh/tab-id.ts'
 import type { OpenSignaling } from '../mesh/types.ts'
-import { HeadlessMember, type HeadlessClient, type HeadlessPorts } from './headless-member.ts'
+import { HeadlessMember, type HeadlessClient, type HeadlessPorts, type ReasonToClose } from './headless-member.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import { openLink, type RunningMember, type Opening } from '../supervisor/connect.ts'
 import { BUILD } from '../limits.ts'
@@ -30,6 +30,16 @@ export interface ServerMemberOptions
   readonly keeps: boolean
   /** The member's id in the signaling room. Default: a new one. */
   readonly tab?: TabId
+}
+
+/** How the owner of a keeper connects and supervises it, for a list or a room. */
+export interface ServeOptions extends Pick<ServerMemberOptions, 'signalingFor' | 'hasUnlimitedSignals' | 'tab'> {
+  /** Overrides the settings that tabs use. */
+  readonly tuning?: Partial<Pick<SupervisorOptions, 'settings' | 'snapshotAfter' | 'votesAlone'>>
+  /** Reports why the member must be closed. */
+  readonly onFailure?: (reason: ReasonToClose) => void
+  /** Called whenever the member may have changed, but not during a step, and not after a list's link was replaced. */
+  readonly onChange?: () => void
 }
 
 /** `random` is a result of `SupervisorPorts.randomId`. */

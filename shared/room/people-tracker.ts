@@ -1,6 +1,6 @@
 /** Tracks who is in a room for `onPeople`, and smooths out reloads, leader changes and typing (O14). */
 import type { HostContext } from '../host/host-context.ts'
-import type { Millis } from '../host/ports.ts'
+import type { Millis, TabId } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
 import { isFrozenWithin } from './draft.ts'
 import { connectedPeople, parsePresence } from './people.ts'
@@ -25,6 +25,19 @@ export class PeopleTracker {
   readonly #seen = new Map<string, SeenPerson>()
   #term = ''
   #termSince: Millis = 0
+  /** The tabs of the room to which a keeper has not been connected yet. Null for other members, which cannot know. */
+  #unmet: readonly TabId[] | null = null
+
+  /**
+   * A tracker for the keeper that this tab is about to run, which knows whom this one has seen. Once it is connected to
+   * `tabs`, nobody else is about to connect (O26c).
+   */
+  forKeeper(tabs: readonly TabId[]): PeopleTracker {
+    const tracker = new PeopleTracker()
+    for (const [id, seen] of this.#seen) tracker.#seen.set(id, { ...seen })
+    tracker.#unmet = tabs
+    return tracker
+  }
 
   /**
    * The people in order of arrival, if they differ from those with the `handled` keys. Followers call it too, so that
@@ -40,8 +53,9 @@ export class PeopleTracker {
       return time <= now
     }
     // A new leader may not have connected to everybody yet, so the grace period starts again.
+    const since = this.#unmet?.length === 0 ? -Infinity : this.#termSince
     const staying = [...keys.keys()].filter(
-      (id) => !hasPassed(Math.max(this.#seen.get(id)?.leftAt ?? -Infinity, this.#termSince) + GRACE),
+      (id) => !hasPassed(Math.max(this.#seen.get(id)?.leftAt ?? -Infinity, since) + GRACE),
     )
     const arrived = [...this.#seen].filter(([id, { leftAt }]) => !keys.has(id) && leftAt === Infinity).map(([id]) => id)
     const listed = [...staying, ...arrived].flatMap((id) => this.#seen.get(id) ?? [])
@@ -56,6 +70,7 @@ export class PeopleTracker {
   #observe(host: HostContext, handled: ReadonlyMap<string, string>, now: Millis): void {
     const term = `${host.cluster} ${host.hosted.find(({ role }) => role.name === 'leader')?.currentTerm}`
     if (term !== this.#term) [this.#term, this.#termSince] = [term, now]
+    this.#unmet &&= this.#unmet.filter((tab) => host.routes.peer(tab) === null)
     const connected = connectedPeople(host)
     for (const [id, seen] of this.#seen) {
       seen.leftAt = connected.has(id) ? Infinity : Math.min(seen.leftAt, now)

@@ -18,6 +18,7 @@ import { encodeOutcome } from './outcome.ts'
 import { LOST, PatchMachine, type RoomPosition, type RoomValue } from './patch-machine.ts'
 import { readCall, type RoomAnswer, type RoomCall } from './payload.ts'
 import { isDueCommand, withoutMovedTimers, type ScheduledTask } from './schedule.ts'
+import { checkGrowth } from './state-size.ts'
 import { forcedMarker } from './task-session.ts'
 import { noUpgrade, Upgrade, type UpgradeChange } from './upgrade.ts'
 
@@ -146,6 +147,7 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
       const [before, runner] = [upgrade.value[0], this.#runner]
       const { state, answer, lastNow } =
         task === null ? runner.run(before, given, kept[1]) : runner.runTask(before, task, kept[1])
+      if (this.#rules.stateLimit !== undefined) checkGrowth(before, state, this.#rules.stateLimit)
       const handled = task?.handled ?? kept[3]
       const bookkeeping = handled && withoutMovedTimers(this.#rules, state, handled)
       return this.#toEntries(kept, upgrade, given, [state, lastNow, this.#rules.version, bookkeeping], answer)

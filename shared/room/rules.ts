@@ -33,6 +33,8 @@ export interface Rules {
   readonly report?: ((message: string, thrown?: unknown) => void) | undefined
   /** Gets what a command threw, before it becomes a refusal without a stack. */
   readonly onCommandError?: ((thrown: unknown) => void) | undefined
+  /** The most bytes to which a command may grow the state. Only an encrypted keeper has a limit. */
+  readonly stateLimit?: number | undefined
   readonly wall: () => Millis
   /** Shared by all replicas of a member. Without it, each has its own, which starts at `wall`. */
   readonly clock?: RoomClock | undefined

@@ -28,12 +28,13 @@ const RETRY_AFTER: Millis = 1_000
 export class Scheduler {
   readonly #clock: RoomClock
   readonly #clockSync: ClockSync
-  readonly #people = new PeopleTracker()
+  readonly #people: PeopleTracker
   /**
    * Null before `start` and after `stop`. It is a function because a member in Node replaces its client when it
    * restarts (O9).
    */
-  #running: { readonly client: () => SchedulerClient; readonly rules: Rules } | null = null
+  #running: { readonly client: () => SchedulerClient; readonly rules: Rules; isPaused(this: void): boolean } | null =
+    null
   #cancelWake: (() => void) | null = null
   #isUpdateQueued = false
   /** When the last command was proposed, and in which circumstances. */
@@ -41,13 +42,15 @@ export class Scheduler {
   /** Each cluster gets a session of its own, so that a number means the same run everywhere. */
   readonly #sessions = new WeakMap<RoomReplica, string>()
 
-  constructor(clock: RoomClock) {
+  constructor(clock: RoomClock, people = new PeopleTracker()) {
+    this.#people = people
     this.#clock = clock
     this.#clockSync = new ClockSync(clock)
   }
 
-  start(client: () => SchedulerClient, rules: Rules): void {
-    this.#running = { client, rules }
+  /** No task runs while `isPaused` returns true. */
+  start(client: () => SchedulerClient, rules: Rules, isPaused = (): boolean => false): void {
+    this.#running = { client, rules, isPaused }
     this.changed()
   }
 
@@ -89,7 +92,7 @@ export class Scheduler {
 
   #update(): void {
     if (this.#running === null) return
-    const { rules } = this.#running
+    const { rules, isPaused } = this.#running
     const client = this.#running.client()
     const { host, replica } = client
     const { clock } = host.options
@@ -99,7 +102,7 @@ export class Scheduler {
     const [now, value] = [clock.now(), replica.leaderExecution.applied().value]
     const dueAt = nextTask(rules, value[0], handledIn(value))?.at ?? Infinity
     const term = host.hosted.find(({ role }) => role.name === 'leader')?.currentTerm
-    if (term === undefined) return
+    if (term === undefined || isPaused()) return
     const [last, { level }] = [this.#last, replica]
     const isRetry = last?.value === value && last.level === level && last.term === term
     const at = Math.max(now + dueAt - roomTime, isRetry ? last.at + RETRY_AFTER : now)

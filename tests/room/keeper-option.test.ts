@@ -3,13 +3,19 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { KeeperOption } from '../../library/room/keeper-option.ts'
 import type { Locks } from '../../shared/supervisor/ports.ts'
 
-const node = { ports: { locks: {} as Locks } }
+const node = { server: 'http://localhost/flotilla/', ports: { locks: {} as Locks } }
 const page = { ...node, isPage: true }
 
 test.each([
   ['in a page makes it a screen', page, { keeper: true }, 'keeping', []],
   ['may be false', page, { keeper: false }, undefined, []],
-  ["ignores an app's own value, with a warning", page, { keeper: 'Ada' as never }, undefined, ['true or false']],
+  [
+    "ignores an app's own value, with a warning",
+    page,
+    { keeper: 'Ada' as never },
+    undefined,
+    ["true, false or 'server'"],
+  ],
   [
     'warns in a page without storage',
     { ...page, ports: { locks: null } },
@@ -18,6 +24,15 @@ test.each([
     ['cannot store'],
   ],
   ['warns in Node without a folder', node, { keeper: true }, undefined, ['`folder`']],
+  ["may be 'server'", page, { keeper: 'server' as const }, undefined, []],
+  [
+    "'server' warns beside a folder",
+    node,
+    { keeper: 'server' as const, folder: 'room' },
+    undefined,
+    ['one of the two'],
+  ],
+  ['is suggested to a page that has a folder', page, { folder: 'room' }, undefined, ["Use `keeper: 'server'`"]],
   ['changes nothing in Node with a folder', node, { keeper: true, folder: 'room' }, undefined, []],
 ])('O22: `keeper` %s', (_, environment, given, state, warnings) => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})

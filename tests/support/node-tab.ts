@@ -19,6 +19,7 @@ import { ListClient } from '../../shared/list-client/list-client.ts'
 import { randomId } from '../../shared/adapters/random-id.ts'
 import { withoutSecret } from '../../shared/keeper/encrypted/decisions.ts'
 import { LogHolder } from '../../shared/keeper/encrypted/holder.ts'
+import { LIST_KEEPER } from '../../shared/keeper/list-member.ts'
 import { readRefusal, type KeepFailure, type KeepStatus } from '../../shared/signaling.ts'
 import { createSecret } from '../../shared/wire/share-link.ts'
 
@@ -125,6 +126,7 @@ export class NodeTab {
     this.#visibility = visibility
     this.#kind = kind
     this.holder = new LogHolder({
+      ...LIST_KEEPER,
       secret,
       tab: client.host.options.tab,
       get channel() {

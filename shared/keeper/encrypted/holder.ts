@@ -1,16 +1,20 @@
-/** Decides when this tab runs the list's encrypted keeper (K40), and backs off after failures. */
+/** Decides when this tab runs the encrypted keeper of its list or room (K40), and backs off after failures. */
 import { hasKnownLeader } from '../../host/hosted-nodes.ts'
 import type { Millis } from '../../host/ports.ts'
 import type { ListClient } from '../../list-client/list-client.ts'
 import type { KeepFailure, KeepStatus } from '../../signaling.ts'
 import type { StopFailure } from '../keep-requests.ts'
-import type { ServedList } from '../list-member.ts'
-import { KeeperRun, type KeeperRunPorts, type RunEnd } from './keeper-run.ts'
+import type { ServerMember } from '../server-member.ts'
+import { KeeperRun, type KeeperClient, type KeeperRunPorts, type RunEnd } from './keeper-run.ts'
 import type { LogProblem } from './records.ts'
 
-export interface LogHolderPorts extends KeeperRunPorts {
+export interface LogHolderPorts<L extends KeeperClient = ListClient> extends KeeperRunPorts<L> {
   /** This tab's own member. */
-  readonly client: Pick<ListClient, 'host' | 'status' | 'link'>
+  readonly client: Pick<ListClient, 'host' | 'status'> & Partial<Pick<ListClient, 'link'>>
+  /** This tab asks for a free log even while it is hidden and has nothing pending. */
+  readonly takesFreeLog?: boolean
+  /** True while a connected member must run the keeper in place of this tab. */
+  readonly yields?: () => boolean
   readonly server: { readonly keepStatus: KeepStatus }
   /** Called after each run, which may have changed `problem`. */
   readonly changed: (end: RunEnd) => void
@@ -20,22 +24,26 @@ const RETRY_AFTER: Millis = 1_000
 const BACKOFF_MAX: Millis = 30_000
 /** These ends say nothing against the next run. */
 const HARMLESS: ReadonlySet<RunEnd> = new Set(['held', 'fenced', 'no-reply', 'not-here', 'released', 'copied'])
+const REFUSED: ReadonlySet<RunEnd> = new Set(['too-large', 'too-many-lists', 'too-many-new-lists', 'not-stored'])
 
-export class LogHolder {
-  readonly #ports: LogHolderPorts
-  #run: KeeperRun | null = null
+/** True if the server does not grant or extend the log. */
+export const isRefusal = (end: RunEnd): boolean => REFUSED.has(end)
+
+export class LogHolder<L extends KeeperClient = ListClient> {
+  readonly #ports: LogHolderPorts<L>
+  #run: KeeperRun<L> | null = null
   #last: { readonly end: RunEnd; readonly status: KeepStatus; readonly retryAt: Millis } | null = null
   #stopping: Promise<StopFailure | null> | null = null
   #failures = 0
   #cancelTimer: (() => void) | null = null
   #isClosed = false
 
-  constructor(ports: LogHolderPorts) {
+  constructor(ports: LogHolderPorts<L>) {
     this.#ports = ports
   }
 
   /** The keeper, while this tab runs it. */
-  get member(): ServedList | null {
+  get member(): ServerMember<L> | null {
     return this.#run?.member ?? null
   }
 
@@ -50,6 +58,7 @@ export class LogHolder {
   update(): void {
     const { server, clock } = this.#ports
     if (this.#isClosed) return
+    if (this.#ports.yields?.() === true) return this.#run?.release()
     if (this.#run !== null) return this.#run.update()
     const status = server.keepStatus
     if (this.#stopping !== null || !this.#needsKeeper(status)) return
@@ -92,19 +101,19 @@ export class LogHolder {
     return failure
   }
 
-  #start(preempts: boolean): KeeperRun {
+  #start(preempts: boolean): KeeperRun<L> {
     const { server, clock } = this.#ports
     const [status, startedAt] = [server.keepStatus, clock.now()]
     return (this.#run = new KeeperRun(this.#ports, preempts, (end) => this.#handleEnd(end, status, startedAt)))
   }
 
   #needsKeeper({ store }: KeepStatus): boolean {
-    const { client, isVisible } = this.#ports
-    if (store?.keeps !== true || client.link.isReplaced || this.problem === 'newer') return false
+    const { client, isVisible, takesFreeLog = false } = this.#ports
+    if (store?.keeps !== true || client.link?.isReplaced === true || this.problem === 'newer') return false
     const { main, routes } = client.host
     if (hasKnownLeader(main) && routes.peers.some(({ tab }) => tab === store.keeper)) return false
     const { signaling, pending } = client.status
-    return signaling === 'up' && (isVisible() || pending > 0)
+    return signaling === 'up' && (isVisible() || pending > 0 || (takesFreeLog && store.keeper === undefined))
   }
 
   /** A new Keep ends any backoff. So does a log that has become free since another tab was found holding it. */

@@ -1,21 +1,20 @@
 /**
- * One run of the keeper in this tab: acquires the log, reads it, and serves the list until the hold ends. To Raft, the
+ * One run of the keeper in this tab: acquires the log, reads it, and serves the list or room until the hold ends. To Raft, the
  * next run is a restart of the keeper, whichever tab makes it.
  */
 import { hasKnownLeader } from '../../host/hosted-nodes.ts'
 import type { Clock, Millis, TabId } from '../../host/ports.ts'
 import { SETTINGS } from '../../host/settings.ts'
-import type { ListClient } from '../../list-client/list-client.ts'
 import { isBehind } from '../../list-client/queries.ts'
 import type { StoreChannel } from '../../mesh/types.ts'
 import { readRefusal, type KeepFailure } from '../../signaling.ts'
+import type { RunningMember } from '../../supervisor/connect.ts'
 import { decodeRecord } from '../../wire/journal-record.ts'
 import { keysOf } from '../../wire/keys.ts'
 import type { EditSecret } from '../../wire/share-link.ts'
-import { STOP_WITHIN, type ReasonToClose } from '../headless-member.ts'
-import { serveList, type ServedList } from '../list-member.ts'
-import { portsOn } from '../ports.ts'
-import { newKeeperId } from '../server-member.ts'
+import { STOP_WITHIN, type HeadlessClient, type ReasonToClose } from '../headless-member.ts'
+import { portsOn, type KeeperPorts } from '../ports.ts'
+import { newKeeperId, type ServeOptions, type ServerMember } from '../server-member.ts'
 import { StandingConsent } from '../standing-consent.ts'
 import { initializeStore } from './decisions.ts'
 import { KeeperSignaling } from './keeper-signaling.ts'
@@ -23,11 +22,27 @@ import { storeKeyOf, storeTokenOf } from './keys.ts'
 import { CachedLog, type LogCache } from './log-cache.ts'
 import { downloadLog, firstPartAfter } from './log-download.ts'
 import { LogStream } from './log-stream.ts'
-import { readGrant, readStoreEvent, type HolderEvent } from './protocol.ts'
+import { readGrant, readStoreEvent, type HolderEvent, type LogGrant } from './protocol.ts'
 import { decodeLog, type LogProblem } from './records.ts'
 import { EncryptedStore } from './store.ts'
 
-export interface KeeperRunPorts {
+export type KeeperClient = HeadlessClient & RunningMember & { readonly isReconciled: boolean }
+
+export interface GrantedLog extends Pick<LogGrant, 'tabs' | 'maxSize'> {
+  /** The server's wall clock, late by the time that the grant took to arrive. Undefined for servers up to 0.5.0. */
+  readonly serverTime: (() => Millis) | undefined
+}
+
+export interface KeeperRunPorts<L extends KeeperClient> {
+  /** Opens the keeper's member: `serveList` or `serveRoom`. */
+  readonly serve: (
+    opening: KeeperPorts,
+    secret: EditSecret,
+    options: ServeOptions,
+    grant: GrantedLog,
+  ) => Promise<ServerMember<L>>
+  /** A user pressed Keep, which is standing consent to go on without missing voters (K12). Not so for a room. */
+  readonly hasConsent?: boolean
   readonly secret: EditSecret
   /** The id of the tab that runs the keeper. */
   readonly tab: TabId
@@ -56,19 +71,19 @@ const LINK_WITHIN: Millis = 2_000
 const READY_WITHIN: Millis = 25_000
 const POLL_EVERY: Millis = 50
 
-type Phase =
+type Phase<L extends KeeperClient> =
   /** Acquires and reads the log. */
   | { readonly at: 'starting' }
-  | { readonly at: 'serving'; readonly member: ServedList; readonly consent: StandingConsent }
+  | { readonly at: 'serving'; readonly member: ServerMember<L>; readonly consent: StandingConsent }
   /** Holds the log while the keeper hands over, and afterwards. `left` resolves to whether it gave its vote away. */
-  | { readonly at: 'leaving'; readonly member: ServedList; readonly left: Promise<boolean> }
+  | { readonly at: 'leaving'; readonly member: ServerMember<L>; readonly left: Promise<boolean> }
   /** `releasing`: the last writes are in flight. */
   | { readonly at: 'releasing' | 'ended' }
 
-export class KeeperRun {
+export class KeeperRun<L extends KeeperClient> {
   /** Resolves after `onEnd`. */
   readonly ended: Promise<void>
-  readonly #ports: KeeperRunPorts
+  readonly #ports: KeeperRunPorts<L>
   #onEnd!: (end: RunEnd) => void
   readonly #id: TabId
   readonly #stream: LogStream
@@ -76,14 +91,14 @@ export class KeeperRun {
   readonly #signaling: KeeperSignaling
   /** Resolves once the keeper serves, or the run has ended. */
   readonly #started: Promise<void>
-  #phase: Phase = { at: 'starting' }
+  #phase: Phase<L> = { at: 'starting' }
   #store: EncryptedStore | null = null
   /** As last told to the server. */
   #isHidden: boolean
   #isFlushDue = false
 
   /** `preempts`: takes the log even from a live holder. `onEnd` is called once, and never synchronously. */
-  constructor(ports: KeeperRunPorts, preempts: boolean, onEnd: (end: RunEnd) => void) {
+  constructor(ports: KeeperRunPorts<L>, preempts: boolean, onEnd: (end: RunEnd) => void) {
     this.#ports = ports
     this.#isHidden = !ports.isVisible()
     this.ended = new Promise((resolve) => (this.#onEnd = (end) => resolve(onEnd(end))))
@@ -113,7 +128,7 @@ export class KeeperRun {
   }
 
   /** Null until the log has been read, and after the run. */
-  get member(): ServedList | null {
+  get member(): ServerMember<L> | null {
     return 'member' in this.#phase ? this.#phase.member : null
   }
 
@@ -130,7 +145,7 @@ export class KeeperRun {
    */
   async handOver(): Promise<boolean> {
     await this.#started
-    const isReady = ({ host, isReconciled }: ListClient): boolean =>
+    const isReady = ({ host, isReconciled }: L): boolean =>
       isReconciled &&
       hasKnownLeader(host.main) &&
       // Otherwise the keeper may not know yet that it has a vote.
@@ -153,7 +168,7 @@ export class KeeperRun {
   }
 
   async #start(preempts: boolean): Promise<void> {
-    const { secret, channel, clock, randomId } = this.#ports
+    const { secret, channel, clock, randomId, serve, hasConsent = false } = this.#ports
     const cached = await this.#cache.load()
     if (!this.#isActive) return
     const [first, askedAt] = [firstPartAfter(cached), clock.now()]
@@ -167,15 +182,18 @@ export class KeeperRun {
     })
     const grant = readGrant(answer)
     if (grant === null) return this.#end(readRefusal(answer) ?? 'no-reply')
-    const bytes = await downloadLog(this.#stream, this.#cache, { cached, grant, duration: clock.now() - askedAt })
+    const [{ now }, grantedAt] = [grant, clock.now()]
+    const serverTime = now === undefined ? undefined : (): Millis => now + Math.floor(clock.now() - grantedAt)
+    const bytes = await downloadLog(this.#stream, this.#cache, { cached, grant, duration: grantedAt - askedAt })
     if (bytes === null || !this.#isActive) return
     this.#ports.onLogRead?.(bytes)
     const log = decodeLog(storeKeyOf(secret), bytes)
     if (log === 'newer' || (log === 'unreadable' && !this.#ports.hasKeeper())) return this.release(log)
-    this.#store = new EncryptedStore(storeKeyOf(secret), log === 'unreadable' ? null : log, () => this.#handleWrite())
+    const stored = log === 'unreadable' ? null : log
+    this.#store = new EncryptedStore(storeKeyOf(secret), stored, () => this.#handleWrite(), grant.maxSize)
     if (log === 'unreadable') await initializeStore(this.#store, this.#ports.name, randomId)
     if (await hasNewerJournal(this.#store)) return this.release('newer')
-    const member = await serveList(portsOn(this.#store, clock, randomId)(), secret, {
+    const options: ServeOptions = {
       tab: this.#id,
       signalingFor: () => (events) => this.#signaling.connect(events, grant),
       // The stream's window paces the keeper's signals.
@@ -184,12 +202,13 @@ export class KeeperRun {
       onChange: () => this.#phase.at === 'serving' && this.#phase.consent.check(),
       // Deferred, so that the writes which record the failure are sent.
       onFailure: (reason) => this.#after(0, () => this.release(reason)),
-    })
+    }
+    const member = await serve(portsOn(this.#store, clock, randomId)(), secret, options, { ...grant, serverTime })
     if (!this.#isActive) return void member.close(0)
-    // A Keep is standing consent to go on without missing voters. The fence lets only one keeper act on it (K12).
+    // The fence lets only one keeper act on the consent.
     const consent = new StandingConsent(clock, member.client, () => {
       const { main, routes } = member.client.host
-      return hasKnownLeader(main) ? 'done' : routes.peers.length > 0 ? 'stuck' : 'waiting'
+      return !hasConsent || hasKnownLeader(main) ? 'done' : routes.peers.length > 0 ? 'stuck' : 'waiting'
     })
     this.#phase = { at: 'serving', member, consent }
     consent.check()
@@ -242,7 +261,7 @@ export class KeeperRun {
   }
 
   /** Resolves to false after `timeout`, or once the keeper no longer serves. */
-  async #until(isMet: (client: ListClient) => boolean, timeout: Millis): Promise<boolean> {
+  async #until(isMet: (client: L) => boolean, timeout: Millis): Promise<boolean> {
     const { clock } = this.#ports
     const deadline = clock.now() + timeout
     while (this.#phase.at === 'serving' && clock.now() < deadline) {

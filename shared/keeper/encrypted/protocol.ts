@@ -183,7 +183,7 @@ function readKeep({ token, markerId, replaces, ...rest }: Record<string, unknown
     token,
     checkpoint,
     markerId,
-    ...(rest['isRoom'] === true && { isRoom: true }),
+    ...(rest['isRoom'] === true && { isRoom: true as const }),
   } as const
   if (replaces === undefined) return request
   if (!isRecord(replaces) || !isId(replaces['room']) || !isId(replaces['token'])) return null

@@ -26,11 +26,16 @@ export class EncryptedStore implements KeyValueStore {
   readonly #unsent = new Map<string, Uint8Array | null>()
   /** The tag of the log's last record. Null if the next record must be a checkpoint. */
   #lastTag: Uint8Array | null
+  readonly #maxSize: number
   #logBytes = 0
   #liveBytes = 0
 
-  /** A null `log` starts a new one. `onWrite` is called after each write, and may delay it for backpressure. */
-  constructor(key: Uint8Array, log: DecodedLog | null, onWrite: () => Promise<void>) {
+  /**
+   * A null `log` starts a new one. `onWrite` is called after each write, and may delay it for backpressure. A record
+   * that would take the log beyond `maxSize` bytes becomes a checkpoint.
+   */
+  constructor(key: Uint8Array, log: DecodedLog | null, onWrite: () => Promise<void>, maxSize = Infinity) {
+    this.#maxSize = maxSize
     this.#key = key
     this.#onWrite = onWrite
     for (const { bytes, changes } of log?.records ?? []) {
@@ -70,11 +75,11 @@ export class EncryptedStore implements KeyValueStore {
   /** All writes since the last call as one record, which the caller must append. Null if there were none. */
   takeRecord(): OutgoingRecord | null {
     if (this.#unsent.size === 0) return null
-    const isCheckpoint =
-      this.#lastTag === null || this.#logBytes - this.#liveBytes > Math.max(GARBAGE_MIN, this.#liveBytes)
-    const bytes = isCheckpoint
-      ? encodeLogRecord(this.#key, null, [...this.#values])
-      : encodeLogRecord(this.#key, this.#lastTag, [...this.#unsent])
+    const mayAppend =
+      this.#lastTag !== null && this.#logBytes - this.#liveBytes <= Math.max(GARBAGE_MIN, this.#liveBytes)
+    const appended = mayAppend ? encodeLogRecord(this.#key, this.#lastTag, [...this.#unsent]) : null
+    const isCheckpoint = appended === null || this.#logBytes + appended.length > this.#maxSize
+    const bytes = isCheckpoint ? encodeLogRecord(this.#key, null, [...this.#values]) : appended
     this.#unsent.clear()
     this.#lastTag = tagOf(bytes)
     this.#logBytes = (isCheckpoint ? 0 : this.#logBytes) + bytes.length

@@ -4,6 +4,7 @@ import { FINAL_STOP } from '../../../shared/keeper/decision.ts'
 import { withoutSecret } from '../../../shared/keeper/encrypted/decisions.ts'
 import { LogHolder } from '../../../shared/keeper/encrypted/holder.ts'
 import { KeepRequests, type RememberedStop } from '../../../shared/keeper/keep-requests.ts'
+import { LIST_KEEPER } from '../../../shared/keeper/list-member.ts'
 import type { ListClient } from '../../../shared/list-client/list-client.ts'
 import type { Mesh } from '../../../shared/mesh/mesh.ts'
 import { configurationOf } from '../../../shared/raft/node.ts'
@@ -62,6 +63,7 @@ export class EncryptedTab {
     const common = { clock, client, secret: SECRET, server: mesh }
     const isVisible = (): boolean => seat.isHidden !== true
     this.holder = new LogHolder({
+      ...LIST_KEEPER,
       ...common,
       tab,
       channel: socket.store,

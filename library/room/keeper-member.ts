@@ -1,0 +1,73 @@
+/** Runs a room's encrypted keeper in a tab. It has a replica of its own, and runs the commands of that tab's app. */
+import { ClusterClient } from '../../shared/recovery/cluster-client.ts'
+import type { PeopleTracker } from '../../shared/room/people-tracker.ts'
+import type { RoomAnswer } from '../../shared/room/payload.ts'
+import { roomRecoveryStrategy, type ReportLoss } from '../../shared/room/recovery-strategy.ts'
+import { RoomClock } from '../../shared/room/room-clock.ts'
+import type { RoomReplica } from '../../shared/room/room-replica.ts'
+import type { Rules } from '../../shared/room/rules.ts'
+import { Scheduler } from '../../shared/room/scheduler.ts'
+import type { Opening } from '../../shared/supervisor/connect.ts'
+import { keysOf } from '../../shared/wire/keys.ts'
+import type { GrantedLog } from '../../shared/keeper/encrypted/keeper-run.ts'
+import { ListRepair } from '../../shared/keeper/list-repair.ts'
+import type { KeeperPorts } from '../../shared/keeper/ports.ts'
+import { ServerMember, type ServeOptions } from '../../shared/keeper/server-member.ts'
+
+export type RoomKeeperClient = ClusterClient<RoomAnswer, RoomReplica>
+
+/** The member of the tab that runs the keeper. */
+export interface HostingMember {
+  readonly about: Pick<Opening<never>, 'secret' | 'replication' | 'settings' | 'app'>
+  /** A hot reload changes them in place. */
+  readonly rules: Rules
+  readonly people: PeopleTracker
+  /** Gets what the keeper's own log loses in a merge, because its authors may all be away. */
+  readonly reportLoss: ReportLoss
+}
+
+/** A log holds a snapshot with its history of commands, up to as many bytes of entries, and the entries before it. */
+export const stateLimitFor = (logBytes: number): number => Math.floor(logBytes / 4)
+
+export async function serveRoom(
+  opening: KeeperPorts,
+  { about, rules: tabRules, people, reportLoss }: HostingMember,
+  { tuning, onFailure = () => {}, onChange, ...network }: ServeOptions,
+  { tabs, maxSize, serverTime = tabRules.wall }: GrantedLog,
+): Promise<ServerMember<RoomKeeperClient>> {
+  const roomClock = new RoomClock(serverTime)
+  const scheduler = new Scheduler(roomClock, people.forKeeper(tabs))
+  const stateLimit = maxSize === undefined ? undefined : stateLimitFor(maxSize)
+  const own: Partial<Rules> = { clock: roomClock, people: scheduler.people, stateLimit }
+  const rules = new Proxy(tabRules, { get: (_, key: keyof Rules) => (key in own ? own : tabRules)[key] })
+  const repair = new ListRepair(opening.ports, opening.problems, keysOf(about.secret).room)
+  await repair.inspect()
+  const { id } = await opening.ports.registry.person()
+  let isOpen = true
+  const release = (): void => {
+    isOpen = false
+    scheduler.stop()
+    opening.release()
+  }
+  let member: ServerMember<RoomKeeperClient> | null = null
+  const update = (): void => {
+    if (member === null || !isOpen) return
+    repair.update(member)
+    onChange?.()
+  }
+  const common = { opening: { ...opening, release }, presence: () => '{}', keeps: true, onFailure }
+  member = await ServerMember.open({ ...about, ...network, ...common }, (given, changed) => {
+    const handleChange = (): void => {
+      changed()
+      scheduler.changed()
+      // Deferred, because the repair may force a new cluster, which must not happen during a node's step.
+      void Promise.resolve().then(update)
+    }
+    const options = { ...given, ...tuning, roomClock, handleClockFrame: scheduler.handleClockFrame }
+    const strategy = roomRecoveryStrategy(about.replication, rules, id, reportLoss)
+    return new ClusterClient(options, strategy, { changed: handleChange }).begin()
+  })
+  const { client } = member
+  scheduler.start(() => client, rules)
+  return member
+}

@@ -1,0 +1,228 @@
+/**
+ * The option `keeper: 'server'`: asks the server to store the room's encrypted log (O26). Every member of a kept room
+ * runs the keeper when it is needed (K40), with or without the option.
+ */
+import { hasKnownLeader } from '../../shared/host/hosted-nodes.ts'
+import type { Millis, NodeId, TabId } from '../../shared/host/ports.ts'
+import type { PeerTab } from '../../shared/host/routes.ts'
+import { withoutSecret } from '../../shared/keeper/encrypted/decisions.ts'
+import { isRefusal, LogHolder } from '../../shared/keeper/encrypted/holder.ts'
+import type { LogCache } from '../../shared/keeper/encrypted/log-cache.ts'
+import { serveRoom, stateLimitFor, type HostingMember, type RoomKeeperClient } from './keeper-member.ts'
+import type { Mesh } from '../../shared/mesh/mesh.ts'
+import type { StoreChannel } from '../../shared/mesh/types.ts'
+import { baseLevel } from '../../shared/replica/levels.ts'
+import { stateSize } from '../../shared/room/state-size.ts'
+import { readRefusal, type KeepStatus } from '../../shared/signaling.ts'
+import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
+import type { EditSecret } from '../../shared/wire/share-link.ts'
+import type { RoomClient } from './room-client.ts'
+import { whyNotOffered, whyRefused } from './unkept-reasons.ts'
+
+export type KeepingMesh = Pick<Mesh, 'keepStatus' | 'onKeepStatus' | 'store'>
+
+/**
+ * What a room that cannot agree waits for. `starting`: the keeper is expected to lead shortly. `server`: the server is
+ * down, or does not grant the log. `newer`: the log needs a newer app or library. Null if the keeper is not the cause.
+ */
+export type KeeperWait = 'starting' | 'server' | 'newer' | null
+
+interface ServerKeeperOptions {
+  readonly ports: Pick<SupervisorPorts, 'clock' | 'randomId'>
+  /** The signaling server's URL. */
+  readonly server: string
+  readonly member: HostingMember
+  readonly client: RoomClient
+  readonly mesh: KeepingMesh
+  readonly cache: LogCache | undefined
+  /** True once a call of `openRoom` has had the option. */
+  readonly isWanted: () => boolean
+  readonly warn: (reason: string) => void
+  readonly changed: () => void
+}
+
+const START_WITHIN: Millis = 15_000
+/** A connected keeper that has no leader after this time has lost its log. A restored one needs part of it (K20). */
+const LEAD_WITHIN: Millis = 5_000
+/** The limit of a server is known only from its grant, so a room asks only if it fits the usual one. */
+const STATE_MAX = stateLimitFor(16 * 1024 * 1024)
+
+export class ServerKeeper {
+  readonly #options: ServerKeeperOptions
+  #holder: LogHolder<RoomKeeperClient> | null = null
+  /** The status in answer to which the last Keep was due. Each connection brings a new one. */
+  #askedAt: KeepStatus | null = null
+  #isKeepRefused = false
+  #isLogRefused = false
+  /** The keeper's node as last seen. It stays the same when another tab takes the log. */
+  #node: NodeId | undefined
+  /** The step that the keeper's start is at, and whether it has taken too long. */
+  #step: { readonly timeout: Millis; isOverdue: boolean; cancel(): void } | null = null
+  #isUpdateQueued = false
+  #isClosed = false
+
+  constructor(options: ServerKeeperOptions) {
+    this.#options = options
+    options.mesh.onKeepStatus = options.changed
+  }
+
+  /** The keeper's id in the signaling room, while a tab runs it. */
+  get tab(): TabId | undefined {
+    return this.#options.mesh.keepStatus.store?.keeper
+  }
+
+  /** True if the keeper is the only voter, also of any configuration that is not committed yet. */
+  get isKept(): boolean {
+    const { client, mesh } = this.#options
+    const { main } = client.host
+    if (main === null || client.isSwitching || mesh.keepStatus.store?.keeps !== true) return false
+    const node = this.#peer?.hello.hosted[0]?.node ?? this.#node
+    const committed = main.configurations.findLastIndex(({ index }) => index <= main.commitIndex)
+    return main.configurations
+      .slice(Math.max(committed, 0))
+      .every(({ configuration: { voters } }) => voters.length === 1 && voters[0]?.node === node)
+  }
+
+  get wait(): KeeperWait {
+    const wait = this.#waitWithoutTimeout
+    if (wait !== 'starting' || this.#step?.isOverdue !== true) return wait
+    return this.#peer === undefined ? 'server' : null
+  }
+
+  /** Call whenever the room, the option or the page's visibility may have changed. */
+  changed(): void {
+    if (this.#isUpdateQueued) return
+    this.#isUpdateQueued = true
+    // The mesh reports a connection before the status that came with it.
+    void Promise.resolve().then(() => {
+      this.#isUpdateQueued = false
+      if (!this.#isClosed) this.#update()
+    })
+  }
+
+  /** Call before the mesh closes, because the keeper's last writes need its socket. */
+  close(): void {
+    this.#isClosed = true
+    this.#step?.cancel()
+    this.#holder?.close()
+  }
+
+  get #peer(): PeerTab | undefined {
+    return this.#options.client.host.routes.peers.find(({ tab }) => tab === this.tab)
+  }
+
+  get #waitWithoutTimeout(): KeeperWait {
+    const { client, mesh, isWanted } = this.#options
+    const { main, signaling, options } = client.host
+    const status = mesh.keepStatus
+    if (this.#holder?.problem === 'newer') return 'newer'
+    if (status.store?.keeps !== true) {
+      if (!isWanted()) return null
+      // Before the first connection, nothing is known.
+      if (signaling !== 'up' && this.#askedAt === null && status.store === undefined) {
+        return options.transport.isConnecting === true ? 'starting' : 'server'
+      }
+      return signaling === 'up' && this.#mayAsk && !this.#isKeepRefused ? 'starting' : null
+    }
+    if (signaling !== 'up') return 'server'
+    if (this.#peer === undefined) return this.#isLogRefused ? 'server' : 'starting'
+    return this.isKept && hasKnownLeader(main) ? null : 'starting'
+  }
+
+  /** A Stop stays in force, and a member without the state has nothing to keep. */
+  get #mayAsk(): boolean {
+    const { client, mesh } = this.#options
+    return mesh.store !== undefined && whyNotOffered(mesh.keepStatus) === null && client.replica.lastApplied > 0
+  }
+
+  #update(): void {
+    const { client, mesh, isWanted } = this.#options
+    const { keepStatus, store: channel } = mesh
+    const isKeeping = keepStatus.store?.keeps === true
+    this.#node = this.#peer?.hello.hosted[0]?.node ?? this.#node
+    this.#isLogRefused &&= this.#peer === undefined
+    if (isKeeping && channel !== undefined) this.#holder ??= this.#createHolder(channel)
+    this.#holder?.update()
+    const mayDecide = client.host.signaling === 'up' && client.replica.lastApplied > 0
+    if (isWanted() && !isKeeping && mayDecide && keepStatus !== this.#askedAt) void this.#ask()
+    this.#watchStart()
+  }
+
+  #watchStart(): void {
+    const { client, ports, changed } = this.#options
+    const isLeaderless = this.#peer !== undefined && !hasKnownLeader(client.host.main)
+    const timeout = this.#waitWithoutTimeout !== 'starting' ? null : isLeaderless ? LEAD_WITHIN : START_WITHIN
+    if (timeout === (this.#step?.timeout ?? null)) return
+    const wasOverdue = this.#step?.isOverdue === true
+    this.#step?.cancel()
+    const expire = (): void => {
+      if (this.#step !== null) this.#step.isOverdue = true
+      changed()
+    }
+    this.#step =
+      timeout === null
+        ? null
+        : { timeout, isOverdue: false, cancel: ports.clock.wake(ports.clock.now() + timeout, expire) }
+    if (wasOverdue) changed()
+  }
+
+  async #ask(): Promise<void> {
+    const { mesh, warn, changed } = this.#options
+    this.#askedAt = mesh.keepStatus
+    this.#isKeepRefused = false
+    const reason = whyNotOffered(mesh.keepStatus) ?? (await this.#sendKeep())
+    if (reason === null || this.#isClosed) return
+    this.#isKeepRefused = true
+    warn(reason)
+    changed()
+  }
+
+  /** Resolves to the reason for a refusal. Without an answer, the next connection's status decides. */
+  async #sendKeep(): Promise<string | null> {
+    const { ports, member, client, mesh } = this.#options
+    if (mesh.store === undefined) return 'this member is attached to the server, and cannot ask for it'
+    if (stateSize(client.replica.agreed) > STATE_MAX) return whyRefused('too-large')
+    const keep = await withoutSecret({ secret: member.about.secret, on: true }, this.#name, ports.randomId)
+    const refusal = keep.type === 'keep' ? readRefusal(await mesh.store.request({ ...keep, isRoom: true })) : null
+    return refusal && whyRefused(refusal)
+  }
+
+  get #name(): string {
+    return new URL(this.#options.server).hostname
+  }
+
+  #createHolder(channel: StoreChannel): LogHolder<RoomKeeperClient> {
+    const { ports, member, client, mesh, cache, warn, changed } = this.#options
+    const { tab, isSeen } = client.host.options
+    const holder: LogHolder<RoomKeeperClient> = new LogHolder({
+      clock: ports.clock,
+      randomId: ports.randomId,
+      client,
+      tab,
+      channel,
+      cache,
+      secret: member.about.secret as EditSecret,
+      server: mesh,
+      name: this.#name,
+      serve: (opening, _, options, grant) =>
+        serveRoom(opening, member, { ...options, onChange: () => this.changed() }, grant),
+      isVisible: () => isSeen?.() !== false,
+      // Timers must fire, and `openRoom` must resolve, in a hidden tab too.
+      takesFreeLog: true,
+      hasKeeper: () => client.replica.lastApplied > 0,
+      // The keeper would have to give its vote to that member (O22b). It may meet it before this tab does.
+      yields: () => [client, holder.member?.client].some((one) => one !== undefined && hasNewerPeer(one)),
+      changed: (end) => {
+        this.#isLogRefused = isRefusal(end) || end === 'unreadable'
+        if (isRefusal(end)) warn(whyRefused(end))
+        changed()
+      },
+    })
+    return holder
+  }
+}
+
+/** True if a connected member has a newer version of the app. */
+export function hasNewerPeer({ host, replica }: Pick<RoomClient, 'host' | 'replica'>): boolean {
+  return host.routes.peers.some(({ hello }) => baseLevel(hello.levels.max) > baseLevel(replica.levels.max))
+}
