@@ -18,6 +18,7 @@ export class KeeperOption {
   readonly #keeping = new WeakSet<object>()
   #state: ScreenState | undefined
   #wantsServer: boolean
+  #hasFolder = false
   readonly #warned = new Set<string>()
 
   /** Takes the first call's options, so that the first HELLO is already a screen's. */
@@ -32,11 +33,8 @@ export class KeeperOption {
   readonly wantsServer = (): boolean => this.#wantsServer
 
   /** Says once for each reason why the server does not keep the room. */
-  readonly warnOfServer = (reason: string): void => {
-    if (this.#warned.has(reason)) return
-    this.#warned.add(reason)
-    warn(`${this.#environment.server} does not keep this room, because ${reason}.`)
-  }
+  readonly warnOfServer = (reason: string): void =>
+    this.#warnOnce(`${this.#environment.server} does not keep this room, because ${reason}.`)
 
   /** For `HostOptions.screen`. */
   readonly state = (): ScreenState | undefined => this.#state
@@ -48,10 +46,15 @@ export class KeeperOption {
     if (reason !== null) warn(`this member is not the room's \`keeper\`, because ${reason}.`)
     this.#wantsServer ||= asksServer(this.#environment, options)
     if (options.folder === undefined) return
-    if (this.#environment.isPage === true) {
-      warn("a page ignores `folder`, which is for Node. Use `keeper: 'server'` to let the server keep the room.")
-    } else if (options.keeper === 'server')
-      this.warnOfServer('this member keeps it in its `folder`. Use one of the two')
+    this.#hasFolder = this.#environment.isPage !== true
+    if (!this.#hasFolder)
+      warn("a page ignores `folder`, which is for Node. With `keeper: 'server'` the server keeps the room.")
+    else if (options.keeper === 'server') this.handleKeptByServer()
+  }
+
+  /** A server and a folder cannot both keep a room, because the server's keeper votes alone (K45). */
+  handleKeptByServer(): void {
+    if (this.#hasFolder) this.#warnOnce("a `folder` has no vote in a room with `keeper: 'server'`. Use one of the two.")
   }
 
   /** Call with the open handles whenever they change. */
@@ -65,6 +68,11 @@ export class KeeperOption {
   /** `leaveWithSuccessor` announces this. */
   beginLeaving(): void {
     this.#state &&= 'leaving'
+  }
+
+  #warnOnce(text: string): void {
+    if (!this.#warned.has(text)) warn(text)
+    this.#warned.add(text)
   }
 
   #isRequested({ keeper }: UntypedRoomOptions): boolean {

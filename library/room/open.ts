@@ -337,6 +337,7 @@ export class RoomMember {
     this.#scheduler.changed()
     this.#online.update()
     this.#serverKeeper?.changed()
+    if (this.#serverKeeper?.tab !== undefined) this.#keeper.handleKeptByServer()
     this.#receiver.retryEarlyFrames()
     for (const handle of this.#handles) handle.changed()
     this.#answers.check()

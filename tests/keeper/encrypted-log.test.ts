@@ -32,6 +32,15 @@ test.each([
   expect(keysIn(order.map((k) => records[k]!))).toBe(keys)
 })
 
+test('O26e: a log whose contents fit its size limit never exceeds that limit', () => {
+  const log = new MemoryLog()
+  const store = log.open(5_000)
+  for (let writes = 0; writes < 10; writes++) {
+    log.write(store, [put('a', 2_000)])
+    expect(joined(log.records).length).toBeLessThanOrEqual(5_000)
+  }
+})
+
 test('K46: records of two forks of a log cannot be spliced', () => {
   const base = logOf('a')
   expect(keysIn([...logOf('b', base), logOf('xy', base)[2]!])).toBe('ab')

@@ -10,10 +10,10 @@ export const joined = (parts: readonly Uint8Array[]) => new Uint8Array(Buffer.co
 export class MemoryLog {
   records: Uint8Array[] = []
 
-  open() {
+  open(maxSize?: number) {
     const log = this.records.length === 0 ? null : decodeLog(KEY, joined(this.records))
     if (typeof log === 'string') throw new Error(log)
-    return new EncryptedStore(KEY, log, async () => {})
+    return new EncryptedStore(KEY, log, async () => {}, maxSize)
   }
 
   write(store: EncryptedStore, changes: readonly KeyChange[]) {

@@ -32,7 +32,7 @@ test.each([
     undefined,
     ['one of the two'],
   ],
-  ['is suggested to a page that has a folder', page, { folder: 'room' }, undefined, ["Use `keeper: 'server'`"]],
+  ['is suggested to a page that has a folder', page, { folder: 'room' }, undefined, ["With `keeper: 'server'`"]],
   ['changes nothing in Node with a folder', node, { keeper: true, folder: 'room' }, undefined, []],
 ])('O22: `keeper` %s', (_, environment, given, state, warnings) => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
