@@ -3,6 +3,7 @@
  * of commands.
  */
 import type { Server as HttpServer } from 'node:http'
+import { join } from 'node:path'
 import type { Plugin, PreviewServer, ViteDevServer } from 'vite'
 import { attachSignaling, type SignalingOptions } from '../server/attach.ts'
 import { pathOf } from '../server/http/static-site.ts'
@@ -10,6 +11,8 @@ import { installDevtools } from './vite/devtools.ts'
 import { playersPage } from './vite/players-page.ts'
 
 export interface FlotillaPluginOptions extends SignalingOptions {
+  /** The folder for rooms with `keeper: 'server'`. By default it is in Vite's `cacheDir`. False keeps no rooms. */
+  readonly keep?: string | false | undefined
   /**
    * The names on the page `flotilla/players`, which shows the app in one frame for each. Four by default. With none,
    * there is no page.
@@ -33,11 +36,12 @@ export default function flotilla({ players = PLAYERS, log = true, ...signaling }
   ) {
     throw new Error("`players` must be an array of different names, such as ['Ada', 'Ben'].")
   }
-  const configure = (server: ViteDevServer | PreviewServer): void => {
+  const configure = (server: ViteDevServer | PreviewServer, folder: string): void => {
     // Vite's HTTP/2 server also accepts HTTP/1, which WebSockets use.
     const http = server.httpServer as HttpServer | null
     if (http !== null) {
-      const attached = attachSignaling(http, signaling)
+      const keep = signaling.keep ?? join(server.config.cacheDir, folder)
+      const attached = attachSignaling(http, { ...signaling, keep })
       http.once('close', () => void attached.close())
     }
     if (players.length > 0) servePlayers(server, players)
@@ -45,8 +49,9 @@ export default function flotilla({ players = PLAYERS, log = true, ...signaling }
   return {
     name: 'flotilla',
     apply: 'serve',
-    configureServer: configure,
-    configurePreviewServer: configure,
+    // Both servers may run at once, and a folder serves one process.
+    configureServer: (server) => configure(server, 'flotilla-rooms'),
+    configurePreviewServer: (server) => configure(server, 'flotilla-preview-rooms'),
     // Frameworks that write their own HTML, such as SvelteKit, skip `transformIndexHtml`. Every page loads Vite's
     // client, as may a worker.
     transform(code, id) {

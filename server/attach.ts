@@ -3,9 +3,11 @@
  */
 import { createServer, type IncomingMessage, type Server as HttpServer } from 'node:http'
 import { createRequire } from 'node:module'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import type { Duplex } from 'node:stream'
 import { ICE_SERVERS_MAX, readIceServer, ROOMS, type IceServer } from '../shared/signaling.ts'
+import { AttachedKeeper } from './attached-keeper.ts'
+import { parseOrigins, type RoomOrigins } from './signaling/room-consent.ts'
 import { SERVER_LIMITS } from './signaling/limits.ts'
 import { IF_BUNDLED, logNothing, reasonOf } from './log.ts'
 import { pathOf, readLibrary, type Site } from './http/static-site.ts'
@@ -26,32 +28,54 @@ export interface SignalingOptions {
    * can forge addresses.
    */
   readonly trustProxy?: boolean | number
+  /**
+   * A folder for the encrypted logs of rooms that are opened with `keeper: 'server'`. One process can use it at a time.
+   * Without it, no room is kept.
+   */
+  readonly keep?: string | false | undefined
+  /**
+   * The origins whose rooms are kept, such as `['https://game.example.org']`, or `'*'`. By default, the origin in the
+   * request's Host header and pages on this computer.
+   */
+  readonly keepRooms?: readonly string[] | '*' | undefined
+  /** After how many days an unused room is deleted: 90 by default, and never if `Infinity`. */
+  readonly keepRoomsDays?: number | undefined
 }
 
 /** Pass this to `openRoom` as `server` to let this process join a room without a network connection. */
 export interface AttachedSignaling extends SignalingHere {
-  /** Disconnects all tabs from signaling; their peer connections keep working. The HTTP server keeps running. */
+  /**
+   * Disconnects all tabs from signaling, and closes the folder `keep`. Peer connections keep working, and the HTTP server
+   * keeps running.
+   */
   close(): Promise<void>
 }
 
-/** Provides WebRTC signaling for rooms, and serves the library at `/flotilla/room.js`. Throws if `ice` is invalid. */
+/** Provides WebRTC signaling for rooms, and serves the library at `/flotilla/room.js`. Throws if an option is invalid. */
 export function attachSignaling(
   http: HttpServer,
-  { ice: given = [], trustProxy = false }: SignalingOptions = {},
+  { ice: given = [], trustProxy = false, keep, keepRooms: origins, keepRoomsDays }: SignalingOptions = {},
 ): AttachedSignaling {
   const ice = checkedIce(given)
+  const keepRooms = checkedOrigins(origins)
+  const attached = checkedKeeper(keep, keepRoomsDays)
+  const ready = async (): Promise<void> => attached?.open(socketServer)
   // This inner server never listens. Requests are diverted to it, so neither it nor the app sees the other's requests,
   // in whatever order listeners are added.
   const inner = createServer()
   const library = findLibrary()
   inner.on('request', (request, response) => library.serve(request, response))
-  const socketServer = new SocketServer({
+  const socketServer: SocketServer = new SocketServer({
     http: inner,
     limits: SERVER_LIMITS,
     ice,
     stun: null,
     trustProxy,
-    keeper: null,
+    keepRooms,
+    ready,
+    get keeper() {
+      return attached?.keeper ?? null
+    },
     log: logNothing,
   })
   stripPathPrefix(ROOMS, inner)
@@ -72,14 +96,35 @@ export function attachSignaling(
     fallback.emit('connection', socket)
   }
   http.on('upgrade', upgrade)
+  // Not earlier, because a restarting Vite creates its next server while the previous one still has the folder.
+  if (http.listening) void ready()
+  else http.once('listening', () => void ready())
   return {
     takeSeat: (request, listener) => socketServer.seat(request, listener),
-    close() {
+    async close() {
       if (http.emit === divert) http.emit = emit
       http.off('upgrade', upgrade)
-      return socketServer.close()
+      await Promise.all([attached?.close(), socketServer.close()])
     },
   }
+}
+
+function checkedKeeper(keep: SignalingOptions['keep'], days: number | undefined): AttachedKeeper | null {
+  if (!keep) return null
+  if (typeof keep !== 'string') throw new Error("`keep` must be the path of a folder, such as 'data/rooms'.")
+  if (days !== undefined && !(typeof days === 'number' && days >= 1)) {
+    throw new Error('`keepRoomsDays` must be a number of days from 1 to Infinity.')
+  }
+  return new AttachedKeeper(resolve(keep), days)
+}
+
+function checkedOrigins(given: SignalingOptions['keepRooms']): RoomOrigins | undefined {
+  if (given === undefined) return undefined
+  const origins = parseOrigins([given].flat().map(String))
+  if (origins !== null) return origins
+  throw new Error(
+    "`keepRooms` must be '*' or an array of origins without a path, such as ['https://game.example.org'].",
+  )
 }
 
 /** Tabs reject the server's whole answer if one ICE server in it is invalid, so they could not join. */

@@ -19,6 +19,11 @@ export function forwardedAddress(header: string | readonly string[] | undefined,
   return isIP(bare) === 0 ? null : bare
 }
 
+export const hasForwardingHeader = (headers: object): boolean =>
+  Object.keys(headers).some((name) => /^(?:x-forwarded-.*|x-real-ip|forwarded|via)$/.test(name))
+
+export const isLoopback = (address: string): boolean => /^(?:::ffff:)?127\.|^::1$|^\[::1\]$/.test(address)
+
 /** The key for per-address limits: an IPv4 address, or an IPv6 /64, which usually belongs to one subscriber. */
 export function addressKey(address: string): string {
   if (isIP(address) !== 6) return address

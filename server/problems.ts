@@ -25,6 +25,8 @@ const FAILURE_EVENTS: readonly string[] = [
   ...PROBLEM_KINDS,
 ]
 
+export const isFailure = (event: string): boolean => FAILURE_EVENTS.includes(event)
+
 /**
  * Wraps a logger to count failure events. The counters start at 0, so that a monitor sees the first failure as an
  * increase.

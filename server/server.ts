@@ -9,8 +9,10 @@ import { ROOMS, type IceServer } from '../shared/signaling.ts'
 import { localUrl, publicUrls, isLocalRequest, localName } from './http/public-urls.ts'
 import { sendJson, Health } from './http/health.ts'
 import type { KeeperLimits } from './keeper/keeper.ts'
+import { DAY } from './keeper/room-limits.ts'
 import type { KeeperService } from './keeper/service.ts'
 import type { RedisBridge } from './signaling/redis-bridge.ts'
+import type { RoomOrigins } from './signaling/room-consent.ts'
 import type { TakeSeat } from './signaling/virtual-peers.ts'
 import { SERVER_LIMITS, type ServerLimits } from './signaling/limits.ts'
 import { logNothing, type Logger } from './log.ts'
@@ -48,6 +50,10 @@ export interface ServerOptions {
   readonly trustProxy?: boolean | number
   /** The folder for lists that users ask this server to keep. The keeper is disabled if omitted. */
   readonly keep?: string | undefined
+  /** The origins whose rooms are kept there too. By default, the server's own and those on this computer. */
+  readonly keepRooms?: RoomOrigins | undefined
+  /** After how many days an unused room expires: 90 by default, and never if Infinity. */
+  readonly keepRoomsDays?: number | undefined
   readonly limits?: Partial<ServerLimits>
   readonly keeperLimits?: Partial<KeeperLimits>
   /** The URL of the Redis through which servers behind one address share their rooms. */
@@ -83,7 +89,7 @@ const KEEP_ALIVE_MS = 620_000
 
 /** Rejects if the port is not available, or Redis is unusable. */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
-  const { ice = [], trustProxy = false, host } = options
+  const { ice = [], trustProxy = false, host, keepRooms } = options
   const { log, failures } = countingFailures(options.log ?? logNothing)
   const http = createServer({ keepAliveTimeout: KEEP_ALIVE_MS })
   const closeSockets = trackSockets(http)
@@ -103,7 +109,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const httpsPort = https?.port ?? null
   const publicUrl = noHttps !== null && isOwnPort(options) ? undefined : options.publicUrl
   const signaling = { http, limits, ice, stun: stun?.port ?? null, trustProxy, neighbours: bridge, markers, log }
-  const socketServer: SocketServer = createSocketServer(service, signaling)
+  const socketServer: SocketServer = createSocketServer(service, { ...signaling, keepRooms, publicUrl })
   let { port } = options
   const here = (): string => localUrl({ host, port })
   const addresses = (): readonly string[] => publicUrls({ host, publicUrl, port, httpsPort })
@@ -209,7 +215,7 @@ interface KeeperContext {
 
 /** Opens the keeper. Its code is loaded only if a folder is configured. */
 async function openKeeper(
-  { keep, publicUrl, keeperLimits }: ServerOptions,
+  { keep, keepRoomsDays, publicUrl, keeperLimits }: ServerOptions,
   { log, problems, bridge, markers, socketServer }: KeeperContext,
 ): Promise<KeeperService | null> {
   if (keep === undefined) return null
@@ -218,7 +224,11 @@ async function openKeeper(
     import('./keeper/service.ts'),
   ])
   const name = publicUrl === undefined ? (localName() ?? 'localhost') : new URL(publicUrl).hostname
-  const limits = { ...KEEPER_LIMITS, ...keeperLimits }
+  const limits = {
+    ...KEEPER_LIMITS,
+    ...(keepRoomsDays !== undefined && { roomsExpireAfter: keepRoomsDays * DAY }),
+    ...keeperLimits,
+  }
   const takeSeat: TakeSeat = (request, listener) => socketServer().seat(request, listener)
   const count = (event: string): void => socketServer().count(event)
   return KeeperService.open({

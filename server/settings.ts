@@ -7,6 +7,7 @@ import { createSecureContext } from 'node:tls'
 import type { IceServer } from '../shared/signaling.ts'
 import type { Certificate } from './http/certificate.ts'
 import { originsOf } from './http/static-site.ts'
+import { parseOrigins, type RoomOrigins } from './signaling/room-consent.ts'
 
 export interface ServerSettings {
   readonly port: number
@@ -27,6 +28,10 @@ export interface ServerSettings {
   readonly trustProxy: number
   /** The folder for lists that users ask this server to keep. */
   readonly keep: string | undefined
+  /** Undefined keeps the rooms of the server's own origin and of this computer. */
+  readonly keepRooms: RoomOrigins | undefined
+  /** After how many days an unused room expires. May be Infinity. */
+  readonly keepRoomsDays: number | undefined
   /** The URL of the Redis through which servers behind one address share their rooms. */
   readonly redis: string | undefined
   readonly redisTlsVerify: boolean
@@ -43,6 +48,7 @@ const STUN = 'up to 8 addresses like stun:stun.example.org:3478'
 const TURN = 'up to 8 addresses like turn:turn.example.org:3478?transport=udp'
 const REDIS =
   'an address like redis://:password@localhost:6379/0. In a password, percent-encode / ? # % and spaces (%2F %3F %23 %25 %20)'
+const ROOM_ORIGINS = 'origins like https://game.example.org, without a path or wildcard, or "*", or "off"'
 const HOST_AND_PORT = String.raw`(?:[\w.-]{1,253}|\[[\da-fA-F:.]{2,45}\])(?::(\d{1,5}))?`
 /** RFC 7064. Browsers refuse to create any connection if a STUN URL has extra parts, such as a transport. */
 const STUN_URL = new RegExp(`^stuns?:${HOST_AND_PORT}$`)
@@ -104,6 +110,8 @@ export function readSettings(
     redisTlsVerify: read('REDIS_TLS_VERIFY', '"on" or "off"', parseBoolean) ?? true,
     redisLegacyChannel: read('REDIS_LEGACY_CHANNEL', '"on" or "off"', parseBoolean) ?? false,
     keep: keeperFolder(read('KEEP', 'a folder, or "off"', expandHome)),
+    keepRooms: read('KEEP_ROOMS', ROOM_ORIGINS, parseRoomOrigins),
+    keepRoomsDays: read('KEEP_ROOMS_DAYS', 'a number of days from 1 to 99999, or "forever"', parseDays),
   }
   return wrong.length === 0 ? settings : { wrong }
 }
@@ -201,6 +209,17 @@ function parsePageUrl(text: string): string | null {
 function origins(text: string): readonly string[] | null {
   const all = splitList(text)
   return originsOf(all).length === all.length && !text.includes(';') ? all : null
+}
+
+function parseRoomOrigins(text: string): RoomOrigins | null {
+  if (parseBoolean(text) === false) return []
+  const words = splitList(text).map(bare)
+  return words.length === 0 ? null : parseOrigins(words)
+}
+
+function parseDays(text: string): number | null {
+  if (text.toLowerCase() === 'forever') return Infinity
+  return /^[1-9]\d{0,4}$/.test(text) ? Number(text) : null
 }
 
 function parseBoolean(text: string): boolean | null {

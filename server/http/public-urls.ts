@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process'
 import type { IncomingMessage } from 'node:http'
 import { isIP } from 'node:net'
 import { hostname, networkInterfaces, type NetworkInterfaceInfo } from 'node:os'
+import { hasForwardingHeader, isLoopback } from '../ip-address.ts'
 
 /** Default interface names of containers, virtual machines and tunnels. Other devices cannot reach these networks. */
 const VIRTUAL =
@@ -118,11 +119,5 @@ export function isLocalRequest({ socket, headers }: IncomingMessage): boolean {
  * sends `keep-alive`, and proxies replace it with their own value (RFC 9110, 7.6.1).
  */
 function isProxied(headers: IncomingMessage['headers']): boolean {
-  const names = Object.keys(headers)
-  return (
-    headers.connection?.toLowerCase() !== 'keep-alive' ||
-    names.some((name) => /^(?:x-forwarded-.*|x-real-ip|forwarded|via)$/.test(name))
-  )
+  return headers.connection?.toLowerCase() !== 'keep-alive' || hasForwardingHeader(headers)
 }
-
-const isLoopback = (address: string): boolean => /^(?:::ffff:)?127\.|^::1$|^\[::1\]$/.test(address)

@@ -5,6 +5,7 @@ import { open, realpath, rename, stat, writeFile, type FileHandle } from 'node:f
 import { dirname, join, sep } from 'node:path'
 import { createInterface } from 'node:readline'
 import { buffer } from 'node:stream/consumers'
+import { EXPIRY_KEY } from './encrypted/room-expiry.ts'
 import { replaceDatabase, syncFolder } from './folder-files.ts'
 import { asFolderOwner, giveBackupToOwner } from './folder-owner.ts'
 import { readFolder } from './inventory.ts'
@@ -59,8 +60,13 @@ export function writeBackup(folder: string, file: string): Promise<readonly stri
  */
 export function restoreBackup(folder: string, file: string): Promise<string | null> {
   return readBackup(file, (records) =>
-    asFolderOwner(folder, (path) => replaceDatabase(path, records, 'before-restore')),
+    asFolderOwner(folder, (path) => replaceDatabase(path, withoutExpiry(records), 'before-restore')),
   )
+}
+
+/** Rooms may have been used since the backup, so their period starts again (K53b). */
+async function* withoutExpiry(records: AsyncIterable<StoredRecord>): AsyncGenerator<StoredRecord> {
+  for await (const record of records) if (record[0] !== EXPIRY_KEY) yield record
 }
 
 async function checkTarget(folder: string, file: string): Promise<void> {

@@ -75,8 +75,10 @@ async function deleteOffline(folder: string, id: string): Promise<void> {
   const takeSeat = (): never => {
     throw new Error('no list is opened without a server')
   }
+  // This command does not know the server's setting for expiry.
+  const limits = { ...KEEPER_LIMITS, roomsExpireAfter: Infinity }
   const keeper = await Keeper.open(
-    { folder, name: '', limits: KEEPER_LIMITS, redis: null, takeSeat, log, problems: new Problems(log) },
+    { folder, name: '', limits, redis: null, takeSeat, log, problems: new Problems(log) },
     false,
   )
   const refusal = await keeper.stop(id).finally(() => keeper.close())

@@ -1,7 +1,8 @@
 /**
  * Keeps lists on the server for users who never have them open at the same time (K10). Persists each Keep and Stop
  * decision before acting on it (K11), and limits the number of lists. A list is kept either readable or encrypted, and
- * its `ListKind` stores and serves it.
+ * its `ListKind` stores and serves it. An app's room is kept like an encrypted list, but it needs consent, has places of
+ * its own, and expires (K51 to K53).
  */
 import type { Millis } from '../../shared/host/ports.ts'
 import { decideOn, FINAL_STOP, isNewer, newest, type KeepDecision } from '../../shared/keeper/decision.ts'
@@ -14,9 +15,11 @@ import { isSecret, type EditSecret } from '../../shared/wire/share-link.ts'
 import { AddressRate } from '../signaling/limits.ts'
 import { reasonOf, type Logger } from '../log.ts'
 import type { Problems } from '../problems.ts'
+import type { RoomAccess } from '../signaling/room-consent.ts'
 import type { EncryptedLogs, ListKeeper, SharedDecisions, TakeSeat } from '../signaling/virtual-peers.ts'
 import { DecisionStore } from './decision-store.ts'
 import { EncryptedLists } from './encrypted/encrypted-lists.ts'
+import { expiryCutoff } from './encrypted/room-expiry.ts'
 import type { KeptList, ListKind, LoadedList, RequestedList } from './list-kind.ts'
 import { ListQuota } from './list-quota.ts'
 import { OPEN_LIST_LIMITS, type OpenListLimits } from './open-list-limits.ts'
@@ -24,23 +27,25 @@ import { OpenLists } from './open-lists.ts'
 import { KeyedQueue } from '../../shared/keeper/keyed-queue.ts'
 import { MarkerArchive } from './marker-archive.ts'
 import { ReadableLists } from './readable-lists.ts'
+import { ROOM_LIMITS, roomQuotaLimits, type KeptRoomLimits } from './room-limits.ts'
 import { KeeperStorage } from './storage.ts'
 import { matchesHash } from './token-hash.ts'
 
-export interface KeeperLimits extends OpenListLimits {
+export interface KeeperLimits extends OpenListLimits, KeptRoomLimits {
   /** The maximum number of kept lists. */
   readonly lists: number
   /** The maximum number of new lists per hour from one IP address. */
   readonly newAnHour: number
   /**
-   * The folder size at which new lists are refused. Existing lists may still grow, within the limits for open lists.
+   * The folder size, without rooms, at which new lists are refused. Existing lists may still grow, within the limits for
+   * open lists.
    */
   readonly bytes: number
   /** The maximum number of stored Stop decisions. */
   readonly stops: number
   /** A list whose data has not arrived this long after its Keep is forgotten. */
   readonly arrivesWithin: Millis
-  /** The interval for dropping lists that never arrived and for retrying failed deletions. */
+  /** The interval for dropping lists that never arrived, for expiring rooms, and for retrying failed deletions. */
   readonly sweepEvery: Millis
 }
 
@@ -48,6 +53,7 @@ const HOUR: Millis = 3_600_000
 
 export const KEEPER_LIMITS: KeeperLimits = {
   ...OPEN_LIST_LIMITS,
+  ...ROOM_LIMITS,
   lists: 1_000,
   newAnHour: 10,
   bytes: 1024 ** 3,
@@ -62,6 +68,8 @@ interface KeeperOptions {
   /** The keeper's display name, which is the server's name. */
   readonly name: string
   readonly limits: KeeperLimits
+  /** Refuses to keep lists, readable or encrypted. */
+  readonly onlyRooms?: boolean
   /** A Redis connection, so that several servers share the rate limit on new lists. Null limits this server alone. */
   readonly redis: object | null
   /** The server's markers of replaced links, which are saved in the folder once that exists. */
@@ -70,6 +78,14 @@ interface KeeperOptions {
   readonly log: Logger
   readonly problems: Problems
   readonly count?: (event: string) => void
+}
+
+/** What limits new lists, or new rooms. */
+interface Places {
+  readonly max: number
+  readonly bytesMax: number
+  readonly rate: AddressRate
+  readonly quota: ListQuota
 }
 
 type Outcome = Promise<SignalingRefusal | null>
@@ -91,10 +107,10 @@ export class Keeper implements ListKeeper {
   /** Serializes, per room, every operation that changes whether a list is kept. */
   readonly #requests = new KeyedQueue()
   readonly #watchers = new Map<string, Set<(status: KeepStatus) => void>>()
-  readonly #newLists: AddressRate
+  readonly #listPlaces: Places
+  readonly #roomPlaces: Places
   /** Rate-limits Stops for lists that no server is known to keep. */
   readonly #unknownStops: AddressRate
-  readonly #quota: ListQuota
   #others: SharedDecisions | null = null
   #sweepTimer: NodeJS.Timeout | undefined
   /** Set when a list that never arrived was deleted. The next sweep purges all such lists at once. */
@@ -109,11 +125,25 @@ export class Keeper implements ListKeeper {
     this.#storage = new KeeperStorage(options.folder, options.problems)
     this.#decisions = new DecisionStore(this.#storage, limits.stops)
     this.#markerArchive = options.markers && new MarkerArchive(this.#storage, options.markers)
-    const rate = { perSecond: (1_000 * limits.newAnHour) / HOUR, burst: limits.newAnHour }
-    this.#newLists = new AddressRate('new-lists', rate, redis)
-    this.#unknownStops = new AddressRate('unknown-stops', rate, redis)
-    this.#quota = new ListQuota(this.#storage, limits)
-    const common = { count() {}, ...options, storage: this.#storage, quota: this.#quota }
+    const hourly = (name: string, burst: number): AddressRate =>
+      new AddressRate(name, { perSecond: (1_000 * burst) / HOUR, burst }, redis)
+    this.#unknownStops = hourly('unknown-stops', limits.newAnHour)
+    const hasSpace = (): Promise<boolean> => this.#storage.hasSpace()
+    const roomBytes = async (): Promise<number> => this.#encrypted.roomBytes
+    const listBytes = async (): Promise<number> => Math.max(0, (await this.#storage.size()) - this.#encrypted.roomBytes)
+    this.#listPlaces = {
+      max: limits.lists,
+      bytesMax: limits.bytes,
+      rate: hourly('new-lists', limits.newAnHour),
+      quota: new ListQuota({ hasSpace, size: listBytes }, limits),
+    }
+    this.#roomPlaces = {
+      max: limits.rooms,
+      bytesMax: limits.allRoomBytes,
+      rate: hourly('new-rooms', limits.newRoomsAnHour),
+      quota: new ListQuota({ hasSpace, size: roomBytes }, roomQuotaLimits(limits)),
+    }
+    const common = { count() {}, ...options, storage: this.#storage, quota: this.#listPlaces.quota }
     const openLists = new OpenLists({
       ...common,
       secretOf: (room) => this.#kept.get(room)?.secret ?? undefined,
@@ -122,6 +152,7 @@ export class Keeper implements ListKeeper {
     this.#readable = new ReadableLists(this.#storage, openLists, options.name)
     this.#encrypted = new EncryptedLists({
       ...common,
+      roomQuota: this.#roomPlaces.quota,
       isKept: (room) => this.#keepsEncrypted(room),
       onHolderChanged: (room) => this.#notify(room),
     })
@@ -159,12 +190,18 @@ export class Keeper implements ListKeeper {
 
   /** The number of kept lists. */
   get size(): number {
-    return this.#kept.size
+    return this.#keptIn(this.#listPlaces).length
   }
 
   /** The number of kept lists that are open. */
   get open(): number {
-    return this.#quota.open
+    return this.#listPlaces.quota.open
+  }
+
+  /** How many rooms are kept and open, and the bytes of their logs. */
+  get rooms(): { readonly size: number; readonly open: number; readonly bytes: number } {
+    const places = this.#roomPlaces
+    return { size: this.#keptIn(places).length, open: places.quota.open, bytes: this.#encrypted.roomBytes }
   }
 
   keeps(room: string): boolean {
@@ -176,11 +213,13 @@ export class Keeper implements ListKeeper {
     const keeps = this.#keepsEncrypted(room)
     const keeper = this.#encrypted.lockOf(room)?.keeper ?? null
     const isEncrypted = this.keeps(room) ? keeps : this.#encrypted.isDamaged(room)
+    const decidedAt = decision?.at ?? (keeps ? this.#encrypted.recordOf(room)?.keptAt : undefined)
+    const rooms = this.#options.redis === null
     return {
       ...(!isEncrypted && { keeps: this.keeps(room) }),
-      ...(decision !== null && { decidedAt: decision.at }),
+      ...(decidedAt !== undefined && { decidedAt }),
       ...(decision?.hadLink === true && { hadLink: true }),
-      ...(this.#offersEncryption(room) && { store: { keeps, ...(keeper !== null && { keeper }) } }),
+      ...(this.#offersEncryption(room) && { store: { keeps, rooms, ...(keeper !== null && { keeper }) } }),
     }
   }
 
@@ -198,7 +237,17 @@ export class Keeper implements ListKeeper {
     this.#readable.entered(room, address)
   }
 
-  async keep(request: KeepRequest | DecisionRequest, room: string, address: string | null): Outcome {
+  async keep(
+    request: KeepRequest | DecisionRequest,
+    room: string,
+    address: string | null,
+    access: RoomAccess = 'refused',
+  ): Outcome {
+    const isTokenKeep = 'type' in request && request.type === 'keep'
+    if (isTokenKeep && request.isRoom) {
+      return this.#requests.run(room, () => this.#keepRoom(request, room, address, access))
+    }
+    if (this.#options.onlyRooms === true && (isTokenKeep || 'secret' in request)) return 'no-keeper'
     const refusal = await ('secret' in request
       ? this.#requestBySecret(request, room, address)
       : this.#requestByToken(request, room, address))
@@ -239,6 +288,14 @@ export class Keeper implements ListKeeper {
     return this.#kept.get(room)?.kind === this.#encrypted
   }
 
+  #placesOf(list: KeptList): Places {
+    return list.isRoom === true ? this.#roomPlaces : this.#listPlaces
+  }
+
+  #keptIn(places: Places): readonly string[] {
+    return [...this.#kept].filter(([, list]) => this.#placesOf(list) === places).map(([room]) => room)
+  }
+
   /** Several servers cannot share a log or check each other's tokens. With Redis, only existing logs are served. */
   #offersEncryption(room: string): boolean {
     return this.#options.redis === null || this.#keepsEncrypted(room) || this.#encrypted.isDamaged(room)
@@ -268,7 +325,7 @@ export class Keeper implements ListKeeper {
       if (kept !== undefined && !matchesHash(request.token, kept.tokenHash)) return 'malformed'
       if (request.type === 'keep') {
         const isReplaced = this.#options.markers?.get(request.markerId) !== undefined
-        if (isReplaced || kept?.kind === this.#readable) return 'not-stored'
+        if (isReplaced || kept?.kind === this.#readable || kept?.isRoom === true) return 'not-stored'
         return this.#decide(room, { on: true }, this.#encrypted.requested(room, request), address)
       }
       // Without a list, the token cannot be checked. Such a Stop clears damaged records, but must not ban the list.
@@ -276,6 +333,27 @@ export class Keeper implements ListKeeper {
       const stop = { on: false, ...(request.repeats !== undefined && { repeats: request.repeats }) }
       return this.#decide(room, isFinal ? STOP_FOR_GOOD : stop, null, address)
     })
+  }
+
+  /**
+   * No user has pressed anything, so this Keep overrules no decision, and is not stored as one. A room whose record is
+   * gone, for whatever reason, can therefore be kept again.
+   */
+  async #keepRoom(
+    request: DecisionRequest & { type: 'keep' },
+    room: string,
+    address: string | null,
+    access: RoomAccess,
+  ): Outcome {
+    const { redis, markers } = this.#options
+    const kept = this.#kept.get(room)
+    if (kept?.isRoom === true) return matchesHash(request.token, kept.tokenHash) ? null : 'malformed'
+    const isDecided = this.#decisions.get(room) !== null || markers?.get(request.markerId) !== undefined
+    if (access === 'refused' || redis !== null || isDecided) return 'no-keeper'
+    // A readable list whose records are damaged may have no decision.
+    if (!this.#isNew && (await this.#readable.hasRecords(room).catch(() => true))) return 'not-stored'
+    const requested = this.#encrypted.requested(room, request)
+    return this.#keep(room, { on: true, at: Date.now() }, requested, access === 'unlimited' ? null : address)
   }
 
   /** Deletes a list whose link was replaced, for good. Resolves once its place is free. */
@@ -311,14 +389,16 @@ export class Keeper implements ListKeeper {
 
   /** Keeps a list from the folder, unless it was stopped. */
   async #resume(list: LoadedList): Promise<void> {
-    const { room, keptAt } = list
+    const { room, keptAt, isRoom = false } = list
     const decision = this.#decisions.get(room)
     if (decision?.remains === 'pending') return
     // A version that knows no encrypted lists leaves their records behind at a Stop.
-    const isLeftOver = list.kind === this.#encrypted && decision?.on === false && decision.at >= keptAt
+    const isLeftOver = list.kind === this.#encrypted && decision?.on === false && (isRoom || decision.at >= keptAt)
     if (isLeftOver || decision?.at === FINAL_STOP) return this.#decisions.put(room, decision, 'pending')
     // A server version that stores no decisions started keeping this list, perhaps after a Stop that is still stored.
-    if (decision?.on !== true) this.#decisions.assumeKept(room, Math.max(Math.floor(keptAt), (decision?.at ?? 0) + 1))
+    if (decision?.on !== true && !isRoom) {
+      this.#decisions.assumeKept(room, Math.max(Math.floor(keptAt), (decision?.at ?? 0) + 1))
+    }
     this.#add(room, list)
     this.#awaited.set(room, keptAt)
   }
@@ -387,7 +467,7 @@ export class Keeper implements ListKeeper {
         for (const kind of this.#kinds) {
           if (kind !== list.kind && (await kind.hasRecords(room))) await this.#erase(room, [kind])
         }
-        await this.#decisions.put(room, decision)
+        if (list.isRoom !== true) await this.#decisions.put(room, decision)
         await requested.save(decision)
       } catch (error) {
         this.#remove(room)
@@ -406,25 +486,28 @@ export class Keeper implements ListKeeper {
    * can invent such lists.
    */
   async #reserve(room: string, list: KeptList, address: string | null): Outcome {
-    const { limits } = this.#options
+    const places = this.#placesOf(list)
+    const { max, bytesMax, rate, quota } = places
+    // Only a room from this computer has no address.
+    const isFull = (): boolean => (list.isRoom !== true || address !== null) && this.#keptIn(places).length >= max
     this.#isNew = false
-    if ((await this.#storage.size().catch(() => 0)) >= limits.bytes || !this.#quota.hasSlot(address)) {
-      return 'too-many-lists'
-    }
-    const unused = this.size < limits.lists ? undefined : await this.#oldestUnused()
+    if ((await quota.storedBytes()) >= bytesMax || !quota.hasSlot(address)) return 'too-many-lists'
+    const unused = isFull() ? await this.#oldestUnused(places) : undefined
     if (unused === null) return 'too-many-lists'
-    if (address !== null && !(await this.#newLists.take(address))) return 'too-many-new-lists'
+    if (address !== null && !(await rate.take(address))) return 'too-many-new-lists'
     if (unused !== undefined) {
       await this.#requests.run(unused, () => this.#forgetIfAwaited(unused, 'another list needed its place'))
     }
-    if (this.size >= limits.lists) return 'too-many-lists'
+    if (isFull()) return 'too-many-lists'
     this.#add(room, list)
     return null
   }
 
-  async #oldestUnused(): Promise<string | null> {
+  async #oldestUnused(places: Places): Promise<string | null> {
     for (const room of this.#awaited.keys()) {
-      if (this.#kept.get(room)?.kind.isReceiving(room) === false && !(await this.#hasArrived(room))) return room
+      const list = this.#kept.get(room)
+      if (list === undefined || this.#placesOf(list) !== places) continue
+      if (!list.kind.isReceiving(room) && !(await this.#hasArrived(room))) return room
     }
     return null
   }
@@ -476,12 +559,15 @@ export class Keeper implements ListKeeper {
   }
 
   /**
-   * Finishes failed or interrupted Stops and replacements, and forgets lists whose data never arrived. Never rejects.
+   * Finishes failed or interrupted Stops and replacements, forgets lists whose data never arrived, and expires rooms.
+   * Never rejects.
    */
   async #sweep(): Promise<void> {
     for (const [room, list] of this.#kept) {
       const hasMarker = this.#options.markers?.get(list.markerId) !== undefined
-      if (hasMarker || (await this.#readable.isReplaced(room))) await this.#stopMarked(room, list)
+      if (hasMarker || (list.isRoom !== true && (await this.#readable.isReplaced(room)))) {
+        await this.#stopMarked(room, list)
+      }
     }
     for (const [room, { remains }] of this.#decisions.all) {
       if (remains === 'pending') await this.#requests.run(room, () => this.#finishStop(room))
@@ -492,10 +578,27 @@ export class Keeper implements ListKeeper {
         if (isOverdue) await this.#forgetIfAwaited(room, 'nobody has brought it')
       })
     }
+    await this.#tryChange('not-forgotten', null, () => this.#expireRooms())
     await this.#dropSurplusStops()
     if (!this.#needsPurge) return
     this.#needsPurge = false
     if ((await this.#tryChange('not-forgotten', null, () => this.#storage.purge())) !== null) this.#needsPurge = true
+  }
+
+  async #expireRooms(): Promise<void> {
+    const period = this.#options.limits.roomsExpireAfter
+    const rooms = this.#keptIn(this.#roomPlaces)
+    if (rooms.length === 0 || period === Infinity) return
+    this.#encrypted.saveUseOfHeld()
+    const cutoff = await expiryCutoff(this.#storage, period)
+    for (const room of rooms) {
+      await this.#requests.run(room, async () => {
+        if (!this.keeps(room) || !this.#encrypted.isUnusedSince(room, cutoff)) return
+        this.#remove(room)
+        await this.#encrypted.close(room, 0)
+        await this.#forget(room, this.#encrypted, 'the room has expired')
+      })
+    }
   }
 
   async #dropSurplusStops(): Promise<void> {
@@ -524,14 +627,19 @@ export class Keeper implements ListKeeper {
       this.#notify(room)
       return false
     }
+    await this.#forget(room, list.kind, why)
+    return true
+  }
+
+  /** Deletes a closed list without a Stop. */
+  async #forget(room: string, kind: ListKind, why: string): Promise<void> {
     this.#awaited.delete(room)
     this.#options.log('forgotten', { why })
     await this.#tryChange('not-forgotten', room, async () => {
-      await list.kind.delete(room)
+      await kind.delete(room)
       this.#needsPurge = true
       await this.#decisions.remove(room)
     })
-    return true
   }
 
   async #hasArrived(room: string, list = this.#kept.get(room)): Promise<boolean> {

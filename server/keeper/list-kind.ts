@@ -10,6 +10,8 @@ export interface KeptList {
   /** See `hashToken`. */
   readonly tokenHash: string
   readonly markerId: string
+  /** It is an app's room, whose log is stored like that of an encrypted list (K51). */
+  readonly isRoom?: boolean
 }
 
 export interface LoadedList extends KeptList {

@@ -1,4 +1,4 @@
-/** The limits that readable and encrypted lists share: how many may be open, and how large each may be (K21). */
+/** The limits that readable and encrypted lists share: how many may be open, and how large each may be (K21). Rooms have a quota of their own (K52). */
 import type { Millis } from '../../shared/host/ports.ts'
 import { listToEvict, type ListUsage, type OpenListLimits } from './open-list-limits.ts'
 import type { KeeperStorage } from './storage.ts'
@@ -9,17 +9,21 @@ interface OpenSlot {
   evict(): void
 }
 
+/** `size` counts only the bytes that this quota is for. */
+type QuotaStorage = Pick<KeeperStorage, 'size' | 'hasSpace'>
+export type QuotaLimits = Pick<OpenListLimits, 'openLists' | 'listBytes' | 'fullFolderBytes' | 'smallListBytes'>
+
 const MEASURE_FOLDER_EVERY: Millis = 5_000
 
 export class ListQuota {
-  readonly #storage: KeeperStorage
-  readonly #limits: OpenListLimits
+  readonly #storage: QuotaStorage
+  readonly #limits: QuotaLimits
   readonly #now: () => Millis
   /** By room id, in order of opening. */
   readonly #slots = new Map<string, OpenSlot>()
   #folder: { readonly bytes: number; readonly at: Millis } = { bytes: 0, at: -Infinity }
 
-  constructor(storage: KeeperStorage, limits: OpenListLimits, now = (): Millis => performance.now()) {
+  constructor(storage: QuotaStorage, limits: QuotaLimits, now = (): Millis => performance.now()) {
     this.#storage = storage
     this.#limits = limits
     this.#now = now
@@ -28,6 +32,11 @@ export class ListQuota {
   /** The number of open lists. */
   get open(): number {
     return this.#slots.size
+  }
+
+  /** The bytes in the folder. 0 if they cannot be measured. */
+  storedBytes(): Promise<number> {
+    return this.#storage.size().catch(() => 0)
   }
 
   /** False if too many lists are open for a tab from this address to open another. */

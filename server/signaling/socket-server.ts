@@ -20,6 +20,7 @@ import {
   type Joined,
   type JoinRequest,
   type KeepRequest,
+  type KeepStatus,
   type SignalingRefusal,
   type ServerToClient,
   type RelayedSignal,
@@ -32,6 +33,7 @@ import { AddressRate, Throttle, type ServerLimits } from './limits.ts'
 import { createAnonymizer, type Logger } from '../log.ts'
 import type { RedisBridge } from './redis-bridge.ts'
 import type { ListKeeper, VirtualPeerSlot } from './virtual-peers.ts'
+import { roomAccess, type RoomAccess, type RoomConsent } from './room-consent.ts'
 import { join, leave, route, type Rooms, type RoomSlot } from './rooms.ts'
 import { StoreSession } from './store-session.ts'
 import { limitTcp } from '../tcp-limits.ts'
@@ -45,7 +47,7 @@ interface EngineError {
 
 const TOO_MANY_CONNECTIONS = 'too-many-connections'
 
-interface Options {
+interface Options extends RoomConsent {
   readonly http: HttpServer
   readonly limits: ServerLimits
   readonly ice: readonly IceServer[]
@@ -55,6 +57,8 @@ interface Options {
   readonly trustProxy: boolean | number
   /** Null if this server keeps no lists. */
   readonly keeper: ListKeeper | null
+  /** Connections wait for this, so that their join already tells whether there is a keeper. It must not reject. */
+  readonly ready?: () => Promise<unknown>
   /** The bridge to other servers behind the same address. Null without Redis. */
   readonly neighbours?: RedisBridge | null
   /** The markers of replaced links, if the keeper shares them. */
@@ -66,6 +70,7 @@ interface Options {
 interface OpenSocket {
   readonly socket: TabSocket
   readonly address: string
+  readonly access: RoomAccess
   seat: RoomSlot | null
   /** The answer to a join in the handshake, until the client's `join` event has received it too. */
   welcome: Answer<Joined> | null
@@ -116,6 +121,7 @@ export class SocketServer {
     this.#io = listenOn(options.http, (request) => connections.admits(request))
     connections.watch(this.#io.engine)
     this.#io.use(async (socket, next) => {
+      await options.ready?.()
       const refusal = await this.#refusalToConnect(this.#addressOf(socket.request, socket.handshake.address))
       if (refusal === null) return next()
       this.count(`refused:${refusal}`)
@@ -176,8 +182,8 @@ export class SocketServer {
   announceKeeper(keeper: ListKeeper): void {
     for (const client of this.#clients) {
       if (client.seat === null || client.unwatchKeeper !== undefined) continue
-      client.unwatchKeeper = keeper.watch(client.seat.room, (status) => client.socket.emit('kept', status))
-      client.socket.emit('kept', keeper.statusOf(client.seat.room))
+      client.unwatchKeeper = keeper.watch(client.seat.room, (status) => emitStatus(client, status))
+      emitStatus(client, keeper.statusOf(client.seat.room))
     }
   }
 
@@ -199,6 +205,7 @@ export class SocketServer {
     const client: OpenSocket = {
       socket,
       address: this.#addressOf(socket.request, socket.handshake.address),
+      access: roomAccess(this.#options, socket.handshake.headers, socket.handshake.address ?? ''),
       seat: null,
       welcome: null,
       signals: undefined,
@@ -273,7 +280,7 @@ export class SocketServer {
     const { ice, stun, keeper, neighbours } = this.#options
     neighbours?.joined({ seat, address: client.address })
     keeper?.entered(seat.room, client.address)
-    client.unwatchKeeper = keeper?.watch(seat.room, (status) => client.socket.emit('kept', status))
+    client.unwatchKeeper = keeper?.watch(seat.room, (status) => emitStatus(client, status))
     const { unwatch, ...known } = this.#watchMarker(request, (marker) => client.socket.emit('marker', marker))
     client.unwatchMarker = unwatch
     return {
@@ -282,7 +289,7 @@ export class SocketServer {
       ice,
       weighted: true,
       ...(stun === null ? {} : { stun }),
-      ...keeper?.statusOf(seat.room),
+      ...(keeper && statusFor(client, keeper.statusOf(seat.room))),
       ...known,
     }
   }
@@ -382,7 +389,7 @@ export class SocketServer {
     if (request === null) return refuse('malformed')
     if (client.seat === null) return refuse('not-joined')
     if (keeper === null) return refuse('no-keeper')
-    const refusal = await keeper.keep(request, client.seat.room, client.address)
+    const refusal = await keeper.keep(request, client.seat.room, client.address, client.access)
     const on = 'on' in request ? request.on : request.type === 'keep'
     this.#options.log('keep', { room: this.#anonymize(client.seat.room), on, refusal })
     return refusal === null ? { ok: true } : refuse(refusal)
@@ -464,6 +471,13 @@ const refuse = (refusal: SignalingRefusal): { readonly ok: false; readonly refus
   ok: false,
   refusal,
 })
+
+function statusFor({ access }: OpenSocket, status: KeepStatus): KeepStatus {
+  return access === 'refused' && status.store ? { ...status, store: { ...status.store, rooms: false } } : status
+}
+
+const emitStatus = (client: OpenSocket, status: KeepStatus): void =>
+  void client.socket.emit('kept', statusFor(client, status))
 
 function costOf({ to, bytes }: SignalRequest, sender: RoomSlot | null): number {
   return sender !== null && (isKeeper(to) || isKeeper(sender.tab)) ? keeperSignalCost(bytes.byteLength) : 1

@@ -19,6 +19,7 @@ import type {
   SignalingRefusal,
   ServerToClient,
 } from '../../shared/signaling.ts'
+import type { RoomAccess } from './room-consent.ts'
 
 /** A virtual peer's handle on its room slot. */
 export interface VirtualPeerSlot {
@@ -73,6 +74,7 @@ export interface ListKeeper {
   /** The newest Keep or Stop that this server knows, by room id. Every kept list has one. */
   readonly decisions: ReadonlyMap<string, KeepDecision>
   keeps(room: string): boolean
+  /** `store.rooms` does not yet take the connection into account. */
   statusOf(room: string): KeepStatus
   /** `listener` is called when the room's status changes, until the returned function is called. */
   watch(room: string, listener: (status: KeepStatus) => void): () => void
@@ -80,9 +82,14 @@ export interface ListKeeper {
   entered(room: string, address: string | null): void
   /**
    * Handles a Keep or Stop, and resolves to null on success. `room` and `address` are the requesting tab's. A null
-   * address means that another server has already rate-limited the request.
+   * address means that another server has already rate-limited the request. Without `access`, no new room is kept.
    */
-  keep(request: KeepRequest | DecisionRequest, room: string, address: string | null): Promise<SignalingRefusal | null>
+  keep(
+    request: KeepRequest | DecisionRequest,
+    room: string,
+    address: string | null,
+    access?: RoomAccess,
+  ): Promise<SignalingRefusal | null>
   /**
    * Adopts another server's decision, unless this server knows a newer one. Starting to keep a list requires `secret`.
    */

@@ -8,7 +8,7 @@ import type { Endpoint } from './transport.ts'
 import type { Simulation } from './simulation.ts'
 
 /** Virtual time begins in November 2023. */
-const WALL_ORIGIN: Millis = 1_700_000_000_000
+export const WALL_ORIGIN: Millis = 1_700_000_000_000
 
 export interface SimClockOptions {
   readonly rate: number

@@ -73,7 +73,7 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
     packages: ['node:', 'socket.io', 'ioredis', 'rate-limiter-flexible'],
   },
   'server/http': {
-    ours: ['server/signaling', 'server/problems.ts', 'server/tcp-limits.ts'],
+    ours: ['server/signaling', 'server/problems.ts', 'server/ip-address.ts', 'server/tcp-limits.ts'],
     packages: ['node:', 'selfsigned', 'prom-client'],
   },
   'server/keeper': {

@@ -22,8 +22,10 @@ async function heldLog() {
   const server = { size: 0, forwarded: [] as string[], writes: [] as ((refusal: SignalingRefusal | null) => void)[] }
   const lock = new LogLock({
     clock,
+    wallTime: () => 1_000.5,
     openLog: async () => ({
       size: server.size,
+      maxSize: 99,
       read: async () => new Uint8Array(0),
       async append(parts) {
         const refusal = await new Promise<SignalingRefusal | null>((resolve) => server.writes.push(resolve))
@@ -47,6 +49,11 @@ async function heldLog() {
   }
   return { clock, server, lock, ann, send, finishWrite }
 }
+
+test("K41: a grant reports the server's time in whole milliseconds, and the log's size limit", async () => {
+  const { lock, ann } = await heldLog()
+  expect(await lock.acquire(ann, { keeper: 'ann2' })).toMatchObject({ ok: true, now: 1_000, maxSize: 99 })
+})
 
 test('K43: a signal is forwarded only once the appends before it are durable, and waiting appends share a write', async () => {
   const { server, send, finishWrite } = await heldLog()

@@ -24,11 +24,13 @@ export async function connect(
   transports: readonly string[] = ['websocket'],
   extraHeaders: { readonly [name: string]: string } = {},
   auth: object = {},
+  path = '/socket.io/',
 ): Promise<TestSocket> {
   const socket = io(`http://localhost:${port}`, {
     transports: [...transports],
     extraHeaders,
     auth,
+    path,
     forceNew: true,
     reconnection: false,
   })

@@ -56,7 +56,7 @@ const traceOf = (kind: KeepKind, secret: string): string => (kind === 'readable'
 
 const stopped = (kind: string) => ({
   keeps: false,
-  store: { keeps: false },
+  store: { keeps: false, rooms: true },
   decidedAt: kind === 'readable' ? FINAL_STOP : expect.any(Number),
   ...(kind === 'readable' && { hadLink: true }),
 })

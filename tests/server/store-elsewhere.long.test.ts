@@ -38,8 +38,9 @@ test.skipIf(!hasRedis)(
     const server = await start({}, { keep: encryptedFolder(), redis: (await ownRedis()).url })
     const [own, other] = [await storeSocket(server, secret), await storeSocket(server)]
     expect(other.status()).toEqual({ keeps: false })
+    expect(await other.keep({ isRoom: true })).toEqual(refused('no-keeper'))
     expect([await other.keep(), await other.stop()]).toEqual([refused('no-keeper'), refused('no-keeper')])
-    expect(own.status()).toEqual({ decidedAt: expect.any(Number), store: { keeps: true } })
+    expect(own.status()).toEqual({ decidedAt: expect.any(Number), store: { keeps: true, rooms: false } })
     expect(await own.ask('keep', { secret, on: true })).toEqual(refused('not-stored'))
     const tab = await new NodeBrowser(server.port).open(secret)
     ended.push(() => tab.close())

@@ -52,7 +52,10 @@ describe('Access to an encrypted list', () => {
     const server = await serve()
     const { ask, secret, status } = await holder(server)
     for (const on of [true, false]) expect(await ask('keep', { secret, on })).toEqual(refused('not-stored'))
-    expect(status()).toEqual({ decidedAt: expect.any(Number), store: { keeps: true, keeper: expect.any(String) } })
+    expect(status()).toEqual({
+      decidedAt: expect.any(Number),
+      store: { keeps: true, rooms: true, keeper: expect.any(String) },
+    })
     await server.close()
     for (const text of [secret, storeTokenOf(secret)]) {
       expect(filesWith(server.keep, text)).toEqual([])
@@ -134,7 +137,7 @@ describe("A holder's requests", () => {
     const other = await storeSocket(server, own.secret)
     await own.send(part(randomBytes(PART_BYTES), { more: true, isCheckpoint: true }))
     own.socket.disconnect()
-    await expect.poll(() => other.status().store).toEqual({ keeps: true })
+    await expect.poll(() => other.status().store).toEqual({ keeps: true, rooms: true })
     await server.close()
     expect((await inventoryOf(server.keep)).lists).toMatchObject([{ bytes: 'first'.length }])
   })
@@ -161,7 +164,7 @@ describe("A holder's requests", () => {
       await expect.poll(() => server.counts()['store-reads']).toBe(reads)
     }
     expect(await own.send(read)).toEqual(refused('too-fast'))
-    expect(own.status().store).toEqual({ keeps: true })
+    expect(own.status().store).toEqual({ keeps: true, rooms: true })
     expect(await own.acquire()).toEqual(refused('too-fast'))
   })
 
@@ -227,7 +230,7 @@ describe('A folder with an encrypted list', () => {
     const own = await storeSocket(await serve({}, {}, previous.keep), ENCRYPTED.secret)
     expect(own.status()).toEqual({})
     await previous.close()
-    await expect.poll(() => own.status().store).toEqual({ keeps: true })
+    await expect.poll(() => own.status().store).toEqual({ keeps: true, rooms: true })
   })
 
   test('K31: pages that outlast their lost table are listed as damaged, invite no secret, and go with a Stop', async () => {
@@ -238,7 +241,7 @@ describe('A folder with an encrypted list', () => {
     const server = await startKeeper(folder)
     const own = await storeSocket(server, ENCRYPTED.secret)
     expect([own.status(), await server.problems()]).toEqual([
-      { store: { keeps: false } },
+      { store: { keeps: false, rooms: true } },
       { 'damaged-folder': 1, 'damaged-list': 1 },
     ])
     expect(await own.stop()).toEqual(OK)

@@ -1,4 +1,6 @@
-/** The kept lists that the server cannot read. It stores their logs, and grants each to one tab at a time (K41). */
+/**
+ * The kept lists and rooms that the server cannot read. It stores their logs, and grants each to one tab at a time (K41).
+ */
 import { randomBytes } from 'node:crypto'
 import { systemClock } from '../../../shared/adapters/clock.ts'
 import type { Millis, TabId } from '../../../shared/host/ports.ts'
@@ -26,6 +28,7 @@ import { encodeStoreRecord, readStoreRecord, STORE_PREFIX, type StoreRecord } fr
 interface EncryptedListsOptions {
   readonly storage: KeeperStorage
   readonly quota: ListQuota
+  readonly roomQuota: ListQuota
   /** False as soon as a list is stopped, although its records are still there. */
   readonly isKept: (room: string) => boolean
   readonly onHolderChanged: (room: string) => void
@@ -40,8 +43,8 @@ export class EncryptedLists implements ListKind, EncryptedLogs {
   /** By room id. Null stands for a damaged record. */
   readonly #records = new Map<string, StoreRecord | null>()
   readonly #locks = new Map<string, LogLock>()
-  /** The rooms whose log has a slot of the quota. */
-  readonly #open = new Set<string>()
+  /** The quota in which each open log has its slot. */
+  readonly #open = new Map<string, ListQuota>()
   #isClosed = false
 
   constructor(options: EncryptedListsOptions) {
@@ -54,18 +57,20 @@ export class EncryptedLists implements ListKind, EncryptedLogs {
     return (await storage.under(STORE_PREFIX)).flatMap(([room, value]) => {
       const record = readStoreRecord(value)
       this.#records.set(room, record)
-      if (record !== null) return { ...record, kind: this, secret: null, room }
+      if (record !== null) return { ...record, kind: this, secret: null, room, isRoom: 'roomUse' in record }
       storage.problems.report('damaged-list', 'its token is lost, until somebody asks to keep it again', room)
       return []
     })
   }
 
-  requested(room: string, { token, markerId, checkpoint }: DecisionRequest & { type: 'keep' }): RequestedList {
+  requested(room: string, { token, markerId, checkpoint, isRoom }: DecisionRequest & { type: 'keep' }): RequestedList {
     const { storage } = this.#options
     const tokenHash = hashToken(token)
     const save = async ({ at }: KeepDecision): Promise<void> => {
-      const initial = (await extentOf(storage, room)).end === 0 ? checkpoint : new Uint8Array()
-      const record = { tokenHash, markerId, keptAt: at, initialBytes: initial.length }
+      const { start, end } = await extentOf(storage, room)
+      const initial = end === 0 ? checkpoint : new Uint8Array()
+      const roomUse = { at, bytes: end - start + initial.length }
+      const record = { tokenHash, markerId, keptAt: at, initialBytes: initial.length, ...(isRoom && { roomUse }) }
       await storage.write([
         { type: 'put', key: STORE_PREFIX + room, value: encodeStoreRecord(record) },
         ...pageWrites(room, 0, initial),
@@ -73,7 +78,26 @@ export class EncryptedLists implements ListKind, EncryptedLogs {
       this.#records.set(room, record)
       storage.problems.resolve('damaged-list', room)
     }
-    return { list: { kind: this, secret: null, tokenHash, markerId }, save }
+    return { list: { kind: this, secret: null, tokenHash, markerId, isRoom: isRoom === true }, save }
+  }
+
+  recordOf(room: string): StoreRecord | null {
+    return this.#records.get(room) ?? null
+  }
+
+  /** The size of all rooms' logs together. */
+  get roomBytes(): number {
+    return [...this.#records.values()].reduce((sum, record) => sum + (record?.roomUse?.bytes ?? 0), 0)
+  }
+
+  /** True for a room whose log nobody has held since this wall time. */
+  isUnusedSince(room: string, time: Millis): boolean {
+    return !this.#open.has(room) && (this.recordOf(room)?.roomUse?.at ?? Infinity) <= time
+  }
+
+  /** Stores that the held rooms are in use, so that a crash after a long hold does not expire them. */
+  saveUseOfHeld(): void {
+    for (const room of this.#open.keys()) this.#saveUse(room)
   }
 
   isDamaged(room: string): boolean {
@@ -81,7 +105,7 @@ export class EncryptedLists implements ListKind, EncryptedLogs {
   }
 
   async acquire(room: string, client: StoreClient, request: AcquireRequest): Promise<Answer<LogGrant>> {
-    const record = this.#records.get(room) ?? null
+    const record = this.recordOf(room)
     if (record === null || this.#isClosed || !this.#options.isKept(room)) return { ok: false, refusal: 'not-here' }
     if (!matchesHash(request.token, record.tokenHash)) return { ok: false, refusal: 'malformed' }
     return (this.lockOf(room) ?? this.#createLock(room)).acquire(client, request)
@@ -100,7 +124,10 @@ export class EncryptedLists implements ListKind, EncryptedLogs {
     return this.#open.has(room)
   }
 
-  hasData(room: string): Promise<boolean> {
+  async hasData(room: string): Promise<boolean> {
+    const record = this.recordOf(room)
+    // Saves two reads for each room at every start.
+    if (record?.roomUse !== undefined && record.roomUse.bytes !== record.initialBytes) return true
     return extentOf(this.#options.storage, room).then(
       ({ end }) => end !== this.#records.get(room)?.initialBytes,
       () => true,
@@ -125,14 +152,17 @@ export class EncryptedLists implements ListKind, EncryptedLogs {
 
   async delete(room: string): Promise<void> {
     const { storage } = this.#options
-    await deleteLog(storage, room, STORE_PREFIX + room)
-    this.#records.delete(room)
+    await storage.serialized(STORE_PREFIX + room, async () => {
+      await deleteLog(storage, room, STORE_PREFIX + room)
+      this.#records.delete(room)
+    })
     storage.problems.resolve('damaged-list', room)
   }
 
   #createLock(room: string): LogLock {
     const lock = new LogLock({
       clock: this.#clock,
+      wallTime: () => Date.now(),
       openLog: (client) => this.#openLog(room, client),
       takeSeat: (keeper, listener) => this.#takeSeat(room, keeper, listener),
       changed: () => this.#options.onHolderChanged(room),
@@ -148,15 +178,16 @@ export class EncryptedLists implements ListKind, EncryptedLogs {
   }
 
   async #openLog(room: string, client: StoreClient): Promise<OpenLog | SignalingRefusal> {
-    const { storage, quota, count } = this.#options
-    if (!this.#takeSlot(room, client)) {
+    const { storage, count } = this.#options
+    const quota = this.recordOf(room)?.roomUse === undefined ? this.#options.quota : this.#options.roomQuota
+    if (!this.#takeSlot(room, client, quota)) {
       count('refused:too-many-open-lists')
       return 'too-many-lists'
     }
     const log = await this.#attempt('not-opened', async () => {
       await quota.checkSpace()
       const opened = await PagedLog.open(storage, room)
-      if (opened.size <= this.#bytesMax()) return opened
+      if (opened.size <= bytesMax(quota)) return opened
       this.#reportLimit('list-too-large')
       return 'too-large' as const
     })
@@ -164,21 +195,49 @@ export class EncryptedLists implements ListKind, EncryptedLogs {
       this.#releaseSlot(room)
       return log
     }
+    this.#saveUse(room, log.size)
     return {
       size: log.size,
+      maxSize: bytesMax(quota),
       read: (offset, length) => log.read(offset, length),
-      append: (parts) => this.#append(log, parts),
+      append: (parts) => this.#append(room, log, parts, bytesMax(quota)),
       close: () => {
+        this.#saveUse(room, log.size)
         this.#releaseSlot(room)
         void this.#discardUnfinished(room)
       },
     }
   }
 
-  async #append(log: PagedLog, parts: readonly AppendRequest[]): Promise<SignalingRefusal | null> {
-    const refusal = await this.#attempt('not-stored', () => log.append(parts, this.#bytesMax()))
+  async #append(
+    room: string,
+    log: PagedLog,
+    parts: readonly AppendRequest[],
+    maxSize: number,
+  ): Promise<SignalingRefusal | null> {
+    const refusal = await this.#attempt('not-stored', () => log.append(parts, maxSize))
+    if (refusal === null) this.#noteUse(room, log.storedBytes)
     if (refusal === 'too-large') this.#reportLimit('list-too-large')
     return refusal
+  }
+
+  /** Returns false for a list, whose use is not recorded. */
+  #noteUse(room: string, bytes?: number): boolean {
+    const record = this.recordOf(room)
+    if (record?.roomUse === undefined) return false
+    this.#records.set(room, { ...record, roomUse: { at: Date.now(), bytes: bytes ?? record.roomUse.bytes } })
+    return true
+  }
+
+  /** No grant waits for this write. It is serialized with `delete`, so that it cannot bring a record back. */
+  #saveUse(room: string, bytes?: number): void {
+    if (!this.#noteUse(room, bytes)) return
+    const [{ storage }, key] = [this.#options, STORE_PREFIX + room]
+    const save = async (): Promise<void> => {
+      const record = this.recordOf(room)
+      if (record !== null) await storage.write([{ type: 'put', key, value: encodeStoreRecord(record) }])
+    }
+    void this.#attempt('not-stored', () => storage.serialized(key, save))
   }
 
   /** After a failure, the log's next opening tries again. */
@@ -186,9 +245,9 @@ export class EncryptedLists implements ListKind, EncryptedLogs {
     await this.#attempt('not-stored', () => discardUnfinished(this.#options.storage, room))
   }
 
-  #takeSlot(room: string, client: StoreClient): boolean {
+  #takeSlot(room: string, client: StoreClient, quota: ListQuota): boolean {
     const { address } = client
-    const isTaken = this.#options.quota.takeSlot(room, address, {
+    const isTaken = quota.takeSlot(room, address, {
       usage: () => ({ room, address, bytes: 0, isIdle: false, isEmpty: false }),
       evict: () => {
         this.#reportLimit('too-many-open-lists')
@@ -196,16 +255,13 @@ export class EncryptedLists implements ListKind, EncryptedLogs {
         this.lockOf(room)?.fence(client, 'too-many-lists')
       },
     })
-    if (isTaken) this.#open.add(room)
+    if (isTaken) this.#open.set(room, quota)
     return isTaken
   }
 
   #releaseSlot(room: string): void {
-    if (this.#open.delete(room)) this.#options.quota.releaseSlot(room)
-  }
-
-  #bytesMax(): number {
-    return Math.min(this.#options.quota.listBytes(), LOG_BYTES_MAX)
+    this.#open.get(room)?.releaseSlot(room)
+    this.#open.delete(room)
   }
 
   #reportLimit(refusal: LimitRefusal): void {
@@ -221,3 +277,5 @@ export class EncryptedLists implements ListKind, EncryptedLogs {
     })
   }
 }
+
+const bytesMax = (quota: ListQuota): number => Math.min(quota.listBytes(), LOG_BYTES_MAX)

@@ -18,6 +18,8 @@ import type { StoreClient, VirtualPeerSlot } from '../../signaling/virtual-peers
 export interface OpenLog {
   /** In bytes, when it was opened. */
   readonly size: number
+  /** The size beyond which appends are refused, when it was opened. */
+  readonly maxSize: number
   /** This many bytes from this offset, or the rest. */
   read(offset: number, length: number): Promise<Uint8Array>
   /** Resolves to null once the records that these parts complete are durable. */

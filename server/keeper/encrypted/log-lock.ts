@@ -16,6 +16,8 @@ import { Hold, type OpenLog } from './hold.ts'
 
 interface LogLockPorts {
   readonly clock: Pick<Clock, 'now' | 'wake'>
+  /** The time that a grant reports, in milliseconds since the epoch. */
+  readonly wallTime: () => number
   /** Called only after the previous holder's log was closed. */
   readonly openLog: (client: StoreClient) => Promise<OpenLog | SignalingRefusal>
   /** Seats the keeper in the room. Throws if the id is taken. */
@@ -137,7 +139,8 @@ export class LogLock {
       const part = await readFirstPart(log, first)
       if (this.#isClosed || this.#applicant!.isCancelled) return 'not-here'
       this.#isHolderHidden = isHidden === true
-      return { tabs: this.#seat(client, keeper, log), size: log.size, ...part }
+      const now = Math.floor(this.#ports.wallTime())
+      return { tabs: this.#seat(client, keeper, log), size: log.size, maxSize: log.maxSize, now, ...part }
     } finally {
       if (this.#hold === null) log.close()
     }

@@ -54,6 +54,11 @@ export class PagedLog {
     return this.#extent.end - this.#extent.start
   }
 
+  /** Includes the record that is arriving. */
+  get storedBytes(): number {
+    return (this.#unfinished ?? this.#extent).end - this.#extent.start
+  }
+
   /** A lost page reads as zeros, so the tab uses the records before it (K46). */
   async read(offset: number, length = PART_BYTES): Promise<Uint8Array> {
     const from = this.#extent.start + offset

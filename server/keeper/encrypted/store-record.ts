@@ -1,4 +1,4 @@
-/** The record `store/<room>`, which says that a list is kept encrypted (docs/formats.md). */
+/** The record `store/<room>`, which says that a list or a room is kept encrypted (docs/formats.md). */
 import { createHash } from 'node:crypto'
 
 export const STORE_PREFIX = 'store/'
@@ -10,6 +10,8 @@ export interface StoreRecord {
   readonly keptAt: number
   /** How many bytes of the log came with the Keep. */
   readonly initialBytes: number
+  /** Only a room has this: the wall time at which its log was last held, and the log's size. */
+  readonly roomUse?: { readonly at: number; readonly bytes: number }
 }
 
 const CHECKSUM_LENGTH = 8

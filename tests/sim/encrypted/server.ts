@@ -5,12 +5,14 @@ import type { StoreClient, VirtualPeerSlot } from '../../../server/signaling/vir
 import type { Millis, TabId } from '../../../shared/host/ports.ts'
 import { decideOn, type KeepDecision } from '../../../shared/keeper/decision.ts'
 import {
+  LOG_BYTES_MAX,
   readStoreRequest,
   type AppendRequest,
   type DecisionRequest,
 } from '../../../shared/keeper/encrypted/protocol.ts'
 import { STOP_WITHIN } from '../../../shared/keeper/headless-member.ts'
 import type { Answer, KeepStatus, ServerToClient, SignalingRefusal } from '../../../shared/signaling.ts'
+import { WALL_ORIGIN } from '../../../shared/sim/clock.ts'
 import type { Simulation } from '../../../shared/sim/simulation.ts'
 import { joined } from '../../keeper/memory-log.ts'
 
@@ -166,6 +168,7 @@ export class SimServer {
   #newLock(): LogLock {
     return new LogLock({
       clock: { now: () => this.#owner.simulation.now, wake: (at, callback) => this.#wake(at, callback) },
+      wallTime: () => WALL_ORIGIN + this.#owner.simulation.now,
       openLog: async () => this.#openLog(++this.grants),
       takeSeat: (keeper, listener) => {
         const [seat, grant] = [this.takeSeat(keeper, listener), this.grants]
@@ -204,7 +207,7 @@ export class SimServer {
     }
     const read = (offset: number, length: number): Promise<Uint8Array> =>
       this.#sleep(1).then(() => log.slice(offset, offset + length))
-    return { size: log.length, read, append, close() {} }
+    return { size: log.length, maxSize: LOG_BYTES_MAX, read, append, close() {} }
   }
 
   #checkFence(grant: number, what: string): void {

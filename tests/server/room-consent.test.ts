@@ -1,0 +1,51 @@
+/** Which connections may have a new room kept, by their headers and the server's settings. */
+import type { IncomingHttpHeaders } from 'node:http'
+import { expect, test } from 'vitest'
+import { roomAccess, type RoomAccess, type RoomConsent } from '../../server/signaling/room-consent.ts'
+
+type Case = readonly [who: string, access: RoomAccess, headers: IncomingHttpHeaders, consent?: Partial<RoomConsent>]
+
+const [OWN, GAME] = ['https://signals.example', 'https://game.example']
+const host = 'signals.example'
+
+test.each<[...Case]>([
+  ['a page of its own origin', 'limited', { host, origin: OWN }],
+  ['a page of its own origin, with the default port in Host', 'limited', { host: `${host}:443`, origin: OWN }],
+  ['a page of its own origin over HTTP/2', 'limited', { ':authority': host, origin: OWN }],
+  ['a page of PUBLIC_URL', 'limited', { host: 'inner:3000', origin: OWN }, { publicUrl: `${OWN}/lists/` }],
+  ['a page of a trusted X-Forwarded-Host', 'limited', { 'x-forwarded-host': host, origin: OWN }, { trustProxy: 1 }],
+  ['a page of an untrusted X-Forwarded-Host', 'refused', { host, 'x-forwarded-host': 'game.example', origin: GAME }],
+  ['a member in Node', 'limited', { host }],
+  ['a page of another origin', 'refused', { host, origin: GAME }],
+  ['a page on another port', 'refused', { host, origin: `${OWN}:8443` }],
+  ['a sandboxed page', 'refused', { host, origin: 'null' }],
+  ['a client that claims to be local', 'refused', { host: 'localhost:3000', origin: 'http://localhost:5173' }],
+  ['a page of a listed origin', 'limited', { host, origin: GAME }, { keepRooms: [GAME] }],
+  ['a page of its own origin, which is not listed', 'refused', { host, origin: OWN }, { keepRooms: [GAME] }],
+  ['a member in Node, if its own origin is not listed', 'refused', { host }, { keepRooms: [GAME] }],
+  ['a member in Node, if its own origin is listed', 'limited', { host }, { keepRooms: [GAME, OWN] }],
+  ['any page, with *', 'limited', { host, origin: GAME }, { keepRooms: '*' }],
+  ['a member in Node, if rooms are off', 'refused', { host }, { keepRooms: [] }],
+])("K51a: a server's access for %s on another computer is %s", (...[, access, headers, consent]: Case) => {
+  expect(roomAccess({ trustProxy: 0, ...consent }, headers, '192.0.2.1')).toBe(access)
+})
+
+const DEV = { host: 'localhost:3000', origin: 'http://localhost:5173', connection: 'Upgrade' }
+
+test.each<[...Case]>([
+  ['a page on another port', 'unlimited', DEV],
+  ['a page in Firefox', 'unlimited', { ...DEV, origin: 'http://[::1]:5173', connection: 'keep-alive, Upgrade' }],
+  ['a member in Node', 'unlimited', { host: '127.0.0.1:3000', connection: 'Upgrade' }],
+  ['a listed page', 'unlimited', DEV, { keepRooms: [DEV.origin] }],
+  ['a page, if rooms are off', 'refused', DEV, { keepRooms: [] }],
+  ['a page of a public site', 'refused', { ...DEV, origin: GAME }],
+  ['a page of a site whose name begins like loopback', 'refused', { ...DEV, origin: 'http://127.0.0.1.example' }],
+  ['a proxy that adds X-Forwarded-For', 'refused', { ...DEV, 'x-forwarded-for': '127.0.0.1' }],
+  ['a proxy that adds Forwarded', 'refused', { ...DEV, forwarded: 'for=192.0.2.1' }],
+  ['a proxy that passes a public Host', 'limited', { ...DEV, host, origin: OWN }],
+  ['a bare nginx', 'limited', { host: '127.0.0.1:3000', connection: 'upgrade' }],
+  ['any client, with TRUST_PROXY', 'refused', DEV, { trustProxy: 1 }],
+  ['any client, with a public PUBLIC_URL', 'limited', DEV, { publicUrl: `${OWN}/`, keepRooms: '*' }],
+])("K51b: a server's access for %s over loopback is %s", (...[, access, headers, consent]: Case) => {
+  expect(roomAccess({ trustProxy: 0, ...consent }, headers, '::ffff:127.0.0.1')).toBe(access)
+})
