@@ -13,3 +13,12 @@ export interface HostContext {
   readonly routes: Routes
   readonly frames: FrameIo
 }
+
+/**
+ * True if the log has commands that only a newer build knows. During a cluster switch, this refers to the target
+ * cluster.
+ */
+export function isBehind({ options }: HostContext): boolean {
+  const { stop } = options.replica
+  return stop?.type === 'level' || stop?.type === 'unknown-command'
+}

@@ -1,4 +1,5 @@
 /** The page's queries on an open list. They return plain data, so the page need not know about nodes and peer links. */
+import { isBehind as isHostBehind } from '../host/host-context.ts'
 import type { RemoteCaret } from '../host/carets.ts'
 import type { Lent } from '../host/state-transfer.ts'
 import { hasKnownLeader } from '../host/hosted-nodes.ts'
@@ -181,14 +182,7 @@ export function isIdle({ host }: Hosting): boolean {
   return host.idle.isIdle
 }
 
-/**
- * True if the log has commands that only a newer build knows. During a cluster switch, this refers to the target
- * cluster.
- */
-export function isBehind({ host }: Hosting): boolean {
-  const { stop } = host.options.replica
-  return stop?.type === 'level' || stop?.type === 'unknown-command'
-}
+export const isBehind = ({ host }: Hosting): boolean => isHostBehind(host)
 
 /** True if the peers have a majority without this tab's stored nodes, and so can give a new node the whole list. */
 export function canOthersAgree({ host }: Hosting): boolean {

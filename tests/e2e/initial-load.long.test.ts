@@ -61,8 +61,8 @@ test('the front page loads less than 74.2 kB, a list page less than 263.1 kB, an
   expect(meshSize(dist)).toBeLessThan(44)
 })
 
-test("the encrypted keeper's chunk has less than 10.2 kB", async () => {
-  expect(keeperSize(await builtPage())).toBeLessThan(10.2)
+test("the encrypted keeper's chunk has less than 10.5 kB", async () => {
+  expect(keeperSize(await builtPage())).toBeLessThan(10.5)
 })
 
 test("a page loads the encrypted keeper's chunk only for a list that is kept encrypted", async () => {

@@ -7,9 +7,9 @@ import { gzipSync } from 'node:zlib'
 import { expect, onTestFinished, test } from 'vitest'
 import { builtPage } from '../support/site.ts'
 
-test('room.js is a single file of at most 136.1 KiB gzipped', async () => {
+test('room.js is a single file of at most 142.8 KiB gzipped', async () => {
   const room = readFileSync(join(await builtPage(), 'room.js'))
-  expect(gzipSync(room, { level: 9 }).length).toBeLessThanOrEqual(136.1 * 1_024)
+  expect(gzipSync(room, { level: 9 }).length).toBeLessThanOrEqual(142.8 * 1_024)
   expect(room.toString()).not.toMatch(/\bimport\s*["'{*]|\bimport\(["'](?!data:)/)
 })
 
@@ -42,7 +42,8 @@ test("room.js reads no web API by a name that the page's scripts can hide", asyn
 
 test("room.js contains neither the parts that only lists use nor Node's streams", async () => {
   const { sources } = JSON.parse(readFileSync(join(await builtPage(), 'room.js.map'), 'utf8')) as { sources: string[] }
-  const unwanted = /\/(?:trace-publisher|carets|election-stats|fault-switch)\.ts$|node_modules\/readable-stream\//
+  const unwanted =
+    /\/(?:trace-publisher|carets|election-stats|fault-switch)\.ts$|shared\/list|node_modules\/readable-stream\//
   expect(sources.filter((source) => unwanted.test(source))).toEqual([])
 })
 

@@ -2,10 +2,10 @@
  * One run of the keeper in this tab: acquires the log, reads it, and serves the list or room until the hold ends. To Raft, the
  * next run is a restart of the keeper, whichever tab makes it.
  */
+import { isBehind } from '../../host/host-context.ts'
 import { hasKnownLeader } from '../../host/hosted-nodes.ts'
 import type { Clock, Millis, TabId } from '../../host/ports.ts'
 import { SETTINGS } from '../../host/settings.ts'
-import { isBehind } from '../../list-client/queries.ts'
 import type { StoreChannel } from '../../mesh/types.ts'
 import { readRefusal, type KeepFailure } from '../../signaling.ts'
 import type { RunningMember } from '../../supervisor/connect.ts'
@@ -135,7 +135,7 @@ export class KeeperRun<L extends KeeperClient> {
   /** Call regularly. Tells the server if the tab's visibility has changed (K41), and checks the level (K47). */
   update(): void {
     const { member } = this
-    if (member !== null && isBehind(member.client)) return this.release('newer')
+    if (member !== null && isBehind(member.client.host)) return this.release('newer')
     if (this.#isHidden === this.#ports.isVisible() && this.#store !== null) this.#sendAlive()
   }
 
