@@ -29,7 +29,7 @@ const help = (command) => `Serves Flotilla: a shared list that lives in the brow
 
 Usage: ${command} [options]
        ${command} keep <link>…      keeps lists of another server on this computer
-       ${command} lists             shows the lists in the folder
+       ${command} lists             shows the lists and rooms in the folder
        ${command} delete <id|link>  deletes one of them
        ${command} backup <file>     writes all of them to a file, also while the server runs
        ${command} restore <file>    replaces them by a backup, and sets the previous ones aside
@@ -38,12 +38,12 @@ Usage: ${command} [options]
   -p, --port <number>   where to listen (PORT, 3000)
       --host <address>  on which address (HOST, all of them)
       --keep <folder>   where it stores lists that people ask it to keep (KEEP, ~/.flotilla/lists)
-      --no-keep         keeps no lists
+      --no-keep         keeps no lists or rooms
       --trust <sha-256> for keep: trusts the certificate with this fingerprint
   -h, --help            prints this
   -v, --version         prints the version
 
-Further settings are environment variables, such as HTTPS_PORT, PUBLIC_URL and TURN_URLS: see docs/running.md.`
+Further settings are environment variables, such as HTTPS_PORT, PUBLIC_URL and KEEP_ROOMS: see docs/running.md.`
 
 /**
  * Copies the options to the environment. Returns the program to run, as its path in `server` without the extension, and

@@ -17,6 +17,8 @@ services:
     environment:
       PUBLIC_URL: https://${DOMAIN:?the name that leads to this computer}/
       TRUST_PROXY: ${TRUST_PROXY:-1}
+      KEEP_ROOMS: ${KEEP_ROOMS:-}
+      KEEP_ROOMS_DAYS: ${KEEP_ROOMS_DAYS:-}
     ports:
       # Browsers ask here for their own address.
       - 3000:3000/udp

@@ -3,12 +3,19 @@ import { Counter, Gauge, Registry } from 'prom-client'
 import { PROBLEM_KINDS, type Problems } from '../problems.ts'
 import { tabCount, type Rooms } from '../signaling/rooms.ts'
 
+interface KeptCounts {
+  readonly size: number
+  readonly open: number
+}
+
 export interface MetricSources {
   readonly rooms: Rooms
   /** Event counters by name. The names of refusals begin with `refused:`. */
   readonly counts: () => Readonly<Record<string, number>>
   /** Null if the keeper is disabled on this server. `keeper` is null while the keeper's folder is unusable. */
-  readonly service: { readonly keeper: { readonly size: number; readonly open: number } | null } | null
+  readonly service: {
+    readonly keeper: (KeptCounts & { readonly rooms: KeptCounts & { readonly bytes: number } }) | null
+  } | null
   readonly problems: Problems
   /** How often each failure was logged. */
   readonly failures: ReadonlyMap<string, number>
@@ -57,6 +64,9 @@ export function metricsOf({ rooms, service, problems, failures, ...measured }: M
   if (service !== null) {
     gauge('flotilla_kept_lists', 'Lists that this server keeps', () => service.keeper?.size ?? 0)
     gauge('flotilla_kept_lists_open', 'Kept lists that somebody has open', () => service.keeper?.open ?? 0)
+    gauge('flotilla_kept_rooms', 'Rooms of apps that this server keeps', () => service.keeper?.rooms.size ?? 0)
+    gauge('flotilla_kept_rooms_open', 'Kept rooms that somebody has open', () => service.keeper?.rooms.open ?? 0)
+    gauge('flotilla_kept_rooms_bytes', 'The size of all kept rooms', () => service.keeper?.rooms.bytes ?? 0)
   }
   const refused = 'refused:'
   counter('flotilla_refusals_total', 'Requests that were refused, by reason', () =>

@@ -1,6 +1,7 @@
 /** The operator's commands for a folder of kept lists or rooms: `lists`, `delete`, `backup`, `restore` and `repair`. */
 import { constants } from 'node:os'
 import { keysOf } from '../../shared/wire/keys.ts'
+import { isSecret } from '../../shared/wire/share-link.ts'
 import { isLink, readLink } from '../../shared/wire/share-link-parser.ts'
 import { logNothing, reasonOf } from '../log.ts'
 import { Problems } from '../problems.ts'
@@ -36,9 +37,10 @@ async function showLists(folder: string): Promise<void> {
   const row = (id: string, since: string, entries: string, size: string, state: string): string =>
     `${id.padEnd(22)}  ${since.padEnd(16)} ${entries.padStart(9)}  ${size.padStart(9)}  ${state}`
   if (lists.length > 0) print(row('ID', 'SINCE (UTC)', 'ENTRIES', 'SIZE', 'STATE'))
-  for (const { id, since, entries, bytes, isDamaged } of lists) {
+  for (const { id, since, entries, bytes, isDamaged, isRoom } of lists) {
     const time = since === null ? '?' : new Date(since).toISOString().slice(0, 16).replace('T', ' ')
-    print(row(id, time, String(entries ?? 'encrypted'), `${Math.ceil(bytes / 1024)} KB`, isDamaged ? 'damaged' : 'ok'))
+    const kind = isRoom ? 'room' : 'encrypted'
+    print(row(id, time, String(entries ?? kind), `${Math.ceil(bytes / 1024)} KB`, isDamaged ? 'damaged' : 'ok'))
   }
   print(`${countOf(lists)} in ${folder}.`)
   if (damage.length > 0) {
@@ -48,11 +50,12 @@ async function showLists(folder: string): Promise<void> {
 
 async function deleteList(folder: string, idOrLink: string): Promise<void> {
   const read = readLink(idOrLink, { host: '' })
-  const { lists } = await inventoryOf(folder)
-  const id = lists.find(
-    (list) => list.id === idOrLink || (isLink(read) && list.id === keysOf(read.link.secret).room),
-  )?.id
-  if (id === undefined) throw new Error('it has no list with this id or link. `flotilla lists` shows the ids')
+  // The secret in a room's link may be any part of a route.
+  const secrets = [...(isLink(read) ? [read.link.secret] : []), ...idOrLink.split(/[#/?]/).filter(isSecret)]
+  const ids = [idOrLink, ...secrets.map((secret) => keysOf(secret).room)]
+  const found = (await inventoryOf(folder)).lists.find((list) => ids.includes(list.id))
+  if (found === undefined) throw new Error('it has no list with this id or link. `flotilla lists` shows the ids')
+  const { id, isRoom } = found
   await asFolderOwner(folder, async (path) =>
     (await isInUse(path)) ? deleteOnline(path, id) : deleteOffline(path, id),
   )
@@ -60,7 +63,7 @@ async function deleteList(folder: string, idOrLink: string): Promise<void> {
   if ((await inventoryOf(folder)).lists.some((list) => list.id === id)) {
     throw new Error('the server could not delete it. Its log says why')
   }
-  print(`Deleted the list ${id} from ${folder}. Browsers and backups keep their copies.`)
+  print(`Deleted the ${isRoom ? 'room' : 'list'} ${id} from ${folder}. Browsers and backups keep their copies.`)
 }
 
 async function deleteOnline(folder: string, id: string): Promise<void> {
@@ -120,7 +123,12 @@ async function repair(folder: string): Promise<void> {
   )
 }
 
-const countOf = ({ length }: readonly InventoryEntry[]): string => (length === 1 ? '1 list' : `${length} lists`)
+function countOf(entries: readonly InventoryEntry[]): string {
+  const rooms = entries.filter(({ isRoom }) => isRoom).length
+  const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
+  return counted(entries.length - rooms, 'list') + (rooms === 0 ? '' : ` and ${counted(rooms, 'room')}`)
+}
+
 const print = (line: string): void => void process.stdout.write(`${line}\n`)
 const warn = (line: string): void => void process.stderr.write(`${line}\n`)
 

@@ -3,7 +3,7 @@
  * folder.
  */
 import { decodeRecord } from '../../shared/wire/journal-record.ts'
-import { readStoreRecord } from './encrypted/store-record.ts'
+import { readStoreRecord, type StoreRecord } from './encrypted/store-record.ts'
 import { inspectFolder } from './folder-files.ts'
 import { withSnapshot, type DatabaseSnapshot } from './leveldb/snapshot.ts'
 import { readListRecord, readNodeRecord } from '../../shared/keeper/registry.ts'
@@ -18,6 +18,8 @@ export interface InventoryEntry {
   readonly entries: number | null
   readonly bytes: number
   readonly isDamaged: boolean
+  /** It is the encrypted log of a room (K51). */
+  readonly isRoom?: true
 }
 
 export interface Inventory {
@@ -40,13 +42,13 @@ export function inventoryOf(folder: string): Promise<Inventory> {
     const since = new Map<string, number | null>()
     const nodes = new Map<string, { readonly node: string; readonly entries: number }[]>()
     const journals = new Map<string, { readonly bytes: number; readonly isDamaged: boolean }>()
-    const encryptedSince = new Map<string, number | null>()
+    const encrypted = new Map<string, StoreRecord | null>()
     const logs = new Map<string, LogPages>()
     for await (const [key, value] of snapshot.records()) {
       const [table, first = '', second = ''] = key.split('/')
       if (table === VERSION_KEY) checkVersion(value)
       else if (table === 'list') since.set(first, readListRecord(first, value)?.visitedAt ?? null)
-      else if (table === 'store') encryptedSince.set(first, readStoreRecord(value)?.keptAt ?? null)
+      else if (table === 'store') encrypted.set(first, readStoreRecord(value))
       else if (table === 'record') logs.set(first, withPage(logs.get(first) ?? NO_PAGES, Number(second), value))
       else if (table === 'node') {
         nodes.set(first, [
@@ -76,9 +78,11 @@ export function inventoryOf(folder: string): Promise<Inventory> {
         isDamaged: at === null || own.some(({ isDamaged }) => isDamaged),
       }
     })
-    for (const [id, at] of encryptedSince) {
+    for (const [id, record] of encrypted) {
       const { first, last, count, bytes } = logs.get(id) ?? NO_PAGES
-      lists.push({ id, since: at, entries: null, bytes, isDamaged: at === null || count !== last - first + 1 })
+      const at = record?.roomUse?.at ?? record?.keptAt ?? null
+      const isDamaged = at === null || count !== last - first + 1
+      lists.push({ id, since: at, entries: null, bytes, isDamaged, ...(record?.roomUse && { isRoom: true }) })
     }
     return { lists: lists.toSorted((a, b) => (a.since ?? 0) - (b.since ?? 0)), damage: snapshot.damage }
   })

@@ -4,8 +4,13 @@ import { get as getHttp, type IncomingMessage } from 'node:http'
 import { Agent, get as getHttps } from 'node:https'
 import { isIP } from 'node:net'
 import { connect } from 'node:tls'
+import { ROOMS } from '../../shared/signaling.ts'
 
 const TIMEOUT_MS = 5_000
+
+/** A signaling server refuses a handshake without a transport with this status. */
+const NO_TRANSPORT = 400
+const FOR_ROOMS = "`flotilla keep` keeps only lists. To keep a room, its app gives openRoom `keeper: 'server'`."
 
 const REASONS: Readonly<Record<string, string>> = {
   ECONNREFUSED: 'nothing listens at that port',
@@ -52,11 +57,8 @@ export class RemoteServer {
         this.#isTrusted(fingerprint256) ? undefined : new Error('its certificate has changed')
     }
     try {
-      const { statusCode } = await this.#request()
-      // A signaling server refuses a handshake without a transport with 400.
-      return statusCode === 400
-        ? null
-        : { why: `it answers with status ${statusCode}, and not as a Flotilla server`, isFinal: false }
+      const { statusCode = 0 } = await this.#request(this.url)
+      return statusCode === NO_TRANSPORT ? null : await this.#explain(statusCode)
     } catch (error) {
       const { code = '', message } = error as NodeJS.ErrnoException
       if (certificate === undefined || !/CERT|SIGNATURE/.test(code)) {
@@ -67,15 +69,26 @@ export class RemoteServer {
     }
   }
 
+  /** The links of rooms and lists have the same form. But a room's leads to an app's page, which has no signaling. */
+  async #explain(status: number): Promise<ConnectFailure> {
+    const { statusCode } = await this.#request(new URL(ROOMS, this.url).href)
+    if (statusCode === NO_TRANSPORT) {
+      return { why: `this looks like the link of a room, not of a list.\n${FOR_ROOMS}`, isFinal: true }
+    }
+    // A static host has no signaling anywhere.
+    const hint = status === 200 || status === 404 ? `.\nIs this the link of a room? ${FOR_ROOMS}` : ''
+    return { why: `it answers with status ${status}, and not as a Flotilla server${hint}`, isFinal: false }
+  }
+
   #isTrusted(fingerprint: string): boolean {
     return this.#trusted.includes(normalized(fingerprint))
   }
 
-  #request(): Promise<IncomingMessage> {
+  #request(folder: string): Promise<IncomingMessage> {
     const get = this.agent === undefined ? getHttp : getHttps
     return new Promise((resolve, reject) => {
       const options = { agent: this.agent ?? false, signal: AbortSignal.timeout(TIMEOUT_MS) }
-      get(`${this.url}socket.io/`, options, (response) => resolve(response.resume())).on('error', reject)
+      get(`${folder}socket.io/`, options, (response) => resolve(response.resume())).on('error', reject)
     })
   }
 

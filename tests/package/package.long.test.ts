@@ -14,7 +14,7 @@ import { Packed, ROOT, run, shell } from './packed.ts'
 
 const packed = new Packed()
 const { folder, installed, modules } = packed
-beforeAll(() => packed.install('@types/node'), 300_000)
+beforeAll(() => packed.install('@types/node', 'vite'), 300_000)
 afterAll(() => packed.remove())
 
 test('publint and attw report no problems in the packed package', async () => {
@@ -33,6 +33,38 @@ test('the example in docs/embedding.md prints the documented output', async () =
   writeFileSync(join(folder, 'counter.mjs'), example!)
   const { stdout } = await run(process.execPath, ['counter.mjs'], { cwd: folder })
   expect(stdout).toBe(output)
+})
+
+test('K51e: `flotilla/server` and `flotilla/vite` load the database, keep a room, and let the process end', async () => {
+  const program = `
+    import { once } from 'node:events'
+    import { createServer } from 'node:http'
+    import { attachSignaling } from 'flotilla/server'
+    import flotilla from 'flotilla/vite'
+    import { io } from 'socket.io-client'
+    import * as vite from 'vite'
+
+    async function keepAt(http) {
+      const [id, url] = ['a'.repeat(22), 'http://localhost:' + http.address().port]
+      const socket = io(url, { path: '/flotilla/socket.io/', transports: ['websocket'] })
+      await socket.emitWithAck('join', { room: id, tab: 'a', token: id })
+      const keep = { type: 'keep', isRoom: true, token: id, markerId: id, checkpoint: Buffer.from('first') }
+      console.log(JSON.stringify(await socket.emitWithAck('store', keep)))
+      socket.close()
+    }
+
+    const http = createServer()
+    const attached = attachSignaling(http, { keep: 'rooms' })
+    await once(http.listen(0, 'localhost'), 'listening')
+    await keepAt(http)
+    await attached.close()
+    http.close()
+    const dev = await vite.createServer({ plugins: [flotilla()], server: { port: 0, watch: null }, logLevel: 'error' })
+    await keepAt((await dev.listen()).httpServer)
+    await dev.close()`
+  writeFileSync(join(folder, 'keeps.mjs'), program)
+  const output = await run(process.execPath, ['keeps.mjs'], { cwd: folder })
+  expect(output).toEqual({ stdout: '{"ok":true}\n'.repeat(2), stderr: '' })
 })
 
 test('TypeScript resolves the types of host, raft and replica, and rejects a wrong call', async () => {

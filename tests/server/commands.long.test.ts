@@ -8,6 +8,8 @@ import type { AddressInfo } from 'node:net'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, test, vi } from 'vitest'
 import { ownCertificate } from '../../server/http/certificate.ts'
+import { encodeStoreRecord, readStoreRecord } from '../../server/keeper/encrypted/store-record.ts'
+import { DAY } from '../../server/keeper/room-limits.ts'
 import { startServer } from '../../server/server.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
@@ -29,6 +31,7 @@ import {
   startKeeper,
   withStorage,
 } from './folders.ts'
+import { holder, roomHolder, storeSocket } from './store-socket.ts'
 
 vi.setConfig({ testTimeout: 90_000 })
 
@@ -109,6 +112,28 @@ describe("Commands for a keeper's folder", () => {
     tab.close()
   })
 
+  test('K32: `lists`, `backup`, `delete` and `restore` cover kept rooms, and an offline `delete` expires none', async () => {
+    const [folder, file] = [newFolder(), newFolder()]
+    const server = await startKeeper(folder)
+    // In a route, the parser for lists' links misses a secret without capital letters.
+    const [room, old] = [await roomHolder(server, 'abcdefghijklmnopqrstuw'), await roomHolder(server)]
+    await holder(server)
+    await server.close()
+    await withStorage(folder, async (storage) => {
+      const [key, at] = [`store/${old.room}`, Date.now() - 100 * DAY]
+      const record = { ...readStoreRecord((await storage.get(key))!)!, roomUse: { at, bytes: 10 } }
+      await storage.write([put(key, encodeStoreRecord(record)), put('expiry', `${at} ${Date.now()}`)])
+    })
+    expect((await flotilla(folder, 'lists').ended).output).toMatch(new RegExp(`^${room.room} .* room +1 KB  ok$`, 'm'))
+    expect(await flotilla(folder, 'backup', file).ended).toEqual(succeeds('Backed up 1 list and 2 rooms'))
+    expect(await flotilla(folder, 'delete', `https://game.example/#/board/${room.secret}/chat?tab=2`).ended).toEqual(
+      succeeds(`Deleted the room ${room.room}`),
+    )
+    expect(await flotilla(folder, 'lists').ended).toEqual(succeeds('1 list and 1 room in'))
+    expect(await flotilla(folder, 'restore', file).ended).toEqual(succeeds('Restored 1 list and 2 rooms'))
+    expect(await (await storeSocket(await startKeeper(folder), room.secret)).log()).toBe('first move')
+  })
+
   test('K32: `delete` removes even a damaged list by id while no server runs, and leaves the other lists', async () => {
     const folder = releasedFolder()
     await withStorage(folder, (storage) => storage.write([put(`list/${idOf(first)}`, '{')]))
@@ -156,6 +181,13 @@ describe('flotilla keep', () => {
     },
   )
 
+  test("`flotilla keep` says what keeps a room if the link leads to an app's page", async () => {
+    const { port } = await startKeeper(newFolder())
+    const ended = await flotilla(newFolder(), 'keep', `http://localhost:${port}/game/#/board/${first.secret}`).ended
+    for (const text of ['the link of a room, not of a list', "`keeper: 'server'`"]) expect(ended).toEqual(fails(text))
+    expect(ended.output).not.toContain('not as a Flotilla server')
+  })
+
   test('`flotilla keep` fails with the reason if the port is closed or belongs to another program', async () => {
     const [other, closed] = [createServer((_, response) => response.writeHead(404).end()), createServer()]
     const [otherPort, closedPort] = await Promise.all(
@@ -167,7 +199,12 @@ describe('flotilla keep', () => {
     closed.close()
     const links = [`http://127.0.0.1:${closedPort}/#${first.secret}`, `http://127.0.0.1:${otherPort}/#${second.secret}`]
     const ended = await flotilla(newFolder(), 'keep', ...links).ended
-    for (const why of ['nothing listens at that port', 'status 404', 'Nothing is kept']) {
+    for (const why of [
+      'nothing listens at that port',
+      'status 404',
+      'Is this the link of a room?',
+      'Nothing is kept',
+    ]) {
       expect(ended).toEqual(fails(why))
     }
     expect(ended.output).not.toContain(KEEPS)

@@ -167,6 +167,19 @@ describe('Limits', () => {
   })
 })
 
+test('K52: the metrics count rooms apart from lists', async () => {
+  const server = await serve()
+  await Promise.all([roomHolder(server), holder(server), (await storeSocket(server)).keepRoom()])
+  const metrics = await (await fetch(`http://localhost:${server.port}/metrics`)).text()
+  expect(metrics.match(/(?<=^flotilla_kept_).*/gm)).toEqual([
+    'lists 1',
+    'lists_open 1',
+    'rooms 2',
+    'rooms_open 1',
+    'rooms_bytes 15',
+  ])
+})
+
 /** Stops the wall clock until the test ends, and returns its time. */
 function stopClock(): number {
   vi.useFakeTimers({ toFake: ['Date'] })

@@ -46,6 +46,24 @@ test('unset and empty environment variables give the default settings', () => {
 })
 
 test.each([
+  [
+    { KEEP_ROOMS: ' HTTPS://Game.Example:443/ , "http://b.example:8080"' },
+    ['https://game.example', 'http://b.example:8080'],
+  ],
+  [{ KEEP_ROOMS: '"*"' }, '*'],
+  [{ KEEP_ROOMS: 'OFF' }, []],
+])('K51a: %j allows the origins %j', (env, keepRooms) => {
+  expect(readSettings(env, folder)).toMatchObject({ keepRooms })
+})
+
+test.each([
+  ['365', 365],
+  ['Forever', Infinity],
+])('K53a: KEEP_ROOMS_DAYS=%s keeps an unused room for %d days', (KEEP_ROOMS_DAYS, keepRoomsDays) => {
+  expect(readSettings({ KEEP_ROOMS_DAYS }, folder)).toMatchObject({ keepRoomsDays })
+})
+
+test.each([
   ['PORT', ['http', '70000', '-1', '3000.5', '1e3', '0x50', '3000 4000']],
   ['HOST', ['localhost:3000', 'http://localhost', '*', 'my computer']],
   ['HTTPS_PORT', ['none', '99999']],
@@ -55,6 +73,8 @@ test.each([
     'SIGNALING_ORIGINS',
     ['signals.example.org', 'https://signals.example.org nothing', "https://a.example; script-src 'unsafe-inline'"],
   ],
+  ['KEEP_ROOMS', ['game.example', 'https://game.example/play', 'https://*.example', 'https://a@b.example', 'on', ',']],
+  ['KEEP_ROOMS_DAYS', ['0', '-1', '90d', 'off']],
   ['TRUST_PROXY', ['-1', '1.5', '10', '10.0.0.1']],
   ['REDIS_TLS_VERIFY', ['maybe']],
   ['REDIS_LEGACY_CHANNEL', ['socket.io']],

@@ -1,4 +1,4 @@
-/** A folder with an encrypted list is used by a server that offers no encryption: a release, or one with Redis. */
+/** A folder with an encrypted list is used by a server that offers no encryption or no rooms: a release, or one with Redis. */
 import { once } from 'node:events'
 import { expect, test } from 'vitest'
 import { inventoryOf } from '../../server/keeper/inventory.ts'
@@ -7,9 +7,9 @@ import { hasRedis } from '../support/redis.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { emptyPage, spawnServer } from '../support/site.ts'
 import { ended, start } from './fixture.ts'
-import { ENCRYPTED, encryptedFolder } from './folders.ts'
+import { ENCRYPTED, encryptedFolder, newFolder } from './folders.ts'
 import { ownRedis } from './redis-fixture.ts'
-import { OK, refused, storeSocket } from './store-socket.ts'
+import { OK, part, refused, roomHolder, storeSocket } from './store-socket.ts'
 
 const { secret, items } = ENCRYPTED
 
@@ -30,6 +30,24 @@ test.each([
   await once(released.child, 'exit')
   expect((await storeSocket(await start({}, { keep }), secret)).status()).toMatchObject(status)
   expect((await inventoryOf(keep)).lists).toMatchObject(lists)
+})
+
+test('K30: a server of 569c7f13 serves a kept room, which is still a room after the next upgrade', async () => {
+  const [keep, programs] = [newFolder(), unpackReleasedPrograms('569c7f13')]
+  const before = await start({}, { keep })
+  const room = await roomHolder(before)
+  await before.close()
+  const released = await spawnServer(emptyPage(), 0, 'localhost', [], { KEEP: keep }, [programs.server])
+  ended.push(
+    () => programs.remove(),
+    () => released.child.kill('SIGKILL'),
+  )
+  const own = await storeSocket(released, room.secret)
+  expect([await own.log(), await own.send(part('!'))]).toEqual(['first move', OK])
+  released.child.kill('SIGKILL')
+  await once(released.child, 'exit')
+  expect(await (await storeSocket(await start({}, { keep }), room.secret)).log()).toBe('first move!')
+  expect((await inventoryOf(keep)).lists).toMatchObject([{ isRoom: true }])
 })
 
 test.skipIf(!hasRedis)(
