@@ -90,6 +90,24 @@ test('K51e: a folder that is in use causes a warning, and connected sockets are 
   await expect.poll(() => own.status().store, { timeout: 10_000 }).toEqual({ keeps: true, rooms: true })
 })
 
+test('K51e: signaling that is attached while its predecessor closes waits for the folder', async () => {
+  const [keep, warnings] = [newFolder(), processWarnings()]
+  const first = await attach({ keep })
+  const { secret } = await roomHolder(first, undefined, { path })
+  const { promise: mayClose, resolve } = deferred()
+  const spy = vi.spyOn(KeeperService.prototype, 'close')
+  spy.mockImplementationOnce(function (this: KeeperService) {
+    return mayClose.then(() => this.close())
+  })
+  onTestFinished(() => spy.mockRestore())
+  void first.close()
+  const waiting = storeSocket(await attach({ keep }), secret, { path })
+  // An attempt that does not wait has failed by the time that another server has opened a folder and written to it.
+  await roomHolder(await start({}, { keep: newFolder() }))
+  resolve()
+  expect([await (await waiting).log(), warnings]).toEqual(['first move', []])
+})
+
 test("K51e: the Vite plug-in keeps a room in Vite's cache, through a restart and without a warning", async () => {
   const [cacheDir, warnings] = [newFolder(), processWarnings()]
   const vite = await createVite({
