@@ -1,8 +1,8 @@
 /** Validates the options of `openRoom`, which plain JavaScript may get wrong in any way. */
 import { isBranch } from '../../shared/room/draft.ts'
-import type { Command, RoomOptions } from './types.ts'
+import type { Command, KeeperChoice, RoomOptions } from './types.ts'
 
-export type UntypedRoomOptions = RoomOptions<object, Record<string, Command<object>>, object>
+export type UntypedRoomOptions = RoomOptions<object, Record<string, Command<object>>, object, never, KeeperChoice>
 
 const CALLBACKS = ['upgrade', 'onPeople', 'onChangedAnswer', 'onLostChanges'] as const
 const KNOWN: readonly string[] = [

@@ -10,9 +10,9 @@ import type { RoomClient } from './room-client.ts'
 import { prepareCall, type PreparedCall } from './prepare-call.ts'
 import type { Presence } from './presence.ts'
 import { RoomViewBuilder, type KeeperView, type RoomView } from './view.ts'
-import type { Room } from './types.ts'
+import type { KeeperChoice, Room } from './types.ts'
 
-export type UntypedRoom = Room<object, object, object>
+export type UntypedRoom = Room<object, object, object, KeeperChoice>
 type Listener = (room: UntypedRoom) => void
 type RoomMethods = Omit<UntypedRoom, keyof RoomView | 'link'>
 

@@ -74,11 +74,15 @@ export interface RoomDefinition<
   readonly upgrade?: (state: State, from: number) => void
 }
 
+/** The type of the option `keeper`. A room's `waiting` has the cause `'server'` only if that type includes it. */
+export type KeeperChoice = boolean | 'server'
+
 export interface RoomOptions<
   State extends object,
   Commands extends Record<string, Command<State>>,
   Me extends object,
   Names extends PropertyKey = never,
+  Keeper extends KeeperChoice = boolean,
 > extends RoomDefinition<State, Commands, Me, Names> {
   /**
    * Called when a command of this page ran again, after `goOn` or a restored backup, and its outcome differs from the
@@ -132,7 +136,7 @@ export interface RoomOptions<
    * return, the room waits while that server is down. If the server does not offer it, the room is an ordinary one,
    * `kept` stays false, and the console says why.
    */
-  readonly keeper?: boolean | 'server'
+  readonly keeper?: Keeper
 }
 
 /** A person's presence and id. All tabs of one browser are one person. */
@@ -162,8 +166,6 @@ export type Waiting =
    * other voter continues by itself after ten seconds.
    */
   | { readonly for: 'people'; readonly people: readonly { readonly id: string; readonly name?: string }[] }
-  /** The server that keeps the room is down or refuses its log, or another tab is still taking that log over. */
-  | { readonly for: 'server' }
   /** No connected member has this room's state. */
   | { readonly for: 'anybody' }
   /**
@@ -176,7 +178,13 @@ export type Waiting =
   /** This browser's storage is full or has failed. */
   | { readonly for: 'storage' }
 
-export interface Room<State, Commands, Me> {
+/** The server that keeps the room is down or refuses its log, or another tab is still taking that log over. */
+export interface WaitingForServer {
+  readonly for: 'server'
+}
+
+/** A room that was opened with `keeper: 'server'` is a `Room<State, Commands, Me, 'server'>`. */
+export interface Room<State, Commands, Me, Keeper extends KeeperChoice = boolean> {
   /** The agreed state, stored by a majority. Deeply frozen; unchanged parts keep their object identity. */
   readonly state: Frozen<State>
   /**
@@ -190,7 +198,7 @@ export interface Room<State, Commands, Me> {
   /** This user's entry of `people`. `me.id` is the `by` of their commands. */
   readonly me: Person<Me>
   /** Why commands cannot be agreed now. Null in normal operation. */
-  readonly waiting: Waiting | null
+  readonly waiting: Waiting | (Keeper extends 'server' ? WaitingForServer : never) | null
   /**
    * False while the signaling server does not answer, so that no other browser can be found. True while first
    * connecting, and during an interruption of up to two seconds.
@@ -232,12 +240,12 @@ export interface Room<State, Commands, Me> {
    * Calls `listener` at once and after each change, with a frozen snapshot of the room. Returns a function that
    * unsubscribes.
    */
-  subscribe(this: void, listener: (room: Room<State, Commands, Me>) => void): () => void
+  subscribe(this: void, listener: (room: Room<State, Commands, Me, Keeper>) => void): () => void
   /**
    * The snapshot that listeners receive, which is the same object until something changes. In React:
    * `useSyncExternalStore(room.subscribe, room.getSnapshot, room.getSnapshot)`.
    */
-  getSnapshot(this: void): Room<State, Commands, Me>
+  getSnapshot(this: void): Room<State, Commands, Me, Keeper>
   /** The room's clock, in ms since 1970: an estimate of the `now` that a command would get. Use it for countdowns. */
   now(this: void): number
   /**
@@ -356,9 +364,10 @@ export type OpenRoom = <
   Commands extends Record<string, Command<State>>,
   Me extends object = object,
   Names extends PropertyKey = keyof Commands,
+  Keeper extends KeeperChoice = boolean,
 >(
-  options: RoomOptions<State, Commands, Me, Names>,
-) => Promise<Room<State, Commands, Me>>
+  options: RoomOptions<State, Commands, Me, Names, Keeper>,
+) => Promise<Room<State, Commands, Me, Keeper extends 'server' ? 'server' : boolean>>
 
 /**
  * Opens the room named by the page's URL fragment. If there is none, creates a room and puts its link in the address

@@ -16,7 +16,7 @@ import { isLeaderConnected } from './catch-up.ts'
 import type { KnownPeople } from './known-people.ts'
 import { OptimisticState, shareEqualParts } from './optimistic-state.ts'
 import { hasNewerPeer, type ServerKeeper } from './server-keeper.ts'
-import type { Waiting } from './types.ts'
+import type { Waiting, WaitingForServer } from './types.ts'
 
 /** The parts of the room's cluster client that the view reads. */
 export interface RoomClientApi {
@@ -32,7 +32,7 @@ export interface RoomView {
   readonly optimistic: unknown
   readonly people: readonly Readonly<Record<string, unknown>>[]
   readonly me: Readonly<Record<string, unknown>>
-  readonly waiting: Waiting | null
+  readonly waiting: Waiting | WaitingForServer | null
   readonly online: boolean
   readonly kept: boolean
 }
@@ -109,7 +109,7 @@ export class RoomViewBuilder {
     )
   }
 
-  #waiting(isCaughtUp: boolean): Waiting | null {
+  #waiting(isCaughtUp: boolean): RoomView['waiting'] {
     const { client, clock } = this.#options
     const { host, replica, phase, storageError } = client
     const { main } = host

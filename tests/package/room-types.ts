@@ -258,3 +258,20 @@ export async function messagesAndConnectivity(): Promise<void> {
   // @ts-expect-error -- the sender is an id
   await openRoom({ ...poker, onMessage: (_, from: { name: string }) => from.name })
 }
+
+export async function causesOfWaiting(isScreen: boolean): Promise<void> {
+  type Released = 'people' | 'anybody' | 'state' | 'reload' | 'storage'
+  // Released programs have a table with one text for each cause.
+  typeOf((await openRoom(poker)).waiting!.for).is<Released>()
+  typeOf((await openRoom({ ...poker, keeper: isScreen })).waiting!.for).is<Released>()
+  const screen: Room<typeof poker.start, typeof poker.commands, { name: string }> = await openRoom({
+    ...poker,
+    keeper: true,
+  })
+  typeOf(screen.waiting!.for).is<Released>()
+  const kept = await openRoom({ ...poker, keeper: 'server' })
+  typeOf(kept.getSnapshot().waiting!.for).is<Released | 'server'>()
+  typeOf((await openRoom({ ...poker, keeper: isScreen || 'server' })).waiting!.for).is<Released | 'server'>()
+  // @ts-expect-error -- there is no such keeper
+  await openRoom({ ...poker, keeper: 'cloud' })
+}
