@@ -45,7 +45,7 @@ test('K44a: a reloaded page continues from its cached log, which Replace link, S
     const first = await untilCached(scenario, tab)
     await scenario.settled([tab], { voters: 1 })
 
-    const GRANT = /"size":\d+,"offset":(\d+)/
+    const GRANT = /"tabs":.*"offset":(\d+)/
     const grant = page
       .waitForEvent('websocket')
       .then((socket) => socket.waitForEvent('framereceived', ({ payload }) => GRANT.test(String(payload))))
