@@ -24,6 +24,26 @@ async function isAlertVisible(tab: Tab, text: string): Promise<boolean> {
   return box !== null && box.y >= 0 && box.y + box.height <= tab.page.viewportSize()!.height
 }
 
+/**
+ * Chromium closes the connections, answers, and only then deletes the buckets. A page that reconnects meanwhile creates
+ * its bucket again, so the page is paused until they are gone.
+ */
+async function clearSiteData({ context, page, link }: Tab): Promise<void> {
+  const { origin } = new URL(link)
+  const observer = await context.newPage()
+  await observer.goto(`${origin}/healthz`)
+  await page.bringToFront()
+  const session = await context.newCDPSession(page)
+  await session.send('Debugger.enable')
+  const paused = new Promise((resolve) => session.once('Debugger.paused', resolve))
+  await session.send('Debugger.pause')
+  await paused
+  await session.send('Storage.clearDataForOrigin', { origin, storageTypes: 'all' })
+  await expect.poll(() => observer.evaluate('navigator.storageBuckets.keys()')).toEqual([])
+  await observer.close()
+  await session.send('Debugger.disable')
+}
+
 test('with a full quota the page shows a warning, edits still reach the other browser, and all are stored once there is space', () =>
   environment.play(async (scenario) => {
     const [ana, ben] = (await scenario.cluster(['A', 'B'], 'Camping')) as [Tab, Tab]
@@ -98,11 +118,9 @@ test('after the site data is cleared, a phone offers to save a copy and to reloa
     scenario.allowErrors(/this tab stopped/)
     const [ana, ben, cleo] = (await scenario.cluster(['D', 'E', 'F'], 'Camping')) as [Tab, Tab, Tab]
     await ana.page.setViewportSize({ width: 360, height: 640 })
-    const session = await ana.context.newCDPSession(ana.page)
-    await session.send('Storage.clearDataForOrigin', { origin: new URL(ana.link).origin, storageTypes: 'all' })
-    // Chromium answers before it has deleted the buckets.
-    await expect.poll(() => ana.page.evaluate('navigator.storageBuckets.keys()')).toEqual([])
     await ana.page.getByLabel('Add an item', { exact: true }).focus()
+    await scenario.settled([ana, ben, cleo])
+    await clearSiteData(ana)
     await ben.add('Tent')
     expect(await scenario.agree([ben, cleo])).toEqual(['Tent'])
     const notice = ana.page.getByRole('alert').filter({ has: ana.page.getByRole('button') })
