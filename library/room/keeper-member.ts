@@ -35,7 +35,8 @@ export async function serveRoom(
   { tuning, onFailure = () => {}, onChange, ...network }: ServeOptions,
   { tabs, maxSize, serverTime = tabRules.wall }: GrantedLog,
 ): Promise<ServerMember<RoomKeeperClient>> {
-  const roomClock = new RoomClock(serverTime)
+  // A new keeper first follows a tab, whose clock may be wrong.
+  const roomClock = new RoomClock(serverTime, { followsLeader: false })
   const scheduler = new Scheduler(roomClock, people.forKeeper(tabs))
   const stateLimit = maxSize === undefined ? undefined : stateLimitFor(maxSize)
   const own: Partial<Rules> = { clock: roomClock, people: scheduler.people, stateLimit }

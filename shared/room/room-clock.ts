@@ -6,10 +6,12 @@ export class RoomClock {
   offset: Millis = 0
   onOffsetChanged: (() => void) | null = null
   readonly #wall: () => Millis
+  readonly #followsLeader: boolean
   #latest: Millis = -Infinity
 
-  constructor(wall: () => Millis) {
+  constructor(wall: () => Millis, { followsLeader = true } = {}) {
     this.#wall = wall
+    this.#followsLeader = followsLeader
   }
 
   /**
@@ -28,6 +30,7 @@ export class RoomClock {
    * left alone, so measurement errors do not add up over leader changes.
    */
   adjust(time: Millis, roundTrip: Millis): void {
+    if (!this.#followsLeader) return
     const ahead = this.now(-Infinity) - time
     // Both clocks are rounded to milliseconds.
     if (ahead >= -1 && ahead <= roundTrip + 1) return
