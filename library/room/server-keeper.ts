@@ -44,6 +44,8 @@ interface ServerKeeperOptions {
 const START_WITHIN: Millis = 15_000
 /** A connected keeper that has no leader after this time has lost its log. A restored one needs part of it (K20). */
 const LEAD_WITHIN: Millis = 5_000
+/** A timer that is later than this means that the page was suspended. A hidden page's timers are up to a second late. */
+const SUSPENDED_AFTER: Millis = 2_000
 /** The limit of a server is known only from its grant, so a room asks only if it fits the usual one. */
 const STATE_MAX = stateLimitFor(16 * 1024 * 1024)
 
@@ -149,21 +151,28 @@ export class ServerKeeper {
   }
 
   #watchStart(): void {
-    const { client, ports, changed } = this.#options
+    const { client, changed } = this.#options
     const isLeaderless = this.#peer !== undefined && !hasKnownLeader(client.host.main)
     const timeout = this.#waitWithoutTimeout !== 'starting' ? null : isLeaderless ? LEAD_WITHIN : START_WITHIN
     if (timeout === (this.#step?.timeout ?? null)) return
     const wasOverdue = this.#step?.isOverdue === true
     this.#step?.cancel()
+    this.#step = null
+    if (timeout !== null) this.#beginStep(timeout)
+    if (wasOverdue) changed()
+  }
+
+  #beginStep(timeout: Millis): void {
+    const { ports, changed } = this.#options
+    const dueAt = ports.clock.now() + timeout
     const expire = (): void => {
-      if (this.#step !== null) this.#step.isOverdue = true
+      // A page that was suspended knows only how things were before, so it must not ask for `goOn` yet.
+      if (ports.clock.now() - dueAt > SUSPENDED_AFTER) return this.#beginStep(timeout)
+      step.isOverdue = true
       changed()
     }
-    this.#step =
-      timeout === null
-        ? null
-        : { timeout, isOverdue: false, cancel: ports.clock.wake(ports.clock.now() + timeout, expire) }
-    if (wasOverdue) changed()
+    const step = { timeout, isOverdue: false, cancel: ports.clock.wake(dueAt, expire) }
+    this.#step = step
   }
 
   async #ask(): Promise<void> {
