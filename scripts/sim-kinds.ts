@@ -1,6 +1,7 @@
 /** The kinds of simulation, by the flag of `npm run sim` that selects each. */
 import { runCoreSeed } from '../tests/sim/core/run.ts'
 import { runEncryptedSeed } from '../tests/sim/encrypted/run.ts'
+import { runKeptRoomSeed, type KeptRoomResult } from '../tests/sim/kept-room/run.ts'
 import { runRoomRecoverySeed, type RoomRecoveryResult } from '../tests/sim/room/recovery-run.ts'
 import { runQuorumLossSeed } from '../tests/sim/recovery/run.ts'
 import type { QuorumLossResult } from '../tests/sim/recovery/run.ts'
@@ -21,8 +22,9 @@ export type SimulationKind =
   | 'restore-encrypted'
   | 'encrypted'
   | 'rooms'
+  | 'kept-rooms'
   | 'links'
-export type AnyResult = RunResult | QuorumLossResult | RoomRecoveryResult | ReplacementResult
+export type AnyResult = RunResult | QuorumLossResult | RoomRecoveryResult | KeptRoomResult | ReplacementResult
 
 export const runIn: Readonly<
   Record<SimulationKind, (options: { readonly seed: number; readonly trace?: Trace }) => Promise<AnyResult>>
@@ -37,4 +39,5 @@ export const runIn: Readonly<
   'restore-encrypted': (options) => runRecoverySeed({ ...options, fixed: { isEncrypted: true } }),
   encrypted: runEncryptedSeed,
   rooms: runRoomRecoverySeed,
+  'kept-rooms': runKeptRoomSeed,
 }

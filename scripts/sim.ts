@@ -14,6 +14,7 @@
 //   npm run sim -- --restore-encrypted   the same with an encrypted keeper, whose log is rolled back or forked
 //   npm run sim -- --encrypted ...       the encrypted keeper's real holder, log and lock, with faulty sockets and disks
 //   npm run sim -- --rooms ...           rooms with forced new clusters and restored or emptied storage
+//   npm run sim -- --kept-rooms ...      rooms that the server keeps: lone visits, wrong clocks, upgrades and lost logs
 //   npm run sim -- --links ...           replaced links, with absent devices, an excluded person and a server that restarts
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
@@ -43,6 +44,7 @@ const { values } = parseArgs({
     'restore-encrypted': { type: 'boolean', default: false },
     encrypted: { type: 'boolean', default: false },
     rooms: { type: 'boolean', default: false },
+    'kept-rooms': { type: 'boolean', default: false },
     links: { type: 'boolean', default: false },
     shrink: { type: 'boolean', default: false },
     record: { type: 'string' },
@@ -55,9 +57,20 @@ process.on('unhandledRejection', (error) => {
 })
 
 const kind: SimulationKind =
-  (['bare', 'mesh', 'parted', 'sections', 'restore', 'restore-encrypted', 'encrypted', 'rooms', 'links'] as const).find(
-    (flag) => values[flag],
-  ) ?? 'whole'
+  (
+    [
+      'bare',
+      'mesh',
+      'parted',
+      'sections',
+      'restore',
+      'restore-encrypted',
+      'encrypted',
+      'rooms',
+      'kept-rooms',
+      'links',
+    ] as const
+  ).find((flag) => values[flag]) ?? 'whole'
 if (kind !== 'whole' && (values.record !== undefined || values.shrink)) {
   console.error('--record and --shrink are for full-stack simulations only.')
   process.exit(2)

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { KEPT_ROOMS } from './kept-rooms.ts'
 import { isCaught, isCaughtInGate, pageOf, readKills } from './kills.ts'
 import { MUTANTS } from './list.ts'
 import { stalePatches } from './stale-patches.ts'
@@ -19,7 +20,8 @@ test('every mutant has a unique name', () => {
 })
 
 test("every mutant's patch still fits its source file", () => {
-  expect(MUTANTS.flatMap((mutant) => stalePatches(mutant).map((why) => `${mutant.name}: ${why}`))).toEqual([])
+  const all = [...MUTANTS, ...KEPT_ROOMS]
+  expect(all.flatMap((mutant) => stalePatches(mutant).map((why) => `${mutant.name}: ${why}`))).toEqual([])
 })
 
 test('exactly the surviving mutants have a stated reason', () => {

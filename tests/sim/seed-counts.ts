@@ -21,6 +21,7 @@ function countsFor(runs: number) {
     counted: share(100, 4),
     recovery: share(40, 3),
     encrypted: share(4, 15),
+    keptRooms: share(10, 30),
     sections: share(133, 3),
     replacement: share(33, 2),
   }

@@ -6,7 +6,6 @@ import { decodeLog } from '../../../shared/keeper/encrypted/records.ts'
 import { REPLICA } from '../../../shared/limits.ts'
 import type { ListClient } from '../../../shared/list-client/list-client.ts'
 import type { AppliedCommand, ListReplica } from '../../../shared/list-client/list-replica.ts'
-import { keyedMesh } from '../../../shared/mesh/secure-mesh.ts'
 import { generateTabId } from '../../../shared/mesh/tab-id.ts'
 import type { RaftNode } from '../../../shared/raft/node.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
@@ -19,10 +18,11 @@ import { CheckedBrowsers } from '../checkers/checked-browsers.ts'
 import { MeshNetwork } from '../mesh/network.ts'
 import { profileOf } from '../recovery/run.ts'
 import { AgreementChecker } from './agreement-checker.ts'
+import { connectPage } from './connected-tab.ts'
 import { SimLogCaches } from './log-caches.ts'
 import { KEYS, PRIVATE, SECRET, STORE_KEY, SUCCESSOR } from './secret.ts'
 import { SimServer, type AppendStage, type ServerDisk } from './server.ts'
-import { SimSocket, type Route } from './socket.ts'
+import type { Route } from './socket.ts'
 import { EncryptedTab } from './tab.ts'
 
 const BUDGET = 400_000
@@ -30,7 +30,7 @@ const BUDGET = 400_000
 export const FAST = 2_500
 
 /** A keeper's promise chains call no simulated port, so the default heuristic would stop too early. */
-const drain = (): Promise<void> => new Promise((resolve) => queueMicrotask(() => process.nextTick(resolve)))
+export const drain = (): Promise<void> => new Promise((resolve) => queueMicrotask(() => process.nextTick(resolve)))
 
 export class EncryptedDeployment extends CheckedBrowsers {
   readonly server: SimServer = new SimServer(this)
@@ -182,18 +182,7 @@ export class EncryptedDeployment extends CheckedBrowsers {
   }
 
   protected override openList(page: SimPage, open: (changed: () => void) => Promise<ListClient>): void {
-    let socket: SimSocket
-    const mesh = keyedMesh({
-      ...this.directLinks.attach(page),
-      tab: page.tab,
-      clock: page.clock,
-      keys: KEYS,
-      admits: () => false,
-      openSignaling: (events) => {
-        socket = new SimSocket(this, page, this.routeOf(page.machine), events)
-        return { signal: (to, bytes) => socket.signal(to, bytes), retryNow() {}, close: () => socket.close() }
-      },
-    })
+    const { mesh, socket } = connectPage(this, page)
     Object.assign(page.options, { transport: mesh })
     const randomId = (): string => Buffer.from(this.#randomBytes(16)).toString('hex')
     page.load(

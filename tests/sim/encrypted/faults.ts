@@ -1,6 +1,7 @@
 /** The faults of the encrypted keeper's simulation. `heal` ends those that last. */
 import { encodeLogRecord } from '../../../shared/keeper/encrypted/records.ts'
 import type { Prng } from '../../../shared/sim/prng.ts'
+import type { ConnectedTab } from './connected-tab.ts'
 import { FAST, type EncryptedDeployment } from './deployment.ts'
 import { SimServer, type ServerDisk } from './server.ts'
 import type { EncryptedTab } from './tab.ts'
@@ -8,8 +9,12 @@ import type { EncryptedTab } from './tab.ts'
 /** `tab` is the holder, if there is one. */
 export type Fault = (deployment: EncryptedDeployment, tab: EncryptedTab, prng: Prng) => void
 
+/** What the simulations of lists and of rooms have in common. */
+type FaultTarget = Pick<EncryptedDeployment, 'simulation' | 'server' | 'directLinks' | 'routeOf' | 'corrupt'>
+type HolderFault = (deployment: FaultTarget, tab: ConnectedTab, prng: Prng) => void
+
 /** After these, other devices must continue by themselves. */
-export const HOLDER_FAULTS: Readonly<Record<string, Fault>> = {
+export const HOLDER_FAULTS: Readonly<Record<string, HolderFault>> = {
   close: (_, tab) => tab.close(),
   crash: (_, tab) => tab.crash(),
   'power loss': (_, { page }) => page.crash(),
@@ -49,7 +54,7 @@ export const DECISIONS: Readonly<Record<string, Fault>> = {
   },
 }
 
-type LogFault = (deployment: EncryptedDeployment, prng: Prng) => void
+type LogFault = (deployment: FaultTarget, prng: Prng) => void
 
 export const LOG_FAULTS: Readonly<Record<string, LogFault>> = {
   'restored backup': withDisk(({ history }, prng) => prng.pick(history)),
@@ -97,7 +102,7 @@ export function heal(deployment: EncryptedDeployment): void {
   for (const tab of deployment.loaded) tab.thaw()
 }
 
-function restart({ server, simulation }: EncryptedDeployment, prng: Prng): void {
+export function restart({ server, simulation }: FaultTarget, prng: Prng): void {
   server.kill()
   simulation.after(prng.between(100, 1_500), () => server.start())
 }

@@ -3,7 +3,7 @@ import { storeKeyOf } from '../../../shared/keeper/encrypted/keys.ts'
 import { keysOf } from '../../../shared/wire/keys.ts'
 import { createSecret } from '../../../shared/wire/share-link.ts'
 
-const SECRET_BYTES = Uint8Array.from({ length: 16 }, (_, k) => 101 + 7 * k)
+export const SECRET_BYTES = Uint8Array.from({ length: 16 }, (_, k) => 101 + 7 * k)
 export const SECRET = createSecret(SECRET_BYTES)
 /** The secret of the link that replaces it. */
 export const SUCCESSOR = createSecret(SECRET_BYTES.toReversed())

@@ -49,6 +49,10 @@ export class SimServer {
   nextWrite: 'lost' | 'stored' | null = null
   /** Behaves like a server of 0.5.0, which knows no cache, no length of a part and no barrier. */
   isOld = false
+  /** The operator lets the server keep rooms. */
+  keepsRooms = false
+  /** The length in bytes beyond which appends are refused. */
+  maxSize = LOG_BYTES_MAX
   /** How many times the log was opened for a holder. */
   grants = 0
   readonly #owner: ServerOwner
@@ -76,7 +80,7 @@ export class SimServer {
     return {
       ...(!keeps && { keeps }),
       ...(disk.decision !== null && { decidedAt: disk.decision.at }),
-      store: { keeps, ...(keeper !== null && { keeper }) },
+      store: { keeps, ...(keeper !== null && { keeper }), ...(this.keepsRooms && { rooms: true }) },
     }
   }
 
@@ -98,13 +102,16 @@ export class SimServer {
     if (request === null || (this.isOld && request.type === 'barrier')) {
       throw new Error('a tab sent a malformed request')
     }
-    if (request.type === 'keep' || request.type === 'stop') {
-      const answer = this.#deciding.then(() => this.#decide(request))
-      this.#deciding = answer
-      return answer
-    }
+    if (request.type === 'keep' || request.type === 'stop') return this.decideInTurn(request)
     if (request.type !== 'acquire') return this.#lock.request(socket, request)
     return this.keeps ? this.#lock.acquire(socket, request) : { ok: false, refusal: 'not-here' }
+  }
+
+  /** Takes a tab's Keep or Stop, or the operator's Stop. */
+  decideInTurn(request: DecisionRequest): Promise<Answer<object>> {
+    const answer = this.#deciding.then(() => this.#decide(request))
+    this.#deciding = answer
+    return answer
   }
 
   disconnected(socket: ServerSocket): void {
@@ -195,10 +202,9 @@ export class SimServer {
       for (const { bytes, more, isCheckpoint } of parts) {
         incomplete.push(bytes)
         if (more) continue
-        this.#store({
-          ...this.disk,
-          records: [...(isCheckpoint ? [] : this.disk.records), joined(incomplete.splice(0))],
-        })
+        const records = [...(isCheckpoint ? [] : this.disk.records), joined(incomplete.splice(0))]
+        if (records.reduce((size, { length }) => size + length, 0) > this.maxSize) return 'too-large'
+        this.#store({ ...this.disk, records })
       }
       this.#owner.reached('durable')
       await this.#sleep(0)
@@ -207,7 +213,7 @@ export class SimServer {
     }
     const read = (offset: number, length: number): Promise<Uint8Array> =>
       this.#sleep(1).then(() => log.slice(offset, offset + length))
-    return { size: log.length, maxSize: LOG_BYTES_MAX, read, append, close() {} }
+    return { size: log.length, maxSize: this.maxSize, read, append, close() {} }
   }
 
   #checkFence(grant: number, what: string): void {

@@ -47,7 +47,8 @@ export class SimSocket {
   readonly #owner: SocketOwner
   readonly #page: SimPage
   readonly #route: Route
-  readonly #events: SignalingEvents
+  /** Set by `open`, before anything can arrive. */
+  #events!: SignalingEvents
   readonly #unanswered = new Set<(answer: unknown) => void>()
   /** Set while the page considers itself connected. */
   #connection: Connection | null = null
@@ -55,12 +56,15 @@ export class SimSocket {
   #granted: readonly Uint8Array[] = []
   #isClosed = false
 
-  constructor(owner: SocketOwner, page: SimPage, route: Route, events: SignalingEvents) {
+  constructor(owner: SocketOwner, page: SimPage, route: Route) {
     this.#owner = owner
     this.#page = page
     this.#route = route
+  }
+
+  open(events: SignalingEvents): void {
     this.#events = events
-    this.#connectAfter(route.roundTrip)
+    this.#connectAfter(this.#route.roundTrip)
   }
 
   signal(to: TabId, bytes: Uint8Array): void {
@@ -128,6 +132,7 @@ export class SimSocket {
   #connect(): void {
     const { simulation } = this.#owner
     const [route, events, { server }] = [this.#route, this.#events, this.#route]
+    if (!server.isRunning) events.count('signaling:connect')
     if (!server.isRunning || route.up === 0 || route.down === 0) return this.#connectAfter(RECONNECT_AFTER)
     const [up, down] = [new Pipe(simulation, route, 'up'), new Pipe(simulation, route, 'down')]
     const socket: ServerSocket = {

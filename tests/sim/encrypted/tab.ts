@@ -1,5 +1,5 @@
 /** What a page adds to its list client: a keyed mesh, the `LogHolder`, and the buttons Keep and Stop. */
-import type { Millis, NodeId } from '../../../shared/host/ports.ts'
+import type { NodeId } from '../../../shared/host/ports.ts'
 import { FINAL_STOP } from '../../../shared/keeper/decision.ts'
 import { withoutSecret } from '../../../shared/keeper/encrypted/decisions.ts'
 import { LogHolder } from '../../../shared/keeper/encrypted/holder.ts'
@@ -12,6 +12,7 @@ import { membersOf } from '../../../shared/raft/quorum.ts'
 import { readRefusal, type KeepFailure, type KeepRequest, type KeepStatus } from '../../../shared/signaling.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 import type { Simulation } from '../../../shared/sim/simulation.ts'
+import { ConnectedTab } from './connected-tab.ts'
 import type { SimLogCaches } from './log-caches.ts'
 import { PRIVATE, SECRET } from './secret.ts'
 import type { SimSocket } from './socket.ts'
@@ -27,10 +28,8 @@ interface TabOwner {
   hasGuestStopped: boolean
 }
 
-export class EncryptedTab {
-  readonly page: SimPage
+export class EncryptedTab extends ConnectedTab {
   readonly client: ListClient
-  readonly socket: SimSocket
   readonly holder: LogHolder
   readonly #requests: KeepRequests
   readonly #owner: TabOwner
@@ -47,10 +46,9 @@ export class EncryptedTab {
     randomId: () => string,
     owner: TabOwner,
   ) {
+    super(owner.simulation, page, socket)
     this.#owner = owner
-    this.page = page
     this.client = client
-    this.socket = socket
     const { clock, storage, tab, seat } = page
     const stop = {
       get value(): RememberedStop | null {
@@ -142,33 +140,12 @@ export class EncryptedTab {
     await this.#requests.stop(this.keeperNodes, { isConfirmed: true })
   }
 
-  /** As a phone is locked: the page becomes hidden, and is suspended after this long, without `pagehide`. */
-  sleep(after: Millis): void {
-    this.#setHidden(true)
-    this.#owner.simulation.after(
-      after,
-      () => this.page.isAlive && this.page.seat.isHidden === true && this.page.freeze(),
-    )
-  }
-
-  /** As on `pagehide`. */
-  close(): void {
-    if (this.page.isFrozen) return this.crash()
+  protected override handlePageHide(): void {
     this.holder.close()
-    this.page.leave()
   }
 
-  crash(): void {
-    this.page.crash()
-    this.socket.reset()
-  }
-
-  thaw(): void {
-    if (this.page.isFrozen) {
-      this.page.thaw()
-      this.page.deliver(() => this.client.suspended())
-    }
-    if (this.page.seat.isHidden === true) this.#setHidden(false)
+  protected override handleVisibilityChange(): void {
+    this.holder.update()
   }
 
   #traceKeeper(): void {
@@ -179,16 +156,6 @@ export class EncryptedTab {
     const line = `runs keeper ${id} in ${cluster}: ${role} t${term} log ${lastIndex} commit ${commitIndex} {${voters.join()}}, ${peers.length} peers`
     if (line !== this.#keeperLine) this.#owner.simulation.trace(this.page.name, line)
     this.#keeperLine = line
-  }
-
-  #setHidden(isHidden: boolean): void {
-    this.page.seat.isHidden = isHidden
-    this.#owner.simulation.trace(this.page.name, isHidden ? 'is hidden' : 'is visible')
-    this.page.deliver(() => {
-      this.client.host.announce()
-      if (!isHidden) this.client.host.idle.recordActivity()
-      this.holder.update()
-    })
   }
 
   get keeperNodes(): readonly NodeId[] {

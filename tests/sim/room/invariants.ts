@@ -75,14 +75,22 @@ function differ(a: ActiveMember, b: ActiveMember): boolean {
  */
 export class CommandChecker {
   readonly #simulation: Simulation
-  readonly #machines: readonly SimMachine[]
+  readonly #machines: Iterable<SimMachine>
   readonly #empty: () => RoomReplica
+  readonly #soleVoter: SimMachine | undefined
   readonly #agreed = new Set<string>()
   readonly #excused = new Set<string>()
   /** What each open page has in memory. For a guest that is everything it has ever shown, because it stores nothing. */
   readonly #inMemory = new Map<SimPage, { readonly state: Readonly<Counter>; readonly ids: Set<string> }>()
 
-  constructor(simulation: Simulation, machines: readonly SimMachine[], empty: () => RoomReplica) {
+  /** `soleVoter`: one of the machines, whose entries are committed as soon as it has stored them. */
+  constructor(
+    simulation: Simulation,
+    machines: Iterable<SimMachine>,
+    empty: () => RoomReplica,
+    soleVoter?: SimMachine,
+  ) {
+    this.#soleVoter = soleVoter
     this.#simulation = simulation
     this.#machines = machines
     this.#empty = empty
@@ -118,7 +126,7 @@ export class CommandChecker {
   duringStorageFault(machine: SimMachine, fault: () => void): void {
     const before = this.#storedIn(machine, storedLog)
     fault()
-    for (const id of this.#storedIn(machine, agreedLog)) this.#excused.delete(id)
+    for (const id of this.#agreedIn(machine)) this.#excused.delete(id)
     this.#excuseIfLastCopy(before)
   }
 
@@ -136,11 +144,15 @@ export class CommandChecker {
     let missing = [...ids].filter((id) => !open.some((page) => page.ids.has(id)))
     for (const machine of this.#machines) {
       if (missing.length === 0) return
-      const stored = this.#storedIn(machine, agreedLog)
+      const stored = this.#agreedIn(machine)
       missing = missing.filter((id) => !stored.has(id))
     }
     if (missing.length > 0) this.#simulation.trace('checker', `no copy is left of ${missing.join()}`)
     for (const id of missing) this.#excused.add(id)
+  }
+
+  #agreedIn(machine: SimMachine): ReadonlySet<string> {
+    return this.#storedIn(machine, machine === this.#soleVoter ? storedLog : agreedLog)
   }
 
   #storedIn({ isGuest, storage }: SimMachine, logOf: (journal: Replayed) => StoredLog): ReadonlySet<string> {

@@ -1,0 +1,47 @@
+/** Mutants of rooms that the server keeps, each with the invariant of their simulation that it violates. */
+import { inFile, mutant, type Mutant } from './mutant.ts'
+
+const keeperMember = inFile('keeperMember')
+
+export const KEPT_ROOMS: readonly (Mutant & { readonly invariant: RegExp })[] = [
+  {
+    ...mutant(
+      "O26d: the keeper uses its holder's clock",
+      'ours',
+      keeperMember('new RoomClock(serverTime,', 'new RoomClock(tabRules.wall,'),
+    ),
+    invariant: /time is the server's|fire early/,
+  },
+  {
+    ...mutant(
+      "O26d: a new keeper adopts the clock of the room's creator",
+      'ours',
+      keeperMember('followsLeader: false', 'followsLeader: true'),
+    ),
+    invariant: /time is the server's|fire early/,
+  },
+  {
+    ...mutant(
+      'O26c: a keeper waits out the grace period for the previous visitor',
+      'ours',
+      inFile('peopleTracker')('tracker.#unmet = tabs', ''),
+    ),
+    invariant: /without the grace period/,
+  },
+  {
+    ...mutant(
+      'O26e: the keeper lets the state grow until the log is full',
+      'ours',
+      keeperMember(', stateLimit }', ' }'),
+    ),
+    invariant: /size limit/,
+  },
+  {
+    ...mutant(
+      'O26f: a keeper whose log is lost forces a new cluster without goOn',
+      'ours',
+      inFile('serverKeeper')('takesFreeLog: true,', 'takesFreeLog: true, hasConsent: true,'),
+    ),
+    invariant: /only goOn/,
+  },
+]

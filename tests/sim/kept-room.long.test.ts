@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest'
+import { buildWithMutant } from '../mutants/inject.ts'
+import { HOLDER_FAULTS } from './encrypted/faults.ts'
+import type * as Run from './kept-room/run.ts'
+import { COUNTS } from './seed-counts.ts'
+
+const { runKeptRoomSeed } = await buildWithMutant<typeof Run>('tests/sim/kept-room/run.ts')
+
+/** Each must occur in some run, or the invariants would hold for lack of a chance to fail. */
+const CASES = [
+  ...['with the option', 'without the option', 'while the server is down'].map((how) => `created ${how}`),
+  ...['server', true, false].map((keeper) => `lone visit with keeper: ${keeper}`),
+  'lone visit with a clock that is ahead',
+  'lone visit with a clock that is behind',
+  'lone visit in a hidden tab',
+  'lone visit without storage',
+  'left before openRoom resolved',
+  'left right after openRoom resolved',
+  'timer',
+  'timer across visits',
+  'refused claim',
+  'changed answer',
+  'upgrade alone',
+  'upgrade beside an older holder',
+  'size limit',
+  ...Object.keys(HOLDER_FAULTS).map((fault) => `holder: ${fault}`),
+  'outage',
+  'restored backup',
+  'damaged log',
+  'lost log',
+  'expiry',
+  'delete',
+  ...['server', 'people', 'reload'].map((what) => `waiting for ${what}`),
+  'goOn',
+]
+
+test('O26: a kept room neither diverges nor loses a command when visitors, clocks, holders and the log fail', async () => {
+  const violations: string[] = []
+  const covered = new Set<string>()
+  for (let seed = 1; seed <= COUNTS.keptRooms; seed++) {
+    const { violation, coverage } = await runKeptRoomSeed({ seed })
+    if (violation !== null) {
+      violations.push(`npm run sim -- --kept-rooms --seed ${seed}: ${violation.invariant}: ${violation.detail}`)
+    }
+    for (const what of Object.keys(coverage)) covered.add(what)
+  }
+  expect(violations).toEqual([])
+  expect(CASES.filter((what) => !covered.has(what))).toEqual([])
+})
+
+test('a seed of the simulation of kept rooms has the same trace each time', async () => {
+  const traces: string[][] = [[], []]
+  for (const lines of traces) await runKeptRoomSeed({ seed: 2, trace: (line) => lines.push(line) })
+  expect(traces[1]).toEqual(traces[0])
+})
+
+test('O26f: a room asks for goOn if its log goes back to before the keeper had the only vote', async () => {
+  const { violation, coverage } = await runKeptRoomSeed({ seed: 173 })
+  expect(violation).toBeNull()
+  expect(Object.keys(coverage)).toEqual(expect.arrayContaining(['damaged log', 'goOn']))
+})

@@ -1,0 +1,201 @@
+/** The safety invariants of a kept room. Only tabs are observed, because a keeper's memory may be ahead of its log. */
+import { hasKnownLeader } from '../../../shared/host/hosted-nodes.ts'
+import type { Millis } from '../../../shared/host/ports.ts'
+import { REPLICA } from '../../../shared/limits.ts'
+import type { RoomAnswer } from '../../../shared/room/payload.ts'
+import { replicationOf, RoomReplica } from '../../../shared/room/room-replica.ts'
+import { WALL_ORIGIN } from '../../../shared/sim/clock.ts'
+import { SimMachine } from '../../../shared/sim/machine.ts'
+import { hashOf } from '../../../shared/sim/prng.ts'
+import { Storage } from '../../../shared/sim/storage.ts'
+import { journalsOn } from '../encrypted/deployment.ts'
+import { KEYS } from '../encrypted/secret.ts'
+import { ANSWERS_HOLD, AnswerChecker, CommandChecker, DivergenceChecker } from '../room/invariants.ts'
+import type { KeptRoomDeployment } from './deployment.ts'
+import { TAKEN, type Game } from './game.ts'
+import type { RoomTab } from './tab.ts'
+
+const NOT_EARLY = "a kept room's timer does not fire early"
+const SERVER_TIME = "a kept room's time is the server's, unless a tab has led with a later one"
+export const NO_GO_ON = 'nobody needs goOn while the server has the log'
+const NO_NEW_CLUSTER = 'only goOn or a restored log starts a new cluster'
+const KEPT_IS_SEEN = 'a lone visitor sees every command that was agreed while the room was kept'
+
+/** The keeper learns the server's time with an error of up to the duration of its grant. */
+const CLOCK_TOLERANCE: Millis = 2_000
+export const NEWEST_VERSION = 2
+
+type Outcome = PromiseSettledResult<unknown>
+
+export class KeptRoomChecker {
+  readonly commands: CommandChecker
+  readonly answers: AnswerChecker
+  readonly clusters = new Set<string>()
+  /** The additions that were agreed while `room.kept` was true, since the last fault of the log. */
+  readonly kept = new Set<string>()
+  /** Set once something has happened that may start a new cluster. */
+  mayFork = false
+  /** Set once a tab may have run a command by its own clock. The room's time never goes back from there (O3). */
+  mayBeAhead = false
+  readonly #deployment: KeptRoomDeployment
+  readonly #divergence: DivergenceChecker
+  /** Presents the journals in the server's log to `commands`. */
+  readonly #server: SimMachine
+  readonly #states = new Map<string, number>()
+  readonly #positions = new WeakMap<RoomTab, string>()
+  /** The alarms that were set while `room.kept` was true, since the last fault of the log. */
+  readonly #keptAlarms = new Set<string>()
+  readonly #claims = new Map<string, { readonly tab: RoomTab; readonly square: string; hasWon: boolean }>()
+
+  constructor(deployment: KeptRoomDeployment) {
+    const { simulation, machines } = deployment
+    this.#deployment = deployment
+    this.#server = new SimMachine(simulation, -1, { rate: 1, rounding: 0, wallOffset: 0 })
+    Object.defineProperty(this.#server, 'storage', { get: () => this.#serverStorage() })
+    const rules = { version: NEWEST_VERSION, commands: {}, wall: () => 0 }
+    const empty = (): RoomReplica => new RoomReplica(replicationOf(NEWEST_VERSION, REPLICA, 2), rules)
+    const copies = { [Symbol.iterator]: () => [this.#server, ...machines].values() }
+    this.commands = new CommandChecker(simulation, copies, empty, this.#server)
+    this.answers = new AnswerChecker(simulation)
+    this.#divergence = new DivergenceChecker(simulation)
+  }
+
+  duringLogFault(fault: () => void): void {
+    this.mayBeAhead = true
+    this.kept.clear()
+    this.#keptAlarms.clear()
+    this.commands.duringStorageFault(this.#server, fault)
+  }
+
+  handleChange(tab: RoomTab): void {
+    const { simulation, restored } = this.#deployment
+    const { page, client } = tab
+    const cluster = client?.host.cluster ?? null
+    if (client === null || cluster === null || client.isSwitching || client.replica.lastApplied === 0) return
+    const position = `${client.replica.lastApplied} of ${cluster}`
+    if (this.#positions.get(tab) === position) return
+    this.#positions.set(tab, position)
+    this.clusters.add(cluster)
+    if (this.clusters.size > 1 && !this.mayFork) simulation.fail(NO_NEW_CLUSTER, `${page.name} is in ${cluster}`)
+    const state = client.replica.agreed as Game
+    this.commands.handleState(page, state)
+    this.#checkState(page.name, state)
+    if (restored > 0 || client.replica.isOutdated) return
+    const hash = hashOf(JSON.stringify(state))
+    if ((this.#states.get(position) ?? hash) !== hash) {
+      simulation.fail('same index, same state', `${page.name} differs at ${position}`)
+    }
+    this.#states.set(position, hash)
+  }
+
+  /** Call periodically while several tabs are open. */
+  compareTabs(): void {
+    const members = this.#deployment.tabs.flatMap(({ page, client }) => {
+      if (client === null || client.isSwitching || client.replica.isOutdated || page.isFrozen) return []
+      const { cluster, main, routes } = client.host
+      const peers = routes.peers.map(({ tab }) => tab)
+      return [{ page, cluster, replica: client.replica, peers, hasLeader: hasKnownLeader(main) }]
+    })
+    this.#divergence.check(members, this.#deployment.restored > 0)
+  }
+
+  handleView({ page, room, visit }: RoomTab): void {
+    const deployment = this.#deployment
+    const { waiting, online } = room!
+    if (waiting !== null) deployment.cover(`waiting for ${waiting.for}`)
+    // Without the option and without a connection, a page cannot know that the room is kept.
+    const knowsKeeper = deployment.server.keeps && (online || visit.keeper === 'server')
+    if (waiting?.for === 'people' && knowsKeeper && !deployment.mayNeedGoOn) {
+      deployment.simulation.fail(NO_GO_ON, `${page.name} waits for people`)
+    }
+  }
+
+  handleCall({ room }: RoomTab, name: string, argument: unknown): void {
+    const [id] = [argument].flat() as [string]
+    // A page that was suspended may not know yet that the log is gone.
+    if (name === 'arm' && room!.kept && !this.#deployment.mayNeedGoOn) this.#keptAlarms.add(id)
+  }
+
+  handleAnswer(tab: RoomTab, name: string, argument: unknown, outcome: Outcome): void {
+    const { simulation } = this.#deployment
+    const [id, square] = [argument].flat() as [string, string]
+    const isKept = tab.room!.kept && this.#deployment.server.keeps
+    const refusal = outcome.status === 'rejected' ? String(outcome.reason) : null
+    if (refusal !== null && name !== 'grow' && !(name === 'claim' && refusal.includes(TAKEN))) {
+      return simulation.fail('only the app and the size limit refuse commands', `${name} ${id}: ${refusal}`)
+    }
+    if (name === 'add') this.answers.handleAnswer(tab.page, id, answerOf(outcome))
+    if (name === 'add' && isKept) this.kept.add(id)
+    if (name !== 'claim') return
+    this.#claims.set(id, { tab, square, hasWon: refusal === null })
+    if (refusal !== null) this.#deployment.cover('refused claim')
+  }
+
+  handleChangedAnswer(
+    { page }: RoomTab,
+    change: {
+      readonly command: unknown
+      readonly argument: unknown
+      readonly before: Outcome
+      readonly after: Outcome
+    },
+  ): void {
+    const { command, argument, before, after } = change
+    const [id] = [argument].flat() as [string]
+    this.#deployment.cover('changed answer')
+    if (command === 'add') this.answers.handleChange(page, id, answerOf(before), answerOf(after))
+    if (command === 'claim') this.#claims.get(id)!.hasWon = after.status === 'fulfilled'
+  }
+
+  unseenBy({ room }: RoomTab): readonly string[] {
+    return [...this.kept].filter((id) => room!.state.runs[id] === undefined)
+  }
+
+  /** Call when a lone visitor's `openRoom` has resolved. */
+  checkSeen(tab: RoomTab): void {
+    const missing = this.unseenBy(tab)
+    if (missing.length > 0) this.#deployment.simulation.fail(KEPT_IS_SEEN, `${tab.page.name} lacks ${missing.join()}`)
+  }
+
+  checkFinal(state: Game): void {
+    const { simulation } = this.#deployment
+    this.commands.checkFinal(state)
+    this.answers.checkFinal(state)
+    for (const [id, { tab, square, hasWon }] of this.#claims) {
+      // Only an open page can be told of a change, but without a fork there is none.
+      if ((tab.page.isAlive || !this.mayFork) && hasWon !== (state.squares[square] === id)) {
+        simulation.fail(ANSWERS_HOLD, `${id} ${hasWon ? 'won' : 'lost'}, and ${square} has ${state.squares[square]}`)
+      }
+    }
+  }
+
+  #checkState(who: string, { alarms, upgrades }: Game): void {
+    const { simulation } = this.#deployment
+    if (upgrades > 1) simulation.fail('upgrade runs once', `${who} shows ${upgrades} upgrades`)
+    for (const [id, { due, delay, armedAt, rungAt }] of Object.entries(alarms)) {
+      if (rungAt.length > 1) simulation.fail('a timer fires once', `${who} shows ${id} at ${rungAt.join()}`)
+      if (!this.#keptAlarms.has(id)) continue
+      const ahead = due - delay - (WALL_ORIGIN + armedAt)
+      if (ahead < -CLOCK_TOLERANCE || (ahead > CLOCK_TOLERANCE && !this.mayBeAhead)) {
+        simulation.fail(SERVER_TIME, `${id} got a time that is ${Math.round(ahead)} ms ahead`)
+      }
+      if (rungAt.length === 0) continue
+      this.#keptAlarms.delete(id)
+      this.#deployment.cover(delay > 60_000 ? 'timer across visits' : 'timer')
+      const early = armedAt + delay - rungAt[0]!
+      if (early > CLOCK_TOLERANCE) simulation.fail(NOT_EARLY, `${who} shows ${id} ${Math.round(early)} ms early`)
+    }
+  }
+
+  #serverStorage(): Storage {
+    const storage = new Storage()
+    for (const [node, records] of journalsOn(this.#deployment.server.disk)) {
+      storage.journals.set(node, records)
+      storage.nodes.set(node, { node, room: KEYS.room, lastTerm: 0, lastIndex: 0, incarnation: 0, retired: false })
+    }
+    return storage
+  }
+}
+
+const answerOf = (outcome: Outcome): RoomAnswer =>
+  outcome.status === 'fulfilled' ? [0, outcome.value] : [1, String(outcome.reason)]

@@ -1,0 +1,143 @@
+/** What players do in a kept room, and what they may expect of it. */
+import type { Millis } from '../../../shared/host/ports.ts'
+import { GRACE } from '../../../shared/room/people-tracker.ts'
+import type { SimMachine } from '../../../shared/sim/machine.ts'
+import type { Prng } from '../../../shared/sim/prng.ts'
+import { drain } from '../encrypted/deployment.ts'
+import { PRIVATE } from '../encrypted/secret.ts'
+import { Violated } from '../encrypted/users.ts'
+import { NO_GO_ON } from './checker.ts'
+import { HOUR, type KeptRoomDeployment } from './deployment.ts'
+import type { RoomTab, Visit } from './tab.ts'
+
+const NO_GRACE = 'a lone visit opens without the grace period, and with only its visitor present'
+
+/** Longer than the longest probe timeout (K41). */
+const AGREED_WITHIN: Millis = 30_000
+/** The sum of the timeouts of `openRoom`. */
+const OPEN_WITHIN: Millis = 61_000
+/** How long a player looks at `waiting.for === 'people'` before calling `goOn`. */
+const GO_ON_AFTER: Millis = 8_000
+const POLL_EVERY: Millis = 250
+
+export class Players {
+  readonly deployment: KeptRoomDeployment
+  readonly prng: Prng
+  /** The newest released version of the app. */
+  version = 1
+  #commands = 0
+  #square = 0
+
+  constructor(deployment: KeptRoomDeployment) {
+    this.deployment = deployment
+    this.prng = deployment.simulation.prng('players')
+  }
+
+  /** Resolves with `openRoom`. */
+  async open(machine: SimMachine, visit: Partial<Visit> = {}): Promise<RoomTab> {
+    const tab = this.load(machine, visit)
+    await this.expect('openRoom resolves', () => tab.room !== null, OPEN_WITHIN)
+    return tab
+  }
+
+  /** Most pages have the option, some do not, and some are screens. */
+  load(machine: SimMachine, visit: Partial<Visit> = {}): RoomTab {
+    const keeper = this.prng.pick(['server', 'server', 'server', 'server', false, !machine.isGuest] as const)
+    return this.deployment.visit(machine, { version: this.version, keeper, ...visit })
+  }
+
+  /** Opens the room while nobody else is connected. */
+  async openAlone(machine: SimMachine, visit: Partial<Visit> = {}): Promise<RoomTab> {
+    const { deployment } = this
+    const { simulation, server, checker } = deployment
+    const [start, isAlone] = [simulation.now, server.sockets.size === 0]
+    const tab = await this.open(machine, visit)
+    const { state, me, kept } = tab.room!
+    if (deployment.mayNeedGoOn) return tab
+    // After a rollback, a returning browser may have to merge its log first.
+    if (deployment.restored > 0) await this.wait(AGREED_WITHIN, () => tab.room!.waiting === null)
+    // Its copy may even be of another cluster than the server's, and `openRoom` does not wait for a merge (O25).
+    if (checker.clusters.size > 1) await this.wait(AGREED_WITHIN, () => checker.unseenBy(tab).length === 0)
+    checker.checkSeen(tab)
+    if (!isAlone || deployment.restored > 0) return tab
+    deployment.cover(`lone visit with keeper: ${tab.visit.keeper}`)
+    if (tab.visit.isHidden === true) deployment.cover('lone visit in a hidden tab')
+    if (machine.isGuest) deployment.cover('lone visit without storage')
+    const { wallOffset } = machine.clock
+    if (wallOffset !== 0) deployment.cover(`lone visit with a clock that is ${wallOffset > 0 ? 'ahead' : 'behind'}`)
+    await this.expect('a lone visit opens a kept room', () => kept, 0)
+    await this.expect(NO_GRACE, () => simulation.now - start < GRACE && state.present.join() === me.id, 0)
+    return tab
+  }
+
+  add(tab: RoomTab): void {
+    tab.do('add', this.#id())
+  }
+
+  /** Adds, claims the contested square, or sets an alarm of seconds or hours. */
+  act(tab: RoomTab): void {
+    const { prng } = this
+    if (tab.room === null || tab.room.waiting?.for === 'anybody') return
+    if (prng.chance(0.3)) this.#square++
+    const kind = prng.pick(['add', 'add', 'claim', 'claim', 'arm'])
+    if (kind === 'add') this.add(tab)
+    else if (kind === 'claim') tab.do('claim', [this.#id(), `square${this.#square}`])
+    else tab.do('arm', [this.#id(), prng.pick([500, 4_000, HOUR, HOUR, 20 * HOUR])])
+  }
+
+  /** Each tab adds. Resolves as soon as the last command is agreed. */
+  async agree(tabs: readonly RoomTab[]): Promise<void> {
+    for (const tab of tabs) this.add(tab)
+    await this.settle(NO_GO_ON, () => tabs.every(({ pending }) => pending === 0))
+  }
+
+  /** Like `expect`, but after a loss of the log, a player whose room waits for people calls `goOn`. */
+  async settle(invariant: string, isDone: () => boolean, within = AGREED_WITHIN): Promise<void> {
+    const { deployment } = this
+    for (let calls = 0; deployment.mayNeedGoOn && calls < 4; calls++) {
+      if (await this.wait(GO_ON_AFTER, isDone)) return
+      const tab = deployment.tabs.find(({ room, page }) => !page.isFrozen && room?.waiting?.for === 'people')
+      if (tab !== undefined) this.goOn(tab)
+    }
+    await this.expect(invariant, isDone, within)
+  }
+
+  goOn({ page, room }: RoomTab): void {
+    const { deployment } = this
+    deployment.simulation.trace(page.name, 'calls goOn')
+    deployment.checker.mayFork = true
+    deployment.cover('goOn')
+    page.deliver(() => void room!.goOn())
+  }
+
+  /** Resolves to `isDone()`. */
+  async wait(duration: Millis, isDone: () => boolean = () => false): Promise<boolean> {
+    const { simulation, checker } = this.deployment
+    const end = simulation.now + duration
+    await drain()
+    do {
+      const isShared = this.deployment.tabs.filter(({ page }) => !page.isFrozen).length > 1
+      await simulation.run(isShared ? Math.min(end, simulation.now + POLL_EVERY) : end, isDone)
+      checker.compareTabs()
+    } while (simulation.violation === null && simulation.now < end && !isDone())
+    const { violation } = simulation
+    if (violation !== null) throw new Violated(`${violation.invariant}: ${violation.detail}`)
+    return isDone()
+  }
+
+  async expect(invariant: string, isDone: () => boolean, within = AGREED_WITHIN): Promise<void> {
+    if (await this.wait(within, isDone)) return
+    const { simulation, server, tabs, holder } = this.deployment
+    const lines = tabs.map(({ page, room, client, pending }) => {
+      const { role, term, commitIndex, voters } = client?.status ?? {}
+      const shown = { kept: room?.kept, waiting: room?.waiting, present: room?.state.present, pending }
+      return `${page.name} ${JSON.stringify({ ...shown, cluster: client?.host.cluster, role, term, commitIndex, voters })}`
+    })
+    simulation.fail(invariant, [...lines, `${JSON.stringify(server.status)}, held by ${holder?.page.name}`].join('\n'))
+    await this.wait(0)
+  }
+
+  #id(): string {
+    return `${PRIVATE}${++this.#commands}`
+  }
+}

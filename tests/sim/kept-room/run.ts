@@ -1,0 +1,73 @@
+/**
+ * One run of a room that the server keeps: its creation, then rounds of lone or joint visits with faults between and
+ * during them. In the end every device opens the room.
+ */
+import type { Trace, Violation } from '../../../shared/sim/simulation.ts'
+import { Violated } from '../encrypted/users.ts'
+import { KeptRoomDeployment } from './deployment.ts'
+import { Players } from './players.ts'
+import { Rounds } from './rounds.ts'
+
+export interface KeptRoomResult {
+  readonly seed: number
+  readonly violation: Violation | null
+  readonly steps: number
+  readonly clusters: number
+  readonly restored: number
+  readonly owed: number
+  readonly coverage: Readonly<Record<string, number>>
+}
+
+type Round = (rounds: Rounds) => Promise<void>
+
+const alone: Round = (rounds) => rounds.alone()
+const glance: Round = (rounds) => rounds.glance()
+const together: Round = (rounds) => rounds.together()
+const outage: Round = (rounds) => rounds.outage()
+const upgrade: Round = (rounds) => rounds.upgrade()
+const fill: Round = (rounds) => rounds.fill()
+const restore: Round = (rounds) => rounds.restore()
+const damageLog: Round = (rounds) => rounds.damageLog()
+const loseLog: Round = (rounds) => rounds.loseLog()
+
+const ROUNDS = 6
+/** A seed selects one row, and each round draws from it. */
+const MIXES: readonly (readonly Round[])[] = [
+  [alone, alone, glance, outage, upgrade],
+  [alone, together, together, upgrade],
+  [alone, glance, together, restore, restore],
+  [alone, together, loseLog, loseLog],
+  [alone, together, outage, fill],
+  [alone, glance, together, outage, upgrade, restore, loseLog, damageLog],
+]
+
+export async function runKeptRoomSeed({
+  seed,
+  trace,
+}: {
+  readonly seed: number
+  readonly trace?: Trace
+}): Promise<KeptRoomResult> {
+  const deployment = new KeptRoomDeployment(seed, trace)
+  const { simulation, server, checker, coverage } = deployment
+  const players = new Players(deployment)
+  const rounds = new Rounds(players)
+  const { prng } = players
+  deployment.roundTrip = prng.pick([10, 40, 100, 200])
+  server.writeTime = prng.pick([1, 5, 30])
+  const { warn, error } = console
+  const log = (message: unknown): void => simulation.trace('console', String(message))
+  Object.assign(console, { warn: log, error: log })
+  try {
+    await rounds.create()
+    for (let k = 0; k < ROUNDS; k++) await prng.pick(MIXES[seed % MIXES.length]!)(rounds)
+    await rounds.finish()
+  } catch (thrown) {
+    if (!(thrown instanceof Violated)) throw thrown
+  } finally {
+    Object.assign(console, { warn, error })
+  }
+  const { violation, steps } = simulation
+  const counts = { clusters: checker.clusters.size, restored: deployment.restored, owed: checker.commands.owed.length }
+  return { seed, violation, steps, ...counts, coverage }
+}
