@@ -23,6 +23,7 @@ const OFFLINE = 'The server does not answer, so nobody can join. This page keeps
 const REASONS = {
   anybody: 'Nobody who has this room is here. If nobody comes, ask whoever sent the link to open it.',
   state: 'Loading the room from the others.',
+  server: 'Waiting for the server, which keeps this room. What you do now counts once it answers.',
   reload: 'Reload this page to continue.',
   storage: 'This browser cannot store the room. Free some space, then reload.',
 }
@@ -92,7 +93,7 @@ export function showRoom(room) {
 
 function noticeFor(waiting, online) {
   if (waiting === null) return online ? '' : OFFLINE
-  if (online) return reasonFor(waiting)
+  if (online || waiting.for === 'server') return reasonFor(waiting)
   // Without the server, the page cannot know whether anybody is here.
   return waiting.for === 'anybody' ? OFFLINE : `${OFFLINE} ${reasonFor(waiting)}`
 }

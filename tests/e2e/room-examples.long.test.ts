@@ -4,12 +4,12 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
-import { afterAll, afterEach, expect, test } from 'vitest'
+import { afterAll, afterEach, expect, onTestFinished, test } from 'vitest'
 import { qrCode } from '../../client/ui/list/qr-code.ts'
 import { startServer } from '../../server/server.ts'
 import { blockSignaling } from '../support/block-signaling.ts'
 import { TestEnvironment } from '../support/environment.ts'
-import { builtPage, type Site } from '../support/site.ts'
+import { builtPage, serveKeeper, type Site } from '../support/site.ts'
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 const environment = new TestEnvironment(serve)
@@ -206,10 +206,37 @@ test("four in a row example: a move counts although the other player's tab close
   }
   await reads(back, 'You have won.')
   await reads(ben, 'Four in a row for red.')
-  expect(await listed(ben, 'Players')).toEqual(['Ada', 'You'])
+  await expect.poll(() => listed(ben, 'Players')).toEqual(['Ada', 'You'])
   await expect.poll(() => button(ben, 'Column 1: red, red, red, red').locator('.winning').count()).toBe(4)
   await expect.poll(() => ben.locator('.winning').count()).toBe(4)
+  await ben.getByText('The server is not keeping this game').waitFor()
   await expectAccessible(ben)
+  await back.close()
+  await expect.poll(() => listed(ben, 'Players')).toEqual(['Ada (away)', 'You'])
+})
+
+test('four in a row example: players who are never there together keep their colours, and a move waits for the server', async () => {
+  const server = await serveKeeper()
+  onTestFinished(() => server.close())
+  const ada = await open('Ada', `${server.url}examples/four.html`)
+  await ada.getByText('The server keeps this game').waitFor()
+  await button(ada, 'Column 1').click()
+  await reads(ada, 'Waiting for yellow to move.')
+  await ada.close()
+  const ben = await failingPage('Ben')
+  await ben.goto(ada.url())
+  await reads(ben, 'Drop a piece to play yellow.')
+  await expect.poll(() => listed(ben, 'Players')).toEqual([expect.stringContaining('(away)'), 'Free'])
+  await server.kill()
+  await button(ben, 'Column 2').click()
+  await ben.getByRole('alert').getByText('Waiting for the server').waitFor()
+  expect(await goOnButton(ben).count()).toBe(0)
+  await server.restart()
+  await reads(ben, 'Waiting for red to move.')
+  await ben.close()
+  const back = await open('Ada', ada.url())
+  await reads(back, 'Your turn.')
+  await back.close()
 })
 
 test('the list of examples has no axe violations', async () => {
