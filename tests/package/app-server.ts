@@ -1,5 +1,9 @@
-/** Starts an app's server with a shell command, as a hosting platform does. Needs POSIX. */
+/** Hosts an app as a hosting platform does: its server with a shell command, which needs POSIX, or only its files. */
 import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import sirv from 'sirv'
 import { onTestFinished, vi } from 'vitest'
 import { freePort } from '../support/free-port.ts'
 
@@ -18,4 +22,13 @@ export async function startApp(folder: string, command: string): Promise<string>
   const address = `http://localhost:${port}/`
   await vi.waitFor(() => fetch(address, { method: 'HEAD' }), { timeout: 60_000, interval: 200 })
   return address
+}
+
+/** Serves a folder without signaling until the test ends. Returns its address. */
+export async function startStaticHost(folder: string): Promise<string> {
+  // With `dev`, sirv also finds files that are written later.
+  const http = createServer(sirv(folder, { dev: true })).listen(0)
+  onTestFinished(() => void http.close())
+  await once(http, 'listening')
+  return `http://localhost:${(http.address() as AddressInfo).port}/`
 }

@@ -3,21 +3,16 @@
  * checkout's Vite. With NPM_INSTALL=1, npm downloads each major version of Vite that the package supports.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
-import { createServer } from 'node:http'
 import { join } from 'node:path'
-import sirv from 'sirv'
 import { version } from 'vite'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { launchChromium } from '../support/browser.ts'
-import { freePort } from '../support/free-port.ts'
 import { isPosix } from '../support/platform.ts'
-import { startApp, userEnv } from './app-server.ts'
+import { startApp, startStaticHost, userEnv } from './app-server.ts'
+import { block, MANUAL, OTHER_ORIGIN } from './manual.ts'
 import { Packed, packedTarball, ROOT, run } from './packed.ts'
 
-const MANUAL = readFileSync(join(ROOT, 'docs/rooms.md'), 'utf8')
-const BLOCKS = [...MANUAL.matchAll(/```(?:js|html)\n(.*?)```/gs)].map(([, code]) => code!)
 const FILES = ['vite.config.js', 'seat.js', 'index.html', 'seat.test.js', 'server.js']
-const OTHER_ORIGIN = 'https://rooms.example.org/'
 
 const usesRegistry = process.env['NPM_INSTALL'] === '1'
 const newest = Number.parseInt(version)
@@ -27,10 +22,6 @@ const majors = Array.from({ length: newest - oldest + 1 }, (_, k) => oldest + k)
 
 const browser = launchChromium()
 afterAll(async () => (await browser).close())
-
-/** The first code block with this text in its first line. */
-const block = (text: string): string =>
-  BLOCKS.find((code) => code.split('\n')[0]!.includes(text)) ?? expect.fail(`No block has ${text}.`)
 
 async function expectSharedSeat(address: string): Promise<void> {
   const [ada, ben] = [await (await browser).newPage(), await (await browser).newPage()]
@@ -53,13 +44,7 @@ describe.skipIf(!isPosix).each(majors)('the first app of the manual on Vite %i',
   const sh = (command: string) => run('sh', ['-c', command], { cwd: folder, env: userEnv })
   const write = (name: string, text: string) => writeFileSync(join(folder, name), text)
 
-  /** Serves these files without signaling. */
-  async function staticHost(files: string): Promise<string> {
-    const port = await freePort()
-    const http = createServer(sirv(join(folder, files))).listen(port)
-    onTestFinished(() => void http.close())
-    return `http://localhost:${port}/`
-  }
+  const staticHost = (files: string) => startStaticHost(join(folder, files))
   const flotillaServer = () =>
     startApp(folder, 'HOST=127.0.0.1 HTTPS_PORT=off STUN_PORT=off KEEP=off npx --no -- flotilla')
 

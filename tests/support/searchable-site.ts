@@ -22,16 +22,20 @@ export interface SearchableSite extends SiteProcess {
   search(...values: readonly (string | Uint8Array)[]): Promise<readonly Place[]>
 }
 
-export async function serveSearchableSite(): Promise<SearchableSite> {
+/** The arguments are those of `serveSiteProcess`. */
+export async function serveSearchableSite(
+  settings: Readonly<Record<string, string>> = {},
+  cli?: string,
+): Promise<SearchableSite> {
   const parent = mkdtempSync(join(tmpdir(), 'searchable-'))
   const [folder, backup] = [join(parent, 'lists'), join(parent, 'lists.backup')]
-  const site = await serveSiteProcess({ KEEP: folder })
+  const site = await serveSiteProcess({ ...settings, KEEP: folder }, undefined, cli)
   const proxy = await startRecordingProxy(Number(new URL(site.url).port))
   return {
     ...site,
     url: `http://localhost:${proxy.port}/`,
     async run(command) {
-      const args = [await bundledProgram('keeper/commands'), command, backup]
+      const args = [cli ?? (await bundledProgram('keeper/commands')), command, backup]
       await promisify(execFile)(process.execPath, args, { env: { ...process.env, KEEP: folder } })
     },
     async search(...values) {

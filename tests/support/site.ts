@@ -49,15 +49,19 @@ interface Place {
   readonly within: readonly string[]
 }
 
-/** Starts the server in a child process. `settings` are the environment variables of docs/running.md. */
+/**
+ * Starts the server in a child process. `settings` are the environment variables of docs/running.md. `cli` is the
+ * command of an installed package, to run instead of this checkout.
+ */
 export async function serveSiteProcess(
   settings: Readonly<Record<string, string>> = {},
   { host, port: wanted, within }: Place = { host: 'localhost', port: 0, within: [] },
+  cli?: string,
 ): Promise<SiteProcess> {
-  const dist = await builtPage()
+  const [dist, serverArgs] = cli === undefined ? [await builtPage()] : ['', [cli]]
   const runs: SpawnedServer[] = []
   const start = async (port: number): Promise<SpawnedServer> => {
-    const run = await spawnServer(dist, port, host, within, settings)
+    const run = await spawnServer(dist, port, host, within, settings, serverArgs)
     runs.push(run)
     return run
   }
