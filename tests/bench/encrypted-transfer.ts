@@ -8,7 +8,7 @@ import { SETTLE_MS, type KeeperKind } from './latency-lists.ts'
 import { Testbed } from './latency-testbed.ts'
 import type { Options } from './options.ts'
 import { createList, pause } from './tabs.ts'
-import { openRecorded, stepsOf } from './timeline.ts'
+import { countNextTab, openRecorded, stepsOf } from './timeline.ts'
 
 const ITEMS = 1_000
 const ITEM_LENGTH = 36
@@ -28,14 +28,8 @@ interface ListVisits {
   readonly at32: Visit[]
 }
 
-export async function encryptedTransfer(options: Options): Promise<Figures> {
-  const testbed = new Testbed(options)
-  try {
-    await testbed.start()
-    return await takeTurns(testbed)
-  } finally {
-    await testbed.close()
-  }
+export function encryptedTransfer(options: Options): Promise<Figures> {
+  return Testbed.run(options, takeTurns)
 }
 
 /** Alternates between the kinds of keeper, so that a change in the machine's load affects both. */
@@ -78,13 +72,7 @@ async function closedList(testbed: Testbed, kind: KeeperKind): Promise<string> {
 }
 
 async function visit({ network }: Testbed, browser: BrowserContext, url: string, bandwidth: number): Promise<Visit> {
-  const bytes = { up: 0, down: 0 }
-  browser.once('page', (opened) =>
-    opened.on('websocket', (socket) => {
-      socket.on('framesent', ({ payload }) => (bytes.up += Buffer.byteLength(payload)))
-      socket.on('framereceived', ({ payload }) => (bytes.down += Buffer.byteLength(payload)))
-    }),
-  )
+  const bytes = countNextTab(browser)
   network.bandwidth = bandwidth
   const page = await openRecorded(browser, url, ITEMS)
   await page.waitForFunction(() => 'agreed' in window.steps, null, { polling: 100, timeout: 60_000 })

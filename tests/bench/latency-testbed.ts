@@ -12,7 +12,7 @@ import type { Options } from './options.ts'
 import { startSeatsSite } from './seats-site.ts'
 import { startYSignaling, startYWebsocket } from './y-site.ts'
 
-const SEATS_KINDS = ['flotilla', 'yjs', 'y-websocket'] as const
+const SEATS_KINDS = ['flotilla', 'kept', 'yjs', 'y-websocket'] as const
 export type SeatsKind = (typeof SEATS_KINDS)[number]
 
 export class Testbed {
@@ -30,6 +30,17 @@ export class Testbed {
   constructor(options: Options) {
     this.options = options
     this.network = new DelayedNetwork(options.roundTrip)
+  }
+
+  /** Runs `work` in a new testbed, and closes that. */
+  static async run<T>(options: Options, work: (testbed: Testbed) => Promise<T>): Promise<T> {
+    const testbed = new Testbed(options)
+    try {
+      await testbed.start()
+      return await work(testbed)
+    } finally {
+      await testbed.close()
+    }
   }
 
   async start(): Promise<void> {
@@ -58,7 +69,7 @@ export class Testbed {
   async seatsUrl(kind: SeatsKind, room: string): Promise<string> {
     const ports = await (this.#seatsPorts ??= this.#startSeatsServers())
     const host = `${LOOPBACK}:${await this.network.proxy(ports[kind])}`
-    const server = kind === 'flotilla' ? `http://${host}/flotilla/room.js` : `ws://${host}`
+    const server = ports[kind] === this.#serverPort ? `http://${host}/flotilla/room.js` : `ws://${host}`
     return `http://${LOOPBACK}:${await this.network.proxy(ports.pages)}/${kind}?${new URLSearchParams({ room, server })}`
   }
 
@@ -100,6 +111,7 @@ export class Testbed {
     this.#cleanups.push(() => rmSync(folder, { recursive: true }))
     return {
       flotilla: this.#serverPort,
+      kept: this.#serverPort,
       yjs: this.#own(await startYSignaling()).port,
       'y-websocket': this.#own(await startYWebsocket(folder)).port,
       pages: this.#own(await startSeatsSite(SEATS_KINDS)).port,

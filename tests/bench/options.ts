@@ -7,6 +7,7 @@ export const PARTS = [
   'core',
   'latency',
   'transfer',
+  'kept-room',
   'long-list',
   'tabs',
   'y',
@@ -122,7 +123,7 @@ export function isStored(part: Part, options: Options): boolean {
     cases.length === defaults.cases.length &&
     samples >= defaults.samples &&
     !timeline
-  return (part !== 'latency' && part !== 'transfer') || isDefault
+  return !['latency', 'transfer', 'kept-room'].includes(part) || isDefault
 }
 
 function countOf(option: string, value: string, least = 1): number {

@@ -41,7 +41,7 @@ export async function startSeatsSite(kinds: readonly string[]): Promise<SeatsSit
 export async function takeSeats(
   from: Page,
   to: Page,
-  seats: { readonly first: number; readonly count: number },
+  seats: { readonly first: number; readonly count: number; readonly gap?: number },
 ): Promise<number[]> {
   const starts = await from.evaluate(
     async ({ first, count, gap }) => {
@@ -53,7 +53,7 @@ export async function takeSeats(
       }
       return all
     },
-    { ...seats, gap: GAP_MS },
+    { gap: GAP_MS, ...seats },
   )
   await untilSeen(to, seats.first + seats.count - 1)
   const seenAt = new Map(await to.evaluate(() => [...window.seats.seen]))

@@ -90,6 +90,24 @@ export function rowsWithDelay(at: FigureLookup): readonly TableRow[] {
       },
     ),
     ...encryptedRows(at),
+    ...keptRoomRows(at),
+  ]
+}
+
+function keptRoomRows(at: FigureLookup): readonly TableRow[] {
+  const { row, versus } = buildersFor(at)
+  return [
+    row("A lone player's command is agreed in a room that the server keeps", 'kept_room_command_ms', 'ms', {
+      relative: [at('kept_room_command_ms') / DEFAULT_ROUND_TRIP_MS, 'R'],
+      comparison: ['y-websocket, to another tab', at('kept_room_y_websocket_edit_ms')],
+      ...atMost(1.2),
+    }),
+    versus(
+      'A returning player has opened that room, with 100 kB of state and `onPeople`',
+      'kept_room_return_ms',
+      'ms',
+      ['y-websocket', 'kept_room_y_websocket_return_ms'],
+    ),
   ]
 }
 
@@ -226,6 +244,10 @@ function resourceRows(at: FigureLookup): readonly TableRow[] {
     row('A first visit to them uploads', 'transfer_encrypted_first_up_kb', 'KiB', {
       comparison: ['kept readable', at('transfer_readable_first_up_kb')],
       ...atMost(30),
+    }),
+    row('A returning player of a kept room with 100 kB of state downloads', 'kept_room_return_down_kb', 'KiB', {
+      comparison: ['y-websocket', at('kept_room_y_websocket_return_down_kb')],
+      ...atMost(20),
     }),
     versus('The room library', 'room_gzip_kb', 'KiB', ['Yjs with its providers', 'room_gzip_yjs_kb']),
     versus('Traffic for one room command', 'room_bytes', 'bytes', ['y-webrtc', 'room_bytes_yjs'], atMost(3)),

@@ -1,4 +1,4 @@
-/** Records when a page first reached each step of opening a list or a room. */
+/** Records when a page first reached each step of opening a list or a room, and what it transferred. */
 import type { BrowserContext, Page } from 'playwright-core'
 import type { Figures } from './figures.ts'
 import { pause } from './tabs.ts'
@@ -23,6 +23,18 @@ export async function openRecorded(context: BrowserContext, url: string, items =
   await pause(NEW_TAB_MS)
   await page.goto(url, { waitUntil: 'commit' })
   return page
+}
+
+/** Counts the WebSocket payload of the next tab that this browser opens, in bytes. */
+export function countNextTab(context: BrowserContext): { readonly up: number; readonly down: number } {
+  const bytes = { up: 0, down: 0 }
+  context.once('page', (page) =>
+    page.on('websocket', (socket) => {
+      socket.on('framesent', ({ payload }) => (bytes.up += Buffer.byteLength(payload)))
+      socket.on('framereceived', ({ payload }) => (bytes.down += Buffer.byteLength(payload)))
+    }),
+  )
+  return bytes
 }
 
 export function stepsOf(page: Page): Promise<Figures> {

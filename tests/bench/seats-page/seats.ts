@@ -1,10 +1,11 @@
-/** What each of the three pages gives to the benchmark. Its address names the room and the servers. */
+/** What each page gives to the benchmark. Its address names the room and the servers. */
 declare global {
   interface Window {
     seats: {
       /** The link with which another tab joins this room. */
       readonly link: string
-      take(seat: number): void
+      /** The kept room and Yjs store `text` in the seat, in place of the user's id. */
+      take(seat: number, text?: string): void
       /** When this tab had the seat, by the clock that all browsers of this machine share. */
       readonly seen: ReadonlyMap<number, number>
     }

@@ -16,5 +16,9 @@ export async function openSeats(
   const provider = connect(given.get('server')!, name, doc)
   addEventListener('pagehide', () => provider.destroy())
   const me = String(doc.clientID)
-  window.seats = { link: name, seen, take: (seat) => void (taken.has(String(seat)) || taken.set(String(seat), me)) }
+  window.seats = {
+    link: name,
+    seen,
+    take: (seat, text = me) => void (taken.has(String(seat)) || taken.set(String(seat), text)),
+  }
 }
