@@ -142,6 +142,10 @@ export class SimServer {
 
   async #decide(request: DecisionRequest): Promise<Answer<object>> {
     const { simulation } = this.#owner
+    // A room's Keep overrules no decision (K51d).
+    if (request.type === 'keep' && request.isRoom === true && this.disk.decision !== null) {
+      return this.keeps ? { ok: true } : { ok: false, refusal: 'no-keeper' }
+    }
     const decision = decideOn({ ...request, on: request.type === 'keep' }, this.disk.decision, simulation.now)
     if (decision === null) return { ok: true }
     simulation.trace('server', `stores a ${request.type}`)
