@@ -15,7 +15,6 @@ import { baseLevel } from '../../shared/replica/levels.ts'
 import { stateSize } from '../../shared/room/state-size.ts'
 import { readRefusal, type KeepStatus } from '../../shared/signaling.ts'
 import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
-import type { EditSecret } from '../../shared/wire/share-link.ts'
 import type { RoomClient } from './room-client.ts'
 import { whyNotOffered, whyRefused } from './unkept-reasons.ts'
 
@@ -210,7 +209,7 @@ export class ServerKeeper {
       tab,
       channel,
       cache,
-      secret: member.about.secret as EditSecret,
+      secret: member.about.secret,
       server: mesh,
       name: this.#name,
       serve: (opening, _, options, grant) =>
