@@ -172,8 +172,7 @@
 {#if copy !== null || missedChanges.activity.length > 0 || conflicts.length === 0}
   <p class="since">
     {#if copy !== null}
-      {#key copy}<UserText text={copy} />{/key}
-      {#if offersServer}{GENERAL.stop}{GENERAL.space}<button
+      {#key copy}<UserText text={copy} />{/key}{#if offersServer}{GENERAL.stop}{GENERAL.space}<button
           type="button"
           class="offer"
           onclick={() => (controls.sheet = 'share')}>{SERVER.keep}</button
