@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { launchChromium } from '../support/browser.ts'
-import { serveSite } from '../support/site.ts'
+import { serveKeeper } from '../support/site.ts'
 
 const DOCS = join(import.meta.dirname, '../../docs')
 
@@ -32,10 +32,7 @@ async function takeList(browser: Browser, url: string): Promise<void> {
     await enter(first, 'Add an item', line)
   }
   const second = await open(first.url())
-  await second.getByRole('button', { name: 'List menu' }).click()
-  await second.getByRole('menuitem', { name: 'Settings' }).click()
-  await second.getByRole('menuitem', { name: 'You are' }).click()
-  await enter(second, 'Your name', 'Ben')
+  await setName(second, 'Ben')
   await second.getByRole('checkbox', { name: 'Coffee' }).click()
   await second.getByRole('checkbox', { name: 'Tent' }).press('t')
   await first.getByText('Ben is on it', { exact: true }).waitFor()
@@ -45,6 +42,52 @@ async function takeList(browser: Browser, url: string): Promise<void> {
   await third.getByRole('button', { name: 'OK', exact: true }).click()
   await third.getByRole('button', { name: 'Set my name' }).waitFor({ state: 'hidden' })
   await third.screenshot({ path: join(DOCS, 'flotilla.png'), animations: 'disabled' })
+}
+
+/** The Share sheet of a list that is not kept yet. */
+async function takeKeep(browser: Browser, url: string): Promise<void> {
+  const page = await browser.newPage({ viewport: { width: 390, height: 860 } })
+  await hideAddresses(page)
+  await page.goto(url)
+  await enter(page, 'Name a new list', 'Island weekend')
+  await page.getByRole('button', { name: 'Share' }).click()
+  await page.getByRole('button', { name: 'Keep it on this server, too' }).waitFor()
+  const clip = { x: 0, y: 450, width: 390, height: 410 }
+  await page.screenshot({ path: join(DOCS, 'keep.png'), clip, animations: 'disabled' })
+}
+
+/** The leader of two devices has crashed, and the other one has a pending edit. */
+async function takeWaiting(browser: Browser, url: string): Promise<void> {
+  const ana = await browser.newPage()
+  await ana.goto(url)
+  await enter(ana, 'Name a new list', 'Island weekend')
+  await setName(ana, 'Ana')
+  for (const line of ['tent', 'stove']) await enter(ana, 'Add an item', line)
+  const ben = await browser.newPage({ viewport: { width: 1080, height: 820 } })
+  await ben.goto(ana.url())
+  await setName(ben, 'Ben')
+  await enter(ana, 'Add an item', 'map')
+  await ben.waitForFunction(() => window.flotilla.status()!.voters.length === 2)
+  // The device that was used last leads.
+  while ((await ana.evaluate(() => window.flotilla.status()!.role)) !== 'leader') await ana.keyboard.press('Shift')
+  const session = await ana.context().newCDPSession(ana)
+  await Promise.all([ana.waitForEvent('crash'), void session.send('Page.crash').catch(() => {})])
+  await enter(ben, 'Add an item', 'sun cream')
+  await ben.getByRole('button', { name: /^Cluster:/ }).click()
+  await ben.getByRole('button', { name: /^Go on without/ }).scrollIntoViewIfNeeded()
+  await ben.screenshot({ path: join(DOCS, 'waiting.png'), animations: 'disabled' })
+}
+
+async function setName(page: Page, name: string): Promise<void> {
+  await page.getByRole('button', { name: 'List menu' }).click()
+  await page.getByRole('menuitem', { name: 'Settings' }).click()
+  await page.getByRole('menuitem', { name: 'You are' }).click()
+  await enter(page, 'Your name', name)
+}
+
+/** Otherwise a QR code would contain this computer's address. */
+async function hideAddresses(page: Page): Promise<void> {
+  await page.route('**/addresses', (route) => route.fulfill({ json: { addresses: ['https://laptop.local:3443/'] } }))
 }
 
 async function enter(page: Page, label: string, text: string): Promise<void> {
@@ -57,8 +100,7 @@ async function enter(page: Page, label: string, text: string): Promise<void> {
 async function takeSeats(browser: Browser, url: string): Promise<void> {
   const open = async (link: string, name: string) => {
     const page = await (await browser.newContext({ viewport: { width: 1080, height: 720 } })).newPage()
-    // Otherwise the QR code would contain this computer's address.
-    await page.route('**/addresses', (route) => route.fulfill({ json: { addresses: ['https://laptop.local:3443/'] } }))
+    await hideAddresses(page)
     await page.goto(link)
     await page.getByLabel('Your name').fill(name)
     return page
@@ -74,10 +116,12 @@ async function takeSeats(browser: Browser, url: string): Promise<void> {
   await second.screenshot({ path: join(DOCS, 'seats.png') })
 }
 
-const site = await serveSite()
+const site = await serveKeeper()
 const browser = await launchChromium()
 await takePractice(browser, site.url)
 await takeList(browser, site.url)
+await takeKeep(browser, site.url)
+await takeWaiting(browser, site.url)
 await takeSeats(browser, site.url)
 await browser.close()
 await site.close()
