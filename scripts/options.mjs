@@ -43,7 +43,7 @@ Usage: ${command} [options]
   -h, --help            prints this
   -v, --version         prints the version
 
-Further settings are environment variables, such as HTTPS_PORT, PUBLIC_URL and KEEP_ROOMS: see docs/running.md.`
+Further settings are environment variables, such as HTTPS_PORT, PUBLIC_URL and KEEP_ROOMS: see docs/server-reference.md.`
 
 /**
  * Copies the options to the environment. Returns the program to run, as its path in `server` without the extension, and

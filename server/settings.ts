@@ -1,4 +1,4 @@
-/** Reads the settings of docs/running.md from environment variables. */
+/** Reads the settings of docs/server-reference.md from environment variables. */
 import { readFileSync, statSync } from 'node:fs'
 import { isIP } from 'node:net'
 import { homedir } from 'node:os'

@@ -72,10 +72,10 @@ export const startCaddy: StartProxy = async ({ url, port, within, cdn }) => {
   )
 }
 
-/** The code block of docs/running.md that begins with this directive. */
+/** The code block of the server's manual that begins with this directive. */
 function documented(directive: string, cdn = ''): string {
   const [, block] = new RegExp(`\`{3}\\w+\\n(${directive} [^\`]*)`).exec(
-    readFileSync(join(ROOT, 'docs/running.md'), 'utf8'),
+    ['running', 'server-reference'].map((page) => readFileSync(join(ROOT, `docs/${page}.md`), 'utf8')).join('\n'),
   )!
   return block!.replace('203.0.113.0/24', cdn)
 }

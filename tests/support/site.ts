@@ -50,7 +50,7 @@ interface Place {
 }
 
 /**
- * Starts the server in a child process. `settings` are the environment variables of docs/running.md. `cli` is the
+ * Starts the server in a child process. `settings` are the environment variables of docs/server-reference.md. `cli` is the
  * command of an installed package, to run instead of this checkout.
  */
 export async function serveSiteProcess(
@@ -120,7 +120,7 @@ interface SpawnedServer {
 
 /**
  * Spawns the server and resolves once it listens. `within` is a command prefix, and `settings` are the environment
- * variables of docs/running.md. `serverArgs` tell Node which server to run.
+ * variables of docs/server-reference.md. `serverArgs` tell Node which server to run.
  */
 export async function spawnServer(
   dist: string,
