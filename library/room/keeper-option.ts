@@ -47,9 +47,9 @@ export class KeeperOption {
     this.#wantsServer ||= asksServer(this.#environment, options)
     if (options.folder === undefined) return
     this.#hasFolder = this.#environment.isPage !== true
-    if (!this.#hasFolder)
+    if (!this.#hasFolder) {
       warn("a page ignores `folder`, which is for Node. With `keeper: 'server'` the server keeps the room.")
-    else if (options.keeper === 'server') this.handleKeptByServer()
+    } else if (options.keeper === 'server') this.handleKeptByServer()
   }
 
   /** A server and a folder cannot both keep a room, because the server's keeper votes alone (K45). */
