@@ -20,7 +20,7 @@ async function attach(options: SignalingOptions) {
   const attached = attachSignaling(http, options)
   ended.push(() => attached.close().then(() => void http.close()))
   await once(http.listen(0, 'localhost'), 'listening')
-  return { http, port: (http.address() as AddressInfo).port, close: attached.close }
+  return { http, port: (http.address() as AddressInfo).port, close: () => attached.close() }
 }
 
 function processWarnings(): readonly string[] {

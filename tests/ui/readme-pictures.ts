@@ -71,7 +71,9 @@ async function takeWaiting(browser: Browser, url: string): Promise<void> {
   // The device that was used last leads.
   while ((await ana.evaluate(() => window.flotilla.status()!.role)) !== 'leader') await ana.keyboard.press('Shift')
   const session = await ana.context().newCDPSession(ana)
-  await Promise.all([ana.waitForEvent('crash'), void session.send('Page.crash').catch(() => {})])
+  const crashed = ana.waitForEvent('crash')
+  session.send('Page.crash').catch(() => {}) // A crashed page sends no reply.
+  await crashed
   await enter(ben, 'Add an item', 'sun cream')
   await ben.getByRole('button', { name: /^Cluster:/ }).click()
   await ben.getByRole('button', { name: /^Go on without/ }).scrollIntoViewIfNeeded()
