@@ -74,7 +74,7 @@ async function closedList(testbed: Testbed, kind: KeeperKind): Promise<string> {
 async function visit({ network }: Testbed, browser: BrowserContext, url: string, bandwidth: number): Promise<Visit> {
   const bytes = countNextTab(browser)
   network.bandwidth = bandwidth
-  const page = await openRecorded(browser, url, ITEMS)
+  const page = await openRecorded(browser, url, { items: ITEMS })
   await page.waitForFunction(() => 'agreed' in window.steps, null, { polling: 100, timeout: 60_000 })
   const steps = await stepsOf(page)
   await pause(SETTLE_MS)

@@ -42,8 +42,8 @@ export async function keptList(testbed: Testbed, kind: KeeperKind): Promise<Page
 }
 
 /** Opens a list, waits until this tab's first edit is agreed, and closes it. */
-export async function visit(context: BrowserContext, url: string, items: number): Promise<Figures> {
-  const page = await openRecorded(context, url, items)
+export async function visit(context: BrowserContext, url: string, items: number, slowdown = 1): Promise<Figures> {
+  const page = await openRecorded(context, url, { items, slowdown })
   await page.waitForFunction(() => 'agreed' in window.steps, null, { polling: 100, timeout: 60_000 })
   return stepsOf(page).finally(() => page.close())
 }

@@ -27,6 +27,8 @@ import { addItems, closeTabs, createList, leaderFirst, openCluster, openTab, pau
 import { openRecorded, stepsOf } from './timeline.ts'
 
 const MANY_ITEMS = LIMITS.items - ITEMS
+/** Lighthouse slows a desktop processor by this factor to model a mid-range phone. */
+const PHONE_SLOWDOWN = 4
 
 const CASES: Readonly<Record<LatencyCase, (testbed: Testbed) => Promise<Figures>>> = {
   room,
@@ -38,7 +40,8 @@ const CASES: Readonly<Record<LatencyCase, (testbed: Testbed) => Promise<Figures>
       await testbed.sample(() => visitOpenList(testbed, MANY_ITEMS, testbed.options.roundTrip)),
     ),
   'keeper-link': keeperLink,
-  reopen,
+  reopen: async (testbed) => openingFigures(testbed, 'reopen', await reopenings(testbed)),
+  'slow-cpu': slowCpu,
   edit,
   'keeper-edit': keeperEdit,
   'encrypted-link': encryptedLink,
@@ -93,7 +96,7 @@ interface RoomTimes {
   readonly steps: Figures
 }
 
-async function playRoom(testbed: Testbed, kind: SeatsKind, name: string): Promise<RoomTimes> {
+async function playRoom(testbed: Testbed, kind: SeatsKind, name: string, slowdown = 1): Promise<RoomTimes> {
   const [, second, third] = testbed.browsers
   const timed = 10
   const { page: one, link } = await openSeats(testbed, kind, name, ITEMS - 2 * timed)
@@ -107,7 +110,7 @@ async function playRoom(testbed: Testbed, kind: SeatsKind, name: string): Promis
   // Two seconds after its last edit, the second browser becomes the leader (L13). Some samples would otherwise measure
   // that transfer.
   await pause(2 * SETTLE_MS)
-  const newcomer = await openRecorded(third, await testbed.seatsUrl(kind, link))
+  const newcomer = await openRecorded(third, await testbed.seatsUrl(kind, link), { slowdown })
   const seats = await timeUntilSeen(newcomer, ITEMS)
   const steps = { ...(await stepsOf(newcomer)), seats }
   await closeTabs([one, other, newcomer])
@@ -132,11 +135,11 @@ function openSeats(
 }
 
 /** A first visit to a list that one other browser has open. */
-async function visitOpenList(testbed: Testbed, items: number, roundTrip: number): Promise<Figures> {
+async function visitOpenList(testbed: Testbed, items: number, roundTrip: number, slowdown = 1): Promise<Figures> {
   const holder = await filledList(testbed, items)
   await pause(SETTLE_MS)
   const url = (await testbed.newOrigin()) + new URL(holder.url()).hash
-  const steps = await testbed.withRoundTrip(roundTrip, () => visit(testbed.browsers[2], url, items))
+  const steps = await testbed.withRoundTrip(roundTrip, () => visit(testbed.browsers[2], url, items, slowdown))
   await holder.close()
   return steps
 }
@@ -168,7 +171,7 @@ async function keeperLink(testbed: Testbed): Promise<Figures> {
 }
 
 /** The only tab of a list is closed and opened again, in a browser whose service worker has the page. */
-async function reopen(testbed: Testbed): Promise<Figures> {
+async function reopenings(testbed: Testbed, slowdown = 1): Promise<readonly Figures[]> {
   const machine = await startDelayedBrowser(testbed.network, { storesPage: true })
   const { context } = machine
   try {
@@ -180,10 +183,41 @@ async function reopen(testbed: Testbed): Promise<Figures> {
       await page.close()
       return page.url()
     })
-    return openingFigures(testbed, 'reopen', await testbed.sample(() => visit(context, url, ITEMS)))
+    return await testbed.sample(() => visit(context, url, ITEMS, slowdown))
   } finally {
     await machine.discard()
   }
+}
+
+/** The openings of `room`, `link` and `reopen`, in a tab that is as slow as a phone. */
+async function slowCpu(testbed: Testbed): Promise<Figures> {
+  const rounds = await testbed.sample(async (nth) => ({
+    room: (await playRoom(testbed, 'flotilla', '', PHONE_SLOWDOWN)).steps['seats']!,
+    yjs: (await playRoom(testbed, 'yjs', `slow hall ${nth}`, PHONE_SLOWDOWN)).steps['seats']!,
+    link: await visitOpenList(testbed, ITEMS, testbed.options.roundTrip, PHONE_SLOWDOWN),
+  }))
+  const firstVisits = rounds.map(({ link }) => link)
+  return {
+    latency_slow_room_join_ms: round(p50(rounds.map((one) => one.room)), 0),
+    latency_slow_room_join_y_webrtc_ms: round(p50(rounds.map(({ yjs }) => yjs)), 0),
+    ...openingFigures(testbed, 'slow_link', firstVisits),
+    ...openingFigures(testbed, 'slow_reopen', await reopenings(testbed, PHONE_SLOWDOWN)),
+    latency_slow_reopen_yjs_ms: round(p50(await yjsReopenings(testbed)), 0),
+  }
+}
+
+/** The Yjs page has no service worker, so it loads without network delay instead. */
+function yjsReopenings(testbed: Testbed): Promise<readonly number[]> {
+  return testbed.withRoundTrip(0, async () => {
+    const { page } = await openSeats(testbed, 'yjs', 'stored hall', ITEMS)
+    const url = page.url()
+    await pause(SETTLE_MS)
+    await page.close()
+    return testbed.sample(async () => {
+      const again = await openRecorded(testbed.browsers[0], url, { slowdown: PHONE_SLOWDOWN })
+      return timeUntilSeen(again, ITEMS).finally(() => again.close())
+    })
+  })
 }
 
 /** Three voters in three browsers. */

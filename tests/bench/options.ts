@@ -35,6 +35,7 @@ const LATENCY_CASES = [
   'long-link',
   'keeper-link',
   'reopen',
+  'slow-cpu',
   'edit',
   'keeper-edit',
   'encrypted-link',

@@ -14,14 +14,12 @@ export interface TableRow {
   readonly aim?: readonly [bound: 'under' | 'at most' | 'at least', limit: number]
   /** More is better. */
   readonly isRate?: true
-  readonly isInReadme?: true
 }
 
 export type FigureLookup = (figure: string) => number
 type Details = Omit<TableRow, 'measurement' | 'result'>
 
 const TWO_FRAMES_MS = 2_000 / 60
-const README = { isInReadme: true } as const
 
 const atMost = (limit: number): Details => ({ aim: ['at most', limit] })
 
@@ -36,13 +34,41 @@ export function allRows(at: FigureLookup): readonly TableRow[] {
   return SECTIONS.flatMap(({ rows }) => rows(at))
 }
 
-export function rowsWithDelay(at: FigureLookup): readonly TableRow[] {
+/** The README's rows. Their wording needs no knowledge of the design, and all are measured with network delay. */
+export function headlineRows(at: FigureLookup): readonly TableRow[] {
+  const { versus } = buildersFor(at)
+  const row = (measurement: string, figure: string, peer: string, theirs: string): TableRow =>
+    versus(measurement, figure, 'ms', [peer, theirs])
+  return [
+    row('A newcomer to a room has its state', 'latency_room_join_ms', 'y-webrtc', 'latency_room_join_y_webrtc_ms'),
+    row(
+      'The same with the processor slowed 4×, as on a phone',
+      'latency_slow_room_join_ms',
+      'y-webrtc',
+      'latency_slow_room_join_y_webrtc_ms',
+    ),
+    row('An edit reaches another browser', 'latency_follower_edit_ms', 'y-webrtc', 'latency_edit_y_webrtc_ms'),
+    row(
+      'A first visit to a list that only the server has',
+      'latency_keeper_link_ms',
+      'y-websocket',
+      'latency_link_y_websocket_ms',
+    ),
+    versus(
+      'A player returns to a 100 kB game that the server keeps, and downloads',
+      'kept_room_return_down_kb',
+      'KiB',
+      ['y-websocket', 'kept_room_y_websocket_return_down_kb'],
+    ),
+  ]
+}
+
+function rowsWithDelay(at: FigureLookup): readonly TableRow[] {
   const { row, versus } = buildersFor(at)
   /** Round trips are compared with their aim at the precision of the aim. */
   const trips = (name: string, limit: number): Details => ({
     relative: [round(at(`latency_${name}_trips`), Number.isInteger(limit) ? 0 : 1), 'R'],
     aim: ['at most', limit],
-    ...README,
   })
   const yWebrtcEdit = ['y-webrtc', at('latency_edit_y_webrtc_ms')] as const
   return [
@@ -53,7 +79,6 @@ export function rowsWithDelay(at: FigureLookup): readonly TableRow[] {
       ['y-webrtc', 'latency_room_join_y_webrtc_ms'],
       {
         aim: ['under', 1],
-        ...README,
       },
     ),
     row('A first visit to a list of 100 items, until it is editable', 'latency_link_ms', 'ms', trips('link', 11)),
@@ -63,16 +88,15 @@ export function rowsWithDelay(at: FigureLookup): readonly TableRow[] {
     }),
     versus('A first visit to a list of 4,900 items', 'latency_long_link_ms', 'ms', ['100 items', 'latency_link_ms'], {
       aim: ['under', 1.8],
-      ...README,
     }),
     row('Reopening a stored list, until an edit is agreed', 'latency_reopen_agreed_ms', 'ms'),
+    ...slowCpuRows(at),
     row("The leader's edit is agreed in another tab", 'latency_leader_edit_ms', 'ms', {
       comparison: yWebrtcEdit,
       ...trips('leader_edit', 0.6),
     }),
     row("The leader's edit is drawn there", 'latency_leader_edit_shown_ms', 'ms', {
       comparison: yWebrtcEdit,
-      ...README,
     }),
     row("A follower's edit is agreed in another tab", 'latency_follower_edit_ms', 'ms', {
       comparison: yWebrtcEdit,
@@ -86,11 +110,23 @@ export function rowsWithDelay(at: FigureLookup): readonly TableRow[] {
       ['y-websocket', 'latency_edit_y_websocket_ms'],
       {
         aim: ['at most', 1.1],
-        ...README,
       },
     ),
     ...encryptedRows(at),
     ...keptRoomRows(at),
+  ]
+}
+
+function slowCpuRows(at: FigureLookup): readonly TableRow[] {
+  const { versus } = buildersFor(at)
+  const yWebrtc = ['y-webrtc', 'latency_slow_room_join_y_webrtc_ms'] as const
+  return [
+    versus('With the CPU slowed 4×: a newcomer to a room has its state', 'latency_slow_room_join_ms', 'ms', yWebrtc),
+    versus('With the CPU slowed 4×: a first visit to a list of 100 items', 'latency_slow_link_ms', 'ms', yWebrtc),
+    versus('With the CPU slowed 4×: reopening that list, until it is editable', 'latency_slow_reopen_ms', 'ms', [
+      'y-indexeddb',
+      'latency_slow_reopen_yjs_ms',
+    ]),
   ]
 }
 
@@ -131,7 +167,6 @@ function encryptedRows(at: FigureLookup): readonly TableRow[] {
     edit("A lone user's edit is agreed in a list that the server keeps encrypted", 'lone', {
       comparison: ['kept readable', at('latency_readable_lone_edit_ms')],
       ...atMost(1.3),
-      ...README,
     }),
     opening('A first visit to an encrypted list, until an edit is agreed', 'link'),
     opening('A second visit to an encrypted list, until an edit is agreed', 'return'),
@@ -186,7 +221,6 @@ function rowsWithoutDelay(at: FigureLookup): readonly TableRow[] {
     versus('Edits a second, pipelined', 'burst_edits_per_s', '', ['Yjs', 'y_edits_per_s'], {
       aim: ['at least', 3],
       isRate: true,
-      ...README,
     }),
     row('Commits a second of the Raft core alone', 'core_commits_per_s', '', {
       aim: ['at least', 500_000],
@@ -205,8 +239,8 @@ function rowsWithoutDelay(at: FigureLookup): readonly TableRow[] {
       atMost(5),
     ),
     versus('An edit through the server', 'keeper_1000_edit_ms_p50', 'ms', ['y-websocket', 'y_server_edit_ms_p50']),
-    row("Failover after the leader's tab closes (five tabs)", 'handoff_ms_p50', 'ms', { ...atMost(20), ...README }),
-    row("Failover after the leader's browser is killed", 'crash_remote_ms_p50', 'ms', { ...paper(171), ...README }),
+    row("Failover after the leader's tab closes (five tabs)", 'handoff_ms_p50', 'ms', { ...atMost(20) }),
+    row("Failover after the leader's browser is killed", 'crash_remote_ms_p50', 'ms', { ...paper(171) }),
     row('That failover at p99', 'crash_remote_ms_p99', 'ms', paper(415)),
   ]
 }
@@ -216,7 +250,6 @@ function rowsAtScale(at: FigureLookup): readonly TableRow[] {
   return [
     row('A keystroke in a list of 4,990 items, with the CPU slowed 4×', 'long_list_key_just_opened_ms', 'ms', {
       ...atMost(TWO_FRAMES_MS),
-      ...README,
     }),
     row('Ticking an item of that list', 'long_list_tick_ms', 'ms', atMost(TWO_FRAMES_MS)),
     row('The heap with that list', 'long_list_heap_mb', 'MB', { aim: ['under', 15] }),

@@ -1,7 +1,7 @@
 /** Generates the result tables of docs/benchmarks.md, the README and aims.md from the stored figures. */
 import { DEFAULT_PARTS, DEFAULT_ROUND_TRIP_MS, type Part } from './options.ts'
 import type { Results, Run } from './results.ts'
-import { SECTIONS, allRows, rowsWithDelay } from './table-rows.ts'
+import { SECTIONS, allRows, headlineRows } from './table-rows.ts'
 import type { FigureLookup, Quantity, TableRow } from './table-rows.ts'
 
 const COLUMNS = ['Measurement', 'Flotilla', 'Comparison']
@@ -24,24 +24,15 @@ export function withResults(page: string, results: Results): string {
 
 /** The README with its section "Figures" regenerated. */
 export function withFigures(readme: string, results: Results): string {
-  const at = lookupIn(results)
-  const shortTable = (heading: string, rows: readonly TableRow[]): string =>
-    table(
-      [heading, ...COLUMNS.slice(1)],
-      rows
-        .filter(({ isInReadme }) => isInReadme)
-        .map((row) => [row.measurement, format(row.result), comparisonOf(row)]),
-    )
   const runs = publishedRuns(results)
   const distinct = (describe: (run: Run) => string): string => [...new Set(runs.map(describe))].join(' and ')
   const count = runs.length === 1 ? 'one run' : `${runs.length} runs`
-  const machines = distinct(({ machine }) => machine.replace(/^(\d+ cores).*(Chromium \d+).*/, '$1 and $2'))
+  const machines = distinct(({ machine }) => machine.replace(/, Node .*(Chromium \d+).*/, ' and $1'))
   return withSection(readme, 'Figures', [
-    `Medians from ${count} of ${distinct(nameOf)}, with ${machines} ([all results and the method](docs/benchmarks.md)). An agreed edit is on the disks of a majority; Yjs shows an edit without waiting for any disk.`,
-    shortTable(`With a round trip of ${DEFAULT_ROUND_TRIP_MS} ms`, rowsWithDelay(at)),
-    shortTable(
-      'Without network delay',
-      SECTIONS.flatMap(({ rows }) => (rows === rowsWithDelay ? [] : rows(at))),
+    `Medians from ${count} of ${distinct(nameOf)}, with ${machines} ([all results and the method](docs/benchmarks.md)). Flotilla counts an edit once it is on the disks of a majority; Yjs shows it without waiting for any disk.`,
+    table(
+      [`With a round trip of ${DEFAULT_ROUND_TRIP_MS} ms`, ...COLUMNS.slice(1)],
+      headlineRows(lookupIn(results)).map((row) => [row.measurement, format(row.result), comparisonOf(row)]),
     ),
   ])
 }

@@ -15,10 +15,18 @@ const NEW_TAB_MS = 300
 
 /**
  * Opens `url` in a new tab. A list counts as `editable` once it is unlocked and has `items` items; then the tab adds
- * one more.
+ * one more. `slowdown` is the factor by which the tab's main thread is slowed.
  */
-export async function openRecorded(context: BrowserContext, url: string, items = 0): Promise<Page> {
+export async function openRecorded(
+  context: BrowserContext,
+  url: string,
+  { items = 0, slowdown = 1 }: { readonly items?: number; readonly slowdown?: number } = {},
+): Promise<Page> {
   const page = await context.newPage()
+  if (slowdown > 1) {
+    const session = await context.newCDPSession(page)
+    await session.send('Emulation.setCPUThrottlingRate', { rate: slowdown })
+  }
   await page.addInitScript(recordSteps, items)
   await pause(NEW_TAB_MS)
   await page.goto(url, { waitUntil: 'commit' })
