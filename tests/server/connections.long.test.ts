@@ -80,8 +80,10 @@ test('N5: a client that keeps polling but never reads the responses is disconnec
   const { port, counts } = await start(FAST)
   const { pathname, search } = await stalledPolling(port, 'stalled')
   const sender = using(await joined(port, 'sender'))
-  const polls = connectTcp(port, 'localhost').on('error', () => {})
+  // Each poll must leave at once. Polls that arrive together overlap, and engine.io then ends the session itself.
+  const polls = connectTcp({ port, host: 'localhost', noDelay: true }).on('error', () => {})
   ended.push(() => polls.destroy())
+  await once(polls, 'connect')
   for (let round = 0; round < 64 && (await send(sender, 'stalled', MEGABYTE / 2)); round++) {
     polls.write(`GET ${pathname}${search} HTTP/1.1\r\nhost: localhost\r\n\r\n`)
   }
