@@ -165,7 +165,7 @@ export class ServerKeeper {
     const { ports, changed } = this.#options
     const dueAt = ports.clock.now() + timeout
     const expire = (): void => {
-      // A page that was suspended knows only how things were before, so it must not ask for `goOn` yet.
+      // After a suspension the state is stale, so restart the timeout instead of asking for `goOn`.
       if (ports.clock.now() - dueAt > SUSPENDED_AFTER) return this.#beginStep(timeout)
       step.isOverdue = true
       changed()
