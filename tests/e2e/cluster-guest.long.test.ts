@@ -82,6 +82,7 @@ test("C13: an older page that cannot read a guest's list is asked to reload, and
     await context.unrouteAll()
     await older.notice('Reload to join them').getByRole('button', { name: 'Reload' }).click()
     await forceNewCluster(older)
+    await older.row('Rake').waitFor()
     await older.add('Hoe')
     await scenario.until(
       'both edit',

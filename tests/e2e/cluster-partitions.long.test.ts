@@ -2,6 +2,7 @@
 import { afterAll, describe, expect, test } from 'vitest'
 import { serveSiteProcess, type SiteProcess } from '../support/site.ts'
 import { TestEnvironment } from '../support/environment.ts'
+import { untilAgreed } from '../support/force-new-cluster.ts'
 import type { Tab } from '../support/tab.ts'
 import type { Flotilla } from '../../client/tab/console.ts'
 
@@ -139,7 +140,7 @@ describe('opening a list whose members are offline', () => {
       expect(await front.page.getByRole('link', { name: /Holidays/ }).count()).toBe(0)
 
       const again = await scenario.open('A', 'A4', link)
-      await scenario.until('the waiting tab has joined', async () => (await waiting.items()).length === 1)
+      await untilAgreed(scenario, waiting, 'Passport')
       await scenario.untilJoined([again, waiting])
       await waiting.add('Towels')
       expect(await scenario.agree([again, waiting])).toEqual(['Passport', 'Towels'])

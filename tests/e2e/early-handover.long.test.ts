@@ -25,6 +25,7 @@ test('A19 L14: a newcomer to a list continues when the host closes its tab, and 
     await scenario.until('the edit is agreed', async () => (await ana.items()).length === 1)
     await ana.close()
 
+    await ben.row('Tent').waitFor()
     await ben.add('Stove')
     expect(await scenario.agree([ben])).toEqual(['Tent', 'Stove'])
     expect(await scenario.agree([ben, await scenario.open('A', 'A2', link)])).toEqual(['Tent', 'Stove'])

@@ -11,10 +11,14 @@ export async function forceNewCluster(tab: Tab): Promise<void> {
   await sheet.getByRole('button', { name: 'Go on', exact: true }).click()
 }
 
-/** Waits until this tab has no pending edits and these items are agreed. */
+/**
+ * Waits until this tab has no pending edits, and these items are agreed and rendered. Rendering lags behind the log, and
+ * the next typed item goes below the last rendered one.
+ */
 export async function untilAgreed(scenario: Scenario, tab: Tab, ...texts: readonly string[]): Promise<void> {
   await scenario.until(`${texts.join(', ')} are agreed in ${tab.name}`, async () => {
     const agreed = (await tab.items()).map(({ text }) => text)
-    return texts.every((text) => agreed.includes(text)) && (await tab.pendingCount()) === 0
+    const shown = (await tab.shown()).map(({ text }) => text)
+    return texts.every((text) => agreed.includes(text) && shown.includes(text)) && (await tab.pendingCount()) === 0
   })
 }
