@@ -155,15 +155,29 @@ export class Proposals<R> {
   }
 
   enqueue(bytes: Uint8Array, since: Millis): Submitted<R> {
-    const { session } = this.#own
-    const seq = ++this.#own.last
+    const result = this.#append(this.#own, bytes, since)
+    const { session, last: seq } = this.#own
     this.#store.put(session, seq, bytes)
-    const result = new Promise<R>((resolve) => {
-      const settle = (value: unknown): void => resolve(value as R)
-      this.#own.waiting.set(seq, { session, seq, bytes, since, sent: false, settle })
-      this.#hasUnsent = true
-    })
     return { session, seq, result }
+  }
+
+  /**
+   * Submits commands in an unused session, which is sent before all others and even while they are held back. They are
+   * not persisted.
+   */
+  submitFirst(session: string, commands: readonly Uint8Array[], since: Millis): readonly Promise<R>[] {
+    const queue = { ...newQueue(session), isFirst: true }
+    this.#older.push(queue)
+    return commands.map((bytes) => this.#append(queue, bytes, since))
+  }
+
+  #append(queue: SessionQueue, bytes: Uint8Array, since: Millis): Promise<R> {
+    const seq = ++queue.last
+    this.#hasUnsent = true
+    return new Promise<R>((resolve) => {
+      const settle = (value: unknown): void => resolve(value as R)
+      queue.waiting.set(seq, { session: queue.session, seq, bytes, since, sent: false, settle })
+    })
   }
 
   /** The commands that are not agreed yet, in the order in which they will be proposed. */

@@ -105,10 +105,17 @@ async function unionSessions(
     return null
   }
   if (commands.length === 0 && retakes.length > 0) {
-    const takes = retakes.map((one) => one.use.map((take) => supervisor.submit(packCommand(take))))
-    const results = await Promise.all(takes.map((one) => Promise.all(one)))
+    const takes = retakes.flatMap((conflict) => conflict.use.map((take) => ({ conflict, bytes: packCommand(take) })))
+    // The page's own session would deadlock: a cluster switch holds it back until this merge is complete.
+    const pending = proposals.submitFirst(
+      await newSession(),
+      takes.map(({ bytes }) => bytes),
+      clock.wall(),
+    )
+    host.propose()
+    const results = await Promise.all(pending)
     // If another user took an item meanwhile, the next comparison finds a conflict.
-    const refused = retakes.filter((_, k) => results[k]!.some(({ ok }) => !ok))
+    const refused = takes.filter((_, k) => !results[k]!.ok).map(({ conflict }) => conflict)
     if (lostTakes(refused, replica.agreed, person.id).length < refused.length) return null
   }
   if (conflicts.length > 0 && isSecondHand && clock.now() - enteredAt < MEMBERS_FIRST_MS) return null

@@ -301,6 +301,20 @@ describe('G7: commands inherited from another cluster', () => {
     ])
   })
 
+  test('submitFirst() sends its commands while all others are held back, and resolves their results', async () => {
+    const proposals = one()
+    proposals.hold(true)
+    void proposals.submit(bytes(1), 0)
+    const results = proposals.submitFirst('merge', [bytes(2), bytes(3)], 0)
+    expect(proposals.due('L', 1, 0).map(({ header }) => `${header.session}.${header.seq}`)).toEqual([
+      'merge.1',
+      'merge.2',
+    ])
+    for (const seq of [1, 2]) proposals.applied('merge', seq, `result ${seq}`, 0)
+    expect(await Promise.all(results)).toEqual(['result 1', 'result 2'])
+    expect(proposals.due('L', 1, 0)).toEqual([])
+  })
+
   test('abandon() drops the commands of an inherited session', () => {
     const { after } = moved()
     after.abandon('newer')

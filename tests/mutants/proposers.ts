@@ -67,9 +67,9 @@ export const PROPOSERS: readonly Mutant[] = [
     'a number is used twice',
     'thesis 6.3',
     proposals(
-      'const seq = ++this.#own.last',
-      'const seq = (this.#own.last = this.#own.waiting.size === 0 ? Math.max(this.#own.last, 1) : this.#own.last + 1)',
-      'enqueue',
+      'const seq = ++queue.last',
+      'const seq = (queue.last = queue.waiting.size === 0 ? Math.max(queue.last, 1) : queue.last + 1)',
+      '#append',
     ),
   ),
   mutant(

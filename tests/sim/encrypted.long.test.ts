@@ -71,6 +71,10 @@ test('G13b: a lost take that is repeated and then refused becomes a conflict', a
   expect((await sim.runEncryptedSeed({ seed: 80_849 })).violation).toBeNull()
 })
 
+test.each([65, 265])('G7: a cluster switch completes although it repeats a lost take (seed %i)', async (seed) => {
+  expect((await sim.runEncryptedSeed({ seed })).violation).toBeNull()
+})
+
 test("C12: a union gets its level although the leader is not its tab's main node", async () => {
   expect((await sim.runEncryptedSeed({ seed: 50_087 })).violation).toBeNull()
 })
