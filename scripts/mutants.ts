@@ -12,6 +12,7 @@
 import { fork, spawnSync } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { availableParallelism } from 'node:os'
 import { dirname } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
@@ -130,9 +131,9 @@ async function main(): Promise<void> {
       : MUTANTS.filter(
           ({ name }) => positionals.every((part) => name.includes(part)) && !(values.new && kills.has(name)),
         )
-  const runner = new MutantProcess()
   const startedAt = performance.now()
-  for (const [at, mutant] of wanted.entries()) {
+  let finished = 0
+  await onAllCores(wanted, async (runner, mutant) => {
     let kill: Kill = kills.get(mutant.name) ?? { name: mutant.name, test: null, swarm: null }
     const asks = (what: string): boolean => values.only === undefined || values.only === what
     const [whole, bare] = values.on ? [kill.swarm, kill.bare ?? null] : [null, null]
@@ -147,10 +148,9 @@ async function main(): Promise<void> {
     kills.set(mutant.name, kill)
     write(kills)
     console.log(
-      `${at + 1}/${wanted.length} ${Math.round((performance.now() - startedAt) / 1_000)} s: ${describe(kill)}`,
+      `${++finished}/${wanted.length} ${Math.round((performance.now() - startedAt) / 1_000)} s: ${describe(kill)}`,
     )
-  }
-  runner.stop()
+  })
   write(kills)
   const missed = wanted.filter(({ name }) => !isCaught(kills.get(name)!) && SURVIVORS[name] === undefined)
   const killed = wanted.filter(({ name }) => isCaught(kills.get(name)!) && SURVIVORS[name] !== undefined)
@@ -163,6 +163,20 @@ async function main(): Promise<void> {
   console.log(`${late.length} of ${kills.size} mutants are killed only by the long searches.`)
   for (const { name } of killed) console.log(`LISTED AS A SURVIVOR, BUT KILLED: ${name}`)
   if (missed.length + killed.length > 0) process.exitCode = 1
+}
+
+/** Distributes the mutants over one child process per core. */
+async function onAllCores(
+  mutants: readonly Mutant[],
+  inject: (runner: MutantProcess, mutant: Mutant) => Promise<void>,
+): Promise<void> {
+  const queue = mutants.values()
+  const work = async (): Promise<void> => {
+    const runner = new MutantProcess()
+    for (const mutant of queue) await inject(runner, mutant)
+    runner.stop()
+  }
+  await Promise.all(Array.from({ length: availableParallelism() }, work))
 }
 
 /** Runs the files `*.self.test.ts`, which check that each checker finds injected bugs. */
