@@ -44,7 +44,7 @@ describe('quorum-loss simulation self-test', () => {
     [
       'a page opens with the copy from before, which is kept for a minute',
       72,
-      inFile('reconciler')('(!isVoting && clock.now()', '(clock.now()'),
+      inFile('reconciler')('(!isVoting && !isKept && clock.now()', '(clock.now()'),
       inFile('previousCluster')('strategy.hasAll(here.replica, { log, replica })', 'false'),
     ],
   ])('the quorum-loss simulation finds a violation with the mutant in which %s', async (_, first, ...patches) => {

@@ -55,7 +55,7 @@ const CASES: readonly Case[] = [
     name: 'K12: the tab that pressed Stop waits for the keeper',
     scenario: { ...VISITS, faults: ['keep and stop'] },
     invariant: /without a press/,
-    patches: [inFile('keepRequests')('void client.forceNewCluster()', '')],
+    patches: [inFile('keepRequests')("this.#isStopPending ? this.#afterStop() : 'done'", "'done'")],
   },
   {
     name: 'K20: a keeper waits for the vote of its own damaged node',
