@@ -5,10 +5,11 @@ import { EARLY_GRANT, EARLY_SIGNAL } from '../mutants/keeper.ts'
 import { inFile, mutant, type Mutant } from '../mutants/mutant.ts'
 import type * as Run from './encrypted/run.ts'
 
-const SEEDS_MAX = 100
+const SEEDS_MAX = 200
 const keeperRun = inFile('keeperRun')
 const keeperSignaling = inFile('keeperSignaling')
-const SAFETY = /same state|stale read|one winner|lost silently|no page stops|retired/
+/** A member that finds itself diverged forces a cluster (G10c). */
+const SAFETY = /same state|stale read|one winner|lost silently|no page stops|retired|force no cluster/
 
 const CASES: readonly (Mutant & { readonly invariant: RegExp })[] = [
   { ...EARLY_GRANT, invariant: /fenced/ },
@@ -42,16 +43,15 @@ const CASES: readonly (Mutant & { readonly invariant: RegExp })[] = [
       'ours',
       keeperRun('votesAlone: true', 'votesAlone: false'),
     ),
-    invariant: /without a press/,
+    invariant: /force no cluster/,
   },
 ]
 
 test.each(CASES)('$name: the encrypted simulation kills this mutant', async ({ patches, invariant }) => {
   const { runEncryptedSeed } = await buildWithMutant<typeof Run>('tests/sim/encrypted/run.ts', patches)
   let violated: string | undefined
-  // Multiples of five have no storage faults, so all invariants apply.
-  for (let k = 1; k <= SEEDS_MAX && violated === undefined; k++) {
-    violated = (await runEncryptedSeed({ seed: 5 * k })).violation?.invariant
+  for (let seed = 1; seed <= SEEDS_MAX && violated === undefined; seed++) {
+    violated = (await runEncryptedSeed({ seed })).violation?.invariant
   }
   expect(violated).toMatch(invariant)
 })

@@ -64,7 +64,23 @@ async function visitTogether(users: Users, mix: readonly Faults[]): Promise<void
   if (prng.chance(0.1)) await users.fill(first!, 30)
   deployment.newMachine()
   if (prng.chance(0.5)) deployment.newMachine(true)
-  for (let k = 0; k < VISITS; k++) await visit(users, prng.pick(mix), mix.length === 1)
+  const mustContinue = mix.length === 1
+  for (let k = 0; k < VISITS; k++) await visit(users, prng.pick(mix), mustContinue)
+  if (mustContinue) await crashTogether(users)
+}
+
+/** K45: all devices use the list long enough to be promoted, and crash at once. A newcomer must continue alone. */
+async function crashTogether(users: Users): Promise<void> {
+  const { deployment } = users
+  await users.openEverywhere()
+  for (let k = 0; k < 3; k++) {
+    await users.agree(deployment.loaded)
+    await users.wait(1_000)
+  }
+  for (const tab of deployment.loaded) tab.crash()
+  await users.agree([await users.open(deployment.newMachine())])
+  // A keeper without a majority would force a new cluster (K12), so availability alone does not show who voted.
+  await users.expect('holder faults force no cluster', () => deployment.clusters === 1, 0)
 }
 
 /** `mustContinue`: every tab that reaches the server must get an edit agreed while the fault lasts. */

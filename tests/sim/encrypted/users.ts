@@ -60,6 +60,13 @@ export class Users {
     return find()!
   }
 
+  /** Opens the list in every browser with storage that does not have it open. */
+  async openEverywhere(): Promise<void> {
+    for (const machine of this.deployment.browsers) {
+      if (machine.pages.length === 0 && !machine.isGuest) await this.open(machine)
+    }
+  }
+
   add({ page, client }: EncryptedTab, length = 0): CommandId {
     return submit(this.deployment, page, client, this.#addition(length))
   }
@@ -124,9 +131,7 @@ export class Users {
   async finish(): Promise<void> {
     const { deployment } = this
     deployment.simulation.trace('run', 'everybody opens the list')
-    for (const machine of deployment.browsers) {
-      if (machine.pages.length === 0 && !machine.isGuest) await this.open(machine)
-    }
+    await this.openEverywhere()
     await this.#merge()
     for (const tab of deployment.loaded) this.add(tab)
     if (deployment.clusters > 1 || deployment.storageFaults > 0) await this.wait(SHOWN_WITHIN)
