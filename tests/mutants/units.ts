@@ -2,15 +2,16 @@
  * Runs the tests of the core and of the code around it in one Vitest, repeatedly, each time with another mutant in the
  * loaded code.
  */
+import { readFileSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
 import { svelte } from '@sveltejs/vite-plugin-svelte'
-import { createVitest } from 'vitest/node'
+import { BaseSequencer, createVitest } from 'vitest/node'
 import type { TestCase, TestModule, TestSpecification, Vitest } from 'vitest/node'
 import type { Patch } from './mutant.ts'
 import { injectionPlugin } from './inject.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
-/** In this order, after the folder of the mutant itself. */
+/** In this order, after the folder of the mutant itself. Long tests come last. */
 const FOLDERS = [
   'raft',
   'autopilot',
@@ -31,8 +32,6 @@ const FOLDERS = [
 const LEFT_OUT = ['raft/spec.test.ts', 'list/speed.test.ts', 'wire/keys.test.ts']
 /** For mutants in the server or the keeper: most of these tests have real sockets. */
 const OF_SERVER = ['keeper/log-lock.test.ts', 'contract/keeper.test.ts', 'server/keeper.long.test.ts']
-/** These mock modules, which would affect the tests after them. */
-const ALONE = ['list/model.test.ts']
 
 /** Used instead of a test's title, also for patches that do not fit. */
 export const NOT_LOADED = 'cannot even be loaded'
@@ -78,6 +77,13 @@ export async function unitTests(started: (title: string) => void): Promise<Units
   }
 }
 
+/** Vitest's default would start with the slowest file of a batch. */
+class AsGiven extends BaseSequencer {
+  override sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    return Promise.resolve(files)
+  }
+}
+
 async function begin(planted: () => readonly Patch[], started: (title: string) => void): Promise<Vitest> {
   const vitest = await createVitest(
     'test',
@@ -94,6 +100,7 @@ async function begin(planted: () => readonly Patch[], started: (title: string) =
       pool: 'threads',
       isolate: false,
       fileParallelism: false,
+      sequence: { sequencer: AsGiven },
       testTimeout: 60_000,
       reporters: [{ onTestCaseReady: (test: TestCase) => started(test.fullName) }],
     },
@@ -110,18 +117,24 @@ function batches(all: readonly TestSpecification[], patches: readonly Patch[]): 
   const pathOf = ({ moduleId }: TestSpecification): string => relative(join(ROOT, 'tests'), moduleId)
   const near = patches.map(({ file }) => ({ folder: `${file.split('/')[1]}/`, name: basename(file, '.ts') }))
   const distance = (path: string): number => {
-    if (ALONE.includes(path)) return 3
     if (near.some(({ folder, name }) => path.startsWith(folder + name))) return 0
     return near.some(({ folder }) => path.startsWith(folder)) ? 1 : 2
   }
-  const rank = (path: string): number => FOLDERS.findIndex((folder) => path.startsWith(`${folder}/`))
+  const rank = (path: string): number =>
+    FOLDERS.findIndex((folder) => path.startsWith(`${folder}/`)) + (path.endsWith('.long.test.ts') ? FOLDERS.length : 0)
   const isInServer = patches.some(({ file }) => file.startsWith('server/'))
   const isInKeeper = patches.some(({ file }) => file.startsWith('shared/keeper/'))
   const fitting = all.filter((one) => (OF_SERVER.includes(pathOf(one)) ? isInServer || isInKeeper : !isInServer))
   const inOrder = fitting.toSorted((a, b) => rank(pathOf(a)) - rank(pathOf(b)) || (pathOf(a) < pathOf(b) ? -1 : 1))
-  return [0, 1, 2, 3]
+  return [0, 1, 2]
     .map((far) => inOrder.filter((one) => distance(pathOf(one)) === far))
+    .flatMap((files) => [files.filter((one) => !mocksModules(one)), ...files.filter(mocksModules).map((one) => [one])])
     .filter(({ length }) => length > 0)
+}
+
+/** The files of a batch share their modules, so a file that mocks one needs a batch of its own. */
+function mocksModules({ moduleId }: TestSpecification): boolean {
+  return readFileSync(moduleId, 'utf8').includes('vi.mock(')
 }
 
 function firstFailure(modules: readonly TestModule[]): CaughtByTest | null {
