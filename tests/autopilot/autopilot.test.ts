@@ -47,6 +47,11 @@ describe('autopilot membership decisions', () => {
     ],
     ['A3: does not promote a learner when there are five voters', { voters: five, learners: ['F'] }, 'nothing'],
     [
+      'A3: does not promote a seventh voter while a silent sixth awaits its removal',
+      { voters: [...five, 'F'], learners: ['G'], known: { F: { ago: 10_005 } } },
+      'nothing',
+    ],
+    [
       'A3: does not promote a learner that is missing committed entries',
       { voters: ['A'], learners: ['B'], known: { B: { matchIndex: 1 } } },
       'nothing',

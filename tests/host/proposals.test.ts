@@ -301,6 +301,21 @@ describe('G7: commands inherited from another cluster', () => {
     ])
   })
 
+  test('C22: a taken-over command waits for the command that it depends on, up to a timeout', () => {
+    const proposals = one()
+    proposals.takeOver({ session: 'old', settled: 0, last: 1, commands: [{ seq: 1, command: bytes(1) }] }, 0, 0)
+    const early = { is: () => true, timeout: 500 }
+    expect([0, 499, 500].map((now) => seqs(proposals.due('L', 1, now, early)))).toEqual([[], [], [1]])
+  })
+
+  test('G9: keepResult() leaves a result unacknowledged, so that the session table retains it', () => {
+    const proposals = one()
+    for (const byte of [1, 2, 3]) void proposals.submit(bytes(byte), 0)
+    for (const seq of [1, 2]) proposals.applied('new', seq, 'refused', 0)
+    proposals.keepResult('new', 2)
+    expect(proposals.due('L', 1, 0)).toMatchObject([{ header: { seq: 3, settled: 1 } }])
+  })
+
   test('submitFirst() sends its commands while all others are held back, and resolves their results', async () => {
     const proposals = one()
     proposals.hold(true)

@@ -170,7 +170,7 @@ describe('V2: traffic counters', () => {
     const fixture = new ConnectedHost('n1')
     const received = encodeFrame(CLUSTER, [heartbeat(2)])
     fixture.listener.message('t2', received)
-    fixture.listener.message('t2', Uint8Array.of(9, 9, 9))
+    fixture.listener.message('t2', Uint8Array.of(255, 255, 255))
     await fixture.pass(1_000)
     const sent = fixture.sent.reduce((sum, frame) => sum + frame.byteLength, 0)
     expect(fixture.messages.length).toBeGreaterThan(1)

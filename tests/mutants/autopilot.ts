@@ -171,6 +171,7 @@ export const POLICY: readonly Mutant[] = [
     'a sixth node becomes a voter although no voter is silent',
     'ours',
     autopilot('inForce.voters.some(mayGo) ||', 'inForce.voters.length > 0 ||', 'promote'),
+    autopilot('&& !inForce.voters.some(mayGo)', '&& false', 'promote'),
   ),
   mutant(
     'a member that cannot be removed blocks the removal of all others',

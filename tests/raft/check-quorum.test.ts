@@ -82,6 +82,19 @@ describe('thesis 6.2 check-quorum', () => {
     expect(role(cluster, 'A')).toBe('follower')
   })
 
+  test('E19: the period of a new voter begins with its addition, although it has never replied', () => {
+    const cluster = Cluster.with(ABC, { strangers: ['D'] })
+      .timeout('A')
+      .settle()
+    beat(cluster, 3.5 * checkQuorum, ['C'])
+    beat(cluster.change('A', ABC, ['D']), heartbeat, ['C'])
+    cluster.change('A', [...ABC, 'D']).drop()
+    beat(cluster, checkQuorum - 2 * heartbeat, ['C'])
+    expect(role(cluster, 'A')).toBe('leader')
+    beat(cluster, checkQuorum, ['C'])
+    expect(role(cluster, 'A')).toBe('follower')
+  })
+
   test('E19: with two voters, a leader without replies stays, since the other could not be elected', () => {
     const cluster = withLeader(['A', 'B'])
     beat(cluster, 3 * checkQuorum)

@@ -88,6 +88,12 @@ describe('linearizable reads', () => {
     expect(cluster.propose('A', 'own').settle().reads('A')).toEqual(new Map([[1, 3]]))
   })
 
+  test('Q3: a leader without an entry of its own term answers no read, even if its whole log is committed', () => {
+    const cluster = Cluster.draw('A leader t2  1 |', 'B follower t2  1 |', 'C follower t2  1 |')
+    expect(cluster.advance(1).act('A', read(1)).settle().pass(100).reads('A').size).toBe(0)
+    expect(cluster.propose('A', 'own').settle().reads('A')).toEqual(new Map([[1, 2]]))
+  })
+
   test('Q3 S9: a restarted sole voter answers a read only after saving an entry of its new term', () => {
     const cluster = Cluster.of('A')
       .timeout('A')

@@ -1,5 +1,6 @@
 /** Merging clusters with guests. A guest stores nothing, so its log of another cluster is lost with its page. */
 import { describe, expect, test } from 'vitest'
+import { CONFLICT_LEVEL, REPLICA } from '../../shared/limits.ts'
 import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { Machine } from '../supervisor/machine.ts'
@@ -38,9 +39,13 @@ async function splitClusters(fixture: BrowsersFixture): Promise<SplitClusters> {
 const conflictTexts = (list: ListClient): readonly string[] =>
   list.conflicts.flatMap(({ use }) => use.flatMap((command) => ('text' in command ? [command.text] : [])))
 
-describe('a guest that rejoins before the browser that stores the same log', () => {
+// Below CONFLICT_LEVEL, each browser stores the conflicts that it finds.
+const LEVELS = [CONFLICT_LEVEL - 1, REPLICA.levels.max]
+
+describe.each(LEVELS)('at level %i, a guest that rejoins before the browser that stores the same log', (level) => {
   test('G9: a guest that merges first leaves the conflicts to the browser that stores the log, however late that returns', async () => {
     const fixture = await BrowsersFixture.open()
+    fixture.maxLevel = level
     const { laptop, phone, guest } = await splitClusters(fixture)
     fixture.laptop.net.get('a')!.heal()
     fixture.laptop.net.get('b')!.cut(['a', 'g'])
@@ -56,6 +61,7 @@ describe('a guest that rejoins before the browser that stores the same log', () 
 
   test("G9: a guest's own conflicting edit is shown in the browser that stores the log, even if the guest had a pending edit when it switched", async () => {
     const fixture = await BrowsersFixture.open()
+    fixture.maxLevel = level
     const { laptop, phone, guest, milk } = await splitClusters(fixture)
     await fixture.submit(guest, { type: 'edit', id: milk, revision: 2, text: 'rice milk' })
     await fixture.until(() => texts(phone).includes('rice milk'))

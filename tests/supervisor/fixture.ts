@@ -27,11 +27,14 @@ export class BrowsersFixture {
     return new BrowsersFixture(await Machine.withList(latency))
   }
 
+  /** The highest level that the builds of new tabs support. */
+  maxLevel = REPLICA.levels.max
+
   options(machine: Machine, tab: string): SupervisorOptions {
     const { clock, net } = this.laptop
     return {
       ...machine.options(tab),
-      replication: REPLICA,
+      replication: { ...REPLICA, levels: { ...REPLICA.levels, max: this.maxLevel } },
       clock,
       transport: net.open(tab),
       randomId: () => `${tab}-${++this.#ids}`,

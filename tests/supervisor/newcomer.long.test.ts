@@ -3,6 +3,7 @@
  * can edit.
  */
 import { describe, expect, test } from 'vitest'
+import { CONFLICT_LEVEL, REPLICA } from '../../shared/limits.ts'
 import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { Machine } from './machine.ts'
@@ -117,8 +118,9 @@ describe('a newcomer that fetched its state from a member of an abandoned cluste
    * Of three voters, one forces its own cluster while the other two agree on a conflicting edit. Then only one of those
    * two remains, and a newcomer fetches its state.
    */
-  async function abandonedCluster() {
+  async function abandonedCluster(level = REPLICA.levels.max) {
     const fixture = await BrowsersFixture.open(5)
+    fixture.maxLevel = level
     const a = await fixture.tab(fixture.laptop, 'a')
     await fixture.submit(a, add('milk'))
     const b = await fixture.tab(fixture.phone, 'b')
@@ -150,6 +152,17 @@ describe('a newcomer that fetched its state from a member of an abandoned cluste
     )
     await fixture.pass(30_000)
     expect([forced, member, newcomer].map(conflictTexts)).toEqual([['soy milk'], ['soy milk'], ['soy milk']])
+  })
+
+  test('G9c: if the list cannot record the conflict, the newcomer gives the member time to merge first', async () => {
+    const { fixture, on: forced, member, newcomer } = await abandonedCluster(CONFLICT_LEVEL - 1)
+    member.leave()
+    fixture.laptop.net.get('c')!.heal()
+    await fixture.until(() => newcomer.host.cluster === forced.host.cluster)
+    await fixture.pass(8_000)
+    expect(conflictTexts(newcomer)).toEqual([])
+    await fixture.pass(8_000)
+    expect(conflictTexts(newcomer)).toEqual(['soy milk'])
   })
 
   test('G9: a conflict is shown to the newcomer if the member stays away, and to the member when it returns', async () => {

@@ -25,6 +25,11 @@ const REFUSED_APPEND = sample('AppendEntriesReply, rejected with a hint')
 const COUNTING = { ...REFUSED_APPEND, counts: true }
 const ENTRY = (k: number, field: number): number[] => [8, k, field]
 
+test.each([true, false])('a RequestVoteReply with granted %s survives encoding', (granted) => {
+  const reply = { ...sample('RequestVoteReply'), granted }
+  expect(decodeMessage(encodeMessage(reply))).toEqual({ ok: true, value: reply })
+})
+
 describe('message validation', () => {
   test.each<[string, Message, number[], unknown, unknown]>([
     ['an unknown type', VOTE, [0], 12, { type: 'unknown', what: 'message', got: 12 }],
