@@ -1,9 +1,9 @@
 // `npm run mutants`: injects every mutant of tests/mutants, and reports the first test that kills it and how many
 // simulations that takes. Writes tests/mutants/kills.jsonl, and renders it as artefacts/kills.md.
 //
-//   npm run mutants                       the checkers' self-tests, then all mutants with 20 seeds each (an hour and a half)
+//   npm run mutants                       the checkers' self-tests, then all mutants, with up to 20 seeds each
 //   npm run mutants -- vote               those whose name contains this; the rest of the table stays
-//   npm run mutants -- --seeds 200        more simulations each
+//   npm run mutants -- --seeds 200        this many simulations each, even if a test kills it and they missed it before
 //   npm run mutants -- --new              those that are not in the table yet
 //   npm run mutants -- --on               continues unfinished searches after their last seed
 //   npm run mutants -- --only tests       tests only; `--only swarm` full-stack and `--only bare` core-only simulations
@@ -48,6 +48,7 @@ type Answer =
  */
 const STUCK_AFTER = 90
 const JOBS_MAX = 40
+const SEEDS = 20
 /** About how many core-only simulations run in the time of one full-stack simulation. */
 const BARE_TIMES = 5
 
@@ -111,7 +112,7 @@ class MutantProcess {
 async function main(): Promise<void> {
   const { values, positionals } = parseArgs({
     options: {
-      seeds: { type: 'string', default: '20' },
+      seeds: { type: 'string' },
       only: { type: 'string' },
       on: { type: 'boolean', default: false },
       new: { type: 'boolean', default: false },
@@ -131,6 +132,8 @@ async function main(): Promise<void> {
       : MUTANTS.filter(
           ({ name }) => positionals.every((part) => name.includes(part)) && !(values.new && kills.has(name)),
         )
+  const seeds = Number(values.seeds ?? SEEDS)
+  const repeatsMisses = values.seeds !== undefined || values.only !== undefined || values.on
   const startedAt = performance.now()
   let finished = 0
   await onAllCores(wanted, async (runner, mutant) => {
@@ -138,12 +141,14 @@ async function main(): Promise<void> {
     const asks = (what: string): boolean => values.only === undefined || values.only === what
     const [whole, bare] = values.on ? [kill.swarm, kill.bare ?? null] : [null, null]
     if (asks('tests') && !(values.on && kill.test !== null)) kill = { ...kill, test: await test(runner, mutant) }
-    if (asks('swarm') && isInSimulations(mutant)) {
-      kill = { ...kill, swarm: await search(runner, mutant, 'whole', Number(values.seeds), whole) }
+    // Repeating a search that found nothing takes hours in total, and cannot change the verdict on a killed mutant.
+    const skips = (stored: SeedSearch | null | undefined): boolean =>
+      !repeatsMisses && kill.test !== null && stored?.invariant === null
+    if (asks('swarm') && isInSimulations(mutant) && !skips(kill.swarm)) {
+      kill = { ...kill, swarm: await search(runner, mutant, 'whole', seeds, whole) }
     }
-    const bareSeeds = BARE_TIMES * Number(values.seeds)
-    if (asks('bare') && isInCore(mutant)) {
-      kill = { ...kill, bare: await search(runner, mutant, 'bare', bareSeeds, bare) }
+    if (asks('bare') && isInCore(mutant) && !skips(kill.bare)) {
+      kill = { ...kill, bare: await search(runner, mutant, 'bare', BARE_TIMES * seeds, bare) }
     }
     kills.set(mutant.name, kill)
     write(kills)
