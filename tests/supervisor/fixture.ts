@@ -28,7 +28,7 @@ export class BrowsersFixture {
   }
 
   /** The highest level that the builds of new tabs support. */
-  maxLevel = REPLICA.levels.max
+  maxLevel: number = REPLICA.levels.max
 
   options(machine: Machine, tab: string): SupervisorOptions {
     const { clock, net } = this.laptop

@@ -118,7 +118,7 @@ describe('a newcomer that fetched its state from a member of an abandoned cluste
    * Of three voters, one forces its own cluster while the other two agree on a conflicting edit. Then only one of those
    * two remains, and a newcomer fetches its state.
    */
-  async function abandonedCluster(level = REPLICA.levels.max) {
+  async function abandonedCluster(level: number = REPLICA.levels.max) {
     const fixture = await BrowsersFixture.open(5)
     fixture.maxLevel = level
     const a = await fixture.tab(fixture.laptop, 'a')
