@@ -117,7 +117,8 @@ export default defineConfig({
           name: 'sim',
           root: '.',
           include: ['tests/{sim,spec,explore}/**/*.test.ts'],
-          ...timeouts(600_000),
+          // One test runs all seeds of its kind, and `WORLDS` scales their number.
+          ...timeouts(Math.max(600_000, 1_500 * Number(process.env['WORLDS'] ?? 0))),
           isolate: false,
         },
       },
