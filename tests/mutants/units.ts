@@ -2,11 +2,11 @@
  * Runs the tests of the core and of the code around it in one Vitest, repeatedly, each time with another mutant in the
  * loaded code.
  */
-import { readFileSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
 import { svelte } from '@sveltejs/vite-plugin-svelte'
 import { BaseSequencer, createVitest } from 'vitest/node'
 import type { TestCase, TestModule, TestSpecification, Vitest } from 'vitest/node'
+import { MOCKING } from '../support/pure-tests.ts'
 import type { Patch } from './mutant.ts'
 import { injectionPlugin } from './inject.ts'
 
@@ -134,7 +134,7 @@ function batches(all: readonly TestSpecification[], patches: readonly Patch[]): 
 
 /** The files of a batch share their modules, so a file that mocks one needs a batch of its own. */
 function mocksModules({ moduleId }: TestSpecification): boolean {
-  return readFileSync(moduleId, 'utf8').includes('vi.mock(')
+  return MOCKING.includes(relative(ROOT, moduleId))
 }
 
 function firstFailure(modules: readonly TestModule[]): CaughtByTest | null {
