@@ -73,6 +73,7 @@ export function attachSignaling(
     trustProxy,
     keepRooms,
     ready,
+    hasFolder: attached !== null,
     get keeper() {
       return attached?.keeper ?? null
     },

@@ -192,6 +192,7 @@ function createSocketServer(
 ): SocketServer {
   const socketServer = new SocketServer({
     ...options,
+    hasFolder: service !== null,
     get keeper() {
       return service?.keeper ?? null
     },

@@ -2,7 +2,8 @@
 import type { KeepStatus } from '../../shared/signaling.ts'
 
 /** Null if the server would keep a new room for this member. */
-export function whyNotOffered({ store, decidedAt }: KeepStatus): string | null {
+export function whyNotOffered({ store, decidedAt, noFolder }: KeepStatus): string | null {
+  if (noFolder === true) return 'it cannot open its folder at the moment'
   if (store === undefined) {
     return 'it stores no encrypted logs. It needs a folder (KEEP, or `keep` for attachSignaling), no Redis, and Flotilla 0.6 or later'
   }

@@ -57,6 +57,8 @@ interface Options extends RoomConsent {
   readonly trustProxy: boolean | number
   /** Null if this server keeps no lists. */
   readonly keeper: ListKeeper | null
+  /** True if the server has a folder. While `keeper` is null, it cannot open that folder. */
+  readonly hasFolder?: boolean
   /** Connections wait for this, so that their join already tells whether there is a keeper. It must not reject. */
   readonly ready?: () => Promise<unknown>
   /** The bridge to other servers behind the same address. Null without Redis. */
@@ -277,7 +279,7 @@ export class SocketServer {
       tabs: decision.others.length + 1,
       replaced: decision.replaced !== null,
     })
-    const { ice, stun, keeper, neighbours } = this.#options
+    const { ice, stun, keeper, hasFolder, neighbours } = this.#options
     neighbours?.joined({ seat, address: client.address })
     keeper?.entered(seat.room, client.address)
     client.unwatchKeeper = keeper?.watch(seat.room, (status) => emitStatus(client, status))
@@ -289,7 +291,7 @@ export class SocketServer {
       ice,
       weighted: true,
       ...(stun === null ? {} : { stun }),
-      ...(keeper && statusFor(client, keeper.statusOf(seat.room))),
+      ...(keeper ? statusFor(client, keeper.statusOf(seat.room)) : hasFolder === true && { noFolder: true }),
       ...known,
     }
   }

@@ -73,6 +73,8 @@ export interface LinkFacts {
   readonly markers: string | null
   /** Set in a keeper's registry once a server has had the link (K50). */
   readonly exposed: string | null
+  /** The node of a room's keeper on the server, as this member last saw it (O26g). */
+  readonly keeperNode: string | null
 }
 
 const STORED_FACT_NAMES: Readonly<Record<keyof LinkFacts, string>> = {
@@ -84,6 +86,7 @@ const STORED_FACT_NAMES: Readonly<Record<keyof LinkFacts, string>> = {
   encryptedPredecessor: 'encrypted predecessor',
   markers: 'markers',
   exposed: 'exposed',
+  keeperNode: 'keeper node',
 }
 
 const PLACEHOLDER_NODE = { lastTerm: 0, lastIndex: 0, incarnation: 1, retired: true } as const
@@ -179,6 +182,7 @@ function factsIn(all: readonly RegistryRecord[]): LinkFacts {
     encryptedPredecessor: read('encryptedPredecessor'),
     markers: read('markers'),
     exposed: read('exposed'),
+    keeperNode: read('keeperNode'),
   }
 }
 

@@ -1,12 +1,14 @@
 import { expect, test } from 'vitest'
 import { ServerKeeper } from '../../library/room/server-keeper.ts'
+import { portsInMemory } from '../../shared/adapters/memory-storage.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 /** A member that is connected to its room's keeper, and knows no leader. */
 async function besideLeaderlessKeeper(clock: MemoryClock): Promise<ServerKeeper> {
   const host = { main: null, signaling: 'up', routes: { peers: [{ tab: 'keeper', hello: { hosted: [] } }] } }
   const options = {
-    ports: { clock },
+    ports: portsInMemory(clock),
+    member: { about: { secret: 'A'.repeat(22) } },
     client: { host, replica: { lastApplied: 1 } },
     mesh: { keepStatus: { store: { keeps: true, keeper: 'keeper' } } },
     isWanted: () => true,

@@ -85,7 +85,10 @@ test('K51e: a folder that is in use causes a warning, and connected sockets are 
   const first = await attach({ keep })
   const { secret } = await roomHolder(first, undefined, { path })
   const own = await storeSocket(await attach({ keep }), secret, { path })
-  expect([own.status(), warnings]).toEqual([{}, [`Rooms cannot be kept in ${keep}: another process is using it.`]])
+  expect([own.status(), warnings]).toEqual([
+    { noFolder: true },
+    [`Rooms cannot be kept in ${keep}: another process is using it.`],
+  ])
   await first.close()
   await expect.poll(() => own.status().store, { timeout: 10_000 }).toEqual({ keeps: true, rooms: true })
 })
