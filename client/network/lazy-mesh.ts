@@ -123,6 +123,9 @@ export class LazyMesh implements Transport, MarkerPort {
   sendLowPriority(tab: TabId, message: Uint8Array): boolean {
     return this.#mesh?.sendLowPriority(tab, message) === true
   }
+  fragmentsFrom(tab: TabId): number {
+    return this.#mesh?.fragmentsFrom(tab) ?? 0
+  }
   sendEarly(message: Uint8Array): TabId | null {
     return this.#mesh?.sendEarly(message) ?? null
   }

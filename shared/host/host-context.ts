@@ -14,6 +14,11 @@ export interface HostContext {
   readonly frames: FrameIo
 }
 
+/** A number that changes while a log, a snapshot or another large message is arriving from any peer. */
+export function downloadProgress({ routes, options }: HostContext): number {
+  return routes.peers.reduce((sum, { tab }) => sum + (options.transport.fragmentsFrom?.(tab) ?? 0), 0)
+}
+
 /**
  * True if the log has commands that only a newer build knows. During a cluster switch, this refers to the target
  * cluster.

@@ -37,7 +37,10 @@ export interface Lent {
 interface Transfer {
   readonly from: TabId
   readonly isForDisplay: boolean
-  askedAt: Millis
+  /** When the last chunk was requested, or a part of it arrived. */
+  progressAt: Millis
+  /** `Transport.fragmentsFrom` as last seen. */
+  fragments?: number | undefined
   /** The state that the chunks belong to. Null before the first chunk. */
   of: Pick<Lend, 'index' | 'size' | 'hash'> | null
   pieces: readonly Uint8Array[]
@@ -46,7 +49,7 @@ interface Transfer {
 
 /** Wait this long before fetching. If there is a leader, it replicates the list within this time. */
 const LEADER_WAIT: Millis = 1_000
-/** After this long without a chunk, the sender is gone or has an older build. */
+/** After this long without progress, the sender is gone or has an older build. */
 const CHUNK_TIMEOUT: Millis = 2_000
 /** A tab that did not answer, or sent something unreadable, is not asked again for this long. */
 const BACKOFF: Millis = 10_000
@@ -87,10 +90,11 @@ export class StateFetcher {
     const now = options.clock.now()
     if (main === null || hasKnownLeader(main) || isMember(configurationOf(main), main.id)) this.#hadLeaderAt = null
     this.#hadLeaderAt ??= now
+    if (this.#transfer !== null) this.#recordProgress(this.#transfer, now)
     if (
       main === null ||
       now - this.#hadLeaderAt < LEADER_WAIT ||
-      (this.#transfer !== null && now - this.#transfer.askedAt < CHUNK_TIMEOUT)
+      (this.#transfer !== null && now - this.#transfer.progressAt < CHUNK_TIMEOUT)
     ) {
       return
     }
@@ -100,7 +104,7 @@ export class StateFetcher {
     this.#transfer = {
       from: from.tab,
       isForDisplay: !sendsSnapshots(from),
-      askedAt: now,
+      progressAt: now,
       of: null,
       pieces: [],
       length: 0,
@@ -115,6 +119,13 @@ export class StateFetcher {
     return read.value.cluster === this.#host.cluster
       ? this.#handleChunk(tab, read.value)
       : this.#refuse(tab, 'another cluster')
+  }
+
+  /** On a slow network a chunk takes longer than the timeout. */
+  #recordProgress(transfer: Transfer, now: Millis): void {
+    const fragments = this.#host.options.transport.fragmentsFrom?.(transfer.from)
+    if (fragments !== (transfer.fragments ?? fragments)) transfer.progressAt = now
+    transfer.fragments = fragments
   }
 
   /**
@@ -152,7 +163,7 @@ export class StateFetcher {
     if (!isNext || lend.bytes.length === 0) return this.#refuse(tab, 'out of order')
     transfer.pieces = [...transfer.pieces, lend.bytes]
     transfer.length += lend.bytes.length
-    transfer.askedAt = this.#host.options.clock.now()
+    transfer.progressAt = this.#host.options.clock.now()
     return transfer.length < lend.size ? this.#requestChunk(transfer, transfer.length) : this.#complete(transfer, lend)
   }
 

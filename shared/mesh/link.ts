@@ -75,6 +75,8 @@ const IDLE_TIMEOUT: Millis = 30_000
 
 export class PeerLink {
   readonly channel: Channel
+  /** How many fragments of large messages have arrived. */
+  fragments = 0
   readonly #owner: PeerLinkOwner
   #liveness: Liveness | null = null
   #assembly: Assembly | null = null
@@ -291,6 +293,7 @@ export class PeerLink {
   }
 
   #assemble(part: FramePart): void {
+    this.fragments++
     const assembled = assemble(this.#assembly, part)
     this.#assembly = assembled.type === 'incomplete' ? assembled.assembly : null
     if (assembled.type === 'gap') this.#owner.count('refused:gap')

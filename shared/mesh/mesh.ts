@@ -173,6 +173,10 @@ export class Mesh implements Transport, MarkerPort {
     return peer.direct?.channel.send(frame, true) ?? this.#relays.sendLowPriority(tab, frame)
   }
 
+  fragmentsFrom(tab: TabId): number {
+    return this.#peers.get(tab)?.link?.fragments ?? 0
+  }
+
   /** Picks a keeper, which is half as far, or else the tab that has been in a small room longest (N18). */
   sendEarly(message: Uint8Array): TabId | null {
     const tabs = this.#earlyTabs()

@@ -79,6 +79,10 @@ export class SwitchableTransport implements Transport {
     return this.#transport.broadcastEarly?.(message) ?? []
   }
 
+  fragmentsFrom(tab: TabId): number {
+    return this.#transport.fragmentsFrom?.(tab) ?? 0
+  }
+
   get isConnecting(): boolean {
     return this.#transport.isConnecting === true
   }

@@ -77,6 +77,8 @@ export class HostFixture {
   /** All frames that the host has sent. */
   readonly sent: Uint8Array[] = []
   readonly transitions: Transition[] = []
+  /** What `Transport.fragmentsFrom` returns. */
+  fragments = 0
   /** The snapshot that the stub replica returns. */
   snapshot: Uint8Array | null = null
   readonly replica = {
@@ -90,6 +92,7 @@ export class HostFixture {
     stop: null as HostedReplica<unknown>['stop'],
     isValid: () => true,
     isEarly: () => false,
+    reproposed: (commands: unknown) => commands,
     snapshot: () => this.snapshot,
     restore: () => false,
     apply: ({ index }: Entry) => {
@@ -110,6 +113,7 @@ export class HostFixture {
       listen: (listener) => {
         this.listener = listener
       },
+      fragmentsFrom: () => this.fragments,
       cut: () => {},
       heal: () => {},
       close: () => {},

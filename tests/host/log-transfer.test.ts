@@ -45,6 +45,17 @@ class Newcomer extends HostFixture {
 }
 
 describe('I10: a newcomer', () => {
+  test('waits for a chunk for as long as its fragments arrive', async () => {
+    const newcomer = new Newcomer().start().meet('a')
+    for (let k = 0; k < 5; k++) {
+      newcomer.fragments++
+      await newcomer.pass(TIMES.resend)
+    }
+    expect(newcomer.result).toBe('pending')
+    await newcomer.pass(TIMES.resend)
+    expect(newcomer.result).toBeNull()
+  })
+
   test('asks one peer that has a leader, and ignores chunks from others', async () => {
     const newcomer = new Newcomer().start().meet('a').meet('b')
     await newcomer.receiveChunk('b')

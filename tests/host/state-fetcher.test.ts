@@ -181,3 +181,15 @@ test('fetches from a protocol 6 tab only if no newer build has the list, and dis
   await borrower.fixture.pass(1_000)
   expect(borrower.tick()).toEqual([])
 })
+
+test('I9: a tab waits for a chunk for as long as its fragments arrive', async () => {
+  const borrower = (await Borrower.waiting()).connect('a', 7).connect('b', 5)
+  expect(borrower.tick()).toHaveLength(1)
+  for (let k = 0; k < 5; k++) {
+    borrower.fixture.fragments++
+    await borrower.fixture.pass(1_000)
+    expect(borrower.tick()).toEqual([])
+  }
+  await borrower.fixture.pass(2_000)
+  expect(borrower.tick()).toHaveLength(1)
+})
