@@ -25,7 +25,8 @@ interface ArrivingMember {
 
 /** Lets a player close the page right after the first command, because the server then has it (O26b). */
 export function waitForKeeper({ clock, serverKeeper }: ArrivingMember): Promise<void> {
-  return waitWhile(clock, () => serverKeeper?.()?.wait === 'starting')
+  const isStarting = (): boolean => serverKeeper?.()?.wait === 'starting'
+  return waitWhile(clock, isStarting, () => serverKeeper?.()?.progress)
 }
 
 /**
@@ -36,10 +37,12 @@ export function waitForArrival(member: ArrivingMember, isBlocked: () => boolean)
   return waitWhile(member.clock, () => isArrivalPending(member) && !isBlocked())
 }
 
-async function waitWhile(clock: Clock, isPending: () => boolean): Promise<void> {
-  const deadline = clock.now() + ARRIVAL_TIMEOUT
-  while (isPending() && clock.now() < deadline) {
+/** The timeout starts again whenever `progress` returns another value. */
+async function waitWhile(clock: Clock, isPending: () => boolean, progress = (): unknown => null): Promise<void> {
+  let [seen, since] = [progress(), clock.now()]
+  while (isPending() && clock.now() < since + ARRIVAL_TIMEOUT) {
     await new Promise<void>((resolve) => clock.wake(clock.now() + POLL_INTERVAL, resolve))
+    if (progress() !== seen) [seen, since] = [progress(), clock.now()]
   }
 }
 

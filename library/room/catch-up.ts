@@ -3,6 +3,7 @@
  * for that.
  */
 import type { Host } from '../../shared/host/host.ts'
+import { downloadProgress } from '../../shared/host/host-context.ts'
 import { hasKnownLeader } from '../../shared/host/hosted-nodes.ts'
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import { peersWithLeader } from '../../shared/recovery/cluster-choice.ts'
@@ -19,6 +20,7 @@ const TIMEOUT = {
   election: 1_000,
   /** For a leader that was connected. Decoding a large state can block a page until its peer links time out. */
   reconnect: 3_000,
+  /** Without any progress of a download. */
   total: 30_000,
 } as const
 
@@ -29,7 +31,7 @@ interface CatchingMember {
    * True if this call of `openRoom` started the member. The leader's read for a newcomer may predate any later call.
    */
   readonly isFirstCall?: boolean
-  serverKeeper?(this: void): Pick<ServerKeeper, 'wait'> | undefined
+  serverKeeper?(this: void): Pick<ServerKeeper, 'wait' | 'progress'> | undefined
 }
 
 export class CatchUp {
@@ -72,6 +74,10 @@ export class CatchUp {
     void read.then(() => this.#finish())
   }
 
+  get #progress(): unknown {
+    return this.#member.serverKeeper?.()?.progress ?? downloadProgress(this.#member.client.host)
+  }
+
   #finish(): void {
     this.isDone = true
     this.#changed()
@@ -84,8 +90,10 @@ export class CatchUp {
     this.update()
     // Without a state there is nothing to show, so give other tabs of this browser time to connect.
     let deadline = this.#member.client.replica.lastApplied === 0 ? TIMEOUT.election : 0
+    let [progress, progressAt] = [this.#progress, 0]
     // Polls are counted instead of time, so that a blocked page does not use up its timeouts.
-    for (let waited = 0; waited < TIMEOUT.total && !this.isDone && !isBlocked(); waited += POLL_INTERVAL) {
+    for (let waited = 0; waited < progressAt + TIMEOUT.total && !this.isDone && !isBlocked(); waited += POLL_INTERVAL) {
+      if (this.#progress !== progress) [progress, progressAt] = [this.#progress, waited]
       const { host, status } = this.#member.client
       if (isLeaderConnected(host)) deadline = waited + TIMEOUT.reconnect
       if (

@@ -2,6 +2,7 @@
 import { AnswerTracker, type AnswerTrackerOptions } from '../../shared/room/answer-tracker.ts'
 import { errorOf } from '../../shared/room/errors.ts'
 import type { Loss } from '../../shared/room/fork.ts'
+import type { CommandNumber } from '../../shared/room/history.ts'
 import type { RoomAnswer } from '../../shared/room/payload.ts'
 import type { Rules } from '../../shared/room/rules.ts'
 import type { UntypedRoomOptions } from './options.ts'
@@ -31,6 +32,20 @@ export function reportLoss(listener: AnswerListener & Pick<Rules, 'report'>, los
     )
   }
   if (loss.commands + loss.tasks > 0) queueMicrotask(() => listener.onLostChanges?.(loss))
+}
+
+/** Reports commands that succeeded and then failed when they ran again, unless this page tells their callers. */
+export function reportFailures(
+  listener: AnswerListener & Pick<Rules, 'report'>,
+  failures: readonly CommandNumber[],
+  answers: AnswerTracker | undefined,
+): void {
+  const commands = failures.filter((one) => !listener.onChangedAnswer || answers?.isTracked(one) !== true).length
+  if (commands === 0) return
+  listener.report?.(
+    `Two sides of the room met, and commands that had succeeded failed when they ran again: ${commands}.`,
+  )
+  queueMicrotask(() => listener.onLostChanges?.({ commands, tasks: 0 }))
 }
 
 const outcomeOf = (answer: RoomAnswer): PromiseSettledResult<unknown> =>

@@ -1,20 +1,23 @@
 /** Runs a room's encrypted keeper in a tab. It has a replica of its own, and runs the commands of that tab's app. */
+import { configurationOf } from '../../shared/raft/node.ts'
+import { isQuorum } from '../../shared/raft/quorum.ts'
 import { ClusterClient } from '../../shared/recovery/cluster-client.ts'
+import type { Loss } from '../../shared/room/fork.ts'
 import type { PeopleTracker } from '../../shared/room/people-tracker.ts'
-import type { RoomAnswer } from '../../shared/room/payload.ts'
-import { roomRecoveryStrategy, type ReportLoss } from '../../shared/room/recovery-strategy.ts'
+import { roomRecoveryStrategy, type ReportFailures } from '../../shared/room/recovery-strategy.ts'
+import { reseedKeeper, type ReseedRequest } from '../../shared/room/reseed.ts'
 import { RoomClock } from '../../shared/room/room-clock.ts'
-import type { RoomReplica } from '../../shared/room/room-replica.ts'
+import { RoomReplica } from '../../shared/room/room-replica.ts'
 import type { Rules } from '../../shared/room/rules.ts'
 import { Scheduler } from '../../shared/room/scheduler.ts'
+import { resultLimitFor } from '../../shared/room/stored-results.ts'
 import type { Opening } from '../../shared/supervisor/connect.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import type { GrantedLog } from '../../shared/keeper/encrypted/keeper-run.ts'
 import { ListRepair } from '../../shared/keeper/list-repair.ts'
 import type { KeeperPorts } from '../../shared/keeper/ports.ts'
 import { ServerMember, type ServeOptions } from '../../shared/keeper/server-member.ts'
-
-export type RoomKeeperClient = ClusterClient<RoomAnswer, RoomReplica>
+import type { RoomClient } from './room-client.ts'
 
 /** The member of the tab that runs the keeper. */
 export interface HostingMember {
@@ -22,24 +25,43 @@ export interface HostingMember {
   /** A hot reload changes them in place. */
   readonly rules: Rules
   readonly people: PeopleTracker
-  /** Gets what the keeper's own log loses in a merge, because its authors may all be away. */
-  readonly reportLoss: ReportLoss
+  /** These get what the keeper's own log loses in a merge, because its authors may all be away. */
+  readonly reportLoss: (loss: Loss) => void
+  readonly reportFailures: ReportFailures
 }
+
+/** A tab's request to a run of the keeper, and that run's reply. */
+export interface KeeperStart {
+  request: ReseedRequest | null
+  isDeclined: boolean
+  /** Follows from the grant. */
+  resultLimit: number
+}
+
+export const votesAlone = ({ host: { main } }: RoomClient): boolean =>
+  main !== null && isQuorum(configurationOf(main), (voter) => voter === main.id)
 
 /** A log holds a snapshot with its history of commands, up to as many bytes of entries, and the entries before it. */
 export const stateLimitFor = (logBytes: number): number => Math.floor(logBytes / 4)
 
 export async function serveRoom(
   opening: KeeperPorts,
-  { about, rules: tabRules, people, reportLoss }: HostingMember,
+  { about, rules: tabRules, people, reportLoss, reportFailures }: HostingMember,
   { tuning, onFailure = () => {}, onChange, ...network }: ServeOptions,
-  { tabs, maxSize, serverTime = tabRules.wall }: GrantedLog,
-): Promise<ServerMember<RoomKeeperClient>> {
+  { tabs, size, maxSize, serverTime = tabRules.wall }: GrantedLog,
+  start: KeeperStart,
+): Promise<ServerMember<RoomClient>> {
+  let member: ServerMember<RoomClient> | null = null
   // A new keeper first follows a tab, whose clock may be wrong.
   const roomClock = new RoomClock(serverTime, { followsLeader: false })
   const scheduler = new Scheduler(roomClock, people.forKeeper(tabs))
   const stateLimit = maxSize === undefined ? undefined : stateLimitFor(maxSize)
-  const own: Partial<Rules> = { clock: roomClock, people: scheduler.people, stateLimit }
+  const own: Partial<Rules> = {
+    clock: roomClock,
+    people: scheduler.people,
+    stateLimit,
+    votesAlone: () => member === null || votesAlone(member.client),
+  }
   const rules = new Proxy(tabRules, { get: (_, key: keyof Rules) => (key in own ? own : tabRules)[key] })
   const repair = new ListRepair(opening.ports, opening.problems, keysOf(about.secret).room)
   await repair.inspect()
@@ -50,14 +72,13 @@ export async function serveRoom(
     scheduler.stop()
     opening.release()
   }
-  let member: ServerMember<RoomKeeperClient> | null = null
   const update = (): void => {
     if (member === null || !isOpen) return
     repair.update(member)
     onChange?.()
   }
   const common = { opening: { ...opening, release }, presence: () => '{}', keeps: true, onFailure }
-  member = await ServerMember.open({ ...about, ...network, ...common }, (given, changed) => {
+  member = await ServerMember.open({ ...about, ...network, ...common }, async (given, changed) => {
     const handleChange = (): void => {
       changed()
       scheduler.changed()
@@ -65,7 +86,13 @@ export async function serveRoom(
       void Promise.resolve().then(update)
     }
     const options = { ...given, ...tuning, roomClock, handleClockFrame: scheduler.handleClockFrame }
-    const strategy = roomRecoveryStrategy(about.replication, rules, id, reportLoss)
+    const empty = (): RoomReplica => new RoomReplica(about.replication, rules)
+    const log = { size, maxSize }
+    start.resultLimit = resultLimitFor(maxSize ?? Infinity)
+    const { request } = start
+    const isAdopted = await reseedKeeper({ ...options, empty, log, stateLimit, reportLoss, reportFailures }, request)
+    if (request !== null) start.isDeclined = !isAdopted
+    const strategy = roomRecoveryStrategy(about.replication, rules, id, reportLoss, reportFailures)
     return new ClusterClient(options, strategy, { changed: handleChange }).begin()
   })
   const { client } = member

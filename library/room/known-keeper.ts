@@ -23,6 +23,11 @@ export class KnownKeeper {
     )
   }
 
+  /** True if this browser has ever seen the room's keeper. */
+  get isKnown(): boolean {
+    return this.#node !== null
+  }
+
   remember(node: NodeId | undefined): void {
     if (node === undefined || node === this.#node) return
     this.#node = node

@@ -13,12 +13,12 @@ import type { AnswerTracker } from '../../shared/room/answer-tracker.ts'
 import { plain } from '../../shared/room/draft.ts'
 import { replicationOf, RoomReplica, type Rules } from '../../shared/room/room-replica.ts'
 import { PeopleTracker } from '../../shared/room/people-tracker.ts'
-import { roomRecoveryStrategy } from '../../shared/room/recovery-strategy.ts'
+import { roomRecoveryStrategy, type ReportFailures, type ReportLoss } from '../../shared/room/recovery-strategy.ts'
 import { RoomClock } from '../../shared/room/room-clock.ts'
 import { Scheduler } from '../../shared/room/scheduler.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import type { ReplicaSettings } from '../../shared/host/hosted-replica.ts'
-import { reportLoss, trackAnswers, type AnswerListener } from './changed-answer.ts'
+import { reportFailures, reportLoss, trackAnswers, type AnswerListener } from './changed-answer.ts'
 import { KeeperOption } from './keeper-option.ts'
 import { KnownPeople, type Notes } from './known-people.ts'
 import { RoomHandle, type UntypedRoom } from './room-handle.ts'
@@ -292,16 +292,20 @@ export class RoomMember {
         handleClockFrame: this.#scheduler.handleClockFrame,
         handleBroadcastFrame: this.#receiver.handleFrame,
       }
-      const strategy = roomRecoveryStrategy(replication, rules, this.#me, (loss, isLost) => {
-        this.#answers?.handleLoss(isLost)
-        reportLoss(rules, loss)
-      })
+      const strategy = roomRecoveryStrategy(replication, rules, this.#me, this.#reportLoss, this.#reportFailures)
       const client = await new ClusterClient(options, strategy, { changed: notify }).begin()
       this.#serverKeeper?.close()
       this.#serverKeeper = mesh && this.#createServerKeeper(about, client, mesh)
       return client
     }))
   }
+
+  readonly #reportLoss: ReportLoss = (loss, isLost) => {
+    this.#answers?.handleLoss(isLost)
+    reportLoss(this.#rules, loss)
+  }
+
+  readonly #reportFailures: ReportFailures = (failures) => reportFailures(this.#rules, failures, this.#answers)
 
   #createServerKeeper(about: RoomOpening, client: RoomClient, mesh: KeepingMesh): ServerKeeper {
     const [{ ports, server, logCache }, rules] = [this.#place, this.#rules]
@@ -310,7 +314,13 @@ export class RoomMember {
       server,
       client,
       mesh,
-      member: { about, rules, people: this.#people, reportLoss: (loss) => reportLoss(rules, loss) },
+      member: {
+        about,
+        rules,
+        people: this.#people,
+        reportLoss: (loss) => reportLoss(rules, loss),
+        reportFailures: this.#reportFailures,
+      },
       cache: logCache?.(keysOf(this.secret).room),
       isWanted: this.#keeper.wantsServer,
       warn: this.#keeper.warnOfServer,

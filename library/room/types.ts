@@ -94,7 +94,10 @@ export interface RoomOptions<
    * changes cannot be kept. Several members may report the same loss.
    */
   readonly onLostChanges?: (lost: {
-    /** How many commands were too old to run again. */
+    /**
+     * How many commands were too old to run again, or had succeeded and failed when they ran again. The latter do not
+     * count if this page tells `onChangedAnswer` about them.
+     */
     readonly commands: number
     /** How many runs of timers and `onPeople` were discarded. */
     readonly tasks: number
@@ -204,7 +207,10 @@ export interface Room<State, Commands, Me, Keeper extends KeeperChoice = boolean
    * connecting, and during an interruption of up to two seconds.
    */
   readonly online: boolean
-  /** True while a command is agreed only once the server has stored it. See the option `keeper`. */
+  /**
+   * True while this page is up to date, and a command is agreed only once the server has stored it. Such a command keeps
+   * its place and its result unless the server loses its log. See the option `keeper`.
+   */
   readonly kept: boolean
   /**
    * One function per command. Each takes one argument, ignores any others, and resolves with the command's result once

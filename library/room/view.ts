@@ -37,7 +37,7 @@ export interface RoomView {
   readonly kept: boolean
 }
 
-export type KeeperView = Pick<ServerKeeper, 'isKept' | 'wait'>
+export type KeeperView = Pick<ServerKeeper, 'isKept' | 'wait' | 'progress'>
 
 interface ViewOptions {
   readonly client: RoomClientApi
@@ -90,7 +90,8 @@ export class RoomViewBuilder {
       me: people.find(({ isMe }) => isMe) ?? me,
       waiting: shareEqualParts(this.#view.waiting, this.#waiting(isCaughtUp)),
       online: this.#options.isOnline(),
-      kept: this.#options.serverKeeper?.()?.isKept === true,
+      // Until this member has caught up, its state may lack commands that the server has.
+      kept: isCaughtUp && this.#options.serverKeeper?.()?.isKept === true,
     }
     const hasChanged = (Object.keys(next) as (keyof RoomView)[]).some((key) => next[key] !== this.#view[key])
     if (hasChanged) this.#view = next

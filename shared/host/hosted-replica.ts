@@ -120,6 +120,11 @@ export class HostedReplica<R> extends Replica<R> {
     return commands
   }
 
+  /** The commands to propose in place of these, which a leader has truncated from the log (G12). */
+  reproposed(commands: readonly Command[]): readonly Command[] {
+    return commands
+  }
+
   /** True if the command builds on another one that was not applied here yet. */
   isEarly(_command: PendingCommand): boolean {
     return false

@@ -162,6 +162,20 @@ export class Proposals<R> {
   }
 
   /**
+   * Once all commands of this page are agreed, adds a no-op that confirms their results (C4), if `isDue` says so. The
+   * no-op is not stored and does not count as pending. Returns true if it was added.
+   */
+  confirmResultsIf(isDue: () => boolean, noop = this.#skip): boolean {
+    const queue = this.#own
+    if (queue.waiting.size > 0 || queue.checkedUpTo === queue.last) return false
+    queue.checkedUpTo = queue.last
+    if (!isDue()) return false
+    void this.#append(queue, noop, 0)
+    queue.checkedUpTo = queue.confirmation = queue.last
+    return true
+  }
+
+  /**
    * Submits commands in an unused session, which is sent before all others and even while they are held back. They are
    * not persisted.
    */
@@ -182,11 +196,17 @@ export class Proposals<R> {
 
   /** The commands that are not agreed yet, in the order in which they will be proposed. */
   pending(): readonly PendingCommand[] {
-    return [...this.#older, this.#own].flatMap((queue) => inOrder(queue))
+    return [...this.#older, this.#own].flatMap((queue) =>
+      inOrder(queue).filter(({ seq }) => seq !== queue.confirmation),
+    )
   }
 
   get count(): number {
-    return this.#older.reduce((sum, queue) => sum + queue.waiting.size, this.#own.waiting.size)
+    return this.#older.reduce((sum, queue) => sum + pendingIn(queue), pendingIn(this.#own))
+  }
+
+  get #isEmpty(): boolean {
+    return this.#own.waiting.size === 0 && this.#older.every(({ waiting }) => waiting.size === 0)
   }
 
   /**
@@ -194,7 +214,7 @@ export class Proposals<R> {
    * without progress. New commands wait until the sessions taken over are complete.
    */
   due(leader: NodeId | null, term: Term, now: Millis, early?: DependencyCheck): readonly Command[] {
-    if (leader === null || this.count === 0) return []
+    if (leader === null || this.#isEmpty) return []
     const to = `${leader} ${term}`
     if (to !== this.#sentTo) this.resend(now)
     else if (now - this.#progressAt >= TIMES.resend) this.resend(now)
@@ -236,7 +256,7 @@ export class Proposals<R> {
 
   /** When to call `due` again if nothing else happens. */
   wakeAt(now: Millis): Millis {
-    if (this.count === 0) return Infinity
+    if (this.#isEmpty) return Infinity
     return this.#heldUntil > now ? this.#heldUntil : Math.max(this.#progressAt + TIMES.resend, now + 1)
   }
 
@@ -279,8 +299,9 @@ export class Proposals<R> {
 
   /** Settles a command that was applied in this tab. Returns true if it was pending here. */
   applied(session: string, seq: number, result: unknown, now: Millis): boolean {
+    const isConfirmation = this.#queueOf(session)?.confirmation === seq
     const waiting = this.#markAgreed(session, seq, now)
-    if (waiting === null) return false
+    if (waiting === null || isConfirmation) return false
     waiting.settle?.(result)
     this.#settled(waiting, result)
     return true
@@ -291,9 +312,10 @@ export class Proposals<R> {
     for (const queue of [...this.#older, this.#own]) {
       const { session } = queue
       const last = machine.lastSeq(session)
-      for (const { seq } of inOrder(queue).filter((waiting) => waiting.seq <= last)) {
-        const result = machine.resultOf(session, seq)
-        // The result is gone only if an earlier page load of this client had acknowledged it.
+      for (const waiting of inOrder(queue).filter(({ seq }) => seq <= last)) {
+        const { seq, settle } = waiting
+        // A result is gone if an earlier page load of this client acknowledged it, or a room's keeper dropped it (O28).
+        const result = machine.resultOf(session, seq) ?? (settle === null ? null : machine.decide(waiting))
         if (result === null) this.#markAgreed(session, seq, now)
         else this.applied(session, seq, result, now)
       }
@@ -384,8 +406,14 @@ export interface StoredSession {
   /** The client knows all results up to this seq. */
   readonly settled: number
   readonly last: number
-  /** `place`: see `WaitingCommand`. */
-  readonly commands: readonly { readonly seq: number; readonly command: Uint8Array; readonly place?: Index }[]
+  readonly commands: readonly {
+    readonly seq: number
+    readonly command: Uint8Array
+    /** See `WaitingCommand`. */
+    readonly place?: Index
+    /** It replaces a pending command with the same seq, and gets its caller. */
+    readonly isFinal?: boolean
+  }[]
 }
 
 /**
@@ -411,6 +439,9 @@ export interface SessionQueue {
   readonly isFirst: boolean
   /** Results from this seq on are never acknowledged, so the session table retains them. */
   unconfirmedFrom: number
+  /** The seq of the newest no-op of `confirmResultsIf`, or 0, and `last` as that method saw it last. */
+  confirmation: number
+  checkedUpTo: number
 }
 
 function newQueue(session: string): SessionQueue {
@@ -422,8 +453,12 @@ function newQueue(session: string): SessionQueue {
     missingSince: null,
     isFirst: false,
     unconfirmedFrom: Infinity,
+    confirmation: 0,
+    checkedUpTo: 0,
   }
 }
+
+const pendingIn = ({ waiting, confirmation }: SessionQueue): number => waiting.size - Number(waiting.has(confirmation))
 
 /** A Map keeps insertion order, and commands are inserted in order of seq. */
 function inOrder(queue: SessionQueue): readonly WaitingCommand[] {
@@ -455,8 +490,10 @@ function mergeCommands(
     all.set(seq, { session, seq, bytes: command, since, sent: false, settle: null, place })
   }
   if (before === undefined) return all
+  const finals = new Map(commands.filter(({ isFinal }) => isFinal === true).map(({ seq, command }) => [seq, command]))
   for (const one of inOrder(before)) {
-    all.set(one.seq, { ...one, sent: false, place: all.get(one.seq)?.place ?? one.place })
+    const [bytes, place] = [finals.get(one.seq) ?? one.bytes, all.get(one.seq)?.place ?? one.place]
+    all.set(one.seq, { ...one, bytes, sent: false, place })
   }
   return new Map([...all].toSorted(([a], [b]) => a - b))
 }

@@ -32,7 +32,7 @@ export class TruncatedCommands {
     const commands = log
       .slice(commitIndex + 1)
       .flatMap(({ body }) => (body.type === 'command' && !isPart(body.command) ? [body.command] : []))
-    this.#commands = [...this.#commands, ...commands]
+    this.#commands = [...this.#commands, ...this.#options.replica.reproposed(commands)]
     this.#attempts = 0
   }
 

@@ -19,8 +19,8 @@ interface ListServeOptions extends ServeOptions {
   readonly onReplaced?: () => void
 }
 
-/** The ports of a `LogHolder` that are the same for all lists. */
-export const LIST_KEEPER = { serve: serveList, hasConsent: true } as const
+/** The ports of a `LogHolder` that are the same for all lists. The press of Keep is standing consent. */
+export const LIST_KEEPER = { serve: serveList, hasConsent: () => true } as const
 
 /** Opens the list, and repairs it if it is damaged. */
 export async function serveList(

@@ -17,7 +17,7 @@ import type { Replayed } from '../wire/journal-replay.ts'
 import { HeldLocks, nodeLock } from '../supervisor/held-locks.ts'
 import { replayLog, configurationIn, readJournal, storedLog } from '../supervisor/stored-log.ts'
 import type { StoredLog } from '../supervisor/stored-log.ts'
-import type { Copy, RecoveryStrategy } from './strategy.ts'
+import type { Copy, KeeperRule, RecoveryStrategy } from './strategy.ts'
 import type { NodeSupervisor } from '../supervisor/supervisor.ts'
 import { stateOf } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
@@ -57,11 +57,14 @@ interface PreviousLog<M> extends Copy<M> {
   readonly isSecondHand: boolean
   /** The pending sessions that carry the missing commands, each with its last seq. */
   readonly sessions: Map<string, number>
+  /** The keeper did not take this log in place of its own. */
+  isDeclined?: boolean
   /** When, at which index and at which level the log was found to be fully merged. Null until then. */
   merged: { readonly at: Millis; readonly index: Index; readonly level: number } | null
 }
 
-export interface ReconcilerOwner {
+export interface ReconcilerOwner<M> {
+  keeperRule(): KeeperRule<M> | undefined
   /** Called with this browser's records whenever they are read. */
   stored(records: RecordsByKind): void
   /** Continues from this log in a new cluster. If that cannot be stored now, the reconciler asks again. */
@@ -79,7 +82,7 @@ export class Reconciler<R, M extends HostedReplica<R>> {
    * stored.
    */
   readonly #left: ReadonlyMap<NodeId, LeftLog>
-  readonly #owner: ReconcilerOwner
+  readonly #owner: ReconcilerOwner<M>
   readonly #copies = new Map<NodeId, PreviousLog<M>>()
   /**
    * Nodes whose logs cannot be read now, for example because a newer build wrote them. They are skipped until the next
@@ -99,7 +102,7 @@ export class Reconciler<R, M extends HostedReplica<R>> {
     supervisor: NodeSupervisor<R, M>,
     strategy: RecoveryStrategy<R, M>,
     left: ReadonlyMap<NodeId, LeftLog>,
-    owner: ReconcilerOwner,
+    owner: ReconcilerOwner<M>,
   ) {
     this.#options = options
     this.#supervisor = supervisor
@@ -173,15 +176,20 @@ export class Reconciler<R, M extends HostedReplica<R>> {
 
   /**
    * Seeds a new cluster with a log that supersedes the current cluster (O19). Its id is lower, so the tabs of every
-   * build follow, and merge whatever they have agreed on meanwhile. Null if the logs are to be merged into the current
-   * cluster now.
+   * build follow, and merge whatever they have agreed on meanwhile. In a kept room the keeper does that (O27c). Null
+   * if the logs are to be merged into the current cluster now.
    */
   #fastForward(copies: readonly PreviousLog<M>[]): Promise<void> | null {
     const { host, replica } = this.#supervisor
     const { clock } = this.#options
     if (host.cluster === null || copies.some((copy) => this.#isInFlight(copy))) return null
-    const newer = copies.find((copy) => copy.merged === null && this.#strategy.supersedes?.(copy, replica) === true)
+    const rule = this.#owner.keeperRule()
+    const isKept = rule?.isKeeperHere === true
+    const newer = copies.find(
+      (copy) => copy.merged === null && !copy.isDeclined && this.#strategy.supersedes?.(copy, replica, isKept) === true,
+    )
     if (newer === undefined) return null
+    if (isKept) return rule.offer?.(newer).then((isDeclined) => void (newer.isDeclined = isDeclined)) ?? null
     if (this.#held.locks === null) {
       const isAwaited = host.routes.peers.some(({ hello }) => hello.votes && hello.cluster !== host.cluster)
       return clock.now() - this.#enteredAt < (isAwaited ? GUEST_WAIT_MS.most : GUEST_WAIT_MS.least)
@@ -342,7 +350,7 @@ export class Reconciler<R, M extends HostedReplica<R>> {
   async #proposeMissing(node: NodeId, copy: PreviousLog<M>): Promise<void> {
     const { replica, proposals } = this.#supervisor
     const { clock } = this.#options
-    const { log, replica: old, isSecondHand } = copy
+    const { log, replica: old, commitIndex = Infinity, isSecondHand } = copy
     const to = {
       options: this.#options,
       supervisor: this.#supervisor,
@@ -354,6 +362,7 @@ export class Reconciler<R, M extends HostedReplica<R>> {
       node,
       log,
       replica: old,
+      commitIndex,
       isSecondHand,
       bindToCluster,
       ...to,

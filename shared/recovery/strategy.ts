@@ -4,6 +4,7 @@ import type { StoredSession } from '../host/proposals.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
 import type { NodeSupervisor } from '../supervisor/supervisor.ts'
 import type { ReplicaSetup, SupervisorOptions } from '../supervisor/options.ts'
+import type { ClusterId } from '../wire/envelope.ts'
 import type { StoredLog } from '../supervisor/stored-log.ts'
 
 /** A log from another cluster, and the replica that results from applying it. */
@@ -37,6 +38,16 @@ export interface Unreported {
   readonly isBehind: boolean
 }
 
+/** How a room's encrypted keeper takes precedence when clusters meet (O27c). */
+export interface KeeperRule<M> {
+  /** The cluster to switch to, or null to stay. `choice` is what G5 and G6 say. */
+  chooseCluster(choice: ClusterId | null): ClusterId | null
+  /** True if the keeper is another member of this cluster. Only it may then replace the cluster's state. */
+  readonly isKeeperHere?: boolean
+  /** Offers the keeper a copy that supersedes its log. Resolves to true if the copy is to be merged instead. */
+  offer?(copy: Copy<M>): Promise<boolean>
+}
+
 export interface RecoveryStrategy<R, M extends HostedReplica<R>> {
   /** A replica that has applied nothing. */
   empty(): M
@@ -48,8 +59,9 @@ export interface RecoveryStrategy<R, M extends HostedReplica<R>> {
   hasAll(now: M, copy: Copy<M>): boolean
   /**
    * True if the copy should replace `now` instead of being merged into it (O19). Must never hold in both directions.
+   * `isKept`: `now` is the state of the server's log.
    */
-  supersedes?(copy: Copy<M>, now: M): boolean
+  supersedes?(copy: Copy<M>, now: M, isKept?: boolean): boolean
   /**
    * The commands that merge in what is missing. Empty if nothing is missing; null if the caller should try again later.
    */

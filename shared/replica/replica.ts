@@ -126,6 +126,11 @@ export class Replica<R> {
     return this.#sessions.resultOf(session, seq)
   }
 
+  /** The results of a session that its client has not confirmed, oldest first. */
+  unconfirmedResults(session: string): readonly R[] {
+    return this.#sessions.unconfirmedResults(session)
+  }
+
   /**
    * Applies one entry. Entries come once each, in the order of the log. Once the replica has stopped, it applies
    * nothing more.

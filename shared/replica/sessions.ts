@@ -114,6 +114,10 @@ export class Sessions<R> {
     return known?.results[seq - known.settled - 1] ?? null
   }
 
+  unconfirmedResults(session: string): readonly R[] {
+    return this.#sessions.get(session)?.results ?? []
+  }
+
   /** Records the result of a session's next command. */
   record(header: ReplicaHeader, result: R, time: number): void {
     const session = this.#sessions.get(header.session) ?? { last: 0, settled: 0, usedAt: time, results: [] }

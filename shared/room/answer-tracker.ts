@@ -104,6 +104,11 @@ export class AnswerTracker {
     }
   }
 
+  /** True if this page got the command's answer, and will report a change of it. */
+  isTracked(command: CommandNumber): boolean {
+    return this.#byId.has(idOf(command))
+  }
+
   #readHistory(replica: RoomReplica): void {
     const { records } = replica.history
     if (records !== this.#records) this.#readSessionTable(replica)
@@ -113,6 +118,8 @@ export class AnswerTracker {
       if (tracked === undefined || (tracked.isLost && name === '')) continue
       // Inserting again puts the reports in the order of the log.
       this.#latest.delete(tracked)
+      // A tombstone repeats a refusal without its fields, or has no answer if an older build led.
+      if (name === '' && readAnswer(tracked.answer)?.[0] === 1) continue
       // The session table may have an answer that the history has dropped. A filler's result there is not the
       // command's.
       const result = name === '' ? null : replica.resultOf(session, seq)

@@ -1,4 +1,4 @@
-/** Runs a command on a single replica without a cluster, for tests. */
+/** Runs a command on a single replica without a cluster. */
 import { PART_HEADER } from '../raft/proposal.ts'
 import type { Body, Command, Entry } from '../raft/types.ts'
 import type { RoomReplica } from './room-replica.ts'

@@ -2,6 +2,7 @@
 import type { Millis } from '../host/ports.ts'
 import { argumentOf, edit, type Edited } from './draft.ts'
 import { refusalOf } from './errors.ts'
+import { refusalIn } from './final-refusal.ts'
 import { screened } from './inherited-keys.ts'
 import type { RoomValue } from './patch-machine.ts'
 import type { RoomAnswer, RoomCall } from './payload.ts'
@@ -33,12 +34,9 @@ export class CommandRunner {
   }
 
   /** A command that throws changes nothing. */
-  run(
-    state: unknown,
-    { name, argument, by }: RoomCall,
-    lastNow: Millis,
-  ): { state: unknown; answer: RoomAnswer; lastNow: Millis } {
-    if (name === '') return { state, answer: [0], lastNow }
+  run(state: unknown, given: RoomCall, lastNow: Millis): { state: unknown; answer: RoomAnswer; lastNow: Millis } {
+    const { name, argument, by } = given
+    if (name === '') return { state, answer: refusalIn(given) ?? [0], lastNow }
     if (!Object.hasOwn(this.#rules.commands, name)) {
       return { state, answer: [1, `This version of the app has no command ${name}.`], lastNow }
     }

@@ -6,7 +6,7 @@ import { LIMITS } from '../limits.ts'
 import type { MachineHistory } from '../replica/state-machine.ts'
 import { pack, unpack } from '../wire/msgpack.ts'
 import { Fillers } from './fillers.ts'
-import type { Logged, RoomCall } from './payload.ts'
+import { readAnswer, type Logged, type RoomCall } from './payload.ts'
 import { isTaskSession } from './task-session.ts'
 
 /** The history's size limit. Every joining member downloads the history, so large commands shorten it. */
@@ -19,6 +19,8 @@ const PACKED_NULL = 0xc0
 export interface NumberedCall extends RoomCall {
   readonly session: string
   readonly seq: number
+  /** The message with which the command was refused, if it was. */
+  readonly refusal?: string
 }
 
 export type CommandNumber = Pick<NumberedCall, 'session' | 'seq'>
@@ -26,21 +28,23 @@ export type CommandNumber = Pick<NumberedCall, 'session' | 'seq'>
 export const idOf = ({ session, seq }: CommandNumber): string => `${session} ${seq}`
 
 /** The argument stays packed: nested in a snapshot, it could exceed the decoder's depth limit. */
-export interface HistoryRecord extends NumberedCall {
+export interface HistoryRecord extends Omit<NumberedCall, 'refusal'> {
   readonly id: string
   readonly argument: Uint8Array
   /** The caller passed no argument. `argument` is then null, which is what older builds run the command with. */
   readonly isOmitted: boolean
   /** The command is known to have left the app's state as it was (O19). */
   readonly isNoop: boolean
+  /** Outlasts `answer`, because a refusal is final (O5c). */
+  readonly isRefused: boolean
   /**
    * Packed, with an error's fields. Undefined for the room's own commands unless they were refused, and once it has
    * been dropped.
    */
   answer: Uint8Array | undefined
 }
-/** The fields that many commands share, stored once per snapshot. */
-type Caller = readonly [session: string, name: string, by: string, version: number, isOmitted?: boolean, isNoop?: true]
+/** The fields that many commands share, stored once per snapshot. The flags are `isOmitted`, `isNoop` and `isRefused`. */
+type Caller = readonly [session: string, name: string, by: string, version: number, ...flags: boolean[]]
 type Row = readonly [caller: number, seq: number, argument: Uint8Array, answer?: Uint8Array]
 
 export class CommandHistory implements MachineHistory {
@@ -51,6 +55,7 @@ export class CommandHistory implements MachineHistory {
   /** How many of the oldest records have had their answer dropped. */
   #dropped = 0
   #newest: HistoryRecord | undefined
+  #lastKept: CommandNumber | null = null
   readonly #lengthMax: number
 
   constructor(lengthMax: number = LIMITS.roomTail) {
@@ -60,6 +65,11 @@ export class CommandHistory implements MachineHistory {
   /** The command that was added last, even if it ran a timer or `onPeople`, which `records` leaves out. */
   get newest(): HistoryRecord | undefined {
     return this.#newest
+  }
+
+  /** The newest command of the app that the server's keeper ran (O27a). It outlasts its record. */
+  get lastKept(): CommandNumber | null {
+    return this.#lastKept
   }
 
   get fillers(): Fillers {
@@ -73,16 +83,19 @@ export class CommandHistory implements MachineHistory {
 
   /** Oldest first. */
   get calls(): readonly NumberedCall[] {
-    return this.#recorded.flatMap(({ id: _id, answer: _answer, isNoop: _isNoop, isOmitted, ...recorded }) => {
+    return this.#recorded.flatMap(({ id: _id, answer, isNoop: _isNoop, isOmitted, isRefused, ...recorded }) => {
       const read = unpack(recorded.argument, LIMITS.entryBytes)
-      return read.ok ? [{ ...recorded, argument: isOmitted ? undefined : read.value }] : []
+      const refusal = isRefused && {
+        refusal: messageIn(answer),
+      }
+      return read.ok ? [{ ...recorded, argument: isOmitted ? undefined : read.value, ...refusal }] : []
     })
   }
 
   add(
     session: string,
     seq: number,
-    { name, argument, by, version, answer, errorFields }: RoomCall & Partial<Logged>,
+    { name, argument, by, version, answer, errorFields, isKept }: RoomCall & Partial<Logged>,
     isNoop = false,
   ): void {
     const hasAnswer = answer !== undefined && (name !== '' || answer[0] === 1)
@@ -94,23 +107,26 @@ export class CommandHistory implements MachineHistory {
       argument: pack(argument ?? null),
       isOmitted: argument === undefined,
       isNoop,
+      isRefused: name !== '' && answer?.[0] === 1,
       by,
       version,
       answer: packed,
     })
+    if (isKept === true) this.#lastKept = { session, seq }
   }
 
-  snapshot(): readonly [readonly Caller[], readonly Row[], fillers?: Fillers['ranges']] {
+  snapshot(): readonly [readonly Caller[], readonly Row[], fillers?: Fillers['ranges'], lastKept?: readonly unknown[]] {
     const callers: Caller[] = []
     const positions = new Map<string, number>()
-    const rows = this.#recorded.map(({ session, seq, name, argument, isOmitted, isNoop, by, version, answer }): Row => {
-      const flags = isNoop ? ([isOmitted, true] as const) : isOmitted ? ([true] as const) : ([] as const)
-      const caller: Caller = [session, name, by, version, ...flags]
+    const rows = this.#recorded.map(({ session, seq, name, argument, by, version, answer, ...record }): Row => {
+      const flags = [record.isOmitted, record.isNoop, record.isRefused && answer === undefined]
+      const caller: Caller = [session, name, by, version, ...flags.slice(0, flags.lastIndexOf(true) + 1)]
       const key = JSON.stringify(caller)
       if (!positions.has(key)) positions.set(key, callers.push(caller) - 1)
       return answer === undefined ? [positions.get(key)!, seq, argument] : [positions.get(key)!, seq, argument, answer]
     })
     const { ranges } = this.#fillers
+    if (this.#lastKept !== null) return [callers, rows, ranges, [this.#lastKept.session, this.#lastKept.seq]]
     return ranges.length === 0 ? [callers, rows] : [callers, rows, ranges]
   }
 
@@ -120,11 +136,15 @@ export class CommandHistory implements MachineHistory {
   restore(snapshot: unknown): void {
     this.#recorded = []
     this.#bytes = this.#answerBytes = this.#dropped = 0
-    const [callers, rows, fillers] = arrayOf(snapshot).map(arrayOf)
+    const [callers, rows, fillers, [keptSession, keptSeq] = []] = arrayOf(snapshot).map(arrayOf)
+    this.#lastKept =
+      typeof keptSession === 'string' && isInteger(keptSeq) ? { session: keptSession, seq: keptSeq } : null
     this.#fillers = new Fillers(fillers)
     for (const row of rows ?? []) {
       const [caller, seq, argument, packed] = arrayOf(row)
-      const [session, name, by, version, isOmitted, isNoop] = arrayOf(isInteger(caller) ? callers?.[caller] : null)
+      const [session, name, by, version, isOmitted, isNoop, isRefused] = arrayOf(
+        isInteger(caller) ? callers?.[caller] : null,
+      )
       const isCaller =
         typeof session === 'string' && typeof name === 'string' && typeof by === 'string' && isInteger(version)
       // Copies, because a view would keep the whole snapshot in memory.
@@ -137,6 +157,8 @@ export class CommandHistory implements MachineHistory {
           argument: new Uint8Array(argument),
           isOmitted: isOmitted === true,
           isNoop: isNoop === true,
+          // The second byte of a packed answer is its first element.
+          isRefused: isRefused === true || (name !== '' && answer?.[1] === 1),
           by,
           version,
           answer,
@@ -168,6 +190,11 @@ export class CommandHistory implements MachineHistory {
     this.#answerBytes -= oldest.answer?.length ?? 0
     oldest.answer = undefined
   }
+}
+
+function messageIn(refusal: Uint8Array | undefined): string {
+  const answer = refusal && readAnswer(refusal)
+  return answer?.[0] === 1 ? answer[1] : 'The command was refused.'
 }
 
 const sizeOf = ({ name, argument, by }: HistoryRecord): number => name.length + argument.length + by.length

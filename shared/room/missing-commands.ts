@@ -3,8 +3,9 @@ import type { Copy } from '../recovery/strategy.ts'
 import { sessionCreatedAt, sessionName } from '../replica/session-name.ts'
 import { checksum } from '../wire/hash.ts'
 import { pack } from '../wire/msgpack.ts'
+import { tombstoneFor } from './final-refusal.ts'
 import { idOf, type CommandNumber, type NumberedCall } from './history.ts'
-import { readCall } from './payload.ts'
+import { readCall, readCompleted } from './payload.ts'
 import type { RoomReplica } from './room-replica.ts'
 import { isTaskSession } from './task-session.ts'
 
@@ -12,10 +13,13 @@ const RETRY = '_retry-'
 
 /**
  * The commands of `copy` that `now` has not run, in their original order, each with the session and sequence number
- * under which to submit it.
+ * under which to submit it. A command that was refused becomes a tombstone.
  */
 export function missingCommands(copy: Copy<RoomReplica>, now: RoomReplica): readonly NumberedCall[] {
-  return missingWithNumbers(copy, now).map(({ call, number }) => ({ ...call, ...number }))
+  return missingWithNumbers(copy, now).map(({ call, number }) => ({
+    ...(call.refusal === undefined ? call : tombstoneFor(call, call.refusal)),
+    ...number,
+  }))
 }
 
 /** Like `missingCommands`, but each `call` keeps the number under which it ran in `copy`. */
@@ -50,15 +54,23 @@ export function retryOf({ session, seq }: CommandNumber): CommandNumber {
 
 /** The history and the log end with the same command, and either may reach further back. */
 export function callsIn({ log, replica }: Copy<RoomReplica>): ReadonlyMap<string, NumberedCall> {
+  const recorded = new Map(replica.history.calls.map((call) => [idOf(call), call]))
   const logged = new Map<string, NumberedCall>()
   for (const { body } of log.entries) {
     if (body.type !== 'command' || isTaskSession(body.command.header.session)) continue
     const { session, seq } = body.command.header
-    const given = readCall(body.command.bytes)
-    if (given !== null) logged.set(idOf({ session, seq }), { ...given, session, seq })
+    const [id, given] = [idOf({ session, seq }), readCall(body.command.bytes)]
+    if (given === null) continue
+    const refusal = given.name === '' ? undefined : (recorded.get(id)?.refusal ?? refusalOfEntry(body.command.bytes))
+    logged.set(id, { ...given, session, seq, ...(refusal !== undefined && { refusal }) })
   }
-  const earlier = replica.history.calls.map((call) => [idOf(call), call] as const).filter(([id]) => !logged.has(id))
+  const earlier = [...recorded].filter(([id]) => !logged.has(id))
   return new Map([...earlier, ...logged])
+}
+
+function refusalOfEntry(bytes: Uint8Array): string | undefined {
+  const answer = readCompleted(bytes)?.answer
+  return answer?.[0] === 1 ? answer[1] : undefined
 }
 
 /** True for the room's own commands, which do nothing of the app's when they run again. */

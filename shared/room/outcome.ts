@@ -2,6 +2,7 @@
 import { LIMITS } from '../limits.ts'
 import { pack } from '../wire/msgpack.ts'
 import { isFrozenWithin, TOO_DEEP } from './draft.ts'
+import { refusalIn, tombstoneFor } from './final-refusal.ts'
 import { splitIntoParts } from './parts.ts'
 import { valueAfter, type RoomValue } from './patch-machine.ts'
 import { compare, fits, largestPath } from './patch.ts'
@@ -14,6 +15,8 @@ export interface CommandOutcome {
   readonly given: RoomCall
   readonly next: RoomValue
   readonly answer: RoomAnswer
+  /** See `Completed`. */
+  readonly isKept?: boolean
 }
 
 export interface EncodedOutcome {
@@ -26,16 +29,14 @@ export interface EncodedOutcome {
   readonly value: RoomValue
 }
 
-const NAMELESS: RoomCall = { name: '', argument: null, by: '', version: 1 }
-
 /**
  * Null if the outcome needs format 2 and the room is at format 1. Throws if it is too deep or too large for any format.
  */
 export function encodeOutcome(outcome: CommandOutcome, format: number, canMove = format > 1): EncodedOutcome | null {
-  const { upgrade, given, next, answer } = outcome
+  const { upgrade, given, next, answer, isKept = false } = outcome
   const patch = compare(upgrade.value, next, canMove)
   if (!patch.every(fits) || !isFrozenWithin(answer, LIMITS.roomDepth + 1)) throw new Error(`The state ${TOO_DEEP}`)
-  const completed = packCompleted({ ...given, patch, answer })
+  const completed = packCompleted({ ...given, patch, answer, isKept })
   if (completed.length > LIMITS.roomChangeBytes) {
     if (!canMove) return encodeOutcome(outcome, format, true)
     const largest = pack(answer).length > completed.length / 2 ? 'its answer' : largestPath(patch)
@@ -43,13 +44,12 @@ export function encodeOutcome(outcome: CommandOutcome, format: number, canMove =
       `This command changes and returns ${Math.ceil(completed.length / 1024)} KB, and there is room for ${LIMITS.roomChangeBytes / 1024}. Most of it is in ${largest}.`,
     )
   }
-  // A refusal may not fit beside the argument, so drop the argument. Drop the name too, or another cluster would run
-  // the command without its argument.
-  if (answer[0] === 1 && !fitsEntry(completed) && given !== NAMELESS) {
-    return encodeOutcome({ ...outcome, given: NAMELESS }, format)
+  // A refusal may not fit beside the argument, so a tombstone takes the command's place.
+  if (answer[0] === 1 && !fitsEntry(completed) && refusalIn(given) === null) {
+    return encodeOutcome({ ...outcome, given: tombstoneFor({ ...given, by: '' }, answer[1]) }, format)
   }
   // A move refers to what its own patch removed, so a patch with moves cannot be appended to that of the upgrade.
-  const withUpgrade = (): Uint8Array => packCompleted({ ...given, patch: [...upgrade.patch, ...patch], answer })
+  const withUpgrade = (): Uint8Array => packCompleted({ ...given, patch: [...upgrade.patch, ...patch], answer, isKept })
   const whole = upgrade.patch.length === 0 ? completed : !canMove && fitsEntry(upgrade.bytes) ? withUpgrade() : null
   const isWhole = whole !== null && fitsEntry(whole)
   const bytes = isWhole ? whole : packCall(given)

@@ -31,6 +31,8 @@ export interface RoomCall {
 export interface Completed extends RoomCall {
   readonly patch: Patch
   readonly answer: RoomAnswer
+  /** The server's keeper ran the command as the only voter, so the server had it before any other member (O27a). */
+  readonly isKept?: boolean
 }
 
 /** A completed command as it is read from the log. `answer` has no error fields. */
@@ -44,13 +46,14 @@ export function packCall({ name, argument, by, version }: RoomCall): Uint8Array 
 }
 
 /** Leaves out an error's fields if the entry has no space for them. */
-export function packCompleted({ name, argument, by, version, patch, answer }: Completed): Uint8Array {
+export function packCompleted({ name, argument, by, version, patch, answer, isKept }: Completed): Uint8Array {
   const parts = [VERSION, name, argument ?? null, by, version, patch, answer.slice(0, 2)]
-  const isOmitted = argument === undefined || null
-  const withFields = answer.length > 2 ? pack([...parts, isOmitted, answer[2]]) : null
-  return withFields !== null && withFields.length <= LIMITS.entryBytes
-    ? withFields
-    : pack(isOmitted ? [...parts, isOmitted] : parts)
+  const packWith = (errorFields: Branch | null): Uint8Array => {
+    const optional = [argument === undefined || null, errorFields, isKept === true || null]
+    return pack([...parts, ...optional.slice(0, optional.findLastIndex((field) => field !== null) + 1)])
+  }
+  const withFields = answer[0] === 1 && answer[2] !== undefined ? packWith(answer[2]) : null
+  return withFields !== null && withFields.length <= LIMITS.entryBytes ? withFields : packWith(null)
 }
 
 /** Decodes a submitted command, or the submitted part of a completed one. Null if the bytes are neither. */
@@ -61,9 +64,15 @@ export function readCall(bytes: Uint8Array): RoomCall | null {
 
 /** Null if no leader has completed the command. The patch is not validated, because `patched` accepts any value. */
 export function readCompleted(bytes: Uint8Array): Logged | null {
-  const [given, patch, answer, errorFields] = read(bytes)
+  const [given, patch, answer, errorFields, isKept] = read(bytes)
   if (given === null || !Array.isArray(patch) || !isAnswer(answer)) return null
-  return { ...given, patch: patch as Patch, answer, ...(answer[0] === 1 && isBranch(errorFields) && { errorFields }) }
+  return {
+    ...given,
+    patch: patch as Patch,
+    answer,
+    ...(answer[0] === 1 && isBranch(errorFields) && { errorFields }),
+    ...(isKept === true && { isKept }),
+  }
 }
 
 /** Decodes a packed answer, which may have an error's fields. Null if the bytes are none. */
@@ -83,12 +92,14 @@ export function isAnswer(value: unknown): value is RoomAnswer {
 function read(bytes: Uint8Array): readonly [RoomCall | null, ...unknown[]] {
   const unpacked = unpack(bytes, LIMITS.roomChangeBytes)
   if (!unpacked.ok || !Array.isArray(unpacked.value) || unpacked.value[0] !== VERSION) return [null]
-  const [, name, argument, by, version, patch, answer, isOmitted, errorFields] = unpacked.value as readonly unknown[]
+  const [, name, argument, by, version, patch, answer, isOmitted, errorFields, isKept] =
+    unpacked.value as readonly unknown[]
   if (typeof name !== 'string' || typeof by !== 'string' || !Number.isSafeInteger(version)) return [null]
   return [
     { name, argument: isOmitted === true ? undefined : argument, by, version: version as number },
     patch,
     answer,
     errorFields,
+    isKept,
   ]
 }

@@ -1,13 +1,14 @@
 /**
  * The recovery strategy for rooms. Commands that another cluster agreed on and this one never saw are run again under
- * their original sessions and sequence numbers, so each runs once however many tabs submit it. If no command of
- * this cluster's own has changed its state, the other's state replaces it instead.
+ * their original sessions and sequence numbers, so each runs once however many tabs submit it. If the other
+ * cluster outranks this one, its state replaces this one's instead.
  */
 import type { RecoveryStrategy } from '../recovery/strategy.ts'
 import type { StoredSession } from '../host/proposals.ts'
 import type { ReplicaSettings } from '../host/hosted-replica.ts'
 import { sessionCreatedAt } from '../replica/session-name.ts'
-import { lossOf, lostIn, supersedes, type Loss } from './fork.ts'
+import { refusalIn } from './final-refusal.ts'
+import { failuresIn, lossOf, lostIn, supersedes, type Loss } from './fork.ts'
 import type { CommandNumber, NumberedCall } from './history.ts'
 import { isRetry, missingCommands } from './missing-commands.ts'
 import { RoomReplica, type Rules } from './room-replica.ts'
@@ -16,25 +17,29 @@ import { packCall, type RoomAnswer } from './payload.ts'
 /** Called once for each log that is merged, even if nothing of it is lost. `isLost` is valid only during the call. */
 export type ReportLoss = (loss: Loss, isLost: (command: CommandNumber) => boolean) => void
 
+/** Called for each log after its commands have run again, with those that had succeeded and are refused now. */
+export type ReportFailures = (commands: readonly CommandNumber[]) => void
+
 /** `by` is this tab's person id, used for the room's internal commands. */
 export function roomRecoveryStrategy(
   replication: ReplicaSettings,
   rules: Rules,
   by: string,
   reportLoss?: ReportLoss,
+  reportFailures?: ReportFailures,
 ): RecoveryStrategy<RoomAnswer, RoomReplica> {
   const empty = (): RoomReplica => new RoomReplica(replication, rules)
   const internalCommand = (argument: number | null): Uint8Array =>
     packCall({ name: '', argument, by, version: rules.version })
-  const reported = new Set<string>()
+  const [reported, compared] = [new Set<string>(), new Set<string>()]
   /** Counts the clusters that this page has been in. */
   let entered = 0
-  /** The commands that changed nothing and that this page has fast-forwarded over, each with `entered` at that time. */
+  /** The commands that this page has fast-forwarded over, each with `entered` at that time. */
   const overruled = new Map<string, number>()
-  // Only once, or this page and a member of 0.5.0 would fast-forward in turn for ever.
-  const mayOverrule = (noops: readonly string[]): boolean => {
-    if (noops.some((id) => (overruled.get(id) ?? entered) !== entered)) return false
-    for (const id of noops) overruled.set(id, entered)
+  // Only once, or this page and a member that ranks the sides differently would fast-forward in turn for ever.
+  const mayOverrule = (commands: readonly string[]): boolean => {
+    if (commands.some((id) => (overruled.get(id) ?? entered) !== entered)) return false
+    for (const id of commands) overruled.set(id, entered)
     return true
   }
   return {
@@ -45,12 +50,16 @@ export function roomRecoveryStrategy(
     },
     advanceTimeCommand: internalCommand,
     hasAll: (now, copy) => missingCommands(copy, now).length === 0 && !supersedes(copy, now),
-    supersedes: (copy, now) => supersedes(copy, now, mayOverrule),
-    async missingCommands({ node, log, replica, supervisor, newSession, bindToCluster }) {
-      const copy = { log, replica }
+    supersedes: (copy, now, isKept) => supersedes(copy, now, isKept ? { isKept } : { mayOverrule }),
+    async missingCommands({ node, log, replica, commitIndex = Infinity, supervisor, newSession, bindToCluster }) {
+      const copy = { log, replica, commitIndex }
       if (!reported.has(node)) reportLoss?.(lossOf(copy, supervisor.replica), lostIn(copy, supervisor.replica))
       reported.add(node)
       const unseen = bySession(missingCommands(copy, supervisor.replica), supervisor.replica)
+      if (unseen.length === 0 && !compared.has(node)) {
+        compared.add(node)
+        reportFailures?.(failuresIn(copy, supervisor.replica))
+      }
       for (const { session } of unseen) if (isRetry(session)) bindToCluster(session)
       const latest = Math.max(0, ...unseen.map(({ session }) => sessionCreatedAt(session)))
       if (latest <= supervisor.replica.time) return unseen
@@ -67,7 +76,7 @@ function bySession(calls: readonly NumberedCall[], now: RoomReplica): readonly S
   const sessions = new Map<string, StoredSession['commands'][number][]>()
   for (const [place, call] of calls.entries()) {
     const commands = sessions.get(call.session) ?? []
-    commands.push({ seq: call.seq, command: packCall(call), place })
+    commands.push({ seq: call.seq, command: packCall(call), place, isFinal: refusalIn(call) !== null })
     sessions.set(call.session, commands)
   }
   return [...sessions].map(([session, commands]) => ({

@@ -2,17 +2,19 @@
  * The replica of a room. The leader runs each command once and logs the resulting patch, which all others apply. So
  * commands may use clocks and random numbers, and tabs of an older version follow newer rules.
  */
-import type { AppliedEntry, Completion, LeaderExecution } from '../host/hosted-replica.ts'
+import type { AppliedEntry, Completion, LeaderExecution, PendingCommand } from '../host/hosted-replica.ts'
 import type { Millis } from '../host/ports.ts'
 import { HostedReplica, type ReplicaSettings } from '../host/hosted-replica.ts'
 import { ROOM_POLICY, type ClusterPolicy } from '../host/cluster-policy.ts'
 import { isPart } from '../raft/proposal.ts'
-import type { Entry } from '../raft/types.ts'
+import type { Command, Entry } from '../raft/types.ts'
 import type { Batch } from '../replica/checksum.ts'
 import { formatOf, joinLevels, withFormat } from '../replica/levels.ts'
+import type { SessionRow } from '../replica/sessions.ts'
 import { packState, unpackState } from '../wire/snapshot.ts'
 import { CommandRunner, type Rules } from './command-runner.ts'
 import { refusalOf } from './errors.ts'
+import { withoutRefused } from './final-refusal.ts'
 import type { CommandHistory } from './history.ts'
 import { encodeOutcome } from './outcome.ts'
 import { LOST, PatchMachine, type RoomPosition, type RoomValue } from './patch-machine.ts'
@@ -29,6 +31,8 @@ const levelOf = (version: number): number => 2 + version
 
 /** The newest room format that this build can apply. */
 const FORMAT = 2
+
+const RESULT_DROPPED: RoomAnswer = [1, 'This command has run, but the room no longer has its result.']
 
 type RoomCompletion = Completion<RoomPosition> | number
 
@@ -77,9 +81,13 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
 
   /** Records that `cluster` is forced from this state. Only for a replica that is about to seed that cluster. */
   markAsForced(cluster: string): void {
+    this.replaceSessions([...this.table.sessions, [forcedMarker(this.time, cluster), 1, 1, this.time, []]])
+  }
+
+  /** Only for a replica that is about to seed a cluster, because checksums cover the session table. */
+  replaceSessions(sessions: readonly SessionRow[]): void {
     const bytes = this.snapshot()
     const read = bytes && unpackState(bytes)
-    const sessions = [...this.table.sessions, [forcedMarker(this.time, cluster), 1, 1, this.time, []]]
     if (read?.ok) this.restore(packState({ ...Object(read.value), sessions }))
   }
 
@@ -112,8 +120,12 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
     return this.stop === null && isRaised && (given === null || given.version <= this.#rules.version)
   }
 
-  override decide(): RoomAnswer {
-    return LOST
+  override decide({ session, seq }: PendingCommand): RoomAnswer {
+    return seq <= this.lastSeq(session) ? RESULT_DROPPED : LOST
+  }
+
+  override reproposed(commands: readonly Command[]): readonly Command[] {
+    return withoutRefused(commands)
   }
 
   /** A part changes no session, so the rest of the replica sees an empty entry. */
@@ -172,7 +184,8 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
     next: RoomValue,
     answer: RoomAnswer,
   ): RoomCompletion {
-    const encoded = encodeOutcome({ upgrade, given, next, answer }, this.#format)
+    const isKept = given.name !== '' && this.#rules.votesAlone?.() === true
+    const encoded = encodeOutcome({ upgrade, given, next, answer, isKept }, this.#format)
     if (encoded === null) return withFormat(this.level, 2)
     const { bytes, parts, completed, value } = encoded
     this.#machine.expect(bytes, completed, kept, value)

@@ -35,6 +35,8 @@ export interface Rules {
   readonly onCommandError?: ((thrown: unknown) => void) | undefined
   /** The most bytes to which a command may grow the state. Only an encrypted keeper has a limit. */
   readonly stateLimit?: number | undefined
+  /** Only an encrypted keeper has it. True while that is the only voter. */
+  readonly votesAlone?: (() => boolean) | undefined
   readonly wall: () => Millis
   /** Shared by all replicas of a member. Without it, each has its own, which starts at `wall`. */
   readonly clock?: RoomClock | undefined

@@ -3,7 +3,7 @@
  * what each version added.
  */
 
-export const PROTOCOL = { min: 3, max: 9 } as const
+export const PROTOCOL = { min: 3, max: 10 } as const
 
 /** The first protocol version with each feature. Compare it with `protocol.max` in the peer's HELLO. */
 export const PROTOCOL_SINCE = {
@@ -15,4 +15,5 @@ export const PROTOCOL_SINCE = {
   followerCommit: 9,
   logTransfer: 9,
   compactFrames: 9,
+  followsKeeper: 10,
 } as const

@@ -337,3 +337,42 @@ describe('G7: commands inherited from another cluster', () => {
     expect([after.count, after.due('L', 1, 0)]).toEqual([0, []])
   })
 })
+
+describe('Proposals: results', () => {
+  test('O28a: a confirmation is sent once after the last result, and is neither pending, stored nor reported', () => {
+    const [store, reported] = [recordingStore(), [] as number[]]
+    const proposals = new Proposals<string>('new', store, SKIP, ({ seq }) => reported.push(seq))
+    void proposals.submit(bytes(1), 0)
+    expect(proposals.confirmResultsIf(() => true)).toBe(false)
+    proposals.applied('new', 1, 'large', 0)
+    expect(proposals.confirmResultsIf(() => true)).toBe(true)
+    expect(proposals.due('L', 1, 0)).toEqual([{ header: { session: 'new', seq: 2, settled: 1 }, bytes: SKIP }])
+    expect([proposals.count, proposals.pending()]).toEqual([0, []])
+    proposals.applied('new', 2, 'skipped', 0)
+    expect(proposals.confirmResultsIf(() => true)).toBe(false)
+    expect([reported, store.log.filter((line) => line.startsWith('put'))]).toEqual([[1], ['put new.1']])
+  })
+
+  test('O28b: a caller whose result is missing from a snapshot gets the outcome that the replica decides', async () => {
+    const proposals = one()
+    const result = proposals.submit(bytes(1), 0)
+    proposals.restored({ ...NOTHING_AGREED, lastSeq: () => 1, decide: () => 'dropped' }, 0)
+    expect(await result).toBe('dropped')
+  })
+
+  test('O5c: a final command replaces the pending one with its seq, and an ordinary one does not', () => {
+    const proposals = one()
+    const sessionWith = (first: object, second: object) => ({
+      session: 'old',
+      settled: 0,
+      last: 2,
+      commands: [
+        { seq: 1, command: bytes(1), ...first },
+        { seq: 2, command: bytes(2), ...second },
+      ],
+    })
+    proposals.takeOver(sessionWith({}, {}), 0, 0)
+    proposals.takeOver(sessionWith({ command: bytes(8) }, { command: bytes(9), isFinal: true }), 0, 0, true)
+    expect(proposals.pending().map((command) => command.bytes)).toEqual([bytes(1), bytes(9)])
+  })
+})

@@ -32,7 +32,7 @@ export const KEPT_ROOMS: readonly (Mutant & { readonly invariant: RegExp })[] = 
     ...mutant(
       'O26e: the keeper lets the state grow until the log is full',
       'ours',
-      keeperMember(', stateLimit }', ' }'),
+      keeperMember('stateLimitFor(maxSize)', 'Infinity'),
     ),
     invariant: /size limit/,
   },
@@ -40,7 +40,7 @@ export const KEPT_ROOMS: readonly (Mutant & { readonly invariant: RegExp })[] = 
     ...mutant(
       'O26f: a keeper whose log is lost forces a new cluster without goOn',
       'ours',
-      inFile('serverKeeper')('takesFreeLog: true,', 'takesFreeLog: true, hasConsent: true,'),
+      inFile('serverKeeper')('(keeper.hasSwitched || this.isKept)', 'true'),
     ),
     invariant: /only goOn/,
   },

@@ -103,6 +103,21 @@ test('O10: when both sides got the same seat after goOn, the one that loses it i
   expect(loser.onLostChanges).not.toHaveBeenCalled()
 })
 
+test('O20: a success that fails when it runs again is reported to onLostChanges if its page has closed', async () => {
+  const error = vi.spyOn(console, 'error').mockImplementation(() => {})
+  onTestFinished(() => error.mockRestore())
+  const { rooms, ann, ben } = await openBoth()
+  ben.client.host.options.transport.cut(['ann'])
+  await rooms.until(() => ben.client.canForceNewCluster)
+  await settle(rooms, ben.room.goOn())
+  for (const [name, { room }] of Object.entries({ Ann: ann, Ben: ben })) await settle(rooms, room.do.take(['1', name]))
+  ann.client.leave()
+  const again = await openMember(rooms, rooms.first, 'ann2')
+  await rooms.until(() => again.room.state.seats['1'] === 'Ben' && again.client.isReconciled)
+  expect(again.onLostChanges).toHaveBeenCalledExactlyOnceWith({ commands: 1, tasks: 0 })
+  expect(error).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('failed when they ran again: 1'))
+})
+
 test('O20: commands that are too old to run again are reported to their caller, to onLostChanges and on the console', async () => {
   const error = vi.spyOn(console, 'error').mockImplementation(() => {})
   onTestFinished(() => error.mockRestore())
@@ -110,7 +125,8 @@ test('O20: commands that are too old to run again are reported to their caller, 
   ben.client.host.options.transport.cut(['ann'])
   await rooms.until(() => ben.client.canForceNewCluster)
   await settle(rooms, ben.room.goOn())
-  await settle(rooms, ben.room.do.take(['1', 'Ben']))
+  // Ben's side has as many commands that count as Ann's, so it keeps its state.
+  for (const seat of ['1', '3', '4']) await settle(rooms, ben.room.do.take([seat, 'Ben']))
   await settle(rooms, ann.room.do.take(['2', 'Ann']))
   // The history holds 65 of these.
   await settle(rooms, Promise.all(Array.from({ length: 67 }, () => ann.room.do.measure('x'.repeat(16_000)))))
@@ -120,7 +136,7 @@ test('O20: commands that are too old to run again are reported to their caller, 
   expect(ann.reports.map(([{ command, after }]) => [command, after])).toEqual(
     ['take', 'measure', 'measure'].map((name) => [name, lost]),
   )
-  expect(ann.room.state.seats).toEqual({ 1: 'Ben' })
+  expect(ann.room.state.seats).toEqual({ 1: 'Ben', 3: 'Ben', 4: 'Ben' })
   expect(ann.onLostChanges).toHaveBeenCalledExactlyOnceWith({ commands: 3, tasks: 0 })
   expect(error).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('are lost: 3'))
 })

@@ -4,62 +4,15 @@
  */
 import { expect, test } from 'vitest'
 import type { Copy } from '../../shared/recovery/strategy.ts'
-import { LIMITS, REPLICA } from '../../shared/limits.ts'
-import type { Entry } from '../../shared/raft/types.ts'
+import { LIMITS } from '../../shared/limits.ts'
 import { sessionName } from '../../shared/replica/session-name.ts'
-import { plain } from '../../shared/room/draft.ts'
 import { lossOf, lostIn, supersedes } from '../../shared/room/fork.ts'
 import { HISTORY_BYTES, type NumberedCall } from '../../shared/room/history.ts'
 import { missingCommands, retryOf } from '../../shared/room/missing-commands.ts'
-import { packCall } from '../../shared/room/payload.ts'
-import { replicationOf, RoomReplica } from '../../shared/room/room-replica.ts'
-import { packState, unpackState } from '../../shared/wire/snapshot.ts'
-import { applyAlone } from '../../shared/room/apply-alone.ts'
+import type { RoomReplica } from '../../shared/room/room-replica.ts'
+import { callOf, filler, roomAfter, run, stateOnly } from './replicas.ts'
 
 const DAY = 86_400_000
-
-interface Talk {
-  said: unknown[]
-}
-const commands = {
-  say: (state: Talk, word: unknown) => void state.said.push(word),
-  ignore: () => {},
-  refuseText(state: Talk, word: unknown) {
-    if (typeof word === 'string') throw new Error(word)
-    state.said.push(word)
-  },
-}
-const empty = (): RoomReplica => new RoomReplica(replicationOf(1, REPLICA), { version: 1, commands, wall: () => 0 })
-
-function roomAfter(...calls: readonly NumberedCall[]): RoomReplica {
-  const room = empty()
-  room.begin(plain({ said: [] }, 'start'), 0)
-  run(room, calls)
-  return room
-}
-
-function run(room: RoomReplica, calls: readonly NumberedCall[]): readonly Entry[] {
-  return calls.flatMap(({ session, seq, ...call }) =>
-    applyAlone(room, { header: { session, seq, settled: seq - 1 }, bytes: packCall(call) }),
-  )
-}
-
-function callOf(session: string, seq: number, argument: unknown, name = 'say'): NumberedCall {
-  return { session: `t0_${session}`, seq, name, argument, by: session, version: 1 }
-}
-
-const filler = (session: string, seq: number): NumberedCall => callOf(session, seq, null, '')
-
-/**
- * The copy of a member that got this state as a snapshot, without the log. `history` replaces the one in the snapshot.
- */
-function stateOnly(room: RoomReplica, replaced?: { readonly history: unknown }): Copy<RoomReplica> {
-  const read = unpackState(room.snapshot()!)
-  const bytes = packState({ ...Object(read.ok && read.value), ...replaced })
-  const replica = empty()
-  expect(replica.restore(bytes)).toBe(true)
-  return { log: { snapshot: { bytes }, entries: [] }, replica }
-}
 
 test('O7: missingCommands finds the commands, in order and with their callers, from a snapshot alone', () => {
   const calls = [callOf('ann', 1, 'one'), callOf('ben', 1, { deep: [2] }), callOf('ann', 2, 'three')]
@@ -211,7 +164,7 @@ function withFullHistory(room: RoomReplica): Copy<RoomReplica> {
 test('O8: a command runs once although the filler that took its number has left the history', () => {
   const complete = stateOnly(roomAfter(...[1, 2, 3].map((seq) => callOf('ann', seq, seq))))
   const filled = withFullHistory(roomAfter(filler('ann', 1), filler('ann', 2), callOf('ann', 3, 3)))
-  expect(supersedes(filled, complete.replica)).toBe(false)
+  expect(supersedes(filled, complete.replica, { isKept: true })).toBe(false)
   run(filled.replica, missingCommands(complete, filled.replica))
   expect(filled.replica.agreed).toEqual({ said: [3, 1, 2] })
   expect(missingCommands(complete, filled.replica)).toEqual([])

@@ -4,8 +4,9 @@ import { portsInMemory } from '../../shared/adapters/memory-storage.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 /** A member that is connected to its room's keeper, and knows no leader. */
-async function besideLeaderlessKeeper(clock: MemoryClock): Promise<ServerKeeper> {
-  const host = { main: null, signaling: 'up', routes: { peers: [{ tab: 'keeper', hello: { hosted: [] } }] } }
+async function besideLeaderlessKeeper(clock: MemoryClock, transport = {}): Promise<ServerKeeper> {
+  const routes = { peers: [{ tab: 'keeper', hello: { hosted: [], led: false } }] }
+  const host = { main: null, signaling: 'up', routes, options: { transport } }
   const options = {
     ports: portsInMemory(clock),
     member: { about: { secret: 'A'.repeat(22) } },
@@ -30,5 +31,14 @@ test.each([
   await clock.pass(4_900)
   expect(keeper.wait).toBe('starting')
   await clock.pass(200)
+  expect(keeper.wait).toBeNull()
+})
+
+test('O26b: a page waits for its keeper for as long as a download makes progress', async () => {
+  const clock = new MemoryClock()
+  const keeper = await besideLeaderlessKeeper(clock, { fragmentsFrom: () => Math.min(clock.now(), 60_000) })
+  await clock.pass(60_000)
+  expect(keeper.wait).toBe('starting')
+  await clock.pass(10_000)
   expect(keeper.wait).toBeNull()
 })

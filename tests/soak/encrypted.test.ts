@@ -91,8 +91,6 @@ async function visit(
   await untilAgreed(scenario, visitor, 'Tent')
   const tabs = beside === undefined ? [visitor] : [visitor, beside]
   await Promise.all(tabs.map(({ page }) => page.evaluate(edit, ITEMS)))
-  // A session retains the results of its last burst until it expires (C14), so the visit ends with single edits.
-  await visitor.page.evaluate(edit, 1)
   expect(await scenario.agree(tabs)).toEqual(['Tent'])
   const sample = isMeasured ? await measure(visitor) : {}
   await visitor.close()

@@ -5,6 +5,7 @@ import type { ListClient } from '../../list-client/list-client.ts'
 import type { KeepFailure, KeepStatus } from '../../signaling.ts'
 import type { StopFailure } from '../keep-requests.ts'
 import type { ServerMember } from '../server-member.ts'
+import { confirmLargeResults } from './confirm-results.ts'
 import { KeeperRun, type KeeperClient, type KeeperRunPorts, type RunEnd } from './keeper-run.ts'
 import type { LogProblem } from './records.ts'
 
@@ -15,6 +16,8 @@ export interface LogHolderPorts<L extends KeeperClient = ListClient> extends Kee
   readonly takesFreeLog?: boolean
   /** True while a connected member must run the keeper in place of this tab. */
   readonly yields?: () => boolean
+  /** See `confirmLargeResults`. */
+  readonly noop?: Uint8Array
   readonly server: { readonly keepStatus: KeepStatus }
   /** Called after each run, which may have changed `problem`. */
   readonly changed: (end: RunEnd) => void
@@ -34,6 +37,7 @@ export class LogHolder<L extends KeeperClient = ListClient> {
   #run: KeeperRun<L> | null = null
   #last: { readonly end: RunEnd; readonly status: KeepStatus; readonly retryAt: Millis } | null = null
   #stopping: Promise<StopFailure | null> | null = null
+  #restarting: Promise<RunEnd | null> | null = null
   #failures = 0
   #cancelTimer: (() => void) | null = null
   #isClosed = false
@@ -47,6 +51,11 @@ export class LogHolder<L extends KeeperClient = ListClient> {
     return this.#run?.member ?? null
   }
 
+  /** A number that changes while this tab downloads or stores a part of the log. */
+  get progress(): number {
+    return this.#run?.transferred ?? 0
+  }
+
   /** Why this tab cannot use the log of the current Keep (K46, K47). */
   get problem(): LogProblem | null {
     const end = this.#last?.end
@@ -56,12 +65,13 @@ export class LogHolder<L extends KeeperClient = ListClient> {
 
   /** Call whenever the list, the server's status or the page's visibility may have changed. */
   update(): void {
-    const { server, clock } = this.#ports
+    const { server, clock, client, noop } = this.#ports
     if (this.#isClosed) return
+    if (server.keepStatus.store?.keeps === true) confirmLargeResults(client.host, noop)
     if (this.#ports.yields?.() === true) return this.#run?.release()
     if (this.#run !== null) return this.#run.update()
     const status = server.keepStatus
-    if (this.#stopping !== null || !this.#needsKeeper(status)) return
+    if (this.#stopping !== null || this.#restarting !== null || !this.#needsKeeper(status)) return
     const retryAt = this.#retryAt(status)
     this.#cancelTimer?.()
     if (clock.now() < retryAt) this.#cancelTimer = clock.wake(retryAt, () => this.update())
@@ -79,11 +89,31 @@ export class LogHolder<L extends KeeperClient = ListClient> {
     }))
   }
 
+  /**
+   * Starts a new run in this tab, even if another tab holds the log. Resolves once the server has what the keeper wrote
+   * as it started: to null, or to the reason why the run ended first.
+   */
+  restart(): Promise<RunEnd | null> {
+    return (this.#restarting ??= this.#restart().finally(() => {
+      this.#restarting = null
+      this.update()
+    }))
+  }
+
   /** Call before the tab's mesh closes, because the keeper's farewell needs its socket. */
   close(): void {
     this.#isClosed = true
     this.#cancelTimer?.()
     this.#run?.release()
+  }
+
+  async #restart(): Promise<RunEnd | null> {
+    this.#run?.release()
+    await this.#run?.ended
+    if (this.#isClosed) return 'released'
+    const run = this.#start(true)
+    await run.whenStored()
+    return this.#run === run ? null : this.#last!.end
   }
 
   async #handOver(stop: () => Promise<KeepFailure | null>): Promise<StopFailure | null> {
@@ -104,7 +134,9 @@ export class LogHolder<L extends KeeperClient = ListClient> {
   #start(preempts: boolean): KeeperRun<L> {
     const { server, clock } = this.#ports
     const [status, startedAt] = [server.keepStatus, clock.now()]
-    return (this.#run = new KeeperRun(this.#ports, preempts, (end) => this.#handleEnd(end, status, startedAt)))
+    // A visible tab would otherwise take the log back from a hidden one before its restart is stored (K41).
+    const ports = { ...this.#ports, isVisible: () => this.#restarting !== null || this.#ports.isVisible() }
+    return (this.#run = new KeeperRun(ports, preempts, (end) => this.#handleEnd(end, status, startedAt)))
   }
 
   #needsKeeper({ store }: KeepStatus): boolean {

@@ -22,6 +22,8 @@ const PARTS_PER_WINDOW = 4
 const ENVELOPE_BYTES = 128
 
 export class LogStream {
+  /** The bytes of log that have been downloaded or stored so far. */
+  transferred = 0
   readonly #channel: Pick<StoreChannel, 'request'>
   readonly #clock: Pick<Clock, 'now'>
   readonly #onFailure: (failure: KeepFailure) => void
@@ -130,6 +132,7 @@ export class LogStream {
     const isIdle = inFlight.bytes === 0 && this.backlog === 0
     this.measured(isIdle ? 0 : carried, this.#clock.now() - sentAt)
     const reply = isRecord(answer) && answer['ok'] === true ? answer : null
+    if (request.type === 'read' || request.type === 'append') this.transferred += payloadBytes(request)
     if (reply === null) this.fail(readRefusal(answer) ?? 'no-reply')
     else this.#flush()
     return reply

@@ -1,0 +1,103 @@
+/**
+ * What happens when a kept room's clusters meet (O27c): the keeper stays, and tabs come to it. A tab whose log
+ * supersedes the keeper's takes the encrypted log, and starts the keeper from both.
+ */
+import { hasKnownLeader } from '../../shared/host/hosted-nodes.ts'
+import type { Millis, TabId } from '../../shared/host/ports.ts'
+import type { PeerTab } from '../../shared/host/routes.ts'
+import type { LogHolder } from '../../shared/keeper/encrypted/holder.ts'
+import type { Index } from '../../shared/raft/types.ts'
+import { peersWithLeader } from '../../shared/recovery/cluster-choice.ts'
+import type { Copy, KeeperRule } from '../../shared/recovery/strategy.ts'
+import { reaches } from '../../shared/replica/levels.ts'
+import type { ReseedRequest } from '../../shared/room/reseed.ts'
+import type { RoomReplica } from '../../shared/room/room-replica.ts'
+import { resultBytes } from '../../shared/room/stored-results.ts'
+import type { ClusterId } from '../../shared/wire/envelope.ts'
+import { PROTOCOL_SINCE } from '../../shared/wire/protocol.ts'
+import { votesAlone, type KeeperStart } from './keeper-member.ts'
+import type { RoomClient } from './room-client.ts'
+
+/** A newer result may still be on its way to its caller. */
+const DELIVERED_WITHIN: Millis = 10_000
+
+interface KeeperAccess {
+  /** The keeper, while it is connected to this tab. */
+  peer(): PeerTab | undefined
+  /** Null for a member that cannot run the keeper. */
+  holder(): Pick<LogHolder<RoomClient>, 'restart' | 'member'> | null
+}
+
+/** The rule for the tab's own member. `forKeeper` gives that for the keeper which the tab runs. */
+export class RoomKeeperRule implements KeeperRule<RoomReplica> {
+  /** For the keeper's next run in this tab. */
+  readonly start: KeeperStart = { request: null, isDeclined: false, resultLimit: Infinity }
+  readonly #client: RoomClient
+  readonly #keeper: KeeperAccess
+  /** The tabs of older builds for whose sake the keeper has taken a lower id. */
+  readonly #outbid = new Set<TabId>()
+  /** The index of the keeper's snapshot at the last `checkResults`. */
+  #checkedAt: Index | undefined
+
+  constructor(client: RoomClient, keeper: KeeperAccess) {
+    this.#client = client
+    this.#keeper = keeper
+  }
+
+  get isKeeperHere(): boolean {
+    return this.#keeper.peer()?.hello.cluster === this.#client.host.cluster
+  }
+
+  chooseCluster(choice: ClusterId | null): ClusterId | null {
+    const { host, currentReplica } = this.#client
+    const { led, cluster = null, level = 1 } = this.#keeper.peer()?.hello ?? {}
+    if (led !== true || cluster === null || host.cluster === null) return choice
+    return cluster !== host.cluster && reaches(currentReplica.levels, level) ? cluster : null
+  }
+
+  async offer(copy: Copy<RoomReplica>): Promise<boolean> {
+    const { cluster } = this.#client.host
+    return cluster !== null && this.#restart({ below: cluster, copy })
+  }
+
+  /**
+   * A tab of an older build follows only a lower id, so the keeper takes one. If that tab then fast-forwards, the keeper
+   * follows it, because it cannot offer its log.
+   */
+  forKeeper(keeper: RoomClient): KeeperRule<RoomReplica> {
+    return {
+      chooseCluster: (choice) => {
+        if (choice === null || !hasKnownLeader(keeper.host.main)) return choice
+        const older = peersWithLeader(keeper.host).filter(
+          ({ hello }) => hello.cluster === choice && hello.protocol.max < PROTOCOL_SINCE.followsKeeper,
+        )
+        if (older.length === 0) return null
+        if (!votesAlone(keeper) || older.some(({ tab }) => this.#outbid.has(tab))) return choice
+        for (const { tab } of older) this.#outbid.add(tab)
+        void this.#restart({ below: choice })
+        return null
+      },
+    }
+  }
+
+  /** Call after every change. Restarts a keeper that has run for so long that old results crowd its log (O28b). */
+  checkResults(): void {
+    const holder = this.#keeper.holder()
+    const keeper = holder?.member?.client
+    const index = keeper?.host.main?.snapshot?.index
+    if (keeper === undefined || index === this.#checkedAt || !votesAlone(keeper)) return
+    this.#checkedAt = index
+    if (resultBytes(keeper.replica, DELIVERED_WITHIN) > this.start.resultLimit) void holder?.restart()
+  }
+
+  /** Resolves to true if the request will never be met, and to false if it was met or may be repeated. */
+  async #restart(request: ReseedRequest): Promise<boolean> {
+    const [holder, { start }] = [this.#keeper.holder(), this]
+    if (holder === null) return true
+    if (start.request !== null) return false
+    Object.assign(start, { request, isDeclined: false })
+    const end = await holder.restart()
+    start.request = null
+    return start.isDeclined || end === 'too-large'
+  }
+}
