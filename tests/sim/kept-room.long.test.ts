@@ -32,6 +32,18 @@ const CASES = [
   'delete',
   ...['server', 'people', 'reload'].map((what) => `waiting for ${what}`),
   'goOn',
+  'outage without the option',
+  'outage without goOn',
+  ...['one browser', 'two browsers'].map((who) => `goOn during an outage in ${who}`),
+  ...['leaves', 'sleeps', 'stays'].map((what) => `page ${what} after goOn`),
+  ...['more', 'no more'].map((count) => `${count} commands offline than kept`),
+  ...['more', 'no more'].map((count) => `${count} commands rolled back than kept since`),
+  ...['later', 'alone', 'beside another page', 'briefly'].map((how) => `other side returns ${how}`),
+  'large state through a merge',
+  'large state through a restore',
+  'short visits with large results',
+  'refused move',
+  'success that failed in a merge',
 ]
 
 test('O26: a kept room neither diverges nor loses a command when visitors, clocks, holders and the log fail', async () => {

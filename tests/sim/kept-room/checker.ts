@@ -12,13 +12,14 @@ import { journalsOn } from '../encrypted/deployment.ts'
 import { KEYS } from '../encrypted/secret.ts'
 import { ANSWERS_HOLD, AnswerChecker, CommandChecker, DivergenceChecker } from '../room/invariants.ts'
 import type { KeptRoomDeployment } from './deployment.ts'
-import { TAKEN, type Game } from './game.ts'
+import { FinalityChecker } from './finality-checker.ts'
+import { idIn, TAKEN, WRONG_TURN, type Game } from './game.ts'
 import type { RoomTab } from './tab.ts'
 
 const NOT_EARLY = "a kept room's timer does not fire early"
 const SERVER_TIME = "a kept room's time is the server's, unless a tab has led with a later one"
 export const NO_GO_ON = 'nobody needs goOn while the server has the log'
-const NO_NEW_CLUSTER = 'only goOn or a restored log starts a new cluster'
+const NO_NEW_CLUSTER = 'only goOn, a restored log or large results start a new cluster'
 const KEPT_IS_SEEN = 'a lone visitor sees every command that was agreed while the room was kept'
 
 /** The keeper learns the server's time with an error of up to the duration of its grant. */
@@ -30,11 +31,14 @@ type Outcome = PromiseSettledResult<unknown>
 export class KeptRoomChecker {
   readonly commands: CommandChecker
   readonly answers: AnswerChecker
+  readonly finality: FinalityChecker
   readonly clusters = new Set<string>()
   /** The additions that were agreed while `room.kept` was true, since the last fault of the log. */
   readonly kept = new Set<string>()
   /** Set once something has happened that may start a new cluster. */
   mayFork = false
+  /** Set once a command may have returned a large result. The keeper starts a new cluster to drop those (O28). */
+  hasLargeResults = false
   /** Set once a tab may have run a command by its own clock. The room's time never goes back from there (O3). */
   mayBeAhead = false
   readonly #deployment: KeptRoomDeployment
@@ -57,14 +61,26 @@ export class KeptRoomChecker {
     const copies = { [Symbol.iterator]: () => [this.#server, ...machines].values() }
     this.commands = new CommandChecker(simulation, copies, empty, this.#server)
     this.answers = new AnswerChecker(simulation)
+    this.finality = new FinalityChecker(deployment)
     this.#divergence = new DivergenceChecker(simulation)
   }
 
   duringLogFault(fault: () => void): void {
-    this.mayBeAhead = true
-    this.kept.clear()
-    this.#keptAlarms.clear()
+    this.allowTabClocks()
+    this.forgetLog()
     this.commands.duringStorageFault(this.#server, fault)
+  }
+
+  /** Call when the server's log is lost, rolled back or about to be deleted. */
+  forgetLog(): void {
+    this.kept.clear()
+    this.finality.handleLogFault()
+  }
+
+  /** Call when a tab may lead by its own clock, which can make the alarms that are set ring early. */
+  allowTabClocks(): void {
+    this.mayBeAhead = true
+    this.#keptAlarms.clear()
   }
 
   handleChange(tab: RoomTab): void {
@@ -76,7 +92,9 @@ export class KeptRoomChecker {
     if (this.#positions.get(tab) === position) return
     this.#positions.set(tab, position)
     this.clusters.add(cluster)
-    if (this.clusters.size > 1 && !this.mayFork) simulation.fail(NO_NEW_CLUSTER, `${page.name} is in ${cluster}`)
+    if (this.clusters.size > 1 && !this.mayFork && !this.hasLargeResults) {
+      simulation.fail(NO_NEW_CLUSTER, `${page.name} is in ${cluster}`)
+    }
     const state = client.replica.agreed as Game
     this.commands.handleState(page, state)
     this.#checkState(page.name, state)
@@ -99,19 +117,24 @@ export class KeptRoomChecker {
     this.#divergence.check(members, this.#deployment.restored > 0)
   }
 
-  handleView({ page, room, visit }: RoomTab): void {
+  handleView(tab: RoomTab): void {
+    const { page, room, visit } = tab
     const deployment = this.#deployment
     const { waiting, online } = room!
+    this.finality.handleView(tab)
     if (waiting !== null) deployment.cover(`waiting for ${waiting.for}`)
     // Without the option and without a connection, a page cannot know that the room is kept.
-    const knowsKeeper = deployment.server.keeps && (online || visit.keeper === 'server')
+    const isConnected = online && (visit.isDuringOutage !== true || tab.hasShownKept)
+    const knowsKeeper = deployment.server.keeps && (isConnected || visit.keeper === 'server')
     if (waiting?.for === 'people' && knowsKeeper && !deployment.mayNeedGoOn) {
       deployment.simulation.fail(NO_GO_ON, `${page.name} waits for people`)
     }
   }
 
   handleCall({ room }: RoomTab, name: string, argument: unknown): void {
-    const [id] = [argument].flat() as [string]
+    const id = idIn(argument)
+    this.finality.handleCall(id)
+    if (name === 'look') this.hasLargeResults = true
     // A page that was suspended may not know yet that the log is gone.
     if (name === 'arm' && room!.kept && !this.#deployment.mayNeedGoOn) this.#keptAlarms.add(id)
   }
@@ -121,9 +144,10 @@ export class KeptRoomChecker {
     const [id, square] = [argument].flat() as [string, string]
     const isKept = tab.room!.kept && this.#deployment.server.keeps
     const refusal = outcome.status === 'rejected' ? String(outcome.reason) : null
-    if (refusal !== null && name !== 'grow' && !(name === 'claim' && refusal.includes(TAKEN))) {
+    if (refusal !== null && name !== 'grow' && ![TAKEN, WRONG_TURN].some((reason) => refusal.includes(reason))) {
       return simulation.fail('only the app and the size limit refuse commands', `${name} ${id}: ${refusal}`)
     }
+    this.finality.handleAnswer(tab, { id, name, outcome, isKept })
     if (name === 'add') this.answers.handleAnswer(tab.page, id, answerOf(outcome))
     if (name === 'add' && isKept) this.kept.add(id)
     if (name !== 'claim') return
@@ -141,24 +165,22 @@ export class KeptRoomChecker {
     },
   ): void {
     const { command, argument, before, after } = change
-    const [id] = [argument].flat() as [string]
+    const id = idIn(argument)
     this.#deployment.cover('changed answer')
+    this.finality.handleChangedAnswer(id, after)
     if (command === 'add') this.answers.handleChange(page, id, answerOf(before), answerOf(after))
     if (command === 'claim') this.#claims.get(id)!.hasWon = after.status === 'fulfilled'
   }
 
-  unseenBy({ room }: RoomTab): readonly string[] {
-    return [...this.kept].filter((id) => room!.state.runs[id] === undefined)
-  }
-
   /** Call when a lone visitor's `openRoom` has resolved. */
   checkSeen(tab: RoomTab): void {
-    const missing = this.unseenBy(tab)
+    const missing = [...this.kept].filter((id) => tab.room!.state.runs[id] === undefined)
     if (missing.length > 0) this.#deployment.simulation.fail(KEPT_IS_SEEN, `${tab.page.name} lacks ${missing.join()}`)
   }
 
   checkFinal(state: Game): void {
     const { simulation } = this.#deployment
+    this.finality.checkFinal(state)
     this.commands.checkFinal(state)
     this.answers.checkFinal(state)
     for (const [id, { tab, square, hasWon }] of this.#claims) {

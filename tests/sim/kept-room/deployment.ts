@@ -17,6 +17,8 @@ import { RoomTab, type Visit } from './tab.ts'
 
 const BUDGET = 400_000
 export const HOUR: Millis = 3_600_000
+/** The limit of the server's log in random runs. Small, so that a few commands reach it. */
+export const MAX_SIZE = 512 * 1_024
 const CLOCK_ERRORS = [0, 0, 2 * HOUR, -2 * HOUR, 30 * HOUR, -30 * HOUR]
 
 export class KeptRoomDeployment extends Browsers {
@@ -33,6 +35,8 @@ export class KeptRoomDeployment extends Browsers {
   trap: { readonly stage: AppendStage; readonly fault: () => void } | null = null
   /** True from a loss of the server's log until the room is kept again. */
   mayNeedGoOn = false
+  /** The devices that called `goOn` during an outage, and may still have a cluster of their own. */
+  readonly detached = new Set<number>()
   /** How often each case occurred that the test wants covered. */
   readonly coverage: Record<string, number> = {}
   readonly #tabs = new WeakMap<SimPage, RoomTab>()
@@ -59,11 +63,16 @@ export class KeptRoomDeployment extends Browsers {
     return machine
   }
 
-  visit(machine: SimMachine, visit: Visit): RoomTab {
+  /** An empty page, in a free tab or a new one. */
+  newPage(machine: SimMachine, isHidden = false): SimPage {
     const seat = machine.tabs.find(({ page }) => page === null) ?? machine.newTab(null)
-    seat.isHidden = visit.isHidden === true
+    seat.isHidden = isHidden
     this.open(machine, seat)
-    const page = seat.page! // The caller opens one page at most in a guest.
+    return seat.page! // The caller opens one page at most in a guest.
+  }
+
+  visit(machine: SimMachine, visit: Visit): RoomTab {
+    const page = this.newPage(machine, visit.isHidden)
     this.simulation.trace(page.name, `${JSON.stringify(visit)}, clock ${machine.clock.wallOffset / HOUR} h`)
     const tab = new RoomTab(this, page, visit)
     this.#tabs.set(page, tab)

@@ -16,6 +16,10 @@ export interface Alarm {
 
 export interface Game extends Counter {
   readonly title: string
+  /** The ids of the players' commands that succeeded, in the order in which they ran. */
+  readonly played: string[]
+  /** How many times `move` has succeeded. */
+  turn: number
   /** The id of the claim that won each square. */
   readonly squares: Record<string, string>
   readonly alarms: Record<string, Alarm>
@@ -25,13 +29,26 @@ export interface Game extends Counter {
   readonly ballast: string[]
 }
 
-export const TAKEN = 'The square is taken.'
+type Move = (state: Game, argument: unknown, context: Context) => unknown
 
-const GAME_START: Game = { ...START, title: PRIVATE, squares: {}, alarms: {}, present: [], upgrades: 0, ballast: [] }
+export const TAKEN = 'The square is taken.'
+export const WRONG_TURN = 'That is not the current turn.'
+
+const GAME_START: Game = {
+  ...START,
+  title: PRIVATE,
+  played: [],
+  turn: 0,
+  squares: {},
+  alarms: {},
+  present: [],
+  upgrades: 0,
+  ballast: [],
+}
 
 /** `trueTime` is the simulation's. */
 export function gameWith(version: number, trueTime: () => Millis): UntypedRoomOptions {
-  const commands = {
+  const moves = {
     add: appWith(() => 0, false).commands['add']!,
     claim(state: Game, [id, square]: readonly [string, string]): string {
       if (state.squares[square] !== undefined) throw new Error(TAKEN)
@@ -40,6 +57,18 @@ export function gameWith(version: number, trueTime: () => Millis): UntypedRoomOp
     arm(state: Game, [id, delay]: readonly [string, Millis], { now }: Context): void {
       state.alarms[id] = { due: now + delay, delay, armedAt: trueTime(), rungAt: [] }
     },
+    // Unlike a claim, a move that was refused may succeed in a later state.
+    move(state: Game, [, turn]: readonly [string, number]): number {
+      if (turn !== state.turn) throw new Error(WRONG_TURN)
+      return ++state.turn
+    },
+    look: (_: Game, [id, bytes]: readonly [string, number]): string => id.padEnd(bytes, PRIVATE),
+    grow: (state: Game, [, bytes]: readonly [string, number]): number =>
+      state.ballast.push(`${state.ballast.length}`.padEnd(bytes, PRIVATE)),
+    shrink: (state: Game): void => void state.ballast.splice(0),
+  }
+  const commands = {
+    ...Object.fromEntries(Object.entries(moves).map(([name, run]) => [name, recorded(run as Move)])),
     // If no alarm is left, all ring again, so that the checker sees the surplus run.
     ring(state: Game): void {
       const due = nextAlarm(state)?.due
@@ -47,8 +76,6 @@ export function gameWith(version: number, trueTime: () => Millis): UntypedRoomOp
         if (due === undefined || (alarm.due === due && alarm.rungAt.length === 0)) alarm.rungAt.push(trueTime())
       }
     },
-    grow: (state: Game, bytes: number): number => state.ballast.push(`${state.ballast.length}`.padEnd(bytes, PRIVATE)),
-    shrink: (state: Game, length: number): void => void state.ballast.splice(length),
   }
   return {
     start: GAME_START,
@@ -59,6 +86,17 @@ export function gameWith(version: number, trueTime: () => Millis): UntypedRoomOp
       void (state.present = people.map(({ id }) => id)),
     upgrade: (state: Game) => void state.upgrades++,
   } as unknown as UntypedRoomOptions
+}
+
+/** The argument of a player's command is its id, or an array that begins with it. */
+export const idIn = (argument: unknown): string => [argument].flat()[0] as string
+
+function recorded(run: Move): Move {
+  return (state, argument, context) => {
+    const result = run(state, argument, context)
+    state.played.push(idIn(argument))
+    return result
+  }
 }
 
 export function nextAlarm({ alarms }: Game): Alarm | undefined {

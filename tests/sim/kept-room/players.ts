@@ -53,11 +53,10 @@ export class Players {
     const [start, isAlone] = [simulation.now, server.sockets.size === 0]
     const tab = await this.open(machine, visit)
     const { state, me, kept } = tab.room!
+    const isDetached = deployment.detached.has(machine.index)
     if (deployment.mayNeedGoOn) return tab
-    // After a rollback, a returning browser may have to merge its log first.
-    if (deployment.restored > 0) await this.wait(AGREED_WITHIN, () => tab.room!.waiting === null)
-    // Its copy may even be of another cluster than the server's, and `openRoom` does not wait for a merge (O25).
-    if (checker.clusters.size > 1) await this.wait(AGREED_WITHIN, () => checker.unseenBy(tab).length === 0)
+    // Without the option, a page that leads a cluster of its own has no reason to wait for the server.
+    if (isDetached && tab.visit.keeper !== 'server' && !kept) return tab
     checker.checkSeen(tab)
     if (!isAlone || deployment.restored > 0) return tab
     deployment.cover(`lone visit with keeper: ${tab.visit.keeper}`)
@@ -66,12 +65,17 @@ export class Players {
     const { wallOffset } = machine.clock
     if (wallOffset !== 0) deployment.cover(`lone visit with a clock that is ${wallOffset > 0 ? 'ahead' : 'behind'}`)
     await this.expect('a lone visit opens a kept room', () => kept, 0)
+    if (isDetached) return tab
     await this.expect(NO_GRACE, () => simulation.now - start < GRACE && state.present.join() === me.id, 0)
     return tab
   }
 
+  newId(): string {
+    return `${PRIVATE}${++this.#commands}`
+  }
+
   add(tab: RoomTab): void {
-    tab.do('add', this.#id())
+    tab.do('add', this.newId())
   }
 
   /** Adds, claims the contested square, or sets an alarm of seconds or hours. */
@@ -81,8 +85,21 @@ export class Players {
     if (prng.chance(0.3)) this.#square++
     const kind = prng.pick(['add', 'add', 'claim', 'claim', 'arm'])
     if (kind === 'add') this.add(tab)
-    else if (kind === 'claim') tab.do('claim', [this.#id(), `square${this.#square}`])
-    else tab.do('arm', [this.#id(), prng.pick([500, 4_000, HOUR, HOUR, 20 * HOUR])])
+    else if (kind === 'claim') tab.do('claim', [this.newId(), `square${this.#square}`])
+    else tab.do('arm', [this.newId(), prng.pick([500, 4_000, HOUR, HOUR, 20 * HOUR])])
+  }
+
+  /**
+   * Sends `count` commands at once. Most are moves, which conflict with those of another side. Some moves are one turn
+   * early, so they are refused here, and would succeed after a move of the other side.
+   */
+  play(tab: RoomTab, count: number): void {
+    let { turn } = tab.room!.state
+    for (let k = 0; k < count; k++) {
+      const kind = this.prng.pick(['move', 'move', 'early move', 'other'])
+      if (kind === 'other') this.act(tab)
+      else tab.do('move', [this.newId(), kind === 'move' ? turn++ : turn + 1])
+    }
   }
 
   /** Each tab adds. Resolves as soon as the last command is agreed. */
@@ -102,12 +119,11 @@ export class Players {
     await this.expect(invariant, isDone, within)
   }
 
-  goOn({ page, room }: RoomTab): void {
+  goOn(tab: RoomTab): void {
     const { deployment } = this
-    deployment.simulation.trace(page.name, 'calls goOn')
     deployment.checker.mayFork = true
     deployment.cover('goOn')
-    page.deliver(() => void room!.goOn())
+    tab.goOn()
   }
 
   /** Resolves to `isDone()`. */
@@ -135,9 +151,5 @@ export class Players {
     })
     simulation.fail(invariant, [...lines, `${JSON.stringify(server.status)}, held by ${holder?.page.name}`].join('\n'))
     await this.wait(0)
-  }
-
-  #id(): string {
-    return `${PRIVATE}${++this.#commands}`
   }
 }

@@ -6,15 +6,13 @@ import { FAST } from '../encrypted/deployment.ts'
 import { HOLDER_FAULTS, LOG_FAULTS, restart } from '../encrypted/faults.ts'
 import type { ServerDisk } from '../encrypted/server.ts'
 import { NEWEST_VERSION, NO_GO_ON } from './checker.ts'
-import { HOUR, type KeptRoomDeployment } from './deployment.ts'
+import { HOUR, MAX_SIZE, type KeptRoomDeployment } from './deployment.ts'
 import { nextAlarm, type Game } from './game.ts'
 import type { Players } from './players.ts'
 import type { RoomTab } from './tab.ts'
 
 const CAN_SHRINK = 'a state at the size limit is refused more, and can be made smaller'
 
-/** Small, so that a few commands reach it. */
-const MAX_SIZE = 512 * 1_024
 /** Longer than the longest alarm and the largest error of a clock together. */
 const ALL_DUE_AFTER = 100 * HOUR
 const FAULTS = Object.entries(HOLDER_FAULTS)
@@ -24,7 +22,7 @@ export class Rounds {
   readonly #deployment: KeptRoomDeployment
   readonly #prng: Prng
   /** The devices that come again. Each has the room's state. */
-  readonly #regulars: SimMachine[] = []
+  readonly regulars: SimMachine[] = []
   /** The server's disk at times when a tab showed `room.kept`. */
   readonly #backups: ServerDisk[] = []
   /** The operator has deleted the room, which is an ordinary one from then on. */
@@ -51,25 +49,25 @@ export class Rounds {
       'without the option',
     ])
     deployment.cover(`created ${how}`)
-    this.#regulars.push(deployment.newMachine(), deployment.newMachine())
+    this.regulars.push(deployment.newMachine(), deployment.newMachine())
     if (how === 'while the server is down') server.kill()
     const keeper = how === 'without the option' ? this.#prng.chance(0.5) : 'server'
-    const first = await players.open(this.#regulars[0]!, { createsRoom: true, keeper })
+    const first = await players.open(this.regulars[0]!, { createsRoom: true, keeper })
     await players.expect('a new room is kept if it can be', () => first.room!.kept === (how === 'with the option'), 0)
     deployment.checker.mayBeAhead = how !== 'with the option'
     for (let k = 0; k < 3; k++) players.act(first)
     await players.agree([first])
     server.start()
-    if (how === 'without the option') await players.open(this.#regulars[1]!, { keeper: 'server' })
+    if (how === 'without the option') await players.open(this.regulars[1]!, { keeper: 'server' })
     await players.expect('the room is kept', () => deployment.tabs.every(({ room }) => room!.kept))
-    await this.#leaveAll()
-    await this.alone(this.#regulars[1])
+    await this.leaveAll()
+    await this.alone(this.regulars[1])
   }
 
   /** One device plays while all others are away, and may leave at the moment at which its last command is agreed. */
-  async alone(machine = this.#pickDevice()): Promise<void> {
+  async alone(machine = this.pickDevice()): Promise<void> {
     const [players, deployment, prng] = [this.#players, this.#deployment, this.#prng]
-    await this.#leaveAll()
+    await this.leaveAll()
     const asleep = deployment.tabs.find(({ page }) => page.machine === machine.index)
     const isWoken = asleep?.visit.version === players.version && asleep.room !== null && prng.chance(0.7)
     if (isWoken) asleep.thaw()
@@ -79,25 +77,25 @@ export class Rounds {
     for (let k = prng.below(4); k > 0; k--) players.act(tab)
     await players.agree([tab])
     if (prng.chance(0.5)) await this.#checkTasks([tab])
-    await this.#leaveAll()
+    await this.leaveAll()
   }
 
   /** A visitor leaves at any step of the keeper's start, perhaps with a command pending. */
   async glance(): Promise<void> {
     const [players, deployment, prng] = [this.#players, this.#deployment, this.#prng]
-    await this.#leaveAll()
-    const tab = players.load(this.#pickDevice())
+    await this.leaveAll()
+    const tab = players.load(this.pickDevice())
     const end = deployment.simulation.now + prng.between(0, 10 * deployment.roundTrip + 200)
     if (await players.wait(end - deployment.simulation.now, () => tab.room !== null)) players.act(tab)
     await players.wait(end - deployment.simulation.now)
     deployment.cover(tab.room === null ? 'left before openRoom resolved' : 'left right after openRoom resolved')
-    await this.#leaveAll()
+    await this.leaveAll()
   }
 
   /** Two or three tabs play. One fault strikes the holder or the server, at some stage of an append. */
   async together(): Promise<void> {
     const [players, deployment, prng] = [this.#players, this.#deployment, this.#prng]
-    await this.#gather(prng.pick([2, 2, 3]))
+    await this.gather(prng.pick([2, 2, 3]))
     if (prng.chance(0.3)) prng.pick(deployment.tabs).setHidden(true)
     const [name, inject] = FAULTS[this.#nextFault++ % FAULTS.length]!
     const fault = (): void => {
@@ -130,12 +128,13 @@ export class Rounds {
   /** The server is down while a player has the room open, or opens it. Their command waits, and is agreed afterwards. */
   async outage(): Promise<void> {
     const [players, deployment, prng] = [this.#players, this.#deployment, this.#prng]
-    if (deployment.mayNeedGoOn) return this.alone()
-    await this.#gather(prng.pick([0, 1, 2]))
+    const attached = this.regulars.filter(({ index }) => !deployment.detached.has(index))
+    if (deployment.mayNeedGoOn || attached.length === 0) return this.alone()
+    await this.gather(prng.pick([0, 1, 2]))
     await players.expect('the room is kept', () => deployment.tabs.every(({ room }) => room!.kept))
     deployment.server.kill()
     deployment.cover('outage')
-    if (deployment.tabs.length === 0) await players.open(prng.pick(this.#regulars), { keeper: 'server' })
+    if (deployment.tabs.length === 0) await players.open(prng.pick(attached), { keeper: 'server' })
     for (const tab of deployment.tabs) players.add(tab)
     await players.wait(prng.pick([5_000, 20_000]))
     const isWaiting = ({ room, pending }: RoomTab): boolean => room!.waiting?.for === 'server' && pending > 0
@@ -148,26 +147,26 @@ export class Rounds {
   async upgrade(): Promise<void> {
     const [players, deployment, prng] = [this.#players, this.#deployment, this.#prng]
     if (players.version === NEWEST_VERSION || deployment.mayNeedGoOn) return this.alone()
-    await this.#gather(prng.pick([0, 1, 2]))
+    await this.gather(prng.pick([0, 1, 2]))
     const older = deployment.tabs
     deployment.cover(older.length === 0 ? 'upgrade alone' : 'upgrade beside an older holder')
     players.version = NEWEST_VERSION
     for (const tab of older) players.act(tab)
     if (older.length === 0 && prng.chance(0.4)) await this.glance()
-    const tab = await players.open(this.#pickDevice())
+    const tab = await players.open(this.pickDevice())
     await players.agree([tab])
     await players.expect('upgrade runs once', () => tab.room!.state.upgrades === 1, 0)
     await players.expect('older tabs ask for a reload', () =>
       older.every(({ room }) => room!.waiting?.for === 'reload'),
     )
     if (prng.chance(0.5)) {
-      this.#leave(tab)
+      this.leave(tab)
       await players.wait(3_000)
     }
     for (const one of older) one.close()
-    await this.#leaveAll()
+    await this.leaveAll()
     if (prng.chance(0.5)) return
-    const cached = await players.open(this.#pickDevice(), { version: 1 })
+    const cached = await players.open(this.pickDevice(), { version: 1 })
     await players.expect('older tabs ask for a reload', () => cached.room!.waiting?.for === 'reload')
     cached.close()
   }
@@ -175,22 +174,22 @@ export class Rounds {
   /** A player grows the state until that is refused. The same or the next player makes it smaller. */
   async fill(): Promise<void> {
     const [players, deployment, prng] = [this.#players, this.#deployment, this.#prng]
-    await this.#gather(prng.pick([1, 2]))
+    await this.gather(prng.pick([1, 2]))
     let tab = prng.pick(deployment.tabs)
     const bytes = prng.pick([MAX_SIZE / 40, MAX_SIZE / 10, MAX_SIZE / 4].map(Math.round))
     let isRefused = false
     for (let size = 0; size <= MAX_SIZE; size += bytes) {
-      tab.do('grow', bytes, ({ status }) => (isRefused = status === 'rejected'))
+      tab.do('grow', [players.newId(), bytes], ({ status }) => (isRefused = status === 'rejected'))
       await players.expect(CAN_SHRINK, () => tab.pending === 0)
       if (isRefused) break
     }
     await players.expect(CAN_SHRINK, () => isRefused, 0)
     deployment.cover('size limit')
     if (prng.chance(0.5)) {
-      await this.#leaveAll()
+      await this.leaveAll()
       tab = await players.openAlone(deployment.newMachine())
     }
-    tab.do('shrink', 0)
+    tab.do('shrink', players.newId())
     await players.expect(CAN_SHRINK, () => tab.pending === 0 && tab.room!.state.ballast.length === 0)
     await players.agree(this.#awake)
   }
@@ -199,9 +198,9 @@ export class Rounds {
   async restore(): Promise<void> {
     const [deployment, prng] = [this.#deployment, this.#prng]
     if (this.#isDeleted) return this.alone()
-    await this.#gather(prng.pick([0, 0, 1, 2]))
+    await this.gather(prng.pick([0, 0, 1, 2]))
     deployment.checker.mayFork = true
-    this.#replaceDisk('restored backup', prng.pick(this.#backups))
+    this.replaceDisk('restored backup', prng.pick(this.#backups))
     await this.#continue()
   }
 
@@ -209,7 +208,7 @@ export class Rounds {
   async damageLog(): Promise<void> {
     const [deployment, prng] = [this.#deployment, this.#prng]
     if (this.#isDeleted || !deployment.server.keeps) return this.alone()
-    await this.#gather(prng.pick([0, 0, 1, 2]))
+    await this.gather(prng.pick([0, 0, 1, 2]))
     const [name, inject] = prng.pick(Object.entries(LOG_FAULTS))
     deployment.simulation.trace('server', `FAULT ${name}`)
     deployment.cover('damaged log')
@@ -224,10 +223,10 @@ export class Rounds {
     const { server, simulation } = deployment
     if (this.#isDeleted) return this.alone()
     const how = prng.pick(['lost log', 'lost log', 'expiry', 'expiry', 'delete'])
-    await this.#gather(how === 'expiry' ? 0 : prng.pick([0, 1, 2]))
+    await this.gather(how === 'expiry' ? 0 : prng.pick([0, 1, 2]))
     deployment.mayNeedGoOn = true
     const empty = { decision: null, records: [] }
-    if (how === 'lost log') this.#replaceDisk(how, empty)
+    if (how === 'lost log') this.replaceDisk(how, empty)
     else {
       simulation.trace('server', `FAULT ${how}`)
       deployment.cover(how)
@@ -236,7 +235,7 @@ export class Rounds {
         this.#isDeleted = true
         // As in any ordinary room, a leader that has lost the only other voter continues by itself (A19).
         deployment.checker.mayFork = true
-        deployment.checker.kept.clear()
+        deployment.checker.forgetLog()
         simulation.touch()
         void server.decideInTurn({ type: 'stop', token: '' })
       }
@@ -249,18 +248,18 @@ export class Rounds {
     const [players, deployment] = [this.#players, this.#deployment]
     const { simulation, checker } = deployment
     if (this.#prng.chance(0.5)) {
-      await this.#leaveAll()
+      await this.leaveAll()
       await players.wait(ALL_DUE_AFTER)
     }
     simulation.trace('run', 'everybody opens the room')
-    await this.#gather(0, false)
+    await this.gather(0, false)
     for (const machine of deployment.machines) {
       if (machine.pages.length === 0 && !machine.isGuest) await players.open(machine, { keeper: 'server' })
     }
-    await this.#unite()
+    await this.unite()
     await players.agree(deployment.tabs)
     await this.#checkTasks(deployment.tabs)
-    await this.#unite()
+    await this.unite()
     const state = deployment.tabs[0]!.room!.state as Game
     checker.checkFinal(state)
     await players.expect('upgrade runs once', () => state.upgrades === players.version - 1, 0)
@@ -273,22 +272,27 @@ export class Rounds {
     await this.alone(deployment.newMachine(this.#prng.chance(0.5)))
   }
 
+  /** True if the server keeps the room, and has a log that needs nobody's `goOn`. */
+  get isKept(): boolean {
+    return !this.#isDeleted && !this.#deployment.mayNeedGoOn && this.#deployment.server.keeps
+  }
+
   get #awake(): readonly RoomTab[] {
     return this.#deployment.tabs.filter(({ page }) => !page.isFrozen)
   }
 
   #isRegular({ page }: RoomTab): boolean {
-    return this.#regulars.some(({ index }) => index === page.machine)
+    return this.regulars.some(({ index }) => index === page.machine)
   }
 
   /** A regular, or a newcomer with or without storage. */
-  #pickDevice(): SimMachine {
+  pickDevice(): SimMachine {
     const [deployment, prng] = [this.#deployment, this.#prng]
-    return prng.chance(0.75) ? prng.pick(this.#regulars) : deployment.newMachine(prng.chance(0.5))
+    return prng.chance(0.75) ? prng.pick(this.regulars) : deployment.newMachine(prng.chance(0.5))
   }
 
   /** Wakes, opens and closes tabs until this many are open and up to date. */
-  async #gather(count: number, closesOthers = true): Promise<void> {
+  async gather(count: number, closesOthers = true): Promise<void> {
     const [players, deployment] = [this.#players, this.#deployment]
     for (const tab of deployment.tabs) {
       if (tab.visit.version < players.version || tab.room === null) tab.close()
@@ -296,8 +300,13 @@ export class Rounds {
     }
     if (closesOthers) for (const tab of deployment.tabs.slice(count)) tab.close()
     const hasCopy = deployment.tabs.some((tab) => this.#isRegular(tab))
-    if (deployment.mayNeedGoOn && deployment.tabs.length + count > 0 && !hasCopy) await players.open(this.#regulars[0]!)
-    while (deployment.tabs.length < count) await players.open(this.#pickDevice())
+    if (deployment.mayNeedGoOn && deployment.tabs.length + count > 0 && !hasCopy) await players.open(this.regulars[0]!)
+    while (deployment.tabs.length < count) await players.open(this.pickDevice())
+    if (this.isKept && deployment.tabs.some(({ page }) => deployment.detached.has(page.machine))) {
+      await this.unite()
+      await players.expect('the room is kept', () => deployment.tabs.every(({ room }) => room!.kept))
+      for (const { page } of deployment.tabs) deployment.detached.delete(page.machine)
+    }
     await players.agree(deployment.tabs)
     if (count === 0 && closesOthers) await players.wait(1_000)
   }
@@ -314,10 +323,10 @@ export class Rounds {
     await players.expect('the server starts', () => deployment.server.isRunning)
     if (deployment.tabs.length === 0 && this.#prng.chance(0.4)) await this.glance()
     if (this.#awake.length === 0) return this.alone()
-    await this.#gather(0, false)
+    await this.gather(0, false)
   }
 
-  #replaceDisk(fault: string, disk: ServerDisk): void {
+  replaceDisk(fault: string, disk: ServerDisk): void {
     const deployment = this.#deployment
     deployment.simulation.trace('server', `FAULT ${fault}`)
     deployment.cover(fault)
@@ -339,7 +348,7 @@ export class Rounds {
     )
   }
 
-  async #unite(): Promise<void> {
+  async unite(): Promise<void> {
     const isUnited = (): boolean => {
       const { tabs } = this.#deployment
       const positions = new Set(tabs.map(({ client }) => `${client!.host.cluster} ${client!.replica.lastApplied}`))
@@ -351,7 +360,7 @@ export class Rounds {
   }
 
   /** Every awake tab leaves. Then seconds or hours pass. */
-  async #leaveAll(): Promise<void> {
+  async leaveAll(): Promise<void> {
     const [players, { server }] = [this.#players, this.#deployment]
     const tabs = this.#awake
     if (tabs.length === 0) return
@@ -359,12 +368,12 @@ export class Rounds {
       this.#backups.push(server.disk)
       this.#deployment.mayNeedGoOn = false
     }
-    for (const tab of tabs) this.#leave(tab)
+    for (const tab of tabs) this.leave(tab)
     await players.expect('room.leave() resolves', () => this.#awake.length === 0)
     await players.wait(this.#prng.pick([300, 1_000, 20_000, HOUR / 2, 3 * HOUR]))
   }
 
-  #leave(tab: RoomTab): void {
+  leave(tab: RoomTab): void {
     const prng = this.#prng
     prng.pick([() => tab.close(), () => tab.leave(), () => tab.crash(), () => tab.sleep(prng.pick([0, 50]))])()
   }

@@ -5,6 +5,7 @@
 import type { Trace, Violation } from '../../../shared/sim/simulation.ts'
 import { Violated } from '../encrypted/users.ts'
 import { KeptRoomDeployment } from './deployment.ts'
+import { MergeRounds } from './merge-rounds.ts'
 import { Players } from './players.ts'
 import { Rounds } from './rounds.ts'
 
@@ -41,6 +42,25 @@ const MIXES: readonly (readonly Round[])[] = [
   [alone, glance, together, outage, upgrade, restore, loseLog, damageLog],
 ]
 
+type MergeRound = (rounds: MergeRounds) => Promise<void>
+
+const goOn: MergeRound = (rounds) => rounds.goOnDuringOutage()
+const waitOut: MergeRound = (rounds) => rounds.waitOutOutage()
+const rollBack: MergeRound = (rounds) => rounds.rollBack()
+const shortVisits: MergeRound = (rounds) => rounds.shortVisits()
+
+/** The chance that a round is preceded by one from the same row of `MERGE_MIXES`. */
+const MERGE_CHANCE = 0.2
+/** Rows whose server never loses its log have no `rollBack`, because a rollback relaxes several checks for good. */
+const MERGE_MIXES: readonly (readonly MergeRound[])[] = [
+  [goOn, goOn, goOn, waitOut, shortVisits],
+  [goOn, goOn, goOn, waitOut, shortVisits],
+  [goOn, rollBack, rollBack, rollBack, shortVisits],
+  [goOn, goOn, waitOut, rollBack, rollBack],
+  [goOn, goOn, shortVisits],
+  [goOn, goOn, rollBack, rollBack, shortVisits],
+]
+
 export async function runKeptRoomSeed({
   seed,
   trace,
@@ -52,7 +72,9 @@ export async function runKeptRoomSeed({
   const { simulation, server, checker, coverage } = deployment
   const players = new Players(deployment)
   const rounds = new Rounds(players)
+  const merges = new MergeRounds(players, rounds)
   const { prng } = players
+  const mergePrng = simulation.prng('merges')
   deployment.roundTrip = prng.pick([10, 40, 100, 200])
   server.writeTime = prng.pick([1, 5, 30])
   const { warn, error } = console
@@ -60,7 +82,12 @@ export async function runKeptRoomSeed({
   Object.assign(console, { warn: log, error: log })
   try {
     await rounds.create()
-    for (let k = 0; k < ROUNDS; k++) await prng.pick(MIXES[seed % MIXES.length]!)(rounds)
+    for (let k = 0; k < ROUNDS; k++) {
+      if (mergePrng.chance(MERGE_CHANCE) && rounds.isKept) {
+        await mergePrng.pick(MERGE_MIXES[seed % MIXES.length]!)(merges)
+      }
+      await prng.pick(MIXES[seed % MIXES.length]!)(rounds)
+    }
     await rounds.finish()
   } catch (thrown) {
     if (!(thrown instanceof Violated)) throw thrown

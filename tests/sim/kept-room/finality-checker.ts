@@ -1,0 +1,158 @@
+/** Checks that kept commands and refusals are final, and that the app hears of any other success that is undone. */
+import type { Loss } from '../../../shared/room/fork.ts'
+import type { Storage } from '../../../shared/sim/storage.ts'
+import type { KeptRoomDeployment } from './deployment.ts'
+import type { Game } from './game.ts'
+import type { RoomTab } from './tab.ts'
+
+const KEEPS_PLACE = 'a kept command keeps its place and its result'
+const REFUSAL_IS_FINAL = 'a command whose refusal was agreed never takes effect'
+const FAILURE_IS_REPORTED = 'a success that turns into a failure is reported'
+const OPENS_WITH_KEPT = 'openRoom resolves with kept only if the state has every kept command'
+
+type Outcome = PromiseSettledResult<unknown>
+
+interface Answer {
+  readonly id: string
+  readonly name: string
+  readonly outcome: Outcome
+  /** True if `room.kept` was true when the command settled. */
+  readonly isKept: boolean
+}
+
+interface KeptCommand {
+  readonly name: string
+  /** `played`, up to and including this command. */
+  readonly prefix: readonly string[]
+  /** Only the results of `add` are in the state. The others follow from the place. */
+  readonly result: unknown
+}
+
+interface Success {
+  readonly tab: RoomTab
+  /** A later `add` of the same page. If a state has it, the command's side was merged, not lost with its last copy. */
+  witness: string | null
+  isReported: boolean
+}
+
+export class FinalityChecker {
+  readonly #deployment: KeptRoomDeployment
+  readonly #called = new Set<string>()
+  /** The commands that were called before the last fault of the log. */
+  #beforeFault: ReadonlySet<string> = new Set()
+  /** The commands that were called since the last fault of the log, and resolved with `room.kept`. */
+  readonly #kept = new Map<string, KeptCommand>()
+  /** The caller of each refused command. */
+  readonly #refused = new Map<string, RoomTab>()
+  readonly #successes = new Map<string, Success>()
+  readonly #keptAtLoad = new WeakMap<RoomTab, readonly string[]>()
+  /** The last `played` that each page showed with `kept`. */
+  readonly #shown = new WeakMap<RoomTab, readonly string[]>()
+
+  constructor(deployment: KeptRoomDeployment) {
+    this.#deployment = deployment
+  }
+
+  handleLogFault(): void {
+    this.#beforeFault = new Set(this.#called)
+    this.#kept.clear()
+    // A page that ended before it had stored the refusal leaves the command in its outbox, as if it had no answer.
+    for (const [id, { page }] of this.#refused) {
+      if ((!page.isAlive || page.isFrozen) && isInOutbox(page.storage, id)) this.#refused.delete(id)
+    }
+  }
+
+  handleLoad(tab: RoomTab): void {
+    this.#keptAtLoad.set(tab, [...this.#kept.keys()])
+  }
+
+  handleOpen(tab: RoomTab): void {
+    const { simulation, restored } = this.#deployment
+    const { kept, waiting, state } = tab.room!
+    // A page of an older version cannot apply the newer one's commands.
+    if (!kept || waiting?.for === 'reload') return
+    const missing = this.#keptAtLoad.get(tab)!.filter((id) => {
+      const command = this.#kept.get(id)
+      // After a rollback, a command may run again on a longer side. Only `add` cannot fail there.
+      return command !== undefined && (restored === 0 || command.name === 'add') && !state.played.includes(id)
+    })
+    if (missing.length > 0) simulation.fail(OPENS_WITH_KEPT, `${tab.page.name} lacks ${missing.join()}`)
+  }
+
+  handleCall(id: string): void {
+    this.#called.add(id)
+  }
+
+  handleAnswer(tab: RoomTab, { id, name, outcome, isKept }: Answer): void {
+    // A command that was in flight during a fault may have got an answer from each side.
+    const isCertain = !this.#beforeFault.has(id)
+    if (outcome.status === 'rejected') {
+      if (name === 'move') this.#deployment.cover('refused move')
+      if (isCertain) this.#refused.set(id, tab)
+      return
+    }
+    if (name !== 'add') this.#successes.set(id, { tab, witness: null, isReported: false })
+    else for (const success of this.#successes.values()) if (success.tab === tab) success.witness ??= id
+    if (!isKept || !isCertain) return
+    const { played } = tab.room!.state
+    const place = played.indexOf(id)
+    if (place < 0) return this.#deployment.simulation.fail(KEEPS_PLACE, `${tab.page.name} resolved ${id} and lacks it`)
+    this.#kept.set(id, { name, prefix: played.slice(0, place + 1), result: name === 'add' ? outcome.value : undefined })
+  }
+
+  handleChangedAnswer(id: string, { status }: Outcome): void {
+    const success = this.#successes.get(id)
+    if (success !== undefined && status === 'rejected') success.isReported = true
+  }
+
+  /** A loss names no commands, so it counts as a report of every earlier success. */
+  handleLoss({ page }: RoomTab, loss: Loss): void {
+    this.#deployment.simulation.trace(page.name, `is told of a loss: ${JSON.stringify(loss)}`)
+    if (loss.commands > 0) for (const success of this.#successes.values()) success.isReported = true
+  }
+
+  handleView(tab: RoomTab): void {
+    const [kept, state] = [tab.room!.kept, tab.room!.state as Game]
+    const before = this.#shown.get(tab) ?? []
+    if (!kept || state.played === before) return
+    this.#shown.set(tab, state.played)
+    // A page may lag behind, but never goes back.
+    this.#checkPlaces(tab.page.name, state, (id) => before.includes(id))
+    this.#checkRefusals(tab.page.name, state)
+  }
+
+  checkFinal(state: Game): void {
+    this.#checkPlaces('the final state', state, () => true)
+    this.#checkRefusals('the final state', state)
+    for (const [id, { witness, isReported }] of this.#successes) {
+      if (state.played.includes(id) || witness === null || !state.played.includes(witness)) continue
+      this.#deployment.cover('success that failed in a merge')
+      if (!isReported) this.#deployment.simulation.fail(FAILURE_IS_REPORTED, `no page was told of ${id}`)
+    }
+  }
+
+  #checkPlaces(who: string, { played, answers }: Game, isDue: (id: string) => boolean): void {
+    const { simulation } = this.#deployment
+    for (const [id, { prefix, result }] of this.#kept) {
+      const at = prefix.findIndex((one, k) => one !== played[k])
+      if (at < 0) {
+        if (answers[id] !== result) simulation.fail(KEEPS_PLACE, `${who} has the result ${answers[id]} for ${id}`)
+        continue
+      }
+      const [expected, found] = [prefix[at]!, played[at]]
+      // Where a side begins with a command that a fault took from the server's log, the longer side wins (O27b).
+      if (this.#beforeFault.has(expected) || (found === undefined ? !isDue(id) : this.#beforeFault.has(found))) continue
+      return simulation.fail(KEEPS_PLACE, `${id} was kept with ${expected} at place ${at}, where ${who} has ${found}`)
+    }
+  }
+
+  #checkRefusals(who: string, { played }: Game): void {
+    const id = played.find((one) => this.#refused.has(one))
+    if (id !== undefined) this.#deployment.simulation.fail(REFUSAL_IS_FINAL, `${who} has ${id}`)
+  }
+}
+
+function isInOutbox({ sessions }: Storage, id: string): boolean {
+  const pending = [...sessions.values()].flatMap(({ commands }) => [...commands.values()])
+  return pending.some((bytes) => Buffer.from(bytes).includes(id))
+}
