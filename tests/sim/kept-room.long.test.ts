@@ -67,7 +67,7 @@ test('a seed of the simulation of kept rooms has the same trace each time', asyn
 })
 
 test('O26f: a room asks for goOn if its log goes back to before the keeper had the only vote', async () => {
-  const { violation, coverage } = await runKeptRoomSeed({ seed: 173 })
+  const { violation, coverage } = await runKeptRoomSeed({ seed: 173, mergeChance: 0 })
   expect(violation).toBeNull()
   expect(Object.keys(coverage)).toEqual(expect.arrayContaining(['damaged log', 'goOn']))
 })

@@ -49,8 +49,6 @@ const waitOut: MergeRound = (rounds) => rounds.waitOutOutage()
 const rollBack: MergeRound = (rounds) => rounds.rollBack()
 const shortVisits: MergeRound = (rounds) => rounds.shortVisits()
 
-/** The chance that a round is preceded by one from the same row of `MERGE_MIXES`. */
-const MERGE_CHANCE = 0.2
 /** Rows whose server never loses its log have no `rollBack`, because a rollback relaxes several checks for good. */
 const MERGE_MIXES: readonly (readonly MergeRound[])[] = [
   [goOn, goOn, goOn, waitOut, shortVisits],
@@ -64,9 +62,12 @@ const MERGE_MIXES: readonly (readonly MergeRound[])[] = [
 export async function runKeptRoomSeed({
   seed,
   trace,
+  mergeChance = 0.2,
 }: {
   readonly seed: number
   readonly trace?: Trace
+  /** The chance that a round is preceded by one from the seed's row of `MERGE_MIXES`. */
+  readonly mergeChance?: number
 }): Promise<KeptRoomResult> {
   const deployment = new KeptRoomDeployment(seed, trace)
   const { simulation, server, checker, coverage } = deployment
@@ -83,7 +84,7 @@ export async function runKeptRoomSeed({
   try {
     await rounds.create()
     for (let k = 0; k < ROUNDS; k++) {
-      if (mergePrng.chance(MERGE_CHANCE) && rounds.isKept) {
+      if (mergePrng.chance(mergeChance) && rounds.isKept) {
         await mergePrng.pick(MERGE_MIXES[seed % MIXES.length]!)(merges)
       }
       await prng.pick(MIXES[seed % MIXES.length]!)(rounds)
