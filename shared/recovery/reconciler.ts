@@ -350,7 +350,7 @@ export class Reconciler<R, M extends HostedReplica<R>> {
   async #proposeMissing(node: NodeId, copy: PreviousLog<M>): Promise<void> {
     const { replica, proposals } = this.#supervisor
     const { clock } = this.#options
-    const { log, replica: old, commitIndex = Infinity, isSecondHand } = copy
+    const { log, replica: old, isSecondHand } = copy
     const to = {
       options: this.#options,
       supervisor: this.#supervisor,
@@ -362,7 +362,6 @@ export class Reconciler<R, M extends HostedReplica<R>> {
       node,
       log,
       replica: old,
-      commitIndex,
       isSecondHand,
       bindToCluster,
       ...to,

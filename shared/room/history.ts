@@ -72,6 +72,10 @@ export class CommandHistory implements MachineHistory {
     return this.#lastKept
   }
 
+  get answerBytes(): number {
+    return this.#answerBytes
+  }
+
   get fillers(): Fillers {
     return this.#fillers
   }
@@ -167,6 +171,11 @@ export class CommandHistory implements MachineHistory {
     }
   }
 
+  /** Drops the oldest answers until at most `bytes` are left. */
+  limitAnswers(bytes: number): void {
+    while (this.#answerBytes > bytes) this.#dropAnswer()
+  }
+
   #push(added: Omit<HistoryRecord, 'id'>): void {
     const recorded = { ...added, id: idOf(added) }
     this.#newest = recorded
@@ -182,7 +191,7 @@ export class CommandHistory implements MachineHistory {
       this.#dropped--
       this.#bytes -= sizeOf(this.#recorded.shift()!)
     }
-    while (this.#answerBytes > ANSWER_BYTES) this.#dropAnswer()
+    this.limitAnswers(ANSWER_BYTES)
   }
 
   #dropAnswer(): void {

@@ -51,8 +51,8 @@ export function roomRecoveryStrategy(
     advanceTimeCommand: internalCommand,
     hasAll: (now, copy) => missingCommands(copy, now).length === 0 && !supersedes(copy, now),
     supersedes: (copy, now, isKept) => supersedes(copy, now, isKept ? { isKept } : { mayOverrule }),
-    async missingCommands({ node, log, replica, commitIndex = Infinity, supervisor, newSession, bindToCluster }) {
-      const copy = { log, replica, commitIndex }
+    async missingCommands({ node, log, replica, supervisor, newSession, bindToCluster }) {
+      const copy = { log, replica }
       if (!reported.has(node)) reportLoss?.(lossOf(copy, supervisor.replica), lostIn(copy, supervisor.replica))
       reported.add(node)
       const unseen = bySession(missingCommands(copy, supervisor.replica), supervisor.replica)

@@ -1,5 +1,5 @@
 /**
- * Bounds the results in a kept room's session table (O28). Only a session's next command confirms a result, so each
+ * Bounds the results in a kept room's snapshots (O28). Only a session's next command confirms a result, so each
  * short visit leaves its last ones behind.
  */
 import type { Millis } from '../host/ports.ts'
@@ -10,16 +10,17 @@ import type { RoomReplica } from './room-replica.ts'
 /** The bytes of results at which a log of this size is due for `dropOldResults`. */
 export const resultLimitFor = (logBytes: number): number => Math.floor(logBytes / 8)
 
-/** The size of the stored results of sessions that have been unused for `idleFor` of log time. */
-export function resultBytes({ table, time }: RoomReplica, idleFor: Millis = 0): number {
-  return table.sessions.reduce((sum, row) => sum + (time - row[3] >= idleFor ? sizeOf(row) : 0), 0)
+/** The size of the results in the history, and in the sessions that have been unused for `idleFor` of log time. */
+export function resultBytes({ table, time, history }: RoomReplica, idleFor: Millis = 0): number {
+  return table.sessions.reduce((sum, row) => sum + (time - row[3] >= idleFor ? sizeOf(row) : 0), history.answerBytes)
 }
 
 /**
- * Marks results as confirmed, the oldest sessions' first, until at most `bytes` are left. Only for a replica that is
- * about to seed a cluster.
+ * Drops the oldest results until at most `bytes` are left, of which the history may have half. In the session table they
+ * count as confirmed. Only for a replica that is about to seed a cluster.
  */
 export function dropOldResults(replica: RoomReplica, bytes: number): void {
+  replica.history.limitAnswers(bytes / 2)
   let excess = resultBytes(replica) - bytes
   const sessions = replica.table.sessions.map((row): SessionRow => {
     if (excess <= 0) return row

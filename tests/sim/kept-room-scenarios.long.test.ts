@@ -83,9 +83,7 @@ test.each(['server', false] as const)(
     await scenario.visit(ann, (tab) => say(tab, numbered('a', 6)))
     const tab = await scenario.open(ben, { keeper })
     const { kept, state } = tab.opened!
-    // Without the option, the page may open its own copy first.
-    expect(kept || keeper === false).toBe(true)
-    expect(kept ? numbered('a', 6).filter((word) => !state.words.includes(word)) : []).toEqual([])
+    expect([kept, state.words.slice(0, 6)]).toEqual([true, numbered('a', 6)])
     await scenario.wait(MERGED_WITHIN)
     expect([tab.state.words, tab.status]).toEqual([[...numbered('a', 6), ...numbered('b', 10)], KEPT])
   },

@@ -66,8 +66,8 @@ test('a seed of the simulation of kept rooms has the same trace each time', asyn
   expect(traces[1]).toEqual(traces[0])
 })
 
-test('O26f: a room asks for goOn if its log goes back to before the keeper had the only vote', async () => {
+test('O26f: a room needs no goOn if its log goes back to before the keeper had the only vote', async () => {
   const { violation, coverage } = await runKeptRoomSeed({ seed: 173, mergeChance: 0 })
   expect(violation).toBeNull()
-  expect(Object.keys(coverage)).toEqual(expect.arrayContaining(['damaged log', 'goOn']))
+  expect([coverage['damaged log'], coverage['goOn']]).toEqual([1, undefined])
 })

@@ -124,8 +124,7 @@ export class KeptRoomChecker {
     this.finality.handleView(tab)
     if (waiting !== null) deployment.cover(`waiting for ${waiting.for}`)
     // Without the option and without a connection, a page cannot know that the room is kept.
-    const isConnected = online && (visit.isDuringOutage !== true || tab.hasShownKept)
-    const knowsKeeper = deployment.server.keeps && (isConnected || visit.keeper === 'server')
+    const knowsKeeper = deployment.server.keeps && (online || visit.keeper === 'server')
     if (waiting?.for === 'people' && knowsKeeper && !deployment.mayNeedGoOn) {
       deployment.simulation.fail(NO_GO_ON, `${page.name} waits for people`)
     }

@@ -119,7 +119,7 @@ export class MergeRounds {
     }
     deployment.server.kill()
     for (const machine of opensLater ? machines.slice(0, count) : []) {
-      const tab = await players.open(machine, { keeper: prng.pick(['server', false] as const), isDuringOutage: true })
+      const tab = await players.open(machine, { keeper: prng.pick(['server', false] as const) })
       if (tab.visit.keeper !== 'server') deployment.cover('outage without the option')
     }
     await players.wait(prng.pick([3_000, 20_000]))

@@ -55,8 +55,6 @@ export class Players {
     const { state, me, kept } = tab.room!
     const isDetached = deployment.detached.has(machine.index)
     if (deployment.mayNeedGoOn) return tab
-    // Without the option, a page that leads a cluster of its own has no reason to wait for the server.
-    if (isDetached && tab.visit.keeper !== 'server' && !kept) return tab
     checker.checkSeen(tab)
     if (!isAlone || deployment.restored > 0) return tab
     deployment.cover(`lone visit with keeper: ${tab.visit.keeper}`)

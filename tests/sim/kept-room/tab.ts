@@ -10,15 +10,12 @@ export interface Visit {
   readonly version: number
   readonly keeper: 'server' | boolean
   readonly isHidden?: boolean
-  /** The page loads while the server is down for long. */
-  readonly isDuringOutage?: boolean
   readonly createsRoom?: boolean
 }
 
 export class RoomTab extends RoomPage<Game> {
   readonly visit: Visit
   hasLeft = false
-  hasShownKept = false
   /** How many of this page's commands have no answer yet. */
   pending = 0
   readonly #deployment: KeptRoomDeployment
@@ -71,7 +68,6 @@ export class RoomTab extends RoomPage<Game> {
       if (!this.page.isAlive || this.hasLeft) return
       const line = `shows ${JSON.stringify({ kept, waiting, count: state.count, present: state.present })}`
       if (line !== last) simulation.trace(this.page.name, (last = line))
-      this.hasShownKept ||= kept
       checker.handleView(this)
     })
   }
