@@ -12,7 +12,7 @@ import type { Copy, KeeperRule } from '../../shared/recovery/strategy.ts'
 import { reaches } from '../../shared/replica/levels.ts'
 import type { ReseedRequest } from '../../shared/room/reseed.ts'
 import type { RoomReplica } from '../../shared/room/room-replica.ts'
-import { resultBytes } from '../../shared/room/stored-results.ts'
+import { idleResultBytes } from '../../shared/room/stored-results.ts'
 import type { ClusterId } from '../../shared/wire/envelope.ts'
 import { PROTOCOL_SINCE } from '../../shared/wire/protocol.ts'
 import { votesAlone, type KeeperStart } from './keeper-member.ts'
@@ -87,7 +87,7 @@ export class RoomKeeperRule implements KeeperRule<RoomReplica> {
     const index = keeper?.host.main?.snapshot?.index
     if (keeper === undefined || index === this.#checkedAt || !votesAlone(keeper)) return
     this.#checkedAt = index
-    if (resultBytes(keeper.replica, DELIVERED_WITHIN) > this.start.resultLimit) void holder?.restart()
+    if (idleResultBytes(keeper.replica, DELIVERED_WITHIN) > this.start.resultLimit) void holder?.restart()
   }
 
   /** Resolves to true if the request will never be met, and to false if it was met or may be repeated. */

@@ -10,9 +10,12 @@ import type { RoomReplica } from './room-replica.ts'
 /** The bytes of results at which a log of this size is due for `dropOldResults`. */
 export const resultLimitFor = (logBytes: number): number => Math.floor(logBytes / 8)
 
-/** The size of the results in the history, and in the sessions that have been unused for `idleFor` of log time. */
-export function resultBytes({ table, time, history }: RoomReplica, idleFor: Millis = 0): number {
-  return table.sessions.reduce((sum, row) => sum + (time - row[3] >= idleFor ? sizeOf(row) : 0), history.answerBytes)
+/** The size of the results in the history and in the session table. */
+export const resultBytes = (replica: RoomReplica): number => replica.history.answerBytes + idleResultBytes(replica, 0)
+
+/** The size of the results of the sessions that have been unused for `idleFor` of log time. */
+export function idleResultBytes({ table, time }: RoomReplica, idleFor: Millis): number {
+  return table.sessions.reduce((sum, row) => sum + (time - row[3] >= idleFor ? sizeOf(row) : 0), 0)
 }
 
 /**
