@@ -228,7 +228,7 @@ describe('A folder with an encrypted list', () => {
   test('K30: a tab that joined while the folder was in use learns of its list once the folder opens', async () => {
     const previous = await serve({}, {}, encryptedFolder())
     const own = await storeSocket(await serve({}, {}, previous.keep), ENCRYPTED.secret)
-    expect(own.status()).toEqual({})
+    expect(own.status()).toEqual({ noFolder: true })
     await previous.close()
     await expect.poll(() => own.status().store).toEqual({ keeps: true, rooms: true })
   })
