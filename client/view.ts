@@ -146,9 +146,9 @@ export interface View {
 /**
  * Why no peer can provide the list. `networks`: a peer is in the room, but no connection comes up. `older`: the peer's
  * page must be reloaded. `browser`: this browser cannot connect. `server`: the signaling server is unreachable. `full`:
- * the room has its maximum number of tabs. `replaced`: the link was replaced.
+ * the room has its maximum number of tabs. `replaced`: the link was replaced. `room`: the link is an app's.
  */
-export type WaitReason = 'nobody' | 'networks' | 'older' | 'browser' | 'server' | 'full' | 'replaced'
+export type WaitReason = 'nobody' | 'networks' | 'older' | 'browser' | 'server' | 'full' | 'replaced' | 'room'
 
 export type ListView =
   /** No peer has answered yet, and nothing is stored here. */

@@ -173,6 +173,9 @@ export const de: Texts = {
     full: 'Zu viele Tabs haben diese Liste offen',
     fullMore:
       'Höchstens 64 können mitmachen. Lass diesen Tab offen: Er verbindet sich automatisch, sobald einer davon geschlossen wird.',
+    roomLink: 'Dieser Link gehört zu einer App, nicht zu einer Liste',
+    roomLinkMore:
+      'Er führt zu einem Spiel oder einer anderen App, die diesen Server nutzt. Öffne ihn unter der Adresse dieser App oder lass dir den vollständigen Link schicken.',
     noServer: 'Die anderen sind gerade nicht erreichbar',
     noServerMore:
       'Prüf deine Verbindung und lass diesen Tab offen: Die Liste wird geladen, sobald die Verbindung steht. Dauert es lange, frag nach, wer diese Seite betreibt.',

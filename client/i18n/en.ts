@@ -158,6 +158,9 @@ export const en = {
     olderMore: 'They have been asked to reload. Leave this tab open: it will join once they do.',
     full: 'Too many tabs have this list open',
     fullMore: 'The limit is 64. Leave this tab open: it will join as soon as another one closes.',
+    roomLink: 'This link is for an app, not a list',
+    roomLinkMore:
+      'It leads to a game or another app that uses this server. Open it at that app’s address, or ask the sender for the whole link.',
     noServer: 'Cannot reach the others right now',
     noServerMore:
       'Check your connection, and leave this tab open: the list will load once you are connected. If this continues, ask whoever runs this site.',

@@ -158,6 +158,9 @@ export const es: Texts = {
     full: 'Demasiadas pestañas tienen abierta esta lista',
     fullMore:
       'Pueden participar 64 como máximo. Deja esta pestaña abierta: se conectará sola en cuanto se cierre una de ellas.',
+    roomLink: 'Este enlace es de una aplicación, no de una lista',
+    roomLinkMore:
+      'Lleva a un juego u otra aplicación que usa este servidor. Ábrelo en la dirección de esa aplicación o pide el enlace completo a quien te lo envió.',
     noServer: 'Ahora mismo no hay forma de llegar a las demás pestañas',
     noServerMore:
       'Comprueba tu conexión y deja esta pestaña abierta: la lista se cargará en cuanto haya conexión. Si tarda mucho, pregunta a quien lleva esta página.',

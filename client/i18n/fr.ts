@@ -165,6 +165,9 @@ export const fr: Texts = {
     full: 'Trop d’onglets ont ouvert cette liste',
     fullMore:
       '64 au plus peuvent participer. Laissez cet onglet ouvert : il se connectera automatiquement dès que l’un d’eux sera fermé.',
+    roomLink: 'Ce lien est celui d’une application, pas d’une liste',
+    roomLinkMore:
+      'Il mène à un jeu ou à une autre application qui utilise ce serveur. Ouvrez-le à l’adresse de cette application, ou demandez le lien complet à la personne qui vous l’a envoyé.',
     noServer: 'Impossible de joindre les autres',
     noServerMore:
       'Vérifiez votre connexion et laissez cet onglet ouvert : la liste se chargera dès que la connexion sera établie. Si cela dure, demandez à la personne qui gère cette page.',

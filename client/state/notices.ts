@@ -11,6 +11,8 @@ import { read, write } from '../storage/web-storage.ts'
 const NO_MAJORITY_AFTER_MS = 1_500
 
 export interface NoticeInput {
+  /** The link is an app's, so there is no list that a notice could be about. */
+  readonly isRoom?: boolean
   readonly client: ListClientApi
   readonly status: Status
   readonly clusterView: ClusterView
@@ -39,6 +41,7 @@ export interface NoticeInput {
 }
 
 export function noticesOf(input: NoticeInput): readonly Notice[] {
+  if (input.isRoom === true) return []
   const { iceProblem } = input.clusterView
   const arriving = input.arriving.map((notice) =>
     notice.is === 'unreachable' && iceProblem ? { ...notice, iceProblem } : notice,

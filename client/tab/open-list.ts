@@ -13,11 +13,14 @@ import { REPLICA } from '../../shared/limits.ts'
 import { ListClient, type ListClientEvents } from '../../shared/list-client/list-client.ts'
 import { allowsSections } from '../../shared/list-client/queries.ts'
 import type { Command, CommandResult } from '../../shared/list/commands.ts'
+import { keysOf } from '../../shared/wire/keys.ts'
 import { isPractice } from '../../shared/wire/share-link.ts'
 import type { Browser } from './browser.ts'
 import { bytesOf } from './encode-command.ts'
 import type { Faults } from './practice-faults.ts'
 import type { KeeperControl } from './keeper-request.ts'
+import { asGuest } from './ports.ts'
+import { RoomLinkDetector } from './room-link.ts'
 import { ServerLink } from './server-link.ts'
 import { openInTab } from './open-in-tab.ts'
 import { configurationOf, type RaftNode } from '../../shared/raft/node.ts'
@@ -45,6 +48,8 @@ export interface OpenList {
   pathTo(this: void, tab: TabId): Exclude<PeerPath, 'near'>
   /** True if a tab of an older build was refused, and notified that it must reload. */
   hasMetOlder(this: void): boolean
+  /** True if the link is that of an app's room. The list has then left. */
+  isRoom(): boolean
   /** True if connected tabs support only newer protocols. */
   isTooOld(): boolean
   /** False if a member runs a build without headings and sorting. */
@@ -62,6 +67,31 @@ export async function openList(
   changed: () => void,
   events: ListClientEvents,
 ): Promise<OpenList> {
+  const detector = await RoomLinkDetector.of(browser.registry, keysOf(secret).room)
+  let list: ConnectedList | null = null
+  let isRoom = false
+  const handleChange = (): void => {
+    if (!isRoom && list?.client.replica.lastApplied === 0 && detector.isRoom(list.mesh.keepStatus)) {
+      isRoom = true
+      // Players of 0.6.0 wait for as long as this page is connected. Deferred, because a node may be in a step.
+      queueMicrotask(() => list?.leave())
+    }
+    changed()
+  }
+  list = await connectList(detector.isStored ? asGuest(browser) : browser, secret, detector, handleChange, events)
+  handleChange()
+  return { ...list, isRoom: () => isRoom }
+}
+
+type ConnectedList = Omit<OpenList, 'isRoom'>
+
+async function connectList(
+  browser: Browser,
+  secret: string,
+  detector: RoomLinkDetector,
+  changed: () => void,
+  events: ListClientEvents,
+): Promise<ConnectedList> {
   let opened: ListClient | null = null
   // Loaded on demand, because few lists are practice lists.
   const practice = isPractice(secret) ? await import('./practice-faults.ts') : null
@@ -83,7 +113,8 @@ export async function openList(
   const watch: ListClientEvents = { ...events, transition: (transition) => emitTransition(transition, browser, events) }
   const begin = (options: SupervisorOptions, mesh: LazyMesh): Promise<ListClient> => {
     faults = practice && new practice.Faults(browser.clock, mesh, () => opened?.host.cluster ?? null, changed)
-    const { clock, transport } = faults ?? options
+    const { clock } = faults ?? options
+    const transport = detector.filter((faults ?? options).transport, changed)
     const isLinkExposed = (): boolean => link.isLinkExposed
     return ListClient.open({ ...options, clock, transport, isLinkExposed }, handleChange, watch, link.optionsFor(mesh))
   }

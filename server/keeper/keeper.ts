@@ -208,6 +208,10 @@ export class Keeper implements ListKeeper {
     return this.#kept.has(room)
   }
 
+  keepsRoom(room: string): boolean {
+    return this.#kept.get(room)?.isRoom === true
+  }
+
   statusOf(room: string): KeepStatus {
     const decision = this.#decisions.get(room)
     const keeps = this.#keepsEncrypted(room)

@@ -73,7 +73,7 @@ interface OpenSocket {
   readonly socket: TabSocket
   readonly address: string
   readonly access: RoomAccess
-  seat: RoomSlot | null
+  seat: (RoomSlot & JoinRequest) | null
   /** The answer to a join in the handshake, until the client's `join` event has received it too. */
   welcome: Answer<Joined> | null
   signals: Bucket | undefined
@@ -184,8 +184,8 @@ export class SocketServer {
   announceKeeper(keeper: ListKeeper): void {
     for (const client of this.#clients) {
       if (client.seat === null || client.unwatchKeeper !== undefined) continue
-      client.unwatchKeeper = keeper.watch(client.seat.room, (status) => emitStatus(client, status))
-      emitStatus(client, keeper.statusOf(client.seat.room))
+      client.unwatchKeeper = keeper.watch(client.seat.room, (status) => emitStatus(client, keeper, status))
+      emitStatus(client, keeper, keeper.statusOf(client.seat.room))
     }
   }
 
@@ -265,7 +265,7 @@ export class SocketServer {
     const request = readJoinRequest(value)
     if (request === null) return refuse('malformed')
     if (client.seat !== null) return refuse('already-joined')
-    const seat: RoomSlot = { ...request, socket: client.socket.id }
+    const seat = { ...request, socket: client.socket.id }
     const decision = join(this.rooms, seat, this.#options.limits)
     if (decision.type === 'refused') return refuse(decision.refusal)
 
@@ -282,7 +282,7 @@ export class SocketServer {
     const { ice, stun, keeper, hasFolder, neighbours } = this.#options
     neighbours?.joined({ seat, address: client.address })
     keeper?.entered(seat.room, client.address)
-    client.unwatchKeeper = keeper?.watch(seat.room, (status) => emitStatus(client, status))
+    client.unwatchKeeper = keeper?.watch(seat.room, (status) => emitStatus(client, keeper, status))
     const { unwatch, ...known } = this.#watchMarker(request, (marker) => client.socket.emit('marker', marker))
     client.unwatchMarker = unwatch
     return {
@@ -291,7 +291,7 @@ export class SocketServer {
       ice,
       weighted: true,
       ...(stun === null ? {} : { stun }),
-      ...(keeper ? statusFor(client, keeper.statusOf(seat.room)) : hasFolder === true && { noFolder: true }),
+      ...(keeper ? statusFor(client, keeper, keeper.statusOf(seat.room)) : hasFolder === true && { noFolder: true }),
       ...known,
     }
   }
@@ -351,7 +351,7 @@ export class SocketServer {
     const usage = this.#usage.get(address)
     // socket.io may deliver an event after the disconnect, when nothing would release the log any more.
     if (seat === null || usage === undefined || !this.#clients.has(client)) return refuse('not-joined')
-    if (keeper === null) return refuse('no-keeper')
+    if (keeper === null || isListOnRoom(client, keeper)) return refuse('no-keeper')
     client.store ??= new StoreSession({
       room: seat.room,
       client: { address, emit: (event) => void socket.emit('store', event) },
@@ -390,7 +390,7 @@ export class SocketServer {
     client.signals = signals
     if (request === null) return refuse('malformed')
     if (client.seat === null) return refuse('not-joined')
-    if (keeper === null) return refuse('no-keeper')
+    if (keeper === null || isListOnRoom(client, keeper)) return refuse('no-keeper')
     const refusal = await keeper.keep(request, client.seat.room, client.address, client.access)
     const on = 'on' in request ? request.on : request.type === 'keep'
     this.#options.log('keep', { room: this.#anonymize(client.seat.room), on, refusal })
@@ -474,12 +474,17 @@ const refuse = (refusal: SignalingRefusal): { readonly ok: false; readonly refus
   refusal,
 })
 
-function statusFor({ access }: OpenSocket, status: KeepStatus): KeepStatus {
-  return access === 'refused' && status.store ? { ...status, store: { ...status.store, rooms: false } } : status
+/** A list's page would run a list's keeper on the room's log. Only such a page asks for a marker, in every release. */
+const isListOnRoom = ({ seat }: OpenSocket, keeper: ListKeeper): boolean =>
+  seat?.markerId !== undefined && keeper.keepsRoom(seat.room)
+
+function statusFor(client: OpenSocket, keeper: ListKeeper, status: KeepStatus): KeepStatus {
+  if (isListOnRoom(client, keeper)) return { isRoom: true }
+  return client.access === 'refused' && status.store ? { ...status, store: { ...status.store, rooms: false } } : status
 }
 
-const emitStatus = (client: OpenSocket, status: KeepStatus): void =>
-  void client.socket.emit('kept', statusFor(client, status))
+const emitStatus = (client: OpenSocket, keeper: ListKeeper, status: KeepStatus): void =>
+  void client.socket.emit('kept', statusFor(client, keeper, status))
 
 function costOf({ to, bytes }: SignalRequest, sender: RoomSlot | null): number {
   return sender !== null && (isKeeper(to) || isKeeper(sender.tab)) ? keeperSignalCost(bytes.byteLength) : 1

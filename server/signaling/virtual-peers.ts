@@ -74,6 +74,8 @@ export interface ListKeeper {
   /** The newest Keep or Stop that this server knows, by room id. Every kept list has one. */
   readonly decisions: ReadonlyMap<string, KeepDecision>
   keeps(room: string): boolean
+  /** True if what is kept under this id is an app's room, and no list. */
+  keepsRoom(room: string): boolean
   /** `store.rooms` does not yet take the connection into account. */
   statusOf(room: string): KeepStatus
   /** `listener` is called when the room's status changes, until the returned function is called. */

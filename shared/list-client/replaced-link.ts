@@ -8,12 +8,12 @@ import { REPLACE_LEVEL } from '../limits.ts'
 import { configurationOf } from '../raft/node.ts'
 import { isMember } from '../raft/quorum.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
+import { PeerFilter } from '../supervisor/peer-filter.ts'
 import { putFact, type LinkFacts } from '../supervisor/records.ts'
 import type { Hello } from '../wire/hello.ts'
 import { idOfToken } from '../wire/link-proofs.ts'
 import { UNKNOWN_SUCCESSOR } from './link-records.ts'
 import type { ListReplica } from './list-replica.ts'
-import { PeerFilter } from './peer-filter.ts'
 
 /** The notice of a replacement: `replaced <successor id>`, and the token while the sender waits for the final entry. */
 const NOTICE = /^replaced (\S{1,128})(?: (\S+))?$/

@@ -5,7 +5,9 @@
 import type { Host } from '../host/host.ts'
 import type { TabId, Transport } from '../host/ports.ts'
 import { keysOf, type ListKeys } from '../wire/keys.ts'
+import { isRoomMember } from '../wire/member-kind.ts'
 import type { SupervisorOptions, SupervisorPorts } from './options.ts'
+import { PeerFilter } from './peer-filter.ts'
 
 /** The environment in which a member runs (a page or a server), and its replication settings. */
 export interface Opening<T> extends Pick<
@@ -56,7 +58,8 @@ export async function openLink<T extends Transport & { close(): void }, L extend
     unwatch()
     client?.leave()
   }
-  client = await begin({ ...ports, ...about, tab, room, transport: mesh }, mesh).catch((error: unknown) => {
+  const transport = about.presence === undefined ? mesh : withoutLists(mesh)
+  client = await begin({ ...ports, ...about, tab, room, transport }, mesh).catch((error: unknown) => {
     leave()
     mesh.close()
     throw error
@@ -64,3 +67,7 @@ export async function openLink<T extends Transport & { close(): void }, L extend
   if (hasLeft) client.leave()
   return { room, mesh, client, leave }
 }
+
+/** For a room, which would take a list's level for a newer version of its app (O29a). */
+const withoutLists = (transport: Transport): Transport =>
+  new PeerFilter(transport, { handleHello() {}, allows: (hello) => hello === undefined || isRoomMember(hello) })

@@ -34,6 +34,19 @@ describe('Consent', () => {
     )
   })
 
+  test("O29b: a list's page is told that its link is a room's, and can neither take the log nor stop the room", async () => {
+    const server = await serve()
+    const { secret } = await roomHolder(server)
+    const list = await storeSocket(server, secret, { isList: true })
+    expect([await list.acquire({ preempts: true }), await list.stop()]).toEqual([
+      refused('no-keeper'),
+      refused('no-keeper'),
+    ])
+    expect(await (await storeSocket(server, secret)).log()).toBe('first move')
+    await list.until(said('kept'))
+    expect(list.status()).toEqual({ isRoom: true })
+  })
+
   test('K51a: a server without a folder offers no store', async () => {
     const own = await storeSocket(await start())
     expect([own.status(), await own.keepRoom()]).toEqual([{}, refused('no-keeper')])

@@ -23,16 +23,23 @@ interface SocketOptions {
   /** Replaces the header X-Forwarded-For, which has `address`. */
   readonly headers?: Readonly<Record<string, string>>
   readonly path?: string
+  /** Asks for a marker in its join, as a list's page does. */
+  readonly isList?: boolean
 }
 
 export async function storeSocket(
   { port }: { readonly port: number },
   secret = randomToken(),
-  { tab = randomToken(), transport = 'websocket', address = '192.0.2.1', headers, path }: SocketOptions = {},
+  { tab = randomToken(), transport = 'websocket', address = '192.0.2.1', headers, path, isList }: SocketOptions = {},
 ) {
   const [{ room }, token] = [keysOf(secret), storeTokenOf(secret)]
   const socket = using(await connect(port, [transport], headers ?? { 'x-forwarded-for': address }, {}, path))
-  const joined = await socket.ask('join', { room, tab, token: randomToken() })
+  const joined = await socket.ask('join', {
+    room,
+    tab,
+    token: randomToken(),
+    ...(isList && { markerId: markerId(secret) }),
+  })
   const send = (request: unknown): Promise<unknown> => socket.socket.emitWithAck('store', request)
   const acquire = (fields = {}) => send({ type: 'acquire', token, keeper: newKeeper(), ...fields })
   const keep = (fields = {}) =>

@@ -38,6 +38,7 @@
     browser: [GENERAL.noWebRtc, GENERAL.noWebRtcMore],
     server: [GENERAL.noServer, GENERAL.noServerMore],
     full: [GENERAL.full, GENERAL.fullMore],
+    room: [GENERAL.roomLink, GENERAL.roomLinkMore],
     replaced: [REPLACE_LINK.replaced, REPLACE_LINK.ask],
   })
 

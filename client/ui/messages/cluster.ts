@@ -33,6 +33,7 @@ export function clusterStatusText(
  */
 export function joinStatusText({ list, clusterView: cluster, recovery }: View): readonly [string, string] | null {
   if (list.at === 'waiting') {
+    if (list.why === 'room') return ['', '']
     return list.why === 'networks' || list.why === 'older' ? CLUSTER.somebodyUnreachable : CLUSTER.nobodyElse
   }
   if (recovery?.isUnderWay === true) return [RECOVERY.resuming, '']

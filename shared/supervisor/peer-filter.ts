@@ -1,9 +1,9 @@
 /**
- * A transport that hides peers from the host once the list's link is replaced. No frame passes to or from a hidden
- * peer, so it gets nothing of the list by any path. HELLOs still reach every peer, and tell it of the replacement.
+ * A transport that hides peers from the host: once a list's link is replaced, and between a list and a room. No frame
+ * passes to or from a hidden peer, so it gets nothing by any path. HELLOs still reach every peer, and tell it why.
  */
 import type { TabId, Transport, TransportListener } from '../host/ports.ts'
-import { SwitchableTransport } from '../supervisor/switchable-transport.ts'
+import { SwitchableTransport } from './switchable-transport.ts'
 import { decodeHello, type Hello } from '../wire/hello.ts'
 
 interface PeerPolicy {

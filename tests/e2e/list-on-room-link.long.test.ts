@@ -1,0 +1,65 @@
+/** The list's page on the link of a room whose players are in Node. */
+import { afterAll, expect, onTestFinished, test } from 'vitest'
+import { en } from '../../client/i18n/en.ts'
+import { openRoom } from '../../library/room/open-in-node.ts'
+import { TestEnvironment } from '../support/environment.ts'
+import { releasedPage } from '../support/released-page.ts'
+import { serveSearchableSite } from '../support/searchable-site.ts'
+
+const environment = new TestEnvironment(() => serveSearchableSite())
+afterAll(() => environment.close())
+
+const APP = { start: { count: 0 }, commands: { count: (state: { count: number }) => ++state.count } }
+
+async function openListPage(link: string, machine = 'visitor') {
+  const page = await (await environment.machine(machine)).context.newPage()
+  onTestFinished(() => page.close())
+  await page.goto(link)
+  return page
+}
+
+test("O29c: the list's page says that a link is a room's when it meets a player", async () => {
+  const room = await openRoom({ ...APP, link: (await environment.site()).url })
+  onTestFinished(() => room.leave())
+  const page = await openListPage(room.link)
+  await page.getByRole('heading', { name: en.general.roomLink }).waitFor()
+  expect([await room.do.count(), room.waiting]).toEqual([1, null])
+})
+
+test("O29c: the list's page says that a link is a kept room's while no player is there, and leaves its log whole", async () => {
+  const first = await openRoom({ ...APP, link: (await environment.site()).url, keeper: 'server' })
+  await first.do.count()
+  await first.leave()
+  await (await openListPage(first.link)).getByRole('heading', { name: en.general.roomLink }).waitFor()
+  const second = await openRoom({ ...APP, link: first.link })
+  onTestFinished(() => second.leave())
+  expect([await second.do.count(), second.kept]).toEqual([2, true])
+})
+
+test("O29c: the list's page does not open a room that an app of its origin has stored", async () => {
+  const { url } = await environment.site()
+  const app = await openListPage(url)
+  const secret = await app.evaluate(`import('/flotilla/room.js').then(async ({ openRoom }) => {
+    window.open = (link) => openRoom({ link, start: { count: 0 }, commands: { count: (state) => ++state.count } })
+    const room = await open('')
+    await room.do.count()
+    await room.leave()
+    return room.secret
+  })`)
+  const link = `${url}#${String(secret)}`
+  const page = await openListPage(link)
+  await page.getByRole('heading', { name: en.general.roomLink }).waitFor()
+  expect(await page.getByText(/stor(e|age)/).count()).toBe(0)
+  expect(await app.evaluate(`open('${link}').then((room) => room.do.count())`)).toBe(2)
+})
+
+test("O29b: the list's page of 0.5.0 runs no keeper on a kept room's log", async () => {
+  const first = await openRoom({ ...APP, link: (await environment.site()).url, keeper: 'server' })
+  await first.do.count()
+  await first.leave()
+  await releasedPage((await environment.machine('older')).context, '569c7f13')
+  await (await openListPage(first.link, 'older')).getByRole('heading', { name: en.general.waiting }).waitFor()
+  const second = await openRoom({ ...APP, link: first.link })
+  onTestFinished(() => second.leave())
+  expect([await second.do.count(), second.kept, second.waiting]).toEqual([2, true, null])
+})
