@@ -31,6 +31,7 @@ import { createRoom } from './create-room.ts'
 import { devtools } from './devtools-hook.ts'
 import { errorLogger } from './error-logger.ts'
 import { MessageReceiver, MessageSender } from './messages.ts'
+import { VersionWarning } from './newer-version.ts'
 import { OnlineTracker } from './online.ts'
 import { OtherAppDetector } from './other-app.ts'
 import type { RoomClient } from './room-client.ts'
@@ -112,6 +113,7 @@ export class RoomMember {
   /** The option `me` as it was last given, in JSON. */
   #givenPresence: string
   readonly #otherApps = new OtherAppDetector()
+  readonly #versionWarning = new VersionWarning()
   readonly #handles = new Set<RoomHandle>()
   /** What keeps this member in the room: handles, and the options of a call that is restarting it. */
   readonly #holders = new Set<object>()
@@ -352,6 +354,7 @@ export class RoomMember {
     for (const handle of this.#handles) handle.changed()
     this.#answers.check()
     this.#otherApps.checkPeers(this.client.host.routes.peers)
+    this.#versionWarning.check(this.client, this.#serverKeeper?.lastClient)
     devtools()?.changed(this.client, this.#me, unpack)
   }
 

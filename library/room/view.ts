@@ -14,8 +14,9 @@ import type { RoomAnswer } from '../../shared/room/payload.ts'
 import { connectedPeople, parsePresence, presenceIn } from '../../shared/room/people.ts'
 import { isLeaderConnected } from './catch-up.ts'
 import type { KnownPeople } from './known-people.ts'
+import { isSuperseded } from './newer-version.ts'
 import { OptimisticState, shareEqualParts } from './optimistic-state.ts'
-import { hasNewerPeer, type ServerKeeper } from './server-keeper.ts'
+import type { ServerKeeper } from './server-keeper.ts'
 import type { Waiting, WaitingForServer } from './types.ts'
 
 /** The parts of the room's cluster client that the view reads. */
@@ -116,7 +117,7 @@ export class RoomViewBuilder {
     const { main } = host
     const keeperWait = this.#options.serverKeeper?.()?.wait
     const isOlder =
-      replica.stop !== null || host.refusedBy === 'protocol' || keeperWait === 'newer' || hasNewerPeer(client)
+      replica.stop !== null || host.refusedBy === 'protocol' || keeperWait === 'newer' || isSuperseded(client)
     if (isOlder || (phase.at === 'stopped' && phase.why.why !== 'storage')) return { for: 'reload' }
     if (phase.at === 'stopped' || storageError !== null) return { for: 'storage' }
     const now = clock.now()

@@ -10,7 +10,7 @@ import type { HostOptions } from './options.ts'
 import { membersOf } from '../raft/quorum.ts'
 import type { Input } from '../raft/step.ts'
 import type { HostedReplica } from './hosted-replica.ts'
-import { joinLevels } from '../replica/levels.ts'
+import { baseLevel, joinLevels } from '../replica/levels.ts'
 
 type ApplierOptions = Pick<HostOptions, 'replica' | 'proposals' | 'clock' | 'snapshotAfter'>
 
@@ -100,12 +100,13 @@ export class LogMarks {
    * Raises the level to the highest that every member can apply. Waits while a membership change is in flight, because
    * the change may be rolled back.
    */
-  #raiseLevel(
-    node: RaftNode,
-    { level, levels, policy, onDemand }: HostedReplica<unknown>,
-    needed: number,
-  ): Mark | null {
+  #raiseLevel(node: RaftNode, replica: HostedReplica<unknown>, needed: number): Mark | null {
+    const { level, levels, policy, onDemand } = replica
     if (isChangeInFlight(node)) return null
+    if (policy.raisesLevelAtOnce && baseLevel(level) < baseLevel(levels.max)) {
+      // The level locks older versions out for good, so the upgrade must work on the state after the whole log (O4b).
+      if (replica.lastApplied < node.log.lastIndex || replica.cannotUpgrade) return null
+    }
     const limit = needed === Infinity ? levels.max : commonLevel(node, levels)
     const common = Math.min(limit, Math.max(needed, onDemand?.eagerLevel ?? Infinity))
     const next = policy.raisesLevelAtOnce ? joinLevels(level, joinLevels(levels.max, needed)) : common

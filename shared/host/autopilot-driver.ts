@@ -68,6 +68,7 @@ export class AutopilotDriver {
     tabs: () => readonly TabReport[],
     applied: Pick<AutopilotContext, 'level' | 'editedBy' | 'cannotStore' | 'votesAlone'> & {
       readonly policy: ClusterPolicy
+      readonly cannotUpgrade?: boolean
     },
     now: Millis,
   ): AutopilotAction | null {
@@ -83,11 +84,13 @@ export class AutopilotDriver {
     const { lastIndex } = node.log
     if (lastIndex !== this.#logEnd.index) this.#logEnd = { index: lastIndex, since: now }
     const editedBy = now - this.#logEnd.since < QUIET_MS ? null : (applied.editedBy ?? null)
-    const { policy } = applied
+    const { policy, cannotUpgrade = false } = applied
+    // Such a keeper offers a lower level than a tab of its own version that lacks the state, and must not yield to it.
+    const isRanked = policy.ranksKeepers && !(cannotUpgrade && applied.votesAlone === true)
     const reports = policy.reassignsVoteOnLeave ? tabs() : tabs().map(asStaying)
     const around = {
       now,
-      tabs: policy.ranksKeepers ? rankKeepers(reports) : reports,
+      tabs: isRanked ? rankKeepers(reports) : reports,
       farewells: this.#farewells,
       ...applied,
       votersMax: LIMITS.votersMax,
@@ -95,13 +98,13 @@ export class AutopilotDriver {
       editedBy,
     }
     const isSettled = [...node.role.progress.values()].every(({ since }) => now - since >= SETTLE_MS)
-    const judged = isSettled ? around : withOwnLag(node, around, false)
+    const judged = isSettled || cannotUpgrade ? around : withOwnLag(node, around, false)
     const next = handOver(node, policy.prefersNewestBuild ? preferNewestBuild(node, judged) : judged)
     const isToKeeper =
       next?.type === 'transfer' && around.tabs.some((tab) => tab.isKeeper === true && tab.hosted.includes(next.to))
     // A leader whose tab is hidden transfers leadership at once and retries soon. The short interval also applies to a
     // restarted keeper.
-    const minInterval = around.tabs[0]?.seen === false || isToKeeper ? RETRY_MS : STAYS_LATE
+    const minInterval = around.tabs[0]?.seen === false || isToKeeper || cannotUpgrade ? RETRY_MS : STAYS_LATE
     return autopilot(node, around) ?? this.#throttleTransfer(next, now, minInterval)
   }
 
@@ -146,8 +149,11 @@ function withOwnLag(node: RaftNode, around: AutopilotContext, late: boolean): Au
 
 /** The autopilot's view of this tab and of all connected tabs that host nodes of its cluster. */
 export function tabsSeen(own: Hello, since: Millis, peers: Routes['peers']): readonly TabReport[] {
+  // Late timers are better than a leader that can run no command.
+  const judged = (hello: Hello): Hello =>
+    own.cannotUpgrade === true ? { ...hello, late: hello.cannotUpgrade === true } : hello
   const others = peers.map(({ hello, since, saidAt }) =>
-    hello.cluster === own.cluster ? tabSeen(hello, since, saidAt) : null,
+    hello.cluster === own.cluster ? tabSeen(judged(hello), since, saidAt) : null,
   )
   return [tabSeen(own, since, since), ...others].filter((seen) => seen !== null)
 }

@@ -92,6 +92,16 @@ export class HostedReplica<R> extends Replica<R> {
     super(machine, levels, { every: checksumEvery, hash: (snapshot) => checksum(pack(snapshot)) }, sessions)
   }
 
+  /** True while this build cannot convert the state to its own level. It then leaves the cluster to others (O4b). */
+  get cannotUpgrade(): boolean {
+    return false
+  }
+
+  /** The levels that this member announces, and to which it may take a cluster. */
+  get offeredLevels(): Levels {
+    return this.cannotUpgrade ? { ...this.levels, max: this.level } : this.levels
+  }
+
   /** The outcome of a waiting command whose session has expired. Only the state can show whether it was applied. */
   decide(_command: PendingCommand): unknown {
     return UNKNOWN

@@ -9,7 +9,7 @@ import { ROOM_POLICY, type ClusterPolicy } from '../host/cluster-policy.ts'
 import { isPart } from '../raft/proposal.ts'
 import type { Command, Entry } from '../raft/types.ts'
 import type { Batch } from '../replica/checksum.ts'
-import { formatOf, joinLevels, withFormat } from '../replica/levels.ts'
+import { baseLevel, formatOf, joinLevels, withFormat } from '../replica/levels.ts'
 import type { SessionRow } from '../replica/sessions.ts'
 import { packState, unpackState } from '../wire/snapshot.ts'
 import { CommandRunner, type Rules } from './command-runner.ts'
@@ -28,6 +28,7 @@ export type { Rules } from './command-runner.ts'
 
 /** Version 1 maps to level 3, from which the host stays connected to tabs of other clusters, as it does for lists. */
 const levelOf = (version: number): number => 2 + version
+export const versionAt = (level: number): number => baseLevel(level) - 2
 
 /** The newest room format that this build can apply. */
 const FORMAT = 2
@@ -105,6 +106,16 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
     return this.lastApplied > 0 && this.#machine.kept[2] < this.#rules.version
   }
 
+  /** Why this version cannot convert the agreed state. Null if it can, or need not. */
+  get upgradeFailure(): Error | null {
+    const outcome = this.isOutdated && this.stop === null ? this.#upgradeOf(this.#machine.kept).outcome : null
+    return outcome instanceof Error ? outcome : null
+  }
+
+  override get cannotUpgrade(): boolean {
+    return this.upgradeFailure !== null
+  }
+
   /** The state `from` after these commands, assuming that no other command comes first. */
   expected(waiting: readonly { readonly bytes: Uint8Array }[], from = this.agreed): unknown {
     return waiting.reduce((state, { bytes }) => {
@@ -116,6 +127,8 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
   /** False while the command must wait for a leader that runs its version of the app. */
   override isValid(bytes: Uint8Array): boolean {
     const given = readCall(bytes)
+    // This version's commands get the failure as their answer. Older ones wait for a leader that can run them.
+    if (this.cannotUpgrade) return given?.version === this.#rules.version
     const isRaised = this.level === joinLevels(this.level, this.levels.max)
     return this.stop === null && isRaised && (given === null || given.version <= this.#rules.version)
   }

@@ -29,12 +29,14 @@ export class Upgrade {
   /** The upgraded state, or the old one if the app's `upgrade` threw. */
   readonly state: unknown
   readonly #version: number
+  readonly #report: Rules['report']
   #change: UpgradeChange | Error | undefined
 
   constructor(of: RoomValue, runner: CommandRunner, { version, upgrade, report }: Rules) {
     this.source = upgrade
     this.of = of
     this.#version = version
+    this.#report = report
     try {
       this.state = runner.upgraded(of)
     } catch (error) {
@@ -46,8 +48,15 @@ export class Upgrade {
 
   /** Throws if the upgrade cannot be logged. */
   get change(): UpgradeChange {
-    this.#change ??= this.#compute()
-    if (this.#change instanceof Error) throw this.#change
+    const { outcome } = this
+    if (outcome instanceof Error) throw outcome
+    return outcome
+  }
+
+  get outcome(): UpgradeChange | Error {
+    if (this.#change !== undefined) return this.#change
+    this.#change = this.#compute()
+    if (this.#change instanceof Error) this.#report?.(this.#change.message)
     return this.#change
   }
 

@@ -30,10 +30,10 @@ export async function createSeededNode(
   const bytes = state.snapshot()
   if (bytes === null || state.lastApplied === 0) return null
   const { node, machine, at: createdAt } = identity
-  const firstVoter: Member = { node, machine, levels: state.levels, votes: true }
+  const firstVoter: Member = { node, machine, levels: state.offeredLevels, votes: true }
   const last = { index: state.lastApplied, term: 1, time: Math.floor(state.time) }
   const configuration = { index: last.index, configuration: { voters: [firstVoter], learners: [] } }
-  const highest = Math.min(state.levels.max, Math.max(state.level, state.onDemand?.eagerLevel ?? Infinity))
+  const highest = Math.min(state.offeredLevels.max, Math.max(state.level, state.onDemand?.eagerLevel ?? Infinity))
   const level: Entry = { ...last, index: last.index + 1, body: { type: 'level', level: highest } }
   const covered = tail.map(({ index, body }): Entry => ({
     ...last,

@@ -67,6 +67,8 @@ const OPTIONAL = {
   screen: bool,
   /** True if the sender has learned that a server has had the list's link (K50). */
   exposed: bool,
+  /** True if the sender's `upgrade` fails on its room's state, so that others should lead (O4b). */
+  cannotUpgrade: bool,
 }
 type OptionalFields = Row<typeof OPTIONAL>
 const OPTIONAL_FIELDS = Object.entries(OPTIONAL) as readonly [keyof OptionalFields, Format<unknown>][]

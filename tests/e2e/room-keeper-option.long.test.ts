@@ -57,3 +57,12 @@ test('O22: a screen hands over to a phone with a newer version of the app, and l
   await screen.page.evaluate(`openRoom({ ...${SCREEN}, version: 2 }).then(() => {})`)
   await until('the screen leads', async () => (await cy.do('where')) === 'screen')
 })
+
+test('O4b: a phone of 0.4.0 continues beside a screen whose upgrade throws', async () => {
+  const dee = await openReleased('dee', '')
+  const broken = `{ ...${SCREEN}, version: 2, upgrade() { throw new Error('No tags') } }`
+  const screen = await rooms.open('screen', 'screen', (await dee.view()).link, broken)
+  await settled([dee, screen], { voters: 2 })
+  expect(await screen.do('count')).toContain('No tags')
+  expect([await dee.do('where'), await dee.do('count'), (await dee.view()).waiting]).toEqual(['dee', 1, null])
+})

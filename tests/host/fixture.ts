@@ -87,6 +87,7 @@ export class HostFixture {
     lastApplied: 0,
     level: 1,
     levels: LEVELS,
+    offeredLevels: LEVELS,
     checksum: null,
     policy: DEFAULT_POLICY,
     stop: null as HostedReplica<unknown>['stop'],

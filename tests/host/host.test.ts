@@ -47,7 +47,7 @@ describe('K3: host message routing', () => {
 
   test('stays connected to a tab of another cluster if both builds can merge clusters, but drops its messages', async () => {
     const fixture = new HostFixture('n1')
-    Object.assign(fixture.replica, { levels: { min: 1, max: 3 } })
+    Object.assign(fixture.replica, { offeredLevels: { min: 1, max: 3 } })
     fixture.connect('t2', CLUSTER, first('n2'))
     fixture.sendHello('t2', { cluster: OTHER, hosted: [first('n9')], led: true })
     expect([fixture.refused, fixture.host.routes.tabOf('n2'), fixture.host.routes.peer('t2')?.hello.led]).toEqual([
