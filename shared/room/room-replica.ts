@@ -157,7 +157,8 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
 
   #upgradeOf(kept: RoomValue): Upgrade {
     // Hot reload may replace the app's `upgrade`.
-    if (this.#upgrade?.of !== kept || this.#upgrade.source !== this.#rules.upgrade) {
+    const { upgrade, upgradeLimit } = this.#rules
+    if (this.#upgrade?.of !== kept || this.#upgrade.source !== upgrade || this.#upgrade.limit !== upgradeLimit) {
       this.#upgrade = new Upgrade(kept, this.#runner, this.#rules)
     }
     return this.#upgrade

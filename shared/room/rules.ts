@@ -35,6 +35,8 @@ export interface Rules {
   readonly onCommandError?: ((thrown: unknown) => void) | undefined
   /** The most bytes to which a command may grow the state. Only an encrypted keeper has a limit. */
   readonly stateLimit?: number | undefined
+  /** The same for `upgrade`. A member has it too once it has run the keeper, so that both judge an upgrade alike. */
+  readonly upgradeLimit?: number | undefined
   /** Only an encrypted keeper has it. True while that is the only voter. */
   readonly votesAlone?: (() => boolean) | undefined
   readonly wall: () => Millis

@@ -6,6 +6,7 @@ import { TOO_DEEP } from './draft.ts'
 import { refusalOf } from './errors.ts'
 import { valueAfter, type RoomValue } from './patch-machine.ts'
 import { compare, fits, type Patch } from './patch.ts'
+import { checkGrowth } from './state-size.ts'
 
 export interface UpgradeChange {
   /** The value after the patch. */
@@ -26,19 +27,23 @@ export const noUpgrade = (value: RoomValue): UpgradeChange => ({ value, patch: [
 export class Upgrade {
   readonly of: RoomValue
   readonly source: Rules['upgrade']
-  /** The upgraded state, or the old one if the app's `upgrade` threw. */
+  readonly limit: Rules['upgradeLimit']
+  /** The upgraded state, or the old one if the app's `upgrade` threw or exceeded `limit`. */
   readonly state: unknown
   readonly #version: number
   readonly #report: Rules['report']
   #change: UpgradeChange | Error | undefined
 
-  constructor(of: RoomValue, runner: CommandRunner, { version, upgrade, report }: Rules) {
+  constructor(of: RoomValue, runner: CommandRunner, { version, upgrade, upgradeLimit, report }: Rules) {
     this.source = upgrade
+    this.limit = upgradeLimit
     this.of = of
     this.#version = version
     this.#report = report
     try {
-      this.state = runner.upgraded(of)
+      const state = runner.upgraded(of)
+      if (upgradeLimit !== undefined) checkGrowth(of[0], state, upgradeLimit)
+      this.state = state
     } catch (error) {
       this.state = of[0]
       this.#change = this.#failure(refusalOf(error)[1])

@@ -110,3 +110,17 @@ test.each(PLACES)(
   },
   TIMEOUT,
 )
+
+test(
+  "O26e: an upgrade that grows the state beyond the server's limit fails, and leaves the room to the old version",
+  async () => {
+    const { link } = await serve({ roomBytes: 2 ** 20 })
+    const old = await open(openRoom({ ...OLD, link, keeper: 'server' }))
+    const upgrade = (state: State): void => void (state.ballast = '.'.repeat(2 ** 19))
+    const large = await open(openRoom({ ...OLD, version: 2, upgrade, link: old.link }))
+    await expect(large.do.count()).rejects.toThrow(/^`upgrade` from version 1 to 2 failed: .*server keeps at most 256/)
+    expect([await old.do.count(), old.kept]).toEqual([1, true])
+    await expect.poll(() => [old.waiting, large.state], POLL).toEqual([null, { count: 1 }])
+  },
+  TIMEOUT,
+)

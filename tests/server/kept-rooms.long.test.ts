@@ -243,6 +243,12 @@ describe('Expiry', () => {
     expect(await keptOn(12, 15.9, 16)).toEqual([12, 15.9])
   })
 
+  test("K53a: a visit restarts a room's period even if the server refuses to open its log", async () => {
+    const { startOn, keptOn } = await keptOnDayZero()
+    expect(await (await startOn(6, { roomBytes: 1 })).own.acquire()).toEqual(refused('too-large'))
+    expect(await keptOn(12, 15.9, 16)).toEqual([12, 15.9])
+  })
+
   test('K53a: a running server expires an unused room and tells its tabs, but keeps a held one', async () => {
     const { setDay, startOn } = await keptOnDayZero(2)
     const { server, own: unused } = await startOn(0, { sweepEvery: 20 })

@@ -90,7 +90,7 @@ export class EncryptedLists implements ListKind, EncryptedLogs {
     return [...this.#records.values()].reduce((sum, record) => sum + (record?.roomUse?.bytes ?? 0), 0)
   }
 
-  /** True for a room whose log nobody has held since this wall time. */
+  /** True for a room whose log nobody has held or asked for since this wall time. */
   isUnusedSince(room: string, time: Millis): boolean {
     return !this.#open.has(room) && (this.recordOf(room)?.roomUse?.at ?? Infinity) <= time
   }
@@ -182,6 +182,7 @@ export class EncryptedLists implements ListKind, EncryptedLogs {
     const quota = this.recordOf(room)?.roomUse === undefined ? this.#options.quota : this.#options.roomQuota
     if (!this.#takeSlot(room, client, quota)) {
       count('refused:too-many-open-lists')
+      this.#saveUse(room)
       return 'too-many-lists'
     }
     const log = await this.#attempt('not-opened', async () => {
@@ -193,6 +194,8 @@ export class EncryptedLists implements ListKind, EncryptedLogs {
     })
     if (typeof log === 'string') {
       this.#releaseSlot(room)
+      // A room must not expire while its players are being turned away (K53a).
+      this.#saveUse(room)
       return log
     }
     this.#saveUse(room, log.size)
