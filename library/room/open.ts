@@ -28,6 +28,7 @@ import { Presence } from './presence.ts'
 import { checkOptions, type UntypedRoomOptions } from './options.ts'
 import { unpack } from '../../shared/wire/msgpack.ts'
 import { createRoom } from './create-room.ts'
+import { deliverPending } from './deliver-pending.ts'
 import { devtools } from './devtools-hook.ts'
 import { errorLogger } from './error-logger.ts'
 import { MessageReceiver, MessageSender } from './messages.ts'
@@ -97,6 +98,8 @@ function replicationFor({ version, timers, onPeople }: Rules): ReplicaSettings {
 export class RoomMember {
   /** Called when the member begins to leave the room. */
   readonly onLeave: (() => void)[] = []
+  /** Called after that, once its pending commands no longer need a keeper. */
+  readonly #onStop: (() => void)[] = []
   /** Called when it has stopped, before `leaving` resolves. */
   onLeft = (): unknown => null
   secret!: string
@@ -163,8 +166,8 @@ export class RoomMember {
     member.#clock.offset = member.#names.clockOffset
     member.#clock.onOffsetChanged = () => (member.#names.clockOffset = member.#clock.offset)
     const closeKeeper = (): void => member.#serverKeeper?.close()
-    member.onLeave.push(closeKeeper)
-    if (place.onPageHide) member.onLeave.push(place.onPageHide(closeKeeper))
+    member.#onStop.push(closeKeeper)
+    if (place.onPageHide) member.#onStop.push(place.onPageHide(closeKeeper))
     await member.#connect()
     // A keeper that is about to lead runs the tasks, by the server's clock (O26d).
     const isPaused = (): boolean => member.#serverKeeper?.wait === 'starting'
@@ -362,13 +365,22 @@ export class RoomMember {
     this.#holders.delete(handle)
     this.#receiver.remove(handle)
     this.#keeper.update(this.#holders)
-    if (this.#holders.size > 0) return void this.#handles.delete(handle)
+    const delivery = this.#leaving === undefined ? deliverPending(this.#place.ports.clock, this, handle.room) : null
+    if (this.#holders.size > 0) {
+      if (delivery !== null) await delivery
+      return void this.#handles.delete(handle)
+    }
     if (this.#leaving === undefined) {
       for (const listener of this.onLeave) listener()
-      this.#leaving = this.#opened?.leave().finally(this.onLeft)
+      this.#leaving = (delivery?.then(() => this.#stop()) ?? this.#stop()).finally(this.onLeft)
       for (const { room } of this.#handles) room.leave().catch(() => {}) // The caller gets the error below.
     }
     return this.#leaving
+  }
+
+  async #stop(): Promise<void> {
+    for (const listener of this.#onStop) listener()
+    await this.#opened?.leave()
   }
 }
 

@@ -261,8 +261,8 @@ export interface Room<State, Commands, Me, Keeper extends KeeperChoice = boolean
   /** The 22 characters of the link that name this room and give full access to it. */
   readonly secret: string
   /**
-   * Leaves the room. Resolves once the other members can continue without this one. Commands that are still pending
-   * then reject, although they may take effect.
+   * Leaves the room, after up to three seconds for pending commands while `waiting` is null. Resolves once the other
+   * members can continue without this one. Commands that are still pending then reject, although they may take effect.
    */
   leave(): Promise<void>
 }

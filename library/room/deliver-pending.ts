@@ -1,0 +1,20 @@
+/** Lets `room.leave()` deliver the commands that are not agreed yet (O17a). */
+import type { Clock, Millis } from '../../shared/host/ports.ts'
+
+/** Covers an election and a resend. */
+export const DELIVER_WITHIN: Millis = 3_000
+const POLL_MS: Millis = 20
+
+/** Resolves when nothing is pending, the room cannot agree, or the time is up. Null if there is no reason to wait. */
+export function deliverPending(
+  clock: Clock,
+  member: { readonly client: { readonly proposals: { readonly count: number } } },
+  room: { readonly waiting: unknown },
+): Promise<void> | null {
+  const deadline = clock.now() + DELIVER_WITHIN
+  const mustWait = (): boolean => member.client.proposals.count > 0 && room.waiting === null && clock.now() < deadline
+  const wait = async (): Promise<void> => {
+    while (mustWait()) await new Promise<void>((resolve) => clock.wake(clock.now() + POLL_MS, resolve))
+  }
+  return mustWait() ? wait() : null
+}
