@@ -4,6 +4,7 @@
  */
 import type { Journal, Result, SaveError } from '../../shared/host/ports.ts'
 import { ended, exact, isClosed, result, saveError, STRICT } from './indexeddb.ts'
+import { withSpace } from './quota.ts'
 
 export const STORE = 'records'
 
@@ -11,6 +12,8 @@ export class DatabaseJournal implements Journal {
   /** Null while there is no connection. */
   #database: IDBDatabase | null
   readonly #reopen: () => Promise<IDBDatabase | null>
+  /** Has the origin's cached logs. */
+  readonly #factory: IDBFactory
   /** The number of the first record written since the journal was opened. */
   readonly #begun: number
   /** True while it is unknown whether the last write was stored. */
@@ -18,7 +21,8 @@ export class DatabaseJournal implements Journal {
   #isClosed = false
 
   /** `reopen` returns null if the journal is gone. */
-  constructor(database: IDBDatabase, begun: number, reopen: () => Promise<IDBDatabase | null>) {
+  constructor(database: IDBDatabase, begun: number, reopen: () => Promise<IDBDatabase | null>, factory: IDBFactory) {
+    this.#factory = factory
     this.#database = database
     this.#begun = begun
     this.#reopen = reopen
@@ -55,7 +59,7 @@ export class DatabaseJournal implements Journal {
     records: readonly Uint8Array[],
     issueRequests: IssueRequests,
   ): Promise<Result<null, SaveError>> {
-    const written = await this.#try(first, records, issueRequests)
+    const written = await withSpace(this.#factory, () => this.#try(first, records, issueRequests))
     return written.ok || written.error.type !== 'lost' ? written : this.#try(first, records, issueRequests)
   }
 

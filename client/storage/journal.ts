@@ -25,6 +25,7 @@ import {
 } from './indexeddb.ts'
 import { bucketsOf, factoryOf, nodeStorageName, type Buckets } from './buckets.ts'
 import { DatabaseJournal, isSame, STORE } from './journal-connection.ts'
+import { withSpace } from './quota.ts'
 
 /** The Disk over this browser's IndexedDB. Tests pass substitutes. */
 export function journalDisk(
@@ -53,7 +54,7 @@ class JournalDisk implements Disk {
   }
 
   async create(node: NodeId, ...records: readonly Uint8Array[]): Promise<Result<Journal, SaveError>> {
-    const created = await this.#create(node, records, false)
+    const created = await withSpace(this.#factory, () => this.#create(node, records, false))
     return created.ok || created.error.type !== 'lost' ? created : this.#create(node, records, true)
   }
 
@@ -63,7 +64,7 @@ class JournalDisk implements Disk {
     try {
       database = (await this.#find(node)) ?? (await this.#createDatabase(node))
       const saved = await addFirst(database, records, isUnsure)
-      if (saved.ok) return { ok: true, value: new DatabaseJournal(database, 1, () => this.#find(node)) }
+      if (saved.ok) return { ok: true, value: new DatabaseJournal(database, 1, () => this.#find(node), this.#factory) }
       return { ok: false, error: lostOr(saved.error, database) }
     } catch (error) {
       return { ok: false, error: lostOr(saveError(error), database) }
@@ -78,7 +79,7 @@ class JournalDisk implements Disk {
     node: NodeId,
     begin: (records: readonly JournalRecord[]) => Result<JournalStart, E>,
   ): Promise<Result<{ readonly journal: Journal; readonly last: number }, OpenError<E>>> {
-    const opened = await this.#open(node, begin)
+    const opened = await withSpace(this.#factory, () => this.#open(node, begin))
     return opened.ok || opened.error.type !== 'lost' ? opened : this.#open(node, begin)
   }
 
@@ -97,7 +98,10 @@ class JournalDisk implements Disk {
     const started = await start(reading, begin)
     if (!started.ok) return started
     const { begun, last } = started.value
-    return { ok: true, value: { journal: new DatabaseJournal(reading.database, begun, () => this.#find(node)), last } }
+    return {
+      ok: true,
+      value: { journal: new DatabaseJournal(reading.database, begun, () => this.#find(node), this.#factory), last },
+    }
   }
 
   async remove(node: NodeId): Promise<void> {

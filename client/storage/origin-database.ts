@@ -3,6 +3,7 @@ import type { SaveError } from '../../shared/host/ports.ts'
 import { NotStored, type ListRecord, type RegistryRecord } from '../../shared/supervisor/ports.ts'
 import { BucketNotes } from './bucket-metadata.ts'
 import { deleteLogCache } from './log-cache-name.ts'
+import { deleteLogCaches } from './quota.ts'
 import { UnloadOutbox } from './unload-outbox.ts'
 import {
   ended,
@@ -71,9 +72,18 @@ export class OriginDatabase {
   /**
    * Runs `change` in a transaction, and resolves with its result once the transaction is complete. A change that reads
    * nothing calls commit() at once, because more writes of a closing page then survive. If the browser closes the
-   * database, the change is made a second time, so it must be harmless to repeat.
+   * database, or cached logs had used up the quota, the change is made a second time, so it must be harmless to repeat.
    */
   async write<T>(stores: StoreName[], change: (transaction: OriginTransaction<'readwrite'>) => Promise<T>): Promise<T> {
+    try {
+      return await this.#write(stores, change)
+    } catch (error) {
+      if (reasonOf(error).type !== 'full' || !(await deleteLogCaches(this.#factory))) throw error
+      return this.#write(stores, change)
+    }
+  }
+
+  #write<T>(stores: StoreName[], change: (transaction: OriginTransaction<'readwrite'>) => Promise<T>): Promise<T> {
     return this.#withRetry(async (database) => {
       const transaction = database.transaction(stores, 'readwrite', STRICT)
       transaction.done.catch(() => {}) // `done` rejects too early, and without the reason.
