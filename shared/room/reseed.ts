@@ -116,7 +116,9 @@ function adopt(options: ReseedOptions, copy: Copy<RoomReplica>, own?: KeeperLog)
   if (stateSize(copy.replica.agreed) > stateLimit) return null
   if (own !== undefined && !supersedes(copy, own.replica, { isKept: true })) return null
   const merged = replayLog(empty(), copy.log)
-  if (merged === null || own === undefined) return merged
+  // Every command would be refused, and for good (O4b).
+  if (merged === null || merged.cannotUpgrade) return null
+  if (own === undefined) return merged
   reportLoss(lossOf(own, merged))
   const time = Math.max(merged.time, own.replica.time)
   const level = joinLevels(merged.level, own.replica.level)
