@@ -1,4 +1,4 @@
-/** Lets `room.leave()` deliver the commands that are not agreed yet (O17a). */
+/** Lets `room.leave()` deliver the commands that are not agreed yet (O17b). */
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 
 /** Covers an election and a resend. */

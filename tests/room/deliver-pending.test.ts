@@ -10,11 +10,11 @@ function leaving(count: number, waiting: object | null) {
   return { clock, proposals, room, delivery, progress }
 }
 
-test('O17a: leave() is not delayed without pending commands, or while the room waits', () => {
+test('O17b: leave() is not delayed without pending commands, or while the room waits', () => {
   expect([leaving(0, null).delivery, leaving(1, { for: 'people' }).delivery]).toEqual([null, null])
 })
 
-test('O17a: leave() stops waiting for a command once the room cannot agree', async () => {
+test('O17b: leave() stops waiting for a command once the room cannot agree', async () => {
   const { clock, room, progress } = leaving(1, null)
   await clock.pass(DELIVER_WITHIN / 4)
   expect(progress.isDone).toBe(false)
@@ -23,7 +23,7 @@ test('O17a: leave() stops waiting for a command once the room cannot agree', asy
   expect(progress.isDone).toBe(true)
 })
 
-test('O17a: leave() gives up on a command that gets no answer', async () => {
+test('O17b: leave() gives up on a command that gets no answer', async () => {
   const { clock, progress } = leaving(1, null)
   await clock.pass(2 * DELIVER_WITHIN)
   expect(progress.isDone).toBe(true)

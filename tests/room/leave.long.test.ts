@@ -8,7 +8,7 @@ const APP = { start: { count: 0 }, commands: { count: (state: { count: number })
 
 const serve = async (): Promise<string> => `http://localhost:${(await start({}, { keep: newFolder() })).port}/`
 
-test('O17a: a command that is followed at once by leave() reaches the kept room', async () => {
+test('O17b: a command that is followed at once by leave() reaches the kept room', async () => {
   const first = await openRoom({ ...APP, link: await serve(), keeper: 'server' })
   const answer = first.do.count()
   await first.leave()
@@ -17,7 +17,7 @@ test('O17a: a command that is followed at once by leave() reaches the kept room'
   expect([await answer, second.state.count]).toEqual([1, 1])
 })
 
-test("O17a: a follower's commands that are followed at once by leave() are agreed", async () => {
+test("O17b: a follower's commands that are followed at once by leave() are agreed", async () => {
   const leader = await openRoom({ ...APP, link: await serve() })
   onTestFinished(() => leader.leave())
   const follower = await openRoom({ ...APP, link: leader.link })

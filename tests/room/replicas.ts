@@ -24,7 +24,7 @@ const commands = {
 /** The replica whose commands count as the keeper's, during `keep`. */
 let keeper: RoomReplica | null = null
 
-export function empty(): RoomReplica {
+function empty(): RoomReplica {
   const rules = { version: 1, commands, wall: () => 0, votesAlone: () => keeper === replica }
   const replica: RoomReplica = new RoomReplica(replicationOf(1, REPLICA), rules)
   return replica

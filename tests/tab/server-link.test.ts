@@ -57,7 +57,12 @@ async function openPage(keepStatus: KeepStatus, { registry = new MemoryRegistry(
   }
   const client = {
     status: { tab: 'tab', peers, majority: false, signaling: 'up', pending: 0 },
-    host: { main: null, routes: { peers }, options: { votes: true }, resendHello: vi.fn<() => void>() },
+    host: {
+      main: null,
+      routes: { peers },
+      options: { votes: true, proposals: { confirmResultsIf: () => false } },
+      resendHello: vi.fn<() => void>(),
+    },
     read: async () => {},
     link: { isReplaced: false, handleServerReport: (): boolean => (client.link.isReplaced = true) },
   }
