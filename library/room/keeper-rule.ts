@@ -5,7 +5,7 @@
 import { hasKnownLeader } from '../../shared/host/hosted-nodes.ts'
 import type { Millis, TabId } from '../../shared/host/ports.ts'
 import type { PeerTab } from '../../shared/host/routes.ts'
-import type { LogHolder } from '../../shared/keeper/encrypted/holder.ts'
+import { isRefusal, type LogHolder } from '../../shared/keeper/encrypted/holder.ts'
 import type { Index } from '../../shared/raft/types.ts'
 import { peersWithLeader } from '../../shared/recovery/cluster-choice.ts'
 import type { Copy, KeeperRule } from '../../shared/recovery/strategy.ts'
@@ -20,10 +20,14 @@ import type { RoomClient } from './room-client.ts'
 
 /** A newer result may still be on its way to its caller. */
 const DELIVERED_WITHIN: Millis = 10_000
+/** After the server has refused this many offers, a log is merged command by command. */
+const REFUSALS_MAX = 3
 
 interface KeeperAccess {
   /** The keeper, while it is connected to this tab. */
   peer(): PeerTab | undefined
+  /** True while the server is connected, and a tab holds the log. */
+  isHeld(): boolean
   /** Null for a member that cannot run the keeper. */
   holder(): Pick<LogHolder<RoomClient>, 'restart' | 'member'> | null
 }
@@ -38,6 +42,8 @@ export class RoomKeeperRule implements KeeperRule<RoomReplica> {
   readonly #outbid = new Set<TabId>()
   /** The index of the keeper's snapshot at the last `checkResults`. */
   #checkedAt: Index | undefined
+  #refusals = 0
+  #hasOfferedOwnState = false
 
   constructor(client: RoomClient, keeper: KeeperAccess) {
     this.#client = client
@@ -48,10 +54,16 @@ export class RoomKeeperRule implements KeeperRule<RoomReplica> {
     return this.#keeper.peer()?.hello.cluster === this.#client.host.cluster
   }
 
+  /** A run may take minutes to start on a slow network. Only a connected keeper can show that it has no leader. */
+  get awaitsKeeper(): boolean {
+    return this.#keeper.isHeld() && this.#keeper.peer()?.hello.led !== false
+  }
+
   chooseCluster(choice: ClusterId | null): ClusterId | null {
     const { host, currentReplica } = this.#client
     const { led, cluster = null, level = 1 } = this.#keeper.peer()?.hello ?? {}
-    if (led !== true || cluster === null || host.cluster === null) return choice
+    if (!this.awaitsKeeper) return choice
+    if (led !== true || host.cluster === null) return null
     return cluster !== host.cluster && reaches(currentReplica.levels, level) ? cluster : null
   }
 
@@ -61,8 +73,26 @@ export class RoomKeeperRule implements KeeperRule<RoomReplica> {
   }
 
   /**
-   * A tab of an older build follows only a lower id, so the keeper takes one. If that tab then fast-forwards, the keeper
-   * follows it, because it cannot offer its log.
+   * Call if a keeper that is still joining this cluster could not store its log. The state may fit without old results
+   * (O28b).
+   */
+  offerOwnState(): void {
+    const replica = this.#client.currentReplica
+    if (this.#hasOfferedOwnState || replica.lastApplied === 0) return
+    this.#hasOfferedOwnState = true
+    void this.offer({
+      replica,
+      // The cluster goes on until the keeper starts.
+      get log() {
+        const bytes = replica.snapshot()
+        return { snapshot: bytes && { bytes }, entries: [] }
+      },
+    })
+  }
+
+  /**
+   * A tab of an older build follows only a lower id, so the keeper takes one. Such a tab cannot offer its log, so
+   * the keeper follows it if it then fast-forwards.
    */
   forKeeper(keeper: RoomClient): KeeperRule<RoomReplica> {
     return {
@@ -98,6 +128,7 @@ export class RoomKeeperRule implements KeeperRule<RoomReplica> {
     Object.assign(start, { request, isDeclined: false })
     const end = await holder.restart()
     start.request = null
-    return start.isDeclined || end === 'too-large'
+    if (end !== null && isRefusal(end)) this.#refusals++
+    return start.isDeclined || end === 'too-large' || this.#refusals >= REFUSALS_MAX
   }
 }

@@ -1,41 +1,32 @@
-/** Remembers the node of a room's keeper, so that a member knows whom it waits for while the server cannot say (O26g). */
-import { configurationOf, type RaftNode } from '../../shared/raft/node.ts'
-import { isVoter } from '../../shared/raft/quorum.ts'
-import type { NodeId } from '../../shared/raft/types.ts'
+/** Remembers that a room has a keeper, so that a member knows whom it waits for while the server cannot say (O26g). */
 import type { Registry } from '../../shared/supervisor/ports.ts'
 import { putFact, splitRecords } from '../../shared/supervisor/records.ts'
 
 export class KnownKeeper {
   readonly #registry: Registry
   readonly #room: string
-  #node: NodeId | null = null
+  #isKnown: boolean | undefined
 
-  /** `changed` is called if an earlier visit has stored a node. */
+  /** `changed` is called if an earlier visit has met the keeper. */
   constructor(registry: Registry, room: string, changed: () => void) {
     this.#registry = registry
     this.#room = room
     registry.nodes(room).then(
       (records) => {
-        this.#node ??= splitRecords(records).link.keeperNode
-        if (this.#node !== null) changed()
+        this.#isKnown ??= splitRecords(records).link.hasKeeper === 'yes'
+        if (this.#isKnown) changed()
       },
       () => {}, // The member then knows only a keeper that it meets.
     )
   }
 
-  /** True if this browser has ever seen the room's keeper. */
   get isKnown(): boolean {
-    return this.#node !== null
+    return this.#isKnown === true
   }
 
-  remember(node: NodeId | undefined): void {
-    if (node === undefined || node === this.#node) return
-    this.#node = node
-    putFact(this.#registry, this.#room, 'keeperNode', node).catch(() => {}) // The next visit tries again.
-  }
-
-  /** True if the keeper is a voter according to this node's log. */
-  votesIn(main: RaftNode | null): boolean {
-    return main !== null && this.#node !== null && isVoter(configurationOf(main), this.#node)
+  set isKnown(isKnown: boolean) {
+    if (isKnown === this.isKnown) return
+    this.#isKnown = isKnown
+    putFact(this.#registry, this.#room, 'hasKeeper', isKnown ? 'yes' : 'no').catch(() => {}) // The next visit tries again.
   }
 }

@@ -1,7 +1,7 @@
 /**
  * Detects that this tab's history differs from its leader's, as it does after a disk was restored from a backup (G10).
- * The core compares log entries (R17, R22). This file covers what entries cannot show: a snapshot that lacks commands
- * applied here (G14), and a state whose hash differs from the leader's (C23).
+ * The core compares log entries (R17, R22). This file covers what entries cannot show: a snapshot or log that lacks
+ * commands known here to be committed (G14), and a state whose hash differs from the leader's (C23).
  */
 import { TIMES } from '../limits.ts'
 import { leaderOf, type RaftNode } from '../raft/node.ts'
@@ -12,6 +12,8 @@ import { decodeChecksum, encodeChecksum } from '../wire/checksum-frame.ts'
 import { PROTOCOL_SINCE } from '../wire/protocol.ts'
 import type { HostContext } from './host-context.ts'
 import type { Millis, TabId } from './ports.ts'
+
+type CommandNumber = readonly [session: string, seq: number]
 
 interface ChecksumRequest extends Checksum {
   readonly leader: TabId
@@ -36,12 +38,12 @@ export class DivergenceDetector {
   }
 
   /** True if this step would continue from, or install, a history that lacks entries committed here. */
-  isDiverged({ node, output }: Step): boolean {
+  isDiverged(before: RaftNode, { node, output }: Step): boolean {
     if (this.#host.options.recovery === undefined) return false
-    return (
-      node.isContradicted ||
-      (output.restore !== null && node.id === this.#host.main?.id && this.#lacksCommands(output.restore))
-    )
+    if (node.isContradicted) return true
+    if (node.id !== this.#host.main?.id) return false
+    const removed = this.#committedButRemoved(before, node)
+    return output.restore === null ? removed.length > 0 : this.#lacksCommands(output.restore, removed)
   }
 
   /** Call for every step that takes effect. */
@@ -126,13 +128,26 @@ export class DivergenceDetector {
     return this.#own
   }
 
+  /** The commands beyond the commit index that are known to be committed, and that are no longer in the log. */
+  #committedButRemoved({ log, commitIndex }: RaftNode, after: RaftNode): readonly CommandNumber[] {
+    if (log.lastIndex <= commitIndex || after.log.termAt(log.lastIndex) === log.lastTerm) return []
+    const { replica } = this.#host.options
+    return log
+      .slice(commitIndex + 1)
+      .flatMap(({ index, term, body }) =>
+        body.type === 'command' && after.log.termAt(index) !== term && replica.wasCommitted(body.command.bytes)
+          ? [[body.command.header.session, body.command.header.seq] as const]
+          : [],
+      )
+  }
+
   /**
    * A snapshot replaces the log, so no entries are left to compare. But its session table must cover every command
-   * applied here.
+   * applied here, and the `removed` ones.
    */
-  #lacksCommands({ bytes }: Snapshot): boolean {
+  #lacksCommands({ bytes }: Snapshot, removed: readonly CommandNumber[]): boolean {
     const { replica, recovery } = this.#host.options
-    const { sessions } = replica.table
+    const sessions = [...replica.table.sessions, ...removed]
     if (sessions.length === 0) return false
     const theirs = recovery!.emptyReplica()
     return (

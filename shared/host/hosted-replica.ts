@@ -130,6 +130,11 @@ export class HostedReplica<R> extends Replica<R> {
     return commands
   }
 
+  /** True if the entry of this command shows by itself that it was committed, whatever the commit index says. */
+  wasCommitted(_bytes: Uint8Array): boolean {
+    return false
+  }
+
   /** The commands to propose in place of these, which a leader has truncated from the log (G12). */
   reproposed(commands: readonly Command[]): readonly Command[] {
     return commands

@@ -439,8 +439,9 @@ export interface SessionQueue {
   readonly isFirst: boolean
   /** Results from this seq on are never acknowledged, so the session table retains them. */
   unconfirmedFrom: number
-  /** The seq of the newest no-op of `confirmResultsIf`, or 0, and `last` as that method saw it last. */
+  /** The seq of the newest no-op that `confirmResultsIf` has added, or 0. */
   confirmation: number
+  /** The newest seq whose result that method has considered. */
   checkedUpTo: number
 }
 

@@ -37,13 +37,15 @@ export interface HistoryRecord extends Omit<NumberedCall, 'refusal'> {
   readonly isNoop: boolean
   /** Outlasts `answer`, because a refusal is final (O5c). */
   readonly isRefused: boolean
+  /** See `Completed`. */
+  readonly isKept: boolean
   /**
    * Packed, with an error's fields. Undefined for the room's own commands unless they were refused, and once it has
    * been dropped.
    */
   answer: Uint8Array | undefined
 }
-/** The fields that many commands share, stored once per snapshot. The flags are `isOmitted`, `isNoop` and `isRefused`. */
+/** The fields that many commands share, stored once per snapshot. The flags are `isOmitted`, `isNoop`, `isRefused` and `isKept`. */
 type Caller = readonly [session: string, name: string, by: string, version: number, ...flags: boolean[]]
 type Row = readonly [caller: number, seq: number, argument: Uint8Array, answer?: Uint8Array]
 
@@ -87,13 +89,15 @@ export class CommandHistory implements MachineHistory {
 
   /** Oldest first. */
   get calls(): readonly NumberedCall[] {
-    return this.#recorded.flatMap(({ id: _id, answer, isNoop: _isNoop, isOmitted, isRefused, ...recorded }) => {
-      const read = unpack(recorded.argument, LIMITS.entryBytes)
-      const refusal = isRefused && {
-        refusal: messageIn(answer),
-      }
-      return read.ok ? [{ ...recorded, argument: isOmitted ? undefined : read.value, ...refusal }] : []
-    })
+    return this.#recorded.flatMap(
+      ({ id: _id, answer, isNoop: _isNoop, isKept: _isKept, isOmitted, isRefused, ...recorded }) => {
+        const read = unpack(recorded.argument, LIMITS.entryBytes)
+        const refusal = isRefused && {
+          refusal: messageIn(answer),
+        }
+        return read.ok ? [{ ...recorded, argument: isOmitted ? undefined : read.value, ...refusal }] : []
+      },
+    )
   }
 
   add(
@@ -112,6 +116,7 @@ export class CommandHistory implements MachineHistory {
       isOmitted: argument === undefined,
       isNoop,
       isRefused: name !== '' && answer?.[0] === 1,
+      isKept: isKept === true,
       by,
       version,
       answer: packed,
@@ -123,7 +128,7 @@ export class CommandHistory implements MachineHistory {
     const callers: Caller[] = []
     const positions = new Map<string, number>()
     const rows = this.#recorded.map(({ session, seq, name, argument, by, version, answer, ...record }): Row => {
-      const flags = [record.isOmitted, record.isNoop, record.isRefused && answer === undefined]
+      const flags = [record.isOmitted, record.isNoop, record.isRefused && answer === undefined, record.isKept]
       const caller: Caller = [session, name, by, version, ...flags.slice(0, flags.lastIndexOf(true) + 1)]
       const key = JSON.stringify(caller)
       if (!positions.has(key)) positions.set(key, callers.push(caller) - 1)
@@ -146,7 +151,7 @@ export class CommandHistory implements MachineHistory {
     this.#fillers = new Fillers(fillers)
     for (const row of rows ?? []) {
       const [caller, seq, argument, packed] = arrayOf(row)
-      const [session, name, by, version, isOmitted, isNoop, isRefused] = arrayOf(
+      const [session, name, by, version, isOmitted, isNoop, isRefused, isKept] = arrayOf(
         isInteger(caller) ? callers?.[caller] : null,
       )
       const isCaller =
@@ -163,6 +168,7 @@ export class CommandHistory implements MachineHistory {
           isNoop: isNoop === true,
           // The second byte of a packed answer is its first element.
           isRefused: isRefused === true || (name !== '' && answer?.[1] === 1),
+          isKept: isKept === true,
           by,
           version,
           answer,

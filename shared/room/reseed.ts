@@ -1,7 +1,7 @@
 /**
  * Moves a room's encrypted keeper to a new cluster, in which it is the only voter (O27c). This happens before its node
- * starts and without waiting for I/O, so the server gets the whole change as one record. A page may close at any time,
- * and the log never has to hold two states.
+ * starts. The keeper's store is in memory, so nothing here may wait for a later task: the server then gets all writes as
+ * one record. So a page may close at any time, and the log never has to hold two states.
  */
 import { isQuorum } from '../raft/quorum.ts'
 import { entrySize } from '../raft/replication.ts'
@@ -65,7 +65,9 @@ export async function reseedKeeper(options: ReseedOptions, request: ReseedReques
   if (own === null) return false
   const adopted = request?.copy ? adopt(options, request.copy, own) : null
   const isOutbid = request !== null && request.copy === undefined
-  const isDue = isRestored || (own?.votesAlone === true && (isOutbid || isCrowded(own, log.maxSize ?? Infinity)))
+  // Unasked, a keeper that shares its vote must not leave a cluster that may go on without it.
+  const mayLeave = own !== undefined && (own.votesAlone || request !== null)
+  const isDue = isRestored || (mayLeave && (isOutbid || isCrowded(own, log.maxSize ?? Infinity)))
   const replica = adopted ?? (isDue ? own?.replica : undefined)
   const [lowest] = [own?.cluster, request?.below].filter((id) => id !== undefined).toSorted()
   if (replica === undefined || lowest === undefined) return false

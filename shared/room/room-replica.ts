@@ -18,7 +18,7 @@ import { withoutRefused } from './final-refusal.ts'
 import type { CommandHistory } from './history.ts'
 import { encodeOutcome } from './outcome.ts'
 import { LOST, PatchMachine, type RoomPosition, type RoomValue } from './patch-machine.ts'
-import { readCall, type RoomAnswer, type RoomCall } from './payload.ts'
+import { readCall, readCompleted, type RoomAnswer, type RoomCall } from './payload.ts'
 import { isDueCommand, withoutMovedTimers, type ScheduledTask } from './schedule.ts'
 import { checkGrowth } from './state-size.ts'
 import { forcedMarker } from './task-session.ts'
@@ -33,7 +33,11 @@ export const versionAt = (level: number): number => baseLevel(level) - 2
 /** The newest room format that this build can apply. */
 const FORMAT = 2
 
-const RESULT_DROPPED: RoomAnswer = [1, 'This command has run, but the room no longer has its result.']
+const RESULT_DROPPED: RoomAnswer = [
+  1,
+  'This command has run, but the room no longer has its result.',
+  { code: 'dropped' },
+]
 
 type RoomCompletion = Completion<RoomPosition> | number
 
@@ -135,6 +139,10 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
 
   override decide({ session, seq }: PendingCommand): RoomAnswer {
     return seq <= this.lastSeq(session) ? RESULT_DROPPED : LOST
+  }
+
+  override wasCommitted(bytes: Uint8Array): boolean {
+    return readCompleted(bytes)?.isKept === true
   }
 
   override reproposed(commands: readonly Command[]): readonly Command[] {

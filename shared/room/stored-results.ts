@@ -3,19 +3,22 @@
  * short visit leaves its last ones behind.
  */
 import type { Millis } from '../host/ports.ts'
+import { LIMITS } from '../limits.ts'
 import type { SessionRow } from '../replica/sessions.ts'
 import { pack } from '../wire/msgpack.ts'
 import type { RoomReplica } from './room-replica.ts'
+import { isTaskSession } from './task-session.ts'
 
 /** The bytes of results at which a log of this size is due for `dropOldResults`. */
 export const resultLimitFor = (logBytes: number): number => Math.floor(logBytes / 8)
 
-/** The size of the results in the history and in the session table. */
+/** The size of the results that `dropOldResults` could drop. */
 export const resultBytes = (replica: RoomReplica): number => replica.history.answerBytes + idleResultBytes(replica, 0)
 
-/** The size of the results of the sessions that have been unused for `idleFor` of log time. */
-export function idleResultBytes({ table, time }: RoomReplica, idleFor: Millis): number {
-  return table.sessions.reduce((sum, row) => sum + (time - row[3] >= idleFor ? sizeOf(row) : 0), 0)
+/** The same for the sessions that have been unused for `idleFor` of log time, without the history. */
+export function idleResultBytes(replica: RoomReplica, idleFor: Millis): number {
+  const idle = droppable(replica.table.sessions).filter(([, , , usedAt]) => replica.time - usedAt >= idleFor)
+  return idle.reduce((sum, row) => sum + sizeOf(row), 0)
 }
 
 /**
@@ -25,13 +28,21 @@ export function idleResultBytes({ table, time }: RoomReplica, idleFor: Millis): 
 export function dropOldResults(replica: RoomReplica, bytes: number): void {
   replica.history.limitAnswers(bytes / 2)
   let excess = resultBytes(replica) - bytes
-  const sessions = replica.table.sessions.map((row): SessionRow => {
-    if (excess <= 0) return row
+  const { sessions } = replica.table
+  const mayDrop = new Set(droppable(sessions))
+  const left = sessions.map((row): SessionRow => {
+    if (excess <= 0 || !mayDrop.has(row)) return row
     excess -= sizeOf(row)
     const [session, last, , usedAt] = row
     return [session, last, last, usedAt, []]
   })
-  replica.replaceSessions(sessions)
+  replica.replaceSessions(left)
+}
+
+/** Spares the newest session of a page, up to the size of one result, because its caller may still be waiting. */
+function droppable(sessions: readonly SessionRow[]): readonly SessionRow[] {
+  const newest = sessions.findLast(([session, , , , results]) => results.length > 0 && !isTaskSession(session))
+  return sessions.filter((row) => row !== newest || sizeOf(row) > LIMITS.roomChangeBytes)
 }
 
 const sizeOf = ([, , , , results]: SessionRow): number => (results.length === 0 ? 0 : pack(results).length)

@@ -73,8 +73,8 @@ export interface LinkFacts {
   readonly markers: string | null
   /** Set in a keeper's registry once a server has had the link (K50). */
   readonly exposed: string | null
-  /** The node of a room's keeper on the server, as this member last saw it (O26g). */
-  readonly keeperNode: string | null
+  /** `yes` once a member has met its room's keeper, and `no` once the server no longer has the room (O26g). */
+  readonly hasKeeper: string | null
 }
 
 const STORED_FACT_NAMES: Readonly<Record<keyof LinkFacts, string>> = {
@@ -86,7 +86,7 @@ const STORED_FACT_NAMES: Readonly<Record<keyof LinkFacts, string>> = {
   encryptedPredecessor: 'encrypted predecessor',
   markers: 'markers',
   exposed: 'exposed',
-  keeperNode: 'keeper node',
+  hasKeeper: 'keeper',
 }
 
 const PLACEHOLDER_NODE = { lastTerm: 0, lastIndex: 0, incarnation: 1, retired: true } as const
@@ -182,7 +182,7 @@ function factsIn(all: readonly RegistryRecord[]): LinkFacts {
     encryptedPredecessor: read('encryptedPredecessor'),
     markers: read('markers'),
     exposed: read('exposed'),
-    keeperNode: read('keeperNode'),
+    hasKeeper: read('hasKeeper'),
   }
 }
 

@@ -93,6 +93,7 @@ export class HostFixture {
     stop: null as HostedReplica<unknown>['stop'],
     isValid: () => true,
     isEarly: () => false,
+    wasCommitted: () => false,
     reproposed: (commands: unknown) => commands,
     snapshot: () => this.snapshot,
     restore: () => false,

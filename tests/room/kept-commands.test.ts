@@ -41,6 +41,16 @@ test('O27a: a side on which the kept commands have run again does not replace th
   expect(supersedes(stateOnly(merged), kept)).toBe(false)
 })
 
+test('O27b: after a rollback, kept commands outrank a side that has only the last of them', () => {
+  const [rolledBack, adopted] = [history([...say('ann', 6), ...say('ben', 1)]), history([], say('ben', 1))]
+  expect(supersedes(stateOnly(rolledBack), adopted, { isKept: true })).toBe(true)
+})
+
+test('O27a: a kept command outranks others after it has left the history', () => {
+  const large = Array.from({ length: 110 }, (_, k) => callOf('cy', k + 1, 'x'.repeat(10_000), 'ignore'))
+  expect(winners(history(say('ann', 1), large), history([], say('ben', 50)))).toEqual([true, false])
+})
+
 test("O27a: commands in the server's log outrank others although an older keeper did not mark them", () => {
   const [unmarked, offline] = [roomAfter(...say('ann', 1)), stateOnly(roomAfter(...say('ben', 5)))]
   expect([true, false].map((isKept) => supersedes(offline, unmarked, { isKept }))).toEqual([false, true])
