@@ -1,8 +1,8 @@
-/** Encrypted lists of release 569c7f13: its stored data opens, and its page and server work with current ones. */
+/** Encrypted lists of releases 569c7f13 and eb13f229: their stored data opens, and their pages and servers work with current ones. */
 import { once } from 'node:events'
-import { afterAll, expect, test } from 'vitest'
+import { afterAll, describe, expect, test } from 'vitest'
 import { en } from '../../client/i18n/en.ts'
-import { newFolder, RELEASED_ENCRYPTED, releasedFolder } from '../server/folders.ts'
+import { newFolder, RELEASED_ENCRYPTED, RELEASED_WITH_ROOMS, releasedFolder } from '../server/folders.ts'
 import { enableKeeper, untilServerLeads } from '../support/enable-keeper.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import { untilAgreed } from '../support/force-new-cluster.ts'
@@ -17,18 +17,14 @@ import type { Tab } from '../support/tab.ts'
  * Ann kept the list encrypted, ticked Tent and took Eggs. Ben added Rope, and then Saffron while the server was down,
  * which is still pending. A third browser added Lantern.
  */
-const { browsers } = readFixture('released-browsers-7') as {
-  readonly browsers: Readonly<Record<'ann' | 'ben', StoredBrowser>>
-}
-const environments = {
-  current: new TestEnvironment(() => serveKeeper({ KEEP: releasedFolder('keeper', RELEASED_ENCRYPTED) })),
-  released: new TestEnvironment(serveReleased),
-}
-afterAll(() => Promise.all(Object.values(environments).map((environment) => environment.close())))
+const RELEASES = [
+  ['569c7f13', 'released-browsers-7', RELEASED_ENCRYPTED],
+  ['eb13f229', 'released-browsers-8', RELEASED_WITH_ROOMS],
+] as const
 
 /** The released server, with the current page. */
-async function serveReleased(): Promise<Site> {
-  const programs = unpackReleasedPrograms('569c7f13')
+async function serveReleased(build: (typeof RELEASES)[number][0]): Promise<Site> {
+  const programs = unpackReleasedPrograms(build)
   const settings = { KEEP: newFolder() }
   const { child, port } = await spawnServer(await builtPage(), 0, 'localhost', [], settings, [programs.server])
   return {
@@ -40,62 +36,71 @@ async function serveReleased(): Promise<Site> {
   }
 }
 
-async function openStored(scenario: Scenario, name: keyof typeof browsers): Promise<Tab> {
-  const front = await scenario.open(name, `front of ${name}`)
-  await fillStorage(scenario, front, browsers[name])
-  await front.close()
-  return scenario.open(name, name, `${scenario.url}#${RELEASED_ENCRYPTED.keeper.lists[0]!.secret}`)
-}
-
 async function add(scenario: Scenario, text: string, author: Tab, ...others: readonly Tab[]): Promise<void> {
   await author.add(text)
   for (const tab of [author, ...others]) await untilAgreed(scenario, tab, text)
 }
 
-test('browsers of 569c7f13 open their encrypted list one after the other, with a pending edit and one that only the server has', () =>
-  environments.current.play(async (scenario) => {
-    const ben = await openStored(scenario, 'ben')
-    await untilAgreed(scenario, ben, 'Lantern', 'Saffron')
-    await ben.close()
+describe.each(RELEASES)('release %s', (build, file, folders) => {
+  const { browsers } = readFixture(file) as { readonly browsers: Readonly<Record<'ann' | 'ben', StoredBrowser>> }
+  const environments = {
+    current: new TestEnvironment(() => serveKeeper({ KEEP: releasedFolder('keeper', folders) })),
+    released: new TestEnvironment(() => serveReleased(build)),
+  }
+  afterAll(() => Promise.all(Object.values(environments).map((environment) => environment.close())))
 
-    const ann = await openStored(scenario, 'ann')
-    await untilAgreed(scenario, ann, 'Saffron')
-    expect((await scenario.agree()).toSorted()).toEqual(['Eggs 🥚', 'Lantern', 'Rope', 'Saffron', 'Tent'])
-    expect((await ann.items()).filter(({ done }) => done)).toMatchObject([{ text: 'Tent' }])
-    await ann.page.getByRole('heading', { name: 'Gear' }).waitFor()
-    await ann.row('Eggs 🥚').getByText('You’re on it').waitFor()
-    await ann.page.getByRole('button', { name: en.general.share }).click()
-    await ann.page.getByText(en.server.cannotRead).waitFor()
-  }))
+  async function openStored(scenario: Scenario, name: keyof typeof browsers): Promise<Tab> {
+    const front = await scenario.open(name, `front of ${name}`)
+    await fillStorage(scenario, front, browsers[name])
+    await front.close()
+    return scenario.open(name, name, `${scenario.url}#${folders.keeper.lists[0]!.secret}`)
+  }
 
-test.each(['current', 'released'] as const)(
-  'K40: a page of 569c7f13 and a current one share an encrypted list on a %s server, with either as the holder',
-  (server) =>
-    environments[server].play(async (scenario) => {
-      scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS/)
-      await releasedPage((await scenario.environment.machine('old')).context, '569c7f13')
-      // A tab that is alone holds the log, and keeps it when another one joins.
-      const older = await scenario.createList('old', 'Older', 'Both ages')
-      const { link } = older
-      await add(scenario, 'Tent', older)
-      await enableKeeper(older, 'encrypted')
-      await untilServerLeads(scenario, older)
-      await scenario.settled([older], { voters: 1 })
-      const newer = await scenario.open('new', 'Newer', link)
-      await untilAgreed(scenario, newer, 'Tent')
-      await add(scenario, 'Rope', newer, older)
+  test('released browsers open their encrypted list one after the other, with a pending edit and one that only the server has', () =>
+    environments.current.play(async (scenario) => {
+      const ben = await openStored(scenario, 'ben')
+      await untilAgreed(scenario, ben, 'Lantern', 'Saffron')
+      await ben.close()
 
-      await older.close()
-      await add(scenario, 'Maps', newer)
-      const again = await scenario.open('old', 'Again', link)
-      await untilAgreed(scenario, again, 'Maps')
-      await add(scenario, 'Stove', again, newer)
+      const ann = await openStored(scenario, 'ann')
+      await untilAgreed(scenario, ann, 'Saffron')
+      expect((await scenario.agree()).toSorted()).toEqual(['Eggs 🥚', 'Lantern', 'Rope', 'Saffron', 'Tent'])
+      expect((await ann.items()).filter(({ done }) => done)).toMatchObject([{ text: 'Tent' }])
+      await ann.page.getByRole('heading', { name: 'Gear' }).waitFor()
+      await ann.row('Eggs 🥚').getByText('You’re on it').waitFor()
+      await ann.page.getByRole('button', { name: en.general.share }).click()
+      await ann.page.getByText(en.server.cannotRead).waitFor()
+    }))
 
-      // The released page continues from a log that the current one has written.
-      await newer.close()
-      await add(scenario, 'Lantern', again)
-      await again.close()
-      await untilAgreed(scenario, await scenario.open('new', 'Newer again', link), 'Lantern')
-      expect(await scenario.agree()).toEqual(['Tent', 'Rope', 'Maps', 'Stove', 'Lantern'])
-    }),
-)
+  test.each(['current', 'released'] as const)(
+    'K40: a released page and a current one share an encrypted list on a %s server, with either as the holder',
+    (server) =>
+      environments[server].play(async (scenario) => {
+        scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS/)
+        await releasedPage((await scenario.environment.machine('old')).context, build)
+        // A tab that is alone holds the log, and keeps it when another one joins.
+        const older = await scenario.createList('old', 'Older', 'Both ages')
+        const { link } = older
+        await add(scenario, 'Tent', older)
+        await enableKeeper(older, 'encrypted')
+        await untilServerLeads(scenario, older)
+        await scenario.settled([older], { voters: 1 })
+        const newer = await scenario.open('new', 'Newer', link)
+        await untilAgreed(scenario, newer, 'Tent')
+        await add(scenario, 'Rope', newer, older)
+
+        await older.close()
+        await add(scenario, 'Maps', newer)
+        const again = await scenario.open('old', 'Again', link)
+        await untilAgreed(scenario, again, 'Maps')
+        await add(scenario, 'Stove', again, newer)
+
+        // The released page continues from a log that the current one has written.
+        await newer.close()
+        await add(scenario, 'Lantern', again)
+        await again.close()
+        await untilAgreed(scenario, await scenario.open('new', 'Newer again', link), 'Lantern')
+        expect(await scenario.agree()).toEqual(['Tent', 'Rope', 'Maps', 'Stove', 'Lantern'])
+      }),
+  )
+})

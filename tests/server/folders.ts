@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterAll } from 'vitest'
 import { KeeperStorage } from '../../server/keeper/storage.ts'
 import type { KeyChange } from '../../shared/keeper/key-value.ts'
-import { startServer, type RunningServer } from '../../server/server.ts'
+import { startServer, type RunningServer, type ServerOptions } from '../../server/server.ts'
 import { NodeBrowser } from '../support/node-tab.ts'
 import { readFixture } from '../support/released.ts'
 
@@ -61,6 +61,26 @@ export const RELEASED_WITH_BACKUP = readFixture('released-folders-6') as Release
  */
 export const RELEASED_ENCRYPTED = readFixture('released-folders-7') as typeof RELEASED_WITH_BACKUP
 
+interface ReleasedRooms {
+  /** A game of `four.html` in the keeper's folder and the backup. Red has moved twice, and yellow once. */
+  readonly game: { readonly secret: string; readonly columns: readonly (readonly number[])[] }
+  /**
+   * Another keeper's folder, with `limit` as its `roomBytes`. Its only room has the state `{ cells }`. Each visit changed
+   * one cell and got all cells as its result, until the log was full and no command was answered. `cells` is
+   * the last result.
+   */
+  readonly full: Pick<ReleasedFolders['room'], 'secret' | 'files'> & {
+    readonly limit: number
+    readonly cells: readonly string[]
+  }
+}
+
+/**
+ * Written by release eb13f229, like `RELEASED_ENCRYPTED` but with kept rooms. Its browsers are `released-browsers-8`.
+ * Turn expiry off in a server that opens it, or the rooms are erased 90 days after they were recorded.
+ */
+export const RELEASED_WITH_ROOMS = readFixture('released-folders-8') as typeof RELEASED_WITH_BACKUP & ReleasedRooms
+
 /**
  * A folder with one encrypted list in the first format: a later checkpoint, records after it, and an incomplete record.
  * Never regenerate it.
@@ -74,7 +94,8 @@ export function releasedFolder(kind: keyof ReleasedFolders = 'keeper', release =
   return folderWith(release[kind].files)
 }
 
-function folderWith(files: Readonly<Record<string, string>>): string {
+/** A fresh folder with these files, which are given as base64. */
+export function folderWith(files: Readonly<Record<string, string>>): string {
   const folder = newFolder()
   mkdirSync(folder)
   chmodSync(folder, 0o755)
@@ -124,9 +145,15 @@ export interface KeeperServer extends Pick<RunningServer, 'port' | 'close'> {
   readonly itemsOf: (list: ReleasedList) => Promise<readonly string[]>
 }
 
-export async function startKeeper(keep: string): Promise<KeeperServer> {
+export async function startKeeper(keep: string, options: Partial<ServerOptions> = {}): Promise<KeeperServer> {
   const events: string[] = []
-  const server = await startServer({ port: 0, host: 'localhost', keep, log: (event) => void events.push(event) })
+  const server = await startServer({
+    port: 0,
+    host: 'localhost',
+    keep,
+    log: (event) => void events.push(event),
+    ...options,
+  })
   cleanups.push(server.close)
   const get = (path: string): Promise<Response> => fetch(`http://localhost:${server.port}${path}`)
   return {

@@ -1,11 +1,19 @@
-/** The folders and the backup files of releases 5f98917a and 569c7f13 open without loss. */
+/** The folders and the backup files of releases 5f98917a, 569c7f13 and eb13f229 open without loss. */
 import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { openRoom } from '../../library/room/open-in-node.ts'
 import { restoreBackup } from '../../server/keeper/backup.ts'
 import { NodeBrowser } from '../support/node-tab.ts'
 import { readFixture } from '../support/released.ts'
-import { newFolder, RELEASED_ENCRYPTED, RELEASED_WITH_BACKUP, releasedFolder, startKeeper } from './folders.ts'
+import {
+  folderWith,
+  newFolder,
+  RELEASED_ENCRYPTED,
+  RELEASED_WITH_BACKUP,
+  RELEASED_WITH_ROOMS,
+  releasedFolder,
+  startKeeper,
+} from './folders.ts'
 
 /** The number by which a server tells pages of that release that their link was replaced. */
 const REPLACED = 999_999_999_999_999
@@ -32,20 +40,23 @@ test.each(['folder', 'backup'])(
   },
 )
 
-test.each(['folder', 'backup'])(
-  'K30, K32: a keeper with a %s of 569c7f13 serves its encrypted and its readable list',
-  async (kind) => {
-    const server = await startKeeper(await folderOf(RELEASED_ENCRYPTED, kind))
-    const [encrypted, readable] = RELEASED_ENCRYPTED.keeper.lists
-    expect(await server.itemsOf(encrypted!)).toEqual(['Gear', 'Tent', 'Eggs 🥚', 'Rope', 'Lantern'])
-    expect(await server.itemsOf(readable!)).toEqual(['Flour'])
-    expect(await server.problems()).toEqual({})
-  },
-)
+test.each([
+  ['folder', '569c7f13', RELEASED_ENCRYPTED],
+  ['backup', '569c7f13', RELEASED_ENCRYPTED],
+  ['folder', 'eb13f229', RELEASED_WITH_ROOMS],
+  ['backup', 'eb13f229', RELEASED_WITH_ROOMS],
+])('K30, K32: a keeper with a %s of %s serves its encrypted and its readable list', async (kind, _, release) => {
+  const server = await startKeeper(await folderOf(release, kind))
+  const [encrypted, readable] = release.keeper.lists
+  expect(await server.itemsOf(encrypted!)).toEqual(['Gear', 'Tent', 'Eggs 🥚', 'Rope', 'Lantern'])
+  expect(await server.itemsOf(readable!)).toEqual(['Flour'])
+  expect(await server.problems()).toEqual({})
+})
 
 test.each([
   ['5f98917a', RELEASED_WITH_BACKUP],
   ['569c7f13', RELEASED_ENCRYPTED],
+  ['eb13f229', RELEASED_WITH_ROOMS],
 ])('K30: the room of format 2 in a folder of %s opens with its link and state', async (_, release) => {
   const { room } = release
   const opened = await openRoom({
@@ -57,4 +68,46 @@ test.each([
   })
   expect([opened.link.split('#')[1], await opened.do.count()]).toEqual([room.secret, room.count + 1])
   await opened.leave()
+})
+
+test.each(['folder', 'backup'])('K30, K32: a keeper with a %s of eb13f229 serves its kept room', async (kind) => {
+  const { secret, columns } = RELEASED_WITH_ROOMS.game
+  const server = await startKeeper(await folderOf(RELEASED_WITH_ROOMS, kind), { keepRoomsDays: Infinity })
+  const room = await openRoom({
+    keeper: 'server',
+    version: 2,
+    start: { columns: [] as number[][], players: [] as string[], names: {}, turn: 0, isWon: false },
+    commands: { drop: (state) => ++state.turn, begin() {} },
+    link: `http://localhost:${server.port}/#${secret}`,
+  })
+  expect(room.state).toMatchObject({ columns, turn: 3, isWon: false })
+  expect(Object.entries(room.state.names)).toEqual([
+    [room.state.players[0], 'Ann'],
+    [room.state.players[1], 'Ben'],
+  ])
+  expect([await room.do.drop(), room.kept]).toEqual([4, true])
+  expect(await server.problems()).toEqual({})
+  await room.leave()
+})
+
+test('O28b: a kept room that eb13f229 has filled with results has its whole state, and takes as many visits again', async () => {
+  const { secret, files, limit, cells } = RELEASED_WITH_ROOMS.full
+  const server = await startKeeper(folderWith(files), { keepRoomsDays: Infinity, keeperLimits: { roomBytes: limit } })
+  const painted = (k: number): string => `${k}`.padEnd(100, '+')
+  const visits = cells.findLastIndex((cell) => cell.endsWith('#')) + 1
+  // The last visit got no answer, but its command had reached the log.
+  let expected = cells.with(visits, `${visits}`.padEnd(100, '#'))
+  for (let k = 0; k < visits; k++) {
+    const room = await openRoom({
+      keeper: 'server',
+      start: { cells: [] as string[] },
+      commands: { setUp() {}, paint: (state, at: number) => (state.cells = state.cells.with(at, painted(at))) },
+      link: `http://localhost:${server.port}/#${secret}`,
+    })
+    expect([room.state.cells, room.kept]).toEqual([expected, true])
+    expected = expected.with(k, painted(k))
+    expect(await room.do.paint(k)).toEqual(expected)
+    await room.leave()
+  }
+  expect(visits).toBeGreaterThan(1)
 })

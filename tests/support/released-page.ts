@@ -15,6 +15,7 @@ const FILES: { readonly [build in Build]: string } = {
   '17beb1e': 'released-page-5',
   '5f98917a': 'released-page-6',
   '569c7f13': 'released-page-7',
+  eb13f229: 'released-page-8',
 }
 const TYPES: Readonly<Record<string, string>> = { html: 'text/html', js: 'text/javascript', css: 'text/css' }
 

@@ -1,15 +1,16 @@
 /**
  * The server and the room library of a release. The server is its `server/main.ts`, bundled by esbuild with all
- * packages left external, and `room.js` is from its `dist`.
+ * packages left external, and `room.js` is from its `dist`. So are `four.html` and the files that it loads, since eb13f229.
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 
 const FILES = {
   '17beb1e': 'released-programs-5',
   '5f98917a': 'released-programs-6',
   '569c7f13': 'released-programs-7',
+  eb13f229: 'released-programs-8',
 } as const
 
 export interface ReleasedPrograms {
@@ -17,6 +18,8 @@ export interface ReleasedPrograms {
   readonly server: string
   /** The path of `room.js`. */
   readonly roomLibrary: string
+  /** The folder of the example's files. */
+  readonly examples: string
   remove(): void
 }
 
@@ -30,10 +33,14 @@ export function unpackReleasedPrograms(build: keyof typeof FILES = '17beb1e'): R
   const folder = mkdtempSync(join(cache, 'released-'))
   const packed = gunzipSync(readFileSync(join(import.meta.dirname, `${FILES[build]}.json.gz`)))
   const files = JSON.parse(packed.toString()) as Readonly<Record<string, string>>
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text)
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true })
+    writeFileSync(join(folder, name), text)
+  }
   return {
     server: join(folder, 'main.mjs'),
     roomLibrary: join(folder, 'room.js'),
+    examples: join(folder, 'examples'),
     remove: () => rmSync(folder, { recursive: true }),
   }
 }

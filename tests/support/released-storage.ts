@@ -10,24 +10,25 @@ export async function fillStorage(scenario: Scenario, tab: Tab, stored: StoredBr
   )
   // Passed as JSON, because the type is too deep for Playwright's serialization types.
   await tab.page.evaluate(async (text) => {
-    const { origin, journals, localStorage: settings } = JSON.parse(text) as StoredBrowser
+    const { origin, journals, logs = {}, localStorage: settings } = JSON.parse(text) as StoredBrowser
     Object.assign(localStorage, settings)
     const buckets = (
       navigator as unknown as { storageBuckets: { open(name: string): Promise<{ indexedDB: IDBFactory }> } }
     ).storageBuckets
     const valueOf = (value: unknown): unknown =>
-      typeof value === 'object' && value !== null && 'bytes' in value
-        ? Uint8Array.from(atob(String(value.bytes)), (letter) => letter.charCodeAt(0))
+      typeof value === 'object' && value !== null && 'bytes' in value && typeof value.bytes === 'string'
+        ? Uint8Array.from(atob(value.bytes), (letter) => letter.charCodeAt(0))
         : value
     const fill = (
       factory: IDBFactory,
       name: string,
       stores: Readonly<Record<string, readonly (readonly [IDBValidKey, unknown])[]>>,
+      options: IDBObjectStoreParameters = {},
     ) =>
       new Promise<void>((resolve, reject) => {
         const request = factory.open(name, 1)
         request.addEventListener('upgradeneeded', () =>
-          Object.keys(stores).forEach((store) => request.result.createObjectStore(store)),
+          Object.keys(stores).forEach((store) => request.result.createObjectStore(store, options)),
         )
         request.addEventListener('success', () => {
           const transaction = request.result.transaction(Object.keys(stores), 'readwrite')
@@ -46,6 +47,10 @@ export async function fillStorage(scenario: Scenario, tab: Tab, stored: StoredBr
     for (const [node, records] of Object.entries(journals)) {
       const { indexedDB: factory } = await buckets.open(`flotilla-node-${node}`)
       await fill(factory, 'journal', { records })
+    }
+    for (const [room, rows] of Object.entries(logs)) {
+      const parts = rows.map(([offset, bytes]) => [offset, { offset, bytes: valueOf(bytes) }] as const)
+      await fill(indexedDB, `flotilla-log-${room}`, { parts }, { keyPath: 'offset' })
     }
   }, JSON.stringify(stored))
 }

@@ -31,14 +31,16 @@ export interface StoredBrowser {
   readonly origin: Readonly<Record<'settings' | 'lists' | 'nodes' | 'commands' | 'settled', StoredRows>>
   /** The journal records, by node id. */
   readonly journals: Readonly<Record<string, StoredRows>>
+  /** The parts of each cached log by offset, by room id. Since eb13f229. */
+  readonly logs?: Readonly<Record<string, StoredRows>>
 }
 
 /**
  * The released builds, by commit. The first is 0.1.0 (protocol 3), the second creates lists at level 3, the third has
  * protocol 6 and level 4, the fourth protocol 7, and the fifth (0.4.0) protocol 9 and level 6. The sixth
- * is 0.5.0.
+ * is 0.5.0, and the seventh 0.6.0.
  */
-export const BUILDS = ['d1d1027', 'd7a43f6', 'c2ae9ae', '17beb1e', '5f98917a', '569c7f13'] as const
+export const BUILDS = ['d1d1027', 'd7a43f6', 'c2ae9ae', '17beb1e', '5f98917a', '569c7f13', 'eb13f229'] as const
 export type Build = (typeof BUILDS)[number]
 
 const FILES: { readonly [build in Build]: string } = {
@@ -48,6 +50,7 @@ const FILES: { readonly [build in Build]: string } = {
   '17beb1e': 'released-5',
   '5f98917a': 'released-6',
   '569c7f13': 'released-7',
+  eb13f229: 'released-8',
 }
 
 export function released(build: Build = 'd1d1027'): Released {
