@@ -1,10 +1,15 @@
 /** Reads a browser's journals, for tests of rooms, whose API does not say who votes. */
 import type { Page } from 'playwright-core'
 import { configurationIn } from '../../shared/supervisor/stored-log.ts'
-import { replay } from '../../shared/wire/journal-replay.ts'
+import { replay, type Replayed } from '../../shared/wire/journal-replay.ts'
 
 /** The number of voters in the newest configuration of the tab's main node, for each room that the tab has opened. */
 export async function storedVoterCounts(page: Page): Promise<readonly number[]> {
+  return (await storedJournals(page)).map((journal) => (journal === null ? 0 : configurationIn(journal).voters.length))
+}
+
+/** The journal of the tab's main node, for each room that the tab has opened. Null for one that cannot be replayed. */
+export async function storedJournals(page: Page): Promise<readonly (Replayed | null)[]> {
   const journals = await page.evaluate(async () => {
     const { storageBuckets } = navigator as unknown as {
       storageBuckets: { keys(): Promise<string[]>; open(name: string): Promise<{ indexedDB: IDBFactory }> }
@@ -30,6 +35,6 @@ export async function storedVoterCounts(page: Page): Promise<readonly number[]> 
   })
   return journals.map((records) => {
     const replayed = replay(records.map(({ number, bytes }) => ({ number, bytes: Uint8Array.from(bytes) })))
-    return replayed.ok ? configurationIn(replayed.value).voters.length : 0
+    return replayed.ok ? replayed.value : null
   })
 }
