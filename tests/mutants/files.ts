@@ -56,6 +56,8 @@ export const FILES = {
   roomReplica: 'shared/room/room-replica.ts',
   peopleTracker: 'shared/room/people-tracker.ts',
   keeperMember: 'library/room/keeper-member.ts',
+  missingCommands: 'shared/room/missing-commands.ts',
+  reseed: 'shared/room/reseed.ts',
   serverKeeper: 'library/room/server-keeper.ts',
   clockSync: 'shared/room/clock-sync.ts',
   listSnapshot: 'shared/list/snapshot.ts',

@@ -44,4 +44,28 @@ export const KEPT_ROOMS: readonly (Mutant & { readonly invariant: RegExp })[] = 
     ),
     invariant: /only goOn/,
   },
+  {
+    ...mutant(
+      'O27a: the side with more commands replaces what the server has kept',
+      'ours',
+      inFile('roomFork')('weHaveKept !== theirs.hasKept', 'false'),
+    ),
+    invariant: /keeps its place|has every kept command/,
+  },
+  {
+    ...mutant(
+      'O5c: a merge runs a refused command again',
+      'ours',
+      inFile('missingCommands')('call.refusal === undefined ? call : tombstoneFor(call, call.refusal)', 'call'),
+    ),
+    invariant: /refusal was agreed/,
+  },
+  {
+    ...mutant(
+      'O28: the keeper never drops the results that short visits left',
+      'ours',
+      inFile('reseed')('resultBytes(replica) > resultLimit / 2', 'false'),
+    ),
+    invariant: /short visits|nobody needs goOn/,
+  },
 ]

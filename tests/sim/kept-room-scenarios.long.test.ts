@@ -202,6 +202,20 @@ test.each([
   },
 )
 
+test('O26b: nobody waits for people while a tab on a slow link restores a large log', async () => {
+  const { scenario, ann, ben } = await newRoom()
+  scenario.server.maxSize = 16 * MIB
+  await scenario.visit(ann, (tab) => grow(tab, 1.5 * MIB))
+  await scenario.visit(ben, () => {})
+  await rollBack(scenario, ann, (tab) => say(tab, ['restored']))
+  const fast = await scenario.open(ben)
+  Object.assign(scenario.deployment.routeOf(ann.index), { up: 50, down: 200 })
+  const slow = scenario.load(ann)
+  await scenario.wait(300_000, () => fast.state.words.length > 0 && fast.status.kept)
+  expect(fast.state.words).toEqual(['restored'])
+  expect([...fast.waitedFor, ...slow.waitedFor]).not.toContain('people')
+})
+
 /** A kept room that two browsers have stored. No page is open. */
 async function newRoom(): Promise<{ scenario: Scenario<Board>; ann: SimMachine; ben: SimMachine }> {
   const scenario = new Scenario<Board>(APP)

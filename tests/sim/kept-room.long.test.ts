@@ -71,3 +71,9 @@ test('O26f: a room needs no goOn if its log goes back to before the keeper had t
   expect(violation).toBeNull()
   expect([coverage['damaged log'], coverage['goOn']]).toEqual([1, undefined])
 })
+
+test('goOn takes effect at the moment at which the page searches for an earlier cluster', async () => {
+  const { violation, coverage } = await runKeptRoomSeed({ seed: 280 })
+  expect(violation).toBeNull()
+  expect(coverage).toHaveProperty('goOn during an outage in one browser')
+})
