@@ -5,7 +5,7 @@
 import type { RoomInFolder } from '../../server/keeper/room-store.ts'
 import type { OpenPorts } from '../../shared/keeper/ports.ts'
 import { HAND_OVER_WITHIN, type ReasonToClose, type ServerMember } from '../../shared/keeper/server-member.ts'
-import { inheritCommands } from './open.ts'
+import { inheritCommands } from './room-connection.ts'
 import type { RoomClient } from './room-client.ts'
 
 export type StartMember = (

@@ -1,6 +1,7 @@
 /** What callers of `room.do` get and are told, with real members on a simulated clock and network. */
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { openRoomIn, type RoomEnvironment } from '../../library/room/open.ts'
+import { openRoomIn } from '../../library/room/open.ts'
+import type { RoomEnvironment } from '../../library/room/room-environment.ts'
 import type { RoomClient } from '../../library/room/room-client.ts'
 import type { UntypedRoomOptions } from '../../library/room/options.ts'
 import type { ChangedAnswer, Room } from '../../library/room/types.ts'

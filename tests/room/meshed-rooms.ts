@@ -1,6 +1,7 @@
 /** Runs whole members of a room on the real mesh, in virtual time. */
 import { expect } from 'vitest'
-import { RoomMember, type RoomEnvironment } from '../../library/room/open.ts'
+import { RoomMember } from '../../library/room/open.ts'
+import type { RoomEnvironment } from '../../library/room/room-environment.ts'
 import type { UntypedRoomOptions } from '../../library/room/options.ts'
 import type { RoomHandle, UntypedRoom } from '../../library/room/room-handle.ts'
 import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'

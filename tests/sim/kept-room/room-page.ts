@@ -1,6 +1,7 @@
 /** A page that opens a room with the library's own `openRoomIn`, on the ports of the simulation. */
 import { leaveWithSuccessor } from '../../../library/room/leave-with-successor.ts'
-import { openRoomIn, type RoomEnvironment } from '../../../library/room/open.ts'
+import { openRoomIn } from '../../../library/room/open.ts'
+import type { RoomEnvironment } from '../../../library/room/room-environment.ts'
 import type { UntypedRoomOptions } from '../../../library/room/options.ts'
 import type { RoomClient } from '../../../library/room/room-client.ts'
 import type { Room } from '../../../library/room/types.ts'

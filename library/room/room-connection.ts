@@ -1,0 +1,122 @@
+/** Starts, restarts and stops the cluster client of a room's member, and the server's keeper that belongs to it. */
+import { SETTINGS } from '../../shared/host/settings.ts'
+import { LIMITS } from '../../shared/limits.ts'
+import { ClusterClient } from '../../shared/recovery/cluster-client.ts'
+import type { AnswerTracker } from '../../shared/room/answer-tracker.ts'
+import type { PeopleTracker } from '../../shared/room/people-tracker.ts'
+import { roomRecoveryStrategy, type ReportFailures, type ReportLoss } from '../../shared/room/recovery-strategy.ts'
+import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
+import { keysOf } from '../../shared/wire/keys.ts'
+import { reportFailures, reportLoss, trackAnswers } from './changed-answer.ts'
+import type { KeeperOption } from './keeper-option.ts'
+import type { RoomApp } from './room-app.ts'
+import type { RoomClient } from './room-client.ts'
+import type { OpenMember, RoomEnvironment, RoomOpening } from './room-environment.ts'
+import { ServerKeeper, type KeepingMesh } from './server-keeper.ts'
+
+interface RoomConnectionOptions {
+  readonly place: RoomEnvironment
+  readonly app: RoomApp
+  readonly keeper: KeeperOption
+  readonly people: PeopleTracker
+  readonly presence: () => string
+  readonly hostOptions: Pick<SupervisorOptions, 'roomClock' | 'handleClockFrame' | 'handleBroadcastFrame'>
+  readonly changed: () => void
+}
+
+/** Rooms retain a longer log tail, because reconciling two clusters replays commands from the log. */
+const TAIL = { ...SETTINGS, logTail: LIMITS.roomTail }
+
+export class RoomConnection {
+  /** Replaced with the client. */
+  serverKeeper: ServerKeeper | undefined
+  /** Undefined until the first start has finished. */
+  answers: AnswerTracker | undefined
+  readonly #options: RoomConnectionOptions
+  #opened: OpenMember | undefined
+
+  constructor(options: RoomConnectionOptions) {
+    this.#options = options
+  }
+
+  /** Undefined while the member first starts. */
+  get current(): RoomClient | undefined {
+    return this.#opened?.client
+  }
+
+  get client(): RoomClient {
+    return this.#opened!.client
+  }
+
+  /** `me`: this user's id. */
+  async start(secret: string, me: string): Promise<void> {
+    const { place, app, keeper, presence, hostOptions } = this.#options
+    const { rules, replication, otherApps } = app
+    const about = { secret, replication, settings: TAIL, presence, app: () => otherApps.text }
+    this.#opened = await place.open(about, async (given, changed, mesh) => {
+      const notify = (): void => {
+        this.#options.changed()
+        changed?.()
+      }
+      const options = { ...given, ...hostOptions, screen: keeper.state }
+      const strategy = roomRecoveryStrategy(replication, rules, me, this.#reportLoss, this.#reportFailures)
+      const client = await new ClusterClient(options, strategy, { changed: notify }).begin()
+      this.serverKeeper?.close()
+      this.serverKeeper = mesh && this.#createServerKeeper(about, client, mesh)
+      return client
+    })
+    this.answers ??= trackAnswers(this, rules)
+  }
+
+  /** `whileStopped` may change what is fixed while a node runs. Pending commands go on in the new client. */
+  async restart(secret: string, me: string, whileStopped: () => void): Promise<void> {
+    const stopped = this.client
+    this.#options.keeper.beginLeaving()
+    await this.stop()
+    whileStopped()
+    await this.start(secret, me)
+    inheritCommands(this.client, stopped)
+  }
+
+  async stop(): Promise<void> {
+    this.serverKeeper?.close()
+    await this.#opened?.leave()
+  }
+
+  readonly #reportLoss: ReportLoss = (loss, isLost) => {
+    this.answers?.handleLoss(isLost)
+    reportLoss(this.#options.app.rules, loss)
+  }
+
+  readonly #reportFailures: ReportFailures = (failures) =>
+    reportFailures(this.#options.app.rules, failures, this.answers)
+
+  #createServerKeeper(about: RoomOpening, client: RoomClient, mesh: KeepingMesh): ServerKeeper {
+    const { place, app, keeper, people, changed } = this.#options
+    const { rules } = app
+    return new ServerKeeper({
+      ports: place.ports,
+      server: place.server,
+      client,
+      mesh,
+      member: {
+        about,
+        rules,
+        people,
+        reportLoss: (loss) => reportLoss(rules, loss),
+        reportFailures: this.#reportFailures,
+      },
+      cache: place.logCache?.(keysOf(about.secret).room),
+      isWanted: keeper.wantsServer,
+      warn: keeper.warnOfServer,
+      changed,
+    })
+  }
+}
+
+/** Hands the pending commands of a stopped client, with their callers, to the client that replaces it. */
+export function inheritCommands({ proposals, replica, host }: RoomClient, stopped: RoomClient): void {
+  proposals.inherit(stopped.proposals)
+  proposals.restored(replica, host.options.clock.now())
+  host.propose()
+}
