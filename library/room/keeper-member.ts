@@ -85,7 +85,9 @@ export async function serveRoom(
       // Deferred, because the repair may force a new cluster, which must not happen during a node's step.
       void Promise.resolve().then(update)
     }
-    const options = { ...given, ...tuning, roomClock, handleClockFrame: scheduler.handleClockFrame }
+    // Members take an entry that is marked as kept for committed, whatever their commit index says (O27a).
+    const settings = { ...(tuning?.settings ?? given.settings), sendsAfterSave: true }
+    const options = { ...given, ...tuning, settings, roomClock, handleClockFrame: scheduler.handleClockFrame }
     const empty = (): RoomReplica => new RoomReplica(about.replication, rules)
     const log = { size, maxSize }
     start.resultLimit = resultLimitFor(maxSize ?? Infinity)

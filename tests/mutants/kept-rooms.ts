@@ -10,7 +10,7 @@ export const KEPT_ROOMS: readonly (Mutant & { readonly invariant: RegExp })[] = 
       'ours',
       keeperMember('new RoomClock(serverTime,', 'new RoomClock(tabRules.wall,'),
     ),
-    invariant: /time is the server's|fire early/,
+    invariant: /time is the server's|fire early|by the server's clock/,
   },
   {
     ...mutant(
@@ -51,6 +51,14 @@ export const KEPT_ROOMS: readonly (Mutant & { readonly invariant: RegExp })[] = 
       inFile('roomFork')('weHaveKept !== theirs.hasKept', 'false'),
     ),
     invariant: /keeps its place|has every kept command/,
+  },
+  {
+    ...mutant(
+      'O27a: the keeper sends an entry that is marked as kept before it has saved it',
+      'ours',
+      keeperMember('sendsAfterSave: true', 'sendsAfterSave: false'),
+    ),
+    invariant: /no node is retired/,
   },
   {
     ...mutant(
