@@ -1,6 +1,7 @@
 /** Checks that kept commands and refusals are final, and that the app hears of any other success that is undone. */
 import type { Loss } from '../../../shared/room/fork.ts'
 import type { Storage } from '../../../shared/sim/storage.ts'
+import { pack } from '../../../shared/wire/msgpack.ts'
 import type { KeptRoomDeployment } from './deployment.ts'
 import type { Game } from './game.ts'
 import type { RoomTab } from './tab.ts'
@@ -59,6 +60,12 @@ export class FinalityChecker {
     // A page that ended before it had stored the refusal leaves the command in its outbox, as if it had no answer.
     for (const [id, { page }] of this.#refused) {
       if ((!page.isAlive || page.isFrozen) && isInOutbox(page.storage, id)) this.#refused.delete(id)
+    }
+    // If it had not stored a success either, and no other browser has, nothing is left to tell of that success (O20).
+    const storages = this.#deployment.machines.map(({ storage }) => storage)
+    for (const [id, { tab }] of this.#successes) {
+      const looksUnanswered = (!tab.page.isAlive || tab.page.isFrozen) && isInOutbox(tab.page.storage, id)
+      if (looksUnanswered && !storages.some((storage) => isInJournal(storage, id))) this.#successes.delete(id)
     }
   }
 
@@ -154,5 +161,11 @@ export class FinalityChecker {
 
 function isInOutbox({ sessions }: Storage, id: string): boolean {
   const pending = [...sessions.values()].flatMap(({ commands }) => [...commands.values()])
-  return pending.some((bytes) => Buffer.from(bytes).includes(id))
+  return pending.some((bytes) => mentions(bytes, id))
 }
+
+function isInJournal({ journals }: Storage, id: string): boolean {
+  return [...journals.values()].some((records) => [...records.values()].some((bytes) => mentions(bytes, id)))
+}
+
+const mentions = (bytes: Uint8Array, id: string): boolean => Buffer.from(bytes).includes(Buffer.from(pack(id)))
