@@ -102,6 +102,7 @@ export function attachSignaling(
   else http.once('listening', () => void ready())
   return {
     takeSeat: (request, listener) => socketServer.seat(request, listener),
+    peek: (request) => socketServer.peek(request),
     async close() {
       if (http.emit === divert) http.emit = emit
       http.off('upgrade', upgrade)

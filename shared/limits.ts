@@ -17,6 +17,8 @@ export const LIMITS = {
   conflicts: 1_000,
   conflictText: 256 * 1024,
   listName: 200,
+  /** The option `person` of a room, in UTF-16 units. */
+  personId: 128,
   entryBytes: 16 * 1024,
   /** The size of one message after reassembly. */
   messageBytes: 4 * 1024 * 1024,

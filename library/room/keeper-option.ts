@@ -4,7 +4,7 @@
  */
 import type { ScreenState } from '../../shared/host/options.ts'
 import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
-import type { UntypedRoomOptions } from './options.ts'
+import { personIn, type UntypedRoomOptions } from './options.ts'
 
 interface KeeperEnvironment {
   readonly isPage?: boolean
@@ -45,6 +45,12 @@ export class KeeperOption {
     const reason = whyIgnored(this.#environment, options)
     if (reason !== null) warn(`this member is not the room's \`keeper\`, because ${reason}.`)
     this.#wantsServer ||= asksServer(this.#environment, options)
+    const { isPage, ports } = this.#environment
+    if (options.keeper === 'server' && isPage === true && ports.locks === null && personIn(options) === undefined) {
+      this.#warnOnce(
+        'this page cannot store anything, so its user is a new person after every reload. Give openRoom a `person`, or use https or localhost and allow site data.',
+      )
+    }
     if (options.folder === undefined) return
     this.#hasFolder = this.#environment.isPage !== true
     if (!this.#hasFolder) {

@@ -4,6 +4,8 @@
  */
 import type { Millis } from '../../shared/host/ports.ts'
 import type { PeerTab } from '../../shared/host/routes.ts'
+import { isPersonsTab } from '../../shared/room/people.ts'
+import { personIdOf } from '../../shared/wire/hello.ts'
 
 /** A string store keyed by room id. If it stores nothing, absent people are known only by their ids. */
 export interface Notes {
@@ -15,6 +17,8 @@ export interface Notes {
 export interface KnownPerson {
   readonly id: string
   readonly name?: string
+  /** The member only stores the room, so it is never in `people`. Older builds omit it. */
+  readonly isKeeper?: true
 }
 
 interface RememberedNames {
@@ -62,8 +66,13 @@ export class KnownPeople {
   /** Records the people behind the connected peers, and drops nodes that are no longer members. */
   update(peers: readonly PeerTab[], members: ReadonlySet<string>, nameOf: (peer: PeerTab) => string | undefined): void {
     const met = peers.flatMap((peer) => {
-      const [name, { id }] = [nameOf(peer), peer.hello.person]
-      return peer.hello.hosted.map(({ node }) => [node, name === undefined ? { id } : { id, name }] as const)
+      const [name, id] = [nameOf(peer), personIdOf(peer.hello)]
+      const known: KnownPerson = {
+        id,
+        ...(name !== undefined && { name }),
+        ...(!isPersonsTab(peer.hello) && { isKeeper: true }),
+      }
+      return peer.hello.hosted.map(({ node }) => [node, known] as const)
     })
     const all = Object.entries({ ...this.#people, ...Object.fromEntries(met) })
     this.#people = Object.fromEntries(all.filter(([node]) => members.has(node)))

@@ -7,6 +7,7 @@ import { decodeUtf8, encodeUtf8 } from '../../shared/mesh/utf8.ts'
 import { isBranch, plain } from '../../shared/room/draft.ts'
 import { take, type Bucket, type Rate } from '../../shared/token-bucket.ts'
 import { BATCH_MESSAGES, BROADCAST_BYTES, decodeBroadcast, encodeBroadcast } from '../../shared/wire/broadcast-frame.ts'
+import { personIdOf } from '../../shared/wire/hello.ts'
 
 /** In bytes. A message costs at least `MIN_COST`, so this limits their number too. */
 const SEND_RATE: Rate = { perSecond: 64 * 1024, burst: 64 * 1024 }
@@ -57,7 +58,7 @@ export class MessageSender {
     this.#bucket = bucket
     const message = { json, expiresAt: now + EXPIRY }
     for (const { tab, hello } of this.#host().routes.peers) {
-      if (tab === this.#keeperTab() || (to !== null && hello.person.id !== to)) continue
+      if (tab === this.#keeperTab() || (to !== null && personIdOf(hello) !== to)) continue
       const queue = this.#queues.get(tab) ?? []
       queue.push(message)
       this.#queues.set(tab, queue)
@@ -194,7 +195,7 @@ export class MessageReceiver {
       const value = parse(json)
       if (value === undefined) frames.count('broadcast')
       // In a microtask, so that the app's code does not run inside the transport.
-      else queueMicrotask(() => this.#dispatch(value, peer.hello.person.id, costOf(json)))
+      else queueMicrotask(() => this.#dispatch(value, personIdOf(peer.hello), costOf(json)))
     }
   }
 

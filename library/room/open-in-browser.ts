@@ -1,7 +1,8 @@
-/** `openRoom` in a web page. */
+/** `openRoom` and `readRoom` in a web page. */
 import ClockWorker from '../../client/tab/clock-worker.ts?worker&inline'
 import { pageSources, TabClock } from '../../shared/adapters/clock.ts'
 import { openEarlySocket } from '../../shared/adapters/early-socket.ts'
+import { KeyedQueue } from '../../shared/keeper/keyed-queue.ts'
 import { openMesh, type OpenMeshOptions } from '../../client/network/open-mesh.ts'
 import { logCacheOf } from '../../client/tab/log-cache.ts'
 import { openInTab } from '../../client/tab/open-in-tab.ts'
@@ -13,22 +14,31 @@ import { forgetUnused, notesOfPage } from './room-metadata.ts'
 import { RoomMember } from './open.ts'
 import type { RoomEnvironment } from './room-environment.ts'
 import { checkOptions, type UntypedRoomOptions } from './options.ts'
-import type { UntypedRoom } from './room-handle.ts'
+import type { RoomHandle, UntypedRoom } from './room-handle.ts'
+import { peekAt } from './peek-connection.ts'
+import { readKeptRoom } from './read-room.ts'
 import { serverOfPage } from './server-address.ts'
-import type { OpenRoom } from './types.ts'
+import type { OpenRoom, ReadRoom } from './types.ts'
 
 let clock: TabClock | undefined
 /** By scope. Shared by all rooms of this page. */
 const portsByScope = new Map<string, Ports>()
 /** The page's members, by scope, server and secret. */
 const members = new Map<string, RoomMember>()
-/**
- * Calls of `openRoom` take turns until they have a member, so that a second call finds the room that the first one
- * creates.
- */
-let queue: Promise<unknown> = Promise.resolve()
+/** Calls of `openRoom` for one room take turns until they have a member, so that the second finds that of the first. */
+const turns = new KeyedQueue()
 
 export const openRoom: OpenRoom = (options) => open(options as unknown as UntypedRoomOptions) as Promise<never>
+
+export const readRoom: ReadRoom = async (given) => {
+  const options = given as unknown as UntypedRoomOptions
+  const server = serverOfPage(options.server as string | undefined)
+  return readKeptRoom(
+    (request) => peekAt(server, request),
+    readLink(options.link ?? '').secret,
+    options,
+  ) as Promise<never>
+}
 
 async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
   checkOptions(options)
@@ -41,8 +51,7 @@ async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
   const link = readLink(options.link)
   const linkTo = (secret: string): string => shareLink(link, secret, as)
   const endOpening = link.secret === null ? null : allowSecretInUrl(link.secret)
-  const turn = queue.then(async () => {
-    const secret = link.secret ?? readLink(options.link).secret
+  const join = async (secret: string | null): Promise<readonly [RoomMember, RoomHandle]> => {
     const earlier = members.get(keyOf(secret))
     const known = earlier?.leaving === undefined ? earlier : undefined
     // A member that is leaving still holds this page's node.
@@ -52,9 +61,16 @@ async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
     members.set(key, member)
     if (known === undefined) member.onLeft = () => members.delete(key)
     member.onLeave.push(options.link === undefined ? pinSecretInUrl(member.secret) : allowSecretInUrl(member.secret))
-    return [member, await (known === undefined ? member.addHandle(options) : member.reopen(options, linkTo))] as const
-  })
-  queue = turn.catch(() => {}).then(endOpening)
+    return [member, await (known === undefined ? member.addHandle(options) : member.reopen(options, linkTo))]
+  }
+  const joinInTurn = (secret: string | null): ReturnType<typeof join> =>
+    secret === null ? join(null) : turns.run(keyOf(secret), () => join(secret))
+  // A call that creates the page's room puts its secret into the address, where the next one finds it.
+  const turn =
+    options.link === undefined
+      ? turns.run('address', () => joinInTurn(link.secret ?? readLink(undefined).secret))
+      : joinInTurn(link.secret)
+  void turn.catch(() => {}).then(endOpening)
   const [member, handle] = await turn
   const room = await member.whenReady(handle, options)
   void forgetUnused(portsOf).catch(() => {}) // Retried when the next room is opened.

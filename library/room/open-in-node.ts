@@ -1,5 +1,5 @@
 /**
- * `openRoom` in Node, for an app's own always-on server, a bot or a test. The member reaches its peers through the
+ * `openRoom` and `readRoom` in Node, for an app's own always-on server, a bot or a test. The member reaches its peers through the
  * signaling server.
  */
 import { portsInMemory } from '../../shared/adapters/memory-storage.ts'
@@ -16,12 +16,24 @@ import { openRoomIn } from './open.ts'
 import type { RoomEnvironment } from './room-environment.ts'
 import type { UntypedRoomOptions } from './options.ts'
 import type { UntypedRoom } from './room-handle.ts'
+import { peekAt } from './peek-connection.ts'
+import { readKeptRoom, type Peek } from './read-room.ts'
 import { serverFolder } from './server-address.ts'
-import type { OpenRoom } from './types.ts'
+import type { OpenRoom, ReadRoom } from './types.ts'
 
 export { defineRoom } from './define-room.ts'
 
 export const openRoom: OpenRoom = (options) => open(options as unknown as UntypedRoomOptions) as Promise<never>
+
+export const readRoom: ReadRoom = async (given) => {
+  const options = given as unknown as UntypedRoomOptions
+  const { link = '', server = ROOMS } = options
+  const { page, secret } = readAddress(link, 'readRoom')
+  const url = typeof server === 'string' ? serverFolder(server, page) : page
+  const peek: Peek = async (request) =>
+    typeof server === 'string' ? peekAt(url, request) : (server.peek?.(request) ?? null)
+  return readKeptRoom(peek, secret, options) as Promise<never>
+}
 
 async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
   const { link = '', server = ROOMS, folder } = options
@@ -86,11 +98,11 @@ async function inFolder(folder: string): Promise<RoomInFolder> {
   return useFolder(folder)
 }
 
-function readAddress(link: string): RoomLink {
+function readAddress(link: string, caller = 'openRoom'): RoomLink {
   const [page = ''] = link.split('#')
   if (!URL.canParse(page)) {
     throw new Error(
-      `In Node, openRoom needs the address of a page as its \`link\`, for example http://localhost:3000/. It has "${link}".`,
+      `In Node, ${caller} needs the address of a page as its \`link\`, for example http://localhost:3000/. It has "${link}".`,
     )
   }
   const parsed = parseLink(link.includes('#') ? link : `${link}#`)

@@ -18,7 +18,7 @@ import { KnownPeople } from './known-people.ts'
 import { MessageReceiver, MessageSender } from './messages.ts'
 import { VersionWarning } from './newer-version.ts'
 import { OnlineTracker } from './online.ts'
-import { checkOptions, type UntypedRoomOptions } from './options.ts'
+import { checkOptions, personIn, type UntypedRoomOptions } from './options.ts'
 import { Presence } from './presence.ts'
 import { RoomApp } from './room-app.ts'
 import type { RoomClient } from './room-client.ts'
@@ -105,7 +105,7 @@ export class RoomMember {
     const member = new RoomMember(place, options)
     const [{ rules, replication }, connection] = [member.#app, member.#connection]
     member.secret = place.secret ?? (await createRoom(ports, new RoomReplica(replication, rules), start))
-    member.#me = (await registry.person()).id
+    member.#me = personIn(options) ?? (await registry.person()).id
     member.#names = new KnownPeople(notes, keysOf(member.secret).room)
     member.#clock.offset = member.#names.clockOffset
     member.#clock.onOffsetChanged = () => (member.#names.clockOffset = member.#clock.offset)
@@ -137,7 +137,7 @@ export class RoomMember {
   }
 
   addHandle(options: UntypedRoomOptions, linkTo = this.#place.linkTo): RoomHandle {
-    const client = (): RoomClient => this.client
+    const [client, me] = [(): RoomClient => this.client, (): string => this.#me]
     const handle: RoomHandle = new RoomHandle({
       get client() {
         return client()
@@ -148,7 +148,9 @@ export class RoomMember {
       send: (value, recipient) => this.#sender.send(value, recipient),
       isOnline: () => this.#online.isOnline,
       serverKeeper: () => this.#connection.serverKeeper,
-      me: this.#me,
+      get me() {
+        return me()
+      },
       clock: this.#place.ports.clock,
       isFirstCall: this.#calls++ === 0,
       names: this.#names,
@@ -184,10 +186,12 @@ export class RoomMember {
       this.#receiver.clear()
     }
     this.#receiver.expect(options.onMessage)
-    if ((options.version ?? 1) === this.#app.rules.version) this.#app.extend(options, isHotUpdate)
-    else {
+    const [isNewVersion, me] = [(options.version ?? 1) !== this.#app.rules.version, personIn(options) ?? this.#me]
+    if (!isNewVersion) this.#app.extend(options, isHotUpdate)
+    if (isNewVersion || me !== this.#me) {
       this.#holders.add(options)
-      await this.#connection.restart(this.secret, this.#me, () => this.#app.replace(options))
+      this.#me = me
+      await this.#connection.restart(this.secret, me, () => isNewVersion && this.#app.replace(options))
     }
     this.#holders.delete(options)
     const handle = this.addHandle(options, linkTo)
@@ -197,8 +201,11 @@ export class RoomMember {
   }
 
   /** Resolves to the handle's room once its state is known. */
-  async whenReady(handle: RoomHandle, { start, onMessage }: UntypedRoomOptions): Promise<UntypedRoom> {
-    await handle.waitForState()
+  async whenReady(handle: RoomHandle, { start, onMessage, early }: UntypedRoomOptions): Promise<UntypedRoom> {
+    // A new room waits for its keeper, so that its creator can close the page at once (O26b).
+    const isStored = this.#place.secret !== null && this.client.hadStored && this.client.replica.lastApplied > 0
+    if (early === true && isStored) handle.changed()
+    else await handle.waitForState()
     // Only now, because the handler may use the result of `openRoom`. A hot reload may have replaced it in the
     // meantime.
     if (typeof onMessage === 'function' && this.#holders.has(handle)) this.#receiver.listen(handle, onMessage)

@@ -1,4 +1,5 @@
 /** Validates the options of `openRoom`, which plain JavaScript may get wrong in any way. */
+import { LIMITS } from '../../shared/limits.ts'
 import { isBranch } from '../../shared/room/draft.ts'
 import type { Command, KeeperChoice, RoomOptions } from './types.ts'
 
@@ -11,6 +12,8 @@ const KNOWN: readonly string[] = [
   'timers',
   'me',
   'as',
+  'person',
+  'early',
   'version',
   'link',
   'server',
@@ -24,7 +27,7 @@ const KNOWN: readonly string[] = [
  * Throws an error that names the invalid option. An unknown option only gets a warning, because apps spread their own
  * objects.
  */
-export function checkOptions(options: UntypedRoomOptions): void {
+export function checkOptions(options: UntypedRoomOptions, caller = 'openRoom'): void {
   const { start, commands, version = 1 } = options
   const [timers, as] = [options.timers ?? {}, options.as ?? null]
   if (!isBranch(start)) throw new Error('`start` must be an object or an array, such as { count: 0 }.')
@@ -50,13 +53,31 @@ export function checkOptions(options: UntypedRoomOptions): void {
     }
   }
   if (as !== null && (typeof as !== 'string' || as === '')) throw new Error('`as` must be a name, such as "ben".')
-  // Earlier releases ignored this name, so an app's own object may have it.
-  if (options.onMessage && typeof options.onMessage !== 'function') {
-    // oxlint-disable-next-line no-console -- only the app's developer can act on this
-    console.warn('Flotilla: openRoom ignores `onMessage`, because it is not a function.')
-  }
+  // Earlier releases ignored these names, so an app's own object may have them.
+  if (options.onMessage && typeof options.onMessage !== 'function') warnOfIgnored('onMessage', 'a function')
+  checkPrimitive('person', options.person, isPersonId, `a text of 1 to ${LIMITS.personId} characters, such as "u-42"`)
+  checkPrimitive('early', options.early, (value) => typeof value === 'boolean', 'true or false')
   for (const name of Object.keys(options).filter((one) => !KNOWN.includes(one))) {
     // oxlint-disable-next-line no-console -- only the app's developer can act on this
-    console.warn(`Flotilla: openRoom ignores the unknown option \`${name}\`. It has ${KNOWN.join(', ')}.`)
+    console.warn(`Flotilla: ${caller} ignores the unknown option \`${name}\`. It has ${KNOWN.join(', ')}.`)
   }
+}
+
+/** The option `person`, unless it is missing or ignored. */
+export const personIn = ({ person }: UntypedRoomOptions): string | undefined =>
+  isPersonId(person) ? person : undefined
+
+const isPersonId = (value: unknown): value is string =>
+  typeof value === 'string' && value !== '' && value.length <= LIMITS.personId && value.isWellFormed()
+
+/** An object or a function may be a part of the app's own definition, and only gets a warning. */
+function checkPrimitive(name: string, value: unknown, isValid: (value: unknown) => boolean, expected: string): void {
+  if (value === undefined || value === null || isValid(value)) return
+  if (Object(value) !== value) throw new Error(`\`${name}\` must be ${expected}.`)
+  warnOfIgnored(name, expected)
+}
+
+function warnOfIgnored(name: string, expected: string): void {
+  // oxlint-disable-next-line no-console -- only the app's developer can act on this
+  console.warn(`Flotilla: openRoom ignores \`${name}\`, because it is not ${expected}.`)
 }

@@ -58,7 +58,7 @@ export class RoomConnection {
         this.#options.changed()
         changed?.()
       }
-      const options = { ...given, ...hostOptions, screen: keeper.state }
+      const options = { ...given, ...hostOptions, screen: keeper.state, personId: me }
       const strategy = roomRecoveryStrategy(replication, rules, me, this.#reportLoss, this.#reportFailures)
       const client = await new ClusterClient(options, strategy, { changed: notify }).begin()
       this.serverKeeper?.close()

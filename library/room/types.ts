@@ -114,6 +114,17 @@ export interface RoomOptions<
    */
   readonly as?: string
   /**
+   * The app's own id for this user, of 1 to 128 characters, so that any browser can be the same player. It becomes
+   * `me.id` and the `by` of their commands. Any `me.id` is valid. It is no password: every member sees it, and can use
+   * it. By default, each browser has a random id.
+   */
+  readonly person?: string | null | undefined
+  /**
+   * Resolves at once if this browser has stored the room. `state` is then agreed, but may be old until `waiting` is
+   * null, and `onPeople` may not have seen this person yet.
+   */
+  readonly early?: boolean | undefined
+  /**
    * A room's share link, its secret, or a hash route such as `#/board/<secret>`. Without a secret, as in '', '/play' or
    * '#/board/', a room is created. If omitted, the fragment of the page's URL names the room. Node requires an absolute
    * URL, and without a secret opens the room in `folder` if there is one. A malformed link is rejected with
@@ -142,7 +153,7 @@ export interface RoomOptions<
   readonly keeper?: Keeper
 }
 
-/** A person's presence and id. All tabs of one browser are one person. */
+/** A person's presence and id. All tabs of one browser are one person, and so are browsers with one `person`. */
 export type ConnectedPerson<Me> = Frozen<Me> & { readonly id: string }
 
 /** An entry of `room.people`. */
@@ -166,7 +177,7 @@ type AnswerOf<Run> = Run extends (...given: never) => infer Answer ? Answer : ne
 export type Waiting =
   /**
    * There is no majority until some of these people return, or a member calls `goOn`. A leader that has lost the only
-   * other voter continues by itself after ten seconds.
+   * other voter continues by itself after ten seconds. `people` is empty if only a keeper is missing.
    */
   | { readonly for: 'people'; readonly people: readonly { readonly id: string; readonly name?: string }[] }
   /** No connected member has this room's state. */
@@ -185,6 +196,25 @@ export type Waiting =
 export interface WaitingForServer {
   readonly for: 'server'
 }
+
+/** Why the server does not keep a room. */
+export type WhyNotKept =
+  /** The server has no such room, and this page cannot supply it: it was deleted, has expired, or never existed. */
+  | 'missing'
+  /** The server has no folder for rooms, or this member is attached to it in Node and cannot ask. */
+  | 'not-offered'
+  /** The server is older than Flotilla 0.6. */
+  | 'old-server'
+  /** The server does not keep the rooms of this page's origin. */
+  | 'not-allowed'
+  /** The server cannot open its folder, or cannot read or write the room's log. */
+  | 'unavailable'
+  /** The state exceeds the server's limit. */
+  | 'too-large'
+  /** The server has as many rooms as it may. */
+  | 'too-many-rooms'
+  /** This address has created too many rooms in the last hour. */
+  | 'too-many-new-rooms'
 
 /** A room that was opened with `keeper: 'server'` is a `Room<State, Commands, Me, 'server'>`. */
 export interface Room<State, Commands, Me, Keeper extends KeeperChoice = boolean> {
@@ -212,6 +242,13 @@ export interface Room<State, Commands, Me, Keeper extends KeeperChoice = boolean
    * its place and its result unless the server loses its log. See the option `keeper`.
    */
   readonly kept: boolean
+  /**
+   * Why the server does not keep the room. Null while it does, while it does not answer, and in a room that nobody has
+   * asked it to keep.
+   */
+  readonly whyNotKept: WhyNotKept | null
+  /** How many of this page's commands are not agreed yet, including those that closed pages of this browser left. */
+  readonly pending: number
   /**
    * One function per command. Each takes one argument, ignores any others, and resolves with the command's result once
    * it is agreed. Rejects if the command throws or is unknown, if its argument is not plain data or too large, or after
@@ -381,6 +418,26 @@ export type OpenRoom = <
  *
  * If a leader is connected, resolves when `state` has everything that was agreed before the call, or after 30 seconds.
  * `waiting` is set whenever it resolves without that. It then waits up to 15 seconds until `onPeople`, if given, has
- * run with this user.
+ * run with this user. With `early`, a stored room waits for neither.
  */
 export declare const openRoom: OpenRoom
+
+export type ReadRoom = <
+  State extends object,
+  Commands extends Record<string, Command<State>>,
+  Me extends object = object,
+  Names extends PropertyKey = keyof Commands,
+>(
+  options: RoomOptions<State, Commands, Me, Names, KeeperChoice> & { readonly link: string },
+) => Promise<Frozen<State> | null>
+
+/**
+ * Resolves to the state that the server keeps for `link`, or to null if it has no such room. The state has only agreed
+ * commands, and every one that resolved with `kept` before the call. `upgrade` converts an older state, on a copy.
+ * Nobody sees the reader, nothing is stored, no timer runs, and the room expires no later.
+ *
+ * Rejects with a `code`: 'link' for a link without a secret, 'unreachable' if the server does not answer, 'old-server'
+ * if it is older than Flotilla 0.7, 'unavailable' if it is busy or cannot read the room, 'newer' if the room is newer
+ * than this app or library, and 'upgrade' if `upgrade` fails.
+ */
+export declare const readRoom: ReadRoom

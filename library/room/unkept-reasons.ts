@@ -1,23 +1,45 @@
-/** Why the server does not keep a room, for the app's developer. Each text follows "because". */
+/** Why the server does not keep a room: a code for the app (O32), and a text for its developer that follows "because". */
 import type { KeepStatus } from '../../shared/signaling.ts'
+import type { WhyNotKept } from './types.ts'
+
+export interface UnkeptReason {
+  readonly code: WhyNotKept
+  readonly text: string
+}
+
+const NOT_ALLOWED: UnkeptReason = {
+  code: 'not-allowed',
+  text: "its setting KEEP_ROOMS does not name this page's origin",
+}
+
+export const ATTACHED: UnkeptReason = {
+  code: 'not-offered',
+  text: 'this member is attached to the server, and cannot ask for it',
+}
 
 /** Null if the server would keep a new room for this member. */
-export function whyNotOffered({ store, decidedAt, noFolder }: KeepStatus): string | null {
-  if (noFolder === true) return 'it cannot open its folder at the moment'
+export function whyNotOffered({ store, decidedAt, noFolder }: KeepStatus): UnkeptReason | null {
+  if (noFolder === true) return { code: 'unavailable', text: 'it cannot open its folder at the moment' }
   if (store === undefined) {
-    return 'it stores no encrypted logs. It needs a folder (KEEP, or `keep` for attachSignaling), no Redis, and Flotilla 0.6 or later'
+    const text =
+      'it stores no encrypted logs. It needs a folder (KEEP, or `keep` for attachSignaling), no Redis, and Flotilla 0.6 or later'
+    return { code: 'not-offered', text }
   }
-  if (store.rooms === undefined) return 'it is older than Flotilla 0.6'
-  if (decidedAt !== undefined) return 'its operator has deleted the room'
-  return store.rooms ? null : "its setting KEEP_ROOMS does not name this page's origin"
+  if (store.rooms === undefined) return { code: 'old-server', text: 'it is older than Flotilla 0.6' }
+  if (decidedAt !== undefined) return { code: 'missing', text: 'its operator has deleted the room' }
+  return store.rooms ? null : NOT_ALLOWED
 }
 
-const REFUSALS: Readonly<Record<string, string>> = {
-  'no-keeper': "its setting KEEP_ROOMS does not name this page's origin",
-  'too-large': 'the state is too large',
-  'too-many-lists': 'it has as many rooms as it may',
-  'too-many-new-lists': 'this address has created too many rooms in the last hour',
-  'not-stored': 'it cannot write to its disk',
+const REFUSALS: Readonly<Record<string, UnkeptReason>> = {
+  'no-keeper': NOT_ALLOWED,
+  'too-large': { code: 'too-large', text: 'the state is too large' },
+  'too-many-lists': { code: 'too-many-rooms', text: 'it has as many rooms as it may' },
+  'too-many-new-lists': {
+    code: 'too-many-new-rooms',
+    text: 'this address has created too many rooms in the last hour',
+  },
+  'not-stored': { code: 'unavailable', text: 'it cannot write to its disk' },
 }
 
-export const whyRefused = (refusal: string): string => REFUSALS[refusal] ?? `it answers "${refusal}"`
+export const whyRefused = (refusal: string): UnkeptReason =>
+  REFUSALS[refusal] ?? { code: 'unavailable', text: `it answers "${refusal}"` }

@@ -12,12 +12,13 @@ import { isMember, isQuorum, membersOf } from '../../shared/raft/quorum.ts'
 import type { RoomReplica } from '../../shared/room/room-replica.ts'
 import type { RoomAnswer } from '../../shared/room/payload.ts'
 import { connectedPeople, parsePresence, presenceIn } from '../../shared/room/people.ts'
+import { countOwnCommands } from './own-commands.ts'
 import { isLeaderConnected } from './catch-up.ts'
-import type { KnownPeople } from './known-people.ts'
+import type { KnownPeople, KnownPerson } from './known-people.ts'
 import { isSuperseded } from './newer-version.ts'
 import { OptimisticState, shareEqualParts } from './optimistic-state.ts'
 import type { ServerKeeper } from './server-keeper.ts'
-import type { Waiting, WaitingForServer } from './types.ts'
+import type { Waiting, WaitingForServer, WhyNotKept } from './types.ts'
 
 /** The parts of the room's cluster client that the view reads. */
 export interface RoomClientApi {
@@ -36,9 +37,11 @@ export interface RoomView {
   readonly waiting: Waiting | WaitingForServer | null
   readonly online: boolean
   readonly kept: boolean
+  readonly whyNotKept: WhyNotKept | null
+  readonly pending: number
 }
 
-export type KeeperView = Pick<ServerKeeper, 'isKept' | 'wait' | 'progress'>
+export type KeeperView = Pick<ServerKeeper, 'isKept' | 'isExpected' | 'whyNotKept' | 'wait' | 'progress'>
 
 interface ViewOptions {
   readonly client: RoomClientApi
@@ -74,7 +77,8 @@ export class RoomViewBuilder {
       clock,
       changed,
     )
-    this.#view = { state: start, optimistic: start, people: [], me: {}, waiting: null, online: true, kept: false }
+    const status = { waiting: null, online: true, kept: false, whyNotKept: null, pending: 0 }
+    this.#view = { state: start, optimistic: start, people: [], me: {}, ...status }
   }
 
   /** `isCaughtUp`: this member has applied what was agreed when it opened the room. */
@@ -84,15 +88,19 @@ export class RoomViewBuilder {
     const state = replica.lastApplied === 0 ? start : replica.agreed
     const me = shareEqualParts(this.#view.me, Object.freeze({ ...shown.all, id, isMe: true }))
     const people = shareEqualParts(this.#view.people, this.#people(me))
+    const [pending, keeper] = [proposals.pending(), this.#options.serverKeeper?.()]
+    // Until this member has caught up, its state may lack commands that the server has.
+    const kept = isCaughtUp && keeper?.isKept === true
     const next = {
       state,
-      optimistic: this.#optimistic.of(state, replica.lastApplied === 0 ? [] : proposals.pending()),
+      optimistic: this.#optimistic.of(state, replica.lastApplied === 0 ? [] : pending),
       people,
       me: people.find(({ isMe }) => isMe) ?? me,
       waiting: shareEqualParts(this.#view.waiting, this.#waiting(isCaughtUp)),
       online: this.#options.isOnline(),
-      // Until this member has caught up, its state may lack commands that the server has.
-      kept: isCaughtUp && this.#options.serverKeeper?.()?.isKept === true,
+      kept,
+      whyNotKept: kept ? null : (keeper?.whyNotKept ?? null),
+      pending: countOwnCommands(pending, client.host.options.person.id),
     }
     const hasChanged = (Object.keys(next) as (keyof RoomView)[]).some((key) => next[key] !== this.#view[key])
     if (hasChanged) this.#view = next
@@ -153,13 +161,19 @@ export class RoomViewBuilder {
     return hosted.some(({ id }) => id === node) || routes.tabOf(node) !== null
   }
 
-  /** The people whose voters are not connected. */
+  /** The people whose voters are not connected. A keeper is none. */
   #absentPeople(): Extract<Waiting, { for: 'people' }>['people'] {
     const { names, client } = this.#options
     const { main, routes } = client.host
-    const away = main === null ? [] : configurationOf(main).voters.filter(({ node }) => !this.#isConnected(node))
-    const known = away.map(({ node, machine }) => names.of(node) ?? { id: routes.personOf(node)?.id ?? machine })
-    return [...new Map(known.map((one) => [one.id, one])).values()]
+    const voters = main === null ? [] : configurationOf(main).voters
+    const away = voters.filter(({ node }) => !this.#isConnected(node))
+    const known = away.map(
+      ({ node, machine }): KnownPerson => names.of(node) ?? { id: routes.personOf(node)?.id ?? machine },
+    )
+    // This browser may not have met the server's keeper, or only with a build that took it for a person.
+    const isKeeperAlone = voters.length === 1 && this.#options.serverKeeper?.()?.isExpected === true
+    const people = known.filter(({ name, isKeeper = isKeeperAlone && name === undefined }) => !isKeeper)
+    return [...new Map(people.map((one) => [one.id, one])).values()]
   }
 }
 

@@ -44,7 +44,9 @@ export function installDevtools(hot: HotContext | undefined, isLogging: boolean)
 
   function nameOf({ host }: RoomClientApi, me: string, id: string): string {
     const presence =
-      id === me ? host.options.presence?.() : host.routes.peers.find(({ hello }) => hello.person.id === id)?.hello.shows
+      id === me
+        ? host.options.presence?.()
+        : host.routes.peers.find(({ hello }) => hello.person.id === id || hello.personId === id)?.hello.shows
     try {
       const { name } = JSON.parse(presence ?? '{}') as { readonly name?: unknown }
       if (typeof name === 'string' && name !== '') return name

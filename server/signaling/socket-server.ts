@@ -3,8 +3,15 @@
  * Every event gets an answer or a counted refusal. No client input can cause an uncaught exception.
  */
 import type { Server as HttpServer, IncomingMessage } from 'node:http'
+import { setTimeout as delay } from 'node:timers/promises'
 import { Server, type Socket } from 'socket.io'
-import { readStoreRequest, type DecisionRequest } from '../../shared/keeper/encrypted/protocol.ts'
+import { readPeekRequest, type LogPart, type PeekRequest } from '../../shared/keeper/encrypted/peek-protocol.ts'
+import {
+  readStoreRequest,
+  WINDOW_BYTES,
+  windowCost,
+  type DecisionRequest,
+} from '../../shared/keeper/encrypted/protocol.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { MarkerStore } from '../../shared/marker-store.ts'
 import { isKeeper } from '../../shared/mesh/tab-id.ts'
@@ -35,7 +42,7 @@ import type { RedisBridge } from './redis-bridge.ts'
 import type { ListKeeper, VirtualPeerSlot } from './virtual-peers.ts'
 import { roomAccess, type RoomAccess, type RoomConsent } from './room-consent.ts'
 import { join, leave, route, type Rooms, type RoomSlot } from './rooms.ts'
-import { StoreSession } from './store-session.ts'
+import { DELAY_MAX, StoreSession } from './store-session.ts'
 import { limitTcp } from '../tcp-limits.ts'
 
 type Io = Server<ClientToServer, Required<ServerToClient>>
@@ -82,6 +89,8 @@ interface OpenSocket {
   markers: number
   joinTimer: NodeJS.Timeout | undefined
   store?: StoreSession
+  /** The `windowCost` of its unanswered peeks. */
+  peekBytes: number
   unwatchMarker?: () => void
   unwatchKeeper?: (() => void) | undefined
 }
@@ -180,6 +189,13 @@ export class SocketServer {
     this.#emit({ socket }, 'signal', signal)
   }
 
+  /** A server without a folder has no room. One that cannot open its folder does not know. */
+  async peek(request: PeekRequest): Promise<Answer<LogPart>> {
+    await this.#options.ready?.()
+    const { keeper, hasFolder } = this.#options
+    return keeper?.logs.peek(request) ?? refuse(hasFolder === true ? 'not-stored' : 'not-here')
+  }
+
   /** Tells the tabs that joined before the keeper's folder was usable. An encrypted list waits until they know. */
   announceKeeper(keeper: ListKeeper): void {
     for (const client of this.#clients) {
@@ -213,6 +229,7 @@ export class SocketServer {
       signals: undefined,
       malformed: 0,
       markers: 0,
+      peekBytes: 0,
       joinTimer: undefined,
     }
     this.count('connected')
@@ -243,6 +260,7 @@ export class SocketServer {
       client.welcome = null
     } else if (event === 'keep') void this.#queueKeep(client, readKeepRequest(args[0])).then(answered)
     else if (event === 'store') void this.#store(client, args[0]).then(answered)
+    else if (event === 'peek') void this.#peekWithinLimits(client, readPeekRequest(args[0])).then(answered)
     else answered(this.#answer(client, event, args[0]))
   }
 
@@ -362,6 +380,24 @@ export class SocketServer {
       count: (what, by) => this.count(what, by),
     })
     return client.store.request(request)
+  }
+
+  /** A reader has the window of a holder, and shares its address's rate with holders. */
+  async #peekWithinLimits(client: OpenSocket, request: PeekRequest | null): Promise<Answer<object>> {
+    const usage = this.#usage.get(client.address)
+    if (request === null || usage === undefined) return refuse('malformed')
+    const throttle = (usage.storeBytes ??= new Throttle(this.#options.limits.storeBytes))
+    const cost = windowCost({ type: 'read', ...request })
+    if (client.peekBytes + cost > WINDOW_BYTES || throttle.charge(0) > DELAY_MAX) return refuse('too-fast')
+    client.peekBytes += cost
+    const wait = throttle.charge(cost)
+    if (wait > 0) await delay(wait, undefined, { ref: false })
+    const answer = await this.peek(request)
+    client.peekBytes -= cost
+    this.count('store-peeks')
+    // A socket that never joins may stay while it downloads.
+    if (answer.ok && client.seat === null && this.#clients.has(client)) client.joinTimer?.refresh()
+    return answer
   }
 
   /**

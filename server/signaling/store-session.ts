@@ -34,7 +34,7 @@ interface StoreSessionOptions {
 /** A tab may give up one request for the log, and make the next before the answer. */
 const PENDING_ACQUIRES_MAX = 2
 /** An address whose answers are delayed by more than this gets no further log. */
-const DELAY_MAX: Millis = 5_000
+export const DELAY_MAX: Millis = 5_000
 
 export class StoreSession {
   readonly #options: StoreSessionOptions

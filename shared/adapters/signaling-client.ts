@@ -88,6 +88,42 @@ export function connectSignaling(options: Options, events: SignalingEvents): Sig
   }
 }
 
+/** A connection that joins no room, and does not reconnect. */
+export interface PeekSocket {
+  /** Resolves to the server's unchecked answer, or to null once the connection has failed or ended. */
+  peek(request: object): Promise<unknown>
+  readonly isClosed: boolean
+  close(): void
+}
+
+export function connectToPeek(url: string): PeekSocket {
+  const { origin, pathname } = new URL(url)
+  const options = { path: `${pathname}socket.io/`, tryAllTransports: true, reconnection: false, forceNew: true }
+  let socket: Socket<ServerToClient, ClientToServer>
+  let isClosed = false
+  const connect = (transports: readonly string[], timeout: number): Promise<Error | null> => {
+    socket = io(origin, { ...options, transports: [...transports], timeout })
+    socket.on('disconnect', () => (isClosed = true))
+    return new Promise((resolve) => socket.on('connect', () => resolve(null)).on('connect_error', resolve))
+  }
+  const connecting = connect(TRANSPORTS, WEBSOCKET_TIMEOUT)
+    .then((error) => (error?.message === 'timeout' ? connect(TRANSPORTS.toReversed(), POLLING_TIMEOUT) : error))
+    .then((error) => (isClosed ||= error !== null))
+  return {
+    async peek(request) {
+      await connecting
+      return isClosed ? null : socket.emitWithAck('peek', request).catch(() => null)
+    },
+    get isClosed() {
+      return isClosed
+    },
+    close() {
+      isClosed = true
+      socket.disconnect()
+    },
+  }
+}
+
 /** socket.io's WebSocket and polling transports. The first adopts `early` once, if it is still usable. */
 function transportsAdopting(early: EarlySocket): [typeof WebSocketTransport, typeof XHR] {
   let isUsed = false

@@ -15,6 +15,8 @@ export type ScreenState = 'keeping' | 'leaving'
 export interface HelloOptions {
   readonly build: string
   readonly device?: Device | undefined
+  /** Rooms only: the app's id for this tab's user. Sessions and storage keep the browser's own (O30). */
+  readonly personId?: string | undefined
   /** The tab that this one asks to force a new cluster. Call `announce` when this changes. */
   readonly asks?: (() => TabId | undefined) | undefined
   /** True if the tab is visible. Call `announce` when this changes. */

@@ -89,7 +89,7 @@ export async function reseedKeeper(options: ReseedOptions, request: ReseedReques
 }
 
 /** The node that the keeper would run, or else the restored one from whose log it would force a cluster (G10d). */
-function currentNode(nodes: readonly NodeRecord[]): NodeRecord | undefined {
+export function currentNode(nodes: readonly NodeRecord[]): NodeRecord | undefined {
   const usable = nodesInState(['usable', 'unplaced'], nodes, latestCluster(nodes).cluster)
   const [newest] = usable.toSorted((a, b) => compareLogs(b, a))
   return (newest?.lastIndex ?? 0) > 0 ? newest : (nodesInState(['copied'], nodes)[0] ?? newest)

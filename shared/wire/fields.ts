@@ -91,7 +91,7 @@ export function id(value: unknown, field: string): string {
   return value
 }
 
-function isId(text: string): boolean {
+export function isId(text: string): boolean {
   if (text.length === 0 || text.length > ID_LENGTH_MAX) return false
   for (let k = 0; k < text.length; k++) {
     const unit = text.charCodeAt(k)

@@ -3,7 +3,8 @@ import { LIMITS } from '../limits.ts'
 import { bool, checked, cluster, group, id, list, oneOf, orNull, packed, positive, row, text, uint } from './codec.ts'
 import type { Format, Of, Row } from './codec.ts'
 import { levels } from './entries.ts'
-import { fields, decodeWith, refuse, Unreadable, version } from './fields.ts'
+import { fields, decodeWith, isId, refuse, Unreadable, version } from './fields.ts'
+import { checksum } from './hash.ts'
 import { pack } from './msgpack.ts'
 import type { Result, WireError } from './result.ts'
 
@@ -69,6 +70,8 @@ const OPTIONAL = {
   exposed: bool,
   /** True if the sender's `upgrade` fails on its room's state, so that others should lead (O4b). */
   cannotUpgrade: bool,
+  /** The app's id for the user, if `person.id` cannot hold it (O30). */
+  personId: text(LIMITS.personId),
 }
 type OptionalFields = Row<typeof OPTIONAL>
 const OPTIONAL_FIELDS = Object.entries(OPTIONAL) as readonly [keyof OptionalFields, Format<unknown>][]
@@ -79,6 +82,16 @@ export type Hello = Of<typeof HELLO> & { readonly late: boolean } & {
 }
 export type Device = OptionalFields['device']
 export type Activity = OptionalFields['activity']
+
+/** The id by which a room knows the sender's user. */
+export const personIdOf = (hello: Hello): string => hello.personId ?? hello.person.id
+
+/** The fields for an id that the app has chosen. Builds up to 0.6.0 read only `person`, which may have to be a hash. */
+export function personFields(personId: string): Pick<Hello, 'person' | 'personId'> {
+  if (isId(personId)) return { person: { id: personId, name: '' } }
+  const id = Array.from(checksum(pack(personId)), (byte) => byte.toString(16).padStart(2, '0')).join('')
+  return { person: { id, name: '' }, personId }
+}
 
 /**
  * At most LIMITS.helloBytes, given a person's name within LIMITS.listName and 64 hosted nodes with ids of 32

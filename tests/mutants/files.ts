@@ -58,6 +58,7 @@ export const FILES = {
   keeperMember: 'library/room/keeper-member.ts',
   missingCommands: 'shared/room/missing-commands.ts',
   reseed: 'shared/room/reseed.ts',
+  keptReplica: 'shared/room/kept-replica.ts',
   serverKeeper: 'library/room/server-keeper.ts',
   clockSync: 'shared/room/clock-sync.ts',
   listSnapshot: 'shared/list/snapshot.ts',

@@ -62,6 +62,14 @@ export const KEPT_ROOMS: readonly (Mutant & { readonly invariant: RegExp })[] = 
   },
   {
     ...mutant(
+      "O31: readRoom trusts the keeper's stored commit index",
+      'ours',
+      inFile('keptReplica')('storedLog(read.value)', 'agreedLog(read.value)'),
+    ),
+    invariant: /readRoom/,
+  },
+  {
+    ...mutant(
       'O5c: a merge runs a refused command again',
       'ours',
       inFile('missingCommands')('call.refusal === undefined ? call : tombstoneFor(call, call.refusal)', 'call'),

@@ -1,12 +1,7 @@
 /** `keeper: 'server'` with members in Node, real signaling and real storage. */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { openRoom } from '../../library/room/open-in-node.ts'
-import { attachSignaling } from '../../server/attach.ts'
+import { serve, temporaryFolder, warnings } from './node-server.ts'
 
 interface State {
   pages: string[]
@@ -19,30 +14,6 @@ const APP = {
     rewrite: (state: State, letter: string) => void (state.pages[0] = letter.repeat(state.pages[0]!.length)),
     remove: (state: State) => void state.pages.pop(),
   },
-}
-
-function temporaryFolder() {
-  const folder = mkdtempSync(join(tmpdir(), 'kept-room-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
-  return folder
-}
-
-async function serve(options: { keep?: string }) {
-  const http = createServer()
-  const signaling = attachSignaling(http, options)
-  await new Promise<void>((resolve) => http.listen(0, 'localhost', resolve))
-  onTestFinished(async () => {
-    await signaling.close()
-    http.closeAllConnections()
-    http.close()
-  })
-  return `http://localhost:${(http.address() as AddressInfo).port}/`
-}
-
-function warnings() {
-  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
-  onTestFinished(() => warn.mockRestore())
-  return () => warn.mock.calls.flat()
 }
 
 test('O26a: a newcomer without the option finds the commands of a member that has left, and goes on alone', async () => {
@@ -60,8 +31,37 @@ test('O26a: a newcomer without the option finds the commands of a member that ha
 test('O26a: a server that keeps no rooms leaves an ordinary room, and a warning that names the cause', async () => {
   const warned = warnings()
   const room = await openRoom({ ...APP, link: await serve({}), keeper: 'server' })
-  expect([await room.do.add(1), room.kept, room.waiting]).toEqual([1, false, null])
+  expect([await room.do.add(1), room.kept, room.whyNotKept, room.waiting]).toEqual([1, false, 'not-offered', null])
   expect(warned()).toEqual([expect.stringContaining('`keep` for attachSignaling')])
+  await room.leave()
+})
+
+test('O32: whyNotKept is missing for a made-up link, and null in a room that nobody asked the server to keep', async () => {
+  const link = await serve({ keep: temporaryFolder() })
+  const madeUp = { ...APP, link: `${link}#AAAAAAAAAAAAAAAAAAAAAA` }
+  const rooms = [
+    await openRoom({ ...madeUp, keeper: 'server' }),
+    await openRoom(madeUp),
+    await openRoom({ ...APP, link }),
+  ]
+  expect(rooms.map(({ whyNotKept }) => whyNotKept)).toEqual(['missing', null, null])
+  await Promise.all(rooms.map((room) => room.leave()))
+})
+
+test('O32: whyNotKept names a state that is too large for the server', async () => {
+  warnings()
+  const start = { pages: ['.'.repeat(5_000_000)] }
+  const room = await openRoom({ ...APP, start, link: await serve({ keep: temporaryFolder() }), keeper: 'server' })
+  expect([room.kept, room.whyNotKept]).toEqual([false, 'too-large'])
+  await room.leave()
+})
+
+test('O33: a command counts as pending from its call until its promise settles', async () => {
+  const room = await openRoom({ ...APP, link: await serve({ keep: temporaryFolder() }), keeper: 'server' })
+  const added = room.do.add(1)
+  expect(room.pending).toBe(1)
+  await added
+  expect(room.pending).toBe(0)
   await room.leave()
 })
 

@@ -43,6 +43,7 @@ const CASES = [
   'large state through a restore',
   'short visits with large results',
   'refused move',
+  'readRoom',
   'success that failed in a merge',
 ]
 

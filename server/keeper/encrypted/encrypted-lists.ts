@@ -5,6 +5,7 @@ import { randomBytes } from 'node:crypto'
 import { systemClock } from '../../../shared/adapters/clock.ts'
 import type { Millis, TabId } from '../../../shared/host/ports.ts'
 import type { KeepDecision } from '../../../shared/keeper/decision.ts'
+import type { LogPart, PeekRequest } from '../../../shared/keeper/encrypted/peek-protocol.ts'
 import {
   LOG_BYTES_MAX,
   type AcquireRequest,
@@ -22,7 +23,15 @@ import type { KeeperStorage } from '../storage.ts'
 import { hashToken, matchesHash } from '../token-hash.ts'
 import type { OpenLog } from './hold.ts'
 import { LogLock } from './log-lock.ts'
-import { deleteLog, discardUnfinished, extentOf, PagedLog, pageWrites, UNFINISHED_PREFIX } from './paged-log.ts'
+import {
+  deleteLog,
+  discardUnfinished,
+  extentOf,
+  PagedLog,
+  pageWrites,
+  peekLog,
+  UNFINISHED_PREFIX,
+} from './paged-log.ts'
 import { encodeStoreRecord, readStoreRecord, STORE_PREFIX, type StoreRecord } from './store-record.ts'
 
 interface EncryptedListsOptions {
@@ -109,6 +118,18 @@ export class EncryptedLists implements ListKind, EncryptedLogs {
     if (record === null || this.#isClosed || !this.#options.isKept(room)) return { ok: false, refusal: 'not-here' }
     if (!matchesHash(request.token, record.tokenHash)) return { ok: false, refusal: 'malformed' }
     return (this.lockOf(room) ?? this.#createLock(room)).acquire(client, request)
+  }
+
+  /** This is no use of the room (K53). A list, and a room with another token, count as missing. */
+  async peek({ room, token, offset, length }: PeekRequest): Promise<Answer<LogPart>> {
+    const { storage, isKept } = this.#options
+    const record = this.recordOf(room)
+    if (this.#isClosed || this.isDamaged(room)) return { ok: false, refusal: 'not-stored' }
+    if (record?.roomUse === undefined || !isKept(room) || !matchesHash(token, record.tokenHash)) {
+      return { ok: false, refusal: 'not-here' }
+    }
+    const part = await this.#attempt('not-opened', () => peekLog(storage, room, offset, length))
+    return part === 'not-stored' ? { ok: false, refusal: part } : { ok: true, ...part }
   }
 
   lockOf(room: string): LogLock | undefined {

@@ -5,6 +5,7 @@
  * Parts are written as they arrive. While a record is incomplete, `unfinished/<room>` has the position to roll back to.
  * A checkpoint starts on a new page, and the write that completes it deletes all pages before that.
  */
+import type { LogPart } from '../../../shared/keeper/encrypted/peek-protocol.ts'
 import { PART_BYTES, type AppendRequest } from '../../../shared/keeper/encrypted/protocol.ts'
 import type { KeyChange } from '../../../shared/keeper/key-value.ts'
 import type { KeeperStorage } from '../storage.ts'
@@ -59,18 +60,10 @@ export class PagedLog {
     return (this.#unfinished ?? this.#extent).end - this.#extent.start
   }
 
-  /** A lost page reads as zeros, so the tab uses the records before it (K46). */
   async read(offset: number, length = PART_BYTES): Promise<Uint8Array> {
-    const from = this.#extent.start + offset
-    const to = Math.min(from + length, this.#extent.end)
-    if (to <= from) return new Uint8Array()
-    const keys = pageKeys(this.#room, pageAt(from), pagesUpTo(to))
-    const bytes = new Uint8Array(keys.length * PAGE_BYTES)
-    for (const [k, page] of (await this.#storage.getMany(keys)).entries()) {
-      if (page !== undefined) bytes.set(page.subarray(0, PAGE_BYTES), k * PAGE_BYTES)
-      else this.#storage.problems.warn('damaged-record', 'a part of an encrypted log is lost', this.#room)
-    }
-    return bytes.subarray(from % PAGE_BYTES).slice(0, to - from)
+    const { bytes, isWhole } = await readPages(this.#storage, this.#room, this.#extent, offset, length)
+    if (!isWhole) this.#storage.problems.warn('damaged-record', 'a part of an encrypted log is lost', this.#room)
+    return bytes
   }
 
   /** Stores all parts with one atomic write, or none. */
@@ -103,6 +96,32 @@ export class PagedLog {
     this.#tail = new Uint8Array()
     return { start, end: start, isCheckpoint }
   }
+}
+
+/** A lost page reads as zeros, so the tab uses the records before it (K46). */
+async function readPages(
+  storage: KeeperStorage,
+  room: string,
+  { start, end }: Extent,
+  offset: number,
+  length: number,
+): Promise<{ readonly bytes: Uint8Array; readonly isWhole: boolean }> {
+  const [from, to] = [start + offset, Math.min(start + offset + length, end)]
+  if (to <= from) return { bytes: new Uint8Array(), isWhole: true }
+  const pages = await storage.getMany(pageKeys(room, pageAt(from), pagesUpTo(to)))
+  const bytes = new Uint8Array(pages.length * PAGE_BYTES)
+  for (const [k, page] of pages.entries()) bytes.set(page?.subarray(0, PAGE_BYTES) ?? [], k * PAGE_BYTES)
+  return { bytes: bytes.subarray(from % PAGE_BYTES).slice(0, to - from), isWhole: !pages.includes(undefined) }
+}
+
+/** Reads a part of a log that a holder may be appending to. Writes nothing. */
+export async function peekLog(storage: KeeperStorage, room: string, offset: number, length: number): Promise<LogPart> {
+  const extent = await extentOf(storage, room)
+  const { bytes, isWhole } = await readPages(storage, room, extent, offset, length)
+  // A checkpoint may have deleted these pages meanwhile.
+  const isStale = extent.end < extent.start || (!isWhole && (await extentOf(storage, room)).start !== extent.start)
+  if (isStale) return peekLog(storage, room, offset, length)
+  return { generation: pageAt(extent.start), size: extent.end - extent.start, bytes }
 }
 
 export function pageWrites(room: string, firstPage: number, bytes: Uint8Array): readonly KeyChange[] {

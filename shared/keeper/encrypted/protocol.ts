@@ -225,7 +225,7 @@ export function readPart(value: unknown): Uint8Array | null {
 
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) > 0
 
-const isPartLength = (value: unknown): value is number => isLogOffset(value) && value > 0 && value <= PART_BYTES
+export const isPartLength = (value: unknown): value is number => isLogOffset(value) && value > 0 && value <= PART_BYTES
 
-const isLogOffset = (value: unknown): value is number =>
+export const isLogOffset = (value: unknown): value is number =>
   Number.isInteger(value) && Number(value) >= 0 && Number(value) <= LOG_BYTES_MAX

@@ -13,7 +13,7 @@ import { KEYS } from '../encrypted/secret.ts'
 import { ANSWERS_HOLD, AnswerChecker, CommandChecker, DivergenceChecker } from '../room/invariants.ts'
 import type { KeptRoomDeployment } from './deployment.ts'
 import { FinalityChecker } from './finality-checker.ts'
-import { idIn, TAKEN, WRONG_TURN, type Game } from './game.ts'
+import { idIn, NEWEST_VERSION, TAKEN, WRONG_TURN, type Game } from './game.ts'
 import type { RoomTab } from './tab.ts'
 
 const NOT_EARLY = "a kept room's timer does not fire early"
@@ -24,7 +24,6 @@ const KEPT_IS_SEEN = 'a lone visitor sees every command that was agreed while th
 
 /** The keeper learns the server's time with an error of up to the duration of its grant. */
 const CLOCK_TOLERANCE: Millis = 2_000
-export const NEWEST_VERSION = 2
 
 type Outcome = PromiseSettledResult<unknown>
 

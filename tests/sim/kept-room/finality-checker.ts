@@ -3,13 +3,15 @@ import type { Loss } from '../../../shared/room/fork.ts'
 import type { Storage } from '../../../shared/sim/storage.ts'
 import { pack } from '../../../shared/wire/msgpack.ts'
 import type { KeptRoomDeployment } from './deployment.ts'
-import type { Game } from './game.ts'
+import { gameWith, NEWEST_VERSION, type Game } from './game.ts'
+import { readFromDisk } from './read-log.ts'
 import type { RoomTab } from './tab.ts'
 
 const KEEPS_PLACE = 'a kept command keeps its place and its result'
 const REFUSAL_IS_FINAL = 'a command whose refusal was agreed never takes effect'
 const FAILURE_IS_REPORTED = 'a success that turns into a failure is reported'
 const OPENS_WITH_KEPT = 'openRoom resolves with kept only if the state has every kept command'
+const READS_KEPT = 'readRoom has every kept command, and no refused one'
 
 type Outcome = PromiseSettledResult<unknown>
 
@@ -71,18 +73,15 @@ export class FinalityChecker {
 
   handleLoad(tab: RoomTab): void {
     this.#keptAtLoad.set(tab, [...this.#kept.keys()])
+    void this.#checkRead()
   }
 
   handleOpen(tab: RoomTab): void {
-    const { simulation, restored } = this.#deployment
+    const { simulation } = this.#deployment
     const { kept, waiting, state } = tab.room!
     // A page of an older version cannot apply the newer one's commands.
     if (!kept || waiting?.for === 'reload') return
-    const missing = this.#keptAtLoad.get(tab)!.filter((id) => {
-      const command = this.#kept.get(id)
-      // After a rollback, a command may run again on a longer side. Only `add` cannot fail there.
-      return command !== undefined && (restored === 0 || command.name === 'add') && !state.played.includes(id)
-    })
+    const missing = this.#keptAtLoad.get(tab)!.filter((id) => this.#isCertain(id) && !state.played.includes(id))
     if (missing.length > 0) simulation.fail(OPENS_WITH_KEPT, `${tab.page.name} lacks ${missing.join()}`)
   }
 
@@ -105,6 +104,8 @@ export class FinalityChecker {
     const place = played.indexOf(id)
     if (place < 0) return this.#deployment.simulation.fail(KEEPS_PLACE, `${tab.page.name} resolved ${id} and lacks it`)
     this.#kept.set(id, { name, prefix: played.slice(0, place + 1), result: name === 'add' ? outcome.value : undefined })
+    // A read replays the whole log, so only some answers are followed by one.
+    if (this.#kept.size % 4 === 1) void this.#checkRead()
   }
 
   handleChangedAnswer(id: string, { status }: Outcome): void {
@@ -136,6 +137,25 @@ export class FinalityChecker {
       this.#deployment.cover('success that failed in a merge')
       if (!isReported) this.#deployment.simulation.fail(FAILURE_IS_REPORTED, `no page was told of ${id}`)
     }
+  }
+
+  /** After a rollback, a kept command may run again on a longer side. Only `add` cannot fail there. */
+  #isCertain(id: string): boolean {
+    const command = this.#kept.get(id)
+    return command !== undefined && (this.#deployment.restored === 0 || command.name === 'add')
+  }
+
+  async #checkRead(): Promise<void> {
+    const { server, simulation } = this.#deployment
+    const [kept, refused] = [[...this.#kept.keys()].filter((id) => this.#isCertain(id)), new Set(this.#refused.keys())]
+    if (kept.length === 0) return
+    const game = gameWith(NEWEST_VERSION, () => simulation.now)
+    const state = await readFromDisk(server.disk, game).catch(String)
+    const played = (state as Partial<Game> | null)?.played
+    if (played === undefined) return simulation.fail(READS_KEPT, `it got ${JSON.stringify(state)}`)
+    const wrong = [...kept.filter((id) => !played.includes(id)), ...played.filter((id) => refused.has(id))]
+    if (wrong.length > 0) simulation.fail(READS_KEPT, `it is wrong about ${wrong.join()}`)
+    this.#deployment.cover('readRoom')
   }
 
   #checkPlaces(who: string, { played, answers }: Game, isDue: (id: string) => boolean): void {

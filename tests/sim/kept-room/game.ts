@@ -31,6 +31,7 @@ export interface Game extends Counter {
 
 type Move = (state: Game, argument: unknown, context: Context) => unknown
 
+export const NEWEST_VERSION = 2
 export const TAKEN = 'The square is taken.'
 export const WRONG_TURN = 'That is not the current turn.'
 

@@ -18,6 +18,7 @@ interface App<State> {
 interface PageOptions {
   readonly keeper?: 'server' | boolean
   readonly createsRoom?: boolean
+  readonly early?: boolean
 }
 
 const ANSWERED_WITHIN: Millis = 30_000
@@ -79,6 +80,13 @@ export class Scenario<State extends object> {
     await this.wait(1_000)
   }
 
+  /** Call while no page is open. */
+  async removeLog(how: 'delete' | 'expiry'): Promise<void> {
+    if (how === 'expiry') this.server.disk = { decision: null, records: [] }
+    else this.server.disk = { decision: { ...this.server.disk.decision!, on: false }, records: [] }
+    await this.wait(1_000)
+  }
+
   /** Resolves to `isDone()`. */
   async wait(duration: Millis, isDone: () => boolean = () => false): Promise<boolean> {
     const { simulation } = this.deployment
@@ -93,25 +101,33 @@ export class Scenario<State extends object> {
 export class ScenarioTab<State extends object> extends RoomPage<State> {
   /** Every reason that `room.waiting` has given. */
   readonly waitedFor = new Set<string>()
+  /** Every code that `room.whyNotKept` has given. */
+  readonly reasonsNotKept = new Set<string>()
   /** What the room showed at the moment at which `openRoom` resolved. */
   opened: { readonly kept: boolean; readonly state: State } | null = null
   readonly #scenario: Scenario<State>
 
-  constructor(scenario: Scenario<State>, page: SimPage, { keeper = 'server', createsRoom = false }: PageOptions) {
+  constructor(
+    scenario: Scenario<State>,
+    page: SimPage,
+    { keeper = 'server', createsRoom = false, early }: PageOptions,
+  ) {
     super(scenario.deployment, page)
     this.#scenario = scenario
     const options: UntypedRoomOptions = {
       ...(scenario.app as unknown as UntypedRoomOptions),
       keeper,
+      early,
       onLostChanges: (loss) => page.isAlive && scenario.losses.push(loss),
       onChangedAnswer: ({ argument }) => page.isAlive && scenario.changedAnswers.push(argument),
     }
     this.open(options, createsRoom, (room) => {
       this.opened = { kept: room.kept, state: this.state }
-      room.subscribe(({ kept, waiting }) => {
+      room.subscribe(({ kept, waiting, whyNotKept }) => {
         if (!page.isAlive) return
         scenario.deployment.simulation.trace(page.name, `shows ${JSON.stringify({ kept, waiting })}`)
         if (waiting !== null) this.waitedFor.add(waiting.for)
+        if (whyNotKept !== null) this.reasonsNotKept.add(whyNotKept)
       })
     })
   }
