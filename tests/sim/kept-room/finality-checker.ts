@@ -65,8 +65,10 @@ export class FinalityChecker {
     }
     // If it had not stored a success either, and no other browser has, nothing is left to tell of that success (O20).
     const storages = this.#deployment.machines.map(({ storage }) => storage)
-    for (const [id, { tab }] of this.#successes) {
-      const looksUnanswered = (!tab.page.isAlive || tab.page.isFrozen) && isInOutbox(tab.page.storage, id)
+    for (const [id, { tab, witness }] of this.#successes) {
+      // A witness that returns from the outbox does not show that a copy of the command was left.
+      const isUnsettled = [id, witness ?? id].some((one) => isInOutbox(tab.page.storage, one))
+      const looksUnanswered = (!tab.page.isAlive || tab.page.isFrozen) && isUnsettled
       if (looksUnanswered && !storages.some((storage) => isInJournal(storage, id))) this.#successes.delete(id)
     }
   }
