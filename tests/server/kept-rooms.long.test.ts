@@ -9,7 +9,7 @@ import type { ServerOptions } from '../../server/server.ts'
 import { randomToken, said, start } from './fixture.ts'
 import { newFolder, put, recordsOf, withStorage } from './folders.ts'
 import { filesWith } from './keep-decisions.ts'
-import { holder, OK, part, refused, roomHolder, storeSocket } from './store-socket.ts'
+import { holder, OK, part, peekSocket, refused, roomHolder, storeSocket } from './store-socket.ts'
 
 async function serve(keeperLimits: Partial<KeeperLimits> = {}, options: Partial<ServerOptions> = {}) {
   const keep = options.keep ?? newFolder()
@@ -241,6 +241,12 @@ describe('Expiry', () => {
     const { startOn, keptOn } = await keptOnDayZero()
     await (await startOn(6)).own.acquire()
     expect(await keptOn(12, 15.9, 16)).toEqual([12, 15.9])
+  })
+
+  test("O31a: a peek does not restart a room's period", async () => {
+    const { room, startOn, keptOn } = await keptOnDayZero()
+    expect(await (await peekSocket((await startOn(6)).server, room.secret)).peek()).toMatchObject(OK)
+    expect(await keptOn(9.9, 10)).toEqual([9.9])
   })
 
   test("K53a: a visit restarts a room's period even if the server refuses to open its log", async () => {

@@ -75,3 +75,10 @@ export async function roomHolder(...args: Parameters<typeof storeSocket>) {
   expect(answers).toEqual([OK, 'first', OK])
   return socket
 }
+
+/** A socket that joins no room. */
+export async function peekSocket({ port }: { readonly port: number }, secret: string) {
+  const socket = using(await connect(port))
+  const request = { room: keysOf(secret).room, token: storeTokenOf(secret), offset: 0, length: 100 }
+  return { ...socket, peek: (fields = {}) => socket.ask('peek', { ...request, ...fields }) }
+}
