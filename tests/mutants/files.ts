@@ -56,7 +56,6 @@ export const FILES = {
   roomReplica: 'shared/room/room-replica.ts',
   peopleTracker: 'shared/room/people-tracker.ts',
   keeperMember: 'library/room/keeper-member.ts',
-  missingCommands: 'shared/room/missing-commands.ts',
   reseed: 'shared/room/reseed.ts',
   keptReplica: 'shared/room/kept-replica.ts',
   serverKeeper: 'library/room/server-keeper.ts',
