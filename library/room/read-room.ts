@@ -4,7 +4,7 @@ import { readLogPart, type LogPart, type PeekRequest } from '../../shared/keeper
 import { PART_BYTES } from '../../shared/keeper/encrypted/protocol.ts'
 import { decodeLog } from '../../shared/keeper/encrypted/records.ts'
 import { EncryptedStore } from '../../shared/keeper/encrypted/store.ts'
-import { keptReplica } from '../../shared/room/kept-replica.ts'
+import { keptReplica } from './kept-replica.ts'
 import { RoomReplica } from '../../shared/room/room-replica.ts'
 import { readRefusal } from '../../shared/signaling.ts'
 import { keysOf } from '../../shared/wire/keys.ts'

@@ -57,7 +57,7 @@ export const FILES = {
   peopleTracker: 'shared/room/people-tracker.ts',
   keeperMember: 'library/room/keeper-member.ts',
   reseed: 'shared/room/reseed.ts',
-  keptReplica: 'shared/room/kept-replica.ts',
+  keptReplica: 'library/room/kept-replica.ts',
   serverKeeper: 'library/room/server-keeper.ts',
   clockSync: 'shared/room/clock-sync.ts',
   listSnapshot: 'shared/list/snapshot.ts',

@@ -78,8 +78,9 @@ test('O31: readRoom rejects a room that a newer version of the app has created o
   const [created, old] = [await keptRoom(link, { version: 2 }), await keptRoom(link)]
   await old.leave()
   await (await keptRoom(old.link, { version: 2 })).do.say('new')
-  for (const { link } of [created, old])
+  for (const { link } of [created, old]) {
     await expect(readRoom({ ...APP, link })).rejects.toMatchObject({ code: 'newer' })
+  }
 })
 
 test('O31: readRoom resolves to null for a made-up link, an ordinary room and a server without a folder', async () => {

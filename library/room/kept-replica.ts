@@ -1,10 +1,10 @@
 /** Reads what the keeper of a room has agreed from its decrypted log, without running a node (O31). */
-import { KeeperDisk } from '../keeper/disk.ts'
-import type { KeyValueStore } from '../keeper/key-value.ts'
-import { KeeperRegistry } from '../keeper/registry.ts'
-import { isQuorum } from '../raft/quorum.ts'
-import { latestCluster, nodesInState } from '../supervisor/node-state.ts'
-import { splitRecords } from '../supervisor/records.ts'
+import { KeeperDisk } from '../../shared/keeper/disk.ts'
+import type { KeyValueStore } from '../../shared/keeper/key-value.ts'
+import { KeeperRegistry } from '../../shared/keeper/registry.ts'
+import { isQuorum } from '../../shared/raft/quorum.ts'
+import { latestCluster, nodesInState } from '../../shared/supervisor/node-state.ts'
+import { splitRecords } from '../../shared/supervisor/records.ts'
 import {
   agreedLog,
   configurationIn,
@@ -12,9 +12,9 @@ import {
   replayLog,
   storedLog,
   type StoredLog,
-} from '../supervisor/stored-log.ts'
-import { currentNode } from './reseed.ts'
-import type { RoomReplica } from './room-replica.ts'
+} from '../../shared/supervisor/stored-log.ts'
+import { currentNode } from '../../shared/room/reseed.ts'
+import type { RoomReplica } from '../../shared/room/room-replica.ts'
 
 /** Applies the agreed entries to `empty`, and returns it. Null if a newer build or app version has written the log. */
 export async function keptReplica(store: KeyValueStore, room: string, empty: RoomReplica): Promise<RoomReplica | null> {
