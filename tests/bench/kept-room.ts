@@ -25,7 +25,10 @@ interface Game {
 }
 
 interface Visit {
+  /** Until the page had every seat, including the one that the other player has taken since its last visit. */
   readonly ms: number
+  /** Until it had any seats, which may be those that its browser has stored. */
+  readonly shownMs: number
   /** In KiB. */
   readonly up: number
   readonly down: number
@@ -35,10 +38,11 @@ export function keptRoom(options: Options): Promise<Figures> {
   return Testbed.run(options, async (testbed) => {
     const [ada, ben] = testbed.browsers
     const ours = await closedGame(testbed, 'kept', 'kept_room')
+    const early = await closedGame(testbed, 'kept', 'kept_room_early', { early: '' })
     const theirs = await closedGame(testbed, 'y-websocket', 'kept_room_y_websocket')
     // The games alternate, so that a change in the machine's load affects both.
     const takeTurn = async (player: BrowserContext): Promise<void> => {
-      for (const game of [ours, theirs]) game.visits.push(await visit(player, game))
+      for (const game of [ours, early, theirs]) game.visits.push(await visit(player, game))
     }
     await takeTurn(ben)
     await testbed.sample(() => takeTurn(ada).then(() => takeTurn(ben)))
@@ -48,13 +52,19 @@ export function keptRoom(options: Options): Promise<Figures> {
       kept_room_command_ms_max: round(Math.max(...commands), 1),
       kept_room_y_websocket_edit_ms: round(p50(await timeSeats(testbed, theirs, [ada, ben])), 1),
       ...visitFigures(ours),
+      ...visitFigures(early),
       ...visitFigures(theirs),
     }
   })
 }
 
-/** The first browser creates the game, and fills it with 100 kB. */
-function closedGame(testbed: Testbed, kind: SeatsKind, prefix: string): Promise<Game> {
+/** The first browser creates the game, and fills it with 100 kB. `query` is added to the address of later visits. */
+function closedGame(
+  testbed: Testbed,
+  kind: SeatsKind,
+  prefix: string,
+  query: Readonly<Record<string, string>> = {},
+): Promise<Game> {
   return testbed.withRoundTrip(0, async () => {
     const url = new URL(await testbed.seatsUrl(kind, kind === 'kept' ? '' : 'game'))
     const page = await openRecorded(testbed.browsers[0], url.href)
@@ -62,7 +72,8 @@ function closedGame(testbed: Testbed, kind: SeatsKind, prefix: string): Promise<
     const texts = Array.from({ length: SEATS }, () => randomBytes(SEAT_BYTES).toString('base64'))
     await page.evaluate((all) => all.forEach((text, k) => window.seats.take(k + 1, text)), texts)
     await untilSeen(page, SEATS)
-    url.searchParams.set('room', await page.evaluate(() => window.seats.link))
+    const room = await page.evaluate(() => window.seats.link)
+    for (const [name, value] of Object.entries({ ...query, room })) url.searchParams.set(name, value)
     await pause(SETTLE_MS)
     await page.close()
     return { prefix, url: url.href, seats: SEATS, visits: [] }
@@ -73,10 +84,11 @@ async function visit(player: BrowserContext, game: Game): Promise<Visit> {
   const bytes = countNextTab(player)
   const page = await openRecorded(player, game.url)
   const ms = await timeUntilSeen(page, game.seats)
+  const shownMs = await page.evaluate(() => Math.min(...window.seats.seen.values()) - performance.timeOrigin)
   await takeSeats(page, page, { first: ++game.seats, count: 1 })
   await pause(SETTLE_MS)
   await page.close()
-  return { ms, up: bytes.up / 1_024, down: bytes.down / 1_024 }
+  return { ms, shownMs, up: bytes.up / 1_024, down: bytes.down / 1_024 }
 }
 
 /** The first player takes seats one by one. Returns how long each took to reach the last player. */
@@ -96,6 +108,7 @@ function visitFigures({ prefix, visits: [first, ...later] }: Game): Figures {
     [`${prefix}_first_up_kb`]: round(first!.up, 1),
     [`${prefix}_return_ms`]: round(p50(all('ms')), 0),
     [`${prefix}_return_ms_max`]: round(Math.max(...all('ms')), 0),
+    [`${prefix}_return_shown_ms`]: round(p50(all('shownMs')), 0),
     [`${prefix}_return_down_kb`]: round(p50(all('down')), 2),
     [`${prefix}_return_up_kb`]: round(p50(all('up')), 2),
   }

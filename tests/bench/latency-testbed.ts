@@ -12,7 +12,7 @@ import type { Options } from './options.ts'
 import { startSeatsSite } from './seats-site.ts'
 import { startYSignaling, startYWebsocket } from './y-site.ts'
 
-const SEATS_KINDS = ['flotilla', 'kept', 'yjs', 'y-websocket'] as const
+const SEATS_KINDS = ['flotilla', 'kept', 'games', 'yjs', 'y-websocket'] as const
 export type SeatsKind = (typeof SEATS_KINDS)[number]
 
 export class Testbed {
@@ -112,6 +112,7 @@ export class Testbed {
     return {
       flotilla: this.#serverPort,
       kept: this.#serverPort,
+      games: this.#serverPort,
       yjs: this.#own(await startYSignaling()).port,
       'y-websocket': this.#own(await startYWebsocket(folder)).port,
       pages: this.#own(await startSeatsSite(SEATS_KINDS)).port,

@@ -8,6 +8,7 @@ export const PARTS = [
   'latency',
   'transfer',
   'kept-room',
+  'game-list',
   'long-list',
   'tabs',
   'y',
@@ -124,7 +125,7 @@ export function isStored(part: Part, options: Options): boolean {
     cases.length === defaults.cases.length &&
     samples >= defaults.samples &&
     !timeline
-  return !['latency', 'transfer', 'kept-room'].includes(part) || isDefault
+  return !['latency', 'transfer', 'kept-room', 'game-list'].includes(part) || isDefault
 }
 
 function countOf(option: string, value: string, least = 1): number {

@@ -32,6 +32,7 @@ const MEASURES: Readonly<Record<Part, (options: Options) => Promise<Figures>>> =
   latency: async (options) => (await import('./latency.ts')).latency(options),
   transfer: async (options) => (await import('./encrypted-transfer.ts')).encryptedTransfer(options),
   'kept-room': async (options) => (await import('./kept-room.ts')).keptRoom(options),
+  'game-list': async (options) => (await import('./game-list.ts')).gameList(options),
   'long-list': async () => served((await import('./long-list.ts')).longList),
   room: async () => served((await import('./room.ts')).room),
   async crashes({ closings }) {

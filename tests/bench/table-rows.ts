@@ -132,6 +132,7 @@ function slowCpuRows(at: FigureLookup): readonly TableRow[] {
 
 function keptRoomRows(at: FigureLookup): readonly TableRow[] {
   const { row, versus } = buildersFor(at)
+  const yWebsocket = ['y-websocket', 'kept_room_y_websocket_return_ms'] as const
   return [
     row("A lone player's command is agreed in a room that the server keeps", 'kept_room_command_ms', 'ms', {
       relative: [at('kept_room_command_ms') / DEFAULT_ROUND_TRIP_MS, 'R'],
@@ -142,7 +143,26 @@ function keptRoomRows(at: FigureLookup): readonly TableRow[] {
       'A returning player has opened that room, with 100 kB of state and `onPeople`',
       'kept_room_return_ms',
       'ms',
-      ['y-websocket', 'kept_room_y_websocket_return_ms'],
+      yWebsocket,
+    ),
+    versus(
+      'With `early`, the player has the stored state',
+      'kept_room_early_return_shown_ms',
+      'ms',
+      ['y-websocket, the current state', yWebsocket[1]],
+      atMost(1),
+    ),
+    versus('The same, compared with the stored state of Yjs', 'kept_room_early_return_shown_ms', 'ms', [
+      'y-indexeddb',
+      'kept_room_y_websocket_return_shown_ms',
+    ]),
+    versus('With `early`, the player has the current state', 'kept_room_early_return_ms', 'ms', yWebsocket),
+    versus(
+      '`readRoom` has read twenty games of 30 moves',
+      'game_list_read_ms',
+      'ms',
+      ['`openRoom` of 0.6.0', 'game_list_open_released_ms'],
+      atMost(0.25),
     ),
   ]
 }
