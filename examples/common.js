@@ -6,7 +6,7 @@ const BOAT = `<svg class="boat" viewBox="0 0 24 24" aria-hidden="true">
   <path class="hull" d="M11.4 2h1.2v16.4h9l-2 4.1a2.6 2.6 0 0 1-2.4 1.5H6.8a2.6 2.6 0 0 1-2.4-1.5l-2-4.1h9z" /></svg>`
 const HEADER = `<span id="count"></span><span id="boats"></span><button id="copy" class="primary" aria-live="polite">Copy link</button>
   <label>Your name <input id="name" maxlength="30" autocomplete="given-name" /></label>`
-const NOTICE = `<div id="notice" hidden><p id="reason" role="alert"></p><button id="go-on">Go on without those who left</button></div>`
+const NOTICE = `<div id="notice" hidden><p id="reason" role="alert"></p><button id="go-on"></button></div>`
 const SIDEBAR = `<aside>
   <section>
     <h2>Who is here</h2>
@@ -22,8 +22,10 @@ const SIDEBAR = `<aside>
 const OFFLINE = 'The server does not answer, so nobody can join. This page keeps trying.'
 const REASONS = {
   anybody: 'Nobody who has this room is here. If nobody comes, ask whoever sent the link to open it.',
+  keeper:
+    'Waiting for the screen that keeps this room. If you go on from this browser’s copy, results may change when it returns.',
   state: 'Loading the room from the others.',
-  server: 'Waiting for the server, which keeps this room. What you do now counts once it answers.',
+  server: 'Waiting for the server, which keeps this room. What you do now is sent once it answers.',
   reload: 'Reload this page to continue.',
   storage: 'This browser cannot store the room. Free some space, then reload.',
 }
@@ -69,13 +71,17 @@ export function explainFailure(error) {
   throw error
 }
 
-/** Adds the common parts to the page, and keeps them up to date. */
-export function showRoom(room) {
+/**
+ * Adds the common parts to the page, and keeps them up to date. `name` is for a user who has not typed one in this
+ * browser. `reasons` replaces texts of `REASONS`.
+ */
+export function showRoom(room, { name = '', reasons } = {}) {
   document.querySelector('header').insertAdjacentHTML('beforeend', HEADER)
   document.querySelector('main').insertAdjacentHTML('afterend', SIDEBAR)
   $('status').insertAdjacentHTML('afterend', NOTICE)
-  editName(room)
-  offerLink(room.link)
+  editName(room, name)
+  offerCopy(room.link, $('link'), $('copy'))
+  void drawQrCode(room.link)
   // After goOn, both sides may agree on different things. So a person decides, never the page.
   $('go-on').addEventListener('click', () => room.goOn())
 
@@ -85,29 +91,33 @@ export function showRoom(room) {
     $('people').replaceChildren(
       ...people.map((one) => element('li', {}, boatOf(one.id), nameOf(one) + (one.isMe ? ' (you)' : ''))),
     )
-    $('notice').hidden = online && waiting === null
+    const notice = noticeFor(waiting, online, { ...REASONS, ...reasons })
+    $('notice').hidden = notice === ''
     $('go-on').hidden = waiting?.for !== 'people'
-    setText($('reason'), noticeFor(waiting, online))
+    setText($('go-on'), waiting?.people?.length === 0 ? 'Go on from this copy' : 'Go on without those who left')
+    setText($('reason'), notice)
   })
 }
 
-function noticeFor(waiting, online) {
+function noticeFor(waiting, online, reasons) {
   if (waiting === null) return online ? '' : OFFLINE
-  if (online || waiting.for === 'server') return reasonFor(waiting)
+  if (online || waiting.for === 'server') return reasonFor(waiting, reasons)
   // Without the server, the page cannot know whether anybody is here.
-  return waiting.for === 'anybody' ? OFFLINE : `${OFFLINE} ${reasonFor(waiting)}`
+  return waiting.for === 'anybody' ? OFFLINE : `${OFFLINE} ${reasonFor(waiting, reasons)}`
 }
 
-function reasonFor(waiting) {
-  if (waiting.for !== 'people') return REASONS[waiting.for]
-  const names = new Intl.ListFormat('en').format(waiting.people.map(nameOf)) || 'the others'
+function reasonFor(waiting, reasons) {
+  if (waiting.for !== 'people') return reasons[waiting.for]
+  if (waiting.people.length === 0) return reasons.keeper
+  const names = new Intl.ListFormat('en').format(waiting.people.map(nameOf))
   return `Waiting for ${names}. If you go on while they are still playing, results may change when they return.`
 }
 
-function editName(room) {
+function editName(room, name) {
+  $('name').value = name
   const showName = () => room.show({ name: $('name').value.trim() })
   try {
-    $('name').value = localStorage.getItem('flotilla-example-name') ?? ''
+    $('name').value = localStorage.getItem('flotilla-example-name') ?? name
     $('name').addEventListener('input', () => localStorage.setItem('flotilla-example-name', $('name').value))
   } catch {
     // The browser blocks site data, so the name lasts until the page closes.
@@ -117,20 +127,21 @@ function editName(room) {
   showName()
 }
 
-function offerLink(link) {
-  $('link').value = link
-  $('link').addEventListener('focus', () => $('link').select())
-  $('copy').addEventListener('click', async () => {
+/** Shows a link in a read-only input, and lets the button copy it. */
+export function offerCopy(link, input, button) {
+  const label = button.textContent
+  input.value = link
+  input.addEventListener('focus', () => input.select())
+  button.addEventListener('click', async () => {
     try {
       await navigator.clipboard.writeText(link)
-      $('copy').textContent = 'Copied'
-      setTimeout(() => ($('copy').textContent = 'Copy link'), 2000)
+      button.textContent = 'Copied'
+      setTimeout(() => (button.textContent = label), 2000)
     } catch {
       // Pages on plain http have no clipboard, so the user copies the selected link.
-      $('link').focus()
+      input.focus()
     }
   })
-  void drawQrCode(link)
 }
 
 async function drawQrCode(link) {
