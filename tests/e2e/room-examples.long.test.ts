@@ -1,6 +1,5 @@
 /** The example apps that `npm start` serves, driven through their user interfaces. */
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
@@ -9,9 +8,9 @@ import { qrCode } from '../../client/ui/list/qr-code.ts'
 import { startServer } from '../../server/server.ts'
 import { blockSignaling } from '../support/block-signaling.ts'
 import { TestEnvironment } from '../support/environment.ts'
+import { button, expectAccessible, listed, reads } from '../support/example-page.ts'
 import { builtPage, serveKeeper, type Site } from '../support/site.ts'
 
-const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 const environment = new TestEnvironment(serve)
 const pages: Page[] = []
 const problems: string[] = []
@@ -66,10 +65,7 @@ async function openInTwoBrowsers(file: string): Promise<readonly [Page, Page]> {
   return [ada, ben]
 }
 
-const button = (page: Page, name: string) => page.getByRole('button', { name })
 const goOnButton = (page: Page) => button(page, 'Go on without those who left')
-const reads = (page: Page, text: string) => page.getByRole('status').getByText(text).waitFor()
-const listed = (page: Page, name: string) => page.getByRole('list', { name }).getByRole('listitem').allInnerTexts()
 
 async function ask(page: Page, question: string): Promise<void> {
   await page.getByLabel('Question').fill(question)
@@ -82,19 +78,6 @@ async function crash(page: Page): Promise<void> {
   const crashed = page.waitForEvent('crash')
   void devtools.send('Page.crash').catch(() => {})
   await crashed
-}
-
-/** Checks the page with axe in both themes, at a phone's width, where nothing may stick out. */
-async function expectAccessible(page: Page): Promise<void> {
-  await page.setViewportSize({ width: 320, height: 700 })
-  await page.evaluate(AXE)
-  for (const colorScheme of ['light', 'dark'] as const) {
-    await page.emulateMedia({ colorScheme })
-    const found =
-      'axe.run({ preload: false }).then(({ violations }) => violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`))'
-    expect(await page.evaluate(found)).toEqual([])
-  }
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320)
 }
 
 test('seats example: a user who picks a taken seat is told who took it first, and sees whose seat is whose', async () => {
