@@ -2,14 +2,15 @@
  * A game of four in a row that release eb13f229 stored on its server and in two browsers. Ann plays red, and Ben yellow.
  * Ben's move in column 5 is still in his outbox, because the server was down.
  */
+import { once } from 'node:events'
 import { join } from 'node:path'
 import { afterAll, expect, onTestFinished, test } from 'vitest'
-import { RELEASED_WITH_ROOMS, releasedFolder } from '../server/folders.ts'
+import { newFolder, RELEASED_WITH_ROOMS, releasedFolder } from '../server/folders.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { fillStorage } from '../support/released-storage.ts'
 import { readFixture, type StoredBrowser } from '../support/released.ts'
-import { serveKeeper } from '../support/site.ts'
+import { builtPage, serveKeeper, spawnServer, type Site } from '../support/site.ts'
 import type { Tab } from '../support/tab.ts'
 
 const { browsers } = readFixture('released-browsers-8') as {
@@ -21,27 +22,56 @@ afterAll(() => released.remove())
 const column = (tab: Tab, name: string) => tab.page.getByRole('button', { name: `Column ${name}`, exact: true })
 const reads = (tab: Tab, text: string): Promise<void> => tab.page.getByRole('status').getByText(text).waitFor()
 
+async function useReleasedExample({ context }: Tab): Promise<void> {
+  await context.route('**/examples/*', (route) =>
+    route.fulfill({ path: join(released.examples, new URL(route.request().url()).pathname.split('/').at(-1)!) }),
+  )
+}
+
+const serveStoredGame = (): Promise<Site> =>
+  serveKeeper({ KEEP: releasedFolder('keeper', RELEASED_WITH_ROOMS), KEEP_ROOMS_DAYS: 'forever' })
+
+/** The released server, with the current pages. */
+async function serveReleased(): Promise<Site> {
+  const { child, port } = await spawnServer(await builtPage(), 0, 'localhost', [], { KEEP: newFolder() }, [
+    released.server,
+  ])
+  return {
+    url: `http://localhost:${port}/`,
+    async close() {
+      if (child.kill('SIGKILL')) await once(child, 'exit')
+    },
+  }
+}
+
+function play(serve: () => Promise<Site>, work: (scenario: Scenario) => Promise<void>): Promise<void> {
+  const environment = new TestEnvironment(serve)
+  onTestFinished(() => environment.close())
+  return environment.play((scenario) => {
+    scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS/)
+    return work(scenario)
+  })
+}
+
+/** Calls `readRoom` with the current example's rules, in a page of `examples`. Returns the state or the error's code. */
+const readGame = ({ page }: Tab, link: string): Promise<unknown> =>
+  page.evaluate(`Promise.all([import('../flotilla/room.js'), import('./four.js')])
+    .then(([{ readRoom }, { four }]) => readRoom({ ...four, link: '${link}' }))
+    .catch((error) => error.code)`)
+
 /** Opens the game in a browser with the released data. `example` is the build of the page, but not of `room.js`. */
 async function openStored(scenario: Scenario, name: keyof typeof browsers, example: string): Promise<Tab> {
   const front = await scenario.open(name, `front of ${name}`)
   await fillStorage(scenario, front, browsers[name])
-  if (example === 'released') {
-    await front.context.route('**/examples/*', (route) =>
-      route.fulfill({ path: join(released.examples, new URL(route.request().url()).pathname.split('/').at(-1)!) }),
-    )
-  }
+  if (example === 'released') await useReleasedExample(front)
   await front.close()
   return scenario.open(name, name, `${scenario.url}examples/four.html#${RELEASED_WITH_ROOMS.game.secret}`)
 }
 
 test.each(['released', 'current'])(
   'K30: a game of eb13f229 continues in the %s example with its board, its players and a pending move',
-  (example) => {
-    const settings = { KEEP: releasedFolder('keeper', RELEASED_WITH_ROOMS), KEEP_ROOMS_DAYS: 'forever' }
-    const environment = new TestEnvironment(() => serveKeeper(settings))
-    onTestFinished(() => environment.close())
-    return environment.play(async (scenario) => {
-      scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS/)
+  (example) =>
+    play(serveStoredGame, async (scenario) => {
       const ben = await openStored(scenario, 'ben', example)
       await column(ben, '5: yellow').waitFor()
       await reads(ben, 'Waiting for red to move.')
@@ -56,6 +86,75 @@ test.each(['released', 'current'])(
       await column(ann, '4: red, red').click()
       await column(ann, '4: red, red, red').waitFor()
       await reads(ann, 'Waiting for yellow to move.')
-    })
-  },
+    }),
 )
+
+test('O30: a seat in a game of eb13f229 moves to a new browser by the offer of an absent player’s seat, and by a personal link', () =>
+  play(serveStoredGame, async (scenario) => {
+    const ben = await openStored(scenario, 'ben', 'current')
+    await reads(ben, 'Waiting for red to move.')
+    const laptop = await scenario.open('laptop', 'laptop', ben.page.url())
+    await laptop.page.getByRole('button', { name: 'Continue as Ann (red)' }).click()
+    await reads(laptop, 'Your turn.')
+    await column(laptop, '1: empty').click()
+    await reads(ben, 'Your turn.')
+    await laptop.page.goto(await ben.page.getByLabel('Your personal link').inputValue())
+    await column(laptop, '2: empty').click()
+    await column(ben, '2: yellow').waitFor()
+  }))
+
+test('a page of eb13f229 that is still open asks for a reload when the current example moves, and then continues', () =>
+  play(serveKeeper, async (scenario) => {
+    const ann = await scenario.open('ann', 'ann')
+    await useReleasedExample(ann)
+    await ann.context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))
+    await ann.page.goto(`${scenario.url}examples/four.html`)
+    await column(ann, '1: empty').click()
+    await reads(ann, 'Waiting for yellow to move.')
+    const ben = await scenario.open('ben', 'ben', ann.page.url())
+    await column(ben, '2: empty').click()
+    await reads(ben, 'Waiting for red to move.')
+    await ann.page.getByRole('alert').getByText('Reload this page to continue.').waitFor()
+    await ann.context.unrouteAll()
+    await ann.page.reload()
+    await reads(ann, 'Your turn.')
+    await column(ann, '2: yellow').waitFor()
+  }))
+
+test("O30: a page of eb13f229 sees a current page's person as its id", () =>
+  play(serveKeeper, async (scenario) => {
+    const index = `${scenario.url}examples/`
+    const [old, young] = [await scenario.open('old', 'old', index), await scenario.open('young', 'young', index)]
+    // The query gets a second copy of the library, beside the one that the index page has loaded.
+    await old.page.route(/room\.js\?own/, (route) => route.fulfill({ path: released.roomLibrary }))
+    const open = ({ page }: Tab, options: object): Promise<string> =>
+      page.evaluate(`import('../flotilla/room.js?own').then(async ({ openRoom }) => {
+        const commands = { sign: (state, _, { by }) => void (state.by = by) }
+        const onMessage = (_, from) => (window.from = from)
+        window.room = await openRoom({ start: {}, commands, onMessage, ...${JSON.stringify(options)} })
+        return room.secret
+      })`)
+    await open(young, { link: await open(old, { link: '' }), person: 'u-42' })
+    await young.page.evaluate('room.do.sign().then(() => room.send("hello"))')
+    await expect
+      .poll(() => old.page.evaluate(`['pending' in room, room.people[1]?.id, room.state.by, window.from]`))
+      .toEqual([false, 'u-42', 'u-42', 'u-42'])
+  }))
+
+test('O31: readRoom reads and upgrades a game in the folder that eb13f229 stored', () =>
+  play(serveStoredGame, async (scenario) => {
+    const { secret, columns } = RELEASED_WITH_ROOMS.game
+    const state = await readGame(await scenario.open('cy', 'cy', `${scenario.url}examples/`), secret)
+    expect(state).toMatchObject({ columns, turn: 3, round: 0 })
+    expect(Object.values((state as { names: object }).names)).toEqual(['Ann', 'Ben'])
+  }))
+
+test("O31: readRoom rejects with 'old-server' at the server of eb13f229, and the list of games says to open the game", () =>
+  play(serveReleased, async (scenario) => {
+    const ann = await scenario.open('ann', 'ann', `${scenario.url}examples/four.html`)
+    await ann.page.getByText('The server keeps this game').waitFor()
+    const link = ann.page.url()
+    await ann.page.goto(`${scenario.url}examples/`)
+    expect(await readGame(ann, link)).toBe('old-server')
+    await ann.page.getByText('The server cannot show this game here. Open it').waitFor()
+  }))

@@ -27,6 +27,29 @@ test('O16: a returning browser opens the room with the agreed state', async () =
   expect(await countAtOpening(again, link)).toEqual([51, null])
 })
 
+test('openRoom does not wait for an earlier call that opens another room', async () => {
+  const stored = await environment.open('A', 'Ada')
+  const [slow, quick] = [(await stored.view()).link, (await (await environment.open('B', 'Ben')).view()).link]
+  await stored.page.close()
+  const ada = await environment.open('A', 'Ada')
+  // Holds back the first lock that the stored room asks for.
+  await ada.page.evaluate(`{
+    const request = navigator.locks.request.bind(navigator.locks)
+    const [released, asked] = [Promise.withResolvers(), Promise.withResolvers()]
+    navigator.locks.request = (...given) => {
+      navigator.locks.request = request
+      asked.resolve()
+      return released.promise.then(() => request(...given))
+    }
+    window.release = released.resolve
+    window.slow = openRoom({ ...${SEATS}, link: '${slow}' }).then(() => (window.isSlowOpen = true))
+    asked.promise
+  }`)
+  expect(await countAtOpening(ada, quick)).toEqual([0, null])
+  expect(await ada.page.evaluate('window.isSlowOpen')).toBeUndefined()
+  await ada.page.evaluate('release(), slow')
+})
+
 test('a leader of release 17beb1e runs a command without an argument from a newer page', async () => {
   const { context } = await environment.machine('old')
   await context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))
