@@ -6,11 +6,13 @@
 import {
   defineRoom,
   openRoom,
+  readRoom,
   type Command,
   type CommandContext,
   type ConnectedPerson,
   type Room,
   type RoomOptions,
+  type WhyNotKept,
 } from '../../library/room/types.ts'
 
 /** Unlike an assignment, this also fails for `any`. */
@@ -274,4 +276,30 @@ export async function causesOfWaiting(isScreen: boolean): Promise<void> {
   typeOf((await openRoom({ ...poker, keeper: isScreen || 'server' })).waiting!.for).is<Released | 'server'>()
   // @ts-expect-error -- there is no such keeper
   await openRoom({ ...poker, keeper: 'cloud' })
+}
+
+export async function gamesOverDays(link: string, query: URLSearchParams): Promise<void> {
+  const room = await openRoom({ ...poker, keeper: 'server', person: query.get('person'), early: true })
+  await openRoom({ ...poker, person: room.me.id, early: undefined })
+  // @ts-expect-error -- a person is a text
+  await openRoom({ ...poker, person: 42 })
+  // @ts-expect-error -- `early` is true or false
+  await openRoom({ ...poker, early: 'yes' })
+  typeOf(room.pending).is<number>()
+  typeOf(room.getSnapshot().whyNotKept).is<WhyNotKept | null>()
+  // @ts-expect-error -- there is no such reason
+  void (room.whyNotKept === 'gone')
+  // @ts-expect-error -- only the room counts
+  room.pending = 0
+
+  const state = await readRoom({ ...poker, link })
+  typeOf(state).is<typeof room.state | null>()
+  // @ts-expect-error -- the server may have no such room
+  void state.count
+  // @ts-expect-error -- the state is frozen
+  state!.count = 1
+  // The options of `openRoom` can be passed as they are.
+  await readRoom({ ...poker, keeper: 'server', person: 'u-42', early: true, link })
+  // @ts-expect-error -- the page's address is no default
+  await readRoom(poker)
 }
