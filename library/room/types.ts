@@ -199,7 +199,7 @@ export interface WaitingForServer {
 
 /** Why the server does not keep a room. */
 export type WhyNotKept =
-  /** The server has no such room, and this page cannot supply it: it was deleted, has expired, or never existed. */
+  /** The server has no such room, and this page cannot supply it: it has no copy, or the operator has deleted the room. */
   | 'missing'
   /** The server has no folder for rooms, or this member is attached to it in Node and cannot ask. */
   | 'not-offered'

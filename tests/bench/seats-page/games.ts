@@ -28,6 +28,13 @@ const start: State = { moves: [] }
 const commands = { move: (state: State, move: string, { by }: { by: string }) => state.moves.push({ by, move }) }
 const open = (link: string) => library.openRoom({ start, commands, keeper: 'server', link })
 
+/** A browser connects one WebSocket at a time, so `openRoom` may give up and resolve with an old state. */
+async function currentState(link: string) {
+  const room = await open(link)
+  await new Promise<void>((resolve) => room.subscribe(({ waiting }) => waiting === null && resolve()))
+  return room.state
+}
+
 window.games = {
   async play(link, moves) {
     const room = await open(link)
@@ -38,7 +45,7 @@ window.games = {
   },
   async list(links, method) {
     const stateOf = async (link: string) =>
-      method === 'readRoom' ? library.readRoom({ start, commands, link }) : (await open(link)).state
+      method === 'readRoom' ? library.readRoom({ start, commands, link }) : currentState(link)
     const startedAt = performance.now()
     const states = await Promise.all(links.map(stateOf))
     return { ms: performance.now() - startedAt, moves: states.map((state) => state?.moves.length ?? 0) }
