@@ -1,6 +1,6 @@
 /** `readRoom`: downloads a kept room's encrypted log without a lock, and replays it (O31). */
 import { storeKeyOf, storeTokenOf } from '../../shared/keeper/encrypted/keys.ts'
-import { readLogPart, type LogPart, type PeekRequest } from '../../shared/keeper/encrypted/peek-protocol.ts'
+import { readPeekedPart, type PeekedPart, type PeekRequest } from '../../shared/keeper/encrypted/peek-protocol.ts'
 import { PART_BYTES } from '../../shared/keeper/encrypted/protocol.ts'
 import { decodeLog } from '../../shared/keeper/encrypted/records.ts'
 import { EncryptedStore } from '../../shared/keeper/encrypted/store.ts'
@@ -48,7 +48,9 @@ export async function readKeptRoom(peek: Peek, secret: string | null, options: U
 }
 
 /** Null if the server has no such room. The bytes after the records that were complete at the start may be anything. */
-async function download(read: (offset: number, length: number) => Promise<LogPart | null>): Promise<Uint8Array | null> {
+async function download(
+  read: (offset: number, length: number) => Promise<PeekedPart | null>,
+): Promise<Uint8Array | null> {
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     const first = await read(0, FIRST_PART)
     if (first === null || first.size === 0) return null
@@ -66,8 +68,8 @@ async function download(read: (offset: number, length: number) => Promise<LogPar
   throw errorFor('unavailable')
 }
 
-function partIn(answer: unknown): LogPart | null {
-  const [part, refusal] = [readLogPart(answer), readRefusal(answer)]
+function partIn(answer: unknown): PeekedPart | null {
+  const [part, refusal] = [readPeekedPart(answer), readRefusal(answer)]
   if (part !== null || refusal === 'not-here') return part
   throw errorFor(answer === null ? 'unreachable' : refusal === 'unknown-event' ? 'old-server' : 'unavailable')
 }

@@ -5,7 +5,7 @@
 import type { Server as HttpServer, IncomingMessage } from 'node:http'
 import { setTimeout as delay } from 'node:timers/promises'
 import { Server, type Socket } from 'socket.io'
-import { readPeekRequest, type LogPart, type PeekRequest } from '../../shared/keeper/encrypted/peek-protocol.ts'
+import { readPeekRequest, type PeekedPart, type PeekRequest } from '../../shared/keeper/encrypted/peek-protocol.ts'
 import {
   readStoreRequest,
   WINDOW_BYTES,
@@ -190,7 +190,7 @@ export class SocketServer {
   }
 
   /** A server without a folder has no room. One that cannot open its folder does not know. */
-  async peek(request: PeekRequest): Promise<Answer<LogPart>> {
+  async peek(request: PeekRequest): Promise<Answer<PeekedPart>> {
     await this.#options.ready?.()
     const { keeper, hasFolder } = this.#options
     return keeper?.logs.peek(request) ?? refuse(hasFolder === true ? 'not-stored' : 'not-here')

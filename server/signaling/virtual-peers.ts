@@ -3,7 +3,7 @@
  * No limits apply to them.
  */
 import type { KeepDecision } from '../../shared/keeper/decision.ts'
-import type { LogPart, PeekRequest } from '../../shared/keeper/encrypted/peek-protocol.ts'
+import type { PeekedPart, PeekRequest } from '../../shared/keeper/encrypted/peek-protocol.ts'
 import type {
   AcquireRequest,
   DecisionRequest,
@@ -40,7 +40,7 @@ export interface StoreClient {
 /** The encrypted logs of a server's keeper. */
 export interface EncryptedLogs {
   acquire(room: string, client: StoreClient, request: AcquireRequest): Promise<Answer<LogGrant>>
-  peek(request: PeekRequest): Promise<Answer<LogPart>>
+  peek(request: PeekRequest): Promise<Answer<PeekedPart>>
   /** Undefined until a tab has asked for the room's log. */
   lockOf(room: string): HolderPort | undefined
 }
@@ -56,7 +56,7 @@ interface HolderPort {
 export interface SignalingHere {
   readonly takeSeat: TakeSeat
   /** For `readRoom`. No limits apply. */
-  readonly peek?: (request: PeekRequest) => Promise<Answer<LogPart>>
+  readonly peek?: (request: PeekRequest) => Promise<Answer<PeekedPart>>
 }
 
 /** How long a Stop is stored, in milliseconds. A server that was down for less than this still learns of the Stop. */

@@ -5,7 +5,7 @@ import { randomBytes } from 'node:crypto'
 import { systemClock } from '../../../shared/adapters/clock.ts'
 import type { Millis, TabId } from '../../../shared/host/ports.ts'
 import type { KeepDecision } from '../../../shared/keeper/decision.ts'
-import type { LogPart, PeekRequest } from '../../../shared/keeper/encrypted/peek-protocol.ts'
+import type { PeekedPart, PeekRequest } from '../../../shared/keeper/encrypted/peek-protocol.ts'
 import {
   LOG_BYTES_MAX,
   type AcquireRequest,
@@ -121,7 +121,7 @@ export class EncryptedLists implements ListKind, EncryptedLogs {
   }
 
   /** This is no use of the room (K53). A list, and a room with another token, count as missing. */
-  async peek({ room, token, offset, length }: PeekRequest): Promise<Answer<LogPart>> {
+  async peek({ room, token, offset, length }: PeekRequest): Promise<Answer<PeekedPart>> {
     const { storage, isKept } = this.#options
     const record = this.recordOf(room)
     if (this.#isClosed || this.isDamaged(room)) return { ok: false, refusal: 'not-stored' }

@@ -5,7 +5,7 @@
  * Parts are written as they arrive. While a record is incomplete, `unfinished/<room>` has the position to roll back to.
  * A checkpoint starts on a new page, and the write that completes it deletes all pages before that.
  */
-import type { LogPart } from '../../../shared/keeper/encrypted/peek-protocol.ts'
+import type { PeekedPart } from '../../../shared/keeper/encrypted/peek-protocol.ts'
 import { PART_BYTES, type AppendRequest } from '../../../shared/keeper/encrypted/protocol.ts'
 import type { KeyChange } from '../../../shared/keeper/key-value.ts'
 import type { KeeperStorage } from '../storage.ts'
@@ -115,7 +115,12 @@ async function readPages(
 }
 
 /** Reads a part of a log that a holder may be appending to. Writes nothing. */
-export async function peekLog(storage: KeeperStorage, room: string, offset: number, length: number): Promise<LogPart> {
+export async function peekLog(
+  storage: KeeperStorage,
+  room: string,
+  offset: number,
+  length: number,
+): Promise<PeekedPart> {
   const extent = await extentOf(storage, room)
   const { bytes, isWhole } = await readPages(storage, room, extent, offset, length)
   // A checkpoint may have deleted these pages meanwhile.

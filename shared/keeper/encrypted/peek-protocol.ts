@@ -12,7 +12,7 @@ export interface PeekRequest {
   readonly length: number
 }
 
-export interface LogPart {
+export interface PeekedPart {
   /** Changes when a checkpoint replaces the log. Complete records of one generation never change. */
   readonly generation: number
   /** The length of the log in bytes, including a record that is still arriving. */
@@ -30,7 +30,7 @@ export function readPeekRequest(value: unknown): PeekRequest | null {
     : null
 }
 
-export function readLogPart(value: unknown): LogPart | null {
+export function readPeekedPart(value: unknown): PeekedPart | null {
   if (!isRecord(value) || value['ok'] !== true) return null
   const [{ generation, size }, bytes] = [value, readPart(value['bytes'])]
   return typeof generation === 'number' && isLogOffset(size) && bytes !== null ? { generation, size, bytes } : null

@@ -20,8 +20,9 @@ const room = await openRoom({
   },
 })
 // Otherwise the benchmark would time an ordinary room, or an opening that gave up.
-if (!early && (!room.kept || !room.state.here.includes(room.me.id)))
+if (!early && (!room.kept || !room.state.here.includes(room.me.id))) {
   throw new Error('The room is not kept, or lacks this player.')
+}
 const seen = new Map<number, number>()
 const note = noteIn(seen)
 room.subscribe(({ state }) => Object.keys(state.taken).forEach(note))
