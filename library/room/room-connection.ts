@@ -6,6 +6,7 @@ import type { AnswerTracker } from '../../shared/room/answer-tracker.ts'
 import type { PeopleTracker } from '../../shared/room/people-tracker.ts'
 import { roomRecoveryStrategy, type ReportFailures, type ReportLoss } from '../../shared/room/recovery-strategy.ts'
 import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
+import type { RecordsByKind } from '../../shared/supervisor/records.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { reportFailures, reportLoss, trackAnswers } from './changed-answer.ts'
 import type { KeeperOption } from './keeper-option.ts'
@@ -60,9 +61,13 @@ export class RoomConnection {
       }
       const options = { ...given, ...hostOptions, screen: keeper.state, personId: me }
       const strategy = roomRecoveryStrategy(replication, rules, me, this.#reportLoss, this.#reportFailures)
-      const client = await new ClusterClient(options, strategy, { changed: notify }).begin()
+      let records: RecordsByKind | undefined
+      const client = await new ClusterClient(options, strategy, {
+        changed: notify,
+        stored: (read) => (records = read),
+      }).begin()
       this.serverKeeper?.close()
-      this.serverKeeper = mesh && this.#createServerKeeper(about, client, mesh)
+      this.serverKeeper = mesh && this.#createServerKeeper(about, client, mesh, records)
       return client
     })
     this.answers ??= trackAnswers(this, rules)
@@ -91,7 +96,12 @@ export class RoomConnection {
   readonly #reportFailures: ReportFailures = (failures) =>
     reportFailures(this.#options.app.rules, failures, this.answers)
 
-  #createServerKeeper(about: RoomOpening, client: RoomClient, mesh: KeepingMesh): ServerKeeper {
+  #createServerKeeper(
+    about: RoomOpening,
+    client: RoomClient,
+    mesh: KeepingMesh,
+    records?: RecordsByKind,
+  ): ServerKeeper {
     const { place, app, keeper, people, changed } = this.#options
     const { rules } = app
     return new ServerKeeper({
@@ -99,6 +109,7 @@ export class RoomConnection {
       server: place.server,
       client,
       mesh,
+      records,
       member: {
         about,
         rules,

@@ -166,7 +166,7 @@ export class Reconciler<R, M extends HostedReplica<R>> {
       this.#scannedAt = clock.now()
       if (copies.every((copy) => copy.merged !== null)) this.#settle()
       for (const [node, copy] of this.#copies) if (copy.merged !== null) await this.#finish(node, copy, copy.merged)
-      if (copies.length === 0) await this.#advanceTime()
+      if (copies.every((copy) => copy.merged !== null)) await this.#advanceTime()
     } catch {
       // The browser's database failed. A later tick retries.
     } finally {
@@ -215,12 +215,14 @@ export class Reconciler<R, M extends HostedReplica<R>> {
 
   /**
    * Advances the log time if a pending session was created at a later one, because its commands are refused until then
-   * (C15). This happens when edits survive in the outbox although their cluster's log is lost.
+   * (C15). This happens when edits survive in the outbox although their cluster's log is lost, and after a switch
+   * from a cluster whose log time was ahead.
    */
   async #advanceTime(): Promise<void> {
     const { host, replica, proposals } = this.#supervisor
-    const latest = Math.max(0, ...proposals.pending().map(({ session }) => sessionCreatedAt(session)))
-    if (latest <= replica.time) return
+    const sessions = proposals.pending().map(({ session }) => session)
+    const latest = sessions.reduce((time, session) => Math.max(time, sessionCreatedAt(session)), 0)
+    if (latest <= replica.time || sessions.some((session) => session === this.#timeSession)) return
     this.#timeSession = await this.#newSession()
     const commands = [{ seq: 1, command: this.#strategy.advanceTimeCommand(latest) }]
     proposals.takeOver(

@@ -78,3 +78,12 @@ test('goOn takes effect at the moment at which the page searches for an earlier 
   expect(violation).toBeNull()
   expect(coverage).toHaveProperty('goOn during an outage in one browser')
 })
+
+test.each([
+  [1440, 'a page without the option waits for the keeper, although it leads a cluster of its own'],
+  [1767, 'a page without the option waits for the keeper of a room that has expired and is kept again'],
+  [1703, 'a keeper without a log restarts from a state that fits only without old results'],
+  [1479, 'a command is agreed while the merged log of a cluster with a later log time is retained'],
+])('seed %i: %s', async (seed) => {
+  expect((await runKeptRoomSeed({ seed })).violation).toBeNull()
+})

@@ -36,7 +36,7 @@ export class KeptRoomChecker {
   readonly kept = new Set<string>()
   /** Set once something has happened that may start a new cluster. */
   mayFork = false
-  /** Set once a command may have returned a large result. The keeper starts a new cluster to drop those (O28). */
+  /** Set once large results or entries may crowd the log. The keeper then compacts it in a new cluster (O28b). */
   hasLargeResults = false
   /** Set once a tab may have run a command by its own clock. The room's time never goes back from there (O3). */
   mayBeAhead = false
@@ -132,7 +132,7 @@ export class KeptRoomChecker {
   handleCall({ room }: RoomTab, name: string, argument: unknown): void {
     const id = idIn(argument)
     this.finality.handleCall(id)
-    if (name === 'look') this.hasLargeResults = true
+    if (name === 'look' || name === 'grow') this.hasLargeResults = true
     // A page that was suspended may not know yet that the log is gone.
     if (name === 'arm' && room!.kept && !this.#deployment.mayNeedGoOn) this.#keptAlarms.add(id)
   }
