@@ -64,7 +64,7 @@ export class FinalityChecker {
       if ((!page.isAlive || page.isFrozen) && isInOutbox(page.storage, id)) this.#refused.delete(id)
     }
     // If it had not stored a success either, and no other browser has, nothing is left to tell of that success (O20).
-    const storages = this.#deployment.machines.map(({ storage }) => storage)
+    const storages = this.#deployment.machines.flatMap(({ isGuest, storage }) => (isGuest ? [] : [storage]))
     for (const [id, { tab, witness }] of this.#successes) {
       // A witness that returns from the outbox does not show that a copy of the command was left.
       const isUnsettled = [id, witness ?? id].some((one) => isInOutbox(tab.page.storage, one))
