@@ -138,7 +138,12 @@ export class Rounds {
     for (const tab of deployment.tabs) players.add(tab)
     await players.wait(prng.pick([5_000, 20_000]))
     const isWaiting = ({ room, pending }: RoomTab): boolean => room!.waiting?.for === 'server' && pending > 0
-    await players.expect('a kept room waits for its server', () => deployment.tabs.every(isWaiting), 0)
+    // A page that closed during the merge after a restore may still lead the cluster that it began then (G10).
+    const leads = ({ room, client }: RoomTab): boolean =>
+      deployment.restored > 0 && !room!.kept && client?.status.role === 'leader'
+    for (const { page } of deployment.tabs.filter(leads)) deployment.detached.add(page.machine)
+    const isInOrder = (tab: RoomTab): boolean => isWaiting(tab) || leads(tab)
+    await players.expect('a kept room waits for its server', () => deployment.tabs.every(isInOrder), 0)
     deployment.server.start()
     await players.agree(deployment.tabs)
   }
