@@ -28,6 +28,8 @@ interface KeeperAccess {
   peer(): PeerTab | undefined
   /** True while the server is connected, and a tab holds the log. */
   isHeld(): boolean
+  /** True if the keeper has the only vote in this tab's cluster, as far as the tab can know during an outage. */
+  isOnlyVoter(): boolean
   /** Null for a member that cannot run the keeper. */
   holder(): Pick<LogHolder<RoomClient>, 'restart' | 'member'> | null
 }
@@ -55,14 +57,19 @@ export class RoomKeeperRule implements KeeperRule<RoomReplica> {
   }
 
   /** A run may take minutes to start on a slow network. Only a connected keeper can show that it has no leader. */
-  get awaitsKeeper(): boolean {
+  get #awaitsKeeper(): boolean {
     return this.#keeper.isHeld() && this.#keeper.peer()?.hello.led !== false
+  }
+
+  /** A tab never votes beside the keeper, so an outage is no sign that its switch has failed. */
+  get staysInCluster(): boolean {
+    return this.#awaitsKeeper || this.#keeper.isOnlyVoter()
   }
 
   chooseCluster(choice: ClusterId | null): ClusterId | null {
     const { host, currentReplica } = this.#client
     const { led, cluster = null, level = 1 } = this.#keeper.peer()?.hello ?? {}
-    if (!this.awaitsKeeper) return choice
+    if (!this.#awaitsKeeper) return choice
     if (led !== true || host.cluster === null) return null
     return cluster !== host.cluster && reaches(currentReplica.levels, level) ? cluster : null
   }

@@ -42,8 +42,8 @@ export interface Unreported {
 export interface KeeperRule<M> {
   /** The cluster to switch to, or null to stay. `choice` is what G5 and G6 say. */
   chooseCluster(choice: ClusterId | null): ClusterId | null
-  /** True while the keeper is expected to lead this cluster, so that the tab must not return to an earlier one (G5c). */
-  readonly awaitsKeeper?: boolean
+  /** True if the tab must not return to a previous cluster, although this one has no leader (G5c). */
+  readonly staysInCluster?: boolean
   /** True if the keeper is another member of this cluster. Only it may then replace the cluster's state. */
   readonly isKeeperHere?: boolean
   /** Offers the keeper a copy that supersedes its log. Resolves to true if the copy is to be merged instead. */

@@ -83,6 +83,7 @@ test.each([
   [1440, 'a page without the option waits for the keeper, although it leads a cluster of its own'],
   [1767, 'a page without the option waits for the keeper of a room that has expired and is kept again'],
   [3699, 'a page without the option that has seen its room expire waits for the server during an outage'],
+  [3352, 'a page does not return to its cluster from goOn when the server fails right after the merge'],
   [1703, 'a keeper without a log restarts from a state that fits only without old results'],
   [1479, 'a command is agreed while the merged log of a cluster with a later log time is retained'],
 ])('seed %i: %s', async (seed) => {
