@@ -1,5 +1,5 @@
 /** Commands that were agreed before a forced new cluster, when that cluster is itself reconciled with another one. */
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { Machine } from '../supervisor/machine.ts'
 import { Rooms, type RoomTab } from './rooms.ts'
 
@@ -76,4 +76,29 @@ test.each([
   ann.leave()
   await reconnect(rooms, eve, ben)
   expect(said(ben)).toEqual(['one', 'two'])
+})
+
+test('a learner can force a new cluster at the moment at which it searches for a previous one', async () => {
+  const rooms = await Rooms.begin({ said: [] }, RULES)
+  const ann = await rooms.tab(rooms.first, 'ann')
+  for (const name of ['ben', 'cleo']) await rooms.tab(new Machine(), name)
+  await rooms.until(() => ann.status.voters.length === 3)
+  const browser = new Machine()
+  const dan = await rooms.tab(browser, 'dan')
+  await rooms.submitAndWait(dan, 'nod')
+  cut(dan, 'ann', 'ben', 'cleo')
+  await rooms.until(() => dan.canForceNewCluster)
+  const { registry } = browser.options('dan')
+  const nodes = registry.nodes.bind(registry)
+  const forced: boolean[] = []
+  const spy = vi.spyOn(registry, 'nodes').mockImplementation(async (room) => {
+    await Promise.resolve()
+    // Of the readers of the registry, only the search makes the client busy.
+    if (dan.canForceNewCluster) return nodes(room)
+    spy.mockRestore()
+    void dan.forceNewCluster().then((isForced) => forced.push(isForced))
+    return nodes(room)
+  })
+  await rooms.until(() => forced.length > 0)
+  expect(forced).toEqual([true])
 })

@@ -73,12 +73,6 @@ test('O26f: a room needs no goOn if its log goes back to before the keeper had t
   expect([coverage['damaged log'], coverage['goOn']]).toEqual([1, undefined])
 })
 
-test('goOn takes effect at the moment at which the page searches for an earlier cluster', async () => {
-  const { violation, coverage } = await runKeptRoomSeed({ seed: 280 })
-  expect(violation).toBeNull()
-  expect(coverage).toHaveProperty('goOn during an outage in one browser')
-})
-
 test.each([
   [1440, 'a page without the option waits for the keeper, although it leads a cluster of its own'],
   [1767, 'a page without the option waits for the keeper of a room that has expired and is kept again'],
