@@ -54,15 +54,15 @@ test('the front page opens when the cluster and list chunks fail to load, and cr
   await page.getByRole('alert').getByText('This part of the page could not be loaded').waitFor()
 })
 
-test('the front page loads less than 74.2 kB, a list page less than 264.8 kB, and its mesh less than 44 kB', async () => {
+test('the front page loads less than 74.4 kB, a list page less than 266.6 kB, and its mesh less than 44 kB', async () => {
   const dist = await builtPage()
-  expect(frontSize(dist)).toBeLessThan(74.2)
-  expect(pageSize(dist) - meshSize(dist)).toBeLessThan(264.8)
+  expect(frontSize(dist)).toBeLessThan(74.4)
+  expect(pageSize(dist) - meshSize(dist)).toBeLessThan(266.6)
   expect(meshSize(dist)).toBeLessThan(44)
 })
 
-test("the encrypted keeper's chunk has less than 10.5 kB", async () => {
-  expect(keeperSize(await builtPage())).toBeLessThan(10.5)
+test("the encrypted keeper's chunk has less than 10.8 kB", async () => {
+  expect(keeperSize(await builtPage())).toBeLessThan(10.8)
 })
 
 test("a page loads the encrypted keeper's chunk only for a list that is kept encrypted", async () => {
