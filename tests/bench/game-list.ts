@@ -64,8 +64,9 @@ async function listGames(player: Player, links: readonly string[], method: 'read
   const bytes = countNextTab(player.browser)
   const page = await openGames(player)
   const { ms, moves } = await page.evaluate((args) => window.games.list(...args), [links, method] as const)
-  if (moves.some((count) => count !== VISITS * MOVES_PER_VISIT))
+  if (moves.some((count) => count !== VISITS * MOVES_PER_VISIT)) {
     throw new Error(`${method} missed moves: ${moves.join()}`)
+  }
   await page.close()
   return { ms, down: bytes.down / 1_024 }
 }
