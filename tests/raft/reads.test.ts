@@ -152,6 +152,13 @@ describe('linearizable reads', () => {
     expect(cluster.deliver({ to: 'C' }).reads('C')).toEqual(new Map([[1, 2]]))
   })
 
+  test('Q5: a follower refuses a read index that it has committed in an older term, as after a restored backup', () => {
+    const cluster = withLeader().propose('A', 'one').settle().heartbeat('A').settle().act('C', read(1)).drop()
+    expect(cluster.node('C').commitIndex).toBe(2)
+    cluster.receive({ type: 'ReadIndexReply', from: 'B', to: 'C', term: 2, id: 1, index: 2 })
+    expect(cluster.reads('C')).toEqual(new Map([[1, null]]))
+  })
+
   test('Q5: a learner can serve a read, and a node without a leader refuses one immediately', () => {
     const cluster = withLeader(ABC, { learners: ['L'] })
       .act('L', read(1))

@@ -79,6 +79,7 @@ test.each([
   [3699, 'a page without the option that has seen its room expire waits for the server during an outage'],
   [3352, 'a page does not return to its cluster from goOn when the server fails right after the merge'],
   [1703, 'a keeper without a log restarts from a state that fits only without old results'],
+  [3581, 'a page whose longer log contradicts a restored keeper does not answer its read from that log'],
   [1479, 'a command is agreed while the merged log of a cluster with a later log time is retained'],
 ])('seed %i: %s', async (seed) => {
   expect((await runKeptRoomSeed({ seed })).violation).toBeNull()
