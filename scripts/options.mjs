@@ -68,7 +68,7 @@ export function readOptions(command) {
     // `keep` defaults to its own folder, because a local server may have its folder open. It ignores KEEP=off, which is
     // for that server.
     if (['', 'off'].includes(process.env.KEEP?.trim() ?? '')) process.env.KEEP = join(homedir(), '.flotilla', 'kept')
-    return { program: 'keeper/main', args: rest }
+    return { program: 'keeper/remote/main', args: rest }
   }
   // `npm start` runs in the checkout, wherever it was typed.
   const typedIn = (process.env.npm_lifecycle_event === 'start' && process.env.INIT_CWD) || '.'

@@ -45,7 +45,7 @@ export class AttachedKeeper {
     const [{ KEEPER_LIMITS }, { KeeperService }, { LevelDbMissing }] = await Promise.all([
       import('./keeper/keeper.ts'),
       import('./keeper/service.ts'),
-      import('./keeper/leveldb/database.ts'),
+      import('./keeper/folder/leveldb/database.ts'),
     ])
     this.#service = await KeeperService.open({
       folder: this.#folder,

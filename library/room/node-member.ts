@@ -2,7 +2,7 @@
  * A room's member in Node. A server gets no page reload, so the member restarts itself if its folder was restored from
  * a backup (O9).
  */
-import type { RoomInFolder } from '../../server/keeper/room-store.ts'
+import type { RoomInFolder } from '../../server/keeper/folder/member-folder.ts'
 import type { OpenPorts } from '../../shared/keeper/ports.ts'
 import { HAND_OVER_WITHIN, type ReasonToClose, type ServerMember } from '../../shared/keeper/server-member.ts'
 import { inheritCommands } from './room-connection.ts'

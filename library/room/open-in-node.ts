@@ -4,8 +4,8 @@
  */
 import { portsInMemory } from '../../shared/adapters/memory-storage.ts'
 import { signalingAt } from '../../shared/adapters/signaling-client.ts'
-import type { RoomInFolder } from '../../server/keeper/room-store.ts'
-import { deferred, localSignaling } from '../../server/keeper/local-signaling.ts'
+import type { RoomInFolder } from '../../server/keeper/folder/member-folder.ts'
+import { deferred, localSignaling } from '../../server/keeper/readable/local-signaling.ts'
 import { ServerMember } from '../../shared/keeper/server-member.ts'
 import { ROOMS, type JoinRequest } from '../../shared/signaling.ts'
 import { systemClock } from '../../shared/adapters/clock.ts'
@@ -94,7 +94,7 @@ function inMemory(votes: boolean): RoomInFolder {
 
 /** Imported lazily, so that only members with a folder load the database. */
 async function inFolder(folder: string): Promise<RoomInFolder> {
-  const { useFolder } = await import('../../server/keeper/room-store.ts')
+  const { useFolder } = await import('../../server/keeper/folder/member-folder.ts')
   return useFolder(folder)
 }
 

@@ -4,7 +4,7 @@
  */
 import type { MarkerStore } from '../../shared/marker-store.ts'
 import { isMarker } from '../../shared/signaling.ts'
-import type { KeeperStorage } from './storage.ts'
+import type { KeeperStorage } from './folder/storage.ts'
 
 const KEY = 'markers'
 /** The minimum time between two writes, because any client can cause one. */

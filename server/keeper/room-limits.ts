@@ -1,7 +1,7 @@
 /** The limits for kept rooms. They are separate from those for lists, so that rooms cannot crowd lists out (K52). */
 import type { Millis } from '../../shared/host/ports.ts'
 import { MEGABYTE } from '../signaling/limits.ts'
-import type { QuotaLimits } from './list-quota.ts'
+import type { QuotaLimits } from './readable/list-quota.ts'
 
 export const DAY: Millis = 86_400_000
 

@@ -4,11 +4,11 @@
  */
 import { existsSync } from 'node:fs'
 import { reasonOf } from '../log.ts'
-import { serveDeletions } from './delete-requests.ts'
-import { checkCreatable, damagedCopiesOf, namesIn, nearestEntry } from './folder-files.ts'
+import { serveDeletions } from './folder/delete-requests.ts'
+import { checkCreatable, damagedCopiesOf, namesIn, nearestEntry } from './folder/folder-files.ts'
 import { Keeper } from './keeper.ts'
-import { FolderInUse, LevelDbMissing, loadLevelDb } from './leveldb/database.ts'
-import { hasFreeSpace } from './storage.ts'
+import { FolderInUse, LevelDbMissing, loadLevelDb } from './folder/leveldb/database.ts'
+import { hasFreeSpace } from './folder/storage.ts'
 
 type KeeperOptions = Parameters<typeof Keeper.open>[0] & { readonly count: (event: string) => void }
 

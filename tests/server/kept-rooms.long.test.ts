@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { restoreBackup, writeBackup } from '../../server/keeper/backup.ts'
-import { requestDeletion } from '../../server/keeper/delete-requests.ts'
+import { requestDeletion } from '../../server/keeper/folder/delete-requests.ts'
 import type { KeeperLimits } from '../../server/keeper/keeper.ts'
 import { DAY } from '../../server/keeper/room-limits.ts'
 import type { ServerOptions } from '../../server/server.ts'

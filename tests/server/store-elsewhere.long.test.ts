@@ -1,7 +1,7 @@
 /** A folder with an encrypted list is used by a server that offers no encryption or no rooms: a release, or one with Redis. */
 import { once } from 'node:events'
 import { expect, test } from 'vitest'
-import { inventoryOf } from '../../server/keeper/inventory.ts'
+import { inventoryOf } from '../../server/keeper/folder/inventory.ts'
 import { NodeBrowser } from '../support/node-tab.ts'
 import { hasRedis } from '../support/redis.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'

@@ -4,7 +4,7 @@
  */
 import { setTimeout as pause } from 'node:timers/promises'
 import { afterAll, expect, test } from 'vitest'
-import { inventoryOf } from '../../server/keeper/inventory.ts'
+import { inventoryOf } from '../../server/keeper/folder/inventory.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { newFolder } from '../server/folders.ts'
 import { startChromium } from '../support/browser.ts'

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { cachedBuild } from './build-cache.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
-const PROGRAMS = ['main', 'keeper/main', 'keeper/commands'] as const
+const PROGRAMS = ['main', 'keeper/remote/main', 'keeper/commands'] as const
 const SOURCES = [
   'server',
   'shared',

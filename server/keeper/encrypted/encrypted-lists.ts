@@ -17,9 +17,9 @@ import type { Answer, ServerToClient, SignalingRefusal } from '../../../shared/s
 import { reasonOf, type Logger } from '../../log.ts'
 import type { EncryptedLogs, StoreClient, TakeSeat, VirtualPeerSlot } from '../../signaling/virtual-peers.ts'
 import type { ListKind, LoadedList, RequestedList } from '../list-kind.ts'
-import type { ListQuota } from '../list-quota.ts'
-import type { LimitRefusal } from '../open-list-limits.ts'
-import type { KeeperStorage } from '../storage.ts'
+import type { ListQuota } from '../readable/list-quota.ts'
+import type { LimitRefusal } from '../readable/open-list-limits.ts'
+import type { KeeperStorage } from '../folder/storage.ts'
 import { hashToken, matchesHash } from '../token-hash.ts'
 import type { OpenLog } from './hold.ts'
 import { LogLock } from './log-lock.ts'
@@ -32,7 +32,7 @@ import {
   peekLog,
   UNFINISHED_PREFIX,
 } from './paged-log.ts'
-import { encodeStoreRecord, readStoreRecord, STORE_PREFIX, type StoreRecord } from './store-record.ts'
+import { encodeStoreRecord, readStoreRecord, STORE_PREFIX, type StoreRecord } from '../folder/store-record.ts'
 
 interface EncryptedListsOptions {
   readonly storage: KeeperStorage

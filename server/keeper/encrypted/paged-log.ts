@@ -8,7 +8,7 @@
 import type { PeekedPart } from '../../../shared/keeper/encrypted/peek-protocol.ts'
 import { PART_BYTES, type AppendRequest } from '../../../shared/keeper/encrypted/protocol.ts'
 import type { KeyChange } from '../../../shared/keeper/key-value.ts'
-import type { KeeperStorage } from '../storage.ts'
+import type { KeeperStorage } from '../folder/storage.ts'
 
 export const PAGE_BYTES = 4096
 export const UNFINISHED_PREFIX = 'unfinished/'

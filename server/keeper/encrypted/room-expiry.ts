@@ -5,7 +5,7 @@
  */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { DAY } from '../room-limits.ts'
-import type { KeeperStorage } from '../storage.ts'
+import type { KeeperStorage } from '../folder/storage.ts'
 
 /** Its value is `<start of the period> <last check>`, in wall time. A restore leaves it out. */
 export const EXPIRY_KEY = 'expiry'

@@ -95,6 +95,8 @@ export interface AppendRequest {
   readonly bytes: Uint8Array
   readonly more: boolean
   readonly isCheckpoint: boolean
+  /** With this record, the log is that of a room in which no command of the app has run, so it may be evicted (K54). */
+  readonly isUnused?: true
 }
 
 /** The server carries these out in order, each after the earlier appends are durable (K43). */
@@ -155,7 +157,8 @@ export function readStoreRequest(value: unknown): StoreRequest | null {
     case 'append': {
       const bytes = readPart(value['bytes'])
       if (bytes === null || bytes.length === 0) return null
-      return typeof more === 'boolean' && typeof isCheckpoint === 'boolean' ? { type, bytes, more, isCheckpoint } : null
+      if (typeof more !== 'boolean' || typeof isCheckpoint !== 'boolean') return null
+      return { type, bytes, more, isCheckpoint, ...(value['isUnused'] === true && { isUnused: true as const }) }
     }
     case 'signal': {
       const signal = readSignalRequest(value)

@@ -4,7 +4,7 @@ import { get as getHttp, type IncomingMessage } from 'node:http'
 import { Agent, get as getHttps } from 'node:https'
 import { isIP } from 'node:net'
 import { connect } from 'node:tls'
-import { ROOMS } from '../../shared/signaling.ts'
+import { ROOMS } from '../../../shared/signaling.ts'
 
 const TIMEOUT_MS = 5_000
 

@@ -2,11 +2,11 @@
  * Persists each list's latest Keep or Stop decision in the keeper's folder (K11). A record contains the room id, never
  * the secret.
  */
-import type { Millis } from '../../shared/host/ports.ts'
-import type { KeepDecision } from '../../shared/keeper/decision.ts'
-import { isDecisionNumber } from '../../shared/signaling.ts'
-import { STOP_TTL } from '../signaling/virtual-peers.ts'
-import type { KeyChange } from '../../shared/keeper/key-value.ts'
+import type { Millis } from '../../../shared/host/ports.ts'
+import type { KeepDecision } from '../../../shared/keeper/decision.ts'
+import { isDecisionNumber } from '../../../shared/signaling.ts'
+import { STOP_TTL } from '../../signaling/virtual-peers.ts'
+import type { KeyChange } from '../../../shared/keeper/key-value.ts'
 import type { KeeperStorage } from './storage.ts'
 
 /**

@@ -1,7 +1,7 @@
 /** The limits that readable and encrypted lists share: how many may be open, and how large each may be (K21). Rooms have a quota of their own (K52). */
-import type { Millis } from '../../shared/host/ports.ts'
+import type { Millis } from '../../../shared/host/ports.ts'
 import { listToEvict, type ListUsage, type OpenListLimits } from './open-list-limits.ts'
-import type { KeeperStorage } from './storage.ts'
+import type { KeeperStorage } from '../folder/storage.ts'
 
 interface OpenSlot {
   usage(): ListUsage

@@ -2,11 +2,11 @@
  * Lists the contents of a keeper's folder. It reads the files directly, so it works while another process uses the
  * folder.
  */
-import { decodeRecord } from '../../shared/wire/journal-record.ts'
-import { readStoreRecord, type StoreRecord } from './encrypted/store-record.ts'
+import { decodeRecord } from '../../../shared/wire/journal-record.ts'
+import { readStoreRecord, type StoreRecord } from './store-record.ts'
 import { inspectFolder } from './folder-files.ts'
 import { withSnapshot, type DatabaseSnapshot } from './leveldb/snapshot.ts'
-import { readListRecord, readNodeRecord } from '../../shared/keeper/registry.ts'
+import { readListRecord, readNodeRecord } from '../../../shared/keeper/registry.ts'
 import { checkVersion, INCOMPLETE, VERSION_KEY } from './storage.ts'
 
 export interface InventoryEntry {

@@ -2,18 +2,18 @@
  * Runs one list for `flotilla keep`. Reports `kept` only once a copy is stored, and isolates its failures from the
  * other lists.
  */
-import { signalingAt } from '../../shared/adapters/signaling-client.ts'
-import type { Clock, Millis } from '../../shared/host/ports.ts'
-import { FINAL_STOP } from '../../shared/keeper/decision.ts'
-import { keysOf } from '../../shared/wire/keys.ts'
-import type { EditSecret } from '../../shared/wire/share-link.ts'
-import { putFact, splitRecords } from '../../shared/supervisor/records.ts'
-import { reasonOf } from '../log.ts'
-import { CLOSE_REASON_TEXTS } from './open-lists.ts'
-import type { KeeperPorts } from '../../shared/keeper/ports.ts'
+import { signalingAt } from '../../../shared/adapters/signaling-client.ts'
+import type { Clock, Millis } from '../../../shared/host/ports.ts'
+import { FINAL_STOP } from '../../../shared/keeper/decision.ts'
+import { keysOf } from '../../../shared/wire/keys.ts'
+import type { EditSecret } from '../../../shared/wire/share-link.ts'
+import { putFact, splitRecords } from '../../../shared/supervisor/records.ts'
+import { reasonOf } from '../../log.ts'
+import { CLOSE_REASON_TEXTS } from '../readable/open-lists.ts'
+import type { KeeperPorts } from '../../../shared/keeper/ports.ts'
 import type { RemoteServer } from './remote-server.ts'
-import { serveList, type ServedList } from '../../shared/keeper/list-member.ts'
-import { HAND_OVER_WITHIN, type ReasonToClose } from '../../shared/keeper/server-member.ts'
+import { serveList, type ServedList } from '../../../shared/keeper/list-member.ts'
+import { HAND_OVER_WITHIN, type ReasonToClose } from '../../../shared/keeper/server-member.ts'
 
 export type RemoteListState =
   | { readonly is: 'kept' | 'waiting' | 'replaced' }

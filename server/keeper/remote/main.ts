@@ -3,16 +3,16 @@
  * reaches its peers through that server.
  */
 import { hostname } from 'node:os'
-import { systemClock } from '../../shared/adapters/clock.ts'
-import { isLink, readLink } from '../../shared/wire/share-link-parser.ts'
-import { reasonOf } from '../log.ts'
-import { Problems } from '../problems.ts'
-import { closeOnSignals } from '../shutdown.ts'
-import { portsOn } from '../../shared/keeper/ports.ts'
-import { KeeperRegistry } from '../../shared/keeper/registry.ts'
+import { systemClock } from '../../../shared/adapters/clock.ts'
+import { isLink, readLink } from '../../../shared/wire/share-link-parser.ts'
+import { reasonOf } from '../../log.ts'
+import { Problems } from '../../problems.ts'
+import { closeOnSignals } from '../../shutdown.ts'
+import { portsOn } from '../../../shared/keeper/ports.ts'
+import { KeeperRegistry } from '../../../shared/keeper/registry.ts'
 import { RemoteList, type RemoteListState } from './remote-list.ts'
 import { RemoteServer } from './remote-server.ts'
-import { KeeperStorage } from './storage.ts'
+import { KeeperStorage } from '../folder/storage.ts'
 
 process.umask(0o077)
 const folder = process.env['KEEP'] ?? ''

@@ -3,14 +3,14 @@
  * durable when its promise resolves.
  */
 import { statfs } from 'node:fs/promises'
-import type { SaveError } from '../../shared/host/ports.ts'
-import { logNothing, reasonOf } from '../log.ts'
-import { Problems } from '../problems.ts'
+import type { SaveError } from '../../../shared/host/ports.ts'
+import { logNothing, reasonOf } from '../../log.ts'
+import { Problems } from '../../problems.ts'
 import { inspectFolder, makePrivate, removeStaging } from './folder-files.ts'
 import { FolderInUse, isCorruption, isInUse, openDatabase, type Database } from './leveldb/database.ts'
 import { withSnapshot } from './leveldb/snapshot.ts'
-import type { KeyChange, KeyValueStore } from '../../shared/keeper/key-value.ts'
-import { KeyedQueue } from '../../shared/keeper/keyed-queue.ts'
+import type { KeyChange, KeyValueStore } from '../../../shared/keeper/key-value.ts'
+import { KeyedQueue } from '../../../shared/keeper/keyed-queue.ts'
 import { repairFolder } from './salvage.ts'
 
 /** The storage format's version (docs/formats.md). A database with a newer one is not opened. */

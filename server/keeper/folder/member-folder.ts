@@ -1,10 +1,10 @@
 /** Reference-counted storage folders for rooms, shared by all members in this process that open the same path. */
 import { resolve } from 'node:path'
-import { systemClock } from '../../shared/adapters/clock.ts'
-import { IF_BUNDLED, reasonOf } from '../log.ts'
-import { Problems } from '../problems.ts'
+import { systemClock } from '../../../shared/adapters/clock.ts'
+import { IF_BUNDLED, reasonOf } from '../../log.ts'
+import { Problems } from '../../problems.ts'
 import { loadLevelDb } from './leveldb/database.ts'
-import { portsOn, type OpenPorts } from '../../shared/keeper/ports.ts'
+import { portsOn, type OpenPorts } from '../../../shared/keeper/ports.ts'
 import { KeeperStorage } from './storage.ts'
 
 interface Folder {

@@ -1,8 +1,8 @@
 /**
  * Monitors the process's ArrayBuffer memory, as a last-resort limit on the data that members can make a keeper hold.
  */
-import type { Millis } from '../../shared/host/ports.ts'
-import { MEGABYTE } from '../signaling/limits.ts'
+import type { Millis } from '../../../shared/host/ports.ts'
+import { MEGABYTE } from '../../signaling/limits.ts'
 
 const MEASURE_INTERVAL: Millis = 1_000
 /** Freed buffers still count until the next garbage collection, which V8 starts after about this much growth. */

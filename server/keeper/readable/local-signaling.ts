@@ -1,9 +1,9 @@
 /** In-process signaling, which lets a keeper inside the signaling server join a room without a socket. */
-import { isKeeper } from '../../shared/mesh/tab-id.ts'
-import type { OpenSignaling } from '../../shared/mesh/types.ts'
-import type { Clock } from '../../shared/host/ports.ts'
-import type { JoinRequest } from '../../shared/signaling.ts'
-import type { TakeSeat } from '../signaling/virtual-peers.ts'
+import { isKeeper } from '../../../shared/mesh/tab-id.ts'
+import type { OpenSignaling } from '../../../shared/mesh/types.ts'
+import type { Clock } from '../../../shared/host/ports.ts'
+import type { JoinRequest } from '../../../shared/signaling.ts'
+import type { TakeSeat } from '../../signaling/virtual-peers.ts'
 
 /**
  * `onAlone` is called if the room has no browser tab, and whenever the last one leaves. As with a socket, the `up`

@@ -8,7 +8,7 @@ import type {
   OpenError,
   Result,
   SaveError,
-} from '../../shared/host/ports.ts'
+} from '../../../shared/host/ports.ts'
 
 /** A record's approximate overhead in bytes, mostly its key. */
 const RECORD_OVERHEAD = 64
