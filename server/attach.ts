@@ -40,6 +40,10 @@ export interface SignalingOptions {
   readonly keepRooms?: readonly string[] | '*' | undefined
   /** After how many days an unused room is deleted: 90 by default, and never if `Infinity`. */
   readonly keepRoomsDays?: number | undefined
+  /** How many rooms are kept: 50,000 by default. Then the oldest room in which no command has run gives way. */
+  readonly keepMaxRooms?: number | undefined
+  /** The megabytes of all rooms together at which new ones are refused: 1,024 by default. */
+  readonly keepMaxMb?: number | undefined
 }
 
 /** Pass this to `openRoom` as `server` to let this process join a room without a network connection. */
@@ -54,11 +58,11 @@ export interface AttachedSignaling extends SignalingHere {
 /** Provides WebRTC signaling for rooms, and serves the library at `/flotilla/room.js`. Throws if an option is invalid. */
 export function attachSignaling(
   http: HttpServer,
-  { ice: given = [], trustProxy = false, keep, keepRooms: origins, keepRoomsDays }: SignalingOptions = {},
+  { ice: given = [], trustProxy = false, keep, keepRooms: origins, ...limits }: SignalingOptions = {},
 ): AttachedSignaling {
   const ice = checkedIce(given)
   const keepRooms = checkedOrigins(origins)
-  const attached = checkedKeeper(keep, keepRoomsDays)
+  const attached = checkedKeeper(keep, limits)
   const ready = async (): Promise<void> => attached?.open(socketServer)
   // This inner server never listens. Requests are diverted to it, so neither it nor the app sees the other's requests,
   // in whatever order listeners are added.
@@ -111,13 +115,18 @@ export function attachSignaling(
   }
 }
 
-function checkedKeeper(keep: SignalingOptions['keep'], days: number | undefined): AttachedKeeper | null {
+function checkedKeeper(keep: SignalingOptions['keep'], limits: SignalingOptions): AttachedKeeper | null {
+  const { keepRoomsDays, keepMaxRooms, keepMaxMb } = limits
   if (!keep) return null
   if (typeof keep !== 'string') throw new Error("`keep` must be the path of a folder, such as 'data/rooms'.")
-  if (days !== undefined && !(typeof days === 'number' && days >= 1)) {
+  if (keepRoomsDays !== undefined && !(typeof keepRoomsDays === 'number' && keepRoomsDays >= 1)) {
     throw new Error('`keepRoomsDays` must be a number of days from 1 to Infinity.')
   }
-  return new AttachedKeeper(resolve(keep), days)
+  for (const [name, value] of Object.entries({ keepMaxRooms, keepMaxMb })) {
+    if (value === undefined || (Number.isInteger(value) && value >= 1 && value < 1e9)) continue
+    throw new Error(`\`${name}\` must be a whole number from 1 to 999999999.`)
+  }
+  return new AttachedKeeper(resolve(keep), { keepRoomsDays, keepMaxRooms, keepMaxMb })
 }
 
 function checkedOrigins(given: SignalingOptions['keepRooms']): RoomOrigins | undefined {

@@ -1,6 +1,6 @@
 /** The keeper behind `attachSignaling(http, { keep })`. It keeps only rooms, and reports failures as process warnings. */
 import type { Keeper } from './keeper/keeper.ts'
-import { DAY } from './keeper/room-limits.ts'
+import type { KeepSettings } from './keeper/limits.ts'
 import type { KeeperService } from './keeper/service.ts'
 import { IF_BUNDLED, reasonOf, type Logger } from './log.ts'
 import { isFailure, Problems } from './problems.ts'
@@ -11,13 +11,13 @@ let closing: Promise<unknown> = Promise.resolve()
 
 export class AttachedKeeper {
   readonly #folder: string
-  readonly #days: number | undefined
+  readonly #settings: KeepSettings
   #opening: Promise<void> | null = null
   #service: KeeperService | null = null
 
-  constructor(folder: string, days: number | undefined) {
+  constructor(folder: string, settings: KeepSettings) {
     this.#folder = folder
-    this.#days = days
+    this.#settings = settings
   }
 
   /** Null until the folder is open. */
@@ -42,15 +42,15 @@ export class AttachedKeeper {
 
   async #open(socketServer: SocketServer): Promise<void> {
     // An app that keeps no rooms does not load the keeper's code.
-    const [{ KEEPER_LIMITS }, { KeeperService }, { LevelDbMissing }] = await Promise.all([
-      import('./keeper/keeper.ts'),
+    const [{ limitsFrom }, { KeeperService }, { LevelDbMissing }] = await Promise.all([
+      import('./keeper/limits.ts'),
       import('./keeper/service.ts'),
       import('./keeper/folder/leveldb/database.ts'),
     ])
     this.#service = await KeeperService.open({
-      folder: this.#folder,
+      location: this.#folder,
       name: '',
-      limits: { ...KEEPER_LIMITS, ...(this.#days !== undefined && { roomsExpireAfter: this.#days * DAY }) },
+      limits: limitsFrom(this.#settings),
       onlyRooms: true,
       redis: null,
       takeSeat: (request, listener) => socketServer.seat(request, listener),

@@ -6,6 +6,7 @@ import { createAnonymizer, type Logger } from './log.ts'
 /** Problem kinds, which are also the names of their log events. docs/scaling.md explains each. */
 export const PROBLEM_KINDS = [
   'no-keeper',
+  'full',
   'disk-full',
   'write-failed',
   'folder-lost',

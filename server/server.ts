@@ -8,8 +8,7 @@ import type { AddressInfo } from 'node:net'
 import { ROOMS, type IceServer } from '../shared/signaling.ts'
 import { localUrl, publicUrls, isLocalRequest, localName } from './http/public-urls.ts'
 import { sendJson, Health } from './http/health.ts'
-import type { KeeperLimits } from './keeper/keeper.ts'
-import { DAY } from './keeper/room-limits.ts'
+import type { KeeperLimits, KeepSettings } from './keeper/limits.ts'
 import type { KeeperService } from './keeper/service.ts'
 import type { RedisBridge } from './signaling/redis-bridge.ts'
 import type { RoomOrigins } from './signaling/room-consent.ts'
@@ -22,7 +21,7 @@ import { startStun, type StunServer } from './stun.ts'
 import { SocketServer } from './signaling/socket-server.ts'
 import { openHttps, trackSockets, stripPathPrefix, type HttpsOptions, type HttpsListener } from './http/listeners.ts'
 
-export interface ServerOptions {
+export interface ServerOptions extends KeepSettings {
   /** 0 uses any free port. */
   readonly port: number
   readonly host?: string | undefined
@@ -52,8 +51,6 @@ export interface ServerOptions {
   readonly keep?: string | undefined
   /** The origins whose rooms are kept there too. By default, the server's own and those on this computer. */
   readonly keepRooms?: RoomOrigins | undefined
-  /** After how many days an unused room expires: 90 by default, and never if Infinity. */
-  readonly keepRoomsDays?: number | undefined
   readonly limits?: Partial<ServerLimits>
   readonly keeperLimits?: Partial<KeeperLimits>
   /** The URL of the Redis through which servers behind one address share their rooms. */
@@ -73,6 +70,8 @@ export interface RunningServer {
   readonly noHttps: unknown
   /** The error if a folder was configured but the keeper is not running. Otherwise null. */
   readonly noKeeper: unknown
+  /** Resolves after the keeper's first sweep, which begins once the server listens. */
+  readonly swept: Promise<void>
   /** The URLs at which other devices can open the page, best first. */
   readonly addresses: () => readonly string[]
   /** How often each event happened, including every refusal. */
@@ -122,6 +121,11 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     throw error
   })
   log('listening', { port, https: httpsPort, stun: stun?.port ?? null })
+  service?.start((keeper) => {
+    bridge?.attachKeeper(keeper, socketServer)
+    for (const room of socketServer.rooms.keys()) keeper.entered(room)
+    socketServer.announceKeeper(keeper)
+  })
 
   let closed: Promise<void> | null = null
   return {
@@ -131,6 +135,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     get noKeeper() {
       return service?.failure ?? null
     },
+    swept: service?.swept ?? Promise.resolve(),
     addresses,
     counts: () => socketServer.counts(),
     close: () => {
@@ -190,19 +195,13 @@ function createSocketServer(
   service: KeeperService | null,
   options: Omit<ConstructorParameters<typeof SocketServer>[0], 'keeper'>,
 ): SocketServer {
-  const socketServer = new SocketServer({
+  return new SocketServer({
     ...options,
     hasFolder: service !== null,
     get keeper() {
       return service?.keeper ?? null
     },
   })
-  service?.start((keeper) => {
-    options.neighbours?.attachKeeper(keeper, socketServer)
-    for (const room of socketServer.rooms.keys()) keeper.entered(room)
-    socketServer.announceKeeper(keeper)
-  })
-  return socketServer
 }
 
 interface KeeperContext {
@@ -216,24 +215,20 @@ interface KeeperContext {
 
 /** Opens the keeper. Its code is loaded only if a folder is configured. */
 async function openKeeper(
-  { keep, keepRoomsDays, publicUrl, keeperLimits }: ServerOptions,
+  { keep, publicUrl, keeperLimits, ...settings }: ServerOptions,
   { log, problems, bridge, markers, socketServer }: KeeperContext,
 ): Promise<KeeperService | null> {
   if (keep === undefined) return null
-  const [{ KEEPER_LIMITS }, { KeeperService }] = await Promise.all([
-    import('./keeper/keeper.ts'),
+  const [{ limitsFrom }, { KeeperService }] = await Promise.all([
+    import('./keeper/limits.ts'),
     import('./keeper/service.ts'),
   ])
   const name = publicUrl === undefined ? (localName() ?? 'localhost') : new URL(publicUrl).hostname
-  const limits = {
-    ...KEEPER_LIMITS,
-    ...(keepRoomsDays !== undefined && { roomsExpireAfter: keepRoomsDays * DAY }),
-    ...keeperLimits,
-  }
+  const limits = { ...limitsFrom(settings), ...keeperLimits }
   const takeSeat: TakeSeat = (request, listener) => socketServer().seat(request, listener)
   const count = (event: string): void => socketServer().count(event)
   return KeeperService.open({
-    folder: keep,
+    location: keep,
     name,
     limits,
     redis: bridge?.redis ?? null,

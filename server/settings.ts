@@ -32,6 +32,9 @@ export interface ServerSettings {
   readonly keepRooms: RoomOrigins | undefined
   /** After how many days an unused room expires. May be Infinity. */
   readonly keepRoomsDays: number | undefined
+  readonly keepMaxLists: number | undefined
+  readonly keepMaxRooms: number | undefined
+  readonly keepMaxMb: number | undefined
   /** The URL of the Redis through which servers behind one address share their rooms. */
   readonly redis: string | undefined
   readonly redisTlsVerify: boolean
@@ -49,6 +52,7 @@ const TURN = 'up to 8 addresses like turn:turn.example.org:3478?transport=udp'
 const REDIS =
   'an address like redis://:password@localhost:6379/0. In a password, percent-encode / ? # % and spaces (%2F %3F %23 %25 %20)'
 const ROOM_ORIGINS = 'origins like https://game.example.org, without a path or wildcard, or "*", or "off"'
+const COUNT = 'from 1 to 999999999, in digits only'
 const HOST_AND_PORT = String.raw`(?:[\w.-]{1,253}|\[[\da-fA-F:.]{2,45}\])(?::(\d{1,5}))?`
 /** RFC 7064. Browsers refuse to create any connection if a STUN URL has extra parts, such as a transport. */
 const STUN_URL = new RegExp(`^stuns?:${HOST_AND_PORT}$`)
@@ -112,6 +116,9 @@ export function readSettings(
     keep: keeperFolder(read('KEEP', 'a folder, or "off"', expandHome)),
     keepRooms: read('KEEP_ROOMS', ROOM_ORIGINS, parseRoomOrigins),
     keepRoomsDays: read('KEEP_ROOMS_DAYS', 'a number of days from 1 to 99999, or "forever"', parseDays),
+    keepMaxLists: read('KEEP_MAX_LISTS', `a number of lists ${COUNT}`, parseCount),
+    keepMaxRooms: read('KEEP_MAX_ROOMS', `a number of rooms ${COUNT}`, parseCount),
+    keepMaxMb: read('KEEP_MAX_MB', `a number of megabytes ${COUNT}`, parseCount),
   }
   return wrong.length === 0 ? settings : { wrong }
 }
@@ -221,6 +228,8 @@ function parseDays(text: string): number | null {
   if (text.toLowerCase() === 'forever') return Infinity
   return /^[1-9]\d{0,4}$/.test(text) ? Number(text) : null
 }
+
+const parseCount: Parse<number> = (text) => (/^[1-9]\d{0,8}$/.test(text) ? Number(text) : null)
 
 function parseBoolean(text: string): boolean | null {
   if (/^(?:1|true|yes|on)$/i.test(text)) return true

@@ -34,7 +34,6 @@ export const LIMITS = {
   tabMarkers: 128,
   /** In a room with more other tabs than this, non-voting tabs do not connect to each other directly. */
   linkedTabs: 8,
-  rooms: 10_000,
   proposalsInFlight: 1_000,
   appendBytes: 256 * 1024,
   appendsInFlight: 16,

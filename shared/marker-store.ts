@@ -33,6 +33,7 @@ export class MarkerStore {
   readonly #sourcesByCount: Set<string>[] = []
   readonly #watchers = new Map<string, Set<(marker: LinkMarker) => void>>()
   readonly #listeners: ((stored: StoredMarker) => void)[] = []
+  readonly #arrivalListeners: ((id: string) => void)[] = []
   #sweptAt = -Infinity
 
   /** `now` returns wall time in milliseconds. */
@@ -56,6 +57,11 @@ export class MarkerStore {
     return () => void (watchers.delete(found) && watchers.size === 0 && this.#watchers.delete(id))
   }
 
+  /** Like `watch`, for all markers. */
+  onArrived(listener: (id: string) => void): void {
+    this.#arrivalListeners.push(listener)
+  }
+
   /** Calls `listener` whenever a marker is stored or renewed. */
   onStored(listener: (stored: StoredMarker) => void): void {
     this.#listeners.push(listener)
@@ -70,6 +76,7 @@ export class MarkerStore {
       this.#insert(id, { marker, source, at })
       this.#enforceLimits(source)
       for (const found of this.#watchers.get(id) ?? []) found(marker)
+      for (const listener of this.#arrivalListeners) listener(id)
     } else this.#renew(id, known, source, at)
     const stored = this.#markers.get(id)
     if (stored !== undefined && stored !== known) for (const listener of this.#listeners) listener(stored)

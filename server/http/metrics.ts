@@ -3,9 +3,10 @@ import { Counter, Gauge, Registry } from 'prom-client'
 import { PROBLEM_KINDS, type Problems } from '../problems.ts'
 import { tabCount, type Rooms } from '../signaling/rooms.ts'
 
-interface KeptCounts {
-  readonly size: number
+interface KeptUsage {
+  readonly count: number
   readonly open: number
+  readonly bytes: number
 }
 
 export interface MetricSources {
@@ -14,7 +15,7 @@ export interface MetricSources {
   readonly counts: () => Readonly<Record<string, number>>
   /** Null if the keeper is disabled on this server. `keeper` is null while the keeper's folder is unusable. */
   readonly service: {
-    readonly keeper: (KeptCounts & { readonly rooms: KeptCounts & { readonly bytes: number } }) | null
+    readonly keeper: { usageOf(pool: 'lists' | 'rooms'): KeptUsage } | null
   } | null
   readonly problems: Problems
   /** How often each failure was logged. */
@@ -62,11 +63,12 @@ export function metricsOf({ rooms, service, problems, failures, ...measured }: M
   gauge('flotilla_rooms', 'Lists that somebody has open', () => rooms.size)
   gauge('flotilla_tabs', 'Tabs that are connected', () => tabCount(rooms))
   if (service !== null) {
-    gauge('flotilla_kept_lists', 'Lists that this server keeps', () => service.keeper?.size ?? 0)
-    gauge('flotilla_kept_lists_open', 'Kept lists that somebody has open', () => service.keeper?.open ?? 0)
-    gauge('flotilla_kept_rooms', 'Rooms of apps that this server keeps', () => service.keeper?.rooms.size ?? 0)
-    gauge('flotilla_kept_rooms_open', 'Kept rooms that somebody has open', () => service.keeper?.rooms.open ?? 0)
-    gauge('flotilla_kept_rooms_bytes', 'The size of all kept rooms', () => service.keeper?.rooms.bytes ?? 0)
+    for (const pool of ['lists', 'rooms'] as const) {
+      const usage = (field: keyof KeptUsage) => (): number => service.keeper?.usageOf(pool)[field] ?? 0
+      gauge(`flotilla_kept_${pool}`, `The ${pool} that this server keeps`, usage('count'))
+      gauge(`flotilla_kept_${pool}_open`, `Kept ${pool} that somebody has open`, usage('open'))
+      gauge(`flotilla_kept_${pool}_bytes`, `The size of all kept ${pool}`, usage('bytes'))
+    }
   }
   const refused = 'refused:'
   counter('flotilla_refusals_total', 'Requests that were refused, by reason', () =>

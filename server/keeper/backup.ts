@@ -5,7 +5,7 @@ import { open, realpath, rename, stat, writeFile, type FileHandle } from 'node:f
 import { dirname, join, sep } from 'node:path'
 import { createInterface } from 'node:readline'
 import { buffer } from 'node:stream/consumers'
-import { EXPIRY_KEY } from './encrypted/room-expiry.ts'
+import { EXPIRY_KEY } from './room-expiry.ts'
 import { replaceDatabase, syncFolder } from './folder/folder-files.ts'
 import { asFolderOwner, giveBackupToOwner } from './folder/folder-owner.ts'
 import { readFolder } from './folder/inventory.ts'

@@ -11,7 +11,9 @@ import { requestDeletion } from './folder/delete-requests.ts'
 import { inspectFolder } from './folder/folder-files.ts'
 import { asFolderOwner } from './folder/folder-owner.ts'
 import { inventoryOf, type InventoryEntry } from './folder/inventory.ts'
-import { Keeper, KEEPER_LIMITS } from './keeper.ts'
+import { Keeper } from './keeper.ts'
+import { KEEPER_LIMITS } from './limits.ts'
+import { FolderStore } from './folder/folder-store.ts'
 import { FolderInUse, isInUse } from './folder/leveldb/database.ts'
 import { repairFolder } from './folder/salvage.ts'
 
@@ -78,13 +80,17 @@ async function deleteOffline(folder: string, id: string): Promise<void> {
   const takeSeat = (): never => {
     throw new Error('no list is opened without a server')
   }
-  // This command does not know the server's setting for expiry.
-  const limits = { ...KEEPER_LIMITS, roomsExpireAfter: Infinity }
-  const keeper = await Keeper.open(
-    { folder, name: '', limits, redis: null, takeSeat, log, problems: new Problems(log) },
-    false,
-  )
-  const refusal = await keeper.stop(id).finally(() => keeper.close())
+  const options = {
+    name: '',
+    limits: KEEPER_LIMITS,
+    redis: null,
+    takeSeat,
+    log,
+    problems: new Problems(log),
+    count() {},
+  }
+  const keeper = await Keeper.open(new FolderStore(folder, options), options)
+  const refusal = await keeper.delete(id).finally(() => keeper.close())
   if (refusal !== null) throw new Error('the change could not be stored')
 }
 

@@ -1,31 +1,32 @@
 /**
- * Saves the server's markers of replaced links in the keeper's folder, as one record, so that they outlast a restart
+ * Saves the server's markers of replaced links in the keeper's store, as one record, so that they outlast a restart
  * (G26).
  */
 import type { MarkerStore } from '../../shared/marker-store.ts'
 import { isMarker } from '../../shared/signaling.ts'
-import type { KeeperStorage } from './folder/storage.ts'
+import type { Metadata } from './store.ts'
 
-const KEY = 'markers'
+export const MARKERS_KEY = 'markers'
 /** The minimum time between two writes, because any client can cause one. */
 const SAVE_EVERY_MS = 10_000
 
 export class MarkerArchive {
-  readonly #storage: KeeperStorage
+  readonly #metadata: Metadata
   readonly #markers: MarkerStore
+  #saving: Promise<unknown> = Promise.resolve()
   #isOpen = false
   #isDirty = false
   #timer: NodeJS.Timeout | undefined
 
-  constructor(storage: KeeperStorage, markers: MarkerStore) {
-    this.#storage = storage
+  constructor(metadata: Metadata, markers: MarkerStore) {
+    this.#metadata = metadata
     this.#markers = markers
   }
 
   /** A damaged record counts as empty. Devices publish their markers again. */
   async load(): Promise<void> {
     const prefix = crypto.randomUUID()
-    for (const row of parse(await this.#storage.get(KEY))) {
+    for (const row of parse(await this.#metadata.get(MARKERS_KEY))) {
       const [marker, source, at]: readonly unknown[] = Array.isArray(row) ? row : []
       if (isMarker(marker) && typeof source === 'number' && typeof at === 'number') {
         this.#markers.add(marker, `${prefix} ${source}`, at)
@@ -33,7 +34,7 @@ export class MarkerArchive {
     }
   }
 
-  /** Starts saving. Call it once the folder is in use, because a write would create it. */
+  /** Starts saving. Call it once the store is in use, because a write would create it. */
   open(): void {
     if (this.#isOpen) return
     this.#isOpen = true
@@ -41,11 +42,11 @@ export class MarkerArchive {
     if (this.#markers.all.length > 0) this.#handleChange()
   }
 
-  /** Starts the last write, which closing the storage awaits. */
-  close(): void {
+  close(): Promise<unknown> {
     this.#save()
     this.#isOpen = false
     clearTimeout(this.#timer)
+    return this.#saving
   }
 
   #handleChange(): void {
@@ -60,12 +61,12 @@ export class MarkerArchive {
     this.#isDirty = false
     this.#timer = setTimeout(() => this.#save(), SAVE_EVERY_MS).unref()
     const { all } = this.#markers
-    // Sources are numbered, so that the folder holds no IP address.
+    // Sources are numbered, so that the store holds no IP address.
     const numbers = new Map(all.map(({ source }, index) => [source, index]))
     const rows = all.map(({ marker, source, at }) => [marker, numbers.get(source), at])
-    // The storage reports a failure itself.
-    this.#storage
-      .write([{ type: 'put', key: KEY, value: Buffer.from(JSON.stringify(rows)) }])
+    // The store reports a failure itself.
+    this.#saving = this.#metadata
+      .put(MARKERS_KEY, Buffer.from(JSON.stringify(rows)))
       .catch(() => (this.#isDirty = true))
   }
 }

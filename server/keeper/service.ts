@@ -1,16 +1,14 @@
-/**
- * Runs a server's keeper: opens it as soon as its folder is usable, and then monitors the folder and the free disk
- * space.
- */
-import { existsSync } from 'node:fs'
+/** Runs a server's keeper: opens it as soon as its store is usable, and then has it check and sweep that store. */
 import { reasonOf } from '../log.ts'
-import { serveDeletions } from './folder/delete-requests.ts'
-import { checkCreatable, damagedCopiesOf, namesIn, nearestEntry } from './folder/folder-files.ts'
+import type { KeeperOptions } from './context.ts'
+import { FolderStore } from './folder/folder-store.ts'
+import { FolderInUse, LevelDbMissing } from './folder/leveldb/database.ts'
 import { Keeper } from './keeper.ts'
-import { FolderInUse, LevelDbMissing, loadLevelDb } from './folder/leveldb/database.ts'
-import { hasFreeSpace } from './folder/storage.ts'
 
-type KeeperOptions = Parameters<typeof Keeper.open>[0] & { readonly count: (event: string) => void }
+interface ServiceOptions extends KeeperOptions {
+  /** The storage folder. It is created when the first list is kept. */
+  readonly location: string
+}
 
 const FIRST_RETRY_MS = 250
 const RETRY_MAX_MS = 5_000
@@ -22,35 +20,34 @@ const IN_USE_TIMEOUT_MS = 10 * 60_000
 const CHECK_EVERY_MS = 1_000
 
 export class KeeperService {
-  /** Null until the folder could be opened. */
+  /** Null until the store could be opened. */
   keeper: Keeper | null = null
   /** The error from the last attempt to open the keeper. Null once it is open. */
   failure: unknown = null
-  readonly #options: KeeperOptions
+  /** Resolves after the keeper's first sweep, if that has begun. */
+  swept: Promise<void> = Promise.resolve()
+  readonly #options: ServiceOptions
   readonly #startedAt = performance.now()
   #timer: NodeJS.Timeout | undefined
   #running: Promise<void> = Promise.resolve()
-  #hadDatabase = false
   #isClosed = false
 
-  private constructor(options: KeeperOptions) {
+  private constructor(options: ServiceOptions) {
     this.#options = options
   }
 
   /** Makes the first attempt to open the keeper. Never rejects. */
-  static async open(options: KeeperOptions): Promise<KeeperService> {
+  static async open(options: ServiceOptions): Promise<KeeperService> {
     const service = new KeeperService(options)
     await service.#tryToOpen()
-    if (service.keeper !== null) await service.#checkFolder()
+    await service.keeper?.check()
     return service
   }
 
-  /**
-   * Starts monitoring or retrying. Call it once rooms can be joined. `onOpened` is called if a later attempt succeeds.
-   */
+  /** Starts sweeping or retrying. Call it once rooms can be joined. `onOpened` is called if a later attempt succeeds. */
   start(onOpened: (keeper: Keeper) => void): void {
     if (this.keeper === null) this.#retry(FIRST_RETRY_MS, onOpened)
-    else this.#watch(this.keeper)
+    else this.#run(this.keeper)
   }
 
   async close(): Promise<void> {
@@ -61,12 +58,9 @@ export class KeeperService {
   }
 
   async #tryToOpen(): Promise<void> {
-    const { folder, problems } = this.#options
+    const { location, problems } = this.#options
     try {
-      // A missing folder is opened only at the first Keep, which would be too late to find these faults.
-      loadLevelDb()
-      if (!existsSync(folder)) await checkCreatable(folder)
-      this.keeper = await Keeper.open(this.#options, !existsSync(folder))
+      this.keeper = await Keeper.open(new FolderStore(location, this.#options), this.#options)
       this.failure = null
       problems.resolve('no-keeper')
     } catch (error) {
@@ -83,43 +77,17 @@ export class KeeperService {
       if (this.#isClosed) return
       if (this.keeper === null) return this.#retry(Math.min(2 * backoff, RETRY_MAX_MS), onOpened)
       onOpened(this.keeper)
-      this.#watch(this.keeper)
+      this.#run(this.keeper)
     })
   }
 
-  #watch(keeper: Keeper): void {
-    const { folder, log } = this.#options
-    const remove = async (room: string): Promise<void> => log('deleted', { refusal: await keeper.stop(room) })
-    this.#schedule(CHECK_EVERY_MS, async () => {
-      const names = await this.#checkFolder()
-      serveDeletions(folder, names, remove).catch((error: unknown) => log('not-forgotten', { why: reasonOf(error) }))
-      this.#watch(keeper)
-    })
-  }
-
-  /** Reports or clears the folder's problems, and returns its file names. */
-  async #checkFolder(): Promise<readonly string[]> {
-    const { folder, problems } = this.#options
-    const names = await namesIn(folder).catch((): readonly string[] => [])
-    const hasDatabase = names.includes('CURRENT')
-    this.#hadDatabase ||= hasDatabase
-    // LevelDB keeps writing to deleted files and reports success, so check that the database still exists.
-    if (hasDatabase) problems.resolve('folder-lost')
-    else if (this.#hadDatabase) {
-      problems.report('folder-lost', 'the folder or its file CURRENT was removed while the server runs')
+  #run(keeper: Keeper): void {
+    const check = async (): Promise<void> => {
+      await keeper.check()
+      this.#schedule(CHECK_EVERY_MS, check)
     }
-    const hasSpace = nearestEntry(folder).then(hasFreeSpace)
-    if (await hasSpace.catch(() => true)) problems.resolve('disk-full')
-    else problems.report('disk-full', 'the disk is nearly full, so no further list is opened')
-    const [copy] = await damagedCopiesOf(folder).catch(() => [])
-    if (copy === undefined) problems.resolve('damaged-folder')
-    else {
-      problems.report(
-        'damaged-folder',
-        `the folder was damaged and has been rebuilt. Remove ${copy} when you no longer need it`,
-      )
-    }
-    return names
+    this.swept = keeper.startSweeping()
+    this.#schedule(CHECK_EVERY_MS, check)
   }
 
   #schedule(delay: number, task: () => Promise<void>): void {

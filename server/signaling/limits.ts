@@ -42,12 +42,15 @@ export interface ServerLimits {
 
 export const MEGABYTE = 1024 * 1024
 
+/** Also the number of rooms, so that every connection can have a list of its own. */
+const CONNECTIONS_MAX = 50_000
+
 export const SERVER_LIMITS: ServerLimits = {
-  rooms: LIMITS.rooms,
+  rooms: CONNECTIONS_MAX,
   roomTabs: LIMITS.roomTabs,
   addressTabs: 500,
   addressConnections: 1_000,
-  connections: 50_000,
+  connections: CONNECTIONS_MAX,
   tcp: { address: 4_000, total: 100_000 },
   connects: { perSecond: 50, burst: 500 },
   signals: { perSecond: LIMITS.signalsPerSecond, burst: 4 * LIMITS.roomTabs },

@@ -1,6 +1,6 @@
 /** End-to-end scenarios between separate hosts, with faults in their network. */
 import { expect } from 'vitest'
-import { KEEPER_LIMITS } from '../../server/keeper/keeper.ts'
+import { KEEPER_LIMITS } from '../../server/keeper/limits.ts'
 import {
   newcomerWithoutLeader,
   keeperAlone,

@@ -1,7 +1,7 @@
 /** A newer version of an app whose `upgrade` fails, with members in Node and a real server. */
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { openRoom } from '../../library/room/open-in-node.ts'
-import type { KeeperLimits } from '../../server/keeper/keeper.ts'
+import type { KeeperLimits } from '../../server/keeper/limits.ts'
 import { start } from '../server/fixture.ts'
 import { newFolder } from '../server/folders.ts'
 

@@ -61,8 +61,19 @@ test.each([
   [{ keep: true }, /`keep` must be the path of a folder/],
   [{ keep: 'rooms', keepRooms: ['game.example'] }, /`keepRooms` must be/],
   [{ keep: 'rooms', keepRoomsDays: 0 }, /`keepRoomsDays` must be/],
+  [{ keep: 'rooms', keepMaxRooms: '10' }, /`keepMaxRooms` must be/],
+  [{ keep: 'rooms', keepMaxMb: 0 }, /`keepMaxMb` must be/],
 ])('attachSignaling throws for the options %j', (options, message) => {
   expect(() => attachSignaling(createServer(), options as SignalingOptions)).toThrow(message)
+})
+
+test('K55: attachSignaling keeps no more rooms than keepMaxRooms, and warns that it is full', async () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {})
+  onTestFinished(() => warn.mockRestore())
+  const server = await attach({ keep: newFolder(), keepMaxRooms: 1 })
+  await roomHolder(server, undefined, { path })
+  expect(await (await storeSocket(server, undefined, { path })).keepRoom()).toEqual(refused('too-many-lists'))
+  expect(warn.mock.calls.map(([text]) => text)).toEqual([expect.stringContaining('its limit of 1 rooms')])
 })
 
 test('K51e: a socket that connects while the folder opens gets a join answer with the store', async () => {

@@ -82,6 +82,7 @@ export async function start(
 ): Promise<RunningServer> {
   const server = await startServer({ port: 0, host: 'localhost', limits, ...options })
   ended.push(() => server.close())
+  await server.swept
   return server
 }
 

@@ -155,6 +155,7 @@ export async function startKeeper(keep: string, options: Partial<ServerOptions> 
     ...options,
   })
   cleanups.push(server.close)
+  await server.swept
   const get = (path: string): Promise<Response> => fetch(`http://localhost:${server.port}${path}`)
   return {
     port: server.port,

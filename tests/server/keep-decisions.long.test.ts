@@ -3,9 +3,10 @@ import { existsSync } from 'node:fs'
 import { ClassicLevel } from 'classic-level'
 import { describe, expect, test, vi } from 'vitest'
 import { KeeperRegistry } from '../../shared/keeper/registry.ts'
+import { inventoryOf } from '../../server/keeper/folder/inventory.ts'
 import { KeeperStorage } from '../../server/keeper/folder/storage.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
-import { EncryptedLists } from '../../server/keeper/encrypted/encrypted-lists.ts'
+import { FolderLogs } from '../../server/keeper/folder/folder-logs.ts'
 import { withoutSecret } from '../../shared/keeper/encrypted/decisions.ts'
 import { markerId } from '../../shared/wire/link-marker.ts'
 import { KEEP_KINDS } from '../support/node-tab.ts'
@@ -32,6 +33,11 @@ async function inFolder<T>({ folder }: TestServer, use: (storage: KeeperStorage)
 const filesOf = ({ folder, kind }: TestServer, secret: string): readonly string[] =>
   filesWith(folder, kind === 'readable' ? secret : markerId(secret))
 
+/** What is left of a stopped list. An encrypted log's bytes wait for the daily purge, so only its records count. */
+async function traces(server: TestServer, secret: string): Promise<readonly unknown[]> {
+  return server.kind === 'readable' ? filesOf(server, secret) : (await inventoryOf(server.folder)).lists
+}
+
 describe.concurrent.each(KEEP_KINDS)('Keep and Stop on one server, %s', (kind) => {
   test('K11: once a Stop is acknowledged, no file in the folder contains the secret or an item, and the tab is the only voter', async () => {
     const server = await TestServer.start({}, kind)
@@ -39,7 +45,8 @@ describe.concurrent.each(KEEP_KINDS)('Keep and Stop on one server, %s', (kind) =
     await tab.add('Doorcode4711xq')
     expect(filesOf(server, secret)).not.toEqual([])
     expect(await tab.keep(false)).toBeNull()
-    expect([secret, markerId(secret), 'Doorcode4711xq'].flatMap((text) => filesWith(server.folder, text))).toEqual([])
+    expect([secret, 'Doorcode4711xq'].flatMap((text) => filesWith(server.folder, text))).toEqual([])
+    expect(await traces(server, secret)).toEqual([])
     expect(tab.client.status.voters).toEqual([tab.client.status.id])
   })
 
@@ -114,9 +121,7 @@ test.each(KEEP_KINDS)(
     const server = await TestServer.start({}, kind)
     const { secret, tab } = await keptList(server)
     const forget =
-      kind === 'readable'
-        ? vi.spyOn(KeeperRegistry.prototype, 'forgetList')
-        : vi.spyOn(EncryptedLists.prototype, 'delete')
+      kind === 'readable' ? vi.spyOn(KeeperRegistry.prototype, 'forgetList') : vi.spyOn(FolderLogs.prototype, 'delete')
     forget.mockRejectedValue(new Error('No space left on device'))
     const refusal = await tab.keep(false)
     forget.mockRestore()

@@ -55,6 +55,7 @@ export class TestServer {
     const log = (event: string): void => void this.events.push(event)
     this.#server = await startServer({ port: this.port, host: 'localhost', keep: this.folder, log, ...this.#options })
     this.port = this.#server.port
+    await this.#server.swept
   }
 
   async close(): Promise<void> {

@@ -6,6 +6,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { portsOn } from '../../shared/keeper/ports.ts'
 import { RemoteList, type RemoteListState } from '../../server/keeper/remote/remote-list.ts'
 import { RemoteServer } from '../../server/keeper/remote/remote-server.ts'
+import { inventoryOf } from '../../server/keeper/folder/inventory.ts'
 import { KeeperStorage } from '../../server/keeper/folder/storage.ts'
 import { Problems } from '../../server/problems.ts'
 import { startServer, type RunningServer, type ServerOptions } from '../../server/server.ts'
@@ -51,8 +52,11 @@ function contains(folder: string, text: string): boolean {
   return files.some((file) => statSync(file).isFile() && readFileSync(file).includes(text))
 }
 
-/** A text that the folder contains as long as it has the list. Compression may replace the ends of an id. */
-const traceOf = (kind: KeepKind, secret: string): string => (kind === 'readable' ? ITEM : markerId(secret).slice(4, -4))
+/** An encrypted log's bytes wait for the daily purge, so only its records count. */
+async function hasList(folder: string, kind: KeepKind, secret: string): Promise<boolean> {
+  if (kind === 'readable') return contains(folder, ITEM)
+  return (await inventoryOf(folder)).lists.some(({ id }) => id === keysOf(secret).room)
+}
 
 const stopped = (kind: string) => ({
   keeps: false,
@@ -71,11 +75,11 @@ test.each(KEEP_KINDS)(
     const tab = await open(home, secret, kind)
     await tab.keep(true)
     await tab.until(isLedByKeeper)
-    expect(contains(keep, traceOf(kind, secret))).toBe(true)
+    expect(await hasList(keep, kind, secret)).toBe(true)
     await replace(tab)
     expect(tab.client.replica.link.replacedBy).toBeDefined()
     await vi.waitFor(
-      () => expect([contains(keep, traceOf(kind, secret)), contains(keep, secret)]).toEqual([false, false]),
+      async () => expect([await hasList(keep, kind, secret), contains(keep, secret)]).toEqual([false, false]),
       PATIENTLY,
     )
     tab.close()
@@ -112,9 +116,9 @@ test.each(KEEP_KINDS.flatMap((kind) => ['old', 'new'].map((link) => [kind, link]
     await second.close()
 
     await start({ keep: backup, port })
-    expect(contains(backup, traceOf(kind, secret))).toBe(true)
+    expect(await hasList(backup, kind, secret)).toBe(true)
     const visitor = await open(home, link === 'old' ? secret : successor)
-    await vi.waitFor(() => expect(contains(backup, traceOf(kind, secret))).toBe(false), PATIENTLY)
+    await vi.waitFor(async () => expect(await hasList(backup, kind, secret)).toBe(false), PATIENTLY)
     visitor.close()
     const newcomer = await open(new NodeBrowser(port), secret)
     await vi.waitFor(() => expect(newcomer.keepStatus).toMatchObject(stopped(kind)), PATIENTLY)

@@ -60,3 +60,16 @@ test('K30: a failed write is reported as a problem until the next write succeeds
     batch.mockRestore()
   })
 })
+
+test('writes that wait for a sync share the next one, in their order', async () => {
+  await withStorage(newFolder(), async (storage) => {
+    await storage.create()
+    const batch = vi.spyOn(ClassicLevel.prototype, 'batch')
+    const writes = [storage.write([put('a', 'first')])]
+    await vi.waitFor(() => expect(batch).toHaveBeenCalled(), { interval: 0 })
+    for (let k = 1; k <= 100; k++) writes.push(storage.write([put('a', String(k))]))
+    await Promise.all(writes)
+    expect([batch.mock.calls.length, Buffer.from((await storage.get('a'))!).toString()]).toEqual([2, '100'])
+    batch.mockRestore()
+  })
+})

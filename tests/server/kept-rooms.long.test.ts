@@ -1,14 +1,14 @@
 /** Rooms that the server keeps, with real sockets and storage: consent, limits and expiry. */
 import { randomBytes } from 'node:crypto'
-import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { restoreBackup, writeBackup } from '../../server/keeper/backup.ts'
 import { requestDeletion } from '../../server/keeper/folder/delete-requests.ts'
-import type { KeeperLimits } from '../../server/keeper/keeper.ts'
-import { DAY } from '../../server/keeper/room-limits.ts'
+import { DAY, type KeeperLimits } from '../../server/keeper/limits.ts'
 import type { ServerOptions } from '../../server/server.ts'
 import { randomToken, said, start } from './fixture.ts'
 import { newFolder, put, recordsOf, withStorage } from './folders.ts'
 import { filesWith } from './keep-decisions.ts'
+import { stopClock } from './stop-clock.ts'
 import { holder, OK, part, peekSocket, refused, roomHolder, storeSocket } from './store-socket.ts'
 
 async function serve(keeperLimits: Partial<KeeperLimits> = {}, options: Partial<ServerOptions> = {}) {
@@ -118,7 +118,6 @@ describe('Limits', () => {
   test.each([
     [{ rooms: 1, lists: 1 }, 'too-many-lists'],
     [{ newRoomsAnHour: 1, newAnHour: 1 }, 'too-many-new-lists'],
-    [{ openRooms: 1, openLists: 1 }, 'too-many-lists'],
   ] as const)(
     'K52: with the limits %j, one room and one list are kept, and a second gets %s',
     async (limits, refusal) => {
@@ -187,18 +186,12 @@ test('K52: the metrics count rooms apart from lists', async () => {
   expect(metrics.match(/(?<=^flotilla_kept_).*/gm)).toEqual([
     'lists 1',
     'lists_open 1',
+    'lists_bytes 5',
     'rooms 2',
     'rooms_open 1',
     'rooms_bytes 15',
   ])
 })
-
-/** Stops the wall clock until the test ends, and returns its time. */
-function stopClock(): number {
-  vi.useFakeTimers({ toFake: ['Date'] })
-  onTestFinished(() => void vi.useRealTimers())
-  return Date.now()
-}
 
 describe('Expiry', () => {
   /** A folder with a room and a list. `startOn` restarts its server, which checks for expired rooms as it starts. */
@@ -229,9 +222,9 @@ describe('Expiry', () => {
     const { keep, room, list, startOn, keptOn, close } = await keptOnDayZero()
     expect(await keptOn(5, 9.9, 10)).toEqual([5, 9.9])
     await close()
-    expect(filesWith(keep, 'first move')).toEqual([])
     expect(Object.keys(await recordsOf(keep)).join()).not.toContain(room.room)
     const { server, own } = await startOn(11)
+    expect(filesWith(keep, 'first move')).toEqual([])
     expect(own.status()).toEqual(UNDECIDED)
     expect([await own.keepRoom(), await own.log()]).toEqual([OK, 'first'])
     expect(await (await storeSocket(server, list.secret)).log()).toBe('first!')

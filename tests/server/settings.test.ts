@@ -4,7 +4,8 @@ import { homedir, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { ownCertificate } from '../../server/http/certificate.ts'
-import { readSettings } from '../../server/settings.ts'
+import { limitsFrom } from '../../server/keeper/limits.ts'
+import { readSettings, type ServerSettings } from '../../server/settings.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'flotilla-settings-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -63,6 +64,17 @@ test.each([
   expect(readSettings({ KEEP_ROOMS_DAYS }, folder)).toMatchObject({ keepRoomsDays })
 })
 
+test("K52: KEEP_MAX_LISTS, KEEP_MAX_ROOMS and KEEP_MAX_MB become the keeper's limits", () => {
+  const settings = readSettings({ KEEP_MAX_LISTS: '20000', KEEP_MAX_ROOMS: ' "7" ', KEEP_MAX_MB: '1' }, folder)
+  expect(limitsFrom(settings as ServerSettings)).toMatchObject({
+    lists: 20_000,
+    rooms: 7,
+    bytes: 2 ** 20,
+    allRoomBytes: 2 ** 20,
+    fullFolderBytes: 2 ** 21,
+  })
+})
+
 test.each([
   ['PORT', ['http', '70000', '-1', '3000.5', '1e3', '0x50', '3000 4000']],
   ['HOST', ['localhost:3000', 'http://localhost', '*', 'my computer']],
@@ -74,6 +86,9 @@ test.each([
     ['signals.example.org', 'https://signals.example.org nothing', "https://a.example; script-src 'unsafe-inline'"],
   ],
   ['KEEP_ROOMS', ['game.example', 'https://game.example/play', 'https://*.example', 'https://a@b.example', 'on', ',']],
+  ['KEEP_MAX_LISTS', ['0', '-1', '1.5', '10,000', '1e4', 'off']],
+  ['KEEP_MAX_ROOMS', ['0', '50k', '9999999999']],
+  ['KEEP_MAX_MB', ['0', '2GB', '0.5']],
   ['KEEP_ROOMS_DAYS', ['0', '-1', '90d', 'off']],
   ['TRUST_PROXY', ['-1', '1.5', '10', '10.0.0.1']],
   ['REDIS_TLS_VERIFY', ['maybe']],

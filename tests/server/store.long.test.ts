@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { rmSync } from 'node:fs'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { inventoryOf } from '../../server/keeper/folder/inventory.ts'
-import type { KeeperLimits } from '../../server/keeper/keeper.ts'
+import type { KeeperLimits } from '../../server/keeper/limits.ts'
 import { repairFolder } from '../../server/keeper/folder/salvage.ts'
 import { KeeperStorage } from '../../server/keeper/folder/storage.ts'
 import type { ServerLimits } from '../../server/signaling/limits.ts'
@@ -13,7 +13,7 @@ import { markerId, createMarker } from '../../shared/wire/link-marker.ts'
 import { randomToken, said, start } from './fixture.ts'
 import { ENCRYPTED, encryptedFolder, fileIn, newFolder, put, recordsOf, startKeeper, withStorage } from './folders.ts'
 import { filesWith } from './keep-decisions.ts'
-import { holder, newKeeper, OK, part, refused, storeSocket } from './store-socket.ts'
+import { holder, newKeeper, OK, part, refused, roomHolder, storeSocket } from './store-socket.ts'
 
 async function serve(keeperLimits: Partial<KeeperLimits> = {}, limits: Partial<ServerLimits> = {}, keep = newFolder()) {
   const logged: string[] = []
@@ -186,23 +186,18 @@ describe('Limits of encrypted lists', () => {
     },
   )
 
-  test('K21: held logs and readable lists share the open slots, and the address with the most gives way', async () => {
-    const server = await serve({ openLists: 2 })
-    const waiting = await storeSocket(server)
-    await waiting.keep()
-    const [first, second] = [await holder(server), await holder(server)]
-    expect(await waiting.acquire()).toEqual(refused('too-many-lists'))
-    const { ask, secret } = await storeSocket(server, randomToken(), { address: '192.0.2.2' })
-    expect(await ask('keep', { secret, on: true })).toEqual(OK)
-    expect([await first.send(part('!')), await second.send(part('!'))]).toEqual([OK, refused('fenced')])
-    const metrics = await (await fetch(`http://localhost:${server.port}/metrics`)).text()
-    for (const line of ['kept_lists 4', 'kept_lists_open 2', '"too-many-open-lists"} 2']) {
-      expect(metrics).toContain(line)
-    }
+  test('K21: only readable lists count against the limit on open lists', async () => {
+    const server = await serve({ openLists: 1 })
+    const held = [await holder(server), await holder(server), await roomHolder(server)]
+    const keepReadable = ({ ask, secret }: Awaited<ReturnType<typeof storeSocket>>) => ask('keep', { secret, on: true })
+    expect(await keepReadable(await storeSocket(server))).toEqual(OK)
+    held.push(await holder(server))
+    for (const one of held) expect(await one.send(part('!'))).toEqual(OK)
+    expect(await (await fetch(`http://localhost:${server.port}/metrics`)).text()).toContain('kept_lists_open 4')
   })
 
   test('K30: a nearly full disk refuses new lists and grants, until there is space again', async () => {
-    const server = await serve({ openLists: 1 })
+    const server = await serve()
     const own = await holder(server)
     const hasSpace = vi.spyOn(KeeperStorage.prototype, 'hasSpace').mockResolvedValue(false)
     onTestFinished(() => hasSpace.mockRestore())
@@ -247,7 +242,7 @@ describe('A folder with an encrypted list', () => {
     expect(await own.stop()).toEqual(OK)
     expect([own.status().keeps, await server.problems()]).toEqual([false, { 'damaged-folder': 1 }])
     await server.close()
-    expect(Object.keys(await recordsOf(folder))).toEqual([`decision/${own.room}`, 'version'])
+    expect(Object.keys(await recordsOf(folder))).toEqual([`decision/${own.room}`, 'purge', 'version'])
   })
 
   test('K49: an encrypted Keep erases what is left of a damaged readable list', async () => {

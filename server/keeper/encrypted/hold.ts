@@ -24,8 +24,8 @@ export interface OpenLog {
   read(offset: number, length: number): Promise<Uint8Array>
   /** Resolves to null once the records that these parts complete are durable. */
   append(parts: readonly AppendRequest[]): Promise<SignalingRefusal | null>
-  /** Discards an incomplete record. */
-  close(): void
+  /** Discards an incomplete record. Never rejects. */
+  close(): void | Promise<void>
 }
 
 interface QueuedRequest {

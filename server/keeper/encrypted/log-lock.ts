@@ -19,7 +19,7 @@ interface LogLockPorts {
   /** The time that a grant reports, in milliseconds since the epoch. */
   readonly wallTime: () => number
   /** Called only after the previous holder's log was closed. */
-  readonly openLog: (client: StoreClient) => Promise<OpenLog | SignalingRefusal>
+  readonly openLog: (request: LockRequest) => Promise<OpenLog | SignalingRefusal>
   /** Seats the keeper in the room. Throws if the id is taken. */
   readonly takeSeat: (keeper: TabId, listener: ServerToClient) => VirtualPeerSlot
   /** Called when `keeper` has changed. */
@@ -33,13 +33,14 @@ const SLOW_WITHIN: Millis = 5_000
 /** Each slow holder doubles the probe timeout for this long, so that two of them do not displace each other forever. */
 const TAKEOVER_MEMORY: Millis = 60_000
 
-type LockRequest = Pick<AcquireRequest, 'keeper' | 'isHidden' | 'preempts' | 'first'>
+export type LockRequest = Pick<AcquireRequest, 'keeper' | 'isHidden' | 'preempts' | 'first'>
 
 export class LogLock {
   readonly #ports: LogLockPorts
   #hold: Hold | null = null
   /** Resolves once the previous holder's last write has settled. */
   #previousClosed: Promise<void> = Promise.resolve()
+  #closingLogs = 0
   #applicant: { readonly client: StoreClient; isCancelled: boolean } | null = null
   #acquiring: Promise<unknown> = Promise.resolve()
   #endProbe: ((isAlive: boolean) => void) | null = null
@@ -58,6 +59,11 @@ export class LogLock {
   /** The id under which the holder's keeper is seated. Null if the log is free. */
   get keeper(): TabId | null {
     return this.#hold?.keeper ?? null
+  }
+
+  /** True if nobody holds the log or has asked for it, and its last write has settled. */
+  get isIdle(): boolean {
+    return this.#hold === null && this.#applicant === null && this.#closingLogs === 0
   }
 
   /** The caller has checked the token. */
@@ -122,10 +128,8 @@ export class LogLock {
     this.#displaced = null
   }
 
-  async #grant(
-    client: StoreClient,
-    { keeper, isHidden, preempts, first }: LockRequest,
-  ): Promise<LogGrant | SignalingRefusal> {
+  async #grant(client: StoreClient, request: LockRequest): Promise<LogGrant | SignalingRefusal> {
+    const { keeper, isHidden, preempts, first } = request
     // Phones suspend a hidden page without notice, so a visible tab does not wait for its answer.
     const skipsProbe = preempts === true || (this.#isHolderHidden && isHidden !== true)
     if (this.#hold !== null && this.#hold.client !== client && !skipsProbe && (await this.#probe(this.#hold))) {
@@ -133,7 +137,7 @@ export class LogLock {
     }
     this.#hold?.fence()
     await this.#previousClosed
-    const log = await this.#ports.openLog(client)
+    const log = await this.#ports.openLog(request)
     if (typeof log === 'string') return log
     try {
       const part = await readFirstPart(log, first)
@@ -142,7 +146,7 @@ export class LogLock {
       const now = Math.floor(this.#ports.wallTime())
       return { tabs: this.#seat(client, keeper, log), size: log.size, maxSize: log.maxSize, now, ...part }
     } finally {
-      if (this.#hold === null) log.close()
+      if (this.#hold === null) await log.close()
     }
   }
 
@@ -162,6 +166,8 @@ export class LogLock {
   #handleEnd(closed: Promise<void>): void {
     this.#hold = null
     this.#previousClosed = closed
+    this.#closingLogs++
+    void closed.then(() => this.#closingLogs--)
     this.#endProbe?.(false)
     for (const resolve of this.#releaseWaiters.splice(0)) resolve()
     this.#ports.changed()

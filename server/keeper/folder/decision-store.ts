@@ -1,100 +1,83 @@
 /**
- * Persists each list's latest Keep or Stop decision in the keeper's folder (K11). A record contains the room id, never
- * the secret.
+ * Persists each list's latest Keep or Stop decision in the keeper's folder (K11). A record contains the list's id, never
+ * its secret.
  */
 import type { Millis } from '../../../shared/host/ports.ts'
-import type { KeepDecision } from '../../../shared/keeper/decision.ts'
 import { isDecisionNumber } from '../../../shared/signaling.ts'
-import { STOP_TTL } from '../../signaling/virtual-peers.ts'
-import type { KeyChange } from '../../../shared/keeper/key-value.ts'
+import type { StoredDecision } from '../store.ts'
 import type { KeeperStorage } from './storage.ts'
 
-/**
- * The state of a stopped list's data on this server. `pending`: it may still be in the folder. `erased`: it is gone.
- * `none`: this server never had the list, and only forwards the Stop.
- */
-type DataState = 'pending' | 'erased' | 'none'
-
-interface StoredDecision extends KeepDecision {
-  /** When the decision was stored, by this server's wall clock. */
-  readonly storedAt: Millis
-  /** Absent for a Keep decision. */
-  readonly remains?: DataState
-  /** A Stop has ended a readable Keep of this list. Later decisions inherit this (K50). */
-  readonly hadLink?: true
-}
-
-const PREFIX = 'decision/'
+export const DECISION_PREFIX = 'decision/'
 
 export class DecisionStore {
   readonly #storage: KeeperStorage
-  readonly #stopsMax: number
   readonly #decisions = new Map<string, StoredDecision>()
+  /** The ids of the Stops by what remains of their lists, oldest first. */
+  readonly #stops = { pending: new Set<string>(), erased: new Set<string>(), none: new Set<string>() }
 
-  constructor(storage: KeeperStorage, stopsMax: number) {
+  constructor(storage: KeeperStorage) {
     this.#storage = storage
-    this.#stopsMax = stopsMax
   }
 
-  /** All decisions, by room id. */
+  /** By id. */
   get all(): ReadonlyMap<string, StoredDecision> {
     return this.#decisions
   }
 
-  get(room: string): StoredDecision | null {
-    return this.#decisions.get(room) ?? null
+  get pending(): ReadonlySet<string> {
+    return this.#stops.pending
+  }
+
+  get(id: string): StoredDecision | null {
+    return this.#decisions.get(id) ?? null
   }
 
   /** A damaged record counts as missing. */
   async load(): Promise<void> {
-    for (const [room, value] of await this.#storage.under(PREFIX)) {
-      const decision = parse(value)
-      if (decision !== null) this.#decisions.set(room, decision)
-    }
+    const stored = (await this.#storage.under(DECISION_PREFIX)).map(([id, value]) => [id, readDecision(value)] as const)
+    for (const [id, one] of stored.toSorted(([, a], [, b]) => (a?.storedAt ?? 0) - (b?.storedAt ?? 0)))
+      this.#set(id, one)
   }
 
   /** Assumes a Keep for a list that has no decision record. Nothing is written. */
-  assumeKept(room: string, at: number): void {
-    this.#decisions.set(room, { on: true, at, storedAt: at })
+  assumeKept(id: string, at: number): void {
+    this.#set(id, { on: true, at, storedAt: at })
   }
 
-  /** Stores a decision. It takes effect only once it is durable. */
-  async put(room: string, { on, at }: KeepDecision, remains?: DataState, wasReadable = false): Promise<void> {
-    const hadLink = wasReadable || this.get(room)?.hadLink === true
-    const decision: StoredDecision = {
-      on,
-      at,
-      storedAt: Date.now(),
-      ...(remains === undefined ? {} : { remains }),
-      ...(hadLink && { hadLink }),
+  /** Takes effect only once it is durable. Null removes the decision. */
+  async save(id: string, decision: StoredDecision | null): Promise<void> {
+    const key = DECISION_PREFIX + id
+    if (decision !== null) await this.#storage.write([{ type: 'put', key, value: encodeDecision(decision) }])
+    else if (this.#decisions.has(id)) await this.#storage.write([{ type: 'del', key }])
+    this.#set(id, decision)
+  }
+
+  /** See `Catalog.surplusStops`. */
+  surplus(max: number, storedBy: Millis): readonly (readonly [id: string, at: number])[] {
+    const { none, erased } = this.#stops
+    const found: (readonly [string, number])[] = []
+    for (const ids of [none, erased]) {
+      for (const id of ids) {
+        const { at, storedAt } = this.#decisions.get(id)!
+        if (none.size + erased.size - found.length <= max && storedAt > storedBy) break
+        found.push([id, at])
+      }
     }
-    await this.#storage.write([
-      { type: 'put', key: PREFIX + room, value: new TextEncoder().encode(JSON.stringify(decision)) },
-    ])
-    this.#decisions.set(room, decision)
+    return found
   }
 
-  async remove(room: string): Promise<void> {
-    const change: KeyChange = { type: 'del', key: PREFIX + room }
-    await this.#storage.write([change])
-    this.#decisions.delete(room)
-  }
-
-  /**
-   * The Stop records to evict because they are too old or too many. Those for lists that this server never had go
-   * first, because any client can invent them. A Stop whose deletion is pending is never evicted.
-   */
-  surplus(): readonly (readonly [room: string, stop: StoredDecision])[] {
-    const stops = [...this.#decisions]
-      .filter(([, { on, remains }]) => !on && remains !== 'pending')
-      .toSorted(
-        ([, a], [, b]) => Number(b.remains === 'erased') - Number(a.remains === 'erased') || b.storedAt - a.storedAt,
-      )
-    return stops.filter(([, { storedAt }], place) => place >= this.#stopsMax || Date.now() - storedAt >= STOP_TTL)
+  #set(id: string, decision: StoredDecision | null): void {
+    for (const ids of Object.values(this.#stops)) ids.delete(id)
+    if (decision === null) this.#decisions.delete(id)
+    else this.#decisions.set(id, decision)
+    if (decision?.remains !== undefined) this.#stops[decision.remains].add(id)
   }
 }
 
-function parse(value: Uint8Array): StoredDecision | null {
+export const encodeDecision = (decision: StoredDecision): Uint8Array => Buffer.from(JSON.stringify(decision))
+
+/** Null if the record is damaged. */
+export function readDecision(value: Uint8Array): StoredDecision | null {
   try {
     const { on, at, storedAt, remains, hadLink } = JSON.parse(new TextDecoder().decode(value)) as Record<
       string,

@@ -2,11 +2,11 @@
  * A keeper's LevelDB database: one for all its lists, in a folder that only one process uses at a time. A write is
  * durable when its promise resolves.
  */
-import { statfs } from 'node:fs/promises'
 import type { SaveError } from '../../../shared/host/ports.ts'
 import { logNothing, reasonOf } from '../../log.ts'
 import { Problems } from '../../problems.ts'
 import { inspectFolder, makePrivate, removeStaging } from './folder-files.ts'
+import { hasFreeSpace } from './free-space.ts'
 import { FolderInUse, isCorruption, isInUse, openDatabase, type Database } from './leveldb/database.ts'
 import { withSnapshot } from './leveldb/snapshot.ts'
 import type { KeyChange, KeyValueStore } from '../../../shared/keeper/key-value.ts'
@@ -16,7 +16,6 @@ import { repairFolder } from './salvage.ts'
 /** The storage format's version (docs/formats.md). A database with a newer one is not opened. */
 const VERSION = '1'
 export const VERSION_KEY = 'version'
-const FREE_BYTES_MIN = 32 * 1024 * 1024
 /** Greater than every character of a key. */
 const END = '\u{ffff}'
 /** Less than every key. */
@@ -24,6 +23,7 @@ const FIRST = '\0'
 /** A no-op batch whose key range overlaps every table, so that a compaction rewrites them all. */
 const ENCLOSING: readonly KeyChange[] = [FIRST, END].map((key) => ({ type: 'del', key }))
 const PURGE = Symbol('purge')
+const WRITE = Symbol('write')
 const VERIFY_EVERY_MS = 60 * 60_000
 export const INCOMPLETE =
   'its file CURRENT is missing, as after an incomplete copy. Copy the folder again, or use `flotilla restore` or `flotilla repair`'
@@ -42,12 +42,25 @@ export class KeeperStorage implements KeyValueStore {
   readonly #reads = new KeyedQueue()
   /** The queued purge that has not started yet. It covers everything deleted before it starts, so callers share it. */
   #nextPurge: Promise<void> | null = null
+  /** The writes that wait for the one in progress. */
+  #nextWrite: { readonly batches: (readonly KeyChange[])[]; readonly done: Promise<void> } | null = null
+  #isNew: boolean
   #isClosed = false
 
   /** The database is opened on first use. Until then nothing is written, and the folder need not exist. */
-  constructor(folder: string, problems = new Problems(logNothing)) {
+  constructor(folder: string, problems = new Problems(logNothing), isNew = false) {
     this.problems = problems
     this.#folder = folder
+    this.#isNew = isNew
+  }
+
+  /** True while the folder does not exist. Even a read would create it. */
+  get isNew(): boolean {
+    return this.#isNew
+  }
+
+  async create(): Promise<void> {
+    await this.#database()
   }
 
   async get(key: string): Promise<Uint8Array | undefined> {
@@ -75,8 +88,21 @@ export class KeeperStorage implements KeyValueStore {
     return keys.map((key) => key.slice(prefix.length))
   }
 
+  /**
+   * Waiting writes share one sync (group commit). LevelDB groups only those that have a thread, and Node's pool has four,
+   * which reads need too.
+   */
   write(changes: readonly KeyChange[]): Promise<void> {
-    return this.#queues.run(Symbol('write'), () => this.#write(changes))
+    if (this.#nextWrite === null) {
+      const batches: (readonly KeyChange[])[] = []
+      const done = this.#queues.run(WRITE, () => {
+        this.#nextWrite = null
+        return this.#write(batches.flat())
+      })
+      this.#nextWrite = { batches, done }
+    }
+    this.#nextWrite.batches.push(changes)
+    return this.#nextWrite.done
   }
 
   /**
@@ -121,14 +147,18 @@ export class KeeperStorage implements KeyValueStore {
     await this.#write(ENCLOSING)
   }
 
-  /** The approximate size in bytes, excluding the most recent writes. */
-  async size(): Promise<number> {
-    return (await this.#database()).approximateSize('', END)
+  /** The approximate size in bytes of the records under a prefix, excluding the most recent writes. */
+  async size(prefix = ''): Promise<number> {
+    return (await this.#database()).approximateSize(prefix, prefix + END)
   }
 
   /** False if the disk is nearly full. Even opening a list takes some space, and other programs need space too. */
   hasSpace(): Promise<boolean> {
     return hasFreeSpace(this.#folder)
+  }
+
+  async checkSpace(): Promise<void> {
+    if (!(await this.hasSpace())) throw new Error('the disk is nearly full')
   }
 
   /** Resolves when all writes requested so far have settled, including read-modify-write tasks. */
@@ -200,6 +230,7 @@ export class KeeperStorage implements KeyValueStore {
   }
 
   async #open(): Promise<Database> {
+    this.#isNew = false
     await this.#closing
     const folder = this.#folder
     const contents = await inspectFolder(folder)
@@ -236,9 +267,4 @@ export class KeeperStorage implements KeyValueStore {
 export function checkVersion(value: Uint8Array): void {
   const version = new TextDecoder().decode(value)
   if (version !== VERSION) throw new Error(`it has version ${version}, and this program reads version ${VERSION}`)
-}
-
-export async function hasFreeSpace(folder: string): Promise<boolean> {
-  const { bavail, bsize } = await statfs(folder)
-  return bavail * bsize >= FREE_BYTES_MIN
 }

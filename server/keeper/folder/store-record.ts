@@ -1,5 +1,6 @@
 /** The record `store/<room>`, which says that a list or a room is kept encrypted (docs/formats.md). */
 import { createHash } from 'node:crypto'
+import type { Kept } from '../store.ts'
 
 export const STORE_PREFIX = 'store/'
 
@@ -10,8 +11,17 @@ export interface StoreRecord {
   readonly keptAt: number
   /** How many bytes of the log came with the Keep. */
   readonly initialBytes: number
-  /** Only a room has this: the wall time at which its log was last held, and the log's size. */
-  readonly roomUse?: { readonly at: number; readonly bytes: number }
+  /** Only a list has this: the log's size when it was last released. Releases up to 0.6.0 omit it. */
+  readonly bytes?: number
+  /**
+   * Only a room has this: the wall time at which its log was last held, the log's size, and whether no command has run
+   * (K54). A server of 0.6.0 that grants the log rewrites this object, and so clears `isUnused`.
+   */
+  readonly roomUse?: { readonly at: number; readonly bytes: number; readonly isUnused?: true }
+}
+
+export function keptOf({ tokenHash, markerId, keptAt, roomUse }: StoreRecord): Kept {
+  return { kind: roomUse === undefined ? 'encrypted' : 'room', secret: null, tokenHash, markerId, keptAt }
 }
 
 const CHECKSUM_LENGTH = 8

@@ -1,4 +1,4 @@
-/** The limits that readable and encrypted lists share: how many may be open, and how large each may be (K21). Rooms have a quota of their own (K52). */
+/** How many readable lists may be open, and how large each may be (K21). */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { listToEvict, type ListUsage, type OpenListLimits } from './open-list-limits.ts'
 import type { KeeperStorage } from '../folder/storage.ts'
@@ -9,9 +9,9 @@ interface OpenSlot {
   evict(): void
 }
 
-/** `size` counts only the bytes that this quota is for. */
-type QuotaStorage = Pick<KeeperStorage, 'size' | 'hasSpace'>
-export type QuotaLimits = Pick<OpenListLimits, 'openLists' | 'listBytes' | 'fullFolderBytes' | 'smallListBytes'>
+/** `size` counts the bytes of all lists, and none of rooms. */
+type QuotaStorage = Pick<KeeperStorage, 'size' | 'checkSpace'>
+type QuotaLimits = Pick<OpenListLimits, 'openLists' | 'listBytes' | 'fullFolderBytes' | 'smallListBytes'>
 
 const MEASURE_FOLDER_EVERY: Millis = 5_000
 
@@ -32,11 +32,6 @@ export class ListQuota {
   /** The number of open lists. */
   get open(): number {
     return this.#slots.size
-  }
-
-  /** The bytes in the folder. 0 if they cannot be measured. */
-  storedBytes(): Promise<number> {
-    return this.#storage.size().catch(() => 0)
   }
 
   /** False if too many lists are open for a tab from this address to open another. */
@@ -61,7 +56,7 @@ export class ListQuota {
 
   /** Call before opening a list. Rejects if the disk is nearly full. */
   async checkSpace(): Promise<void> {
-    if (!(await this.#storage.hasSpace())) throw new Error('the disk is nearly full')
+    await this.#storage.checkSpace()
     await this.#measureFolder()
   }
 

@@ -3,7 +3,7 @@ import { LIMITS } from '../../../shared/limits.ts'
 import { MEGABYTE } from '../../signaling/limits.ts'
 
 export interface OpenListLimits {
-  /** The maximum number of lists open at a time. */
+  /** The maximum number of readable lists open at a time. An encrypted log costs too little to need such a limit. */
   readonly openLists: number
   /** The maximum size of one list: its journals plus the memory of its unfinished unions, or its encrypted log. */
   readonly listBytes: number
@@ -14,7 +14,7 @@ export interface OpenListLimits {
    * snapshots.
    */
   readonly bufferBytes: number
-  /** Once the folder has this many bytes, `smallListBytes` applies instead of `listBytes`. */
+  /** Once all lists together have this many bytes, `smallListBytes` applies instead of `listBytes`. */
   readonly fullFolderBytes: number
   readonly smallListBytes: number
 }

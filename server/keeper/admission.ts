@@ -1,0 +1,92 @@
+/** Decides whether a new list or room gets a place (K52, K54), and reports when the places run out (K55). */
+import type { KeepDecision } from '../../shared/keeper/decision.ts'
+import { AddressRate, MEGABYTE } from '../signaling/limits.ts'
+import type { KeeperContext, Outcome } from './context.ts'
+import { forgetIf } from './forget.ts'
+import { capacityOf, HOUR, type Pool } from './limits.ts'
+import { poolOf, type NewList } from './store.ts'
+
+const FULL_FROM = 0.9
+/** A concurrent Keep may take the place that an eviction has freed. */
+const ATTEMPTS_MAX = 5
+
+export const hourlyRate = (name: string, burst: number, redis: object | null): AddressRate =>
+  new AddressRate(name, { perSecond: (1_000 * burst) / HOUR, burst }, redis)
+
+export class Admission {
+  readonly #context: KeeperContext
+  readonly #rates: Readonly<Record<Pool, AddressRate>>
+  /** The ids that are being admitted or evicted. Waiting for their transactions could deadlock. */
+  readonly #busy = new Set<string>()
+  /** The limits that were last reported as nearly reached. */
+  #reported: readonly string[] = []
+
+  constructor(context: KeeperContext) {
+    const { limits, redis } = context
+    this.#context = context
+    this.#rates = {
+      lists: hourlyRate('new-lists', limits.newAnHour, redis),
+      rooms: hourlyRate('new-rooms', limits.newRoomsAnHour, redis),
+    }
+  }
+
+  /** Stores a new list if the limits allow it. Call inside a transaction. A null address is not rate-limited. */
+  async admit(id: string, list: NewList, decision: KeepDecision, address: string | null): Outcome {
+    this.#busy.add(id)
+    try {
+      return await this.#admit(id, list, decision, address)
+    } finally {
+      this.#busy.delete(id)
+    }
+  }
+
+  /** Reports or clears the problem `full`. */
+  checkCapacity(): void {
+    const { store, limits, problems, log } = this.#context
+    const near = (['lists', 'rooms'] as const).flatMap((pool) => {
+      const [used, max] = [store.catalog.usage[pool], capacityOf(limits, pool)]
+      return [
+        ...(used.count >= FULL_FROM * max.count ? [`${max.count} ${pool}`] : []),
+        ...(used.bytes >= FULL_FROM * max.bytes ? [`${Math.round(max.bytes / MEGABYTE)} MB of ${pool}`] : []),
+      ]
+    })
+    const isNews = near.some((limit) => !this.#reported.includes(limit))
+    const why = `the server has reached ${100 * FULL_FROM} % of its limit of ${near.join(', and of ')}`
+    if (near.length === 0) problems.resolve('full')
+    else if (this.#reported.length === 0) problems.report('full', why)
+    else if (isNews) log('full', { why })
+    this.#reported = near
+  }
+
+  async #admit(id: string, list: NewList, decision: KeepDecision, address: string | null): Outcome {
+    const { store, limits } = this.#context
+    const { catalog, readable } = store
+    const pool = poolOf(list.kind)
+    const capacity = capacityOf(limits, pool)
+    // Only a room from this computer has no address.
+    const max = list.kind === 'room' && address === null ? Infinity : capacity.count
+    if (list.kind === 'readable' && !readable!.hasSlot(address)) return 'too-many-lists'
+    for (let attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
+      await catalog.measure()
+      const { count, bytes } = catalog.usage[pool]
+      if (bytes >= capacity.bytes) break
+      // Beyond the limit, as after it was lowered, an eviction would free no place.
+      const unused = count === capacity.count ? await catalog.oldestUnused(pool, this.#busy) : null
+      if (unused === null && count >= max) break
+      if (attempt === 1 && address !== null && !(await this.#rates[pool].take(address))) return 'too-many-new-lists'
+      if (unused !== null) await this.#evict(unused)
+      if (await catalog.create(id, list, decision, max)) return null
+    }
+    return 'too-many-lists'
+  }
+
+  async #evict(id: string): Promise<void> {
+    const { store, logs } = this.#context
+    const isDue = async (): Promise<boolean> => !logs.isInUse(id) && store.catalog.isUnused(id)
+    if (this.#busy.has(id)) return
+    this.#busy.add(id)
+    await store.catalog
+      .transact(id, () => forgetIf(this.#context, id, 'it was unused, and another needed its place', isDue))
+      .finally(() => this.#busy.delete(id))
+  }
+}

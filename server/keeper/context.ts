@@ -1,0 +1,45 @@
+/** What the parts of a keeper share. */
+import type { MarkerStore } from '../../shared/marker-store.ts'
+import type { SignalingRefusal } from '../../shared/signaling.ts'
+import { reasonOf } from '../log.ts'
+import type { HeldLogs } from './encrypted/held-logs.ts'
+import type { KeeperStore, StoreOptions } from './store.ts'
+
+export interface KeeperOptions extends StoreOptions {
+  /** Refuses to keep lists, readable or encrypted. */
+  readonly onlyRooms?: boolean
+  /** A Redis connection, so that several servers share the rate limit on new lists. Null limits this server alone. */
+  readonly redis: object | null
+  /** The server's markers of replaced links, which are saved in the store once that exists. */
+  readonly markers?: MarkerStore
+}
+
+export interface KeeperContext extends KeeperOptions {
+  readonly store: KeeperStore
+  readonly logs: HeldLogs
+}
+
+/** Null means success. */
+export type Outcome = Promise<SignalingRefusal | null>
+
+/** Runs a transaction, and logs a failure of the store as `event`. */
+export function transact(
+  { store, log }: KeeperContext,
+  event: 'not-kept' | 'not-forgotten',
+  id: string,
+  task: () => Outcome,
+): Outcome {
+  return store.catalog.transact(id, task).catch((error: unknown) => {
+    log(event, { why: reasonOf(error) })
+    return 'not-stored'
+  })
+}
+
+/** False with a folder and Redis, because those servers can neither share a log nor check each other's tokens. */
+export const takesNewLogs = ({ redis }: KeeperContext): boolean => redis === null
+
+/** A server that takes no new logs still serves those that it has. */
+export function offersEncryption(context: KeeperContext, id: string): boolean {
+  const { kept, isDamaged } = context.store.catalog.entry(id)!
+  return takesNewLogs(context) || isDamaged || (kept !== null && kept.kind !== 'readable')
+}

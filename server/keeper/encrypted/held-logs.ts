@@ -1,0 +1,162 @@
+/** Serves the encrypted logs of lists and rooms: grants each to one tab at a time (K41), and limits its size. */
+import { randomBytes } from 'node:crypto'
+import { systemClock } from '../../../shared/adapters/clock.ts'
+import type { Millis } from '../../../shared/host/ports.ts'
+import type { PeekedPart, PeekRequest } from '../../../shared/keeper/encrypted/peek-protocol.ts'
+import type { AcquireRequest, LogGrant } from '../../../shared/keeper/encrypted/protocol.ts'
+import type { Answer, SignalingRefusal } from '../../../shared/signaling.ts'
+import { reasonOf } from '../../log.ts'
+import type { EncryptedLogs, StoreClient } from '../../signaling/virtual-peers.ts'
+import { logBytesMax, type Pool } from '../limits.ts'
+import { poolOf, type KeeperStore, type Kept, type StoredLog, type StoreOptions } from '../store.ts'
+import { matchesHash } from '../token-hash.ts'
+import type { OpenLog } from './hold.ts'
+import { LogLock, type LockRequest } from './log-lock.ts'
+
+interface HeldLogsOptions extends Pick<StoreOptions, 'limits' | 'takeSeat' | 'log' | 'count'> {
+  readonly store: KeeperStore
+  readonly onHolderChanged: (id: string) => void
+}
+
+export class HeldLogs implements EncryptedLogs {
+  /** The number of logs that are open on this server. */
+  readonly openCounts: Record<Pool, number> = { lists: 0, rooms: 0 }
+  readonly #options: HeldLogsOptions
+  readonly #clock = systemClock()
+  readonly #locks = new Map<string, LogLock>()
+  readonly #suspended = new Set<string>()
+  #isClosed = false
+
+  constructor(options: HeldLogsOptions) {
+    this.#options = options
+  }
+
+  /** Must reach the lock without awaiting, or it would miss a release or a disconnect that follows. */
+  async acquire(id: string, client: StoreClient, request: AcquireRequest): Promise<Answer<LogGrant>> {
+    const kept = this.#keptEncrypted(id)
+    if (kept === null || this.#isClosed || this.#suspended.has(id)) return { ok: false, refusal: 'not-here' }
+    if (!matchesHash(request.token, kept.tokenHash)) return { ok: false, refusal: 'malformed' }
+    return (this.lockOf(id) ?? this.#createLock(id)).acquire(client, request)
+  }
+
+  /** This is no use of the room (K53). A list, and a room with another token, count as missing. */
+  async peek({ room: id, token, offset, length }: PeekRequest): Promise<Answer<PeekedPart>> {
+    const { catalog, logs } = this.#options.store
+    const part = await this.#attempt('not-opened', async () => {
+      const { kept, isDamaged } = catalog.entry(id)!
+      if (this.#isClosed || isDamaged) return 'not-stored'
+      return kept?.kind === 'room' && matchesHash(token, kept.tokenHash) ? logs.peek(id, offset, length) : 'not-here'
+    })
+    return typeof part === 'string' ? { ok: false, refusal: part } : { ok: true, ...part }
+  }
+
+  lockOf(id: string): LogLock | undefined {
+    return this.#locks.get(id)
+  }
+
+  /** True while a tab of this server holds the log or is about to. */
+  isInUse(id: string): boolean {
+    return this.lockOf(id)?.isIdle === false
+  }
+
+  /** Gives the holder up to `timeout` to hand over (K48). */
+  async close(id: string, timeout: Millis): Promise<void> {
+    const lock = this.lockOf(id)
+    await lock?.close(timeout)
+    if (this.lockOf(id) === lock) this.#locks.delete(id)
+  }
+
+  /** Fences the holder, and grants the log to nobody while `task` runs. */
+  async whileClosed<T>(id: string, task: () => Promise<T>): Promise<T> {
+    this.#suspended.add(id)
+    try {
+      await this.close(id, 0)
+      return await task()
+    } finally {
+      this.#suspended.delete(id)
+    }
+  }
+
+  /** Call now and then, so that memory follows the open logs. */
+  dropIdleLocks(): void {
+    for (const [id, lock] of this.#locks) if (lock.isIdle) this.#locks.delete(id)
+  }
+
+  /** Hands nothing over. A tab that became the only voter and then closed would make the other devices wait. */
+  async closeAll(): Promise<void> {
+    this.#isClosed = true
+    await Promise.all([...this.#locks.keys()].map((id) => this.close(id, 0)))
+    this.#clock.close()
+  }
+
+  #keptEncrypted(id: string): Kept | null {
+    const kept = this.#options.store.catalog.entry(id)?.kept ?? null
+    return kept?.kind === 'readable' ? null : kept
+  }
+
+  #createLock(id: string): LogLock {
+    const { takeSeat, onHolderChanged } = this.#options
+    const lock = new LogLock({
+      clock: this.#clock,
+      wallTime: () => Date.now(),
+      openLog: (request) => this.#open(id, request),
+      // With a token that nobody knows, the keeper neither replaces a tab nor can be replaced.
+      takeSeat: (tab, listener) => takeSeat({ room: id, tab, token: randomBytes(16).toString('base64url') }, listener),
+      changed: () => onHolderChanged(id),
+    })
+    this.#locks.set(id, lock)
+    return lock
+  }
+
+  async #open(id: string, request: LockRequest): Promise<OpenLog | SignalingRefusal> {
+    const kept = this.#keptEncrypted(id)
+    if (kept === null) return 'not-here'
+    const pool = poolOf(kept.kind)
+    const log = await this.#attempt('not-opened', () => this.#options.store.logs.open(id, request))
+    if (typeof log === 'string') return log
+    if (log.size <= this.#maxSize(pool)) return this.#withinLimits(log, pool)
+    this.#reportTooLarge()
+    await log.close(undefined)
+    return 'too-large'
+  }
+
+  #withinLimits(log: StoredLog, pool: Pool): OpenLog {
+    let isUnused: boolean | undefined
+    this.openCounts[pool]++
+    return {
+      size: log.size,
+      maxSize: this.#maxSize(pool),
+      read: (offset, length) => log.read(offset, length),
+      append: async (parts) => {
+        const refusal = await this.#attempt('not-stored', () => log.append(parts, this.#maxSize(pool)))
+        const last = parts.at(-1)
+        // After a failure, it is unknown which record is the last.
+        if (last !== undefined) isUnused = refusal === null && last.isUnused === true && !last.more
+        if (refusal === 'too-large') this.#reportTooLarge()
+        return refusal
+      },
+      close: () => {
+        this.openCounts[pool]--
+        return log.close(isUnused)
+      },
+    }
+  }
+
+  #maxSize(pool: Pool): number {
+    const { limits, store } = this.#options
+    return logBytesMax(limits, pool, store.catalog.usage[pool])
+  }
+
+  #reportTooLarge(): void {
+    this.#options.count('refused:list-too-large')
+    this.#options.log('over-limit', { why: 'list-too-large' })
+  }
+
+  /** Logs a failure as `event`. */
+  #attempt<T>(event: 'not-opened' | 'not-stored', action: () => Promise<T>): Promise<T | 'not-stored'> {
+    return action().catch((error: unknown) => {
+      this.#options.log(event, { why: reasonOf(error) })
+      return 'not-stored'
+    })
+  }
+}

@@ -1,0 +1,136 @@
+/** Checks who may Keep or Stop what: secrets, tokens, and the operator's consent to rooms (K51). */
+import type { KeepDecision } from '../../shared/keeper/decision.ts'
+import type { DecisionRequest } from '../../shared/keeper/encrypted/protocol.ts'
+import type { KeepRequest } from '../../shared/signaling.ts'
+import { keysOf } from '../../shared/wire/keys.ts'
+import { isSecret, type EditSecret } from '../../shared/wire/share-link.ts'
+import type { RoomAccess } from '../signaling/room-consent.ts'
+import { offersEncryption, takesNewLogs, transact, type KeeperContext, type Outcome } from './context.ts'
+import { STOP_FOR_GOOD, type Decisions } from './decisions.ts'
+import { readableOf, type NewList } from './store.ts'
+import { hashToken, matchesHash } from './token-hash.ts'
+
+type TokenKeep = DecisionRequest & { readonly type: 'keep' }
+type TokenStop = DecisionRequest & { readonly type: 'stop' }
+
+export class Requests {
+  readonly #context: KeeperContext
+  readonly #decisions: Decisions
+
+  constructor(context: KeeperContext, decisions: Decisions) {
+    this.#context = context
+    this.#decisions = decisions
+  }
+
+  /** See `ListKeeper.keep`. */
+  async handle(
+    request: KeepRequest | DecisionRequest,
+    id: string,
+    address: string | null,
+    access: RoomAccess,
+  ): Outcome {
+    const { onlyRooms = false, store } = this.#context
+    if ('secret' in request) {
+      return onlyRooms || store.readable === null ? 'no-keeper' : this.#bySecret(request, id, address)
+    }
+    if (request.type === 'stop') return this.#stopByToken(request, id, address)
+    if (request.isRoom === true) return this.#keepRoom(request, id, address, access)
+    return onlyRooms ? 'no-keeper' : this.#keepEncrypted(request, id, address)
+  }
+
+  /** See `ListKeeper.adopt`. */
+  async adopt(id: string, decision: KeepDecision, secret: string | null): Outcome {
+    if (secret !== null && !isSecretOf(id, secret)) return 'malformed'
+    const list = secret === null ? null : readableList(secret)
+    return this.#transact(decision.on, id, () => this.#decisions.adopt(id, decision, list))
+  }
+
+  /** A Stop that needs no proof: the operator's, or the final one of a list whose link was replaced. */
+  stop(id: string, isFinal: boolean, address: string | null = null): Outcome {
+    return this.#transact(false, id, () =>
+      this.#decisions.decide(id, { on: false, ...(isFinal && STOP_FOR_GOOD) }, null, address),
+    )
+  }
+
+  async #bySecret(request: KeepRequest, id: string, address: string | null): Outcome {
+    const { secret, replaces } = request
+    if (!isSecretOf(id, secret)) return 'malformed'
+    // The old list goes first, because the new one may need its place.
+    if (replaces !== undefined && replaces !== secret && isSecret(replaces)) {
+      await this.stop(keysOf(replaces).room, true, address)
+    }
+    return this.#transact(request.on, id, async () => {
+      const { kept } = this.#context.store.catalog.entry(id)!
+      if (kept !== null && kept.kind !== 'readable') return 'not-stored'
+      return this.#decisions.decide(id, request, readableList(secret), address)
+    })
+  }
+
+  async #keepEncrypted(request: TokenKeep, id: string, address: string | null): Outcome {
+    const { store, markers } = this.#context
+    const { replaces } = request
+    if (replaces !== undefined && replaces.room !== id) {
+      await this.#stopByToken({ type: 'stop', token: replaces.token, isFinal: true }, replaces.room, address)
+    }
+    return this.#transact(true, id, async () => {
+      const refusal = this.#checkToken(id, request.token)
+      if (refusal !== null) return refusal
+      const { kept } = store.catalog.entry(id)!
+      const isReplaced = markers?.get(request.markerId) !== undefined
+      if (isReplaced || (kept !== null && kept.kind !== 'encrypted')) return 'not-stored'
+      return this.#decisions.decide(id, { on: true }, encryptedList(request), address)
+    })
+  }
+
+  #stopByToken({ token, isFinal, repeats }: TokenStop, id: string, address: string | null): Outcome {
+    return this.#transact(false, id, async () => {
+      const refusal = this.#checkToken(id, token)
+      if (refusal !== null) return refusal
+      // Without a list, the token cannot be checked. Such a Stop clears damaged records, but must not ban the list.
+      const isChecked = this.#context.store.catalog.entry(id)!.kept !== null
+      const stop =
+        isFinal === true && isChecked ? STOP_FOR_GOOD : { on: false, ...(repeats !== undefined && { repeats }) }
+      return this.#decisions.decide(id, stop, null, address)
+    })
+  }
+
+  /**
+   * No user has pressed anything, so this Keep overrules no decision, and is not stored as one. A room whose record is
+   * gone, for whatever reason, can therefore be kept again.
+   */
+  #keepRoom(request: TokenKeep, id: string, address: string | null, access: RoomAccess): Outcome {
+    const { store, markers } = this.#context
+    return this.#transact(true, id, async () => {
+      const { kept, decision } = store.catalog.entry(id)!
+      if (kept?.kind === 'room') return this.#checkToken(id, request.token)
+      const isDecided = decision !== null || markers?.get(request.markerId) !== undefined
+      if (access === 'refused' || !takesNewLogs(this.#context) || isDecided) return 'no-keeper'
+      // A readable list whose records are damaged may have no decision.
+      if ((await store.readable?.hasRecords(id)) === true) return 'not-stored'
+      const limited = access === 'unlimited' ? null : address
+      return this.#decisions.keep(id, { on: true, at: Date.now() }, encryptedList(request), limited)
+    })
+  }
+
+  #checkToken(id: string, token: string): 'no-keeper' | 'malformed' | null {
+    const { kept } = this.#context.store.catalog.entry(id)!
+    if (kept === null) return offersEncryption(this.#context, id) ? null : 'no-keeper'
+    return matchesHash(token, kept.tokenHash) ? null : 'malformed'
+  }
+
+  #transact(isKeep: boolean, id: string, task: () => Outcome): Outcome {
+    return transact(this.#context, isKeep ? 'not-kept' : 'not-forgotten', id, task)
+  }
+}
+
+const readableList = (secret: EditSecret): NewList => ({ ...readableOf(secret), checkpoint: new Uint8Array() })
+
+const encryptedList = ({ token, isRoom, markerId, checkpoint }: TokenKeep): NewList => ({
+  kind: isRoom === true ? 'room' : 'encrypted',
+  secret: null,
+  tokenHash: hashToken(token),
+  markerId,
+  checkpoint,
+})
+
+const isSecretOf = (id: string, secret: string): secret is EditSecret => isSecret(secret) && keysOf(secret).room === id

@@ -1,0 +1,55 @@
+/** Tells the tabs in a signaling room whether their list or room is kept, and who holds its log. */
+import type { KeepStatus } from '../../shared/signaling.ts'
+import { offersEncryption, takesNewLogs, type KeeperContext } from './context.ts'
+
+interface Watchers {
+  readonly listeners: Set<(status: KeepStatus) => void>
+  /** The status that they have, as JSON. */
+  known: string
+}
+
+export class StatusReports {
+  readonly #context: KeeperContext
+  readonly #watchers = new Map<string, Watchers>()
+
+  constructor(context: KeeperContext) {
+    this.#context = context
+  }
+
+  statusOf(id: string): KeepStatus {
+    const { store, logs } = this.#context
+    const entry = store.catalog.entry(id)
+    if (entry === undefined) return { noFolder: true }
+    const { kept, decision, isDamaged } = entry
+    const keeps = kept !== null && kept.kind !== 'readable'
+    const isEncrypted = kept === null ? isDamaged : keeps
+    const keeper = logs.lockOf(id)?.keeper ?? null
+    const decidedAt = decision?.at ?? (keeps ? kept.keptAt : undefined)
+    const rooms = takesNewLogs(this.#context)
+    return {
+      ...(!isEncrypted && { keeps: kept !== null }),
+      ...(decidedAt !== undefined && { decidedAt }),
+      ...(decision?.hadLink === true && { hadLink: true }),
+      ...(offersEncryption(this.#context, id) && { store: { keeps, rooms, ...(keeper !== null && { keeper }) } }),
+    }
+  }
+
+  /** `listener` is called when the status changes, until the returned function is called. */
+  watch(id: string, listener: (status: KeepStatus) => void): () => void {
+    const watchers = this.#watchers.get(id) ?? { listeners: new Set(), known: JSON.stringify(this.statusOf(id)) }
+    const { listeners } = watchers
+    this.#watchers.set(id, watchers)
+    listeners.add(listener)
+    return () => void (listeners.delete(listener) && listeners.size === 0 && this.#watchers.delete(id))
+  }
+
+  /** Call whenever the status may have changed. */
+  update(id: string): void {
+    const watchers = this.#watchers.get(id)
+    if (watchers === undefined) return
+    const status = this.statusOf(id)
+    const [before, now] = [watchers.known, JSON.stringify(status)]
+    watchers.known = now
+    if (now !== before) for (const listener of watchers.listeners) listener(status)
+  }
+}

@@ -1,0 +1,190 @@
+/**
+ * The storage port beneath the keeper. A store persists and finds things, and decides nothing. An `id` is that of a
+ * signaling room: it names one list, or one room of an app. Any method that returns a promise rejects if the store fails.
+ */
+import type { Millis } from '../../shared/host/ports.ts'
+import type { KeepDecision } from '../../shared/keeper/decision.ts'
+import { storeTokenOf } from '../../shared/keeper/encrypted/keys.ts'
+import type { PeekedPart } from '../../shared/keeper/encrypted/peek-protocol.ts'
+import type { AppendRequest } from '../../shared/keeper/encrypted/protocol.ts'
+import type { SignalingRefusal } from '../../shared/signaling.ts'
+import { markerId } from '../../shared/wire/link-marker.ts'
+import type { EditSecret } from '../../shared/wire/share-link.ts'
+import type { Logger } from '../log.ts'
+import type { Problems } from '../problems.ts'
+import type { TakeSeat } from '../signaling/virtual-peers.ts'
+import type { LockRequest } from './encrypted/log-lock.ts'
+import type { KeeperLimits, Pool, Usage } from './limits.ts'
+import { hashToken } from './token-hash.ts'
+
+/** A room's log is stored like that of an encrypted list (K51). */
+export type KeptKind = 'readable' | 'encrypted' | 'room'
+
+export const poolOf = (kind: KeptKind): Pool => (kind === 'room' ? 'rooms' : 'lists')
+
+export interface Kept {
+  readonly kind: KeptKind
+  /** Null unless the list is readable. */
+  readonly secret: EditSecret | null
+  /** See `hashToken`. */
+  readonly tokenHash: string
+  readonly markerId: string
+  /** The number of the Keep, which is about its wall time. */
+  readonly keptAt: number
+}
+
+export function readableOf(secret: EditSecret): Omit<Kept, 'keptAt'> {
+  return { kind: 'readable', secret, tokenHash: hashToken(storeTokenOf(secret)), markerId: markerId(secret) }
+}
+
+/** What a Keep asks for. `checkpoint` begins an encrypted log, unless the store has one already. */
+export type NewList = Omit<Kept, 'keptAt'> & { readonly checkpoint: Uint8Array }
+
+export interface StoredDecision extends KeepDecision {
+  /** By the wall clock of the server that stored it. */
+  readonly storedAt: Millis
+  /**
+   * The state of a stopped list's data; absent for a Keep. `pending`: it may still be stored. `erased`: it is gone.
+   * `none`: this store never had the list, and the server only forwards the Stop.
+   */
+  readonly remains?: 'pending' | 'erased' | 'none'
+  /** A Stop has ended a readable Keep of this list. Later decisions inherit this (K50). */
+  readonly hadLink?: true
+}
+
+/** What is stored under one id. */
+export interface Entry {
+  readonly kept: Kept | null
+  /** The newest Keep or Stop. A kept room has none (K51d). */
+  readonly decision: StoredDecision | null
+  /** There is an encrypted log, but its record is unreadable. */
+  readonly isDamaged: boolean
+}
+
+/** What is kept, and the decisions about it. */
+export interface Catalog {
+  /** As last measured. */
+  readonly usage: Readonly<Record<Pool, Usage>>
+  measure(): Promise<void>
+  /** From memory. Undefined if the store has not read it, which never happens inside `transact`. */
+  entry(id: string): Entry | undefined
+  /** Runs the tasks for one id in order, each on the current entry. */
+  transact<T>(id: string, task: () => Promise<T>): Promise<T>
+
+  // Only inside `transact`. A change takes effect once it is durable.
+
+  /** Resolves to false, and changes nothing, if the pool has `max` entries. A room's decision is not stored. */
+  create(id: string, list: NewList, decision: KeepDecision, max: number): Promise<boolean>
+  /** A Stop ends the Keep, but leaves the data. Null removes the decision. */
+  saveDecision(id: string, decision: StoredDecision | null): Promise<void>
+  /** Deletes the data of a stopped and closed list, and marks its Stop as `erased`. */
+  erase(id: string): Promise<void>
+  /** Deletes a closed list and its decision, without a Stop. */
+  forget(id: string): Promise<void>
+  /** True if any record of the list may be stored, even a damaged one. */
+  hasRecords(id: string): Promise<boolean>
+  /** False only if provably nothing has arrived since the Keep. */
+  hasData(id: string): Promise<boolean>
+  /** True for a list without data, and for a room in which no command has run (K54). */
+  isUnused(id: string): Promise<boolean>
+  /** When a room's log was last held or asked for, in wall time. */
+  usedAt(id: string): Millis
+
+  // Searches. Their cost follows the number of results. The caller checks each again inside `transact`.
+
+  /** The unused entry that has been left alone for longest. Skips those that may be receiving data. */
+  oldestUnused(pool: Pool, except: ReadonlySet<string>): Promise<string | null>
+  withoutData(keptBy: Millis): Promise<readonly string[]>
+  roomsUsedBy(time: Millis): Promise<readonly string[]>
+  withMarker(markerIds: readonly string[]): Promise<readonly (readonly [id: string, kept: Kept])[]>
+  pendingStops(): Promise<readonly string[]>
+  /** The finished Stops beyond the newest `max`, and those stored by this time. Any client can invent `none`, so those go first. */
+  surplusStops(max: number, storedBy: Millis): Promise<readonly (readonly [id: string, at: number])[]>
+}
+
+/** An encrypted log that is open for one holder. Calls never overlap. */
+export interface StoredLog {
+  /** In bytes, without a record that is arriving. */
+  readonly size: number
+  read(offset: number, length: number): Promise<Uint8Array>
+  /** Stores all parts with one atomic write, or none. After a refusal or a rejection, only `close` may be called. */
+  append(parts: readonly AppendRequest[], maxSize: number): Promise<SignalingRefusal | null>
+  /** Discards an incomplete record. `isUnused`: see K54; undefined if nothing was appended. Never rejects. */
+  close(isUnused: boolean | undefined): Promise<void>
+}
+
+export interface LogStorage {
+  /** Counts as a use of a room, even if it fails (K53a). */
+  open(id: string, request: LockRequest): Promise<StoredLog | SignalingRefusal>
+  /** Reads a part of a log that a holder may be appending to. */
+  peek(id: string, offset: number, length: number): Promise<PeekedPart>
+  /** Stores that the open logs are in use, so that a crash after a long hold does not expire them. */
+  saveUse(): Promise<void>
+}
+
+/** The readable lists, whose members run on this server (K10). */
+export interface ReadableStore {
+  /** By id. */
+  readonly secrets: ReadonlyMap<string, EditSecret>
+  /** All decisions, which servers with folders compare through Redis (K11b). */
+  readonly decisions: ReadonlyMap<string, KeepDecision>
+  readonly openCount: number
+  /** False if too many lists are open for a tab from this address to open another. */
+  hasSlot(address: string | null): boolean
+  /** Opens the list, if it is kept, when a tab joins. */
+  entered(id: string, address: string | null): void
+  /** Resolves to false if the list cannot be opened now. */
+  open(id: string, address: string | null): Promise<boolean>
+  /** Waits up to `timeout` for the connected tabs to take over; 0 skips the handover. */
+  close(id: string, timeout: Millis): Promise<void>
+  /** Closes the list while `task` runs. */
+  whileClosed<T>(id: string, task: () => Promise<T>): Promise<T>
+  /** Nothing is opened afterwards. */
+  closeAll(): Promise<void>
+  /** True if any record of a readable list may be stored, even a damaged one. */
+  hasRecords(id: string): Promise<boolean>
+  /** The lists whose members have stored that their link was replaced. */
+  replaced(): Promise<readonly string[]>
+}
+
+/** Small values that concern the whole store. */
+export interface Metadata {
+  get(key: string): Promise<Uint8Array | undefined>
+  put(key: string, value: Uint8Array): Promise<void>
+}
+
+export interface StoreEvents {
+  /** The entry may have changed. */
+  changed(id: string): void
+  /** A readable list's member has learned that its link was replaced. */
+  replaced(id: string): void
+  /** `flotilla delete` asks for a Stop. */
+  deletionRequested(id: string): Promise<SignalingRefusal | null>
+}
+
+export interface KeeperStore {
+  readonly catalog: Catalog
+  readonly logs: LogStorage
+  readonly readable: ReadableStore | null
+  readonly metadata: Metadata
+  /** True until the first Keep has created the store. Nothing else may touch it meanwhile. */
+  readonly isNew: boolean
+  /** Call once, before anything else. Rejects if the store is unusable. */
+  load(events: StoreEvents): Promise<void>
+  /** Call every second. Reports or clears the store's problems. Never rejects. */
+  check(): Promise<void>
+  /** Removes deleted bytes from the store's files, if that is `due`, or in any case. */
+  purge(when: 'due' | 'now'): Promise<void>
+  /** Waits for the running transactions. */
+  close(): Promise<void>
+}
+
+export interface StoreOptions {
+  /** The keeper's display name, which is the server's name. */
+  readonly name: string
+  readonly limits: KeeperLimits
+  readonly takeSeat: TakeSeat
+  readonly log: Logger
+  readonly problems: Problems
+  readonly count: (event: string) => void
+}
