@@ -19,6 +19,9 @@ services:
       TRUST_PROXY: ${TRUST_PROXY:-1}
       KEEP_ROOMS: ${KEEP_ROOMS:-}
       KEEP_ROOMS_DAYS: ${KEEP_ROOMS_DAYS:-}
+      KEEP_MAX_LISTS: ${KEEP_MAX_LISTS:-}
+      KEEP_MAX_ROOMS: ${KEEP_MAX_ROOMS:-}
+      KEEP_MAX_MB: ${KEEP_MAX_MB:-}
     ports:
       # Browsers ask here for their own address.
       - 3000:3000/udp
