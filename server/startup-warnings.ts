@@ -39,8 +39,11 @@ function directHostOf({ publicUrl, httpsPort, trustProxy }: ServerSettings): str
   return Number(port || 443) === httpsPort ? hostname.replaceAll(/[[\]]/g, '') : null
 }
 
+/** Browsers ignore the common name, and a wildcard that is only part of a label. */
+const AS_BROWSERS = { subject: 'never', partialWildcards: false } as const
+
 const covers = (certificate: X509Certificate, host: string): boolean =>
-  (isIP(host) === 0 ? certificate.checkHost(host) : certificate.checkIP(host)) !== undefined
+  (isIP(host) === 0 ? certificate.checkHost(host, AS_BROWSERS) : certificate.checkIP(host)) !== undefined
 
 const dateOf = (time: number): string => new Date(time).toISOString().slice(0, 10)
 

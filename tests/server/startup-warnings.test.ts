@@ -2,6 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { generate } from 'selfsigned'
 import { afterAll, expect, test } from 'vitest'
 import { ownCertificate } from '../../server/http/certificate.ts'
 import { readSettings } from '../../server/settings.ts'
@@ -41,4 +42,21 @@ test.each([
   ['a signaling server at localhost', { ...PUBLIC, SIGNALING_ORIGINS: 'http://localhost:3000' }],
 ])('the server has no warning at startup for %s', (_, env) => {
   expect(warnings(env)).toEqual([])
+})
+
+test.each([
+  ['only in its common name', []],
+  ['by a wildcard for a part of a label', ['li*.example.org']],
+])('the server warns at startup about a certificate that names its host %s', async (_, names) => {
+  const altNames = names.map((value) => ({ type: 2 as const, value }))
+  const generated = await generate([{ name: 'commonName', value: 'lists.example.org' }], {
+    keyType: 'ec',
+    algorithm: 'sha256',
+    extensions: [names.length === 0 ? { name: 'basicConstraints', cA: false } : { name: 'subjectAltName', altNames }],
+  })
+  const file = join(folder, 'other.pem')
+  writeFileSync(file, `${generated.cert}\n${generated.private}`)
+  expect(warnings({ ...TLS, ...PUBLIC, TLS_CERT: file, TLS_KEY: file }, Date.now())).toEqual([
+    expect.stringContaining('not for lists.example.org'),
+  ])
 })
