@@ -129,8 +129,11 @@ export interface ServerCopy {
    * cannot be asked, and is not known to keep it.
    */
   readonly is: 'off' | 'lost' | 'coming' | 'on' | 'stuck' | 'away' | 'going' | 'unreachable'
-  /** `refused`: the server does not grant or extend the encrypted log. */
-  readonly problem: 'full' | 'failed' | 'notDeleted' | 'refused' | null
+  /**
+   * `tooManyNew`: this address has reached its hourly limit of new lists. `refused`: the server does not grant or extend
+   * the encrypted log.
+   */
+  readonly problem: 'full' | 'tooManyNew' | 'failed' | 'notDeleted' | 'refused' | null
   /** This page cannot ask the server to stop. */
   readonly isReadOnly?: true
   readonly canEncrypt?: true

@@ -390,7 +390,8 @@ export const de: Texts = {
     requestFailed: 'Die Anfrage an den Server ist fehlgeschlagen',
     notDeleted:
       'Der Server hat nicht bestätigt, dass die Liste gelöscht ist. Versuch es noch einmal, oder frag, wer ihn betreibt.',
-    full: 'Dieser Server nimmt gerade keine Listen mehr an. Versuch es in einer Stunde wieder, oder frag, wer ihn betreibt.',
+    full: 'Dieser Server ist voll. Frag, wer ihn betreibt.',
+    tooManyNew: 'Aus deinem Netzwerk kamen zu viele neue Listen. Versuch es in einer Stunde wieder.',
     failed: 'Der Server konnte die Liste nicht speichern. Frag, wer ihn betreibt.',
     link: 'Wer den Link hat, hat die Liste.',
     waiting: 'Sobald jemand sie öffnet, bleibt sie dort für alle.',

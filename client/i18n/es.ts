@@ -379,7 +379,8 @@ export const es: Texts = {
     requestFailed: 'La solicitud al servidor ha fallado',
     notDeleted:
       'El servidor no ha confirmado que la lista esté borrada. Inténtalo de nuevo, o pregunta a quien lo administra.',
-    full: 'Este servidor no acepta más listas ahora. Inténtalo dentro de una hora, o pregunta a quien lo administra.',
+    full: 'Este servidor está lleno. Pregunta a quien lo administra.',
+    tooManyNew: 'Han llegado demasiadas listas nuevas desde tu red. Inténtalo dentro de una hora.',
     failed: 'El servidor no pudo guardar la lista. Pregunta a quien lo administra.',
     link: 'Quien tiene el enlace tiene la lista.',
     waiting: 'En cuanto alguien la abra, se quedará allí para todos.',

@@ -10,7 +10,7 @@ import type { LogState } from './tab-keeper.ts'
 /** Mirrors `ServerCopy` in client/view.ts. */
 interface ServerCopy {
   readonly is: 'off' | 'lost' | 'coming' | 'on' | 'stuck' | 'away' | 'going' | 'unreachable'
-  readonly problem: 'full' | 'failed' | 'notDeleted' | 'refused' | null
+  readonly problem: 'full' | 'tooManyNew' | 'failed' | 'notDeleted' | 'refused' | null
   readonly isReadOnly?: true
   readonly canEncrypt?: true
   readonly needsConfirmation?: true
@@ -37,6 +37,10 @@ interface KeeperControlOptions {
 
 const READABLE = { ...LINK_SENT, isEncrypted: false }
 const KEEPER_IDS_MAX = 16
+const KEEP_PROBLEMS: Readonly<Record<string, ServerCopy['problem']>> = {
+  'too-many-lists': 'full',
+  'too-many-new-lists': 'tooManyNew',
+}
 
 export class KeeperControl {
   readonly memory: KeeperMemory
@@ -154,8 +158,7 @@ export class KeeperControl {
     const refusal = await requests.keep(this.#missing, { isEncrypted, isLogUnreadable: this.logState === 'unreadable' })
     this.#wanted = null
     this.#hasSeenKeeper = false
-    const isFull = refusal === 'too-many-lists' || refusal === 'too-many-new-lists'
-    this.#problem = refusal === null ? null : isFull ? 'full' : 'failed'
+    this.#problem = refusal === null ? null : (KEEP_PROBLEMS[refusal] ?? 'failed')
     changed()
     return refusal === null
   }

@@ -255,7 +255,7 @@ export const machineScenarios: readonly MachineScenario[] = [
       }
       for (let k = 0; k < KEEPER_LIMITS.newAnHour; k += 1) await ask('a', KEEPER_KINDS[k % 2]!)
       for (const kind of KEEPER_KINDS) {
-        await ask('a', kind, 'This server is not accepting more lists')
+        await ask('a', kind, 'Too many new lists have come from your network')
         await ask('b', kind)
       }
     },

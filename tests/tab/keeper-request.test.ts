@@ -44,6 +44,16 @@ test('K10: in a tab without the list, Keep and Stop switch the status at once, a
   expect(copy.update([], false)).toEqual({ is: 'off', problem: 'notDeleted' })
 })
 
+test.each([
+  ['too-many-lists', 'full'],
+  ['too-many-new-lists', 'tooManyNew'],
+] as const)('K10: a Keep that is refused as %s is shown as the problem %s', async (refusal, problem) => {
+  const { server, copy } = pageWith({ keeps: false })
+  server.refusal = refusal
+  await copy.request(true)
+  expect(copy.update([], false)).toEqual({ is: 'off', problem })
+})
+
 test('K10: after Keep, the status is coming until the keeper leads and could commit alone', async () => {
   const { copy, shown } = pageWith({ keeps: false })
   await copy.request(true)
