@@ -15,25 +15,35 @@ export interface RoomConsent {
   readonly trustProxy: boolean | number
 }
 
-/** Null unless every word is an http or https origin, or `*`. A trailing slash is allowed, but no path or wildcard. */
+/** The origin of a page on disk, if its browser tells. Chromium sends `null` by default, like any sandboxed frame. */
+const DISK = 'file://'
+
+/** Null unless every word is `scheme://host`, `file://` or `*`. A trailing slash is allowed, but no path or wildcard. */
 export function parseOrigins(words: readonly string[]): RoomOrigins | null {
-  const urls = words.filter((word) => word !== '*').map(urlOf)
-  const origins = urls.flatMap((url) => (url !== null && url.href === `${url.origin}/` ? [url.origin] : []))
-  if (origins.length < urls.length || origins.some((origin) => origin.includes('*'))) return null
+  const origins = words.filter((word) => word !== '*').map(parseOrigin)
+  if (!origins.every((origin) => origin !== null)) return null
   return words.includes('*') ? '*' : origins
+}
+
+/** `URL.origin` would not do, because it is "null" for the schemes of app shells. */
+function parseOrigin(word: string): string | null {
+  if (!word.includes('://') || !URL.canParse(word)) return null
+  const { protocol, host, href } = new URL(word)
+  const origin = `${protocol}//${host}`
+  const isOrigin = (host !== '' || origin === DISK) && (href === origin || href === `${origin}/`)
+  return isOrigin && !host.includes('*') ? origin.toLowerCase() : null
 }
 
 /** `headers` are those of the handshake, and `peer` is the remote address of its TCP connection. */
 export function roomAccess(consent: RoomConsent, headers: IncomingHttpHeaders, peer: string): RoomAccess {
   const { keepRooms } = consent
   const isLocal = isFromThisComputer(consent, headers, peer)
-  const isOwn = (origin: string): boolean => isOwnOrigin(consent, headers, origin)
-  // Node sends no Origin, and neither does a page that polls its own server. Both count as the server's own origin.
+  // Node sends no Origin, and neither does a page that polls its own server, whose name a proxy may have replaced.
   const { origin } = headers
   const isAllowed =
     keepRooms === undefined
-      ? isLocal || origin === undefined || isOwn(origin)
-      : keepRooms === '*' || (origin === undefined ? keepRooms.some(isOwn) : keepRooms.includes(origin))
+      ? isLocal || origin === undefined || isOwnOrigin(consent, headers, origin)
+      : keepRooms === '*' || (origin === undefined ? keepRooms.length > 0 : keepRooms.includes(origin.toLowerCase()))
   if (!isAllowed) return 'refused'
   return isLocal ? 'unlimited' : 'limited'
 }
@@ -52,7 +62,8 @@ function isOwnOrigin({ publicUrl, trustProxy }: RoomConsent, headers: IncomingHt
 function isFromThisComputer(consent: RoomConsent, headers: IncomingHttpHeaders, peer: string): boolean {
   if (Number(consent.trustProxy) > 0 || hasForwardingHeader(headers) || !isLoopback(peer)) return false
   if (/^(?:upgrade|close)$/.test(headers.connection ?? '')) return false
-  return [`http://${hostOf(headers)}`, headers.origin, consent.publicUrl].every(
+  const origin = headers.origin === DISK ? undefined : headers.origin
+  return [`http://${hostOf(headers)}`, origin, consent.publicUrl].every(
     (address) => address === undefined || LOOPBACK_HOST.test(urlOf(address)?.hostname ?? ''),
   )
 }

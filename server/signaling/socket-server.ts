@@ -531,7 +531,11 @@ function listenOn(http: HttpServer, admits: (request: IncomingMessage) => boolea
     serveClient: false,
     // Pages of other origins may use this server. There are no cookies that they could misuse.
     cors: { origin: '*' },
-    allowRequest: (request, answer) => (admits(request) ? answer(null, true) : answer(TOO_MANY_CONNECTIONS, false)),
+    allowRequest(request, answer) {
+      // `j` selects JSONP. A <script> sends no Origin, so any site could pass for the server's own (K51a).
+      if (new URL(request.url ?? '', 'http://localhost').searchParams.has('j')) return answer('no-jsonp', false)
+      return admits(request) ? answer(null, true) : answer(TOO_MANY_CONNECTIONS, false)
+    },
     maxHttpBufferSize: FRAME_BYTES,
     // Signals are encrypted and hardly compress, and a compressor would buffer bytes that no limit accounts for.
     httpCompression: false,

@@ -1,11 +1,12 @@
 /** Which connections may have a new room kept, by their headers and the server's settings. */
 import type { IncomingHttpHeaders } from 'node:http'
 import { expect, test } from 'vitest'
-import { roomAccess, type RoomAccess, type RoomConsent } from '../../server/signaling/room-consent.ts'
+import { parseOrigins, roomAccess, type RoomAccess, type RoomConsent } from '../../server/signaling/room-consent.ts'
 
 type Case = readonly [who: string, access: RoomAccess, headers: IncomingHttpHeaders, consent?: Partial<RoomConsent>]
 
 const [OWN, GAME] = ['https://signals.example', 'https://game.example']
+const SHELL = 'capacitor://localhost'
 const host = 'signals.example'
 
 test.each<[...Case]>([
@@ -22,8 +23,14 @@ test.each<[...Case]>([
   ['a client that claims to be local', 'refused', { host: 'localhost:3000', origin: 'http://localhost:5173' }],
   ['a page of a listed origin', 'limited', { host, origin: GAME }, { keepRooms: [GAME] }],
   ['a page of its own origin, which is not listed', 'refused', { host, origin: OWN }, { keepRooms: [GAME] }],
-  ['a member in Node, if its own origin is not listed', 'refused', { host }, { keepRooms: [GAME] }],
-  ['a member in Node, if its own origin is listed', 'limited', { host }, { keepRooms: [GAME, OWN] }],
+  ['a member in Node, if any origin is listed', 'limited', { host }, { keepRooms: [GAME] }],
+  ['a polling page behind a proxy that replaces Host', 'limited', { host: 'inner:3000' }, { keepRooms: [OWN] }],
+  ['a listed app shell', 'limited', { host, origin: SHELL }, { keepRooms: [SHELL] }],
+  ['a listed app shell with capitals', 'limited', { host, origin: 'app://Game' }, { keepRooms: ['app://game'] }],
+  ['an app shell that is not listed', 'refused', { host, origin: SHELL }],
+  ['a page on disk', 'refused', { host, origin: 'file://' }],
+  ['a page on disk, if file:// is listed', 'limited', { host, origin: 'file://' }, { keepRooms: ['file://'] }],
+  ['a sandboxed page, if file:// is listed', 'refused', { host, origin: 'null' }, { keepRooms: ['file://'] }],
   ['any page, with *', 'limited', { host, origin: GAME }, { keepRooms: '*' }],
   ['a member in Node, if rooms are off', 'refused', { host }, { keepRooms: [] }],
 ])("K51a: a server's access for %s on another computer is %s", (...[, access, headers, consent]: Case) => {
@@ -38,6 +45,10 @@ test.each<[...Case]>([
   ['a member in Node', 'unlimited', { host: '127.0.0.1:3000', connection: 'Upgrade' }],
   ['a listed page', 'unlimited', DEV, { keepRooms: [DEV.origin] }],
   ['a page, if rooms are off', 'refused', DEV, { keepRooms: [] }],
+  ['a page on disk', 'unlimited', { ...DEV, origin: 'file://' }],
+  ['a page on disk, if rooms are off', 'refused', { ...DEV, origin: 'file://' }, { keepRooms: [] }],
+  ['a page on disk behind a proxy', 'refused', { ...DEV, origin: 'file://', 'x-forwarded-for': '192.0.2.1' }],
+  ['a sandboxed page', 'refused', { ...DEV, origin: 'null' }],
   ['a page of a public site', 'refused', { ...DEV, origin: GAME }],
   ['a page of a site whose name begins like loopback', 'refused', { ...DEV, origin: 'http://127.0.0.1.example' }],
   ['a proxy that adds X-Forwarded-For', 'refused', { ...DEV, 'x-forwarded-for': '127.0.0.1' }],
@@ -48,4 +59,30 @@ test.each<[...Case]>([
   ['any client, with a public PUBLIC_URL', 'limited', DEV, { publicUrl: `${OWN}/`, keepRooms: '*' }],
 ])("K51b: a server's access for %s over loopback is %s", (...[, access, headers, consent]: Case) => {
   expect(roomAccess({ trustProxy: 0, ...consent }, headers, '::ffff:127.0.0.1')).toBe(access)
+})
+
+test.each([
+  ['HTTPS://Game.Example:443/', GAME],
+  ['capacitor://localhost', SHELL],
+  ['Capacitor://LocalHost/', SHELL],
+  ['app://.', 'app://.'],
+  ['tauri://localhost:1420', 'tauri://localhost:1420'],
+  ['file://', 'file://'],
+  ['file:///', 'file://'],
+])('K51a: the allowed origin %s is read as %s', (word, origin) => {
+  expect(parseOrigins([word])).toEqual([origin])
+})
+
+test.each([
+  'null',
+  'localhost:3000',
+  'https:game.example',
+  'app://',
+  'app://*',
+  'app://game/play',
+  'app://game?play',
+  'app://ann@game',
+  'file:///home/ann/words.html',
+])('K51a: %s is not accepted as an allowed origin', (word) => {
+  expect(parseOrigins([GAME, word])).toBeNull()
 })

@@ -266,6 +266,11 @@ describe('Malformed input', () => {
     expect(counts()).toMatchObject({ 'refused:malformed': 3, 'hung-up:malformed': 1 })
   })
 
+  test.each(['j=0', 'j', '%6a=0'])('K51a: the server refuses a JSONP handshake with the query %s', async (query) => {
+    const { port } = await start()
+    expect((await fetch(`http://localhost:${port}/socket.io/?EIO=4&transport=polling&${query}`)).status).toBe(403)
+  })
+
   test('the server keeps working after invalid socket.io packets and invalid HTTP', async () => {
     const { port } = await start()
     const url = `http://localhost:${port}/socket.io/?EIO=4&transport=polling`
