@@ -12,6 +12,7 @@ import type { Rules } from '../../shared/room/rules.ts'
 import { Scheduler } from '../../shared/room/scheduler.ts'
 import { resultLimitFor } from '../../shared/room/stored-results.ts'
 import type { Opening } from '../../shared/supervisor/connect.ts'
+import { hasNoCommand } from '../../shared/room/unused.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import type { GrantedLog } from '../../shared/keeper/encrypted/keeper-run.ts'
 import { ListRepair } from '../../shared/keeper/list-repair.ts'
@@ -40,6 +41,12 @@ export interface KeeperStart {
 
 export const votesAlone = ({ host: { main } }: RoomClient): boolean =>
   main !== null && isQuorum(configurationOf(main), (voter) => voter === main.id)
+
+/** Only the sole voter is sure to have every command of the room (K54b). */
+export function isUnused(keeper: RoomClient): boolean {
+  const { main } = keeper.host
+  return main !== null && votesAlone(keeper) && !keeper.isSwitching && hasNoCommand(keeper.replica, main)
+}
 
 /** A log holds a snapshot with its history of commands, up to as many bytes of entries, and the entries before it. */
 export const stateLimitFor = (logBytes: number): number => Math.floor(logBytes / 4)

@@ -55,6 +55,7 @@ export const FILES = {
   taskSession: 'shared/room/task-session.ts',
   roomReplica: 'shared/room/room-replica.ts',
   peopleTracker: 'shared/room/people-tracker.ts',
+  unusedRoom: 'shared/room/unused.ts',
   keeperMember: 'library/room/keeper-member.ts',
   reseed: 'shared/room/reseed.ts',
   keptReplica: 'library/room/kept-replica.ts',

@@ -78,4 +78,12 @@ export const KEPT_ROOMS: readonly (Mutant & { readonly invariant: RegExp; readon
     ),
     invariant: /short visits|nobody needs goOn/,
   },
+  {
+    ...mutant(
+      'K54b: the keeper declares a log unused whose commands are only in its snapshot',
+      'ours',
+      inFile('unusedRoom')('hasRunNoCommand(replica) && ', ''),
+    ),
+    invariant: /declared unused/,
+  },
 ]

@@ -44,6 +44,7 @@ const CASES = [
   'short visits with large results',
   'refused move',
   'readRoom',
+  'declared unused',
   'success that failed in a merge',
 ]
 

@@ -67,9 +67,11 @@ export class LogStream {
     })
   }
 
-  /** Sends a record in parts. Resolves to whether the server has stored it. */
-  async append({ bytes, isCheckpoint }: OutgoingRecord): Promise<boolean> {
-    return (await this.send({ type: 'append', bytes, more: false, isCheckpoint })) !== null
+  /** Sends a record in parts. Resolves to whether the server has stored it. For `isUnused` see `AppendRequest`. */
+  async append({ bytes, isCheckpoint }: OutgoingRecord, isUnused = false): Promise<boolean> {
+    return (
+      (await this.send({ type: 'append', bytes, more: false, isCheckpoint, ...(isUnused && { isUnused }) })) !== null
+    )
   }
 
   /** Resolves to the `expected` number of bytes, or to null if the stream has ended. */

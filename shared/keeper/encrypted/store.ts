@@ -57,6 +57,11 @@ export class EncryptedStore implements KeyValueStore {
     return this.#keysUnder(prefix).slice(0, limit)
   }
 
+  /** The keys as they are now, for a caller that cannot wait. */
+  get keys(): readonly string[] {
+    return [...this.#values.keys()]
+  }
+
   write(given: readonly KeyChange[]): Promise<void> {
     const changes: LogChanges = given.map((one) => [one.key, one.type === 'put' ? new Uint8Array(one.value) : null])
     this.#apply(changes)
@@ -87,7 +92,7 @@ export class EncryptedStore implements KeyValueStore {
   }
 
   #keysUnder(prefix: string): readonly string[] {
-    return [...this.#values.keys()]
+    return this.keys
       .filter((key) => key.startsWith(prefix))
       .map((key) => key.slice(prefix.length))
       .toSorted()

@@ -19,6 +19,8 @@ import { joined } from '../../keeper/memory-log.ts'
 export interface ServerDisk {
   readonly decision: KeepDecision | null
   readonly records: readonly Uint8Array[]
+  /** The keeper's declaration with the last record (K54b). */
+  readonly isUnused?: boolean
 }
 
 /** The server's end of a socket. */
@@ -35,6 +37,8 @@ interface ServerOwner {
   reached(stage: AppendStage): void
   /** Runs the deletion of the log after a Stop. */
   erase(deletion: () => void): void
+  /** Called after each record is stored. */
+  appended?(disk: ServerDisk): void
 }
 
 export class SimServer {
@@ -203,12 +207,13 @@ export class SimServer {
       this.nextWrite = null
       if (failure === 'lost') return 'not-stored'
       this.#checkFence(grant, 'stored a record')
-      for (const { bytes, more, isCheckpoint } of parts) {
+      for (const { bytes, more, isCheckpoint, isUnused = false } of parts) {
         incomplete.push(bytes)
         if (more) continue
         const records = [...(isCheckpoint ? [] : this.disk.records), joined(incomplete.splice(0))]
         if (records.reduce((size, { length }) => size + length, 0) > this.maxSize) return 'too-large'
-        this.#store({ ...this.disk, records })
+        this.#store({ ...this.disk, records, isUnused })
+        this.#owner.appended?.(this.disk)
       }
       this.#owner.reached('durable')
       await this.#sleep(0)

@@ -2,14 +2,17 @@
 import { hasKnownLeader } from '../../../shared/host/hosted-nodes.ts'
 import type { Millis } from '../../../shared/host/ports.ts'
 import { REPLICA } from '../../../shared/limits.ts'
-import type { RoomAnswer } from '../../../shared/room/payload.ts'
+import { readCall, type RoomAnswer } from '../../../shared/room/payload.ts'
 import { replicationOf, RoomReplica } from '../../../shared/room/room-replica.ts'
 import { WALL_ORIGIN } from '../../../shared/sim/clock.ts'
 import { SimMachine } from '../../../shared/sim/machine.ts'
 import { hashOf } from '../../../shared/sim/prng.ts'
 import { Storage } from '../../../shared/sim/storage.ts'
+import { replayLog, storedLog } from '../../../shared/supervisor/stored-log.ts'
+import { replay } from '../../../shared/wire/journal-replay.ts'
 import { journalsOn } from '../encrypted/deployment.ts'
 import { KEYS } from '../encrypted/secret.ts'
+import type { ServerDisk } from '../encrypted/server.ts'
 import { ANSWERS_HOLD, AnswerChecker, CommandChecker, DivergenceChecker } from '../room/invariants.ts'
 import type { KeptRoomDeployment } from './deployment.ts'
 import { FinalityChecker } from './finality-checker.ts'
@@ -21,9 +24,13 @@ const SERVER_TIME = "a kept room's time is the server's, unless a tab has led wi
 export const NO_GO_ON = 'nobody needs goOn while the server has the log'
 const NO_NEW_CLUSTER = 'only goOn, a restored log or large results start a new cluster'
 const KEPT_IS_SEEN = 'a lone visitor sees every command that was agreed while the room was kept'
+const UNUSED = 'a log that is declared unused has no command'
 
 /** The keeper learns the server's time with an error of up to the duration of its grant. */
 const CLOCK_TOLERANCE: Millis = 2_000
+
+const RULES = { version: NEWEST_VERSION, commands: {}, wall: () => 0 }
+const empty = (): RoomReplica => new RoomReplica(replicationOf(NEWEST_VERSION, REPLICA, 2), RULES)
 
 type Outcome = PromiseSettledResult<unknown>
 
@@ -55,8 +62,6 @@ export class KeptRoomChecker {
     this.#deployment = deployment
     this.#server = new SimMachine(simulation, -1, { rate: 1, rounding: 0, wallOffset: 0 })
     Object.defineProperty(this.#server, 'storage', { get: () => this.#serverStorage() })
-    const rules = { version: NEWEST_VERSION, commands: {}, wall: () => 0 }
-    const empty = (): RoomReplica => new RoomReplica(replicationOf(NEWEST_VERSION, REPLICA, 2), rules)
     const copies = { [Symbol.iterator]: () => [this.#server, ...machines].values() }
     this.commands = new CommandChecker(simulation, copies, empty, this.#server)
     this.answers = new AnswerChecker(simulation)
@@ -174,6 +179,24 @@ export class KeptRoomChecker {
   checkSeen(tab: RoomTab): void {
     const missing = [...this.kept].filter((id) => tab.room!.state.runs[id] === undefined)
     if (missing.length > 0) this.#deployment.simulation.fail(KEPT_IS_SEEN, `${tab.page.name} lacks ${missing.join()}`)
+  }
+
+  /** Call with a disk whose last record the keeper has declared unused. */
+  checkUnused(disk: ServerDisk): void {
+    this.#deployment.cover('declared unused')
+    for (const [node, records] of journalsOn(disk)) {
+      const replayed = replay(
+        [...records].map(([number, bytes]) => ({ number, bytes })).toSorted((a, b) => a.number - b.number),
+      )
+      // A fault may have damaged the log under its holder.
+      if (!replayed.ok) continue
+      const log = storedLog(replayed.value)
+      const replica = replayLog(empty(), log)
+      const logged = log.entries.flatMap(({ body }) => (body.type === 'command' && readCall(body.command.bytes)) || [])
+      const names = [...logged, ...(replica?.history.calls ?? [])].map(({ name }) => name).filter((name) => name !== '')
+      const found = [...names, ...((replica?.agreed as Partial<Game> | undefined)?.played ?? [])]
+      if (found.length > 0) this.#deployment.simulation.fail(UNUSED, `the journal of ${node} has ${found[0]}`)
+    }
   }
 
   checkFinal(state: Game): void {

@@ -7,7 +7,7 @@ import { Simulation, type Trace } from '../../../shared/sim/simulation.ts'
 import { drain, FAST } from '../encrypted/deployment.ts'
 import { SimLogCaches } from '../encrypted/log-caches.ts'
 import { KEYS } from '../encrypted/secret.ts'
-import { SimServer, type AppendStage } from '../encrypted/server.ts'
+import { SimServer, type AppendStage, type ServerDisk } from '../encrypted/server.ts'
 import type { Route } from '../encrypted/socket.ts'
 import { MeshNetwork } from '../mesh/network.ts'
 import { Browsers } from '../recovery/browsers.ts'
@@ -93,6 +93,10 @@ export class KeptRoomDeployment extends Browsers {
     if (this.trap?.stage !== stage) return
     this.simulation.after(0, this.trap.fault)
     this.trap = null
+  }
+
+  appended(disk: ServerDisk): void {
+    if (disk.isUnused === true) this.checker.checkUnused(disk)
   }
 
   /** Runs a fault after which the server may have lost what it promised. */
