@@ -51,7 +51,8 @@ const STUN = 'up to 8 addresses like stun:stun.example.org:3478'
 const TURN = 'up to 8 addresses like turn:turn.example.org:3478?transport=udp'
 const REDIS =
   'an address like redis://:password@localhost:6379/0. In a password, percent-encode / ? # % and spaces (%2F %3F %23 %25 %20)'
-const ROOM_ORIGINS = 'origins like https://game.example.org, without a path or wildcard, or "*", or "off"'
+const ROOM_ORIGINS =
+  'origins like https://game.example.org or capacitor://localhost, without a path or wildcard, or "*", or "off"'
 const COUNT = 'from 1 to 999999999, in digits only'
 const HOST_AND_PORT = String.raw`(?:[\w.-]{1,253}|\[[\da-fA-F:.]{2,45}\])(?::(\d{1,5}))?`
 /** RFC 7064. Browsers refuse to create any connection if a STUN URL has extra parts, such as a transport. */

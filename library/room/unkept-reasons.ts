@@ -9,11 +9,10 @@ export interface UnkeptReason {
 
 /** A host such as itch.io serves a game from another origin than the one in the address bar. Node has none. */
 const origin = (globalThis as { readonly location?: { readonly origin: string } }).location?.origin
-const hint = origin === 'file://' ? '. Browsers hide that origin, so serve the page from localhost, or allow *' : ''
 
 const NOT_ALLOWED: UnkeptReason = {
   code: 'not-allowed',
-  text: `its setting KEEP_ROOMS does not name this page's origin${origin ? `, ${origin}` : ''}${hint}`,
+  text: `its setting KEEP_ROOMS does not name this page's origin${origin ? `, ${origin}` : ''}`,
 }
 
 export const ATTACHED: UnkeptReason = {

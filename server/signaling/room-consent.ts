@@ -43,10 +43,14 @@ export function roomAccess(consent: RoomConsent, headers: IncomingHttpHeaders, p
   const isAllowed =
     keepRooms === undefined
       ? isLocal || origin === undefined || isOwnOrigin(consent, headers, origin)
-      : keepRooms === '*' || (origin === undefined ? keepRooms.length > 0 : keepRooms.includes(origin.toLowerCase()))
+      : keepRooms === '*' || (origin === undefined ? keepRooms.length > 0 : isListed(keepRooms, origin))
   if (!isAllowed) return 'refused'
   return isLocal ? 'unlimited' : 'limited'
 }
+
+/** An operator who names pages on disk must allow `null`, or hardly any browser would pass. */
+const isListed = (origins: readonly string[], origin: string): boolean =>
+  origins.includes(origin === 'null' ? DISK : origin.toLowerCase())
 
 /** Ignores the scheme of a Host, because a proxy may have ended TLS. */
 function isOwnOrigin({ publicUrl, trustProxy }: RoomConsent, headers: IncomingHttpHeaders, origin: string): boolean {

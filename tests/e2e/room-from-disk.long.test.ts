@@ -32,13 +32,13 @@ test('K51b: by default a server keeps the room of a page on its own disk whose b
   await expect.poll(status).toBe('Your turn')
 })
 
-test('K51b: by default Chromium sends null for a page on disk, so its room is not kept, and the warning says what to do', async () => {
+test('K51b: by default Chromium sends null for a page on disk, so its room is not kept, and the warning names the origin', async () => {
   const { status, warnings } = await openFromDisk({})
   await expect.poll(status).toMatch(/^Not kept/)
-  await expect.poll(() => warnings.join()).toMatch(/this page's origin, file:\/\/\. .* localhost/)
+  await expect.poll(() => warnings.join()).toContain("KEEP_ROOMS does not name this page's origin, file://")
 })
 
-test('K51a: with KEEP_ROOMS=* a server keeps the room of a page that Chromium has opened from disk', async () => {
-  const { status } = await openFromDisk({ KEEP_ROOMS: '*' })
+test('K51a: with KEEP_ROOMS=file:// a server keeps the room of a page that Chromium has opened from disk', async () => {
+  const { status } = await openFromDisk({ KEEP_ROOMS: 'file://' })
   await expect.poll(status).toBe('Your turn')
 })

@@ -30,7 +30,13 @@ test.each<[...Case]>([
   ['an app shell that is not listed', 'refused', { host, origin: SHELL }],
   ['a page on disk', 'refused', { host, origin: 'file://' }],
   ['a page on disk, if file:// is listed', 'limited', { host, origin: 'file://' }, { keepRooms: ['file://'] }],
-  ['a sandboxed page, if file:// is listed', 'refused', { host, origin: 'null' }, { keepRooms: ['file://'] }],
+  ['a page with a hidden origin, if others are listed', 'refused', { host, origin: 'null' }, { keepRooms: [GAME] }],
+  [
+    'a page with a hidden origin, if file:// is listed',
+    'limited',
+    { host, origin: 'null' },
+    { keepRooms: ['file://'] },
+  ],
   ['any page, with *', 'limited', { host, origin: GAME }, { keepRooms: '*' }],
   ['a member in Node, if rooms are off', 'refused', { host }, { keepRooms: [] }],
 ])("K51a: a server's access for %s on another computer is %s", (...[, access, headers, consent]: Case) => {
@@ -49,6 +55,7 @@ test.each<[...Case]>([
   ['a page on disk, if rooms are off', 'refused', { ...DEV, origin: 'file://' }, { keepRooms: [] }],
   ['a page on disk behind a proxy', 'refused', { ...DEV, origin: 'file://', 'x-forwarded-for': '192.0.2.1' }],
   ['a sandboxed page', 'refused', { ...DEV, origin: 'null' }],
+  ['a sandboxed page, if file:// is listed', 'limited', { ...DEV, origin: 'null' }, { keepRooms: ['file://'] }],
   ['a page of a public site', 'refused', { ...DEV, origin: GAME }],
   ['a page of a site whose name begins like loopback', 'refused', { ...DEV, origin: 'http://127.0.0.1.example' }],
   ['a proxy that adds X-Forwarded-For', 'refused', { ...DEV, 'x-forwarded-for': '127.0.0.1' }],
