@@ -1,4 +1,4 @@
-/** A folder with an encrypted list is used by a server that offers no encryption or no rooms: a release, or one with Redis. */
+/** A folder with encrypted logs is used by a server that knows less about them: a release, or one with Redis. */
 import { once } from 'node:events'
 import { expect, test } from 'vitest'
 import { inventoryOf } from '../../server/keeper/folder/inventory.ts'
@@ -7,9 +7,9 @@ import { hasRedis } from '../support/redis.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { emptyPage, spawnServer } from '../support/site.ts'
 import { ended, start } from './fixture.ts'
-import { ENCRYPTED, encryptedFolder, newFolder } from './folders.ts'
+import { ENCRYPTED, encryptedFolder, newFolder, recordsOf } from './folders.ts'
 import { ownRedis } from './redis-fixture.ts'
-import { OK, part, refused, roomHolder, storeSocket } from './store-socket.ts'
+import { holder, OK, part, refused, roomHolder, storeSocket } from './store-socket.ts'
 
 const { secret, items } = ENCRYPTED
 
@@ -49,6 +49,71 @@ test('K30: a server of 569c7f13 serves a kept room, which is still a room after 
   expect(await (await storeSocket(await start({}, { keep }), room.secret)).log()).toBe('first move!')
   expect((await inventoryOf(keep)).lists).toMatchObject([{ isRoom: true }])
 })
+
+/** A folder with everything that releases up to 0.6.0 do not write, and the secrets of its lists and rooms. */
+async function usedFolder() {
+  const keep = newFolder()
+  const server = await start({}, { keep })
+  const [list, stopped] = [await holder(server), await holder(server)]
+  const [used, unused, untouched] = [await roomHolder(server), await roomHolder(server), await roomHolder(server)]
+  expect(await list.send(part(' item'))).toEqual(OK)
+  for (const room of [unused, untouched]) expect(await room.send(part('?', { isUnused: true }))).toEqual(OK)
+  for (const own of [list, stopped, used, unused, untouched]) await own.send({ type: 'release' })
+  const browser = new NodeBrowser(server.port)
+  const readable = await browser.createList('Tent')
+  const tab = await browser.open(readable)
+  ended.push(() => tab.close())
+  expect(await tab.keep(true)).toBeNull()
+  await tab.until(({ client: { status } }) => status.leader !== null && status.leader !== status.id)
+  tab.close()
+  expect(await stopped.stop()).toEqual(OK)
+  await server.close()
+  const records = await recordsOf(keep)
+  const recordOf = ({ room }: typeof list): string => Buffer.from(records[`store/${room}`]!, 'hex').toString()
+  expect([recordOf(list), recordOf(unused), 'purge' in records]).toEqual([
+    expect.stringContaining('"bytes":10'),
+    expect.stringContaining('"isUnused":true'),
+    true,
+  ])
+  return { keep, readable, list, stopped, used, unused, untouched }
+}
+
+test.each(['eb13f229', '569c7f13'] as const)(
+  'K30, K54a: a server of %s serves a folder of this build, and an unused room that gets a move there no longer gives way',
+  async (release) => {
+    const { keep, readable, list, stopped, used, unused, untouched } = await usedFolder()
+    const programs = unpackReleasedPrograms(release)
+    const released = await spawnServer(emptyPage(), 0, 'localhost', [], { KEEP: keep }, [programs.server])
+    ended.push(
+      () => programs.remove(),
+      () => released.child.kill('SIGKILL'),
+    )
+    const expectServed = async (server: { readonly port: number }): Promise<void> => {
+      expect(await (await storeSocket(server, list.secret)).log()).toBe('first item')
+      expect(await (await storeSocket(server, used.secret)).log()).toBe('first move')
+      expect((await storeSocket(server, stopped.secret)).status()).toMatchObject({
+        decidedAt: stopped.status().decidedAt,
+        store: { keeps: false },
+      })
+      const tab = await new NodeBrowser(server.port).open(readable)
+      ended.push(() => tab.close())
+      await expect.poll(() => tab.items, { timeout: 20_000 }).toEqual(['Tent'])
+      tab.close()
+    }
+    await expectServed(released)
+    const own = await storeSocket(released, unused.secret)
+    expect([await own.log(), await own.send(part('!'))]).toEqual(['first move?', OK])
+    released.child.kill('SIGKILL')
+    await once(released.child, 'exit')
+
+    const server = await start({}, { keep, keeperLimits: { rooms: 3 } })
+    await roomHolder(server)
+    expect((await storeSocket(server, untouched.secret)).status()).toMatchObject({ store: { keeps: false } })
+    expect(await (await storeSocket(server)).keepRoom()).toEqual(refused('too-many-lists'))
+    expect(await (await storeSocket(server, unused.secret)).log()).toBe('first move?!')
+    await expectServed(server)
+  },
+)
 
 test.skipIf(!hasRedis)(
   'K49: with Redis, a server serves and stops its encrypted lists, but takes no new one',
