@@ -104,6 +104,11 @@ test('a run with fewer closings or a shorter log is not stored', () => {
   expect(isStored('join', readOptions(['--entries=6000']))).toBe(false)
 })
 
+test('the part `service` is not stored if SERVICE_LOGS names other sizes', () => {
+  expect(isStored('service', readOptions([], {}))).toBe(true)
+  expect(isStored('service', readOptions([], { SERVICE_LOGS: '1000,50000' }))).toBe(false)
+})
+
 test('the oversized list is measured only on request', () => {
   expect(readOptions([]).parts).not.toContain('oversized')
   expect(readOptions(['--only=oversized']).parts).toEqual(['oversized'])

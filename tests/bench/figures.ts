@@ -27,3 +27,7 @@ export function wideSpread(name: string, values: readonly number[]): Figures {
 export function suffixed(figures: Figures, suffix: string): Figures {
   return Object.fromEntries(Object.entries(figures).map(([name, value]) => [`${name}${suffix}`, value]))
 }
+
+export function prefixed(prefix: string, figures: Figures): Figures {
+  return Object.fromEntries(Object.entries(figures).map(([name, value]) => [`${prefix}${name}`, value]))
+}

@@ -15,6 +15,7 @@ export const PARTS = [
   'throughput',
   'room',
   'keeper',
+  'service',
   'signaling',
   'crashes',
   'join',
@@ -46,6 +47,9 @@ const LATENCY_CASES = [
 export type LatencyCase = (typeof LATENCY_CASES)[number]
 
 export const DEFAULT_ROUND_TRIP_MS = 100
+export const DEFAULT_SERVICE_LOGS = [5_000, 50_000] as const
+/** Enough lists to stop, and rooms to expire. */
+const SERVICE_LOGS_MIN = 500
 
 export interface Options {
   /** Print one JSON object on the last line. */
@@ -64,6 +68,8 @@ export interface Options {
   readonly timeline: boolean
   /** `class` keeps every tab visible. */
   readonly allVisible: boolean
+  /** The numbers of logs with which `service` measures. The part's process inherits them as SERVICE_LOGS. */
+  readonly serviceLogs: readonly number[]
   /** The commit with which this one is compared. */
   readonly beside: string | null
   /** How often `--beside` measures each of the two commits. */
@@ -71,7 +77,7 @@ export interface Options {
 }
 
 /** Throws for unknown options. */
-export function readOptions(args: readonly string[]): Options {
+export function readOptions(args: readonly string[], env: NodeJS.ProcessEnv = process.env): Options {
   const { values } = parseArgs({
     args: [...args],
     options: {
@@ -99,6 +105,9 @@ export function readOptions(args: readonly string[]): Options {
     samples: countOf('--samples', samples),
     timeline,
     allVisible: values['all-visible'],
+    serviceLogs:
+      env['SERVICE_LOGS']?.split(',').map((logs) => countOf('SERVICE_LOGS', logs, SERVICE_LOGS_MIN)) ??
+      DEFAULT_SERVICE_LOGS,
     beside: beside ?? null,
     rounds: countOf('--rounds', rounds),
   }
@@ -120,6 +129,7 @@ export function isStored(part: Part, options: Options): boolean {
   const defaults = readOptions([])
   if (closings < defaults.closings || entries !== defaults.entries) return false
   if (part === 'class') return !allVisible
+  if (part === 'service') return options.serviceLogs.join() === DEFAULT_SERVICE_LOGS.join()
   const isDefault =
     roundTrip === defaults.roundTrip &&
     cases.length === defaults.cases.length &&

@@ -55,6 +55,7 @@ const MEASURES: Readonly<Record<Part, (options: Options) => Promise<Figures>>> =
   rest: async () => served((await import('./idle.ts')).rest),
   signaling: async () => (await import('./signaling.ts')).signaling(),
   keeper: async () => (await import('./keeper.ts')).keeper(),
+  service: async ({ serviceLogs }) => (await import('./service.ts')).service(serviceLogs),
   wake: async ({ closings }) => (await import('./idle.ts')).firstEdits(closings, dist),
 }
 

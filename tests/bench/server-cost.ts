@@ -3,8 +3,13 @@ import type { ChildProcess } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 
 /** Its resident memory, in MB. */
-export function memoryOf({ pid }: ChildProcess): number {
-  return Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))![1]) / 1_024
+export const memoryOf = (child: ChildProcess): number => megabytesOf(child, 'VmRSS')
+
+/** Without mapped files such as LevelDB's tables, which the system can drop. */
+export const anonymousMemoryOf = (child: ChildProcess): number => megabytesOf(child, 'RssAnon')
+
+function megabytesOf({ pid }: ChildProcess, field: string): number {
+  return Number(new RegExp(`${field}:\\s+(\\d+)`).exec(readFileSync(`/proc/${pid}/status`, 'utf8'))![1]) / 1_024
 }
 
 /** The processor time that it took, in seconds. */

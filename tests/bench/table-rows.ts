@@ -1,6 +1,6 @@
 /** The rows of the result tables: which figure each shows, what it is compared with, and its aim. */
 import { round } from './figures.ts'
-import { DEFAULT_ROUND_TRIP_MS } from './options.ts'
+import { DEFAULT_ROUND_TRIP_MS, DEFAULT_SERVICE_LOGS } from './options.ts'
 
 export type Quantity = readonly [value: number, unit: string]
 
@@ -22,11 +22,13 @@ type Details = Omit<TableRow, 'measurement' | 'result'>
 const TWO_FRAMES_MS = 2_000 / 60
 
 const atMost = (limit: number): Details => ({ aim: ['at most', limit] })
+const logsOf = (count: number): string => `${count.toLocaleString('en')} logs`
 
 export const SECTIONS = [
   { heading: `With a round trip (R) of ${DEFAULT_ROUND_TRIP_MS} ms`, rows: rowsWithDelay },
   { heading: 'Without network delay', rows: rowsWithoutDelay },
   { heading: 'Long lists and many tabs', rows: rowsAtScale },
+  { heading: `A server with ${logsOf(DEFAULT_SERVICE_LOGS[1])}`, rows: serviceRows },
   { heading: 'Downloads (gzip) and resources', rows: resourceRows },
 ] as const
 
@@ -280,6 +282,30 @@ function rowsAtScale(at: FigureLookup): readonly TableRow[] {
     row('Forty tabs join in turn: the longest wait for the list', 'class_40_in_turn_there_ms_max', 'ms', atMost(5_000)),
     row('Forty tabs join at once: the longest wait', 'class_40_at_once_there_ms_max', 'ms', atMost(30_000)),
     row('The slowest edit reaches all of forty tabs', 'class_40_in_turn_seen_ms_max', 'ms', atMost(1_000)),
+  ]
+}
+
+function serviceRows(at: FigureLookup): readonly TableRow[] {
+  const { row, versus } = buildersFor(at)
+  const [small, large] = DEFAULT_SERVICE_LOGS
+  const growth = (measurement: string, name: string, unit: string, details: Details = {}): TableRow =>
+    versus(measurement, `service_${large}_${name}`, unit, [logsOf(small), `service_${small}_${name}`], details)
+  const rate = (measurement: string, name: string, details: Details = {}): TableRow =>
+    row(measurement, `service_${large}_${name}_per_s`, '', {
+      comparison: [logsOf(small), at(`service_${small}_${name}_per_s`)],
+      isRate: true,
+      ...details,
+    })
+  return [
+    growth('Start-up, until it listens', 'start_ms', 'ms'),
+    growth('Memory, without mapped files', 'anonymous_mb', 'MB'),
+    growth("A new room's Keep", 'keep_ms_p50', 'ms', atMost(2)),
+    growth("An encrypted list's Stop", 'stop_ms_p50', 'ms', atMost(2)),
+    growth("A room's expiry", 'expiry_ms', 'ms', atMost(2)),
+    rate('Appends a second of one holder', 'appends_1'),
+    rate('Appends a second of 100 holders', 'appends_100'),
+    rate('Appends a second of one holder, with syncs 5 ms slower', 'slow_appends_1'),
+    rate('Appends a second of 100 holders, with syncs 5 ms slower', 'slow_appends_100', { aim: ['at least', 3_440] }),
   ]
 }
 
