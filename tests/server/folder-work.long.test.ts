@@ -1,4 +1,5 @@
 /** The work that a folder does for a request or a sweep does not depend on what else it keeps. */
+import { setTimeout as delay } from 'node:timers/promises'
 import { ClassicLevel } from 'classic-level'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { requestDeletion } from '../../server/keeper/folder/delete-requests.ts'
@@ -28,10 +29,10 @@ async function stoppedList(server: { readonly port: number }): Promise<void> {
 test('K11c: encrypted Stops delete their logs at once, and share one purge a day later, across restarts', async () => {
   const [keep, zero] = [newFolder(), stopClock()]
   const purge = restoredAtEnd(vi.spyOn(KeeperStorage.prototype, 'purge'))
-  const purgesUntil = async (day: number, act = async (_: { port: number }) => {}): Promise<number> => {
+  const purgesUntil = async (day: number, act?: typeof stoppedList): Promise<number> => {
     vi.setSystemTime(zero + day * DAY)
     const server = await start({}, { keep })
-    await act(server)
+    await act?.(server)
     await server.close()
     return purge.mock.calls.length
   }
@@ -49,6 +50,21 @@ test("K11c: the operator's deletion of an encrypted list is purged before it is 
   await own.send(part(CIPHERTEXT))
   await own.send({ type: 'release' })
   expect([await requestDeletion(keep, own.room, 10_000), filesWith(keep, CIPHERTEXT)]).toEqual([true, []])
+})
+
+test('K11c: deletions by the operator that share a purge are all confirmed only after it', async () => {
+  const keep = newFolder()
+  const server = await start({}, { keep })
+  const lists = [await holder(server), await holder(server), await holder(server)]
+  for (const own of lists) {
+    expect([await own.send(part(CIPHERTEXT)), await own.send({ type: 'release' })]).toEqual([OK, OK])
+  }
+  const events: string[] = []
+  const purge = restoredAtEnd(vi.spyOn(KeeperStorage.prototype, 'purge'))
+  // Longer than the interval at which `requestDeletion` looks for the server's answer.
+  purge.mockImplementation(() => delay(500).then(() => void events.push('purged')))
+  await Promise.all(lists.map(({ room }) => requestDeletion(keep, room, 10_000).then(() => events.push('confirmed'))))
+  expect(events[0]).toBe('purged')
 })
 
 test("K11c: an encrypted Stop does not wait for another list's purge", async () => {

@@ -13,6 +13,8 @@ test.skipIf(process.platform !== 'linux' || real.bsize !== 4096).each([
   [31, false],
   [33, true],
 ])('K30b: %i MB are counted in fragments on a file system with a transfer size of 1 MB', async (free, hasSpace) => {
-  vi.mocked(statfs).mockResolvedValue({ ...real, bsize: MEGABYTE, bavail: (free * MEGABYTE) / 4096 } as never)
+  vi.mocked(statfs).mockResolvedValue(
+    Object.assign(statfsSync(tmpdir()), { bsize: MEGABYTE, bavail: (free * MEGABYTE) / 4096 }),
+  )
   expect(await hasFreeSpace(tmpdir())).toBe(hasSpace)
 })

@@ -14,7 +14,6 @@ import { systemClock } from '../../shared/adapters/clock.ts'
 import { splitRecords } from '../../shared/supervisor/records.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { FINAL_STOP } from '../../shared/keeper/decision.ts'
-import { markerId } from '../../shared/wire/link-marker.ts'
 import { KEEP_KINDS, NodeBrowser, type KeepKind, type NodeTab } from '../support/node-tab.ts'
 
 const ITEM = 'Quince-jelly'

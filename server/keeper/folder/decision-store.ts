@@ -35,8 +35,9 @@ export class DecisionStore {
   /** A damaged record counts as missing. */
   async load(): Promise<void> {
     const stored = (await this.#storage.under(DECISION_PREFIX)).map(([id, value]) => [id, readDecision(value)] as const)
-    for (const [id, one] of stored.toSorted(([, a], [, b]) => (a?.storedAt ?? 0) - (b?.storedAt ?? 0)))
+    for (const [id, one] of stored.toSorted(([, a], [, b]) => (a?.storedAt ?? 0) - (b?.storedAt ?? 0))) {
       this.#set(id, one)
+    }
   }
 
   /** Assumes a Keep for a list that has no decision record. Nothing is written. */
@@ -77,7 +78,7 @@ export class DecisionStore {
 export const encodeDecision = (decision: StoredDecision): Uint8Array => Buffer.from(JSON.stringify(decision))
 
 /** Null if the record is damaged. */
-export function readDecision(value: Uint8Array): StoredDecision | null {
+function readDecision(value: Uint8Array): StoredDecision | null {
   try {
     const { on, at, storedAt, remains, hadLink } = JSON.parse(new TextDecoder().decode(value)) as Record<
       string,

@@ -86,7 +86,11 @@ export class FolderCatalog implements Catalog {
     const pool = poolOf(kind)
     if (this.#counts[pool] >= max) return false
     this.#counts[pool]++
-    await this.#store(id, list, decision).finally(() => this.#counts[pool]--)
+    try {
+      await this.#store(id, list, decision)
+    } finally {
+      this.#counts[pool]--
+    }
     this.#add(id, { kind, secret, tokenHash, markerId, keptAt: kind === 'room' ? decision.at : Date.now() })
     this.#options.changed(id)
     return true
@@ -183,8 +187,9 @@ export class FolderCatalog implements Catalog {
     const isLeftOver = kind !== 'readable' && decision?.on === false && (kind === 'room' || decision.at >= keptAt)
     if (isLeftOver || decision?.at === FINAL_STOP) return decisions.save(id, { ...decision, remains: 'pending' })
     // A server version that stores no decisions started keeping this list, perhaps after a Stop that is still stored.
-    if (decision?.on !== true && kind !== 'room')
+    if (decision?.on !== true && kind !== 'room') {
       decisions.assumeKept(id, Math.max(Math.floor(keptAt), (decision?.at ?? 0) + 1))
+    }
     this.#add(id, kept)
   }
 
@@ -206,6 +211,8 @@ export class FolderCatalog implements Catalog {
   async #deleteLog(id: string): Promise<void> {
     const { logs, purges } = this.#options
     if (!(await logs.hasRecords(id))) return
+    // The first request outlasts a crash, and the second a purge that starts in between.
+    await purges.request(DAY)
     await logs.delete(id)
     await purges.request(DAY)
   }

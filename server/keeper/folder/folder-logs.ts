@@ -47,8 +47,9 @@ export class FolderLogs implements LogStorage {
       // Releases up to 0.6.0 do not record the size of a list.
       const isMeasured = record === null || record.roomUse !== undefined || record.bytes !== undefined
       this.#set(id, isMeasured ? record : { ...record, bytes: await this.#measure(id) })
-      if (record === null)
+      if (record === null) {
         storage.problems.report('damaged-list', 'its token is lost, until somebody asks to keep it again', id)
+      }
     }
     return records.flatMap(([id, record]) => (record === null ? [] : [[id, keptOf(record)] as const]))
   }
@@ -143,7 +144,7 @@ export class FolderLogs implements LogStorage {
       read: (offset, length) => log.read(offset, length),
       append: async (parts, maxSize) => {
         const refusal = await log.append(parts, maxSize)
-        if (refusal === null) this.#noteUse(id, log.storedBytes)
+        if (refusal === null) this.#resize(id, log.storedBytes)
         return refusal
       },
       close: async (isUnused = wasUnused) => {
@@ -190,6 +191,14 @@ export class FolderLogs implements LogStorage {
     if (record?.roomUse === undefined) return
     this.#rooms.add(id)
     if (!this.#open.has(id) && (record.roomUse.isUnused === true || this.mayBeEmpty(id))) this.#unusedRooms.add(id)
+  }
+
+  /** For each append, so it leaves the orders alone. */
+  #resize(id: string, bytes: number): void {
+    const record = this.#records.get(id)!
+    const { roomUse } = record
+    this.bytes[roomUse === undefined ? 'lists' : 'rooms'] += bytes - sizeOf(record)
+    this.#records.set(id, { ...record, ...(roomUse === undefined ? { bytes } : { roomUse: { ...roomUse, bytes } }) })
   }
 
   #noteUse(id: string, size?: number, isUnused = false): void {

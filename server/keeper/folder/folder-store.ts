@@ -71,7 +71,7 @@ export class FolderStore implements KeeperStore {
   }
 
   async purge(when: 'due' | 'now'): Promise<void> {
-    if (when === 'now' ? this.#purges.isRequested : this.#purges.isDue) await this.#purges.purge()
+    if (when === 'now' || this.#purges.isDue) await this.#purges.flush()
   }
 
   async close(): Promise<void> {

@@ -12,18 +12,15 @@ const KEY = 'purge'
 export class PurgeSchedule {
   readonly #storage: KeeperStorage
   #dueAt: Millis = Infinity
+  #running: Promise<void> = Promise.resolve()
 
   constructor(storage: KeeperStorage) {
     this.#storage = storage
   }
 
-  get isRequested(): boolean {
-    return this.#dueAt !== Infinity
-  }
-
   /** A time that is too far ahead comes from a clock that was wrong. */
   get isDue(): boolean {
-    return this.isRequested && !(this.#dueAt > Date.now() && this.#dueAt <= Date.now() + DAY)
+    return this.#dueAt !== Infinity && !(this.#dueAt > Date.now() && this.#dueAt <= Date.now() + DAY)
   }
 
   async load(): Promise<void> {
@@ -31,18 +28,23 @@ export class PurgeSchedule {
     if (stored !== undefined) this.#dueAt = Number(Buffer.from(stored).toString()) || 0
   }
 
-  /** Call after a deletion. The first sweep after this much time purges. */
+  /** The first sweep after this much time purges. */
   async request(within: Millis): Promise<void> {
     if (Date.now() + within >= this.#dueAt) return
     this.#dueAt = Date.now() + within
     await this.#save()
   }
 
+  /** Resolves once all deletions so far are purged. */
+  async flush(): Promise<void> {
+    await (this.#dueAt === Infinity ? this.#running : this.purge())
+  }
+
   async purge(): Promise<void> {
     const dueAt = this.#dueAt
     this.#dueAt = Infinity
     try {
-      await this.#storage.purge()
+      await (this.#running = this.#storage.purge())
     } catch (error) {
       this.#dueAt = Math.min(dueAt, this.#dueAt)
       throw error
