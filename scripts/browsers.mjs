@@ -34,6 +34,8 @@ const OTHERS = [
   { debian: 'webkit2gtk-driver', names: ['WebKitWebDriver'] },
   { debian: 'xvfb', names: ['Xvfb'] },
   { debian: 'redis-server', names: ['redis-server'] },
+  // Debian keeps the server's own programs off the PATH.
+  { debian: 'postgresql', names: ['pg_ctlcluster', 'initdb'] },
 ]
 
 export const HOW_TO_GET_CHROMIUM = [

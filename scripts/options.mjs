@@ -10,6 +10,7 @@ const OPTIONS = {
   host: { type: 'string' },
   keep: { type: 'string' },
   'no-keep': { type: 'boolean' },
+  partial: { type: 'boolean' },
   trust: { type: 'string', multiple: true },
   help: { type: 'boolean', short: 'h' },
   version: { type: 'boolean', short: 'v' },
@@ -29,7 +30,7 @@ const help = (command) => `Serves Flotilla: a shared list that lives in the brow
 
 Usage: ${command} [options]
        ${command} keep <link>…      keeps lists of another server on this computer
-       ${command} lists             shows the lists and rooms in the folder
+       ${command} lists             shows the kept lists and rooms
        ${command} delete <id|link>  deletes one of them
        ${command} backup <file>     writes all of them to a file, also while the server runs
        ${command} restore <file>    replaces them by a backup, and sets the previous ones aside
@@ -37,8 +38,10 @@ Usage: ${command} [options]
 
   -p, --port <number>   where to listen (PORT, 3000)
       --host <address>  on which address (HOST, all of them)
-      --keep <folder>   where it stores lists that people ask it to keep (KEEP, ~/.flotilla/lists)
+      --keep <folder>   where it stores lists that people ask it to keep (KEEP, ~/.flotilla/lists);
+                        a postgres:// address stores them in that database
       --no-keep         keeps no lists or rooms
+      --partial         for restore: leaves out readable lists, which a database cannot keep
       --trust <sha-256> for keep: trusts the certificate with this fingerprint
   -h, --help            prints this
   -v, --version         prints the version
@@ -51,7 +54,7 @@ Further settings are environment variables, such as HTTPS_PORT, PUBLIC_URL and K
  */
 export function readOptions(command) {
   const { values, positionals } = parse(command)
-  const { port, host, keep, 'no-keep': keepsNone, trust, ...asked } = values
+  const { port, host, keep, 'no-keep': keepsNone, trust, partial, ...asked } = values
   if (asked.help || asked.version) {
     const { version } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8'))
     console.log(asked.help ? help(command) : version)
@@ -65,16 +68,24 @@ export function readOptions(command) {
   const [word, ...rest] = positionals
   if (word === undefined) return { program: 'main', args: [] }
   if (word === 'keep') {
-    // `keep` defaults to its own folder, because a local server may have its folder open. It ignores KEEP=off, which is
-    // for that server.
-    if (['', 'off'].includes(process.env.KEEP?.trim() ?? '')) process.env.KEEP = join(homedir(), '.flotilla', 'kept')
+    // `keep` defaults to its own folder, because a local server may have its folder open. It ignores KEEP=off and a
+    // database, which are for that server.
+    if (keep?.includes('://')) {
+      console.error('keep stores its lists in a folder, not in a database.')
+      process.exit(2)
+    }
+    if (/^(?:off)?$|:\/\//.test(process.env.KEEP?.trim() ?? '')) process.env.KEEP = join(homedir(), '.flotilla', 'kept')
     return { program: 'keeper/remote/main', args: rest }
   }
   // `npm start` runs in the checkout, wherever it was typed.
   const typedIn = (process.env.npm_lifecycle_event === 'start' && process.env.INIT_CWD) || '.'
   return {
     program: 'keeper/commands',
-    args: [word, ...rest.map((arg) => (word === 'delete' ? arg.trim() : resolve(typedIn, arg)))],
+    args: [
+      word,
+      ...rest.map((arg) => (word === 'delete' ? arg.trim() : resolve(typedIn, arg))),
+      ...(partial ? ['--partial'] : []),
+    ],
   }
 }
 

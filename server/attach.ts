@@ -7,6 +7,7 @@ import { join, resolve } from 'node:path'
 import type { Duplex } from 'node:stream'
 import { ICE_SERVERS_MAX, readIceServer, ROOMS, type IceServer } from '../shared/signaling.ts'
 import { AttachedKeeper } from './attached-keeper.ts'
+import { DATABASE_ADDRESS, isDatabase, isValidLocation } from './keeper/location.ts'
 import { parseOrigins, type RoomOrigins } from './signaling/room-consent.ts'
 import { SERVER_LIMITS } from './signaling/limits.ts'
 import { IF_BUNDLED, logNothing, reasonOf } from './log.ts'
@@ -30,7 +31,7 @@ export interface SignalingOptions {
   readonly trustProxy?: boolean | number
   /**
    * A folder for the encrypted logs of rooms that are opened with `keeper: 'server'`. One process can use it at a time.
-   * Without it, no room is kept.
+   * A `postgres://` address keeps them in that database instead. Without it, no room is kept.
    */
   readonly keep?: string | false | undefined
   /**
@@ -49,7 +50,7 @@ export interface SignalingOptions {
 /** Pass this to `openRoom` as `server` to let this process join a room without a network connection. */
 export interface AttachedSignaling extends SignalingHere {
   /**
-   * Disconnects all tabs from signaling, and closes the folder `keep`. Peer connections keep working, and the HTTP server
+   * Disconnects all tabs from signaling, and closes the store in `keep`. Peer connections keep working, and the HTTP server
    * keeps running.
    */
   close(): Promise<void>
@@ -119,6 +120,7 @@ function checkedKeeper(keep: SignalingOptions['keep'], limits: SignalingOptions)
   const { keepRoomsDays, keepMaxRooms, keepMaxMb } = limits
   if (!keep) return null
   if (typeof keep !== 'string') throw new Error("`keep` must be the path of a folder, such as 'data/rooms'.")
+  if (!isValidLocation(keep)) throw new Error(`\`keep\` must be a folder, or ${DATABASE_ADDRESS}.`)
   if (keepRoomsDays !== undefined && !(typeof keepRoomsDays === 'number' && keepRoomsDays >= 1)) {
     throw new Error('`keepRoomsDays` must be a number of days from 1 to Infinity.')
   }
@@ -126,7 +128,7 @@ function checkedKeeper(keep: SignalingOptions['keep'], limits: SignalingOptions)
     if (value === undefined || (Number.isInteger(value) && value >= 1 && value < 1e9)) continue
     throw new Error(`\`${name}\` must be a whole number from 1 to 999999999.`)
   }
-  return new AttachedKeeper(resolve(keep), { keepRoomsDays, keepMaxRooms, keepMaxMb })
+  return new AttachedKeeper(isDatabase(keep) ? keep : resolve(keep), { keepRoomsDays, keepMaxRooms, keepMaxMb })
 }
 
 function checkedOrigins(given: SignalingOptions['keepRooms']): RoomOrigins | undefined {

@@ -1,6 +1,7 @@
 /** The keeper behind `attachSignaling(http, { keep })`. It keeps only rooms, and reports failures as process warnings. */
 import type { Keeper } from './keeper/keeper.ts'
 import type { KeepSettings } from './keeper/limits.ts'
+import { nameOf } from './keeper/location.ts'
 import type { KeeperService } from './keeper/service.ts'
 import { IF_BUNDLED, reasonOf, type Logger } from './log.ts'
 import { isFailure, Problems } from './problems.ts'
@@ -10,17 +11,17 @@ import type { SocketServer } from './signaling/socket-server.ts'
 let closing: Promise<unknown> = Promise.resolve()
 
 export class AttachedKeeper {
-  readonly #folder: string
+  readonly #location: string
   readonly #settings: KeepSettings
   #opening: Promise<void> | null = null
   #service: KeeperService | null = null
 
-  constructor(folder: string, settings: KeepSettings) {
-    this.#folder = folder
+  constructor(location: string, settings: KeepSettings) {
+    this.#location = location
     this.#settings = settings
   }
 
-  /** Null until the folder is open. */
+  /** Null until the store is open. */
   get keeper(): Keeper | null {
     return this.#service?.keeper ?? null
   }
@@ -48,7 +49,7 @@ export class AttachedKeeper {
       import('./keeper/folder/leveldb/database.ts'),
     ])
     this.#service = await KeeperService.open({
-      location: this.#folder,
+      location: this.#location,
       name: '',
       limits: limitsFrom(this.#settings),
       onlyRooms: true,
@@ -63,8 +64,8 @@ export class AttachedKeeper {
   }
 
   readonly #log: Logger = (event, { why } = {}) => {
-    if (event === 'no-keeper') warn(`Rooms cannot be kept in ${this.#folder}: ${why}.`)
-    else if (isFailure(event)) warn(`${event} in ${this.#folder}: ${why}.`)
+    if (event === 'no-keeper') warn(`Rooms cannot be kept in ${nameOf(this.#location)}: ${why}.`)
+    else if (isFailure(event)) warn(`${event} in ${nameOf(this.#location)}: ${why}.`)
   }
 }
 

@@ -16,6 +16,8 @@ export const logNothing: Logger = () => {}
 /** The messages of an error and of its causes. */
 export function reasonOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error)
+  // Node reports a failed connection to a host with several addresses like this.
+  if (error instanceof AggregateError && error.message === '') return error.errors.map(reasonOf).join(', ')
   return error.cause === undefined ? error.message : `${error.message}: ${reasonOf(error.cause)}`
 }
 

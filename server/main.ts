@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { publicUrls, localName } from './http/public-urls.ts'
 import { ownCertificate, type Certificate } from './http/certificate.ts'
 import { LevelDbMissing } from './keeper/folder/leveldb/database.ts'
+import { isDatabase, nameOf } from './keeper/location.ts'
 import { logToStdout, reasonOf } from './log.ts'
 import { startServer } from './server.ts'
 import { readSettings, type ServerSettings } from './settings.ts'
@@ -50,8 +51,8 @@ if (server.noKeeper instanceof LevelDbMissing) {
     'Everything else works. KEEP=off turns this message off.',
   )
 } else if (server.noKeeper !== null) {
-  print(`This server keeps no lists: ${settings.keep} cannot be used (${reasonOf(server.noKeeper)}).`)
-  print('It goes on trying. KEEP can name another folder.')
+  print(`This server keeps no lists: ${nameOf(settings.keep!)} cannot be used (${reasonOf(server.noKeeper)}).`)
+  print(`It goes on trying. KEEP can name another ${isDatabase(settings.keep!) ? 'database' : 'folder'}.`)
 }
 print('On this computer:', `Flotilla is at ${server.here}`)
 if (others.length > 0) print('On phones and other computers:', ...others.map((address) => `Flotilla is at ${address}`))

@@ -13,6 +13,7 @@ export const PROBLEM_KINDS = [
   'damaged-folder',
   'damaged-list',
   'redis-refused',
+  'mixed-stores',
 ] as const
 export type ProblemKind = (typeof PROBLEM_KINDS)[number]
 

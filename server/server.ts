@@ -47,7 +47,7 @@ export interface ServerOptions extends KeepSettings {
    * can forge addresses.
    */
   readonly trustProxy?: boolean | number
-  /** The folder for lists that users ask this server to keep. The keeper is disabled if omitted. */
+  /** The folder, or the database's address, for lists that users ask this server to keep. The keeper is disabled if omitted. */
   readonly keep?: string | undefined
   /** The origins whose rooms are kept there too. By default, the server's own and those on this computer. */
   readonly keepRooms?: RoomOrigins | undefined
@@ -232,6 +232,14 @@ async function openKeeper(
     name,
     limits,
     redis: bridge?.redis ?? null,
+    neighbours:
+      bridge === null
+        ? undefined
+        : {
+            send: (message) => bridge.sendLogMessage(message),
+            isSeated: (room, tab) => socketServer().rooms.get(room)?.has(tab) === true,
+            hasFolderServer: () => bridge.hasFolderServer,
+          },
     markers,
     takeSeat,
     count,

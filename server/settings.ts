@@ -7,6 +7,7 @@ import { createSecureContext } from 'node:tls'
 import type { IceServer } from '../shared/signaling.ts'
 import type { Certificate } from './http/certificate.ts'
 import { originsOf } from './http/static-site.ts'
+import { DATABASE_ADDRESS, isValidLocation } from './keeper/location.ts'
 import { parseOrigins, type RoomOrigins } from './signaling/room-consent.ts'
 
 export interface ServerSettings {
@@ -26,7 +27,7 @@ export interface ServerSettings {
   readonly connectTo: readonly string[]
   /** The number of trusted proxies. */
   readonly trustProxy: number
-  /** The folder for lists that users ask this server to keep. */
+  /** The folder, or the database's address, for lists that users ask this server to keep. */
   readonly keep: string | undefined
   /** Undefined keeps the rooms of the server's own origin and of this computer. */
   readonly keepRooms: RoomOrigins | undefined
@@ -76,7 +77,8 @@ export function readSettings(
     const text = env[name] ?? ''
     const value = text === '' ? undefined : parse(text)
     if (value === null) {
-      wrong.push(`${name}=${name === 'REDIS_URL' ? redisHostOf(text) : withoutPassword(text)}: expected ${expected}.`)
+      const shown = name === 'REDIS_URL' || name === 'KEEP' ? hostOf(text) : withoutPassword(text)
+      wrong.push(`${name}=${shown}: expected ${expected}.`)
     }
     return value ?? undefined
   }
@@ -114,7 +116,7 @@ export function readSettings(
     redis: read('REDIS_URL', REDIS, parseRedisUrl),
     redisTlsVerify: read('REDIS_TLS_VERIFY', '"on" or "off"', parseBoolean) ?? true,
     redisLegacyChannel: read('REDIS_LEGACY_CHANNEL', '"on" or "off"', parseBoolean) ?? false,
-    keep: keeperFolder(read('KEEP', 'a folder, or "off"', expandHome)),
+    keep: keeperFolder(read('KEEP', `a folder, "off", or ${DATABASE_ADDRESS}`, parseLocation)),
     keepRooms: read('KEEP_ROOMS', ROOM_ORIGINS, parseRoomOrigins),
     keepRoomsDays: read('KEEP_ROOMS_DAYS', 'a number of days from 1 to 99999, or "forever"', parseDays),
     keepMaxLists: read('KEEP_MAX_LISTS', `a number of lists ${COUNT}`, parseCount),
@@ -141,8 +143,8 @@ function withoutPassword(address: string): string {
     .replace(/^([a-z]+:\/\/|turns?:|stuns?:)?.*@/is, '$1…@')
 }
 
-/** Only the scheme and the host. Providers write Redis addresses in many forms, so any other part may be a password. */
-function redisHostOf(text: string): string {
+/** Only the scheme and the host. Providers write addresses in many forms, so any other part may be a password. */
+function hostOf(text: string): string {
   const [, scheme = '', host = ''] = /^([a-z]+:\/\/)(?:[^?]*@([\w.-]+(?::\d+)?)(?:\/\d*)?$)?/is.exec(text) ?? []
   return `${scheme}…${host === '' ? '' : `@${host}`}`
 }
@@ -171,6 +173,8 @@ function parseProxies(text: string): number | null {
 function expandHome(text: string): string {
   return text.replace(/^~(?=\/|$)/, home)
 }
+
+const parseLocation: Parse<string> = (text) => (isValidLocation(text) ? expandHome(text) : null)
 
 function parsePort(text: string): number | null {
   return /^\d{1,5}$/.test(text) && Number(text) < 65_536 ? Number(text) : null

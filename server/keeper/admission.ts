@@ -1,10 +1,9 @@
 /** Decides whether a new list or room gets a place (K52, K54), and reports when the places run out (K55). */
-import type { KeepDecision } from '../../shared/keeper/decision.ts'
 import { AddressRate, MEGABYTE } from '../signaling/limits.ts'
 import type { KeeperContext, Outcome } from './context.ts'
 import { forgetIf } from './forget.ts'
 import { capacityOf, HOUR, type Pool } from './limits.ts'
-import { poolOf, type NewList } from './store.ts'
+import { poolOf, type NewList, type StoredDecision } from './store.ts'
 
 const FULL_FROM = 0.9
 /** A concurrent Keep may take the place that an eviction has freed. */
@@ -31,7 +30,7 @@ export class Admission {
   }
 
   /** Stores a new list if the limits allow it. Call inside a transaction. A null address is not rate-limited. */
-  async admit(id: string, list: NewList, decision: KeepDecision, address: string | null): Outcome {
+  async admit(id: string, list: NewList, decision: StoredDecision, address: string | null): Outcome {
     this.#busy.add(id)
     try {
       return await this.#admit(id, list, decision, address)
@@ -58,7 +57,7 @@ export class Admission {
     this.#reported = near
   }
 
-  async #admit(id: string, list: NewList, decision: KeepDecision, address: string | null): Outcome {
+  async #admit(id: string, list: NewList, decision: StoredDecision, address: string | null): Outcome {
     const { store, limits } = this.#context
     const { catalog, readable } = store
     const pool = poolOf(list.kind)

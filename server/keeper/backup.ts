@@ -1,14 +1,11 @@
-/** Backups of a keeper's folder: one file with all records (docs/formats.md). */
+/** The backup file, which has all records of a keeper's store (docs/formats.md). */
 import { createHash, randomBytes } from 'node:crypto'
 import { createReadStream, rmSync } from 'node:fs'
-import { open, realpath, rename, stat, writeFile, type FileHandle } from 'node:fs/promises'
-import { dirname, join, sep } from 'node:path'
+import { open, rename, stat, writeFile, type FileHandle } from 'node:fs/promises'
+import { dirname } from 'node:path'
 import { createInterface } from 'node:readline'
 import { buffer } from 'node:stream/consumers'
-import { EXPIRY_KEY } from './room-expiry.ts'
-import { replaceDatabase, syncFolder } from './folder/folder-files.ts'
-import { asFolderOwner, giveBackupToOwner } from './folder/folder-owner.ts'
-import { readFolder } from './folder/inventory.ts'
+import { syncFolder } from './folder/folder-files.ts'
 import { RecordDigest } from './folder/leveldb/database.ts'
 import { isMissing, type StoredRecord } from './folder/leveldb/snapshot.ts'
 import { checkVersion, VERSION_KEY } from './folder/storage.ts'
@@ -19,59 +16,45 @@ const trailerOf = (hash: string): string => `sha256 ${hash}\n`
 const TRAILER_BYTES = trailerOf('').length + 64
 const CHUNK_LENGTH = 1024 * 1024
 
-/**
- * Writes a backup, even while another process uses the folder. An earlier backup at `file` is replaced only after the
- * new one was read back. Returns descriptions of the correctable damage in the folder, and rejects if any damage is
- * uncorrectable.
- */
-export function writeBackup(folder: string, file: string): Promise<readonly string[]> {
-  return readFolder(folder, async (snapshot) => {
-    await checkTarget(folder, file)
-    const draft = `${file}.${randomBytes(4).toString('hex')}.partial`
-    const removeDraft = (): void => rmSync(draft, { force: true })
-    let handle: FileHandle | undefined
-    process.once('exit', removeDraft)
-    try {
-      handle = await open(draft, 'wx', 0o600)
-      await giveBackupToOwner(folder, handle, file)
-      const written = new RecordDigest()
-      await writeFile(handle, encode(snapshot.records(), written))
-      await handle.sync()
-      await handle.close()
-      if (snapshot.hasLoss) {
-        throw new Error(`it is damaged (${snapshot.damage.join('; ')}). \`flotilla repair\` saves what can be read`)
-      }
-      if (!(await readBackup(draft, (records) => written.matches(records)))) {
-        throw new Error('the disk returns other records than were written')
-      }
-      await rename(draft, file)
-      await syncFolder(dirname(file))
-      return snapshot.damage
-    } finally {
-      process.off('exit', removeDraft)
-      await handle?.close()
-      if (handle !== undefined) removeDraft()
+interface BackupHooks {
+  /** Called with the empty draft. */
+  readonly prepare?: (draft: FileHandle) => Promise<void>
+  /** Called once all records are written. Throws if the backup must not count. */
+  readonly check?: () => void
+}
+
+/** An earlier backup at `file` is replaced only after the new one was read back. */
+export async function writeBackupFile(
+  file: string,
+  records: AsyncIterable<StoredRecord>,
+  { prepare, check }: BackupHooks = {},
+): Promise<void> {
+  await checkTarget(file)
+  const draft = `${file}.${randomBytes(4).toString('hex')}.partial`
+  const removeDraft = (): void => rmSync(draft, { force: true })
+  let handle: FileHandle | undefined
+  process.once('exit', removeDraft)
+  try {
+    handle = await open(draft, 'wx', 0o600)
+    await prepare?.(handle)
+    const written = new RecordDigest()
+    await writeFile(handle, encode(records, written))
+    await handle.sync()
+    await handle.close()
+    check?.()
+    if (!(await readBackup(draft, (stored) => written.matches(stored)))) {
+      throw new Error('the disk returns other records than were written')
     }
-  })
+    await rename(draft, file)
+    await syncFolder(dirname(file))
+  } finally {
+    process.off('exit', removeDraft)
+    await handle?.close()
+    if (handle !== undefined) removeDraft()
+  }
 }
 
-/**
- * Returns the folder to which the previous files were moved, or null if there were none. A bad backup changes nothing.
- */
-export function restoreBackup(folder: string, file: string): Promise<string | null> {
-  return readBackup(file, (records) =>
-    asFolderOwner(folder, (path) => replaceDatabase(path, withoutExpiry(records), 'before-restore')),
-  )
-}
-
-/** Rooms may have been used since the backup, so their period starts again (K53b). */
-async function* withoutExpiry(records: AsyncIterable<StoredRecord>): AsyncGenerator<StoredRecord> {
-  for await (const record of records) if (record[0] !== EXPIRY_KEY) yield record
-}
-
-async function checkTarget(folder: string, file: string): Promise<void> {
-  const isInside = join(await realpath(dirname(file)), sep).startsWith(join(await realpath(folder), sep))
-  if (isInside) throw new Error(`${file} is inside that folder`)
+async function checkTarget(file: string): Promise<void> {
   const existing = await stat(file).catch((error: unknown) => (isMissing(error) ? null : Promise.reject(error)))
   if (
     existing === null ||
@@ -99,7 +82,10 @@ async function* encode(records: AsyncIterable<StoredRecord>, digest: RecordDiges
 /**
  * Verifies the whole file and opens it before it calls `use`, which may therefore switch to a user who cannot read it.
  */
-async function readBackup<T>(file: string, use: (records: AsyncIterable<StoredRecord>) => Promise<T>): Promise<T> {
+export async function readBackup<T>(
+  file: string,
+  use: (records: AsyncIterable<StoredRecord>) => Promise<T>,
+): Promise<T> {
   const stats = await stat(file).catch((error: unknown) =>
     Promise.reject(isMissing(error) ? new Error(`${file} does not exist`) : error),
   )

@@ -35,8 +35,10 @@ export function transact(
   })
 }
 
-/** False with a folder and Redis, because those servers can neither share a log nor check each other's tokens. */
-export const takesNewLogs = ({ redis }: KeeperContext): boolean => redis === null
+/** False if any of several servers has a folder, because those can neither share a log nor check each other's tokens. */
+export function takesNewLogs({ redis, store, neighbours }: KeeperContext): boolean {
+  return store.shared === null ? redis === null : neighbours?.hasFolderServer() !== true
+}
 
 /** A server that takes no new logs still serves those that it has. */
 export function offersEncryption(context: KeeperContext, id: string): boolean {

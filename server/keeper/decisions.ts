@@ -88,7 +88,7 @@ export class Decisions {
       await catalog.saveDecision(id, isKept ? this.#toStore(id, decision) : null)
       return null
     }
-    const refusal = await this.#admission.admit(id, list, decision, address)
+    const refusal = await this.#admission.admit(id, list, this.#toStore(id, decision), address)
     if (refusal !== null) return refusal
     this.#onKept(list)
     if (list.kind !== 'readable' || (await readable!.open(id, address))) return null
@@ -104,6 +104,7 @@ export class Decisions {
     const timeout = isReplaced || stop.at === FINAL_STOP ? HAND_OVER_WITHIN : STOP_WITHIN
     await store.readable?.close(id, timeout)
     await logs.close(id, timeout)
+    await store.shared?.awaitRelease(id, timeout)
     await store.catalog.erase(id)
     return null
   }

@@ -4,10 +4,11 @@
  */
 import type { KeepDecision } from '../../shared/keeper/decision.ts'
 import type { DecisionRequest } from '../../shared/keeper/encrypted/protocol.ts'
+import { STOP_WITHIN } from '../../shared/keeper/headless-member.ts'
 import type { KeepRequest, KeepStatus } from '../../shared/signaling.ts'
 import { reasonOf } from '../log.ts'
 import type { RoomAccess } from '../signaling/room-consent.ts'
-import type { ListKeeper, SharedDecisions } from '../signaling/virtual-peers.ts'
+import type { ListKeeper, SharedDecisions, SharedLogs } from '../signaling/virtual-peers.ts'
 import { Admission } from './admission.ts'
 import type { KeeperContext, KeeperOptions, Outcome } from './context.ts'
 import { Decisions } from './decisions.ts'
@@ -22,6 +23,7 @@ import { Sweeper } from './sweeper.ts'
 
 export class Keeper implements ListKeeper {
   readonly logs: HeldLogs
+  readonly shared: SharedLogs | null
   readonly #context: KeeperContext
   readonly #status: StatusReports
   readonly #admission: Admission
@@ -34,7 +36,16 @@ export class Keeper implements ListKeeper {
   private constructor(store: KeeperStore, options: KeeperOptions) {
     this.logs = new HeldLogs({ ...options, store, onHolderChanged: (id) => this.#status.update(id) })
     const context = { ...options, store, logs: this.logs }
+    const { shared } = store
     this.#context = context
+    this.shared = shared && {
+      prepare: (id) => shared.prepare(id),
+      handle: (message) => shared.handle(message),
+      keeperMoved: (id) => {
+        this.#status.update(id)
+        if (store.catalog.entry(id) !== undefined) void shared.prepare(id)
+      },
+    }
     this.#status = new StatusReports(context)
     this.#admission = new Admission(context)
     this.#decisions = new Decisions(context, this.#admission, ({ markerId }) => {
@@ -128,6 +139,7 @@ export class Keeper implements ListKeeper {
   /** Call every second. Reports or clears problems, and never rejects. */
   async check(): Promise<void> {
     await this.#context.store.check()
+    this.#status.checkOffer()
     this.#admission.checkCapacity()
   }
 
@@ -142,7 +154,13 @@ export class Keeper implements ListKeeper {
   async #load(): Promise<void> {
     const { store } = this.#context
     await store.load({
-      changed: (id) => this.#status.update(id),
+      changed: (id) => {
+        this.#status.update(id)
+        // Another server may have carried out the Stop.
+        if (this.shared !== null && !this.keeps(id) && this.logs.isInUse(id)) void this.logs.close(id, STOP_WITHIN)
+      },
+      wanted: async (id, isHidden) => this.logs.lockOf(id)?.defend(isHidden) ?? false,
+      mayBeDisplaced: (id) => this.logs.lockOf(id)?.verify(),
       replaced: (id) => void this.#requests.stop(id, true),
       deletionRequested: (id) => this.delete(id),
     })

@@ -6,7 +6,7 @@ import type { MarkerStore } from '../../shared/marker-store.ts'
 import { isMarker } from '../../shared/signaling.ts'
 import type { Metadata } from './store.ts'
 
-const MARKERS_KEY = 'markers'
+export const MARKERS_KEY = 'markers'
 /** The minimum time between two writes, because any client can cause one. */
 const SAVE_EVERY_MS = 10_000
 

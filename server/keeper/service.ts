@@ -1,12 +1,12 @@
 /** Runs a server's keeper: opens it as soon as its store is usable, and then has it check and sweep that store. */
 import { reasonOf } from '../log.ts'
 import type { KeeperOptions } from './context.ts'
-import { FolderStore } from './folder/folder-store.ts'
 import { FolderInUse, LevelDbMissing } from './folder/leveldb/database.ts'
 import { Keeper } from './keeper.ts'
+import { storeAt } from './open-store.ts'
 
 interface ServiceOptions extends KeeperOptions {
-  /** The storage folder. It is created when the first list is kept. */
+  /** A folder, or the address of a database. */
   readonly location: string
 }
 
@@ -60,7 +60,7 @@ export class KeeperService {
   async #tryToOpen(): Promise<void> {
     const { location, problems } = this.#options
     try {
-      this.keeper = await Keeper.open(new FolderStore(location, this.#options), this.#options)
+      this.keeper = await Keeper.open(await storeAt(location, this.#options), this.#options)
       this.failure = null
       problems.resolve('no-keeper')
     } catch (error) {

@@ -11,6 +11,7 @@ interface Watchers {
 export class StatusReports {
   readonly #context: KeeperContext
   readonly #watchers = new Map<string, Watchers>()
+  #takesNewLogs: boolean | null = null
 
   constructor(context: KeeperContext) {
     this.#context = context
@@ -23,14 +24,20 @@ export class StatusReports {
     const { kept, decision, isDamaged } = entry
     const keeps = kept !== null && kept.kind !== 'readable'
     const isEncrypted = kept === null ? isDamaged : keeps
-    const keeper = logs.lockOf(id)?.keeper ?? null
+    const keeper = logs.lockOf(id)?.keeper ?? store.shared?.holderOf(id) ?? null
     const decidedAt = decision?.at ?? (keeps ? kept.keptAt : undefined)
-    const rooms = takesNewLogs(this.#context)
+    const onlyEncrypted = store.readable === null
+    const log = {
+      keeps,
+      rooms: takesNewLogs(this.#context),
+      ...(keeper !== null && { keeper }),
+      ...(onlyEncrypted && { onlyEncrypted }),
+    }
     return {
-      ...(!isEncrypted && { keeps: kept !== null }),
+      ...(!isEncrypted && !onlyEncrypted && { keeps: kept !== null }),
       ...(decidedAt !== undefined && { decidedAt }),
       ...(decision?.hadLink === true && { hadLink: true }),
-      ...(offersEncryption(this.#context, id) && { store: { keeps, rooms, ...(keeper !== null && { keeper }) } }),
+      ...(offersEncryption(this.#context, id) && { store: log }),
     }
   }
 
@@ -40,7 +47,19 @@ export class StatusReports {
     const { listeners } = watchers
     this.#watchers.set(id, watchers)
     listeners.add(listener)
-    return () => void (listeners.delete(listener) && listeners.size === 0 && this.#watchers.delete(id))
+    const unwatch = this.#context.store.shared?.watch(id)
+    return () => {
+      if (!listeners.delete(listener)) return
+      if (listeners.size === 0) this.#watchers.delete(id)
+      unwatch?.()
+    }
+  }
+
+  /** Call regularly. Whether the server takes new logs depends on the other servers. */
+  checkOffer(): void {
+    const [before, now] = [this.#takesNewLogs, takesNewLogs(this.#context)]
+    this.#takesNewLogs = now
+    if (now !== before) for (const id of this.#watchers.keys()) this.update(id)
   }
 
   /** Call whenever the status may have changed. */

@@ -2,7 +2,7 @@
  * The storage port beneath the keeper. A store persists and finds things, and decides nothing. An `id` is that of a
  * signaling room: it names one list, or one room of an app. Any method that returns a promise rejects if the store fails.
  */
-import type { Millis } from '../../shared/host/ports.ts'
+import type { Millis, TabId } from '../../shared/host/ports.ts'
 import type { KeepDecision } from '../../shared/keeper/decision.ts'
 import { storeTokenOf } from '../../shared/keeper/encrypted/keys.ts'
 import type { PeekedPart } from '../../shared/keeper/encrypted/peek-protocol.ts'
@@ -12,7 +12,7 @@ import { markerId } from '../../shared/wire/link-marker.ts'
 import type { EditSecret } from '../../shared/wire/share-link.ts'
 import type { Logger } from '../log.ts'
 import type { Problems } from '../problems.ts'
-import type { TakeSeat } from '../signaling/virtual-peers.ts'
+import type { LogMessage, TakeSeat } from '../signaling/virtual-peers.ts'
 import type { LockRequest } from './encrypted/log-lock.ts'
 import type { KeeperLimits, Pool, Usage } from './limits.ts'
 import { hashToken } from './token-hash.ts'
@@ -68,13 +68,16 @@ export interface Catalog {
   measure(): Promise<void>
   /** From memory. Undefined if the store has not read it, which never happens inside `transact`. */
   entry(id: string): Entry | undefined
-  /** Runs the tasks for one id in order, each on the current entry. */
+  /**
+   * Runs the tasks for one id in order, each on the current entry. If another server changes that before the task
+   * does, the task's change rejects, and the task runs again.
+   */
   transact<T>(id: string, task: () => Promise<T>): Promise<T>
 
   // Only inside `transact`. A change takes effect once it is durable.
 
   /** Resolves to false, and changes nothing, if the pool has `max` entries. A room's decision is not stored. */
-  create(id: string, list: NewList, decision: KeepDecision, max: number): Promise<boolean>
+  create(id: string, list: NewList, decision: StoredDecision, max: number): Promise<boolean>
   /** A Stop ends the Keep, but leaves the data. Null removes the decision. */
   saveDecision(id: string, decision: StoredDecision | null): Promise<void>
   /** Deletes the data of a stopped and closed list, and marks its Stop as `erased`. */
@@ -104,6 +107,8 @@ export interface Catalog {
 
 /** An encrypted log that is open for one holder. Calls never overlap. */
 export interface StoredLog {
+  /** See `OpenLog`. */
+  readonly isShared?: boolean
   /** In bytes, without a record that is arriving. */
   readonly size: number
   read(offset: number, length: number): Promise<Uint8Array>
@@ -115,7 +120,7 @@ export interface StoredLog {
 
 export interface LogStorage {
   /** Counts as a use of a room, even if it fails (K53a). */
-  open(id: string, request: LockRequest): Promise<StoredLog | SignalingRefusal>
+  open(id: string, request: LockRequest, tokenHash: string): Promise<StoredLog | SignalingRefusal>
   /** Reads a part of a log that a holder may be appending to. */
   peek(id: string, offset: number, length: number): Promise<PeekedPart>
   /** Stores that the open logs are in use, so that a crash after a long hold does not expire them. */
@@ -147,6 +152,29 @@ export interface ReadableStore {
   replaced(): Promise<readonly string[]>
 }
 
+/** What a store adds if other servers use it too (K60). */
+export interface SharedStore {
+  /** Brings the entry into memory, or up to date. */
+  read(id: string): Promise<void>
+  /** Like `read`, for a join, which cannot wait long. Never rejects. */
+  prepare(id: string): Promise<void>
+  /** Keeps the entry in memory and up to date, until the returned function is called. */
+  watch(id: string): () => void
+  /** The keeper that holds the log, as far as this server knows. */
+  holderOf(id: string): TabId | null
+  /** Call inside `transact`. Resolves once no server holds the log, or after `timeout`. */
+  awaitRelease(id: string, timeout: Millis): Promise<void>
+  handle(message: LogMessage): void
+}
+
+/** The other servers behind the same address. */
+export interface Neighbours {
+  send(message: LogMessage): void
+  /** True if the tab is in the signaling room, on any server. */
+  isSeated(id: string, tab: TabId): boolean
+  hasFolderServer(): boolean
+}
+
 /** Small values that concern the whole store. */
 export interface Metadata {
   get(key: string): Promise<Uint8Array | undefined>
@@ -158,6 +186,10 @@ export interface StoreEvents {
   changed(id: string): void
   /** A readable list's member has learned that its link was replaced. */
   replaced(id: string): void
+  /** A tab of another server wants a log that is held here. Resolves to whether the holder stays (K62). */
+  wanted(id: string, isHidden: boolean): Promise<boolean>
+  /** Another server may have granted a log that is held here. */
+  mayBeDisplaced(id: string): void
   /** `flotilla delete` asks for a Stop. */
   deletionRequested(id: string): Promise<SignalingRefusal | null>
 }
@@ -166,6 +198,7 @@ export interface KeeperStore {
   readonly catalog: Catalog
   readonly logs: LogStorage
   readonly readable: ReadableStore | null
+  readonly shared: SharedStore | null
   readonly metadata: Metadata
   /** True until the first Keep has created the store. Nothing else may touch it meanwhile. */
   readonly isNew: boolean
@@ -184,6 +217,8 @@ export interface StoreOptions {
   readonly name: string
   readonly limits: KeeperLimits
   readonly takeSeat: TakeSeat
+  /** Only with Redis. */
+  readonly neighbours?: Neighbours | undefined
   readonly log: Logger
   readonly problems: Problems
   readonly count: (event: string) => void

@@ -6,7 +6,7 @@ import type { MarkerStore } from '../../shared/marker-store.ts'
 import { isKeeper } from '../../shared/mesh/tab-id.ts'
 import type { JoinRequest, ServerToClient, RelayedSignal } from '../../shared/signaling.ts'
 import type { Logger } from '../log.ts'
-import type { ListKeeper, VirtualPeerSlot } from './virtual-peers.ts'
+import type { ListKeeper, LogMessage, VirtualPeerSlot } from './virtual-peers.ts'
 import type { RedisConnection } from './redis-connection.ts'
 import type { Rooms, RoomSlot } from './rooms.ts'
 import { KeeperRedundancy, type KeeperMessage, type KeepingServer } from './keeper-redundancy.ts'
@@ -21,7 +21,7 @@ export interface AnnouncedSlot {
 type ServerPayload =
   /**
    * A heartbeat, sent every second, with the number of slot changes announced so far and whether the server keeps
-   * lists. A server that is silent for several seconds counts as gone. Older servers omit `comparesMarkers`.
+   * lists in a folder. A server that is silent for several seconds counts as gone. Older servers omit `comparesMarkers`.
    */
   | {
       readonly is: 'here'
@@ -41,6 +41,7 @@ type ServerPayload =
   | { readonly is: 'signal'; readonly to: string; readonly socket: string; readonly tab: string; readonly text: string }
   | KeeperMessage
   | MarkerMessage
+  | LogMessage
 type ServerMessage = ServerPayload & { readonly from: string }
 
 /** The part of `SocketServer` that the bridge uses. */
@@ -127,7 +128,16 @@ export class RedisBridge {
    */
   attachKeeper(keeper: ListKeeper, socketServer: LocalServer): void {
     this.#keeper = keeper
-    this.#redundancy = this.#createRedundancy(keeper, socketServer)
+    if (keeper.shared === null) this.#redundancy = this.#createRedundancy(keeper, socketServer)
+  }
+
+  /** True while another server keeps lists in a folder. */
+  get hasFolderServer(): boolean {
+    return [...this.#peerServers.values()].some(({ keeps }) => keeps)
+  }
+
+  sendLogMessage(message: LogMessage): void {
+    this.#publish(message)
   }
 
   /** Announces that a tab on this server has joined a room. */
@@ -213,6 +223,9 @@ export class RedisBridge {
         return this.#markers?.handle(message, from)
       case 'markers-differ':
         return message.to === this.#id ? this.#markers?.handle(message, from) : undefined
+      case 'log-wanted':
+      case 'log-answer':
+        return this.#keeper?.shared?.handle(message)
       case 'decided':
         return void this.#redundancy?.handle(message, from)
       case 'copy':
@@ -261,7 +274,8 @@ export class RedisBridge {
       null,
     )
     other.seats.set(socket, { seat, address, hasReplaced: before !== undefined, leave: () => seated.leave() })
-    if (!isKeeper(tab)) this.#keeper?.entered(room, address)
+    if (isKeeper(tab)) this.#keeper?.shared?.keeperMoved(room)
+    else this.#keeper?.entered(room, address)
   }
 
   #forward(server: string, socket: string, { from, bytes }: RelayedSignal): void {
@@ -274,6 +288,7 @@ export class RedisBridge {
     const left = other.seats.get(socket)
     other.seats.delete(socket)
     left?.leave()
+    if (left !== undefined && isKeeper(left.seat.tab)) this.#keeper?.shared?.keeperMoved(left.seat.room)
     if (left?.hasReplaced === true) this.#restoreSlot(left.seat)
   }
 
@@ -297,7 +312,7 @@ export class RedisBridge {
       is: 'here',
       from: this.#id,
       changes: this.#changes,
-      keeps: this.#keeper !== null,
+      keeps: this.#redundancy !== null,
       key: this.#redundancy?.publicKey,
       comparesMarkers: true,
     } satisfies ServerMessage)

@@ -64,7 +64,7 @@ interface Options extends RoomConsent {
   readonly trustProxy: boolean | number
   /** Null if this server keeps no lists. */
   readonly keeper: ListKeeper | null
-  /** True if the server has a folder. While `keeper` is null, it cannot open that folder. */
+  /** True if the server has a folder or a database. While `keeper` is null, it cannot use that. */
   readonly hasFolder?: boolean
   /** Connections wait for this, so that their join already tells whether there is a keeper. It must not reject. */
   readonly ready?: () => Promise<unknown>
@@ -83,6 +83,8 @@ interface OpenSocket {
   seat: (RoomSlot & JoinRequest) | null
   /** The answer to a join in the handshake, until the client's `join` event has received it too. */
   welcome: Answer<Joined> | null
+  /** Only a socket's first `join` event may cost a query. */
+  hasPrepared?: true
   signals: Bucket | undefined
   malformed: number
   /** How many markers the socket has published. */
@@ -134,7 +136,9 @@ export class SocketServer {
     this.#io.use(async (socket, next) => {
       await options.ready?.()
       const refusal = await this.#refusalToConnect(this.#addressOf(socket.request, socket.handshake.address))
-      if (refusal === null) return next()
+      if (refusal === null) {
+        return (this.#prepareJoin(socket.handshake.auth['join']) ?? Promise.resolve()).then(() => next())
+      }
       this.count(`refused:${refusal}`)
       return next(new Error(refusal))
     })
@@ -261,7 +265,17 @@ export class SocketServer {
     } else if (event === 'keep') void this.#queueKeep(client, readKeepRequest(args[0])).then(answered)
     else if (event === 'store') void this.#store(client, args[0]).then(answered)
     else if (event === 'peek') void this.#peekWithinLimits(client, readPeekRequest(args[0])).then(answered)
-    else answered(this.#answer(client, event, args[0]))
+    else if (event === 'join' && !client.hasPrepared) {
+      client.hasPrepared = true
+      const join = (): void => void (this.#clients.has(client) && answered(this.#join(client, args[0])))
+      if (this.#prepareJoin(args[0])?.then(join) === undefined) join()
+    } else answered(this.#answer(client, event, args[0]))
+  }
+
+  /** A keeper with a database must read the room's status first. Undefined if there is nothing to wait for. */
+  #prepareJoin(value: unknown): Promise<void> | undefined {
+    const request = readJoinRequest(value)
+    return request === null ? undefined : this.#options.keeper?.shared?.prepare(request.room)
   }
 
   #reply(client: OpenSocket, answer: Answer<object>, send: (answer: Answer<object>) => void): void {

@@ -70,8 +70,25 @@ export interface SharedDecisions {
   decided(room: string, decision: KeepDecision, secret: string | null): void
 }
 
+/** Between servers that share a database (K62). `holder` is the id of a keeper. */
+export type LogMessage = { readonly room: string; readonly holder: string } & (
+  | { readonly is: 'log-wanted'; readonly isHidden: boolean }
+  | { readonly is: 'log-answer'; readonly stays: boolean }
+)
+
+/** What a keeper needs if other servers share its store (K60). */
+export interface SharedLogs {
+  /** Fetches the room's status, so that a join can report it. Takes a second at most, and never rejects. */
+  prepare(room: string): Promise<void>
+  /** Call when a keeper on another server has joined or left the room. */
+  keeperMoved(room: string): void
+  handle(message: LogMessage): void
+}
+
 /** Keeps lists on this server (K10). */
 export interface ListKeeper {
+  /** Null with a folder. */
+  readonly shared: SharedLogs | null
   /** The secret of each readable list, by room id. */
   readonly lists: ReadonlyMap<string, string>
   readonly logs: EncryptedLogs

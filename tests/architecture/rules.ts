@@ -85,7 +85,7 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
       'server/shutdown.ts',
       'server/settings.ts',
     ],
-    packages: ['node:', 'classic-level'],
+    packages: ['node:', 'classic-level', 'pg'],
   },
   // Entry points and settings, which may import the three folders above.
   server: { ours: ['shared'], packages: ['node:'] },

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
-import { restoreBackup, writeBackup } from '../../server/keeper/backup.ts'
+import { restoreBackup, writeBackup } from '../../server/keeper/folder/folder-backup.ts'
 import {
   changeFile,
   fileIn,

@@ -4,14 +4,8 @@ import { describe, expect, test } from 'vitest'
 import type { KeeperLimits } from '../../server/keeper/limits.ts'
 import type { RunningServer } from '../../server/server.ts'
 import { start } from './fixture.ts'
-import { newFolder } from './folders.ts'
 import { holder, OK, part, refused, roomHolder, storeSocket } from './store-socket.ts'
-
-async function serve(keeperLimits: Partial<KeeperLimits> = {}, keep = newFolder()) {
-  const logged: string[] = []
-  const log = (event: string, { why = '' } = {}): void => void logged.push(`${event}: ${why}`)
-  return { ...(await start({}, { keeperLimits, keep, log })), keep, logged }
-}
+import { STORES } from './stores.ts'
 
 const UNUSED = part(' opened', { isUnused: true })
 const get = ({ port }: RunningServer, path: string) => fetch(`http://localhost:${port}${path}`)
@@ -30,115 +24,124 @@ const areKept = (server: RunningServer, secrets: readonly string[]) =>
   Promise.all(secrets.map(async (secret) => (await storeSocket(server, secret)).status().store!.keeps))
 const keepAnother = async (server: RunningServer) => (await storeSocket(server)).keepRoom()
 
-describe('Unused rooms', () => {
-  test('K54a: the unused room that was visited longest ago gives way, also after a restart', async () => {
-    const before = await serve({ rooms: 4 })
-    const rooms = [await visit(before, [part(' move')])]
-    for (let k = 0; k < 3; k++) rooms.push(await visit(before, [UNUSED]))
-    await visit(before, [], rooms[1])
-    await visit(before, [part(' move')])
-    expect(await areKept(before, rooms)).toEqual([true, true, false, true])
-    await before.close()
-    const server = await serve({ rooms: 4 }, before.keep)
-    await visit(server, [part(' move')])
-    expect(await areKept(server, rooms)).toEqual([true, true, false, false])
-    await visit(server, [part(' move')])
-    expect(await keepAnother(server)).toEqual(refused('too-many-lists'))
-  })
+describe.each(STORES)('With $name', (store) => {
+  async function serve(keeperLimits: Partial<KeeperLimits> = {}, given?: string) {
+    const keep = given ?? (await store.create())
+    const logged: string[] = []
+    const log = (event: string, { why = '' } = {}): void => void logged.push(`${event}: ${why}`)
+    return { ...(await start({}, { keeperLimits, keep, log })), keep, logged }
+  }
 
-  test('K54a: a room that has given way can be kept again', async () => {
-    const server = await serve({ rooms: 1 })
-    const secret = await visit(server, [UNUSED])
-    await visit(server, [UNUSED])
-    const own = await storeSocket(server, secret)
-    expect([await own.keepRoom(), await own.log()]).toEqual([OK, 'first'])
-  })
-
-  test.each([
-    ['a later record of the same visit is not declared unused', [[UNUSED, part(' move')]]],
-    ['a later visit does not declare it, like a page of 0.6.0', [[UNUSED], [part(' move')]]],
-    ['the record that declares it is incomplete', [[part(' move'), { ...UNUSED, more: true }]]],
-  ])('K54a: a room stays if %s', async (_, visits) => {
-    const server = await serve({ rooms: 1 })
-    let secret: string | undefined
-    for (const parts of visits) secret = await visit(server, parts, secret)
-    expect(await keepAnother(server)).toEqual(refused('too-many-lists'))
-  })
-
-  test('K54a: an unused room stays while its log is held', async () => {
-    const server = await serve({ rooms: 1 })
-    const own = await storeSocket(server, await visit(server, [UNUSED]))
-    await own.acquire()
-    expect([await keepAnother(server), await own.send(part(' move'))]).toEqual([refused('too-many-lists'), OK])
-  })
-
-  test('K54a: a list stays even if it is declared unused', async () => {
-    const server = await serve({ lists: 1 })
-    const own = await holder(server)
-    expect([await own.send(UNUSED), await own.send({ type: 'release' })]).toEqual([OK, OK])
-    expect(await (await storeSocket(server)).keep()).toEqual(refused('too-many-lists'))
-  })
-
-  test('K54a: concurrent Keeps each take the place of one unused room, and none exceeds the limit', async () => {
-    const server = await serve({ rooms: 6 })
-    for (let k = 0; k < 5; k++) await visit(server, [UNUSED])
-    const sockets = await Promise.all(Array.from({ length: 4 }, () => storeSocket(server)))
-    expect(await Promise.all(sockets.map((one) => one.keepRoom()))).toEqual([OK, OK, OK, OK])
-    expect(await (await get(server, '/metrics')).text()).toContain('kept_rooms 6')
-  })
-})
-
-test('K52: lowered limits delete nothing, not even unused rooms, and what is kept is still served', async () => {
-  const before = await serve()
-  const rooms = [await visit(before, [UNUSED]), await visit(before, [UNUSED]), await visit(before, [part(' move')])]
-  const lists = [await holder(before), await holder(before)].map(({ secret }) => secret)
-  await before.close()
-  const server = await serve({ rooms: 2, lists: 1 }, before.keep)
-  expect([await keepAnother(server), await (await storeSocket(server)).keep()]).toEqual([
-    refused('too-many-lists'),
-    refused('too-many-lists'),
-  ])
-  expect(await areKept(server, [...rooms, ...lists])).toEqual([true, true, true, true, true])
-  expect(await (await storeSocket(server, rooms[2])).log()).toBe('first move')
-})
-
-describe('A full server', () => {
-  const health = async (server: RunningServer) => ({
-    strict: (await get(server, '/healthz?strict')).status,
-    plain: (await get(server, '/healthz')).status,
-    metric: /(?<=problems\{kind="full"\} )\d/.exec(await (await get(server, '/metrics')).text())?.[0],
-  })
-  const [HEALTHY, FULL] = [
-    { strict: 200, plain: 200, metric: '0' },
-    { strict: 503, plain: 200, metric: '1' },
-  ]
-
-  test.each([
-    ['lists', holder],
-    ['rooms', roomHolder],
-  ] as const)('K55: the ninth of ten %s is reported as `full` until one is stopped', async (pool, hold) => {
-    const server = await serve({ [pool]: 10 })
-    for (let k = 0; k < 8; k++) await hold(server)
-    expect(await health(server)).toEqual(HEALTHY)
-    const ninth = await hold(server)
-    expect(await health(server)).toEqual(FULL)
-    expect(server.logged).toContain(`full: the server has reached 90 % of its limit of 10 ${pool}`)
-    await ninth.send({ type: 'release' })
-    await ninth.stop()
-    expect(await health(server)).toEqual(HEALTHY)
-  })
-
-  test.each([
-    ['bytes', holder],
-    ['allRoomBytes', roomHolder],
-  ] as const)(
-    'K55: a log that grows to nine tenths of %s is reported as `full`, also at the next start',
-    async (limit, hold) => {
-      const before = await serve({ [limit]: 40_000 })
-      await (await hold(before)).send(part(randomBytes(36_000)))
-      await expect.poll(() => health(before), { timeout: 10_000 }).toEqual(FULL)
+  describe('Unused rooms', () => {
+    test('K54a: the unused room that was visited longest ago gives way, also after a restart', async () => {
+      const before = await serve({ rooms: 4 })
+      const rooms = [await visit(before, [part(' move')])]
+      for (let k = 0; k < 3; k++) rooms.push(await visit(before, [UNUSED]))
+      await visit(before, [], rooms[1])
+      await visit(before, [part(' move')])
+      expect(await areKept(before, rooms)).toEqual([true, true, false, true])
       await before.close()
-      expect(await health(await serve({ [limit]: 40_000 }, before.keep))).toEqual(FULL)
-    },
-  )
+      const server = await serve({ rooms: 4 }, before.keep)
+      await visit(server, [part(' move')])
+      expect(await areKept(server, rooms)).toEqual([true, true, false, false])
+      await visit(server, [part(' move')])
+      expect(await keepAnother(server)).toEqual(refused('too-many-lists'))
+    })
+
+    test('K54a: a room that has given way can be kept again', async () => {
+      const server = await serve({ rooms: 1 })
+      const secret = await visit(server, [UNUSED])
+      await visit(server, [UNUSED])
+      const own = await storeSocket(server, secret)
+      expect([await own.keepRoom(), await own.log()]).toEqual([OK, 'first'])
+    })
+
+    test.each([
+      ['a later record of the same visit is not declared unused', [[UNUSED, part(' move')]]],
+      ['a later visit does not declare it, like a page of 0.6.0', [[UNUSED], [part(' move')]]],
+      ['the record that declares it is incomplete', [[part(' move'), { ...UNUSED, more: true }]]],
+    ])('K54a: a room stays if %s', async (_, visits) => {
+      const server = await serve({ rooms: 1 })
+      let secret: string | undefined
+      for (const parts of visits) secret = await visit(server, parts, secret)
+      expect(await keepAnother(server)).toEqual(refused('too-many-lists'))
+    })
+
+    test('K54a: an unused room stays while its log is held', async () => {
+      const server = await serve({ rooms: 1 })
+      const own = await storeSocket(server, await visit(server, [UNUSED]))
+      await own.acquire()
+      expect([await keepAnother(server), await own.send(part(' move'))]).toEqual([refused('too-many-lists'), OK])
+    })
+
+    test('K54a: a list stays even if it is declared unused', async () => {
+      const server = await serve({ lists: 1 })
+      const own = await holder(server)
+      expect([await own.send(UNUSED), await own.send({ type: 'release' })]).toEqual([OK, OK])
+      expect(await (await storeSocket(server)).keep()).toEqual(refused('too-many-lists'))
+    })
+
+    test('K54a: concurrent Keeps each take the place of one unused room, and none exceeds the limit', async () => {
+      const server = await serve({ rooms: 6 })
+      for (let k = 0; k < 5; k++) await visit(server, [UNUSED])
+      const sockets = await Promise.all(Array.from({ length: 4 }, () => storeSocket(server)))
+      expect(await Promise.all(sockets.map((one) => one.keepRoom()))).toEqual([OK, OK, OK, OK])
+      expect(await (await get(server, '/metrics')).text()).toContain('kept_rooms 6')
+    })
+  })
+
+  test('K52: lowered limits delete nothing, not even unused rooms, and what is kept is still served', async () => {
+    const before = await serve()
+    const rooms = [await visit(before, [UNUSED]), await visit(before, [UNUSED]), await visit(before, [part(' move')])]
+    const lists = [await holder(before), await holder(before)].map(({ secret }) => secret)
+    await before.close()
+    const server = await serve({ rooms: 2, lists: 1 }, before.keep)
+    expect([await keepAnother(server), await (await storeSocket(server)).keep()]).toEqual([
+      refused('too-many-lists'),
+      refused('too-many-lists'),
+    ])
+    expect(await areKept(server, [...rooms, ...lists])).toEqual([true, true, true, true, true])
+    expect(await (await storeSocket(server, rooms[2])).log()).toBe('first move')
+  })
+
+  describe('A full server', () => {
+    const health = async (server: RunningServer) => ({
+      strict: (await get(server, '/healthz?strict')).status,
+      plain: (await get(server, '/healthz')).status,
+      metric: /(?<=problems\{kind="full"\} )\d/.exec(await (await get(server, '/metrics')).text())?.[0],
+    })
+    const [HEALTHY, FULL] = [
+      { strict: 200, plain: 200, metric: '0' },
+      { strict: 503, plain: 200, metric: '1' },
+    ]
+
+    test.each([
+      ['lists', holder],
+      ['rooms', roomHolder],
+    ] as const)('K55: the ninth of ten %s is reported as `full` until one is stopped', async (pool, hold) => {
+      const server = await serve({ [pool]: 10 })
+      for (let k = 0; k < 8; k++) await hold(server)
+      expect(await health(server)).toEqual(HEALTHY)
+      const ninth = await hold(server)
+      expect(await health(server)).toEqual(FULL)
+      expect(server.logged).toContain(`full: the server has reached 90 % of its limit of 10 ${pool}`)
+      await ninth.send({ type: 'release' })
+      await ninth.stop()
+      expect(await health(server)).toEqual(HEALTHY)
+    })
+
+    test.each([
+      ['bytes', holder],
+      ['allRoomBytes', roomHolder],
+    ] as const)(
+      'K55: a log that grows to nine tenths of %s is reported as `full`, also at the next start',
+      async (limit, hold) => {
+        const before = await serve({ [limit]: 40_000 })
+        await (await hold(before)).send(part(randomBytes(36_000)))
+        await expect.poll(() => health(before), { timeout: 10_000 }).toEqual(FULL)
+        await before.close()
+        expect(await health(await serve({ [limit]: 40_000 }, before.keep))).toEqual(FULL)
+      },
+    )
+  })
 })

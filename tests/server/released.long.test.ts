@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { openRoom } from '../../library/room/open-in-node.ts'
-import { restoreBackup } from '../../server/keeper/backup.ts'
+import { restoreBackup } from '../../server/keeper/folder/folder-backup.ts'
 import { NodeBrowser } from '../support/node-tab.ts'
 import { readFixture } from '../support/released.ts'
 import {

@@ -10,7 +10,7 @@ import type { EncryptedLogs, StoreClient } from '../../signaling/virtual-peers.t
 import { logBytesMax, type Pool } from '../limits.ts'
 import { poolOf, type KeeperStore, type Kept, type StoredLog, type StoreOptions } from '../store.ts'
 import { matchesHash } from '../token-hash.ts'
-import type { OpenLog } from './hold.ts'
+import { Fenced, refusalOf, type OpenLog } from './hold.ts'
 import { LogLock, type LockRequest } from './log-lock.ts'
 
 interface HeldLogsOptions extends Pick<StoreOptions, 'limits' | 'takeSeat' | 'log' | 'count'> {
@@ -41,8 +41,9 @@ export class HeldLogs implements EncryptedLogs {
 
   /** This is no use of the room (K53). A list, and a room with another token, count as missing. */
   async peek({ room: id, token, offset, length }: PeekRequest): Promise<Answer<PeekedPart>> {
-    const { catalog, logs } = this.#options.store
+    const { catalog, logs, shared } = this.#options.store
     const part = await this.#attempt('not-opened', async () => {
+      await shared?.read(id)
       const { kept, isDamaged } = catalog.entry(id)!
       if (this.#isClosed || isDamaged) return 'not-stored'
       return kept?.kind === 'room' && matchesHash(token, kept.tokenHash) ? logs.peek(id, offset, length) : 'not-here'
@@ -59,7 +60,7 @@ export class HeldLogs implements EncryptedLogs {
     return this.lockOf(id)?.isIdle === false
   }
 
-  /** Gives the holder up to `timeout` to hand over (K48). */
+  /** Gives the holder up to `timeout` to hand over (K48). A further call can only shorten that. */
   async close(id: string, timeout: Millis): Promise<void> {
     const lock = this.lockOf(id)
     await lock?.close(timeout)
@@ -112,7 +113,7 @@ export class HeldLogs implements EncryptedLogs {
     const kept = this.#keptEncrypted(id)
     if (kept === null) return 'not-here'
     const pool = poolOf(kept.kind)
-    const log = await this.#attempt('not-opened', () => this.#options.store.logs.open(id, request))
+    const log = await this.#attempt('not-opened', () => this.#options.store.logs.open(id, request, kept.tokenHash))
     if (typeof log === 'string') return log
     if (log.size <= this.#maxSize(pool)) return this.#withinLimits(log, pool)
     this.#reportTooLarge()
@@ -124,6 +125,7 @@ export class HeldLogs implements EncryptedLogs {
     let isUnused: boolean | undefined
     this.openCounts[pool]++
     return {
+      isShared: log.isShared === true,
       size: log.size,
       maxSize: this.#maxSize(pool),
       read: (offset, length) => log.read(offset, length),
@@ -153,10 +155,10 @@ export class HeldLogs implements EncryptedLogs {
   }
 
   /** Logs a failure as `event`. */
-  #attempt<T>(event: 'not-opened' | 'not-stored', action: () => Promise<T>): Promise<T | 'not-stored'> {
+  #attempt<T>(event: 'not-opened' | 'not-stored', action: () => Promise<T>): Promise<T | SignalingRefusal> {
     return action().catch((error: unknown) => {
-      this.#options.log(event, { why: reasonOf(error) })
-      return 'not-stored'
+      if (!(error instanceof Fenced)) this.#options.log(event, { why: reasonOf(error) })
+      return refusalOf(error)
     })
   }
 }

@@ -14,8 +14,18 @@ import {
 import type { Answer, SignalingRefusal } from '../../../shared/signaling.ts'
 import type { StoreClient, VirtualPeerSlot } from '../../signaling/virtual-peers.ts'
 
+/** What a shared store rejects with once another server has granted the log, or it has lost a write (K61). */
+export class Fenced extends Error {}
+
+export const refusalOf = (error: unknown): SignalingRefusal => (error instanceof Fenced ? 'fenced' : 'not-stored')
+
 /** A room's log, open for one holder. Calls never overlap. */
 export interface OpenLog {
+  /**
+   * Another server may have granted the log since. Every signal and barrier then waits for an `append`, even of no
+   * parts, which checks the fence. Otherwise a displaced keeper could answer a read, because that needs no write (K61).
+   */
+  readonly isShared?: boolean
   /** In bytes, when it was opened. */
   readonly size: number
   /** The size beyond which appends are refused, when it was opened. */
@@ -71,8 +81,19 @@ export class Hold {
       this.#queue.push({ request, reply })
       this.#queuedBytes += windowCost(request)
       if (this.#queuedBytes > WINDOW_BYTES) this.fence('too-fast')
-      else this.#working = this.#working.then(() => this.#work()).catch(() => this.fence('not-stored'))
+      else {
+        this.#working = this.#working.then(() => this.#work()).catch((error: unknown) => this.fence(refusalOf(error)))
+      }
     })
+  }
+
+  /** Checks the fence of a shared log, so that a holder learns of its displacement while it has nothing to send. */
+  verify(): void {
+    const check = async (): Promise<void> => {
+      const refusal = this.#hasEnded ? null : await this.#options.log.append([])
+      if (refusal !== null) this.fence(refusal)
+    }
+    this.#working = this.#working.then(check).catch((error: unknown) => this.fence(refusalOf(error)))
   }
 
   /** Ends the hold after the requests received so far, which may carry the last edit of a closed page. */
@@ -101,7 +122,8 @@ export class Hold {
     let stored = 0
     for (; this.#queue.length > 0; stored = Math.max(0, stored - 1)) {
       const { request, reply } = this.#queue[0]!
-      if (request.type === 'append' && stored === 0) stored = await this.#storeQueued()
+      const needsFence = log.isShared === true && (request.type === 'signal' || request.type === 'barrier')
+      if ((request.type === 'append' || needsFence) && stored === 0) stored = await this.#storeQueued()
       const answer = request.type === 'read' ? { bytes: await log.read(request.offset, payloadBytes(request)) } : {}
       if (this.#hasEnded) return
       this.#queue.shift()

@@ -12,7 +12,7 @@ import type {
 import type { Answer, ServerToClient, SignalingRefusal } from '../../../shared/signaling.ts'
 import type { StoreClient, VirtualPeerSlot } from '../../signaling/virtual-peers.ts'
 import { readFirstPart } from './first-part.ts'
-import { Hold, type OpenLog } from './hold.ts'
+import { Hold, refusalOf, type OpenLog } from './hold.ts'
 
 interface LogLockPorts {
   readonly clock: Pick<Clock, 'now' | 'wake'>
@@ -41,7 +41,8 @@ export class LogLock {
   /** Resolves once the previous holder's last write has settled. */
   #previousClosed: Promise<void> = Promise.resolve()
   #closingLogs = 0
-  #applicant: { readonly client: StoreClient; isCancelled: boolean } | null = null
+  /** `client` is null for a tab of another server. */
+  #applicant: { readonly client: StoreClient | null; isCancelled: boolean } | null = null
   #acquiring: Promise<unknown> = Promise.resolve()
   #endProbe: ((isAlive: boolean) => void) | null = null
   readonly #releaseWaiters: (() => void)[] = []
@@ -75,11 +76,27 @@ export class LogLock {
     if (this.#isClosed) return { ok: false, refusal: 'not-here' }
     if (this.#applicant !== null) return { ok: false, refusal: 'held' }
     this.#applicant = { client, isCancelled: false }
-    const granting = this.#grant(client, request).catch((): SignalingRefusal => 'not-stored')
+    const granting = this.#grant(client, request).catch(refusalOf)
     this.#acquiring = granting
     const grant = await granting
     this.#applicant = null
     return typeof grant === 'string' ? { ok: false, refusal: grant } : { ok: true, ...grant }
+  }
+
+  /** Applies K41 for a tab of another server. Resolves to true if the holder stays, or else once the log is closed. */
+  async defend(isHidden: boolean): Promise<boolean> {
+    if (this.#applicant !== null || (this.#isClosed && this.#hold !== null)) return true
+    this.#applicant = { client: null, isCancelled: false }
+    const displacing = this.#displace(null, { isHidden })
+    this.#acquiring = displacing
+    const isFree = await displacing
+    this.#applicant = null
+    return !isFree
+  }
+
+  /** See `Hold.verify`. */
+  verify(): void {
+    this.#hold?.verify()
   }
 
   /** Call in the order of arrival. */
@@ -106,11 +123,12 @@ export class LogLock {
   /** Grants nothing more, and gives the holder this long to hand over (K48). Resolves once the log is closed. */
   async close(timeout: Millis): Promise<void> {
     const { clock } = this.#ports
+    const wasClosed = this.#isClosed
     this.#isClosed = true
     this.#endProbe?.(true)
     await this.#acquiring
     if (this.#hold !== null && timeout > 0) {
-      this.#hold.emit({ type: 'stopping' })
+      if (!wasClosed) this.#hold.emit({ type: 'stopping' })
       const cancel = clock.wake(clock.now() + timeout, () => this.#hold?.fence())
       await new Promise<void>((resolve) => this.#releaseWaiters.push(resolve))
       cancel()
@@ -128,15 +146,21 @@ export class LogLock {
     this.#displaced = null
   }
 
-  async #grant(client: StoreClient, request: LockRequest): Promise<LogGrant | SignalingRefusal> {
-    const { keeper, isHidden, preempts, first } = request
+  /** Resolves to false if the holder stays. */
+  async #displace(client: StoreClient | null, { isHidden, preempts }: Omit<LockRequest, 'keeper'>): Promise<boolean> {
     // Phones suspend a hidden page without notice, so a visible tab does not wait for its answer.
     const skipsProbe = preempts === true || (this.#isHolderHidden && isHidden !== true)
     if (this.#hold !== null && this.#hold.client !== client && !skipsProbe && (await this.#probe(this.#hold))) {
-      return 'held'
+      return false
     }
     this.#hold?.fence()
     await this.#previousClosed
+    return true
+  }
+
+  async #grant(client: StoreClient, request: LockRequest): Promise<LogGrant | SignalingRefusal> {
+    const { keeper, isHidden, first } = request
+    if (!(await this.#displace(client, request))) return 'held'
     const log = await this.#ports.openLog(request)
     if (typeof log === 'string') return log
     try {

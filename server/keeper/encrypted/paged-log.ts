@@ -1,5 +1,5 @@
 /**
- * An encrypted log in LevelDB (docs/formats.md). Its bytes are cut into numbered pages, so the number of keys depends
+ * An encrypted log in a key-value store (docs/formats.md). Its bytes are cut into numbered pages, so the number of keys depends
  * only on its size, and an open log needs one page of memory. A position counts bytes from the start of page 0.
  *
  * Parts are written as they arrive. While a record is incomplete, `unfinished/<room>` has the position to roll back to.
@@ -7,11 +7,16 @@
  */
 import type { PeekedPart } from '../../../shared/keeper/encrypted/peek-protocol.ts'
 import { PART_BYTES, type AppendRequest } from '../../../shared/keeper/encrypted/protocol.ts'
-import type { KeyChange } from '../../../shared/keeper/key-value.ts'
-import type { KeeperStorage } from '../folder/storage.ts'
+import type { KeyChange, KeyValueStore } from '../../../shared/keeper/key-value.ts'
 
 export const PAGE_BYTES = 4096
 export const UNFINISHED_PREFIX = 'unfinished/'
+
+export interface PageStorage extends Pick<KeyValueStore, 'get' | 'keysUnder' | 'write' | 'serialized' | 'problems'> {
+  getMany(keys: readonly string[]): Promise<readonly (Uint8Array | undefined)[]>
+  /** The prefix is stripped from the key. */
+  lastUnder(prefix: string): Promise<readonly [key: string, value: Uint8Array] | undefined>
+}
 
 interface Extent {
   /** Always the start of a page. */
@@ -29,7 +34,7 @@ const pagesUpTo = (position: number): number => Math.ceil(position / PAGE_BYTES)
 
 /** Must be discarded after an append that was refused or has failed. */
 export class PagedLog {
-  readonly #storage: KeeperStorage
+  readonly #storage: PageStorage
   readonly #room: string
   #extent: Extent
   /** The extent that the log will have with the record that is arriving, so far. */
@@ -37,14 +42,14 @@ export class PagedLog {
   /** The bytes of the last page, unless it is full. */
   #tail: Uint8Array
 
-  private constructor(storage: KeeperStorage, room: string, extent: Extent, tail: Uint8Array) {
+  private constructor(storage: PageStorage, room: string, extent: Extent, tail: Uint8Array) {
     this.#storage = storage
     this.#room = room
     this.#extent = extent
     this.#tail = tail
   }
 
-  static async open(storage: KeeperStorage, room: string): Promise<PagedLog> {
+  static async open(storage: PageStorage, room: string): Promise<PagedLog> {
     await discardUnfinished(storage, room)
     const extent = await extentOf(storage, room)
     const tail = await storage.get(pageKey(room, pageAt(extent.end)))
@@ -68,6 +73,7 @@ export class PagedLog {
 
   /** Stores all parts with one atomic write, or none. */
   async append(parts: readonly AppendRequest[], bytesMax: number): Promise<'malformed' | 'too-large' | null> {
+    if (parts.length === 0) return this.#storage.write([]).then(() => null)
     const changes = new Map<string, KeyChange>()
     const key = UNFINISHED_PREFIX + this.#room
     if (this.#unfinished !== null) changes.set(key, deletion(key))
@@ -100,7 +106,7 @@ export class PagedLog {
 
 /** A lost page reads as zeros, so the tab uses the records before it (K46). */
 async function readPages(
-  storage: KeeperStorage,
+  storage: PageStorage,
   room: string,
   { start, end }: Extent,
   offset: number,
@@ -115,12 +121,7 @@ async function readPages(
 }
 
 /** Reads a part of a log that a holder may be appending to. Writes nothing. */
-export async function peekLog(
-  storage: KeeperStorage,
-  room: string,
-  offset: number,
-  length: number,
-): Promise<PeekedPart> {
+export async function peekLog(storage: PageStorage, room: string, offset: number, length: number): Promise<PeekedPart> {
   const extent = await extentOf(storage, room)
   const { bytes, isWhole } = await readPages(storage, room, extent, offset, length)
   // A checkpoint may have deleted these pages meanwhile.
@@ -138,7 +139,7 @@ export function pageWrites(room: string, firstPage: number, bytes: Uint8Array): 
 }
 
 /** Includes an incomplete record. `end` is 0 if there is no log. */
-export async function extentOf(storage: KeeperStorage, room: string): Promise<Extent> {
+export async function extentOf(storage: PageStorage, room: string): Promise<Extent> {
   const [[first], last] = await Promise.all([storage.keysUnder(pagesOf(room), 1), storage.lastUnder(pagesOf(room))])
   if (first === undefined || last === undefined) return { start: 0, end: 0 }
   const [page, bytes] = last
@@ -146,7 +147,7 @@ export async function extentOf(storage: KeeperStorage, room: string): Promise<Ex
 }
 
 /** Rolls back an incomplete record of a log that is not open. */
-export function discardUnfinished(storage: KeeperStorage, room: string): Promise<void> {
+export function discardUnfinished(storage: PageStorage, room: string): Promise<void> {
   return storage.serialized(pagesOf(room), async () => {
     const stored = await storage.get(UNFINISHED_PREFIX + room)
     if (stored === undefined) return
@@ -163,7 +164,7 @@ export function discardUnfinished(storage: KeeperStorage, room: string): Promise
 }
 
 /** Deletes a log that is not open, atomically with the key `also`. */
-export function deleteLog(storage: KeeperStorage, room: string, also: string): Promise<void> {
+export function deleteLog(storage: PageStorage, room: string, also: string): Promise<void> {
   return storage.serialized(pagesOf(room), async () => {
     const pages = (await storage.keysUnder(pagesOf(room))).map((page) => pagesOf(room) + page)
     await storage.write([also, UNFINISHED_PREFIX + room, ...pages].map(deletion))

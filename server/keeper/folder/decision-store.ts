@@ -78,7 +78,7 @@ export class DecisionStore {
 export const encodeDecision = (decision: StoredDecision): Uint8Array => Buffer.from(JSON.stringify(decision))
 
 /** Null if the record is damaged. */
-function readDecision(value: Uint8Array): StoredDecision | null {
+export function readDecision(value: Uint8Array): StoredDecision | null {
   try {
     const { on, at, storedAt, remains, hadLink } = JSON.parse(new TextDecoder().decode(value)) as Record<
       string,

@@ -1,6 +1,5 @@
 /** What a folder keeps. One process has the folder, so its entries are all in memory, with an index for each search. */
 import type { Millis } from '../../../shared/host/ports.ts'
-import { FINAL_STOP, type KeepDecision } from '../../../shared/keeper/decision.ts'
 import { KeyedQueue } from '../../../shared/keeper/keyed-queue.ts'
 import type { Logger } from '../../log.ts'
 import { DAY, type Pool, type Usage } from '../limits.ts'
@@ -10,6 +9,7 @@ import type { DecisionStore } from './decision-store.ts'
 import type { FolderLogs } from './folder-logs.ts'
 import type { PurgeSchedule } from './purge-schedule.ts'
 import type { KeeperStorage } from './storage.ts'
+import { isStopped } from './store-record.ts'
 
 interface FolderCatalogOptions {
   readonly storage: KeeperStorage
@@ -81,7 +81,7 @@ export class FolderCatalog implements Catalog {
     return this.#transactions.settled()
   }
 
-  async create(id: string, list: NewList, decision: KeepDecision, max: number): Promise<boolean> {
+  async create(id: string, list: NewList, decision: StoredDecision, max: number): Promise<boolean> {
     const { kind, secret, tokenHash, markerId } = list
     const pool = poolOf(kind)
     if (this.#counts[pool] >= max) return false
@@ -183,9 +183,7 @@ export class FolderCatalog implements Catalog {
     const { kind, keptAt } = kept
     const decision = decisions.get(id)
     if (decision?.remains === 'pending') return
-    // A version that knows no encrypted lists leaves their records behind at a Stop.
-    const isLeftOver = kind !== 'readable' && decision?.on === false && (kind === 'room' || decision.at >= keptAt)
-    if (isLeftOver || decision?.at === FINAL_STOP) return decisions.save(id, { ...decision, remains: 'pending' })
+    if (isStopped(kept, decision)) return decisions.save(id, { ...decision!, remains: 'pending' })
     // A server version that stores no decisions started keeping this list, perhaps after a Stop that is still stored.
     if (decision?.on !== true && kind !== 'room') {
       decisions.assumeKept(id, Math.max(Math.floor(keptAt), (decision?.at ?? 0) + 1))
@@ -193,7 +191,7 @@ export class FolderCatalog implements Catalog {
     this.#add(id, kept)
   }
 
-  async #store(id: string, list: NewList, { on, at }: KeepDecision): Promise<void> {
+  async #store(id: string, list: NewList, decision: StoredDecision): Promise<void> {
     const { storage, decisions, logs, readable } = this.#options
     const { kind, secret } = list
     await storage.create()
@@ -202,9 +200,8 @@ export class FolderCatalog implements Catalog {
       await storage.checkSpace()
       if (await readable.hasRecords(id)) await this.#purgeReadable(id)
     } else if (await logs.hasRecords(id)) await this.#deleteLog(id)
-    const hadLink = decisions.get(id)?.hadLink
-    if (kind !== 'room') await decisions.save(id, { on, at, storedAt: Date.now(), ...(hadLink && { hadLink }) })
-    await (secret === null ? logs.create(id, list, at) : readable.create(id, secret))
+    if (kind !== 'room') await decisions.save(id, decision)
+    await (secret === null ? logs.create(id, list, decision.at) : readable.create(id, secret))
   }
 
   /** The log has neither link nor item, so its bytes may stay in the files for a day. */

@@ -18,6 +18,7 @@ export class FolderStore implements KeeperStore {
   readonly logs: FolderLogs
   readonly readable: ReadableLists
   readonly metadata: Metadata
+  readonly shared = null
   readonly #folder: string
   readonly #options: StoreOptions
   readonly #storage: KeeperStorage

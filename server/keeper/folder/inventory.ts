@@ -8,26 +8,7 @@ import { inspectFolder } from './folder-files.ts'
 import { withSnapshot, type DatabaseSnapshot } from './leveldb/snapshot.ts'
 import { readListRecord, readNodeRecord } from '../../../shared/keeper/registry.ts'
 import { checkVersion, INCOMPLETE, VERSION_KEY } from './storage.ts'
-
-export interface InventoryEntry {
-  /** The list's signaling room id, which is not enough to open the list. */
-  readonly id: string
-  /** When a user asked to keep the list, or when a room was last opened. Null if that record is damaged. */
-  readonly since: number | null
-  /** The last recorded length of the Raft log. Null if the list is encrypted. */
-  readonly entries: number | null
-  readonly bytes: number
-  readonly isDamaged: boolean
-  /** It is the encrypted log of a room (K51). */
-  readonly isRoom?: true
-}
-
-export interface Inventory {
-  /** Sorted by `since`, oldest first. */
-  readonly lists: readonly InventoryEntry[]
-  /** A description of each damaged file. */
-  readonly damage: readonly string[]
-}
+import type { Inventory, InventoryEntry } from '../store-commands.ts'
 
 /** Rejects if the folder has no database, or an incomplete one. */
 export async function readFolder<T>(folder: string, use: (snapshot: DatabaseSnapshot) => Promise<T>): Promise<T> {

@@ -14,7 +14,7 @@ import { KeyedQueue } from '../../../shared/keeper/keyed-queue.ts'
 import { repairFolder } from './salvage.ts'
 
 /** The storage format's version (docs/formats.md). A database with a newer one is not opened. */
-const VERSION = '1'
+export const VERSION = '1'
 export const VERSION_KEY = 'version'
 /** Greater than every character of a key. */
 const END = '\u{ffff}'

@@ -1,6 +1,7 @@
 /** The record `store/<room>`, which says that a list or a room is kept encrypted (docs/formats.md). */
 import { createHash } from 'node:crypto'
-import type { Kept } from '../store.ts'
+import { FINAL_STOP } from '../../../shared/keeper/decision.ts'
+import type { Kept, StoredDecision } from '../store.ts'
 
 export const STORE_PREFIX = 'store/'
 
@@ -22,6 +23,14 @@ export interface StoreRecord {
 
 export function keptOf({ tokenHash, markerId, keptAt, roomUse }: StoreRecord): Kept {
   return { kind: roomUse === undefined ? 'encrypted' : 'room', secret: null, tokenHash, markerId, keptAt }
+}
+
+/** True if this decision ends the Keep whose records a folder still has. */
+export function isStopped({ kind, keptAt }: Kept, decision: StoredDecision | null): boolean {
+  if (decision === null || decision.on) return false
+  // A version that knows no encrypted lists leaves their records behind at a Stop.
+  const isLeftOver = kind === 'room' || (kind === 'encrypted' && decision.at >= keptAt)
+  return isLeftOver || decision.remains === 'pending' || decision.at === FINAL_STOP
 }
 
 const CHECKSUM_LENGTH = 8

@@ -1,0 +1,137 @@
+/**
+ * The connections to PostgreSQL. Only this file uses pg. A server runs single statements without session state, so a
+ * connection pooler may sit in between, and a server that hangs holds no lock.
+ */
+import { createRequire } from 'node:module'
+import type pg from 'pg'
+import type { Millis } from '../../../shared/host/ports.ts'
+import { IF_BUNDLED, reasonOf } from '../../log.ts'
+import type { Problems } from '../../problems.ts'
+import { CREATE_SCHEMA, SCHEMA_VERSION, TABLES } from './schema.ts'
+
+export type Query = <Row extends object = object>(text: string, ...values: readonly unknown[]) => Promise<Row[]>
+
+const CONNECTIONS_MAX = 16
+const CONNECT_WITHIN: Millis = 5_000
+const SERVER_VERSION_MIN = 13
+/** SQLSTATE: insufficient resources, a system error, a missing privilege, and a read-only transaction. */
+const WRITE_REFUSED = /^(?:53|58|42501|25006)/
+/** SQLSTATE: what the second of two servers gets when both create the schema. */
+const ALREADY_CREATED = /^(?:23505|42P07|42710)$/
+
+const SETTINGS = `SELECT current_setting('server_version_num')::int / 10000 AS version, pg_is_in_recovery() AS is_standby,
+  current_setting('synchronous_commit') AS commits, to_regclass('flotilla_meta') IS NOT NULL AS has_schema`
+const FORBIDDEN = `SELECT privilege, name FROM unnest($1::text[]) name, unnest('{SELECT,INSERT,UPDATE,DELETE}'::text[]) privilege
+  WHERE NOT has_table_privilege(name, privilege) LIMIT 1`
+
+export const codeOf = (error: unknown): string => String((error as { readonly code?: unknown } | null)?.code)
+
+export class Database {
+  readonly #pool: pg.Pool
+  readonly #problems: Problems
+  /** Why this server must not use the database, although it answers. */
+  #refusal: Error | null = null
+
+  /** A statement that takes longer than `timeout` is rejected. 0 means no limit. */
+  constructor(address: string, problems: Problems, timeout: Millis) {
+    const { Pool, types } = loadDriver()
+    this.#problems = problems
+    this.#pool = new Pool({
+      connectionString: address,
+      fallback_application_name: 'flotilla',
+      max: CONNECTIONS_MAX,
+      connectionTimeoutMillis: CONNECT_WITHIN,
+      query_timeout: timeout,
+      allowExitOnIdle: true,
+      // No bigint here exceeds 2 ** 53.
+      types: { getTypeParser: (id) => (id === types.builtins.INT8 ? Number : types.getTypeParser(id)) },
+    })
+    // A lost connection rejects its query, if it has one, and the pool replaces it.
+    this.#pool.on('error', () => {}).on('connect', (client) => client.on('error', () => {}))
+  }
+
+  /** One statement, which is its own transaction. After a rejection it is unknown whether it took effect. */
+  readonly query: Query = (text, ...values) =>
+    this.#refusal === null ? run(this.#pool)(text, ...values) : Promise.reject(this.#refusal)
+
+  /** Like `query`, and reports the problem `write-failed` if the database refuses to store things. */
+  readonly write: Query = async <Row extends object>(text: string, ...values: readonly unknown[]) => {
+    try {
+      const rows = await this.query<Row>(text, ...values)
+      this.#problems.resolve('write-failed')
+      return rows
+    } catch (error) {
+      if (WRITE_REFUSED.test(codeOf(error))) this.#problems.report('write-failed', reasonOf(error))
+      throw error
+    }
+  }
+
+  /** For the operator's commands, which need several statements on one snapshot. */
+  async transaction<T>(mode: 'READ ONLY' | 'READ WRITE', use: (query: Query) => Promise<T>): Promise<T> {
+    const client = await this.#pool.connect()
+    try {
+      await client.query(`BEGIN ISOLATION LEVEL REPEATABLE READ ${mode}`)
+      const result = await use(run(client))
+      await client.query('COMMIT')
+      return result
+    } finally {
+      // Closing the connection rolls back whatever is not committed.
+      client.release(true)
+    }
+  }
+
+  /**
+   * Rejects with the cause unless a keeper can use the database. If it is unsuitable, every query is refused until a
+   * later call succeeds. `read` changes nothing, and needs only what reading needs. `write` creates a missing schema.
+   */
+  async verify(purpose: 'read' | 'write'): Promise<void> {
+    const why = await this.#whyUnsuitable(purpose)
+    this.#refusal = why === null ? null : new Error(why)
+    if (this.#refusal !== null) throw this.#refusal
+  }
+
+  close(): Promise<void> {
+    return this.#pool.end()
+  }
+
+  async #whyUnsuitable(purpose: 'read' | 'write'): Promise<string | null> {
+    const query = run(this.#pool)
+    const [settings] = await query<{ version: number; is_standby: boolean; commits: string; has_schema: boolean }>(
+      SETTINGS,
+    )
+    const { version, is_standby: isStandby, commits, has_schema: hasSchema } = settings!
+    if (version < SERVER_VERSION_MIN) {
+      return `it is PostgreSQL ${version}, and Flotilla needs ${SERVER_VERSION_MIN} or later`
+    }
+    if (purpose === 'read' && !hasSchema) return 'nothing was ever kept there'
+    if (purpose === 'write' && isStandby) return 'it is a read-only standby'
+    if (purpose === 'write' && commits === 'off') {
+      return 'its setting synchronous_commit is off, so a crash would lose agreed edits'
+    }
+    if (!hasSchema) {
+      await query(CREATE_SCHEMA).catch((error: unknown) => {
+        if (!ALREADY_CREATED.test(codeOf(error))) throw new Error('its tables cannot be created', { cause: error })
+      })
+    }
+    const [schema] = await query<{ value: Buffer }>("SELECT value FROM flotilla_meta WHERE key = 'schema'")
+    if (String(schema?.value) !== SCHEMA_VERSION) {
+      return `its schema has version ${String(schema?.value)}, and this program reads version ${SCHEMA_VERSION}`
+    }
+    const [forbidden] = purpose === 'read' ? [] : await query<{ privilege: string; name: string }>(FORBIDDEN, TABLES)
+    return forbidden === undefined ? null : `this user lacks the privilege ${forbidden.privilege} on ${forbidden.name}`
+  }
+}
+
+const run =
+  (connection: pg.Pool | pg.PoolClient): Query =>
+  async <Row extends object>(text: string, ...values: readonly unknown[]) =>
+    (await connection.query<Row>(text, [...values])).rows
+
+/** Required, not imported, so that the bundle of an app's server leaves it out. */
+function loadDriver(): typeof pg {
+  try {
+    return createRequire(import.meta.url)('pg') as typeof pg
+  } catch {
+    throw new Error(`the package pg does not load. ${IF_BUNDLED.replace(/\.$/, '')}`)
+  }
+}

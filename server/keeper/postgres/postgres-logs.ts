@@ -1,0 +1,144 @@
+/** Grants the logs in a database to this server's tabs, by a compare-and-set of each log's row (K61). */
+import { randomUUID } from 'node:crypto'
+import type { TabId } from '../../../shared/host/ports.ts'
+import type { PeekedPart } from '../../../shared/keeper/encrypted/peek-protocol.ts'
+import type { SignalingRefusal } from '../../../shared/signaling.ts'
+import type { Problems } from '../../problems.ts'
+import type { LockRequest } from '../encrypted/log-lock.ts'
+import { discardUnfinished, PagedLog, peekLog } from '../encrypted/paged-log.ts'
+import type { RemoteProbes } from '../encrypted/remote-probes.ts'
+import type { LogStorage, StoredLog } from '../store.ts'
+import type { Database } from './database.ts'
+import { PostgresPages, type Fence } from './postgres-pages.ts'
+import { INCARNATION, type LogRow } from './schema.ts'
+
+/** Each change of a log's stored size locks its pool's total, so small appends leave it. */
+const SIZE_LAG_MAX = 16 * 1024
+
+const GRANT = `
+UPDATE flotilla_logs l SET hold = $3, holder = $4, used_at = $5, is_unused = false
+FROM (SELECT is_unused FROM flotilla_logs WHERE id = $1 FOR UPDATE) before
+WHERE id = $1 AND kind IS NOT NULL AND token_hash = $2 AND (hold IS NULL OR hold = $6)
+RETURNING writes, ${INCARNATION} AS incarnation, before.is_unused AS was_unused`
+/** If the count of writes differs, this server does not know the log's last record. */
+const RELEASE = `
+UPDATE flotilla_logs SET hold = NULL, holder = NULL, used_at = $3,
+  bytes = CASE WHEN writes = $4 THEN $5 ELSE bytes END, is_unused = coalesce(writes = $4 AND $6 AND kind = 'room', false)
+WHERE id = $1 AND hold = $2`
+
+interface Grant {
+  readonly id: string
+  readonly hold: string
+  readonly holder: TabId
+}
+
+export class PostgresLogs implements LogStorage {
+  readonly #database: Database
+  readonly #problems: Problems
+  readonly #probes: RemoteProbes
+  /** This server's grants, by the log's id. */
+  readonly #held = new Map<string, Grant>()
+  /** Grants that have ended, but that the database may still name. By `hold`. */
+  readonly #unreleased = new Map<string, Grant>()
+
+  constructor(database: Database, problems: Problems, probes: RemoteProbes) {
+    this.#database = database
+    this.#problems = problems
+    this.#probes = probes
+  }
+
+  /** This server's grant of the log, until it is released. */
+  grantOf(id: string): Grant | undefined {
+    return this.#held.get(id)
+  }
+
+  async open(
+    id: string,
+    { keeper, isHidden = false, preempts }: LockRequest,
+    tokenHash: string,
+  ): Promise<StoredLog | SignalingRefusal> {
+    const { hold = null, holder = null } = (await this.#holdOf(id)) ?? {}
+    const isElsewhere = hold !== null && !this.#unreleased.has(hold) && preempts !== true
+    const isStillHeld = async (): Promise<boolean> => (await this.#holdOf(id))?.hold === hold
+    if (isElsewhere && (await this.#probes.ask(id, holder!, isHidden, isStillHeld))) return 'held'
+    const grant = { id, hold: randomUUID(), holder: keeper }
+    try {
+      const [granted] = await this.#database.write<Omit<Fence, 'hold'> & { readonly was_unused: boolean }>(
+        GRANT,
+        id,
+        tokenHash,
+        grant.hold,
+        keeper,
+        Date.now(),
+        hold,
+      )
+      if (granted === undefined) return 'held'
+      this.#held.set(id, grant)
+      return await this.#openPages(grant, { ...granted, hold: grant.hold }, granted.was_unused)
+    } catch (error) {
+      this.#held.delete(id)
+      this.#unreleased.set(grant.hold, grant)
+      throw error
+    }
+  }
+
+  peek(id: string, offset: number, length: number): Promise<PeekedPart> {
+    return peekLog(new PostgresPages(this.#database, this.#problems, id, null), id, offset, length)
+  }
+
+  async saveUse(): Promise<void> {
+    const renew = 'UPDATE flotilla_logs SET used_at = $3 WHERE id = ANY($1) AND hold = ANY($2)'
+    const grants = [...this.#held.values()]
+    if (grants.length > 0) {
+      await this.#database.write(
+        renew,
+        grants.map(({ id }) => id),
+        grants.map(({ hold }) => hold),
+        Date.now(),
+      )
+    }
+  }
+
+  /** Frees the logs whose release has failed, so that nobody waits for their holders. */
+  async retryReleases(): Promise<void> {
+    for (const [hold, { id }] of this.#unreleased) {
+      await this.#database.write(RELEASE, id, hold, Date.now(), null, null, false)
+      this.#unreleased.delete(hold)
+    }
+  }
+
+  async #holdOf(id: string): Promise<Pick<LogRow, 'hold' | 'holder'> | undefined> {
+    return (await this.#database.query<LogRow>('SELECT hold, holder FROM flotilla_logs WHERE id = $1', id))[0]
+  }
+
+  async #openPages(grant: Grant, fence: Fence, wasUnused: boolean): Promise<StoredLog> {
+    const { id, hold } = grant
+    const pages = new PostgresPages(this.#database, this.#problems, id, fence)
+    const log = await PagedLog.open(pages, id)
+    let storedSize = log.size
+    // A refused append leaves `log` ahead of the database.
+    let durableSize = log.size
+    pages.sizeToStore = () =>
+      Math.abs(log.storedBytes - storedSize) < SIZE_LAG_MAX ? null : (storedSize = log.storedBytes)
+    return {
+      isShared: true,
+      get size() {
+        return durableSize
+      },
+      read: (offset, length) => log.read(offset, length),
+      append: async (parts, maxSize) => {
+        const refusal = await log.append(parts, maxSize)
+        if (refusal === null) durableSize = log.size
+        return refusal
+      },
+      close: async (isUnused = wasUnused) => {
+        // If this fails, the next opening does it.
+        if (log.storedBytes !== durableSize) await discardUnfinished(pages, id).catch(() => {})
+        await this.#database
+          .write(RELEASE, id, hold, Date.now(), fence.writes, durableSize, isUnused)
+          .catch(() => this.#unreleased.set(hold, grant))
+        this.#held.delete(id)
+      },
+    }
+  }
+}
