@@ -17,6 +17,7 @@ services:
     environment:
       PUBLIC_URL: https://${DOMAIN:?the name that leads to this computer}/
       TRUST_PROXY: ${TRUST_PROXY:-1}
+      KEEP: ${KEEP_DATABASE:-/data/lists}
       KEEP_ROOMS: ${KEEP_ROOMS:-}
       KEEP_ROOMS_DAYS: ${KEEP_ROOMS_DAYS:-}
       KEEP_MAX_LISTS: ${KEEP_MAX_LISTS:-}
@@ -39,6 +40,17 @@ services:
     volumes:
       - ./Caddyfile:/etc/caddy/Caddyfile:ro,z
       - caddy:/data
+  # Optional; see docs/scaling.md.
+  postgres:
+    image: postgres:17
+    profiles: [postgres]
+    restart: unless-stopped
+    logging: *logging
+    environment:
+      POSTGRES_USER: flotilla
+      POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:-}
+    volumes:
+      - postgres:/var/lib/postgresql/data
 networks:
   default:
     # Otherwise Docker shows all IPv6 visitors as its gateway, and they share one rate limit.
@@ -46,3 +58,4 @@ networks:
 volumes:
   lists:
   caddy:
+  postgres:

@@ -7,7 +7,7 @@ export const DATABASE_ADDRESS =
 
 /** Also true for a mistyped address, which must not become the name of a folder, because it may have a password. */
 export const isDatabase = (location: string): boolean =>
-  /postgres[\w+]*:\/\/|^postgres(?:ql)?:|:\/\/.*@/is.test(location)
+  /postgres[\w+]*:\/\/|^postgres(?:ql)?:|:\/\/.*@|\spassword=/is.test(location)
 
 /** An unencoded `/`, `?` or `#` ends the host early, so that the rest of a password would be taken for another part. */
 export function isValidLocation(location: string): boolean {

@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { hasPostgres, TestPostgres } from '../support/postgres.ts'
 import { spawnStoreServer, StoreClient, type StoreServer } from '../support/store-client.ts'
 import { p50, prefixed, round, type Figures } from './figures.ts'
 import { anonymousMemoryOf, memoryOf } from './server-cost.ts'
@@ -20,6 +21,8 @@ const RECORD_BYTES = 300
 const WARM_UP_MS = 1_000
 const APPEND_MS = 3_000
 const SYNC_DELAY_MS = 5
+/** NaN appears in the tables as "not measured". */
+const SKIPPED = Object.fromEntries(HOLDERS.map((holders) => [`appends_${holders}_per_s`, Number.NaN]))
 
 export async function service(sizes: readonly number[]): Promise<Figures> {
   let all: Figures = {}
@@ -28,7 +31,17 @@ export async function service(sizes: readonly number[]): Promise<Figures> {
     const figures = await folderFigures(parent, logs).finally(() => rmSync(parent, { recursive: true }))
     all = { ...all, ...prefixed(`service_${logs}_`, figures) }
   }
-  return all
+  return { ...all, ...prefixed('service_postgres_', await databaseFigures()) }
+}
+
+/** PostgreSQL runs on the same computer, with its default settings. */
+async function databaseFigures(): Promise<Figures> {
+  if (!hasPostgres) return SKIPPED
+  const postgres = await TestPostgres.start()
+  return postgres
+    .newDatabase()
+    .then(appends)
+    .finally(() => postgres.close())
 }
 
 async function folderFigures(parent: string, logs: number): Promise<Figures> {
@@ -36,13 +49,11 @@ async function folderFigures(parent: string, logs: number): Promise<Figures> {
   const idleDays = EXPIRY_DAYS.flatMap((days) => Array.from({ length: EXPIRED_A_SWEEP }, () => days + 0.5))
   const lists = await seedFolder(keep, logs, idleDays)
   const slow = slowSyncs(parent, SYNC_DELAY_MS)
-  // NaN appears in the tables as "not measured".
-  const skipped = Object.fromEntries(HOLDERS.map((holders) => [`appends_${holders}_per_s`, Number.NaN]))
   return {
     ...(await starts(keep)),
     ...(await withServer(keep, {}, (server) => keepsAndStops(server, lists))),
     ...(await appends(keep)),
-    ...prefixed('slow_', slow === null ? skipped : await appends(keep, slow)),
+    ...prefixed('slow_', slow === null ? SKIPPED : await appends(keep, slow)),
   }
 }
 

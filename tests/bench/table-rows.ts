@@ -296,6 +296,11 @@ function serviceRows(at: FigureLookup): readonly TableRow[] {
       isRate: true,
       ...details,
     })
+  const inDatabase = (measurement: string, name: string): TableRow =>
+    row(measurement, `service_postgres_${name}_per_s`, '', {
+      comparison: ['a folder', at(`service_${large}_${name}_per_s`)],
+      isRate: true,
+    })
   return [
     growth('Start-up, until it listens', 'start_ms', 'ms'),
     growth('Memory, without mapped files', 'anonymous_mb', 'MB'),
@@ -304,6 +309,8 @@ function serviceRows(at: FigureLookup): readonly TableRow[] {
     growth("A room's expiry", 'expiry_ms', 'ms', atMost(2)),
     rate('Appends a second of one holder', 'appends_1'),
     rate('Appends a second of 100 holders', 'appends_100'),
+    inDatabase('Appends a second of one holder, in PostgreSQL', 'appends_1'),
+    inDatabase('Appends a second of 100 holders, in PostgreSQL', 'appends_100'),
     rate('Appends a second of one holder, with syncs 5 ms slower', 'slow_appends_1'),
     rate('Appends a second of 100 holders, with syncs 5 ms slower', 'slow_appends_100', { aim: ['at least', 3_440] }),
   ]

@@ -9,9 +9,11 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import flotilla from '../../library/vite.ts'
 import { attachSignaling, type SignalingOptions } from '../../server/attach.ts'
 import { KeeperService } from '../../server/keeper/service.ts'
+import { hasPostgres } from '../support/postgres.ts'
 import { ended, start } from './fixture.ts'
 import { newFolder } from './folders.ts'
 import { OK, refused, roomHolder, storeSocket } from './store-socket.ts'
+import { DATABASE } from './stores.ts'
 
 const path = '/flotilla/socket.io/'
 
@@ -63,17 +65,32 @@ test.each([
   [{ keep: 'rooms', keepRoomsDays: 0 }, /`keepRoomsDays` must be/],
   [{ keep: 'rooms', keepMaxRooms: '10' }, /`keepMaxRooms` must be/],
   [{ keep: 'rooms', keepMaxMb: 0 }, /`keepMaxMb` must be/],
+  [{ keep: 'postgres://app:pa/ss@localhost/app' }, /`keep` must be a folder, or an address/],
 ])('attachSignaling throws for the options %j', (options, message) => {
   expect(() => attachSignaling(createServer(), options as SignalingOptions)).toThrow(message)
 })
 
+test.runIf(hasPostgres)(
+  'K60: attachSignaling keeps rooms in a database, and warns of a wrong password without it',
+  async () => {
+    const keep = await DATABASE.create()
+    const first = await attach({ keep })
+    const { secret } = await roomHolder(first, undefined, { path })
+    await first.close()
+    expect(await (await storeSocket(await attach({ keep }), secret, { path })).log()).toBe('first move')
+    const warnings = processWarnings()
+    await storeSocket(await attach({ keep: keep.replace(/:pa55.*@/, ':hunter2@') }), secret, { path })
+    expect(warnings).toEqual([expect.stringMatching(/in postgres:\/\/127\S+: password authentication failed/)])
+    expect(warnings.join()).not.toContain('hunter2')
+  },
+)
+
 test('K55: attachSignaling keeps no more rooms than keepMaxRooms, and warns that it is full', async () => {
-  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {})
-  onTestFinished(() => warn.mockRestore())
+  const warnings = processWarnings()
   const server = await attach({ keep: newFolder(), keepMaxRooms: 1 })
   await roomHolder(server, undefined, { path })
   expect(await (await storeSocket(server, undefined, { path })).keepRoom()).toEqual(refused('too-many-lists'))
-  expect(warn.mock.calls.map(([text]) => text)).toEqual([expect.stringContaining('its limit of 1 rooms')])
+  expect(warnings).toEqual([expect.stringContaining('its limit of 1 rooms')])
 })
 
 test('K51e: a socket that connects while the folder opens gets a join answer with the store', async () => {

@@ -1,11 +1,10 @@
 /** Runs the `flotilla` commands as processes, and checks their output, exit codes and effect on a running server. */
-import { spawn, type ChildProcess } from 'node:child_process'
+import type { ChildProcess } from 'node:child_process'
 import { X509Certificate } from 'node:crypto'
 import { once } from 'node:events'
 import { rmSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { pathToFileURL } from 'node:url'
 import { describe, expect, test, vi } from 'vitest'
 import { ownCertificate } from '../../server/http/certificate.ts'
 import { encodeStoreRecord, readStoreRecord } from '../../server/keeper/folder/store-record.ts'
@@ -15,7 +14,7 @@ import { keysOf } from '../../shared/wire/keys.ts'
 import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
 import { emptyPage, spawnServer } from '../support/site.ts'
 import { isPosix } from '../support/platform.ts'
-import { bundledProgram } from '../support/server-bundle.ts'
+import { fails, flotilla, succeeds } from './flotilla-command.ts'
 import {
   cleanups,
   ENCRYPTED,
@@ -35,36 +34,6 @@ import { holder, roomHolder, storeSocket } from './store-socket.ts'
 
 vi.setConfig({ testTimeout: 90_000 })
 
-const BUNDLE = new URL('.', pathToFileURL(await bundledProgram('main'))).href
-/** The equivalent of scripts/flotilla.mjs that runs the bundled source instead of the built package. */
-const FLOTILLA = `
-  import { readOptions } from './scripts/options.mjs'
-  const { program, args } = readOptions('flotilla')
-  process.argv.splice(2, Infinity, ...args)
-  await import(${JSON.stringify(BUNDLE)} + program + '.mjs')`
-
-interface Running {
-  readonly child: ChildProcess
-  readonly output: () => string
-  readonly prints: (text: string) => Promise<void>
-  readonly ended: Promise<{ readonly code: unknown; readonly output: string }>
-}
-
-function flotilla(folder: string, ...args: readonly string[]): Running {
-  const child = spawn(process.execPath, ['--input-type=module', '-e', FLOTILLA, 'flotilla', ...args, '--keep', folder])
-  cleanups.push(() => child.kill('SIGKILL'))
-  let output = ''
-  for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (output += String(chunk)))
-  return {
-    child,
-    output: () => output,
-    prints: (text) => vi.waitFor(() => expect(output).toContain(text), { timeout: 60_000 }),
-    ended: once(child, 'close').then(([code]) => ({ code, output })),
-  }
-}
-
-const succeeds = (text: string): object => ({ code: 0, output: expect.stringContaining(text) })
-const fails = (text: string): object => ({ code: 1, output: expect.stringContaining(text) })
 const isKept = ({ client: { status } }: NodeTab): boolean =>
   status.leader !== null && status.leader !== status.id && status.voters.length === 1
 

@@ -48,7 +48,7 @@ const CONFIRMATIONS = [
 describe.runIf(hasPostgres)('One server', () => {
   peekTests(DATABASE)
 
-  test('K60: the status offers no readable Keep, and a secret is refused', async () => {
+  test('K60b: the status offers no readable Keep, and a secret is refused', async () => {
     const own = await storeSocket(await start({}, { keep: await DATABASE.create() }))
     expect(own.status()).toEqual({ store: { keeps: false, rooms: true, onlyEncrypted: true } })
     expect(await own.ask('keep', { secret: own.secret, on: true })).toEqual(refused('no-keeper'))
@@ -213,7 +213,7 @@ describe.runIf(hasPostgres && hasRedis)('Two servers with Redis', () => {
     await expect.poll(() => [own, other].map((one) => one.status().store!.keeps), SOON).toEqual([false, false])
   })
 
-  test('K60: beside a server with a folder, a server reports it, serves its logs, and takes no new ones', async () => {
+  test('K60b: beside a server with a folder, a server reports it, serves its logs, and takes no new ones', async () => {
     const redis = (await ownRedis()).url
     const server = await start({}, { redis, keep: await DATABASE.create() })
     const [own, other] = [await holder(server), await storeSocket(server)]

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { ownCertificate } from '../../server/http/certificate.ts'
 import { limitsFrom } from '../../server/keeper/limits.ts'
+import { nameOf } from '../../server/keeper/location.ts'
 import { readSettings, type ServerSettings } from '../../server/settings.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'flotilla-settings-'))
@@ -251,4 +252,30 @@ test.each([
   { TLS_CERT: 'cert.pem', TLS_KEY: '-----BEGIN PRIVATE KEY-----\nhunter2' },
 ])('the secret in %j reaches neither a message nor the printed address', (env) => {
   expect(JSON.stringify(readSettings(env, folder))).not.toMatch(/hun|ter2/)
+})
+
+test.each([
+  ['postgres://app:hunter2@db.example:5432/app?sslmode=require', 'postgres://db.example:5432/app'],
+  [' "postgresql://app:hun%2Fter2@[::1]/app" ', 'postgresql://[::1]/app'],
+  ['postgres://app:hun@ter2@db.example/app', 'postgres://db.example/app'],
+  ['postgres://app@/app?host=/run/postgresql&password=hunter2', 'postgres:///app'],
+])('K63: KEEP=%s is accepted, and is called %s in messages', (KEEP, name) => {
+  expect(nameOf((readSettings({ KEEP }, folder) as ServerSettings).keep!)).toBe(name)
+})
+
+test.each([
+  'postgres://app:12/hunter2@db.example/app',
+  'postgres://app:?hunter2@db.example/app',
+  'postgres://app:#hunter2@db.example/app',
+  'postgres://app:100%hunter2@db.example/app',
+  'postgres://app:hunter2/app',
+  'postgres:/app:hunter2@db.example/app',
+  'jdbc:postgresql://db.example/app?password=hunter2',
+  "psql 'postgresql://app:hunter2@db.example/app'",
+  'mysql://app:hunter2@db.example/app',
+  'host=db.example user=app password=hunter2',
+])('K63: KEEP=%s is refused, without its password, and is not taken for a folder', (KEEP) => {
+  const { wrong } = readSettings({ KEEP }, folder) as { wrong: string[] }
+  expect(wrong).toEqual([expect.stringMatching(/^KEEP=.*percent-encode/)])
+  expect(wrong.join()).not.toContain('hunter2')
 })

@@ -11,7 +11,7 @@ import { CREATE_SCHEMA, SCHEMA_VERSION, TABLES } from './schema.ts'
 
 export type Query = <Row extends object = object>(text: string, ...values: readonly unknown[]) => Promise<Row[]>
 
-const CONNECTIONS_MAX = 16
+const CONNECTIONS = { main: 12, lookups: 4 }
 const CONNECT_WITHIN: Millis = 5_000
 const SERVER_VERSION_MIN = 13
 /** SQLSTATE: insufficient resources, a system error, a missing privilege, and a read-only transaction. */
@@ -28,31 +28,25 @@ export const codeOf = (error: unknown): string => String((error as { readonly co
 
 export class Database {
   readonly #pool: pg.Pool
+  readonly #lookups: pg.Pool
   readonly #problems: Problems
   /** Why this server must not use the database, although it answers. */
   #refusal: Error | null = null
 
   /** A statement that takes longer than `timeout` is rejected. 0 means no limit. */
   constructor(address: string, problems: Problems, timeout: Millis) {
-    const { Pool, types } = loadDriver()
     this.#problems = problems
-    this.#pool = new Pool({
-      connectionString: address,
-      fallback_application_name: 'flotilla',
-      max: CONNECTIONS_MAX,
-      connectionTimeoutMillis: CONNECT_WITHIN,
-      query_timeout: timeout,
-      allowExitOnIdle: true,
-      // No bigint here exceeds 2 ** 53.
-      types: { getTypeParser: (id) => (id === types.builtins.INT8 ? Number : types.getTypeParser(id)) },
-    })
-    // A lost connection rejects its query, if it has one, and the pool replaces it.
-    this.#pool.on('error', () => {}).on('connect', (client) => client.on('error', () => {}))
+    this.#pool = createPool(address, CONNECTIONS.main, timeout)
+    this.#lookups = createPool(address, CONNECTIONS.lookups, timeout)
   }
 
   /** One statement, which is its own transaction. After a rejection it is unknown whether it took effect. */
   readonly query: Query = (text, ...values) =>
     this.#refusal === null ? run(this.#pool)(text, ...values) : Promise.reject(this.#refusal)
+
+  /** Like `query`, for reads that any client can cause. They have connections of their own, so holders never wait for them. */
+  readonly lookUp: Query = (text, ...values) =>
+    this.#refusal === null ? run(this.#lookups)(text, ...values) : Promise.reject(this.#refusal)
 
   /** Like `query`, and reports the problem `write-failed` if the database refuses to store things. */
   readonly write: Query = async <Row extends object>(text: string, ...values: readonly unknown[]) => {
@@ -90,8 +84,8 @@ export class Database {
     if (this.#refusal !== null) throw this.#refusal
   }
 
-  close(): Promise<void> {
-    return this.#pool.end()
+  async close(): Promise<void> {
+    await Promise.all([this.#pool, this.#lookups].filter(({ ending }) => !ending).map((pool) => pool.end()))
   }
 
   async #whyUnsuitable(purpose: 'read' | 'write'): Promise<string | null> {
@@ -120,6 +114,22 @@ export class Database {
     const [forbidden] = purpose === 'read' ? [] : await query<{ privilege: string; name: string }>(FORBIDDEN, TABLES)
     return forbidden === undefined ? null : `this user lacks the privilege ${forbidden.privilege} on ${forbidden.name}`
   }
+}
+
+function createPool(address: string, max: number, timeout: Millis): pg.Pool {
+  const { Pool, types } = loadDriver()
+  const pool = new Pool({
+    connectionString: address,
+    fallback_application_name: 'flotilla',
+    max,
+    connectionTimeoutMillis: CONNECT_WITHIN,
+    query_timeout: timeout,
+    allowExitOnIdle: true,
+    // No bigint here exceeds 2 ** 53.
+    types: { getTypeParser: (id) => (id === types.builtins.INT8 ? Number : types.getTypeParser(id)) },
+  })
+  // A lost connection rejects its query, if it has one, and the pool replaces it.
+  return pool.on('error', () => {}).on('connect', (client) => client.on('error', () => {}))
 }
 
 const run =

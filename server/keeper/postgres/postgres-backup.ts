@@ -19,6 +19,8 @@ import type { Query } from './database.ts'
 import { EVERYTHING, type LogRow } from './schema.ts'
 
 const BATCH = 500
+const PAGE_BYTES_STORED =
+  "SELECT coalesce(sum(length(value)), 0) AS bytes FROM flotilla_pages WHERE key LIKE 'record/%'"
 
 type NewRow = Omit<LogRow, 'hold' | 'holder'>
 
@@ -92,6 +94,10 @@ export async function replaceContents(query: Query, file: string, { rows, marker
   }
   const kept = new Set(rows.flatMap(({ id, kind }) => (kind === null ? [] : id)))
   await readBackup(file, (records) => insertPages(query, records, kept))
+  const [stored] = await query<{ bytes: number }>(PAGE_BYTES_STORED)
+  if (stored!.bytes !== rows.reduce((sum, { bytes }) => sum + bytes, 0)) {
+    throw new Error(`${file} changed while it was read`)
+  }
   await query(`UPDATE flotilla_usage u SET (count, bytes) =
     (SELECT count(*), coalesce(sum(bytes), 0) FROM flotilla_logs WHERE pool = u.pool)`)
   await query('INSERT INTO flotilla_changes (id) VALUES ($1)', EVERYTHING)

@@ -91,7 +91,7 @@ export class PostgresPages implements PageStorage {
   async #read(condition: string, ...values: readonly unknown[]): Promise<readonly Page[]> {
     const pages = `SELECT key, value FROM flotilla_pages WHERE id = $1 AND ${condition}`
     const rows = await this.#run<{ key: string | null; value: Uint8Array }>(
-      this.#database.query,
+      this.#fence === null ? this.#database.lookUp : this.#database.query,
       `SELECT key, value FROM flotilla_logs l LEFT JOIN (${pages}) p ON true WHERE ${PASSES} ORDER BY key`,
       ...values,
     )

@@ -65,7 +65,7 @@ export class RowCache {
   async read(...ids: readonly string[]): Promise<void> {
     const [query, unpins] = [++this.#queries, ids.map((id) => this.pin(id))]
     try {
-      const rows = await this.#database.query<CachedRow>(
+      const rows = await this.#database.lookUp<CachedRow>(
         'SELECT *, xmin::text FROM flotilla_logs WHERE id = ANY($1)',
         ids,
       )

@@ -1,0 +1,189 @@
+/** What an operator does with a database: starting a server, the commands, and moving from and to a folder. */
+import { readdirSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { describe, expect, test, vi } from 'vitest'
+import { NodeBrowser } from '../support/node-tab.ts'
+import { hasPostgres, PASSWORD, query } from '../support/postgres.ts'
+import { freePort } from '../support/free-port.ts'
+import { emptyPage, spawnServer } from '../support/site.ts'
+import { ended, start } from './fixture.ts'
+import { fails, flotilla, succeeds } from './flotilla-command.ts'
+import { ENCRYPTED, encryptedFolder, newFolder, RELEASED_WITH_ROOMS, releasedFolder } from './folders.ts'
+import { holder, OK, part, refused, roomHolder, storeSocket } from './store-socket.ts'
+import { DATABASE, sharedPostgres } from './stores.ts'
+
+vi.setConfig({ testTimeout: 90_000 })
+
+const run = (keep: string, ...args: readonly string[]) => flotilla(keep, ...args).ended
+const SOON = { timeout: 20_000 }
+
+async function backupOf(keep: string): Promise<string> {
+  const file = newFolder()
+  expect(await run(keep, 'backup', file)).toEqual(succeeds('Backed up'))
+  return file
+}
+
+async function outputOfServer(settings: Record<string, string>): Promise<string> {
+  const server = await spawnServer(emptyPage(), 0, 'localhost', [], settings)
+  ended.push(() => server.child.kill('SIGKILL'))
+  return server.output()
+}
+
+test('a server with a folder does not load the driver for PostgreSQL', async () => {
+  const probe = `${newFolder()}.cjs`
+  writeFileSync(
+    probe,
+    `const { write } = process.stdout
+    const loaded = (name) => Object.keys(require.cache).some((path) => path.split(/[\\\\/]/).includes(name))
+    process.stdout.write = (text) => write.call(process.stdout, \`[\${['classic-level', 'pg'].filter(loaded)}] \${text}\`)`,
+  )
+  const output = await outputOfServer({ KEEP: newFolder(), NODE_OPTIONS: `--require ${probe}` })
+  expect(output).toContain('[classic-level] Flotilla is at')
+})
+
+describe.runIf(hasPostgres)('An unusable database', () => {
+  const asNewUser = async (keep: string, name: string): Promise<string> => {
+    await query(keep, `CREATE USER ${name} PASSWORD '${PASSWORD}'; REVOKE CREATE ON SCHEMA public FROM PUBLIC`)
+    return keep.replace('//postgres:', `//${name}:`)
+  }
+  const withSchema = async (keep: string): Promise<string> => (await start({}, { keep })).close().then(() => keep)
+
+  test.each<[string, string, (keep: string) => string | Promise<string>]>([
+    ['a wrong port', 'ECONNREFUSED', async (keep) => keep.replace(/127.0.0.1:\d+/, `localhost:${await freePort()}`)],
+    ['a wrong name', 'database "other" does not exist', (keep) => keep.replace(/\w+$/, 'other')],
+    ['a wrong password', 'password authentication failed for user "postgres"', (keep) => keep.replace('@', '0@')],
+    [
+      'a user who may not create tables',
+      'tables cannot be created: permission denied',
+      (keep) => asNewUser(keep, 'ann'),
+    ],
+    [
+      'a user who may only read',
+      'lacks the privilege INSERT',
+      async (keep) => {
+        const address = await asNewUser(await withSchema(keep), 'ben')
+        await query(keep, 'GRANT SELECT ON ALL TABLES IN SCHEMA public TO ben')
+        return address
+      },
+    ],
+    [
+      'asynchronous commits',
+      'synchronous_commit is off',
+      (keep) => query(keep, `ALTER DATABASE ${keep.split('/').at(-1)} SET synchronous_commit = off`).then(() => keep),
+    ],
+  ])('K63: with %s, the server starts and names the cause, but not the password', async (_, cause, spoil) => {
+    const output = await outputOfServer({ KEEP: await spoil(await DATABASE.create()) })
+    expect(output).toMatch(new RegExp(`keeps no lists: postgres://[\\w.]+:\\d+/\\w+ cannot be used \\(.*${cause}`))
+    expect(output).not.toMatch(/pa55|w0rd/)
+  })
+
+  test('K63: a user who may only read and write the tables can keep a room', async () => {
+    const keep = await withSchema(await DATABASE.create())
+    const address = await asNewUser(keep, 'cy')
+    await query(keep, 'GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA public TO cy')
+    expect(await (await roomHolder(await start({}, { keep: address }))).log()).toBe('first move')
+  })
+
+  test('K63: the server and all commands refuse a newer schema, and leave it unchanged', async () => {
+    const [postgres, keep] = [await sharedPostgres(), await DATABASE.create()]
+    const server = await start({}, { keep })
+    const { room } = await roomHolder(server)
+    await server.close()
+    const file = await backupOf(keep)
+    await query(keep, "UPDATE flotilla_meta SET value = '2' WHERE key = 'schema'")
+    const before = await postgres.dump(keep)
+    const cause = 'its schema has version 2, and this program reads version 1'
+    expect(await outputOfServer({ KEEP: keep })).toContain(cause)
+    for (const args of [['lists'], ['delete', room], ['backup', file], ['restore', file]]) {
+      const result = await run(keep, ...args)
+      expect(result).toEqual(fails(cause))
+      expect(result.output).not.toMatch(/pa55|w0rd/)
+    }
+    // pg_dump makes up a key for each dump.
+    const contents = (dump: string): string => dump.replaceAll(/^\\(?:un)?restrict .*$/gm, '')
+    expect(contents(await postgres.dump(keep))).toBe(contents(before))
+  })
+
+  test('`lists` creates no tables in an empty database', async () => {
+    const keep = await DATABASE.create()
+    expect(await run(keep, 'lists')).toEqual(fails('nothing was ever kept there'))
+    expect(await query(keep, "SELECT FROM pg_tables WHERE tablename LIKE 'flotilla%'")).toEqual([])
+  })
+})
+
+describe.runIf(hasPostgres)('Commands for a database', () => {
+  test('K64: logs, Stops and unused rooms move from a folder to a database and back', async () => {
+    const [folder, database, second] = [encryptedFolder(), await DATABASE.create(), newFolder()]
+    const first = await start({}, { keep: folder })
+    const [room, unused, stopped] = [await roomHolder(first), await roomHolder(first), await holder(first)]
+    await unused.send(part('!', { isUnused: true }))
+    await stopped.send({ type: 'release' })
+    await stopped.stop()
+    const { decidedAt } = stopped.status()
+    await first.close()
+    expect(await run(database, 'restore', await backupOf(folder))).toEqual(succeeds('Restored 1 list and 2 rooms'))
+    expect(await run(second, 'restore', await backupOf(database))).toEqual(succeeds('Restored 1 list and 2 rooms'))
+    for (const keep of [database, second]) {
+      const server = await start({}, { keep, keepMaxRooms: 2 })
+      expect((await storeSocket(server, stopped.secret)).status()).toMatchObject({ decidedAt, store: { keeps: false } })
+      await roomHolder(server)
+      expect((await storeSocket(server, unused.secret)).status().store!.keeps).toBe(false)
+      expect(await (await storeSocket(server, room.secret)).log()).toBe('first move')
+      const tab = await new NodeBrowser(server.port).open(ENCRYPTED.secret)
+      await tab.until(({ items }) => items.length >= ENCRYPTED.items.length)
+      expect(tab.items).toEqual(ENCRYPTED.items)
+      tab.close()
+    }
+  })
+
+  test('K64: a backup of 0.6.0 with a readable list is refused, and restored without it with --partial', async () => {
+    const [keep, file] = [await DATABASE.create(), newFolder()]
+    writeFileSync(file, Buffer.from(RELEASED_WITH_ROOMS.backup, 'base64'))
+    expect(await run(keep, 'restore', file)).toEqual(fails('has 1 readable list, which a database cannot keep'))
+    expect(await run(keep, 'lists')).toEqual(fails('nothing was ever kept there'))
+    expect(await run(keep, 'restore', file, '--partial')).toEqual(succeeds('Left out: 1 readable list.'))
+    const [database, folder] = await Promise.all(
+      [keep, releasedFolder('keeper', RELEASED_WITH_ROOMS)].map((at) =>
+        start({}, { keep: at, keepRoomsDays: Infinity }),
+      ),
+    )
+    for (const { secret } of [RELEASED_WITH_ROOMS.game, RELEASED_WITH_ROOMS.keeper.lists[0]!]) {
+      expect((await storeSocket(database!, secret)).status().store!.keeps).toBe(true)
+    }
+    const logAt = async (server: { port: number }) => (await storeSocket(server, RELEASED_WITH_ROOMS.game.secret)).log()
+    expect(await logAt(database!)).toBe(await logAt(folder!))
+  })
+
+  test('K64: a restore fences the holders of a running server, and its backup of the previous contents undoes it', async () => {
+    const keep = await DATABASE.create()
+    const server = await start({}, { keep })
+    const own = await roomHolder(server)
+    const file = await backupOf(keep)
+    const later = await holder(server)
+    expect(await own.send(part('!'))).toEqual(OK)
+    expect(await run(keep, 'restore', file)).toEqual(succeeds('The previous contents are in'))
+    expect([await own.send({ type: 'barrier' }), await own.log()]).toEqual([refused('fenced'), 'first move'])
+    await expect.poll(() => later.status().store!.keeps, SOON).toBe(false)
+    const previous = readdirSync(dirname(file)).find((name) => name.includes('before-restore'))!
+    expect(await run(keep, 'restore', join(dirname(file), previous))).toEqual(succeeds('1 list and 1 room'))
+    await expect.poll(() => later.status().store!.keeps, SOON).toBe(true)
+    expect(await own.log()).toBe('first move!')
+    const metrics = async () => (await fetch(`http://localhost:${server.port}/metrics`)).text()
+    await expect.poll(metrics, SOON).toMatch(/kept_lists 1\n[^]*kept_rooms_bytes 11\n/)
+  })
+
+  test('`lists` and `delete` work while a server runs, and show the address without its password', async () => {
+    const keep = await DATABASE.create()
+    const server = await start({}, { keep })
+    const [room, list] = [await roomHolder(server), await holder(server)]
+    await list.send({ type: 'release' })
+    const { output } = await run(keep, 'lists')
+    expect(output).toMatch(
+      new RegExp(`${room.room} .* room .*\n${list.room} .* encrypted .*\n1 list and 1 room in postgres://127`),
+    )
+    expect(await run(keep, 'delete', `https://example.org/#${list.secret}`)).toEqual(succeeds('Deleted the list'))
+    await expect.poll(() => list.status().store!.keeps, SOON).toBe(false)
+    expect((await DATABASE.pages(keep)).join()).not.toContain(list.room)
+    expect(await run(keep, 'repair')).toEqual(fails('that command is for folders'))
+  })
+})
