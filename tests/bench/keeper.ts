@@ -3,7 +3,7 @@
  * y-websocket's server on LevelDB. No browser takes part.
  */
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { WebSocket } from 'ws'
@@ -13,7 +13,6 @@ import { createList } from '../../client/tab/create-list.ts'
 import { systemClock } from '../../shared/adapters/clock.ts'
 import { portsOn } from '../../shared/keeper/ports.ts'
 import { KeeperRegistry } from '../../shared/keeper/registry.ts'
-import { KeeperStorage } from '../../server/keeper/folder/storage.ts'
 import type { KeyChange } from '../../shared/keeper/key-value.ts'
 import { openDirect } from '../support/direct-links.ts'
 import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
@@ -22,6 +21,14 @@ import { p50, round, spread } from './figures.ts'
 import type { Figures } from './figures.ts'
 import { memoryOf, processorOf } from './server-cost.ts'
 import { startYWebsocket } from './y-site.ts'
+
+// `--beside` also runs this in commits up to 0.6.0, which have the storage one folder up.
+const STORAGE = ['folder/storage.ts', 'storage.ts'].map(
+  (path) => new URL(`../../server/keeper/${path}`, import.meta.url),
+)
+const { KeeperStorage } = (await import(
+  STORAGE.find(existsSync)!.href
+)) as typeof import('../../server/keeper/folder/storage.ts')
 
 const LISTS = [0, 1_000, 10_000]
 const ITEMS = 50
