@@ -182,3 +182,58 @@ test.each(['releases it', 'stays silent'])(
     expect(lock.keeper).toBeNull()
   },
 )
+
+test("K62: a holder that answers the probe for another server's tab keeps the log", async () => {
+  const { lock, ann } = await heldLog()
+  const stays = lock.defend(false)
+  await lock.request(ann, { type: 'alive' })
+  expect([await stays, lock.keeper, ann.events]).toEqual([true, 'ann', ['probe']])
+})
+
+test('K62: a silent holder is fenced for another server, which gets its answer only after the write in progress', async () => {
+  const { clock, server, lock, send, finishWrite } = await heldLog()
+  await send(append(5), signal('a'))
+  const answers: boolean[] = []
+  void lock.defend(false).then((stays) => answers.push(stays))
+  await clock.pass(1_000)
+  expect([lock.keeper, answers]).toEqual([null, []])
+  await finishWrite()
+  expect([answers, server.size, server.forwarded, lock.isIdle]).toEqual([[false], 5, [], true])
+})
+
+test("K62: another server's visible tab displaces a hidden holder without a probe, and its hidden tab does not", async () => {
+  const { lock, ann } = await heldLog()
+  await lock.request(ann, { type: 'alive', isHidden: true })
+  const stays = lock.defend(true)
+  await lock.request(ann, { type: 'alive', isHidden: true })
+  expect([await stays, await lock.defend(false), ann.events]).toEqual([true, false, ['probe', 'fenced']])
+})
+
+test("K62: another server's tab is refused while a local tab waits for the probe", async () => {
+  const { clock, lock } = await heldLog()
+  void lock.acquire(newTab(), { keeper: 'ben' })
+  expect(await lock.defend(false)).toBe(true)
+  await clock.pass(1_000)
+  expect(lock.keeper).toBe('ben')
+})
+
+test("K62: a local tab is refused during the probe for another server's tab, unless its user pressed Stop", async () => {
+  const { lock } = await heldLog()
+  const stays = lock.defend(false)
+  expect(await lock.acquire(newTab(), { keeper: 'ben' })).toEqual({ ok: false, refusal: 'held' })
+  await lock.acquire(newTab(), { keeper: 'cy', preempts: true })
+  expect([await stays, lock.keeper]).toEqual([true, 'cy'])
+})
+
+test("K62: another server's tab does not interrupt a holder that hands over after a Stop", async () => {
+  const { lock, ann } = await heldLog()
+  void lock.close(10_000)
+  await settle()
+  expect([await lock.defend(false), ann.events]).toEqual([true, ['stopping']])
+})
+
+test('K62: a server whose holder has released the log tells another server at once that it is free', async () => {
+  const { lock, send } = await heldLog()
+  await send({ type: 'release' })
+  expect(await lock.defend(false)).toBe(false)
+})
