@@ -7,7 +7,7 @@ const besideKeeper = inFile('keeperVoters')
 export const EARLY_GRANT = mutant(
   'an encrypted log is granted during a write of its previous holder',
   'ours',
-  inFile('logLock')('await this.#previousClosed', '', '#grant'),
+  inFile('logLock')('await this.#previousClosed', '', '#displace'),
 )
 
 export const EARLY_SIGNAL = mutant(
@@ -66,7 +66,7 @@ export const KEEPING: readonly Mutant[] = [
   mutant(
     'the previous holder of an encrypted log is not fenced',
     'ours',
-    inFile('logLock')('this.#hold?.fence()', '', '#grant'),
+    inFile('logLock')('this.#hold?.fence()', '', '#displace'),
   ),
   mutant(
     'the records of an encrypted log are not chained',
