@@ -15,10 +15,12 @@
 //   npm run sim -- --encrypted ...       the encrypted keeper's real holder, log and lock, with faulty sockets and disks
 //   npm run sim -- --rooms ...           rooms with forced new clusters and restored or emptied storage
 //   npm run sim -- --kept-rooms ...      rooms that the server keeps: lone visits, wrong clocks, upgrades and lost logs
+//   npm run sim -- --database ...        beside --encrypted or --kept-rooms: two servers on a database (seeds from 1000000)
 //   npm run sim -- --links ...           replaced links, with absent devices, an excluded person and a server that restarts
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { writeRecording } from '../client/visualizer/playback/recording-file.ts'
+import { FIRST_DATABASE_SEED } from '../tests/sim/database/server-pair.ts'
 import { recordSeed } from '../tests/sim/harness/record.ts'
 import { runSeed, scheduleOf } from '../tests/sim/harness/run.ts'
 import { asTest, shrink } from '../tests/sim/harness/shrink.ts'
@@ -45,6 +47,7 @@ const { values } = parseArgs({
     encrypted: { type: 'boolean', default: false },
     rooms: { type: 'boolean', default: false },
     'kept-rooms': { type: 'boolean', default: false },
+    database: { type: 'boolean', default: false },
     links: { type: 'boolean', default: false },
     shrink: { type: 'boolean', default: false },
     record: { type: 'string' },
@@ -79,7 +82,12 @@ if (values.record !== undefined && values.seed === undefined) {
   console.error('--record needs --seed.')
   process.exit(2)
 }
-if (values.seed === undefined) await searchAll(Number(values.from ?? 1), Number(values.seeds ?? 100))
+const firstSeed = Number(values.seed ?? values.from ?? (values.database ? FIRST_DATABASE_SEED : 1))
+if (values.database && ((kind !== 'encrypted' && kind !== 'kept-rooms') || firstSeed < FIRST_DATABASE_SEED)) {
+  console.error(`--database needs --encrypted or --kept-rooms, and its seeds begin at ${FIRST_DATABASE_SEED}.`)
+  process.exit(2)
+}
+if (values.seed === undefined) await searchAll(firstSeed, Number(values.seeds ?? 100))
 else if (values.shrink) await shrinkSeed(Number(values.seed))
 else if (values.record !== undefined) await record({ seed: Number(values.seed) }, values.record)
 else await show(Number(values.seed))

@@ -76,6 +76,7 @@ export const FILES = {
   retireNodes: 'shared/recovery/retire-nodes.ts',
   hold: 'server/keeper/encrypted/hold.ts',
   logLock: 'server/keeper/encrypted/log-lock.ts',
+  databaseModel: 'tests/sim/database/database.ts',
   keeperRun: 'shared/keeper/encrypted/keeper-run.ts',
   keeperSignaling: 'shared/keeper/encrypted/keeper-signaling.ts',
   firstPart: 'server/keeper/encrypted/first-part.ts',

@@ -22,6 +22,8 @@ function countsFor(runs: number) {
     recovery: share(40, 3),
     encrypted: share(4, 15),
     keptRooms: share(10, 30),
+    database: share(10, 24),
+    databaseRooms: share(50, 3),
     sections: share(133, 3),
     replacement: share(33, 2),
   }

@@ -15,13 +15,14 @@ import { Simulation, type Trace } from '../../../shared/sim/simulation.ts'
 import { Storage } from '../../../shared/sim/storage.ts'
 import { joined } from '../../keeper/memory-log.ts'
 import { CheckedBrowsers } from '../checkers/checked-browsers.ts'
+import { backendOf } from '../database/server-pair.ts'
 import { MeshNetwork } from '../mesh/network.ts'
 import { profileOf } from '../recovery/run.ts'
 import { AgreementChecker } from './agreement-checker.ts'
 import { connectPage } from './connected-tab.ts'
 import { SimLogCaches } from './log-caches.ts'
 import { KEYS, PRIVATE, SECRET, STORE_KEY, SUCCESSOR } from './secret.ts'
-import { SimServer, type AppendStage, type ServerDisk } from './server.ts'
+import type { AppendStage, Backend, ServerDisk, SimServer } from './server.ts'
 import type { Route } from './socket.ts'
 import { EncryptedTab } from './tab.ts'
 
@@ -33,7 +34,7 @@ export const FAST = 2_500
 export const drain = (): Promise<void> => new Promise((resolve) => queueMicrotask(() => process.nextTick(resolve)))
 
 export class EncryptedDeployment extends CheckedBrowsers {
-  readonly server: SimServer = new SimServer(this)
+  readonly server: Backend = backendOf(this)
   readonly agreement: AgreementChecker = new AgreementChecker(this)
   readonly directLinks = new MeshNetwork(
     this.simulation,

@@ -3,14 +3,14 @@ import { encodeLogRecord } from '../../../shared/keeper/encrypted/records.ts'
 import type { Prng } from '../../../shared/sim/prng.ts'
 import type { ConnectedTab } from './connected-tab.ts'
 import { FAST, type EncryptedDeployment } from './deployment.ts'
-import { SimServer, type ServerDisk } from './server.ts'
+import { SimServer, type Backend, type ServerDisk } from './server.ts'
 import type { EncryptedTab } from './tab.ts'
 
 /** `tab` is the holder, if there is one. */
 export type Fault = (deployment: EncryptedDeployment, tab: EncryptedTab, prng: Prng) => void
 
 /** What the simulations of lists and of rooms have in common. */
-type FaultTarget = Pick<EncryptedDeployment, 'simulation' | 'server' | 'directLinks' | 'routeOf' | 'corrupt'>
+export type FaultTarget = Pick<EncryptedDeployment, 'simulation' | 'server' | 'directLinks' | 'routeOf' | 'corrupt'>
 type HolderFault = (deployment: FaultTarget, tab: ConnectedTab, prng: Prng) => void
 
 /** After these, other devices must continue by themselves. */
@@ -73,12 +73,7 @@ export const LOG_FAULTS: Readonly<Record<string, LogFault>> = {
 }
 
 export const STORAGE_FAULTS: Readonly<Record<string, Fault>> = {
-  ...Object.fromEntries(
-    Object.entries(LOG_FAULTS).map(([name, inject]): [string, Fault] => [
-      name,
-      (deployment, _, prng) => inject(deployment, prng),
-    ]),
-  ),
+  ...withoutTab(LOG_FAULTS),
   'two holders'(deployment, { page }, prng) {
     deployment.corrupt(() => {
       const fork = new SimServer(deployment, prng.chance(0.5) ? deployment.server.seats : undefined)
@@ -90,9 +85,20 @@ export const STORAGE_FAULTS: Readonly<Record<string, Fault>> = {
   },
 }
 
+/** For faults that do not depend on the holder. */
+export function withoutTab(faults: Readonly<Record<string, LogFault>>): Readonly<Record<string, HolderFault>> {
+  return Object.fromEntries(
+    Object.entries(faults).map(([name, inject]): [string, HolderFault] => [
+      name,
+      (deployment, _, prng) => inject(deployment, prng),
+    ]),
+  )
+}
+
 export function heal(deployment: EncryptedDeployment): void {
   const { server, fork } = deployment
   deployment.simulation.trace('run', 'heals')
+  server.heal()
   fork?.kill()
   if (fork !== null) deployment.corrupt(() => (deployment.fork = null))
   for (const { index } of deployment.browsers) {
@@ -107,13 +113,13 @@ export function restart({ server, simulation }: FaultTarget, prng: Prng): void {
   simulation.after(prng.between(100, 1_500), () => server.start())
 }
 
-function withDisk(change: (server: SimServer, prng: Prng) => ServerDisk): LogFault {
+function withDisk(change: (server: Backend, prng: Prng) => ServerDisk): LogFault {
   return (deployment, prng) => {
     restart(deployment, prng)
     deployment.corrupt(() => (deployment.server.disk = change(deployment.server, prng)))
   }
 }
 
-function withLog(change: (server: SimServer, prng: Prng) => ServerDisk['records']): LogFault {
+function withLog(change: (server: Backend, prng: Prng) => ServerDisk['records']): LogFault {
   return withDisk((server, prng) => ({ ...server.disk, records: change(server, prng) }))
 }

@@ -3,9 +3,11 @@
  * one may replace the link.
  */
 import type { Trace } from '../../../shared/sim/simulation.ts'
+import { ROLLBACKS, SERVER_FAULTS } from '../database/faults.ts'
+import { ServerPair } from '../database/server-pair.ts'
 import type { QuorumLossResult } from '../recovery/run.ts'
 import { EncryptedDeployment } from './deployment.ts'
-import { DECISIONS, heal, HOLDER_FAULTS, STORAGE_FAULTS, type Fault } from './faults.ts'
+import { DECISIONS, heal, HOLDER_FAULTS, STORAGE_FAULTS, withoutTab, type Fault } from './faults.ts'
 import { LoneVisits } from './lone-visits.ts'
 import { replaceLink } from './replace-link.ts'
 import { isKeeperOnlyVoter, Users, Violated } from './users.ts'
@@ -18,15 +20,29 @@ export interface EncryptedResult extends QuorumLossResult {
 
 type Faults = Readonly<Record<string, Fault>>
 
+type Mix = readonly Faults[] | 'lone' | 'lone with damage'
+
 const VISITS = 3
 /** A seed selects one row, and each visit draws from it. */
-const MIXES: readonly (readonly Faults[] | 'lone' | 'lone with damage')[] = [
+const MIXES: readonly Mix[] = [
   [HOLDER_FAULTS],
   [HOLDER_FAULTS, STORAGE_FAULTS, STORAGE_FAULTS],
   'lone',
   'lone with damage',
   [HOLDER_FAULTS, DECISIONS, DECISIONS],
   [STORAGE_FAULTS, DECISIONS],
+]
+
+const [OF_SERVERS, OF_DATABASE] = [withoutTab(SERVER_FAULTS), withoutTab(ROLLBACKS)]
+const DATABASE_MIXES: readonly Mix[] = [
+  [OF_SERVERS],
+  [OF_SERVERS, OF_DATABASE, OF_DATABASE],
+  [OF_SERVERS, HOLDER_FAULTS],
+  [OF_DATABASE, STORAGE_FAULTS, DECISIONS],
+  [OF_SERVERS, DECISIONS, DECISIONS],
+  [OF_DATABASE, HOLDER_FAULTS],
+  'lone',
+  'lone with damage',
 ]
 
 export async function runEncryptedSeed({
@@ -39,7 +55,8 @@ export async function runEncryptedSeed({
   const deployment = new EncryptedDeployment(seed, trace)
   const users = new Users(deployment)
   const { prng } = users
-  const mix = MIXES[seed % MIXES.length]!
+  const mixes = deployment.server instanceof ServerPair ? DATABASE_MIXES : MIXES
+  const mix = mixes[seed % mixes.length]!
   deployment.roundTrip = prng.pick([10, 40, 100, 200])
   deployment.server.writeTime = prng.pick([1, 5, 30])
   deployment.server.isOld = seed % 7 === 0
@@ -64,7 +81,7 @@ async function visitTogether(users: Users, mix: readonly Faults[]): Promise<void
   if (prng.chance(0.1)) await users.fill(first!, 30)
   deployment.newMachine()
   if (prng.chance(0.5)) deployment.newMachine(true)
-  const mustContinue = mix.length === 1
+  const mustContinue = mix.every((faults) => faults === HOLDER_FAULTS || faults === OF_SERVERS)
   for (let k = 0; k < VISITS; k++) await visit(users, prng.pick(mix), mustContinue)
   if (mustContinue) await crashTogether(users)
 }

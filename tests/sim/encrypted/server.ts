@@ -32,7 +32,7 @@ export interface ServerSocket extends StoreClient {
 /** How far an append has come. */
 export type AppendStage = 'sent' | 'received' | 'durable' | 'acknowledged'
 
-interface ServerOwner {
+export interface ServerOwner {
   readonly simulation: Simulation
   reached(stage: AppendStage): void
   /** Runs the deletion of the log after a Stop. */
@@ -41,12 +41,33 @@ interface ServerOwner {
   appended?(disk: ServerDisk): void
 }
 
-export class SimServer {
+export type Seats = Map<TabId, ServerToClient>
+
+/** The server process that a socket is connected to. */
+export interface Endpoint extends Pick<SimServer, 'sockets' | 'takeSeat' | 'request' | 'disconnected'> {
+  /** The log, when a grant is answered. */
+  readonly granted: readonly Uint8Array[]
+  /** Runs an event in the process, once that is not frozen. */
+  run(event: () => void): void
+}
+
+/** What devices connect to: one server with a folder, or two with a database. */
+export interface Backend
+  extends
+    Pick<SimServer, 'disk' | 'history' | 'seats' | 'keeps' | 'keeper' | 'decideInTurn' | 'kill' | 'start' | 'heal'>,
+    Pick<SimServer, 'writeTime' | 'isOld' | 'keepsRooms' | 'maxSize'>,
+    Readonly<Pick<SimServer, 'isRunning' | 'grants' | 'sockets' | 'status'>> {
+  nextWrite: SimServer['nextWrite'] | 'late'
+  /** The server for a new connection. Null if none runs. */
+  accept(): Endpoint | null
+}
+
+export class SimServer implements Backend, Endpoint {
   disk: ServerDisk = { decision: null, records: [] }
   /** Every earlier state of the disk. */
   readonly history: ServerDisk[] = []
   readonly sockets = new Set<ServerSocket>()
-  readonly seats: Map<TabId, ServerToClient>
+  readonly seats: Seats
   isRunning = true
   writeTime: Millis = 2
   /** The next write reports a failure, although it may be stored. */
@@ -65,7 +86,7 @@ export class SimServer {
   #kills = 0
 
   /** Servers that share `seats` look like one server that grants its log twice. */
-  constructor(owner: ServerOwner, seats = new Map<TabId, ServerToClient>()) {
+  constructor(owner: ServerOwner, seats: Seats = new Map()) {
     this.#owner = owner
     this.seats = seats
     this.#lock = this.#newLock()
@@ -80,25 +101,26 @@ export class SimServer {
   }
 
   get status(): KeepStatus {
-    const { keeps, keeper, disk } = this
-    return {
-      ...(!keeps && { keeps }),
-      ...(disk.decision !== null && { decidedAt: disk.decision.at }),
-      store: { keeps, ...(keeper !== null && { keeper }), ...(this.keepsRooms && { rooms: true }) },
-    }
+    return statusOf(this.disk, this.keeper, this.keepsRooms)
   }
 
+  get granted(): readonly Uint8Array[] {
+    return this.disk.records
+  }
+
+  accept(): Endpoint | null {
+    return this.isRunning ? this : null
+  }
+
+  run(event: () => void): void {
+    event()
+  }
+
+  /** All its faults end by themselves. */
+  heal(): void {}
+
   takeSeat(tab: TabId, listener: ServerToClient): VirtualPeerSlot {
-    const { seats } = this
-    seats.get(tab)?.replaced()
-    const tabs = [...seats.keys()]
-    for (const other of seats.values()) other.joined({ tab })
-    seats.set(tab, listener)
-    return {
-      joined: { tabs, ice: [], weighted: true, ...this.status },
-      signal: (to, bytes) => seats.get(to)?.signal({ from: tab, bytes }),
-      leave: () => this.#unseat(tab),
-    }
+    return takeSeat(this.seats, tab, listener, this.status)
   }
 
   async request(socket: ServerSocket, value: object): Promise<Answer<object>> {
@@ -132,16 +154,12 @@ export class SimServer {
     this.#lock = this.#newLock()
     this.#deciding = Promise.resolve()
     for (const socket of this.sockets) socket.close()
-    if (keeper !== null) this.#unseat(keeper)
+    if (keeper !== null) unseat(this.seats, keeper)
   }
 
   start(): void {
     this.isRunning = true
     if (!this.keeps) this.#deleteLog()
-  }
-
-  #unseat(tab: TabId): void {
-    if (this.seats.delete(tab)) for (const other of this.seats.values()) other.left({ tab })
   }
 
   async #decide(request: DecisionRequest): Promise<Answer<object>> {
@@ -247,4 +265,31 @@ export class SimServer {
     })
     return () => void (event.run = null)
   }
+}
+
+export function statusOf({ decision }: ServerDisk, keeper: TabId | null, keepsRooms: boolean): KeepStatus {
+  const keeps = decision?.on === true
+  return {
+    ...(!keeps && { keeps }),
+    ...(decision !== null && { decidedAt: decision.at }),
+    store: { keeps, ...(keeper !== null && { keeper }), ...(keepsRooms && { rooms: true }) },
+  }
+}
+
+export function takeSeat(seats: Seats, tab: TabId, listener: ServerToClient, status: KeepStatus): VirtualPeerSlot {
+  seats.get(tab)?.replaced()
+  // A frozen or killed server does not give up the seat itself.
+  unseat(seats, tab)
+  const tabs = [...seats.keys()]
+  for (const other of seats.values()) other.joined({ tab })
+  seats.set(tab, listener)
+  return {
+    joined: { tabs, ice: [], weighted: true, ...status },
+    signal: (to, bytes) => seats.get(to)?.signal({ from: tab, bytes }),
+    leave: () => void (seats.get(tab) === listener && unseat(seats, tab)),
+  }
+}
+
+function unseat(seats: Seats, tab: TabId): void {
+  if (seats.delete(tab)) for (const other of seats.values()) other.left({ tab })
 }

@@ -6,11 +6,11 @@ import type { SimPage } from '../../../shared/sim/page.ts'
 import type { Simulation } from '../../../shared/sim/simulation.ts'
 import { joined } from '../../keeper/memory-log.ts'
 import { containsPlaintext } from './secret.ts'
-import type { AppendStage, ServerSocket, SimServer } from './server.ts'
+import type { AppendStage, Backend, Endpoint, ServerSocket } from './server.ts'
 
 /** A device's access to the server. */
 export interface Route {
-  server: SimServer
+  server: Backend
   roundTrip: Millis
   /** In bytes per millisecond. At 0, messages wait. */
   up: number
@@ -25,7 +25,7 @@ interface SocketOwner {
 }
 
 interface Connection {
-  readonly server: SimServer
+  readonly server: Endpoint
   readonly up: Pipe
   readonly down: Pipe
   readonly socket: ServerSocket
@@ -98,9 +98,9 @@ export class SimSocket {
       this.#unanswered.add(resolve)
       this.#send(request, ({ server, socket, down }) => {
         void server.request(socket, request).then((answer) => {
-          const { records } = server.disk
+          const { granted } = server
           this.#receive(down, answer, () => {
-            if ('size' in answer) this.#granted = records
+            if ('size' in answer) this.#granted = granted
             if (isAppend) this.#owner.reached('acknowledged')
             this.#unanswered.delete(resolve)
             resolve(answer)
@@ -118,7 +118,7 @@ export class SimSocket {
         `${this.#page.name} sent {${Object.keys(message).join()}}`,
       )
     }
-    if (this.#page.isAlive) connection?.up.send(message, () => arrive(connection))
+    if (this.#page.isAlive) connection?.up.send(message, () => connection.server.run(() => arrive(connection)))
   }
 
   #receive(down: Pipe, message: object, arrive: () => void): void {
@@ -131,9 +131,9 @@ export class SimSocket {
 
   #connect(): void {
     const { simulation } = this.#owner
-    const [route, events, { server }] = [this.#route, this.#events, this.#route]
-    if (!server.isRunning) events.count('signaling:connect')
-    if (!server.isRunning || route.up === 0 || route.down === 0) return this.#connectAfter(RECONNECT_AFTER)
+    const [route, events, server] = [this.#route, this.#events, this.#route.server.accept()]
+    if (server === null) events.count('signaling:connect')
+    if (server === null || route.up === 0 || route.down === 0) return this.#connectAfter(RECONNECT_AFTER)
     const [up, down] = [new Pipe(simulation, route, 'up'), new Pipe(simulation, route, 'down')]
     const socket: ServerSocket = {
       address: this.#page.name,
@@ -164,7 +164,8 @@ export class SimSocket {
       timeout.run = null
       this.#pingLater(connection)
     }
-    simulation.after(PING, () => this.#receive(connection.down, {}, () => connection.up.send({}, handlePong)))
+    const ping = (): void => this.#receive(connection.down, {}, () => connection.up.send({}, handlePong))
+    simulation.after(PING, () => connection.server.run(ping))
   }
 
   #disconnect(connection: Connection): void {
@@ -176,8 +177,10 @@ export class SimSocket {
     connection.seat = null
     up.close()
     down.close()
-    server.disconnected(socket)
-    seat.leave()
+    server.run(() => {
+      server.disconnected(socket)
+      seat.leave()
+    })
     // A page that is cut off learns this only from its own timeout.
     const delay = this.#route.down === 0 ? PING / 2 : this.#route.roundTrip / 2
     simulation.after(delay, () => this.#page.deliver(() => this.#isClosed || this.#handleDown()))

@@ -4,10 +4,11 @@ import { generateTabId } from '../../../shared/mesh/tab-id.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 import { Simulation, type Trace } from '../../../shared/sim/simulation.ts'
+import { backendOf } from '../database/server-pair.ts'
 import { drain, FAST } from '../encrypted/deployment.ts'
 import { SimLogCaches } from '../encrypted/log-caches.ts'
 import { KEYS } from '../encrypted/secret.ts'
-import { SimServer, type AppendStage, type ServerDisk } from '../encrypted/server.ts'
+import type { AppendStage, Backend, ServerDisk } from '../encrypted/server.ts'
 import type { Route } from '../encrypted/socket.ts'
 import { MeshNetwork } from '../mesh/network.ts'
 import { Browsers } from '../recovery/browsers.ts'
@@ -22,7 +23,7 @@ export const MAX_SIZE = 512 * 1_024
 const CLOCK_ERRORS = [0, 0, 2 * HOUR, -2 * HOUR, 30 * HOUR, -30 * HOUR]
 
 export class KeptRoomDeployment extends Browsers {
-  readonly server: SimServer = new SimServer(this)
+  readonly server: Backend = backendOf(this)
   readonly checker: KeptRoomChecker = new KeptRoomChecker(this)
   readonly directLinks = new MeshNetwork(
     this.simulation,

@@ -2,8 +2,10 @@
 import { WALL_ORIGIN } from '../../../shared/sim/clock.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import type { Prng } from '../../../shared/sim/prng.ts'
+import { ROLLBACKS, SERVER_FAULTS } from '../database/faults.ts'
+import { ServerPair } from '../database/server-pair.ts'
 import { FAST } from '../encrypted/deployment.ts'
-import { HOLDER_FAULTS, LOG_FAULTS, restart } from '../encrypted/faults.ts'
+import { HOLDER_FAULTS, LOG_FAULTS, restart, withoutTab } from '../encrypted/faults.ts'
 import type { ServerDisk } from '../encrypted/server.ts'
 import { NO_GO_ON } from './checker.ts'
 import { HOUR, MAX_SIZE, type KeptRoomDeployment } from './deployment.ts'
@@ -16,6 +18,7 @@ const CAN_SHRINK = 'a state at the size limit is refused more, and can be made s
 /** Longer than the longest alarm and the largest error of a clock together. */
 const ALL_DUE_AFTER = 100 * HOUR
 const FAULTS = Object.entries(HOLDER_FAULTS)
+const DATABASE_FAULTS = Object.entries({ ...withoutTab(SERVER_FAULTS), ...HOLDER_FAULTS })
 
 export class Rounds {
   readonly #players: Players
@@ -97,7 +100,8 @@ export class Rounds {
     const [players, deployment, prng] = [this.#players, this.#deployment, this.#prng]
     await this.gather(prng.pick([2, 2, 3]))
     if (prng.chance(0.3)) prng.pick(deployment.tabs).setHidden(true)
-    const [name, inject] = FAULTS[this.#nextFault++ % FAULTS.length]!
+    const faults = deployment.server instanceof ServerPair ? DATABASE_FAULTS : FAULTS
+    const [name, inject] = faults[this.#nextFault++ % faults.length]!
     const fault = (): void => {
       const tab = deployment.holder
       if (tab === undefined) return
@@ -119,6 +123,7 @@ export class Rounds {
     if (!deployment.mayNeedGoOn || connected.some((tab) => this.#isRegular(tab))) await players.agree(connected)
     for (const { index } of deployment.machines) Object.assign(deployment.routeOf(index), { up: FAST, down: FAST })
     deployment.directLinks.heal()
+    deployment.server.heal()
     deployment.server.nextWrite = null
     for (const tab of deployment.tabs) tab.thaw()
     await players.agree(deployment.tabs)
@@ -214,7 +219,8 @@ export class Rounds {
     const [deployment, prng] = [this.#deployment, this.#prng]
     if (this.#isDeleted || !deployment.server.keeps) return this.alone()
     await this.gather(prng.pick([0, 0, 1, 2]))
-    const [name, inject] = prng.pick(Object.entries(LOG_FAULTS))
+    const faults = deployment.server instanceof ServerPair && prng.chance(0.7) ? ROLLBACKS : LOG_FAULTS
+    const [name, inject] = prng.pick(Object.entries(faults))
     deployment.simulation.trace('server', `FAULT ${name}`)
     deployment.cover('damaged log')
     deployment.mayNeedGoOn = deployment.checker.mayFork = true
@@ -236,7 +242,8 @@ export class Rounds {
       simulation.trace('server', `FAULT ${how}`)
       deployment.cover(how)
       if (how === 'expiry') deployment.corrupt(() => (server.disk = empty))
-      else {
+      // A database stores no Stop for a room that has no row, so the next visitor has it kept again.
+      else if (!(server instanceof ServerPair) || server.keeps) {
         this.#isDeleted = true
         // As in any ordinary room, a leader that has lost the only other voter continues by itself (A19).
         deployment.checker.mayFork = true
