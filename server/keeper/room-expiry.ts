@@ -9,15 +9,17 @@ import type { Metadata } from './store.ts'
 
 /** Its value is `<start of the period> <last check>`, in wall time. A restore leaves it out. */
 export const EXPIRY_KEY = 'expiry'
+/** The wall time of the last restore into a running store. A check that overlaps it writes the old start back. */
+export const RESTORED_KEY = 'restored'
 /** A longer time between two checks restarts the period. */
 const GAP_MAX: Millis = 7 * DAY
 
 /** Records a check, and returns the wall time by which a room that has expired was last used. Null if none has. */
 export async function expiryCutoff(metadata: Metadata, period: Millis): Promise<Millis | null> {
   const now = Date.now()
-  const stored = Buffer.from((await metadata.get(EXPIRY_KEY)) ?? []).toString()
-  const [, started, checked] = /^(\d{13}) (\d{13})$/.exec(stored) ?? []
+  const textOf = async (key: string): Promise<string> => Buffer.from((await metadata.get(key)) ?? []).toString()
+  const [, started, checked] = /^(\d{13}) (\d{13})$/.exec(await textOf(EXPIRY_KEY)) ?? []
   const since = Math.abs(now - Number(checked)) <= GAP_MAX ? Number(started) : now
   await metadata.put(EXPIRY_KEY, Buffer.from(`${since} ${now}`))
-  return now - since >= period ? now - period : null
+  return now - Math.max(since, Number(await textOf(RESTORED_KEY))) >= period ? now - period : null
 }

@@ -201,6 +201,14 @@ test('K62: a silent holder is fenced for another server, which gets its answer o
   expect([answers, server.size, server.forwarded, lock.isIdle]).toEqual([[false], 5, [], true])
 })
 
+test('K62: a fenced holder whose last write hangs does not keep another server from the log', async () => {
+  const { clock, lock, send } = await heldLog()
+  await send(append(5))
+  void lock.defend(false)
+  await clock.pass(1_000)
+  expect(await lock.defend(false)).toBe(false)
+})
+
 test("K62: another server's visible tab displaces a hidden holder without a probe, and its hidden tab does not", async () => {
   const { lock, ann } = await heldLog()
   await lock.request(ann, { type: 'alive', isHidden: true })

@@ -2,6 +2,7 @@
 import { readdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
+import { DAY } from '../../server/keeper/limits.ts'
 import { NodeBrowser } from '../support/node-tab.ts'
 import { hasPostgres, PASSWORD, query } from '../support/postgres.ts'
 import { freePort } from '../support/free-port.ts'
@@ -170,6 +171,22 @@ describe.runIf(hasPostgres)('Commands for a database', () => {
     expect(await own.log()).toBe('first move!')
     const metrics = async () => (await fetch(`http://localhost:${server.port}/metrics`)).text()
     await expect.poll(metrics, SOON).toMatch(/kept_lists 1\n[^]*kept_rooms_bytes 11\n/)
+  })
+
+  test('K53b: a sweep that overlaps a restore does not expire the restored rooms', async () => {
+    const keep = await DATABASE.create()
+    const before = await start({}, { keep })
+    const { secret } = await roomHolder(before)
+    await before.close()
+    await query(keep, 'UPDATE flotilla_logs SET used_at = used_at - $1', 100 * DAY)
+    await DATABASE.commands(keep).restore(await backupOf(keep), false)
+    // What such a sweep writes back once the restore has committed.
+    await query(
+      keep,
+      "INSERT INTO flotilla_meta VALUES ('expiry', $1)",
+      Buffer.from(`${Date.now() - 200 * DAY} ${Date.now()}`),
+    )
+    expect(await (await storeSocket(await start({}, { keep }), secret)).log()).toBe('first move')
   })
 
   test('`lists` and `delete` work while a server runs, and show the address without its password', async () => {

@@ -1,4 +1,5 @@
 /** Servers that share a database: fencing, Keep and Stop across servers, and failures of the database. */
+import pg from 'pg'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import type { ServerOptions } from '../../server/server.ts'
 import { createMarker } from '../../shared/wire/link-marker.ts'
@@ -286,6 +287,21 @@ describe.runIf(hasPostgres)('A database that fails', () => {
     expect(await own.send({ type: 'barrier' })).toEqual(refused('fenced'))
     expect(await later.send(part('!'))).toEqual(refused('fenced'))
     expect(await own.acquire({ keeper: newKeeper() })).toMatchObject({ bytes: Buffer.from('first move') })
+  })
+
+  test('K63: a statement that waits for a lock ends in the database too, so it neither takes effect nor keeps its connection', async () => {
+    const keep = await DATABASE.create()
+    const own = await holder(await start({}, { keep }))
+    const locker = new pg.Client(keep)
+    await locker.connect()
+    await locker.query('BEGIN; LOCK TABLE flotilla_logs IN EXCLUSIVE MODE')
+    const answer = await own.send(part('!'))
+    const waiting = await query(
+      keep,
+      "SELECT FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND query LIKE '%unnest%'",
+    )
+    await locker.end()
+    expect([answer, waiting, await own.log()]).toEqual([refused('not-stored'), [], 'first'])
   })
 
   test('K63: a running server stops using a schema that a newer build has upgraded', async () => {

@@ -85,6 +85,8 @@ export class LogLock {
 
   /** Applies K41 for a tab of another server. Resolves to true if the holder stays, or else once the log is closed. */
   async defend(isHidden: boolean): Promise<boolean> {
+    // This server may have lost its store. The fence excludes its last write in any case.
+    if (this.#hold === null && this.#closingLogs > 0) return false
     if (this.#applicant !== null || (this.#isClosed && this.#hold !== null)) return true
     this.#applicant = { client: null, isCancelled: false }
     const displacing = this.#displace(null, { isHidden })

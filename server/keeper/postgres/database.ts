@@ -64,7 +64,7 @@ export class Database {
   async transaction<T>(mode: 'READ ONLY' | 'READ WRITE', use: (query: Query) => Promise<T>): Promise<T> {
     const client = await this.#pool.connect()
     try {
-      await client.query(`BEGIN ISOLATION LEVEL REPEATABLE READ ${mode}`)
+      await client.query(`BEGIN ISOLATION LEVEL REPEATABLE READ ${mode}; SET LOCAL statement_timeout = 0`)
       const result = await use(run(client))
       await client.query('COMMIT')
       return result
@@ -79,7 +79,12 @@ export class Database {
    * later call succeeds. `read` changes nothing, and needs only what reading needs. `write` creates a missing schema.
    */
   async verify(purpose: 'read' | 'write'): Promise<void> {
-    const why = await this.#whyUnsuitable(purpose)
+    const why = await this.#whyUnsuitable(purpose).catch((error: unknown) => {
+      // PgBouncer refuses a connection that asks for this setting.
+      if (!/unsupported startup parameter.*statement_timeout/.test(reasonOf(error))) throw error
+      for (const { options } of [this.#pool, this.#lookups]) options.statement_timeout = false
+      return this.#whyUnsuitable(purpose)
+    })
     this.#refusal = why === null ? null : new Error(why)
     if (this.#refusal !== null) throw this.#refusal
   }
@@ -123,6 +128,8 @@ function createPool(address: string, max: number, timeout: Millis): pg.Pool {
     fallback_application_name: 'flotilla',
     max,
     connectionTimeoutMillis: CONNECT_WITHIN,
+    // The first ends a statement in the database, and the second a wait for a database that does not answer.
+    statement_timeout: timeout * 0.9,
     query_timeout: timeout,
     allowExitOnIdle: true,
     // No bigint here exceeds 2 ** 53.

@@ -14,6 +14,7 @@ import {
   type StoreRecord,
 } from '../folder/store-record.ts'
 import { MARKERS_KEY } from '../marker-archive.ts'
+import { RESTORED_KEY } from '../room-expiry.ts'
 import type { StoredDecision } from '../store.ts'
 import type { Query } from './database.ts'
 import { EVERYTHING, type LogRow } from './schema.ts'
@@ -84,8 +85,8 @@ export function contentsOf(file: string): Promise<BackupContents> {
 export async function replaceContents(query: Query, file: string, { rows, markers }: BackupContents): Promise<void> {
   await query("SET LOCAL flotilla.restoring = 'on'")
   await query('DELETE FROM flotilla_logs')
-  // Without the record of expiry, every room gets the whole period again (K53b).
   await query("DELETE FROM flotilla_meta WHERE key <> 'schema'")
+  await query('INSERT INTO flotilla_meta VALUES ($1, $2)', RESTORED_KEY, Buffer.from(String(Date.now())))
   if (markers !== null) await query('INSERT INTO flotilla_meta VALUES ($1, $2)', MARKERS_KEY, markers)
   const columns = 'id, revision, kind, token_hash, marker_id, kept_at, decision, bytes, has_data, is_unused, used_at'
   const insert = `INSERT INTO flotilla_logs (${columns}) SELECT ${columns} FROM jsonb_populate_recordset(NULL::flotilla_logs, $1)`

@@ -111,9 +111,10 @@ export class PostgresStore implements KeeperStore, SharedStore {
   }
 
   async #synchronize(): Promise<void> {
+    this.#rows.dropUnpinned()
     await this.#database.verify('write')
-    await this.logs.retryReleases()
-    await Promise.all([this.#rows.poll(), this.catalog.measure()])
+    // The database reports a refused write itself, and the next call tries again.
+    await Promise.all([this.#rows.poll(), this.catalog.measure(), this.logs.retryReleases().catch(() => {})])
   }
 
   #handleRow(id: string): void {

@@ -51,7 +51,7 @@ export class RowCache {
     return this.#slots.get(id)?.row
   }
 
-  /** Keeps the row in memory until the returned function is called, and then until the next poll. */
+  /** Keeps the row in memory until the returned function is called, and then until `dropUnpinned`. */
   pin(id: string): () => void {
     const slot = this.#slots.get(id) ?? { row: undefined, query: 0, pins: 0 }
     if (slot.row === undefined) this.#stale.add(id)
@@ -79,13 +79,16 @@ export class RowCache {
     }
   }
 
-  /** Reads the rows that have changed since the last poll. Calls must not overlap. */
-  async poll(): Promise<void> {
+  dropUnpinned(): void {
     for (const id of this.#unpinned) {
       this.#slots.delete(id)
       this.#stale.delete(id)
     }
     this.#unpinned.clear()
+  }
+
+  /** Reads the rows that have changed since the last poll. Calls must not overlap. */
+  async poll(): Promise<void> {
     const last = this.#position
     const [now] = await this.#database.query<Position & { readonly changed: readonly string[] }>(POLL, last?.xid)
     const { changed, incarnation, at } = now!
