@@ -137,6 +137,8 @@ export interface ServerCopy {
   /** This page cannot ask the server to stop. */
   readonly isReadOnly?: true
   readonly canEncrypt?: true
+  /** The server keeps no readable lists, so there is nothing to choose. */
+  readonly onlyEncrypted?: true
   /** Stop was pressed but not sent, because the server may have the only copy of an agreed edit. */
   readonly needsConfirmation?: true
 }

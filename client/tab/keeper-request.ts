@@ -13,6 +13,7 @@ interface ServerCopy {
   readonly problem: 'full' | 'tooManyNew' | 'failed' | 'notDeleted' | 'refused' | null
   readonly isReadOnly?: true
   readonly canEncrypt?: true
+  readonly onlyEncrypted?: true
   readonly needsConfirmation?: true
 }
 
@@ -87,7 +88,7 @@ export class KeeperControl {
     if (keeps === true || hadLink === true) memory.learn(LINK_REPORTED)
     if (!connected.every(isRemoteKeeper)) memory.learn(READABLE)
     else if (store?.keeps === true) memory.remember({ isEncrypted: true })
-    else if (keeps === false && memory.hadKeeper && memory.facts.isEncrypted !== true) {
+    else if ((keeps === false || store?.onlyEncrypted) && memory.hadKeeper && memory.facts.isEncrypted !== true) {
       memory.remember({ isLinkKnown: true })
     }
   }
@@ -109,6 +110,7 @@ export class KeeperControl {
     return {
       ...copy,
       ...(server.keepStatus.store !== undefined && { canEncrypt: true }),
+      ...(server.keepStatus.store?.onlyEncrypted && { onlyEncrypted: true }),
       ...((this.#needsConfirmation || this.#options.requests.needsConfirmation) && { needsConfirmation: true }),
     }
   }
@@ -151,7 +153,9 @@ export class KeeperControl {
   async request(on: boolean, isEncrypted = false): Promise<boolean> {
     if (!on) return (await this.stop(false)) === 'stopped'
     if (this.#wanted !== null) return false
-    const { requests, changed } = this.#options
+    const { server, requests, changed } = this.#options
+    // The choice may have been made at another server, as for the successor of a readable list (K60).
+    isEncrypted ||= server.keepStatus.store?.onlyEncrypted === true
     this.#wanted = true
     this.memory.remember(isEncrypted ? { isEncrypted } : READABLE)
     changed()

@@ -173,7 +173,8 @@ export class ServerLink {
     if (this.#connection === null) return 'no-reply'
     const { mesh, keeper } = this.#connection
     if (!request.on) {
-      return mesh.keepStatus.store === undefined && this.#memory.isReadable
+      const { keeps, store } = mesh.keepStatus
+      return keeps !== undefined && store === undefined && this.#memory.isReadable
         ? mesh.keep(request)
         : keeper.decide(request)
     }

@@ -21,6 +21,7 @@ import {
   type JoinRequest,
   type KeepFailure,
   type KeepRequest,
+  type KeepStatus,
   type ServerToClient,
   type SignalRequest,
 } from '../signaling.ts'
@@ -159,6 +160,7 @@ class SignalingSession {
   readonly #events: SignalingEvents
   #isUp = false
   #isWeighted = false
+  #keepStatus: KeepStatus = {}
   #isClosed = false
   /** The last attempt to connect failed, so the next one may be seconds away. */
   #isFailing = false
@@ -214,7 +216,11 @@ class SignalingSession {
     this.#socket.connect()
   }
 
-  keep(request: KeepRequest): Promise<KeepFailure | null> {
+  /** The request has the secret. It never goes to a server that keeps only encrypted lists, or that may (K60). */
+  async keep(request: KeepRequest): Promise<KeepFailure | null> {
+    // socket.io would buffer it for the next server, whose status is unknown.
+    if (!this.#isUp) return 'no-reply'
+    if (this.#keepStatus.noFolder || this.#keepStatus.store?.onlyEncrypted) return 'no-keeper'
     return this.#socket
       .timeout(KEEP_TIMEOUT)
       .emitWithAck('keep', request)
@@ -259,6 +265,7 @@ class SignalingSession {
       this.#websocketTimeout = WEBSOCKET_TIMEOUT
       this.#isUp = true
       this.#isWeighted = joined.weighted === true
+      this.#keepStatus = joined
       this.#events.up({ ...joined, ice: [...joined.ice, ...this.#ownStun(joined.stun)] })
       return
     }
@@ -299,7 +306,10 @@ class SignalingSession {
     if (event === 'joined' && tab !== null) return this.#events.joined(tab)
     if (event === 'left' && tab !== null) return this.#events.left(tab)
     if (event === 'store') return this.store.holder?.event(argument)
-    if (event === 'kept') return this.#events.kept?.(readKeepStatus(argument))
+    if (event === 'kept') {
+      this.#keepStatus = readKeepStatus(argument)
+      return this.#events.kept?.(this.#keepStatus)
+    }
     if (event === 'marker' && isMarker(argument)) return this.#events.markerWatcher?.found(argument)
     const signal = event === 'signal' ? readSignal(argument) : null
     if (signal !== null) return this.#events.signal(signal.from, signal.bytes)

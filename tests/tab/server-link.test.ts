@@ -21,6 +21,7 @@ const { room } = keysOf(SECRET)
 const UNKEPT = { keeps: false, store: { keeps: false } }
 const ENCRYPTED = { decidedAt: 5, store: { keeps: true } }
 const READABLE_WITHOUT_STORE = { keeps: true, decidedAt: 5 }
+const ONLY_ENCRYPTED = { store: { keeps: false, onlyEncrypted: true } } as const
 const HELD: object = { ok: false, refusal: 'held' }
 const MISSING_KEEPER = { id: 'node', device: 'server', reach: 'lost', role: 'follower', voter: true }
 
@@ -181,6 +182,50 @@ test('K49: a readable Keep does not reveal the secret of an encrypted predecesso
   const { control, withSecret } = await openPage({}, { registry })
   await control.request(true)
   expect(withSecret).toEqual([{ secret: SECRET, on: true }])
+})
+
+test('K60: a list that was readable is kept encrypted at a server that keeps nothing else, and its link stays known', async () => {
+  await (await openPage(UNKEPT)).control.request(true)
+  const { control, shown, withSecret, byToken } = await openPage(ONLY_ENCRYPTED)
+  expect(shown()).toMatchObject({ is: 'lost', onlyEncrypted: true })
+  await control.request(true, false)
+  expect([withSecret, byToken]).toMatchObject([[], [{ type: 'keep' }]])
+  expect(control.privacy).toEqual({ isEncrypted: true, isLinkKnown: true })
+})
+
+test('K60: the successor of a readable list is kept encrypted at a server that keeps nothing else', async () => {
+  const registry = new MemoryRegistry()
+  await putFact(registry, room, 'keptPredecessor', OLD_SECRET)
+  const { control, report, withSecret, byToken } = await openPage({ noFolder: true }, { registry })
+  await report(ONLY_ENCRYPTED)
+  expect([withSecret, byToken]).toMatchObject([[], [{ type: 'keep', replaces: { room: keysOf(OLD_SECRET).room } }]])
+  expect(control.privacy).toEqual({ isEncrypted: true, isLinkKnown: false })
+})
+
+test('K60: a browser with a Stop of 0.4.0 sends only a token to a server that keeps only encrypted lists', async () => {
+  localStorage.setItem(`flotilla:stop:${room}`, '{"at":7,"nodes":[]}')
+  const { control, withSecret, byToken } = await openPage({ decidedAt: 5, store: { keeps: true, onlyEncrypted: true } })
+  await control.stop(true)
+  expect([withSecret, byToken]).toMatchObject([[], [{ type: 'stop' }]])
+})
+
+test.each([{ noFolder: true } as const, {}])(
+  "K60: a readable list's Stop carries no secret if the status has become %j since the press",
+  async (status) => {
+    const { control, report, withSecret } = await openPage(READABLE_WITHOUT_STORE)
+    control.memory.restore({ isKept: true })
+    const stopped = control.stop(false)
+    await report(status)
+    await stopped
+    expect(withSecret).toEqual([])
+  },
+)
+
+test("K50: an older build's record of a stopped keeper ends the promise of privacy at a server that keeps only encrypted lists", async () => {
+  const { control, report } = await openPage({})
+  control.memory.restore({ isKept: false, members: [{ device: 'server' }] as never })
+  await report(ONLY_ENCRYPTED)
+  expect(control.privacy.isLinkKnown).toBe(true)
 })
 
 test('an encrypted list counts as kept after a reload without the server, although its record says otherwise', async () => {

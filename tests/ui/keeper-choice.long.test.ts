@@ -10,10 +10,15 @@ const openPage = galleryPages()
 const { server, general, replaceLink } = en
 const READABLE: Privacy = { isLinkKnown: true, isReadable: true }
 
-async function open(is: ServerCopy['is'], privacy: Privacy, canEncrypt = true): Promise<Page> {
+async function open(is: ServerCopy['is'], privacy: Privacy, canEncrypt: boolean | 'only' = true): Promise<Page> {
   const page = await openPage(is === 'lost' ? 'state=alone' : 'state=list', true)
   const changes = {
-    onServer: { is, problem: null, ...(canEncrypt && { canEncrypt }) },
+    onServer: {
+      is,
+      problem: null,
+      ...(canEncrypt && { canEncrypt: true }),
+      ...(canEncrypt === 'only' && { onlyEncrypted: true }),
+    },
     elsewhere: { others: [], onlyHere: false, serverCopy: is === 'on' ? 'present' : undefined, privacy },
     replacement: {
       isReplaced: false,
@@ -116,4 +121,33 @@ test('K49: "Keep it here" warns first if the list was encrypted and the server c
   await press(page, server.keepHere)
   await sheetSays(page, `${server.cannotEncrypt} ${server.canRead}`)
   expect([await actions(page), await checkbox(page).count()]).toEqual([[], 0])
+})
+
+test.each([
+  ['private', {}, server.neverGetsLink],
+  ['formerly readable', READABLE, server.linkKnown],
+])('K60: Share offers no readable Keep of a %s list at a server that only encrypts', async (_, privacy, note) => {
+  const page = await open('off', privacy, 'only')
+  await press(page, general.share)
+  await sheetSays(page, note)
+  expect(await checkbox(page).count()).toBe(0)
+  expect(await page.getByRole('dialog').innerText()).not.toContain('unencrypted')
+  await press(page, server.keep)
+  expect(await actions(page)).toEqual([{ do: 'keep-on-server', on: true, encrypt: true }])
+})
+
+test('K60: "Keep it here" encrypts a lost readable list at a server that only encrypts, and says that the link is known', async () => {
+  const page = await open('lost', READABLE, 'only')
+  await page.locator('.notice').getByText(server.linkKnown).waitFor()
+  expect(await page.locator('.notice').getByRole('checkbox').count()).toBe(0)
+  await press(page, server.keepHere)
+  expect(await actions(page)).toEqual([{ do: 'keep-on-server', on: true, encrypt: true }])
+})
+
+test('K60: Replace link offers no readable successor at a server that only encrypts', async () => {
+  const page = await open('on', READABLE, 'only')
+  await press(page, general.share)
+  await press(page, `${replaceLink.action}…`)
+  await sheetSays(page, server.neverGetsLink)
+  expect(await checkbox(page).count()).toBe(0)
 })

@@ -6,7 +6,7 @@
   import { textsOf } from '../../i18n/language.svelte.ts'
   import { sentences } from '../messages/general.ts'
   import { keptTitle, privacyText } from '../messages/share.ts'
-  import { proposesEncryption } from './encryption-default.ts'
+  import { offersChoice, willEncrypt } from './encryption-default.ts'
 
   interface Props extends Record<string, unknown> {
     copy: ServerCopy
@@ -31,7 +31,7 @@
         : SERVER[copy.is]
   })
   let choice = $state<boolean | null>(null)
-  let encrypt = $derived(copy.canEncrypt === true && (choice ?? proposesEncryption(copy, privacy)))
+  let encrypt = $derived(willEncrypt(copy, privacy, choice))
   let whoReads = $derived.by(() => {
     if (!isOff) {
       const canMigrate = copy.is === 'on' && canStop && !isWaiting && copy.canEncrypt && !privacy.isEncrypted
@@ -46,7 +46,7 @@
   {#if copy.is === 'lost'}<p class="lost" role="status">{SERVER.lost}</p>{/if}
   {#if isOff}
     <p class="is">{SERVER.offer}</p>
-    {#if copy.canEncrypt}
+    {#if offersChoice(copy)}
       <Checkbox
         label={privacy.isLinkKnown || privacy.isUnverified ? SERVER.encryptOnly : SERVER.encrypt}
         bind:checked={() => encrypt, (checked) => (choice = checked)}

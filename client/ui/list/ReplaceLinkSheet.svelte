@@ -18,7 +18,7 @@
   const TEXTS = textsOf('replaceLink')
   const SERVER = textsOf('server')
   let isKept = $derived(view.elsewhere.serverCopy === 'present')
-  let isEncrypted = $derived(view.elsewhere.privacy?.isEncrypted === true)
+  let isEncrypted = $derived(view.elsewhere.privacy?.isEncrypted === true || view.onServer?.onlyEncrypted === true)
   let hasChoice = $derived(isKept && !isEncrypted && view.onServer?.canEncrypt === true)
   /** A readable list stays readable unless the user chooses otherwise. */
   let encrypt = $state(false)

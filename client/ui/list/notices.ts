@@ -1,5 +1,5 @@
 /** Chooses the one notice to show, with its appearance and buttons. */
-import { proposesEncryption } from './encryption-default.ts'
+import { offersChoice, willEncrypt } from './encryption-default.ts'
 import { isAlone } from './offline-status.ts'
 import type { RecoveryNotice, Notice, PracticeGuideStep, Tab, View } from '../../view.ts'
 import { textsOf } from '../../i18n/language.svelte.ts'
@@ -71,7 +71,7 @@ export function noticesIn(view: View, encrypt: boolean | null = null): readonly 
 
 function keeperProblem({ onServer, elsewhere, clusterView }: View): KeeperProblem | null {
   if (!onServer) {
-    // A server that cannot open its folder answers like one that keeps no lists.
+    // A server that cannot open its store answers like one that keeps no lists.
     const isMissing = clusterView.tabs.some(({ device, reach }) => device === 'server' && reach === 'lost')
     return isMissing && elsewhere.serverCopy === 'present' ? 'unavailable' : null
   }
@@ -88,14 +88,13 @@ function keeperNotices(
 ): readonly RecoveryNotice[] {
   // The waiting screen shows the keeper's status itself.
   if (!onServer || list.at === 'waiting') return []
-  const { is, problem, canEncrypt = false } = onServer
+  const { is, problem, canEncrypt } = onServer
   const { privacy = {} } = elsewhere
   const { isEncrypted = false, isLinkKnown = false } = privacy
-  const chosen = (encrypt ?? proposesEncryption(onServer, privacy)) ? 'encrypted' : 'readable'
-  const keep = canEncrypt ? chosen : isEncrypted ? 'ask' : 'readable'
+  const keep = willEncrypt(onServer, privacy, encrypt) ? 'encrypted' : isEncrypted && !canEncrypt ? 'ask' : 'readable'
   // The notices about waiting are delayed, which gives the keeper of another server at this address time to connect.
   if (is === 'lost' && notices.some(isAboutWaiting)) {
-    return [{ is: 'keeper-lost', problem, keep, hasChoice: canEncrypt, isLinkKnown }]
+    return [{ is: 'keeper-lost', problem, keep, hasChoice: offersChoice(onServer), isLinkKnown }]
   }
   return problem === null ? [] : [{ is: 'keeper-refused', problem }]
 }

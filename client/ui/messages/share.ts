@@ -20,7 +20,7 @@ export function whoCanRead(
   }
   const wasReadable = privacy.isLinkKnown === true || (serverCopy !== undefined && privacy.isEncrypted !== true)
   if (wasReadable) return sentences(SERVER.link, SERVER_COPY.wasKept)
-  if (privacy.isUnverified === true) return SERVER.link
+  if (privacy.isUnverified === true || onServer?.onlyEncrypted === true) return SERVER.link
   return onServer === null ? GENERAL.whoeverHasTheLink : sentences(SERVER.link, SERVER_COPY.unlessKept)
 }
 
