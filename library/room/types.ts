@@ -207,7 +207,7 @@ export type WhyNotKept =
   | 'old-server'
   /** The server does not keep the rooms of this page's origin. */
   | 'not-allowed'
-  /** The server cannot open its folder, or cannot read or write the room's log. */
+  /** The server cannot open its folder or database, or cannot read or write the room's log. */
   | 'unavailable'
   /** The state exceeds the server's limit. */
   | 'too-large'

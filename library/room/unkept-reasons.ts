@@ -22,10 +22,10 @@ export const ATTACHED: UnkeptReason = {
 
 /** Null if the server would keep a new room for this member. */
 export function whyNotOffered({ store, decidedAt, noFolder }: KeepStatus): UnkeptReason | null {
-  if (noFolder === true) return { code: 'unavailable', text: 'it cannot open its folder at the moment' }
+  if (noFolder === true) return { code: 'unavailable', text: 'it cannot open its folder or database at the moment' }
   if (store === undefined) {
     const text =
-      'it stores no encrypted logs. It needs a folder (KEEP, or `keep` for attachSignaling), no Redis, and Flotilla 0.6 or later'
+      'it stores no encrypted logs. It needs Flotilla 0.6 or later, and KEEP (`keep` for attachSignaling). With Redis, that must be a database on every server'
     return { code: 'not-offered', text }
   }
   if (store.rooms === undefined) return { code: 'old-server', text: 'it is older than Flotilla 0.6' }
@@ -41,7 +41,7 @@ const REFUSALS: Readonly<Record<string, UnkeptReason>> = {
     code: 'too-many-new-rooms',
     text: 'this address has created too many rooms in the last hour',
   },
-  'not-stored': { code: 'unavailable', text: 'it cannot write to its disk' },
+  'not-stored': { code: 'unavailable', text: 'it cannot write to its folder or database' },
 }
 
 export const whyRefused = (refusal: string): UnkeptReason =>

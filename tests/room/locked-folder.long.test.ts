@@ -35,7 +35,7 @@ test("O26g: members of a kept room wait for 'server' while its folder is locked,
   ])
   onTestFinished(async () => void (await Promise.all(rooms.map((room) => room.leave()))))
   await expect.poll(() => rooms.map(({ waiting }) => waiting?.for), POLL).toEqual(['server', 'server'])
-  expect(warn.mock.calls.flat().join()).not.toContain('It needs a folder')
+  expect(warn.mock.calls.flat().join()).not.toContain('stores no encrypted logs')
   await old.close()
   expect(await rooms[0].do.count()).toBe(2)
 }, 60_000)
