@@ -61,8 +61,8 @@ test('the front page loads less than 74.4 kB, a list page less than 266.6 kB, an
   expect(meshSize(dist)).toBeLessThan(44)
 })
 
-test("the encrypted keeper's chunk has less than 10.8 kB", async () => {
-  expect(keeperSize(await builtPage())).toBeLessThan(10.8)
+test("the encrypted keeper's chunk has less than 10.9 kB", async () => {
+  expect(keeperSize(await builtPage())).toBeLessThan(10.9)
 })
 
 test("a page loads the encrypted keeper's chunk only for a list that is kept encrypted", async () => {

@@ -254,6 +254,23 @@ test('K21: a refused log is shown as a problem until a keeper connects', async (
   expect(shown()).toMatchObject({ is: 'on', problem: null })
 })
 
+test.each([
+  ['not-stored', 30],
+  ['too-large', 2],
+])(
+  "K40, K63: after a minute of refusals with '%s', a page asks for the log %i times a minute",
+  async (refusal, count) => {
+    const { clock, mesh } = await openPage(ENCRYPTED, { grant: { ok: false, refusal } })
+    const passMinute = async (): Promise<void> => {
+      for (let second = 0; second < 60; second++) await clock.pass(1_000)
+    }
+    await passMinute()
+    const request = vi.spyOn(mesh.store, 'request')
+    await passMinute()
+    expect(request).toHaveBeenCalledTimes(count)
+  },
+)
+
 test('K46: an unreadable log is shown as lost, and Keep stops it first', async () => {
   const { control, shown, byToken } = await openPage(ENCRYPTED, { grant: grantOf(new Uint8Array(80)) })
   expect(shown()?.is).toBe('lost')

@@ -25,6 +25,8 @@ export interface LogHolderPorts<L extends KeeperClient = ListClient> extends Kee
 
 const RETRY_AFTER: Millis = 1_000
 const BACKOFF_MAX: Millis = 30_000
+/** A request that the server's store cannot answer transfers no log, and a backoff would prolong the outage (K63). */
+const STORE_AWAY_RETRY: Millis = 2_000
 /** These ends say nothing against the next run. */
 const HARMLESS: ReadonlySet<RunEnd> = new Set(['held', 'fenced', 'no-reply', 'not-here', 'released', 'copied'])
 const REFUSED: ReadonlySet<RunEnd> = new Set(['too-large', 'too-many-lists', 'too-many-new-lists', 'not-stored'])
@@ -159,9 +161,10 @@ export class LogHolder<L extends KeeperClient = ListClient> {
 
   #handleEnd(end: RunEnd, status: KeepStatus, startedAt: Millis): void {
     const now = this.#ports.clock.now()
+    const isStoreAway = end === 'not-stored' && this.#run?.wasGranted === false
     this.#run = null
-    this.#failures = HARMLESS.has(end) || now - startedAt > BACKOFF_MAX ? 0 : this.#failures + 1
-    const backoff = Math.min(RETRY_AFTER * 2 ** this.#failures, BACKOFF_MAX)
+    if (!isStoreAway) this.#failures = HARMLESS.has(end) || now - startedAt > BACKOFF_MAX ? 0 : this.#failures + 1
+    const backoff = isStoreAway ? STORE_AWAY_RETRY : Math.min(RETRY_AFTER * 2 ** this.#failures, BACKOFF_MAX)
     this.#last = { end, status, retryAt: startedAt + backoff }
     this.#ports.changed(end)
     this.update()
