@@ -16,19 +16,27 @@ export interface Balancer {
 const sourceAddress = (nth: number): object =>
   process.platform === 'linux' ? { localAddress: `127.0.0.${2 + (nth % 100)}` } : {}
 
-/** Forwards each connection, round robin, to a server that accepts it. The servers listen on 127.0.0.1. */
-export async function balance(ports: readonly number[]): Promise<Balancer> {
+/**
+ * Forwards each connection to a server that accepts it: round robin, or with `isOrdered` to the first of `ports` that
+ * does. The servers listen on 127.0.0.1.
+ */
+export async function balance(ports: readonly number[], { isOrdered = false } = {}): Promise<Balancer> {
   let next = 0
   const open = new Set<Socket>()
-  const balancer = createServer((socket) => {
+  const balancer = createServer({ noDelay: true }, (socket) => {
     open.add(socket)
     socket.on('error', () => {})
     const attempt = (left: number): void => {
       next += 1
-      const server = connect({ port: ports[next % ports.length]!, host: '127.0.0.1', ...sourceAddress(next) })
-      server.once('error', () => (left > 0 ? attempt(left - 1) : socket.destroy()))
-      server.once('connect', () => void socket.pipe(server).pipe(socket))
-      server.once('close', () => socket.destroy())
+      const port = ports[(isOrdered ? ports.length - left : next) % ports.length]!
+      const server = connect({ port, host: '127.0.0.1', noDelay: true, ...sourceAddress(next) })
+      let isConnected = false
+      server.on('error', () => {})
+      server.once('connect', () => {
+        isConnected = true
+        socket.pipe(server).pipe(socket)
+      })
+      server.once('close', () => (isConnected || left === 0 || socket.destroyed ? socket.destroy() : attempt(left - 1)))
       socket.once('close', () => server.destroy())
     }
     attempt(ports.length)

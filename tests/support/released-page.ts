@@ -23,7 +23,7 @@ const TYPES: Readonly<Record<string, string>> = { html: 'text/html', js: 'text/j
 export async function releasedPage(context: BrowserContext, build: Build = 'd1d1027'): Promise<void> {
   const packed = gunzipSync(readFileSync(join(import.meta.dirname, `${FILES[build]}.json.gz`)))
   const files = new Map(Object.entries(JSON.parse(packed.toString()) as Readonly<Record<string, string>>))
-  const isPage = (url: URL): boolean => !url.pathname.startsWith('/socket.io/') && url.pathname !== '/addresses'
+  const isPage = (url: URL): boolean => !url.pathname.includes('/socket.io/') && url.pathname !== '/addresses'
   await context.route(isPage, (route) => {
     const path = new URL(route.request().url()).pathname.slice(1) || 'index.html'
     // A full Chromium would request the manifest, which is not among the recorded files.
