@@ -16,8 +16,8 @@ async function open(is: ServerCopy['is'], privacy: Privacy, canEncrypt: boolean 
     onServer: {
       is,
       problem: null,
-      ...(canEncrypt && { canEncrypt: true }),
-      ...(canEncrypt === 'only' && { onlyEncrypted: true }),
+      ...(canEncrypt && { canEncrypt: true as const }),
+      ...(canEncrypt === 'only' && { onlyEncrypted: true as const }),
     },
     elsewhere: { others: [], onlyHere: false, serverCopy: is === 'on' ? 'present' : undefined, privacy },
     replacement: {
