@@ -18,6 +18,8 @@ interface HeldLogsOptions extends Pick<StoreOptions, 'limits' | 'takeSeat' | 'lo
   readonly onHolderChanged: (id: string) => void
 }
 
+const REPEAT_LOG_AFTER: Millis = 1_000
+
 export class HeldLogs implements EncryptedLogs {
   /** The number of logs that are open on this server. */
   readonly openCounts: Record<Pool, number> = { lists: 0, rooms: 0 }
@@ -25,6 +27,7 @@ export class HeldLogs implements EncryptedLogs {
   readonly #clock = systemClock()
   readonly #locks = new Map<string, LogLock>()
   readonly #suspended = new Set<string>()
+  #lastLogged = { line: '', at: -Infinity }
   #isClosed = false
 
   constructor(options: HeldLogsOptions) {
@@ -154,10 +157,18 @@ export class HeldLogs implements EncryptedLogs {
     this.#options.log('over-limit', { why: 'list-too-large' })
   }
 
+  /** Every waiting tab meets the same failure again and again while the store is away. */
+  #logFailure(event: string, why: string): void {
+    const [line, at] = [`${event} ${why}`, this.#clock.now()]
+    if (line === this.#lastLogged.line && at - this.#lastLogged.at < REPEAT_LOG_AFTER) return
+    this.#lastLogged = { line, at }
+    this.#options.log(event, { why })
+  }
+
   /** Logs a failure as `event`. */
   #attempt<T>(event: 'not-opened' | 'not-stored', action: () => Promise<T>): Promise<T | SignalingRefusal> {
     return action().catch((error: unknown) => {
-      if (!(error instanceof Fenced)) this.#options.log(event, { why: reasonOf(error) })
+      if (!(error instanceof Fenced)) this.#logFailure(event, reasonOf(error))
       return refusalOf(error)
     })
   }
