@@ -1,6 +1,6 @@
 /** Decides whether a new list or room gets a place (K52, K54), and reports when the places run out (K55). */
 import { AddressRate, MEGABYTE } from '../signaling/limits.ts'
-import type { KeeperContext, Outcome } from './context.ts'
+import type { KeeperContext, KeepOutcome } from './context.ts'
 import { forgetIf } from './forget.ts'
 import { capacityOf, HOUR, type Pool } from './limits.ts'
 import { poolOf, type NewList, type StoredDecision } from './store.ts'
@@ -12,7 +12,7 @@ const ATTEMPTS_MAX = 5
 export const hourlyRate = (name: string, burst: number, redis: object | null): AddressRate =>
   new AddressRate(name, { perSecond: (1_000 * burst) / HOUR, burst }, redis)
 
-export class Admission {
+export class AdmissionControl {
   readonly #context: KeeperContext
   readonly #rates: Readonly<Record<Pool, AddressRate>>
   /** The ids that are being admitted or evicted. Waiting for their transactions could deadlock. */
@@ -30,7 +30,7 @@ export class Admission {
   }
 
   /** Stores a new list if the limits allow it. Call inside a transaction. A null address is not rate-limited. */
-  async admit(id: string, list: NewList, decision: StoredDecision, address: string | null): Outcome {
+  async admit(id: string, list: NewList, decision: StoredDecision, address: string | null): KeepOutcome {
     this.#busy.add(id)
     try {
       return await this.#admit(id, list, decision, address)
@@ -57,7 +57,7 @@ export class Admission {
     this.#reported = near
   }
 
-  async #admit(id: string, list: NewList, decision: StoredDecision, address: string | null): Outcome {
+  async #admit(id: string, list: NewList, decision: StoredDecision, address: string | null): KeepOutcome {
     const { store, limits } = this.#context
     const { catalog, readable } = store
     const pool = poolOf(list.kind)

@@ -20,15 +20,15 @@ export interface KeeperContext extends KeeperOptions {
 }
 
 /** Null means success. */
-export type Outcome = Promise<SignalingRefusal | null>
+export type KeepOutcome = Promise<SignalingRefusal | null>
 
 /** Runs a transaction, and logs a failure of the store as `event`. */
 export function transact(
   { store, log }: KeeperContext,
   event: 'not-kept' | 'not-forgotten',
   id: string,
-  task: () => Outcome,
-): Outcome {
+  task: () => KeepOutcome,
+): KeepOutcome {
   return store.catalog.transact(id, task).catch((error: unknown) => {
     log(event, { why: reasonOf(error) })
     return 'not-stored'

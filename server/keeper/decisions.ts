@@ -7,10 +7,10 @@ import { HAND_OVER_WITHIN, STOP_WITHIN } from '../../shared/keeper/headless-memb
 import type { KeepRequest } from '../../shared/signaling.ts'
 import type { AddressRate } from '../signaling/limits.ts'
 import { STOP_TTL, type SharedDecisions } from '../signaling/virtual-peers.ts'
-import { hourlyRate, type Admission } from './admission.ts'
-import { transact, type KeeperContext, type Outcome } from './context.ts'
+import { hourlyRate, type AdmissionControl } from './admission.ts'
+import { transact, type KeeperContext, type KeepOutcome } from './context.ts'
 import { forgetIf } from './forget.ts'
-import type { Entry, NewList, StoredDecision } from './store.ts'
+import type { CatalogEntry, NewList, StoredDecision } from './store.ts'
 
 export const STOP_FOR_GOOD = { on: false, isFinal: true } as const
 
@@ -18,13 +18,13 @@ export class Decisions {
   /** The other servers with folders behind the same address. */
   others: SharedDecisions | null = null
   readonly #context: KeeperContext
-  readonly #admission: Admission
+  readonly #admission: AdmissionControl
   /** Rate-limits Stops for lists that no server is known to keep. */
   readonly #unknownStops: AddressRate
   readonly #onKept: (list: NewList) => void
 
   /** `onKept` is called when a list is kept that was not before. */
-  constructor(context: KeeperContext, admission: Admission, onKept: (list: NewList) => void) {
+  constructor(context: KeeperContext, admission: AdmissionControl, onKept: (list: NewList) => void) {
     this.#context = context
     this.#admission = admission
     this.#unknownStops = hourlyRate('unknown-stops', context.limits.newAnHour, context.redis)
@@ -37,7 +37,7 @@ export class Decisions {
     request: Omit<KeepRequest, 'secret'>,
     list: NewList | null,
     address: string | null,
-  ): Outcome {
+  ): KeepOutcome {
     const known = newest((await this.others?.newest(id)) ?? null, this.#entry(id).decision)
     const { kept } = this.#entry(id)
     const isFinal = request.isFinal === true || known?.at === FINAL_STOP
@@ -67,7 +67,7 @@ export class Decisions {
   }
 
   /** Follows another server's decision, unless this one knows a newer one. */
-  async adopt(id: string, decision: KeepDecision, list: NewList | null): Outcome {
+  async adopt(id: string, decision: KeepDecision, list: NewList | null): KeepOutcome {
     const { kept, decision: known } = this.#entry(id)
     if (known !== null && isNewer(known, decision)) return null
     const isKnown = known !== null && !isNewer(decision, known)
@@ -79,7 +79,7 @@ export class Decisions {
   }
 
   /** `list` is null for another server's Keep that came without the secret. */
-  async keep(id: string, decision: KeepDecision, list: NewList | null, address: string | null): Outcome {
+  async keep(id: string, decision: KeepDecision, list: NewList | null, address: string | null): KeepOutcome {
     const { catalog, readable } = this.#context.store
     await this.finishStop(id)
     const isKept = this.#entry(id).kept !== null
@@ -122,7 +122,7 @@ export class Decisions {
     }
   }
 
-  #entry(id: string): Entry {
+  #entry(id: string): CatalogEntry {
     return this.#context.store.catalog.entry(id)!
   }
 

@@ -9,8 +9,8 @@ import type { KeepRequest, KeepStatus } from '../../shared/signaling.ts'
 import { reasonOf } from '../log.ts'
 import type { RoomAccess } from '../signaling/room-consent.ts'
 import type { ListKeeper, SharedDecisions, SharedLogs } from '../signaling/virtual-peers.ts'
-import { Admission } from './admission.ts'
-import type { KeeperContext, KeeperOptions, Outcome } from './context.ts'
+import { AdmissionControl } from './admission.ts'
+import type { KeeperContext, KeeperOptions, KeepOutcome } from './context.ts'
 import { Decisions } from './decisions.ts'
 import { HeldLogs } from './encrypted/held-logs.ts'
 import type { Pool, Usage } from './limits.ts'
@@ -26,7 +26,7 @@ export class Keeper implements ListKeeper {
   readonly shared: SharedLogs | null
   readonly #context: KeeperContext
   readonly #status: StatusReports
-  readonly #admission: Admission
+  readonly #admission: AdmissionControl
   readonly #decisions: Decisions
   readonly #requests: Requests
   readonly #replaced: ReplacedLists
@@ -47,7 +47,7 @@ export class Keeper implements ListKeeper {
       },
     }
     this.#status = new StatusReports(context)
-    this.#admission = new Admission(context)
+    this.#admission = new AdmissionControl(context)
     this.#decisions = new Decisions(context, this.#admission, ({ markerId }) => {
       this.#markerArchive?.open()
       this.#replaced.check(markerId)
@@ -114,7 +114,7 @@ export class Keeper implements ListKeeper {
     id: string,
     address: string | null,
     access: RoomAccess = 'refused',
-  ): Outcome {
+  ): KeepOutcome {
     const refusal = await this.#requests.handle(request, id, address, access)
     const isRoomKeep = 'isRoom' in request
     if (!isRoomKeep) await this.#attempt(() => this.#decisions.dropSurplusStops())
@@ -123,11 +123,11 @@ export class Keeper implements ListKeeper {
   }
 
   /** The operator's Stop, which needs no secret, and leaves nothing in the store's files. */
-  async delete(id: string): Outcome {
+  async delete(id: string): KeepOutcome {
     return (await this.#requests.stop(id, false)) ?? this.#attempt(() => this.#context.store.purge('now'))
   }
 
-  adopt(id: string, decision: KeepDecision, secret: string | null): Outcome {
+  adopt(id: string, decision: KeepDecision, secret: string | null): KeepOutcome {
     return this.#requests.adopt(id, decision, secret)
   }
 
@@ -169,7 +169,7 @@ export class Keeper implements ListKeeper {
     this.#markerArchive?.open()
   }
 
-  #attempt(deletion: () => Promise<void>): Outcome {
+  #attempt(deletion: () => Promise<void>): KeepOutcome {
     return deletion().then(
       () => null,
       (error: unknown) => {

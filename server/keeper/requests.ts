@@ -5,7 +5,7 @@ import type { KeepRequest } from '../../shared/signaling.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { isSecret, type EditSecret } from '../../shared/wire/share-link.ts'
 import type { RoomAccess } from '../signaling/room-consent.ts'
-import { offersEncryption, takesNewLogs, transact, type KeeperContext, type Outcome } from './context.ts'
+import { offersEncryption, takesNewLogs, transact, type KeeperContext, type KeepOutcome } from './context.ts'
 import { STOP_FOR_GOOD, type Decisions } from './decisions.ts'
 import { readableOf, type NewList } from './store.ts'
 import { hashToken, matchesHash } from './token-hash.ts'
@@ -28,7 +28,7 @@ export class Requests {
     id: string,
     address: string | null,
     access: RoomAccess,
-  ): Outcome {
+  ): KeepOutcome {
     const { onlyRooms = false, store } = this.#context
     if ('secret' in request) {
       return onlyRooms || store.readable === null ? 'no-keeper' : this.#bySecret(request, id, address)
@@ -39,20 +39,20 @@ export class Requests {
   }
 
   /** See `ListKeeper.adopt`. */
-  async adopt(id: string, decision: KeepDecision, secret: string | null): Outcome {
+  async adopt(id: string, decision: KeepDecision, secret: string | null): KeepOutcome {
     if (secret !== null && !isSecretOf(id, secret)) return 'malformed'
     const list = secret === null ? null : readableList(secret)
     return this.#transact(decision.on, id, () => this.#decisions.adopt(id, decision, list))
   }
 
   /** A Stop that needs no proof: the operator's, or the final one of a list whose link was replaced. */
-  stop(id: string, isFinal: boolean, address: string | null = null): Outcome {
+  stop(id: string, isFinal: boolean, address: string | null = null): KeepOutcome {
     return this.#transact(false, id, () =>
       this.#decisions.decide(id, { on: false, ...(isFinal && STOP_FOR_GOOD) }, null, address),
     )
   }
 
-  async #bySecret(request: KeepRequest, id: string, address: string | null): Outcome {
+  async #bySecret(request: KeepRequest, id: string, address: string | null): KeepOutcome {
     const { secret, replaces } = request
     if (!isSecretOf(id, secret)) return 'malformed'
     // The old list goes first, because the new one may need its place.
@@ -66,7 +66,7 @@ export class Requests {
     })
   }
 
-  async #keepEncrypted(request: TokenKeep, id: string, address: string | null): Outcome {
+  async #keepEncrypted(request: TokenKeep, id: string, address: string | null): KeepOutcome {
     const { store, markers } = this.#context
     const { replaces } = request
     if (replaces !== undefined && replaces.room !== id) {
@@ -82,7 +82,7 @@ export class Requests {
     })
   }
 
-  #stopByToken({ token, isFinal, repeats }: TokenStop, id: string, address: string | null): Outcome {
+  #stopByToken({ token, isFinal, repeats }: TokenStop, id: string, address: string | null): KeepOutcome {
     return this.#transact(false, id, async () => {
       const refusal = this.#checkToken(id, token)
       if (refusal !== null) return refusal
@@ -98,7 +98,7 @@ export class Requests {
    * No user has pressed anything, so this Keep overrules no decision, and is not stored as one. A room whose record is
    * gone, for whatever reason, can therefore be kept again.
    */
-  #keepRoom(request: TokenKeep, id: string, address: string | null, access: RoomAccess): Outcome {
+  #keepRoom(request: TokenKeep, id: string, address: string | null, access: RoomAccess): KeepOutcome {
     const { store, markers } = this.#context
     return this.#transact(true, id, async () => {
       const { kept, decision } = store.catalog.entry(id)!
@@ -118,7 +118,7 @@ export class Requests {
     return matchesHash(token, kept.tokenHash) ? null : 'malformed'
   }
 
-  #transact(isKeep: boolean, id: string, task: () => Outcome): Outcome {
+  #transact(isKeep: boolean, id: string, task: () => KeepOutcome): KeepOutcome {
     return transact(this.#context, isKeep ? 'not-kept' : 'not-forgotten', id, task)
   }
 }

@@ -53,7 +53,7 @@ export interface StoredDecision extends KeepDecision {
 }
 
 /** What is stored under one id. */
-export interface Entry {
+export interface CatalogEntry {
   readonly kept: Kept | null
   /** The newest Keep or Stop. A kept room has none (K51d). */
   readonly decision: StoredDecision | null
@@ -67,7 +67,7 @@ export interface Catalog {
   readonly usage: Readonly<Record<Pool, Usage>>
   measure(): Promise<void>
   /** From memory. Undefined if the store has not read it, which never happens inside `transact`. */
-  entry(id: string): Entry | undefined
+  entry(id: string): CatalogEntry | undefined
   /**
    * Runs the tasks for one id in order, each on the current entry. If another server changes that before the task
    * does, the task's change rejects, and the task runs again.
@@ -106,7 +106,7 @@ export interface Catalog {
 }
 
 /** An encrypted log that is open for one holder. Calls never overlap. */
-export interface StoredLog {
+export interface HeldLog {
   /** See `OpenLog`. */
   readonly isShared?: boolean
   /** In bytes, without a record that is arriving. */
@@ -120,7 +120,7 @@ export interface StoredLog {
 
 export interface LogStorage {
   /** Counts as a use of a room, even if it fails (K53a). */
-  open(id: string, request: LockRequest, tokenHash: string): Promise<StoredLog | SignalingRefusal>
+  open(id: string, request: LockRequest, tokenHash: string): Promise<HeldLog | SignalingRefusal>
   /** Reads a part of a log that a holder may be appending to. */
   peek(id: string, offset: number, length: number): Promise<PeekedPart>
   /** Stores that the open logs are in use, so that a crash after a long hold does not expire them. */

@@ -371,6 +371,6 @@ describe('Startup and shutdown', () => {
   )
 })
 
-test('the default server limits are 10,000 rooms, 64 tabs per room and 20 signals per second', () => {
-  expect(SERVER_LIMITS).toMatchObject({ rooms: 10_000, roomTabs: 64, signals: { perSecond: 20 } })
+test('the default server limits are 50,000 rooms, 64 tabs per room and 20 signals per second', () => {
+  expect(SERVER_LIMITS).toMatchObject({ rooms: 50_000, roomTabs: 64, signals: { perSecond: 20 } })
 })

@@ -8,7 +8,7 @@ import type { Answer, SignalingRefusal } from '../../../shared/signaling.ts'
 import { reasonOf } from '../../log.ts'
 import type { EncryptedLogs, StoreClient } from '../../signaling/virtual-peers.ts'
 import { logBytesMax, type Pool } from '../limits.ts'
-import { poolOf, type KeeperStore, type Kept, type StoredLog, type StoreOptions } from '../store.ts'
+import { poolOf, type KeeperStore, type Kept, type HeldLog, type StoreOptions } from '../store.ts'
 import { matchesHash } from '../token-hash.ts'
 import { Fenced, refusalOf, type OpenLog } from './hold.ts'
 import { LogLock, type LockRequest } from './log-lock.ts'
@@ -124,7 +124,7 @@ export class HeldLogs implements EncryptedLogs {
     return 'too-large'
   }
 
-  #withinLimits(log: StoredLog, pool: Pool): OpenLog {
+  #withinLimits(log: HeldLog, pool: Pool): OpenLog {
     let isUnused: boolean | undefined
     this.openCounts[pool]++
     return {

@@ -4,7 +4,7 @@ import { KeyedQueue } from '../../../shared/keeper/keyed-queue.ts'
 import type { Logger } from '../../log.ts'
 import { DAY, type Pool, type Usage } from '../limits.ts'
 import type { ReadableLists } from '../readable/readable-lists.ts'
-import { poolOf, type Catalog, type Entry, type Kept, type NewList, type StoredDecision } from '../store.ts'
+import { poolOf, type Catalog, type CatalogEntry, type Kept, type NewList, type StoredDecision } from '../store.ts'
 import type { DecisionStore } from './decision-store.ts'
 import type { FolderLogs } from './folder-logs.ts'
 import type { PurgeSchedule } from './purge-schedule.ts'
@@ -68,7 +68,7 @@ export class FolderCatalog implements Catalog {
     this.#readableBytes = await readable.size().catch(() => this.#readableBytes)
   }
 
-  entry(id: string): Entry {
+  entry(id: string): CatalogEntry {
     const { decisions, logs } = this.#options
     return { kept: this.#kept.get(id) ?? null, decision: decisions.get(id), isDamaged: logs.isDamaged(id) }
   }

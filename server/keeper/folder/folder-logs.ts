@@ -12,7 +12,7 @@ import {
   UNFINISHED_PREFIX,
 } from '../encrypted/paged-log.ts'
 import type { Pool } from '../limits.ts'
-import type { Kept, LogStorage, NewList, StoredLog } from '../store.ts'
+import type { Kept, LogStorage, NewList, HeldLog } from '../store.ts'
 import type { KeeperStorage } from './storage.ts'
 import { encodeStoreRecord, keptOf, readStoreRecord, STORE_PREFIX, type StoreRecord } from './store-record.ts'
 
@@ -128,7 +128,7 @@ export class FolderLogs implements LogStorage {
     return found
   }
 
-  async open(id: string): Promise<StoredLog> {
+  async open(id: string): Promise<HeldLog> {
     const use = this.#records.get(id)?.roomUse
     this.#open.add(id)
     const log = await this.#openPages(id).catch((error: unknown) => {

@@ -26,7 +26,7 @@ const FORBIDDEN = `SELECT privilege, name FROM unnest($1::text[]) name, unnest('
 
 export const codeOf = (error: unknown): string => String((error as { readonly code?: unknown } | null)?.code)
 
-export class Database {
+export class Postgres {
   readonly #pool: pg.Pool
   readonly #lookups: pg.Pool
   readonly #problems: Problems

@@ -8,8 +8,8 @@ import type { Millis } from '../../../shared/host/ports.ts'
 import { KeyedQueue } from '../../../shared/keeper/keyed-queue.ts'
 import { pageWrites } from '../encrypted/paged-log.ts'
 import { HOUR, type Pool, type Usage } from '../limits.ts'
-import { poolOf, type Catalog, type Entry, type Kept, type NewList, type StoredDecision } from '../store.ts'
-import { codeOf, type Database } from './database.ts'
+import { poolOf, type Catalog, type CatalogEntry, type Kept, type NewList, type StoredDecision } from '../store.ts'
+import { codeOf, type Postgres } from './database.ts'
 import { columnsOf } from './postgres-pages.ts'
 import type { CachedRow, RowCache } from './row-cache.ts'
 import type { LogRow } from './schema.ts'
@@ -55,13 +55,13 @@ const SURPLUS_STOPS = `${FINISHED_STOPS} AND used_at <= $2
 
 export class PostgresCatalog implements Catalog {
   usage: Readonly<Record<Pool, Usage>> = { lists: { count: 0, bytes: 0 }, rooms: { count: 0, bytes: 0 } }
-  readonly #database: Database
+  readonly #database: Postgres
   readonly #rows: RowCache
   readonly #transactions = new KeyedQueue()
   /** For each running transaction, the row that it began with, and the revision that it has written since. */
   readonly #bases = new Map<string, CachedRow | null>()
 
-  constructor(database: Database, rows: RowCache) {
+  constructor(database: Postgres, rows: RowCache) {
     this.#database = database
     this.#rows = rows
   }
@@ -72,7 +72,7 @@ export class PostgresCatalog implements Catalog {
     this.usage = { lists: usageOf('lists'), rooms: usageOf('rooms') }
   }
 
-  entry(id: string): Entry | undefined {
+  entry(id: string): CatalogEntry | undefined {
     const row = this.#rows.get(id)
     return row === undefined
       ? undefined

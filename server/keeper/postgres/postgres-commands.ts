@@ -3,7 +3,7 @@ import { logNothing } from '../../log.ts'
 import { Problems } from '../../problems.ts'
 import { writeBackupFile } from '../backup.ts'
 import { counted, deleteWithoutServer, type InventoryEntry, type StoreCommands } from '../store-commands.ts'
-import { Database, type Query } from './database.ts'
+import { Postgres, type Query } from './database.ts'
 import { contentsOf, recordsOf, replaceContents } from './postgres-backup.ts'
 
 const INVENTORY = `SELECT id, CASE kind WHEN 'room' THEN used_at ELSE kept_at END AS since, bytes, kind
@@ -58,7 +58,7 @@ async function inTransaction<T>(
   purpose: 'read' | 'write',
   use: (query: Query) => Promise<T>,
 ): Promise<T> {
-  const database = new Database(address, new Problems(logNothing), 0)
+  const database = new Postgres(address, new Problems(logNothing), 0)
   try {
     await database.verify(purpose)
     return await database.transaction(purpose === 'read' ? 'READ ONLY' : 'READ WRITE', use)

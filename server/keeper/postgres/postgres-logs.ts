@@ -7,8 +7,8 @@ import type { Problems } from '../../problems.ts'
 import type { LockRequest } from '../encrypted/log-lock.ts'
 import { discardUnfinished, PagedLog, peekLog } from '../encrypted/paged-log.ts'
 import type { RemoteProbes } from '../encrypted/remote-probes.ts'
-import type { LogStorage, StoredLog } from '../store.ts'
-import type { Database } from './database.ts'
+import type { LogStorage, HeldLog } from '../store.ts'
+import type { Postgres } from './database.ts'
 import { PostgresPages, type Fence } from './postgres-pages.ts'
 import { INCARNATION, type LogRow } from './schema.ts'
 
@@ -33,7 +33,7 @@ interface Grant {
 }
 
 export class PostgresLogs implements LogStorage {
-  readonly #database: Database
+  readonly #database: Postgres
   readonly #problems: Problems
   readonly #probes: RemoteProbes
   /** This server's grants, by the log's id. */
@@ -41,7 +41,7 @@ export class PostgresLogs implements LogStorage {
   /** Grants that have ended, but that the database may still name. By `hold`. */
   readonly #unreleased = new Map<string, Grant>()
 
-  constructor(database: Database, problems: Problems, probes: RemoteProbes) {
+  constructor(database: Postgres, problems: Problems, probes: RemoteProbes) {
     this.#database = database
     this.#problems = problems
     this.#probes = probes
@@ -56,7 +56,7 @@ export class PostgresLogs implements LogStorage {
     id: string,
     { keeper, isHidden = false, preempts }: LockRequest,
     tokenHash: string,
-  ): Promise<StoredLog | SignalingRefusal> {
+  ): Promise<HeldLog | SignalingRefusal> {
     const { hold = null, holder = null } = (await this.#holdOf(id)) ?? {}
     const isElsewhere = hold !== null && !this.#unreleased.has(hold) && preempts !== true
     const isStillHeld = async (): Promise<boolean> => (await this.#holdOf(id))?.hold === hold
@@ -111,7 +111,7 @@ export class PostgresLogs implements LogStorage {
     return (await this.#database.query<LogRow>('SELECT hold, holder FROM flotilla_logs WHERE id = $1', id))[0]
   }
 
-  async #openPages(grant: Grant, fence: Fence, wasUnused: boolean): Promise<StoredLog> {
+  async #openPages(grant: Grant, fence: Fence, wasUnused: boolean): Promise<HeldLog> {
     const { id, hold } = grant
     const pages = new PostgresPages(this.#database, this.#problems, id, fence)
     const log = await PagedLog.open(pages, id)

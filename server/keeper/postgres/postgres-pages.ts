@@ -6,7 +6,7 @@ import type { KeyChange } from '../../../shared/keeper/key-value.ts'
 import type { Problems } from '../../problems.ts'
 import { Fenced } from '../encrypted/hold.ts'
 import type { PageStorage } from '../encrypted/paged-log.ts'
-import type { Database, Query } from './database.ts'
+import type { Postgres, Query } from './database.ts'
 import { INCARNATION } from './schema.ts'
 
 export interface Fence {
@@ -41,12 +41,12 @@ export class PostgresPages implements PageStorage {
   readonly problems: Problems
   /** The size to store with the next write. Null leaves the stored one. */
   sizeToStore = (): number | null => null
-  readonly #database: Database
+  readonly #database: Postgres
   readonly #id: string
   readonly #fence: Fence | null
 
   /** Without a fence, the pages may only be read. With one, a method rejects with `Fenced` if it no longer passes. */
-  constructor(database: Database, problems: Problems, id: string, fence: Fence | null) {
+  constructor(database: Postgres, problems: Problems, id: string, fence: Fence | null) {
     this.problems = problems
     this.#database = database
     this.#id = id

@@ -6,7 +6,7 @@ import { reasonOf } from '../../log.ts'
 import type { LogMessage } from '../../signaling/virtual-peers.ts'
 import { RemoteProbes } from '../encrypted/remote-probes.ts'
 import type { KeeperStore, Metadata, SharedStore, StoreEvents, StoreOptions } from '../store.ts'
-import { Database } from './database.ts'
+import { Postgres } from './database.ts'
 import { PostgresCatalog } from './postgres-catalog.ts'
 import { PostgresLogs } from './postgres-logs.ts'
 import { RowCache } from './row-cache.ts'
@@ -23,7 +23,7 @@ export class PostgresStore implements KeeperStore, SharedStore {
   readonly shared: SharedStore = this
   readonly isNew = false
   readonly #options: StoreOptions
-  readonly #database: Database
+  readonly #database: Postgres
   readonly #rows: RowCache
   readonly #probes: RemoteProbes
   readonly #clock = systemClock()
@@ -31,7 +31,7 @@ export class PostgresStore implements KeeperStore, SharedStore {
   #isAway = false
 
   constructor(address: string, options: StoreOptions) {
-    const database = new Database(address, options.problems, STATEMENT_TIMEOUT)
+    const database = new Postgres(address, options.problems, STATEMENT_TIMEOUT)
     this.#options = options
     this.#database = database
     this.#rows = new RowCache(database, (id) => this.#handleRow(id))

@@ -4,7 +4,7 @@
  * Nothing that safety depends on is decided from here.
  */
 import type { Millis } from '../../../shared/host/ports.ts'
-import type { Database } from './database.ts'
+import type { Postgres } from './database.ts'
 import { EVERYTHING, INCARNATION, type LogRow } from './schema.ts'
 
 /** `xmin` changes with every update of the row. */
@@ -33,7 +33,7 @@ const POLL = `SELECT pg_snapshot_xmin(pg_current_snapshot())::text AS xid, ${INC
   ARRAY(SELECT DISTINCT id FROM flotilla_changes WHERE xid >= $1::xid8) AS changed`
 
 export class RowCache {
-  readonly #database: Database
+  readonly #database: Postgres
   readonly #onRead: (id: string) => void
   readonly #slots = new Map<string, Slot>()
   readonly #unpinned = new Set<string>()
@@ -42,7 +42,7 @@ export class RowCache {
   #position: Position | null = null
   #queries = 0
 
-  constructor(database: Database, onRead: (id: string) => void) {
+  constructor(database: Postgres, onRead: (id: string) => void) {
     this.#database = database
     this.#onRead = onRead
   }
