@@ -68,19 +68,26 @@ export function typed<Schema extends DBSchema>(database: IDBDatabase): IDBPDatab
 }
 
 /**
- * How a transaction ended. Resolves on `complete` or `abort`, not before, and never rejects. The reason comes from the
+ * How a transaction ended. Resolves on `complete`, `abort` or a forced close, not before, and never rejects. The reason comes from the
  * failed request: after commit(), Firefox gives the transaction only an AbortError (seen in 153). If all requests
  * succeeded, as at the quota, only the transaction knows the reason.
  */
 export function ended(transaction: IDBTransaction): Promise<Result<null, SaveError>> {
   return new Promise((resolve) => {
+    const end = (outcome: Result<null, SaveError>): void => {
+      transaction.db.removeEventListener('close', lose)
+      resolve(outcome)
+    }
+    // Chromium (seen in 156) never ends a transaction that began while the connection's `close` event was on its way.
+    const lose = (): void => end({ ok: false, error: { type: 'lost' } })
+    transaction.db.addEventListener('close', lose)
     let reason: DOMException | null = null
     transaction.addEventListener('error', ({ target }) => {
       const error = (target as IDBRequest).error
       if (error?.name !== 'AbortError') reason ??= error
     })
-    transaction.addEventListener('complete', () => resolve({ ok: true, value: null }))
-    transaction.addEventListener('abort', () => resolve({ ok: false, error: saveError(reason ?? transaction.error) }))
+    transaction.addEventListener('complete', () => end({ ok: true, value: null }))
+    transaction.addEventListener('abort', () => end({ ok: false, error: saveError(reason ?? transaction.error) }))
   })
 }
 
