@@ -41,10 +41,15 @@ export async function keptList(testbed: Testbed, kind: KeeperKind): Promise<Page
   return page
 }
 
-/** Opens a list, waits until this tab's first edit is agreed, and closes it. */
+/** Opens a list, waits until this tab's first edit is agreed and shown, and closes it. */
 export async function visit(context: BrowserContext, url: string, items: number, slowdown = 1): Promise<Figures> {
   const page = await openRecorded(context, url, { items, slowdown })
-  await page.waitForFunction(() => 'agreed' in window.steps, null, { polling: 100, timeout: 60_000 })
+  // A long list does not render its last row.
+  const steps = items > ITEMS ? ['agreed'] : ['agreed', 'shown']
+  await page.waitForFunction((all) => all.every((step) => step in window.steps), steps, {
+    polling: 100,
+    timeout: 60_000,
+  })
   return stepsOf(page).finally(() => page.close())
 }
 
@@ -67,6 +72,14 @@ export function openingFigures(testbed: Testbed, name: string, openings: Opening
     [`latency_${name}_ms`]: medianOf(openings, 'editable'),
     [`latency_${name}_agreed_ms`]: medianOf(openings, 'agreed'),
     ...timelineFigures(testbed, name, openings),
+  }
+}
+
+export function reopeningFigures(testbed: Testbed, name: string, openings: Openings): Figures {
+  return {
+    ...openingFigures(testbed, name, openings),
+    [`latency_${name}_ms`]: medianOf(openings, 'painted'),
+    [`latency_${name}_shown_ms`]: medianOf(openings, 'shown'),
   }
 }
 

@@ -17,6 +17,7 @@ import {
   firstVisitFigures,
   keptList,
   openingFigures,
+  reopeningFigures,
   timelineFigures,
   visit,
 } from './latency-lists.ts'
@@ -40,8 +41,9 @@ const CASES: Readonly<Record<LatencyCase, (testbed: Testbed) => Promise<Figures>
       await testbed.sample(() => visitOpenList(testbed, MANY_ITEMS, testbed.options.roundTrip)),
     ),
   'keeper-link': keeperLink,
-  reopen: async (testbed) => openingFigures(testbed, 'reopen', await reopenings(testbed)),
+  reopen: async (testbed) => reopeningFigures(testbed, 'reopen', await reopenings(testbed)),
   'slow-cpu': slowCpu,
+  'slow-reopen': slowReopen,
   edit,
   'keeper-edit': keeperEdit,
   'encrypted-link': encryptedLink,
@@ -189,7 +191,7 @@ async function reopenings(testbed: Testbed, slowdown = 1): Promise<readonly Figu
   }
 }
 
-/** The openings of `room`, `link` and `reopen`, in a tab that is as slow as a phone. */
+/** The openings of `room` and `link`, in a tab that is as slow as a phone. */
 async function slowCpu(testbed: Testbed): Promise<Figures> {
   const rounds = await testbed.sample(async (nth) => ({
     room: (await playRoom(testbed, 'flotilla', '', PHONE_SLOWDOWN)).steps['seats']!,
@@ -201,7 +203,12 @@ async function slowCpu(testbed: Testbed): Promise<Figures> {
     latency_slow_room_join_ms: round(p50(rounds.map((one) => one.room)), 0),
     latency_slow_room_join_y_webrtc_ms: round(p50(rounds.map(({ yjs }) => yjs)), 0),
     ...openingFigures(testbed, 'slow_link', firstVisits),
-    ...openingFigures(testbed, 'slow_reopen', await reopenings(testbed, PHONE_SLOWDOWN)),
+  }
+}
+
+async function slowReopen(testbed: Testbed): Promise<Figures> {
+  return {
+    ...reopeningFigures(testbed, 'slow_reopen', await reopenings(testbed, PHONE_SLOWDOWN)),
     latency_slow_reopen_yjs_ms: round(p50(await yjsReopenings(testbed)), 0),
   }
 }

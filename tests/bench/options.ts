@@ -38,6 +38,7 @@ const LATENCY_CASES = [
   'keeper-link',
   'reopen',
   'slow-cpu',
+  'slow-reopen',
   'edit',
   'keeper-edit',
   'encrypted-link',

@@ -49,6 +49,12 @@ export function headlineRows(at: FigureLookup): readonly TableRow[] {
       'y-webrtc',
       'latency_slow_room_join_y_webrtc_ms',
     ),
+    row(
+      'Reopening a stored list of 100 items on that processor',
+      'latency_slow_reopen_ms',
+      'y-indexeddb',
+      'latency_slow_reopen_yjs_ms',
+    ),
     row('An edit reaches another browser', 'latency_follower_edit_ms', 'y-webrtc', 'latency_edit_y_webrtc_ms'),
     row(
       'A first visit to a list that only the server has',
@@ -125,7 +131,7 @@ function slowCpuRows(at: FigureLookup): readonly TableRow[] {
   return [
     versus('With the CPU slowed 4×: a newcomer to a room has its state', 'latency_slow_room_join_ms', 'ms', yWebrtc),
     versus('With the CPU slowed 4×: a first visit to a list of 100 items', 'latency_slow_link_ms', 'ms', yWebrtc),
-    versus('With the CPU slowed 4×: reopening that list, until it is editable', 'latency_slow_reopen_ms', 'ms', [
+    versus('With the CPU slowed 4×: reopening that list, until its rows are painted', 'latency_slow_reopen_ms', 'ms', [
       'y-indexeddb',
       'latency_slow_reopen_yjs_ms',
     ]),

@@ -14,8 +14,8 @@ declare global {
 const NEW_TAB_MS = 300
 
 /**
- * Opens `url` in a new tab. A list counts as `editable` once it is unlocked and has `items` items; then the tab adds
- * one more. `slowdown` is the factor by which the tab's main thread is slowed.
+ * Opens `url` in a new tab. A list counts as `editable` once it is unlocked and has `items` items. When that is
+ * `painted`, the tab adds one more, which is `shown` once its row is painted too. `slowdown` is the factor by which the tab's main thread is slowed.
  */
 export async function openRecorded(
   context: BrowserContext,
@@ -99,7 +99,25 @@ function recordSteps(items: number): void {
     }
     reach('editable')
     observer.disconnect()
-    void window.flotilla.add('mine').then(({ ok }) => ok && reach('agreed'))
+    afterPaint(addItem)
   })
+  const afterPaint = (work: () => void): void =>
+    void requestAnimationFrame(() => {
+      const { port1, port2 } = new MessageChannel()
+      port1.addEventListener('message', work)
+      port1.start()
+      port2.postMessage(null)
+    })
+  const addItem = (): void => {
+    reach('painted')
+    const rows = window.flotilla.items().length + 1
+    const added = new MutationObserver(() => {
+      if (document.querySelectorAll('[data-item]').length < rows) return
+      added.disconnect()
+      afterPaint(() => reach('shown'))
+    })
+    added.observe(document, { subtree: true, childList: true })
+    void window.flotilla.add('mine').then(({ ok }) => ok && reach('agreed'))
+  }
   observer.observe(document, { subtree: true, childList: true, attributes: true })
 }
