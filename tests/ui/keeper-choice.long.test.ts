@@ -151,3 +151,13 @@ test('K60: Replace link offers no readable successor at a server that only encry
   await sheetSays(page, server.neverGetsLink)
   expect(await checkbox(page).count()).toBe(0)
 })
+
+test('the waiting page says only once that a kept list stays available', async () => {
+  const page = await openPage('state=waiting', true)
+  await page.evaluate(() => {
+    const { screen } = window.fake
+    const onServer = { is: 'off', problem: null, canEncrypt: true } as const
+    if (screen.at === 'list') window.fake.show({ ...screen, view: { ...screen.view, onServer } })
+  })
+  expect((await page.getByText(server.waiting).innerText()).match(/available/g)).toHaveLength(1)
+})

@@ -30,6 +30,10 @@
         ? keptTitle(privacy)
         : SERVER[copy.is]
   })
+  let benefit = $derived.by(() => {
+    if (isWaiting) return SERVER.waiting
+    return isOff || copy.is === 'coming' ? SERVER.keepHelp : SERVER.keepsHelp
+  })
   let choice = $state<boolean | null>(null)
   let encrypt = $derived(willEncrypt(copy, privacy, choice))
   let whoReads = $derived.by(() => {
@@ -56,8 +60,7 @@
     <p class="is" role="status"><Icon name="lighthouse" />{title}{isBusy ? '…' : ''}</p>
   {/if}
   <p class="fine">
-    {isWaiting ? SERVER.waiting : ''}
-    {sentences(isOff || copy.is === 'coming' ? SERVER.keepHelp : SERVER.keepsHelp, whoReads)}
+    {sentences(benefit, whoReads)}
     {#if canStop}<button type="button" class="button small text" onclick={() => onkeep(false, false)}
         >{SERVER.stop}</button
       >{/if}
