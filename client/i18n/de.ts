@@ -362,6 +362,7 @@ export const de: Texts = {
     encrypt: 'Verschlüsseln, damit der Server sie nicht lesen kann',
     encryptOnly: 'Verschlüsseln',
     neverGetsLink: 'Der Server speichert sie verschlüsselt und bekommt den Link nie.',
+    needsLink: 'Ohne den Link kann niemand die Liste wiederherstellen.',
     storedEncrypted: 'Der Server speichert sie verschlüsselt.',
     keepsEncrypted: 'Dieser Server hat eine verschlüsselte Kopie',
     cannotRead: 'Der Server kann sie nicht lesen.',

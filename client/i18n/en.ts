@@ -366,6 +366,7 @@ export const en = {
     encrypt: 'Encrypt it, so that the server cannot read it',
     encryptOnly: 'Encrypt it',
     neverGetsLink: 'The server stores it encrypted and never gets the link.',
+    needsLink: 'Without the link, nobody can recover the list.',
     storedEncrypted: 'The server stores it encrypted.',
     keepsEncrypted: 'This server keeps an encrypted copy',
     cannotRead: 'The server cannot read it.',

@@ -351,6 +351,7 @@ export const es: Texts = {
     encrypt: 'Cifrarla para que el servidor no pueda leerla',
     encryptOnly: 'Cifrarla',
     neverGetsLink: 'El servidor la guarda cifrada y nunca recibe el enlace.',
+    needsLink: 'Sin el enlace, nadie puede recuperar la lista.',
     storedEncrypted: 'El servidor la guarda cifrada.',
     keepsEncrypted: 'Este servidor guarda una copia cifrada',
     cannotRead: 'El servidor no puede leerla.',

@@ -355,6 +355,7 @@ export const fr: Texts = {
     encrypt: 'La chiffrer pour que le serveur ne puisse pas la lire',
     encryptOnly: 'La chiffrer',
     neverGetsLink: 'Le serveur la garde chiffrée et ne reçoit jamais le lien.',
+    needsLink: 'Sans le lien, personne ne peut récupérer la liste.',
     storedEncrypted: 'Le serveur la garde chiffrée.',
     keepsEncrypted: 'Ce serveur garde une copie chiffrée',
     cannotRead: 'Le serveur ne peut pas la lire.',

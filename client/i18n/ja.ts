@@ -323,6 +323,7 @@ export const ja: Texts = {
     encrypt: 'サーバーが読めないように暗号化する',
     encryptOnly: '暗号化する',
     neverGetsLink: 'リストは暗号化して保存され、リンクはサーバーに渡りません。',
+    needsLink: 'リンクをなくすと、誰もリストを復元できません。',
     storedEncrypted: 'リストは暗号化して保存されます。',
     keepsEncrypted: 'このサーバーに暗号化されたコピーがあります',
     cannotRead: 'サーバーはリストを読めません。',

@@ -54,6 +54,15 @@ test.each([true, false])('Keep does what the checkbox and its help text say (enc
   expect(await actions(page)).toEqual([{ do: 'keep-on-server', on: true, encrypt }])
 })
 
+test('Share warns that a lost link cannot be recovered only while encryption is chosen', async () => {
+  const page = await open('off', {})
+  await press(page, general.share)
+  await choose(page, true)
+  expect(await page.getByRole('dialog').innerText()).toContain(server.needsLink)
+  await choose(page, false, true)
+  expect(await page.getByRole('dialog').innerText()).not.toContain(server.needsLink)
+})
+
 test('Keep encrypts by default, unless the server cannot', async () => {
   for (const canEncrypt of [true, false]) {
     const page = await open('off', {}, canEncrypt)

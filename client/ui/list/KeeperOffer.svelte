@@ -42,7 +42,9 @@
       return sentences(privacyText(privacy), canMigrate ? SERVER.replaceToEncrypt : '')
     }
     const warning = privacy.isEncrypted && !copy.canEncrypt ? SERVER.cannotEncrypt : ''
-    return sentences(warning, privacyText({ ...privacy, isEncrypted: encrypt }, SERVER.neverGetsLink))
+    // A server that has had the link might still recover the list.
+    const price = encrypt && !privacy.isLinkKnown ? SERVER.needsLink : ''
+    return sentences(warning, privacyText({ ...privacy, isEncrypted: encrypt }, SERVER.neverGetsLink), price)
   })
 </script>
 
