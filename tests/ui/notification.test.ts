@@ -1,21 +1,27 @@
-/** A list's notification on an iPhone, which has it shown by the service worker and refuses to close a young one. */
+/** A list's notification on a phone, where the service worker shows it. An iPhone refuses to close a young one. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { ListNotification } from '../../client/ui/browser/notification.ts'
 
 let shown: readonly { readonly body: string; close(): void }[] = []
+/** The age from which a notification can be closed. */
+let closableAfter = 0
 
 const registration = {
   active: null,
   getNotifications: async () => shown,
   async showNotification(_: string, { body }: { body: string }) {
     const at = Date.now()
-    const one = { body, close: () => void (shown = shown.filter((other) => other !== one || Date.now() - at < 30_000)) }
+    const one = {
+      body,
+      close: () => void (shown = shown.filter((other) => other !== one || Date.now() - at < closableAfter)),
+    }
     shown = [...shown, one]
   },
 }
 
 beforeEach(() => {
   shown = []
+  closableAfter = 30_000
   vi.useFakeTimers()
   vi.stubGlobal('location', { href: 'https://example.com/' })
   // An arrow function throws when it is used as a constructor, like a phone's `Notification`.
@@ -55,4 +61,20 @@ test('a notification that waits is dropped when the user has seen the list', asy
   for (const body of ['1 new', '2 new']) notification.show('Shop', body)
   notification.close()
   expect(await bodiesAfter(60_000)).not.toContain('2 new')
+})
+
+test('a browser that closes young notifications, as on Android, shows each one at once', async () => {
+  closableAfter = 0
+  const notification = new ListNotification('list')
+  for (const body of ['1 new', '2 new']) notification.show('Shop', body)
+  expect(await bodiesAfter(0)).toEqual(['2 new'])
+  expect(await bodiesAfter(60_000)).toEqual(['2 new'])
+})
+
+test('a notification that was too young to close when the user saw the list is closed after 30 s', async () => {
+  const notification = new ListNotification('list')
+  notification.show('Shop', '1 new')
+  notification.close()
+  expect(await bodiesAfter(29_000)).toEqual(['1 new'])
+  expect(await bodiesAfter(1_000)).toEqual([])
 })

@@ -8,8 +8,9 @@ export class ListNotification {
   #unmark = (): void => {}
   /** Calls through the service worker are asynchronous, and must not overtake each other. */
   #queue = Promise.resolve()
-  #isPaused = false
-  /** Shows the newest notification of the pause. */
+  /** Runs while the service worker's notification may be too young to close. */
+  #pause: ReturnType<typeof setTimeout> | null = null
+  /** The newest call that the browser's refusal to close has delayed. */
   #deferred: (() => void) | null = null
 
   constructor(tag: string) {
@@ -20,9 +21,10 @@ export class ListNotification {
   show(title: string, body: string): void {
     const options = { body, tag: this.#tag, renotify: true, icon: 'icon-192.png', data: location.href }
     this.#enqueue(async () => {
-      this.#deferred = this.#isPaused ? () => this.show(title, body) : null
-      if (this.#isPaused) return
-      await this.#closeShown().catch(() => {}) // The new one is shown anyway.
+      const isClosed = await this.#closeShown().catch(() => true) // The new one is shown anyway.
+      this.#deferred = isClosed ? null : () => this.show(title, body)
+      if (!isClosed) return
+      this.#unmark()
       try {
         this.#shown = new Notification(title, options)
         this.#shown.addEventListener('click', () => window.focus())
@@ -31,35 +33,39 @@ export class ListNotification {
         const registration = await navigator.serviceWorker.ready
         this.#markSender(registration)
         await registration.showNotification(title, options)
-        this.#pause()
+        this.#startPause()
       }
     })
   }
 
   /** Also closes one that an earlier tab showed through the service worker. */
   close(): void {
-    this.#enqueue(() => {
+    this.#enqueue(async () => {
       this.#deferred = null
-      return this.#closeShown()
+      this.#unmark()
+      if (!(await this.#closeShown())) this.#deferred = () => this.close()
     })
   }
 
-  async #closeShown(): Promise<void> {
+  /** Resolves to false if the browser refused, and may agree after the pause. */
+  async #closeShown(): Promise<boolean> {
     this.#shown?.close()
     this.#shown = null
-    this.#unmark()
-    if (Notification.permission !== 'granted') return
+    if (Notification.permission !== 'granted') return true
     const registration = await navigator.serviceWorker.getRegistration()
-    for (const shown of (await registration?.getNotifications({ tag: this.#tag })) ?? []) shown.close()
+    const open = async () => (await registration?.getNotifications({ tag: this.#tag })) ?? []
+    for (const shown of await open()) shown.close()
+    return this.#pause === null || (await open()).length === 0
   }
 
-  #pause(): void {
-    this.#isPaused = true
+  #startPause(): void {
     const resume = async (): Promise<void> => {
-      this.#isPaused = false
+      if (this.#pause !== pause) return // A newer notification has started its own.
+      this.#pause = null
       this.#deferred?.()
     }
-    setTimeout(() => this.#enqueue(resume), PAUSE_MS)
+    const pause = setTimeout(() => this.#enqueue(resume), PAUSE_MS)
+    this.#pause = pause
   }
 
   /** Holds a lock by which the service worker finds this tab after a tap. Only the worker knows the tab's client id. */
