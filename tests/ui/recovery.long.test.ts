@@ -54,6 +54,17 @@ describe('UI 6 forcing a new cluster', { timeout: 60_000 }, () => {
     await expect.poll(() => actions(page)).toEqual([{ do: 'force-cluster' }])
   })
 
+  test.each([
+    { width: 1280, height: 720 },
+    { width: 360, height: 640 },
+  ])('the cluster panel shows "Go on without it…" without scrolling at $width × $height', async (size) => {
+    const page = await openPage('state=alone', size.width < 400)
+    await page.setViewportSize(size)
+    await page.keyboard.press('c')
+    const { y, height } = (await ask(page).boundingBox())!
+    expect(y + height).toBeLessThan(size.height)
+  })
+
   test.each(['go-on', 'newcomer'])(
     'in state %s, the notice offers to force a new cluster and fits a phone',
     async (state) => {

@@ -62,7 +62,6 @@
 </script>
 
 {#snippet table(details: ClusterRowDetails | null)}
-  {#if offer !== null}<MissingDevicesCard missing={offer.missing} kept={clusterView.sending} onask={ongoon} />{/if}
   <div class="scrolls">
     <table>
       <thead>
@@ -125,7 +124,10 @@
         onclick={() => onaction({ do: 'panel', open: false })}><Icon name="close" /></button
       >
     </header>
-    <p><UserText text={leadershipText(shown)} /></p>{/if}
+    <p><UserText text={leadershipText(shown)} /></p>
+    <!-- Above the diagram, which fills a small window: this is the way out of a waiting list. -->
+    {#if offer !== null}<MissingDevicesCard missing={offer.missing} kept={clusterView.sending} onask={ongoon} />{/if}
+  {/if}
   <Lazy
     load={parts.cluster}
     props={{ clusterView, ondrawn: (then: () => ClusterView) => (drawn = then), table, whole, onaction }}
