@@ -46,7 +46,22 @@ function setText(node, text) {
   if (node.textContent !== text) node.textContent = text
 }
 
-const hueOf = (id) => HUES[id.split('').reduce((sum, letter) => sum + letter.charCodeAt(0), 0) % HUES.length]
+const preferredHue = (id) => HUES[id.split('').reduce((sum, letter) => sum + letter.charCodeAt(0), 0) % HUES.length]
+
+/** Colours by id, distinct while there are enough. The ids are sorted, because each browser lists its own user first. */
+export function huesOf(ids) {
+  const sorted = [...new Set(ids)].toSorted((a, b) => (a < b ? -1 : 1))
+  const free = new Set(HUES)
+  const assigned = new Map()
+  for (const id of sorted) if (free.delete(preferredHue(id))) assigned.set(id, preferredHue(id))
+  const spare = [...free]
+  for (const id of sorted) if (!assigned.has(id)) assigned.set(id, spare.shift() ?? preferredHue(id))
+  return assigned
+}
+
+/** The colours of those who are here or awaited. `showRoom` updates them, so call it before subscribing. */
+let hues = new Map()
+const hueOf = (id) => hues.get(id) ?? preferredHue(id)
 
 /** A person's colour as a CSS value, the same in every browser. */
 export const colorOf = (id) => `var(--${hueOf(id).toLowerCase()})`
@@ -86,6 +101,8 @@ export function showRoom(room, { name = '', reasons } = {}) {
   $('go-on').addEventListener('click', () => room.goOn())
 
   room.subscribe(({ people, waiting, online }) => {
+    hues = huesOf([...people, ...(waiting?.people ?? [])].map(({ id }) => id))
+    $('name').placeholder = hueOf(room.me.id)
     $('count').textContent = people.length === 1 ? 'Only you' : `${people.length} here`
     $('boats').replaceChildren(...people.slice(0, 5).map(({ id }) => boatOf(id)))
     $('people').replaceChildren(
@@ -122,7 +139,6 @@ function editName(room, name) {
   } catch {
     // The browser blocks site data, so the name lasts until the page closes.
   }
-  $('name').placeholder = hueOf(room.me.id)
   $('name').addEventListener('input', showName)
   showName()
 }
