@@ -63,8 +63,8 @@ export interface Offer {
    */
   readonly missing: readonly Tab[]
   /**
-   * True if the offer deserves a notice: the missing voters have been away for a day, or a tab without a copy (perhaps
-   * this one) is waiting. Otherwise the offer appears only behind "Who?".
+   * True if the offer deserves a notice: each missing voter has been away for a day or looks like a link scanner, or a
+   * tab without a copy (perhaps this one) is waiting. Otherwise the offer appears only behind "Who?".
    */
   readonly isDue: boolean
 }

@@ -17,6 +17,8 @@ const MINUTE_MS = 60_000
 const DAY_MS = 24 * 60 * MINUTE_MS
 /** A person who has not connected for this long has probably stopped using the list. */
 const MONTH_MS = 30 * DAY_MS
+/** A link scanner has left after this time, allowing for the rounding. */
+const BRIEF_VISIT_MS = 2 * MINUTE_MS
 
 export class People {
   /** By node id, most recently connected last. */
@@ -133,6 +135,14 @@ export class People {
     return this.#members.get(node) ?? null
   }
 
+  /** True if this browser has met the node's person only in one brief visit, in which they gave no name. */
+  cameOnce(node: string): boolean {
+    const { person, device, at = null, firstAt } = this.#members.get(node) ?? {}
+    if (person === undefined || device === 'server' || at === null || firstAt === undefined) return false
+    const nodes = [...this.#members.values()].filter((member) => member.person.id === person.id)
+    return person.name === '' && nodes.length === 1 && at - firstAt <= BRIEF_VISIT_MS
+  }
+
   /** The person who ran a node last. An unknown person gets the flag and the name of the node itself. */
   ofNode(node: string): Person {
     return this.person(this.#members.get(node)?.person ?? { id: node, name: '' })
@@ -173,8 +183,10 @@ export class People {
 
   #recordMembers(nodes: readonly string[], seen: Pick<KnownMember, 'person' | 'device' | 'at'>): void {
     for (const node of nodes) {
+      const known = this.#members.get(node)
+      const firstAt = known === undefined || known.at === null ? (seen.at ?? undefined) : known.firstAt
       this.#members.delete(node)
-      this.#members.set(node, { node, ...seen })
+      this.#members.set(node, { node, ...seen, firstAt })
     }
     dropFirst(this.#members, LIMITS.peopleKnown)
   }

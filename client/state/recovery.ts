@@ -4,7 +4,7 @@
  */
 import type { Status } from '../../shared/host/status.ts'
 import type { ListClient } from '../../shared/list-client/list-client.ts'
-import { connectedTabsOf } from '../../shared/list-client/queries.ts'
+import { connectedTabsOf, hasMet } from '../../shared/list-client/queries.ts'
 import type { AppliedUnion } from '../../shared/list-client/list-replica.ts'
 import type { Conflict } from '../../shared/list/conflicts.ts'
 import type { List } from '../../shared/list/list.ts'
@@ -33,6 +33,7 @@ export interface RecoveryInput {
   readonly leaderlessSince: number | null
   /** An encrypted keeper is about to connect, so nothing has to be recovered. */
   readonly isKeeperStarting?: boolean
+  readonly people: Pick<People, 'cameOnce'>
   readonly hasList: boolean
   readonly agreedAt: number | null
   readonly now: number
@@ -61,7 +62,7 @@ export class RecoveryState {
   }
 
   view(input: RecoveryInput): RecoveryView {
-    const { status, clusterView, missing, leaderlessSince, isKeeperStarting, hasList, agreedAt, now, wall } = input
+    const { status, clusterView, missing, leaderlessSince, isKeeperStarting, hasList, agreedAt, now } = input
     const lost = hasList ? clusterView.tabs.filter(({ reach, voter }) => voter && reach !== 'up') : missing
     // Shorter times without a majority are caused by elections and slow links.
     const isLeaderless = status.leader === null && (status.majority || now - (leaderlessSince ?? now) >= LEADERLESS_MS)
@@ -71,7 +72,7 @@ export class RecoveryState {
     const hasNewConflict = this.#client.conflicts.some(({ id, isOwn }) => isOwn && !this.#noticed.has(id))
     return {
       copy: isStuck && hasList ? { asOf: agreedAt, waitsFor: lost } : null,
-      offer: canForce && !isUnderWay ? this.#offer(lost, !hasList, wall) : null,
+      offer: canForce && !isUnderWay ? this.#offer(lost, input) : null,
       isUnderWay,
       conflicts: this.#conflicts(),
       back: this.#back ?? (hasNewConflict ? RECONCILED_BY_OTHERS : null),
@@ -96,12 +97,21 @@ export class RecoveryState {
     }
   }
 
-  #offer(missing: readonly Tab[], isWithoutList: boolean, wall: number): Offer {
+  #offer(missing: readonly Tab[], { hasList, people, wall }: RecoveryInput): Offer {
     const isAwaited = connectedTabsOf(this.#client).tabs.some(({ reports }) =>
       reports.every(({ logLength }) => logLength === 0),
     )
-    const isLong = missing.length > 0 && missing.every(({ lastHere }) => lastHere !== null && wall - lastHere >= DAY_MS)
-    return { missing, isDue: isWithoutList || isAwaited || isLong }
+    const isLong = ({ lastHere }: Tab): boolean => lastHere !== null && wall - lastHere >= DAY_MS
+    // A mail scanner or a messenger's preview opens the link once, may be left with the only vote, and never returns.
+    // A device that this page has met is more likely cut off for a moment.
+    const isScanner = ({ id, person, mine }: Tab): boolean =>
+      !mine && !hasMet(this.#client, id) && people.cameOnce(id) && !this.#hasEdited(person.id)
+    const areGone = missing.length > 0 && missing.every((tab) => isLong(tab) || isScanner(tab))
+    return { missing, isDue: !hasList || isAwaited || areGone }
+  }
+
+  #hasEdited(person: string): boolean {
+    return this.#client.replica.table.sessions.some(([session]) => isSessionOf(person, session))
   }
 
   #conflicts(): readonly ShownConflict[] {

@@ -56,6 +56,8 @@ export interface KnownMember {
    * browser.
    */
   readonly at: Millis | null
+  /** When the node was first connected, like `at`. Absent if it never was, or if an older build met it. */
+  readonly firstAt?: Millis | undefined
   /** The node was a member under an earlier link of the list. Only its person's name and flag still matter. */
   readonly isFormer?: true
   /** The flag that the page draws for this person. Absent in records of older builds, and until the flag is settled. */
