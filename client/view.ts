@@ -285,6 +285,8 @@ export type Notice =
   | ({ readonly is: 'own-tabs' } & PracticeGuideStep)
   /** Another tab of this browser has the list open. Shown once in each browser. */
   | { readonly is: 'sibling-tab' }
+  /** The list was just duplicated from a kept one, and the server does not keep it. */
+  | { readonly is: 'unkept-duplicate' }
   /**
    * Asks for a name: the user has none, and has just opened a share link (`by` is null) or been joined by `by`. Shown
    * once per browser, until they answer or change something.
@@ -389,8 +391,8 @@ export type Action =
    */
   | { readonly do: 'forget'; readonly list: ListId | null; readonly fromServer?: boolean }
   // On a list.
-  /** Creates a list called `name` with this one's items, and navigates to it. `toRename` is as for `open`. */
-  | { readonly do: 'duplicate'; readonly name: string; readonly toRename: boolean }
+  /** Creates a list with this one's items, and navigates to it. `toRename` is as for `open`. */
+  | { readonly do: 'duplicate'; readonly nameOf: DuplicateNamer; readonly toRename: boolean }
   | Add
   /**
    * The first of `items` replaces the text of item `id` (and ticks it, if done); the others are added below. One undo
@@ -669,3 +671,6 @@ export interface ItemHistory {
   /** False if older events were dropped. */
   readonly isWhole: boolean
 }
+
+/** Chooses a duplicate's name, given the names of this browser's lists. */
+export type DuplicateNamer = (taken: readonly string[]) => string

@@ -388,6 +388,9 @@ export const de: Texts = {
     lacksList: 'Dieser Server hat die Liste nicht',
     keepAgain: 'Behalte sie hier, um mit der Kopie auf diesem Gerät weiterzumachen.',
     keepHere: 'Hier behalten',
+    duplicateNotKept: 'Diese Kopie ist nicht auf dem Server',
+    onlyWhileOpen: 'Andere können sie nur öffnen, solange jemand sie offen hat.',
+    keepDuplicate: 'Behalten…',
     requestFailed: 'Die Anfrage an den Server ist fehlgeschlagen',
     notDeleted:
       'Der Server hat nicht bestätigt, dass die Liste gelöscht ist. Versuch es noch einmal, oder frag, wer ihn betreibt.',
@@ -547,6 +550,7 @@ export const de: Texts = {
     import: 'Importieren',
     duplicate: 'Liste duplizieren',
     duplicateName: (name) => `${name} (Kopie)`,
+    nthDuplicateName: (name, nth) => `${name} (Kopie ${number(nth)})`,
     copyAsText: 'Als Text kopieren',
     pasteOrChoose: 'Füge eine Liste ein',
     chooseAFile: 'Datei wählen',

@@ -391,6 +391,9 @@ export const en = {
     lacksList: 'This server does not have the list',
     keepAgain: 'Keep it here to continue from this device’s copy.',
     keepHere: 'Keep it here',
+    duplicateNotKept: 'This copy is not kept on the server',
+    onlyWhileOpen: 'Others can open it only while somebody has it open.',
+    keepDuplicate: 'Keep it…',
     requestFailed: 'The request to the server failed',
     notDeleted: 'The server has not confirmed that the list is deleted. Try again, or ask whoever runs it.',
     full: 'This server is full. Ask whoever runs it.',
@@ -555,6 +558,7 @@ export const en = {
     duplicate: 'Duplicate list',
     /** The name of a duplicate. `name` has no isolation marks, because the result is stored. */
     duplicateName: (name: string) => `${name} (copy)`,
+    nthDuplicateName: (name: string, nth: number) => `${name} (copy ${number(nth)})`,
     copyAsText: 'Copy as text',
     pasteOrChoose: 'Paste a list',
     chooseAFile: 'Choose a file',

@@ -377,6 +377,9 @@ export const es: Texts = {
     lacksList: 'Este servidor no tiene la lista',
     keepAgain: 'Guárdala aquí para seguir con la copia de este dispositivo.',
     keepHere: 'Guardarla aquí',
+    duplicateNotKept: 'Esta copia no está guardada en el servidor',
+    onlyWhileOpen: 'Los demás solo pueden abrirla mientras alguien la tenga abierta.',
+    keepDuplicate: 'Guardarla…',
     requestFailed: 'La solicitud al servidor ha fallado',
     notDeleted:
       'El servidor no ha confirmado que la lista esté borrada. Inténtalo de nuevo, o pregunta a quien lo administra.',
@@ -534,6 +537,7 @@ export const es: Texts = {
     import: 'Importar',
     duplicate: 'Duplicar la lista',
     duplicateName: (name) => `${name} (copia)`,
+    nthDuplicateName: (name, nth) => `${name} (copia ${number(nth)})`,
     copyAsText: 'Copiar como texto',
     pasteOrChoose: 'Pega una lista',
     chooseAFile: 'Elegir un archivo',

@@ -37,6 +37,7 @@ export interface NoticeInput {
   readonly access?: AccessProblem | null
   /** Set while the user must be told that an encrypted list is no longer private. */
   readonly exposure?: { readonly isEncrypted: boolean } | null
+  readonly isUnkeptDuplicate?: boolean
   readonly dismissed: ReadonlySet<Notice['is']>
 }
 
@@ -111,6 +112,7 @@ function dismissibleNotices(input: NoticeInput): readonly Notice[] {
   }
   if (isOutdated) notices.push({ is: 'newer' })
   if (!hasList) return notices
+  if (input.isUnkeptDuplicate === true) notices.push({ is: 'unkept-duplicate' })
   if (ownTabs !== null) return [...notices, { is: 'own-tabs', ...ownTabs }]
   const hasSibling = connectedTabsOf(client).tabs.some(({ isHere }) => isHere)
   if (hasSibling && !wasDismissed('sibling-tab')) notices.push({ is: 'sibling-tab' })

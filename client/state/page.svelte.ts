@@ -7,7 +7,7 @@ import type { Browser } from '../tab/browser.ts'
 import type { FlotillaEvent, Listeners } from '../tab/console.ts'
 import type { OpenList } from '../tab/open-list.ts'
 import { forgetKey } from '../storage/web-storage.ts'
-import type { FrontProblem, FrontScreen, ListCopy, PracticeScreen, Screen, Action } from '../view.ts'
+import type { DuplicateNamer, FrontProblem, FrontScreen, ListCopy, PracticeScreen, Screen, Action } from '../view.ts'
 import { EMPTY_FRONT, linkTo, personOf, summaries, creationProblem } from './front-page.ts'
 import { ListRecordWriter } from './list-metadata.ts'
 import type { ListState } from './list-state.ts'
@@ -51,6 +51,8 @@ export class Page {
   /** The secret of the list that the user opened to rename it. */
   #toRename: string | null = null
   #isDuplicating = false
+  /** The secret of a kept list's duplicate, until it has opened. */
+  #duplicateOfKept: string | null = null
   /** The timer that polls for view changes caused only by the passing of time. */
   #nextPoll: { readonly timer: ReturnType<typeof setTimeout>; readonly isRare: boolean } | null = null
   /** Lists that are being deleted from this browser. They are hidden while the other tabs take over. */
@@ -126,7 +128,7 @@ export class Page {
       case 'create-all':
         return this.#run(this.#createAll(action.lists))
       case 'duplicate':
-        return this.#run(this.#duplicate(action.name, action.toRename))
+        return this.#run(this.#duplicate(action.nameOf, action.toRename))
       case 'open':
         return this.#openLink(action.link, action.toRename === true)
       case 'forget':
@@ -210,6 +212,8 @@ export class Page {
     })
     if (isOvertaken()) return list.open.leave()
     if (from !== undefined) list.replacement.inherit(from, 'own')
+    list.isDuplicateOfKept = link.secret === this.#duplicateOfKept
+    this.#duplicateOfKept = null
     this.#list = list
     this.#recordWriter = new ListRecordWriter(list.browser, () => list.record())
     this.#renderScheduler.render()
@@ -295,13 +299,14 @@ export class Page {
     }
   }
 
-  async #duplicate(name: string, toRename: boolean): Promise<void> {
+  async #duplicate(nameOf: DuplicateNamer, toRename: boolean): Promise<void> {
     const list = this.#list
     // Storing a long list takes a moment, in which the user may ask again.
     if (list === null || this.#isDuplicating) return
     this.#isDuplicating = true
     try {
-      const secret = await (await this.#lists()).duplicateList(list.browser, list.edits, name)
+      const secret = await (await this.#lists()).duplicateList(list.browser, list.edits, nameOf)
+      if (list.open.onServer.memory.isKept === true) this.#duplicateOfKept = secret
       if (secret !== null && list === this.#list) this.#openLink(linkTo(secret), toRename)
       else if (this.#secret === null) await this.#showFront()
       else this.#renderScheduler.requestRender()

@@ -7,7 +7,7 @@ import { serveKeeper } from '../support/site.ts'
 const environment = new TestEnvironment(serveKeeper)
 afterAll(() => environment.close())
 
-test('K14: a duplicate of a kept list opens under its own link, is not kept, and Back returns to the original', () =>
+test('K14: a duplicate of a kept list opens under its own link, is not kept but offers it, and Back returns to the original', () =>
   environment.play(async (scenario) => {
     const tab = await scenario.createList('ann', 'Ann', 'Camping')
     const { page, link } = tab
@@ -26,6 +26,12 @@ test('K14: a duplicate of a kept list opens under its own link, is not kept, and
     await tab.add('Stove')
     await scenario.agree()
     expect([(await tab.status())!.voters.length, await keptLists(scenario)]).toEqual([1, 1])
+    await page.getByText('This copy is not kept on the server').waitFor()
+    await page.getByRole('button', { name: 'Keep it…' }).click()
+    await page.getByRole('dialog').getByRole('button', { name: 'Keep it on this server, too' }).waitFor()
+    await page.keyboard.press('Escape')
+    await page.getByText('This copy is not kept on the server').waitFor({ state: 'detached' })
+    expect(await keptLists(scenario)).toBe(1)
 
     await page.goBack()
     await page.getByRole('heading', { name: 'Camping', exact: true }).waitFor()

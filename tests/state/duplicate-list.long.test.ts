@@ -24,8 +24,10 @@ async function open(items: readonly NewItem[]) {
   return { machine, options, client, edits: new Edits(client) }
 }
 
+const nameOf = (taken: readonly string[]) => duplicateName('Camping', taken)
+
 async function duplicate(options: SupervisorOptions, edits: Edits) {
-  const secret = await duplicateList(options, edits, 'Copy')
+  const secret = await duplicateList(options, edits, nameOf)
   return (await storedList(options, keysOf(secret!).room))!
 }
 
@@ -42,7 +44,7 @@ test.each<[string, readonly NewItem[]]>([
 ])('K14: a duplicate of %s has the same items, ticks and sections', async (_, items) => {
   const { options, edits } = await open(items)
   const copy = await duplicate(options, edits)
-  expect([copy.name, contentsOf(copy.items)]).toEqual(['Copy', contentsOf(items)])
+  expect([copy.name, contentsOf(copy.items)]).toEqual(['Camping (copy)', contentsOf(items)])
 })
 
 test('K14: a duplicate has pending edits, but no deleted item, earlier text or take', async () => {
@@ -64,7 +66,7 @@ test('K14: a duplicate has pending edits, but no deleted item, earlier text or t
 
 test('a duplicate that cannot be stored yields no link, and a toast says why', async () => {
   const { machine, options, edits } = await open([])
-  const problemWith = async (ports: SupervisorOptions) => [await duplicateList(ports, edits, 'Copy'), edits.toasts]
+  const problemWith = async (ports: SupervisorOptions) => [await duplicateList(ports, edits, nameOf), edits.toasts]
   const refusal = (problem: string) => [null, [{ id: expect.any(Number), is: 'not-duplicated', problem }]]
   expect(await problemWith({ ...options, locks: null })).toEqual(refusal('guest'))
   machine.storage.capacity = 0
@@ -74,6 +76,12 @@ test('a duplicate that cannot be stored yields no link, and a toast says why', a
 })
 
 test('the name of a duplicate ends in "(copy)", and a long one is cut between characters to fit the limit', () => {
-  expect(['Camping', ''].map(duplicateName)).toEqual(['Camping (copy)', '(copy)'])
-  expect(duplicateName('⛺️'.repeat(LIMITS.listName / 2))).toBe(`${'⛺️'.repeat(96)} (copy)`)
+  expect(['Camping', ''].map((name) => duplicateName(name, []))).toEqual(['Camping (copy)', '(copy)'])
+  expect(duplicateName('⛺️'.repeat(LIMITS.listName / 2), [])).toBe(`${'⛺️'.repeat(96)} (copy)`)
+})
+
+test('further duplicates of a list are numbered', async () => {
+  const { options, edits } = await open([])
+  const next = async () => (await duplicate(options, edits)).name
+  expect([await next(), await next(), await next()]).toEqual(['Camping (copy)', 'Camping (copy 2)', 'Camping (copy 3)'])
 })

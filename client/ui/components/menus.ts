@@ -170,7 +170,7 @@ function duplicateEntry({ list }: View, controls: Controls): MenuEntry {
     is: 'act',
     label: IMPORT_EXPORT.duplicate,
     off: name === null,
-    act: () => controls.action({ do: 'duplicate', name: duplicateName(name ?? ''), toRename }),
+    act: () => controls.action({ do: 'duplicate', nameOf: (taken) => duplicateName(name ?? '', taken), toRename }),
   }
 }
 

@@ -32,6 +32,10 @@ export function handleNoticeAction(
     if (notice.is === 'guest' && notice.byHttps !== null) location.assign(notice.byHttps)
     // Open a new tab, because this one may hold the only copy of the list.
     if (notice.is === 'no-majority') open(notice.byHttps, '_blank', 'noopener')
+  } else if (act === 'offer-keep') {
+    // Share has the choice of encryption, which must come before a Keep can send the link.
+    onaction({ do: 'dismiss-notice', notice: notice.is })
+    controls.sheet = 'share'
   } else if (act === 'set-name') {
     onaction({ do: 'dismiss-notice', notice: notice.is })
     controls.sheet = 'name'

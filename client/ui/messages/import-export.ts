@@ -66,8 +66,12 @@ export function notInCopy(lists: readonly { readonly name: string }[]): string {
   return lists.length === 0 ? '' : EVERYTHING.notIn(listNames(lists.map(({ name }) => isolate(name))))
 }
 
-/** "Camping (copy)". A long name is shortened, so that the result is within the limit. */
-export function duplicateName(name: string): string {
-  const room = NAME_MAX - IMPORT_EXPORT.duplicateName('').length
-  return IMPORT_EXPORT.duplicateName(truncateToFit(name, room)).trim()
+/** "Camping (copy)", or "Camping (copy 2)" if that is taken. A long name is shortened to stay within the limit. */
+export function duplicateName(original: string, taken: readonly string[]): string {
+  for (let nth = 1; ; nth++) {
+    const format = (name: string) =>
+      nth === 1 ? IMPORT_EXPORT.duplicateName(name) : IMPORT_EXPORT.nthDuplicateName(name, nth)
+    const name = format(truncateToFit(original, NAME_MAX - format('').length)).trim()
+    if (!taken.includes(name)) return name
+  }
 }

@@ -55,6 +55,7 @@ const NOTICES: NoticeFormatters = {
     isEncrypted
       ? [SERVER.notPrivate, SERVER.linkKnown]
       : [SERVER.nowReadable, sentences(SERVER.canRead, SERVER.replaceToEncrypt)],
+  'unkept-duplicate': () => [SERVER.duplicateNotKept, SERVER.onlyWhileOpen],
   'keeper-refused': ({ problem }) => [SERVER.requestFailed, SERVER[problem]],
   'no-majority': ({ missing, kept, whom: tabs }) => {
     const areKnown = tabs.length > 0 && tabs.every(isKnown)

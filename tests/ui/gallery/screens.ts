@@ -368,6 +368,7 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
   'guest-waits': notice({ ...waits, kept: null, byHttps: 'https://anas-laptop.local:3443/' }),
   private: notice({ is: 'private-window' }),
   introductions: notice({ is: 'signaling-down', others: 4 }),
+  'unkept-duplicate': notice({ is: 'unkept-duplicate' }),
   twin: notice({ is: 'sibling-tab' }),
   'own-tabs': notice({ is: 'own-tabs', step: 'open', more: 4 }),
   'own-tabs-done': notice({ is: 'own-tabs', step: 'done' }),
