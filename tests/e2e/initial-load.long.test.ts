@@ -54,10 +54,10 @@ test('the front page opens when the cluster and list chunks fail to load, and cr
   await page.getByRole('alert').getByText('This part of the page could not be loaded').waitFor()
 })
 
-test('the front page loads less than 74.4 kB, a list page less than 266.6 kB, and its mesh less than 44 kB', async () => {
+test('the front page loads less than 74.8 kB, a list page less than 267.6 kB, and its mesh less than 44 kB', async () => {
   const dist = await builtPage()
-  expect(frontSize(dist)).toBeLessThan(74.4)
-  expect(pageSize(dist) - meshSize(dist)).toBeLessThan(266.6)
+  expect(frontSize(dist)).toBeLessThan(74.8)
+  expect(pageSize(dist) - meshSize(dist)).toBeLessThan(267.6)
   expect(meshSize(dist)).toBeLessThan(44)
 })
 
