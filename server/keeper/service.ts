@@ -60,7 +60,7 @@ export class KeeperService {
   async #tryToOpen(): Promise<void> {
     const { location, problems } = this.#options
     try {
-      this.keeper = await Keeper.open(await storeAt(location, this.#options), this.#options)
+      this.keeper = await Keeper.open(storeAt(location, this.#options), this.#options)
       this.failure = null
       problems.resolve('no-keeper')
     } catch (error) {

@@ -52,7 +52,7 @@ export async function deleteWithoutServer(location: string, id: string): Promise
     problems: new Problems(log),
     count() {},
   }
-  const keeper = await Keeper.open(await storeAt(location, options), options)
+  const keeper = await Keeper.open(storeAt(location, options), options)
   const refusal = await keeper.delete(id).finally(() => keeper.close())
   if (refusal !== null) throw new Error('the change could not be stored')
 }
