@@ -55,6 +55,8 @@ describe('UI 7 while typing', { timeout: 60_000 }, () => {
   test('Backspace at the start of an item joins it to the one above, where typing continues', async () => {
     await typeAt(5)
     await page.keyboard.press('Enter')
+    // Until the next frame the second part is only a draft row, which cannot be joined.
+    await expect.poll(texts).toEqual(['Tent,', '', SECOND, 'Head torches, one each'])
     await expect.poll(field).toBe('|the big one')
     await page.keyboard.press('Backspace')
     await expect.poll(field).toBe('Tent, |the big one')
