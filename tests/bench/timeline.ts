@@ -14,8 +14,8 @@ declare global {
 const NEW_TAB_MS = 300
 
 /**
- * Opens `url` in a new tab. A list counts as `editable` once it is unlocked and has `items` items. When that is
- * `painted`, the tab adds one more, which is `shown` once its row is painted too. `slowdown` is the factor by which the tab's main thread is slowed.
+ * Opens `url` in a new tab. A list counts as `editable` once it is unlocked and has `items` items. After the next
+ * frame the tab adds one more, which is `shown` once its row is painted. The list is `painted` with its first row. `slowdown` is the factor by which the tab's main thread is slowed.
  */
 export async function openRecorded(
   context: BrowserContext,
@@ -87,10 +87,17 @@ function recordSteps(items: number): void {
     if (status.leader !== null) reach('leader_known')
     if (status.lastApplied > 0) reach('applied')
   }
+  // Element Timing has the time of the frame itself. A callback after it would also wait for the page's next task.
+  new PerformanceObserver((entries) => (steps['painted'] ??= entries.getEntries()[0]!.startTime)).observe({
+    type: 'element',
+  })
   const observer = new MutationObserver(() => {
     if (window.flotilla === undefined) return
     if (!('script' in steps)) window.flotilla.subscribe(onChange)
     reach('script')
+    for (const part of document.querySelector('[data-item]')?.querySelectorAll('*:not([elementtiming])') ?? []) {
+      part.setAttribute('elementtiming', 'row')
+    }
     if (
       document.querySelector('.list:not([data-locked]) [data-item]') === null ||
       window.flotilla.items().length < items
@@ -109,7 +116,6 @@ function recordSteps(items: number): void {
       port2.postMessage(null)
     })
   const addItem = (): void => {
-    reach('painted')
     const rows = window.flotilla.items().length + 1
     const added = new MutationObserver(() => {
       if (document.querySelectorAll('[data-item]').length < rows) return
