@@ -7,7 +7,7 @@ import { compressed } from './scripts/compressed.ts'
 import { preload } from './scripts/preload.ts'
 import { serviceWorker } from './scripts/service-worker.ts'
 import { simplePeer } from './scripts/simple-peer.ts'
-import { MOCKING, PURE } from './tests/support/pure-tests.ts'
+import { ISOLATED, PURE } from './tests/support/pure-tests.ts'
 import type { TestSequencer, TestSpecification, Vitest } from 'vitest/node'
 
 /** The folders of the projects other than `unit` and `pure`. */
@@ -97,7 +97,7 @@ export default defineConfig({
           root: '.',
           ...timeouts(120_000),
           // Everything that no other project has, so that the tests of a new folder cannot be forgotten.
-          include: [`tests/!(${[...PURE, ...OTHERS].join('|')})/**/*.test.ts`, 'tests/*.test.ts', ...MOCKING],
+          include: [`tests/!(${[...PURE, ...OTHERS].join('|')})/**/*.test.ts`, 'tests/*.test.ts', ...ISOLATED],
         },
       },
       {
@@ -107,7 +107,7 @@ export default defineConfig({
           root: '.',
           ...timeouts(600_000),
           // Not `exclude`, which would override that of the command line.
-          include: [`tests/{${PURE.join(',')}}/**/*.test.ts`, ...MOCKING.map((file) => `!${file}`)],
+          include: [`tests/{${PURE.join(',')}}/**/*.test.ts`, ...ISOLATED.map((file) => `!${file}`)],
           isolate: false,
         },
       },

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { findViolations, unusedImportRules } from './architecture/rules.ts'
 import { readTree } from './architecture/tree.ts'
-import { MOCKING, PURE } from './support/pure-tests.ts'
+import { ISOLATED, PURE } from './support/pure-tests.ts'
 
 const root = join(import.meta.dirname, '..')
 const read = (path: string): string => readFileSync(join(root, path), 'utf8')
@@ -21,14 +21,16 @@ test(
   },
 )
 
-test('exactly the test files that mock a module are isolated from the others of their folder', () => {
-  const mocking = [...readTree(root)]
+test('exactly the test files that mock a module or count its blocks are isolated from the others of their folder', () => {
+  const isolated = [...readTree(root)]
     .filter(
       ([path, text]) =>
-        path.startsWith('tests/') && PURE.includes(path.split('/')[1]!) && /vi\.(doM|m)ock\(/.test(text),
+        path.startsWith('tests/') &&
+        PURE.includes(path.split('/')[1]!) &&
+        /vi\.(doM|m)ock\(|startPreciseCoverage/.test(text),
     )
     .map(([path]) => path)
-  expect(mocking.toSorted()).toEqual(MOCKING.toSorted())
+  expect(isolated.toSorted()).toEqual(ISOLATED.toSorted())
 })
 
 test('the architecture check reads every folder and file in the table of imports', () => {

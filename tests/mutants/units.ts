@@ -6,7 +6,7 @@ import { basename, join, relative } from 'node:path'
 import { svelte } from '@sveltejs/vite-plugin-svelte'
 import { BaseSequencer, createVitest } from 'vitest/node'
 import type { TestCase, TestModule, TestSpecification, Vitest } from 'vitest/node'
-import { MOCKING } from '../support/pure-tests.ts'
+import { ISOLATED } from '../support/pure-tests.ts'
 import type { Patch } from './mutant.ts'
 import { injectionPlugin } from './inject.ts'
 
@@ -128,13 +128,13 @@ function batches(all: readonly TestSpecification[], patches: readonly Patch[]): 
   const inOrder = fitting.toSorted((a, b) => rank(pathOf(a)) - rank(pathOf(b)) || (pathOf(a) < pathOf(b) ? -1 : 1))
   return [0, 1, 2]
     .map((far) => inOrder.filter((one) => distance(pathOf(one)) === far))
-    .flatMap((files) => [files.filter((one) => !mocksModules(one)), ...files.filter(mocksModules).map((one) => [one])])
+    .flatMap((files) => [files.filter((one) => !isIsolated(one)), ...files.filter(isIsolated).map((one) => [one])])
     .filter(({ length }) => length > 0)
 }
 
-/** The files of a batch share their modules, so a file that mocks one needs a batch of its own. */
-function mocksModules({ moduleId }: TestSpecification): boolean {
-  return MOCKING.includes(relative(ROOT, moduleId))
+/** The files of a batch share their modules, so a file that needs its own copies is a batch by itself. */
+function isIsolated({ moduleId }: TestSpecification): boolean {
+  return ISOLATED.includes(relative(ROOT, moduleId))
 }
 
 function firstFailure(modules: readonly TestModule[]): CaughtByTest | null {

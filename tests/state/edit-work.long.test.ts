@@ -31,9 +31,12 @@ async function blocksRun(): Promise<number> {
   const scripts = result.filter(({ url }) =>
     /\/(client\/state|shared\/list|shared\/replica\/(replica|checksum|sessions))/.test(url),
   )
-  return scripts
-    .flatMap(({ functions }) => functions.flatMap(({ ranges }) => ranges))
-    .reduce((sum, { count }) => sum + count, 0)
+  const called = scripts.flatMap(({ functions }) => functions).filter(({ ranges }) => ranges[0]!.count > 0)
+  expect(
+    called.filter(({ isBlockCoverage }) => !isBlockCoverage),
+    'functions without block counters',
+  ).toEqual([])
+  return called.flatMap(({ ranges }) => ranges).reduce((sum, { count }) => sum + count, 0)
 }
 
 const ACTIONS: Readonly<Record<string, (edits: EditsType, item: Item) => void>> = {

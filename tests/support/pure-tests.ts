@@ -23,12 +23,16 @@ export const PURE: readonly string[] = [
   'wire',
 ]
 
-/** The files of those folders that mock a module. They are isolated, because a mock would leak into the next file. */
-export const MOCKING: readonly string[] = [
+/**
+ * The files of those folders that need their own copies of the modules. A mock would leak into the next file, and V8
+ * counts blocks only in code that it compiles after coverage has started.
+ */
+export const ISOLATED: readonly string[] = [
   'tests/import/limits.long.test.ts',
   'tests/list/model.test.ts',
   'tests/list-client/histories.long.test.ts',
   'tests/list-client/recorded-conflicts.test.ts',
+  'tests/state/edit-work.long.test.ts',
   'tests/state/items.test.ts',
   'tests/state/undo-all.test.ts',
 ]
