@@ -50,6 +50,12 @@ async function cachedScripts(link: string): Promise<readonly string[]> {
   return [...new Set(cached)].toSorted()
 }
 
+test('a first visit preloads its scripts as modules, which Chromium compiles off the main thread', async () => {
+  const html = await (await fetch(site.url)).text()
+  const kinds = [...html.matchAll(/<link rel="(\w+)"[^>]*\.js">/g)].map(([, rel]) => rel)
+  expect(new Set(kinds)).toEqual(new Set(['modulepreload']))
+})
+
 test("after a few openings, Chromium reads all large scripts of a stored list's page from its code cache", async () => {
   const page = await machine.context.newPage()
   await page.goto(site.url.replace('//localhost', '//app.localhost'))
