@@ -5,11 +5,12 @@
 //   npm run mutants -- vote               those whose name contains this; the rest of the table stays
 //   npm run mutants -- --seeds 200        this many simulations each, even if a test kills it and they missed it before
 //   npm run mutants -- --new              those that are not in the table yet
+//   npm run mutants -- --since 1a2b3c4    those in files that have changed since that commit
 //   npm run mutants -- --on               continues unfinished searches after their last seed
 //   npm run mutants -- --only tests       tests only; `--only swarm` full-stack and `--only bare` core-only simulations
 //   npm run mutants -- --only checkers    only the self-tests of the simulations, the specification and the model checker
 //   npm run mutants -- --only table       rewrites the tables and injects nothing
-import { fork, spawnSync } from 'node:child_process'
+import { execFileSync, fork, spawnSync } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
@@ -116,10 +117,12 @@ async function main(): Promise<void> {
       only: { type: 'string' },
       on: { type: 'boolean', default: false },
       new: { type: 'boolean', default: false },
+      since: { type: 'string' },
     },
     allowPositionals: true,
   })
-  const isEverything = values.only === undefined && positionals.length === 0 && !values.new && !values.on
+  const isChosen = positionals.length > 0 || values.new || values.since !== undefined
+  const isEverything = values.only === undefined && !isChosen && !values.on
   if ((isEverything || values.only === 'checkers') && !selfTestsPass()) process.exitCode = 1
   if (values.only === 'checkers') return
   const stale = MUTANTS.flatMap((mutant) => stalePatches(mutant).map((why) => `DOES NOT FIT: ${mutant.name}: ${why}`))
@@ -129,7 +132,7 @@ async function main(): Promise<void> {
   const wanted =
     values.only === 'table'
       ? []
-      : MUTANTS.filter(
+      : mutantsChangedSince(values.since).filter(
           ({ name }) => positionals.every((part) => name.includes(part)) && !(values.new && kills.has(name)),
         )
   const seeds = Number(values.seeds ?? SEEDS)
@@ -168,6 +171,13 @@ async function main(): Promise<void> {
   console.log(`${late.length} of ${kills.size} mutants are killed only by the long searches.`)
   for (const { name } of killed) console.log(`LISTED AS A SURVIVOR, BUT KILLED: ${name}`)
   if (missed.length + killed.length > 0) process.exitCode = 1
+}
+
+/** The mutants that patch a file which differs from `commit`, or all without one. */
+function mutantsChangedSince(commit: string | undefined): readonly Mutant[] {
+  if (commit === undefined) return MUTANTS
+  const changed = new Set(execFileSync('git', ['diff', '--name-only', commit, '--'], { encoding: 'utf8' }).split('\n'))
+  return MUTANTS.filter(({ patches }) => patches.some(({ file }) => changed.has(file)))
 }
 
 /** Distributes the mutants over one child process per core. */
