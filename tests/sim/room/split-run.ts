@@ -35,6 +35,7 @@ interface Side {
 
 const ROUNDS = 3
 const HISTORY_LENGTH = 30
+const FAILING_COMMANDS = 15
 const TIMEOUT: Millis = 90_000
 
 export async function runSplitSeed({
@@ -166,10 +167,11 @@ class Split {
     await this.#until(() => this.#isQuiet(pagesOf(side)) && this.#stateOf(side).nextTick === null)
   }
 
-  /** Submits a command that throws, here and when it runs again. */
+  /** Submits commands that throw. They would outweigh a short game of the other side if they counted (O19c). */
   async #submitFailing(side: Side): Promise<void> {
-    side.submitted++
-    this.#browsers.submit(pagesOf(side)[0]!, 'draw', 'no deck')
+    for (; side.submitted < FAILING_COMMANDS; side.submitted++) {
+      this.#browsers.submit(pagesOf(side)[0]!, 'draw', 'no deck')
+    }
     await this.#pass(100)
     await this.#until(() => this.#isQuiet(pagesOf(side)))
   }
