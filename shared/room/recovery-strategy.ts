@@ -58,7 +58,9 @@ export function roomRecoveryStrategy(
       const unseen = bySession(missingCommands(copy, supervisor.replica), supervisor.replica)
       if (unseen.length === 0 && !compared.has(node)) {
         compared.add(node)
-        reportFailures?.(failuresIn(copy, supervisor.replica))
+        const [{ main }, now] = [supervisor.host, supervisor.replica]
+        const applied = main?.log.slice(main.log.base.index + 1).filter(({ index }) => index <= now.lastApplied)
+        reportFailures?.(failuresIn(copy, now, applied))
       }
       for (const { session } of unseen) if (isRetry(session)) bindToCluster(session)
       const latest = Math.max(0, ...unseen.map(({ session }) => sessionCreatedAt(session)))

@@ -5,6 +5,7 @@
  */
 import { isQuorum } from '../raft/quorum.ts'
 import { entrySize } from '../raft/replication.ts'
+import type { Entry } from '../raft/types.ts'
 import { createClusterFromLog, nextClusterId } from '../recovery/new-cluster.ts'
 import { forgetNode } from '../recovery/node-records.ts'
 import type { Copy } from '../recovery/strategy.ts'
@@ -125,15 +126,16 @@ function adopt(options: ReseedOptions, copy: Copy<RoomReplica>, own?: KeeperLog)
   const time = Math.max(merged.time, own.replica.time)
   const level = joinLevels(merged.level, own.replica.level)
   merged.apply({ index: merged.lastApplied + 1, term: 1, time, body: { type: 'level', level } })
+  const entries: Entry[] = []
   for (const call of missingCommands(own, merged)) {
     const { session } = call
     const filler: RoomCall = { ...call, name: '', argument: null }
     // The numbers of commands that the history has dropped are filled (C6).
     for (let seq = merged.lastSeq(session) + 1; seq <= call.seq; seq++) {
       const bytes = packCall(seq === call.seq ? call : filler)
-      applyAlone(merged, { header: { session, seq, settled: 0 }, bytes })
+      entries.push(...applyAlone(merged, { header: { session, seq, settled: 0 }, bytes }))
     }
   }
-  reportFailures(failuresIn(own, merged))
+  reportFailures(failuresIn(own, merged, entries))
   return merged
 }

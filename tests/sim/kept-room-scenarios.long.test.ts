@@ -64,6 +64,26 @@ test('O20: onLostChanges counts a move from goOn that fails when it runs again a
   expect(scenario.changedAnswers).toEqual([])
 })
 
+test('O20: onLostChanges counts a failed move from goOn that later commands push out of the history', async () => {
+  const { scenario, ann, ben } = await newRoom()
+  scenario.server.maxSize = 16 * MIB
+  await duringOutage(scenario, ben, (tab) => move(tab, ['offline']).then(() => draw(tab, 80)))
+  await scenario.visit(ann, (tab) => move(tab, ['kept']))
+  await stay(scenario, ben)
+  expect(await scenario.visit(ann, ({ state }) => [state.words, state.strokes])).toEqual([['kept'], 80])
+  expect(scenario.losses).toEqual([{ commands: 1, tasks: 0 }])
+})
+
+test('O20: after a restore, onLostChanges counts a failed kept move that later commands push out of the history', async () => {
+  const { scenario, ann, ben } = await newRoom()
+  scenario.server.maxSize = 16 * MIB
+  await rollBack(scenario, ann, (tab) => move(tab, numbered('a', 90)))
+  await scenario.visit(ben, (tab) => move(tab, ['since']).then(() => draw(tab, 80)))
+  await stay(scenario, ann)
+  expect(await scenario.visit(ann, ({ state }) => [state.words, state.strokes])).toEqual([numbered('a', 90), 80])
+  expect(scenario.losses).toEqual([{ commands: 1, tasks: 0 }])
+})
+
 test('O27a: kept commands beyond the history of 1 MiB survive the return of a browser that called goOn', async () => {
   const { scenario, ann, ben } = await newRoom()
   await duringOutage(scenario, ben, (tab) => tab.do('draw'))
@@ -267,6 +287,11 @@ async function say(tab: Tab, words: readonly string[]): Promise<void> {
 
 async function move(tab: Tab, words: readonly string[]): Promise<void> {
   for (const word of words) await tab.do('move', [tab.state.words.length, word])
+}
+
+/** Each stroke takes 15 kB of the history. */
+async function draw(tab: Tab, strokes: number): Promise<void> {
+  for (let k = 0; k < strokes; k++) await tab.do('draw', 'stroke'.padEnd(15_000, '.'))
 }
 
 async function grow(tab: Tab, bytes: number): Promise<void> {
