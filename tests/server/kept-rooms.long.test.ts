@@ -1,6 +1,7 @@
 /** Rooms that the server keeps, with real sockets and storage: consent, limits and expiry. */
 import { randomBytes } from 'node:crypto'
 import { describe, expect, test, vi } from 'vitest'
+import { KeeperStorage } from '../../server/keeper/folder/storage.ts'
 import { DAY, type KeeperLimits } from '../../server/keeper/limits.ts'
 import type { ServerOptions } from '../../server/server.ts'
 import { randomToken, said, start } from './fixture.ts'
@@ -258,6 +259,15 @@ describe.each(STORES)('With $name', (store) => {
     test("K53a: a visit restarts a room's period even if the server refuses to open its log", async () => {
       const { startOn, keptOn } = await keptOnDayZero()
       expect(await (await startOn(6, { roomBytes: 1 })).own.acquire()).toEqual(refused('too-large'))
+      expect(await keptOn(12, 15.9, 16)).toEqual([12, 15.9])
+    })
+
+    test.runIf(store === FOLDER)("K53a: a visit restarts a room's period while the server's disk is full", async () => {
+      const { startOn, keptOn } = await keptOnDayZero()
+      const { own } = await startOn(6)
+      const hasSpace = vi.spyOn(KeeperStorage.prototype, 'hasSpace').mockResolvedValue(false)
+      const answer = await own.acquire().finally(() => hasSpace.mockRestore())
+      expect(answer).toEqual(refused('not-stored'))
       expect(await keptOn(12, 15.9, 16)).toEqual([12, 15.9])
     })
 
