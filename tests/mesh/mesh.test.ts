@@ -251,6 +251,16 @@ describe('Bulk and small messages', () => {
     expect(b.eventLog).toHaveLength(3)
   })
 
+  test('fragmentsFrom counts each fragment of a large message, and no small message', async () => {
+    const [a, b] = await linked()
+    send(a, b, 'small')
+    await clock.pass(10)
+    expect(b.mesh.fragmentsFrom('a')).toBe(0)
+    a.mesh.send('b', large)
+    await clock.pass(10)
+    expect(b.mesh.fragmentsFrom('a')).toBeGreaterThanOrEqual(large.length / LIMITS.frameBytes)
+  })
+
   test("messages are dropped and counted when the bulk queue or the channel's buffer is full", async () => {
     const [a, b] = await linked()
     last(a).load = LIMITS.bufferedBytes
