@@ -4,6 +4,7 @@
  */
 import type { Message, ProposeRefused } from '../raft/messages.ts'
 import type { RaftNode } from '../raft/node.ts'
+import { entrySize } from '../raft/replication.ts'
 import type { Input } from '../raft/step.ts'
 import type { RefusedProposal } from '../raft/step-context.ts'
 import type { Command, Index, Millis, NodeId, Term } from '../raft/types.ts'
@@ -88,6 +89,7 @@ export class Admission {
     const refusals: { to: NodeId | null; refusal: RefusedProposal }[] = []
     // The core must not reject a completed command, because the next one is completed against its effect.
     let capacity = capacityOf(node)
+    let freeBytes = freeBytesOf(node, leaderExecution?.uncommittedBytesMax())
     const admitted = inputs.map((input): Input => {
       const to = input.type === 'message' ? input.message.from : null
       const gaps = new Set<string>()
@@ -102,10 +104,11 @@ export class Admission {
             const entries =
               leaderExecution === undefined
                 ? [command]
-                : capacity > 0 && !isBlocked
+                : capacity > 0 && freeBytes > 0 && !isBlocked
                   ? this.#complete(command, leaderExecution)
                   : []
             capacity -= entries.length
+            for (const { bytes } of entries) freeBytes -= bytes.length
             if (entries.length > 0) {
               stepSeqs.set(session, seq)
               this.#editedBy = to ?? node.id
@@ -198,6 +201,10 @@ export class Admission {
     this.#scanned = node.log.lastIndex
     this.#states = { log, turn: log }
   }
+}
+
+function freeBytesOf({ log, commitIndex }: RaftNode, max: number | undefined): number {
+  return max === undefined ? Infinity : log.slice(commitIndex + 1).reduce((free, entry) => free - entrySize(entry), max)
 }
 
 function isProposal(input: Input): boolean {

@@ -57,6 +57,8 @@ export interface LeaderExecution<S> {
    * every later leader would throw too.
    */
   complete(state: S, bytes: Uint8Array): Completion<S> | number
+  /** Commands wait while the uncommitted entries have this many bytes. Undefined means no limit. */
+  uncommittedBytesMax(): number | undefined
 }
 
 export interface Completion<S> {

@@ -165,7 +165,7 @@ test('C16: drops commands of an expired session without a refusal', () => {
 
 describe('admission with leader execution', () => {
   /** A state machine whose state is a string, to which each command appends one letter. */
-  const leaderExecution = (applied: string): Admission =>
+  const leaderExecution = (applied: string, uncommittedBytesMax?: number): Admission =>
     new Admission({
       lastSeq: () => 0,
       isExpired: () => false,
@@ -174,6 +174,7 @@ describe('admission with leader execution', () => {
       isValid: (bytes) => bytes[0] !== 0,
       leaderExecution: {
         applied: () => applied,
+        uncommittedBytesMax: () => uncommittedBytesMax,
         follow: (state, bytes) => `${String(state)}${letters(bytes)}`,
         complete: (state, bytes) => ({
           state: `${String(state)}${letters(bytes)}`,
@@ -198,6 +199,14 @@ describe('admission with leader execution', () => {
     expect(entered(one.admit(leader(1), [proposal(of('x', 1, 'a'))]).inputs)).toEqual(['+a'])
     expect(entered(one.admit(leader(1), [proposal(of('x', 1, 'a'))]).inputs)).toEqual(['+a'])
     expect(entered(one.admit(leader(2), [proposal(of('y', 1, 'b'))]).inputs)).toEqual(['+b'])
+  })
+
+  test('O28c: answers busy once the uncommitted entries have reached their limit of bytes', () => {
+    const burst = proposal(of('y', 1, 'c'.repeat(60)), of('y', 2, 'd'.repeat(60)), of('y', 3, 'e'))
+    const { inputs, refusals } = leaderExecution('', 100).admit(leader(1), [burst])
+    expect([admitted(inputs), refusals.map(({ refusal }) => refusal.reason)]).toEqual([['y.1', 'y.2'], ['busy']])
+    const full = leader(1, [of('x', 1, 'a'.repeat(100))])
+    expect(admitted(leaderExecution('', 100).admit(full, [burst]).inputs)).toEqual([])
   })
 
   test('answers busy to an invalid command under leader execution, so that it waits for another leader', () => {

@@ -222,6 +222,26 @@ test.each([
   },
 )
 
+test.each(['the holder', 'another page'])(
+  'O28c: every command in a burst from %s gets its result, although the results together exceed the log',
+  async (sender) => {
+    const { scenario, ann, ben } = await newRoom()
+    scenario.server.maxSize = 2 * MIB
+    const holder = await scenario.open(ann)
+    for (const bytes of [1, 100_000]) await holder.do('addPage', bytes)
+    const tab = sender === 'the holder' ? holder : await scenario.open(ben)
+    const results: unknown[] = []
+    for (let k = 1; k <= 30; k++) {
+      void tab.room!.do['paint']!(k).then(
+        (pages) => results.push((pages as string[])[0]),
+        (error: unknown) => results.push(error),
+      )
+    }
+    await scenario.wait(60_000, () => results.length === 30)
+    expect([results, await tab.do('draw'), tab.status]).toEqual([numbered('', 30), 1, KEPT])
+  },
+)
+
 test('O26b: nobody waits for people while a tab on a slow link restores a large log', async () => {
   const { scenario, ann, ben } = await newRoom()
   scenario.server.maxSize = 16 * MIB
