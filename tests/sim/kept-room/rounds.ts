@@ -268,6 +268,10 @@ export class Rounds {
     for (const machine of deployment.machines) {
       if (machine.pages.length === 0 && !machine.isGuest) await players.open(machine, { keeper: 'server' })
     }
+    // The pages that were still open may all lack the option, and such pages never ask for a new log (O26a).
+    if (!deployment.server.keeps && !deployment.tabs.some(({ visit }) => visit.keeper === 'server')) {
+      await players.open(this.regulars[0]!, { keeper: 'server' })
+    }
     await this.unite()
     await players.agree(deployment.tabs)
     await this.#checkTasks(deployment.tabs)
