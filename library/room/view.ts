@@ -17,7 +17,7 @@ import { isLeaderConnected } from './catch-up.ts'
 import type { KnownPeople, KnownPerson } from './known-people.ts'
 import { isSuperseded } from './newer-version.ts'
 import { OptimisticState, shareEqualParts } from './optimistic-state.ts'
-import type { ServerKeeper } from './server-keeper.ts'
+import { SUSPENDED_AFTER, type ServerKeeper } from './server-keeper.ts'
 import type { Waiting, WaitingForServer, WhyNotKept } from './types.ts'
 
 /** The parts of the room's cluster client that the view reads. */
@@ -65,7 +65,7 @@ export class RoomViewBuilder {
   #view: RoomView
   readonly #optimistic: OptimisticState
   /** Null while there is a leader with a majority. */
-  #blockedSince: Millis | null = null
+  #blocked: { readonly isOverdue: boolean } | null = null
 
   /** `changed` is called when the view may have changed because time has passed. */
   constructor(options: ViewOptions, changed: () => void) {
@@ -120,7 +120,7 @@ export class RoomViewBuilder {
   }
 
   #waiting(isCaughtUp: boolean): RoomView['waiting'] {
-    const { client, clock } = this.#options
+    const { client } = this.#options
     const { host, replica, phase, storageError } = client
     const { main } = host
     const keeperWait = this.#options.serverKeeper?.()?.wait
@@ -128,20 +128,27 @@ export class RoomViewBuilder {
       replica.stop !== null || host.refusedBy === 'protocol' || keeperWait === 'newer' || isSuperseded(client)
     if (isOlder || (phase.at === 'stopped' && phase.why.why !== 'storage')) return { for: 'reload' }
     if (phase.at === 'stopped' || storageError !== null) return { for: 'storage' }
-    const now = clock.now()
-    if (this.#canAgree(isCaughtUp)) this.#blockedSince = null
-    else if (this.#blockedSince === null) {
-      this.#blockedSince = now
-      clock.wake(now + BLOCKED_TIMEOUT, this.#changed)
-    }
-    if (this.#blockedSince === null || now - this.#blockedSince < BLOCKED_TIMEOUT) {
-      return isCaughtUp ? null : { for: 'state' }
-    }
+    if (this.#canAgree(isCaughtUp)) this.#blocked = null
+    else if (this.#blocked === null) this.#startTimeout(true)
+    if (this.#blocked?.isOverdue !== true) return isCaughtUp ? null : { for: 'state' }
     if (keeperWait === 'starting' && !isCaughtUp) return { for: 'state' }
     if (keeperWait === 'starting' || keeperWait === 'server') return { for: 'server' }
     return main === null || replica.lastApplied === 0
       ? { for: 'anybody' }
       : { for: 'people', people: this.#absentPeople() }
+  }
+
+  #startTimeout(mayRestart: boolean): void {
+    const { clock } = this.#options
+    const [blocked, dueAt] = [{ isOverdue: false }, clock.now() + BLOCKED_TIMEOUT]
+    this.#blocked = blocked
+    clock.wake(dueAt, () => {
+      if (this.#blocked !== blocked) return
+      // After a suspension the state is stale, and must not invite `goOn`. A throttled page's timers are always late.
+      if (mayRestart && clock.now() - dueAt > SUSPENDED_AFTER) return this.#startTimeout(false)
+      blocked.isOverdue = true
+      this.#changed()
+    })
   }
 
   /** A leader of two voters never steps down, so knowing a leader is not enough. */

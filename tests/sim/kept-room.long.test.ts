@@ -82,6 +82,8 @@ test.each([
   [1703, 'a keeper without a log restarts from a state that fits only without old results'],
   [3581, 'a page whose longer log contradicts a restored keeper does not answer its read from that log'],
   [1479, 'a command is agreed while the merged log of a cluster with a later log time is retained'],
+  [20_151, 'a page with the option has a lost room kept again, beside open pages without the option'],
+  [20_171, 'a page that was suspended while the log was lost does not ask for goOn when it resumes'],
 ])('seed %i: %s', async (seed) => {
   expect((await runKeptRoomSeed({ seed })).violation).toBeNull()
 })
