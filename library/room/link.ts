@@ -18,9 +18,10 @@ const HASH_ROUTE = /^!?\//
 
 /**
  * Reads a bare secret, or an address whose fragment is empty, a secret, or a route that has a secret or ends in `/`.
- * Otherwise null.
+ * Otherwise null. Throws unless `link` is a string.
  */
 export function parseLink(link: string): RoomLink | null {
+  checkLinkType(link)
   const at = link.indexOf('#')
   if (at < 0 && ADDRESS.test(link)) return { page: link, secret: null, route: ['', ''] }
   const [page, fragment] = [link.slice(0, Math.max(at, 0)), link.slice(at + 1)]
@@ -32,6 +33,11 @@ export function parseLink(link: string): RoomLink | null {
   if (secret === null && !path.endsWith('/')) return null
   const start = secret === null ? path.length : path.lastIndexOf(secret)
   return { page, secret, route: [fragment.slice(0, start), fragment.slice(start + (secret?.length ?? 0))] }
+}
+
+/** Plain JavaScript may pass a `URL`, or the record that holds the link. */
+export function checkLinkType(link: unknown): void {
+  if (typeof link !== 'string') throw linkError('`link` must be a text, such as room.link or url.href.')
 }
 
 /** Apps recognize a malformed link by this error's `code`. */

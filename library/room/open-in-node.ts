@@ -10,7 +10,7 @@ import { ServerMember } from '../../shared/keeper/server-member.ts'
 import { ROOMS, type JoinRequest } from '../../shared/signaling.ts'
 import { systemClock } from '../../shared/adapters/clock.ts'
 import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
-import { formatRoomLink, linkError, parseLink, type RoomLink } from './link.ts'
+import { checkLinkType, formatRoomLink, linkError, parseLink, type RoomLink } from './link.ts'
 import { NodeMember, type StartMember } from './node-member.ts'
 import { openRoomIn } from './open.ts'
 import type { RoomEnvironment } from './room-environment.ts'
@@ -99,6 +99,7 @@ async function inFolder(folder: string): Promise<RoomInFolder> {
 }
 
 function readAddress(link: string, caller = 'openRoom'): RoomLink {
+  checkLinkType(link)
   const [page = ''] = link.split('#')
   if (!URL.canParse(page)) {
     throw new Error(

@@ -1,5 +1,6 @@
 /** `readRoom` against a real server, with members in Node. */
 import { expect, onTestFinished, test } from 'vitest'
+import { parseLink } from '../../library/room/link.ts'
 import { openRoom, readRoom } from '../../library/room/open-in-node.ts'
 import { readKeptRoom } from '../../library/room/read-room.ts'
 import { serve, serveAttached, temporaryFolder } from './node-server.ts'
@@ -137,4 +138,16 @@ test('O31: readRoom names a link without a secret, and a server that does not kn
   await expect(readRoom({ ...APP, link: 'http://localhost/' })).rejects.toMatchObject({ code: 'link' })
   const older = async () => ({ ok: false, refusal: 'unknown-event' })
   await expect(readKeptRoom(older, MADE_UP, APP as never)).rejects.toMatchObject({ code: 'old-server' })
+})
+
+test.each([
+  ['a URL', new URL(`http://localhost/#${MADE_UP}`)],
+  ['a number', 42],
+  ['an object', {}],
+])('O31: readRoom and openRoom name the option if `link` is %s instead of a text', async (_, link) => {
+  const error = { code: 'link', message: expect.stringContaining('`link` must be a text') }
+  await expect(readRoom({ ...APP, link: link as never })).rejects.toMatchObject(error)
+  await expect(openRoom({ ...APP, link: link as never })).rejects.toMatchObject(error)
+  // A page reads the option with this function.
+  expect(() => parseLink(link as never)).toThrow('`link` must be a text')
 })
