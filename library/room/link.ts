@@ -18,10 +18,10 @@ const HASH_ROUTE = /^!?\//
 
 /**
  * Reads a bare secret, or an address whose fragment is empty, a secret, or a route that has a secret or ends in `/`.
- * Otherwise null. Throws unless `link` is a string.
+ * Otherwise null. Throws unless `given` is a string.
  */
-export function parseLink(link: string): RoomLink | null {
-  checkLinkType(link)
+export function parseLink(given: string): RoomLink | null {
+  const link = linkText(given)
   const at = link.indexOf('#')
   if (at < 0 && ADDRESS.test(link)) return { page: link, secret: null, route: ['', ''] }
   const [page, fragment] = [link.slice(0, Math.max(at, 0)), link.slice(at + 1)]
@@ -35,9 +35,11 @@ export function parseLink(link: string): RoomLink | null {
   return { page, secret, route: [fragment.slice(0, start), fragment.slice(start + (secret?.length ?? 0))] }
 }
 
-/** Plain JavaScript may pass a `URL`, or the record that holds the link. */
-export function checkLinkType(link: unknown): void {
+/** Drops the whitespace around a pasted link. Plain JavaScript may pass a `URL`, or the record that holds the link. */
+export function linkText(link: unknown): string {
   if (typeof link !== 'string') throw linkError('`link` must be a text, such as room.link or url.href.')
+  // An empty link would create a room.
+  return link.trim() || link
 }
 
 /** Apps recognize a malformed link by this error's `code`. */

@@ -10,7 +10,7 @@ import { ServerMember } from '../../shared/keeper/server-member.ts'
 import { ROOMS, type JoinRequest } from '../../shared/signaling.ts'
 import { systemClock } from '../../shared/adapters/clock.ts'
 import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
-import { checkLinkType, formatRoomLink, linkError, parseLink, type RoomLink } from './link.ts'
+import { formatRoomLink, linkError, linkText, parseLink, type RoomLink } from './link.ts'
 import { NodeMember, type StartMember } from './node-member.ts'
 import { openRoomIn } from './open.ts'
 import type { RoomEnvironment } from './room-environment.ts'
@@ -98,8 +98,8 @@ async function inFolder(folder: string): Promise<RoomInFolder> {
   return useFolder(folder)
 }
 
-function readAddress(link: string, caller = 'openRoom'): RoomLink {
-  checkLinkType(link)
+function readAddress(given: string, caller = 'openRoom'): RoomLink {
+  const link = linkText(given)
   const [page = ''] = link.split('#')
   if (!URL.canParse(page)) {
     throw new Error(

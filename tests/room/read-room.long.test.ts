@@ -151,3 +151,12 @@ test.each([
   // A page reads the option with this function.
   expect(() => parseLink(link as never)).toThrow('`link` must be a text')
 })
+
+test('O21: readRoom and openRoom ignore the spaces and line breaks around a pasted link', async () => {
+  const room = await keptRoom(await serve({ keep: temporaryFolder() }))
+  await room.do.say('hello')
+  const link = ` ${room.link}\r\n`
+  expect([await readRoom({ ...APP, link }), (await keptRoom(link)).link]).toEqual([{ words: ['hello'] }, room.link])
+  // A field with only spaces must not create a room.
+  expect([parseLink(`${room.secret} `)?.secret, parseLink(' ')]).toEqual([room.secret, null])
+})
