@@ -49,6 +49,9 @@ export class AdmissionControl {
         ...(used.bytes >= FULL_FROM * max.bytes ? [`${Math.round(max.bytes / MEGABYTE)} MB of ${pool}`] : []),
       ]
     })
+    if ((store.readable?.openCount ?? 0) >= FULL_FROM * limits.openLists) {
+      near.push(`${limits.openLists} open readable lists`)
+    }
     const isNews = near.some((limit) => !this.#reported.includes(limit))
     const why = `the server has reached ${100 * FULL_FROM} % of its limit of ${near.join(', and of ')}`
     if (near.length === 0) problems.resolve('full')

@@ -3,7 +3,9 @@ import { randomBytes } from 'node:crypto'
 import { describe, expect, test } from 'vitest'
 import type { KeeperLimits } from '../../server/keeper/limits.ts'
 import type { RunningServer } from '../../server/server.ts'
-import { start } from './fixture.ts'
+import { NodeBrowser } from '../support/node-tab.ts'
+import { ended, start } from './fixture.ts'
+import { newFolder } from './folders.ts'
 import { holder, OK, part, refused, roomHolder, storeSocket } from './store-socket.ts'
 import { STORES } from './stores.ts'
 
@@ -144,4 +146,24 @@ describe.each(STORES)('With $name', (store) => {
       },
     )
   })
+})
+
+test('K55: a server whose open readable lists have reached their limit is reported as `full` until one is closed', async () => {
+  const logged: unknown[] = []
+  const log = (event: string, { why = '' } = {}): void => void logged.push(`${event}: ${why}`)
+  const server = await start({}, { keep: newFolder(), keeperLimits: { openLists: 1 }, log })
+  const strict = async () => (await get(server, '/healthz?strict')).status
+  await holder(server)
+  expect(await strict()).toBe(200)
+  const browser = new NodeBrowser(server.port)
+  const tab = await browser.open(await browser.createList('Tent'))
+  ended.push(() => tab.close())
+  expect(await tab.keep(true)).toBeNull()
+  await tab.until(({ client: { status } }) => status.leader !== null && status.leader !== status.id)
+  const next = await storeSocket(server)
+  expect(await next.ask('keep', { secret: next.secret, on: true })).toEqual(refused('too-many-lists'))
+  expect(await strict()).toBe(503)
+  expect(logged).toContain('full: the server has reached 90 % of its limit of 1 open readable lists')
+  expect(await tab.keep(false)).toBeNull()
+  await expect.poll(strict, { timeout: 10_000 }).toBe(200)
 })
