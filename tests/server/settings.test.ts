@@ -274,8 +274,24 @@ test.each([
   "psql 'postgresql://app:hunter2@db.example/app'",
   'mysql://app:hunter2@db.example/app',
   'host=db.example user=app password=hunter2',
+  'password=hunter2 host=db.example',
+  'sslmode=require password = hunter2',
+  'host=db.example dbname=app',
+  'Host=db.example;Username=app;Password=hunter2',
+  'app:hunter2@db.example/app',
+  'postgres//app:hunter2@db.example/app',
+  'postgress:/app:hunter2@db.example/app',
+  'postgre://db.example/app',
+  'jdbc:postgresql:app?password=hunter2',
+  'postgres://db.example/app&password=hunter2',
+  'postgres://db.example/app?user=app;password=hunter2',
 ])('K63: KEEP=%s is refused, without its password, and is not taken for a folder', (KEEP) => {
   const { wrong } = readSettings({ KEEP }, folder) as { wrong: string[] }
   expect(wrong).toEqual([expect.stringMatching(/^KEEP=.*percent-encode/)])
   expect(wrong.join()).not.toContain('hunter2')
 })
+
+test.each(['postgres', 'postgres/lists', '/srv/app:1@2/lists', 'lists@home', String.raw`C:\Users\ann@home\lists`])(
+  'KEEP=%s is a folder',
+  (KEEP) => expect(readSettings({ KEEP }, folder)).toMatchObject({ keep: KEEP }),
+)
