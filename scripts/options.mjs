@@ -98,6 +98,10 @@ function parse(command) {
     const parsed = parseArgs({ args, options: OPTIONS, allowPositionals: true })
     const [word, ...rest] = parsed.positionals
     if (word === undefined) return parsed
+    // Other messages would repeat the address with its password.
+    if (parsed.positionals.some((arg) => /postgres(?:ql)?:\/\//i.test(arg))) {
+      throw new Error('The address of a database belongs after --keep, or into KEEP.')
+    }
     if (!Object.hasOwn(COMMANDS, word)) throw new Error(`Unexpected: ${parsed.positionals.join(' ')}`)
     const { needs, min, max } = COMMANDS[word]
     if (rest.length < min || rest.length > max) throw new Error(`${word} needs ${needs}.`)

@@ -1,5 +1,7 @@
 /** What an operator does with a database: starting a server, the commands, and moving from and to a folder. */
+import { once } from 'node:events'
 import { readdirSync, writeFileSync } from 'node:fs'
+import { createServer, type AddressInfo, type Socket } from 'node:net'
 import { dirname, join } from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
 import { DAY } from '../../server/keeper/limits.ts'
@@ -30,6 +32,23 @@ async function outputOfServer(settings: Record<string, string>): Promise<string>
   return server.output()
 }
 
+/** An authentication request of PostgreSQL's protocol. */
+function authentication(code: number, text: string): Buffer {
+  const message = Buffer.concat([Buffer.from('R'), Buffer.alloc(8), Buffer.from(text)])
+  message.writeInt32BE(message.length - 1, 1)
+  message.writeInt32BE(code, 5)
+  return message
+}
+
+test.each([[[]], [['backup']], [['restore']]])(
+  'K63: an address in the place of an argument after %j is refused without its password',
+  async (command) => {
+    const result = await run(newFolder(), ...command, 'postgres://app:hunter2@db.example/app')
+    expect(result).toEqual({ code: 2, output: expect.stringContaining('belongs after --keep') })
+    expect(result.output).not.toContain('hunter2')
+  },
+)
+
 test('a server with a folder does not load the driver for PostgreSQL', async () => {
   const probe = `${newFolder()}.cjs`
   writeFileSync(
@@ -53,6 +72,8 @@ describe.runIf(hasPostgres)('An unusable database', () => {
     ['a wrong port', 'ECONNREFUSED', async (keep) => keep.replace(/127.0.0.1:\d+/, `localhost:${await freePort()}`)],
     ['a wrong name', 'database "other" does not exist', (keep) => keep.replace(/\w+$/, 'other')],
     ['a wrong password', 'password authentication failed for user "postgres"', (keep) => keep.replace('@', '0@')],
+    ['a port parameter that is no number', 'its port is not', (keep) => `${keep}?port=abc`],
+    ['an ssl parameter that the driver does not know', 'use sslmode', (keep) => `${keep}?ssl=false`],
     [
       'a user who may not create tables',
       'tables cannot be created: permission denied',
@@ -76,6 +97,23 @@ describe.runIf(hasPostgres)('An unusable database', () => {
     const output = await outputOfServer({ KEEP: await spoil(await DATABASE.create()) })
     expect(output).toMatch(new RegExp(`keeps no lists: postgres://[\\w.]+:\\d+/\\w+ cannot be used \\(.*${cause}`))
     expect(output).not.toMatch(/pa55|w0rd/)
+  })
+
+  test('K63: a login that fails for lack of a password leaves no connection open', async () => {
+    const open = new Set<Socket>()
+    // Asks for SCRAM and then waits, as PostgreSQL does for a minute.
+    const asksForScram = createServer((socket) => {
+      open.add(socket.on('close', () => open.delete(socket)).on('error', () => {}))
+      socket.once('data', () => {
+        socket.write(authentication(10, 'SCRAM-SHA-256\0\0'))
+        socket.once('data', () => socket.write(authentication(11, 'r=nonce,s=c2FsdA==,i=4096')))
+      })
+    })
+    await once(asksForScram.listen(0, '127.0.0.1'), 'listening')
+    ended.push(() => void asksForScram.close())
+    const keep = `postgres://app@127.0.0.1:${(asksForScram.address() as AddressInfo).port}/app`
+    await expect(DATABASE.commands(keep).inventory()).rejects.toThrow('password')
+    await expect.poll(() => open.size, { timeout: 5_000 }).toBe(0)
   })
 
   test('K63: a user who may only read and write the tables can keep a room', async () => {

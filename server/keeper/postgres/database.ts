@@ -122,8 +122,9 @@ export class Postgres {
 }
 
 function createPool(address: string, max: number, timeout: Millis): pg.Pool {
-  const { Pool, types } = loadDriver()
+  const { Client, Pool, types } = loadDriver()
   const pool = new Pool({
+    Client: guarded(Client),
     connectionString: address,
     fallback_application_name: 'flotilla',
     max,
@@ -138,6 +139,20 @@ function createPool(address: string, max: number, timeout: Millis): pg.Pool {
   // A lost connection rejects its query, if it has one, and the pool replaces it.
   return pool.on('error', () => {}).on('connect', (client) => client.on('error', () => {}))
 }
+
+/** Makes a connection fail cleanly where the driver would crash the process, hang, or leave a socket open. */
+const guarded = (Client: typeof pg.Client): typeof pg.Client =>
+  class extends Client {
+    constructor(config?: string | pg.ClientConfig) {
+      super(config)
+      if (!(this.port > 0 && this.port < 65_536)) throw new Error('its port is not a number from 1 to 65535')
+      if (this.ssl && typeof this.ssl === 'string') {
+        throw new Error('its parameter ssl has an unknown value; use sslmode=disable or sslmode=verify-full')
+      }
+      // After a login that fails on this side, as without a password, the database would wait for a minute.
+      this.connection.once('error', () => this.connection.stream.destroy())
+    }
+  }
 
 const run =
   (connection: pg.Pool | pg.PoolClient): Query =>
