@@ -1,9 +1,10 @@
 /** The latency benchmark's cases for the encrypted keeper, measured in turns with the readable one. */
 import type { Page } from 'playwright-core'
+import { hasPostgres, TestPostgres } from '../support/postgres.ts'
 import { oneByOne, type EditTimes } from './edits.ts'
 import { p50, round, type Figures } from './figures.ts'
 import { ITEMS, SETTLE_MS, editFigures, keptList, openingFigures, visit, type KeeperKind } from './latency-lists.ts'
-import type { Testbed } from './latency-testbed.ts'
+import { Testbed } from './latency-testbed.ts'
 import { addItems, closeTabs, openTab, pause } from './tabs.ts'
 
 const KINDS: readonly KeeperKind[] = ['readable', 'encrypted']
@@ -32,20 +33,33 @@ export async function encryptedLink(testbed: Testbed): Promise<Figures> {
 /** The edits of a lone user, and those of a second browser while the first one holds the log. */
 export async function encryptedEdit(testbed: Testbed): Promise<Figures> {
   const figures: Record<string, number> = {}
-  for (const kind of KINDS) {
-    const page = await keptList(testbed, kind)
-    await untilKeeperVotesAlone(page)
-    await pause(SETTLE_MS)
-    const name = `${kind}_lone_edit`
-    Object.assign(figures, await editFigures(testbed, name, page, page))
-    // The author's own row is drawn before the edit is agreed.
-    delete figures[`latency_${name}_shown_ms`]
-    await page.close()
-  }
+  for (const kind of KINDS) Object.assign(figures, await loneEdit(testbed, kind, `${kind}_lone_edit`))
   const [holder, other] = await openPair(testbed)
   Object.assign(figures, await editFigures(testbed, 'encrypted_holder_edit', holder, other))
   Object.assign(figures, await editFigures(testbed, 'encrypted_other_edit', other, holder))
   await closeTabs([holder, other])
+  return figures
+}
+
+/** PostgreSQL runs on the same computer, with its default settings. */
+export async function postgresEdit({ options }: Testbed): Promise<Figures> {
+  if (!hasPostgres) return {}
+  const postgres = await TestPostgres.start()
+  const measure = (testbed: Testbed): Promise<Figures> => loneEdit(testbed, 'encrypted', 'postgres_lone_edit')
+  return postgres
+    .newDatabase()
+    .then((address) => Testbed.run(options, measure, { KEEP: address }))
+    .finally(() => postgres.close())
+}
+
+async function loneEdit(testbed: Testbed, kind: KeeperKind, name: string): Promise<Figures> {
+  const page = await keptList(testbed, kind)
+  await untilKeeperVotesAlone(page)
+  await pause(SETTLE_MS)
+  const figures = { ...(await editFigures(testbed, name, page, page)) }
+  // The author's own row is drawn before the edit is agreed.
+  delete figures[`latency_${name}_shown_ms`]
+  await page.close()
   return figures
 }
 

@@ -14,6 +14,7 @@ import { startYSignaling, startYWebsocket } from './y-site.ts'
 
 const SEATS_KINDS = ['flotilla', 'kept', 'games', 'yjs', 'y-websocket'] as const
 export type SeatsKind = (typeof SEATS_KINDS)[number]
+type Settings = Readonly<Record<string, string>>
 
 export class Testbed {
   readonly options: Options
@@ -32,19 +33,21 @@ export class Testbed {
     this.network = new DelayedNetwork(options.roundTrip)
   }
 
-  /** Runs `work` in a new testbed, and closes that. */
-  static async run<T>(options: Options, work: (testbed: Testbed) => Promise<T>): Promise<T> {
+  /** Runs `work` in a new testbed, and closes that. `settings` are those of its server. */
+  static async run<T>(options: Options, work: (testbed: Testbed) => Promise<T>, settings?: Settings): Promise<T> {
     const testbed = new Testbed(options)
     try {
-      await testbed.start()
+      await testbed.start(settings)
       return await work(testbed)
     } finally {
       await testbed.close()
     }
   }
 
-  async start(): Promise<void> {
-    this.#server = this.#own(await serveKeeper({ STUN_PORT: 'off' }, { host: LOOPBACK, port: 0, within: [] }))
+  async start(settings: Settings = {}): Promise<void> {
+    this.#server = this.#own(
+      await serveKeeper({ STUN_PORT: 'off', ...settings }, { host: LOOPBACK, port: 0, within: [] }),
+    )
     this.homeOrigin = await this.newOrigin()
     const startBrowser = async (): Promise<BrowserContext> => {
       const machine = await startDelayedBrowser(this.network)

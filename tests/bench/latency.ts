@@ -7,7 +7,7 @@ import { LIMITS } from '../../shared/limits.ts'
 import { startDelayedBrowser } from './delayed-browser.ts'
 import { p50, round } from './figures.ts'
 import type { Figures } from './figures.ts'
-import { encryptedEdit, encryptedLink, encryptedTakeover } from './latency-encrypted.ts'
+import { encryptedEdit, encryptedLink, encryptedTakeover, postgresEdit } from './latency-encrypted.ts'
 import {
   EDITS,
   ITEMS,
@@ -48,6 +48,7 @@ const CASES: Readonly<Record<LatencyCase, (testbed: Testbed) => Promise<Figures>
   'keeper-edit': keeperEdit,
   'encrypted-link': encryptedLink,
   'encrypted-edit': encryptedEdit,
+  'postgres-edit': postgresEdit,
   'encrypted-takeover': encryptedTakeover,
 }
 

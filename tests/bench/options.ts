@@ -43,6 +43,7 @@ const LATENCY_CASES = [
   'keeper-edit',
   'encrypted-link',
   'encrypted-edit',
+  'postgres-edit',
   'encrypted-takeover',
 ] as const
 export type LatencyCase = (typeof LATENCY_CASES)[number]
