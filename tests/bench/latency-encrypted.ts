@@ -45,14 +45,14 @@ export async function encryptedEdit(testbed: Testbed): Promise<Figures> {
 export async function postgresEdit({ options }: Testbed): Promise<Figures> {
   if (!hasPostgres) return {}
   const postgres = await TestPostgres.start()
-  const measure = (testbed: Testbed): Promise<Figures> => loneEdit(testbed, 'encrypted', 'postgres_lone_edit')
+  const measure = (testbed: Testbed): Promise<Figures> => loneEdit(testbed, null, 'postgres_lone_edit')
   return postgres
     .newDatabase()
     .then((address) => Testbed.run(options, measure, { KEEP: address }))
     .finally(() => postgres.close())
 }
 
-async function loneEdit(testbed: Testbed, kind: KeeperKind, name: string): Promise<Figures> {
+async function loneEdit(testbed: Testbed, kind: KeeperKind | null, name: string): Promise<Figures> {
   const page = await keptList(testbed, kind)
   await untilKeeperVotesAlone(page)
   await pause(SETTLE_MS)

@@ -30,7 +30,8 @@ export function filledList(testbed: Testbed, items: number): Promise<Page> {
   })
 }
 
-export async function keptList(testbed: Testbed, kind: KeeperKind): Promise<Page> {
+/** See `enableKeeper` for a null `kind`. */
+export async function keptList(testbed: Testbed, kind: KeeperKind | null): Promise<Page> {
   const page = await filledList(testbed, ITEMS)
   await testbed.withRoundTrip(0, async () => {
     await enableKeeper({ page } as Tab, kind)

@@ -4,7 +4,7 @@ import { afterAll, describe, expect, test } from 'vitest'
 import { en } from '../../client/i18n/en.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { newFolder } from '../server/folders.ts'
-import { enableKeeper, KEPT_STATUS, untilServerLeads } from '../support/enable-keeper.ts'
+import { enableKeeper, untilServerLeads } from '../support/enable-keeper.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import { reads } from '../support/example-page.ts'
 import { untilAgreed } from '../support/force-new-cluster.ts'
@@ -63,14 +63,6 @@ const shareSheet = ({ page }: Tab) => page.getByRole('dialog', { name: en.genera
 const column = ({ page }: Tab, name: string) => page.getByRole('button', { name: `Column ${name}` })
 const pieces = ({ page }: Tab) => page.locator('#board .piece').count()
 
-/** Keeps the list without touching the choice, which only released pages offer. */
-async function keep(tab: Tab): Promise<void> {
-  await tab.page.getByRole('button', { name: en.general.share }).click()
-  await shareSheet(tab).getByRole('button', { name: en.server.keep }).click()
-  await shareSheet(tab).getByText(KEPT_STATUS.encrypted).waitFor()
-  await tab.page.keyboard.press('Escape')
-}
-
 /** Collects the WebSocket frames of connections that the page opens from now on. */
 function sentFrames({ page }: Tab): readonly string[] {
   const frames: string[] = []
@@ -95,7 +87,7 @@ describe.runIf(hasPostgres && hasRedis)('Servers with one database', () => {
 
         // A tab that is alone holds the log, and keeps it when another one joins. So both holders are at `one`.
         const ann = await createList(scenario, 'ann', annUrl)
-        await keep(ann)
+        await enableKeeper(ann, null)
         await untilServerLeads(scenario, ann)
         const red = await scenario.open('ann', "ann's game", `${annUrl}examples/four.html`)
         await red.page.getByText('The server keeps this game').waitFor()

@@ -11,11 +11,14 @@ export const KEPT_STATUS = {
   encrypted: 'This server keeps an encrypted copy',
 }
 
-/** Presses Keep in the Share sheet, and resolves when the sheet shows `answer`. */
+/**
+ * Presses Keep in the Share sheet, and resolves when the sheet shows `answer`. A null `kind` is for a server with a
+ * database, which offers no choice.
+ */
 export async function enableKeeper(
   tab: Tab,
-  kind: KeeperKind = 'readable',
-  answer: string = KEPT_STATUS[kind],
+  kind: KeeperKind | null = 'readable',
+  answer: string = KEPT_STATUS[kind ?? 'encrypted'],
 ): Promise<void> {
   await tab.page.getByRole('button', { name: 'Share' }).click()
   const sheet = tab.page.getByRole('dialog', { name: 'Share' })
@@ -23,7 +26,9 @@ export async function enableKeeper(
   await keep.waitFor()
   // Released pages and servers offer no encryption.
   const checkbox = sheet.getByRole('checkbox')
-  if (kind === 'encrypted' || (await checkbox.count()) > 0) await checkbox.setChecked(kind === 'encrypted')
+  if (kind === 'encrypted' || (kind !== null && (await checkbox.count()) > 0)) {
+    await checkbox.setChecked(kind === 'encrypted')
+  }
   await keep.click()
   await sheet.getByText(answer).waitFor()
   await tab.page.keyboard.press('Escape')
