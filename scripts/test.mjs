@@ -3,6 +3,7 @@
 // artefacts/test.log.
 //
 //   npm test -- --all                 also the type-aware lint rules, the files *.long.test.ts, and more seeds
+//   npm test -- --strict              fails at the start if a program that any test needs cannot be installed
 //   npm test -- --search              the long searches: many seeds and fuzz inputs, and the files *.search.test.ts
 //   npm test -- --only unit,sim       some stages: checks, unit, contract, sim, e2e
 //   npm test -- raft/                 only test files whose path contains this, long ones included
@@ -14,11 +15,11 @@ import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSy
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import util from 'node:util'
-import { HOW_TO_GET_CHROMIUM, findBrowsers } from './browsers.mjs'
 import { build } from './build.mjs'
 import { check } from './check.mjs'
 import { allDurations, overBudget, processorSeconds, slowestFiles } from './durations.mjs'
 import { install } from './install.mjs'
+import { HOW_TO_GET_CHROMIUM, findPrograms } from './programs.mjs'
 import { ROOT, run, tool } from './run.mjs'
 
 const STAGES = ['checks', 'unit', 'contract', 'sim', 'e2e']
@@ -52,24 +53,31 @@ const durations = []
 mkdirSync(dirname(LOG), { recursive: true })
 writeFileSync(LOG, '')
 
-if (!(await install())) finish(ONE_FAILED)
+const environment = (await install()) ? await prepareEnvironment() : null
+if (environment === null) finish(ONE_FAILED)
 else {
-  const env = await prepareEnvironment()
   const [startedAt, processorBefore] = [performance.now(), processorSeconds()]
-  const total = await runStages(plan(env))
+  const total = await runStages(plan(environment))
   report({ wall: (performance.now() - startedAt) / 1_000, processor: processorSeconds() - processorBefore })
   finish(total)
 }
 
-/** Finds or installs the programs that the tests need, and returns the variables that tell the tests about them. */
+/**
+ * Finds or installs the programs that the tests need, and returns the variables that tell the tests about them. With
+ * `--strict`, returns null if one is missing.
+ */
 async function prepareEnvironment() {
   const needs = !cli.stages.has('e2e') ? 'nothing' : cli.depth === 'quick' ? 'headless' : 'everything'
-  const { chromium, shell, firefox } = await findBrowsers(needs)
-  if (shell === null) notes.push(HOW_TO_GET_CHROMIUM)
-  if (needs === 'everything' && firefox === null) {
-    notes.push('!!! NO FIREFOX HERE: the tests that need it were SKIPPED. Install firefox-esr or set FIREFOX_PATH. !!!')
+  const { chromium, shell, firefox, missing } = await findPrograms(cli.strict ? 'everything' : needs)
+  const programs = `These programs are missing, by their names in Debian: ${missing.join(', ')}.`
+  if (cli.strict && missing.length > 0) {
+    console.error(`${programs} They could not be installed, so no test was run.`)
+    return null
   }
+  if (shell === null) notes.push(HOW_TO_GET_CHROMIUM)
+  if (missing.length > 0) notes.push(`${programs} The long tests that need them count as skipped.`)
   return {
+    FLOTILLA_STRICT: cli.strict ? '1' : '',
     CHROMIUM_PATH: chromium ?? '',
     CHROMIUM_SHELL_PATH: shell ?? '',
     FIREFOX_PATH: firefox ?? '',
@@ -217,6 +225,7 @@ function readOptions() {
     repeat: { type: 'string' },
     bail: flag,
     all: flag,
+    strict: flag,
     search: flag,
     verbose: flag,
   }
@@ -239,7 +248,7 @@ function readOptions() {
     refuse('--repeat needs a file: npm test -- --repeat 10 tests/e2e/readme-steps.test.ts')
   }
   const depth = values.search ? 'search' : values.all || isChosen ? 'all' : 'quick'
-  return { stages, files, isChosen, depth, repeat, bail: values.bail, verbose: values.verbose }
+  return { stages, files, isChosen, depth, repeat, bail: values.bail, strict: values.strict, verbose: values.verbose }
 }
 
 /** The stages that have a test file whose path contains one of these parts. Mirrors the projects of vite.config.ts. */

@@ -7,7 +7,7 @@ import { NodeBrowser } from '../support/node-tab.ts'
 import { ended, start } from './fixture.ts'
 import { newFolder } from './folders.ts'
 import { holder, OK, part, refused, roomHolder, storeSocket } from './store-socket.ts'
-import { STORES } from './stores.ts'
+import { describeEachStore } from './stores.ts'
 
 const UNUSED = part(' opened', { isUnused: true })
 const get = ({ port }: RunningServer, path: string) => fetch(`http://localhost:${port}${path}`)
@@ -26,7 +26,7 @@ const areKept = (server: RunningServer, secrets: readonly string[]) =>
   Promise.all(secrets.map(async (secret) => (await storeSocket(server, secret)).status().store!.keeps))
 const keepAnother = async (server: RunningServer) => (await storeSocket(server)).keepRoom()
 
-describe.each(STORES)('With $name', (store) => {
+describeEachStore((store) => {
   async function serve(keeperLimits: Partial<KeeperLimits> = {}, given?: string) {
     const keep = given ?? (await store.create())
     const logged: string[] = []

@@ -9,7 +9,7 @@ import { newFolder, put, withStorage } from './folders.ts'
 import { filesWith } from './keep-decisions.ts'
 import { stopClock } from './stop-clock.ts'
 import { holder, OK, part, peekSocket, refused, roomHolder, storeSocket } from './store-socket.ts'
-import { FOLDER, STORES, type TestStore } from './stores.ts'
+import { describeEachStore, FOLDER, type TestStore } from './stores.ts'
 
 const serving =
   (store: TestStore) =>
@@ -49,7 +49,7 @@ describe('With a folder', () => {
   })
 })
 
-describe.each(STORES)('With $name', (store) => {
+describeEachStore((store) => {
   const serve = serving(store)
   const UNDECIDED = { ...store.readable, store: { keeps: false, rooms: true, ...store.offer } }
 

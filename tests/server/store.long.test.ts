@@ -14,7 +14,7 @@ import { randomToken, said, start } from './fixture.ts'
 import { ENCRYPTED, encryptedFolder, fileIn, put, recordsOf, startKeeper, withStorage } from './folders.ts'
 import { filesWith } from './keep-decisions.ts'
 import { holder, newKeeper, OK, part, refused, roomHolder, storeSocket } from './store-socket.ts'
-import { FOLDER, STORES, type TestStore } from './stores.ts'
+import { describeEachStore, FOLDER, type TestStore } from './stores.ts'
 
 const serving =
   (store: TestStore) =>
@@ -24,7 +24,7 @@ const serving =
     return { ...(await start(limits, { keep, keeperLimits, log, trustProxy: true })), keep, logged }
   }
 
-describe.each(STORES)('With $name', (store) => {
+describeEachStore((store) => {
   const serve = serving(store)
 
   describe('Access to an encrypted list', () => {

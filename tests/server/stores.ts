@@ -1,4 +1,5 @@
 /** The stores against which the tests of the `store` protocol run. */
+import { describe } from 'vitest'
 import { folderCommands } from '../../server/keeper/folder/folder-commands.ts'
 import { postgresCommands } from '../../server/keeper/postgres/postgres-commands.ts'
 import type { StoreCommands } from '../../server/keeper/store-commands.ts'
@@ -44,4 +45,8 @@ export const DATABASE: TestStore = {
   readable: {},
 }
 
-export const STORES = hasPostgres ? [FOLDER, DATABASE] : [FOLDER]
+/** Defines a suite for each store. Without PostgreSQL, the database's tests count as skipped. */
+export function describeEachStore(define: (store: TestStore) => void): void {
+  describe(`With ${FOLDER.name}`, () => define(FOLDER))
+  describe.runIf(hasPostgres)(`With ${DATABASE.name}`, () => define(DATABASE))
+}

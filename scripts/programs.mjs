@@ -1,5 +1,5 @@
-// Finds the browsers for end-to-end tests: given by a variable, installed, or downloaded.
-import { accessSync, constants, existsSync, readFileSync } from 'node:fs'
+// Finds and installs the programs that the tests need. A browser may also be given by a variable, or downloaded.
+import { accessSync, constants, existsSync, readFileSync, readdirSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { run, tool } from './run.mjs'
 
@@ -19,7 +19,6 @@ const SHELL = {
   debian: 'chromium-headless-shell',
   variable: 'CHROMIUM_SHELL_PATH',
   names: ['chromium-headless-shell', 'chrome-headless-shell'],
-  places: [],
 }
 
 const FIREFOX = {
@@ -29,13 +28,20 @@ const FIREFOX = {
   places: ['/Applications/Firefox.app/Contents/MacOS/firefox', 'C:\\Program Files\\Mozilla Firefox\\firefox.exe'],
 }
 
-/** Optional programs for long tests, which are skipped without them. WebKit needs a display. */
-const OTHERS = [
+/** Debian keeps the programs of each PostgreSQL version here, off the PATH. */
+const POSTGRES = '/usr/lib/postgresql'
+const postgresVersions = () => (existsSync(POSTGRES) ? readdirSync(POSTGRES) : [])
+
+/** What the long tests need besides the browsers above. tests/programs.long.test.ts checks that none is left out. */
+const others = () => [
   { debian: 'webkit2gtk-driver', names: ['WebKitWebDriver'] },
   { debian: 'xvfb', names: ['Xvfb'] },
   { debian: 'redis-server', names: ['redis-server'] },
-  // Debian keeps the server's own programs off the PATH.
-  { debian: 'postgresql', names: ['pg_ctlcluster', 'initdb'] },
+  { debian: 'postgresql', names: ['initdb'], places: postgresVersions().map((v) => join(POSTGRES, v, 'bin/initdb')) },
+  { debian: 'nginx', names: ['nginx'] },
+  { debian: 'caddy', names: ['caddy'] },
+  { debian: 'systemd', names: ['systemd-analyze'] },
+  { debian: 'procps', names: ['ps'] },
 ]
 
 export const HOW_TO_GET_CHROMIUM = [
@@ -46,12 +52,15 @@ export const HOW_TO_GET_CHROMIUM = [
 ].join('\n')
 
 /**
- * Returns the path of each browser, or null if it is unavailable. Missing programs are installed first, as far as the
- * run `needs` them: 'nothing', one 'headless' Chromium, or 'everything'. The full Chromium stands in for the headless
- * shell if there is no shell, or if CHROMIUM_PATH is set.
+ * Returns the path of each browser or null, and as `missing` the Debian packages of all unavailable programs. Programs
+ * are installed first, as far as the run `needs` them: 'nothing', one 'headless' Chromium, or 'everything'. The full
+ * Chromium stands in for the headless shell if there is no shell, or if CHROMIUM_PATH is set.
  */
-export async function findBrowsers(needs) {
-  if (needs === 'everything' && isDebianAsRoot()) await aptInstall(missingPrograms())
+export async function findPrograms(needs) {
+  if (needs === 'everything' && isDebianAsRoot()) {
+    const browsers = isGiven(CHROMIUM) ? [FIREFOX] : [CHROMIUM, SHELL, FIREFOX]
+    await aptInstall([...browsers, ...others()].filter((program) => !isGiven(program) && find(program) === null))
+  }
   const found = await findInstalled()
   if (needs === 'nothing' || isGiven(CHROMIUM) || (needs === 'headless' ? found.shell : found.chromium) !== null) {
     return found
@@ -67,19 +76,13 @@ export async function findBrowsers(needs) {
 async function findInstalled() {
   const chromium = find(CHROMIUM) ?? (await playwrightsOwn())
   const shell = isGiven(CHROMIUM) && !isGiven(SHELL) ? null : find(SHELL)
-  return { chromium, shell: shell ?? chromium, firefox: find(FIREFOX) }
-}
-
-function missingPrograms() {
-  const browsers = isGiven(CHROMIUM) ? [CHROMIUM, FIREFOX] : [CHROMIUM, SHELL, FIREFOX]
-  return [
-    ...browsers.filter((browser) => !isGiven(browser) && find(browser) === null),
-    ...OTHERS.filter(({ names }) => findOnPath(names) === null),
-  ]
+  const firefox = find(FIREFOX)
+  const missing = [chromium === null && CHROMIUM, firefox === null && FIREFOX, ...others().filter((one) => !find(one))]
+  return { chromium, shell: shell ?? chromium, firefox, missing: missing.filter(Boolean).map(({ debian }) => debian) }
 }
 
 /** A path that was given is used or refused, but never replaced by another browser. */
-function find({ variable, names, places }) {
+function find({ variable, names, places = [] }) {
   if (isGiven({ variable })) {
     const given = process.env[variable]
     if (isProgram(given)) return given
@@ -89,13 +92,14 @@ function find({ variable, names, places }) {
   return findOnPath(names) ?? places.find(isProgram) ?? null
 }
 
+/** Also searches the sbin folders, which Debian puts only on root's PATH. */
 function findOnPath(names) {
-  const folders = (process.env.PATH ?? '').split(delimiter).filter((folder) => folder !== '')
+  const folders = [...(process.env.PATH ?? '').split(delimiter).filter(Boolean), '/usr/sbin', '/sbin']
   const ending = process.platform === 'win32' ? '.exe' : ''
   return names.flatMap((name) => folders.map((folder) => join(folder, name + ending))).find(isProgram) ?? null
 }
 
-const isGiven = ({ variable }) => (process.env[variable] ?? '') !== ''
+const isGiven = ({ variable }) => variable !== undefined && (process.env[variable] ?? '') !== ''
 
 function isProgram(path) {
   try {
