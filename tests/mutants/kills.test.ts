@@ -2,10 +2,8 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { KEPT_ROOMS } from './kept-rooms.ts'
 import { isCaught, isCaughtInGate, pageOf, readKills } from './kills.ts'
 import { MUTANTS } from './list.ts'
-import { stalePatches } from './stale-patches.ts'
 import { SURVIVORS } from './survivors.ts'
 
 const kills = readKills()
@@ -17,11 +15,6 @@ test('kills.jsonl has a result for every mutant and for nothing else', () => {
 test('every mutant has a unique name', () => {
   const names = MUTANTS.map(({ name }) => name)
   expect(names.filter((name, at) => names.indexOf(name) !== at)).toEqual([])
-})
-
-test("every mutant's patch still fits its source file", () => {
-  const all = [...MUTANTS, ...KEPT_ROOMS]
-  expect(all.flatMap((mutant) => stalePatches(mutant).map((why) => `${mutant.name}: ${why}`))).toEqual([])
 })
 
 test('exactly the surviving mutants have a stated reason', () => {

@@ -15,7 +15,7 @@ function textOf(file: string): string {
 }
 
 /** What is wrong with the patches of a mutant. Each must fit its file exactly once, change it, and leave valid code. */
-export function stalePatches({ patches }: Mutant): readonly string[] {
+export function stalePatches({ patches }: Pick<Mutant, 'patches'>): readonly string[] {
   const files = [...new Set(patches.map(({ file }) => file))]
   return files.flatMap((file) => {
     try {

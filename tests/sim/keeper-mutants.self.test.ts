@@ -24,6 +24,6 @@ describe('keeper simulation self-test', () => {
     ],
   ])('the keeper simulation finds a violation with the mutant in which %s', async (_, first, ...patches) => {
     const { broken } = await searchKeeperSeeds(patches, first, SEEDS, { stopsAtFirst: true })
-    expect(broken).toHaveLength(1)
+    expect(broken).toEqual([expect.stringContaining(': nobody waits beside a keeper: ')])
   })
 })

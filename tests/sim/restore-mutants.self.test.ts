@@ -77,9 +77,7 @@ const CASES: readonly Case[] = [
   },
 ]
 
-for (const { name, scenario, invariant, patches } of CASES) {
-  test(`${name}: the recovery simulation kills this mutant`, async () => {
-    const violation = await firstViolation(patches, scenario, SEEDS_MAX)
-    expect(violation?.invariant).toMatch(invariant)
-  })
-}
+test.each(CASES)('$name: the recovery simulation kills this mutant', async ({ scenario, invariant, patches }) => {
+  const violation = await firstViolation(patches, scenario, SEEDS_MAX)
+  expect(violation?.invariant).toMatch(invariant)
+})
