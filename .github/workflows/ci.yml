@@ -1,0 +1,44 @@
+# Forgejo also reads this file, if a runner has the label ubuntu-latest. The images are Debian's, and run as root.
+name: CI
+on:
+  push:
+    branches: [main]
+    tags: ['v*']
+  pull_request:
+permissions:
+  contents: read
+
+jobs:
+  gate:
+    runs-on: ubuntu-latest
+    container: { image: 'node:lts-bookworm', options: --init --shm-size=2g }
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v4
+      - run: .ci/run
+
+  quick:
+    runs-on: ubuntu-latest
+    strategy:
+      matrix:
+        node: ['20.19', current]
+    container: { image: 'node:${{ matrix.node }}-bookworm', options: --init --shm-size=2g }
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v4
+      - run: npm test
+
+  release:
+    if: startsWith(github.ref, 'refs/tags/')
+    needs: [gate, quick]
+    runs-on: ubuntu-latest
+    container: node:lts-bookworm
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v4
+      - run: npm pack
+      - uses: softprops/action-gh-release@v2
+        with:
+          files: flotilla-*.tgz
+          fail_on_unmatched_files: true
