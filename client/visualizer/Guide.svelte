@@ -102,8 +102,9 @@
       aria-haspopup="menu"
       aria-label={GUIDE.others(NARRATION.titles[scenario.id])}
       onclick={(event) => (menu = event.currentTarget)}
-      >{NARRATION.titles[scenario.id]}<ToolIcon name="fold" size={16} /></button
     >
+      {NARRATION.titles[scenario.id]}<ToolIcon name="fold" size={16} />
+    </button>
     <b>{NARRATION.titles[scenario.id]}</b>
     <span class="nth">{ITEM.found(nth + 1, scenario.steps.length)}</span>
     <span class="time" role="timer" dir="ltr" aria-label={VIEWER.clock} aria-hidden={isPlaying}>{time}</span>
@@ -113,9 +114,9 @@
       <!-- Screen readers read a focused element's own text, but not that of a status, so the inner span takes the focus. -->
       <span role="status">
         {#if verdict !== null && !isOwnTurn}
-          <strong class:right={verdict.isRight}
-            >{verdict.isRight ? NARRATION.questions.right : NARRATION.questions.wrong(verdict.answer)}</strong
-          >
+          <strong class:right={verdict.isRight}>
+            {verdict.isRight ? NARRATION.questions.right : NARRATION.questions.wrong(verdict.answer)}
+          </strong>
         {/if}
         <span tabindex="-1" bind:this={instructionElement}>{instruction}</span>
       </span>
@@ -124,13 +125,15 @@
           type="button"
           class="button small {done ? 'line' : 'solid'}"
           aria-disabled={done}
-          onclick={() => done || onactions(actions)}>{label}</button
+          onclick={() => done || onactions(actions)}
         >
+          {label}
+        </button>
       {/each}
       {#if isLast && next !== undefined}
-        <a class="button solid small" href="#practice/{next.id}"
-          >{NARRATION.titles[next.id]}<ToolIcon name="right" size={14} /></a
-        >
+        <a class="button solid small" href="#practice/{next.id}">
+          {NARRATION.titles[next.id]}<ToolIcon name="right" size={14} />
+        </a>
       {:else if isOwnTurn}
         <button type="button" class="button solid small" onclick={onowntabs}>{REAL.practiceList}</button>
       {/if}

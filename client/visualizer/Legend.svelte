@@ -12,18 +12,20 @@
 <p class="legend">
   {#if votes !== null}
     <span><svg viewBox="0 0 14 14"><path d="M13 7 1 13V1z" fill="var(--candidate)" /></svg>{votes.asks}</span>
-    <span
-      ><svg viewBox="0 0 14 14"><path d="M12 7 2 12V2z" fill="none" stroke="var(--candidate)" stroke-width="2" /></svg
-      >{votes.yes}</span
-    >
-    <span
-      ><svg viewBox="0 0 14 14"><path d="M12 7 2 12V2z" fill="none" stroke="var(--lost)" stroke-width="2" /></svg
-      >{votes.no}</span
-    >
+    <span>
+      <svg viewBox="0 0 14 14">
+        <path d="M12 7 2 12V2z" fill="none" stroke="var(--candidate)" stroke-width="2" />
+      </svg>{votes.yes}
+    </span>
+    <span>
+      <svg viewBox="0 0 14 14">
+        <path d="M12 7 2 12V2z" fill="none" stroke="var(--lost)" stroke-width="2" />
+      </svg>{votes.no}
+    </span>
   {:else}
     {#each legendKinds(frame) as is (is)}
-      <span
-        ><svg viewBox="0 0 14 14">
+      <span>
+        <svg viewBox="0 0 14 14">
           {#if is === 'beat'}
             <circle cx="7" cy="7" r="3.5" fill="var(--leader)" />
           {:else if is === 'entries'}
@@ -37,8 +39,8 @@
           {:else}
             <circle cx="7" cy="7" r="4.5" fill="var(--ink-2)" />
           {/if}
-        </svg>{messageLabel(is)}</span
-      >
+        </svg>{messageLabel(is)}
+      </span>
     {/each}
   {/if}
 </p>

@@ -50,9 +50,9 @@
   <div class="acts">
     <button type="button" class="button line small" disabled={!isElected} onclick={onelection}>{REAL.election}</button>
     <button type="button" class="button line small" aria-disabled={isLive} onclick={onlive}>{VIEWER.now}</button>
-    <button type="button" class="button line small" onclick={() => onaction({ do: 'panel', open: true })}
-      >{REAL.beside}</button
-    >
+    <button type="button" class="button line small" onclick={() => onaction({ do: 'panel', open: true })}>
+      {REAL.beside}
+    </button>
     <button type="button" class="button line small" onclick={onsave}>{REAL.save}</button>
   </div>
   <footer>

@@ -200,9 +200,9 @@
   <div class="over">
     <Choice label={VIEWER.shownAs} options={displayModes()} bind:value={shown} />
     <span>
-      <button type="button" class="button small text" disabled={!isElected} onclick={showElection}
-        >{REAL.election}</button
-      >
+      <button type="button" class="button small text" disabled={!isElected} onclick={showElection}>
+        {REAL.election}
+      </button>
       <button type="button" class="button small text" aria-disabled={isLive} onclick={goLive}>{VIEWER.now}</button>
     </span>
   </div>

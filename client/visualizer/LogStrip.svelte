@@ -21,9 +21,9 @@
 <div class="strip" dir="ltr" bind:clientWidth={width} style:--commit="{strip.commit}rem">
   {#each strip.cells as cell (cell.is === 'entry' ? cell.index : cell.is === 'room' ? `room ${cell.nth}` : 'early')}
     {#if cell.is === 'early' && cell.snapshot !== null}
-      <i class="early snapshot" title={NARRATION.snapshot.covers(cell.snapshot)}
-        ><span class="text">{NARRATION.snapshot.label}</span><span>{cell.label}</span></i
-      >
+      <i class="early snapshot" title={NARRATION.snapshot.covers(cell.snapshot)}>
+        <span class="text">{NARRATION.snapshot.label}</span><span>{cell.label}</span>
+      </i>
     {:else if cell.is === 'early'}
       <i class="early" title={TABLE.early}>{cell.label}</i>
     {:else if cell.is === 'room'}
@@ -44,8 +44,10 @@
         )}
       >
         <span>{cell.begins ? `${TABLE.term} ${cell.cell.term}` : cell.cell.term}</span>{#if cell.cell.text !== ''}<span
-            class="text">{cell.cell.text}</span
-          >{/if}
+            class="text"
+          >
+            {cell.cell.text}
+          </span>{/if}
       </i>
     {/if}
   {/each}

@@ -49,13 +49,13 @@
         data-role={node.state === 'up' ? node.role : node.state}
       >
         <tr>
-          <th scope="row"
-            ><span class="who"
-              >{#if flag}<Flag {flag} />{/if}{#each parted(nameOf(node.id)) as part, nth (nth)}<span
-                  ><UserText text={part} /></span
-                >{/each}</span
-            ></th
-          >
+          <th scope="row">
+            <span class="who">
+              {#if flag}<Flag {flag} />{/if}{#each parted(nameOf(node.id)) as part, nth (nth)}<span>
+                  <UserText text={part} />
+                </span>{/each}
+            </span>
+          </th>
           <td class="role">{roleName(node)}</td>
           <td class="number">{node.state === 'unknown' ? CLUSTER.unknown : node.term}</td>
           <td class="number">{logOf(node)?.lastIndex ?? CLUSTER.unknown}</td>

@@ -128,13 +128,13 @@
       {/each}
     {/if}
   </svg>
-  <span class="ship"
-    ><Boat
+  <span class="ship">
+    <Boat
       is={isKeeper && node.state === 'up' ? (leads ? 'keeper-leads' : 'keeper') : is}
       {hue}
       size={radius * (leads ? 1.36 : 1.2)}
-    /></span
-  >
+    />
+  </span>
   <span
     class="label {side.at}"
     class:covers={side.isCrossed}
@@ -146,13 +146,14 @@
     style:justify-items={align}
     bind:clientWidth={wide}
     bind:clientHeight={high}
-    ><b bind:clientWidth={nameWide}><UserText text={label} /></b>{#if !crowded}<span class="role"
-        ><UserText text={isNarrow(room) ? briefNodeStatus(node, frame, nameOf) : statusText} /></span
-      >{/if}</span
   >
-  <span {id} hidden
-    ><UserText text="{label}, {moving ? nodeStatusWhilePlaying(node, frame, nameOf) : statusText}" /></span
-  >
+    <b bind:clientWidth={nameWide}><UserText text={label} /></b>{#if !crowded}<span class="role">
+        <UserText text={isNarrow(room) ? briefNodeStatus(node, frame, nameOf) : statusText} />
+      </span>{/if}
+  </span>
+  <span {id} hidden>
+    <UserText text="{label}, {moving ? nodeStatusWhilePlaying(node, frame, nameOf) : statusText}" />
+  </span>
 </button>
 
 <style>

@@ -29,9 +29,9 @@
     <ToolIcon name="left" /><span>{VIEWER.back}</span>
   </button>
   <button type="button" class="button line brief" onclick={() => playhead.toggle()}>
-    <ToolIcon name={playhead.isPlaying ? 'pause' : 'play'} /><span
-      >{playhead.isPlaying ? VIEWER.stop : VIEWER.play}</span
-    >
+    <ToolIcon name={playhead.isPlaying ? 'pause' : 'play'} /><span>
+      {playhead.isPlaying ? VIEWER.stop : VIEWER.play}
+    </span>
   </button>
   <button
     type="button"
@@ -42,9 +42,9 @@
     {VIEWER.next}<ToolIcon name="right" />
   </button>
   {#if tools !== null}
-    <button type="button" class="button line toolbox" aria-expanded={tools.open} onclick={tools.toggle}
-      >{VIEWER.tools}</button
-    >
+    <button type="button" class="button line toolbox" aria-expanded={tools.open} onclick={tools.toggle}>
+      {VIEWER.tools}
+    </button>
   {/if}
 </div>
 

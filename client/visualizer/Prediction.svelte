@@ -22,8 +22,10 @@
         type="button"
         class="button small {nth === prediction ? 'solid' : 'line'}"
         aria-pressed={nth === prediction}
-        onclick={() => onpredict(nth)}>{answer}</button
+        onclick={() => onpredict(nth)}
       >
+        {answer}
+      </button>
     {/each}
   </div>
 {/if}

@@ -44,9 +44,9 @@
   <svg viewBox="0 0 {Math.max(1, width)} {height}" aria-hidden="true">
     {#each ruler.ticks as at (at)}
       <path class="grid" d="M{x(at)} 16V{height}" />
-      <text x={x(at)} y="10" text-anchor={at === timeline.begins ? 'start' : 'middle'}
-        >{at === timeline.begins ? '0' : `${+((at - timeline.begins) / 1_000).toFixed(2)} s`}</text
-      >
+      <text x={x(at)} y="10" text-anchor={at === timeline.begins ? 'start' : 'middle'}>
+        {at === timeline.begins ? '0' : `${+((at - timeline.begins) / 1_000).toFixed(2)} s`}
+      </text>
     {/each}
     {#each marks as { at, label }, nth (nth)}
       {@const room = x(marks[nth + 1]?.at ?? Infinity) - x(at)}

@@ -48,8 +48,10 @@
     aria-disabled={actions.length === 0}
     {onkeydown}
     onfocus={() => (current = nth)}
-    onclick={() => actions.length > 0 && onactions(actions)}><ToolIcon name={sign} />{label}</button
+    onclick={() => actions.length > 0 && onactions(actions)}
   >
+    <ToolIcon name={sign} />{label}
+  </button>
 {/snippet}
 
 <p class:open class:moot={chosen.size > 0}>{TOOLS.hint}</p>

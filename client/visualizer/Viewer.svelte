@@ -147,9 +147,9 @@
 <!-- Each sentence is a new element: if only its parts changed, screen readers would read them one by one and skip some. The outer
      element has no accessible name, because that would be read before every sentence. -->
 {#snippet said(text: string)}
-  <span class="said"
-    >{#key text}<span class="said"><UserText {text} /></span>{/key}</span
-  >
+  <span class="said">
+    {#key text}<span class="said"><UserText {text} /></span>{/key}
+  </span>
 {/snippet}
 
 {#snippet messagesButton()}
@@ -172,9 +172,9 @@
     {:else}
       <div class="clock">
         <span role="timer" dir="ltr" aria-label={VIEWER.clock} aria-hidden={isPlaying}>{clock(playhead.at)}</span>
-        <button type="button" aria-pressed={playhead.isFast} onclick={() => (playhead.isFast = !playhead.isFast)}
-          >{VIEWER.fullSpeed}</button
-        >
+        <button type="button" aria-pressed={playhead.isFast} onclick={() => (playhead.isFast = !playhead.isFast)}>
+          {VIEWER.fullSpeed}
+        </button>
         {#if place === 'window'}{@render messagesButton()}{/if}
       </div>
       <div class="legend"><Legend {frame} /></div>

@@ -121,8 +121,10 @@
         type="button"
         class="button square"
         aria-label={GENERAL.closeCluster}
-        onclick={() => onaction({ do: 'panel', open: false })}><Icon name="close" /></button
+        onclick={() => onaction({ do: 'panel', open: false })}
       >
+        <Icon name="close" />
+      </button>
     </header>
     <p><UserText text={leadershipText(shown)} /></p>
     <!-- Above the diagram, which fills a small window: this is the way out of a waiting list. -->

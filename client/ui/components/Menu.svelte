@@ -137,8 +137,10 @@
             aria-label={option.label}
             title={option.label}
             tabindex="-1"
-            onclick={() => choose(option)}><Icon name={option.icon} size={16} /></button
+            onclick={() => choose(option)}
           >
+            <Icon name={option.icon} size={16} />
+          </button>
         {/each}
       </div>
     {:else if entry.is === 'text'}
@@ -159,12 +161,12 @@
         onclick={() => choose(entry)}
       >
         <span><UserText text={entry.label} /></span>
-        {#if entry.keys !== undefined}<kbd dir="ltr" aria-hidden="true"
-            >{entry.keys
+        {#if entry.keys !== undefined}<kbd dir="ltr" aria-hidden="true">
+            {entry.keys
               .split(' ')
               .map((key) => keyLabel(key, isMac))
-              .join(' ')}</kbd
-          >{/if}
+              .join(' ')}
+          </kbd>{/if}
       </button>
     {/if}
   {/each}

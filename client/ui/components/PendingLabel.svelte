@@ -15,9 +15,9 @@
   const late = deadlinePassed(() => since + LATE_MS)
 </script>
 
-{#if late.on}<span class="say" class:calm={away !== null}
-    ><span><UserText text={away === null ? GENERAL.notYetAgreed : waitsFor(away)} /></span></span
-  >{/if}
+{#if late.on}<span class="say" class:calm={away !== null}>
+    <span><UserText text={away === null ? GENERAL.notYetAgreed : waitsFor(away)} /></span>
+  </span>{/if}
 
 <style>
   .say {

@@ -69,9 +69,9 @@
   <div class="inside">
     <header>
       <h2 {id}><UserText text={title} /></h2>
-      <button type="button" class="button square" aria-label={GENERAL.close} onclick={close}
-        ><Icon name="close" /></button
-      >
+      <button type="button" class="button square" aria-label={GENERAL.close} onclick={close}>
+        <Icon name="close" />
+      </button>
     </header>
     <div class="body">{@render children()}</div>
   </div>

@@ -38,9 +38,9 @@
   {#each buttons as { label, act } (label)}
     <button type="button" class="button small act" onclick={act}>{label}</button>
   {:else}
-    <button type="button" class="button small square" aria-label={GENERAL.dismiss} onclick={onend}
-      ><Icon name="close" /></button
-    >
+    <button type="button" class="button small square" aria-label={GENERAL.dismiss} onclick={onend}>
+      <Icon name="close" />
+    </button>
   {/each}
 </div>
 

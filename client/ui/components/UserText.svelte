@@ -8,5 +8,6 @@
   let { text }: { text: string } = $props()
 </script>
 
-{#each piecesOf(text) as piece, i (i)}{#if piece.isTheirs}<bdi translate="no">{piece.text}</bdi
-    >{:else}{piece.text}{/if}{/each}
+{#each piecesOf(text) as piece, i (i)}{#if piece.isTheirs}<bdi translate="no">
+      {piece.text}
+    </bdi>{:else}{piece.text}{/if}{/each}

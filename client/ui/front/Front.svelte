@@ -99,8 +99,10 @@
       class="button square"
       aria-label={GENERAL.settings}
       aria-haspopup="menu"
-      onclick={(event) => (menu = { of: 'page', opener: event.currentTarget })}><Icon name="more" /></button
+      onclick={(event) => (menu = { of: 'page', opener: event.currentTarget })}
     >
+      <Icon name="more" />
+    </button>
   </header>
 
   {#if screen.movedTo && screen.lists !== null}
@@ -143,9 +145,9 @@
         <div class="more">
           <a class="button text" href="#practice"><Icon name="flask" />{GENERAL.seeHowTabsAgree}</a>
           <a class="button text" href="./examples/index.html"><Icon name="code" />{GENERAL.forDevelopers}</a>
-          <button type="button" class="button text" onclick={() => (sheet = { is: 'save-all' })}
-            ><Icon name="copy" />{EVERYTHING.save}</button
-          >
+          <button type="button" class="button text" onclick={() => (sheet = { is: 'save-all' })}>
+            <Icon name="copy" />{EVERYTHING.save}
+          </button>
         </div>
       {/if}
     </footer>

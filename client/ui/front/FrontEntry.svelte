@@ -33,8 +33,10 @@
     translate="no"
     aria-label={ITEM.actions(list.name)}
     aria-haspopup="menu"
-    onclick={(event) => onmenu(event.currentTarget)}><Icon name="more" /></button
+    onclick={(event) => onmenu(event.currentTarget)}
   >
+    <Icon name="more" />
+  </button>
 </li>
 
 <style>

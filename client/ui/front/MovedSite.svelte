@@ -34,9 +34,9 @@
     <ul>
       {#each toCopy as list (list.id)}<li><bdi translate="no">{list.name}</bdi></li>{/each}
     </ul>
-    <button type="button" class="button solid" onclick={() => sendLists(to, savedCopy(toCopy))}
-      ><span><UserText text={MOVED.copyTo(site)} /></span></button
-    >
+    <button type="button" class="button solid" onclick={() => sendLists(to, savedCopy(toCopy))}>
+      <span><UserText text={MOVED.copyTo(site)} /></span>
+    </button>
     <div role="status">
       {#if missing !== null}
         <p class="trouble"><UserText text={notInCopy(missing)} /></p>
@@ -49,9 +49,9 @@
     <ul>
       {#each kept as list (list.id)}
         <li>
-          <a class="button text" href={to + new URL(list.link).hash} target="_blank" rel="noopener"
-            ><bdi translate="no">{list.name}</bdi></a
-          >
+          <a class="button text" href={to + new URL(list.link).hash} target="_blank" rel="noopener">
+            <bdi translate="no">{list.name}</bdi>
+          </a>
         </li>
       {/each}
     </ul>

@@ -37,9 +37,9 @@
   <p>{EVERYTHING.importedAsNew}</p>
   <p class="trouble" role="alert"><UserText text={notInCopy(missing)} /></p>
   <div class="acts sheet-actions">
-    <button type="button" class="button" onclick={onclose}
-      >{missing.length > 0 ? GENERAL.close : IMPORT_EXPORT.cancel}</button
-    >
+    <button type="button" class="button" onclick={onclose}>
+      {missing.length > 0 ? GENERAL.close : IMPORT_EXPORT.cancel}
+    </button>
     <!-- svelte-ignore a11y_autofocus: this is the dialog's main control. -->
     <button type="button" class="button solid" autofocus onclick={save}>{EVERYTHING.saveNow}</button>
   </div>

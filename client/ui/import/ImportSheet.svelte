@@ -92,8 +92,10 @@
               type="button"
               class="button small square"
               aria-label={IMPORT_EXPORT.leaveOut(line.text)}
-              onclick={() => toggle(at)}><Icon name="close" /></button
+              onclick={() => toggle(at)}
             >
+              <Icon name="close" />
+            </button>
           {:else}
             <small>{line.why ?? ''}</small>
             {#if line.text.length <= TEXT_MAX}
@@ -101,8 +103,10 @@
                 type="button"
                 class="button small text"
                 aria-label={IMPORT_EXPORT.includeOf(line.text)}
-                onclick={() => toggle(at)}>{IMPORT_EXPORT.include}</button
+                onclick={() => toggle(at)}
               >
+                {IMPORT_EXPORT.include}
+              </button>
             {/if}
           {/if}
         </PreviewLine>
@@ -112,9 +116,9 @@
   <p class="trouble" role="alert"><UserText text={excess > 0 && taken.length > 0 ? tooManyItemsText(excess) : ''} /></p>
   <div class="acts sheet-actions">
     <button type="button" class="button" onclick={onclose}>{IMPORT_EXPORT.cancel}</button>
-    <button type="button" class="button solid" disabled={taken.length === 0 || excess > 0} onclick={add}
-      >{addItemsLabel(countItems(taken))}</button
-    >
+    <button type="button" class="button solid" disabled={taken.length === 0 || excess > 0} onclick={add}>
+      {addItemsLabel(countItems(taken))}
+    </button>
   </div>
 </Sheet>
 

@@ -56,8 +56,9 @@
         class={['button small', isLeft ? 'text' : 'square']}
         aria-label={isLeft ? IMPORT_EXPORT.includeOf(list.name) : IMPORT_EXPORT.leaveOut(list.name)}
         onclick={ontoggle}
-        >{#if isLeft}{IMPORT_EXPORT.include}{:else}<Icon name="close" />{/if}</button
       >
+        {#if isLeft}{IMPORT_EXPORT.include}{:else}<Icon name="close" />{/if}
+      </button>
     {/if}
   </div>
   {#if !isLeft}

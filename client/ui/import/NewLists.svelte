@@ -69,9 +69,9 @@
   {/if}
   <div class="acts sheet-actions">
     <button type="button" class="button" onclick={onclose}>{IMPORT_EXPORT.cancel}</button>
-    <button type="button" class="button solid" disabled={taken.length === 0} onclick={() => onadd(taken)}
-      ><UserText text={EVERYTHING.create(taken.length)} /></button
-    >
+    <button type="button" class="button solid" disabled={taken.length === 0} onclick={() => onadd(taken)}>
+      <UserText text={EVERYTHING.create(taken.length)} />
+    </button>
   </div>
 </Sheet>
 

@@ -20,9 +20,9 @@
   {#if heading && isTaken}
     <span class="heading" role="heading" aria-level="3" dir="auto" translate="no">{text}</span>
   {:else}
-    <i role="img" aria-label={done ? GENERAL.done : GENERAL.notDone} aria-hidden={!isTaken && !done}
-      ><Icon name="check" size={14} /></i
-    >
+    <i role="img" aria-label={done ? GENERAL.done : GENERAL.notDone} aria-hidden={!isTaken && !done}>
+      <Icon name="check" size={14} />
+    </i>
     <span dir="auto" translate="no">{text}</span>
   {/if}
   {@render children?.()}

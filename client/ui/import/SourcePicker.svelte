@@ -51,23 +51,23 @@
     <span class="fits">{IMPORT_EXPORT.formats}</span>
   {:else}
     <Icon name="file" />
-    <span
-      ><b dir="auto" translate="no">{sources.files.join(', ')}</b>{sources.good.length === 0 || about === ''
+    <span>
+      <b dir="auto" translate="no">{sources.files.join(', ')}</b>{sources.good.length === 0 || about === ''
         ? ''
-        : `, ${about}`}</span
-    >
+        : `, ${about}`}
+    </span>
   {/if}
-  <button type="button" class="button small text" onclick={() => picker?.click()}
-    >{isTyped ? IMPORT_EXPORT.chooseAFile : IMPORT_EXPORT.anotherFile}</button
-  >
+  <button type="button" class="button small text" onclick={() => picker?.click()}>
+    {isTyped ? IMPORT_EXPORT.chooseAFile : IMPORT_EXPORT.anotherFile}
+  </button>
 </p>
 {#if sources.refused.length > 0}
   <div class="trouble" role="alert">
     {#each sources.refused.slice(0, REFUSALS_SHOWN) as { file, why }, at (at)}
       <p>
-        {#if file !== '' && (sources.files.length > 1 || file !== sources.files[0])}<b dir="auto" translate="no"
-            >{file}</b
-          >:{/if}
+        {#if file !== '' && (sources.files.length > 1 || file !== sources.files[0])}<b dir="auto" translate="no">
+            {file}
+          </b>:{/if}
         {importFailureText(why)}
       </p>
     {/each}

@@ -20,9 +20,9 @@
 
 {#snippet listed(names: readonly string[])}
   {#each names as name, at (name)}
-    {at > 0 ? ' · ' : ''}<bdi translate="no"
-      >{name.length > SHOWN.characters ? `${truncateToFit(name, SHOWN.characters)}…` : name}</bdi
-    >
+    {at > 0 ? ' · ' : ''}<bdi translate="no">
+      {name.length > SHOWN.characters ? `${truncateToFit(name, SHOWN.characters)}…` : name}
+    </bdi>
   {/each}
 {/snippet}
 

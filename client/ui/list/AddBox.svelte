@@ -191,8 +191,10 @@
     aria-label={GENERAL.add}
     onpointerdown={keepFocus}
     onmousedown={keepFocus}
-    onclick={press}><Icon name="plus" /></button
+    onclick={press}
   >
+    <Icon name="plus" />
+  </button>
   <span class="field autosize">
     <span class="size" dir="auto" translate="no" aria-hidden="true">{text === '' ? placeholder : text}{'\u200b'}</span>
     <textarea
@@ -220,9 +222,9 @@
       {@attach focusIfEmpty}></textarea>
   </span>
   <span class="there" class:shown={duplicate !== null}>
-    <span role="status"
-      >{duplicate === null ? '' : duplicate.done ? GENERAL.doneAlready : GENERAL.onTheListAlready}</span
-    >
+    <span role="status">
+      {duplicate === null ? '' : duplicate.done ? GENERAL.doneAlready : GENERAL.onTheListAlready}
+    </span>
     {#if duplicate?.done === true}
       <button
         type="button"
@@ -230,8 +232,10 @@
         aria-label={ITEM.untick(duplicate.text)}
         onpointerdown={keepFocus}
         onmousedown={keepFocus}
-        onclick={press}>{GENERAL.untick}</button
+        onclick={press}
       >
+        {GENERAL.untick}
+      </button>
     {/if}
   </span>
   {#if long}<span class="why" role="status">{tooLong(text)}</span>{/if}

@@ -32,9 +32,9 @@
   <ul aria-label={DELETED.title}>
     {#each found as { id, text, heading, by, at } (id)}
       <li>
-        <span class="flag"
-          >{#if by !== null}<Flag flag={by.flag} size={16} />{/if}</span
-        >
+        <span class="flag">
+          {#if by !== null}<Flag flag={by.flag} size={16} />{/if}
+        </span>
         <span class="text">
           <span dir="auto" translate="no">{text}</span>
           {#if heading}<small>{DELETED.heading}</small>{/if}
@@ -43,9 +43,9 @@
         <button type="button" class="button small square" aria-label={historyLabel(text)} onclick={() => onhistory(id)}>
           <Icon name="clock" />
         </button>
-        <button type="button" class="button small line" aria-label={restoreLabel(text)} onclick={() => onback(id)}
-          >{DELETED.restore}</button
-        >
+        <button type="button" class="button small line" aria-label={restoreLabel(text)} onclick={() => onback(id)}>
+          {DELETED.restore}
+        </button>
       </li>
     {/each}
   </ul>

@@ -38,9 +38,9 @@
         aria-valuemax="100"
       ></span>
     {/if}
-    <span class="join-indicator" style:translate="calc(({progressWidth} - 100%) * var(--ahead)) 0"
-      ><Boat is="follower" hue={joinIndicator.hue} size={32} /></span
-    >
+    <span class="join-indicator" style:translate="calc(({progressWidth} - 100%) * var(--ahead)) 0">
+      <Boat is="follower" hue={joinIndicator.hue} size={32} />
+    </span>
   {/if}
 </header>
 

@@ -16,9 +16,9 @@
   <ol aria-label={HISTORY.title}>
     {#each history.events as event, i (history.events.length - i)}
       <li>
-        <span class="flag"
-          >{#if event.by !== null}<Flag flag={event.by.flag} size={16} />{/if}</span
-        >
+        <span class="flag">
+          {#if event.by !== null}<Flag flag={event.by.flag} size={16} />{/if}
+        </span>
         <span class="text">
           {#if event.text !== null}<span dir="auto" translate="no">{event.text}</span>{/if}
           <small><UserText text={historyEventText(event, me, Date.now())} /></small>
@@ -29,8 +29,10 @@
             type="button"
             class="button small line"
             aria-label={restoreLabel(earlier)}
-            onclick={() => onuse(earlier)}>{DELETED.restore}</button
+            onclick={() => onuse(earlier)}
           >
+            {DELETED.restore}
+          </button>
         {/if}
       </li>
     {/each}

@@ -63,15 +63,15 @@
   {/if}
   <p class="fine">
     {sentences(benefit, whoReads)}
-    {#if canStop}<button type="button" class="button small text" onclick={() => onkeep(false, false)}
-        >{SERVER.stop}</button
-      >{/if}
+    {#if canStop}<button type="button" class="button small text" onclick={() => onkeep(false, false)}>
+        {SERVER.stop}
+      </button>{/if}
   </p>
   <!-- Last, so that a user who reads from the top knows the choice before a press can send the link. -->
   {#if isOff}
-    <button type="button" class="button line keep" onclick={() => onkeep(true, encrypt)}
-      ><Icon name="lighthouse" />{title}</button
-    >
+    <button type="button" class="button line keep" onclick={() => onkeep(true, encrypt)}>
+      <Icon name="lighthouse" />{title}
+    </button>
   {/if}
   {#if copy.problem !== null}<p class="fine trouble" role="alert">{SERVER[copy.problem]}</p>{/if}
 </div>

@@ -220,13 +220,13 @@
   }
 </script>
 
-<svelte:head
-  ><title
+<svelte:head>
+  <title
     >{unseenCount > 0 ? `(${unseenCount}) ` : ''}{hasPendingEdits.on ? '• ' : ''}{name === ''
       ? ''
       : `${name} · `}{screen.panel ? `${GENERAL.cluster} · ` : ''}{GENERAL.app}</title
-  ></svelte:head
->
+  >
+</svelte:head>
 <HiddenTabAlerts {view} {link} {name} oncount={(count) => (unseenCount = count)} />
 <svelte:window {onkeydown} onkeydowncapture={(event) => (hasUsedFind ||= isFindShortcut(event))} />
 <svelte:document
@@ -258,16 +258,18 @@
     {/if}
     <!-- Space for these buttons is reserved while the list is not loaded yet. -->
     <div class="tools" class:away={list.at === 'looking' || list.at === 'waiting' || list.at === 'copying'}>
-      <button type="button" class="button square wide" aria-label={GENERAL.search} onclick={ACTIONS.search}
-        ><Icon name="search" /></button
-      >
+      <button type="button" class="button square wide" aria-label={GENERAL.search} onclick={ACTIONS.search}>
+        <Icon name="search" />
+      </button>
       <button
         type="button"
         class="button square"
         aria-label={GENERAL.listMenu}
         aria-haspopup="menu"
-        onclick={(event) => (menu = { of: 'list', opener: event.currentTarget })}><Icon name="more" /></button
+        onclick={(event) => (menu = { of: 'list', opener: event.currentTarget })}
       >
+        <Icon name="more" />
+      </button>
       <button type="button" class="button solid" aria-label={GENERAL.share} onclick={ACTIONS.share}>
         <Icon name="share" /><span class="wide">{GENERAL.share}</span>
       </button>

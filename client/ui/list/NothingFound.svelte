@@ -18,9 +18,9 @@
 {#if query !== '' && controls.visible.length === 0}
   <p>
     <span><UserText text={ITEM.noResults(isolate(query))} /></span>
-    <button type="button" class="button small text" onclick={add}
-      ><span><UserText text={ITEM.addThis(isolate(query))} /></span></button
-    >
+    <button type="button" class="button small text" onclick={add}>
+      <span><UserText text={ITEM.addThis(isolate(query))} /></span>
+    </button>
   </p>
 {/if}
 

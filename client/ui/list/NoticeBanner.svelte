@@ -98,8 +98,10 @@
           class="button small"
           class:line={i === appearance.acts.length - 1}
           data-risky={act === 'reload' || act === 'fresh-copy' ? '' : null}
-          onclick={() => onact(act)}>{labelOf(act, notice)}</button
+          onclick={() => onact(act)}
         >
+          {labelOf(act, notice)}
+        </button>
       {/each}
     </div>
   </div>

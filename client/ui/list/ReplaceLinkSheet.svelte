@@ -41,19 +41,21 @@
   {#if view.replacement?.problem === 'not-stored'}<p class="trouble" role="alert">{TEXTS.failed}</p>{/if}
   <div class="sheet-actions">
     <!-- svelte-ignore a11y_autofocus: the safe choice gets the focus. -->
-    <button type="button" class="button" autofocus onclick={onclose}
-      >{isUnderWay ? GENERAL.close : GENERAL.cancel}</button
-    >
-    {#if offer !== null}<button type="button" class="button line" onclick={ongoon}
-        >{forceClusterLabel(offer.missing)}</button
-      >{/if}
+    <button type="button" class="button" autofocus onclick={onclose}>
+      {isUnderWay ? GENERAL.close : GENERAL.cancel}
+    </button>
+    {#if offer !== null}<button type="button" class="button line" onclick={ongoon}>
+        {forceClusterLabel(offer.missing)}
+      </button>{/if}
     <!-- Not `disabled`, which would drop the focus. -->
     <button
       type="button"
       class="button solid"
       aria-disabled={isOff}
-      onclick={() => isOff || onaction({ do: 'replace-link', ...(hasChoice && { encrypt }) })}>{TEXTS.action}</button
+      onclick={() => isOff || onaction({ do: 'replace-link', ...(hasChoice && { encrypt }) })}
     >
+      {TEXTS.action}
+    </button>
   </div>
 </Sheet>
 

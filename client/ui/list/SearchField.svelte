@@ -38,9 +38,9 @@
     {@attach (field) => field.focus({ preventScroll: true })}
   />
   <span class="found" role="status">{ITEM.found(found, controls.order.index.itemCount)}</span>
-  <button type="button" class="button small square" aria-label={GENERAL.closeSearch} onclick={onclose}
-    ><Icon name="close" /></button
-  >
+  <button type="button" class="button small square" aria-label={GENERAL.closeSearch} onclick={onclose}>
+    <Icon name="close" />
+  </button>
 </div>
 
 <style>

@@ -89,18 +89,23 @@
   {#if canSend}
     <div class="send">
       <button type="button" class="button solid" onclick={send}><Icon name="send" />{GENERAL.send}</button>
-      {#if oncopy !== undefined}<button type="button" class="button line" onclick={oncopy}
-          >{IMPORT_EXPORT.copyAsText}</button
-        >{/if}
+      {#if oncopy !== undefined}<button type="button" class="button line" onclick={oncopy}>
+          {IMPORT_EXPORT.copyAsText}
+        </button>{/if}
     </div>
   {/if}
   {#if isReachable}
     <div class="phone" class:large={isLarge}>
       <div class="code">
         {#if code !== null}
-          <svg viewBox="0 0 {code.size} {code.size}" role="img" aria-label={GENERAL.qrCode} shape-rendering="crispEdges"
-            ><path d={code.path} /></svg
+          <svg
+            viewBox="0 0 {code.size} {code.size}"
+            role="img"
+            aria-label={GENERAL.qrCode}
+            shape-rendering="crispEdges"
           >
+            <path d={code.path} />
+          </svg>
         {/if}
       </div>
       <div>
@@ -136,9 +141,9 @@
     {/if}
     <a class="button small text" href={link} target="_blank" rel="noopener">{GENERAL.openAnotherTab}</a>
     {#if code !== null}
-      <button type="button" class="button small text" aria-pressed={isLarge} onclick={() => (isLarge = !isLarge)}
-        >{GENERAL.enlarge}</button
-      >
+      <button type="button" class="button small text" aria-pressed={isLarge} onclick={() => (isLarge = !isLarge)}>
+        {GENERAL.enlarge}
+      </button>
     {/if}
     {#if onreplace !== undefined}
       <button type="button" class="button small text" onclick={onreplace}>{REPLACE_LINK.action}…</button>

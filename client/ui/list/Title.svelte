@@ -141,9 +141,9 @@
     {:else if locked}
       <span dir="auto">{name}</span>
     {:else}
-      <button type="button" bind:this={opener} onclick={() => (editing = true)}
-        ><span class="name" dir="auto">{name}</span></button
-      >
+      <button type="button" bind:this={opener} onclick={() => (editing = true)}>
+        <span class="name" dir="auto">{name}</span>
+      </button>
     {/if}
   </h1>
 </div>
@@ -175,8 +175,10 @@
       {#key copy}<UserText text={copy} />{/key}{#if offersServer}{GENERAL.stop}{GENERAL.space}<button
           type="button"
           class="offer"
-          onclick={() => (controls.sheet = 'share')}>{SERVER.keep}</button
-        >{/if}
+          onclick={() => (controls.sheet = 'share')}
+        >
+          {SERVER.keep}
+        </button>{/if}
     {:else if missedChanges.activity.length > 0}
       <button type="button" onclick={() => scrollToNextChange(controls)}>
         <UserText text={summarizeChanges(missedChanges.activity, missedChanges.since, Date.now())} />

@@ -58,9 +58,9 @@
     <span class="plain" aria-hidden="true">{status.storedIn}/{status.of}</span>
   </span>
 {:else if isClosed}
-  <span class="commit-progress"
-    ><svg class="closed" viewBox="0 0 32 32" aria-hidden="true"><path d={RING_PATH} /></svg></span
-  >
+  <span class="commit-progress">
+    <svg class="closed" viewBox="0 0 32 32" aria-hidden="true"><path d={RING_PATH} /></svg>
+  </span>
 {/if}
 
 <style>

@@ -23,8 +23,10 @@
   aria-disabled={controls.isFiltered ? true : null}
   aria-describedby="count-{heading.id} {description ?? ''}"
   data-fold
-  onclick={() => controls.toggleFold(heading.id)}><Icon name="chevron" /></button
+  onclick={() => controls.toggleFold(heading.id)}
 >
+  <Icon name="chevron" />
+</button>
 
 <style>
   button {

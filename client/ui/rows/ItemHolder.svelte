@@ -37,15 +37,17 @@
       translate="no"
       aria-label={TAKING.unassignOf(item.text)}
       data-name={authorName(holder.by)}
-      onclick={() => controls.take(item.id)}><i>{@render flag()}</i></button
+      onclick={() => controls.take(item.id)}
     >
+      <i>{@render flag()}</i>
+    </button>
   {:else}
     <span class="held" data-held data-name={authorName(holder.by)}><i>{@render flag()}</i></span>
   {/if}
 {/if}
-<span class={quiet ? 'hide' : 'say'} class:mine={holder.me && !holder.asked} id="held-{item.id}"
-  ><span><UserText text={holderText(holder)} /></span></span
->
+<span class={quiet ? 'hide' : 'say'} class:mine={holder.me && !holder.asked} id="held-{item.id}">
+  <span><UserText text={holderText(holder)} /></span>
+</span>
 
 <style>
   .held {

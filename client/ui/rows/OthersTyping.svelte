@@ -51,8 +51,10 @@
         data-caret
         style:translate="{place.left}px {place.top}px"
         style:height="{place.height}px"
-        style:--hue="var(--{by.flag.hue})"><Flag flag={by.flag} size={10} /></i
+        style:--hue="var(--{by.flag.hue})"
       >
+        <Flag flag={by.flag} size={10} />
+      </i>
     {/if}
   {/each}
 </span>

@@ -25,9 +25,9 @@
     <button type="button" class="button line small" tabindex="-1" onclick={remedy.act}>{remedy.label}</button>
   {/if}
   {#if status.why !== 'too-long'}
-    <button type="button" class="button small" tabindex="-1" onclick={() => controls.dismiss(item.id)}
-      >{GENERAL.acknowledge}</button
-    >
+    <button type="button" class="button small" tabindex="-1" onclick={() => controls.dismiss(item.id)}>
+      {GENERAL.acknowledge}
+    </button>
   {/if}
 </div>
 

@@ -129,15 +129,17 @@
         description={typists === undefined ? null : `typing-${item.id}`}
       />
     {:else}
-      <span dir="auto" translate="no"
-        >{#if links === null}{item.text}{:else}{#each links as piece, i (i)}{#if typeof piece === 'string'}{piece}{:else}<a
+      <span dir="auto" translate="no">
+        {#if links === null}{item.text}{:else}{#each links as piece, i (i)}{#if typeof piece === 'string'}{piece}{:else}<a
                 href={piece.href}
                 target="_blank"
                 rel="noopener noreferrer"
                 tabindex="-1"
-                draggable="false">{piece.text}</a
-              >{/if}{/each}{/if}</span
-      >
+                draggable="false"
+              >
+                {piece.text}
+              </a>{/if}{/each}{/if}
+      </span>
     {/if}
   </div>
   <button

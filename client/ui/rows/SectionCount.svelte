@@ -12,9 +12,9 @@
 
 <span class="count">
   {#if items.length > 0}<span aria-hidden="true">{SECTIONS.count(done, items.length)}</span>{/if}
-  <span class="hide" id="count-{heading}"
-    >{items.length === 0 ? SECTIONS.empty : SECTIONS.countInFull(done, items.length)}</span
-  >
+  <span class="hide" id="count-{heading}">
+    {items.length === 0 ? SECTIONS.empty : SECTIONS.countInFull(done, items.length)}
+  </span>
 </span>
 
 <style>

@@ -74,11 +74,11 @@
         {#if node !== null}<span>{roleName(node)}</span>{/if}
       {:else if message !== null && delivery !== null}
         <b translate="no">{message.flight.type}</b>
-        <span
-          ><UserText text={INSPECTOR.route(nameOf(message.flight.from), nameOf(message.flight.to))} /> · {INSPECTOR[
+        <span>
+          <UserText text={INSPECTOR.route(nameOf(message.flight.from), nameOf(message.flight.to))} /> · {INSPECTOR[
             delivery
-          ]}</span
-        >
+          ]}
+        </span>
       {:else}
         <b>{INSPECTOR.messages}</b>
       {/if}

@@ -12,8 +12,10 @@
   class:compact={isCompact}
   title={isCompact ? INSPECTOR.messages : null}
   data-messages
-  {onclick}><ToolIcon name="message" size={16} /><span>{INSPECTOR.messages}</span></button
+  {onclick}
 >
+  <ToolIcon name="message" size={16} /><span>{INSPECTOR.messages}</span>
+</button>
 
 <style>
   button {
