@@ -54,7 +54,9 @@ export class MarkerStore {
   watch(id: string, found: (marker: LinkMarker) => void): () => void {
     const watchers = this.#watchers.get(id) ?? new Set()
     this.#watchers.set(id, watchers.add(found))
-    return () => void (watchers.delete(found) && watchers.size === 0 && this.#watchers.delete(id))
+    return () => {
+      if (watchers.delete(found) && watchers.size === 0) this.#watchers.delete(id)
+    }
   }
 
   /** Like `watch`, for all markers. */

@@ -168,7 +168,9 @@ function asMarkdown(body: Element): readonly string[] {
   const lines = ['']
   const add = (text: string): void => void (lines[lines.length - 1] += text)
   // Do not break after an empty entry: its text may follow in a nested block.
-  const breakLine = (): void => void (EMPTY_ENTRY.test(lines.at(-1)!) || lines.push(''))
+  const breakLine = (): void => {
+    if (!EMPTY_ENTRY.test(lines.at(-1)!)) lines.push('')
+  }
   const addBox = (isTicked: boolean): void => {
     const line = lines.at(-1)!.trim()
     if (line === '' || line === '-') lines[lines.length - 1] = `- [${isTicked ? 'x' : ' '}] `

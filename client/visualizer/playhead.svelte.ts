@@ -50,6 +50,7 @@ export class Playhead {
   }
 
   readonly frame = $derived.by((): ClusterFrame => {
+    // oxlint-disable-next-line typescript/no-meaningless-void-operator -- reading the state subscribes to it
     void this.#source.until
     return this.#source.timeline.frameAt(this.#at)
   })

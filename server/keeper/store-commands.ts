@@ -38,8 +38,9 @@ export interface StoreCommands {
 
 /** Carries out the operator's Stop with a keeper of its own, which serves no tabs. */
 export async function deleteWithoutServer(location: string, id: string): Promise<void> {
-  const log: typeof logNothing = (event, { why } = {}) =>
-    void (why === undefined || process.stderr.write(`${event}: ${why}\n`))
+  const log: typeof logNothing = (event, { why } = {}) => {
+    if (why !== undefined) process.stderr.write(`${event}: ${why}\n`)
+  }
   const takeSeat = (): never => {
     throw new Error('no list is opened without a server')
   }

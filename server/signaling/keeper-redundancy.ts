@@ -102,14 +102,21 @@ export class KeeperRedundancy {
   async handle(message: KeeperMessage, from: string): Promise<void> {
     const { keeper } = this.#options
     const { room } = message
-    if (message.is === 'decided') return void (keeper.decisions.has(room) && (await this.#compare([room])))
+    if (message.is === 'decided') {
+      if (keeper.decisions.has(room)) await this.#compare([room])
+      return
+    }
     if (message.is === 'copy') {
       const secret = this.#key.decrypt(message.secret, message.key)
-      return void (secret !== null && (await this.#takeCopy(room, secret, message.at)))
+      if (secret !== null) await this.#takeCopy(room, secret, message.at)
+      return
     }
     const request = readKeepRequest(message.request)
     if (request === null) return
-    if (!request.on) return void (keeper.keeps(room) && (await keeper.keep(request, room, null)))
+    if (!request.on) {
+      if (keeper.keeps(room)) await keeper.keep(request, room, null)
+      return
+    }
     // The older server may have missed a Stop. If a user pressed Keep there, Redis already reflects that.
     if ((await this.#takeCopy(room, request.secret, 0)) === 'stopped') {
       this.#sendToOlder(from, room, { ...request, on: false })

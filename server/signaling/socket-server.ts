@@ -267,7 +267,9 @@ export class SocketServer {
     else if (event === 'peek') void this.#peekWithinLimits(client, readPeekRequest(args[0])).then(answered)
     else if (event === 'join' && !client.hasPrepared) {
       client.hasPrepared = true
-      const join = (): void => void (this.#clients.has(client) && answered(this.#join(client, args[0])))
+      const join = (): void => {
+        if (this.#clients.has(client)) answered(this.#join(client, args[0]))
+      }
       if (this.#prepareJoin(args[0])?.then(join) === undefined) join()
     } else answered(this.#answer(client, event, args[0]))
   }

@@ -6,7 +6,9 @@ export class KeyedQueue {
   run<T>(key: string | symbol, task: () => Promise<T>): Promise<T> {
     const result = (this.#last.get(key) ?? Promise.resolve()).then(task, task)
     this.#last.set(key, result)
-    const end = (): void => void (this.#last.get(key) === result && this.#last.delete(key))
+    const end = (): void => {
+      if (this.#last.get(key) === result) this.#last.delete(key)
+    }
     result.then(end, end)
     return result
   }

@@ -57,7 +57,8 @@ export class FinalEntry {
    */
   #isCaughtUp(host: Host): boolean {
     if (this.#read?.host === host) return this.#read.isDone
-    const read = (this.#read = { host, isDone: false as boolean })
+    const read = { host, isDone: false }
+    this.#read = read
     void host.reads.linearizable(() => (read.isDone = true))
     host.propose()
     return false

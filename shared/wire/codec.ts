@@ -84,7 +84,10 @@ export function orNull<T>(of: Format<T>): Format<T | null> {
   return {
     size: 1,
     like: { is: 'null or', of },
-    put: (to, value) => void (value === null ? to.push(null) : of.put(to, value)),
+    put: (to, value) => {
+      if (value === null) to.push(null)
+      else of.put(to, value)
+    },
     take: (from, at, name) => (from[at] === null ? null : of.take(from, at, name)),
   }
 }

@@ -125,6 +125,7 @@ export class CountedTab {
     let ids = 0
     let remembered: string | null = null
     this.browser = {
+      // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- a clock in virtual time stands in
       clock: clock as MemoryClock & Browser['clock'],
       disk: this.#slow(new MemoryDisk(storage), clock),
       registry: noted(new MemoryRegistry(storage)),
@@ -134,7 +135,11 @@ export class CountedTab {
       remembered: { get: () => remembered, set: (_, node) => void (remembered = node) },
       isPrivate: () => false,
       newerBuild: { isReady: () => false, ready: new Promise(() => {}) },
-      transitionListeners: new Set([({ type }) => void (type === 'stepped' && this.#own.turns++)]),
+      transitionListeners: new Set([
+        ({ type }) => {
+          if (type === 'stepped') this.#own.turns++
+        },
+      ]),
     }
   }
 

@@ -1,7 +1,6 @@
 /** What visits to a kept list of 1,000 items transfer, and how long they take on a slow network. */
 import type { BrowserContext } from 'playwright-core'
 import { enableKeeper } from '../support/enable-keeper.ts'
-import type { Tab } from '../support/tab.ts'
 import { p50, round, type Figures } from './figures.ts'
 import { untilKeeperVotesAlone } from './latency-encrypted.ts'
 import { SETTLE_MS, type KeeperKind } from './latency-lists.ts'
@@ -62,7 +61,7 @@ function figuresOf({ kind, first, at64, at32 }: ListVisits): Figures {
 /** Returns the list's share link. */
 async function closedList(testbed: Testbed, kind: KeeperKind): Promise<string> {
   const page = await createList(testbed.browsers[0], testbed.homeOrigin)
-  await enableKeeper({ page } as Tab, kind)
+  await enableKeeper({ page }, kind)
   await untilKeeperVotesAlone(page)
   const texts = Array.from({ length: ITEMS }, (_, k) => `item ${k} `.padEnd(ITEM_LENGTH, 'x'))
   await page.evaluate((all) => Promise.all(all.map((text) => window.flotilla.add(text))), texts)

@@ -1,7 +1,6 @@
 /** Creates lists for the latency benchmark, and times visits and edits. */
 import type { BrowserContext, Page } from 'playwright-core'
 import { enableKeeper } from '../support/enable-keeper.ts'
-import type { Tab } from '../support/tab.ts'
 import { oneByOne, type EditTimes } from './edits.ts'
 import { p50, round, type Figures } from './figures.ts'
 import type { Testbed } from './latency-testbed.ts'
@@ -34,7 +33,7 @@ export function filledList(testbed: Testbed, items: number): Promise<Page> {
 export async function keptList(testbed: Testbed, kind: KeeperKind | null): Promise<Page> {
   const page = await filledList(testbed, ITEMS)
   await testbed.withRoundTrip(0, async () => {
-    await enableKeeper({ page } as Tab, kind)
+    await enableKeeper({ page }, kind)
     const isFollowing = (): boolean =>
       window.flotilla.status()!.role !== 'leader' && window.flotilla.status()!.leader !== null
     await page.waitForFunction(isFollowing, null, { polling: 50 })

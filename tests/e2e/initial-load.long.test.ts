@@ -5,7 +5,6 @@ import { startChromium, type Machine } from '../support/browser.ts'
 import { frontSize, keeperSize, meshSize, pageSize } from '../bench/size.ts'
 import { enableKeeper } from '../support/enable-keeper.ts'
 import { builtPage, serveKeeper, type Site } from '../support/site.ts'
-import type { Tab } from '../support/tab.ts'
 
 let site: Site
 let machine: Machine
@@ -73,10 +72,10 @@ test("a page loads the encrypted keeper's chunk only for a list that is kept enc
   await createConnectedList(tab)
   await prefetched
   expect(requests).toBe(0)
-  await enableKeeper({ page: tab } as Tab, 'readable')
+  await enableKeeper({ page: tab }, 'readable')
   expect(requests).toBe(0)
   await createConnectedList(tab)
-  await enableKeeper({ page: tab } as Tab, 'encrypted')
+  await enableKeeper({ page: tab }, 'encrypted')
   expect(requests).toBe(1)
   await tab.close()
 })

@@ -101,8 +101,9 @@ describe.skipIf(findFirefox() === null)('Firefox: Locks between tabs', () => {
   const environment = reusingTabs(async () => {
     const page = await firefox.newPage()
     // A background tab gets no animation frames, so poll with a timer.
-    const ready = async (): Promise<void> =>
-      void (await page.waitForFunction(() => 'contract' in window, { polling: 50 }))
+    const ready = async (): Promise<void> => {
+      await page.waitForFunction(() => 'contract' in window, { polling: 50 })
+    }
     await page.goto(bare.url)
     await ready()
     // Firefox offers no way to crash a single tab, so `crash` closes it.

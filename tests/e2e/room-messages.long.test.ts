@@ -54,7 +54,9 @@ test('O23b: messages use the unreliable data channel, and are dropped while it h
         Object.defineProperty(RTCDataChannel.prototype, 'bufferedAmount', {
           get(this: RTCDataChannel) {
             if (this.ordered) return 0
-            this.send = () => void frames++
+            this.send = () => {
+              frames++
+            }
             if (++checks === 10) resolve(frames)
             return checks <= 3 ? 0 : 20_000
           },

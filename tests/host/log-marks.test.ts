@@ -11,6 +11,7 @@ const NOTHING = { level: 1, levels: { min: 1, max: 1 }, checksum: null, stop: nu
 
 /** The mark that is due for a replica with these properties. */
 function due(marks: LogMarks, node: RaftNode, machine: Partial<HostedReplica<unknown>>, isMain = true): Input | null {
+  // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- `due` reads only these fields
   return marks.due(node, isMain, { ...NOTHING, ...machine } as HostedReplica<unknown>)
 }
 

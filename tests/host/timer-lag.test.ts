@@ -12,7 +12,9 @@ async function runTimers(
 ): Promise<{ readonly seen: readonly boolean[]; readonly reported: number }> {
   const clock = new MemoryClock()
   let reported = 0
-  const timerLag = new TimerLag(clock, new Ticks(clock), () => void reported++)
+  const timerLag = new TimerLag(clock, new Ticks(clock), () => {
+    reported++
+  })
   const seen: boolean[] = []
   for (const ms of late) {
     clock.jump(250 + ms)

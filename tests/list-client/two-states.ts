@@ -141,7 +141,8 @@ export function perform(
   if (what === 'clear') return void copy.do(session, { type: 'clear' })
   if (what === 'sort') {
     const sort = sortCommand(copy.agreed, (one, next) => one.text.localeCompare(next.text, 'en'))
-    return void (sort && copy.do(session, sort))
+    if (sort) copy.do(session, sort)
+    return
   }
   if (what === 'heading') return void copy.do(session, { type: 'add', after: id ?? null, text, heading: true })
   if (what === 'add' || id === undefined) return void copy.do(session, { type: 'add', after: id ?? null, text })

@@ -18,7 +18,9 @@ export async function startApp(folder: string, command: string): Promise<string>
   const env = { ...userEnv, PORT: String(port) }
   // A process group of its own, because killing npm would leave its child running.
   const app = spawn(command, { cwd: folder, env, shell: true, detached: true, stdio: ['pipe', 'ignore', 'inherit'] })
-  onTestFinished(() => void (app.exitCode === null && process.kill(-app.pid!, 'SIGKILL')))
+  onTestFinished(() => {
+    if (app.exitCode === null) process.kill(-app.pid!, 'SIGKILL')
+  })
   const address = `http://localhost:${port}/`
   await vi.waitFor(() => fetch(address, { method: 'HEAD' }), { timeout: 60_000, interval: 200 })
   return address

@@ -201,7 +201,7 @@ export async function genericValue<Value>(value: Value, history: Value[]): Promi
     start: { value, history },
     commands: { set: (state, next: Value) => (state.value = next) },
   })
-  void room.state.history.length
+  typeOf(room.state.history.length).is<number>()
 }
 
 export async function callerOfGenericWrapper(): Promise<void> {
@@ -254,7 +254,7 @@ export async function messagesAndConnectivity(): Promise<void> {
   // @ts-expect-error -- the recipient is an id
   send('hello', { to: room.me })
   ;[1, 2].forEach(room.send)
-  const released: Pick<typeof room, 'send'> = { send: (value: unknown) => void value }
+  const released: Pick<typeof room, 'send'> = { send: (_value: unknown) => {} }
   typeOf<Parameters<typeof released.send>>([1]).is<[value: unknown]>()
   await openRoom({ ...poker, onMessage: async ({ emoji }: { emoji: string }) => emoji })
   // @ts-expect-error -- the sender is an id
@@ -288,14 +288,14 @@ export async function gamesOverDays(link: string, query: URLSearchParams): Promi
   typeOf(room.pending).is<number>()
   typeOf(room.getSnapshot().whyNotKept).is<WhyNotKept | null>()
   // @ts-expect-error -- there is no such reason
-  void (room.whyNotKept === 'gone')
+  typeOf(room.whyNotKept === 'gone')
   // @ts-expect-error -- only the room counts
   room.pending = 0
 
   const state = await readRoom({ ...poker, link })
   typeOf(state).is<typeof room.state | null>()
   // @ts-expect-error -- the server may have no such room
-  void state.count
+  typeOf(state.count)
   // @ts-expect-error -- the state is frozen
   state!.count = 1
   // The options of `openRoom` can be passed as they are.

@@ -29,7 +29,10 @@ class FreezablePage {
 
   async open(fixture: BrowsersFixture, machine: Machine, tab: string): Promise<ListClient> {
     const { clock, transport, ...options } = fixture.options(machine, tab)
-    const later = (run: () => void): void => void (this.#missed === null ? run() : this.#missed.push(run))
+    const later = (run: () => void): void => {
+      if (this.#missed === null) run()
+      else this.#missed.push(run)
+    }
     const listen = transport.listen.bind(transport)
     transport.listen = (page): void => {
       const events = Object.entries(page) as [keyof TransportListener, (...args: unknown[]) => void][]

@@ -135,7 +135,11 @@ test('G7: edits that another tab of the browser agreed in the previous cluster a
 test('C22, G7: an edit of a page that closed during a cluster switch is agreed, however soon the next page sends it', async () => {
   const fixture = await BrowsersFixture.open(100)
   const refused: CommandResult[] = []
-  const watch = { handleResult: (_: unknown, result: CommandResult) => void (result.ok || refused.push(result)) }
+  const watch = {
+    handleResult: (_: unknown, result: CommandResult) => {
+      if (!result.ok) refused.push(result)
+    },
+  }
   const laptop = await fixture.tab(fixture.laptop, 'a')
   await fixture.submit(laptop, add('milk'))
   const phone = await fixture.tab(fixture.phone, 'b', () => {}, watch)

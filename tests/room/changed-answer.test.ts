@@ -75,7 +75,9 @@ test("O2: the leader and a follower both get an error's name and fields, and a s
   const { rooms, ann, ben } = await openBoth()
   await settle(rooms, ann.room.do.take(['1', 'Ann']))
   for (const { room } of [ann, ben]) {
-    const takeFirstSeat = async (): Promise<void> => void (await room.do.take(['1', 'Ben']))
+    const takeFirstSeat = async (): Promise<void> => {
+      await room.do.take(['1', 'Ben'])
+    }
     const stack: unknown = expect.stringContaining('takeFirstSeat')
     const expected = { name: 'SeatTaken', message: 'That seat is taken.', owner: 'Ann', seats: { 1: 'Ann' }, stack }
     await expect(settle(rooms, takeFirstSeat())).rejects.toMatchObject(expected)

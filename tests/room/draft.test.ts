@@ -80,7 +80,11 @@ test('plain drops undefined properties and turns -0 into 0', () => {
 })
 
 test('O2: edit throws for an async change and for an endless loop', () => {
-  expect(() => edit({ n: 0 }, async (draft) => void draft.n++)).toThrow('returns its answer at once')
+  expect(() =>
+    edit({ n: 0 }, async (draft) => {
+      draft.n++
+    }),
+  ).toThrow('returns its answer at once')
   const change = (): unknown =>
     edit({ n: 0 }, (draft) => {
       while (draft.n < 1) draft.n--

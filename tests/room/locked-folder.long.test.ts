@@ -33,7 +33,9 @@ test("O26g: members of a kept room wait for 'server' while its folder is locked,
     openRoom({ ...returning, server }),
     openRoom({ ...APP, link: first.link, server, keeper: 'server' }),
   ])
-  onTestFinished(async () => void (await Promise.all(rooms.map((room) => room.leave()))))
+  onTestFinished(async () => {
+    await Promise.all(rooms.map((room) => room.leave()))
+  })
   await expect.poll(() => rooms.map(({ waiting }) => waiting?.for), POLL).toEqual(['server', 'server'])
   expect(warn.mock.calls.flat().join()).not.toContain('stores no encrypted logs')
   await old.close()

@@ -15,7 +15,9 @@ const commands = {
     return (state.count += step)
   },
   describe: (_: State, argument: unknown) => String(argument),
-  push: (state: State, item: unknown, { by }: { by: string }) => void (by !== '' && state.items.push(item)),
+  push: (state: State, item: unknown, { by }: { by: string }) => {
+    if (by !== '') state.items.push(item)
+  },
   reduce: (state: State) => ({ ...state, count: 9 }),
   copy: (state: State) => ({ ...state }),
 }

@@ -88,10 +88,11 @@ async function runInstruction(
       return cpSync(stages.get(stage)!.root + from!, image.root + to!, { recursive: true })
     }
     case 'RUN':
-      return void (await run('sh', ['-c', inside(image, rest)], {
+      await run('sh', ['-c', inside(image, rest)], {
         cwd: image.root + image.workdir,
         env: environmentOf(image),
-      }))
+      })
+      return
     case 'ENV':
       for (const [, name, value] of rest.matchAll(/(\w+)=(\S+)/g)) image.env[name!] = inside(image, value!)
       return undefined

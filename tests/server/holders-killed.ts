@@ -76,7 +76,9 @@ export async function expectRecordsSurviveKills(keep: string, { holders = 50, ki
   for (let kill = 0; kill < kills; kill++) {
     const { child } = server
     let remaining = randomInt(4 * holders, 12 * holders)
-    const killAtLast = (): void => void (--remaining === 0 && child.kill('SIGKILL'))
+    const killAtLast = (): void => {
+      if (--remaining === 0) child.kill('SIGKILL')
+    }
     await Promise.all(writers.map((writer) => writer.appendUntilKilled(killAtLast)))
     expect(remaining, 'the records that were still due when all holders were disconnected').toBeLessThanOrEqual(0)
     await server.kill()

@@ -197,7 +197,8 @@ describeEachStore((store) => {
 
   test('K52: the metrics count rooms apart from lists', async () => {
     const server = await serve()
-    const [room] = await Promise.all([roomHolder(server), holder(server), (await storeSocket(server)).keepRoom()])
+    const keeping = storeSocket(server).then((socket) => socket.keepRoom())
+    const [room] = await Promise.all([roomHolder(server), holder(server), keeping])
     // A database learns a small change of size when the hold ends.
     await room.acquire()
     const metrics = async () => (await fetch(`http://localhost:${server.port}/metrics`)).text()

@@ -7,7 +7,7 @@ import { get } from 'node:https'
 import { tmpdir, type NetworkInterfaceInfo } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
-import type { TLSSocket } from 'node:tls'
+import { TLSSocket } from 'node:tls'
 import { io } from 'socket.io-client'
 import { describe, expect, test } from 'vitest'
 import { publicUrls, isLocalRequest, localName, reachable } from '../../server/http/public-urls.ts'
@@ -120,7 +120,7 @@ test('the server process uses the certificate from TLS_CERT and TLS_KEY, and the
   }
   const port = Number(/"https":(\d+)/.exec(output)![1])
   const { socket, statusCode } = await getHttps(`https://localhost:${port}/ours/healthz`)
-  expect([statusCode, (socket as TLSSocket).getPeerCertificate().subjectaltname]).toEqual([
+  expect([statusCode, socket instanceof TLSSocket && socket.getPeerCertificate().subjectaltname]).toEqual([
     200,
     'DNS:lists.example.org',
   ])

@@ -88,7 +88,9 @@ describe.runIf(hasRedis)('a Redis that refuses commands', () => {
         {},
         {
           redis: redis.url.replace('//', '//fleet:secret@'),
-          log: (event, fields) => void (event === 'redis-refused' && refusals.push(fields!['why'])),
+          log: (event, fields) => {
+            if (event === 'redis-refused') refusals.push(fields!['why'])
+          },
         },
       )
       expect([await statusOf(server, '/readyz'), await statusOf(server, '/healthz')]).toEqual([status, 200])

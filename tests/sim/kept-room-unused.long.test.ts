@@ -82,7 +82,13 @@ test('K54b: a log stays unused after its keeper was closed with a write in progr
 })
 
 test('K54b: the upgrade to a new version of the app leaves a log unused', async () => {
-  const app = { ...APP, version: 1, upgrade: (state: State) => void state.ticks++ }
+  const app = {
+    ...APP,
+    version: 1,
+    upgrade: (state: State) => {
+      state.ticks++
+    },
+  }
   const scenario = new Scenario<State>(app)
   const ann = scenario.newBrowser()
   await scenario.visit(ann, look, { createsRoom: true })

@@ -48,7 +48,10 @@ test.each([false, true])('O33: pending counts commands from before a reload, wit
   scenario.server.kill()
   await scenario.wait(3_000)
   expect(before.room!.pending).toBe(0)
-  before.page.deliver(() => void [before.room!.do['say']!('unsent'), before.room!.do['nothing']!()])
+  before.page.deliver(() => {
+    void before.room!.do['say']!('unsent')
+    void before.room!.do['nothing']!()
+  })
   await scenario.wait(1_000)
   expect(before.room!.getSnapshot().pending).toBe(2)
   before.close()

@@ -115,7 +115,11 @@ test.each([
 test('G16: a copy with a heading waits for an older member, which is reported once, and is merged when that member has reloaded', async () => {
   const { all, tabs, on } = await threeDevices([0])
   let reports = 0
-  all.events = { handleLevelWait: () => void reports++ }
+  all.events = {
+    handleLevelWait: () => {
+      reports++
+    },
+  }
   all.open(on[2], all.first, tabs[2])
   await all.pass(3_000)
   const reconnect = all.isolate(on[2])

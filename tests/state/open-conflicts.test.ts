@@ -5,6 +5,8 @@ import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { diffLists } from '../../shared/list-client/diff.ts'
 import { add, Copy } from '../supervisor/replicas.ts'
 
+// oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- a view makes no edits
+const NO_EDITS = {} as Edits
 const INPUT = {
   clusterView: { tabs: [] },
   missing: [],
@@ -23,7 +25,7 @@ test('G9: a conflict between an edit and a deletion becomes a text conflict when
   const conflicts = diffLists(phone.replica, laptop.replica, 0).conflicts
   const client = { conflicts, replica: laptop.replica, canGoOn: false, isSwitching: false } as unknown as ListClient
   const shown = () =>
-    new RecoveryState(client, {} as Edits, () => 0).view({ ...INPUT, status: { leader: 'a' } } as never)?.conflicts
+    new RecoveryState(client, NO_EDITS, () => 0).view({ ...INPUT, status: { leader: 'a' } } as never)?.conflicts
   expect(shown()).toMatchObject([{ is: 'gone', had: 'soy milk' }])
   laptop.submit('t0_chi', 2, { type: 'restore', id: 't0_ada.1' })
   expect(shown()).toMatchObject([{ is: 'text', had: 'soy milk' }])
@@ -37,7 +39,7 @@ test('G9: a conversion that lost a conflict is offered to its author', () => {
   const conflicts = [
     { id: 'one', what: 'done', use: [{ type: 'convert', id: 't0_ada.1', heading: true }], isOwn: true },
   ]
-  const state = new RecoveryState({ conflicts, replica: copy.replica } as unknown as ListClient, {} as Edits, () => 0)
+  const state = new RecoveryState({ conflicts, replica: copy.replica } as unknown as ListClient, NO_EDITS, () => 0)
   const shown = state.view({ ...INPUT, status: { leader: 'a' } } as never)?.conflicts
   expect(shown).toMatchObject([{ is: 'heading', item: 't0_ada.1', text: 'Dairy', had: true }])
 })
@@ -46,7 +48,7 @@ test('G13b: the author of a losing edit gets a notice about a conflict that anot
   const { replica } = new Copy()
   const stateOf = (isOwn: boolean): RecoveryState => {
     const conflicts = [{ id: 'name', what: 'name', use: [{ type: 'rename', name: 'Trip' }], isOwn }]
-    return new RecoveryState({ conflicts, replica } as unknown as ListClient, {} as Edits, () => 0)
+    return new RecoveryState({ conflicts, replica } as unknown as ListClient, NO_EDITS, () => 0)
   }
   const noticeOf = (state: RecoveryState) => state.view({ ...INPUT, status: { leader: 'a' } } as never)?.back
   expect(noticeOf(stateOf(false))).toBe(null)

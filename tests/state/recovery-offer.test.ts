@@ -7,6 +7,8 @@ import { ownerFor, sessionName } from '../../shared/replica/session-name.ts'
 import { add } from '../supervisor/replicas.ts'
 import { BrowsersFixture } from '../supervisor/fixture.ts'
 
+// oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- a view makes no edits
+const NO_EDITS = {} as Edits
 const DAY = 24 * 60 * 60 * 1_000
 
 test('G2: the offer to force a new cluster exists at once, and is due after a day, or at once in a tab without a copy', async () => {
@@ -29,7 +31,7 @@ test('G2: the offer to force a new cluster exists at once, and is due after a da
       isKeeperStarting,
       agreedAt: 0,
     }
-    return new RecoveryState(phone, {} as Edits, () => DAY).view({ ...seen, now: DAY, wall: away } as never)?.offer
+    return new RecoveryState(phone, NO_EDITS, () => DAY).view({ ...seen, now: DAY, wall: away } as never)?.offer
   }
   expect(offer(0)).toMatchObject({ isDue: false })
   expect(offer(DAY - 1)).toMatchObject({ isDue: false })
@@ -53,7 +55,7 @@ test('G2: the offer is due at once if every missing device came once and never e
     const tabs = ids.map((id) => ({ id, person: { id }, reach: 'lost', voter: true, lastHere: 0 }))
     const people = { cameOnce: (id: string) => id !== 'regular' }
     const seen = { status: phone.status, clusterView: { tabs }, people, leaderlessSince: 0, hasList: true, wall: 0 }
-    return new RecoveryState(phone, {} as Edits, () => DAY).view({ ...seen, now: DAY } as never).offer?.isDue
+    return new RecoveryState(phone, NO_EDITS, () => DAY).view({ ...seen, now: DAY } as never).offer?.isDue
   }
   expect(isDue('scanner')).toBe(true)
   expect(isDue(laptop.status.id!), 'a device that this page has met').toBe(false)

@@ -207,8 +207,9 @@ describe('K1 C5: registry and outbox', () => {
 test('T6: a tab notifies its nodes of a suspension after its clock jumps', async () => {
   const machine = await Machine.withList()
   const wasSuspended: boolean[] = []
-  const transition = (seen: Transition): void =>
-    void (seen.type === 'stepped' && wasSuspended.push(seen.inputs.some(({ type }) => type === 'suspended')))
+  const transition = (seen: Transition): void => {
+    if (seen.type === 'stepped') wasSuspended.push(seen.inputs.some(({ type }) => type === 'suspended'))
+  }
   await ListClient.open(machine.options('t1'), () => {}, { transition })
   await machine.clock.pass(5_000)
   expect(wasSuspended).not.toContain(true)
@@ -287,8 +288,9 @@ test('K6: tabs of the same machine detect at once that a tab has died', async ()
   const machine = await Machine.withList()
   const [dying, living] = [machine.options('t1'), machine.options('t2')]
   const goneInputs: Input[] = []
-  const transition = (seen: Transition): void =>
-    void (seen.type === 'stepped' && goneInputs.push(...seen.inputs.filter(({ type }) => type === 'gone')))
+  const transition = (seen: Transition): void => {
+    if (seen.type === 'stepped') goneInputs.push(...seen.inputs.filter(({ type }) => type === 'gone'))
+  }
   await ListClient.open(dying, () => {})
   const supervisor = await ListClient.open(living, () => {}, { transition })
   while (supervisor.status.leader !== 'founder') await inSteps(machine, 10)
@@ -303,8 +305,9 @@ test('K6: tabs of the same machine detect at once that a tab has died', async ()
 test('K6: a tab of another machine is not reported as gone just because its lock is free here', async () => {
   const [machine, other] = [await Machine.withList(), new Machine()]
   const goneInputs: Input[] = []
-  const transition = (seen: Transition): void =>
-    void (seen.type === 'stepped' && goneInputs.push(...seen.inputs.filter(({ type }) => type === 'gone')))
+  const transition = (seen: Transition): void => {
+    if (seen.type === 'stepped') goneInputs.push(...seen.inputs.filter(({ type }) => type === 'gone'))
+  }
   await ListClient.open(machine.options('t1'), () => {})
   const options = { ...other.options('t2'), transport: machine.net.open('t2') }
   const supervisor = await ListClient.open(options, () => {}, { transition })

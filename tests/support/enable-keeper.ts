@@ -16,7 +16,7 @@ export const KEPT_STATUS = {
  * database, which offers no choice.
  */
 export async function enableKeeper(
-  tab: Tab,
+  tab: Pick<Tab, 'page'>,
   kind: KeeperKind | null = 'readable',
   answer: string = KEPT_STATUS[kind ?? 'encrypted'],
 ): Promise<void> {

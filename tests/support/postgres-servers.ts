@@ -8,7 +8,9 @@ import { serveSiteProcess, type SiteProcess } from './site.ts'
 /** Everything ends with the test. */
 export async function startDeployment() {
   const [postgres, redis] = await Promise.all([TestPostgres.start(), startRedis()])
-  onTestFinished(async () => void (await Promise.all([postgres.close(), redis.stop()])))
+  onTestFinished(async () => {
+    await Promise.all([postgres.close(), redis.stop()])
+  })
   const database = await postgres.newDatabase()
   async function startServer(keep = database): Promise<SiteProcess> {
     const server = await serveSiteProcess(

@@ -21,7 +21,9 @@ export class ScrollAnchor {
   /** Attachment for the element that contains the candidates. */
   readonly watch = (container: HTMLElement): (() => void) => {
     this.#container = container
-    const onscroll = (): void => void (window.scrollY !== this.#scroll && this.save())
+    const onscroll = (): void => {
+      if (window.scrollY !== this.#scroll) this.save()
+    }
     // Resize observers run after layout and before the paint, so the shift is never visible.
     const sizes = new ResizeObserver(() => this.#restore())
     sizes.observe(document.body)

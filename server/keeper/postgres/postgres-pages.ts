@@ -75,7 +75,10 @@ export class PostgresPages implements PageStorage {
   /** Without changes, it only checks the fence. */
   async write(changes: readonly KeyChange[]): Promise<void> {
     const { query, write } = this.#database
-    if (changes.length === 0) return void (await this.#run(query, `SELECT FROM flotilla_logs l WHERE ${PASSES}`))
+    if (changes.length === 0) {
+      await this.#run(query, `SELECT FROM flotilla_logs l WHERE ${PASSES}`)
+      return
+    }
     // One statement cannot change a row twice.
     const latest = [...new Map(changes.map((change) => [change.key, change])).values()]
     const deleted = latest.filter(({ type }) => type === 'del').map(({ key }) => key)

@@ -47,7 +47,9 @@ export class PostgresStore implements KeeperStore, SharedStore {
     this.metadata = {
       get: async (key) =>
         (await database.query<{ value: Buffer }>('SELECT value FROM flotilla_meta WHERE key = $1', key))[0]?.value,
-      put: async (key, value) => void (await database.write(put, key, Buffer.from(value))),
+      put: async (key, value) => {
+        await database.write(put, key, Buffer.from(value))
+      },
     }
   }
 

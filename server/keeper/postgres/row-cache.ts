@@ -58,7 +58,9 @@ export class RowCache {
     this.#slots.set(id, slot)
     this.#unpinned.delete(id)
     slot.pins++
-    return () => void (--slot.pins === 0 && this.#unpinned.add(id))
+    return () => {
+      if (--slot.pins === 0) this.#unpinned.add(id)
+    }
   }
 
   /** Afterwards, `get` has what was committed before this call. */

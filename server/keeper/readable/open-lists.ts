@@ -285,7 +285,9 @@ export class OpenLists {
     this.#options.quota.releaseSlot(room)
     cancelIdleClose(list)
     const ended = list.loaded
-      .then(async () => void (await list.member?.close(timeout)))
+      .then(async () => {
+        await list.member?.close(timeout)
+      })
       .finally(() => this.#closing.delete(room))
     this.#closing.set(room, ended)
     return ended

@@ -26,9 +26,9 @@ const links = [
   ).values(),
 ]
 const clock = systemClock()
-const problems = new Problems(
-  (event, { why } = {}) => void (why === undefined || warn(`${event} in ${folder}: ${why}.`)),
-)
+const problems = new Problems((event, { why } = {}) => {
+  if (why !== undefined) warn(`${event} in ${folder}: ${why}.`)
+})
 const storage = new KeeperStorage(folder, problems)
 const openPorts = portsOn(storage, clock)
 

@@ -19,6 +19,8 @@ export async function openSeats(
   window.seats = {
     link: name,
     seen,
-    take: (seat, text = me) => void (taken.has(String(seat)) || taken.set(String(seat), text)),
+    take: (seat, text = me) => {
+      if (!taken.has(String(seat))) taken.set(String(seat), text)
+    },
   }
 }

@@ -2,7 +2,7 @@
 import type { Millis } from '../../../shared/host/ports.ts'
 import type { Prng } from '../../../shared/sim/prng.ts'
 import type { FaultTarget } from '../encrypted/faults.ts'
-import type { ServerPair } from './server-pair.ts'
+import { ServerPair } from './server-pair.ts'
 import type { DatabaseServer } from './server.ts'
 
 type PairFault = (pair: ServerPair, prng: Prng, deployment: FaultTarget) => void
@@ -66,7 +66,10 @@ function forDeployment(
   return Object.fromEntries(
     Object.entries(faults).map(([name, inject]) => [
       name,
-      (deployment: FaultTarget, prng: Prng) => inject(deployment.server as ServerPair, prng, deployment),
+      (deployment: FaultTarget, prng: Prng) => {
+        if (!(deployment.server instanceof ServerPair)) throw new Error(`the fault '${name}' needs two servers`)
+        inject(deployment.server, prng, deployment)
+      },
     ]),
   )
 }

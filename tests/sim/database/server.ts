@@ -173,7 +173,12 @@ export class DatabaseServer implements Endpoint {
       replaced: () => this.run(() => listener.replaced()),
     }
     const taken = takeSeat(this.#seats, tab, deferred, this.#status)
-    const seat = { ...taken, leave: () => void (this.#ownSeats.delete(seat) && taken.leave()) }
+    const seat = {
+      ...taken,
+      leave: () => {
+        if (this.#ownSeats.delete(seat)) taken.leave()
+      },
+    }
     this.#ownSeats.add(seat)
     return seat
   }

@@ -286,7 +286,9 @@ export function takeSeat(seats: Seats, tab: TabId, listener: ServerToClient, sta
   return {
     joined: { tabs, ice: [], weighted: true, ...status },
     signal: (to, bytes) => seats.get(to)?.signal({ from: tab, bytes }),
-    leave: () => void (seats.get(tab) === listener && unseat(seats, tab)),
+    leave: () => {
+      if (seats.get(tab) === listener) unseat(seats, tab)
+    },
   }
 }
 

@@ -85,7 +85,9 @@ export function gameWith(version: number, trueTime: () => Millis): UntypedRoomOp
     timers: { ring: (state: Game) => nextAlarm(state)?.due },
     onPeople: (state: Game, people: readonly { readonly id: string }[]) =>
       void (state.present = people.map(({ id }) => id)),
-    upgrade: (state: Game) => void state.upgrades++,
+    upgrade: (state: Game) => {
+      state.upgrades++
+    },
   } as unknown as UntypedRoomOptions
 }
 

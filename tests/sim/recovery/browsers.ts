@@ -34,7 +34,9 @@ export class Browsers implements PageOwner {
   readonly transition = undefined
   readonly goesOn = {
     applied: (applied: AppliedCommand): void => this.truth.applied(applied),
-    handleUnion: (): void => void this.unions++,
+    handleUnion: (): void => {
+      this.unions++
+    },
   }
   /**
    * This browser is wiped as soon as another has stored its next edit. It shows the edit as agreed, but no other

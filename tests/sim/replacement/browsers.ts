@@ -39,7 +39,10 @@ export class LinkBrowsers implements PageOwner {
   /** The texts that were shown as agreed or stored in an outbox, so that they must not be lost. */
   readonly durable = new Set<string>()
   readonly network: PageOwner['network'] = {
-    transport: (endpoint) => this.#networkOf(this.secretOf((endpoint as SimPage).seat)).transport(endpoint),
+    transport: (endpoint) => {
+      if (!(endpoint instanceof SimPage)) throw new Error('only pages use this network')
+      return this.#networkOf(this.secretOf(endpoint.seat)).transport(endpoint)
+    },
     updateLinks: () => this.#networks.forEach((network) => network.updateLinks()),
   }
   readonly #networks = new Map<string, Network>()
