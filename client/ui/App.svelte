@@ -47,6 +47,6 @@
 {:else if screen?.at === 'practice'}
   <Lazy load={parts.practice} props={{ scenario: screen.scenario, onaction }} />
 {:else if screen !== null}
-  {@const ListPage = listPage()}
+  {const ListPage = $derived(listPage())}
   {#key screen.link}<ListPage {screen} {onaction} {parts} />{/key}
 {/if}

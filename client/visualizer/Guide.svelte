@@ -114,7 +114,7 @@
       <!-- Screen readers read a focused element's own text, but not that of a status, so the inner span takes the focus. -->
       <span role="status">
         {#if verdict !== null && !isOwnTurn}
-          <strong class:right={verdict.isRight}>
+          <strong class={{ right: verdict.isRight }}>
             {verdict.isRight ? NARRATION.questions.right : NARRATION.questions.wrong(verdict.answer)}
           </strong>
         {/if}
@@ -145,7 +145,7 @@
       <a
         href="#practice/{id}"
         aria-current={id === scenario.id ? 'page' : undefined}
-        class:seen={finished.has(id)}
+        class={{ seen: finished.has(id) }}
         onclick={() => id === scenario.id && onagain()}
       >
         <i><ToolIcon name="check" size={13} /></i>{NARRATION.titles[id]}

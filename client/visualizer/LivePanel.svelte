@@ -192,7 +192,7 @@
 </script>
 
 {#snippet log(tab: Tab)}
-  {@const node = drawn(tab)}
+  {const node = $derived(drawn(tab))}
   {#if node !== undefined}<LogStrip {node} {frame} />{/if}
 {/snippet}
 

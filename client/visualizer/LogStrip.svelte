@@ -31,9 +31,7 @@
     {:else}
       <i
         translate="no"
-        class:open={!cell.committed}
-        class:has-text={cell.cell.text !== ''}
-        class:begins={cell.begins}
+        class="{cell.committed ? '' : 'open'}{cell.cell.text !== '' ? ' has-text' : ''}{cell.begins ? ' begins' : ''}"
         style:--t="var(--term-{cell.cell.term % TERM_COLOURS})"
         title={describeEntry(
           cell.index,

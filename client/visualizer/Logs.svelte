@@ -42,7 +42,7 @@
       <tbody class="between"><tr><td colspan="5"><span class="sea">{TABLE.cut}</span></td></tr></tbody>
     {/if}
     {#each part as node (node.id)}
-      {@const flag = flagOf.get(node.id)}
+      {const flag = $derived(flagOf.get(node.id))}
       <tbody
         class={node.state === 'up' ? node.role : 'away'}
         data-node={node.id}

@@ -108,8 +108,8 @@
     <svg viewBox="0 0 {width} {height}" aria-hidden="true">
       {#if isParted}<PartitionLine {room} reef={partitionAxisOf(room)} />{/if}
       {#each ways as { from, to, is } (`${from} ${to}`)}
-        {@const a = placeOf(from)}
-        {@const b = placeOf(to)}
+        {const a = $derived(placeOf(from))}
+        {const b = $derived(placeOf(to))}
         <line class="way {is}" x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
       {/each}
     </svg>

@@ -97,9 +97,7 @@
 
 <button
   type="button"
-  class="node {is}"
-  class:chosen
-  class:crowded
+  class={[`node ${is}`, { chosen, crowded }]}
   data-node={node.id}
   data-role={node.state === 'up' ? node.role : node.state}
   aria-pressed={chosen}
@@ -115,11 +113,10 @@
     {#if left !== null}
       <circle class="timer" r={ring} stroke-dasharray="{around * left} {around}" transform="rotate(-90)" />
     {:else if node.state === 'up' && (node.role === 'candidate' || node.role === 'pre-candidate')}
-      {@const arc = around / node.voters.length}
+      {const arc = $derived(around / node.voters.length)}
       {#each node.voters as voter, nth (voter)}
         <circle
-          class="vote"
-          class:none={nth >= node.votes.length}
+          class={['vote', { none: nth >= node.votes.length }]}
           r={ring}
           stroke-dasharray="{Math.max(1, arc - 5)} {around}"
           stroke-dashoffset={-nth * arc - 2.5}
@@ -136,9 +133,7 @@
     />
   </span>
   <span
-    class="label {side.at}"
-    class:covers={side.isCrossed}
-    class:spare={given === null}
+    class={[`label ${side.at}`, { covers: side.isCrossed, spare: given === null }]}
     aria-hidden="true"
     style:margin-left="{aside}px"
     style:--gap="{crowded ? NEAR_PX : GAP_PX}px"

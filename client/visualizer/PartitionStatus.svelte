@@ -24,9 +24,9 @@
   )
 </script>
 
-<div class="sides" class:parted={parts.length > 1}>
+<div class={['sides', { parted: parts.length > 1 }]}>
   {#each sides as { text, isBetween, edits }, nth (nth)}
-    <div class:between={isBetween}>
+    <div class={{ between: isBetween }}>
       {#if text !== ''}<p class="sea">{text}</p>{/if}
       {#each edits as edit (edit.id)}
         <p class="edit" data-agreed={edit.agreed}>

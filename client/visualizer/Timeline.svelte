@@ -49,7 +49,7 @@
       </text>
     {/each}
     {#each marks as { at, label }, nth (nth)}
-      {@const room = x(marks[nth + 1]?.at ?? Infinity) - x(at)}
+      {const room = $derived(x(marks[nth + 1]?.at ?? Infinity) - x(at))}
       <path class="action" d="M{x(at)} 16V{height}" />
       {#if nth === marks.length - 1 || room > label.length * CHAR_WIDTH_PX}
         <text class="action-label" x={x(at) + 5} y="21">{label}</text>
@@ -62,8 +62,7 @@
     {/each}
     {#each edits.filter(({ at }) => at <= playhead.seen) as { node, at, committedAt }, nth (nth)}
       <circle
-        class="edit"
-        class:committed={committedAt <= playhead.at}
+        class="edit{committedAt <= playhead.at ? ' committed' : ''}"
         cx={x(at)}
         cy={TOP + (laneOf.get(node) ?? 0) * LANE}
         r="4.5"

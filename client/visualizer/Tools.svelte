@@ -54,8 +54,8 @@
   </button>
 {/snippet}
 
-<p class:open class:moot={chosen.size > 0}>{TOOLS.hint}</p>
-<div class="tools" class:open role="toolbar" aria-label={TOOLS.toolbar} bind:this={bar}>
+<p class={{ open, moot: chosen.size > 0 }}>{TOOLS.hint}</p>
+<div class={['tools', { open }]} role="toolbar" aria-label={TOOLS.toolbar} bind:this={bar}>
   {#each ofBoats as tool, nth (nth)}{@render button(tool, nth)}{/each}
   <hr />
   {#each tools.ofAll as tool, nth (nth)}{@render button(tool, ofBoats.length + nth)}{/each}

@@ -15,7 +15,7 @@
 
 <ol aria-label={VIEWER.sentences}>
   {#each playhead.sentences as { at, text }, nth (nth)}
-    {@const isNow = nth === playhead.sentence}
+    {const isNow = $derived(nth === playhead.sentence)}
     <li>
       <button
         type="button"

@@ -159,8 +159,7 @@
 {/snippet}
 
 <section
-  class="lab {place} as-{shown}"
-  class:inspecting={selection.subject !== null}
+  class={[`lab ${place} as-${shown}`, { inspecting: selection.subject !== null }]}
   aria-label={VIEWER.viewer}
   bind:this={root}
 >
@@ -227,9 +226,10 @@
   <div class="details">
     {#if selection.subject !== null}
       <div
-        class="inspector"
-        class:by-step={selection.isByStep && shown === 'picture'}
-        class:behind-tools={isToolsOpen && shown === 'picture'}
+        class={[
+          'inspector',
+          { 'by-step': selection.isByStep && shown === 'picture', 'behind-tools': isToolsOpen && shown === 'picture' },
+        ]}
         style:--water-height="{waterHeight}px"
       >
         <div class="card">

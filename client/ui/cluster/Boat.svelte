@@ -29,8 +29,7 @@
 </script>
 
 <svg
-  class="boat {is}"
-  class:large={is === 'leader' && size === null}
+  class={[`boat ${is}`, { large: is === 'leader' && size === null }]}
   viewBox="0 0 24 24"
   style:--hue="var(--{hue})"
   style:width={size === null ? null : `calc(${size} * var(--dot))`}

@@ -105,8 +105,7 @@
 
 <button
   type="button"
-  class="cluster-status"
-  class:pending
+  class={['cluster-status', { pending }]}
   aria-labelledby="cluster-status"
   aria-describedby="helm"
   aria-expanded={open}
@@ -116,7 +115,7 @@
       <b><UserText text={status[0]} /></b>{status[1]}
     </span>{/key}
   {#each boats.slice(0, WIDE_MAX) as { id, is, hue }, nth (id)}
-    <span class="place" class:wide={nth >= NARROW_MAX} transition:along={{ nth }} animate:slide>
+    <span class={['place', { wide: nth >= NARROW_MAX }]} transition:along={{ nth }} animate:slide>
       <Boat {is} {hue} />
     </span>
   {/each}

@@ -76,8 +76,8 @@
       </thead>
       <tbody>
         {#each tabs as tab (tab.id)}
-          {@const device = deviceOfTab(tab)}
-          <tr data-role={tab.reach === 'unknown' ? 'unknown' : roleOf(tab)} class:lost={tab.reach === 'lost'}>
+          {const device = $derived(deviceOfTab(tab))}
+          <tr data-role={tab.reach === 'unknown' ? 'unknown' : roleOf(tab)} class={{ lost: tab.reach === 'lost' }}>
             <td class="tab"><Boat is={shape(tab)} hue={hueOf(tab)} size={22} /><code>{tab.code}</code></td>
             <th scope="row">
               <span class="who">

@@ -60,7 +60,7 @@
 
 <div class="wait">
   {#if why === null}
-    <h1 class="sea" class:quiet={!long}>{GENERAL.looking}</h1>
+    <h1 class={['sea', { quiet: !long }]}>{GENERAL.looking}</h1>
   {:else}
     <h1 class="sea">{REASONS[why][0]}</h1>
     <p>{REASONS[why][1]}</p>

@@ -9,7 +9,7 @@
   let { label, checked = $bindable(), isDestructive = false, disabled = false }: Props = $props()
 </script>
 
-<label><input type="checkbox" class:destructive={isDestructive} bind:checked {disabled} />{label}</label>
+<label><input type="checkbox" class={{ destructive: isDestructive }} bind:checked {disabled} />{label}</label>
 
 <style>
   label {

@@ -13,7 +13,7 @@
 <fieldset>
   <legend class="hide">{label}</legend>
   {#each options as option (option.value)}
-    <label class:on={option.value === value}>
+    <label class={{ on: option.value === value }}>
       <input class="hide" type="radio" {name} value={option.value} bind:group={value} />{option.label}
     </label>
   {/each}

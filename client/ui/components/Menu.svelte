@@ -122,7 +122,7 @@
 </script>
 
 <div class="menu" popover="auto" role="menu" tabindex="-1" aria-labelledby={id} {onkeydown} {ontoggle} {@attach open}>
-  <span {id} class="name" class:narrow={isNamed} hidden={!isNamed}><UserText text={label} /></span>
+  <span {id} class={['name', { narrow: isNamed }]} hidden={!isNamed}><UserText text={label} /></span>
   {#each entries as entry, i (i)}
     {#if entry.is === 'line'}
       <div class="line" role="separator"></div>
@@ -146,7 +146,7 @@
     {:else if entry.is === 'text'}
       <p>{entry.label}</p>
     {:else if entry.is === 'choice' || entry.is === 'switch'}
-      {@const role = entry.is === 'choice' ? 'menuitemradio' : 'menuitemcheckbox'}
+      {const role = $derived(entry.is === 'choice' ? 'menuitemradio' : 'menuitemcheckbox')}
       <button type="button" {role} aria-checked={entry.chosen} tabindex="-1" onclick={() => choose(entry)}>
         <span>{entry.label}</span>
         {#if entry.chosen}<Icon name="check" size={16} />{/if}

@@ -15,7 +15,7 @@
   const late = deadlinePassed(() => since + LATE_MS)
 </script>
 
-{#if late.on}<span class="say" class:calm={away !== null}>
+{#if late.on}<span class={['say', { calm: away !== null }]}>
     <span><UserText text={away === null ? GENERAL.notYetAgreed : waitsFor(away)} /></span>
   </span>{/if}
 

@@ -56,8 +56,7 @@
 
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions: a backdrop click closes the sheet; keyboard users have Esc and the close button. -->
 <dialog
-  class="sheet"
-  class:spread={wide}
+  class={['sheet', { spread: wide }]}
   aria-labelledby={label === undefined ? id : `${id}-called`}
   bind:this={dialog}
   oncancel={cancel}

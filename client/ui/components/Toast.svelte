@@ -34,7 +34,7 @@
   onfocusout={() => (isHeld = false)}
   {@attach (toast) => keepClear(toast, () => isHeld)}
 >
-  <span class:long={buttons.length > 1 && text.length > 30}><UserText {text} /></span>
+  <span class={{ long: buttons.length > 1 && text.length > 30 }}><UserText {text} /></span>
   {#each buttons as { label, act } (label)}
     <button type="button" class="button small act" onclick={act}>{label}</button>
   {:else}

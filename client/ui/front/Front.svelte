@@ -139,7 +139,7 @@
     </ul>
   {/if}
   {#if screen.lists !== null}
-    <footer class:first={isFirst}>
+    <footer class={{ first: isFirst }}>
       <p class="sea">{GENERAL.sentence}</p>
       {#if !isFirst}
         <div class="more">
@@ -157,7 +157,7 @@
 
 {#if screen.lists !== null}<DropZone ontake={handleDropOrPaste} />{/if}
 {#if menu !== null}
-  {@const { of, opener } = menu}
+  {const { of, opener } = $derived(menu)}
   <Menu
     label={of === 'page' ? GENERAL.settings : isolate(of.name)}
     isNamed={of !== 'page'}
@@ -178,10 +178,10 @@
     }}
   />
 {:else if sheet?.is === 'save'}
-  {@const { id } = sheet.list}
+  {const { id } = $derived(sheet.list)}
   <Lazy load={parts.save} props={{ read: () => screen.copyOf(id), onclose }} />
 {:else if sheet?.is === 'forget'}
-  {@const { list } = sheet}
+  {const { list } = $derived(sheet)}
   <Lazy
     load={parts.forget}
     props={{

@@ -15,7 +15,7 @@
   let more = $derived(list.boats.length - BOATS_MAX)
 </script>
 
-<li class:afloat>
+<li class={{ afloat }}>
   <a class="entry" href={list.link}>
     <span class="name" dir="auto" translate="no">{list.name}</span>
     <span class="meta">{summary.holds}</span>

@@ -39,7 +39,7 @@
 {/snippet}
 
 <li>
-  <div class="head" class:out={isLeft}>
+  <div class={['head', { out: isLeft }]}>
     <b dir="auto" translate="no">{list.name}</b>
     {#if why !== null}
       <span class="trouble"><UserText text={why} /></span>

@@ -16,7 +16,7 @@
   let { text, done, heading, isTaken = true, children }: Props = $props()
 </script>
 
-<li class:done class:out={!isTaken}>
+<li class="{done ? 'done' : ''}{isTaken ? '' : ' out'}">
   {#if heading && isTaken}
     <span class="heading" role="heading" aria-level="3" dir="auto" translate="no">{text}</span>
   {:else}

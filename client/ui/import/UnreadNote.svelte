@@ -29,7 +29,7 @@
 <div aria-live="polite">
   {#if groups.length > 0}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex: keyboard users must be able to scroll the names. -->
-    <section class:warning={groups[0]?.why === 'unknown'} aria-label={IMPORT_EXPORT.notImported} tabindex="0">
+    <section class={{ warning: groups[0]?.why === 'unknown' }} aria-label={IMPORT_EXPORT.notImported} tabindex="0">
       <b>{IMPORT_EXPORT.notImported}</b>
       {#each groups as { why, names, total } (why)}
         <div>

@@ -179,9 +179,7 @@
 
 <div class="end" aria-hidden="true" {@attach (place) => end.watch(place)}></div>
 <form
-  class="add keep-clear"
-  class:typed={text.trim() !== ''}
-  class:open={isOpen}
+  class={['add keep-clear', { typed: text.trim() !== '', open: isOpen }]}
   data-foot={end.isDocked ? 'docked' : ''}
   onsubmit={(event) => event.preventDefault()}
 >
@@ -221,7 +219,7 @@
       {@attach refuseHugeText((text) => controls.showToast(text))}
       {@attach focusIfEmpty}></textarea>
   </span>
-  <span class="there" class:shown={duplicate !== null}>
+  <span class={['there', { shown: duplicate !== null }]}>
     <span role="status">
       {duplicate === null ? '' : duplicate.done ? GENERAL.doneAlready : GENERAL.onTheListAlready}
     </span>

@@ -9,7 +9,7 @@
 </script>
 
 {#each conflicts as conflict (conflict.id)}
-  {@const [text, use] = conflictTexts(conflict, controls.offline.device)}
+  {const [text, use] = $derived(conflictTexts(conflict, controls.offline.device))}
   <ConflictActions
     {text}
     {use}

@@ -24,7 +24,7 @@
           <small><UserText text={historyEventText(event, me, Date.now())} /></small>
         </span>
         {#if event.text !== null && event.text !== currentText}
-          {@const earlier = event.text}
+          {const earlier = $derived(event.text)}
           <button
             type="button"
             class="button small line"

@@ -235,8 +235,7 @@
 />
 
 <div
-  class="flotilla"
-  class:findable={hasUsedFind}
+  class={['flotilla', { findable: hasUsedFind }]}
   style:--ring={controls.offline.away === null ? null : 'var(--edge)'}
   data-health={view.clusterView.health}
   data-at={list.at}
@@ -257,7 +256,7 @@
       />
     {/if}
     <!-- Space for these buttons is reserved while the list is not loaded yet. -->
-    <div class="tools" class:away={list.at === 'looking' || list.at === 'waiting' || list.at === 'copying'}>
+    <div class={['tools', { away: list.at === 'looking' || list.at === 'waiting' || list.at === 'copying' }]}>
       <button type="button" class="button square wide" aria-label={GENERAL.search} onclick={ACTIONS.search}>
         <Icon name="search" />
       </button>
@@ -276,10 +275,10 @@
     </div>
   </Header>
 
-  <div class="deck" class:with-panel={screen.panel} class:whole={screen.whole}>
+  <div class={['deck', { 'with-panel': screen.panel, whole: screen.whole }]}>
     <main class="page">
       {#if notice !== null}
-        {@const shown = notice}
+        {const shown = $derived(notice)}
         {#key notice.is}
           <NoticeBanner
             {notice}
@@ -343,14 +342,14 @@
 
   {#if editedItem !== null}<MobileToolbar {controls} item={editedItem} />{/if}
   {#if controls.toast !== null}
-    {@const own = controls.toast}
+    {const own = $derived(controls.toast)}
     {#key own}<Toast
         text={own.text}
         buttons={own.label === null ? [] : [{ label: own.label, act: own.act }]}
         onend={() => (controls.toast = null)}
       />{/key}
   {:else if toast !== null}
-    {@const { id } = toast}
+    {const { id } = $derived(toast)}
     {#key id}
       <Toast
         text={toastText(toast)}

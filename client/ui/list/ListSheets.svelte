@@ -83,7 +83,8 @@
     {onclose}
   />
 {:else if controls.sheet === 'old-changes' && view.replacement?.oldChanges}
-  {@const { oldChanges, problem } = view.replacement}
+  {const oldChanges = $derived(view.replacement.oldChanges)}
+  {const problem = $derived(view.replacement.problem)}
   <OldChangesSheet request={oldChanges} me={view.me} hasFailed={problem === 'not-stored'} {onaction} {onclose} />
 {:else if controls.sheet === 'stop-anyway'}
   <AskSheet
@@ -116,8 +117,8 @@
     {onclose}
   />
 {:else if controls.sheet === 'history' && controls.openHistory !== null}
-  {@const { of, from } = controls.openHistory}
-  {@const history = view.history(of)}
+  {const { of, from } = $derived(controls.openHistory)}
+  {const history = $derived(view.history(of))}
   {#if history !== null}
     <Lazy
       load={parts.history}
@@ -153,7 +154,7 @@
 {:else if controls.sheet === 'language'}
   <Lazy load={parts.language} props={{ onclose }} />
 {:else if controls.sheet === 'force-cluster' && view.recovery?.offer}
-  {@const [title, text] = forceClusterQuestion(view.recovery.offer)}
+  {const [title, text] = $derived(forceClusterQuestion(view.recovery.offer))}
   <AskSheet
     {title}
     {text}

@@ -61,16 +61,13 @@
 </script>
 
 <div
-  class="berth"
-  class:choice={notice.is === 'keeper-lost' && notice.hasChoice}
-  class:lowest={!aboveDock}
+  class={['berth', { choice: notice.is === 'keeper-lost' && notice.hasChoice, lowest: !aboveDock }]}
   bind:this={slot}
   style:min-height={aside === null ? null : `${aside}px`}
 >
   <div
-    class="notice keep-clear {appearance.tone}"
+    class={[`notice keep-clear ${appearance.tone}`, { aside: aside !== null }]}
     style:visibility={lacksRoom ? 'hidden' : null}
-    class:aside={aside !== null}
     bind:this={banner}
     role={appearance.tone === 'trouble' ? 'alert' : 'status'}
   >
@@ -87,7 +84,7 @@
       <b><UserText text={texts[0]} /></b>
       <p><UserText text={texts[1]} /></p>
       {#if notice.is === 'keeper-lost' && notice.hasChoice}
-        {@const isChecked = notice.keep === 'encrypted'}
+        {const isChecked = $derived(notice.keep === 'encrypted')}
         <Checkbox label={SERVER.encryptOnly} bind:checked={() => isChecked, onencrypt} />
       {/if}
     </div>
@@ -95,8 +92,7 @@
       {#each appearance.acts as act, i (act)}
         <button
           type="button"
-          class="button small"
-          class:line={i === appearance.acts.length - 1}
+          class={['button small', { line: i === appearance.acts.length - 1 }]}
           data-risky={act === 'reload' || act === 'fresh-copy' ? '' : null}
           onclick={() => onact(act)}
         >

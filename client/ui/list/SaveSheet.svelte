@@ -33,7 +33,7 @@
 <Sheet title={GENERAL.saveACopy} {onclose}>
   <ul>
     {#each Object.keys(EXPORTERS) as Kind[] as kind (kind)}
-      {@const [label, use] = COPIES[kind]}
+      {const [label, use] = $derived(COPIES[kind])}
       <li>
         <button type="button" onclick={() => save(kind)}>
           <b>{label}</b><small>{use}</small>

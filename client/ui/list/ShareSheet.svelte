@@ -95,7 +95,7 @@
     </div>
   {/if}
   {#if isReachable}
-    <div class="phone" class:large={isLarge}>
+    <div class={['phone', { large: isLarge }]}>
       <div class="code">
         {#if code !== null}
           <svg
@@ -122,8 +122,8 @@
     <button type="button" class="button solid copy" autofocus onclick={() => copy(linkMessage(best))}>
       <Icon name={copied === true ? 'check' : 'copy'} />
       <span class="label">
-        <span class:away={copied === true}>{GENERAL.copyLink}</span>
-        <span class:away={copied !== true} aria-hidden={copied !== true}>{GENERAL.copied}</span>
+        <span class={{ away: copied === true }}>{GENERAL.copyLink}</span>
+        <span class={{ away: copied !== true }} aria-hidden={copied !== true}>{GENERAL.copied}</span>
       </span>
     </button>
   </div>

@@ -51,7 +51,7 @@
   role="listbox"
   tabindex="-1"
   aria-label={SUGGESTIONS.label}
-  class:above={isAbove}
+  class={{ above: isAbove }}
   style:max-height={room === null ? null : `${room}px`}
   bind:this={listbox}
   onmousedown={(event) => event.preventDefault()}

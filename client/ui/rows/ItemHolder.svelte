@@ -30,8 +30,7 @@
   {#if holder.me}
     <button
       type="button"
-      class="held mine"
-      class:asked={holder.asked}
+      class={['held mine', { asked: holder.asked }]}
       disabled={locked}
       tabindex="-1"
       translate="no"
@@ -45,7 +44,7 @@
     <span class="held" data-held data-name={authorName(holder.by)}><i>{@render flag()}</i></span>
   {/if}
 {/if}
-<span class={quiet ? 'hide' : 'say'} class:mine={holder.me && !holder.asked} id="held-{item.id}">
+<span class={[quiet ? 'hide' : 'say', { mine: holder.me && !holder.asked }]} id="held-{item.id}">
   <span><UserText text={holderText(holder)} /></span>
 </span>
 

@@ -45,7 +45,7 @@
 <span class="say" {id}><span><UserText text={typingText(typists[0], typed !== null)} /></span></span>
 <span class="carets" aria-hidden="true" {@attach positionCarets}>
   {#each typists as { tab, by }, nth (tab)}
-    {@const place = places[nth]}
+    {const place = $derived(places[nth])}
     {#if place !== undefined}
       <i
         data-caret

@@ -82,15 +82,12 @@
   }
 </script>
 
+<!-- The class is a string: Svelte would merge an array or object again on every update of every row. -->
 <div
   role="listitem"
-  class="row"
-  class:heading={item.heading}
-  class:done={item.done}
-  class:editing={editing !== null}
-  class:dragged
-  class:locked
-  class:theirs={typists !== undefined && editing === null}
+  class="row{item.heading ? ' heading' : ''}{item.done ? ' done' : ''}{editing !== null ? ' editing' : ''}{dragged
+    ? ' dragged'
+    : ''}{locked ? ' locked' : ''}{typists !== undefined && editing === null ? ' theirs' : ''}"
   style:--hue={typists === undefined ? null : `var(--${typists[0].by.flag.hue})`}
   style:translate={dragged ? `0 ${lift}px` : null}
   aria-setsize={setSize}

@@ -16,7 +16,7 @@
 
 <dl>
   {#each fields as { name, value } (name)}
-    <div class:full-row={typeof value !== 'string'}>
+    <div class={{ 'full-row': typeof value !== 'string' }}>
       <dt><code translate="no">{name}</code></dt>
       {#if typeof value === 'string'}
         <dd><bdi><UserText text={value} /></bdi></dd>

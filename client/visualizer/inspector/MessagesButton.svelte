@@ -8,8 +8,7 @@
 
 <button
   type="button"
-  class="button small line"
-  class:compact={isCompact}
+  class={['button small line', { compact: isCompact }]}
   title={isCompact ? INSPECTOR.messages : null}
   data-messages
   {onclick}
