@@ -72,6 +72,8 @@ export default defineConfig({
     outDir: '../dist',
     emptyOutDir: true,
     target: 'es2023',
+    // Outside `assets`, which the service worker precaches. `scripts/build.mjs` completes the list.
+    license: { fileName: 'licenses.txt' },
     // A browser without `modulepreload` still works, and only loads the list's chunks later.
     modulePreload: { polyfill: false },
     rolldownOptions: { checks: { bundlerTimings: false }, output: { codeSplitting: { groups: GROUPS } } },

@@ -26,9 +26,11 @@ const SOURCES = [
   'shared',
   'vite.config.ts',
   'tsconfig.base.json',
+  'LICENSE',
   'package.json',
   'package-lock.json',
 ]
+const QR_CODE = fileURLToPath(import.meta.resolve('qrcode-generator'))
 /** Vite empties dist before it writes, so the stamp always belongs to the files beside it. */
 const STAMP = join(ROOT, 'dist', '.sources')
 
@@ -39,7 +41,8 @@ export async function build() {
   // Always the production build, even from a test runner: Vite would build another page for a different NODE_ENV.
   if (!(await vite('page')) || !(await vite('library for rooms', '--config', 'scripts/room.config.ts'))) return false
   for (const file of EXAMPLES) cpSync(join(ROOT, file), join(ROOT, 'dist', file))
-  cpSync(fileURLToPath(import.meta.resolve('qrcode-generator')), join(ROOT, 'dist', 'examples', 'qrcode.js'))
+  cpSync(QR_CODE, join(ROOT, 'dist', 'examples', 'qrcode.js'))
+  for (const list of ['licenses.txt', 'room.js.licenses.txt']) completeLicenses(join(ROOT, 'dist', list))
   writeFileSync(STAMP, sources)
   return true
 }
@@ -50,6 +53,15 @@ async function vite(what, ...options) {
   })
   if (code !== 0) console.error(`The ${what} could not be built: vite build ended with ${code}.`)
   return code === 0
+}
+
+/** Adds Flotilla's own licence, and that of qrcode-generator, which only names the MIT licence in a comment. */
+function completeLicenses(file) {
+  const own = readFileSync(join(ROOT, 'LICENSE'), 'utf8')
+  const copyright = /Copyright \(c\) .*/
+  const qrCode = own.replace(copyright, copyright.exec(readFileSync(QR_CODE, 'utf8'))[0])
+  const list = readFileSync(file, 'utf8').replace(/^## qrcode-generator .*\n/m, `$&\n${qrCode}`)
+  writeFileSync(file, `${list}\n## flotilla (MIT)\n\n${own}`)
 }
 
 function hashOf(paths) {

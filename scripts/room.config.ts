@@ -26,6 +26,9 @@ const WEB_APIS = names(`
 /** The exports of `page-globals.ts`. */
 const RECOVERED = names('Blob Event URL Worker addEventListener performance removeEventListener')
 
+/** The name begins with `room.js`, so `attachSignaling` serves it. */
+const LICENSES = 'room.js.licenses.txt'
+
 export default defineConfig({
   root: 'library',
   base: './',
@@ -38,13 +41,19 @@ export default defineConfig({
     emptyOutDir: false,
     modulePreload: false,
     sourcemap: true,
+    license: { fileName: LICENSES },
     target: 'es2023',
     rolldownOptions: {
       input: at('room.ts'),
       preserveEntrySignatures: 'strict',
       checks: { bundlerTimings: false },
       transform: { inject: Object.fromEntries(RECOVERED.map((name) => [name, [at('room/page-globals.ts'), name]])) },
-      output: { entryFileNames: 'room.js', codeSplitting: false, intro: `const { ${BUILT_INS.join()} } = globalThis;` },
+      output: {
+        postBanner: `/*! Flotilla (MIT). Licence notices, also of the bundled packages: ${LICENSES} */`,
+        entryFileNames: 'room.js',
+        codeSplitting: false,
+        intro: `const { ${BUILT_INS.join()} } = globalThis;`,
+      },
     },
   },
 })

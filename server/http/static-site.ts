@@ -22,14 +22,17 @@ interface Asset {
   readonly scripts?: string
 }
 
-/** Serves the room library (`room.js`) from `dist`, and its source map unless a deployment has left that out. */
+/** Serves the room library (`room.js`) from `dist`, and its source map and licences unless a deployment left them out. */
 export function readLibrary(dist: string): Site {
   const file = join(dist, ROOM)
   const library = readAsset(readFileSync(file), ROOM, existsSync(file + BROTLI) ? file + BROTLI : null)
-  const map = existsSync(file + MAP) ? readAsset(readFileSync(file + MAP), ROOM + MAP, null) : null
+  const companions = [MAP, LICENSES].map((suffix) => ({
+    suffix,
+    asset: existsSync(file + suffix) ? readAsset(readFileSync(file + suffix), ROOM + suffix, null) : null,
+  }))
   return {
     serve(request, response) {
-      const asset = pathOf(request).endsWith(MAP) ? map : library
+      const { asset } = companions.find(({ suffix }) => pathOf(request).endsWith(suffix)) ?? { asset: library }
       if (asset === null) end(response, 404, 'Not found')
       else serveAsset(request, response, asset)
     },
@@ -58,6 +61,7 @@ const TYPES: Readonly<Record<string, string>> = {
 const ROOM = '/room.js'
 /** Source maps are served uncompressed: only debuggers load them, and compressing one would slow down every start. */
 const MAP = '.map'
+const LICENSES = '.licenses.txt'
 const CORS_HEADERS = { 'access-control-allow-origin': '*' }
 /**
  * After a move to another domain, the service worker at the old address follows the redirect and looks for this header.
@@ -69,6 +73,7 @@ const WORKER_HEADERS = { 'content-security-policy': `default-src 'self'; connect
 const EXTRA_HEADERS: Readonly<Record<string, Asset['headers']>> = {
   [ROOM]: CORS_HEADERS,
   [ROOM + MAP]: CORS_HEADERS,
+  [ROOM + LICENSES]: CORS_HEADERS,
   '/index.html': PAGE_HEADERS,
   [WORKER]: WORKER_HEADERS,
 }

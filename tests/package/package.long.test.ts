@@ -26,6 +26,10 @@ test('publint and attw report no problems in the packed package', async () => {
   expect('problems' in found && found.problems.filter((one) => !isForOthers(one))).toEqual([])
 })
 
+test.each(['licenses.txt', 'room.js.licenses.txt'])('the packed package has the licence notices in dist/%s', (list) => {
+  expect(readFileSync(join(installed, 'dist', list), 'utf8')).toMatch(/^## simple-peer [^#]*Copyright/m)
+})
+
 test('the example in docs/embedding.md prints the documented output', async () => {
   const page = readFileSync(join(installed, 'docs/embedding.md'), 'utf8')
   const [, example] = /```js\n(.*?)```/s.exec(page)!
