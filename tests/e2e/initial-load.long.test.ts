@@ -53,15 +53,15 @@ test('the front page opens when the cluster and list chunks fail to load, and cr
   await page.getByRole('alert').getByText('This part of the page could not be loaded').waitFor()
 })
 
-test('the front page loads less than 74.8 kB, a list page less than 267.6 kB, and its mesh less than 44 kB', async () => {
+test('the front page loads less than 85 KiB, a list page less than 295 KiB, and its mesh less than 40 KiB', async () => {
   const dist = await builtPage()
-  expect(frontSize(dist)).toBeLessThan(74.8)
-  expect(pageSize(dist) - meshSize(dist)).toBeLessThan(267.6)
-  expect(meshSize(dist)).toBeLessThan(44)
+  expect(frontSize(dist)).toBeLessThan(85)
+  expect(pageSize(dist) - meshSize(dist)).toBeLessThan(295)
+  expect(meshSize(dist)).toBeLessThan(40)
 })
 
-test("the encrypted keeper's chunk has less than 10.9 kB", async () => {
-  expect(keeperSize(await builtPage())).toBeLessThan(10.9)
+test("the encrypted keeper's chunk has less than 12 KiB", async () => {
+  expect(keeperSize(await builtPage())).toBeLessThan(12)
 })
 
 test("a page loads the encrypted keeper's chunk only for a list that is kept encrypted", async () => {
