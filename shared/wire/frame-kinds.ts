@@ -24,7 +24,7 @@ export const FRAME_KINDS = [
 ] as const
 export type FrameKind = (typeof FRAME_KINDS)[number]
 
-interface Framed<T> {
+export interface Framed<T> {
   readonly encode: (value: T, version?: number) => Uint8Array
   /** Decodes a frame. Never throws. Byte strings in the result are views of `bytes`. */
   readonly decode: (bytes: Uint8Array) => Result<T, WireError>
