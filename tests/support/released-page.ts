@@ -2,27 +2,14 @@
  * Serves the page of a released build in place of the current one, through Playwright routes. Signaling still uses the
  * current server.
  */
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { gunzipSync } from 'node:zlib'
 import type { BrowserContext } from 'playwright-core'
-import type { Build } from './released.ts'
+import { fixtureOf, type Build } from './released.ts'
 
-const FILES: { readonly [build in Build]: string } = {
-  d1d1027: 'released-page',
-  d7a43f6: 'released-page-3',
-  c2ae9ae: 'released-page-4',
-  '17beb1e': 'released-page-5',
-  '5f98917a': 'released-page-6',
-  '569c7f13': 'released-page-7',
-  eb13f229: 'released-page-8',
-}
 const TYPES: Readonly<Record<string, string>> = { html: 'text/html', js: 'text/javascript', css: 'text/css' }
 
 /** Serves the released page until `context.unrouteAll` is called. A reload after that loads the current page. */
 export async function releasedPage(context: BrowserContext, build: Build = 'd1d1027'): Promise<void> {
-  const packed = gunzipSync(readFileSync(join(import.meta.dirname, `${FILES[build]}.json.gz`)))
-  const files = new Map(Object.entries(JSON.parse(packed.toString()) as Readonly<Record<string, string>>))
+  const files = new Map(Object.entries(fixtureOf('page', build) as Readonly<Record<string, string>>))
   const isPage = (url: URL): boolean => !url.pathname.includes('/socket.io/') && url.pathname !== '/addresses'
   await context.route(isPage, (route) => {
     const path = new URL(route.request().url()).pathname.slice(1) || 'index.html'

@@ -38,28 +38,41 @@ export interface StoredBrowser {
 /**
  * The released builds, by commit. The first is 0.1.0 (protocol 3), the second creates lists at level 3, the third has
  * protocol 6 and level 4, the fourth protocol 7, and the fifth (0.4.0) protocol 9 and level 6. The sixth
- * is 0.5.0, and the seventh 0.6.0.
+ * is 0.5.0, the seventh 0.6.0, and the eighth 0.7.0. A build's position gives the number of its fixtures, so only append.
  */
-export const BUILDS = ['d1d1027', 'd7a43f6', 'c2ae9ae', '17beb1e', '5f98917a', '569c7f13', 'eb13f229'] as const
+export const BUILDS = [
+  'd1d1027',
+  'd7a43f6',
+  'c2ae9ae',
+  '17beb1e',
+  '5f98917a',
+  '569c7f13',
+  'eb13f229',
+  '94e200c8',
+] as const
 export type Build = (typeof BUILDS)[number]
 
-const FILES: { readonly [build in Build]: string } = {
-  d1d1027: 'released',
-  d7a43f6: 'released-3',
-  c2ae9ae: 'released-4',
-  '17beb1e': 'released-5',
-  '5f98917a': 'released-6',
-  '569c7f13': 'released-7',
-  eb13f229: 'released-8',
-}
+export type FixtureKind = 'list' | 'browsers' | 'room' | 'folders' | 'database' | 'page' | 'programs'
+
+/** The N in the names of a build's fixtures. The first build has 2, which its names omit. */
+export const fixtureNumber = (build: Build): number => BUILDS.indexOf(build) + 2
+
+export const fixtureName = (kind: FixtureKind, number: number): string =>
+  `released${kind === 'list' ? '' : `-${kind}`}${number === 2 ? '' : `-${number}`}`
+
+export const fixtureFile = (name: string): string => join(import.meta.dirname, `${name}.json.gz`)
 
 export function released(build: Build = 'd1d1027'): Released {
-  return readFixture(FILES[build]) as Released
+  return fixtureOf('list', build) as Released
+}
+
+export function fixtureOf(kind: FixtureKind, build: Build): unknown {
+  return readFixture(fixtureName(kind, fixtureNumber(build)))
 }
 
 /** The contents of `<name>.json.gz` in this folder. Released code wrote these files, so never regenerate them. */
 export function readFixture(name: string): unknown {
-  return JSON.parse(gunzipSync(readFileSync(join(import.meta.dirname, `${name}.json.gz`))).toString())
+  return JSON.parse(gunzipSync(readFileSync(fixtureFile(name))).toString())
 }
 
 export function bytesIn(value: StoredValue): Uint8Array {
