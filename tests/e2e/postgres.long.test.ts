@@ -16,15 +16,19 @@ import { releasedPage } from '../support/released-page.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import type { Tab } from '../support/tab.ts'
 
-type Build = 'current' | '0.6.0'
+type Build = 'current' | keyof typeof COMMITS
 
 const LIST_NAME = 'Expedition to Svalbard'
-const released = unpackReleasedPrograms('eb13f229')
+const COMMITS = { '0.6.0': 'eb13f229', '0.7.0': '94e200c8' } as const
+const released = {
+  '0.6.0': unpackReleasedPrograms(COMMITS['0.6.0']),
+  '0.7.0': unpackReleasedPrograms(COMMITS['0.7.0']),
+}
 /** Each test starts its own servers. */
 const environment = new TestEnvironment(async () => ({ url: 'http://localhost/', close: async () => {} }))
 afterAll(async () => {
   await environment.close()
-  released.remove()
+  for (const programs of Object.values(released)) programs.remove()
 })
 
 function play(work: (scenario: Scenario) => Promise<void>): Promise<void> {
@@ -40,13 +44,15 @@ async function useBuild(machine: string, build: Build, example: Build): Promise<
   await context.unrouteAll()
   // Chromium treats a routed page as public, and would deny it WebSockets to loopback.
   await context.grantPermissions(['local-network-access'])
-  if (build === '0.6.0') {
-    await releasedPage(context, 'eb13f229')
-    await context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))
+  if (build !== 'current') {
+    await releasedPage(context, COMMITS[build])
+    await context.route('**/room.js', (route) => route.fulfill({ path: released[build].roomLibrary }))
   }
-  if (example === '0.6.0') {
+  if (example !== 'current') {
     await context.route('**/examples/*', (route) =>
-      route.fulfill({ path: join(released.examples, new URL(route.request().url()).pathname.split('/').at(-1)!) }),
+      route.fulfill({
+        path: join(released[example].examples, new URL(route.request().url()).pathname.split('/').at(-1)!),
+      }),
     )
   }
 }
@@ -74,6 +80,7 @@ describe.runIf(hasPostgres && hasRedis)('Servers with one database', () => {
   test.each([
     ['current', 'current'],
     ['0.6.0', 'current'],
+    ['0.7.0', 'current'],
   ] as const)(
     'K60, K63: a list and a game of a %s and a %s page outlast a killed server, a killed database and a rolling deployment',
     (annBuild, benBuild) =>

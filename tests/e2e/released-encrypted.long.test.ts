@@ -1,8 +1,14 @@
-/** Encrypted lists of releases 569c7f13 and eb13f229: their stored data opens, and their pages and servers work with current ones. */
+/** Encrypted lists of the releases from 569c7f13 on: their stored data opens, and their pages and servers work with current ones. */
 import { once } from 'node:events'
 import { afterAll, describe, expect, test } from 'vitest'
 import { en } from '../../client/i18n/en.ts'
-import { newFolder, RELEASED_ENCRYPTED, RELEASED_WITH_ROOMS, releasedFolder } from '../server/folders.ts'
+import {
+  newFolder,
+  RELEASED_ENCRYPTED,
+  RELEASED_WITH_FULL_STATE,
+  RELEASED_WITH_ROOMS,
+  releasedFolder,
+} from '../server/folders.ts'
 import { enableKeeper, untilServerLeads } from '../support/enable-keeper.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import { untilAgreed } from '../support/force-new-cluster.ts'
@@ -20,6 +26,7 @@ import type { Tab } from '../support/tab.ts'
 const RELEASES = [
   ['569c7f13', 'released-browsers-7', RELEASED_ENCRYPTED],
   ['eb13f229', 'released-browsers-8', RELEASED_WITH_ROOMS],
+  ['94e200c8', 'released-browsers-9', RELEASED_WITH_FULL_STATE],
 ] as const
 
 /** The released server, with the current page. */

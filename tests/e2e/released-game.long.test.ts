@@ -1,40 +1,41 @@
 /**
- * A game of four in a row that release eb13f229 stored on its server and in two browsers. Ann plays red, and Ben yellow.
+ * A game of four in a row that each release since eb13f229 stored on its server and in two browsers. Ann plays red, and Ben yellow.
  * Ben's move in column 5 is still in his outbox, because the server was down.
  */
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { afterAll, expect, onTestFinished, test } from 'vitest'
-import { newFolder, RELEASED_WITH_ROOMS, releasedFolder } from '../server/folders.ts'
+import { newFolder, RELEASED_WITH_FULL_STATE, RELEASED_WITH_ROOMS, releasedFolder } from '../server/folders.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { fillStorage } from '../support/released-storage.ts'
-import { readFixture, type StoredBrowser } from '../support/released.ts'
+import { fixtureOf, type StoredBrowser } from '../support/released.ts'
 import { builtPage, serveKeeper, spawnServer, type Site } from '../support/site.ts'
 import type { Tab } from '../support/tab.ts'
 
-const { browsers } = readFixture('released-browsers-8') as {
-  readonly browsers: Readonly<Record<'ann' | 'ben', StoredBrowser>>
-}
-const released = unpackReleasedPrograms('eb13f229')
-afterAll(() => released.remove())
+type Release = (typeof RELEASES)[number]
+
+const RELEASES = ['eb13f229', '94e200c8'] as const
+const FOLDERS = { eb13f229: RELEASED_WITH_ROOMS, '94e200c8': RELEASED_WITH_FULL_STATE }
+const released = { eb13f229: unpackReleasedPrograms('eb13f229'), '94e200c8': unpackReleasedPrograms('94e200c8') }
+afterAll(() => RELEASES.forEach((build) => released[build].remove()))
 
 const column = (tab: Tab, name: string) => tab.page.getByRole('button', { name: `Column ${name}`, exact: true })
 const reads = (tab: Tab, text: string): Promise<void> => tab.page.getByRole('status').getByText(text).waitFor()
 
-async function useReleasedExample({ context }: Tab): Promise<void> {
+async function useReleasedExample({ context }: Tab, build: Release): Promise<void> {
   await context.route('**/examples/*', (route) =>
-    route.fulfill({ path: join(released.examples, new URL(route.request().url()).pathname.split('/').at(-1)!) }),
+    route.fulfill({ path: join(released[build].examples, new URL(route.request().url()).pathname.split('/').at(-1)!) }),
   )
 }
 
-const serveStoredGame = (): Promise<Site> =>
-  serveKeeper({ KEEP: releasedFolder('keeper', RELEASED_WITH_ROOMS), KEEP_ROOMS_DAYS: 'forever' })
+const serveStoredGame = (build: Release) => (): Promise<Site> =>
+  serveKeeper({ KEEP: releasedFolder('keeper', FOLDERS[build]), KEEP_ROOMS_DAYS: 'forever' })
 
 /** The released server, with the current pages. */
-async function serveReleased(): Promise<Site> {
+async function serveReleased(build: Release): Promise<Site> {
   const { child, port } = await spawnServer(await builtPage(), 0, 'localhost', [], { KEEP: newFolder() }, [
-    released.server,
+    released[build].server,
   ])
   return {
     url: `http://localhost:${port}/`,
@@ -60,19 +61,20 @@ const readGame = ({ page }: Tab, link: string): Promise<unknown> =>
     .catch((error) => error.code)`)
 
 /** Opens the game in a browser with the released data. `example` is the build of the page, but not of `room.js`. */
-async function openStored(scenario: Scenario, name: keyof typeof browsers, example: string): Promise<Tab> {
+async function openStored(scenario: Scenario, build: Release, name: 'ann' | 'ben', example: string): Promise<Tab> {
+  const { browsers } = fixtureOf('browsers', build) as { readonly browsers: Record<typeof name, StoredBrowser> }
   const front = await scenario.open(name, `front of ${name}`)
   await fillStorage(scenario, front, browsers[name])
-  if (example === 'released') await useReleasedExample(front)
+  if (example === 'released') await useReleasedExample(front, build)
   await front.close()
-  return scenario.open(name, name, `${scenario.url}examples/four.html#${RELEASED_WITH_ROOMS.game.secret}`)
+  return scenario.open(name, name, `${scenario.url}examples/four.html#${FOLDERS[build].game.secret}`)
 }
 
-test.each(['released', 'current'])(
-  'K30: a game of eb13f229 continues in the %s example with its board, its players and a pending move',
-  (example) =>
-    play(serveStoredGame, async (scenario) => {
-      const ben = await openStored(scenario, 'ben', example)
+test.each(RELEASES.flatMap((build) => ['released', 'current'].map((example) => [build, example] as const)))(
+  'K30: a game of %s continues in the %s example with its board, its players and a pending move',
+  (build, example) =>
+    play(serveStoredGame(build), async (scenario) => {
+      const ben = await openStored(scenario, build, 'ben', example)
       await column(ben, '5: yellow').waitFor()
       await reads(ben, 'Waiting for red to move.')
       await ben.page.getByText('The server keeps this game').waitFor()
@@ -80,7 +82,7 @@ test.each(['released', 'current'])(
       await expect.poll(() => players.allTextContents()).toEqual(['Ann (away)', 'You'])
       await ben.close()
 
-      const ann = await openStored(scenario, 'ann', example)
+      const ann = await openStored(scenario, build, 'ann', example)
       for (const name of ['3: yellow', '4: red, red', '5: yellow']) await column(ann, name).waitFor()
       await reads(ann, 'Your turn.')
       await column(ann, '4: red, red').click()
@@ -89,25 +91,28 @@ test.each(['released', 'current'])(
     }),
 )
 
-test('O30: a seat in a game of eb13f229 moves to a new browser by the offer of an absent player’s seat, and by a personal link', () =>
-  play(serveStoredGame, async (scenario) => {
-    const ben = await openStored(scenario, 'ben', 'current')
-    await reads(ben, 'Waiting for red to move.')
-    const laptop = await scenario.open('laptop', 'laptop', ben.page.url())
-    await laptop.page.getByRole('button', { name: 'Continue as Ann (red)' }).click()
-    await reads(laptop, 'Your turn.')
-    await column(laptop, '1: empty').click()
-    await reads(ben, 'Your turn.')
-    await laptop.page.goto(await ben.page.getByLabel('Your personal link').inputValue())
-    await column(laptop, '2: empty').click()
-    await column(ben, '2: yellow').waitFor()
-  }))
+test.each(RELEASES)(
+  'O30: a seat in a game of %s moves to a new browser by the offer of an absent player’s seat, and by a personal link',
+  (build) =>
+    play(serveStoredGame(build), async (scenario) => {
+      const ben = await openStored(scenario, build, 'ben', 'current')
+      await reads(ben, 'Waiting for red to move.')
+      const laptop = await scenario.open('laptop', 'laptop', ben.page.url())
+      await laptop.page.getByRole('button', { name: 'Continue as Ann (red)' }).click()
+      await reads(laptop, 'Your turn.')
+      await column(laptop, '1: empty').click()
+      await reads(ben, 'Your turn.')
+      await laptop.page.goto(await ben.page.getByLabel('Your personal link').inputValue())
+      await column(laptop, '2: empty').click()
+      await column(ben, '2: yellow').waitFor()
+    }),
+)
 
 test('a page of eb13f229 that is still open asks for a reload when the current example moves, and then continues', () =>
   play(serveKeeper, async (scenario) => {
     const ann = await scenario.open('ann', 'ann')
-    await useReleasedExample(ann)
-    await ann.context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))
+    await useReleasedExample(ann, 'eb13f229')
+    await ann.context.route('**/room.js', (route) => route.fulfill({ path: released.eb13f229.roomLibrary }))
     await ann.page.goto(`${scenario.url}examples/four.html`)
     await column(ann, '1: empty').click()
     await reads(ann, 'Waiting for yellow to move.')
@@ -121,12 +126,12 @@ test('a page of eb13f229 that is still open asks for a reload when the current e
     await column(ann, '2: yellow').waitFor()
   }))
 
-test("O30: a page of eb13f229 sees a current page's person as its id", () =>
+test.each(RELEASES)("O30: a page of %s sees a current page's person as its id", (build) =>
   play(serveKeeper, async (scenario) => {
     const index = `${scenario.url}examples/`
     const [old, young] = [await scenario.open('old', 'old', index), await scenario.open('young', 'young', index)]
     // The query gets a second copy of the library, beside the one that the index page has loaded.
-    await old.page.route(/room\.js\?own/, (route) => route.fulfill({ path: released.roomLibrary }))
+    await old.page.route(/room\.js\?own/, (route) => route.fulfill({ path: released[build].roomLibrary }))
     const open = ({ page }: Tab, options: object): Promise<string> =>
       page.evaluate(`import('../flotilla/room.js?own').then(async ({ openRoom }) => {
         const commands = { sign: (state, _, { by }) => void (state.by = by) }
@@ -138,23 +143,49 @@ test("O30: a page of eb13f229 sees a current page's person as its id", () =>
     await young.page.evaluate('room.do.sign().then(() => room.send("hello"))')
     await expect
       .poll(() => old.page.evaluate(`['pending' in room, room.people[1]?.id, room.state.by, window.from]`))
-      .toEqual([false, 'u-42', 'u-42', 'u-42'])
-  }))
+      .toEqual([build !== 'eb13f229', 'u-42', 'u-42', 'u-42'])
+  }),
+)
 
-test('O31: readRoom reads and upgrades a game in the folder that eb13f229 stored', () =>
-  play(serveStoredGame, async (scenario) => {
-    const { secret, columns } = RELEASED_WITH_ROOMS.game
-    const state = await readGame(await scenario.open('cy', 'cy', `${scenario.url}examples/`), secret)
-    expect(state).toMatchObject({ columns, turn: 3, round: 0 })
-    expect(Object.values((state as { names: object }).names)).toEqual(['Ann', 'Ben'])
-  }))
+test.each(RELEASES)(
+  'O31: readRoom reads a game in the folder that %s stored, in the current version of its state',
+  (build) =>
+    play(serveStoredGame(build), async (scenario) => {
+      const { secret, columns } = FOLDERS[build].game
+      const state = await readGame(await scenario.open('cy', 'cy', `${scenario.url}examples/`), secret)
+      expect(state).toMatchObject({ columns, turn: 3, round: 0 })
+      expect(Object.values((state as { names: object }).names)).toEqual(['Ann', 'Ben'])
+    }),
+)
 
 test("O31: readRoom rejects with 'old-server' at the server of eb13f229, and the list of games says to open the game", () =>
-  play(serveReleased, async (scenario) => {
-    const ann = await scenario.open('ann', 'ann', `${scenario.url}examples/four.html`)
-    await ann.page.getByText('The server keeps this game').waitFor()
-    const link = ann.page.url()
-    await ann.page.goto(`${scenario.url}examples/`)
-    expect(await readGame(ann, link)).toBe('old-server')
-    await ann.page.getByText('The server cannot show this game here. Open it').waitFor()
-  }))
+  play(
+    () => serveReleased('eb13f229'),
+    async (scenario) => {
+      const ann = await scenario.open('ann', 'ann', `${scenario.url}examples/four.html`)
+      await ann.page.getByText('The server keeps this game').waitFor()
+      const link = ann.page.url()
+      await ann.page.goto(`${scenario.url}examples/`)
+      expect(await readGame(ann, link)).toBe('old-server')
+      await ann.page.getByText('The server cannot show this game here. Open it').waitFor()
+    },
+  ))
+
+test('O31: a page of 94e200c8 and a current one play at the server of 94e200c8, where readRoom reads their game', () =>
+  play(
+    () => serveReleased('94e200c8'),
+    async (scenario) => {
+      const ann = await scenario.open('ann', 'ann')
+      await useReleasedExample(ann, '94e200c8')
+      await ann.context.route('**/room.js', (route) => route.fulfill({ path: released['94e200c8'].roomLibrary }))
+      await ann.context.grantPermissions(['local-network-access'])
+      await ann.page.goto(`${scenario.url}examples/four.html`)
+      await ann.page.getByText('The server keeps this game').waitFor()
+      await column(ann, '1: empty').click()
+      const ben = await scenario.open('ben', 'ben', ann.page.url())
+      await reads(ben, 'Drop a piece to play yellow.')
+      await column(ben, '2: empty').click()
+      await reads(ann, 'Your turn.')
+      expect(await readGame(ben, ann.page.url())).toMatchObject({ columns: [[0], [1], [], [], [], [], []], turn: 2 })
+    },
+  ))

@@ -1,4 +1,4 @@
-/** A page with `room.js` of release eb13f229 and a current page share a kept room on the current server. */
+/** A page with `room.js` of a release and a current page share a kept room on the current server. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { LIMITS } from '../../shared/limits.ts'
 import type { Body } from '../../shared/raft/types.ts'
@@ -7,13 +7,14 @@ import { RoomEnvironment, settled, type RoomTab } from '../support/room-tab.ts'
 import { serveKeeper, type SiteProcess } from '../support/site.ts'
 import { storedJournals } from '../support/stored-voters.ts'
 
-type Build = 'released' | 'current'
+type Release = keyof typeof released
+type Build = Release | 'current'
 
 const DEADLINE = { timeout: 60_000 }
 const LARGE_RESULT = 20_000
-const OTHER = { released: 'current', current: 'released' } as const
+const RELEASES = ['0.6.0', '0.7.0'] as const
 
-const released = unpackReleasedPrograms('eb13f229')
+const released = { '0.6.0': unpackReleasedPrograms('eb13f229'), '0.7.0': unpackReleasedPrograms('94e200c8') }
 const rooms = new RoomEnvironment()
 const opened: RoomTab[] = []
 let server: SiteProcess
@@ -21,11 +22,15 @@ let server: SiteProcess
 beforeAll(async () => {
   await rooms.address
   server = await serveKeeper()
-  const { context } = await rooms.machine('released')
-  await context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))
+  for (const release of RELEASES) {
+    const { context } = await rooms.machine(release)
+    await context.route('**/room.js', (route) => route.fulfill({ path: released[release].roomLibrary }))
+  }
 }, DEADLINE.timeout)
 afterEach(() => Promise.all(opened.splice(0).map(({ page }) => page.close())))
-afterAll(() => Promise.all([rooms.close(), server.close()]).finally(() => released.remove()))
+afterAll(() =>
+  Promise.all([rooms.close(), server.close()]).finally(() => RELEASES.forEach((release) => released[release].remove())),
+)
 
 /**
  * Opens the app in the browser of this build, or in a third one with the current build. A page that is alone holds the
@@ -57,12 +62,12 @@ async function expectKept(tabs: readonly RoomTab[], moves: readonly string[]): P
 }
 
 /** Creates a kept room in which the holder and then the other page have made one move. */
-async function startGame(build: Build): Promise<{ holder: RoomTab; other: RoomTab; link: string }> {
+async function startGame(build: Build, otherBuild: Build): Promise<{ holder: RoomTab; other: RoomTab; link: string }> {
   const holder = await open(build)
   await expectKept([holder], [])
   expect(await holder.do('move', 'first')).toBe(1)
   const { link } = await holder.view()
-  const other = await open(OTHER[build], link)
+  const other = await open(otherBuild, link)
   expect(await other.do('move', 'second')).toBe(2)
   await expectKept([holder, other], ['first', 'second'])
   await settled([holder, other], { voters: 1 })
@@ -70,14 +75,15 @@ async function startGame(build: Build): Promise<{ holder: RoomTab; other: RoomTa
 }
 
 /**
- * During an outage, the page of `goesOn` calls `goOn`, plays the `offline` moves and closes. The other page then plays the
+ * During an outage, the page of `goesOn` calls `goOn`, plays the `offline` moves and closes. The page of `holds` then plays the
  * `kept` moves as the holder, and the first one returns. Resolves to both pages and the link.
  */
 async function splitAndReturn(
   goesOn: Build,
+  holds: Build,
   { offline, kept }: Readonly<Record<'offline' | 'kept', readonly string[]>>,
 ): Promise<{ tabs: readonly RoomTab[]; link: string }> {
-  const { holder: before, other: alone, link } = await startGame(OTHER[goesOn])
+  const { holder: before, other: alone, link } = await startGame(holds, goesOn)
   await server.kill()
   try {
     await before.page.close()
@@ -89,7 +95,7 @@ async function splitAndReturn(
     await server.restart()
   }
 
-  const holder = await open(OTHER[goesOn], link)
+  const holder = await open(holds, link)
   await expectKept([holder], ['first', 'second'])
   for (const [k, move] of kept.entries()) expect(await holder.do('move', move)).toBe(3 + k)
   await expectKept([holder], ['first', 'second', ...kept])
@@ -106,11 +112,11 @@ async function expectMerged({ tabs, link }: Awaited<ReturnType<typeof splitAndRe
   await expectKept([await open('newcomer', link)], all)
 }
 
-test.each(['released', 'current'] as const)(
-  'O26, O28a: a page of 0.6.0 and a current one play in turn and agree on checksums after a large result, with the %s page as the holder',
-  async (build) => {
-    const { holder, other, link } = await startGame(build)
-    const [older, newer] = build === 'released' ? [holder, other] : [other, holder]
+test.each(RELEASES.flatMap((release) => ([release, 'current'] as const).map((build) => [release, build] as const)))(
+  'O26, O28a: a page of %s and a current one play in turn and agree on checksums after a large result, with the %s page as the holder',
+  async (release, build) => {
+    const { holder, other, link } = await startGame(build, build === release ? 'current' : release)
+    const [older, newer] = build === release ? [holder, other] : [other, holder]
     const journalOf = async ({ page }: RoomTab) => (await storedJournals(page))[0]!
     const nodes = () =>
       Promise.all([older, newer].map((tab) => journalOf(tab).then(({ cluster, node }) => [cluster, node])))
@@ -140,12 +146,19 @@ test.each(['released', 'current'] as const)(
 
 const SPLIT = { offline: ['offline 1', 'offline 2', 'offline 3'], kept: ['kept 1', 'kept 2'] }
 
-test('O27a, O27d: kept moves keep their places when a page of 0.6.0 returns from `goOn` with more moves to a current holder', async () => {
-  await expectMerged(await splitAndReturn('released', SPLIT), ['first', 'second', ...SPLIT.kept, ...SPLIT.offline])
-})
+test.each([
+  ['0.6.0', 'current'],
+  ['0.7.0', 'current'],
+  ['current', '0.7.0'],
+] as const)(
+  'O27a, O27d: kept moves keep their places when a %s page returns from `goOn` with more moves to a %s holder',
+  async (goesOn, holds) => {
+    await expectMerged(await splitAndReturn(goesOn, holds, SPLIT), ['first', 'second', ...SPLIT.kept, ...SPLIT.offline])
+  },
+)
 
 test('O5: every move runs once when a current page returns from `goOn` with more moves to a holder of 0.6.0', async () => {
-  const game = await splitAndReturn('current', SPLIT)
+  const game = await splitAndReturn('current', '0.6.0', SPLIT)
   const [holder] = game.tabs
   await expect.poll(async () => (await viewOf(holder!)).moves, DEADLINE).toHaveLength(7)
   // A keeper of 0.6.0 may leave for the other cluster, so either side may come first (docs/upgrading.md).
@@ -157,6 +170,13 @@ test('O5: every move runs once when a current page returns from `goOn` with more
   await expectMerged(game, moves)
 })
 
-test('O27d: both pages converge when one of 0.6.0 returns from `goOn` to a current holder without moves of its own', async () => {
-  await expectMerged(await splitAndReturn('released', { ...SPLIT, kept: [] }), ['first', 'second', ...SPLIT.offline])
-})
+test.each(RELEASES)(
+  'O27d: both pages converge when one of %s returns from `goOn` to a current holder without moves of its own',
+  async (release) => {
+    await expectMerged(await splitAndReturn(release, 'current', { ...SPLIT, kept: [] }), [
+      'first',
+      'second',
+      ...SPLIT.offline,
+    ])
+  },
+)

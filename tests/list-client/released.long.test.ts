@@ -75,7 +75,7 @@ test.each(BUILDS)(
     const { machine, options, agreed } = await stored(build)
     // A new cluster starts at the lowest level with unions, unless the list already has a higher one.
     const level =
-      build === '5f98917a' || build === '569c7f13' || build === 'eb13f229'
+      BUILDS.indexOf(build) >= BUILDS.indexOf('5f98917a')
         ? 6
         : build === 'c2ae9ae' || build === '17beb1e'
           ? REPLICA.eagerLevel

@@ -82,6 +82,7 @@ test.each([
   ['5f98917a', 'released-room-6'],
   ['569c7f13', 'released-room-7'],
   ['eb13f229', 'released-room-8'],
+  ['94e200c8', 'released-room-9'],
 ])(
   'O13: a room stored by build %s opens with its full state, and fires only the timer that was still due',
   async (_, file) => {

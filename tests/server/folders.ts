@@ -82,6 +82,12 @@ interface ReleasedRooms {
 export const RELEASED_WITH_ROOMS = readFixture('released-folders-8') as typeof RELEASED_WITH_BACKUP & ReleasedRooms
 
 /**
+ * Written by release 94e200c8, like `RELEASED_WITH_ROOMS`. Its browsers are `released-browsers-9`. Results no longer
+ * fill a log, so in `full` each command appended a cell until the state had the largest size that `limit` allows.
+ */
+export const RELEASED_WITH_FULL_STATE = readFixture('released-folders-9') as typeof RELEASED_WITH_ROOMS
+
+/**
  * A folder with one encrypted list in the first format: a later checkpoint, records after it, and an incomplete record.
  * Never regenerate it.
  */

@@ -1,4 +1,4 @@
-/** The folders and the backup files of releases 5f98917a, 569c7f13 and eb13f229 open without loss. */
+/** The folders and the backup files of the releases from 5f98917a on open without loss. */
 import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { openRoom } from '../../library/room/open-in-node.ts'
@@ -10,6 +10,7 @@ import {
   newFolder,
   RELEASED_ENCRYPTED,
   RELEASED_WITH_BACKUP,
+  RELEASED_WITH_FULL_STATE,
   RELEASED_WITH_ROOMS,
   releasedFolder,
   startKeeper,
@@ -45,6 +46,8 @@ test.each([
   ['backup', '569c7f13', RELEASED_ENCRYPTED],
   ['folder', 'eb13f229', RELEASED_WITH_ROOMS],
   ['backup', 'eb13f229', RELEASED_WITH_ROOMS],
+  ['folder', '94e200c8', RELEASED_WITH_FULL_STATE],
+  ['backup', '94e200c8', RELEASED_WITH_FULL_STATE],
 ])('K30, K32: a keeper with a %s of %s serves its encrypted and its readable list', async (kind, _, release) => {
   const server = await startKeeper(await folderOf(release, kind))
   const [encrypted, readable] = release.keeper.lists
@@ -57,6 +60,7 @@ test.each([
   ['5f98917a', RELEASED_WITH_BACKUP],
   ['569c7f13', RELEASED_ENCRYPTED],
   ['eb13f229', RELEASED_WITH_ROOMS],
+  ['94e200c8', RELEASED_WITH_FULL_STATE],
 ])('K30: the room of format 2 in a folder of %s opens with its link and state', async (_, release) => {
   const { room } = release
   const opened = await openRoom({
@@ -70,12 +74,17 @@ test.each([
   await opened.leave()
 })
 
-test.each(['folder', 'backup'])('K30, K32: a keeper with a %s of eb13f229 serves its kept room', async (kind) => {
-  const { secret, columns } = RELEASED_WITH_ROOMS.game
-  const server = await startKeeper(await folderOf(RELEASED_WITH_ROOMS, kind), { keepRoomsDays: Infinity })
+test.each([
+  ['folder', 'eb13f229', RELEASED_WITH_ROOMS, 2],
+  ['backup', 'eb13f229', RELEASED_WITH_ROOMS, 2],
+  ['folder', '94e200c8', RELEASED_WITH_FULL_STATE, 3],
+  ['backup', '94e200c8', RELEASED_WITH_FULL_STATE, 3],
+])('K30, K32: a keeper with a %s of %s serves its kept room', async (kind, _, release, version) => {
+  const { secret, columns } = release.game
+  const server = await startKeeper(await folderOf(release, kind), { keepRoomsDays: Infinity })
   const room = await openRoom({
     keeper: 'server',
-    version: 2,
+    version,
     start: { columns: [] as number[][], players: [] as string[], names: {}, turn: 0, isWon: false },
     commands: { drop: (state) => ++state.turn, begin() {} },
     link: `http://localhost:${server.port}/#${secret}`,
@@ -110,4 +119,19 @@ test('O28b: a kept room that eb13f229 has filled with results has its whole stat
     await room.leave()
   }
   expect(visits).toBeGreaterThan(1)
+})
+
+test('K30: a kept room whose state reached its limit under 94e200c8 has that state, and grows under a higher limit', async () => {
+  const { secret, files, limit, cells } = RELEASED_WITH_FULL_STATE.full
+  const keeperLimits = { roomBytes: 8 * limit }
+  const server = await startKeeper(folderWith(files), { keepRoomsDays: Infinity, keeperLimits })
+  const room = await openRoom({
+    keeper: 'server',
+    start: { cells: [] as string[] },
+    commands: { append: (state, cell: string) => state.cells.push(cell) },
+    link: `http://localhost:${server.port}/#${secret}`,
+  })
+  expect(room.state.cells).toEqual(cells)
+  expect([await room.do.append('#'.repeat(2_000)), room.kept]).toEqual([cells.length + 1, true])
+  await room.leave()
 })

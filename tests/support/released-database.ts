@@ -1,0 +1,37 @@
+/** The PostgreSQL database that a release's server wrote before it was killed. Since 94e200c8. */
+import { query } from './postgres.ts'
+import { fixtureOf, type Build } from './released.ts'
+
+interface StoredList {
+  readonly secret: string
+  readonly items: readonly string[]
+}
+
+/** The state is `{ moves }`, and the only command, `move`, appends to it. */
+interface StoredRoom {
+  readonly secret: string
+  readonly moves: readonly string[]
+}
+
+export interface ReleasedDatabase {
+  readonly list: StoredList
+  readonly room: StoredRoom
+  /** A room without a command of the app. */
+  readonly unused: StoredRoom
+  /** A list that was kept and then stopped. */
+  readonly stopped: { readonly secret: string; readonly decidedAt: number }
+  /** A kept list whose link was replaced. The database has its Stop and its marker. */
+  readonly replaced: { readonly secret: string }
+  /** The list under the new link. A tab held its log when the server was killed. */
+  readonly successor: StoredList
+}
+
+/**
+ * Fills the empty database at `address`. Turn expiry off in a server that opens it, or the rooms are erased 90 days after
+ * they were recorded.
+ */
+export async function loadReleasedDatabase(address: string, build: Build): Promise<ReleasedDatabase> {
+  const { sql, ...contents } = fixtureOf('database', build) as ReleasedDatabase & { readonly sql: string }
+  await query(address, sql)
+  return contents
+}
