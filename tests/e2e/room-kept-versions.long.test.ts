@@ -12,6 +12,7 @@ type Build = Release | 'current'
 
 const DEADLINE = { timeout: 60_000 }
 const LARGE_RESULT = 20_000
+const BATCH = 50
 const RELEASES = ['0.6.0', '0.7.0'] as const
 
 const released = { '0.6.0': unpackReleasedPrograms('eb13f229'), '0.7.0': unpackReleasedPrograms('94e200c8') }
@@ -130,7 +131,10 @@ test.each(RELEASES.flatMap((release) => ([release, 'current'] as const).map((bui
       .poll(() => isLogged((body) => body.type === 'command' && body.command.header.settled === 2), DEADLINE)
       .toBe(true)
     expect(await older.do('large')).toHaveLength(LARGE_RESULT)
-    await older.page.evaluate(`Promise.all(Array.from({ length: ${LIMITS.checksumEvery} }, () => room.do.count()))`)
+    // In batches, because a holder that is busy for a second may lose the log to the other page (K41).
+    for (let sent = 0; sent < LIMITS.checksumEvery; sent += BATCH) {
+      await older.page.evaluate(`Promise.all(Array.from({ length: ${BATCH} }, () => room.do.count()))`)
+    }
     await expect.poll(() => isLogged(({ type }) => type === 'checksum'), DEADLINE).toBe(true)
     expect([await newer.do('move', 'third'), await older.do('move', 'fourth')]).toEqual([3, 4])
     await expectKept([older, newer], ['first', 'second', 'third', 'fourth'])
