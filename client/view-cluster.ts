@@ -130,10 +130,10 @@ export interface ServerCopy {
    */
   readonly is: 'off' | 'lost' | 'coming' | 'on' | 'stuck' | 'away' | 'going' | 'unreachable'
   /**
-   * `tooManyNew`: this address has reached its hourly limit of new lists. `refused`: the server does not grant or extend
-   * the encrypted log.
+   * `tooManyNew`: this address has reached its hourly limit of new lists. `cannotStore`: the server cannot use its disk
+   * or database. `refused`: the encrypted log exceeds a limit of the server.
    */
-  readonly problem: 'full' | 'tooManyNew' | 'failed' | 'notDeleted' | 'refused' | null
+  readonly problem: 'full' | 'tooManyNew' | 'failed' | 'notDeleted' | 'cannotStore' | 'refused' | null
   /** This page cannot ask the server to stop. */
   readonly isReadOnly?: true
   readonly canEncrypt?: true

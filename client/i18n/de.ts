@@ -372,6 +372,8 @@ export const de: Texts = {
     nowReadable: 'Diese Liste ist auf dem Server nicht mehr verschlüsselt',
     notPrivate: 'Ein Server kann diese Liste vielleicht lesen',
     cannotEncrypt: 'Dieser Server kann sie nicht verschlüsselt speichern.',
+    cannotStore:
+      'Der Server kann gerade keine Änderungen speichern. Sie warten, bis es wieder geht. Wenn das anhält, frag, wer ihn betreibt.',
     refused:
       'Der Server speichert keine Änderungen. Vielleicht ist er voll oder die Liste zu groß. Frag, wer ihn betreibt.',
     stop: 'Dort nicht mehr behalten',

@@ -376,6 +376,8 @@ export const en = {
     nowReadable: 'This list is no longer encrypted on the server',
     notPrivate: 'A server may be able to read this list',
     cannotEncrypt: 'This server cannot keep it encrypted.',
+    cannotStore:
+      'The server cannot store changes at the moment. Edits wait until it can. If this lasts, ask whoever runs it.',
     refused: 'The server is not storing changes. It may be full, or the list too large. Ask whoever runs it.',
     stop: 'Stop keeping it there',
     stopQuestion: 'Stop and delete the server’s copy?',

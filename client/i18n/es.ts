@@ -361,6 +361,8 @@ export const es: Texts = {
     nowReadable: 'Esta lista ya no está cifrada en el servidor',
     notPrivate: 'Es posible que un servidor pueda leer esta lista',
     cannotEncrypt: 'Este servidor no puede guardarla cifrada.',
+    cannotStore:
+      'El servidor no puede guardar cambios en este momento. Quedan en espera hasta que pueda. Si esto continúa, pregunta a quien lo administra.',
     refused:
       'El servidor no está guardando los cambios. Puede que esté lleno o que la lista sea demasiado grande. Pregunta a quien lo administra.',
     stop: 'Dejar de guardarla allí',

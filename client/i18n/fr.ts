@@ -365,6 +365,8 @@ export const fr: Texts = {
     nowReadable: 'Cette liste n’est plus chiffrée sur le serveur',
     notPrivate: 'Un serveur pourrait lire cette liste',
     cannotEncrypt: 'Ce serveur ne peut pas la garder chiffrée.',
+    cannotStore:
+      'Le serveur ne peut pas enregistrer les modifications pour le moment. Elles restent en attente. Si cela dure, demandez à qui le gère.',
     refused:
       'Le serveur n’enregistre pas les modifications. Il est peut-être plein, ou la liste trop grande. Demandez à qui le gère.',
     stop: 'Ne plus la garder là-bas',

@@ -10,7 +10,7 @@ import type { LogState } from './tab-keeper.ts'
 /** Mirrors `ServerCopy` in client/view.ts. */
 interface ServerCopy {
   readonly is: 'off' | 'lost' | 'coming' | 'on' | 'stuck' | 'away' | 'going' | 'unreachable'
-  readonly problem: 'full' | 'tooManyNew' | 'failed' | 'notDeleted' | 'refused' | null
+  readonly problem: 'full' | 'tooManyNew' | 'failed' | 'notDeleted' | 'cannotStore' | 'refused' | null
   readonly isReadOnly?: true
   readonly canEncrypt?: true
   readonly onlyEncrypted?: true
@@ -41,6 +41,10 @@ const KEEPER_IDS_MAX = 16
 const KEEP_PROBLEMS: Readonly<Record<string, ServerCopy['problem']>> = {
   'too-many-lists': 'full',
   'too-many-new-lists': 'tooManyNew',
+}
+const LOG_PROBLEMS: Readonly<Partial<Record<LogState, ServerCopy['problem']>>> = {
+  'not-stored': 'cannotStore',
+  refused: 'refused',
 }
 
 export class KeeperControl {
@@ -129,7 +133,7 @@ export class KeeperControl {
       return isHere ? { is: this.#withKeeper(tabs, hasList), problem: null, isReadOnly: true } : null
     }
     if (this.#wanted !== null) return { is: this.#wanted ? 'coming' : 'going', problem: null, isReadOnly: true }
-    const problem = this.#problem ?? (this.logState === 'refused' ? 'refused' : null)
+    const problem = this.#problem ?? LOG_PROBLEMS[this.logState ?? 'starting'] ?? null
     return { is: isHere ? this.#withKeeper(tabs, hasList) : this.#withoutKeeper(hasList), problem }
   }
 

@@ -11,10 +11,10 @@ import { keysOf } from '../../shared/wire/keys.ts'
 import { logCacheOf } from './log-cache.ts'
 
 /**
- * Why this tab has no link to the encrypted keeper. `starting`: it is expected shortly. `refused`: the server does not
- * grant or extend the log. For the others see `LogProblem`.
+ * Why this tab has no link to the encrypted keeper. `starting`: it is expected shortly. `not-stored`: the server cannot
+ * use its disk or database. `refused`: the log exceeds one of its limits. For the others see `LogProblem`.
  */
-export type LogState = 'starting' | 'refused' | 'unreadable' | 'newer'
+export type LogState = 'starting' | 'not-stored' | 'refused' | 'unreadable' | 'newer'
 
 export type TabKeeperPorts = Omit<LogHolderPorts, 'serve' | 'isVisible' | 'name' | 'changed' | 'cache'> &
   Partial<Pick<SupervisorPorts, 'locks'>> & { readonly changed: () => void }
@@ -30,12 +30,12 @@ export class TabKeeper {
   readonly #holder: LogHolder
   readonly #listeners = new AbortController()
   #missingSince: Millis | null = null
-  #isRefused = false
+  #refusal: 'not-stored' | 'refused' | null = null
 
   constructor(ports: TabKeeperPorts) {
     this.#ports = ports
     const changed = (end: RunEnd): void => {
-      this.#isRefused ||= isRefusal(end)
+      if (isRefusal(end)) this.#refusal = end === 'not-stored' ? end : 'refused'
       ports.changed()
     }
     const cache = logCacheOf(ports, keysOf(ports.secret).room)
@@ -53,7 +53,7 @@ export class TabKeeper {
   get state(): LogState | null {
     if (this.#missingSince === null) return null
     const isOverdue = this.#ports.clock.now() - this.#missingSince >= START_WITHIN
-    return this.#holder.problem ?? (this.#isRefused ? 'refused' : isOverdue ? null : 'starting')
+    return this.#holder.problem ?? this.#refusal ?? (isOverdue ? null : 'starting')
   }
 
   /** Call whenever the list or the server's status may have changed. */
@@ -65,7 +65,7 @@ export class TabKeeper {
       !client.host.routes.peers.some(({ tab }) => tab === store.keeper) &&
       client.status.signaling === 'up'
     this.#missingSince = isMissing ? (this.#missingSince ?? clock.now()) : null
-    this.#isRefused &&= isMissing
+    if (!isMissing) this.#refusal = null
     this.#holder.update()
   }
 

@@ -245,14 +245,20 @@ test('a missing encrypted keeper is shown as away only once it is overdue, count
   expect(shown()?.is).toBe('on')
 })
 
-test('K21: a refused log is shown as a problem until a keeper connects', async () => {
-  const { shown, peers, report } = await openPage(ENCRYPTED, { grant: { ok: false, refusal: 'too-large' } })
-  expect(shown()).toMatchObject({ is: 'away', problem: 'refused' })
-  peers.push({ tab: '00000000ffffaa', nodes: [], hello: {} })
-  await report({ ...ENCRYPTED, store: { keeps: true, keeper: '00000000ffffaa' } })
-  await report(ENCRYPTED)
-  expect(shown()).toMatchObject({ is: 'on', problem: null })
-})
+test.each([
+  ['too-large', 'refused'],
+  ['not-stored', 'cannotStore'],
+])(
+  "K21: a log that is refused with '%s' is shown as the problem %s until a keeper connects",
+  async (refusal, problem) => {
+    const { shown, peers, report } = await openPage(ENCRYPTED, { grant: { ok: false, refusal } })
+    expect(shown()).toMatchObject({ is: 'away', problem })
+    peers.push({ tab: '00000000ffffaa', nodes: [], hello: {} })
+    await report({ ...ENCRYPTED, store: { keeps: true, keeper: '00000000ffffaa' } })
+    await report(ENCRYPTED)
+    expect(shown()).toMatchObject({ is: 'on', problem: null })
+  },
+)
 
 test.each([
   ['not-stored', 30],

@@ -44,7 +44,7 @@ test('the notice says when the keeper is stuck or away, but not when this device
 
 test('each failed Keep or Stop shows in a notice until it is dismissed', async () => {
   const page = await openPage('state=list', true)
-  for (const problem of ['full', 'full', 'tooManyNew', 'failed', 'notDeleted', 'refused'] as const) {
+  for (const problem of ['full', 'full', 'tooManyNew', 'failed', 'notDeleted', 'cannotStore', 'refused'] as const) {
     await show(page, 'list', { is: 'coming', problem: null })
     await show(page, 'list', { is: 'off', problem })
     await notice(page).toContain(en.server[problem])

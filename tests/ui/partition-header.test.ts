@@ -63,6 +63,7 @@ test('during a simulated partition, the header counts only the tabs on its own s
 test.each([
   ['starting', { majority: true, leader: null }],
   ['refused', { majority: false }],
+  ['not-stored', { majority: false }],
 ])('without its encrypted keeper, which is %s, a tab shows the status %j', (logState, shown) => {
   const status = { id: 'a', majority: false, leader: 'keeper' }
   expect(statusIn({ client: { status }, faults: null, onServer: { logState } } as never)).toMatchObject(shown)
