@@ -108,7 +108,14 @@ export function handleVoteLatency(turn: StepContext, { preVote, asked }: Request
  */
 export function minPace(node: RaftNode): Millis {
   const others = otherMembers(node)
-  return clampPace(node.settings, others < MANY_MEMBERS ? 0 : others * node.settings.heartbeat)
+  const forSize = others < MANY_MEMBERS ? 0 : others * node.settings.heartbeat
+  return clampPace(node.settings, Math.max(forSize, soleVoterPace(node)))
+}
+
+/** 0 as soon as the node shares its vote or gives it away, so that its successors do not inherit the long timeout. */
+function soleVoterPace(node: RaftNode): Millis {
+  const { voters } = configurationOf(node)
+  return voters.length === 1 && voters[0]!.node === node.id ? (node.settings.soleVoterPace ?? 0) : 0
 }
 
 /** Updates a member's round-trip and loss estimates from its reply to a message sent at `sentAt`. */

@@ -5,6 +5,7 @@ import type { ListClient } from '../../list-client/list-client.ts'
 import type { KeepFailure, KeepStatus } from '../../signaling.ts'
 import type { StopFailure } from '../keep-requests.ts'
 import type { ServerMember } from '../server-member.ts'
+import { AnswerWatch } from './answer-watch.ts'
 import { confirmLargeResults } from './confirm-results.ts'
 import { KeeperRun, type KeeperClient, type KeeperRunPorts, type RunEnd } from './keeper-run.ts'
 import type { LogProblem } from './records.ts'
@@ -36,6 +37,7 @@ export const isRefusal = (end: RunEnd): boolean => REFUSED.has(end)
 
 export class LogHolder<L extends KeeperClient = ListClient> {
   readonly #ports: LogHolderPorts<L>
+  readonly #answers: AnswerWatch
   #run: KeeperRun<L> | null = null
   #last: { readonly end: RunEnd; readonly status: KeepStatus; readonly retryAt: Millis } | null = null
   #stopping: Promise<StopFailure | null> | null = null
@@ -46,6 +48,8 @@ export class LogHolder<L extends KeeperClient = ListClient> {
 
   constructor(ports: LogHolderPorts<L>) {
     this.#ports = ports
+    const { clock, client } = ports
+    this.#answers = new AnswerWatch({ clock, node: () => client.host.main, onOverdue: () => this.update() })
   }
 
   /** The keeper, while this tab runs it. */
@@ -70,6 +74,8 @@ export class LogHolder<L extends KeeperClient = ListClient> {
     const { server, clock, client, noop } = this.#ports
     if (this.#isClosed) return
     if (server.keepStatus.store?.keeps === true) confirmLargeResults(client.host, noop)
+    const keeper = this.#run?.wasGranted === true ? undefined : server.keepStatus.store?.keeper
+    this.#answers.update(keeper, client.host.options.proposals.count)
     if (this.#ports.yields?.() === true) return this.#run?.release()
     if (this.#run !== null) return this.#run.update()
     const status = server.keepStatus
@@ -105,6 +111,7 @@ export class LogHolder<L extends KeeperClient = ListClient> {
   /** Call before the tab's mesh closes, because the keeper's farewell needs its socket. */
   close(): void {
     this.#isClosed = true
+    this.#answers.close()
     this.#cancelTimer?.()
     this.#run?.release()
   }
@@ -145,7 +152,8 @@ export class LogHolder<L extends KeeperClient = ListClient> {
     const { client, isVisible, takesFreeLog = false } = this.#ports
     if (store?.keeps !== true || client.link?.isReplaced === true || this.problem === 'newer') return false
     const { main, routes } = client.host
-    if (hasKnownLeader(main) && routes.peers.some(({ tab }) => tab === store.keeper)) return false
+    const isLed = hasKnownLeader(main) && routes.peers.some(({ tab }) => tab === store.keeper)
+    if (isLed && !this.#answers.isOverdue) return false
     const { signaling, pending } = client.status
     return signaling === 'up' && (isVisible() || pending > 0 || (takesFreeLog && store.keeper === undefined))
   }
