@@ -109,6 +109,12 @@ test('the part `service` is not stored if SERVICE_LOGS names other sizes', () =>
   expect(isStored('service', readOptions([], { SERVICE_LOGS: '1000,50000' }))).toBe(false)
 })
 
+test('the part `play` is not stored with other numbers of rooms', () => {
+  expect(isStored('play', readOptions([], {}))).toBe(true)
+  expect(isStored('play', readOptions([], { PLAY_ROOMS: '20' }))).toBe(false)
+  expect(isStored('play', readOptions([], { PLAY_REAL_ROOMS: '200' }))).toBe(false)
+})
+
 test('the oversized list is measured only on request', () => {
   expect(readOptions([]).parts).not.toContain('oversized')
   expect(readOptions(['--only=oversized']).parts).toEqual(['oversized'])

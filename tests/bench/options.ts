@@ -16,6 +16,7 @@ export const PARTS = [
   'room',
   'keeper',
   'service',
+  'play',
   'signaling',
   'crashes',
   'join',
@@ -50,6 +51,8 @@ export type LatencyCase = (typeof LATENCY_CASES)[number]
 
 export const DEFAULT_ROUND_TRIP_MS = 100
 export const DEFAULT_SERVICE_LOGS = [5_000, 50_000] as const
+export const DEFAULT_PLAY_ROOMS = 200
+const DEFAULT_PLAY_REAL_ROOMS = 12
 /** Enough lists to stop, and rooms to expire. */
 const SERVICE_LOGS_MIN = 500
 
@@ -72,6 +75,10 @@ export interface Options {
   readonly allVisible: boolean
   /** The numbers of logs with which `service` measures. The part's process inherits them as SERVICE_LOGS. */
   readonly serviceLogs: readonly number[]
+  /** The number of rooms in `play`. The part's process inherits it as PLAY_ROOMS. */
+  readonly playRooms: number
+  /** How many of them have real members: PLAY_REAL_ROOMS. */
+  readonly playRealRooms: number
   /** The commit with which this one is compared. */
   readonly beside: string | null
   /** How often `--beside` measures each of the two commits. */
@@ -110,6 +117,8 @@ export function readOptions(args: readonly string[], env: NodeJS.ProcessEnv = pr
     serviceLogs:
       env['SERVICE_LOGS']?.split(',').map((logs) => countOf('SERVICE_LOGS', logs, SERVICE_LOGS_MIN)) ??
       DEFAULT_SERVICE_LOGS,
+    playRooms: countOf('PLAY_ROOMS', env['PLAY_ROOMS'] ?? String(DEFAULT_PLAY_ROOMS)),
+    playRealRooms: countOf('PLAY_REAL_ROOMS', env['PLAY_REAL_ROOMS'] ?? String(DEFAULT_PLAY_REAL_ROOMS)),
     beside: beside ?? null,
     rounds: countOf('--rounds', rounds),
   }
@@ -132,6 +141,9 @@ export function isStored(part: Part, options: Options): boolean {
   if (closings < defaults.closings || entries !== defaults.entries) return false
   if (part === 'class') return !allVisible
   if (part === 'service') return options.serviceLogs.join() === DEFAULT_SERVICE_LOGS.join()
+  if (part === 'play') {
+    return options.playRooms === DEFAULT_PLAY_ROOMS && options.playRealRooms === DEFAULT_PLAY_REAL_ROOMS
+  }
   const isDefault =
     roundTrip === defaults.roundTrip &&
     cases.length === defaults.cases.length &&

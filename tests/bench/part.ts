@@ -56,6 +56,7 @@ const MEASURES: Readonly<Record<Part, (options: Options) => Promise<Figures>>> =
   signaling: async () => (await import('./signaling.ts')).signaling(),
   keeper: async () => (await import('./keeper.ts')).keeper(),
   service: async ({ serviceLogs }) => (await import('./service.ts')).service(serviceLogs),
+  play: async (options) => (await import('./play.ts')).play(options),
   wake: async ({ closings }) => (await import('./idle.ts')).firstEdits(closings, dist),
 }
 

@@ -1,6 +1,6 @@
 /** The rows of the result tables: which figure each shows, what it is compared with, and its aim. */
 import { round } from './figures.ts'
-import { DEFAULT_ROUND_TRIP_MS, DEFAULT_SERVICE_LOGS } from './options.ts'
+import { DEFAULT_PLAY_ROOMS, DEFAULT_ROUND_TRIP_MS, DEFAULT_SERVICE_LOGS } from './options.ts'
 
 export type Quantity = readonly [value: number, unit: string]
 
@@ -29,6 +29,7 @@ export const SECTIONS = [
   { heading: 'Without network delay', rows: rowsWithoutDelay },
   { heading: 'Long lists and many tabs', rows: rowsAtScale },
   { heading: `A server with ${logsOf(DEFAULT_SERVICE_LOGS[1])}`, rows: serviceRows },
+  { heading: `A server with ${DEFAULT_PLAY_ROOMS} rooms in play`, rows: playRows },
   { heading: 'Downloads (gzip) and resources', rows: resourceRows },
 ] as const
 
@@ -319,6 +320,17 @@ function serviceRows(at: FigureLookup): readonly TableRow[] {
     inDatabase('Appends a second of 100 holders, in PostgreSQL', 'appends_100'),
     rate('Appends a second of one holder, with syncs 5 ms slower', 'slow_appends_1'),
     rate('Appends a second of 100 holders, with syncs 5 ms slower', 'slow_appends_100', { aim: ['at least', 3_440] }),
+  ]
+}
+
+function playRows(at: FigureLookup): readonly TableRow[] {
+  const { row } = buildersFor(at)
+  const aim: Details = { aim: ['under', 250] }
+  return [
+    row('A move is agreed, with a folder', 'play_folder_move_ms_p50', 'ms'),
+    row('A move at p99, with a folder', 'play_folder_move_ms_p99', 'ms', aim),
+    row('A move is agreed, with PostgreSQL', 'play_postgres_move_ms_p50', 'ms'),
+    row('A move at p99, with PostgreSQL', 'play_postgres_move_ms_p99', 'ms', aim),
   ]
 }
 
