@@ -46,7 +46,7 @@ export class AttachedKeeper {
     const [{ limitsFrom }, { KeeperService }, { LevelDbMissing }] = await Promise.all([
       import('./keeper/limits.ts'),
       import('./keeper/service.ts'),
-      import('./keeper/folder/leveldb/database.ts'),
+      import('./keeper/leveldb/database.ts'),
     ])
     this.#service = await KeeperService.open({
       location: this.#location,

@@ -80,6 +80,18 @@ test('the architecture check reports two exported types with the same name', () 
 
 describe('imports', () => {
   test.each([
+    ['store.ts', './encrypted/hold.ts'],
+    ['admission.ts', './postgres/database.ts'],
+    ['postgres/schema.ts', '../folder/inventory.ts'],
+    ['folder/inventory.ts', '../keeper.ts'],
+    ['readable/open-lists.ts', '../folder/inventory.ts'],
+  ])("the architecture check reports the keeper's %s if it imports %s from a higher layer", (file, target) => {
+    expect(inspect({ ...FINE, [`server/keeper/${file}`]: `import '${target}'` })).toEqual([
+      expect.stringContaining('may not import server/keeper/'),
+    ])
+  })
+
+  test.each([
     ['shared/raft/log.ts', "import { LIMITS } from '../limits.ts'", 'shared/raft may not import shared/limits.ts'],
     [
       'shared/raft/log.ts',

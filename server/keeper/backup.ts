@@ -5,10 +5,10 @@ import { open, rename, stat, writeFile, type FileHandle } from 'node:fs/promises
 import { dirname } from 'node:path'
 import { createInterface } from 'node:readline'
 import { buffer } from 'node:stream/consumers'
-import { syncFolder } from './folder/folder-files.ts'
-import { RecordDigest } from './folder/leveldb/database.ts'
-import { isMissing, type StoredRecord } from './folder/leveldb/snapshot.ts'
-import { checkVersion, VERSION_KEY } from './folder/storage.ts'
+import { syncFolder } from './leveldb/folder-files.ts'
+import { RecordDigest } from './leveldb/database.ts'
+import { isMissing, type StoredRecord } from './leveldb/snapshot.ts'
+import { checkVersion, VERSION_KEY } from './leveldb/storage.ts'
 
 const MAGIC = 'flotilla-backup '
 const HEADER = `${MAGIC}1\n`

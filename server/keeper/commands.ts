@@ -6,10 +6,11 @@ import { isLink, readLink } from '../../shared/wire/share-link-parser.ts'
 import { reasonOf } from '../log.ts'
 import { readSettings } from '../settings.ts'
 import { folderCommands } from './folder/folder-commands.ts'
-import { FolderInUse } from './folder/leveldb/database.ts'
+import { FolderInUse } from './leveldb/database.ts'
 import { isDatabase, nameOf } from './location.ts'
 import { postgresCommands } from './postgres/postgres-commands.ts'
-import { counted, type InventoryEntry, type StoreCommands } from './store-commands.ts'
+import { counted, type StoreCommands } from './store-commands.ts'
+import type { InventoryEntry } from './store.ts'
 
 interface Target {
   readonly store: StoreCommands

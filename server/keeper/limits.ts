@@ -2,7 +2,7 @@
 import type { Millis } from '../../shared/host/ports.ts'
 import { LOG_BYTES_MAX } from '../../shared/keeper/encrypted/protocol.ts'
 import { MEGABYTE } from '../signaling/limits.ts'
-import { OPEN_LIST_LIMITS, type OpenListLimits } from './readable/open-list-limits.ts'
+import { OPEN_LIST_LIMITS, type OpenListLimits } from './open-list-limits.ts'
 
 export const HOUR: Millis = 3_600_000
 export const DAY: Millis = 24 * HOUR

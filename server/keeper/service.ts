@@ -1,7 +1,7 @@
 /** Runs a server's keeper: opens it as soon as its store is usable, and then has it check and sweep that store. */
 import { reasonOf } from '../log.ts'
 import type { KeeperOptions } from './context.ts'
-import { FolderInUse, LevelDbMissing } from './folder/leveldb/database.ts'
+import { FolderInUse, LevelDbMissing } from './leveldb/database.ts'
 import { Keeper } from './keeper.ts'
 import { storeAt } from './open-store.ts'
 

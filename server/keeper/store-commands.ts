@@ -4,26 +4,7 @@ import { Problems } from '../problems.ts'
 import { Keeper } from './keeper.ts'
 import { KEEPER_LIMITS } from './limits.ts'
 import { storeAt } from './open-store.ts'
-
-export interface InventoryEntry {
-  /** The list's signaling room id, which is not enough to open the list. */
-  readonly id: string
-  /** When a user asked to keep the list, or when a room was last opened. Null if that record is damaged. */
-  readonly since: number | null
-  /** The last recorded length of the Raft log. Null if the list is encrypted. */
-  readonly entries: number | null
-  readonly bytes: number
-  readonly isDamaged: boolean
-  /** It is the encrypted log of a room (K51). */
-  readonly isRoom?: true
-}
-
-export interface Inventory {
-  /** Sorted by `since`, oldest first. */
-  readonly lists: readonly InventoryEntry[]
-  /** A description of each damaged file. */
-  readonly damage: readonly string[]
-}
+import type { Inventory } from './store.ts'
 
 export interface StoreCommands {
   inventory(): Promise<Inventory>

@@ -6,14 +6,13 @@ import type { Millis, TabId } from '../../shared/host/ports.ts'
 import type { KeepDecision } from '../../shared/keeper/decision.ts'
 import { storeTokenOf } from '../../shared/keeper/encrypted/keys.ts'
 import type { PeekedPart } from '../../shared/keeper/encrypted/peek-protocol.ts'
-import type { AppendRequest } from '../../shared/keeper/encrypted/protocol.ts'
+import type { AcquireRequest, AppendRequest } from '../../shared/keeper/encrypted/protocol.ts'
 import type { SignalingRefusal } from '../../shared/signaling.ts'
 import { markerId } from '../../shared/wire/link-marker.ts'
 import type { EditSecret } from '../../shared/wire/share-link.ts'
 import type { Logger } from '../log.ts'
 import type { Problems } from '../problems.ts'
 import type { LogMessage, TakeSeat } from '../signaling/virtual-peers.ts'
-import type { LockRequest } from './encrypted/log-lock.ts'
 import type { KeeperLimits, Pool, Usage } from './limits.ts'
 import { hashToken } from './token-hash.ts'
 
@@ -118,6 +117,8 @@ export interface HeldLog {
   close(isUnused: boolean | undefined): Promise<void>
 }
 
+export type LockRequest = Pick<AcquireRequest, 'keeper' | 'isHidden' | 'preempts' | 'first'>
+
 export interface LogStorage {
   /** Counts as a use of a room, even if it fails (K53a). */
   open(id: string, request: LockRequest, tokenHash: string): Promise<HeldLog | SignalingRefusal>
@@ -210,6 +211,27 @@ export interface KeeperStore {
   purge(when: 'due' | 'now'): Promise<void>
   /** Waits for the running transactions. */
   close(): Promise<void>
+}
+
+/** What `flotilla lists` shows of one list or room. */
+export interface InventoryEntry {
+  /** The list's signaling room id, which is not enough to open the list. */
+  readonly id: string
+  /** When a user asked to keep the list, or when a room was last opened. Null if that record is damaged. */
+  readonly since: number | null
+  /** The last recorded length of the Raft log. Null if the list is encrypted. */
+  readonly entries: number | null
+  readonly bytes: number
+  readonly isDamaged: boolean
+  /** It is the encrypted log of a room (K51). */
+  readonly isRoom?: true
+}
+
+export interface Inventory {
+  /** Sorted by `since`, oldest first. */
+  readonly lists: readonly InventoryEntry[]
+  /** A description of each damaged file. */
+  readonly damage: readonly string[]
 }
 
 export interface StoreOptions {

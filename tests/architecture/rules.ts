@@ -7,6 +7,8 @@ interface ImportRule {
   readonly ours: readonly string[]
   /** Packages that it may import. */
   readonly packages: readonly string[]
+  /** Files and folders inside its own that it may not import. */
+  readonly except?: readonly string[]
 }
 
 const BELOW_HOST = [
@@ -20,6 +22,38 @@ const BELOW_HOST = [
 const UP_TO_HOST = [...BELOW_HOST, 'shared/host']
 const UP_TO_SUPERVISOR = [...UP_TO_HOST, 'shared/supervisor']
 const BELOW_UI = ['client/view.ts', 'client/flags.ts', 'client/i18n', 'client/storage/web-storage.ts']
+
+const inKeeper = (...names: readonly string[]): readonly string[] => names.map((name) => `server/keeper/${name}`)
+const BELOW_KEEPER = ['shared', 'server/signaling', 'server/log.ts', 'server/problems.ts']
+/** The storage port, with the limits and the small records that both stores know. */
+const KEEPER_PORT = inKeeper(
+  'store.ts',
+  'limits.ts',
+  'open-list-limits.ts',
+  'token-hash.ts',
+  'backoff.ts',
+  'marker-archive.ts',
+  'room-expiry.ts',
+  'store-record.ts',
+)
+const UP_TO_PORT = [...BELOW_KEEPER, ...KEEPER_PORT]
+const UP_TO_LEVELDB = [...UP_TO_PORT, ...inKeeper('leveldb')]
+/** A backup has a folder's records, even if it comes from a database. */
+const RECORDS = inKeeper('backup.ts', 'decision-store.ts')
+const BELOW_STORES = [...UP_TO_LEVELDB, ...RECORDS, ...inKeeper('encrypted')]
+/** These choose a store, or run a keeper on one. */
+const KEEPER_ENTRY_POINTS = inKeeper(
+  'open-store.ts',
+  'service.ts',
+  'commands.ts',
+  'store-commands.ts',
+  'folder/folder-commands.ts',
+  'postgres/postgres-commands.ts',
+  'remote',
+)
+
+const forEach = (places: readonly string[], ours: readonly string[]): Record<string, ImportRule> =>
+  Object.fromEntries(places.map((place) => [place, { ours, packages: ['node:'] }]))
 
 /** Which folder may import which. A file belongs to the longest matching path. Every file must match one. */
 const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
@@ -76,17 +110,19 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
     ours: ['server/signaling', 'server/problems.ts', 'server/ip-address.ts', 'server/tcp-limits.ts'],
     packages: ['node:', 'selfsigned', 'prom-client'],
   },
+  ...forEach(KEEPER_PORT, UP_TO_PORT),
+  'server/keeper/leveldb': { ours: BELOW_KEEPER, packages: ['node:', 'classic-level'] },
+  ...forEach([...RECORDS, ...inKeeper('readable')], UP_TO_LEVELDB),
+  'server/keeper/encrypted': { ours: UP_TO_PORT, packages: ['node:'] },
+  'server/keeper/folder': { ours: [...BELOW_STORES, ...inKeeper('readable')], packages: ['node:'] },
+  'server/keeper/postgres': { ours: BELOW_STORES, packages: ['node:', 'pg'] },
+  // The rules of Keep, Stop and expiry reach a store only through the port.
   'server/keeper': {
-    ours: [
-      'shared',
-      'server/signaling',
-      'server/log.ts',
-      'server/problems.ts',
-      'server/shutdown.ts',
-      'server/settings.ts',
-    ],
-    packages: ['node:', 'classic-level', 'pg'],
+    ours: BELOW_KEEPER,
+    packages: ['node:'],
+    except: [...inKeeper('folder', 'postgres', 'leveldb', 'readable'), ...KEEPER_ENTRY_POINTS],
   },
+  ...forEach(KEEPER_ENTRY_POINTS, [...BELOW_KEEPER, 'server/keeper', 'server/shutdown.ts', 'server/settings.ts']),
   // Entry points and settings, which may import the three folders above.
   server: { ours: ['shared'], packages: ['node:'] },
   'client/view.ts': { ours: ['client/view-cluster.ts'], packages: [] },
@@ -234,12 +270,13 @@ const isCheckedSource = (path: string): boolean =>
 function forbiddenImports({ path, imports }: Source): readonly string[] {
   const name = ruleNameOf(path)
   if (name === null) return [`${path}: has no place in the table of imports`]
-  const { ours, packages } = IMPORT_RULES[name]!
+  const { ours, packages, except = [] } = IMPORT_RULES[name]!
   return imports
     .filter(({ target }) =>
       'package' in target
         ? !packages.includes(target.package)
-        : ![name, ...ours].some((allowed) => isUnder(target.file, allowed)),
+        : ![name, ...ours].some((allowed) => isUnder(target.file, allowed)) ||
+          except.some((excluded) => isUnder(target.file, excluded)),
     )
     .map(
       ({ line, target }) =>

@@ -3,7 +3,7 @@
  * y-websocket's server on LevelDB. No browser takes part.
  */
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { WebSocket } from 'ws'
@@ -19,16 +19,12 @@ import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
 import { emptyPage, spawnServer } from '../support/site.ts'
 import { p50, round, spread } from './figures.ts'
 import type { Figures } from './figures.ts'
+import { importKeeperModule } from './keeper-module.ts'
 import { memoryOf, processorOf } from './server-cost.ts'
 import { startYWebsocket } from './y-site.ts'
 
-// `--beside` also runs this in commits up to 0.6.0, which have the storage one folder up.
-const STORAGE = ['folder/storage.ts', 'storage.ts'].map(
-  (path) => new URL(`../../server/keeper/${path}`, import.meta.url),
-)
-const { KeeperStorage } = (await import(
-  STORAGE.find(existsSync)!.href
-)) as typeof import('../../server/keeper/folder/storage.ts')
+const { KeeperStorage } =
+  await importKeeperModule<typeof import('../../server/keeper/leveldb/storage.ts')>('storage.ts')
 
 const LISTS = [0, 1_000, 10_000]
 const ITEMS = 50

@@ -1,14 +1,19 @@
 /** Fills a keeper's folder with encrypted logs, much faster than requests could. */
 import { randomBytes } from 'node:crypto'
 import { pageWrites } from '../../server/keeper/encrypted/paged-log.ts'
-import { DECISION_PREFIX, encodeDecision } from '../../server/keeper/folder/decision-store.ts'
-import { KeeperStorage } from '../../server/keeper/folder/storage.ts'
-import { encodeStoreRecord, STORE_PREFIX } from '../../server/keeper/folder/store-record.ts'
 import { DAY } from '../../server/keeper/limits.ts'
 import { EXPIRY_KEY } from '../../server/keeper/room-expiry.ts'
 import { hashToken } from '../../server/keeper/token-hash.ts'
 import type { KeyChange } from '../../shared/keeper/key-value.ts'
 import { newId, STORE_TOKEN } from '../support/store-client.ts'
+import { importKeeperModule } from './keeper-module.ts'
+
+const { DECISION_PREFIX, encodeDecision } =
+  await importKeeperModule<typeof import('../../server/keeper/decision-store.ts')>('decision-store.ts')
+const { KeeperStorage } =
+  await importKeeperModule<typeof import('../../server/keeper/leveldb/storage.ts')>('storage.ts')
+const { encodeStoreRecord, STORE_PREFIX } =
+  await importKeeperModule<typeof import('../../server/keeper/store-record.ts')>('store-record.ts')
 
 const ROOM_BYTES = 8 * 1_024
 const LIST_BYTES = 20 * 1_024

@@ -67,7 +67,7 @@ export const FILES = {
   memberHealth: 'shared/autopilot/member-health.ts',
   keeperVoters: 'shared/autopilot/keeper-voters.ts',
   openLists: 'server/keeper/readable/open-lists.ts',
-  storage: 'server/keeper/folder/storage.ts',
+  storage: 'server/keeper/leveldb/storage.ts',
   headlessMember: 'shared/keeper/headless-member.ts',
   divergence: 'shared/host/divergence.ts',
   termSkip: 'shared/supervisor/term-skip.ts',

@@ -3,7 +3,7 @@ import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, s
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll } from 'vitest'
-import { KeeperStorage } from '../../server/keeper/folder/storage.ts'
+import { KeeperStorage } from '../../server/keeper/leveldb/storage.ts'
 import type { KeyChange } from '../../shared/keeper/key-value.ts'
 import { startServer, type RunningServer, type ServerOptions } from '../../server/server.ts'
 import { NodeBrowser } from '../support/node-tab.ts'

@@ -2,7 +2,7 @@ import { statfsSync } from 'node:fs'
 import { statfs } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { expect, test, vi } from 'vitest'
-import { hasFreeSpace } from '../../server/keeper/folder/free-space.ts'
+import { hasFreeSpace } from '../../server/keeper/leveldb/free-space.ts'
 
 vi.mock('node:fs/promises', { spy: true })
 

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test, vi } from 'vitest'
 import { PAGE_BYTES } from '../../server/keeper/encrypted/paged-log.ts'
-import { KeeperStorage } from '../../server/keeper/folder/storage.ts'
+import { KeeperStorage } from '../../server/keeper/leveldb/storage.ts'
 import type { KeyChange } from '../../shared/keeper/key-value.ts'
 import { startServer, type RunningServer } from '../../server/server.ts'
 import { KEEP_KINDS, NodeBrowser, type KeepKind, type NodeTab } from '../support/node-tab.ts'

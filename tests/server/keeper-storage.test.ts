@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { ClassicLevel } from 'classic-level'
 import { expect, test, vi } from 'vitest'
-import { KeeperStorage } from '../../server/keeper/folder/storage.ts'
+import { KeeperStorage } from '../../server/keeper/leveldb/storage.ts'
 import { changeFile, cleanups, fileIn, filesIn, flipped, newFolder, put, withStorage } from './folders.ts'
 
 test.each([

@@ -1,7 +1,7 @@
 /** Rooms that the server keeps, with real sockets and storage: consent, limits and expiry. */
 import { randomBytes } from 'node:crypto'
 import { describe, expect, test, vi } from 'vitest'
-import { KeeperStorage } from '../../server/keeper/folder/storage.ts'
+import { KeeperStorage } from '../../server/keeper/leveldb/storage.ts'
 import { DAY, type KeeperLimits } from '../../server/keeper/limits.ts'
 import type { ServerOptions } from '../../server/server.ts'
 import { randomToken, said, start } from './fixture.ts'

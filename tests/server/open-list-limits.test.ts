@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { Backoff } from '../../server/keeper/backoff.ts'
-import { listToEvict, listToShed, memoryOf, type ListUsage } from '../../server/keeper/readable/open-list-limits.ts'
+import { listToEvict, listToShed, memoryOf, type ListUsage } from '../../server/keeper/open-list-limits.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 const list = (room: string, address: string, rest: Partial<ListUsage> = {}): ListUsage => ({

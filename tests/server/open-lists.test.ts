@@ -1,11 +1,11 @@
 /** K21: the limits of open lists, with real storage and simulated time. */
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { createList } from '../../client/tab/create-list.ts'
-import { OPEN_LIST_LIMITS, type OpenListLimits } from '../../server/keeper/readable/open-list-limits.ts'
+import { OPEN_LIST_LIMITS, type OpenListLimits } from '../../server/keeper/open-list-limits.ts'
 import { ListQuota } from '../../server/keeper/readable/list-quota.ts'
 import { OpenLists } from '../../server/keeper/readable/open-lists.ts'
 import { portsOn } from '../../shared/keeper/ports.ts'
-import { KeeperStorage } from '../../server/keeper/folder/storage.ts'
+import { KeeperStorage } from '../../server/keeper/leveldb/storage.ts'
 import { MEGABYTE } from '../../server/signaling/limits.ts'
 import type { ServerToClient } from '../../shared/signaling.ts'
 import { keysOf } from '../../shared/wire/keys.ts'

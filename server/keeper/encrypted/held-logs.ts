@@ -8,10 +8,10 @@ import type { Answer, SignalingRefusal } from '../../../shared/signaling.ts'
 import { reasonOf } from '../../log.ts'
 import type { EncryptedLogs, StoreClient } from '../../signaling/virtual-peers.ts'
 import { logBytesMax, type Pool } from '../limits.ts'
-import { poolOf, type KeeperStore, type Kept, type HeldLog, type StoreOptions } from '../store.ts'
+import { poolOf, type KeeperStore, type Kept, type HeldLog, type LockRequest, type StoreOptions } from '../store.ts'
 import { matchesHash } from '../token-hash.ts'
 import { Fenced, refusalOf, type OpenLog } from './hold.ts'
-import { LogLock, type LockRequest } from './log-lock.ts'
+import { LogLock } from './log-lock.ts'
 
 interface HeldLogsOptions extends Pick<StoreOptions, 'limits' | 'takeSeat' | 'log' | 'count'> {
   readonly store: KeeperStore

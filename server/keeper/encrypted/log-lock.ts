@@ -3,14 +3,10 @@
  * displaced. Safety rests on the fence. All I/O comes through ports, so that the simulator runs this code.
  */
 import type { Clock, Millis, TabId } from '../../../shared/host/ports.ts'
-import type {
-  AcquireRequest,
-  AliveRequest,
-  HolderRequest,
-  LogGrant,
-} from '../../../shared/keeper/encrypted/protocol.ts'
+import type { AliveRequest, HolderRequest, LogGrant } from '../../../shared/keeper/encrypted/protocol.ts'
 import type { Answer, ServerToClient, SignalingRefusal } from '../../../shared/signaling.ts'
 import type { StoreClient, VirtualPeerSlot } from '../../signaling/virtual-peers.ts'
+import type { LockRequest } from '../store.ts'
 import { readFirstPart } from './first-part.ts'
 import { Hold, refusalOf, type OpenLog } from './hold.ts'
 
@@ -32,8 +28,6 @@ const DOUBLINGS_MAX = 4
 const SLOW_WITHIN: Millis = 5_000
 /** Each slow holder doubles the probe timeout for this long, so that two of them do not displace each other forever. */
 const TAKEOVER_MEMORY: Millis = 60_000
-
-export type LockRequest = Pick<AcquireRequest, 'keeper' | 'isHidden' | 'preempts' | 'first'>
 
 export class LogLock {
   readonly #ports: LogLockPorts

@@ -6,7 +6,7 @@
 import { rename, rm, unlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
-import { namesIn } from './folder-files.ts'
+import { namesIn } from '../leveldb/folder-files.ts'
 
 const POLL_MS = 100
 /** Long enough for the hand-over to the tabs plus a purge of the largest folder. */

@@ -3,10 +3,10 @@ import { realpath } from 'node:fs/promises'
 import { dirname, join, sep } from 'node:path'
 import { readBackup, writeBackupFile } from '../backup.ts'
 import { EXPIRY_KEY } from '../room-expiry.ts'
-import { replaceDatabase } from './folder-files.ts'
+import { replaceDatabase } from '../leveldb/folder-files.ts'
 import { asFolderOwner, giveBackupToOwner } from './folder-owner.ts'
 import { readFolder } from './inventory.ts'
-import type { StoredRecord } from './leveldb/snapshot.ts'
+import type { StoredRecord } from '../leveldb/snapshot.ts'
 
 /**
  * Writes a backup, even while another process uses the folder. Returns descriptions of the correctable damage in the

@@ -5,11 +5,11 @@ import type { Logger } from '../../log.ts'
 import { DAY, type Pool, type Usage } from '../limits.ts'
 import type { ReadableLists } from '../readable/readable-lists.ts'
 import { poolOf, type Catalog, type CatalogEntry, type Kept, type NewList, type StoredDecision } from '../store.ts'
-import type { DecisionStore } from './decision-store.ts'
+import type { DecisionStore } from '../decision-store.ts'
 import type { FolderLogs } from './folder-logs.ts'
 import type { PurgeSchedule } from './purge-schedule.ts'
-import type { KeeperStorage } from './storage.ts'
-import { isStopped } from './store-record.ts'
+import type { KeeperStorage } from '../leveldb/storage.ts'
+import { isStopped } from '../store-record.ts'
 
 interface FolderCatalogOptions {
   readonly storage: KeeperStorage

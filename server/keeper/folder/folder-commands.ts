@@ -2,11 +2,11 @@
 import { deleteWithoutServer, type StoreCommands } from '../store-commands.ts'
 import { requestDeletion } from './delete-requests.ts'
 import { restoreBackup, writeBackup } from './folder-backup.ts'
-import { inspectFolder } from './folder-files.ts'
+import { inspectFolder } from '../leveldb/folder-files.ts'
 import { asFolderOwner } from './folder-owner.ts'
 import { inventoryOf } from './inventory.ts'
-import { isInUse } from './leveldb/database.ts'
-import { repairFolder } from './salvage.ts'
+import { isInUse } from '../leveldb/database.ts'
+import { repairFolder } from '../leveldb/salvage.ts'
 
 /** A running server polls for delete requests every second. */
 const REQUEST_TIMEOUT_MS = 5_000

@@ -13,8 +13,8 @@ import {
 } from '../encrypted/paged-log.ts'
 import type { Pool } from '../limits.ts'
 import type { Kept, LogStorage, NewList, HeldLog } from '../store.ts'
-import type { KeeperStorage } from './storage.ts'
-import { encodeStoreRecord, keptOf, readStoreRecord, STORE_PREFIX, type StoreRecord } from './store-record.ts'
+import type { KeeperStorage } from '../leveldb/storage.ts'
+import { encodeStoreRecord, keptOf, readStoreRecord, STORE_PREFIX, type StoreRecord } from '../store-record.ts'
 
 const sizeOf = ({ roomUse, bytes = 0 }: StoreRecord): number => roomUse?.bytes ?? bytes
 

@@ -1,7 +1,7 @@
 /** Watches a keeper's folder from outside: its files, and the free space of its disk. */
 import type { Problems } from '../../problems.ts'
-import { damagedCopiesOf, namesIn } from './folder-files.ts'
-import { hasFreeSpace } from './free-space.ts'
+import { damagedCopiesOf, namesIn } from '../leveldb/folder-files.ts'
+import { hasFreeSpace } from '../leveldb/free-space.ts'
 
 export class FolderMonitor {
   readonly #folder: string

@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs'
 import { lchown, lstat, stat, type FileHandle } from 'node:fs/promises'
 import { dirname, join, relative, resolve } from 'node:path'
-import { inspectFolder } from './folder-files.ts'
-import { loadLevelDb } from './leveldb/database.ts'
+import { inspectFolder } from '../leveldb/folder-files.ts'
+import { loadLevelDb } from '../leveldb/database.ts'
 
 interface Owner {
   readonly uid: number

@@ -3,12 +3,12 @@
  * folder.
  */
 import { decodeRecord } from '../../../shared/wire/journal-record.ts'
-import { readStoreRecord, type StoreRecord } from './store-record.ts'
-import { inspectFolder } from './folder-files.ts'
-import { withSnapshot, type DatabaseSnapshot } from './leveldb/snapshot.ts'
+import { readStoreRecord, type StoreRecord } from '../store-record.ts'
+import { inspectFolder } from '../leveldb/folder-files.ts'
+import { withSnapshot, type DatabaseSnapshot } from '../leveldb/snapshot.ts'
 import { readListRecord, readNodeRecord } from '../../../shared/keeper/registry.ts'
-import { checkVersion, INCOMPLETE, VERSION_KEY } from './storage.ts'
-import type { Inventory, InventoryEntry } from '../store-commands.ts'
+import { checkVersion, INCOMPLETE, VERSION_KEY } from '../leveldb/storage.ts'
+import type { Inventory, InventoryEntry } from '../store.ts'
 
 /** Rejects if the folder has no database, or an incomplete one. */
 export async function readFolder<T>(folder: string, use: (snapshot: DatabaseSnapshot) => Promise<T>): Promise<T> {

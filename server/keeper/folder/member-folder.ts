@@ -3,9 +3,9 @@ import { resolve } from 'node:path'
 import { systemClock } from '../../../shared/adapters/clock.ts'
 import { IF_BUNDLED, reasonOf } from '../../log.ts'
 import { Problems } from '../../problems.ts'
-import { loadLevelDb } from './leveldb/database.ts'
+import { loadLevelDb } from '../leveldb/database.ts'
 import { portsOn, type OpenPorts } from '../../../shared/keeper/ports.ts'
-import { KeeperStorage } from './storage.ts'
+import { KeeperStorage } from '../leveldb/storage.ts'
 
 interface Folder {
   readonly openPorts: () => OpenPorts

@@ -4,7 +4,7 @@
  */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { DAY } from '../limits.ts'
-import type { KeeperStorage } from './storage.ts'
+import type { KeeperStorage } from '../leveldb/storage.ts'
 
 /** Its value is the wall time at which a purge is due. It is stored, so that restarts do not put the purge off. */
 const KEY = 'purge'

@@ -2,9 +2,9 @@
 import { randomUUID } from 'node:crypto'
 import { readBackup } from '../backup.ts'
 import { PAGE_BYTES } from '../encrypted/paged-log.ts'
-import { DECISION_PREFIX, encodeDecision, readDecision } from '../folder/decision-store.ts'
-import type { StoredRecord } from '../folder/leveldb/snapshot.ts'
-import { VERSION, VERSION_KEY } from '../folder/storage.ts'
+import { DECISION_PREFIX, encodeDecision, readDecision } from '../decision-store.ts'
+import type { StoredRecord } from '../leveldb/snapshot.ts'
+import { VERSION, VERSION_KEY } from '../leveldb/storage.ts'
 import {
   encodeStoreRecord,
   isStopped,
@@ -12,7 +12,7 @@ import {
   readStoreRecord,
   STORE_PREFIX,
   type StoreRecord,
-} from '../folder/store-record.ts'
+} from '../store-record.ts'
 import { MARKERS_KEY } from '../marker-archive.ts'
 import { RESTORED_KEY } from '../room-expiry.ts'
 import type { StoredDecision } from '../store.ts'

@@ -2,7 +2,8 @@
 import { logNothing } from '../../log.ts'
 import { Problems } from '../../problems.ts'
 import { writeBackupFile } from '../backup.ts'
-import { counted, deleteWithoutServer, type InventoryEntry, type StoreCommands } from '../store-commands.ts'
+import { counted, deleteWithoutServer, type StoreCommands } from '../store-commands.ts'
+import type { InventoryEntry } from '../store.ts'
 import { Postgres, type Query } from './database.ts'
 import { contentsOf, recordsOf, replaceContents } from './postgres-backup.ts'
 

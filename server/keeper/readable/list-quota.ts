@@ -1,7 +1,7 @@
 /** How many readable lists may be open, and how large each may be (K21). */
 import type { Millis } from '../../../shared/host/ports.ts'
-import { listToEvict, type ListUsage, type OpenListLimits } from './open-list-limits.ts'
-import type { KeeperStorage } from '../folder/storage.ts'
+import { listToEvict, type ListUsage, type OpenListLimits } from '../open-list-limits.ts'
+import type { KeeperStorage } from '../leveldb/storage.ts'
 
 interface OpenSlot {
   usage(): ListUsage

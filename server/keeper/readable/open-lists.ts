@@ -14,13 +14,13 @@ import { Backoff, type Delays } from '../backoff.ts'
 import { BufferGuard } from './buffer-guard.ts'
 import { MeteredDisk } from './metered-disk.ts'
 import type { ListQuota } from './list-quota.ts'
-import { listToShed, memoryOf, type LimitRefusal, type ListUsage, type OpenListLimits } from './open-list-limits.ts'
+import { listToShed, memoryOf, type LimitRefusal, type ListUsage, type OpenListLimits } from '../open-list-limits.ts'
 import { portsOn } from '../../../shared/keeper/ports.ts'
 import { KeyedQueue } from '../../../shared/keeper/keyed-queue.ts'
 import { localSignaling } from './local-signaling.ts'
 import { serveList, type ServedList } from '../../../shared/keeper/list-member.ts'
 import { HAND_OVER_WITHIN, type ReasonToClose } from '../../../shared/keeper/server-member.ts'
-import type { KeeperStorage } from '../folder/storage.ts'
+import type { KeeperStorage } from '../leveldb/storage.ts'
 
 interface OpenListsOptions {
   readonly storage: KeeperStorage

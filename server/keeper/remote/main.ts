@@ -12,7 +12,7 @@ import { portsOn } from '../../../shared/keeper/ports.ts'
 import { KeeperRegistry } from '../../../shared/keeper/registry.ts'
 import { RemoteList, type RemoteListState } from './remote-list.ts'
 import { RemoteServer } from './remote-server.ts'
-import { KeeperStorage } from '../folder/storage.ts'
+import { KeeperStorage } from '../leveldb/storage.ts'
 
 process.umask(0o077)
 const folder = process.env['KEEP'] ?? ''

@@ -1,6 +1,6 @@
 /** Mirrors the statements of postgres-logs.ts and postgres-pages.ts for one server. */
 import { Fenced, type OpenLog } from '../../../server/keeper/encrypted/hold.ts'
-import type { LockRequest } from '../../../server/keeper/encrypted/log-lock.ts'
+import type { LockRequest } from '../../../server/keeper/store.ts'
 import type { RemoteProbes } from '../../../server/keeper/encrypted/remote-probes.ts'
 import type { Millis } from '../../../shared/host/ports.ts'
 import type { AppendRequest } from '../../../shared/keeper/encrypted/protocol.ts'

@@ -1,7 +1,7 @@
 /** The record `store/<room>`, which says that a list or a room is kept encrypted (docs/formats.md). */
 import { createHash } from 'node:crypto'
-import { FINAL_STOP } from '../../../shared/keeper/decision.ts'
-import type { Kept, StoredDecision } from '../store.ts'
+import { FINAL_STOP } from '../../shared/keeper/decision.ts'
+import type { Kept, StoredDecision } from './store.ts'
 
 export const STORE_PREFIX = 'store/'
 

@@ -1,6 +1,6 @@
 /** Rebuilds a damaged folder from the records that can still be read. */
 import { replaceDatabase } from './folder-files.ts'
-import { withSnapshot, type DatabaseSnapshot, type StoredRecord } from './leveldb/snapshot.ts'
+import { withSnapshot, type DatabaseSnapshot, type StoredRecord } from './snapshot.ts'
 
 /**
  * Returns a description of the damage and the repair, or null if nothing is damaged. The damaged files are moved aside,

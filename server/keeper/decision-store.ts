@@ -2,10 +2,10 @@
  * Persists each list's latest Keep or Stop decision in the keeper's folder (K11). A record contains the list's id, never
  * its secret.
  */
-import type { Millis } from '../../../shared/host/ports.ts'
-import { isDecisionNumber } from '../../../shared/signaling.ts'
-import type { StoredDecision } from '../store.ts'
-import type { KeeperStorage } from './storage.ts'
+import type { Millis } from '../../shared/host/ports.ts'
+import { isDecisionNumber } from '../../shared/signaling.ts'
+import type { StoredDecision } from './store.ts'
+import type { KeeperStorage } from './leveldb/storage.ts'
 
 export const DECISION_PREFIX = 'decision/'
 

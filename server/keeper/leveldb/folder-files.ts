@@ -4,8 +4,8 @@
  */
 import { chmod, lstat, mkdir, mkdtemp, open, readdir, realpath, rename, rm } from 'node:fs/promises'
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path'
-import { createDatabase, FolderInUse, isInUse } from './leveldb/database.ts'
-import { isMissing, type StoredRecord } from './leveldb/snapshot.ts'
+import { createDatabase, FolderInUse, isInUse } from './database.ts'
+import { isMissing, type StoredRecord } from './snapshot.ts'
 
 /** LevelDB deletes or overwrites every file with such a name. */
 const LEVELDB_NAMES = /^(?:CURRENT|LOCK|LOG|LOG\.old|MANIFEST-\d+|\d+\.(?:log|ldb|sst|dbtmp))$/

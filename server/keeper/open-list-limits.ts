@@ -1,6 +1,6 @@
 /** Limits on the number and size of a keeper's open lists, and the policy for which list to evict (K21). */
-import { LIMITS } from '../../../shared/limits.ts'
-import { MEGABYTE } from '../../signaling/limits.ts'
+import { LIMITS } from '../../shared/limits.ts'
+import { MEGABYTE } from '../signaling/limits.ts'
 
 export interface OpenListLimits {
   /** The maximum number of readable lists open at a time. An encrypted log costs too little to need such a limit. */
