@@ -1,9 +1,9 @@
 /** Decides whether a new list or room gets a place (K52, K54), and reports when the places run out (K55). */
 import { AddressRate, MEGABYTE } from '../signaling/limits.ts'
 import type { KeeperContext, KeepOutcome } from './context.ts'
-import { forgetIf } from './forget.ts'
+import { forgetIf, isUnused } from './forget.ts'
 import { capacityOf, HOUR, type Pool } from './limits.ts'
-import { poolOf, type NewList, type StoredDecision } from './store.ts'
+import { poolOf, type CatalogTransaction, type NewList, type StoredDecision } from './store.ts'
 
 const FULL_FROM = 0.9
 /** A concurrent Keep may take the place that an eviction has freed. */
@@ -29,13 +29,13 @@ export class AdmissionControl {
     }
   }
 
-  /** Stores a new list if the limits allow it. Call inside a transaction. A null address is not rate-limited. */
-  async admit(id: string, list: NewList, decision: StoredDecision, address: string | null): KeepOutcome {
-    this.#busy.add(id)
+  /** Stores a new list if the limits allow it. A null address is not rate-limited. */
+  async admit(tx: CatalogTransaction, list: NewList, decision: StoredDecision, address: string | null): KeepOutcome {
+    this.#busy.add(tx.id)
     try {
-      return await this.#admit(id, list, decision, address)
+      return await this.#admit(tx, list, decision, address)
     } finally {
-      this.#busy.delete(id)
+      this.#busy.delete(tx.id)
     }
   }
 
@@ -60,7 +60,7 @@ export class AdmissionControl {
     this.#reported = near
   }
 
-  async #admit(id: string, list: NewList, decision: StoredDecision, address: string | null): KeepOutcome {
+  async #admit(tx: CatalogTransaction, list: NewList, decision: StoredDecision, address: string | null): KeepOutcome {
     const { store, limits } = this.#context
     const { catalog, readable } = store
     const pool = poolOf(list.kind)
@@ -77,18 +77,19 @@ export class AdmissionControl {
       if (unused === null && count >= max) break
       if (attempt === 1 && address !== null && !(await this.#rates[pool].take(address))) return 'too-many-new-lists'
       if (unused !== null) await this.#evict(unused)
-      if (await catalog.create(id, list, decision, max)) return null
+      if (await tx.create(list, decision, max)) return null
     }
     return 'too-many-lists'
   }
 
   async #evict(id: string): Promise<void> {
-    const { store, logs } = this.#context
-    const isDue = async (): Promise<boolean> => !logs.isInUse(id) && store.catalog.isUnused(id)
+    const context = this.#context
     if (this.#busy.has(id)) return
     this.#busy.add(id)
-    await store.catalog
-      .transact(id, () => forgetIf(this.#context, id, 'it was unused, and another needed its place', isDue))
+    await context.store.catalog
+      .transact(id, (tx) =>
+        forgetIf(context, tx, 'it was unused, and another needed its place', () => isUnused(context, tx)),
+      )
       .finally(() => this.#busy.delete(id))
   }
 }

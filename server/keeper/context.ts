@@ -3,7 +3,7 @@ import type { MarkerStore } from '../../shared/marker-store.ts'
 import type { SignalingRefusal } from '../../shared/signaling.ts'
 import { reasonOf } from '../log.ts'
 import type { HeldLogs } from './encrypted/held-logs.ts'
-import type { KeeperStore, StoreOptions } from './store.ts'
+import type { CatalogEntry, CatalogTransaction, KeeperStore, StoreOptions } from './store.ts'
 
 export interface KeeperOptions extends StoreOptions {
   /** Refuses to keep lists, readable or encrypted. */
@@ -27,7 +27,7 @@ export function transact(
   { store, log }: KeeperContext,
   event: 'not-kept' | 'not-forgotten',
   id: string,
-  task: () => KeepOutcome,
+  task: (transaction: CatalogTransaction) => KeepOutcome,
 ): KeepOutcome {
   return store.catalog.transact(id, task).catch((error: unknown) => {
     log(event, { why: reasonOf(error) })
@@ -41,7 +41,6 @@ export function takesNewLogs({ redis, store, neighbours }: KeeperContext): boole
 }
 
 /** A server that takes no new logs still serves those that it has. */
-export function offersEncryption(context: KeeperContext, id: string): boolean {
-  const { kept, isDamaged } = context.store.catalog.entry(id)!
+export function offersEncryption(context: KeeperContext, { kept, isDamaged }: CatalogEntry): boolean {
   return takesNewLogs(context) || isDamaged || (kept !== null && kept.kind !== 'readable')
 }

@@ -59,10 +59,10 @@ export class ReplacedLists {
 
   /** An encrypted list's marker id is a tab's claim, so it ends only the Keep that made that claim. */
   async #stop(id: string, claim: Kept | null): Promise<void> {
-    await transact(this.#context, 'not-forgotten', id, async () => {
-      const { kept } = this.#context.store.catalog.entry(id)!
+    await transact(this.#context, 'not-forgotten', id, async (tx) => {
+      const { kept } = tx.entry
       const isDue = claim === null || (kept?.kind === claim.kind && kept.markerId === claim.markerId)
-      return isDue ? this.#decisions.decide(id, STOP_FOR_GOOD, null, null) : null
+      return isDue ? this.#decisions.decide(tx, STOP_FOR_GOOD, null, null) : null
     })
   }
 }

@@ -7,7 +7,7 @@ import { isSecret, type EditSecret } from '../../shared/wire/share-link.ts'
 import type { RoomAccess } from '../signaling/room-consent.ts'
 import { offersEncryption, takesNewLogs, transact, type KeeperContext, type KeepOutcome } from './context.ts'
 import { STOP_FOR_GOOD, type Decisions } from './decisions.ts'
-import { readableOf, type NewList } from './store.ts'
+import { readableOf, type CatalogTransaction, type NewList } from './store.ts'
 import { hashToken, matchesHash } from './token-hash.ts'
 
 type TokenKeep = DecisionRequest & { readonly type: 'keep' }
@@ -42,13 +42,13 @@ export class Requests {
   async adopt(id: string, decision: KeepDecision, secret: string | null): KeepOutcome {
     if (secret !== null && !isSecretOf(id, secret)) return 'malformed'
     const list = secret === null ? null : readableList(secret)
-    return this.#transact(decision.on, id, () => this.#decisions.adopt(id, decision, list))
+    return this.#transact(decision.on, id, (tx) => this.#decisions.adopt(tx, decision, list))
   }
 
   /** A Stop that needs no proof: the operator's, or the final one of a list whose link was replaced. */
   stop(id: string, isFinal: boolean, address: string | null = null): KeepOutcome {
-    return this.#transact(false, id, () =>
-      this.#decisions.decide(id, { on: false, ...(isFinal && STOP_FOR_GOOD) }, null, address),
+    return this.#transact(false, id, (tx) =>
+      this.#decisions.decide(tx, { on: false, ...(isFinal && STOP_FOR_GOOD) }, null, address),
     )
   }
 
@@ -59,38 +59,38 @@ export class Requests {
     if (replaces !== undefined && replaces !== secret && isSecret(replaces)) {
       await this.stop(keysOf(replaces).room, true, address)
     }
-    return this.#transact(request.on, id, async () => {
-      const { kept } = this.#context.store.catalog.entry(id)!
+    return this.#transact(request.on, id, async (tx) => {
+      const { kept } = tx.entry
       if (kept !== null && kept.kind !== 'readable') return 'not-stored'
-      return this.#decisions.decide(id, request, readableList(secret), address)
+      return this.#decisions.decide(tx, request, readableList(secret), address)
     })
   }
 
   async #keepEncrypted(request: TokenKeep, id: string, address: string | null): KeepOutcome {
-    const { store, markers } = this.#context
+    const { markers } = this.#context
     const { replaces } = request
     if (replaces !== undefined && replaces.room !== id) {
       await this.#stopByToken({ type: 'stop', token: replaces.token, isFinal: true }, replaces.room, address)
     }
-    return this.#transact(true, id, async () => {
-      const refusal = this.#checkToken(id, request.token)
+    return this.#transact(true, id, async (tx) => {
+      const refusal = this.#checkToken(tx, request.token)
       if (refusal !== null) return refusal
-      const { kept } = store.catalog.entry(id)!
+      const { kept } = tx.entry
       const isReplaced = markers?.get(request.markerId) !== undefined
       if (isReplaced || (kept !== null && kept.kind !== 'encrypted')) return 'not-stored'
-      return this.#decisions.decide(id, { on: true }, encryptedList(request), address)
+      return this.#decisions.decide(tx, { on: true }, encryptedList(request), address)
     })
   }
 
   #stopByToken({ token, isFinal, repeats }: TokenStop, id: string, address: string | null): KeepOutcome {
-    return this.#transact(false, id, async () => {
-      const refusal = this.#checkToken(id, token)
+    return this.#transact(false, id, async (tx) => {
+      const refusal = this.#checkToken(tx, token)
       if (refusal !== null) return refusal
       // Without a list, the token cannot be checked. Such a Stop clears damaged records, but must not ban the list.
-      const isChecked = this.#context.store.catalog.entry(id)!.kept !== null
+      const isChecked = tx.entry.kept !== null
       const stop =
         isFinal === true && isChecked ? STOP_FOR_GOOD : { on: false, ...(repeats !== undefined && { repeats }) }
-      return this.#decisions.decide(id, stop, null, address)
+      return this.#decisions.decide(tx, stop, null, address)
     })
   }
 
@@ -100,25 +100,25 @@ export class Requests {
    */
   #keepRoom(request: TokenKeep, id: string, address: string | null, access: RoomAccess): KeepOutcome {
     const { store, markers } = this.#context
-    return this.#transact(true, id, async () => {
-      const { kept, decision } = store.catalog.entry(id)!
-      if (kept?.kind === 'room') return this.#checkToken(id, request.token)
+    return this.#transact(true, id, async (tx) => {
+      const { kept, decision } = tx.entry
+      if (kept?.kind === 'room') return this.#checkToken(tx, request.token)
       const isDecided = decision !== null || markers?.get(request.markerId) !== undefined
       if (access === 'refused' || !takesNewLogs(this.#context) || isDecided) return 'no-keeper'
       // A readable list whose records are damaged may have no decision.
       if ((await store.readable?.hasRecords(id)) === true) return 'not-stored'
       const limited = access === 'unlimited' ? null : address
-      return this.#decisions.keep(id, { on: true, at: Date.now() }, encryptedList(request), limited)
+      return this.#decisions.keep(tx, { on: true, at: Date.now() }, encryptedList(request), limited)
     })
   }
 
-  #checkToken(id: string, token: string): 'no-keeper' | 'malformed' | null {
-    const { kept } = this.#context.store.catalog.entry(id)!
-    if (kept === null) return offersEncryption(this.#context, id) ? null : 'no-keeper'
+  #checkToken({ entry }: CatalogTransaction, token: string): 'no-keeper' | 'malformed' | null {
+    const { kept } = entry
+    if (kept === null) return offersEncryption(this.#context, entry) ? null : 'no-keeper'
     return matchesHash(token, kept.tokenHash) ? null : 'malformed'
   }
 
-  #transact(isKeep: boolean, id: string, task: () => KeepOutcome): KeepOutcome {
+  #transact(isKeep: boolean, id: string, task: (tx: CatalogTransaction) => KeepOutcome): KeepOutcome {
     return transact(this.#context, isKeep ? 'not-kept' : 'not-forgotten', id, task)
   }
 }

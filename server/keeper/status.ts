@@ -37,7 +37,7 @@ export class StatusReports {
       ...(!isEncrypted && !onlyEncrypted && { keeps: kept !== null }),
       ...(decidedAt !== undefined && { decidedAt }),
       ...(decision?.hadLink === true && { hadLink: true }),
-      ...(offersEncryption(this.#context, id) && { store: log }),
+      ...(offersEncryption(this.#context, entry) && { store: log }),
     }
   }
 

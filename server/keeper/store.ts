@@ -60,37 +60,45 @@ export interface CatalogEntry {
   readonly isDamaged: boolean
 }
 
+/** Exclusive access to one id. A change takes effect once it is durable. */
+export interface CatalogTransaction {
+  readonly id: string
+  /** Includes the changes of this transaction. */
+  readonly entry: CatalogEntry
+  /** When a room's log was last held or asked for, in wall time. Infinity for a list. */
+  readonly usedAt: Millis
+  /** True if a tab may hold the log through another server. */
+  readonly isHeldElsewhere: boolean
+  /** True if any record of the list may be stored, even a damaged one. */
+  hasRecords(): Promise<boolean>
+  /** False only if provably nothing has arrived since the Keep. */
+  hasData(): Promise<boolean>
+  /** True if the log was last closed as unused, and is unchanged since. */
+  isMarkedUnused(): Promise<boolean>
+  /** Resolves to false, and changes nothing, if the pool has `max` entries. A room's decision is not stored. */
+  create(list: NewList, decision: StoredDecision, max: number): Promise<boolean>
+  /** A Stop ends the Keep, but leaves the data. Null removes the decision. */
+  saveDecision(decision: StoredDecision | null): Promise<void>
+  /** Resolves once no other server holds the log, or after `timeout`. */
+  awaitRelease(timeout: Millis): Promise<void>
+  /** Deletes the data of a stopped and closed list, and marks its Stop as `erased`. */
+  erase(): Promise<void>
+  /** Deletes a closed list and its decision, without a Stop. */
+  forget(): Promise<void>
+}
+
 /** What is kept, and the decisions about it. */
 export interface Catalog {
   /** As last measured. */
   readonly usage: Readonly<Record<Pool, Usage>>
   measure(): Promise<void>
-  /** From memory. Undefined if the store has not read it, which never happens inside `transact`. */
+  /** From memory. Undefined if the store has not read it. */
   entry(id: string): CatalogEntry | undefined
   /**
    * Runs the tasks for one id in order, each on the current entry. If another server changes that before the task
    * does, the task's change rejects, and the task runs again.
    */
-  transact<T>(id: string, task: () => Promise<T>): Promise<T>
-
-  // Only inside `transact`. A change takes effect once it is durable.
-
-  /** Resolves to false, and changes nothing, if the pool has `max` entries. A room's decision is not stored. */
-  create(id: string, list: NewList, decision: StoredDecision, max: number): Promise<boolean>
-  /** A Stop ends the Keep, but leaves the data. Null removes the decision. */
-  saveDecision(id: string, decision: StoredDecision | null): Promise<void>
-  /** Deletes the data of a stopped and closed list, and marks its Stop as `erased`. */
-  erase(id: string): Promise<void>
-  /** Deletes a closed list and its decision, without a Stop. */
-  forget(id: string): Promise<void>
-  /** True if any record of the list may be stored, even a damaged one. */
-  hasRecords(id: string): Promise<boolean>
-  /** False only if provably nothing has arrived since the Keep. */
-  hasData(id: string): Promise<boolean>
-  /** True for a list without data, and for a room in which no command has run (K54). */
-  isUnused(id: string): Promise<boolean>
-  /** When a room's log was last held or asked for, in wall time. */
-  usedAt(id: string): Millis
+  transact<T>(id: string, task: (transaction: CatalogTransaction) => Promise<T>): Promise<T>
 
   // Searches. Their cost follows the number of results. The caller checks each again inside `transact`.
 
@@ -108,13 +116,15 @@ export interface Catalog {
 export interface HeldLog {
   /** See `OpenLog`. */
   readonly isShared?: boolean
-  /** In bytes, without a record that is arriving. */
+  /** The log had the mark `isUnused` when it was opened. Opening removes the mark. */
+  readonly wasUnused: boolean
+  /** The durable bytes, without a record that is arriving. */
   readonly size: number
   read(offset: number, length: number): Promise<Uint8Array>
   /** Stores all parts with one atomic write, or none. After a refusal or a rejection, only `close` may be called. */
   append(parts: readonly AppendRequest[], maxSize: number): Promise<SignalingRefusal | null>
-  /** Discards an incomplete record. `isUnused`: see K54; undefined if nothing was appended. Never rejects. */
-  close(isUnused: boolean | undefined): Promise<void>
+  /** Discards an incomplete record, and stores the size and the mark. Never rejects. */
+  close(isUnused: boolean): Promise<void>
 }
 
 export type LockRequest = Pick<AcquireRequest, 'keeper' | 'isHidden' | 'preempts' | 'first'>
@@ -163,8 +173,6 @@ export interface SharedStore {
   watch(id: string): () => void
   /** The keeper that holds the log, as far as this server knows. */
   holderOf(id: string): TabId | null
-  /** Call inside `transact`. Resolves once no server holds the log, or after `timeout`. */
-  awaitRelease(id: string, timeout: Millis): Promise<void>
   handle(message: LogMessage): void
 }
 

@@ -8,6 +8,7 @@ import type { Decisions } from './decisions.ts'
 import { forgetIf } from './forget.ts'
 import type { ReplacedLists } from './replaced-lists.ts'
 import { expiryCutoff } from './room-expiry.ts'
+import type { CatalogTransaction } from './store.ts'
 
 /** Enough deletions to share a sync, and few enough to leave the store to the tabs. */
 const CONCURRENCY = 8
@@ -47,7 +48,7 @@ export class Sweeper {
     logs.dropIdleLocks()
     const steps = [
       () => this.#replaced.checkAll(),
-      async () => this.#forEach(await store.catalog.pendingStops(), (id) => this.#decisions.finishStop(id)),
+      async () => this.#forEach(await store.catalog.pendingStops(), (tx) => this.#decisions.finishStop(tx)),
       () => this.#forgetEmpty(),
       () => store.logs.saveUse(),
       () => this.#expireRooms(),
@@ -64,8 +65,8 @@ export class Sweeper {
     const { store, limits } = this.#context
     const { catalog } = store
     const keptBy = Date.now() - limits.arrivesWithin
-    await this.#forEach(await catalog.withoutData(keptBy), (id) =>
-      forgetIf(this.#context, id, 'nobody has brought it', async () => !(await catalog.hasData(id))),
+    await this.#forEach(await catalog.withoutData(keptBy), (tx) =>
+      forgetIf(this.#context, tx, 'nobody has brought it', async () => !(await tx.hasData())),
     )
   }
 
@@ -75,17 +76,17 @@ export class Sweeper {
     if (catalog.usage.rooms.count === 0 || limits.roomsExpireAfter === Infinity) return
     const cutoff = await expiryCutoff(store.metadata, limits.roomsExpireAfter)
     if (cutoff === null) return
-    await this.#forEach(await catalog.roomsUsedBy(cutoff), (id) =>
-      forgetIf(this.#context, id, 'the room has expired', () => !logs.isInUse(id) && catalog.usedAt(id) <= cutoff),
+    await this.#forEach(await catalog.roomsUsedBy(cutoff), (tx) =>
+      forgetIf(this.#context, tx, 'the room has expired', () => !logs.isInUse(tx.id) && tx.usedAt <= cutoff),
     )
   }
 
   /** Runs a transaction for each id. */
-  async #forEach(ids: readonly string[], task: (id: string) => Promise<unknown>): Promise<void> {
+  async #forEach(ids: readonly string[], task: (tx: CatalogTransaction) => Promise<unknown>): Promise<void> {
     const remaining = ids.values()
     const work = async (): Promise<void> => {
       for (const id of remaining) {
-        if (!this.#isClosed) await transact(this.#context, 'not-forgotten', id, () => task(id).then(() => null))
+        if (!this.#isClosed) await transact(this.#context, 'not-forgotten', id, (tx) => task(tx).then(() => null))
       }
     }
     await Promise.all(Array.from({ length: CONCURRENCY }, work))

@@ -120,12 +120,12 @@ export class HeldLogs implements EncryptedLogs {
     if (typeof log === 'string') return log
     if (log.size <= this.#maxSize(pool)) return this.#withinLimits(log, pool)
     this.#reportTooLarge()
-    await log.close(undefined)
+    await log.close(log.wasUnused)
     return 'too-large'
   }
 
   #withinLimits(log: HeldLog, pool: Pool): OpenLog {
-    let isUnused: boolean | undefined
+    let isUnused = log.wasUnused
     this.openCounts[pool]++
     return {
       isShared: log.isShared === true,
@@ -136,7 +136,7 @@ export class HeldLogs implements EncryptedLogs {
         const refusal = await this.#attempt('not-stored', () => log.append(parts, this.#maxSize(pool)))
         const last = parts.at(-1)
         // After a failure, it is unknown which record is the last.
-        if (last !== undefined) isUnused = refusal === null && last.isUnused === true && !last.more
+        if (last !== undefined) isUnused = pool === 'rooms' && refusal === null && last.isUnused === true && !last.more
         if (refusal === 'too-large') this.#reportTooLarge()
         return refusal
       },

@@ -41,12 +41,14 @@ export class PagedLog {
   #unfinished: (Extent & { readonly isCheckpoint: boolean }) | null = null
   /** The bytes of the last page, unless it is full. */
   #tail: Uint8Array
+  #size: number
 
   private constructor(storage: PageStorage, room: string, extent: Extent, tail: Uint8Array) {
     this.#storage = storage
     this.#room = room
     this.#extent = extent
     this.#tail = tail
+    this.#size = extent.end - extent.start
   }
 
   static async open(storage: PageStorage, room: string): Promise<PagedLog> {
@@ -56,8 +58,9 @@ export class PagedLog {
     return new PagedLog(storage, room, extent, tail ?? new Uint8Array())
   }
 
+  /** The durable bytes of complete records, also after an append that was refused. */
   get size(): number {
-    return this.#extent.end - this.#extent.start
+    return this.#size
   }
 
   /** Includes the record that is arriving. */
@@ -93,6 +96,7 @@ export class PagedLog {
     }
     if (this.#unfinished !== null) changes.set(key, { type: 'put', key, value: Buffer.from(String(this.#extent.end)) })
     await this.#storage.write([...changes.values()])
+    this.#size = this.#extent.end - this.#extent.start
     return null
   }
 

@@ -4,7 +4,15 @@ import { KeyedQueue } from '../../../shared/keeper/keyed-queue.ts'
 import type { Logger } from '../../log.ts'
 import { DAY, type Pool, type Usage } from '../limits.ts'
 import type { ReadableLists } from '../readable/readable-lists.ts'
-import { poolOf, type Catalog, type CatalogEntry, type Kept, type NewList, type StoredDecision } from '../store.ts'
+import {
+  poolOf,
+  type Catalog,
+  type CatalogEntry,
+  type CatalogTransaction,
+  type Kept,
+  type NewList,
+  type StoredDecision,
+} from '../store.ts'
 import type { DecisionStore } from '../decision-store.ts'
 import type { FolderLogs } from './folder-logs.ts'
 import type { PurgeSchedule } from './purge-schedule.ts'
@@ -73,76 +81,12 @@ export class FolderCatalog implements Catalog {
     return { kept: this.#kept.get(id) ?? null, decision: decisions.get(id), isDamaged: logs.isDamaged(id) }
   }
 
-  transact<T>(id: string, task: () => Promise<T>): Promise<T> {
-    return this.#transactions.run(id, task)
+  transact<T>(id: string, task: (transaction: CatalogTransaction) => Promise<T>): Promise<T> {
+    return this.#transactions.run(id, () => task(this.#transactionOf(id)))
   }
 
   settled(): Promise<void> {
     return this.#transactions.settled()
-  }
-
-  async create(id: string, list: NewList, decision: StoredDecision, max: number): Promise<boolean> {
-    const { kind, secret, tokenHash, markerId } = list
-    const pool = poolOf(kind)
-    if (this.#counts[pool] >= max) return false
-    this.#counts[pool]++
-    try {
-      await this.#store(id, list, decision)
-    } finally {
-      this.#counts[pool]--
-    }
-    this.#add(id, { kind, secret, tokenHash, markerId, keptAt: kind === 'room' ? decision.at : Date.now() })
-    this.#options.changed(id)
-    return true
-  }
-
-  async saveDecision(id: string, decision: StoredDecision | null): Promise<void> {
-    await this.#options.decisions.save(id, decision)
-    if (decision?.on === false) this.#remove(id)
-    this.#options.changed(id)
-  }
-
-  async erase(id: string): Promise<void> {
-    const { decisions, readable, changed } = this.#options
-    await this.#deleteLog(id)
-    if (this.#unpurged.has(id) || (await readable.hasRecords(id))) await this.#purgeReadable(id)
-    await decisions.save(id, { ...decisions.get(id)!, remains: 'erased' })
-    changed(id)
-  }
-
-  async forget(id: string): Promise<void> {
-    const { decisions, readable, purges, changed } = this.#options
-    const isReadable = this.#kept.get(id)?.kind === 'readable'
-    await (isReadable ? readable.delete(id) : this.#deleteLog(id))
-    this.#remove(id)
-    try {
-      if (isReadable) await purges.request(0)
-      await decisions.save(id, null)
-    } finally {
-      changed(id)
-    }
-  }
-
-  async hasRecords(id: string): Promise<boolean> {
-    const { storage, logs, readable } = this.#options
-    return !storage.isNew && ((await readable.hasRecords(id)) || logs.hasRecords(id).catch(() => true))
-  }
-
-  async hasData(id: string): Promise<boolean> {
-    const { logs, readable } = this.#options
-    const kept = this.#kept.get(id)
-    if (kept === undefined) return true
-    const awaited = this.#awaited[poolOf(kept.kind)]
-    if (awaited.has(id) && (await (kept.kind === 'readable' ? readable : logs).hasData(id))) awaited.delete(id)
-    return !awaited.has(id)
-  }
-
-  async isUnused(id: string): Promise<boolean> {
-    return this.#kept.get(id)?.kind === 'room' ? this.#options.logs.isUnusedRoom(id) : !(await this.hasData(id))
-  }
-
-  usedAt(id: string): Millis {
-    return this.#options.logs.usedAt(id)
   }
 
   async oldestUnused(pool: Pool, except: ReadonlySet<string>): Promise<string | null> {
@@ -150,7 +94,7 @@ export class FolderCatalog implements Catalog {
     if (pool === 'rooms') return logs.oldestUnusedRoom(except)
     for (const id of this.#awaited.lists) {
       const isBusy = (): boolean => except.has(id) || logs.isOpen(id) || readable.isReceiving(id)
-      if (!isBusy() && !(await this.hasData(id)) && !isBusy()) return id
+      if (!isBusy() && !(await this.#hasData(id)) && !isBusy()) return id
     }
     return null
   }
@@ -175,6 +119,85 @@ export class FolderCatalog implements Catalog {
 
   async surplusStops(max: number, storedBy: Millis): Promise<readonly (readonly [string, number])[]> {
     return this.#options.decisions.surplus(max, storedBy)
+  }
+
+  #transactionOf(id: string): CatalogTransaction {
+    const { logs } = this.#options
+    const entry = (): CatalogEntry => this.entry(id)
+    return {
+      id,
+      get entry() {
+        return entry()
+      },
+      get usedAt() {
+        return logs.usedAt(id)
+      },
+      isHeldElsewhere: false,
+      hasRecords: () => this.#hasRecords(id),
+      hasData: () => this.#hasData(id),
+      isMarkedUnused: () => logs.isMarkedUnused(id),
+      create: (list, decision, max) => this.#create(id, list, decision, max),
+      saveDecision: (decision) => this.#saveDecision(id, decision),
+      awaitRelease: () => Promise.resolve(),
+      erase: () => this.#erase(id),
+      forget: () => this.#forget(id),
+    }
+  }
+
+  async #create(id: string, list: NewList, decision: StoredDecision, max: number): Promise<boolean> {
+    const { kind, secret, tokenHash, markerId } = list
+    const pool = poolOf(kind)
+    if (this.#counts[pool] >= max) return false
+    this.#counts[pool]++
+    try {
+      await this.#store(id, list, decision)
+    } finally {
+      this.#counts[pool]--
+    }
+    this.#add(id, { kind, secret, tokenHash, markerId, keptAt: kind === 'room' ? decision.at : Date.now() })
+    this.#options.changed(id)
+    return true
+  }
+
+  async #saveDecision(id: string, decision: StoredDecision | null): Promise<void> {
+    await this.#options.decisions.save(id, decision)
+    if (decision?.on === false) this.#remove(id)
+    this.#options.changed(id)
+  }
+
+  async #erase(id: string): Promise<void> {
+    const { decisions, readable, changed } = this.#options
+    await this.#deleteLog(id)
+    if (this.#unpurged.has(id) || (await readable.hasRecords(id))) await this.#purgeReadable(id)
+    await decisions.save(id, { ...decisions.get(id)!, remains: 'erased' })
+    changed(id)
+  }
+
+  async #forget(id: string): Promise<void> {
+    const { decisions, readable, purges, changed } = this.#options
+    const isReadable = this.#kept.get(id)?.kind === 'readable'
+    await (isReadable ? readable.delete(id) : this.#deleteLog(id))
+    this.#remove(id)
+    try {
+      if (isReadable) await purges.request(0)
+      await decisions.save(id, null)
+    } finally {
+      changed(id)
+    }
+  }
+
+  async #hasRecords(id: string): Promise<boolean> {
+    const { storage, logs, readable } = this.#options
+    return !storage.isNew && ((await readable.hasRecords(id)) || logs.hasRecords(id).catch(() => true))
+  }
+
+  async #hasData(id: string): Promise<boolean> {
+    const { logs, readable } = this.#options
+    const kept = this.#kept.get(id)
+    if (kept === undefined) return true
+    const awaited = this.#awaited[poolOf(kept.kind)]
+    if (awaited.has(id) && (await (kept.kind === 'readable' ? readable : logs).hasData(id))) awaited.delete(id)
+    return !awaited.has(id)
   }
 
   /** Keeps a list from the folder, unless it was stopped. */

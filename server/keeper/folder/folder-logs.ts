@@ -99,16 +99,16 @@ export class FolderLogs implements LogStorage {
     return !this.mayBeEmpty(id) || (await extentOf(this.#storage, id)).end !== this.#records.get(id)?.initialBytes
   }
 
-  async isUnusedRoom(id: string): Promise<boolean> {
+  async isMarkedUnused(id: string): Promise<boolean> {
     const use = this.#records.get(id)?.roomUse
     // A server of 0.5.0 appends to the log without touching its record.
-    return use?.isUnused === true ? (await this.#measure(id)) === use.bytes : !(await this.hasData(id))
+    return use?.isUnused === true && (await this.#measure(id)) === use.bytes
   }
 
   async oldestUnusedRoom(except: ReadonlySet<string>): Promise<string | null> {
     for (const id of this.#unusedRooms) {
       if (except.has(id)) continue
-      if (!(await this.isUnusedRoom(id))) this.#unusedRooms.delete(id)
+      if (!(await this.isMarkedUnused(id)) && (await this.hasData(id))) this.#unusedRooms.delete(id)
       else if (!except.has(id)) return id
     }
     return null
@@ -136,8 +136,8 @@ export class FolderLogs implements LogStorage {
       void this.#saveUse(id, use?.bytes, use?.isUnused)
       throw error
     })
-    const wasUnused = use?.isUnused === true && use.bytes === log.size
     return {
+      wasUnused: use?.isUnused === true && use.bytes === log.size,
       get size() {
         return log.size
       },
@@ -147,7 +147,7 @@ export class FolderLogs implements LogStorage {
         if (refusal === null) this.#resize(id, log.storedBytes)
         return refusal
       },
-      close: async (isUnused = wasUnused) => {
+      close: async (isUnused) => {
         this.#open.delete(id)
         // The next grant need not wait for these writes, because its own come after them.
         void this.#saveUse(id, log.size, isUnused)

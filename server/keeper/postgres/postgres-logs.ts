@@ -22,7 +22,7 @@ RETURNING writes, ${INCARNATION} AS incarnation, before.is_unused AS was_unused`
 /** If the count of writes differs, this server does not know the log's last record. */
 const RELEASE = `
 UPDATE flotilla_logs SET hold = NULL, holder = NULL, used_at = $3,
-  bytes = CASE WHEN writes = $4 THEN $5 ELSE bytes END, is_unused = coalesce(writes = $4 AND $6 AND kind = 'room', false)
+  bytes = CASE WHEN writes = $4 THEN $5 ELSE bytes END, is_unused = coalesce(writes = $4 AND $6, false)
 WHERE id = $1 AND hold = $2`
 
 interface Grant {
@@ -115,26 +115,21 @@ export class PostgresLogs implements LogStorage {
     const pages = new PostgresPages(this.#database, this.#problems, id, fence)
     const log = await PagedLog.open(pages, id)
     let storedSize = log.size
-    // A refused append leaves `log` ahead of the database.
-    let durableSize = log.size
     pages.sizeToStore = () =>
       Math.abs(log.storedBytes - storedSize) < SIZE_LAG_MAX ? null : (storedSize = log.storedBytes)
     return {
       isShared: true,
+      wasUnused,
       get size() {
-        return durableSize
+        return log.size
       },
       read: (offset, length) => log.read(offset, length),
-      append: async (parts, maxSize) => {
-        const refusal = await log.append(parts, maxSize)
-        if (refusal === null) durableSize = log.size
-        return refusal
-      },
-      close: async (isUnused = wasUnused) => {
+      append: (parts, maxSize) => log.append(parts, maxSize),
+      close: async (isUnused) => {
         // If this fails, the next opening does it.
-        if (log.storedBytes !== durableSize) await discardUnfinished(pages, id).catch(() => {})
+        if (log.storedBytes !== log.size) await discardUnfinished(pages, id).catch(() => {})
         await this.#database
-          .write(RELEASE, id, hold, Date.now(), fence.writes, durableSize, isUnused)
+          .write(RELEASE, id, hold, Date.now(), fence.writes, log.size, isUnused)
           .catch(() => this.#unreleased.set(hold, grant))
         this.#held.delete(id)
       },

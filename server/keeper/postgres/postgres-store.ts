@@ -104,10 +104,6 @@ export class PostgresStore implements KeeperStore, SharedStore {
     return holder !== null && this.#options.neighbours?.isSeated(id, holder) === true ? holder : null
   }
 
-  awaitRelease(id: string, timeout: Millis): Promise<void> {
-    return this.catalog.awaitRelease(id, timeout)
-  }
-
   handle(message: LogMessage): void {
     void this.#probes.handle(message)
   }

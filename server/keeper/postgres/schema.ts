@@ -1,5 +1,5 @@
 /** The tables of a keeper in PostgreSQL (docs/formats.md). Times are the servers' wall time in milliseconds. */
-import type { StoredDecision } from '../store.ts'
+import type { CatalogEntry, StoredDecision } from '../store.ts'
 
 export const SCHEMA_VERSION = '1'
 export const TABLES = ['flotilla_meta', 'flotilla_logs', 'flotilla_pages', 'flotilla_usage', 'flotilla_changes']
@@ -24,6 +24,12 @@ export interface LogRow {
   /** The random id of the current grant, and the id of its keeper. They outlast a server that crashes. */
   readonly hold: string | null
   readonly holder: string | null
+}
+
+export function entryOf(row: LogRow | null): CatalogEntry {
+  if (row === null) return { kept: null, decision: null, isDamaged: false }
+  const { kind, token_hash: tokenHash, marker_id: markerId, kept_at: keptAt, decision } = row
+  return { kept: kind && { kind, secret: null, tokenHash, markerId, keptAt }, decision, isDamaged: false }
 }
 
 /** One query, and therefore one transaction. */

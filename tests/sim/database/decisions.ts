@@ -1,4 +1,4 @@
-/** Mirrors Keep and Stop over postgres-catalog.ts: each step is a compare-and-set of the row's revision. */
+/** Mirrors Keep and Stop over postgres-transaction.ts: each step is a compare-and-set of the row's revision. */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { decideOn } from '../../../shared/keeper/decision.ts'
 import type { DecisionRequest } from '../../../shared/keeper/encrypted/protocol.ts'
