@@ -45,6 +45,8 @@ export interface SignalingOptions {
   readonly keepMaxRooms?: number | undefined
   /** The megabytes of all rooms together at which new ones are refused: 1,024 by default. */
   readonly keepMaxMb?: number | undefined
+  /** The maximum number of connections to the database in `keep`, from 2 to 999: 16 by default. */
+  readonly keepConnections?: number | undefined
 }
 
 /** Pass this to `openRoom` as `server` to let this process join a room without a network connection. */
@@ -117,7 +119,7 @@ export function attachSignaling(
 }
 
 function checkedKeeper(keep: SignalingOptions['keep'], limits: SignalingOptions): AttachedKeeper | null {
-  const { keepRoomsDays, keepMaxRooms, keepMaxMb } = limits
+  const { keepRoomsDays, keepMaxRooms, keepMaxMb, keepConnections } = limits
   if (!keep) return null
   if (typeof keep !== 'string') throw new Error("`keep` must be the path of a folder, such as 'data/rooms'.")
   if (!isValidLocation(keep)) throw new Error(`\`keep\` must be a folder, or ${DATABASE_ADDRESS}.`)
@@ -128,7 +130,14 @@ function checkedKeeper(keep: SignalingOptions['keep'], limits: SignalingOptions)
     if (value === undefined || (Number.isInteger(value) && value >= 1 && value < 1e9)) continue
     throw new Error(`\`${name}\` must be a whole number from 1 to 999999999.`)
   }
-  return new AttachedKeeper(isDatabase(keep) ? keep : resolve(keep), { keepRoomsDays, keepMaxRooms, keepMaxMb })
+  if (
+    keepConnections !== undefined &&
+    !(Number.isInteger(keepConnections) && keepConnections >= 2 && keepConnections < 1e3)
+  ) {
+    throw new Error('`keepConnections` must be a whole number from 2 to 999.')
+  }
+  const settings = { keepRoomsDays, keepMaxRooms, keepMaxMb, keepConnections }
+  return new AttachedKeeper(isDatabase(keep) ? keep : resolve(keep), settings)
 }
 
 function checkedOrigins(given: SignalingOptions['keepRooms']): RoomOrigins | undefined {

@@ -10,6 +10,7 @@ export const PROBLEM_KINDS = [
   'disk-full',
   'write-failed',
   'folder-lost',
+  'database-lost',
   'damaged-folder',
   'damaged-list',
   'redis-refused',

@@ -36,15 +36,18 @@ export interface ServerSettings {
   readonly keepMaxLists: number | undefined
   readonly keepMaxRooms: number | undefined
   readonly keepMaxMb: number | undefined
+  readonly keepConnections: number | undefined
   /** The URL of the Redis through which servers behind one address share their rooms. */
   readonly redis: string | undefined
   readonly redisTlsVerify: boolean
   readonly redisLegacyChannel: boolean
 }
 
-type Environment = Readonly<Record<string, string | undefined>>
+export type Environment = Readonly<Record<string, string | undefined>>
 /** Returns null if the text is invalid. */
 type Parse<T> = (text: string) => T | null
+/** Undefined if the variable is missing or invalid. */
+type Read = <T>(name: string, expected: string, parse: Parse<T>) => T | undefined
 
 const PORT = 'a port from 0 to 65535'
 const PORT_OR_OFF = `${PORT}, or "off"`
@@ -116,14 +119,25 @@ export function readSettings(
     redis: read('REDIS_URL', REDIS, parseRedisUrl),
     redisTlsVerify: read('REDIS_TLS_VERIFY', '"on" or "off"', parseBoolean) ?? true,
     redisLegacyChannel: read('REDIS_LEGACY_CHANNEL', '"on" or "off"', parseBoolean) ?? false,
+    ...keepSettings(read),
+  }
+  return wrong.length === 0 ? settings : { wrong }
+}
+
+function keepSettings(read: Read): Pick<ServerSettings, Extract<keyof ServerSettings, `keep${string}`>> {
+  return {
     keep: keeperFolder(read('KEEP', `a folder, "off", or ${DATABASE_ADDRESS}`, parseLocation)),
     keepRooms: read('KEEP_ROOMS', ROOM_ORIGINS, parseRoomOrigins),
     keepRoomsDays: read('KEEP_ROOMS_DAYS', 'a number of days from 1 to 99999, or "forever"', parseDays),
     keepMaxLists: read('KEEP_MAX_LISTS', `a number of lists ${COUNT}`, parseCount),
     keepMaxRooms: read('KEEP_MAX_ROOMS', `a number of rooms ${COUNT}`, parseCount),
     keepMaxMb: read('KEEP_MAX_MB', `a number of megabytes ${COUNT}`, parseCount),
+    keepConnections: read(
+      'KEEP_CONNECTIONS',
+      'a number of connections to the database from 2 to 999',
+      parseConnections,
+    ),
   }
-  return wrong.length === 0 ? settings : { wrong }
 }
 
 /** Strips surrounding spaces and quotes. Docker's env files leave the quotes in the value. */
@@ -235,6 +249,7 @@ function parseDays(text: string): number | null {
 }
 
 const parseCount: Parse<number> = (text) => (/^[1-9]\d{0,8}$/.test(text) ? Number(text) : null)
+const parseConnections: Parse<number> = (text) => (/^(?:[2-9]|[1-9]\d{1,2})$/.test(text) ? Number(text) : null)
 
 function parseBoolean(text: string): boolean | null {
   if (/^(?:1|true|yes|on)$/i.test(text)) return true

@@ -33,7 +33,7 @@ export class MarkerStore {
   readonly #sourcesByCount: Set<string>[] = []
   readonly #watchers = new Map<string, Set<(marker: LinkMarker) => void>>()
   readonly #listeners: ((stored: StoredMarker) => void)[] = []
-  readonly #arrivalListeners: ((id: string) => void)[] = []
+  readonly #arrivalListeners = new Set<(id: string) => void>()
   #sweptAt = -Infinity
 
   /** `now` returns wall time in milliseconds. */
@@ -60,8 +60,9 @@ export class MarkerStore {
   }
 
   /** Like `watch`, for all markers. */
-  onArrived(listener: (id: string) => void): void {
-    this.#arrivalListeners.push(listener)
+  onArrived(listener: (id: string) => void): () => void {
+    this.#arrivalListeners.add(listener)
+    return () => void this.#arrivalListeners.delete(listener)
   }
 
   /** Calls `listener` whenever a marker is stored or renewed. */

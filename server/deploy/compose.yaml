@@ -23,6 +23,7 @@ services:
       KEEP_MAX_LISTS: ${KEEP_MAX_LISTS:-}
       KEEP_MAX_ROOMS: ${KEEP_MAX_ROOMS:-}
       KEEP_MAX_MB: ${KEEP_MAX_MB:-}
+      KEEP_CONNECTIONS: ${KEEP_CONNECTIONS:-}
     ports:
       # Browsers ask here for their own address.
       - 3000:3000/udp

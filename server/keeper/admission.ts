@@ -1,4 +1,5 @@
 /** Decides whether a new list or room gets a place (K52, K54), and reports when the places run out (K55). */
+import { KeyedQueue } from '../../shared/keeper/keyed-queue.ts'
 import { AddressRate, MEGABYTE } from '../signaling/limits.ts'
 import type { KeeperContext, KeepOutcome } from './context.ts'
 import { forgetIf, isUnused } from './forget.ts'
@@ -17,6 +18,7 @@ export class AdmissionControl {
   readonly #rates: Readonly<Record<Pool, AddressRate>>
   /** The ids that are being admitted or evicted. Waiting for their transactions could deadlock. */
   readonly #busy = new Set<string>()
+  readonly #choices = new KeyedQueue()
   /** The limits that were last reported as nearly reached. */
   #reported: readonly string[] = []
 
@@ -61,7 +63,7 @@ export class AdmissionControl {
   }
 
   async #admit(tx: CatalogTransaction, list: NewList, decision: StoredDecision, address: string | null): KeepOutcome {
-    const { store, limits } = this.#context
+    const { store, limits, growth } = this.#context
     const { catalog, readable } = store
     const pool = poolOf(list.kind)
     const capacity = capacityOf(limits, pool)
@@ -73,23 +75,45 @@ export class AdmissionControl {
       const { count, bytes } = catalog.usage[pool]
       if (bytes >= capacity.bytes) break
       // Beyond the limit, as after it was lowered, an eviction would free no place.
-      const unused = count === capacity.count ? await catalog.oldestUnused(pool, this.#busy) : null
+      const unused = count === capacity.count ? await this.#reserveUnused(pool) : null
       if (unused === null && count >= max) break
-      if (attempt === 1 && address !== null && !(await this.#rates[pool].take(address))) return 'too-many-new-lists'
-      if (unused !== null) await this.#evict(unused)
-      if (await tx.create(list, decision, max)) return null
+      try {
+        if (attempt === 1 && !(await this.#mayAdd(list, address))) return 'too-many-new-lists'
+        if (unused !== null) await this.#evict(unused)
+      } finally {
+        if (unused !== null) this.#busy.delete(unused)
+      }
+      if (!(await tx.create(list, decision, max))) continue
+      growth[pool].add(address, list.checkpoint.length)
+      return null
     }
     return 'too-many-lists'
   }
 
+  async #mayAdd({ kind, checkpoint }: NewList, address: string | null): Promise<boolean> {
+    const pool = poolOf(kind)
+    if (checkpoint.length > this.#context.growth[pool].leftFor(address)) return false
+    return address === null || this.#rates[pool].take(address)
+  }
+
+  /** One choice at a time, so that concurrent Keeps evict different entries. The caller removes it from `#busy`. */
+  #reserveUnused(pool: Pool): Promise<string | null> {
+    return this.#choices.run(pool, async () => {
+      for (;;) {
+        const id = await this.#context.store.catalog.oldestUnused(pool, this.#busy)
+        if (id === null) return null
+        // Its own Keep may have begun meanwhile.
+        if (this.#busy.has(id)) continue
+        this.#busy.add(id)
+        return id
+      }
+    })
+  }
+
   async #evict(id: string): Promise<void> {
     const context = this.#context
-    if (this.#busy.has(id)) return
-    this.#busy.add(id)
-    await context.store.catalog
-      .transact(id, (tx) =>
-        forgetIf(context, tx, 'it was unused, and another needed its place', () => isUnused(context, tx)),
-      )
-      .finally(() => this.#busy.delete(id))
+    await context.store.catalog.transact(id, (tx) =>
+      forgetIf(context, tx, 'it was unused, and another needed its place', () => isUnused(context, tx)),
+    )
   }
 }

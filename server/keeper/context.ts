@@ -3,6 +3,8 @@ import type { MarkerStore } from '../../shared/marker-store.ts'
 import type { SignalingRefusal } from '../../shared/signaling.ts'
 import { reasonOf } from '../log.ts'
 import type { HeldLogs } from './encrypted/held-logs.ts'
+import type { GrowthAllowance } from './growth-allowance.ts'
+import type { Pool } from './limits.ts'
 import type { CatalogEntry, CatalogTransaction, KeeperStore, StoreOptions } from './store.ts'
 
 export interface KeeperOptions extends StoreOptions {
@@ -17,6 +19,7 @@ export interface KeeperOptions extends StoreOptions {
 export interface KeeperContext extends KeeperOptions {
   readonly store: KeeperStore
   readonly logs: HeldLogs
+  readonly growth: Readonly<Record<Pool, GrowthAllowance>>
 }
 
 /** Null means success. */

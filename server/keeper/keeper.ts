@@ -13,7 +13,8 @@ import { AdmissionControl } from './admission.ts'
 import type { KeeperContext, KeeperOptions, KeepOutcome } from './context.ts'
 import { Decisions } from './decisions.ts'
 import { HeldLogs } from './encrypted/held-logs.ts'
-import type { Pool, Usage } from './limits.ts'
+import { GrowthAllowance } from './growth-allowance.ts'
+import { capacityOf, type Pool, type Usage } from './limits.ts'
 import { MarkerArchive } from './marker-archive.ts'
 import { ReplacedLists } from './replaced-lists.ts'
 import { Requests } from './requests.ts'
@@ -34,8 +35,11 @@ export class Keeper implements ListKeeper {
   readonly #markerArchive: MarkerArchive | undefined
 
   private constructor(store: KeeperStore, options: KeeperOptions) {
-    this.logs = new HeldLogs({ ...options, store, onHolderChanged: (id) => this.#status.update(id) })
-    const context = { ...options, store, logs: this.logs }
+    const allowance = (pool: Pool): GrowthAllowance =>
+      new GrowthAllowance(() => capacityOf(options.limits, pool).bytes - store.catalog.usage[pool].bytes)
+    const growth = { lists: allowance('lists'), rooms: allowance('rooms') }
+    this.logs = new HeldLogs({ ...options, store, growth, onHolderChanged: (id) => this.#status.update(id) })
+    const context = { ...options, store, growth, logs: this.logs }
     const { shared } = store
     this.#context = context
     this.shared = shared && {
@@ -116,8 +120,8 @@ export class Keeper implements ListKeeper {
     access: RoomAccess = 'refused',
   ): KeepOutcome {
     const refusal = await this.#requests.handle(request, id, address, access)
-    const isRoomKeep = 'isRoom' in request
-    if (!isRoomKeep) await this.#attempt(() => this.#decisions.dropSurplusStops())
+    const hasDecision = (this.#context.store.catalog.entry(id)?.decision ?? null) !== null
+    if (hasDecision && refusal === null) await this.#attempt(() => this.#decisions.dropSurplusStops())
     this.#admission.checkCapacity()
     return refusal
   }
@@ -162,6 +166,7 @@ export class Keeper implements ListKeeper {
       wanted: async (id, isHidden) => this.logs.lockOf(id)?.defend(isHidden) ?? false,
       mayBeDisplaced: (id) => this.logs.lockOf(id)?.verify(),
       replaced: (id) => void this.#requests.stop(id, true),
+      resumed: async () => this.#markerArchive?.load(),
       deletionRequested: (id) => this.delete(id),
     })
     if (store.isNew) return

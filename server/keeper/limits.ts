@@ -36,6 +36,10 @@ export interface KeeperLimits extends OpenListLimits {
   readonly arrivesWithin: Millis
   /** The interval for dropping lists that never arrived, for expiring rooms, and for retrying failed deletions. */
   readonly sweepEvery: Millis
+  /** The maximum number of connections to a database. At least 2. */
+  readonly connections: number
+  /** How long a database is polled after the last tab has left (K65). Its connections close ten seconds later. */
+  readonly pausePollsAfter: Millis
 }
 
 export const KEEPER_LIMITS: KeeperLimits = {
@@ -52,6 +56,8 @@ export const KEEPER_LIMITS: KeeperLimits = {
   stops: 10_000,
   arrivesWithin: DAY,
   sweepEvery: HOUR,
+  connections: 16,
+  pausePollsAfter: 15_000,
 }
 
 /** The limits that an operator can set. Undefined means the default. */
@@ -62,15 +68,19 @@ export interface KeepSettings {
   readonly keepMaxRooms?: number | undefined
   /** The megabytes of all lists, and also those of all rooms. */
   readonly keepMaxMb?: number | undefined
+  /** The maximum number of connections to a database: 16 by default. */
+  readonly keepConnections?: number | undefined
 }
 
-export function limitsFrom({ keepRoomsDays, keepMaxLists, keepMaxRooms, keepMaxMb }: KeepSettings): KeeperLimits {
+export function limitsFrom(settings: KeepSettings): KeeperLimits {
+  const { keepRoomsDays, keepMaxLists, keepMaxRooms, keepMaxMb, keepConnections } = settings
   const bytes = keepMaxMb === undefined ? undefined : keepMaxMb * MEGABYTE
   return {
     ...KEEPER_LIMITS,
     ...(keepRoomsDays !== undefined && { roomsExpireAfter: keepRoomsDays * DAY }),
     ...(keepMaxLists !== undefined && { lists: keepMaxLists }),
     ...(keepMaxRooms !== undefined && { rooms: keepMaxRooms }),
+    ...(keepConnections !== undefined && { connections: keepConnections }),
     ...(bytes !== undefined && { bytes, allRoomBytes: bytes, fullFolderBytes: 2 * bytes }),
   }
 }

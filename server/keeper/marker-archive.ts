@@ -23,12 +23,14 @@ export class MarkerArchive {
     this.#markers = markers
   }
 
-  /** A damaged record counts as empty. Devices publish their markers again. */
+  /** Adds the markers that the server lacks. A damaged record counts as empty. Devices publish their markers again. */
   async load(): Promise<void> {
     const prefix = crypto.randomUUID()
-    for (const row of parse(await this.#metadata.get(MARKERS_KEY))) {
+    const rows = parse(await this.#metadata.get(MARKERS_KEY))
+    const known = new Set(this.#markers.all.map(({ marker }) => marker))
+    for (const row of rows) {
       const [marker, source, at]: readonly unknown[] = Array.isArray(row) ? row : []
-      if (isMarker(marker) && typeof source === 'number' && typeof at === 'number') {
+      if (isMarker(marker) && typeof source === 'number' && typeof at === 'number' && !known.has(marker)) {
         this.#markers.add(marker, `${prefix} ${source}`, at)
       }
     }

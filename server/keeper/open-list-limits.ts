@@ -30,7 +30,7 @@ export const OPEN_LIST_LIMITS: OpenListLimits = {
   smallListBytes: 8 * MEGABYTE,
 }
 
-export type LimitRefusal = 'too-many-open-lists' | 'open-lists-too-large' | 'list-too-large'
+export type LimitRefusal = 'too-many-open-lists' | 'open-lists-too-large' | 'list-too-large' | 'daily-growth'
 
 export interface ListUsage {
   readonly room: string

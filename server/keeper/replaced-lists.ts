@@ -15,12 +15,13 @@ export class ReplacedLists {
   /** Markers come in bursts, which share one search. */
   readonly #arrived = new Set<string>()
   readonly #running = new KeyedQueue()
+  readonly #unsubscribe: (() => void) | undefined
   #isClosed = false
 
   constructor(context: KeeperContext, decisions: Decisions) {
     this.#context = context
     this.#decisions = decisions
-    context.markers?.onArrived((id) => this.#handleMarker(id))
+    this.#unsubscribe = context.markers?.onArrived((id) => this.#handleMarker(id))
   }
 
   /** Call for a list that has just been kept, because its marker may have arrived meanwhile. */
@@ -37,6 +38,7 @@ export class ReplacedLists {
 
   close(): Promise<void> {
     this.#isClosed = true
+    this.#unsubscribe?.()
     return this.#running.settled()
   }
 

@@ -118,6 +118,8 @@ export interface HeldLog {
   readonly isShared?: boolean
   /** The log had the mark `isUnused` when it was opened. Opening removes the mark. */
   readonly wasUnused: boolean
+  /** Includes a record that is arriving. */
+  readonly storedBytes: number
   /** The durable bytes, without a record that is arriving. */
   readonly size: number
   read(offset: number, length: number): Promise<Uint8Array>
@@ -199,6 +201,8 @@ export interface StoreEvents {
   wanted(id: string, isHidden: boolean): Promise<boolean>
   /** Another server may have granted a log that is held here. */
   mayBeDisplaced(id: string): void
+  /** The store has not followed the other servers for a while. No entry is read until this resolves (K65). */
+  resumed(): Promise<void>
   /** `flotilla delete` asks for a Stop. */
   deletionRequested(id: string): Promise<SignalingRefusal | null>
 }

@@ -7,6 +7,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { Server, type Socket } from 'socket.io'
 import { readPeekRequest, type PeekedPart, type PeekRequest } from '../../shared/keeper/encrypted/peek-protocol.ts'
 import {
+  PART_BYTES,
   readStoreRequest,
   WINDOW_BYTES,
   windowCost,
@@ -53,6 +54,9 @@ interface EngineError {
 }
 
 const TOO_MANY_CONNECTIONS = 'too-many-connections'
+/** What a request costs its address at least, in bytes of its rate, because the store has to look it up. */
+const PEEK_COST_MIN = 16 * 1024
+const KEEP_COST = PART_BYTES
 
 interface Options extends RoomConsent {
   readonly http: HttpServer
@@ -400,13 +404,12 @@ export class SocketServer {
 
   /** A reader has the window of a holder, and shares its address's rate with holders. */
   async #peekWithinLimits(client: OpenSocket, request: PeekRequest | null): Promise<Answer<object>> {
-    const usage = this.#usage.get(client.address)
-    if (request === null || usage === undefined) return refuse('malformed')
-    const throttle = (usage.storeBytes ??= new Throttle(this.#options.limits.storeBytes))
+    if (request === null) return refuse('malformed')
     const cost = windowCost({ type: 'read', ...request })
-    if (client.peekBytes + cost > WINDOW_BYTES || throttle.charge(0) > DELAY_MAX) return refuse('too-fast')
+    const wait =
+      client.peekBytes + cost > WINDOW_BYTES ? null : this.#chargeLookup(client, Math.max(cost, PEEK_COST_MIN))
+    if (wait === null) return refuse('too-fast')
     client.peekBytes += cost
-    const wait = throttle.charge(cost)
     if (wait > 0) await delay(wait, undefined, { ref: false })
     const answer = await this.peek(request)
     client.peekBytes -= cost
@@ -414,6 +417,14 @@ export class SocketServer {
     // A socket that never joins may stay while it downloads.
     if (answer.ok && client.seat === null && this.#clients.has(client)) client.joinTimer?.refresh()
     return answer
+  }
+
+  /** Returns how long the request must wait, or null if its address is too far beyond its rate. */
+  #chargeLookup({ address }: OpenSocket, cost: number): number | null {
+    const usage = this.#usage.get(address)
+    if (usage === undefined) return null
+    const throttle = (usage.storeBytes ??= new Throttle(this.#options.limits.storeBytes))
+    return throttle.charge(0) > DELAY_MAX ? null : throttle.charge(cost)
   }
 
   /**
@@ -443,6 +454,9 @@ export class SocketServer {
     if (request === null) return refuse('malformed')
     if (client.seat === null) return refuse('not-joined')
     if (keeper === null || isListOnRoom(client, keeper)) return refuse('no-keeper')
+    const wait = this.#chargeLookup(client, KEEP_COST)
+    if (wait === null) return refuse('too-fast')
+    if (wait > 0) await delay(wait, undefined, { ref: false })
     const refusal = await keeper.keep(request, client.seat.room, client.address, client.access)
     const on = 'on' in request ? request.on : request.type === 'keep'
     this.#options.log('keep', { room: this.#anonymize(client.seat.room), on, refusal })
@@ -558,6 +572,7 @@ function listenOn(http: HttpServer, admits: (request: IncomingMessage) => boolea
     // A crashed tab is noticed within ten seconds.
     pingInterval: 5_000,
     pingTimeout: 5_000,
-    connectTimeout: 5_000,
+    // Includes a join's wait for a database that has to wake.
+    connectTimeout: 10_000,
   })
 }

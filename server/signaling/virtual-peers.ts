@@ -78,7 +78,7 @@ export type LogMessage = { readonly room: string; readonly holder: string } & (
 
 /** What a keeper needs if other servers share its store (K60). */
 export interface SharedLogs {
-  /** Fetches the room's status, so that a join can report it. Takes a second at most, and never rejects. */
+  /** Fetches the room's status, so that a join can report it. Waits for a limited time (K60c), and never rejects. */
   prepare(room: string): Promise<void>
   /** Call when a keeper on another server has joined or left the room. */
   keeperMoved(room: string): void

@@ -30,6 +30,7 @@ const KEEPER_PORT = inKeeper(
   'store.ts',
   'limits.ts',
   'open-list-limits.ts',
+  'growth-allowance.ts',
   'token-hash.ts',
   'backoff.ts',
   'marker-archive.ts',

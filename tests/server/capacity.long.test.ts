@@ -83,6 +83,13 @@ describeEachStore((store) => {
       expect(await (await storeSocket(server)).keep()).toEqual(refused('too-many-lists'))
     })
 
+    test('K54a: thirty simultaneous Keeps at a full server each get the place of an unused room', async () => {
+      const server = await serve({ rooms: 30, newRoomsAnHour: 100 })
+      for (let k = 0; k < 30; k++) expect(await (await storeSocket(server)).keepRoom()).toEqual(OK)
+      const sockets = await Promise.all(Array.from({ length: 30 }, () => storeSocket(server)))
+      expect(await Promise.all(sockets.map((one) => one.keepRoom()))).toEqual(sockets.map(() => OK))
+    })
+
     test('K54a: concurrent Keeps each take the place of one unused room, and none exceeds the limit', async () => {
       const server = await serve({ rooms: 6 })
       for (let k = 0; k < 5; k++) await visit(server, [UNUSED])

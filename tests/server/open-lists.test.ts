@@ -141,3 +141,11 @@ test('K21: repeated failures to open a list share one retry schedule, which ends
   await clock.pass(600_000)
   expect(attempts).toHaveBeenCalledTimes(6)
 })
+
+test('K56: an address that has spent its daily allowance opens no readable list, and another address does', async () => {
+  const fixture = new Fixture({ bytes: 0 } as Partial<OpenListLimits>)
+  const room = await fixture.stored(1)
+  fixture.quota.growth.add('greedy', 4 * MEGABYTE)
+  expect([await fixture.lists.open(room, 'greedy'), fixture.counted]).toEqual([null, ['refused:daily-growth']])
+  expect(await fixture.lists.open(room, 'modest')).not.toBeNull()
+})

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import fc from 'fast-check'
 import { expect, test, vi } from 'vitest'
-import { PAGE_BYTES, PagedLog } from '../../server/keeper/encrypted/paged-log.ts'
+import { PAGE_BYTES, PagedLog, peekLog } from '../../server/keeper/encrypted/paged-log.ts'
 import { PART_BYTES } from '../../shared/keeper/encrypted/protocol.ts'
 import { newFolder, withStorage } from './folders.ts'
 import { part } from './store-socket.ts'
@@ -60,4 +60,26 @@ test('K21: a log at its size limit accepts a checkpoint, but no further record',
     const log = await PagedLog.open(storage, 'a')
     expect(await log.append([part('full'), part('anew', { isCheckpoint: true })], 4)).toBeNull()
     expect(await log.append([part('!')], 4)).toBe('too-large')
+  }))
+
+test('K52: a refused batch leaves the size of a log as it is stored, even if it began with a checkpoint', () =>
+  withStorage(newFolder(), async (storage) => {
+    const log = await PagedLog.open(storage, 'a')
+    await log.append([part('a long record')], Infinity)
+    const batch = [part('!', { isCheckpoint: true }), part('x', { more: true }), part('y', { isCheckpoint: true })]
+    expect([await log.append(batch, Infinity), log.size]).toEqual(['malformed', 'a long record'.length])
+  }))
+
+test('O31: a peek sees the whole of a checkpoint that is completed between its reads of the first and the last page', () =>
+  withStorage(newFolder(), async (storage) => {
+    const log = await PagedLog.open(storage, 'a')
+    await log.append([part('old'), part('half ', { isCheckpoint: true, more: true })], Infinity)
+    const keysUnder = storage.keysUnder.bind(storage)
+    vi.spyOn(storage, 'keysUnder').mockImplementationOnce(async (...args) => {
+      // A read of the last page that was sent at the same time has its answer by now.
+      await keysUnder(...args)
+      await log.append([part('and half', { isCheckpoint: true })], Infinity)
+      return keysUnder(...args)
+    })
+    expect(String(Buffer.from((await peekLog(storage, 'a', 0, 100)).bytes))).toBe('half and half')
   }))

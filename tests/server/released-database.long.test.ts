@@ -8,18 +8,22 @@ import { hasPostgres } from '../support/postgres.ts'
 import { loadReleasedDatabase } from '../support/released-database.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { emptyPage, spawnServer } from '../support/site.ts'
+import { OK, part, refused, roomHolder, storeSocket } from './store-socket.ts'
 import { DATABASE } from './stores.ts'
 
-/** Starts the server of a release or the current one, and returns its port. */
-async function serve(build: '94e200c8' | 'this build', keep: string): Promise<number> {
+/** Starts the server of a release or the current one. */
+async function serve(build: '94e200c8' | 'this build', keep: string) {
   const programs = build === 'this build' ? undefined : unpackReleasedPrograms(build)
   const settings = { KEEP: keep, KEEP_ROOMS_DAYS: 'forever' }
   const { child, port } = await spawnServer(emptyPage(), 0, 'localhost', [], settings, programs && [programs.server])
+  const stop = async (signal: NodeJS.Signals): Promise<void> => {
+    if (child.kill(signal)) await once(child, 'exit')
+  }
   onTestFinished(async () => {
-    if (child.kill('SIGKILL')) await once(child, 'exit')
+    await stop('SIGKILL')
     programs?.remove()
   })
-  return port
+  return { port, stop }
 }
 
 async function openList(port: number, secret: string): Promise<NodeTab> {
@@ -34,7 +38,7 @@ describe.runIf(hasPostgres)('A database of 94e200c8', () => {
     async (build) => {
       const keep = await DATABASE.create()
       const { list, successor, room, unused, stopped, replaced } = await loadReleasedDatabase(keep, '94e200c8')
-      const port = await serve(build, keep)
+      const { port } = await serve(build, keep)
 
       const { lists } = await DATABASE.commands(keep).inventory()
       const ids = [list, successor, room, unused].map(({ secret }) => keysOf(secret).room)
@@ -78,3 +82,36 @@ describe.runIf(hasPostgres)('A database of 94e200c8', () => {
     },
   )
 })
+
+test.runIf(hasPostgres).each([
+  ['94e200c8', 'this build'],
+  ['this build', '94e200c8'],
+] as const)(
+  'K60, K61: a server of %s and a later started one of %s fence each other on one database, and 94e200c8 runs on it afterwards',
+  async (firstBuild, secondBuild) => {
+    const keep = await DATABASE.create()
+    const first = await serve(firstBuild, keep)
+    const holders = await Promise.all([1, 2, 3, 4].map(() => roomHolder(first)))
+    const second = await serve(secondBuild, keep)
+    const appendAll = (sockets: typeof holders, text: string) => Promise.all(sockets.map((own) => own.send(part(text))))
+    expect(await appendAll(holders, ' a')).toEqual([OK, OK, OK, OK])
+
+    const moved = await Promise.all(holders.slice(0, 2).map(({ secret }) => storeSocket(second, secret)))
+    for (const own of moved) {
+      expect(await own.acquire({ preempts: true })).toMatchObject({ bytes: Buffer.from('first move a') })
+    }
+    expect(await appendAll(holders, ' b')).toEqual([refused('fenced'), refused('fenced'), OK, OK])
+    expect(await appendAll(moved, ' c')).toEqual([OK, OK])
+    await holders[3]!.send({ type: 'release' })
+    expect(await (await storeSocket(second, holders[3]!.secret)).stop()).toEqual(OK)
+    await expect.poll(() => holders[3]!.status().store!.keeps).toBe(false)
+
+    await Promise.all([first.stop('SIGTERM'), second.stop('SIGTERM')])
+    const last = await serve('94e200c8', keep)
+    const logs = await Promise.all(
+      holders.slice(0, 3).map(async ({ secret }) => (await storeSocket(last, secret)).log()),
+    )
+    expect(logs).toEqual(['first move a c', 'first move a c', 'first move a b'])
+    expect(await (await roomHolder(last)).log()).toBe('first move')
+  },
+)

@@ -65,11 +65,15 @@ test.each([
   expect(readSettings({ KEEP_ROOMS_DAYS }, folder)).toMatchObject({ keepRoomsDays })
 })
 
-test("K52: KEEP_MAX_LISTS, KEEP_MAX_ROOMS and KEEP_MAX_MB become the keeper's limits", () => {
-  const settings = readSettings({ KEEP_MAX_LISTS: '20000', KEEP_MAX_ROOMS: ' "7" ', KEEP_MAX_MB: '1' }, folder)
+test("K52: KEEP_MAX_LISTS, KEEP_MAX_ROOMS, KEEP_MAX_MB and KEEP_CONNECTIONS become the keeper's limits", () => {
+  const settings = readSettings(
+    { KEEP_MAX_LISTS: '20000', KEEP_MAX_ROOMS: ' "7" ', KEEP_MAX_MB: '1', KEEP_CONNECTIONS: '8' },
+    folder,
+  )
   expect(limitsFrom(settings as ServerSettings)).toMatchObject({
     lists: 20_000,
     rooms: 7,
+    connections: 8,
     bytes: 2 ** 20,
     allRoomBytes: 2 ** 20,
     fullFolderBytes: 2 ** 21,
@@ -90,6 +94,7 @@ test.each([
   ['KEEP_MAX_LISTS', ['0', '-1', '1.5', '10,000', '1e4', 'off']],
   ['KEEP_MAX_ROOMS', ['0', '50k', '9999999999']],
   ['KEEP_MAX_MB', ['0', '2GB', '0.5']],
+  ['KEEP_CONNECTIONS', ['0', '1', '1000', 'many']],
   ['KEEP_ROOMS_DAYS', ['0', '-1', '90d', 'off']],
   ['TRUST_PROXY', ['-1', '1.5', '10', '10.0.0.1']],
   ['REDIS_TLS_VERIFY', ['maybe']],

@@ -49,6 +49,7 @@ export async function storeSocket(
     secret,
     room,
     tab,
+    joined,
     send,
     acquire,
     status: () => readKeepStatus((socket.received as unknown[][]).findLast(said('kept'))?.[1] ?? joined),

@@ -28,13 +28,21 @@ export class TestPostgres {
   #data = join(this.#folder, 'data')
   #child: ChildProcess | null = null
   #databases = 0
+  readonly #settings: readonly string[]
 
-  private constructor(port: number) {
+  private constructor(port: number, settings: readonly string[]) {
     this.port = port
+    this.#settings = settings
   }
 
-  static async start(): Promise<TestPostgres> {
-    const postgres = new TestPostgres(await freePort())
+  /** With `tls`, a PEM text of a key and its certificate, the server also accepts TLS. */
+  static async start({ tls }: { readonly tls?: string } = {}): Promise<TestPostgres> {
+    const settings = tls === undefined ? [] : ['ssl=on', 'ssl_cert_file=../tls.pem', 'ssl_key_file=../tls.pem']
+    const postgres = new TestPostgres(await freePort(), settings)
+    if (tls !== undefined) {
+      writeFileSync(join(postgres.#folder, 'tls.pem'), tls, { mode: 0o600 })
+      if ('uid' in USER) chownSync(join(postgres.#folder, 'tls.pem'), NOBODY, NOBODY)
+    }
     const passwordFile = join(postgres.#folder, 'password')
     writeFileSync(passwordFile, PASSWORD, { mode: 0o644 })
     if ('uid' in USER) chownSync(postgres.#folder, NOBODY, NOBODY)
@@ -69,6 +77,7 @@ export class TestPostgres {
   /** Starts the server after `kill`. Resolves once it accepts connections. */
   async restart(): Promise<void> {
     const options = ['-D', this.#data, '-h', '127.0.0.1', '-p', String(this.port), '-k', '', '-c', 'lc_messages=C']
+    options.push(...this.#settings.flatMap((setting) => ['-c', setting]))
     const child = spawn(programOf('postgres'), options, { ...USER, cwd: '/', stdio: ['ignore', 'ignore', 'pipe'] })
     this.#child = child
     await new Promise<void>((resolve, reject) => {

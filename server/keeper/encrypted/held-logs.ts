@@ -7,6 +7,7 @@ import type { AcquireRequest, LogGrant } from '../../../shared/keeper/encrypted/
 import type { Answer, SignalingRefusal } from '../../../shared/signaling.ts'
 import { reasonOf } from '../../log.ts'
 import type { EncryptedLogs, StoreClient } from '../../signaling/virtual-peers.ts'
+import type { GrowthAllowance } from '../growth-allowance.ts'
 import { logBytesMax, type Pool } from '../limits.ts'
 import { poolOf, type KeeperStore, type Kept, type HeldLog, type LockRequest, type StoreOptions } from '../store.ts'
 import { matchesHash } from '../token-hash.ts'
@@ -15,6 +16,7 @@ import { LogLock } from './log-lock.ts'
 
 interface HeldLogsOptions extends Pick<StoreOptions, 'limits' | 'takeSeat' | 'log' | 'count'> {
   readonly store: KeeperStore
+  readonly growth: Readonly<Record<Pool, GrowthAllowance>>
   readonly onHolderChanged: (id: string) => void
 }
 
@@ -103,7 +105,7 @@ export class HeldLogs implements EncryptedLogs {
     const lock = new LogLock({
       clock: this.#clock,
       wallTime: () => Date.now(),
-      openLog: (request) => this.#open(id, request),
+      openLog: (request, address) => this.#open(id, request, address),
       // With a token that nobody knows, the keeper neither replaces a tab nor can be replaced.
       takeSeat: (tab, listener) => takeSeat({ room: id, tab, token: randomBytes(16).toString('base64url') }, listener),
       changed: () => onHolderChanged(id),
@@ -112,20 +114,27 @@ export class HeldLogs implements EncryptedLogs {
     return lock
   }
 
-  async #open(id: string, request: LockRequest): Promise<OpenLog | SignalingRefusal> {
+  async #open(id: string, request: LockRequest, address: string): Promise<OpenLog | SignalingRefusal> {
     const kept = this.#keptEncrypted(id)
     if (kept === null) return 'not-here'
     const pool = poolOf(kept.kind)
     const log = await this.#attempt('not-opened', () => this.#options.store.logs.open(id, request, kept.tokenHash))
     if (typeof log === 'string') return log
-    if (log.size <= this.#maxSize(pool)) return this.#withinLimits(log, pool)
-    this.#reportTooLarge()
+    if (log.size <= this.#maxSize(pool)) return this.#withinLimits(log, pool, address)
+    this.#reportOverLimit('list-too-large')
     await log.close(log.wasUnused)
     return 'too-large'
   }
 
-  #withinLimits(log: HeldLog, pool: Pool): OpenLog {
+  #withinLimits(log: HeldLog, pool: Pool, address: string): OpenLog {
+    const growth = this.#options.growth[pool]
     let isUnused = log.wasUnused
+    /** The log's size as far as it was charged to an address. */
+    let charged = log.size
+    const charge = (bytes: number): void => {
+      growth.add(address, bytes - charged)
+      charged = bytes
+    }
     this.openCounts[pool]++
     return {
       isShared: log.isShared === true,
@@ -133,15 +142,20 @@ export class HeldLogs implements EncryptedLogs {
       maxSize: this.#maxSize(pool),
       read: (offset, length) => log.read(offset, length),
       append: async (parts) => {
-        const refusal = await this.#attempt('not-stored', () => log.append(parts, this.#maxSize(pool)))
+        const [maxSize, allowed] = [this.#maxSize(pool), charged + growth.leftFor(address)]
+        // In advance, so that an address's concurrent appends cannot each spend the whole allowance.
+        charge(parts.reduce((sum, { bytes }) => sum + bytes.length, charged))
+        const refusal = await this.#attempt('not-stored', () => log.append(parts, Math.min(maxSize, allowed)))
+        if (refusal === null) charge(log.storedBytes)
         const last = parts.at(-1)
         // After a failure, it is unknown which record is the last.
         if (last !== undefined) isUnused = pool === 'rooms' && refusal === null && last.isUnused === true && !last.more
-        if (refusal === 'too-large') this.#reportTooLarge()
+        if (refusal === 'too-large') this.#reportOverLimit(allowed < maxSize ? 'daily-growth' : 'list-too-large')
         return refusal
       },
       close: () => {
         this.openCounts[pool]--
+        charge(log.size)
         return log.close(isUnused)
       },
     }
@@ -152,9 +166,9 @@ export class HeldLogs implements EncryptedLogs {
     return logBytesMax(limits, pool, store.catalog.usage[pool])
   }
 
-  #reportTooLarge(): void {
-    this.#options.count('refused:list-too-large')
-    this.#options.log('over-limit', { why: 'list-too-large' })
+  #reportOverLimit(why: 'list-too-large' | 'daily-growth'): void {
+    this.#options.count(`refused:${why}`)
+    this.#options.log('over-limit', { why })
   }
 
   /** Every waiting tab meets the same failure again and again while the store is away. */

@@ -15,7 +15,7 @@ interface LogLockPorts {
   /** The time that a grant reports, in milliseconds since the epoch. */
   readonly wallTime: () => number
   /** Called only after the previous holder's log was closed. */
-  readonly openLog: (request: LockRequest) => Promise<OpenLog | SignalingRefusal>
+  readonly openLog: (request: LockRequest, address: string) => Promise<OpenLog | SignalingRefusal>
   /** Seats the keeper in the room. Throws if the id is taken. */
   readonly takeSeat: (keeper: TabId, listener: ServerToClient) => VirtualPeerSlot
   /** Called when `keeper` has changed. */
@@ -157,7 +157,7 @@ export class LogLock {
   async #grant(client: StoreClient, request: LockRequest): Promise<LogGrant | SignalingRefusal> {
     const { keeper, isHidden, first } = request
     if (!(await this.#displace(client, request))) return 'held'
-    const log = await this.#ports.openLog(request)
+    const log = await this.#ports.openLog(request, client.address)
     if (typeof log === 'string') return log
     try {
       const part = await readFirstPart(log, first)

@@ -144,7 +144,9 @@ export function pageWrites(room: string, firstPage: number, bytes: Uint8Array): 
 
 /** Includes an incomplete record. `end` is 0 if there is no log. */
 export async function extentOf(storage: PageStorage, room: string): Promise<Extent> {
-  const [[first], last] = await Promise.all([storage.keysUnder(pagesOf(room), 1), storage.lastUnder(pagesOf(room))])
+  // In this order, so that a checkpoint which has replaced the log is seen whole.
+  const [first] = await storage.keysUnder(pagesOf(room), 1)
+  const last = await storage.lastUnder(pagesOf(room))
   if (first === undefined || last === undefined) return { start: 0, end: 0 }
   const [page, bytes] = last
   return { start: Number(first) * PAGE_BYTES, end: Number(page) * PAGE_BYTES + Math.min(bytes.length, PAGE_BYTES) }

@@ -138,6 +138,9 @@ export class FolderLogs implements LogStorage {
     })
     return {
       wasUnused: use?.isUnused === true && use.bytes === log.size,
+      get storedBytes() {
+        return log.storedBytes
+      },
       get size() {
         return log.size
       },

@@ -1,169 +1,194 @@
-/**
- * The connections to PostgreSQL. Only this file uses pg. A server runs single statements without session state, so a
- * connection pooler may sit in between, and a server that hangs holds no lock.
- */
-import { createRequire } from 'node:module'
-import type pg from 'pg'
+/** A keeper's access to PostgreSQL: it runs statements only on a suitable database, and reports refused writes (K63). */
 import type { Millis } from '../../../shared/host/ports.ts'
-import { IF_BUNDLED, reasonOf } from '../../log.ts'
+import { reasonOf } from '../../log.ts'
 import type { Problems } from '../../problems.ts'
+import { codeOf, DatabaseConnections, isTimeout, type ConnectionLimits, type Query } from './connections.ts'
 import { CREATE_SCHEMA, SCHEMA_VERSION, TABLES } from './schema.ts'
 
-export type Query = <Row extends object = object>(text: string, ...values: readonly unknown[]) => Promise<Row[]>
+type Purpose = 'read' | 'write'
 
-const CONNECTIONS = { main: 12, lookups: 4 }
-const CONNECT_WITHIN: Millis = 5_000
+interface DatabaseSettings {
+  readonly version: number
+  readonly is_standby: boolean
+  readonly is_read_only: boolean
+  readonly commits: string
+  readonly has_schema: boolean
+}
+
 const SERVER_VERSION_MIN = 13
 /** SQLSTATE: insufficient resources, a system error, a missing privilege, and a read-only transaction. */
 const WRITE_REFUSED = /^(?:53|58|42501|25006)/
 /** SQLSTATE: what the second of two servers gets when both create the schema. */
 const ALREADY_CREATED = /^(?:23505|42P07|42710)$/
+const UNKNOWN_AUTHORITY = /SELF_SIGNED|UNABLE_TO_(?:GET_ISSUER|VERIFY_LEAF)/
+/** How long no write must have failed before the probe is tried. */
+const PROBE_AFTER: Millis = 3_000
 
 const SETTINGS = `SELECT current_setting('server_version_num')::int / 10000 AS version, pg_is_in_recovery() AS is_standby,
-  current_setting('synchronous_commit') AS commits, to_regclass('flotilla_meta') IS NOT NULL AS has_schema`
-const FORBIDDEN = `SELECT privilege, name FROM unnest($1::text[]) name, unnest('{SELECT,INSERT,UPDATE,DELETE}'::text[]) privilege
-  WHERE NOT has_table_privilege(name, privilege) LIMIT 1`
-
-export const codeOf = (error: unknown): string => String((error as { readonly code?: unknown } | null)?.code)
+  current_setting('transaction_read_only')::boolean AS is_read_only, current_setting('synchronous_commit') AS commits,
+  to_regclass('flotilla_meta') IS NOT NULL AS has_schema`
+const SCHEMA = `SELECT (SELECT value FROM flotilla_meta WHERE key = 'schema') AS version,
+  (SELECT privilege || ' on ' || name FROM unnest($1::text[]) name, unnest('{SELECT,INSERT,UPDATE,DELETE}'::text[]) privilege
+    WHERE NOT has_table_privilege(name, privilege) LIMIT 1) AS forbidden`
+/** After all tables were truncated. */
+const RESTORE_VERSION = `INSERT INTO flotilla_meta SELECT 'schema', '${SCHEMA_VERSION}'
+  WHERE NOT EXISTS (SELECT FROM flotilla_logs) ON CONFLICT DO NOTHING`
+/**
+ * A small write succeeds even on a full disk, because it needs no new block. So this stores 128 KiB in each pool and
+ * rolls that back. Its last statement makes the commit wait for a synchronous standby.
+ */
+const PROBE = `DO $$ DECLARE probed text; BEGIN
+  FOREACH probed IN ARRAY '{encrypted,room}'::text[] LOOP BEGIN
+    WITH log AS (INSERT INTO flotilla_logs (id, revision, kind, token_hash, marker_id, kept_at, used_at, bytes)
+      VALUES (gen_random_uuid(), gen_random_uuid(), probed, '', '', 0, 0, 0) RETURNING id)
+    INSERT INTO flotilla_pages SELECT id, page, decode(repeat('00', 4096), 'hex') FROM log, generate_series(1, 32) page;
+    RAISE SQLSTATE 'FL000';
+  EXCEPTION WHEN SQLSTATE 'FL000' THEN NULL; END; END LOOP;
+  UPDATE flotilla_meta SET value = value WHERE key = 'schema';
+END $$`
 
 export class Postgres {
-  readonly #pool: pg.Pool
-  readonly #lookups: pg.Pool
+  readonly #connections: DatabaseConnections
   readonly #problems: Problems
   /** Why this server must not use the database, although it answers. */
   #refusal: Error | null = null
+  #hasFailedToWake = false
+  #mayBeAsleep = false
+  #waking: Promise<void> | null = null
+  #writeFailedAt: Millis = -Infinity
 
-  /** A statement that takes longer than `timeout` is rejected. 0 means no limit. */
-  constructor(address: string, problems: Problems, timeout: Millis) {
+  constructor(address: string, problems: Problems, limits: ConnectionLimits) {
     this.#problems = problems
-    this.#pool = createPool(address, CONNECTIONS.main, timeout)
-    this.#lookups = createPool(address, CONNECTIONS.lookups, timeout)
+    this.#connections = new DatabaseConnections(address, limits)
+  }
+
+  /** True while writes fail, or if the database was unusable when a statement last tried to wake it. */
+  get isFailing(): boolean {
+    return this.#hasFailedToWake || this.#problems.count('write-failed') > 0
   }
 
   /** One statement, which is its own transaction. After a rejection it is unknown whether it took effect. */
-  readonly query: Query = (text, ...values) =>
-    this.#refusal === null ? run(this.#pool)(text, ...values) : Promise.reject(this.#refusal)
+  readonly query: Query = async (text, ...values) => {
+    await this.#ensureUsable()
+    return this.#connections.run('main', text, values)
+  }
 
-  /** Like `query`, for reads that any client can cause. They have connections of their own, so holders never wait for them. */
-  readonly lookUp: Query = (text, ...values) =>
-    this.#refusal === null ? run(this.#lookups)(text, ...values) : Promise.reject(this.#refusal)
+  /** Like `query`, for polls and for reads that any client can cause. They neither delay holders nor wait for them. */
+  readonly lookUp: Query = async (text, ...values) => {
+    await this.#ensureUsable()
+    return this.#connections.run('lookups', text, values)
+  }
 
-  /** Like `query`, and reports the problem `write-failed` if the database refuses to store things. */
-  readonly write: Query = async <Row extends object>(text: string, ...values: readonly unknown[]) => {
-    try {
-      const rows = await this.query<Row>(text, ...values)
-      this.#problems.resolve('write-failed')
-      return rows
-    } catch (error) {
-      if (WRITE_REFUSED.test(codeOf(error))) this.#problems.report('write-failed', reasonOf(error))
+  /** Like `query`, and reports the problem `write-failed` if the database does not store things. */
+  readonly write: Query = <Row extends object>(text: string, ...values: readonly unknown[]) =>
+    this.query<Row>(text, ...values).catch((error: unknown) => {
+      if (isTimeout(error)) {
+        this.#reportWriteFailure('a write has timed out, as it does behind a lock or without the synchronous standby')
+      } else if (WRITE_REFUSED.test(codeOf(error))) this.#reportWriteFailure(reasonOf(error))
       throw error
-    }
+    })
+
+  /** Call regularly. Resolves the problem `write-failed` once the database stores a test write. */
+  async probeWrites(): Promise<void> {
+    if (this.#problems.count('write-failed') === 0 || performance.now() - this.#writeFailedAt < PROBE_AFTER) return
+    const failedAt = this.#writeFailedAt
+    await this.write(PROBE)
+    if (this.#writeFailedAt === failedAt) this.#problems.resolve('write-failed')
   }
 
   /** For the operator's commands, which need several statements on one snapshot. */
-  async transaction<T>(mode: 'READ ONLY' | 'READ WRITE', use: (query: Query) => Promise<T>): Promise<T> {
-    const client = await this.#pool.connect()
-    try {
-      await client.query(`BEGIN ISOLATION LEVEL REPEATABLE READ ${mode}; SET LOCAL statement_timeout = 0`)
-      const result = await use(run(client))
-      await client.query('COMMIT')
-      return result
-    } finally {
-      // Closing the connection rolls back whatever is not committed.
-      client.release(true)
-    }
+  transaction<T>(mode: 'READ ONLY' | 'READ WRITE', use: (query: Query) => Promise<T>): Promise<T> {
+    return this.#connections.transaction(mode, use)
+  }
+
+  /** Call while nothing verifies the database. The next statement then waits for it to wake, and verifies it first. */
+  mayFallAsleep(): void {
+    this.#mayBeAsleep = true
   }
 
   /**
    * Rejects with the cause unless a keeper can use the database. If it is unsuitable, every query is refused until a
    * later call succeeds. `read` changes nothing, and needs only what reading needs. `write` creates a missing schema.
    */
-  async verify(purpose: 'read' | 'write'): Promise<void> {
+  verify(purpose: Purpose): Promise<void> {
+    this.#hasFailedToWake = false
+    if (!this.#mayBeAsleep) return this.#verify(purpose)
+    this.#waking ??= this.#connections
+      .whileWaking(() => this.#verify(purpose))
+      .catch((error: unknown) => {
+        this.#hasFailedToWake = true
+        throw error
+      })
+      .finally(() => {
+        this.#waking = null
+        this.#mayBeAsleep = false
+      })
+    return this.#waking
+  }
+
+  close(): Promise<void> {
+    return this.#connections.close()
+  }
+
+  async #ensureUsable(): Promise<void> {
+    if (this.#mayBeAsleep) await this.verify('write')
+    if (this.#refusal !== null) throw this.#refusal
+  }
+
+  async #verify(purpose: Purpose): Promise<void> {
     const why = await this.#whyUnsuitable(purpose).catch((error: unknown) => {
-      // PgBouncer refuses a connection that asks for this setting.
-      if (!/unsupported startup parameter.*statement_timeout/.test(reasonOf(error))) throw error
-      for (const { options } of [this.#pool, this.#lookups]) options.statement_timeout = false
+      if (UNKNOWN_AUTHORITY.test(codeOf(error))) {
+        throw new Error("its certificate is not trusted; name its authority's file with sslrootcert=FILE", {
+          cause: error,
+        })
+      }
+      // PgBouncer and RDS Proxy refuse a connection that asks for this setting.
+      if (!reasonOf(error).includes('statement_timeout')) throw error
+      this.#connections.omitStatementTimeout()
       return this.#whyUnsuitable(purpose)
     })
     this.#refusal = why === null ? null : new Error(why)
     if (this.#refusal !== null) throw this.#refusal
   }
 
-  async close(): Promise<void> {
-    await Promise.all([this.#pool, this.#lookups].filter(({ ending }) => !ending).map((pool) => pool.end()))
-  }
-
-  async #whyUnsuitable(purpose: 'read' | 'write'): Promise<string | null> {
-    const query = run(this.#pool)
-    const [settings] = await query<{ version: number; is_standby: boolean; commits: string; has_schema: boolean }>(
-      SETTINGS,
-    )
-    const { version, is_standby: isStandby, commits, has_schema: hasSchema } = settings!
+  async #whyUnsuitable(purpose: Purpose): Promise<string | null> {
+    const [settings] = await this.#connections.run<DatabaseSettings>('lookups', SETTINGS, [])
+    const { version, is_standby: isStandby, is_read_only: isReadOnly, commits, has_schema: hasSchema } = settings!
     if (version < SERVER_VERSION_MIN) {
       return `it is PostgreSQL ${version}, and Flotilla needs ${SERVER_VERSION_MIN} or later`
     }
-    if (purpose === 'read' && !hasSchema) return 'nothing was ever kept there'
-    if (purpose === 'write' && isStandby) return 'it is a read-only standby'
-    if (purpose === 'write' && commits === 'off') {
-      return 'its setting synchronous_commit is off, so a crash would lose agreed edits'
+    if (purpose === 'read') return hasSchema ? this.#whyWrongSchema(purpose) : 'nothing was ever kept there'
+    if (isStandby) return 'it is a read-only standby'
+    if (commits === 'off') return 'its setting synchronous_commit is off, so a crash would lose agreed edits'
+    if (isReadOnly) {
+      this.#reportWriteFailure('the database is read-only')
+      // The setting lasts as long as a connection does.
+      await this.#connections.renew('lookups')
     }
     if (!hasSchema) {
-      await query(CREATE_SCHEMA).catch((error: unknown) => {
+      await this.#connections.run('main', CREATE_SCHEMA, []).catch((error: unknown) => {
         if (!ALREADY_CREATED.test(codeOf(error))) throw new Error('its tables cannot be created', { cause: error })
       })
     }
-    const [schema] = await query<{ value: Buffer }>("SELECT value FROM flotilla_meta WHERE key = 'schema'")
-    if (String(schema?.value) !== SCHEMA_VERSION) {
-      return `its schema has version ${String(schema?.value)}, and this program reads version ${SCHEMA_VERSION}`
-    }
-    const [forbidden] = purpose === 'read' ? [] : await query<{ privilege: string; name: string }>(FORBIDDEN, TABLES)
-    return forbidden === undefined ? null : `this user lacks the privilege ${forbidden.privilege} on ${forbidden.name}`
-  }
-}
-
-function createPool(address: string, max: number, timeout: Millis): pg.Pool {
-  const { Client, Pool, types } = loadDriver()
-  const pool = new Pool({
-    Client: guarded(Client),
-    connectionString: address,
-    fallback_application_name: 'flotilla',
-    max,
-    connectionTimeoutMillis: CONNECT_WITHIN,
-    // The first ends a statement in the database, and the second a wait for a database that does not answer.
-    statement_timeout: timeout * 0.9,
-    query_timeout: timeout,
-    allowExitOnIdle: true,
-    // No bigint here exceeds 2 ** 53.
-    types: { getTypeParser: (id) => (id === types.builtins.INT8 ? Number : types.getTypeParser(id)) },
-  })
-  // A lost connection rejects its query, if it has one, and the pool replaces it.
-  return pool.on('error', () => {}).on('connect', (client) => client.on('error', () => {}))
-}
-
-/** Makes a connection fail cleanly where the driver would crash the process, hang, or leave a socket open. */
-const guarded = (Client: typeof pg.Client): typeof pg.Client =>
-  class extends Client {
-    constructor(config?: string | pg.ClientConfig) {
-      super(config)
-      if (!(this.port > 0 && this.port < 65_536)) throw new Error('its port is not a number from 1 to 65535')
-      if (this.ssl && typeof this.ssl === 'string') {
-        throw new Error('its parameter ssl has an unknown value; use sslmode=disable or sslmode=verify-full')
-      }
-      // After a login that fails on this side, as without a password, the database would wait for a minute.
-      this.connection.once('error', () => this.connection.stream.destroy())
-    }
+    return this.#whyWrongSchema(purpose)
   }
 
-const run =
-  (connection: pg.Pool | pg.PoolClient): Query =>
-  async <Row extends object>(text: string, ...values: readonly unknown[]) =>
-    (await connection.query<Row>(text, [...values])).rows
+  async #whyWrongSchema(purpose: Purpose): Promise<string | null> {
+    type Schema = { readonly version: Buffer | null; readonly forbidden: string | null }
+    const read = async (): Promise<Schema> => (await this.#connections.run<Schema>('lookups', SCHEMA, [TABLES]))[0]!
+    let schema = await read()
+    if (schema.version === null && purpose === 'write') {
+      await this.#connections.run('main', RESTORE_VERSION, [])
+      schema = await read()
+    }
+    if (String(schema.version) !== SCHEMA_VERSION) {
+      return `its schema has version ${String(schema.version)}, and this program reads version ${SCHEMA_VERSION}`
+    }
+    return purpose === 'read' || schema.forbidden === null ? null : `this user lacks the privilege ${schema.forbidden}`
+  }
 
-/** Required, not imported, so that the bundle of an app's server leaves it out. */
-function loadDriver(): typeof pg {
-  try {
-    return createRequire(import.meta.url)('pg') as typeof pg
-  } catch {
-    throw new Error(`the package pg does not load. ${IF_BUNDLED.replace(/\.$/, '')}`)
+  #reportWriteFailure(why: string): void {
+    this.#writeFailedAt = performance.now()
+    this.#problems.report('write-failed', why)
   }
 }

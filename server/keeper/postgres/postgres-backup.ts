@@ -16,7 +16,7 @@ import {
 import { MARKERS_KEY } from '../marker-archive.ts'
 import { RESTORED_KEY } from '../room-expiry.ts'
 import type { StoredDecision } from '../store.ts'
-import type { Query } from './database.ts'
+import type { Query } from './connections.ts'
 import { EVERYTHING, type LogRow } from './schema.ts'
 
 const BATCH = 500

@@ -3,7 +3,8 @@ import type { Millis } from '../../../shared/host/ports.ts'
 import { KeyedQueue } from '../../../shared/keeper/keyed-queue.ts'
 import type { Pool, Usage } from '../limits.ts'
 import type { Catalog, CatalogEntry, CatalogTransaction, Kept } from '../store.ts'
-import { codeOf, type Postgres } from './database.ts'
+import { codeOf } from './connections.ts'
+import type { Postgres } from './database.ts'
 import { HOLD_LASTS, PostgresTransaction, RowConflict } from './postgres-transaction.ts'
 import type { RowCache } from './row-cache.ts'
 import { entryOf, type LogRow } from './schema.ts'
@@ -21,9 +22,21 @@ const FINISHED_STOPS = `SELECT id, (decision ->> 'at')::bigint AS at FROM flotil
   WHERE pool = 'stops' AND decision ->> 'remains' <> 'pending'`
 const SURPLUS_STOPS = `${FINISHED_STOPS} AND used_at <= $2
   UNION (${FINISHED_STOPS} ORDER BY used_at LIMIT (SELECT greatest(count - $1, 0) FROM flotilla_usage WHERE pool = 'stops'))`
+/** It changes a total only if nobody else has since its snapshot. */
+const RECOUNT = `
+WITH actual AS (SELECT pool, count(id) AS count, coalesce(sum(bytes), 0) AS bytes
+    FROM unnest('{lists,rooms,stops}'::text[]) pool LEFT JOIN flotilla_logs USING (pool) GROUP BY pool),
+  wrong AS (SELECT a.*, u.xmin::text AS seen FROM actual a LEFT JOIN flotilla_usage u USING (pool)
+    WHERE (a.count, a.bytes) IS DISTINCT FROM (u.count, u.bytes)),
+  fixed AS (INSERT INTO flotilla_usage AS u SELECT pool, count, bytes FROM wrong
+    ON CONFLICT (pool) DO UPDATE SET (count, bytes) = (excluded.count, excluded.bytes)
+    WHERE u.xmin::text = (SELECT seen FROM wrong WHERE wrong.pool = u.pool) RETURNING pool)
+SELECT (SELECT count(*) FROM wrong) = (SELECT count(*) FROM fixed) AS is_done`
 
 export class PostgresCatalog implements Catalog {
   usage: Readonly<Record<Pool, Usage>> = { lists: { count: 0, bytes: 0 }, rooms: { count: 0, bytes: 0 } }
+  /** `TRUNCATE` bypasses the trigger that keeps the totals, and may have run before this server started. */
+  needsRecount = true
   readonly #database: Postgres
   readonly #rows: RowCache
   readonly #transactions = new KeyedQueue()
@@ -35,8 +48,16 @@ export class PostgresCatalog implements Catalog {
 
   async measure(): Promise<void> {
     const pools = await this.#database.query<Usage & { readonly pool: string }>('SELECT * FROM flotilla_usage')
-    const usageOf = (name: Pool): Usage => pools.find(({ pool }) => pool === name)!
+    const usageOf = (name: Pool): Usage => pools.find(({ pool }) => pool === name) ?? { count: 0, bytes: 0 }
     this.usage = { lists: usageOf('lists'), rooms: usageOf('rooms') }
+    if (pools.length === 0) this.needsRecount = true
+  }
+
+  /** Corrects the totals if they may be wrong. */
+  async recount(): Promise<void> {
+    if (!this.needsRecount) return
+    const [result] = await this.#database.write<{ is_done: boolean }>(RECOUNT)
+    this.needsRecount = !result!.is_done
   }
 
   entry(id: string): CatalogEntry | undefined {

@@ -4,7 +4,8 @@ import { Problems } from '../../problems.ts'
 import { writeBackupFile } from '../backup.ts'
 import { counted, deleteWithoutServer, type StoreCommands } from '../store-commands.ts'
 import type { InventoryEntry } from '../store.ts'
-import { Postgres, type Query } from './database.ts'
+import type { Query } from './connections.ts'
+import { Postgres } from './database.ts'
 import { contentsOf, recordsOf, replaceContents } from './postgres-backup.ts'
 
 const INVENTORY = `SELECT id, CASE kind WHEN 'room' THEN used_at ELSE kept_at END AS since, bytes, kind
@@ -59,7 +60,8 @@ async function inTransaction<T>(
   purpose: 'read' | 'write',
   use: (query: Query) => Promise<T>,
 ): Promise<T> {
-  const database = new Postgres(address, new Problems(logNothing), 0)
+  const database = new Postgres(address, new Problems(logNothing), { connections: 2, timeout: 0 })
+  database.mayFallAsleep()
   try {
     await database.verify(purpose)
     return await database.transaction(purpose === 'read' ? 'READ ONLY' : 'READ WRITE', use)

@@ -3,12 +3,12 @@ import { randomUUID } from 'node:crypto'
 import type { TabId } from '../../../shared/host/ports.ts'
 import type { PeekedPart } from '../../../shared/keeper/encrypted/peek-protocol.ts'
 import type { SignalingRefusal } from '../../../shared/signaling.ts'
-import type { Problems } from '../../problems.ts'
 import { discardUnfinished, PagedLog, peekLog } from '../encrypted/paged-log.ts'
 import type { RemoteProbes } from '../encrypted/remote-probes.ts'
 import type { HeldLog, LockRequest, LogStorage } from '../store.ts'
 import type { Postgres } from './database.ts'
-import { PostgresPages, type Fence } from './postgres-pages.ts'
+import type { Fence } from './fenced-statements.ts'
+import { PostgresPages, type PagesAccess } from './postgres-pages.ts'
 import { INCARNATION, type LogRow } from './schema.ts'
 
 /** Each change of a log's stored size locks its pool's total, so small appends leave it. */
@@ -22,8 +22,10 @@ RETURNING writes, ${INCARNATION} AS incarnation, before.is_unused AS was_unused`
 /** If the count of writes differs, this server does not know the log's last record. */
 const RELEASE = `
 UPDATE flotilla_logs SET hold = NULL, holder = NULL, used_at = $3,
-  bytes = CASE WHEN writes = $4 THEN $5 ELSE bytes END, is_unused = coalesce(writes = $4 AND $6, false)
+  bytes = CASE WHEN writes = $4 THEN $5 ELSE bytes END, is_unused = (writes = $4 AND $6)
 WHERE id = $1 AND hold = $2`
+const RELEASE_ALL =
+  'UPDATE flotilla_logs SET hold = NULL, holder = NULL, used_at = $3 WHERE id = ANY($1) AND hold = ANY($2)'
 
 interface Grant {
   readonly id: string
@@ -33,17 +35,22 @@ interface Grant {
 
 export class PostgresLogs implements LogStorage {
   readonly #database: Postgres
-  readonly #problems: Problems
+  readonly #access: PagesAccess
   readonly #probes: RemoteProbes
   /** This server's grants, by the log's id. */
   readonly #held = new Map<string, Grant>()
-  /** Grants that have ended, but that the database may still name. By `hold`. */
-  readonly #unreleased = new Map<string, Grant>()
+  /** The ids of grants that have ended, but that the database may still name. At most two for each log, by its id. */
+  readonly #unreleased = new Map<string, readonly string[]>()
 
-  constructor(database: Postgres, problems: Problems, probes: RemoteProbes) {
-    this.#database = database
-    this.#problems = problems
+  constructor(access: PagesAccess, probes: RemoteProbes) {
+    this.#database = access.database
+    this.#access = access
     this.#probes = probes
+  }
+
+  /** True while the database may name a grant of this server. */
+  get hasGrants(): boolean {
+    return this.#held.size + this.#unreleased.size > 0
   }
 
   /** This server's grant of the log, until it is released. */
@@ -57,12 +64,13 @@ export class PostgresLogs implements LogStorage {
     tokenHash: string,
   ): Promise<HeldLog | SignalingRefusal> {
     const { hold = null, holder = null } = (await this.#holdOf(id)) ?? {}
-    const isElsewhere = hold !== null && !this.#unreleased.has(hold) && preempts !== true
+    const ownHolds = (this.#unreleased.get(id) ?? []).filter((own) => own === hold)
+    const isElsewhere = hold !== null && ownHolds.length === 0 && preempts !== true
     const isStillHeld = async (): Promise<boolean> => (await this.#holdOf(id))?.hold === hold
     if (isElsewhere && (await this.#probes.ask(id, holder!, isHidden, isStillHeld))) return 'held'
     const grant = { id, hold: randomUUID(), holder: keeper }
     try {
-      const [granted] = await this.#database.write<Omit<Fence, 'hold'> & { readonly was_unused: boolean }>(
+      const [granted] = await this.#database.write<Omit<Fence, 'id' | 'hold'> & { readonly was_unused: boolean }>(
         GRANT,
         id,
         tokenHash,
@@ -73,16 +81,16 @@ export class PostgresLogs implements LogStorage {
       )
       if (granted === undefined) return 'held'
       this.#held.set(id, grant)
-      return await this.#openPages(grant, { ...granted, hold: grant.hold }, granted.was_unused)
+      return await this.#openPages(grant, { ...granted, id, hold: grant.hold }, granted.was_unused)
     } catch (error) {
       this.#held.delete(id)
-      this.#unreleased.set(grant.hold, grant)
+      this.#unreleased.set(id, [...ownHolds, grant.hold])
       throw error
     }
   }
 
   peek(id: string, offset: number, length: number): Promise<PeekedPart> {
-    return peekLog(new PostgresPages(this.#database, this.#problems, id, null), id, offset, length)
+    return peekLog(new PostgresPages(this.#access, id, null), id, offset, length)
   }
 
   async saveUse(): Promise<void> {
@@ -100,10 +108,10 @@ export class PostgresLogs implements LogStorage {
 
   /** Frees the logs whose release has failed, so that nobody waits for their holders. */
   async retryReleases(): Promise<void> {
-    for (const [hold, { id }] of this.#unreleased) {
-      await this.#database.write(RELEASE, id, hold, Date.now(), null, null, false)
-      this.#unreleased.delete(hold)
-    }
+    const sent = new Map(this.#unreleased)
+    if (sent.size === 0) return
+    await this.#database.write(RELEASE_ALL, [...sent.keys()], [...sent.values()].flat(), Date.now())
+    for (const [id, holds] of sent) if (this.#unreleased.get(id) === holds) this.#unreleased.delete(id)
   }
 
   async #holdOf(id: string): Promise<Pick<LogRow, 'hold' | 'holder'> | undefined> {
@@ -112,7 +120,7 @@ export class PostgresLogs implements LogStorage {
 
   async #openPages(grant: Grant, fence: Fence, wasUnused: boolean): Promise<HeldLog> {
     const { id, hold } = grant
-    const pages = new PostgresPages(this.#database, this.#problems, id, fence)
+    const pages = new PostgresPages(this.#access, id, fence)
     const log = await PagedLog.open(pages, id)
     let storedSize = log.size
     pages.sizeToStore = () =>
@@ -120,6 +128,9 @@ export class PostgresLogs implements LogStorage {
     return {
       isShared: true,
       wasUnused,
+      get storedBytes() {
+        return log.storedBytes
+      },
       get size() {
         return log.size
       },
@@ -130,7 +141,7 @@ export class PostgresLogs implements LogStorage {
         if (log.storedBytes !== log.size) await discardUnfinished(pages, id).catch(() => {})
         await this.#database
           .write(RELEASE, id, hold, Date.now(), fence.writes, log.size, isUnused)
-          .catch(() => this.#unreleased.set(hold, grant))
+          .catch(() => this.#unreleased.set(id, [hold]))
         this.#held.delete(id)
       },
     }

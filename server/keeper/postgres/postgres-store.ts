@@ -1,12 +1,14 @@
 /** The keeper's store in a PostgreSQL database, which any number of servers use at once (K60). It has no readable lists. */
 import { setTimeout as delay } from 'node:timers/promises'
-import { systemClock } from '../../../shared/adapters/clock.ts'
+import { systemClock, type TabClock } from '../../../shared/adapters/clock.ts'
 import type { Millis, TabId } from '../../../shared/host/ports.ts'
 import { reasonOf } from '../../log.ts'
 import type { LogMessage } from '../../signaling/virtual-peers.ts'
 import { RemoteProbes } from '../encrypted/remote-probes.ts'
 import type { KeeperStore, Metadata, SharedStore, StoreEvents, StoreOptions } from '../store.ts'
 import { Postgres } from './database.ts'
+import { FencedStatements } from './fenced-statements.ts'
+import { PollPause } from './poll-pause.ts'
 import { PostgresCatalog } from './postgres-catalog.ts'
 import { PostgresLogs } from './postgres-logs.ts'
 import { RowCache } from './row-cache.ts'
@@ -14,6 +16,8 @@ import { RowCache } from './row-cache.ts'
 const STATEMENT_TIMEOUT: Millis = 5_000
 /** A database that hangs must not stop signaling. The status then follows the join. */
 const JOIN_WAIT_MAX: Millis = 1_000
+/** After a pause, when the database may have to wake. Tabs give up on a join after ten seconds. */
+const WAKING_JOIN_WAIT_MAX: Millis = 8_000
 
 export class PostgresStore implements KeeperStore, SharedStore {
   readonly catalog: PostgresCatalog
@@ -26,23 +30,44 @@ export class PostgresStore implements KeeperStore, SharedStore {
   readonly #database: Postgres
   readonly #rows: RowCache
   readonly #probes: RemoteProbes
-  readonly #clock = systemClock()
+  readonly #pause: PollPause
+  readonly #clock: TabClock
   #events!: StoreEvents
   #isAway = false
+  #watchers = 0
+  #isMaintaining = false
 
   constructor(address: string, options: StoreOptions) {
-    const database = new Postgres(address, options.problems, STATEMENT_TIMEOUT)
+    const { problems, limits } = options
+    const database = new Postgres(address, problems, { connections: limits.connections, timeout: STATEMENT_TIMEOUT })
+    // After the call that may throw, because an open clock keeps the process alive.
+    const clock = systemClock()
     this.#options = options
     this.#database = database
-    this.#rows = new RowCache(database, (id) => this.#handleRow(id))
+    this.#clock = clock
+    this.#pause = new PollPause({
+      now: () => clock.now(),
+      pauseAfter: limits.pausePollsAfter,
+      catchUp: () => this.#events.resumed(),
+    })
+    this.#rows = new RowCache({
+      database,
+      clock,
+      ready: () => this.#pause.caughtUp(),
+      onRead: (id) => this.#handleRow(id),
+      onRewritten: (wasEmptied) => this.#handleRewrite(wasEmptied),
+    })
     this.#probes = new RemoteProbes({
-      clock: this.#clock,
+      clock,
       send: (message) => options.neighbours?.send(message),
       probe: (id, holder, isHidden) =>
         this.logs.grantOf(id)?.holder === holder ? this.#events.wanted(id, isHidden) : null,
     })
     this.catalog = new PostgresCatalog(database, this.#rows)
-    this.logs = new PostgresLogs(database, options.problems, this.#probes)
+    this.logs = new PostgresLogs(
+      { database, statements: new FencedStatements(database, clock), problems },
+      this.#probes,
+    )
     const put = 'INSERT INTO flotilla_meta VALUES ($1, $2) ON CONFLICT (key) DO UPDATE SET value = $2'
     this.metadata = {
       get: async (key) =>
@@ -56,14 +81,15 @@ export class PostgresStore implements KeeperStore, SharedStore {
   async load(events: StoreEvents): Promise<void> {
     this.#events = events
     await this.#synchronize()
+    await this.#maintain()
   }
 
   async check(): Promise<void> {
     const { problems, neighbours } = this.#options
-    const failure = await this.#synchronize().then(() => null, reasonOf)
-    this.#isAway = failure !== null
-    if (failure === null) problems.resolve('no-keeper')
-    else problems.report('no-keeper', failure)
+    const isInUse = this.#watchers > 0 || this.logs.hasGrants || this.#isAway || this.#database.isFailing
+    this.#rows.dropUnpinned()
+    if (this.#pause.shouldPoll(isInUse)) await this.#poll()
+    else this.#database.mayFallAsleep()
     if (neighbours?.hasFolderServer() !== true) problems.resolve('mixed-stores')
     else {
       problems.report(
@@ -80,22 +106,30 @@ export class PostgresStore implements KeeperStore, SharedStore {
 
   async close(): Promise<void> {
     await this.catalog.settled()
-    this.#clock.close()
     await this.#database.close()
+    this.#clock.close()
   }
 
   read(id: string): Promise<void> {
+    this.#pause.use()
     return this.#rows.read(id)
   }
 
   async prepare(id: string): Promise<void> {
-    if (!this.#isAway) {
-      await Promise.race([this.#rows.read(id).catch(() => {}), delay(JOIN_WAIT_MAX, null, { ref: false })])
-    }
+    this.#pause.use()
+    if (this.#isAway) return
+    const timeout = this.#pause.isBehind ? WAKING_JOIN_WAIT_MAX : JOIN_WAIT_MAX
+    await Promise.race([this.#rows.read(id).catch(() => {}), delay(timeout, null, { ref: false })])
   }
 
   watch(id: string): () => void {
-    return this.#rows.pin(id)
+    const unpin = this.#rows.pin(id)
+    this.#pause.use()
+    this.#watchers++
+    return () => {
+      this.#watchers--
+      unpin()
+    }
   }
 
   holderOf(id: string): TabId | null {
@@ -108,11 +142,38 @@ export class PostgresStore implements KeeperStore, SharedStore {
     void this.#probes.handle(message)
   }
 
+  async #poll(): Promise<void> {
+    const { problems } = this.#options
+    const failure = await this.#synchronize().then(() => null, reasonOf)
+    this.#isAway = failure !== null
+    if (failure !== null) return problems.report('no-keeper', failure)
+    problems.resolve('no-keeper')
+    // Writes may hang while reads work, and must not hold the polls up.
+    if (!this.#isMaintaining) void this.#maintain()
+  }
+
   async #synchronize(): Promise<void> {
-    this.#rows.dropUnpinned()
     await this.#database.verify('write')
-    // The database reports a refused write itself, and the next call tries again.
-    await Promise.all([this.#rows.poll(), this.catalog.measure(), this.logs.retryReleases().catch(() => {})])
+    await this.#pause.caughtUp()
+    await this.#rows.poll()
+  }
+
+  /** The database reports a refused write itself, and the next call tries again. */
+  async #maintain(): Promise<void> {
+    this.#isMaintaining = true
+    const measured = this.catalog
+      .recount()
+      .catch(() => {})
+      .then(() => this.catalog.measure())
+    await Promise.allSettled([measured, this.logs.retryReleases(), this.#database.probeWrites()])
+    this.#isMaintaining = false
+  }
+
+  #handleRewrite(wasEmptied: boolean): void {
+    this.catalog.needsRecount = true
+    if (wasEmptied) {
+      this.#options.problems.report('database-lost', 'its tables were emptied or dropped while the server runs')
+    }
   }
 
   #handleRow(id: string): void {

@@ -79,7 +79,7 @@ CREATE TABLE flotilla_changes (
   PRIMARY KEY (xid, id)
 );
 
-CREATE FUNCTION flotilla_track() RETURNS trigger LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION flotilla_track() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   -- A restore counts once, at its end.
   IF current_setting('flotilla.restoring', true) = 'on' THEN RETURN NULL; END IF;

@@ -1,5 +1,6 @@
 /** How many readable lists may be open, and how large each may be (K21). */
 import type { Millis } from '../../../shared/host/ports.ts'
+import { GrowthAllowance } from '../growth-allowance.ts'
 import { listToEvict, type ListUsage, type OpenListLimits } from '../open-list-limits.ts'
 import type { KeeperStorage } from '../leveldb/storage.ts'
 
@@ -11,11 +12,15 @@ interface OpenSlot {
 
 /** `size` counts the bytes of all lists, and none of rooms. */
 type QuotaStorage = Pick<KeeperStorage, 'size' | 'checkSpace'>
-type QuotaLimits = Pick<OpenListLimits, 'openLists' | 'listBytes' | 'fullFolderBytes' | 'smallListBytes'>
+type QuotaLimits = Pick<OpenListLimits, 'openLists' | 'listBytes' | 'fullFolderBytes' | 'smallListBytes'> & {
+  /** The capacity of all lists. Without it, growth is not limited. */
+  readonly bytes?: number
+}
 
 const MEASURE_FOLDER_EVERY: Millis = 5_000
 
 export class ListQuota {
+  readonly growth: GrowthAllowance
   readonly #storage: QuotaStorage
   readonly #limits: QuotaLimits
   readonly #now: () => Millis
@@ -27,6 +32,7 @@ export class ListQuota {
     this.#storage = storage
     this.#limits = limits
     this.#now = now
+    this.growth = new GrowthAllowance(() => (limits.bytes ?? Infinity) - this.#folder.bytes, now)
   }
 
   /** The number of open lists. */

@@ -123,7 +123,7 @@ export class OpenLists {
     if (known !== undefined || this.#isClosed) return known ?? Promise.resolve(null)
     const ending = this.#closing.get(room)
     if (ending !== undefined) return ending.then(() => (this.#keeps(room) ? this.open(room, address) : null))
-    const refusal = this.#oversized.get(room) ?? (this.#takeSlot(room, address) ? null : 'too-many-open-lists')
+    const refusal = this.#oversized.get(room) ?? this.#takeSlot(room, address)
     if (refusal !== null) {
       this.#options.count(`refused:${refusal}`)
       this.#retryLater(room, address, RETRY)
@@ -212,19 +212,25 @@ export class OpenLists {
     }
   }
 
-  #takeSlot(room: string, address: string | null): boolean {
+  #takeSlot(room: string, address: string | null): LimitRefusal | null {
+    const { quota } = this.#options
+    if (quota.growth.leftFor(address) === 0) return 'daily-growth'
     // A list has its slot exactly while it is in `#open`.
-    return this.#options.quota.takeSlot(room, address, {
+    const hasSlot = quota.takeSlot(room, address, {
       usage: () => this.#usageOf(this.#open.get(room)!),
       evict: () => this.#evict(this.#open.get(room)!, 'too-many-open-lists'),
     })
+    return hasSlot ? null : 'too-many-open-lists'
   }
 
   #resize(list: OpenList, bytes: number): void {
     if (!this.#isOpen(list)) return
     const { limits, quota } = this.#options
+    // What a list has while it loads was stored earlier.
+    if (list.member !== null) quota.growth.add(list.address, bytes - list.bytes)
     list.bytes = bytes
     if (bytes > quota.listBytes()) this.#evict(list, 'list-too-large')
+    else if (quota.growth.leftFor(list.address) === 0) this.#evict(list, 'daily-growth')
     while ([...this.#open.values()].reduce((sum, one) => sum + one.bytes, 0) > limits.openBytes) {
       this.#evict(this.#open.get(listToShed(this.#usage()))!, 'open-lists-too-large')
     }
@@ -239,6 +245,8 @@ export class OpenLists {
     this.#options.count(`refused:${refusal}`)
     this.#options.log('over-limit', { why: refusal })
     if (refusal === 'too-many-open-lists') return void this.#suspend(list, HAND_OVER_WITHIN, RETRY)
+    // A tab from another address may open it at once.
+    if (refusal === 'daily-growth') return void this.#suspend(list, 0, RETRY_LARGE)
     this.#oversized.set(list.room, refusal)
     void this.#suspend(list, refusal === 'list-too-large' ? 0 : HAND_OVER_WITHIN, RETRY_LARGE)
   }
