@@ -35,7 +35,7 @@ const server = await startServer({
 )
 closeOnSignals(() => server.close())
 
-print(...startupWarnings(settings, Date.now()))
+print(...startupWarnings(settings, Date.now(), process.env))
 const others = server.addresses().filter((address) => address !== server.here)
 if (server.noHttps !== null) {
   print(
@@ -53,6 +53,10 @@ if (server.noKeeper instanceof LevelDbMissing) {
 } else if (server.noKeeper !== null) {
   print(`This server keeps no lists: ${nameOf(settings.keep!)} cannot be used (${reasonOf(server.noKeeper)}).`)
   print(`It goes on trying. KEEP can name another ${isDatabase(settings.keep!) ? 'database' : 'folder'}.`)
+} else if (settings.keep !== undefined) {
+  print(
+    `Kept lists and rooms are stored in the ${isDatabase(settings.keep) ? 'database' : 'folder'} ${nameOf(settings.keep)}.`,
+  )
 }
 print('On this computer:', `Flotilla is at ${server.here}`)
 if (others.length > 0) print('On phones and other computers:', ...others.map((address) => `Flotilla is at ${address}`))

@@ -1,5 +1,5 @@
 /**
- * Finds valid settings that would fail only when a browser first depends on them. The server starts regardless, because
+ * Finds valid settings that would fail only later, as when a browser first depends on them. The server starts regardless, because
  * everything else works.
  */
 import { X509Certificate } from 'node:crypto'
@@ -7,11 +7,36 @@ import { existsSync } from 'node:fs'
 import { isIP } from 'node:net'
 import { join } from 'node:path'
 import { originsOf } from './http/static-site.ts'
-import type { ServerSettings } from './settings.ts'
+import { isDatabase } from './keeper/location.ts'
+import type { Environment, ServerSettings } from './settings.ts'
 
 /** Returns a sentence for the operator about each such setting. `now` is wall time in milliseconds. */
-export function startupWarnings(settings: ServerSettings, now: number): readonly string[] {
-  return [...pageWarnings(settings), ...certificateWarnings(settings, now), ...originWarnings(settings)]
+export function startupWarnings(
+  settings: ServerSettings,
+  now: number,
+  environment: Environment = {},
+): readonly string[] {
+  return [
+    ...pageWarnings(settings),
+    ...certificateWarnings(settings, now),
+    ...originWarnings(settings),
+    ...keepWarnings(settings, environment),
+  ]
+}
+
+/** A hosting platform's disk rarely outlasts a deployment, so a folder that was meant to be a database loses everything. */
+function keepWarnings({ keep }: ServerSettings, { KEEP = '', DATABASE_URL = '' }: Environment): readonly string[] {
+  if (keep === undefined || isDatabase(keep)) return []
+  if (/^(?:\$\{*[\w. ]+\}*|%\w+%)$/.test(keep)) {
+    return [
+      `KEEP=${keep} is taken for the name of a folder, because nothing has expanded that variable. Set it in the start command.`,
+    ]
+  }
+  return KEEP.trim() === '' && isDatabase(DATABASE_URL)
+    ? [
+        'DATABASE_URL is not used, and a folder may not outlast a deployment. To use the database, start with KEEP="$DATABASE_URL".',
+      ]
+    : []
 }
 
 function pageWarnings({ dist }: ServerSettings): readonly string[] {

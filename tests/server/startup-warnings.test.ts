@@ -15,12 +15,13 @@ const pem = join(folder, 'own.pem')
 writeFileSync(join(folder, 'index.html'), '')
 writeFileSync(pem, (await ownCertificate(null, ['lists.example.org'], NOW)).cert)
 const TLS = { TLS_CERT: pem, TLS_KEY: pem, HTTPS_PORT: '443' }
+const DATABASE_URL = 'postgres://app:secret@db.example/app'
 const PUBLIC = { PUBLIC_URL: 'https://lists.example.org/' }
 
 function warnings(env: Readonly<Record<string, string>>, now = NOW, dist = folder): readonly string[] {
   const settings = readSettings(env, dist)
   if ('wrong' in settings) throw new Error(settings.wrong.join())
-  return startupWarnings(settings, now)
+  return startupWarnings(settings, now, env)
 }
 
 test.each([
@@ -28,6 +29,9 @@ test.each([
   ['an expired certificate', () => warnings(TLS, Date.UTC(2040, 0)), 'expired on 2032-03-11'],
   ['a certificate from the future', () => warnings(TLS, 0), 'not valid until 2030-01-01'],
   ['a certificate for another host', () => warnings({ ...TLS, PUBLIC_URL: 'https://a.example/' }), 'not for a.example'],
+  ['a DATABASE_URL without KEEP', () => warnings({ DATABASE_URL }), 'KEEP="$DATABASE_URL"'],
+  ['an unexpanded variable', () => warnings({ KEEP: "'$DATABASE_URL'" }), 'nothing has expanded'],
+  ['an unexpanded template', () => warnings({ KEEP: `$\{{Postgres.DATABASE_URL}}` }), 'nothing has expanded'],
   ['mixed content', () => warnings({ ...PUBLIC, SIGNALING_ORIGINS: 'ws://a.example' }), 'connect to http://a.example'],
 ])('the server warns at startup about %s', (_, found, text) => {
   expect(found()).toEqual([expect.stringContaining(text)])
@@ -35,6 +39,7 @@ test.each([
 
 test.each([
   ['the defaults', {}],
+  ['a folder that was chosen beside a DATABASE_URL', { DATABASE_URL, KEEP: '/data/lists' }],
   ['a matching certificate', { ...TLS, ...PUBLIC }],
   ['another host behind a proxy', { ...TLS, PUBLIC_URL: 'https://a.example/', TRUST_PROXY: '1' }],
   ['another host at another port', { ...TLS, PUBLIC_URL: 'https://a.example:8443/' }],
