@@ -74,6 +74,8 @@ export const FILES = {
   conflictPlan: 'shared/list-client/conflict-plan.ts',
   recoveryStrategy: 'shared/list-client/recovery-strategy.ts',
   retireNodes: 'shared/recovery/retire-nodes.ts',
+  batcher: 'server/keeper/postgres/batcher.ts',
+  sharedStatementsModel: 'tests/sim/database/shared-statements.ts',
   hold: 'server/keeper/encrypted/hold.ts',
   logLock: 'server/keeper/encrypted/log-lock.ts',
   databaseModel: 'tests/sim/database/database.ts',

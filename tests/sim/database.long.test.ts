@@ -10,7 +10,8 @@ const { runIn } = await buildWithMutant<typeof Kinds>('scripts/sim-kinds.ts')
 async function search(kind: Kinds.SimulationKind, count: number) {
   const violations: string[] = []
   const faults = new Set<string>()
-  const trace = (line: string): void => void faults.add(line.split(' FAULT ')[1] ?? '')
+  const trace = (line: string): void =>
+    void faults.add(/(?<= FAULT ).*|pauses its polls|suspends itself/.exec(line)?.[0] ?? '')
   for (let seed = FIRST_DATABASE_SEED; seed < FIRST_DATABASE_SEED + count; seed++) {
     const { violation } = await runIn[kind]({ seed, trace })
     if (violation === null) continue
@@ -25,8 +26,10 @@ test('K60 to K63: no displaced holder of a list confirms an edit or answers a re
   expect(Object.keys({ ...SERVER_FAULTS, ...ROLLBACKS }).filter((name) => !faults.has(name))).toEqual([])
 })
 
-test('K60 to K63: a kept room neither diverges nor loses a command when two servers and their database fail', async () => {
-  expect((await search('kept-rooms', COUNTS.databaseRooms)).violations).toEqual([])
+test('K60 to K65: a kept room neither diverges nor loses a command when two servers and their database fail or sleep', async () => {
+  const { violations, faults } = await search('kept-rooms', COUNTS.databaseRooms)
+  expect(violations).toEqual([])
+  expect([...faults]).toEqual(expect.arrayContaining(['pauses its polls', 'suspends itself']))
 })
 
 test('a seed with two servers and a database has the same trace each time', async () => {

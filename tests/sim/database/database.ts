@@ -39,6 +39,8 @@ export interface Statement {
   readonly where: (current: Result) => boolean
   /** Makes it a write. */
   readonly set?: (row: Row) => Partial<Row>
+  /** The write matches no row while another has the lock, as with `SKIP LOCKED`. */
+  readonly skipsLocked?: boolean
   /** Surrounds the commit, so that checkers can compare the states before and after. */
   readonly around?: (commit: () => void) => void
 }
@@ -48,7 +50,7 @@ interface Running extends Statement {
   readonly reply: (result: Result | null | Error) => void
 }
 
-/** `PASSES` of postgres-pages.ts. */
+/** `PASSES` of fenced-statements.ts. */
 export function passes({ row, incarnation }: Result, fence: Fence): boolean {
   return row.hold === fence.hold && row.writes === fence.writes && incarnation === fence.incarnation
 }
@@ -67,6 +69,8 @@ export class SimDatabase implements Result {
   incarnation = 0
   writeTime: Millis = 2
   grants = 0
+  /** The sum of the times that it has taken to wake. */
+  wakingTime: Millis = 0
   /** The states that led to `row`. */
   readonly earlier: Row[] = []
   /** Every earlier state of the log, also of abandoned branches. */
@@ -80,6 +84,9 @@ export class SimDatabase implements Result {
   #writers: Running[] = []
   readonly #holds: HoldId[] = []
   #outage: 'refuses' | 'hangs' | null = null
+  /** Set while the database is suspended: how long it takes to wake. */
+  #wakeTime: Millis | null = null
+  #isWaking = false
   readonly #hanging: Running[] = []
 
   /** `onChange` stands for an entry in the feed of changes. */
@@ -90,7 +97,7 @@ export class SimDatabase implements Result {
   }
 
   get isUp(): boolean {
-    return this.#outage === null
+    return this.#outage === null && this.#wakeTime === null && !this.#isWaking
   }
 
   /** The statement runs even if its caller has timed out or died. `delay` holds it up on its way. */
@@ -107,6 +114,14 @@ export class SimDatabase implements Result {
   resume(): void {
     this.#outage = null
     for (const statement of this.#hanging.splice(0)) this.#start(statement)
+  }
+
+  /** As a serverless database does without statements. The next one restarts it, and waits for that. */
+  suspend(wakeTime: Millis): void {
+    if (!this.isUp || this.#writers.length > 0) return
+    this.#simulation.trace('database', 'suspends itself')
+    this.#wakeTime = wakeTime
+    this.incarnation++
   }
 
   /** Also a failover. Whatever is not committed fails. */
@@ -141,11 +156,23 @@ export class SimDatabase implements Result {
   }
 
   #start(statement: Running): void {
+    if (this.#wakeTime !== null) this.#wake(this.#wakeTime)
     if (this.#outage === 'refuses') statement.reply(new Error('connection refused'))
-    else if (this.#outage === 'hangs') this.#hanging.push(statement)
+    else if (this.#outage === 'hangs' || this.#isWaking) this.#hanging.push(statement)
     else if (!statement.where(this)) statement.reply(null)
     else if (statement.set === undefined) statement.reply(this.#result)
+    else if (statement.skipsLocked === true && this.#writers.length > 0) statement.reply(null)
     else if (this.#writers.push(statement) === 1) this.#write()
+  }
+
+  #wake(wakeTime: Millis): void {
+    this.#wakeTime = null
+    this.#isWaking = true
+    this.wakingTime += wakeTime
+    this.#simulation.after(wakeTime, () => {
+      this.#isWaking = false
+      for (const statement of this.#hanging.splice(0)) this.#start(statement)
+    })
   }
 
   /** As in READ COMMITTED, a write checks its condition again once it has the lock. */

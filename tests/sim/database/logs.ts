@@ -5,10 +5,12 @@ import type { RemoteProbes } from '../../../server/keeper/encrypted/remote-probe
 import type { Millis } from '../../../shared/host/ports.ts'
 import type { AppendRequest } from '../../../shared/keeper/encrypted/protocol.ts'
 import type { SignalingRefusal } from '../../../shared/signaling.ts'
+import type { Prng } from '../../../shared/sim/prng.ts'
 import { joined } from '../../keeper/memory-log.ts'
 import type { ServerOwner } from '../encrypted/server.ts'
 import { passes, type Fence, type HoldId, type Result, type Row, type Statement } from './database.ts'
 import { CHECK_EVERY, STATEMENT_TIMEOUT, type ServerProcess } from './process.ts'
+import { SharedStatements } from './shared-statements.ts'
 
 const LOG_ID = 'log'
 
@@ -29,13 +31,15 @@ export class SimLogs {
   readonly #settings: LogSettings
   readonly #process: ServerProcess
   readonly #probes: RemoteProbes
+  readonly #shared: SharedStatements
   readonly #unreleased = new Set<HoldId>()
 
-  constructor(owner: ServerOwner, settings: LogSettings, process: ServerProcess, probes: RemoteProbes) {
+  constructor(owner: ServerOwner, settings: LogSettings, process: ServerProcess, probes: RemoteProbes, prng: Prng) {
     this.#owner = owner
     this.#settings = settings
     this.#process = process
     this.#probes = probes
+    this.#shared = new SharedStatements(process, prng)
   }
 
   async open({ keeper, isHidden = false, preempts }: LockRequest): Promise<OpenLog | SignalingRefusal> {
@@ -72,7 +76,10 @@ export class SimLogs {
       read: async (offset, length) =>
         joined((await this.#fenced(fence)).row.disk.records).slice(offset, offset + length),
       append: async (parts) => {
-        if (parts.length === 0) return this.#fenced(fence).then(() => null)
+        if (parts.length === 0) {
+          if (await this.#shared.check(fence)) return null
+          throw new Fenced()
+        }
         known = withParts(known, parts)
         if (sizeOf(known.disk.records) > this.#settings.maxSize) return 'too-large'
         await this.#append(fence, parts)
@@ -109,7 +116,8 @@ export class SimLogs {
 
   async #write(fence: Fence, change: Omit<Statement, 'where'>, delay: Millis = 0): Promise<void> {
     const set = (row: Row): Partial<Row> => ({ ...change.set!(row), writes: row.writes + 1 })
-    await this.#fenced(fence, { ...change, set }, delay)
+    const isStored = delay === 0 && (await this.#shared.write(fence, { ...change, set }))
+    if (!isStored) await this.#fenced(fence, { ...change, set }, delay)
     fence.writes++
   }
 

@@ -42,17 +42,19 @@ export class ServerPair implements Backend {
   losesProbes = false
   /** The server that gets new connections. Without Redis there always is one, because tabs meet only on one server. */
   preferred: DatabaseServer | null = null
-  readonly #prng: Prng
+  readonly prng: Prng
+  readonly pauseAfter: Millis
   readonly #servers: DatabaseServer[]
   readonly #cures = new Set<() => void>()
 
   constructor(owner: ServerOwner) {
     const { simulation } = owner
     this.owner = owner
-    this.#prng = simulation.prng('database')
-    this.hasRedis = this.#prng.chance(0.7)
-    this.database = new SimDatabase(simulation, this.#prng, () => {
-      for (const server of this.#servers) server.poll(this.#prng.between(0, CHECK_EVERY))
+    this.prng = simulation.prng('database')
+    this.hasRedis = this.prng.chance(0.7)
+    this.pauseAfter = this.prng.pick([0, 2_000, 15_000])
+    this.database = new SimDatabase(simulation, this.prng, () => {
+      for (const server of this.#servers) server.poll(this.prng.between(0, CHECK_EVERY))
     })
     this.#servers = [this.#newServer(0), this.#newServer(1)]
   }
@@ -79,6 +81,10 @@ export class ServerPair implements Backend {
 
   get grants(): number {
     return this.database.grants
+  }
+
+  get wakingTime(): Millis {
+    return this.database.wakingTime
   }
 
   get keeps(): boolean {
@@ -115,7 +121,7 @@ export class ServerPair implements Backend {
     const available = this.#available
     if (available.length === 0) return null
     if (this.preferred !== null && available.includes(this.preferred)) return this.preferred
-    const server = this.#prng.pick(available)
+    const server = this.prng.pick(available)
     if (!this.hasRedis) this.preferred = server
     return server
   }
@@ -129,6 +135,11 @@ export class ServerPair implements Backend {
   publish(from: DatabaseServer, receive: (other: DatabaseServer) => void): void {
     const other = this.otherThan(from)
     if (this.hasRedis) this.owner.simulation.after(REDIS_LATENCY, () => other.run(() => receive(other)))
+  }
+
+  paused(): void {
+    const isUnused = this.#servers.every(({ isPaused, process }) => isPaused || process.state === 'dead')
+    if (isUnused) this.database.suspend(this.prng.pick([300, 1_500, 4_900]))
   }
 
   /** Kills both servers. */

@@ -1,16 +1,18 @@
 /**
- * One of two servers on a database, from its start to its end. It runs the real `LogLock`, `Hold` and `RemoteProbes`,
- * wired as in keeper.ts and postgres-store.ts, and checks that a displaced holder confirms nothing (K61).
+ * One of two servers on a database, from its start to its end. It runs the real `LogLock`, `Hold`, `RemoteProbes` and
+ * `PollPause`, wired as in keeper.ts and postgres-store.ts, and checks that a displaced holder confirms nothing (K61).
  */
 import { refusalOf } from '../../../server/keeper/encrypted/hold.ts'
 import { LogLock } from '../../../server/keeper/encrypted/log-lock.ts'
 import { RemoteProbes } from '../../../server/keeper/encrypted/remote-probes.ts'
+import { PollPause } from '../../../server/keeper/postgres/poll-pause.ts'
 import type { VirtualPeerSlot } from '../../../server/signaling/virtual-peers.ts'
 import type { Millis, TabId } from '../../../shared/host/ports.ts'
 import { readStoreRequest, type HolderRequest } from '../../../shared/keeper/encrypted/protocol.ts'
 import { STOP_WITHIN } from '../../../shared/keeper/headless-member.ts'
 import type { Answer, KeepStatus, ServerToClient } from '../../../shared/signaling.ts'
 import { WALL_ORIGIN } from '../../../shared/sim/clock.ts'
+import type { Prng } from '../../../shared/sim/prng.ts'
 import {
   statusOf,
   takeSeat,
@@ -24,6 +26,8 @@ import { SimDecisions } from './decisions.ts'
 import { SimLogs, type LogSettings } from './logs.ts'
 import { CHECK_EVERY, ServerProcess } from './process.ts'
 
+const WAKING_JOIN_WAIT_MAX: Millis = 8_000
+
 export const FENCED = 'a displaced holder confirms nothing'
 
 interface Platform extends LogSettings {
@@ -31,6 +35,10 @@ interface Platform extends LogSettings {
   readonly database: SimDatabase
   readonly keepsRooms: boolean
   readonly losesProbes: boolean
+  readonly prng: Prng
+  readonly pauseAfter: Millis
+  /** Called when a server's polls pause. */
+  paused(): void
   /** Runs `receive` in the other server, if there is a Redis. */
   publish(from: DatabaseServer, receive: (other: DatabaseServer) => void): void
 }
@@ -41,6 +49,8 @@ export class DatabaseServer implements Endpoint {
   readonly decisions: SimDecisions
   readonly sockets = new Set<ServerSocket>()
   isClosing = false
+  /** True from the pause of its polls until it has caught up (K65). */
+  isPaused = false
   /** The socket that got this server's last grant. */
   holderSocket: ServerSocket | null = null
   readonly #platform: Platform
@@ -48,6 +58,7 @@ export class DatabaseServer implements Endpoint {
   readonly #ownSeats = new Set<VirtualPeerSlot>()
   readonly #probes: RemoteProbes
   readonly #logs: SimLogs
+  readonly #pause: PollPause
   /** The signals that arrived after their holder's displacement. */
   readonly #lateSignals = new WeakMap<Uint8Array, string>()
   #lock: LogLock
@@ -70,7 +81,17 @@ export class DatabaseServer implements Endpoint {
       },
       probe: (_, holder, isHidden) => (this.#logs.held?.holder === holder ? this.#lock.defend(isHidden) : null),
     })
-    this.#logs = new SimLogs(owner, platform, process, this.#probes)
+    this.#logs = new SimLogs(owner, platform, process, this.#probes, platform.prng)
+    this.#pause = new PollPause({
+      now: () => process.now(),
+      pauseAfter: platform.pauseAfter,
+      catchUp: async () => {
+        await process.read()
+        this.isPaused = false
+        this.poll(platform.pauseAfter + CHECK_EVERY)
+      },
+    })
+    this.poll(platform.pauseAfter)
     this.decisions = new SimDecisions(owner, process, {
       refresh: () => this.#refresh(),
       closeLog: (timeout) => this.#closeLog(timeout),
@@ -90,11 +111,23 @@ export class DatabaseServer implements Endpoint {
     this.process.run(event)
   }
 
-  /** A tab's join, which reads the row first if the database answers. */
+  prepareJoin(): Promise<() => boolean> | null {
+    if (!this.isPaused) return null
+    const { simulation } = this.#platform.owner
+    const isUp = (): boolean => this.process.state === 'running' && !this.isClosing
+    this.#pause.use()
+    simulation.touch()
+    // The timer is not the process's, because a tab also notices that the process has died.
+    const timedOut = new Promise((resolve) => simulation.after(WAKING_JOIN_WAIT_MAX, () => resolve(simulation.touch())))
+    return Promise.race([this.#refresh().catch(() => this.poll(CHECK_EVERY)), timedOut]).then(() => isUp)
+  }
+
+  /** A tab's join, which reads the row first if the database answers at once. */
   takeSeat(tab: TabId, listener: ServerToClient): VirtualPeerSlot {
     const { database } = this.#platform
-    if (database.isUp) this.#handleRow(database.row, ++this.#queries)
-    else this.poll(CHECK_EVERY)
+    this.#pause.use()
+    if (database.isUp && !this.isPaused) this.#handleRow(database.row, ++this.#queries)
+    else this.poll(this.isPaused ? 0 : CHECK_EVERY)
     return this.#takeSeat(tab, listener)
   }
 
@@ -113,13 +146,16 @@ export class DatabaseServer implements Endpoint {
   disconnected(socket: ServerSocket): void {
     this.sockets.delete(socket)
     this.#lock.disconnected(socket)
+    if (this.sockets.size > 0) return
+    this.#pause.use()
+    this.poll(this.#platform.pauseAfter + CHECK_EVERY)
   }
 
-  /** Reads the row after `delay`, and again until that succeeds. */
+  /** Reads the row after `delay`, and again until that succeeds, unless the polls pause. */
   poll(delay: Millis): void {
     this.process
       .sleep(delay)
-      .then(() => this.#refresh())
+      .then(() => this.#pollUnlessPaused())
       .catch(() => this.poll(CHECK_EVERY))
   }
 
@@ -209,7 +245,19 @@ export class DatabaseServer implements Endpoint {
     this.poll(0)
   }
 
+  async #pollUnlessPaused(): Promise<void> {
+    if (this.#pause.shouldPoll(this.sockets.size > 0 || this.#logs.held !== null)) await this.#refresh()
+    else if (!this.isPaused) {
+      this.#platform.owner.simulation.trace(this.name, 'pauses its polls')
+      this.isPaused = true
+      this.#cached = null
+      this.#reported = ''
+      this.#platform.paused()
+    }
+  }
+
   async #refresh(): Promise<Row> {
+    await this.#pause.caughtUp()
     const query = ++this.#queries
     this.#handleRow(await this.process.read(), query)
     return this.#cached!.row

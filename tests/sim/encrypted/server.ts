@@ -47,6 +47,8 @@ export type Seats = Map<TabId, ServerToClient>
 export interface Endpoint extends Pick<SimServer, 'sockets' | 'takeSeat' | 'request' | 'disconnected'> {
   /** The log, when a grant is answered. */
   readonly granted: readonly Uint8Array[]
+  /** What a join has to wait for, if anything. It resolves to a test of whether the server still runs. */
+  prepareJoin?(): Promise<() => boolean> | null
   /** Runs an event in the process, once that is not frozen. */
   run(event: () => void): void
 }
@@ -58,6 +60,8 @@ export interface Backend
     Pick<SimServer, 'writeTime' | 'isOld' | 'keepsRooms' | 'maxSize'>,
     Readonly<Pick<SimServer, 'isRunning' | 'grants' | 'sockets' | 'status'>> {
   nextWrite: SimServer['nextWrite'] | 'late'
+  /** How long visitors have had to wait for a suspended database, in total. */
+  readonly wakingTime?: Millis
   /** The server for a new connection. Null if none runs. */
   accept(): Endpoint | null
 }

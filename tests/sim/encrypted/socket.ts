@@ -129,11 +129,18 @@ export class SimSocket {
     this.#owner.simulation.after(delay, () => this.#page.deliver(() => this.#isClosed || this.#connect()))
   }
 
-  #connect(): void {
+  #connect(server = this.#route.server.accept(), isPrepared = false): void {
     const { simulation } = this.#owner
-    const [route, events, server] = [this.#route, this.#events, this.#route.server.accept()]
+    const [route, events] = [this.#route, this.#events]
     if (server === null) events.count('signaling:connect')
     if (server === null || route.up === 0 || route.down === 0) return this.#connectAfter(RECONNECT_AFTER)
+    const preparing = isPrepared ? null : (server.prepareJoin?.() ?? null)
+    if (preparing !== null) {
+      void preparing.then((isUp) =>
+        this.#page.deliver(() => this.#isClosed || this.#connect(isUp() ? server : null, true)),
+      )
+      return
+    }
     const [up, down] = [new Pipe(simulation, route, 'up'), new Pipe(simulation, route, 'down')]
     const socket: ServerSocket = {
       address: this.#page.name,

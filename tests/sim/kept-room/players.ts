@@ -51,7 +51,17 @@ export class Players {
     const { deployment } = this
     const { simulation, server, checker } = deployment
     const [start, isAlone] = [simulation.now, server.sockets.size === 0]
+    const wakingBefore = server.wakingTime ?? 0
     const tab = await this.open(machine, visit)
+    const wakingTime = (server.wakingTime ?? 0) - wakingBefore
+    // Only the option tells `openRoom` that a slow server is worth waiting for.
+    if (wakingTime > 0 && tab.visit.keeper !== 'server' && tab.room!.waiting !== null && !deployment.mayNeedGoOn) {
+      await this.expect(
+        'a visitor is served once the database has woken',
+        () => tab.room!.waiting === null,
+        AGREED_WITHIN,
+      )
+    }
     const { state, me, kept } = tab.room!
     const isDetached = deployment.detached.has(machine.index)
     if (deployment.mayNeedGoOn) return tab
@@ -64,7 +74,7 @@ export class Players {
     if (wallOffset !== 0) deployment.cover(`lone visit with a clock that is ${wallOffset > 0 ? 'ahead' : 'behind'}`)
     await this.expect('a lone visit opens a kept room', () => kept, 0)
     if (isDetached) return tab
-    await this.expect(NO_GRACE, () => simulation.now - start < GRACE && state.present.join() === me.id, 0)
+    await this.expect(NO_GRACE, () => simulation.now - start - wakingTime < GRACE && state.present.join() === me.id, 0)
     return tab
   }
 
