@@ -63,7 +63,10 @@ function giveEachSocketAnAddress(): void {
   let sockets = 0
   http.request = ((options: http.RequestOptions, onResponse?: () => void) => {
     const nth = ++sockets
-    const headers = { ...options.headers, 'x-forwarded-for': `10.${nth >> 16}.${(nth >> 8) & 255}.${nth & 255}` }
+    const headers = {
+      ...(options.headers as http.OutgoingHttpHeaders),
+      'x-forwarded-for': `10.${nth >> 16}.${(nth >> 8) & 255}.${nth & 255}`,
+    }
     return request({ ...options, headers }, onResponse)
   }) as typeof request // The sockets' libraries always pass options.
 }

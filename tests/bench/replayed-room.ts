@@ -8,7 +8,8 @@ import { ENCRYPTED_TUNING } from '../../shared/keeper/encrypted/keeper-run.ts'
 import { BareSocket } from '../support/bare-socket.ts'
 import { newId, STORE_TOKEN } from '../support/store-client.ts'
 
-const { heartbeat, electionMin, soleVoterPace = electionMin }: Settings = ENCRYPTED_TUNING.settings
+const SETTINGS: Settings = ENCRYPTED_TUNING.settings
+const { heartbeat, electionMin, soleVoterPace = electionMin } = SETTINGS
 /** That of the measured commit's keeper. */
 export const HEARTBEAT_MS = (heartbeat * soleVoterPace) / electionMin
 

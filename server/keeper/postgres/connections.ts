@@ -135,7 +135,7 @@ export class DatabaseConnections {
 }
 
 function createPool(address: string, timeout: Millis): pg.Pool {
-  const { Client, Pool, types } = load<typeof pg>('pg')
+  const { Client, Pool, types } = load('pg') as typeof pg
   const pool = new Pool({
     Client: guarded(Client, address),
     fallback_application_name: 'flotilla',
@@ -174,13 +174,14 @@ function guarded(Client: typeof pg.Client, address: string): typeof pg.Client {
 function settingsOf(address: string): pg.ClientConfig {
   const instead = /[?&]sslmode=/.test(address) ? 'sslrootcert=' : 'sslmode=verify-full'
   const usable = address.replace(/(?<=[?&])sslrootcert=system(?=&|$)/, instead)
-  return load<{ readonly parse: (address: string) => pg.ClientConfig }>('pg-connection-string').parse(usable)
+  const { parse } = load('pg-connection-string') as { readonly parse: (address: string) => pg.ClientConfig }
+  return parse(usable)
 }
 
 /** Required, not imported, so that the bundle of an app's server leaves it out. */
-function load<Exports>(name: string): Exports {
+function load(name: string): unknown {
   try {
-    return createRequire(import.meta.url)(name) as Exports
+    return createRequire(import.meta.url)(name)
   } catch {
     throw new Error(`the package ${name} does not load. ${IF_BUNDLED.replace(/\.$/, '')}`)
   }
