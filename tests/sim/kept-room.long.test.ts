@@ -46,6 +46,13 @@ const CASES = [
   'readRoom',
   'declared unused',
   'success that failed in a merge',
+  'option person',
+  'withdrawn version',
+  'upgrade that throws on an old copy',
+  'return with early after goOn',
+  'sleep through a switch',
+  'created by several pages at once',
+  'created again after its log was lost',
 ]
 
 test('O26: a kept room neither diverges nor loses a command when visitors, clocks, holders and the log fail', async () => {
@@ -69,7 +76,7 @@ test('a seed of the simulation of kept rooms has the same trace each time', asyn
 })
 
 test('O26f: a room needs no goOn if its log goes back to before the keeper had the only vote', async () => {
-  const { violation, coverage } = await runKeptRoomSeed({ seed: 173, mergeChance: 0 })
+  const { violation, coverage } = await runKeptRoomSeed({ seed: 173, mergeChance: 0, hasEdges: false })
   expect(violation).toBeNull()
   expect([coverage['damaged log'], coverage['goOn']]).toEqual([1, undefined])
 })
@@ -85,5 +92,5 @@ test.each([
   [20_151, 'a page with the option has a lost room kept again, beside open pages without the option'],
   [20_171, 'a page that was suspended while the log was lost does not ask for goOn when it resumes'],
 ])('seed %i: %s', async (seed) => {
-  expect((await runKeptRoomSeed({ seed })).violation).toBeNull()
+  expect((await runKeptRoomSeed({ seed, hasEdges: false })).violation).toBeNull()
 })

@@ -91,6 +91,7 @@ export class KeptRoomChecker {
     const { simulation, restored } = this.#deployment
     const { page, client } = tab
     const cluster = client?.host.cluster ?? null
+    if (tab.visit.isWithdrawn === true) return
     if (client === null || cluster === null || client.isSwitching || client.replica.lastApplied === 0) return
     const position = `${client.replica.lastApplied} of ${cluster}`
     if (this.#positions.get(tab) === position) return

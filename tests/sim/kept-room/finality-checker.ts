@@ -11,6 +11,8 @@ const KEEPS_PLACE = 'a kept command keeps its place and its result'
 const REFUSAL_IS_FINAL = 'a command whose refusal was agreed never takes effect'
 const FAILURE_IS_REPORTED = 'a success that turns into a failure is reported'
 const OPENS_WITH_KEPT = 'openRoom resolves with kept only if the state has every kept command'
+const CURRENT_UNLESS_WAITING = 'waiting is null only if the state has every kept command'
+const ANSWER_IS_IN_STATE = 'a command that has resolved is in the state'
 const READS_KEPT = 'readRoom has every kept command, and no refused one'
 
 type Outcome = PromiseSettledResult<unknown>
@@ -35,7 +37,10 @@ interface Success {
   readonly tab: RoomTab
   /** A later `add` of the same page. If a state has it, the command's side was merged, not lost with its last copy. */
   witness: string | null
+  /** True once `onChangedAnswer` has told its page of a failure. */
   isReported: boolean
+  /** The index of the first call of `onLostChanges` that came after it. */
+  readonly firstReport: number
 }
 
 export class FinalityChecker {
@@ -48,7 +53,11 @@ export class FinalityChecker {
   /** The caller of each refused command. */
   readonly #refused = new Map<string, RoomTab>()
   readonly #successes = new Map<string, Success>()
+  /** How many commands each call of `onLostChanges` has counted. */
+  readonly #reports: number[] = []
   readonly #keptAtLoad = new WeakMap<RoomTab, readonly string[]>()
+  /** The pages with the option that loaded while the server ran. */
+  readonly #reachesServer = new WeakSet<RoomTab>()
   /** The last `played` that each page showed with `kept`. */
   readonly #shown = new WeakMap<RoomTab, readonly string[]>()
 
@@ -75,16 +84,24 @@ export class FinalityChecker {
 
   handleLoad(tab: RoomTab): void {
     this.#keptAtLoad.set(tab, [...this.#kept.keys()])
+    if (this.#deployment.server.isRunning && tab.visit.keeper === 'server') this.#reachesServer.add(tab)
     void this.#checkRead()
   }
 
-  handleOpen(tab: RoomTab): void {
-    const { simulation } = this.#deployment
+  /** The first view with `kept`, or without `waiting`, must have what was kept before the page loaded. */
+  #checkOpening(tab: RoomTab): void {
+    const { simulation, server, mayNeedGoOn } = this.#deployment
     const { kept, waiting, state } = tab.room!
+    const due = this.#keptAtLoad.get(tab)
     // A page of an older version cannot apply the newer one's commands.
-    if (!kept || waiting?.for === 'reload') return
-    const missing = this.#keptAtLoad.get(tab)!.filter((id) => this.#isCertain(id) && !state.played.includes(id))
-    if (missing.length > 0) simulation.fail(OPENS_WITH_KEPT, `${tab.page.name} lacks ${missing.join()}`)
+    if (due === undefined || waiting?.for === 'reload' || (!kept && waiting !== null)) return
+    // Without the server's word, a page that has gone on alone rightly leads its own cluster.
+    if (!kept && (mayNeedGoOn || !server.keeps || !this.#reachesServer.has(tab))) return
+    this.#keptAtLoad.delete(tab)
+    const missing = due.filter((id) => this.#isCertain(id) && !state.played.includes(id))
+    if (missing.length > 0) {
+      simulation.fail(kept ? OPENS_WITH_KEPT : CURRENT_UNLESS_WAITING, `${tab.page.name} lacks ${missing.join()}`)
+    }
   }
 
   handleCall(id: string): void {
@@ -99,12 +116,15 @@ export class FinalityChecker {
       if (isCertain) this.#refused.set(id, tab)
       return
     }
-    if (name !== 'add') this.#successes.set(id, { tab, witness: null, isReported: false })
-    else for (const success of this.#successes.values()) if (success.tab === tab) success.witness ??= id
+    if (!tab.room!.state.played.includes(id)) {
+      return this.#deployment.simulation.fail(ANSWER_IS_IN_STATE, `${tab.page.name} resolved ${id} and lacks it`)
+    }
+    if (name !== 'add') {
+      this.#successes.set(id, { tab, witness: null, isReported: false, firstReport: this.#reports.length })
+    } else for (const success of this.#successes.values()) if (success.tab === tab) success.witness ??= id
     if (!isKept || !isCertain) return
     const { played } = tab.room!.state
     const place = played.indexOf(id)
-    if (place < 0) return this.#deployment.simulation.fail(KEEPS_PLACE, `${tab.page.name} resolved ${id} and lacks it`)
     this.#kept.set(id, { name, prefix: played.slice(0, place + 1), result: name === 'add' ? outcome.value : undefined })
     // A read replays the whole log, so only some answers are followed by one.
     if (this.#kept.size % 4 === 1) void this.#checkRead()
@@ -115,13 +135,13 @@ export class FinalityChecker {
     if (success !== undefined && status === 'rejected') success.isReported = true
   }
 
-  /** A loss names no commands, so it counts as a report of every earlier success. */
   handleLoss({ page }: RoomTab, loss: Loss): void {
     this.#deployment.simulation.trace(page.name, `is told of a loss: ${JSON.stringify(loss)}`)
-    if (loss.commands > 0) for (const success of this.#successes.values()) success.isReported = true
+    this.#reports.push(loss.commands)
   }
 
   handleView(tab: RoomTab): void {
+    this.#checkOpening(tab)
     const [kept, state] = [tab.room!.kept, tab.room!.state as Game]
     const before = this.#shown.get(tab) ?? []
     if (!kept || state.played === before) return
@@ -134,10 +154,14 @@ export class FinalityChecker {
   checkFinal(state: Game): void {
     this.#checkPlaces('the final state', state, () => true)
     this.#checkRefusals('the final state', state)
-    for (const [id, { witness, isReported }] of this.#successes) {
-      if (state.played.includes(id) || witness === null || !state.played.includes(witness)) continue
-      this.#deployment.cover('success that failed in a merge')
-      if (!isReported) this.#deployment.simulation.fail(FAILURE_IS_REPORTED, `no page was told of ${id}`)
+    const failed = [...this.#successes].filter(
+      ([id, { witness }]) => !state.played.includes(id) && witness !== null && state.played.includes(witness),
+    )
+    if (failed.length > 0) this.#deployment.cover('success that failed in a merge')
+    const uncounted = failed.flatMap(([id, { isReported, firstReport }]) => (isReported ? [] : [{ id, firstReport }]))
+    const [unreported] = unreportedOf(uncounted, this.#reports)
+    if (unreported !== undefined) {
+      this.#deployment.simulation.fail(FAILURE_IS_REPORTED, `no page was told of ${unreported.id}`)
     }
   }
 
@@ -179,6 +203,22 @@ export class FinalityChecker {
     const id = played.find((one) => this.#refused.has(one))
     if (id !== undefined) this.#deployment.simulation.fail(REFUSAL_IS_FINAL, `${who} has ${id}`)
   }
+}
+
+/**
+ * The failures that no report can stand for. A report names no commands, so it covers as many earlier successes as it
+ * counts. `failures` must be in the order of their successes.
+ */
+export function unreportedOf<T extends Pick<Success, 'firstReport'>>(
+  failures: readonly T[],
+  reports: readonly number[],
+): T[] {
+  const left = [...reports]
+  return failures.filter(({ firstReport }) => {
+    const at = left.findIndex((count, k) => k >= firstReport && count > 0)
+    if (at >= 0) left[at]!--
+    return at < 0
+  })
 }
 
 function isInOutbox({ sessions }: Storage, id: string): boolean {

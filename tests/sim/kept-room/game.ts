@@ -33,6 +33,7 @@ type Move = (state: Game, argument: unknown, context: Context) => unknown
 
 export const NEWEST_VERSION = 2
 export const TAKEN = 'The square is taken.'
+const TOO_OLD = 'This state is too old to upgrade.'
 export const WRONG_TURN = 'That is not the current turn.'
 
 const GAME_START: Game = {
@@ -47,8 +48,8 @@ const GAME_START: Game = {
   ballast: [],
 }
 
-/** `trueTime` is the simulation's. */
-export function gameWith(version: number, trueTime: () => Millis): UntypedRoomOptions {
+/** `trueTime` is the simulation's. `upgrade` throws on a state with fewer than `playedMin` commands. */
+export function gameWith(version: number, trueTime: () => Millis, playedMin = 0): UntypedRoomOptions {
   const moves = {
     add: appWith(() => 0, false).commands['add']!,
     claim(state: Game, [id, square]: readonly [string, string]): string {
@@ -79,13 +80,15 @@ export function gameWith(version: number, trueTime: () => Millis): UntypedRoomOp
     },
   }
   return {
-    start: GAME_START,
+    // A room that a newer version creates has nothing to upgrade.
+    start: { ...GAME_START, upgrades: version - 1 },
     version,
     commands,
     timers: { ring: (state: Game) => nextAlarm(state)?.due },
     onPeople: (state: Game, people: readonly { readonly id: string }[]) =>
       void (state.present = people.map(({ id }) => id)),
     upgrade: (state: Game) => {
+      if (state.played.length < playedMin) throw new Error(TOO_OLD)
       state.upgrades++
     },
   } as unknown as UntypedRoomOptions

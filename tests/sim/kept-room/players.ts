@@ -25,25 +25,38 @@ export class Players {
   readonly prng: Prng
   /** The newest released version of the app. */
   version = 1
+  /** Draws `early`, and how the room is created. Null leaves these options out. */
+  readonly options: Prng | null
   #commands = 0
   #square = 0
 
-  constructor(deployment: KeptRoomDeployment) {
+  constructor(deployment: KeptRoomDeployment, drawsOptions = true) {
     this.deployment = deployment
+    this.options = drawsOptions ? deployment.simulation.prng('options') : null
     this.prng = deployment.simulation.prng('players')
   }
 
-  /** Resolves with `openRoom`. */
+  /** Resolves with `openRoom`, or with `early` once the room has stopped opening. */
   async open(machine: SimMachine, visit: Partial<Visit> = {}): Promise<RoomTab> {
     const tab = this.load(machine, visit)
-    await this.expect('openRoom resolves', () => tab.room !== null, OPEN_WITHIN)
+    await this.expect('openRoom resolves', () => tab.isOpen, OPEN_WITHIN)
     return tab
   }
 
   /** Most pages have the option, some do not, and some are screens. */
   load(machine: SimMachine, visit: Partial<Visit> = {}): RoomTab {
     const keeper = this.prng.pick(['server', 'server', 'server', 'server', false, !machine.isGuest] as const)
-    return this.deployment.visit(machine, { version: this.version, keeper, ...visit })
+    const { version } = this
+    return this.deployment.visit(machine, { version, keeper, ...this.#drawOptions(machine, visit), ...visit })
+  }
+
+  /** Some devices always pass a `person`, and two of them may pass the same one. */
+  #drawOptions(machine: SimMachine, { createsRoom = false }: Partial<Visit>): Partial<Visit> {
+    if (this.options === null) return {}
+    const person = [undefined, 'ann', 'ann', 'ben'][(this.deployment.simulation.options.seed + machine.index) % 4]
+    const early = !createsRoom && this.options.chance(0.4)
+    if (person !== undefined) this.deployment.cover('option person')
+    return { ...(person !== undefined && { person }), ...(early && { early }) }
   }
 
   /** Opens the room while nobody else is connected. */
@@ -74,6 +87,8 @@ export class Players {
     if (wallOffset !== 0) deployment.cover(`lone visit with a clock that is ${wallOffset > 0 ? 'ahead' : 'behind'}`)
     await this.expect('a lone visit opens a kept room', () => kept, 0)
     if (isDetached) return tab
+    // With `early`, `onPeople` may not have run yet.
+    if (tab.visit.early === true) return tab
     await this.expect(NO_GRACE, () => simulation.now - start - wakingTime < GRACE && state.present.join() === me.id, 0)
     return tab
   }

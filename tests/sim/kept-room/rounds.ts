@@ -45,6 +45,7 @@ export class Rounds {
   async create(): Promise<void> {
     const [players, deployment] = [this.#players, this.#deployment]
     const { server } = deployment
+    if (players.options?.chance(0.25) === true) return this.#createTogether(players.options)
     const how = this.#prng.pick([
       'with the option',
       'with the option',
@@ -63,6 +64,37 @@ export class Rounds {
     server.start()
     if (how === 'without the option') await players.open(this.regulars[1]!, { keeper: 'server' })
     await players.expect('the room is kept', () => deployment.tabs.every(({ room }) => room!.kept))
+    await this.leaveAll()
+    await this.alone(this.regulars[1])
+  }
+
+  /** Several pages open a secret that nobody has used, at about the same time. Some may lack the option `create`. */
+  async #createTogether(prng: Prng): Promise<void> {
+    const [players, deployment] = [this.#players, this.#deployment]
+    this.regulars.push(deployment.newMachine(), deployment.newMachine())
+    const machines = [...this.regulars, deployment.newMachine(true), deployment.newMachine()].slice(
+      0,
+      prng.pick([2, 3, 4]),
+    )
+    const creator = prng.pick(machines)
+    let creators = 0
+    for (const machine of machines) {
+      const create = machine === creator || prng.chance(0.8)
+      players.load(machine, { keeper: 'server', create })
+      if (create) creators++
+      await players.wait(prng.pick([0, 0, 0.5, 3]) * deployment.roundTrip)
+    }
+    deployment.cover(creators > 1 ? 'created by several pages at once' : 'created beside pages without the option')
+    const crashed = machines.length > 2 && creators > 1 && prng.chance(0.5) ? deployment.tabs.at(-1) : undefined
+    crashed?.crash()
+    const { tabs } = deployment
+    await players.expect('openRoom resolves', () => tabs.every(({ room }) => room !== null))
+    // Each wants the same square, and the checker holds every answer against the final state.
+    for (const tab of tabs) tab.do('claim', [players.newId(), 'first square'])
+    await players.expect('pages that share only a secret meet', () =>
+      tabs.every(({ room, pending }) => room!.kept && pending === 0),
+    )
+    await players.agree(tabs)
     await this.leaveAll()
     await this.alone(this.regulars[1])
   }
@@ -337,9 +369,27 @@ export class Rounds {
     const [players, deployment] = [this.#players, this.#deployment]
     await this.#work()
     await players.expect('the server starts', () => deployment.server.isRunning)
+    if (
+      deployment.tabs.length === 0 &&
+      !deployment.server.keeps &&
+      !this.#isDeleted &&
+      players.options?.chance(0.5) === true
+    ) {
+      await this.#createAgain()
+    }
     if (deployment.tabs.length === 0 && this.#prng.chance(0.4)) await this.glance()
     if (this.#awake.length === 0) return this.alone()
     await this.gather(0, false)
+  }
+
+  /** A newcomer with the option `create` finds the room missing. The others' copies are merged when they return. */
+  async #createAgain(): Promise<void> {
+    const [players, deployment] = [this.#players, this.#deployment]
+    deployment.checker.mayFork = true
+    deployment.cover('created again after its log was lost')
+    for (const { index } of deployment.machines) deployment.detached.add(index)
+    await players.agree([await players.open(deployment.newMachine(), { keeper: 'server', create: true })])
+    await this.leaveAll()
   }
 
   replaceDisk(fault: string, disk: ServerDisk): void {

@@ -5,6 +5,7 @@
 import type { Trace, Violation } from '../../../shared/sim/simulation.ts'
 import { Violated } from '../encrypted/users.ts'
 import { KeptRoomDeployment } from './deployment.ts'
+import { EdgeRounds } from './edge-rounds.ts'
 import { MergeRounds } from './merge-rounds.ts'
 import { Players } from './players.ts'
 import { Rounds } from './rounds.ts'
@@ -59,23 +60,35 @@ const MERGE_MIXES: readonly (readonly MergeRound[])[] = [
   [goOn, goOn, rollBack, rollBack, shortVisits],
 ]
 
+const EDGES: readonly ((rounds: EdgeRounds) => Promise<void>)[] = [
+  (rounds) => rounds.withdrawVersion(),
+  (rounds) => rounds.upgradeWithoutOldCopy(),
+  (rounds) => rounds.returnEarly(),
+  (rounds) => rounds.sleepThroughSwitch(),
+]
+
 export async function runKeptRoomSeed({
   seed,
   trace,
   mergeChance = 0.2,
+  hasEdges = true,
 }: {
   readonly seed: number
   readonly trace?: Trace
   /** The chance that a round is preceded by one from the seed's row of `MERGE_MIXES`. */
   readonly mergeChance?: number
+  /** False leaves out `EDGES` and the options `early`, `person` and `create`, for a seed that was pinned without them. */
+  readonly hasEdges?: boolean
 }): Promise<KeptRoomResult> {
   const deployment = new KeptRoomDeployment(seed, trace)
   const { simulation, server, checker, coverage } = deployment
-  const players = new Players(deployment)
+  const players = new Players(deployment, hasEdges)
   const rounds = new Rounds(players)
   const merges = new MergeRounds(players, rounds)
   const { prng } = players
   const mergePrng = simulation.prng('merges')
+  const edgePrng = simulation.prng('edges')
+  const edges = new EdgeRounds(players, rounds, edgePrng)
   deployment.roundTrip = prng.pick([10, 40, 100, 200])
   server.writeTime = prng.pick([1, 5, 30])
   const { warn, error } = console
@@ -84,6 +97,7 @@ export async function runKeptRoomSeed({
   try {
     await rounds.create()
     for (let k = 0; k < ROUNDS; k++) {
+      if (hasEdges && edgePrng.chance(0.12) && rounds.isKept) await edgePrng.pick(EDGES)(edges)
       if (mergePrng.chance(mergeChance) && rounds.isKept) {
         await mergePrng.pick(MERGE_MIXES[seed % MIXES.length]!)(merges)
       }

@@ -19,6 +19,9 @@ interface PageOptions {
   readonly keeper?: 'server' | boolean
   readonly createsRoom?: boolean
   readonly early?: boolean
+  readonly create?: boolean
+  readonly version?: number
+  readonly upgrade?: (state: never) => void
 }
 
 const ANSWERED_WITHIN: Millis = 30_000
@@ -110,14 +113,14 @@ export class ScenarioTab<State extends object> extends RoomPage<State> {
   constructor(
     scenario: Scenario<State>,
     page: SimPage,
-    { keeper = 'server', createsRoom = false, early }: PageOptions,
+    { keeper = 'server', createsRoom = false, ...more }: PageOptions,
   ) {
     super(scenario.deployment, page)
     this.#scenario = scenario
     const options: UntypedRoomOptions = {
       ...(scenario.app as unknown as UntypedRoomOptions),
+      ...(more as Partial<UntypedRoomOptions>),
       keeper,
-      early,
       onLostChanges: (loss) => page.isAlive && scenario.losses.push(loss),
       onChangedAnswer: ({ argument }) => page.isAlive && scenario.changedAnswers.push(argument),
     }

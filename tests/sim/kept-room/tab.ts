@@ -11,6 +11,14 @@ export interface Visit {
   readonly keeper: 'server' | boolean
   readonly isHidden?: boolean
   readonly createsRoom?: boolean
+  /** The option `create`. */
+  readonly create?: boolean
+  readonly early?: boolean
+  readonly person?: string
+  /** This version is withdrawn before it reaches the room, so no checker follows the page. */
+  readonly isWithdrawn?: boolean
+  /** See `gameWith`. */
+  readonly playedMin?: number
 }
 
 export class RoomTab extends RoomPage<Game> {
@@ -26,14 +34,22 @@ export class RoomTab extends RoomPage<Game> {
     this.#deployment = deployment
     this.visit = visit
     const options: UntypedRoomOptions = {
-      ...gameWith(visit.version, () => simulation.now),
+      ...gameWith(visit.version, () => simulation.now, visit.playedMin),
       keeper: visit.keeper,
+      create: visit.create,
+      early: visit.early,
+      person: visit.person,
       me: { name: PRIVATE },
       onChangedAnswer: (change) => page.isAlive && checker.handleChangedAnswer(this, change),
       onLostChanges: (loss) => page.isAlive && checker.finality.handleLoss(this, loss),
     }
     checker.finality.handleLoad(this)
     this.open(options, visit.createsRoom === true, (room) => this.#handleOpen(room))
+  }
+
+  /** True once `openRoom` has resolved, or would have without `early`. */
+  get isOpen(): boolean {
+    return this.room !== null && (this.visit.early !== true || this.room.waiting?.for !== 'state')
   }
 
   /** Runs a command, and passes its outcome to `settled`. */
@@ -63,7 +79,6 @@ export class RoomTab extends RoomPage<Game> {
   #handleOpen(room: KeptRoom<Game>): void {
     const { simulation, checker } = this.#deployment
     let last = ''
-    checker.finality.handleOpen(this)
     room.subscribe(({ kept, waiting, state }) => {
       if (!this.page.isAlive || this.hasLeft) return
       const line = `shows ${JSON.stringify({ kept, waiting, count: state.count, present: state.present })}`
