@@ -25,6 +25,8 @@ export interface FlotillaPluginOptions extends SignalingOptions {
 const PLAYERS = ['Ada', 'Ben', 'Cy', 'Dee']
 const PLAYERS_PATH = 'flotilla/players'
 const DEVTOOLS = '/@flotilla/devtools'
+const UNDER_NUXT =
+  "Flotilla: under Nuxt, this plug-in provides no signaling. Call attachSignaling from 'flotilla/server' in Nuxt's `listen` hook."
 const VITE_CLIENT = /vite[^/]*\/dist\/client\/client\.mjs(?:\?|$)/
 
 /** Adds nothing to a build. In middleware mode Vite has no HTTP server, so call `attachSignaling` with your own. */
@@ -43,7 +45,7 @@ export default function flotilla({ players = PLAYERS, log = true, ...signaling }
       const keep = signaling.keep ?? join(server.config.cacheDir, folder)
       const attached = attachSignaling(http, { ...signaling, keep })
       http.once('close', () => void attached.close())
-    }
+    } else if (server.config.plugins.some(({ name }) => name.startsWith('nuxt:'))) server.config.logger.warn(UNDER_NUXT)
     if (players.length > 0) servePlayers(server, players)
   }
   return {

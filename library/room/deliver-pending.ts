@@ -9,10 +9,11 @@ const POLL_MS: Millis = 20
 export function deliverPending(
   clock: Clock,
   member: { readonly client: { readonly proposals: { readonly count: number } } },
-  room: { readonly waiting: unknown },
+  room: { readonly waiting: { readonly for: string } | null },
 ): Promise<void> | null {
   const deadline = clock.now() + DELIVER_WITHIN
-  const mustWait = (): boolean => member.client.proposals.count > 0 && room.waiting === null && clock.now() < deadline
+  const mayAgree = (): boolean => room.waiting === null || room.waiting.for === 'state'
+  const mustWait = (): boolean => member.client.proposals.count > 0 && mayAgree() && clock.now() < deadline
   const wait = async (): Promise<void> => {
     while (mustWait()) await new Promise<void>((resolve) => clock.wake(clock.now() + POLL_MS, resolve))
   }

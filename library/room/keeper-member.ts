@@ -18,6 +18,7 @@ import type { GrantedLog } from '../../shared/keeper/encrypted/keeper-run.ts'
 import { ListRepair } from '../../shared/keeper/list-repair.ts'
 import type { KeeperPorts } from '../../shared/keeper/ports.ts'
 import { ServerMember, type ServeOptions } from '../../shared/keeper/server-member.ts'
+import type { KeptRoomCreation } from './kept-creation.ts'
 import type { RoomClient } from './room-client.ts'
 
 /** The member of the tab that runs the keeper. */
@@ -57,6 +58,7 @@ export async function serveRoom(
   { tuning, onFailure = () => {}, onChange, ...network }: ServeOptions,
   { tabs, size, maxSize, serverTime = tabRules.wall }: GrantedLog,
   start: KeeperStart,
+  creation: KeptRoomCreation,
 ): Promise<ServerMember<RoomClient>> {
   let member: ServerMember<RoomClient> | null = null
   // A new keeper first follows a tab, whose clock may be wrong.
@@ -98,6 +100,7 @@ export async function serveRoom(
     const empty = (): RoomReplica => new RoomReplica(about.replication, rules)
     const log = { size, maxSize }
     start.resultLimit = resultLimitFor(maxSize ?? Infinity)
+    if (creation.isDue) await creation.seed(options, empty(), serverTime())
     const { request } = start
     const isAdopted = await reseedKeeper({ ...options, empty, log, stateLimit, reportLoss, reportFailures }, request)
     if (request !== null) start.isDeclined = !isAdopted

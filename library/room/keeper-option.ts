@@ -3,6 +3,7 @@
  * left (O22). For `'server'` see `ServerKeeper`.
  */
 import type { ScreenState } from '../../shared/host/options.ts'
+import { plain } from '../../shared/room/draft.ts'
 import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
 import { personIn, type UntypedRoomOptions } from './options.ts'
 
@@ -18,6 +19,7 @@ export class KeeperOption {
   readonly #keeping = new WeakSet<object>()
   #state: ScreenState | undefined
   #wantsServer: boolean
+  #startToCreate: unknown
   #hasFolder = false
   readonly #warned = new Set<string>()
 
@@ -32,6 +34,9 @@ export class KeeperOption {
   /** True once a call of `openRoom` has asked the server to keep the room. */
   readonly wantsServer = (): boolean => this.#wantsServer
 
+  /** The state of the room that is to be created if it is missing. Undefined unless a call has had `create`. */
+  readonly startToCreate = (): unknown => this.#startToCreate
+
   /** Says once for each reason why the server does not keep the room. */
   readonly warnOfServer = (reason: string): void =>
     this.#warnOnce(`${this.#environment.server} does not keep this room, because ${reason}.`)
@@ -45,6 +50,7 @@ export class KeeperOption {
     const reason = whyIgnored(this.#environment, options)
     if (reason !== null) warn(`this member is not the room's \`keeper\`, because ${reason}.`)
     this.#wantsServer ||= asksServer(this.#environment, options)
+    if (options.create === true && this.#wantsServer) this.#startToCreate = plain(options.start, 'start')
     const { isPage, ports } = this.#environment
     if (options.keeper === 'server' && isPage === true && ports.locks === null && personIn(options) === undefined) {
       this.#warnOnce(

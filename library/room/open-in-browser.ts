@@ -3,6 +3,7 @@ import ClockWorker from '../../client/tab/clock-worker.ts?worker&inline'
 import { pageSources, TabClock } from '../../shared/adapters/clock.ts'
 import { openEarlySocket } from '../../shared/adapters/early-socket.ts'
 import { KeyedQueue } from '../../shared/keeper/keyed-queue.ts'
+import { keysOf } from '../../shared/wire/keys.ts'
 import { openMesh, type OpenMeshOptions } from '../../client/network/open-mesh.ts'
 import { logCacheOf } from '../../client/tab/log-cache.ts'
 import { openInTab } from '../../client/tab/open-in-tab.ts'
@@ -10,15 +11,16 @@ import { portsOfBrowser, type Ports } from '../../client/tab/ports.ts'
 import { leaveWithSuccessor } from './leave-with-successor.ts'
 import { allowSecretInUrl, onNavigation, pinSecretInUrl } from './address-bar.ts'
 import { readLink, shareLink } from './page-link.ts'
-import { forgetUnused, notesOfPage } from './room-metadata.ts'
+import { checkIsNoList, forgetUnused, notesOfPage } from './room-metadata.ts'
 import { RoomMember } from './open.ts'
 import type { RoomEnvironment } from './room-environment.ts'
 import { checkOptions, type UntypedRoomOptions } from './options.ts'
 import type { RoomHandle, UntypedRoom } from './room-handle.ts'
+import { countStoredCommands } from './own-commands.ts'
 import { peekAt } from './peek-connection.ts'
 import { readKeptRoom } from './read-room.ts'
 import { serverOfPage } from './server-address.ts'
-import type { OpenRoom, ReadRoom } from './types.ts'
+import type { CountPending, OpenRoom, ReadRoom } from './types.ts'
 
 let clock: TabClock | undefined
 /** By scope. Shared by all rooms of this page. */
@@ -40,13 +42,20 @@ export const readRoom: ReadRoom = async (given) => {
   ) as Promise<never>
 }
 
+export const countPending: CountPending = async (options) =>
+  countStoredCommands(portsOf(scopeOf(nameOfPerson(options))).outbox, readLink(options.link ?? '').secret, options)
+
+/** The attribute is set by the players page of `flotilla/vite`. */
+const nameOfPerson = ({ as }: Pick<UntypedRoomOptions, 'as'>): string =>
+  as ?? frameElement?.getAttribute('data-flotilla-as') ?? ''
+const scopeOf = (as: string): string => as && `@${encodeURIComponent(as.toWellFormed())}`
+
 async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
   checkOptions(options)
   // In a browser `server` can only be a URL: in-process signaling exists only in Node.
   const server = serverOfPage(options.server as string | undefined)
-  // The attribute is set by the players page of `flotilla/vite`.
-  const as = options.as ?? frameElement?.getAttribute('data-flotilla-as') ?? ''
-  const scope = as && `@${encodeURIComponent(as.toWellFormed())}`
+  const as = nameOfPerson(options)
+  const scope = scopeOf(as)
   const keyOf = (secret: string | null): string => `${scope} ${server} ${secret}`
   const link = readLink(options.link)
   const linkTo = (secret: string): string => shareLink(link, secret, as)
@@ -90,13 +99,15 @@ function environmentOf(
   secret: string | null,
 ): RoomEnvironment {
   const ports = portsOf(scope)
+  const notes = notesOfPage(scope)
   let unusedSocket = openEarlySocket(server)
   return {
     ports,
-    notes: notesOfPage(scope),
+    notes,
     isPage: true,
     server,
     secret,
+    checkLink: async () => (secret === null ? undefined : checkIsNoList(ports, notes, keysOf(secret).room)),
     linkTo,
     onNavigation,
     onPageHide(listener) {

@@ -6,6 +6,7 @@ import { portsInMemory } from '../../shared/adapters/memory-storage.ts'
 import { signalingAt } from '../../shared/adapters/signaling-client.ts'
 import type { RoomInFolder } from '../../server/keeper/folder/member-folder.ts'
 import { deferred, localSignaling } from '../../server/keeper/readable/local-signaling.ts'
+import type { SignalingHere } from '../../server/signaling/virtual-peers.ts'
 import { ServerMember } from '../../shared/keeper/server-member.ts'
 import { ROOMS, type JoinRequest } from '../../shared/signaling.ts'
 import { systemClock } from '../../shared/adapters/clock.ts'
@@ -16,10 +17,11 @@ import { openRoomIn } from './open.ts'
 import type { RoomEnvironment } from './room-environment.ts'
 import type { UntypedRoomOptions } from './options.ts'
 import type { UntypedRoom } from './room-handle.ts'
+import { countStoredCommands } from './own-commands.ts'
 import { peekAt } from './peek-connection.ts'
 import { readKeptRoom, type Peek } from './read-room.ts'
 import { serverFolder } from './server-address.ts'
-import type { OpenRoom, ReadRoom } from './types.ts'
+import type { CountPending, OpenRoom, ReadRoom } from './types.ts'
 
 export { defineRoom } from './define-room.ts'
 
@@ -27,7 +29,7 @@ export const openRoom: OpenRoom = (options) => open(options as unknown as Untype
 
 export const readRoom: ReadRoom = async (given) => {
   const options = given as unknown as UntypedRoomOptions
-  const { link = '', server = ROOMS } = options
+  const [{ link = '' }, server] = [options, serverIn(options)]
   const { page, secret } = readAddress(link, 'readRoom')
   const url = typeof server === 'string' ? serverFolder(server, page) : page
   const peek: Peek = async (request) =>
@@ -35,8 +37,21 @@ export const readRoom: ReadRoom = async (given) => {
   return readKeptRoom(peek, secret, options) as Promise<never>
 }
 
+export const countPending: CountPending = async (options) => {
+  const { secret } = readAddress(options.link ?? '', 'countPending')
+  if (options.folder === undefined) return countStoredCommands(null, secret, options)
+  const { opening, close } = await inFolder(options.folder)
+  return countStoredCommands(opening.ports.outbox, secret, options).finally(() => {
+    opening.release()
+    return close()
+  })
+}
+
+/** The public type of an attached server is opaque, so that a browser's project needs no types of Node. */
+const serverIn = ({ server = ROOMS }: UntypedRoomOptions): string | SignalingHere => server as string | SignalingHere
+
 async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
-  const { link = '', server = ROOMS, folder } = options
+  const [{ link = '', folder }, server] = [options, serverIn(options)]
   // Without a folder, every call is another person anyway.
   if (folder !== undefined && (options.as ?? null) !== null) {
     throw new Error('In Node, the `folder` is the person. Give each its own, without `as`.')

@@ -105,6 +105,7 @@ export class RoomMember {
     const member = new RoomMember(place, options)
     const [{ rules, replication }, connection] = [member.#app, member.#connection]
     member.secret = place.secret ?? (await createRoom(ports, new RoomReplica(replication, rules), start))
+    await place.checkLink?.()
     member.#me = personIn(options) ?? (await registry.person()).id
     member.#names = new KnownPeople(notes, keysOf(member.secret).room)
     member.#clock.offset = member.#names.clockOffset
@@ -204,8 +205,8 @@ export class RoomMember {
   async whenReady(handle: RoomHandle, { start, onMessage, early }: UntypedRoomOptions): Promise<UntypedRoom> {
     // A new room waits for its keeper, so that its creator can close the page at once (O26b).
     const isStored = this.#place.secret !== null && this.client.hadStored && this.client.replica.lastApplied > 0
-    if (early === true && isStored) handle.changed()
-    else await handle.waitForState()
+    const isCurrent = handle.waitForState()
+    if (early !== true || !isStored) await isCurrent
     // Only now, because the handler may use the result of `openRoom`. A hot reload may have replaced it in the
     // meantime.
     if (typeof onMessage === 'function' && this.#holders.has(handle)) this.#receiver.listen(handle, onMessage)

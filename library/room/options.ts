@@ -14,6 +14,7 @@ const KNOWN: readonly string[] = [
   'as',
   'person',
   'early',
+  'create',
   'version',
   'link',
   'server',
@@ -57,6 +58,10 @@ export function checkOptions(options: UntypedRoomOptions, caller = 'openRoom'): 
   if (options.onMessage && typeof options.onMessage !== 'function') warnOfIgnored('onMessage', 'a function')
   checkPrimitive('person', options.person, isPersonId, `a text of 1 to ${LIMITS.personId} characters, such as "u-42"`)
   checkPrimitive('early', options.early, (value) => typeof value === 'boolean', 'true or false')
+  if (typeof (options.create ?? false) !== 'boolean') warnOfIgnored('create', 'true or false')
+  if (options.create === true && options.keeper !== 'server' && caller === 'openRoom') {
+    throw new Error("`create` needs `keeper: 'server'`, because the server decides who has created the room.")
+  }
   for (const name of Object.keys(options).filter((one) => !KNOWN.includes(one))) {
     // oxlint-disable-next-line no-console -- only the app's developer can act on this
     console.warn(`Flotilla: ${caller} ignores the unknown option \`${name}\`. It has ${KNOWN.join(', ')}.`)

@@ -1,7 +1,10 @@
-/** Counts the commands for `room.pending` (O33). */
+/** Counts the commands for `room.pending` and `countPending` (O33). */
 import type { PendingCommand } from '../../shared/host/proposals.ts'
 import { personOf } from '../../shared/replica/session-name.ts'
 import { readCall } from '../../shared/room/payload.ts'
+import type { Outbox } from '../../shared/supervisor/ports.ts'
+import { keysOf } from '../../shared/wire/keys.ts'
+import { linkError } from './link.ts'
 
 /** Each change of a room counts again, so a command is decoded only once. */
 const isNamed = new WeakMap<Uint8Array, boolean>()
@@ -17,4 +20,19 @@ export function countOwnCommands(pending: readonly PendingCommand[], browser: st
     if (isNamed.get(bytes) === true && personOf(session).startsWith(personOf(browser))) count++
   }
   return count
+}
+
+/** Leaves out the sessions that a page of this version would not take over (O4d). A null outbox has nothing. */
+export async function countStoredCommands(
+  outbox: Outbox | null,
+  secret: string | null,
+  { version = 1 }: { readonly version?: number | undefined },
+): Promise<number> {
+  if (secret === null) throw linkError('countPending needs the `link` of a room, or its secret.')
+  const sessions = (await outbox?.sessions(keysOf(secret).room)) ?? []
+  return sessions
+    .map(({ commands }) => commands.map(({ command }) => readCall(command)))
+    .filter((calls) => calls.every((call) => (call?.version ?? 0) <= version))
+    .flat()
+    .filter((call) => Boolean(call?.name)).length
 }

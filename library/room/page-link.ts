@@ -37,6 +37,7 @@ function resolvePage(page: string): string {
 }
 
 let hasWarned = false
+let hasWarnedOfLeak = false
 /** The values of the option `as` in this page. A query parameter `as` with one of them is not shared. */
 const personNames = new Set<string | null>()
 
@@ -52,6 +53,13 @@ export function shareLink(link: RoomLink, secret: string, as: string): string {
     )
   }
   const page = new URL(link.page || location.href)
+  if (!hasWarnedOfLeak && [page, location].some(({ pathname, search }) => (pathname + search).includes(secret))) {
+    hasWarnedOfLeak = true
+    // oxlint-disable-next-line no-console -- only the app's developer can act on this
+    console.warn(
+      "Flotilla: this page's path or query has the room's secret, so the server gets the key with every request. Put it after the #.",
+    )
+  }
   if (as !== '') personNames.add(as)
   if (personNames.has(page.searchParams.get('as'))) page.searchParams.delete('as')
   return formatRoomLink({ ...link, page: page.href }, secret)

@@ -119,6 +119,7 @@ export class RoomConnection {
       },
       cache: place.logCache?.(keysOf(about.secret).room),
       isWanted: keeper.wantsServer,
+      startToCreate: keeper.startToCreate,
       warn: keeper.warnOfServer,
       changed,
     })

@@ -17,6 +17,8 @@ export interface RoomEnvironment {
   readonly server: string
   /** The secret of the room's link. Null to create a new room. */
   readonly secret: string | null
+  /** Rejects if `secret` is that of a list, whose nodes would otherwise be opened as the room's. */
+  checkLink?(): Promise<void>
   linkTo(this: void, secret: string): string
   /** Calls the listener when the result of `linkTo` may have changed. Returns a function that stops this. */
   onNavigation?(listener: () => void): () => void

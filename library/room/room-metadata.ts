@@ -2,8 +2,10 @@
 import { forgetList } from '../../client/tab/delete-list.ts'
 import { nodeLock } from '../../shared/supervisor/held-locks.ts'
 import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
+import type { ListRecord } from '../../shared/supervisor/ports.ts'
 import { splitRecords } from '../../shared/supervisor/records.ts'
 import { openAt, type Notes } from './known-people.ts'
+import { linkError } from './link.ts'
 
 const KEY = /^flotilla-room(@[^:]*|):(.*)/
 const EXPIRY_MS = 30 * 24 * 60 * 60 * 1_000
@@ -14,12 +16,25 @@ export const notesOfPage = (scope: string): Notes => ({
   set: (room, text) => attempt(() => localStorage.setItem(`flotilla-room${scope}:${room}`, text)),
 })
 
-/** Deletes the stored data of rooms that a person in this browser has not opened for 30 days. */
+/** Rejects if this browser has a list under the room's id. Lists and rooms of one origin share a registry (O29d). */
+export async function checkIsNoList(ports: SupervisorPorts, notes: Notes, room: string): Promise<void> {
+  const list = await listAt(ports, room).catch(() => undefined)
+  // An older list's page may have left an empty record on a room's link, and an older library a note on a list's.
+  if (list !== undefined && (list.name !== '' || list.items > 0 || !notes.get(room))) {
+    throw linkError('This link belongs to a list, and not to a room.')
+  }
+}
+
+const listAt = async ({ registry }: SupervisorPorts, room: string): Promise<ListRecord | undefined> =>
+  (await registry.lists()).find((list) => list.room === room)
+
+/** Deletes the stored data of rooms that a person in this browser has not opened for 30 days, and never that of a list. */
 export async function forgetUnused(portsOf: (scope: string) => SupervisorPorts): Promise<void> {
   for (const key of attempt(() => Object.keys(localStorage)) ?? []) {
     const [, scope = '', room] = KEY.exec(key) ?? []
     if (room === undefined || Date.now() - openAt(localStorage.getItem(key)) < EXPIRY_MS) continue
     const ports = portsOf(scope)
+    if ((await listAt(ports, room)) !== undefined) continue
     const [records, held] = await Promise.all([ports.registry.nodes(room), ports.locks?.held()])
     if (splitRecords(records).contentKeys.some((key) => held?.has(nodeLock(key)) === true)) continue
     await forgetList(ports, room)

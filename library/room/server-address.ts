@@ -6,7 +6,15 @@ import { ROOMS } from '../../shared/signaling.ts'
  * https.
  */
 export function serverFolder(server: string, page: string): string {
-  const url = new URL(server, page)
+  let url: URL
+  try {
+    url = new URL(server, page)
+  } catch (cause) {
+    throw new TypeError(
+      `\`server\` must be an address such as https://rooms.example.org/flotilla/. It is "${server}".`,
+      { cause },
+    )
+  }
   if (!/^https?:$/.test(url.protocol)) {
     throw new Error(
       `There can be no signaling server at ${url.href}. Open the page by http, or give openRoom the address of a \`server\`.`,

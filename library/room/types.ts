@@ -1,5 +1,4 @@
 /** The public types of `openRoom`, shipped as the declarations of the built bundle. */
-import type { SignalingHere } from '../../server/signaling/virtual-peers.ts'
 
 /** The third argument of a command. */
 export interface CommandContext {
@@ -74,6 +73,26 @@ export interface RoomDefinition<
   readonly upgrade?: (state: State, from: number) => void
 }
 
+/** What `attachSignaling` returns. Its members are internal. */
+interface AttachedServer {
+  readonly takeSeat: (...given: never) => unknown
+}
+
+/**
+ * The `code` of an error from `openRoom`, `readRoom`, `countPending`, `room.do` or `onChangedAnswer`. A command's own
+ * error keeps the code that the app gave it.
+ */
+export type RoomErrorCode =
+  | 'link'
+  | 'storage'
+  | 'unreachable'
+  | 'old-server'
+  | 'unavailable'
+  | 'newer'
+  | 'upgrade'
+  | 'dropped'
+  | 'lost'
+
 /** The type of the option `keeper`. A room's `waiting` has the cause `'server'` only if that type includes it. */
 export type KeeperChoice = boolean | 'server'
 
@@ -112,7 +131,7 @@ export interface RoomOptions<
    * Opens the room as a separate person with separate storage, so that one browser can hold several players. Any
    * non-empty name.
    */
-  readonly as?: string
+  readonly as?: string | undefined
   /**
    * The app's own id for this user, of 1 to 128 characters, so that any browser can be the same player. It becomes
    * `me.id` and the `by` of their commands. Any `me.id` is valid. It is no password: every member sees it, and can use
@@ -125,22 +144,28 @@ export interface RoomOptions<
    */
   readonly early?: boolean | undefined
   /**
+   * Creates the room under the secret in `link` if the server has no such room, so that players who share only that
+   * secret meet. Several may do so at once. Anyone who can guess the secret has full access. It needs `keeper: 'server'`;
+   * if the server does not keep the room, this member waits, and `whyNotKept` says why.
+   */
+  readonly create?: boolean | undefined
+  /**
    * A room's share link, its secret, or a hash route such as `#/board/<secret>`. Without a secret, as in '', '/play' or
    * '#/board/', a room is created. If omitted, the fragment of the page's URL names the room. Node requires an absolute
    * URL, and without a secret opens the room in `folder` if there is one. A malformed link is rejected with
    * `code: 'link'`.
    */
-  readonly link?: string
+  readonly link?: string | undefined
   /**
    * The URL of the signaling server. Defaults to `/flotilla/` on the origin that served the library. In Node, it can
    * also be the result of `attachSignaling` in the same process.
    */
-  readonly server?: string | SignalingHere
+  readonly server?: string | AttachedServer | undefined
   /**
    * In Node: the directory in which this member stores the room. Without it, the member stores nothing, and votes only
    * if it creates the room.
    */
-  readonly folder?: string
+  readonly folder?: string | undefined
   /**
    * In a browser: this tab leads and keeps the room going however many phones sleep, as a party game's big screen
    * should. In return, the room waits while this tab is gone. The tab is listed in `people` only if it shows something.
@@ -230,6 +255,8 @@ export interface Room<State, Commands, Me, Keeper extends KeeperChoice = boolean
   readonly people: readonly Person<Me>[]
   /** This user's entry of `people`. `me.id` is the `by` of their commands. */
   readonly me: Person<Me>
+  /** The id that this browser has as `me.id` without the option `person`. */
+  readonly browserId: string
   /** Why commands cannot be agreed now. Null in normal operation. */
   readonly waiting: Waiting | (Keeper extends 'server' ? WaitingForServer : never) | null
   /**
@@ -298,7 +325,7 @@ export interface Room<State, Commands, Me, Keeper extends KeeperChoice = boolean
   /** The 22 characters of the link that name this room and give full access to it. */
   readonly secret: string
   /**
-   * Leaves the room, after up to three seconds for pending commands while `waiting` is null. Resolves once the other
+   * Leaves the room, after up to three seconds for pending commands while `waiting` is null or `'state'`. Resolves once the other
    * members can continue without this one. Commands that are still pending then reject, although they may take effect.
    */
   leave(): Promise<void>
@@ -414,7 +441,8 @@ export type OpenRoom = <
 
 /**
  * Opens the room named by the page's URL fragment. If there is none, creates a room and puts its link in the address
- * bar. In Node, pass `link`. Rejects if the link or an option is invalid, or if a new room cannot be stored.
+ * bar. In Node, pass `link`. Rejects if an option is invalid, with `code: 'link'` if the link is malformed or a list's,
+ * and with `code: 'storage'` if a new room cannot be stored.
  *
  * If a leader is connected, resolves when `state` has everything that was agreed before the call, or after 30 seconds.
  * `waiting` is set whenever it resolves without that. It then waits up to 15 seconds until `onPeople`, if given, has
@@ -441,3 +469,17 @@ export type ReadRoom = <
  * than this app or library, and 'upgrade' if `upgrade` fails.
  */
 export declare const readRoom: ReadRoom
+
+export type CountPending = (options: {
+  readonly link: string
+  /** The app's version, 1 by default. Commands of a newer one are left out, because this app would not send them. */
+  readonly version?: number | undefined
+  readonly as?: string | undefined
+  readonly folder?: string | undefined
+}) => Promise<number>
+
+/**
+ * Resolves to the number of commands for `link` that this browser, or this `folder`, has stored without knowing them to
+ * be agreed. It uses no network. `openRoom` sends them. Rejects with `code: 'link'` for a link without a secret.
+ */
+export declare const countPending: CountPending

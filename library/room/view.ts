@@ -19,6 +19,7 @@ import { isSuperseded } from './newer-version.ts'
 import { OptimisticState, shareEqualParts } from './optimistic-state.ts'
 import { SUSPENDED_AFTER, type ServerKeeper } from './server-keeper.ts'
 import type { Waiting, WaitingForServer, WhyNotKept } from './types.ts'
+import { deriveWaiting, type OpeningStage } from './waiting.ts'
 
 /** The parts of the room's cluster client that the view reads. */
 export interface RoomClientApi {
@@ -81,8 +82,7 @@ export class RoomViewBuilder {
     this.#view = { state: start, optimistic: start, people: [], me: {}, ...status }
   }
 
-  /** `isCaughtUp`: this member has applied what was agreed when it opened the room. */
-  view(isCaughtUp: boolean): RoomView {
+  view(stage: OpeningStage): RoomView {
     const { client, start, shown, me: id } = this.#options
     const { replica, proposals } = client
     const state = replica.lastApplied === 0 ? start : replica.agreed
@@ -90,13 +90,13 @@ export class RoomViewBuilder {
     const people = shareEqualParts(this.#view.people, this.#people(me))
     const [pending, keeper] = [proposals.pending(), this.#options.serverKeeper?.()]
     // Until this member has caught up, its state may lack commands that the server has.
-    const kept = isCaughtUp && keeper?.isKept === true
+    const kept = stage === 'current' && keeper?.isKept === true
     const next = {
       state,
       optimistic: this.#optimistic.of(state, replica.lastApplied === 0 ? [] : pending),
       people,
       me: people.find(({ isMe }) => isMe) ?? me,
-      waiting: shareEqualParts(this.#view.waiting, this.#waiting(isCaughtUp)),
+      waiting: shareEqualParts(this.#view.waiting, this.#waiting(stage)),
       online: this.#options.isOnline(),
       kept,
       whyNotKept: kept ? null : (keeper?.whyNotKept ?? null),
@@ -119,23 +119,22 @@ export class RoomViewBuilder {
     )
   }
 
-  #waiting(isCaughtUp: boolean): RoomView['waiting'] {
+  #waiting(stage: OpeningStage): RoomView['waiting'] {
     const { client } = this.#options
     const { host, replica, phase, storageError } = client
-    const { main } = host
-    const keeperWait = this.#options.serverKeeper?.()?.wait
-    const isOlder =
-      replica.stop !== null || host.refusedBy === 'protocol' || keeperWait === 'newer' || isSuperseded(client)
-    if (isOlder || (phase.at === 'stopped' && phase.why.why !== 'storage')) return { for: 'reload' }
-    if (phase.at === 'stopped' || storageError !== null) return { for: 'storage' }
-    if (this.#canAgree(isCaughtUp)) this.#blocked = null
+    const stop = phase.at === 'stopped' ? phase.why.why : null
+    const isOlder = replica.stop !== null || host.refusedBy === 'protocol' || isSuperseded(client)
+    if (stop !== null || this.#canAgree(stage === 'current')) this.#blocked = null
     else if (this.#blocked === null) this.#startTimeout(true)
-    if (this.#blocked?.isOverdue !== true) return isCaughtUp ? null : { for: 'state' }
-    if (keeperWait === 'starting' && !isCaughtUp) return { for: 'state' }
-    if (keeperWait === 'starting' || keeperWait === 'server') return { for: 'server' }
-    return main === null || replica.lastApplied === 0
-      ? { for: 'anybody' }
-      : { for: 'people', people: this.#absentPeople() }
+    return deriveWaiting({
+      needsReload: isOlder || (stop !== null && stop !== 'storage'),
+      hasStorageError: stop === 'storage' || storageError !== null,
+      stage,
+      isBlocked: this.#blocked?.isOverdue === true,
+      keeperWait: this.#options.serverKeeper?.()?.wait ?? null,
+      hasState: host.main !== null && replica.lastApplied > 0,
+      absentPeople: () => this.#absentPeople(),
+    })
   }
 
   #startTimeout(mayRestart: boolean): void {

@@ -114,6 +114,11 @@ export class HostedReplica<R> extends Replica<R> {
     return true
   }
 
+  /** True if only a newer version of the app can run the command. */
+  isTooNew(_bytes: Uint8Array): boolean {
+    return false
+  }
+
   /** Rewrites a command for the current level by dropping its newer features. Null if that is not possible. */
   reworded(_bytes: Uint8Array): Uint8Array | null {
     return null

@@ -139,6 +139,10 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
     return this.stop === null && isRaised && (given === null || given.version <= this.#rules.version)
   }
 
+  override isTooNew(bytes: Uint8Array): boolean {
+    return (readCall(bytes)?.version ?? 0) > this.#rules.version
+  }
+
   override decide({ session, seq }: PendingCommand): RoomAnswer {
     return seq <= this.lastSeq(session) ? RESULT_DROPPED : LOST
   }

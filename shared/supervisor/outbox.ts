@@ -46,6 +46,8 @@ export class AbandonedSessions<R> {
       const left =
         taken.size === 0 ? [] : (await outbox.sessions(room)).filter(({ session }) => taken.has(sessionLock(session)))
       for (const stored of left) {
+        // That version may have been withdrawn, and this page's commands would wait behind it for good (O4d).
+        if (stored.commands.some(({ command }) => this.#replica.isTooNew(command))) continue
         taken.delete(sessionLock(stored.session))
         this.#proposals.takeOver(stored, this.#replica.lastSeq(stored.session), clock.wall())
       }

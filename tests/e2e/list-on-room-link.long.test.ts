@@ -2,6 +2,7 @@
 import { afterAll, expect, onTestFinished, test } from 'vitest'
 import { en } from '../../client/i18n/en.ts'
 import { openRoom } from '../../library/room/open-in-node.ts'
+import { keysOf } from '../../shared/wire/keys.ts'
 import { TestEnvironment } from '../support/environment.ts'
 import { releasedPage } from '../support/released-page.ts'
 import { serveSearchableSite } from '../support/searchable-site.ts'
@@ -62,4 +63,45 @@ test("O29b: the list's page of 0.5.0 runs no keeper on a kept room's log", async
   const second = await openRoom({ ...APP, link: first.link })
   onTestFinished(() => second.leave())
   expect([await second.do.count(), second.kept, second.waiting]).toEqual([2, true, null])
+})
+
+const OPEN = `(link) => import('/flotilla/room.js').then(({ openRoom }) => openRoom({ link, start: {}, commands: {} }))`
+
+test("O29d: a game refuses a stored list's secret, and an expired note of an older library does not delete that list", () =>
+  environment.play(async (scenario) => {
+    const list = await scenario.createList('owner', 'list', 'Trip')
+    await list.add('Tent')
+    const [link, { url }] = [list.page.url(), await environment.site()]
+    const secret = new URL(link).hash.slice(1)
+    const app = await openListPage(`${url}examples/index.html`, 'owner')
+    await list.page.goto(url)
+    await list.page.getByText('Trip').waitFor()
+    const openOnList = () => app.evaluate(`(${OPEN})('${secret}').then(() => 'opened', ({ code }) => code)`)
+    expect(await openOnList()).toBe('link')
+
+    // The other two notes are of no list, and show that the clean-up has run.
+    const keys = ['before', keysOf(secret).room, 'zafter'].map((room) => `flotilla-room:${room}`)
+    await app.evaluate((all) => all.forEach((key) => localStorage.setItem(key, '{"at":1,"people":{}}')), keys)
+    expect(await openOnList()).toBe('link')
+    await app.evaluate(`(${OPEN})('').then((room) => room.leave())`)
+    await expect.poll(() => app.evaluate((all) => all.filter((key) => key in localStorage), keys)).toEqual([keys[1]])
+    await list.page.goto(link)
+    await list.page.getByText('Tent').waitFor()
+  }))
+
+test('O21: a page whose path has the secret gets one warning, and a page that cannot store gets the code `storage`', async () => {
+  const page = await openListPage(`${(await environment.site()).url}examples/index.html`)
+  const warnings: string[] = []
+  page.on('console', (message) => message.type() === 'warning' && warnings.push(message.text()))
+  await page.evaluate(`(${OPEN})('').then(async (room) => {
+    history.replaceState(null, '', '/game/' + room.secret)
+    void [room.link, room.link]
+    await room.leave()
+  })`)
+  expect(warnings.filter((text) => text.includes("has the room's secret"))).toHaveLength(1)
+
+  const guest = await openListPage(`${(await environment.site()).url}examples/index.html`)
+  await guest.addInitScript('delete Navigator.prototype.locks')
+  await guest.reload()
+  expect(await guest.evaluate(`(${OPEN})('').then(() => 'opened', ({ code }) => code)`)).toBe('storage')
 })

@@ -86,4 +86,36 @@ export const KEPT_ROOMS: readonly (Mutant & { readonly invariant: RegExp; readon
     ),
     invariant: /declared unused/,
   },
+  {
+    ...mutant(
+      'O4d: a page takes over the commands of a withdrawn version',
+      'ours',
+      inFile('outbox')('this.#replica.isTooNew(command)', 'false'),
+    ),
+    invariant: /gets answers/,
+  },
+  {
+    ...mutant(
+      'O4b: a member whose copy fails `upgrade` is refused as an older build',
+      'ours',
+      inFile('clusterClient')('peer.hello.cannotUpgrade === true', 'false'),
+    ),
+    invariant: /gets answers/,
+  },
+  {
+    ...mutant(
+      'O34: with `early`, `waiting` does not cover the opening',
+      'ours',
+      inFile('roomHandle')('this.#setOpening(true)', ''),
+    ),
+    invariant: /waiting is null only/,
+  },
+  {
+    ...mutant(
+      'O35: a command resolves during a switch of clusters',
+      'ours',
+      inFile('roomHandle')('this.#options.client.isSwitching', 'false', '#whenInState'),
+    ),
+    invariant: /is in the state/,
+  },
 ]

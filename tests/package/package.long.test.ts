@@ -144,6 +144,29 @@ test("TypeScript infers a room's types from its options, and rejects five wrong 
   )
 })
 
+test("a browser's project compiles without the types of Node, and with exactOptionalPropertyTypes", async () => {
+  const lines = [
+    "import { countPending, openRoom, type RoomErrorCode } from 'flotilla'",
+    'declare const link: string | undefined',
+    "const room = await openRoom({ start: {}, commands: {}, link, server: link, keeper: 'server', create: true })",
+    'export const found: [string, number, RoomErrorCode] = [room.browserId, await countPending(room), "link"]',
+  ]
+  writeFileSync(join(folder, 'browser.mts'), lines.join('\n'))
+  const compilerOptions = {
+    noEmit: true,
+    strict: true,
+    exactOptionalPropertyTypes: true,
+    module: 'nodenext',
+    target: 'es2023',
+    types: [],
+  }
+  writeFileSync(join(folder, 'browser.json'), JSON.stringify({ compilerOptions, files: ['browser.mts'] }))
+  const compiler = join(ROOT, 'node_modules/@typescript/native/bin/tsc')
+  const { stdout } = await run(process.execPath, [compiler, '-p', 'browser.json', '--listFiles'], { cwd: folder })
+  expect(stdout).toContain('room/types.d.ts')
+  expect(stdout).not.toMatch(/@types.node|lib.server/)
+})
+
 test.each(['typescript', '@typescript/native'])(
   'the compiler of %s accepts room-types.ts and finds each mistake in it',
   async (name) => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { deliverPending, DELIVER_WITHIN } from '../../library/room/deliver-pending.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
-function leaving(count: number, waiting: object | null) {
+function leaving(count: number, waiting: { for: string } | null) {
   const [clock, proposals, room] = [new MemoryClock(), { count }, { waiting }]
   const delivery = deliverPending(clock, { client: { proposals } }, room)
   const progress = { isDone: false }

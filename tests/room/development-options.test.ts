@@ -26,3 +26,14 @@ test('in Node, openRoom rejects `as` together with a folder', async () => {
     openRoom({ start: {}, commands: {}, link: 'http://localhost/', folder: 'unused', as: 'ben' }),
   ).rejects.toThrow('the `folder` is the person')
 })
+
+test.each([
+  ['nuxt:import-protection', 1],
+  ['vitest', 0],
+])('in middleware mode beside the plug-in %s, the Vite plug-in gives %i warnings about signaling', (name, count) => {
+  const warnings: string[] = []
+  const config = { plugins: [{ name }], logger: { warn: (text: string) => warnings.push(text) } }
+  const configure = flotilla({ players: [] }).configureServer as (server: unknown) => void
+  configure({ httpServer: null, config })
+  expect(warnings).toEqual(Array(count).fill(expect.stringContaining('attachSignaling')))
+})

@@ -1,6 +1,6 @@
 /** `keeper: 'server'` with members in Node, real signaling and real storage. */
 import { expect, test } from 'vitest'
-import { openRoom } from '../../library/room/open-in-node.ts'
+import { countPending, openRoom } from '../../library/room/open-in-node.ts'
 import { serve, temporaryFolder, warnings } from './node-server.ts'
 
 interface State {
@@ -87,3 +87,43 @@ test('O26e: a state at the limit refuses to grow, and can still be changed, reop
   expect([next.state.pages.map((page) => page[0]), next.kept, warned()]).toEqual([['p', '1', '2'], true, []])
   await next.leave()
 }, 120_000)
+
+test('O36: members that share only a secret create the room at the same time, and meet in it', async () => {
+  const link = `${await serve({ keep: temporaryFolder() })}#BBBBBBBBBBBBBBBBBBBBBA`
+  const rooms = await Promise.all([1, 2, 3].map(() => openRoom({ ...APP, link, keeper: 'server', create: true })))
+  expect((await Promise.all(rooms.map((room) => room.do.add(1)))).toSorted((a, b) => a - b)).toEqual([1, 2, 3])
+  expect(rooms.map(({ kept }) => kept)).toEqual([true, true, true])
+  await Promise.all(rooms.map((room) => room.leave()))
+})
+
+test("O36: `create` waits and says why at a server that keeps no rooms, and is an error without `keeper: 'server'`", async () => {
+  const [warned, link] = [warnings(), `${await serve({})}#BBBBBBBBBBBBBBBBBBBBBA`]
+  const room = await openRoom({ ...APP, link, keeper: 'server', create: true })
+  expect([room.waiting === null, room.whyNotKept]).toEqual([false, 'not-offered'])
+  expect(warned()).toEqual([expect.stringContaining('does not keep this room')])
+  await room.leave()
+  await expect(openRoom({ ...APP, link, create: true })).rejects.toThrow("`create` needs `keeper: 'server'`")
+})
+
+test("O33a: countPending counts a folder's unsent commands, except those of a newer version", async () => {
+  const options = { ...APP, link: `${await serve({})}#BBBBBBBBBBBBBBBBBBBBBA`, folder: temporaryFolder(), version: 2 }
+  expect(await countPending(options)).toBe(0)
+  const room = await openRoom(options)
+  for (const length of [1, 2]) void room.do.add(length)
+  await expect.poll(() => countPending(options)).toBe(2)
+  await room.leave()
+  expect([await countPending(options), await countPending({ ...options, version: 1 })]).toEqual([2, 0])
+  await expect(countPending({ link: 'http://localhost/' })).rejects.toMatchObject({ code: 'link' })
+})
+
+test('O30: `browserId` is the id that a member has without `person`, and an invalid `server` is named', async () => {
+  const options = { ...APP, link: await serve({}), folder: temporaryFolder() }
+  const before = await openRoom(options)
+  await before.leave()
+  const after = await openRoom({ ...options, person: 'ann' })
+  expect([after.me.id, after.browserId]).toEqual(['ann', before.me.id])
+  await after.leave()
+  await expect(openRoom({ ...APP, link: options.link, server: 'http://[' })).rejects.toThrow(
+    /`server` must be .*"http:\/\/\["/,
+  )
+})

@@ -1,0 +1,33 @@
+/** Derives `room.waiting`. The other parts of the library only supply its facts. */
+import type { KeeperWait } from './server-keeper.ts'
+import type { Waiting, WaitingForServer } from './types.ts'
+
+/**
+ * `opening`: `openRoom` still waits for the state, or would without `early`. `behind`: it has given up on that.
+ * `current`: the member has applied what was agreed when it opened the room.
+ */
+export type OpeningStage = 'opening' | 'behind' | 'current'
+
+interface WaitingFacts {
+  /** The member has stopped, or is too old for the room. */
+  readonly needsReload: boolean
+  readonly hasStorageError: boolean
+  readonly stage: OpeningStage
+  /** There has been no leader with a majority for longer than an election takes. */
+  readonly isBlocked: boolean
+  readonly keeperWait: KeeperWait
+  readonly hasState: boolean
+  readonly absentPeople: () => Extract<Waiting, { for: 'people' }>['people']
+}
+
+/** The first cause that applies. */
+export function deriveWaiting(facts: WaitingFacts): Waiting | WaitingForServer | null {
+  const { stage, keeperWait } = facts
+  if (facts.needsReload || keeperWait === 'newer') return { for: 'reload' }
+  if (facts.hasStorageError) return { for: 'storage' }
+  if (stage === 'opening') return { for: 'state' }
+  if (!facts.isBlocked) return stage === 'current' ? null : { for: 'state' }
+  if (keeperWait === 'starting' && stage === 'behind') return { for: 'state' }
+  if (keeperWait !== null) return { for: 'server' }
+  return facts.hasState ? { for: 'people', people: facts.absentPeople() } : { for: 'anybody' }
+}
