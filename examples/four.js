@@ -72,6 +72,6 @@ export function statusOf(state, id) {
   const [player, color] = [state.players[state.turn % 2], PIECES[state.turn % 2]]
   if (state.isWon) return player === id ? 'You have won.' : `Four in a row for ${color}.`
   if (isOver(state)) return 'It is a draw.'
-  if (!mayMove(state, id)) return `Waiting for ${color} to move.`
+  if (!mayMove(state, id)) return `Waiting for ${color} to move.${player ? '' : ' The seat is free, so send the link.'}`
   return player === id ? 'Your turn.' : `Drop a piece to play ${color}.`
 }

@@ -132,6 +132,22 @@ test('O33: a move without a network is drawn as not sent, also after a reload, a
   await button(ben, 'Column 7: red').waitFor()
 })
 
+test('O33a: a move that was made offline arrives once its player opens the list of games', async () => {
+  const { ada, ben, link } = await startGame()
+  await ada.close()
+  const [phone] = await openOffline('Ada', link)
+  await column(phone, 7).click()
+  await reads(phone, 'Your move is not sent yet.')
+  await phone.goto(`${server.url}examples/index.html`)
+  await expect
+    .poll(() => games(phone))
+    .toEqual(['Four in a row | Your move is not sent yet. Open the game to see why.'])
+  await phone.close()
+  const list = await open('Ada', `${server.url}examples/index.html`)
+  await button(ben, 'Column 7: red').waitFor()
+  await expect.poll(() => games(list)).toEqual(['Against Ben | Waiting for yellow to move.'])
+})
+
 test.each([
   ['a later turn', false, 4],
   ['the same turn of a new game', true, 2],
@@ -295,7 +311,10 @@ test('O31: the index page lists games with whose turn it is, shows names as text
   await ada.getByRole('link', { name: 'Examples' }).click()
   await expect
     .poll(() => games(ada))
-    .toEqual(['No opponent yet | Waiting for yellow to move.', `Against ${name} | Your turn.`])
+    .toEqual([
+      'No opponent yet | Waiting for yellow to move. The seat is free, so send the link.',
+      `Against ${name} | Your turn.`,
+    ])
   await expect.poll(() => listed(ben, 'Players')).toEqual(['Ada (away)', 'You'])
   await expectAccessible(ada)
   await ada.getByRole('link', { name }).click()
