@@ -30,7 +30,8 @@ const SOURCES = [
   'package.json',
   'package-lock.json',
 ]
-const QR_CODE = fileURLToPath(import.meta.resolve('qrcode-generator'))
+/** A function, because this module is imported before the packages are installed. */
+const qrCodeFile = () => fileURLToPath(import.meta.resolve('qrcode-generator'))
 /** Vite empties dist before it writes, so the stamp always belongs to the files beside it. */
 const STAMP = join(ROOT, 'dist', '.sources')
 
@@ -41,7 +42,7 @@ export async function build() {
   // Always the production build, even from a test runner: Vite would build another page for a different NODE_ENV.
   if (!(await vite('page')) || !(await vite('library for rooms', '--config', 'scripts/room.config.ts'))) return false
   for (const file of EXAMPLES) cpSync(join(ROOT, file), join(ROOT, 'dist', file))
-  cpSync(QR_CODE, join(ROOT, 'dist', 'examples', 'qrcode.js'))
+  cpSync(qrCodeFile(), join(ROOT, 'dist', 'examples', 'qrcode.js'))
   for (const list of ['licenses.txt', 'room.js.licenses.txt']) completeLicenses(join(ROOT, 'dist', list))
   writeFileSync(STAMP, sources)
   return true
@@ -59,7 +60,7 @@ async function vite(what, ...options) {
 function completeLicenses(file) {
   const own = readFileSync(join(ROOT, 'LICENSE'), 'utf8')
   const copyright = /Copyright \(c\) .*/
-  const qrCode = own.replace(copyright, copyright.exec(readFileSync(QR_CODE, 'utf8'))[0])
+  const qrCode = own.replace(copyright, copyright.exec(readFileSync(qrCodeFile(), 'utf8'))[0])
   const list = readFileSync(file, 'utf8').replace(/^## qrcode-generator .*\n/m, `$&\n${qrCode}`)
   writeFileSync(file, `${list}\n## flotilla (MIT)\n\n${own}`)
 }
