@@ -119,7 +119,7 @@ export class ScenarioTab<State extends object> extends RoomPage<State> {
     this.#scenario = scenario
     const options: UntypedRoomOptions = {
       ...(scenario.app as unknown as UntypedRoomOptions),
-      ...(more as Partial<UntypedRoomOptions>),
+      ...(more as unknown as Partial<UntypedRoomOptions>),
       keeper,
       onLostChanges: (loss) => page.isAlive && scenario.losses.push(loss),
       onChangedAnswer: ({ argument }) => page.isAlive && scenario.changedAnswers.push(argument),
