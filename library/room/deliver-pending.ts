@@ -8,12 +8,12 @@ const POLL_MS: Millis = 20
 /** Resolves when nothing is pending, the room cannot agree, or the time is up. Null if there is no reason to wait. */
 export function deliverPending(
   clock: Clock,
-  member: { readonly client: { readonly proposals: { readonly count: number } } },
+  countPending: () => number,
   room: { readonly waiting: { readonly for: string } | null },
 ): Promise<void> | null {
   const deadline = clock.now() + DELIVER_WITHIN
   const mayAgree = (): boolean => room.waiting === null || room.waiting.for === 'state'
-  const mustWait = (): boolean => member.client.proposals.count > 0 && mayAgree() && clock.now() < deadline
+  const mustWait = (): boolean => countPending() > 0 && mayAgree() && clock.now() < deadline
   const wait = async (): Promise<void> => {
     while (mustWait()) await new Promise<void>((resolve) => clock.wake(clock.now() + POLL_MS, resolve))
   }

@@ -237,7 +237,8 @@ export class RoomMember {
     this.#holders.delete(handle)
     this.#receiver.remove(handle)
     this.#keeper.update(this.#holders)
-    const delivery = this.#leaving === undefined ? deliverPending(this.#place.ports.clock, this, handle.room) : null
+    const pending = (): number => this.client.proposals.count + this.#connection.answers!.heldCount // Set by `open`.
+    const delivery = this.#leaving === undefined ? deliverPending(this.#place.ports.clock, pending, handle.room) : null
     if (this.#holders.size > 0) {
       if (delivery !== null) await delivery
       return void this.#handles.delete(handle)
@@ -252,6 +253,7 @@ export class RoomMember {
 
   async #stop(): Promise<void> {
     this.#unwatchPageHide?.()
+    this.#connection.answers?.deliverHeld()
     await this.#connection.stop()
   }
 }

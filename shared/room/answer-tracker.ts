@@ -51,6 +51,8 @@ export class AnswerTracker {
   readonly #byId = new Map<string, Tracked>()
   /** The answers that were read from the history and not compared yet. */
   readonly #latest = new Map<Tracked, Uint8Array>()
+  /** Resumes each caller whose answer came while the previous cluster's state was still shown. */
+  readonly #held = new Map<Tracked, () => void>()
   #bytes = 0
   /**
    * The history's records and the newest of them, as of the last check. A restored snapshot or another cluster has
@@ -66,7 +68,7 @@ export class AnswerTracker {
 
   /**
    * Submits a command that fits into an entry. Resolves to its answer, with the error's fields, which the session table
-   * does not have.
+   * does not have. During a cluster switch, the answer is held until the new cluster's state is shown (O35).
    */
   async submit(bytes: Uint8Array): Promise<RoomAnswer> {
     const { session, seq, result } = this.#options.client.enqueue(bytes)!
@@ -75,8 +77,20 @@ export class AnswerTracker {
     const ids = numbers.map(idOf)
     const { records } = this.#options.client.currentReplica.history
     const answer = records.findLast((record) => ids.includes(record.id))?.answer ?? pack(agreed)
-    this.#track({ numbers, bytes, answer })
-    return readAnswer(answer) ?? agreed
+    const tracked: Tracked = { numbers, bytes, answer }
+    this.#track(tracked)
+    if (this.#options.client.isSwitching) await new Promise<void>((resolve) => this.#held.set(tracked, resolve))
+    return readAnswer(tracked.answer) ?? agreed
+  }
+
+  get heldCount(): number {
+    return this.#held.size
+  }
+
+  /** Call when the member stops, because its switch will never end. */
+  deliverHeld(): void {
+    for (const resume of this.#held.values()) resume()
+    this.#held.clear()
   }
 
   /**
@@ -92,8 +106,9 @@ export class AnswerTracker {
       if (before === null || after === null || isSameAnswer(before, after)) continue
       this.#bytes += answer.length - tracked.answer.length
       tracked.answer = answer
-      this.#report(readCall(tracked.bytes)!, before, after)
+      if (!this.#held.has(tracked)) this.#report(readCall(tracked.bytes)!, before, after)
     }
+    this.deliverHeld()
   }
 
   /** Changes the answer of each lost command to an error, which the next `check` reports. */

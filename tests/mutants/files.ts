@@ -59,6 +59,7 @@ export const FILES = {
   keeperMember: 'library/room/keeper-member.ts',
   reseed: 'shared/room/reseed.ts',
   keptReplica: 'library/room/kept-replica.ts',
+  answerTracker: 'shared/room/answer-tracker.ts',
   roomHandle: 'library/room/room-handle.ts',
   clusterClient: 'shared/recovery/cluster-client.ts',
   serverKeeper: 'library/room/server-keeper.ts',

@@ -114,7 +114,7 @@ export const KEPT_ROOMS: readonly (Mutant & { readonly invariant: RegExp; readon
     ...mutant(
       'O35: a command resolves during a switch of clusters',
       'ours',
-      inFile('roomHandle')('this.#options.client.isSwitching', 'false', '#whenInState'),
+      inFile('answerTracker')('this.#options.client.isSwitching', 'false'),
     ),
     invariant: /is in the state/,
   },

@@ -1,4 +1,5 @@
 /** Which answers are reported as changed. Replicas only, without nodes. */
+import { setImmediate } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { LIMITS, REPLICA } from '../../shared/limits.ts'
 import { AnswerTracker, TRACKED_BYTES } from '../../shared/room/answer-tracker.ts'
@@ -219,4 +220,24 @@ test('O10: an answer that is too large for the history is reported, and displace
   for (const seq of [1, 2]) run(other, numbered(seq))
   page.tracker.check()
   expect(page.changes.map(([, [, after]]) => after)).toEqual(answers)
+})
+
+test('O35: a caller whose answer changes during a switch gets only the later one', async () => {
+  const [page, other] = [new Page(() => 1), clusterWith(() => 2)]
+  page.isSwitching = true
+  const answer = page.tracker.submit(ASK)
+  await setImmediate()
+  run(other, numbered(1))
+  page.isSwitching = false
+  page.switchTo(other)
+  expect([await answer, page.changes]).toEqual([[0, 2], []])
+})
+
+test('O35: a member that stops during a switch delivers the answers that it held', async () => {
+  const page = new Page(() => 1)
+  page.isSwitching = true
+  const answer = page.tracker.submit(ASK)
+  expect(await Promise.race([answer, setImmediate('held')])).toBe('held')
+  page.tracker.deliverHeld()
+  expect(await answer).toEqual([0, 1])
 })

@@ -4,7 +4,7 @@ import { MemoryClock } from '../support/memory-clock.ts'
 
 function leaving(count: number, waiting: { for: string } | null) {
   const [clock, proposals, room] = [new MemoryClock(), { count }, { waiting }]
-  const delivery = deliverPending(clock, { client: { proposals } }, room)
+  const delivery = deliverPending(clock, () => proposals.count, room)
   const progress = { isDone: false }
   void delivery?.then(() => (progress.isDone = true))
   return { clock, proposals, room, delivery, progress }
