@@ -16,7 +16,7 @@ interface Engine extends EventEmitter {
 interface EngineSocket extends EventEmitter {
   /** The handshake request. */
   readonly request: IncomingMessage
-  readonly transport: { readonly sid: string; maxHttpBufferSize?: number }
+  readonly transport: { readonly sid: string; readonly opts?: object }
   close(discard: boolean): void
 }
 
@@ -86,8 +86,8 @@ export class Connections {
     const { addressOf, dropped } = this.#options
     const address = addressOf(socket.request)
     const { sid } = socket.transport
-    // A private field. engine.io's option would also change the limit that clients are told.
-    socket.transport.maxHttpBufferSize = POST_BYTES
+    // A private field, in `opts` since engine.io 6.6.13. The option would also change the limit that clients are told.
+    Object.assign(socket.transport.opts ?? socket.transport, { maxHttpBufferSize: POST_BYTES })
     const connection = new Connection(socket, address, this.#buffers, (why) => dropped(why, address))
     this.#bySession.set(sid, connection)
     this.#countByAddress.set(address, (this.#countByAddress.get(address) ?? 0) + 1)
