@@ -130,7 +130,8 @@ describeEachStore((store) => {
     })
 
     test('K42: a holder that does not wait for delayed answers is fenced, and its address gets no further log', async () => {
-      const server = await serve({}, { storeBytes: { perSecond: 1, burst: PART_BYTES + 1 } })
+      // The Keep and the grant cost one part each.
+      const server = await serve({}, { storeBytes: { perSecond: 1, burst: 2 * PART_BYTES + 1 } })
       const own = await holder(server)
       const read = { type: 'read', offset: 0 }
       for (let reads = 1; reads < WINDOW_BYTES / PART_BYTES; reads++) {
