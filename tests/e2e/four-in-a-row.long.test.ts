@@ -132,7 +132,7 @@ test('O33: a move without a network is drawn as not sent, also after a reload, a
   await button(ben, 'Column 7: red').waitFor()
 })
 
-test('O33a: a move that was made offline arrives once its player opens the list of games', async () => {
+test('O33b: a move that was made offline arrives once its player opens the list of games', async () => {
   const { ada, ben, link } = await startGame()
   await ada.close()
   const [phone] = await openOffline('Ada', link)

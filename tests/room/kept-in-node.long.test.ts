@@ -105,7 +105,7 @@ test("O36: `create` waits and says why at a server that keeps no rooms, and is a
   await expect(openRoom({ ...APP, link, create: true })).rejects.toThrow("`create` needs `keeper: 'server'`")
 })
 
-test("O33a: countPending counts a folder's unsent commands, except those of a newer version", async () => {
+test("O33b: countPending counts a folder's unsent commands, except those of a newer version", async () => {
   const options = { ...APP, link: `${await serve({})}#BBBBBBBBBBBBBBBBBBBBBA`, folder: temporaryFolder(), version: 2 }
   expect(await countPending(options)).toBe(0)
   const room = await openRoom(options)

@@ -56,7 +56,7 @@ async function asOwner(keep: string, options = ''): Promise<string> {
 
 describe.runIf(hasPostgres)('A database that stores nothing', () => {
   test.runIf(mayMount)(
-    'K63a: a full disk fails the strict health check until there is space, although small writes succeed',
+    'K63b: a full disk fails the strict health check until there is space, although small writes succeed',
     async () => {
       const disk = mkdtempSync(join(tmpdir(), 'flotilla-disk-'))
       execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=4m,mode=700', 'tmpfs', disk])
@@ -86,7 +86,7 @@ describe.runIf(hasPostgres)('A database that stores nothing', () => {
     },
   )
 
-  test('K63a: while commits wait for a standby, the strict health check fails, polls go on, and backends do not pile up', async () => {
+  test('K63b: while commits wait for a standby, the strict health check fails, polls go on, and backends do not pile up', async () => {
     const { keep, admin } = await ownPostgres()
     const server = await serve(await asOwner(keep), { keeperLimits: { connections: 4 } })
     const holders = await times(3, () => roomHolder(server))
@@ -113,7 +113,7 @@ describe.runIf(hasPostgres)('A database that stores nothing', () => {
     await expect.poll(server.strict).toBe(200)
   })
 
-  test('K63a: a read-only database is reported, and the grants that it refused are released by one statement', async () => {
+  test('K63b: a read-only database is reported, and the grants that it refused are released by one statement', async () => {
     const { keep, admin } = await ownPostgres()
     const proxy = await proxyPostgres(keep)
     const server = await serve(proxy.address, { limits: { acquires: { perSecond: 1_000, burst: 1_000 } } })
@@ -133,7 +133,7 @@ describe.runIf(hasPostgres)('A database that stores nothing', () => {
     expect(await own.log()).toBe('first')
   })
 
-  test('K63a: a lock on the totals that its owner has abandoned fails the strict health check', async () => {
+  test('K63b: a lock on the totals that its owner has abandoned fails the strict health check', async () => {
     const keep = await DATABASE.create()
     const server = await serve(keep)
     const locker = new pg.Client(keep)
@@ -158,14 +158,14 @@ describe.runIf(hasPostgres)('A limit on connections', () => {
     return answers.flat().filter((answer) => !(answer as { ok: boolean }).ok)
   }
 
-  test.each([20, 6])('K63b: two servers refuse no append when their user may have %i connections', async (limit) => {
+  test.each([20, 6])('K63c: two servers refuse no append when their user may have %i connections', async (limit) => {
     const keep = await asOwner(await DATABASE.create(), `CONNECTION LIMIT ${limit}`)
     const servers = [await serve(keep), await serve(keep)]
     expect(await burst(servers)).toEqual([])
     expect(await Promise.all(servers.map((server) => server.problems()))).toEqual([[], []])
   })
 
-  test('K63b: a server opens no more connections than `keepConnections`', async () => {
+  test('K63c: a server opens no more connections than `keepConnections`', async () => {
     const proxy = await proxyPostgres(await DATABASE.create())
     expect(await burst([await serve(proxy.address, { keepConnections: 3 })])).toEqual([])
     expect(proxy.connections()).toBeLessThanOrEqual(3)
@@ -180,7 +180,7 @@ describe.runIf(hasPostgres)('An emptied database', () => {
     'DROP SCHEMA public CASCADE; CREATE SCHEMA public',
   ]
 
-  test.each(WAYS)('K63c: a full server that starts after `%s` has room again', async (statement) => {
+  test.each(WAYS)('K63d: a full server that starts after `%s` has room again', async (statement) => {
     const keep = await DATABASE.create()
     const before = await serve(keep, { keepMaxRooms: 1 })
     await roomHolder(before)
@@ -192,7 +192,7 @@ describe.runIf(hasPostgres)('An emptied database', () => {
   })
 
   test.each(WAYS)(
-    'K63c: after `%s`, a running server reports the loss, tells its tabs, and has room again',
+    'K63d: after `%s`, a running server reports the loss, tells its tabs, and has room again',
     async (statement) => {
       const keep = await DATABASE.create()
       const server = await serve(keep, { keepMaxRooms: 1 })

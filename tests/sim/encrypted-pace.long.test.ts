@@ -16,7 +16,7 @@ test('K45: an encrypted keeper that is the only voter sends five heartbeats a se
 test.each([
   ['in use', 1_000],
   ['idle', IDLE_PAUSE],
-])('K40a: a tab whose edit gets no answer replaces a holder that froze while %s within 2 s', async (_, pause) => {
+])('K40b: a tab whose edit gets no answer replaces a holder that froze while %s within 2 s', async (_, pause) => {
   const times: number[] = []
   for (const [k, phase] of PHASES.entries()) {
     const play = await Play.start(k + 1)
@@ -27,7 +27,7 @@ test.each([
 })
 
 test.each<Plays.Network>([{}, { roundTrip: 300 }, { roundTrip: 450 }, { bandwidth: 32 }, { writeTime: 200 }])(
-  'K40a: a tab does not ask for the log of a holder that answers, with the network %j',
+  'K40b: a tab does not ask for the log of a holder that answers, with the network %j',
   async (network) => {
     const play = await Play.start(1, network)
     await play.edit([...PHASES, ...PHASES].map((phase) => 1_000 + phase))
@@ -36,7 +36,7 @@ test.each<Plays.Network>([{}, { roundTrip: 300 }, { roundTrip: 450 }, { bandwidt
   },
 )
 
-test('K40a: a tab that gets no answer from a live holder asks for the log once a second at most', async () => {
+test('K40b: a tab that gets no answer from a live holder asks for the log once a second at most', async () => {
   const play = await Play.start(1)
   play.users.deployment.server.writeTime = 3_000
   await play.edit([0])

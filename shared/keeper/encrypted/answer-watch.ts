@@ -1,5 +1,5 @@
 /**
- * Notices that the encrypted keeper does not answer this tab's commands, before its rare heartbeats are missed (K40a).
+ * Notices that the encrypted keeper does not answer this tab's commands, before its rare heartbeats are missed (K40b).
  * It takes both signs: on a slow network answers are late but heartbeats keep coming, and an idle keeper is silent.
  */
 import type { Clock, Millis, TabId } from '../../host/ports.ts'
