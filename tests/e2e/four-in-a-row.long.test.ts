@@ -141,7 +141,7 @@ test('O33b: a move that was made offline arrives once its player opens the list 
   await phone.goto(`${server.url}examples/index.html`)
   await expect
     .poll(() => games(phone))
-    .toEqual(['Four in a row | Your move is not sent yet. Open the game to see why.'])
+    .toEqual(['Four in a row | Your move is not sent yet. Open the game to see why. | Remove'])
   await phone.close()
   const list = await open('Ada', `${server.url}examples/index.html`)
   await button(ben, 'Column 7: red').waitFor()
