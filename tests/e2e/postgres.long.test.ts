@@ -128,7 +128,9 @@ describe.runIf(hasPostgres && hasRedis)('Servers with one database', () => {
 
         await postgres.kill()
         await editAndMove('without the database', async () => {
-          await ann.page.locator('.notice', { hasText: en.server.cannotStore }).waitFor()
+          // A released page has one message for every refusal.
+          const notice = annBuild === 'current' ? en.server.cannotStore : en.server.refused
+          await ann.page.locator('.notice', { hasText: notice }).waitFor()
           expect([await ann.pendingCount(), await ben.pendingCount()]).toEqual([1, 1])
           expect([await pieces(yellow), (await ben.items()).length]).toEqual([moves - 1, items.length - 2])
           await postgres.restart()
