@@ -34,5 +34,7 @@ test('K7: a browser that is the only voter leaves the cluster before it forgets 
         async () => (await indexedDB.databases()).length > 0 && (await navigator.locks.query()).held?.length === 0,
       ),
     )
-    expect((await again.shown()).map(({ text }) => text).toSorted()).toEqual(['Rake', 'Seeds', 'Spade'])
+    // The page renders after the replica has applied.
+    const texts = async () => (await again.shown()).map(({ text }) => text).toSorted()
+    await expect.poll(texts).toEqual(['Rake', 'Seeds', 'Spade'])
   }))
