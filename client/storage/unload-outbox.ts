@@ -84,7 +84,8 @@ const seqOf = (key: string): number => Number(key.slice(key.lastIndexOf(':') + 1
 /** Null if the page may not use localStorage. */
 function storageOf(): Storage | null {
   try {
-    return localStorage
+    // A current Node defines the global, without a value.
+    return localStorage ?? null
   } catch {
     return null
   }
