@@ -88,10 +88,10 @@ export function attachSignaling(
   })
   stripPathPrefix(ROOMS, inner)
   const emit = http.emit.bind(http)
+  const isSignaling = (request: IncomingMessage): boolean =>
+    SIGNALING_PATHS.some((path) => pathOf(request).startsWith(path))
   const divert = (event: string, ...args: unknown[]): boolean => {
-    const isOurs =
-      (event === 'request' || event === 'upgrade') &&
-      SIGNALING_PATHS.some((path) => pathOf(args[0] as IncomingMessage).startsWith(path))
+    const isOurs = (event === 'request' || event === 'upgrade') && isSignaling(args[0] as IncomingMessage)
     return isOurs ? inner.emit(event, ...args) : emit(event, ...args)
   }
   http.emit = divert as typeof http.emit
@@ -104,6 +104,13 @@ export function attachSignaling(
     fallback.emit('connection', socket)
   }
   http.on('upgrade', upgrade)
+  // Node 26 parses the body of an upgrade itself, so it cannot be replayed. It can be told not to upgrade instead.
+  const hooks = http as { shouldUpgradeCallback?: (request: IncomingMessage) => boolean }
+  const shouldUpgrade = hooks.shouldUpgradeCallback
+  if (shouldUpgrade !== undefined) {
+    hooks.shouldUpgradeCallback = (request) =>
+      isSignaling(request) || (http.listenerCount('upgrade') > 1 && shouldUpgrade.call(http, request))
+  }
   // Not earlier, because a restarting Vite creates its next server while the previous one still has the folder.
   if (http.listening) void ready()
   else http.once('listening', () => void ready())
@@ -113,6 +120,7 @@ export function attachSignaling(
     async close() {
       if (http.emit === divert) http.emit = emit
       http.off('upgrade', upgrade)
+      if (shouldUpgrade !== undefined) hooks.shouldUpgradeCallback = shouldUpgrade
       await Promise.all([attached?.close(), socketServer.close()])
     },
   }
