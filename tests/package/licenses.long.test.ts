@@ -58,26 +58,26 @@ test.each([
   expect(['flotilla', ...packages].filter((name) => !hasNotice(name))).toEqual([])
 })
 
-test("the examples' copy of qrcode-generator and the page's list name its author", async () => {
+test("the examples' copy of qrcode-generator and the page's licence notices name its author", async () => {
   for (const file of ['examples/qrcode.js', OF_PAGE]) expect(await built(file)).toContain('(c) 2009 Kazuhiko Arase')
 })
 
-test('room.js begins with a legal comment that names its list', async () => {
+test('room.js begins with a legal comment that names its licence notices', async () => {
   expect(/^\/\*! .* (\S+) \*\//.exec(await built('room.js'))?.[1]).toBe(OF_ROOM)
 })
 
-test('neither the page nor its service worker downloads a list', async () => {
+test('neither the page nor its service worker downloads the licence notices', async () => {
   for (const file of ['index.html', 'service-worker.js']) expect(await built(file)).not.toContain(OF_PAGE)
 })
 
-test('the server serves both lists as text', async () => {
+test('the server serves both files of licence notices as text', async () => {
   const site = await serveSite()
   onTestFinished(() => site.close())
   await expectServed(site.url, OF_PAGE)
   await expectServed(`${site.url}flotilla/`, OF_ROOM)
 })
 
-test('attachSignaling serves the list beside room.js', async () => {
+test('attachSignaling serves the licence notices beside room.js', async () => {
   await builtPage()
   const http = createServer((_request, response) => response.end('the app'))
   const attached = attachSignaling(http)
@@ -89,7 +89,7 @@ test('attachSignaling serves the list beside room.js', async () => {
   await expectServed(`http://127.0.0.1:${(http.address() as AddressInfo).port}/flotilla/`, OF_ROOM)
 })
 
-test('the Vite plug-in serves the list beside room.js', async () => {
+test('the Vite plug-in serves the licence notices beside room.js', async () => {
   await builtPage()
   const vite = await createViteServer({
     configFile: false,
