@@ -42,7 +42,7 @@ export interface RoomView {
   readonly pending: number
 }
 
-export type KeeperView = Pick<ServerKeeper, 'isKept' | 'isExpected' | 'whyNotKept' | 'wait' | 'progress'>
+export type KeeperView = Pick<ServerKeeper, 'isKept' | 'isExpected' | 'whyNotKept' | 'wait' | 'progress' | 'runsHere'>
 
 interface ViewOptions {
   readonly client: RoomClientApi

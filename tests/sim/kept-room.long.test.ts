@@ -94,3 +94,10 @@ test.each([
 ])('seed %i: %s', async (seed) => {
   expect((await runKeptRoomSeed({ seed, hasEdges: false })).violation).toBeNull()
 })
+
+test.each([
+  [31_345, 'a page that is suspended while its keeper starts still waits for that keeper when it resumes'],
+  [31_402, "a lone visitor on a new device opens without the others who were present at that person's last visit"],
+])('seed %i: %s', async (seed) => {
+  expect((await runKeptRoomSeed({ seed })).violation).toBeNull()
+})
