@@ -33,6 +33,8 @@ export interface ServerOptions extends KeepSettings {
   readonly stun?: number | undefined
   /** Other origins that the page may connect to. The page uses the first one as its signaling server. */
   readonly connectTo?: readonly string[]
+  /** The pages that may frame this one, as Content-Security-Policy sources such as `'self'`. None by default. */
+  readonly frameAncestors?: readonly string[]
   /** If set, the server also listens on https. */
   readonly https?: HttpsOptions | undefined
   /**
@@ -266,9 +268,9 @@ interface ServeOptions extends ServerOptions {
 }
 
 function serveHttp(http: HttpServer, socketServer: SocketServer, health: Health, options: ServeOptions): void {
-  const { dist = '', connectTo = [], publicUrl, folder, httpsPort, here, addresses } = options
+  const { dist = '', connectTo = [], frameAncestors = [], publicUrl, folder, httpsPort, here, addresses } = options
   const secure = publicUrl?.startsWith('https:') === true ? publicUrl : httpsPort
-  const site = readSite(dist, contentSecurityPolicy(connectTo), {
+  const site = readSite(dist, contentSecurityPolicy({ connectTo, frameAncestors }), {
     signaling: originsOf(connectTo)[0] ?? null,
     secure,
     moved: options.movedTo ?? null,

@@ -4,6 +4,7 @@ import { isIP } from 'node:net'
 import { homedir } from 'node:os'
 import { isAbsolute, join } from 'node:path'
 import { createSecureContext } from 'node:tls'
+import { domainToASCII } from 'node:url'
 import type { IceServer } from '../shared/signaling.ts'
 import type { Certificate } from './http/certificate.ts'
 import { originsOf } from './http/static-site.ts'
@@ -25,6 +26,8 @@ export interface ServerSettings {
   readonly publicUrl: string | undefined
   readonly movedTo: string | undefined
   readonly connectTo: readonly string[]
+  /** The pages that may frame this one, as Content-Security-Policy sources. Empty allows none. */
+  readonly frameAncestors: readonly string[]
   /** The number of trusted proxies. */
   readonly trustProxy: number
   /** The folder, or the database's address, for lists that users ask this server to keep. */
@@ -57,12 +60,18 @@ const REDIS =
   'an address like redis://:password@localhost:6379/0. In a password, percent-encode / ? # % and spaces (%2F %3F %23 %25 %20)'
 const ROOM_ORIGINS =
   'origins like https://game.example.org or capacitor://localhost, without a path or wildcard, or "*", or "off"'
+const ANCESTORS =
+  'origins like https://home.example.org or http://192.168.1.5:8123, without a path or an IPv6 address, or "self", or "*", or only "none"'
 const COUNT = 'from 1 to 999999999, in digits only'
 const HOST_AND_PORT = String.raw`(?:[\w.-]{1,253}|\[[\da-fA-F:.]{2,45}\])(?::(\d{1,5}))?`
 /** RFC 7064. Browsers refuse to create any connection if a STUN URL has extra parts, such as a transport. */
 const STUN_URL = new RegExp(`^stuns?:${HOST_AND_PORT}$`)
 /** RFC 7065. */
 const TURN_URL = new RegExp(String.raw`^turns?:${HOST_AND_PORT}(?:\?transport=(?:udp|tcp))?$`)
+/** A scheme, a wildcard for subdomains, a host and a port. */
+const ANCESTOR = /^([a-z][a-z\d+.-]*:\/\/)(\*\.)?([^/\\:@?#]+)(?::(\d+|\*))?\/?$/
+/** The hosts that a Content-Security-Policy can name. Browsers ignore a source with any other. */
+const POLICY_HOST = /^[a-z\d-]+(?:\.[a-z\d-]+)*$/
 /** Firefox warns at five ICE URLs, and each additional one slows down connecting. */
 const URLS_MAX = 8
 
@@ -115,6 +124,7 @@ export function readSettings(
     publicUrl: read('PUBLIC_URL', 'the address of the page, like https://example.org/lists/', parsePageUrl),
     movedTo: read('MOVED_TO', 'the new address of the page, like https://lists.example.net/', parsePageUrl),
     connectTo: read('SIGNALING_ORIGINS', 'origins like https://signals.example.org', origins) ?? [],
+    frameAncestors: read('FRAME_ANCESTORS', ANCESTORS, parseFrameAncestors) ?? [],
     trustProxy: read('TRUST_PROXY', 'the number of proxies in front of this server, from 0 to 9', parseProxies) ?? 0,
     redis: read('REDIS_URL', REDIS, parseRedisUrl),
     redisTlsVerify: read('REDIS_TLS_VERIFY', '"on" or "off"', parseBoolean) ?? true,
@@ -235,6 +245,25 @@ function parsePageUrl(text: string): string | null {
 function origins(text: string): readonly string[] | null {
   const all = splitList(text)
   return originsOf(all).length === all.length && !text.includes(';') ? all : null
+}
+
+function parseFrameAncestors(text: string): readonly string[] | null {
+  // Quotes may be unpaired, because `bare` has taken the outer ones of `'self' 'https://a.example'`.
+  const words = splitList(text.toLowerCase()).map((word) => word.replaceAll(/^["']+|["']+$/g, ''))
+  if (words.length === 1 && (words[0] === 'none' || parseBoolean(words[0]!) === false)) return []
+  const sources = words.map(parseAncestor)
+  return sources.length > 0 && sources.every((source) => source !== null) ? sources : null
+}
+
+/** Rebuilds the source from its checked parts, so that no other text reaches the policy. */
+function parseAncestor(word: string): string | null {
+  if (word === 'self') return `'self'`
+  if (word === '*') return word
+  const [, scheme = '', wildcard = '', name = '', port] = ANCESTOR.exec(word) ?? []
+  const host = domainToASCII(name)
+  const hasValidPort = port === undefined || port === '*' || parsePort(port) !== null
+  if (!POLICY_HOST.test(host) || !hasValidPort) return null
+  return `${scheme}${wildcard}${host}${port === undefined ? '' : `:${port}`}`
 }
 
 function parseRoomOrigins(text: string): RoomOrigins | null {

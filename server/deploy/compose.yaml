@@ -17,6 +17,7 @@ services:
     environment:
       PUBLIC_URL: https://${DOMAIN:?the name that leads to this computer}/
       TRUST_PROXY: ${TRUST_PROXY:-1}
+      FRAME_ANCESTORS: ${FRAME_ANCESTORS:-}
       KEEP: ${KEEP_DATABASE:-/data/lists}
       KEEP_ROOMS: ${KEEP_ROOMS:-}
       KEEP_ROOMS_DAYS: ${KEEP_ROOMS_DAYS:-}

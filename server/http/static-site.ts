@@ -94,11 +94,15 @@ export function originsOf(sources: readonly string[]): readonly string[] {
 
 const httpOrigin = (url: string): string => new URL(url).origin.replace(/^ws/, 'http')
 
-/**
- * A policy that allows only this server. `connectTo` adds another signaling server's origin, for both http and
- * WebSockets, because allowing one does not allow the other.
- */
-export function contentSecurityPolicy(connectTo: readonly string[] = []): string {
+interface PolicyExceptions {
+  /** Other signaling servers. Each is allowed for both http and WebSockets, because one does not imply the other. */
+  readonly connectTo: readonly string[]
+  /** The pages that may frame this one, as valid sources of a policy. */
+  readonly frameAncestors: readonly string[]
+}
+
+/** A policy that allows only this server and no framing, apart from the exceptions. */
+export function contentSecurityPolicy({ connectTo, frameAncestors }: PolicyExceptions): string {
   const origins = originsOf(connectTo)
   return [
     `default-src 'self'`,
@@ -111,7 +115,7 @@ export function contentSecurityPolicy(connectTo: readonly string[] = []): string
     `object-src 'none'`,
     `base-uri 'none'`,
     `form-action 'self'`,
-    `frame-ancestors 'none'`,
+    `frame-ancestors ${frameAncestors.length === 0 ? `'none'` : frameAncestors.join(' ')}`,
   ].join('; ')
 }
 

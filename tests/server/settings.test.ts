@@ -29,6 +29,7 @@ test('unset and empty environment variables give the default settings', () => {
     host: undefined,
     dist: folder,
     ice: [],
+    frameAncestors: [],
     trustProxy: 0,
   })
   const names = [
@@ -41,6 +42,7 @@ test('unset and empty environment variables give the default settings', () => {
     'PUBLIC_URL',
     'STUN_URLS',
     'TURN_URLS',
+    'FRAME_ANCESTORS',
     'TRUST_PROXY',
     'DIST',
   ]
@@ -56,6 +58,21 @@ test.each([
   [{ KEEP_ROOMS: 'OFF' }, []],
 ])('K51a: %j allows the origins %j', (env, keepRooms) => {
   expect(readSettings(env, folder)).toMatchObject({ keepRooms })
+})
+
+test.each([
+  ["'none'", []],
+  ['Off', []],
+  ['self', ["'self'"]],
+  ["'self'", ["'self'"]],
+  [`"'self' https://a.example"`, ["'self'", 'https://a.example']],
+  ["'self', 'https://a.example'", ["'self'", 'https://a.example']],
+  ['HTTPS://A.example/,http://192.168.1.5:8123/ ,', ['https://a.example', 'http://192.168.1.5:8123']],
+  ['https://*.example.org http://localhost:*', ['https://*.example.org', 'http://localhost:*']],
+  ['https://küche.example capacitor://localhost', ['https://xn--kche-0ra.example', 'capacitor://localhost']],
+  ['*', ['*']],
+])('FRAME_ANCESTORS=%s allows the ancestors %j', (FRAME_ANCESTORS, frameAncestors) => {
+  expect(readSettings({ FRAME_ANCESTORS }, folder)).toMatchObject({ frameAncestors })
 })
 
 test.each([
@@ -91,6 +108,28 @@ test.each([
     ['signals.example.org', 'https://signals.example.org nothing', "https://a.example; script-src 'unsafe-inline'"],
   ],
   ['KEEP_ROOMS', ['game.example', 'https://game.example/play', 'https://*.example', 'https://a@b.example', 'on', ',']],
+  [
+    'FRAME_ANCESTORS',
+    [
+      'home.example:8123',
+      'https://home.example/dashboard',
+      'https://home.example:99999',
+      'https://user@home.example',
+      'https://home.*.example',
+      'http://[::1]:8123',
+      'file://',
+      'none https://home.example',
+      'on',
+      ',',
+      "'unsafe-inline'",
+      "https://home.example; script-src 'unsafe-inline'",
+      'https://home.example;sandbox',
+      'https://home.example%3Bsandbox',
+      'https://home.example\uFF1Bsandbox',
+      'https://home.example, script-src *',
+      'https://home.example\r\nset-cookie: a=b',
+    ],
+  ],
   ['KEEP_MAX_LISTS', ['0', '-1', '1.5', '10,000', '1e4', 'off']],
   ['KEEP_MAX_ROOMS', ['0', '50k', '9999999999']],
   ['KEEP_MAX_MB', ['0', '2GB', '0.5']],
@@ -126,7 +165,7 @@ test.each([
   ],
 ])('an invalid %s is reported with its name and the expected format', (name, texts) => {
   for (const text of texts) {
-    expect(wrong({ ...TURN, [name]: text }), text).toEqual([expect.stringMatching(`^${name}=.*: expected `)])
+    expect(wrong({ ...TURN, [name]: text }), text).toEqual([expect.stringMatching(`^${name}=[^]*: expected `)])
   }
 })
 

@@ -91,6 +91,19 @@ describe('Static files and monitoring endpoints', () => {
   })
 
   test.each([
+    [`'none'`, {}],
+    [`'self' https://home.example`, { frameAncestors: [`'self'`, 'https://home.example'] }],
+  ])('the CSP has frame-ancestors %s with the options %j, also in a 304 response', async (sources, options) => {
+    const { port } = await start({}, { dist: await dist(), ...options })
+    const page = await fetch(`http://localhost:${port}/`)
+    const again = await fetch(page.url, { headers: { 'if-none-match': page.headers.get('etag')! } })
+    expect(again.status).toBe(304)
+    for (const { headers } of [page, again]) {
+      expect(headers.get('content-security-policy')!.split('; ')).toContain(`frame-ancestors ${sources}`)
+    }
+  })
+
+  test.each([
     ['LF', '\n'],
     ['CRLF', '\r\n'],
     ['CR', '\r'],
