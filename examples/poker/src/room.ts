@@ -6,16 +6,17 @@ import { openRoom } from 'flotilla'
 import { useSyncExternalStore } from 'react'
 import { explainFailure } from './failure.ts'
 import { poker } from './poker.ts'
+import { read, write } from './storage.ts'
 
 /** In development, the page /flotilla/players shows several players at once. It puts each one's name in the address. */
-const name = new URLSearchParams(location.search).get('as') ?? localStorage.getItem('poker-name') ?? ''
+const name = new URLSearchParams(location.search).get('as') ?? read('poker-name') ?? ''
 
 export const room = await openRoom({ ...poker, me: { name } }).catch(explainFailure)
 
 export const useRoom = () => useSyncExternalStore(room.subscribe, room.getSnapshot)
 
 export function setName(name: string): void {
-  localStorage.setItem('poker-name', name)
+  write('poker-name', name)
   room.show({ name })
 }
 
