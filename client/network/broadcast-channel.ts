@@ -1,6 +1,7 @@
-/** Connects the tabs of one browser without a network. Only this file uses BroadcastChannel. */
+/** Connects the tabs of one browser without a network. It is the mesh's only use of BroadcastChannel. */
 import type { TabId } from '../../shared/host/ports.ts'
 import type { LocalChannel, LocalChannelEvents } from '../../shared/mesh/types.ts'
+import { openBroadcast } from '../storage/open-broadcast.ts'
 
 /**
  * A message with `piece` carries a frame fragment. One without is a presence probe, or the reply to one if `isAnswer`
@@ -14,8 +15,10 @@ interface ChannelMessage {
   readonly piece: Uint8Array | null
 }
 
-export function openLocalChannel(room: string, tab: TabId, events: LocalChannelEvents): LocalChannel {
-  const channel = new BroadcastChannel(`flotilla:room:${room}`)
+/** Null if the browser denies the page a BroadcastChannel. */
+export function openLocalChannel(room: string, tab: TabId, events: LocalChannelEvents): LocalChannel | null {
+  const channel = openBroadcast(`flotilla:room:${room}`)
+  if (channel === null) return null
   const post = (message: Omit<ChannelMessage, 'from'>): void => {
     // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel reaches its own origin only
     channel.postMessage({ from: tab, ...message } satisfies ChannelMessage)

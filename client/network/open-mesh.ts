@@ -45,7 +45,7 @@ export function openMesh(
     clock,
     admits,
     faults,
-    openLocalChannel: 'BroadcastChannel' in globalThis ? (events) => openLocalChannel(keys.room, tab, events) : null,
+    openLocalChannel: (events) => openLocalChannel(keys.room, tab, events),
     openChannel,
     openSignaling: (events) => connectSignaling({ url: signalingUrl, request, clock, earlySocket }, events),
   })

@@ -21,10 +21,12 @@ export function openBrowser(): Browser {
   const clock = new TabClock(
     pageSources(() => new Worker(new URL('./clock-worker.ts', import.meta.url), { type: 'module' })),
   )
+  const ports = portsOfBrowser(clock)
   let isKnownPrivate = false
-  void isPrivateWindow().then((is) => (isKnownPrivate = is))
+  // A browser that blocks site data refuses the file system with the same error as a private window.
+  if (ports.locks !== null) void isPrivateWindow().then((is) => (isKnownPrivate = is))
   return {
-    ...portsOfBrowser(clock),
+    ...ports,
     isPrivate: () => isKnownPrivate,
     newerBuild: cachePageOffline(),
     transitionListeners: new Set(),

@@ -22,7 +22,7 @@ export class WebLocks implements Locks {
   readonly #waiting = new Set<{ readonly node: NodeId; readonly answered: () => void }>()
   #hosted: ReadonlySet<NodeId> = new Set()
 
-  /** Throws if there are no Web Locks (plain http from another host). Its methods neither throw nor reject. */
+  /** Only for a page that may store (`portsOfBrowser`), and may throw in others. Its methods neither throw nor reject. */
   constructor(locks: LockManager = navigator.locks) {
     this.#locks = locks
     this.#channel = new BroadcastChannel(CHANNEL)

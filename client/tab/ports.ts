@@ -3,6 +3,7 @@ import { BucketNotes } from '../storage/bucket-metadata.ts'
 import { journalDisk } from '../storage/journal.ts'
 import { randomId } from '../../shared/adapters/random-id.ts'
 import { portsInMemory } from '../../shared/adapters/memory-storage.ts'
+import { openBroadcast } from '../storage/open-broadcast.ts'
 import { OriginDatabase } from '../storage/origin-database.ts'
 import { DatabaseOutbox } from '../storage/outbox.ts'
 import { DatabaseRegistry } from '../storage/registry.ts'
@@ -41,8 +42,12 @@ export function portsOfBrowser(clock: TabClock, scope = ''): Ports {
  * exists but does not open is noticed later, by `ListState.of`.
  */
 function mayStore(): boolean {
+  // In a frame whose cookies it blocks, Firefox allows sessionStorage, and refuses locks and databases only when they
+  // are requested. It refuses a channel at once.
+  const probe = openBroadcast('flotilla-probe')
+  probe?.close()
   try {
-    return 'locks' in navigator && sessionStorage !== null && indexedDB !== null
+    return probe !== null && 'locks' in navigator && sessionStorage !== null && indexedDB !== null
   } catch {
     return false
   }

@@ -14,7 +14,7 @@ export interface MeshOptions {
   readonly openChannel: OpenChannel
   readonly openSignaling: OpenSignaling
   /** Opens the channel to other tabs of this browser. Null if there is no such channel. */
-  readonly openLocalChannel: ((events: LocalChannelEvents) => LocalChannel) | null
+  readonly openLocalChannel: ((events: LocalChannelEvents) => LocalChannel | null) | null
   /** True if no rate limit applies to this mesh's signals, so that it need not pace them. */
   readonly hasUnlimitedSignals?: boolean
   /** Encrypts the fragments that other peers relay. */

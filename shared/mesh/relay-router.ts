@@ -11,7 +11,7 @@ import type { LocalChannel, LocalChannelEvents, PeerPath } from './types.ts'
 
 export interface RelayRouterOwner extends PeerRelayOwner {
   /** Opens the channel to other tabs of this browser. Null if the browser has none. */
-  readonly openLocalChannel: ((events: LocalChannelEvents) => LocalChannel) | null
+  readonly openLocalChannel: ((events: LocalChannelEvents) => LocalChannel | null) | null
   /** Reports a tab in this browser, which the signaling server may not know about. */
   present(tab: TabId): void
   /** True while the signaling server is connected. */

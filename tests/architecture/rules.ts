@@ -21,7 +21,13 @@ const BELOW_HOST = [
 ]
 const UP_TO_HOST = [...BELOW_HOST, 'shared/host']
 const UP_TO_SUPERVISOR = [...UP_TO_HOST, 'shared/supervisor']
-const BELOW_UI = ['client/view.ts', 'client/flags.ts', 'client/i18n', 'client/storage/web-storage.ts']
+const BELOW_UI = [
+  'client/view.ts',
+  'client/flags.ts',
+  'client/i18n',
+  'client/storage/web-storage.ts',
+  'client/storage/open-broadcast.ts',
+]
 
 const inKeeper = (...names: readonly string[]): readonly string[] => names.map((name) => `server/keeper/${name}`)
 const BELOW_KEEPER = ['shared', 'server/signaling', 'server/log.ts', 'server/problems.ts']
@@ -129,7 +135,7 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
   'client/view.ts': { ours: ['client/view-cluster.ts'], packages: [] },
   'client/view-cluster.ts': { ours: [], packages: [] },
   'client/flags.ts': { ours: ['client/view.ts'], packages: [] },
-  'client/network': { ours: ['shared'], packages: ['simple-peer'] },
+  'client/network': { ours: ['shared', 'client/storage/open-broadcast.ts'], packages: ['simple-peer'] },
   'client/storage': { ours: ['shared', 'client/flags.ts'], packages: ['idb'] },
   'client/tab': { ours: ['shared', 'client/network', 'client/storage'], packages: [] },
   'client/i18n': { ours: ['client/view.ts', 'client/storage/web-storage.ts'], packages: [] },

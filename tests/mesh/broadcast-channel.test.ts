@@ -13,7 +13,7 @@ function tab(room: string, name: string): { readonly near: LocalChannel; readonl
   const channel = openLocalChannel(room, name, {
     here: (other) => events.push(`here ${other}`),
     arrived: (from, fragment) => events.push(`${from} says ${new TextDecoder().decode(fragment)}`),
-  })
+  })!
   open.push(channel)
   return { near: channel, events }
 }

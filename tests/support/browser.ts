@@ -102,7 +102,9 @@ function requireChromium(path: string | null): string {
 }
 
 /** A headless Firefox, driven by WebDriver BiDi. It hides and throttles background tabs like one with a window. */
-export async function startFirefox(preferences: Readonly<Record<string, boolean>> = {}): Promise<FirefoxBrowser> {
+export async function startFirefox(
+  preferences: Readonly<Record<string, boolean | number>> = {},
+): Promise<FirefoxBrowser> {
   const executablePath = findFirefox()
   if (executablePath === null) throw new Error('No Firefox: install it, or say where it is in FIREFOX_PATH.')
   // Imported lazily: Puppeteer loads slowly, and few test files need it.

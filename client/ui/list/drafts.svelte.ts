@@ -4,6 +4,7 @@
  * memory, so every change is also written to localStorage immediately.
  */
 import type { Editing } from '../rows/editing.ts'
+import { openBroadcast } from '../../storage/open-broadcast.ts'
 import { forgetKey, keysOf, read, write } from '../../storage/web-storage.ts'
 
 interface StoredDraft {
@@ -119,8 +120,8 @@ export class Drafts {
    * queries.
    */
   #checkOwnership(found: StoredDraft | null, drop: () => void): void {
-    if (!('BroadcastChannel' in window)) return
-    const channel = new BroadcastChannel(CHANNEL)
+    const channel = openBroadcast(CHANNEL)
+    if (channel === null) return
     this.#channel = channel
     // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel reaches its own origin only
     const post = (message: DraftMessage): void => channel.postMessage(message)
