@@ -28,6 +28,7 @@
     chosen: ReadonlySet<NodeId>
     /** The selected message. */
     message: Flight | null
+    isLost: (flight: Flight) => boolean
     /** This tab's node, or null if it is not in the diagram. */
     own: NodeId | null
     onchoose: (node: NodeId) => void
@@ -35,7 +36,7 @@
     onpress: () => void
     onmessage: (flight: Flight) => void
   }
-  let { participants, frame, moving, chosen, message, own, onchoose, onpress, onmessage }: Props = $props()
+  let { participants, frame, moving, chosen, message, isLost, own, onchoose, onpress, onmessage }: Props = $props()
 
   const id = $props.id()
   const ANIMATION_MS = 400
@@ -114,7 +115,7 @@
       {/each}
     </svg>
     <!-- Below the nodes, so that a message's touch target never covers a node. -->
-    <Messages {frame} {placeOf} {room} {radius} selected={message} {onpress} onselect={onmessage} />
+    <Messages {frame} {placeOf} {room} {radius} selected={message} {isLost} {onpress} onselect={onmessage} />
     {#each frame.nodes as node (node.id)}
       <MeshNode
         {node}

@@ -10,6 +10,7 @@
   import { flightKey } from './inspector/flights.ts'
   import type { Place, Space } from './layout.ts'
   import { kindOf, type MessageKind } from './messages.ts'
+  import { UNRECEIVED_MS } from './playback/timeline.ts'
 
   interface Props {
     frame: ClusterFrame
@@ -17,14 +18,15 @@
     room: Space
     radius: number
     selected: Flight | null
+    isLost: (flight: Flight) => boolean
     /** Called when a press on a message begins. Playback must pause, or the message moves away before the click. */
     onpress: () => void
     onselect: (flight: Flight) => void
   }
-  let { frame, placeOf, room, radius, selected, onpress, onselect }: Props = $props()
+  let { frame, placeOf, room, radius, selected, isLost, onpress, onselect }: Props = $props()
 
-  /** The fraction of its path that a lost message travels before it disappears, and the time that takes. */
-  const LOST = { share: 0.45, ms: 20 }
+  /** The fraction of its path that a lost message travels before it becomes a cross. */
+  const LOST_SHARE = 0.45
 
   /**
    * A message's fixed position under reduced motion. Past the midpoint, so that a request and its response do not
@@ -46,14 +48,9 @@
     readonly lost: boolean
   }
 
-  /** An unknown node reports nothing, so messages to it would look lost. */
-  let flights = $derived.by(() => {
-    const unknown = new Set(frame.nodes.flatMap(({ id, state }) => (state === 'unknown' ? [id] : [])))
-    return frame.flights.filter(({ to }) => !unknown.has(to))
-  })
   // Identical messages that left at the same time are drawn once, because Svelte throws on a duplicate key.
   let drawn = $derived([
-    ...new Map(flights.map((flight) => draw(flight, frame.at)).map((one) => [one.key, one])).values(),
+    ...new Map(frame.flights.map((flight) => draw(flight, frame.at)).map((one) => [one.key, one])).values(),
   ])
 
   function draw(flight: Flight, at: number): Drawn {
@@ -65,11 +62,11 @@
       x: from.x + (to.x - from.x) * share,
       y: from.y + (to.y - from.y) * share,
     })
-    const passed = prefersReducedMotion.current
-      ? flight.arrives === null
-        ? LOST.share
-        : STILL
-      : progressOf(flight, at)
+    const progress = progressOf(flight, at)
+    const lost = isLost(flight)
+    const moving = lost ? Math.min(LOST_SHARE, progress) : progress
+    const still = lost ? LOST_SHARE : STILL
+    const passed = prefersReducedMotion.current ? still : moving
     return {
       flight,
       key: flightKey(flight),
@@ -77,12 +74,12 @@
       from: pointAt(rim),
       ...pointAt(rim + (1 - 2 * rim) * passed),
       turn: (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI,
-      lost: flight.arrives === null && at - flight.left >= LOST.ms * LOST.share,
+      lost: lost && progress >= LOST_SHARE,
     }
   }
 
   function progressOf({ left, arrives }: Flight, at: number): number {
-    if (arrives === null) return Math.min(LOST.share, (at - left) / LOST.ms)
+    if (arrives === null) return Math.min(1, (at - left) / UNRECEIVED_MS)
     return arrives <= left ? 1 : Math.min(1, Math.max(0, (at - left) / (arrives - left)))
   }
 

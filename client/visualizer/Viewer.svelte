@@ -27,6 +27,7 @@
   import Transcript from './Transcript.svelte'
   import PartitionStatus from './PartitionStatus.svelte'
   import type { ToolIconName } from './icons.ts'
+  import { cachedIsKnownLost } from './playback/message-loss.ts'
   import type { Source } from './source.ts'
   import PlaybackControls from './PlaybackControls.svelte'
   import Timeline from './Timeline.svelte'
@@ -86,6 +87,11 @@
   let root: HTMLElement
   let frame = $derived(playhead.frame)
   let participants = $derived(source.timeline.participants)
+  let isLost = $derived.by(() => {
+    // The timeline grows in place.
+    void source.until
+    return cachedIsKnownLost(source.timeline)
+  })
   /** While playback animates, screen readers announce only the sentences, not each frame. */
   let isPlaying = $derived(playhead.runs !== 'no')
   let isFlying = $derived(playhead.isFast && playhead.isPlaying)
@@ -185,6 +191,7 @@
           moving={isPlaying}
           chosen={selection.nodes}
           message={selection.message}
+          {isLost}
           {own}
           onchoose={(node) => selection.toggleNode(node, onactions !== undefined)}
           onpress={pause}

@@ -5,13 +5,12 @@
  */
 import type { Millis } from '../../shared/raft/types.ts'
 import type { Sentence } from './playback/narrator.ts'
+import { UNRECEIVED_MS } from './playback/timeline.ts'
 import type { ClusterFrame } from '../../shared/trace/types.ts'
 import type { Source, PlaybackStop } from './source.ts'
 
 const SHOWN_MS = 600
 const LEADERLESS_GAP_MS = 2_000
-/** How long a lost message counts as in flight. */
-const LOST_MS: Millis = 20
 /** Minimum assumed latency. Between tabs of one machine it is too short to measure. */
 const SHORTEST_MS: Millis = 0.2
 /** Upper bound on how far a sentence shifts in time when a live timeline is rebuilt. */
@@ -248,7 +247,7 @@ export class Playhead {
   /** Playback speed, in milliseconds of recording per real millisecond. */
   #speed(): number {
     if (this.isFast) return 1
-    const latencies = this.frame.flights.map(({ left, arrives }) => (arrives === null ? LOST_MS : arrives - left))
+    const latencies = this.frame.flights.map(({ left, arrives }) => (arrives === null ? UNRECEIVED_MS : arrives - left))
     if (latencies.length > 0) {
       this.#gap = null
       return Math.max(SHORTEST_MS, Math.min(...latencies)) / SHOWN_MS

@@ -144,7 +144,7 @@ export interface DrawnNode extends NodeView {
 
 export interface Flight extends MessageSummary {
   readonly left: Millis
-  /** The arrival time, or null if the message was lost. */
+  /** The arrival time, or null if none is recorded. That alone does not mean that the message was lost (V8). */
   readonly arrives: Millis | null
 }
 

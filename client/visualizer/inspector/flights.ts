@@ -2,6 +2,7 @@
 import type { Millis } from '../../../shared/raft/types.ts'
 import { nameOf } from '../../../shared/trace/message-summary.ts'
 import type { Flight } from '../../../shared/trace/types.ts'
+import { isKnownLost } from '../playback/message-loss.ts'
 import type { RecordingTimeline } from '../playback/timeline.ts'
 
 /**
@@ -12,7 +13,8 @@ const RECENT_MS: Millis = 10_000
 /** Upper bound on how far a send time shifts when a live timeline is rebuilt. */
 const MOVED_MS: Millis = 1_000
 
-export type Delivery = 'notSent' | 'inFlight' | 'delivered' | 'lost'
+/** `unknown`: no arrival is recorded, but nothing shows that the message was lost. */
+export type Delivery = 'notSent' | 'inFlight' | 'delivered' | 'lost' | 'unknown'
 
 /** Identifies one transmission of a message. */
 export function flightKey(flight: Flight): string {
@@ -46,7 +48,8 @@ export function currentFlight(timeline: RecordingTimeline, flight: Flight): Flig
 export function deliveryAt(timeline: RecordingTimeline, flight: Flight, at: Millis): Delivery {
   if (at < flight.left) return 'notSent'
   if (flight.arrives !== null) return at < flight.arrives ? 'inFlight' : 'delivered'
-  return timeline.frameAt(at).flights.some((one) => flightKey(one) === flightKey(flight)) ? 'inFlight' : 'lost'
+  if (timeline.frameAt(at).flights.some((one) => flightKey(one) === flightKey(flight))) return 'inFlight'
+  return isKnownLost(timeline, flight) ? 'lost' : 'unknown'
 }
 
 function distinct(flights: readonly Flight[]): readonly Flight[] {

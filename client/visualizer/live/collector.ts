@@ -114,9 +114,10 @@ export class TraceCollector {
 
   #addLegacyReports(peer: PeerTab, cluster: ClusterId, now: Millis): void {
     this.#watches.set(peer.tab, { at: now, looking: this.#watchId(peer) })
+    // Like a merged report, this one has states but no steps.
     this.timeline.handleReport(
       peer.tab,
-      { cluster, of: 'now', until: now, events: this.#legacyReports.of(peer, now) },
+      { cluster, of: 'merged', until: now, events: this.#legacyReports.of(peer, now) },
       now,
     )
   }

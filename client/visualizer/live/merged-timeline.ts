@@ -6,12 +6,14 @@ import { shifted } from '../../../shared/host/trace-recorder.ts'
 import type { TabId } from '../../../shared/host/ports.ts'
 import type { PeerTab } from '../../../shared/host/routes.ts'
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
-import { RecordingTimeline, blankFrame } from '../playback/timeline.ts'
+import { nameOf } from '../../../shared/trace/message-summary.ts'
+import { RecordingTimeline, blankFrame, type Period } from '../playback/timeline.ts'
 import { frameAfter } from '../playback/apply-event.ts'
 import type { UserAction, Event, ClusterFrame, Participant } from '../../../shared/trace/types.ts'
 import type { SeenEvents } from '../../../shared/wire/trace-frames.ts'
 import { electionsOf, type Present, type TabEvents } from './past-elections.ts'
 import { inCausalOrder } from './causal-order.ts'
+import { GaplessPeriods } from './gapless-periods.ts'
 import { isFullNodeView, unlessRedundant, mergeLogResets } from './node-views.ts'
 import { endOf, nodesIn, inferSilentNodes } from './silent-nodes.ts'
 
@@ -65,6 +67,7 @@ interface Reporter {
    * connected.
    */
   readonly live: { readonly from: Millis; to: Millis }[]
+  readonly gapless: GaplessPeriods
   isHere: boolean
   readonly nodes: Set<NodeId>
 }
@@ -117,6 +120,7 @@ export class MergedTimeline {
       ahead: -Infinity,
       until: 0,
       live: [],
+      gapless: new GaplessPeriods(),
       isHere: false,
       nodes: new Set<NodeId>(),
     }
@@ -140,6 +144,7 @@ export class MergedTimeline {
     const period = reporter.isHere ? reporter.live.at(-1) : undefined
     if (period === undefined) reporter.live.push({ from: events[0]?.at ?? until, to: until })
     else period.to = until
+    reporter.gapless.add({ of, until, events })
     reporter.isHere = true
     this.#dropAssumed(tab)
     for (const event of events) if ('node' in event) reporter.nodes.add(event.node)
@@ -267,7 +272,11 @@ export class MergedTimeline {
   #thinOut(now: Millis): void {
     const timed = new Map(this.#live.map((heard) => [this.#timed(heard), heard]))
     const events = [...timed.keys()].toSorted((a, b) => a.at - b.at)
-    this.#live = thinned(events, now).map((event) => timed.get(event)!)
+    const kept = new Set(thinned(events, now))
+    const droppedReceipts = new Set(
+      events.flatMap((event) => (event.is === 'turn' && !kept.has(event) ? event.heard.map(nameOf) : [])),
+    )
+    this.#live = [...kept].map((event) => withoutSends(timed.get(event)!, droppedReceipts))
   }
 
   get #isRenamed(): boolean {
@@ -294,8 +303,17 @@ export class MergedTimeline {
     const participants = [...this.#participants.values()].toSorted(
       (one, other) => NAME_ORDER.compare(one.name, other.name) || (one.node < other.node ? -1 : 1),
     )
-    this.#timeline = new RecordingTimeline({ crew: participants, from: openingOf(events), events: [] })
+    this.#timeline = new RecordingTimeline(
+      { crew: participants, from: openingOf(events), events: [] },
+      (node, period) => this.#covers(node, period),
+    )
     this.#append(events)
+  }
+
+  #covers(node: NodeId, { from, to }: Period): boolean {
+    return [...this.#reporters].some(([tab, { gapless }]) =>
+      gapless.covers(node, { from: from + this.#aheadOf(tab), to: to + this.#aheadOf(tab) }),
+    )
   }
 
   #append(events: readonly Event[]): void {
@@ -355,6 +373,13 @@ export function thinned(events: readonly Event[], now: Millis): readonly Event[]
     while (next < notableTimes.length && notableTimes[next]! < at - NEAR_MS) next++
     return at > now - KEEP_ALL_MS || (next < notableTimes.length && notableTimes[next]! <= at + NEAR_MS)
   })
+}
+
+/** Removes the sends of these messages from a step. A heartbeat that outlasted its receipt would look lost. */
+function withoutSends(event: ReportedEvent, names: ReadonlySet<string>): ReportedEvent {
+  const { tab, reported } = event
+  if (reported.is !== 'turn') return event
+  return { tab, reported: { ...reported, said: reported.said.filter((message) => !names.has(nameOf(message))) } }
 }
 
 function isHeartbeat(event: Event): boolean {

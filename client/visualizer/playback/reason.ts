@@ -6,13 +6,12 @@ import { isPreVote, nameOf } from '../../../shared/trace/message-summary.ts'
 import { UNKNOWN_LOG } from '../../../shared/trace/node-view.ts'
 import type { DrawnNode, Flight, MessageFields, MessageSummary } from '../../../shared/trace/types.ts'
 import { fieldsOf, numberInKey, summaryFields } from './message-fields.ts'
-import { doesVoteCount, nodeIn } from './queries.ts'
+import { isKnownLost } from './message-loss.ts'
+import { doesVoteCount } from './queries.ts'
 import type { Reason } from './reason-types.ts'
 import { lastIndexIn, stepOf, termIn, type RecordedStep } from './recorded-step.ts'
 import type { RecordingTimeline } from './timeline.ts'
 
-/** A message counts as lost once the recording goes on for this long without its arrival. */
-const LOST_AFTER_MS: Millis = 100
 const UNKNOWN: Reason = { is: 'unknown' }
 
 /** A message as its receiver handles it. */
@@ -34,7 +33,7 @@ export function reasonOf(timeline: RecordingTimeline, selected: Flight, at: Mill
   const isSame = (other: Flight): boolean => other.left === selected.left && nameOf(other) === name
   const flight =
     selected.arrives === null ? (timeline.frameAt(selected.left).flights.find(isSame) ?? selected) : selected
-  if (flight.arrives === null) return isLost(timeline, flight) ? { is: 'lost' } : UNKNOWN
+  if (flight.arrives === null) return isKnownLost(timeline, flight) ? { is: 'lost' } : UNKNOWN
   if (at < flight.arrives) return { is: 'in-flight' }
   const step = stepOf(timeline, flight, 'heard')
   if (step === null) return UNKNOWN
@@ -48,19 +47,6 @@ export function reasonOf(timeline: RecordingTimeline, selected: Flight, at: Mill
     node = nodeAfter(delivery, reason)
   }
   return UNKNOWN
-}
-
-/** A paused node may still get the message, and a node that reports nothing may have got it. */
-function isLost(timeline: RecordingTimeline, { to, left }: Flight): boolean {
-  if (timeline.ends - left < LOST_AFTER_MS || nodeIn(timeline.frameAt(timeline.ends), to)?.state === 'paused') {
-    return false
-  }
-  const receiver = nodeIn(timeline.frameAt(left), to)
-  return (
-    receiver !== null &&
-    receiver.state !== 'unknown' &&
-    (receiver.state === 'gone' || lastIndexIn(receiver.log) !== null)
-  )
 }
 
 function reasonFor(delivery: Delivery): Reason {

@@ -9,16 +9,25 @@ import type {
   ClusterFrame,
   Recording,
   Participant,
+  StepEvent,
 } from '../../../shared/trace/types.ts'
 
 /** Above this many events, the oldest are folded into the first frame. */
 const EVENTS_MAX = 30_000
 /** Number of events between two cached frames. */
 const KEYFRAME_INTERVAL = 500
-/** How long a lost message is drawn. */
-const LOST_MS: Millis = 20
+/** How long a message without a recorded arrival is drawn. */
+export const UNRECEIVED_MS: Millis = 20
 /** Clocks of different tabs agree only to this precision. A message may seem to arrive before it was sent. */
 export const SKEW_MS: Millis = 20
+
+export interface Period {
+  readonly from: Millis
+  readonly to: Millis
+}
+
+/** True if the node's tab reported every step of it in this period. */
+type Coverage = (node: NodeId, period: Period) => boolean
 
 interface SentMessage {
   readonly note: MessageSummary
@@ -28,6 +37,8 @@ interface SentMessage {
 
 export class RecordingTimeline {
   readonly participants: readonly Participant[]
+  /** Null unless the events come from live tabs. Recording files do not store it. */
+  readonly coverage: Coverage | null
   #from: ClusterFrame
   #events: Event[] = []
   /** How many events were folded into the first frame. */
@@ -43,9 +54,13 @@ export class RecordingTimeline {
   /** Receive times of messages whose sender has not reported them yet. */
   readonly #receivedEarly = new Map<string, Millis>()
   /** The longest time that any message was in flight. */
-  #longest: Millis = LOST_MS
+  #longest: Millis = UNRECEIVED_MS
 
-  constructor({ crew: participants, from, events }: Pick<Recording, 'crew' | 'from' | 'events'>) {
+  constructor(
+    { crew: participants, from, events }: Pick<Recording, 'crew' | 'from' | 'events'>,
+    coverage: Coverage | null = null,
+  ) {
+    this.coverage = coverage
     this.participants = participants
     this.#from = from
     this.#keyframes = [{ ...from, flights: [] }]
@@ -113,6 +128,17 @@ export class RecordingTimeline {
     const timeOf = ({ left }: SentMessage): Millis => left
     const sent = this.#sent.slice(upTo(this.#sent, from, timeOf), upTo(this.#sent, to, timeOf))
     return sent.map(({ note, left, arrives }) => ({ ...note, left, arrives }))
+  }
+
+  /** The steps of a node after `from` and up to `to`, oldest first. */
+  stepsOf(node: NodeId, { from, to }: Period): readonly StepEvent[] {
+    const events = this.#events.slice(this.#countUpTo(from), this.#countUpTo(to))
+    return events.filter((event): event is StepEvent => event.is === 'turn' && event.node === node)
+  }
+
+  /** True if such a message was received but not matched to a send, because of clock error or a retransmission. */
+  hasUnmatchedReceipt(message: MessageSummary): boolean {
+    return this.#receivedEarly.has(nameOf(message))
   }
 
   /** Drops all events up to `at`, and makes the frame at that time the first one. */
@@ -194,7 +220,7 @@ export class RecordingTimeline {
 
 /** True if the message is in flight at that time. */
 function isInFlight({ left, arrives }: Pick<Flight, 'left' | 'arrives'>, at: Millis): boolean {
-  return left <= at && at < (arrives ?? left + LOST_MS)
+  return left <= at && at < (arrives ?? left + UNRECEIVED_MS)
 }
 
 /** Binary search: the number of elements of a sorted array that are not later than `at`. */

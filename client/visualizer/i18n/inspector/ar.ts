@@ -11,6 +11,7 @@ export const inspector: typeof english.inspector = {
   inFlight: 'في الطريق',
   delivered: 'وصلت',
   lost: 'لم تصل',
+  unknown: 'لم يُسجَّل وصولها',
   notSent: 'لم تُرسل بعد',
   route: (from, to) => `من ${from} إلى ${to}`,
   onArrival: (sentence) => `عند الوصول: ${sentence}`,

@@ -11,6 +11,7 @@ export const inspector: typeof english.inspector = {
   inFlight: 'Unterwegs',
   delivered: 'Zugestellt',
   lost: 'Nicht zugestellt',
+  unknown: 'Ankunft nicht aufgezeichnet',
   notSent: 'Noch nicht gesendet',
   route: (from, to) => `${from} an ${to}`,
   onArrival: (sentence) => `Bei Ankunft: ${sentence}`,

@@ -10,6 +10,7 @@ export const inspector = {
   inFlight: 'In flight',
   delivered: 'Delivered',
   lost: 'Not delivered',
+  unknown: 'Arrival not recorded',
   notSent: 'Not sent yet',
   route: (from: string, to: string) => `${from} to ${to}`,
   onArrival: (sentence: string) => `On arrival: ${sentence}`,

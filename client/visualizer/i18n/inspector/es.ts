@@ -11,6 +11,7 @@ export const inspector: typeof english.inspector = {
   inFlight: 'En tránsito',
   delivered: 'Entregado',
   lost: 'No entregado',
+  unknown: 'Llegada no registrada',
   notSent: 'Aún no enviado',
   route: (from, to) => `de ${from} a ${to}`,
   onArrival: (sentence) => `Al llegar: ${sentence}`,

@@ -11,6 +11,7 @@ export const inspector: typeof english.inspector = {
   inFlight: 'En transit',
   delivered: 'Reçu',
   lost: 'Non reçu',
+  unknown: 'Arrivée non enregistrée',
   notSent: 'Pas encore envoyé',
   route: (from, to) => `de ${from} à ${to}`,
   onArrival: (sentence) => `À l’arrivée : ${sentence}`,

@@ -11,6 +11,7 @@ export const inspector: typeof english.inspector = {
   inFlight: '送信中',
   delivered: '到着済み',
   lost: '未着',
+  unknown: '到着の記録なし',
   notSent: '未送信',
   route: (from, to) => `${from}から${to}へ`,
   onArrival: (sentence) => `到着時：${sentence}`,
