@@ -52,7 +52,7 @@ function keepBusy({ page }: Tab): Promise<void> {
   })
 }
 
-test('V8: the cluster panel draws no cross for a slow tab or 100 ms of delay, but does for a partition and a closed tab', () =>
+test('V8: the cluster panel draws crosses for a partition and a closed tab, but not for a slow tab or 100 ms of delay', () =>
   environment.play(async (scenario) => {
     const observer = await scenario.createList('A', 'A1', 'Island weekend')
     const { page } = observer

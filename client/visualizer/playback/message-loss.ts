@@ -56,7 +56,7 @@ function isReceiverGone(timeline: RecordingTimeline, { from, to, left }: Flight)
   return !heard.slice(farewell + 1).some(({ at }) => isGoneAt(at))
 }
 
-/** A message may pass just after a cut is made or just before it is mended. Then only the receiver's reports can tell. */
+/** A message may pass just after a cut is made or just before it is mended. Only the receiver can tell then. */
 function isStoppedByCut(timeline: RecordingTimeline, flight: Flight): boolean {
   const { to, left } = flight
   if (!isCutAt(timeline, flight, left)) return false
