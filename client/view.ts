@@ -587,6 +587,8 @@ export interface NewItem {
    * is gone.
    */
   readonly section?: ItemId
+  /** An item of that section. The new one goes directly below it, if it is still there. */
+  readonly below?: ItemId
 }
 
 /** What typed, pasted or imported lines do to the list, by the rule in ui/list/duplicates.ts. */

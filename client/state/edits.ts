@@ -447,8 +447,8 @@ export class Edits {
   ): void {
     for (const { id } of untick) submit({ type: 'check', id, done: false })
     this.#added = after
-    for (const { text, done, heading, section } of items) {
-      const remembered = heading ? null : placeInSection(list, section)
+    for (const { text, done, heading, section, below } of items) {
+      const remembered = heading ? null : placeInSection(list, section, below)
       const place = remembered ?? (heading ? placeOfHeading : placeAfter)(list, this.#added)
       const id = submit({ type: 'add', ...place, text, ...(heading && { heading }) })
       // A refused line is no anchor: the lines below it would be refused too.

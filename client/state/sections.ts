@@ -35,10 +35,10 @@ export function placeOfHeading(list: List, after: ItemId | null): Place {
   return isLast ? { after: END, section: headingOf(slot)?.item.id ?? null } : placeAfter(list, after)
 }
 
-/** The end of the section of this heading. Null if it is not a heading any more. */
-export function placeInSection(list: List, heading: ItemId | undefined): Place | null {
+/** The end of this heading's section, or the place `below` one of its items. Null if it is not a heading any more. */
+export function placeInSection(list: List, heading: ItemId | undefined, below: ItemId = END): Place | null {
   const slot = heading === undefined ? null : list.order.find(heading)
-  return slot !== null && startsSection(slot) ? { after: END, section: slot.item.id } : null
+  return slot !== null && startsSection(slot) ? { after: below, section: slot.item.id } : null
 }
 
 /** The number of items, without headings. */

@@ -116,3 +116,73 @@ test('a section ends before the next heading', () => {
   const all = items('Dairy:', 'Milk', 'Tins:', 'Bakery:', 'Rolls')
   expect(['Dairy:', 'Tins:', 'Bakery:'].map((id) => movedWith(all, id).at(-1)?.id)).toEqual(['Milk', 'Tins:', 'Rolls'])
 })
+
+const SHOP = ['Dairy:', 'Baking:', 'Other:']
+
+function placed(text: string, remembered: readonly RememberedItem[], ...open: readonly string[]) {
+  const sections = { memory: new Memory().of(remembered), list: listOf(...SHOP, ...open), last: 'Other:', chosen: null }
+  return inSections([{ text, done: false }], sections)[0]
+}
+
+test.each([
+  ['Milk', ['2 milk', '2x milk', '2 x Milk', 'Milk x2', 'Milk ×2', 'Milk 2', 'milk (2)', 'Milk, 1.5 l', '½ l milk']],
+  [
+    'Milk',
+    ['1 1/2 cups of milk', '2-3 cartons milk', 'two bottles of milk', 'Milk - 2 x 1l', 'Milk 2x', '2\u00a0milk'],
+  ],
+  ['Eggs', ['Eggs x12', 'a dozen eggs', '12 eggs']],
+  ['Box cutters', ['2 box cutters']],
+  [
+    'Milch',
+    ['2 Milch', '1,5l Milch', '2 Packungen Milch', 'Milch 2 Stk.', 'zwei Liter Milch', 'ein halber Liter Milch'],
+  ],
+  ['Leche', ['2 litros de leche', 'leche x 6', 'medio litro de leche', 'Leche (2 uds)']],
+  ['Œufs', ['6 œufs', 'une douzaine d’œufs', "2 boîtes d'œufs"]],
+  [
+    '牛乳',
+    ['牛乳2本', '牛乳 ２本', '牛乳二本', '2本の牛乳', '牛乳×2', '牛乳1L', '牛乳（２）', '500mlの牛乳', '牛乳を2パック'],
+  ],
+  ['حليب', ['٢ حليب', 'حليب ٢', '2 لتر حليب', 'نصف لتر حليب', 'علبتين حليب', 'حليب ١٫٥ لتر', 'ثلاث علب من حليب']],
+])('%s returns to its section with an amount, and keeps the typed text', (name, texts) => {
+  expect(texts.map((text) => placed(text, [was(name, under('Dairy'))]))).toEqual(
+    texts.map((text) => ({ text, done: false, section: 'Dairy:' })),
+  )
+})
+
+test.each([
+  ['Up', '7up'],
+  ['Vitamin B', 'Vitamin B12'],
+  ['Milk', '2% milk'],
+  ['Bo', 'Box12'],
+  ['Lesson 2', 'Lesson 3'],
+])('a number that is no amount does not make %s the same as %s', (known, text) => {
+  expect(placed(text, [was(known, under('Dairy'))])).toEqual({ text, done: false })
+})
+
+test('an item goes directly below the open one that differs only in its amount', () => {
+  const known = [was('Flour', under('Dairy')), was('300 g flour', under('Baking'))]
+  expect(placed('200 g flour', known, '300 g flour')).toMatchObject({ section: 'Baking:', below: '300 g flour' })
+  expect(placed('200 g flour', known)).toEqual({ text: '200 g flour', done: false, section: 'Dairy:' })
+})
+
+test('the section of the whole text outranks that of the text without its amount', () => {
+  const known = [was('5 spice', under('Baking')), was('Spice', under('Dairy'))]
+  expect(placed('5 spice', known)?.section).toBe('Baking:')
+})
+
+test('an item without an amount returns to the section that it had with one', () => {
+  expect(placed('flour', [was('300 g flour', under('Baking'))])?.section).toBe('Baking:')
+})
+
+test('suggestions take the typed amount if nothing matches with it', () => {
+  const known = ['Milk', '3 milk', '300 g flour', '牛乳']
+  expect(['2 mil', '200 g flo', 'mil x2', '2本の牛乳', '3 mil'].map((typed) => suggested(typed, known))).toEqual([
+    ['2 milk'],
+    ['200 g flour'],
+    ['milk x2'],
+    ['2本の牛乳'],
+    ['3 milk'],
+  ])
+  expect(suggested('2 mil', ['Milk'])).toEqual(['2 Milk'])
+  expect(suggested('2 mil', ['Milk', '2 milk'], listOf('2 milk'))).toEqual([])
+})

@@ -1,6 +1,7 @@
 /** Finds suggestions among the things that were on the list, and the section that each was last in. */
 import type { Duplicates } from './duplicates.ts'
 import { searchKey } from './search-key.ts'
+import { amountsIn, type Amounted } from '../../text/amounts.ts'
 import { duplicateKey } from '../../text/duplicate-key.ts'
 import { characters } from '../../text/graphemes.ts'
 import type { Item, RememberedItem } from '../../view.ts'
@@ -21,13 +22,19 @@ export interface Suggestion {
 }
 
 interface Keys {
+  readonly text: string
   readonly duplicate: string
   readonly search: string
 }
 
+/** The keys of a text, and of that text without its amount. */
+interface TextKeys extends Keys {
+  readonly name: Keys
+}
+
 /** All occurrences of one text. The spelling and the section are those of the latest. */
 interface Entry extends RememberedItem {
-  readonly keys: Keys
+  readonly keys: TextKeys
   /** Higher for a more recent entry. */
   readonly recency: number
 }
@@ -35,8 +42,10 @@ interface Entry extends RememberedItem {
 export class Memory {
   #remembered: readonly RememberedItem[] = []
   #entries = new Map<string, Entry>()
+  /** The entries that have an amount, by the `duplicateKey` of their name, the most recent last. */
+  #withAmount = new Map<string, Entry[]>()
   /** By text. Reused for the next version of the list, because normalizing thousands of texts is slow. */
-  #keys = new Map<string, Keys>()
+  #keys = new Map<string, TextKeys>()
 
   /** Updates the index to this version of the list. */
   of(remembered: readonly RememberedItem[]): this {
@@ -46,7 +55,7 @@ export class Memory {
     this.#entries = new Map()
     this.#keys = new Map()
     for (const [recency, { text, times, section, isBrief }] of remembered.entries()) {
-      const keys = known.get(text) ?? { duplicate: duplicateKey(text), search: searchKey(text) }
+      const keys = known.get(text) ?? keysOf(text)
       const earlier = this.#entries.get(keys.duplicate)
       this.#keys.set(text, keys)
       this.#entries.set(keys.duplicate, {
@@ -58,40 +67,77 @@ export class Memory {
         recency,
       })
     }
+    this.#withAmount = new Map()
+    const withAmount = [...this.#entries.values()].filter(({ keys }) => keys.name.text !== keys.text)
+    for (const entry of withAmount.toSorted((a, b) => a.recency - b.recency)) {
+      const nameKey = entry.keys.name.duplicate
+      if (!this.#withAmount.has(nameKey)) this.#withAmount.set(nameKey, [])
+      this.#withAmount.get(nameKey)!.push(entry)
+    }
     return this
   }
 
   /**
    * The heading that this text was last under or, if that is gone, one with the same text. Null if `list` has neither.
+   * A text that is not remembered counts as the same thing with another amount.
    */
   headingOf(text: string, list: Duplicates): Item | null {
-    const section = this.#entries.get(duplicateKey(text))?.section ?? null
+    const entry = this.#entries.get(duplicateKey(text)) ?? this.#withOtherAmount(text, list)
+    const section = entry?.section ?? null
     return section === null ? null : list.findHeading(section.text, section.id)
+  }
+
+  /** The open item that differs from a text only in its amount. Null if the text itself is remembered. */
+  neighbourOf(text: string, list: Duplicates): Item | null {
+    const entry = this.#entries.has(duplicateKey(text)) ? undefined : this.#withOtherAmount(text, list)
+    return entry !== undefined && list.hasOpen(entry.keys.duplicate) ? list.find(entry.text) : null
+  }
+
+  /** Prefers an open item, then one without an amount, then the most recent. */
+  #withOtherAmount(text: string, list: Duplicates): Entry | undefined {
+    for (const key of [text, ...amountsIn(text).map(({ name }) => name)].map(duplicateKey)) {
+      const same = [...(this.#withAmount.get(key) ?? []), this.#entries.get(key) ?? []].flat()
+      if (same.length > 0) return same.findLast(({ keys }) => list.hasOpen(keys.duplicate)) ?? same.at(-1)
+    }
+    return undefined
   }
 
   /**
    * Empty for fewer than two characters. Leaves out what is open on `list`. Matches at the start of a word come first,
-   * then the most frequent, then the most recent.
+   * then the most frequent, then the most recent. If nothing matches, the suggestions get the typed amount.
    */
   suggest(typed: string, list: Duplicates): readonly Suggestion[] {
+    const whole = this.#matching(typed, list, null)
+    if (whole.length > 0) return whole
+    for (const amounted of amountsIn(typed.trim())) {
+      const found = this.#matching(amounted.name, list, amounted)
+      if (found.length > 0) return found
+    }
+    return []
+  }
+
+  /** With `amount`, it replaces the amounts of the remembered texts. */
+  #matching(typed: string, list: Duplicates, amount: Amounted | null): readonly Suggestion[] {
     const [, second] = characters(typed.trim())
     const terms = searchKey(typed).split(' ').filter(Boolean)
     if (second === undefined || terms.length === 0) return []
     const atStart: Entry[] = []
     const inside: Entry[] = []
     for (const entry of this.#entries.values()) {
-      const { search } = entry.keys
+      const { search } = amount === null ? entry.keys : entry.keys.name
       if (!terms.every((term) => search.includes(term)) || list.hasOpen(entry.keys.duplicate)) continue
       const others = terms.filter((term) => !startsWord(search, term))
       if (others.length === 0) atStart.push(entry)
       else if (others.every((term) => term.length >= INSIDE_WORD_MIN)) inside.push(entry)
     }
-    const found: Suggestion[] = []
+    const found = new Map<string, Suggestion>()
     for (const entry of [...atStart.toSorted(byFrequency), ...inside.toSorted(byFrequency)]) {
-      if (this.#isTypo(entry)) continue
-      if (found.push({ text: entry.text, heading: this.headingOf(entry.text, list) }) === SUGGESTIONS_MAX) break
+      const text = amount === null ? entry.text : amount.before + entry.keys.name.text + amount.after
+      const key = duplicateKey(text)
+      if (found.has(key) || list.hasOpen(key) || this.#isTypo(entry)) continue
+      if (found.set(key, { text, heading: this.headingOf(text, list) }).size === SUGGESTIONS_MAX) break
     }
-    return found
+    return [...found.values()]
   }
 
   /** True for a text that was deleted at once, if the list has kept one that is nearly the same. */
@@ -102,6 +148,12 @@ export class Memory {
     }
     return false
   }
+}
+
+function keysOf(whole: string): TextKeys {
+  const of = (text: string): Keys => ({ text, duplicate: duplicateKey(text), search: searchKey(text) })
+  const [keys, amounted] = [of(whole), amountsIn(whole).findLast(({ isAmbiguous }) => !isAmbiguous)]
+  return { ...keys, name: amounted === undefined ? keys : of(amounted.name) }
 }
 
 function byFrequency(a: Entry, b: Entry): number {

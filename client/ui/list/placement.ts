@@ -48,7 +48,10 @@ export function inSections(lines: readonly NewItem[], { memory, list, last, chos
   const firstHeading = lines.findIndex(({ heading }) => heading)
   return lines.map((line, at) => {
     if (firstHeading >= 0 && at >= firstHeading) return line
-    const section = memory.headingOf(line.text, list)?.id ?? chosen
+    const heading = memory.headingOf(line.text, list)
+    const below = memory.neighbourOf(line.text, list)?.id
+    if (heading !== null && below !== undefined) return { ...line, section: heading.id, below }
+    const section = heading?.id ?? chosen
     return section === null || section === last ? line : { ...line, section }
   })
 }

@@ -1,0 +1,75 @@
+/** Finds the amount at the start or the end of an item, as people write it in the page's languages. */
+
+/** A text around its amount. Joining the three parts gives the text. */
+export interface Amounted {
+  readonly before: string
+  readonly name: string
+  readonly after: string
+  /** The amount is only a number at the end, which may just as well tell things apart, as in "Lesson 3". */
+  readonly isAmbiguous: boolean
+}
+
+const anyOf = (words: string): string => `(?:${words.trim().split(/\s+/).join('|')})`
+
+const DIGITS = String.raw`(?:\p{Nd}{1,6}(?:[.,٫/⁄．]\p{Nd}{1,3})?(?: ?[¼-¾⅐-⅞]| \d\/\d)?|[¼-¾⅐-⅞])`
+const NUMBER = `${DIGITS}(?:[-–~〜]${DIGITS})?`
+const NUMBER_WORD = anyOf(String.raw`
+  an? one two three four five six seven eight nine ten twelve half(?:\san?)?
+  eine?n? zwei drei vier fünf sechs sieben acht neun zehn zwölf (?:eine?\s)?halbe[sr]?
+  un[ao]? dos tres cuatro cinco seis siete ocho nueve diez doce medi[oa]
+  une deux trois quatre cinq sept huit neuf dix douze (?:une?\s)?demie?
+  واحدة? [اإ]ثن(?:ان|ين) ثلاثة? [أا]ربعة? خمسة? ستة? سبعة? ثمانية? تسعة? عشرة? نصف? ربع`)
+const ARABIC_UNIT = anyOf(String.raw`
+  كيلو(?:\s?[غج]رام)? ك[غج]م? [غج]رام(?:ات)? [غج]م? لتر(?:ات|ين|ان)? ل مل علبة? علبت(?:ين|ان) حبة حبات حبت(?:ين|ان)
+  كيس(?:ين|ان)? [أا]كياس زجاجة زجاجات عبوة عبوات قطعة? ربطة حزمة كرتونة? دزينة`)
+const UNIT = anyOf(String.raw`
+  [mk]?g gr kgs [mcd]?l ltr lbs? oz gal qt pt tbsp tsp kilos? (?:kilo)?gram(?:me?|o)?s? lit(?:er|re|ro)s?
+  pounds? ounces? gallons? pints? cups? dozen doz pcs? pieces? pk pkg packs? packets? packages? cans? tins? jars?
+  bottles? bags? box(?:es)? cartons? bunch(?:es)? loaf loaves rolls? slices? heads? tubs?
+  pfund dutzend stk? stück pck packung(?:en)? päckchen pakete? dosen? glas gläser flaschen? becher bund tüten? beutel
+  k[aä]sten kisten? rollen? scheiben? tafeln? netze? [et]l
+  docenas? uds? unidad(?:es)? paquetes? latas? botellas? botes? bolsas? cajas? briks? manojos? barras? tazas? libras?
+  douzaines? pièces? paquets? bo[iî]tes? bouteilles? pots? sachets? briques? bottes? tranches? barquettes?
+  ${ARABIC_UNIT}`)
+const COUNTER = anyOf(`
+  個 コ つ 本 枚 袋 箱 缶 瓶 玉 束 丁 株 房 杯 匹 尾 合 斤 切れ パック ケース ロール ダース グラム キロ(?:グラム)? リットル
+  [ｋｍ]?[ｇｌ] ㎏ ㎖`)
+const TIMES = '[x×*✕ｘ]'
+const OF = String.raw`(?:(?:of|de|من)\s+|d['’])?`
+const JAPANESE = `(?:${NUMBER}|[一二三四五六七八九十半]{1,3}) ?${COUNTER}`
+const JAPANESE_LETTER = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}ー]`
+const MULTIPLE = `(?:${NUMBER} ?${TIMES} ?)?`
+const MEASURE = String.raw`(?:${MULTIPLE}${NUMBER}[ -]?|${NUMBER_WORD}[ -])${UNIT}\.?`
+const FACTOR = `${NUMBER} ?${TIMES}|${TIMES} ?${NUMBER}`
+const AMOUNT = `(?:${MEASURE}|${FACTOR}|${JAPANESE})`
+const SEPARATOR = String.raw`[\s,:、，：،–-]`
+
+/** A unit may also begin a name, as in "2 box cutters", so the reading without one comes first. */
+const LEADING = [
+  String.raw`(?:${FACTOR}|${NUMBER}|${NUMBER_WORD})\s+|[(（](?:${AMOUNT}|${NUMBER})[)）]\s*`,
+  String.raw`(?:${MEASURE}|${ARABIC_UNIT})\s+${OF}|${JAPANESE}の?\s*|${AMOUNT}(?=${JAPANESE_LETTER})の?`,
+].map((amount) => new RegExp(`^(?:${amount})`, 'iu'))
+const TRAILING = new RegExp(
+  String.raw`(?:(?:${SEPARATOR}+|(?<=${JAPANESE_LETTER})を?)(?:${AMOUNT}|(?<bare>${NUMBER}))|×${NUMBER}|\s*[(（](?:${AMOUNT}|${NUMBER})[)）])$`,
+  'iu',
+)
+/** Longer than any amount. It bounds the search in a long text. */
+const AMOUNT_MAX = 40
+
+/** The ways to read a trimmed text as a name with an amount, the shortest name last. Empty if it has no amount. */
+export function amountsIn(text: string): readonly Amounted[] {
+  const starts = LEADING.flatMap((pattern) => pattern.exec(text)?.[0].length ?? [])
+  const { 0: after = '', groups } = TRAILING.exec(text.slice(-AMOUNT_MAX)) ?? {}
+  const split = (start: number, end: string): Amounted => ({
+    before: text.slice(0, start),
+    name: text.slice(start, text.length - end.length),
+    after: end,
+    isAmbiguous: end !== '' && groups?.['bare'] !== undefined,
+  })
+  return [
+    ...starts.map((start) => split(start, '')),
+    ...(after === '' ? [] : [0, ...starts].map((start) => split(start, after))),
+  ]
+    .filter(({ name }) => /[\p{L}\p{Extended_Pictographic}]/u.test(name))
+    .toSorted((a, b) => b.name.length - a.name.length)
+}
