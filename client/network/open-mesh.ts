@@ -59,6 +59,6 @@ function takePageSocket(): EarlySocket | null {
 }
 
 /** The page's server may name another origin in a meta tag (`server/http/static-site.ts`). */
-function defaultSignalingUrl(): string {
+export function defaultSignalingUrl(): string {
   return document.querySelector<HTMLMetaElement>('meta[name=signaling]')?.content ?? new URL('.', location.href).href
 }

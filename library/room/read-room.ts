@@ -1,12 +1,13 @@
 /** `readRoom`: downloads a kept room's encrypted log without a lock, and replays it (O31). */
 import { storeKeyOf, storeTokenOf } from '../../shared/keeper/encrypted/keys.ts'
 import { readPeekedPart, type PeekedPart, type PeekRequest } from '../../shared/keeper/encrypted/peek-protocol.ts'
-import { PART_BYTES } from '../../shared/keeper/encrypted/protocol.ts'
+import { peekDownload } from '../../shared/keeper/encrypted/peek-download.ts'
 import { decodeLog } from '../../shared/keeper/encrypted/records.ts'
 import { EncryptedStore } from '../../shared/keeper/encrypted/store.ts'
-import { keptReplica } from './kept-replica.ts'
+import { keptLog } from '../../shared/keeper/kept-log.ts'
 import { RoomReplica } from '../../shared/room/room-replica.ts'
 import { readRefusal } from '../../shared/signaling.ts'
+import { replayLog } from '../../shared/supervisor/stored-log.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { linkError } from './link.ts'
 import { checkOptions, type UntypedRoomOptions } from './options.ts'
@@ -14,11 +15,6 @@ import { RoomApp } from './room-app.ts'
 
 /** Resolves to the server's unchecked answer, or to null if there is none. */
 export type Peek = (request: PeekRequest) => Promise<unknown>
-
-/** Small, so that the first parts of twenty rooms fit into one window. */
-const FIRST_PART = 8 * 1024
-/** A download starts again when a checkpoint replaces the log. */
-const ATTEMPTS = 5
 
 const ERRORS = {
   unreachable: 'The signaling server does not answer.',
@@ -35,37 +31,18 @@ export async function readKeptRoom(peek: Peek, secret: string | null, options: U
   if (secret === null) throw linkError('readRoom needs the `link` of a room, or its secret.')
   const [key, { room }] = [storeKeyOf(secret), keysOf(secret)]
   const token = storeTokenOf(secret)
-  const bytes = await download((offset, length) => peek({ room, token, offset, length }).then(partIn))
+  const bytes = await peekDownload((offset, length) => peek({ room, token, offset, length }).then(partIn))
   if (bytes === null) return null
+  if (bytes === 'changing') throw errorFor('unavailable')
   const log = decodeLog(key, bytes)
   if (typeof log === 'string') throw errorFor(log === 'newer' ? log : 'unavailable')
   const { rules, replication } = new RoomApp(options, { wall: Date.now })
   const empty = new RoomReplica(replication, { ...rules, report() {} })
-  const replica = await keptReplica(new EncryptedStore(key, log, async () => {}), room, empty)
+  const kept = await keptLog(new EncryptedStore(key, log, async () => {}), room)
+  const replica = kept && (kept.log === null ? empty : replayLog(empty, kept.log))
   if (replica === null) throw errorFor('newer')
   if (replica.upgradeFailure !== null) throw Object.assign(replica.upgradeFailure, { code: 'upgrade' })
   return replica.lastApplied === 0 ? null : replica.agreed
-}
-
-/** Null if the server has no such room. The bytes after the records that were complete at the start may be anything. */
-async function download(
-  read: (offset: number, length: number) => Promise<PeekedPart | null>,
-): Promise<Uint8Array | null> {
-  for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-    const first = await read(0, FIRST_PART)
-    if (first === null || first.size === 0) return null
-    const log = new Uint8Array(first.size)
-    const offsets: number[] = []
-    for (let offset = FIRST_PART; offset < log.length; offset += PART_BYTES) offsets.push(offset)
-    const rest = await Promise.all(offsets.map((offset) => read(offset, Math.min(PART_BYTES, log.length - offset))))
-    if (rest.some((part) => part?.generation !== first.generation)) continue
-    for (const [k, part] of [first, ...rest].entries()) {
-      const offset = offsets[k - 1] ?? 0
-      log.set(part!.bytes.subarray(0, log.length - offset), offset)
-    }
-    return log
-  }
-  throw errorFor('unavailable')
 }
 
 function partIn(answer: unknown): PeekedPart | null {

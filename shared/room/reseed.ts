@@ -10,8 +10,7 @@ import { createClusterFromLog, nextClusterId } from '../recovery/new-cluster.ts'
 import { forgetNode } from '../recovery/node-records.ts'
 import type { Copy } from '../recovery/strategy.ts'
 import { joinLevels } from '../replica/levels.ts'
-import { compareLogs } from '../supervisor/adoption.ts'
-import { latestCluster, nodesInState } from '../supervisor/node-state.ts'
+import { currentNode } from '../supervisor/current-node.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
 import { splitRecords } from '../supervisor/records.ts'
@@ -87,13 +86,6 @@ export async function reseedKeeper(options: ReseedOptions, request: ReseedReques
     await forgetNode(registry, room, record.node)
   }
   return adopted !== null
-}
-
-/** The node that the keeper would run, or else the restored one from whose log it would force a cluster (G10d). */
-export function currentNode(nodes: readonly NodeRecord[]): NodeRecord | undefined {
-  const usable = nodesInState(['usable', 'unplaced'], nodes, latestCluster(nodes).cluster)
-  const [newest] = usable.toSorted((a, b) => compareLogs(b, a))
-  return (newest?.lastIndex ?? 0) > 0 ? newest : (nodesInState(['copied'], nodes)[0] ?? newest)
 }
 
 /** Null if this build cannot read the journal. */

@@ -58,7 +58,7 @@ export const FILES = {
   unusedRoom: 'shared/room/unused.ts',
   keeperMember: 'library/room/keeper-member.ts',
   reseed: 'shared/room/reseed.ts',
-  keptReplica: 'library/room/kept-replica.ts',
+  keptLog: 'shared/keeper/kept-log.ts',
   answerTracker: 'shared/room/answer-tracker.ts',
   roomHandle: 'library/room/room-handle.ts',
   clusterClient: 'shared/recovery/cluster-client.ts',

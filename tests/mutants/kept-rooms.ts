@@ -66,7 +66,7 @@ export const KEPT_ROOMS: readonly (Mutant & { readonly invariant: RegExp; readon
     ...mutant(
       "O31: readRoom trusts the keeper's stored commit index",
       'ours',
-      inFile('keptReplica')('storedLog(read.value)', 'agreedLog(read.value)'),
+      inFile('keptLog')('storedLog(read.value)', 'agreedLog(read.value)'),
     ),
     invariant: /readRoom/,
   },

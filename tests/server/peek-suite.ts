@@ -37,6 +37,15 @@ export function peekTests(store: TestStore): void {
     }
   })
 
+  test("K15: a peek for a list gets an encrypted list's log with its token, and never a room's", async () => {
+    const server = await serve()
+    const [room, list] = [await roomHolder(server), await holder(server)]
+    const { peek } = await peekSocket(server, list.secret)
+    expect(await peek({ isList: true })).toMatchObject({ ok: true, generation: 0 })
+    expect(await peek({ isList: true, token: randomToken() })).toEqual(refused('not-here'))
+    expect(await (await peekSocket(server, room.secret)).peek({ isList: true })).toEqual(refused('not-here'))
+  })
+
   test.each([{ offset: -1 }, { length: 0 }, { length: PART_BYTES + 1 }, { room: '../x' }, { token: 7 }])(
     'O31a: a peek with %j is malformed',
     async (fields) => {

@@ -44,14 +44,15 @@ export class HeldLogs implements EncryptedLogs {
     return (this.lockOf(id) ?? this.#createLock(id)).acquire(client, request)
   }
 
-  /** This is no use of the room (K53). A list, and a room with another token, count as missing. */
-  async peek({ room: id, token, offset, length }: PeekRequest): Promise<Answer<PeekedPart>> {
+  /** This is no use of the room (K53). A log of the other kind, or with another token, counts as missing. */
+  async peek({ room: id, token, offset, length, isList }: PeekRequest): Promise<Answer<PeekedPart>> {
     const { catalog, logs, shared } = this.#options.store
     const part = await this.#attempt('not-opened', async () => {
       await shared?.read(id)
       const { kept, isDamaged } = catalog.entry(id)!
       if (this.#isClosed || isDamaged) return 'not-stored'
-      return kept?.kind === 'room' && matchesHash(token, kept.tokenHash) ? logs.peek(id, offset, length) : 'not-here'
+      const kind = isList ? 'encrypted' : 'room'
+      return kept?.kind === kind && matchesHash(token, kept.tokenHash) ? logs.peek(id, offset, length) : 'not-here'
     })
     return typeof part === 'string' ? { ok: false, refusal: part } : { ok: true, ...part }
   }

@@ -1,5 +1,5 @@
 /**
- * The `peek` event, with which a client that has joined no room reads a part of a room's encrypted log (O31). It takes
+ * The `peek` event, with which a client that has joined no room reads a part of an encrypted log (O31, K15). It takes
  * no lock, so the log may change between two parts.
  */
 import { isId, isRecord } from '../../signaling.ts'
@@ -10,6 +10,8 @@ export interface PeekRequest {
   readonly token: string
   readonly offset: number
   readonly length: number
+  /** Asks for a list's log, and not for a room's. */
+  readonly isList?: true
 }
 
 export interface PeekedPart {
@@ -26,7 +28,7 @@ export function readPeekRequest(value: unknown): PeekRequest | null {
   if (!isRecord(value)) return null
   const { room, token, offset, length } = value
   return isId(room) && isId(token) && isLogOffset(offset) && isPartLength(length)
-    ? { room, token, offset, length }
+    ? { room, token, offset, length, ...(value['isList'] === true && { isList: true }) }
     : null
 }
 

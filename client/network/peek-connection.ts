@@ -1,4 +1,4 @@
-/** One socket to a signaling server for all calls of `readRoom` that run at the same time (O31). */
+/** One socket to a signaling server for all reads of kept rooms and lists that run at the same time (O31). */
 import { connectToPeek, type PeekSocket } from '../../shared/adapters/signaling-client.ts'
 import type { PeekRequest } from '../../shared/keeper/encrypted/peek-protocol.ts'
 import { windowCost } from '../../shared/keeper/encrypted/protocol.ts'
