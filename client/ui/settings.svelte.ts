@@ -67,6 +67,11 @@ function themeFrom(stored: string | null): Theme {
 function applyTheme(theme: Theme): void {
   if (theme === 'system') delete document.documentElement.dataset['theme']
   else document.documentElement.dataset['theme'] = theme
+  // These colour the status bar.
+  for (const meta of document.querySelectorAll<HTMLMetaElement>('meta[data-for]')) {
+    const own = meta.dataset['for']
+    meta.media = theme === 'system' ? `(prefers-color-scheme: ${own})` : theme === own ? 'all' : 'not all'
+  }
 }
 
 export const settings = new Settings()
