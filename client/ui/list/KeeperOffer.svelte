@@ -36,6 +36,8 @@
   })
   let choice = $state<boolean | null>(null)
   let encrypt = $derived(willEncrypt(copy, privacy, choice))
+  /** Where a press may send the link, or the server may read the list anyway, the user must learn that first. */
+  let isButtonFirst = $derived(copy.is === 'off' && willEncrypt(copy, privacy, null) && !privacy.isLinkKnown)
   let whoReads = $derived.by(() => {
     if (!isOff) {
       const canMigrate = copy.is === 'on' && canStop && !isWaiting && copy.canEncrypt && !privacy.isEncrypted
@@ -48,31 +50,35 @@
   })
 </script>
 
+{#snippet keep()}
+  <button type="button" class="button line keep" onclick={() => onkeep(true, encrypt)}>
+    <Icon name="lighthouse" />{title}
+  </button>
+{/snippet}
+
 <div class="server">
   {#if copy.is === 'lost'}<p class="lost" role="status">{SERVER.lost}</p>{/if}
-  {#if isOff}
+  {#if isButtonFirst}
+    {@render keep()}
+    <p class="fine">{benefit}</p>
+  {:else if isOff}
     <p class="is">{SERVER.offer}</p>
-    {#if offersChoice(copy)}
-      <Checkbox
-        label={privacy.isLinkKnown || privacy.isUnverified ? SERVER.encryptOnly : SERVER.encrypt}
-        bind:checked={() => encrypt, (checked) => (choice = checked)}
-      />
-    {/if}
   {:else}
     <p class="is" role="status"><Icon name="lighthouse" />{title}{isBusy ? '…' : ''}</p>
   {/if}
+  {#if isOff && offersChoice(copy)}
+    <Checkbox
+      label={privacy.isLinkKnown || privacy.isUnverified ? SERVER.encryptOnly : SERVER.encrypt}
+      bind:checked={() => encrypt, (checked) => (choice = checked)}
+    />
+  {/if}
   <p class="fine">
-    {sentences(benefit, whoReads)}
+    {isButtonFirst ? whoReads : sentences(benefit, whoReads)}
     {#if canStop}<button type="button" class="button small text" onclick={() => onkeep(false, false)}>
         {SERVER.stop}
       </button>{/if}
   </p>
-  <!-- Last, so that a user who reads from the top knows the choice before a press can send the link. -->
-  {#if isOff}
-    <button type="button" class="button line keep" onclick={() => onkeep(true, encrypt)}>
-      <Icon name="lighthouse" />{title}
-    </button>
-  {/if}
+  {#if isOff && !isButtonFirst}{@render keep()}{/if}
   {#if copy.problem !== null}<p class="fine trouble" role="alert">{SERVER[copy.problem]}</p>{/if}
 </div>
 
@@ -88,6 +94,9 @@
   }
   .keep {
     margin-top: var(--s3);
+  }
+  .keep:first-child {
+    margin-top: 0;
   }
   .lost {
     margin-bottom: var(--s3);

@@ -6,7 +6,7 @@
   import { onMount } from 'svelte'
   import Icon from '../components/Icon.svelte'
   import { requestPersistence } from './persistent-storage.ts'
-  import { copyText } from '../browser/clipboard-and-files.ts'
+  import { copyText, narrow } from '../browser/clipboard-and-files.ts'
   import type { ShareProps } from '../components/lazy-parts.ts'
   import KeeperOffer from './KeeperOffer.svelte'
   import { linkMessage, phoneLinks, willWarn } from './phone-links.ts'
@@ -84,16 +84,7 @@
   }
 </script>
 
-<Sheet {...shareTitles(name)} {onclose}>
-  {#if isNew}<p class="new" role="status">{REPLACE_LINK.isNew}</p>{/if}
-  {#if canSend}
-    <div class="send">
-      <button type="button" class="button solid" onclick={send}><Icon name="send" />{GENERAL.send}</button>
-      {#if oncopy !== undefined}<button type="button" class="button line" onclick={oncopy}>
-          {IMPORT_EXPORT.copyAsText}
-        </button>{/if}
-    </div>
-  {/if}
+{#snippet scan()}
   {#if isReachable}
     <div class={['phone', { large: isLarge }]}>
       <div class="code">
@@ -116,6 +107,19 @@
   {:else}
     <p class="sea alone">{GENERAL.openOnAnotherDevice}</p>
   {/if}
+{/snippet}
+
+<Sheet {...shareTitles(name)} {onclose}>
+  {#if isNew}<p class="new" role="status">{REPLACE_LINK.isNew}</p>{/if}
+  {#if canSend}
+    <div class="send">
+      <button type="button" class="button solid" onclick={send}><Icon name="send" />{GENERAL.send}</button>
+      {#if oncopy !== undefined}<button type="button" class="button line" onclick={oncopy}>
+          {IMPORT_EXPORT.copyAsText}
+        </button>{/if}
+    </div>
+  {/if}
+  {#if !narrow.matches}{@render scan()}{/if}
   <div class="box">
     <code dir="ltr" title={best}>{shownLink}</code>
     <!-- svelte-ignore a11y_autofocus: this is the dialog's main control. -->
@@ -135,6 +139,11 @@
       <button type="button" class="button small text" onclick={() => copy(linkMessage(second))}>{GENERAL.copy}</button>
     </p>
   {/if}
+  {#if onServer && onServer.is !== 'unreachable' && onkeep !== undefined}
+    <KeeperOffer copy={onServer} {privacy} {onkeep} />
+  {/if}
+  <!-- On a phone, the code would push the link and the keeper off the screen. -->
+  {#if narrow.matches}{@render scan()}{/if}
   <p class="acts">
     {#if oncopy !== undefined && !canSend}
       <button type="button" class="button small text" onclick={oncopy}>{IMPORT_EXPORT.copyAsText}</button>
@@ -150,9 +159,6 @@
     {/if}
   </p>
   <p class="fine">{whoCanRead(serverCopy, onServer, privacy)}</p>
-  {#if onServer && onServer.is !== 'unreachable' && onkeep !== undefined}
-    <KeeperOffer copy={onServer} {privacy} {onkeep} />
-  {/if}
 </Sheet>
 
 <style>
@@ -267,6 +273,10 @@
       justify-items: center;
       gap: var(--s3);
       text-align: center;
+    }
+    .phone,
+    .alone {
+      margin-block: var(--s5) var(--s2);
     }
     /* With a large font size, the QR code would be wider than the phone and push the link off screen. */
     .code {

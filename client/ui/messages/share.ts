@@ -13,7 +13,7 @@ export function whoCanRead(
   privacy: Privacy = {},
 ): string {
   const isKeptNow = onServer?.is !== undefined && !['off', 'lost', 'unreachable'].includes(onServer.is)
-  // The keeper's status, shown right below, says whether the operator can read the list.
+  // The keeper's status, shown in the same dialog, says whether the operator can read the list.
   if (isKeptNow) return SERVER.link
   if (serverCopy === 'present' && onServer === undefined) {
     return sentences(SERVER.link, keptTitle(privacy) + GENERAL.stop, SERVER.keepsHelp, privacyText(privacy))
