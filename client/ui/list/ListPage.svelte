@@ -430,7 +430,7 @@
     }
     .page {
       position: static;
-      padding: 1.75rem 0 9rem;
+      padding: 0.75rem 0 9rem;
     }
   }
   @media (max-height: 29.99rem) {

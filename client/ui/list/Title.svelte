@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The list's name, editable on click (Enter saves, Esc cancels), with the item counts below it. */
+  /** The list's name, editable on click (Enter saves, Esc cancels), with the item counts below it. The count of done items hides and shows them. */
   import { tick, untrack } from 'svelte'
   import { beforeListCloses } from '../browser/closing-list.ts'
   import Conflicts from './Conflicts.svelte'
@@ -9,6 +9,7 @@
   import { textsOf } from '../../i18n/language.svelte.ts'
   import { handleInput } from '../rows/line-breaks.ts'
   import { scrollToNextChange } from './next-change.ts'
+  import Icon from '../components/Icon.svelte'
   import UserText from '../components/UserText.svelte'
   import { cleanLine } from '../../text/clean.ts'
   import { limitLength } from '../browser/limited-input.ts'
@@ -154,10 +155,21 @@
     <span>{GENERAL.noItemsYet}</span>
   {:else}
     <span>{count(total, 'item')}</span>
-    {#if done === total}
-      <span>{GENERAL.allDone}</span>
-    {:else if done > 0}
-      <span>{ALL_DONE.count(done)}</span>
+    {#if done > 0}
+      {const isShown = $derived(!controls.done.hidden)}
+      <button
+        type="button"
+        class="done"
+        role="switch"
+        aria-checked={isShown}
+        title={isShown ? ALL_DONE.hideCount(done) : ALL_DONE.showCount(done)}
+        onclick={() => (isShown ? controls.hideDone() : controls.showDone())}
+      >
+        <span>{done === total ? GENERAL.allDone : ALL_DONE.count(done)}</span><Icon
+          name={isShown ? 'eye' : 'eye-off'}
+          size={16}
+        />
+      </button>
     {/if}
     {#if waiting.length > 0 && late.on}
       {#if controls.offline.away === null}
@@ -266,6 +278,20 @@
     padding-inline-start: var(--lead);
     color: var(--ink-3);
     font-size: var(--text-s);
+  }
+  /* The padding is the touch target, and takes no space in the line. */
+  .done {
+    display: inline-flex;
+    align-items: center;
+    gap: var(--s1);
+    margin: -0.25rem calc(-1 * var(--s2));
+    padding: 0.25rem var(--s2);
+    color: var(--accent);
+    font-weight: 550;
+    cursor: pointer;
+  }
+  .done:hover {
+    background: var(--hover);
   }
   .conflict {
     padding-block-start: var(--s1);
