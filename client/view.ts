@@ -42,6 +42,12 @@ export interface FrontScreen {
    * empty.
    */
   readonly lists: readonly ListSummary[] | null
+  /** True if `lists` will probably not be empty. It lets the page choose its layout before they are read. */
+  readonly expectsLists?: boolean
+  /** The links that the last `open` or `add-links` put on the front page. */
+  readonly added?: FoundLinks | null
+  /** Finds the share links in a text, without acting on them. */
+  readonly linksIn: (text: string) => FoundLinks
   /** Why the last `create` or `open` failed. Null after the next one. */
   readonly problem: FrontProblem | null
   /** True while `forget` waits for the server to delete its copy. */
@@ -52,6 +58,13 @@ export interface FrontScreen {
    * Reads a list as its own page would save it, without opening it. Null if this browser has no copy that it can read.
    */
   readonly copyOf: (list: ListId) => Promise<ListCopy | null>
+}
+
+export interface FoundLinks {
+  /** A name may be empty. */
+  readonly links: readonly { readonly name: string; readonly secret: string }[]
+  /** The names of the links that are damaged. */
+  readonly damaged: readonly string[]
 }
 
 /**
@@ -380,9 +393,11 @@ export type Action =
   | { readonly do: 'create'; readonly name: string; readonly practice?: boolean }
   /** New lists with these items, the first one on top. */
   | { readonly do: 'create-all'; readonly lists: readonly ListCopy[] }
+  /** Puts these lists on the front page, without opening them. */
+  | { readonly do: 'add-links'; readonly found: FoundLinks }
   /**
    * Navigates to the list in the pasted text `link`, or sets `problem`. With `toRename`, the list opens with its name
-   * being edited.
+   * being edited. A text with several links has the effect of `add-links`.
    */
   | { readonly do: 'open'; readonly link: string; readonly toRename?: true }
   /**
@@ -511,15 +526,15 @@ export interface ListSummary extends Elsewhere {
   /** The share link, with the secret in the fragment. Share copies it, and the row links to it. */
   readonly link: string
   readonly name: string
-  readonly items: number
+  /** Null if this browser has only the link. */
+  readonly items: number | null
+  /** How many items are not done. Null until they have been counted. */
+  readonly open: number | null
+  /** How many of those others have added or unticked since this browser showed the list. */
+  readonly unseen: number
   /** How many edits of this browser are not agreed yet. */
   readonly pending: number
-  /** When the newest entry known here was agreed. Null if there is none. */
-  readonly agreedAt: Millis | null
-  /**
-   * The tabs that had the list when this browser last saw them, including its own. Those that are not connected are
-   * drawn as outlines.
-   */
+  /** The tabs of this browser that have the list open. */
   readonly boats: readonly SummaryBoat[]
   /** A disconnected person who is known to have newer entries than this browser. */
   readonly latest: Person | null
@@ -543,7 +558,6 @@ export interface SummaryBoat {
   readonly tab: TabId
   readonly person: Person
   readonly leads: boolean
-  readonly inTouch: boolean
 }
 
 /** The contents of an exported list. */

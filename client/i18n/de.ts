@@ -332,9 +332,31 @@ export const de: Texts = {
     'not-loaded': 'Dieser Teil der Seite konnte nicht geladen werden. Bitte neu laden',
   },
 
+  move: {
+    title: 'Auf ein anderes Gerät umziehen',
+    how: 'Schicke diese Links an dein neues Gerät. Füge sie dort bei „Ich habe einen Link“ ein oder importiere die Datei.',
+    warning: 'Wer die Links bekommt, kann deine Listen lesen und ändern. Schicke sie nur an dich selbst.',
+    notKept: (names) =>
+      `Nicht auf dem Server gespeichert: ${names}. Öffne jede auf beiden Geräten zugleich, bevor du dieses abgibst.`,
+    copy: 'Links kopieren',
+    save: 'Als Datei speichern',
+    notCopied: 'Die Links ließen sich nicht kopieren. Speichere sie als Datei',
+    found: 'Diese Links führen zu bestehenden Listen, die geteilt bleiben.',
+    add: (n) => plural(n, { one: '1 Liste hinzufügen', other: `${number(n)} Listen hinzufügen` }),
+    asText: 'Stattdessen den Text als neue Liste importieren',
+    added: (n) =>
+      plural(n, {
+        one: '1 Liste aus diesen Links ist jetzt hier.',
+        other: `${number(n)} Listen aus diesen Links sind jetzt hier.`,
+      }),
+    damaged: (names) => `Ein Teil des Links fehlt oder ist falsch: ${names}. Kopiere ihn noch einmal.`,
+  },
+
   front: {
-    pending: (n, edits) => `${items(n)}, ${number(edits)} noch nicht bestätigt`,
-    agreed: (n, when) => `${items(n)}, bestätigt ${when}`,
+    pending: (contents, edits) => `${contents}, ${number(edits)} noch nicht bestätigt`,
+    open: (n) => `${number(n)} offen`,
+    unseen: (n) => `${number(n)} neu`,
+    notOpened: 'Hier noch nicht geöffnet',
     hasLatest: (name) => `${name} hat den neuesten Stand`,
     withPeople: (names) => `mit ${names}`,
     willBeDeleted: 'Niemand sonst hat sie: Sie wird endgültig gelöscht.',
@@ -662,7 +684,7 @@ export const de: Texts = {
     toItem: 'In Eintrag umwandeln',
     collapse: 'Abschnitt einklappen',
     expand: 'Abschnitt ausklappen',
-    count: (done, all) => `${number(done)} von ${number(all)}`,
+    count: (done, all) => `${number(done)} von ${number(all)} erledigt`,
     countInFull: (done, all) => `${number(done)} von ${number(all)} erledigt`,
     empty: 'Keine Einträge',
     place: (text, at, of, section) => `${text}, ${number(at)} von ${number(of)} in ${section}.`,
@@ -827,7 +849,7 @@ export const de: Texts = {
     },
     siblingTab: [
       'Diese Liste ist hier noch in einem anderen Tab offen',
-      'Das ist in Ordnung. Beide zeigen dieselbe Liste.',
+      'Das ist in Ordnung. Alle Tabs zeigen dieselbe Liste.',
     ],
     joined: (name) => ['Du bist dabei', `Für die anderen heißt du ${name}.`],
     isHereToo: (who) => `${who} ist auch da`,

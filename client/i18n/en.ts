@@ -200,7 +200,7 @@ export const en = {
     line: (n: number) => plural(n, 'line'),
   },
 
-  /** Relative times that follow other words, as in "agreed yesterday". */
+  /** Relative times that follow other words, as in "last seen yesterday". */
   when: {
     today: (time: string) => `today ${time}`,
     yesterday: 'yesterday',
@@ -337,9 +337,29 @@ export const en = {
     'not-loaded': 'This part of the page could not be loaded. Reload it',
   },
 
+  /** Taking the links of all lists to another device. `names`: the quoted names of lists. */
+  move: {
+    title: 'Move to another device',
+    how: 'Send these links to your new device. There, paste them into “I have a link”, or import the file.',
+    warning: 'Whoever gets the links can read and edit your lists. Send them only to yourself.',
+    notKept: (names: string) =>
+      `Not kept on the server: ${names}. Open each on both devices at once, before you give this one away.`,
+    copy: 'Copy the links',
+    save: 'Save as a file',
+    notCopied: 'Could not copy the links. Save them as a file',
+    found: 'These links lead to existing lists, which stay shared.',
+    add: (lists: number) => `Add ${plural(lists, 'list')}`,
+    asText: 'Import the text as a new list instead',
+    added: (lists: number) => `${plural(lists, 'list')} from these links ${lists === 1 ? 'is' : 'are'} here now.`,
+    damaged: (names: string) => `Part of the link is missing or wrong: ${names}. Copy it again.`,
+  },
+
   front: {
-    pending: (items: number, edits: number) => `${plural(items, 'item')}, ${number(edits)} not yet agreed`,
-    agreed: (items: number, when: string) => `${plural(items, 'item')}, agreed ${when}`,
+    /** `contents`: one of the texts about a list's items, such as `open`. */
+    pending: (contents: string, edits: number) => `${contents}, ${number(edits)} not yet agreed`,
+    open: (items: number) => `${number(items)} open`,
+    unseen: (items: number) => `${number(items)} new`,
+    notOpened: 'Not opened here yet',
     hasLatest: (name: string) => `${name} has the latest`,
     withPeople: (names: string) => `with ${names}`,
     willBeDeleted: 'Nobody else has it: it will be deleted for good.',
@@ -676,7 +696,7 @@ export const en = {
     toItem: 'Convert to item',
     collapse: 'Collapse section',
     expand: 'Expand section',
-    count: (done: number, all: number) => `${number(done)} of ${number(all)}`,
+    count: (done: number, all: number) => `${number(done)} of ${number(all)} done`,
     countInFull: (done: number, all: number) => `${number(done)} of ${plural(all, 'item')} done`,
     empty: 'No items',
     place: (text: string, at: number, of: number, section: string) => `${text}, ${at} of ${of} in ${section}.`,
@@ -843,7 +863,7 @@ export const en = {
         ),
       done: pair('Another tab leads now', 'The boats show who noticed, who voted, and how long there was no leader.'),
     },
-    siblingTab: pair('This list is open in another tab here', 'Both tabs stay in sync.'),
+    siblingTab: pair('This list is open in another tab here', 'All tabs stay in sync.'),
     joined: (name: string) => pair('You have joined the list', `Others see you as ${name}.`),
     isHereToo: (who: string) => `${who} is here, too`,
   },

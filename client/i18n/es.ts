@@ -321,9 +321,31 @@ export const es: Texts = {
     'not-loaded': 'No se ha podido cargar esta parte de la página. Vuelve a cargarla',
   },
 
+  move: {
+    title: 'Pasar a otro dispositivo',
+    how: 'Envía estos enlaces a tu nuevo dispositivo. Allí, pégalos en «Tengo un enlace» o importa el archivo.',
+    warning: 'Quien reciba los enlaces podrá leer y editar tus listas. Envíatelos solo a ti.',
+    notKept: (names) =>
+      `Sin guardar en el servidor: ${names}. Abre cada una en los dos dispositivos a la vez antes de desprenderte de este.`,
+    copy: 'Copiar los enlaces',
+    save: 'Guardar como archivo',
+    notCopied: 'No se han podido copiar los enlaces. Guárdalos como archivo',
+    found: 'Estos enlaces llevan a listas que ya existen y siguen compartidas.',
+    add: (n) => plural(n, { one: 'Añadir 1 lista', other: `Añadir ${number(n)} listas` }),
+    asText: 'Importar el texto como una lista nueva',
+    added: (n) =>
+      plural(n, {
+        one: '1 lista de estos enlaces ya está aquí.',
+        other: `${number(n)} listas de estos enlaces ya están aquí.`,
+      }),
+    damaged: (names) => `Una parte del enlace falta o es incorrecta: ${names}. Vuelve a copiarlo.`,
+  },
+
   front: {
-    pending: (n, edits) => `${items(n)}, ${number(edits)} sin confirmar`,
-    agreed: (n, when) => `${items(n)}, ${plural(n, { one: 'confirmado', other: 'confirmados' })} ${when}`,
+    pending: (contents, edits) => `${contents}, ${number(edits)} sin confirmar`,
+    open: (n) => plural(n, { one: '1 pendiente', other: `${number(n)} pendientes` }),
+    unseen: (n) => plural(n, { one: '1 nuevo', other: `${number(n)} nuevos` }),
+    notOpened: 'Aún no se ha abierto aquí',
     hasLatest: (name) => `${name} tiene lo más reciente`,
     withPeople: (names) => `con ${names}`,
     willBeDeleted: 'Nadie más la tiene: se eliminará definitivamente.',
@@ -649,7 +671,7 @@ export const es: Texts = {
     toItem: 'Convertir en elemento',
     collapse: 'Contraer sección',
     expand: 'Expandir sección',
-    count: (done, all) => `${number(done)} de ${number(all)}`,
+    count: (done, all) => `${number(done)} de ${number(all)} ${plural(done, { one: 'hecho', other: 'hechos' })}`,
     countInFull: (done, all) => `Hechos: ${number(done)} de ${number(all)}`,
     empty: 'Sin elementos',
     place: (text, at, of, section) => `${text}, ${number(at)} de ${number(of)} en ${section}.`,
@@ -807,7 +829,7 @@ export const es: Texts = {
         'Los barcos muestran quién lo notó, quién votó y cuánto tiempo no hubo líder.',
       ],
     },
-    siblingTab: ['Esta lista está abierta aquí en otra pestaña', 'No pasa nada. Las dos muestran la misma lista.'],
+    siblingTab: ['Esta lista está abierta aquí en otra pestaña', 'No pasa nada. Todas muestran la misma lista.'],
     joined: (name) => ['Te has unido a la lista', `Los demás te ven como ${name}.`],
     isHereToo: (who) => `${who} también está aquí`,
   },

@@ -324,9 +324,31 @@ export const fr: Texts = {
     'not-loaded': 'Cette partie de la page n’a pas pu être chargée. Rechargez la page',
   },
 
+  move: {
+    title: 'Passer à un autre appareil',
+    how: 'Envoyez ces liens à votre nouvel appareil. Collez-les dans « J’ai un lien », ou importez le fichier.',
+    warning: 'Quiconque reçoit les liens peut lire et modifier vos listes. Ne les envoyez qu’à vous-même.',
+    notKept: (names) =>
+      `Absent du serveur : ${names}. Ouvrez chaque liste sur les deux appareils en même temps avant de vous séparer de celui-ci.`,
+    copy: 'Copier les liens',
+    save: 'Enregistrer un fichier',
+    notCopied: 'Impossible de copier les liens. Enregistrez un fichier',
+    found: 'Ces liens mènent à des listes existantes, qui restent partagées.',
+    add: (n) => plural(n, { one: `Ajouter ${number(n)} liste`, other: `Ajouter ${number(n)} listes` }),
+    asText: 'Importer plutôt le texte comme nouvelle liste',
+    added: (n) =>
+      plural(n, {
+        one: `${number(n)} liste de ces liens est maintenant ici.`,
+        other: `${number(n)} listes de ces liens sont maintenant ici.`,
+      }),
+    damaged: (names) => `Une partie du lien manque ou est erronée : ${names}. Copiez-le de nouveau.`,
+  },
+
   front: {
-    pending: (n, edits) => `${items(n)}, ${number(edits)} à confirmer`,
-    agreed: (n, when) => `${items(n)}, ${plural(n, { one: 'confirmé', other: 'confirmés' })} ${when}`,
+    pending: (contents, edits) => `${contents}, ${number(edits)} à confirmer`,
+    open: (n) => `${number(n)} à faire`,
+    unseen: (n) => plural(n, { one: `${number(n)} nouveau`, other: `${number(n)} nouveaux` }),
+    notOpened: 'Pas encore ouverte ici',
     hasLatest: (name) => `${name} a la dernière version`,
     withPeople: (names) => `avec ${names}`,
     willBeDeleted: 'Personne d’autre ne l’a : elle sera perdue.',
@@ -652,7 +674,7 @@ export const fr: Texts = {
     toItem: 'Convertir en élément',
     collapse: 'Réduire la section',
     expand: 'Développer la section',
-    count: (done, all) => `${number(done)} sur ${number(all)}`,
+    count: (done, all) => `${number(done)} sur ${number(all)} ${plural(done, { one: 'fait', other: 'faits' })}`,
     countInFull: (done, all) =>
       `${plural(done, { one: `${number(done)} fait`, other: `${number(done)} faits` })} sur ${number(all)}`,
     empty: 'Aucun élément',
@@ -837,7 +859,7 @@ export const fr: Texts = {
     },
     siblingTab: [
       'Cette liste est ouverte ici dans un autre onglet',
-      'Ce n’est pas un problème. Les deux montrent la même liste.',
+      'Ce n’est pas un problème. Tous les onglets montrent la même liste.',
     ],
     joined: (name) => ['Vous avez rejoint la liste', `Les autres vous voient sous le nom ${name}.`],
     isHereToo: (who) => `${who} est là aussi`,

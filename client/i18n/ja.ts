@@ -297,9 +297,27 @@ export const ja: Texts = {
     'not-loaded': 'ページのこの部分を読み込めませんでした。再読み込みしてください',
   },
 
+  move: {
+    title: '別の端末に移行',
+    how: 'リンクを新しい端末に送ってください。その端末で「リンクから開く」に貼り付けるか、ファイルを取り込みます。',
+    warning: 'リンクを受け取った人は、誰でもリストを読んで編集できます。自分だけに送ってください。',
+    notKept: (names) =>
+      `サーバーに保存されていません：${names}。この端末を手放す前に、それぞれを両方の端末で同時に開いてください。`,
+    copy: 'すべてのリンクをコピー',
+    save: 'ファイルに保存',
+    notCopied: 'リンクをコピーできませんでした。ファイルに保存してください',
+    found: '既存のリストへのリンクです。リストは共有されたままです。',
+    add: (n) => `${number(n)}件のリストを追加`,
+    asText: '代わりにテキストを新しいリストとして取り込む',
+    added: (n) => `リンクから${number(n)}件のリストを追加しました。`,
+    damaged: (names) => `リンクの一部が欠けているか、間違っています：${names}。もう一度コピーしてください。`,
+  },
+
   front: {
-    pending: (n, edits) => `${number(n)}件、うち${number(edits)}件の変更が未確定`,
-    agreed: (n, when) => `${number(n)}件、${when}に確定`,
+    pending: (contents, edits) => `${contents}、${number(edits)}件の変更が未確定`,
+    open: (n) => `残り${number(n)}件`,
+    unseen: (n) => `新着${number(n)}件`,
+    notOpened: 'ここではまだ開いていません',
     hasLatest: (name) => `最新版は${name}にあります`,
     withPeople: (names) => `${names}と共有中`,
     willBeDeleted: 'ほかに持っている人がいないため、リストは失われます。',
@@ -609,7 +627,7 @@ export const ja: Texts = {
     toItem: '項目に変換',
     collapse: 'セクションを折りたたむ',
     expand: 'セクションを展開',
-    count: (done, all) => `${number(done)}/${number(all)}`,
+    count: (done, all) => `${number(done)}/${number(all)} 完了`,
     countInFull: (done, all) => `${number(all)}件中${number(done)}件完了`,
     empty: '項目なし',
     place: (text, at, of, section) => `${text}、${section}の${number(of)}件中${number(at)}番目。`,
@@ -757,7 +775,7 @@ export const ja: Texts = {
     },
     siblingTab: [
       'このリストは、このブラウザの別のタブでも開いています',
-      '問題ありません。どちらにも同じリストが表示されます。',
+      '問題ありません。どのタブにも同じリストが表示されます。',
     ],
     joined: (name) => ['リストに参加しました', `ほかの人には「${name}」と表示されます。`],
     isHereToo: (who) => `${who}も開いています`,

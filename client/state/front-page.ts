@@ -2,11 +2,14 @@
 import { storedSuccessor } from '../../shared/list-client/link-records.ts'
 import { nodeLock } from '../../shared/supervisor/held-locks.ts'
 import { nodesInState } from '../../shared/supervisor/node-state.ts'
-import type { Person as Known } from '../../shared/supervisor/ports.ts'
+import type { ListRecord, Person as Known } from '../../shared/supervisor/ports.ts'
 import { splitRecords } from '../../shared/supervisor/records.ts'
+import { readLinks } from '../../shared/wire/link-list.ts'
 import type { Browser } from '../tab/browser.ts'
 import type { createList } from '../tab/create-list.ts'
 import { KeeperMemory } from '../tab/keeper-memory.ts'
+import { lastShown } from '../tab/installed-app.ts'
+import { countsOf, pruneCounts } from './list-counts.ts'
 import { People } from './people.ts'
 import { flagOf } from '../flags.ts'
 import type { FrontProblem, FrontScreen, ListSummary, Person } from '../view.ts'
@@ -17,38 +20,48 @@ export function personOf({ id, name }: Known): Person {
   return { id, flag, name: displayName(name, flag) }
 }
 
-/**
- * The last visited list comes first. Its boat is shown as connected while any tab of this browser has the list open. A
- * list that this browser has under a newer link is shown only under that one.
- */
-export async function summaries(browser: Browser, me: Person): Promise<readonly ListSummary[]> {
+/** A list of the front page, with what is needed to bring its counts up to date. */
+export interface StoredSummary {
+  readonly summary: ListSummary
+  readonly record: ListRecord
+  /** The server has an encrypted log of the list, or this browser has never had the list and cannot know. */
+  readonly mayBeKept: boolean
+}
+
+/** The last visited list comes first. A list that this browser has under a newer link is shown only under that one. */
+export async function summaries(browser: Browser, me: Person): Promise<readonly StoredSummary[]> {
   const { registry, locks } = browser
   const [lists, held] = await Promise.all([registry.lists(), locks?.held() ?? new Set<string>()])
+  if (locks !== null) pruneCounts(lists)
   const successors = await Promise.all(lists.map(({ room }) => storedSuccessor(registry, room)))
   const current = lists.filter((_, at) => successors[at] === null)
   return Promise.all(
-    current.map(
-      async ({ room, secret, name, items, pending, agreedAt, onlyHere, members, isKept }): Promise<ListSummary> => {
-        const records = splitRecords(await registry.nodes(room))
-        const nodes = nodesInState(['usable'], records.nodes).filter(({ node }) => held.has(nodeLock(node)))
-        const boats = nodes.map(({ node }) => ({ tab: node, person: me, leads: false, inTouch: true }))
-        const memory = new KeeperMemory(room)
-        memory.restore({ isKept, members })
-        return {
-          id: room,
-          link: linkTo(secret),
-          name,
-          items,
-          pending,
-          agreedAt,
-          boats: boats.length > 0 ? boats : [{ tab: room, person: me, leads: false, inTouch: false }],
-          ...new People({ members, onlyHere }).elsewhere(me, memory.isKept),
-          privacy: memory.facts,
-          latest: null,
-          isReplaced: records.link.replacedBy !== null,
-        }
-      },
-    ),
+    current.map(async (record): Promise<StoredSummary> => {
+      const { room, secret, onlyHere, members, isKept } = record
+      const records = splitRecords(await registry.nodes(room))
+      const nodes = nodesInState(['usable'], records.nodes).filter(({ node }) => held.has(nodeLock(node)))
+      const memory = new KeeperMemory(room)
+      memory.restore({ isKept, members })
+      const counts = countsOf(record)
+      const isOnlyLink = records.nodes.length === 0 && record.agreedAt === null && members === undefined
+      const isReplaced = records.link.replacedBy !== null
+      const summary = {
+        id: room,
+        link: linkTo(secret),
+        name: (counts ?? record).name,
+        items: isOnlyLink && counts === null ? null : (counts ?? record).items,
+        open: counts?.open ?? null,
+        unseen: counts?.unseen ?? 0,
+        pending: record.pending,
+        boats: nodes.map(({ node }) => ({ tab: node, person: me, leads: false })),
+        ...new People({ members, onlyHere }).elsewhere(me, memory.isKept),
+        privacy: memory.facts,
+        latest: null,
+        isReplaced,
+      }
+      const isKeptEncrypted = memory.facts.isEncrypted === true && memory.isKept === true
+      return { summary, record, mayBeKept: !isReplaced && (isKeptEncrypted || isOnlyLink) }
+    }),
   )
 }
 
@@ -61,13 +74,19 @@ export const EMPTY_FRONT: FrontScreen = {
   at: 'front',
   me: personOf({ id: 'nobody', name: '' }),
   lists: null,
+  expectsLists: lastShown() !== null,
   problem: null,
   copyOf: () => Promise.resolve(null),
+  linksIn: (text) => readLinks(text, location),
 }
 
 export function creationProblem(created: Awaited<ReturnType<typeof createList>>): FrontProblem | null {
   if (created.ok) return null
   if (created.error.type !== 'guest') return created.error.type === 'full' ? 'storage-full' : 'no-storage'
+  return guestProblem()
+}
+
+export function guestProblem(): FrontProblem {
   // In a secure context, a tab is a guest only if a browser setting blocks storage.
   return globalThis.isSecureContext ? 'no-storage' : 'guest'
 }

@@ -2,6 +2,7 @@
  * The API for opening, creating, leaving and deleting lists. It pulls in all the cluster code, so the page loads it
  * lazily: the front page renders sooner without it.
  */
+import { addLinks } from '../tab/add-links.ts'
 import { forgetList } from '../tab/delete-list.ts'
 import { createList } from '../tab/create-list.ts'
 import { retireStored } from '../tab/reset-list.ts'
@@ -19,6 +20,7 @@ import { Refusals } from './refused-edits.ts'
 export const lists = {
   openList: (...given: Parameters<typeof ListState.of>) => ListState.of(...given),
   actionOfList: dispatchListAction,
+  addLinks,
   createList,
   duplicateList,
   retireStored,

@@ -4,6 +4,7 @@ import type { Action } from '../view.ts'
 const PAGE_ACTIONS = [
   'create',
   'create-all',
+  'add-links',
   'duplicate',
   'open',
   'forget',

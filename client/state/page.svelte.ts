@@ -1,14 +1,32 @@
 /** The page's reactive state: the screen that the URL selects, updated at most once per animation frame. */
 import { formatLink, parseFragment, type ShareLink, type LinkPage } from '../../shared/wire/share-link.ts'
 import type { ListRecord } from '../../shared/supervisor/ports.ts'
+import { isAppStart, lastShown } from '../tab/installed-app.ts'
 import { newAddress } from '../tab/moved-site.ts'
 import { goToSignIn } from '../tab/sign-in.ts'
 import type { Browser } from '../tab/browser.ts'
 import type { FlotillaEvent, Listeners } from '../tab/console.ts'
 import type { OpenList } from '../tab/open-list.ts'
 import { forgetKey } from '../storage/web-storage.ts'
-import type { DuplicateNamer, FrontProblem, FrontScreen, ListCopy, PracticeScreen, Screen, Action } from '../view.ts'
-import { EMPTY_FRONT, linkTo, personOf, summaries, creationProblem } from './front-page.ts'
+import type {
+  DuplicateNamer,
+  FoundLinks,
+  FrontProblem,
+  FrontScreen,
+  ListCopy,
+  PracticeScreen,
+  Screen,
+  Action,
+} from '../view.ts'
+import {
+  EMPTY_FRONT,
+  linkTo,
+  personOf,
+  summaries,
+  creationProblem,
+  guestProblem,
+  type StoredSummary,
+} from './front-page.ts'
 import { ListRecordWriter } from './list-metadata.ts'
 import type { ListState } from './list-state.ts'
 import type { Lists } from './list-api.ts'
@@ -28,8 +46,12 @@ export class Page {
   readonly #load: () => Promise<Lists>
   readonly #beforeListCloses: () => void
   readonly listeners: Listeners = new Set()
+  /** The room of the list with which the installed app starts, until the registry has been read. */
+  #resuming = isAppStart() ? lastShown() : null
   /** Null while the list that the URL names is being opened. */
-  #screen = $state.raw<Screen | null>(practiceScreen() ?? (isLink(readAddress(location)) ? null : EMPTY_FRONT))
+  #screen = $state.raw<Screen | null>(
+    practiceScreen() ?? (isLink(readAddress(location)) || this.#resuming !== null ? null : EMPTY_FRONT),
+  )
   #front: FrontScreen = EMPTY_FRONT
   #list: ListState | null = null
   #dispatchListAction: Lists['actionOfList'] | null = null
@@ -40,6 +62,7 @@ export class Page {
   /** Resolves once the lists that were open before have closed. */
   #closed: Promise<unknown> = Promise.resolve()
   #problem: FrontProblem | null = null
+  #added: FoundLinks | null = null
   #movedTo: string | null = null
   readonly #renderScheduler = new RenderScheduler(
     documentFrames,
@@ -67,14 +90,26 @@ export class Page {
     addEventListener('popstate', () => this.#renderScheduler.requestRender())
     // Added before the list's own `pagehide` listener, so the record is written before the list closes.
     addEventListener('pagehide', () => void this.#recordWriter?.write())
-    // Other tabs may have changed the lists of the front page.
-    document.addEventListener('visibilitychange', () => this.#isFrontVisible && this.#run(this.#showFront()))
+    document.addEventListener('visibilitychange', () => this.#recordWriter?.handleVisibilityChange())
+    // Other tabs and other people may have changed the lists of the front page.
+    const refreshFront = (): unknown => this.#isFrontVisible && this.#run(this.#showCurrentFront())
+    document.addEventListener('visibilitychange', refreshFront)
+    addEventListener('online', refreshFront)
     // Another tab may have opened the link that replaces this one.
     document.addEventListener('visibilitychange', () => this.open?.client.link.refresh())
     void browser.newerBuild.ready.then(() => this.#renderScheduler.requestRender())
     this.#schedulePoll()
-    this.#run(this.#openFromUrl())
+    this.#run(this.#resuming === null ? this.#openFromUrl() : this.#resume())
     this.#run(this.#checkForMove())
+  }
+
+  /** Opens the list in a new history entry, so that Back leads to the front page. */
+  async #resume(): Promise<void> {
+    const room = this.#resuming
+    const lists = await this.#browser.registry.lists().finally(() => (this.#resuming = null))
+    const last = lists.find((list) => list.room === room)
+    if (last !== undefined && location.hash === '') history.pushState(null, '', linkTo(last.secret))
+    await this.#openFromUrl()
   }
 
   async #checkForMove(): Promise<void> {
@@ -127,6 +162,8 @@ export class Page {
         return this.#run(this.#create(action.name, action.practice === true))
       case 'create-all':
         return this.#run(this.#createAll(action.lists))
+      case 'add-links':
+        return this.#run(this.#addLinks(action.found))
       case 'duplicate':
         return this.#run(this.#duplicate(action.nameOf, action.toRename))
       case 'open':
@@ -198,11 +235,12 @@ export class Page {
     const navigation = ++this.#navigations
     const isOvertaken = (): boolean => navigation !== this.#navigations || this.#secret !== (link?.secret ?? null)
     this.#closeList()
+    this.#added = null
     this.#secret = link?.secret ?? null
     if (this.#toRename !== this.#secret) this.#toRename = null
     await this.#closed
     if (isOvertaken()) return
-    if (link === null) return this.#showFront()
+    if (link === null) return this.#showCurrentFront()
     const { openList, actionOfList } = await this.#lists()
     if (isOvertaken()) return
     this.#dispatchListAction = actionOfList
@@ -215,7 +253,7 @@ export class Page {
     list.isDuplicateOfKept = link.secret === this.#duplicateOfKept
     this.#duplicateOfKept = null
     this.#list = list
-    this.#recordWriter = new ListRecordWriter(list.browser, () => list.record())
+    this.#recordWriter = new ListRecordWriter(list.browser, list)
     this.#renderScheduler.render()
   }
 
@@ -262,21 +300,50 @@ export class Page {
   }
 
   async #showFront(): Promise<void> {
+    await this.#readFront()
+  }
+
+  async #readFront(): Promise<readonly StoredSummary[]> {
     const me = personOf(await this.#browser.registry.person())
-    const lists = await summaries(this.#browser, me)
+    const lists = (await summaries(this.#browser, me)).filter(({ record }) => !this.#forgetting.has(record.room))
     const copyOf = async (list: string): Promise<ListCopy | null> =>
       (await this.#lists()).storedCopy(this.#browser, list)
     const isDeleting = [...this.#forgetting.values()].some(({ fromServer }) => fromServer)
     this.#front = {
-      at: 'front',
+      ...EMPTY_FRONT,
       me,
-      lists: lists.filter(({ id }) => !this.#forgetting.has(id)),
+      lists: lists.map(({ summary }) => summary),
+      added: this.#added,
       problem: this.#problem,
       isDeleting,
       movedTo: this.#movedTo,
       copyOf,
     }
     this.#renderScheduler.requestRender()
+    return lists
+  }
+
+  /** Shows the stored counts, and then brings them up to date. If that fails, they stay. */
+  async #showCurrentFront(): Promise<void> {
+    const due = (await this.#readFront()).filter(({ summary, mayBeKept }) => mayBeKept || summary.open === null)
+    if (due.length === 0 || practiceScreen() !== null) return
+    // The first frame must not wait for that code.
+    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))
+    const counter = await import('./refresh-counts.ts').catch(() => null)
+    const refresh = async ({ record, mayBeKept }: StoredSummary): Promise<void> => {
+      const isWanted = (): boolean =>
+        this.#secret === null && this.#front.lists?.some(({ id }) => id === record.room) === true
+      if (!isWanted() || (await counter?.refreshCounts(this.#browser, record, { mayBeKept, isWanted })) !== true) return
+      await this.#showFront()
+    }
+    await Promise.allSettled(due.map(refresh))
+  }
+
+  async #addLinks(found: FoundLinks): Promise<void> {
+    this.#problem = this.#browser.locks === null ? guestProblem() : null
+    if (this.#problem === null) await (await this.#lists()).addLinks(this.#browser, found.links)
+    this.#added = this.#problem === null ? found : null
+    await this.#showCurrentFront()
   }
 
   async #create(name: string, isPractice: boolean): Promise<void> {
@@ -297,6 +364,7 @@ export class Page {
       await this.#showFront()
       if (!created.ok) return
     }
+    await this.#showCurrentFront()
   }
 
   async #duplicate(nameOf: DuplicateNamer, toRename: boolean): Promise<void> {
@@ -316,6 +384,9 @@ export class Page {
   }
 
   #openLink(text: string, toRename: boolean): void {
+    const found = this.#front.linksIn(text)
+    if (this.#secret === null && found.links.length + found.damaged.length > 1) return this.#run(this.#addLinks(found))
+    this.#added = null
     const read = readLink(text, location)
     this.#problem = isLink(read) ? null : read.problem
     this.#toRename = isLink(read) && toRename ? read.link.secret : null
@@ -338,6 +409,7 @@ export class Page {
       history.replaceState(null, '', location.pathname)
     }
     this.#problem = null
+    this.#added = null
     this.#forgetting.set(room, { fromServer })
     await this.#showFront()
     try {
@@ -388,7 +460,7 @@ export class Page {
     const list = this.#list
     if (this.#nextPoll?.isRare === true && !this.#mayPollRarely) this.#schedulePoll()
     if (list === null) {
-      if (this.#secret === null) this.#screen = practiceScreen() ?? this.#front
+      if (this.#secret === null && this.#resuming === null) this.#screen = practiceScreen() ?? this.#front
       return
     }
     const { next } = list.replacement

@@ -41,6 +41,15 @@ export async function storedList(stored: StoredListOptions, room: string): Promi
   return state === null ? null : overlay(state.replica.level, state.replica.agreed, state.pending)
 }
 
+/** The list of a replica that came from elsewhere, with this browser's pending edits. */
+export async function withPendingEdits(
+  stored: StoredListOptions,
+  room: string,
+  replica: ListReplica,
+): Promise<OptimisticList> {
+  return overlay(replica.level, replica.agreed, await pendingIn(stored, room, replica))
+}
+
 /** The agreed state and the pending edits from which `storedList` is computed. */
 export async function storedState(
   stored: StoredListOptions,

@@ -157,6 +157,7 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
       'shared/raft/quorum.ts',
       'shared/raft/types.ts',
       'shared/replica/session-name.ts',
+      'shared/wire/link-list.ts',
       'shared/wire/share-link.ts',
       'shared/wire/share-link-parser.ts',
       'shared/wire/report.ts',

@@ -9,6 +9,7 @@ export const PARTS = [
   'transfer',
   'kept-room',
   'game-list',
+  'front-page',
   'long-list',
   'tabs',
   'y',
@@ -149,7 +150,7 @@ export function isStored(part: Part, options: Options): boolean {
     cases.length === defaults.cases.length &&
     samples >= defaults.samples &&
     !timeline
-  return !['latency', 'transfer', 'kept-room', 'game-list'].includes(part) || isDefault
+  return !['latency', 'transfer', 'kept-room', 'game-list', 'front-page'].includes(part) || isDefault
 }
 
 function countOf(option: string, value: string, least = 1): number {

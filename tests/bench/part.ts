@@ -33,6 +33,7 @@ const MEASURES: Readonly<Record<Part, (options: Options) => Promise<Figures>>> =
   transfer: async (options) => (await import('./encrypted-transfer.ts')).encryptedTransfer(options),
   'kept-room': async (options) => (await import('./kept-room.ts')).keptRoom(options),
   'game-list': async (options) => (await import('./game-list.ts')).gameList(options),
+  'front-page': async (options) => (await import('./front-page.ts')).frontPage(options),
   'long-list': async () => served((await import('./long-list.ts')).longList),
   room: async () => served((await import('./room.ts')).room),
   async crashes({ closings }) {

@@ -173,6 +173,9 @@ function keptRoomRows(at: FigureLookup): readonly TableRow[] {
       ['`openRoom` of 0.6.0', 'game_list_open_released_ms'],
       atMost(0.25),
     ),
+    row('The front page shows twelve encrypted lists', 'front_shown_ms', 'ms'),
+    row('It has counted what others added to each', 'front_current_ms', 'ms', atMost(2_000)),
+    row('It has found that none of them changed, after downloading', 'front_unchanged_down_kb', 'KiB'),
   ]
 }
 

@@ -60,7 +60,7 @@ describe('texts about other members', () => {
       await ana!.page.getByRole('checkbox', { name: 'Kite' }).waitFor({ state: 'attached' })
       await ana!.close()
       const front = await scenario.open('A', 'A3')
-      await front.page.getByRole('link', { name: /Garden work 2 items, 1 not yet agreed with Ben/ }).waitFor()
+      await front.page.getByRole('link', { name: /Garden work 2 open, 1 not yet agreed with Ben/ }).waitFor()
       expect(await forgetDialogText(front, 'Garden work')).toContain(
         'It will be removed from this browser. Ben keeps their copy.',
       )
@@ -71,7 +71,7 @@ describe('texts about other members', () => {
       const tab = await scenario.createList('A', 'A1', 'Own things')
       await tab.add('Socks')
       await tab.page.getByRole('link', { name: 'All lists' }).click()
-      await tab.page.getByRole('link', { name: /Own things 1 item, .*only this browser/ }).waitFor()
+      await tab.page.getByRole('link', { name: /Own things 1 open only this browser/ }).waitFor()
       expect(await forgetDialogText(tab, 'Own things')).toContain('Nobody else has it: it will be deleted for good.')
     }))
 

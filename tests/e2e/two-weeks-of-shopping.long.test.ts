@@ -78,7 +78,7 @@ test('in the second week, the list sorts itself by the sections of the first', {
     await expect
       .poll(() => rowsOf(ana))
       .toBe('Fruit:, ✓Äpfel, ✓Bananas, ✓Pears, Dairy:, Butter, ✓Milk, Bakery:, 2 baguettes, 12 rolls')
-    await ben.page.getByText('3 of 3', { exact: true }).waitFor()
+    await ben.page.getByText('3 of 3 done', { exact: true }).waitFor()
     await photograph(ben, '3-in-the-shop')
     for (const text of ['Butter', '2 baguettes', '12 rolls']) await tick(text)
     await ben.page.getByRole('button', { name: 'Delete 7 done' }).tap()

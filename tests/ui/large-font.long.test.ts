@@ -153,7 +153,7 @@ test("with a large browser font size, a list's summary on the front page uses th
   await browser.send('Page.enable')
   await browser.send('Page.setFontSizes', { fontSizes: { standard: 32 } })
   await expect.poll(() => page.evaluate(() => getComputedStyle(document.documentElement).fontSize)).toBe('32px')
-  expect((await page.getByText('12 items, 1 not yet agreed').boundingBox())!.width).toBeGreaterThan(280)
+  expect((await page.getByText('12 open, 1 not yet agreed').boundingBox())!.width).toBeGreaterThan(280)
 })
 
 test(

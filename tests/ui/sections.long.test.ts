@@ -57,7 +57,7 @@ describe('sections', { timeout: 30_000 }, () => {
     expect(await box(page, 'Dairy').count()).toBe(0)
     await page.getByRole('button', { name: 'Hide 3 done' }).click()
     await box(page, 'Oat').press('Space')
-    await row(page, 'Dairy').getByText('2 of 3', { exact: true }).waitFor()
+    await row(page, 'Dairy').getByText('2 of 3 done', { exact: true }).waitFor()
     await expect.poll(() => row(page, 'Dairy').ariaSnapshot()).toContain('2 of 3 items done')
     await fold(page, 'Dairy').press('Enter')
     await page.keyboard.type(' aisle')
@@ -113,7 +113,7 @@ describe('sections', { timeout: 30_000 }, () => {
     const page = await open()
     for (const id of ['Fruit', 'Dairy', 'Household']) await fold(page, id).click()
     await page.evaluate(() => window.fake.remote((items) => [...items, { ...items[0]!, id: 'Bleach', text: 'Bleach' }]))
-    await row(page, 'Household').getByText('0 of 1', { exact: true }).waitFor()
+    await row(page, 'Household').getByText('0 of 1 done', { exact: true }).waitFor()
     await rows(page).toBe('Birthday Fruit Dairy Bakery Sourdough Croissants Household')
     for (const text of ['Sponges', 'Butter']) {
       await addBox(page).fill(text)
@@ -179,7 +179,7 @@ describe('sections', { timeout: 30_000 }, () => {
     await fold(page, 'Bakery').click()
     await dragTo(page, 'Oat', await pointIn(row(page, 'Bakery'), 0.8))
     await page.mouse.up()
-    await row(page, 'Bakery').getByText('1 of 3', { exact: true }).waitFor()
+    await row(page, 'Bakery').getByText('1 of 3 done', { exact: true }).waitFor()
     await focused(page).toBe('Bakery')
   })
 

@@ -4,6 +4,7 @@ import type { Controls } from '../list/controls.svelte.ts'
 import type {
   ClusterView,
   Elsewhere,
+  FoundLinks,
   FrontScreen,
   ListSummary,
   Item,
@@ -129,7 +130,9 @@ export interface MovedProps extends Record<string, unknown> {
 export interface NewListsProps extends Record<string, unknown> {
   /** The dropped files or pasted text. Null if the user picks the source in the sheet. */
   readonly what: readonly File[] | string | null
+  readonly linksIn: FrontScreen['linksIn']
   readonly onadd: (lists: readonly ListCopy[]) => void
+  readonly onlinks: (found: FoundLinks) => void
   readonly onclose: () => void
 }
 

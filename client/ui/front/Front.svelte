@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The front page: the lists stored in this browser, and a field for creating one. */
+  import { untrack } from 'svelte'
   import DropZone from '../list/DropZone.svelte'
   import FrontEntry from './FrontEntry.svelte'
   import Icon from '../components/Icon.svelte'
@@ -8,6 +9,7 @@
   import Logo from '../components/Logo.svelte'
   import Menu, { type MenuEntry } from '../components/Menu.svelte'
   import { languageEntry, themeEntry } from '../components/setting-entries.ts'
+  import UserText from '../components/UserText.svelte'
   import PracticeLink from './PracticeLink.svelte'
   import { forgetKey, keyOf } from '../../storage/web-storage.ts'
   import { cleanLine } from '../../text/clean.ts'
@@ -17,7 +19,7 @@
   import type { FrontScreen, ListSummary, Action } from '../../view.ts'
   import { textsOf } from '../../i18n/language.svelte.ts'
   import { customName } from '../../i18n/default-names.ts'
-  import { problemText } from '../messages/front.ts'
+  import { damagedText, MOVE, problemText } from '../messages/front.ts'
   import { GENERAL, youAre, NAME_MAX } from '../messages/general.ts'
   import { EVERYTHING, IMPORT_EXPORT } from '../messages/import-export.ts'
   import { isolate } from '../messages/user-text.ts'
@@ -27,16 +29,23 @@
 
   const SERVER = textsOf('server')
   const fieldSheet = async () => (await import('../components/FieldSheet.svelte')).default
+  const moveSheet = async () => (await import('./MoveSheet.svelte')).default
   let name = $state('')
   let field = $state<HTMLInputElement | null>(null)
   let isFirst = $derived(screen.lists?.length === 0)
+  let hasLists = $derived(screen.lists === null ? screen.expectsLists === true : !isFirst)
+  let added = $derived(screen.added ?? null)
+  // Several links stay on the front page, so the dialog into which they were pasted has to close itself.
+  $effect(() => {
+    if (added !== null && untrack(() => sheet?.is) === 'link') sheet = null
+  })
   // `autofocus` would not work, because the lists load after the first render.
   $effect(() => {
     if (isFirst && document.activeElement === document.body) field?.focus({ preventScroll: true })
   })
   let menu = $state.raw<{ readonly of: 'page' | ListSummary; readonly opener: HTMLElement } | null>(null)
   let sheet = $state.raw<
-    | { readonly is: 'link' | 'name' | 'language' | 'save-all' }
+    | { readonly is: 'link' | 'name' | 'language' | 'save-all' | 'move' }
     | { readonly is: 'bring-in'; readonly what: readonly File[] | string | null }
     | { readonly is: 'share' | 'save' | 'forget'; readonly list: ListSummary }
     | null
@@ -67,6 +76,7 @@
     if (of === 'page') {
       return [
         { is: 'act', label: `${IMPORT_EXPORT.import}…`, act: () => (sheet = { is: 'bring-in', what: null }) },
+        { is: 'act', label: `${MOVE.title}…`, off: !hasLists, act: () => (sheet = { is: 'move' }) },
         { is: 'line' },
         themeEntry(),
         languageEntry(() => (sheet = { is: 'language' })),
@@ -90,7 +100,7 @@
 
 <svelte:head><title>{GENERAL.app}</title></svelte:head>
 
-<main class="front">
+<main class={['front', { filled: hasLists }]}>
   <header>
     <span class="home"><Logo size={32} />{GENERAL.app}</span>
     <span class="grow"></span>
@@ -127,8 +137,15 @@
       <button type="submit" class="button text">{GENERAL.create}</button>
     {/if}
   </form>
-  <p class="problem" role="alert">{screen.problem === null || sheet !== null ? '' : problemText(screen.problem)}</p>
-  {#if screen.isDeleting === true}<p class="deleting" role="status">{SERVER.going}…</p>{/if}
+  <p class="problem" role="alert">
+    {#if screen.problem !== null && sheet === null}{problemText(screen.problem)}{:else if added !== null}<UserText
+        text={damagedText(added)}
+      />{/if}
+  </p>
+  {#if added !== null && added.links.length > 0}<p class="status" role="status">
+      {MOVE.added(added.links.length)}
+    </p>{/if}
+  {#if screen.isDeleting === true}<p class="status" role="status">{SERVER.going}…</p>{/if}
 
   {#if screen.lists !== null && screen.lists.length > 0}
     <h1>{GENERAL.listsHere}</h1>
@@ -204,12 +221,13 @@
       title: GENERAL.pasteTheLink,
       label: GENERAL.pasteTheLink,
       act: GENERAL.open,
-      problem:
-        screen.problem === 'not-a-link' || screen.problem === 'truncated-link' ? problemText(screen.problem) : null,
+      problem: screen.problem === null ? null : problemText(screen.problem),
       onkeep: (link) => onaction({ do: 'open', link }),
       onclose,
     }}
   />
+{:else if sheet?.is === 'move'}
+  <Lazy load={moveSheet} props={{ lists: screen.lists ?? [], onclose }} />
 {:else if sheet?.is === 'save-all'}
   <Lazy load={parts.saveAll} props={{ lists: screen.lists ?? [], copyOf: screen.copyOf, onclose }} />
 {:else if sheet?.is === 'bring-in'}
@@ -217,6 +235,11 @@
     load={parts.newLists}
     props={{
       what: sheet.what,
+      linksIn: screen.linksIn,
+      onlinks: (found) => {
+        onclose()
+        onaction({ do: 'add-links', found })
+      },
       onadd: (lists) => {
         onclose()
         onaction({ do: 'create-all', lists })
@@ -310,7 +333,7 @@
   input::placeholder {
     font-size: min(1em, 8.5vw);
   }
-  .deleting {
+  .status {
     margin-bottom: var(--s4);
     color: var(--ink-2);
   }
@@ -370,6 +393,19 @@
     }
     .problem {
       margin-bottom: 0.75rem;
+    }
+    .filled {
+      padding-top: 0.5rem;
+    }
+    .filled header {
+      margin-bottom: 0.25rem;
+    }
+    .filled .new {
+      padding-bottom: 0.375rem;
+    }
+    .filled .problem {
+      min-height: 0;
+      margin-block: 0.5rem;
     }
   }
   @media (forced-colors: active) {

@@ -1,28 +1,33 @@
 <script lang="ts">
-  /** One list on the front page, with a boat icon for each tab. Disconnected tabs are drawn as outlines. */
+  /** One list on the front page, with a boat icon for each tab that has it open. */
   import Boat from '../cluster/Boat.svelte'
   import Icon from '../components/Icon.svelte'
   import UserText from '../components/UserText.svelte'
   import type { ListSummary } from '../../view.ts'
   import { summaryTexts } from '../messages/front.ts'
+  import { IMPORT_EXPORT } from '../messages/import-export.ts'
   import { ITEM } from '../messages/items.ts'
 
   let { list, onmenu }: { list: ListSummary; onmenu: (opener: HTMLElement) => void } = $props()
 
   const BOATS_MAX = 5
-  let summary = $derived(summaryTexts(list, Date.now()))
-  let afloat = $derived(list.boats.some((boat) => boat.inTouch))
+  let summary = $derived(summaryTexts(list))
+  let afloat = $derived(list.boats.length > 0)
+  let name = $derived(list.name || IMPORT_EXPORT.file)
   let more = $derived(list.boats.length - BOATS_MAX)
 </script>
 
 <li class={{ afloat }}>
   <a class="entry" href={list.link}>
-    <span class="name" dir="auto" translate="no">{list.name}</span>
-    <span class="meta">{summary.holds}</span>
+    <span class="name" dir="auto" translate="no">{name}</span>
+    <span class="meta">
+      {summary.holds}
+      {#if summary.news !== ''}<b>{summary.news}</b>{/if}
+    </span>
     <span class="has"><UserText text={summary.has} /></span>
     <span class="boats">
       {#each list.boats.slice(0, BOATS_MAX) as boat (boat.tab)}
-        <Boat is={!boat.inTouch ? 'lost' : boat.leads ? 'leader' : 'follower'} hue={boat.person.flag.hue} />
+        <Boat is={boat.leads ? 'leader' : 'follower'} hue={boat.person.flag.hue} />
       {/each}
       {#if more > 0}<span class="more">+{more}</span>{/if}
     </span>
@@ -31,7 +36,7 @@
     type="button"
     class="button square"
     translate="no"
-    aria-label={ITEM.actions(list.name)}
+    aria-label={ITEM.actions(name)}
     aria-haspopup="menu"
     onclick={(event) => onmenu(event.currentTarget)}
   >
@@ -88,6 +93,12 @@
     color: var(--ink-3);
     font-size: var(--text-s);
   }
+  b {
+    margin-inline-start: var(--s1);
+    color: var(--accent);
+    font-weight: 640;
+    white-space: nowrap;
+  }
   .has {
     grid-column: 2;
     grid-row: 2;
@@ -129,20 +140,40 @@
     .name {
       grid-column: 1 / -1;
     }
+    li > .button {
+      top: 0.25rem;
+    }
+    .entry {
+      column-gap: 0;
+      min-height: 0;
+      padding: 0.625rem 0 0.5rem;
+    }
+    .name {
+      font-size: 1.125rem;
+    }
     .boats {
       grid-row: 2;
+      margin-block: -0.625rem -0.5rem;
     }
-    .has {
-      display: none;
+    .has,
+    .afloat .boats {
+      padding-inline-start: var(--s2);
     }
   }
   /* For a phone with a large font size. */
   @media (max-width: 15rem) {
-    .meta {
+    .meta,
+    .has {
       grid-column: 1 / -1;
     }
-    .boats {
+    .has {
       grid-row: 3;
+      padding: 0;
+      text-align: start;
+    }
+    .boats {
+      grid-row: 4;
+      margin-top: 0;
     }
   }
   @media (hover: none) {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A dialog that previews the lists in a file and imports them as new lists. */
+  /** A dialog that previews the lists in a file and imports them as new lists, or adds the lists whose links it has. */
   import type { NewListsProps } from '../components/lazy-parts.ts'
   import UserText from '../components/UserText.svelte'
   import Sheet from '../components/Sheet.svelte'
@@ -9,15 +9,18 @@
   import { listsInFiles, type FoundList } from '../../import/found-lists.ts'
   import { itemsAmong } from '../../import/types.ts'
   import { ColumnChoice } from './column-choice.svelte.ts'
+  import { MOVE } from '../messages/front.ts'
+  import LinksPreview from './LinksPreview.svelte'
   import NewListPreview from './NewListPreview.svelte'
   import SourcePicker from './SourcePicker.svelte'
   import { Sources } from './sources.svelte.ts'
   import UncertainNote from './UncertainNote.svelte'
 
-  let { what, onadd, onclose }: NewListsProps = $props()
+  let { what, linksIn, onadd, onlinks, onclose }: NewListsProps = $props()
 
   /** How many items the preview shows at first. They are shared among the lists, but each list shows a few. */
   const SHOWN = { inAll: 200, perListMin: 3 }
+  const TICK_BOX = /^\W{0,8}\[[ x]\] |"done": ?(?:true|false)/m
   const sources = new Sources('new-lists')
   let found = $derived(listsInFiles(sources.good))
   let choices = $derived(found.map(({ table }) => (table === null ? null : new ColumnChoice(table))))
@@ -33,6 +36,14 @@
   let taken = $derived(
     lists.flatMap(({ list, items, why, isLeft }) => (why === null && !isLeft ? [{ name: list.name, items }] : [])),
   )
+  let text = $derived(sources.text || sources.good.map((source) => source.text).join('\n'))
+  /** The text in which the user does not want to look for links. */
+  let plainText = $state<string | null>(null)
+  let links = $derived.by(() => {
+    // A saved copy may have a link among its items.
+    const named = text === plainText || TICK_BOX.test(text) ? null : linksIn(text)
+    return named !== null && named.links.length > 0 ? named : null
+  })
   let shownMax = $derived(Math.max(SHOWN.perListMin, Math.floor(SHOWN.inAll / found.length)))
 
   function emptySetFor(_: readonly FoundList[]): ReadonlySet<FoundList> {
@@ -56,10 +67,14 @@
 </script>
 
 <Sheet title={IMPORT_EXPORT.import} {onclose}>
-  <p>{EVERYTHING.importedAsNew}</p>
+  <p>{links === null ? EVERYTHING.importedAsNew : MOVE.found}</p>
   <SourcePicker {sources} />
-  <UncertainNote isShown={lists.some(({ list, why, isLeft }) => list.uncertain && why === null && !isLeft)} />
-  {#if lists.length > 0}
+  <UncertainNote
+    isShown={links === null && lists.some(({ list, why, isLeft }) => list.uncertain && why === null && !isLeft)}
+  />
+  {#if links !== null}
+    <LinksPreview found={links} ontext={() => (plainText = text)} />
+  {:else if lists.length > 0}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex: keyboard users must be able to scroll the preview. -->
     <ul aria-label={IMPORT_EXPORT.preview} tabindex="0">
       {#each lists as entry (entry.list)}
@@ -69,8 +84,13 @@
   {/if}
   <div class="acts sheet-actions">
     <button type="button" class="button" onclick={onclose}>{IMPORT_EXPORT.cancel}</button>
-    <button type="button" class="button solid" disabled={taken.length === 0} onclick={() => onadd(taken)}>
-      <UserText text={EVERYTHING.create(taken.length)} />
+    <button
+      type="button"
+      class="button solid"
+      disabled={links === null && taken.length === 0}
+      onclick={() => (links === null ? onadd(taken) : onlinks(links))}
+    >
+      <UserText text={links === null ? EVERYTHING.create(taken.length) : MOVE.add(links.links.length)} />
     </button>
   </div>
 </Sheet>

@@ -1,27 +1,50 @@
 /** The front page's texts about lists and share links. */
 import { textsOf } from '../../i18n/language.svelte.ts'
-import type { FrontProblem, ListSummary, Millis } from '../../view.ts'
-import { GENERAL, count, listUsers, nameOf, when } from './general.ts'
+import type { FoundLinks, FrontProblem, ListSummary } from '../../view.ts'
+import { GENERAL, count, listNames, listUsers, nameOf, short } from './general.ts'
+import { isolate } from './user-text.ts'
 
 const PROBLEMS = textsOf('problems')
 const FRONT = textsOf('front')
+export const MOVE = textsOf('move')
+const IMPORT_EXPORT = textsOf('importExport')
+const TOASTS = textsOf('toasts')
 const REPLACE_LINK = textsOf('replaceLink')
 const SERVER = textsOf('server')
 const SERVER_COPY = textsOf('serverCopy')
+
+const NAMES_MAX = 20
 
 export function problemText(problem: FrontProblem): string {
   return problem === 'not-deleted' ? SERVER.notDeleted : PROBLEMS[problem]
 }
 
-/** A list's summary on the front page. `holds`: its item count and pending edits. `has`: who else has it. */
-export function summaryTexts(list: ListSummary, now: Millis): { readonly holds: string; readonly has: string } {
-  if (list.isReplaced === true) return { holds: `${count(list.items, 'item')} · ${REPLACE_LINK.mark}`, has: '' }
-  return { holds: contentsText(list, now), has: holdersText(list) }
+/** A list's summary on the front page. `holds`: what is left. `news`: what is new, or empty. `has`: who else has it. */
+export function summaryTexts(list: ListSummary): Readonly<Record<'holds' | 'news' | 'has', string>> {
+  const contents = contentsText(list)
+  if (list.isReplaced === true) return { holds: `${contents} · ${REPLACE_LINK.mark}`, news: '', has: '' }
+  return {
+    holds: list.pending > 0 ? FRONT.pending(contents, list.pending) : contents,
+    news: list.unseen > 0 ? FRONT.unseen(list.unseen) : '',
+    has: holdersText(list),
+  }
 }
 
-function contentsText({ items, pending, agreedAt }: ListSummary, now: Millis): string {
-  if (pending > 0) return FRONT.pending(items, pending)
-  return agreedAt === null ? count(items, 'item') : FRONT.agreed(items, when(agreedAt, now))
+function contentsText({ items, open }: ListSummary): string {
+  if (items === null) return FRONT.notOpened
+  if (items === 0) return GENERAL.noItemsYet
+  if (open === null) return count(items, 'item')
+  return open === 0 ? GENERAL.allDone : FRONT.open(open)
+}
+
+/** The names of some lists, each in quotation marks. A long enumeration is cut short. */
+export function quotedNames(names: readonly string[]): string {
+  const shown = names.slice(0, NAMES_MAX).map((name) => TOASTS.quoted(isolate(short(name || IMPORT_EXPORT.file))))
+  return listNames(names.length > NAMES_MAX ? [...shown, IMPORT_EXPORT.more(names.length - NAMES_MAX)] : shown)
+}
+
+export function damagedText({ damaged }: FoundLinks): string {
+  return damaged.length === 0 ? '' : MOVE.damaged(quotedNames(damaged))
 }
 
 function holdersText({ latest, others, onlyHere, serverCopy }: ListSummary): string {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** How many of a section's items are done, hidden ones included: "3 of 7". */
+  /** How many of a section's items are done, hidden ones included: "3 of 7 done". */
   import type { Controls } from '../list/controls.svelte.ts'
   import type { ItemId } from '../../view.ts'
   import { SECTIONS } from '../messages/items.ts'

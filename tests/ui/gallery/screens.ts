@@ -1,4 +1,5 @@
 /** Every main state of the page, with sample text. */
+import { readLinks } from '../../../shared/wire/link-list.ts'
 import type {
   FrontScreen,
   Holder,
@@ -158,8 +159,9 @@ function summary(name: string, count: number, more: Partial<ListSummary>): ListS
     link: `./#${name}`,
     name,
     items: count,
+    open: count,
+    unseen: 0,
     pending: 0,
-    agreedAt: NOON,
     boats: [],
     others: [],
     onlyHere: more.others === undefined,
@@ -167,19 +169,14 @@ function summary(name: string, count: number, more: Partial<ListSummary>): ListS
     ...more,
   }
 }
-const boat = (id: string, person: Person, leads = false, inTouch = true): SummaryBoat => ({
-  tab: id,
-  person,
-  leads,
-  inTouch,
-})
+const boat = (id: string, person: Person, leads = false): SummaryBoat => ({ tab: id, person, leads })
 
 export function front(lists: readonly ListSummary[], problem: FrontScreen['problem'] = null): FrontScreen {
   const copyOf: FrontScreen['copyOf'] = async (id) => {
     const named = lists.find((list) => list.id === id)
-    return named === undefined || named.items === 0 ? null : { name: named.name, items: items().slice(0, named.items) }
+    return named === undefined || !named.items ? null : { name: named.name, items: items().slice(0, named.items) }
   }
-  return { at: 'front', me: ANA, lists, problem, copyOf }
+  return { at: 'front', me: ANA, lists, problem, copyOf, linksIn: (text) => readLinks(text, location) }
 }
 
 export const SUMMARIES: readonly ListSummary[] = [
@@ -189,16 +186,15 @@ export const SUMMARIES: readonly ListSummary[] = [
     boats: [boat('1', ANA), boat('2', ANA), boat('3', BEN, true), boat('4', CHI), boat('5', DOV)],
   }),
   summary('Saturday market', 9, {
-    agreedAt: new Date().setHours(9, 15),
+    open: 5,
+    unseen: 3,
     others: [DOV],
     boats: [boat('1', ANA), boat('2', DOV, true)],
   }),
-  summary('Flat chores', 21, { agreedAt: Date.now() - 86_400_000, boats: [boat('1', ANA, true)] }),
+  summary('Flat chores', 21, { open: 0, boats: [boat('1', ANA, true)] }),
   summary('Board games to bring', 6, {
-    agreedAt: new Date(2026, 10, 2).getTime(),
     others: [CHI],
     latest: CHI,
-    boats: [boat('1', ANA, false, false), boat('2', CHI, false, false)],
   }),
 ]
 

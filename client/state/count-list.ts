@@ -1,0 +1,40 @@
+/** Counts a list's open and unseen items, and remembers which ones this browser has shown (K15). */
+import { sessionOf } from '../../shared/list/commands.ts'
+import type { List } from '../../shared/list/list.ts'
+import { changedBy, type Slot } from '../../shared/list/order.ts'
+import { isSessionOf } from '../../shared/replica/session-name.ts'
+import { hash } from '../flags.ts'
+import { read, write } from '../storage/web-storage.ts'
+import type { ListCounts } from './list-counts.ts'
+
+interface Viewer {
+  readonly room: string
+  /** This browser's person id. */
+  readonly me: string
+  /** The user sees this state of the list. */
+  readonly isShown: boolean
+}
+
+/** Nothing is unseen in the first state that a browser counts. */
+export function countList(list: List, { room, me, isShown }: Viewer): ListCounts {
+  const open: Slot[] = []
+  let items = 0
+  for (let slot = list.order.first; slot !== null; slot = slot.next) {
+    if (slot.deleted || slot.item.heading) continue
+    items++
+    if (!slot.item.done) open.push(slot)
+  }
+  const counts = { name: list.name, items, open: open.length, unseen: 0 }
+  const storageKey = `flotilla:shown:${room}`
+  const before = isShown ? null : read('localStorage', storageKey)
+  if (before === null) {
+    write('localStorage', storageKey, open.map(keyOf).join(' '))
+    return counts
+  }
+  const shown = new Set(before.split(' '))
+  const isMine = (slot: Slot): boolean => isSessionOf(me, sessionOf(changedBy(slot, 'done'))?.[0] ?? '')
+  return { ...counts, unseen: open.filter((slot) => !shown.has(keyOf(slot)) && !isMine(slot)).length }
+}
+
+/** A fifth of the id's length, because localStorage has room for only a few megabytes. */
+const keyOf = ({ item }: Slot): string => hash(item.id).toString(36)
