@@ -144,6 +144,7 @@
       top: 0.25rem;
     }
     .entry {
+      grid-template-columns: minmax(0, 1fr) fit-content(58%) auto;
       column-gap: 0;
       min-height: 0;
       padding: 0.625rem 0 0.5rem;
