@@ -177,8 +177,17 @@ export class CommandHistory implements MachineHistory {
     }
   }
 
-  /** Drops the oldest answers until at most `bytes` are left. */
+  /** Drops each answer that alone has more than `bytes`, and then the oldest, until at most `bytes` are left. */
   limitAnswers(bytes: number): void {
+    for (const record of this.#recorded) {
+      if (record.answer === undefined || record.answer.length <= bytes) continue
+      this.#answerBytes -= record.answer.length
+      record.answer = undefined
+    }
+    this.#dropOldestAnswers(bytes)
+  }
+
+  #dropOldestAnswers(bytes: number): void {
     while (this.#answerBytes > bytes) this.#dropAnswer()
   }
 
@@ -197,7 +206,7 @@ export class CommandHistory implements MachineHistory {
       this.#dropped--
       this.#bytes -= sizeOf(this.#recorded.shift()!)
     }
-    this.limitAnswers(ANSWER_BYTES)
+    this.#dropOldestAnswers(ANSWER_BYTES)
   }
 
   #dropAnswer(): void {

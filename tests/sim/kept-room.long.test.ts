@@ -97,6 +97,7 @@ test.each([
 
 test.each([
   [31_345, 'a page that is suspended while its keeper starts still waits for that keeper when it resumes'],
+  [32_060, 'a page that slept through a merge learns its changed answer, although an oversized result followed it'],
   [31_402, "a lone visitor on a new device opens without the others who were present at that person's last visit"],
 ])('seed %i: %s', async (seed) => {
   expect((await runKeptRoomSeed({ seed })).violation).toBeNull()
