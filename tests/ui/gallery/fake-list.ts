@@ -139,6 +139,7 @@ export class FakeList {
       case 'clear-suggestions':
       case 'forget':
       case 'create':
+      case 'add-links':
       case 'create-all':
       case 'duplicate':
       case 'open':
