@@ -284,6 +284,7 @@
     display: inline-flex;
     align-items: center;
     gap: var(--s1);
+    max-width: 100%;
     margin: -0.25rem calc(-1 * var(--s2));
     padding: 0.25rem var(--s2);
     color: var(--accent);
