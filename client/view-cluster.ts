@@ -274,3 +274,14 @@ export interface Typist extends Caret {
   /** True if it is this user, in another tab. */
   readonly me: boolean
 }
+
+/** Why a browser cannot be notified while its page is closed. `homeScreen`: an iPhone's tab, as opposed to its app. */
+export type PushObstacle = 'unsupported' | 'homeScreen' | 'serverOff' | 'notKept' | 'denied' | 'olderMember'
+
+export interface PushSetting {
+  /** The user's choice for this list. */
+  readonly isOn: boolean
+  /** Push messages can arrive, so a hidden page need not notify by itself. */
+  readonly isActive: boolean
+  readonly obstacle: PushObstacle | null
+}

@@ -21,6 +21,8 @@ import type {
   RecoveryView,
   ServerCopy,
   Stored,
+  PushObstacle,
+  PushSetting,
   Tab,
   TabId,
   Typist,
@@ -132,6 +134,8 @@ export interface View {
   readonly recovery: RecoveryView | null
   /** Absent if the list is not here and its link still works. */
   readonly replacement?: Replacement | undefined
+  /** Absent until the list is here. */
+  readonly push?: PushSetting | undefined
   /** Oldest first. The page shows the last one, and sends `{ do: 'dismiss-toast' }` when it times out. */
   readonly toasts: readonly Toast[]
   readonly returned: readonly ReturnedText[]
@@ -344,6 +348,7 @@ export type Toast = { readonly id: ToastId } & (
   | { readonly is: 'not-duplicated'; readonly problem: FrontProblem }
   /** The code for an action could not be loaded. */
   | { readonly is: 'not-loaded' }
+  | { readonly is: 'no-push'; readonly why: PushObstacle | 'failed' }
 )
 
 /** What one action did. */
@@ -466,6 +471,8 @@ export type Action =
   | { readonly do: 'dismiss-notice'; readonly notice: Notice['is'] }
   | RecoveryAction
   | ReplacementAction
+  /** Must be dispatched in the handler of the press. */
+  | { readonly do: 'set-push'; readonly on: boolean }
   /** Ends the faults that a cluster panel injects into this tab. */
   | { readonly do: 'end-faults' }
   /** Opens or closes the cluster panel. Opening adds a history entry, and closing goes back if we added one. */

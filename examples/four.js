@@ -62,6 +62,14 @@ export const four = {
       if (!state.players.includes(by)) throw new Error('Only a player can start a new game.')
       Object.assign(state, emptyGame(), { round: state.round + 1 })
     },
+    // A new field needs no new `version` if its absence is a valid state. Older pages can then stay in the game.
+    setAddress(state, address, { by }) {
+      state.addresses ??= {}
+      state.addresses[by] = address
+    },
+    dropAddress(state, address) {
+      for (const [id, one] of Object.entries(state.addresses ?? {})) if (one === address) delete state.addresses[id]
+    },
   },
 }
 

@@ -20,7 +20,8 @@ const BUILT_INS = names(`
 /** Read at each use, because some throw if the page may not store, and fake timers and polyfills replace others. */
 const WEB_APIS = names(`
   AbortController AbortSignal BroadcastChannel DOMException Date File FileReader IDBCursor IDBDatabase IDBIndex
-  IDBKeyRange IDBObjectStore IDBRequest IDBTransaction MessageChannel RTCPeerConnection TextDecoder TextEncoder
+  IDBKeyRange IDBObjectStore IDBRequest IDBTransaction MessageChannel Notification RTCPeerConnection Response
+  TextDecoder TextEncoder isSecureContext
   TransformStream WebSocket WebTransport XMLHttpRequest atob attachEvent btoa clearInterval clearTimeout console crypto
   frameElement history indexedDB localStorage navigator queueMicrotask sessionStorage setInterval setTimeout`)
 /** The exports of `page-globals.ts`. */

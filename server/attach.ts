@@ -9,6 +9,7 @@ import { ICE_SERVERS_MAX, readIceServer, ROOMS, type IceServer } from '../shared
 import { AttachedKeeper } from './attached-keeper.ts'
 import { DATABASE_ADDRESS, isDatabase, isValidLocation } from './keeper/location.ts'
 import { parseOrigins, type RoomOrigins } from './signaling/room-consent.ts'
+import { parsePushContact, parsePushHosts, PUSH_HOSTS, type PushSettings } from './signaling/push-hosts.ts'
 import { SERVER_LIMITS } from './signaling/limits.ts'
 import { IF_BUNDLED, logNothing, reasonOf } from './log.ts'
 import { pathOf, readLibrary, type Site } from './http/static-site.ts'
@@ -17,6 +18,7 @@ import { SocketServer } from './signaling/socket-server.ts'
 import { stripPathPrefix } from './http/listeners.ts'
 
 const SIGNALING_PATHS = [`${ROOMS}room.js`, `${ROOMS}socket.io/`]
+const PUSH_WORKER = `${ROOMS}push-worker.js`
 
 export interface SignalingOptions {
   /**
@@ -47,6 +49,12 @@ export interface SignalingOptions {
   readonly keepMaxMb?: number | undefined
   /** The maximum number of connections to the database in `keep`, from 2 to 999: 16 by default. */
   readonly keepConnections?: number | undefined
+  /**
+   * Forwards the messages of `room.notify` to the push services of the common browsers, and serves
+   * `/flotilla/push-worker.js`. Off by default. `hosts` replaces those services, as in `['*.push.example.org:8443']`.
+   * `contact` is a mail or https address at which they can reach the operator; by default, the app's origin.
+   */
+  readonly push?: boolean | { readonly hosts?: readonly string[]; readonly contact?: string } | undefined
 }
 
 /** Pass this to `openRoom` as `server` to let this process join a room without a network connection. */
@@ -61,10 +69,12 @@ export interface AttachedSignaling extends SignalingHere {
 /** Provides WebRTC signaling for rooms, and serves the library at `/flotilla/room.js`. Throws if an option is invalid. */
 export function attachSignaling(
   http: HttpServer,
-  { ice: given = [], trustProxy = false, keep, keepRooms: origins, ...limits }: SignalingOptions = {},
+  { ice: given = [], trustProxy = false, keep, keepRooms: origins, push: pushOption, ...limits }: SignalingOptions = {},
 ): AttachedSignaling {
   const ice = checkedIce(given)
   const keepRooms = checkedOrigins(origins)
+  const push = checkedPush(pushOption)
+  const paths = push === undefined ? SIGNALING_PATHS : [...SIGNALING_PATHS, PUSH_WORKER]
   const attached = checkedKeeper(keep, limits)
   const ready = async (): Promise<void> => attached?.open(socketServer)
   // This inner server never listens. Requests are diverted to it, so neither it nor the app sees the other's requests,
@@ -79,6 +89,7 @@ export function attachSignaling(
     stun: null,
     trustProxy,
     keepRooms,
+    push,
     ready,
     hasFolder: attached !== null,
     get keeper() {
@@ -88,8 +99,7 @@ export function attachSignaling(
   })
   stripPathPrefix(ROOMS, inner)
   const emit = http.emit.bind(http)
-  const isSignaling = (request: IncomingMessage): boolean =>
-    SIGNALING_PATHS.some((path) => pathOf(request).startsWith(path))
+  const isSignaling = (request: IncomingMessage): boolean => paths.some((path) => pathOf(request).startsWith(path))
   const divert = (event: string, ...args: unknown[]): boolean => {
     const isOurs = (event === 'request' || event === 'upgrade') && isSignaling(args[0] as IncomingMessage)
     return isOurs ? inner.emit(event, ...args) : emit(event, ...args)
@@ -154,6 +164,18 @@ function checkedOrigins(given: SignalingOptions['keepRooms']): RoomOrigins | und
   if (origins !== null) return origins
   throw new Error(
     "`keepRooms` must be '*' or an array of origins without a path, such as ['https://game.example.org'].",
+  )
+}
+
+function checkedPush(given: SignalingOptions['push']): PushSettings | undefined {
+  if (!given) return undefined
+  const options = given === true ? {} : given
+  const hosts = typeof options === 'object' && !Array.isArray(options) ? (options.hosts ?? PUSH_HOSTS) : []
+  const parsed = parsePushHosts([hosts].flat().map(String))
+  const contact = options.contact === undefined ? undefined : parsePushContact(`${options.contact as unknown}`)
+  if (parsed !== null && contact !== null) return { hosts: parsed, contact }
+  throw new Error(
+    "`push` must be true, or an object such as { hosts: ['push.example.org'], contact: 'ann@example.org' }.",
   )
 }
 

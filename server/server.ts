@@ -10,6 +10,7 @@ import { localUrl, publicUrls, isLocalRequest, localName } from './http/public-u
 import { sendJson, Health } from './http/health.ts'
 import type { KeeperLimits, KeepSettings } from './keeper/limits.ts'
 import type { KeeperService } from './keeper/service.ts'
+import type { PushSettings } from './signaling/push-hosts.ts'
 import type { RedisBridge } from './signaling/redis-bridge.ts'
 import type { RoomOrigins } from './signaling/room-consent.ts'
 import type { TakeSeat } from './signaling/virtual-peers.ts'
@@ -53,6 +54,8 @@ export interface ServerOptions extends KeepSettings {
   readonly keep?: string | undefined
   /** The origins whose rooms are kept there too. By default, the server's own and those on this computer. */
   readonly keepRooms?: RoomOrigins | undefined
+  /** The push services to which messages are forwarded. None if omitted. */
+  readonly push?: PushSettings | undefined
   readonly limits?: Partial<ServerLimits>
   readonly keeperLimits?: Partial<KeeperLimits>
   /** The URL of the Redis through which servers behind one address share their rooms. */
@@ -90,7 +93,7 @@ const KEEP_ALIVE_MS = 620_000
 
 /** Rejects if the port is not available, or Redis is unusable. */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
-  const { ice = [], trustProxy = false, host, keepRooms } = options
+  const { ice = [], trustProxy = false, host, keepRooms, push } = options
   const { log, failures } = countingFailures(options.log ?? logNothing)
   const http = createServer({ keepAliveTimeout: KEEP_ALIVE_MS })
   const closeSockets = trackSockets(http)
@@ -110,7 +113,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const httpsPort = https?.port ?? null
   const publicUrl = noHttps !== null && isOwnPort(options) ? undefined : options.publicUrl
   const signaling = { http, limits, ice, stun: stun?.port ?? null, trustProxy, neighbours: bridge, markers, log }
-  const socketServer: SocketServer = createSocketServer(service, { ...signaling, keepRooms, publicUrl })
+  const socketServer: SocketServer = createSocketServer(service, { ...signaling, keepRooms, publicUrl, push })
   let { port } = options
   const here = (): string => localUrl({ host, port })
   const addresses = (): readonly string[] => publicUrls({ host, publicUrl, port, httpsPort })

@@ -9,6 +9,7 @@ import type { IceServer } from '../shared/signaling.ts'
 import type { Certificate } from './http/certificate.ts'
 import { originsOf } from './http/static-site.ts'
 import { DATABASE_ADDRESS, isValidLocation } from './keeper/location.ts'
+import { parsePushContact, parsePushHosts, PUSH_HOSTS, type PushSettings } from './signaling/push-hosts.ts'
 import { parseOrigins, type RoomOrigins } from './signaling/room-consent.ts'
 
 export interface ServerSettings {
@@ -40,6 +41,8 @@ export interface ServerSettings {
   readonly keepMaxRooms: number | undefined
   readonly keepMaxMb: number | undefined
   readonly keepConnections: number | undefined
+  /** Undefined forwards no push messages. */
+  readonly push: PushSettings | undefined
   /** The URL of the Redis through which servers behind one address share their rooms. */
   readonly redis: string | undefined
   readonly redisTlsVerify: boolean
@@ -62,6 +65,7 @@ const ROOM_ORIGINS =
   'origins like https://game.example.org or capacitor://localhost, without a path or wildcard, or "*", or "off"'
 const ANCESTORS =
   'origins like https://home.example.org or http://192.168.1.5:8123, without a path or an IPv6 address, or "self", or "*", or only "none"'
+const PUSH_SERVICES = 'hosts like push.example.org, *.example.org or push.example.org:8443, without a path, or "off"'
 const COUNT = 'from 1 to 999999999, in digits only'
 const HOST_AND_PORT = String.raw`(?:[\w.-]{1,253}|\[[\da-fA-F:.]{2,45}\])(?::(\d{1,5}))?`
 /** RFC 7064. Browsers refuse to create any connection if a STUN URL has extra parts, such as a transport. */
@@ -129,9 +133,18 @@ export function readSettings(
     redis: read('REDIS_URL', REDIS, parseRedisUrl),
     redisTlsVerify: read('REDIS_TLS_VERIFY', '"on" or "off"', parseBoolean) ?? true,
     redisLegacyChannel: read('REDIS_LEGACY_CHANNEL', '"on" or "off"', parseBoolean) ?? false,
+    push: pushSettings(read),
     ...keepSettings(read),
   }
   return wrong.length === 0 ? settings : { wrong }
+}
+
+function pushSettings(read: Read): PushSettings | undefined {
+  const parseHosts: Parse<readonly string[]> = (text) =>
+    parseBoolean(text) === false ? [] : parseBoolean(text) ? PUSH_HOSTS : parsePushHosts(splitList(text).map(bare))
+  const hosts = read('PUSH_HOSTS', PUSH_SERVICES, parseHosts) ?? PUSH_HOSTS
+  const contact = read('PUSH_CONTACT', 'a mail address, or an https address', parsePushContact)
+  return hosts.length === 0 ? undefined : { hosts, contact }
 }
 
 function keepSettings(read: Read): Pick<ServerSettings, Extract<keyof ServerSettings, `keep${string}`>> {

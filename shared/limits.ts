@@ -29,6 +29,11 @@ export const LIMITS = {
   bufferedBytes: 1024 * 1024,
   signalBytes: 16 * 1024,
   signalsPerSecond: 20,
+  /** The encrypted body of a push message, which is the most that every push service takes (RFC 8030, section 7.2). */
+  pushBytes: 4_096,
+  /** The length of a push address, and how many of them a list retains. */
+  pushAddress: 2_048,
+  pushAddresses: 16,
   roomTabs: 64,
   /** The markers of replaced links that a tab may publish on one connection. */
   tabMarkers: 128,
@@ -108,12 +113,14 @@ export const CONFLICT_LEVEL = 5
 export const SECTION_LEVEL = 6
 /** From this level on, a list's link can be replaced. */
 export const REPLACE_LEVEL = 6
+/** From this level on, a list stores the push addresses of its members' browsers. */
+export const PUSH_LEVEL = 7
 /**
  * Level 2 added session expiry. Level 3 added unions, command ids on undos (which unions need), and merged edits. Level
  * 4 added takes and history. Level 5 added recorded conflicts and conditional commands. Level 6 added sections, sorting
- * and clearing suggestions.
+ * and clearing suggestions. Level 7 added push addresses.
  */
-export const LEVELS = { min: 1, max: 6 } as const
+export const LEVELS = { min: 1, max: 7 } as const
 /**
  * A list rises above this level only for a command that needs it, so that older builds can still join most lists (C32).
  */

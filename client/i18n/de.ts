@@ -721,6 +721,16 @@ export const de: Texts = {
       plural(n, { one: '1 erledigter Eintrag ausgeblendet', other: `${number(n)} erledigte Einträge ausgeblendet` }),
   },
 
+  push: {
+    setting: 'Auch bei geschlossener Seite benachrichtigen',
+    privacy: 'Der Push-Dienst deines Browsers stellt die Nachricht zu und kann sie nicht lesen.',
+    unsupported: 'Dieser Browser kann dich bei geschlossener Seite nicht benachrichtigen.',
+    homeScreen: 'Füge diese Seite zuerst zum Home-Bildschirm hinzu und öffne sie dort.',
+    serverOff: 'Dieser Server sendet keine Benachrichtigungen.',
+    notKept: 'Das geht nur, solange der Server die Liste behält. Siehe „Teilen“.',
+    olderMember: 'Jemand in dieser Liste hat eine ältere Version. Das funktioniert, sobald die Person neu geladen hat.',
+    failed: 'Der Push-Dienst des Browsers war nicht erreichbar. Versuche es später noch einmal.',
+  },
   toasts: {
     deleted: (text) => `„${text}“ gelöscht`,
     restored: (text) => `„${text}“ wiederhergestellt`,

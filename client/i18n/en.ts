@@ -735,6 +735,16 @@ export const en = {
     hid: (n: number) => `Hid ${number(n)} done`,
   },
 
+  push: {
+    setting: 'Notify me when this page is closed',
+    privacy: 'Your browser’s push service delivers it, and cannot read it.',
+    unsupported: 'This browser cannot notify you while the page is closed.',
+    homeScreen: 'First add this page to your Home Screen, and open it there.',
+    serverOff: 'This server sends no notifications.',
+    notKept: 'This works only while the server keeps the list. See Share.',
+    olderMember: 'Somebody in this list has an older version. This works once they have reloaded.',
+    failed: 'The browser’s push service could not be reached. Try again later.',
+  },
   toasts: {
     deleted: (text: string) => `Deleted “${text}”`,
     restored: (text: string) => `Restored “${text}”`,

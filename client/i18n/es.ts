@@ -708,6 +708,16 @@ export const es: Texts = {
     hid: (n) => plural(n, { one: '1 hecho oculto', other: `${number(n)} hechos ocultos` }),
   },
 
+  push: {
+    setting: 'Avisarme con esta página cerrada',
+    privacy: 'El servicio push de tu navegador entrega el aviso y no puede leerlo.',
+    unsupported: 'Este navegador no puede avisarte con la página cerrada.',
+    homeScreen: 'Primero añade esta página a la pantalla de inicio y ábrela desde allí.',
+    serverOff: 'Este servidor no envía notificaciones.',
+    notKept: 'Solo funciona mientras el servidor guarde la lista. Mira en «Compartir».',
+    olderMember: 'Alguien en esta lista tiene una versión anterior. Funcionará cuando vuelva a cargar la página.',
+    failed: 'No se pudo contactar con el servicio push del navegador. Inténtalo más tarde.',
+  },
   toasts: {
     deleted: (text) => `Se ha eliminado «${text}»`,
     restored: (text) => `Se ha recuperado «${text}»`,

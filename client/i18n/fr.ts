@@ -714,6 +714,17 @@ export const fr: Texts = {
     hid: (n) => plural(n, { one: `${number(n)} élément fait masqué`, other: `${number(n)} éléments faits masqués` }),
   },
 
+  push: {
+    setting: 'M’avertir quand cette page est fermée',
+    privacy: 'Le service push de votre navigateur transmet le message sans pouvoir le lire.',
+    unsupported: 'Ce navigateur ne peut pas vous avertir quand la page est fermée.',
+    homeScreen: 'Ajoutez d’abord cette page à l’écran d’accueil et ouvrez-la depuis celui-ci.',
+    serverOff: 'Ce serveur n’envoie pas de notifications.',
+    notKept: 'Cela ne fonctionne que si le serveur garde la liste. Voir « Partager ».',
+    olderMember:
+      'Quelqu’un utilise une ancienne version dans cette liste. Cela fonctionnera quand cette personne aura rechargé la page.',
+    failed: 'Le service push du navigateur est injoignable. Réessayez plus tard.',
+  },
   toasts: {
     deleted: (text) => `« ${text} » supprimé`,
     restored: (text) => `« ${text} » restauré`,

@@ -77,6 +77,9 @@ export class LazyMesh implements Transport, MarkerPort {
   get store(): Mesh['store'] {
     return this.#mesh?.store
   }
+  get push(): Mesh['push'] {
+    return this.#mesh?.push
+  }
   watchMarker(watcher: MarkerWatcher): void {
     this.#whenLoaded((mesh) => mesh.watchMarker(watcher))
   }

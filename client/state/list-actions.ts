@@ -11,6 +11,7 @@ const CLUSTER_ACTIONS = [
   'dismiss-notice',
   'keep-on-server',
   'answer-stop',
+  'set-push',
   'end-faults',
   'force-cluster',
   'use-conflicting',
@@ -91,6 +92,8 @@ function dispatchClusterAction(list: ListState, action: ClusterAction): void {
       return list.dismiss(action.notice)
     case 'keep-on-server':
       return void list.open.onServer.request(action.on, action.encrypt)
+    case 'set-push':
+      return void list.push.set(action.on).then(list.changed)
     case 'answer-stop':
       return action.isConfirmed ? void list.open.onServer.stop(true) : list.open.onServer.cancelStop()
     case 'replace-link':

@@ -5,6 +5,7 @@
 import { addLinks } from '../tab/add-links.ts'
 import { forgetList } from '../tab/delete-list.ts'
 import { createList } from '../tab/create-list.ts'
+import { endPush } from '../tab/push-choice.ts'
 import { retireStored } from '../tab/reset-list.ts'
 import { leaveAfterStop, leaveClosedList, leaveList } from '../tab/leave-list.ts'
 import { duplicateList } from './duplicate-list.ts'
@@ -28,6 +29,7 @@ export const lists = {
   leaveClosedList,
   leaveAfterStop,
   forgetList,
+  endPush,
   storedCopy,
 }
 export type Lists = typeof lists

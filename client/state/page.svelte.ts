@@ -88,8 +88,10 @@ export class Page {
     this.#load = load
     addEventListener('hashchange', () => this.#run(this.#openFromUrl()))
     addEventListener('popstate', () => this.#renderScheduler.requestRender())
-    // Added before the list's own `pagehide` listener, so the record is written before the list closes.
+    // Added before the list's own `pagehide` listener, so that these run before the list closes.
     addEventListener('pagehide', () => void this.#recordWriter?.write())
+    addEventListener('pagehide', () => void this.#list?.push.flush())
+    document.addEventListener('visibilitychange', () => document.hidden && void this.#list?.push.flush())
     document.addEventListener('visibilitychange', () => this.#recordWriter?.handleVisibilityChange())
     // Other tabs and other people may have changed the lists of the front page.
     const refreshFront = (): unknown => this.#isFrontVisible && this.#run(this.#showCurrentFront())
@@ -273,6 +275,8 @@ export class Page {
     this.#detachList()
     const close = async (): Promise<void> => {
       await list.drain()
+      await list.push.flush()
+      list.push.close()
       const written = recordWriter?.write()
       list.open.leave()
       await written
@@ -404,6 +408,8 @@ export class Page {
       // The entry stays if the server's copy cannot be deleted, so it must be up to date.
       if (fromServer) void this.#recordWriter?.write()
       else this.#recordWriter?.cancel()
+      void this.#list?.push.flush()
+      this.#list?.push.close()
       this.#detachList()
       this.#secret = null
       history.replaceState(null, '', location.pathname)
@@ -414,7 +420,9 @@ export class Page {
     await this.#showFront()
     try {
       if (await this.#leave(open, record, fromServer)) {
-        await (await this.#lists()).forgetList(this.#browser, room)
+        const { endPush, forgetList } = await this.#lists()
+        await endPush(room).catch(reportError)
+        await forgetList(this.#browser, room)
         forgetKey(room)
       } else this.#problem = 'not-deleted'
     } finally {

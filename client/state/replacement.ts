@@ -7,6 +7,7 @@ import type { KnownMember } from '../../shared/supervisor/ports.ts'
 import { readLink } from '../../shared/wire/share-link-parser.ts'
 import { read, write } from '../storage/web-storage.ts'
 import type { OpenList } from '../tab/open-list.ts'
+import { endPush, pushChoiceOf, setPushChoice } from '../tab/push-choice.ts'
 import type { Notice, OldChanges, Person, Replacement, ReplacementAction, ServerCopy, View } from '../view.ts'
 import { inheritSettings, type ListAddress } from './inherit-settings.ts'
 import type { People } from './people.ts'
@@ -74,6 +75,8 @@ export class ReplacementState {
   inherit(from: PreviousList, drafts: 'own' | 'all'): boolean {
     this.#isNew ||= from.isOwn === true
     this.#people.inherit(from.members ?? [])
+    if (pushChoiceOf(from.room) !== null && pushChoiceOf(this.#open.room) === null) setPushChoice(this.#open.room, '')
+    endPush(from.room).catch(reportError)
     return inheritSettings(from, this.#open, drafts)
   }
 

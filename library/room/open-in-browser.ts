@@ -4,6 +4,7 @@ import { pageSources, TabClock } from '../../shared/adapters/clock.ts'
 import { openEarlySocket } from '../../shared/adapters/early-socket.ts'
 import { KeyedQueue } from '../../shared/keeper/keyed-queue.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
+import type { LazyMesh } from '../../client/network/lazy-mesh.ts'
 import { openMesh, type OpenMeshOptions } from '../../client/network/open-mesh.ts'
 import { logCacheOf } from '../../client/tab/log-cache.ts'
 import { openInTab } from '../../client/tab/open-in-tab.ts'
@@ -19,6 +20,7 @@ import type { RoomHandle, UntypedRoom } from './room-handle.ts'
 import { countStoredCommands } from './own-commands.ts'
 import { peekAt } from '../../client/network/peek-connection.ts'
 import { readKeptRoom } from './read-room.ts'
+import { pushInPage } from './room-push.ts'
 import { serverOfPage } from './server-address.ts'
 import type { CountPending, OpenRoom, ReadRoom } from './types.ts'
 
@@ -101,6 +103,7 @@ function environmentOf(
   const ports = portsOf(scope)
   const notes = notesOfPage(scope)
   let unusedSocket = openEarlySocket(server)
+  let current: LazyMesh | undefined
   return {
     ports,
     notes,
@@ -115,6 +118,8 @@ function environmentOf(
       return () => removeEventListener('pagehide', listener)
     },
     logCache: (room) => logCacheOf(ports, room),
+    // A scope's path must not have an encoded slash.
+    openPush: (room) => pushInPage({ id: room + scope.replaceAll('%', '!'), server, channel: () => current?.push }),
     async open(about, begin) {
       const earlySocket = unusedSocket
       unusedSocket = null
@@ -124,6 +129,7 @@ function environmentOf(
         openMesh: async (given: OpenMeshOptions) => openMesh(given, earlySocket),
       }
       const opened = await openInTab(ports, { ...mesh, ...about }, (given, opening) => begin(given, undefined, opening))
+      current = opened.mesh
       return { ...opened, leave: () => leaveWithSuccessor(opened.client, opened.leave) }
     },
   }

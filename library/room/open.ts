@@ -23,7 +23,7 @@ import { Presence } from './presence.ts'
 import { RoomApp } from './room-app.ts'
 import type { RoomClient } from './room-client.ts'
 import { RoomConnection } from './room-connection.ts'
-import type { RoomEnvironment } from './room-environment.ts'
+import type { RoomEnvironment, RoomPush } from './room-environment.ts'
 import { RoomHandle, type UntypedRoom } from './room-handle.ts'
 import { warnOfNoServer } from './server-address.ts'
 
@@ -62,6 +62,7 @@ export class RoomMember {
   #calls = 0
   readonly #keeper: KeeperOption
   #me!: string
+  #push: RoomPush | undefined
   #names!: KnownPeople
   #unwatchPageHide: (() => void) | undefined
   #leaving: Promise<void> | undefined
@@ -116,6 +117,8 @@ export class RoomMember {
     const isPaused = (): boolean => connection.serverKeeper?.wait === 'starting'
     member.#scheduler.start(() => member.client, rules, isPaused)
     member.onLeave.push(() => member.#scheduler.stop())
+    member.#push = place.openPush?.(keysOf(member.secret).room)
+    member.onLeave.push(() => member.#push?.close())
     if (place.onNavigation) {
       member.onLeave.push(place.onNavigation(() => member.#handles.forEach((handle) => handle.changed())))
     }
@@ -155,6 +158,7 @@ export class RoomMember {
       clock: this.#place.ports.clock,
       isFirstCall: this.#calls++ === 0,
       names: this.#names,
+      push: this.#push,
       secret: this.secret,
       link: () => linkTo(this.secret),
       submit: (bytes) => this.#connection.answers!.submit(bytes), // Set before `open` resolves.

@@ -5,8 +5,17 @@ import type { SupervisorOptions, SupervisorPorts } from '../../shared/supervisor
 import type { Notes } from './known-people.ts'
 import type { RoomClient } from './room-client.ts'
 import type { KeepingMesh } from './server-keeper.ts'
+import type { RoomNotification } from './types.ts'
 
 export type RoomOpening = Pick<Opening<never>, 'secret' | 'replication' | 'settings' | 'presence' | 'app'>
+
+/** See `pushAddress`, `revokePushAddress` and `notify` of `Room`. */
+export interface RoomPush {
+  subscribe(link: string, worker?: string | URL): Promise<string>
+  unsubscribe(): Promise<void>
+  notify(address: string, message: RoomNotification): Promise<'sent' | 'gone'>
+  close(): void
+}
 
 export interface RoomEnvironment {
   readonly ports: SupervisorPorts
@@ -24,6 +33,8 @@ export interface RoomEnvironment {
   onNavigation?(listener: () => void): () => void
   /** Calls the listener when the page closes, before its mesh does. Returns a function that stops this. */
   onPageHide?(listener: () => void): () => void
+  /** Only a page has push notifications. */
+  openPush?(room: string): RoomPush
   /** Without it, each run of an encrypted keeper downloads the whole log. */
   readonly logCache?: (room: string) => LogCache | undefined
   /** `begin` may be passed an additional change listener. Without `mesh`, the server never keeps the room. */

@@ -93,6 +93,30 @@ export type RoomErrorCode =
   | 'dropped'
   | 'lost'
 
+/** The `code` of an error from `room.pushAddress` or `room.notify`. */
+export type PushErrorCode =
+  /** This is Node, a page without https or storage, or a tab of an iPhone, as opposed to an app on its Home Screen. */
+  | 'unsupported'
+  /** The user has not allowed notifications. */
+  | 'denied'
+  /** The worker's script is missing, fails, or has another origin than the page. */
+  | 'worker'
+  /** The address is not one from `pushAddress`. */
+  | 'address'
+  | 'too-long'
+  /** The server has push turned off, or is 0.7.0 or older. */
+  | 'off'
+  /** The server or the push service does not answer. The message may have been sent nevertheless. */
+  | 'unreachable'
+  /** `cause` is the push service's HTTP status, or the server's reason: `'unknown-host'` or `'too-fast'`. */
+  | 'refused'
+
+/** Plain text, of at most 2,000 bytes together as JSON. */
+export interface RoomNotification {
+  readonly title: string
+  readonly body?: string | undefined
+}
+
 /** The type of the option `keeper`. A room's `waiting` has the cause `'server'` only if that type includes it. */
 export type KeeperChoice = boolean | 'server'
 
@@ -300,6 +324,21 @@ export interface Room<State, Commands, Me, Keeper extends KeeperChoice = boolean
   // TypeScript infers from the last overload where `send` is passed as a callback.
   // oxlint-disable-next-line typescript/unified-signatures
   send(this: void, value: unknown): void
+  /**
+   * Asks for permission, and subscribes this browser to the room's notifications. Call it in a click's handler, before
+   * any `await`. Resolves to an address of at most 2,048 characters for `notify`, which stays the same while the
+   * subscription lasts. A tap opens `link` as it is now. `worker` is the URL of a script at the page's origin: by default,
+   * `push-worker.js` beside the server's `room.js`. Rejects with a `PushErrorCode`.
+   */
+  pushAddress(this: void, options?: { readonly worker?: string | undefined }): Promise<string>
+  /** Ends this browser's subscription for the room, if it has one. `notify` then resolves to `'gone'` for its address. */
+  revokePushAddress(this: void): Promise<void>
+  /**
+   * Shows a notification in the browser with this address, even if it has no page open. It replaces the room's previous
+   * one. Resolves to `'sent'` once the push service has it, or to `'gone'` if the subscription has ended. Rejects with a
+   * `PushErrorCode`.
+   */
+  notify(this: void, address: string, message: RoomNotification): Promise<'sent' | 'gone'>
   /**
    * Forces a new cluster without the people in `waiting`. Both clusters may then agree on commands. When they
    * reconnect, one side's commands are run again after the other's, and may have a different result than their callers

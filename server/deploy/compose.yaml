@@ -18,6 +18,8 @@ services:
       PUBLIC_URL: https://${DOMAIN:?the name that leads to this computer}/
       TRUST_PROXY: ${TRUST_PROXY:-1}
       FRAME_ANCESTORS: ${FRAME_ANCESTORS:-}
+      PUSH_HOSTS: ${PUSH_HOSTS:-}
+      PUSH_CONTACT: ${PUSH_CONTACT:-}
       KEEP: ${KEEP_DATABASE:-/data/lists}
       KEEP_ROOMS: ${KEEP_ROOMS:-}
       KEEP_ROOMS_DAYS: ${KEEP_ROOMS_DAYS:-}

@@ -22,14 +22,18 @@ interface Asset {
   readonly scripts?: string
 }
 
-/** Serves the room library (`room.js`) from `dist`, and its source map and licences unless a deployment left them out. */
+/**
+ * Serves the room library (`room.js`) from `dist`. Its push worker, source map and licences are served unless a
+ * deployment left them out.
+ */
 export function readLibrary(dist: string): Site {
   const file = join(dist, ROOM)
   const library = readAsset(readFileSync(file), ROOM, existsSync(file + BROTLI) ? file + BROTLI : null)
-  const companions = [MAP, LICENSES].map((suffix) => ({
-    suffix,
-    asset: existsSync(file + suffix) ? readAsset(readFileSync(file + suffix), ROOM + suffix, null) : null,
-  }))
+  const companions = [MAP, LICENSES, PUSH_WORKER].map((suffix) => {
+    const path = suffix === PUSH_WORKER ? suffix : ROOM + suffix
+    const asset = existsSync(join(dist, path)) ? readAsset(readFileSync(join(dist, path)), path, null) : null
+    return { suffix, asset }
+  })
   return {
     serve(request, response) {
       const { asset } = companions.find(({ suffix }) => pathOf(request).endsWith(suffix)) ?? { asset: library }
@@ -61,6 +65,7 @@ const TYPES: Readonly<Record<string, string>> = {
 const ROOM = '/room.js'
 /** Source maps are served uncompressed: only debuggers load them, and compressing one would slow down every start. */
 const MAP = '.map'
+const PUSH_WORKER = '/push-worker.js'
 const LICENSES = '.licenses.txt'
 const CORS_HEADERS = { 'access-control-allow-origin': '*' }
 /**

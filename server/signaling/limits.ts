@@ -34,10 +34,20 @@ export interface ServerLimits {
   readonly sendBuffers: SendBufferLimits
   /** The maximum number of unanswered Keep and Stop requests per room. */
   readonly pendingKeeps: number
+  readonly push: PushLimits
   /** A socket is closed after this many malformed or unknown events. */
   readonly malformed: number
   /** A socket that has not joined within this many milliseconds is closed. */
   readonly joinWithin: number
+}
+
+export interface PushLimits {
+  /** Push messages per IP address. One notification for a list takes one for each subscribed browser. */
+  readonly rate: Rate
+  /** The requests that may be open at once, so that a push service that hangs cannot use up the sockets. */
+  readonly inFlight: { readonly address: number; readonly total: number }
+  /** In milliseconds, for the whole request. */
+  readonly timeout: number
 }
 
 export const MEGABYTE = 1024 * 1024
@@ -59,6 +69,7 @@ export const SERVER_LIMITS: ServerLimits = {
   acquires: { perSecond: 2, burst: 20 },
   sendBuffers: { connection: 2 * MEGABYTE, address: 16 * MEGABYTE, total: 128 * MEGABYTE },
   pendingKeeps: 16,
+  push: { rate: { perSecond: 5, burst: 300 }, inFlight: { address: 64, total: 1_024 }, timeout: 10_000 },
   malformed: 100,
   joinWithin: 10_000,
 }

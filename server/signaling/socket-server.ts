@@ -19,6 +19,7 @@ import { isKeeper } from '../../shared/mesh/tab-id.ts'
 import {
   isMarker,
   keeperSignalCost,
+  pushOutcome,
   readJoinRequest,
   readKeepRequest,
   readSignalRequest,
@@ -39,6 +40,8 @@ import { Connections, FRAME_BYTES } from './connections.ts'
 import { take, type Bucket } from '../../shared/token-bucket.ts'
 import { AddressRate, Throttle, type ServerLimits } from './limits.ts'
 import { createAnonymizer, type Logger } from '../log.ts'
+import { PushForwarder } from './push-forwarder.ts'
+import type { PushSettings } from './push-hosts.ts'
 import type { RedisBridge } from './redis-bridge.ts'
 import type { ListKeeper, VirtualPeerSlot } from './virtual-peers.ts'
 import { roomAccess, type RoomAccess, type RoomConsent } from './room-consent.ts'
@@ -76,6 +79,8 @@ interface Options extends RoomConsent {
   readonly neighbours?: RedisBridge | null
   /** The markers of replaced links, if the keeper shares them. */
   readonly markers?: MarkerStore
+  /** Without it, no push message is forwarded. */
+  readonly push?: PushSettings | undefined
   readonly log: Logger
 }
 
@@ -115,6 +120,7 @@ export class SocketServer {
   readonly #io: Io
   readonly #counts = new Map<string, number>()
   readonly #connects: AddressRate
+  readonly #push: PushForwarder | undefined
   readonly #clients = new Set<OpenSocket>()
   readonly #usage = new Map<string, AddressUsage>()
   /** The number of unanswered Keep and Stop requests, by room id. */
@@ -127,7 +133,9 @@ export class SocketServer {
   constructor(options: Options) {
     this.#options = options
     this.markers = options.markers ?? new MarkerStore(Date.now)
-    this.#connects = new AddressRate('connects', options.limits.connects, options.neighbours?.redis ?? null)
+    const redis = options.neighbours?.redis ?? null
+    this.#connects = new AddressRate('connects', options.limits.connects, redis)
+    this.#push = options.push && new PushForwarder(options.push, options.limits.push, redis)
     const tcp = Number(options.trustProxy) > 0 ? { ...options.limits.tcp, address: Infinity } : options.limits.tcp
     limitTcp(options.http, tcp, () => this.count(`refused:${TOO_MANY_CONNECTIONS}`))
     const connections = new Connections({
@@ -216,6 +224,7 @@ export class SocketServer {
   /** Disconnects every socket and closes the HTTP server. */
   async close(): Promise<void> {
     this.#options.neighbours?.handOver()
+    this.#push?.close()
     const ended = this.#io.close()
     this.#options.http.closeAllConnections()
     await ended
@@ -269,6 +278,7 @@ export class SocketServer {
     } else if (event === 'keep') void this.#queueKeep(client, readKeepRequest(args[0])).then(answered)
     else if (event === 'store') void this.#store(client, args[0]).then(answered)
     else if (event === 'peek') void this.#peekWithinLimits(client, readPeekRequest(args[0])).then(answered)
+    else if (event === 'push') void this.#forwardPush(client, args[0]).then(answered)
     else if (event === 'join' && !client.hasPrepared) {
       client.hasPrepared = true
       const join = (): void => {
@@ -330,6 +340,7 @@ export class SocketServer {
       weighted: true,
       ...(stun === null ? {} : { stun }),
       ...(keeper ? statusFor(client, keeper, keeper.statusOf(seat.room)) : hasFolder === true && { noFolder: true }),
+      ...(this.#push && { push: this.#push.offer }),
       ...known,
     }
   }
@@ -370,6 +381,14 @@ export class SocketServer {
     this.count('signals')
     this.count('signal-bytes', request.bytes.byteLength)
     return { ok: true }
+  }
+
+  async #forwardPush({ seat, address }: OpenSocket, request: unknown): Promise<Answer<object>> {
+    if (this.#push === undefined) return refuse('no-push')
+    if (seat === null) return refuse('not-joined')
+    const answer = await this.#push.forward(request, address)
+    if (answer.ok) this.count(`push:${pushOutcome(answer.status)}`)
+    return answer
   }
 
   #takeBytes(address: string, bytes: number): boolean {

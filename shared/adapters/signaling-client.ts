@@ -22,12 +22,13 @@ import {
   type KeepFailure,
   type KeepRequest,
   type KeepStatus,
+  type PushOffer,
   type ServerToClient,
   type SignalRequest,
 } from '../signaling.ts'
 import { retryDelay } from '../mesh/backoff.ts'
 import { isKeeper } from '../mesh/tab-id.ts'
-import type { OpenSignaling, SignalingClient, SignalingEvents, StoreChannel } from '../mesh/types.ts'
+import type { OpenSignaling, PushChannel, SignalingClient, SignalingEvents, StoreChannel } from '../mesh/types.ts'
 import type { EarlySocket } from './early-socket.ts'
 
 interface Options {
@@ -84,6 +85,7 @@ export function connectSignaling(options: Options, events: SignalingEvents): Sig
     retryNow: () => session.retryNow(),
     keep: (request) => session.keep(request),
     store: session.store,
+    push: session.push,
     publishMarkers: (markers) => void socket.emit('markers', markers),
     close: () => session.close(),
   }
@@ -153,6 +155,12 @@ class SignalingSession {
     deliver: (from, bytes) => this.#events.signal(from, bytes),
     holder: null,
   }
+  readonly push: PushChannel = {
+    offer: () => this.#pushOffer,
+    // An older server would count the event as malformed.
+    send: async (request) =>
+      this.#isUp && this.#pushOffer ? this.#socket.emitWithAck('push', request).catch(() => null) : null,
+  }
   readonly #socket: Socket<ServerToClient, ClientToServer>
   readonly #request: JoinRequest
   readonly #host: string
@@ -161,6 +169,7 @@ class SignalingSession {
   #isUp = false
   #isWeighted = false
   #keepStatus: KeepStatus = {}
+  #pushOffer: PushOffer | null | undefined
   #isClosed = false
   /** The last attempt to connect failed, so the next one may be seconds away. */
   #isFailing = false
@@ -266,6 +275,7 @@ class SignalingSession {
       this.#isUp = true
       this.#isWeighted = joined.weighted === true
       this.#keepStatus = joined
+      this.#pushOffer = joined.push ?? null
       this.#events.up({ ...joined, ice: [...joined.ice, ...this.#ownStun(joined.stun)] })
       return
     }

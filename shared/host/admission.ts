@@ -15,7 +15,7 @@ import { capacityOf, isPart, PART_HEADER } from '../raft/proposal.ts'
 
 type AdmissionReplica = Pick<
   HostedReplica<unknown>,
-  'lastSeq' | 'isExpired' | 'lastApplied' | 'time' | 'isValid' | 'leaderExecution' | 'onDemand'
+  'lastSeq' | 'isExpired' | 'lastApplied' | 'level' | 'time' | 'isValid' | 'leaderExecution' | 'onDemand'
 >
 
 export interface AdmissionResult {
@@ -156,6 +156,8 @@ export class Admission {
     const { onDemand } = this.#replica
     const needed = onDemand?.levelNeededBy(bytes) ?? 0
     const awaitsLevel = needed === Infinity || (needed > 0 && needed <= commonLevel(node, onDemand!.levels))
+    // A forced rise that has happened must not hide the need for a higher level.
+    if (this.#neededLevel === Infinity && this.#replica.level >= onDemand!.forcedLevel) this.#neededLevel = 0
     if (awaitsLevel) this.#neededLevel = Math.max(this.#neededLevel, needed)
     return { session, seq, reason: isCurrent && !awaitsLevel ? 'invalid' : 'busy', expected: seq }
   }

@@ -107,7 +107,7 @@ export class LogMarks {
       // The level locks older versions out for good, so the upgrade must work on the state after the whole log (O4b).
       if (replica.lastApplied < node.log.lastIndex || replica.cannotUpgrade) return null
     }
-    const limit = needed === Infinity ? levels.max : commonLevel(node, levels)
+    const limit = needed === Infinity ? (onDemand?.forcedLevel ?? levels.max) : commonLevel(node, levels)
     const common = Math.min(limit, Math.max(needed, onDemand?.eagerLevel ?? Infinity))
     const next = policy.raisesLevelAtOnce ? joinLevels(level, joinLevels(levels.max, needed)) : common
     if (next <= level || next <= this.#level) return null

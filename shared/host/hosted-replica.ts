@@ -31,9 +31,10 @@ export interface ReplicaSettings {
 export interface OnDemand {
   readonly eagerLevel: number
   readonly levels: Levels
+  readonly forcedLevel: number
   /**
    * The level to which the log must rise for a command that is invalid now. 0 if it can be expressed without that, or
-   * not at all. Infinity raises it to this build's highest, even if that stops older members.
+   * not at all. Infinity raises it to `forcedLevel`, even if that stops older members.
    */
   levelNeededBy(bytes: Uint8Array): number
 }

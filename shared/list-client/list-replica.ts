@@ -1,7 +1,7 @@
 /** The replica of a list in one tab. It also reports applied commands and unions to the page. */
 import type { PendingCommand } from '../host/proposals.ts'
 import { HostedReplica, type AppliedEntry, type OnDemand, type ReplicaSettings } from '../host/hosted-replica.ts'
-import { CONDITION_LEVEL, CONFLICT_LEVEL, LIMITS, SECTION_LEVEL } from '../limits.ts'
+import { CONDITION_LEVEL, CONFLICT_LEVEL, LIMITS, PUSH_LEVEL, REPLACE_LEVEL, SECTION_LEVEL } from '../limits.ts'
 import {
   commandId,
   forLevel,
@@ -18,6 +18,7 @@ import { conditionsHold, withoutConditions } from '../list/conditions.ts'
 import type { Item, List } from '../list/list.ts'
 import { ListMachine } from '../list/state-machine.ts'
 import { parseCommand } from '../list/parse.ts'
+import { parseAddressCommand, type PushAddresses } from '../list/push-addresses.ts'
 import { parseReplace, type LinkHistory, type Predecessor } from '../list/replacement.ts'
 import { inferResult } from '../list/was-applied.ts'
 import { parseUnion, UNFINISHED_MAX, type UnionPart } from '../list/union.ts'
@@ -75,6 +76,7 @@ export class ListReplica extends HostedReplica<CommandResult> {
     this.onDemand = {
       eagerLevel: settings.eagerLevel ?? Infinity,
       levels: settings.levels,
+      forcedLevel: REPLACE_LEVEL,
       levelNeededBy: (bytes) => this.#levelNeededBy(bytes),
     }
   }
@@ -98,9 +100,14 @@ export class ListReplica extends HostedReplica<CommandResult> {
     return this.#machine.link
   }
 
+  get addresses(): PushAddresses {
+    return this.#machine.addresses
+  }
+
   /** Turns this state into that of a list with a new link. Only for a replica that no node runs. */
   reopen(predecessors: readonly Predecessor[]): void {
     this.#machine.link = predecessors.length > 0 ? { predecessors } : {}
+    this.#machine.addresses = []
   }
 
   override decide({ session, seq, bytes }: PendingCommand): CommandResult {
@@ -115,8 +122,14 @@ export class ListReplica extends HostedReplica<CommandResult> {
       this.read(bytes) !== null ||
       this.#unionIn(bytes) !== null ||
       this.readResolve(bytes) !== null ||
-      this.#isReplace(bytes)
+      this.#isReplace(bytes) ||
+      this.#isAddressCommand(bytes)
     )
+  }
+
+  #isAddressCommand(bytes: Uint8Array, level = this.level): boolean {
+    const unpacked = this.#unpack(bytes)
+    return unpacked.ok && parseAddressCommand(unpacked.value, level) !== null
   }
 
   #isReplace(bytes: Uint8Array, level = this.level): boolean {
@@ -149,6 +162,7 @@ export class ListReplica extends HostedReplica<CommandResult> {
   #levelNeededBy(bytes: Uint8Array): number {
     // An older tab must not be able to prevent a replacement, since it may be the one that should lose access.
     if (this.#isReplace(bytes, this.levels.max)) return Infinity
+    if (this.#isAddressCommand(bytes, this.levels.max)) return PUSH_LEVEL
     const command = this.read(bytes, SECTION_LEVEL)
     if (command !== null) return levelOf(command) === SECTION_LEVEL ? SECTION_LEVEL : 0
     const union = this.#unionIn(bytes, CONFLICT_LEVEL)

@@ -4,7 +4,7 @@ import type { RemoteCaret } from '../host/carets.ts'
 import type { Lent } from '../host/state-transfer.ts'
 import { hasKnownLeader } from '../host/hosted-nodes.ts'
 import type { NodeId, TabId } from '../host/ports.ts'
-import { SECTION_LEVEL } from '../limits.ts'
+import { PUSH_LEVEL, SECTION_LEVEL } from '../limits.ts'
 import { commandId } from '../list/commands.ts'
 import type { CommandId } from '../list/commands.ts'
 import type { Person } from '../supervisor/ports.ts'
@@ -30,6 +30,19 @@ export type Hosting = Pick<ListClientApi, 'host'>
  */
 export function allowsSections(client: Pick<ListClientApi, 'host' | 'replica'>): boolean {
   return client.host.main === null || reachableLevel(client) >= SECTION_LEVEL
+}
+
+/** False if a member runs a build without push addresses. */
+export function allowsPush(client: Pick<ListClientApi, 'host' | 'replica'>): boolean {
+  return client.host.main === null || reachableLevel(client) >= PUSH_LEVEL
+}
+
+/** The push addresses of all browsers except this one and those that show the list. */
+export function addressesToNotify({ host, replica }: Pick<ListClientApi, 'host' | 'replica'>): readonly string[] {
+  const showing = host.routes.peers.flatMap(({ hello }) => (hello.seen === true ? hello.machine : []))
+  return replica.addresses.flatMap(([machine, address]) =>
+    machine === host.options.machine || showing.includes(machine) ? [] : address,
+  )
 }
 
 interface TabInfo {

@@ -6,6 +6,7 @@ import type { CommandResult } from './commands.ts'
 import { Conflicts, parseResolve } from './conflicts.ts'
 import { List } from './list.ts'
 import { parseCommand } from './parse.ts'
+import { applyAddressCommand, parseAddressCommand, restoreAddresses, type PushAddresses } from './push-addresses.ts'
 import { parseReplace, restoreLinkHistory } from './replacement.ts'
 import type { LinkHistory } from './replacement.ts'
 import { readResult, restore, snapshot } from './snapshot.ts'
@@ -25,6 +26,8 @@ export class ListMachine implements StateMachine<CommandResult> {
   #conflicts = new Conflicts()
   /** Once `replacedBy` is set, the owner must apply no more commands. Only the creator of a successor assigns this. */
   link: LinkHistory = {}
+  /** Only the creator of a successor assigns this. */
+  addresses: PushAddresses = []
 
   constructor(unpack: Unpack) {
     this.#unpack = unpack
@@ -66,6 +69,11 @@ export class ListMachine implements StateMachine<CommandResult> {
       this.link = { ...this.link, replacedBy: replace.successor }
       return { known: true, result: ACCEPTED }
     }
+    const addressCommand = parseAddressCommand(unpacked.value, level)
+    if (addressCommand !== null) {
+      this.addresses = applyAddressCommand(this.addresses, addressCommand)
+      return { known: true, result: ACCEPTED }
+    }
     const parsed = parseCommand(unpacked.value, level)
     if (parsed.ok) {
       return { known: true, result: this.#list.apply(level, parsed.value, { id: commandId(session, seq) }) }
@@ -80,18 +88,21 @@ export class ListMachine implements StateMachine<CommandResult> {
       ...(!this.#unfinished.isEmpty && { unfinished: this.#unfinished.snapshot() }),
       ...(!this.#conflicts.isEmpty && { conflicts: this.#conflicts.snapshot() }),
       ...this.link,
+      ...(this.addresses.length > 0 && { addresses: this.addresses }),
     }
   }
 
   restore(value: unknown): boolean {
     const list = restore(value)
     if (list === null) return false
-    const stored = value as { readonly unfinished?: unknown; readonly conflicts?: unknown }
+    const stored = value as Readonly<Partial<Record<'unfinished' | 'conflicts' | 'addresses', unknown>>>
     const unfinished = UnfinishedUnions.restore(stored.unfinished ?? [])
     const conflicts = stored.conflicts === undefined ? new Conflicts() : Conflicts.restore(stored.conflicts, LEVELS.max)
     const link = restoreLinkHistory(value)
-    if (unfinished === null || conflicts === null || link === null) return false
+    const addresses = restoreAddresses(stored.addresses)
+    if (unfinished === null || conflicts === null || link === null || addresses === null) return false
     this.link = link
+    this.addresses = addresses
     this.#conflicts = conflicts
     this.#list = list
     this.#unfinished = unfinished

@@ -13,7 +13,7 @@ import { encodeFrame } from './frames.ts'
 import type { MeshOptions, MeshPeerEvent, MeshPeerOwner, MeshPeerState, Reach } from './options.ts'
 import { MeshPeer, worstReach } from './peer.ts'
 import { isKeeper } from './tab-id.ts'
-import type { SignalingClient, PeerPath, StoreChannel } from './types.ts'
+import type { PushChannel, SignalingClient, PeerPath, StoreChannel } from './types.ts'
 import { RelayRouter } from './relay-router.ts'
 
 export type LinkState = MeshPeerState | 'gone' | 'refused'
@@ -111,6 +111,11 @@ export class Mesh implements Transport, MarkerPort {
   /** Undefined until the mesh has started. */
   get store(): StoreChannel | undefined {
     return this.#signaling?.store
+  }
+
+  /** Undefined until the mesh has started. */
+  get push(): PushChannel | undefined {
+    return this.#signaling?.push
   }
 
   watchMarker(watcher: MarkerWatcher): void {

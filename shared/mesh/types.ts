@@ -4,7 +4,7 @@
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
-import type { IceServer, Joined, KeepFailure, KeepRequest, KeepStatus } from '../signaling.ts'
+import type { IceServer, Joined, KeepFailure, KeepRequest, KeepStatus, PushOffer, PushRequest } from '../signaling.ts'
 import type { LinkMarker, MarkerWatcher } from '../wire/link-marker.ts'
 import type { Candidate } from './signals.ts'
 
@@ -78,9 +78,18 @@ export interface SignalingClient {
    */
   keep?(request: KeepRequest): Promise<KeepFailure | null>
   readonly store?: StoreChannel
+  readonly push?: PushChannel
   /** See `MarkerPort`. */
   publishMarkers?(markers: readonly LinkMarker[]): void
   close(): void
+}
+
+/** The `push` event on a tab's socket. */
+export interface PushChannel {
+  /** Null if the server forwards no push messages. Undefined until it has answered a join. */
+  offer(): PushOffer | null | undefined
+  /** Emits before it returns. Resolves to the unchecked answer, or to null if the socket is or gets disconnected. */
+  send(request: PushRequest): Promise<unknown>
 }
 
 /** The `store` event on a tab's socket. `shared/keeper/encrypted` validates its contents, and loads on demand. */

@@ -41,9 +41,10 @@ interface PendingWrite {
 export const ROOM = 'room'
 
 /**
- * The highest levels of the releases that lack the current one: 0.2.0 and 0.3.0 have level 4, and 0.1.0 has level 2.
+ * The highest levels of the releases that lack the current one: 0.2.0 and 0.3.0 have level 4, 0.1.0 has level 2, and
+ * 0.4.0 to 0.7.0 have level 6.
  */
-export const OLDER_LEVELS = [4, 2] as const
+export const OLDER_LEVELS = [4, 2, 6] as const
 
 /** The tab in which a page is loaded. Its remembered node survives a reload, and a duplicated tab inherits it. */
 export interface BrowserTab {

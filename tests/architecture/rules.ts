@@ -135,7 +135,10 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
   'client/view.ts': { ours: ['client/view-cluster.ts'], packages: [] },
   'client/view-cluster.ts': { ours: [], packages: [] },
   'client/flags.ts': { ours: ['client/view.ts'], packages: [] },
-  'client/network': { ours: ['shared', 'client/storage/open-broadcast.ts'], packages: ['simple-peer'] },
+  'client/network': {
+    ours: ['shared', 'client/storage/open-broadcast.ts'],
+    packages: ['simple-peer', '@apeleghq/rfc8188'],
+  },
   'client/storage': { ours: ['shared', 'client/flags.ts'], packages: ['idb'] },
   'client/tab': { ours: ['shared', 'client/network', 'client/storage'], packages: [] },
   'client/i18n': { ours: ['client/view.ts', 'client/storage/web-storage.ts'], packages: [] },
@@ -173,6 +176,7 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
   // `main.ts` passes it to the page, which loads it on demand.
   'client/visualizer': { ours: ['shared', 'client/tab', 'client/ui', ...BELOW_UI], packages: ['svelte', 'valibot'] },
   'client/service-worker.ts': { ours: [], packages: [] },
+  'client/push-worker.ts': { ours: [], packages: [] },
   'client/main.ts': { ours: ['shared', 'client'], packages: ['svelte'] },
   'library/vite.ts': { ours: ['library/vite', 'server'], packages: ['node:', 'vite'] },
   library: { ours: ['shared', 'server', 'client/tab', 'client/network'], packages: ['node:'] },

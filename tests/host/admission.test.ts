@@ -50,6 +50,7 @@ const admission = (
     lastSeq: (session) => applied[session] ?? 0,
     isExpired: (session) => expired.includes(session),
     lastApplied,
+    level: 1,
     time,
     isValid: (bytes) => bytes[0] !== 0,
   })
@@ -170,6 +171,7 @@ describe('admission with leader execution', () => {
       lastSeq: () => 0,
       isExpired: () => false,
       lastApplied: applied.length,
+      level: 1,
       time: Infinity,
       isValid: (bytes) => bytes[0] !== 0,
       leaderExecution: {

@@ -5,7 +5,7 @@ import { hash, tally } from './golden.ts'
 import type { Golden } from './golden.ts'
 
 /** Every level that was ever released. Never change a hash in the golden files: the meaning of a level is fixed. */
-describe.each([1, 2, 3, 4, 5, 6])('level %i', (level) => {
+describe.each([1, 2, 3, 4, 5, 6, 7])('level %i', (level) => {
   const golden = JSON.parse(readFileSync(new URL(`golden-level-${level}.json`, import.meta.url), 'utf8')) as Golden
 
   test('replaying the golden log gives the recorded hashes of states and outcomes', () => {

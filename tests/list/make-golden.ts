@@ -26,6 +26,7 @@ const rows = [
   ...(level >= 3 ? [...unionRows(), ...mergeRows()] : []),
   ...(level >= 5 ? [...conditionRows(), ...conflictRows()] : []),
   ...(level >= 6 ? sectionRows() : []),
+  ...(level >= 7 ? addressRows() : []),
   ...randomRows(),
   ...limitRows(),
   ...(level >= 2 ? expiryRows() : []),
@@ -197,6 +198,19 @@ function sectionRows(): readonly Row[] {
     list.apply(level, command, { id: `sol.${at + 1}` })
     return ['sol', at + 1, at, command.type === 'sort' ? { ...command, keys: [...command.keys] } : command]
   })
+}
+
+/** From level 7 on: addresses that are added beyond the limit, replaced, moved to another machine and removed. */
+function addressRows(): readonly Row[] {
+  const subscribe = (machine: number, address: string) => ({ type: 'subscribe', machine: `m${machine}`, address })
+  const commands = [
+    ...Array.from({ length: 18 }, (_, k) => subscribe(k, `a${k}`)),
+    subscribe(5, 'renewed'),
+    subscribe(20, 'a6'),
+    subscribe(7, 'x'.repeat(2_048)),
+    ...['a5', 'a9', 'unknown'].map((address) => ({ type: 'unsubscribe', address })),
+  ]
+  return commands.map((command, at) => ['pia', at + 1, at, command])
 }
 
 /** Random edits, undos and duplicates by three users. The rows are stored, not the seed. */

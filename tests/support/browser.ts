@@ -103,7 +103,7 @@ function requireChromium(path: string | null): string {
 
 /** A headless Firefox, driven by WebDriver BiDi. It hides and throttles background tabs like one with a window. */
 export async function startFirefox(
-  preferences: Readonly<Record<string, boolean | number>> = {},
+  preferences: Readonly<Record<string, boolean | number | string>> = {},
 ): Promise<FirefoxBrowser> {
   const executablePath = findFirefox()
   if (executablePath === null) throw new Error('No Firefox: install it, or say where it is in FIREFOX_PATH.')

@@ -1,6 +1,6 @@
 /** Builds the entries of the list menu and the item menu. */
 import type { Controls } from '../list/controls.svelte.ts'
-import type { ShownConflict, Item, ItemId, Person, View } from '../../view.ts'
+import type { ShownConflict, Item, ItemId, Person, PushSetting, View } from '../../view.ts'
 import type { MenuEntry } from './Menu.svelte'
 import { copyText, narrow } from '../browser/clipboard-and-files.ts'
 import { languageEntry, themeEntry } from './setting-entries.ts'
@@ -15,6 +15,7 @@ import { conflictTexts, keepLabel, RECOVERY } from '../messages/recovery.ts'
 import { copiedText, duplicateName, IMPORT_EXPORT } from '../messages/import-export.ts'
 import { ALL_DONE, typingText, ITEM, itemStatusText, SECTIONS } from '../messages/items.ts'
 import { madeBy } from '../messages/missed-changes.ts'
+import { PUSH, pushProblemText } from '../messages/push.ts'
 import { SUGGESTIONS } from '../messages/suggestions.ts'
 import { holderText, TAKING } from '../messages/taking.ts'
 import { isolate } from '../messages/user-text.ts'
@@ -186,7 +187,7 @@ export function moreMenu({ can }: View, controls: Controls, rename: () => void):
 }
 
 /** The submenu of per-browser settings. */
-export function settingsMenu(me: Person, controls: Controls): readonly MenuEntry[] {
+export function settingsMenu({ me, push }: View, controls: Controls): readonly MenuEntry[] {
   return [
     {
       is: 'switch',
@@ -196,6 +197,7 @@ export function settingsMenu(me: Person, controls: Controls): readonly MenuEntry
     },
     ...('wakeLock' in navigator ? [screenOnEntry()] : []),
     ...(isSecureContext && 'Notification' in window ? [notificationsEntry(controls)] : []),
+    ...(push === undefined ? [] : pushEntries(push, controls)),
     themeEntry(),
     languageEntry(() => (controls.sheet = 'language')),
     userNameEntry(me, controls),
@@ -216,6 +218,13 @@ function notificationsEntry(controls: Controls): MenuEntry {
     if (permission === 'denied') controls.showToast(GENERAL.notificationsBlocked)
   }
   return { is: 'switch', label: GENERAL.notifyMe, chosen, act: () => void toggle() }
+}
+
+function pushEntries({ isOn, obstacle }: PushSetting, controls: Controls): readonly MenuEntry[] {
+  return [
+    { is: 'switch', label: PUSH.setting, chosen: isOn, act: () => controls.action({ do: 'set-push', on: !isOn }) },
+    { is: 'text', label: obstacle === null ? PUSH.privacy : pushProblemText(obstacle) },
+  ]
 }
 
 /** Unless the user chose a language, the browser's decides, also if the page has no dictionary for it. */

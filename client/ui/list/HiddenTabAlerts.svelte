@@ -37,7 +37,7 @@
   function notify(items: readonly Item[]): void {
     const isNew = items.some(({ id }) => !notified.has(id))
     notified = new Set(items.map(({ id }) => id))
-    if (!isNew || !tabs.isNotifier || !settings.notifies) return
+    if (!isNew || !tabs.isNotifier || !settings.notifies || view.push?.isActive === true) return
     const texts = items.slice(-NAMED_MAX).map(({ text }) => text)
     notification.show(name || GENERAL.app, [GENERAL.newItems(items.length), ...texts].join('\n'))
   }

@@ -22,7 +22,7 @@
 
   const LABELS = $derived({ list: GENERAL.listMenu, more: GENERAL.more, settings: GENERAL.settings })
   let entries = $derived.by((): readonly MenuEntry[] => {
-    if (of === 'settings') return settingsMenu(view.me, controls)
+    if (of === 'settings') return settingsMenu(view, controls)
     if (of === 'more') return moreMenu(view, controls, onrename)
     if (of !== 'list') return itemMenu(of, controls, view)
     // Closing this menu clears `opener`.

@@ -5,6 +5,7 @@ import { problemText } from './front.ts'
 import { sentences, short, authorName, GENERAL } from './general.ts'
 import { ITEM, ITEMS_MAX, refusalText } from './items.ts'
 import { leftAloneText, phrases, summaryPhrases } from './outcomes.ts'
+import { pushProblemText } from './push.ts'
 import { releasedText, TAKING } from './taking.ts'
 import { isolate } from './user-text.ts'
 
@@ -40,6 +41,8 @@ export function toastText(toast: Toast): string {
       return TOASTS[toast.is]
     case 'not-duplicated':
       return problemText(toast.problem)
+    case 'no-push':
+      return pushProblemText(toast.why)
     case 'not-loaded':
       return GENERAL.partNotLoaded
     case 'nothing-to-undo':

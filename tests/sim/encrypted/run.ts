@@ -5,6 +5,7 @@
 import type { Trace } from '../../../shared/sim/simulation.ts'
 import { ROLLBACKS, SERVER_FAULTS } from '../database/faults.ts'
 import { ServerPair } from '../database/server-pair.ts'
+import { Subscribers } from '../harness/subscribers.ts'
 import type { QuorumLossResult } from '../recovery/run.ts'
 import { EncryptedDeployment } from './deployment.ts'
 import { DECISIONS, heal, HOLDER_FAULTS, STORAGE_FAULTS, withoutTab, type Fault } from './faults.ts'
@@ -60,10 +61,13 @@ export async function runEncryptedSeed({
   deployment.roundTrip = prng.pick([10, 40, 100, 200])
   deployment.server.writeTime = prng.pick([1, 5, 30])
   deployment.server.isOld = seed % 7 === 0
+  const subscribers = new Subscribers(deployment.simulation, () => deployment.tabs)
   try {
     if (typeof mix === 'string') await new LoneVisits(users).run(mix === 'lone with damage')
     else await visitTogether(users, mix)
+    subscribers.stop()
     await users.finish()
+    await subscribers.check()
     const isKept = deployment.server.keeper !== null && deployment.loaded.every(isKeeperOnlyVoter)
     if (isKept && prng.chance(0.3)) await replaceLink(users)
   } catch (error) {

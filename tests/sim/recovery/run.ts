@@ -15,6 +15,7 @@ import type { Profile } from '../../../shared/sim/parameters.ts'
 import type { RunResult } from '../harness/run-result.ts'
 import { Simulation } from '../../../shared/sim/simulation.ts'
 import type { Trace } from '../../../shared/sim/simulation.ts'
+import { hasSubscribers, Subscribers } from '../harness/subscribers.ts'
 import type { Browsers } from './browsers.ts'
 import { sectionCommand } from './section-workload.ts'
 import { resolveConflict, edit, pressForceNewCluster, randomCommand } from './workload.ts'
@@ -59,13 +60,16 @@ export async function runQuorumLossSeed({
   const simulation = new Simulation({ seed, budget: BUDGET, trace: trace ?? null })
   const browsers = new CheckedBrowsers(simulation, profileOf(seed))
   const prng = simulation.prng('people')
+  const subscribers = new Subscribers(simulation, () => browsers.tabs)
   void browsers.createList(browsers.newMachine())
   await simulation.run(2_000)
   for (let k = prng.below(3); k >= 0; k--) browsers.open(browsers.newMachine())
   await simulation.run(8_000)
   runWorkload(browsers, prng, simulation.now + FAULT_PHASE_MS, hasSections ? sectionCommand : randomCommand)
   await simulation.run(simulation.now + FAULT_PHASE_MS)
+  subscribers.stop()
   if (simulation.violation === null) await checkClustersMerge(browsers)
+  await subscribers.check()
   const { violation, steps } = simulation
   const { clusters, unions, restored, borrowed, truth } = browsers
   const counts = { survivors: truth.required.length, listed: truth.listed, sectionCommands: truth.sections.commands }
@@ -99,7 +103,7 @@ function runWorkload(browsers: Browsers, prng: Prng, end: Millis, choose: Choose
   const { simulation } = browsers
   let count = 0
   const hasBackups = prng.chance(0.3)
-  const hasOlder = prng.chance(0.2)
+  const hasOlder = prng.chance(hasSubscribers(simulation.options.seed) ? 0.5 : 0.2)
   const later = (run: () => void): void =>
     void simulation.after(prng.between(1_000, 40_000), () => simulation.now < end && run())
   const step = (): void => {
@@ -145,7 +149,9 @@ function runWorkload(browsers: Browsers, prng: Prng, end: Millis, choose: Choose
 function openTab(browsers: Browsers, machine: SimMachine, isOlder: boolean): void {
   const tab = machine.tabs.find(({ page }) => page === null) ?? machine.newTab(machine.tabs[0]?.remembered ?? null)
   tab.isOlder = isOlder
-  tab.olderLevel = browsers.simulation.prng(`release ${tab.name} ${tab.loads}`).pick(OLDER_LEVELS)
+  // Without subscribers, a build of level 6 is like the current one.
+  const levels = hasSubscribers(browsers.simulation.options.seed) ? [...OLDER_LEVELS, 6] : OLDER_LEVELS.slice(0, -1)
+  tab.olderLevel = browsers.simulation.prng(`release ${tab.name} ${tab.loads}`).pick(levels)
   browsers.open(machine, tab)
 }
 

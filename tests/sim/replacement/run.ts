@@ -10,6 +10,8 @@ import type { BrowserTab } from '../../../shared/sim/page.ts'
 import type { Prng } from '../../../shared/sim/prng.ts'
 import type { Trace, Violation } from '../../../shared/sim/simulation.ts'
 import { packCommand } from '../../../shared/wire/commands.ts'
+import { keysOf } from '../../../shared/wire/keys.ts'
+import { Subscribers } from '../harness/subscribers.ts'
 import { clientOf, LinkBrowsers, personOn, successorOf } from './browsers.ts'
 import { EXCLUDED, keyOf, LinkInvariants, NOTHING_LOST, type Change } from './invariants.ts'
 
@@ -62,6 +64,11 @@ class ReplacementRun {
   async run(): Promise<ReplacementResult> {
     const browsers = this.#browsers
     const { simulation, machines } = browsers
+    const subscribers = new Subscribers(
+      simulation,
+      () => browsers.pages,
+      ({ seat }) => keysOf(browsers.secretOf(seat)).room,
+    )
     await browsers.createList()
     await browsers.pass(1_000)
     while (machines.length <= EXCLUDED) browsers.open(browsers.newMachine(), browsers.first)
@@ -70,7 +77,9 @@ class ReplacementRun {
     if (simulation.options.seed % 4 === 3) await this.#buildOnOthersEdits()
     await this.#actFor(FAULT_PHASE_MS)
     for (const machine of machines.slice(EXCLUDED)) for (const page of machine.pages) page.leave()
+    subscribers.stop()
     await this.#settle(machines.slice(0, EXCLUDED))
+    await subscribers.check()
     const { violation, steps, options } = simulation
     const counts = { links: browsers.parents.size, edits: browsers.durable.size, ...this.#invariants.answers }
     return { seed: options.seed, violation, steps, ...counts }

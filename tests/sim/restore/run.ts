@@ -13,6 +13,7 @@ import { describeBrowsers, profileOf } from '../recovery/run.ts'
 import type { QuorumLossResult } from '../recovery/run.ts'
 import { Simulation } from '../../../shared/sim/simulation.ts'
 import type { Trace } from '../../../shared/sim/simulation.ts'
+import { Subscribers } from '../harness/subscribers.ts'
 import { Deployment } from './deployment.ts'
 import { drawScenario, type Scenario } from './scenario.ts'
 import { Workload } from './workload.ts'
@@ -51,6 +52,7 @@ export async function runRecoverySeed({ seed, trace, fixed }: RecoveryOptions): 
   void deployment.createList(deployment.newMachine())
   for (let k = scenario.servers; k > 0; k--) deployment.addKeeper(scenario.isEncrypted === true)
   watch(deployment, new Map())
+  const subscribers = new Subscribers(simulation, () => deployment.tabs)
   await simulation.run(1_000)
   const workload = new Workload(deployment, scenario, prng)
   for (let k = 1; k <= 3; k++) edit(deployment, deployment.tabs[0]!, prng, `first${k}`)
@@ -58,7 +60,9 @@ export async function runRecoverySeed({ seed, trace, fixed }: RecoveryOptions): 
   if (prng.chance(0.5)) deployment.open(deployment.newMachine())
   await simulation.run(5_000)
   await (scenario.usersMeet ? workload.together(50_000) : workload.visits(4 + prng.below(8)))
+  subscribers.stop()
   await checkMerge(deployment)
+  await subscribers.check()
   const { clusters, unions, borrowed, truth, states, storageFaults: restored } = deployment
   const counts = { clusters, survivors: truth.required.length, unions, listed: truth.listed, restored, borrowed }
   return { seed, violation: simulation.violation, steps: simulation.steps, diverged: states.tolerated, ...counts }
