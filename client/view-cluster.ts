@@ -276,12 +276,12 @@ export interface Typist extends Caret {
 }
 
 /** Why a browser cannot be notified while its page is closed. `homeScreen`: an iPhone's tab, as opposed to its app. */
-export type PushObstacle = 'unsupported' | 'homeScreen' | 'serverOff' | 'notKept' | 'denied' | 'olderMember'
+export type PushProblem = 'unsupported' | 'homeScreen' | 'serverOff' | 'notKept' | 'denied' | 'olderMember' | 'failed'
 
 export interface PushSetting {
   /** The user's choice for this list. */
   readonly isOn: boolean
-  /** Push messages can arrive, so a hidden page need not notify by itself. */
-  readonly isActive: boolean
-  readonly obstacle: PushObstacle | null
+  readonly problem: PushProblem | null
+  /** True while the browser shows a push notification of this list. Never rejects. */
+  readonly hasNotified: () => Promise<boolean>
 }

@@ -21,7 +21,7 @@ import type {
   RecoveryView,
   ServerCopy,
   Stored,
-  PushObstacle,
+  PushProblem,
   PushSetting,
   Tab,
   TabId,
@@ -348,7 +348,7 @@ export type Toast = { readonly id: ToastId } & (
   | { readonly is: 'not-duplicated'; readonly problem: FrontProblem }
   /** The code for an action could not be loaded. */
   | { readonly is: 'not-loaded' }
-  | { readonly is: 'no-push'; readonly why: PushObstacle | 'failed' }
+  | { readonly is: 'no-push'; readonly why: PushProblem }
 )
 
 /** What one action did. */

@@ -1,6 +1,7 @@
 // This browser's games of Four in a row, and who its user is in each. If site data is blocked, there are none.
 
 const PREFIX = 'flotilla-example-four:'
+const PUSH_PREFIX = 'flotilla-example-four-push:'
 
 /** Returns `{ secret, person, wasKept, since }` for each game, the newest first. */
 export function myGames() {
@@ -23,4 +24,24 @@ export function rememberGame({ secret, me, kept }) {
   }
 }
 
-export const forgetGame = (secret) => localStorage.removeItem(PREFIX + secret)
+export function forgetGame(secret) {
+  for (const prefix of [PREFIX, PUSH_PREFIX]) localStorage.removeItem(prefix + secret)
+}
+
+/** This browser's push address for the game, or null. */
+export function myAddress(secret) {
+  try {
+    return localStorage.getItem(PUSH_PREFIX + secret)
+  } catch {
+    return null
+  }
+}
+
+export function rememberAddress(secret, address) {
+  try {
+    if (address === null) localStorage.removeItem(PUSH_PREFIX + secret)
+    else localStorage.setItem(PUSH_PREFIX + secret, address)
+  } catch {
+    // The box is then unticked at the next visit.
+  }
+}

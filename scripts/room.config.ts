@@ -21,7 +21,7 @@ const BUILT_INS = names(`
 const WEB_APIS = names(`
   AbortController AbortSignal BroadcastChannel DOMException Date File FileReader IDBCursor IDBDatabase IDBIndex
   IDBKeyRange IDBObjectStore IDBRequest IDBTransaction MessageChannel Notification RTCPeerConnection Response
-  TextDecoder TextEncoder isSecureContext
+  TextDecoder TextEncoder
   TransformStream WebSocket WebTransport XMLHttpRequest atob attachEvent btoa clearInterval clearTimeout console crypto
   frameElement history indexedDB localStorage navigator queueMicrotask sessionStorage setInterval setTimeout`)
 /** The exports of `page-globals.ts`. */

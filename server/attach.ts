@@ -172,7 +172,7 @@ function checkedPush(given: SignalingOptions['push']): PushSettings | undefined 
   const options = given === true ? {} : given
   const hosts = typeof options === 'object' && !Array.isArray(options) ? (options.hosts ?? PUSH_HOSTS) : []
   const parsed = parsePushHosts([hosts].flat().map(String))
-  const contact = options.contact === undefined ? undefined : parsePushContact(`${options.contact as unknown}`)
+  const contact = options.contact === undefined ? undefined : parsePushContact(options.contact)
   if (parsed !== null && contact !== null) return { hosts: parsed, contact }
   throw new Error(
     "`push` must be true, or an object such as { hosts: ['push.example.org'], contact: 'ann@example.org' }.",

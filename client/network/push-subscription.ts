@@ -41,7 +41,8 @@ export async function unsubscribe(id: string): Promise<void> {
     for (const registration of await registrationsOf(id)) {
       await closeNotifications(registration)
       // Unregistering ends the subscription too, should its service be unreachable now.
-      await (await registration.pushManager.getSubscription())?.unsubscribe().catch(() => {})
+      const subscription = await registration.pushManager.getSubscription().catch(() => null)
+      if (subscription !== null) await withTimeout(subscription.unsubscribe(), 'unreachable').catch(() => {})
       await registration.unregister()
       await withRecords((records) => records.delete(registration.scope))
     }
@@ -66,6 +67,10 @@ export async function attachPage(id: string, signal: AbortSignal): Promise<void>
   })
   port1.start()
   registration.active?.postMessage('client-id', [port2])
+}
+
+export async function notificationsOf(id: string): Promise<readonly Notification[]> {
+  return (await registrationsOf(id))[0]?.getNotifications() ?? []
 }
 
 async function registrationsOf(id: string): Promise<readonly ServiceWorkerRegistration[]> {

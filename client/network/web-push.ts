@@ -37,21 +37,22 @@ export async function createAddress(subscribe: (key: ArrayBuffer) => Promise<Pus
   return [1, ...keys, d, subscription.endpoint].join('.')
 }
 
-/** Rejects with the code `address` or `too-long`. `contact` is the operator's, if the server names one. */
+/** Rejects with the code `address`, `too-long` or `unsupported`. `contact` is the operator's, if the server names one. */
 export async function buildPush(address: unknown, message: PushMessage, contact?: string): Promise<PushRequest> {
   const json = utf8(JSON.stringify({ version: 1, ...message }))
   if (json.length > PLAINTEXT_BYTES) throw pushError('too-long')
   const plaintext = new Uint8Array(PLAINTEXT_BYTES).fill(0x20)
   plaintext.set(json)
   const parts = typeof address === 'string' && address.length <= LIMITS.pushAddress ? ADDRESS.exec(address) : null
-  const [, p256dh = '', auth = '', publicKey = '', privateKey = '', endpoint = ''] = parts ?? []
-  if (!isSecureContext) throw pushError('unsupported')
+  if (parts === null || !URL.canParse(parts[5]!)) throw pushError('address')
+  const [, p256dh = '', auth = '', publicKey = '', privateKey = '', endpoint = ''] = parts
   try {
     const claims = { aud: new URL(endpoint).origin, sub: contact ?? `https://${location.host}` }
     const authorization = `vapid t=${await signToken(claims, publicKey, privateKey)}, k=${publicKey}`
     return { endpoint, authorization, body: await encryptFor(fromBase64Url(p256dh), fromBase64Url(auth), plaintext) }
   } catch (cause) {
-    throw pushError('address', cause)
+    // Only a bad key is the address's fault. A page without https has no `crypto.subtle`.
+    throw pushError((cause as Error).name === 'DataError' ? 'address' : 'unsupported', cause)
   }
 }
 

@@ -5,7 +5,7 @@
 import { addLinks } from '../tab/add-links.ts'
 import { forgetList } from '../tab/delete-list.ts'
 import { createList } from '../tab/create-list.ts'
-import { endPush } from '../tab/push-choice.ts'
+import { endPush } from '../tab/lazy-push.ts'
 import { retireStored } from '../tab/reset-list.ts'
 import { leaveAfterStop, leaveClosedList, leaveList } from '../tab/leave-list.ts'
 import { duplicateList } from './duplicate-list.ts'

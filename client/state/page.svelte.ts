@@ -421,7 +421,8 @@ export class Page {
     try {
       if (await this.#leave(open, record, fromServer)) {
         const { endPush, forgetList } = await this.#lists()
-        await endPush(room).catch(reportError)
+        // Not awaited, because the push service may take long.
+        endPush(room).catch(reportError)
         await forgetList(this.#browser, room)
         forgetKey(room)
       } else this.#problem = 'not-deleted'

@@ -6,25 +6,26 @@ import type { PendingCommand } from '../../shared/host/proposals.ts'
 import { allowsPush } from '../../shared/list-client/queries.ts'
 import type { CommandResult, ItemId } from '../../shared/list/commands.ts'
 import type { ListPush, ListPushOptions } from '../tab/list-push.ts'
-import { endPush, loadListPush, pushChoiceOf, setPushChoice, supportsPush } from '../tab/push-choice.ts'
-import type { PushObstacle, PushSetting } from '../view.ts'
+import { endPush, loadListPush, supportsPush } from '../tab/lazy-push.ts'
+import { pushChoiceOf, setPushChoice } from '../tab/push-choice.ts'
+import type { PushProblem, PushSetting } from '../view.ts'
 
 interface PushStateOptions extends ListPushOptions {
   readonly isGuest: boolean
   readonly changed: () => void
   /** Tells the user why a press had no effect. */
-  readonly report: (why: PushObstacle | 'failed') => void
+  readonly report: (why: PushProblem) => void
 }
 
 export class PushState {
   readonly #options: PushStateOptions
   #loading: Promise<ListPush> | null = null
   #push: ListPush | null = null
-  /** This page has subscribed, or checked that the subscription still exists. */
-  #hasRenewed = false
+  /** Whether this page has subscribed, or checked that the subscription still exists. */
+  #renewal: 'due' | 'begun' | 'failed' = 'due'
   /** The items of the results that have arrived in this task. Null if there were no results. */
   #agreed: ItemId[] | null = null
-  #isClosed = false
+  readonly #closed = new AbortController()
 
   constructor(options: PushStateOptions) {
     this.#options = options
@@ -35,13 +36,32 @@ export class PushState {
     const { room, client } = this.#options.open
     const choice = pushChoiceOf(room)
     const isOn = choice !== null && supportsPush() && Notification.permission === 'granted'
+    if (choice !== null && !isOn) {
+      // Withdrawing the permission has ended the subscription.
+      setPushChoice(room, '')
+      this.#renewal = 'due'
+    }
     if (this.#loading === null && (choice !== null || client.replica.addresses.length > 0)) this.#load().catch(() => {})
     this.#push?.update()
     const obstacle = this.#obstacle
     const mayRenew = !client.link.isReplaced && (choice !== '' || obstacle === null)
-    // A failure is silent, because no press caused it. The next page load tries again.
-    if (isOn && !this.#hasRenewed && mayRenew) this.#subscribe().catch(() => {})
-    return { isOn, isActive: isOn && choice !== '' && obstacle === null, obstacle }
+    if (isOn && mayRenew && this.#renewal === 'due') this.#subscribe().catch(() => this.#retryLater())
+    const problem = obstacle ?? (isOn && this.#renewal === 'failed' ? 'failed' : null)
+    return { isOn, problem, hasNotified: this.#hasNotified }
+  }
+
+  readonly #hasNotified = async (): Promise<boolean> => (await this.#push?.hasNotified()) === true
+
+  #retryLater(): void {
+    this.#renewal = 'failed'
+    const retry = (): void => {
+      if (this.#renewal === 'failed') this.#renewal = 'due'
+      this.#options.changed()
+    }
+    const options = { once: true, signal: this.#closed.signal }
+    addEventListener('online', retry, options)
+    document.addEventListener('visibilitychange', retry, options)
+    this.#options.changed()
   }
 
   /** Call from the press's own handler, because browsers ask for permission only there. */
@@ -63,7 +83,7 @@ export class PushState {
     changed()
   }
 
-  /** Call with the result of each of this page's commands. An undo is no news. */
+  /** Call with the result of each of this page's commands. Undoing a tick is no news. */
   handleResult({ bytes }: PendingCommand, result: CommandResult): void {
     const { replica } = this.#options.open.client
     if (replica.addresses.length === 0) return
@@ -80,11 +100,11 @@ export class PushState {
   }
 
   close(): void {
-    this.#isClosed = true
+    this.#closed.abort()
     this.#push?.close()
   }
 
-  get #obstacle(): PushObstacle | null {
+  get #obstacle(): PushProblem | null {
     const { open, isGuest } = this.#options
     // Only browsers on iOS and iPadOS have this property.
     if (!supportsPush() && Reflect.get(navigator, 'standalone') === false) return 'homeScreen'
@@ -96,7 +116,7 @@ export class PushState {
   }
 
   async #subscribe(): Promise<void> {
-    this.#hasRenewed = true
+    this.#renewal = 'begun'
     await (await this.#load()).subscribe()
     this.#options.changed()
   }
@@ -118,7 +138,7 @@ export class PushState {
     const start = async (): Promise<ListPush> => {
       const { ListPush: Loaded } = await loadListPush()
       this.#push ??= new Loaded(this.#options)
-      if (this.#isClosed) this.#push.close()
+      if (this.#closed.signal.aborted) this.#push.close()
       else this.#options.changed()
       return this.#push
     }

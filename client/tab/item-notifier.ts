@@ -29,6 +29,8 @@ interface Batch {
 }
 
 const COLLECT_MS = 3_000
+/** The address of a later build, which may know how to use it. */
+const LATER_VERSION = /^(?!1\.)\d+\./
 const NAMED_MAX = 3
 /** In code points. Five texts of this length fit a message. */
 const TEXT_MAX = 80
@@ -79,7 +81,7 @@ export class ItemNotifier {
       buildPush(address, message!, ports.channel()?.offer()?.contact).then(
         (request) => [[address, request]],
         ({ code }: { readonly code?: string }) => {
-          if (code === 'address') ports.handleGone(address)
+          if (code === 'address' && !LATER_VERSION.test(address)) ports.handleGone(address)
           return []
         },
       )

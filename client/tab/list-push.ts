@@ -1,7 +1,7 @@
 /** The push notifications of one open list: this browser's subscription, its address in the list, and the sender. */
 import { AddressSync } from '../../shared/list-client/address-sync.ts'
 import { addressesToNotify } from '../../shared/list-client/queries.ts'
-import { attachPage, subscribe, unsubscribe } from '../network/push-subscription.ts'
+import { attachPage, notificationsOf, subscribe, unsubscribe } from '../network/push-subscription.ts'
 import { ItemNotifier } from './item-notifier.ts'
 import type { OpenList } from './open-list.ts'
 import { pushChoiceOf, setPushChoice } from './push-choice.ts'
@@ -64,6 +64,10 @@ export class ListPush {
     // The choice stays, for the list under its new link.
     setPushChoice(room, '')
     unsubscribe(room).catch(reportError)
+  }
+
+  async hasNotified(): Promise<boolean> {
+    return (await notificationsOf(this.#open.room).catch(() => [])).length > 0
   }
 
   close(): void {

@@ -10,7 +10,7 @@ interface RoomPushOptions {
   /** Names the room and the option `as`. */
   readonly id: string
   readonly server: string
-  channel(): PushChannel | undefined
+  readonly channel: () => PushChannel | undefined
 }
 
 export function pushInPage({ id, server, channel }: RoomPushOptions): RoomPush {

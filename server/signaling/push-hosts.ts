@@ -27,9 +27,9 @@ export function parsePushHosts(words: readonly string[]): readonly string[] | nu
 }
 
 /** Apple refuses a contact with spaces or brackets. A bare mail address gets its scheme. */
-export function parsePushContact(text: string): string | null {
+export function parsePushContact(text: unknown): string | null {
+  if (typeof text !== 'string' || text.length > 200) return null
   const mail = /^(?:mailto:)?([\w.%+-]+@[\w-]+(?:\.[\w-]+)+)$/i.exec(text)?.[1]
-  if (text.length > 200) return null
   if (mail !== undefined) return `mailto:${mail}`
   return /^https:\/\/[^\s@]+$/.test(text) && URL.canParse(text) ? new URL(text).href : null
 }

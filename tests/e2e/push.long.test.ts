@@ -154,6 +154,33 @@ describe.skipIf(findFirefox() === null)('push notifications', () => {
       await expect.poll(() => service.subscriptions.size).toBe(0)
     }))
 
+  test('K17c: a hidden page notifies by itself only if no push message comes', () =>
+    environment.play(async (scenario) => {
+      const { ben, page, firefox } = await subscribedList(scenario)
+      await openMenu(page, 'Settings')
+      await press(page, 'Notify me of new items')
+      await page.evaluate(`{
+        const { getNotifications } = ServiceWorkerRegistration.prototype
+        window.seen = []
+        window.Notification = new Proxy(Notification, { construct: (Own, given) => (seen.push(given[1].body), new Own(...given)) })
+        ServiceWorkerRegistration.prototype.getNotifications = async function (filter) {
+          const found = await getNotifications.call(this, filter)
+          if (document.hidden && this.scope.includes('flotilla-push')) setTimeout(() => seen.push(found.length))
+          return found
+        }
+      }`)
+      await firefox.newPage()
+      await page.waitForFunction('document.hidden', { polling: 100 })
+      service.respond = (response) => response.writeHead(500).end()
+      onTestFinished(() => void (service.respond = null))
+      await ben.add('Milk')
+      const seen = () => page.evaluate('seen.map(String).toSorted()')
+      await expect.poll(seen).toEqual(['0', '1 new item\nMilk'])
+      service.respond = null
+      await ben.add('Eggs')
+      await expect.poll(seen).toEqual(['0', '1', '1 new item\nMilk'])
+    }))
+
   test('O37a: in Four in a row, Firefox without a page is told that it is its turn', async () => {
     const [{ url }, { context }, firefox] = await Promise.all([
       environment.site(),
@@ -171,6 +198,8 @@ describe.skipIf(findFirefox() === null)('push notifications', () => {
     await ann.locator('#board button').click()
     await ann.waitForSelector('::-p-text(Waiting for red)')
     await ann.locator('#tell-me').click()
+    await ann.waitForSelector('#tell-me:checked:not([aria-busy=true])')
+    await ann.reload()
     await ann.waitForSelector('#tell-me:checked:not([aria-busy=true])')
     await ann.close()
     await ben.getByText('(away)').waitFor()

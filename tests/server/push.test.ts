@@ -22,7 +22,7 @@ const ID = 'A'.repeat(22)
 let service: PushService
 let address: string
 beforeEach(async () => {
-  vi.stubGlobal('isSecureContext', true).stubGlobal('location', new URL('https://lists.example.org/'))
+  vi.stubGlobal('location', new URL('https://lists.example.org/'))
   service = await PushService.start()
   globalAgent.options.ca = service.pem
   address = await createAddress(service.subscribe)
@@ -174,7 +174,7 @@ test('N19a: attachSignaling offers push and takes the route of the worker only i
   const attach = async (options: SignalingOptions) => {
     const http = createServer((_, response) => response.end('the app'))
     const attached = attachSignaling(http, options)
-    onTestFinished(async () => void (await attached.close().then(() => http.close())))
+    onTestFinished(() => attached.close().then(() => void http.close()))
     await once(http.listen(0), 'listening')
     const url = `http://localhost:${(http.address() as AddressInfo).port}/flotilla/`
     const worker = await (await fetch(`${url}push-worker.js`)).text()

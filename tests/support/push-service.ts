@@ -60,7 +60,7 @@ export class PushService {
     })
     this.#https.on('connection', () => this.connections++)
     this.#sockets.on('connection', (socket) =>
-      socket.on('message', (data) => this.#answer(socket, JSON.parse(String(data as Buffer)))),
+      socket.on('message', (data) => this.#answer(socket, JSON.parse((data as Buffer).toString()))),
     )
   }
 

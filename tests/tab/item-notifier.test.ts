@@ -9,7 +9,7 @@ import { PushService } from '../support/push-service.ts'
 
 let service: PushService
 beforeEach(async () => {
-  vi.stubGlobal('isSecureContext', true).stubGlobal('location', new URL('https://lists.example.org/'))
+  vi.stubGlobal('location', new URL('https://lists.example.org/'))
   service = await PushService.start()
 })
 afterEach(() => service.close())
@@ -95,12 +95,19 @@ test('K18b: the longest texts fit a message, each shortened to one line', async 
   expect(sent()).toEqual([`${'🥛'.repeat(79)}…,${'" '.repeat(39)}"…,a b of 3`])
 })
 
-test('K18c: a sender removes a malformed address and an ended one, but not one whose service fails', async () => {
+test('K18c: a sender removes a malformed address and an ended one, but not a newer one or one whose service fails', async () => {
   const { page, add, gone } = await author()
   const [address] = page.recipients
-  Object.assign(page, { isHidden: true, status: 500, recipients: ['malformed', address] })
+  Object.assign(page, { isHidden: true, status: 500, recipients: ['malformed', '2.of a later build', address] })
   await add('milk')
   Object.assign(page, { status: 410, recipients: [address] })
   await add('eggs')
   await expect.poll(() => gone).toEqual(['malformed', address])
+})
+
+test('K18c: a sender whose own cryptography fails removes no address', async () => {
+  const { add, sent, gone } = await author()
+  vi.spyOn(crypto.subtle, 'generateKey').mockRejectedValueOnce(new DOMException('', 'OperationError'))
+  await add('milk')
+  expect([sent(), gone]).toEqual([[], []])
 })

@@ -220,10 +220,10 @@ function notificationsEntry(controls: Controls): MenuEntry {
   return { is: 'switch', label: GENERAL.notifyMe, chosen, act: () => void toggle() }
 }
 
-function pushEntries({ isOn, obstacle }: PushSetting, controls: Controls): readonly MenuEntry[] {
+function pushEntries({ isOn, problem }: PushSetting, controls: Controls): readonly MenuEntry[] {
   return [
     { is: 'switch', label: PUSH.setting, chosen: isOn, act: () => controls.action({ do: 'set-push', on: !isOn }) },
-    { is: 'text', label: obstacle === null ? PUSH.privacy : pushProblemText(obstacle) },
+    { is: 'text', label: problem === null ? PUSH.privacy : pushProblemText(problem) },
   ]
 }
 

@@ -22,6 +22,7 @@
   let { view, link, name, oncount }: Props = $props()
 
   const NAMED_MAX = 10
+  const PUSH_TIMEOUT_MS = 10_000
   const list = keyOf(untrack(() => link))
   const tabs = new SiblingTabs(list)
   const notification = new ListNotification(alertsLock(list))
@@ -33,15 +34,23 @@
   let count = $derived(unseen.length)
   let isAnyUnseen = $derived(count > 0)
   let notified: ReadonlySet<string> = new Set()
+  let pushTimeout: ReturnType<typeof setTimeout> | undefined
 
   function notify(items: readonly Item[]): void {
     const isNew = items.some(({ id }) => !notified.has(id))
     notified = new Set(items.map(({ id }) => id))
-    if (!isNew || !tabs.isNotifier || !settings.notifies || view.push?.isActive === true) return
+    if (!isNew || !tabs.isNotifier || !settings.notifies) return
     const texts = items.slice(-NAMED_MAX).map(({ text }) => text)
-    notification.show(name || GENERAL.app, [GENERAL.newItems(items.length), ...texts].join('\n'))
+    const show = (): void =>
+      notification.show(name || GENERAL.app, [GENERAL.newItems(items.length), ...texts].join('\n'))
+    const { push } = view
+    if (push?.isOn !== true || push.problem !== null) return show()
+    // Not every author can send a push message, so the page notifies after all if none comes.
+    clearTimeout(pushTimeout)
+    pushTimeout = setTimeout(async () => (await push.hasNotified()) || (isAnyUnseen && show()), PUSH_TIMEOUT_MS)
   }
 
+  $effect(() => () => clearTimeout(pushTimeout))
   $effect(() => (hasLeft ? undefined : untrack(() => tabs.join())))
   $effect(() => {
     if (isHidden || hasLeft) return

@@ -1,9 +1,9 @@
 /** The texts about notifications while the page is closed. */
 import { textsOf } from '../../i18n/language.svelte.ts'
-import type { PushObstacle } from '../../view.ts'
+import type { PushProblem } from '../../view.ts'
 import { GENERAL } from './general.ts'
 
 export const PUSH = textsOf('push')
 
-export const pushProblemText = (why: PushObstacle | 'failed'): string =>
+export const pushProblemText = (why: PushProblem): string =>
   why === 'denied' ? GENERAL.notificationsBlocked : PUSH[why]

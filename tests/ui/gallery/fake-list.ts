@@ -133,6 +133,8 @@ export class FakeList {
         return
       case 'keep-on-server':
         return this.#view({ onServer: { is: action.on ? 'on' : 'off', problem: null } })
+      case 'set-push':
+        return this.#view({ push: { isOn: action.on, problem: null, hasNotified: async () => false } })
       case 'end-faults':
         return this.#view({ notices: this.#list.view.notices.filter(({ is }) => is !== 'injected-fault') })
       case 'sort':
