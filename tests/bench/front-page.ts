@@ -22,6 +22,8 @@ export function frontPage(options: Options): Promise<Figures> {
     const [owner, other] = testbed.browsers
     const links: string[] = []
     for (let k = 0; k < LISTS; k++) {
+      // One address may keep ten new lists an hour, and the server counts them in memory.
+      if (k === LISTS / 2) await testbed.restartServer()
       const page = await keptList(testbed, 'encrypted')
       links.push(page.url())
       await page.close()
