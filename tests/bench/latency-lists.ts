@@ -75,8 +75,15 @@ export function openingFigures(testbed: Testbed, name: string, openings: Opening
   }
 }
 
-export function reopeningFigures(testbed: Testbed, name: string, openings: Openings): Figures {
+/** `first` fills V8's code cache, and `later` read it. */
+export interface Reopenings {
+  readonly first: Figures
+  readonly later: Openings
+}
+
+export function reopeningFigures(testbed: Testbed, name: string, { first, later: openings }: Reopenings): Figures {
   return {
+    [`latency_${name}_first_ms`]: medianOf([first], 'painted'),
     ...openingFigures(testbed, name, openings),
     [`latency_${name}_ms`]: medianOf(openings, 'painted'),
     [`latency_${name}_shown_ms`]: medianOf(openings, 'shown'),

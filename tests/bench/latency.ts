@@ -18,6 +18,7 @@ import {
   keptList,
   openingFigures,
   reopeningFigures,
+  type Reopenings,
   timelineFigures,
   visit,
 } from './latency-lists.ts'
@@ -173,8 +174,11 @@ async function keeperLink(testbed: Testbed): Promise<Figures> {
   return { ...ours, latency_link_y_websocket_ms: round(p50(await testbed.sample(visitTheirs)), 0) }
 }
 
+/** Chromium writes its code cache in the background, over the first few openings of a build. */
+const CACHE_FILLING_OPENINGS = 4
+
 /** The only tab of a list is closed and opened again, in a browser whose service worker has the page. */
-async function reopenings(testbed: Testbed, slowdown = 1): Promise<readonly Figures[]> {
+async function reopenings(testbed: Testbed, slowdown = 1): Promise<Reopenings> {
   const machine = await startDelayedBrowser(testbed.network, { storesPage: true })
   const { context } = machine
   try {
@@ -186,7 +190,10 @@ async function reopenings(testbed: Testbed, slowdown = 1): Promise<readonly Figu
       await page.close()
       return page.url()
     })
-    return await testbed.sample(() => visit(context, url, ITEMS, slowdown))
+    const reopen = (): Promise<Figures> => visit(context, url, ITEMS, slowdown)
+    const first = await reopen()
+    for (let k = 1; k < CACHE_FILLING_OPENINGS; k++) await reopen()
+    return { first, later: await testbed.sample(reopen) }
   } finally {
     await machine.discard()
   }

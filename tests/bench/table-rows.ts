@@ -136,6 +136,7 @@ function slowCpuRows(at: FigureLookup): readonly TableRow[] {
       'y-indexeddb',
       'latency_slow_reopen_yjs_ms',
     ]),
+    row('The same at the first opening of a build, which fills the code cache', 'latency_slow_reopen_first_ms', 'ms'),
   ]
 }
 
