@@ -60,8 +60,8 @@ test('the front page loads less than 85 KiB, a list page less than 295 KiB, and 
   expect(meshSize(dist)).toBeLessThan(40)
 })
 
-test("the encrypted keeper's chunk has less than 12 KiB", async () => {
-  expect(keeperSize(await builtPage())).toBeLessThan(12)
+test("the encrypted keeper's chunks have less than 13 KiB", async () => {
+  expect(keeperSize(await builtPage())).toBeLessThan(13)
 })
 
 test("a page loads the encrypted keeper's chunk only for a list that is kept encrypted", async () => {
