@@ -127,7 +127,7 @@ function rowsWithDelay(at: FigureLookup): readonly TableRow[] {
 }
 
 function slowCpuRows(at: FigureLookup): readonly TableRow[] {
-  const { versus } = buildersFor(at)
+  const { row, versus } = buildersFor(at)
   const yWebrtc = ['y-webrtc', 'latency_slow_room_join_y_webrtc_ms'] as const
   return [
     versus('With the CPU slowed 4×: a newcomer to a room has its state', 'latency_slow_room_join_ms', 'ms', yWebrtc),
