@@ -246,6 +246,7 @@ function stubBrowser(clock: MemoryClock): void {
     reportError: (error: unknown) => {
       throw error
     },
+    matchMedia: () => ({ matches: false }),
   }
   for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value)
   vi.spyOn(performance, 'now').mockImplementation(() => clock.now())
