@@ -275,7 +275,7 @@
     align-items: center;
     column-gap: var(--s3);
     min-height: 1.25rem;
-    padding-inline-start: var(--lead);
+    padding-inline: var(--lead) var(--s2);
     color: var(--ink-3);
     font-size: var(--text-s);
   }
@@ -284,7 +284,6 @@
     display: inline-flex;
     align-items: center;
     gap: var(--s1);
-    max-width: 100%;
     margin: -0.25rem calc(-1 * var(--s2));
     padding: 0.25rem var(--s2);
     color: var(--accent);
