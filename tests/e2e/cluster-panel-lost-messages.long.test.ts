@@ -68,14 +68,14 @@ test('V8: the cluster panel draws crosses for a partition and a closed tab, but 
     await press('Full window')
     const leader = await scenario.leader(tabs)
     const follower = others.find((tab) => tab !== leader)!
-    const opened = await latestTime(observer)
 
     /** Makes edits until the diagram has shown enough messages, none of them as lost. */
     const expectNoCross = async (what: string, disturb = (): Promise<void> => Promise.resolve()): Promise<void> => {
+      const since = await latestTime(observer)
       const total = { messages: 0, crosses: 0, rounds: 0 }
       await scenario.until(`the diagram shows messages ${what}`, async () => {
         await Promise.all([disturb(), page.evaluate(() => window.flotilla.add('Tent'))])
-        const { messages, crosses } = await scrub(observer, { since: opened, ms: 200 })
+        const { messages, crosses } = await scrub(observer, { since, ms: 200 })
         total.messages += messages
         total.crosses += crosses
         return ++total.rounds >= 3 && total.messages >= 10
@@ -91,6 +91,11 @@ test('V8: the cluster panel draws crosses for a partition and a closed tab, but 
     await expectNoCross('with a slow tab', () => keepBusy(follower))
     await page.locator(`button[data-node="${(await follower.status())!.id}"]`).click()
     await press('Slow down')
+    // The panel lags behind the tabs, and its tools show the faults at the playhead.
+    await scenario.until('the diagram has reached the delay', async () => {
+      await latestTime(observer)
+      return page.getByRole('button', { name: 'Normal speed' }).isVisible()
+    })
     await expectNoCross('with 100 ms of delay')
     await press('Normal speed')
 
