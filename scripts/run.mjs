@@ -12,6 +12,8 @@ const GRACE_MS = 5_000
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP']
 const running = new Set()
 const windows = process.platform === 'win32'
+/** The signal that is stopping this process, or null. */
+let stoppedBy = null
 
 /** The command line of a program from an installed package. Runs its JavaScript directly, without a shell. */
 export function tool(name, args, packageName = name) {
@@ -49,6 +51,11 @@ export function run([command, ...args], { env = {}, capture = false, onOutput, l
     const done = (code) => {
       clearTimeout(limit)
       forget(child)
+      // After a signal, the caller must neither report a failure nor start its next step.
+      if (stoppedBy !== null) {
+        if (running.size === 0) exitAsStopped()
+        return
+      }
       resolve({
         code,
         late,
@@ -101,7 +108,14 @@ function forget(child) {
   if (running.size === 0) for (const name of SIGNALS) process.off(name, stop)
 }
 
+/** Waits for the children, because `npm ci` would otherwise go on changing node_modules under the next command. */
 function stop(name) {
-  for (const child of running) signal(child, 'SIGTERM')
-  process.exit(128 + constants.signals[name])
+  stoppedBy = name
+  for (const child of running) end(child)
+  // A process that has left the group can keep a child's pipes open.
+  setTimeout(exitAsStopped, 2 * GRACE_MS)
+}
+
+function exitAsStopped() {
+  process.exit(128 + constants.signals[stoppedBy])
 }
