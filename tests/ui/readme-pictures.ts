@@ -52,8 +52,8 @@ async function takeKeep(browser: Browser, url: string): Promise<void> {
   await enter(page, 'Name a new list', 'Island weekend')
   await page.getByRole('button', { name: 'Share' }).click()
   await page.getByRole('button', { name: 'Keep it on this server, too' }).waitFor()
-  const clip = { x: 0, y: 450, width: 390, height: 410 }
-  await page.screenshot({ path: join(DOCS, 'keep.png'), clip, animations: 'disabled' })
+  await page.getByText('laptop.local').first().waitFor()
+  await page.getByRole('dialog').screenshot({ path: join(DOCS, 'keep.png'), animations: 'disabled' })
 }
 
 /** The leader of two devices has crashed, and the other one has a pending edit. */
