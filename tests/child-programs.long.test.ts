@@ -26,7 +26,9 @@ test('Ctrl-C ends a child that ignores SIGTERM before the script exits, and runs
   parent.stdout.on('data', (chunk) => (output += chunk))
   await once(parent.stdout, 'data')
   const child = Number(output)
-  onTestFinished(() => void (isRunning(child) && process.kill(child, 'SIGKILL')))
+  onTestFinished(() => {
+    if (isRunning(child)) process.kill(child, 'SIGKILL')
+  })
 
   const [exited, closed] = [once(parent, 'exit'), once(parent, 'close')]
   parent.kill('SIGINT')
