@@ -11,7 +11,7 @@ export interface Amounted {
 
 const anyOf = (words: string): string => `(?:${words.trim().split(/\s+/).join('|')})`
 
-const DIGITS = String.raw`(?:\p{Nd}{1,6}(?:[.,٫/⁄．]\p{Nd}{1,3})?(?: ?[¼-¾⅐-⅞]| \d\/\d)?|[¼-¾⅐-⅞])`
+const DIGITS = String.raw`(?:\d{1,6}(?:[.,٫/⁄．]\d{1,3})?(?: ?[¼-¾⅐-⅞]| \d\/\d)?|[¼-¾⅐-⅞])`
 const NUMBER = `${DIGITS}(?:[-–~〜]${DIGITS})?`
 const NUMBER_WORD = anyOf(String.raw`
   an? one two three four five six seven eight nine ten twelve half(?:\san?)?
@@ -48,18 +48,30 @@ const SEPARATOR = String.raw`[\s,:、，：،–-]`
 const LEADING = [
   String.raw`(?:${FACTOR}|${NUMBER}|${NUMBER_WORD})\s+|[(（](?:${AMOUNT}|${NUMBER})[)）]\s*`,
   String.raw`(?:${MEASURE}|${ARABIC_UNIT})\s+${OF}|${JAPANESE}の?\s*|${AMOUNT}(?=${JAPANESE_LETTER})の?`,
-].map((amount) => new RegExp(`^(?:${amount})`, 'iu'))
+].map((amount) => new RegExp(`^(?:${amount})`, 'u'))
 const TRAILING = new RegExp(
   String.raw`(?:(?:${SEPARATOR}+|(?<=${JAPANESE_LETTER})を?)(?:${AMOUNT}|(?<bare>${NUMBER}))|×${NUMBER}|\s*[(（](?:${AMOUNT}|${NUMBER})[)）])$`,
-  'iu',
+  'u',
 )
 /** Longer than any amount. It bounds the search in a long text. */
 const AMOUNT_MAX = 40
 
+/**
+ * The text in lower case and with every digit as 0, at the same offsets. With the `i` flag and `\p{Nd}` instead, the
+ * patterns take several times as long to compile, which stalls the first keystroke.
+ */
+function fold(text: string): string {
+  // No other letter's lower case has another length.
+  const lower = text.replaceAll('İ', 'i').toLowerCase()
+  return lower.replaceAll(/\p{Nd}/gu, (digit) => '0'.repeat(digit.length))
+}
+
 /** The ways to read a trimmed text as a name with an amount, the shortest name last. Empty if it has no amount. */
 export function amountsIn(text: string): readonly Amounted[] {
-  const starts = LEADING.flatMap((pattern) => pattern.exec(text)?.[0].length ?? [])
-  const { 0: after = '', groups } = TRAILING.exec(text.slice(-AMOUNT_MAX)) ?? {}
+  const folded = fold(text)
+  const starts = LEADING.flatMap((pattern) => pattern.exec(folded)?.[0].length ?? [])
+  const { 0: trailing = '', groups } = TRAILING.exec(folded.slice(-AMOUNT_MAX)) ?? {}
+  const after = text.slice(text.length - trailing.length)
   const split = (start: number, end: string): Amounted => ({
     before: text.slice(0, start),
     name: text.slice(start, text.length - end.length),

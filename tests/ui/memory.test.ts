@@ -131,6 +131,8 @@ test.each([
     ['1 1/2 cups of milk', '2-3 cartons milk', 'two bottles of milk', 'Milk - 2 x 1l', 'Milk 2x', '2\u00a0milk'],
   ],
   ['Eggs', ['Eggs x12', 'a dozen eggs', '12 eggs']],
+  ['Milk', ['TWO BOTTLES OF MILK', 'Milk X2', '२ milk', '𝟐 milk', 'Milk, 𝟏.𝟓 L']],
+  ['İÇİM süt', ['İÇİM süt x2', '2 LİTRE İÇİM süt']],
   ['Box cutters', ['2 box cutters']],
   [
     'Milch',
@@ -174,6 +176,12 @@ test('an item without an amount returns to the section that it had with one', ()
   expect(placed('flour', [was('300 g flour', under('Baking'))])?.section).toBe('Baking:')
 })
 
+test('an amount that is remembered after a lookup counts for the next one', () => {
+  const [memory, list] = [new Memory(), listOf(...SHOP)]
+  expect(memory.of([was('Milk', under('Dairy'))]).headingOf('flour', list)).toBeNull()
+  expect(memory.of([was('300 g flour', under('Baking'))]).headingOf('flour', list)?.id).toBe('Baking:')
+})
+
 test('suggestions take the typed amount if nothing matches with it', () => {
   const known = ['Milk', '3 milk', '300 g flour', '牛乳']
   expect(['2 mil', '200 g flo', 'mil x2', '2本の牛乳', '3 mil'].map((typed) => suggested(typed, known))).toEqual([
@@ -184,5 +192,6 @@ test('suggestions take the typed amount if nothing matches with it', () => {
     ['3 milk'],
   ])
   expect(suggested('2 mil', ['Milk'])).toEqual(['2 Milk'])
+  expect(suggested('mil 1.5 L', ['Milk'])).toEqual(['Milk 1.5 L'])
   expect(suggested('2 mil', ['Milk', '2 milk'], listOf('2 milk'))).toEqual([])
 })

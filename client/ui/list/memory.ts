@@ -21,15 +21,24 @@ export interface Suggestion {
   readonly heading: Item | null
 }
 
-interface Keys {
+class TextKeys {
   readonly text: string
   readonly duplicate: string
   readonly search: string
-}
+  #name: TextKeys | null = null
 
-/** The keys of a text, and of that text without its amount. */
-interface TextKeys extends Keys {
-  readonly name: Keys
+  constructor(text: string) {
+    this.text = text
+    this.duplicate = duplicateKey(text)
+    this.search = searchKey(text)
+  }
+
+  /** The keys of this text without its amount. Lazy, because most keystrokes do not need them. */
+  get name(): TextKeys {
+    if (this.#name !== null) return this.#name
+    const amounted = amountsIn(this.text).findLast(({ isAmbiguous }) => !isAmbiguous)
+    return (this.#name = amounted === undefined ? this : new TextKeys(amounted.name))
+  }
 }
 
 /** All occurrences of one text. The spelling and the section are those of the latest. */
@@ -42,8 +51,8 @@ interface Entry extends RememberedItem {
 export class Memory {
   #remembered: readonly RememberedItem[] = []
   #entries = new Map<string, Entry>()
-  /** The entries that have an amount, by the `duplicateKey` of their name, the most recent last. */
-  #withAmount = new Map<string, Entry[]>()
+  /** Built on first use. */
+  #withAmount: ReadonlyMap<string, readonly Entry[]> | null = null
   /** By text. Reused for the next version of the list, because normalizing thousands of texts is slow. */
   #keys = new Map<string, TextKeys>()
 
@@ -55,7 +64,7 @@ export class Memory {
     this.#entries = new Map()
     this.#keys = new Map()
     for (const [recency, { text, times, section, isBrief }] of remembered.entries()) {
-      const keys = known.get(text) ?? keysOf(text)
+      const keys = known.get(text) ?? new TextKeys(text)
       const earlier = this.#entries.get(keys.duplicate)
       this.#keys.set(text, keys)
       this.#entries.set(keys.duplicate, {
@@ -67,13 +76,7 @@ export class Memory {
         recency,
       })
     }
-    this.#withAmount = new Map()
-    const withAmount = [...this.#entries.values()].filter(({ keys }) => keys.name.text !== keys.text)
-    for (const entry of withAmount.toSorted((a, b) => a.recency - b.recency)) {
-      const nameKey = entry.keys.name.duplicate
-      if (!this.#withAmount.has(nameKey)) this.#withAmount.set(nameKey, [])
-      this.#withAmount.get(nameKey)!.push(entry)
-    }
+    this.#withAmount = null
     return this
   }
 
@@ -95,6 +98,7 @@ export class Memory {
 
   /** Prefers an open item, then one without an amount, then the most recent. */
   #withOtherAmount(text: string, list: Duplicates): Entry | undefined {
+    this.#withAmount ??= withAmountByName([...this.#entries.values()])
     for (const key of [text, ...amountsIn(text).map(({ name }) => name)].map(duplicateKey)) {
       const same = [...(this.#withAmount.get(key) ?? []), this.#entries.get(key) ?? []].flat()
       if (same.length > 0) return same.findLast(({ keys }) => list.hasOpen(keys.duplicate)) ?? same.at(-1)
@@ -150,10 +154,15 @@ export class Memory {
   }
 }
 
-function keysOf(whole: string): TextKeys {
-  const of = (text: string): Keys => ({ text, duplicate: duplicateKey(text), search: searchKey(text) })
-  const [keys, amounted] = [of(whole), amountsIn(whole).findLast(({ isAmbiguous }) => !isAmbiguous)]
-  return { ...keys, name: amounted === undefined ? keys : of(amounted.name) }
+/** The entries that have an amount, by the `duplicateKey` of their name, the most recent last. */
+function withAmountByName(entries: readonly Entry[]): ReadonlyMap<string, readonly Entry[]> {
+  const byName = new Map<string, Entry[]>()
+  for (const entry of entries.filter(({ keys }) => keys.name !== keys).toSorted((a, b) => a.recency - b.recency)) {
+    const nameKey = entry.keys.name.duplicate
+    if (!byName.has(nameKey)) byName.set(nameKey, [])
+    byName.get(nameKey)!.push(entry)
+  }
+  return byName
 }
 
 function byFrequency(a: Entry, b: Entry): number {
