@@ -1,7 +1,7 @@
 /** Counts a list's open and unseen items, and remembers which ones this browser has shown (K15). */
 import { sessionOf } from '../../shared/list/commands.ts'
 import type { List } from '../../shared/list/list.ts'
-import { changedBy, type Slot } from '../../shared/list/order.ts'
+import { changedBy, type Item, type Slot } from '../../shared/list/order.ts'
 import { isSessionOf } from '../../shared/replica/session-name.ts'
 import { hash } from '../flags.ts'
 import { read, write } from '../storage/web-storage.ts'
@@ -36,5 +36,12 @@ export function countList(list: List, { room, me, isShown }: Viewer): ListCounts
   return { ...counts, unseen: open.filter((slot) => !shown.has(keyOf(slot)) && !isMine(slot)).length }
 }
 
+/** Cached, because a list that is being edited is counted every second. */
+const keys = new WeakMap<Item, string>()
+
 /** A fifth of the id's length, because localStorage has room for only a few megabytes. */
-const keyOf = ({ item }: Slot): string => hash(item.id).toString(36)
+function keyOf({ item }: Slot): string {
+  let key = keys.get(item)
+  if (key === undefined) keys.set(item, (key = hash(item.id).toString(36)))
+  return key
+}
