@@ -83,8 +83,9 @@ async function room(testbed: Testbed): Promise<Figures> {
     latency_room_join_ms: round(joinTime(ours), 0),
     latency_room_join_y_webrtc_ms: round(joinTime(theirs), 0),
     latency_room_join_over_y_webrtc: round(joinTime(ours) / joinTime(theirs)),
-    latency_room_edit_ms: round(p50(ours.flatMap(({ seen }) => seen)), 1),
-    latency_edit_y_webrtc_ms: round(p50(theirs.flatMap(({ seen }) => seen)), 1),
+    latency_room_edit_ms: round(p50(ours.flatMap(({ byFirst }) => byFirst)), 1),
+    latency_room_follower_edit_ms: round(p50(ours.flatMap(({ bySecond }) => bySecond)), 1),
+    latency_edit_y_webrtc_ms: round(p50(theirs.flatMap(({ byFirst, bySecond }) => [...byFirst, ...bySecond])), 1),
     ...timelineFigures(
       testbed,
       'room_join',
@@ -94,8 +95,9 @@ async function room(testbed: Testbed): Promise<Figures> {
 }
 
 interface RoomTimes {
-  /** From each command until the other browser has the seat. */
-  readonly seen: readonly number[]
+  /** From each command of the first browser, which leads, until the other one has the seat. */
+  readonly byFirst: readonly number[]
+  readonly bySecond: readonly number[]
   /** The newcomer's steps. At `seats` it has all seats. */
   readonly steps: Figures
 }
@@ -107,10 +109,8 @@ async function playRoom(testbed: Testbed, kind: SeatsKind, name: string, slowdow
   const other = await openRecorded(second, await testbed.seatsUrl(kind, link))
   await untilSeen(other, ITEMS - 2 * timed)
   await pause(2 * SETTLE_MS)
-  const seen = [
-    ...(await takeSeats(one, other, { first: ITEMS - 2 * timed + 1, count: timed })),
-    ...(await takeSeats(other, one, { first: ITEMS - timed + 1, count: timed })),
-  ]
+  const byFirst = await takeSeats(one, other, { first: ITEMS - 2 * timed + 1, count: timed })
+  const bySecond = await takeSeats(other, one, { first: ITEMS - timed + 1, count: timed })
   // Two seconds after its last edit, the second browser becomes the leader (L13). Some samples would otherwise measure
   // that transfer.
   await pause(2 * SETTLE_MS)
@@ -118,7 +118,7 @@ async function playRoom(testbed: Testbed, kind: SeatsKind, name: string, slowdow
   const seats = await timeUntilSeen(newcomer, ITEMS)
   const steps = { ...(await stepsOf(newcomer)), seats }
   await closeTabs([one, other, newcomer])
-  return { seen, steps }
+  return { byFirst, bySecond, steps }
 }
 
 /** Opens a new room in the first browser and takes the first `count` seats. */
