@@ -36,7 +36,8 @@ const COUNTER = anyOf(`
   [ｋｍ]?[ｇｌ] ㎏ ㎖`)
 const TIMES = '[x×*✕ｘ]'
 const OF = String.raw`(?:(?:of|de|من)\s+|d['’])?`
-const JAPANESE = `(?:${NUMBER}|[一二三四五六七八九十半]{1,3}) ?${COUNTER}`
+const JAPANESE_NUMERAL = '[一二三四五六七八九十半]'
+const JAPANESE = `(?:${NUMBER}|${JAPANESE_NUMERAL}{1,3}) ?${COUNTER}`
 const JAPANESE_LETTER = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}ー]`
 const MULTIPLE = `(?:${NUMBER} ?${TIMES} ?)?`
 const MEASURE = String.raw`(?:${MULTIPLE}${NUMBER}[ -]?|${NUMBER_WORD}[ -])${UNIT}\.?`
@@ -53,12 +54,17 @@ const TRAILING = new RegExp(
   String.raw`(?:(?:${SEPARATOR}+|(?<=${JAPANESE_LETTER})を?)(?:${AMOUNT}|(?<bare>${NUMBER}))|×${NUMBER}|\s*[(（](?:${AMOUNT}|${NUMBER})[)）])$`,
   'u',
 )
+/** Every amount has a part that matches this. Other texts are spared compiling the patterns above, to over 1 MB. */
+const QUANTITY = new RegExp(
+  String.raw`[\d¼-¾⅐-⅞]|${JAPANESE_NUMERAL}|(?<![a-z])${NUMBER_WORD}[\s-]|^${ARABIC_UNIT}\s`,
+  'u',
+)
 /** Longer than any amount. It bounds the search in a long text. */
 const AMOUNT_MAX = 40
 
 /**
  * The text in lower case and with every digit as 0, at the same offsets. With the `i` flag and `\p{Nd}` instead, the
- * patterns take several times as long to compile, which stalls the first keystroke.
+ * patterns take several times as long to compile, which stalls a keystroke.
  */
 function fold(text: string): string {
   // No other letter's lower case has another length.
@@ -69,6 +75,7 @@ function fold(text: string): string {
 /** The ways to read a trimmed text as a name with an amount, the shortest name last. Empty if it has no amount. */
 export function amountsIn(text: string): readonly Amounted[] {
   const folded = fold(text)
+  if (!QUANTITY.test(folded)) return []
   const starts = LEADING.flatMap((pattern) => pattern.exec(folded)?.[0].length ?? [])
   const { 0: trailing = '', groups } = TRAILING.exec(folded.slice(-AMOUNT_MAX)) ?? {}
   const after = text.slice(text.length - trailing.length)
