@@ -3,8 +3,7 @@ import { inFile, mutant, type Mutant } from './mutant.ts'
 
 const keeperMember = inFile('keeperMember')
 
-/** `firstSeed` skips seeds that are known not to kill the mutant. */
-export const KEPT_ROOMS: readonly (Mutant & { readonly invariant: RegExp; readonly firstSeed?: number })[] = [
+export const KEPT_ROOMS: readonly (Mutant & { readonly invariant: RegExp })[] = [
   {
     ...mutant(
       "O26d: the keeper uses its holder's clock",
@@ -59,8 +58,7 @@ export const KEPT_ROOMS: readonly (Mutant & { readonly invariant: RegExp; readon
       'ours',
       keeperMember('sendsAfterSave: true', 'sendsAfterSave: false'),
     ),
-    invariant: /no node is retired/,
-    firstSeed: 16,
+    invariant: /before any tab has it/,
   },
   {
     ...mutant(

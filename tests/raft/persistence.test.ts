@@ -166,6 +166,17 @@ describe('saves', () => {
     expect(cluster.node('A').commitIndex).toBe(2)
   })
 
+  test('S7: a leader with `sendsAfterSave` sends entries only once its own save completes', () => {
+    const cluster = Cluster.with(ABC, { settings: { sendsAfterSave: true } })
+      .timeout('A')
+      .settle()
+      .slow('A')
+      .propose('A', 'milk')
+    expect(cluster.messages()).toEqual([])
+    cluster.saved('A')
+    for (const to of ['B', 'C']) expect(cluster.messages({ to })[0]).toMatchObject({ entries: [{ index: 2 }] })
+  })
+
   test('S8: a leader commits on a majority of follower acks before its own save completes', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')

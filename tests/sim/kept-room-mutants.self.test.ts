@@ -5,14 +5,11 @@ import { KEPT_ROOMS } from '../mutants/kept-rooms.ts'
 import type * as Run from './kept-room/run.ts'
 import { GATE_COUNTS } from './seed-counts.ts'
 
-test.each(KEPT_ROOMS)(
-  '$name: the simulation of kept rooms kills this mutant',
-  async ({ patches, invariant, firstSeed = 1 }) => {
-    const { runKeptRoomSeed } = await buildWithMutant<typeof Run>('tests/sim/kept-room/run.ts', patches)
-    let violated: string | undefined
-    for (let seed = firstSeed; seed <= GATE_COUNTS.keptRooms && violated === undefined; seed++) {
-      violated = (await runKeptRoomSeed({ seed })).violation?.invariant
-    }
-    expect(violated).toMatch(invariant)
-  },
-)
+test.each(KEPT_ROOMS)('$name: the simulation of kept rooms kills this mutant', async ({ patches, invariant }) => {
+  const { runKeptRoomSeed } = await buildWithMutant<typeof Run>('tests/sim/kept-room/run.ts', patches)
+  let violated: string | undefined
+  for (let seed = 1; seed <= GATE_COUNTS.keptRooms && violated === undefined; seed++) {
+    violated = (await runKeptRoomSeed({ seed })).violation?.invariant
+  }
+  expect(violated).toMatch(invariant)
+})

@@ -45,6 +45,7 @@ const CASES = [
   'refused move',
   'readRoom',
   'declared unused',
+  'entry marked as kept',
   'success that failed in a merge',
   'option person',
   'withdrawn version',

@@ -2,14 +2,15 @@
 import { hasKnownLeader } from '../../../shared/host/hosted-nodes.ts'
 import type { Millis } from '../../../shared/host/ports.ts'
 import { REPLICA } from '../../../shared/limits.ts'
-import { readCall, type RoomAnswer } from '../../../shared/room/payload.ts'
+import type { Log } from '../../../shared/raft/log.ts'
+import { readCall, readCompleted, type RoomAnswer } from '../../../shared/room/payload.ts'
 import { replicationOf, RoomReplica } from '../../../shared/room/room-replica.ts'
 import { WALL_ORIGIN } from '../../../shared/sim/clock.ts'
 import { SimMachine } from '../../../shared/sim/machine.ts'
 import { hashOf } from '../../../shared/sim/prng.ts'
 import { Storage } from '../../../shared/sim/storage.ts'
-import { replayLog, storedLog } from '../../../shared/supervisor/stored-log.ts'
-import { replay } from '../../../shared/wire/journal-replay.ts'
+import { lastOf, replayLog, storedLog } from '../../../shared/supervisor/stored-log.ts'
+import { replay, type Replayed } from '../../../shared/wire/journal-replay.ts'
 import { journalsOn } from '../encrypted/deployment.ts'
 import { KEYS } from '../encrypted/secret.ts'
 import type { ServerDisk } from '../encrypted/server.ts'
@@ -25,6 +26,7 @@ export const NO_GO_ON = 'nobody needs goOn while the server has the log'
 const NO_NEW_CLUSTER = 'only goOn, a restored log or large results start a new cluster'
 const KEPT_IS_SEEN = 'a lone visitor sees every command that was agreed while the room was kept'
 const UNUSED = 'a log that is declared unused has no command'
+const STORED_FIRST = 'the server stores an entry that is marked as kept before any tab has it'
 
 /** The keeper learns the server's time with an error of up to the duration of its grant. */
 const CLOCK_TOLERANCE: Millis = 2_000
@@ -53,6 +55,8 @@ export class KeptRoomChecker {
   readonly #server: SimMachine
   readonly #states = new Map<string, number>()
   readonly #positions = new WeakMap<RoomTab, string>()
+  /** The entries that `#checkStoredFirst` has seen. A forced cluster copies them, so the keys name no cluster. */
+  readonly #seenEntries = new Set<string>()
   /** The alarms that were set while `room.kept` was true, since the last fault of the log. */
   readonly #keptAlarms = new Set<string>()
   readonly #claims = new Map<string, { readonly tab: RoomTab; readonly square: string; hasWon: boolean }>()
@@ -93,6 +97,7 @@ export class KeptRoomChecker {
     const cluster = client?.host.cluster ?? null
     if (tab.visit.isWithdrawn === true) return
     if (client === null || cluster === null || client.isSwitching || client.replica.lastApplied === 0) return
+    if (restored === 0 && client.host.main !== null) this.#checkStoredFirst(page.name, cluster, client.host.main.log)
     const position = `${client.replica.lastApplied} of ${cluster}`
     if (this.#positions.get(tab) === position) return
     this.#positions.set(tab, position)
@@ -185,18 +190,13 @@ export class KeptRoomChecker {
   /** Call with a disk whose last record the keeper has declared unused. */
   checkUnused(disk: ServerDisk): void {
     this.#deployment.cover('declared unused')
-    for (const [node, records] of journalsOn(disk)) {
-      const replayed = replay(
-        [...records].map(([number, bytes]) => ({ number, bytes })).toSorted((a, b) => a.number - b.number),
-      )
-      // A fault may have damaged the log under its holder.
-      if (!replayed.ok) continue
-      const log = storedLog(replayed.value)
+    for (const journal of replayJournals(disk)) {
+      const log = storedLog(journal)
       const replica = replayLog(empty(), log)
       const logged = log.entries.flatMap(({ body }) => (body.type === 'command' && readCall(body.command.bytes)) || [])
       const names = [...logged, ...(replica?.history.calls ?? [])].map(({ name }) => name).filter((name) => name !== '')
       const found = [...names, ...((replica?.agreed as Partial<Game> | undefined)?.played ?? [])]
-      if (found.length > 0) this.#deployment.simulation.fail(UNUSED, `the journal of ${node} has ${found[0]}`)
+      if (found.length > 0) this.#deployment.simulation.fail(UNUSED, `the journal of ${journal.node} has ${found[0]}`)
     }
   }
 
@@ -211,6 +211,23 @@ export class KeptRoomChecker {
         simulation.fail(ANSWERS_HOLD, `${id} ${hasWon ? 'won' : 'lost'}, and ${square} has ${state.squares[square]}`)
       }
     }
+  }
+
+  /** O27a. An entry that leaves too early does harm only if that very append fails, which few runs would show. */
+  #checkStoredFirst(who: string, cluster: string, log: Log): void {
+    const { server, simulation } = this.#deployment
+    const entry = log.at(log.lastIndex)
+    if (entry?.body.type !== 'command') return
+    const key = `${entry.index} ${entry.term} ${entry.time}`
+    if (this.#seenEntries.has(key)) return
+    this.#seenEntries.add(key)
+    if (readCompleted(entry.body.command.bytes)?.isKept !== true) return
+    const journals = replayJournals(server.disk).filter((journal) => journal.cluster === cluster)
+    // The keeper has moved on to a new cluster (O28b).
+    if (journals.length === 0) return
+    this.#deployment.cover('entry marked as kept')
+    const stored = Math.max(...journals.map((journal) => lastOf(journal).lastIndex))
+    if (stored < entry.index) simulation.fail(STORED_FIRST, `${who} has entry ${entry.index}, and the server ${stored}`)
   }
 
   #checkState(who: string, { alarms, upgrades }: Game): void {
@@ -239,6 +256,16 @@ export class KeptRoomChecker {
     }
     return storage
   }
+}
+
+/** Leaves out unreadable journals, because a fault may have damaged the log under its holder. */
+function replayJournals(disk: ServerDisk): readonly Replayed[] {
+  return [...journalsOn(disk).values()].flatMap((records) => {
+    const replayed = replay(
+      [...records].map(([number, bytes]) => ({ number, bytes })).toSorted((a, b) => a.number - b.number),
+    )
+    return replayed.ok ? [replayed.value] : []
+  })
 }
 
 const answerOf = (outcome: Outcome): RoomAnswer =>
