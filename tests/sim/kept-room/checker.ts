@@ -213,7 +213,10 @@ export class KeptRoomChecker {
     }
   }
 
-  /** O27a. An entry that leaves too early does harm only if that very append fails, which few runs would show. */
+  /**
+   * If a tab's last entry is marked as kept, the server's log must reach its index (O27a). Other invariants notice an
+   * entry that was sent before its save only if that save fails, which is rare.
+   */
   #checkStoredFirst(who: string, cluster: string, log: Log): void {
     const { server, simulation } = this.#deployment
     const entry = log.at(log.lastIndex)
