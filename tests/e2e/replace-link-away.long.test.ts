@@ -14,7 +14,7 @@ const INSECURE_HOST = 'flotilla.test'
 let site: SiteProcess
 const environment = new TestEnvironment(
   async () => (site = await serveSiteProcess()),
-  () => startChromium({ args: [`--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1`] }),
+  () => startChromium({ args: [`--host-resolver-rules=MAP ${INSECURE_HOST} localhost`] }),
 )
 afterAll(() => environment.close())
 

@@ -11,7 +11,7 @@ import type { Tab } from '../support/tab.ts'
 /** A name under which the server is no secure context, so that its tabs are guests. */
 const INSECURE_HOST = 'flotilla.test'
 const environment = new TestEnvironment(serveKeeper, () =>
-  startChromium({ args: [`--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1`] }),
+  startChromium({ args: [`--host-resolver-rules=MAP ${INSECURE_HOST} localhost`] }),
 )
 afterAll(() => environment.close())
 

@@ -26,7 +26,7 @@ const GUEST_HOST = 'flotilla.test'
 const folder = newFolder()
 const environment = new TestEnvironment(
   () => serveSiteProcess({ KEEP: folder }),
-  () => startChromium({ args: [`--host-resolver-rules=MAP ${GUEST_HOST} 127.0.0.1`] }),
+  () => startChromium({ args: [`--host-resolver-rules=MAP ${GUEST_HOST} localhost`] }),
 )
 afterAll(() => environment.close())
 

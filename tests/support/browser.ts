@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { chromium, type Browser, type BrowserContext } from 'playwright-core'
 import type { Browser as FirefoxBrowser } from 'puppeteer-core'
@@ -109,7 +109,9 @@ export async function startFirefox(
   if (executablePath === null) throw new Error('No Firefox: install it, or say where it is in FIREFOX_PATH.')
   // Imported lazily: Puppeteer loads slowly, and few test files need it.
   const { launch } = await import('puppeteer-core')
-  return launch({ browser: 'firefox', executablePath, headless: true, extraPrefsFirefox: preferences })
+  // Firefox refuses to run as root in another user's home folder, which `sudo` and container jobs pass on.
+  const env = process.getuid?.() === 0 ? { ...process.env, HOME: userInfo().homedir } : process.env
+  return launch({ browser: 'firefox', executablePath, env, headless: true, extraPrefsFirefox: preferences })
 }
 
 /** A variable that is set decides alone: `npm test` sets it to the empty string if it found no such browser. */
