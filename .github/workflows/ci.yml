@@ -11,11 +11,15 @@ permissions:
 jobs:
   gate:
     runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix:
+        stages: [e2e, 'checks,unit,sim']
     container: { image: 'node:lts-bookworm', options: --init --shm-size=2g }
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
-      - run: .ci/run
+      - run: .ci/run --only ${{ matrix.stages }} ${{ startsWith(github.ref, 'refs/tags/') && '--release' || '' }}
 
   quick:
     runs-on: ubuntu-latest

@@ -6,18 +6,21 @@ import { packReplace } from '../../shared/list-client/final-entry.ts'
 import type { BrowserTab } from '../../shared/sim/page.ts'
 import { FIRST_SUBSCRIBER_SEED } from './harness/subscribers.ts'
 import { clientOf, LinkBrowsers, successorOf, textsOf } from './replacement/browsers.ts'
+import { COUNTS } from './seed-counts.ts'
 
 test.each(['parted', 'sections', 'links', 'restore', 'restore-encrypted', 'encrypted'] as const)(
   'C38: the simulation "%s" finds no violation while users subscribe and unsubscribe',
   async (kind) => {
-    for (let seed = FIRST_SUBSCRIBER_SEED; seed < FIRST_SUBSCRIBER_SEED + 8; seed++) {
+    // Runs with replaced links kill the mutants of subscribers-mutants.self.test.ts, so the gate has more of them.
+    const count = kind === 'links' ? Math.max(8, COUNTS.subscribers) : COUNTS.subscribers
+    for (let seed = FIRST_SUBSCRIBER_SEED; seed < FIRST_SUBSCRIBER_SEED + count; seed++) {
       expect((await runIn[kind]({ seed })).violation, `seed ${seed}`).toBeNull()
     }
   },
 )
 
 test('C38: the simulation of a database finds no violation while users subscribe and unsubscribe', async () => {
-  for (let seed = 1_100_001; seed <= 1_100_004; seed++) {
+  for (let seed = 1_100_001; seed < 1_100_001 + COUNTS.subscribers; seed++) {
     expect((await runIn.encrypted({ seed })).violation, `seed ${seed}`).toBeNull()
   }
 })
