@@ -19,10 +19,11 @@ import type { Tab } from '../support/tab.ts'
 type Build = 'current' | keyof typeof COMMITS
 
 const LIST_NAME = 'Expedition to Svalbard'
-const COMMITS = { '0.6.0': 'eb13f229', '0.7.0': '94e200c8' } as const
+const COMMITS = { '0.6.0': 'eb13f229', '0.7.0': '94e200c8', '1.0.0': 'd78f125e' } as const
 const released = {
   '0.6.0': unpackReleasedPrograms(COMMITS['0.6.0']),
   '0.7.0': unpackReleasedPrograms(COMMITS['0.7.0']),
+  '1.0.0': unpackReleasedPrograms(COMMITS['1.0.0']),
 }
 /** Each test starts its own servers. */
 const environment = new TestEnvironment(async () => ({ url: 'http://localhost/', close: async () => {} }))
@@ -81,6 +82,7 @@ describe.runIf(hasPostgres && hasRedis)('Servers with one database', () => {
     ['current', 'current'],
     ['0.6.0', 'current'],
     ['0.7.0', 'current'],
+    ['1.0.0', 'current'],
   ] as const)(
     'K60, K63: a list and a game of a %s and a %s page outlast a killed server, a killed database and a rolling deployment',
     (annBuild, benBuild) =>
@@ -128,8 +130,8 @@ describe.runIf(hasPostgres && hasRedis)('Servers with one database', () => {
 
         await postgres.kill()
         await editAndMove('without the database', async () => {
-          // A released page has one message for every refusal.
-          const notice = annBuild === 'current' ? en.server.cannotStore : en.server.refused
+          // A page before 1.0.0 has one message for every refusal.
+          const notice = ['0.6.0', '0.7.0'].includes(annBuild) ? en.server.refused : en.server.cannotStore
           await ann.page.locator('.notice', { hasText: notice }).waitFor()
           expect([await ann.pendingCount(), await ben.pendingCount()]).toEqual([1, 1])
           expect([await pieces(yellow), (await ben.items()).length]).toEqual([moves - 1, items.length - 2])

@@ -1,20 +1,26 @@
 /** Data stored by released builds opens without loss. */
 import { expect, test } from 'vitest'
+import { buildPush } from '../../client/network/web-push.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { storedList } from '../../shared/list-client/stored-list.ts'
 import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import type { ListRecord, NodeRecord } from '../../shared/supervisor/ports.ts'
 import { REPLICA, UNION_LEVEL } from '../../shared/limits.ts'
 import { overlay } from '../../shared/list/optimistic.ts'
-import { BUILDS, bytesIn, released } from '../support/released.ts'
-import type { Build, Released } from '../support/released.ts'
+import { BUILDS, bytesIn, fixtureOf, released } from '../support/released.ts'
+import type { Build, ReleasedPush, StoredBrowser } from '../support/released.ts'
 import { Machine } from '../supervisor/machine.ts'
 
 /** A browser with the data that this build stored. */
-async function stored(
-  build: Build,
-): Promise<{ readonly machine: Machine; readonly options: SupervisorOptions; readonly agreed: Released['agreed'] }> {
-  const { agreed, origin, journals } = released(build)
+async function stored(build: Build) {
+  const { agreed, ...browser } = released(build)
+  return { ...(await browserWith(browser)), agreed }
+}
+
+async function browserWith({
+  origin,
+  journals,
+}: StoredBrowser): Promise<{ readonly machine: Machine; readonly options: SupervisorOptions }> {
   const machine = new Machine()
   const { storage } = machine
   for (const [node, rows] of Object.entries(journals)) {
@@ -33,7 +39,7 @@ async function stored(
   for (const [key, value] of origin.commands) {
     await options.outbox.put(...(key as [string, string, number]), bytesIn(value))
   }
-  return { machine, options, agreed }
+  return { machine, options }
 }
 
 test.each(BUILDS)(
@@ -117,5 +123,21 @@ test.each(BUILDS)(
     const { name, items } = overlay(list.replica.level, list.replica.agreed, pending)
     expect(read).toMatchObject({ name, items })
     expect(pending).toHaveLength(agreed.pending.length)
+  },
+)
+
+test.each(['encrypted', 'readable'] as const)(
+  'C38: the %s list in a browser of d78f125e opens with its push addresses, and each can be sent to',
+  async (kind) => {
+    const { browser, addresses } = (fixtureOf('push', 'd78f125e') as ReleasedPush).lists[kind]
+    const { machine, options } = await browserWith(browser)
+    const client = await ListClient.open(options, () => {})
+    await machine.clock.pass(1_000)
+    expect(addresses).toHaveLength(2)
+    expect([client.replica.level, client.replica.addresses]).toEqual([7, addresses])
+    for (const [, address] of addresses) {
+      const { endpoint } = await buildPush(address, { title: 'Groceries', body: 'Tea' }, 'mailto:ann@example.org')
+      expect(endpoint).toBe(address.slice(address.indexOf('https://')))
+    }
   },
 )

@@ -87,6 +87,9 @@ export const RELEASED_WITH_ROOMS = readFixture('released-folders-8') as typeof R
  */
 export const RELEASED_WITH_FULL_STATE = readFixture('released-folders-9') as typeof RELEASED_WITH_ROOMS
 
+/** Written by release d78f125e (1.0.0), like `RELEASED_WITH_FULL_STATE`. Its browsers are `released-browsers-10`. */
+export const RELEASED_STABLE = readFixture('released-folders-10') as typeof RELEASED_WITH_ROOMS
+
 /**
  * A folder with one encrypted list in the first format: a later checkpoint, records after it, and an incomplete record.
  * Never regenerate it.

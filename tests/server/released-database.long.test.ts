@@ -11,8 +11,10 @@ import { emptyPage, spawnServer } from '../support/site.ts'
 import { OK, part, refused, roomHolder, storeSocket } from './store-socket.ts'
 import { DATABASE } from './stores.ts'
 
+const RELEASES = ['94e200c8', 'd78f125e'] as const
+
 /** Starts the server of a release or the current one. */
-async function serve(build: '94e200c8' | 'this build', keep: string) {
+async function serve(build: (typeof RELEASES)[number] | 'this build', keep: string) {
   const programs = build === 'this build' ? undefined : unpackReleasedPrograms(build)
   const settings = { KEEP: keep, KEEP_ROOMS_DAYS: 'forever' }
   const { child, port } = await spawnServer(emptyPage(), 0, 'localhost', [], settings, programs && [programs.server])
@@ -32,12 +34,12 @@ async function openList(port: number, secret: string): Promise<NodeTab> {
   return tab
 }
 
-describe.runIf(hasPostgres)('A database of 94e200c8', () => {
-  test.each(['this build', '94e200c8'] as const)(
+describe.runIf(hasPostgres).each(RELEASES)('A database of %s', (release) => {
+  test.each(['this build', release] as const)(
     'K60: a server of %s continues its lists and rooms, and knows its Stop and its replaced link',
     async (build) => {
       const keep = await DATABASE.create()
-      const { list, successor, room, unused, stopped, replaced } = await loadReleasedDatabase(keep, '94e200c8')
+      const { list, successor, room, unused, stopped, replaced } = await loadReleasedDatabase(keep, release)
       const { port } = await serve(build, keep)
 
       const { lists } = await DATABASE.commands(keep).inventory()
@@ -83,12 +85,16 @@ describe.runIf(hasPostgres)('A database of 94e200c8', () => {
   )
 })
 
-test.runIf(hasPostgres).each([
-  ['94e200c8', 'this build'],
-  ['this build', '94e200c8'],
-] as const)(
-  'K60, K61: a server of %s and a later started one of %s fence each other on one database, and 94e200c8 runs on it afterwards',
-  async (firstBuild, secondBuild) => {
+test
+  .runIf(hasPostgres)
+  .each(
+    RELEASES.flatMap((release) => [
+      [release, 'this build', release] as const,
+      ['this build', release, release] as const,
+    ]),
+  )(
+  'K60, K61: a server of %s and a later started one of %s fence each other on one database, and %s runs on it afterwards',
+  async (firstBuild, secondBuild, release) => {
     const keep = await DATABASE.create()
     const first = await serve(firstBuild, keep)
     const holders = await Promise.all([1, 2, 3, 4].map(() => roomHolder(first)))
@@ -107,7 +113,7 @@ test.runIf(hasPostgres).each([
     await expect.poll(() => holders[3]!.status().store!.keeps).toBe(false)
 
     await Promise.all([first.stop('SIGTERM'), second.stop('SIGTERM')])
-    const last = await serve('94e200c8', keep)
+    const last = await serve(release, keep)
     const logs = await Promise.all(
       holders.slice(0, 3).map(async ({ secret }) => (await storeSocket(last, secret)).log()),
     )

@@ -1,15 +1,16 @@
 /** The folders and the backup files of the releases from 5f98917a on open without loss. */
 import { writeFileSync } from 'node:fs'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { openRoom } from '../../library/room/open-in-node.ts'
 import { restoreBackup } from '../../server/keeper/folder/folder-backup.ts'
-import { NodeBrowser } from '../support/node-tab.ts'
-import { readFixture } from '../support/released.ts'
+import { KEEP_KINDS, NodeBrowser } from '../support/node-tab.ts'
+import { fixtureOf, readFixture, type ReleasedPush } from '../support/released.ts'
 import {
   folderWith,
   newFolder,
   RELEASED_ENCRYPTED,
   RELEASED_WITH_BACKUP,
+  RELEASED_STABLE,
   RELEASED_WITH_FULL_STATE,
   RELEASED_WITH_ROOMS,
   releasedFolder,
@@ -48,6 +49,8 @@ test.each([
   ['backup', 'eb13f229', RELEASED_WITH_ROOMS],
   ['folder', '94e200c8', RELEASED_WITH_FULL_STATE],
   ['backup', '94e200c8', RELEASED_WITH_FULL_STATE],
+  ['folder', 'd78f125e', RELEASED_STABLE],
+  ['backup', 'd78f125e', RELEASED_STABLE],
 ])('K30, K32: a keeper with a %s of %s serves its encrypted and its readable list', async (kind, _, release) => {
   const server = await startKeeper(await folderOf(release, kind))
   const [encrypted, readable] = release.keeper.lists
@@ -61,6 +64,7 @@ test.each([
   ['569c7f13', RELEASED_ENCRYPTED],
   ['eb13f229', RELEASED_WITH_ROOMS],
   ['94e200c8', RELEASED_WITH_FULL_STATE],
+  ['d78f125e', RELEASED_STABLE],
 ])('K30: the room of format 2 in a folder of %s opens with its link and state', async (_, release) => {
   const { room } = release
   const opened = await openRoom({
@@ -79,6 +83,8 @@ test.each([
   ['backup', 'eb13f229', RELEASED_WITH_ROOMS, 2],
   ['folder', '94e200c8', RELEASED_WITH_FULL_STATE, 3],
   ['backup', '94e200c8', RELEASED_WITH_FULL_STATE, 3],
+  ['folder', 'd78f125e', RELEASED_STABLE, 3],
+  ['backup', 'd78f125e', RELEASED_STABLE, 3],
 ])('K30, K32: a keeper with a %s of %s serves its kept room', async (kind, _, release, version) => {
   const { secret, columns } = release.game
   const server = await startKeeper(await folderOf(release, kind), { keepRoomsDays: Infinity })
@@ -121,17 +127,34 @@ test('O28b: a kept room that eb13f229 has filled with results has its whole stat
   expect(visits).toBeGreaterThan(1)
 })
 
-test('K30: a kept room whose state reached its limit under 94e200c8 has that state, and grows under a higher limit', async () => {
-  const { secret, files, limit, cells } = RELEASED_WITH_FULL_STATE.full
-  const keeperLimits = { roomBytes: 8 * limit }
-  const server = await startKeeper(folderWith(files), { keepRoomsDays: Infinity, keeperLimits })
-  const room = await openRoom({
-    keeper: 'server',
-    start: { cells: [] as string[] },
-    commands: { append: (state, cell: string) => state.cells.push(cell) },
-    link: `http://localhost:${server.port}/#${secret}`,
-  })
-  expect(room.state.cells).toEqual(cells)
-  expect([await room.do.append('#'.repeat(2_000)), room.kept]).toEqual([cells.length + 1, true])
-  await room.leave()
+test.each([
+  ['94e200c8', RELEASED_WITH_FULL_STATE],
+  ['d78f125e', RELEASED_STABLE],
+])(
+  'K30: a kept room whose state reached its limit under %s has that state, and grows under a higher limit',
+  async (_, release) => {
+    const { secret, files, limit, cells } = release.full
+    const keeperLimits = { roomBytes: 8 * limit }
+    const server = await startKeeper(folderWith(files), { keepRoomsDays: Infinity, keeperLimits })
+    const room = await openRoom({
+      keeper: 'server',
+      start: { cells: [] as string[] },
+      commands: { append: (state, cell: string) => state.cells.push(cell) },
+      link: `http://localhost:${server.port}/#${secret}`,
+    })
+    expect(room.state.cells).toEqual(cells)
+    expect([await room.do.append('#'.repeat(2_000)), room.kept]).toEqual([cells.length + 1, true])
+    await room.leave()
+  },
+)
+
+test.each(KEEP_KINDS)('C38, K30: the %s list in a folder of d78f125e has its push addresses', async (kind) => {
+  const { lists, files } = fixtureOf('push', 'd78f125e') as ReleasedPush
+  const server = await startKeeper(folderWith(files))
+  const tab = await new NodeBrowser(server.port).open(lists[kind].secret)
+  onTestFinished(() => tab.close())
+  await expect.poll(() => tab.items).toEqual(['Rye'])
+  expect(await tab.add('Tea')).toMatchObject({ ok: true })
+  expect([tab.client.replica.level, tab.client.replica.addresses]).toEqual([7, lists[kind].addresses])
+  expect(await server.problems()).toEqual({})
 })

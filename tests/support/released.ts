@@ -33,12 +33,30 @@ export interface StoredBrowser {
   readonly journals: Readonly<Record<string, StoredRows>>
   /** The parts of each cached log by offset, by room id. Since eb13f229. */
   readonly logs?: Readonly<Record<string, StoredRows>>
+  /** The push subscriptions, by scope. Since d78f125e. `fillStorage` omits them, because a scope names the port. */
+  readonly subscriptions?: StoredRows
+}
+
+/** Two kept lists at level 7, each with the item Rye. Since d78f125e. */
+export interface ReleasedPush {
+  readonly lists: Readonly<Record<'encrypted' | 'readable', SubscribedList>>
+  /** The keeper's folder, with its files as base64. */
+  readonly files: Readonly<Record<string, string>>
+}
+
+interface SubscribedList {
+  readonly secret: string
+  /** One browser subscribed before 3,000 commands caused a snapshot, and another one afterwards. */
+  readonly addresses: readonly (readonly [machine: string, address: string])[]
+  /** The browser that subscribed first. */
+  readonly browser: StoredBrowser
 }
 
 /**
  * The released builds, by commit. The first is 0.1.0 (protocol 3), the second creates lists at level 3, the third has
  * protocol 6 and level 4, the fourth protocol 7, and the fifth (0.4.0) protocol 9 and level 6. The sixth
- * is 0.5.0, the seventh 0.6.0, and the eighth 0.7.0. A build's position gives the number of its fixtures, so only append.
+ * is 0.5.0, the seventh 0.6.0, the eighth 0.7.0, and the ninth 1.0.0. A build's position gives the number of its
+ * fixtures, so only append.
  */
 export const BUILDS = [
   'd1d1027',
@@ -49,10 +67,11 @@ export const BUILDS = [
   '569c7f13',
   'eb13f229',
   '94e200c8',
+  'd78f125e',
 ] as const
 export type Build = (typeof BUILDS)[number]
 
-export type FixtureKind = 'list' | 'browsers' | 'room' | 'folders' | 'database' | 'page' | 'programs'
+export type FixtureKind = 'list' | 'browsers' | 'room' | 'folders' | 'database' | 'push' | 'page' | 'programs'
 
 /** The N in the names of a build's fixtures. The first build has 2, which its names omit. */
 export const fixtureNumber = (build: Build): number => BUILDS.indexOf(build) + 2
