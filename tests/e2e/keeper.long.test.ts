@@ -5,6 +5,7 @@ import { enableKeeper, KEEPER_KINDS, untilServerLeads } from '../support/enable-
 import { untilAgreed } from '../support/force-new-cluster.ts'
 import { isPosix } from '../support/platform.ts'
 import { releasedPage } from '../support/released-page.ts'
+import { RUNS_OLD_PAIRINGS } from '../support/released-pairings.ts'
 import { serveKeeper, type SiteProcess } from '../support/site.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
@@ -17,18 +18,20 @@ for (const { title, play } of KEEPER_KINDS.map(keeperAlone)) {
   test.skipIf(!isPosix)(title, () => environment.play((scenario) => play(scenario, site)))
 }
 
-test('a page of a released build opens and edits a list that only the keeper has online', () =>
-  environment.play(async (scenario) => {
-    scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS/)
-    const { context } = await environment.machine('older')
-    await releasedPage(context, 'c2ae9ae')
-    const newer = await scenario.createList('a', 'Newer', 'Both ages')
-    await newer.add('Tent')
-    await enableKeeper(newer)
-    await untilServerLeads(scenario, newer)
-    await newer.close()
-    const older = await scenario.open('older', 'Older', newer.link)
-    await older.row('Tent').waitFor()
-    await older.add('Stove')
-    await untilAgreed(scenario, older, 'Tent', 'Stove')
-  }))
+if (RUNS_OLD_PAIRINGS) {
+  test('a page of a released build opens and edits a list that only the keeper has online', () =>
+    environment.play(async (scenario) => {
+      scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS/)
+      const { context } = await environment.machine('older')
+      await releasedPage(context, 'c2ae9ae')
+      const newer = await scenario.createList('a', 'Newer', 'Both ages')
+      await newer.add('Tent')
+      await enableKeeper(newer)
+      await untilServerLeads(scenario, newer)
+      await newer.close()
+      const older = await scenario.open('older', 'Older', newer.link)
+      await older.row('Tent').waitFor()
+      await older.add('Stove')
+      await untilAgreed(scenario, older, 'Tent', 'Stove')
+    }))
+}

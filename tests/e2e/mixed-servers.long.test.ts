@@ -11,6 +11,7 @@ import { untilAgreed } from '../support/force-new-cluster.ts'
 import { isPosix } from '../support/platform.ts'
 import { SERVER_DOWN_ERRORS } from '../support/offline-environment.ts'
 import { releasedPage } from '../support/released-page.ts'
+import { RUNS_OLD_PAIRINGS } from '../support/released-pairings.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { RoomEnvironment, SEATS, settled, type RoomTab } from '../support/room-tab.ts'
 import { builtPage, spawnServer } from '../support/site.ts'
@@ -100,31 +101,33 @@ test.skipIf(!isPosix).each(RELEASES)(
     }),
 )
 
-test.each([
-  ['17beb1e', 'released', ['old', 'new', 'old']],
-  ['17beb1e', 'current', ['new', 'old', 'new']],
-  ['5f98917a', 'released', ['old', 'new', 'old']],
-] as const)(
-  'N12: room.js of %s and the current one share a room on a %s server after its creator left',
-  async (release, build, ages) => {
-    await environment.site()
-    const options = SEATS.replace('start:', `server: '${await runServer(build, release)}flotilla', start:`)
-    const tabs: RoomTab[] = []
-    for (const [k, age] of ages.entries()) {
-      const { context } = await rooms.machine(`${age}${k}`)
-      if (age === 'old') {
-        await context.route('**/room.js', (route) => route.fulfill({ path: released[release].roomLibrary }))
+if (RUNS_OLD_PAIRINGS) {
+  test.each([
+    ['17beb1e', 'released', ['old', 'new', 'old']],
+    ['17beb1e', 'current', ['new', 'old', 'new']],
+    ['5f98917a', 'released', ['old', 'new', 'old']],
+  ] as const)(
+    'N12: room.js of %s and the current one share a room on a %s server after its creator left',
+    async (release, build, ages) => {
+      await environment.site()
+      const options = SEATS.replace('start:', `server: '${await runServer(build, release)}flotilla', start:`)
+      const tabs: RoomTab[] = []
+      for (const [k, age] of ages.entries()) {
+        const { context } = await rooms.machine(`${age}${k}`)
+        if (age === 'old') {
+          await context.route('**/room.js', (route) => route.fulfill({ path: released[release].roomLibrary }))
+        }
+        tabs.push(await rooms.open(`${age}${k}`, `Player${k}`, k === 0 ? '' : (await tabs[0]!.view()).link, options))
       }
-      tabs.push(await rooms.open(`${age}${k}`, `Player${k}`, k === 0 ? '' : (await tabs[0]!.view()).link, options))
-    }
-    const [creator, ...others] = tabs
-    // A released creator that closes before the others are voters leaves them waiting for it.
-    await settled(tabs, { voters: 3 })
-    const counts = []
-    for (const tab of [...tabs, ...tabs]) counts.push(await tab.do('count'))
-    await creator!.page.close()
-    for (const tab of others) counts.push(await tab.do('count'))
-    expect(counts).toEqual([1, 2, 3, 4, 5, 6, 7, 8])
-    for (const tab of others) await tab.page.close()
-  },
-)
+      const [creator, ...others] = tabs
+      // A released creator that closes before the others are voters leaves them waiting for it.
+      await settled(tabs, { voters: 3 })
+      const counts = []
+      for (const tab of [...tabs, ...tabs]) counts.push(await tab.do('count'))
+      await creator!.page.close()
+      for (const tab of others) counts.push(await tab.do('count'))
+      expect(counts).toEqual([1, 2, 3, 4, 5, 6, 7, 8])
+      for (const tab of others) await tab.page.close()
+    },
+  )
+}

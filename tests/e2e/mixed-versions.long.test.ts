@@ -5,6 +5,7 @@ import { forceNewCluster } from '../support/force-new-cluster.ts'
 import { killMachine } from '../support/kill.ts'
 import { isPosix } from '../support/platform.ts'
 import { releasedPage } from '../support/released-page.ts'
+import { RUNS_OLD_PAIRINGS } from '../support/released-pairings.ts'
 import type { Build } from '../support/released.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
@@ -127,43 +128,45 @@ test('C32: sections and sorting wait for a member on build 17beb1e to reload, an
     expect((await late.items()).map(({ text }) => text)).not.toContain('Fruit')
   }))
 
-test('C32: a member on build 5f98917a and a current one both add headings to their list and sort it', () =>
-  environment.play(async (scenario) => {
-    scenario.allowErrors(UNKNOWN_PAGE)
-    await Promise.all([useBuild('A', 'current'), useBuild('B', '5f98917a')])
-    for (const tab of await scenario.cluster(['A', 'B'], 'Shopping')) {
-      await scenario.until('the heading is added', () =>
-        tab.page.evaluate(async () => (await window.flotilla.addHeading('Shop')).ok),
-      )
-      await tab.page.evaluate(async () => {
-        for (const text of ['Pears', 'Figs']) await window.flotilla.add(text)
-        await window.flotilla.sort('en')
-      })
-    }
-    expect(await scenario.agree()).toEqual(['Figs', 'Pears', 'Figs', 'Pears'])
-  }))
+if (RUNS_OLD_PAIRINGS) {
+  test('C32: a member on build 5f98917a and a current one both add headings to their list and sort it', () =>
+    environment.play(async (scenario) => {
+      scenario.allowErrors(UNKNOWN_PAGE)
+      await Promise.all([useBuild('A', 'current'), useBuild('B', '5f98917a')])
+      for (const tab of await scenario.cluster(['A', 'B'], 'Shopping')) {
+        await scenario.until('the heading is added', () =>
+          tab.page.evaluate(async () => (await window.flotilla.addHeading('Shop')).ok),
+        )
+        await tab.page.evaluate(async () => {
+          for (const text of ['Pears', 'Figs']) await window.flotilla.add(text)
+          await window.flotilla.sort('en')
+        })
+      }
+      expect(await scenario.agree()).toEqual(['Figs', 'Pears', 'Figs', 'Pears'])
+    }))
 
-test('C31: with a member on build 17beb1e, "Delete done" from an offline tab spares the items that this member changed', () =>
-  environment.play(async (scenario) => {
-    scenario.allowErrors(UNKNOWN_PAGE)
-    await Promise.all([useBuild('A', '17beb1e'), useBuild('B', 'current')])
-    const older = await scenario.createList('A', 'Older', 'Shopping')
-    for (const text of ['Milk', 'Eggs', 'Coffee']) {
-      await older.add(text)
-      await older.check(text)
-    }
-    const newer = await scenario.open('B', 'Newer', older.link)
-    await scenario.untilJoined([older, newer])
-    await scenario.agree()
-    await newer.cut([older])
-    await newer.page.getByRole('button', { name: /^Delete 3 done/ }).click()
-    await older.check('Milk')
-    await older.edit('Eggs', 'Six eggs')
-    await scenario.agree([older])
-    await newer.heal()
-    await newer.page.locator('.toast', { hasText: /Deleted 1 done item.*Milk.* stays.*Six eggs.* stays/ }).waitFor()
-    expect(await scenario.agree()).toEqual(['Milk', 'Six eggs'])
-  }))
+  test('C31: with a member on build 17beb1e, "Delete done" from an offline tab spares the items that this member changed', () =>
+    environment.play(async (scenario) => {
+      scenario.allowErrors(UNKNOWN_PAGE)
+      await Promise.all([useBuild('A', '17beb1e'), useBuild('B', 'current')])
+      const older = await scenario.createList('A', 'Older', 'Shopping')
+      for (const text of ['Milk', 'Eggs', 'Coffee']) {
+        await older.add(text)
+        await older.check(text)
+      }
+      const newer = await scenario.open('B', 'Newer', older.link)
+      await scenario.untilJoined([older, newer])
+      await scenario.agree()
+      await newer.cut([older])
+      await newer.page.getByRole('button', { name: /^Delete 3 done/ }).click()
+      await older.check('Milk')
+      await older.edit('Eggs', 'Six eggs')
+      await scenario.agree([older])
+      await newer.heal()
+      await newer.page.locator('.toast', { hasText: /Deleted 1 done item.*Milk.* stays.*Six eggs.* stays/ }).waitFor()
+      expect(await scenario.agree()).toEqual(['Milk', 'Six eggs'])
+    }))
+}
 
 // Builds before protocol 6, such as d7a43f6, cannot follow a list to another cluster, so they ask their user to reload.
 test.skipIf(!isPosix).each(['d7a43f6', 'c2ae9ae', '5f98917a'] as const)(

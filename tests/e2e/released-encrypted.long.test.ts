@@ -5,6 +5,7 @@ import { en } from '../../client/i18n/en.ts'
 import {
   newFolder,
   RELEASED_ENCRYPTED,
+  RELEASED_STABLE,
   RELEASED_WITH_FULL_STATE,
   RELEASED_WITH_ROOMS,
   releasedFolder,
@@ -13,6 +14,7 @@ import { enableKeeper, untilServerLeads } from '../support/enable-keeper.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import { untilAgreed } from '../support/force-new-cluster.ts'
 import { releasedPage } from '../support/released-page.ts'
+import { oldPairings } from '../support/released-pairings.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { fillStorage } from '../support/released-storage.ts'
 import { readFixture, type StoredBrowser } from '../support/released.ts'
@@ -27,6 +29,7 @@ const RELEASES = [
   ['569c7f13', 'released-browsers-7', RELEASED_ENCRYPTED],
   ['eb13f229', 'released-browsers-8', RELEASED_WITH_ROOMS],
   ['94e200c8', 'released-browsers-9', RELEASED_WITH_FULL_STATE],
+  ['d78f125e', 'released-browsers-10', RELEASED_STABLE],
 ] as const
 
 /** The released server, with the current page. */
@@ -79,7 +82,8 @@ describe.each(RELEASES)('release %s', (build, file, folders) => {
       await ann.page.getByText(en.server.cannotRead).waitFor()
     }))
 
-  test.each(['current', 'released'] as const)(
+  const servers = ['current', 'released'] as const
+  test.each(['569c7f13', 'eb13f229'].includes(build) ? oldPairings(...servers) : servers)(
     'K40: a released page and a current one share an encrypted list on a %s server, with either as the holder',
     (server) =>
       environments[server].play(async (scenario) => {

@@ -4,9 +4,18 @@
  */
 import { once } from 'node:events'
 import { join } from 'node:path'
-import { afterAll, expect, onTestFinished, test } from 'vitest'
-import { newFolder, RELEASED_WITH_FULL_STATE, RELEASED_WITH_ROOMS, releasedFolder } from '../server/folders.ts'
+import type { Browser } from 'playwright-core'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import {
+  newFolder,
+  RELEASED_STABLE,
+  RELEASED_WITH_FULL_STATE,
+  RELEASED_WITH_ROOMS,
+  releasedFolder,
+} from '../server/folders.ts'
+import { launchChromium, type Machine } from '../support/browser.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
+import { oldPairings, RUNS_OLD_PAIRINGS } from '../support/released-pairings.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { fillStorage } from '../support/released-storage.ts'
 import { fixtureOf, type StoredBrowser } from '../support/released.ts'
@@ -15,10 +24,30 @@ import type { Tab } from '../support/tab.ts'
 
 type Release = (typeof RELEASES)[number]
 
-const RELEASES = ['eb13f229', '94e200c8'] as const
-const FOLDERS = { eb13f229: RELEASED_WITH_ROOMS, '94e200c8': RELEASED_WITH_FULL_STATE }
-const released = { eb13f229: unpackReleasedPrograms('eb13f229'), '94e200c8': unpackReleasedPrograms('94e200c8') }
+const RECENT = ['94e200c8', 'd78f125e'] as const
+const RELEASES = ['eb13f229', ...RECENT] as const
+const FOLDERS = { eb13f229: RELEASED_WITH_ROOMS, '94e200c8': RELEASED_WITH_FULL_STATE, d78f125e: RELEASED_STABLE }
+const released = {
+  eb13f229: unpackReleasedPrograms('eb13f229'),
+  '94e200c8': unpackReleasedPrograms('94e200c8'),
+  d78f125e: unpackReleasedPrograms('d78f125e'),
+}
 afterAll(() => RELEASES.forEach((build) => released[build].remove()))
+
+let browser: Browser
+let sharedServer: Site
+beforeAll(async () => void ([browser, sharedServer] = await Promise.all([launchChromium(), serveKeeper()])))
+afterAll(() => Promise.all([browser.close(), sharedServer.close()]))
+
+/** No test here restarts a browser, so a context with its own storage can stand for one. */
+async function startContext(): Promise<Machine> {
+  const context = await browser.newContext({ reducedMotion: 'reduce', serviceWorkers: 'block' })
+  const close = () => context.close()
+  return { context, profile: newFolder(), close, discard: close }
+}
+
+/** For tests that create their own room. */
+const serveShared = async (): Promise<Site> => ({ url: sharedServer.url, close: async () => {} })
 
 const column = (tab: Tab, name: string) => tab.page.getByRole('button', { name: `Column ${name}`, exact: true })
 const reads = (tab: Tab, text: string): Promise<void> => tab.page.getByRole('status').getByText(text).waitFor()
@@ -46,7 +75,7 @@ async function serveReleased(build: Release): Promise<Site> {
 }
 
 function play(serve: () => Promise<Site>, work: (scenario: Scenario) => Promise<void>): Promise<void> {
-  const environment = new TestEnvironment(serve)
+  const environment = new TestEnvironment(serve, startContext)
   onTestFinished(() => environment.close())
   return environment.play((scenario) => {
     scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS/)
@@ -109,7 +138,7 @@ test.each(RELEASES)(
 )
 
 test('a page of eb13f229 that is still open asks for a reload when the current example moves, and then continues', () =>
-  play(serveKeeper, async (scenario) => {
+  play(serveShared, async (scenario) => {
     const ann = await scenario.open('ann', 'ann')
     await useReleasedExample(ann, 'eb13f229')
     await ann.context.route('**/room.js', (route) => route.fulfill({ path: released.eb13f229.roomLibrary }))
@@ -126,25 +155,27 @@ test('a page of eb13f229 that is still open asks for a reload when the current e
     await column(ann, '2: yellow').waitFor()
   }))
 
-test.each(RELEASES)("O30: a page of %s sees a current page's person as its id", (build) =>
-  play(serveKeeper, async (scenario) => {
-    const index = `${scenario.url}examples/`
-    const [old, young] = [await scenario.open('old', 'old', index), await scenario.open('young', 'young', index)]
-    // The query gets a second copy of the library, beside the one that the index page has loaded.
-    await old.page.route(/room\.js\?own/, (route) => route.fulfill({ path: released[build].roomLibrary }))
-    const open = ({ page }: Tab, options: object): Promise<string> =>
-      page.evaluate(`import('../flotilla/room.js?own').then(async ({ openRoom }) => {
+test.each([...oldPairings('eb13f229'), ...RECENT])(
+  "O30: a page of %s sees a current page's person as its id",
+  (build) =>
+    play(serveShared, async (scenario) => {
+      const index = `${scenario.url}examples/`
+      const [old, young] = [await scenario.open('old', 'old', index), await scenario.open('young', 'young', index)]
+      // The query gets a second copy of the library, beside the one that the index page has loaded.
+      await old.page.route(/room\.js\?own/, (route) => route.fulfill({ path: released[build].roomLibrary }))
+      const open = ({ page }: Tab, options: object): Promise<string> =>
+        page.evaluate(`import('../flotilla/room.js?own').then(async ({ openRoom }) => {
         const commands = { sign: (state, _, { by }) => void (state.by = by) }
         const onMessage = (_, from) => (window.from = from)
         window.room = await openRoom({ start: {}, commands, onMessage, ...${JSON.stringify(options)} })
         return room.secret
       })`)
-    await open(young, { link: await open(old, { link: '' }), person: 'u-42' })
-    await young.page.evaluate('room.do.sign().then(() => room.send("hello"))')
-    await expect
-      .poll(() => old.page.evaluate(`['pending' in room, room.people[1]?.id, room.state.by, window.from]`))
-      .toEqual([build !== 'eb13f229', 'u-42', 'u-42', 'u-42'])
-  }),
+      await open(young, { link: await open(old, { link: '' }), person: 'u-42' })
+      await young.page.evaluate('room.do.sign().then(() => room.send("hello"))')
+      await expect
+        .poll(() => old.page.evaluate(`['pending' in room, room.people[1]?.id, room.state.by, window.from]`))
+        .toEqual([build !== 'eb13f229', 'u-42', 'u-42', 'u-42'])
+    }),
 )
 
 test.each(RELEASES)(
@@ -158,34 +189,39 @@ test.each(RELEASES)(
     }),
 )
 
-test("O31: readRoom rejects with 'old-server' at the server of eb13f229, and the list of games says to open the game", () =>
-  play(
-    () => serveReleased('eb13f229'),
-    async (scenario) => {
-      const ann = await scenario.open('ann', 'ann', `${scenario.url}examples/four.html`)
-      await ann.page.getByText('The server keeps this game').waitFor()
-      const link = ann.page.url()
-      await ann.page.goto(`${scenario.url}examples/`)
-      expect(await readGame(ann, link)).toBe('old-server')
-      await ann.page.getByText('The server cannot show this game here. Open it').waitFor()
-    },
-  ))
+if (RUNS_OLD_PAIRINGS) {
+  test("O31: readRoom rejects with 'old-server' at the server of eb13f229, and the list of games says to open the game", () =>
+    play(
+      () => serveReleased('eb13f229'),
+      async (scenario) => {
+        const ann = await scenario.open('ann', 'ann', `${scenario.url}examples/four.html`)
+        await ann.page.getByText('The server keeps this game').waitFor()
+        const link = ann.page.url()
+        await ann.page.goto(`${scenario.url}examples/`)
+        expect(await readGame(ann, link)).toBe('old-server')
+        await ann.page.getByText('The server cannot show this game here. Open it').waitFor()
+      },
+    ))
+}
 
-test('O31: a page of 94e200c8 and a current one play at the server of 94e200c8, where readRoom reads their game', () =>
-  play(
-    () => serveReleased('94e200c8'),
-    async (scenario) => {
-      const ann = await scenario.open('ann', 'ann')
-      await useReleasedExample(ann, '94e200c8')
-      await ann.context.route('**/room.js', (route) => route.fulfill({ path: released['94e200c8'].roomLibrary }))
-      await ann.context.grantPermissions(['local-network-access'])
-      await ann.page.goto(`${scenario.url}examples/four.html`)
-      await ann.page.getByText('The server keeps this game').waitFor()
-      await column(ann, '1: empty').click()
-      const ben = await scenario.open('ben', 'ben', ann.page.url())
-      await reads(ben, 'Drop a piece to play yellow.')
-      await column(ben, '2: empty').click()
-      await reads(ann, 'Your turn.')
-      expect(await readGame(ben, ann.page.url())).toMatchObject({ columns: [[0], [1], [], [], [], [], []], turn: 2 })
-    },
-  ))
+test.each(RECENT)(
+  'O31: a page of %s and a current one play at the server of that release, where readRoom reads their game',
+  (build) =>
+    play(
+      () => serveReleased(build),
+      async (scenario) => {
+        const ann = await scenario.open('ann', 'ann')
+        await useReleasedExample(ann, build)
+        await ann.context.route('**/room.js', (route) => route.fulfill({ path: released[build].roomLibrary }))
+        await ann.context.grantPermissions(['local-network-access'])
+        await ann.page.goto(`${scenario.url}examples/four.html`)
+        await ann.page.getByText('The server keeps this game').waitFor()
+        await column(ann, '1: empty').click()
+        const ben = await scenario.open('ben', 'ben', ann.page.url())
+        await reads(ben, 'Drop a piece to play yellow.')
+        await column(ben, '2: empty').click()
+        await reads(ann, 'Your turn.')
+        expect(await readGame(ben, ann.page.url())).toMatchObject({ columns: [[0], [1], [], [], [], [], []], turn: 2 })
+      },
+    ),
+)

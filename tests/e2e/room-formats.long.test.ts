@@ -3,6 +3,7 @@
  * 2.
  */
 import { afterAll, expect, test } from 'vitest'
+import { RUNS_OLD_PAIRINGS } from '../support/released-pairings.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { RoomEnvironment, settled, until, type RoomTab } from '../support/room-tab.ts'
 
@@ -86,36 +87,38 @@ test('O12: a room that a large upgrade blocked in the released build recovers in
   for (const tab of tabs) await tab.page.close()
 })
 
-test('O11: a released leader hands over to an app with timers of the same version, and asks for a reload', async () => {
-  const old = await open('ada', '17beb1e', '', todosApp(1))
-  const timed = await open('ben', 'current', (await old.view()).link, todosApp(1, 'timers: { count: () => 1 },'))
-  await until('the timer has fired', async () => (await timed.view()).state.count === 1)
-  expect([await asksForReload(old), await asksForReload(timed), (await old.view()).state.count]).toEqual([
-    true,
-    false,
-    0,
-  ])
-})
+if (RUNS_OLD_PAIRINGS) {
+  test('O11: a released leader hands over to an app with timers of the same version, and asks for a reload', async () => {
+    const old = await open('ada', '17beb1e', '', todosApp(1))
+    const timed = await open('ben', 'current', (await old.view()).link, todosApp(1, 'timers: { count: () => 1 },'))
+    await until('the timer has fired', async () => (await timed.view()).state.count === 1)
+    expect([await asksForReload(old), await asksForReload(timed), (await old.view()).state.count]).toEqual([
+      true,
+      false,
+      0,
+    ])
+  })
 
-test.each([
-  ['5f98917a', 'current'],
-  ['current', '5f98917a'],
-] as const)(
-  'O11, O13: builds %s and %s share a room of format 2, and each fires timers when it leads',
-  async (first, second) => {
-    // The timer makes each odd count even.
-    const app = todosApp(1_000, 'timers: { count: ({ count }) => (count % 2 === 1 ? count : null) },')
-    const creator = await open('ada', first, '', app)
-    const joiner = await open('ben', second, (await creator.view()).link, app)
-    await settled([creator, joiner], { voters: 2 })
-    expect([await joiner.do('sort'), await joiner.do('count')]).toEqual([undefined, 1])
-    for (const tab of [creator, joiner]) {
-      await until('the timer has fired', async () => (await tab.view()).state.count === 2)
-    }
-    expect(await stateOf(joiner)).toBe(await stateOf(creator))
-    await creator.page.close()
-    expect(await joiner.do('count')).toBe(3)
-    await until('the timer has fired again', async () => (await joiner.view()).state.count === 4)
-    await joiner.page.close()
-  },
-)
+  test.each([
+    ['5f98917a', 'current'],
+    ['current', '5f98917a'],
+  ] as const)(
+    'O11, O13: builds %s and %s share a room of format 2, and each fires timers when it leads',
+    async (first, second) => {
+      // The timer makes each odd count even.
+      const app = todosApp(1_000, 'timers: { count: ({ count }) => (count % 2 === 1 ? count : null) },')
+      const creator = await open('ada', first, '', app)
+      const joiner = await open('ben', second, (await creator.view()).link, app)
+      await settled([creator, joiner], { voters: 2 })
+      expect([await joiner.do('sort'), await joiner.do('count')]).toEqual([undefined, 1])
+      for (const tab of [creator, joiner]) {
+        await until('the timer has fired', async () => (await tab.view()).state.count === 2)
+      }
+      expect(await stateOf(joiner)).toBe(await stateOf(creator))
+      await creator.page.close()
+      expect(await joiner.do('count')).toBe(3)
+      await until('the timer has fired again', async () => (await joiner.view()).state.count === 4)
+      await joiner.page.close()
+    },
+  )
+}

@@ -2,6 +2,7 @@
  * The option `keeper` in real pages: with phones of release 5f98917a, in several calls of one page, and in an upgrade.
  */
 import { afterAll, expect, test } from 'vitest'
+import { RUNS_OLD_PAIRINGS } from '../support/released-pairings.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { RoomEnvironment, SEATS, settled, until, type RoomTab } from '../support/room-tab.ts'
 
@@ -20,22 +21,24 @@ async function openReleased(name: string, link: string): Promise<RoomTab> {
   return rooms.open(name, name, link)
 }
 
-test('O22: phones of 0.4.0 hand over to a screen, follow it through a reload, and go on after its `leave()`', async () => {
-  const ada = await openReleased('ada', '')
-  const { link } = await ada.view()
-  const ben = await openReleased('ben', link)
-  await settled([ada, ben], { voters: 2 })
-  const screen = await rooms.open('screen', 'screen', link, SCREEN)
-  await settled([ada, ben, screen], { voters: 1 })
-  expect(await ada.do('where')).toBe('screen')
-  for (const tab of [ada, screen]) await expect.poll(() => namesIn(tab)).toEqual(['ada', 'ben'])
+if (RUNS_OLD_PAIRINGS) {
+  test('O22: phones of 0.4.0 hand over to a screen, follow it through a reload, and go on after its `leave()`', async () => {
+    const ada = await openReleased('ada', '')
+    const { link } = await ada.view()
+    const ben = await openReleased('ben', link)
+    await settled([ada, ben], { voters: 2 })
+    const screen = await rooms.open('screen', 'screen', link, SCREEN)
+    await settled([ada, ben, screen], { voters: 1 })
+    expect(await ada.do('where')).toBe('screen')
+    for (const tab of [ada, screen]) await expect.poll(() => namesIn(tab)).toEqual(['ada', 'ben'])
 
-  await screen.page.reload()
-  expect([await ada.do('count'), await ben.do('count')]).toEqual([1, 2])
-  await screen.page.evaluate('opened.then((room) => room.leave())')
-  expect(await ben.do('count')).toBe(3)
-  await Promise.all([ada, ben, screen].map(({ page }) => page.close()))
-})
+    await screen.page.reload()
+    expect([await ada.do('count'), await ben.do('count')]).toEqual([1, 2])
+    await screen.page.evaluate('opened.then((room) => room.leave())')
+    expect(await ben.do('count')).toBe(3)
+    await Promise.all([ada, ben, screen].map(({ page }) => page.close()))
+  })
+}
 
 test('O22: a page is the keeper until the room object with the option leaves, whatever its other calls say', async () => {
   const page = await rooms.open('screen', 'screen')
@@ -58,11 +61,13 @@ test('O22: a screen hands over to a phone with a newer version of the app, and l
   await until('the screen leads', async () => (await cy.do('where')) === 'screen')
 })
 
-test('O4b: a phone of 0.4.0 continues beside a screen whose upgrade throws', async () => {
-  const dee = await openReleased('dee', '')
-  const broken = `{ ...${SCREEN}, version: 2, upgrade() { throw new Error('No tags') } }`
-  const screen = await rooms.open('screen', 'screen', (await dee.view()).link, broken)
-  await settled([dee, screen], { voters: 2 })
-  expect(await screen.do('count')).toContain('No tags')
-  expect([await dee.do('where'), await dee.do('count'), (await dee.view()).waiting]).toEqual(['dee', 1, null])
-})
+if (RUNS_OLD_PAIRINGS) {
+  test('O4b: a phone of 0.4.0 continues beside a screen whose upgrade throws', async () => {
+    const dee = await openReleased('dee', '')
+    const broken = `{ ...${SCREEN}, version: 2, upgrade() { throw new Error('No tags') } }`
+    const screen = await rooms.open('screen', 'screen', (await dee.view()).link, broken)
+    await settled([dee, screen], { voters: 2 })
+    expect(await screen.do('count')).toContain('No tags')
+    expect([await dee.do('where'), await dee.do('count'), (await dee.view()).waiting]).toEqual(['dee', 1, null])
+  })
+}

@@ -2,6 +2,7 @@
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { LIMITS } from '../../shared/limits.ts'
 import type { Body } from '../../shared/raft/types.ts'
+import { oldPairings, RUNS_OLD_PAIRINGS } from '../support/released-pairings.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { RoomEnvironment, settled, type RoomTab } from '../support/room-tab.ts'
 import { serveKeeper, type SiteProcess } from '../support/site.ts'
@@ -13,9 +14,13 @@ type Build = Release | 'current'
 const DEADLINE = { timeout: 60_000 }
 const LARGE_RESULT = 20_000
 const BATCH = 50
-const RELEASES = ['0.6.0', '0.7.0'] as const
+const RELEASES = [...oldPairings('0.6.0'), '0.7.0', '1.0.0'] as const
 
-const released = { '0.6.0': unpackReleasedPrograms('eb13f229'), '0.7.0': unpackReleasedPrograms('94e200c8') }
+const released = {
+  '0.6.0': unpackReleasedPrograms('eb13f229'),
+  '0.7.0': unpackReleasedPrograms('94e200c8'),
+  '1.0.0': unpackReleasedPrograms('d78f125e'),
+}
 const rooms = new RoomEnvironment()
 const opened: RoomTab[] = []
 let server: SiteProcess
@@ -30,7 +35,9 @@ beforeAll(async () => {
 }, DEADLINE.timeout)
 afterEach(() => Promise.all(opened.splice(0).map(({ page }) => page.close())))
 afterAll(() =>
-  Promise.all([rooms.close(), server.close()]).finally(() => RELEASES.forEach((release) => released[release].remove())),
+  Promise.all([rooms.close(), server.close()]).finally(() =>
+    Object.values(released).forEach((programs) => programs.remove()),
+  ),
 )
 
 /**
@@ -151,9 +158,11 @@ test.each(RELEASES.flatMap((release) => ([release, 'current'] as const).map((bui
 const SPLIT = { offline: ['offline 1', 'offline 2', 'offline 3'], kept: ['kept 1', 'kept 2'] }
 
 test.each([
-  ['0.6.0', 'current'],
+  ...oldPairings(['0.6.0', 'current']),
   ['0.7.0', 'current'],
   ['current', '0.7.0'],
+  ['1.0.0', 'current'],
+  ['current', '1.0.0'],
 ] as const)(
   'O27a, O27d: kept moves keep their places when a %s page returns from `goOn` with more moves to a %s holder',
   async (goesOn, holds) => {
@@ -161,18 +170,20 @@ test.each([
   },
 )
 
-test('O5: every move runs once when a current page returns from `goOn` with more moves to a holder of 0.6.0', async () => {
-  const game = await splitAndReturn('current', '0.6.0', SPLIT)
-  const [holder] = game.tabs
-  await expect.poll(async () => (await viewOf(holder!)).moves, DEADLINE).toHaveLength(7)
-  // A keeper of 0.6.0 may leave for the other cluster, so either side may come first (docs/upgrading.md).
-  const { moves } = await viewOf(holder!)
-  expect([
-    ['first', 'second', ...SPLIT.kept, ...SPLIT.offline],
-    ['first', 'second', ...SPLIT.offline, ...SPLIT.kept],
-  ]).toContainEqual(moves)
-  await expectMerged(game, moves)
-})
+if (RUNS_OLD_PAIRINGS) {
+  test('O5: every move runs once when a current page returns from `goOn` with more moves to a holder of 0.6.0', async () => {
+    const game = await splitAndReturn('current', '0.6.0', SPLIT)
+    const [holder] = game.tabs
+    await expect.poll(async () => (await viewOf(holder!)).moves, DEADLINE).toHaveLength(7)
+    // A keeper of 0.6.0 may leave for the other cluster, so either side may come first (docs/upgrading.md).
+    const { moves } = await viewOf(holder!)
+    expect([
+      ['first', 'second', ...SPLIT.kept, ...SPLIT.offline],
+      ['first', 'second', ...SPLIT.offline, ...SPLIT.kept],
+    ]).toContainEqual(moves)
+    await expectMerged(game, moves)
+  })
+}
 
 test.each(RELEASES)(
   'O27d: both pages converge when one of %s returns from `goOn` to a current holder without moves of its own',

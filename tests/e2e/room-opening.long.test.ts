@@ -1,5 +1,6 @@
 /** What a page has when `openRoom` resolves, in real browsers. */
 import { afterAll, expect, test } from 'vitest'
+import { RUNS_OLD_PAIRINGS } from '../support/released-pairings.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { RoomEnvironment, SEATS, type RoomTab } from '../support/room-tab.ts'
 
@@ -50,16 +51,18 @@ test('openRoom does not wait for an earlier call that opens another room', async
   await ada.page.evaluate('release(), slow')
 })
 
-test('a leader of release 17beb1e runs a command without an argument from a newer page', async () => {
-  const { context } = await environment.machine('old')
-  await context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))
-  const old = await environment.open('old', 'Olga')
-  expect(await old.do('count')).toBe(1)
-  const young = await environment.open('A', 'Ada')
-  const { link } = await old.view()
-  expect(await countAtOpening(young, link)).toEqual([1, null])
-  const answers = await young.page.evaluate(
-    `openRoom({ ...${SEATS}, link: '${link}' }).then((room) => Promise.all([room.do.where(), room.do.count()]))`,
-  )
-  expect(answers).toEqual(['Olga', 2])
-})
+if (RUNS_OLD_PAIRINGS) {
+  test('a leader of release 17beb1e runs a command without an argument from a newer page', async () => {
+    const { context } = await environment.machine('old')
+    await context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))
+    const old = await environment.open('old', 'Olga')
+    expect(await old.do('count')).toBe(1)
+    const young = await environment.open('A', 'Ada')
+    const { link } = await old.view()
+    expect(await countAtOpening(young, link)).toEqual([1, null])
+    const answers = await young.page.evaluate(
+      `openRoom({ ...${SEATS}, link: '${link}' }).then((room) => Promise.all([room.do.where(), room.do.count()]))`,
+    )
+    expect(answers).toEqual(['Olga', 2])
+  })
+}

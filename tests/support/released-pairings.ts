@@ -1,0 +1,9 @@
+/**
+ * Browser tests that only pair the current code with running code of a release before 0.7.0 are registered in
+ * `npm test -- --release`, and when their file is chosen by name. A test that also opens a release's profile or folder,
+ * or runs its programs on the current library, belongs in the gate.
+ */
+export const RUNS_OLD_PAIRINGS = process.env['FLOTILLA_RELEASE'] === '1'
+
+/** Marks cases of `test.each` as old pairings. */
+export const oldPairings = <const T>(...cases: readonly T[]): readonly T[] => (RUNS_OLD_PAIRINGS ? cases : [])
