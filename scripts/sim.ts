@@ -7,7 +7,7 @@
 //   npm run sim -- --seeds 500 --from 9  seeds 9 to 508
 //   npm run sim -- --seeds 500 --all     continues after a failure, and shrinks none
 //   npm run sim -- --bare ...            the Raft core only, without tabs, encoding and list
-//   npm run sim -- --mesh ...            with the real mesh, including relays
+//   npm run sim -- --mesh ...            with the real mesh, including relays; from seed 200001 with over nine tabs
 //   npm run sim -- --parted ...          quorum loss: devices are lost and users force new clusters
 //   npm run sim -- --sections ...        the same with headings, conversions, section moves, sorts and clears
 //   npm run sim -- --restore ...         keepers and browsers whose storage is restored, emptied or damaged

@@ -129,8 +129,8 @@ export class LazyMesh implements Transport, MarkerPort {
   fragmentsFrom(tab: TabId): number {
     return this.#mesh?.fragmentsFrom(tab) ?? 0
   }
-  sendEarly(message: Uint8Array): TabId | null {
-    return this.#mesh?.sendEarly(message) ?? null
+  sendEarly(message: Uint8Array, except?: ReadonlySet<TabId>): TabId | null {
+    return this.#mesh?.sendEarly(message, except) ?? null
   }
   refuse(tab: TabId, reason: string): void {
     this.#mesh?.refuse(tab, reason)
@@ -138,9 +138,9 @@ export class LazyMesh implements Transport, MarkerPort {
   rest(tabs: readonly TabId[]): void {
     this.#mesh?.rest(tabs)
   }
-  vote(votes: boolean): void {
+  vote(votes: boolean, leads?: boolean): void {
     this.#votes = votes
-    this.#mesh?.vote(votes)
+    this.#mesh?.vote(votes, leads)
   }
 
   farewell(frames: Parameters<Mesh['farewell']>[0]): void {

@@ -54,7 +54,7 @@ export class Faults {
       cut: (tabs) => transport.cut(tabs),
       heal: () => transport.heal(),
       rest: (tabs) => transport.rest?.(tabs),
-      vote: (votes) => transport.vote?.(votes),
+      vote: (votes, leads) => transport.vote?.(votes, leads),
       close: () => transport.close(),
     }
   }

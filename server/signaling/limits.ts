@@ -20,7 +20,7 @@ export interface ServerLimits {
   readonly tcp: TcpLimits
   readonly connects: Rate
   /**
-   * Signals per socket; see also `keeperSignalCost`. Generous, because a tab that joins a full room signals every peer
+   * Signals per socket; see also `signalCost`. Generous, because a tab that joins a full room signals every peer
    * at once.
    */
   readonly signals: Rate

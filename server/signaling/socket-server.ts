@@ -15,10 +15,9 @@ import {
 } from '../../shared/keeper/encrypted/protocol.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { MarkerStore } from '../../shared/marker-store.ts'
-import { isKeeper } from '../../shared/mesh/tab-id.ts'
 import {
   isMarker,
-  keeperSignalCost,
+  signalCost,
   pushOutcome,
   readJoinRequest,
   readKeepRequest,
@@ -33,7 +32,6 @@ import {
   type SignalingRefusal,
   type ServerToClient,
   type RelayedSignal,
-  type SignalRequest,
 } from '../../shared/signaling.ts'
 import { addressKey, forwardedAddress } from '../ip-address.ts'
 import { Connections, FRAME_BYTES } from './connections.ts'
@@ -338,6 +336,7 @@ export class SocketServer {
       tabs: decision.others.map((other) => other.tab),
       ice,
       weighted: true,
+      allWeighted: true,
       ...(stun === null ? {} : { stun }),
       ...(keeper ? statusFor(client, keeper, keeper.statusOf(seat.room)) : hasFolder === true && { noFolder: true }),
       ...(this.#push && { push: this.#push.offer }),
@@ -366,7 +365,8 @@ export class SocketServer {
 
   #signal(client: OpenSocket, value: unknown): Answer<object> {
     const request = readSignalRequest(value)
-    const cost = request === null || request === 'too-large' ? 1 : costOf(request, client.seat)
+    const isValid = request !== null && request !== 'too-large' && client.seat !== null
+    const cost = isValid ? signalCost(request.bytes.byteLength) : 1
     const signals = take(client.signals, this.#options.limits.signals, performance.now(), cost)
     if (signals === null) return refuse('too-fast')
     client.signals = signals
@@ -570,10 +570,6 @@ function statusFor(client: OpenSocket, keeper: ListKeeper, status: KeepStatus): 
 
 const emitStatus = (client: OpenSocket, keeper: ListKeeper, status: KeepStatus): void =>
   void client.socket.emit('kept', statusFor(client, keeper, status))
-
-function costOf({ to, bytes }: SignalRequest, sender: RoomSlot | null): number {
-  return sender !== null && (isKeeper(to) || isKeeper(sender.tab)) ? keeperSignalCost(bytes.byteLength) : 1
-}
 
 function listenOn(http: HttpServer, admits: (request: IncomingMessage) => boolean): Io {
   return new Server(http, {

@@ -4,11 +4,8 @@
  */
 import { io, WebSocket as WebSocketTransport, XHR, type Socket } from 'socket.io-client'
 import type { Clock } from '../host/ports.ts'
-import { LIMITS } from '../limits.ts'
-import { take, type Bucket } from '../token-bucket.ts'
 import {
   isMarker,
-  keeperSignalCost,
   readJoined,
   readKeepStatus,
   readRefusal,
@@ -27,9 +24,9 @@ import {
   type SignalRequest,
 } from '../signaling.ts'
 import { retryDelay } from '../mesh/backoff.ts'
-import { isKeeper } from '../mesh/tab-id.ts'
 import type { OpenSignaling, PushChannel, SignalingClient, SignalingEvents, StoreChannel } from '../mesh/types.ts'
 import type { EarlySocket } from './early-socket.ts'
+import { SignalQueue } from './signal-queue.ts'
 
 interface Options {
   readonly url: string
@@ -40,9 +37,6 @@ interface Options {
   readonly earlySocket?: EarlySocket | null
 }
 
-/** The client-side rate limit for signals. It is below the server's, so that signals are delayed instead of refused. */
-const SIGNAL_RATE = { burst: 3 * LIMITS.roomTabs, perSecond: LIMITS.signalsPerSecond } as const
-const QUEUE_MAX = 1_000
 const JOIN_TIMEOUT = 10_000
 /** Longer than the join timeout, because the server stores the list before it answers. */
 const KEEP_TIMEOUT = 20_000
@@ -166,8 +160,8 @@ class SignalingSession {
   readonly #host: string
   readonly #clock: Clock
   readonly #events: SignalingEvents
+  readonly #signals: SignalQueue
   #isUp = false
-  #isWeighted = false
   #keepStatus: KeepStatus = {}
   #pushOffer: PushOffer | null | undefined
   #isClosed = false
@@ -176,9 +170,6 @@ class SignalingSession {
   #failures = 0
   #beginsWithPolling = false
   #websocketTimeout = WEBSOCKET_TIMEOUT
-  #queue: SignalRequest[] = []
-  #bucket: Bucket | undefined
-  #cancelFlush: (() => void) | null = null
 
   constructor(
     socket: Socket<ServerToClient, ClientToServer>,
@@ -192,6 +183,7 @@ class SignalingSession {
     this.#host = host
     this.#clock = clock
     this.#events = events
+    this.#signals = new SignalQueue(request.tab, clock, (signal) => this.#emitSignal(signal))
     socket.on('connect', () => this.#join())
     socket.on('disconnect', (reason) => {
       if (this.#beginsWithPolling && reason === 'transport error') this.#swapTransports()
@@ -212,9 +204,7 @@ class SignalingSession {
   signal(request: SignalRequest): void {
     if (!this.#isUp) return this.#events.count('dropped:signal')
     if (request.to === this.store.holder?.keeper) return this.store.holder.signal(request.bytes)
-    if (this.#queue.length >= QUEUE_MAX) return this.#events.count('dropped:signal')
-    this.#queue.push(request)
-    return this.#flush()
+    if (!this.#signals.push(request)) this.#events.count('dropped:signal')
   }
 
   retryNow(): void {
@@ -239,7 +229,7 @@ class SignalingSession {
   close(): void {
     this.#isClosed = true
     this.#isUp = false
-    this.#cancelFlush?.()
+    this.#signals.clear()
     this.#socket.disconnect()
   }
 
@@ -273,7 +263,7 @@ class SignalingSession {
       this.#failures = 0
       this.#websocketTimeout = WEBSOCKET_TIMEOUT
       this.#isUp = true
-      this.#isWeighted = joined.weighted === true
+      this.#signals.weighting = joined
       this.#keepStatus = joined
       this.#pushOffer = joined.push ?? null
       this.#events.up({ ...joined, ice: [...joined.ice, ...this.#ownStun(joined.stun)] })
@@ -291,7 +281,7 @@ class SignalingSession {
   }
 
   #handleDisconnect(isFinal: boolean): void {
-    this.#queue = []
+    this.#signals.clear()
     // socket.io buffers what is emitted after the ping deadline, as after sleep, and would send it on the next
     // connection (K44). It rejects the open requests after this handler, except those in the buffer.
     this.#socket.sendBuffer = []
@@ -326,25 +316,10 @@ class SignalingSession {
     if (event !== 'replaced') this.#events.count('refused:signaling')
   }
 
-  #costOf({ to, bytes }: SignalRequest): number {
-    return this.#isWeighted && (isKeeper(to) || isKeeper(this.#request.tab)) ? keeperSignalCost(bytes.byteLength) : 1
-  }
-
-  #flush(): void {
-    const now = this.#clock.now()
-    while (this.#queue.length > 0) {
-      const bucket = take(this.#bucket, SIGNAL_RATE, now, this.#costOf(this.#queue[0]!))
-      if (bucket === null) break
-      this.#bucket = bucket
-      this.#socket.emit('signal', this.#queue.shift()!, (answer: unknown) => {
-        const refusal = readRefusal(answer)
-        if (refusal !== null) this.#events.count(`signaling:${refusal}`)
-      })
-    }
-    if (this.#queue.length === 0 || this.#cancelFlush !== null) return
-    this.#cancelFlush = this.#clock.wake(now + 1_000 / SIGNAL_RATE.perSecond, () => {
-      this.#cancelFlush = null
-      this.#flush()
+  #emitSignal(request: SignalRequest): void {
+    this.#socket.emit('signal', request, (answer: unknown) => {
+      const refusal = readRefusal(answer)
+      if (refusal !== null) this.#events.count(`signaling:${refusal}`)
     })
   }
 }

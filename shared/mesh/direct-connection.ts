@@ -16,6 +16,8 @@ import type { ChannelSignal } from './types.ts'
  * a new attempt is started alongside the silent link.
  */
 const SILENT_LINK_TIMEOUT: Millis = 30_000
+/** An attempt that takes longer goes on without its slot, so that blocked peers delay no others. */
+const SLOT_TIMEOUT: Millis = 3_000
 
 export class DirectConnection {
   readonly tab: TabId
@@ -45,12 +47,14 @@ export class DirectConnection {
     return this.#attempt === null ? 'waiting' : 'connecting'
   }
 
-  /** True while a connection attempt is in progress, or the peer was recently asked to start one. */
-  get isConnecting(): boolean {
-    return (
-      this.#attempt !== null ||
-      (!this.#isInitiator && this.#live === null && this.#owner.now() < this.#offerRequests.dueAt)
-    )
+  get isPresent(): boolean {
+    return this.#isPresent
+  }
+
+  /** True while a connection attempt is recent, or the peer was recently asked to start one. */
+  get holdsSlot(): boolean {
+    if (this.#attempt !== null) return this.#attempt.slotUntil !== null
+    return !this.#isInitiator && this.#live === null && this.#owner.now() < this.#offerRequests.dueAt
   }
 
   get isIdle(): boolean {
@@ -58,13 +62,14 @@ export class DirectConnection {
   }
 
   get dueAt(): Millis {
-    const { candidates, deadline = Infinity, link } = this.#attempt ?? {}
+    const { candidates, deadline = Infinity, slotUntil, link } = this.#attempt ?? {}
     const retryAt = this.#shouldConnect() ? Math.max(this.#retryAt, this.#silentUntil()) : Infinity
-    const askAt = this.#shouldRequestOffer() ? this.#offerRequests.dueAt : Infinity
+    const askAt = this.#shouldRequestOffer() ? this.#requestAt : Infinity
     return Math.min(
       this.#live?.dueAt ?? Infinity,
       link?.dueAt ?? Infinity,
       deadline,
+      slotUntil ?? Infinity,
       candidates?.dueAt ?? Infinity,
       retryAt,
       askAt,
@@ -97,11 +102,12 @@ export class DirectConnection {
     this.#live?.tick(now, isLate)
     this.#attempt?.link.tick(now, isLate)
     this.#attempt?.candidates.tick(now)
+    if (this.#attempt !== null && now >= (this.#attempt.slotUntil ?? Infinity)) this.#attempt.slotUntil = null
     if (this.#attempt !== null && now >= this.#attempt.deadline) this.#fail('late')
     if (this.#shouldConnect() && now >= Math.max(this.#retryAt, this.#silentUntil())) {
       this.#open(this.#owner.nextEpoch(), true)
     }
-    if (this.#shouldRequestOffer() && now >= this.#offerRequests.dueAt) this.#requestOffer(now)
+    if (this.#shouldRequestOffer() && now >= this.#requestAt) this.#requestOffer(now)
   }
 
   /** Retries without waiting for the backoff. Call it when network conditions have improved. */
@@ -168,6 +174,10 @@ export class DirectConnection {
     )
   }
 
+  get #requestAt(): Millis {
+    return Math.max(this.#offerRequests.dueAt, this.#retryAt)
+  }
+
   #isMissing(): boolean {
     return this.#isPresent && this.#attempt === null && this.#live?.isUp !== true && !this.#owner.isCut(this.tab)
   }
@@ -211,7 +221,8 @@ export class DirectConnection {
     )
     const deadline = this.#owner.now() + CONNECT_TIMEOUT + this.#owner.topology.extraTimeoutFor(this.tab)
     const candidates = new Candidates((some) => this.#sendSignal({ type: 'candidates', epoch, candidates: some }))
-    attempt = { epoch, link, deadline, candidates, isAnswered: !initiator }
+    const slotUntil = this.#owner.now() + SLOT_TIMEOUT + this.#owner.topology.stagger
+    attempt = { epoch, link, deadline, slotUntil, candidates, isAnswered: !initiator }
     this.#attempt = attempt
     this.#owner.reschedule()
     return attempt
@@ -305,7 +316,10 @@ export class DirectConnection {
     this.#attempt?.link.destroy()
     this.#attempt = null
     this.#owner.count(`attempt:${why}`)
-    this.#scheduleRetry()
+    // A peer that still needs the link asks again.
+    this.#offerRequests.isAsked = false
+    // A voter of a large room may have dozens of peers that it can never reach.
+    this.#scheduleRetry(Math.min(this.#failures, 2) * this.#owner.topology.extraTimeoutFor(this.tab))
   }
 
   #handleClosed(): void {
@@ -318,8 +332,8 @@ export class DirectConnection {
     this.#scheduleRetry()
   }
 
-  #scheduleRetry(): void {
-    this.#retryAt = this.#owner.now() + retryDelay(this.#failures, this.#owner.random())
+  #scheduleRetry(extraDelay: Millis = 0): void {
+    this.#retryAt = this.#owner.now() + extraDelay + retryDelay(this.#failures, this.#owner.random())
     this.#failures += 1
     this.#owner.reschedule()
   }
@@ -368,6 +382,8 @@ export interface Attempt {
   readonly link: PeerLink
   readonly deadline: Millis
   readonly candidates: Candidates
+  /** Null once the attempt has given up its slot. */
+  slotUntil: Millis | null
   isAnswered: boolean
 }
 

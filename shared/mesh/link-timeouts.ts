@@ -7,23 +7,30 @@ import type { Millis, TabId } from '../host/ports.ts'
 import { TIMES } from '../limits.ts'
 import type { MeshPeerOwner } from './options.ts'
 
-/** Extra timeout per peer on the server relay, where a tab sends to one peer at a time, ten times a second. */
+/** Extra timeout per peer on the server relay. With 1.0.0, a tab sends to one peer at a time, ten times a second. */
 const SERVER_TIMEOUT_PER_PEER: Millis = 250
 /**
- * Timeouts for relayed connections in a large room. A relay peer reports the loss of either side, so hardly any pings
- * are needed while there is one.
+ * Timeouts for relayed connections in a large room. A relay peer or the server reports the loss of either side, so
+ * hardly any pings are needed. Through the server, builds up to 1.0.0 expect one within half a minute.
  */
-const SPARSE_TIMEOUTS = { withRelayPeer: 240_000, without: 30_000 } as const
+const SPARSE_TIMEOUTS = { withRelayPeer: 240_000, withServer: 96_000, without: 30_000 } as const
 
 export function directTimeout(tab: TabId, { topology }: MeshPeerOwner): Millis {
   return TIMES.linkLost + topology.extraTimeoutFor(tab)
 }
 
-export function relayedTimeout(tab: TabId, owner: MeshPeerOwner, isUp: boolean): Millis {
+export function relayedTimeout(
+  tab: TabId,
+  owner: MeshPeerOwner,
+  { isUp, isPresent }: { readonly isUp: boolean; readonly isPresent: boolean },
+): Millis {
   const path = owner.relays().pathTo(tab)
   const hasRelayPeer = path !== null && typeof path === 'object'
   if (owner.topology.isSparse(tab)) {
-    return hasRelayPeer && isUp ? SPARSE_TIMEOUTS.withRelayPeer : SPARSE_TIMEOUTS.without
+    if (hasRelayPeer && isUp) return SPARSE_TIMEOUTS.withRelayPeer
+    if (path !== 'server' || owner.involvesKeeper(tab)) return SPARSE_TIMEOUTS.without
+    if (!isPresent) return Math.min(SPARSE_TIMEOUTS.without, directTimeout(tab, owner))
+    return isUp ? SPARSE_TIMEOUTS.withServer : SPARSE_TIMEOUTS.without
   }
   return path === 'server' && !owner.involvesKeeper(tab)
     ? Math.max(TIMES.linkLost, owner.topology.others * SERVER_TIMEOUT_PER_PEER)

@@ -72,6 +72,10 @@ const NO_MESSAGE = new Uint8Array(0)
 const QUEUE_BYTES = 2 * LIMITS.messageBytes
 /** The silence timeout while both tabs are idle. */
 const IDLE_TIMEOUT: Millis = 30_000
+/** So many HELLO updates need no pause between them. A newcomer makes three before the leader has admitted it. */
+const HELLO_BURST = 3
+/** A link counts as unused if it was given no message for this long, which is two idle heartbeats. */
+const UNUSED_AFTER: Millis = 10_000
 
 export class PeerLink {
   readonly channel: Channel
@@ -86,7 +90,11 @@ export class PeerLink {
   #isDead = false
   /** True if our newest HELLO has not been sent yet. */
   #isHelloPending = false
+  /** True if a HELLO that can wait was held back, because the link is unused. */
+  #isHelloDeferred = false
   #helloSentAt: Millis = -Infinity
+  #nextHelloAt: Millis = -Infinity
+  #messageSentAt: Millis = -Infinity
   /** True while both tabs are idle, when long silences are expected. */
   #isIdle = false
   /** The silence timeout at the last `tick`. */
@@ -127,8 +135,7 @@ export class PeerLink {
   }
 
   get dueAt(): Millis {
-    const helloAt =
-      this.isUp && this.#isHelloPending && this.#helloPause > 0 ? this.#helloSentAt + this.#helloPause : Infinity
+    const helloAt = this.isUp && this.#isHelloPending && this.#helloPause > 0 ? this.#nextHelloAt : Infinity
     return this.#liveness === null ? Infinity : Math.min(dueAt(this.#liveness, this.#silence), helloAt)
   }
 
@@ -156,7 +163,7 @@ export class PeerLink {
     if (this.#liveness !== null) {
       this.#step(tickLiveness(shortenTimeout(this.#liveness, now, change), now, isLate, this.#silence))
     }
-    if (this.#isHelloPending) this.announce()
+    if (this.#isHelloPending || (this.#isHelloDeferred && this.#helloPause === 0)) this.announce()
   }
 
   /** If the link is down, sends `ask` now instead of at the next ping. */
@@ -171,11 +178,15 @@ export class PeerLink {
    * have moved.
    */
   announce(canWait = false): void {
-    if (!this.isUp || (canWait && this.#helloPause > 0)) return
-    const now = this.#owner.now()
-    const isEarly = now < this.#helloSentAt + this.#helloPause
+    if (!this.isUp) return
+    const [now, pause] = [this.#owner.now(), this.#helloPause]
+    this.#isHelloDeferred = canWait && pause > 0 && now - this.#messageSentAt > UNUSED_AFTER
+    if (this.#isHelloDeferred) return
+    const isEarly = pause > 0 && now < this.#nextHelloAt
     this.#isHelloPending = isEarly || !this.#sendFrame({ type: 'tell', hello: this.#owner.hello() })
-    if (!isEarly) this.#helloSentAt = now
+    if (isEarly) return
+    this.#helloSentAt = now
+    this.#nextHelloAt = Math.max(this.#nextHelloAt, now - (HELLO_BURST - 1) * pause) + pause
   }
 
   /**
@@ -189,6 +200,8 @@ export class PeerLink {
   /** `mayBeLost`: see `Transport.send`. */
   send(message: Uint8Array, mayBeLost = false): void {
     if (!this.isUp) return this.#owner.count('dropped:down')
+    this.#messageSentAt = this.#owner.now()
+    if (this.#isHelloDeferred) this.announce()
     if (fitsFrame(message, this.channel.capacity.frame)) {
       return void this.#sendFrame({ type: 'whole', message }, mayBeLost)
     }

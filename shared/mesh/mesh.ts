@@ -19,6 +19,8 @@ import { RelayRouter } from './relay-router.ts'
 export type LinkState = MeshPeerState | 'gone' | 'refused'
 
 const PEERS_MAX = 2 * LIMITS.roomTabs
+/** How many of a room's newcomers send their early request to the same tab. */
+const NEWCOMERS_PER_TAB = 8
 
 export class Mesh implements Transport, MarkerPort {
   readonly #options: MeshOptions
@@ -45,7 +47,8 @@ export class Mesh implements Transport, MarkerPort {
 
   constructor(options: MeshOptions) {
     this.#options = options
-    this.#topology = new Topology(options.topologyRules ?? TOPOLOGY_RULES, this.#peers)
+    const isConstrained = (): boolean => this.#relays.isBrowserCrowded || this.joined.allWeighted !== true
+    this.#topology = new Topology(options.topologyRules ?? TOPOLOGY_RULES, this.#peers, isConstrained)
     this.#owner = {
       tab: options.tab,
       openChannel: options.openChannel,
@@ -77,7 +80,7 @@ export class Mesh implements Transport, MarkerPort {
       ...this.#owner,
       linked: () => this.#topology.linked(),
       link: (tab) => this.#peers.get(tab)?.direct ?? null,
-      isRateWeighted: () => this.joined.weighted === true,
+      isRateWeighted: (tab) => this.joined[this.#owner.involvesKeeper(tab) ? 'weighted' : 'allWeighted'] === true,
       cipher: options.cipher,
       openLocalChannel: options.openLocalChannel,
       present: (tab) => this.#handleJoined(tab),
@@ -138,7 +141,7 @@ export class Mesh implements Transport, MarkerPort {
     return worst === 'apart' && this.#options.faults?.isHealing(now) === true ? 'trying' : worst
   }
 
-  /** True if the room has a tab whose first link is not up yet. In a large room that can take a minute (N16). */
+  /** True if the room has a tab whose first link is not up yet. */
   get awaitsTabs(): boolean {
     return [...this.#peers.values()].some((peer) => peer.isAwaited)
   }
@@ -156,6 +159,7 @@ export class Mesh implements Transport, MarkerPort {
   setHello(hello: Uint8Array, canWait = false): void {
     this.#hello = hello.slice()
     for (const { link } of this.#peers.values()) link?.announce(canWait)
+    this.#alarm.reschedule()
     this.#start()
   }
 
@@ -182,25 +186,24 @@ export class Mesh implements Transport, MarkerPort {
     return this.#peers.get(tab)?.link?.fragments ?? 0
   }
 
-  /** Picks a keeper, which is half as far, or else the tab that has been in a small room longest (N18). */
-  sendEarly(message: Uint8Array): TabId | null {
-    const tabs = this.#earlyTabs()
-    const tab = tabs.find(isKeeper) ?? tabs[0]
+  /** Picks a keeper, which is half as far, or else one of the tabs that have been in the room longest (N18a). */
+  sendEarly(message: Uint8Array, except?: ReadonlySet<TabId>): TabId | null {
+    const tabs = this.#earlyTabs().filter((tab) => except?.has(tab) !== true)
+    const tab = tabs.find(isKeeper) ?? tabs[Math.floor((tabs.length - 1) / NEWCOMERS_PER_TAB)]
     if (tab === undefined) return null
     this.#peers.get(tab)!.sendEarly(message)
     return tab
   }
 
   broadcastEarly(message: Uint8Array): readonly TabId[] {
-    const tabs = this.#earlyTabs()
+    const tabs = this.#earlyTabs().filter((tab) => isKeeper(tab) || this.#topology.stagger === 0)
     for (const tab of tabs) this.#peers.get(tab)!.sendEarly(message)
     return tabs
   }
 
   /** The tabs that may be sent a message before their link is up. */
   #earlyTabs(): readonly TabId[] {
-    const proven = [...this.#peers.keys()].filter((tab) => this.#isSignalingUp && this.#options.isProven(tab))
-    return proven.filter((tab) => isKeeper(tab) || !this.#topology.isSparse(tab))
+    return [...this.#peers.keys()].filter((tab) => this.#isSignalingUp && this.#options.isProven(tab))
   }
 
   farewell(frames: readonly { readonly tab: TabId; readonly message: Uint8Array }[]): void {
@@ -241,8 +244,8 @@ export class Mesh implements Transport, MarkerPort {
     for (const peer of this.#peers.values()) peer.rest(tabs.includes(peer.tab))
   }
 
-  vote(votes: boolean): void {
-    if (this.#topology.vote(votes)) this.#alarm.reschedule()
+  vote(votes: boolean, leads = false): void {
+    if (this.#topology.vote(votes, leads)) this.#alarm.reschedule()
   }
 
   /** Retries all pending connections at once. Call it when the network is back or the page resumes. */
@@ -302,7 +305,7 @@ export class Mesh implements Transport, MarkerPort {
 
   #handleJoined(tab: TabId): void {
     this.#peerOf(tab)?.setPresent(true)
-    this.#alarm.reschedule()
+    this.#handleRoomChange()
   }
 
   /**
@@ -312,7 +315,14 @@ export class Mesh implements Transport, MarkerPort {
     const peer = this.#peers.get(tab)
     if (peer?.state === 'up') this.#listener?.left(tab)
     peer?.setPresent(false)
+    this.#relays.handleLeft(tab)
     this.#prune(tab)
+    this.#handleRoomChange()
+  }
+
+  #handleRoomChange(): void {
+    this.#topology.recount()
+    this.#alarm.reschedule()
   }
 
   #handleSignal(from: TabId, bytes: Uint8Array): void {
@@ -346,11 +356,12 @@ export class Mesh implements Transport, MarkerPort {
     const listener = this.#listener
     switch (event.type) {
       case 'up':
-        this.#alarm.reschedule()
+        this.#handleRoomChange()
         return listener?.up(tab, event.hello)
       case 'hello':
         return listener?.hello(tab, event.hello)
       case 'down':
+        this.#handleRoomChange()
         return listener?.down(tab)
       case 'carry':
         return this.#relays.handle(tab, event)
@@ -369,7 +380,7 @@ export class Mesh implements Transport, MarkerPort {
     this.#peers.delete(tab)
     this.#closed.add(tab, why)
     this.#relays.forget(tab)
-    this.#alarm.reschedule()
+    this.#handleRoomChange()
   }
 
   #end(): void {

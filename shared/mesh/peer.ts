@@ -22,11 +22,10 @@ const UNREACHABLE_AGAIN_AFTER: Millis = 15_000
 /** How long the first direct link may take before a relay is sought. After a lost link, one is sought at once. */
 const RELAY_AFTER: Millis = 3_000
 /**
- * The same delay in a large room, where direct links are made a few at a time and peers' names matter less than the
- * list.
+ * The same delay for the leader of a large room, where a newcomer may have fetched its log from another tab and cannot
+ * edit without the leader. It is not zero, so that the other tab answers first.
  */
-const RELAY_AFTER_LARGE = { wanted: 15_000, unwanted: 5_000 } as const
-const SPREAD = 3
+const LEADER_RELAY_AFTER: Millis = 500
 /**
  * The same delay without signaling, when no direct link can form. It is not zero, because the signaling client may
  * still be connecting.
@@ -84,8 +83,9 @@ export class MeshPeer {
       isSparse: () => !involvesKeeper && owner.topology.isSparse(tab),
       involvesKeeper,
       hasUnlimitedSignals: owner.hasUnlimitedSignals,
-      silence: () => relayedTimeout(tab, owner, this.#relayed.link?.isUp === true),
-      extraDelay: () => (involvesKeeper || owner.topology.wants(tab) ? 0 : owner.topology.extraTimeoutFor(tab)),
+      silence: () =>
+        relayedTimeout(tab, owner, { isUp: this.#relayed.link?.isUp === true, isPresent: this.#direct.isPresent }),
+      extraDelay: () => (involvesKeeper || owner.topology.wants(tab) ? 0 : owner.topology.stagger),
       seek: () => owner.relays().seek(tab),
       relay: (fragment) => owner.relays().send(tab, fragment),
       burst: (fragment) => this.#isEarly && owner.relays().burst(tab, fragment),
@@ -97,8 +97,22 @@ export class MeshPeer {
     return this.#relayed.link?.isUp === true ? 'up' : this.#direct.state
   }
 
-  get isConnecting(): boolean {
-    return this.#direct.isConnecting
+  /** True while the signaling server lists the peer, or a link to it is up. */
+  get isInRoom(): boolean {
+    return this.#direct.isPresent || this.link !== null
+  }
+
+  get holdsSlot(): boolean {
+    return this.#direct.holdsSlot
+  }
+
+  /** True if the peer is in the room, is no keeper, and has no direct link yet. */
+  get canLink(): boolean {
+    return !this.#involvesKeeper && this.#direct.missing !== null
+  }
+
+  get usesServer(): boolean {
+    return this.#owner.relays().pathTo(this.tab) === 'server'
   }
 
   /** True if the peer is in the room and its first link is not up yet. */
@@ -122,8 +136,8 @@ export class MeshPeer {
   }
 
   get path(): PeerPath {
-    const isRelayed =
-      this.direct === null && !this.#involvesKeeper && !this.#isEarly && this.#owner.topology.wants(this.tab)
+    const isUnexpected = this.#owner.topology.wants(this.tab) || this.usesServer
+    const isRelayed = this.direct === null && !this.#involvesKeeper && !this.#isEarly && isUnexpected
     return (isRelayed ? this.#owner.relays().pathTo(this.tab) : null) ?? 'straight'
   }
 
@@ -146,6 +160,8 @@ export class MeshPeer {
 
   setPresent(isPresent: boolean): void {
     this.#direct.setPresent(isPresent)
+    // The server dropped the signals that were sent while either tab was not connected.
+    if (isPresent && !this.#involvesKeeper && this.usesServer) this.#relayed.link?.announceAgain()
     if (isPresent || !this.#involvesKeeper) return
     // The server is the only path to or from a keeper, so close at once instead of waiting for the timeout.
     const wasUp = this.#relayed.link?.isUp === true
@@ -239,21 +255,20 @@ export class MeshPeer {
    */
   get #isEarly(): boolean {
     const { missing } = this.#direct
-    return missing?.isAgain === false && this.#owner.now() < missing.since + Math.min(RELAY_AFTER, this.#relayDelay)
+    const delay = this.#owner.isSignalingUp() ? RELAY_AFTER : Math.min(RELAY_AFTER, this.#relayDelay)
+    return missing?.isAgain === false && this.#owner.now() < missing.since + delay
   }
 
   get #relayDelay(): Millis {
     if (!this.#owner.isSignalingUp()) {
       return OFFLINE_RELAY_AFTER + Math.max(0, this.#owner.topology.others - FEW) * OFFLINE_DELAY_PER_PEER
     }
-    if (!this.#owner.topology.isSparse(this.tab)) return RELAY_AFTER
-    const extraTimeout = this.#owner.topology.extraTimeoutFor(this.tab)
-    if (this.#owner.topology.wants(this.tab)) return RELAY_AFTER_LARGE.wanted + extraTimeout
-    // Stagger the start, because a few voters relay for hundreds of such pairs of tabs.
-    return (
-      RELAY_AFTER_LARGE.unwanted +
-      (extraTimeout === 0 ? 0 : SPREAD * extraTimeout * (this.#jitter ??= this.#owner.random()))
-    )
+    const { topology } = this.#owner
+    if (topology.isUrgent(this.tab)) return LEADER_RELAY_AFTER
+    if (topology.wants(this.tab)) return RELAY_AFTER
+    // Spread the starts, because a few voters relay for hundreds of such pairs of tabs.
+    const spread = topology.extraTimeoutFor(this.tab) / 4 + 3 * topology.stagger
+    return RELAY_AFTER + spread * (this.#jitter ??= this.#owner.random())
   }
 
   #handleDirectEvent(event: MeshPeerEvent): void {

@@ -18,8 +18,8 @@ export interface RelayRouterOwner extends PeerRelayOwner {
   isSignalingUp(): boolean
   /** True if this tab or `tab` is a keeper (N13). */
   involvesKeeper(tab: TabId): boolean
-  /** See `Joined.weighted`. */
-  isRateWeighted(): boolean
+  /** True if the server charges the signals to `tab` by their size. */
+  isRateWeighted(tab: TabId): boolean
   readonly topology: Topology
   readonly hasUnlimitedSignals: boolean
   signal(to: TabId, bytes: Uint8Array): void
@@ -27,12 +27,10 @@ export interface RelayRouterOwner extends PeerRelayOwner {
   reschedule(): void
 }
 
-/**
- * The number of searches for a relay peer before falling back to the server. Higher in a large room, where the link to
- * a voter may take longer.
- */
+/** The number of searches for a relay peer before falling back to the server. */
 const SEARCHES_BEFORE_SERVER = 3
-const SEARCHES_BEFORE_SERVER_SPARSE = 12
+/** With this many other tabs of the room in one browser, a large room probably runs on few computers. */
+const CROWDED_TABS = 3
 /**
  * The number of peers asked per search, which in a small room is all of them. A large room asks one, because any voter
  * can relay.
@@ -43,7 +41,10 @@ export class RelayRouter {
   readonly #owner: RelayRouterOwner
   readonly #peerRelay: PeerRelay
   #localChannel: LocalChannel | null = null
+  /** The tabs that the local channel is known to reach. */
   readonly #localTabs = new Set<TabId>()
+  /** The room's other tabs in this browser, whatever their path. */
+  readonly #siblings = new Set<TabId>()
   readonly #server: ServerRelay
   /** The number of unsuccessful searches for a relay peer, by target tab. */
   readonly #searches = new Map<TabId, number>()
@@ -70,8 +71,12 @@ export class RelayRouter {
     if (this.#localTabs.has(tab) && this.#usesLocalChannel(tab)) return 'near'
     const over = this.#peerRelay.relayPeerFor(tab)
     if (over !== null) return { over }
-    const searches = this.#owner.topology.isSparse(tab) ? SEARCHES_BEFORE_SERVER_SPARSE : SEARCHES_BEFORE_SERVER
+    const searches = this.#owner.topology.isUrgent(tab) ? 1 : SEARCHES_BEFORE_SERVER
     return this.#owner.isSignalingUp() && (this.#searches.get(tab) ?? 0) >= searches ? 'server' : null
+  }
+
+  get isBrowserCrowded(): boolean {
+    return this.#siblings.size >= CROWDED_TABS
   }
 
   get dueAt(): Millis {
@@ -116,7 +121,7 @@ export class RelayRouter {
 
   /** Skips the searches for a relay peer that normally precede the use of the server. */
   allowServer(tab: TabId): void {
-    this.#searches.set(tab, SEARCHES_BEFORE_SERVER_SPARSE)
+    this.#searches.set(tab, SEARCHES_BEFORE_SERVER)
   }
 
   /** Drops the current path to a tab that does not answer on it. */
@@ -130,6 +135,11 @@ export class RelayRouter {
     this.dropPath(tab)
     this.#searches.delete(tab)
     this.#server.forget(tab)
+  }
+
+  /** Handles a tab that left the signaling room. */
+  handleLeft(tab: TabId): void {
+    this.#siblings.delete(tab)
   }
 
   /** Delivers the frames in a signal from the server relay. Returns false for any other kind of signal. */
@@ -184,6 +194,7 @@ export class RelayRouter {
 
   #handleLocalTab(tab: TabId): void {
     this.#localTabs.add(tab)
+    this.#siblings.add(tab)
     this.#owner.present(tab)
     this.#owner.found(tab)
   }

@@ -133,7 +133,7 @@ const RATES = {
   toKeeper: { perSecond: 256 * 1024, bulk: 32 * 1024 },
   fromKeeper: { perSecond: 4 * 1024 * 1024, bulk: 128 * 1024 },
 } as const
-/** The minimum interval between HELLO updates for two tabs in a large room that need no direct link. */
+/** The interval between HELLO updates over a relayed connection in a large room. */
 const SPARSE_HELLO_PAUSE: Millis = 2_000
 const QUEUE_BYTES = 256 * 1024
 

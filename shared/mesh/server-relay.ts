@@ -1,20 +1,24 @@
 /**
  * Relays frames as signals through the signaling server: the only path to a keeper, and the last resort for other tabs.
- * Frames are batched so that this tab sends on average at most ten signals and 64 KiB per second, however many tabs it
- * reaches this way. To a keeper it sends as much as the server accepts. Format: the byte 3, then frames, each preceded
- * by its length as a u16.
+ * Frames are batched, so that this tab sends at most ten signals a second to each tab, and 180 signals and 64 KiB to
+ * all together (N10). To a keeper it sends as much as the server accepts. Format: the byte 3, then frames, each
+ * preceded by its length as a u16.
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
-import { keeperSignalCost } from '../signaling.ts'
+import { signalCost } from '../signaling.ts'
 import { take, type Bucket } from '../token-bucket.ts'
 import { ENCRYPTION_OVERHEAD } from './encryption.ts'
+import type { Topology } from './topology.ts'
 
 const VERSION = 3
 const LENGTH_BYTES = 2
 /** Leaves space for the encryption overhead. */
 const SIGNAL_BYTES = LIMITS.signalBytes - 256
+/** For one tab. It holds for all together if the server charges a whole token for each signal. */
 const SIGNAL_EVERY: Millis = 100
+/** For all tabs together. It leaves a tenth of the server's rate to WebRTC's signals. */
+const WEIGHTED_SIGNAL_EVERY: Millis = 1_000 / 180
 /** The time in which the server's rate limit refills one token. */
 const TO_KEEPER_EVERY: Millis = 1_000 / LIMITS.signalsPerSecond
 /** Up to this much unused time is credited to later signals, so that a short exchange is not paced. */
@@ -25,6 +29,11 @@ const BURST: Millis = 500
  */
 const LOW_PRIORITY = { reserve: 400, bytes: 6 * 1024, expiry: 2_000 } as const
 const BYTES_PER_SECOND = 64 * 1024
+/**
+ * For the leader of a large room, which sends every entry to every tab: three quarters of the server's rate. If all
+ * tabs sent as much, a full room behind one IP address would exceed that address's limit.
+ */
+const LEADER_BYTES_PER_SECOND = 240 * 1024
 /** The queue limit per tab. More data would be stale before it was sent. */
 const QUEUE_BYTES = 48 * 1024
 /** Signals for the logs that newcomers fetch: over 1 MiB, and well within the burst that every server accepts. */
@@ -37,9 +46,10 @@ interface ServerRelayOwner {
   signal(to: TabId, bytes: Uint8Array): void
   /** True if this tab or `tab` is a keeper (N13). */
   involvesKeeper(tab: TabId): boolean
-  /** See `Joined.weighted`. */
-  isRateWeighted(): boolean
+  /** True if the server charges the signals to `tab` by their size. */
+  isRateWeighted(tab: TabId): boolean
   readonly hasUnlimitedSignals: boolean
+  readonly topology?: Pick<Topology, 'isUrgent'>
 }
 
 interface LowPriorityFrame {
@@ -51,7 +61,9 @@ export class ServerRelay {
   readonly #owner: ServerRelayOwner
   readonly #queues = new Map<TabId, Uint8Array[]>()
   readonly #lowPriority = new Map<TabId, readonly LowPriorityFrame[]>()
+  /** When the next signal may be sent to any tab, and to each. */
   #nextAt: Millis = -Infinity
+  readonly #nextAtByTab = new Map<TabId, Millis>()
   #burstTokens: Bucket | undefined
 
   constructor(owner: ServerRelayOwner) {
@@ -59,8 +71,10 @@ export class ServerRelay {
   }
 
   get dueAt(): Millis {
-    if (this.#queues.size > 0) return Math.max(this.#nextAt, this.#owner.now())
-    return this.#lowPriority.size === 0 ? Infinity : Math.max(this.#nextAt + LOW_PRIORITY.reserve, this.#owner.now())
+    let at = Infinity
+    for (const to of this.#queues.keys()) at = Math.min(at, this.#nextAtFor(to))
+    for (const to of this.#lowPriority.keys()) at = Math.min(at, this.#nextAtFor(to) + LOW_PRIORITY.reserve)
+    return Math.max(at, this.#owner.now())
   }
 
   /** Queues a frame. Returns false if the tab's queue is full. */
@@ -102,9 +116,11 @@ export class ServerRelay {
 
   /** Sends the signals that are due, serving the tabs round-robin. */
   tick(): void {
-    while (this.#queues.size > 0 && this.#owner.now() >= this.#nextAt) this.#next()
+    for (const [to, at] of this.#nextAtByTab) if (at < this.#owner.now() - BURST) this.#nextAtByTab.delete(to)
+    // A tab with frames left moves to the end of the map, where this loop meets it again.
+    for (const to of this.#queues.keys()) if (this.#owner.now() >= this.#nextAtFor(to)) this.#next(to)
     for (const to of this.#lowPriority.keys()) {
-      if (this.#owner.now() < this.#nextAt + LOW_PRIORITY.reserve) return
+      if (this.#owner.now() < this.#nextAtFor(to) + LOW_PRIORITY.reserve) continue
       const frames = this.#lowPriorityFor(to).map(({ frame }) => frame)
       this.#lowPriority.delete(to)
       if (frames.length > 0) this.#signal(to, frames)
@@ -126,6 +142,10 @@ export class ServerRelay {
     this.#lowPriority.delete(tab)
   }
 
+  #nextAtFor(to: TabId): Millis {
+    return Math.max(this.#nextAt, this.#nextAtByTab.get(to) ?? -Infinity)
+  }
+
   /** Sends one signal, by default to the tab that has waited longest. */
   #next(to = [...this.#queues.keys()][0]): void {
     const frames = to === undefined ? undefined : this.#queues.get(to)
@@ -138,15 +158,15 @@ export class ServerRelay {
     this.#signal(to, due.toSpliced(-1, 0, ...this.#takePiggybacked(to, due)))
   }
 
-  /** Takes the low-priority frames that add nothing to the cost of a signal with the frames `due`. */
+  /** Takes the low-priority frames for a signal with the frames `due`. Without credit to spare, they must cost nothing. */
   #takePiggybacked(to: TabId, due: readonly Uint8Array[]): readonly Uint8Array[] {
     const waiting = this.#lowPriorityFor(to)
+    const hasCredit = this.#owner.now() >= this.#nextAt + LOW_PRIORITY.reserve
     const taken: Uint8Array[] = []
     for (const { frame } of waiting) {
       const signal = packFrames([...taken, frame, ...due])
-      if (signal.byteLength > SIGNAL_BYTES || this.#pauseAfter(to, signal) > this.#pauseAfter(to, packFrames(due))) {
-        break
-      }
+      const isAffordable = hasCredit || this.#pauseAfter(to, signal) <= this.#pauseAfter(to, packFrames(due))
+      if (signal.byteLength > SIGNAL_BYTES || !isAffordable) break
       taken.push(frame)
     }
     if (taken.length === waiting.length) this.#lowPriority.delete(to)
@@ -160,14 +180,22 @@ export class ServerRelay {
 
   #signal(to: TabId, frames: readonly Uint8Array[]): void {
     const bytes = packFrames(frames)
-    this.#nextAt = Math.max(this.#nextAt, this.#owner.now() - BURST) + this.#pauseAfter(to, bytes)
+    const creditFrom = this.#owner.now() - BURST
+    this.#nextAt = Math.max(this.#nextAt, creditFrom) + this.#pauseAfter(to, bytes)
+    if (!this.#owner.involvesKeeper(to)) {
+      this.#nextAtByTab.set(to, Math.max(this.#nextAtByTab.get(to) ?? -Infinity, creditFrom) + SIGNAL_EVERY)
+    }
     this.#owner.signal(to, bytes)
   }
 
   #pauseAfter(to: TabId, { byteLength }: Uint8Array): Millis {
     if (this.#owner.hasUnlimitedSignals) return 0
-    if (!this.#owner.involvesKeeper(to)) return Math.max(SIGNAL_EVERY, (byteLength / BYTES_PER_SECOND) * 1_000)
-    return TO_KEEPER_EVERY * (this.#owner.isRateWeighted() ? keeperSignalCost(byteLength + ENCRYPTION_OVERHEAD) : 1)
+    const isWeighted = this.#owner.isRateWeighted(to)
+    if (this.#owner.involvesKeeper(to)) {
+      return TO_KEEPER_EVERY * (isWeighted ? signalCost(byteLength + ENCRYPTION_OVERHEAD) : 1)
+    }
+    const bytesPerSecond = this.#owner.topology?.isUrgent(to) === true ? LEADER_BYTES_PER_SECOND : BYTES_PER_SECOND
+    return Math.max(isWeighted ? WEIGHTED_SIGNAL_EVERY : SIGNAL_EVERY, (byteLength / bytesPerSecond) * 1_000)
   }
 }
 

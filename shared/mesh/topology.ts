@@ -16,25 +16,26 @@ export interface TopologyRules {
 /** The part of a `MeshPeer` that the topology needs. */
 interface PeerSummary {
   readonly tab: TabId
-  readonly isConnecting: boolean
+  readonly isInRoom: boolean
+  readonly holdsSlot: boolean
   readonly direct: object | null
+  readonly canLink: boolean
+  readonly usesServer: boolean
 }
 
 export const TOPOLOGY_RULES: TopologyRules = { others: LIMITS.linkedTabs, supportsSparse }
 
 /**
- * The maximum number of concurrent connection attempts. Chromium allows only about 500 connections per page, including
- * closed ones.
+ * The number of slots for connection attempts. Chromium allows only about 500 connections per page, including closed
+ * ones.
  */
-const ATTEMPTS_MAX = 16
+const SLOTS = 16
 /** Fewer in a large room, where each attempt takes longer, so that tabs that joined first are connected first. */
-const ATTEMPTS_MAX_LARGE = 4
-/**
- * If no voter has connected for this long, a new tab connects to the room's first tab itself, and then to one more
- * after each pause.
- */
+const SLOTS_LARGE = 4
+/** If no voter has connected for this long, a new tab tries the other tabs itself, one after the other. */
 const FALLBACK_AFTER: Millis = 4_000
-const PAUSE: Millis = 2_000
+/** The pause between those attempts is short only for the first few, because a network may block them all. */
+const FALLBACK_PAUSE = { short: 2_000, count: 16, long: 30_000 } as const
 /** Extra timeout per tab above the size of a small room. It keeps a tab's ping rate about constant at any room size. */
 const EXTRA_TIMEOUT_PER_TAB: Millis = 750
 
@@ -42,38 +43,58 @@ export class Topology {
   readonly #rules: TopologyRules
   /** All other tabs, in the order in which they joined the room. */
   readonly #peers: ReadonlyMap<TabId, PeerSummary>
+  readonly #isConstrained: () => boolean
+  #others = 0
   #votes = false
+  #leads = false
   #wasLinked = false
-  /** The number of tabs, counted from the room's first, that this tab connects to as a fallback. */
+  #isAlone = false
+  /** The tab that this one is trying as a fallback. */
+  #fallback: TabId | null = null
+  /** The fallbacks that were tried since this tab last gained its first direct link, or lost its last one. */
   #fallbackCount = 0
-  /** When to connect to one more fallback tab. Infinity while this tab has a direct link. */
   #nextAt: Millis = Infinity
 
-  constructor(rules: TopologyRules, peers: ReadonlyMap<TabId, PeerSummary>) {
+  /** `isConstrained`: true if many handshakes at once would overload this computer or its rate of signals (N16d). */
+  constructor(rules: TopologyRules, peers: ReadonlyMap<TabId, PeerSummary>, isConstrained: () => boolean) {
     this.#rules = rules
     this.#peers = peers
+    this.#isConstrained = isConstrained
   }
 
-  /** True if the limit on concurrent connection attempts is not reached. */
+  /** True if a slot for a connection attempt is free. */
   canStart(): boolean {
-    let left = this.#isLarge ? ATTEMPTS_MAX_LARGE : ATTEMPTS_MAX
-    for (const { isConnecting } of this.#peers.values()) if (isConnecting && --left === 0) return false
+    let left = this.#isLarge ? SLOTS_LARGE : SLOTS
+    for (const { holdsSlot } of this.#peers.values()) if (holdsSlot && --left === 0) return false
     return true
   }
 
   /** The number of other tabs in the room. */
   get others(): number {
-    return this.#peers.size
+    return this.#others
   }
 
-  /** How much longer than in a small room to wait for `tab` before retrying or giving up (N16). */
+  /**
+   * Call when a tab has joined or left, or its link has gone up or down. A crashed tab's peer object lingers, and
+   * counting it would give this tab other timeouts than a newcomer has.
+   */
+  recount(): void {
+    this.#others = [...this.#peers.values()].filter(({ isInRoom }) => isInRoom).length
+  }
+
+  /** How much longer than in a small room to wait for `tab` before retrying or giving up (N16a). */
   extraTimeoutFor(tab: TabId): Millis {
     return this.isSparse(tab) ? this.#extraTimeout : 0
   }
 
+  /** How long a constrained tab postpones connections that can wait. 0 for other tabs, and in a small room. */
+  get stagger(): Millis {
+    return this.#isConstrained() ? this.#extraTimeout : 0
+  }
+
   /** True if this tab has no direct link. */
   get isAlone(): boolean {
-    return this.#nextAt !== Infinity
+    return this.#isAlone
   }
 
   /** The tabs with a direct link. */
@@ -88,39 +109,45 @@ export class Topology {
 
   /** True if this tab needs a direct link to `tab`. */
   wants(tab: TabId): boolean {
-    return !this.isSparse(tab) || this.#votes || this.#isAmongFirst(tab)
+    return !this.isSparse(tab) || this.#votes || tab === this.#fallback
   }
 
-  /** Sets whether this tab is a voter. Returns true if that changed. */
-  vote(votes: boolean): boolean {
-    const isNew = votes !== this.#votes
+  /** True if this tab leads a large room, and so reaches `tab` through the server until there is a better path (N18d). */
+  isUrgent(tab: TabId): boolean {
+    return this.#leads && this.isSparse(tab) && this.stagger === 0
+  }
+
+  /** Sets whether this tab hosts a voter, and the leader. Returns true if either changed. */
+  vote(votes: boolean, leads: boolean): boolean {
+    const isNew = votes !== this.#votes || leads !== this.#leads
     this.#votes = votes
+    this.#leads = leads
     return isNew
   }
 
   /** In a small room nothing is ever due, so that a lone tab can stay idle. */
   get dueAt(): Millis {
-    return this.#isLarge ? this.#fallbackAt : Infinity
+    return this.#isLarge ? this.#nextAt + (this.#wasLinked ? 0 : this.stagger) : Infinity
   }
 
-  /** Adds fallback tabs over time while this tab has no direct link. Called on every tick of the mesh. */
+  /** Moves on to the next fallback when that is due (N15b). Called on every tick of the mesh. */
   tick(now: Millis): void {
-    if (this.linked().length > 0) {
-      this.#wasLinked = true
-      this.#fallbackCount = 0
-      this.#nextAt = Infinity
-      return
-    }
-    // A tab that has lost all its links starts connecting at once.
-    if (this.#nextAt === Infinity) this.#nextAt = this.#wasLinked ? now : now + FALLBACK_AFTER
-    if (now < this.#fallbackAt) return
-    this.#fallbackCount += 1
-    this.#nextAt = now + PAUSE
+    const isAlone = this.linked().length === 0
+    if (isAlone !== this.#isAlone || this.#nextAt === Infinity) this.#restartFallbacks(now, isAlone)
+    if (now < this.dueAt) return
+    const candidates = [...this.#peers.values()].filter(({ canLink, usesServer }) => canLink && (isAlone || usesServer))
+    this.#fallback = candidates[this.#fallbackCount++ % candidates.length]?.tab ?? null
+    const pause = isAlone && this.#fallbackCount < FALLBACK_PAUSE.count ? FALLBACK_PAUSE.short : FALLBACK_PAUSE.long
+    this.#nextAt = now + pause
   }
 
-  /** A new tab waits longer in a larger room, because voters connect to only a few tabs at a time. */
-  get #fallbackAt(): Millis {
-    return this.#nextAt + (this.#wasLinked ? 0 : this.#extraTimeout)
+  #restartFallbacks(now: Millis, isAlone: boolean): void {
+    // A tab that has lost all its links starts connecting at once.
+    this.#nextAt = now + (!isAlone ? FALLBACK_PAUSE.long : this.#wasLinked ? 0 : FALLBACK_AFTER)
+    this.#isAlone = isAlone
+    this.#wasLinked ||= !isAlone
+    this.#fallback = null
+    this.#fallbackCount = 0
   }
 
   get #extraTimeout(): Millis {
@@ -128,15 +155,6 @@ export class Topology {
   }
 
   get #isLarge(): boolean {
-    return this.#peers.size > this.#rules.others
-  }
-
-  #isAmongFirst(tab: TabId): boolean {
-    let left = this.#fallbackCount
-    for (const one of this.#peers.keys()) {
-      if (left-- <= 0) return false
-      if (one === tab) return true
-    }
-    return false
+    return this.#others > this.#rules.others
   }
 }

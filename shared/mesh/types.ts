@@ -37,7 +37,7 @@ export interface Capacity {
   readonly frame: number
   /** The maximum bytes of bulk data that may be buffered ahead of a small message or a closing page's last message. */
   readonly bulk: number
-  /** The minimum interval between HELLO updates. */
+  /** The interval between HELLO updates, after a short burst. */
   readonly helloPause: Millis
 }
 

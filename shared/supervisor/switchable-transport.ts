@@ -67,12 +67,12 @@ export class SwitchableTransport implements Transport {
     this.#transport.rest?.(tabs)
   }
 
-  vote(votes: boolean): void {
-    this.#transport.vote?.(votes)
+  vote(votes: boolean, leads?: boolean): void {
+    this.#transport.vote?.(votes, leads)
   }
 
-  sendEarly(message: Uint8Array): TabId | null {
-    return this.#transport.sendEarly?.(message) ?? null
+  sendEarly(message: Uint8Array, except?: ReadonlySet<TabId>): TabId | null {
+    return this.#transport.sendEarly?.(message, except) ?? null
   }
 
   broadcastEarly(message: Uint8Array): readonly TabId[] {

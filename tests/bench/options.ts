@@ -22,6 +22,7 @@ export const PARTS = [
   'crashes',
   'join',
   'class',
+  'group',
   'rest',
   'sim',
   'machines',

@@ -53,6 +53,7 @@ const MEASURES: Readonly<Record<Part, (options: Options) => Promise<Figures>>> =
     const { classes } = await import('./large-room.ts')
     return served((base) => classes(base, allVisible ? 'all' : 'front'))
   },
+  group: async () => (await import('./group.ts')).groups(),
   rest: async () => served((await import('./idle.ts')).rest),
   signaling: async () => (await import('./signaling.ts')).signaling(),
   keeper: async () => (await import('./keeper.ts')).keeper(),

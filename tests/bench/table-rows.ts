@@ -28,6 +28,7 @@ export const SECTIONS = [
   { heading: `With a round trip (R) of ${DEFAULT_ROUND_TRIP_MS} ms`, rows: rowsWithDelay },
   { heading: 'Without network delay', rows: rowsWithoutDelay },
   { heading: 'Long lists and many tabs', rows: rowsAtScale },
+  { heading: 'Thirty devices without direct links (simulated)', rows: groupRows },
   { heading: `A server with ${logsOf(DEFAULT_SERVICE_LOGS[1])}`, rows: serviceRows },
   { heading: `A server with ${DEFAULT_PLAY_ROOMS} rooms in play`, rows: playRows },
   { heading: 'Downloads (gzip) and resources', rows: resourceRows },
@@ -293,6 +294,21 @@ function rowsAtScale(at: FigureLookup): readonly TableRow[] {
     row('Forty tabs join in turn: the longest wait for the list', 'class_40_in_turn_there_ms_max', 'ms', atMost(5_000)),
     row('Forty tabs join at once: the longest wait', 'class_40_at_once_there_ms_max', 'ms', atMost(30_000)),
     row('The slowest edit reaches all of forty tabs', 'class_40_in_turn_seen_ms_max', 'ms', atMost(1_000)),
+  ]
+}
+
+function groupRows(at: FigureLookup): readonly TableRow[] {
+  const { row } = buildersFor(at)
+  return [
+    row("The longest wait for the list, or for a room's state", 'group_wait_ms', 'ms', atMost(2_000)),
+    row('An edit reaches all', 'group_edit_ms', 'ms', atMost(700)),
+    row("The same when the leader's tab has just closed", 'group_failover_ms', 'ms', atMost(2_000)),
+    row('All see each other, after the last arrival', 'group_met_ms', 'ms', atMost(15_000)),
+    row('If only the first ten are blocked: the others have direct links', 'group_linked_ms', 'ms', atMost(30_000)),
+    row('Signals a second at the server, in use', 'group_signals_in_use', '', atMost(300)),
+    row('Signals a second at the server, idle', 'group_signals_idle', '', atMost(60)),
+    row('Sixty-four devices: the longest wait for the list', 'group_full_wait_ms', 'ms'),
+    row("Sixty-four devices: the last one's first edit reaches all", 'group_full_edit_ms', 'ms'),
   ]
 }
 

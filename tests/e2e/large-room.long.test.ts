@@ -32,7 +32,7 @@ const linksOf = ({ page }: Tab): Promise<number> =>
   page.evaluate(() => [...window.connections].filter(({ connectionState }) => connectionState === 'connected').length)
 
 /**
- * A newcomer reaches the other learners only after five seconds. Checks every state of its panel until it has reached
+ * A newcomer reaches the other learners only after three seconds. Checks every state of its panel until it has reached
  * them all.
  */
 async function expectNoneGoneWhileConnecting({ page, cluster }: Tab): Promise<void> {

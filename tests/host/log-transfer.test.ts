@@ -20,6 +20,15 @@ const DECLINED = { size: 0, bytes: new Uint8Array(0) }
 
 class Newcomer extends HostFixture {
   result: CommittedLog | null | 'pending' = 'pending'
+  readonly askedEarly: string[] = []
+
+  inRoomWith(...tabs: readonly string[]): this {
+    this.host.options.transport.sendEarly = (_, except) => {
+      this.askedEarly.push(tabs.find((tab) => !except?.has(tab))!)
+      return this.askedEarly.at(-1)!
+    }
+    return this
+  }
 
   start(): this {
     void this.host.logFetcher.fetch().then((log) => (this.result = log))
@@ -85,6 +94,18 @@ describe('I10: a newcomer', () => {
     expect([newcomer.requests, newcomer.result, newcomer.host.frames.counts]).toEqual([2, 'pending', counts])
     await newcomer.receiveChunk('b', DECLINED)
     expect(newcomer.result).toBe(null)
+  })
+
+  test('sends its early request to a second tab if the first is silent, and keeps one request for a peer', async () => {
+    const newcomer = new Newcomer().inRoomWith('a', 'b', 'c').start()
+    await newcomer.pass(3 * TIMES.resend)
+    expect([newcomer.askedEarly, newcomer.meet('c').requests]).toEqual([['a', 'b'], 1])
+  })
+
+  test("takes the reply to its early request although another peer's link came up first", async () => {
+    const newcomer = new Newcomer().inRoomWith('a', 'b').start().meet('b').meet('a')
+    await newcomer.receiveChunk('a')
+    expect(newcomer.result).toEqual(LOG)
   })
 
   test('gives up on a silent peer', async () => {

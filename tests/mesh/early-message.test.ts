@@ -55,15 +55,15 @@ test('N18c: a reply of 1 MiB passes the server at once, and a further one at the
   expect(b.eventLog).toHaveLength(3)
 })
 
-test('N18a: nothing is sent early in an empty room, or to the tabs of a large one', async () => {
+test('N18a: nothing is sent early in an empty room, and each tab is asked by eight newcomers', async () => {
   const clock = new MemoryClock()
   const network = new FakeNetwork(clock)
   network.topologyRules = { others: 1, supportsSparse: () => true }
-  const a = network.open('a')
-  await clock.pass(10)
-  expect(a.mesh.sendEarly(HI)).toBe(null)
-  network.open('b')
-  const c = network.open('c')
-  await clock.pass(1)
-  expect(c.mesh.sendEarly(HI)).toBe(null)
+  const asked = []
+  for (const name of 'abcdefghijk') {
+    const { mesh } = network.open(name)
+    await clock.pass(1)
+    asked.push(mesh.sendEarly(HI) ?? '-')
+  }
+  expect(asked.join('')).toBe('-aaaaaaaabb')
 })

@@ -41,6 +41,8 @@ describe('N10: relaying through the signaling server', () => {
   test('twelve tabs that all depend on the rate-limited server relay lose no link under heartbeat traffic', async () => {
     const clock = new MemoryClock()
     const network = new FakeNetwork(clock)
+    // The rate of a server of 1.0.0 is the lower one.
+    network.weighting = { weighted: true }
     network.isBlocked = true
     const [leader, ...others] = Array.from({ length: 12 }, (_, at) => network.open(`tab${at}`))
     const [ask, answer] = [new Uint8Array(216), new Uint8Array(109)]
@@ -56,25 +58,31 @@ describe('N10: relaying through the signaling server', () => {
     }
   })
 
-  test.each([100, 15_000])(
-    'the server relay sends at most ten signals and 64 KiB per second after a burst of half a second, with frames of up to %i bytes',
-    async (maxBytes) => {
+  test.each([
+    { isWeighted: false, tabs: 7, maxBytes: 100, perSecond: 10 },
+    { isWeighted: false, tabs: 7, maxBytes: 15_000, perSecond: 10 },
+    { isWeighted: true, tabs: 7, maxBytes: 100, perSecond: 70 },
+    { isWeighted: true, tabs: 7, maxBytes: 15_000, perSecond: 10 },
+    { isWeighted: true, tabs: 29, maxBytes: 100, perSecond: 180 },
+  ])(
+    'after a burst, $tabs tabs get at most $perSecond signals and 64 KiB a second, with frames of up to $maxBytes bytes (weighted: $isWeighted)',
+    async ({ isWeighted, tabs, maxBytes, perSecond }) => {
       const clock = new MemoryClock()
       const sent: { readonly at: number; readonly bytes: number }[] = []
       const relay = new ServerRelay({
         now: () => clock.now(),
         signal: (_, bytes) => sent.push({ at: clock.now(), bytes: bytes.byteLength }),
         involvesKeeper: () => false,
-        isRateWeighted: () => true,
+        isRateWeighted: () => isWeighted,
         hasUnlimitedSignals: false,
       })
-      for (let at = 0; at < 30_000; at += 10) {
-        relay.send(`tab${at % 7}`, new Uint8Array((at * 37) % maxBytes))
+      for (let at = 0; at < 30_000; at += 4) {
+        relay.send(`tab${at % tabs}`, new Uint8Array((at * 37) % maxBytes))
         relay.tick()
-        await clock.pass(10)
+        await clock.pass(4)
       }
-      expect(sent.length).toBeGreaterThan(100)
-      expect(sent.length).toBeLessThanOrEqual(305)
+      expect(sent.length).toBeGreaterThan(10 * perSecond)
+      expect(sent.length).toBeLessThanOrEqual(30.5 * perSecond)
       expect(sent.reduce((sum, { bytes }) => sum + bytes, 0)).toBeLessThan(31 * 64 * 1024)
       expect(Math.max(...sent.map(({ bytes }) => bytes))).toBeLessThan(LIMITS.signalBytes)
     },

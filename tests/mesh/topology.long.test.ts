@@ -3,6 +3,7 @@ import { beforeEach, expect, test } from 'vitest'
 import { LIMITS, TIMES } from '../../shared/limits.ts'
 import { FakeNetwork, type FakeNetworkTab } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
+import { MemoryBrowser } from '../support/memory-local-channel.ts'
 
 let clock: MemoryClock
 let network: FakeNetwork
@@ -164,4 +165,49 @@ test('N16: a HELLO update arrives even if the relay peer leaves at that moment',
   relayPeer.mesh.close()
   await clock.pass(20_000)
   expect(to.eventLog.filter((one) => one.endsWith(' f'))).toEqual(['up f', 'hello f'])
+})
+
+test('N15d: a voter links to a newcomer within seconds, although eight earlier tabs can never be reached', async () => {
+  network.topologyRules = { ...network.topologyRules, others: LIMITS.linkedTabs }
+  for (const blocked of 'bcdefghi') network.part('A', blocked)
+  const [voter] = room('Abcdefghij')
+  await clock.pass(7_000)
+  expect(links(voter!)).toBe(1)
+})
+
+test('N15b: two tabs that have links but no common peer leave the server for a direct link', async () => {
+  network.forwardSignal = (from, to, bytes) => network.deliver(from.tab, to, bytes)
+  network.topologyRules = { ...network.topologyRules, others: 0 }
+  network.part('A', 'd')
+  network.part('B', 'c')
+  const tab = room('ABcd')[2]!
+  await clock.pass(10_000)
+  expect(tab.mesh.pathTo('d')).toBe('server')
+  await clock.pass(30_000)
+  expect(tab.mesh.pathTo('d')).toBe('straight')
+})
+
+test('N16f: a HELLO that can wait passes a relay with the next message, and at once while messages flow', async () => {
+  const [from, to] = room('aBcdEfg').slice(5) as [FakeNetworkTab, FakeNetworkTab]
+  await clock.pass(10_000)
+  const hellos = async (action: () => void) => {
+    action()
+    await clock.pass(100)
+    return to.eventLog.filter((event) => event === 'hello f').length
+  }
+  expect(await hellos(() => from.mesh.setHello(Uint8Array.of(1), true))).toBe(0)
+  expect(await hellos(() => from.mesh.send('g', Uint8Array.of(1)))).toBe(1)
+  expect(await hellos(() => from.mesh.setHello(Uint8Array.of(2), true))).toBe(2)
+})
+
+test.each([
+  ['separate devices', true, () => {}],
+  ['one browser', false, () => (network.browser = new MemoryBrowser(clock))],
+  ['a server of 1.0.0', false, () => (network.weighting = { weighted: true })],
+])('N16d: of twenty tabs on %s, all have met after eight seconds: %s', async (_, haveMet, prepare) => {
+  prepare()
+  network.topologyRules = { ...network.topologyRules, others: LIMITS.linkedTabs }
+  const tabs = room('ABcdefghijklmnopqrst')
+  await clock.pass(8_000)
+  expect(tabs.every((tab) => reached(tab) === 19)).toBe(haveMet)
 })

@@ -18,8 +18,8 @@ describe('Signaling server', () => {
     const { port } = await start({}, { ice })
     const a = using(await joined(port, 'a'))
     const b = using(await joined(port, 'b'))
-    expect(a.answer).toEqual({ ok: true, tabs: [], ice, weighted: true })
-    expect(b.answer).toEqual({ ok: true, tabs: ['a'], ice, weighted: true })
+    expect(a.answer).toEqual({ ok: true, tabs: [], ice, weighted: true, allWeighted: true })
+    expect(b.answer).toEqual({ ok: true, tabs: ['a'], ice, weighted: true, allWeighted: true })
     expect(await a.until(said('joined'))).toEqual(['joined', { tab: 'b' }])
 
     expect(await b.ask('signal', { to: 'a', bytes: new Uint8Array([1, 2, 255]) })).toEqual({ ok: true })
@@ -31,7 +31,13 @@ describe('Signaling server', () => {
 
   test('the join reply lists no ICE servers unless some are configured', async () => {
     const { port } = await start()
-    expect(using(await joined(port, 'a')).answer).toEqual({ ok: true, tabs: [], ice: [], weighted: true })
+    expect(using(await joined(port, 'a')).answer).toEqual({
+      ok: true,
+      tabs: [],
+      ice: [],
+      weighted: true,
+      allWeighted: true,
+    })
   })
 
   test('a client can join over HTTP polling where WebSockets are blocked', async () => {
@@ -75,7 +81,7 @@ describe('Joining in the handshake', () => {
       const other = using(await joined(port, 'other'))
       const request = requestOf('a')
       const a = await connectWith(port, request, transport)
-      const answer = { ok: true, tabs: ['other'], ice: [], weighted: true }
+      const answer = { ok: true, tabs: ['other'], ice: [], weighted: true, allWeighted: true }
       expect(await a.until(said('welcome'))).toEqual(['welcome', answer])
       expect(await a.ask('join', request)).toEqual(answer)
       expect(counts()).toEqual({ connected: 2, joined: 2 })
@@ -150,7 +156,7 @@ describe('Refusals', () => {
     const a = using(await joined(port, 'a'))
     using(await joined(port, 'b'))
     const answers = await Promise.all(
-      Array.from({ length: 7 }, () => a.ask('signal', { to: 'b', bytes: new Uint8Array(1) })),
+      Array.from({ length: 7 }, () => a.ask('signal', { to: 'b', bytes: new Uint8Array(LIMITS.signalBytes) })),
     )
     expect(answers.filter((answer) => (answer as { readonly ok: boolean }).ok)).toHaveLength(5)
     expect(answers.at(-1)).toEqual({ ok: false, refusal: 'too-fast' })
@@ -160,6 +166,7 @@ describe('Refusals', () => {
 
   test.each([
     { from: 'a', to: '00000000a', bytes: 200, accepted: 25 },
+    { from: 'a', to: 'b', bytes: 200, accepted: 25 },
     { from: '00000000a', to: 'a', bytes: 200, accepted: 25 },
     { from: 'a', to: '00000000a', bytes: LIMITS.signalBytes, accepted: 2 },
   ])(

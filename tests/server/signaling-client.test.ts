@@ -69,6 +69,7 @@ test('N17: the client reports a refusal in `welcome` once, and disconnects', asy
 test.each([
   { to: '00000000k', reply: { weighted: true }, sent: 200 },
   { to: 'b', reply: { weighted: true }, sent: 192 },
+  { to: 'b', reply: { weighted: true, allWeighted: true }, sent: 200 },
   { to: '00000000k', reply: {}, sent: 192 },
 ])(
   'N13: of 200 small signals to $to, $sent leave at once if the reply to `join` has $reply',

@@ -42,6 +42,8 @@ export class FakeNetwork {
   /** Set if all tabs are in the same browser. */
   browser: MemoryBrowser | null = null
   topologyRules = TOPOLOGY_RULES
+  /** How the server says that it charges signals. `tests/sim/group` enforces its limits. */
+  weighting: Pick<Joined, 'weighted' | 'allWeighted'> = { weighted: true, allWeighted: true }
   /** How the signaling server forwards a signal. Tests may replace it. */
   forwardSignal = (from: FakeNetworkTab, to: string, bytes: Uint8Array): void => this.deliver(from.tab, to, bytes)
   /** Blocked directions. `a b` means that a receives nothing from b. */
@@ -199,7 +201,7 @@ export class FakeNetworkTab {
   arrive(): void {
     const others = [...this.#network.tabs.values()].filter((other) => other !== this && other.isInRoom)
     this.isInRoom = true
-    this.#events!.up({ tabs: others.map(({ tab }) => tab), ice: [] } satisfies Joined)
+    this.#events!.up({ tabs: others.map(({ tab }) => tab), ice: [], ...this.#network.weighting } satisfies Joined)
     for (const other of others) {
       this.#network.later(() => other.isInRoom && other.#events!.joined(this.tab), ROUND_TRIPS.none)
     }

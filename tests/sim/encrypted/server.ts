@@ -288,7 +288,7 @@ export function takeSeat(seats: Seats, tab: TabId, listener: ServerToClient, sta
   for (const other of seats.values()) other.joined({ tab })
   seats.set(tab, listener)
   return {
-    joined: { tabs, ice: [], weighted: true, ...status },
+    joined: { tabs, ice: [], weighted: true, allWeighted: true, ...status },
     signal: (to, bytes) => seats.get(to)?.signal({ from: tab, bytes }),
     leave: () => {
       if (seats.get(tab) === listener) unseat(seats, tab)

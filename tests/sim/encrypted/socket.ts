@@ -1,5 +1,6 @@
 /** A page's signaling client over a modelled socket: ordered, with latency, limited bandwidth and a ping timeout. */
 import type { VirtualPeerSlot } from '../../../server/signaling/virtual-peers.ts'
+import { SignalQueue } from '../../../shared/adapters/signal-queue.ts'
 import type { Millis, TabId } from '../../../shared/host/ports.ts'
 import type { SignalingEvents, StoreChannel } from '../../../shared/mesh/types.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
@@ -47,6 +48,7 @@ export class SimSocket {
   readonly #owner: SocketOwner
   readonly #page: SimPage
   readonly #route: Route
+  readonly #signals: SignalQueue
   /** Set by `open`, before anything can arrive. */
   #events!: SignalingEvents
   readonly #unanswered = new Set<(answer: unknown) => void>()
@@ -59,6 +61,9 @@ export class SimSocket {
   constructor(owner: SocketOwner, page: SimPage, route: Route) {
     this.#owner = owner
     this.#page = page
+    this.#signals = new SignalQueue(page.tab, page.clock, ({ to, bytes }) =>
+      this.#send({ to, bytes }, ({ seat }) => seat?.signal(to, bytes)),
+    )
     this.#route = route
   }
 
@@ -68,8 +73,9 @@ export class SimSocket {
   }
 
   signal(to: TabId, bytes: Uint8Array): void {
-    if (this.#connection !== null && to === this.store.holder?.keeper) this.store.holder.signal(bytes)
-    else this.#send({ to, bytes }, ({ seat }) => seat?.signal(to, bytes))
+    if (this.#connection === null) return
+    if (to === this.store.holder?.keeper) this.store.holder.signal(bytes)
+    else this.#signals.push({ to, bytes })
   }
 
   /** Closes the socket after what was sent. */
@@ -158,6 +164,7 @@ export class SimSocket {
     server.sockets.add(socket)
     this.#receive(down, {}, () => {
       this.#connection = connection
+      this.#signals.weighting = seat.joined
       events.up(seat.joined)
     })
     this.#pingLater(connection)
@@ -194,6 +201,7 @@ export class SimSocket {
   }
 
   #handleDown(): void {
+    this.#signals.clear()
     if (this.#connection !== null) this.#events.down()
     this.#connection = null
     this.store.holder?.down()

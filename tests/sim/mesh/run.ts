@@ -1,20 +1,26 @@
 /**
- * One run of the mesh simulation: pages use the real mesh, including relays, and two of the browsers are permanently
+ * One run of the mesh simulation: pages use the real mesh, including relays, and some browsers are permanently
  * cut off from each other in one or both directions. All tabs must still agree.
  */
 import { LIMITS } from '../../../shared/limits.ts'
 import { Prng } from '../../../shared/sim/prng.ts'
-import { runSeed } from '../harness/run.ts'
+import type { Fault } from '../harness/fault-schedule.ts'
+import { runSeed, scheduleOf, type RunOptions } from '../harness/run.ts'
 import type { Barrier } from '../../../shared/sim/transport.ts'
 import type { RunResult } from '../harness/run-result.ts'
 import type { Trace } from '../../../shared/sim/simulation.ts'
 import { MeshNetwork } from './network.ts'
+
+/** From this seed on, a run has more than nine tabs. */
+export const FIRST_GROUP_SEED = 200_001
 
 export interface MeshRunResult extends RunResult {
   /** Number of fragments that pages relayed for their peers. */
   readonly carried: number
   /** Number of signals in which the server relayed frames. */
   readonly byServer: number
+  /** The most tabs that were in the signaling room at once. */
+  readonly mostTabs: number
 }
 
 export async function runMeshSeed({
@@ -26,18 +32,52 @@ export async function runMeshSeed({
 }): Promise<MeshRunResult> {
   let network: MeshNetwork | null = null
   const prng = new Prng(seed, 'apart')
-  const permanentCut = drawPermanentCut(prng)
-  const profile = { machinesMax: prng.pick([2, 3, 3, 4]), pagesMax: prng.pick([1, 1, 2]) }
-  // A low limit makes small rooms use the sparse topology of large ones.
-  const linkedTabs = prng.pick([LIMITS.linkedTabs, LIMITS.linkedTabs, 1, 0])
+  const { permanentCut, linkedTabs, ...schedule } = seed < FIRST_GROUP_SEED ? drawFewTabs(prng) : drawGroup(prng, seed)
+  const weighting = prng.chance(0.75) ? ({ allWeighted: true } as const) : {}
   const result = await runSeed({
     seed,
     surround: (simulation, profile, sent) =>
-      (network = new MeshNetwork(simulation, profile, sent, permanentCut, linkedTabs)),
-    profile,
+      (network = Object.assign(new MeshNetwork(simulation, profile, sent, permanentCut, linkedTabs), { weighting })),
+    ...schedule,
     ...(trace === undefined ? {} : { trace }),
   })
-  return { ...result, carried: network!.count('carried'), byServer: network!.byServer }
+  return { ...result, carried: network!.count('carried'), byServer: network!.byServer, mostTabs: network!.mostTabs }
+}
+
+interface Workload extends Pick<RunOptions, 'profile' | 'faults'> {
+  readonly permanentCut: Barrier
+  readonly linkedTabs: number
+}
+
+function drawFewTabs(prng: Prng): Workload {
+  return {
+    permanentCut: drawPermanentCut(prng),
+    profile: { machinesMax: prng.pick([2, 3, 3, 4]), pagesMax: prng.pick([1, 1, 2]) },
+    // A low limit makes small rooms use the sparse topology of large ones.
+    linkedTabs: prng.pick([LIMITS.linkedTabs, LIMITS.linkedTabs, 1, 0]),
+  }
+}
+
+/** Ten to thirteen devices arrive before the faults begin. One, a third or all of them can make no direct link. */
+function drawGroup(prng: Prng, seed: number): Workload {
+  const devices = LIMITS.linkedTabs + 2 + prng.below(4)
+  const every = prng.pick([1, 3, 3, devices])
+  const first = prng.below(every)
+  const profile = {
+    machinesMax: devices + 1,
+    pagesMax: 2,
+    arrivals: 0,
+    quiet: prng.pick([2_000, 7_000]),
+    commandEvery: 300,
+  }
+  const arrive = (): Fault => ({ at: prng.between(10, 1_500), kind: 'new-machine', who: 0, other: 0, lasts: 0 })
+  return {
+    permanentCut: (from, to) =>
+      from.machine !== to.machine && [from, to].some(({ machine }) => machine % every === first),
+    profile,
+    faults: [...Array.from({ length: devices - 1 }, arrive), ...scheduleOf(seed, { profile }).faults],
+    linkedTabs: LIMITS.linkedTabs,
+  }
 }
 
 /** Draws the permanent cut. It is often between the first two browsers, since there may be no third. */

@@ -1,0 +1,28 @@
+/** Groups with devices that can make no direct link, in virtual time. The search has the other sizes. */
+import { expect, test } from 'vitest'
+import type { GroupOptions } from './group/group.ts'
+import { measureGroup, missedAims, SLOW_WAIT } from './group/measure.ts'
+import { arriveAndEdit, frozenFirstTab, growAndShrink } from './group/scenarios.ts'
+
+test.each<GroupOptions>([
+  { app: 'list', size: 30, blocked: 'all' },
+  { app: 'kept list', size: 12, blocked: 'the first third' },
+  { app: 'room', size: 12, blocked: 'a third' },
+  { app: 'kept room', size: 12, blocked: 'all' },
+])('N10, N15, N16: a $app meets every aim with $size devices, $blocked of them blocked', async (options) => {
+  expect(missedAims(await measureGroup(options))).toEqual({})
+})
+
+test('I10c: blocked newcomers get the list from another tab if the first one is frozen', async () => {
+  expect(await frozenFirstTab({ app: 'list', size: 12, blocked: 'all' })).toBeLessThanOrEqual(SLOW_WAIT)
+})
+
+test('N16e: no link is interrupted while a room grows and shrinks across nine tabs', async () => {
+  expect(await growAndShrink({ app: 'list', blocked: 'none' })).toMatchObject({ interruptions: 0 })
+})
+
+test('N10: twenty blocked devices get the list and edit it within the rate limit of a server of 1.0.0', async () => {
+  const { wait, firstEdit } = await arriveAndEdit({ app: 'list', size: 20, blocked: 'all', hasOldServer: true })
+  expect(wait).toBeLessThanOrEqual(SLOW_WAIT)
+  expect(firstEdit).toBeLessThan(Infinity)
+})

@@ -1,0 +1,42 @@
+/** Scripted runs of a group. Times are virtual milliseconds, and Infinity if the event never happened. */
+import { Group, type GroupOptions } from './group.ts'
+
+/** The first tab freezes once a few devices have the list. Resolves to the longest wait of those that come then. */
+export async function frozenFirstTab(options: GroupOptions): Promise<number> {
+  const group = await Group.create(options)
+  await group.arrive(4, 1_000)
+  await group.pass(8_000)
+  group.remove(group.devices[0]!, 'freeze')
+  return (await group.arrive(options.size - 5, 10_000)).longestWait
+}
+
+/**
+ * A room grows from eight devices to twelve and shrinks again, by closed and by crashed tabs. Resolves to the slowest
+ * edit, and to how long at most the devices took to show exactly each other.
+ */
+export async function growAndShrink(options: Omit<GroupOptions, 'size'>) {
+  const group = await Group.create({ ...options, size: 12 })
+  await group.arrive(7, 2_000)
+  await group.pass(8_000)
+  const worst = { wait: 0, edit: 0, met: 0, interruptions: 0 }
+  const steps = ['open', 'open', 'crash', 'open', 'open', 'open', 'close', 'crash', 'close', 'crash', 'open'] as const
+  for (const step of steps) {
+    if (step === 'open') worst.wait = Math.max(worst.wait, (await group.arrive(1, 0)).longestWait)
+    else
+      group.remove(
+        group.devices.findLast((device) => device !== group.leader)!,
+        step,
+      )
+    worst.met = Math.max(worst.met, await group.until(() => group.haveMet))
+    worst.edit = Math.max(worst.edit, await group.edit(group.devices[4]))
+    if ((await group.until(() => !group.haveMet, 5_000)) !== Infinity) worst.interruptions++
+  }
+  return worst
+}
+
+/** Resolves to the longest wait for the state, and to the time of an edit that the last device makes at once. */
+export async function arriveAndEdit(options: GroupOptions): Promise<{ wait: number; firstEdit: number }> {
+  const group = await Group.create(options)
+  const { longestWait: wait } = await group.arrive(options.size - 1, 10_000)
+  return { wait, firstEdit: await group.edit() }
+}
