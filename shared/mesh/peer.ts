@@ -265,10 +265,11 @@ export class MeshPeer {
     }
     const { topology } = this.#owner
     if (topology.isUrgent(this.tab)) return LEADER_RELAY_AFTER
-    if (topology.wants(this.tab)) return RELAY_AFTER
+    if (topology.leads || !topology.isSparse(this.tab)) return RELAY_AFTER
+    if (topology.wants(this.tab)) return RELAY_AFTER + 2 * topology.stagger
     // Spread the starts, because a few voters relay for hundreds of such pairs of tabs.
-    const spread = topology.extraTimeoutFor(this.tab) / 4 + 3 * topology.stagger
-    return RELAY_AFTER + spread * (this.#jitter ??= this.#owner.random())
+    const spread = topology.extraTimeoutFor(this.tab) / 4 + 2 * topology.stagger
+    return RELAY_AFTER + topology.stagger + spread * (this.#jitter ??= this.#owner.random())
   }
 
   #handleDirectEvent(event: MeshPeerEvent): void {

@@ -92,6 +92,10 @@ export class Topology {
     return this.#isConstrained() ? this.#extraTimeout : 0
   }
 
+  get leads(): boolean {
+    return this.#leads
+  }
+
   /** True if this tab has no direct link. */
   get isAlone(): boolean {
     return this.#isAlone
