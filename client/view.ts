@@ -165,7 +165,16 @@ export interface View {
  * page must be reloaded. `browser`: this browser cannot connect. `server`: the signaling server is unreachable. `full`:
  * the room has its maximum number of tabs. `replaced`: the link was replaced. `room`: the link is an app's.
  */
-export type WaitReason = 'nobody' | 'networks' | 'older' | 'browser' | 'server' | 'full' | 'replaced' | 'room'
+export type WaitReason =
+  | 'nobody'
+  | 'networks'
+  | 'older'
+  | 'browser'
+  | 'server'
+  | 'full'
+  | 'replaced'
+  | 'room'
+  | 'other-tab'
 
 export type ListView =
   /** No peer has answered yet, and nothing is stored here. */
@@ -284,6 +293,8 @@ export type Notice =
   | { readonly is: 'injected-fault'; readonly by: string }
   /** Others use a newer protocol. This tab must be reloaded to connect. */
   | { readonly is: 'too-old' }
+  /** A suspended tab of this browser has a voter that edits wait for. */
+  | { readonly is: 'other-tab' }
   /**
    * A proxy refuses requests until the user signs in. `unstored`: this tab stores nothing, so leaving the page would
    * lose its edits.

@@ -179,6 +179,8 @@ export const de: Texts = {
     noServer: 'Die anderen sind gerade nicht erreichbar',
     noServerMore:
       'Prüf deine Verbindung und lass diesen Tab offen: Die Liste wird geladen, sobald die Verbindung steht. Dauert es lange, frag nach, wer diese Seite betreibt.',
+    otherTab: 'Diese Liste ist in einem pausierten Tab offen',
+    otherTabMore: 'Wechsle zum anderen Tab dieser Liste oder schließe ihn.',
     noWebRtc: 'Dieser Browser kann andere nicht erreichen',
     noWebRtcMore:
       'Er hat kein WebRTC, oder es ist abgeschaltet. Erlaube WebRTC und lade die Seite neu, oder öffne den Link in einem anderen Browser.',

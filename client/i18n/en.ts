@@ -164,6 +164,8 @@ export const en = {
     noServer: 'Cannot reach the others right now',
     noServerMore:
       'Check your connection, and leave this tab open: the list will load once you are connected. If this continues, ask whoever runs this site.',
+    otherTab: 'This list is open in a paused tab',
+    otherTabMore: 'Switch to this list’s other tab, or close it.',
     noWebRtc: 'This browser cannot reach others',
     noWebRtcMore: 'WebRTC is unavailable or turned off. Allow WebRTC and reload, or open the link in another browser.',
     otherAddresses:

@@ -164,6 +164,8 @@ export const es: Texts = {
     noServer: 'Ahora mismo no hay forma de llegar a las demás pestañas',
     noServerMore:
       'Comprueba tu conexión y deja esta pestaña abierta: la lista se cargará en cuanto haya conexión. Si tarda mucho, pregunta a quien lleva esta página.',
+    otherTab: 'Esta lista está abierta en una pestaña en pausa',
+    otherTabMore: 'Cambia a la otra pestaña de esta lista o ciérrala.',
     noWebRtc: 'Este navegador no puede llegar a otros',
     noWebRtcMore:
       'No tiene WebRTC o está desactivado. Permite WebRTC y vuelve a cargar, o abre el enlace en otro navegador.',

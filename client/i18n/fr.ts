@@ -171,6 +171,8 @@ export const fr: Texts = {
     noServer: 'Impossible de joindre les autres',
     noServerMore:
       'Vérifiez votre connexion et laissez cet onglet ouvert : la liste se chargera dès que la connexion sera établie. Si cela dure, demandez à la personne qui gère cette page.',
+    otherTab: 'Cette liste est ouverte dans un onglet en pause',
+    otherTabMore: 'Passez à l’autre onglet de cette liste, ou fermez-le.',
     noWebRtc: 'Ce navigateur ne peut pas joindre les autres',
     noWebRtcMore:
       'Il n’a pas WebRTC, ou un réglage le désactive. Autorisez WebRTC et rechargez la page, ou ouvrez le lien dans un autre navigateur.',

@@ -73,12 +73,12 @@ type DuplicateLines = Omit<Additions, 'items'>
 type NewToast = Toast extends infer T ? (T extends Toast ? Omit<T, 'id'> : never) : never
 
 export class Edits {
-  readonly #client: ListClientApi
-  readonly #deletedBy: (item: ItemId) => Person | null
-  readonly #authorOf: AuthorOf
+  #client: ListClientApi
+  #deletedBy: (item: ItemId) => Person | null
+  #authorOf: AuthorOf
   readonly #undo: UndoStep[] = []
   #redo: UndoStep[] = []
-  readonly #refused: Refusals
+  #refused: Refusals
   readonly #deletions: Deletions
   #toasts: Toast[] = []
   /** Commands with an unknown outcome. Retained for resending while the `unsure` toast is shown. */
@@ -121,7 +121,16 @@ export class Edits {
     this.#refused = refused
     this.#client = client
     this.#deletedBy = deletedBy
-    this.#deletions = new Deletions((session) => client.proposals.isOwn(session))
+    this.#deletions = new Deletions((session) => this.#client.proposals.isOwn(session))
+  }
+
+  /** Continues with a new client of the same list. The undo history and the toasts stay. */
+  rebind(...[client, deletedBy, refused, authorOf]: Required<ConstructorParameters<typeof Edits>>): this {
+    this.#client = client
+    this.#deletedBy = deletedBy
+    this.#refused = refused
+    this.#authorOf = authorOf
+    return this
   }
 
   get toasts(): readonly Toast[] {

@@ -1,7 +1,9 @@
 /** Tracks how far this tab is in joining a list: searching for a peer that has it, waiting, copying, or done. */
+import type { NodeId } from '../../shared/host/ports.ts'
 import { connectedTabsOf, ownCopy } from '../../shared/list-client/queries.ts'
 import type { ListClientApi, CopyProgress } from '../../shared/list-client/queries.ts'
 import type { OpenList } from '../tab/open-list.ts'
+import type { SilentTabDetector } from '../tab/silent-tab.ts'
 import type { Person } from '../../shared/supervisor/ports.ts'
 import type { WaitReason, Notice } from '../view.ts'
 import type { People } from './people.ts'
@@ -35,12 +37,16 @@ export class JoinProgress {
   #reached: ReturnType<OpenList['reach']> = 'linked'
   readonly #createdAt: number
   readonly #preview: LegacyPreview
+  readonly #silentTabs: SilentTabDetector | undefined
+  #awaitsSilentTab = false
   #isHere = false
 
   constructor(
     { client, reach, hasMetOlder }: Pick<OpenList, 'reach' | 'hasMetOlder'> & { readonly client: ListClientApi },
     now: number,
+    silentTabs?: SilentTabDetector,
   ) {
+    this.#silentTabs = silentTabs
     this.#client = client
     this.#reach = reach
     this.#hasMetOlder = hasMetOlder
@@ -62,6 +68,7 @@ export class JoinProgress {
     const copy = ownCopy(this.#client)
     this.#reached = this.#reach()
     this.#isHere ||= copy !== null && this.#isCaughtUp(copy)
+    this.#awaitsSilentTab = this.#silentTabs?.update(this.#awaitedNodes(copy)) === true
     if (this.#isHere) return { at: 'here' }
     const { page, missing } = this.#preview
     // The lent list stays visible until the tab's own copy is complete.
@@ -82,6 +89,7 @@ export class JoinProgress {
    * peer, or the connected tabs have no copy.
    */
   #stageWithoutSource(now: number): JoinStage {
+    if (this.#awaitsSilentTab && this.#lender() === null) return { at: 'waiting', why: 'other-tab' }
     if (this.#reached === 'impossible') return { at: 'waiting', why: 'browser' }
     if (this.#reached === 'apart') return { at: 'waiting', why: 'networks' }
     if (this.#reached === 'full') return { at: 'waiting', why: 'full' }
@@ -96,6 +104,7 @@ export class JoinProgress {
 
   /** The notices that follow from this stage. */
   notices(stage: JoinStage, people: People): readonly Notice[] {
+    if (stage.at === 'here' && this.#awaitsSilentTab) return [{ is: 'other-tab' }]
     if (stage.at === 'here' && this.#reached === 'apart') return [{ is: 'unreachable' }]
     if (stage.at === 'here' && this.#reached === 'impossible') return [{ is: 'no-webrtc' }]
     if (stage.at !== 'reading' || stage.missing === null || stage.missing.nodes.length === 0) return []
@@ -117,6 +126,12 @@ export class JoinProgress {
     const { replica, hadStored } = this.#client
     if (replica.lastApplied === 0) return false
     return hadStored || ((!isLed || (isMember && committedElsewhere > 0)) && replica.lastApplied >= committedElsewhere)
+  }
+
+  #awaitedNodes(copy: CopyProgress | null): readonly NodeId[] | 'any' {
+    if (copy === null) return 'any'
+    const { majority, voters } = this.#client.status
+    return majority ? [] : voters
   }
 
   #lender(): Person | null {

@@ -32,6 +32,7 @@ import type { ListState } from './list-state.ts'
 import type { Lists } from './list-api.ts'
 import type { PreviousList } from './replacement.ts'
 import { RenderScheduler, documentFrames } from './render-scheduler.ts'
+import { PageFreeze } from './page-freeze.ts'
 import { isPageAction, type PageAction } from './page-actions.ts'
 import { cleanFragment, isLink, isLinkAsName, readAddress, readLink } from '../../shared/wire/share-link-parser.ts'
 
@@ -46,6 +47,7 @@ export class Page {
   readonly #load: () => Promise<Lists>
   readonly #beforeListCloses: () => void
   readonly listeners: Listeners = new Set()
+  readonly freeze = new PageFreeze(() => this.#suspendList())
   /** The room of the list with which the installed app starts, until the registry has been read. */
   #resuming = isAppStart() ? lastShown() : null
   /** Null while the list that the URL names is being opened. */
@@ -147,6 +149,7 @@ export class Page {
 
   /** Dispatches a user action. With `link`, the action is dropped unless that list is still the open one. */
   action(action: Action, link?: string): void {
+    if (this.freeze.reopening !== null) return void this.freeze.reopening.then(() => this.action(action, link))
     const list = this.#list
     if (link !== undefined && (list === null || linkTo(list.open.secret) !== link)) return
     // Caret moves are visible only in other tabs, so they need no render here.
@@ -216,6 +219,7 @@ export class Page {
 
   /** Opens the screen that the URL names. */
   async #openFromUrl(): Promise<void> {
+    if (this.freeze.reopening !== null) await this.freeze.reopening
     if (practiceScreen() !== null) {
       this.#problem = null
       return this.#navigateTo(null)
@@ -246,10 +250,7 @@ export class Page {
     const { openList, actionOfList } = await this.#lists()
     if (isOvertaken()) return
     this.#dispatchListAction = actionOfList
-    const list = await openList(this.#browser, link.secret, (event) => {
-      this.#emit(event)
-      this.#renderScheduler.requestRender()
-    })
+    const list = await openList(this.#browser, link.secret, (event) => this.#emit(event))
     if (isOvertaken()) return list.open.leave()
     if (from !== undefined) list.replacement.inherit(from, 'own')
     list.isDuplicateOfKept = link.secret === this.#duplicateOfKept
@@ -266,6 +267,27 @@ export class Page {
     const link: ShareLink = { secret, page: 'list' }
     history.replaceState(null, '', cleanFragment(link))
     this.#run(this.#navigateTo(link, list.replacement.handOver()))
+  }
+
+  /** The screen stays as it is until the list is open again, so that drafts, focus and scroll position survive. */
+  #suspendList(): (() => Promise<void>) | null {
+    const before = this.#list
+    if (before?.suspend() !== true) return null
+    this.#recordWriter?.cancel()
+    this.#recordWriter = null
+    return async () => {
+      const list = await before
+        .reopen((event) => this.#emit(event))
+        .catch((error: unknown) => {
+          // The list has left, so its screen must take no more edits.
+          location.reload()
+          throw error
+        })
+      if (this.#list !== before) return list.open.leave()
+      this.#list = list
+      this.#recordWriter = new ListRecordWriter(list.browser, list)
+      this.#renderScheduler.requestRender()
+    }
   }
 
   #closeList(): void {
@@ -301,6 +323,7 @@ export class Page {
         reportError(error)
       }
     }
+    this.#renderScheduler.requestRender()
   }
 
   async #showFront(): Promise<void> {
@@ -472,6 +495,7 @@ export class Page {
       if (this.#secret === null && this.#resuming === null) this.#screen = practiceScreen() ?? this.#front
       return
     }
+    if (list.isSuspended) return
     const { next } = list.replacement
     if (next !== null) return this.#follow(list, next)
     if (list.replacement.update()) {

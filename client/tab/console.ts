@@ -113,14 +113,15 @@ export interface Flotilla {
 
 export type Listeners = Set<(event: FlotillaEvent) => void>
 
-/** `current` returns the open list, if there is one. */
+/** `current` returns the open list, if there is one. `whileOpen` wraps the calls that wait for the cluster. */
 export function makeConsole(
   current: () => OpenList | null,
   listeners: Listeners,
   transitionListeners: TransitionListeners,
+  whileOpen: <T>(call: () => Promise<T>) => Promise<T> = (call) => call(),
 ): Flotilla {
-  const submit = async (command: Command): Promise<ConsoleResult> =>
-    current()?.submit(command) ?? { ok: false, reason: 'no-list' }
+  const submit = (command: Command): Promise<ConsoleResult> =>
+    whileOpen<ConsoleResult>(async () => current()?.submit(command) ?? { ok: false, reason: 'no-list' })
   const submitForSections = async (command: Command): Promise<ConsoleResult> =>
     current()?.allowsSections() === false ? { ok: false, reason: 'older-member' } : submit(command)
   const rows = (): readonly Item[] => current()?.client.replica.agreed.view().items ?? []
@@ -130,9 +131,8 @@ export function makeConsole(
     items: () => contentsOf(rows()).items,
     sections: () => contentsOf(rows()).sections,
     read: async (consistency = 'linearizable') => {
-      const open = current()
-      if (open === null) return { ok: false, reason: 'no-list' }
-      const read = await open.client.read(consistency)
+      const read = await whileOpen(async () => current()?.client.read(consistency))
+      if (read === undefined) return { ok: false, reason: 'no-list' }
       const { items, sections } = contentsOf(read.items)
       return { ...read, items, ...(sections.length > 0 && { sections }) }
     },

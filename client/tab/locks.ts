@@ -21,12 +21,17 @@ export class WebLocks implements Locks {
   readonly #channel: BroadcastChannel
   readonly #waiting = new Set<{ readonly node: NodeId; readonly answered: () => void }>()
   #hosted: ReadonlySet<NodeId> = new Set()
+  /** Chromium delivers broadcasts even to a frozen page, whose nodes cannot run. */
+  #isFrozen = false
 
   /** Only for a page that may store (`portsOfBrowser`), and may throw in others. Its methods neither throw nor reject. */
   constructor(locks: LockManager = navigator.locks) {
     this.#locks = locks
     this.#channel = new BroadcastChannel(CHANNEL)
     this.#channel.addEventListener('message', (event: MessageEvent<unknown>) => this.#handleMessage(event.data))
+    if (typeof document === 'undefined') return
+    document.addEventListener('freeze', () => (this.#isFrozen = true))
+    document.addEventListener('resume', () => (this.#isFrozen = false))
   }
 
   /** Tries without waiting first, so that a free lock is acquired even if `timeout` (ms) is very short. */
@@ -101,7 +106,7 @@ export class WebLocks implements Locks {
   #handleMessage(message: unknown): void {
     if (!isMessage(message)) return
     if (message.type === 'who-hosts') {
-      if (this.#hosted.has(message.node)) this.#post({ type: 'i-host', node: message.node })
+      if (this.#hosted.has(message.node) && !this.#isFrozen) this.#post({ type: 'i-host', node: message.node })
       return
     }
     for (const question of this.#waiting) if (question.node === message.node) question.answered()

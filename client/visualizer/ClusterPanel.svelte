@@ -8,9 +8,10 @@
   import Localized from './Localized.svelte'
 
   const props: ClusterProps = $props()
-  const { client } = getContext<() => OpenList | null>(OPEN_LIST)()!
-  /** Re-evaluated on every `ClusterView` update, because the list may have switched to another cluster. */
-  let cluster = $derived(props.clusterView && client.host)
+  const openList = getContext<() => OpenList | null>(OPEN_LIST)
+  const open = openList()!
+  /** Re-evaluated on every `ClusterView` update, because the list may have switched clusters or been reopened. */
+  let cluster = $derived(props.clusterView && (openList() ?? open).client.host)
 </script>
 
 <Localized>

@@ -263,6 +263,21 @@ export class SimPage implements Endpoint {
     this.#owner.network.updateLinks()
   }
 
+  /**
+   * Handles `freeze` as a list's page does (K5a). The tab is then free for a new client. Unlike after a reload, no lock
+   * is released for this one, and its timers and callbacks still run after `thaw`.
+   */
+  suspend(): void {
+    this.#owner.simulation.trace(this.name, 'leaves, because it freezes')
+    this.#owner.simulation.touch()
+    this.#isLeaving = true
+    this.#member?.leave()
+    this.#member = null
+    this.#owner.died(this)
+    this.seat.page = null
+    this.freeze()
+  }
+
   /** Unfreezes the page. All queued events are delivered now, each as a separate event. */
   thaw(): void {
     if (!this.isAlive || !this.isFrozen) return
@@ -286,7 +301,7 @@ export class SimPage implements Endpoint {
     for (const write of this.#pending) this.#interruptWrite(write)
     this.#pending.clear()
     this.home.locks.freeAll(this, locksFreedAfter)
-    this.seat.page = null
+    if (this.seat.page === this) this.seat.page = null
     network.updateLinks()
   }
 

@@ -25,6 +25,7 @@ function countsFor(runs: number) {
     database: share(10, 24),
     databaseRooms: share(50, 3),
     sections: share(133, 3),
+    suspended: share(20, 3),
     subscribers: share(250, 2),
     replacement: share(33, 2),
   }

@@ -34,6 +34,7 @@
       GENERAL.unreachable,
       sentences(iceProblem === null ? GENERAL.unreachableHelp : iceProblemText(iceProblem), GENERAL.unreachableMore),
     ],
+    'other-tab': [GENERAL.otherTab, GENERAL.otherTabMore],
     older: [GENERAL.older, GENERAL.olderMore],
     browser: [GENERAL.noWebRtc, GENERAL.noWebRtcMore],
     server: [GENERAL.noServer, GENERAL.noServerMore],

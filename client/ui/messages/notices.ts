@@ -43,6 +43,7 @@ const NOTICES: NoticeFormatters = {
     TEXTS.storageFull,
     sentences(TEXTS.storageFullFor[lacks], isStopped === true ? TEXTS.saveAndReload : ''),
   ],
+  'other-tab': () => [GENERAL.otherTab, GENERAL.otherTabMore],
   'too-old': () => TEXTS.tooOld,
   'sign-in': ({ unstored }) => [SIGN_IN.title, whereEditsAre(unstored)],
   moved: ({ to, unstored }) => [MOVED.title(isolate(new URL(to).host)), unstored === true ? '' : TEXTS.kept],

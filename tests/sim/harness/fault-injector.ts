@@ -135,6 +135,8 @@ export class FaultInjector {
         return
       case 'freeze':
         return this.#freeze(page, fault)
+      case 'suspend':
+        return this.#suspend(page, fault)
       case 'throttle':
         return this.#throttle(page, fault)
       case 'jump':
@@ -247,6 +249,18 @@ export class FaultInjector {
       // A frozen browser fires `resume`, but a stalled renderer gives no notice.
       if (fault.other < 0.5) page.deliver(() => page.client?.suspended())
     })
+  }
+
+  /** A page that is still opening, or that cannot store, freezes without leaving. */
+  #suspend(page: SimPage, fault: Fault): void {
+    const { machines, simulation } = this.#cluster
+    const { client, home, isFrozen } = page
+    if (isFrozen || home.isGuest === true || client?.storageError !== null || client.phase.at === 'stopped') {
+      return this.#freeze(page, fault)
+    }
+    page.suspend()
+    simulation.after(fault.lasts, () => page.thaw())
+    this.#later(fault, () => this.#reopen(machines[page.machine]!, page.seat))
   }
 
   #jump(page: SimPage, { lasts, other }: Fault): void {

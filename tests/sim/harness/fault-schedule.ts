@@ -30,7 +30,7 @@ const NETWORK_FAULTS = ['partition', 'isolate', 'one-way', 'cut-pair', 'clog', '
 /** Never drawn at random, only requested by tests, because no run survives it unaided. */
 const MEMORY_FAULTS = ['corrupt'] as const
 
-export type PageFault = (typeof PAGE_FAULTS)[number] | (typeof MEMORY_FAULTS)[number]
+export type PageFault = (typeof PAGE_FAULTS)[number] | (typeof MEMORY_FAULTS)[number] | 'suspend'
 export type BrowserFault =
   | (typeof BROWSER_FAULTS)[number]
   | (typeof RARE_FAULTS)[number]
@@ -53,7 +53,8 @@ const KINDS: readonly FaultKind[] = [
 
 const isOneOf = <T extends string>(kind: string, kinds: readonly T[]): kind is T =>
   (kinds as readonly string[]).includes(kind)
-export const isPageFault = (kind: FaultKind): kind is PageFault => isOneOf(kind, [...PAGE_FAULTS, ...MEMORY_FAULTS])
+export const isPageFault = (kind: FaultKind): kind is PageFault =>
+  isOneOf(kind, [...PAGE_FAULTS, ...MEMORY_FAULTS, 'suspend'])
 export const isLeaderFault = (kind: FaultKind): kind is LeaderFault => isOneOf(kind, LEADER_FAULTS)
 export const isNetworkFault = (kind: FaultKind): kind is NetworkFault => isOneOf(kind, NETWORK_FAULTS)
 
@@ -98,6 +99,16 @@ export function drawFaults(prng: Prng, profile: Profile): readonly Fault[] {
     }
   }
   return faults
+}
+
+/** From this seed on, runs also have the fault `suspend`. Earlier seeds keep the runs that kill their mutants. */
+export const FIRST_SUSPEND_SEED = 300_001
+
+export function drawSuspensions(prng: Prng, { quiet, chaos }: Profile): readonly Fault[] {
+  return Array.from({ length: 2 + prng.below(5) }, () => {
+    const at = quiet + prng.between(0, chaos)
+    return { at, kind: 'suspend', who: prng.next(), other: prng.next(), lasts: prng.between(1, 4_000) }
+  })
 }
 
 /** Opens several tabs at the start, on this machine and on others, because small clusters exercise little. */

@@ -5,7 +5,7 @@ import { EffectChecker } from '../checkers/effect-checker.ts'
 import { Cluster } from '../../../shared/sim/cluster.ts'
 import type { NetworkFactory } from '../../../shared/sim/cluster.ts'
 import { Prng } from '../../../shared/sim/prng.ts'
-import { describeFault, drawFaults } from './fault-schedule.ts'
+import { describeFault, drawFaults, drawSuspensions, FIRST_SUSPEND_SEED } from './fault-schedule.ts'
 import type { Fault } from './fault-schedule.ts'
 import { drawProfile } from '../../../shared/sim/parameters.ts'
 import type { PageOwner } from '../../../shared/sim/page.ts'
@@ -50,7 +50,8 @@ const BUDGET = 400_000
 /** The profile and faults of a seed. Faults are drawn in advance, so removing one does not change the others. */
 export function scheduleOf(seed: number, given: Pick<RunOptions, 'profile' | 'faults'> = {}): Schedule {
   const profile = { ...drawProfile(new Prng(seed, 'profile')), ...given.profile }
-  return { seed, profile, faults: given.faults ?? drawFaults(new Prng(seed, 'plan'), profile) }
+  const suspensions = seed < FIRST_SUSPEND_SEED ? [] : drawSuspensions(new Prng(seed, 'suspensions'), profile)
+  return { seed, profile, faults: given.faults ?? [...drawFaults(new Prng(seed, 'plan'), profile), ...suspensions] }
 }
 
 export async function runSeed({

@@ -1,0 +1,104 @@
+/** A list beside a tab of the same browser that is really hidden and frozen, as on Android. */
+import { afterAll, expect, test } from 'vitest'
+import { TestEnvironment, type Scenario } from '../support/environment.ts'
+import { startPlainChromium } from '../support/plain-chromium.ts'
+import { serveSite } from '../support/site.ts'
+import type { Tab } from '../support/tab.ts'
+
+const INSECURE_HOST = 'flotilla.test'
+const environment = new TestEnvironment(serveSite, () =>
+  startPlainChromium([`--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1`]),
+)
+afterAll(() => environment.close())
+
+const SWITCH = /Switch to this list.s other tab, or close it/
+const boxOf = ({ page }: Tab) => page.getByLabel('Add an item', { exact: true })
+
+/** Freezes a tab behind a new one with the front page. `resume` brings it back. */
+async function freeze(scenario: Scenario, { page, context }: Tab) {
+  // Chromium closes a frozen page's socket with this message.
+  scenario.allowErrors(/Page entered Back-Forward Cache/)
+  const front = await scenario.open('phone', 'front')
+  await expect.poll(() => page.evaluate(() => document.hidden)).toBe(true)
+  const session = await context.newCDPSession(page)
+  await session.send('Page.setWebLifecycleState', { state: 'frozen' })
+  const resume = async () => {
+    await session.send('Page.setWebLifecycleState', { state: 'active' })
+    await page.bringToFront()
+  }
+  return { front, resume }
+}
+
+/** Stops a page without an event, as Safari does. Returns the function that lets it run again. */
+async function pause({ page, context }: Tab) {
+  const session = await context.newCDPSession(page)
+  await session.send('Debugger.enable')
+  await Promise.all([
+    new Promise((resolve) => session.once('Debugger.paused', resolve)),
+    session.send('Debugger.pause'),
+  ])
+  return () => session.detach()
+}
+
+test("K5a: a new tab edits a frozen tab's list, and that tab resumes with its draft, scroll position and undo", () =>
+  environment.play(async (scenario) => {
+    const old = await scenario.createList('phone', 'old', 'Shop')
+    await old.page.evaluate(() => Promise.all(Array.from({ length: 40 }, (_, k) => window.flotilla.add(`Item ${k}`))))
+    await old.add('Tea')
+    await scenario.agree()
+    await boxOf(old).fill('half a wor')
+    await old.row('Item 20').scrollIntoViewIfNeeded()
+    const position = await old.row('Item 20').boundingBox()
+
+    const { front, resume } = await freeze(scenario, old)
+    await front.page.goto(old.link)
+    await front.add('Milk')
+    expect(await scenario.agree([front])).toHaveLength(42)
+
+    await resume()
+    expect(await scenario.agree()).toHaveLength(42)
+    expect(await boxOf(old).inputValue()).toBe('half a wor')
+    expect((await old.row('Item 20').boundingBox())!.y).toBeCloseTo(position!.y, -1)
+    await old.press('Item 20', 'Control+z')
+    await expect.poll(async () => (await front.items()).slice(-2).map(({ text }) => text)).toEqual(['Item 39', 'Milk'])
+  }))
+
+test.each(['member', 'guest'])('K5a: the pending edit of a frozen %s is agreed once after it resumes', (kind) =>
+  environment.play(async (scenario) => {
+    const other = await scenario.createList('laptop', 'other', 'Shop')
+    const link = kind === 'guest' ? other.link.replace('localhost', INSECURE_HOST) : other.link
+    const tab = await scenario.open('phone', kind, link)
+    await scenario.settled([other, tab], { voters: kind === 'guest' ? 1 : 2 })
+    await other.page.evaluate(() => window.flotilla.cut(window.flotilla.status()!.peers.map(({ tab }) => tab)))
+    await tab.add('Eggs')
+    await expect.poll(() => tab.pendingCount()).toBe(1)
+    const { resume } = await freeze(scenario, tab)
+    await resume()
+    await other.page.evaluate(() => window.flotilla.heal())
+    await expect.poll(() => other.items()).toHaveLength(1)
+    expect(await scenario.agree([other, tab])).toEqual(['Eggs'])
+  }),
+)
+
+test('K5b: a new tab names the silent tab that has the list, and shows the list once that is closed', () =>
+  environment.play(async (scenario) => {
+    const old = await scenario.createList('phone', 'old', 'Shop')
+    await old.add('Tea')
+    await scenario.agree()
+    await pause(old)
+    const tab = await scenario.open('phone', 'new', old.link)
+    await tab.page.getByRole('main').getByText(SWITCH).waitFor()
+    await old.close()
+    await tab.row('Tea').waitFor()
+    expect(await scenario.agree([tab])).toEqual(['Tea'])
+  }))
+
+test('K5b: a tab whose edits wait for a silent tab of its own browser says so until that resumes', () =>
+  environment.play(async (scenario) => {
+    const [old, tab] = (await scenario.cluster(['phone', 'phone'], 'Shop')) as [Tab, Tab]
+    await scenario.settled([old, tab])
+    const resume = await pause(old)
+    await tab.notice(SWITCH).waitFor()
+    await resume()
+    await tab.notice(SWITCH).waitFor({ state: 'detached' })
+  }))
