@@ -166,6 +166,10 @@ export class PeerLink {
     if (this.#isHelloPending || (this.#isHelloDeferred && this.#helloPause === 0)) this.announce()
   }
 
+  ping(): void {
+    if (this.isUp) this.#sendFrame({ type: 'ping' })
+  }
+
   /** If the link is down, sends `ask` now instead of at the next ping. */
   retryNow(): void {
     if (this.#liveness !== null && !this.isUp && this.#isAdmitted) {

@@ -204,6 +204,8 @@ export class MeshPeer {
 
   /** Called when a relay path to the peer was found. */
   relayFound(): void {
+    // Any frame shows the peer this path, which its own searches may miss. In a large room the next one is far off.
+    if (this.#owner.topology.isSparse(this.tab) && !this.usesServer) this.#relayed.link?.ping()
     if (this.#owner.now() >= this.#relayFrom) this.#relayed.begin()
     this.#owner.reschedule()
   }
