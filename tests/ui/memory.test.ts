@@ -2,7 +2,8 @@
  * Suggestions, and the sections that new lines go to. A text that begins with ✓ is ticked, and one that ends in a colon
  * is a heading.
  */
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import * as amounts from '../../client/text/amounts.ts'
 import { Duplicates } from '../../client/ui/list/duplicates.ts'
 import { Memory } from '../../client/ui/list/memory.ts'
 import { inSections, typedLines } from '../../client/ui/list/placement.ts'
@@ -194,4 +195,66 @@ test('suggestions take the typed amount if nothing matches with it', () => {
   expect(suggested('2 mil', ['Milk'])).toEqual(['2 Milk'])
   expect(suggested('mil 1.5 L', ['Milk'])).toEqual(['Milk 1.5 L'])
   expect(suggested('2 mil', ['Milk', '2 milk'], listOf('2 milk'))).toEqual([])
+})
+
+test('a typed heading outranks a match with another amount, but not the same text', () => {
+  const memory = new Memory().of([was('20 squats', under('Monday')), was('Plank', under('Monday'))])
+  const list = listOf('Monday:', '20 squats', 'Tuesday:', 'Friday:')
+  const places = (chosen: string) =>
+    inSections(typedLines('30 squats\nSquats\nPlank'), { memory, list, last: 'Friday:', chosen }).map(
+      ({ section, below }) => below ?? section,
+    )
+  expect(places('Tuesday:')).toEqual(['Tuesday:', 'Tuesday:', 'Monday:'])
+  expect(places('Friday:')).toEqual([undefined, undefined, 'Monday:'])
+  expect(places('Monday:')).toEqual(['20 squats', '20 squats', 'Monday:'])
+  expect(memory.suggest('2 pla', list, true)).toEqual([{ text: '2 Plank', heading: null }])
+})
+
+test.each([
+  ['2 batt', ['9 volt battery'], []],
+  ['batt x2', ['9 volt battery x4', '9 volt battery, small'], []],
+  ['2 épi', ['quatre épices'], []],
+  ['3 cutt', ['2 box cutters'], []],
+  ['味噌 2個', ['八丁味噌'], []],
+  ['4 egg', ['6 eggs', '12 eggs'], ['4 eggs']],
+  ['4 egg', ['Eggs x6'], ['4 Eggs']],
+  ['2 l mil', ['1 l milk, skimmed'], ['2 l milk, skimmed']],
+  ['200 g gar', ['Garlic'], ['200 g Garlic']],
+  ['2 box cut', ['Box cutters'], ['2 Box cutters']],
+])('a suggestion for "%s" among %j cuts neither a name nor the typed unit', (typed, known, expected) => {
+  expect(suggested(typed, known)).toEqual(expected)
+})
+
+test.each([
+  ['Salt', ['1 teaspoon salt', '2 heaped tablespoons of salt', 'a pinch of salt', 'pinch of salt', '1 to 2 tsp. salt']],
+  ['Leeks', ['3 leeks, sliced', '3 leeks (thin ones)', 'Leeks x3, washed', 'Leeks, trimmed, 1,5 kg']],
+  ['Zimt', ['1 Prise Zimt', '2 Prisen Zimt', '1 gestr. TL Zimt', 'zwei Esslöffel Zimt', 'Msp. Zimt, gemahlen']],
+  ['Ajo', ['2 dientes de ajo, picados', '1 cucharada sopera de ajo', '1/4 de cucharadita de ajo', '2 cdas. de ajo']],
+  ['Ail', ['2 c. à soupe d’ail', '1 cuillère à café rase d’ail', '1 c.à.s. d’ail', '2 càc d’ail', '3 gousses d’ail']],
+  [
+    '生姜',
+    [
+      '生姜 大さじ2',
+      '生姜小さじ1/2',
+      '大さじ1と1/2の生姜',
+      '生姜…少々',
+      '生姜 1かけ（千切り）',
+      '生姜（薄切り）1/2カップ',
+    ],
+  ],
+  ['紙カップ', ['紙カップ20個']],
+  [
+    'سكر',
+    ['كوب سكر', '٣ أكواب سكر', 'ملعقتان كبيرتان من السكر', 'كوب ونصف سكر', 'سكر: ملعقة صغيرة', 'رشة سكر، للتزيين'],
+  ],
+])('a kitchen measure or a remark does not hide %s, whether typed or remembered', (name, texts) => {
+  expect(texts.filter((text) => placed(text, [was(name, under('Baking'))])?.section !== 'Baking:')).toEqual([])
+  expect(texts.filter((text) => placed(name, [was(text, under('Baking'))])?.section !== 'Baking:')).toEqual([])
+})
+
+test('typing a text that shares no word with a remembered one looks for no amounts', () => {
+  const amountsIn = vi.spyOn(amounts, 'amountsIn')
+  onTestFinished(() => amountsIn.mockRestore())
+  expect(suggested('2 lemons', ['3 eggs', 'Milk'])).toEqual([])
+  expect(amountsIn).not.toHaveBeenCalled()
 })

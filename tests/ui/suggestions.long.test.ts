@@ -152,3 +152,9 @@ test('Clear suggestions asks first and says what stays', TEST, async () => {
   await page.getByRole('button', { name: 'Clear', exact: true }).click()
   await expect.poll(() => page.evaluate(() => window.fake.actions)).toEqual([{ do: 'clear-suggestions' }])
 })
+
+test('an item with a new amount stays under a heading that was just added', TEST, async () => {
+  const page = await secondWeek()
+  await enter(page, 'Party:', '2 milk')
+  await expect.poll(() => rows(page)).toBe('Dairy: Herbs: Bakery: Party: 2 milk')
+})

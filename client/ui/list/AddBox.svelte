@@ -9,7 +9,7 @@
   import Icon from '../components/Icon.svelte'
   import { undoShortcut } from './keys.ts'
   import { isSticking, ListEnd } from './list-end.svelte.ts'
-  import { chosenHeading, typedLines, type TypedHeading } from './placement.ts'
+  import { chosenHeading, LIST_END, typedLines, type TypedHeading } from './placement.ts'
   import Suggestions from './Suggestions.svelte'
   import { handleInput } from '../rows/line-breaks.ts'
   import { FOCUS_TARGET } from '../rows/steady-order.svelte.ts'
@@ -43,25 +43,27 @@
 
   const end = new ListEnd(() => controls.lastOpen)
 
+  /** The heading that the user typed last. New items go to its section until the field loses focus. */
+  let typedHeading = $state.raw<TypedHeading | null>(null)
+  let chosen = $derived(typedHeading && chosenHeading(typedHeading, controls.order.shown, controls.duplicates))
+  let placeholder = $derived(chosen === null ? GENERAL.addAnItem : goToText(chosen.text))
+
   const listboxId = $props.id()
   /** True from typing until Escape or blur. */
   let isSuggesting = $state(false)
   let options = $derived(
-    isSuggesting && text !== '' && !text.includes('\n') ? controls.memory.suggest(text, controls.duplicates) : [],
+    isSuggesting && text !== '' && !text.includes('\n')
+      ? controls.memory.suggest(text, controls.duplicates, typedHeading !== null)
+      : [],
   )
   let isOpen = $derived(options.length > 0)
   /** The suggestion chosen with the arrow keys. Held by text, because other users' edits may reorder the options. */
   let activeText = $state<string | null>(null)
   let active = $derived(options.findIndex((option) => option.text === activeText))
 
-  /** The heading that the user typed last. New items go to its section until the field loses focus. */
-  let typedHeading = $state.raw<TypedHeading | null>(null)
-  let chosen = $derived(typedHeading && chosenHeading(typedHeading, controls.order.shown, controls.duplicates))
-  let placeholder = $derived(chosen === null ? GENERAL.addAnItem : goToText(chosen.text))
-
   /** `previous`: the field's text before a list was pasted, which undo restores. */
   function add(lines: readonly NewItem[], previous: string | null = null): void {
-    const { items } = controls.addAtEnd(lines, previous, chosen?.id ?? null)
+    const { items } = controls.addAtEnd(lines, previous, typedHeading && (chosen?.id ?? LIST_END))
     // Only a new row at the end is scrolled to.
     if (items.some(({ section }) => section === undefined)) end.isHere = true
     if (items.length === 1) reportSection(items[0]!)

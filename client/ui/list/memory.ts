@@ -1,7 +1,7 @@
 /** Finds suggestions among the things that were on the list, and the section that each was last in. */
 import type { Duplicates } from './duplicates.ts'
 import { searchKey } from './search-key.ts'
-import { amountsIn, type Amounted } from '../../text/amounts.ts'
+import { amountsIn, amountsWithoutRemark, type Amounted } from '../../text/amounts.ts'
 import { duplicateKey } from '../../text/duplicate-key.ts'
 import { characters } from '../../text/graphemes.ts'
 import type { Item, RememberedItem } from '../../view.ts'
@@ -21,11 +21,19 @@ export interface Suggestion {
   readonly heading: Item | null
 }
 
+interface Parts {
+  readonly amount: Amounted | null
+  /** The keys of the text without its amount. */
+  readonly name: TextKeys
+  /** The `duplicateKey` of the name, with and without a remark. Empty if the text has no amount. */
+  readonly nameKeys: readonly string[]
+}
+
 class TextKeys {
   readonly text: string
   readonly duplicate: string
   readonly search: string
-  #name: TextKeys | null = null
+  #parts: Parts | null = null
 
   constructor(text: string) {
     this.text = text
@@ -33,11 +41,14 @@ class TextKeys {
     this.search = searchKey(text)
   }
 
-  /** The keys of this text without its amount. Lazy, because most keystrokes do not need them. */
-  get name(): TextKeys {
-    if (this.#name !== null) return this.#name
-    const amounted = amountsIn(this.text).findLast(({ isAmbiguous }) => !isAmbiguous)
-    return (this.#name = amounted === undefined ? this : new TextKeys(amounted.name))
+  /** Lazy, because most keystrokes do not need them. */
+  get parts(): Parts {
+    if (this.#parts !== null) return this.#parts
+    const readings = [amountsIn(this.text), amountsWithoutRemark(this.text)]
+    const shortest = readings.map((all) => all.findLast(({ isAmbiguous }) => !isAmbiguous))
+    const amount = shortest[0] ?? null
+    const nameKeys = [...new Set(shortest.flatMap((one) => (one === undefined ? [] : duplicateKey(one.name))))]
+    return (this.#parts = { amount, name: amount === null ? this : new TextKeys(amount.name), nameKeys })
   }
 }
 
@@ -82,10 +93,11 @@ export class Memory {
 
   /**
    * The heading that this text was last under or, if that is gone, one with the same text. Null if `list` has neither.
-   * A text that is not remembered counts as the same thing with another amount.
+   * A text that is not remembered counts as the same thing with another amount, unless `isHeadingTyped`: the user has
+   * then said where new texts go.
    */
-  headingOf(text: string, list: Duplicates): Item | null {
-    const entry = this.#entries.get(duplicateKey(text)) ?? this.#withOtherAmount(text, list)
+  headingOf(text: string, list: Duplicates, isHeadingTyped = false): Item | null {
+    const entry = this.#entries.get(duplicateKey(text)) ?? (isHeadingTyped ? null : this.#withOtherAmount(text, list))
     const section = entry?.section ?? null
     return section === null ? null : list.findHeading(section.text, section.id)
   }
@@ -98,50 +110,93 @@ export class Memory {
 
   /** Prefers an open item, then one without an amount, then the most recent. */
   #withOtherAmount(text: string, list: Duplicates): Entry | undefined {
-    this.#withAmount ??= withAmountByName([...this.#entries.values()])
-    for (const key of [text, ...amountsIn(text).map(({ name }) => name)].map(duplicateKey)) {
-      const same = [...(this.#withAmount.get(key) ?? []), this.#entries.get(key) ?? []].flat()
+    const names = [...amountsIn(text), ...amountsWithoutRemark(text)].map(({ name }) => name)
+    for (const key of [text, ...names].map(duplicateKey)) {
+      const same = [...this.#withAmountOf(key), this.#entries.get(key) ?? []].flat()
       if (same.length > 0) return same.findLast(({ keys }) => list.hasOpen(keys.duplicate)) ?? same.at(-1)
     }
     return undefined
+  }
+
+  #withAmountOf(nameKey: string): readonly Entry[] {
+    this.#withAmount ??= withAmountByName([...this.#entries.values()])
+    return this.#withAmount.get(nameKey) ?? []
   }
 
   /**
    * Empty for fewer than two characters. Leaves out what is open on `list`. Matches at the start of a word come first,
    * then the most frequent, then the most recent. If nothing matches, the suggestions get the typed amount.
    */
-  suggest(typed: string, list: Duplicates): readonly Suggestion[] {
+  suggest(typed: string, list: Duplicates, isHeadingTyped = false): readonly Suggestion[] {
     const whole = this.#matching(typed, list, null)
-    if (whole.length > 0) return whole
-    for (const amounted of amountsIn(typed.trim())) {
-      const found = this.#matching(amounted.name, list, amounted)
+    const texts = whole.length > 0 ? whole : this.#matchingName(typed.trim(), list)
+    return texts.map((text) => ({ text, heading: this.headingOf(text, list, isHeadingTyped) }))
+  }
+
+  #matchingName(typed: string, list: Duplicates): readonly string[] {
+    if (!this.#mayMatchPartOf(typed, list)) return []
+    const readings = amountsIn(typed)
+    for (const amounted of readings) {
+      const startsWithUnit =
+        amounted.kind === 'number' && readings.some(({ before }) => before.length > amounted.before.length)
+      const found = this.#matching(amounted.name, list, amounted, startsWithUnit)
       if (found.length > 0) return found
     }
     return []
   }
 
-  /** With `amount`, it replaces the amounts of the remembered texts. */
-  #matching(typed: string, list: Duplicates, amount: Amounted | null): readonly Suggestion[] {
+  /**
+   * False if nothing that could be suggested has any of the typed words. Typing a new text then compiles no amount
+   * patterns. Only Latin text is checked, where a name begins and ends with a whole word.
+   */
+  #mayMatchPartOf(typed: string, list: Duplicates): boolean {
+    const key = searchKey(typed.replaceAll('×', ' '))
+    const words = /^[ -~]*$/.test(key) ? (key.match(/[A-Z]+/g) ?? []) : null
+    for (const { keys } of this.#entries.values()) {
+      if ((words?.some((word) => keys.search.includes(word)) ?? true) && !list.hasOpen(keys.duplicate)) return true
+    }
+    return false
+  }
+
+  /**
+   * With `amount`, it replaces the amounts of the remembered texts. With `startsWithUnit`, the first term must match a
+   * whole word, or else "200 g gar" would suggest "200 garlic".
+   */
+  #matching(typed: string, list: Duplicates, amount: Amounted | null, startsWithUnit = false): readonly string[] {
     const [, second] = characters(typed.trim())
     const terms = searchKey(typed).split(' ').filter(Boolean)
     if (second === undefined || terms.length === 0) return []
     const atStart: Entry[] = []
     const inside: Entry[] = []
     for (const entry of this.#entries.values()) {
-      const { search } = amount === null ? entry.keys : entry.keys.name
+      const { search } = amount === null ? entry.keys : entry.keys.parts.name
       if (!terms.every((term) => search.includes(term)) || list.hasOpen(entry.keys.duplicate)) continue
+      if (startsWithUnit && !search.split(' ').includes(terms[0]!)) continue
       const others = terms.filter((term) => !startsWord(search, term))
       if (others.length === 0) atStart.push(entry)
       else if (others.every((term) => term.length >= INSIDE_WORD_MIN)) inside.push(entry)
     }
-    const found = new Map<string, Suggestion>()
+    const found = new Map<string, string>()
     for (const entry of [...atStart.toSorted(byFrequency), ...inside.toSorted(byFrequency)]) {
-      const text = amount === null ? entry.text : amount.before + entry.keys.name.text + amount.after
+      if (amount !== null && !this.#mayReplaceAmount(entry, amount)) continue
+      const text = amount === null ? entry.text : amount.before + entry.keys.parts.name.text + amount.after
       const key = duplicateKey(text)
       if (found.has(key) || list.hasOpen(key) || this.#isTypo(entry)) continue
-      if (found.set(key, { text, heading: this.headingOf(text, list) }).size === SUGGESTIONS_MAX) break
+      if (found.set(key, text).size === SUGGESTIONS_MAX) break
     }
     return [...found.values()]
+  }
+
+  /** False if the entry's apparent amount may be part of its name, as in "9 volt battery" or "2 box cutters". */
+  #mayReplaceAmount({ keys }: Entry, typed: Amounted): boolean {
+    const { amount, name } = keys.parts
+    if (amount === null || amount.before === '' || amount.kind === 'factor') return true
+    if (this.#entries.has(name.duplicate)) return true
+    if (amount.kind === 'measure') return typed.kind === 'measure'
+    const number = duplicateKey(amount.before)
+    return this.#withAmountOf(name.duplicate).some(
+      (other) => duplicateKey(other.keys.parts.amount?.before ?? '') !== number,
+    )
   }
 
   /** True for a text that was deleted at once, if the list has kept one that is nearly the same. */
@@ -157,10 +212,11 @@ export class Memory {
 /** The entries that have an amount, by the `duplicateKey` of their name, the most recent last. */
 function withAmountByName(entries: readonly Entry[]): ReadonlyMap<string, readonly Entry[]> {
   const byName = new Map<string, Entry[]>()
-  for (const entry of entries.filter(({ keys }) => keys.name !== keys).toSorted((a, b) => a.recency - b.recency)) {
-    const nameKey = entry.keys.name.duplicate
-    if (!byName.has(nameKey)) byName.set(nameKey, [])
-    byName.get(nameKey)!.push(entry)
+  for (const entry of entries.toSorted((a, b) => a.recency - b.recency)) {
+    for (const nameKey of entry.keys.parts.nameKeys) {
+      if (!byName.has(nameKey)) byName.set(nameKey, [])
+      byName.get(nameKey)!.push(entry)
+    }
   }
   return byName
 }

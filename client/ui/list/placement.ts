@@ -31,12 +31,15 @@ export function chosenHeading(typed: TypedHeading, rows: readonly Item[], list: 
   return typed.id !== null || isAboveLast ? heading : null
 }
 
+/** Stands for a typed heading at the end of the list, which may have no id yet. No item has this id. */
+export const LIST_END: ItemId = 'end'
+
 export interface Sections {
   readonly memory: Memory
   readonly list: Duplicates
   /** The list's last heading. Its section needs no mention, because new lines go to the end of the list anyway. */
   readonly last: ItemId
-  /** The section for lines that are not remembered. Null for the end of the list. */
+  /** The heading that the user typed, for lines that are not remembered exactly. Null if there is none. */
   readonly chosen: ItemId | null
 }
 
@@ -48,10 +51,10 @@ export function inSections(lines: readonly NewItem[], { memory, list, last, chos
   const firstHeading = lines.findIndex(({ heading }) => heading)
   return lines.map((line, at) => {
     if (firstHeading >= 0 && at >= firstHeading) return line
-    const heading = memory.headingOf(line.text, list)
+    const heading = memory.headingOf(line.text, list, chosen !== null)
     const below = memory.neighbourOf(line.text, list)?.id
-    if (heading !== null && below !== undefined) return { ...line, section: heading.id, below }
-    const section = heading?.id ?? chosen
+    const section = heading?.id ?? (chosen === LIST_END ? null : chosen)
+    if (below !== undefined && section === memory.headingOf(line.text, list)?.id) return { ...line, section, below }
     return section === null || section === last ? line : { ...line, section }
   })
 }
