@@ -62,41 +62,59 @@ test("behind a proxy, the cached page opens on status 400, 404 and 502, and the 
   await proxy.close()
 })
 
-test('a share link opens the cached page without waiting for the server, and an expired sign-in appears on the next visit', async () => {
-  const server = await serve()
-  let gate: 'open' | 'sign-in' = 'open'
-  const proxy = await listen((request, response) => {
-    if (request.url === '/sign-in') response.writeHead(200, { 'content-type': 'text/html' }).end('<p>Sign in</p>')
-    else if (gate === 'sign-in') response.writeHead(302, { location: '/sign-in' }).end()
-    else proxyOf(server.port)(request, response)
-  })
-  const url = `http://proxy.localhost:${proxy.port}/`
-  const watcher = await storedPage(url)
-  const isStale = (): Promise<boolean> => watcher.evaluate(async () => (await caches.match('./stale')) !== undefined)
-  const visit = async (path = '#AAECAwQFBgcICQoLDA0ODw'): Promise<Page> => {
-    const page = await machine.context.newPage()
-    await page.goto(url + path)
-    return page
-  }
-  const signInAgain = async (): Promise<void> => {
-    await expect.poll(isStale).toBe(true)
-    gate = 'open'
-    expect(await isOurs(await visit())).toBe(true)
-    await expect.poll(isStale).toBe(false)
-    gate = 'sign-in'
-  }
+test.each([
+  ['a share link', '#AAECAwQFBgcICQoLDA0ODw'],
+  ['the start address', ''],
+])(
+  '%s opens the cached page without waiting for the server, and an expired sign-in appears on the next visit',
+  async (_, fragment) => {
+    const server = await serve()
+    let gate: 'open' | 'sign-in' = 'open'
+    const proxy = await listen((request, response) => {
+      if (request.url === '/sign-in') response.writeHead(200, { 'content-type': 'text/html' }).end('<p>Sign in</p>')
+      else if (gate === 'sign-in') response.writeHead(302, { location: '/sign-in' }).end()
+      else proxyOf(server.port)(request, response)
+    })
+    const url = `http://proxy.localhost:${proxy.port}/`
+    const watcher = await storedPage(url)
+    const isStale = (): Promise<boolean> => watcher.evaluate(async () => (await caches.match('./stale')) !== undefined)
+    const visit = async (path = fragment): Promise<Page> => {
+      const page = await machine.context.newPage()
+      await page.goto(url + path)
+      return page
+    }
+    const signInAgain = async (): Promise<void> => {
+      await expect.poll(isStale).toBe(true)
+      gate = 'open'
+      expect(await isOurs(await visit())).toBe(true)
+      await expect.poll(isStale).toBe(false)
+      gate = 'sign-in'
+    }
 
-  gate = 'sign-in'
-  const cached = await visit()
-  expect(await isOurs(cached)).toBe(true)
-  await expect.poll(isStale).toBe(true)
-  expect(await (await visit()).textContent('p')).toBe('Sign in')
-  // A reload and a URL with a query ask the server even if the cached page is not known to be stale.
-  await signInAgain()
-  await cached.reload()
-  expect(await cached.textContent('p')).toBe('Sign in')
-  await signInAgain()
-  expect(await (await visit('?code=1#AAECAwQFBgcICQoLDA0ODw')).textContent('p')).toBe('Sign in')
+    gate = 'sign-in'
+    const cached = await visit()
+    expect(await isOurs(cached)).toBe(true)
+    await expect.poll(isStale).toBe(true)
+    expect(await (await visit()).textContent('p')).toBe('Sign in')
+    // A reload and a URL with a query ask the server even if the cached page is not known to be stale.
+    await signInAgain()
+    await cached.reload()
+    expect(await cached.textContent('p')).toBe('Sign in')
+    await signInAgain()
+    expect(await (await visit(`?code=1${fragment}`)).textContent('p')).toBe('Sign in')
+    await Promise.all([proxy.close(), server.close()])
+  },
+)
+
+test('a move that an open page discovers marks the cached page as stale, so that the front page offers it', async () => {
+  const server = await serve()
+  const location = `http://localhost:${server.port}/`
+  let answer = proxyOf(server.port)
+  const proxy = await listen((request, response) => answer(request, response))
+  const page = await storedPage(`http://proxy.localhost:${proxy.port}/`)
+  answer = (_, response) => void response.writeHead(302, { location }).end()
+  expect(await page.evaluate(async () => (await fetch('./moved')).text())).toBe(location)
+  expect(await page.evaluate(async () => (await caches.match('./stale')) !== undefined)).toBe(true)
   await Promise.all([proxy.close(), server.close()])
 })
 
