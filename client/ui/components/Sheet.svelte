@@ -20,6 +20,7 @@
 
   let dialog: HTMLDialogElement
   let isClosed = false
+  let wasClicked = false
 
   function open(): () => void {
     const restoreFocus = rememberFocus()
@@ -52,6 +53,14 @@
     event.preventDefault()
     close()
   }
+
+  /** The second half of a double click on the opener lands on the backdrop, or on an unread button. */
+  function ignoreOpeningClick(event: MouseEvent): void {
+    wasClicked ||= event.detail <= 1
+    if (wasClicked) return
+    event.preventDefault()
+    event.stopPropagation()
+  }
 </script>
 
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions: a backdrop click closes the sheet; keyboard users have Esc and the close button. -->
@@ -61,7 +70,9 @@
   bind:this={dialog}
   oncancel={cancel}
   onclose={close}
-  onclick={(event) => event.target === dialog && close()}
+  onmousedowncapture={ignoreOpeningClick}
+  onclickcapture={ignoreOpeningClick}
+  onclick={(event) => event.target === dialog && event.detail <= 1 && close()}
   {@attach open}
 >
   {#if label !== undefined}<span id="{id}-called" hidden><UserText text={label} /></span>{/if}

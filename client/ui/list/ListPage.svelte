@@ -312,7 +312,9 @@
           arriving={list.at === 'copying'}
           onmenu={(item, opener) => (menu = { of: item, opener })}
         />
-        {#if !locked && gone.length > 0}<div class="conflict"><Conflicts conflicts={gone} {controls} /></div>{/if}
+        {#if !locked && gone.length > 0}<div class={['conflict', { reviewed: controls.offline.hasReviewed(gone) }]}>
+            <Conflicts conflicts={gone} {controls} />
+          </div>{/if}
         {#if controls.search !== null}<NothingFound {controls} onclose={endSearch} />{/if}
         {#if list.at === 'here' && view.can.edit}
           <AddBox {controls} empty={list.items.length === 0} />

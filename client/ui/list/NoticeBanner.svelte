@@ -34,8 +34,11 @@
   let aside = $state<number | null>(null)
   /** It would cover the field at either edge. */
   let lacksRoom = $state(false)
+  /** A press takes the focus from the field. If the notice moved back then, the release would miss its button. */
+  let isPressed = false
 
   function avoidFocusedField(): void {
+    if (isPressed) return
     const field = focusedField()?.getBoundingClientRect()
     const { top } = slot.getBoundingClientRect()
     const height = aside ?? banner.offsetHeight
@@ -52,6 +55,14 @@
     const scheduleCheck = () => requestAnimationFrame(() => signal.aborted || avoidFocusedField())
     for (const type of ['focusin', 'focusout', 'input', 'scroll']) {
       document.addEventListener(type, scheduleCheck, { signal, passive: true })
+    }
+    const release = (): void => {
+      if (isPressed) scheduleCheck()
+      isPressed = false
+    }
+    banner.addEventListener('pointerdown', () => (isPressed = true), { signal })
+    for (const type of ['pointerup', 'pointercancel', 'contextmenu']) {
+      window.addEventListener(type, release, { signal, capture: true })
     }
     window.addEventListener('resize', scheduleCheck, { signal })
     window.visualViewport?.addEventListener('resize', scheduleCheck, { signal })

@@ -3,7 +3,7 @@
    * The share dialog: copy the share link, open it in another tab, or scan it as a QR code. On phones, the system's
    * share sheet is offered first. On localhost, it shows a link that works from other devices.
    */
-  import { onMount } from 'svelte'
+  import { onMount, untrack } from 'svelte'
   import Icon from '../components/Icon.svelte'
   import { requestPersistence } from './persistent-storage.ts'
   import { copyText, narrow } from '../browser/clipboard-and-files.ts'
@@ -40,15 +40,16 @@
   let second = $derived(links?.[1] ?? null)
   let isReachable = $derived(links === null || links.length > 0)
 
+  const loading = untrack(() => phoneLinks(link)).then((found) => (links = found))
+
   onMount(() => {
     // Sharing shows that the list matters to the user, so ask for persistent storage now.
     void requestPersistence()
-    void loadLinks()
+    void drawCode()
   })
 
-  async function loadLinks(): Promise<void> {
-    links = await phoneLinks(link)
-    if (links.length === 0) return
+  async function drawCode(): Promise<void> {
+    if ((await loading).length === 0) return
     // The QR module may fail to load while the server is unreachable. The link is still shown.
     const qrModule = await import('./qr-code.ts').catch(() => null)
     code = qrModule?.qrCode(best) ?? null
@@ -58,7 +59,7 @@
   let copied = $state<boolean | null>(null)
   let timer: ReturnType<typeof setTimeout> | undefined
   let canSend = 'share' in navigator && matchMedia('(pointer: coarse)').matches
-  let shownLink = $derived(shortened(best))
+  let shownLink = $derived(links === null ? '…' : shortened(best))
 
   /**
    * Elides the middle of the secret. The displayed link only has to be recognizable, because the button copies the full
@@ -76,7 +77,14 @@
     timer = setTimeout(() => (copied = null), copied ? COPIED_MS : 3 * COPIED_MS)
   }
 
-  function send(): void {
+  async function copyBest(): Promise<void> {
+    // Safari allows copying only during the press, so wait only if necessary.
+    if (links === null) await loading
+    await copy(linkMessage(best))
+  }
+
+  async function send(): Promise<void> {
+    if (links === null) await loading
     // Rejects when the user cancels, which is not an error.
     navigator
       .share({ title: name, url: best, ...(willWarn(best) && { text: GENERAL.certificateWarningInMessage }) })
@@ -121,9 +129,9 @@
   {/if}
   {#if !narrow.matches}{@render scan()}{/if}
   <div class="box">
-    <code dir="ltr" title={best}>{shownLink}</code>
+    <code dir="ltr" title={links === null ? null : best}>{shownLink}</code>
     <!-- svelte-ignore a11y_autofocus: this is the dialog's main control. -->
-    <button type="button" class="button solid copy" autofocus onclick={() => copy(linkMessage(best))}>
+    <button type="button" class="button solid copy" autofocus onclick={copyBest}>
       <Icon name={copied === true ? 'check' : 'copy'} />
       <span class="label">
         <span class={{ away: copied === true }}>{GENERAL.copyLink}</span>

@@ -180,7 +180,9 @@
     {/if}
   {/if}
 </p>
-{#if conflicts.length > 0 && !locked}<div class="conflict"><Conflicts {conflicts} {controls} /></div>{/if}
+{#if conflicts.length > 0 && !locked}<div class={['conflict', { reviewed: controls.offline.hasReviewed(conflicts) }]}>
+    <Conflicts {conflicts} {controls} />
+  </div>{/if}
 {#if copy !== null || missedChanges.activity.length > 0 || conflicts.length === 0}
   <p class="since">
     {#if copy !== null}

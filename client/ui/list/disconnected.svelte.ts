@@ -12,6 +12,10 @@ export class OfflineState {
   missed = $state.raw<readonly Person[]>([])
   /** This browser's versions that lost a conflict, by item. */
   conflicts = $state.raw<ReadonlyMap<ItemId, readonly ShownConflict[]>>(new Map())
+  /** Includes the conflicts without a row: the list's name, and deleted items. */
+  allConflicts: readonly ShownConflict[] = []
+  /** The id of the conflict that Review led to. It is highlighted until the user resolves it. */
+  reviewed = $state.raw<string | null>(null)
   /** This browser's device type, such as "phone". Null if unknown. */
   device = $state.raw<string | null>(null)
   readonly missedChanges: MissedChanges
@@ -29,6 +33,11 @@ export class OfflineState {
     this.device = clusterView.tabs.find(({ me }) => me)?.device ?? null
     const conflicts = recovery?.conflicts ?? []
     if (conflicts.length + this.conflicts.size > 0) this.conflicts = byItem(conflicts)
+    this.allConflicts = conflicts
+  }
+
+  hasReviewed(conflicts: readonly ShownConflict[]): boolean {
+    return conflicts.some(({ id }) => id === this.reviewed)
   }
 }
 

@@ -1,6 +1,8 @@
 /** Handlers for the buttons of notices. */
+import { tick } from 'svelte'
 import type { Controls } from './controls.svelte.ts'
 import type { NoticeAction, ShownNotice } from './notices.ts'
+import { conflictTexts } from '../messages/recovery.ts'
 import type { Action } from '../../view.ts'
 
 /** `onaction` receives the actions that are not edits of the list. */
@@ -19,7 +21,7 @@ export function handleNoticeAction(
   else if (notice.is === 'old-changes') controls.sheet = 'old-changes'
   else if (notice.is === 'back') {
     onaction({ do: 'dismiss-device-back' })
-    if (act === 'look') showFirstConflict(controls)
+    if (act === 'look') void showFirstConflict(controls)
   } else if (act === 'who' || act === 'look') onaction({ do: 'panel', open: true })
   else if (act === 'another-tab') open(location.href.replace(/\/\w+$/, ''), '_blank', 'noopener')
   else if (notice.is === 'sign-in') onaction({ do: 'sign-in', inNewTab: notice.unstored === true })
@@ -51,10 +53,21 @@ export function sendEdit(action: Action, notice: ShownNotice | null, onaction: (
   onaction(action)
 }
 
-/** Focuses the first item that has a conflict. */
-function showFirstConflict(controls: Controls): void {
-  const item = controls.order.latest.find(({ id }) => controls.offline.conflicts.has(id))
+/** Reveals and highlights the first conflict, preferably one of an item, which also gets the focus. */
+async function showFirstConflict(controls: Controls): Promise<void> {
+  const { offline } = controls
+  const item = controls.order.latest.find(({ id }) => offline.conflicts.has(id))
+  const conflict = item === undefined ? offline.allConflicts[0] : offline.conflicts.get(item.id)?.[0]
+  if (conflict === undefined) return
+  // A row hides its conflicts while it is edited.
+  controls.finishEditing()
+  controls.search = null
+  offline.reviewed = conflict.id
   if (item?.done === true) controls.showDone()
   if (item !== undefined) controls.focus(item.id)
-  else document.querySelector('.conflict')?.scrollIntoView({ block: 'center' })
+  await tick()
+  const place = document.querySelector('.reviewed')
+  place?.scrollIntoView({ block: 'center' })
+  // A read-only list does not render its conflicts.
+  if (!place?.querySelector('.decide')) controls.showToast(conflictTexts(conflict, offline.device)[0])
 }

@@ -6,6 +6,8 @@ import { reminder } from '../messages/front.ts'
 import { GENERAL } from '../messages/general.ts'
 
 const LOCAL = /^(?:localhost|127\.[\d.]+|\[::1\])$/
+/** Share has no link to offer until the server has answered. */
+const ADDRESSES_TIMEOUT_MS = 5_000
 
 const isLocal = (link: string): boolean => LOCAL.test(new URL(link).hostname)
 
@@ -32,7 +34,8 @@ export async function linksAtOtherOrigins(link: string): Promise<readonly string
  */
 async function knownLinks(link: string): Promise<readonly string[]> {
   try {
-    const { addresses } = (await (await fetch('./addresses')).json()) as { readonly addresses: readonly string[] }
+    const response = await fetch('./addresses', { signal: AbortSignal.timeout(ADDRESSES_TIMEOUT_MS) })
+    const { addresses } = (await response.json()) as { readonly addresses: readonly string[] }
     return addresses.map((address) => new URL(address).href + new URL(link).hash)
   } catch {
     // The server is unreachable, or the page is hosted elsewhere.

@@ -87,7 +87,10 @@
   role="listitem"
   class="row{item.heading ? ' heading' : ''}{item.done ? ' done' : ''}{editing !== null ? ' editing' : ''}{dragged
     ? ' dragged'
-    : ''}{locked ? ' locked' : ''}{typists !== undefined && editing === null ? ' theirs' : ''}"
+    : ''}{locked ? ' locked' : ''}{typists !== undefined && editing === null ? ' theirs' : ''}{conflicts !==
+    undefined && controls.offline.hasReviewed(conflicts)
+    ? ' reviewed'
+    : ''}"
   style:--hue={typists === undefined ? null : `var(--${typists[0].by.flag.hue})`}
   style:translate={dragged ? `0 ${lift}px` : null}
   aria-setsize={setSize}
@@ -288,6 +291,10 @@
   }
   .row :focus-visible {
     outline: none;
+  }
+  .row.reviewed {
+    --ground: var(--accent-tint);
+    background: var(--ground);
   }
   .row.editing {
     --ground: var(--raised);
