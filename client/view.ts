@@ -27,8 +27,10 @@ import type {
   TabId,
   Typist,
 } from './view-cluster.ts'
+import type { Elsewhere, ListSummary } from './view-front.ts'
 
 export type * from './view-cluster.ts'
+export type * from './view-front.ts'
 
 export type ListId = string
 export type ToastId = number
@@ -60,6 +62,8 @@ export interface FrontScreen {
    * Reads a list as its own page would save it, without opening it. Null if this browser has no copy that it can read.
    */
   readonly copyOf: (list: ListId) => Promise<ListCopy | null>
+  /** Compares all kept lists with the server now, and on each return to the page until the result is called. */
+  readonly confirmCopies?: () => () => void
 }
 
 export interface FoundLinks {
@@ -537,49 +541,10 @@ export type ReplacementAction =
   /** Navigates from a replaced list to the pasted text `link`, or sets `problem`. */
   | { readonly do: 'open-new-link'; readonly link: string }
 
-// The lists of this browser, as the front page shows them.
-
-export interface ListSummary extends Elsewhere {
-  readonly id: string
-  /** The share link, with the secret in the fragment. Share copies it, and the row links to it. */
-  readonly link: string
-  readonly name: string
-  /** Null if this browser has only the link. */
-  readonly items: number | null
-  /** How many items are not done. Null until they have been counted. */
-  readonly open: number | null
-  /** How many of those others have added or unticked since this browser showed the list. */
-  readonly unseen: number
-  /** How many edits of this browser are not agreed yet. */
-  readonly pending: number
-  /** The tabs of this browser that have the list open. */
-  readonly boats: readonly SummaryBoat[]
-  /** A disconnected person who is known to have newer entries than this browser. */
-  readonly latest: Person | null
-  readonly isReplaced?: boolean | undefined
-}
-
-/** Other people who have or had a copy of a list, as far as this browser knows. */
-export interface Elsewhere {
-  readonly others: readonly Person[]
-  /** True if it is known that no other browser ever had the list. */
-  readonly onlyHere: boolean
-  /**
-   * `present`: the server kept the list when this browser last heard from it. `former`: a keeper has had it. Absent if
-   * none has.
-   */
-  readonly serverCopy?: 'present' | 'former' | undefined
-  readonly privacy?: Privacy
-}
-
-export interface SummaryBoat {
-  readonly tab: TabId
-  readonly person: Person
-  readonly leads: boolean
-}
-
 /** The contents of an exported list. */
 export interface ListCopy {
+  /** The server has changes that this copy lacks. */
+  readonly isBehind?: boolean
   readonly name: string
   readonly items: readonly NewItem[]
 }

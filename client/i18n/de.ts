@@ -339,7 +339,20 @@ export const de: Texts = {
     how: 'Schicke diese Links an dein neues Gerät. Füge sie dort bei „Ich habe einen Link“ ein oder importiere die Datei.',
     warning: 'Wer die Links bekommt, kann deine Listen lesen und ändern. Schicke sie nur an dich selbst.',
     notKept: (names) =>
-      `Nicht auf dem Server gespeichert: ${names}. Öffne jede auf beiden Geräten zugleich, bevor du dieses abgibst.`,
+      `Nicht auf dem Server gespeichert: ${names}. Öffne jede auf beiden Geräten zugleich, bevor du dieses abgibst. Schließe jede zuerst auf diesem Gerät.`,
+    unsent: (names) =>
+      `Einige Änderungen in ${names} hat nur dieses Gerät. Öffne jede Liste und kläre sie, bevor du es abgibst.`,
+    unconfirmed: (names) =>
+      `Der Server hat nicht bestätigt, dass er alles aus ${names} hat. Behalte dieses Gerät und prüfe es mit Verbindung erneut.`,
+    replaced: (names) =>
+      `Nicht dabei, weil der Link ersetzt wurde: ${names}. Besorge den neuen Link oder speichere eine Kopie.`,
+    onlyLinks: (names) =>
+      `Bisher nur ein Link: ${names}. Öffne jede Liste auf beiden Geräten zugleich und schließe sie zuerst auf dem alten.`,
+    checking: 'Die Listen werden mit dem Server abgeglichen…',
+    ready:
+      'Der Server hat alle deine Listen und Änderungen. Sobald die Listen auf dem neuen Gerät sind, brauchen sie dieses nicht mehr.',
+    askOldDevice:
+      'Bevor du das alte Gerät löschst, sieh dort nach, ob „Auf ein anderes Gerät umziehen“ noch Änderungen nennt.',
     copy: 'Links kopieren',
     save: 'Als Datei speichern',
     notCopied: 'Die Links ließen sich nicht kopieren. Speichere sie als Datei',
@@ -359,6 +372,9 @@ export const de: Texts = {
     open: (n) => `${number(n)} offen`,
     unseen: (n) => `${number(n)} neu`,
     notOpened: 'Hier noch nicht geöffnet',
+    updating: 'wird aktualisiert…',
+    behind: 'auf diesem Gerät nicht aktuell',
+    missing: 'fehlt auf dem Server',
     hasLatest: (name) => `${name} hat den neuesten Stand`,
     withPeople: (names) => `mit ${names}`,
     willBeDeleted: 'Niemand sonst hat sie: Sie wird endgültig gelöscht.',
@@ -629,6 +645,8 @@ export const de: Texts = {
     importedAsNew:
       'Jede Liste wird als neue importiert, die nur dieser Browser hat, bis du sie teilst. Die Listen, die hier sind, bleiben, wie sie sind.',
     saveNow: 'Speichern',
+    behind: (names) =>
+      `Der Kopie fehlen die neuesten Änderungen in ${names}. Öffne jede Liste mit Verbindung und speichere erneut.`,
     notIn: (lists) => `Nicht in der Kopie: ${lists}. Öffne, was fehlt, und speichere dort eine Kopie.`,
     create: (lists) => plural(lists, { one: '1 Liste anlegen', other: `${number(lists)} Listen anlegen` }),
   },

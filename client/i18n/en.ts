@@ -345,7 +345,18 @@ export const en = {
     how: 'Send these links to your new device. There, paste them into “I have a link”, or import the file.',
     warning: 'Whoever gets the links can read and edit your lists. Send them only to yourself.',
     notKept: (names: string) =>
-      `Not kept on the server: ${names}. Open each on both devices at once, before you give this one away.`,
+      `Not kept on the server: ${names}. Open each on both devices at once, before you give this one away. Close each on this device first.`,
+    unsent: (names: string) =>
+      `Only this device has some of the edits in ${names}. Open each and settle them before you give it away.`,
+    unconfirmed: (names: string) =>
+      `The server has not confirmed that it has everything in ${names}. Keep this device, and check again with a connection.`,
+    replaced: (names: string) => `Left out, because the link was replaced: ${names}. Get the new link, or save a copy.`,
+    onlyLinks: (names: string) =>
+      `Still only a link: ${names}. Open each on both devices at once, and close it on the old one first.`,
+    checking: 'Checking the lists with the server…',
+    ready:
+      'The server has all your lists and edits. Once the lists are on the new device, they no longer need this one.',
+    askOldDevice: 'Before you wipe the old device, see whether its “Move to another device” names any edits.',
     copy: 'Copy the links',
     save: 'Save as a file',
     notCopied: 'Could not copy the links. Save them as a file',
@@ -362,6 +373,9 @@ export const en = {
     open: (items: number) => `${number(items)} open`,
     unseen: (items: number) => `${number(items)} new`,
     notOpened: 'Not opened here yet',
+    updating: 'updating…',
+    behind: 'not up to date on this device',
+    missing: 'missing on the server',
     hasLatest: (name: string) => `${name} has the latest`,
     withPeople: (names: string) => `with ${names}`,
     willBeDeleted: 'Nobody else has it: it will be deleted for good.',
@@ -639,6 +653,8 @@ export const en = {
     importedAsNew:
       'Each list is imported as a new one, which only this browser has until you share it. Your existing lists stay as they are.',
     saveNow: 'Save',
+    behind: (names: string) =>
+      `The copy lacks the latest changes to ${names}. Open each with a connection, and save again.`,
     notIn: (lists: string) => `Not in the copy: ${lists}. Open each one and save a copy there.`,
     create: (lists: number) => `Create ${plural(lists, 'list')}`,
   },

@@ -328,7 +328,20 @@ export const es: Texts = {
     how: 'Envía estos enlaces a tu nuevo dispositivo. Allí, pégalos en «Tengo un enlace» o importa el archivo.',
     warning: 'Quien reciba los enlaces podrá leer y editar tus listas. Envíatelos solo a ti.',
     notKept: (names) =>
-      `Sin guardar en el servidor: ${names}. Abre cada una en los dos dispositivos a la vez antes de desprenderte de este.`,
+      `Sin guardar en el servidor: ${names}. Abre cada una en los dos dispositivos a la vez antes de desprenderte de este. Ciérralas primero en este dispositivo.`,
+    unsent: (names) =>
+      `Solo este dispositivo tiene algunos cambios de ${names}. Abre cada lista y resuélvelos antes de desprenderte de él.`,
+    unconfirmed: (names) =>
+      `El servidor no ha confirmado que tenga todo el contenido de ${names}. Conserva este dispositivo y vuelve a comprobarlo con conexión.`,
+    replaced: (names) =>
+      `Sin incluir, porque se reemplazó el enlace: ${names}. Consigue el nuevo enlace o guarda una copia.`,
+    onlyLinks: (names) =>
+      `Por ahora solo está el enlace: ${names}. Abre cada lista en los dos dispositivos a la vez y ciérrala primero en el antiguo.`,
+    checking: 'Comprobando las listas con el servidor…',
+    ready:
+      'El servidor tiene todas tus listas y cambios. Cuando las listas estén en el nuevo dispositivo, ya no necesitarán este.',
+    askOldDevice:
+      'Antes de borrar el dispositivo antiguo, mira allí si «Pasar a otro dispositivo» menciona algún cambio.',
     copy: 'Copiar los enlaces',
     save: 'Guardar como archivo',
     notCopied: 'No se han podido copiar los enlaces. Guárdalos como archivo',
@@ -348,6 +361,9 @@ export const es: Texts = {
     open: (n) => plural(n, { one: '1 pendiente', other: `${number(n)} pendientes` }),
     unseen: (n) => plural(n, { one: '1 nuevo', other: `${number(n)} nuevos` }),
     notOpened: 'Aún no se ha abierto aquí',
+    updating: 'actualizando…',
+    behind: 'sin actualizar en este dispositivo',
+    missing: 'falta en el servidor',
     hasLatest: (name) => `${name} tiene lo más reciente`,
     withPeople: (names) => `con ${names}`,
     willBeDeleted: 'Nadie más la tiene: se eliminará definitivamente.',
@@ -616,6 +632,8 @@ export const es: Texts = {
     importedAsNew:
       'Cada lista se importa como una nueva, que solo tiene este navegador hasta que la compartas. Las listas que ya están aquí no cambian.',
     saveNow: 'Guardar',
+    behind: (names) =>
+      `A la copia le faltan los últimos cambios de ${names}. Abre cada lista con conexión y vuelve a guardar.`,
     notIn: (lists) => `No está en la copia: ${lists}. Abre lo que falta y guarda una copia allí.`,
     create: (lists) => plural(lists, { one: 'Crear 1 lista', other: `Crear ${number(lists)} listas` }),
   },

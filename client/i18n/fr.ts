@@ -331,7 +331,20 @@ export const fr: Texts = {
     how: 'Envoyez ces liens à votre nouvel appareil. Collez-les dans « J’ai un lien », ou importez le fichier.',
     warning: 'Quiconque reçoit les liens peut lire et modifier vos listes. Ne les envoyez qu’à vous-même.',
     notKept: (names) =>
-      `Absent du serveur : ${names}. Ouvrez chaque liste sur les deux appareils en même temps avant de vous séparer de celui-ci.`,
+      `Absent du serveur : ${names}. Ouvrez chaque liste sur les deux appareils en même temps avant de vous séparer de celui-ci. Fermez-la d’abord sur cet appareil.`,
+    unsent: (names) =>
+      `Seul cet appareil a certaines modifications de ${names}. Ouvrez chaque liste et réglez-les avant de vous en séparer.`,
+    unconfirmed: (names) =>
+      `Le serveur n’a pas confirmé qu’il a tout le contenu de ${names}. Gardez cet appareil et vérifiez de nouveau avec une connexion.`,
+    replaced: (names) =>
+      `Non inclus, car le lien a été remplacé : ${names}. Demandez le nouveau lien ou enregistrez une copie.`,
+    onlyLinks: (names) =>
+      `Seul le lien est ici pour l’instant : ${names}. Ouvrez chaque liste sur les deux appareils en même temps, et fermez-la d’abord sur l’ancien.`,
+    checking: 'Vérification des listes auprès du serveur…',
+    ready:
+      'Le serveur a toutes vos listes et modifications. Une fois sur le nouvel appareil, les listes n’auront plus besoin de celui-ci.',
+    askOldDevice:
+      'Avant d’effacer l’ancien appareil, vérifiez si « Passer à un autre appareil » y signale des modifications.',
     copy: 'Copier les liens',
     save: 'Enregistrer un fichier',
     notCopied: 'Impossible de copier les liens. Enregistrez un fichier',
@@ -351,6 +364,9 @@ export const fr: Texts = {
     open: (n) => `${number(n)} à faire`,
     unseen: (n) => plural(n, { one: `${number(n)} nouveau`, other: `${number(n)} nouveaux` }),
     notOpened: 'Pas encore ouverte ici',
+    updating: 'mise à jour…',
+    behind: 'pas à jour sur cet appareil',
+    missing: 'absente du serveur',
     hasLatest: (name) => `${name} a la dernière version`,
     withPeople: (names) => `avec ${names}`,
     willBeDeleted: 'Personne d’autre ne l’a : elle sera perdue.',
@@ -620,6 +636,8 @@ export const fr: Texts = {
     importedAsNew:
       'Chaque liste est importée comme une nouvelle liste, que seul ce navigateur possède tant que vous ne la partagez pas. Les listes déjà présentes ne changent pas.',
     saveNow: 'Enregistrer',
+    behind: (names) =>
+      `Il manque à la copie les dernières modifications de ${names}. Ouvrez chaque liste avec une connexion et enregistrez de nouveau.`,
     notIn: (lists) => `Absent de la copie : ${lists}. Ouvrez ce qui manque et enregistrez une copie depuis sa page.`,
     create: (lists) => plural(lists, { one: `Créer ${number(lists)} liste`, other: `Créer ${number(lists)} listes` }),
   },

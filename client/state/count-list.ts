@@ -3,9 +3,10 @@ import { sessionOf } from '../../shared/list/commands.ts'
 import type { List } from '../../shared/list/list.ts'
 import { changedBy, type Item, type Slot } from '../../shared/list/order.ts'
 import { isSessionOf } from '../../shared/replica/session-name.ts'
+import type { ListRecord } from '../../shared/supervisor/ports.ts'
 import { hash } from '../flags.ts'
 import { read, write } from '../storage/web-storage.ts'
-import type { ListCounts } from './list-counts.ts'
+import { countsOf, type ListCounts } from './list-counts.ts'
 
 interface Viewer {
   readonly room: string
@@ -25,7 +26,7 @@ export function countList(list: List, { room, me, isShown }: Viewer): ListCounts
     if (!slot.item.done) open.push(slot)
   }
   const counts = { name: list.name, items, open: open.length, unseen: 0 }
-  const storageKey = `flotilla:shown:${room}`
+  const storageKey = shownKey(room)
   const before = isShown ? null : read('localStorage', storageKey)
   if (before === null) {
     write('localStorage', storageKey, open.map(keyOf).join(' '))
@@ -35,6 +36,22 @@ export function countList(list: List, { room, me, isShown }: Viewer): ListCounts
   const isMine = (slot: Slot): boolean => isSessionOf(me, sessionOf(changedBy(slot, 'done'))?.[0] ?? '')
   return { ...counts, unseen: open.filter((slot) => !shown.has(keyOf(slot)) && !isMine(slot)).length }
 }
+
+/** True if the front page has counted something on the server that this copy lacks. */
+export function lacksCounted(copy: List | null, record: ListRecord, me: string): boolean {
+  const counted = countsOf(record)
+  if (!counted?.version) return false
+  const own = copy && countList(copy, { room: record.room, me, isShown: false })
+  return (['name', 'items', 'open', 'unseen'] as const).some((what) => own?.[what] !== counted[what])
+}
+
+/** Returns a test of whether an item was open when this browser last showed the list. */
+export function shownAsOpen(room: string): (slot: Slot) => boolean {
+  const shown = new Set(read('localStorage', shownKey(room))?.split(' '))
+  return (slot) => shown.has(keyOf(slot))
+}
+
+const shownKey = (room: string): string => `flotilla:shown:${room}`
 
 /** Cached, because a list that is being edited is counted every second. */
 const keys = new WeakMap<Item, string>()

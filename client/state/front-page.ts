@@ -9,7 +9,7 @@ import type { Browser } from '../tab/browser.ts'
 import type { createList } from '../tab/create-list.ts'
 import { KeeperMemory } from '../tab/keeper-memory.ts'
 import { lastShown } from '../tab/installed-app.ts'
-import { countsOf, pruneCounts } from './list-counts.ts'
+import { countsOf, pruneCounts, visitLock } from './list-counts.ts'
 import { People } from './people.ts'
 import { flagOf } from '../flags.ts'
 import type { FrontProblem, FrontScreen, ListSummary, Person } from '../view.ts'
@@ -25,6 +25,8 @@ export interface StoredSummary {
   readonly summary: ListSummary
   readonly record: ListRecord
   /** The server has an encrypted log of the list, or this browser has never had the list and cannot know. */
+  readonly expectsLog: boolean
+  /** Also true for any shared list, which another person may have had kept since. */
   readonly mayBeKept: boolean
 }
 
@@ -39,11 +41,14 @@ export async function summaries(browser: Browser, me: Person): Promise<readonly 
     current.map(async (record): Promise<StoredSummary> => {
       const { room, secret, onlyHere, members, isKept } = record
       const records = splitRecords(await registry.nodes(room))
-      const nodes = nodesInState(['usable'], records.nodes).filter(({ node }) => held.has(nodeLock(node)))
+      const isVisited = held.has(visitLock(room))
+      const nodes = nodesInState(['usable'], records.nodes).filter(({ node }) => !isVisited && held.has(nodeLock(node)))
       const memory = new KeeperMemory(room)
       memory.restore({ isKept, members })
       const counts = countsOf(record)
-      const isOnlyLink = records.nodes.length === 0 && record.agreedAt === null && members === undefined
+      // A killed visit may leave an empty node. A restored record has no times, and says nothing about its nodes.
+      const hasNoLog = records.nodes.every(({ lastIndex }) => lastIndex === 0 && record.visitedAt > 0)
+      const isOnlyLink = hasNoLog && record.agreedAt === null && members === undefined
       const isReplaced = records.link.replacedBy !== null
       const summary = {
         id: room,
@@ -58,9 +63,11 @@ export async function summaries(browser: Browser, me: Person): Promise<readonly 
         privacy: memory.facts,
         latest: null,
         isReplaced,
+        isOnlyLink,
       }
       const isKeptEncrypted = memory.facts.isEncrypted === true && memory.isKept === true
-      return { summary, record, mayBeKept: !isReplaced && (isKeptEncrypted || isOnlyLink) }
+      const mayBeKept = !isReplaced && !summary.onlyHere
+      return { summary, record, mayBeKept, expectsLog: isKeptEncrypted || isOnlyLink }
     }),
   )
 }

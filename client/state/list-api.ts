@@ -8,6 +8,7 @@ import { createList } from '../tab/create-list.ts'
 import { endPush } from '../tab/lazy-push.ts'
 import { retireStored } from '../tab/reset-list.ts'
 import { leaveAfterStop, leaveClosedList, leaveList } from '../tab/leave-list.ts'
+import { lacksCounted } from './count-list.ts'
 import { duplicateList } from './duplicate-list.ts'
 import { ListState } from './list-state.ts'
 import { dispatchListAction } from './list-actions.ts'
@@ -40,5 +41,8 @@ export type Lists = typeof lists
  */
 async function storedCopy(browser: Browser, room: string): Promise<ListCopy | null> {
   const list = await storedList({ ...browser, replication: REPLICA }, room)
-  return list === null ? null : { name: list.name, items: withRefused(list.items, new Refusals(room).all) }
+  if (list === null) return null
+  const [records, me] = await Promise.all([browser.registry.lists(), browser.registry.person()])
+  const isBehind = records.some((record) => record.room === room && lacksCounted(list.list, record, me.id))
+  return { name: list.name, items: withRefused(list.items, new Refusals(room).all), isBehind }
 }

@@ -8,9 +8,12 @@ export interface ListCounts {
   readonly open: number
   /** The open items that others have added or unticked since this browser showed the list. */
   readonly unseen: number
-  /** The version of the server's log that was counted. Absent if this browser's copy was. */
+  /** The version of the server's log that was counted, or empty for a visit. Absent if the list's own page counted. */
   readonly version?: string
 }
+
+/** Held while a front page visits the list (K19). */
+export const visitLock = (room: string): string => `visit:${room}`
 
 type RecordKey = Pick<ListRecord, 'room' | 'visitedAt'>
 

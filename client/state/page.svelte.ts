@@ -27,6 +27,7 @@ import {
   guestProblem,
   type StoredSummary,
 } from './front-page.ts'
+import { FrontUpdates } from './front-updates.ts'
 import { ListRecordWriter } from './list-metadata.ts'
 import type { ListState } from './list-state.ts'
 import type { Lists } from './list-api.ts'
@@ -55,6 +56,7 @@ export class Page {
     practiceScreen() ?? (isLink(readAddress(location)) || this.#resuming !== null ? null : EMPTY_FRONT),
   )
   #front: FrontScreen = EMPTY_FRONT
+  readonly #frontUpdates: FrontUpdates
   #list: ListState | null = null
   #dispatchListAction: Lists['actionOfList'] | null = null
   /** The secret of the list that is open or being opened. */
@@ -76,6 +78,8 @@ export class Page {
   /** The secret of the list that the user opened to rename it. */
   #toRename: string | null = null
   #isDuplicating = false
+  /** True while the sheet for moving to another device is open. */
+  #isMoving = false
   /** The secret of a kept list's duplicate, until it has opened. */
   #duplicateOfKept: string | null = null
   /** The timer that polls for view changes caused only by the passing of time. */
@@ -88,6 +92,7 @@ export class Page {
     this.#beforeListCloses = beforeListCloses
     this.#browser = browser
     this.#load = load
+    this.#frontUpdates = new FrontUpdates(browser, () => this.#showFront())
     addEventListener('hashchange', () => this.#run(this.#openFromUrl()))
     addEventListener('popstate', () => this.#renderScheduler.requestRender())
     // Added before the list's own `pagehide` listener, so that these run before the list closes.
@@ -244,7 +249,7 @@ export class Page {
     this.#added = null
     this.#secret = link?.secret ?? null
     if (this.#toRename !== this.#secret) this.#toRename = null
-    await this.#closed
+    await Promise.all([this.#closed, this.#frontUpdates.stop()])
     if (isOvertaken()) return
     if (link === null) return this.#showCurrentFront()
     const { openList, actionOfList } = await this.#lists()
@@ -298,6 +303,7 @@ export class Page {
     const close = async (): Promise<void> => {
       await list.drain()
       await list.push.flush()
+      await list.whenSaved()
       list.push.close()
       const written = recordWriter?.write()
       list.open.leave()
@@ -331,39 +337,45 @@ export class Page {
   }
 
   async #readFront(): Promise<readonly StoredSummary[]> {
+    const withFindings = this.#frontUpdates.snapshot()
     const me = personOf(await this.#browser.registry.person())
     const lists = (await summaries(this.#browser, me)).filter(({ record }) => !this.#forgetting.has(record.room))
-    const copyOf = async (list: string): Promise<ListCopy | null> =>
-      (await this.#lists()).storedCopy(this.#browser, list)
+    const copyOf = (list: string): Promise<ListCopy | null> =>
+      this.#frontUpdates.copyOf(list, async () => (await this.#lists()).storedCopy(this.#browser, list))
     const isDeleting = [...this.#forgetting.values()].some(({ fromServer }) => fromServer)
     this.#front = {
       ...EMPTY_FRONT,
       me,
-      lists: lists.map(({ summary }) => summary),
+      lists: lists.map(withFindings),
       added: this.#added,
       problem: this.#problem,
       isDeleting,
       movedTo: this.#movedTo,
       copyOf,
+      confirmCopies: () => this.#confirmCopies(),
     }
     this.#renderScheduler.requestRender()
     return lists
   }
 
-  /** Shows the stored counts, and then brings them up to date. If that fails, they stay. */
-  async #showCurrentFront(): Promise<void> {
-    const due = (await this.#readFront()).filter(({ summary, mayBeKept }) => mayBeKept || summary.open === null)
-    if (due.length === 0 || practiceScreen() !== null) return
-    // The first frame must not wait for that code.
-    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))
-    const counter = await import('./refresh-counts.ts').catch(() => null)
-    const refresh = async ({ record, mayBeKept }: StoredSummary): Promise<void> => {
-      const isWanted = (): boolean =>
-        this.#secret === null && this.#front.lists?.some(({ id }) => id === record.room) === true
-      if (!isWanted() || (await counter?.refreshCounts(this.#browser, record, { mayBeKept, isWanted })) !== true) return
-      await this.#showFront()
+  /** Shows the stored lists, and then brings them up to date. If that fails, they stay. */
+  #showCurrentFront(): Promise<void> {
+    const read = async (): Promise<readonly StoredSummary[]> => {
+      const lists = await this.#readFront()
+      // Forgetting opens a list, and a page runs one list at a time.
+      return this.#secret === null && practiceScreen() === null && this.#forgetting.size === 0 ? lists : []
     }
-    await Promise.allSettled(due.map(refresh))
+    return this.#frontUpdates.start(read, this.#isMoving)
+  }
+
+  /** The earlier findings are withdrawn at once, so that the caller never shows them as confirmed. */
+  #confirmCopies(): () => void {
+    const lists = this.#front.lists?.map((list) => (list.sync ? { ...list, sync: 'checking' as const } : list))
+    this.#front = { ...this.#front, lists: lists ?? null }
+    this.#renderScheduler.render()
+    this.#isMoving = true
+    this.#run(this.#showCurrentFront())
+    return () => (this.#isMoving = false)
   }
 
   async #addLinks(found: FoundLinks): Promise<void> {
@@ -424,7 +436,7 @@ export class Page {
   async #forget(list: string | null, fromServer: boolean): Promise<void> {
     const room = list ?? this.#list?.open.room ?? null
     if (room === null) return
-    await this.#closed
+    await Promise.all([this.#closed, this.#frontUpdates.stop()])
     const record = (await this.#browser.registry.lists()).find((known) => known.room === room)
     const open = this.#list?.open.room === room ? this.#list.open : null
     if (open !== null) {
@@ -452,7 +464,7 @@ export class Page {
     } finally {
       this.#forgetting.delete(room)
     }
-    await this.#showFront()
+    await this.#showCurrentFront()
   }
 
   /**

@@ -94,6 +94,11 @@ export class PushState {
     if (isNews && result.ok && result.id !== null) this.#agreed.push(result.id)
   }
 
+  /** Resolves once the notifier has the items that were agreed while its code was loading. */
+  async whenLoaded(): Promise<void> {
+    await this.#loading?.catch(() => {})
+  }
+
   /** See `ItemNotifier.flush`. */
   async flush(): Promise<void> {
     await this.#push?.notifier.flush()

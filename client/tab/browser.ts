@@ -1,6 +1,7 @@
 /** The browser's ports and capabilities that the page uses. Created once per page. */
 import type { PlainTransition } from '../../shared/host/transition.ts'
 import { pageSources, TabClock } from '../../shared/adapters/clock.ts'
+import type { ListVisit } from '../../shared/list-client/visit.ts'
 import { portsOfBrowser, type Ports } from './ports.ts'
 import { cachePageOffline, type NewerBuild } from './offline-cache.ts'
 
@@ -10,6 +11,8 @@ export interface Browser extends Ports {
   readonly newerBuild: NewerBuild
   /** Listeners for the transitions of this page's nodes, whichever list is open. */
   readonly transitionListeners: TransitionListeners
+  /** Set in the copy with which the front page visits a list. */
+  readonly visit?: ListVisit
 }
 
 export type TransitionListeners = Set<(transition: TimedTransition) => void>

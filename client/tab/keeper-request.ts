@@ -137,6 +137,11 @@ export class KeeperControl {
     return { is: isHere ? this.#withKeeper(tabs, hasList) : this.#withoutKeeper(hasList), problem }
   }
 
+  /** True if the server's latest status says that it keeps the list. */
+  get isKeptNow(): boolean {
+    return keepsList(this.#options.server.keepStatus) === true
+  }
+
   /** True if a Keep or Stop can be sent now. */
   get canRequest(): boolean {
     const { server, client } = this.#options

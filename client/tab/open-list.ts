@@ -116,7 +116,8 @@ async function connectList(
     const { clock } = faults ?? options
     const transport = detector.filter((faults ?? options).transport, changed)
     const isLinkExposed = (): boolean => link.isLinkExposed
-    return ListClient.open({ ...options, clock, transport, isLinkExposed }, handleChange, watch, link.optionsFor(mesh))
+    const own = browser.visit?.optionsFrom(options) ?? options
+    return ListClient.open({ ...own, clock, transport, isLinkExposed }, handleChange, watch, link.optionsFor(mesh))
   }
   const opening = { secret, replication: REPLICA, settings: SETTINGS, openMesh: loadAndOpenMesh, admits }
   const { room, mesh, client, leave } = await openInTab(browser, opening, begin)

@@ -8,6 +8,7 @@ import { EncryptedStore } from '../../shared/keeper/encrypted/store.ts'
 import { keptLog } from '../../shared/keeper/kept-log.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import { ListReplica } from '../../shared/list-client/list-replica.ts'
+import { isRecord } from '../../shared/signaling.ts'
 import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
 import type { ListRecord } from '../../shared/supervisor/ports.ts'
 import { replayLog } from '../../shared/supervisor/stored-log.ts'
@@ -16,27 +17,41 @@ import { defaultSignalingUrl } from '../network/open-mesh.ts'
 import { peekAt } from '../network/peek-connection.ts'
 import { logCacheOf } from './log-cache.ts'
 
-interface KeptList {
-  readonly replica: ListReplica
+export interface KeptList {
+  /** Decrypts and replays the log, once. Null if the server cannot provide all that is agreed. */
+  replica(): Promise<ListReplica | null>
   /** Changes with every write to the log. */
   readonly version: string
 }
 
-/** Null if the log is still at `knownVersion`, or if the server cannot provide all that is agreed. */
+/** `usesCache`: false for a list that probably has no log, because a cache is a database of its own. */
 export async function readKeptList(
   ports: Pick<SupervisorPorts, 'clock' | 'locks'>,
   { room, secret }: Pick<ListRecord, 'room' | 'secret'>,
-  knownVersion: string | undefined,
-): Promise<KeptList | null> {
-  const [key, token] = [storeKeyOf(secret), storeTokenOf(secret)]
-  const cache = new CachedLog(logCacheOf(ports, room), ports.clock)
+  usesCache: boolean,
+): Promise<KeptList | 'not-here' | 'incomplete' | 'no-reply'> {
+  const token = storeTokenOf(secret)
+  const cache = new CachedLog(usesCache ? logCacheOf(ports, room) : undefined, ports.clock)
   const cached = await cache.load()
-  const bytes = await peekDownload(
-    (offset, length) =>
-      peekAt(defaultSignalingUrl(), { room, token, offset, length, isList: true }).then(readPeekedPart),
-    cached,
-  )
-  if (bytes === null || bytes === 'changing' || versionOf(bytes) === knownVersion) return null
+  let answer: unknown
+  const bytes = await peekDownload(async (offset, length) => {
+    answer = await peekAt(defaultSignalingUrl(), { room, token, offset, length, isList: true })
+    return readPeekedPart(answer)
+  }, cached)
+  if (!isRecord(answer)) return 'no-reply'
+  if (bytes === null || bytes === 'changing') return answer['refusal'] === 'not-here' ? 'not-here' : 'incomplete'
+  let replica: Promise<ListReplica | null> | undefined
+  return { version: versionOf(bytes), replica: () => (replica ??= replicaIn(bytes, { room, secret, cache, cached })) }
+}
+
+interface LogSource extends Pick<ListRecord, 'room' | 'secret'> {
+  readonly cache: CachedLog
+  /** What the cache had before the download. */
+  readonly cached: Uint8Array
+}
+
+async function replicaIn(bytes: Uint8Array, { room, secret, cache, cached }: LogSource): Promise<ListReplica | null> {
+  const key = storeKeyOf(secret)
   const log = decodeLog(key, bytes)
   const size = typeof log === 'string' ? 0 : log.records.reduce((sum, record) => sum + record.bytes.length, 0)
   const isCacheReused = size >= cached.length && versionOf(bytes.subarray(0, cached.length)) === versionOf(cached)
@@ -46,8 +61,7 @@ export async function readKeptList(
   // Records that end before the cache does may follow from damage to the cache, which is now repaired.
   if (typeof log === 'string' || (!log.isWhole && size < cached.length)) return null
   const kept = await keptLog(new EncryptedStore(key, log, async () => {}), room)
-  const replica = kept?.log && kept.isComplete ? replayLog(new ListReplica(REPLICA), kept.log) : null
-  return replica && { replica, version: versionOf(bytes.subarray(0, size)) }
+  return kept?.log && kept.isComplete ? replayLog(new ListReplica(REPLICA), kept.log) : null
 }
 
 const versionOf = (log: Uint8Array): string => toBase64url(tagOf(log))

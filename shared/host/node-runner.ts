@@ -277,6 +277,11 @@ export class NodeRunner {
     if (messages.length > 0) this.#events.send(messages)
   }
 
+  /** True if no write is in flight. Only then does `stop` leave a journal with all that the node has applied. */
+  get isSaved(): boolean {
+    return this.#node.saves.inFlight === null && this.#hinting === null
+  }
+
   /** True while saves are blocked by a full quota or a lost database. */
   get cannotStore(): boolean {
     return this.#cannotStore

@@ -176,6 +176,11 @@ export class LinkReplacement {
     this.#schedule(0)
   }
 
+  /** Stores a known replacement now, instead of at the next tick. Must not be called within a node's step. */
+  flush(): void {
+    this.#replaced.update()
+  }
+
   /** Call when the server reports a final Stop. It cannot be verified, but 0.4.0 leaves no marker. */
   handleServerReport(): void {
     this.#replaced.learn(UNKNOWN_SUCCESSOR)

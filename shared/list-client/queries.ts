@@ -180,6 +180,11 @@ export function ownCopy({ host }: Hosting): CopyProgress | null {
   }
 }
 
+/** True if this browser would keep all that the tab shows as agreed, should the tab leave now. */
+export function isSaved({ host }: Hosting): boolean {
+  return host.isSaved
+}
+
 /** True for the node whose log the page shows. */
 export function isMain({ host }: Hosting, node: NodeId): boolean {
   return host.main?.id === node

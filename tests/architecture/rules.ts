@@ -132,7 +132,8 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
   ...forEach(KEEPER_ENTRY_POINTS, [...BELOW_KEEPER, 'server/keeper', 'server/shutdown.ts', 'server/settings.ts']),
   // Entry points and settings, which may import the three folders above.
   server: { ours: ['shared'], packages: ['node:'] },
-  'client/view.ts': { ours: ['client/view-cluster.ts'], packages: [] },
+  'client/view.ts': { ours: ['client/view-front.ts', 'client/view-cluster.ts'], packages: [] },
+  'client/view-front.ts': { ours: ['client/view-cluster.ts'], packages: [] },
   'client/view-cluster.ts': { ours: [], packages: [] },
   'client/flags.ts': { ours: ['client/view.ts'], packages: [] },
   'client/network': {

@@ -8,11 +8,14 @@ import { pause } from './tabs.ts'
 import { countNextTab } from './timeline.ts'
 
 const LISTS = 12
+const FEW = 3
 
 interface Visit {
   readonly shown: number
   /** Absent for a build whose front page does not read the server. */
   readonly current?: number
+  /** Absent for a build whose front page does not synchronize. */
+  readonly synced?: number
   /** In KiB. */
   readonly down: number
 }
@@ -33,9 +36,14 @@ export function frontPage(options: Options): Promise<Figures> {
       const changed = await visit(owner, testbed.homeOrigin, nth + 1)
       return { changed, unchanged: await visit(owner, testbed.homeOrigin, nth + 1) }
     })
+    const few = await testbed.sample(async () => {
+      await testbed.withRoundTrip(0, () => addToEach(other, links.slice(0, FEW)))
+      return (await visit(owner, testbed.homeOrigin, null)).synced
+    })
     const median = (figure: (sample: (typeof samples)[number]) => number): number => round(p50(samples.map(figure)), 1)
     return {
       front_shown_ms: median(({ changed }) => changed.shown),
+      ...(few[0] !== undefined && { front_synced_ms: round(p50(few.map(Number)), 1) }),
       ...(samples[0]!.changed.current !== undefined && {
         front_current_ms: median(({ changed }) => changed.current!),
         front_changed_down_kb: median(({ changed }) => changed.down),
@@ -55,16 +63,17 @@ async function addToEach(browser: BrowserContext, links: readonly string[]): Pro
   }
 }
 
-async function visit(browser: BrowserContext, url: string, unseen: number): Promise<Visit> {
+async function visit(browser: BrowserContext, url: string, unseen: number | null): Promise<Visit> {
   const bytes = countNextTab(browser)
   const page = await browser.newPage()
   await page.addInitScript(recordRows, [LISTS, `${unseen} new`] as const)
   await pause(SETTLE_MS)
   await page.goto(url)
   await page.waitForFunction(() => 'shown' in window.steps, null, { polling: 100 })
-  if ((await page.getByText(/\d open/).count()) > 0) {
+  if (unseen !== null && (await page.getByText(/\d open/).count()) > 0) {
     await page.waitForFunction(() => 'current' in window.steps, null, { polling: 100 })
   }
+  await page.locator('[data-syncing=true]').waitFor({ state: 'detached', timeout: 120_000 })
   await pause(2 * SETTLE_MS)
   const steps = await page.evaluate(() => window.steps)
   await page.close()
@@ -78,12 +87,14 @@ function recordRows([count, news]: readonly [number, string]): void {
     const rows = [...document.querySelectorAll('main li')]
     if (rows.length < count) return
     const isCurrent = rows.every((row) => row.textContent.includes(news))
+    const isSynced = document.querySelector('[data-syncing=false]') !== null
     const { port1, port2 } = new MessageChannel()
     port1.addEventListener('message', () => {
       steps['shown'] ??= performance.now()
+      if (isSynced) steps['synced'] ??= performance.now()
       if (isCurrent) steps['current'] ??= performance.now()
     })
     port1.start()
     requestAnimationFrame(() => port2.postMessage(null))
-  }).observe(document, { subtree: true, childList: true, characterData: true })
+  }).observe(document, { subtree: true, childList: true, characterData: true, attributeFilter: ['data-syncing'] })
 }

@@ -34,6 +34,22 @@ test('exporting all lists saves the readable ones and names those that could not
   await sheet.getByRole('alert').getByText('Open the list, and save a copy there').waitFor()
 })
 
+test('K9: exporting all lists names those whose copy is behind the server', async () => {
+  const page = await openPage('state=front')
+  await page.evaluate(() => {
+    const front = window.screens['front']!()
+    if (front.at !== 'front') throw new Error('This is no front page.')
+    const behind = front.lists![1]!.id
+    window.fake.show({ ...front, copyOf: async (id) => ({ ...(await front.copyOf(id))!, isBehind: id === behind }) })
+  })
+  await page.getByRole('button', { name: 'Save a copy of everything' }).click()
+  await page.getByRole('button', { name: 'Save', exact: true }).click()
+  await page
+    .getByRole('alert')
+    .getByText(/lacks the latest changes to \W*Saturday market\W*\. /)
+    .waitFor()
+})
+
 test('importing on the front page rejects a file without lists, and skips a list with too many items', async () => {
   const page = await openPage('state=first')
   await page.getByRole('button', { name: 'Settings' }).click()

@@ -19,7 +19,7 @@
   import type { FrontScreen, ListSummary, Action } from '../../view.ts'
   import { textsOf } from '../../i18n/language.svelte.ts'
   import { customName } from '../../i18n/default-names.ts'
-  import { damagedText, MOVE, problemText } from '../messages/front.ts'
+  import { aboutLists, damagedText, isSyncing, MOVE, problemText } from '../messages/front.ts'
   import { GENERAL, youAre, NAME_MAX } from '../messages/general.ts'
   import { EVERYTHING, IMPORT_EXPORT } from '../messages/import-export.ts'
   import { isolate } from '../messages/user-text.ts'
@@ -35,6 +35,13 @@
   let isFirst = $derived(screen.lists?.length === 0)
   let hasLists = $derived(screen.lists === null ? screen.expectsLists === true : !isFirst)
   let added = $derived(screen.added ?? null)
+  let moved = $derived(
+    screen.lists?.filter(({ link }) => added?.links.some(({ secret }) => link.endsWith(secret))) ?? [],
+  )
+  let arrived = $derived(moved.filter(({ isOnlyLink }) => isOnlyLink !== true).length)
+  let onlyLinks = $derived(
+    screen.lists?.filter((list) => list.isOnlyLink && !list.isReplaced && !isSyncing(list)) ?? [],
+  )
   // Several links stay on the front page, so the dialog into which they were pasted has to close itself.
   $effect(() => {
     if (added !== null && untrack(() => sheet?.is) === 'link') sheet = null
@@ -142,14 +149,22 @@
         text={damagedText(added)}
       />{/if}
   </p>
-  {#if added !== null && added.links.length > 0}<p class="status" role="status">
-      {MOVE.added(added.links.length)}
-    </p>{/if}
+  {#if moved.length + onlyLinks.length > 0}
+    <p class="status" role="status">
+      {#if moved.some(isSyncing)}
+        {MOVE.checking}
+      {:else}
+        {#if arrived > 0}{MOVE.added(arrived)}{/if}
+        <UserText text={aboutLists(MOVE.onlyLinks, onlyLinks)} />
+        {#if arrived > 0}{MOVE.askOldDevice}{/if}
+      {/if}
+    </p>
+  {/if}
   {#if screen.isDeleting === true}<p class="status" role="status">{SERVER.going}…</p>{/if}
 
   {#if screen.lists !== null && screen.lists.length > 0}
     <h1>{GENERAL.listsHere}</h1>
-    <ul {@attach scrollAnchor.watch}>
+    <ul data-syncing={screen.lists.some(isSyncing)} {@attach scrollAnchor.watch}>
       {#each screen.lists as list (list.id)}
         <FrontEntry {list} onmenu={(opener) => (menu = { of: list, opener })} />
       {/each}
@@ -227,7 +242,7 @@
     }}
   />
 {:else if sheet?.is === 'move'}
-  <Lazy load={moveSheet} props={{ lists: screen.lists ?? [], onclose }} />
+  <Lazy load={moveSheet} props={{ lists: screen.lists ?? [], confirmCopies: screen.confirmCopies, onclose }} />
 {:else if sheet?.is === 'save-all'}
   <Lazy load={parts.saveAll} props={{ lists: screen.lists ?? [], copyOf: screen.copyOf, onclose }} />
 {:else if sheet?.is === 'bring-in'}

@@ -1,24 +1,27 @@
 <script lang="ts">
   /** A dialog that copies or saves the links of all lists, for the user's next device. */
+  import { onMount } from 'svelte'
   import { copyText } from '../browser/clipboard-and-files.ts'
   import { saveAsFile } from '../browser/download.ts'
   import Icon from '../components/Icon.svelte'
   import Sheet from '../components/Sheet.svelte'
   import UserText from '../components/UserText.svelte'
   import { asLinkList } from '../../text/link-list.ts'
-  import type { ListSummary } from '../../view.ts'
-  import { MOVE, quotedNames } from '../messages/front.ts'
+  import type { FrontScreen, ListSummary } from '../../view.ts'
+  import { MOVE } from '../messages/front.ts'
   import { GENERAL } from '../messages/general.ts'
+  import { moveTexts } from '../messages/move.ts'
 
   interface Props extends Record<string, unknown> {
     lists: readonly ListSummary[]
+    confirmCopies: FrontScreen['confirmCopies']
     onclose: () => void
   }
-  let { lists, onclose }: Props = $props()
+  let { lists, confirmCopies, onclose }: Props = $props()
 
   let current = $derived(lists.filter(({ isReplaced }) => isReplaced !== true))
-  let unkept = $derived(current.filter(({ serverCopy, items }) => serverCopy !== 'present' && items !== null))
   let copied = $state<boolean | null>(null)
+  onMount(() => confirmCopies?.())
 
   async function copy(): Promise<void> {
     copied = await copyText(asLinkList(current))
@@ -28,7 +31,9 @@
 <Sheet title={MOVE.title} {onclose}>
   <p>{MOVE.how}</p>
   <p class="warning">{MOVE.warning}</p>
-  {#if unkept.length > 0}<p><UserText text={MOVE.notKept(quotedNames(unkept.map(({ name }) => name)))} /></p>{/if}
+  <div aria-live="polite">
+    {#each moveTexts(lists) as text (text)}<p><UserText {text} /></p>{/each}
+  </div>
   <p class={['result', { trouble: copied === false }]} role="status">
     {copied === null ? '' : copied ? GENERAL.copied : MOVE.notCopied}
   </p>

@@ -7,6 +7,7 @@
   import Sheet from '../components/Sheet.svelte'
   import { asTexts } from '../../text/saved-copy.ts'
   import type { ListSummary } from '../../view.ts'
+  import { aboutLists } from '../messages/front.ts'
   import { GENERAL } from '../messages/general.ts'
   import { EVERYTHING, IMPORT_EXPORT, notInCopy } from '../messages/import-export.ts'
 
@@ -14,6 +15,7 @@
 
   let stage: 'asking' | 'reading' | 'closed' = 'asking'
   let missing = $state.raw<readonly ListSummary[]>([])
+  let behind = $state.raw<readonly ListSummary[]>([])
   onDestroy(() => (stage = 'closed'))
 
   async function save(): Promise<void> {
@@ -26,19 +28,22 @@
     stage = 'asking'
     const copies = read.filter((copy) => copy !== null)
     missing = all.filter((_, k) => read[k] === null)
+    behind = all.filter((_, k) => read[k]?.isBehind === true)
     // The Swedish locale gives ISO 8601 dates, so the files sort by name.
     if (copies.length > 0) saveAsFile(`${GENERAL.app} ${new Date().toLocaleDateString('sv-SE')}`, asTexts(copies))
-    if (missing.length === 0) onclose()
+    if (missing.length + behind.length === 0) onclose()
   }
 </script>
 
 <Sheet title={EVERYTHING.save} {onclose}>
   <p>{EVERYTHING.whatItHas}</p>
   <p>{EVERYTHING.importedAsNew}</p>
-  <p class="trouble" role="alert"><UserText text={notInCopy(missing)} /></p>
+  <p class="trouble" role="alert">
+    <UserText text={`${notInCopy(missing)} ${aboutLists(EVERYTHING.behind, behind)}`.trim()} />
+  </p>
   <div class="acts sheet-actions">
     <button type="button" class="button" onclick={onclose}>
-      {missing.length > 0 ? GENERAL.close : IMPORT_EXPORT.cancel}
+      {missing.length + behind.length > 0 ? GENERAL.close : IMPORT_EXPORT.cancel}
     </button>
     <!-- svelte-ignore a11y_autofocus: this is the dialog's main control. -->
     <button type="button" class="button solid" autofocus onclick={save}>{EVERYTHING.saveNow}</button>

@@ -3,30 +3,35 @@
   import { onDestroy } from 'svelte'
   import { saveAsFile } from '../browser/download.ts'
   import Sheet from '../components/Sheet.svelte'
+  import UserText from '../components/UserText.svelte'
   import { asJson, asMarkdown } from '../../text/export-formats.ts'
   import { asText } from '../../text/saved-copy.ts'
   import type { SaveProps } from '../components/lazy-parts.ts'
+  import { aboutLists } from '../messages/front.ts'
   import { GENERAL } from '../messages/general.ts'
-  import { COPIES, IMPORT_EXPORT } from '../messages/import-export.ts'
+  import { COPIES, EVERYTHING, IMPORT_EXPORT } from '../messages/import-export.ts'
 
   let { read, onclose }: SaveProps = $props()
 
   const EXPORTERS = { txt: asText, md: asMarkdown, json: asJson } as const
   type Kind = keyof typeof EXPORTERS
 
-  let stage = $state.raw<'choosing' | 'reading' | 'unreadable' | 'closed'>('choosing')
+  let stage = $state.raw<'choosing' | 'reading' | 'closed'>('choosing')
+  let warning = $state('')
   onDestroy(() => (stage = 'closed'))
 
   async function save(kind: Kind): Promise<void> {
     if (stage === 'reading') return
     stage = 'reading'
+    warning = ''
     const copy = await Promise.resolve(read()).catch(() => null)
     // The sheet may have been closed in the meantime.
     if (stage !== 'reading') return
-    stage = 'unreadable'
+    stage = 'choosing'
+    warning = copy === null ? IMPORT_EXPORT.noCopy : aboutLists(EVERYTHING.behind, copy.isBehind ? [copy] : [])
     if (copy === null) return
     saveAsFile(copy.name, EXPORTERS[kind](copy.name, copy.items), `.${kind}`)
-    onclose()
+    if (warning === '') onclose()
   }
 </script>
 
@@ -41,7 +46,7 @@
       </li>
     {/each}
   </ul>
-  <p role="alert">{stage === 'unreadable' ? IMPORT_EXPORT.noCopy : ''}</p>
+  <p role="alert"><UserText text={warning} /></p>
 </Sheet>
 
 <style>

@@ -43,11 +43,19 @@ export function quotedNames(names: readonly string[]): string {
   return listNames(names.length > NAMES_MAX ? [...shown, IMPORT_EXPORT.more(names.length - NAMES_MAX)] : shown)
 }
 
+export const isSyncing = ({ sync }: ListSummary): boolean => sync === 'checking' || sync === 'updating'
+
+/** A sentence about these lists. Empty if there are none. */
+export function aboutLists(sentence: (names: string) => string, lists: readonly { readonly name: string }[]): string {
+  return lists.length === 0 ? '' : sentence(quotedNames(lists.map(({ name }) => name)))
+}
+
 export function damagedText({ damaged }: FoundLinks): string {
   return damaged.length === 0 ? '' : MOVE.damaged(quotedNames(damaged))
 }
 
-function holdersText({ latest, others, onlyHere, serverCopy }: ListSummary): string {
+function holdersText({ latest, others, onlyHere, serverCopy, sync }: ListSummary): string {
+  if (sync === 'updating' || sync === 'behind' || sync === 'missing') return FRONT[sync]
   if (latest !== null) return FRONT.hasLatest(nameOf(latest))
   if (others.length > 0) return FRONT.withPeople(listUsers(others))
   if (serverCopy === 'present') return SERVER_COPY.isKept

@@ -4,8 +4,9 @@ import { SETTINGS } from '../../../shared/host/settings.ts'
 import { FINAL_STOP } from '../../../shared/keeper/decision.ts'
 import { decodeLog } from '../../../shared/keeper/encrypted/records.ts'
 import { REPLICA } from '../../../shared/limits.ts'
-import type { ListClient } from '../../../shared/list-client/list-client.ts'
+import { ListClient } from '../../../shared/list-client/list-client.ts'
 import type { AppliedCommand, ListReplica } from '../../../shared/list-client/list-replica.ts'
+import { ListVisit } from '../../../shared/list-client/visit.ts'
 import { generateTabId } from '../../../shared/mesh/tab-id.ts'
 import type { RaftNode } from '../../../shared/raft/node.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
@@ -53,6 +54,9 @@ export class EncryptedDeployment extends CheckedBrowsers {
   questions = 0
   /** A guest stores nothing, so the consent of its Stop ends with its page (K12a). */
   hasGuestStopped = false
+  /** The machine whose next page is a front page that visits the list. */
+  visitor: number | null = null
+  readonly visits = new WeakMap<SimPage, ListVisit>()
   readonly #tabs = new WeakMap<SimPage, EncryptedTab>()
   readonly #routes = new Map<number, Route>()
   readonly #namesKeeper = new Map<number, boolean>()
@@ -169,6 +173,7 @@ export class EncryptedDeployment extends CheckedBrowsers {
     this.agreement.record(page)
     const tab = this.#tabs.get(page)
     tab?.update()
+    this.visits.get(page)?.update()
     if (tab !== undefined) this.#namesKeeper.set(page.machine, tab.keeperNodes.length > 0)
   }
 
@@ -180,6 +185,16 @@ export class EncryptedDeployment extends CheckedBrowsers {
   protected override applied(page: SimPage, command: AppliedCommand): void {
     super.applied(page, command)
     this.agreement.applied(command)
+  }
+
+  protected override load(page: SimPage): void {
+    if (page.machine !== this.visitor) return super.load(page)
+    this.visitor = null
+    const visit = new ListVisit(page.clock)
+    this.visits.set(page, visit)
+    const applied = (command: AppliedCommand): void => this.applied(page, command)
+    const watch = { ...this.goesOn, applied, handleResult: visit.handleResult.bind(visit) }
+    this.openList(page, (changed) => ListClient.open(visit.optionsFrom(page.options), changed, watch, this.link))
   }
 
   protected override openList(page: SimPage, open: (changed: () => void) => Promise<ListClient>): void {

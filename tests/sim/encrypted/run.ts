@@ -9,6 +9,7 @@ import { Subscribers } from '../harness/subscribers.ts'
 import type { QuorumLossResult } from '../recovery/run.ts'
 import { EncryptedDeployment } from './deployment.ts'
 import { DECISIONS, heal, HOLDER_FAULTS, STORAGE_FAULTS, withoutTab, type Fault } from './faults.ts'
+import { visitFromFrontPages } from './front-pages.ts'
 import { LoneVisits } from './lone-visits.ts'
 import { replaceLink } from './replace-link.ts'
 import { isKeeperOnlyVoter, Users, Violated } from './users.ts'
@@ -69,6 +70,10 @@ export async function runEncryptedSeed({
     await users.finish()
     await subscribers.check()
     const isKept = deployment.server.keeper !== null && deployment.loaded.every(isKeeperOnlyVoter)
+    if (isKept) {
+      await visitFromFrontPages(users)
+      await users.finish()
+    }
     if (isKept && prng.chance(0.3)) await replaceLink(users)
   } catch (error) {
     if (!(error instanceof Violated)) throw error

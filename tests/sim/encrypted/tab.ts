@@ -3,7 +3,7 @@ import type { NodeId } from '../../../shared/host/ports.ts'
 import { FINAL_STOP } from '../../../shared/keeper/decision.ts'
 import { withoutSecret } from '../../../shared/keeper/encrypted/decisions.ts'
 import { LogHolder } from '../../../shared/keeper/encrypted/holder.ts'
-import { KeepRequests, type RememberedStop } from '../../../shared/keeper/keep-requests.ts'
+import { KeepRequests, keepsList, type RememberedStop } from '../../../shared/keeper/keep-requests.ts'
 import { LIST_KEEPER } from '../../../shared/keeper/list-member.ts'
 import type { ListClient } from '../../../shared/list-client/list-client.ts'
 import type { Mesh } from '../../../shared/mesh/mesh.ts'
@@ -33,6 +33,7 @@ export class EncryptedTab extends ConnectedTab {
   readonly holder: LogHolder
   readonly #requests: KeepRequests
   readonly #owner: TabOwner
+  readonly #mesh: Mesh
   readonly #updateLink: () => void
   #isUpdateDue = false
   #requesting = 0
@@ -48,6 +49,7 @@ export class EncryptedTab extends ConnectedTab {
   ) {
     super(owner.simulation, page, socket)
     this.#owner = owner
+    this.#mesh = mesh
     this.client = client
     const { clock, storage, tab, seat } = page
     const stop = {
@@ -111,6 +113,10 @@ export class EncryptedTab extends ConnectedTab {
       this.#updateLink()
       if (this.#owner.simulation.isTracing) this.#traceKeeper()
     })
+  }
+
+  get isKept(): boolean {
+    return keepsList(this.#mesh.keepStatus) === true
   }
 
   get isRequesting(): boolean {

@@ -1,0 +1,184 @@
+/** Brings the front page's lists up to date: counts them all (K15), and then visits those that need it (K19). */
+import { REPLICA } from '../../shared/limits.ts'
+import type { List } from '../../shared/list/list.ts'
+import type { ListReplica } from '../../shared/list-client/list-replica.ts'
+import { storedList, storedState, withPendingEdits } from '../../shared/list-client/stored-list.ts'
+import type { VisitEnd } from '../../shared/list-client/visit.ts'
+import { nodeLock } from '../../shared/supervisor/held-locks.ts'
+import type { ListRecord } from '../../shared/supervisor/ports.ts'
+import { splitRecords } from '../../shared/supervisor/records.ts'
+import type { Browser } from '../tab/browser.ts'
+import { KeeperMemory } from '../tab/keeper-memory.ts'
+import { loadTabKeeper } from '../tab/lazy-keeper.ts'
+import { readKeptList, type KeptList } from '../tab/read-kept-list.ts'
+import type { ListSummary, SyncState } from '../view.ts'
+import { countList, lacksCounted } from './count-list.ts'
+import type { StoredSummary } from './front-page.ts'
+import { countsOf, storeCounts, visitLock } from './list-counts.ts'
+import { OverwrittenTexts } from './overwritten-text.ts'
+import { Refusals } from './refused-edits.ts'
+import { visitList } from './visit-list.ts'
+
+/** Never stored, because it holds only for the server that has just answered. */
+export type SyncFindings = Partial<Pick<ListSummary, 'sync' | 'pending' | 'needsDecision'>>
+
+interface SyncOptions {
+  /** Aborted when the page is hidden, or a list is opened or forgotten. */
+  readonly signal: AbortSignal
+  /** Also visits readable lists without pending edits, of which nothing else shows whether the server has them. */
+  readonly isThorough: boolean
+  /** Also called with no findings, if only stored data has changed. */
+  readonly report: (room: string, findings: SyncFindings) => void
+  /** Called for each visit. No list may open in this page until `left` has settled. */
+  readonly handleVisit: (left: Promise<unknown>) => void
+}
+
+interface CountedList extends StoredSummary {
+  readonly kept: KeptList | 'not-here' | 'incomplete' | 'no-reply'
+}
+
+/** Longer than a visit by another tab. */
+const LOCK_TIMEOUT_MS = 25_000
+
+export class FrontSync {
+  readonly #browser: Browser & { readonly replication: typeof REPLICA }
+  readonly #options: SyncOptions
+
+  constructor(browser: Browser, options: SyncOptions) {
+    this.#browser = { ...browser, replication: REPLICA }
+    this.#options = options
+  }
+
+  /** A failure affects only its own list. */
+  async run(lists: readonly StoredSummary[]): Promise<void> {
+    const counted = await Promise.all(
+      lists
+        .toSorted((a, b) => Number(b.expectsLog) - Number(a.expectsLog))
+        .map((list) => this.#attempt(list, () => this.#count(list))),
+    )
+    const due: CountedList[] = []
+    for (const list of counted) if (list && (await this.#attempt(list, () => this.#compare(list)))) due.push(list)
+    if (due.some(({ kept }) => typeof kept === 'object')) void loadTabKeeper()
+    for (const list of due) await this.#attempt(list, () => this.#visitAlone(list))
+  }
+
+  async #attempt<T>({ record }: StoredSummary, task: () => Promise<T>): Promise<T | null> {
+    try {
+      return this.#options.signal.aborted ? null : await task()
+    } catch {
+      this.#report(record, { sync: 'unconfirmed' })
+      return null
+    }
+  }
+
+  /** Null if no server can have the list. */
+  async #count(list: StoredSummary): Promise<CountedList | null> {
+    const [browser, { signal }, { record, mayBeKept, expectsLog }] = [this.#browser, this.#options, list]
+    const { room } = record
+    const { id: me } = await browser.registry.person()
+    const count = (contents: List, version?: string): void => {
+      if (signal.aborted) return
+      storeCounts(record, { ...countList(contents, { room, me, isShown: false }), ...(version && { version }) })
+      this.#report(record, {})
+    }
+    const stored = countsOf(record) === null ? await storedList(browser, room) : null
+    if (stored !== null) count(stored.list)
+    if (!mayBeKept) return null
+    const kept = expectsLog || navigator.onLine ? await readKeptList(browser, record, expectsLog) : 'no-reply'
+    if (typeof kept === 'string' || signal.aborted || kept.version === countsOf(record)?.version)
+      return { ...list, kept }
+    const replica = await kept.replica()
+    if (replica !== null && !signal.aborted) {
+      new KeeperMemory(room).remember({ isEncrypted: true, isKept: true })
+      count((await withPendingEdits(browser, room, replica)).list, kept.version)
+    }
+    return { ...list, kept }
+  }
+
+  /** Reports how this browser's copy compares with the server's. Resolves to what a visit has to do, if anything. */
+  async #compare({ record, summary, kept, expectsLog }: CountedList): Promise<'sync' | 'ask' | null> {
+    const isKept = summary.serverCopy === 'present'
+    if (typeof kept === 'string' && !isKept && summary.isOnlyLink !== true) {
+      this.#report(record, { sync: undefined })
+      return null
+    }
+    const here = await storedState(this.#browser, record.room)
+    const there = typeof kept === 'string' ? null : await kept.replica()
+    const pending = here?.pending ?? []
+    // Only the user can send the edit of an expired session again.
+    const mustSend = pending.some(({ session }) => here?.replica.isExpired(session) === false)
+    const differs = there !== null && (here === null || contentsOf(here.replica) !== contentsOf(there))
+    const mustFetch = summary.isOnlyLink === true || (there === null && (here === null || this.#options.isThorough))
+    const mustSync = kept !== 'no-reply' && (mustSend || differs || mustFetch)
+    // A replaced link, a Stop, a lost folder and a server of 0.7.0 all give this answer.
+    const mustAsk = kept === 'not-here' && expectsLog
+    let sync: SyncState
+    if (mustSync || mustAsk) sync = differs ? 'updating' : 'checking'
+    else sync = there === null ? await this.#withoutServer(record) : 'current'
+    this.#report(record, { sync, pending: pending.length, needsDecision: await this.#needsDecision(record) })
+    return mustSync ? 'sync' : mustAsk ? 'ask' : null
+  }
+
+  async #visitAlone(list: CountedList): Promise<void> {
+    const { record } = list
+    const lock = await this.#browser.locks?.take(visitLock(record.room), LOCK_TIMEOUT_MS)
+    let end: VisitEnd | null
+    try {
+      end = lock ? await this.#visit(list) : 'unfinished'
+    } finally {
+      lock?.release()
+    }
+    if (end === null || this.#options.signal.aborted) return
+    const here = await storedState(this.#browser, record.room)
+    const sync = await this.#stateAfter(end, list, here?.replica)
+    this.#report(record, { sync, pending: here?.pending.length ?? 0, needsDecision: await this.#needsDecision(record) })
+  }
+
+  /** Null if another tab has made the visit unnecessary. */
+  async #visit(list: CountedList): Promise<VisitEnd | null> {
+    const [{ registry, locks }, { signal, handleVisit }] = [this.#browser, this.#options]
+    const { room } = list.record
+    const purpose = await this.#compare(list)
+    if (purpose === null) return null
+    const [lists, nodes, held] = await Promise.all([registry.lists(), registry.nodes(room), locks?.held()])
+    const record = lists.find((one) => one.room === room)
+    const { contentKeys, link } = splitRecords(nodes)
+    const isOpen = contentKeys.some((key) => held?.has(nodeLock(key)) === true)
+    // An interrupted Replace link must end on a page that shows the new link.
+    if (record === undefined || isOpen || link.newSecret !== null || signal.aborted || document.hidden)
+      return 'unfinished'
+    const visit = visitList(this.#browser, record, { onlyAsks: purpose === 'ask', signal })
+    handleVisit(visit)
+    return visit
+  }
+
+  async #stateAfter(end: VisitEnd, { record, kept }: CountedList, here?: ListReplica): Promise<SyncState | undefined> {
+    if (end === 'current') return 'current'
+    if (end === 'not-kept') return 'missing'
+    if (end === 'replaced') return undefined
+    const there = typeof kept === 'string' ? null : await kept.replica()
+    if (there === null) return this.#withoutServer(record)
+    return here !== undefined && contentsOf(here) === contentsOf(there) ? 'current' : 'behind'
+  }
+
+  async #withoutServer(record: ListRecord): Promise<SyncState> {
+    const [stored, { id }] = await Promise.all([
+      storedList(this.#browser, record.room),
+      this.#browser.registry.person(),
+    ])
+    return lacksCounted(stored?.list ?? null, record, id) ? 'behind' : 'unconfirmed'
+  }
+
+  async #needsDecision({ room }: ListRecord): Promise<boolean> {
+    const { conflicts, heldCopies } = splitRecords(await this.#browser.registry.nodes(room))
+    const texts = new Refusals(room).all.length + new OverwrittenTexts(room, '', () => false).all.size
+    return texts + conflicts.length + heldCopies.length > 0
+  }
+
+  #report({ room }: ListRecord, findings: SyncFindings): void {
+    if (!this.#options.signal.aborted) this.#options.report(room, findings)
+  }
+}
+
+/** Leaves out the log's position: every visit appends to the log, so two front pages would wake each other for ever. */
+const contentsOf = ({ agreed, link }: ListReplica): string => JSON.stringify([agreed.view(), link.replacedBy])
