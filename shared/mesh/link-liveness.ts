@@ -91,14 +91,17 @@ export function resumeFromIdle(link: Liveness, now: Millis): Liveness {
   return link.name === 'up' ? { ...link, heard: now, due: now } : link
 }
 
-/** Applies a reduced silence timeout. The peer could not know of the change, so the shorter timeout counts from now. */
+/**
+ * Applies a reduced silence timeout. The peer could not know of the change, so the shorter timeout counts from now, or
+ * from the end of `grace`.
+ */
 export function shortenTimeout(
   link: Liveness,
   now: Millis,
-  { from, to }: { readonly from: Millis; readonly to: Millis },
+  { from, to, grace = 0 }: { readonly from: Millis; readonly to: Millis; readonly grace?: Millis },
 ): Liveness {
   if (to >= from) return link
-  return { ...link, heard: Math.min(now, link.heard + from - to), due: Math.min(link.due, now + to / PINGS) }
+  return { ...link, heard: Math.min(now + grace, link.heard + from - to), due: Math.min(link.due, now + to / PINGS) }
 }
 
 /**

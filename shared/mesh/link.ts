@@ -72,6 +72,8 @@ const NO_MESSAGE = new Uint8Array(0)
 const QUEUE_BYTES = 2 * LIMITS.messageBytes
 /** The silence timeout while both tabs are idle. */
 const IDLE_TIMEOUT: Millis = 30_000
+/** When a crash makes a room small, the peer may notice that this much later, and ping rarely until then. */
+const SHRINK_GRACE: Millis = 5_000
 /** So many HELLO updates need no pause between them. A newcomer makes three before the leader has admitted it. */
 const HELLO_BURST = 3
 /** A link counts as unused if it was given no message for this long, which is two idle heartbeats. */
@@ -99,6 +101,8 @@ export class PeerLink {
   #isIdle = false
   /** The silence timeout at the last `tick`. */
   #lastTimeout: Millis = 0
+  /** Whether the link was relayed in a large room at the last `tick`. */
+  #isSparse = false
   /** Until the peer is admitted, nothing is sent and only a HELLO is accepted. */
   #isAdmitted: boolean
   /** The HELLO of an unproven peer. Stored for rechecking, because the peer sends it only once. */
@@ -158,7 +162,10 @@ export class PeerLink {
 
   tick(now: Millis, isLate: boolean): void {
     if (!this.#isAdmitted) return this.#checkAdmission(now)
-    const change = { from: this.#lastTimeout, to: this.#owner.silence() }
+    const wasSparse = this.#isSparse
+    this.#isSparse = this.#helloPause > 0
+    const grace = wasSparse && !this.#isSparse ? SHRINK_GRACE : 0
+    const change = { from: this.#lastTimeout, to: this.#owner.silence(), grace }
     this.#lastTimeout = change.to
     if (this.#liveness !== null) {
       this.#step(tickLiveness(shortenTimeout(this.#liveness, now, change), now, isLate, this.#silence))

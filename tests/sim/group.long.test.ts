@@ -17,9 +17,12 @@ test('I10c: blocked newcomers get the list from another tab if the first one is 
   expect(await frozenFirstTab({ app: 'list', size: 12, blocked: 'all' })).toBeLessThanOrEqual(SLOW_WAIT)
 })
 
-test('N16e: no link is interrupted while a room grows and shrinks across nine tabs', async () => {
-  expect(await growAndShrink({ app: 'list', blocked: 'none' })).toMatchObject({ interruptions: 0 })
-})
+test.each(['none', 'a third'] as const)(
+  'N16c, N16e: no link is interrupted while a room grows and shrinks across nine tabs, %s of them blocked',
+  async (blocked) => {
+    expect(await growAndShrink({ app: 'list', blocked })).toMatchObject({ interruptions: 0 })
+  },
+)
 
 test('N10: twenty blocked devices get the list and edit it within the rate limit of a server of 1.0.0', async () => {
   const { wait, firstEdit } = await arriveAndEdit({ app: 'list', size: 20, blocked: 'all', hasOldServer: true })

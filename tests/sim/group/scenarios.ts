@@ -18,7 +18,7 @@ export async function growAndShrink(options: Omit<GroupOptions, 'size'>) {
   const group = await Group.create({ ...options, size: 12 })
   await group.arrive(7, 2_000)
   await group.pass(8_000)
-  const worst = { wait: 0, edit: 0, met: 0, interruptions: 0 }
+  const worst = { wait: 0, firstEdit: 0, edit: 0, met: 0, interruptions: 0 }
   const steps = ['open', 'open', 'crash', 'open', 'open', 'open', 'close', 'crash', 'close', 'crash', 'open'] as const
   for (const step of steps) {
     if (step === 'open') worst.wait = Math.max(worst.wait, (await group.arrive(1, 0)).longestWait)
@@ -28,8 +28,10 @@ export async function growAndShrink(options: Omit<GroupOptions, 'size'>) {
         step,
       )
     worst.met = Math.max(worst.met, await group.until(() => group.haveMet))
-    worst.edit = Math.max(worst.edit, await group.edit(group.devices[4]))
+    // A room's newcomer may not have been admitted yet.
+    worst.firstEdit = Math.max(worst.firstEdit, await group.edit())
     if ((await group.until(() => !group.haveMet, 5_000)) !== Infinity) worst.interruptions++
+    worst.edit = Math.max(worst.edit, await group.edit())
   }
   return worst
 }
