@@ -16,7 +16,6 @@ import type {
   Millis,
   Person,
   PracticeGuideStep,
-  Privacy,
   RecoveryAction,
   RecoveryView,
   ServerCopy,
@@ -24,7 +23,6 @@ import type {
   PushProblem,
   PushSetting,
   Tab,
-  TabId,
   Typist,
 } from './view-cluster.ts'
 import type { Elsewhere, ListSummary } from './view-front.ts'

@@ -85,8 +85,9 @@ export class FrontSync {
     if (stored !== null) count(stored.list)
     if (!mayBeKept) return null
     const kept = expectsLog || navigator.onLine ? await readKeptList(browser, record, expectsLog) : 'no-reply'
-    if (typeof kept === 'string' || signal.aborted || kept.version === countsOf(record)?.version)
+    if (typeof kept === 'string' || signal.aborted || kept.version === countsOf(record)?.version) {
       return { ...list, kept }
+    }
     const replica = await kept.replica()
     if (replica !== null && !signal.aborted) {
       new KeeperMemory(room).remember({ isEncrypted: true, isKept: true })
@@ -145,8 +146,9 @@ export class FrontSync {
     const { contentKeys, link } = splitRecords(nodes)
     const isOpen = contentKeys.some((key) => held?.has(nodeLock(key)) === true)
     // An interrupted Replace link must end on a page that shows the new link.
-    if (record === undefined || isOpen || link.newSecret !== null || signal.aborted || document.hidden)
+    if (record === undefined || isOpen || link.newSecret !== null || signal.aborted || document.hidden) {
       return 'unfinished'
+    }
     const visit = visitList(this.#browser, record, { onlyAsks: purpose === 'ask', signal })
     handleVisit(visit)
     return visit

@@ -50,8 +50,9 @@ async function updateRecord(list: ListState, before: ListRecord, isCurrent: bool
   const { room, visitedAt } = before
   const fields = list.record()
   // Another tab may have opened or forgotten the list.
-  if (fields === null || !(await registry.lists()).some((one) => one.room === room && one.visitedAt === visitedAt))
+  if (fields === null || !(await registry.lists()).some((one) => one.room === room && one.visitedAt === visitedAt)) {
     return
+  }
   storeCounts(before, { ...list.counts(false), version: '' })
   await registry.putList({ ...fields, visitedAt, agreedAt: isCurrent ? clock.wall() : fields.agreedAt })
 }

@@ -282,6 +282,11 @@ export class NodeRunner {
     return this.#node.saves.inFlight === null && this.#hinting === null
   }
 
+  /** Writes a due commit hint now, unless a write is in flight. */
+  flushHint(): void {
+    this.#hint()
+  }
+
   /** True while saves are blocked by a full quota or a lost database. */
   get cannotStore(): boolean {
     return this.#cannotStore

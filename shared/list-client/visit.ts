@@ -108,7 +108,10 @@ export class ListVisit {
     }
     const isAgreed = this.#read === 'done' && client.proposals.count === 0 && client.isReconciled
     const isMember = ownCopy(client)?.isMember === true
-    return isAgreed && isMember && leaderDevice(client) === 'server' && isSaved(client) ? 'current' : null
+    if (!isAgreed || !isMember || leaderDevice(client) !== 'server') return null
+    // The hint that a leaving node writes is lost if the page is killed then.
+    client.host.flushHints()
+    return isSaved(client) ? 'current' : null
   }
 }
 

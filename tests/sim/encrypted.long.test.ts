@@ -67,6 +67,10 @@ test('K48: a keeper that is stopped while it starts hands over, so that no clust
   expect(await sim.stopDuringRead()).toBe(1)
 })
 
+test('K19b: a visit has stored its commit index before it reports the list as current', async () => {
+  expect((await sim.runEncryptedSeed({ seed: 970_252 })).violation).toBeNull()
+})
+
 test('G13b: a lost take that is repeated and then refused becomes a conflict', async () => {
   expect((await sim.runEncryptedSeed({ seed: 80_849 })).violation).toBeNull()
 })
