@@ -125,7 +125,12 @@ export class Edits {
   }
 
   /** Continues with a new client of the same list. The undo history and the toasts stay. */
-  rebind(...[client, deletedBy, refused, authorOf]: Required<ConstructorParameters<typeof Edits>>): this {
+  rebind(
+    client: ListClientApi,
+    deletedBy: (item: ItemId) => Person | null,
+    refused: Refusals,
+    authorOf: AuthorOf,
+  ): this {
     this.#client = client
     this.#deletedBy = deletedBy
     this.#refused = refused

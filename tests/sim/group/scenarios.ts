@@ -21,12 +21,9 @@ export async function growAndShrink(options: Omit<GroupOptions, 'size'>) {
   const worst = { wait: 0, firstEdit: 0, edit: 0, met: 0, interruptions: 0 }
   const steps = ['open', 'open', 'crash', 'open', 'open', 'open', 'close', 'crash', 'close', 'crash', 'open'] as const
   for (const step of steps) {
+    const last = group.devices.findLast((device) => device !== group.leader)!
     if (step === 'open') worst.wait = Math.max(worst.wait, (await group.arrive(1, 0)).longestWait)
-    else
-      group.remove(
-        group.devices.findLast((device) => device !== group.leader)!,
-        step,
-      )
+    else group.remove(last, step)
     worst.met = Math.max(worst.met, await group.until(() => group.haveMet))
     // A room's newcomer may not have been admitted yet.
     worst.firstEdit = Math.max(worst.firstEdit, await group.edit())
