@@ -1,5 +1,5 @@
 /**
- * Leaves the open list when the browser freezes this page, and reopens it when the page resumes (K5a). A frozen page
+ * Leaves the open list when the browser freezes this page, and reopens it when the page resumes (K5b). A frozen page
  * keeps its locks, which would hide the list from the browser's other tabs.
  */
 

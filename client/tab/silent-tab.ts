@@ -1,4 +1,4 @@
-/** Detects a tab of this browser that holds a node's lock but does not run, as when Safari has suspended it (K5b). */
+/** Detects a tab of this browser that holds a node's lock but does not run, as when Safari has suspended it (K5c). */
 import type { Millis, NodeId } from '../../shared/host/ports.ts'
 import { nodeLock } from '../../shared/supervisor/held-locks.ts'
 import { nodesInState } from '../../shared/supervisor/node-state.ts'

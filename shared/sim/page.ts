@@ -264,7 +264,7 @@ export class SimPage implements Endpoint {
   }
 
   /**
-   * Handles `freeze` as a list's page does (K5a). The tab is then free for a new client. Unlike after a reload, no lock
+   * Handles `freeze` as a list's page does (K5b). The tab is then free for a new client. Unlike after a reload, no lock
    * is released for this one, and its timers and callbacks still run after `thaw`.
    */
   suspend(): void {

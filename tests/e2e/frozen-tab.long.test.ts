@@ -40,7 +40,7 @@ async function pause({ page, context }: Tab) {
   return () => session.detach()
 }
 
-test("K5a: a new tab edits a frozen tab's list, and that tab resumes with its draft, scroll position and undo", () =>
+test("K5b: a new tab edits a frozen tab's list, and that tab resumes with its draft, scroll position and undo", () =>
   environment.play(async (scenario) => {
     const old = await scenario.createList('phone', 'old', 'Shop')
     await old.page.evaluate(() => Promise.all(Array.from({ length: 40 }, (_, k) => window.flotilla.add(`Item ${k}`))))
@@ -63,7 +63,7 @@ test("K5a: a new tab edits a frozen tab's list, and that tab resumes with its dr
     await expect.poll(async () => (await front.items()).slice(-2).map(({ text }) => text)).toEqual(['Item 39', 'Milk'])
   }))
 
-test.each(['member', 'guest'])('K5a: the pending edit of a frozen %s is agreed once after it resumes', (kind) =>
+test.each(['member', 'guest'])('K5b: the pending edit of a frozen %s is agreed once after it resumes', (kind) =>
   environment.play(async (scenario) => {
     const other = await scenario.createList('laptop', 'other', 'Shop')
     const link = kind === 'guest' ? other.link.replace('localhost', INSECURE_HOST) : other.link
@@ -80,7 +80,7 @@ test.each(['member', 'guest'])('K5a: the pending edit of a frozen %s is agreed o
   }),
 )
 
-test('K5b: a new tab names the silent tab that has the list, and shows the list once that is closed', () =>
+test('K5c: a new tab names the silent tab that has the list, and shows the list once that is closed', () =>
   environment.play(async (scenario) => {
     const old = await scenario.createList('phone', 'old', 'Shop')
     await old.add('Tea')
@@ -93,7 +93,7 @@ test('K5b: a new tab names the silent tab that has the list, and shows the list 
     expect(await scenario.agree([tab])).toEqual(['Tea'])
   }))
 
-test('K5b: a tab whose edits wait for a silent tab of its own browser says so until that resumes', () =>
+test('K5c: a tab whose edits wait for a silent tab of its own browser says so until that resumes', () =>
   environment.play(async (scenario) => {
     const [old, tab] = (await scenario.cluster(['phone', 'phone'], 'Shop')) as [Tab, Tab]
     await scenario.settled([old, tab])
