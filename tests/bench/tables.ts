@@ -99,7 +99,9 @@ function publishedRuns(results: Results): readonly RunWithParts[] {
   const runs = new Map<string, RunWithParts>()
   for (const part of DEFAULT_PARTS) {
     const measured = results[part]
-    if (part === 'size' || measured === undefined || !shown.some((figure) => figure in measured.figures)) continue
+    // Sizes and simulated times are the same on every machine.
+    if (part === 'size' || part === 'group') continue
+    if (measured === undefined || !shown.some((figure) => figure in measured.figures)) continue
     runs.set(measured.startedAt, { ...measured, parts: [...(runs.get(measured.startedAt)?.parts ?? []), part] })
   }
   return [...runs.values()]
