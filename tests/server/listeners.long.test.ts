@@ -80,7 +80,7 @@ describe('https', () => {
       })
     }
     await server.close()
-    await expect(getHttps(`https://localhost:${port}/`)).rejects.toThrow('ECONNREFUSED')
+    await expect(getHttps(`https://localhost:${port}/`)).rejects.toMatchObject({ code: 'ECONNREFUSED' })
   })
 
   test('the server starts without https if the https port is in use', async () => {
