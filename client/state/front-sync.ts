@@ -43,6 +43,7 @@ const LOCK_TIMEOUT_MS = 25_000
 export class FrontSync {
   readonly #browser: Browser & { readonly replication: typeof REPLICA }
   readonly #options: SyncOptions
+  #hasMissedKeptList = false
 
   constructor(browser: Browser, options: SyncOptions) {
     this.#browser = { ...browser, replication: REPLICA }
@@ -60,6 +61,10 @@ export class FrontSync {
     for (const list of counted) if (list && (await this.#attempt(list, () => this.#compare(list)))) due.push(list)
     if (due.some(({ kept }) => typeof kept === 'object')) void loadTabKeeper()
     for (const list of due) await this.#attempt(list, () => this.#visitAlone(list))
+    // Asking for a readable list starts its keeper, which writes. That is worth it once the server lacks another list.
+    for (const list of this.#hasMissedKeptList ? counted : []) {
+      if (list?.kept === 'not-here' && !due.includes(list)) await this.#attempt(list, () => this.#visitAlone(list))
+    }
   }
 
   async #attempt<T>({ record }: StoredSummary, task: () => Promise<T>): Promise<T | null> {
@@ -112,7 +117,7 @@ export class FrontSync {
     const mustFetch = summary.isOnlyLink === true || (there === null && (here === null || this.#options.isThorough))
     const mustSync = kept !== 'no-reply' && (mustSend || differs || mustFetch)
     // A replaced link, a Stop, a lost folder and a server of 0.7.0 all give this answer.
-    const mustAsk = kept === 'not-here' && expectsLog
+    const mustAsk = kept === 'not-here' && (expectsLog || this.#hasMissedKeptList)
     let sync: SyncState
     if (mustSync || mustAsk) sync = differs ? 'updating' : 'checking'
     else sync = there === null ? await this.#withoutServer(record) : 'current'
@@ -130,6 +135,7 @@ export class FrontSync {
       lock?.release()
     }
     if (end === null || this.#options.signal.aborted) return
+    this.#hasMissedKeptList ||= end === 'not-kept' && list.summary.serverCopy === 'present'
     const here = await storedState(this.#browser, record.room)
     const sync = await this.#stateAfter(end, list, here?.replica)
     this.#report(record, { sync, pending: here?.pending.length ?? 0, needsDecision: await this.#needsDecision(record) })

@@ -138,6 +138,7 @@ test('K16: both phones name the lists that need the old one, also after the serv
     for (let times = 0; times < 2; times++) {
       await reload(old)
       expect(await entry(old, 'Notes').innerText()).toContain('missing on the server')
+      await entry(old, 'Chores').getByText('missing on the server').waitFor()
     }
     await openMoveSheet(old)
     await sheet(old)
@@ -158,6 +159,33 @@ test('K15b: the front page notices that another person has had a list kept, and 
     await replaceLink(ben)
     await reload(ann)
     expect(await entry(ann, 'Camping').innerText()).toContain('link replaced')
+  }))
+
+test('K19b: a list that is opened during its visit has the edits of both people, once each', () =>
+  environment.play(async (scenario) => {
+    const ann = await scenario.createList('A', 'Ann', 'Market')
+    const { link } = ann
+    await enableKeeper(ann, 'encrypted')
+    await toFront(ann)
+    const offline = await openOffline(scenario, 'A', link)
+    await offline.add('Figs')
+    await toFront(offline)
+    await offline.close()
+    const ben = await scenario.open('B', 'Ben', link)
+    await ben.add('Leeks')
+    await scenario.agree([ben])
+    await ben.close()
+    await ann.page.addInitScript((hash) => {
+      globalThis.WebSocket = class extends WebSocket {
+        override send(data: string): void {
+          super.send(data)
+          if (typeof data === 'string' && data.includes('"store"')) location.hash = hash
+        }
+      }
+    }, new URL(link).hash)
+    await ann.reload()
+    await ann.add('Plums')
+    expect((await scenario.agree([ann])).toSorted()).toEqual(['Figs', 'Leeks', 'Plums'])
   }))
 
 test('V7b: items that were agreed just before Back are there offline, although the disk is slow', () =>

@@ -1,6 +1,7 @@
 /** Chromium notifies a Firefox that has no page open, through a push service on loopback. */
 import type { Browser, Page } from 'puppeteer-core'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { blockSignaling } from '../support/block-signaling.ts'
 import { findFirefox, startFirefox } from '../support/browser.ts'
 import { enableKeeper } from '../support/enable-keeper.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
@@ -112,6 +113,21 @@ describe.skipIf(findFirefox() === null)('push notifications', () => {
       await press(page, 'Forget this list')
       await page.locator('dialog button::-p-text(Forget)').click()
       await expect.poll(() => service.subscriptions.size).toBe(0)
+    }))
+
+  test('K19d: an item that was added offline notifies when the front page sends it', () =>
+    environment.play(async (scenario) => {
+      const { ben, ann, firefox } = await subscribedList(scenario)
+      await ann.close()
+      scenario.allowErrors(/502|WebSocket/)
+      await blockSignaling(ben.page)
+      await ben.reload()
+      await ben.add('Figs')
+      await ben.page.getByRole('link', { name: 'All lists' }).click()
+      await ben.page.locator('main.front').waitFor()
+      await ben.close()
+      await scenario.open('A', 'front page')
+      await expect.poll(() => notifications(firefox, scenario.url)).toEqual([expect.stringMatching(/: Figs$/)])
     }))
 
   test('K17b: learning that the link was replaced ends the subscription, and the new link subscribes afresh', () =>
