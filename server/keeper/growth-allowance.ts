@@ -21,11 +21,15 @@ export class GrowthAllowance {
     this.#now = now
   }
 
-  /** The bytes that the address may still add today. A null address has no limit. */
-  leftFor(address: string | null): number {
+  /**
+   * The bytes that the address may still add today, including those that it has `reserved` with `add`. A null address has
+   * no limit.
+   */
+  leftFor(address: string | null, reserved = 0): number {
     if (address === null) return Infinity
     const grown = this.#today.get(address) ?? 0
-    return Math.max(0, ALLOWANCE_MIN - grown, Math.floor((this.#freeBytes() + grown) / 4) - grown)
+    const share = Math.max(ALLOWANCE_MIN, Math.floor((this.#freeBytes() + grown) / 4))
+    return Math.max(0, share - grown + reserved)
   }
 
   /** `bytes` may be negative. */

@@ -43,6 +43,24 @@ describeEachStore((store) => {
     }
   })
 
+  test('K56: a checkpoint in parts is held to the allowance, so another address can still keep a list', async () => {
+    const server = await serve()
+    const own = await holder(server)
+    await grow(own, 2 * PART_BYTES)
+    const grown = await grow(own, 25 * MEGABYTE, { isCheckpoint: true, more: true })
+    expect(grown / MEGABYTE).toSatisfy((megabytes: number) => megabytes > 5.9 && megabytes <= 8)
+    expect(await (await storeSocket(server, undefined, { address: '192.0.2.2' })).keep()).toEqual(OK)
+  })
+
+  test('K56: a compaction in parts succeeds after the allowance is spent', async () => {
+    const server = await serve()
+    const [own, greedy] = [await holder(server), await holder(server)]
+    await grow(own, 2 * MEGABYTE)
+    expect(await grow(greedy, 24 * MEGABYTE)).toBeLessThan(8 * MEGABYTE)
+    expect(await grow(own, MEGABYTE, { isCheckpoint: true, more: true })).toBeGreaterThanOrEqual(MEGABYTE)
+    expect(await own.send(part('end', { isCheckpoint: true }))).toEqual(OK)
+  })
+
   test.each([
     ['peeks', async (server: { port: number }) => (await peekSocket(server, randomToken())).peek({ length: 1 })],
     ['Stops', async (server: { port: number }) => (await storeSocket(server, undefined, { headers: {} })).stop()],

@@ -143,7 +143,8 @@ export class HeldLogs implements EncryptedLogs {
       maxSize: this.#maxSize(pool),
       read: (offset, length) => log.read(offset, length),
       append: async (parts) => {
-        const [maxSize, allowed] = [this.#maxSize(pool), charged + growth.leftFor(address)]
+        // From the complete records, or else each part of a checkpoint would raise the limit for the next.
+        const [maxSize, allowed] = [this.#maxSize(pool), log.size + growth.leftFor(address, charged - log.size)]
         // In advance, so that an address's concurrent appends cannot each spend the whole allowance.
         charge(parts.reduce((sum, { bytes }) => sum + bytes.length, charged))
         const refusal = await this.#attempt('not-stored', () => log.append(parts, Math.min(maxSize, allowed)))
