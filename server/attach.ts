@@ -71,6 +71,7 @@ export function attachSignaling(
   http: HttpServer,
   { ice: given = [], trustProxy = false, keep, keepRooms: origins, push: pushOption, ...limits }: SignalingOptions = {},
 ): AttachedSignaling {
+  checkServer(http)
   const ice = checkedIce(given)
   const keepRooms = checkedOrigins(origins)
   const push = checkedPush(pushOption)
@@ -134,6 +135,14 @@ export function attachSignaling(
       await Promise.all([attached?.close(), socketServer.close()])
     },
   }
+}
+
+/** An app that is an event emitter, like Express's, only gets a warning, because released programs start with one. */
+function checkServer(http: Partial<HttpServer> | undefined): void {
+  const text =
+    "attachSignaling needs Node's HTTP server, and not the app: pass the result of `app.listen()`, or Fastify's `app.server`."
+  if (typeof http?.emit !== 'function') throw new TypeError(text)
+  if (http.listening === undefined) process.emitWarning(text, { type: 'FlotillaWarning' })
 }
 
 function checkedKeeper(keep: SignalingOptions['keep'], limits: SignalingOptions): AttachedKeeper | null {

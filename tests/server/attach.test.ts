@@ -1,11 +1,11 @@
 /** Tests `attachSignaling` inside an app that has its own routes and its own socket.io server. */
-import { once } from 'node:events'
+import { EventEmitter, once } from 'node:events'
 import { createServer, request as ask } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { Server } from 'socket.io'
 import { io } from 'socket.io-client'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { attachSignaling } from '../../server/attach.ts'
 import { builtPage } from '../support/site.ts'
 
@@ -72,4 +72,17 @@ test("attached signaling accepts WebSockets in an app without any, and the app's
     http.close()
     http.closeAllConnections()
   }
+})
+
+test("attachSignaling names the server that it needs when it is given a framework's app", async () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {})
+  onTestFinished(() => warn.mockRestore())
+  const advice = /app\.listen\(\).*app\.server/
+  await attachSignaling(createServer()).close()
+  expect(warn).not.toHaveBeenCalled()
+  const express = Object.assign(() => {}, EventEmitter.prototype, { listen() {} })
+  const koa = Object.assign(new EventEmitter(), { listen() {} })
+  for (const app of [express, koa]) await attachSignaling(app as never).close()
+  expect(warn.mock.calls.map(([text]) => text)).toEqual([expect.stringMatching(advice), expect.stringMatching(advice)])
+  for (const app of [{ server: createServer() }, undefined]) expect(() => attachSignaling(app as never)).toThrow(advice)
 })
