@@ -41,6 +41,8 @@ export interface AutopilotContext {
   readonly membersMax: number
   /** The leader is a keeper that shares its vote only to hand it over (K45). */
   readonly votesAlone?: boolean | undefined
+  /** See `ClusterPolicy`. */
+  readonly raisesLevelAtOnce?: boolean
   /** The level of the state machine. */
   readonly level: number
   /** The node whose client sent the last command. Null or undefined if there was none. */
@@ -64,6 +66,8 @@ export const AUTOPILOT = {
   /** After this much silence a voter is removed even without a replacement. */
   silentAlone: 300_000,
   silentLearner: 60_000,
+  /** Long enough for an open page to connect to a keeper that has just started. */
+  silentOlderLearner: 2_000,
 } as const
 
 export interface LeaderClusterStatus extends AutopilotContext {

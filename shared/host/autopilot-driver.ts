@@ -93,6 +93,7 @@ export class AutopilotDriver {
       tabs: isRanked ? rankKeepers(reports) : reports,
       farewells: this.#farewells,
       ...applied,
+      raisesLevelAtOnce: policy.raisesLevelAtOnce,
       votersMax: LIMITS.votersMax,
       membersMax: LIMITS.membersMax,
       editedBy,
