@@ -42,6 +42,10 @@ export class DatabaseRegistry implements Registry {
     void this.#writeNotes(record).catch(() => {}) // A backup in case this database is evicted. If the write fails, the next `putList` tries again.
   }
 
+  removeListRecord(room: string): Promise<void> {
+    return this.#database.write(['lists'], (transaction) => transaction.objectStore('lists').delete(room))
+  }
+
   forgetList(room: string): Promise<void> {
     this.#database.unloadOutbox.forget(room)
     this.#database.deleteLogCache(room)

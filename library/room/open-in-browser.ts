@@ -110,7 +110,7 @@ function environmentOf(
     isPage: true,
     server,
     secret,
-    checkLink: async () => (secret === null ? undefined : checkIsNoList(ports, notes, keysOf(secret).room)),
+    checkLink: async () => (secret === null ? null : checkIsNoList(ports, notes, keysOf(secret).room)),
     linkTo,
     onNavigation,
     onPageHide(listener) {

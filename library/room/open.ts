@@ -65,6 +65,8 @@ export class RoomMember {
   #push: RoomPush | undefined
   #names!: KnownPeople
   #unwatchPageHide: (() => void) | undefined
+  /** The result of `checkLink`, until it has been called. */
+  #claimLink: (() => void) | null = null
   #leaving: Promise<void> | undefined
 
   private constructor(place: RoomEnvironment, options: UntypedRoomOptions) {
@@ -106,7 +108,7 @@ export class RoomMember {
     const member = new RoomMember(place, options)
     const [{ rules, replication }, connection] = [member.#app, member.#connection]
     member.secret = place.secret ?? (await createRoom(ports, new RoomReplica(replication, rules), start))
-    await place.checkLink?.()
+    member.#claimLink = (await place.checkLink?.()) ?? null
     member.#me = personIn(options) ?? (await registry.person()).id
     member.#names = new KnownPeople(notes, keysOf(member.secret).room)
     member.#clock.offset = member.#names.clockOffset
@@ -225,6 +227,10 @@ export class RoomMember {
   #changed(): void {
     const { answers, serverKeeper } = this.#connection
     if (answers === undefined) return
+    if (this.#claimLink !== null && this.client.host.cluster !== null) {
+      this.#claimLink()
+      this.#claimLink = null
+    }
     this.#scheduler.changed()
     this.#online.update()
     serverKeeper?.changed()

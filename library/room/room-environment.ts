@@ -26,8 +26,11 @@ export interface RoomEnvironment {
   readonly server: string
   /** The secret of the room's link. Null to create a new room. */
   readonly secret: string | null
-  /** Rejects if `secret` is that of a list, whose nodes would otherwise be opened as the room's. */
-  checkLink?(): Promise<void>
+  /**
+   * Rejects if `secret` is that of a list, whose nodes would otherwise be opened as the room's. May resolve to a
+   * function that is to be called once the secret has proved to be a room's.
+   */
+  checkLink?(): Promise<(() => void) | null>
   linkTo(this: void, secret: string): string
   /** Calls the listener when the result of `linkTo` may have changed. Returns a function that stops this. */
   onNavigation?(listener: () => void): () => void

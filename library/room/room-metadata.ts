@@ -16,13 +16,22 @@ export const notesOfPage = (scope: string): Notes => ({
   set: (room, text) => attempt(() => localStorage.setItem(`flotilla-room${scope}:${room}`, text)),
 })
 
-/** Rejects if this browser has a list under the room's id. Lists and rooms of one origin share a registry (O29d). */
-export async function checkIsNoList(ports: SupervisorPorts, notes: Notes, room: string): Promise<void> {
+/**
+ * Rejects if this browser has a list under the room's id. Lists and rooms of one origin share a registry (O29d). For a
+ * link that was only pasted into the front page, it resolves to a function that removes that entry.
+ */
+export async function checkIsNoList(ports: SupervisorPorts, notes: Notes, room: string): Promise<(() => void) | null> {
   const list = await listAt(ports, room).catch(() => undefined)
+  if (list === undefined) return null
+  const { registry } = ports
+  if (list.items + list.pending === 0 && splitRecords(await registry.nodes(room)).contentKeys.length === 0) {
+    return () => void registry.removeListRecord(room).catch(() => {}) // The user can still forget the entry.
+  }
   // An older list's page may have left an empty record on a room's link, and an older library a note on a list's.
-  if (list !== undefined && (list.name !== '' || list.items > 0 || !notes.get(room))) {
+  if (list.name !== '' || list.items > 0 || !notes.get(room)) {
     throw linkError('This link belongs to a list, and not to a room.')
   }
+  return null
 }
 
 const listAt = async ({ registry }: SupervisorPorts, room: string): Promise<ListRecord | undefined> =>

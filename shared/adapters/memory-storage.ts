@@ -167,6 +167,10 @@ export class MemoryRegistry implements Registry {
     this.#storage.lists.set(record.room, { ...record })
   }
 
+  async removeListRecord(room: string): Promise<void> {
+    this.#storage.lists.delete(room)
+  }
+
   async forgetList(room: string): Promise<void> {
     this.#storage.lists.delete(room)
     this.#storage.outbox.delete(room)

@@ -57,6 +57,10 @@ export class KeeperRegistry implements Registry {
     }
   }
 
+  async removeListRecord(room: string): Promise<void> {
+    await this.#storage.write([{ type: 'del', key: LISTS + room }])
+  }
+
   /** True if any record of this list is stored, readable or not. */
   async hasRecords(room: string): Promise<boolean> {
     return (

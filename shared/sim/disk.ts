@@ -189,6 +189,10 @@ export class SimRegistry implements Registry {
     return this.#do(() => void this.#storage.lists.set(record.room, record), true)
   }
 
+  removeListRecord(room: string): Promise<void> {
+    return this.#do(() => void this.#storage.lists.delete(room), true)
+  }
+
   forgetList(_room: string): Promise<void> {
     return this.#do(() => undefined)
   }

@@ -136,6 +136,8 @@ export interface Registry {
   setPersonName(name: string): Promise<void>
   lists(): Promise<readonly ListRecord[]>
   putList(record: ListRecord): Promise<void>
+  /** Undoes `putList`, and leaves nodes and outbox alone. */
+  removeListRecord(room: string): Promise<void>
   /** Deletes the list, the records of its nodes, and its outbox. The caller deletes the journals. */
   forgetList(room: string): Promise<void>
   /** Returns records of every kind, for `splitRecords`. */

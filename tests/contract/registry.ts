@@ -111,6 +111,23 @@ export const registryScenarios: readonly ContractScenario<OriginEnvironment>[] =
     },
   },
   {
+    title: 'removeListRecord() leaves the nodes and the outbox',
+    async play(environment) {
+      const room = environment.room()
+      const { registry, outbox } = environment.page()
+      await registry.putList(list(room, 1_000))
+      await registry.putNode(node(`of-${room}`, room))
+      await outbox.put(room, 's', 1, Uint8Array.of(1))
+      await registry.removeListRecord(room)
+      same(
+        (await registry.lists()).filter((one) => one.room === room),
+        [],
+        'lists',
+      )
+      same([(await registry.nodes(room)).length, (await outbox.sessions(room)).length], [1, 1], 'nodes and sessions')
+    },
+  },
+  {
     title: "forgetList() removes that list's nodes and outbox, and no others",
     async play(environment) {
       const a = environment.room()
