@@ -4,8 +4,10 @@
  */
 import type { ScreenState } from '../../shared/host/options.ts'
 import { plain } from '../../shared/room/draft.ts'
+import type { ReportMerge } from '../../shared/room/recovery-strategy.ts'
 import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
 import { personIn, type UntypedRoomOptions } from './options.ts'
+import { wasReplaced } from './replaced-copy.ts'
 
 interface KeeperEnvironment {
   readonly isPage?: boolean
@@ -40,6 +42,13 @@ export class KeeperOption {
   /** Says once for each reason why the server does not keep the room. */
   readonly warnOfServer = (reason: string): void =>
     this.#warnOnce(`${this.#environment.server} does not keep this room, because ${reason}.`)
+
+  readonly checkMerge: ReportMerge = (copy, now) => {
+    if (!wasReplaced(copy, now, this.#startToCreate)) return
+    this.#warnOnce(
+      "this room seems to have been created twice. One copy gave way, and its commands ran again on the other's state, perhaps with other results. With `create`, `start` must be the same in every page, and the room must be kept from its beginning.",
+    )
+  }
 
   /** For `HostOptions.screen`. */
   readonly state = (): ScreenState | undefined => this.#state

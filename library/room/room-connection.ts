@@ -13,7 +13,7 @@ import type { KeeperOption } from './keeper-option.ts'
 import type { RoomApp } from './room-app.ts'
 import type { RoomClient } from './room-client.ts'
 import type { OpenMember, RoomEnvironment, RoomOpening } from './room-environment.ts'
-import { ServerKeeper, type KeepingMesh } from './server-keeper.ts'
+import { ServerKeeper, type KeepingMesh, type ServerKeeperOptions } from './server-keeper.ts'
 
 interface RoomConnectionOptions {
   readonly place: RoomEnvironment
@@ -60,14 +60,22 @@ export class RoomConnection {
         changed?.()
       }
       const options = { ...given, ...hostOptions, screen: keeper.state, personId: me }
-      const strategy = roomRecoveryStrategy(replication, rules, me, this.#reportLoss, this.#reportFailures)
+      const strategy = roomRecoveryStrategy(
+        replication,
+        rules,
+        me,
+        this.#reportLoss,
+        this.#reportFailures,
+        keeper.checkMerge,
+      )
       let records: RecordsByKind | undefined
       const client = await new ClusterClient(options, strategy, {
         changed: notify,
         stored: (read) => (records = read),
       }).begin()
       this.serverKeeper?.close()
-      this.serverKeeper = mesh && this.#createServerKeeper(about, client, mesh, records)
+      this.serverKeeper =
+        mesh && this.#createServerKeeper(about, client, mesh, { records, hasMetList: given.hasMetList })
       return client
     })
     this.answers ??= trackAnswers(this, rules)
@@ -100,7 +108,7 @@ export class RoomConnection {
     about: RoomOpening,
     client: RoomClient,
     mesh: KeepingMesh,
-    records?: RecordsByKind,
+    known: Pick<ServerKeeperOptions, 'records' | 'hasMetList'>,
   ): ServerKeeper {
     const { place, app, keeper, people, changed } = this.#options
     const { rules } = app
@@ -109,7 +117,7 @@ export class RoomConnection {
       server: place.server,
       client,
       mesh,
-      records,
+      ...known,
       member: {
         about,
         rules,

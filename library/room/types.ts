@@ -171,6 +171,10 @@ export interface RoomOptions<
    * Creates the room under the secret in `link` if the server has no such room, so that players who share only that
    * secret meet. Several may do so at once. Anyone who can guess the secret has full access. It needs `keeper: 'server'`;
    * if the server does not keep the room, this member waits, and `whyNotKept` says why.
+   *
+   * An expired room goes on from a visitor's copy, without `goOn`. If a newcomer is first, it begins anew, and may
+   * replace a copy that returns later. So `start` must be the same in every page: shuffle in a command. And never use
+   * this option for a room that began without `keeper: 'server'`.
    */
   readonly create?: boolean | undefined
   /**

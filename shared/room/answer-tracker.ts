@@ -177,7 +177,7 @@ function isSameAnswer(one: RoomAnswer, other: RoomAnswer): boolean {
 }
 
 /** Compares plain data, ignoring the order of keys. */
-function isEqual(one: unknown, other: unknown): boolean {
+export function isEqual(one: unknown, other: unknown): boolean {
   if (!isBranch(one) || !isBranch(other) || Array.isArray(one) !== Array.isArray(other)) return one === other
   const keys = Object.keys(one)
   return keys.length === Object.keys(other).length && keys.every((key) => isEqual(one[key], other[key]))

@@ -3,10 +3,11 @@
  * their original sessions and sequence numbers, so each runs once however many tabs submit it. If the other
  * cluster outranks this one, its state replaces this one's instead.
  */
-import type { RecoveryStrategy } from '../recovery/strategy.ts'
+import type { Copy, RecoveryStrategy } from '../recovery/strategy.ts'
 import type { StoredSession } from '../host/proposals.ts'
 import type { ReplicaSettings } from '../host/hosted-replica.ts'
 import { sessionCreatedAt } from '../replica/session-name.ts'
+import { logOf } from '../supervisor/stored-log.ts'
 import { refusalIn } from './final-refusal.ts'
 import { failuresIn, lossOf, lostIn, supersedes, type Loss } from './fork.ts'
 import type { CommandNumber, NumberedCall } from './history.ts'
@@ -20,6 +21,9 @@ export type ReportLoss = (loss: Loss, isLost: (command: CommandNumber) => boolea
 /** Called for each log after its commands have run again, with those that had succeeded and are refused now. */
 export type ReportFailures = (commands: readonly CommandNumber[]) => void
 
+/** Called for each log after its commands have run again, with the log in which they did. */
+export type ReportMerge = (copy: Copy<RoomReplica>, now: Copy<RoomReplica>) => void
+
 /** `by` is this tab's person id, used for the room's internal commands. */
 export function roomRecoveryStrategy(
   replication: ReplicaSettings,
@@ -27,6 +31,7 @@ export function roomRecoveryStrategy(
   by: string,
   reportLoss?: ReportLoss,
   reportFailures?: ReportFailures,
+  reportMerge?: ReportMerge,
 ): RecoveryStrategy<RoomAnswer, RoomReplica> {
   const empty = (): RoomReplica => new RoomReplica(replication, rules)
   const internalCommand = (argument: number | null): Uint8Array =>
@@ -61,6 +66,7 @@ export function roomRecoveryStrategy(
         const [{ main }, now] = [supervisor.host, supervisor.replica]
         const applied = main?.log.slice(main.log.base.index + 1).filter(({ index }) => index <= now.lastApplied)
         reportFailures?.(failuresIn(copy, now, applied))
+        if (main !== null) reportMerge?.(copy, { log: logOf(main), replica: now })
       }
       for (const { session } of unseen) if (isRetry(session)) bindToCluster(session)
       const latest = Math.max(0, ...unseen.map(({ session }) => sessionCreatedAt(session)))

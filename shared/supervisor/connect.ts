@@ -58,8 +58,8 @@ export async function openLink<T extends Transport & { close(): void }, L extend
     unwatch()
     client?.leave()
   }
-  const transport = about.presence === undefined ? mesh : withoutLists(mesh)
-  client = await begin({ ...ports, ...about, tab, room, transport }, mesh).catch((error: unknown) => {
+  const network = about.presence === undefined ? { transport: mesh } : withoutLists(mesh)
+  client = await begin({ ...ports, ...about, tab, room, ...network }, mesh).catch((error: unknown) => {
     leave()
     mesh.close()
     throw error
@@ -69,5 +69,11 @@ export async function openLink<T extends Transport & { close(): void }, L extend
 }
 
 /** For a room, which would take a list's level for a newer version of its app (O29a). */
-const withoutLists = (transport: Transport): Transport =>
-  new PeerFilter(transport, { handleHello() {}, allows: (hello) => hello === undefined || isRoomMember(hello) })
+function withoutLists(mesh: Transport): Pick<SupervisorOptions, 'transport' | 'hasMetList'> {
+  let hasMetList = false
+  const transport = new PeerFilter(mesh, {
+    handleHello: (hello) => void (hasMetList ||= !isRoomMember(hello) && hello.cluster !== null),
+    allows: (hello) => hello === undefined || isRoomMember(hello),
+  })
+  return { transport, hasMetList: () => hasMetList }
+}

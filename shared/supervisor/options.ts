@@ -29,6 +29,8 @@ export interface SupervisorOptions extends SupervisorPorts, HelloOptions {
   readonly tab: TabId
   readonly room: string
   readonly transport: Transport
+  /** In a room: true once `transport` has hidden a tab that has a list under the same secret (O29a). */
+  readonly hasMetList?: (() => boolean) | undefined
   /** A snapshot is taken after this many bytes of log at least. The default is in LIMITS. */
   readonly snapshotAfter?: number | undefined
   /** This keeper demotes all other voters while it leads (K45). */

@@ -40,7 +40,7 @@ export const KEPT_ROOMS: readonly (Mutant & { readonly invariant: RegExp })[] = 
     ...mutant(
       'O26f: a keeper whose log is lost forces a new cluster without goOn',
       'ours',
-      inFile('serverKeeper')('(keeper.hasSwitched || this.isKept)', 'true'),
+      inFile('serverKeeper')('(keeper.hasSwitched || this.isKept || this.#creation.mayGoOn)', 'true'),
     ),
     invariant: /only goOn/,
   },

@@ -88,7 +88,7 @@ test('O26e: a state at the limit refuses to grow, and can still be changed, reop
   await next.leave()
 }, 120_000)
 
-test('O36: members that share only a secret create the room at the same time, and meet in it', async () => {
+test('O36a: members that share only a secret create the room at the same time, and meet in it', async () => {
   const link = `${await serve({ keep: temporaryFolder() })}#BBBBBBBBBBBBBBBBBBBBBA`
   const rooms = await Promise.all([1, 2, 3].map(() => openRoom({ ...APP, link, keeper: 'server', create: true })))
   expect((await Promise.all(rooms.map((room) => room.do.add(1)))).toSorted((a, b) => a - b)).toEqual([1, 2, 3])
@@ -96,7 +96,7 @@ test('O36: members that share only a secret create the room at the same time, an
   await Promise.all(rooms.map((room) => room.leave()))
 })
 
-test("O36: `create` waits and says why at a server that keeps no rooms, and is an error without `keeper: 'server'`", async () => {
+test("O36a: `create` waits and says why at a server that keeps no rooms, and is an error without `keeper: 'server'`", async () => {
   const [warned, link] = [warnings(), `${await serve({})}#BBBBBBBBBBBBBBBBBBBBBA`]
   const room = await openRoom({ ...APP, link, keeper: 'server', create: true })
   expect([room.waiting === null, room.whyNotKept]).toEqual([false, 'not-offered'])

@@ -128,7 +128,7 @@ test('O35: a command whose answer comes from a new cluster resolves only once `s
   expect([phone.client!.hasSwitched, seen]).toEqual([true, [['mine', 'later']]])
 })
 
-test('O36: simultaneous creators get one room, in which each answer is final', async () => {
+test('O36a: simultaneous creators get one room, in which each answer is final', async () => {
   const scenario = new Scenario<State>(APP)
   const tabs = [false, false, true].map((isGuest) => scenario.load(scenario.newBrowser({ isGuest }), { create: true }))
   expect(await scenario.wait(10_000, () => tabs.every(({ room }) => room !== null))).toBe(true)
@@ -139,7 +139,7 @@ test('O36: simultaneous creators get one room, in which each answer is final', a
   )
 })
 
-test('O36: `create` joins a room that the server or a connected member has, and leaves its state alone', async () => {
+test('O36a: `create` joins a room that the server or a connected member has, and leaves its state alone', async () => {
   for (const keeper of ['server', false] as const) {
     const scenario = new Scenario<State>(APP)
     const first = await scenario.open(scenario.newBrowser(), { createsRoom: true, keeper })
@@ -150,7 +150,7 @@ test('O36: `create` joins a room that the server or a connected member has, and 
   }
 })
 
-test('O36: `create` waits while the server is down, and creates the room once that is back', async () => {
+test('O36a: `create` waits while the server is down, and creates the room once that is back', async () => {
   const scenario = new Scenario<State>(APP)
   scenario.server.kill()
   const tab = await scenario.open(scenario.newBrowser(), { create: true })

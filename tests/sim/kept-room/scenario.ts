@@ -20,6 +20,7 @@ interface PageOptions {
   readonly createsRoom?: boolean
   readonly early?: boolean
   readonly create?: boolean
+  readonly start?: object
   readonly version?: number
   readonly upgrade?: (state: never) => void
 }
