@@ -14,7 +14,8 @@
 //   npm run sim -- --restore-encrypted   the same with an encrypted keeper, whose log is rolled back or forked
 //   npm run sim -- --encrypted ...       the encrypted keeper's real holder, log and lock, with faulty sockets and disks
 //   npm run sim -- --rooms ...           rooms with forced new clusters and restored or emptied storage
-//   npm run sim -- --kept-rooms ...      rooms that the server keeps: lone visits, wrong clocks, upgrades and lost logs
+//   npm run sim -- --kept-rooms ...      rooms that the server keeps: lone visits, wrong clocks, upgrades and lost logs;
+//                                        from seed 400001 with `create` in every page, and without `goOn`
 //   npm run sim -- --database ...        beside --encrypted or --kept-rooms: two servers on a database (seeds from 1000000)
 //   npm run sim -- --links ...           replaced links, with absent devices, an excluded person and a server that restarts
 import { writeFileSync } from 'node:fs'

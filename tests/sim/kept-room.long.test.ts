@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { buildWithMutant } from '../mutants/inject.ts'
 import { HOLDER_FAULTS } from './encrypted/faults.ts'
+import { FIRST_BY_NAME_SEED } from './kept-room/players.ts'
 import type * as Run from './kept-room/run.ts'
 import { COUNTS } from './seed-counts.ts'
 
@@ -68,6 +69,18 @@ test('O26: a kept room neither diverges nor loses a command when visitors, clock
   }
   expect(violations).toEqual([])
   expect(CASES.filter((what) => !covered.has(what))).toEqual([])
+})
+
+test('O36b: a room by name opens whoever comes first after its log is lost, in an app that never calls goOn', async () => {
+  const covered = new Set<string>()
+  for (let seed = FIRST_BY_NAME_SEED; seed < FIRST_BY_NAME_SEED + COUNTS.roomsByName; seed++) {
+    const { violation, coverage } = await runKeptRoomSeed({ seed })
+    expect(violation, `npm run sim -- --kept-rooms --seed ${seed}`).toBeNull()
+    for (const what of Object.keys(coverage)) covered.add(what)
+  }
+  const cases = ['a former player comes first', 'a newcomer comes first', 'log lost under open pages']
+  expect(cases.filter((what) => !covered.has(`by name: ${what}`))).toEqual([])
+  expect(covered).not.toContain('goOn')
 })
 
 test('a seed of the simulation of kept rooms has the same trace each time', async () => {

@@ -3,6 +3,7 @@ import type { Millis } from '../../../shared/host/ports.ts'
 import { GRACE } from '../../../shared/room/people-tracker.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import type { Prng } from '../../../shared/sim/prng.ts'
+import { FIRST_DATABASE_SEED } from '../database/server-pair.ts'
 import { drain } from '../encrypted/deployment.ts'
 import { PRIVATE } from '../encrypted/secret.ts'
 import { Violated } from '../encrypted/users.ts'
@@ -10,6 +11,7 @@ import { NO_GO_ON } from './checker.ts'
 import { HOUR, type KeptRoomDeployment } from './deployment.ts'
 import type { RoomTab, Visit } from './tab.ts'
 
+export const OPENS_BY_NAME = 'a room by name opens without goOn, whoever comes first'
 const NO_GRACE = 'a lone visit opens without the grace period, and with only its visitor present'
 
 /** Longer than the longest probe timeout (K41). */
@@ -20,6 +22,9 @@ const OPEN_WITHIN: Millis = 61_000
 const GO_ON_AFTER: Millis = 8_000
 const POLL_EVERY: Millis = 250
 
+/** The first of 100,000 seeds whose room is opened by name. With a database they begin a million later. */
+export const FIRST_BY_NAME_SEED = 400_001
+
 export class Players {
   readonly deployment: KeptRoomDeployment
   readonly prng: Prng
@@ -27,11 +32,15 @@ export class Players {
   version = 1
   /** Draws `early`, and how the room is created. Null leaves these options out. */
   readonly options: Prng | null
+  /** Every page has `create`, and the app never calls `goOn`. */
+  readonly isByName: boolean
   #commands = 0
   #square = 0
 
   constructor(deployment: KeptRoomDeployment, drawsOptions = true) {
     this.deployment = deployment
+    const offset = (deployment.simulation.options.seed % FIRST_DATABASE_SEED) - FIRST_BY_NAME_SEED
+    this.isByName = offset >= 0 && offset < 100_000
     this.options = drawsOptions ? deployment.simulation.prng('options') : null
     this.prng = deployment.simulation.prng('players')
   }
@@ -47,7 +56,14 @@ export class Players {
   load(machine: SimMachine, visit: Partial<Visit> = {}): RoomTab {
     const keeper = this.prng.pick(['server', 'server', 'server', 'server', false, !machine.isGuest] as const)
     const { version } = this
-    return this.deployment.visit(machine, { version, keeper, ...this.#drawOptions(machine, visit), ...visit })
+    const byName = this.isByName && ({ keeper: 'server', create: true } as const)
+    return this.deployment.visit(machine, {
+      version,
+      keeper,
+      ...this.#drawOptions(machine, visit),
+      ...visit,
+      ...byName,
+    })
   }
 
   /** Some devices always pass a `person`, and two of them may pass the same one. */
@@ -134,6 +150,7 @@ export class Players {
   /** Like `expect`, but after a loss of the log, a player whose room waits for people calls `goOn`. */
   async settle(invariant: string, isDone: () => boolean, within = AGREED_WITHIN): Promise<void> {
     const { deployment } = this
+    if (this.isByName && deployment.mayNeedGoOn) return this.expect(OPENS_BY_NAME, isDone, within)
     for (let calls = 0; deployment.mayNeedGoOn && calls < 4; calls++) {
       if (await this.wait(GO_ON_AFTER, isDone)) return
       const tab = deployment.tabs.find(({ room, page }) => !page.isFrozen && room?.waiting?.for === 'people')

@@ -10,7 +10,7 @@ import type { ServerDisk } from '../encrypted/server.ts'
 import { NO_GO_ON } from './checker.ts'
 import { HOUR, MAX_SIZE, type KeptRoomDeployment } from './deployment.ts'
 import { NEWEST_VERSION, nextAlarm, type Game } from './game.ts'
-import type { Players } from './players.ts'
+import { OPENS_BY_NAME, type Players } from './players.ts'
 import type { RoomTab } from './tab.ts'
 
 const CAN_SHRINK = 'a state at the size limit is refused more, and can be made smaller'
@@ -45,6 +45,7 @@ export class Rounds {
   async create(): Promise<void> {
     const [players, deployment] = [this.#players, this.#deployment]
     const { server } = deployment
+    if (players.isByName) return this.#createTogether(this.#prng)
     if (players.options?.chance(0.25) === true) return this.#createTogether(players.options)
     const how = this.#prng.pick([
       'with the option',
@@ -285,6 +286,32 @@ export class Rounds {
       }
     }
     await this.#continue()
+  }
+
+  /** The log of a room by name is gone. Former players and newcomers come in any order, and the first may leave early. */
+  async returnByName(): Promise<void> {
+    const [players, deployment, prng] = [this.#players, this.#deployment, this.#prng]
+    await this.gather(prng.pick([0, 0, 0, 1, 2]))
+    deployment.mayNeedGoOn = deployment.checker.mayFork = true
+    for (const { index } of deployment.machines) deployment.detached.add(index)
+    this.replaceDisk('lost log', { decision: null, records: [] })
+    await players.expect('the server starts', () => deployment.server.isRunning)
+    if (deployment.tabs.length > 0) deployment.cover('by name: log lost under open pages')
+    else {
+      const first = players.load(this.pickDevice())
+      deployment.cover(`by name: ${this.#isRegular(first) ? 'a former player' : 'a newcomer'} comes first`)
+      await players.wait(prng.pick([0, prng.between(0, 6_000)]))
+      if (prng.chance(0.3)) first.close()
+    }
+    if (deployment.tabs.length === 0 || prng.chance(0.5)) {
+      players.load(prng.chance(0.5) ? this.pickDevice() : deployment.newMachine(prng.chance(0.3)))
+    }
+    const { tabs } = deployment
+    const isOpen = (): boolean => tabs.every(({ room }) => room?.kept === true && room.waiting === null)
+    await players.expect(OPENS_BY_NAME, isOpen)
+    await players.agree(tabs)
+    await players.expect(OPENS_BY_NAME, isOpen)
+    await this.leaveAll()
   }
 
   /** Long after all alarms are due, every device opens the room. Then a newcomer comes alone. */

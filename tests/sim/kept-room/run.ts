@@ -31,6 +31,7 @@ const fill: Round = (rounds) => rounds.fill()
 const restore: Round = (rounds) => rounds.restore()
 const damageLog: Round = (rounds) => rounds.damageLog()
 const loseLog: Round = (rounds) => rounds.loseLog()
+const returnByName: Round = (rounds) => rounds.returnByName()
 
 const ROUNDS = 6
 /** A seed selects one row, and each round draws from it. */
@@ -42,6 +43,8 @@ const MIXES: readonly (readonly Round[])[] = [
   [alone, together, outage, fill],
   [alone, glance, together, outage, upgrade, restore, loseLog, damageLog],
 ]
+/** For a room by name. No round of these calls `goOn`. */
+const BY_NAME: readonly Round[] = [returnByName, returnByName, returnByName, alone, glance, together, outage, restore]
 
 type MergeRound = (rounds: MergeRounds) => Promise<void>
 
@@ -97,6 +100,10 @@ export async function runKeptRoomSeed({
   try {
     await rounds.create()
     for (let k = 0; k < ROUNDS; k++) {
+      if (players.isByName) {
+        await prng.pick(BY_NAME)(rounds)
+        continue
+      }
       if (hasEdges && edgePrng.chance(0.12) && rounds.isKept) await edgePrng.pick(EDGES)(edges)
       if (mergePrng.chance(mergeChance) && rounds.isKept) {
         await mergePrng.pick(MERGE_MIXES[seed % MIXES.length]!)(merges)
