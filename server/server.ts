@@ -10,7 +10,7 @@ import { localUrl, publicUrls, isLocalRequest, localName } from './http/public-u
 import { sendJson, Health } from './http/health.ts'
 import type { KeeperLimits, KeepSettings } from './keeper/limits.ts'
 import type { KeeperService } from './keeper/service.ts'
-import type { PushSettings } from './signaling/push-hosts.ts'
+import { defaultPushContact, type PushSettings } from './signaling/push-hosts.ts'
 import type { RedisBridge } from './signaling/redis-bridge.ts'
 import type { RoomOrigins } from './signaling/room-consent.ts'
 import type { TakeSeat } from './signaling/virtual-peers.ts'
@@ -93,7 +93,7 @@ const KEEP_ALIVE_MS = 620_000
 
 /** Rejects if the port is not available, or Redis is unusable. */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
-  const { ice = [], trustProxy = false, host, keepRooms, push } = options
+  const { ice = [], trustProxy = false, host, keepRooms } = options
   const { log, failures } = countingFailures(options.log ?? logNothing)
   const http = createServer({ keepAliveTimeout: KEEP_ALIVE_MS })
   const closeSockets = trackSockets(http)
@@ -112,6 +112,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   })
   const httpsPort = https?.port ?? null
   const publicUrl = noHttps !== null && isOwnPort(options) ? undefined : options.publicUrl
+  const push = options.push && { ...options.push, contact: options.push.contact ?? defaultPushContact(publicUrl) }
   const signaling = { http, limits, ice, stun: stun?.port ?? null, trustProxy, neighbours: bridge, markers, log }
   const socketServer: SocketServer = createSocketServer(service, { ...signaling, keepRooms, publicUrl, push })
   let { port } = options

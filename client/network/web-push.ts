@@ -6,7 +6,7 @@ import { aes128gcm } from '@apeleghq/rfc8188/encodings'
 import encrypt from '@apeleghq/rfc8188/encrypt'
 import { LIMITS } from '../../shared/limits.ts'
 import type { PushChannel } from '../../shared/mesh/types.ts'
-import { isRecord, pushOutcome, type PushRequest } from '../../shared/signaling.ts'
+import { isPushHost, isRecord, pushOutcome, type PushRequest } from '../../shared/signaling.ts'
 import { pushError } from './push-error.ts'
 
 /** What `client/push-worker.ts` shows. With `added`, it extends the list's notification instead of showing `body`. */
@@ -64,6 +64,20 @@ export async function sendPush(channel: PushChannel | undefined, request: PushRe
   const outcome = pushOutcome(Number(answer['status']))
   if (outcome === 'refused') throw pushError(outcome, answer['refusal'] ?? answer['status'])
   return outcome
+}
+
+/** The host of the address's push service, if the server is known not to forward to it. */
+export function refusedHost(channel: PushChannel | undefined, address: string): string | null {
+  const [hosts, endpoint = ''] = [channel?.offer()?.hosts, ADDRESS.exec(address)?.[5]]
+  if (hosts === undefined || !URL.canParse(endpoint)) return null
+  const { host } = new URL(endpoint)
+  return isPushHost(host, hosts) ? null : host
+}
+
+/** Lets the server refuse an empty message for a result of `refusedHost`, so that its log tells the operator. */
+export function reportRefusedHost(channel: PushChannel | undefined, host: string): void {
+  const authorization = `vapid t=none, k=${'A'.repeat(87)}`
+  void channel?.send({ endpoint: `https://${host}/`, authorization, body: new Uint8Array(1) })
 }
 
 /** RFC 8291, section 3.4, derives the input key of the content encoding. */

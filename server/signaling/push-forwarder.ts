@@ -4,7 +4,15 @@
  */
 import { request as httpsRequest } from 'node:https'
 import { LIMITS } from '../../shared/limits.ts'
-import { isRecord, readBytes, type Answer, type PushOffer, type PushRequest } from '../../shared/signaling.ts'
+import {
+  isRecord,
+  pushOutcome,
+  readBytes,
+  type Answer,
+  type PushOffer,
+  type PushRequest,
+} from '../../shared/signaling.ts'
+import type { Logger } from '../log.ts'
 import { AddressRate, type PushLimits } from './limits.ts'
 import { allowedEndpoint, type PushSettings } from './push-hosts.ts'
 
@@ -17,18 +25,24 @@ const HEADERS = {
   // Otherwise a sleeping phone gets it minutes later.
   urgency: 'high',
 }
+/** Clients choose the hosts, so the number of log lines and their length are limited. */
+const LOGGED_MAX = 100
+const HOST_LENGTH_MAX = 260
 
 export class PushForwarder {
   readonly offer: PushOffer
   readonly #hosts: readonly string[]
   readonly #limits: PushLimits
   readonly #rate: AddressRate
+  readonly #log: Logger
+  readonly #logged = new Set<string>()
   /** The open requests, each with the IP address of its sender. */
   readonly #inFlight = new Map<AbortController, string>()
 
   /** `redis` is as for `AddressRate`. */
-  constructor({ hosts, contact }: PushSettings, limits: PushLimits, redis: object | null) {
-    this.offer = contact === undefined ? {} : { contact }
+  constructor({ hosts, contact }: PushSettings, limits: PushLimits, redis: object | null, log: Logger) {
+    this.offer = contact === undefined ? { hosts } : { contact, hosts }
+    this.#log = log
     this.#hosts = hosts
     this.#limits = limits
     this.#rate = new AddressRate('pushes', limits.rate, redis)
@@ -41,13 +55,26 @@ export class PushForwarder {
     if (request.body.byteLength > LIMITS.pushBytes) return { ok: false, refusal: 'too-large' }
     if (!(await this.#rate.take(address)) || this.#isFull(address)) return { ok: false, refusal: 'too-fast' }
     const url = allowedEndpoint(request.endpoint, this.#hosts)
-    if (url === null) return { ok: false, refusal: 'unknown-host' }
-    const status = await this.#post(url, request, address).catch(() => undefined)
-    return status === undefined ? { ok: false, refusal: 'no-answer' } : { ok: true, status }
+    const status = url === null ? undefined : await this.#post(url, request, address).catch(() => undefined)
+    if (status === undefined) {
+      const refusal = url === null ? 'unknown-host' : 'no-answer'
+      this.#logOnce(request, refusal)
+      return { ok: false, refusal }
+    }
+    if (pushOutcome(status) === 'refused') this.#logOnce(request, status)
+    return { ok: true, status }
   }
 
   close(): void {
     for (const request of this.#inFlight.keys()) request.abort()
+  }
+
+  #logOnce({ endpoint }: PushRequest, why: string | number): void {
+    const host = URL.canParse(endpoint) ? new URL(endpoint).host.slice(0, HOST_LENGTH_MAX) : ''
+    const key = `${host} ${why}`
+    if (host === '' || this.#logged.has(key) || this.#logged.size >= LOGGED_MAX) return
+    this.#logged.add(key)
+    this.#log('push-refused', { host, why })
   }
 
   #isFull(address: string): boolean {

@@ -1,8 +1,10 @@
 /** The push services to which a server forwards, and the contact that it names to them. */
+import { isPushHost } from '../../shared/signaling.ts'
 
-/** The services of Chrome, Safari, Edge and Firefox. */
+/** The services of stable Chrome, other builds of Chromium, Safari, Edge and Firefox. */
 export const PUSH_HOSTS: readonly string[] = [
   'fcm.googleapis.com',
+  'jmt17.google.com',
   '*.push.apple.com',
   '*.notify.windows.com',
   'updates.push.services.mozilla.com',
@@ -34,11 +36,16 @@ export function parsePushContact(text: unknown): string | null {
   return /^https:\/\/[^\s@]+$/.test(text) && URL.canParse(text) ? new URL(text).href : null
 }
 
+/** The origin of a public https address. Without a contact, senders name their own host, and Apple refuses local ones. */
+export function defaultPushContact(publicUrl: string | undefined): string | undefined {
+  if (publicUrl?.startsWith('https:') !== true) return undefined
+  const { hostname, origin } = new URL(publicUrl)
+  return hostname.includes('.') && !/\.(?:local|localhost|\d+)$/.test(hostname) ? origin : undefined
+}
+
 /** Null unless the endpoint is an https URL on one of the hosts. Request the result, and not the text. */
 export function allowedEndpoint(endpoint: string, hosts: readonly string[]): URL | null {
   const url = URL.canParse(endpoint) ? new URL(endpoint) : null
   if (url?.protocol !== 'https:' || url.username !== '' || url.password !== '') return null
-  const matches = (host: string): boolean =>
-    host.startsWith('*.') ? url.host.endsWith(host.slice(1)) : url.host === host
-  return hosts.some(matches) ? url : null
+  return isPushHost(url.host, hosts) ? url : null
 }

@@ -133,7 +133,7 @@ export class SocketServer {
     this.markers = options.markers ?? new MarkerStore(Date.now)
     const redis = options.neighbours?.redis ?? null
     this.#connects = new AddressRate('connects', options.limits.connects, redis)
-    this.#push = options.push && new PushForwarder(options.push, options.limits.push, redis)
+    this.#push = options.push && new PushForwarder(options.push, options.limits.push, redis, options.log)
     const tcp = Number(options.trustProxy) > 0 ? { ...options.limits.tcp, address: Infinity } : options.limits.tcp
     limitTcp(options.http, tcp, () => this.count(`refused:${TOO_MANY_CONNECTIONS}`))
     const connections = new Connections({

@@ -5,7 +5,7 @@ import { globalAgent } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { io } from 'socket.io-client'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
-import { buildPush, createAddress, sendPush } from '../../client/network/web-push.ts'
+import { buildPush, createAddress, refusedHost, reportRefusedHost, sendPush } from '../../client/network/web-push.ts'
 import { attachSignaling, type SignalingOptions } from '../../server/attach.ts'
 import { startServer, type ServerOptions } from '../../server/server.ts'
 import { readSettings } from '../../server/settings.ts'
@@ -77,6 +77,35 @@ test('N19a: a sender names the contact that the operator has set', async () => {
   expect(claimsOf(service.received[0]!.headers.authorization).sub).toBe('mailto:ann@example.org')
 })
 
+test.each([
+  ['https://example.org/lists/', 'https://example.org'],
+  ['http://example.org/', undefined],
+  ['https://pi.local:3443/', undefined],
+])('N19a: with the public address %s, the default contact is %s', async (publicUrl, contact) => {
+  expect((await serve({ publicUrl })).channel.offer()?.contact).toBe(contact)
+})
+
+test('N19d: the log names an unlisted host and a refusing service once each, and no endpoint', async () => {
+  const unlisted = await PushService.start()
+  onTestFinished(() => unlisted.close())
+  const { notify, logged } = await serve()
+  logged.length = 0
+  service.respond = (response) => response.writeHead(403).end()
+  const other = await createAddress(unlisted.subscribe)
+  for (const to of [other, address, other, address]) await notify(to)
+  expect(logged).toEqual([
+    ['push-refused', { host: unlisted.host, why: 'unknown-host' }],
+    ['push-refused', { host: service.host, why: 403 }],
+  ])
+})
+
+test('N19d: a tab learns from the offer that its push service is unlisted, and has the server log that', async () => {
+  const { channel, logged } = await serve({ push: { hosts: ['push.invalid'] } })
+  expect(refusedHost(channel, address)).toBe(service.host)
+  reportRefusedHost(channel, service.host)
+  await expect.poll(() => logged).toContainEqual(['push-refused', { host: service.host, why: 'unknown-host' }])
+})
+
 test('O37b: every push message has the same size, and an overlong text or a malformed address is refused', async () => {
   const sizeOf = async (body: string) => (await buildPush(address, { title: '', body })).body.length
   expect(await sizeOf('é'.repeat(1_000))).toBe(await sizeOf(''))
@@ -116,6 +145,7 @@ test('N19b: the server neither requests an unlisted host nor follows a redirect 
 
 test.each([
   ['https://fcm.googleapis.com/fcm/send/a', true],
+  ['https://jmt17.google.com/fcm/send/a', true],
   ['https://WEB.push.apple.com:443/a', true],
   ['https://wns2-am3p.notify.windows.com/w/?token=a', true],
   ['https://updates.push.services.mozilla.com/wpush/v2/a', true],
@@ -182,7 +212,7 @@ test('N19a: attachSignaling offers push and takes the route of the worker only i
   }
   expect(await attach({})).toEqual([null, true])
   const push = { hosts: [service.host], contact: 'ann@example.org' }
-  expect(await attach({ push })).toEqual([{ contact: 'mailto:ann@example.org' }, false])
+  expect(await attach({ push })).toEqual([{ contact: 'mailto:ann@example.org', hosts: [service.host] }, false])
   for (const wrong of ['yes', [service.host], { hosts: [] }, { hosts: ['a/b'] }, { contact: 'Ann <a@b.c>' }]) {
     expect(() => attachSignaling(createServer(), { push: wrong as never })).toThrow('`push` must be true')
   }
