@@ -23,6 +23,13 @@ interface Additions {
   readonly items: readonly string[]
   readonly count: number
 }
+/** A notification's `data` has one for each line. The worker of 1.0.0 stored only the additions. */
+interface NotificationLine extends Additions {
+  /** Counts the messages that the notification had accumulated when this line last changed. */
+  readonly serial?: number
+  /** When a message of this author last made a sound, by `Date.now()`. */
+  readonly alertedAt?: number
+}
 
 // A block, so that these names do not collide with those of the script that imports this one.
 {
@@ -30,6 +37,8 @@ interface Additions {
   const { registration } = worker
   const NAMED_MAX = 3
   const LINES_MAX = 5
+  /** An author who switches apps between items sends each at once, and so does a page of 1.0.0. */
+  const QUIET_MS = 30_000
   /** Messages arrive together after a phone was off, and each builds on the notification before it. */
   let queue: Promise<unknown> = Promise.resolve()
 
@@ -66,29 +75,42 @@ interface Additions {
     return isText(by) && Array.isArray(items) && items.every(isText) && Number.isSafeInteger(count)
   }
 
+  const serialOf = (lines: readonly NotificationLine[]): number => lines[0]?.serial ?? 0
+
+  /** WebKit may still show older notifications, and returns them in no defined order. */
+  const newestLines = (shown: readonly Notification[]): readonly NotificationLine[] =>
+    shown
+      .map(({ data }) => [data].flat().filter(isAdditions))
+      .reduce((newest, lines) => (serialOf(lines) >= serialOf(newest) ? lines : newest), [])
+
   /** The newest author comes first, because a collapsed notification shows one line. */
-  const accumulate = (earlier: readonly Additions[], { by, items, count }: Additions): readonly Additions[] => {
+  const accumulate = (earlier: readonly NotificationLine[], { by, items, count }: Additions) => {
     const own = earlier.find((one) => one.by === by)
+    const alertedAt = own?.alertedAt ?? -Infinity
+    const isQuiet = Math.abs(Date.now() - alertedAt) < QUIET_MS
     const merged = {
       by,
       items: [...(own?.items ?? []), ...items].slice(0, NAMED_MAX),
       count: (own?.count ?? 0) + count,
+      serial: serialOf(earlier) + 1,
+      alertedAt: isQuiet ? alertedAt : Date.now(),
     }
-    return [merged, ...earlier.filter((one) => one !== own)].slice(0, LINES_MAX)
+    return { data: [merged, ...earlier.filter((one) => one !== own)].slice(0, LINES_MAX), isQuiet }
   }
 
   const lineOf = ({ by, items, count }: Additions): string =>
     `${by}: ${[...items, ...(count > items.length ? [`+${count - items.length}`] : [])].join(', ')}`
 
-  /** Always shows something, because Safari revokes a subscription whose messages are silent. */
+  /** Always shows something, because Safari revokes a subscription whose messages show nothing. */
   const show = async ({ version, title, body, added }: Record<string, unknown>): Promise<void> => {
     const [{ icon }, shown] = await Promise.all([readTarget(), registration.getNotifications().catch(() => [])])
-    const earlier = [shown.at(-1)?.data].flat().filter(isAdditions)
-    const data = version === 1 && isAdditions(added) ? accumulate(earlier, added) : null
+    const { data, isQuiet } =
+      version === 1 && isAdditions(added) ? accumulate(newestLines(shown), added) : { data: null, isQuiet: false }
     // Safari ignores tags.
     for (const notification of shown) notification.close()
     const text = data?.map(lineOf).join('\n') ?? (typeof body === 'string' ? body : '')
-    const options = { body: text, tag: registration.scope, renotify: true, data, ...(icon !== undefined && { icon }) }
+    const sound = isQuiet ? { silent: true } : { renotify: true }
+    const options = { body: text, tag: registration.scope, ...sound, data, ...(icon !== undefined && { icon }) }
     await registration.showNotification(typeof title === 'string' && title !== '' ? title : location.host, options)
   }
 

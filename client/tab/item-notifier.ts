@@ -28,7 +28,10 @@ interface Batch {
   readonly requests: readonly (readonly [address: string, request: PushRequest])[]
 }
 
-const COLLECT_MS = 3_000
+/** How long a first message waits for the page's pending commands. */
+const PENDING_MS = 3_000
+/** WebKit cannot replace a notification for 30 seconds. `client/ui/list/push-fallback.ts` must wait longer than this. */
+const COLLECT_MS = 31_000
 /** The address of a later build, which may know how to use it. */
 const LATER_VERSION = /^(?!1\.)\d+\./
 const NAMED_MAX = 3
@@ -55,7 +58,7 @@ export class ItemNotifier {
   async handleAgreed(items: readonly ItemId[]): Promise<void> {
     for (const item of items) this.#unsent.add(item)
     if (this.#unsent.size === 0) return
-    if (this.#cancelTimer === null) this.#startTimer()
+    if (this.#cancelTimer === null) this.#startTimer(PENDING_MS)
     await (this.#prepared = this.#prepare())
   }
 
@@ -95,7 +98,8 @@ export class ItemNotifier {
     const [ports, batch] = [this.#ports, this.#ready]
     if (batch === null) return
     const recipients = ports.recipients()
-    for (const [address, request] of batch.requests.filter(([one]) => recipients.includes(one))) {
+    const requests = batch.requests.filter(([one]) => recipients.includes(one))
+    for (const [address, request] of requests) {
       sendPush(ports.channel(), request).then(
         (outcome) => outcome === 'gone' && ports.handleGone(address),
         () => {}, // The server counts failures. The author can do nothing about them.
@@ -104,15 +108,18 @@ export class ItemNotifier {
     for (const item of batch.items) this.#unsent.delete(item)
     this.#ready = this.#run = null
     this.#isOverdue = false
-    this.#isCollecting = true
-    this.#startTimer()
+    // A batch that alerted nobody, such as a heading, must not delay the next item.
+    if (requests.length > 0) {
+      this.#isCollecting = true
+      this.#startTimer(COLLECT_MS)
+    } else if (!this.#isCollecting) this.#startTimer(PENDING_MS)
     if (this.#unsent.size > 0) this.#prepared = this.#prepare()
   }
 
-  #startTimer(): void {
+  #startTimer(delayMs: number): void {
     const { clock } = this.#ports
     this.#cancelTimer?.()
-    this.#cancelTimer = clock.wake(clock.now() + COLLECT_MS, () => {
+    this.#cancelTimer = clock.wake(clock.now() + delayMs, () => {
       this.#cancelTimer = null
       this.#isCollecting = false
       this.#isOverdue = this.#unsent.size > 0

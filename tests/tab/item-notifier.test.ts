@@ -53,11 +53,39 @@ test('K18a: the first item is sent at once, and later ones together, without tho
   await add('jam', 'tea')
   expect(sent()).toEqual(['milk of 1'])
   list.apply(7, { type: 'check', id: 's.3', done: true }, { id: 't.1' })
-  await clock.pass(3_000)
+  await clock.pass(31_000)
   await expect.poll(sent).toEqual(['milk of 1', 'eggs,tea of 2'])
-  await clock.pass(3_000)
+  await clock.pass(31_000)
   await add('rye')
   expect(sent().at(-1)).toBe('rye of 1')
+})
+
+test('K18a: typing for a minute and then locking the phone sends three messages, which count every item', async () => {
+  const { clock, notifier, add, sent } = await author()
+  for (let k = 0; k < 15; k++) {
+    await add(`${k}`)
+    await clock.pass(4_000)
+    await add() // Waits for the encryption that a timer has begun.
+  }
+  void notifier.flush()
+  expect(sent()).toEqual(['0 of 1', '1,2,3 of 7', '8,9,10 of 7'])
+})
+
+test('K18a: a first item waits only three seconds for commands that stay pending', async () => {
+  const { clock, page, add, sent } = await author()
+  page.hasPending = true
+  await add('milk')
+  await clock.pass(3_000)
+  await expect.poll(sent).toEqual(['milk of 1'])
+})
+
+test('K18a: an item that notified nobody does not delay the next one', async () => {
+  const { page, add, sent } = await author()
+  const recipients = page.recipients.splice(0)
+  await add('milk')
+  page.recipients = recipients
+  await add('eggs')
+  expect(sent()).toEqual(['eggs of 1'])
 })
 
 test('K18a: a paste that is agreed in several steps is one message', async () => {

@@ -1,10 +1,10 @@
 /** Runs the push worker with stand-ins for its registration, since no test browser lets a script tap a notification. */
-import { beforeEach, expect, test, vi } from 'vitest'
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 
 const SCOPE = 'https://lists.example.org/flotilla-push/room/'
 const TARGET = { link: 'https://lists.example.org/#secret', icon: 'https://lists.example.org/icon.png' }
 
-let shown: { title: string; body: string; icon?: string; close(): void }[]
+let shown: { title: string; body: string; icon?: string; silent?: boolean; close(): void }[]
 let opened: string[]
 let locks: string[]
 const worker = new EventTarget()
@@ -53,6 +53,26 @@ beforeEach(async () => {
 test('K17c: messages that arrive together accumulate in one notification, with the newest author first', async () => {
   await Promise.all([add('Ben', ['milk']), add('Chi', ['tea']), add('Ben', ['eggs', 'jam', 'rye'], 5)])
   expect(texts()).toEqual(['Groceries | Ben: milk, eggs, jam, +3\nChi: tea'])
+})
+
+test('K17c: the worker extends the newest notification if the browser closes none and lists the newest first', async () => {
+  for (const item of ['milk', 'eggs', 'jam', 'oats']) {
+    await add('Ben', [item])
+    shown.unshift({ ...shown.pop()!, close() {} })
+  }
+  expect(texts()[0]).toBe('Groceries | Ben: milk, eggs, jam, +1')
+})
+
+test('K17c: messages of one author make a sound every 30 seconds at most, and those of others always do', async () => {
+  vi.useFakeTimers({ toFake: ['Date'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const sounds = []
+  for (const by of ['Ben', 'Ben', 'Ben', 'Ben', 'Chi', 'Ben']) {
+    await add(by, ['milk'])
+    sounds.push(shown[0]!.silent !== true)
+    vi.setSystemTime(Date.now() + 11_000)
+  }
+  expect(sounds).toEqual([true, false, false, true, true, false])
 })
 
 test.each([

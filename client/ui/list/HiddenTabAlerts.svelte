@@ -11,6 +11,7 @@
   import { SiblingTabs } from '../browser/sibling-tabs.svelte.ts'
   import { GENERAL } from '../messages/general.ts'
   import { settings } from '../settings.svelte.ts'
+  import { showUnlessPushed } from './push-fallback.ts'
   import { UnseenAdditions } from './unseen-additions.ts'
 
   interface Props {
@@ -22,7 +23,6 @@
   let { view, link, name, oncount }: Props = $props()
 
   const NAMED_MAX = 10
-  const PUSH_TIMEOUT_MS = 10_000
   const list = keyOf(untrack(() => link))
   const tabs = new SiblingTabs(list)
   const notification = new ListNotification(alertsLock(list))
@@ -34,7 +34,7 @@
   let count = $derived(unseen.length)
   let isAnyUnseen = $derived(count > 0)
   let notified: ReadonlySet<string> = new Set()
-  let pushTimeout: ReturnType<typeof setTimeout> | undefined
+  let cancelFallback: (() => void) | undefined
 
   function notify(items: readonly Item[]): void {
     const isNew = items.some(({ id }) => !notified.has(id))
@@ -45,12 +45,11 @@
       notification.show(name || GENERAL.app, [GENERAL.newItems(items.length), ...texts].join('\n'))
     const { push } = view
     if (push?.isOn !== true || push.problem !== null) return show()
-    // Not every author can send a push message, so the page notifies after all if none comes.
-    clearTimeout(pushTimeout)
-    pushTimeout = setTimeout(async () => (await push.hasNotified()) || (isAnyUnseen && show()), PUSH_TIMEOUT_MS)
+    cancelFallback?.()
+    cancelFallback = showUnlessPushed(push.hasNotified, () => isAnyUnseen && show())
   }
 
-  $effect(() => () => clearTimeout(pushTimeout))
+  $effect(() => () => cancelFallback?.())
   $effect(() => (hasLeft ? undefined : untrack(() => tabs.join())))
   $effect(() => {
     if (isHidden || hasLeft) return
