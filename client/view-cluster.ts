@@ -276,7 +276,17 @@ export interface Typist extends Caret {
 }
 
 /** Why a browser cannot be notified while its page is closed. `homeScreen`: an iPhone's tab, as opposed to its app. */
-export type PushProblem = 'unsupported' | 'homeScreen' | 'serverOff' | 'notKept' | 'denied' | 'olderMember' | 'failed'
+export type PushProblem =
+  | 'unsupported'
+  | 'homeScreen'
+  | 'serverOff'
+  | 'notKept'
+  | 'denied'
+  | 'olderMember'
+  | 'unknownService'
+  | 'worker'
+  | 'full'
+  | 'failed'
 
 export interface PushSetting {
   /** The user's choice for this list. */

@@ -749,7 +749,13 @@ export const de: Texts = {
     serverOff: 'Dieser Server sendet keine Benachrichtigungen.',
     notKept: 'Das geht nur, solange der Server die Liste behält. Siehe „Teilen“.',
     olderMember: 'Jemand in dieser Liste hat eine ältere Version. Das funktioniert, sobald die Person neu geladen hat.',
-    failed: 'Der Push-Dienst des Browsers war nicht erreichbar. Versuche es später noch einmal.',
+    unknownService:
+      'Dieser Server sendet nicht an den Push-Dienst deines Browsers. Versuche es mit einem anderen Browser.',
+    worker:
+      'Der Browser konnte das nicht einrichten. Er braucht eine Verbindung und eine Website ohne Zertifikatswarnung.',
+    full: 'Diese Liste benachrichtigt schon so viele Browser wie möglich.',
+    failed:
+      'Der Push-Dienst des Browsers war nicht erreichbar. Prüfe, ob Push in seinen Einstellungen an ist, oder versuche es später.',
   },
   toasts: {
     deleted: (text) => `„${text}“ gelöscht`,

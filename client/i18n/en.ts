@@ -761,7 +761,11 @@ export const en = {
     serverOff: 'This server sends no notifications.',
     notKept: 'This works only while the server keeps the list. See Share.',
     olderMember: 'Somebody in this list has an older version. This works once they have reloaded.',
-    failed: 'The browser’s push service could not be reached. Try again later.',
+    unknownService: 'This server does not send to your browser’s push service. Try another browser.',
+    worker: 'The browser could not set this up. It needs a connection, and a site without a certificate warning.',
+    full: 'This list already notifies as many browsers as it can.',
+    failed:
+      'The browser’s push service could not be reached. Check that push is on in its settings, or try again later.',
   },
   toasts: {
     deleted: (text: string) => `Deleted “${text}”`,

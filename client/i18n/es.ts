@@ -736,7 +736,11 @@ export const es: Texts = {
     serverOff: 'Este servidor no envía notificaciones.',
     notKept: 'Solo funciona mientras el servidor guarde la lista. Mira en «Compartir».',
     olderMember: 'Alguien en esta lista tiene una versión anterior. Funcionará cuando vuelva a cargar la página.',
-    failed: 'No se pudo contactar con el servicio push del navegador. Inténtalo más tarde.',
+    unknownService: 'Este servidor no envía al servicio push de tu navegador. Prueba con otro navegador.',
+    worker: 'El navegador no pudo configurarlo. Necesita conexión y un sitio sin advertencia de certificado.',
+    full: 'Esta lista ya avisa al máximo de navegadores.',
+    failed:
+      'No se pudo contactar con el servicio push del navegador. Comprueba que esté activado en sus ajustes o inténtalo más tarde.',
   },
   toasts: {
     deleted: (text) => `Se ha eliminado «${text}»`,

@@ -743,7 +743,12 @@ export const fr: Texts = {
     notKept: 'Cela ne fonctionne que si le serveur garde la liste. Voir « Partager ».',
     olderMember:
       'Quelqu’un utilise une ancienne version dans cette liste. Cela fonctionnera quand cette personne aura rechargé la page.',
-    failed: 'Le service push du navigateur est injoignable. Réessayez plus tard.',
+    unknownService: 'Ce serveur n’envoie rien au service push de votre navigateur. Essayez un autre navigateur.',
+    worker:
+      'Le navigateur n’a pas pu l’activer. Il lui faut une connexion et un site sans avertissement de certificat.',
+    full: 'Cette liste avertit déjà le nombre maximal de navigateurs.',
+    failed:
+      'Le service push du navigateur est injoignable. Vérifiez qu’il est activé dans ses paramètres, ou réessayez plus tard.',
   },
   toasts: {
     deleted: (text) => `« ${text} » supprimé`,

@@ -11,20 +11,37 @@ interface PushTarget {
   readonly icon?: string
 }
 
+interface SubscribeOptions {
+  /**
+   * Without permission, only an existing subscription is returned. An iPhone's app that a notification has opened can
+   * read the permission as `default`, although its subscription works.
+   */
+  readonly isGranted: boolean
+  /** A browser can go on returning a subscription that its service has ended. Such a one is replaced. */
+  readonly hasEnded: (address: string) => boolean
+}
+
 /** A browser that cannot reach its push service may never answer. */
 const TIMEOUT_MS = 30_000
 
 const folderOf = (id: string): string => `flotilla-push/${id}/`
 
-/** Resolves to the same address while the subscription lasts. Needs permission. `id` must be safe in a URL's path. */
-export function subscribe(id: string, worker: URL, target: PushTarget): Promise<string> {
+/** Resolves to the same address while the subscription lasts. `id` must be safe in a URL's path. */
+export function subscribe(
+  id: string,
+  worker: URL,
+  target: PushTarget,
+  { isGranted, hasEnded }: SubscribeOptions,
+): Promise<string> {
   const run = async (): Promise<string> => {
+    if (!isGranted && !(await hasSubscription(id))) throw pushError('denied')
     const { scope, pushManager } = await register(worker, new URL(folderOf(id), worker).href)
     const stored: { readonly address: string } | undefined = await withRecords((records) => records.get(scope))
     const current = await pushManager.getSubscription()
     let address = current !== null && stored?.address.endsWith(current.endpoint) === true ? stored.address : null
-    if (address === null) {
-      await current?.unsubscribe()
+    if (address === null || hasEnded(address)) {
+      if (current !== null) await withTimeout(current.unsubscribe(), 'unreachable')
+      if (!isGranted) throw pushError('denied')
       address = await createAddress((applicationServerKey) =>
         withTimeout(pushManager.subscribe({ userVisibleOnly: true, applicationServerKey }), 'unreachable'),
       )
@@ -71,6 +88,11 @@ export async function attachPage(id: string, signal: AbortSignal): Promise<void>
 
 export async function notificationsOf(id: string): Promise<readonly Notification[]> {
   return (await registrationsOf(id))[0]?.getNotifications() ?? []
+}
+
+async function hasSubscription(id: string): Promise<boolean> {
+  const [registration] = await registrationsOf(id).catch(() => [])
+  return registration !== undefined && (await registration.pushManager.getSubscription().catch(() => null)) !== null
 }
 
 async function registrationsOf(id: string): Promise<readonly ServiceWorkerRegistration[]> {

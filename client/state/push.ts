@@ -3,6 +3,7 @@
  * subscribed to the list.
  */
 import type { PendingCommand } from '../../shared/host/proposals.ts'
+import { LIMITS } from '../../shared/limits.ts'
 import { allowsPush } from '../../shared/list-client/queries.ts'
 import type { CommandResult, ItemId } from '../../shared/list/commands.ts'
 import type { ListPush, ListPushOptions } from '../tab/list-push.ts'
@@ -12,17 +13,27 @@ import type { PushProblem, PushSetting } from '../view.ts'
 
 interface PushStateOptions extends ListPushOptions {
   readonly isGuest: boolean
-  readonly changed: () => void
   /** Tells the user why a press had no effect. */
   readonly report: (why: PushProblem) => void
 }
+
+/**
+ * How often a dropped address is replaced until the page is shown again. Without a bound, seventeen browsers would evict
+ * each other for ever.
+ */
+const REPLACEMENTS_MAX = 3
 
 export class PushState {
   readonly #options: PushStateOptions
   #loading: Promise<ListPush> | null = null
   #push: ListPush | null = null
-  /** Whether this page has subscribed, or checked that the subscription still exists. */
-  #renewal: 'due' | 'begun' | 'failed' = 'due'
+  /** Whether this page has to subscribe, or to check that the subscription still exists. */
+  #isRenewalDue = true
+  #pendingSubscribes = 0
+  #replacements = 0
+  /** Why the last renewal failed. */
+  #failure: PushProblem | null = null
+  #permission: NotificationPermission | null = null
   /** The items of the results that have arrived in this task. Null if there were no results. */
   #agreed: ItemId[] | null = null
   readonly #closed = new AbortController()
@@ -35,32 +46,47 @@ export class PushState {
   update(): PushSetting {
     const { room, client } = this.#options.open
     const choice = pushChoiceOf(room)
-    const isOn = choice !== null && supportsPush() && Notification.permission === 'granted'
-    if (choice !== null && !isOn) {
-      // Withdrawing the permission has ended the subscription.
-      setPushChoice(room, '')
-      this.#renewal = 'due'
-    }
+    const permission = choice !== null && supportsPush() ? Notification.permission : null
+    if (permission !== this.#permission) this.#isRenewalDue = true
+    this.#permission = permission
+    // An iPhone can misread the permission as `default`, so the renewal finds out whether the subscription has ended.
+    const isOn = permission === 'granted' || (permission === 'default' && choice !== '')
+    if (choice !== null && !isOn) setPushChoice(room, '')
     if (this.#loading === null && (choice !== null || client.replica.addresses.length > 0)) this.#load().catch(() => {})
     this.#push?.update()
     const obstacle = this.#obstacle
     const mayRenew = !client.link.isReplaced && (choice !== '' || obstacle === null)
-    if (isOn && mayRenew && this.#renewal === 'due') this.#subscribe().catch(() => this.#retryLater())
-    const problem = obstacle ?? (isOn && this.#renewal === 'failed' ? 'failed' : null)
+    if (isOn && mayRenew) this.#renewIfDue()
+    const problem = obstacle ?? (isOn ? this.#subscriptionProblem : null)
     return { isOn, problem, hasNotified: this.#hasNotified }
   }
 
   readonly #hasNotified = async (): Promise<boolean> => (await this.#push?.hasNotified()) === true
 
-  #retryLater(): void {
-    this.#renewal = 'failed'
-    const retry = (): void => {
-      if (this.#renewal === 'failed') this.#renewal = 'due'
-      this.#options.changed()
-    }
-    const options = { once: true, signal: this.#closed.signal }
-    addEventListener('online', retry, options)
-    document.addEventListener('visibilitychange', retry, options)
+  #renewIfDue(): void {
+    const { open, changed } = this.#options
+    const mayReplace = this.#push?.isDropped === true && this.#failure === null && this.#replacements < REPLACEMENTS_MAX
+    if (this.#pendingSubscribes > 0 || !(this.#isRenewalDue || mayReplace)) return
+    if (mayReplace) this.#replacements++
+    void this.#subscribe({ isGranted: this.#permission === 'granted' }).then((failure) => {
+      // Withdrawing the permission has ended the subscription.
+      if (failure === 'denied' && pushChoiceOf(open.room) !== null) setPushChoice(open.room, '')
+      changed()
+    })
+  }
+
+  get #subscriptionProblem(): PushProblem | null {
+    if (this.#failure !== null) return this.#failure
+    if (this.#push?.isRefused === true) return 'unknownService'
+    if (this.#push?.isDropped !== true || this.#pendingSubscribes > 0) return null
+    return this.#options.open.client.replica.addresses.length >= LIMITS.pushAddresses ? 'full' : 'failed'
+  }
+
+  /** An installed app is mostly resumed, and rarely loaded. */
+  readonly #handleReturn = ({ type }: Event): void => {
+    if (type === 'visibilitychange' && document.hidden) return
+    this.#isRenewalDue = true
+    this.#replacements = 0
     this.#options.changed()
   }
 
@@ -69,15 +95,19 @@ export class PushState {
     const { open, changed, report } = this.#options
     const obstacle = isOn ? this.#obstacle : null
     if (obstacle !== null) return report(obstacle)
+    let failure: PushProblem | null = null
     try {
       if (!isOn) await endPush(open.room)
       else if ((await Notification.requestPermission()) === 'granted') {
         setPushChoice(open.room, '')
         changed()
-        await this.#subscribe()
+        failure = await this.#subscribe({ isGranted: true })
       } else if (Notification.permission === 'denied') report('denied')
     } catch {
-      report('failed')
+      failure = 'failed'
+    }
+    if (failure !== null) {
+      report(failure)
       if (isOn) await endPush(open.room).catch(() => setPushChoice(open.room, null))
     }
     changed()
@@ -120,10 +150,21 @@ export class PushState {
     return allowsPush(open.client) ? null : 'olderMember'
   }
 
-  async #subscribe(): Promise<void> {
-    this.#renewal = 'begun'
-    await (await this.#load()).subscribe()
-    this.#options.changed()
+  /** Resolves to the reason if it fails. */
+  async #subscribe(options: { readonly isGranted: boolean }): Promise<PushProblem | null> {
+    const { signal } = this.#closed
+    // Adding the same listener again has no effect.
+    addEventListener('online', this.#handleReturn, { signal })
+    document.addEventListener('visibilitychange', this.#handleReturn, { signal })
+    this.#permission = Notification.permission
+    this.#isRenewalDue = false
+    this.#failure = null
+    this.#pendingSubscribes++
+    this.#failure = await this.#load()
+      .then((push) => push.subscribe(options))
+      .then(() => null, problemOf)
+    this.#pendingSubscribes--
+    return this.#failure
   }
 
   #notify(): void {
@@ -149,4 +190,10 @@ export class PushState {
     }
     return (this.#loading = this.#loading?.catch(start) ?? start())
   }
+}
+
+function problemOf(error: { readonly code?: unknown } | null): PushProblem {
+  const code = error?.code
+  if (code === 'refused') return 'unknownService'
+  return code === 'worker' || code === 'denied' ? code : 'failed'
 }

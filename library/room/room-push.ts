@@ -2,7 +2,7 @@
 import { pushError } from '../../client/network/push-error.ts'
 import { attachPage, subscribe, unsubscribe } from '../../client/network/push-subscription.ts'
 import { supportsPush } from '../../client/network/push-support.ts'
-import { buildPush, sendPush } from '../../client/network/web-push.ts'
+import { buildPush, refusedHost, reportRefusedHost, sendPush } from '../../client/network/web-push.ts'
 import type { PushChannel } from '../../shared/mesh/types.ts'
 import type { RoomPush } from './room-environment.ts'
 
@@ -16,6 +16,8 @@ interface RoomPushOptions {
 export function pushInPage({ id, server, channel }: RoomPushOptions): RoomPush {
   let attached = new AbortController()
   let hasLeft = false
+  /** The addresses for which `notify` has resolved to `'gone'`. */
+  const gone = new Set<string>()
   const attach = (): void => {
     attached.abort()
     attached = new AbortController()
@@ -26,11 +28,12 @@ export function pushInPage({ id, server, channel }: RoomPushOptions): RoomPush {
     async subscribe(link, worker = `${server}push-worker.js`) {
       if (!supportsPush()) throw pushError('unsupported')
       if (channel()?.offer() === null) throw pushError('off')
-      if (Notification.permission !== 'granted' && (await Notification.requestPermission()) !== 'granted') {
-        throw pushError('denied')
-      }
+      const isGranted = Notification.permission === 'granted' || (await Notification.requestPermission()) === 'granted'
+      if (!isGranted && Notification.permission === 'denied') throw pushError('denied')
       try {
-        const address = await subscribe(id, new URL(worker, document.baseURI), { link })
+        const options = { isGranted, hasEnded: (one: string) => gone.has(one) }
+        const address = await subscribe(id, new URL(worker, document.baseURI), { link }, options)
+        warnIfRefused(channel(), address)
         attach()
         return address
       } catch (error) {
@@ -45,11 +48,22 @@ export function pushInPage({ id, server, channel }: RoomPushOptions): RoomPush {
         throw new TypeError('`title` and `body` must be strings.')
       }
       const request = await buildPush(address, { title, body }, channel()?.offer()?.contact)
-      return sendPush(channel(), request)
+      const outcome = await sendPush(channel(), request)
+      if (outcome === 'gone') gone.add(address)
+      return outcome
     },
     close() {
       hasLeft = true
       attached.abort()
     },
   }
+}
+
+/** Only a warning, because the address works as soon as the operator lists its host. */
+function warnIfRefused(channel: PushChannel | undefined, address: string): void {
+  const host = refusedHost(channel, address)
+  if (host === null) return
+  reportRefusedHost(channel, host)
+  // oxlint-disable-next-line no-console -- for the app's developer
+  console.warn(`Flotilla: this browser cannot be notified. The server's PUSH_HOSTS or \`push.hosts\` lacks ${host}.`)
 }

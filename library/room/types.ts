@@ -99,7 +99,7 @@ export type PushErrorCode =
   | 'unsupported'
   /** The user has not allowed notifications. */
   | 'denied'
-  /** The worker's script is missing, fails, or has another origin than the page. */
+  /** The worker's script is missing, fails, or has another origin than the page, or the certificate is not trusted. */
   | 'worker'
   /** The address is not one from `pushAddress`. */
   | 'address'
@@ -332,7 +332,8 @@ export interface Room<State, Commands, Me, Keeper extends KeeperChoice = boolean
    * Asks for permission, and subscribes this browser to the room's notifications. Call it in a click's handler, before
    * any `await`. Resolves to an address of at most 2,048 characters for `notify`, which stays the same while the
    * subscription lasts. A tap opens `link` as it is now. `worker` is the URL of a script at the page's origin: by default,
-   * `push-worker.js` beside the server's `room.js`. Rejects with a `PushErrorCode`.
+   * `push-worker.js` beside the server's `room.js`. Rejects with a `PushErrorCode`. If another member has found the
+   * address `'gone'`, call `revokePushAddress` first, because the browser may not know.
    */
   pushAddress(this: void, options?: { readonly worker?: string | undefined }): Promise<string>
   /** Ends this browser's subscription for the room, if it has one. `notify` then resolves to `'gone'` for its address. */

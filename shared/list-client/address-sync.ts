@@ -27,6 +27,7 @@ export class AddressSync {
   /** The commands have a session of their own that is never stored, so they cannot follow edits to a new link. */
   #session: string | null = null
   #own: string | null = null
+  #mayAdd = true
 
   constructor(client: SyncClient, randomId: () => string) {
     this.#client = client
@@ -36,14 +37,18 @@ export class AddressSync {
   /** Call when a push service has said that a subscription has ended. */
   remove(address: string): void {
     this.#gone.add(address)
-    this.update(this.#own)
+    this.update(this.#own, { mayAdd: this.#mayAdd })
   }
 
-  /** Call whenever the list may have changed, but not within a node's step. `own` is this browser's address, if any. */
-  update(own: string | null): void {
+  /**
+   * Call whenever the list may have changed, but not within a node's step. `own` is this browser's address, if any.
+   * Without `mayAdd`, it stays in a list that has it, but is not added to one that lacks it.
+   */
+  update(own: string | null, { mayAdd = true } = {}): void {
     const { host, replica, link } = this.#client
     const { proposals, person, clock } = host.options
     this.#own = own
+    this.#mayAdd = mayAdd
     if (link.isReplaced || !hasKnownLeader(host.main)) return this.#withdraw()
     if (this.#session !== null && proposals.pending().some(({ session }) => session === this.#session)) return
     this.#session = null
@@ -67,7 +72,7 @@ export class AddressSync {
     const ended = addresses.filter(([owner, address]) => this.#gone.has(address) || (owner === machine && own === null))
     const removals = ended.map(([, address]) => ({ type: 'unsubscribe', address }) as const)
     const isListed = own === null || addresses.some(([, address]) => address === own)
-    return isListed ? removals : [...removals, { type: 'subscribe', machine, address: own }]
+    return isListed || !this.#mayAdd ? removals : [...removals, { type: 'subscribe', machine, address: own }]
   }
 
   /** A command that cannot be agreed now would count as a pending edit. The next `update` submits it again. */

@@ -1,6 +1,7 @@
 /** Chromium notifies a Firefox that has no page open, through a push service on loopback. */
 import type { Browser, Page } from 'puppeteer-core'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { PUSH_CHECK_MS } from '../../client/ui/list/push-fallback.ts'
 import { blockSignaling } from '../support/block-signaling.ts'
 import { findFirefox, startFirefox } from '../support/browser.ts'
 import { enableKeeper } from '../support/enable-keeper.ts'
@@ -77,6 +78,13 @@ const untilAlone = (scenario: Scenario, tab: Tab) =>
     (await tab.status())!.peers.every(({ tab: id }) => id.startsWith('00000000')),
   )
 
+/** Leaving the list sends the item at once, even if the page is collecting. */
+async function addAndLeave(scenario: Scenario, tab: Tab, text: string): Promise<void> {
+  await tab.add(text)
+  await scenario.agree([tab])
+  await tab.page.getByRole('link', { name: 'All lists' }).click()
+}
+
 describe.skipIf(findFirefox() === null)('push notifications', () => {
   test('K17a, K18a: Firefox without a page shows the items that Chromium adds, until the list is shown or forgotten', () =>
     environment.play(async (scenario) => {
@@ -113,6 +121,29 @@ describe.skipIf(findFirefox() === null)('push notifications', () => {
       await press(page, 'Forget this list')
       await page.locator('dialog button::-p-text(Forget)').click()
       await expect.poll(() => service.subscriptions.size).toBe(0)
+    }))
+
+  test('K17d: Firefox is notified again after its service has ended the subscription and its list was opened once', () =>
+    environment.play(async (scenario) => {
+      const { ben, ann, firefox } = await subscribedList(scenario)
+      await ann.close()
+      await untilAlone(scenario, ben)
+      service.subscriptions.clear()
+      await ben.add('Milk')
+      await expect.poll(() => service.received.length).toBe(1)
+
+      const [again, page] = await openIn(firefox, scenario, ben.link)
+      await expect.poll(() => service.subscriptions.size).toBe(1)
+      const [channel] = service.subscriptions.keys()
+      await page.waitForFunction(`Object.values(localStorage).some((value) => value.endsWith('${channel}'))`)
+      // The render that shows this item submits the address, if no earlier one has.
+      await again.add('Oats')
+      await page.waitForSelector('::-p-text(Oats)')
+      await scenario.agree()
+      await again.close()
+      await untilAlone(scenario, ben)
+      await addAndLeave(scenario, ben, 'Tea')
+      await expect.poll(() => notifications(firefox, scenario.url)).toEqual([expect.stringMatching(/: Tea$/)])
     }))
 
   test('K19d: an item that was added offline notifies when the front page sends it', () =>
@@ -176,28 +207,38 @@ describe.skipIf(findFirefox() === null)('push notifications', () => {
       await openMenu(page, 'Settings')
       await press(page, 'Notify me of new items')
       await page.evaluate(`{
-        const { getNotifications } = ServiceWorkerRegistration.prototype
         window.seen = []
         window.Notification = new Proxy(Notification, { construct: (Own, given) => (seen.push(given[1].body), new Own(...given)) })
-        ServiceWorkerRegistration.prototype.getNotifications = async function (filter) {
-          const found = await getNotifications.call(this, filter)
-          if (document.hidden && this.scope.includes('flotilla-push')) setTimeout(() => seen.push(found.length))
-          return found
-        }
+        window.checks = []
+        const { setTimeout: later } = window
+        window.setTimeout = (run, ms, ...rest) => ms > 0 && ms % ${PUSH_CHECK_MS} === 0 ? void checks.push(run) : later(run, ms, ...rest)
       }`)
       await firefox.newPage()
       await page.waitForFunction('document.hidden', { polling: 100 })
       service.respond = (response) => response.writeHead(500).end()
       onTestFinished(() => void (service.respond = null))
       await ben.add('Milk')
-      const seen = () => page.evaluate('seen.map(String).toSorted()')
-      await expect.poll(seen).toEqual(['0', '1 new item\nMilk'])
+      const seenAfterTimeout = async () => {
+        await page.waitForFunction('checks.length >= 10', { polling: 100 })
+        return page.evaluate(`(async () => {
+          for (const check of checks.splice(0)) await check()
+          // The page's own notification takes the same steps before it is shown.
+          await new Promise((resolve) => setTimeout(resolve))
+          await (await navigator.serviceWorker.getRegistration())?.getNotifications()
+          return seen
+        })()`)
+      }
+      await seenAfterTimeout()
+      await expect.poll(() => page.evaluate('seen')).toEqual(['1 new item\nMilk'])
+      await expect.poll(() => service.received.length).toBe(1)
       service.respond = null
-      await ben.add('Eggs')
-      await expect.poll(seen).toEqual(['0', '1', '1 new item\nMilk'])
+      const before = service.acknowledged
+      await addAndLeave(scenario, ben, 'Eggs')
+      await untilShown(before + 1)
+      expect(await seenAfterTimeout()).toEqual(['1 new item\nMilk'])
     }))
 
-  test('O37a: in Four in a row, Firefox without a page is told that it is its turn', async () => {
+  test('O37a: in Four in a row, Firefox without a page is told that it is its turn, and replaces an ended subscription', async () => {
     const [{ url }, { context }, firefox] = await Promise.all([
       environment.site(),
       environment.machine('A'),
@@ -224,6 +265,25 @@ describe.skipIf(findFirefox() === null)('push notifications', () => {
     await button(ben, 'Column 2').click()
     await untilShown(before + 1)
     expect(await notifications(firefox, url)).toEqual(['Four in a row | Your turn.'])
+
+    const playAndClose = async (): Promise<void> => {
+      const page = await firefox.newPage()
+      await page.goto(ben.url())
+      await page.waitForSelector('::-p-text(Your turn.)')
+      await expect.poll(() => service.subscriptions.size).toBe(1)
+      await page.waitForSelector('#tell-me:checked:not([aria-busy=true])')
+      await page.locator('#board button[aria-disabled=false]').click()
+      await page.waitForSelector('::-p-text(Waiting for red)')
+      await page.close()
+      await ben.getByText('(away)').waitFor()
+    }
+    await playAndClose()
+    service.subscriptions.clear()
+    await button(ben, 'Column 5').click()
+    await playAndClose()
+    await button(ben, 'Column 6').click()
+    await untilShown(before + 2)
+    expect(await ben.locator('meta[name=apple-mobile-web-app-capable]').getAttribute('content')).toBe('yes')
   })
 
   test('O37a: a room has one address until it is revoked, and its errors have a code', async () => {

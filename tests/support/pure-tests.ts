@@ -28,6 +28,7 @@ export const PURE: readonly string[] = [
  * counts blocks only in code that it compiles after coverage has started.
  */
 export const ISOLATED: readonly string[] = [
+  'tests/state/push.test.ts',
   'tests/import/limits.long.test.ts',
   'tests/list/model.test.ts',
   'tests/list-client/histories.long.test.ts',
