@@ -111,7 +111,9 @@ export async function startFirefox(
   const { launch } = await import('puppeteer-core')
   // Firefox refuses to run as root in another user's home folder, which `sudo` and container jobs pass on.
   const env = process.getuid?.() === 0 ? { ...process.env, HOME: userInfo().homedir } : process.env
-  return launch({ browser: 'firefox', executablePath, env, headless: true, extraPrefsFirefox: preferences })
+  // By default Firefox logs "ICE failed" after five seconds without a working candidate, which a busy machine can exceed.
+  const extraPrefsFirefox = { 'media.peerconnection.ice.trickle_grace_period': 60_000, ...preferences }
+  return launch({ browser: 'firefox', executablePath, env, headless: true, extraPrefsFirefox })
 }
 
 /** A variable that is set decides alone: `npm test` sets it to the empty string if it found no such browser. */
