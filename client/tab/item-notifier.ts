@@ -17,6 +17,7 @@ interface NotifierPorts {
   /** True while further commands of this page are about to be agreed, as in a paste. */
   hasPending(): boolean
   isHidden(): boolean
+  isOffline(): boolean
   recipients(): readonly string[]
   channel(): PushChannel | undefined
   /** The subscription has ended, or the address is malformed. */
@@ -97,6 +98,7 @@ export class ItemNotifier {
   #send(): void {
     const [ports, batch] = [this.#ports, this.#ready]
     if (batch === null) return
+    if (ports.isOffline()) return this.#startTimer(COLLECT_MS)
     const recipients = ports.recipients()
     const requests = batch.requests.filter(([one]) => recipients.includes(one))
     for (const [address, request] of requests) {

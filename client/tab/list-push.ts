@@ -46,6 +46,7 @@ export class ListPush {
       list: () => client.replica.agreed,
       hasPending: () => client.proposals.count > 0,
       isHidden: () => document.hidden,
+      isOffline: () => client.host.signaling === 'down',
       recipients: () => (open.onServer.memory.isKept === true ? addressesToNotify(client) : []),
       channel: () => mesh.push,
       handleGone: (address) => {

@@ -16,7 +16,13 @@ afterEach(() => service.close())
 
 async function author() {
   const [clock, list] = [new MemoryClock(), new List()]
-  const page = { isHidden: false, hasPending: false, status: 201, recipients: [await createAddress(service.subscribe)] }
+  const page = {
+    isHidden: false,
+    isOffline: false,
+    hasPending: false,
+    status: 201,
+    recipients: [await createAddress(service.subscribe)],
+  }
   const [requests, gone] = [[] as PushRequest[], [] as string[]]
   const send = async (request: PushRequest) => (requests.push(request), { ok: true, status: page.status })
   const notifier = new ItemNotifier({
@@ -25,6 +31,7 @@ async function author() {
     list: () => list,
     hasPending: () => page.hasPending,
     isHidden: () => page.isHidden,
+    isOffline: () => page.isOffline,
     recipients: () => page.recipients,
     channel: () => ({ offer: () => ({}), send }),
     handleGone: (address) => void gone.push(address),
@@ -106,6 +113,19 @@ test('K18a: a page that closes sends its collected items before flush returns, a
   expect(sent()).toEqual(['milk of 1', 'eggs of 1'])
   await flushed
   expect(sent()).toEqual(['milk of 1', 'eggs of 1', 'jam of 1'])
+})
+
+test('K18a: collected items that fall due without a connection are sent once it is back', async () => {
+  const { clock, page, notifier, add, sent } = await author()
+  await add('milk')
+  await add('eggs')
+  page.isOffline = true
+  await clock.pass(31_000)
+  await notifier.flush()
+  expect(sent()).toEqual(['milk of 1'])
+  page.isOffline = false
+  await clock.pass(31_000)
+  await expect.poll(sent).toEqual(['milk of 1', 'eggs of 1'])
 })
 
 test('K18a: a hidden page collects no items', async () => {

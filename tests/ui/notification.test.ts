@@ -78,3 +78,18 @@ test('a notification that was too young to close when the user saw the list is c
   expect(await bodiesAfter(29_000)).toEqual(['1 new'])
   expect(await bodiesAfter(1_000)).toEqual([])
 })
+
+test('a minute of items makes a sound twice, and the first item after the user has looked makes one again', async () => {
+  closableAfter = 0
+  const show = vi.spyOn(registration, 'showNotification')
+  const sounds = () => show.mock.calls.flatMap(([, options]) => (Reflect.get(options, 'silent') ? [] : options.body))
+  const notification = new ListNotification('list')
+  for (let k = 0; k < 15; k++) {
+    notification.show('Shop', `${k}`)
+    await bodiesAfter(4_000)
+  }
+  notification.close()
+  notification.show('Shop', 'next')
+  await bodiesAfter(0)
+  expect(sounds()).toEqual(['0', '8', 'next'])
+})

@@ -12,6 +12,8 @@ export class ListNotification {
   #pause: ReturnType<typeof setTimeout> | null = null
   /** The newest call that the browser's refusal to close has delayed. */
   #deferred: (() => void) | null = null
+  /** The wall time of the last notification that made a sound, unless the user has seen the list since. */
+  #alertedAt = -Infinity
 
   constructor(tag: string) {
     this.#tag = tag
@@ -19,11 +21,14 @@ export class ListNotification {
 
   /** Closes the previous one first: a replacement by tag is silent, and Safari ignores tags. */
   show(title: string, body: string): void {
-    const options = { body, tag: this.#tag, renotify: true, icon: 'icon-192.png', data: location.href }
+    const content = { body, tag: this.#tag, icon: 'icon-192.png', data: location.href }
     this.#enqueue(async () => {
       const isClosed = await this.#closeShown().catch(() => true) // The new one is shown anyway.
       this.#deferred = isClosed ? null : () => this.show(title, body)
       if (!isClosed) return
+      const isSilent = Math.abs(Date.now() - this.#alertedAt) < PAUSE_MS
+      if (!isSilent) this.#alertedAt = Date.now()
+      const options = { ...content, ...(isSilent ? { silent: true } : { renotify: true }) }
       this.#unmark()
       try {
         this.#shown = new Notification(title, options)
@@ -42,6 +47,7 @@ export class ListNotification {
   close(): void {
     this.#enqueue(async () => {
       this.#deferred = null
+      this.#alertedAt = -Infinity
       this.#unmark()
       if (!(await this.#closeShown())) this.#deferred = () => this.close()
     })
