@@ -1,7 +1,6 @@
 #!/usr/bin/env node
 // `npx flotilla`: runs the signaling server with the built page from the installed package. Builds and writes nothing.
-// With `keep LINK`, it keeps lists of another server on this computer. The other commands work on the folder of kept
-// lists.
+// options.mjs lists its other commands.
 import './node-version.mjs'
 import { fileURLToPath } from 'node:url'
 import { readOptions } from './options.mjs'

@@ -9,9 +9,9 @@ const WINDOW = 192 * 1024
 /** By the server's URL. */
 const connections = new Map<string, PeekConnection>()
 
-/** Resolves to the server's unchecked answer, or to null if there is none. */
-export function peekAt(server: string, request: PeekRequest): Promise<unknown> {
-  if (connections.get(server)?.socket.isClosed !== false) connections.set(server, new PeekConnection(server))
+/** Resolves to the server's unchecked answer, or to null if there is none. `agent` is Node's `https.Agent`. */
+export function peekAt(server: string, request: PeekRequest, agent?: object): Promise<unknown> {
+  if (connections.get(server)?.socket.isClosed !== false) connections.set(server, new PeekConnection(server, agent))
   return connections.get(server)!.peek(request)
 }
 
@@ -20,8 +20,8 @@ class PeekConnection {
   readonly #queue: { readonly request: PeekRequest; readonly resolve: (answer: unknown) => void }[] = []
   #unansweredBytes = 0
 
-  constructor(server: string) {
-    this.socket = connectToPeek(server)
+  constructor(server: string, agent?: object) {
+    this.socket = connectToPeek(server, agent)
   }
 
   peek(request: PeekRequest): Promise<unknown> {

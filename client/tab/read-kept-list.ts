@@ -1,20 +1,13 @@
-/** Reads an encrypted list from its server without joining it, and without taking its log (K15). */
-import { storeKeyOf, storeTokenOf } from '../../shared/keeper/encrypted/keys.ts'
+/** Reads an encrypted list from its server for the front page (K15), and maintains the cache of its log. */
+import { storeKeyOf } from '../../shared/keeper/encrypted/keys.ts'
 import { CachedLog } from '../../shared/keeper/encrypted/log-cache.ts'
-import { peekDownload } from '../../shared/keeper/encrypted/peek-download.ts'
-import { readPeekedPart } from '../../shared/keeper/encrypted/peek-protocol.ts'
 import { decodeLog, tagOf } from '../../shared/keeper/encrypted/records.ts'
-import { EncryptedStore } from '../../shared/keeper/encrypted/store.ts'
-import { keptLog } from '../../shared/keeper/kept-log.ts'
-import { REPLICA } from '../../shared/limits.ts'
-import { ListReplica } from '../../shared/list-client/list-replica.ts'
-import { isRecord } from '../../shared/signaling.ts'
+import type { ListReplica } from '../../shared/list-client/list-replica.ts'
 import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
 import type { ListRecord } from '../../shared/supervisor/ports.ts'
-import { replayLog } from '../../shared/supervisor/stored-log.ts'
 import { toBase64url } from '../../shared/wire/share-link.ts'
 import { defaultSignalingUrl } from '../network/open-mesh.ts'
-import { peekAt } from '../network/peek-connection.ts'
+import { agreedReplica, downloadList } from '../network/peek-list.ts'
 import { logCacheOf } from './log-cache.ts'
 
 export interface KeptList {
@@ -30,16 +23,10 @@ export async function readKeptList(
   { room, secret }: Pick<ListRecord, 'room' | 'secret'>,
   usesCache: boolean,
 ): Promise<KeptList | 'not-here' | 'incomplete' | 'no-reply'> {
-  const token = storeTokenOf(secret)
   const cache = new CachedLog(usesCache ? logCacheOf(ports, room) : undefined, ports.clock)
   const cached = await cache.load()
-  let answer: unknown
-  const bytes = await peekDownload(async (offset, length) => {
-    answer = await peekAt(defaultSignalingUrl(), { room, token, offset, length, isList: true })
-    return readPeekedPart(answer)
-  }, cached)
-  if (!isRecord(answer)) return 'no-reply'
-  if (bytes === null || bytes === 'changing') return answer['refusal'] === 'not-here' ? 'not-here' : 'incomplete'
+  const bytes = await downloadList({ url: defaultSignalingUrl() }, { room, secret }, cached)
+  if (typeof bytes === 'string') return bytes === 'no-reply' || bytes === 'not-here' ? bytes : 'incomplete'
   let replica: Promise<ListReplica | null> | undefined
   return { version: versionOf(bytes), replica: () => (replica ??= replicaIn(bytes, { room, secret, cache, cached })) }
 }
@@ -60,8 +47,7 @@ async function replicaIn(bytes: Uint8Array, { room, secret, cache, cached }: Log
   cache.close()
   // Records that end before the cache does may follow from damage to the cache, which is now repaired.
   if (typeof log === 'string' || (!log.isWhole && size < cached.length)) return null
-  const kept = await keptLog(new EncryptedStore(key, log, async () => {}), room)
-  return kept?.log && kept.isComplete ? replayLog(new ListReplica(REPLICA), kept.log) : null
+  return agreedReplica(key, log, room)
 }
 
 const versionOf = (log: Uint8Array): string => toBase64url(tagOf(log))

@@ -12,7 +12,7 @@ const FLOTILLA = `
   import { readOptions } from './scripts/options.mjs'
   const { program, args } = readOptions('flotilla')
   process.argv.splice(2, Infinity, ...args)
-  await import(${JSON.stringify(BUNDLE)} + program + '.mjs')`
+  await import(${JSON.stringify(BUNDLE)} + program.replace('../library/', '') + '.mjs')`
 
 interface Running {
   readonly child: ChildProcess

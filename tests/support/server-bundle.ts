@@ -31,6 +31,7 @@ async function buildInto(outDir: string): Promise<void> {
   // Imported lazily: Vite loads slowly, and the bundle is usually cached.
   const { build } = await import('vite')
   const input = Object.fromEntries(PROGRAMS.map((program) => [program, join(ROOT, 'server', `${program}.ts`)]))
+  input['list/main'] = join(ROOT, 'library/list/main.ts')
   const output = { entryFileNames: '[name].mjs', chunkFileNames: '[name]-[hash].mjs' }
   await build({
     root: ROOT,

@@ -4,12 +4,12 @@
  */
 import { hostname } from 'node:os'
 import { systemClock } from '../../../shared/adapters/clock.ts'
-import { isLink, readLink } from '../../../shared/wire/share-link-parser.ts'
 import { reasonOf } from '../../log.ts'
 import { Problems } from '../../problems.ts'
 import { closeOnSignals } from '../../shutdown.ts'
 import { portsOn } from '../../../shared/keeper/ports.ts'
 import { KeeperRegistry } from '../../../shared/keeper/registry.ts'
+import { readRemoteLink, type RemoteLink } from './remote-link.ts'
 import { RemoteList, type RemoteListState } from './remote-list.ts'
 import { RemoteServer } from './remote-server.ts'
 import { KeeperStorage } from '../leveldb/storage.ts'
@@ -76,14 +76,9 @@ function show(state: RemoteListState, url: string, prefix: string): void {
   }
 }
 
-/** Splits a share link into the server's URL, with a trailing slash, and the secret. */
-function parseShareLink(link: string): { readonly url: string; readonly secret: string } {
-  const [address = ''] = link.split('#')
-  const read = readLink(link, { host: '' })
-  const isWebAddress = /^\s*https?:/i.test(address) && URL.canParse(address)
-  if (!isLink(read) || !isWebAddress) fail(`${link} is no link of a list. It looks like https://example.org/#…`)
-  const { origin, pathname } = new URL(address)
-  return { url: origin + pathname.replace(/[^/]*$/, ''), secret: read.link.secret }
+/** The message does not repeat the argument, which may have most of a secret. */
+function parseShareLink(link: string, at: number): RemoteLink {
+  return readRemoteLink(link) ?? fail(`Argument ${at + 1} is no link of a list. It looks like https://example.org/#…`)
 }
 
 /** Hands the lists over to the connected tabs, and closes the storage. */

@@ -1,4 +1,4 @@
-/** The remote server of a list in `flotilla keep`: pins its certificate, and explains connection failures. */
+/** A list's server for `flotilla keep` and scripts: pins its certificate, and explains connection failures. */
 import type { X509Certificate } from 'node:crypto'
 import { get as getHttp, type IncomingMessage } from 'node:http'
 import { Agent, get as getHttps } from 'node:https'
@@ -35,9 +35,14 @@ export class RemoteServer {
   /** The HTTPS agent for all connections to the server. Undefined for http. */
   readonly agent: Agent | undefined
   readonly #trusted: readonly string[]
+  readonly #forRooms: string
 
-  /** `trusted`: SHA-256 fingerprints of self-signed certificates, with or without colons. */
-  constructor(url: string, trusted: readonly string[]) {
+  /**
+   * `trusted`: SHA-256 fingerprints of self-signed certificates, with or without colons. `forRooms`: the advice if the
+   * link seems to be a room's.
+   */
+  constructor(url: string, trusted: readonly string[], forRooms = FOR_ROOMS) {
+    this.#forRooms = forRooms
     this.url = url
     this.agent = url.startsWith('https:') ? new Agent() : undefined
     this.#trusted = trusted.map(normalized)
@@ -73,10 +78,10 @@ export class RemoteServer {
   async #explain(status: number): Promise<ConnectFailure> {
     const { statusCode } = await this.#request(new URL(ROOMS, this.url).href)
     if (statusCode === NO_TRANSPORT) {
-      return { why: `this looks like the link of a room, not of a list.\n${FOR_ROOMS}`, isFinal: true }
+      return { why: `this looks like the link of a room, not of a list.\n${this.#forRooms}`, isFinal: true }
     }
     // A static host has no signaling anywhere.
-    const hint = status === 200 || status === 404 ? `.\nIs this the link of a room? ${FOR_ROOMS}` : ''
+    const hint = status === 200 || status === 404 ? `.\nIs this the link of a room? ${this.#forRooms}` : ''
     return { why: `it answers with status ${status}, and not as a Flotilla server${hint}`, isFinal: false }
   }
 

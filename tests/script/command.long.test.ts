@@ -1,0 +1,48 @@
+/** The commands as processes: output and exit codes. */
+import { expect, test } from 'vitest'
+import { flotilla } from '../server/flotilla-command.ts'
+import { newFolder } from '../server/folders.ts'
+import { listOnServer } from './fixture.ts'
+
+const run = (...args: string[]) => flotilla(newFolder(), ...args)
+
+test('K66b: the commands print each outcome, and exit with 0 only if everything is agreed', async () => {
+  const { phone, file, link, secret } = await listOnServer('encrypted', ['Tea\u001b[2J'])
+  phone.close()
+  const redacted = link.replace(secret, '…')
+  const piped = run('add', file, '-', link)
+  piped.child.stdin!.end('\ufeffMilk\r\nEggs\r\n')
+  expect(await piped.ended).toEqual({ code: 0, output: `added: Milk\nadded: Eggs\nadded: ${redacted}\n` })
+  expect(await run('check', link, 'milk', 'Jam').ended).toEqual({
+    code: 1,
+    output: expect.stringContaining('ticked: milk\nmissing: Jam\n'),
+  })
+  expect(await run('show', file).ended).toEqual({ code: 0, output: `Tea [2J\nEggs\n${redacted}\n` })
+  expect(JSON.parse((await run('show', file, '--json').ended).output).items[1]).toMatchObject({
+    text: 'Milk',
+    done: true,
+  })
+  expect(await run('add', file, '').ended).toEqual({ code: 2, output: 'The text is empty.\n' })
+  expect(await run('bridge', file).ended).toEqual({ code: 2, output: expect.stringContaining('BRIDGE_TOKEN') })
+})
+
+test('K66a: a call with fifty lines prints only their outcomes', async () => {
+  const { file } = await listOnServer('encrypted')
+  const texts = Array.from({ length: 50 }, (_, k) => `Item ${k}`)
+  expect(await run('add', file, ...texts).ended).toEqual({
+    code: 0,
+    output: texts.map((text) => `added: ${text}\n`).join(''),
+  })
+})
+
+test.each(['ad LINK milk', 'LINK', 'SECRET', '--LINK', 'add milk LINK', 'keep xLINK', 'backup LINK', '--port LINK'])(
+  'K66e: the mistyped command "%s" does not print the secret',
+  async (line) => {
+    const secret = 'q7Lw-Zk3_RtY8uPa2mXc5A'
+    const args = line.replace('LINK', 'http://localhost:1/#SECRET').replace('SECRET', secret).split(' ')
+    const { code, output } = await run(...args).ended
+    expect(code).not.toBe(0)
+    expect(output).toMatch(/link|Unexpected|Unknown/)
+    expect(output).not.toContain(secret.slice(0, 8))
+  },
+)
