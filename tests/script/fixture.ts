@@ -36,6 +36,7 @@ export async function listOnServer(kind: KeepKind | 'unkept', items = ['Tea'], o
   const link = `http://localhost:${server.port}/#${secret}`
   return {
     server,
+    browser,
     phone,
     secret,
     link,

@@ -62,6 +62,19 @@ describe.each(['unkept', 'readable', 'encrypted'] as const)('a script on a list 
   })
 })
 
+test('K66c: a script does not wait three seconds for a direct link to a leader that is not the oldest tab', async () => {
+  const { browser, phone, secret, link, add } = await listOnServer('unkept')
+  await visitList(await addressOf(link), NO_DEADLINE, async ({ client: oldest }) => {
+    phone.close()
+    const leader = await browser.open(secret)
+    onTestFinished(() => leader.close())
+    await leader.add('Jam')
+    await oldest.read('linearizable')
+    const duration = (since = performance.now()) => add('Milk').then(() => performance.now() - since)
+    await expect.poll(duration, { timeout: 20_000 }).toBeLessThan(3_000)
+  })
+})
+
 test('K66a: an added item returns to its section, also with another amount', async () => {
   const { phone, add, link } = await listOnServer('encrypted', [])
   const submit = (command: Command) => phone.client.submit(bytesOf(command, phone.client.replica.level))
