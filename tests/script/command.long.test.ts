@@ -35,14 +35,27 @@ test('K66a: a call with fifty lines prints only their outcomes', async () => {
   })
 })
 
-test.each(['ad LINK milk', 'LINK', 'SECRET', '--LINK', 'add milk LINK', 'keep xLINK', 'backup LINK', '--port LINK'])(
-  'K66e: the mistyped command "%s" does not print the secret',
-  async (line) => {
-    const secret = 'q7Lw-Zk3_RtY8uPa2mXc5A'
-    const args = line.replace('LINK', 'http://localhost:1/#SECRET').replace('SECRET', secret).split(' ')
-    const { code, output } = await run(...args).ended
-    expect(code).not.toBe(0)
-    expect(output).toMatch(/link|Unexpected|Unknown/)
-    expect(output).not.toContain(secret.slice(0, 8))
-  },
-)
+test('K66b: a closed pipe for messages does not change the exit code', async () => {
+  const { child, ended } = run('add', 'food.link', '')
+  child.stderr!.destroy()
+  expect((await ended).code).toBe(2)
+})
+
+test.each([
+  'ad LINK milk',
+  'LINK',
+  'SECRET',
+  '--LINK',
+  'add milk LINK',
+  'keep xLINK',
+  'backup LINK',
+  '--port LINK',
+  '--port localhost/#SECRET',
+])('K66e: the mistyped command "%s" does not print the secret', async (line) => {
+  const secret = 'q7Lw-Zk3_RtY8uPa2mXc5A'
+  const args = line.replace('LINK', 'http://localhost:1/#SECRET').replace('SECRET', secret).split(' ')
+  const { code, output } = await run(...args).ended
+  expect(code).not.toBe(0)
+  expect(output).toMatch(/link|Unexpected|Unknown/)
+  expect(output).not.toContain(secret.slice(0, 8))
+})
