@@ -1,7 +1,8 @@
 /** The user's edits: submits commands, keeps undo and redo, and remembers what was refused. */
 import type { PendingCommand } from '../../shared/host/proposals.ts'
 import { allowsSections, type ListClientApi } from '../../shared/list-client/queries.ts'
-import { headingAsText, type ListReplica } from '../../shared/list-client/list-replica.ts'
+import { headingAsText } from '../../shared/list-client/command-levels.ts'
+import type { ListReplica } from '../../shared/list-client/list-replica.ts'
 import { pendingCommands } from '../../shared/list-client/pending-commands.ts'
 import { SECTION_LEVEL } from '../../shared/limits.ts'
 import { commandId, END, forLevel, levelOf } from '../../shared/list/commands.ts'

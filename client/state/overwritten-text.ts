@@ -3,7 +3,7 @@
  * version, because it may happen while the page is closed. All tabs of this browser share them.
  */
 import { isSessionOf } from '../../shared/replica/session-name.ts'
-import type { AppliedCommand } from '../../shared/list-client/list-replica.ts'
+import type { AppliedCommand } from '../../shared/list-client/applied-reporter.ts'
 import type { ItemId } from '../../shared/list/commands.ts'
 import { SharedValue } from '../storage/web-storage.ts'
 

@@ -5,7 +5,7 @@
 import type { Status } from '../../shared/host/status.ts'
 import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { connectedTabsOf, hasMet } from '../../shared/list-client/queries.ts'
-import type { AppliedUnion } from '../../shared/list-client/list-replica.ts'
+import type { AppliedUnion } from '../../shared/list-client/applied-reporter.ts'
 import type { Conflict } from '../../shared/list/conflicts.ts'
 import type { List } from '../../shared/list/list.ts'
 import { isSessionOf } from '../../shared/replica/session-name.ts'

@@ -1,6 +1,6 @@
 /** The holders of items as the page shows them, and the outcomes of the user's own takes. */
 import type { ListClientApi } from '../../shared/list-client/queries.ts'
-import type { AppliedCommand } from '../../shared/list-client/list-replica.ts'
+import type { AppliedCommand } from '../../shared/list-client/applied-reporter.ts'
 import type { PendingCommand } from '../../shared/host/proposals.ts'
 import { TAKE_LEVEL } from '../../shared/limits.ts'
 import type { CommandId, CommandResult, ItemId } from '../../shared/list/commands.ts'

@@ -154,11 +154,11 @@ export class Admission {
     if (isBehind) return { session, seq, reason: 'busy', expected: seq }
     if (this.#replica.isValid(bytes)) return null
     const { onDemand } = this.#replica
-    const needed = onDemand?.levelNeededBy(bytes) ?? 0
-    const awaitsLevel = needed === Infinity || (needed > 0 && needed <= commonLevel(node, onDemand!.levels))
+    const needed = onDemand?.levelNeededBy(bytes) ?? null
+    const awaitsLevel = needed === 'forced' || (needed !== null && needed <= commonLevel(node, onDemand!.levels))
     // A forced rise that has happened must not hide the need for a higher level.
     if (this.#neededLevel === Infinity && this.#replica.level >= onDemand!.forcedLevel) this.#neededLevel = 0
-    if (awaitsLevel) this.#neededLevel = Math.max(this.#neededLevel, needed)
+    if (awaitsLevel) this.#neededLevel = needed === 'forced' ? Infinity : Math.max(this.#neededLevel, needed)
     return { session, seq, reason: isCurrent && !awaitsLevel ? 'invalid' : 'busy', expected: seq }
   }
 

@@ -32,12 +32,15 @@ export interface OnDemand {
   readonly eagerLevel: number
   readonly levels: Levels
   readonly forcedLevel: number
-  /**
-   * The level to which the log must rise for a command that is invalid now. 0 if it can be expressed without that, or
-   * not at all. Infinity raises it to `forcedLevel`, even if that stops older members.
-   */
-  levelNeededBy(bytes: Uint8Array): number
+  /** For a command that is invalid now. */
+  levelNeededBy(bytes: Uint8Array): LevelNeed
 }
+
+/**
+ * The level to which the log must rise for a command. `forced` raises it to `forcedLevel`, even if that stops older
+ * members. Null if the command can be expressed without a rise, or not at all.
+ */
+export type LevelNeed = number | 'forced' | null
 
 export interface PendingCommand {
   readonly session: string

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { ListClient, ListRead } from '../../shared/list-client/list-client.ts'
-import type { AppliedCommand } from '../../shared/list-client/list-replica.ts'
+import type { AppliedCommand } from '../../shared/list-client/applied-reporter.ts'
 import { Machine } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
 import { BrowsersFixture, texts } from '../supervisor/fixture.ts'

@@ -1,7 +1,7 @@
 /** ListReplica: applying entries, snapshots, and invalid commands. */
 import { expect, test } from 'vitest'
 import { ListReplica } from '../../shared/list-client/list-replica.ts'
-import type { AppliedCommand } from '../../shared/list-client/list-replica.ts'
+import type { AppliedCommand } from '../../shared/list-client/applied-reporter.ts'
 import { LEVELS, PAST_LEVEL, REPLICA } from '../../shared/limits.ts'
 import type { Body, Entry } from '../../shared/raft/types.ts'
 import { packCommand } from '../../shared/wire/commands.ts'

@@ -206,7 +206,7 @@ test.each<[string, Edit, boolean]>([
     unionOf(ada.copy.replica, replica, 0, false, undefined, level)
   expect([planAt(SECTION_LEVEL - 1).waitsForLevel, planAt(SECTION_LEVEL).waitsForLevel]).toEqual([needsLevel, false])
   const levels = planAt(SECTION_LEVEL).commands.map((part) => replica.onDemand.levelNeededBy(part))
-  expect(levels).toEqual([needsLevel ? SECTION_LEVEL : 0])
+  expect(levels).toEqual([needsLevel ? SECTION_LEVEL : null])
 })
 
 test('G15: a pending addition under a heading that the old copy converted is held back until that copy is merged', () => {

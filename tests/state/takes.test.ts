@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
 import { Takes } from '../../client/state/takes.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
-import type { AppliedCommand } from '../../shared/list-client/list-replica.ts'
+import type { AppliedCommand } from '../../shared/list-client/applied-reporter.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { Machine } from '../supervisor/machine.ts'
 

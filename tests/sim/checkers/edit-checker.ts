@@ -8,7 +8,8 @@
  */
 import { commandId, COMMANDS, sessionOf } from '../../../shared/list/commands.ts'
 import type { Command, CommandId, ItemId } from '../../../shared/list/commands.ts'
-import type { AppliedCommand, ListReplica } from '../../../shared/list-client/list-replica.ts'
+import type { AppliedCommand } from '../../../shared/list-client/applied-reporter.ts'
+import type { ListReplica } from '../../../shared/list-client/list-replica.ts'
 import type { Conflict } from '../../../shared/list-client/diff.ts'
 import { isSessionOf } from '../../../shared/replica/session-name.ts'
 import { HistoryChecker } from '../recovery/edit-checker.ts'

@@ -3,7 +3,7 @@
  * restoring, converting or deleting a heading around it. Sorts, section moves and unions put no item into another
  * section.
  */
-import type { AppliedCommand } from '../../../shared/list-client/list-replica.ts'
+import type { AppliedCommand } from '../../../shared/list-client/applied-reporter.ts'
 import { commandId } from '../../../shared/list/commands.ts'
 import type { Command, CommandId, ItemId } from '../../../shared/list/commands.ts'
 import type { List } from '../../../shared/list/list.ts'

@@ -3,7 +3,8 @@
  * tabs are observed, because a keeper's memory may be ahead of its log.
  */
 import type { ListClient } from '../../../shared/list-client/list-client.ts'
-import type { AppliedCommand, ListReplica } from '../../../shared/list-client/list-replica.ts'
+import type { AppliedCommand } from '../../../shared/list-client/applied-reporter.ts'
+import type { ListReplica } from '../../../shared/list-client/list-replica.ts'
 import { commandId, type CommandId, type ItemId } from '../../../shared/list/commands.ts'
 import type { Index } from '../../../shared/raft/types.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'

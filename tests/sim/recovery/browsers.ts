@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../shared/host/ports.ts'
 import { createListNode } from '../../../shared/list-client/create-list.ts'
 import { conflictsIn } from '../../../shared/list-client/conflicts.ts'
-import type { AppliedCommand } from '../../../shared/list-client/list-replica.ts'
+import type { AppliedCommand } from '../../../shared/list-client/applied-reporter.ts'
 import type { RaftNode } from '../../../shared/raft/node.ts'
 import { isMember } from '../../../shared/raft/quorum.ts'
 import type { ClusterId } from '../../../shared/wire/envelope.ts'

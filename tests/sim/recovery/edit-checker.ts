@@ -2,7 +2,8 @@
  * Tracks the commands that any page showed as agreed, in any cluster, and checks that the merged list accounts for
  * them.
  */
-import type { AppliedCommand, ListReplica } from '../../../shared/list-client/list-replica.ts'
+import type { AppliedCommand } from '../../../shared/list-client/applied-reporter.ts'
+import type { ListReplica } from '../../../shared/list-client/list-replica.ts'
 import type { Conflict } from '../../../shared/list-client/diff.ts'
 import { commandId, sessionOf } from '../../../shared/list/commands.ts'
 import type { Command, ItemId } from '../../../shared/list/commands.ts'
