@@ -97,7 +97,7 @@ test.each([...NAMES, '__proto__'])('the typed name %s reads as undefined in an o
   expect(edit(start, ({ seats, typed }) => [seats[typed] === undefined, typed in seats]).answer).toEqual([true, false])
 })
 
-test('a player named constructor gets points like any other', () => {
+test('O1c: a player named constructor gets points like any other', () => {
   const score = ({ points }: { points: Record<string, number> }, name: string) =>
     (points[name] = (points[name] ?? 0) + 1)
   expect(edit({ points: {} }, (draft) => [score(draft, 'constructor'), score(draft, 'constructor')]).answer).toEqual([
