@@ -7,6 +7,7 @@ import {
   handleFrame,
   tickLiveness,
   frameSent,
+  shortenTimeout,
   type Liveness,
   type LinkStep,
 } from '../../shared/mesh/link-liveness.ts'
@@ -104,4 +105,10 @@ describe('Link handshake and liveness', () => {
     expect(a.ends[0]!.sent - before).toBeGreaterThan(65)
     expect([a.eventLog.length, b.eventLog.filter((event) => event === 'down a')]).toEqual([1, []])
   })
+})
+
+test.each([0, 5_000])('N16c: a shortened timeout counts from the change, after a grace of %i ms', (grace) => {
+  const { link: quiet } = handleFrame(startHandshake(0), { type: 'answer', hello: HELLO }, 0, 30_000)
+  const link = shortenTimeout(quiet, 6_000, { from: 30_000, to: 1_000, grace })
+  expect([6_999, 7_000].map((now) => tickLiveness(link, now + grace, false, 1_000).event)).toEqual([null, 'down'])
 })
