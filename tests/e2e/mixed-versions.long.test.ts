@@ -150,13 +150,15 @@ if (RUNS_OLD_PAIRINGS) {
       scenario.allowErrors(UNKNOWN_PAGE)
       await Promise.all([useBuild('A', '17beb1e'), useBuild('B', 'current')])
       const older = await scenario.createList('A', 'Older', 'Shopping')
+      const newer = await scenario.open('B', 'Newer', older.link)
+      await scenario.untilJoined([older, newer])
       for (const text of ['Milk', 'Eggs', 'Coffee']) {
         await older.add(text)
         await older.check(text)
       }
-      const newer = await scenario.open('B', 'Newer', older.link)
-      await scenario.untilJoined([older, newer])
       await scenario.agree()
+      // Only the leader can go on alone. A busy one may have handed over (L11), and gets it back by editing (L13).
+      await scenario.until('Older leads', async () => (await scenario.leader([older, newer])) === older)
       await newer.cut([older])
       await newer.page.getByRole('button', { name: /^Delete 3 done/ }).click()
       await older.check('Milk')
