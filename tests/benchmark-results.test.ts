@@ -43,6 +43,20 @@ test('the table of aims judges ratios and round trips', () => {
   expect(page).toContain('| The heap with that list | not measured |  | under 15 MB |')
 })
 
+test('a measurement that hit its time limit is not printed as a time, and misses its aim', () => {
+  const page = aimsPage({
+    class: measured({
+      class_40_at_once_there_ms_max: 120_000,
+      class_40_at_once_without: 29,
+      class_40_in_turn_seen_ms_max: 20_000,
+    }),
+    play: measured({ play_folder_move_ms_p99: 111, play_folder_unanswered: 1 }),
+  })
+  expect(page).toContain('| 29 of 40 had no list after 2 minutes |')
+  expect(page).toContain('at the end: 1 |  | under 250 ms: missed |')
+  expect(page).not.toMatch(/20,000 ms|111 ms/)
+})
+
 const OLDER = { release: '1.0.0', startedAt: '2030-01-01T10:00:00Z', machine: 'a phone' }
 
 test.each([

@@ -1,6 +1,6 @@
 /**
- * The leader's tab is closed or crashes: the time until all others know the next leader. Five tabs, as in Figure 16 of
- * the extended paper.
+ * The leader's tab is closed or crashes: the time until all others know the next leader, and until the next edit is
+ * agreed. Five tabs, as in Figure 16 of the extended paper.
  */
 import { join } from 'node:path'
 import type { BrowserContext, Page } from 'playwright-core'
@@ -9,47 +9,42 @@ import { startServer } from '../../server/server.ts'
 import { killMachine } from '../support/kill.ts'
 import { wideSpread } from './figures.ts'
 import type { Figures } from './figures.ts'
-import { closings, nextLeaderKnownAt } from './handoff.ts'
-import { inOneBrowser, untilConnected, openCluster, openTab, settled, startMachine } from './tabs.ts'
+import { closeTab, failover, type Failover, type Fault } from './failover.ts'
+import { inOneBrowser, untilConnected, openCluster, openTab, startMachine } from './tabs.ts'
 
 const TABS = 5
 
 const dist = join(import.meta.dirname, '../../dist')
 
-export async function crashes(base: string, count: number): Promise<Figures> {
+export async function crashes(base: string, closings: number): Promise<Figures> {
+  const count = Math.ceil(closings / 3)
   return {
-    ...wideSpread('handoff_ms', await handOffs(base, count)),
-    ...wideSpread('crash_local_ms', await rendererCrashes(base, count)),
-    ...wideSpread('crash_told_ms', await browserKills(Math.ceil(count / 3), true)),
-    ...wideSpread('crash_remote_ms', await browserKills(count, false)),
+    ...figuresOf('handoff', await inTabs(base, count, closeTab)),
+    ...figuresOf('crash_local', await inTabs(base, count, crash)),
+    ...figuresOf('crash_told', await browserKills(count, true)),
+    ...figuresOf('crash_remote', await browserKills(count, false)),
   }
 }
 
-async function handOffs(base: string, count: number): Promise<readonly number[]> {
-  return inOneBrowser(async (context) => {
-    const pages = await openCluster(
-      Array.from({ length: TABS }, () => context),
-      base,
-    )
-    return (await closings(pages, pages[0]!.url(), count)).times
-  })
+function figuresOf(name: string, samples: readonly Failover[]): Figures {
+  const [leader, edit] = [samples.map((one) => one.leader), samples.map((one) => one.edit)]
+  return { ...wideSpread(`${name}_ms`, leader), ...wideSpread(`${name}_edit_ms`, edit) }
 }
 
-/** Crashes the leader's renderer. The tabs share one browser, which releases the crashed tab's locks. */
-async function rendererCrashes(base: string, count: number): Promise<readonly number[]> {
+/** The tabs share one browser, which releases a crashed tab's locks. */
+async function inTabs(base: string, count: number, fault: Fault): Promise<readonly Failover[]> {
   return inOneBrowser(async (context) => {
     let pages = await openCluster(
       Array.from({ length: TABS }, () => context),
       base,
     )
     const url = pages[0]!.url()
-    const times: number[] = []
+    const times: Failover[] = []
     for (let k = 0; k < count; k++) {
-      const { leader, id, others } = await settled(pages)
-      const crashedAt = await crash(leader)
-      times.push((await nextLeaderKnownAt(others, id)) - crashedAt)
-      await leader.close()
-      pages = [...others, await openTab(context, url)]
+      const { before, ...sample } = await failover(pages, fault)
+      times.push(sample)
+      await before.leader.close()
+      pages = [...before.others, await openTab(context, url)]
     }
     return times
   })
@@ -59,7 +54,7 @@ async function rendererCrashes(base: string, count: number): Promise<readonly nu
  * Kills the leader's browser; each tab has its own. With `isReported`, the signaling server reports the loss. Otherwise
  * it is stopped first, and only missing heartbeats reveal the crash.
  */
-async function browserKills(count: number, isReported: boolean): Promise<readonly number[]> {
+async function browserKills(count: number, isReported: boolean): Promise<readonly Failover[]> {
   let server = await startServer({ port: 0, dist })
   const { port } = server
   const machines = new Map<BrowserContext, Machine>()
@@ -73,7 +68,7 @@ async function browserKills(count: number, isReported: boolean): Promise<readonl
     for (let k = 0; k < TABS; k++) contexts.push(await start())
     let pages = await openCluster(contexts, `http://localhost:${port}/`)
     const url = pages[0]!.url()
-    const times: number[] = []
+    const times: Failover[] = []
     for (let k = 0; k < count; k++) {
       await untilSignaling(pages, 'up')
       if (!isReported) {
@@ -81,13 +76,15 @@ async function browserKills(count: number, isReported: boolean): Promise<readonl
         await server.close()
         await untilSignaling(pages, 'down')
       }
-      const { leader, id, others } = await settled(pages)
-      const machine = machines.get(leader.context())!
-      const killedAt = await killMachine(machine)
-      times.push((await nextLeaderKnownAt(others, id)) - killedAt)
+      const { before, ...sample } = await failover(pages, async (leader) => {
+        const killedAt = await killMachine(machines.get(leader.context())!)
+        return () => killedAt
+      })
+      times.push(sample)
+      const machine = machines.get(before.leader.context())!
       if (!isReported) server = await startServer({ port, dist })
       machines.delete(machine.context)
-      pages = [...others, await openTab(await start(machine.profile), url)]
+      pages = [...before.others, await openTab(await start(machine.profile), url)]
     }
     return times
   } finally {
@@ -102,12 +99,12 @@ async function untilSignaling(pages: readonly Page[], state: 'up' | 'down'): Pro
   }
 }
 
-/** Returns the time at which the crash was requested. */
-async function crash(page: Page): Promise<number> {
+/** Crashes the renderer. The fault begins with the request. */
+async function crash(page: Page): ReturnType<Fault> {
   const session = await page.context().newCDPSession(page)
   const crashed = page.waitForEvent('crash')
   const at = performance.timeOrigin + performance.now()
   session.send('Page.crash').catch(() => {}) // The crashed page cannot answer.
   await crashed
-  return at
+  return () => at
 }

@@ -1,5 +1,5 @@
-/** Groups on a network without direct links, simulated in virtual time. */
-import { APPS, fullSizeOf } from '../sim/group/group.ts'
+/** Large groups, mostly on a network without direct links, simulated in virtual time. */
+import { APPS, fullSizeOf, Group } from '../sim/group/group.ts'
 import { measureGroup, type GroupFigures } from '../sim/group/measure.ts'
 import { arriveAndEdit } from '../sim/group/scenarios.ts'
 import type { Figures } from './figures.ts'
@@ -10,7 +10,9 @@ export async function groups(): Promise<Figures> {
   runs.push(await measureGroup({ app: 'list', size: 30, blocked: 'the first third' }))
   const worst = (name: keyof GroupFigures): number => Math.round(Math.max(...runs.map((run) => run[name])))
   const full = await arriveAndEdit({ app: 'list', size: fullSizeOf('list'), blocked: 'all' })
+  const atOnce = await (await Group.create({ app: 'list', size: 40, blocked: 'none' })).arrive(39, 0)
   return {
+    group_at_once_wait_ms: Math.round(atOnce.longestWait),
     group_wait_ms: worst('wait'),
     group_edit_ms: worst('edit'),
     group_failover_ms: worst('failover'),

@@ -7,6 +7,7 @@ import { startChromium } from '../support/browser.ts'
 import { startPlainChromium } from '../support/plain-chromium.ts'
 import { p50 } from './figures.ts'
 import type { Figures } from './figures.ts'
+import { CLASS_EDIT_LIMIT_MS, CLASS_WAIT_LIMIT_MS } from './options.ts'
 import { closeTabs, createList, leaderFirst, pause } from './tabs.ts'
 import { countTransfers } from './transfers.ts'
 
@@ -21,11 +22,8 @@ declare global {
 
 const SIZES = [20, 40]
 const MACHINES = 4
-/** A tab that has no list by then is counted with this time. */
-const LATEST_MS = 120_000
 const EDITS = 8
 const EDIT_EVERY_MS = 1_500
-const SEEN_WITHIN_MS = 20_000
 /** The leader removes a tab five seconds after its farewell. */
 const REMOVED_WITHIN_MS = 10_000
 /**
@@ -77,7 +75,7 @@ async function classOf(size: number, arrival: Arrival, visible: Visible, base: s
     return {
       [`${name}_there_ms_p50`]: Math.round(p50(waited)),
       [`${name}_there_ms_max`]: Math.round(Math.max(...waited)),
-      [`${name}_without`]: waited.filter((ms) => ms === LATEST_MS).length,
+      [`${name}_without`]: waited.filter((ms) => ms === CLASS_WAIT_LIMIT_MS).length,
       [`${name}_agreed_ms_p50`]: Math.round(p50(edits.agreed)),
       [`${name}_agreed_ms_max`]: Math.round(Math.max(...edits.agreed)),
       [`${name}_seen_ms_p50`]: Math.round(p50(edits.seen)),
@@ -128,11 +126,14 @@ async function atOnce(pages: readonly Page[], url: string): Promise<readonly num
 /** The time from the start of the navigation until the tab has the list. */
 async function untilListShown(page: Page, url: string): Promise<number> {
   const startedAt = performance.now()
-  await page.goto(url, { waitUntil: 'commit', timeout: LATEST_MS })
+  await page.goto(url, { waitUntil: 'commit', timeout: CLASS_WAIT_LIMIT_MS })
   const committed = performance.now() - startedAt
   // Await one promise, because polling forty pages would use much of the processor.
-  const there = await Promise.race([page.evaluate(() => window.thereMs), pause(LATEST_MS).then(() => LATEST_MS)])
-  return Math.min(Math.max(there, committed), LATEST_MS)
+  const there = await Promise.race([
+    page.evaluate(() => window.thereMs),
+    pause(CLASS_WAIT_LIMIT_MS).then(() => CLASS_WAIT_LIMIT_MS),
+  ])
+  return Math.min(Math.max(there, committed), CLASS_WAIT_LIMIT_MS)
 }
 
 /**
@@ -163,7 +164,7 @@ async function measureEdits(pages: readonly Page[], editors: readonly Page[]): P
         const id = result?.ok === true ? result.id! : ''
         return { id, start: performance.timeOrigin + before, took: performance.now() - before }
       },
-      { text: `edit ${k}`, within: SEEN_WITHIN_MS },
+      { text: `edit ${k}`, within: CLASS_EDIT_LIMIT_MS },
     )
     const [one] = await Promise.all([edit, pause(EDIT_EVERY_MS)])
     made.push(one)
@@ -181,7 +182,7 @@ async function measureEdits(pages: readonly Page[], editors: readonly Page[]): P
   )
   const seen = made.map(({ start, id }, k) => {
     const all = applied.map((times) => times[k] ?? null)
-    return id === '' || all.includes(null) ? SEEN_WITHIN_MS : Math.max(...all.map((at) => at! - start))
+    return id === '' || all.includes(null) ? CLASS_EDIT_LIMIT_MS : Math.max(...all.map((at) => at! - start))
   })
   return { agreed: made.map(({ took }) => took), seen }
 }
@@ -194,6 +195,6 @@ async function leave(pages: readonly Page[]): Promise<number> {
   const [leader, ...others] = await leaderFirst(pages)
   await closeTabs(others.filter((_, k) => k % 2 === 0))
   await pause(REMOVED_WITHIN_MS)
-  await Promise.race([leader!.evaluate(() => window.flotilla.add('Goodbye')), pause(LATEST_MS)])
+  await Promise.race([leader!.evaluate(() => window.flotilla.add('Goodbye')), pause(CLASS_WAIT_LIMIT_MS)])
   return leader!.evaluate(() => window.flotilla.status()!.term)
 }

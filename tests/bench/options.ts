@@ -5,6 +5,7 @@ import { parseArgs } from 'node:util'
 export const PARTS = [
   'size',
   'core',
+  'cluster',
   'latency',
   'transfer',
   'kept-room',
@@ -54,6 +55,9 @@ export type LatencyCase = (typeof LATENCY_CASES)[number]
 export const DEFAULT_ROUND_TRIP_MS = 100
 export const DEFAULT_SERVICE_LOGS = [5_000, 50_000] as const
 export const DEFAULT_PLAY_ROOMS = 200
+/** `class` records these times for a tab that got no list, and for an edit that some tab did not get. */
+export const CLASS_WAIT_LIMIT_MS = 120_000
+export const CLASS_EDIT_LIMIT_MS = 20_000
 const DEFAULT_PLAY_REAL_ROOMS = 12
 /** Enough lists to stop, and rooms to expire. */
 const SERVICE_LOGS_MIN = 500
@@ -61,7 +65,7 @@ const SERVICE_LOGS_MIN = 500
 export interface Options {
   /** Print one JSON object on the last line. */
   readonly json: boolean
-  /** How often the leader's tab is closed, and how often it crashes in each way. */
+  /** How often the leader's tab is closed. `crashes` takes a third as many samples of each fault. */
   readonly closings: number
   /** How long the log of a long list is. */
   readonly entries: number
@@ -151,7 +155,7 @@ export function isStored(part: Part, options: Options): boolean {
     cases.length === defaults.cases.length &&
     samples >= defaults.samples &&
     !timeline
-  return !['latency', 'transfer', 'kept-room', 'game-list', 'front-page'].includes(part) || isDefault
+  return !['cluster', 'latency', 'transfer', 'kept-room', 'game-list', 'front-page'].includes(part) || isDefault
 }
 
 function countOf(option: string, value: string, least = 1): number {

@@ -29,6 +29,7 @@ const MEASURES: Readonly<Record<Part, (options: Options) => Promise<Figures>>> =
     const { inOneBrowser } = await import('./tabs.ts')
     return served((base) => inOneBrowser((_, machine) => compareThroughput([machine, machine, machine], base)))
   },
+  cluster: async (options) => (await import('./cluster.ts')).cluster(options),
   latency: async (options) => (await import('./latency.ts')).latency(options),
   transfer: async (options) => (await import('./encrypted-transfer.ts')).encryptedTransfer(options),
   'kept-room': async (options) => (await import('./kept-room.ts')).keptRoom(options),

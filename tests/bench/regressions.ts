@@ -29,5 +29,5 @@ function costOf({ result: [value], comparison, isRate }: TableRow): number {
 }
 
 function valuesOf(row: TableRow): string {
-  return format(row.result) + (row.comparison === undefined ? '' : ` (${comparisonOf(row)})`)
+  return (row.timedOut ?? format(row.result)) + (row.comparison === undefined ? '' : ` (${comparisonOf(row)})`)
 }

@@ -1,6 +1,12 @@
 /** The rows of the result tables: which figure each shows, what it is compared with, and its aim. */
 import { round } from './figures.ts'
-import { DEFAULT_PLAY_ROOMS, DEFAULT_ROUND_TRIP_MS, DEFAULT_SERVICE_LOGS } from './options.ts'
+import {
+  CLASS_EDIT_LIMIT_MS,
+  CLASS_WAIT_LIMIT_MS,
+  DEFAULT_PLAY_ROOMS,
+  DEFAULT_ROUND_TRIP_MS,
+  DEFAULT_SERVICE_LOGS,
+} from './options.ts'
 
 export type Quantity = readonly [value: number, unit: string]
 
@@ -12,6 +18,8 @@ export interface TableRow {
   readonly comparison?: readonly [what: string, value: number]
   /** Shown only in aims.md. */
   readonly aim?: readonly [bound: 'under' | 'at most' | 'at least', limit: number]
+  /** Shown in place of the result if the measurement hit its time limit. */
+  readonly timedOut?: string
   /** More is better. */
   readonly isRate?: true
 }
@@ -27,6 +35,7 @@ const logsOf = (count: number): string => `${count.toLocaleString('en')} logs`
 export const SECTIONS = [
   { heading: `With a round trip (R) of ${DEFAULT_ROUND_TRIP_MS} ms`, rows: rowsWithDelay },
   { heading: 'Without network delay', rows: rowsWithoutDelay },
+  { heading: 'Failover among five voters, without network delay', rows: failoverRows },
   { heading: 'Long lists and many tabs', rows: rowsAtScale },
   { heading: 'Thirty devices without direct links (simulated)', rows: groupRows },
   { heading: `A server with ${logsOf(DEFAULT_SERVICE_LOGS[1])}`, rows: serviceRows },
@@ -43,7 +52,11 @@ export function headlineRows(at: FigureLookup): readonly TableRow[] {
   const { versus } = buildersFor(at)
   const row = (measurement: string, figure: string, peer: string, theirs: string): TableRow =>
     versus(measurement, figure, 'ms', [peer, theirs])
+  const [formed, failover] = clusterRows(at)
   return [
+    formed,
+    row('An edit reaches another browser', 'latency_follower_edit_ms', 'y-webrtc', 'latency_edit_y_webrtc_ms'),
+    failover,
     row('A newcomer to a room has its state', 'latency_room_join_ms', 'y-webrtc', 'latency_room_join_y_webrtc_ms'),
     row(
       'The same with the processor slowed 4×, as on a phone',
@@ -57,7 +70,6 @@ export function headlineRows(at: FigureLookup): readonly TableRow[] {
       'y-indexeddb',
       'latency_slow_reopen_yjs_ms',
     ),
-    row('An edit reaches another browser', 'latency_follower_edit_ms', 'y-webrtc', 'latency_edit_y_webrtc_ms'),
     row(
       'A first visit to a list that only the server has',
       'latency_keeper_link_ms',
@@ -73,6 +85,14 @@ export function headlineRows(at: FigureLookup): readonly TableRow[] {
   ]
 }
 
+function clusterRows(at: FigureLookup): readonly [formed: TableRow, failover: TableRow] {
+  const { row } = buildersFor(at)
+  return [
+    row('Two more browsers open the link, and all three vote', 'cluster_formed_ms', 'ms'),
+    row("The leader's tab closes, and the next edit is agreed", 'cluster_failover_edit_ms', 'ms'),
+  ]
+}
+
 function rowsWithDelay(at: FigureLookup): readonly TableRow[] {
   const { row, versus } = buildersFor(at)
   /** Round trips are compared with their aim at the precision of the aim. */
@@ -82,6 +102,7 @@ function rowsWithDelay(at: FigureLookup): readonly TableRow[] {
   })
   const yWebrtcEdit = ['y-webrtc', at('latency_edit_y_webrtc_ms')] as const
   return [
+    ...clusterRows(at),
     versus(
       'A newcomer to a room has its state',
       'latency_room_join_ms',
@@ -230,7 +251,6 @@ function rowsWithoutDelay(at: FigureLookup): readonly TableRow[] {
     const bound = trips * at('rtt_ms_p50') + at('write_ms_p50')
     return { comparison: [what, bound], ...atMost(1.5 * bound) }
   }
-  const paper = (ms: number): Details => ({ comparison: ['the Raft paper', ms], ...atMost(ms) })
   return [
     row(
       "An edit is agreed in the leader's tab",
@@ -273,9 +293,20 @@ function rowsWithoutDelay(at: FigureLookup): readonly TableRow[] {
       atMost(5),
     ),
     versus('An edit through the server', 'keeper_1000_edit_ms_p50', 'ms', ['y-websocket', 'y_server_edit_ms_p50']),
-    row("Failover after the leader's tab closes (five tabs)", 'handoff_ms_p50', 'ms', { ...atMost(20) }),
-    row("Failover after the leader's browser is killed", 'crash_remote_ms_p50', 'ms', { ...paper(171) }),
-    row('That failover at p99', 'crash_remote_ms_p99', 'ms', paper(415)),
+  ]
+}
+
+function failoverRows(at: FigureLookup): readonly TableRow[] {
+  const { row } = buildersFor(at)
+  const paper = (what: string, ms: number): Details => ({ comparison: [what, ms], ...atMost(ms) })
+  return [
+    row("The next edit is agreed after the leader's tab closes", 'handoff_edit_ms_p50', 'ms'),
+    row('After that tab crashes', 'crash_local_edit_ms_p50', 'ms'),
+    row('After its browser is killed', 'crash_told_edit_ms_p50', 'ms'),
+    row('After a kill that no signaling server reports', 'crash_remote_edit_ms_p50', 'ms'),
+    row("All know the next leader after the leader's tab closes", 'handoff_ms_p50', 'ms', atMost(20)),
+    row('All know it after an unreported kill', 'crash_remote_ms_p50', 'ms', paper('the Raft paper', 171)),
+    row('The slowest of those', 'crash_remote_ms_max', 'ms', paper('the Raft paper, p99', 415)),
   ]
 }
 
@@ -291,9 +322,34 @@ function rowsAtScale(at: FigureLookup): readonly TableRow[] {
     row('A stored list of 5,000 items is on screen', 'reopen_ms_full', 'ms', atMost(300)),
     row('A newcomer to 5,000 items votes', 'join_s_full', 's', atMost(1.5)),
     row('Elections while it joins', 'join_elections_full', '', atMost(0)),
-    row('Forty tabs join in turn: the longest wait for the list', 'class_40_in_turn_there_ms_max', 'ms', atMost(5_000)),
-    row('Forty tabs join at once: the longest wait', 'class_40_at_once_there_ms_max', 'ms', atMost(30_000)),
-    row('The slowest edit reaches all of forty tabs', 'class_40_in_turn_seen_ms_max', 'ms', atMost(1_000)),
+    ...fortyTabRows(at),
+  ]
+}
+
+function fortyTabRows(at: FigureLookup): readonly TableRow[] {
+  const { row } = buildersFor(at)
+  const arrival = (how: string, name: string, aim: number): TableRow => {
+    const without = at(`class_40_${name}_without`)
+    return row(
+      `Forty tabs on one computer join ${how}: the longest wait for the list`,
+      `class_40_${name}_there_ms_max`,
+      'ms',
+      {
+        ...atMost(aim),
+        ...(without > 0 && { timedOut: `${without} of 40 had no list after ${CLASS_WAIT_LIMIT_MS / 60_000} minutes` }),
+      },
+    )
+  }
+  return [
+    arrival('in turn', 'in_turn', 5_000),
+    arrival('at once', 'at_once', 30_000),
+    row('Forty devices join at once (simulated, with R = 100 ms and no processor time)', 'group_at_once_wait_ms', 'ms'),
+    row('The slowest edit reaches all forty tabs of one computer', 'class_40_in_turn_seen_ms_max', 'ms', {
+      ...atMost(1_000),
+      ...(at('class_40_in_turn_seen_ms_max') >= CLASS_EDIT_LIMIT_MS && {
+        timedOut: 'not before the measurement ended',
+      }),
+    }),
   ]
 }
 
@@ -345,13 +401,14 @@ function serviceRows(at: FigureLookup): readonly TableRow[] {
 
 function playRows(at: FigureLookup): readonly TableRow[] {
   const { row } = buildersFor(at)
-  const aim: Details = { aim: ['under', 250] }
-  return [
-    row('A move is agreed, with a folder', 'play_folder_move_ms_p50', 'ms'),
-    row('A move at p99, with a folder', 'play_folder_move_ms_p99', 'ms', aim),
-    row('A move is agreed, with PostgreSQL', 'play_postgres_move_ms_p50', 'ms'),
-    row('A move at p99, with PostgreSQL', 'play_postgres_move_ms_p99', 'ms', aim),
-  ]
+  return Object.entries({ folder: 'a folder', postgres: 'PostgreSQL' }).flatMap(([name, store]) => {
+    const unanswered = at(`play_${name}_unanswered`)
+    const limit: Details = unanswered > 0 ? { timedOut: `moves without an answer at the end: ${unanswered}` } : {}
+    return [
+      row(`A move is agreed, with ${store}`, `play_${name}_move_ms_p50`, 'ms', limit),
+      row(`A move at p99, with ${store}`, `play_${name}_move_ms_p99`, 'ms', { aim: ['under', 250], ...limit }),
+    ]
+  })
 }
 
 function resourceRows(at: FigureLookup): readonly TableRow[] {

@@ -54,20 +54,20 @@ export function aimsPage(results: Results): string {
 function cellsOf(row: TableRow): readonly string[] {
   const { measurement, result, relative } = row
   const suffix = relative === undefined || Number.isNaN(relative[0]) ? '' : ` (${format(relative)})`
-  return [measurement, format(result) + suffix, comparisonOf(row)]
+  return [measurement, row.timedOut ?? format(result) + suffix, comparisonOf(row)]
 }
 
 export function comparisonOf({ comparison, result: [, unit] }: TableRow): string {
   return comparison === undefined ? '' : `${comparison[0]}: ${format([comparison[1], unit])}`
 }
 
-function verdictOf({ aim, result, relative }: TableRow): string {
+function verdictOf({ aim, result, relative, timedOut }: TableRow): string {
   if (aim === undefined) return ''
   const [[bound, limit], [value, unit]] = [aim, relative ?? result]
   const text = `${bound} ${format([limit, unit])}`
   if (Number.isNaN(value)) return text
   const isMet = { under: value < limit, 'at most': value <= limit, 'at least': value >= limit }[bound]
-  return `${text}: ${isMet ? 'met' : 'missed'}`
+  return `${text}: ${isMet && timedOut === undefined ? 'met' : 'missed'}`
 }
 
 export function figuresIn(results: Results): ReadonlyMap<string, number> {
