@@ -36,15 +36,18 @@ test('N10: sixteen blocked devices share a list through the closing of its leade
     tabs.push(tab)
   }
   let leader: Tab | undefined
-  const isSettled = async () => {
+  const views = async () => {
     const all = await Promise.all(tabs.map(async (tab) => (await tab.status())!))
     leader = tabs.find((_, k) => all.every((status) => status.leader === all[k]!.id))
-    return (
-      leader !== undefined &&
-      all.every((one) => one.peers.length === 15 && one.members.length === 16 && one.commitIndex === one.lastIndex)
-    )
+    return all.map(({ peers, members, lastIndex, commitIndex }) => ({
+      hasCommonLeader: leader !== undefined,
+      peers: peers.length,
+      members: members.length,
+      uncommitted: lastIndex - commitIndex,
+    }))
   }
-  await expect.poll(isSettled, SLOW).toBe(true)
+  const settled = { hasCommonLeader: true, peers: 15, members: 16, uncommitted: 0 }
+  await expect.poll(views, SLOW).toEqual(tabs.map(() => settled))
 
   await leader!.close()
   const others = tabs.filter((tab) => tab !== leader)
