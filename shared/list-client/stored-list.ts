@@ -126,7 +126,7 @@ function commandIn({ body }: Entry, person: string, replica: ListReplica): reado
 }
 
 /** The edits of this browser's tabs, open or closed, that are not known to be agreed. */
-async function pendingIn(
+export async function pendingIn(
   { outbox }: StoredListOptions,
   room: string,
   replica: ListReplica,

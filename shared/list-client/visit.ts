@@ -12,6 +12,7 @@ import { REPLICA } from '../limits.ts'
 import type { ListClient } from './list-client.ts'
 import { ListReplica } from './list-replica.ts'
 import { isSaved, ownCopy } from './queries.ts'
+import { pendingIn } from './stored-list.ts'
 
 /** `current`: this browser has saved all that was agreed, and nothing is pending. `kept`: only if `onlyAsks`. */
 export type VisitEnd = 'current' | 'kept' | 'not-kept' | 'replaced' | 'unfinished'
@@ -34,11 +35,13 @@ export class ListVisit {
   readonly #decoder = new ListReplica(REPLICA)
   /** The sessions that stay in the outbox, so that the list's own page gets their results when it replays the log. */
   readonly #retained = new Set<string>()
+  #options: SupervisorOptions | null = null
   #client: ListClient | null = null
   #check: (() => void) | null = null
   #isCheckDue = false
   #isCancelled = false
   #read: 'due' | 'begun' | 'done' = 'due'
+  #outbox: 'unknown' | 'reading' | 'applied' = 'unknown'
 
   constructor(clock: Clock) {
     this.#clock = clock
@@ -46,6 +49,7 @@ export class ListVisit {
 
   /** The options with which to open the client. A keeper promotes no hidden tab, and peers still notify it. */
   optionsFrom(options: SupervisorOptions): SupervisorOptions {
+    this.#options = options
     return { ...options, isSeen: () => false, outbox: retaining(options.outbox, this.#retained) }
   }
 
@@ -111,7 +115,16 @@ export class ListVisit {
     if (!isAgreed || !isMember || leaderDevice(client) !== 'server') return null
     // The hint that a leaving node writes is lost if the page is killed then.
     client.host.flushHints()
-    return isSaved(client) ? 'current' : null
+    if (this.#outbox === 'unknown') this.#checkOutbox(client).catch(() => this.cancel())
+    return this.#outbox === 'applied' && isSaved(client) ? 'current' : null
+  }
+
+  /** A page that has just crashed may still hold a session's lock. The client then gets those edits later (C5). */
+  async #checkOutbox({ replica }: ListClient): Promise<void> {
+    const options = this.#options!
+    this.#outbox = 'reading'
+    const pending = await pendingIn(options, options.room, replica)
+    this.#outbox = pending.every(({ session }) => this.#retained.has(session)) ? 'applied' : 'unknown'
   }
 }
 

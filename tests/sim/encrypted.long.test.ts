@@ -71,6 +71,10 @@ test('K19b: a visit has stored its commit index before it reports the list as cu
   expect((await sim.runEncryptedSeed({ seed: 970_252 })).violation).toBeNull()
 })
 
+test('K19b: a visit sends the edits of a crashed page whose lock is released late', async () => {
+  expect((await sim.runEncryptedSeed({ seed: 81 })).violation).toBeNull()
+})
+
 test('G13b: a lost take that is repeated and then refused becomes a conflict', async () => {
   expect((await sim.runEncryptedSeed({ seed: 80_849 })).violation).toBeNull()
 })
