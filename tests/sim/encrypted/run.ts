@@ -74,7 +74,8 @@ export async function runEncryptedSeed({
       await visitFromFrontPages(users)
       await users.finish()
     }
-    if (isKept && prng.chance(0.3)) await replaceLink(users)
+    // A reopened page may have finished its browser's earlier Stop (K13c).
+    if (isKept && deployment.server.keeps && prng.chance(0.3)) await replaceLink(users)
   } catch (error) {
     if (!(error instanceof Violated)) throw error
   }
