@@ -47,8 +47,10 @@ export class Mesh implements Transport, MarkerPort {
 
   constructor(options: MeshOptions) {
     this.#options = options
-    const isConstrained = (): boolean => this.#relays.isBrowserCrowded || this.joined.allWeighted !== true
-    this.#topology = new Topology(options.topologyRules ?? TOPOLOGY_RULES, this.#peers, isConstrained)
+    this.#topology = new Topology(options.topologyRules ?? TOPOLOGY_RULES, this.#peers, {
+      isSibling: (tab) => this.#relays.isSibling(tab),
+      hasOldServer: () => this.joined.allWeighted !== true,
+    })
     this.#owner = {
       tab: options.tab,
       openChannel: options.openChannel,
@@ -315,7 +317,6 @@ export class Mesh implements Transport, MarkerPort {
     const peer = this.#peers.get(tab)
     if (peer?.state === 'up') this.#listener?.left(tab)
     peer?.setPresent(false)
-    this.#relays.handleLeft(tab)
     this.#prune(tab)
     this.#handleRoomChange()
   }

@@ -29,8 +29,8 @@ export interface RelayRouterOwner extends PeerRelayOwner {
 
 /** The number of searches for a relay peer before falling back to the server. */
 const SEARCHES_BEFORE_SERVER = 3
-/** With this many other tabs of the room in one browser, a large room probably runs on few computers. */
-const CROWDED_TABS = 3
+/** Beyond this many, the oldest siblings are evicted. */
+const SIBLINGS_MAX = 1_000
 /**
  * The number of peers asked per search, which in a small room is all of them. A large room asks one, because any voter
  * can relay.
@@ -43,7 +43,7 @@ export class RelayRouter {
   #localChannel: LocalChannel | null = null
   /** The tabs that the local channel is known to reach. */
   readonly #localTabs = new Set<TabId>()
-  /** The room's other tabs in this browser, whatever their path. */
+  /** The other tabs of this browser. Each announces itself only once, so it is remembered while it is out of the room. */
   readonly #siblings = new Set<TabId>()
   readonly #server: ServerRelay
   /** The number of unsuccessful searches for a relay peer, by target tab. */
@@ -75,8 +75,8 @@ export class RelayRouter {
     return this.#owner.isSignalingUp() && (this.#searches.get(tab) ?? 0) >= searches ? 'server' : null
   }
 
-  get isBrowserCrowded(): boolean {
-    return this.#siblings.size >= CROWDED_TABS
+  isSibling(tab: TabId): boolean {
+    return this.#siblings.has(tab)
   }
 
   get dueAt(): Millis {
@@ -137,11 +137,6 @@ export class RelayRouter {
     this.#server.forget(tab)
   }
 
-  /** Handles a tab that left the signaling room. */
-  handleLeft(tab: TabId): void {
-    this.#siblings.delete(tab)
-  }
-
   /** Delivers the frames in a signal from the server relay. Returns false for any other kind of signal. */
   handleSignal(from: TabId, signal: Uint8Array): boolean {
     const frames = framesIn(signal)
@@ -195,6 +190,7 @@ export class RelayRouter {
   #handleLocalTab(tab: TabId): void {
     this.#localTabs.add(tab)
     this.#siblings.add(tab)
+    if (this.#siblings.size > SIBLINGS_MAX) this.#siblings.delete(this.#siblings.values().next().value!)
     this.#owner.present(tab)
     this.#owner.found(tab)
   }

@@ -23,6 +23,13 @@ interface PeerSummary {
   readonly usesServer: boolean
 }
 
+/** Tells whether many handshakes at once would overload this computer or its rate of signals (N16d). */
+interface Constraints {
+  /** True for another tab of this browser. */
+  isSibling(tab: TabId): boolean
+  hasOldServer(): boolean
+}
+
 export const TOPOLOGY_RULES: TopologyRules = { others: LIMITS.linkedTabs, supportsSparse }
 
 /**
@@ -38,13 +45,16 @@ const FALLBACK_AFTER: Millis = 4_000
 const FALLBACK_PAUSE = { short: 2_000, count: 16, long: 30_000 } as const
 /** Extra timeout per tab above the size of a small room. It keeps a tab's ping rate about constant at any room size. */
 const EXTRA_TIMEOUT_PER_TAB: Millis = 750
+/** With this many other tabs of the room in one browser, a large room probably runs on few computers. */
+const CROWDED_TABS = 3
 
 export class Topology {
   readonly #rules: TopologyRules
   /** All other tabs, in the order in which they joined the room. */
   readonly #peers: ReadonlyMap<TabId, PeerSummary>
-  readonly #isConstrained: () => boolean
+  readonly #constraints: Constraints
   #others = 0
+  #siblings = 0
   #votes = false
   #leads = false
   #wasLinked = false
@@ -55,11 +65,10 @@ export class Topology {
   #fallbackCount = 0
   #nextAt: Millis = Infinity
 
-  /** `isConstrained`: true if many handshakes at once would overload this computer or its rate of signals (N16d). */
-  constructor(rules: TopologyRules, peers: ReadonlyMap<TabId, PeerSummary>, isConstrained: () => boolean) {
+  constructor(rules: TopologyRules, peers: ReadonlyMap<TabId, PeerSummary>, constraints: Constraints) {
     this.#rules = rules
     this.#peers = peers
-    this.#isConstrained = isConstrained
+    this.#constraints = constraints
   }
 
   /** True if a slot for a connection attempt is free. */
@@ -79,7 +88,9 @@ export class Topology {
    * counting it would give this tab other timeouts than a newcomer has.
    */
   recount(): void {
-    this.#others = [...this.#peers.values()].filter(({ isInRoom }) => isInRoom).length
+    const others = [...this.#peers.values()].filter(({ isInRoom }) => isInRoom)
+    this.#others = others.length
+    this.#siblings = others.filter(({ tab }) => this.#constraints.isSibling(tab)).length
   }
 
   /** How much longer than in a small room to wait for `tab` before retrying or giving up (N16a). */
@@ -89,7 +100,7 @@ export class Topology {
 
   /** How long a constrained tab postpones connections that can wait. 0 for other tabs, and in a small room. */
   get stagger(): Millis {
-    return this.#isConstrained() ? this.#extraTimeout : 0
+    return this.#siblings >= CROWDED_TABS || this.#constraints.hasOldServer() ? this.#extraTimeout : 0
   }
 
   get leads(): boolean {

@@ -211,3 +211,22 @@ test.each([
   await clock.pass(8_000)
   expect(tabs.every((tab) => reached(tab) === 19)).toBe(haveMet)
 })
+
+test('N16d: a tab is constrained by the tabs of its browser that reach the server after it', async () => {
+  network.topologyRules = { ...network.topologyRules, others: LIMITS.linkedTabs }
+  room('ABcdefghij')
+  await clock.pass(1_000)
+  network.browser = new MemoryBrowser(clock)
+  network.hasSignaling = false
+  const siblings = [...room('wxyz')]
+  await clock.pass(100)
+  for (const tab of siblings) {
+    tab.arrive()
+    await clock.pass(10)
+  }
+  const isConstrained = ({ mesh }: FakeNetworkTab) => mesh.broadcastEarly(Uint8Array.of(1)).length === 0
+  expect(siblings.map(isConstrained)).toEqual([true, true, true, true])
+  siblings.pop()!.mesh.close()
+  await clock.pass(100)
+  expect(siblings.map(isConstrained)).toEqual([false, false, false])
+})
