@@ -56,7 +56,7 @@ async function classOf(size: number, arrival: Arrival, visible: Visible, base: s
   try {
     for (const { context } of machines) {
       await context.addInitScript('globalThis.__name = (named) => named')
-      await context.addInitScript(recordTimes)
+      await context.addInitScript(recordTimes, CLASS_WAIT_LIMIT_MS)
     }
     const founder = await createList(machines[0]!.context, base)
     await founder.evaluate(() => window.flotilla.add('Welcome'))
@@ -90,11 +90,13 @@ async function classOf(size: number, arrival: Arrival, visible: Visible, base: s
   }
 }
 
-function recordTimes(): void {
+/** The page enforces the time limit itself, because its answer may wait a minute behind Playwright's other events. */
+function recordTimes(limit: number): void {
   window.applied = new Map()
   let arrived: (ms: number) => void
   window.thereMs = new Promise((resolve) => (arrived = resolve))
   if (location.protocol === 'about:') return
+  setTimeout(() => arrived(limit), limit)
   const timer = setInterval(() => {
     if (typeof window.flotilla === 'undefined') return
     if (window.applied.size === 0) {
@@ -129,10 +131,7 @@ async function untilListShown(page: Page, url: string): Promise<number> {
   await page.goto(url, { waitUntil: 'commit', timeout: CLASS_WAIT_LIMIT_MS })
   const committed = performance.now() - startedAt
   // Await one promise, because polling forty pages would use much of the processor.
-  const there = await Promise.race([
-    page.evaluate(() => window.thereMs),
-    pause(CLASS_WAIT_LIMIT_MS).then(() => CLASS_WAIT_LIMIT_MS),
-  ])
+  const there = await page.evaluate(() => window.thereMs)
   return Math.min(Math.max(there, committed), CLASS_WAIT_LIMIT_MS)
 }
 

@@ -52,7 +52,9 @@ const MEASURES: Readonly<Record<Part, (options: Options) => Promise<Figures>>> =
   },
   async class({ allVisible }) {
     const { classes } = await import('./large-room.ts')
-    return served((base) => classes(base, allVisible ? 'all' : 'front'))
+    // In this process, signals would wait behind Playwright's events from forty pages.
+    const site = await (await import('../support/site.ts')).serveSiteProcess({ STUN_PORT: 'off' })
+    return classes(site.url, allVisible ? 'all' : 'front').finally(() => site.close())
   },
   group: async () => (await import('./group.ts')).groups(),
   rest: async () => served((await import('./idle.ts')).rest),
