@@ -27,8 +27,6 @@ export interface RelayRouterOwner extends PeerRelayOwner {
   reschedule(): void
 }
 
-/** The number of searches for a relay peer before falling back to the server. */
-const SEARCHES_BEFORE_SERVER = 3
 /** Beyond this many, the oldest siblings are evicted. */
 const SIBLINGS_MAX = 1_000
 /**
@@ -71,7 +69,7 @@ export class RelayRouter {
     if (this.#localTabs.has(tab) && this.#usesLocalChannel(tab)) return 'near'
     const over = this.#peerRelay.relayPeerFor(tab)
     if (over !== null) return { over }
-    const searches = this.#owner.topology.isUrgent(tab) ? 1 : SEARCHES_BEFORE_SERVER
+    const searches = this.#owner.topology.searchesBeforeServer(tab)
     return this.#owner.isSignalingUp() && (this.#searches.get(tab) ?? 0) >= searches ? 'server' : null
   }
 
@@ -121,7 +119,7 @@ export class RelayRouter {
 
   /** Skips the searches for a relay peer that normally precede the use of the server. */
   allowServer(tab: TabId): void {
-    this.#searches.set(tab, SEARCHES_BEFORE_SERVER)
+    this.#searches.set(tab, Infinity)
   }
 
   /** Drops the current path to a tab that does not answer on it. */

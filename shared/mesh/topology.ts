@@ -47,6 +47,7 @@ const FALLBACK_PAUSE = { short: 2_000, count: 16, long: 30_000 } as const
 const EXTRA_TIMEOUT_PER_TAB: Millis = 750
 /** With this many other tabs of the room in one browser, a large room probably runs on few computers. */
 const CROWDED_TABS = 3
+const SEARCHES_BEFORE_SERVER = { urgent: 1, normal: 3, crowded: 12 } as const
 
 export class Topology {
   readonly #rules: TopologyRules
@@ -54,7 +55,7 @@ export class Topology {
   readonly #peers: ReadonlyMap<TabId, PeerSummary>
   readonly #constraints: Constraints
   #others = 0
-  #siblings = 0
+  #isCrowded = false
   #votes = false
   #leads = false
   #wasLinked = false
@@ -90,7 +91,7 @@ export class Topology {
   recount(): void {
     const others = [...this.#peers.values()].filter(({ isInRoom }) => isInRoom)
     this.#others = others.length
-    this.#siblings = others.filter(({ tab }) => this.#constraints.isSibling(tab)).length
+    this.#isCrowded = others.filter(({ tab }) => this.#constraints.isSibling(tab)).length >= CROWDED_TABS
   }
 
   /** How much longer than in a small room to wait for `tab` before retrying or giving up (N16a). */
@@ -100,7 +101,7 @@ export class Topology {
 
   /** How long a constrained tab postpones connections that can wait. 0 for other tabs, and in a small room. */
   get stagger(): Millis {
-    return this.#siblings >= CROWDED_TABS || this.#constraints.hasOldServer() ? this.#extraTimeout : 0
+    return this.#isCrowded || this.#constraints.hasOldServer() ? this.#extraTimeout : 0
   }
 
   get leads(): boolean {
@@ -130,6 +131,15 @@ export class Topology {
   /** True if this tab leads a large room, and so reaches `tab` through the server until there is a better path (N18d). */
   isUrgent(tab: TabId): boolean {
     return this.#leads && this.isSparse(tab) && this.stagger === 0
+  }
+
+  /**
+   * The number of searches for a relay peer before falling back to the server. On a crowded computer the voters answer
+   * late, and hundreds of connections through the server would add to the load (N16g).
+   */
+  searchesBeforeServer(tab: TabId): number {
+    if (this.isUrgent(tab)) return SEARCHES_BEFORE_SERVER.urgent
+    return this.#isCrowded && !this.wants(tab) ? SEARCHES_BEFORE_SERVER.crowded : SEARCHES_BEFORE_SERVER.normal
   }
 
   /** Sets whether this tab hosts a voter, and the leader. Returns true if either changed. */

@@ -230,3 +230,19 @@ test('N16d: a tab is constrained by the tabs of its browser that reach the serve
   await clock.pass(100)
   expect(siblings.map(isConstrained)).toEqual([false, false, false])
 })
+
+test('N16g: of two crowded browsers without links, the voters use the server long before the other tabs do', async () => {
+  network = new FakeNetwork(clock)
+  network.topologyRules = { others: LIMITS.linkedTabs, supportsSparse: () => true }
+  network.isBlocked = true
+  const tabs = ['Abcdefghij', 'Klmnopqrst'].flatMap((letters) => {
+    network.browser = new MemoryBrowser(clock)
+    return room(letters)
+  })
+  await clock.pass(30_000)
+  expect([tabs[0]!, tabs[10]!].map(reached)).toEqual([19, 19])
+  await clock.pass(30_000)
+  expect(reached(tabs[19]!)).toBeLessThan(19)
+  await clock.pass(120_000)
+  expect(tabs.map(reached)).toEqual(tabs.map(() => 19))
+})
