@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { afterAll, afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { createAddress } from '../../client/network/web-push.ts'
 import { ItemNotifier } from '../../client/tab/item-notifier.ts'
 import { END } from '../../shared/list/commands.ts'
@@ -52,6 +52,8 @@ async function author() {
     })
   return { clock, list, page, notifier, add, sent, gone }
 }
+
+afterAll(() => void vi.unstubAllGlobals())
 
 test('K18a: the first item is sent at once, and later ones together, without those that are done by then', async () => {
   const { clock, list, add, sent } = await author()

@@ -1,5 +1,5 @@
 /** Runs the push worker with stand-ins for its registration, since no test browser lets a script tap a notification. */
-import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { afterAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 
 const SCOPE = 'https://lists.example.org/flotilla-push/room/'
 const TARGET = { link: 'https://lists.example.org/#secret', icon: 'https://lists.example.org/icon.png' }
@@ -49,6 +49,8 @@ beforeEach(async () => {
   const file = '../../client/push-worker.ts'
   await import(file)
 })
+
+afterAll(() => void vi.unstubAllGlobals())
 
 test('K17c: messages that arrive together accumulate in one notification, with the newest author first', async () => {
   await Promise.all([add('Ben', ['milk']), add('Chi', ['tea']), add('Ben', ['eggs', 'jam', 'rye'], 5)])
