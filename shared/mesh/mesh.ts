@@ -77,7 +77,7 @@ export class Mesh implements Transport, MarkerPort {
     }
     const dueAt = (): Millis =>
       Math.min(this.#relays.dueAt, this.#topology.dueAt, ...[...this.#peers.values()].map((peer) => peer.dueAt))
-    this.#alarm = new Alarm(options.clock, dueAt, (now, isLate) => this.#tick(now, isLate))
+    this.#alarm = new Alarm(options.clock, dueAt, (now, lateness) => this.#tick(now, lateness))
     this.#relays = new RelayRouter({
       ...this.#owner,
       linked: () => this.#topology.linked(),
@@ -392,9 +392,9 @@ export class Mesh implements Transport, MarkerPort {
     this.#alarm.end()
   }
 
-  #tick(now: Millis, isLate: boolean): void {
+  #tick(now: Millis, { isLate, isLagging }: Lateness): void {
     this.#relays.tick()
-    this.#topology.tick(now)
+    this.#topology.tick(now, isLagging)
     for (const peer of this.#peers.values()) {
       peer.tick(now, isLate)
       this.#prune(peer.tab)
@@ -411,14 +411,21 @@ export class Mesh implements Transport, MarkerPort {
 /** If our own timer fires later than this, received frames may be queued behind it. */
 const LATE: Millis = 125
 
+interface Lateness {
+  /** The deadline was missed. It may have been in the past when the timer was set. */
+  readonly isLate: boolean
+  /** The timer itself fired late, so the page is busy or throttled. */
+  readonly isLagging: boolean
+}
+
 export class Alarm {
   readonly #clock: Clock
   readonly #dueAt: () => Millis
-  readonly #tick: (now: Millis, isLate: boolean) => void
-  #wake: { readonly at: Millis; readonly cancel: () => void } | null = null
+  readonly #tick: (now: Millis, lateness: Lateness) => void
+  #wake: { readonly at: Millis; readonly expectedAt: Millis; readonly cancel: () => void } | null = null
   #isOver = false
 
-  constructor(clock: Clock, dueAt: () => Millis, tick: (now: Millis, isLate: boolean) => void) {
+  constructor(clock: Clock, dueAt: () => Millis, tick: (now: Millis, lateness: Lateness) => void) {
     this.#clock = clock
     this.#dueAt = dueAt
     this.#tick = tick
@@ -429,7 +436,9 @@ export class Alarm {
     const at = this.#isOver ? Infinity : this.#dueAt()
     if (at === Infinity || (this.#wake !== null && this.#wake.at <= at)) return
     this.#wake?.cancel()
-    this.#wake = { at, cancel: this.#clock.wake(at, () => this.#fire(at)) }
+    // Replacing an overdue timer must not hide its lag.
+    const expectedAt = Math.min(Math.max(at, this.#clock.now()), this.#wake?.expectedAt ?? Infinity)
+    this.#wake = { at, expectedAt, cancel: this.#clock.wake(at, () => this.#fire(at, expectedAt)) }
   }
 
   end(): void {
@@ -438,10 +447,10 @@ export class Alarm {
     this.#wake = null
   }
 
-  #fire(at: Millis): void {
+  #fire(at: Millis, expectedAt: Millis): void {
     this.#wake = null
     const now = this.#clock.now()
-    this.#tick(now, now - Math.max(at, 0) >= LATE)
+    this.#tick(now, { isLate: now - Math.max(at, 0) >= LATE, isLagging: now - expectedAt >= LATE })
     this.reschedule()
   }
 }

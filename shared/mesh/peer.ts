@@ -248,7 +248,17 @@ export class MeshPeer {
     if (missing === null || this.#isClosed || this.#owner.isCut(this.tab) || !this.#owner.isProven(this.tab)) {
       return Infinity
     }
-    return missing.since + (missing.isAgain || this.#involvesKeeper ? 0 : this.#relayDelay)
+    if (missing.isAgain || this.#involvesKeeper) return missing.since
+    return missing.since + Math.max(this.#relayDelay, this.#overloadDelay(missing.since))
+  }
+
+  /**
+   * An overloaded leader postpones relayed connections, whose traffic would starve its WebRTC handshakes (N18e). The
+   * delay is capped, because a throttled timer is always late.
+   */
+  #overloadDelay(since: Millis): Millis {
+    const { topology } = this.#owner
+    return topology.leads ? Math.min(topology.overloadedUntil - since, 2 * topology.extraTimeoutFor(this.tab)) : 0
   }
 
   /**

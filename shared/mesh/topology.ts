@@ -48,6 +48,8 @@ const EXTRA_TIMEOUT_PER_TAB: Millis = 750
 /** With this many other tabs of the room in one browser, a large room probably runs on few computers. */
 const CROWDED_TABS = 3
 const SEARCHES_BEFORE_SERVER = { urgent: 1, normal: 3, crowded: 12 } as const
+/** Longer than the gaps between the late timers of an overloaded tab, some of whose timers are still on time. */
+const OVERLOADED_FOR: Millis = 3_000
 
 export class Topology {
   readonly #rules: TopologyRules
@@ -56,6 +58,7 @@ export class Topology {
   readonly #constraints: Constraints
   #others = 0
   #isCrowded = false
+  #lateAt: Millis = -Infinity
   #votes = false
   #leads = false
   #wasLinked = false
@@ -102,6 +105,11 @@ export class Topology {
   /** How long a constrained tab postpones connections that can wait. 0 for other tabs, and in a small room. */
   get stagger(): Millis {
     return this.#isCrowded || this.#constraints.hasOldServer() ? this.#extraTimeout : 0
+  }
+
+  /** A tab counts as overloaded for a while after its timer fired late (N18e). */
+  get overloadedUntil(): Millis {
+    return this.#lateAt + OVERLOADED_FOR
   }
 
   get leads(): boolean {
@@ -156,7 +164,8 @@ export class Topology {
   }
 
   /** Moves on to the next fallback when that is due (N15b). Called on every tick of the mesh. */
-  tick(now: Millis): void {
+  tick(now: Millis, isLagging: boolean): void {
+    if (isLagging) this.#lateAt = now
     const isAlone = this.linked().length === 0
     if (isAlone !== this.#isAlone || this.#nextAt === Infinity) this.#restartFallbacks(now, isAlone)
     if (now < this.dueAt) return

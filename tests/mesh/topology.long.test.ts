@@ -246,3 +246,53 @@ test('N16g: of two crowded browsers without links, the voters use the server lon
   await clock.pass(120_000)
   expect(tabs.map(reached)).toEqual(tabs.map(() => 19))
 })
+
+/** A leader and nineteen other tabs without direct links. */
+async function blockedLeader(): Promise<FakeNetworkTab> {
+  network = new FakeNetwork(clock)
+  network.topologyRules = { others: LIMITS.linkedTabs, supportsSparse: () => true }
+  network.isBlocked = true
+  const leader = room('Abcdefghijklmnopqrst')[0]!
+  leader.mesh.vote(true, true)
+  await clock.pass(30_000)
+  return leader
+}
+
+/** Makes the timers of `tab` late for `ms`. */
+async function overload(tab: FakeNetworkTab, ms: number): Promise<void> {
+  for (let passed = 0; passed < ms; passed += 1_000) {
+    tab.stall(950)
+    await clock.pass(1_000)
+  }
+}
+
+/** The last of four tabs of one browser. It is constrained, so at first only the leader connects to it. */
+function crowdedNewcomer(): FakeNetworkTab {
+  network.browser = new MemoryBrowser(clock)
+  return room('wxyz')[3]!
+}
+
+test('N18d: the leader of a large room reaches a newcomer through the server within a second', async () => {
+  await blockedLeader()
+  const newcomer = crowdedNewcomer()
+  await clock.pass(1_000)
+  expect(newcomer.eventLog).toContain('up A')
+})
+
+test('N18e: a leader whose timers are late opens no relayed connection until they have recovered', async () => {
+  const leader = await blockedLeader()
+  const newcomer = crowdedNewcomer()
+  await overload(leader, 6_000)
+  expect(newcomer.eventLog).not.toContain('up A')
+  await clock.pass(3_500)
+  expect(newcomer.eventLog).toContain('up A')
+})
+
+test('N18e: a leader whose timers are always late still opens a relayed connection to a newcomer', async () => {
+  const leader = await blockedLeader()
+  const newcomer = crowdedNewcomer()
+  // As a voter, the newcomer would begin its own search three seconds after the leader's longest delay.
+  newcomer.mesh.vote(true)
+  await overload(leader, 25_000)
+  expect(newcomer.eventLog).toContain('up A')
+})
