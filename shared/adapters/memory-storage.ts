@@ -198,7 +198,9 @@ export class MemoryOutbox implements Outbox {
   }
 
   async sessions(room: string): Promise<readonly OutboxSession[]> {
-    return [...(this.#storage.outbox.get(room) ?? [])].map(([session, { settled, commands }]) => {
+    // By name, as in IndexedDB. The order of insertion would hide a caller that relies on it.
+    const byName = [...(this.#storage.outbox.get(room) ?? [])].sort(([a], [b]) => (a < b ? -1 : 1))
+    return byName.map(([session, { settled, commands }]) => {
       const pending = [...commands]
         .filter(([seq]) => seq > settled)
         .map(([seq, command]) => ({ seq, command: command.slice() }))

@@ -27,6 +27,8 @@ export interface DiskWriter {
    */
   write<T>(place: string, what: () => T, isAdd: boolean): Promise<T>
   readonly prng: Prng
+  /** Decides what the ports leave open, such as the order of results. */
+  readonly unspecified: Prng
   readonly profile: () => DiskProfile
   /** A record has become durable under `number`, after all earlier ones. */
   landed(node: NodeId, number: number, record: Uint8Array, replaces: boolean): void
@@ -229,7 +231,7 @@ export class SimOutbox implements Outbox {
 
   sessions(_room: string): Promise<readonly OutboxSession[]> {
     return this.#do(() =>
-      [...this.#storage.sessions].map(([session, { settled, commands }]) => {
+      this.#writer.unspecified.shuffled(this.#storage.sessions).map(([session, { settled, commands }]) => {
         const pending = [...commands]
           .map(([seq, command]) => ({ seq, command: command.slice() }))
           .sort((a, b) => a.seq - b.seq)

@@ -134,6 +134,7 @@ export class SimPage implements Endpoint {
     const writing: DiskWriter = {
       write: (place, what, isAdd) => this.#write(place, what, isAdd),
       prng: owner.prng.disk,
+      unspecified: simulation.prng(`ports ${seat.name} ${seat.loads}`),
       profile: () => owner.profile.disk,
       landed: (node, number, record, replaces) => {
         if (isInUse()) owner.landed(storage.placeOf(node), number, record, replaces)

@@ -42,6 +42,16 @@ export class Prng {
     return from[this.below(from.length)]!
   }
 
+  /** A copy in random order (Fisher-Yates). */
+  shuffled<T>(from: Iterable<T>): T[] {
+    const all = [...from]
+    for (let last = all.length - 1; last > 0; last--) {
+      const other = this.below(last + 1)
+      ;[all[last], all[other]] = [all[other]!, all[last]!]
+    }
+    return all
+  }
+
   #word(): number {
     const sum = (((this.#a + this.#b) | 0) + this.#counter) | 0
     this.#counter = (this.#counter + 1) | 0

@@ -174,6 +174,7 @@ export class NotStored extends Error {
  * `session:<id>` writes to a session.
  */
 export interface Outbox {
+  /** In no particular order. */
   sessions(room: string): Promise<readonly OutboxSession[]>
   put(room: string, session: string, seq: number, command: Uint8Array): Promise<void>
   /**
