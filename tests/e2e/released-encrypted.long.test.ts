@@ -8,6 +8,7 @@ import {
   RELEASED_STABLE,
   RELEASED_WITH_FULL_STATE,
   RELEASED_WITH_ROOMS,
+  RELEASED_WITH_SCRIPTS,
   releasedFolder,
 } from '../server/folders.ts'
 import { enableKeeper, untilServerLeads } from '../support/enable-keeper.ts'
@@ -30,6 +31,7 @@ const RELEASES = [
   ['eb13f229', 'released-browsers-8', RELEASED_WITH_ROOMS],
   ['94e200c8', 'released-browsers-9', RELEASED_WITH_FULL_STATE],
   ['d78f125e', 'released-browsers-10', RELEASED_STABLE],
+  ['763ef553', 'released-browsers-11', RELEASED_WITH_SCRIPTS],
 ] as const
 
 /** The released server, with the current page. */

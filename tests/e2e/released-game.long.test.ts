@@ -11,6 +11,7 @@ import {
   RELEASED_STABLE,
   RELEASED_WITH_FULL_STATE,
   RELEASED_WITH_ROOMS,
+  RELEASED_WITH_SCRIPTS,
   releasedFolder,
 } from '../server/folders.ts'
 import { launchChromium, type Machine } from '../support/browser.ts'
@@ -24,13 +25,19 @@ import type { Tab } from '../support/tab.ts'
 
 type Release = (typeof RELEASES)[number]
 
-const RECENT = ['94e200c8', 'd78f125e'] as const
+const RECENT = ['94e200c8', 'd78f125e', '763ef553'] as const
 const RELEASES = ['eb13f229', ...RECENT] as const
-const FOLDERS = { eb13f229: RELEASED_WITH_ROOMS, '94e200c8': RELEASED_WITH_FULL_STATE, d78f125e: RELEASED_STABLE }
+const FOLDERS = {
+  eb13f229: RELEASED_WITH_ROOMS,
+  '94e200c8': RELEASED_WITH_FULL_STATE,
+  d78f125e: RELEASED_STABLE,
+  '763ef553': RELEASED_WITH_SCRIPTS,
+}
 const released = {
   eb13f229: unpackReleasedPrograms('eb13f229'),
   '94e200c8': unpackReleasedPrograms('94e200c8'),
   d78f125e: unpackReleasedPrograms('d78f125e'),
+  '763ef553': unpackReleasedPrograms('763ef553'),
 }
 afterAll(() => RELEASES.forEach((build) => released[build].remove()))
 

@@ -7,7 +7,7 @@ import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import type { ListRecord, NodeRecord } from '../../shared/supervisor/ports.ts'
 import { REPLICA, UNION_LEVEL } from '../../shared/limits.ts'
 import { overlay } from '../../shared/list/optimistic.ts'
-import { BUILDS, bytesIn, fixtureOf, released } from '../support/released.ts'
+import { BUILDS, bytesIn, fixtureOf, PUSH_LISTS, released } from '../support/released.ts'
 import type { Build, ReleasedPush, StoredBrowser } from '../support/released.ts'
 import { Machine } from '../supervisor/machine.ts'
 
@@ -126,10 +126,10 @@ test.each(BUILDS)(
   },
 )
 
-test.each(['encrypted', 'readable'] as const)(
-  'C38: the %s list in a browser of d78f125e opens with its push addresses, and each can be sent to',
-  async (kind) => {
-    const { browser, addresses } = (fixtureOf('push', 'd78f125e') as ReleasedPush).lists[kind]
+test.each(PUSH_LISTS)(
+  'C38: the %s list in a browser of %s opens with its push addresses, and each can be sent to',
+  async (kind, build) => {
+    const { browser, addresses } = (fixtureOf('push', build) as ReleasedPush).lists[kind]
     const { machine, options } = await browserWith(browser)
     const client = await ListClient.open(options, () => {})
     await machine.clock.pass(1_000)

@@ -90,6 +90,9 @@ export const RELEASED_WITH_FULL_STATE = readFixture('released-folders-9') as typ
 /** Written by release d78f125e (1.0.0), like `RELEASED_WITH_FULL_STATE`. Its browsers are `released-browsers-10`. */
 export const RELEASED_STABLE = readFixture('released-folders-10') as typeof RELEASED_WITH_ROOMS
 
+/** Written by release 763ef553 (1.1.0), like `RELEASED_STABLE`. Its browsers are `released-browsers-11`. */
+export const RELEASED_WITH_SCRIPTS = readFixture('released-folders-11') as typeof RELEASED_WITH_ROOMS
+
 /**
  * A folder with one encrypted list in the first format: a later checkpoint, records after it, and an incomplete record.
  * Never regenerate it.

@@ -52,11 +52,19 @@ interface SubscribedList {
   readonly browser: StoredBrowser
 }
 
+/** What `editInOfflinePages` leaves behind. Since 763ef553. */
+export interface ReleasedOutbox {
+  readonly secret: string
+  readonly browser: StoredBrowser
+  /** The keeper's folder, with its files as base64. */
+  readonly files: Readonly<Record<string, string>>
+}
+
 /**
  * The released builds, by commit. The first is 0.1.0 (protocol 3), the second creates lists at level 3, the third has
  * protocol 6 and level 4, the fourth protocol 7, and the fifth (0.4.0) protocol 9 and level 6. The sixth
- * is 0.5.0, the seventh 0.6.0, the eighth 0.7.0, and the ninth 1.0.0. A build's position gives the number of its
- * fixtures, so only append.
+ * is 0.5.0, the seventh 0.6.0, the eighth 0.7.0, the ninth 1.0.0, and the tenth 1.1.0. A build's position gives the
+ * number of its fixtures, so only append.
  */
 export const BUILDS = [
   'd1d1027',
@@ -68,10 +76,25 @@ export const BUILDS = [
   'eb13f229',
   '94e200c8',
   'd78f125e',
+  '763ef553',
 ] as const
 export type Build = (typeof BUILDS)[number]
 
-export type FixtureKind = 'list' | 'browsers' | 'room' | 'folders' | 'database' | 'push' | 'page' | 'programs'
+/** The kind and the build of each list in a `ReleasedPush`. */
+export const PUSH_LISTS = BUILDS.slice(BUILDS.indexOf('d78f125e')).flatMap((build) =>
+  (['encrypted', 'readable'] as const).map((kind) => [kind, build] as const),
+)
+
+export type FixtureKind =
+  | 'list'
+  | 'browsers'
+  | 'room'
+  | 'folders'
+  | 'database'
+  | 'push'
+  | 'outbox'
+  | 'page'
+  | 'programs'
 
 /** The N in the names of a build's fixtures. The first build has 2, which its names omit. */
 export const fixtureNumber = (build: Build): number => BUILDS.indexOf(build) + 2
