@@ -3,6 +3,7 @@ import { leaderOf, type RaftNode } from '../raft/node.ts'
 import type { RefusedProposal } from '../raft/step-context.ts'
 import type { Command } from '../raft/types.ts'
 import { TIMES } from '../limits.ts'
+import { sessionCreatedAt } from '../replica/session-name.ts'
 import type { HostContext } from './host-context.ts'
 import type { Millis } from './ports.ts'
 import type { Reads } from './reads.ts'
@@ -60,8 +61,10 @@ export class CommandSender {
     const now = clock.now()
     const leader = this.#mayPropose(runner.node) ? leaderOf(runner.node) : null
     const due = proposals.due(leader, runner.node.currentTerm, now, {
-      is: (command) => replica.isEarly(command),
+      lastSeq: (session) => replica.lastSeq(session),
+      isEarly: (command, lastSeq) => replica.isEarly(command, lastSeq),
       timeout: this.#reconcileTimeout,
+      isAdmissible: ({ session, bytes }) => sessionCreatedAt(session) <= replica.time && replica.isValid(bytes),
     })
     const commands = this.#checked(due, runner, isCurrent)
     if (commands.length > 0) runner.deliver([{ type: 'proposal', commands }])

@@ -42,6 +42,9 @@ export interface OnDemand {
  */
 export type LevelNeed = number | 'forced' | null
 
+/** The newest seq of a session that counts as applied. */
+export type LastSeq = (session: string) => number
+
 export interface PendingCommand {
   readonly session: string
   readonly seq: number
@@ -151,8 +154,8 @@ export class HostedReplica<R> extends Replica<R> {
     return commands
   }
 
-  /** True if the command builds on another one that was not applied here yet. */
-  isEarly(_command: PendingCommand): boolean {
+  /** True if the command builds on another one that is not applied yet: by `lastSeq`, or else in this replica. */
+  isEarly(_command: PendingCommand, _lastSeq?: LastSeq): boolean {
     return false
   }
 

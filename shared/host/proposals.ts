@@ -4,8 +4,8 @@
 import type { RefusedProposal } from '../raft/step-context.ts'
 import type { Command, NodeId, Term, Index } from '../raft/types.ts'
 import { LIMITS, TIMES } from '../limits.ts'
-import { sessionCreatedAt, ownerOf, sessionName } from '../replica/session-name.ts'
-import type { HostedReplica, PendingCommand } from './hosted-replica.ts'
+import { sessionCreatedAt, ownerOf, rankOf, sessionName } from '../replica/session-name.ts'
+import type { HostedReplica, LastSeq, PendingCommand } from './hosted-replica.ts'
 import type { Millis } from './ports.ts'
 
 export type { PendingCommand } from './hosted-replica.ts'
@@ -37,18 +37,21 @@ export interface CommandStore {
 /** Called with the outcome of each own command, including those of sessions taken over. */
 export type Settled<R> = (command: PendingCommand, result: R) => void
 
+type HoldReason = 'cluster' | 'earlier-link'
+
 export class Proposals<R> {
   readonly #store: CommandStore
   readonly #settled: Settled<unknown>
   /** A no-op command, which fills the seq of a command that was lost. */
   readonly #skip: Uint8Array
   readonly #downgrade: Downgrade
-  /** The owner part of this page's session names, one for each cluster that the page has been in. */
+  /** The owner parts of this page's session names. */
   readonly #owners = new Set<string>()
   #own: SessionQueue
+  /** Sorted by rank. */
   readonly #older: SessionQueue[] = []
   #sentTo: string | null = null
-  #isHeld = false
+  readonly #holds = new Set<HoldReason>()
   #heldUntil: Millis = -Infinity
   /** Lets `due`, which runs after every step, skip scanning the commands in flight. */
   #hasUnsent = false
@@ -76,8 +79,8 @@ export class Proposals<R> {
   }
 
   /**
-   * True for every session of this page. The page starts a new session in each cluster, and before the old one can
-   * expire.
+   * True for every session of this page. The page starts a new session in each cluster, after those that it takes
+   * over, and before the old one can expire.
    */
   isOwn(session: string): boolean {
     return this.#owners.has(ownerOf(session))
@@ -110,7 +113,20 @@ export class Proposals<R> {
       this.#store.put(session, seq, this.#skip)
     }
     for (const waiting of commands.toSorted((a, b) => a.seq - b.seq)) queue.waiting.set(waiting.seq, waiting)
-    this.#older.push(queue)
+    this.#addOlder(queue)
+  }
+
+  /** Numbers this page's next commands in `session`, which must be unused. Pending ones keep their session. */
+  beginSession(session: string): void {
+    const before = this.#own
+    this.#own = newQueue(session)
+    this.#owners.add(ownerOf(session))
+    if (before.waiting.size > 0) this.#addOlder(before)
+    else if (before.last > 0) this.#store.drop(before.session)
+  }
+
+  #addOlder(queue: SessionQueue): void {
+    this.#older.splice(this.#older.findLastIndex(({ rank }) => rank <= queue.rank) + 1, 0, queue)
     this.#hasUnsent = true
   }
 
@@ -122,13 +138,13 @@ export class Proposals<R> {
     for (const { session } of queues) this.abandon(session)
     // Commands that were running again wait until their log has been compared with this cluster, which may lack earlier
     // ones.
-    this.#older.push(...queues.map((queue) => (isRerun(queue) ? { ...queue, isFirst: false } : queue)))
-    this.#hasUnsent = true
+    for (const queue of queues) this.#addOlder(isRerun(queue) ? { ...queue, isFirst: false } : queue)
   }
 
-  /** Holds commands back while edits that they may depend on are still missing in this cluster. */
-  hold(isHeld: boolean): void {
-    this.#isHeld = isHeld
+  /** Holds commands back while earlier edits are still missing in this cluster. Each reason is lifted separately. */
+  hold(isHeld: boolean, reason: HoldReason = 'cluster'): void {
+    if (isHeld) this.#holds.add(reason)
+    else this.#holds.delete(reason)
     this.#hasUnsent = true
   }
 
@@ -181,7 +197,7 @@ export class Proposals<R> {
    */
   submitFirst(session: string, commands: readonly Uint8Array[], since: Millis): readonly Promise<R>[] {
     const queue = { ...newQueue(session), isFirst: true }
-    this.#older.push(queue)
+    this.#addOlder(queue)
     return commands.map((bytes) => this.#append(queue, bytes, since))
   }
 
@@ -211,9 +227,10 @@ export class Proposals<R> {
 
   /**
    * The commands to propose now. Each is sent once for a leader and term, and again after a refusal or two seconds
-   * without progress. New commands wait until the sessions taken over are complete.
+   * without progress. New commands wait until the sessions taken over are complete. The result must be sent as one
+   * message.
    */
-  due(leader: NodeId | null, term: Term, now: Millis, early?: DependencyCheck): readonly Command[] {
+  due(leader: NodeId | null, term: Term, now: Millis, checks: SendChecks = NO_CHECKS): readonly Command[] {
     if (leader === null || this.#isEmpty) return []
     const to = `${leader} ${term}`
     if (to !== this.#sentTo) this.resend(now)
@@ -223,35 +240,63 @@ export class Proposals<R> {
     this.#hasUnsent = false
     const first = this.#older.filter(({ isFirst }) => isFirst)
     const queues = this.#older.length > 0 ? this.#older : [this.#own]
-    const allowed = this.#isHeld || first.length > 0 ? first : queues
+    return this.#nextMessage(this.#holds.size > 0 || first.length > 0 ? first : queues, now, checks)
+  }
+
+  /**
+   * The leader orders only the commands of one session, and may never get a message. So a session of a higher rank
+   * joins the message only if that has all pending commands of the lower ranks, and the leader will admit them (C5).
+   */
+  #nextMessage(allowed: readonly SessionQueue[], now: Millis, checks: SendChecks): readonly Command[] {
     const isOrdered = allowed.some(isRerun)
     const commands: Command[] = []
+    const admitted = new Map<string, number>()
+    const lastSeq = (session: string): number => admitted.get(session) ?? checks.lastSeq(session)
+    let mayBeOvertaken = false
+    let rank = allowed[0]?.rank ?? 0
     let inFlight = 0
     let batchBytes = 0
     for (const [queue, waitings] of isOrdered
       ? inLogOrder(allowed)
       : allowed.map((one) => [one, one.waiting.values()] as const)) {
+      if (!queue.isFirst && queue.rank > rank && mayBeOvertaken) break
+      rank = queue.rank
       for (const waiting of waitings) {
-        // The leader orders only the commands of one session. So an ordered batch waits for the one before it, and is
-        // resent whole.
+        // A batch of commands that run again waits for the one before it, and is resent whole (O5b).
         const awaitsBatch = isOrdered && inFlight === 0 && waiting.sent
         batchBytes += isOrdered ? waiting.bytes.length : 0
         if (++inFlight > LIMITS.proposalsInFlight || awaitsBatch || batchBytes > LIMITS.appendBytes) {
           this.#hasUnsent = true
           return commands
         }
+        mayBeOvertaken ||= waiting.sent
         if (waiting.sent && !isOrdered) continue
-        if (queue !== this.#own && early !== undefined && isHeldBack(waiting, early, now)) {
+        if (queue !== this.#own && this.#isHeldBack(waiting, checks, lastSeq, now)) {
           this.#hasUnsent = true
+          // An older build's session has no rank, so what it waits for may be in a session behind it.
+          mayBeOvertaken ||= checks.isEarly(waiting, (session) => this.#queueOf(session)?.last ?? lastSeq(session))
           break
         }
         waiting.sent = true
         const { session, seq, bytes } = waiting
+        mayBeOvertaken ||= queue === allowed.at(-1) || seq !== lastSeq(session) + 1 || !checks.isAdmissible(waiting)
+        if (!mayBeOvertaken) admitted.set(session, seq)
         const settled = Math.min(queue.settled, queue.unconfirmedFrom - 1)
         commands.push({ header: { session, seq, settled }, bytes })
       }
     }
     return commands
+  }
+
+  /** True while a command waits for one that it depends on (C22). */
+  #isHeldBack(waiting: WaitingCommand, checks: SendChecks, lastSeq: LastSeq, now: Millis): boolean {
+    if (!checks.isEarly(waiting, lastSeq)) return false
+    if (waiting.earlySince === undefined) {
+      // The sessions behind this one start their timeouts too, which would otherwise add up.
+      const behind = this.#older.filter(({ rank }) => rank > rankOf(waiting.session)).flatMap(inOrder)
+      for (const one of [waiting, ...behind]) if (checks.isEarly(one, lastSeq)) one.earlySince ??= now
+    }
+    return now - waiting.earlySince! < checks.timeout
   }
 
   /** When to call `due` again if nothing else happens. */
@@ -331,13 +376,11 @@ export class Proposals<R> {
     for (const waiting of expired.flatMap(inOrder)) {
       this.applied(waiting.session, waiting.seq, machine.decide(waiting), now)
     }
-    const { session, last, waiting } = this.#own
+    const { session, waiting } = this.#own
     if (waiting.size > 0 || !machine.isStale(session)) return
     const next = sessionName(machine.time, ownerOf(session))
     // A session with the same name would use the same numbers again.
-    if (sessionCreatedAt(next) <= sessionCreatedAt(session)) return
-    if (last > 0) this.#store.drop(session)
-    this.#own = newQueue(next)
+    if (sessionCreatedAt(next) > sessionCreatedAt(session)) this.beginSession(next)
   }
 
   #markAgreed(session: string, seq: number, now: Millis): WaitingCommand | null {
@@ -416,18 +459,23 @@ export interface StoredSession {
   }[]
 }
 
-/**
- * Commands of earlier pages and clusters can be due before those that they depend on. They are held back, up to a
- * timeout.
- */
-export interface DependencyCheck {
-  readonly is: (command: PendingCommand) => boolean
+/** What the replica knows about commands of earlier pages and clusters, before they are sent. */
+export interface SendChecks {
+  /** The newest applied seq of a session. */
+  readonly lastSeq: LastSeq
+  /** True if the command depends on one that is missing. It is then held back, up to `timeout`. */
+  readonly isEarly: (command: PendingCommand, lastSeq: LastSeq) => boolean
   readonly timeout: Millis
+  /** True if a leader admits the command in its turn, or refuses all that follow it in the message too. */
+  readonly isAdmissible: (command: PendingCommand) => boolean
 }
+
+const NO_CHECKS: SendChecks = { lastSeq: () => 0, isEarly: () => false, timeout: 0, isAdmissible: () => false }
 
 /** One session. Its commands are numbered without gaps and applied in that order. */
 export interface SessionQueue {
   readonly session: string
+  readonly rank: number
   settled: number
   last: number
   readonly waiting: Map<number, WaitingCommand>
@@ -448,6 +496,7 @@ export interface SessionQueue {
 function newQueue(session: string): SessionQueue {
   return {
     session,
+    rank: rankOf(session),
     settled: 0,
     last: 0,
     waiting: new Map(),
@@ -469,12 +518,6 @@ function inOrder(queue: SessionQueue): readonly WaitingCommand[] {
 function firstSeq(queue: SessionQueue): number {
   for (const seq of queue.waiting.keys()) return seq
   return queue.last + 1
-}
-
-function isHeldBack(waiting: WaitingCommand, { is, timeout }: DependencyCheck, now: Millis): boolean {
-  if (!is(waiting)) return false
-  waiting.earlySince ??= now
-  return now - waiting.earlySince < timeout
 }
 
 /**

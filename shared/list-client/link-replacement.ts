@@ -3,6 +3,7 @@
  * successor is stored. Each step follows from what is stored, so the next page with the old link resumes an interrupted
  * replacement.
  */
+import { hasKnownLeader } from '../host/hosted-nodes.ts'
 import type { Millis, Result } from '../host/ports.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { OutboxSession } from '../supervisor/ports.ts'
@@ -66,6 +67,8 @@ const FINAL_ENTRY_MS: Millis = 8_000
 /** How long the tab stays for the other members to learn of the replacement. */
 const ANNOUNCE_MS: Millis = 2_000
 const LOCK_TIMEOUT_MS: Millis = 5_000
+/** How long new commands wait beside a leader for those of an earlier link, whose logs another tab may be merging. */
+const EARLIER_COMMANDS_MS: Millis = 10_000
 
 export class LinkReplacement {
   readonly #options: SupervisorOptions
@@ -80,6 +83,8 @@ export class LinkReplacement {
   #successor: string | null = null
   #replacedAt: Millis | null = null
   #isMerged = false
+  /** Until when commands are held back behind those of earlier links (C5). Null once they no longer are. */
+  #heldUntil: Millis | null = Infinity
   #waiting: ((result: NewLink) => void)[] = []
   #cancelTick: (() => void) | null = null
   #isTicking = false
@@ -198,6 +203,8 @@ export class LinkReplacement {
     this.#markers?.update(this.#replaced.successor, this.#client.replica.link.predecessors)
     const isNewlyReplaced = this.isReplaced && this.#replacedAt === null
     if (isNewlyReplaced) this.#replacedAt = this.#options.clock.now()
+    if (this.#heldUntil !== null && this.#mayHavePredecessors)
+      this.#client.host.options.proposals.hold(true, 'earlier-link')
     if (isNewlyReplaced || (this.#cancelTick === null && this.#hasWork)) this.#schedule(0)
   }
 
@@ -240,10 +247,22 @@ export class LinkReplacement {
       // The next tick tries again.
       this.#resolve({ ok: false, error: 'storage' })
     }
+    if (this.#mayHavePredecessors || this.#isMerged) this.#releaseCommandsIfDue()
     this.#isTicking = false
     this.#cancelTick = null
     if (this.#hasWork) this.#schedule(this.state.is === 'replacing' ? BUSY_TICK_MS : WAITING_TICK_MS)
     if (describe() !== before && !this.#isClosed) this.#changed()
+  }
+
+  #releaseCommandsIfDue(): void {
+    if (this.#heldUntil === null || this.#isClosed) return
+    const { host } = this.#client
+    const now = this.#options.clock.now()
+    this.#heldUntil = hasKnownLeader(host.main) ? Math.min(this.#heldUntil, now + EARLIER_COMMANDS_MS) : Infinity
+    if (this.#merger.hasCommandsToMove && now < this.#heldUntil) return
+    this.#heldUntil = null
+    host.options.proposals.hold(false, 'earlier-link')
+    host.propose()
   }
 
   async #advance(): Promise<void> {

@@ -1,6 +1,12 @@
 /** The replica of a list in one tab: adapts the list's state machine to the host, which knows only bytes. */
 import type { PendingCommand } from '../host/proposals.ts'
-import { HostedReplica, type AppliedEntry, type OnDemand, type ReplicaSettings } from '../host/hosted-replica.ts'
+import {
+  HostedReplica,
+  type AppliedEntry,
+  type LastSeq,
+  type OnDemand,
+  type ReplicaSettings,
+} from '../host/hosted-replica.ts'
 import { CONDITION_LEVEL, REPLACE_LEVEL } from '../limits.ts'
 import {
   commandId,
@@ -141,7 +147,7 @@ export class ListReplica extends HostedReplica<CommandResult> {
   }
 
   /** True if the command refers to an item from another copy of the list that is not merged yet. */
-  override isEarly({ session, bytes }: PendingCommand): boolean {
+  override isEarly({ session, bytes }: PendingCommand, lastSeq: LastSeq = (one) => this.lastSeq(one)): boolean {
     const command = this.readOwn(bytes)
     if (command === null) return false
     // The item that the command names as its section may have been converted to a heading in that copy.
@@ -149,13 +155,13 @@ export class ListReplica extends HostedReplica<CommandResult> {
       'section' in command && typeof command.section === 'string' ? this.agreed.order.find(command.section) : null
     return (
       (section?.deleted === false && !section.item.heading) ||
-      itemsOf(command).some((id) => this.#isYetToCome(id, session))
+      itemsOf(command).some((id) => this.#isYetToCome(id, session, lastSeq))
     )
   }
 
-  #isYetToCome(item: ItemId, by: string): boolean {
+  #isYetToCome(item: ItemId, by: string, lastSeq: LastSeq): boolean {
     const [session, seq] = sessionOf(item) ?? [by, 0]
-    return session !== by && this.lastSeq(session) < seq && !this.isExpired(session)
+    return session !== by && lastSeq(session) < seq && !this.isExpired(session)
   }
 
   /** Parses a command at a level. Null if the bytes are not a valid command. */

@@ -7,7 +7,7 @@
 import type { Host } from '../host/host.ts'
 import type { NodeId } from '../host/ports.ts'
 import { END, itemsOf, type ItemId } from '../list/commands.ts'
-import { personOf } from '../replica/session-name.ts'
+import { inSessionOrder, personOf } from '../replica/session-name.ts'
 import { HeldLocks, nodeLock, sessionLock } from '../supervisor/held-locks.ts'
 import { nodesInState, stateOf } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
@@ -31,6 +31,7 @@ export interface MergingClient {
   readonly mergedNodes: ReadonlySet<NodeId>
   /** Looks for logs to merge now. */
   reconcile(): void
+  rankAfter(earlier: readonly OutboxSession[]): Promise<void>
 }
 
 /** A stored list that was moved into this one, and how many of its edits were still pending. */
@@ -42,6 +43,8 @@ export interface MergedList {
 export class PredecessorMerger {
   /** A new array after each change. */
   merged: readonly MergedList[] = []
+  /** True if the last call of `merge` left pending commands that wait only for the old logs to be merged. */
+  hasCommandsToMove = false
   /** The pending edits moved so far, by old room. */
   readonly #edits = new Map<string, number>()
   readonly #options: SupervisorOptions
@@ -57,19 +60,28 @@ export class PredecessorMerger {
   /** `secret` is the open list's. Returns false if something is left for a later call. Rejects if storage fails. */
   async merge(secret: string, createSecret: () => string): Promise<boolean> {
     const { predecessors = [] } = this.#client.currentReplica.link
+    this.hasCommandsToMove = false
     if (predecessors.at(-1)?.[0] !== successorId(secret)) return true
-    const earlier = (await this.#options.registry.lists()).flatMap((list) => {
-      const found = predecessors.find(([successor, proof]) => predecessorProof(list.secret, successor) === proof)
-      return found === undefined || list.secret === secret ? [] : { list, successor: found[0] }
-    })
+    const { registry, outbox } = this.#options
+    const earlier = (await registry.lists())
+      .flatMap((list) => {
+        const at = predecessors.findIndex(([successor, proof]) => predecessorProof(list.secret, successor) === proof)
+        return at < 0 || list.secret === secret ? [] : { list, successor: predecessors[at]![0], at }
+      })
+      .toSorted((a, b) => a.at - b.at)
+    const sessions = (await Promise.all(earlier.map(({ list }) => outbox.sessions(list.room)))).flat()
+    await this.#client.rankAfter(sessions)
     // All nodes move first, because the copy that a link's pending commands build on may be stored under a later link.
     let hasAllNodes = true
     for (const { list, successor } of earlier) {
       if (!(await this.#moveNodes(list, successor, createSecret))) hasAllNodes = false
     }
+    // Pending commands may build on edits that only an old log has.
+    const isMerged = earlier.length === 0 || (await this.#areLogsMerged())
+    this.hasCommandsToMove = hasAllNodes && !isMerged && sessions.some(({ commands }) => commands.length > 0)
     let isComplete = true
     for (const { list, successor } of earlier) {
-      if (!(await this.#finishList(list, successor, hasAllNodes))) isComplete = false
+      if (!hasAllNodes || !isMerged || !(await this.#finishList(list, successor))) isComplete = false
     }
     this.#client.heldCopies.handleRecords(splitRecords(await this.#options.registry.nodes(this.#options.room)))
     return isComplete
@@ -103,13 +115,11 @@ export class PredecessorMerger {
   }
 
   /** Moves the pending commands and forgets the old list. Returns false if that must wait. */
-  async #finishList(list: ListRecord, successor: string, hasAllNodes: boolean): Promise<boolean> {
+  async #finishList(list: ListRecord, successor: string): Promise<boolean> {
     const old = list.room
     const { registry, room } = this.#options
     const held = splitRecords(await registry.nodes(room)).heldCopies
-    // Pending commands may build on edits that only an old log has.
-    const isMerged = await this.#areLogsMerged()
-    if (!hasAllNodes || !isMerged || !(await this.#moveSessions(old, held))) return false
+    if (!(await this.#moveSessions(old, held))) return false
     if (splitRecords(await registry.nodes(old)).contentKeys.length > 0) return false
     await registry.forgetList(old)
     await this.#redirect(old, successor)
@@ -166,11 +176,14 @@ export class PredecessorMerger {
       if (!this.#held.has(lock) && !(await this.#held.take(lock, 0))) return false
     }
     // Read again, because the closing page may have kept writing until this tab got the lock.
-    const sessions = (await outbox.sessions(old)).map((stored) => withKnownAnchors(stored, this.#client.currentReplica))
+    const sessions = inSessionOrder(await outbox.sessions(old)).map((stored) =>
+      withKnownAnchors(stored, this.#client.currentReplica),
+    )
     const changes = this.#client.heldCopies.changesIn(held)
     if (held.length > 0 && sessions.some((stored) => needsAnswer(stored, this.#client.currentReplica, changes))) {
       return false
     }
+    await this.#client.rankAfter(sessions)
     for (const stored of sessions) {
       if (!this.#held.has(sessionLock(stored.session))) return false
       await copySession(outbox, room, stored)

@@ -13,7 +13,7 @@ import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
 import { splitRecords } from '../supervisor/records.ts'
 import type { Entry, Index } from '../raft/types.ts'
-import { sessionCreatedAt, isSessionOf } from '../replica/session-name.ts'
+import { inSessionOrder, isSessionOf } from '../replica/session-name.ts'
 import type { Replayed } from '../wire/journal-replay.ts'
 import { previousJournal, previousReplica } from '../recovery/previous-cluster.ts'
 import { replayLog, agreedLog, configurationIn, lastOf, readJournal, storedLog } from '../supervisor/stored-log.ts'
@@ -131,10 +131,7 @@ export async function pendingIn(
   room: string,
   replica: ListReplica,
 ): Promise<readonly Pending[]> {
-  const sessions = (await outbox.sessions(room)).toSorted(
-    (a, b) => sessionCreatedAt(a.session) - sessionCreatedAt(b.session),
-  )
-  return sessions.flatMap(({ session, commands }) =>
+  return inSessionOrder(await outbox.sessions(room)).flatMap(({ session, commands }) =>
     commands.flatMap(({ seq, command }) => unlessApplied(replica, session, seq, command)),
   )
 }

@@ -1,6 +1,6 @@
 /**
  * A session name holds its creation log time and its owner: `t<time in base 36>_<owner>`. Older names have only the
- * owner. The owner is a page id, which starts with the first digits of the user's id.
+ * owner. The owner is a page id, which starts with the first digits of the user's id, and may continue with a rank.
  */
 
 const NAME = /^t([0-9a-z]{1,10})_([0-9a-z_-]+)$/
@@ -8,6 +8,10 @@ const NAME = /^t([0-9a-z]{1,10})_([0-9a-z_-]+)$/
 const OWNER_MAX = 28
 /** Enough digits to distinguish the users of one list. The rest of the owner distinguishes pages. */
 const PERSON_DIGITS = 8
+/** `r` is no hexadecimal digit, so random digits never read as a rank. At a fixed width, names sort like their ranks. */
+const RANK = /^.{1,8}r([0-9a-z]{4})/
+const RANK_DIGITS = 4
+const RANK_MAX = 36 ** RANK_DIGITS - 1
 
 export function sessionName(time: number, owner: string): string {
   return `t${Math.floor(time).toString(36)}_${owner.slice(0, OWNER_MAX)}`
@@ -25,8 +29,33 @@ export function ownerOf(session: string): string {
 }
 
 /** The owner name for a new page. `uniqueId` must be unique. */
-export function ownerFor(person: string, uniqueId: string): string {
-  return `${person.slice(0, PERSON_DIGITS)}${uniqueId}`
+export function ownerFor(person: string, uniqueId: string, rank = 0): string {
+  const ranked = rank === 0 ? '' : `r${Math.min(rank, RANK_MAX).toString(36).padStart(RANK_DIGITS, '0')}`
+  return `${person.slice(0, PERSON_DIGITS)}${ranked}${uniqueId}`
+}
+
+/**
+ * A logical clock over the sessions of one browser: a session outranks those that had pending commands when it began
+ * (C5). Log time cannot order them, because it stands still offline. 0 if the name has no rank.
+ */
+export function rankOf(session: string): number {
+  return Number.parseInt(RANK.exec(ownerOf(session))?.[1] ?? '0', 36)
+}
+
+/**
+ * Sorts a browser's stored sessions into the order in which their commands were made. Older builds store no rank. Of
+ * their sessions, one that is partly agreed had no earlier one left to wait for, and log time is the next best guess.
+ */
+export function inSessionOrder<S extends { readonly session: string; readonly settled: number }>(
+  sessions: readonly S[],
+): readonly S[] {
+  return sessions.toSorted(
+    (a, b) =>
+      rankOf(a.session) - rankOf(b.session) ||
+      Math.sign(b.settled) - Math.sign(a.settled) ||
+      sessionCreatedAt(a.session) - sessionCreatedAt(b.session) ||
+      (a.session < b.session ? -1 : 1),
+  )
 }
 
 /**

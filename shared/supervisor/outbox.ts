@@ -1,65 +1,10 @@
-/**
- * Writes this tab's pending commands to the outbox (C18), and takes over those that closed tabs of this machine left
- * there (C5).
- */
+/** Persists this tab's commands until they are agreed, so that they survive a reload or a crash (C18). */
 import type { Millis } from '../host/ports.ts'
-import type { Proposals, CommandStore } from '../host/proposals.ts'
-import type { HostedReplica } from '../host/hosted-replica.ts'
-import { sessionLock, type HeldLocks } from './held-locks.ts'
+import type { CommandStore } from '../host/proposals.ts'
 import type { SupervisorOptions } from './options.ts'
 import { TIMES } from '../limits.ts'
 import { storageErrorOf, type StorageError } from './storage-errors.ts'
 import { NotStored } from './ports.ts'
-
-/** The outbox is also polled, because a tab may close without ever having been connected to this one. */
-const POLL_MS: Millis = 5_000
-
-/** Takes over the sessions of closed tabs. The tab that gets a session's lock completes its commands. */
-export class AbandonedSessions<R> {
-  readonly #options: SupervisorOptions
-  readonly #held: HeldLocks
-  readonly #proposals: Proposals<R>
-  readonly #replica: HostedReplica<R>
-  #polledAt: Millis = -Infinity
-
-  constructor(options: SupervisorOptions, held: HeldLocks, proposals: Proposals<R>, replica: HostedReplica<R>) {
-    this.#options = options
-    this.#held = held
-    this.#proposals = proposals
-    this.#replica = replica
-  }
-
-  /** True if it is time to check the outbox. `leftAt`: when a tab of this machine was last seen to close. */
-  isDue(now: Millis, leftAt: Millis): boolean {
-    return this.#polledAt < leftAt || now - this.#polledAt >= POLL_MS
-  }
-
-  async takeOver(): Promise<void> {
-    const { outbox, room, clock } = this.#options
-    this.#polledAt = clock.now()
-    const taken = new Set<string>()
-    try {
-      for (const lock of new Set((await outbox.sessions(room)).map(({ session }) => sessionLock(session)))) {
-        if (!this.#held.has(lock) && (await this.#held.take(lock, 0))) taken.add(lock)
-      }
-      // Read again, because the closing page may have kept writing until this tab got the lock.
-      const left =
-        taken.size === 0 ? [] : (await outbox.sessions(room)).filter(({ session }) => taken.has(sessionLock(session)))
-      for (const stored of left) {
-        // That version may have been withdrawn, and this page's commands would wait behind it for good (O4d).
-        if (stored.commands.some(({ command }) => this.#replica.isTooNew(command))) continue
-        taken.delete(sessionLock(stored.session))
-        this.#proposals.takeOver(stored, this.#replica.lastSeq(stored.session), clock.wall())
-      }
-      this.#proposals.expire(this.#replica, clock.now())
-    } catch {
-      // The outbox failed. The next poll retries.
-    }
-    for (const lock of taken) this.#held.release(lock)
-  }
-}
-
-// Persisting this tab's commands until they are agreed, so that they survive a reload or a crash (C18).
 
 /**
  * Write delay. Nearly every edit is agreed sooner, and is then never written. A closing page writes the rest at once.

@@ -8,17 +8,18 @@ import { Proposals, type Submitted } from '../host/proposals.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
 import { statusOf, type Status } from '../host/status.ts'
 import { LIMITS } from '../limits.ts'
-import { sessionCreatedAt, ownerFor, sessionName } from '../replica/session-name.ts'
+import { sessionCreatedAt, ownerFor, rankOf, sessionName } from '../replica/session-name.ts'
 import type { OpenedNode } from '../host/node-start.ts'
 import { ClosedTabWatcher } from './closed-tab-watcher.ts'
 import { HeldLocks, nodeLock, sessionLock, tabLock } from './held-locks.ts'
 import { createJoiningNode } from './create-node.ts'
-import { OutboxWriter, AbandonedSessions } from './outbox.ts'
+import { AbandonedSessions } from './abandoned-sessions.ts'
+import { OutboxWriter } from './outbox.ts'
 import { StorageErrors, type StorageError } from './storage-errors.ts'
 import { RegistryWriter } from './registry-writer.ts'
 import { storageFailure, type ReplicaSetup, type SupervisorOptions, type Phase, type WhyStopped } from './options.ts'
 import { neededBy, Orphans, RELOAD_MS, type OpenedOrphans } from './orphans.ts'
-import type { RegistryRecord, Person } from './ports.ts'
+import type { OutboxSession, RegistryRecord, Person } from './ports.ts'
 import { adoptionDelay, AdoptionTimer } from './adoption.ts'
 import { splitRecords } from './records.ts'
 
@@ -84,7 +85,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     this.proposals = new Proposals(session, this.#store, setup.filler, setup.handleResult, (bytes) =>
       replica.reworded(bytes),
     )
-    this.#sessions = new AbandonedSessions(options, this.#held, this.proposals, replica)
+    this.#sessions = new AbandonedSessions(options, identity, this.proposals, replica)
     this.host = new Host(
       options.hasPeerInCluster === true ? (options.cluster ?? null) : null,
       { ...options, machine, person, votes: options.locks !== null, replica, proposals: this.proposals },
@@ -142,7 +143,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     // it as expired. If the new cluster's log time is behind, commands wait until it has been advanced.
     const time = Math.max(before.replica.time, sessionCreatedAt(before.proposals.session))
     // Use a new owner name too: two clusters may have the same log time, and the session names would then collide.
-    const session = sessionName(time, ownerFor(person.id, options.randomId()))
+    const session = sessionName(time, ownerFor(person.id, options.randomId(), rankOf(before.proposals.session) + 1))
     const supervisor = new NodeSupervisor(options, { ...before.#identity, session }, setup, changed)
     supervisor.proposals.inherit(before.proposals)
     const remembered = Promise.all([options.registry.nodes(options.room), held.take(sessionLock(session), 0)])
@@ -203,6 +204,11 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     propose()
   }
 
+  /** Makes this page's next commands follow those of sessions that are stored under an earlier link (C5). */
+  rankAfter(earlier: readonly OutboxSession[]): Promise<void> {
+    return this.#sessions.rankAfter(earlier)
+  }
+
   suspended(): void {
     this.host.suspended()
   }
@@ -215,6 +221,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     if (this.#hasLeft) return
     this.#hasLeft = true
     this.#closedTabs.end()
+    this.#sessions.close()
     this.#registryWriter.flush()
     const nodes = this.host.hosted
     this.host.leave(isForGood)
@@ -243,6 +250,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
       // awaited here.
       const { machine } = this.host.options
       const [{ first, more }] = await Promise.all([this.#orphans.openAtStart(machine, nodes), this.#takeOverSessions()])
+      if (first.nodes.length > 0 && this.#sessions.foundLocked) await this.#takeOverSessions()
       this.#hadStored = first.nodes.length > 0
       this.#hostOrphans(first)
       if (more !== null) void this.#adopt(more)
@@ -336,6 +344,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     const hadNone = this.host.main === null
     try {
       const opened = await open()
+      if (opened.nodes.length > 0 && this.#sessions.foundLocked) await this.#takeOverSessions()
       this.#hadStored ||= hadNone && opened.nodes.length > 0
       this.#hostOrphans(opened)
       if (this.#phase.at === 'looking' && this.host.main !== null) this.#setPhase({ at: 'here' })
@@ -346,6 +355,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     await this.#join()
   }
 
+  /** Also called after getting a node: a crashed page releases its locks late, those of its sessions with its node's. */
   async #takeOverSessions(): Promise<void> {
     await this.#sessions.takeOver()
     this.host.propose()

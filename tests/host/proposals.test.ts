@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { Proposals } from '../../shared/host/proposals.ts'
-import type { CommandStore } from '../../shared/host/proposals.ts'
+import type { CommandStore, SendChecks } from '../../shared/host/proposals.ts'
 import { LIMITS, TIMES } from '../../shared/limits.ts'
-import { sessionName } from '../../shared/replica/session-name.ts'
+import { ownerFor, sessionName } from '../../shared/replica/session-name.ts'
 import { NOTHING_AGREED } from './agreed.ts'
 
 const SKIP = Uint8Array.of(0)
@@ -304,7 +304,7 @@ describe('G7: commands inherited from another cluster', () => {
   test('C22: a taken-over command waits for the command that it depends on, up to a timeout', () => {
     const proposals = one()
     proposals.takeOver({ session: 'old', settled: 0, last: 1, commands: [{ seq: 1, command: bytes(1) }] }, 0, 0)
-    const early = { is: () => true, timeout: 500 }
+    const early = { lastSeq: () => 0, isEarly: () => true, timeout: 500, isAdmissible: () => true }
     expect([0, 499, 500].map((now) => seqs(proposals.due('L', 1, now, early)))).toEqual([[], [], [1]])
   })
 
@@ -374,5 +374,66 @@ describe('Proposals: results', () => {
     proposals.takeOver(sessionWith({}, {}), 0, 0)
     proposals.takeOver(sessionWith({ command: bytes(8) }, { command: bytes(9), isFinal: true }), 0, 0, true)
     expect(proposals.pending().map((command) => command.bytes)).toEqual([bytes(1), bytes(9)])
+  })
+})
+
+describe('Proposals: the order of successive sessions', () => {
+  const ranked = (rank: number, page = 'a'): string => sessionName(0, ownerFor('0123abcd', page, rank))
+  const [A, B, C] = [ranked(0), ranked(1), ranked(2)]
+  const CHECKS: SendChecks = { lastSeq: () => 0, isEarly: () => false, timeout: 500, isAdmissible: () => true }
+  const withSessions = (...sessions: string[]) => {
+    const proposals = one()
+    for (const session of sessions) {
+      proposals.takeOver({ session, settled: 0, last: 1, commands: [{ seq: 1, command: bytes(1) }] }, 0, 0)
+    }
+    const sent = (checks: Partial<SendChecks> = {}, now = 0) =>
+      proposals.due('L', 1, now, { ...CHECKS, ...checks }).map(({ header }) => header.session)
+    return { proposals, sent }
+  }
+
+  test('C5b: sessions are shown by rank, in whatever order they were taken over', () => {
+    const { proposals } = withSessions(C, A, B)
+    expect(proposals.pending().map(({ session }) => session)).toEqual([A, B, C])
+  })
+
+  test('C5c: sessions that the leader will admit share one message, although each builds on the one before', () => {
+    const { sent } = withSessions(A, B, C)
+    expect(sent({ isEarly: ({ session }, lastSeq) => session !== A && lastSeq(session === B ? A : B) < 1 })).toEqual([
+      A,
+      B,
+      C,
+    ])
+  })
+
+  test.each<[string, Partial<SendChecks>, string[]]>([
+    ['waits for its item', { isEarly: ({ session }) => session === B }, [A]],
+    ['the leader may refuse', { isAdmissible: ({ session }) => session !== B }, [A, B]],
+    ['follows a gap', { lastSeq: (session) => (session === B ? -1 : 0) }, [A, B]],
+  ])('C5c: a later session does not overtake a command that %s', (_, checks, expected) => {
+    expect(withSessions(A, B, C).sent(checks)).toEqual(expected)
+  })
+
+  test('C5c: a refused session is not resent while an earlier one is in flight, whose message may be lost', () => {
+    const { proposals, sent } = withSessions(A, B)
+    sent()
+    proposals.refused({ session: B, seq: 1, reason: 'busy', expected: 1 }, 0)
+    expect(sent({}, TIMES.heartbeat)).toEqual([])
+    proposals.applied(A, 1, 'ok', TIMES.heartbeat)
+    expect(sent({}, TIMES.heartbeat)).toEqual([B])
+  })
+
+  test("C5c: older builds' sessions, whose order is unknown, do not wait for each other", () => {
+    const other = ranked(0, 'b')
+    expect(withSessions(A, other, B).sent({ isEarly: ({ session }) => session === A })).toEqual([other])
+  })
+
+  test("C5c: a ranked session does not wait for an older build's session that depends on it", () => {
+    const { sent } = withSessions(A, B)
+    expect(sent({ isEarly: ({ session }, lastSeq) => session === A && lastSeq(B) < 1 })).toEqual([B])
+  })
+
+  test('C22: sessions that wait for a missing item time out together', () => {
+    const { sent } = withSessions(A, B, C)
+    expect([0, 499, 500].map((now) => sent({ isEarly: () => true }, now))).toEqual([[], [], [A, B, C]])
   })
 })

@@ -35,6 +35,7 @@ export const FILES = {
   createNode: 'shared/supervisor/create-node.ts',
   nodeState: 'shared/supervisor/node-state.ts',
   outbox: 'shared/supervisor/outbox.ts',
+  abandonedSessions: 'shared/supervisor/abandoned-sessions.ts',
   storedLog: 'shared/supervisor/stored-log.ts',
   newCluster: 'shared/recovery/new-cluster.ts',
   diff: 'shared/list-client/diff.ts',

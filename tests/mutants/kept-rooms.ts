@@ -88,7 +88,7 @@ export const KEPT_ROOMS: readonly (Mutant & { readonly invariant: RegExp })[] = 
     ...mutant(
       'O4d: a page takes over the commands of a withdrawn version',
       'ours',
-      inFile('outbox')('this.#replica.isTooNew(command)', 'false'),
+      inFile('abandonedSessions')('this.#replica.isTooNew(command)', 'false'),
     ),
     invariant: /gets answers/,
   },

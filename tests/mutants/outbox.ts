@@ -4,7 +4,7 @@ import type { Mutant } from './mutant.ts'
 
 const client = inFile('supervisor')
 const writer = inFile('outbox')
-const left = inFile('outbox')
+const left = inFile('abandonedSessions')
 const routes = inFile('routes')
 const copies = inFile('cloneDetector')
 const host = inFile('host')
@@ -14,12 +14,12 @@ export const OUTBOX: readonly Mutant[] = [
   mutant(
     'the outbox is forgotten at a reload',
     'ours',
-    left('const left = taken.size === 0 ? []', 'const left = taken.size >= 0 ? []', 'takeOver'),
+    left('isTaken(one) && ', 'isTaken(one) && taken.size < 0 && ', 'takeOver'),
   ),
   mutant(
     'a session is taken over from a tab that is still open',
     'ours',
-    left('(await this.#held.take(lock, 0))', '((await this.#held.take(lock, 0)) || lock.length > 0)', 'takeOver'),
+    left('(await held.take(lock, 0))', '((await held.take(lock, 0)) || lock.length > 0)', '#takeLocks'),
   ),
   mutant(
     'the unsettled commands of a closed tab are never looked for',
@@ -72,8 +72,7 @@ export const OUTBOX: readonly Mutant[] = [
   mutant(
     'commands that a page wrote until its lock was free stay',
     'ours',
-    left('    try {\n', '    try {\n      const early = await outbox.sessions(room)\n', 'takeOver'),
-    left('(await outbox.sessions(room)).filter(', 'early.filter(', 'takeOver'),
+    left('taken.size === 0 ? found : await outbox.sessions(room)', 'found', 'takeOver'),
   ),
   mutant(
     'an outbox that does not answer keeps the locks taken',

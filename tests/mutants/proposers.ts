@@ -87,7 +87,7 @@ export const PROPOSERS: readonly Mutant[] = [
     proposals(
       'const settled = Math.min(queue.settled, queue.unconfirmedFrom - 1)',
       'const settled = Math.min(queue.settled + 1, seq - 1)',
-      'due',
+      '#nextMessage',
     ),
   ),
   mutant(
@@ -112,7 +112,7 @@ export const PROPOSERS: readonly Mutant[] = [
   mutant(
     'an edit goes out before the item that it changes is here',
     'ours',
-    inFile('proposals')('if (!is(waiting)) return false', 'return false', 'isHeldBack'),
+    proposals('if (!checks.isEarly(waiting, lastSeq)) return false', 'return false', '#isHeldBack'),
   ),
   mutant(
     'a guest confirms refusals that other tabs still need',
@@ -127,7 +127,7 @@ export const PROPOSERS: readonly Mutant[] = [
   mutant(
     'the number of commands in flight has no limit',
     'ours',
-    proposals('++inFlight > LIMITS.proposalsInFlight', '++inFlight > Infinity', 'due'),
+    proposals('++inFlight > LIMITS.proposalsInFlight', '++inFlight > Infinity', '#nextMessage'),
   ),
   mutant(
     'a result is reported for any number',

@@ -10,7 +10,7 @@ const replica = inFile('replica')
 const proposals = inFile('proposals')
 const gate = inFile('admission')
 const applying = inFile('applier')
-const left = inFile('outbox')
+const left = inFile('abandonedSessions')
 const trace = inFile('wasApplied')
 
 export const SESSIONS: readonly Mutant[] = [
@@ -108,12 +108,12 @@ export const SESSIONS: readonly Mutant[] = [
   mutant(
     'a page begins its session anew under the same name',
     'ours',
-    proposals('if (sessionCreatedAt(next) <= sessionCreatedAt(session)) return\n', '', 'expire'),
+    proposals('if (sessionCreatedAt(next) > sessionCreatedAt(session)) ', '', 'expire'),
   ),
   mutant(
     "commands of a page's old session stay in the outbox",
     'ours',
-    proposals('if (last > 0) this.#store.drop(session)\n', '', 'expire'),
+    proposals('else if (before.last > 0) this.#store.drop(before.session)\n', '', 'beginSession'),
   ),
   mutant(
     'the leader appends commands of an expired session',
@@ -132,11 +132,7 @@ export const SESSIONS: readonly Mutant[] = [
   mutant(
     'if a page left two sessions, only one is settled',
     'ours',
-    left(
-      'const left = taken.size === 0 ? [] : (await outbox.sessions(room))',
-      'const left = taken.size === 0 ? [] : (await outbox.sessions(room)).slice(0, 1)',
-      'takeOver',
-    ),
+    left('of inSessionOrder(left)', 'of inSessionOrder(left).slice(0, 1)', 'takeOver'),
   ),
   mutant(
     'commands of a session that expired before it was taken over wait for ever',

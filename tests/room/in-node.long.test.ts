@@ -113,3 +113,25 @@ test('openRoom names the option that is missing or has the wrong type, and warns
   await (await openRoom(misspelt)).leave()
   expect(warn.mock.calls).toEqual([[expect.stringContaining('ignores the unknown option `verison`')]])
 })
+
+test('C5: commands that wait through several restarts on one folder run in the order of their calls', async () => {
+  const { link } = await page
+  const app = {
+    start: { moves: [] as number[] },
+    commands: { move: ({ moves }: { moves: number[] }, k: number) => moves.push(k) },
+  }
+  const home = await openRoom({ ...app, link, folder: join(folder, 'home') })
+  const away = { ...app, link: home.link, folder: join(folder, 'away') }
+  const first = await openRoom(away)
+  await first.do.move(0)
+  await first.leave()
+  for (let k = 1; k <= 6; k++) {
+    const offline = await openRoom({ ...away, server: `${link}/nowhere/`, early: true })
+    offline.do.move(k).catch(() => {})
+    await offline.leave()
+  }
+  const back = await openRoom(away)
+  await back.do.move(7)
+  expect(back.state.moves).toEqual([0, 1, 2, 3, 4, 5, 6, 7])
+  await Promise.all([home.leave(), back.leave()])
+})

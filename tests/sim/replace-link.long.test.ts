@@ -281,3 +281,37 @@ test('G22: a device whose node is retired while it merges its old copy does not 
     expect([clientOf(tab)!.link.state, textsOf(tab)]).toEqual([{ is: 'current' }, ['milk']])
   }
 })
+
+test.each(['stays open', 'reloads offline'])(
+  'C5d: an edit under the new link follows those that wait under the old one, if its page %s',
+  async (kind) => {
+    const { all, tabs, on } = await threeDevices()
+    const reconnect = all.isolate(on[2])
+    for (const text of ['eggs', 'jam', 'tea']) {
+      all.open(on[2], all.first, tabs[2])
+      await all.pass(1_000)
+      all.add(tabs[2], text)
+      await all.pass(500)
+    }
+    tabs[2].page!.leave()
+    const secret = await replace(all, tabs[0])
+    for (const at of [0, 1] as const) all.open(on[at], secret, tabs[at])
+    await all.pass(6_000)
+    reconnect()
+    all.open(on[2], secret, tabs[2])
+    await all.pass(10_000, () => clientOf(tabs[2])?.replica.link.predecessors !== undefined)
+    if (kind === 'stays open') all.add(tabs[2], 'rice')
+    else {
+      const returns = all.isolate(on[2])
+      await all.pass(1_000)
+      all.add(tabs[2], 'rice')
+      await all.pass(500)
+      all.open(on[2], secret, tabs[2])
+      await all.pass(1_000)
+      returns()
+    }
+    await all.pass(15_000)
+    const { items } = clientOf(tabs[0])!.replica.agreed.view()
+    expect(items.map(({ text }) => text)).toEqual(['rice', 'tea', 'jam', 'eggs', 'milk'])
+  },
+)
