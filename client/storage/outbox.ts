@@ -14,6 +14,7 @@ export class DatabaseOutbox implements Outbox {
   }
 
   async sessions(room: string): Promise<readonly OutboxSession[]> {
+    this.#batch?.start()
     const [keys, commands, sessions, settled] = await this.#database.read(['commands', 'settled'], (transaction) => {
       const range = startingWith(room)
       const commands = transaction.objectStore('commands')
@@ -57,16 +58,17 @@ export class DatabaseOutbox implements Outbox {
 
   #nextBatch(): Batch {
     const puts: Put[] = []
-    const done = Promise.resolve().then(() => {
-      this.#batch = null
-      return this.#database.write(['commands'], async (transaction) => {
+    let written: Promise<void> | undefined
+    const start = (): Promise<void> => {
+      if (written === undefined) this.#batch = null
+      return (written ??= this.#database.write(['commands'], async (transaction) => {
         const store = transaction.objectStore('commands')
         const all = puts.map(({ key, bytes }) => store.put(bytes, key))
         transaction.commit()
         await Promise.all(all)
-      })
-    })
-    return { puts, done }
+      }))
+    }
+    return { puts, start, done: Promise.resolve().then(start) }
   }
 
   settle(room: string, session: string, settled: number): Promise<void> {
@@ -81,6 +83,7 @@ export class DatabaseOutbox implements Outbox {
   }
 
   drop(room: string, session: string): Promise<void> {
+    this.#batch?.start()
     this.#database.unloadOutbox.forget(room, session)
     return this.#database.write(['commands', 'settled'], async (transaction) => {
       const gone = [
@@ -100,5 +103,7 @@ interface Put {
 
 interface Batch {
   readonly puts: Put[]
+  /** Starts the transaction before the next microtask, so that a later call does not overtake it. */
+  readonly start: () => void
   readonly done: Promise<void>
 }

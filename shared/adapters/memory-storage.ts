@@ -138,6 +138,11 @@ class MemoryJournal implements Journal {
   }
 }
 
+/** As IndexedDB returns records. The order of insertion would hide a caller that relies on it. */
+function byKey<T>(records: Iterable<readonly [string, T]>): (readonly [string, T])[] {
+  return [...records].sort(([a], [b]) => (a < b ? -1 : 1))
+}
+
 export class MemoryRegistry implements Registry {
   readonly #storage: MemoryStorage
 
@@ -160,11 +165,11 @@ export class MemoryRegistry implements Registry {
   }
 
   async lists(): Promise<readonly ListRecord[]> {
-    return [...this.#storage.lists.values()].sort((a, b) => b.visitedAt - a.visitedAt)
+    return structuredClone(byKey(this.#storage.lists).map(([, list]) => list)).sort((a, b) => b.visitedAt - a.visitedAt)
   }
 
   async putList(record: ListRecord): Promise<void> {
-    this.#storage.lists.set(record.room, { ...record })
+    this.#storage.lists.set(record.room, structuredClone(record))
   }
 
   async removeListRecord(room: string): Promise<void> {
@@ -178,11 +183,11 @@ export class MemoryRegistry implements Registry {
   }
 
   async nodes(room: string): Promise<readonly RegistryRecord[]> {
-    return [...this.#storage.nodes.values()].filter((record) => record.room === room)
+    return byKey(this.#storage.nodes).flatMap(([, record]) => (record.room === room ? [structuredClone(record)] : []))
   }
 
   async putNode(record: RegistryRecord): Promise<void> {
-    this.#storage.nodes.set(record.node, { ...record })
+    this.#storage.nodes.set(record.node, structuredClone(record))
   }
 
   async removeNode(node: NodeId): Promise<void> {
@@ -198,9 +203,7 @@ export class MemoryOutbox implements Outbox {
   }
 
   async sessions(room: string): Promise<readonly OutboxSession[]> {
-    // By name, as in IndexedDB. The order of insertion would hide a caller that relies on it.
-    const byName = [...(this.#storage.outbox.get(room) ?? [])].sort(([a], [b]) => (a < b ? -1 : 1))
-    return byName.map(([session, { settled, commands }]) => {
+    return byKey(this.#storage.outbox.get(room) ?? []).map(([session, { settled, commands }]) => {
       const pending = [...commands]
         .filter(([seq]) => seq > settled)
         .map(([seq, command]) => ({ seq, command: command.slice() }))

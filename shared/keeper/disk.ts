@@ -99,27 +99,18 @@ class KeeperJournal implements Journal {
   }
 
   append(number: number, record: Uint8Array): Promise<Result<null, SaveError>> {
-    return this.#add(number, [record], [])
+    return this.#add(number, [record], false)
   }
 
-  async compact(first: number, records: readonly Uint8Array[]): Promise<Result<null, SaveError>> {
-    const keys = await this.#storage.keysUnder(journalOf(this.#node)).catch(() => [])
-    return this.#add(
-      first,
-      records,
-      keys.map(Number).filter((number) => number < first && number !== this.#openingRecord),
-    )
+  compact(first: number, records: readonly Uint8Array[]): Promise<Result<null, SaveError>> {
+    return this.#add(first, records, true)
   }
 
   close(): void {
     this.#isOpen = false
   }
 
-  async #add(
-    first: number,
-    given: readonly Uint8Array[],
-    outdated: readonly number[],
-  ): Promise<Result<null, SaveError>> {
+  async #add(first: number, given: readonly Uint8Array[], replaces: boolean): Promise<Result<null, SaveError>> {
     if (!this.#isOpen) return { ok: false, error: { type: 'aborted', why: 'the journal is closed' } }
     const records = given.map((record) => record.slice()) // Copied, because the caller may change its buffer afterwards.
     return this.#storage.serialized(this.#node, async () => {
@@ -128,8 +119,11 @@ class KeeperJournal implements Journal {
         const isStored =
           this.#lastWriteFailed && stored.every((one, k) => one !== undefined && equalBytes(one, records[k]!))
         if (!isStored && stored.some((one) => one !== undefined)) return COLLISION
-        const isGone = (await this.#storage.keysUnder(journalOf(this.#node), 1)).length === 0
-        if (isGone) return { ok: false, error: { type: 'aborted', why: 'the journal is gone' } }
+        const keys = await this.#storage.keysUnder(journalOf(this.#node), replaces ? Infinity : 1)
+        if (keys.length === 0) return { ok: false, error: { type: 'aborted', why: 'the journal is gone' } }
+        const outdated = keys
+          .map(Number)
+          .filter((number) => replaces && number < first && number !== this.#openingRecord)
         const old = outdated.map((number): KeyChange => ({ type: 'del', key: keyOf(this.#node, number) }))
         if (!isStored) await this.#storage.write([...old, ...put(this.#node, first, records)])
         this.#lastWriteFailed = false

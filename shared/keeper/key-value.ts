@@ -12,6 +12,7 @@ export interface DamageReports {
   warn(event: 'damaged-record', why: string, room?: string): void
 }
 
+/** A read sees every earlier `write`, also one that has not resolved yet. */
 export interface KeyValueStore {
   readonly problems: DamageReports
   get(key: string): Promise<Uint8Array | undefined>

@@ -54,10 +54,12 @@ export class KeeperOutbox implements Outbox {
     })
   }
 
-  async drop(room: string, session: string): Promise<void> {
+  drop(room: string, session: string): Promise<void> {
     const place = sessionPrefix(room, session)
-    const keys = await this.#storage.keysUnder(place)
-    await this.#storage.write(keys.map((key) => ({ type: 'del', key: place + key })))
+    return this.#storage.serialized(place, async () => {
+      const keys = await this.#storage.keysUnder(place)
+      await this.#storage.write(keys.map((key) => ({ type: 'del', key: place + key })))
+    })
   }
 }
 

@@ -6,7 +6,10 @@ import type { ClusterId } from '../wire/envelope.ts'
 import type { Device } from '../wire/hello.ts'
 
 export interface HeldLock {
-  /** Releases the lock at once. May be called again. Called synchronously inside pagehide, as the last action. */
+  /**
+   * Releases the lock, though a `take` in the same task may still find it held. May be called again. Called
+   * synchronously inside pagehide, as the last action.
+   */
   release(): void
 }
 
@@ -23,7 +26,7 @@ export interface Locks {
   whenFree(name: string, callback: () => void): () => void
   /**
    * True if a running document of this machine answers that it hosts this node. Asked over a BroadcastChannel; no
-   * answer means false.
+   * answer means false, and so does a late one.
    */
   ask(node: NodeId): Promise<boolean>
   /** Sets the nodes for which this document answers `ask`. */
@@ -127,21 +130,24 @@ export interface Person {
 
 /**
  * This browser's index of lists and nodes, in one database per origin. Every promise resolves when the change is
- * durable.
+ * durable. Records are copied, and must be plain JSON. `nodes` and `removeNode` see an earlier `putNode` that has not
+ * resolved yet; other calls, and those of the outbox, may overtake each other.
  */
 export interface Registry {
   /** Created once for each profile, even if two tabs ask at the same time. */
   machine(): Promise<MachineId>
   person(): Promise<Person>
   setPersonName(name: string): Promise<void>
+  /** The last visited first. */
   lists(): Promise<readonly ListRecord[]>
   putList(record: ListRecord): Promise<void>
   /** Undoes `putList`, and leaves nodes and outbox alone. */
   removeListRecord(room: string): Promise<void>
   /** Deletes the list, the records of its nodes, and its outbox. The caller deletes the journals. */
   forgetList(room: string): Promise<void>
-  /** Returns records of every kind, for `splitRecords`. */
+  /** Returns records of every kind, for `splitRecords`, in no particular order. */
   nodes(room: string): Promise<readonly RegistryRecord[]>
+  /** In a browser, a record with another room moves there. A keeper's records never change their room. */
   putNode(record: RegistryRecord): Promise<void>
   removeNode(node: NodeId): Promise<void>
 }
@@ -171,7 +177,8 @@ export class NotStored extends Error {
 
 /**
  * Stores commands that are not agreed yet, in the origin's database rather than a node's. Only the holder of lock
- * `session:<id>` writes to a session.
+ * `session:<id>` writes to a session. `sessions` and `drop` see an earlier `put` that has not resolved yet, and `drop`
+ * also follows an earlier `settle`.
  */
 export interface Outbox {
   /** In no particular order. */

@@ -31,6 +31,19 @@ export const compactionScenarios: readonly ContractScenario<DiskEnvironment>[] =
     },
   },
   {
+    title: 'a compaction that is requested right before close() is stored, with its records as they were then',
+    async play(environment) {
+      const node = environment.node()
+      const journal = await created(environment.disk(), node)
+      const content = bytes(2)
+      const compacted = journal.compact(2, [content])
+      content.fill(9)
+      journal.close()
+      same(await compacted, { ok: true, value: null }, 'compact')
+      same(await stored(environment, node), [record(1, BIRTH), record(2, bytes(2))], 'stored')
+    },
+  },
+  {
     title: 'compacting a newly created journal keeps its first record',
     async play(environment) {
       const node = environment.node()

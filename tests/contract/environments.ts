@@ -31,7 +31,11 @@ export function memoryDiskEnvironment(): DiskEnvironment {
 
 export function memoryOriginEnvironment(): OriginEnvironment {
   const storage = new MemoryStorage()
-  return { page: () => ({ registry: new MemoryRegistry(storage), outbox: new MemoryOutbox(storage) }), room: unused }
+  return {
+    page: () => ({ registry: new MemoryRegistry(storage), outbox: new MemoryOutbox(storage) }),
+    room: unused,
+    isBrowser: true,
+  }
 }
 
 export function databaseDiskEnvironment(buckets: Buckets | null, setRoom?: DiskEnvironment['room']): DiskEnvironment {
@@ -71,6 +75,7 @@ export function databaseOriginEnvironment(): OriginEnvironment {
       return { registry: new DatabaseRegistry(origin), outbox: new DatabaseOutbox(origin) }
     },
     room: unused,
+    isBrowser: true,
     lose: loseNext,
   }
 }

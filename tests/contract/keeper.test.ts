@@ -84,7 +84,9 @@ describe.each([
   test.each(playable(diskScenarios, diskEnvironment(empty())))('Disk: $title', ({ play }) =>
     play(diskEnvironment(empty())),
   )
-  test.each(registryScenarios)('Registry: $title', ({ play }) => play(originEnvironment(empty())))
+  test.each(playable(registryScenarios, originEnvironment(empty())))('Registry: $title', ({ play }) =>
+    play(originEnvironment(empty())),
+  )
   test.each(outboxScenarios)('Outbox: $title', ({ play }) => play(originEnvironment(empty())))
 })
 

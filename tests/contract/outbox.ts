@@ -100,6 +100,27 @@ export const outboxScenarios: readonly ContractScenario<OriginEnvironment>[] = [
     },
   },
   {
+    title: 'sessions() and drop() see a put() that has not resolved yet',
+    async play(environment) {
+      const room = environment.room()
+      const { outbox } = environment.page()
+      const [, found] = await Promise.all([outbox.put(room, 'a', 1, command(1)), outbox.sessions(room)])
+      same(found, [{ session: 'a', settled: 0, last: 1, commands: [{ seq: 1, command: command(1) }] }], 'sessions')
+      await Promise.all([outbox.put(room, 'a', 2, command(2)), outbox.drop(room, 'a')])
+      same(await sessions(environment, room), [], 'sessions after the drop')
+    },
+  },
+  {
+    title: 'a settle() that has not resolved yet does not bring back a dropped session',
+    async play(environment) {
+      const room = environment.room()
+      const { outbox } = environment.page()
+      await fill(outbox, room, 'a', 2)
+      await Promise.all([outbox.settle(room, 'a', 2), outbox.drop(room, 'a')])
+      same(await sessions(environment, room), [], 'sessions')
+    },
+  },
+  {
     title: 'drop() deletes unsettled commands too',
     async play(environment) {
       const room = environment.room()

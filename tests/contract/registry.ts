@@ -8,6 +8,8 @@ export interface OriginEnvironment {
   readonly page: () => { readonly registry: Registry; readonly outbox: Outbox }
   /** A new room. */
   readonly room: () => string
+  /** Absent for a keeper. */
+  readonly isBrowser?: true
   /** The browser closes the database during the next write. */
   readonly lose?: (loss: Loss, times?: number) => void
 }
@@ -108,6 +110,49 @@ export const registryScenarios: readonly ContractScenario<OriginEnvironment>[] =
       await later.removeNode('never-seen')
       same(await environment.page().registry.nodes(a), [node(`${a}2`, a)], 'nodes of a')
       same(await environment.page().registry.nodes(b), [node(`${b}1`, b)], 'nodes of b')
+    },
+  },
+  {
+    title: 'putNode() with another room moves the record',
+    needs: 'isBrowser',
+    async play(environment) {
+      const [a, b] = [environment.room(), environment.room()]
+      const { registry } = environment.page()
+      await registry.putNode(node(`of-${a}`, a))
+      await registry.putNode(node(`of-${a}`, b))
+      same([await registry.nodes(a), await registry.nodes(b)], [[], [node(`of-${a}`, b)]], 'nodes')
+      await registry.forgetList(a)
+      await registry.removeNode(`of-${a}`)
+      same(await registry.nodes(b), [], 'nodes after the removal')
+    },
+  },
+  {
+    title: 'nodes() and removeNode() see a putNode() that has not resolved yet',
+    async play(environment) {
+      const room = environment.room()
+      const { registry } = environment.page()
+      const record = node(`of-${room}`, room)
+      const [, found] = await Promise.all([registry.putNode(record), registry.nodes(room)])
+      same(found, [record], 'nodes')
+      await Promise.all([registry.putNode(node(`also-${room}`, room)), registry.removeNode(`also-${room}`)])
+      same(await registry.nodes(room), [record], 'nodes after the removal')
+    },
+  },
+  {
+    title: 'the registry shares no object with its callers',
+    async play(environment) {
+      const room = environment.room()
+      const { registry } = environment.page()
+      const record = () => ({ ...node(`of-${room}`, room), clashes: [{ id: 'one' }] })
+      const given = record()
+      await registry.putNode(given)
+      given.clashes[0]!.id = 'changed by the writer'
+      Object.assign((await registry.nodes(room))[0]!.clashes![0]!, { id: 'changed by a reader' })
+      same(await registry.nodes(room), [record()], 'nodes')
+      await registry.putList(list(room, 1_000))
+      const stored = async () => (await registry.lists()).find((one) => one.room === room)!
+      Object.assign(await stored(), { name: 'Changed by a reader' })
+      same(await stored(), list(room, 1_000), 'list')
     },
   },
   {

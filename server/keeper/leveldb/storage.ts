@@ -44,6 +44,8 @@ export class KeeperStorage implements KeyValueStore {
   #nextPurge: Promise<void> | null = null
   /** The writes that wait for the one in progress. */
   #nextWrite: { readonly batches: (readonly KeyChange[])[]; readonly done: Promise<void> } | null = null
+  /** The writes that have not settled, for the reads that must see them. */
+  readonly #unsettled = new Map<Promise<void>, readonly (readonly KeyChange[])[]>()
   #isNew: boolean
   #isClosed = false
 
@@ -64,27 +66,27 @@ export class KeeperStorage implements KeyValueStore {
   }
 
   async get(key: string): Promise<Uint8Array | undefined> {
-    const value = await this.#read((database) => database.get(key))
+    const value = await this.#read([key], (database) => database.get(key))
     return value === undefined ? undefined : new Uint8Array(value)
   }
 
   getMany(keys: readonly string[]): Promise<readonly (Uint8Array | undefined)[]> {
-    return this.#read((database) => database.getMany([...keys]))
+    return this.#read(keys, (database) => database.getMany([...keys]))
   }
 
   async lastUnder(prefix: string): Promise<readonly [key: string, value: Uint8Array] | undefined> {
     const range = { gte: prefix, lt: prefix + END, reverse: true, limit: 1 }
-    const [last] = await this.#read((database) => database.iterator(range).all())
+    const [last] = await this.#read([prefix], (database) => database.iterator(range).all())
     return last && [last[0].slice(prefix.length), last[1]]
   }
 
   async under(prefix: string): Promise<readonly (readonly [key: string, value: Uint8Array])[]> {
-    const all = await this.#read((database) => database.iterator({ gte: prefix, lt: prefix + END }).all())
+    const all = await this.#read([prefix], (database) => database.iterator({ gte: prefix, lt: prefix + END }).all())
     return all.map(([key, value]) => [key.slice(prefix.length), new Uint8Array(value)])
   }
 
   async keysUnder(prefix: string, limit = Infinity): Promise<readonly string[]> {
-    const keys = await this.#read((database) => database.keys({ gte: prefix, lt: prefix + END, limit }).all())
+    const keys = await this.#read([prefix], (database) => database.keys({ gte: prefix, lt: prefix + END, limit }).all())
     return keys.map((key) => key.slice(prefix.length))
   }
 
@@ -100,6 +102,9 @@ export class KeeperStorage implements KeyValueStore {
         return this.#write(batches.flat())
       })
       this.#nextWrite = { batches, done }
+      this.#unsettled.set(done, batches)
+      const forget = (): boolean => this.#unsettled.delete(done)
+      done.then(forget, forget)
     }
     this.#nextWrite.batches.push(changes)
     return this.#nextWrite.done
@@ -166,7 +171,11 @@ export class KeeperStorage implements KeyValueStore {
     return this.#queues.settled()
   }
 
-  #read<T>(read: (database: Database) => Promise<T>): Promise<T> {
+  /** Waits only for writes under `prefixes`, so that no list waits for the sync of another. */
+  async #read<T>(prefixes: readonly string[], read: (database: Database) => Promise<T>): Promise<T> {
+    const isRead = ({ key }: KeyChange): boolean => prefixes.some((prefix) => key.startsWith(prefix))
+    const earlier = [...this.#unsettled].findLast(([, batches]) => batches.some((changes) => changes.some(isRead)))
+    if (earlier !== undefined) await earlier[0].catch(() => {}) // The writer handles the failure.
     return this.#reads.run(Symbol('read'), async () => {
       const database = await this.#database()
       return read(database).catch(async (error: unknown) => {
