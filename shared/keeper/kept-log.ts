@@ -1,7 +1,7 @@
 /** Reads what a keeper has agreed from its store, without running a node (O31c). */
 import { isQuorum } from '../raft/quorum.ts'
 import { currentNode } from '../supervisor/current-node.ts'
-import { latestCluster, nodesInState } from '../supervisor/node-state.ts'
+import { latestCluster, newestFirst, nodesInState } from '../supervisor/node-state.ts'
 import { splitRecords } from '../supervisor/records.ts'
 import { agreedLog, configurationIn, readJournal, storedLog, type StoredLog } from '../supervisor/stored-log.ts'
 import { KeeperDisk } from './disk.ts'
@@ -21,10 +21,7 @@ export async function keptLog(store: KeyValueStore, room: string): Promise<KeptL
   // A keeper that has followed a tab to another cluster may not have merged its own log yet (O27d).
   const unmerged = nodesInState(['left'], nodes, latestCluster(nodes).cluster)
   let partly: StoredLog | null = null
-  for (const { node } of [
-    currentNode(nodes) ?? [],
-    unmerged.toSorted((a, b) => (b.epoch ?? 0) - (a.epoch ?? 0)),
-  ].flat()) {
+  for (const { node } of [currentNode(nodes) ?? [], newestFirst(unmerged)].flat()) {
     const read = await readJournal(new KeeperDisk(store), node)
     if (!read.ok && read.error === 'missing') continue
     if (!read.ok) return null

@@ -10,7 +10,7 @@ import { nodeLock } from '../supervisor/held-locks.ts'
 import { createSeededNode, storeFirstNode } from '../supervisor/create-node.ts'
 import { replayLog, logOf, readJournal, storedLog } from '../supervisor/stored-log.ts'
 import type { StoredLog } from '../supervisor/stored-log.ts'
-import { nodesInState } from '../supervisor/node-state.ts'
+import { newestFirst, nodesInState } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
 
@@ -52,7 +52,7 @@ export async function createClusterFromClones(
 ): Promise<boolean> {
   const hasUsableLog = nodesInState(['usable'], stored).some(({ lastIndex }) => lastIndex > 0)
   if (options.replication.levels.max < UNION_LEVEL || hasUsableLog) return false
-  for (const copy of nodesInState(['copied'], stored)) {
+  for (const copy of newestFirst(nodesInState(['copied'], stored))) {
     if (!copy.isFormer && (await createClusterFromNode(options, empty, copy).catch(() => false))) return true
   }
   return false

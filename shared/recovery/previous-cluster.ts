@@ -5,7 +5,7 @@ import type { HostedReplica } from '../host/hosted-replica.ts'
 import { isVoter } from '../raft/quorum.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 import type { Replayed } from '../wire/journal-replay.ts'
-import { nodesInState } from '../supervisor/node-state.ts'
+import { newestFirst, nodesInState } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import { splitRecords } from '../supervisor/records.ts'
 import { clusterOfHolder, hasCopy } from './cluster-choice.ts'
@@ -30,7 +30,7 @@ export async function previousJournal(
 ): Promise<Replayed | null> {
   const records = nodesInState(['left', 'unplaced'], splitRecords(await registry.nodes(room)).nodes, cluster)
   let ofLearner: Replayed | null = null
-  for (const { node } of records.toSorted((a, b) => (b.epoch ?? 0) - (a.epoch ?? 0))) {
+  for (const { node } of newestFirst(records)) {
     if (!(await locks.isFree(node))) continue
     const read = await readJournal(disk, node)
     if (!read.ok || read.value.cluster === cluster) continue

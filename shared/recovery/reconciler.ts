@@ -19,7 +19,7 @@ import { replayLog, configurationIn, readJournal, storedLog } from '../superviso
 import type { StoredLog } from '../supervisor/stored-log.ts'
 import type { Copy, KeeperRule, RecoveryStrategy } from './strategy.ts'
 import type { NodeSupervisor } from '../supervisor/supervisor.ts'
-import { stateOf } from '../supervisor/node-state.ts'
+import { newestFirst, stateOf } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
 import { splitRecords, type RecordsByKind } from '../supervisor/records.ts'
@@ -289,7 +289,8 @@ export class Reconciler<R, M extends HostedReplica<R>> {
     const stored = splitRecords(await registry.nodes(room))
     this.#owner.stored(stored)
     const records = stored.nodes.filter((record) => this.#needsMerge(record) && !isKnown(record.node))
-    for (const record of records) {
+    // Oldest first, because a room's commands run again in this order.
+    for (const record of newestFirst(records).toReversed()) {
       const isOwn = this.#left.has(record.node)
       const timeout = isOwn && this.#scannedAt === -Infinity ? LOCK_TIMEOUT_MS : 0
       // A guest has no locks, and no other tab can host its nodes.

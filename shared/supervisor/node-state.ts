@@ -37,6 +37,11 @@ export function nodesInState(
   return records.filter((record) => states.includes(stateOf(record, here)))
 }
 
+/** The nodes of this browser's most recent cluster first, and those of one cluster by the length of their logs. */
+export function newestFirst(records: readonly NodeRecord[]): readonly NodeRecord[] {
+  return records.toSorted((a, b) => (b.epoch ?? 0) - (a.epoch ?? 0) || b.lastIndex - a.lastIndex)
+}
+
 /**
  * This browser's most recent cluster, and how many it was in before. `cluster` is undefined if all usable nodes are in
  * one cluster.
@@ -46,9 +51,7 @@ export function latestCluster(records: readonly NodeRecord[]): {
   readonly epoch: number
 } {
   const usable = nodesInState(['usable'], records)
-  const newest = usable
-    .filter(({ cluster }) => cluster !== undefined)
-    .toSorted((a, b) => (b.epoch ?? 0) - (a.epoch ?? 0) || b.lastIndex - a.lastIndex)[0]
+  const newest = newestFirst(usable).find(({ cluster }) => cluster !== undefined)
   const epoch = newest?.epoch ?? 0
   // Older builds do not record the cluster. Their nodes never left the first one.
   const isOnlyOne = usable.every(({ cluster }) => cluster === newest?.cluster || (epoch === 0 && cluster === undefined))

@@ -102,3 +102,29 @@ test('a learner can force a new cluster at the moment at which it searches for a
   await rooms.until(() => forced.length > 0)
   expect(forced).toEqual([true])
 })
+
+test.each([
+  ['ann', 'cleo'],
+  ['cleo', 'ann'],
+])("O5a: a browser's logs of two earlier clusters run again oldest first: %s, then %s", async (...names) => {
+  const rooms = await Rooms.begin({ said: [] }, RULES)
+  const browsers: Record<string, Machine> = { ann: rooms.first, ben: new Machine(), cleo: new Machine() }
+  const tabs = new Map<string, RoomTab>()
+  for (const [name, browser] of Object.entries(browsers)) tabs.set(name, await rooms.tab(browser, name))
+  await rooms.until(() => [...tabs.values()].every(({ status }) => status.voters.length === 3))
+  for (const tab of tabs.values()) cut(tab, ...tabs.keys())
+  for (const [word, tab] of tabs) {
+    await forceNewCluster(rooms, tab)
+    await rooms.submitAndWait(tab, 'say', { word })
+  }
+  const { storage, registry } = browsers['ben']!
+  for (const [epoch, name] of names.entries()) {
+    const node = tabs.get(name)!.host.main!.id
+    storage.journals.set(node, browsers[name]!.storage.journals.get(node)!)
+    await registry.putNode({ ...browsers[name]!.storage.nodes.get(node)!, epoch, retired: true, isCopied: true })
+  }
+  for (const tab of tabs.values()) tab.leave()
+  const ben = await rooms.tab(browsers['ben']!, 'ben2')
+  await rooms.until(() => said(ben).length === 3)
+  expect(said(ben)).toEqual(['ben', ...names])
+})
