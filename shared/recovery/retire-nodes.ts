@@ -23,8 +23,9 @@ export async function retireNodes(
     stored.map(async (record) => {
       const lock = await locks?.take(nodeLock(record.node), LOCK_TIMEOUT_MS)
       if (!lock) return
-      await registry.putNode({ ...record, lastTerm: 0, lastIndex: 0, retired: true, isCopied: true })
-      lock.release()
+      await registry
+        .putNode({ ...record, lastTerm: 0, lastIndex: 0, retired: true, isCopied: true })
+        .finally(() => lock.release())
     }),
   )
   remembered.set(room, null)

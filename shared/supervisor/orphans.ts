@@ -12,7 +12,7 @@ import { nodeLock } from './held-locks.ts'
 import type { HeldLocks } from './held-locks.ts'
 import { lastOf } from './stored-log.ts'
 import { nodesInState } from './node-state.ts'
-import type { SupervisorOptions, WhyStopped } from './options.ts'
+import { storageFailure, type SupervisorOptions, type WhyStopped } from './options.ts'
 import type { NodeRecord } from './ports.ts'
 import { splitRecords } from './records.ts'
 import { termsToSkip } from './term-skip.ts'
@@ -118,12 +118,14 @@ export class Orphans {
   ): Promise<void> {
     journal.close()
     // Epoch -1 makes the next page load prefer this tab's cluster.
-    await this.#options.registry.putNode({
-      ...stored.find((one) => one.node === node)!,
-      incarnation,
-      cluster,
-      epoch: -1,
-    })
+    await this.#options.registry
+      .putNode({
+        ...stored.find((one) => one.node === node)!,
+        incarnation,
+        cluster,
+        epoch: -1,
+      })
+      .catch(() => {}) // Only a hint: the node is put back again.
     this.#held.release(nodeLock(node))
   }
 
@@ -145,7 +147,10 @@ export class Orphans {
     return NONE
   }
 
-  /** Takes the lock, then opens the journal. Returns nothing if another tab runs the node or if it is retired. */
+  /**
+   * Takes the lock, then opens the journal. Returns nothing if another tab runs the node or if it is retired. A failed
+   * write must not reject, or the nodes that were opened beside this one would stay locked without running.
+   */
   async #open(record: NodeRecord, timeout: Millis): Promise<OpenedOrphans> {
     const { disk, registry, locks, randomId, recovery } = this.#options
     const { node } = record
@@ -163,10 +168,13 @@ export class Orphans {
     const { error } = opened
     switch (error.type) {
       case 'missing':
-        await registry.removeNode(node)
+        await registry.removeNode(node).catch(() => {}) // The next attempt finds the journal missing again.
         return NONE
       case 'refused':
-        return this.#retire(record, error.error)
+        return this.#retire(record, error.error).catch((error: unknown) => ({
+          nodes: [],
+          failure: storageFailure(error),
+        }))
       case 'collision':
       case 'full':
       case 'lost':
