@@ -102,14 +102,16 @@ export class Cluster implements PageOwner {
     const created = await createListNode(disk, identity, FIRST_NAME, randomId())
     // The disk write failed, so retry as a user would.
     if (!created.ok) return this.createList(machine)
-    await registry.putNode({
+    const record = {
       node,
       room: ROOM,
       lastTerm: 1,
       lastIndex: created.value.saved.entries.length,
       incarnation: 1,
       retired: false,
-    })
+    }
+    const register = (): Promise<void> => registry.putNode(record).catch(register)
+    await register()
     tab.remembered = node
     page.crash()
     created.value.journal.close()

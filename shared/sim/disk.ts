@@ -1,18 +1,6 @@
-/** Simulated `Disk`, `Registry` and `Outbox` of one page, backed by its machine's storage. */
-import type {
-  Disk,
-  Journal,
-  JournalRecord,
-  JournalStart,
-  MachineId,
-  NodeId,
-  OpenError,
-  Result,
-  SaveError,
-} from '../host/ports.ts'
-import { nodesInState } from '../supervisor/node-state.ts'
-import type { ListRecord, RegistryRecord, Outbox, OutboxSession, Person, Registry } from '../supervisor/ports.ts'
-import { splitRecords } from '../supervisor/records.ts'
+/** The simulated `Disk` of one page, backed by its machine's storage. */
+import type { Disk, Journal, JournalRecord, JournalStart, NodeId, OpenError, Result, SaveError } from '../host/ports.ts'
+import { equalBytes } from '../wire/fields.ts'
 import type { Prng } from './prng.ts'
 import type { DiskProfile } from './parameters.ts'
 import type { Records, Storage } from './storage.ts'
@@ -39,6 +27,9 @@ export interface DiskWriter {
 
 type Failure = { readonly ok: false; readonly error: SaveError } | null
 
+const SAVED = { ok: true, value: null } as const
+const LOST = { ok: false, error: { type: 'lost' } } as const
+
 export class SimDisk implements Disk {
   readonly #storage: Storage
   readonly #writer: DiskWriter
@@ -60,7 +51,7 @@ export class SimDisk implements Disk {
         const records: Records = new Map(added.map((bytes, k) => [1 + k, bytes]))
         journals.set(node, records)
         for (const [k, bytes] of added.entries()) this.#writer.landed(node, 1 + k, bytes, k === 0)
-        return { ok: true, value: new SimJournal(node, records, this.#writer, 1) }
+        return { ok: true, value: new SimJournal(this.#storage, node, this.#writer, 1) }
       },
       true,
     )
@@ -88,7 +79,7 @@ export class SimDisk implements Disk {
           records.set(begun + k, record.slice())
           this.#writer.landed(node, begun + k, record, began.value.replace && k === 0)
         }
-        const journal = new SimJournal(node, records, this.#writer, begun)
+        const journal = new SimJournal(this.#storage, node, this.#writer, begun)
         return { ok: true, value: { journal, last: begun + began.value.records.length - 1 } }
       },
       false,
@@ -101,6 +92,7 @@ export class SimDisk implements Disk {
 }
 
 class SimJournal implements Journal {
+  readonly #storage: Storage
   readonly #node: NodeId
   readonly #records: Records
   readonly #writer: DiskWriter
@@ -108,10 +100,13 @@ class SimJournal implements Journal {
   readonly #begun: number
   #isOpen = true
   #hasFailed = false
+  /** The last write was stored, although it was reported as lost. */
+  #isUnconfirmed = false
 
-  constructor(node: NodeId, records: Records, writer: DiskWriter, begun: number) {
+  constructor(storage: Storage, node: NodeId, writer: DiskWriter, begun: number) {
+    this.#storage = storage
     this.#node = node
-    this.#records = records
+    this.#records = storage.journals.get(node)!
     this.#writer = writer
     this.#begun = begun
   }
@@ -130,10 +125,21 @@ class SimJournal implements Journal {
     return this.#writer.write(
       this.#node,
       () => {
-        if (added.some((_, k) => this.#records.has(first + k))) return { ok: false, error: { type: 'collision' } }
+        if (this.#storage.journals.get(this.#node) !== this.#records) {
+          this.#hasFailed = true
+          return { ok: false, error: { type: 'aborted', why: 'the journal is gone' } }
+        }
+        const found = added.map((_, k) => this.#records.get(first + k))
+        const isRepeated = this.#isUnconfirmed && found.every((bytes, k) => bytes && equalBytes(bytes, added[k]!))
+        if (!isRepeated && found.some(Boolean)) return { ok: false, error: { type: 'collision' } }
         const failure = failureOf(this.#writer)
         this.#hasFailed = failure !== null
-        if (failure !== null) return failure
+        if (isRepeated) {
+          this.#isUnconfirmed = failure !== null
+          return failure === null ? SAVED : LOST
+        }
+        this.#isUnconfirmed = failure === LOST && this.#writer.unspecified.chance(0.5)
+        if (failure !== null && !this.#isUnconfirmed) return failure
         if (replaces) {
           for (const number of this.#records.keys()) {
             if (number < first && number !== this.#begun) this.#records.delete(number)
@@ -143,7 +149,7 @@ class SimJournal implements Journal {
           this.#records.set(first + k, bytes)
           this.#writer.landed(this.#node, first + k, bytes, replaces && k === 0)
         }
-        return { ok: true, value: null }
+        return failure ?? SAVED
       },
       true,
     )
@@ -155,112 +161,8 @@ class SimJournal implements Journal {
   }
 }
 
-function failureOf({ prng, profile }: DiskWriter): Failure {
+function failureOf({ prng, unspecified, profile }: DiskWriter): Failure {
   if (!prng.chance(profile().failure)) return null
-  return { ok: false, error: prng.chance(0.5) ? { type: 'full' } : { type: 'aborted', why: 'the dice said so' } }
-}
-
-export class SimRegistry implements Registry {
-  readonly #storage: Storage
-  readonly #writer: DiskWriter
-  readonly #machine: MachineId
-
-  constructor(storage: Storage, writer: DiskWriter, machine: MachineId) {
-    this.#storage = storage
-    this.#writer = writer
-    this.#machine = machine
-  }
-
-  machine(): Promise<MachineId> {
-    return this.#do(() => this.#machine)
-  }
-
-  person(): Promise<Person> {
-    return this.#do(() => ({ id: this.#machine, name: '' }))
-  }
-
-  setPersonName(_name: string): Promise<void> {
-    return this.#do(() => undefined)
-  }
-
-  lists(): Promise<readonly ListRecord[]> {
-    return this.#do(() => [...this.#storage.lists.values()])
-  }
-
-  putList(record: ListRecord): Promise<void> {
-    return this.#do(() => void this.#storage.lists.set(record.room, record), true)
-  }
-
-  removeListRecord(room: string): Promise<void> {
-    return this.#do(() => void this.#storage.lists.delete(room), true)
-  }
-
-  forgetList(_room: string): Promise<void> {
-    return this.#do(() => undefined)
-  }
-
-  nodes(room: string): Promise<readonly RegistryRecord[]> {
-    return this.#do(() => [...this.#storage.nodes.values()].filter((record) => record.room === room))
-  }
-
-  putNode(record: RegistryRecord): Promise<void> {
-    if (nodesInState(['retired', 'copied'], splitRecords([record]).nodes).length > 0) this.#writer.retired(record.node)
-    return this.#do(() => void this.#storage.nodes.set(record.node, record), true)
-  }
-
-  removeNode(node: NodeId): Promise<void> {
-    return this.#do(() => void this.#storage.nodes.delete(node), true)
-  }
-
-  #do<T>(what: () => T, isAdd = false): Promise<T> {
-    return this.#writer.write('origin', what, isAdd)
-  }
-}
-
-export class SimOutbox implements Outbox {
-  readonly #storage: Storage
-  readonly #writer: DiskWriter
-  readonly #stored: (session: string, seq: number, bytes: Uint8Array) => void
-
-  /** `stored` is called once a command is durable and must no longer be lost. */
-  constructor(storage: Storage, writer: DiskWriter, stored: (session: string, seq: number, bytes: Uint8Array) => void) {
-    this.#storage = storage
-    this.#writer = writer
-    this.#stored = stored
-  }
-
-  sessions(_room: string): Promise<readonly OutboxSession[]> {
-    return this.#do(() =>
-      this.#writer.unspecified.shuffled(this.#storage.sessions).map(([session, { settled, commands }]) => {
-        const pending = [...commands]
-          .map(([seq, command]) => ({ seq, command: command.slice() }))
-          .sort((a, b) => a.seq - b.seq)
-        return { session, settled, last: pending.at(-1)?.seq ?? settled, commands: pending }
-      }),
-    )
-  }
-
-  put(_room: string, session: string, seq: number, command: Uint8Array): Promise<void> {
-    const bytes = command.slice()
-    return this.#do(() => {
-      this.#storage.session(session).commands.set(seq, bytes)
-      this.#stored(session, seq, bytes)
-    }, true)
-  }
-
-  settle(_room: string, session: string, settled: number): Promise<void> {
-    return this.#do(() => {
-      const known = this.#storage.session(session)
-      known.settled = Math.max(known.settled, settled)
-      for (const seq of known.commands.keys()) if (seq <= known.settled) known.commands.delete(seq)
-    }, true)
-  }
-
-  drop(_room: string, session: string): Promise<void> {
-    return this.#do(() => void this.#storage.sessions.delete(session), true)
-  }
-
-  #do<T>(what: () => T, isAdd = false): Promise<T> {
-    return this.#writer.write('origin', what, isAdd)
-  }
+  if (!prng.chance(0.5)) return { ok: false, error: { type: 'aborted', why: 'the dice said so' } }
+  return unspecified.chance(0.5) ? LOST : { ok: false, error: { type: 'full' } }
 }

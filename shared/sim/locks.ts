@@ -4,10 +4,13 @@
  */
 import type { Millis, NodeId } from '../host/ports.ts'
 import type { HeldLock, Locks } from '../supervisor/ports.ts'
+import type { Prng } from './prng.ts'
 import type { Endpoint } from './transport.ts'
 import type { Simulation } from './simulation.ts'
 
 const ANSWER_MS: Millis = 200
+/** The share of `ask` calls that a busy host answers too late. */
+const LATE_ANSWERS = 0.1
 
 interface Holding {
   readonly page: Endpoint
@@ -89,19 +92,27 @@ export class SimLocks implements Locks {
   readonly #table: LockTable
   readonly #page: Endpoint
   readonly #simulation: Simulation
+  readonly #prng: Prng
+  /** The lock names that this page released at `at`. A request made in the same task may get ahead of the release. */
+  #released = { at: -1, names: new Set<string>() }
 
   constructor(table: LockTable, page: Endpoint, simulation: Simulation) {
     this.#table = table
     this.#page = page
     this.#simulation = simulation
+    this.#prng = simulation.prng(`locks ${page.tab}`)
   }
 
   take(name: string, timeout: Millis): Promise<HeldLock | null> {
     this.#simulation.activity++
+    const { at, names } = this.#released
+    if (timeout <= 0 && at === this.#simulation.now && names.has(name) && this.#prng.chance(0.5)) {
+      return this.#later(0.2, () => null)
+    }
     return new Promise((resolve) => {
       const grant = (): void => {
         const holding = this.#table.take(name, this.#page)
-        this.#page.answer(() => resolve({ release: () => this.#table.free(name, holding) }))
+        this.#page.answer(() => resolve({ release: () => this.#release(name, holding) }))
       }
       this.#simulation.after(0.2, () => {
         if (!this.#page.isAlive) return
@@ -138,7 +149,8 @@ export class SimLocks implements Locks {
     this.#simulation.activity++
     return new Promise((resolve) => {
       this.#simulation.after(3, () => {
-        if (this.#table.isHosted(node)) return this.#page.answer(() => resolve(true))
+        const isAnswered = this.#table.isHosted(node) && !this.#prng.chance(LATE_ANSWERS)
+        if (isAnswered) return this.#page.answer(() => resolve(true))
         this.#simulation.after(ANSWER_MS - 3, () => this.#page.answer(() => resolve(false)))
       })
     })
@@ -146,6 +158,13 @@ export class SimLocks implements Locks {
 
   answerFor(nodes: readonly NodeId[]): void {
     this.#table.answerFor(this.#page, nodes)
+  }
+
+  #release(name: string, holding: Holding): void {
+    const { now } = this.#simulation
+    if (this.#released.at !== now) this.#released = { at: now, names: new Set() }
+    this.#released.names.add(name)
+    this.#table.free(name, holding)
   }
 
   #later<T>(delay: Millis, check: () => T): Promise<T> {

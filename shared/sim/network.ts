@@ -284,7 +284,11 @@ export class Network implements Medium, SimulationNetwork {
   }
 
   #arrive(lane: Lane, message: Uint8Array): void {
-    if (lane.isUp) lane.to.notify((listener) => listener.message(lane.from.endpoint.tab, message))
+    if (!lane.isUp) return
+    // As in the real mesh, the receiver gets its own bytes, behind a header in a larger buffer.
+    const frame = new Uint8Array(1 + message.length)
+    frame.set(message, 1)
+    lane.to.notify((listener) => listener.message(lane.from.endpoint.tab, frame.subarray(1)))
   }
 
   /** Schedules a frame's arrival, after all earlier frames on the lane unless `overtakes` is set. */

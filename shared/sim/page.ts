@@ -12,7 +12,8 @@ import type { CommandResult } from '../list/commands.ts'
 import type { RaftNode, Settings } from '../raft/node.ts'
 import type { Levels } from '../raft/types.ts'
 import { SimClock, type SimClockOptions } from './clock.ts'
-import { SimDisk, SimOutbox, SimRegistry, type DiskWriter } from './disk.ts'
+import { SimDisk, type DiskWriter } from './disk.ts'
+import { ORIGIN_PLACES, SimOutbox, SimRegistry } from './origin.ts'
 import { SimLocks, type LockTable } from './locks.ts'
 import type { ScheduledEvent } from './event-queue.ts'
 import type { Prng } from './prng.ts'
@@ -116,6 +117,8 @@ export class SimPage implements Endpoint {
   readonly #pending = new Set<PendingWrite>()
   #queued: (() => void)[] = []
   #isLeaving = false
+  /** If false, calls of the registry and of the outbox overtake each other, as transactions on different stores may. */
+  readonly #hasOneOriginQueue: boolean
 
   constructor(owner: PageOwner, home: PageDevice, seat: BrowserTab) {
     const { simulation, network } = owner
@@ -130,6 +133,7 @@ export class SimPage implements Endpoint {
     this.home = home
     this.seat = seat
     this.fate = simulation.prng(`fate ${seat.name} ${++seat.loads}`)
+    this.#hasOneOriginQueue = simulation.prng('origin queues').chance(0.5)
     this.clock = new SimClock(simulation, this, home.clock, owner.prng.clock)
     const writing: DiskWriter = {
       write: (place, what, isAdd) => this.#write(place, what, isAdd),
@@ -311,7 +315,9 @@ export class SimPage implements Endpoint {
     const { saveMin, saveMax, slow, slowMax } = profile.disk
     simulation.activity++
     const isSlow = prng.disk.chance(slow)
-    const at = this.home.storage.queue(place, simulation.now + prng.disk.between(saveMin, isSlow ? slowMax : saveMax))
+    const isOrigin = ORIGIN_PLACES.includes(place)
+    const queue = isOrigin && this.#hasOneOriginQueue ? 'origin' : place
+    const at = this.home.storage.queue(queue, simulation.now + prng.disk.between(saveMin, isSlow ? slowMax : saveMax))
     return new Promise((resolve) => {
       const planned = simulation.at(at, () => {
         this.#pending.delete(pending)
@@ -319,8 +325,8 @@ export class SimPage implements Endpoint {
         if (isTrapped === 'landed') this.#owner.crashAtSave(this)
         this.answer(() => resolve(outcome))
       })
-      const pending: PendingWrite = { planned, what, isAdd, mayBeLate: place !== 'origin' }
-      const isTrapped = isAdd && place !== 'origin' ? this.trap : null
+      const pending: PendingWrite = { planned, what, isAdd, mayBeLate: !isOrigin }
+      const isTrapped = isAdd && !isOrigin ? this.trap : null
       if (isTrapped !== null) this.#scheduleCrash(isTrapped, at)
       this.#pending.add(pending)
     })

@@ -36,7 +36,7 @@ export interface DiskProfile {
   /** The probability that a write takes up to `slowMax`. */
   readonly slow: number
   readonly slowMax: Millis
-  /** The probability that a write exceeds the quota or is aborted. */
+  /** The probability that a write exceeds the quota, is aborted or loses its connection. */
   readonly failure: number
   /** The probabilities that a write interrupted by a crash is lost, or lands late. Otherwise it lands in time. */
   readonly lost: number

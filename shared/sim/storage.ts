@@ -15,7 +15,8 @@ export class Storage {
   readonly journals = new Map<NodeId, Records>()
   readonly lists = new Map<string, ListRecord>()
   readonly nodes = new Map<NodeId, RegistryRecord>()
-  readonly sessions = new Map<string, StoredSession>()
+  /** By room, then by session. */
+  readonly outbox = new Map<string, Map<string, StoredSession>>()
   /** On a keeper's server: the newest Keep or Stop decision. */
   decision: KeepDecision | null = null
   /** In a browser: the Stop request that its user made. */
@@ -23,9 +24,15 @@ export class Storage {
   /** In a browser: the keepers that its user's Keep has given up. */
   readonly lostKeepers: { value: readonly NodeId[] } = { value: [] }
 
+  /** The sessions of all rooms. */
+  get sessions(): ReadonlyMap<string, StoredSession> {
+    return new Map([...this.outbox.values()].flatMap((sessions) => [...sessions]))
+  }
+
   /** How many commands in the outbox have no known result. */
   get unsettled(): number {
-    return [...this.sessions.values()].reduce((sum, { commands }) => sum + commands.size, 0)
+    const sessions = [...this.outbox.values()].flatMap((ofRoom) => [...ofRoom.values()])
+    return sessions.reduce((sum, { commands }) => sum + commands.size, 0)
   }
 
   /** Suffix that distinguishes a cloned disk from the original. Empty for all others. */
@@ -47,8 +54,10 @@ export class Storage {
     for (const [node, records] of this.journals) copy.journals.set(node, new Map(records))
     for (const [room, list] of this.lists) copy.lists.set(room, list)
     for (const [node, record] of this.nodes) copy.nodes.set(node, record)
-    for (const [name, { settled, commands }] of this.sessions) {
-      copy.sessions.set(name, { settled, commands: new Map(commands) })
+    for (const [room, sessions] of this.outbox) {
+      for (const [name, { settled, commands }] of sessions) {
+        Object.assign(copy.session(room, name), { settled, commands: new Map(commands) })
+      }
     }
     copy.decision = this.decision
     copy.stop = this.stop
@@ -63,9 +72,10 @@ export class Storage {
     return due
   }
 
-  session(name: string): StoredSession {
-    const known = this.sessions.get(name) ?? { settled: 0, commands: new Map<number, Uint8Array>() }
-    this.sessions.set(name, known)
+  session(room: string, name: string): StoredSession {
+    const sessions = this.outbox.get(room) ?? new Map<string, StoredSession>()
+    const known = sessions.get(name) ?? { settled: 0, commands: new Map<number, Uint8Array>() }
+    this.outbox.set(room, sessions.set(name, known))
     return known
   }
 }

@@ -1,6 +1,7 @@
 /** The Transport port over the simulated network. Each page has one, with a lane to and from every other page. */
 import type { Clock, Millis, TabId, Transport, TransportListener } from '../host/ports.ts'
 import type { ScheduledEvent } from './event-queue.ts'
+import { LIMITS } from '../limits.ts'
 import type { Message } from '../raft/messages.ts'
 import type { NodeId } from '../raft/types.ts'
 import { expandFrame, isCompactFrame, type Address } from '../wire/compact-frame.ts'
@@ -108,11 +109,12 @@ export class SimTransport implements Transport {
   }
 
   send(tab: TabId, message: Uint8Array): void {
-    if (!this.isGone) this.#network.send(this, tab, message)
+    if (!this.isGone && message.length <= LIMITS.messageBytes) this.#network.send(this, tab, message)
   }
 
   farewell(frames: readonly { readonly tab: TabId; readonly message: Uint8Array }[]): void {
-    this.#network.farewell(this, new Map(frames.map(({ tab, message }) => [tab, message])))
+    const fitting = frames.filter(({ message }) => message.length <= LIMITS.farewellBytes)
+    this.#network.farewell(this, new Map(fitting.map(({ tab, message }) => [tab, message])))
     this.#isClosed = true
     this.#network.updateLinks()
   }

@@ -10,9 +10,11 @@ import {
   memoryDiskEnvironment,
   memoryOriginEnvironment,
 } from './environments.ts'
+import { simulatedDiskEnvironment, simulatedOriginEnvironment } from './simulated.ts'
 
 describe.each([
   ['in memory', memoryDiskEnvironment],
+  ['in the simulator', simulatedDiskEnvironment],
   ['in fake-indexeddb', () => databaseDiskEnvironment(null)],
 ])('Disk %s', (_, makeEnvironment) => {
   test.each(playable(diskScenarios, makeEnvironment()))('$title', ({ play }) => play(makeEnvironment()))
@@ -24,4 +26,10 @@ describe.each([
 ])('Registry and Outbox %s', (_, makeEnvironment) => {
   test.each(registryScenarios)('Registry: $title', ({ play }) => play(makeEnvironment()))
   test.each(outboxScenarios)('Outbox: $title', ({ play }) => play(makeEnvironment()))
+})
+
+describe('Registry and Outbox in the simulator', () => {
+  // A simulated machine has a fixed id, which is also that of its nameless person.
+  const withoutIds = registryScenarios.filter(({ title }) => !title.includes('person'))
+  test.each([...withoutIds, ...outboxScenarios])('$title', ({ play }) => play(simulatedOriginEnvironment()))
 })

@@ -12,7 +12,6 @@ import { Simulation, type Trace } from '../../../shared/sim/simulation.ts'
 import type { Barrier, Endpoint } from '../../../shared/sim/transport.ts'
 import { storeFirstNode } from '../../../shared/supervisor/create-node.ts'
 import type { SupervisorOptions } from '../../../shared/supervisor/options.ts'
-import type { Outbox } from '../../../shared/supervisor/ports.ts'
 import { splitRecords } from '../../../shared/supervisor/records.ts'
 import { packCommand, unpackCommand } from '../../../shared/wire/commands.ts'
 import { keysOf } from '../../../shared/wire/keys.ts'
@@ -227,9 +226,9 @@ export class LinkBrowsers implements PageOwner {
     }
   }
 
-  /** Adapts the page's ports, which hold a single list, to several. */
-  #optionsOf({ options, storage, name, machine, seat }: SimPage, secret: string): SupervisorOptions {
-    const { registry, outbox, transport } = options
+  /** The page's options for the list with this secret, with ports that the checkers observe. */
+  #optionsOf({ options, name, machine, seat }: SimPage, secret: string): SupervisorOptions {
+    const { registry, transport } = options
     const setHello = transport.setHello.bind(transport)
     transport.setHello = (hello, canWait) => {
       this.#checkForSecrets(hello, `the HELLO of ${name}`)
@@ -247,25 +246,7 @@ export class LinkBrowsers implements PageOwner {
       }
       return putNode(record)
     }
-    registry.forgetList = async (room) => {
-      await registry.lists()
-      storage.lists.delete(room)
-      for (const record of storage.nodes.values()) if (record.room === room) storage.nodes.delete(record.node)
-      for (const session of storage.sessions.keys()) if (session.startsWith(room)) storage.sessions.delete(session)
-    }
-    return { ...options, room: keysOf(secret).room, outbox: byRoom(outbox) }
-  }
-}
-
-function byRoom(outbox: Outbox): Outbox {
-  return {
-    sessions: async (room) =>
-      (await outbox.sessions(room)).flatMap((one) =>
-        one.session.startsWith(room) ? { ...one, session: one.session.slice(room.length) } : [],
-      ),
-    put: (room, session, seq, command) => outbox.put(room, room + session, seq, command),
-    settle: (room, session, settled) => outbox.settle(room, room + session, settled),
-    drop: (room, session) => outbox.drop(room, room + session),
+    return { ...options, room: keysOf(secret).room }
   }
 }
 
