@@ -34,6 +34,8 @@ export class OutboxWriter implements CommandStore {
   readonly #settled = new Map<string, number>()
   /** For each session, the settled seq last written to the outbox. */
   readonly #settledWritten = new Map<string, number>()
+  /** The sessions whose `drop` has failed. */
+  readonly #undropped = new Set<string>()
   #isClearing = false
 
   constructor(
@@ -61,8 +63,15 @@ export class OutboxWriter implements CommandStore {
   drop(session: string): void {
     const { outbox, room } = this.#options
     this.#unwritten = this.#unwritten.filter((one) => one.session !== session)
-    outbox.drop(room, session).catch(() => {}) // The page that takes the session over will find the command applied.
+    this.#undropped.delete(session)
+    outbox.drop(room, session).catch(() => this.#undropped.add(session))
     for (const known of [this.#written, this.#settled, this.#settledWritten]) known.delete(session)
+  }
+
+  /** Repeats failed deletions. An agreed command that stays in the outbox may later be reported as expired. */
+  retryDeletions(): void {
+    for (const session of this.#undropped) this.drop(session)
+    if (!this.#isClearing) this.#clear()
   }
 
   /** Writes all commands that are not agreed yet, without delay. */
@@ -110,15 +119,11 @@ export class OutboxWriter implements CommandStore {
     return (this.#written.get(session) ?? Infinity) > (this.#settledWritten.get(session) ?? 0)
   }
 
-  /**
-   * Writes a session's settled seq. A failure is harmless: a page that takes the session over finds those commands
-   * already applied.
-   */
   #writeSettled(session: string): void {
     const { outbox, room } = this.#options
     const settled = this.#settled.get(session) ?? 0
     if (settled <= (this.#settledWritten.get(session) ?? 0)) return
     this.#settledWritten.set(session, settled)
-    outbox.settle(room, session, settled).catch(() => this.#settledWritten.delete(session)) // The next agreed command tries again.
+    outbox.settle(room, session, settled).catch(() => this.#settledWritten.delete(session))
   }
 }

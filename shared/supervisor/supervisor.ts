@@ -333,7 +333,10 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
       void this.#adopt()
     }
     if (main === null) return
-    if (this.#sessions.isDue(now, leftAt) && sinceOneLeft >= RELOAD_MS) void this.#takeOverSessions()
+    if (this.#sessions.isDue(now, leftAt) && sinceOneLeft >= RELOAD_MS) {
+      this.#store.retryDeletions()
+      void this.#takeOverSessions()
+    }
     this.#registryWriter.tick(now)
   }
 
