@@ -288,7 +288,10 @@ export class Page {
           location.reload()
           throw error
         })
-      if (this.#list !== before) return list.open.leave()
+      if (this.#list !== before) {
+        list.push.close()
+        return list.open.leave()
+      }
       this.#list = list
       this.#recordWriter = new ListRecordWriter(list.browser, list)
       this.#renderScheduler.requestRender()

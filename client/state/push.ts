@@ -6,7 +6,7 @@ import type { PendingCommand } from '../../shared/host/proposals.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { allowsPush } from '../../shared/list-client/queries.ts'
 import type { CommandResult, ItemId } from '../../shared/list/commands.ts'
-import type { ListPush, ListPushOptions } from '../tab/list-push.ts'
+import type { ListPush, ListPushOptions, PageAttachment } from '../tab/list-push.ts'
 import { endPush, loadListPush, supportsPush } from '../tab/lazy-push.ts'
 import { pushChoiceOf, setPushChoice } from '../tab/push-choice.ts'
 import type { PushProblem, PushSetting } from '../view.ts'
@@ -37,9 +37,13 @@ export class PushState {
   /** The items of the results that have arrived in this task. Null if there were no results. */
   #agreed: ItemId[] | null = null
   readonly #closed = new AbortController()
+  readonly #attachment: PageAttachment
 
-  constructor(options: PushStateOptions) {
+  /** `before`: the suspended state of the same list. */
+  constructor(options: PushStateOptions, before?: PushState) {
     this.#options = options
+    this.#attachment = before ? before.#attachment : { controller: null }
+    if (before) this.#notify(before.#push?.notifier.unsent ?? [])
   }
 
   /** Call for each view of a list that is here or replaced. */
@@ -117,7 +121,7 @@ export class PushState {
   handleResult({ bytes }: PendingCommand, result: CommandResult): void {
     const { replica } = this.#options.open.client
     if (replica.addresses.length === 0) return
-    if (this.#agreed === null) queueMicrotask(() => this.#notify())
+    if (this.#agreed === null) queueMicrotask(() => this.#notifyOfAgreed())
     this.#agreed ??= []
     const command = replica.readOwn(bytes)
     const isNews = command?.type === 'add' || (command?.type === 'check' && !command.done && command.back === undefined)
@@ -134,9 +138,15 @@ export class PushState {
     await this.#push?.notifier.flush()
   }
 
-  close(): void {
+  /** Stops, but a tap on a notification still finds this page. */
+  suspend(): void {
     this.#closed.abort()
     this.#push?.close()
+  }
+
+  close(): void {
+    this.suspend()
+    this.#attachment.controller?.abort()
   }
 
   get #obstacle(): PushProblem | null {
@@ -167,9 +177,13 @@ export class PushState {
     return this.#failure
   }
 
-  #notify(): void {
+  #notifyOfAgreed(): void {
     const items = this.#agreed ?? []
     this.#agreed = null
+    this.#notify(items)
+  }
+
+  #notify(items: readonly ItemId[]): void {
     if (this.#push !== null) void this.#push.notifier.handleAgreed(items)
     else if (items.length > 0) {
       this.#load().then(
@@ -183,7 +197,7 @@ export class PushState {
   #load(): Promise<ListPush> {
     const start = async (): Promise<ListPush> => {
       const { ListPush: Loaded } = await loadListPush()
-      this.#push ??= new Loaded(this.#options)
+      this.#push ??= new Loaded(this.#options, this.#attachment)
       if (this.#closed.signal.aborted) this.#push.close()
       else this.#options.changed()
       return this.#push

@@ -55,6 +55,11 @@ export class ItemNotifier {
     this.#ports = ports
   }
 
+  /** The items that no message has reported yet. */
+  get unsent(): readonly ItemId[] {
+    return [...this.#unsent]
+  }
+
   /** Call when commands of this page were agreed, with the items that they added or unticked. Never rejects. */
   async handleAgreed(items: readonly ItemId[]): Promise<void> {
     for (const item of items) this.#unsent.add(item)

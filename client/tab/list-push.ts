@@ -18,6 +18,11 @@ export interface ListPushOptions {
   readonly changed: () => void
 }
 
+/** Holds the signal of `attachPage`. It outlives a `ListPush`, so that a tap finds a frozen page too (K17c). */
+export interface PageAttachment {
+  controller: AbortController | null
+}
+
 export class ListPush {
   readonly notifier: ItemNotifier
   readonly #open: OpenList
@@ -31,13 +36,14 @@ export class ListPush {
   /** An established address that the list lacked even after catching up. */
   #dropped: string | null = null
   #isCatchingUp = false
-  #attached = new AbortController()
+  readonly #attachment: PageAttachment
   #isClosed = false
 
-  constructor({ open, randomId, author, changed }: ListPushOptions) {
+  constructor({ open, randomId, author, changed }: ListPushOptions, attachment: PageAttachment) {
     const { client, mesh, clock } = open
     this.#open = open
     this.#changed = changed
+    this.#attachment = attachment
     this.#established = this.#address
     this.#sync = new AddressSync(client, randomId)
     this.notifier = new ItemNotifier({
@@ -85,9 +91,9 @@ export class ListPush {
     }
     setPushChoice(room, address)
     if (this.#isClosed) return
-    this.#attached.abort()
-    this.#attached = new AbortController()
-    await attachPage(room, this.#attached.signal)
+    this.#attachment.controller?.abort()
+    this.#attachment.controller = new AbortController()
+    await attachPage(room, this.#attachment.controller.signal)
   }
 
   /** Call whenever the list may have changed, but not within a node's step. */
@@ -109,7 +115,6 @@ export class ListPush {
     this.#isClosed = true
     void this.notifier.flush()
     this.notifier.close()
-    this.#attached.abort()
   }
 
   get #address(): string | null {

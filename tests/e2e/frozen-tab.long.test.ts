@@ -1,8 +1,10 @@
 /** A list beside a tab of the same browser that is really hidden and frozen, as on Android. */
 import { afterAll, expect, test } from 'vitest'
+import { enableKeeper, untilServerLeads } from '../support/enable-keeper.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import { startPlainChromium } from '../support/plain-chromium.ts'
-import { serveSite } from '../support/site.ts'
+import { PushService } from '../support/push-service.ts'
+import { serveKeeper, serveSite } from '../support/site.ts'
 import type { Tab } from '../support/tab.ts'
 
 const INSECURE_HOST = 'flotilla.test'
@@ -10,6 +12,12 @@ const environment = new TestEnvironment(serveSite, () =>
   startPlainChromium([`--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1`]),
 )
 afterAll(() => environment.close())
+const service = await PushService.start()
+const keeping = new TestEnvironment(
+  () => serveKeeper(service.serverSettings),
+  () => startPlainChromium(),
+)
+afterAll(() => keeping.close().finally(() => service.close()))
 
 const SWITCH = /Switch to this list.s other tab, or close it/
 const boxOf = ({ page }: Tab) => page.getByLabel('Add an item', { exact: true })
@@ -17,7 +25,7 @@ const boxOf = ({ page }: Tab) => page.getByLabel('Add an item', { exact: true })
 /** Freezes a tab behind a new one with the front page. `resume` brings it back. */
 async function freeze(scenario: Scenario, { page, context }: Tab) {
   // Chromium closes a frozen page's socket with this message.
-  scenario.allowErrors(/Page entered Back-Forward Cache/)
+  scenario.allowErrors(/Page entered Back-Forward Cache|502|WebSocket connection/)
   const front = await scenario.open('phone', 'front')
   await expect.poll(() => page.evaluate(() => document.hidden)).toBe(true)
   const session = await context.newCDPSession(page)
@@ -101,4 +109,66 @@ test('K5c: a tab whose edits wait for a silent tab of its own browser says so un
     await tab.notice(SWITCH).waitFor()
     await resume()
     await tab.notice(SWITCH).waitFor({ state: 'detached' })
+  }))
+
+/** Runs in the page. Chromium subscribes only at its vendor's service, so this replaces that part. */
+function stubPushManager(host: string): void {
+  let subscription: object | null = null
+  const subscribe = async (): Promise<object> => {
+    const { publicKey } = await crypto.subtle.generateKey({ name: 'ECDH', namedCurve: 'P-256' }, true, ['deriveBits'])
+    const keys = { p256dh: await crypto.subtle.exportKey('raw', publicKey), auth: new ArrayBuffer(16) }
+    return (subscription = { endpoint: `https://${host}/phone`, getKey: (name: keyof typeof keys) => keys[name] })
+  }
+  Object.assign(PushManager.prototype, { subscribe, getSubscription: async () => subscription })
+}
+
+/** Runs in the push worker. Only a real tap may focus or open a window, so this returns which the worker attempts. */
+const TAP = `new Promise((resolve) => {
+  WindowClient.prototype.focus = async () => resolve('focuses a tab')
+  clients.openWindow = async () => resolve('opens a tab')
+  dispatchEvent(Object.assign(new Event('notificationclick'), { notification: { close() {} }, waitUntil() {} }))
+})`
+
+async function keptList(scenario: Scenario): Promise<Tab> {
+  const tab = await scenario.createList('phone', 'list', 'Shop')
+  await enableKeeper(tab, 'encrypted')
+  await untilServerLeads(scenario, tab)
+  await scenario.settled([tab], { voters: 1 })
+  return tab
+}
+
+/** Freezes and resumes a tab, and waits until it has reopened its list. */
+async function freezeBriefly(scenario: Scenario, tab: Tab, meanwhile = async () => {}): Promise<void> {
+  const before = (await tab.status())!.tab
+  const { front, resume } = await freeze(scenario, tab)
+  await meanwhile()
+  await resume()
+  await front.close()
+  await expect.poll(async () => (await tab.status())!.tab).not.toBe(before)
+}
+
+test('K17c: a tap on a notification focuses the frozen tab of its list, until that tab leaves the list', () =>
+  keeping.play(async (scenario) => {
+    const tab = await keptList(scenario)
+    const { page, context } = tab
+    await context.grantPermissions(['notifications'])
+    await page.evaluate(stubPushManager, service.host)
+    const started = context.waitForEvent('serviceworker', (worker) => worker.url().endsWith('push-worker.js'))
+    await page.getByRole('button', { name: 'List menu' }).click()
+    await page.getByRole('menuitem', { name: 'Settings' }).click()
+    await page.locator('button', { hasText: 'Notify me when this page is closed' }).click()
+    const worker = await started
+    const tap = () => worker.evaluate(TAP)
+    await expect.poll(tap).toBe('focuses a tab')
+
+    const holdsNode = `navigator.locks.query().then(({ held }) => held.some(({ name }) => name.includes('NODE')))`
+    for (let round = 0; round < 2; round++) {
+      const { id } = (await tab.status())!
+      await freezeBriefly(scenario, tab, async () => {
+        await expect.poll(() => worker.evaluate(holdsNode.replace('NODE', id!))).toBe(false)
+        expect(await tap()).toBe('focuses a tab')
+      })
+    }
+    await page.getByRole('link', { name: 'All lists' }).click()
+    await expect.poll(tap).toBe('opens a tab')
   }))

@@ -5,8 +5,9 @@ import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { PushState } from '../../client/state/push.ts'
 import { ListPush } from '../../client/tab/list-push.ts'
 import type { OpenList } from '../../client/tab/open-list.ts'
-import { pushChoiceOf } from '../../client/tab/push-choice.ts'
+import { pushChoiceOf, setPushChoice } from '../../client/tab/push-choice.ts'
 import { pushInPage } from '../../library/room/room-push.ts'
+import type { PendingCommand } from '../../shared/host/proposals.ts'
 import { END } from '../../shared/list/commands.ts'
 import { List } from '../../shared/list/list.ts'
 import { applyAddressCommand, type AddressCommand, type PushAddresses } from '../../shared/list/push-addresses.ts'
@@ -208,8 +209,32 @@ test('K18c: a visit from the front page removes an ended address, and leaves tha
   ;(await subscribedPage()).close()
   apply({ type: 'subscribe', machine: 'ben', address: `${pushChoiceOf('room')}0` })
   replica.agreed.apply(7, { type: 'add', after: END, text: 'milk' }, { id: 's.1' })
-  await new ListPush(pageOptions()).notifier.handleAgreed(['s.1'])
+  await new ListPush(pageOptions(), { controller: null }).notifier.handleAgreed(['s.1'])
   await expect.poll(() => replica.addresses.map(([machine]) => machine)).toEqual(['ann'])
+})
+
+test('K18a: an item that waits for a connection is sent after the page was frozen and has resumed', async () => {
+  ;(await subscribedPage()).close()
+  replica.addresses = [['ben', pushChoiceOf('room')!]]
+  setPushChoice('room', null)
+  const added = { type: 'add', after: END, text: 'milk' } as const
+  const result = replica.agreed.apply(7, added, { id: 's.1' })
+  Object.assign(replica, { readOwn: () => added })
+  const options = () => ({ ...pageOptions(), isGuest: false, report() {} })
+  const offline = options()
+  offline.open.client.host.signaling = 'down'
+  const frozen = new PushState(offline)
+  frozen.handleResult({} as PendingCommand, result)
+  await settle(frozen)
+  await frozen.flush()
+  frozen.suspend()
+  expect(requested).toEqual([])
+
+  const resumed = new PushState(options(), frozen)
+  await resumed.whenLoaded()
+  await resumed.flush()
+  resumed.close()
+  expect(requested).toEqual(['https://push.invalid/1'])
 })
 
 function openRoom() {
