@@ -77,6 +77,8 @@ export class Edits {
   #client: ListClientApi
   #deletedBy: (item: ItemId) => Person | null
   #authorOf: AuthorOf
+  /** For steps that outlive a `rebind`, and must not retain the earlier list. */
+  readonly #currentAuthorOf: AuthorOf = (command) => this.#authorOf(command)
   readonly #undo: UndoStep[] = []
   #redo: UndoStep[] = []
   #refused: Refusals
@@ -417,7 +419,7 @@ export class Edits {
     // Below level 5 the sender skips a command whose condition fails. Any other skipped command was lost, which no user
     // caused.
     if (reason === 'skipped' && command.if === undefined) return
-    const outcome = known ?? new StepOutcome(this.#authorOf)
+    const outcome = known ?? new StepOutcome(this.#currentAuthorOf)
     if (outcome.refused(command, id, reason, this.#client.replica.agreed) && outcome.causes.length > 0) {
       this.#reportFailures(outcome)
     }
@@ -541,7 +543,7 @@ export class Edits {
     // So they are applied to the overlay here. Each one also outdates the overlay's key, so the next `view` resets it.
     const { list } = this.view().overlay
     const inverses: Command[] = []
-    const outcome = new StepOutcome(this.#authorOf)
+    const outcome = new StepOutcome(this.#currentAuthorOf)
     let isBroken = false
     build((wanted) => {
       if (isBroken) return null

@@ -255,7 +255,7 @@ export class Page {
     const { openList, actionOfList } = await this.#lists()
     if (isOvertaken()) return
     this.#dispatchListAction = actionOfList
-    const list = await openList(this.#browser, link.secret, (event) => this.#emit(event))
+    const list = await openList(this.#browser, link.secret, this.#emit)
     if (isOvertaken()) return list.open.leave()
     if (from !== undefined) list.replacement.inherit(from, 'own')
     list.isDuplicateOfKept = link.secret === this.#duplicateOfKept
@@ -281,13 +281,11 @@ export class Page {
     this.#recordWriter?.cancel()
     this.#recordWriter = null
     return async () => {
-      const list = await before
-        .reopen((event) => this.#emit(event))
-        .catch((error: unknown) => {
-          // The list has left, so its screen must take no more edits.
-          location.reload()
-          throw error
-        })
+      const list = await before.reopen(this.#emit).catch((error: unknown) => {
+        // The list has left, so its screen must take no more edits.
+        location.reload()
+        throw error
+      })
       if (this.#list !== before) {
         list.push.close()
         return list.open.leave()
@@ -323,8 +321,11 @@ export class Page {
     this.#openedPanel = false
   }
 
-  /** Runs inside a node's step, so an exception from a script's listener is reported and not propagated. */
-  #emit(event: FlotillaEvent): void {
+  /**
+   * Runs inside a node's step, so an exception from a script's listener is reported and not propagated. A field, because
+   * a closure in `#suspendList` would retain the suspended list.
+   */
+  readonly #emit = (event: FlotillaEvent): void => {
     for (const listener of this.listeners) {
       try {
         listener(event)

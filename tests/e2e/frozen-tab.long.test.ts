@@ -1,5 +1,6 @@
 /** A list beside a tab of the same browser that is really hidden and frozen, as on Android. */
 import { afterAll, expect, test } from 'vitest'
+import { blockSignaling } from '../support/block-signaling.ts'
 import { enableKeeper, untilServerLeads } from '../support/enable-keeper.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import { startPlainChromium } from '../support/plain-chromium.ts'
@@ -171,4 +172,35 @@ test('K17c: a tap on a notification focuses the frozen tab of its list, until th
     }
     await page.getByRole('link', { name: 'All lists' }).click()
     await expect.poll(tap).toBe('opens a tab')
+  }))
+
+/** Counts the live objects of three kinds that each opening of a list creates. `queryObjects` collects the garbage first. */
+async function liveObjects({ page, context }: Tab): Promise<unknown> {
+  const session = await context.newCDPSession(page)
+  const { result: prototype } = await session.send('Runtime.evaluate', { expression: 'Object.prototype' })
+  const { objects } = await session.send('Runtime.queryObjects', { prototypeObjectId: prototype.objectId! })
+  const { result } = await session.send('Runtime.callFunctionOn', {
+    objectId: objects.objectId!,
+    returnByValue: true,
+    functionDeclaration: `function () {
+      const having = (key) => this.filter((one) => Object.hasOwn(one, key)).length
+      return { states: having('isSuspended'), hosts: having('routes'), meshes: having('onKeepStatus') }
+    }`,
+  })
+  await session.detach()
+  return result.value
+}
+
+test('K5b: a tab that resumes with waiting edits retains no earlier state, host or mesh', () =>
+  keeping.play(async (scenario) => {
+    const tab = await keptList(scenario)
+    await blockSignaling(tab.page)
+    await tab.reload()
+    for (const text of ['Eggs', 'Jam']) {
+      await tab.add(text)
+      await tab.row(text).waitFor()
+      await freezeBriefly(scenario, tab)
+    }
+    // A `LazyMesh` and its `Mesh`.
+    await expect.poll(() => liveObjects(tab)).toEqual({ states: 1, hosts: 1, meshes: 2 })
   }))
