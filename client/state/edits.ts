@@ -4,6 +4,7 @@ import { allowsSections, type ListClientApi } from '../../shared/list-client/que
 import { headingAsText } from '../../shared/list-client/command-levels.ts'
 import type { ListReplica } from '../../shared/list-client/list-replica.ts'
 import { pendingCommands } from '../../shared/list-client/pending-commands.ts'
+import { ownerOf } from '../../shared/replica/session-name.ts'
 import { SECTION_LEVEL } from '../../shared/limits.ts'
 import { commandId, END, forLevel, levelOf } from '../../shared/list/commands.ts'
 import type { Back, Command, CommandId, CommandResult, ItemId, Refusal } from '../../shared/list/commands.ts'
@@ -79,6 +80,8 @@ export class Edits {
   #authorOf: AuthorOf
   /** For steps that outlive a `rebind`, and must not retain the earlier list. */
   readonly #currentAuthorOf: AuthorOf = (command) => this.#authorOf(command)
+  /** The owners of this page's sessions before each `rebind`. */
+  readonly #earlierOwners = new Set<string>()
   readonly #undo: UndoStep[] = []
   #redo: UndoStep[] = []
   #refused: Refusals
@@ -124,7 +127,7 @@ export class Edits {
     this.#refused = refused
     this.#client = client
     this.#deletedBy = deletedBy
-    this.#deletions = new Deletions((session) => this.#client.proposals.isOwn(session))
+    this.#deletions = new Deletions((session) => this.isOwn(session))
   }
 
   /** Continues with a new client of the same list. The undo history and the toasts stay. */
@@ -134,11 +137,17 @@ export class Edits {
     refused: Refusals,
     authorOf: AuthorOf,
   ): this {
+    this.#earlierOwners.add(ownerOf(this.#client.proposals.session))
     this.#client = client
     this.#deletedBy = deletedBy
     this.#refused = refused
     this.#authorOf = authorOf
     return this
+  }
+
+  /** True for the sessions of this page, also from before a freeze. */
+  isOwn(session: string): boolean {
+    return this.#client.proposals.isOwn(session) || this.#earlierOwners.has(ownerOf(session))
   }
 
   get toasts(): readonly Toast[] {
@@ -392,7 +401,7 @@ export class Edits {
     this.#outcomes.delete(id)
     const isBlocked = this.#needSections.delete(id) && this.#client.replica.level < SECTION_LEVEL
     if (isBlocked && (result.ok || result.reason === 'skipped')) this.toast({ is: 'older-member' })
-    const mayMerge = this.#pendingHeadings.delete(id) || !this.#client.proposals.isOwn(session)
+    const mayMerge = this.#pendingHeadings.delete(id) || !this.isOwn(session)
     if (result.ok) {
       if (mayMerge) this.arrivals.add(id)
       this.#unapplied.delete(id)

@@ -56,6 +56,12 @@ export class RecoveryState {
     this.#now = now
   }
 
+  /** Takes over from the suspended state of the same list. */
+  continueFrom(before: RecoveryState): void {
+    this.#back = before.#back
+    this.#noticed = before.#noticed
+  }
+
   /** Handles an applied union: a lost device is back, and the changes that only it had were merged. */
   handleUnion({ session, changes }: AppliedUnion, me: string, people: People): void {
     this.#back = { who: people.ofSession(session), me: isSessionOf(me, session), changes: changes.length }

@@ -38,6 +38,11 @@ export class Takes {
     this.#options = options
   }
 
+  /** Takes over from the suspended state of the same list. */
+  continueFrom(before: Takes): void {
+    for (const take of before.#raceWinners) this.#raceWinners.add(take)
+  }
+
   /** False while a tab of an older build keeps the list at a level without takes. */
   get isSupported(): boolean {
     return this.#options.client.replica.level >= TAKE_LEVEL

@@ -36,5 +36,6 @@ export const ISOLATED: readonly string[] = [
   'tests/mutants/fit.long.test.ts',
   'tests/state/edit-work.long.test.ts',
   'tests/state/items.test.ts',
+  'tests/state/reopen.test.ts',
   'tests/state/undo-all.test.ts',
 ]
