@@ -135,6 +135,22 @@ test('two tabs of a list show one notification, none while either is visible, an
     await badgeIn(second).toBe(1)
   }))
 
+test('K5b: a hidden tab notifies in place of the one that was visible last, once that is frozen', () =>
+  environment.play(async (scenario) => {
+    // Chromium closes a frozen page's socket with this message.
+    scenario.allowErrors(/Page entered Back-Forward Cache/)
+    const [first, second, ben] = (await scenario.cluster(['P', 'P', 'Q'], 'Shop')) as [Tab, Tab, Tab]
+    await first.page.evaluate(observe)
+    await enableNotifications(second)
+    await hide(second)
+    await scenario.settled([first, second, ben])
+    const session = await second.context.newCDPSession(second.page)
+    await session.send('Page.setWebLifecycleState', { state: 'frozen' })
+    await ben.add('Milk')
+    await notificationsOf(first).toEqual(['Shop: 1 new item\nMilk'])
+    await badgeIn(first).toBe(1)
+  }))
+
 test('the badge is the sum over all open lists, and the next start clears what a closed tab left', () =>
   environment.play(async (scenario) => {
     const [shop, bensShop] = (await scenario.cluster(['P', 'Q'], 'Shop')) as [Tab, Tab]

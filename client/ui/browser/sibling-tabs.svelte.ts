@@ -2,6 +2,7 @@
  * Coordinates the alerts of one list's tabs in this browser: whether any is visible, and which one notifies. That is
  * the tab that was visible last, because a phone suspends it last. Without Web Locks, every tab acts alone.
  */
+import { openBroadcast } from '../../storage/open-broadcast.ts'
 import { alertsLock, updateBadge } from './badge.ts'
 
 export class SiblingTabs {
@@ -37,6 +38,7 @@ export class SiblingTabs {
       // The page is not secure, or site data is blocked.
     }
     this.#requestAlerts({ steal: false })
+    this.#yieldWhileFrozen(controller.signal)
     return () => {
       controller.abort()
       this.#channel?.close()
@@ -53,6 +55,30 @@ export class SiblingTabs {
       this.#channel?.postMessage(null)
       this.#requestAlerts({ steal: true })
     })
+  }
+
+  /**
+   * A frozen notifier asks a running tab to take over. It keeps the lock if there is none, so that its badge and
+   * notification stay. Any other frozen tab leaves the queue.
+   */
+  #yieldWhileFrozen(signal: AbortSignal): void {
+    const channel = openBroadcast(`flotilla:${this.#alerts}`)
+    let state: 'running' | 'frozen' | 'resigned' = 'running'
+    const handleFreeze = (): void => {
+      state = this.isNotifier ? 'frozen' : 'resigned'
+      // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a BroadcastChannel has no target origin
+      if (this.isNotifier) channel?.postMessage(null)
+      else this.#resign()
+    }
+    const handleResume = (): void => {
+      if (state === 'resigned') this.#requestAlerts({ steal: false })
+      state = 'running'
+    }
+    document.addEventListener('freeze', handleFreeze, { signal })
+    document.addEventListener('resume', handleResume, { signal })
+    // Chromium delivers broadcasts even to a frozen page.
+    channel?.addEventListener('message', () => state === 'running' && this.#requestAlerts({ steal: true }))
+    signal.addEventListener('abort', () => channel?.close())
   }
 
   #requestAlerts(options: { steal: boolean }): void {
