@@ -264,8 +264,10 @@ export class Proposals<R> {
       for (const waiting of waitings) {
         // A batch of commands that run again waits for the one before it, and is resent whole (O5b).
         const awaitsBatch = isOrdered && inFlight === 0 && waiting.sent
-        batchBytes += isOrdered ? waiting.bytes.length : 0
-        if (++inFlight > LIMITS.proposalsInFlight || awaitsBatch || batchBytes > LIMITS.appendBytes) {
+        batchBytes += waiting.bytes.length
+        // A larger message may be split, and one of its parts lost.
+        const isTooLarge = (isOrdered || (!queue.isFirst && rank > allowed[0]!.rank)) && batchBytes > LIMITS.appendBytes
+        if (++inFlight > LIMITS.proposalsInFlight || awaitsBatch || isTooLarge) {
           this.#hasUnsent = true
           return commands
         }

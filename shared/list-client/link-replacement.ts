@@ -203,8 +203,9 @@ export class LinkReplacement {
     this.#markers?.update(this.#replaced.successor, this.#client.replica.link.predecessors)
     const isNewlyReplaced = this.isReplaced && this.#replacedAt === null
     if (isNewlyReplaced) this.#replacedAt = this.#options.clock.now()
-    if (this.#heldUntil !== null && this.#mayHavePredecessors)
+    if (this.#heldUntil !== null && this.#mayHavePredecessors) {
       this.#client.host.options.proposals.hold(true, 'earlier-link')
+    }
     if (isNewlyReplaced || (this.#cancelTick === null && this.#hasWork)) this.#schedule(0)
   }
 

@@ -432,6 +432,13 @@ describe('Proposals: the order of successive sessions', () => {
     expect(sent({ isEarly: ({ session }, lastSeq) => session === A && lastSeq(B) < 1 })).toEqual([B])
   })
 
+  test('C5c: a later session does not join a message that is so large that it may be split', () => {
+    const { proposals, sent } = withSessions(B)
+    const commands = [{ seq: 1, command: new Uint8Array(LIMITS.appendBytes) }]
+    proposals.takeOver({ session: A, settled: 0, last: 1, commands }, 0, 0)
+    expect(sent()).toEqual([A])
+  })
+
   test('C22: sessions that wait for a missing item time out together', () => {
     const { sent } = withSessions(A, B, C)
     expect([0, 499, 500].map((now) => sent({ isEarly: () => true }, now))).toEqual([[], [], [A, B, C]])
