@@ -55,6 +55,7 @@ export class Clients {
       const bytes = packCommand(command)
       this.history.recordCall(commandId(session, seq), command)
       this.#oracle.submitted(session, seq, bytes)
+      this.#oracle.order.made(page, commandId(session, seq))
       // Half of the edits follow user activity, which wakes an idle cluster. The rest arrive unannounced, like a
       // script's.
       if (seq % 2 === 0) client.host.idle.recordActivity()

@@ -125,6 +125,7 @@ export class Cluster implements PageOwner {
     const { lag } = this.profile
     if (lag > 0 && this.simulation.prng(`lag ${page.name} ${tab.loads}`).chance(0.5)) page.clock.throttle(lag)
     this.simulation.trace(page.name, 'opens')
+    this.oracle.order.opened(page)
     page.open()
     return page
   }
@@ -189,11 +190,13 @@ export class Cluster implements PageOwner {
   changed(page: SimPage, nodes: readonly RaftNode[]): void {
     this.invariants.checkNodes(page, nodes, page.storage.mark)
     if (page.client !== null) this.oracle.checkMonotonic(page, page.name, page.client.replica.lastApplied)
+    this.oracle.order.checkShown(page)
   }
 
   died(page: SimPage): void {
     this.simulation.trace(page.name, 'is gone')
     this.invariants.forget(page)
+    this.oracle.order.left(page)
   }
 
   /** Crashes the page and reopens it within 30 ms, to expose missing durability. */

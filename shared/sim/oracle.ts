@@ -12,6 +12,7 @@ import type { Entry, Index } from '../raft/types.ts'
 import type { SessionLimits } from '../replica/sessions.ts'
 import { unpackCommand } from '../wire/commands.ts'
 import { isSameBytes } from './entry-equality.ts'
+import { OrderChecker } from './order-checker.ts'
 import { SessionModel } from './session-model.ts'
 import type { Simulation } from './simulation.ts'
 
@@ -39,6 +40,7 @@ export interface Client {
 export class Oracle {
   /** Called after each command that the reference list has accepted or refused. */
   onApplied: ((id: CommandId, bytes: Uint8Array, result: CommandResult, list: List) => void) | null = null
+  readonly order: OrderChecker
   readonly #simulation: Simulation
   /** Reference state machine for the list alone. Sessions are checked by a separate model. */
   readonly #reference = new ListMachine(unpackCommand)
@@ -54,6 +56,7 @@ export class Oracle {
 
   constructor(simulation: Simulation, limits: SessionLimits) {
     this.#simulation = simulation
+    this.order = new OrderChecker(simulation)
     this.#sessions = new SessionModel(limits)
   }
 
@@ -122,6 +125,7 @@ export class Oracle {
     }
     this.#checkSubmitted(name, bytes)
     this.#outcomes.set(name, { index, result: JSON.stringify(applied.result) })
+    if (!isSameBytes(bytes, SKIP)) this.order.applied(name, index)
     this.onApplied?.(name, bytes, applied.result, this.#reference.list)
   }
 

@@ -26,6 +26,7 @@ const CASES = [
   'size limit',
   ...Object.keys(HOLDER_FAULTS).map((fault) => `holder: ${fault}`),
   'outage',
+  'offline stretches',
   'restored backup',
   'damaged log',
   'lost log',

@@ -7,6 +7,7 @@ import { ListClient } from '../../../shared/list-client/list-client.ts'
 import { ListReplica } from '../../../shared/list-client/list-replica.ts'
 import type { AppliedCommand } from '../../../shared/list-client/applied-reporter.ts'
 import type { Conflict } from '../../../shared/list-client/diff.ts'
+import { commandId } from '../../../shared/list/commands.ts'
 import { configurationOf } from '../../../shared/raft/node.ts'
 import type { RaftNode } from '../../../shared/raft/node.ts'
 import { replay } from '../../../shared/wire/journal-replay.ts'
@@ -169,6 +170,8 @@ export class CheckedBrowsers extends Browsers {
   protected applied(page: SimPage, command: AppliedCommand): void {
     this.truth.applied(command)
     this.truth.observe(command, replicaOf(page), page.home.isKeeper !== true)
+    const id = commandId(command.session, command.seq)
+    if (command.command.type !== 'skip') this.order.applied(id, command.index, page.client?.host.cluster)
     const list = replicaOf(page)?.agreed
     if (list !== undefined) this.#failOnSection(this.truth.sections.observe(command, list))
   }

@@ -63,6 +63,12 @@ export abstract class ConnectedTab {
     this.page.leave()
   }
 
+  /** As a list's page handles `freeze` (K5b). */
+  suspend(): void {
+    this.handlePageHide()
+    this.page.suspend()
+  }
+
   crash(): void {
     this.page.crash()
     this.socket.reset()

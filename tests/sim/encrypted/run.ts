@@ -6,13 +6,16 @@ import type { Trace } from '../../../shared/sim/simulation.ts'
 import { ROLLBACKS, SERVER_FAULTS } from '../database/faults.ts'
 import { ServerPair } from '../database/server-pair.ts'
 import { Subscribers } from '../harness/subscribers.ts'
+import { OfflineStretches } from '../harness/offline-stretches.ts'
+import { Violated } from '../harness/violated.ts'
 import type { QuorumLossResult } from '../recovery/run.ts'
 import { EncryptedDeployment } from './deployment.ts'
 import { DECISIONS, heal, HOLDER_FAULTS, STORAGE_FAULTS, withoutTab, type Fault } from './faults.ts'
 import { visitFromFrontPages } from './front-pages.ts'
 import { LoneVisits } from './lone-visits.ts'
+import { encryptedPhone } from './phone.ts'
 import { replaceLink } from './replace-link.ts'
-import { isKeeperOnlyVoter, Users, Violated } from './users.ts'
+import { isKeeperOnlyVoter, Users } from './users.ts'
 
 export interface EncryptedResult extends QuorumLossResult {
   readonly grants: number
@@ -74,6 +77,7 @@ export async function runEncryptedSeed({
       await visitFromFrontPages(users)
       await users.finish()
     }
+    await editOffline(users, isKept)
     // A reopened page may have finished its browser's earlier Stop (K13c).
     if (isKept && deployment.server.keeps && prng.chance(0.3)) await replaceLink(users)
   } catch (error) {
@@ -83,6 +87,14 @@ export async function runEncryptedSeed({
   const counts = { clusters, unions, borrowed, restored, survivors: truth.required.length, listed: truth.listed }
   const { violation, steps } = simulation
   return { seed, violation, steps, ...counts, grants: server.grants, reads: agreement.reads, presses: users.presses }
+}
+
+/** A new phone edits offline. A kept list needs no other tab for that. */
+async function editOffline(users: Users, isKept: boolean): Promise<void> {
+  const { deployment } = users
+  const isAlone = isKept && deployment.server.keeps && deployment.simulation.prng('lone phone').chance(0.5)
+  if (isAlone) for (const tab of deployment.loaded) tab.close()
+  await new OfflineStretches(encryptedPhone(deployment, isKept)).run()
 }
 
 async function visitTogether(users: Users, mix: readonly Faults[]): Promise<void> {

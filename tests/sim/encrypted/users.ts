@@ -4,6 +4,7 @@ import type { Millis } from '../../../shared/host/ports.ts'
 import { END, type Command, type CommandId } from '../../../shared/list/commands.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import type { Prng } from '../../../shared/sim/prng.ts'
+import { Violated } from '../harness/violated.ts'
 import { describeBrowsers } from '../recovery/run.ts'
 import { edit, pressForceNewCluster, randomCommand, submit } from '../recovery/workload.ts'
 import { journalsOn, type EncryptedDeployment } from './deployment.ts'
@@ -17,9 +18,6 @@ const LEADERLESS: Millis = 20_000
 const MERGED_WITHIN: Millis = 120_000
 /** A page polls its browser's storage every five seconds. */
 const SHOWN_WITHIN: Millis = 6_000
-
-/** Thrown to end a run after its first violation. */
-export class Violated extends Error {}
 
 export class Users {
   readonly deployment: EncryptedDeployment

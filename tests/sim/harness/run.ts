@@ -1,7 +1,11 @@
-/** Runs one seed of the full-stack simulation: a fault phase, then the liveness check. */
+/** Runs one seed of the full-stack simulation: a fault phase, the liveness check, and offline stretches. */
 import { FaultInjector } from './fault-injector.ts'
 import { checkLiveness } from './liveness-check.ts'
+import { OfflineStretches } from './offline-stretches.ts'
+import { phoneInCluster } from './phones.ts'
+import { untilViolated } from './violated.ts'
 import { EffectChecker } from '../checkers/effect-checker.ts'
+import { SESSIONS } from '../../../shared/limits.ts'
 import { Cluster } from '../../../shared/sim/cluster.ts'
 import type { NetworkFactory } from '../../../shared/sim/cluster.ts'
 import { Prng } from '../../../shared/sim/prng.ts'
@@ -85,6 +89,8 @@ export async function runSeed({
   await simulation.run(end)
   if (simulation.violation === null) await checkLiveness(cluster, injector)
   if (simulation.violation === null) effects?.checkPages()
+  const isScripted = (surround ?? given.profile ?? given.faults) !== undefined
+  if (simulation.violation === null && !isScripted) await untilViolated(() => editOffline(cluster))
   const { violation, tolerated, steps } = simulation
   const { invariants, oracle } = cluster
   return {
@@ -97,4 +103,19 @@ export async function runSeed({
     answered: oracle.answered,
     ...(effects && { effects: effects.counts }),
   }
+}
+
+/** Where the phone's sessions could expire, or a clone may keep the cluster from agreeing, it gets a new list. */
+async function editOffline(used: Cluster): Promise<void> {
+  const { simulation, profile, copies } = used
+  const isUsable =
+    !copies.areLive && profile.sessions.count === SESSIONS.count && profile.sessions.idle === SESSIONS.idle
+  const cluster = isUsable ? used : new Cluster(simulation, { ...profile, sessions: SESSIONS })
+  if (!isUsable) {
+    for (const page of used.pages) page.crash()
+    cluster.calm()
+    simulation.after(0, () => void cluster.createList(cluster.newMachine()))
+    await simulation.run(simulation.now + 1_000)
+  }
+  await new OfflineStretches(phoneInCluster(cluster)).run()
 }

@@ -107,6 +107,7 @@ export class KeptRoomChecker {
     }
     const state = client.replica.agreed as Game
     this.commands.handleState(page, state)
+    for (const [place, id] of state.played.entries()) this.#deployment.order.applied(id, place, cluster)
     this.#checkState(page.name, state)
     if (restored > 0 || client.replica.isOutdated) return
     const hash = hashOf(JSON.stringify(state))
@@ -140,9 +141,10 @@ export class KeptRoomChecker {
     }
   }
 
-  handleCall({ room }: RoomTab, name: string, argument: unknown): void {
+  handleCall({ room, page, visit }: RoomTab, name: string, argument: unknown): void {
     const id = idIn(argument)
     this.finality.handleCall(id)
+    if (visit.isWithdrawn !== true) this.#deployment.order.made(page, id)
     if (name === 'look' || name === 'grow') this.hasLargeResults = true
     // A page that was suspended may not know yet that the log is gone.
     if (name === 'arm' && room!.kept && !this.#deployment.mayNeedGoOn) this.#keptAlarms.add(id)

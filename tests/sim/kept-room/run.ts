@@ -3,10 +3,11 @@
  * during them. In the end every device opens the room.
  */
 import type { Trace, Violation } from '../../../shared/sim/simulation.ts'
-import { Violated } from '../encrypted/users.ts'
+import { Violated } from '../harness/violated.ts'
 import { KeptRoomDeployment } from './deployment.ts'
 import { EdgeRounds } from './edge-rounds.ts'
 import { MergeRounds } from './merge-rounds.ts'
+import { playOfflineStretches } from './offline-stretches.ts'
 import { Players } from './players.ts'
 import { Rounds } from './rounds.ts'
 
@@ -111,6 +112,7 @@ export async function runKeptRoomSeed({
       await prng.pick(MIXES[seed % MIXES.length]!)(rounds)
     }
     await rounds.finish()
+    if (rounds.isKept) await playOfflineStretches(players, rounds)
   } catch (thrown) {
     if (!(thrown instanceof Violated)) throw thrown
   } finally {

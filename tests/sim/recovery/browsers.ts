@@ -10,6 +10,7 @@ import { decodeRecord } from '../../../shared/wire/journal-record.ts'
 import { SafetyChecker } from '../../../shared/sim/safety-checker.ts'
 import { SimMachine } from '../../../shared/sim/machine.ts'
 import { Network } from '../../../shared/sim/network.ts'
+import { OrderChecker } from '../../../shared/sim/order-checker.ts'
 import { messagesInFrame, type Endpoint } from '../../../shared/sim/transport.ts'
 import { SimPage, ROOM, type PageOwner, type BrowserTab } from '../../../shared/sim/page.ts'
 import type { Profile } from '../../../shared/sim/parameters.ts'
@@ -30,6 +31,7 @@ export class Browsers implements PageOwner {
   readonly prng
   readonly truth = new HistoryChecker()
   readonly sights = new VisibilityChecker(this)
+  readonly order: OrderChecker
   readonly machines: SimMachine[] = []
   readonly transition = undefined
   readonly goesOn = {
@@ -55,6 +57,7 @@ export class Browsers implements PageOwner {
 
   constructor(simulation: Simulation, profile: Profile) {
     this.simulation = simulation
+    this.order = new OrderChecker(simulation)
     this.profile = profile
     this.settings = profile.settings
     this.prng = {
@@ -131,6 +134,7 @@ export class Browsers implements PageOwner {
     machine.addTab(tab)
     tab.page = page
     this.simulation.trace(page.name, 'opens')
+    this.order.opened(page)
     this.load(page)
   }
 
@@ -275,10 +279,12 @@ export class Browsers implements PageOwner {
       invariants.checkNodes(page, those)
     }
     this.sights.check()
+    this.order.checkShown(page)
   }
 
   died(page: SimPage): void {
     this.simulation.trace(page.name, 'is gone')
+    this.order.left(page)
     for (const invariants of this.#invariants.values()) invariants.forget(page)
   }
 

@@ -16,6 +16,9 @@ import type { RunResult } from '../harness/run-result.ts'
 import { Simulation } from '../../../shared/sim/simulation.ts'
 import type { Trace } from '../../../shared/sim/simulation.ts'
 import { hasSubscribers, Subscribers } from '../harness/subscribers.ts'
+import { OfflineStretches } from '../harness/offline-stretches.ts'
+import { phoneAmong } from '../harness/phones.ts'
+import { untilViolated } from '../harness/violated.ts'
 import type { Browsers } from './browsers.ts'
 import { sectionCommand } from './section-workload.ts'
 import { resolveConflict, edit, pressForceNewCluster, randomCommand } from './workload.ts'
@@ -70,10 +73,21 @@ export async function runQuorumLossSeed({
   subscribers.stop()
   if (simulation.violation === null) await checkClustersMerge(browsers)
   await subscribers.check()
+  if (simulation.violation === null && browsers.copies.length > 0) await untilViolated(() => editOffline(browsers))
   const { violation, steps } = simulation
   const { clusters, unions, restored, borrowed, truth } = browsers
   const counts = { survivors: truth.required.length, listed: truth.listed, sectionCommands: truth.sections.commands }
   return { seed, violation, steps, clusters, unions, restored, borrowed, ...counts }
+}
+
+/** A new phone edits offline, perhaps in a forced cluster. All must then agree on its list. */
+async function editOffline(browsers: CheckedBrowsers): Promise<void> {
+  const stretches = new OfflineStretches(phoneAmong(browsers))
+  await stretches.run(true)
+  if (!(await stretches.wait(SETTLE, () => areMerged(browsers)))) {
+    return browsers.simulation.fail('all come together', describeBrowsers(browsers))
+  }
+  for (const page of browsers.pages) stretches.checkAgreed(page)
 }
 
 /** Parameters with a reliable network and disks, so that only users and devices cause faults. */

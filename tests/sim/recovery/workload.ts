@@ -52,7 +52,7 @@ export function edit(
 }
 
 export function submit(
-  { truth, simulation }: Browsers,
+  { truth, order, simulation }: Browsers,
   page: SimPage,
   client: NonNullable<SimPage['client']>,
   command: Command,
@@ -60,6 +60,7 @@ export function submit(
   const { replica, proposals } = client
   const id = commandId(proposals.session, proposals.nextSeq)
   truth.given(id, command, { page: page.tab, replica })
+  order.made(page, id)
   if (simulation.isTracing) simulation.trace(page.name, `gives ${id} ${JSON.stringify(command)}`)
   void client.submit(packCommand(forLevel(replica.level, { ...command, at: Math.floor(simulation.now / 60_000) })))
   return id

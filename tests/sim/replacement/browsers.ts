@@ -1,4 +1,7 @@
 /** Simulated browsers whose list may get new links. Each link has its own network, as it has its own signaling room. */
+import type { Submitted } from '../../../shared/host/proposals.ts'
+import { commandId, type Command, type CommandResult } from '../../../shared/list/commands.ts'
+import type { AppliedCommand } from '../../../shared/list-client/applied-reporter.ts'
 import { createListNode } from '../../../shared/list-client/create-list.ts'
 import { ListClient, type ListClientEvents } from '../../../shared/list-client/list-client.ts'
 import type { ListReplica } from '../../../shared/list-client/list-replica.ts'
@@ -6,6 +9,7 @@ import { predecessorsAfter, storeSuccessor } from '../../../shared/list-client/s
 import { SESSIONS, EAGER_LEVEL } from '../../../shared/limits.ts'
 import { SimMachine } from '../../../shared/sim/machine.ts'
 import { Network } from '../../../shared/sim/network.ts'
+import { OrderChecker } from '../../../shared/sim/order-checker.ts'
 import { SimPage, type BrowserTab, type PageOwner } from '../../../shared/sim/page.ts'
 import { SimMarkerServer } from '../../../shared/sim/signaling.ts'
 import { Simulation, type Trace } from '../../../shared/sim/simulation.ts'
@@ -44,6 +48,7 @@ export class LinkBrowsers implements PageOwner {
     },
     updateLinks: () => this.#networks.forEach((network) => network.updateLinks()),
   }
+  readonly #order: OrderChecker
   readonly #networks = new Map<string, Network>()
   /** The secrets that were generated to replace a link, as opposed to those of independent copies. */
   readonly #successors = new Set<string>()
@@ -54,6 +59,7 @@ export class LinkBrowsers implements PageOwner {
 
   constructor(seed: number, trace: Trace | null = null) {
     this.simulation = new Simulation({ seed, budget: 300_000, trace })
+    this.#order = new OrderChecker(this.simulation)
     this.server = new SimMarkerServer(this.simulation)
     this.profile = { ...profileOf(seed), sessions: SESSIONS, eagerLevel: EAGER_LEVEL }
     this.settings = this.profile.settings
@@ -127,12 +133,21 @@ export class LinkBrowsers implements PageOwner {
     this.#secrets.set(tab, secret)
     this.simulation.trace(tab.name, `user opens link ${[...this.parents.keys()].indexOf(secret)}`)
     const page = (tab.page = new SimPage(this, machine, tab))
-    const options = this.#optionsOf(page, secret)
+    const options = Object.assign(page.options, this.#optionsOf(page, secret))
     const server = tab.isOlder ? undefined : this.server.connect(page)
     const link = { secret, server, createSecret: () => this.#newSecret(secret), isKept: () => this.isKept }
     const record = { room: options.room, secret, name: '', visitedAt: 0, items: 0, pending: 0, agreedAt: null }
+    const applied = (one: AppliedCommand): void => {
+      this.events.applied?.(one)
+      if (one.command.type === 'skip') return
+      this.#order.applied(commandId(one.session, one.seq), one.index, `${secret} ${page.client?.host.cluster}`)
+    }
+    this.#order.opened(page)
     page.load(
-      (changed) => options.registry.putList(record).then(() => ListClient.open(options, changed, this.events, link)),
+      (changed) =>
+        options.registry
+          .putList(record)
+          .then(() => ListClient.open(options, changed, { ...this.events, applied }, link)),
       (client) => (page.client = client),
     )
     return tab
@@ -140,7 +155,16 @@ export class LinkBrowsers implements PageOwner {
 
   add({ page }: BrowserTab, text: string, after: string | null = null): void {
     this.simulation.answered()
-    void page?.client?.submit(packCommand({ type: 'add', after, text })).then(({ ok }) => ok && this.durable.add(text))
+    if (page === null || page.client === null) return
+    void this.submit(page, { type: 'add', after, text }).result.then(({ ok }) => ok && this.durable.add(text))
+  }
+
+  /** The page must have loaded. */
+  submit(page: SimPage, command: Command): Submitted<CommandResult> {
+    this.simulation.answered()
+    const submitted = page.client!.enqueue(packCommand(command))! // The command is short.
+    this.#order.made(page, commandId(submitted.session, submitted.seq))
+    return submitted
   }
 
   /** Cuts the machine off from all others. Returns a function that reconnects it. */
@@ -167,6 +191,7 @@ export class LinkBrowsers implements PageOwner {
   }
 
   changed(page: SimPage): void {
+    this.#order.checkShown(page)
     if (clientOf(page.seat)?.link.isReplaced === true && !this.#machinesAtReplacement.has(page)) {
       this.#machinesAtReplacement.set(page, this.machines.length)
     }
@@ -181,9 +206,12 @@ export class LinkBrowsers implements PageOwner {
     })
   }
 
+  died(page: SimPage): void {
+    this.#order.left(page)
+  }
+
   retired(): void {}
   settled(): void {}
-  died(): void {}
   crashAtSave(): void {}
 
   #newSecret(parent: string | null): string {
@@ -250,8 +278,11 @@ export class LinkBrowsers implements PageOwner {
   }
 }
 
-/** The id of a machine's user. The simulator's own ids are too short to be recognised in a session name. */
-export const personOn = (machine: number): string => `user-${String(machine).padStart(3, '0')}`
+/**
+ * The id of a machine's user. The simulator's own ids are too short to be recognised in a session name. Like a real id,
+ * it has no `r`, which marks a rank there.
+ */
+export const personOn = (machine: number): string => `self-${String(machine).padStart(3, '0')}`
 
 export const clientOf = ({ page }: BrowserTab): ListClient | null =>
   page?.client instanceof ListClient ? page.client : null

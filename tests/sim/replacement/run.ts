@@ -14,6 +14,7 @@ import { keysOf } from '../../../shared/wire/keys.ts'
 import { Subscribers } from '../harness/subscribers.ts'
 import { clientOf, LinkBrowsers, personOn, successorOf } from './browsers.ts'
 import { EXCLUDED, keyOf, LinkInvariants, NOTHING_LOST, type Change } from './invariants.ts'
+import { runOfflineAcrossLinks } from './offline-stretches.ts'
 
 export interface ReplacementResult {
   readonly seed: number
@@ -80,7 +81,8 @@ class ReplacementRun {
     subscribers.stop()
     await this.#settle(machines.slice(0, EXCLUDED))
     await subscribers.check()
-    const { violation, steps, options } = simulation
+    const { steps, options } = simulation
+    const violation = simulation.violation ?? (await runOfflineAcrossLinks(options.seed, options.trace))
     const counts = { links: browsers.parents.size, edits: browsers.durable.size, ...this.#invariants.answers }
     return { seed: options.seed, violation, steps, ...counts }
   }
@@ -210,7 +212,7 @@ class ReplacementRun {
     const isRepeat =
       command.type !== 'edit' && changes.some((one) => one.command.type === command.type && one.command.id === id)
     this.#trace(tab, `changes ${keyOf(text)}: ${JSON.stringify(command)}`)
-    const { session, seq, result } = client.enqueue(packCommand(command))! // The command is short.
+    const { session, seq, result } = this.#browsers.submit(tab.page!, command)
     const change = { machine, key: keyOf(text), command, session, seq, isAgreed: false }
     changes.push(change)
     if (command.type === 'delete') this.#invariants.deletedItems.add(id)
