@@ -12,6 +12,17 @@ const proposals = inFile('proposals')
 
 export const OUTBOX: readonly Mutant[] = [
   mutant(
+    'a page does not rank its session after those that it finds',
+    'ours',
+    left('if (rank <= rankOf(proposals.session)) return', 'if (rank >= 0) return', 'rankAfter'),
+  ),
+  mutant(
+    "a later page's command overtakes one that waits for its item",
+    'ours',
+    proposals('if (!queue.isFirst && queue.rank > rank && mayBeOvertaken) break', '', '#nextMessage'),
+    proposals('if (!mayBeOvertaken) admitted.set(session, seq)', '', '#nextMessage'),
+  ),
+  mutant(
     'the outbox is forgotten at a reload',
     'ours',
     left('isTaken(one) && ', 'isTaken(one) && taken.size < 0 && ', 'takeOver'),
