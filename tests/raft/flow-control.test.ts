@@ -174,6 +174,17 @@ describe('flow control', () => {
     expect(cluster.applied('C')).toEqual(['one', 'two'])
   })
 
+  test('R20: entries that are queued on a slow link are not sent again when an earlier heartbeat is answered late', () => {
+    const cluster = Cluster.with(['A', 'B']).timeout('A').settle().heartbeat('A').propose('A', 'one')
+    cluster.advance(400).heartbeat('A')
+    const [heartbeat] = cluster.messages({ to: 'B' })
+    cluster.network.take(0)
+    cluster.receive(heartbeat!).deliver({ to: 'A' })
+    expect(withEntries(cluster)).toHaveLength(1)
+    cluster.settle()
+    expect([progressOfB(cluster).state, cluster.applied('B')]).toEqual(['stream', ['one']])
+  })
+
   test('R10: pipelined AppendEntries follow each other without gaps', () => {
     const cluster = Cluster.with(ABC, { settings: { appendBytes: 100 } })
       .timeout('A')
