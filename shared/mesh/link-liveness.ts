@@ -26,6 +26,8 @@ export interface Liveness {
    */
   readonly answeredAt: Millis
   readonly hello: Uint8Array | null
+  /** Until when the link counts as slow, because a large frame has ended a silence that it probably caused (N3d). */
+  readonly slowUntil: Millis
 }
 
 export interface LinkStep {
@@ -37,6 +39,13 @@ export interface LinkStep {
 const ASK_LEAST: Millis = 50
 /** Caps the round-trip estimate. The handshake took at least one round trip, but may have included other delays. */
 const ROUND_TRIP_MAX: Millis = 2_000
+/** A smaller frame causes no timeout at 32 kbit/s. */
+const LARGE_BYTES = 2 * 1024
+/**
+ * A slow link tolerates this `silence`: a whole frame takes four seconds at 32 kbit/s. The mark `lasts` only briefly,
+ * because a busy processor can look the same.
+ */
+const SLOW = { silence: 6_000, lasts: 30_000 } as const
 /** The number of pings per silence timeout. */
 const PINGS = TIMES.linkLost / TIMES.ping
 
@@ -51,6 +60,7 @@ export function startHandshake(now: Millis): Liveness {
     asked: null,
     answeredAt: now,
     hello: null,
+    slowUntil: -Infinity,
   }
 }
 
@@ -67,15 +77,17 @@ export function handleFrame(
       : frame.type === 'answer'
         ? before.asked
         : null
-  const link: Liveness = { ...before, heard: now, granted: false, asked, hello }
+  const isLate = before.name === 'greeting' || now - before.heard >= silence
+  const slowUntil = isLate && payloadBytes(frame) >= LARGE_BYTES ? now + SLOW.lasts : before.slowUntil
+  const link: Liveness = { ...before, heard: now, granted: false, asked, hello, slowUntil }
   const isNew = hello !== null && (before.hello === null || !equalBytes(hello, before.hello))
   const due = now + silence / PINGS
   if (link.name === 'up') return { link, send: frame.type === 'ask' ? ['answer'] : [], event: isNew ? 'hello' : null }
   if (frame.type === 'ask') return { link: { ...link, due }, send: ['ask', 'answer'], event: null }
   if (frame.type !== 'answer') {
-    // The peer is back, so send `ask` now instead of waiting for the timer.
-    const isFresh = link.due > due - ASK_LEAST
-    return isFresh ? stay(link) : { link: { ...link, due }, send: ['ask'], event: null }
+    // The peer is back, so send `ask` now instead of waiting for the timer. One for each frame could fill a slow line.
+    const isBack = before.heard <= before.since && link.due <= due - ASK_LEAST
+    return isBack ? { link: { ...link, due }, send: ['ask'], event: null } : stay(link)
   }
   const answeredAt = now + Math.min(now - before.since, ROUND_TRIP_MAX)
   return { link: { ...link, name: 'up', since: now, due, asked: null, answeredAt }, send: [], event: 'up' }
@@ -132,6 +144,11 @@ export function dueAt(link: Liveness, silence: Millis): Millis {
   return link.name === 'up' ? Math.min(link.due, lostAt(link, silence)) : link.due
 }
 
-const lostAt = ({ heard, asked }: Liveness, silence: Millis): Millis => Math.min(heard, asked ?? Infinity) + silence
+function lostAt({ heard, asked, slowUntil }: Liveness, silence: Millis): Millis {
+  return Math.min(heard, asked ?? Infinity) + Math.max(silence, heard < slowUntil ? SLOW.silence : 0)
+}
+
+const payloadBytes = (frame: ChannelFrame): number =>
+  'message' in frame ? frame.message.byteLength : 'piece' in frame ? frame.piece.byteLength : 0
 
 const stay = (link: Liveness): LinkStep => ({ link, send: [], event: null })

@@ -112,3 +112,43 @@ test.each([0, 5_000])('N16c: a shortened timeout counts from the change, after a
   const link = shortenTimeout(quiet, 6_000, { from: 30_000, to: 1_000, grace })
   expect([6_999, 7_000].map((now) => tickLiveness(link, now + grace, false, 1_000).event)).toEqual([null, 'down'])
 })
+
+describe('Link liveness on a slow line', () => {
+  const message = (bytes: number): ChannelFrame => ({ type: 'whole', message: new Uint8Array(bytes) })
+  const ANSWER: ChannelFrame = { type: 'answer', hello: HELLO }
+  const lost = tickLiveness(handleFrame(startHandshake(0), ANSWER, 0).link, 1_000, false).link
+  /** The link after this frame has ended its silence, and the peer has answered. */
+  const upAfter = (frame: ChannelFrame) => handleFrame(handleFrame(lost, frame, 2_000).link, ANSWER, 2_000).link
+  const survives = (link: Liveness, silence: number) => tickLiveness(link, link.heard + silence, false).event !== 'down'
+
+  test('N3d: a link tolerates six seconds of silence after a large frame has ended one, but not after a small frame', () => {
+    const slow = upAfter(message(8_192))
+    expect([survives(slow, 5_999), survives(slow, 6_000), survives(upAfter(message(100)), 1_000)]).toEqual([
+      true,
+      false,
+      false,
+    ])
+  })
+
+  test('N3d: a link counts as fast again half a minute after the last large frame that was late', () => {
+    const heardUntil = (end: number, every: number) => {
+      let link = upAfter(message(8_192))
+      for (let now = 2_000; now <= end; now += every) link = handleFrame(link, message(8_192), now).link
+      return link
+    }
+    expect([survives(heardUntil(40_000, 200), 1_000), survives(heardUntil(40_000, 2_000), 1_000)]).toEqual([
+      false,
+      true,
+    ])
+  })
+
+  test('N3d: a lost link sends one extra `ask` for the frames that were queued, not one for each', () => {
+    let link = lost
+    const asks = [1_100, 1_160, 1_220].flatMap((now) => {
+      const step = handleFrame(link, message(100), now)
+      link = step.link
+      return step.send
+    })
+    expect(asks).toEqual(['ask'])
+  })
+})
