@@ -7,6 +7,7 @@ import { LIMITS, TIMES } from '../limits.ts'
 import { sessionCreatedAt, ownerOf, rankOf, sessionName } from '../replica/session-name.ts'
 import type { HostedReplica, LastSeq, PendingCommand } from './hosted-replica.ts'
 import type { Millis } from './ports.ts'
+import { SendWindow, wireSize } from './send-window.ts'
 
 export type { PendingCommand } from './hosted-replica.ts'
 
@@ -50,13 +51,15 @@ export class Proposals<R> {
   #own: SessionQueue
   /** Sorted by rank. */
   readonly #older: SessionQueue[] = []
-  #sentTo: string | null = null
+  #sentTo: { readonly leader: NodeId; readonly term: Term } | null = null
   readonly #holds = new Set<HoldReason>()
   #heldUntil: Millis = -Infinity
   /** Lets `due`, which runs after every step, skip scanning the commands in flight. */
   #hasUnsent = false
-  #progressAt: Millis = -Infinity
+  /** When the resend timeout began. Null while no command has waited for a known leader. */
+  #progressAt: Millis | null = null
   #refusedAt: Millis = -Infinity
+  readonly #window = new SendWindow()
 
   constructor(
     session: string,
@@ -226,17 +229,27 @@ export class Proposals<R> {
   }
 
   /**
-   * The commands to propose now. Each is sent once for a leader and term, and again after a refusal or two seconds
-   * without progress. New commands wait until the sessions taken over are complete. The result must be sent as one
+   * The commands to propose now. Each is sent once for a leader and term, and again after a refusal or a timeout.
+   * New commands wait until the sessions taken over are complete. The result must be sent as one
    * message.
    */
   due(leader: NodeId | null, term: Term, now: Millis, checks: SendChecks = NO_CHECKS): readonly Command[] {
-    if (leader === null || this.#isEmpty) return []
-    const to = `${leader} ${term}`
-    if (to !== this.#sentTo) this.resend(now)
-    else if (now - this.#progressAt >= TIMES.resend) this.resend(now)
+    if (leader === null) return []
+    if (leader !== this.#sentTo?.leader || term !== this.#sentTo.term) {
+      this.#sentTo = { leader, term }
+      this.reconnected(now)
+    }
+    if (this.#isEmpty) {
+      this.#heldUntil = -Infinity
+      this.#progressAt = null
+      this.#window.reset()
+      return []
+    }
+    if (now - (this.#progressAt ??= now) >= this.#window.timeout) {
+      this.#window.restart()
+      this.resend(now)
+    }
     if (now < this.#heldUntil || !this.#hasUnsent) return []
-    this.#sentTo = to
     this.#hasUnsent = false
     const first = this.#older.filter(({ isFirst }) => isFirst)
     const queues = this.#older.length > 0 ? this.#older : [this.#own]
@@ -256,6 +269,7 @@ export class Proposals<R> {
     let rank = allowed[0]?.rank ?? 0
     let inFlight = 0
     let batchBytes = 0
+    let windowLeft = this.#window.bytes
     for (const [queue, waitings] of isOrdered
       ? inLogOrder(allowed)
       : allowed.map((one) => [one, one.waiting.values()] as const)) {
@@ -267,10 +281,11 @@ export class Proposals<R> {
         batchBytes += waiting.bytes.length
         // A larger message may be split, and one of its parts lost.
         const isTooLarge = (isOrdered || (!queue.isFirst && rank > allowed[0]!.rank)) && batchBytes > LIMITS.appendBytes
-        if (++inFlight > LIMITS.proposalsInFlight || awaitsBatch || isTooLarge) {
+        if (++inFlight > LIMITS.proposalsInFlight || windowLeft <= 0 || awaitsBatch || isTooLarge) {
           this.#hasUnsent = true
           return commands
         }
+        windowLeft -= wireSize(waiting.bytes)
         mayBeOvertaken ||= waiting.sent
         if (waiting.sent && !isOrdered) continue
         if (queue !== this.#own && this.#isHeldBack(waiting, checks, lastSeq, now)) {
@@ -280,6 +295,7 @@ export class Proposals<R> {
           break
         }
         waiting.sent = true
+        waiting.sentAt ??= now
         const { session, seq, bytes } = waiting
         mayBeOvertaken ||= queue === allowed.at(-1) || seq !== lastSeq(session) + 1 || !checks.isAdmissible(waiting)
         if (!mayBeOvertaken) admitted.set(session, seq)
@@ -304,10 +320,22 @@ export class Proposals<R> {
   /** When to call `due` again if nothing else happens. */
   wakeAt(now: Millis): Millis {
     if (this.#isEmpty) return Infinity
-    return this.#heldUntil > now ? this.#heldUntil : Math.max(this.#progressAt + TIMES.resend, now + 1)
+    return this.#heldUntil > now ? this.#heldUntil : Math.max(this.#resendAt(now), now + 1)
   }
 
-  /** Marks all commands as unsent, for example after reconnecting to the leader. */
+  #resendAt(now: Millis): Millis {
+    return (this.#progressAt ?? now) + this.#window.timeout
+  }
+
+  /** Call for a new connection to the leader. Pending commands are sent again, beginning with a small window. */
+  reconnected(now: Millis): void {
+    if (this.#isEmpty) return
+    for (const waiting of [...this.#older, this.#own].flatMap(inOrder)) waiting.sentAt = undefined
+    this.#window.restart()
+    this.resend(now)
+  }
+
+  /** Marks all commands as unsent. */
   resend(now: Millis): void {
     for (const queue of [...this.#older, this.#own]) for (const waiting of queue.waiting.values()) waiting.sent = false
     this.#hasUnsent = true
@@ -340,7 +368,7 @@ export class Proposals<R> {
     // The refusing node is no longer the leader, or lacks commands that were agreed. Wait for another leader, or for
     // two seconds.
     if (reason === 'not-leader' || (isMissing && expected <= queue.settled)) {
-      this.#heldUntil = Math.max(this.#heldUntil, this.#progressAt + TIMES.resend)
+      this.#heldUntil = Math.max(this.#heldUntil, this.#resendAt(now))
     }
   }
 
@@ -392,6 +420,7 @@ export class Proposals<R> {
     queue.waiting.delete(seq)
     queue.missingSince = null
     this.#progressAt = now
+    if (waiting.sent) this.#window.agreed(waiting.bytes, now - (waiting.sentAt ?? now))
     queue.settled = queue.waiting.size === 0 ? Math.max(queue.settled, seq) : firstSeq(queue) - 1
     if (queue !== this.#own && queue.waiting.size === 0) {
       this.#older.splice(this.#older.indexOf(queue), 1)
@@ -438,6 +467,8 @@ export class Proposals<R> {
 
 export interface WaitingCommand extends PendingCommand {
   sent: boolean
+  /** When the command was first sent to this leader over this connection. */
+  sentAt?: Millis | undefined
   /** When the command was first held back because a command that it depends on is missing. */
   earlySince?: Millis
   readonly settle: ((result: unknown) => void) | null

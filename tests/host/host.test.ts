@@ -136,6 +136,22 @@ describe('E26: a tab that loses its signaling connection', () => {
     expect(fixture.host.main?.role).toMatchObject({ name: 'follower', leader: 'n2', reason: 'leader-gone' })
   })
 
+  test("C1a: pending commands are resent over a new link to the leader's tab, but not when another tab connects", async () => {
+    const fixture = new HostFixture('n1')
+    const proposals = () => fixture.sent.flatMap(messagesOf).filter(({ type }) => type === 'Propose').length
+    fixture.connect('t2', CLUSTER, first('n2'))
+    await fixture.receive('t2', heartbeat('n2'))
+    void fixture.host.options.proposals.submit(Uint8Array.of(1), 0)
+    fixture.host.propose()
+    await fixture.pass(0)
+    fixture.connect('t3', CLUSTER, first('n3'))
+    await fixture.pass(0)
+    expect(proposals()).toBe(1)
+    fixture.connect('t2', CLUSTER, first('n2'))
+    await fixture.pass(0)
+    expect(proposals()).toBe(2)
+  })
+
   test("a follower does not suspect its leader when the leader's former tab loses signaling", async () => {
     const fixture = new HostFixture('n1')
     fixture.connect('t2', CLUSTER, first('n2'))

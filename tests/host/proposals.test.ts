@@ -177,6 +177,7 @@ describe('Proposals: numbering', () => {
 
   test('C1: limits the commands in flight, and sends the next when one is agreed', () => {
     const proposals = one()
+    proposals.due('L', 1, 0)
     for (let k = 0; k <= LIMITS.proposalsInFlight; k++) void proposals.submit(bytes(1), 0)
     expect(proposals.due('L', 1, 0).length).toBe(LIMITS.proposalsInFlight)
     expect(proposals.due('L', 1, 0)).toEqual([])
@@ -442,5 +443,57 @@ describe('Proposals: the order of successive sessions', () => {
   test('C22: sessions that wait for a missing item time out together', () => {
     const { sent } = withSessions(A, B, C)
     expect([0, 499, 500].map((now) => sent({ isEarly: () => true }, now))).toEqual([[], [], [A, B, C]])
+  })
+})
+
+describe('Proposals: the window for a backlog', () => {
+  /** With its header, each command has 256 bytes, so the first window holds eight. */
+  const withCommands = (count: number, leaderKnownAt: number | null = null) => {
+    const proposals = one()
+    if (leaderKnownAt !== null) proposals.due('L', 1, leaderKnownAt)
+    const submit = () => Array.from({ length: count }, () => proposals.submit(new Uint8Array(208), 0))
+    /** Sends what is due at `now`, and agrees on it `took` later. Returns how many commands that were. */
+    const round = (now: number, took: number | null) => {
+      const sent = seqs(proposals.due('L', 1, now))
+      if (took !== null) for (const seq of sent) proposals.applied('new', seq, 'ok', now + took)
+      return sent.length
+    }
+    submit()
+    return { proposals, submit, round }
+  }
+
+  test('C1b: a paste goes out at once to a known leader, even after a long pause', () => {
+    expect(withCommands(500, 0).round(60_000, null)).toBe(500)
+  })
+
+  test('C1b: the window for a backlog doubles with each prompt round trip, and ends with the backlog', () => {
+    const { submit, round, proposals } = withCommands(120)
+    expect([0, 100, 200, 300].map((now) => round(now, 100))).toEqual([8, 16, 32, 64])
+    proposals.due('L', 1, 400)
+    submit()
+    submit()
+    expect(round(500, null)).toBe(240)
+  })
+
+  test('C1b: the window stops growing when commands queue up', () => {
+    const { round } = withCommands(120)
+    expect([round(0, 500), round(500, 1_000), round(1_500, 1_000)]).toEqual([8, 16, 16])
+  })
+
+  test('C1b: a timeout resends only the first window of a paste', () => {
+    const { round } = withCommands(500, 0)
+    expect([round(0, null), round(TIMES.resend, null)]).toEqual([500, 8])
+  })
+
+  test('C1a: a round trip of three seconds causes no timeout once it has been measured', () => {
+    const { round } = withCommands(120)
+    expect([round(0, 3_000), round(3_000, null), round(5_999, null), round(9_000, null)]).toEqual([8, 16, 0, 8])
+  })
+
+  test('C1b: resending after the read for a condition leaves the window open', () => {
+    const { proposals, round } = withCommands(500, 0)
+    round(0, null)
+    proposals.resend(100)
+    expect(round(100, null)).toBe(500)
   })
 })

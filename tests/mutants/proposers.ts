@@ -6,16 +6,8 @@ const proposals = inFile('proposals')
 const host = inFile('host')
 
 export const PROPOSERS: readonly Mutant[] = [
-  mutant(
-    'a new leader is not sent the waiting commands',
-    'ours',
-    proposals('if (to !== this.#sentTo) this.resend(now)\n    else if', 'if', 'due'),
-  ),
-  mutant(
-    'a lost command is never sent again',
-    'ours',
-    proposals('else if (now - this.#progressAt >= TIMES.resend) this.resend(now)', '', 'due'),
-  ),
+  mutant('a new leader is not sent the waiting commands', 'ours', proposals('this.reconnected(now)', '', 'due')),
+  mutant('a lost command is never sent again', 'ours', proposals('>= this.#window.timeout', '>= Infinity', 'due')),
   mutant(
     'a refused command counts as sent',
     'ours',
