@@ -451,7 +451,9 @@ describe('Proposals: the window for a backlog', () => {
   const withCommands = (count: number, leaderKnownAt: number | null = null) => {
     const proposals = one()
     if (leaderKnownAt !== null) proposals.due('L', 1, leaderKnownAt)
-    const submit = () => Array.from({ length: count }, () => proposals.submit(new Uint8Array(208), 0))
+    const submit = () => {
+      for (let k = 0; k < count; k++) void proposals.submit(new Uint8Array(208), 0)
+    }
     /** Sends what is due at `now`, and agrees on it `took` later. Returns how many commands that were. */
     const round = (now: number, took: number | null) => {
       const sent = seqs(proposals.due('L', 1, now))

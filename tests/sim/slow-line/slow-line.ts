@@ -1,0 +1,159 @@
+/** A computer on a fast line and a phone on a throttled one, with the real mesh, in virtual time. */
+import { localSignaling } from '../../../server/keeper/readable/local-signaling.ts'
+import type { Clock, Millis } from '../../../shared/host/ports.ts'
+import { initializeStore } from '../../../shared/keeper/encrypted/decisions.ts'
+import { EncryptedStore } from '../../../shared/keeper/encrypted/store.ts'
+import { serveList } from '../../../shared/keeper/list-member.ts'
+import { portsOn } from '../../../shared/keeper/ports.ts'
+import { WALL_ORIGIN } from '../../../shared/sim/clock.ts'
+import { FAST } from '../encrypted/deployment.ts'
+import { SECRET, STORE_KEY } from '../encrypted/secret.ts'
+import { listApp, roomApp, type Device, type GroupApp } from '../group/apps.ts'
+import { SignalMeter } from '../group/signal-meter.ts'
+
+export interface SlowLineOptions {
+  readonly app: 'unkept list' | 'readable list' | 'encrypted list' | 'unkept room' | 'kept room'
+  /** Without it, the devices can make no direct link. */
+  readonly isDirect?: boolean
+  /** In kbit/s, in each direction. */
+  readonly bandwidth: number
+  readonly seed?: number
+}
+
+const BACKLOG = 300
+const POLL: Millis = 100
+const WAIT_MAX: Millis = 120_000
+
+/** Each scenario resolves to the time that the slow device needs, or to Infinity after two minutes. */
+export const SCENARIOS = {
+  async 'sends 300 offline edits'(options: SlowLineOptions): Promise<Millis> {
+    const line = await SlowLine.create(options, 20)
+    const phone = await line.awayPhone()
+    for (let k = 0; k < BACKLOG; k++) phone.add()
+    await line.app.wait(2_000)
+    line.setBandwidth(phone.tab.page.machine, options.bandwidth)
+    return line.until(() => phone.items === 20 + BACKLOG)
+  },
+  async 'catches up on 300 edits'(options: SlowLineOptions): Promise<Millis> {
+    const line = await SlowLine.create(options, 20)
+    const phone = await line.awayPhone()
+    await line.fill(20 + BACKLOG)
+    line.setBandwidth(phone.tab.page.machine, options.bandwidth)
+    return line.edit(phone, 20 + BACKLOG)
+  },
+  async 'first opens 300 items'(options: SlowLineOptions): Promise<Millis> {
+    const line = await SlowLine.create(options, BACKLOG)
+    line.setBandwidth(line.first.tab.page.machine + 1, options.bandwidth)
+    return line.join()
+  },
+  async 'serves 300 items to a fast newcomer'(options: SlowLineOptions): Promise<Millis> {
+    const line = await SlowLine.create(options, BACKLOG)
+    line.setBandwidth(line.first.tab.page.machine, options.bandwidth)
+    return line.join()
+  },
+}
+
+class SlowLine {
+  readonly app: GroupApp
+  first!: Device
+
+  private constructor({ app, isDirect = false, seed = 1 }: SlowLineOptions) {
+    this.app = (app.endsWith('list') ? listApp : roomApp)(seed, app === 'encrypted list' || app === 'kept room')
+    const { deployment } = this.app
+    const { simulation, server, profile, directLinks } = deployment
+    Object.assign(profile.network, { delayMin: 50, delayMax: 50, handshake: [400, 400] })
+    Object.assign(profile.disk, { saveMin: 1, saveMax: 1 })
+    // Real ids are long, and every command carries one.
+    const ids = simulation.prng('long ids')
+    simulation.randomId = () => Array.from({ length: 32 }, () => ids.below(16).toString(16)).join('')
+    void new SignalMeter(simulation, server.accept()!, false)
+    directLinks.block((...ends) => !isDirect || ends.some(({ machine }) => deployment.routeOf(machine).up === 0))
+  }
+
+  static async create(options: SlowLineOptions, items: number): Promise<SlowLine> {
+    const line = new SlowLine(options)
+    line.first = await line.app.create()
+    if (options.app === 'readable list') await line.#startReadableKeeper()
+    await line.fill(items)
+    await line.app.wait(3_000)
+    return line
+  }
+
+  setBandwidth(machine: number, kbitPerSecond: number): void {
+    const { deployment } = this.app
+    const rate = Math.min(kbitPerSecond / 8, FAST)
+    Object.assign(deployment.routeOf(machine), { up: rate, down: rate })
+    deployment.directLinks.updateLinks()
+  }
+
+  /** The first device adds items until there are this many. */
+  async fill(items: number): Promise<void> {
+    for (let k = this.first.items; k < items; k++) this.first.add()
+    if ((await this.until(() => this.first.items === items)) === Infinity) throw new Error('the items were not agreed')
+  }
+
+  /** A member that has lost its signal so long ago that the others go on without it. */
+  async awayPhone(): Promise<Device> {
+    const phone = await this.app.open()
+    await this.app.wait(8_000)
+    this.first.host!.idle.recordActivity()
+    await this.app.wait(2_000)
+    this.setBandwidth(phone.tab.page.machine, 0)
+    await this.app.wait(40_000)
+    return phone
+  }
+
+  /** The time until a newcomer has the backlog, and an edit of its own is agreed. */
+  async join(): Promise<Millis> {
+    const newcomer = await this.app.open()
+    const opening = await this.until(() => newcomer.items === BACKLOG)
+    return opening === Infinity ? opening : opening + (await this.edit(newcomer, BACKLOG))
+  }
+
+  edit(device: Device, itemsBefore: number): Promise<Millis> {
+    device.add()
+    return this.until(() => device.items === itemsBefore + 1)
+  }
+
+  async until(holds: () => boolean): Promise<Millis> {
+    const { simulation } = this.app.deployment
+    const start = simulation.now
+    while (!holds()) {
+      if (simulation.now - start >= WAIT_MAX) return Infinity
+      await this.app.wait(POLL)
+    }
+    return simulation.now - start
+  }
+
+  async #startReadableKeeper(): Promise<void> {
+    const { simulation, server } = this.app.deployment
+    const prng = simulation.prng('keeper')
+    const clock: Clock = {
+      now: () => simulation.now,
+      wall: () => WALL_ORIGIN + Math.floor(simulation.now),
+      random: () => prng.between(0, 1),
+      wake(at, run) {
+        const event = simulation.at(at, () => {
+          simulation.touch()
+          run()
+        })
+        return () => void (event.run = null)
+      },
+    }
+    const randomId = (): string => simulation.randomId()
+    const store = new EncryptedStore(STORE_KEY, null, async () => {})
+    await initializeStore(store, 'server', randomId)
+    let leads = (): boolean => false
+    void serveList(portsOn(store, clock, randomId)(), SECRET, {
+      hasUnlimitedSignals: true,
+      signalingFor: (request) =>
+        localSignaling(
+          ({ tab }, listener) => server.accept()!.takeSeat(tab, listener),
+          request,
+          clock,
+          () => {},
+        ),
+    }).then(({ client }) => (leads = () => client.status.role === 'leader'))
+    if ((await this.until(() => leads())) === Infinity) throw new Error('the keeper does not lead')
+  }
+}
