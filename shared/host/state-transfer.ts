@@ -19,6 +19,7 @@ import {
 import { PROTOCOL_SINCE } from '../wire/protocol.ts'
 import type { HostContext } from './host-context.ts'
 import { hasKnownLeader } from './hosted-nodes.ts'
+import type { HostedReplica } from './hosted-replica.ts'
 import type { Millis, TabId } from './ports.ts'
 import type { Reports } from './peer-reports.ts'
 import type { PeerTab } from './routes.ts'
@@ -200,14 +201,9 @@ const CHUNKS_PER_SECOND = 64
 /** How long a state stays cached after the last chunk, so that all chunks come from the same state. */
 const CACHE_MS: Millis = 10_000
 
-interface LentState extends Pick<Lend, 'index' | 'hash'> {
-  readonly bytes: Uint8Array
-  readonly covered: NonNullable<Lend['covered']>
-}
-
 export class StateSender {
   readonly #host: HostContext
-  #state: LentState | null = null
+  #state: Snapshot | null = null
   #cancelEviction: (() => void) | null = null
   #served = { since: -Infinity, pieces: new Map<TabId, number>() }
 
@@ -237,7 +233,8 @@ export class StateSender {
     const from = state.index === index && offset < state.bytes.length ? offset : 0
     const bytes = state.bytes.subarray(from, from + LIMITS.chunkBytes)
     const voters = configurationOf(main).voters.map(({ node }) => ({ node, person: routes.personOf(node) }))
-    const covered = isForDisplay ? null : state.covered
+    const { term, time, configuration } = state
+    const covered = isForDisplay ? null : { term, time, configuration }
     return frames.send(
       tab,
       encodeLend({
@@ -273,29 +270,23 @@ export class StateSender {
   }
 
   /** The cached state while a transfer is in progress, otherwise the newest. */
-  #stateFor(main: RaftNode, index: Index): LentState | null {
+  #stateFor(main: RaftNode, index: Index): Snapshot | null {
     const { clock, replica } = this.#host.options
     if (this.#state === null || (index === 0 && this.#state.index !== replica.lastApplied)) {
-      this.#state = this.#newest(main)
+      this.#state = appliedSnapshot(main, replica)
     }
     this.#cancelEviction?.()
     this.#cancelEviction = clock.wake(clock.now() + CACHE_MS, () => (this.#state = null))
     return this.#state
   }
+}
 
-  /** A snapshot of the applied state only, because later entries may never be committed. */
-  #newest({ log, configurations }: RaftNode): LentState | null {
-    const { replica } = this.#host.options
-    const index = replica.lastApplied
-    const last = index === log.base.index ? log.base : log.at(index)
-    const configuration = configurations.findLast((placed) => placed.index <= index)
-    const bytes = index === 0 || last === null || configuration === undefined ? null : replica.snapshot()
-    if (bytes === null) return null
-    return {
-      index,
-      bytes,
-      hash: hashOf(bytes),
-      covered: { term: last!.term, time: last!.time, configuration: configuration! },
-    }
-  }
+/** A snapshot of the applied state only, because later entries may never be committed. Null if there is no state. */
+export function appliedSnapshot({ log, configurations }: RaftNode, replica: HostedReplica): Snapshot | null {
+  const index = replica.lastApplied
+  const last = index === log.base.index ? log.base : log.at(index)
+  const configuration = configurations.findLast((placed) => placed.index <= index)
+  if (index === 0 || last === null || configuration === undefined) return null
+  const bytes = replica.snapshot()
+  return bytes && { index, term: last.term, time: last.time, configuration, bytes, hash: hashOf(bytes) }
 }

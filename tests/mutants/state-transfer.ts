@@ -9,7 +9,7 @@ export const LENDING: readonly Mutant[] = [
   mutant(
     'the whole log is lent, not what is applied',
     'ours',
-    lending('const index = replica.lastApplied', 'const index = log.lastIndex', '#newest'),
+    lending('const index = replica.lastApplied', 'const index = log.lastIndex', 'appliedSnapshot'),
   ),
   mutant(
     'a node that receives a state transfer stays in its old term',

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { GroupOptions } from './group/group.ts'
 import { measureGroup, missedAims, SLOW_WAIT } from './group/measure.ts'
-import { arriveAndEdit, frozenFirstTab, growAndShrink } from './group/scenarios.ts'
+import { arriveAndEdit, frozenFirstTab, growAndShrink, joinBusyRoom } from './group/scenarios.ts'
 
 test.each<GroupOptions>([
   { app: 'list', size: 30, blocked: 'all' },
@@ -29,3 +29,15 @@ test('N10: twenty blocked devices get the list and edit it within the rate limit
   expect(wait).toBeLessThanOrEqual(SLOW_WAIT)
   expect(firstEdit).toBeLessThan(Infinity)
 })
+
+test.each([
+  ['none', [600, 150]],
+  ['all', [600]],
+] as const)(
+  'I10d: a newcomer has a room within 3 s and 1.5 MiB after 600 commands of 5 kB, with %s of the devices blocked',
+  async (blocked, counts) => {
+    const { wait, bytes } = await joinBusyRoom(blocked, counts)
+    expect(wait).toBeLessThanOrEqual(3_000)
+    expect(bytes).toBeLessThanOrEqual(1.5 * 1024 * 1024)
+  },
+)

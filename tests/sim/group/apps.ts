@@ -22,6 +22,8 @@ export interface Device {
   readonly senders?: Set<string>
   add(): void
   send?(): void
+  /** In a room, replaces the first item. */
+  replace?(text: string): void
 }
 
 export interface GroupApp {
@@ -63,7 +65,13 @@ interface Items {
   items: string[]
 }
 
-const ROOM = { start: { items: [] }, commands: { add: (state: Items, text: string) => state.items.push(text) } }
+const ROOM = {
+  start: { items: [] },
+  commands: {
+    add: (state: Items, text: string) => state.items.push(text),
+    replace: (state: Items, text: string) => void (state.items[0] = text),
+  },
+}
 
 export function roomApp(seed: number, isKept: boolean): GroupApp {
   const scenario = new Scenario<Items>(ROOM, seed)
@@ -107,6 +115,10 @@ class Player extends RoomPage<Items> implements Device {
 
   add(): void {
     this.page.deliver(() => void this.room!.do['add']!('.'.repeat(ITEM_LENGTH)))
+  }
+
+  replace(text: string): void {
+    this.page.deliver(() => void this.room!.do['replace']!(text))
   }
 
   send(): void {

@@ -39,3 +39,29 @@ export async function arriveAndEdit(options: GroupOptions): Promise<{ wait: numb
   const { longestWait: wait } = await group.arrive(options.size - 1, 10_000)
   return { wait, firstEdit: await group.edit() }
 }
+
+/**
+ * For each count, a room's only text, of 5 kB, is replaced that many times, and a newcomer arrives. It finds only the
+ * previous newcomer, whose log begins with a snapshot. Resolves to the worst wait and download.
+ */
+export async function joinBusyRoom(
+  blocked: GroupOptions['blocked'],
+  counts: readonly number[],
+): Promise<{ wait: number; bytes: number }> {
+  const group = await Group.create({ app: 'room', size: counts.length + 1, blocked })
+  const worst = { wait: 0, bytes: 0 }
+  for (const count of counts) {
+    const author = group.devices[0]!
+    for (let k = 0; k < count; k++) {
+      author.replace!(''.padEnd(5_000, `${k} `))
+      await group.pass(20)
+    }
+    await group.edit(author)
+    if (group.devices.length > 1) group.remove(author, 'close')
+    await group.pass(1_000)
+    worst.wait = Math.max(worst.wait, (await group.arrive(1, 0)).longestWait)
+    if (group.devices.at(-1)!.items === 0 || (await group.edit()) === Infinity) return { ...worst, wait: Infinity }
+    worst.bytes = Math.max(worst.bytes, group.devices.at(-1)!.host!.frames.bytes.received)
+  }
+  return worst
+}
