@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { APPS, fullSizeOf } from './group/group.ts'
 import { measureGroup, missedAims, SLOW_WAIT } from './group/measure.ts'
-import { arriveAndEdit, frozenFirstTab } from './group/scenarios.ts'
+import { arriveAndEdit, frozenFirstTab, loseHolders } from './group/scenarios.ts'
 
 describe.each(APPS)('a %s', (app) => {
   const thirty = { app, size: 30, blocked: 'all' } as const
@@ -24,4 +24,11 @@ describe.each(APPS)('a %s', (app) => {
     const { wait, firstEdit } = await arriveAndEdit({ ...thirty, size: fullSizeOf(app) })
     expect(wait + firstEdit).toBeLessThanOrEqual(15_000)
   })
+})
+
+test('K40b: among thirty devices, an edit takes two or three seconds without the holder, and a busy one stays', async () => {
+  const { takeovers, hidden, visible } = await loseHolders(30)
+  expect(takeovers).toBe(0)
+  expect(hidden).toBeLessThanOrEqual(2_000)
+  expect(visible).toBeLessThanOrEqual(3_000)
 })

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { GroupOptions } from './group/group.ts'
 import { measureGroup, missedAims, SLOW_WAIT } from './group/measure.ts'
-import { arriveAndEdit, frozenFirstTab, growAndShrink, joinBusyRoom } from './group/scenarios.ts'
+import { arriveAndEdit, frozenFirstTab, growAndShrink, joinBusyRoom, loseHolders } from './group/scenarios.ts'
 
 test.each<GroupOptions>([
   { app: 'list', size: 30, blocked: 'all' },
@@ -41,3 +41,10 @@ test.each([
     expect(bytes).toBeLessThanOrEqual(1.5 * 1024 * 1024)
   },
 )
+
+test('K40b: among twenty devices, an edit takes two or three seconds without the holder, and a busy one stays', async () => {
+  const { takeovers, hidden, visible } = await loseHolders(20)
+  expect(takeovers).toBe(0)
+  expect(hidden).toBeLessThanOrEqual(2_000)
+  expect(visible).toBeLessThanOrEqual(3_000)
+})

@@ -3,8 +3,8 @@
  * It takes both signs: on a slow network answers are late but heartbeats keep coming, and an idle keeper is silent.
  */
 import type { Clock, Millis, TabId } from '../../host/ports.ts'
-import { LATE_MS } from '../../raft/adaptive-timeout.ts'
-import type { RaftNode } from '../../raft/node.ts'
+import { LATE_MS, minPace } from '../../raft/adaptive-timeout.ts'
+import { paced, type RaftNode } from '../../raft/node.ts'
 import { KEEPER_PACE } from './keeper-run.ts'
 
 interface AnswerWatchPorts {
@@ -13,8 +13,6 @@ interface AnswerWatchPorts {
   readonly onOverdue: () => void
 }
 
-/** The interval between two heartbeats, plus the minimum election timeout for jitter. */
-const SILENCE: Millis = 350
 /** A command is overdue after this multiple of the usual time. */
 const MARGIN = 1.5
 /** The usual time until one has been measured. */
@@ -62,18 +60,23 @@ export class AnswerWatch {
     this.#cancelTimer = null
   }
 
-  /** Null unless this tab follows a leader at the keeper's usual pace. At any other, the election timeout fits. */
+  /**
+   * Null unless this tab follows a leader at the keeper's usual pace for this many members (E31a). At any other, the
+   * leader is busy or has other voters, and the election timeout fits.
+   */
   get #heardAt(): Millis | null {
     const node = this.#ports.node()
-    return node?.role.name === 'follower' && node.role.leader !== null && node.pace === KEEPER_PACE
-      ? node.role.heardAt
-      : null
+    if (node?.role.name !== 'follower' || node.role.leader === null) return null
+    return node.pace === Math.max(KEEPER_PACE, minPace(node)) ? node.role.heardAt : null
   }
 
   get #dueAt(): Millis {
     const heardAt = this.#heardAt
     if (heardAt === null || this.#keeper === undefined || this.#pending === 0) return Infinity
-    return Math.max(heardAt + SILENCE, this.#since + MARGIN * (this.#usual ?? FIRST_ESTIMATE))
+    const node = this.#ports.node()!
+    // The interval between two heartbeats, plus the minimum election timeout for jitter.
+    const silence = paced(node, node.settings.heartbeat) + node.settings.electionMin
+    return Math.max(heardAt + silence, this.#since + MARGIN * (this.#usual ?? FIRST_ESTIMATE))
   }
 
   #measure(took: Millis): void {

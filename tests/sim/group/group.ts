@@ -84,6 +84,11 @@ export class Group {
     )!
   }
 
+  /** How many times the server has granted the encrypted log. */
+  get grants(): number {
+    return this.#app.deployment.server.grants
+  }
+
   get haveMet(): boolean {
     return this.devices.every(({ others }) => others === this.devices.length - 1)
   }
@@ -149,6 +154,12 @@ export class Group {
     this.devices.splice(this.devices.indexOf(device), 1)
     if (how === 'freeze') device.tab.page.freeze()
     else device.tab[how]()
+  }
+
+  /** The page runs nothing for this long, as during a long task. */
+  stall({ tab: { page } }: Device, duration: Millis): void {
+    page.freeze()
+    this.#app.deployment.simulation.after(duration, () => page.thaw())
   }
 
   /** The signals a second at the server while `work` runs. */

@@ -1,4 +1,5 @@
 /** Scripted runs of a group. Times are virtual milliseconds, and Infinity if the event never happened. */
+import type { Device } from './apps.ts'
 import { Group, type GroupOptions } from './group.ts'
 
 /** The first tab freezes once a few devices have the list. Resolves to the longest wait of those that come then. */
@@ -64,4 +65,33 @@ export async function joinBusyRoom(
     worst.bytes = Math.max(worst.bytes, group.devices.at(-1)!.host!.frames.bytes.received)
   }
   return worst
+}
+
+/**
+ * In a kept list, the holder freezes while visible, and the next one while hidden. The third stalls before each of
+ * several edits. Resolves to the time of the edit after each freeze, and to how often the stalls moved the log.
+ */
+export async function loseHolders(size: number): Promise<{ takeovers: number; hidden: number; visible: number }> {
+  const group = await Group.create({ app: 'kept list', size, blocked: 'none' })
+  const edit = (holder: Device): Promise<number> => group.edit(group.devices.findLast((device) => device !== holder))
+  const freeze = async (isHidden: boolean): Promise<number> => {
+    await group.pass(3_000)
+    const holder = group.leader
+    await edit(holder)
+    holder.tab.setHidden(isHidden)
+    await group.pass(isHidden ? 1_000 : 0)
+    group.remove(holder, 'freeze')
+    return edit(holder)
+  }
+  await group.arrive(size - 1, 2_000)
+  const [visible, hidden] = [await freeze(false), await freeze(true)]
+  await group.pass(2_000)
+  const { grants } = group
+  // The author asks for the log (K40b), and the holder answers the probe just in time (K41).
+  for (let k = 0; k < 3; k++) {
+    group.stall(group.leader, 1_200)
+    await edit(group.leader)
+    await group.pass(300)
+  }
+  return { visible, hidden, takeovers: group.grants - grants }
 }
