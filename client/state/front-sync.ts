@@ -14,6 +14,7 @@ import { readKeptList, type KeptList } from '../tab/read-kept-list.ts'
 import type { ListSummary, SyncState } from '../view.ts'
 import { countList, lacksCounted } from './count-list.ts'
 import type { StoredSummary } from './front-page.ts'
+import { planSync, type SyncFacts, type SyncPlan } from './front-plan.ts'
 import { countsOf, storeCounts, visitLock } from './list-counts.ts'
 import { OverwrittenTexts } from './overwritten-text.ts'
 import { Refusals } from './refused-edits.ts'
@@ -39,6 +40,7 @@ interface CountedList extends StoredSummary {
 
 /** Longer than a visit by another tab. */
 const LOCK_TIMEOUT_MS = 25_000
+const STATE_OF_PLAN = { update: 'updating', check: 'checking', ask: 'checking', current: 'current' } as const
 
 export class FrontSync {
   readonly #browser: Browser & { readonly replication: typeof REPLICA }
@@ -102,27 +104,25 @@ export class FrontSync {
   }
 
   /** Reports how this browser's copy compares with the server's. Resolves to what a visit has to do, if anything. */
-  async #compare({ record, summary, kept, expectsLog }: CountedList): Promise<'sync' | 'ask' | null> {
+  async #compare({ record, summary, kept, expectsLog }: CountedList): Promise<SyncPlan | null> {
     const isKept = summary.serverCopy === 'present'
     if (typeof kept === 'string' && !isKept && summary.isOnlyLink !== true) {
       this.#report(record, { sync: undefined })
       return null
     }
     const here = await storedState(this.#browser, record.room)
-    const there = typeof kept === 'string' ? null : await kept.replica()
     const pending = here?.pending ?? []
-    // Only the user can send the edit of an expired session again.
-    const mustSend = pending.some(({ session }) => here?.replica.isExpired(session) === false)
-    const differs = there !== null && (here === null || contentsOf(here.replica) !== contentsOf(there))
-    const mustFetch = summary.isOnlyLink === true || (there === null && (here === null || this.#options.isThorough))
-    const mustSync = kept !== 'no-reply' && (mustSend || differs || mustFetch)
-    // A replaced link, a Stop, a lost folder and a server of 0.7.0 all give this answer.
-    const mustAsk = kept === 'not-here' && (expectsLog || this.#hasMissedKeptList)
-    let sync: SyncState
-    if (mustSync || mustAsk) sync = differs ? 'updating' : 'checking'
-    else sync = there === null ? await this.#withoutServer(record) : 'current'
+    const plan = planSync({
+      log: await compareLog(kept, here?.replica),
+      copy: summary.isOnlyLink === true ? 'only-link' : here === null ? 'none' : 'stored',
+      // Only the user can send the edit of an expired session again.
+      hasEditsToSend: pending.some(({ session }) => here?.replica.isExpired(session) === false),
+      isThorough: this.#options.isThorough,
+      mayBeLost: expectsLog || this.#hasMissedKeptList,
+    })
+    const sync = plan === 'unconfirmed' ? await this.#withoutServer(record) : STATE_OF_PLAN[plan]
     this.#report(record, { sync, pending: pending.length, needsDecision: await this.#needsDecision(record) })
-    return mustSync ? 'sync' : mustAsk ? 'ask' : null
+    return plan === 'current' || plan === 'unconfirmed' ? null : plan
   }
 
   async #visitAlone(list: CountedList): Promise<void> {
@@ -164,9 +164,9 @@ export class FrontSync {
     if (end === 'current') return 'current'
     if (end === 'not-kept') return 'missing'
     if (end === 'replaced') return undefined
-    const there = typeof kept === 'string' ? null : await kept.replica()
-    if (there === null) return this.#withoutServer(record)
-    return here !== undefined && contentsOf(here) === contentsOf(there) ? 'current' : 'behind'
+    const log = await compareLog(kept, here)
+    if (log === 'same') return 'current'
+    return log === 'different' ? 'behind' : this.#withoutServer(record)
   }
 
   async #withoutServer(record: ListRecord): Promise<SyncState> {
@@ -186,6 +186,13 @@ export class FrontSync {
   #report({ room }: ListRecord, findings: SyncFindings): void {
     if (!this.#options.signal.aborted) this.#options.report(room, findings)
   }
+}
+
+async function compareLog(kept: CountedList['kept'], here?: ListReplica): Promise<SyncFacts['log']> {
+  if (typeof kept === 'string') return kept
+  const there = await kept.replica()
+  if (there === null) return 'incomplete'
+  return here !== undefined && contentsOf(here) === contentsOf(there) ? 'same' : 'different'
 }
 
 /** Leaves out the log's position: every visit appends to the log, so two front pages would wake each other for ever. */
