@@ -106,6 +106,23 @@ test.each([
   },
 )
 
+test('Back, like a restored tab, opens the cached page without waiting for the server', async () => {
+  const server = await serve()
+  // Otherwise the HTTP cache would answer in place of the server.
+  let answer = proxyOf(server.port, '', { 'cache-control': 'no-store' })
+  const proxy = await listen((request, response) => answer(request, response))
+  const url = `http://proxy.localhost:${proxy.port}/`
+  const page = await storedPage(url)
+  // A worker that waited for this answer would show it.
+  answer = (_, response) => void response.writeHead(200, { 'content-type': 'text/html' }).end('<p>The proxy</p>')
+  await page.goto(`${url}elsewhere`)
+  await page.goBack()
+  expect(await isOurs(page)).toBe(true)
+  await page.reload()
+  expect(await page.textContent('p')).toBe('The proxy')
+  await Promise.all([proxy.close(), server.close()])
+})
+
 test('a move that an open page discovers marks the cached page as stale, so that the front page offers it', async () => {
   const server = await serve()
   const location = `http://localhost:${server.port}/`
