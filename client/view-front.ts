@@ -23,6 +23,8 @@ export interface ListSummary extends Elsewhere {
   readonly isOnlyLink?: boolean
   /** Undefined if no server keeps the list. */
   readonly sync?: SyncState | undefined
+  /** The server should have the list, but has not provided it yet, so the counts may be old. Never while offline. */
+  readonly isStale?: boolean
   /** Only this browser has a refused text or a conflict, which the list's page shows. */
   readonly needsDecision?: boolean
 }

@@ -21,7 +21,7 @@ import { Refusals } from './refused-edits.ts'
 import { visitList } from './visit-list.ts'
 
 /** Never stored, because it holds only for the server that has just answered. */
-export type SyncFindings = Partial<Pick<ListSummary, 'sync' | 'pending' | 'needsDecision'>>
+export type SyncFindings = Partial<Pick<ListSummary, 'sync' | 'pending' | 'needsDecision' | 'isStale'>>
 
 interface SyncOptions {
   /** Aborted when the page is hidden, or a list is opened or forgotten. */
@@ -92,14 +92,13 @@ export class FrontSync {
     if (stored !== null) count(stored.list)
     if (!mayBeKept) return null
     const kept = expectsLog || navigator.onLine ? await readKeptList(browser, record, expectsLog) : 'no-reply'
-    if (typeof kept === 'string' || signal.aborted || kept.version === countsOf(record)?.version) {
-      return { ...list, kept }
-    }
-    const replica = await kept.replica()
-    if (replica !== null && !signal.aborted) {
+    const hasNewLog = typeof kept === 'object' && !signal.aborted && kept.version !== countsOf(record)?.version
+    const replica = hasNewLog ? await kept.replica() : null
+    if (hasNewLog && replica !== null && !signal.aborted) {
       new KeeperMemory(room).remember({ isEncrypted: true, isKept: true })
       count((await withPendingEdits(browser, room, replica)).list, kept.version)
     }
+    if (kept !== 'no-reply' && kept !== 'incomplete') this.#report(record, { isStale: false })
     return { ...list, kept }
   }
 
@@ -135,6 +134,7 @@ export class FrontSync {
       lock?.release()
     }
     if (end === null || this.#options.signal.aborted) return
+    if (end !== 'unfinished') this.#report(record, { isStale: false })
     this.#hasMissedKeptList ||= end === 'not-kept' && list.summary.serverCopy === 'present'
     const here = await storedState(this.#browser, record.room)
     const sync = await this.#stateAfter(end, list, here?.replica)

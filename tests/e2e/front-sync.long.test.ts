@@ -161,6 +161,25 @@ test('K15b: the front page notices that another person has had a list kept, and 
     expect(await entry(ann, 'Camping').innerText()).toContain('link replaced')
   }))
 
+test('K15d: while a proxy refuses, a row says that it may be old, and then catches up without a reload', () =>
+  environment.play(async (scenario) => {
+    scenario.allowErrors(/502|WebSocket/)
+    const ann = await scenario.createList('A', 'Ann', 'Pharmacy')
+    const { link } = ann
+    await ann.add('Plasters')
+    await ann.check('Plasters')
+    await enableKeeper(ann, 'encrypted')
+    await toFront(ann)
+    const ben = await scenario.open('B', 'Ben', link)
+    await ben.add('Soap')
+    await scenario.agree([ben])
+    const unblock = await blockSignaling(ann.page)
+    await reload(ann)
+    await entry(ann, 'Pharmacy All done may be out of date').waitFor()
+    await unblock()
+    await entry(ann, 'Pharmacy 1 open 1 new with').waitFor()
+  }))
+
 test('K19b: a list that is opened during its visit has the edits of both people, once each', () =>
   environment.play(async (scenario) => {
     const ann = await scenario.createList('A', 'Ann', 'Market')

@@ -54,8 +54,9 @@ export function damagedText({ damaged }: FoundLinks): string {
   return damaged.length === 0 ? '' : MOVE.damaged(quotedNames(damaged))
 }
 
-function holdersText({ latest, others, onlyHere, serverCopy, sync }: ListSummary): string {
+function holdersText({ latest, others, onlyHere, serverCopy, sync, isStale, items }: ListSummary): string {
   if (sync === 'updating' || sync === 'behind' || sync === 'missing') return FRONT[sync]
+  if (isStale === true && items !== null) return FRONT.stale
   if (latest !== null) return FRONT.hasLatest(nameOf(latest))
   if (others.length > 0) return FRONT.withPeople(listUsers(others))
   if (serverCopy === 'present') return SERVER_COPY.isKept
