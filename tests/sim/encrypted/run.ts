@@ -1,12 +1,13 @@
 /**
  * One run of an encrypted list: joint visits with one fault each, or lone visits. Then every device opens the list, and
- * one may replace the link.
+ * one may replace the link, or a phone may have a backlog on a throttled line.
  */
 import type { Trace } from '../../../shared/sim/simulation.ts'
 import { ROLLBACKS, SERVER_FAULTS } from '../database/faults.ts'
 import { ServerPair } from '../database/server-pair.ts'
 import { Subscribers } from '../harness/subscribers.ts'
 import { OfflineStretches } from '../harness/offline-stretches.ts'
+import { ThrottledBacklog } from '../harness/throttled-backlog.ts'
 import { Violated } from '../harness/violated.ts'
 import type { QuorumLossResult } from '../recovery/run.ts'
 import { EncryptedDeployment } from './deployment.ts'
@@ -28,6 +29,8 @@ type Faults = Readonly<Record<string, Fault>>
 type Mix = readonly Faults[] | 'lone' | 'lone with damage'
 
 const VISITS = 3
+/** Multiples of this end with a backlog on a throttled line, unless they replace the link. Coprime to the mixes. */
+const THROTTLED_EVERY = 5
 /** A seed selects one row, and each visit draws from it. */
 const MIXES: readonly Mix[] = [
   [HOLDER_FAULTS],
@@ -80,6 +83,7 @@ export async function runEncryptedSeed({
     await editOffline(users, isKept)
     // A reopened page may have finished its browser's earlier Stop (K13c).
     if (isKept && deployment.server.keeps && prng.chance(0.3)) await replaceLink(users)
+    else if (seed % THROTTLED_EVERY === 0) await throttleBacklog(users)
   } catch (error) {
     if (!(error instanceof Violated)) throw error
   }
@@ -95,6 +99,11 @@ async function editOffline(users: Users, isKept: boolean): Promise<void> {
   const isAlone = isKept && deployment.server.keeps && deployment.simulation.prng('lone phone').chance(0.5)
   if (isAlone) for (const tab of deployment.loaded) tab.close()
   await new OfflineStretches(encryptedPhone(deployment, isKept)).run()
+}
+
+async function throttleBacklog({ deployment }: Users): Promise<void> {
+  const other = deployment.simulation.prng('beside the throttled phone').pick(deployment.awake)
+  await new ThrottledBacklog(encryptedPhone(deployment, false), other.page).run()
 }
 
 async function visitTogether(users: Users, mix: readonly Faults[]): Promise<void> {

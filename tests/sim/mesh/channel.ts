@@ -16,7 +16,8 @@ export interface ChannelNetwork {
   /** All channels that are open or still connecting. */
   readonly channels: Set<SimChannel>
   passes(from: Endpoint, to: Endpoint): boolean
-  delay(from: Endpoint, to: Endpoint): Millis
+  /** When a frame of this size arrives if it is sent now. */
+  arrival(from: Endpoint, to: Endpoint, bytes: number): Millis
   handshake(): Millis
 }
 
@@ -121,10 +122,7 @@ export class SimChannel implements Channel {
 
   #enqueue(bytes: number, arrive: () => void): void {
     if (this.isMute) return
-    const at = Math.max(
-      this.#lastAt,
-      this.#network.simulation.now + this.#network.delay(this.endpoint, this.#other!.endpoint),
-    )
+    const at = Math.max(this.#lastAt, this.#network.arrival(this.endpoint, this.#other!.endpoint, bytes))
     this.#lastAt = at
     this.#bufferedBytes += bytes
     this.#inFlight.push({ at, bytes, arrive })

@@ -17,6 +17,7 @@ import type { NetworkProfile } from '../../../shared/sim/parameters.ts'
 import type { Barrier, Endpoint, SimulationNetwork } from '../../../shared/sim/transport.ts'
 import type { Simulation } from '../../../shared/sim/simulation.ts'
 import { SimChannel, type ChannelNetwork } from './channel.ts'
+import { Lines } from './lines.ts'
 
 /** Latency range from one page through the signaling server to another. */
 const SIGNALING_MS: readonly [Millis, Millis] = [1, 20]
@@ -38,6 +39,7 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
   readonly simulation: Simulation
   readonly prng: Prng
   readonly channels = new Set<SimChannel>()
+  readonly lines = new Lines()
   /** Number of signals that carried relayed frames. */
   byServer = 0
   mostTabs = 0
@@ -149,6 +151,18 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
     }
   }
 
+  /** Disconnects a machine's pages from the signaling server, or connects them again. */
+  setSignaled(machine: number, isSignaled: boolean): void {
+    for (const meshTab of this.#meshTabs.values()) {
+      if (meshTab.endpoint.machine !== machine) continue
+      if (isSignaled) this.#join(meshTab)
+      else if (meshTab.isSignaled) {
+        this.#leave(meshTab)
+        this.#notify(meshTab, (events) => events.down())
+      }
+    }
+  }
+
   passes(from: Endpoint, to: Endpoint): boolean {
     return !this.#permanentCut(from, to) && this.#barriers.passes(from, to)
   }
@@ -159,6 +173,13 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
     return (
       this.prng.between(delayMin, from.machine === to.machine ? 1 : delayMax) + this.#barriers.delay(from, to) + late
     )
+  }
+
+  arrival(from: Endpoint, to: Endpoint, bytes: number): Millis {
+    const { now } = this.simulation
+    if (from.machine === to.machine) return now + this.delay(from, to)
+    const sentAt = this.lines.transmit(from.machine, 'up', bytes, now)
+    return this.lines.transmit(to.machine, 'down', bytes, sentAt) + this.delay(from, to)
   }
 
   handshake(): Millis {
@@ -174,7 +195,12 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
         if (!meshTab.isSignaled || other?.isSignaled !== true) return
         const copy = bytes.slice()
         if (framesIn(copy) !== null) this.byServer++
-        this.#notify(other, (events) => events.signal(meshTab.endpoint.tab, copy))
+        const forward = (): void =>
+          this.#notify(other, (events) => events.signal(meshTab.endpoint.tab, copy), copy.length)
+        const { now } = this.simulation
+        const sentAt = this.lines.transmit(meshTab.endpoint.machine, 'up', copy.length, now)
+        if (sentAt === now) forward()
+        else this.simulation.at(sentAt, () => meshTab.isSignaled && other.isSignaled && forward())
       },
       retryNow: () => {},
       close: () => this.#leave(meshTab),
@@ -195,8 +221,9 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
   }
 
   /** Delivers a signaling event to a page, in order. */
-  #notify(meshTab: MeshTab, notify: (events: SignalingEvents) => void): void {
-    meshTab.lastEventAt = Math.max(meshTab.lastEventAt, this.simulation.now + this.prng.between(...SIGNALING_MS))
+  #notify(meshTab: MeshTab, notify: (events: SignalingEvents) => void, bytes = 0): void {
+    const passedAt = this.lines.transmit(meshTab.endpoint.machine, 'down', bytes, this.simulation.now)
+    meshTab.lastEventAt = Math.max(meshTab.lastEventAt, passedAt + this.prng.between(...SIGNALING_MS))
     this.simulation.at(meshTab.lastEventAt, () => meshTab.endpoint.deliver(() => notify(meshTab.events!)))
   }
 

@@ -3,6 +3,7 @@
  * cut off from each other in one or both directions. All tabs must still agree.
  */
 import { LIMITS } from '../../../shared/limits.ts'
+import type { NetworkFactory } from '../../../shared/sim/cluster.ts'
 import { Prng } from '../../../shared/sim/prng.ts'
 import type { Fault } from '../harness/fault-schedule.ts'
 import { runSeed, scheduleOf, type RunOptions } from '../harness/run.ts'
@@ -10,9 +11,12 @@ import type { Barrier } from '../../../shared/sim/transport.ts'
 import type { RunResult } from '../harness/run-result.ts'
 import type { Trace } from '../../../shared/sim/simulation.ts'
 import { MeshNetwork } from './network.ts'
+import { runThrottledStage } from './throttled-stage.ts'
 
 /** From this seed on, a run has more than nine tabs. */
 export const FIRST_GROUP_SEED = 200_001
+/** Multiples of this end with a backlog on a throttled line. */
+const THROTTLED_EVERY = 2
 
 export interface MeshRunResult extends RunResult {
   /** Number of fragments that pages relayed for their peers. */
@@ -34,14 +38,19 @@ export async function runMeshSeed({
   const prng = new Prng(seed, 'apart')
   const { permanentCut, linkedTabs, ...schedule } = seed < FIRST_GROUP_SEED ? drawFewTabs(prng) : drawGroup(prng, seed)
   const weighting = prng.chance(0.75) ? ({ allWeighted: true } as const) : {}
+  const createNetwork = (...[simulation, profile, sent]: Parameters<NetworkFactory>): MeshNetwork =>
+    Object.assign(new MeshNetwork(simulation, profile, sent, permanentCut, linkedTabs), { weighting })
   const result = await runSeed({
     seed,
-    surround: (simulation, profile, sent) =>
-      (network = Object.assign(new MeshNetwork(simulation, profile, sent, permanentCut, linkedTabs), { weighting })),
+    surround: (...given) => (network = createNetwork(...given)),
     ...schedule,
     ...(trace === undefined ? {} : { trace }),
   })
-  return { ...result, carried: network!.count('carried'), byServer: network!.byServer, mostTabs: network!.mostTabs }
+  const isThrottled = seed % THROTTLED_EVERY === 0
+  const violation =
+    result.violation ?? (isThrottled ? await runThrottledStage(seed, createNetwork, trace ?? null) : null)
+  const { byServer, mostTabs } = network!
+  return { ...result, violation, carried: network!.count('carried'), byServer, mostTabs }
 }
 
 interface Workload extends Pick<RunOptions, 'profile' | 'faults'> {
