@@ -282,7 +282,7 @@ export class StateSender {
 }
 
 /** A snapshot of the applied state only, because later entries may never be committed. Null if there is no state. */
-export function appliedSnapshot({ log, configurations }: RaftNode, replica: HostedReplica): Snapshot | null {
+export function appliedSnapshot({ log, configurations }: RaftNode, replica: HostedReplica<unknown>): Snapshot | null {
   const index = replica.lastApplied
   const last = index === log.base.index ? log.base : log.at(index)
   const configuration = configurations.findLast((placed) => placed.index <= index)
