@@ -24,8 +24,8 @@ export async function runThrottledStage(
   const drawn = scheduleOf(seed).profile
   const network = { ...drawn.network, delayMax: prng.pick([10, 50, 100]) }
   const profile = { ...drawn, ...ORDINARY, network, settings: SETTINGS, restAfter: 10_000, oldCores: 0 }
-  const cluster = new Cluster(simulation, profile, undefined, createNetwork)
-  const mesh = cluster.network as MeshNetwork
+  let mesh!: MeshNetwork
+  const cluster = new Cluster(simulation, profile, undefined, (...given) => (mesh = createNetwork(...given)))
   cluster.calm()
   void cluster.createList(cluster.newMachine())
   await simulation.run(1_000)
