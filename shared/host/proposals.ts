@@ -146,6 +146,7 @@ export class Proposals<R> {
 
   /** Holds commands back while earlier edits are still missing in this cluster. Each reason is lifted separately. */
   hold(isHeld: boolean, reason: HoldReason = 'cluster'): void {
+    if (isHeld === this.#holds.has(reason)) return
     if (isHeld) this.#holds.add(reason)
     else this.#holds.delete(reason)
     this.#hasUnsent = true

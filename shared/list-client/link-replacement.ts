@@ -83,8 +83,8 @@ export class LinkReplacement {
   #successor: string | null = null
   #replacedAt: Millis | null = null
   #isMerged = false
-  /** Until when commands are held back behind those of earlier links (C5). Null once they no longer are. */
-  #heldUntil: Millis | null = Infinity
+  /** Until when commands may be held back behind those of earlier links (C5d). Null if there are none to wait for. */
+  #heldUntil: Millis | null = null
   #waiting: ((result: NewLink) => void)[] = []
   #cancelTick: (() => void) | null = null
   #isTicking = false
@@ -175,6 +175,15 @@ export class LinkReplacement {
     }
   }
 
+  /** Call once, before the page submits a command. A storage failure leaves the commands unordered. */
+  async begin(): Promise<void> {
+    const secret = this.#link?.secret
+    if (secret === undefined) return this.update()
+    this.#heldUntil = Infinity
+    this.update()
+    if (!(await this.#merger.rankAfterEarlierLinks(secret).catch(() => false))) this.#releaseCommands()
+  }
+
   /** Reads the registry again, in which another tab may have recorded a replacement. */
   refresh(): void {
     this.#isMerged = false
@@ -203,8 +212,12 @@ export class LinkReplacement {
     this.#markers?.update(this.#replaced.successor, this.#client.replica.link.predecessors)
     const isNewlyReplaced = this.isReplaced && this.#replacedAt === null
     if (isNewlyReplaced) this.#replacedAt = this.#options.clock.now()
-    if (this.#heldUntil !== null && this.#mayHavePredecessors) {
-      this.#client.host.options.proposals.hold(true, 'earlier-link')
+    if (this.#heldUntil !== null) {
+      const { currentReplica, host } = this.#client
+      host.options.proposals.hold(
+        currentReplica.lastApplied === 0 || currentReplica.link.predecessors !== undefined,
+        'earlier-link',
+      )
     }
     if (isNewlyReplaced || (this.#cancelTick === null && this.#hasWork)) this.#schedule(0)
   }
@@ -260,7 +273,11 @@ export class LinkReplacement {
     const { host } = this.#client
     const now = this.#options.clock.now()
     this.#heldUntil = hasKnownLeader(host.main) ? Math.min(this.#heldUntil, now + EARLIER_COMMANDS_MS) : Infinity
-    if (this.#merger.hasCommandsToMove && now < this.#heldUntil) return
+    if (!this.#merger.hasCommandsToMove || now >= this.#heldUntil) this.#releaseCommands()
+  }
+
+  #releaseCommands(): void {
+    const { host } = this.#client
     this.#heldUntil = null
     host.options.proposals.hold(false, 'earlier-link')
     host.propose()

@@ -75,7 +75,7 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
   ): Promise<ListClient> {
     const list = await new ListClient(options, changed, watch, link ?? null).begin()
     list.#replaced.client = list
-    list.link.update()
+    await list.link.begin()
     list.#canPublish = options.device === 'server'
     return list
   }

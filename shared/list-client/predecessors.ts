@@ -59,18 +59,10 @@ export class PredecessorMerger {
 
   /** `secret` is the open list's. Returns false if something is left for a later call. Rejects if storage fails. */
   async merge(secret: string, createSecret: () => string): Promise<boolean> {
-    const { predecessors = [] } = this.#client.currentReplica.link
     this.hasCommandsToMove = false
-    if (predecessors.at(-1)?.[0] !== successorId(secret)) return true
-    const { registry, outbox } = this.#options
-    const earlier = (await registry.lists())
-      .flatMap((list) => {
-        const at = predecessors.findIndex(([successor, proof]) => predecessorProof(list.secret, successor) === proof)
-        return at < 0 || list.secret === secret ? [] : { list, successor: predecessors[at]![0], at }
-      })
-      .toSorted((a, b) => a.at - b.at)
-    const sessions = (await Promise.all(earlier.map(({ list }) => outbox.sessions(list.room)))).flat()
-    await this.#client.rankAfter(sessions)
+    if (this.#client.currentReplica.link.predecessors?.at(-1)?.[0] !== successorId(secret)) return true
+    const earlier = await this.#earlierLists(secret)
+    const hasCommands = await this.#rankAfter(earlier.map(({ list }) => list))
     // All nodes move first, because the copy that a link's pending commands build on may be stored under a later link.
     let hasAllNodes = true
     for (const { list, successor } of earlier) {
@@ -78,7 +70,7 @@ export class PredecessorMerger {
     }
     // Pending commands may build on edits that only an old log has.
     const isMerged = earlier.length === 0 || (await this.#areLogsMerged())
-    this.hasCommandsToMove = hasAllNodes && !isMerged && sessions.some(({ commands }) => commands.length > 0)
+    this.hasCommandsToMove = hasAllNodes && !isMerged && hasCommands
     let isComplete = true
     for (const { list, successor } of earlier) {
       if (!hasAllNodes || !isMerged || !(await this.#finishList(list, successor))) isComplete = false
@@ -87,8 +79,39 @@ export class PredecessorMerger {
     return isComplete
   }
 
+  /**
+   * Ranks this page's session after the pending commands of earlier links, and returns true if there are any (C5d).
+   * Until the page has the list, any other stored list may be one of them.
+   */
+  async rankAfterEarlierLinks(secret: string): Promise<boolean> {
+    const { lastApplied, link } = this.#client.currentReplica
+    if (lastApplied === 0) {
+      return this.#rankAfter((await this.#options.registry.lists()).filter((list) => list.secret !== secret))
+    }
+    return (
+      link.predecessors !== undefined && this.#rankAfter((await this.#earlierLists(secret)).map(({ list }) => list))
+    )
+  }
+
   close(): void {
     this.#held.releaseAll()
+  }
+
+  /** The stored lists that this one continues, the oldest first. */
+  async #earlierLists(secret: string): Promise<readonly { readonly list: ListRecord; readonly successor: string }[]> {
+    const { predecessors = [] } = this.#client.currentReplica.link
+    return (await this.#options.registry.lists())
+      .flatMap((list) => {
+        const at = predecessors.findIndex(([successor, proof]) => predecessorProof(list.secret, successor) === proof)
+        return at < 0 || list.secret === secret ? [] : { list, successor: predecessors[at]![0], at }
+      })
+      .toSorted((a, b) => a.at - b.at)
+  }
+
+  async #rankAfter(lists: readonly ListRecord[]): Promise<boolean> {
+    const sessions = (await Promise.all(lists.map(({ room }) => this.#options.outbox.sessions(room)))).flat()
+    await this.#client.rankAfter(sessions)
+    return sessions.some(({ commands }) => commands.length > 0)
   }
 
   async #moveNodes(list: ListRecord, successor: string, createSecret: () => string): Promise<boolean> {

@@ -282,7 +282,7 @@ test('G22: a device whose node is retired while it merges its old copy does not 
   }
 })
 
-test.each(['stays open', 'reloads offline'])(
+test.each(['stays open', 'reloads offline', 'does not have the list yet'])(
   'C5d: an edit under the new link follows those that wait under the old one, if its page %s',
   async (kind) => {
     const { all, tabs, on } = await threeDevices()
@@ -299,10 +299,12 @@ test.each(['stays open', 'reloads offline'])(
     await all.pass(6_000)
     reconnect()
     all.open(on[2], secret, tabs[2])
-    await all.pass(10_000, () => clientOf(tabs[2])?.replica.link.predecessors !== undefined)
+    const isEarly = kind === 'does not have the list yet'
+    await all.pass(10_000, () =>
+      isEarly ? clientOf(tabs[2]) !== null : clientOf(tabs[2])?.replica.link.predecessors !== undefined,
+    )
     // The signal is lost before the old log is merged.
     const returns = all.isolate(on[2])
-    await all.pass(1_000)
     all.add(tabs[2], 'rice')
     await all.pass(500)
     if (kind === 'reloads offline') all.open(on[2], secret, tabs[2])

@@ -45,8 +45,6 @@ async function run(browsers: LinkBrowsers): Promise<void> {
   await stretches.close()
   phone.setOnline(true)
   await stretches.open()
-  // A page learns of the old link from the list. An edit has no order until the page has read that link's outbox.
-  await stretches.wait(200)
   // What a forced cluster has agreed is merged by its state, which says nothing about the end of the list.
   if (!hasGoneOn) stretches.append()
   await stretches.expectMerged()
