@@ -31,6 +31,8 @@ type Mix = readonly Faults[] | 'lone' | 'lone with damage'
 const VISITS = 3
 /** Multiples of this end with a backlog on a throttled line, unless they replace the link. Coprime to the mixes. */
 const THROTTLED_EVERY = 5
+/** Each search for a mutant runs the first seeds again, and has no use for that stage. */
+const FIRST_THROTTLED_SEED = 15
 /** A seed selects one row, and each visit draws from it. */
 const MIXES: readonly Mix[] = [
   [HOLDER_FAULTS],
@@ -83,7 +85,7 @@ export async function runEncryptedSeed({
     await editOffline(users, isKept)
     // A reopened page may have finished its browser's earlier Stop (K13c).
     if (isKept && deployment.server.keeps && prng.chance(0.3)) await replaceLink(users)
-    else if (seed % THROTTLED_EVERY === 0) await throttleBacklog(users)
+    else if (seed >= FIRST_THROTTLED_SEED && seed % THROTTLED_EVERY === 0) await throttleBacklog(users)
   } catch (error) {
     if (!(error instanceof Violated)) throw error
   }
