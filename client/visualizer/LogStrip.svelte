@@ -2,16 +2,17 @@
   /** The newest entries of a log, each with its term. */
   import type { Index } from '../../shared/raft/types.ts'
   import type { Cell, DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
-  import { stripOf } from './log-cells.ts'
+  import { stripOf, widthOf } from './log-cells.ts'
+  import { termColours } from './term-colours.ts'
   import { describeEntry, NARRATION, TABLE } from './descriptions.ts'
 
   let { node, frame }: { node: DrawnNode; frame: ClusterFrame } = $props()
 
-  const TERM_COLOURS = 6
   const REM = 16
 
   let width = $state(0)
   let strip = $derived(stripOf(node, width / REM))
+  let colourOf = $derived(termColours(frame.nodes.map(({ log }) => log.cells)))
 
   function storedBy(index: Index, cell: Cell): number {
     return frame.nodes.filter(({ log }) => log.cells[index - log.first]?.term === cell.term).length
@@ -21,18 +22,19 @@
 <div class="strip" dir="ltr" bind:clientWidth={width} style:--commit="{strip.commit}rem">
   {#each strip.cells as cell (cell.is === 'entry' ? cell.index : cell.is === 'room' ? `room ${cell.nth}` : 'early')}
     {#if cell.is === 'early' && cell.snapshot !== null}
-      <i class="early snapshot" title={NARRATION.snapshot.covers(cell.snapshot)}>
+      <i class="early snapshot" style:flex-basis="{widthOf(cell)}rem" title={NARRATION.snapshot.covers(cell.snapshot)}>
         <span class="text">{NARRATION.snapshot.label}</span><span>{cell.label}</span>
       </i>
     {:else if cell.is === 'early'}
-      <i class="early" title={TABLE.early}>{cell.label}</i>
+      <i class="early" style:flex-basis="{widthOf(cell)}rem" title={TABLE.early}>{cell.label}</i>
     {:else if cell.is === 'room'}
       <i class="none"></i>
     {:else}
       <i
         translate="no"
         class="{cell.committed ? '' : 'open'}{cell.cell.text !== '' ? ' has-text' : ''}{cell.begins ? ' begins' : ''}"
-        style:--t="var(--term-{cell.cell.term % TERM_COLOURS})"
+        style:flex-basis="{widthOf(cell)}rem"
+        style:--t={colourOf(cell.cell.term)}
         title={describeEntry(
           cell.index,
           cell.cell,
@@ -41,9 +43,9 @@
           frame.nodes.length,
         )}
       >
-        <span>{cell.begins ? `${TABLE.term} ${cell.cell.term}` : cell.cell.term}</span>{#if cell.cell.text !== ''}<span
-            class="text"
-          >
+        {#if cell.showsTerm}<span>
+            {cell.begins ? `${TABLE.term} ${cell.cell.term}` : cell.cell.term}
+          </span>{/if}{#if cell.cell.text !== ''}<span class="text">
             {cell.cell.text}
           </span>{/if}
       </i>
@@ -82,23 +84,20 @@
     box-shadow: inset 0 0 0 1px var(--contour);
   }
   .early {
-    flex-basis: 2.5rem;
     background: var(--water-deep);
     color: var(--ink-2);
     font-family: var(--sans);
     font-size: 0.6875rem;
   }
   .snapshot {
-    flex-basis: 6.5rem;
     box-shadow: inset 0 0 0 1px var(--ink-2);
     line-height: 1.5;
     white-space: nowrap;
   }
   .has-text {
-    flex-basis: 3.5rem;
+    padding-inline: 0.125rem;
   }
   .begins {
-    flex-basis: 3.125rem;
     font-family: var(--sans);
     white-space: nowrap;
   }

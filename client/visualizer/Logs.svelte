@@ -7,7 +7,7 @@
   import type { ClusterFrame, Participant } from '../../shared/trace/types.ts'
   import Flag from '../ui/cluster/Flag.svelte'
   import UserText from '../ui/components/UserText.svelte'
-  import { CLUSTER } from '../ui/messages/cluster.ts'
+  import { CLUSTER, isLargeTerm } from '../ui/messages/cluster.ts'
   import { getFlagsContext } from './flags.ts'
   import { partsOf } from './layout.ts'
   import LogKey from './LogKey.svelte'
@@ -23,11 +23,14 @@
   let flagOf = $derived(new Map(participants.map(({ node, person }) => [node, flags.get(person)!])))
   let parts = $derived(partsOf(frame).map((part) => part.map((id) => frame.nodes.find((node) => node.id === id)!)))
 
+  /** A column holds three digits. */
+  let hasLongNumbers = $derived(frame.nodes.some((node) => Math.max(node.term, logOf(node)?.lastIndex ?? 0) > 999))
+
   /** Splits the tab number off a name, so that the number stays visible when the name is truncated. */
   const parted = (name: string): readonly string[] => name.split(/(?= \d+$)/)
 </script>
 
-<table class="logs">
+<table class={['logs', { 'two-lines': hasLongNumbers }]}>
   <thead>
     <tr>
       <th scope="col">{TABLE.name}</th>
@@ -69,6 +72,7 @@
   {/each}
 </table>
 <LogKey />
+{#if frame.nodes.some(({ term }) => isLargeTerm(term))}<p>{CLUSTER.aboutLargeTerm}</p>{/if}
 
 <style>
   .logs {
@@ -147,6 +151,38 @@
     background: var(--ground, var(--paper));
     font-size: 1.0625rem;
     line-height: 2.25;
+  }
+  p {
+    margin-top: var(--s2);
+    color: var(--ink-2);
+    font-size: var(--text-xs);
+  }
+  /* The numbers get a line of their own, below the name and the role. */
+  @media (min-width: 64rem) {
+    .two-lines,
+    .two-lines :is(thead, tbody, .between td) {
+      display: block;
+    }
+    .two-lines tr {
+      display: grid;
+      grid-template-columns: minmax(0, 3fr) repeat(2, minmax(0, 2fr));
+      align-items: center;
+    }
+    .two-lines tr > :is(th, td, .number:last-child) {
+      width: auto;
+      height: auto;
+    }
+    .two-lines tr > :only-child {
+      grid-column: 1 / -1;
+    }
+    .two-lines .role {
+      grid-column: span 2;
+      padding-inline-end: 0;
+      text-align: end;
+    }
+    .two-lines .role + .number {
+      text-align: start;
+    }
   }
   @media (max-width: 63.99rem) {
     :global(.lab.window) thead,

@@ -269,7 +269,7 @@
 <style>
   .lab {
     --deep: color-mix(in srgb, var(--water-deep) 55%, var(--water));
-    /* The colours of terms repeat after six. The number is always shown. */
+    /* See term-colours.ts. The number is always shown too. */
     --term-0: light-dark(#d2d9e1, #3a4653);
     --term-1: light-dark(#bfd9ee, #1f4560);
     --term-2: light-dark(#f3dfb8, #5a4315);

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../shared/raft/types.ts'
 import { isCut, isJoining, leaderIn } from './playback/queries.ts'
 import type { Cell, DrawnNode, Edit, ClusterFrame } from '../../shared/trace/types.ts'
-import { CLUSTER } from '../ui/messages/cluster.ts'
+import { CLUSTER, isLargeTerm } from '../ui/messages/cluster.ts'
 import { sentences } from '../ui/messages/general.ts'
 import { isolate } from '../ui/messages/user-text.ts'
 import type { MessageKind } from './messages.ts'
@@ -65,11 +65,11 @@ export function nodeStatusWhilePlaying(node: DrawnNode, frame: ClusterFrame, nam
   return withDetail(node, detailOf(node, frame, nameOf))
 }
 
-/** Like `nodeStatus`, shortened for narrow layouts by omitting "Follower", which the diagram already shows. */
+/** Like `nodeStatus`, shortened for narrow layouts by omitting "Follower", or any role before a large term. The diagram shows it too. */
 export function briefNodeStatus(node: DrawnNode, frame: ClusterFrame, nameOf: (id: NodeId) => string): string {
   const all = nodeStatus(node, frame, nameOf)
-  return all.length > BRIEF_MAX && roleOf(node) === 'follower'
-    ? (detailOf(node, frame, nameOf) ?? timeLeft(node, frame)!)
+  return all.length > BRIEF_MAX && (roleOf(node) === 'follower' || isLargeTerm(node.term))
+    ? (detailOf(node, frame, nameOf) ?? timeLeft(node, frame) ?? all)
     : all
 }
 

@@ -17,6 +17,7 @@
     deviceOfTab,
     labelOfTab,
     leadershipText,
+    isLargeTerm,
     nameOfTab,
     roleOf,
     tabStatusText,
@@ -44,6 +45,11 @@
   let drawn = $state.raw<(() => ClusterView) | null>(null)
   let shown = $derived(drawn?.() ?? clusterView)
   let term = $derived(shown.tabs.find((tab) => tab.me)?.term ?? null)
+  /** More digits than this do not fit on one line with a tab's name and role. */
+  const DIGITS_MAX = 11
+  let hasLongNumbers = $derived(
+    tabs.some(({ term, log }) => [term, log?.lastIndex, log?.commitIndex].join('').length > DIGITS_MAX),
+  )
   let tabs = $derived(shown.tabs.toSorted((a, b) => rank(a) - rank(b) || byNumber(a, b)))
 
   /** The leader comes first, then this tab, then the others. Tabs that are not connected come last. */
@@ -63,7 +69,7 @@
 
 {#snippet table(details: ClusterRowDetails | null)}
   <div class="scrolls">
-    <table>
+    <table class={{ 'two-lines': hasLongNumbers }}>
       <thead>
         <tr>
           <th scope="col">{CLUSTER.id}</th>
@@ -101,6 +107,7 @@
     </table>
   </div>
   <p class="about-id">{CLUSTER.aboutId}</p>
+  {#if tabs.some(({ term }) => isLargeTerm(term ?? 0))}<p class="about-id">{CLUSTER.aboutLargeTerm}</p>{/if}
 {/snippet}
 
 <aside class={whole ? 'whole' : 'panel'} aria-label={GENERAL.cluster} tabindex="-1" {@attach manageFocus}>
@@ -293,6 +300,43 @@
   /* A log uses the available width and does not widen the column. */
   .log div {
     contain: inline-size;
+  }
+  /* The numbers get a line of their own, below the name and the role. */
+  .two-lines tr {
+    display: grid;
+    grid-template-columns: 2.75rem minmax(max-content, 3fr) repeat(2, minmax(max-content, 2fr));
+    align-items: center;
+    padding-block: 0.375rem;
+    border-bottom: 1px solid var(--contour);
+  }
+  .two-lines tr > * {
+    min-width: 0;
+    padding-block: 0;
+    border-bottom: 0;
+  }
+  .two-lines tr:not(.log) > :first-child {
+    grid-row: span 2;
+  }
+  .two-lines tr > :nth-child(-n + 3) {
+    contain: inline-size;
+  }
+  .two-lines tr > :nth-child(3) {
+    grid-column: span 2;
+    padding-inline-end: 0;
+    text-align: end;
+  }
+  .two-lines tr > :nth-child(4) {
+    text-align: start;
+  }
+  .two-lines tr:has(+ .log) {
+    border-bottom: 0;
+  }
+  .two-lines .log {
+    display: block;
+    padding-top: 0;
+  }
+  .two-lines .log td {
+    display: block;
   }
   /* Stays visible beside a scrolled list. */
   @media (min-width: 64rem) {

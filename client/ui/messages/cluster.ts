@@ -110,3 +110,6 @@ export function labelOfTab(name: string, isThisTab: boolean): string {
 export function deviceOfTab({ mine, device }: Tab): string | null {
   return !mine && (device === 'phone' || device === 'tablet' || device === 'computer') ? CLUSTER.devices[device] : null
 }
+
+/** Elections alone rarely lead this far. A sole voter skips terms (G11). */
+export const isLargeTerm = (term: number): boolean => term >= 100

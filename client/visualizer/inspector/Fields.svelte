@@ -4,6 +4,7 @@
    * `isChanging`.
    */
   import UserText from '../../ui/components/UserText.svelte'
+  import { termColours } from '../term-colours.ts'
   import type { Field } from './fields.ts'
   import { INSPECTOR } from './texts.ts'
 
@@ -12,17 +13,20 @@
     timer?: { readonly text: string; readonly isChanging: boolean } | null
   }
   let { fields, timer = null }: Props = $props()
+
+  const LONG_NUMBER = /^\d{6,}$/
 </script>
 
 <dl>
   {#each fields as { name, value } (name)}
-    <div class={{ 'full-row': typeof value !== 'string' }}>
+    <div class={{ 'full-row': typeof value !== 'string' || LONG_NUMBER.test(value) }}>
       <dt><code translate="no">{name}</code></dt>
       {#if typeof value === 'string'}
         <dd><bdi><UserText text={value} /></bdi></dd>
       {:else}
+        {const colourOf = $derived(termColours([value.map(({ term = 0 }) => ({ term }))]))}
         {#each value as { text, term }, nth (nth)}
-          <dd class="item" style:background={term === undefined ? null : `var(--term-${term % 6})`}>
+          <dd class="item" style:background={term === undefined ? null : colourOf(term)}>
             <UserText {text} />
           </dd>
         {/each}
