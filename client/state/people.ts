@@ -44,7 +44,7 @@ export class People {
     this.#assignFlags([...this.#members.keys()], [], [])
   }
 
-  /** True if it is known that no other browser ever had the list. */
+  /** True if it is known that no other browser ever stored the list. */
   get isOnlyHere(): boolean {
     return this.#isOnlyHere
   }
@@ -76,9 +76,8 @@ export class People {
     // Guests store nothing.
     const storing = tabs.filter(({ votes }) => votes)
     for (const { nodes, person, device } of storing) this.#recordMembers(nodes, { person, device, at })
-    if ([...members, ...storing.filter(({ nodes }) => nodes.length > 0)].some(({ isHere }) => !isHere)) {
-      this.#isOnlyHere = false
-    }
+    const copies = [...members.filter(({ isGuest }) => !isGuest), ...storing.filter(({ nodes }) => nodes.length > 0)]
+    if (copies.some(({ isHere }) => !isHere)) this.#isOnlyHere = false
     const guests = [...tabs.filter(({ votes }) => !votes).map(({ person }) => person), ...(own.votes ? [] : [me])]
     const here = [me, ...tabs.map(({ person }) => person)]
     this.#assignFlags(

@@ -107,6 +107,8 @@ export interface ListMember {
   readonly node: NodeId
   /** True if it belongs to this browser. */
   readonly isHere: boolean
+  /** A guest or a script stores nothing. */
+  readonly isGuest: boolean
   /** The member's person, according to the tab that lent this list. Null if unknown. */
   readonly reported: Person | null
 }
@@ -117,9 +119,10 @@ export function membersIn({ host }: Hosting): readonly ListMember[] {
   if (main === null) return []
   const reportedPerson = (member: NodeId): Person | null =>
     borrowing.voters.find(({ node }) => node === member)?.person ?? null
-  return membersOf(configurationOf(main)).map(({ node, machine }) => ({
+  return membersOf(configurationOf(main)).map(({ node, machine, votes }) => ({
     node,
     isHere: machine === options.machine,
+    isGuest: !votes,
     reported: reportedPerson(node),
   }))
 }

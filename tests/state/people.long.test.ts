@@ -40,7 +40,7 @@ test('missed lists people who were last connected between a day and a month ago'
 test('a member that was never connected gets the name reported by the tab that lent the list', () => {
   const people = new People()
   const own = { device: null, votes: true, nodes: [], leads: false }
-  people.update({ own, tabs: [] }, [{ node: 'gone', isHere: false, reported: BEN }], CHI, 0)
+  people.update({ own, tabs: [] }, [{ node: 'gone', isHere: false, isGuest: false, reported: BEN }], CHI, 0)
   expect(people.ofNode('gone').name).toBe('Ben')
 })
 
@@ -93,7 +93,7 @@ describe('flags', () => {
         const others = members.filter((member) => member !== one)
         // Voters come first in the configuration, so a promoted member moves ahead of others.
         members = members.length === others.length ? [...others, one] : prng() < 0.5 ? others : [one, ...others]
-        const voters = members.map(({ id }) => ({ node: id, isHere: false, reported: null }))
+        const voters = members.map(({ id }) => ({ node: id, isHere: false, isGuest: false, reported: null }))
         const own = { device: null, votes: true, nodes: [], leads: false }
         people.update({ own, tabs: members }, voters, { id: 'f'.repeat(32), name: '' }, 0)
         for (const { person } of members) {
@@ -115,7 +115,12 @@ describe('flags', () => {
       const tabs = new Map(everyone.map((one) => [one, new People()]))
       const look = (one: Page, linked: readonly Page[], members: readonly Page[]): void => {
         const own = { device: null, votes: true, nodes: one.nodes, leads: false }
-        const configured = members.map(({ id }) => ({ node: id, isHere: id === one.id, reported: null }))
+        const configured = members.map(({ id }) => ({
+          node: id,
+          isHere: id === one.id,
+          isGuest: false,
+          reported: null,
+        }))
         tabs.get(one)!.update({ own, tabs: linked }, configured, one.person, 0)
       }
       for (let joined = 1; joined <= everyone.length; joined++) {
@@ -155,7 +160,7 @@ describe('flags', () => {
     const ids = ['a', 'b', 'c', 'd', 'e'].map((letter) => letter.repeat(32))
     const all = ids.map((id) => page(`node ${id}`, { id, name: '' }))
     const see = (members: typeof all): ReadonlyMap<string, string> => {
-      const voters = members.map(({ id }) => ({ node: id, isHere: false, reported: null }))
+      const voters = members.map(({ id }) => ({ node: id, isHere: false, isGuest: false, reported: null }))
       const own = { device: null, votes: true, nodes: [], leads: false }
       people.update({ own, tabs: members }, voters, { id: 'f'.repeat(32), name: '' }, 0)
       return new Map(ids.map((id) => [id, people.person({ id, name: '' }).name]))
@@ -194,4 +199,14 @@ describe('a keeper among the members', () => {
       serverCopy: 'present',
     })
   })
+})
+
+test.each([
+  ['is only here after a guest or a script', true, true],
+  ['is not only here after another browser', false, false],
+])('a list %s has been a member', (_, isGuest, onlyHere) => {
+  const people = new People({ onlyHere: true })
+  const own = { device: null, votes: true, nodes: ['mine'], leads: true }
+  people.update({ own, tabs: [] }, [{ node: 'other', isHere: false, isGuest, reported: null }], CHI, 0)
+  expect(people.elsewhere(CHI, false).onlyHere).toBe(onlyHere)
 })
