@@ -3,7 +3,8 @@ import type { NewItem } from '../view.ts'
 import { cleanLine, linesIn } from './clean.ts'
 import { countItems, hasHeadings, HEADING_MARK, parseHeading, quoteHeading, readHeading } from './heading.ts'
 import { readMark } from './marks.ts'
-import { asTitle, formatItems, FORMULA } from './saved-copy.ts'
+import { FORMULA } from './read-copy.ts'
+import { asTitle, formatItems } from './saved-copy.ts'
 
 /** The list's name, then one checkbox line per item, and a line such as "Dairy:" per heading. */
 export function asMessage(name: string, items: readonly NewItem[]): string {

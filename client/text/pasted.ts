@@ -9,7 +9,7 @@ import { hasHeadings, readHeading } from './heading.ts'
 import { readCross, readMark, withTypedTicks } from './marks.ts'
 import type { Dash, Marked, Numbered } from './marks.ts'
 import { unquoteCells, normalizeAppLines } from './app-quirks.ts'
-import { readCopies, readCopy } from './saved-copy.ts'
+import { readCopies, readCopy } from './read-copy.ts'
 
 interface PastedLine {
   readonly all: string

@@ -34,7 +34,7 @@ export async function createBridge(files: readonly string[], token: string, time
     const file = lists.get(unescape(name).normalize())
     if (file === undefined || method !== (verb === undefined ? 'GET' : 'POST')) throw new ScriptError('route')
     if (verb !== 'add' && verb !== 'check') return [200, await show(file, deadline)]
-    const texts = itemTextsIn(textIn(await within(deadline, readText(request), () => 'body')))
+    const texts = itemTextsIn(verb, [textIn(await within(deadline, readText(request), () => 'body'))])
     const turn = queue.run(file, async () => {})
     // A caller that has given up meanwhile must not be surprised by its edit later.
     const editing = queue.run(file, async () => (socket.destroyed ? [] : edit(verb, file, texts, deadline)))

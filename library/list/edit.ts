@@ -14,6 +14,9 @@ import { addressOf, withoutSecret, type ListOnServer } from './address.ts'
 import { ScriptError, within } from './errors.ts'
 import { SCRIPT, visitList, type Visit } from './visit.ts'
 
+/** A text that matches no item may be the link or secret of another list, given in the wrong place. */
+const SECRET = /(?<=^|#)[\w-]{21}[AQgw](?![\w-])/g
+
 interface LineResult {
   readonly text: string
   readonly ok: boolean
@@ -36,7 +39,10 @@ export async function edit(
     const results = await Promise.all((verb === 'add' ? add : check)(visit, texts))
     const news = results.flatMap(({ result, id }) => (result === 'added' || result === 'unticked' ? (id ?? []) : []))
     await notify(visit, address, news)
-    return results.map((line) => ({ ...line, text: withoutSecret(line.text, address) }))
+    return results.map((line) => {
+      const text = withoutSecret(line.text, address)
+      return { ...line, text: line.ok ? text : text.replaceAll(SECRET, '…') }
+    })
   })
 }
 

@@ -12,6 +12,7 @@ const CAUSES = {
   listen: [FAILED, 500, 'The bridge cannot listen:'],
   link: [USAGE, 503, 'That is neither the link of a list nor a file with one.'],
   empty: [USAGE, 400, 'The text is empty.'],
+  'all-done': [USAGE, 400, 'The checklist has no open item.'],
   binary: [USAGE, 400, 'The input is not text.'],
   body: [USAGE, 400, 'Send JSON such as {"text":"milk"}.'],
   token: [USAGE, 401, 'Send the header "Authorization: Bearer" with the value of BRIDGE_TOKEN.'],

@@ -1,8 +1,12 @@
 /** Text on its way into and out of a script. */
 import type { Readable } from 'node:stream'
+import { stripVTControlCharacters } from 'node:util'
 import { decodeFile } from '../../client/import/file-text.ts'
 import { clean, linesIn } from '../../client/text/clean.ts'
 import { duplicateKey } from '../../client/text/duplicate-key.ts'
+import { parseHeading } from '../../client/text/heading.ts'
+import { readMark } from '../../client/text/marks.ts'
+import { itemsOf } from '../../client/text/pasted.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { ScriptError } from './errors.ts'
 
@@ -22,15 +26,33 @@ export async function readText(stream: Readable): Promise<string> {
   return decoded.text
 }
 
-/** The distinct lines of a call. Throws if there is none, or if one is too long. */
-export function itemTextsIn(text: string): readonly string[] {
-  const lines = new Map<string, string>()
-  for (const line of linesIn(text).map(clean)) {
-    if (line.length > LIMITS.itemText) throw new ScriptError('too-long')
-    if (line !== '' && !lines.has(duplicateKey(line))) lines.set(duplicateKey(line), line)
+/**
+ * The distinct items in a call's arguments, without a terminal's colour codes. Throws if there is none, or if one is
+ * too long.
+ */
+export function itemTextsIn(verb: 'add' | 'check', given: readonly string[]): readonly string[] {
+  const texts = given.map(stripVTControlCharacters)
+  const distinct = new Map<string, string>()
+  for (const item of texts.flatMap((text) => (verb === 'add' ? openItemsIn(text) : null) ?? linesOf(text))) {
+    if (item.length > LIMITS.itemText) throw new ScriptError('too-long')
+    if (!distinct.has(duplicateKey(item))) distinct.set(duplicateKey(item), item)
   }
-  if (lines.size === 0) throw new ScriptError('empty')
-  return [...lines.values()]
+  if (distinct.size === 0) throw new ScriptError(texts.flatMap(linesOf).length > 0 ? 'all-done' : 'empty')
+  return [...distinct.values()]
+}
+
+const linesOf = (text: string): readonly string[] => linesIn(text).map(clean).filter(Boolean)
+
+/** Reads a checklist as the page does. Null for a single line, and if the page would remove no line's marker. */
+function openItemsIn(text: string): readonly string[] | null {
+  const lines = linesOf(text)
+  if (lines.length < 2) return null
+  const items = itemsOf(text)
+  const read = new Set(items.flatMap((item) => linesOf(item.text)))
+  const isMarked = (line: string): boolean =>
+    Boolean(readMark(line)?.text.match(/[\p{L}\p{N}\p{Extended_Pictographic}]/u))
+  const isChecklist = lines.some((line) => isMarked(line) && !read.has(line) && parseHeading(line) === null)
+  return isChecklist ? items.flatMap((item) => (item.done || item.heading === true ? [] : item.text)) : null
 }
 
 export const asLines = (lines: readonly string[]): string =>

@@ -35,6 +35,23 @@ test('K66a: a call with fifty lines prints only their outcomes', async () => {
   })
 })
 
+test.each(['-peas', '-p5', '-v', '--keep receipts', '--trust Milk'])(
+  'K66b: add refuses "Tea %s" as wrong usage, because a text would be dropped',
+  async (texts) => {
+    expect(await run('add', 'food.link', 'Tea', ...texts.split(' ')).ended).toEqual({
+      code: 2,
+      output: expect.stringContaining('Put -- before texts'),
+    })
+  },
+)
+
+test("K66e: check takes a text with a dash after --, and does not echo another list's link", async () => {
+  const { file } = await listOnServer('encrypted', ['-peas'])
+  const other = 'http://localhost:1/#q7Lw-Zk3_RtY8uPa2mXc5A'
+  const { output } = await run('check', file, '--port', '3000', '--', '-peas.', other).ended
+  expect(output).toContain('ticked: -peas.\nmissing: http://localhost:1/#…\n')
+})
+
 test('K66b: a closed pipe for messages does not change the exit code', async () => {
   const { child, ended } = run('add', 'food.link', '')
   child.stderr!.destroy()
@@ -51,6 +68,10 @@ test.each([
   'backup LINK',
   '--port LINK',
   '--port localhost/#SECRET',
+  '--port SECRET',
+  '--host SECRET',
+  'restore SECRET',
+  'keep SECRET',
 ])('K66e: the mistyped command "%s" does not print the secret', async (line) => {
   const secret = 'q7Lw-Zk3_RtY8uPa2mXc5A'
   const args = line.replace('LINK', 'http://localhost:1/#SECRET').replace('SECRET', secret).split(' ')

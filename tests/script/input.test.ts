@@ -33,13 +33,39 @@ test.each([
 test.each(['utf8', 'utf16le'] as const)('K66e: input in %s gives its distinct, trimmed lines', async (encoding) => {
   const bytes = Buffer.from('\ufeffKäse\r\n\r\n eggs\u00a0\r\nKÄSE\r\n', encoding)
   const text = await readText(Readable.from([...bytes].map((byte) => Buffer.of(byte))))
-  expect(itemTextsIn(text)).toEqual(['Käse', 'eggs'])
+  expect(itemTextsIn('add', [text])).toEqual(['Käse', 'eggs'])
+})
+
+test.each([
+  ['a Markdown checklist', '## Dairy\r\n- [ ] Milk\r\n- [x] Butter\r\n- [ ] 2 yoghurts\r\n'],
+  ['a checklist with one box', 'Dairy:\n☐ Milk\n2 yoghurts'],
+  ['a bulleted list', '* Milk\n* Butter ✓\n* 2 yoghurts'],
+  ['a numbered list', '1. Milk\n2. 2 yoghurts'],
+  ['a saved copy', 'Groceries\n\n[ ] Milk\n[x] Butter\n[ ] 2 yoghurts\n'],
+  ['lines with colour codes', '\u001b[32mMilk\u001b[0m\n\u001b[1;31m2 yoghurts\u001b[m'],
+  ['dictated lines', 'Milk\nmilk.\n2 yoghurts'],
+])('K66g: add takes the open items of %s', (_, text) => {
+  expect(itemTextsIn('add', [text])).toEqual(['Milk', '2 yoghurts'])
+})
+
+test.each(['- [x] Milk', 'Note:\n-18 °C bags\n- 5 %\n1. May', '# 1\n---\nMilk ✓\n"Tea"', '> Milk\n10. November'])(
+  'K66g: add takes %j literally, as a single line or as lines without list markers',
+  (text) => expect(itemTextsIn('add', [text])).toEqual(text.split('\n')),
+)
+
+test('K66g: separate arguments are no checklist, and check takes every line literally', () => {
+  const lines = ['- [ ] Milk', '- [x] Butter']
+  expect([itemTextsIn('add', lines), itemTextsIn('check', [lines.join('\n')])]).toEqual([lines, lines])
+})
+
+test('K66g: a checklist without an open item is refused with that cause', () => {
+  expect(() => itemTextsIn('add', ['[x] Milk\n[x] Butter'])).toThrow('no open item')
 })
 
 test('K66b: a text without a visible character, or with an overlong line, is refused as a whole', () => {
-  expect(() => itemTextsIn(' \n\u200b')).toThrow('empty')
-  expect(itemTextsIn('x'.repeat(2_000))).toHaveLength(1)
-  expect(() => itemTextsIn(`milk\n${'x'.repeat(2_001)}`)).toThrow('2000 characters')
+  expect(() => itemTextsIn('add', [' \n\u200b'])).toThrow('empty')
+  expect(itemTextsIn('add', ['x'.repeat(2_000)])).toHaveLength(1)
+  expect(() => itemTextsIn('add', [`milk\n${'x'.repeat(2_001)}`])).toThrow('2000 characters')
 })
 
 test('K66e: control characters reach a terminal neither in lines nor in JSON, which preserves them', () => {

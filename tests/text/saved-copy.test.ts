@@ -4,7 +4,8 @@ import { clean, cleanLine } from '../../client/text/clean.ts'
 import { contentOf, listsIn } from '../../client/import/parse.ts'
 import { copiesIn, itemsOf } from '../../client/text/pasted.ts'
 import { asJson, asMarkdown } from '../../client/text/export-formats.ts'
-import { asText, asTexts, fileNameOf, FORMULA } from '../../client/text/saved-copy.ts'
+import { FORMULA } from '../../client/text/read-copy.ts'
+import { asText, asTexts, fileNameOf } from '../../client/text/saved-copy.ts'
 
 const SEED = 20_261_217
 

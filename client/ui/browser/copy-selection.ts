@@ -4,7 +4,8 @@
  */
 import type { Item, NewItem } from '../../view.ts'
 import { itemsOf } from '../../text/pasted.ts'
-import { asLines, formatItems, FORMULA } from '../../text/saved-copy.ts'
+import { FORMULA } from '../../text/read-copy.ts'
+import { asLines, formatItems } from '../../text/saved-copy.ts'
 
 type Expand = (rows: readonly Item[]) => readonly Item[]
 
