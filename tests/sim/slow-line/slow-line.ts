@@ -55,6 +55,8 @@ export const SCENARIOS = {
 
 class SlowLine {
   readonly app: GroupApp
+  /** Fails the run if a device exceeds the server's rate limits. */
+  readonly meter: SignalMeter
   first!: Device
 
   private constructor({ app, isDirect = false, seed = 1 }: SlowLineOptions) {
@@ -66,7 +68,7 @@ class SlowLine {
     // Real ids are long, and every command carries one.
     const ids = simulation.prng('long ids')
     simulation.randomId = () => Array.from({ length: 32 }, () => ids.below(16).toString(16)).join('')
-    void new SignalMeter(simulation, server.accept()!, false)
+    this.meter = new SignalMeter(simulation, server.accept()!, false)
     directLinks.block((...ends) => !isDirect || ends.some(({ machine }) => deployment.routeOf(machine).up === 0))
   }
 
@@ -83,6 +85,7 @@ class SlowLine {
     const { deployment } = this.app
     const rate = Math.min(kbitPerSecond / 8, FAST)
     Object.assign(deployment.routeOf(machine), { up: rate, down: rate })
+    if (rate > 0) deployment.directLinks.lines.throttle(machine, kbitPerSecond)
     deployment.directLinks.updateLinks()
   }
 
