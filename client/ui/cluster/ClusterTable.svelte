@@ -48,7 +48,7 @@
   /** More digits than this do not fit on one line with a tab's name and role. */
   const DIGITS_MAX = 11
   let hasLongNumbers = $derived(
-    tabs.some(({ term, log }) => [term, log?.lastIndex, log?.commitIndex].join('').length > DIGITS_MAX),
+    shown.tabs.some(({ term, log }) => [term, log?.lastIndex, log?.commitIndex].join('').length > DIGITS_MAX),
   )
   let tabs = $derived(shown.tabs.toSorted((a, b) => rank(a) - rank(b) || byNumber(a, b)))
 
