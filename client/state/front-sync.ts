@@ -98,7 +98,8 @@ export class FrontSync {
       new KeeperMemory(room).remember({ isEncrypted: true, isKept: true })
       count((await withPendingEdits(browser, room, replica)).list, kept.version)
     }
-    if (kept !== 'no-reply' && kept !== 'incomplete') this.#report(record, { isStale: false })
+    const isCounted = typeof kept === 'object' && (!hasNewLog || replica !== null)
+    if (isCounted || kept === 'not-here') this.#report(record, { isStale: false })
     return { ...list, kept }
   }
 
