@@ -7,7 +7,7 @@ import { LIMITS, TIMES } from '../limits.ts'
 import { sessionCreatedAt, ownerOf, rankOf, sessionName } from '../replica/session-name.ts'
 import type { HostedReplica, LastSeq, PendingCommand } from './hosted-replica.ts'
 import type { Millis } from './ports.ts'
-import { SendWindow, wireSize } from './send-window.ts'
+import { SendWindow, wireSize, type SendTimes } from './send-window.ts'
 
 export type { PendingCommand } from './hosted-replica.ts'
 
@@ -296,7 +296,7 @@ export class Proposals<R> {
           break
         }
         waiting.sent = true
-        waiting.sentAt ??= now
+        waiting.sentAt = { first: waiting.sentAt?.first ?? now, last: now }
         const { session, seq, bytes } = waiting
         mayBeOvertaken ||= queue === allowed.at(-1) || seq !== lastSeq(session) + 1 || !checks.isAdmissible(waiting)
         if (!mayBeOvertaken) admitted.set(session, seq)
@@ -332,6 +332,7 @@ export class Proposals<R> {
   reconnected(now: Millis): void {
     if (this.#isEmpty) return
     for (const waiting of [...this.#older, this.#own].flatMap(inOrder)) waiting.sentAt = undefined
+    this.#window.reset()
     this.#window.restart()
     this.resend(now)
   }
@@ -421,7 +422,7 @@ export class Proposals<R> {
     queue.waiting.delete(seq)
     queue.missingSince = null
     this.#progressAt = now
-    if (waiting.sent) this.#window.agreed(waiting.bytes, now - (waiting.sentAt ?? now))
+    if (waiting.sent && waiting.sentAt) this.#window.agreed(waiting.bytes, waiting.sentAt, now)
     queue.settled = queue.waiting.size === 0 ? Math.max(queue.settled, seq) : firstSeq(queue) - 1
     if (queue !== this.#own && queue.waiting.size === 0) {
       this.#older.splice(this.#older.indexOf(queue), 1)
@@ -468,8 +469,7 @@ export class Proposals<R> {
 
 export interface WaitingCommand extends PendingCommand {
   sent: boolean
-  /** When the command was first sent to this leader over this connection. */
-  sentAt?: Millis | undefined
+  sentAt?: SendTimes | undefined
   /** When the command was first held back because a command that it depends on is missing. */
   earlySince?: Millis
   readonly settle: ((result: unknown) => void) | null

@@ -16,6 +16,12 @@ const TIMEOUT_MAX: Millis = 10_000
 
 export const wireSize = ({ length }: Uint8Array): number => HEADER_BYTES + length
 
+/** When a command was sent over the current connection to the current leader. */
+export interface SendTimes {
+  readonly first: Millis
+  readonly last: Millis
+}
+
 export class SendWindow {
   /** No further command is sent while this many bytes are in flight. */
   bytes = Infinity
@@ -26,20 +32,19 @@ export class SendWindow {
     return Math.min(Math.max(TIMES.resend, 2 * (this.#fastest ?? 0)), TIMEOUT_MAX)
   }
 
-  /** Call when all pending commands are to be sent again. */
+  /** Call when all pending commands are to be sent again. The timeout stays, or large ones would keep missing it. */
   restart(): void {
     this.bytes = INITIAL_BYTES
-    this.#fastest = null
   }
 
-  /** Call when a command in flight was agreed, `took` after it was first sent on this connection. */
-  agreed(command: Uint8Array, took: Millis): void {
+  /** Call when a command in flight was agreed. Any of its copies may have caused that (Karn's problem). */
+  agreed(command: Uint8Array, { first, last }: SendTimes, now: Millis): void {
     if (this.bytes === Infinity) return
-    this.#fastest = Math.min(this.#fastest ?? took, took)
-    if (took <= this.#fastest + QUEUE_DELAY) this.bytes += wireSize(command)
+    this.#fastest = Math.min(this.#fastest ?? Infinity, now - first)
+    if (now - last <= this.#fastest + QUEUE_DELAY) this.bytes += wireSize(command)
   }
 
-  /** Call when no command is pending. */
+  /** Call when no command is pending, and for a new connection. */
   reset(): void {
     this.bytes = Infinity
     this.#fastest = null

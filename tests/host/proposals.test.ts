@@ -492,6 +492,18 @@ describe('Proposals: the window for a backlog', () => {
     expect([round(0, 3_000), round(3_000, null), round(5_999, null), round(9_000, null)]).toEqual([8, 16, 0, 8])
   })
 
+  test('C1b: the window grows again after a paste was lost', () => {
+    const { round } = withCommands(500, 0)
+    round(0, null)
+    expect([2_000, 2_300, 2_600, 2_900].map((now) => round(now, 300))).toEqual([8, 16, 32, 64])
+  })
+
+  test('C1a: a timeout that has grown for a slow line stays long after it has expired', () => {
+    const { round } = withCommands(120)
+    round(0, 4_000)
+    expect([4_000, 12_000, 19_999, 20_000].map((now) => round(now, null))).toEqual([16, 8, 0, 8])
+  })
+
   test('C1b: resending after the read for a condition leaves the window open', () => {
     const { proposals, round } = withCommands(500, 0)
     round(0, null)
