@@ -47,6 +47,7 @@ export class OutboxWriter implements CommandStore {
   }
 
   put(session: string, seq: number, bytes: Uint8Array): void {
+    this.#undropped.delete(session)
     if (!this.#written.has(session)) this.#written.set(session, 0)
     if (this.#unwritten.length === 0 && !this.#isWriting) this.#scheduleFlush(WRITE_DELAY_MS)
     this.#unwritten.push({ session, seq, bytes })

@@ -225,3 +225,16 @@ describe('K5: HeldLocks', () => {
     expect(held.has('a')).toBe(false)
   })
 })
+
+test('C18: a failed deletion is not repeated once the session has a new command', async () => {
+  const { machine, keeper: writer, outbox } = setUp()
+  const drop = outbox.drop.bind(outbox)
+  outbox.drop = () => Promise.reject(new Error('the database is gone'))
+  writer.drop('s')
+  await nextTask()
+  outbox.drop = drop
+  writer.put('s', 2, BYTES)
+  writer.retryDeletions()
+  await machine.clock.pass(1_000)
+  expect(await outbox.sessions(ROOM)).toMatchObject([{ session: 's', last: 2 }])
+})
