@@ -137,7 +137,10 @@ export class Edits {
     refused: Refusals,
     authorOf: AuthorOf,
   ): this {
-    this.#earlierOwners.add(ownerOf(this.#client.proposals.session))
+    const { proposals } = this.#client
+    for (const { session } of [proposals, ...proposals.pending()]) {
+      if (proposals.isOwn(session)) this.#earlierOwners.add(ownerOf(session))
+    }
     this.#client = client
     this.#deletedBy = deletedBy
     this.#refused = refused
