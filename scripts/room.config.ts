@@ -23,7 +23,8 @@ const WEB_APIS = names(`
   IDBKeyRange IDBObjectStore IDBRequest IDBTransaction MessageChannel Notification RTCPeerConnection Response
   TextDecoder TextEncoder
   TransformStream WebSocket WebTransport XMLHttpRequest atob attachEvent btoa clearInterval clearTimeout console crypto
-  frameElement history indexedDB localStorage navigator queueMicrotask sessionStorage setInterval setTimeout`)
+  frameElement history indexedDB localStorage navigator queueMicrotask sessionStorage setInterval setTimeout
+  structuredClone`)
 /** The exports of `page-globals.ts`. */
 const RECOVERED = names('Blob Event URL Worker addEventListener performance removeEventListener')
 
