@@ -32,6 +32,8 @@ async function encrypt(storage: KeeperStorage, secret: string): Promise<void> {
 
 test.each(KEEP_KINDS)(
   'K21: a new tab gets the largest valid list from the keeper and edits it without hitting any limit (%s)',
+  // It needs half a minute of a slow processor, and may share that with three other files.
+  { timeout: 300_000 },
   async (kind) => {
     const keep = newFolder()
     const [storage, clock] = [new KeeperStorage(keep), systemClock()]

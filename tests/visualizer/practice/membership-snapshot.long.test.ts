@@ -168,7 +168,13 @@ describe.each(['paper', 'ours'] as const)('under the %s rules', (rules) => {
 
     expect(compacted!.text).toContain(`${leaderName} has replaced all entries up to 4 with a snapshot`)
     expect(leaderAt(compacted)).toMatchObject({ snapshotIndex: 4, log: { first: 5, cells: [] } })
-    expect(stripOf(leaderAt(compacted), 19).cells[0]).toEqual({ is: 'early', label: '1–4', under: true, snapshot: 4 })
+    expect(stripOf(leaderAt(compacted), 19).cells[0]).toEqual({
+      is: 'early',
+      label: '1–4',
+      last: 4,
+      under: true,
+      snapshot: 4,
+    })
 
     expect(restart!.text).toContain(`${who} needs entry 2 next, but ${leaderName}’s log now begins at entry 5.`)
     expect([lastIndex(absentAt(restart)), leaderAt(restart).log.first]).toEqual([1, 5])
