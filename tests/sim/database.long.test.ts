@@ -7,12 +7,15 @@ import { COUNTS } from './seed-counts.ts'
 
 const { runIn } = await buildWithMutant<typeof Kinds>('scripts/sim-kinds.ts')
 
-async function search(kind: Kinds.SimulationKind, count: number) {
+/** None of the gate's other seeds draws this fault. */
+const FREEZES_SERVER = FIRST_DATABASE_SEED + 48
+
+async function search(kind: Kinds.SimulationKind, count: number, more: readonly number[] = []) {
   const violations: string[] = []
   const faults = new Set<string>()
   const trace = (line: string): void =>
     void faults.add(/(?<= FAULT ).*|pauses its polls|suspends itself/.exec(line)?.[0] ?? '')
-  for (let seed = FIRST_DATABASE_SEED; seed < FIRST_DATABASE_SEED + count; seed++) {
+  for (const seed of new Set([...Array.from({ length: count }, (_, k) => FIRST_DATABASE_SEED + k), ...more])) {
     const { violation } = await runIn[kind]({ seed, trace })
     if (violation === null) continue
     violations.push(`npm run sim -- --${kind} --seed ${seed}: ${violation.invariant}: ${violation.detail}`)
@@ -21,7 +24,7 @@ async function search(kind: Kinds.SimulationKind, count: number) {
 }
 
 test('K60 to K63: no displaced holder of a list confirms an edit or answers a read when two servers and their database fail', async () => {
-  const { violations, faults } = await search('encrypted', COUNTS.database)
+  const { violations, faults } = await search('encrypted', COUNTS.database, [FREEZES_SERVER])
   expect(violations).toEqual([])
   expect(Object.keys({ ...SERVER_FAULTS, ...ROLLBACKS }).filter((name) => !faults.has(name))).toEqual([])
 })
