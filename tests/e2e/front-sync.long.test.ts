@@ -177,7 +177,7 @@ test('K15d: while a proxy refuses, a row says that it may be old, and then catch
     await reload(ann)
     await entry(ann, 'Pharmacy All done may be out of date').waitFor()
     await unblock()
-    await entry(ann, 'Pharmacy 1 open 1 new with').waitFor()
+    await entry(ann, 'Pharmacy 1 open 1 new').filter({ hasNotText: 'may be out of date' }).waitFor()
   }))
 
 test('K19b: a list that is opened during its visit has the edits of both people, once each', () =>
