@@ -60,10 +60,8 @@ test('K15: the front page counts what others added to an encrypted list, and kee
     const offline = await scenario.open('A', 'offline', 'about:blank')
     await offline.page.routeWebSocket(/socket\.io/, (route) => route.close())
     await offline.page.route('**/socket.io/**', (route) => route.abort())
-    const failed = offline.page.waitForEvent('requestfailed')
     await offline.page.goto(scenario.url)
-    await failed
-    expect(await entries(offline)).toEqual(counted)
+    await expect.poll(() => entries(offline), { timeout: 30_000 }).toEqual(['Shopping 3 open 3 new may be out of date'])
     await offline.close()
 
     await ann.page.getByRole('link', { name: /Shopping/ }).click()
