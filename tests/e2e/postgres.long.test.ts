@@ -13,6 +13,7 @@ import { addressOf, startDeployment } from '../support/postgres-servers.ts'
 import { hasPostgres } from '../support/postgres.ts'
 import { hasRedis } from '../support/redis.ts'
 import { releasedPage } from '../support/released-page.ts'
+import { oldPairings } from '../support/released-pairings.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import type { Tab } from '../support/tab.ts'
 
@@ -81,9 +82,7 @@ function sentFrames({ page }: Tab): readonly string[] {
 describe.runIf(hasPostgres && hasRedis)('Servers with one database', () => {
   test.each([
     ['current', 'current'],
-    ['0.6.0', 'current'],
-    ['0.7.0', 'current'],
-    ['1.0.0', 'current'],
+    ...oldPairings(['0.6.0', 'current'], ['0.7.0', 'current'], ['1.0.0', 'current']),
     ['1.1.0', 'current'],
   ] as const)(
     'K60, K63: a list and a game of a %s and a %s page outlast a killed server, a killed database and a rolling deployment',

@@ -85,7 +85,7 @@ describe.each(RELEASES)('release %s', (build, file, folders) => {
     }))
 
   const servers = ['current', 'released'] as const
-  test.each(['569c7f13', 'eb13f229'].includes(build) ? oldPairings(...servers) : servers)(
+  test.each(build === '763ef553' ? servers : oldPairings(...servers))(
     'K40: a released page and a current one share an encrypted list on a %s server, with either as the holder',
     (server) =>
       environments[server].play(async (scenario) => {

@@ -25,8 +25,8 @@ import type { Tab } from '../support/tab.ts'
 
 type Release = (typeof RELEASES)[number]
 
-const RECENT = ['94e200c8', 'd78f125e', '763ef553'] as const
-const RELEASES = ['eb13f229', ...RECENT] as const
+const RELEASES = ['eb13f229', '94e200c8', 'd78f125e', '763ef553'] as const
+const PAIRED = [...oldPairings('94e200c8', 'd78f125e'), '763ef553'] as const
 const FOLDERS = {
   eb13f229: RELEASED_WITH_ROOMS,
   '94e200c8': RELEASED_WITH_FULL_STATE,
@@ -162,7 +162,7 @@ test('a page of eb13f229 that is still open asks for a reload when the current e
     await column(ann, '2: yellow').waitFor()
   }))
 
-test.each([...oldPairings('eb13f229'), ...RECENT])(
+test.each([...oldPairings('eb13f229'), ...PAIRED])(
   "O30: a page of %s sees a current page's person as its id",
   (build) =>
     play(serveShared, async (scenario) => {
@@ -211,7 +211,7 @@ if (RUNS_OLD_PAIRINGS) {
     ))
 }
 
-test.each(RECENT)(
+test.each(PAIRED)(
   'O31: a page of %s and a current one play at the server of that release, where readRoom reads their game',
   (build) =>
     play(

@@ -14,7 +14,7 @@ type Build = Release | 'current'
 const DEADLINE = { timeout: 60_000 }
 const LARGE_RESULT = 20_000
 const BATCH = 50
-const RELEASES = [...oldPairings('0.6.0'), '0.7.0', '1.0.0', '1.1.0'] as const
+const RELEASES = [...oldPairings('0.6.0', '0.7.0', '1.0.0'), '1.1.0'] as const
 
 const released = {
   '0.6.0': unpackReleasedPrograms('eb13f229'),
@@ -159,11 +159,13 @@ test.each(RELEASES.flatMap((release) => ([release, 'current'] as const).map((bui
 const SPLIT = { offline: ['offline 1', 'offline 2', 'offline 3'], kept: ['kept 1', 'kept 2'] }
 
 test.each([
-  ...oldPairings(['0.6.0', 'current']),
-  ['0.7.0', 'current'],
-  ['current', '0.7.0'],
-  ['1.0.0', 'current'],
-  ['current', '1.0.0'],
+  ...oldPairings(
+    ['0.6.0', 'current'],
+    ['0.7.0', 'current'],
+    ['current', '0.7.0'],
+    ['1.0.0', 'current'],
+    ['current', '1.0.0'],
+  ),
   ['1.1.0', 'current'],
   ['current', '1.1.0'],
 ] as const)(
