@@ -41,9 +41,10 @@ test.each(KEEPER_KINDS)(
       await forgetEverywhere(tab, en.general.listMenu)
       await tab.page.getByRole('alert').getByText(en.server.notDeleted).waitFor()
       const entry = tab.page.getByRole('link', { name: 'Camping' })
-      await expect.poll(() => entry.textContent()).toContain(en.serverCopy.isKept)
+      await entry.getByText(en.front.stale).waitFor()
 
       await site.restart()
+      await entry.getByText(en.serverCopy.isKept).waitFor()
       expect(await keptLists(scenario)).toBe(1)
       await forgetEverywhere(tab, en.items.actions('Camping'))
       expect([await keptLists(scenario), await entry.count()]).toEqual([0, 0])
