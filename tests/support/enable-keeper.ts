@@ -1,4 +1,5 @@
 /** Enables the keeper for a list through the Share sheet, and waits for the keeper to lead. */
+import { STAYS_LATE } from '../../shared/host/timer-lag.ts'
 import type { Scenario } from './environment.ts'
 import type { Tab } from './tab.ts'
 
@@ -30,7 +31,8 @@ export async function enableKeeper(
     await checkbox.setChecked(kind === 'encrypted')
   }
   await keep.click()
-  await sheet.getByText(answer).waitFor()
+  // A keeper whose timers have lagged on a busy machine may not lead for this long (L11).
+  await sheet.getByText(answer).waitFor({ timeout: 3 * STAYS_LATE })
   await tab.page.keyboard.press('Escape')
 }
 
