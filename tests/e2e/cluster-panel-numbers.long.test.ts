@@ -101,9 +101,7 @@ test('long terms and indexes are legible on a phone, beside the list and in the 
           .getByText(/^\d{9}$/)
           .first()
           .waitFor()
-        await page.waitForTimeout(500)
-        await page.screenshot({ path: `/tmp/panel-${place}-${width}.png` })
-        await expect.poll(() => illegibleIn(page)).toEqual([])
+        await expect.poll(() => illegibleIn(page), { timeout: 30_000 }).toEqual([])
       }
       if (place === 'panel') await panel.getByRole('button', { name: /full window/i }).click()
     }
