@@ -50,6 +50,8 @@ interface Transfer {
 
 /** Wait this long before fetching. If there is a leader, it replicates the list within this time. */
 const LEADER_WAIT: Millis = 1_000
+/** The same wait if the sender has a leader. On a slow line its entries may be queued, and a state would delay them. */
+const DISTANT_LEADER_WAIT: Millis = 15_000
 /** After this long without progress, the sender is gone or has an older build. */
 const CHUNK_TIMEOUT: Millis = 2_000
 /** A tab that did not answer, or sent something unreadable, is not asked again for this long. */
@@ -136,8 +138,12 @@ export class StateFetcher {
     const { routes, reports, cluster } = this.#host
     // The first report is that of the main node, whose log the tab applies.
     const indexOf = ({ tab }: PeerTab): Index => reports.of(tab)[0]?.commitIndex ?? 0
+    const isLeaderOverdue = now - this.#hadLeaderAt! >= DISTANT_LEADER_WAIT
     const lenders = routes.peers.filter(
-      ({ tab, hello }) => hello.cluster === cluster && now >= (this.#backoffUntil.get(tab) ?? 0),
+      ({ tab, hello }) =>
+        hello.cluster === cluster &&
+        now >= (this.#backoffUntil.get(tab) ?? 0) &&
+        (hello.led !== true || isLeaderOverdue),
     )
     const newest = (some: readonly PeerTab[], than: Index): PeerTab | null =>
       some.filter((one) => indexOf(one) > than).toSorted((a, b) => indexOf(b) - indexOf(a))[0] ?? null

@@ -25,6 +25,8 @@ export interface Liveness {
    * Until this time our answer may still be in flight, so further `ask` frames from the peer do not indicate a problem.
    */
   readonly answeredAt: Millis
+  /** When we last replied to an `ask`. */
+  readonly repliedAt: Millis
   readonly hello: Uint8Array | null
   /** Until when the link counts as slow, because a large frame has ended a silence that it probably caused (N3d). */
   readonly slowUntil: Millis
@@ -37,6 +39,13 @@ export interface LinkStep {
 }
 
 const ASK_LEAST: Millis = 50
+/** A peer asks less often than this, so frames that are closer together were queued, and one reply serves them all. */
+const REPLY_LEAST: Millis = 200
+/**
+ * The pause between two `ask` frames is this `share` of the time since the link was lost, up to `max` (N3e). A channel
+ * queues them during an outage, and those of a few links would then congest a slow line for good.
+ */
+const ASK_BACKOFF = { share: 1 / 2, max: 4_000 } as const
 /** Caps the round-trip estimate. The handshake took at least one round trip, but may have included other delays. */
 const ROUND_TRIP_MAX: Millis = 2_000
 /** A smaller frame causes no timeout at 32 kbit/s. */
@@ -59,6 +68,7 @@ export function startHandshake(now: Millis): Liveness {
     granted: false,
     asked: null,
     answeredAt: now,
+    repliedAt: -Infinity,
     hello: null,
     slowUntil: -Infinity,
   }
@@ -79,14 +89,18 @@ export function handleFrame(
         : null
   const isLate = before.name === 'greeting' || now - before.heard >= silence
   const slowUntil = isLate && payloadBytes(frame) >= LARGE_BYTES ? now + SLOW.lasts : before.slowUntil
-  const link: Liveness = { ...before, heard: now, granted: false, asked, hello, slowUntil }
+  const replies = frame.type === 'ask' && now - before.repliedAt >= REPLY_LEAST
+  const repliedAt = replies ? now : before.repliedAt
+  const link: Liveness = { ...before, heard: now, granted: false, asked, repliedAt, hello, slowUntil }
   const isNew = hello !== null && (before.hello === null || !equalBytes(hello, before.hello))
   const due = now + silence / PINGS
-  if (link.name === 'up') return { link, send: frame.type === 'ask' ? ['answer'] : [], event: isNew ? 'hello' : null }
-  if (frame.type === 'ask') return { link: { ...link, due }, send: ['ask', 'answer'], event: null }
+  if (link.name === 'up') return { link, send: replies ? ['answer'] : [], event: isNew ? 'hello' : null }
+  if (frame.type === 'ask')
+    return replies ? { link: { ...link, due }, send: ['ask', 'answer'], event: null } : stay(link)
   if (frame.type !== 'answer') {
     // The peer is back, so send `ask` now instead of waiting for the timer. One for each frame could fill a slow line.
-    const isBack = before.heard <= before.since && link.due <= due - ASK_LEAST
+    const hasJustAsked = link.due > due - ASK_LEAST && link.due <= due
+    const isBack = before.heard <= before.since && !hasJustAsked
     return isBack ? { link: { ...link, due }, send: ['ask'], event: null } : stay(link)
   }
   const answeredAt = now + Math.min(now - before.since, ROUND_TRIP_MAX)
@@ -128,7 +142,9 @@ export function tickLiveness(
 ): LinkStep {
   const due = now + silence / PINGS
   if (before.name === 'greeting') {
-    return now < before.due ? stay(before) : { link: { ...before, due }, send: ['ask'], event: null }
+    if (now < before.due) return stay(before)
+    const backoff = Math.min((now - before.since) * ASK_BACKOFF.share, ASK_BACKOFF.max)
+    return { link: { ...before, due: Math.max(due, now + backoff) }, send: ['ask'], event: null }
   }
   if (now >= lostAt(before, silence)) {
     if (isLate && !before.granted) {

@@ -151,4 +151,27 @@ describe('Link liveness on a slow line', () => {
     })
     expect(asks).toEqual(['ask'])
   })
+
+  test('N3e: a lost link backs off to one `ask` in four seconds, and asks at once when the peer is back', () => {
+    let link = lost
+    const pauses = Array.from({ length: 10 }, () => {
+      const now = link.due
+      link = tickLiveness(link, now, false).link
+      return Math.round(link.due - now)
+    })
+    expect(pauses).toEqual([250, 250, 375, 563, 844, 1_266, 1_898, 2_848, 4_000, 4_000])
+    expect(handleFrame(link, message(100), link.due - 3_000).send).toEqual(['ask'])
+  })
+
+  test.each([
+    ['lost', lost],
+    ['live', upAfter(message(100))],
+  ])('N3e: a %s link replies once to `ask` frames that were queued together', (_, link) => {
+    const replies = [3_000, 3_030, 3_060, 3_250].map((now) => {
+      const step = handleFrame(link, { type: 'ask', hello: HELLO }, now)
+      link = step.link
+      return step.send.includes('answer')
+    })
+    expect(replies).toEqual([true, false, false, true])
+  })
 })

@@ -1,6 +1,6 @@
 /** A sample of devices with a backlog on throttled mobile data. slow-line.search.test.ts has every combination. */
 import { expect, test } from 'vitest'
-import { SCENARIOS, type SlowLineOptions } from './slow-line/slow-line.ts'
+import { SCENARIOS, sendsAfterShortOutage, type SlowLineOptions } from './slow-line/slow-line.ts'
 
 test.each<[SlowLineOptions['app'], keyof typeof SCENARIOS]>([
   ['encrypted list', 'sends 300 offline edits'],
@@ -11,4 +11,14 @@ test.each<[SlowLineOptions['app'], keyof typeof SCENARIOS]>([
   ['unkept room', 'sends 300 offline edits'],
 ])('C1b N3d (%s): a phone at 64 kbit/s %s within 50 s', async (app, scenario) => {
   expect(await SCENARIOS[scenario]({ app, bandwidth: 64 })).toBeLessThan(50_000)
+})
+
+const GROUP = { isDirect: true, others: 5, bandwidth: 64 }
+
+test('N3e: a phone at 64 kbit/s beside five devices sends its edits within 50 s of a short outage', async () => {
+  expect(await sendsAfterShortOutage({ app: 'unkept list', ...GROUP })).toBeLessThan(50_000)
+})
+
+test('I9c N3e: a phone at 64 kbit/s beside five devices first opens 300 items within 50 s', async () => {
+  expect(await SCENARIOS['first opens 300 items']({ app: 'encrypted list', ...GROUP })).toBeLessThan(50_000)
 })

@@ -17,6 +17,8 @@ export interface SlowLineOptions {
   readonly isDirect?: boolean
   /** In kbit/s, in each direction. */
   readonly bandwidth: number
+  /** How many devices are on fast lines. */
+  readonly others?: number
   readonly seed?: number
 }
 
@@ -43,7 +45,7 @@ export const SCENARIOS = {
   },
   async 'first opens 300 items'(options: SlowLineOptions): Promise<Millis> {
     const line = await SlowLine.create(options, BACKLOG)
-    line.setBandwidth(line.first.tab.page.machine + 1, options.bandwidth)
+    line.setBandwidth(line.first.tab.page.machine + (options.others ?? 1), options.bandwidth)
     return line.join()
   },
   async 'serves 300 items to a fast newcomer'(options: SlowLineOptions): Promise<Millis> {
@@ -51,6 +53,15 @@ export const SCENARIOS = {
     line.setBandwidth(line.first.tab.page.machine, options.bandwidth)
     return line.join()
   },
+}
+
+/** The time that a phone needs for its offline edits after an outage that its channels survive, with what they queued. */
+export async function sendsAfterShortOutage(options: SlowLineOptions): Promise<Millis> {
+  const line = await SlowLine.create(options, 20)
+  const phone = await line.awayPhone(20_000)
+  for (let k = 0; k < BACKLOG / 2; k++) phone.add()
+  line.setBandwidth(phone.tab.page.machine, options.bandwidth)
+  return line.until(() => phone.items === 20 + BACKLOG / 2)
 }
 
 class SlowLine {
@@ -76,6 +87,7 @@ class SlowLine {
     const line = new SlowLine(options)
     line.first = await line.app.create()
     if (options.app === 'readable list') await line.#startReadableKeeper()
+    for (let k = 1; k < (options.others ?? 1); k++) await line.app.open()
     await line.fill(items)
     await line.app.wait(3_000)
     return line
@@ -96,13 +108,13 @@ class SlowLine {
   }
 
   /** A member that has lost its signal so long ago that the others go on without it. */
-  async awayPhone(): Promise<Device> {
+  async awayPhone(outage: Millis = 40_000): Promise<Device> {
     const phone = await this.app.open()
     await this.app.wait(8_000)
     this.first.host!.idle.recordActivity()
     await this.app.wait(2_000)
     this.setBandwidth(phone.tab.page.machine, 0)
-    await this.app.wait(40_000)
+    await this.app.wait(outage)
     return phone
   }
 
