@@ -2,9 +2,6 @@
  * A room stored by build 17beb1e: 40 commands, a snapshot without a history, and the last 21 commands in the log. The
  * fixture file has the machine's id, the node's registry record, and its journal records as base64.
  */
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { createNextCluster } from '../../shared/recovery/new-cluster.ts'
 import { replayLog, readJournal, storedLog } from '../../shared/supervisor/stored-log.ts'
@@ -28,8 +25,7 @@ const RULES = {
 const WORDS = Array.from({ length: 40 }, (_, k) => `word ${k + 1}`)
 
 async function openReleased(): Promise<{ readonly rooms: Rooms; readonly browser: Machine; readonly tab: RoomTab }> {
-  const file = gunzipSync(readFileSync(join(import.meta.dirname, 'released-room.json.gz')))
-  const { machine, node, records } = JSON.parse(file.toString()) as StoredRoom
+  const { machine, node, records } = readFixture('released-room-journal') as StoredRoom
   const [rooms, browser] = [await Rooms.begin({ said: [] }, RULES), new Machine()]
   const { storage } = browser
   storage.machine = machine

@@ -102,7 +102,8 @@ export const fixtureNumber = (build: Build): number => BUILDS.indexOf(build) + 2
 export const fixtureName = (kind: FixtureKind, number: number): string =>
   `released${kind === 'list' ? '' : `-${kind}`}${number === 2 ? '' : `-${number}`}`
 
-export const fixtureFile = (name: string): string => join(import.meta.dirname, `${name}.json.gz`)
+export const fixtureFile = (name: string): string =>
+  join(import.meta.dirname, '../fixtures/archives', `${name}.json.gz`)
 
 export function released(build: Build = 'd1d1027'): Released {
   return fixtureOf('list', build) as Released
@@ -112,7 +113,7 @@ export function fixtureOf(kind: FixtureKind, build: Build): unknown {
   return readFixture(fixtureName(kind, fixtureNumber(build)))
 }
 
-/** The contents of `<name>.json.gz` in this folder. Released code wrote these files, so never regenerate them. */
+/** The contents of `<name>.json.gz` in tests/fixtures/archives. Released code wrote these files, so never regenerate them. */
 export function readFixture(name: string): unknown {
   return JSON.parse(gunzipSync(readFileSync(fixtureFile(name))).toString())
 }
