@@ -30,8 +30,6 @@ export type NetworkSetup =
 
 interface MachineScenario {
   readonly title: string
-  /** True if the scenario runs with the normal suite. The others run only with `npm run machines`. */
-  readonly isQuick: boolean
   /** Defaults to `one network`. */
   readonly place?: NetworkSetup
   readonly play: (scenario: Scenario, network: VirtualNetwork, site: SiteProcess) => Promise<void>
@@ -84,7 +82,6 @@ const FALSE_ALARMS = /Nobody with this list|you cannot connect to them|cannot re
 
 const slow = (title: string, degrade: (network: VirtualNetwork) => Promise<void> | void): MachineScenario => ({
   title,
-  isQuick: false,
   async play(scenario, network) {
     await degrade(network)
     for (const host of THREE) await recordNotices((await scenario.environment.machine(host)).context)
@@ -105,19 +102,16 @@ const delayed = (ms: number): MachineScenario =>
 export const machineScenarios: readonly MachineScenario[] = [
   {
     title: 'N7: a leader and a follower that cannot reach each other are relayed by the third host',
-    isQuick: true,
     play: (scenario, network) =>
       expectRelayDuring(scenario, (leader, follower) => network.part(leader, follower), network),
   },
   {
     title: 'N7: the third host relays when packets from the leader to a follower are dropped in one direction only',
-    isQuick: false,
     play: (scenario, network) =>
       expectRelayDuring(scenario, (leader, follower) => network.blockIncoming(follower, leader), network),
   },
   ...KEEPER_KINDS.map((kind): MachineScenario => ({
     title: `A17: with the ${kind} keeper, one host can edit alone, and a host that joins later gets all edits`,
-    isQuick: false,
     async play(scenario, network) {
       scenario.allowErrors(SERVER_DOWN_ERRORS)
       const [a, b] = (await scenario.cluster(['a', 'b'], 'Kept')) as readonly [Tab, Tab]
@@ -139,7 +133,6 @@ export const machineScenarios: readonly MachineScenario[] = [
   })),
   {
     title: 'the followers continue when the leader is unplugged during edits, and no edit is lost once it is back',
-    isQuick: true,
     async play(scenario, network) {
       scenario.allowErrors(SERVER_DOWN_ERRORS)
       const tabs = await scenario.cluster(THREE, 'Cable')
@@ -160,7 +153,6 @@ export const machineScenarios: readonly MachineScenario[] = [
   },
   {
     title: 'tabs connect directly on a network without a gateway or multicast',
-    isQuick: true,
     async play(scenario, network) {
       network.dropMulticast()
       const tabs = await scenario.cluster(THREE, 'Bare')
@@ -173,7 +165,6 @@ export const machineScenarios: readonly MachineScenario[] = [
   },
   {
     title: 'tabs keep editing while the server is unplugged, and a tab that was reloaded meanwhile rejoins afterwards',
-    isQuick: false,
     async play(scenario, network) {
       scenario.allowErrors(SERVER_DOWN_ERRORS)
       const tabs = await scenario.cluster(THREE, 'Server')
@@ -192,7 +183,6 @@ export const machineScenarios: readonly MachineScenario[] = [
   },
   {
     title: 'tabs on subnets that reach only the server connect through its TURN server',
-    isQuick: false,
     place: 'subnets',
     async play(scenario) {
       const tabs = await scenario.cluster(THREE, 'Subnets')
@@ -206,7 +196,6 @@ export const machineScenarios: readonly MachineScenario[] = [
   },
   {
     title: 'with a wrong TURN password, tabs use the server relay and the page reports the refused password',
-    isQuick: false,
     place: 'subnets, and a wrong TURN password',
     async play(scenario) {
       const tabs = await scenario.cluster(['a', 'b'], 'Password')
@@ -229,12 +218,10 @@ export const machineScenarios: readonly MachineScenario[] = [
     serverKilled,
   ].map(({ title, play }): MachineScenario => ({
     title,
-    isQuick: false,
     play: (scenario, _, site) => play(scenario, site),
   })),
   {
     title: 'behind nginx with only port 443 open, tabs connect and the server keeps their list',
-    isQuick: true,
     place: 'behind nginx',
     async play(scenario, _, site) {
       scenario.allowErrors(SERVER_DOWN_ERRORS)
@@ -244,7 +231,6 @@ export const machineScenarios: readonly MachineScenario[] = [
   },
   {
     title: 'behind Caddy with only port 443 open, tabs connect and the server limits new lists per client address',
-    isQuick: true,
     place: 'behind Caddy',
     async play(scenario) {
       await allEdit(scenario, await scenario.cluster(['a', 'b'], 'Caddy'), 'by the server')

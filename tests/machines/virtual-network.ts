@@ -6,6 +6,7 @@ import { execFileSync, spawn, type ChildProcess } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { findProgram } from '../support/programs.ts'
 
 const NETWORK = '10.88'
 /** The nftables input filter of each host: blocked senders, multicast, and random loss. */
@@ -16,16 +17,17 @@ const FAULTS = `table inet faults {
   chain arrives { type filter hook input priority -10; iifname != "eth0" accept; ip saddr @deaf drop; jump groups; jump loss; }
 }`
 
-/** Why this computer cannot simulate hosts, or null if it can. */
+/** Why this computer cannot simulate hosts, or null if it can. Throws if it only lacks a program. */
 export function whyNoMachines(): string | null {
   if (process.platform !== 'linux' || process.getuid?.() !== 0) return 'needs root on Linux'
+  if (['ip', 'nft'].some((program) => findProgram(program) === null)) throw new Error('Install iproute2 and nftables.')
   const name = `flotilla-probe-${process.pid}`
   try {
     run('ip', 'netns', 'add', name)
     run('ip', 'netns', 'exec', name, 'nft', 'list', 'tables')
     return null
   } catch {
-    return 'needs network namespaces, iproute2 and nftables'
+    return 'needs network namespaces'
   } finally {
     try {
       run('ip', 'netns', 'delete', name)
