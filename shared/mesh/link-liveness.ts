@@ -95,8 +95,8 @@ export function handleFrame(
   const isNew = hello !== null && (before.hello === null || !equalBytes(hello, before.hello))
   const due = now + silence / PINGS
   if (link.name === 'up') return { link, send: replies ? ['answer'] : [], event: isNew ? 'hello' : null }
-  if (frame.type === 'ask')
-    return replies ? { link: { ...link, due }, send: ['ask', 'answer'], event: null } : stay(link)
+  if (replies) return { link: { ...link, due }, send: ['ask', 'answer'], event: null }
+  if (frame.type === 'ask') return stay(link)
   if (frame.type !== 'answer') {
     // The peer is back, so send `ask` now instead of waiting for the timer. One for each frame could fill a slow line.
     const hasJustAsked = link.due > due - ASK_LEAST && link.due <= due

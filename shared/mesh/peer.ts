@@ -8,6 +8,7 @@ import { DirectConnection } from './direct-connection.ts'
 import type { LastFrame, PeerLink, PeerLinkEvent } from './link.ts'
 import type { MeshPeerEvent, MeshPeerOwner, MeshPeerState, Reach } from './options.ts'
 import { relayedTimeout } from './link-timeouts.ts'
+import { overloadDelay, RELAY_AFTER, relayDelay } from './relay-delay.ts'
 import type { PeerPath } from './types.ts'
 
 /**
@@ -19,24 +20,6 @@ const UNREACHABLE_AFTER: Millis = 8_000
  * notice.
  */
 const UNREACHABLE_AGAIN_AFTER: Millis = 15_000
-/** How long the first direct link may take before a relay is sought. After a lost link, one is sought at once. */
-const RELAY_AFTER: Millis = 3_000
-/**
- * The same delay for the leader of a large room, where a newcomer may have fetched its log from another tab and cannot
- * edit without the leader. It is not zero, so that the other tab answers first.
- */
-const LEADER_RELAY_AFTER: Millis = 500
-/**
- * The same delay without signaling, when no direct link can form. It is not zero, because the signaling client may
- * still be connecting.
- */
-const OFFLINE_RELAY_AFTER: Millis = 1_000
-/**
- * Extra delay per peer beyond `FEW`, because each tab connects to the signaling server more slowly in a browser with
- * many tabs.
- */
-const OFFLINE_DELAY_PER_PEER: Millis = 500
-const FEW = 4
 
 /** The worst connectivity among the peers. */
 export function worstReach(peers: Iterable<MeshPeer>, now: Millis): Reach {
@@ -248,17 +231,9 @@ export class MeshPeer {
     if (missing === null || this.#isClosed || this.#owner.isCut(this.tab) || !this.#owner.isProven(this.tab)) {
       return Infinity
     }
+    // A lost link is replaced at once, and a keeper has no direct links.
     if (missing.isAgain || this.#involvesKeeper) return missing.since
-    return missing.since + Math.max(this.#relayDelay, this.#overloadDelay(missing.since))
-  }
-
-  /**
-   * An overloaded leader postpones relayed connections, whose traffic would starve its WebRTC handshakes (N18e). The
-   * delay is capped, because a throttled timer is always late.
-   */
-  #overloadDelay(since: Millis): Millis {
-    const { topology } = this.#owner
-    return topology.leads ? Math.min(topology.overloadedUntil - since, 2 * topology.extraTimeoutFor(this.tab)) : 0
+    return missing.since + Math.max(this.#relayDelay, overloadDelay(this.tab, this.#owner, missing.since))
   }
 
   /**
@@ -272,16 +247,7 @@ export class MeshPeer {
   }
 
   get #relayDelay(): Millis {
-    if (!this.#owner.isSignalingUp()) {
-      return OFFLINE_RELAY_AFTER + Math.max(0, this.#owner.topology.others - FEW) * OFFLINE_DELAY_PER_PEER
-    }
-    const { topology } = this.#owner
-    if (topology.isUrgent(this.tab)) return LEADER_RELAY_AFTER
-    if (topology.leads || !topology.isSparse(this.tab)) return RELAY_AFTER
-    if (topology.wants(this.tab)) return RELAY_AFTER + 2 * topology.stagger
-    // Spread the starts, because a few voters relay for hundreds of such pairs of tabs.
-    const spread = topology.extraTimeoutFor(this.tab) / 4 + 2 * topology.stagger
-    return RELAY_AFTER + topology.stagger + spread * (this.#jitter ??= this.#owner.random())
+    return relayDelay(this.tab, this.#owner, () => (this.#jitter ??= this.#owner.random()))
   }
 
   #handleDirectEvent(event: MeshPeerEvent): void {

@@ -1,6 +1,14 @@
 /**
  * Decides which direct links a tab makes (N15). A small room is a full mesh. In a large room, voters connect to every
  * tab, and the other tabs wait for that. Two non-voters have no direct link; a voter relays between them (N7).
+ *
+ * Terms, which may apply together:
+ *   large        the room has more than nine tabs.
+ *   sparse       the room is large, and the peer's build follows these rules.
+ *   crowded      this tab's browser has three other tabs of the room, so they share a processor.
+ *   constrained  the room is large, and this tab is crowded or its server is 1.0.0 or older. It staggers connections.
+ *   urgent       the peer is sparse, and this tab leads and is not constrained.
+ *   overloaded   a timer of this tab fired late in the last three seconds.
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
