@@ -296,3 +296,11 @@ test('N18e: a leader whose timers are always late still opens a relayed connecti
   await overload(leader, 25_000)
   expect(newcomer.eventLog).toContain('up A')
 })
+
+test('N18e: an overloaded voter that does not lead opens relayed connections as usual', async () => {
+  const voter = await blockedLeader()
+  voter.mesh.vote(true, false)
+  const newcomer = crowdedNewcomer()
+  await overload(voter, 12_000)
+  expect(newcomer.eventLog).toContain('up A')
+})

@@ -5,6 +5,8 @@ export const FILES = {
   link: 'shared/mesh/link.ts',
   linkLiveness: 'shared/mesh/link-liveness.ts',
   peer: 'shared/mesh/peer.ts',
+  relayDelay: 'shared/mesh/relay-delay.ts',
+  visit: 'shared/list-client/visit.ts',
   tabId: 'shared/mesh/tab-id.ts',
   encryption: 'shared/mesh/encryption.ts',
   linkTimeouts: 'shared/mesh/link-timeouts.ts',

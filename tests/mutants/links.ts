@@ -8,6 +8,7 @@ const line = inFile('link')
 const link = inFile('linkLiveness')
 const pair = inFile('peer')
 const proof = inFile('tabId')
+const relayDelay = inFile('relayDelay')
 const seal = inFile('encryption')
 const serverWay = inFile('serverRelay')
 const silence = inFile('linkTimeouts')
@@ -36,6 +37,14 @@ export const LINKS: readonly Mutant[] = [
     link('isLate && !before.granted', 'isLate', 'tickLiveness'),
   ),
   mutant('sending a frame postpones the liveness probe', 'ours', link("link.name === 'up'", 'true', 'frameSent')),
+  mutant('a lost link asks without backoff', 'ours', link('Math.max(due, now + backoff)', 'due', 'tickLiveness')),
+  mutant('a link replies to every queued ask', 'ours', link('REPLY_LEAST: Millis = 200', 'REPLY_LEAST: Millis = 0')),
+  mutant('every overloaded tab postpones its relays', 'ours', relayDelay('topology.leads', 'true', 'overloadDelay')),
+  mutant(
+    'an overloaded leader postpones its relays without limit',
+    'ours',
+    relayDelay('2 * topology.extraTimeoutFor(tab)', 'Infinity', 'overloadDelay'),
+  ),
   mutant('bulk goes out at once', 'ours', line(' && this.channel.buffered() + frame <= bulk', '', '#pump')),
   mutant(
     'the server relay stays in use beside a direct link',

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { inFile } from '../mutants/mutant.ts'
 import { buildWithMutant } from '../mutants/inject.ts'
 import type { EncryptedResult } from './encrypted/run.ts'
 import type * as Scenarios from './encrypted/scenarios.ts'
@@ -68,7 +69,12 @@ test('K48: a keeper that is stopped while it starts hands over, so that no clust
 })
 
 test('K19b: a visit has stored its commit index before it reports the list as current', async () => {
-  expect((await sim.runEncryptedSeed({ seed: 970_252 })).violation).toBeNull()
+  const run = { seed: 970_252 }
+  expect((await sim.runEncryptedSeed(run)).violation).toBeNull()
+  // Shows that the seed still reaches the case.
+  const patch = inFile('visit')('client.host.flushHints()', '')
+  const mutated = await buildWithMutant<typeof Scenarios>('tests/sim/encrypted/scenarios.ts', [patch])
+  expect((await mutated.runEncryptedSeed(run)).violation?.invariant).toBe('a visited list is current offline')
 })
 
 test('K19b: a visit sends the edits of a crashed page whose lock is released late', async () => {

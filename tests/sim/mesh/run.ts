@@ -17,6 +17,8 @@ import { runThrottledStage } from './throttled-stage.ts'
 export const FIRST_GROUP_SEED = 200_001
 /** Multiples of this end with a backlog on a throttled line. */
 const THROTTLED_EVERY = 2
+/** In groups with such seeds, one browser is crowded and all timers are late for a while (N16g, N18e). */
+const CROWDED_EVERY = 2
 
 export interface MeshRunResult extends RunResult {
   /** Number of fragments that pages relayed for their peers. */
@@ -67,14 +69,21 @@ function drawFewTabs(prng: Prng): Workload {
   }
 }
 
+/** Three more tabs of the newest browser arrive while the others' timers are late. */
+const CROWDING: readonly Fault[] = [
+  { at: 1_600, kind: 'throttle-many', who: 0, other: 0, lasts: 3_000 },
+  ...[1_700, 1_800, 1_900].map((at): Fault => ({ at, kind: 'open-tab', who: 0, other: 0.999, lasts: 0 })),
+]
+
 /** Ten to thirteen devices arrive before the faults begin. One, a third or all of them can make no direct link. */
 function drawGroup(prng: Prng, seed: number): Workload {
   const devices = LIMITS.linkedTabs + 2 + prng.below(4)
   const every = prng.pick([1, 3, 3, devices])
   const first = prng.below(every)
+  const isCrowded = seed % CROWDED_EVERY === 0
   const profile = {
     machinesMax: devices + 1,
-    pagesMax: 2,
+    pagesMax: isCrowded ? 4 : 2,
     arrivals: 0,
     quiet: prng.pick([2_000, 7_000]),
     commandEvery: 300,
@@ -84,7 +93,11 @@ function drawGroup(prng: Prng, seed: number): Workload {
     permanentCut: (from, to) =>
       from.machine !== to.machine && [from, to].some(({ machine }) => machine % every === first),
     profile,
-    faults: [...Array.from({ length: devices - 1 }, arrive), ...scheduleOf(seed, { profile }).faults],
+    faults: [
+      ...Array.from({ length: devices - 1 }, arrive),
+      ...(isCrowded ? CROWDING : []),
+      ...scheduleOf(seed, { profile }).faults,
+    ],
     linkedTabs: LIMITS.linkedTabs,
   }
 }
