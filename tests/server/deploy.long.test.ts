@@ -160,6 +160,17 @@ test.skipIf(!isPosix)(
   },
 )
 
+test.skipIf(!isPosix)('the Containerfile installs the versions of the lock file', () => {
+  const versionsIn = (file: string): readonly string[] =>
+    Object.entries<{ version: string }>(JSON.parse(readFileSync(file, 'utf8')).packages).map(
+      ([path, { version }]) => `${path.split('node_modules/').at(-1)}@${version}`,
+    )
+  const locked = versionsIn(join(ROOT, 'package-lock.json'))
+  const installed = versionsIn(join(image.root, image.workdir, 'node_modules/.package-lock.json'))
+  expect(installed.filter((one) => !locked.includes(one))).toEqual([expect.stringMatching(/^flotilla@/)])
+  expect(installed.filter((one) => /^(?:pg|vite)@/.test(one))).toEqual([expect.stringMatching(/^pg@/)])
+})
+
 const unit = readFileSync(join(DEPLOY, 'flotilla.service'), 'utf8')
 
 test.skipIf(!isPosix)(
