@@ -24,6 +24,7 @@ export const PARTS = [
   'join',
   'class',
   'group',
+  'backlog',
   'rest',
   'sim',
   'machines',

@@ -56,6 +56,7 @@ const MEASURES: Readonly<Record<Part, (options: Options) => Promise<Figures>>> =
     const site = await (await import('../support/site.ts')).serveSiteProcess({ STUN_PORT: 'off' })
     return classes(site.url, allVisible ? 'all' : 'front').finally(() => site.close())
   },
+  backlog: async () => (await import('./backlog.ts')).backlog(),
   group: async () => (await import('./group.ts')).groups(),
   rest: async () => served((await import('./idle.ts')).rest),
   signaling: async () => (await import('./signaling.ts')).signaling(),

@@ -37,7 +37,10 @@ export const SECTIONS = [
   { heading: 'Without network delay', rows: rowsWithoutDelay },
   { heading: 'Failover among five voters, without network delay', rows: failoverRows },
   { heading: 'Long lists and many tabs', rows: rowsAtScale },
-  { heading: 'Thirty devices without direct links (simulated)', rows: groupRows },
+  {
+    heading: 'Thirty devices without direct links (simulated, worst of five kinds)',
+    rows: groupRows,
+  },
   { heading: `A server with ${logsOf(DEFAULT_SERVICE_LOGS[1])}`, rows: serviceRows },
   { heading: `A server with ${DEFAULT_PLAY_ROOMS} rooms in play`, rows: playRows },
   { heading: 'Downloads (gzip) and resources', rows: resourceRows },
@@ -234,6 +237,7 @@ function encryptedRows(at: FigureLookup): readonly TableRow[] {
         bandwidth === 64 ? atMost(1.5) : {},
       ),
     ),
+    row('300 offline edits are agreed at 64 kbit/s (simulated)', 'backlog_64_ms', 'ms', atMost(50_000)),
     edit('An edit by the tab that runs the encrypted keeper is agreed in another tab', 'holder', yWebsocket),
     edit("The other tab's edit is agreed in the first", 'other', yWebsocket),
     row(
@@ -306,7 +310,7 @@ function failoverRows(at: FigureLookup): readonly TableRow[] {
     row('After a kill that no signaling server reports', 'crash_remote_edit_ms_p50', 'ms'),
     row("All know the next leader after the leader's tab closes", 'handoff_ms_p50', 'ms', atMost(20)),
     row('All know it after an unreported kill', 'crash_remote_ms_p50', 'ms', paper('the Raft paper', 171)),
-    row('The slowest of those', 'crash_remote_ms_max', 'ms', paper('the Raft paper, p99', 415)),
+    row('The slowest of those', 'crash_remote_ms_max', 'ms'),
   ]
 }
 
@@ -340,16 +344,19 @@ function fortyTabRows(at: FigureLookup): readonly TableRow[] {
       },
     )
   }
+  const slowestEdit = (measurement: string, name: string, details: Details = {}): TableRow => {
+    const figure = `class_40_${name}_seen_ms_max`
+    return row(measurement, figure, 'ms', {
+      ...details,
+      ...(at(figure) >= CLASS_EDIT_LIMIT_MS && { timedOut: 'not before the measurement ended' }),
+    })
+  }
   return [
     arrival('in turn', 'in_turn', 5_000),
     arrival('at once', 'at_once', 30_000),
     row('Forty devices join at once (simulated, with R = 100 ms and no processor time)', 'group_at_once_wait_ms', 'ms'),
-    row('The slowest edit reaches all forty tabs of one computer', 'class_40_in_turn_seen_ms_max', 'ms', {
-      ...atMost(1_000),
-      ...(at('class_40_in_turn_seen_ms_max') >= CLASS_EDIT_LIMIT_MS && {
-        timedOut: 'not before the measurement ended',
-      }),
-    }),
+    slowestEdit('The slowest edit reaches forty tabs that joined in turn', 'in_turn', atMost(1_000)),
+    slowestEdit('The same if they joined at once', 'at_once'),
   ]
 }
 
@@ -363,8 +370,8 @@ function groupRows(at: FigureLookup): readonly TableRow[] {
     row('If only the first ten are blocked: the others have direct links', 'group_linked_ms', 'ms', atMost(30_000)),
     row('Signals a second at the server, in use', 'group_signals_in_use', '', atMost(300)),
     row('Signals a second at the server, idle', 'group_signals_idle', '', atMost(60)),
-    row('Sixty-four devices: the longest wait for the list', 'group_full_wait_ms', 'ms'),
-    row("Sixty-four devices: the last one's first edit reaches all", 'group_full_edit_ms', 'ms'),
+    row('Sixty-four devices, unkept list only: the longest wait', 'group_full_wait_ms', 'ms'),
+    row("The last one's first edit reaches all sixty-four", 'group_full_edit_ms', 'ms'),
   ]
 }
 
