@@ -70,6 +70,11 @@ export class OrderChecker {
     }
   }
 
+  /** A refusal by the app is an application too, although no state shows it. After a restore, it may run again. */
+  refused(id: string): void {
+    this.#waiting.delete(id)
+  }
+
   /** Checks the pending commands, which a list's page draws in this order. Call whenever the page may have changed. */
   checkShown(page: SimPage): void {
     const { client } = page

@@ -158,6 +158,7 @@ export class KeptRoomChecker {
     if (refusal !== null && name !== 'grow' && ![TAKEN, WRONG_TURN].some((reason) => refusal.includes(reason))) {
       return simulation.fail('only the app and the size limit refuse commands', `${name} ${id}: ${refusal}`)
     }
+    if (refusal !== null) this.#deployment.order.refused(id)
     this.finality.handleAnswer(tab, { id, name, outcome, isKept })
     if (name === 'add') this.answers.handleAnswer(tab.page, id, answerOf(outcome))
     if (name === 'add' && isKept) this.kept.add(id)
