@@ -39,7 +39,7 @@ export interface LinkStep {
 }
 
 const ASK_LEAST: Millis = 50
-/** A peer asks less often than this, so frames that are closer together were queued, and one reply serves them all. */
+/** One reply serves `ask` frames that are closer together than this: they were queued, or crossed the reply. */
 const REPLY_LEAST: Millis = 200
 /**
  * The pause between two `ask` frames is this `share` of the time since the link was lost, up to `max` (N3e). A channel

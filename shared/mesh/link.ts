@@ -6,6 +6,7 @@
  */
 import type { Millis } from '../host/ports.ts'
 import { LIMITS, TIMES } from '../limits.ts'
+import { equalBytes } from '../wire/fields.ts'
 import {
   assemble,
   decodeFrame,
@@ -94,6 +95,8 @@ export class PeerLink {
   #isHelloPending = false
   /** True if a HELLO that can wait was held back, because the link is unused. */
   #isHelloDeferred = false
+  /** The HELLO in our last `ask` or `answer`. */
+  #handshakeHello: Uint8Array = NO_MESSAGE
   #helloSentAt: Millis = -Infinity
   #nextHelloAt: Millis = -Infinity
   #messageSentAt: Millis = -Infinity
@@ -332,6 +335,8 @@ export class PeerLink {
       this.#dropBulk()
       this.#owner.emit({ type: 'down' })
     }
+    // `announce` does nothing during the handshake.
+    if (event === 'up' && !equalBytes(this.#handshakeHello, this.#owner.hello())) this.announce()
     if (event === 'up' || event === 'hello') this.#owner.emit({ type: event, hello: link.hello! })
   }
 
@@ -345,6 +350,7 @@ export class PeerLink {
       return false
     }
     if (frame.type !== 'carry') this.#owner.countBytes(bytes.byteLength)
+    if (frame.type === 'ask' || frame.type === 'answer') this.#handshakeHello = frame.hello
     if (this.#liveness !== null) this.#liveness = frameSent(this.#liveness, this.#owner.now(), this.#silence)
     return true
   }

@@ -175,3 +175,16 @@ describe('Link liveness on a slow line', () => {
     expect(replies).toEqual([true, false, false, true])
   })
 })
+
+test('N2: a peer learns a HELLO that changed at any moment of the handshake', async () => {
+  for (let changedAt = 0; changedAt < 400; changedAt += 10) {
+    const clock = new MemoryClock()
+    const network = Object.assign(new FakeNetwork(clock), { roundTrip: 40 })
+    const [a, b] = [network.open('a'), network.open('b')]
+    await clock.pass(changedAt)
+    for (const { mesh } of [a, b]) mesh.setHello(new TextEncoder().encode('changed'))
+    await clock.pass(500)
+    const known = [a, b].map(({ recorder }) => recorder!.sofar.findLast((event) => 'hello' in event))
+    expect(known, `at ${changedAt} ms`).toMatchObject([{ hello: btoa('changed') }, { hello: btoa('changed') }])
+  }
+})
