@@ -50,7 +50,7 @@ interface Transfer {
 
 /** Wait this long before fetching. If there is a leader, it replicates the list within this time. */
 const LEADER_WAIT: Millis = 1_000
-/** The same wait if the sender has a leader. On a slow line its entries may be queued, and a state would delay them. */
+/** The same wait if another tab has a leader. On a slow line its entries may be queued, and a state would delay them. */
 const DISTANT_LEADER_WAIT: Millis = 15_000
 /** After this long without progress, the sender is gone or has an older build. */
 const CHUNK_TIMEOUT: Millis = 2_000
@@ -96,7 +96,7 @@ export class StateFetcher {
     if (this.#transfer !== null) this.#recordProgress(this.#transfer, now)
     if (
       main === null ||
-      now - this.#hadLeaderAt < LEADER_WAIT ||
+      now - this.#hadLeaderAt < this.#leaderWait ||
       (this.#transfer !== null && now - this.#transfer.progressAt < CHUNK_TIMEOUT)
     ) {
       return
@@ -124,6 +124,12 @@ export class StateFetcher {
       : this.#refuse(tab, 'another cluster')
   }
 
+  get #leaderWait(): Millis {
+    const { routes, cluster } = this.#host
+    const isLed = routes.peers.some(({ hello }) => hello.cluster === cluster && hello.led === true)
+    return isLed ? DISTANT_LEADER_WAIT : LEADER_WAIT
+  }
+
   /** On a slow network a chunk takes longer than the timeout. */
   #recordProgress(transfer: Transfer, now: Millis): void {
     const fragments = this.#host.options.transport.fragmentsFrom?.(transfer.from)
@@ -138,12 +144,8 @@ export class StateFetcher {
     const { routes, reports, cluster } = this.#host
     // The first report is that of the main node, whose log the tab applies.
     const indexOf = ({ tab }: PeerTab): Index => reports.of(tab)[0]?.commitIndex ?? 0
-    const isLeaderOverdue = now - this.#hadLeaderAt! >= DISTANT_LEADER_WAIT
     const lenders = routes.peers.filter(
-      ({ tab, hello }) =>
-        hello.cluster === cluster &&
-        now >= (this.#backoffUntil.get(tab) ?? 0) &&
-        (hello.led !== true || isLeaderOverdue),
+      ({ tab, hello }) => hello.cluster === cluster && now >= (this.#backoffUntil.get(tab) ?? 0),
     )
     const newest = (some: readonly PeerTab[], than: Index): PeerTab | null =>
       some.filter((one) => indexOf(one) > than).toSorted((a, b) => indexOf(b) - indexOf(a))[0] ?? null
