@@ -29,7 +29,7 @@ const OFFLINE = { after: 1_000, perPeer: 500, freePeers: 4 } as const
 /** `jitter` returns a number from 0 to 1, which must stay the same for this peer. */
 export function relayDelay(tab: TabId, owner: MeshPeerOwner, jitter: () => number): Millis {
   const { topology } = owner
-  // Zero unless this tab is constrained. Its searches then begin one to three staggers later (N16d).
+  // Zero unless this tab is constrained (N16d).
   const { stagger } = topology
   switch (caseOf(tab, owner)) {
     case 'offline':
@@ -39,11 +39,11 @@ export function relayDelay(tab: TabId, owner: MeshPeerOwner, jitter: () => numbe
     case 'ordinary':
       return RELAY_AFTER
     case 'wanted':
-      // In the middle of that range, because its attempt may have to wait for a slot.
+      // A constrained tab's attempt may have to wait for a slot.
       return RELAY_AFTER + 2 * stagger
     case 'unwanted': {
-      // A few voters relay for hundreds of such pairs, so their starts are spread: over the whole range if this tab is
-      // constrained, and over a quarter of the extra timeout in any case (N16a).
+      // A few voters relay for hundreds of such pairs, so their starts are spread: over a quarter of the extra
+      // timeout (N16a), and from one to three staggers.
       const spread = topology.extraTimeoutFor(tab) / 4 + 2 * stagger
       return RELAY_AFTER + stagger + spread * jitter()
     }
@@ -51,7 +51,7 @@ export function relayDelay(tab: TabId, owner: MeshPeerOwner, jitter: () => numbe
 }
 
 /**
- * A lower bound on the delay in any case, for a peer that has had no link `since`. An overloaded leader postpones
+ * A lower bound on `relayDelay`, for a peer that has had no link `since`. An overloaded leader postpones
  * relayed connections, whose traffic would starve its WebRTC handshakes (N18e). The bound is capped, because a
  * throttled timer is always late. In a small room the cap is zero.
  */
