@@ -202,6 +202,7 @@ export class DirectConnection {
     let attempt: Attempt | null = null
     const link = new PeerLink(
       {
+        line: this.#owner.line,
         now: () => this.#owner.now(),
         hello: () => this.#owner.hello(),
         isCut: () => this.#owner.isCut(this.tab),

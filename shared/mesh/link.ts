@@ -42,7 +42,13 @@ export type PeerLinkEvent =
   | { readonly type: 'bye'; readonly message: Uint8Array }
   | { readonly type: 'closed' }
 
+/** What all links of a tab share. A large frame on one of them delays the frames of the others too (N3d). */
+export interface AccessLine {
+  slowUntil: Millis
+}
+
 export interface PeerLinkOwner {
+  readonly line: AccessLine
   now(): Millis
   hello(): Uint8Array
   /** True while an injected fault drops every frame, in both directions. */
@@ -171,7 +177,8 @@ export class PeerLink {
     const change = { from: this.#lastTimeout, to: this.#owner.silence(), grace }
     this.#lastTimeout = change.to
     if (this.#liveness !== null) {
-      this.#step(tickLiveness(shortenTimeout(this.#liveness, now, change), now, isLate, this.#silence))
+      const liveness = { ...shortenTimeout(this.#liveness, now, change), slowUntil: this.#owner.line.slowUntil }
+      this.#step(tickLiveness(liveness, now, isLate, this.#silence))
     }
     if (this.#isHelloPending || (this.#isHelloDeferred && this.#helloPause === 0)) this.announce()
   }
@@ -328,7 +335,9 @@ export class PeerLink {
   }
 
   #step({ link, send, event }: LinkStep): void {
+    const { line } = this.#owner
     this.#liveness = link
+    line.slowUntil = Math.max(line.slowUntil, link.slowUntil)
     for (const type of send) this.#sendFrame(type === 'ping' ? { type } : { type, hello: this.#owner.hello() })
     if (event === 'down') {
       this.#assembly = null

@@ -61,6 +61,7 @@ export class Mesh implements Transport, MarkerPort {
       isParted: (tab) => options.faults?.isParted(tab) === true,
       involvesKeeper: (tab) => isKeeper(tab) || isKeeper(options.tab),
       hasUnlimitedSignals: options.hasUnlimitedSignals === true,
+      line: { slowUntil: -Infinity },
       isProven: options.isProven,
       admits: options.admits,
       ice: () => this.joined.ice,

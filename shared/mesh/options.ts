@@ -2,7 +2,7 @@
 import type { Clock, Millis, TabId } from '../host/ports.ts'
 import type { IceServer } from '../signaling.ts'
 import type { Topology, TopologyRules } from './topology.ts'
-import type { PeerLinkEvent } from './link.ts'
+import type { AccessLine, PeerLinkEvent } from './link.ts'
 import type { RelayRouter } from './relay-router.ts'
 import type { OpenSignaling, LocalChannel, LocalChannelEvents, OpenChannel } from './types.ts'
 import type { MeshFaults } from './fault-switch.ts'
@@ -46,6 +46,7 @@ export type MeshPeerEvent =
 export interface MeshPeerOwner {
   readonly tab: TabId
   readonly openChannel: OpenChannel
+  readonly line: AccessLine
   now(): Millis
   random(): number
   hello(): Uint8Array

@@ -51,6 +51,7 @@ export class MeshPeer {
       emit: (_, event) => this.#handleDirectEvent(event),
     })
     this.#relayed = new RelayedConnection({
+      line: owner.line,
       now: () => owner.now(),
       hello: () => owner.hello(),
       isCut: () => owner.isCut(tab),

@@ -188,3 +188,25 @@ test('N2: a peer learns a HELLO that changed at any moment of the handshake', as
     expect(known, `at ${changedAt} ms`).toMatchObject([{ hello: btoa('changed') }, { hello: btoa('changed') }])
   }
 })
+
+test.each([
+  [8_192, []],
+  [100, ['down c']],
+])(
+  "N3d: after a late frame of %i bytes from one peer, another's silence of two seconds gives %j",
+  async (bytes, events) => {
+    const clock = new MemoryClock()
+    const network = new FakeNetwork(clock)
+    const [a, b, c] = [network.open('a'), network.open('b'), network.open('c')]
+    await clock.pass(1_000)
+    network.arrivesAfter = 1_500
+    b.mesh.send('a', new Uint8Array(bytes))
+    network.arrivesAfter = 1
+    b.stall(1_600)
+    await clock.pass(3_000)
+    const before = a.eventLog.length
+    c.stall(2_000)
+    await clock.pass(1_900)
+    expect(a.eventLog.slice(before)).toEqual(events)
+  },
+)
