@@ -27,6 +27,8 @@ export class SimClock implements Clock {
   #jumped: Millis = 0
   /** Timers fire only at multiples of this. 0 disables throttling. */
   #throttle: Millis = 0
+  /** For each timer that throttling delays, a function that plans it for its own time. */
+  readonly #delayed = new Set<() => void>()
 
   constructor(simulation: Simulation, page: Endpoint, options: SimClockOptions, prng: Prng) {
     this.#simulation = simulation
@@ -50,19 +52,26 @@ export class SimClock implements Clock {
   wake(at: Millis, callback: () => void): () => void {
     const { rate, rounding } = this.#options
     const from = rounding === 0 ? at : Math.ceil(at / rounding) * rounding
-    let due = Math.max(this.#createdAt + (from - this.#jumped) / rate, this.#simulation.now)
-    if (this.#throttle > 0) due = Math.ceil(due / this.#throttle) * this.#throttle
+    const onTime = Math.max(this.#createdAt + (from - this.#jumped) / rate, this.#simulation.now)
+    const due = this.#throttle > 0 ? Math.ceil(onTime / this.#throttle) * this.#throttle : onTime
     let isActive = true
     const fire = (): void => {
       if (!isActive) return
       // Floating-point error in the division can fire the timer slightly early, so retry.
       if (this.now() < at) return void this.#simulation.after(Math.max(rounding, 0.001), () => this.#page.deliver(fire))
       isActive = false
+      this.#delayed.delete(advance)
       callback()
     }
-    const planned = this.#simulation.at(due, () => this.#page.deliver(fire))
+    let planned = this.#simulation.at(due, () => this.#page.deliver(fire))
+    const advance = (): void => {
+      planned.run = null
+      planned = this.#simulation.at(Math.max(onTime, this.#simulation.now), () => this.#page.deliver(fire))
+    }
+    if (due > onTime) this.#delayed.add(advance)
     return () => {
       isActive = false
+      this.#delayed.delete(advance)
       planned.run = null
     }
   }
@@ -79,6 +88,13 @@ export class SimClock implements Clock {
 
   throttle(ms: Millis): void {
     this.#throttle = ms
+  }
+
+  /** Ends throttling also for the timers that are already set, as a browser does for a page that becomes visible. */
+  unthrottle(): void {
+    this.#throttle = 0
+    for (const advance of this.#delayed) advance()
+    this.#delayed.clear()
   }
 
   #exact(time: Millis): Millis {

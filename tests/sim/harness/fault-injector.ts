@@ -53,13 +53,16 @@ export class FaultInjector {
 
   /** Reloads pages that have stopped or whose build is too old, as a user would. */
   reloadStopped(pages: readonly SimPage[]): void {
-    for (const page of pages) if (page.client?.phase.at === 'stopped' || page.isTooOld) this.#reload(page, 20)
+    for (const page of pages) {
+      const isTooOld = page.isTooOld || page.client?.host.refusedBy === 'protocol'
+      if (page.client?.phase.at === 'stopped' || isTooOld) this.#reload(page, 20)
+    }
   }
 
   #heal(machine: SimMachine): void {
     for (const page of machine.pages) {
       page.trap = null
-      page.clock.throttle(0)
+      page.clock.unthrottle()
       page.thaw()
     }
     if (machine.pages.length === 0) this.#restore(machine, 1)
