@@ -77,7 +77,8 @@ describe('N7: relaying through a third tab', () => {
     for (const tab of [a!, b!]) for (const end of tab.ends) if (end.hasIce) end.hasIce = false
     await clock.pass(60_000)
     network.heal()
-    await clock.pass(500)
+    // Unlike a real channel, this one has dropped the earlier HELLOs, so the link waits for its backoff (N3e).
+    await clock.pass(4_500)
     const before = relayedCount(c!)
     expect(await canExchangeMessages(a!, b!, 'straight')).toBe(true)
     await clock.pass(10_000)
