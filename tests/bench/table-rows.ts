@@ -38,7 +38,7 @@ export const SECTIONS = [
   { heading: 'Failover among five voters, without network delay', rows: failoverRows },
   { heading: 'Long lists and many tabs', rows: rowsAtScale },
   {
-    heading: 'Thirty devices without direct links (simulated, worst of five kinds)',
+    heading: 'Thirty devices without direct links (simulated)',
     rows: groupRows,
   },
   { heading: `A server with ${logsOf(DEFAULT_SERVICE_LOGS[1])}`, rows: serviceRows },
