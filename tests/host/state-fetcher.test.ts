@@ -193,3 +193,12 @@ test('I9: a tab waits for a chunk for as long as its fragments arrive', async ()
   await borrower.fixture.pass(2_000)
   expect(borrower.tick()).toHaveLength(1)
 })
+
+test('I9c: a newcomer waits fifteen seconds before it fetches a state if any peer has a leader', async () => {
+  const borrower = (await Borrower.waiting()).connect('leaderless', 9)
+  borrower.fixture.sendHello('follower', { cluster: CLUSTER, hosted: [first('node-follower')], led: true })
+  await borrower.fixture.pass(13_900)
+  expect(borrower.tick()).toEqual([])
+  await borrower.fixture.pass(100)
+  expect(borrower.tick()).toEqual([NEWEST])
+})
