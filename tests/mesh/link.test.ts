@@ -190,11 +190,11 @@ test('N2: a peer learns a HELLO that changed at any moment of the handshake', as
 })
 
 test.each([
-  [8_192, []],
-  [100, ['down c']],
+  [8_192, 'stays up', []],
+  [100, 'goes down', ['down c']],
 ])(
-  "N3d: after a late frame of %i bytes from one peer, another's silence of two seconds gives %j",
-  async (bytes, events) => {
+  'N3d: after a late frame of %i bytes from one peer, another link that is silent for two seconds %s',
+  async (bytes, _, events) => {
     const clock = new MemoryClock()
     const network = new FakeNetwork(clock)
     const [a, b, c] = [network.open('a'), network.open('b'), network.open('c')]
