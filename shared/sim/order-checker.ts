@@ -15,14 +15,15 @@ const APPLIED_IN_ORDER = "a browser's commands are applied in the order in which
 interface Succession {
   /** A second page has opened beside the last one. Either may hold the waiting commands, so they have no order. */
   isOver: boolean
-  /** For each cluster, the last command in the order of making that was first applied there. */
-  readonly newest: Map<string | null, { readonly command: MadeCommand; readonly index: Index }>
+  /** For each sequence, the last command in the order of making that was first applied in it. */
+  readonly newest: Map<string, { readonly command: MadeCommand; readonly index: Index }>
 }
 
 interface MadeCommand {
   readonly id: string
   readonly number: number
   readonly succession: Succession
+  awaitsConsent: boolean
 }
 
 export class OrderChecker {
@@ -54,7 +55,7 @@ export class OrderChecker {
     if (!this.#running.has(page) || !this.#isAlone(page)) return
     const succession = this.#successions.get(page.storage) ?? { isOver: false, newest: new Map() }
     this.#successions.set(page.storage, succession)
-    this.#waiting.set(id, { id, number: ++this.#made, succession })
+    this.#waiting.set(id, { id, number: ++this.#made, succession, awaitsConsent: false })
   }
 
   /** Only a command's first application counts: a merge may run it again, after newer ones. */
@@ -62,9 +63,10 @@ export class OrderChecker {
     const command = this.#waiting.get(id)
     this.#waiting.delete(id)
     if (command === undefined || command.succession.isOver) return
-    const newest = command.succession.newest.get(cluster)
+    const sequence = `${cluster} ${command.awaitsConsent ? 'after consent' : 'at once'}`
+    const newest = command.succession.newest.get(sequence)
     if (newest === undefined || newest.command.number < command.number) {
-      command.succession.newest.set(cluster, { command, index })
+      command.succession.newest.set(sequence, { command, index })
     } else if (newest.index < index) {
       this.#simulation.fail(APPLIED_IN_ORDER, `${newest.command.id} at ${newest.index} overtook ${id} at ${index}`)
     }
@@ -73,6 +75,14 @@ export class OrderChecker {
   /** A refusal by the app is an application too, although no state shows it. After a restore, it may run again. */
   refused(id: string): void {
     this.#waiting.delete(id)
+  }
+
+  /** Later commands may overtake these, which must still keep their order among themselves (C5d). */
+  awaitConsent(ids: readonly string[]): void {
+    for (const id of ids) {
+      const command = this.#waiting.get(id)
+      if (command !== undefined) command.awaitsConsent = true
+    }
   }
 
   /** Checks the pending commands, which a list's page draws in this order. Call whenever the page may have changed. */

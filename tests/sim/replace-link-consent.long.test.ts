@@ -47,7 +47,7 @@ async function benOpensNewLink(pending?: (added: string, deleted: string) => Com
   await all.pass(5_000)
   eve.page!.crash()
   await all.pass(5_000)
-  if (pending !== undefined) submit(ben, pending(idOf(ben, 'from Eve'), milk))
+  if (pending !== undefined) all.submit(ben.page!, pending(idOf(ben, 'from Eve'), milk))
   await all.pass(500)
   reconnect()
   all.open(phone, secret, ben)
@@ -98,6 +98,16 @@ test('G25: a pending edit of another person’s item waits until that item is ac
   answer(ben, true)
   await all.pass(5_000)
   expect(textsOf(ann)).toEqual(['door code', 'from Ben'])
+})
+
+test('C5d: an edit under the new link does not wait for an older one that awaits consent', async () => {
+  const { all, ann, ben } = await benOpensNewLink((id) => ({ type: 'edit', id, revision: 1, text: 'from Ben' }))
+  all.add(ben, 'rice')
+  await all.pass(1_000)
+  expect(textsOf(ann)).toEqual(['door code', 'milk', 'rice'])
+  answer(ben, true)
+  await all.pass(5_000)
+  expect(textsOf(ann)).toEqual(['door code', 'from Ben', 'rice'])
 })
 
 test('G25: a pending restore does not overtake the deletion that it reverts', async () => {

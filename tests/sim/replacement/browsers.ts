@@ -6,6 +6,7 @@ import { createListNode } from '../../../shared/list-client/create-list.ts'
 import { ListClient, type ListClientEvents } from '../../../shared/list-client/list-client.ts'
 import type { ListReplica } from '../../../shared/list-client/list-replica.ts'
 import { predecessorsAfter, storeSuccessor } from '../../../shared/list-client/successor.ts'
+import { mayFollow } from '../../../shared/list-client/withheld-changes.ts'
 import { SESSIONS, EAGER_LEVEL } from '../../../shared/limits.ts'
 import { SimMachine } from '../../../shared/sim/machine.ts'
 import { Network } from '../../../shared/sim/network.ts'
@@ -192,6 +193,7 @@ export class LinkBrowsers implements PageOwner {
 
   changed(page: SimPage): void {
     this.#order.checkShown(page)
+    this.#order.awaitConsent(awaitingConsent(page))
     if (clientOf(page.seat)?.link.isReplaced === true && !this.#machinesAtReplacement.has(page)) {
       this.#machinesAtReplacement.set(page, this.machines.length)
     }
@@ -286,6 +288,20 @@ export const personOn = (machine: number): string => `self-${String(machine).pad
 
 export const clientOf = ({ page }: BrowserTab): ListClient | null =>
   page?.client instanceof ListClient ? page.client : null
+
+/** The ids of the commands stored under each earlier link, if one of them concerns the page's open question (G25b). */
+function awaitingConsent({ client, storage, options }: SimPage): readonly string[] {
+  if (!(client instanceof ListClient) || client.heldCopies.request === null) return []
+  const { changes } = client.heldCopies.request
+  return [...storage.outbox].flatMap(([room, sessions]) => {
+    if (room === options.room) return []
+    const stored = [...sessions].flatMap(([session, { commands }]) =>
+      [...commands].map(([seq, bytes]) => ({ id: commandId(session, seq), command: client.replica.readOwn(bytes) })),
+    )
+    const needsAnswer = stored.some(({ command }) => command && changes.some((change) => mayFollow(command, change)))
+    return needsAnswer ? stored.map(({ id }) => id) : []
+  })
+}
 
 /** The agreed items, sorted. */
 export function textsOf(tab: BrowserTab): readonly string[] {
