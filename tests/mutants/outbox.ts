@@ -88,7 +88,7 @@ export const OUTBOX: readonly Mutant[] = [
   mutant(
     'an outbox that does not answer keeps the locks taken',
     'ours',
-    left('} catch {\n', '} catch {\n      return\n', 'takeOver'),
+    left('} catch {\n', '} catch {\n      taken.clear()\n', 'takeOver'),
   ),
   mutant(
     'a session that was dropped is settled all the same',
