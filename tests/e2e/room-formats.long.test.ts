@@ -44,7 +44,8 @@ const asksForReload = async (tab: RoomTab): Promise<boolean> => (await tab.view(
 
 test('O11: a released member applies small array patches, and asks for a reload once a sort needs format 2', async () => {
   const app = todosApp(1_000)
-  const leader = await open('ada', 'current', '', app)
+  // A screen is the only voter (O22a). A released voter could take the lead (L11, L13), and would refuse the sort.
+  const leader = await open('ada', 'current', '', todosApp(1_000, 'keeper: true,'))
   const { link } = await leader.view()
   const old = await open('ben', '17beb1e', link, app)
   expect([await leader.do('editAndPush'), await old.do('removeTwo'), await old.do('count')]).toEqual([
