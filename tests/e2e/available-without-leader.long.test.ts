@@ -24,6 +24,7 @@ test.skipIf(!isPosix)(
       const both = await scenario.cluster(['c', 'e'], 'Two tabs')
       await both[0]!.add('Tent')
       await scenario.agree()
+      await scenario.until('the tab that edited last leads', async () => (await scenario.leader(both)) === both[0])
       await scenario.settled(both)
       const leading = await scenario.leader(both)
       const left = both.find((tab) => tab !== leading)!

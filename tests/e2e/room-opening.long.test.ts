@@ -2,7 +2,7 @@
 import { afterAll, expect, test } from 'vitest'
 import { RUNS_OLD_PAIRINGS } from '../support/released-pairings.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
-import { RoomEnvironment, SEATS, type RoomTab } from '../support/room-tab.ts'
+import { RoomEnvironment, SEATS, settled, type RoomTab } from '../support/room-tab.ts'
 
 const [environment, released] = [new RoomEnvironment(), unpackReleasedPrograms()]
 afterAll(async () => {
@@ -21,7 +21,9 @@ test('O16: a returning browser opens the room with the agreed state', async () =
   const ada = await environment.open('A', 'Ada')
   const { link } = await ada.view()
   const ben = await environment.open('B', 'Ben', link)
-  expect(await ben.do('count')).toBe(1)
+  // An edit by Ben would start a leadership transfer (L13), which his tab must not close in the middle of (L7).
+  expect(await ada.do('count')).toBe(1)
+  await settled([ada, ben], { voters: 2 })
   await ben.page.close()
   for (let k = 0; k < 50; k++) await ada.do('count')
   const again = await environment.open('B', 'Ben')

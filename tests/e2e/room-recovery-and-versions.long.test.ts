@@ -2,6 +2,7 @@
 import { afterAll, expect, test } from 'vitest'
 import { isPosix } from '../support/platform.ts'
 import { RoomEnvironment, SEATS, settled, until, type SomeRoom } from '../support/room-tab.ts'
+import { storedJournals } from '../support/stored-voters.ts'
 
 const environment = new RoomEnvironment()
 afterAll(() => environment.close())
@@ -15,6 +16,10 @@ test.skipIf(!isPosix)(
     await until('both are here', async () => (await ben.view()).people.length === 2)
     // The browser in use becomes the leader. The follower of two does not continue alone when the leader is lost.
     for (let k = 0; k < 30; k++) await ada.do('count')
+    await until('Ada has voted for herself in her newest term', async () => {
+      const { node, votedFor } = (await storedJournals(ada.page))[0]!
+      return votedFor === node
+    })
     await settled([ada, ben], { voters: 2 })
     await environment.kill('A')
     await until('Ben waits or leads', async () => {
