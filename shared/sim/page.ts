@@ -293,6 +293,10 @@ export class SimPage implements Endpoint {
     this.#owner.network.updateLinks()
   }
 
+  /**
+   * Checkers see no node until the client has opened. If a sole voter commits and takes a snapshot before that, the
+   * safety checker wrongly reports the snapshot as uncommitted.
+   */
   #changed(): void {
     this.#owner.simulation.activity++
     if (this.isAlive && this.#member !== null) this.#owner.changed(this, this.#member.host.hosted)
