@@ -152,9 +152,13 @@ async function burstOfY(from: Page, pages: readonly Page[]): Promise<number> {
   return BURST / ((Math.max(...ends) - start) / 1_000)
 }
 
+/** Opens the tabs in turn, because y-webrtc may never connect two peers that send their offers at once (glare). */
 async function openYTabs(contexts: readonly BrowserContext[], url: string): Promise<readonly Page[]> {
-  const pages = await Promise.all(contexts.map((context) => openY(context, url)))
-  await untilConnected(pages)
+  const pages: Page[] = []
+  for (const context of contexts) {
+    pages.push(await openY(context, url))
+    await untilConnected(pages)
+  }
   return pages
 }
 
