@@ -440,6 +440,33 @@ describe('Proposals: the order of successive sessions', () => {
     expect(sent()).toEqual([A])
   })
 
+  test.each([
+    ['the send window', 25, 60],
+    ['the limit on commands', LIMITS.proposalsInFlight, 0],
+    ['the size of a message', 20, LIMITS.appendBytes / 16],
+  ])('C22: commands that wait for an item do not use up %s', (limit, count, size) => {
+    const { proposals, sent } = withSessions()
+    // Commands that find a known leader have no window.
+    if (limit !== 'the send window') sent()
+    const commands = [{ seq: 1, command: new Uint8Array(size) }]
+    for (const session of [...Array.from({ length: count }, (_, k) => ranked(0, `p${k}`)), B]) {
+      proposals.takeOver({ session, settled: 0, last: 1, commands }, 0, 0)
+    }
+    expect(sent({ isEarly: ({ session }, lastSeq) => session !== B && lastSeq(B) < 1 })).toEqual([B])
+  })
+
+  test('C22: a command waits without a timeout for an item that this tab is still sending', () => {
+    const { sent } = withSessions(A, B)
+    const isEarly: SendChecks['isEarly'] = ({ session }, lastSeq) => session === A && lastSeq(B) < 1
+    expect([0, 60_000].map((now) => sent({ isEarly }, now))).toEqual([[B], [B]])
+  })
+
+  test("C22: a command times out if its item is in this page's session, which waits for that command", () => {
+    const { proposals, sent } = withSessions(A)
+    void proposals.submit(bytes(1), 0)
+    expect([0, 500].map((now) => sent({ isEarly: (_, lastSeq) => lastSeq('new') < 1 }, now))).toEqual([[], [A]])
+  })
+
   test('C22: sessions that wait for a missing item time out together', () => {
     const { sent } = withSessions(A, B, C)
     expect([0, 499, 500].map((now) => sent({ isEarly: () => true }, now))).toEqual([[], [], [A, B, C]])

@@ -104,7 +104,7 @@ export const PROPOSERS: readonly Mutant[] = [
   mutant(
     'an edit goes out before the item that it changes is here',
     'ours',
-    proposals('if (!checks.isEarly(waiting, lastSeq)) return false', 'return false', '#isHeldBack'),
+    proposals('checks.isEarly(waiting, lastSeq)', 'false', '#nextMessage'),
   ),
   mutant(
     'a guest confirms refusals that other tabs still need',
@@ -119,7 +119,7 @@ export const PROPOSERS: readonly Mutant[] = [
   mutant(
     'the number of commands in flight has no limit',
     'ours',
-    proposals('++inFlight > LIMITS.proposalsInFlight', '++inFlight > Infinity', '#nextMessage'),
+    proposals('inFlight >= LIMITS.proposalsInFlight', 'false', '#nextMessage'),
   ),
   mutant(
     'a result is reported for any number',

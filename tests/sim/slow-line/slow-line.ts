@@ -64,11 +64,13 @@ export async function sendsAfterShortOutage(options: SlowLineOptions): Promise<M
   return line.until(() => phone.items === 20 + BACKLOG / 2)
 }
 
-class SlowLine {
+export class SlowLine {
   readonly app: GroupApp
   /** Fails the run if a device exceeds the server's rate limits. */
   readonly meter: SignalMeter
   first!: Device
+  /** The further devices on fast lines. */
+  readonly others: Device[] = []
 
   private constructor({ app, isDirect = false, seed = 1 }: SlowLineOptions) {
     this.app = (app.endsWith('list') ? listApp : roomApp)(seed, app === 'encrypted list' || app === 'kept room')
@@ -87,7 +89,7 @@ class SlowLine {
     const line = new SlowLine(options)
     line.first = await line.app.create()
     if (options.app === 'readable list') await line.#startReadableKeeper()
-    for (let k = 1; k < (options.others ?? 1); k++) await line.app.open()
+    for (let k = 1; k < (options.others ?? 1); k++) line.others.push(await line.app.open())
     await line.fill(items)
     await line.app.wait(3_000)
     return line
