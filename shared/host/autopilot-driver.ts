@@ -24,6 +24,8 @@ const QUIET_MS: Millis = 2_000
  * a new voter has no links to most tabs yet.
  */
 const SETTLE_MS: Millis = 10_000
+/** Firefox hides a tab up to a tenth of a second before it closes it. */
+const CLOSING_MS: Millis = 300
 
 export class AutopilotDriver {
   readonly #timerLag: TimerLag
@@ -87,7 +89,8 @@ export class AutopilotDriver {
     const { policy, cannotUpgrade = false } = applied
     // Such a keeper offers a lower level than a tab of its own version that lacks the state, and must not yield to it.
     const isRanked = policy.ranksKeepers && !(cannotUpgrade && applied.votesAlone === true)
-    const reports = policy.reassignsVoteOnLeave ? tabs() : tabs().map(asStaying)
+    const reported = tabs()
+    const reports = policy.reassignsVoteOnLeave ? reported : reported.map(asStaying)
     const around = {
       now,
       tabs: isRanked ? rankKeepers(reports) : reports,
@@ -103,10 +106,22 @@ export class AutopilotDriver {
     const next = handOver(node, policy.prefersNewestBuild ? preferNewestBuild(node, judged) : judged)
     const isToKeeper =
       next?.type === 'transfer' && around.tabs.some((tab) => tab.isKeeper === true && tab.hosted.includes(next.to))
-    // A leader whose tab is hidden transfers leadership at once and retries soon. The short interval also applies to a
-    // restarted keeper.
+    // A leader whose tab is hidden retries soon. The short interval also applies to a restarted keeper.
     const minInterval = around.tabs[0]?.seen === false || isToKeeper || cannotUpgrade ? RETRY_MS : STAYS_LATE
-    return autopilot(node, around) ?? this.#throttleTransfer(next, now, minInterval)
+    const isDeferred = next !== null && !isToKeeper && this.#mayBeClosing(reported, now)
+    return autopilot(node, around) ?? (isDeferred ? null : this.#throttleTransfer(next, now, minInterval))
+  }
+
+  /**
+   * True if this page is hidden, and it or its window may be about to close (L13b). A transfer would then cost it the
+   * leadership that it needs to remove itself with its farewell (L7).
+   */
+  #mayBeClosing(tabs: readonly TabReport[], now: Millis): boolean {
+    const [own] = tabs
+    if (own?.seen !== false || own.isLeaving === true) return false
+    const hidden = tabs.filter(({ main, seen }) => main.machine === own.main.machine && seen === false)
+    const times = [...hidden.map(({ saidAt, since }) => saidAt ?? since), ...this.#farewells.values()]
+    return times.some((at) => now - at < CLOSING_MS)
   }
 
   /** Rate-limits leadership transfers: proposals wait during a transfer, and the target may fail to become leader. */

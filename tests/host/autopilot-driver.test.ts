@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
+import type { TabReport } from '../../shared/autopilot/member-health.ts'
 import { removedNodes } from '../../shared/host/hosted-nodes.ts'
 import { AutopilotDriver } from '../../shared/host/autopilot-driver.ts'
 import { Routes } from '../../shared/host/routes.ts'
@@ -127,6 +128,44 @@ test('L13: leadership moves to the tab that edited last once edits have paused f
       NOW + later,
     )
   expect([0, 1_900, 2_000].map((later) => advised(later)?.type)).toEqual([undefined, undefined, 'transfer'])
+})
+
+describe('L13b: the transfer of a hidden leader', () => {
+  const tab = (id: string, more: Partial<TabReport> = {}): TabReport => {
+    return { main: member(id), hosted: [id], since: 0, saidAt: 0, late: false, seen: id === 'B', ...more }
+  }
+  const delayOf = (tabs: TabReport[], driver = newDriver(), policy = DEFAULT_POLICY) =>
+    [0, 250, 300].find((later) => {
+      const node = leader(NOW + later, ['A', 'B'])
+      const configuration = { voters: [member('A'), member('B')], learners: tabs.slice(2).map(({ main }) => main) }
+      const withLearners = { ...node, configurations: [{ index: 1, configuration }] }
+      return driver.advise(withLearners, () => tabs, { level: 1, policy }, NOW + later)?.type === 'transfer'
+    })
+
+  test.each([false, true])('begins 300 ms after its tab was hidden (late timers: %s)', (late) => {
+    expect(delayOf([tab('A', { saidAt: NOW, late }), tab('B')])).toBe(300)
+  })
+
+  test('begins 300 ms after another tab of its browser was hidden, because their window may be closing', () => {
+    const sibling = tab('C', { main: member('C', { machine: member('A').machine }), saidAt: NOW })
+    expect(delayOf([tab('A'), tab('B'), sibling])).toBe(300)
+  })
+
+  test('begins 300 ms after the farewell of another tab, because their window may be closing', () => {
+    const driver = newDriver()
+    const nodes = [{ node: 'C', incarnation: 1 }]
+    const farewell = { type: 'Farewell', from: 'C', to: 'A', term: 2, nodes, successors: [], append: null } as const
+    driver.handleFarewell(farewell, new Routes(), NOW)
+    expect(delayOf([tab('A'), tab('B')], driver)).toBe(300)
+  })
+
+  test("begins at once when the other machine's tab is shown", () => {
+    expect(delayOf([tab('A'), tab('B', { saidAt: NOW })])).toBe(0)
+  })
+
+  test('begins at once in a Node program, which waits for its successor before it stops', () => {
+    expect(delayOf([tab('A', { saidAt: NOW, isLeaving: true }), tab('B')], newDriver(), ROOM_POLICY)).toBe(0)
+  })
 })
 
 test('K2: a new main node whose log does not contain its own admission yet does not count as removed', () => {
