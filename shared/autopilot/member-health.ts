@@ -102,18 +102,20 @@ export function clusterStatus(node: RaftNode, context: AutopilotContext): Leader
 
 /**
  * True if the learner could be promoted: its build is recent enough, it holds every committed entry, it replied within
- * the last second, it has been up for long enough, and its tab has no other voter.
+ * the last second, it has been up for long enough, and its tab has no other voter. While all voters are on its
+ * machine, a main node may also replace a voter that its tab has adopted (A9).
  */
 export function couldVote(cluster: LeaderClusterStatus, learner: Member): boolean {
   const { inForce, node, progress, now, tabs } = cluster
   const peer = progress.get(learner.node)
   const tab = tabs.find(({ main }) => main.node === learner.node)
-  const isAlone = tab !== undefined && !tab.hosted.some((id) => isVoter(inForce, id))
+  const mayReplaceAdopted = inForce.voters.every(({ machine }) => machine === learner.machine)
+  const needsVote = tab !== undefined && (mayReplaceAdopted || !tab.hosted.some((id) => isVoter(inForce, id)))
   if (tab?.isLeaving === true) return false
   const isCaughtUp = peer !== undefined && peer.matchIndex >= node.commitIndex && isLive(cluster, learner.node)
   // A node that cannot apply the current level must not become leader.
   const supportsLevel = reaches(learner.levels, cluster.level)
-  return learner.votes && supportsLevel && isAlone && isCaughtUp && now >= promotableFrom(cluster, learner)
+  return learner.votes && supportsLevel && needsVote && isCaughtUp && now >= promotableFrom(cluster, learner)
 }
 
 /**

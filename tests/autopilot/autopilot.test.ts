@@ -107,6 +107,11 @@ describe('autopilot membership decisions', () => {
       { voters: ['A', 'X'], learners: ['B'], tabs: [['A'], ['B', ['B', 'X']]] },
       'nothing',
     ],
+    [
+      'A9: promotes the main node of a tab that has adopted a voter, if all voters are on its machine',
+      { voters: ['A', 'A2'], learners: ['A1'], shares: true, tabs: [['A1', ['A1', 'A']], ['A2']] },
+      'A A2 A1',
+    ],
     ['A4: never promotes a guest', { voters: ['A'], learners: ['G'], guests: ['G'] }, 'nothing'],
     [
       'A3 A10: skips a learner that only just became eligible and promotes the next one',

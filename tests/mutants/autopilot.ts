@@ -118,12 +118,12 @@ export const POLICY: readonly Mutant[] = [
   mutant(
     'the autopilot asks for a vote for guests',
     'ours',
-    members('return learner.votes && supportsLevel && isAlone', 'return supportsLevel && isAlone', 'couldVote'),
+    members('return learner.votes && supportsLevel && needsVote', 'return supportsLevel && needsVote', 'couldVote'),
   ),
   mutant(
     'a tab gets a second voter',
     'ours',
-    members('tab !== undefined && !tab.hosted.some((id) => isVoter(inForce, id))', 'tab !== undefined', 'couldVote'),
+    members('!tab.hosted.some((id) => isVoter(inForce, id))', 'true', 'couldVote'),
   ),
   mutant(
     'a node that said farewell counts as alive',

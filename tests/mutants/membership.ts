@@ -61,7 +61,7 @@ const MECHANISM: readonly Mutant[] = [
     'a guest is made a voter',
     'ours',
     membership('member.votes && isMember(inForce, member.node)', 'isMember(inForce, member.node)', 'isChangeAllowed'),
-    members('return learner.votes && supportsLevel && isAlone', 'return supportsLevel && isAlone', 'couldVote'),
+    members('return learner.votes && supportsLevel && needsVote', 'return supportsLevel && needsVote', 'couldVote'),
   ),
   mutant(
     'a stranger is made a voter',
