@@ -193,6 +193,10 @@ export class Cluster implements PageOwner {
     this.oracle.order.checkShown(page)
   }
 
+  stepped(page: SimPage, before: RaftNode | null, after: RaftNode): void {
+    this.invariants.checkStep(page, before, after)
+  }
+
   died(page: SimPage): void {
     this.simulation.trace(page.name, 'is gone')
     this.invariants.forget(page)

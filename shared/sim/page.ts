@@ -87,6 +87,11 @@ export interface PageOwner {
   settled(page: SimPage, command: PendingCommand, result: CommandResult): void
   /** Called after every step of this page's nodes, and whenever else the page's state may have changed. */
   changed(page: SimPage, nodes: readonly RaftNode[]): void
+  /**
+   * Called with the steps that `changed` misses: those before the client has opened, and those that were already queued
+   * when the page died. `before` is null if the node has just started.
+   */
+  stepped?(page: SimPage, before: RaftNode | null, after: RaftNode): void
   died(page: SimPage): void
   crashAtSave(page: SimPage): void
   /** Set in simulations in which a list may move to a new cluster. */
@@ -182,9 +187,8 @@ export class SimPage implements Endpoint {
 
   /** Loads the page with a list client. */
   open(): void {
-    const transition = (one: Transition): void => this.#owner.transition?.(one, this, this.#owner.simulation.now)
     const settled = (command: PendingCommand, result: CommandResult): void => this.#owner.settled(this, command, result)
-    const watch = { transition, handleResult: settled, ...this.#owner.goesOn }
+    const watch = { transition: this.observe, handleResult: settled, ...this.#owner.goesOn }
     const isOfOneCluster = this.#owner.goesOn === undefined
     this.load<ListSupervisor | ListClient>(
       (changed) =>
@@ -195,7 +199,15 @@ export class SimPage implements Endpoint {
     )
   }
 
-  /** Loads the page with any client, such as a room's. */
+  /** Reports a transition of one of this page's nodes to the owner. */
+  readonly observe = (transition: Transition): void => {
+    this.#owner.transition?.(transition, this, this.#owner.simulation.now)
+    if (this.isAlive && this.#member !== null) return
+    if (transition.type === 'started') this.#owner.stepped?.(this, null, transition.after)
+    if (transition.type === 'stepped') this.#owner.stepped?.(this, transition.before, transition.after)
+  }
+
+  /** Loads the page with any client, such as a room's. Under a safety checker, its transitions must go to `observe`. */
   load<L extends RunningMember>(open: (changed: () => void) => Promise<L>, opened: (client: L) => void): void {
     this.#owner.simulation.answered()
     open(() => this.#changed()).then(
@@ -293,10 +305,6 @@ export class SimPage implements Endpoint {
     this.#owner.network.updateLinks()
   }
 
-  /**
-   * Checkers see no node until the client has opened. If a sole voter commits and takes a snapshot before that, the
-   * safety checker wrongly reports the snapshot as uncommitted.
-   */
   #changed(): void {
     this.#owner.simulation.activity++
     if (this.isAlive && this.#member !== null) this.#owner.changed(this, this.#member.host.hosted)

@@ -120,7 +120,7 @@ export class SafetyChecker {
         this.#fail('one host a node', `${place} runs in ${running.by.name} and ${by.name}`)
       }
       this.#running.set(place, { by, node })
-      this.#compare(by, running?.by === by ? running.node : null, node)
+      this.checkStep(by, running?.by === by ? running.node : null, node)
     }
   }
 
@@ -160,7 +160,8 @@ export class SafetyChecker {
     }
   }
 
-  #compare(by: NodeOwner, before: RaftNode | null, after: RaftNode): void {
+  /** Checks one node's change of state. `before` is null if the node is seen for the first time. */
+  checkStep(by: NodeOwner, before: RaftNode | null, after: RaftNode): void {
     if (this.#simulation.isTracing) this.#describe(by, before, after)
     this.#checkEntries(before, after)
     if (after.snapshot !== null && after.snapshot !== before?.snapshot) this.#checkSnapshot(after, after.snapshot)

@@ -164,7 +164,8 @@ export class CheckedBrowsers extends Browsers {
   protected override load(page: SimPage): void {
     this.#hadOlderBuilds ||= page.seat.isOlder === true
     const applied = (command: AppliedCommand): void => this.applied(page, command)
-    this.openList(page, (changed) => ListClient.open(page.options, changed, { ...this.goesOn, applied }, this.link))
+    const watch = { ...this.goesOn, applied, transition: page.observe }
+    this.openList(page, (changed) => ListClient.open(page.options, changed, watch, this.link))
   }
 
   protected applied(page: SimPage, command: AppliedCommand): void {

@@ -282,6 +282,10 @@ export class Browsers implements PageOwner {
     this.order.checkShown(page)
   }
 
+  stepped(page: SimPage, before: RaftNode | null, after: RaftNode): void {
+    this.#invariantsOf(after.id)?.checkStep(page, before, after)
+  }
+
   died(page: SimPage): void {
     this.simulation.trace(page.name, 'is gone')
     this.order.left(page)

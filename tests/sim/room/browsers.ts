@@ -18,6 +18,7 @@ import type { Prng } from '../../../shared/sim/prng.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import { SimPage } from '../../../shared/sim/page.ts'
 import { Browsers, FIRST } from '../recovery/browsers.ts'
+import { observedBy } from './observed-strategy.ts'
 import { addCommand, appWith, counterOf, START, type Move } from './counter.ts'
 import { AnswerChecker, CommandChecker, DivergenceChecker, type ActiveMember } from './invariants.ts'
 
@@ -143,8 +144,9 @@ export class RoomBrowsers extends Browsers {
       this.reported = { commands: this.reported.commands + commands, tasks: this.reported.tasks + tasks }
       this.#trackers.get(page)?.handleLoss(isLost)
     })
+    const options = { ...page.options, replication, handleClockFrame }
     page.load(
-      (changed) => new ClusterClient({ ...page.options, replication, handleClockFrame }, strategy, { changed }).begin(),
+      (changed) => new ClusterClient(options, observedBy(page, strategy), { changed }).begin(),
       (client) => {
         this.#clients.set(page, client)
         this.#schedulers.set(page, scheduler)

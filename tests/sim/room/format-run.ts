@@ -17,6 +17,7 @@ import { Simulation } from '../../../shared/sim/simulation.ts'
 import { createSeededNode, storeFirstNode } from '../../../shared/supervisor/create-node.ts'
 import type { RunResult } from '../harness/run-result.ts'
 import { Browsers, FIRST } from '../recovery/browsers.ts'
+import { observedBy } from './observed-strategy.ts'
 import { profileOf } from '../recovery/run.ts'
 import { runWorkload } from './run.ts'
 import { COMMANDS, flawOf, START, upgrade, type Todos } from './todos.ts'
@@ -98,11 +99,9 @@ class TodoBrowsers extends Browsers {
 
   protected override load(page: SimPage): void {
     const [replication, rules] = [this.#replication, this.#rules(page)]
+    const strategy = observedBy(page, roomRecoveryStrategy(replication, rules, page.name))
     page.load(
-      (changed) =>
-        new ClusterClient({ ...page.options, replication }, roomRecoveryStrategy(replication, rules, page.name), {
-          changed,
-        }).begin(),
+      (changed) => new ClusterClient({ ...page.options, replication }, strategy, { changed }).begin(),
       (client) => this.clients.set(page, { client, version: rules.version }),
     )
   }

@@ -19,6 +19,7 @@ import { Simulation, type Trace } from '../../../shared/sim/simulation.ts'
 import { createSeededNode, storeFirstNode } from '../../../shared/supervisor/create-node.ts'
 import type { RunResult } from '../harness/run-result.ts'
 import { Browsers, FIRST } from '../recovery/browsers.ts'
+import { observedBy } from './observed-strategy.ts'
 import { profileOf } from '../recovery/run.ts'
 import { randomScreens } from './random-screens.ts'
 
@@ -209,7 +210,7 @@ class AlarmBrowsers extends Browsers {
     const scheduler = new Scheduler(clock)
     const { people, handleClockFrame } = scheduler
     const [replication, rules] = [this.#replication, { ...this.#rulesOf(page), clock, people }]
-    const strategy = roomRecoveryStrategy(replication, rules, page.name)
+    const strategy = observedBy(page, roomRecoveryStrategy(replication, rules, page.name))
     page.load(
       (changed) => new ClusterClient({ ...page.options, replication, handleClockFrame }, strategy, { changed }).begin(),
       (client) => {
