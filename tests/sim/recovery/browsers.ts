@@ -289,6 +289,7 @@ export class Browsers implements PageOwner {
   died(page: SimPage): void {
     this.simulation.trace(page.name, 'is gone')
     this.order.left(page)
+    this.sights.closed(page)
     for (const invariants of this.#invariants.values()) invariants.forget(page)
   }
 
