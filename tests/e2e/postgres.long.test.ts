@@ -20,12 +20,19 @@ import type { Tab } from '../support/tab.ts'
 type Build = 'current' | keyof typeof COMMITS
 
 const LIST_NAME = 'Expedition to Svalbard'
-const COMMITS = { '0.6.0': 'eb13f229', '0.7.0': '94e200c8', '1.0.0': 'd78f125e', '1.1.0': '763ef553' } as const
+const COMMITS = {
+  '0.6.0': 'eb13f229',
+  '0.7.0': '94e200c8',
+  '1.0.0': 'd78f125e',
+  '1.1.0': '763ef553',
+  '1.1.1': 'c347e37b',
+} as const
 const released = {
   '0.6.0': unpackReleasedPrograms(COMMITS['0.6.0']),
   '0.7.0': unpackReleasedPrograms(COMMITS['0.7.0']),
   '1.0.0': unpackReleasedPrograms(COMMITS['1.0.0']),
   '1.1.0': unpackReleasedPrograms(COMMITS['1.1.0']),
+  '1.1.1': unpackReleasedPrograms(COMMITS['1.1.1']),
 }
 /** Each test starts its own servers. */
 const environment = new TestEnvironment(async () => ({ url: 'http://localhost/', close: async () => {} }))
@@ -82,8 +89,8 @@ function sentFrames({ page }: Tab): readonly string[] {
 describe.runIf(hasPostgres && hasRedis)('Servers with one database', () => {
   test.each([
     ['current', 'current'],
-    ...oldPairings(['0.6.0', 'current'], ['0.7.0', 'current'], ['1.0.0', 'current']),
-    ['1.1.0', 'current'],
+    ...oldPairings(['0.6.0', 'current'], ['0.7.0', 'current'], ['1.0.0', 'current'], ['1.1.0', 'current']),
+    ['1.1.1', 'current'],
   ] as const)(
     'K60, K63: a list and a game of a %s and a %s page outlast a killed server, a killed database and a rolling deployment',
     (annBuild, benBuild) =>

@@ -7,6 +7,7 @@ import {
   RELEASED_ENCRYPTED,
   RELEASED_STABLE,
   RELEASED_WITH_FULL_STATE,
+  RELEASED_WITH_RANKS,
   RELEASED_WITH_ROOMS,
   RELEASED_WITH_SCRIPTS,
   releasedFolder,
@@ -32,6 +33,7 @@ const RELEASES = [
   ['94e200c8', 'released-browsers-9', RELEASED_WITH_FULL_STATE],
   ['d78f125e', 'released-browsers-10', RELEASED_STABLE],
   ['763ef553', 'released-browsers-11', RELEASED_WITH_SCRIPTS],
+  ['c347e37b', 'released-browsers-12', RELEASED_WITH_RANKS],
 ] as const
 
 /** The released server, with the current page. */
@@ -85,7 +87,7 @@ describe.each(RELEASES)('release %s', (build, file, folders) => {
     }))
 
   const servers = ['current', 'released'] as const
-  test.each(build === '763ef553' ? servers : oldPairings(...servers))(
+  test.each(build === 'c347e37b' ? servers : oldPairings(...servers))(
     'K40: a released page and a current one share an encrypted list on a %s server, with either as the holder',
     (server) =>
       environments[server].play(async (scenario) => {

@@ -10,6 +10,7 @@ import {
   newFolder,
   RELEASED_STABLE,
   RELEASED_WITH_FULL_STATE,
+  RELEASED_WITH_RANKS,
   RELEASED_WITH_ROOMS,
   RELEASED_WITH_SCRIPTS,
   releasedFolder,
@@ -25,19 +26,21 @@ import type { Tab } from '../support/tab.ts'
 
 type Release = (typeof RELEASES)[number]
 
-const RELEASES = ['eb13f229', '94e200c8', 'd78f125e', '763ef553'] as const
-const PAIRED = [...oldPairings('94e200c8', 'd78f125e'), '763ef553'] as const
+const RELEASES = ['eb13f229', '94e200c8', 'd78f125e', '763ef553', 'c347e37b'] as const
+const PAIRED = [...oldPairings('94e200c8', 'd78f125e', '763ef553'), 'c347e37b'] as const
 const FOLDERS = {
   eb13f229: RELEASED_WITH_ROOMS,
   '94e200c8': RELEASED_WITH_FULL_STATE,
   d78f125e: RELEASED_STABLE,
   '763ef553': RELEASED_WITH_SCRIPTS,
+  c347e37b: RELEASED_WITH_RANKS,
 }
 const released = {
   eb13f229: unpackReleasedPrograms('eb13f229'),
   '94e200c8': unpackReleasedPrograms('94e200c8'),
   d78f125e: unpackReleasedPrograms('d78f125e'),
   '763ef553': unpackReleasedPrograms('763ef553'),
+  c347e37b: unpackReleasedPrograms('c347e37b'),
 }
 afterAll(() => RELEASES.forEach((build) => released[build].remove()))
 

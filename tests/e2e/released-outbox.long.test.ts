@@ -1,28 +1,42 @@
 /**
- * Pending edits of several successive pages pass between release 763ef553 and the current build. That release gives its
- * sessions no order, so these tests expect none. In the fixture, the first page has the name that sorts last.
+ * Pending edits of several successive pages pass between a release and the current build. 763ef553 gives its sessions
+ * no ranks, so its tests expect no order. In its fixture, the first page has the name that sorts last.
  */
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import type { Flotilla } from '../../client/tab/console.ts'
+import { rankOf } from '../../shared/replica/session-name.ts'
 import { editInOfflinePages } from '../fixtures/scenarios/offline-pages.ts'
 import { readStorage } from '../fixtures/scenarios/read-storage.ts'
 import { folderWith } from '../server/folders.ts'
 import { blockSignaling } from '../support/block-signaling.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import { releasedPage } from '../support/released-page.ts'
+import { oldPairings } from '../support/released-pairings.ts'
 import { fillStorage } from '../support/released-storage.ts'
-import { fixtureOf, type ReleasedOutbox } from '../support/released.ts'
+import { fixtureOf, type Build, type ReleasedOutbox } from '../support/released.ts'
 import { serveKeeper } from '../support/site.ts'
 
 declare const flotilla: Flotilla
 
-const BUILD = '763ef553'
-const stored = fixtureOf('outbox', BUILD) as ReleasedOutbox
-const environment = new TestEnvironment(() => serveKeeper({ KEEP: folderWith(stored.files) }))
-afterAll(() => environment.close())
+const UNRANKED = '763ef553'
+const TEXTS = ['Milk', 'Eggs ✓', 'Jam ✓', 'Tea ✓', 'Rice ✓', 'Soap', 'Salt', 'Figs', 'Oats']
+
+/** Runs the current server on the keeper's folder of `build`. */
+async function play(build: Build, work: (scenario: Scenario, stored: ReleasedOutbox) => Promise<void>): Promise<void> {
+  const stored = fixtureOf('outbox', build) as ReleasedOutbox
+  const environment = new TestEnvironment(() => serveKeeper({ KEEP: folderWith(stored.files) }))
+  try {
+    await environment.play((scenario) => {
+      scenario.allowErrors(/502|WebSocket/)
+      return work(scenario, stored)
+    })
+  } finally {
+    await environment.close()
+  }
+}
 
 /** Opens the list without the server, connects, and checks that each command of the outbox succeeds once. */
-async function expectEachEditOnce(scenario: Scenario, machine: string, secret: string): Promise<void> {
+async function expectEachEditOnce(scenario: Scenario, build: Build, machine: string, secret: string): Promise<void> {
   const tab = await scenario.open(machine, 'next page', 'about:blank')
   const outbox = async (): Promise<readonly string[]> =>
     (await readStorage(tab.context, scenario.url)).origin.commands.map(([key]) => (key as string[]).slice(1).join('.'))
@@ -40,28 +54,34 @@ async function expectEachEditOnce(scenario: Scenario, machine: string, secret: s
   await reconnect()
   await scenario.agree([tab])
 
-  expect((await outcomes.jsonValue()).toSorted()).toEqual(ids.map((id) => `${id} true`).toSorted())
+  const comparable = (all: readonly string[]): readonly string[] => (build === UNRANKED ? all.toSorted() : all)
+  const byRank = ids.toSorted((a, b) => rankOf(a.split('.')[0]!) - rankOf(b.split('.')[0]!))
+  expect(comparable(await outcomes.jsonValue())).toEqual(comparable(byRank.map((id) => `${id} true`)))
   const texts = (await tab.items()).map(({ text, done }) => (done ? `${text} ✓` : text))
-  expect(texts.toSorted()).toEqual(['Eggs ✓', 'Figs', 'Jam ✓', 'Milk', 'Oats', 'Rice ✓', 'Salt', 'Soap', 'Tea ✓'])
+  expect(comparable(texts)).toEqual(comparable(TEXTS))
   await expect.poll(outbox).toEqual([])
 }
 
-test(`C5: pending edits of five pages of ${BUILD} are each agreed once by the current page`, () =>
-  environment.play(async (scenario) => {
-    scenario.allowErrors(/502|WebSocket/)
-    const front = await scenario.open('upgraded', 'front')
-    await fillStorage(scenario, front, stored.browser)
-    await front.close()
-    await expectEachEditOnce(scenario, 'upgraded', stored.secret)
-  }))
+test.each([UNRANKED, 'c347e37b'] as const)(
+  'C5: pending edits of five pages of %s are each agreed once by the current page',
+  (build) =>
+    play(build, async (scenario, stored) => {
+      const front = await scenario.open('upgraded', 'front')
+      await fillStorage(scenario, front, stored.browser)
+      await front.close()
+      await expectEachEditOnce(scenario, build, 'upgraded', stored.secret)
+    }),
+)
 
-test(`C5: pending edits of five current pages are each agreed once by the page of ${BUILD}`, () =>
-  environment.play(async (scenario) => {
-    scenario.allowErrors(/502|WebSocket/)
-    const secret = await editInOfflinePages(scenario, 'downgraded')
-    const { context } = await environment.machine('downgraded')
-    // Chromium treats a routed page as public, and would deny it WebSockets to loopback.
-    await context.grantPermissions(['local-network-access'])
-    await releasedPage(context, BUILD)
-    await expectEachEditOnce(scenario, 'downgraded', secret)
-  }))
+test.each([...oldPairings(UNRANKED), 'c347e37b'] as const)(
+  'C5: pending edits of five current pages are each agreed once by the page of %s',
+  (build) =>
+    play(build, async (scenario) => {
+      const secret = await editInOfflinePages(scenario, 'downgraded')
+      const { context } = await scenario.environment.machine('downgraded')
+      // Chromium treats a routed page as public, and would deny it WebSockets to loopback.
+      await context.grantPermissions(['local-network-access'])
+      await releasedPage(context, build)
+      await expectEachEditOnce(scenario, build, 'downgraded', secret)
+    }),
+)

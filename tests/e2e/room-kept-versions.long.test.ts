@@ -14,13 +14,14 @@ type Build = Release | 'current'
 const DEADLINE = { timeout: 60_000 }
 const LARGE_RESULT = 20_000
 const BATCH = 50
-const RELEASES = [...oldPairings('0.6.0', '0.7.0', '1.0.0'), '1.1.0'] as const
+const RELEASES = [...oldPairings('0.6.0', '0.7.0', '1.0.0', '1.1.0'), '1.1.1'] as const
 
 const released = {
   '0.6.0': unpackReleasedPrograms('eb13f229'),
   '0.7.0': unpackReleasedPrograms('94e200c8'),
   '1.0.0': unpackReleasedPrograms('d78f125e'),
   '1.1.0': unpackReleasedPrograms('763ef553'),
+  '1.1.1': unpackReleasedPrograms('c347e37b'),
 }
 const rooms = new RoomEnvironment()
 const opened: RoomTab[] = []
@@ -165,9 +166,11 @@ test.each([
     ['current', '0.7.0'],
     ['1.0.0', 'current'],
     ['current', '1.0.0'],
+    ['1.1.0', 'current'],
+    ['current', '1.1.0'],
   ),
-  ['1.1.0', 'current'],
-  ['current', '1.1.0'],
+  ['1.1.1', 'current'],
+  ['current', '1.1.1'],
 ] as const)(
   'O27a, O27d: kept moves keep their places when a %s page returns from `goOn` with more moves to a %s holder',
   async (goesOn, holds) => {

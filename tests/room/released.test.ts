@@ -81,6 +81,7 @@ test.each([
   ['94e200c8', 'released-room-9'],
   ['d78f125e', 'released-room-10'],
   ['763ef553', 'released-room-11'],
+  ['c347e37b', 'released-room-12'],
 ])(
   'O13: a room stored by build %s opens with its full state, and fires only the timer that was still due',
   async (_, file) => {

@@ -93,6 +93,9 @@ export const RELEASED_STABLE = readFixture('released-folders-10') as typeof RELE
 /** Written by release 763ef553 (1.1.0), like `RELEASED_STABLE`. Its browsers are `released-browsers-11`. */
 export const RELEASED_WITH_SCRIPTS = readFixture('released-folders-11') as typeof RELEASED_WITH_ROOMS
 
+/** Written by release c347e37b (1.1.1), like `RELEASED_WITH_SCRIPTS`. Its browsers are `released-browsers-12`. */
+export const RELEASED_WITH_RANKS = readFixture('released-folders-12') as typeof RELEASED_WITH_ROOMS
+
 /**
  * A folder with one encrypted list in the first format: a later checkpoint, records after it, and an incomplete record.
  * Never regenerate it.

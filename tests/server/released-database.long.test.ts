@@ -11,7 +11,7 @@ import { emptyPage, spawnServer } from '../support/site.ts'
 import { OK, part, refused, roomHolder, storeSocket } from './store-socket.ts'
 import { DATABASE } from './stores.ts'
 
-const RELEASES = ['94e200c8', 'd78f125e', '763ef553'] as const
+const RELEASES = ['94e200c8', 'd78f125e', '763ef553', 'c347e37b'] as const
 
 /** Starts the server of a release or the current one. */
 async function serve(build: (typeof RELEASES)[number] | 'this build', keep: string) {

@@ -1,5 +1,5 @@
 /**
- * Browser tests that only pair the current code with running code of a release before 1.1.0 are registered in
+ * Browser tests that only pair the current code with running code of a release before 1.1.1 are registered in
  * `npm test -- --release`, and when their file is chosen by name. A test that also opens a release's profile or folder,
  * or runs its programs on the current library, belongs in the gate.
  */
