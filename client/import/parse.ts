@@ -5,7 +5,7 @@ import { cleanLine, linesIn } from '../text/clean.ts'
 import { truncateToFit } from '../text/graphemes.ts'
 import { hasHeadings, parseHeading } from '../text/heading.ts'
 import { readMark } from '../text/marks.ts'
-import { copiesIn, isChat, itemsOf } from '../text/pasted.ts'
+import { copiesIn, isChat, itemsOf, withoutBold } from '../text/pasted.ts'
 import type { ListCopy } from '../view.ts'
 import { textsOf } from '../i18n/language.svelte.ts'
 import { listsInCalendar } from './calendar.ts'
@@ -32,6 +32,7 @@ export type FileContent =
   | { readonly is: 'unknown'; readonly format: TextFormat }
 
 type Lists = DocumentLists & { readonly is: 'lists'; readonly isSavedCopy?: true }
+type ReadText = Lists | Exclude<FileContent, { is: 'lines' }>
 
 const NAME_MAX = 200
 /** Includes .xlsx, because workbook sheets arrive here as tab-separated text. */
@@ -84,7 +85,7 @@ export function listsIn(file: string, text: string): readonly (ListCopy & Pick<I
   })
 }
 
-function readText(file: string, raw: string, report: ReportUnread): Lists | Exclude<FileContent, { is: 'lines' }> {
+function readText(file: string, raw: string, report: ReportUnread): ReadText {
   // Check for saved copies first, because their items may resemble any other format.
   const copies = MARKDOWN_NAME.test(file) ? null : copiesIn(raw.replace(FENCE, '$1'))
   if (copies !== null) {
@@ -100,6 +101,12 @@ function readText(file: string, raw: string, report: ReportUnread): Lists | Excl
     for (const list of read.lists) if (!hasItems(list)) report({ name: list.name, why: 'unknown' })
     return { is: 'lists', ...read, lists }
   }
+  // Bold marks would hide a title, a label or a list marker. The cells of a spreadsheet are literal.
+  return readDocument(file, TABLE_NAME.test(file) ? text : withoutBold(text), report)
+}
+
+/** Reads an outline, a table, Markdown or plain lines. */
+function readDocument(file: string, text: string, report: ReportUnread): ReadText {
   const outline = orgToMarkdown(file, text, report)
   const markdown = { readLines: (lines: string) => listsInMarkdown(lines, report), plain: plainCell, report }
   if (outline !== null) {

@@ -3,9 +3,10 @@
  * a lone "2) ") must stay intact, so an ambiguous marker is stripped only if other lines confirm it.
  */
 import type { ListCopy, NewItem } from '../view.ts'
+import { stripBold } from './bold.ts'
 import { stripChatPrefixes } from './chats.ts'
 import { clean, stripInvisible, linesIn, trimInvisible } from './clean.ts'
-import { hasHeadings, readHeading } from './heading.ts'
+import { hasHeadings, HEADING_MARK, readHeading } from './heading.ts'
 import { readCross, readMark, withTypedTicks } from './marks.ts'
 import type { Dash, Marked, Numbered } from './marks.ts'
 import { unquoteCells, normalizeAppLines } from './app-quirks.ts'
@@ -24,8 +25,27 @@ export function itemsOf(text: string): readonly NewItem[] {
   return (
     readCopy(cleanedLines(text)) ??
     joinCopies(copiesIn(text)) ??
-    readList(normalizeAppLines(cleanedLines(unquoteCells(text))).filter((line) => line !== ''))
+    readList(normalizeAppLines(cleanedLines(unquoteCells(withoutBold(text)))).filter((line) => line !== ''))
   )
+}
+
+/** Removes the bold marks of a list. In a single line, and in what Flotilla saves or copies, they are the user's text. */
+export function withoutBold(text: string): string {
+  if (!text.includes('**')) return text
+  const lines = cleanedLines(text)
+  const full = lines.filter((line) => line !== '')
+  // Copied rows have no checkbox if all of them are headings.
+  if (full.length < 2 || full.every((line) => line.startsWith(HEADING_MARK))) return text
+  const isOwn = (readCopy(lines) ?? readCopies(lines)) !== null || isOwnMessage(full)
+  return isOwn ? text : text.replaceAll(/.+/g, stripBold)
+}
+
+/** True if `asMessage` could have written these non-empty lines. The first one may be the list's name. */
+function isOwnMessage(lines: readonly string[]): boolean {
+  const isItem = (line: string): boolean => /^[☐☑](?: .*\S)?$/.test(line)
+  const fits = (line: string): boolean =>
+    isItem(line) || line.startsWith('   ') || line.startsWith(HEADING_MARK) || line.endsWith(':')
+  return lines.some(isItem) && lines.slice(1).every(fits)
 }
 
 /**

@@ -6,7 +6,7 @@ import { clean, linesIn } from '../../client/text/clean.ts'
 import { duplicateKey } from '../../client/text/duplicate-key.ts'
 import { parseHeading } from '../../client/text/heading.ts'
 import { readMark } from '../../client/text/marks.ts'
-import { itemsOf } from '../../client/text/pasted.ts'
+import { itemsOf, withoutBold } from '../../client/text/pasted.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { ScriptError } from './errors.ts'
 
@@ -45,7 +45,7 @@ const linesOf = (text: string): readonly string[] => linesIn(text).map(clean).fi
 
 /** Reads a checklist as the page does. Null for a single line, and if the page would remove no line's marker. */
 function openItemsIn(text: string): readonly string[] | null {
-  const lines = linesOf(text)
+  const lines = linesOf(withoutBold(text))
   if (lines.length < 2) return null
   const items = itemsOf(text)
   const read = new Set(items.flatMap((item) => linesOf(item.text)))
