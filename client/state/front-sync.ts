@@ -91,12 +91,14 @@ export class FrontSync {
     const stored = countsOf(record) === null ? await storedList(browser, room) : null
     if (stored !== null) count(stored.list)
     if (!mayBeKept) return null
+    // An edit that is agreed during the download leaves the outbox, but may not be in the downloaded log.
+    const waiting = await browser.outbox.sessions(room)
     const kept = expectsLog || navigator.onLine ? await readKeptList(browser, record, expectsLog) : 'no-reply'
     const hasNewLog = typeof kept === 'object' && !signal.aborted && kept.version !== countsOf(record)?.version
     const replica = hasNewLog ? await kept.replica() : null
     if (hasNewLog && replica !== null && !signal.aborted) {
       new KeeperMemory(room).remember({ isEncrypted: true, isKept: true })
-      count((await withPendingEdits(browser, room, replica)).list, kept.version)
+      count((await withPendingEdits(browser, room, replica, waiting)).list, kept.version)
     }
     const isCounted = typeof kept === 'object' && (!hasNewLog || replica !== null)
     if (isCounted || kept === 'not-here') this.#report(record, { isStale: false })

@@ -15,6 +15,8 @@ export class DatabaseOutbox implements Outbox {
 
   async sessions(room: string): Promise<readonly OutboxSession[]> {
     this.#batch?.start()
+    // A closing page moves commands from localStorage to the database, so look there both before and after.
+    const unsent = this.#database.unloadOutbox.of(room)
     const [keys, commands, sessions, settled] = await this.#database.read(['commands', 'settled'], (transaction) => {
       const range = startingWith(room)
       const commands = transaction.objectStore('commands')
@@ -35,7 +37,9 @@ export class DatabaseOutbox implements Outbox {
       if (seq > of.settled) of.commands.set(seq, command)
     }
     keys.forEach(([, session, seq], i) => add(session, seq, commands[i]!))
-    for (const { session, seq, command } of this.#database.unloadOutbox.of(room)) add(session, seq, command)
+    for (const { session, seq, command } of [...unsent, ...this.#database.unloadOutbox.of(room)]) {
+      add(session, seq, command)
+    }
     // Every command ever put is either settled or still stored, so the highest of these numbers is the highest ever
     // put.
     return [...found].map(([session, { settled, commands }]) => {

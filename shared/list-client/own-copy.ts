@@ -17,7 +17,7 @@ export async function copyIfIncomplete(
   successor: ListReplica,
   createSecret: () => string,
 ): Promise<void> {
-  const { registry, outbox } = options
+  const { registry } = options
   const stored = await storedState(options, old)
   if (stored === null) return
   const { replica, pending } = stored
@@ -26,7 +26,11 @@ export async function copyIfIncomplete(
   if (overlay(replica.level, replica.agreed, claimed).items.every((item) => hasText(successor.agreed, item))) return
   const secret = splitRecords(await registry.nodes(old)).link.copySecret ?? createSecret()
   await putFact(registry, old, 'copySecret', secret)
-  await storeIndependent(options, replica, secret, await outbox.sessions(old))
+  // A settled command may lie beyond the log's stored commit index. The copy must then apply it from its outbox.
+  const sessions = stored.sessions.map((one) =>
+    replica.isExpired(one.session) ? one : { ...one, settled: Math.min(one.settled, replica.lastSeq(one.session)) },
+  )
+  await storeIndependent(options, replica, secret, sessions)
 }
 
 /** True if the user can get the item's text from the list, from its deleted items or from the item's history. */

@@ -1,6 +1,9 @@
 /**
  * Reads a list from this browser's storage without opening it: no node starts, and nothing is written. The result has
  * everything that the list's own page would show as agreed, plus this browser's pending edits.
+ *
+ * Another tab may move an edit from the outbox to the log at any time. So the outbox is always read before the log: the
+ * edit may then be found twice, but is not missed in both.
  */
 import { TIMES } from '../limits.ts'
 import { commandId } from '../list/commands.ts'
@@ -10,7 +13,7 @@ import { compareLogs, isAllHere } from '../supervisor/adoption.ts'
 import { nodeLock } from '../supervisor/held-locks.ts'
 import { latestCluster, nodesInState } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
-import type { NodeRecord } from '../supervisor/ports.ts'
+import type { NodeRecord, OutboxSession } from '../supervisor/ports.ts'
 import { splitRecords } from '../supervisor/records.ts'
 import type { Entry, Index } from '../raft/types.ts'
 import { inSessionOrder, isSessionOf } from '../replica/session-name.ts'
@@ -29,6 +32,18 @@ interface StoredCopy {
   readonly commitIndex: Index
 }
 
+interface StoredState {
+  readonly replica: ListReplica
+  readonly pending: readonly Pending[]
+  /** The encoded commands from which `pending` is taken. A session may occur more than once. */
+  readonly sessions: readonly OutboxSession[]
+}
+
+interface OutboxAndLog {
+  readonly waiting: readonly OutboxSession[]
+  readonly copy: StoredCopy | null
+}
+
 /** A journal can be read while another tab writes it. */
 const READABLE = { isFree: () => Promise.resolve(true) }
 
@@ -41,22 +56,24 @@ export async function storedList(stored: StoredListOptions, room: string): Promi
   return state === null ? null : overlay(state.replica.level, state.replica.agreed, state.pending)
 }
 
-/** The list of a replica that came from elsewhere, with this browser's pending edits. */
+/**
+ * The list of a replica that came from elsewhere, with this browser's pending edits. `earlier` is what the outbox had
+ * before the replica was requested.
+ */
 export async function withPendingEdits(
-  stored: StoredListOptions,
+  { outbox }: StoredListOptions,
   room: string,
   replica: ListReplica,
+  earlier: readonly OutboxSession[],
 ): Promise<OptimisticList> {
-  return overlay(replica.level, replica.agreed, await pendingIn(stored, room, replica))
+  const sessions = [earlier, await outbox.sessions(room)].flatMap(inSessionOrder)
+  return overlay(replica.level, replica.agreed, pendingAmong(sessions, replica))
 }
 
 /** The agreed state and the pending edits from which `storedList` is computed. */
-export async function storedState(
-  stored: StoredListOptions,
-  room: string,
-): Promise<{ readonly replica: ListReplica; readonly pending: readonly Pending[] } | null> {
+export async function storedState(stored: StoredListOptions, room: string): Promise<StoredState | null> {
   const strategy = listRecoveryStrategy(stored.replication, {})
-  const copy = await settledCopy(stored, room)
+  const { waiting, copy } = await readSettled(stored, room)
   const agreed =
     copy === null ? null : replayLog(strategy.empty(), agreedLog({ ...copy.log, commitIndex: copy.commitIndex }))
   if (copy === null || agreed === null) return null
@@ -65,27 +82,28 @@ export async function storedState(
     (await previousReplica({ ...stored, room }, strategy, cluster, READABLE, { replica: agreed, isEmpty: false })) ??
     agreed
   const { id } = await stored.registry.person()
-  const own = entriesAfter(copy).flatMap((entry) => commandIn(entry, id, shown))
-  const known = new Set(own.map(({ session, seq }) => commandId(session, seq)))
-  const waiting = await pendingIn(stored, room, shown)
-  return {
-    replica: shown,
-    pending: [...own, ...waiting.filter(({ session, seq }) => !known.has(commandId(session, seq)))],
-  }
+  const own = entriesAfter(copy).flatMap((entry) => ownEditIn(entry, id, shown))
+  const sessions = [...own, ...inSessionOrder(waiting)]
+  return { replica: shown, pending: pendingAmong(sessions, shown), sessions }
 }
 
 /**
  * A tab that has the list open may show more as agreed than its node has persisted as committed. It persists that
- * within a second, so in that case the log is read again after a wait.
+ * within a second, so in that case the outbox and the log are read again after a wait.
  */
-async function settledCopy(stored: StoredListOptions, room: string): Promise<StoredCopy | null> {
+async function readSettled(stored: StoredListOptions, room: string): Promise<OutboxAndLog> {
   const { clock, locks } = stored
-  const copy = await newestCopy(stored, room)
-  if (copy === null || entriesAfter(copy).length === 0) return copy
+  const first = await readOutboxThenLog(stored, room)
+  if (first.copy === null || entriesAfter(first.copy).length === 0) return first
   const [held, records] = await Promise.all([locks?.held(), stored.registry.nodes(room)])
-  if (!splitRecords(records).contentKeys.some((key) => held?.has(nodeLock(key)) === true)) return copy
+  if (!splitRecords(records).contentKeys.some((key) => held?.has(nodeLock(key)) === true)) return first
   await new Promise<void>((resolve) => clock.wake(clock.now() + SETTLED_MS, resolve))
-  return newestCopy(stored, room)
+  return readOutboxThenLog(stored, room)
+}
+
+async function readOutboxThenLog(stored: StoredListOptions, room: string): Promise<OutboxAndLog> {
+  const waiting = await stored.outbox.sessions(room)
+  return { waiting, copy: await newestCopy(stored, room) }
 }
 
 async function newestCopy(stored: StoredListOptions, room: string): Promise<StoredCopy | null> {
@@ -119,21 +137,33 @@ function entriesAfter({ log, commitIndex }: StoredCopy): readonly Entry[] {
 }
 
 /** An uncommitted entry's command, if it is this person's. Other people's commands are shown only once agreed. */
-function commandIn({ body }: Entry, person: string, replica: ListReplica): readonly Pending[] {
+function ownEditIn({ body }: Entry, person: string, replica: ListReplica): readonly OutboxSession[] {
   if (body.type !== 'command' || !isSessionOf(person, body.command.header.session)) return []
-  const { header, bytes } = body.command
-  return unlessApplied(replica, header.session, header.seq, bytes)
+  const { header, bytes: command } = body.command
+  const { session, seq } = header
+  return replica.readOwn(command) === null ? [] : [{ session, settled: 0, last: seq, commands: [{ seq, command }] }]
 }
 
-/** The edits of this browser's tabs, open or closed, that are not known to be agreed. */
+/** The edits of this browser's tabs, open or closed, that a running client's `replica` has not applied. */
 export async function pendingIn(
   { outbox }: StoredListOptions,
   room: string,
   replica: ListReplica,
 ): Promise<readonly Pending[]> {
-  return inSessionOrder(await outbox.sessions(room)).flatMap(({ session, commands }) =>
+  return pendingAmong(inSessionOrder(await outbox.sessions(room)), replica)
+}
+
+/** The commands that `replica` has not applied, each where it first occurs. */
+function pendingAmong(sessions: readonly OutboxSession[], replica: ListReplica): readonly Pending[] {
+  const all = sessions.flatMap(({ session, commands }) =>
     commands.flatMap(({ seq, command }) => unlessApplied(replica, session, seq, command)),
   )
+  const distinct = new Map<string, Pending>()
+  for (const pending of all) {
+    const id = commandId(pending.session, pending.seq)
+    if (!distinct.has(id)) distinct.set(id, pending)
+  }
+  return [...distinct.values()]
 }
 
 /** Empty if the list has applied the command, or if this build cannot read it. */

@@ -76,3 +76,15 @@ test('a page that is restored from the back-forward cache leaves no commands in 
   await put
   expect(Object.keys(webStorage)).toEqual([])
 })
+
+test('the outbox has a command that a closing page moves from localStorage to the database during the read', async () => {
+  const { open, kept: webStorage } = browser()
+  const page = new EventTarget()
+  const closing = new UnloadOutbox(page, webStorage)
+  closing.track('room', 'a', 1, bytes)
+  page.dispatchEvent(new Event('pagehide'))
+  const read = open().outbox.sessions('room')
+  // The closing page does this once its write is confirmed, which the read above is too early to see.
+  closing.untrack('room', 'a', 1)
+  expect(await read).toMatchObject([{ session: 'a', commands: [{ seq: 1, command: bytes }] }])
+})

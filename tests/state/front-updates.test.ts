@@ -48,7 +48,8 @@ class FrontPage {
       lists: async () => lists.map(({ record }) => record),
     }
     const locks = { take: async () => ({ release() {} }), held: async () => new Set() }
-    this.updates = new FrontUpdates({ registry, locks } as unknown as Browser, async () => void this.#draw())
+    const outbox = { sessions: async () => [] }
+    this.updates = new FrontUpdates({ registry, locks, outbox } as unknown as Browser, async () => void this.#draw())
   }
 
   async show(): Promise<void> {

@@ -35,6 +35,7 @@ export const ISOLATED: readonly string[] = [
   'tests/list-client/recorded-conflicts.test.ts',
   'tests/mutants/fit.long.test.ts',
   'tests/state/edit-work.long.test.ts',
+  'tests/state/front-sync.test.ts',
   'tests/state/front-updates.test.ts',
   'tests/state/items.test.ts',
   'tests/state/reopen.test.ts',
