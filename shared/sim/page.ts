@@ -153,7 +153,7 @@ export class SimPage implements Endpoint {
         if (!hasFailed && !this.#isLeaving && this.isAlive) owner.stopped(this, node)
       },
     }
-    const { eagerLevel = Infinity, checksumEvery, sessions } = owner.profile
+    const { eagerLevel = Infinity, checksumEvery, sessions, reportsVisibility = false } = owner.profile
     const isOldCore = simulation.prng(`core ${seat.name} ${seat.loads}`).chance(owner.profile.oldCores ?? 0)
     this.options = {
       tab: this.tab,
@@ -164,7 +164,7 @@ export class SimPage implements Endpoint {
       snapshotAfter: owner.profile.snapshotAfter,
       restAfter: owner.profile.restAfter,
       device: home.isKeeper === true ? 'server' : undefined,
-      isSeen: home.isKeeper === undefined ? undefined : () => seat.isHidden !== true,
+      isSeen: reportsVisibility || home.isKeeper !== undefined ? () => seat.isHidden !== true : undefined,
       screen: () => seat.screen,
       clock: this.clock,
       transport: network.transport(this, this.clock),
@@ -382,7 +382,7 @@ export interface PageDevice {
   readonly locks: LockTable
   /** The browser's pages never vote, and their storage is discarded when they close. */
   readonly isGuest?: boolean
-  /** Whether this is a keeper. Undefined in simulations without one, whose tabs do not report their visibility. */
+  /** Whether this is a keeper. Undefined in simulations without one. */
   readonly isKeeper?: boolean | undefined
 }
 

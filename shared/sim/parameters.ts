@@ -91,6 +91,8 @@ export interface Profile {
   readonly lag: Millis
   /** The fraction of pages whose Raft core lacks `followerCommit`, like builds before protocol 9. */
   readonly oldCores?: number
+  /** Tabs report whether they are visible. In simulations with a keeper they always do. */
+  readonly reportsVisibility?: boolean
 }
 
 /** Default parameters: production limits, one build, and no moved or cloned profiles. */

@@ -6,10 +6,11 @@ import { FIRST_GROUP_SEED, runMeshSeed } from './mesh/run.ts'
 import { COUNTS } from './seed-counts.ts'
 
 test('N7, N10, N15: all invariants hold and all tabs agree when two browsers can never connect directly', async () => {
-  const { broken, carried, byServer } = await searchMeshSeeds([], COUNTS.meshed)
+  const { broken, carried, byServer, hiddenTransfers } = await searchMeshSeeds([], COUNTS.meshed)
   expect(broken).toEqual([])
   expect(carried).toBeGreaterThan(5 * COUNTS.meshed)
   expect(byServer).toBeGreaterThan(5 * COUNTS.meshed)
+  expect(hiddenTransfers, 'transfers away from a hidden browser (L13)').toBeGreaterThan(0)
 })
 
 test('N10, N15, N16, N18e: all invariants hold and all tabs agree with more than nine tabs, of which some are blocked', async () => {

@@ -17,6 +17,7 @@ interface SearchResult {
   readonly listed: number
   readonly borrowed: number
   readonly sectionCommands: number
+  readonly hiddenTransfers: number
 }
 
 /**
@@ -33,6 +34,7 @@ export async function searchQuorumLossSeeds(
   const { runQuorumLossSeed: runPartedSeed } = await buildWithMutant<typeof Parted>(ENTRY, patches)
   const broken: string[] = []
   let [clusters, survivors, steps, unions, listed, borrowed, sectionCommands] = [0, 0, 0, 0, 0, 0, 0]
+  let hiddenTransfers = 0
   for (let seed = first; seed < first + count; seed++) {
     const result = await runPartedSeed({ seed, hasSections })
     clusters += result.clusters
@@ -42,10 +44,11 @@ export async function searchQuorumLossSeeds(
     listed += result.listed
     borrowed += result.borrowed
     sectionCommands += result.sectionCommands ?? 0
+    hiddenTransfers += result.hiddenTransfers ?? 0
     if (result.violation !== null) {
       broken.push(`seed ${seed}: ${result.violation.invariant}: ${result.violation.detail}`)
     }
     if (stopsAtFirst && broken.length > 0) break
   }
-  return { broken, clusters, survivors, steps, unions, listed, borrowed, sectionCommands }
+  return { broken, clusters, survivors, steps, unions, listed, borrowed, sectionCommands, hiddenTransfers }
 }

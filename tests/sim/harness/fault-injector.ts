@@ -1,20 +1,23 @@
 /** Injects the faults of a schedule into the full-stack simulation. */
 import { unreachable } from '../../../shared/assert.ts'
 import type { Cluster } from '../../../shared/sim/cluster.ts'
-import { groupOf, isLeaderFault, isNetworkFault, isPageFault } from './fault-schedule.ts'
+import { groupOf, isLeaderFault, isNetworkFault, isPageFault, isVisibilityFault } from './fault-schedule.ts'
 import type { BrowserFault, Fault, LeaderFault, NetworkFault, PageFault } from './fault-schedule.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import type { SimPage, SaveStage, BrowserTab } from '../../../shared/sim/page.ts'
 import type { Barrier, Endpoint } from '../../../shared/sim/transport.ts'
+import { VisibilityInjector } from './visibility.ts'
 
 const STAGES: readonly SaveStage[] = ['asked', 'half', 'landed', 'told']
 
 export class FaultInjector {
+  readonly visibility: VisibilityInjector
   readonly #cluster: Cluster
   #isOver = false
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster
+    this.visibility = new VisibilityInjector(cluster, () => this.#isOver)
   }
 
   plan(faults: readonly Fault[]): void {
@@ -73,6 +76,7 @@ export class FaultInjector {
     const page = this.#page(fault)
     if (isNetworkFault(kind)) this.#injectNetworkFault(kind, fault)
     else if (isLeaderFault(kind)) this.#injectLeaderFault(kind, fault)
+    else if (isVisibilityFault(kind)) this.visibility.inject(fault)
     else if (!isPageFault(kind)) this.#injectBrowserFault(kind, fault)
     else if (page !== null) this.#injectPageFault(kind, page, fault)
   }

@@ -26,6 +26,8 @@ const PROFILE_FAULTS = ['move', 'copy'] as const
 /** Faults that target the leader. */
 const LEADER_FAULTS = ['crash-leader', 'strand-leader', 'succeed-leader'] as const
 const NETWORK_FAULTS = ['partition', 'isolate', 'one-way', 'cut-pair', 'clog', 'signaling'] as const
+/** A tab, or every tab of a browser, is hidden for a while. It is then shown again, or closed and later reopened. */
+const VISIBILITY_FAULTS = ['hide-tab', 'hide-browser', 'hide-and-close'] as const
 
 /** Never drawn at random, only requested by tests, because no run survives it unaided. */
 const MEMORY_FAULTS = ['corrupt'] as const
@@ -37,7 +39,8 @@ export type BrowserFault =
   | (typeof PROFILE_FAULTS)[number]
 export type NetworkFault = (typeof NETWORK_FAULTS)[number]
 export type LeaderFault = (typeof LEADER_FAULTS)[number]
-export type FaultKind = PageFault | BrowserFault | LeaderFault | NetworkFault
+type VisibilityFault = (typeof VISIBILITY_FAULTS)[number]
+export type FaultKind = PageFault | BrowserFault | LeaderFault | NetworkFault | VisibilityFault
 
 /** Likelier kinds are listed twice. */
 const KINDS: readonly FaultKind[] = [
@@ -57,6 +60,7 @@ export const isPageFault = (kind: FaultKind): kind is PageFault =>
   isOneOf(kind, [...PAGE_FAULTS, ...MEMORY_FAULTS, 'suspend'])
 export const isLeaderFault = (kind: FaultKind): kind is LeaderFault => isOneOf(kind, LEADER_FAULTS)
 export const isNetworkFault = (kind: FaultKind): kind is NetworkFault => isOneOf(kind, NETWORK_FAULTS)
+export const isVisibilityFault = (kind: FaultKind): kind is VisibilityFault => isOneOf(kind, VISIBILITY_FAULTS)
 
 export interface Fault {
   readonly at: Millis
@@ -109,6 +113,25 @@ export function drawSuspensions(prng: Prng, { quiet, chaos }: Profile): readonly
     const at = quiet + prng.between(0, chaos)
     return { at, kind: 'suspend', who: prng.next(), other: prng.next(), lasts: prng.between(1, 4_000) }
   })
+}
+
+/** Twice the time for which a hidden leader delays its transfer, so that tabs close before, during and after one. */
+const HIDDEN_BEFORE_CLOSE_MAX_MS: Millis = 600
+
+/** `every` is the mean time between two faults, and about how long a tab stays hidden. */
+export function drawVisibilityFaults(
+  prng: Prng,
+  { from, to, every }: Readonly<Record<'from' | 'to' | 'every', Millis>>,
+): readonly Fault[] {
+  // Few clusters are fit for a transfer amid other faults, so the leader's browser is also hidden just before them.
+  const early = Math.max(0, from - prng.between(0, 1_000))
+  const faults: Fault[] = [{ at: early, kind: 'hide-browser', who: 0, other: 0, lasts: every }]
+  for (let at = from + prng.between(0, every); at < to; at += prng.between(0, 2 * every)) {
+    const kind = prng.pick(VISIBILITY_FAULTS)
+    const lasts = prng.between(0, kind === 'hide-and-close' ? HIDDEN_BEFORE_CLOSE_MAX_MS : 2 * every)
+    faults.push({ at, kind, who: prng.next(), other: prng.next(), lasts })
+  }
+  return faults
 }
 
 /** Opens several tabs at the start, on this machine and on others, because small clusters exercise little. */

@@ -9,7 +9,14 @@ import { SESSIONS } from '../../../shared/limits.ts'
 import { Cluster } from '../../../shared/sim/cluster.ts'
 import type { NetworkFactory } from '../../../shared/sim/cluster.ts'
 import { Prng } from '../../../shared/sim/prng.ts'
-import { describeFault, drawFaults, drawSuspensions, FIRST_SUSPEND_SEED } from './fault-schedule.ts'
+import {
+  describeFault,
+  drawFaults,
+  drawSuspensions,
+  drawVisibilityFaults,
+  FIRST_SUSPEND_SEED,
+  isVisibilityFault,
+} from './fault-schedule.ts'
 import type { Fault } from './fault-schedule.ts'
 import { drawProfile } from '../../../shared/sim/parameters.ts'
 import type { PageOwner } from '../../../shared/sim/page.ts'
@@ -28,6 +35,7 @@ export interface RunOptions {
   readonly drain?: () => Promise<void>
   /** Replaces parts of the profile that the seed draws. */
   readonly profile?: Partial<Profile>
+  /** Replaces the faults that the seed draws. Tabs report their visibility only if one of these hides a tab. */
   readonly faults?: readonly Fault[]
   /** Creates the network, instead of the simplified default. */
   readonly surround?: NetworkFactory
@@ -45,17 +53,23 @@ export interface Schedule {
 export interface FullStackResult extends RunResult {
   /** The first violation that was tolerated, for example because a profile was cloned. Null in most runs. */
   readonly tolerated: Violation | null
+  /** Leadership transfers away from a hidden browser (L13). */
+  readonly hiddenTransfers: number
   /** With `hasSections`, how many commands of each kind took effect. */
   readonly effects?: EffectChecker['counts']
 }
 
 const BUDGET = 400_000
+const HIDE_EVERY_MS = 1_500
 
 /** The profile and faults of a seed. Faults are drawn in advance, so removing one does not change the others. */
 export function scheduleOf(seed: number, given: Pick<RunOptions, 'profile' | 'faults'> = {}): Schedule {
   const profile = { ...drawProfile(new Prng(seed, 'profile')), ...given.profile }
   const suspensions = seed < FIRST_SUSPEND_SEED ? [] : drawSuspensions(new Prng(seed, 'suspensions'), profile)
-  return { seed, profile, faults: given.faults ?? [...drawFaults(new Prng(seed, 'plan'), profile), ...suspensions] }
+  const period = { from: profile.quiet, to: profile.quiet + profile.chaos, every: HIDE_EVERY_MS }
+  const visibility = drawVisibilityFaults(new Prng(seed, 'visibility'), period)
+  const faults = given.faults ?? [...drawFaults(new Prng(seed, 'plan'), profile), ...suspensions, ...visibility]
+  return { seed, profile, faults }
 }
 
 export async function runSeed({
@@ -77,7 +91,12 @@ export async function runSeed({
     simulation.trace('seed', `${seed} ${JSON.stringify(profile)}`)
     for (const fault of faults) simulation.trace('plan', describeFault(fault))
   }
-  const cluster = new Cluster(simulation, profile, transition, surround)
+  const reportsVisibility = faults.some(({ kind }) => isVisibilityFault(kind))
+  const observe: PageOwner['transition'] = (one, page, now) => {
+    injector.visibility.observe(one, page)
+    transition?.(one, page, now)
+  }
+  const cluster = new Cluster(simulation, { ...profile, reportsVisibility }, observe, surround)
   const injector = new FaultInjector(cluster)
   void cluster.createList(cluster.newMachine())
   injector.plan(faults)
@@ -101,6 +120,7 @@ export async function runSeed({
     commits: invariants.lastCommitted,
     reigns: invariants.electionCount,
     answered: oracle.answered,
+    hiddenTransfers: injector.visibility.transfers,
     ...(effects && { effects: effects.counts }),
   }
 }

@@ -6,9 +6,8 @@ import { LIMITS } from '../../../shared/limits.ts'
 import type { NetworkFactory } from '../../../shared/sim/cluster.ts'
 import { Prng } from '../../../shared/sim/prng.ts'
 import type { Fault } from '../harness/fault-schedule.ts'
-import { runSeed, scheduleOf, type RunOptions } from '../harness/run.ts'
+import { runSeed, scheduleOf, type FullStackResult, type RunOptions } from '../harness/run.ts'
 import type { Barrier } from '../../../shared/sim/transport.ts'
-import type { RunResult } from '../harness/run-result.ts'
 import type { Trace } from '../../../shared/sim/simulation.ts'
 import { MeshNetwork } from './network.ts'
 import { runThrottledStage } from './throttled-stage.ts'
@@ -20,7 +19,7 @@ const THROTTLED_EVERY = 2
 /** In groups with such seeds, one browser is crowded and all timers are late for a while (N16g, N18e). */
 const CROWDED_EVERY = 2
 
-export interface MeshRunResult extends RunResult {
+export interface MeshRunResult extends FullStackResult {
   /** Number of fragments that pages relayed for their peers. */
   readonly carried: number
   /** Number of signals in which the server relayed frames. */

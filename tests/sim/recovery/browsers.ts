@@ -33,7 +33,7 @@ export class Browsers implements PageOwner {
   readonly sights = new VisibilityChecker(this)
   readonly order: OrderChecker
   readonly machines: SimMachine[] = []
-  readonly transition = undefined
+  transition: PageOwner['transition'] = undefined
   readonly goesOn = {
     applied: (applied: AppliedCommand): void => this.truth.applied(applied),
     handleUnion: (): void => {

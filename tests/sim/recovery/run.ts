@@ -19,6 +19,8 @@ import { hasSubscribers, Subscribers } from '../harness/subscribers.ts'
 import { OfflineStretches } from '../harness/offline-stretches.ts'
 import { phoneAmong } from '../harness/phones.ts'
 import { untilViolated } from '../harness/violated.ts'
+import { drawVisibilityFaults } from '../harness/fault-schedule.ts'
+import { VisibilityInjector } from '../harness/visibility.ts'
 import type { Browsers } from './browsers.ts'
 import { sectionCommand } from './section-workload.ts'
 import { resolveConflict, edit, pressForceNewCluster, randomCommand } from './workload.ts'
@@ -39,18 +41,21 @@ export interface QuorumLossResult extends Pick<RunResult, 'seed' | 'violation' |
   readonly borrowed: number
   /** Number of commands of level 6 that pages applied, not counting additions and moves of items. */
   readonly sectionCommands?: number
+  /** Leadership transfers away from a hidden browser (L13). */
+  readonly hiddenTransfers?: number
 }
 
 interface QuorumLossOptions {
   readonly seed: number
   readonly trace?: Trace
-  /** Users also add, convert and move headings, sort, and clear the suggestions. */
+  /** Users also add, convert and move headings, sort, and clear the suggestions. No tab is hidden then. */
   readonly hasSections?: boolean
 }
 
 /** Step limit per run. A run that needs more is in a livelock. */
 const BUDGET = 200_000
 const FAULT_PHASE_MS: Millis = 90_000
+const HIDE_EVERY_MS: Millis = 5_000
 const STEP: Millis = 250
 /** Time limit for merging, longer than the log of a previous cluster is retained. */
 const SETTLE: Millis = 200_000
@@ -61,13 +66,14 @@ export async function runQuorumLossSeed({
   hasSections = false,
 }: QuorumLossOptions): Promise<QuorumLossResult> {
   const simulation = new Simulation({ seed, budget: BUDGET, trace: trace ?? null })
-  const browsers = new CheckedBrowsers(simulation, profileOf(seed))
+  const browsers = new CheckedBrowsers(simulation, { ...profileOf(seed), reportsVisibility: !hasSections })
   const prng = simulation.prng('people')
   const subscribers = new Subscribers(simulation, () => browsers.tabs)
   void browsers.createList(browsers.newMachine())
   await simulation.run(2_000)
   for (let k = prng.below(3); k >= 0; k--) browsers.open(browsers.newMachine())
   await simulation.run(8_000)
+  const visibility = hasSections ? null : hideTabs(browsers, simulation.now + FAULT_PHASE_MS)
   runWorkload(browsers, prng, simulation.now + FAULT_PHASE_MS, hasSections ? sectionCommand : randomCommand)
   await simulation.run(simulation.now + FAULT_PHASE_MS)
   subscribers.stop()
@@ -77,7 +83,20 @@ export async function runQuorumLossSeed({
   const { violation, steps } = simulation
   const { clusters, unions, restored, borrowed, truth } = browsers
   const counts = { survivors: truth.required.length, listed: truth.listed, sectionCommands: truth.sections.commands }
-  return { seed, violation, steps, clusters, unions, restored, borrowed, ...counts }
+  const hiddenTransfers = visibility?.transfers ?? 0
+  return { seed, violation, steps, clusters, unions, restored, borrowed, hiddenTransfers, ...counts }
+}
+
+/** Schedules the faults that hide tabs, until `end`. */
+function hideTabs(browsers: Browsers, end: Millis): VisibilityInjector {
+  const { simulation } = browsers
+  const injector = new VisibilityInjector(browsers, () => simulation.now >= end)
+  browsers.transition = (transition, page) => injector.observe(transition, page)
+  const period = { from: simulation.now, to: end, every: HIDE_EVERY_MS }
+  for (const fault of drawVisibilityFaults(simulation.prng('visibility'), period)) {
+    simulation.at(fault.at, () => injector.inject(fault))
+  }
+  return injector
 }
 
 /** A new phone edits offline, perhaps in a forced cluster. All must then agree on its list. */
