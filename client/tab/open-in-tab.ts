@@ -40,6 +40,8 @@ function watchPage(client: () => RunningMember | null, leave: () => void): () =>
     addEventListener('pageshow', ({ persisted }: PageTransitionEvent) => persisted && location.reload(), { once: true })
   }
   addEventListener('pagehide', handlePageHide, { signal })
+  // Firefox may abort a listener when it shuts the tab's process down, and then still runs the next one (K5d).
+  addEventListener('pagehide', leave, { signal })
   const stopActivity = onUserActivity(() => client()?.host.idle.recordActivity())
   return () => {
     controller.abort()

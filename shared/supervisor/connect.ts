@@ -55,8 +55,9 @@ export async function openLink<T extends Transport & { close(): void }, L extend
   const unwatch = watch(() => client, leave)
   function leave(): void {
     hasLeft = true
-    unwatch()
     client?.leave()
+    // Last, so that the page calls this function again if it was aborted (K5d).
+    unwatch()
   }
   const network = about.presence === undefined ? { transport: mesh } : withoutLists(mesh)
   client = await begin({ ...ports, ...about, tab, room, ...network }, mesh).catch((error: unknown) => {

@@ -60,6 +60,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
   readonly #registryWriter: RegistryWriter
   readonly #storageErrors = new StorageErrors(() => this.#changed())
   #hasLeft = false
+  #isLeaveComplete = false
   /** The number of commands submitted since the last microtask. */
   #batchSize = 0
   #hadStored = false
@@ -215,10 +216,10 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
 
   /**
    * Called inside pagehide. The locks are released last. A page in the back/forward cache must not hold on to its
-   * nodes.
+   * nodes. A second call completes one that the browser aborted, so each step must be idempotent (K5d).
    */
   leave(isForGood = true): void {
-    if (this.#hasLeft) return
+    if (this.#isLeaveComplete) return
     this.#hasLeft = true
     this.#closedTabs.end()
     this.#sessions.close()
@@ -229,6 +230,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     this.#options.locks?.answerFor([])
     if (isForGood) this.#held.releaseAll()
     else for (const { id } of nodes) this.#held.release(nodeLock(id))
+    this.#isLeaveComplete = true
   }
 
   async #open(remembered: PendingRecords): Promise<void> {
