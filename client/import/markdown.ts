@@ -41,7 +41,8 @@ const FORMATS: readonly (readonly [RegExp, string | ((all: string, content: stri
     (_, content, address) => linkOf(content, address),
   ],
   [/<(https?:\/\/[^\s<>]+)>/g, '$1'],
-  [/(\*\*|__|~~)(?=\S)((?:(?!\1).)+)(?<=\S)\1/g, '$2'],
+  // Asterisks between digits are a power, and those before a slash a glob.
+  [/(?!(?<=\d)\*\*\d|\*\*\/)(\*\*|__|~~)(?=\S)((?:(?!\1).)+)(?<=\S)\1/g, '$2'],
   [/(?<![\p{L}\p{N}*_])([*_])(?=\S)([^*_]+)(?<=\S)\1(?![\p{L}\p{N}*_])/gu, '$2'],
   [/`([^`]+)`/g, '$1'],
   [/<br ?\/?>/g, '\n'],

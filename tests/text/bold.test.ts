@@ -88,3 +88,8 @@ test('literal bold marks survive when a list is copied as a message, and read ag
   expect(itemsOf(asMessage('', items))).toEqual(items)
   expect(listsIn('', asMessage('My **list**', items))).toEqual([{ name: 'My **list**', items }])
 })
+
+test('a Markdown document keeps a power and a glob, but loses bold marks inside a word', () => {
+  const [list] = listsIn('a.md', '- 2**3**4\n- **/dist/**\n- un**salt**ed')
+  expect(list!.items.map(({ text }) => text)).toEqual(['2**3**4', '**/dist/**', 'unsalted'])
+})
