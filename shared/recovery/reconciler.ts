@@ -4,6 +4,7 @@
  * cluster replaces it instead.
  */
 import type { Millis, NodeId } from '../host/ports.ts'
+import { commonLevel } from '../host/applier.ts'
 import { hasKnownLeader } from '../host/hosted-nodes.ts'
 import type { PendingCommand } from '../host/proposals.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
@@ -59,8 +60,8 @@ interface PreviousLog<M> extends Copy<M> {
   readonly sessions: Map<string, number>
   /** The keeper did not take this log in place of its own. */
   isDeclined?: boolean
-  /** When, at which index and at which level the log was found to be fully merged. Null until then. */
-  merged: { readonly at: Millis; readonly index: Index; readonly level: number } | null
+  /** When, at which index and at which levels the log was found to be fully merged. Null until then. */
+  merged: { readonly at: Millis; readonly index: Index; readonly level: number; readonly commonLevel: number } | null
 }
 
 export interface ReconcilerOwner<M> {
@@ -140,7 +141,9 @@ export class Reconciler<R, M extends HostedReplica<R>> {
     const { host, replica } = this.#supervisor
     const { clock } = this.#options
     const isNeeded = this.#waiting.length > 0 || !host.idle.isIdle
-    const hasWork = [...this.#copies.values()].some((copy) => copy.merged === null || !this.#isAhead(copy))
+    const hasWork = [...this.#copies.values()].some(
+      (copy) => copy.merged === null || !this.#isAhead(copy) || this.#mayRaiseLevel(copy),
+    )
     const isDue = hasWork || (isNeeded && clock.now() - this.#scannedAt >= SCAN_INTERVAL_MS)
     if (this.#isScanning || !hasKnownLeader(host.main) || replica.stop !== null || !isDue) return
     this.#isScanning = true
@@ -149,6 +152,7 @@ export class Reconciler<R, M extends HostedReplica<R>> {
       await this.#findLogs()
       const copies = [...this.#copies.values()]
       for (const copy of copies) if (copy.merged !== null && copy.merged.level < replica.level) copy.merged = null
+      for (const copy of copies) if (this.#mayRaiseLevel(copy)) copy.merged = null
       if (copies.some((copy) => copy.merged === null)) {
         // Catch up with a linearizable read first, so that commands that other tabs have merged are not merged again.
         const caughtUp = host.reads.linearizable(() => null)
@@ -268,6 +272,19 @@ export class Reconciler<R, M extends HostedReplica<R>> {
     return baseLevel(replica.level) > baseLevel(this.#supervisor.replica.level)
   }
 
+  /**
+   * True if the older build that held back part of this log has since left or been upgraded. A list rises only on
+   * demand (C32a), so waiting for its level would not do.
+   */
+  #mayRaiseLevel(copy: PreviousLog<M>): boolean {
+    return copy.merged !== null && this.#isAhead(copy) && copy.merged.commonLevel < this.#commonLevel
+  }
+
+  get #commonLevel(): number {
+    const { host, replica } = this.#supervisor
+    return baseLevel(host.main === null ? replica.level : commonLevel(host.main, replica.levels))
+  }
+
   /** True if the lock of this node is free or held here. */
   async isFree(node: NodeId): Promise<boolean> {
     const name = nodeLock(node)
@@ -361,6 +378,7 @@ export class Reconciler<R, M extends HostedReplica<R>> {
       newSession: this.#newSession,
     }
     const bindToCluster = (session: string): void => void this.#ownSessions.add(session)
+    const common = this.#commonLevel
     const missing = await this.#strategy.missingCommands({
       node,
       log,
@@ -370,7 +388,9 @@ export class Reconciler<R, M extends HostedReplica<R>> {
       ...to,
     })
     copy.sessions.clear()
-    if (missing?.length === 0) copy.merged = { at: clock.now(), index: replica.lastApplied, level: replica.level }
+    if (missing?.length === 0) {
+      copy.merged = { at: clock.now(), index: replica.lastApplied, level: replica.level, commonLevel: common }
+    }
     for (const queued of missing ?? []) {
       copy.sessions.set(queued.session, queued.last)
       proposals.takeOver(queued, replica.lastSeq(queued.session), clock.wall(), true)

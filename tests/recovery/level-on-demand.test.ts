@@ -7,6 +7,7 @@ import { pendingCommands } from '../../shared/list-client/pending-commands.ts'
 import { packUnion } from '../../shared/list-client/union-plan.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { BrowsersFixture, texts } from '../supervisor/fixture.ts'
+import { Machine } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
 
 /** A list at level 4 on a laptop whose build supports levels up to `max`, and a phone that has joined it. */
@@ -71,4 +72,24 @@ test('C32a: a recorded conflict raises a list to level 5 and no further', async 
   void phone.submit(packUnion(['a closed conflict'], 0)[0]!)
   await fixture.until(() => phone.replica.conflicts.isClosed('a closed conflict'))
   expect(phone.replica.level).toBe(CONFLICT_LEVEL)
+})
+
+test("C32a, G13a: a merged copy's recorded conflict raises the list once the older member has been upgraded", async () => {
+  const { fixture, laptop, phone } = await joined(EAGER_LEVEL)
+  const third = await fixture.tab(new Machine(), 'c')
+  await fixture.until(() => phone.status.voters.length === 3)
+  fixture.laptop.net.get('b')!.cut(['a', 'c'])
+  await fixture.until(() => phone.canForceNewCluster)
+  await phone.forceNewCluster()
+  const use = [{ type: 'delete', id: phone.replica.agreed.view().items[0]!.id }] as const
+  void phone.submit(packUnion([{ id: 'conflict', what: 'presence', use, authors: [], dismissedBy: [] }], 0)[0]!)
+  await fixture.until(() => phone.replica.level === CONFLICT_LEVEL)
+  fixture.laptop.net.get('b')!.heal()
+  await fixture.until(() => fixture.conflictsIn(fixture.phone).length > 0)
+  expect(third.replica.level).toBe(EAGER_LEVEL)
+
+  laptop.leave()
+  await fixture.tab(fixture.laptop, 'a-upgraded')
+  await fixture.until(() => third.replica.conflicts.find('conflict') !== null)
+  await fixture.until(() => fixture.phone.storage.journals.size === 1)
 })
