@@ -1,5 +1,5 @@
 /** Which stored nodes a tab opens, and what happens to those that it cannot open. */
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { HeldLocks } from '../../shared/supervisor/held-locks.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { Orphans } from '../../shared/supervisor/orphans.ts'
@@ -153,8 +153,10 @@ describe('K2: a page that opens with orphans', () => {
     await fixture.store('newer', 9, voting('far', 'newer'))
     await fixture.machine.clock.pass(1_000)
     expect(supervisor.status.hosted).toEqual(['a', 'newer'])
+    // That node is its own majority, and stays only until it has passed its vote to the main node (A9).
+    const add = vi.spyOn(supervisor.host, 'add')
     await fixture.machine.clock.pass(10_000)
-    expect(supervisor.status.hosted).toContain('older')
+    expect(add.mock.calls.map(([{ node }]) => node)).toEqual(['older'])
   })
 
   test('hadStored stays false when a page that joined as a new node later adopts a stored one', async () => {
