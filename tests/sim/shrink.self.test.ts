@@ -34,13 +34,13 @@ test("shrinks a mutant's failing run to fewer faults and milder parameters, and 
 })
 
 test('removing one fault from a schedule leaves the other faults unchanged', async () => {
-  const drawn = scheduleOf(11)
+  const inOrder = scheduleOf(11).faults.toSorted((a, b) => a.at - b.at)
   const injected = async (faults: Schedule['faults']): Promise<readonly string[]> => {
     const lines: string[] = []
     await runSeed({ seed: 11, faults, trace: (line) => lines.push(line) })
     return lines.filter((line) => /^ *[0-9.]+ fault /.test(line))
   }
-  const [all, fewer] = [await injected(drawn.faults), await injected(drawn.faults.toSpliced(5, 1))]
+  const [all, fewer] = [await injected(inOrder), await injected(inOrder.toSpliced(5, 1))]
   expect(all.length).toBeGreaterThan(8)
   expect(fewer).toEqual(all.toSpliced(5, 1))
 })
