@@ -15,7 +15,7 @@ describe('quorum-loss simulation self-test', () => {
   test.each<[string, number, ...Patch[]]>([
     [
       'only what is known to be committed goes on and comes in',
-      41,
+      51,
       keptLog(
         'entries: log.slice(log.base.index + 1)',
         'entries: log.slice(log.base.index + 1, arguments[0].commitIndex)',
@@ -35,7 +35,7 @@ describe('quorum-loss simulation self-test', () => {
     ],
     [
       'nobody has what was taken in another cluster',
-      16,
+      30,
       inFile('diff')(
         "if (isNew && had !== undefined && has === undefined) this.#set('holder', old, now)\n    else ",
         'if (!isNew) ',
@@ -48,7 +48,8 @@ describe('quorum-loss simulation self-test', () => {
       inFile('previousCluster')('strategy.hasAll(here.replica, { log, replica })', 'false'),
     ],
   ])('the quorum-loss simulation finds a violation with the mutant in which %s', async (_, first, ...patches) => {
-    const { broken } = await searchQuorumLossSeeds(patches, first, SEEDS, true)
+    // The first seeds were found without hidden tabs, which these mutants do not need.
+    const { broken } = await searchQuorumLossSeeds(patches, first, SEEDS, true, { hidesTabs: false })
     expect(broken).toHaveLength(1)
   })
 })

@@ -20,23 +20,20 @@ interface SearchResult {
   readonly hiddenTransfers: number
 }
 
-/**
- * Runs `count` seeds, starting at `first`. With `stopsAtFirst`, stops at the first violation. With `hasSections`, users
- * also give the commands of level 6.
- */
+/** Runs `count` seeds, starting at `first`. With `stopsAtFirst`, stops at the first violation. */
 export async function searchQuorumLossSeeds(
   patches: readonly Patch[],
   first: number,
   count: number,
   stopsAtFirst = false,
-  hasSections = false,
+  options: Omit<Parted.QuorumLossOptions, 'seed'> = {},
 ): Promise<SearchResult> {
   const { runQuorumLossSeed: runPartedSeed } = await buildWithMutant<typeof Parted>(ENTRY, patches)
   const broken: string[] = []
   let [clusters, survivors, steps, unions, listed, borrowed, sectionCommands] = [0, 0, 0, 0, 0, 0, 0]
   let hiddenTransfers = 0
   for (let seed = first; seed < first + count; seed++) {
-    const result = await runPartedSeed({ seed, hasSections })
+    const result = await runPartedSeed({ seed, ...options })
     clusters += result.clusters
     survivors += result.survivors
     steps += result.steps

@@ -16,6 +16,6 @@ test.each<[string, string, number, Patch]>([
   ],
   ['a union drops a clear', 'cleared', 5, inFile('diff')('this.#compareClears()', '', 'result')],
 ])('the simulation finds a violation with the mutant in which %s', async (_, invariant, first, patch) => {
-  const { broken } = await searchQuorumLossSeeds([patch], first, MUTANT_SEEDS, true, true)
+  const { broken } = await searchQuorumLossSeeds([patch], first, MUTANT_SEEDS, true, { hasSections: true })
   expect(broken).toEqual([expect.stringContaining(invariant)])
 })

@@ -45,11 +45,13 @@ export interface QuorumLossResult extends Pick<RunResult, 'seed' | 'violation' |
   readonly hiddenTransfers?: number
 }
 
-interface QuorumLossOptions {
+export interface QuorumLossOptions {
   readonly seed: number
   readonly trace?: Trace
-  /** Users also add, convert and move headings, sort, and clear the suggestions. No tab is hidden then. */
+  /** Users also add, convert and move headings, sort, and clear the suggestions. */
   readonly hasSections?: boolean
+  /** By default, tabs are hidden and shown in runs without sections. */
+  readonly hidesTabs?: boolean
 }
 
 /** Step limit per run. A run that needs more is in a livelock. */
@@ -64,16 +66,17 @@ export async function runQuorumLossSeed({
   seed,
   trace,
   hasSections = false,
+  hidesTabs = !hasSections,
 }: QuorumLossOptions): Promise<QuorumLossResult> {
   const simulation = new Simulation({ seed, budget: BUDGET, trace: trace ?? null })
-  const browsers = new CheckedBrowsers(simulation, { ...profileOf(seed), reportsVisibility: !hasSections })
+  const browsers = new CheckedBrowsers(simulation, { ...profileOf(seed), reportsVisibility: hidesTabs })
   const prng = simulation.prng('people')
   const subscribers = new Subscribers(simulation, () => browsers.tabs)
   void browsers.createList(browsers.newMachine())
   await simulation.run(2_000)
   for (let k = prng.below(3); k >= 0; k--) browsers.open(browsers.newMachine())
   await simulation.run(8_000)
-  const visibility = hasSections ? null : hideTabs(browsers, simulation.now + FAULT_PHASE_MS)
+  const visibility = hidesTabs ? hideTabs(browsers, simulation.now + FAULT_PHASE_MS) : null
   runWorkload(browsers, prng, simulation.now + FAULT_PHASE_MS, hasSections ? sectionCommand : randomCommand)
   await simulation.run(simulation.now + FAULT_PHASE_MS)
   subscribers.stop()
