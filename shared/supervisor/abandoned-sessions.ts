@@ -45,14 +45,15 @@ export class AbandonedSessions<R> {
     return this.#polledAt < leftAt || now - this.#polledAt >= POLL_MS
   }
 
-  async takeOver(): Promise<void> {
+  /** `timeout`: how long to wait for the lock of a session that has pending commands. */
+  async takeOver(timeout: Millis = 0): Promise<void> {
     const { outbox, room, clock } = this.#options
     this.#polledAt = clock.now()
     const taken = new Set<string>()
     const isTaken = ({ session }: OutboxSession): boolean => taken.has(sessionLock(session))
     try {
       const found = await outbox.sessions(room)
-      await this.#takeLocks(found, taken)
+      await this.#takeLocks(found, taken, timeout)
       // Read again, because the closing page may have kept writing until this tab got the lock.
       const stored = taken.size === 0 ? found : await outbox.sessions(room)
       // That version may have been withdrawn, and this page's commands would wait behind it for good (O4d).
@@ -93,13 +94,15 @@ export class AbandonedSessions<R> {
   }
 
   /** Adds the locks that it gets to `taken`. */
-  async #takeLocks(sessions: readonly OutboxSession[], taken: Set<string>): Promise<void> {
+  async #takeLocks(sessions: readonly OutboxSession[], taken: Set<string>, timeout: Millis): Promise<void> {
     const held = this.#held
     const wanted = [...new Set(sessions.map(({ session }) => sessionLock(session)))].filter((lock) => !held.has(lock))
     // Tabs take turns. If two shared the sessions out between them, neither could keep them in order.
     const turn = `takeover:${this.#options.room}`
     const hasTurn = wanted.length > 1 && (await held.take(turn, TAKEOVER_MS))
-    await Promise.all(wanted.map(async (lock) => (await held.take(lock, 0)) && taken.add(lock)))
+    const pending = sessions.filter(({ commands }) => commands.length > 0).map(({ session }) => sessionLock(session))
+    const take = (lock: string): Promise<boolean> => held.take(lock, pending.includes(lock) ? timeout : 0)
+    await Promise.all(wanted.map(async (lock) => (await take(lock)) && taken.add(lock)))
     if (hasTurn) held.release(turn)
     this.foundLocked = taken.size < wanted.length
   }

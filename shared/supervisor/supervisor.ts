@@ -25,6 +25,8 @@ import { splitRecords } from './records.ts'
 
 const TICK_MS = 250
 const SLEPT_MS = 2_500
+/** A crashed page releases its locks late. If it had no node yet, getting a node does not show that it has done so. */
+const LATE_RELEASE_MS: Millis = 100
 
 interface TabIdentity {
   readonly machine: MachineId
@@ -252,7 +254,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
       // awaited here.
       const { machine } = this.host.options
       const [{ first, more }] = await Promise.all([this.#orphans.openAtStart(machine, nodes), this.#takeOverSessions()])
-      if (first.nodes.length > 0 && this.#sessions.foundLocked) await this.#takeOverSessions()
+      if (first.nodes.length > 0 && this.#sessions.foundLocked) await this.#takeOverSessions(LATE_RELEASE_MS)
       this.#hadStored = first.nodes.length > 0
       this.#hostOrphans(first)
       if (more !== null) void this.#adopt(more)
@@ -361,8 +363,8 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
   }
 
   /** Also called after getting a node: a crashed page releases its locks late, those of its sessions with its node's. */
-  async #takeOverSessions(): Promise<void> {
-    await this.#sessions.takeOver()
+  async #takeOverSessions(timeout: Millis = 0): Promise<void> {
+    await this.#sessions.takeOver(timeout)
     this.host.propose()
   }
 

@@ -177,8 +177,9 @@ describe('K1 C5: registry and outbox', () => {
     await options.outbox.put(ROOM, 'gone', 1, add('of a tab that went'))
     await options.outbox.put(ROOM, 'going-on', 1, add('of a tab that goes on'))
     await machine.locks.open().take('session:going-on', 0)
-    const supervisor = await ListClient.open(options, () => {})
-    await machine.clock.pass(4_000)
+    const opened = ListClient.open(options, () => {})
+    for (let k = 0; k < 40; k++) await machine.clock.pass(100)
+    const supervisor = await opened
     expect(supervisor.replica.agreed.view().items.map(({ text }) => text)).toEqual(['of a tab that went'])
   })
 
@@ -188,8 +189,9 @@ describe('K1 C5: registry and outbox', () => {
     const other = machine.locks.open()
     await options.outbox.put(ROOM, 'other', 1, add('of a tab that went'))
     await other.take('session:other', 0)
-    const supervisor = await ListClient.open(options, () => {})
-    await machine.clock.pass(4_000)
+    const opened = ListClient.open(options, () => {})
+    for (let k = 0; k < 40; k++) await machine.clock.pass(100)
+    const supervisor = await opened
     expect(supervisor.replica.agreed.view().items).toEqual([])
     machine.locks.die(other)
     await machine.clock.pass(10_000)
