@@ -4,7 +4,7 @@
  */
 import { commonLevel } from '../host/applier.ts'
 import type { Millis, NodeId } from '../host/ports.ts'
-import type { StoredSession } from '../host/proposals.ts'
+import type { StoredSession } from '../host/session-queue.ts'
 import type { ReplicaSettings } from '../host/hosted-replica.ts'
 import type { ReconcileInput, RecoveryStrategy } from '../recovery/strategy.ts'
 import type { NodeSupervisor } from '../supervisor/supervisor.ts'

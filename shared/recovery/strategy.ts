@@ -1,6 +1,6 @@
 /** The parts of switching and merging clusters that depend on the state machine: a list or a room. */
 import type { Millis, NodeId } from '../host/ports.ts'
-import type { StoredSession } from '../host/proposals.ts'
+import type { StoredSession } from '../host/session-queue.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
 import type { NodeSupervisor } from '../supervisor/supervisor.ts'
 import type { ReplicaSetup, SupervisorOptions } from '../supervisor/options.ts'

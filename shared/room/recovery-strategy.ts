@@ -4,7 +4,7 @@
  * cluster outranks this one, its state replaces this one's instead.
  */
 import type { Copy, RecoveryStrategy } from '../recovery/strategy.ts'
-import type { StoredSession } from '../host/proposals.ts'
+import type { StoredSession } from '../host/session-queue.ts'
 import type { ReplicaSettings } from '../host/hosted-replica.ts'
 import { sessionCreatedAt } from '../replica/session-name.ts'
 import { logOf } from '../supervisor/stored-log.ts'

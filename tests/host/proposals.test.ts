@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { Proposals } from '../../shared/host/proposals.ts'
-import type { CommandStore, SendChecks } from '../../shared/host/proposals.ts'
+import type { CommandStore } from '../../shared/host/proposals.ts'
+import type { SendChecks } from '../../shared/host/next-message.ts'
 import { LIMITS, TIMES } from '../../shared/limits.ts'
 import { ownerFor, sessionName } from '../../shared/replica/session-name.ts'
 import { NOTHING_AGREED } from './agreed.ts'

@@ -23,6 +23,7 @@ export const FILES = {
   stateTransfer: 'shared/host/state-transfer.ts',
   autopilotDriver: 'shared/host/autopilot-driver.ts',
   proposals: 'shared/host/proposals.ts',
+  nextMessage: 'shared/host/next-message.ts',
   timerLag: 'shared/host/timer-lag.ts',
   hostReads: 'shared/host/reads.ts',
   routes: 'shared/host/routes.ts',

@@ -9,6 +9,7 @@ const routes = inFile('routes')
 const copies = inFile('cloneDetector')
 const host = inFile('host')
 const proposals = inFile('proposals')
+const nextMessage = inFile('nextMessage')
 
 export const OUTBOX: readonly Mutant[] = [
   mutant(
@@ -19,8 +20,8 @@ export const OUTBOX: readonly Mutant[] = [
   mutant(
     "a later page's command overtakes one that waits for its item",
     'ours',
-    proposals('if (!queue.isFirst && queue.rank > rank && mayBeOvertaken) break', '', '#nextMessage'),
-    proposals('if (!mayBeOvertaken) admitted.set(session, seq)', '', '#nextMessage'),
+    nextMessage('if (this.#couldOvertake(queue)) break', '', 'build'),
+    nextMessage('this.#lastAdmitted.set(session, seq)', 'void 0', '#take'),
   ),
   mutant(
     'the outbox is forgotten at a reload',

@@ -3,6 +3,7 @@ import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
 const proposals = inFile('proposals')
+const nextMessage = inFile('nextMessage')
 const host = inFile('host')
 
 export const PROPOSERS: readonly Mutant[] = [
@@ -76,20 +77,16 @@ export const PROPOSERS: readonly Mutant[] = [
   mutant(
     'a header claims one more than is known',
     'thesis 6.3',
-    proposals(
+    nextMessage(
       'const settled = Math.min(queue.settled, queue.unconfirmedFrom - 1)',
       'const settled = Math.min(queue.settled + 1, seq - 1)',
-      '#nextMessage',
+      '#take',
     ),
   ),
   mutant(
     'new commands do not wait for those of an older session',
     'ours',
-    proposals(
-      'const queues = this.#older.length > 0 ? this.#older : [this.#own]',
-      'const queues = [...this.#older, this.#own]',
-      'due',
-    ),
+    nextMessage('older.length > 0 ? older : [own]', '[...older, own]', 'sendableQueues'),
   ),
   mutant(
     'commands taken over from another session are never settled',
@@ -104,7 +101,17 @@ export const PROPOSERS: readonly Mutant[] = [
   mutant(
     'an edit goes out before the item that it changes is here',
     'ours',
-    proposals('checks.isEarly(waiting, lastSeq)', 'false', '#nextMessage'),
+    nextMessage('!this.#isEarly(command)', 'true', '#awaitsDependency'),
+  ),
+  mutant(
+    'an edit that waits for its item uses up the send window',
+    'ours',
+    nextMessage('hasUnsent = true', 'this.#charge(command); hasUnsent = true', 'build'),
+  ),
+  mutant(
+    'an edit times out while this tab is still sending its item',
+    'ours',
+    nextMessage('if (this.#hasDependenciesQueued(command)) return true', '', '#awaitsDependency'),
   ),
   mutant(
     'a guest confirms refusals that other tabs still need',
@@ -119,7 +126,7 @@ export const PROPOSERS: readonly Mutant[] = [
   mutant(
     'the number of commands in flight has no limit',
     'ours',
-    proposals('inFlight >= LIMITS.proposalsInFlight', 'false', '#nextMessage'),
+    nextMessage('LIMITS.proposalsInFlight', 'Infinity', '#isWindowFull'),
   ),
   mutant(
     'a result is reported for any number',
