@@ -31,7 +31,7 @@ export const OUTBOX: readonly Mutant[] = [
   mutant(
     'a session is taken over from a tab that is still open',
     'ours',
-    left('(await held.take(lock, 0))', '((await held.take(lock, 0)) || lock.length > 0)', '#takeLocks'),
+    left('(await take(lock))', '((await take(lock)) || lock.length > 0)', '#takeLocks'),
   ),
   mutant(
     'the unsettled commands of a closed tab are never looked for',

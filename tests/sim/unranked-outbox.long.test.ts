@@ -5,7 +5,6 @@
 import { expect, test } from 'vitest'
 import { commandId, END } from '../../shared/list/commands.ts'
 import { ownerFor, sessionName } from '../../shared/replica/session-name.ts'
-import type { SimMachine } from '../../shared/sim/machine.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import type { EncryptedDeployment } from './encrypted/deployment.ts'
 import { Users } from './encrypted/users.ts'
@@ -47,7 +46,7 @@ test.each<[number, keyof typeof ANCHORS, SlowLineOptions['app'], number]>([
     }
     await line.app.wait(200)
     phone.close()
-    const { client } = await new Users(deployment).open(phone.page.home as SimMachine)
+    const { client } = await new Users(deployment).open(deployment.browsers.at(-1)!)
     await line.until(() => client.proposals.count === count)
 
     line.setBandwidth(phone.page.machine, bandwidth)
