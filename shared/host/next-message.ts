@@ -7,10 +7,11 @@
  * 1. A session's commands are sent in order of seq (C1a).
  * 2. Sessions marked `isFirst` go before all others, even during a hold. This page's own session goes last, when all
  *    others are complete (C5a).
- * 3. A session joins a message only if that has all pending commands of lower ranks, and the leader will admit them
- *    (C5c). Commands that wait for another queued session are exempt, or two sessions could wait for each other.
- * 4. A command of an earlier page or cluster waits for the commands that it depends on: without limit if those are
- *    queued here and may be sent, and otherwise until a timeout (C22).
+ * 3. A session that is not `isFirst` joins a message only if the message has all pending commands of lower ranks, and
+ *    the leader will admit them (C5c). Commands that wait for another queued session are exempt, or two sessions could
+ *    wait for each other.
+ * 4. A command of an earlier page or cluster waits for what it depends on: without limit for an item that a session
+ *    whose turn it is has yet to add, and until a timeout for anything else (C22).
  * 5. A rerun, that is the commands that another cluster agreed on, keeps the order of that cluster's log. One batch of
  *    it is in flight at a time, and is resent whole (O5b).
  * 6. Only commands that are in flight or in the message count against the limits (C1b). One that waits must not keep
@@ -21,7 +22,7 @@ import type { Command } from '../raft/types.ts'
 import type { LastSeq, PendingCommand } from './hosted-replica.ts'
 import type { Millis } from './ports.ts'
 import { wireSize } from './send-window.ts'
-import { inOrder, isRerun, type SessionQueue, type WaitingCommand } from './session-queue.ts'
+import { firstSeq, inOrder, isRerun, type SessionQueue, type WaitingCommand } from './session-queue.ts'
 
 /** What a tab has to send. */
 export interface Backlog {
@@ -48,7 +49,10 @@ export interface SendChecks {
 
 export interface NextMessage {
   readonly commands: readonly Command[]
-  /** A limit or a dependency kept a command out, so the caller must ask again after the next step. */
+  /**
+   * A limit or a dependency kept a command out, so the caller must ask again after the next step. A rank or a hold does
+   * not set this, because the caller knows when a session completes or a hold ends.
+   */
   readonly hasUnsent: boolean
 }
 
@@ -65,9 +69,8 @@ class MessageBuilder {
   readonly #checks: SendChecks
   readonly #now: Millis
   readonly #queues: readonly SessionQueue[]
-  readonly #isRerun: boolean
-  /** By session, the newest seq in `#queues`. */
-  readonly #lastQueued: ReadonlyMap<string, number>
+  readonly #hasRerun: boolean
+  readonly #queueBySession: ReadonlyMap<string, SessionQueue>
   /** By session, the newest seq in this message that the leader is sure to admit. */
   readonly #lastAdmitted = new Map<string, number>()
   readonly #used = { commands: 0, payloadBytes: 0, wireBytes: 0 }
@@ -79,14 +82,14 @@ class MessageBuilder {
     this.#checks = checks
     this.#now = now
     this.#queues = sendableQueues(backlog)
-    this.#isRerun = this.#queues.some(isRerun)
-    this.#lastQueued = new Map(this.#queues.map(({ session, last }) => [session, last]))
+    this.#hasRerun = this.#queues.some(isRerun)
+    this.#queueBySession = new Map(this.#queues.map((queue) => [queue.session, queue]))
   }
 
   build(): NextMessage {
     const commands: Command[] = []
     let hasUnsent = false
-    for (const [queue, segment] of this.#isRerun ? inLogOrder(this.#queues) : inRankOrder(this.#queues)) {
+    for (const [queue, segment] of this.#hasRerun ? inLogOrder(this.#queues) : inRankOrder(this.#queues)) {
       if (this.#couldOvertake(queue)) break
       for (const command of segment) {
         if (this.#isWindowFull() || this.#couldBeSplit(queue, command) || this.#awaitsPreviousBatch(command)) {
@@ -96,7 +99,7 @@ class MessageBuilder {
         if (command.sent) this.#excludeHigherRanks(queue)
         if (this.#isInFlight(command)) this.#charge(command)
         else if (this.#awaitsDependency(queue, command)) {
-          if (!this.#hasDependenciesQueued(command)) this.#excludeHigherRanks(queue)
+          if (!this.#dependsOnlyOnQueues(command)) this.#excludeHigherRanks(queue)
           hasUnsent = true
           break
         } else commands.push(this.#take(queue, command))
@@ -144,7 +147,7 @@ class MessageBuilder {
 
   #awaitsDependency(queue: SessionQueue, command: WaitingCommand): boolean {
     if (queue === this.#backlog.own || !this.#isEarly(command)) return false
-    if (this.#hasDependenciesQueued(command)) return true
+    if (this.#dependsOnQueuedCommand(command)) return true
     if (command.earlySince === undefined) this.#startTimeoutsAbove(queue)
     command.earlySince ??= this.#now
     return this.#now - command.earlySince < this.#checks.timeout
@@ -154,10 +157,28 @@ class MessageBuilder {
     return this.#checks.isEarly(command, this.#lastSeq)
   }
 
-  /** An older build's session has no rank, so what it depends on may be queued behind it. */
-  #hasDependenciesQueued(command: WaitingCommand): boolean {
-    const eventualSeq: LastSeq = (session) => Math.max(this.#lastQueued.get(session) ?? 0, this.#lastSeq(session))
-    return !this.#checks.isEarly(command, eventualSeq)
+  /**
+   * True if the command depends only on sessions whose turn it is. An older build's session has no rank, so those may
+   * be behind it.
+   */
+  #dependsOnlyOnQueues(command: WaitingCommand): boolean {
+    return !this.#isEarlyAfter(command, ({ last }) => last)
+  }
+
+  /**
+   * True if this tab still has a command that this one depends on. Such waits are causal, and so form no cycle. Waits
+   * for commands that a lost cluster agreed on can form one.
+   */
+  #dependsOnQueuedCommand(command: WaitingCommand): boolean {
+    return this.#dependsOnlyOnQueues(command) && this.#isEarlyAfter(command, (queue) => firstSeq(queue) - 1)
+  }
+
+  /** True if the command would still be early with each queue's session applied up to `seqOf`. */
+  #isEarlyAfter(command: WaitingCommand, seqOf: (queue: SessionQueue) => number): boolean {
+    return this.#checks.isEarly(command, (session) => {
+      const queue = this.#queueBySession.get(session)
+      return Math.max(queue === undefined ? 0 : seqOf(queue), this.#lastSeq(session))
+    })
   }
 
   /** Sessions of higher ranks wait at the same time. Their timeouts would otherwise add up. */
@@ -170,12 +191,12 @@ class MessageBuilder {
 
   /** True for the first command of a rerun, if it was sent and is not agreed yet. */
   #awaitsPreviousBatch({ sent }: WaitingCommand): boolean {
-    return this.#isRerun && sent && this.#used.commands === 0
+    return this.#hasRerun && sent && this.#used.commands === 0
   }
 
-  /** True if the command need not be sent again. In a rerun, all that follow an unsent command are. */
+  /** True if the command need not be sent again. A rerun resends every command that follows an unsent one. */
   #isInFlight({ sent }: WaitingCommand): boolean {
-    return sent && !this.#isRerun
+    return sent && !this.#hasRerun
   }
 
   // Limits (invariant 6)
@@ -186,7 +207,7 @@ class MessageBuilder {
 
   /** A large message is split, and one part may be lost. That matters only if the message orders several sessions. */
   #couldBeSplit({ isFirst, rank }: SessionQueue, { bytes }: WaitingCommand): boolean {
-    const ordersSessions = this.#isRerun || (!isFirst && rank > this.#queues[0]!.rank)
+    const ordersSessions = this.#hasRerun || (!isFirst && rank > this.#queues[0]!.rank)
     return ordersSessions && this.#used.payloadBytes + bytes.length > LIMITS.appendBytes
   }
 

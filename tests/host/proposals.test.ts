@@ -468,6 +468,16 @@ describe('Proposals: the order of successive sessions', () => {
     expect([0, 500].map((now) => sent({ isEarly: (_, lastSeq) => lastSeq('new') < 1 }, now))).toEqual([[], [A]])
   })
 
+  test("C22: two sessions time out if each waits for the other's item, which only a lost cluster has", () => {
+    const { proposals, sent } = withSessions()
+    const other = ranked(0, 'b')
+    for (const session of [A, other]) {
+      proposals.takeOver({ session, settled: 1, last: 2, commands: [{ seq: 2, command: bytes(1) }] }, 0, 0)
+    }
+    const isEarly: SendChecks['isEarly'] = ({ session }, lastSeq) => lastSeq(session === A ? other : A) < 1
+    expect([0, 500].map((now) => sent({ isEarly }, now))).toEqual([[], [A, other]])
+  })
+
   test('C22: sessions that wait for a missing item time out together', () => {
     const { sent } = withSessions(A, B, C)
     expect([0, 499, 500].map((now) => sent({ isEarly: () => true }, now))).toEqual([[], [], [A, B, C]])

@@ -111,7 +111,7 @@ export const PROPOSERS: readonly Mutant[] = [
   mutant(
     'an edit times out while this tab is still sending its item',
     'ours',
-    nextMessage('if (this.#hasDependenciesQueued(command)) return true', '', '#awaitsDependency'),
+    nextMessage('if (this.#dependsOnQueuedCommand(command)) return true', '', '#awaitsDependency'),
   ),
   mutant(
     'a guest confirms refusals that other tabs still need',
