@@ -28,6 +28,8 @@ type Release = (typeof RELEASES)[number]
 
 const RELEASES = ['eb13f229', '94e200c8', 'd78f125e', '763ef553', 'c347e37b'] as const
 const PAIRED = [...oldPairings('94e200c8', 'd78f125e', '763ef553'), 'c347e37b'] as const
+/** The gate continues every release's game in its own example, but only the oldest and the newest in the current one. */
+const UPGRADED = ['eb13f229', ...PAIRED] as const
 const FOLDERS = {
   eb13f229: RELEASED_WITH_ROOMS,
   '94e200c8': RELEASED_WITH_FULL_STATE,
@@ -109,28 +111,29 @@ async function openStored(scenario: Scenario, build: Release, name: 'ann' | 'ben
   return scenario.open(name, name, `${scenario.url}examples/four.html#${FOLDERS[build].game.secret}`)
 }
 
-test.each(RELEASES.flatMap((build) => ['released', 'current'].map((example) => [build, example] as const)))(
-  'K30: a game of %s continues in the %s example with its board, its players and a pending move',
-  (build, example) =>
-    play(serveStoredGame(build), async (scenario) => {
-      const ben = await openStored(scenario, build, 'ben', example)
-      await column(ben, '5: yellow').waitFor()
-      await reads(ben, 'Waiting for red to move.')
-      await ben.page.getByText('The server keeps this game').waitFor()
-      const players = ben.page.getByRole('list', { name: 'Players' }).getByRole('listitem')
-      await expect.poll(() => players.allTextContents()).toEqual(['Ann (away)', 'You'])
-      await ben.close()
+test.each([
+  ...RELEASES.map((build) => [build, 'released'] as const),
+  ...UPGRADED.map((build) => [build, 'current'] as const),
+])('K30: a game of %s continues in the %s example with its board, its players and a pending move', (build, example) =>
+  play(serveStoredGame(build), async (scenario) => {
+    const ben = await openStored(scenario, build, 'ben', example)
+    await column(ben, '5: yellow').waitFor()
+    await reads(ben, 'Waiting for red to move.')
+    await ben.page.getByText('The server keeps this game').waitFor()
+    const players = ben.page.getByRole('list', { name: 'Players' }).getByRole('listitem')
+    await expect.poll(() => players.allTextContents()).toEqual(['Ann (away)', 'You'])
+    await ben.close()
 
-      const ann = await openStored(scenario, build, 'ann', example)
-      for (const name of ['3: yellow', '4: red, red', '5: yellow']) await column(ann, name).waitFor()
-      await reads(ann, 'Your turn.')
-      await column(ann, '4: red, red').click()
-      await column(ann, '4: red, red, red').waitFor()
-      await reads(ann, 'Waiting for yellow to move.')
-    }),
+    const ann = await openStored(scenario, build, 'ann', example)
+    for (const name of ['3: yellow', '4: red, red', '5: yellow']) await column(ann, name).waitFor()
+    await reads(ann, 'Your turn.')
+    await column(ann, '4: red, red').click()
+    await column(ann, '4: red, red, red').waitFor()
+    await reads(ann, 'Waiting for yellow to move.')
+  }),
 )
 
-test.each(RELEASES)(
+test.each(UPGRADED)(
   'O30: a seat in a game of %s moves to a new browser by the offer of an absent player’s seat, and by a personal link',
   (build) =>
     play(serveStoredGame(build), async (scenario) => {

@@ -6,12 +6,15 @@ import { keysOf } from '../../shared/wire/keys.ts'
 import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
 import { hasPostgres } from '../support/postgres.ts'
 import { loadReleasedDatabase } from '../support/released-database.ts'
+import { oldPairings } from '../support/released-pairings.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { emptyPage, spawnServer } from '../support/site.ts'
 import { OK, part, refused, roomHolder, storeSocket } from './store-socket.ts'
 import { DATABASE } from './stores.ts'
 
 const RELEASES = ['94e200c8', 'd78f125e', '763ef553', 'c347e37b'] as const
+/** The releases whose own server runs too. */
+const PAIRED = [...oldPairings(...RELEASES.slice(0, -1)), RELEASES.at(-1)!]
 
 /** Starts the server of a release or the current one. */
 async function serve(build: (typeof RELEASES)[number] | 'this build', keep: string) {
@@ -35,7 +38,7 @@ async function openList(port: number, secret: string): Promise<NodeTab> {
 }
 
 describe.runIf(hasPostgres).each(RELEASES)('A database of %s', (release) => {
-  test.each(['this build', release] as const)(
+  test.each(['this build', ...PAIRED.filter((one) => one === release)] as const)(
     'K60: a server of %s continues its lists and rooms, and knows its Stop and its replaced link',
     async (build) => {
       const keep = await DATABASE.create()
@@ -88,10 +91,7 @@ describe.runIf(hasPostgres).each(RELEASES)('A database of %s', (release) => {
 test
   .runIf(hasPostgres)
   .each(
-    RELEASES.flatMap((release) => [
-      [release, 'this build', release] as const,
-      ['this build', release, release] as const,
-    ]),
+    PAIRED.flatMap((release) => [[release, 'this build', release] as const, ['this build', release, release] as const]),
   )(
   'K60, K61: a server of %s and a later started one of %s fence each other on one database, and %s runs on it afterwards',
   async (firstBuild, secondBuild, release) => {

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import { inventoryOf } from '../../server/keeper/folder/inventory.ts'
 import { NodeBrowser } from '../support/node-tab.ts'
 import { hasRedis } from '../support/redis.ts'
+import { oldPairings } from '../support/released-pairings.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { emptyPage, spawnServer } from '../support/site.ts'
 import { ended, start } from './fixture.ts'
@@ -78,7 +79,7 @@ async function usedFolder() {
   return { keep, readable, list, stopped, used, unused, untouched }
 }
 
-test.each(['c347e37b', '763ef553', 'd78f125e', '94e200c8', 'eb13f229', '569c7f13'] as const)(
+test.each(['c347e37b', ...oldPairings('763ef553', 'd78f125e', '94e200c8', 'eb13f229', '569c7f13')] as const)(
   'K30, K54a: a server of %s serves a folder of this build, and an unused room that gets a move there no longer gives way',
   async (release) => {
     const { keep, readable, list, stopped, used, unused, untouched } = await usedFolder()

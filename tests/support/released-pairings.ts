@@ -1,7 +1,7 @@
 /**
- * Browser tests that only pair the current code with running code of a release before 1.1.1 are registered in
- * `npm test -- --release`, and when their file is chosen by name. A test that also opens a release's profile or folder,
- * or runs its programs on the current library, belongs in the gate.
+ * Tests that only pair the current code with running code of a release before 1.1.1 are registered in
+ * `npm test -- --release`, and when their file is chosen by name. The gate must still open each release's profiles and
+ * folders, and run its programs on the current library.
  */
 export const RUNS_OLD_PAIRINGS = process.env['FLOTILLA_RELEASE'] === '1'
 
