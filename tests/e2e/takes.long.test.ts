@@ -39,9 +39,14 @@ test('when three users take an item at once, one gets it and the others see who 
     const tabs = (await scenario.cluster(['A', 'B', 'C'], 'Camping')) as [Tab, Tab, Tab]
     await tabs[0].add('Tent')
     await scenario.agree()
-    const buttons = tabs.map(({ page }) => page.getByRole('button', { name: 'I’m on it: Tent' }))
-    await Promise.all(buttons.map((button) => button.waitFor({ state: 'attached' })))
-    await Promise.all(buttons.map((button) => button.evaluate((element: HTMLElement) => element.click())))
+    await scenario.settled(tabs)
+    // Without the partition, one take could reach a page and remove its button before that is clicked.
+    for (const tab of tabs) await tab.cut(tabs.filter((other) => other !== tab))
+    for (const tab of tabs) {
+      await tab.page.getByRole('button', { name: 'I’m on it: Tent' }).dispatchEvent('click')
+      await expect.poll(() => tab.pendingCount()).toBe(1)
+    }
+    for (const tab of tabs) await tab.heal()
     await scenario.agree()
     let holders: readonly Tab[] = []
     await scenario.until('each page says who has it', async () => {
