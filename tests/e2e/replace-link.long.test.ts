@@ -1,6 +1,7 @@
 /** Replacing a list's link, with real browsers and a server that keeps lists. */
 import { afterAll, expect, test } from 'vitest'
 import { en } from '../../client/i18n/en.ts'
+import { keysOf } from '../../shared/wire/keys.ts'
 import { startChromium } from '../support/browser.ts'
 import { enableKeeper, KEEPER_KINDS, keptLists, untilServerLeads } from '../support/enable-keeper.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
@@ -24,6 +25,23 @@ const shownTexts = async (tab: Tab): Promise<readonly string[]> => (await tab.sh
 /** Cuts the tab off from its peers, including the keeper. */
 async function isolate(tab: Tab): Promise<void> {
   await tab.page.evaluate(() => window.flotilla.cut(window.flotilla.status()!.peers.map((peer) => peer.tab)))
+}
+
+/** Holds the Web Lock that a replacement takes first. The returned function releases it once a replacement waits. */
+async function holdReplacement({ page, link }: Tab): Promise<() => Promise<void>> {
+  const name = `replace:${keysOf(new URL(link).hash.slice(1)).room}`
+  const lock = await page.evaluateHandle(
+    (name) =>
+      new Promise<{ release: () => void }>((held) => {
+        void navigator.locks.request(name, () => new Promise<void>((release) => held({ release })))
+      }),
+    name,
+  )
+  return async () => {
+    const pending = () => page.evaluate(async () => (await navigator.locks.query()).pending!.map((one) => one.name))
+    await expect.poll(pending).toContain(name)
+    await lock.evaluate(({ release }) => release())
+  }
 }
 
 /** The links and summaries on this machine's front page whose list has this name. */
@@ -192,8 +210,10 @@ test('of two users who replace the link at once, one gets the new link and the o
   environment.play(async (scenario) => {
     const tabs = await scenario.cluster(['ann', 'ben'], 'Party')
     for (const tab of tabs) await openConfirmation(tab)
-    for (const tab of tabs) await confirmButton(tab).waitFor()
-    await Promise.all(tabs.map((tab) => button(tab, TEXTS.action).dispatchEvent('click')))
+    // Otherwise one replacement could reach the other page, and close its dialog before the click.
+    const releases = await Promise.all(tabs.map(holdReplacement))
+    for (const tab of tabs) await confirmButton(tab).dispatchEvent('click')
+    await Promise.all(releases.map((release) => release()))
     const outcomes = await Promise.all(
       tabs.map(({ page }) => page.getByText(TEXTS.isNew).or(page.getByText(TEXTS.tooLate)).textContent()),
     )
