@@ -12,8 +12,8 @@ const NO_TAIL = inFile('newCluster')('state.hasHistory ?', 'false ?', 'createClu
 test.each<[string, string, readonly Patch[], number]>([
   ['a forced cluster begins with a state and no commands', NONE_LOST, [NO_HISTORY, NO_TAIL], 1],
   ['only the founder keeps the commands, and snapshots have none', NONE_LOST, [NO_HISTORY], 1],
-  // The session table usually has the answer too, so about one seed in 130 shows this one.
-  ['the history has no answers', ANSWERS_HOLD, [inFile('roomHistory')('hasAnswer ?', 'false ?', 'add')], 135],
+  // The session table usually has the answer too, so only one seed in several hundred shows this one.
+  ['the history has no answers', ANSWERS_HOLD, [inFile('roomHistory')('hasAnswer ?', 'false ?', 'add')], 424],
   [
     'a session is settled in only one of several copies that are merged at once',
     'all members end in one cluster with one state',
