@@ -33,8 +33,13 @@ const REASONS = {
 export const $ = (id) => document.getElementById(id)
 
 /** Creates an element. Strings among the children become text, never HTML. */
-export function element(tag, properties, ...children) {
-  const node = Object.assign(document.createElement(tag), properties)
+export function element(tag, properties = {}, ...children) {
+  const node = document.createElement(tag)
+  for (const [name, value] of Object.entries(properties)) {
+    // Firefox has properties such as `ariaLabel` only since version 119.
+    if (/^(aria|role$)/.test(name)) node.setAttribute(name.replace('aria', 'aria-').toLowerCase(), value)
+    else node[name] = value
+  }
   node.append(...children)
   return node
 }

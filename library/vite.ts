@@ -10,6 +10,8 @@ import { pathOf } from '../server/http/static-site.ts'
 import { installDevtools } from './vite/devtools.ts'
 import { playersPage } from './vite/players-page.ts'
 
+export { browserTargets } from '../shared/browsers.ts'
+
 export interface FlotillaPluginOptions extends SignalingOptions {
   /** The folder for rooms with `keeper: 'server'`. By default it is in Vite's `cacheDir`. False keeps no rooms. */
   readonly keep?: string | false | undefined

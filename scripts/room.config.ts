@@ -1,7 +1,9 @@
-/** Builds `library/room.ts` to one file without dependencies, beside the page. */
+/** Builds `library/room.ts` to one file without dependencies, beside the page, and adds the examples. */
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vite'
+import { browserTargets } from '../shared/browsers.ts'
 import { compressed } from './compressed.ts'
+import { examples } from './examples.ts'
 import { simplePeer } from './simple-peer.ts'
 
 const at = (file: string): string => fileURLToPath(new URL(`../library/${file}`, import.meta.url))
@@ -35,7 +37,7 @@ export default defineConfig({
   root: 'library',
   base: './',
   publicDir: false,
-  plugins: [simplePeer(), compressed()],
+  plugins: [simplePeer(), examples(), compressed()],
   define: { self: 'globalThis', ...Object.fromEntries(WEB_APIS.map((name) => [name, `globalThis.${name}`])) },
   worker: { format: 'es' },
   build: {
@@ -44,7 +46,7 @@ export default defineConfig({
     modulePreload: false,
     sourcemap: true,
     license: { fileName: LICENSES },
-    target: 'es2023',
+    target: browserTargets,
     rolldownOptions: {
       input: at('room.ts'),
       preserveEntrySignatures: 'strict',

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { transformWithOxc, type Plugin } from 'vite'
+import { browserTargets } from '../shared/browsers.ts'
 
 /**
  * A Vite plugin that emits the service worker with the list of the build's files, and the push worker. Their file names
@@ -16,7 +17,7 @@ export function serviceWorker(): Plugin {
       const define = { FILES: JSON.stringify(files), BUILD: JSON.stringify(build) }
       for (const name of ['service-worker', 'push-worker']) {
         const source = await readFile(new URL(`../client/${name}.ts`, import.meta.url), 'utf8')
-        const { code } = await transformWithOxc(source, `${name}.ts`, { define })
+        const { code } = await transformWithOxc(source, `${name}.ts`, { define, target: browserTargets })
         this.emitFile({ type: 'asset', fileName: `${name}.js`, source: code })
       }
     },

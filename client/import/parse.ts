@@ -2,7 +2,7 @@
  * Entry point of the importer: finds the items in a saved copy, another app's export, a table, Markdown or plain lines.
  */
 import { cleanLine, linesIn } from '../text/clean.ts'
-import { truncateToFit } from '../text/graphemes.ts'
+import { truncateToFit } from '../../shared/graphemes.ts'
 import { hasHeadings, parseHeading } from '../text/heading.ts'
 import { readMark } from '../text/marks.ts'
 import { copiesIn, isChat, itemsOf, withoutBold } from '../text/pasted.ts'

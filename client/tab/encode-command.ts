@@ -1,6 +1,7 @@
 /** Encodes a command for the list's feature level, with a timestamp in minutes from this device's clock. */
 import { forLevel } from '../../shared/list/commands.ts'
 import type { Command } from '../../shared/list/commands.ts'
+import { toWellFormed } from '../../shared/unicode.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 
 const MINUTE_MS = 60_000
@@ -15,13 +16,13 @@ export function bytesOf(command: Command, level: number): Uint8Array {
 function withWellFormedText(command: Command): Command {
   switch (command.type) {
     case 'add':
-      return { ...command, text: wellFormed(command.text) }
+      return { ...command, text: toWellFormed(command.text) }
     case 'edit': {
-      const was = command.was === undefined ? {} : { was: wellFormed(command.was) }
-      return { ...command, ...was, text: wellFormed(command.text) }
+      const was = command.was === undefined ? {} : { was: toWellFormed(command.was) }
+      return { ...command, ...was, text: toWellFormed(command.text) }
     }
     case 'rename':
-      return { ...command, name: wellFormed(command.name) }
+      return { ...command, name: toWellFormed(command.name) }
     case 'check':
     case 'move':
     case 'convert':
@@ -35,8 +36,4 @@ function withWellFormedText(command: Command): Command {
     default:
       return command satisfies never
   }
-}
-
-function wellFormed(text: string): string {
-  return text.replace(/\p{Surrogate}/gu, '\uFFFD')
 }

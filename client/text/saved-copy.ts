@@ -4,7 +4,7 @@
  */
 import type { ListCopy, NewItem } from '../view.ts'
 import { cleanLine, linesIn } from './clean.ts'
-import { characters } from './graphemes.ts'
+import { characters } from '../../shared/graphemes.ts'
 import { HEADING_MARK, quoteHeading } from './heading.ts'
 import { BOX, FORMULA, INDENT } from './read-copy.ts'
 import { textsOf } from '../i18n/language.svelte.ts'

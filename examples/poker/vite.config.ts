@@ -1,5 +1,5 @@
 import react from '@vitejs/plugin-react'
-import flotilla from 'flotilla/vite'
+import flotilla, { browserTargets } from 'flotilla/vite'
 import { defineConfig } from 'vite'
 
-export default defineConfig({ plugins: [react(), flotilla()] })
+export default defineConfig({ plugins: [react(), flotilla()], build: { target: browserTargets } })

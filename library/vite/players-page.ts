@@ -2,7 +2,8 @@
 
 const STYLE = `
   :root { color-scheme: light dark; font: 14px system-ui, sans-serif }
-  body { margin: 0; min-height: 100vh; display: flex; flex-direction: column; background: light-dark(#e6ebef, #14191e) }
+  body { margin: 0; min-height: 100vh; display: flex; flex-direction: column; background: #e6ebef }
+  @media (prefers-color-scheme: dark) { body { background: #14191e } }
   header { display: flex; align-items: center; gap: 8px; padding: 8px 12px }
   h1, h2 { flex: 1; margin: 0; font-size: inherit }
   main { flex: 1; display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 320px), 1fr)); gap: 8px; padding: 0 8px 8px }
@@ -46,7 +47,8 @@ function showPlayers(names: readonly string[]): void {
       section.querySelector('p')!,
       document.createElement('iframe'),
     ]
-    section.querySelector('h2')!.textContent = section.ariaLabel = frame.title = name
+    section.querySelector('h2')!.textContent = frame.title = name
+    section.setAttribute('aria-label', name)
     frame.dataset['flotillaAs'] = name
     const setOpen = (isOpen: boolean): void => {
       if (isOpen === frame.isConnected) return

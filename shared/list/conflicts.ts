@@ -5,7 +5,7 @@
 import { CONFLICT_LEVEL, LIMITS } from '../limits.ts'
 import type { Command } from './commands.ts'
 import type { Setters } from './order.ts'
-import { isFields, isId, isWellFormed, parseCommand } from './parse.ts'
+import { isFields, isId, isUnicodeText, parseCommand } from './parse.ts'
 import { ITEM_PROPERTIES } from './item-fields.ts'
 
 /**
@@ -169,7 +169,7 @@ function isWhat(value: unknown): value is Conflict['what'] {
 }
 
 function isConflictId(value: unknown): value is string {
-  return isWellFormed(value) && value.length <= ID_MAX
+  return isUnicodeText(value) && value.length <= ID_MAX
 }
 
 function isPeople(value: unknown, max: number): value is readonly string[] {

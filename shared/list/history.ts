@@ -6,7 +6,7 @@ import { LIMITS } from '../limits.ts'
 import { commandId, sessionOf } from './commands.ts'
 import type { CommandId, ItemId, Minutes } from './commands.ts'
 import type { Item } from './order.ts'
-import { isCount, isFields, isId, isWellFormed } from './parse.ts'
+import { isCount, isFields, isId, isUnicodeText } from './parse.ts'
 
 /** Snapshots store indexes into this array, so only append to it. */
 const EVENT_TYPES = ['edited', 'finished', 'reopened', 'deleted', 'restored', 'took', 'returned'] as const
@@ -240,7 +240,7 @@ function readEvent(
   const at = since.from(step)
   if (!isCount(place) || !isCount(did) || !isCount(session) || !isCount(seq) || at === undefined) return null
   const [item, event, by] = [items[place], EVENT_TYPES[did], sessions[session]]
-  const isText = isWellFormed(was) && was.length <= LIMITS.itemText
+  const isText = isUnicodeText(was) && was.length <= LIMITS.itemText
   if (item === undefined || event === undefined || by === undefined || (event === 'edited' ? !isText : was !== null)) {
     return null
   }

@@ -1,6 +1,6 @@
 /** The push addresses of a list's browsers (C38). They are no part of its items, history or unions. */
 import { LIMITS, PUSH_LEVEL } from '../limits.ts'
-import { isFields, isId, isWellFormed } from './parse.ts'
+import { isFields, isId, isUnicodeText } from './parse.ts'
 
 /** `unsubscribe` names the address, so that a late one cannot remove the machine's next subscription. */
 export type AddressCommand =
@@ -34,4 +34,4 @@ export function restoreAddresses(value: unknown = []): PushAddresses | null {
 }
 
 const isAddress = (value: unknown): value is string =>
-  isWellFormed(value) && value !== '' && value.length <= LIMITS.pushAddress
+  isUnicodeText(value) && value !== '' && value.length <= LIMITS.pushAddress

@@ -7,7 +7,7 @@ import type { NewSlot, WentBack } from './order.ts'
 import { ListHistory } from './history.ts'
 import type { HistorySnapshot } from './history.ts'
 import { restoreSections, snapshotSections, type SectionsSnapshot } from './snapshot-sections.ts'
-import { isCount, isFields, isId, isWellFormed } from './parse.ts'
+import { isCount, isFields, isId, isUnicodeText } from './parse.ts'
 import { buildItem, ITEM_PROPERTIES, type NoFields } from './item-fields.ts'
 
 /** id, text, revision, done, and the commands that set text, done, place and presence (null: the add itself). */
@@ -184,7 +184,7 @@ function isHolderRecord(value: unknown, items: number): value is HolderRecord {
 }
 
 function isText(value: unknown, max: number): value is string {
-  return isWellFormed(value) && value.length <= max
+  return isUnicodeText(value) && value.length <= max
 }
 
 function isDistinct(values: readonly unknown[]): boolean {

@@ -9,7 +9,7 @@ afterEach(() => vi.unstubAllGlobals())
 async function load(segments: boolean) {
   vi.resetModules()
   if (!segments) vi.stubGlobal('Intl', { DateTimeFormat: Intl.DateTimeFormat })
-  return import('../../client/text/graphemes.ts')
+  return import('../../shared/graphemes.ts')
 }
 
 describe.each([

@@ -1,6 +1,6 @@
 /** Limits the length of a field. `maxlength` would silently cut an emoji in half. */
 import { nameTooLongText } from '../messages/general.ts'
-import { truncateToFit } from '../../text/graphemes.ts'
+import { truncateToFit } from '../../../shared/graphemes.ts'
 
 type Field = HTMLInputElement | HTMLTextAreaElement
 

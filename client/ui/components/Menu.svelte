@@ -36,6 +36,7 @@
   import { keyLabel } from '../messages/keys.ts'
   import { isMac } from '../browser/clipboard-and-files.ts'
   import { rememberFocus } from '../browser/focus-recovery.ts'
+  import { hasPopovers } from '../browser/popovers.ts'
   import { language } from '../../i18n/language.svelte.ts'
   import UserText from './UserText.svelte'
 
@@ -56,12 +57,13 @@
   const restoreFocus = rememberFocus(untrack(() => opener))
 
   function open(menu: HTMLElement): () => void {
-    menu.showPopover()
+    // If the polyfill could not be loaded, the menu still works, but an outside click does not close it.
+    if (hasPopovers()) menu.showPopover()
     place(menu)
     items(menu)[0]?.focus({ preventScroll: true })
     return () => {
       isDestroyed = true
-      if (menu.matches(':popover-open')) menu.hidePopover()
+      if (hasPopovers() && menu.matches(':popover-open')) menu.hidePopover()
     }
   }
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Names what was in the chosen files and is not imported, grouped by reason. */
   import type { Unread } from '../../import/types.ts'
-  import { truncateToFit } from '../../text/graphemes.ts'
+  import { truncateToFit } from '../../../shared/graphemes.ts'
   import { IMPORT_EXPORT } from '../messages/import-export.ts'
 
   let { unread }: { unread: readonly Unread[] } = $props()

@@ -1,7 +1,7 @@
 /** UI texts shared by several components, and formatting of counts, names and times. */
 import { textsOf } from '../../i18n/language.svelte.ts'
 import type { Texts } from '../../i18n/en.ts'
-import { characters } from '../../text/graphemes.ts'
+import { characters } from '../../../shared/graphemes.ts'
 import type { ListView, Millis, Person } from '../../view.ts'
 import { isolate } from './user-text.ts'
 

@@ -1,7 +1,7 @@
 /** UI texts for import and export. */
 import type { ArchiveFailure } from '../../import/archives.ts'
 import { textsOf } from '../../i18n/language.svelte.ts'
-import { truncateToFit } from '../../text/graphemes.ts'
+import { truncateToFit } from '../../../shared/graphemes.ts'
 import { TOTAL_LINES_MAX } from '../../text/size.ts'
 import { count, listNames, GENERAL, NAME_MAX } from './general.ts'
 import { ITEMS_MAX, sizeFailureText } from './items.ts'

@@ -1,6 +1,6 @@
 /** UI texts about items: their status, and why an edit was refused. */
 import { textsOf } from '../../i18n/language.svelte.ts'
-import { charactersFrom } from '../../text/graphemes.ts'
+import { charactersFrom } from '../../../shared/graphemes.ts'
 import type { SizeFailure } from '../../text/size.ts'
 import type { Item, Person, EditRefusal, Stored, Typist } from '../../view.ts'
 import { nameOf } from './general.ts'

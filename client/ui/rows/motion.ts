@@ -135,8 +135,8 @@ function fadeOut(rows: HTMLElement, place: RowPositions['at'][number]): void {
   const clone = place.element.cloneNode(true) as HTMLElement
   const box = rows.getBoundingClientRect()
   clone.inert = true
-  clone.ariaHidden = 'true'
-  clone.role = 'presentation'
+  clone.setAttribute('aria-hidden', 'true')
+  clone.setAttribute('role', 'presentation')
   delete clone.dataset['item']
   clone.style.cssText = `position:absolute;left:0;right:0;top:${place.top - box.top}px;height:${place.bottom - place.top}px;pointer-events:none`
   const layer = rows.parentElement?.querySelector<HTMLElement>('[data-leaving]')
