@@ -97,6 +97,7 @@ export function explainFailure(error) {
  */
 export function showRoom(room, { name = '', reasons } = {}) {
   document.querySelector('header').insertAdjacentHTML('beforeend', HEADER)
+  document.querySelector('header').classList.add('with-name')
   document.querySelector('main').insertAdjacentHTML('afterend', SIDEBAR)
   $('status').insertAdjacentHTML('afterend', NOTICE)
   editName(room, name)

@@ -115,6 +115,12 @@
     outline-offset: 4px;
     border-radius: var(--r1);
   }
+  @supports not selector(:has(*)) {
+    .lanes:focus-within {
+      outline: 2px solid var(--accent);
+      outline-offset: 4px;
+    }
+  }
   text {
     font: 400 0.6875rem var(--sans);
     fill: var(--ink-3);

@@ -406,6 +406,11 @@
     min-height: 4.5rem;
     border-top: 1px solid var(--hairline);
   }
+  @supports not (grid-template-columns: subgrid) {
+    .window .run {
+      grid-template-columns: 19rem minmax(0, 1fr);
+    }
+  }
   .window .run > :global(.steps) {
     padding: 0 var(--s5);
   }

@@ -50,6 +50,11 @@
   label:has(:focus-visible) {
     outline: 2px solid var(--accent);
   }
+  @supports not selector(:has(*)) {
+    label:focus-within {
+      outline: 2px solid var(--accent);
+    }
+  }
   @media (pointer: coarse) {
     label {
       min-height: 2.25rem;

@@ -12,16 +12,16 @@
   interface Props {
     line: 'solid' | 'dashed' | 'still'
     joinIndicator?: JoinIndicator | null
-    /** The search field, next to the home link. On a phone it fills the header. */
-    search?: Snippet
+    /** The search field while it is open, next to the home link. On a phone it fills the header. */
+    search?: Snippet | null
     children: Snippet
   }
-  let { line, joinIndicator = null, search, children }: Props = $props()
+  let { line, joinIndicator = null, search = null, children }: Props = $props()
 
   let progressWidth = $derived(`max(${joinIndicator?.along ?? 0} * (100% - var(--harbour)), var(--berth))`)
 </script>
 
-<header class="masthead {line}">
+<header class={['masthead', line, { searching: search !== null, joining: joinIndicator !== null }]}>
   <a class="home" href="./" aria-label={GENERAL.allLists}><Logo /><span class="back wide">{GENERAL.allLists}</span></a>
   {@render search?.()}
   <span class="grow"></span>
@@ -76,7 +76,7 @@
   .grow {
     flex: 1;
   }
-  .masthead:has(:global([role='search'])) .back {
+  .masthead.searching .back {
     display: none;
   }
   .back {
@@ -119,7 +119,7 @@
       --harbour: 23rem;
     }
     /* Hides the status text when the search field or the progress boat needs the space. */
-    .masthead:has(.join-indicator, :global([role='search'])) :global(.status-text) {
+    .masthead:is(.joining, .searching) :global(.status-text) {
       display: none;
     }
   }
@@ -137,13 +137,13 @@
       min-height: 36px;
       padding: 0 16px;
     }
-    .masthead:has(:global([role='search'])) > :global(:not(.home, [role='search'])) {
+    .masthead.searching > :global(:not(.home, [role='search'])) {
       display: none;
     }
   }
   /* In a short window the rows get the space, unless the search field is open. */
   @media (max-height: 479.98px) {
-    .masthead:not(:has(:global([role='search']))) {
+    .masthead:not(.searching) {
       position: relative;
     }
   }

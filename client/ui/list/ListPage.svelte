@@ -240,10 +240,8 @@
   data-health={view.clusterView.health}
   data-at={list.at}
 >
-  <Header {line} joinIndicator={joinIndicatorOf(view)}>
-    {#snippet search()}
-      {#if controls.search !== null}<SearchField {controls} onclose={endSearch} />{/if}
-    {/snippet}
+  {#snippet searchField()}<SearchField {controls} onclose={endSearch} />{/snippet}
+  <Header {line} joinIndicator={joinIndicatorOf(view)} search={controls.search === null ? null : searchField}>
     {#if list.at !== 'looking' && view.replacement?.isReplaced !== true}
       <ClusterButton
         {clusterView}
