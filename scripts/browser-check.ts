@@ -23,8 +23,9 @@ const HEAD = [
   '<meta name=viewport content="width=device-width">',
   '<meta name=color-scheme content="light dark">',
   '<link rel=icon href=data:,>',
-  '<body style="max-width:36em;margin:auto;padding:1em;font:1.125em/1.5 sans-serif">',
 ].join('')
+/** Set by script, because a browser without `style-src-attr` applies `style-src` to style attributes, and drops them. */
+const STYLE = 'max-width:36em;margin:auto;padding:1em;font:1.125em/1.5 sans-serif'
 
 /*
  * A classic script in ES5, because an old browser may be unable to parse the modules. It tests the two features that
@@ -44,7 +45,8 @@ const CHECK = `
           var code = wanted
             .map(function (tag) { return String(tag).toLowerCase().split('-')[0] })
             .filter(function (code) { return messages.hasOwnProperty(code) })[0]
-          document.write('${HEAD}' + messages[code] + '<plaintext style="display:none">')
+          document.write('${HEAD}' + messages[code] + '<plaintext hidden>')
+          document.body.style.cssText = '${STYLE}'
         })(${JSON.stringify(MESSAGES)})
       }
     `

@@ -288,9 +288,10 @@ describe('files', () => {
 
 describe('compiler and package configuration', () => {
   test.each([
-    ['shared', ['ES2023', 'ES2024.String'], []],
+    // The oldest supported browsers lack parts of ES2024.
+    ['shared', ['ES2023'], []],
     // A keeper runs the same code as a page.
-    ['server', ['ES2023', 'ES2024.String', 'DOM', 'DOM.Iterable'], ['node']],
+    ['server', ['ES2023', 'DOM', 'DOM.Iterable'], ['node']],
   ])('the tsconfig of %s declares only the globals of its environment', (folder, lib, types) => {
     const base = JSON.parse(read('tsconfig.base.json')).compilerOptions
     const own = JSON.parse(read(`${folder}/tsconfig.json`)).compilerOptions
