@@ -26,6 +26,7 @@ const COMMITS = {
   '1.0.0': 'd78f125e',
   '1.1.0': '763ef553',
   '1.1.1': 'c347e37b',
+  '1.1.2': 'f3bd27f2',
 } as const
 const released = {
   '0.6.0': unpackReleasedPrograms(COMMITS['0.6.0']),
@@ -33,6 +34,7 @@ const released = {
   '1.0.0': unpackReleasedPrograms(COMMITS['1.0.0']),
   '1.1.0': unpackReleasedPrograms(COMMITS['1.1.0']),
   '1.1.1': unpackReleasedPrograms(COMMITS['1.1.1']),
+  '1.1.2': unpackReleasedPrograms(COMMITS['1.1.2']),
 }
 /** Each test starts its own servers. */
 const environment = new TestEnvironment(async () => ({ url: 'http://localhost/', close: async () => {} }))
@@ -89,8 +91,14 @@ function sentFrames({ page }: Tab): readonly string[] {
 describe.runIf(hasPostgres && hasRedis)('Servers with one database', () => {
   test.each([
     ['current', 'current'],
-    ...oldPairings(['0.6.0', 'current'], ['0.7.0', 'current'], ['1.0.0', 'current'], ['1.1.0', 'current']),
-    ['1.1.1', 'current'],
+    ...oldPairings(
+      ['0.6.0', 'current'],
+      ['0.7.0', 'current'],
+      ['1.0.0', 'current'],
+      ['1.1.0', 'current'],
+      ['1.1.1', 'current'],
+    ),
+    ['1.1.2', 'current'],
   ] as const)(
     'K60, K63: a list and a game of a %s and a %s page outlast a killed server, a killed database and a rolling deployment',
     (annBuild, benBuild) =>

@@ -4,6 +4,7 @@ import { afterAll, describe, expect, test } from 'vitest'
 import { en } from '../../client/i18n/en.ts'
 import {
   newFolder,
+  RELEASED_1_1_2,
   RELEASED_ENCRYPTED,
   RELEASED_STABLE,
   RELEASED_WITH_FULL_STATE,
@@ -34,6 +35,7 @@ const RELEASES = [
   ['d78f125e', 'released-browsers-10', RELEASED_STABLE],
   ['763ef553', 'released-browsers-11', RELEASED_WITH_SCRIPTS],
   ['c347e37b', 'released-browsers-12', RELEASED_WITH_RANKS],
+  ['f3bd27f2', 'released-browsers-13', RELEASED_1_1_2],
 ] as const
 
 /** The released server, with the current page. */
@@ -87,7 +89,7 @@ describe.each(RELEASES)('release %s', (build, file, folders) => {
     }))
 
   const servers = ['current', 'released'] as const
-  test.each(build === 'c347e37b' ? servers : oldPairings(...servers))(
+  test.each(build === 'f3bd27f2' ? servers : oldPairings(...servers))(
     'K40: a released page and a current one share an encrypted list on a %s server, with either as the holder',
     (server) =>
       environments[server].play(async (scenario) => {

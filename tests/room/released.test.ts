@@ -82,6 +82,7 @@ test.each([
   ['d78f125e', 'released-room-10'],
   ['763ef553', 'released-room-11'],
   ['c347e37b', 'released-room-12'],
+  ['f3bd27f2', 'released-room-13'],
 ])(
   'O13: a room stored by build %s opens with its full state, and fires only the timer that was still due',
   async (_, file) => {

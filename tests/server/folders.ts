@@ -96,6 +96,9 @@ export const RELEASED_WITH_SCRIPTS = readFixture('released-folders-11') as typeo
 /** Written by release c347e37b (1.1.1), like `RELEASED_WITH_SCRIPTS`. Its browsers are `released-browsers-12`. */
 export const RELEASED_WITH_RANKS = readFixture('released-folders-12') as typeof RELEASED_WITH_ROOMS
 
+/** Written by release f3bd27f2 (1.1.2), like `RELEASED_WITH_RANKS`. Its browsers are `released-browsers-13`. */
+export const RELEASED_1_1_2 = readFixture('released-folders-13') as typeof RELEASED_WITH_ROOMS
+
 /**
  * A folder with one encrypted list in the first format: a later checkpoint, records after it, and an incomplete record.
  * Never regenerate it.

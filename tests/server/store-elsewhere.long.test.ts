@@ -79,7 +79,10 @@ async function usedFolder() {
   return { keep, readable, list, stopped, used, unused, untouched }
 }
 
-test.each(['c347e37b', ...oldPairings('763ef553', 'd78f125e', '94e200c8', 'eb13f229', '569c7f13')] as const)(
+test.each([
+  'f3bd27f2',
+  ...oldPairings('c347e37b', '763ef553', 'd78f125e', '94e200c8', 'eb13f229', '569c7f13'),
+] as const)(
   'K30, K54a: a server of %s serves a folder of this build, and an unused room that gets a move there no longer gives way',
   async (release) => {
     const { keep, readable, list, stopped, used, unused, untouched } = await usedFolder()
