@@ -5,8 +5,9 @@
 import { spawn, type ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
-import { createServer, type AddressInfo } from 'node:net'
+import { freePort } from './free-port.ts'
 import { findProgram } from './programs.ts'
+import { WebDriverSession } from './webdriver.ts'
 
 const DRIVER = findProgram('WebKitWebDriver')
 const SCREEN = findProgram('Xvfb')
@@ -17,9 +18,9 @@ export const hasWebKit = (): boolean => DRIVER !== null && SCREEN !== null && BR
 export class WebKit {
   readonly #screen: ChildProcess
   readonly #driver: ChildProcess
-  readonly #session: string
+  readonly #session: WebDriverSession
 
-  private constructor(screen: ChildProcess, driver: ChildProcess, session: string) {
+  private constructor(screen: ChildProcess, driver: ChildProcess, session: WebDriverSession) {
     this.#screen = screen
     this.#driver = driver
     this.#session = session
@@ -41,61 +42,27 @@ export class WebKit {
       },
       stdio: 'ignore',
     })
-    const url = `http://127.0.0.1:${port}/session`
     const binary = BROWSERS.find((path) => existsSync(path))
     const wanted = { 'webkitgtk:browserOptions': { binary, args: ['--automation'] } }
-    const { sessionId } = (await retryUntilListening(() =>
-      call('POST', url, { capabilities: { alwaysMatch: wanted } }),
-    )) as {
-      sessionId: string
-    }
-    return new WebKit(screen, driver, `${url}/${sessionId}`)
+    return new WebKit(screen, driver, await WebDriverSession.start(port, wanted))
   }
 
   async open(url: string): Promise<void> {
-    await call('POST', `${this.#session}/url`, { url })
+    await this.#session.post('url', { url })
   }
 
   async reload(): Promise<void> {
-    await call('POST', `${this.#session}/refresh`, {})
+    await this.#session.post('refresh')
   }
 
   /** Runs the body of a function in the page and returns its result as JSON. */
   run(body: string, ...args: readonly unknown[]): Promise<unknown> {
-    return call('POST', `${this.#session}/execute/sync`, { script: body, args })
+    return this.#session.run(body, ...args)
   }
 
   async close(): Promise<void> {
-    await call('DELETE', this.#session).catch(() => {}) // The browser may have exited already.
+    await this.#session.close()
     this.#driver.kill()
     this.#screen.kill()
   }
-}
-
-async function call(method: string, url: string, body?: object): Promise<unknown> {
-  const response = await fetch(url, { method, ...(body === undefined ? {} : { body: JSON.stringify(body) }) })
-  const { value } = (await response.json()) as { value: { readonly error?: string; readonly message?: string } | null }
-  if (value?.error !== undefined) throw new Error(value.message)
-  return value
-}
-
-/** Retries until the driver accepts connections, for up to 20 seconds. */
-async function retryUntilListening<T>(request: () => Promise<T>): Promise<T> {
-  const end = performance.now() + 20_000
-  for (;;) {
-    try {
-      return await request()
-    } catch (error) {
-      if (!(error instanceof TypeError) || performance.now() > end) throw error
-      await new Promise((resolve) => setTimeout(resolve, 100))
-    }
-  }
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const { port } = server.address() as AddressInfo
-  server.close()
-  return port
 }
