@@ -87,7 +87,7 @@ export abstract class WatchedTab {
         const box = row.querySelector<HTMLInputElement>('input[type=checkbox]')
         // Pages up to 0.4.0 name the attribute `data-standing`.
         return {
-          text: box?.ariaLabel ?? '',
+          text: box?.getAttribute('aria-label') ?? '',
           done: box?.checked ?? false,
           status: row.dataset['status'] ?? row.dataset['standing'] ?? '',
         }
