@@ -138,7 +138,13 @@ function reasonFor(waiting, reasons) {
 
 function editName(room, name) {
   $('name').value = name
-  const showName = () => room.show({ name: $('name').value.trim() })
+  // An older Firefox may insert the two halves of an emoji one after the other, and a room refuses half a character.
+  const showName = () =>
+    room.show({
+      name: $('name')
+        .value.replace(/\p{Surrogate}/gu, '')
+        .trim(),
+    })
   try {
     $('name').value = localStorage.getItem('flotilla-example-name') ?? name
     $('name').addEventListener('input', () => localStorage.setItem('flotilla-example-name', $('name').value))

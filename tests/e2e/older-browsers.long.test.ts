@@ -256,12 +256,12 @@ async function openExample({ scenario, old }: Walk, name: string): Promise<Tab> 
 async function playSeats(walk: Walk): Promise<void> {
   const { old } = walk
   const current = await openExample(walk, 'seats')
-  await old.typeInto('//input[@id="name"]', 'Ben')
+  await old.typeInto('//input[@id="name"]', 'Ben🦊')
   await example.button(current.page, 'Seat 7, free').click()
   await old.driver.click(labelled('Seat 7, Ada'))
   await old.untilVisible(status('Ada was first.'))
   await old.driver.click(labelled('Seat 8, free'))
-  await example.button(current.page, 'Seat 8, Ben').waitFor()
+  await example.button(current.page, 'Seat 8, Ben🦊').waitFor()
   await current.close()
 }
 

@@ -28,7 +28,9 @@ function fallback(text: string) {
 test('the Unicode fallbacks equal the native methods for random text with paired and unpaired surrogates', () => {
   const texts = fc.array(piece, { maxLength: 8 }).map((pieces) => pieces.join(''))
   fc.assert(
-    fc.property(texts, (text) => void expect(fallback(text)).toEqual(native(text))),
+    fc.property(texts, (text) => {
+      expect(fallback(text)).toEqual(native(text))
+    }),
     { numRuns: 2_000 },
   )
 })

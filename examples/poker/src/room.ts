@@ -17,7 +17,8 @@ export const useRoom = () => useSyncExternalStore(room.subscribe, room.getSnapsh
 
 export function setName(name: string): void {
   write('poker-name', name)
-  room.show({ name })
+  // An older Firefox may insert the two halves of an emoji one after the other, and a room refuses half a character.
+  room.show({ name: name.replace(/\p{Surrogate}/gu, '') })
 }
 
 export const nameOf = ({ name }: { name?: string }): string => name?.trim() || 'Somebody'
