@@ -19,6 +19,8 @@ export interface TabReport {
   readonly late: boolean
   /** The tab is visible. Undefined if its build does not report visibility. */
   readonly seen?: boolean | undefined
+  /** When the tab first reported its current visibility. Unlike `saidAt`, other changes do not renew it. */
+  readonly seenSince?: Millis
   /** The user interacted with the tab in the last few seconds. */
   readonly isUsed?: boolean
   /** The tab is a keeper that is staying. Before it stops, a keeper reports itself as not visible. */

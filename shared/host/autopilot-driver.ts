@@ -11,7 +11,7 @@ import type { Hello } from '../wire/hello.ts'
 import { LIMITS, TIMES } from '../limits.ts'
 import type { Clock, Millis, NodeId } from './ports.ts'
 import { TimerLag, STAYS_LATE } from './timer-lag.ts'
-import type { Routes } from './routes.ts'
+import type { PeerTab, Routes } from './routes.ts'
 import type { Ticks } from './ticker.ts'
 import type { ClusterPolicy } from './cluster-policy.ts'
 import { baseLevel, joinLevels, reaches } from '../replica/levels.ts'
@@ -120,7 +120,7 @@ export class AutopilotDriver {
     const [own] = tabs
     if (own?.seen !== false || own.isLeaving === true) return false
     const hidden = tabs.filter(({ main, seen }) => main.machine === own.main.machine && seen === false)
-    const times = [...hidden.map(({ saidAt, since }) => saidAt ?? since), ...this.#farewells.values()]
+    const times = [...hidden.map(({ seenSince, since }) => seenSince ?? since), ...this.#farewells.values()]
     return times.some((at) => now - at < CLOSING_MS)
   }
 
@@ -168,14 +168,12 @@ export function tabsSeen(own: Hello, since: Millis, peers: Routes['peers']): rea
   // Late timers are better than a leader that can run no command.
   const judged = (hello: Hello): Hello =>
     own.cannotUpgrade === true ? { ...hello, late: hello.cannotUpgrade === true } : hello
-  const others = peers.map(({ hello, since, saidAt }) =>
-    hello.cluster === own.cluster ? tabSeen(judged(hello), since, saidAt) : null,
-  )
-  return [tabSeen(own, since, since), ...others].filter((seen) => seen !== null)
+  const others = peers.map((peer) => (peer.hello.cluster === own.cluster ? tabSeen(judged(peer.hello), peer) : null))
+  return [tabSeen(own, { since, saidAt: since, seenSince: since }), ...others].filter((seen) => seen !== null)
 }
 
 /** A tab as the autopilot sees it. Null if it hosts no node. */
-function tabSeen(hello: Hello, since: Millis, saidAt: Millis): TabReport | null {
+function tabSeen(hello: Hello, { since, saidAt, seenSince }: Omit<PeerTab, 'tab' | 'hello'>): TabReport | null {
   const { hosted, machine, levels, votes, late, seen, activity, device, screen } = hello
   const main = hosted[0]
   if (main === undefined) return null
@@ -186,6 +184,7 @@ function tabSeen(hello: Hello, since: Millis, saidAt: Millis): TabReport | null 
     saidAt,
     late,
     seen,
+    seenSince,
     isUsed: activity === 'active',
     isKeeper: device === 'server' && seen === true,
     isScreen: screen === true && seen === true,

@@ -14,6 +14,8 @@ export interface PeerTab {
   readonly since: Millis
   /** When the tab's last HELLO arrived. */
   readonly saidAt: Millis
+  /** When the first HELLO with the tab's current visibility arrived. */
+  readonly seenSince: Millis
 }
 
 interface SeenNode {
@@ -118,8 +120,9 @@ export class Routes {
   hello(tab: TabId, hello: Hello, now: Millis): readonly NodeId[] {
     const before = this.#peers.get(tab)
     const isSame = before !== undefined && sameHosting(before.hello, hello)
+    const seenSince = before !== undefined && before.hello.seen === hello.seen ? before.seenSince : now
     this.#release(tab)
-    this.#peers.set(tab, { tab, hello, since: isSame ? before.since : now, saidAt: now })
+    this.#peers.set(tab, { tab, hello, since: isSame ? before.since : now, saidAt: now, seenSince })
     for (const hosted of hello.hosted) {
       const { node, incarnation, nonce } = hosted
       this.#people.set(node, hello.person)

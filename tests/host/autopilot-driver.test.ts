@@ -132,7 +132,7 @@ test('L13: leadership moves to the tab that edited last once edits have paused f
 
 describe('L13b: the transfer of a hidden leader', () => {
   const tab = (id: string, more: Partial<TabReport> = {}): TabReport => {
-    return { main: member(id), hosted: [id], since: 0, saidAt: 0, late: false, seen: id === 'B', ...more }
+    return { main: member(id), hosted: [id], since: 0, seenSince: 0, late: false, seen: id === 'B', ...more }
   }
   const delayOf = (tabs: TabReport[], driver = newDriver(), policy = DEFAULT_POLICY) =>
     [0, 250, 300].find((later) => {
@@ -143,11 +143,11 @@ describe('L13b: the transfer of a hidden leader', () => {
     })
 
   test.each([false, true])('begins 300 ms after its tab was hidden (late timers: %s)', (late) => {
-    expect(delayOf([tab('A', { saidAt: NOW, late }), tab('B')])).toBe(300)
+    expect(delayOf([tab('A', { seenSince: NOW, late }), tab('B')])).toBe(300)
   })
 
   test('begins 300 ms after another tab of its browser was hidden, because their window may be closing', () => {
-    const sibling = tab('C', { main: member('C', { machine: member('A').machine }), saidAt: NOW })
+    const sibling = tab('C', { main: member('C', { machine: member('A').machine }), seenSince: NOW })
     expect(delayOf([tab('A'), tab('B'), sibling])).toBe(300)
   })
 
@@ -160,11 +160,11 @@ describe('L13b: the transfer of a hidden leader', () => {
   })
 
   test("begins at once when the other machine's tab is shown", () => {
-    expect(delayOf([tab('A'), tab('B', { saidAt: NOW })])).toBe(0)
+    expect(delayOf([tab('A'), tab('B', { seenSince: NOW })])).toBe(0)
   })
 
   test('begins at once in a Node program, which waits for its successor before it stops', () => {
-    expect(delayOf([tab('A', { saidAt: NOW, isLeaving: true }), tab('B')], newDriver(), ROOM_POLICY)).toBe(0)
+    expect(delayOf([tab('A', { seenSince: NOW, isLeaving: true }), tab('B')], newDriver(), ROOM_POLICY)).toBe(0)
   })
 })
 
