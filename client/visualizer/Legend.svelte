@@ -1,12 +1,13 @@
 <script lang="ts">
   /** Legend for the message symbols in the current frame. */
-  import type { ClusterFrame } from '../../shared/trace/types.ts'
-  import { legendKinds } from './messages.ts'
-  import { messageLabel, votesLegend } from './descriptions.ts'
+  import type { ClusterFrame, Flight } from '../../shared/trace/types.ts'
+  import { isCross, legendKinds } from './messages.ts'
+  import { LEGEND, messageLabel, votesLegend } from './descriptions.ts'
 
-  let { frame }: { frame: ClusterFrame } = $props()
+  let { frame, isLost }: { frame: ClusterFrame; isLost: (flight: Flight) => boolean } = $props()
 
   let votes = $derived(votesLegend(frame))
+  let hasCross = $derived(frame.flights.some((flight) => isCross(flight, frame.at, isLost)))
 </script>
 
 <p class="legend">
@@ -23,7 +24,7 @@
       </svg>{votes.no}
     </span>
   {:else}
-    {#each legendKinds(frame) as is (is)}
+    {#each legendKinds(frame, hasCross) as is (is)}
       <span>
         <svg viewBox="0 0 14 14">
           {#if is === 'beat'}
@@ -42,6 +43,13 @@
         </svg>{messageLabel(is)}
       </span>
     {/each}
+  {/if}
+  {#if hasCross}
+    <span>
+      <svg viewBox="0 0 14 14">
+        <path d="m2 2 10 10m0-10L2 12" stroke="var(--trouble)" stroke-width="2" stroke-linecap="round" />
+      </svg>{LEGEND.lost}
+    </span>
   {/if}
 </p>
 

@@ -9,8 +9,7 @@
   import type { Flight, ClusterFrame } from '../../shared/trace/types.ts'
   import { flightKey } from './inspector/flights.ts'
   import type { Place, Space } from './layout.ts'
-  import { kindOf, type MessageKind } from './messages.ts'
-  import { UNRECEIVED_MS } from './playback/timeline.ts'
+  import { isCross, kindOf, LOST_SHARE, progressOf, type MessageKind } from './messages.ts'
 
   interface Props {
     frame: ClusterFrame
@@ -24,9 +23,6 @@
     onselect: (flight: Flight) => void
   }
   let { frame, placeOf, room, radius, selected, isLost, onpress, onselect }: Props = $props()
-
-  /** The fraction of its path that a lost message travels before it becomes a cross. */
-  const LOST_SHARE = 0.45
 
   /**
    * A message's fixed position under reduced motion. Past the midpoint, so that a request and its response do not
@@ -74,13 +70,8 @@
       from: pointAt(rim),
       ...pointAt(rim + (1 - 2 * rim) * passed),
       turn: (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI,
-      lost: lost && progress >= LOST_SHARE,
+      lost: isCross(flight, at, isLost),
     }
-  }
-
-  function progressOf({ left, arrives }: Flight, at: number): number {
-    if (arrives === null) return Math.min(1, (at - left) / UNRECEIVED_MS)
-    return arrives <= left ? 1 : Math.min(1, Math.max(0, (at - left) / (arrives - left)))
   }
 
   /** Targets overlap where messages leave a node together, so a click selects the nearest message, not the topmost. */

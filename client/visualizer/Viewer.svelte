@@ -10,6 +10,7 @@
    */
   import { tick, untrack, type Snippet } from 'svelte'
   import { prefersReducedMotion } from 'svelte/motion'
+  import { MediaQuery } from 'svelte/reactivity'
   import type { NodeId } from '../../shared/raft/types.ts'
   import type { UserAction } from '../../shared/trace/types.ts'
   import Background from './Background.svelte'
@@ -81,8 +82,10 @@
   }: Props = $props()
 
   const selection = new Selection()
+  const isWide = new MediaQuery('min-width: 64rem')
   let inspector = $state<ReturnType<typeof Inspector>>()
   let waterHeight = $state(0)
+  let legendHeight = $state(0)
   let isToolsOpen = $state(false)
   let root: HTMLElement
   let frame = $derived(playhead.frame)
@@ -160,12 +163,12 @@
 
 {#snippet messagesButton()}
   <div class="messages">
-    <MessagesButton isCompact={place === 'window'} onclick={() => showMessages({ list: true })} />
+    <MessagesButton isCompact={place === 'window' || isWide.current} onclick={() => showMessages({ list: true })} />
   </div>
 {/snippet}
 
 <section
-  class={[`lab ${place} as-${shown}`, { inspecting: selection.subject !== null }]}
+  class={[`lab ${place} as-${shown}`, { inspecting: selection.subject !== null, few: participants.length <= 3 }]}
   aria-label={VIEWER.viewer}
   bind:this={root}
 >
@@ -182,9 +185,9 @@
         </button>
         {#if place === 'window'}{@render messagesButton()}{/if}
       </div>
-      <div class="legend"><Legend {frame} /></div>
+      <div class="legend" bind:offsetHeight={legendHeight}><Legend {frame} {isLost} /></div>
       <PartitionStatus {frame} />
-      <div class="chart">
+      <div class="chart" style:--legend="{legendHeight}px">
         <Mesh
           {participants}
           {frame}
@@ -207,8 +210,8 @@
         />{/if}
     {/if}
   </section>
-  {#if place === 'panel'}{@render messagesButton()}{/if}
   <div class="run">
+    {#if place === 'panel'}{@render messagesButton()}{/if}
     <PlaybackControls
       {playhead}
       {quiet}
@@ -471,13 +474,13 @@
     --clock: max(0px, 2.5 * (1rem - 16px));
     position: relative;
     top: var(--clock);
-    height: min(100% - 1.25rem - var(--clock), 110vw);
+    height: min(100% - max(1.25rem, var(--legend)) - var(--clock), 110vw);
   }
   .panel .legend {
     inset: auto 0 0;
   }
   .panel .messages {
-    align-self: center;
+    place-self: center;
   }
   .panel .card {
     max-height: 22rem;
@@ -488,6 +491,26 @@
   .panel .run {
     display: grid;
     gap: var(--s3);
+  }
+  /* Beside the list, three logs must fit below the diagram in a window that is 800 px high. */
+  @media (min-width: 64rem) {
+    .panel {
+      gap: var(--s2);
+    }
+    .panel.few .water {
+      height: clamp(16rem, 100dvh - 34rem, 18.5rem);
+    }
+    .panel .run {
+      grid-template-columns: auto minmax(0, 1fr);
+      gap: var(--s2);
+    }
+    .panel .messages {
+      display: grid;
+      align-self: stretch;
+    }
+    .panel .moment {
+      grid-column: 1 / -1;
+    }
   }
 
   @media (max-width: 63.99rem) {

@@ -1,4 +1,4 @@
-/** Layout of the cluster diagram with large fonts, right to left, and in print. */
+/** Layout of the cluster panel on a laptop, with large fonts, right to left, and in print. */
 import type { Page } from 'playwright-core'
 import { afterAll, expect, test } from 'vitest'
 import { writeRecording } from '../../client/visualizer/playback/recording-file.ts'
@@ -40,6 +40,30 @@ const faultsIn = (page: Page) =>
     }
     return wrong
   })
+
+test.each([
+  ['one browser', ['S', 'S', 'S']],
+  ['three browsers', ['A', 'B', 'C']],
+])(
+  'at 1280 × 800, the diagram and the logs of three tabs in %s fit beside the list, and the page does not scroll',
+  (_, machines) =>
+    environment.play(async (scenario) => {
+      const [tab] = await scenario.cluster(machines, 'Trip')
+      const { page } = tab!
+      await page.bringToFront()
+      await page.setViewportSize({ width: 1280, height: 800 })
+      await tab!.cluster.click()
+      await tab!.add('Tent')
+      const logs = page.getByRole('complementary').locator('.strip', { hasText: 'Tent' })
+      await expect.poll(() => logs.count()).toBe(3)
+      await waitForLayout(page)
+      const { y, height } = (await logs.last().boundingBox())!
+      expect.soft(y + height).toBeLessThanOrEqual(800)
+      expect.soft(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(800)
+      expect(await page.getByRole('complementary').evaluate((panel) => panel.scrollTop)).toBe(0)
+      expect(await faultsIn(page)).toEqual([])
+    }),
+)
 
 test('the cluster panel has no broken words or overlaps on a phone at twice the font size', () =>
   environment.play(async (scenario) => {

@@ -18,7 +18,8 @@ function latestTime({ page }: Tab): Promise<number> {
 /**
  * Moves the playhead back from the latest time, where arrivals are still missing, by at most `ms`, not beyond `since`,
  * and only up to the first cross. Counts the positions at which the diagram shows a message, and a cross. It never
- * yields to the page, so the recording does not grow meanwhile.
+ * yields to the page, so the recording does not grow meanwhile. Rejects unless the legend explains the cross exactly
+ * while one is drawn.
  */
 function scrub(
   { page }: Tab,
@@ -38,7 +39,10 @@ function scrub(
     for (let at = latest; at > Math.max(since, latest - ms) && drawn.crosses === 0; at -= 10) {
       await seek(at)
       if (document.querySelector('.mesh circle.target') !== null) drawn.messages++
-      if (document.querySelector('.mesh path.lost') !== null) drawn.crosses++
+      const hasCross = document.querySelector('.mesh path.lost') !== null
+      if (hasCross) drawn.crosses++
+      const legend = document.querySelector('p.legend')!.textContent
+      if (legend.includes('lost message') !== hasCross) throw new Error(`cross: ${hasCross}, legend: ${legend}`)
     }
     return drawn
   }, limits)

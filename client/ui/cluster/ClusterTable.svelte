@@ -346,6 +346,29 @@
       align-self: start;
       max-height: calc(100dvh - var(--masthead));
       overflow-y: auto;
+      /* These and the rules below leave room for three logs in a window that is 800 px high. */
+      padding-top: var(--s2);
+    }
+    header + p {
+      margin-block: 0 var(--s1);
+    }
+    .room {
+      height: 25rem;
+    }
+    .panel :is(th, td) {
+      padding-block: 0.125rem;
+      line-height: 1.2;
+    }
+    .panel .log td {
+      padding-top: 0;
+    }
+    .panel .two-lines tr {
+      padding-block: 0;
+    }
+    .panel .tab > :global(svg) {
+      display: block;
+      width: 1.125rem;
+      height: 1.125rem;
     }
   }
   @media (max-width: 63.99rem) {
@@ -353,7 +376,7 @@
       padding-inline: max(min(1.125rem, 5vw), calc((100% - 36rem) / 2));
     }
   }
-  @media (max-width: 40rem) {
+  @media (max-width: 40rem), (min-width: 64rem) {
     th,
     td {
       padding-inline: 0.25rem;

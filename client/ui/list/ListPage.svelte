@@ -391,6 +391,10 @@
     display: flex;
     gap: var(--s2);
   }
+  /* Below a panel that fills the window, the live regions would make the page scroll by a pixel. */
+  .hide {
+    top: 0;
+  }
   .away {
     visibility: hidden;
   }

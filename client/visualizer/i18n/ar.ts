@@ -325,6 +325,7 @@ export const ar: VisualizerTexts = {
     response: 'رد',
     edit: 'تعديل',
     other: 'رسالة أخرى',
+    lost: 'لم تصل',
   },
   marks: {
     cut: 'قطع',

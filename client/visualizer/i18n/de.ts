@@ -348,6 +348,7 @@ export const de: VisualizerTexts = {
     response: 'Antwort',
     edit: 'Änderung',
     other: 'andere Nachricht',
+    lost: 'verloren',
   },
   marks: {
     cut: 'getrennt',

@@ -148,6 +148,7 @@ export const en = {
     response: 'response',
     edit: 'edit',
     other: 'other message',
+    lost: 'lost message',
   },
 
   /** Timeline labels for user actions. */

@@ -347,6 +347,7 @@ export const es: VisualizerTexts = {
     response: 'respuesta',
     edit: 'cambio',
     other: 'otro mensaje',
+    lost: 'perdido',
   },
   marks: {
     cut: 'corte',

@@ -355,6 +355,7 @@ export const fr: VisualizerTexts = {
     response: 'réponse',
     edit: 'modification',
     other: 'autre message',
+    lost: 'perdu',
   },
   marks: {
     cut: 'coupure',

@@ -336,6 +336,7 @@ export const ja: VisualizerTexts = {
     response: '返事',
     edit: '変更',
     other: 'その他の通信',
+    lost: '未着',
   },
   marks: {
     cut: '分断',
