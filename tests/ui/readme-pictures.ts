@@ -44,6 +44,23 @@ async function takeList(browser: Browser, url: string): Promise<void> {
   await third.screenshot({ path: join(DOCS, 'flotilla.png'), animations: 'disabled' })
 }
 
+/** The cluster panel beside a list in three tabs of one browser, after an item has replicated. */
+async function takeCluster(browser: Browser, url: string): Promise<void> {
+  const context = await browser.newContext({ viewport: { width: 1280, height: 800 } })
+  const page = await context.newPage()
+  await page.goto(url)
+  await enter(page, 'Name a new list', 'Island weekend')
+  await setName(page, 'Ana')
+  for (const other of [await context.newPage(), await context.newPage()]) await other.goto(page.url())
+  await page.bringToFront()
+  await page.getByRole('button', { name: '3 tabs, all connected' }).click()
+  await page.waitForFunction(() => window.flotilla.status()!.voters.length === 3)
+  for (const line of ['Tent', 'Stove', 'Map']) await enter(page, 'Add an item', line)
+  await page.locator('.strip i:not(.open)', { hasText: 'Map' }).nth(2).waitFor()
+  await page.screenshot({ path: join(DOCS, 'cluster.png'), animations: 'disabled' })
+  await context.close()
+}
+
 /** The Share sheet of a list that is not kept yet. */
 async function takeKeep(browser: Browser, url: string): Promise<void> {
   const page = await browser.newPage({ viewport: { width: 390, height: 860 } })
@@ -122,6 +139,7 @@ const site = await serveKeeper()
 const browser = await launchChromium()
 await takePractice(browser, site.url)
 await takeList(browser, site.url)
+await takeCluster(browser, site.url)
 await takeKeep(browser, site.url)
 await takeWaiting(browser, site.url)
 await takeSeats(browser, site.url)
