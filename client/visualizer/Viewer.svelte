@@ -508,8 +508,12 @@
       display: grid;
       align-self: stretch;
     }
+    /* Small enough that a sentence about a long item, which takes four lines, pushes no log out of the window. */
     .panel .moment {
       grid-column: 1 / -1;
+      min-height: 2.7em;
+      font-size: var(--text-m);
+      line-height: 1.35;
     }
   }
 

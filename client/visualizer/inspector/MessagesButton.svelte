@@ -32,6 +32,7 @@
     width: 1px;
     overflow: hidden;
     clip-path: inset(50%);
+    white-space: nowrap;
   }
   @media (max-width: 63.99rem) {
     .compact {
