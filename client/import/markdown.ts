@@ -1,8 +1,9 @@
 /** Reads lists from Markdown notes and documents. */
+import { stripMarkdownBold } from '../text/bold.ts'
 import { cleanLine, linesIn } from '../text/clean.ts'
 import { HEADING_MARK, readHeading } from '../text/heading.ts'
 import { readCross, readMark } from '../text/marks.ts'
-import { itemsOf } from '../text/pasted.ts'
+import { contextOf, itemsOf, type ListContext } from '../text/pasted.ts'
 import type { NewItem } from '../view.ts'
 import { keyOf, type Fields } from './fields.ts'
 import { ENTRY, isEntry, struckText, withLeadingBoxes } from './line-states.ts'
@@ -41,8 +42,8 @@ const FORMATS: readonly (readonly [RegExp, string | ((all: string, content: stri
     (_, content, address) => linkOf(content, address),
   ],
   [/<(https?:\/\/[^\s<>]+)>/g, '$1'],
-  // Asterisks between digits are a power, and those before a slash a glob.
-  [/(?!(?<=\d)\*\*\d|\*\*\/)(\*\*|__|~~)(?=\S)((?:(?!\1).)+)(?<=\S)\1/g, '$2'],
+  [/.+/g, stripMarkdownBold],
+  [/(__|~~)(?=\S)((?:(?!\1).)+)(?<=\S)\1/g, '$2'],
   [/(?<![\p{L}\p{N}*_])([*_])(?=\S)([^*_]+)(?<=\S)\1(?![\p{L}\p{N}*_])/gu, '$2'],
   [/`([^`]+)`/g, '$1'],
   [/<br ?\/?>/g, '\n'],
@@ -174,7 +175,9 @@ function listOf(
 ): ImportedList {
   const title = hasTitle ? -1 : titleIn(parts)
   const first = parts.findIndex(({ is }) => is === 'entries')
-  const read = parts.map((part, at) => itemsIn(part, plain, at === title))
+  const entries = parts.flatMap(({ is, lines }) => (is === 'entries' ? lines.filter(isEntry) : []))
+  const context = contextOf(entries)
+  const read = parts.map((part, at) => itemsIn(part, plain, at === title, context))
   // A line such as "Dairy:" directly above entries. A single one above the first entries only introduces the list.
   const labels = new Set(
     parts.flatMap(({ is }, at) => (is === 'prose' && parts[at + 1]?.is === 'entries' ? (read[at]!.at(-1) ?? []) : [])),
@@ -228,11 +231,19 @@ function partsOf(lines: readonly string[]): readonly MarkdownPart[] {
 const startsWithSymbol = (line: string): boolean =>
   !/^[-*+>]/.test(line) && (readCross(line) !== null || readMark(line)?.dash?.isApart === true)
 
-function itemsIn({ lines, is }: MarkdownPart, plain: (text: string) => string, isTitle: boolean): readonly NewItem[] {
+function itemsIn(
+  { lines, is }: MarkdownPart,
+  plain: (text: string) => string,
+  isTitle: boolean,
+  context: ListContext,
+): readonly NewItem[] {
   const content = is === 'heading' ? lines[0]!.replace(HEADING, '').replace(/(?<!\s)\s+#+\s*$/, '') : lines.join('\n')
   // A list's name keeps its colon.
   const heading =
     is !== 'heading' ? null : isTitle ? cleanLine(plain(content)) : readHeading(HEADING_MARK + plain(content))
   if (heading !== null) return heading === '' ? [] : [headingOf(heading)]
-  return itemsOf(content).map((item) => ({ ...item, text: plain(item.text.replaceAll(BREAK, '\n')) }))
+  return itemsOf(content, is === 'entries' ? context : undefined).map((item) => ({
+    ...item,
+    text: plain(item.text.replaceAll(BREAK, '\n')),
+  }))
 }

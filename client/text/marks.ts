@@ -19,6 +19,8 @@ export interface Marked {
 export interface Dash {
   readonly character: string
   readonly isApart: boolean
+  /** `BULLET_SPACE` follows it. */
+  readonly isBullet: boolean
 }
 
 /** A marker such as "1.", "b)" or "iv)". A letter such as "i" has both an alphabetic and a Roman value. */
@@ -56,6 +58,9 @@ const ENCLOSED = /^(?:([①-⒛⓵-⓾❶-❿➀-➓])|(\d)\ufe0f?\u20e3|(🔟))
 /** A hand-written tick before a text. Before an operator or a bare number, it is a variable or means "times". */
 const TYPED_TICK = /^(\s*)[xX×√]\s+(?![\s\p{Sm}*/-]|[\d.,]*\s*$)/u
 const TYPED_BULLET = /^(?:[-–—*+]|\d+[.)])\s/
+
+/** Follows a dash that is known to be a bullet. It is a space, so the line is still a list entry for every reader. */
+export const BULLET_SPACE = '\u2004'
 
 const PLAIN = { done: null, isSure: false, dash: null, number: null }
 
@@ -112,7 +117,7 @@ function readDash(line: string): Marked | null {
     ...PLAIN,
     text: line.slice(all.length),
     isSure: space.includes('\t'),
-    dash: { character, isApart: space !== '' },
+    dash: { character, isApart: space !== '', isBullet: space === BULLET_SPACE },
   }
 }
 

@@ -7,7 +7,7 @@ import { stripBold } from './bold.ts'
 import { stripChatPrefixes } from './chats.ts'
 import { clean, stripInvisible, linesIn, trimInvisible } from './clean.ts'
 import { hasHeadings, HEADING_MARK, readHeading } from './heading.ts'
-import { readCross, readMark, withTypedTicks } from './marks.ts'
+import { BULLET_SPACE, readCross, readMark, withTypedTicks } from './marks.ts'
 import type { Dash, Marked, Numbered } from './marks.ts'
 import { unquoteCells, normalizeAppLines } from './app-quirks.ts'
 import { readCopies, readCopy } from './read-copy.ts'
@@ -18,15 +18,39 @@ interface PastedLine {
   readonly isIndented: boolean
 }
 
+/** What a whole document shows about the list markers in each of its parts. */
+export interface ListContext {
+  /** Which of "-", "*" and "+" the document uses as bullets. */
+  readonly bullets: ReadonlySet<string>
+  readonly isList: boolean
+}
+
 /**
  * The items and headings in pasted text, in order. Recognizes Flotilla's own saved copies, of one list or several.
+ * `context` is given if the text is only a part of a document.
  */
-export function itemsOf(text: string): readonly NewItem[] {
+export function itemsOf(text: string, context?: ListContext): readonly NewItem[] {
   return (
     readCopy(cleanedLines(text)) ??
     joinCopies(copiesIn(text)) ??
-    readList(normalizeAppLines(cleanedLines(unquoteCells(withoutBold(text)))).filter((line) => line !== ''))
+    readList(
+      normalizeAppLines(cleanedLines(unquoteCells(withoutBold(text)))).filter((line) => line !== ''),
+      context,
+    )
   )
+}
+
+const HAS_WORDS = /[\p{L}\p{Extended_Pictographic}]/u
+
+/** The context of a document with these list entries. There, even a single "- 6 rolls" has a bullet. */
+export function contextOf(entries: readonly string[]): ListContext {
+  const marks = entries.flatMap((line) => readMark(line.trim()) ?? [])
+  const isBullet = ({ character, isApart }: Dash, text: string): boolean =>
+    isApart && HAS_WORDS.test(text) && (character === '*' || (/[-+]/.test(character) && !SIGNED.test(text)))
+  const bullets = new Set(
+    marks.flatMap(({ dash, text }) => (dash !== null && isBullet(dash, text) ? dash.character : [])),
+  )
+  return { bullets, isList: marks.length > 1 }
 }
 
 /** Removes the bold marks of a list. In a single line, and in what Flotilla saves or copies, they are the user's text. */
@@ -37,7 +61,17 @@ export function withoutBold(text: string): string {
   // Copied rows have no checkbox if all of them are headings.
   if (full.length < 2 || full.every((line) => line.startsWith(HEADING_MARK))) return text
   const isOwn = (readCopy(lines) ?? readCopies(lines)) !== null || isOwnMessage(full)
-  return isOwn ? text : text.replaceAll(/.+/g, stripBold)
+  return isOwn ? text : text.replaceAll(/.+/g, lineWithoutBold)
+}
+
+const DASH_BEFORE_BOLD_NUMBER = /^([\s>]*[-–—*+]) +(?=\*{2,3}[\p{Nd}.,$€£¥₹])/u
+
+/** In "- **5 °C**", only the bold marks show that the dash is no minus sign, so `BULLET_SPACE` records that. */
+function lineWithoutBold(line: string): string {
+  const plain = stripBold(line)
+  const dash = DASH_BEFORE_BOLD_NUMBER.exec(line)
+  if (dash === null || plain.startsWith('*', dash[0].length)) return plain
+  return dash[1]! + BULLET_SPACE + plain.slice(dash[0].length)
 }
 
 /** True if `asMessage` could have written these non-empty lines. The first one may be the list's name. */
@@ -77,12 +111,14 @@ const HEADING = /^#{1,6}\s+(?=\S)/
 /** Other ways to mark an item as done: a trailing tick, TaskPaper's @done tag, or strikethrough. */
 const TICKED = /^(.*\S)(?:\s*[✓✔✅☑🗹][\ufe0e\ufe0f]?|\s@done(?:\([^)]*\))?)$|^~~([^~]+)~~$|^~([^~]+)~$/u
 
-function readList(texts: readonly string[]): readonly NewItem[] {
+function readList(texts: readonly string[], context?: ListContext): readonly NewItem[] {
   const lines = withTypedTicks(texts)
     .map((text) => ({ all: trimInvisible(text), isIndented: text.startsWith('   ') }))
     .filter(({ all }) => texts.length === 1 || !RULE.test(all))
     .map((line): PastedLine => ({ ...line, mark: readMark(line.all) }))
-  const isMark = markerClassifier(lines)
+  // A Markdown heading shows that pasted text is a document.
+  const isDocument = texts.some((text) => HEADING.test(text))
+  const isMark = markerClassifier(lines, context ?? { ...contextOf(isDocument ? texts : []), isList: false })
   const hasDone = lines.some(({ mark }) => mark?.isSure === true && mark.done === true)
   // Among checkboxes, an indented line is a further line of an item.
   const hasBoxes = lines.some(({ mark, isIndented }) => !isIndented && typeof mark?.done === 'boolean')
@@ -109,35 +145,38 @@ function unquoted(lines: readonly string[]): readonly string[] {
 }
 
 /** Decides from all lines together which possible markers really are list markers. */
-function markerClassifier(lines: readonly PastedLine[]): (mark: Marked) => boolean {
+function markerClassifier(lines: readonly PastedLine[], context: ListContext): (mark: Marked) => boolean {
   const marks = lines.flatMap(({ mark }) => mark ?? [])
-  const isDash = dashClassifier(marks)
+  const isDash = dashClassifier(marks, context.bullets)
   const isList = marks.some((mark) => mark.isSure || (mark.dash !== null && isDash(mark, mark.dash)))
-  const isNumber = numberClassifier(marks, isList)
+  const isNumber = numberClassifier(marks, isList || context.isList)
   return (mark) =>
     mark.isSure ||
+    mark.dash?.isBullet === true ||
     (mark.dash !== null && isDash(mark, mark.dash)) ||
     (mark.number !== null && isNumber(mark, mark.number))
 }
 
 /** Values such as "5 °C", "20 %" or "€ 3", before which a dash may be a minus sign. */
 const SIGNED = /^(?:[$€£¥₹]|[\d.,]+\s*(?:[°%‰℃℉$€£¥₹]|$))/u
+const TEMPERATURE = /^[\d.,]+\s*[°℃℉]/
 const AMOUNT = /^(?:[$€£¥₹]\s*)?[\d.,]+\s*(?:°\s*[CF]?|[%‰℃℉$€£¥₹])?$/iu
 
 /**
  * A dash and a space before words is a marker, even on a single line. Before a number, it is a marker only if other
  * lines confirm it.
  */
-function dashClassifier(marks: readonly Marked[]): (mark: Marked, dash: Dash) => boolean {
+function dashClassifier(marks: readonly Marked[], bullets: ReadonlySet<string>): (mark: Marked, dash: Dash) => boolean {
   const countDashes = (of: string, isApart: boolean, fits: (text: string) => boolean): number =>
     marks.filter(({ dash, text }) => dash?.character === of && dash.isApart === isApart && fits(text)).length
   const isText = (text: string): boolean => text !== '' && !/^[\p{Nd}.,$€£¥₹]/u.test(text)
+  const confirmed = new Set(marks.flatMap(({ dash }) => (dash?.isBullet === true ? dash.character : [])))
   const counts = new Map<string, { apart: number; close: number; numbers: number }>()
   for (const { dash } of marks) {
     if (dash === null || counts.has(dash.character)) continue
     const { character } = dash
     counts.set(character, {
-      apart: countDashes(character, true, isText),
+      apart: countDashes(character, true, isText) + Number(confirmed.has(character)),
       close: countDashes(character, false, isText),
       numbers: countDashes(character, true, (text) => !isText(text) && !SIGNED.test(text)),
     })
@@ -146,6 +185,8 @@ function dashClassifier(marks: readonly Marked[]): (mark: Marked, dash: Dash) =>
     const { apart, close, numbers } = counts.get(character)!
     if (text === '') return apart + close > 0
     if (AMOUNT.test(text)) return false
+    // A temperature is often negative, so bullets in other parts of a document do not decide about its dash.
+    if (isApart && bullets.has(character) && !TEMPERATURE.test(text)) return true
     // On a single line, "+ 49", "> 3" and "~ 5" are not bulleted.
     const isBullet = /[-–—*]/.test(character)
     if (isApart && isText(text)) return isBullet || apart + close + numbers > 1

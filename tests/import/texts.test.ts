@@ -17,6 +17,36 @@ describe('text and Markdown import', () => {
     )
   })
 
+  describe.each(['-', '*', '+'])('with the bullet %s', (bullet) => {
+    test.each([
+      ['alone under its heading', 'a.md', '## Fruit\n• Pears\n\n## Dairy\n@'],
+      ['alone between prose', 'a.md', 'We need this.\n\n@\n\nThank you.'],
+      ['alone in its file', 'a.md', '@'],
+      ['alone below a table', 'a.txt', '| Item | Done |\n|---|---|\n| Kite | x |\n\nAlso this.\n\n@'],
+      ['alone below a table in Word', 'a.docx', '| Item | Done |\n|---|---|\n| Kite | x |\n\nAlso this.\n\n@'],
+      ['alone under a pasted Markdown heading', '', '## Dairy\n@'],
+    ])('an entry that begins with a number loses its bullet when it is %s', (_, file, text) => {
+      for (const entry of ['12 eggs', '**12 eggs**']) {
+        expect(preview(text.replace('@', `${bullet} ${entry}`), file).split(' | ')).toContain('12 eggs')
+      }
+    })
+  })
+
+  test.each([
+    ['- 2% milk', '2% milk'],
+    ['- 10:30', '10:30'],
+    ['+ Milk', 'Milk'],
+    ['1. Milk', 'Milk'],
+    ['10. November party', '10. November party'],
+    ['-5 °C', '(-5 °C)'],
+    ['- -5 °C', '-5 °C'],
+    ['- 5 °C bag', '- 5 °C bag'],
+    ['- 20 %', '- 20 %'],
+    ['+ 49 170 1234', '+ 49 170 1234'],
+  ])('the only line of a Markdown section, %j, is read as %j', (line, text) => {
+    expect(preview(`## Fruit\n- Pears\n\n## Other\n${line}\n`, 'a.md').split(' | ').at(-1)).toBe(text)
+  })
+
   test('reads setext headings, strikethrough, inline HTML and tables in Markdown', () => {
     expect(asNewLists('Trip\n====\n\n* Kite\n\nFood\n----\n* Rye\n', 'a.md')).toEqual(['Trip: Kite | §Food | Rye'])
     expect(preview('- [ ] ~~Kite~~\n- <u>Oats</u> &amp; rye<br>two\n', 'a.md')).toBe('Kite | Oats & rye\ntwo')
