@@ -63,7 +63,7 @@ test.each(['its own server', 'a subpath', 'another origin'])(
     await expect.poll(() => requested.some((url) => url.includes('/open-mesh-'))).toBe(true)
     release()
     await expect.poll(() => (other ?? server).counts()['joined']).toBe(1)
-    expect(sockets).toHaveLength(1)
+    await expect.poll(() => sockets.length).toBe(1)
   },
 )
 
@@ -73,7 +73,7 @@ test('N17: the page opens a new socket if the early one has closed before the sc
   await page.evaluate('window.flotillaSocket.socket.close()')
   release()
   await expect.poll(() => server.counts()['joined']).toBe(1)
-  expect(sockets).toHaveLength(2)
+  await expect.poll(() => sockets.length).toBe(2)
 })
 
 test('N17: a page that adopted the early socket rejoins after a server restart', async () => {
@@ -107,5 +107,5 @@ test('N17: the front page opens no socket, and openRoom opens its only socket be
   })`)
   expect(openedAtOnce).toBe(1)
   await expect.poll(() => server.counts()['joined']).toBe(1)
-  expect(sockets).toHaveLength(1)
+  await expect.poll(() => sockets.length).toBe(1)
 })

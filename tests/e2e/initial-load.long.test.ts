@@ -48,7 +48,7 @@ test('the front page opens when the cluster and list chunks fail to load, and cr
   await page.goto(site.url)
   const name = page.getByRole('textbox', { name: 'Name a new list' })
   await name.fill('Island weekend')
-  expect(missing).toHaveLength(2)
+  await expect.poll(() => missing).toHaveLength(2)
   await name.press('Enter')
   await page.getByRole('alert').getByText('This part of the page could not be loaded').waitFor()
 })
@@ -76,7 +76,7 @@ test("a page loads the encrypted keeper's chunk only for a list that is kept enc
   expect(requests).toBe(0)
   await createConnectedList(tab)
   await enableKeeper({ page: tab }, 'encrypted')
-  expect(requests).toBe(1)
+  await expect.poll(() => requests).toBe(1)
   await tab.close()
 })
 

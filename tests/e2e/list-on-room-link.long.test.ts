@@ -101,7 +101,7 @@ test('O21: a page whose path has the secret gets one warning, and a page that ca
     void [room.link, room.link]
     await room.leave()
   })`)
-  expect(warnings.filter((text) => text.includes("has the room's secret"))).toHaveLength(1)
+  await expect.poll(() => warnings.filter((text) => text.includes("has the room's secret"))).toHaveLength(1)
 
   const guest = await openListPage(`${(await environment.site()).url}examples/index.html`)
   await guest.addInitScript('delete Navigator.prototype.locks')

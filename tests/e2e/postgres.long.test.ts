@@ -230,7 +230,7 @@ describe.runIf(hasPostgres && hasRedis)('Servers with one database', () => {
       expect(await notice.getByRole('checkbox').count()).toBe(0)
       await notice.getByRole('button', { name: en.server.keepHere }).click()
       await untilAgreed(scenario, ben, 'Figs')
-      expect(frames.join()).toContain('"type":"keep"')
+      await expect.poll(() => frames.join()).toContain('"type":"keep"')
       expect(frames.join()).not.toContain(secretOf(ben))
     }))
 })

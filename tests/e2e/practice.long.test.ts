@@ -120,7 +120,7 @@ describe('practice', () => {
       expect(await narratorScripts(tab.requests)).toEqual([])
       await tab.cluster.click()
       await tab.page.getByRole('button', { name: 'Back' }).waitFor()
-      expect(await narratorScripts(tab.requests)).toHaveLength(1)
+      await expect.poll(() => narratorScripts(tab.requests)).toHaveLength(1)
     }))
 
   test('in practice, Home jumps to the start and End returns to the same last moment', () =>

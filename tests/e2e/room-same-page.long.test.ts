@@ -109,7 +109,7 @@ test('a second app in the same page is warned about, and the commands of both wo
   expect(
     await run(page, `const dice = await openRoom(${DICE}); return [await dice.do.roll(), await room.do.count()]`),
   ).toEqual([6, 1])
-  expect(warnings).toEqual([expect.stringMatching(/two apps .* \[take, count, .*\] and \[roll\]/)])
+  await expect.poll(() => warnings).toEqual([expect.stringMatching(/two apps .* \[take, count, .*\] and \[roll\]/)])
   await page.close()
 })
 
@@ -131,7 +131,7 @@ test("another app's link is warned about, by the commands of a connected member 
   const statements = `const own = await openRoom({ ...seats, link: '' }); await own.leave()
     await openRoom({ start: { board: [] }, commands: {}, link: own.link })`
   await run(page, statements)
-  expect(warnings[1]).toContain('[board] and [seats, count]')
+  await expect.poll(() => warnings[1]).toContain('[board] and [seats, count]')
   await page.close()
 })
 

@@ -73,9 +73,9 @@ test('O17: under vite, the players page holds separate persons, each command is 
   expect(await ben.evaluate(() => room.link)).toBe(server.resolvedUrls!.local[0] + new URL(page.url()).hash)
   await ben.evaluate(() => room.do['add']!(2))
   await framesOf(page, 'count 2')
-  expect(messages.filter((text) => text.includes('add('))).toEqual([
-    expect.stringMatching(/Ben: add\(2\) \| state.count: 0 → 2 \| leader: (Ada|Ben|<Cy>)/),
-  ])
+  await expect
+    .poll(() => messages.filter((text) => text.includes('add(')))
+    .toEqual([expect.stringMatching(/Ben: add\(2\) \| state.count: 0 → 2 \| leader: (Ada|Ben|<Cy>)/)])
 
   const opened = (): Promise<number[]> => Promise.all(frames.map((frame) => frame.evaluate(() => rooms.length)))
   save(appWith('times: (state, k) => (state.count *= k)'))
