@@ -13,14 +13,13 @@ import { PROTOCOL_SINCE } from '../../../shared/wire/protocol.ts'
 import { hasMet, membersIn } from '../../../shared/list-client/queries.ts'
 import { MergedTimeline } from './merged-timeline.ts'
 import { LegacyReports } from './legacy-reports.ts'
+import { GONE_AFTER_MS } from './missing-nodes.ts'
 
 const TICK_MS: Millis = 250
 /** Tick interval while the cluster is idle. Tabs then report at the same rate. */
 const IDLE_TICK_MS: Millis = 5_000
 /** How often the watch request is renewed. Tabs stop reporting after five seconds of activity without a renewal. */
 const RENEW_MS: Millis = 2_000
-/** A tab that is disconnected for this long is drawn as gone. */
-const GONE_AFTER_MS: Millis = 400
 /** Time after a tab is lost by which its peers have reported its last messages. */
 const FINAL_AFTER_MS: Millis = 2_000
 
@@ -81,14 +80,15 @@ export class TraceCollector {
 
   #tick(): void {
     const now = this.#clock.now()
-    const { routes, cluster } = this.#host
+    const { routes, cluster, hosted } = this.#host
     const peers = routes.peers.filter(({ hello }) => hello.cluster === cluster)
     for (const peer of peers) {
       if (peer.hello.protocol.max >= PROTOCOL_SINCE.trace) this.#requestTrace(peer, now)
       else if (cluster !== null) this.#addLegacyReports(peer, cluster, now)
     }
     this.#handleLostTabs(new Set(peers.map(({ tab }) => tab)), now)
-    this.timeline.tick(now, peers)
+    const own = hosted.map(({ id }) => id)
+    this.timeline.tick(now, peers, own)
     this.#changed(this.timeline)
     this.#isIdle = this.#host.idle.isIdle
     this.#cancelTick()

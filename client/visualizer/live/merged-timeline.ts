@@ -14,6 +14,7 @@ import type { SeenEvents } from '../../../shared/wire/trace-frames.ts'
 import { electionsOf, type Present, type TabEvents } from './past-elections.ts'
 import { inCausalOrder } from './causal-order.ts'
 import { GaplessPeriods } from './gapless-periods.ts'
+import { MissingNodes } from './missing-nodes.ts'
 import { isFullNodeView, unlessRedundant, mergeLogResets } from './node-views.ts'
 import { endOf, nodesIn, inferSilentNodes } from './silent-nodes.ts'
 
@@ -69,6 +70,7 @@ interface Reporter {
   readonly live: { readonly from: Millis; to: Millis }[]
   readonly gapless: GaplessPeriods
   isHere: boolean
+  /** The nodes that the tab has reported, and not stopped since. */
   readonly nodes: Set<NodeId>
 }
 
@@ -93,6 +95,9 @@ export class MergedTimeline {
   #needsRebuild = true
   /** The nodes of connected tabs. */
   #present: Present = { there: new Set(), awaited: new Set() }
+  readonly #missing = new MissingNodes()
+  /** The missing nodes whose end in the current timeline is inferred, because no report has it. */
+  #inferredEnds: ReadonlySet<NodeId> = new Set()
   #until: Millis = 0
 
   /** `isUnknown`: the node may be running in a tab that was not connected yet, so its silence means nothing. */
@@ -138,7 +143,11 @@ export class MergedTimeline {
       return
     }
     // Reports were lost while the tab was disconnected, so ignore further ones until a full node view arrives.
-    if (!reporter.isHere && !events.some((event) => event.is === 'turn' && isFullNodeView(event.now))) return
+    if (!reporter.isHere && !events.some((event) => event.is === 'turn' && isFullNodeView(event.now))) {
+      // A node's end counts regardless: stopping a node restarts the watch, and no later view mentions that node.
+      const ends = events.filter((event) => event.is === 'gone' && reporter.nodes.has(event.node))
+      return this.#accept(tab, reporter, ends)
+    }
     reporter.ahead = Math.max(reporter.ahead - DRIFT * (until - reporter.until), until - now)
     reporter.until = until
     const period = reporter.isHere ? reporter.live.at(-1) : undefined
@@ -147,13 +156,26 @@ export class MergedTimeline {
     reporter.gapless.add({ of, until, events })
     reporter.isHere = true
     this.#dropAssumed(tab)
-    for (const event of events) if ('node' in event) reporter.nodes.add(event.node)
+    this.#accept(tab, reporter, events)
+  }
+
+  #accept(tab: TabId, { nodes }: Reporter, events: readonly Event[]): void {
+    for (const event of events) {
+      if (event.is === 'gone') nodes.delete(event.node)
+      if (event.is !== 'turn') continue
+      nodes.add(event.node)
+      this.#missing.markRunning(event.node)
+    }
     this.#fresh.push(...events.map((event) => ({ tab, reported: event })))
   }
 
-  /** Advances the timeline as far as the connected tabs have reported. Call it periodically. */
-  tick(now: Millis, peers: readonly PeerTab[]): void {
+  /**
+   * Advances the timeline as far as the connected tabs have reported. Call it periodically. `own`: the nodes that this
+   * tab hosts.
+   */
+  tick(now: Millis, peers: readonly PeerTab[], own: readonly NodeId[]): void {
     this.#updatePresence(peers, now)
+    this.#missing.update([...own, ...this.#present.there], now)
     this.#updateOffsets()
     let until = now
     for (const [tab, reporter] of this.#reporters) {
@@ -263,10 +285,26 @@ export class MergedTimeline {
     if (
       this.#needsRebuild ||
       events.some((event) => 'node' in event && !this.#participants.has(event.node)) ||
+      this.#outdatesInferredEnds(events) ||
       this.#isRenamed
     ) {
       this.#rebuild()
     } else this.#append(inCausalOrder(events).map((event) => (event.at < ends ? { ...event, at: ends } : event)))
+    if (this.#missingButLive.length > 0) this.#rebuild()
+  }
+
+  /** True if a node whose end was inferred runs again, or if these events tell more about it. */
+  #outdatesInferredEnds(events: readonly Event[]): boolean {
+    return [...this.#inferredEnds].some(
+      (node) => !this.#missing.has(node) || events.some((event) => 'node' in event && event.node === node),
+    )
+  }
+
+  /** The nodes that the timeline's last frame shows as running, although no connected tab hosts them. */
+  get #missingButLive(): readonly NodeId[] {
+    const { nodes } = this.#timeline.frameAt(this.#timeline.ends)
+    const live = nodes.filter(({ state }) => state !== 'gone' && state !== 'unknown')
+    return live.map(({ id }) => id).filter((node) => this.#missing.has(node))
   }
 
   #thinOut(now: Millis): void {
@@ -308,6 +346,17 @@ export class MergedTimeline {
       (node, period) => this.#covers(node, period),
     )
     this.#append(events)
+    this.#endMissingNodes(events)
+  }
+
+  /** V9: ends each missing node after its last sign of life in `events`, which must be sorted by time. */
+  #endMissingNodes(events: readonly Event[]): void {
+    this.#inferredEnds = new Set(this.#missingButLive)
+    for (const node of this.#inferredEnds) {
+      const lastStep = events.findLast((event) => isTurnOf(node, event))
+      const { at } = endOf(node, lastStep?.at ?? this.#timeline.begins, events)
+      this.#timeline.add([{ is: this.#isUnknown(node) ? 'unknown' : 'gone', at, node }])
+    }
   }
 
   #covers(node: NodeId, { from, to }: Period): boolean {

@@ -15,6 +15,9 @@ const BROWSERS = {
   'by turns in two': (nth: number) => nth % 2,
 } as const
 
+export type BrowserLayout = keyof typeof BROWSERS
+export const BROWSER_LAYOUTS = Object.keys(BROWSERS) as readonly BrowserLayout[]
+
 export class SimTabs {
   readonly simulation: Simulation
   readonly cluster: Cluster
@@ -42,7 +45,7 @@ export class SimTabs {
   static async open(
     seed: number,
     count: number,
-    browsers: keyof typeof BROWSERS = 'one each',
+    browsers: BrowserLayout = 'one each',
     restAfter = Infinity,
     saves: readonly [number, number] = [0.5, 2],
   ): Promise<SimTabs> {

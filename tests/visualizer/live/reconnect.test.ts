@@ -48,7 +48,7 @@ async function openPanel() {
   report('t2', 'now', step('n2', FOLLOWER))
   report('t3', 'now', step('n3', FOLLOWER))
   await fixture.pass(300)
-  return { fixture, step, report, statesOf }
+  return { fixture, step, report, statesOf, collector }
 }
 
 test("a step that was lost with a link is taken from the tab's election history, even if the panel ticks before the next report", async () => {
@@ -79,4 +79,26 @@ test("a reconnected tab's election history does not overwrite a node that has be
   report('t2', 'now', step('n2', { ...FOLLOWER, term: 3 }))
   report('t2', 'past', ...history)
   expect(await statesOf('n3')).toEqual(['follower 2', 'candidate 3', 'leader 3'])
+})
+
+test('V9: a node that a tab stopped while its watch restarted is gone until another tab adopts it, and outlives the first tab', async () => {
+  const { fixture, step, report, collector } = await openPanel()
+  report('t2', 'now', step('n4', FOLLOWER))
+  await fixture.pass(100)
+  fixture.listener.down('t2')
+  fixture.connect('t2', CLUSTER, first('n2'))
+  const stoppedAt = fixture.clock.now()
+  report('t2', 'now', { is: 'gone', at: stoppedAt, node: 'n4' })
+  await fixture.pass(300)
+  fixture.connect('t4', CLUSTER, first('n4'))
+  await fixture.pass(300)
+  report('t4', 'now', step('n4', FOLLOWER))
+  await fixture.pass(300)
+  report('t2', 'now', step('n2', FOLLOWER))
+  fixture.listener.down('t2')
+  await fixture.pass(3_000)
+  collector.close()
+  const { timeline } = collector.timeline
+  const stateAt = (at: number) => timeline.frameAt(at).nodes.find(({ id }) => id === 'n4')?.state
+  expect([stateAt(stoppedAt + 100), stateAt(timeline.ends)]).toEqual(['gone', 'up'])
 })

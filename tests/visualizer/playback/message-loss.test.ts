@@ -105,7 +105,7 @@ describe('the merged reports of real tabs', () => {
     const events = [fullView(0, 'ana'), ...ofAna]
     for (const [of, at, some] of ofBen) merged.handleReport('b', { cluster: CLUSTER, of, until: at, events: some }, at)
     merged.handleReport('a', { cluster: CLUSTER, of: 'now', until, events }, until)
-    merged.tick(until, [])
+    merged.tick(until, [], [])
     return merged.timeline
   }
   const sent = [sends(1_000, 'a'), sends(1_050, 'later'), END]
