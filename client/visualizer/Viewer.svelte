@@ -315,6 +315,8 @@
     inset-inline-end: var(--s4);
     top: var(--s4);
     z-index: 1;
+    /* A long legend can reach the buttons beside the clock. */
+    pointer-events: none;
   }
   /* The partition line may run behind the legend. */
   .legend > :global(p > span) {

@@ -42,7 +42,7 @@ function scrub(
       const hasCross = document.querySelector('.mesh path.lost') !== null
       if (hasCross) drawn.crosses++
       const legend = document.querySelector('p.legend')!.textContent
-      if (legend.includes('lost message') !== hasCross) throw new Error(`cross: ${hasCross}, legend: ${legend}`)
+      if (legend.includes('lost') !== hasCross) throw new Error(`cross: ${hasCross}, legend: ${legend}`)
     }
     return drawn
   }, limits)

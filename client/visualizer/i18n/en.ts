@@ -148,7 +148,7 @@ export const en = {
     response: 'response',
     edit: 'edit',
     other: 'other message',
-    lost: 'lost message',
+    lost: 'lost',
   },
 
   /** Timeline labels for user actions. */
