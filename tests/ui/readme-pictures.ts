@@ -54,6 +54,7 @@ async function takeCluster(browser: Browser, url: string): Promise<void> {
   for (const other of [await context.newPage(), await context.newPage()]) await other.goto(page.url())
   await page.bringToFront()
   await page.getByRole('button', { name: '3 tabs, all connected' }).click()
+  await page.getByRole('button', { name: 'Got it' }).click()
   await page.waitForFunction(() => window.flotilla.status()!.voters.length === 3)
   for (const line of ['Tent', 'Stove', 'Map']) await enter(page, 'Add an item', line)
   await page.locator('.strip i:not(.open)', { hasText: 'Map' }).nth(2).waitFor()
