@@ -13,7 +13,7 @@
   import { displayName } from '../i18n/default-names.ts'
   import { saveAsFile } from '../ui/browser/download.ts'
   import type { TabBadge, Person, Tab } from '../view.ts'
-  import { CLUSTER, numbered } from '../ui/messages/cluster.ts'
+  import { CLUSTER, nameOfTab, numbered } from '../ui/messages/cluster.ts'
   import { isolate } from '../ui/messages/user-text.ts'
   import Choice from '../ui/components/Choice.svelte'
   import { clusterViewAt } from './cluster-at-time.ts'
@@ -148,6 +148,16 @@
     return node === undefined ? null : names(node.id)
   }
 
+  /** A node that another tab has adopted (K2) is running, so its closed tab would otherwise seem to be open. */
+  function noteOf(tab: Tab): string | null {
+    const node = nodeOf(tab)
+    if (node === null || !isLive) return null
+    const hosts = ({ id, me }: Tab): boolean =>
+      me ? host.hosted.some((one) => one.id === node) : host.routes.tabOf(node) === id
+    const adopter = clusterView.tabs.find((one) => nodeOf(one) !== node && hosts(one))
+    return adopter === undefined ? null : REAL.adopted(nameOf(adopter) ?? nameOfTab(adopter))
+  }
+
   function drawn(tab: Tab): DrawnNode | undefined {
     const node = nodeOf(tab)
     return frame.nodes.find(({ id }) => id === node)
@@ -221,7 +231,7 @@
   without={UNSUPPORTED_TOOLS}
 />
 
-{#snippet side()}{@render table({ nameOf, log })}<LogKey />
+{#snippet side()}{@render table({ nameOf, noteOf, log })}<LogKey />
   <p>{REAL.earlier}</p>{/snippet}
 {#snippet guide()}
   <LiveGuide

@@ -307,3 +307,20 @@ test("a saved recording has the same sequence of states as each tab's own transi
       })
     })
   }))
+
+test("V9: the cluster panel's table says that a crashed tab is closed while another tab runs its node", () =>
+  environment.play(async (scenario) => {
+    const tabs = await scenario.cluster(['A', 'B', 'A'], 'Trip')
+    const { voters } = (await tabs[1]!.status())!
+    const isFirstVoter = voters.includes((await tabs[0]!.status())!.id!)
+    const [voter, sibling] = isFirstVoter ? [tabs[0]!, tabs[2]!] : [tabs[2]!, tabs[0]!]
+    await sibling.cluster.click()
+    await sibling.page.locator('.strip').nth(2).waitFor()
+    await voter.crash()
+    await tabs[1]!.cluster.click()
+    await sibling.add('Tent')
+    for (const { page } of [sibling, tabs[1]!]) {
+      await page.locator('.strip', { hasText: 'Tent' }).nth(2).waitFor()
+      await page.getByRole('rowheader', { name: /Closed; .+ runs its node/ }).waitFor()
+    }
+  }))

@@ -82,7 +82,7 @@
       </thead>
       <tbody>
         {#each tabs as tab (tab.id)}
-          {const device = $derived(deviceOfTab(tab))}
+          {const note = $derived(details?.noteOf(tab) ?? deviceOfTab(tab))}
           <tr data-role={tab.reach === 'unknown' ? 'unknown' : roleOf(tab)} class={{ lost: tab.reach === 'lost' }}>
             <td class="tab"><Boat is={shape(tab)} hue={hueOf(tab)} size={22} /><code>{tab.code}</code></td>
             <th scope="row">
@@ -90,7 +90,7 @@
                 {#if isKnown(tab)}<Flag flag={tab.person.flag} size={16} />{/if}
                 <span>
                   <UserText text={labelOfTab(details?.nameOf(tab) ?? nameOfTab(tab), tab.me)} />
-                  {#if device !== null}<small>{device}</small>{/if}
+                  {#if note !== null}<small><UserText text={note} /></small>{/if}
                 </span>
               </span>
             </th>

@@ -24,6 +24,8 @@ import type {
 export interface ClusterRowDetails {
   /** The tab's name in the diagram, which also numbers the unknown tabs. Null if it is not drawn. */
   readonly nameOf: (tab: Tab) => string | null
+  /** Says which tab runs the node of this one, if that has closed. It replaces the device below the name. */
+  readonly noteOf: (tab: Tab) => string | null
   /** Renders the tail of the tab's log. */
   readonly log: Snippet<[Tab]>
 }

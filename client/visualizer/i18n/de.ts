@@ -264,6 +264,7 @@ export const de: VisualizerTexts = {
     beside: 'Neben der Liste zeigen',
     save: 'Aufnahme speichern',
     saved: 'Aufnahme eines Clusters',
+    adopted: (host) => `Geschlossen; ${host} führt seinen Knoten aus`,
     earlier: 'Änderungen vor dem Öffnen dieser Ansicht haben keinen Zeitstempel.',
     practiceOnly: 'Die Werkzeuge wirken nur in der Übung, damit sie keine echte Liste stören.',
     practice: 'Übung öffnen',

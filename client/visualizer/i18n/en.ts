@@ -47,6 +47,7 @@ export const en = {
     beside: 'Show beside list',
     save: 'Save recording',
     saved: 'Cluster recording',
+    adopted: (host: string) => `Closed; ${host} runs its node`,
     earlier: 'Edits made before you opened this panel have no timestamp.',
     practiceOnly: 'The tools work only in practice, so they cannot disrupt a real list.',
     practice: 'Open practice',

@@ -263,6 +263,7 @@ export const es: VisualizerTexts = {
     beside: 'Junto a la lista',
     save: 'Guardar grabación',
     saved: 'Grabación de un clúster',
+    adopted: (host) => `Cerrada; ${host} ejecuta su nodo`,
     earlier: 'Los cambios de antes de abrir esto aparecen sin su hora.',
     practiceOnly: 'Las herramientas solo funcionan en la práctica, para no afectar a una lista real.',
     practice: 'Abrir la práctica',

@@ -271,6 +271,7 @@ export const fr: VisualizerTexts = {
     beside: 'À côté de la liste',
     save: 'Exporter l’enregistrement',
     saved: 'Enregistrement d’un cluster',
+    adopted: (host) => `Fermé ; ${host} exécute son nœud`,
     earlier: 'Les modifications faites avant l’ouverture de ce panneau apparaissent sans leur heure.',
     practiceOnly: 'Les outils ne fonctionnent que dans l’entraînement, pour ne pas perturber une vraie liste.',
     practice: 'Ouvrir l’entraînement',

@@ -252,6 +252,7 @@ export const ja: VisualizerTexts = {
     beside: 'リストの横に表示',
     save: '記録を保存',
     saved: 'クラスターの記録',
+    adopted: (host) => `閉じたタブ。ノードは${host}が実行中`,
     earlier: 'ここを開く前の編集には時刻がありません。',
     practiceOnly: '本物のリストを分断しないように、ツールは練習でだけ使えます。',
     practice: '練習を開く',
