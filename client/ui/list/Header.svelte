@@ -12,16 +12,18 @@
   interface Props {
     line: 'solid' | 'dashed' | 'still'
     joinIndicator?: JoinIndicator | null
-    /** The search field while it is open, next to the home link. On a phone it fills the header. */
-    search?: Snippet | null
+    /** Rendered next to the home link: the search field, or the name of the page. */
+    search?: Snippet
+    /** The search field is open. On a phone it then fills the header. */
+    isSearching?: boolean
     children: Snippet
   }
-  let { line, joinIndicator = null, search = null, children }: Props = $props()
+  let { line, joinIndicator = null, search, isSearching = false, children }: Props = $props()
 
   let progressWidth = $derived(`max(${joinIndicator?.along ?? 0} * (100% - var(--harbour)), var(--berth))`)
 </script>
 
-<header class={['masthead', line, { searching: search !== null, joining: joinIndicator !== null }]}>
+<header class={['masthead', line, { searching: isSearching, joining: joinIndicator !== null }]}>
   <a class="home" href="./" aria-label={GENERAL.allLists}><Logo /><span class="back wide">{GENERAL.allLists}</span></a>
   {@render search?.()}
   <span class="grow"></span>

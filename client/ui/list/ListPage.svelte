@@ -240,8 +240,10 @@
   data-health={view.clusterView.health}
   data-at={list.at}
 >
-  {#snippet searchField()}<SearchField {controls} onclose={endSearch} />{/snippet}
-  <Header {line} joinIndicator={joinIndicatorOf(view)} search={controls.search === null ? null : searchField}>
+  <Header {line} joinIndicator={joinIndicatorOf(view)} isSearching={controls.search !== null}>
+    {#snippet search()}
+      {#if controls.search !== null}<SearchField {controls} onclose={endSearch} />{/if}
+    {/snippet}
     {#if list.at !== 'looking' && view.replacement?.isReplaced !== true}
       <ClusterButton
         {clusterView}
