@@ -27,7 +27,9 @@ test.skipIf(!isPosix)(
       await scenario.settled([ana!, ben!])
       await killMachine(await environment.machine('B'))
       await ana!.add('Stove')
-      await ana!.edit('Tent', 'Large tent')
+      // Not in the editor: Chromium flushes localStorage late, so after the kill the draft could reopen the editor, and a
+      // row shows no conflict while it is edited.
+      await ana!.page.evaluate(() => window.flotilla.edit(window.flotilla.items()[0]!.id, 'Large tent'))
       await untilAgreed(scenario, ana!, 'Stove', 'Large tent')
       // The leader of two browsers continues as the only voter (A7, E19).
       const { id, voters } = (await ana!.status())!
