@@ -27,6 +27,7 @@ const COMMITS = {
   '1.1.0': '763ef553',
   '1.1.1': 'c347e37b',
   '1.1.2': 'f3bd27f2',
+  '1.1.3': '5f49d6f0',
 } as const
 const released = {
   '0.6.0': unpackReleasedPrograms(COMMITS['0.6.0']),
@@ -35,6 +36,7 @@ const released = {
   '1.1.0': unpackReleasedPrograms(COMMITS['1.1.0']),
   '1.1.1': unpackReleasedPrograms(COMMITS['1.1.1']),
   '1.1.2': unpackReleasedPrograms(COMMITS['1.1.2']),
+  '1.1.3': unpackReleasedPrograms(COMMITS['1.1.3']),
 }
 /** Each test starts its own servers. */
 const environment = new TestEnvironment(async () => ({ url: 'http://localhost/', close: async () => {} }))
@@ -97,8 +99,9 @@ describe.runIf(hasPostgres && hasRedis)('Servers with one database', () => {
       ['1.0.0', 'current'],
       ['1.1.0', 'current'],
       ['1.1.1', 'current'],
+      ['1.1.2', 'current'],
     ),
-    ['1.1.2', 'current'],
+    ['1.1.3', 'current'],
   ] as const)(
     'K60, K63: a list and a game of a %s and a %s page outlast a killed server, a killed database and a rolling deployment',
     (annBuild, benBuild) =>

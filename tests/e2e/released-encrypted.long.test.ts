@@ -5,6 +5,7 @@ import { en } from '../../client/i18n/en.ts'
 import {
   newFolder,
   RELEASED_1_1_2,
+  RELEASED_1_1_3,
   RELEASED_ENCRYPTED,
   RELEASED_STABLE,
   RELEASED_WITH_FULL_STATE,
@@ -36,6 +37,7 @@ const RELEASES = [
   ['763ef553', 'released-browsers-11', RELEASED_WITH_SCRIPTS],
   ['c347e37b', 'released-browsers-12', RELEASED_WITH_RANKS],
   ['f3bd27f2', 'released-browsers-13', RELEASED_1_1_2],
+  ['5f49d6f0', 'released-browsers-14', RELEASED_1_1_3],
 ] as const
 
 /** The released server, with the current page. */
@@ -89,7 +91,7 @@ describe.each(RELEASES)('release %s', (build, file, folders) => {
     }))
 
   const servers = ['current', 'released'] as const
-  test.each(build === 'f3bd27f2' ? servers : oldPairings(...servers))(
+  test.each(build === '5f49d6f0' ? servers : oldPairings(...servers))(
     'K40: a released page and a current one share an encrypted list on a %s server, with either as the holder',
     (server) =>
       environments[server].play(async (scenario) => {

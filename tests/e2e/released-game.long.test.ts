@@ -9,6 +9,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import {
   newFolder,
   RELEASED_1_1_2,
+  RELEASED_1_1_3,
   RELEASED_STABLE,
   RELEASED_WITH_FULL_STATE,
   RELEASED_WITH_RANKS,
@@ -27,8 +28,8 @@ import type { Tab } from '../support/tab.ts'
 
 type Release = (typeof RELEASES)[number]
 
-const RELEASES = ['eb13f229', '94e200c8', 'd78f125e', '763ef553', 'c347e37b', 'f3bd27f2'] as const
-const PAIRED = [...oldPairings('94e200c8', 'd78f125e', '763ef553', 'c347e37b'), 'f3bd27f2'] as const
+const RELEASES = ['eb13f229', '94e200c8', 'd78f125e', '763ef553', 'c347e37b', 'f3bd27f2', '5f49d6f0'] as const
+const PAIRED = [...oldPairings('94e200c8', 'd78f125e', '763ef553', 'c347e37b', 'f3bd27f2'), '5f49d6f0'] as const
 /** The gate continues every release's game in its own example, but only the oldest and the newest in the current one. */
 const UPGRADED = ['eb13f229', ...PAIRED] as const
 const FOLDERS = {
@@ -38,6 +39,7 @@ const FOLDERS = {
   '763ef553': RELEASED_WITH_SCRIPTS,
   c347e37b: RELEASED_WITH_RANKS,
   f3bd27f2: RELEASED_1_1_2,
+  '5f49d6f0': RELEASED_1_1_3,
 }
 const released = {
   eb13f229: unpackReleasedPrograms('eb13f229'),
@@ -46,6 +48,7 @@ const released = {
   '763ef553': unpackReleasedPrograms('763ef553'),
   c347e37b: unpackReleasedPrograms('c347e37b'),
   f3bd27f2: unpackReleasedPrograms('f3bd27f2'),
+  '5f49d6f0': unpackReleasedPrograms('5f49d6f0'),
 }
 afterAll(() => RELEASES.forEach((build) => released[build].remove()))
 

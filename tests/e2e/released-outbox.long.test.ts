@@ -62,7 +62,7 @@ async function expectEachEditOnce(scenario: Scenario, build: Build, machine: str
   await expect.poll(outbox).toEqual([])
 }
 
-test.each([UNRANKED, 'c347e37b', 'f3bd27f2'] as const)(
+test.each([UNRANKED, 'c347e37b', 'f3bd27f2', '5f49d6f0'] as const)(
   'C5: pending edits of five pages of %s are each agreed once by the current page',
   (build) =>
     play(build, async (scenario, stored) => {
@@ -73,7 +73,7 @@ test.each([UNRANKED, 'c347e37b', 'f3bd27f2'] as const)(
     }),
 )
 
-test.each([...oldPairings(UNRANKED, 'c347e37b'), 'f3bd27f2'] as const)(
+test.each([...oldPairings(UNRANKED, 'c347e37b', 'f3bd27f2'), '5f49d6f0'] as const)(
   'C5: pending edits of five current pages are each agreed once by the page of %s',
   (build) =>
     play(build, async (scenario) => {

@@ -14,7 +14,7 @@ type Build = Release | 'current'
 const DEADLINE = { timeout: 60_000 }
 const LARGE_RESULT = 20_000
 const BATCH = 50
-const RELEASES = [...oldPairings('0.6.0', '0.7.0', '1.0.0', '1.1.0', '1.1.1'), '1.1.2'] as const
+const RELEASES = [...oldPairings('0.6.0', '0.7.0', '1.0.0', '1.1.0', '1.1.1', '1.1.2'), '1.1.3'] as const
 
 const released = {
   '0.6.0': unpackReleasedPrograms('eb13f229'),
@@ -23,6 +23,7 @@ const released = {
   '1.1.0': unpackReleasedPrograms('763ef553'),
   '1.1.1': unpackReleasedPrograms('c347e37b'),
   '1.1.2': unpackReleasedPrograms('f3bd27f2'),
+  '1.1.3': unpackReleasedPrograms('5f49d6f0'),
 }
 const rooms = new RoomEnvironment()
 const opened: RoomTab[] = []
@@ -171,9 +172,11 @@ test.each([
     ['current', '1.1.0'],
     ['1.1.1', 'current'],
     ['current', '1.1.1'],
+    ['1.1.2', 'current'],
+    ['current', '1.1.2'],
   ),
-  ['1.1.2', 'current'],
-  ['current', '1.1.2'],
+  ['1.1.3', 'current'],
+  ['current', '1.1.3'],
 ] as const)(
   'O27a, O27d: kept moves keep their places when a %s page returns from `goOn` with more moves to a %s holder',
   async (goesOn, holds) => {

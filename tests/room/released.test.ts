@@ -83,6 +83,7 @@ test.each([
   ['763ef553', 'released-room-11'],
   ['c347e37b', 'released-room-12'],
   ['f3bd27f2', 'released-room-13'],
+  ['5f49d6f0', 'released-room-14'],
 ])(
   'O13: a room stored by build %s opens with its full state, and fires only the timer that was still due',
   async (_, file) => {

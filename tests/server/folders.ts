@@ -99,6 +99,9 @@ export const RELEASED_WITH_RANKS = readFixture('released-folders-12') as typeof 
 /** Written by release f3bd27f2 (1.1.2), like `RELEASED_WITH_RANKS`. Its browsers are `released-browsers-13`. */
 export const RELEASED_1_1_2 = readFixture('released-folders-13') as typeof RELEASED_WITH_ROOMS
 
+/** Written by release 5f49d6f0 (1.1.3), like `RELEASED_1_1_2`. Its browsers are `released-browsers-14`. */
+export const RELEASED_1_1_3 = readFixture('released-folders-14') as typeof RELEASED_WITH_ROOMS
+
 /**
  * A folder with one encrypted list in the first format: a later checkpoint, records after it, and an incomplete record.
  * Never regenerate it.

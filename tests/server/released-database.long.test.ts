@@ -12,7 +12,7 @@ import { emptyPage, spawnServer } from '../support/site.ts'
 import { OK, part, refused, roomHolder, storeSocket } from './store-socket.ts'
 import { DATABASE } from './stores.ts'
 
-const RELEASES = ['94e200c8', 'd78f125e', '763ef553', 'c347e37b', 'f3bd27f2'] as const
+const RELEASES = ['94e200c8', 'd78f125e', '763ef553', 'c347e37b', 'f3bd27f2', '5f49d6f0'] as const
 /** The releases whose own server runs too. */
 const PAIRED = [...oldPairings(...RELEASES.slice(0, -1)), RELEASES.at(-1)!]
 

@@ -80,8 +80,8 @@ async function usedFolder() {
 }
 
 test.each([
-  'f3bd27f2',
-  ...oldPairings('c347e37b', '763ef553', 'd78f125e', '94e200c8', 'eb13f229', '569c7f13'),
+  '5f49d6f0',
+  ...oldPairings('f3bd27f2', 'c347e37b', '763ef553', 'd78f125e', '94e200c8', 'eb13f229', '569c7f13'),
 ] as const)(
   'K30, K54a: a server of %s serves a folder of this build, and an unused room that gets a move there no longer gives way',
   async (release) => {

@@ -1,5 +1,5 @@
 /**
- * Tests that only pair the current code with running code of a release before 1.1.2 are registered in
+ * Tests that only pair the current code with running code of a release before 1.1.3 are registered in
  * `npm test -- --release`, and when their file is chosen by name. The gate must still open each release's profiles and
  * folders, and run its programs on the current library.
  */

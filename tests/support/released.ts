@@ -63,8 +63,8 @@ export interface ReleasedOutbox {
 /**
  * The released builds, by commit. The first is 0.1.0 (protocol 3), the second creates lists at level 3, the third has
  * protocol 6 and level 4, the fourth protocol 7, and the fifth (0.4.0) protocol 9 and level 6. The sixth
- * is 0.5.0, the seventh 0.6.0, the eighth 0.7.0, the ninth 1.0.0, the tenth 1.1.0, the eleventh 1.1.1, and the twelfth
- * 1.1.2. A build's position gives the number of its fixtures, so only append.
+ * is 0.5.0, the seventh 0.6.0, the eighth 0.7.0, the ninth 1.0.0, the tenth 1.1.0, the eleventh 1.1.1, the twelfth
+ * 1.1.2, and the thirteenth 1.1.3. A build's position gives the number of its fixtures, so only append.
  */
 export const BUILDS = [
   'd1d1027',
@@ -79,6 +79,7 @@ export const BUILDS = [
   '763ef553',
   'c347e37b',
   'f3bd27f2',
+  '5f49d6f0',
 ] as const
 export type Build = (typeof BUILDS)[number]
 
