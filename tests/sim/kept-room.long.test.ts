@@ -117,3 +117,9 @@ test.each([
 ])('seed %i: %s', async (seed) => {
   expect((await runKeptRoomSeed({ seed })).violation).toBeNull()
 })
+
+test('O36b: the keeper forces a new cluster without goOn if the log is lost while a page with `create` is open', async () => {
+  const { violation, coverage } = await runKeptRoomSeed({ seed: 52_011 })
+  expect(violation).toBeNull()
+  expect([coverage['new cluster by a holder with create'], coverage['goOn']]).toEqual([1, undefined])
+})

@@ -23,7 +23,7 @@ import type { RoomTab } from './tab.ts'
 const NOT_EARLY = "a kept room's timer does not fire early"
 const SERVER_TIME = "a kept room's time is the server's, unless a tab has led with a later one"
 export const NO_GO_ON = 'nobody needs goOn while the server has the log'
-const NO_NEW_CLUSTER = 'only goOn, a restored log or large results start a new cluster'
+const NO_NEW_CLUSTER = 'only goOn, create after a lost log, a restored log or large results start a new cluster'
 const KEPT_IS_SEEN = 'a lone visitor sees every command that was agreed while the room was kept'
 const UNUSED = 'a log that is declared unused has no command'
 const STORED_FIRST = 'the server stores an entry that is marked as kept before any tab has it'
@@ -60,6 +60,8 @@ export class KeptRoomChecker {
   /** The alarms that were set while `room.kept` was true, since the last fault of the log. */
   readonly #keptAlarms = new Set<string>()
   readonly #claims = new Map<string, { readonly tab: RoomTab; readonly square: string; hasWon: boolean }>()
+  /** After a loss of the log, a page with `create` that runs the keeper consents to one new cluster (O36b). */
+  #consent: 'not needed' | 'needed' | 'given' = 'not needed'
 
   constructor(deployment: KeptRoomDeployment) {
     const { simulation, machines } = deployment
@@ -76,6 +78,7 @@ export class KeptRoomChecker {
   duringLogFault(fault: () => void): void {
     this.allowTabClocks()
     this.forgetLog()
+    this.#consent = 'needed'
     this.commands.duringStorageFault(this.#server, fault)
   }
 
@@ -96,15 +99,13 @@ export class KeptRoomChecker {
     const { page, client } = tab
     const cluster = client?.host.cluster ?? null
     if (tab.visit.isWithdrawn === true) return
+    if (this.#consent === 'needed' && this.#deployment.holder?.visit.create === true) this.#consent = 'given'
     if (client === null || cluster === null || client.isSwitching || client.replica.lastApplied === 0) return
     if (restored === 0 && client.host.main !== null) this.#checkStoredFirst(page.name, cluster, client.host.main.log)
     const position = `${client.replica.lastApplied} of ${cluster}`
     if (this.#positions.get(tab) === position) return
     this.#positions.set(tab, position)
-    this.clusters.add(cluster)
-    if (this.clusters.size > 1 && !this.mayFork && !this.hasLargeResults) {
-      simulation.fail(NO_NEW_CLUSTER, `${page.name} is in ${cluster}`)
-    }
+    if (!this.clusters.has(cluster)) this.#handleNewCluster(page.name, cluster)
     const state = client.replica.agreed as Game
     this.commands.handleState(page, state)
     for (const [place, id] of state.played.entries()) this.#deployment.order.applied(id, place, cluster)
@@ -214,6 +215,14 @@ export class KeptRoomChecker {
         simulation.fail(ANSWERS_HOLD, `${id} ${hasWon ? 'won' : 'lost'}, and ${square} has ${state.squares[square]}`)
       }
     }
+  }
+
+  #handleNewCluster(who: string, cluster: string): void {
+    this.clusters.add(cluster)
+    if (this.clusters.size === 1 || this.mayFork || this.hasLargeResults) return
+    if (this.#consent !== 'given') return this.#deployment.simulation.fail(NO_NEW_CLUSTER, `${who} is in ${cluster}`)
+    this.#consent = 'not needed'
+    this.#deployment.cover('new cluster by a holder with create')
   }
 
   /**
