@@ -69,3 +69,8 @@ describe.each(THEMES)('UI 4 contrast, %s', (_, theme) => {
     expect(worst('edge', ['paper', 'raised'], theme)).toBeGreaterThanOrEqual(3.15)
   })
 })
+
+test('the page tells Dark Reader to leave its colours alone', () => {
+  const html = readFileSync(new URL('../../client/index.html', import.meta.url), 'utf8')
+  expect(html.split('</head>')[0]).toContain('<meta name="darkreader-lock" />')
+})
