@@ -43,7 +43,7 @@ const CHECK = `
           var wanted = [].concat(navigator.languages || navigator.language, 'en')
           try { wanted.unshift(localStorage.getItem('flotilla-language')) } catch (blocked) {}
           var code = wanted
-            .map(function (tag) { return String(tag).toLowerCase().split('-')[0] })
+            .map(function (tag) { return String(tag).toLowerCase().split(/[^a-z]/)[0] })
             .filter(function (code) { return messages.hasOwnProperty(code) })[0]
           document.write('${HEAD}' + messages[code] + '<plaintext hidden>')
           document.body.style.cssText = '${STYLE}'

@@ -2,6 +2,7 @@
  * Locale-specific formatting of numbers, plurals, lists and dates. The `Intl` formatters are created lazily, because
  * each delays the page load by a few milliseconds.
  */
+import { browserLanguages } from './browser-languages.ts'
 
 export interface LocaleFormat {
   readonly number: (n: number) => string
@@ -16,8 +17,7 @@ export interface LocaleFormat {
 
 /** If `language` has no region, the browser's region (as in "de-CH" or "ar-EG") determines digits and separators. */
 export function localeFormat(language: string): LocaleFormat {
-  const regional = typeof navigator === 'undefined' ? [] : navigator.languages
-  const locale = regional.find((one) => one.startsWith(`${language}-`)) ?? language
+  const locale = browserLanguages().find((one) => one.startsWith(`${language}-`)) ?? language
   let numbers: Intl.NumberFormat | undefined
   return {
     number: (n) => (numbers ??= new Intl.NumberFormat(locale)).format(n),

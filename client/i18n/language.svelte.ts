@@ -3,6 +3,7 @@
  * language changes. English is bundled with the page; the other dictionaries load on demand.
  */
 import { read, write } from '../storage/web-storage.ts'
+import { browserLanguages } from './browser-languages.ts'
 import { en, type Texts } from './en.ts'
 
 /** Each language's native name. */
@@ -66,7 +67,8 @@ class Language {
   /** The chosen language, or else the first of the browser's languages that has a dictionary. */
   get #wanted(): Code {
     if (this.#choice !== 'browser') return this.#choice
-    return navigator.languages.map((language) => language.toLowerCase().split('-')[0]).find(isCode) ?? 'en'
+    const codes = browserLanguages().map((tag) => tag.split('-')[0])
+    return codes.find(isCode) ?? 'en'
   }
 
   async #load(): Promise<void> {

@@ -29,7 +29,7 @@ function collatorFor(locale: string | undefined): Intl.Collator {
   try {
     return new Intl.Collator(locale, { numeric: true })
   } catch {
-    // Some browsers report a malformed language tag, such as "en-US@posix".
+    // A script may pass on the browser's malformed language tag, such as "en-US@posix".
     return new Intl.Collator(undefined, { numeric: true })
   }
 }

@@ -41,6 +41,7 @@ test.each(Object.keys(TOO_OLD))('the message for an old browser names every vers
 test.each([
   ['the first of its languages that the page has', { languages: ['pt-BR', 'DE-at', 'fr'] }, null, 'de'],
   ['English if the page has none of its languages', { languages: ['pt', 'constructor'] }, null, 'en'],
+  ['the language of a malformed tag', { languages: ['de_DE@euro'] }, null, 'de'],
   ['its only language if it has no list of languages', { language: 'es-MX' }, null, 'es'],
   ['the language that its user chose on the page', { languages: ['de'] }, 'ja', 'ja'],
 ])('an old browser gets the message in %s', (_, navigator, chosen, code) => {

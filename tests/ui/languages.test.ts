@@ -1,9 +1,10 @@
 /** Every dictionary has all the English entries, with the same arguments in them. */
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { ar } from '../../client/i18n/ar.ts'
 import { de } from '../../client/i18n/de.ts'
 import { en, type Texts } from '../../client/i18n/en.ts'
 import { es } from '../../client/i18n/es.ts'
+import { localeFormat } from '../../client/i18n/format.ts'
 import { fr } from '../../client/i18n/fr.ts'
 import { ja } from '../../client/i18n/ja.ts'
 import { LANGUAGES } from '../../client/i18n/language.svelte.ts'
@@ -101,3 +102,12 @@ test.each([
   expect(forms(counted.line)).toBe(count)
   expect(forms(toasts.added)).toBe(count)
 })
+
+test.each(['de-AT@euro', 'de_AT.UTF-8', 'de-AT;q=0.9', ' DE-at', 'de-AT-', 'de-AT-x', 'de-AT-AT', 'de-AT,en'])(
+  "dates follow the region of the browser's malformed language tag %j",
+  (tag) => {
+    vi.stubGlobal('navigator', { languages: ['', 'C', '*', 'de-', 'de--CH', tag] })
+    onTestFinished(() => void vi.unstubAllGlobals())
+    expect(localeFormat('de').date(new Date(2027, 0, 3), false)).toBe('3. Jänner')
+  },
+)

@@ -134,3 +134,14 @@ describe('UI 6 other languages', { timeout: 60_000 }, () => {
     expect(Object.fromEntries(found)).toEqual({})
   })
 })
+
+test.each(['de-DE@euro', 'de_DE.UTF-8'])(
+  'a browser with the malformed language tag %s gets the list in German',
+  async (tag) => {
+    const page = await openPage('state=list')
+    await page.addInitScript((tag) => Object.defineProperty(navigator, 'languages', { value: [tag] }), tag)
+    await page.reload()
+    await page.getByText('12 Einträge').waitFor()
+    expect(await langAndDir(page)).toEqual(['de', 'ltr'])
+  },
+)

@@ -5,6 +5,7 @@ import type { MenuEntry } from './Menu.svelte'
 import { copyText, narrow } from '../browser/clipboard-and-files.ts'
 import { languageEntry, themeEntry } from './setting-entries.ts'
 import { settings } from '../settings.svelte.ts'
+import { browserLanguages } from '../../i18n/browser-languages.ts'
 import { language } from '../../i18n/language.svelte.ts'
 import { countItems } from '../../text/heading.ts'
 import { asMessage } from '../../text/message.ts'
@@ -229,7 +230,7 @@ function pushEntries({ isOn, problem }: PushSetting, controls: Controls): readon
 
 /** Unless the user chose a language, the browser's decides, also if the page has no dictionary for it. */
 function sortLocale(): string {
-  return language.choice === 'browser' ? navigator.language : language.code
+  return language.choice === 'browser' ? (browserLanguages()[0] ?? language.code) : language.code
 }
 
 function allDoneEntries(done: number, controls: Controls): readonly MenuEntry[] {

@@ -1,4 +1,5 @@
 /** The input of an import dialog: pasted text or files, read and parsed. */
+import { browserLanguages } from '../../i18n/browser-languages.ts'
 import {
   checkPasted,
   readFiles,
@@ -57,7 +58,7 @@ export class Sources {
     const unread: Unread[] = []
     this.type('')
     this.files = names
-    const read = await readFiles(what, this.#target, navigator.languages, (one) => unread.push(one))
+    const read = await readFiles(what, this.#target, browserLanguages(), (one) => unread.push(one))
     // Ignore the result if the user has chosen another source in the meantime.
     if (this.files !== names) return
     this.#read = read
