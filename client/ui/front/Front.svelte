@@ -187,7 +187,7 @@
   {/if}
 </main>
 
-{#if screen.lists !== null}<DropZone ontake={handleDropOrPaste} />{/if}
+<DropZone isEnabled={screen.lists !== null} ontake={handleDropOrPaste} />
 {#if menu !== null}
   {const { of, opener } = $derived(menu)}
   <Menu
@@ -246,22 +246,25 @@
 {:else if sheet?.is === 'save-all'}
   <Lazy load={parts.saveAll} props={{ lists: screen.lists ?? [], copyOf: screen.copyOf, onclose }} />
 {:else if sheet?.is === 'bring-in'}
-  <Lazy
-    load={parts.newLists}
-    props={{
-      what: sheet.what,
-      linksIn: screen.linksIn,
-      onlinks: (found) => {
-        onclose()
-        onaction({ do: 'add-links', found })
-      },
-      onadd: (lists) => {
-        onclose()
-        onaction({ do: 'create-all', lists })
-      },
-      onclose,
-    }}
-  />
+  <!-- Another file may be dropped on the open sheet. -->
+  {#key sheet}
+    <Lazy
+      load={parts.newLists}
+      props={{
+        what: sheet.what,
+        linksIn: screen.linksIn,
+        onlinks: (found) => {
+          onclose()
+          onaction({ do: 'add-links', found })
+        },
+        onadd: (lists) => {
+          onclose()
+          onaction({ do: 'create-all', lists })
+        },
+        onclose,
+      }}
+    />
+  {/key}
 {:else if sheet?.is === 'language'}
   <Lazy load={parts.language} props={{ onclose }} />
 {:else if sheet?.is === 'name'}

@@ -1,12 +1,16 @@
 <script lang="ts">
   /** Accepts files and text that are dropped on the page or pasted outside any field. Shows a hint while dragging. */
   import { IMPORT_EXPORT } from '../messages/import-export.ts'
-  import { watchDropAndPaste } from './drop-and-paste.ts'
+  import { refuseDroppedFiles, watchDropAndPaste } from './drop-and-paste.ts'
 
-  let { ontake }: { ontake: (what: readonly File[] | string) => void } = $props()
+  let { isEnabled, ontake }: { isEnabled: boolean; ontake: (what: readonly File[] | string) => void } = $props()
 
   let isOver = $state(false)
-  $effect(() => watchDropAndPaste(ontake, (is) => (isOver = is)))
+  $effect(() => {
+    if (isEnabled) return watchDropAndPaste(ontake, (is) => (isOver = is))
+    isOver = false
+    return refuseDroppedFiles()
+  })
 </script>
 
 {#if isOver}<p>{IMPORT_EXPORT.dropHere}</p>{/if}

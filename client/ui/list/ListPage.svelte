@@ -378,7 +378,7 @@
     <Lazy load={parts.sheets} props={{ controls, view, name, link: screen.link, parts, onaction }} />
   {/if}
 
-  {#if list.at === 'here' && view.can.edit}<DropZone ontake={(what) => controls.openImport(what)} />{/if}
+  <DropZone isEnabled={list.at === 'here' && view.can.edit} ontake={(what) => controls.openImport(what)} />
 
   <div class="hide" role="status" translate="no">{controls.announcer.polite}</div>
   <div class="hide" role="alert">{controls.announcer.assertive}</div>

@@ -150,7 +150,10 @@
 {:else if controls.sheet === 'save'}
   <SaveSheet read={() => ({ name, items })} {onclose} />
 {:else if controls.sheet === 'bring-in'}
-  <Lazy load={parts.bringIn} props={{ what: controls.importSource, items, onadd: add, onclose }} />
+  <!-- Another file may be dropped on the open sheet. -->
+  {#key controls.importSource}
+    <Lazy load={parts.bringIn} props={{ what: controls.importSource, items, onadd: add, onclose }} />
+  {/key}
 {:else if controls.sheet === 'language'}
   <Lazy load={parts.language} props={{ onclose }} />
 {:else if controls.sheet === 'force-cluster' && view.recovery?.offer}

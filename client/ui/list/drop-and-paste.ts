@@ -1,4 +1,4 @@
-/** Handles files and text that are dropped on the page, or pasted outside any field. */
+/** Handles files that are dropped anywhere on the page, and what is dropped or pasted outside its fields and sheets. */
 
 const FIELDS = 'input:not([type=checkbox]), textarea, [contenteditable]'
 
@@ -14,9 +14,7 @@ export function watchDropAndPaste(
   /** The drag started on this page. */
   let isOwn = false
   const isWanted = (event: DragEvent): boolean =>
-    !isOwn &&
-    event.dataTransfer?.types.some((type) => type === 'Files' || type === 'text/plain') === true &&
-    isOutsideFields(event)
+    !isOwn && (hasType(event, 'Files') || (hasType(event, 'text/plain') && isOutsideFields(event)))
 
   document.addEventListener('dragstart', () => (isOwn = true), { signal })
   document.addEventListener('dragend', () => (isOwn = false), { signal })
@@ -60,6 +58,19 @@ export function watchDropAndPaste(
   )
   return () => controller.abort()
 }
+
+/** Keeps the browser from opening a dropped file, while the page cannot take one. Returns a cleanup function. */
+export function refuseDroppedFiles(): () => void {
+  const refuse = (event: DragEvent): void => {
+    if (!hasType(event, 'Files')) return
+    event.preventDefault()
+    event.dataTransfer!.dropEffect = 'none'
+  }
+  document.addEventListener('dragover', refuse)
+  return () => document.removeEventListener('dragover', refuse)
+}
+
+const hasType = ({ dataTransfer }: DragEvent, type: string): boolean => dataTransfer?.types.includes(type) === true
 
 function readTransfer(data: DataTransfer | null, take: (what: readonly File[] | string) => void): void {
   const files = [...(data?.files ?? [])]
