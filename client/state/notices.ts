@@ -3,6 +3,7 @@ import { canOthersAgree, connectedTabsOf, isBehind, type ListClientApi } from '.
 import type { Phase } from '../../shared/supervisor/options.ts'
 import type { Status } from '../../shared/host/status.ts'
 import { majorityOf } from '../../shared/raft/quorum.ts'
+import { currentAddress } from '../tab/print-address.ts'
 import type { AccessProblem } from '../tab/server-access.ts'
 import type { ClusterView, Notice, PracticeGuideStep, Person } from '../view.ts'
 import { read, write } from '../storage/web-storage.ts'
@@ -158,7 +159,7 @@ function secureLink(): string | null {
   if (advertised === undefined) return null
   // The server names either a port of the same host or the address of a proxy.
   const folder = /^\d+$/.test(advertised) ? `https://${location.hostname}:${advertised}/` : advertised
-  return folder + location.hash
+  return folder + currentAddress().hash
 }
 
 // localStorage keys of the notices that a browser shows only until they are dismissed once.

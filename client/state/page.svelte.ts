@@ -3,6 +3,7 @@ import { formatLink, parseFragment, type ShareLink, type LinkPage } from '../../
 import type { ListRecord } from '../../shared/supervisor/ports.ts'
 import { isAppStart, lastShown } from '../tab/installed-app.ts'
 import { newAddress } from '../tab/moved-site.ts'
+import { currentAddress, replaceFragment } from '../tab/print-address.ts'
 import { goToSignIn } from '../tab/sign-in.ts'
 import type { Browser } from '../tab/browser.ts'
 import type { FlotillaEvent, Listeners } from '../tab/console.ts'
@@ -270,7 +271,7 @@ export class Page {
    */
   #follow(list: ListState, secret: string): void {
     const link: ShareLink = { secret, page: 'list' }
-    history.replaceState(null, '', cleanFragment(link))
+    replaceFragment(cleanFragment(link))
     this.#run(this.#navigateTo(link, list.replacement.handOver()))
   }
 
@@ -519,7 +520,7 @@ export class Page {
       this.#screen = null
       return this.#renderScheduler.requestRender()
     }
-    const page = parseFragment(location.hash)?.page ?? 'list'
+    const page = parseFragment(currentAddress().hash)?.page ?? 'list'
     const shown = { panel: page !== 'list', whole: page === 'lab', toRename: this.#toRename !== null }
     this.#screen = { at: 'list', link: linkTo(list.open.secret), ...shown, view: list.view(shown.panel) }
     this.#recordWriter?.schedule()

@@ -24,6 +24,7 @@ beforeEach(() => {
   closableAfter = 30_000
   vi.useFakeTimers()
   vi.stubGlobal('location', { href: 'https://example.com/' })
+  vi.stubGlobal('history', { state: null })
   // An arrow function throws when it is used as a constructor, like a phone's `Notification`.
   vi.stubGlobal(
     'Notification',
@@ -92,4 +93,12 @@ test('a minute of items makes a sound twice, and the first item after the user h
   notification.show('Shop', 'next')
   await bodiesAfter(0)
   expect(sounds()).toEqual(['0', '8', 'next'])
+})
+
+test('K68b: a notification that is shown behind the print dialog leads to the list', async () => {
+  vi.stubGlobal('history', { state: { hiddenFragment: '#secret' } })
+  const show = vi.spyOn(registration, 'showNotification')
+  new ListNotification('list').show('Picnic', 'Bread')
+  await vi.advanceTimersByTimeAsync(0)
+  expect(show).toHaveBeenCalledWith('Picnic', expect.objectContaining({ data: 'https://example.com/#secret' }))
 })

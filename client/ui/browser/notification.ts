@@ -1,3 +1,5 @@
+import { currentAddress } from '../../tab/print-address.ts'
+
 /** WebKit refuses to close a service worker's notification that is younger than this, so they would pile up. */
 const PAUSE_MS = 30_000
 
@@ -21,7 +23,7 @@ export class ListNotification {
 
   /** Closes the previous one first: a replacement by tag is silent, and Safari ignores tags. */
   show(title: string, body: string): void {
-    const content = { body, tag: this.#tag, icon: 'icon-192.png', data: location.href }
+    const content = { body, tag: this.#tag, icon: 'icon-192.png', data: currentAddress().href }
     this.#enqueue(async () => {
       const isClosed = await this.#closeShown().catch(() => true) // The new one is shown anyway.
       this.#deferred = isClosed ? null : () => this.show(title, body)

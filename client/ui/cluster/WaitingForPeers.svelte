@@ -7,6 +7,7 @@
   import Icon from '../components/Icon.svelte'
   import { linksAtOtherOrigins } from '../list/phone-links.ts'
   import Lazy from '../components/Lazy.svelte'
+  import { currentAddress } from '../../tab/print-address.ts'
   import type { WaitReason, View, Action } from '../../view.ts'
   import { textsOf } from '../../i18n/language.svelte.ts'
   import { sentences, GENERAL } from '../messages/general.ts'
@@ -47,7 +48,7 @@
    * Other origins of this computer that may have stored the list. Fetched up front, so that the answer causes no layout
    * shift.
    */
-  const elsewhere = linksAtOtherOrigins(location.href)
+  const elsewhere = linksAtOtherOrigins(currentAddress().href)
 
   const keeperOffer = async () => (await import('../list/KeeperOffer.svelte')).default
 
