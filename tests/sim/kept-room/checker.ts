@@ -220,7 +220,8 @@ export class KeptRoomChecker {
   #handleNewCluster(who: string, cluster: string): void {
     this.clusters.add(cluster)
     if (this.clusters.size === 1 || this.mayFork || this.hasLargeResults) return
-    if (this.#consent !== 'given') return this.#deployment.simulation.fail(NO_NEW_CLUSTER, `${who} is in ${cluster}`)
+    const { simulation, mayNeedGoOn } = this.#deployment
+    if (this.#consent !== 'given' || !mayNeedGoOn) return simulation.fail(NO_NEW_CLUSTER, `${who} is in ${cluster}`)
     this.#consent = 'not needed'
     this.#deployment.cover('new cluster by a holder with create')
   }
