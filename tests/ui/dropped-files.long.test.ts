@@ -79,3 +79,15 @@ test('a list that has not arrived yet refuses a dragged file, so that the browse
   await drop(page.getByRole('main'), 'file', 'Kite')
   await expect.poll(() => effects.jsonValue()).toContain('none')
 })
+
+test('a file that is dropped on the question whether to stop anyway cancels the Stop', async () => {
+  const page = await openPage('state=list')
+  await page.evaluate(() => {
+    const { screen } = window.fake
+    const onServer = { is: 'on', problem: null, needsConfirmation: true } as const
+    if (screen.at === 'list') window.fake.show({ ...screen, view: { ...screen.view, onServer } })
+  })
+  await drop(page.getByRole('dialog'), 'file', 'Kite')
+  await expectPreview(page, 'Kite')
+  expect(await page.evaluate(() => window.fake.actions)).toEqual([{ do: 'answer-stop', isConfirmed: false }])
+})

@@ -36,6 +36,8 @@ export function watchDropAndPaste(
       dragging(false)
       if (!isWanted(event)) return
       event.preventDefault()
+      // Closes sheets as Esc does, so that an open question gets its answer.
+      for (const sheet of document.querySelectorAll('dialog[open]')) sheet.dispatchEvent(new Event('cancel'))
       readTransfer(event.dataTransfer, take)
     },
     { signal },
