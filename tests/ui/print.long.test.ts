@@ -1,5 +1,6 @@
 /** A printed list has dark text on white, whatever the theme and whatever menu or panel is open. */
 import { expect, test } from 'vitest'
+import { dropOrPaste } from '../support/drop-or-paste.ts'
 import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()
@@ -56,6 +57,10 @@ test('an open menu or sheet is not printed', { timeout: 60_000 }, async () => {
     return isVisible
   }
   await page.keyboard.press('?')
+  expect(await isPrinted('dialog')).toBe(false)
+  await page.getByRole('button', { name: 'Close' }).click()
+  await dropOrPaste(page, 'drop', 'Kite', 'Trip.txt')
+  await page.getByRole('list', { name: 'Preview' }).waitFor()
   expect(await isPrinted('dialog')).toBe(false)
   await page.getByRole('button', { name: 'Close' }).click()
   await page.getByRole('button', { name: 'List menu' }).click()

@@ -177,9 +177,9 @@
   }
   /* Sheets are not printed, except for a QR code, which then replaces the page. */
   @media print {
-    .sheet:not(:has(:global([role='img']))),
+    .sheet:not(:has(:global(svg[role='img']))),
     .sheet::backdrop,
-    :global(body:has(dialog[open] [role='img']) main) {
+    :global(body:has(dialog[open] svg[role='img']) main) {
       display: none !important;
     }
   }
