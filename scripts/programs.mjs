@@ -42,6 +42,7 @@ const others = () => [
   { debian: 'caddy', names: ['caddy'] },
   { debian: 'systemd', names: ['systemd-analyze'] },
   { debian: 'procps', names: ['ps'] },
+  { debian: 'poppler-utils', names: ['pdftotext'] },
 ]
 
 export const HOW_TO_GET_CHROMIUM = [

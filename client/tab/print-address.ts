@@ -1,6 +1,6 @@
 /**
  * Keeps secrets out of printouts (K68). Browsers print the page's address in a header or footer, and a PDF also has the
- * target of every link.
+ * target of every link. Firefox's dialog also needs the `@page` rule in client/ui/flotilla.css.
  */
 import { parseFragment } from '../../shared/wire/share-link.ts'
 
@@ -19,7 +19,7 @@ export function hideSecretsFromPrint(): void {
   // Not every browser sends `afterprint`, and a screen reader may send only `click`.
   for (const type of ['afterprint', 'popstate', 'pointerdown', 'click']) addEventListener(type, restore, true)
   // Ctrl+P may still be held down when the dialog opens.
-  addEventListener('keydown', ({ repeat }) => repeat || restore(), true)
+  addEventListener('keydown', ({ repeat }: KeyboardEvent) => repeat || restore(), true)
 }
 
 /** The page's address with its fragment. Code that can run behind the print dialog must use it instead of `location`. */
@@ -34,7 +34,8 @@ export function replaceFragment(fragment: string): void {
 function hide(): void {
   // A truncated link is no share link, but may have most of a secret.
   if (/^#(?!practice(?:\/|$))/.test(location.hash)) hideFragment(location.hash)
-  for (const link of document.querySelectorAll<HTMLAnchorElement>('a[href*="#"]')) {
+  // An item's link is printed as text anyway, and its anchor may only look like a secret.
+  for (const link of document.querySelectorAll<HTMLAnchorElement>('a[href]:not([data-item] a)')) {
     if (parseFragment(link.hash) === null) continue
     hiddenLinks.set(link, link.href)
     link.hash = ''

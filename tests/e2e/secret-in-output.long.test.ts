@@ -31,8 +31,11 @@ test("K68a: a printed list has no secret in its address, and keeps its items' we
   environment.play(async (scenario) => {
     const tab = await scenario.createList('A', 'A1', 'Picnic')
     const { link } = tab
-    await tab.add('https://example.com/bread#rye')
-    expect(await print(tab)).toEqual({ address: `${scenario.url}#`, links: ['https://example.com/bread#rye'] })
+    await tab.add('https://example.com/#logging-and-monitoring')
+    expect(await print(tab)).toEqual({
+      address: `${scenario.url}#`,
+      links: ['https://example.com/#logging-and-monitoring'],
+    })
     await expect.poll(() => addressOf(tab)).toBe(link)
   }))
 
@@ -75,7 +78,7 @@ test('K68b: a tab keeps its panel, its node and its history while the print dial
     expect(await addressOf(tab)).toBe(`${scenario.url}#`)
     await send(tab, 'afterprint')
     expect(await state()).toEqual(before)
-    expect(await panel!.isVisible()).toBe(true)
+    expect(await panel.isVisible()).toBe(true)
   }))
 
 test('K68b: a tab that follows a replaced link behind the print dialog shows the new secret only afterwards', () =>
