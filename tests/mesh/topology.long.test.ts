@@ -133,14 +133,19 @@ test('N16c: when most tabs leave a large room at once, the remaining tabs lose n
   expect(downs(tabs.slice(0, 4)).filter((one) => /[ABcd]$/.test(one))).toEqual([])
 })
 
-test('N16: every tab in a large room detects a crashed non-voter within a minute', async () => {
-  const tabs = await roomOf(14)
-  const [stay, last] = [tabs.slice(0, -1), tabs.at(-1)!]
-  for (const end of last.ends) end.isDead = true
-  last.leave()
-  await clock.pass(40_000)
-  expect(stay.map(reached)).toEqual(stay.map(() => 12))
-})
+// A relayed ping, sent once a minute, also reveals the crash. If none is due, only the relay peer's report does.
+test.each([0, 20, 40])(
+  'N16b: every tab in a large room detects a non-voter that crashes after %i idle seconds',
+  async (seconds) => {
+    const tabs = await roomOf(14)
+    await clock.pass(seconds * 1_000)
+    const [stay, last] = [tabs.slice(0, -1), tabs.at(-1)!]
+    for (const end of last.ends) end.isDead = true
+    last.leave()
+    await clock.pass(40_000)
+    expect(stay.map(reached)).toEqual(stay.map(() => 12))
+  },
+)
 
 test("A17 N15: a keeper receives a tab's HELLO update at once, even in a large room", async () => {
   network.forwardSignal = (from, to, bytes) => network.deliver(from.tab, to, bytes)
