@@ -91,3 +91,13 @@ test('a file that is dropped on the question whether to stop anyway cancels the 
   await expectPreview(page, 'Kite')
   expect(await page.evaluate(() => window.fake.actions)).toEqual([{ do: 'answer-stop', isConfirmed: false }])
 })
+
+test('the front page takes a dropped file before it has read its lists', async () => {
+  const page = await openPage('state=front')
+  await page.evaluate(() => {
+    const { screen } = window.fake
+    if (screen.at === 'front') window.fake.show({ ...screen, lists: null })
+  })
+  await drop(page.getByRole('textbox'), 'file', 'Kite')
+  await expectPreview(page, 'Kite')
+})

@@ -187,7 +187,7 @@
   {/if}
 </main>
 
-<DropZone isEnabled={screen.lists !== null} ontake={handleDropOrPaste} />
+<DropZone isEnabled ontake={handleDropOrPaste} />
 {#if menu !== null}
   {const { of, opener } = $derived(menu)}
   <Menu
