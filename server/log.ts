@@ -3,6 +3,9 @@
  * only within one run of the server.
  */
 import { createHash, randomBytes } from 'node:crypto'
+import { existsSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { maskSecrets } from '../shared/wire/mask-secrets.ts'
 
 export type LogFields = Readonly<Record<string, string | number | boolean | null>>
 export type Logger = (event: string, fields?: LogFields) => void
@@ -19,6 +22,14 @@ export function reasonOf(error: unknown): string {
   // Node reports a failed connection to a host with several addresses like this.
   if (error instanceof AggregateError && error.message === '') return error.errors.map(reasonOf).join(', ')
   return error.cause === undefined ? error.message : `${error.message}: ${reasonOf(error.cause)}`
+}
+
+/** Masks the part of `path` that does not exist wherever `message` quotes it, because it may be a misplaced link. */
+export function maskMissingPath(message: string, path: string): string {
+  let existing = path
+  while (!existsSync(existing) && existing !== dirname(existing)) existing = dirname(existing)
+  const start = path.startsWith(existing) ? existing : ''
+  return message.replaceAll(path, () => start + maskSecrets(path.slice(start.length)))
 }
 
 /**

@@ -4,6 +4,7 @@
  */
 import { X509Certificate } from 'node:crypto'
 import { join } from 'node:path'
+import { maskSecrets } from '../shared/wire/mask-secrets.ts'
 import { publicUrls, localName } from './http/public-urls.ts'
 import { ownCertificate, type Certificate } from './http/certificate.ts'
 import { LevelDbMissing } from './keeper/leveldb/database.ts'
@@ -31,7 +32,9 @@ const server = await startServer({
   https,
   log: logToStdout,
 }).catch((error: unknown) =>
-  fail(`Flotilla cannot start: ${describeListenError(error, { setting: 'PORT', port, host })}.`),
+  fail(
+    `Flotilla cannot start: ${describeListenError(error, { setting: 'PORT', port, host: host && maskSecrets(host) })}.`,
+  ),
 )
 closeOnSignals(() => server.close())
 

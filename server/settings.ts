@@ -6,9 +6,11 @@ import { isAbsolute, join } from 'node:path'
 import { createSecureContext } from 'node:tls'
 import { domainToASCII } from 'node:url'
 import type { IceServer } from '../shared/signaling.ts'
+import { maskSecrets } from '../shared/wire/mask-secrets.ts'
 import type { Certificate } from './http/certificate.ts'
 import { originsOf } from './http/static-site.ts'
 import { DATABASE_ADDRESS, isValidLocation } from './keeper/location.ts'
+import { maskMissingPath } from './log.ts'
 import { parsePushContact, parsePushHosts, PUSH_HOSTS, type PushSettings } from './signaling/push-hosts.ts'
 import { parseOrigins, type RoomOrigins } from './signaling/room-consent.ts'
 
@@ -94,7 +96,9 @@ export function readSettings(
     const value = text === '' ? undefined : parse(text)
     if (value === null) {
       const shown = name === 'REDIS_URL' || name === 'KEEP' ? hostOf(text) : withoutPassword(text)
-      wrong.push(`${name}=${shown}: expected ${expected}.`)
+      wrong.push(
+        `${name}=${name === 'DIST' ? maskMissingPath(shown, shown) : maskSecrets(shown)}: expected ${expected}.`,
+      )
     }
     return value ?? undefined
   }
@@ -314,9 +318,8 @@ function readCertificate({ TLS_CERT = '', TLS_KEY = '' }: Environment, wrong: st
     if (`${TLS_CERT}${TLS_KEY}`.includes('-----BEGIN')) {
       wrong.push('TLS_CERT, TLS_KEY: expected the names of PEM files, not their contents.')
     } else {
-      wrong.push(
-        `TLS_CERT=${TLS_CERT}, TLS_KEY=${TLS_KEY}: expected a certificate and its key as PEM files (${messageOf(error)}).`,
-      )
+      const message = `TLS_CERT=${TLS_CERT}, TLS_KEY=${TLS_KEY}: expected a certificate and its key as PEM files (${messageOf(error)}).`
+      wrong.push(maskMissingPath(maskMissingPath(message, TLS_CERT), TLS_KEY))
     }
     return null
   }

@@ -6,6 +6,7 @@ import type { ScreenState } from '../../shared/host/options.ts'
 import { plain } from '../../shared/room/draft.ts'
 import type { ReportMerge } from '../../shared/room/recovery-strategy.ts'
 import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
+import { maskSecrets } from '../../shared/wire/mask-secrets.ts'
 import { personIn, type UntypedRoomOptions } from './options.ts'
 import { wasReplaced } from './replaced-copy.ts'
 
@@ -41,7 +42,7 @@ export class KeeperOption {
 
   /** Says once for each reason why the server does not keep the room. */
   readonly warnOfServer = (reason: string): void =>
-    this.#warnOnce(`${this.#environment.server} does not keep this room, because ${reason}.`)
+    this.#warnOnce(`${maskSecrets(this.#environment.server)} does not keep this room, because ${reason}.`)
 
   readonly checkMerge: ReportMerge = (copy, now) => {
     if (!wasReplaced(copy, now, this.#startToCreate)) return

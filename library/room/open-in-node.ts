@@ -11,6 +11,7 @@ import { ServerMember } from '../../shared/keeper/server-member.ts'
 import { ROOMS, type JoinRequest } from '../../shared/signaling.ts'
 import { systemClock } from '../../shared/adapters/clock.ts'
 import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
+import { maskSecrets } from '../../shared/wire/mask-secrets.ts'
 import { formatRoomLink, linkError, linkText, parseLink, type RoomLink } from './link.ts'
 import { NodeMember, type StartMember } from './node-member.ts'
 import { openRoomIn } from './open.ts'
@@ -118,13 +119,13 @@ function readAddress(given: string, caller = 'openRoom'): RoomLink {
   const [page = ''] = link.split('#')
   if (!URL.canParse(page)) {
     throw new Error(
-      `In Node, ${caller} needs the address of a page as its \`link\`, for example http://localhost:3000/. It has "${link}".`,
+      `In Node, ${caller} needs the address of a page as its \`link\`, for example http://localhost:3000/. It has "${maskSecrets(link)}".`,
     )
   }
   const parsed = parseLink(link.includes('#') ? link : `${link}#`)
   if (parsed === null) {
     throw linkError(
-      `"${link}" is no link of a room. Copy the whole link, or give only what is before the # for a new room.`,
+      `"${maskSecrets(link)}" is no link of a room. Copy the whole link, or give only what is before the # for a new room.`,
     )
   }
   return parsed

@@ -1,5 +1,6 @@
 /** Interprets the option `link` in a web page (O21). */
 import { isSecret } from '../../shared/wire/share-link.ts'
+import { maskSecrets } from '../../shared/wire/mask-secrets.ts'
 import { formatRoomLink, linkError, parseLink, type RoomLink } from './link.ts'
 
 /**
@@ -10,13 +11,13 @@ export function readLink(link: string | undefined): RoomLink {
   const { hash } = location
   if (link === undefined && hash !== '' && !isSecret(hash.slice(1))) {
     throw linkError(
-      `The address ends in "${hash}", which is no room. If the page uses it for something else, give openRoom a \`link\`.`,
+      `The address ends in "${maskSecrets(hash)}", which is no room. If the page uses it for something else, give openRoom a \`link\`.`,
     )
   }
   const parsed = parseLink(link ?? hash)
   if (parsed === null) {
     throw linkError(
-      `"${link}" is no link of a room. Copy the whole link. For a new room, give '', an address, or a route like '#/board/'.`,
+      `"${maskSecrets(link ?? hash)}" is no link of a room. Copy the whole link. For a new room, give '', an address, or a route like '#/board/'.`,
     )
   }
   return { ...parsed, page: resolvePage(parsed.page) }
@@ -46,10 +47,10 @@ export function shareLink(link: RoomLink, secret: string, as: string): string {
   // The current route cannot be added unasked: apps written for 0.4.0 get the secret with `room.link.split('#')[1]`.
   if (!hasWarned && link.page === '' && link.route[0] === '' && location.hash.includes(`/${secret}`)) {
     hasWarned = true
-    const [route] = location.hash.split(secret)
+    const [route = ''] = location.hash.split(secret)
     // oxlint-disable-next-line no-console -- only the app's developer can act on this
     console.warn(
-      `Flotilla: room.link lacks this page's route. To share it, give openRoom \`link: '${route}' + secret\` and use room.secret.`,
+      `Flotilla: room.link lacks this page's route. To share it, give openRoom \`link: '${maskSecrets(route)}' + secret\` and use room.secret.`,
     )
   }
   const page = new URL(link.page || location.href)

@@ -1,5 +1,6 @@
 /** Resolves the URL of an app's signaling server, and warns if it does not answer. */
 import { ROOMS } from '../../shared/signaling.ts'
+import { maskSecrets } from '../../shared/wire/mask-secrets.ts'
 
 /**
  * The server's base URL, with a trailing slash, resolved against the app's URL `page`. Throws unless it is http or
@@ -9,15 +10,15 @@ export function serverFolder(server: string, page: string): string {
   let url: URL
   try {
     url = new URL(server, page)
-  } catch (cause) {
+  } catch {
+    // No `cause`, because the error of `new URL` quotes both addresses.
     throw new TypeError(
-      `\`server\` must be an address such as https://rooms.example.org/flotilla/. It is "${server}".`,
-      { cause },
+      `\`server\` must be an address such as https://rooms.example.org/flotilla/. It is "${maskSecrets(String(server))}".`,
     )
   }
   if (!/^https?:$/.test(url.protocol)) {
     throw new Error(
-      `There can be no signaling server at ${url.href}. Open the page by http, or give openRoom the address of a \`server\`.`,
+      `There can be no signaling server at ${maskSecrets(url.href)}. Open the page by http, or give openRoom the address of a \`server\`.`,
     )
   }
   return url.href.endsWith('/') ? url.href : `${url.href}/`
@@ -28,7 +29,7 @@ export function serverOfPage(server = folderOfLibrary()): string {
   const isMixed = location.protocol === 'https:' && /^http:\/\/(?!localhost[:/])/.test(folder)
   if (isMixed) {
     throw new Error(
-      `This page came by https, so browsers let it reach no server by http: ${folder}. Use one with https.`,
+      `This page came by https, so browsers let it reach no server by http: ${maskSecrets(folder)}. Use one with https.`,
     )
   }
   return folder
@@ -46,7 +47,7 @@ function folderOfLibrary(): string {
 export function warnOfNoServer(folder: string): void {
   // oxlint-disable-next-line no-console -- the app itself has no place for this
   console.warn(
-    `Flotilla: no signaling server answers at ${folder}, so other browsers cannot be found. Start one with "npx --no -- flotilla", or call ` +
+    `Flotilla: no signaling server answers at ${maskSecrets(folder)}, so other browsers cannot be found. Start one with "npx --no -- flotilla", or call ` +
       'attachSignaling(httpServer) from "flotilla/server". Another address is given by `server`.',
   )
 }

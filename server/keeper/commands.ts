@@ -3,7 +3,7 @@ import { constants } from 'node:os'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { isSecret } from '../../shared/wire/share-link.ts'
 import { isLink, readLink } from '../../shared/wire/share-link-parser.ts'
-import { reasonOf } from '../log.ts'
+import { maskMissingPath, reasonOf } from '../log.ts'
 import { readSettings } from '../settings.ts'
 import { folderCommands } from './folder/folder-commands.ts'
 import { FolderInUse } from './leveldb/database.ts'
@@ -108,8 +108,9 @@ async function main([word = '', argument = '', ...flags]: readonly string[]): Pr
     )
     return 0
   } catch (error) {
+    const reason = maskMissingPath(reasonOf(error), argument)
     warn(
-      `${command.failure} ${name}: ${reasonOf(error)}.${error instanceof FolderInUse ? ' Stop it first. Nothing was changed.' : ''}`,
+      `${command.failure} ${name}: ${reason}.${error instanceof FolderInUse ? ' Stop it first. Nothing was changed.' : ''}`,
     )
     return 1
   }

@@ -80,3 +80,12 @@ test.each([
   expect(output).toMatch(/link|Unexpected|Unknown/)
   expect(output).not.toContain(secret.slice(0, 8))
 })
+
+test.each(['restore SECRET.', 'restore localhost:1/SECRET', 'keep http://localhost:1/SECRET/#SECRET'])(
+  'K68f: the failing command "%s" masks the secret',
+  async (line) => {
+    const { output } = await run(...line.replaceAll('SECRET', 'q7Lw-Zk3_RtY8uPa2mXc5A').split(' ')).ended
+    expect(output).toContain('*'.repeat(22))
+    expect(output).not.toContain('q7Lw')
+  },
+)

@@ -1,10 +1,12 @@
 /** Reference-counted storage folders for rooms, shared by all members in this process that open the same path. */
 import { resolve } from 'node:path'
 import { systemClock } from '../../../shared/adapters/clock.ts'
+import { isSecret } from '../../../shared/wire/share-link.ts'
 import { IF_BUNDLED, reasonOf } from '../../log.ts'
 import { Problems } from '../../problems.ts'
 import { loadLevelDb } from '../leveldb/database.ts'
 import { portsOn, type OpenPorts } from '../../../shared/keeper/ports.ts'
+import { maskSecrets } from '../../../shared/wire/mask-secrets.ts'
 import { KeeperStorage } from '../leveldb/storage.ts'
 
 interface Folder {
@@ -32,7 +34,7 @@ export async function useFolder(given: string): Promise<RoomInFolder> {
   try {
     loadLevelDb()
   } catch (error) {
-    throw new Error(`The folder ${path} cannot be used: ${reasonOf(error)}. ${IF_BUNDLED}`, { cause: error })
+    throw folderError(path, `${reasonOf(error)}. ${IF_BUNDLED}`, error)
   }
   await closing.get(path)
   const folder = open.get(path) ?? openFolder(path)
@@ -49,7 +51,7 @@ export async function useFolder(given: string): Promise<RoomInFolder> {
   }
   const lists = await registry.lists().catch(async (error: unknown) => {
     await close()
-    throw new Error(`The folder ${path} cannot be used: ${reasonOf(error)}.`, { cause: error })
+    throw folderError(path, `${reasonOf(error)}.`, error)
   })
   return {
     opening,
@@ -60,9 +62,23 @@ export async function useFolder(given: string): Promise<RoomInFolder> {
   }
 }
 
+/** The cause is left out if the path has a secret, because it quotes the path too. */
+function folderError(path: string, reason: string, cause: unknown): Error {
+  const message = `The folder ${path} cannot be used: ${reason}`
+  const masked = maskSecretsOf(path, message)
+  return new Error(masked, masked === message ? { cause } : {})
+}
+
+/** An app may name a room's folder after its secret. */
+function maskSecretsOf(path: string, message: string): string {
+  const secrets = path.split(/[^\w-]+/).filter(isSecret)
+  return secrets.reduce((text, secret) => text.replaceAll(secret, maskSecrets), message)
+}
+
 function openFolder(path: string): Folder {
   const problems = new Problems((event, { why } = {}) => {
-    if (why !== undefined) process.emitWarning(`${path}: ${why}`, { type: 'FlotillaWarning', code: event })
+    if (why === undefined) return
+    process.emitWarning(maskSecretsOf(path, `${path}: ${why}`), { type: 'FlotillaWarning', code: event })
   })
   const [storage, clock] = [new KeeperStorage(path, problems), systemClock()]
   const close = async (): Promise<void> => {

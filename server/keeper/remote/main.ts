@@ -9,6 +9,7 @@ import { Problems } from '../../problems.ts'
 import { closeOnSignals } from '../../shutdown.ts'
 import { portsOn } from '../../../shared/keeper/ports.ts'
 import { KeeperRegistry } from '../../../shared/keeper/registry.ts'
+import { maskSecrets } from '../../../shared/wire/mask-secrets.ts'
 import { readRemoteLink, type RemoteLink } from './remote-link.ts'
 import { RemoteList, type RemoteListState } from './remote-list.ts'
 import { RemoteServer } from './remote-server.ts'
@@ -46,7 +47,7 @@ const lists = links.map(({ url, secret }, at) => {
     clock,
     openPorts,
     purge: () => storage.purge(),
-    onState: (state) => show(state, url, prefix),
+    onState: (state) => show(state, maskSecrets(url), prefix),
   })
 })
 closeOnSignals(close)
