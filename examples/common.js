@@ -44,6 +44,15 @@ export function element(tag, properties = {}, ...children) {
   return node
 }
 
+/** For a page that links to rooms. The HTML of a copied selection would have the links' targets, with their secrets. */
+export function copyAsPlainText() {
+  addEventListener('copy', (event) => {
+    if (event.target.matches?.('input, textarea') || getSelection().type !== 'Range') return
+    event.preventDefault()
+    event.clipboardData.setData('text/plain', getSelection().toString())
+  })
+}
+
 /** Sets the status line. Repeating a text does nothing, so that screen readers announce it once. */
 export const say = (text) => setText($('status'), text)
 

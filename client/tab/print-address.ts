@@ -2,12 +2,17 @@
  * Keeps secrets out of printouts (K68). Browsers print the page's address in a header or footer, and a PDF also has the
  * target of every link. Firefox's dialog also needs the `@page` rule in client/ui/flotilla.css.
  */
-import { parseFragment } from '../../shared/wire/share-link.ts'
+import { linksWithSecret } from './secret-links.ts'
 
 /** The fragment is stored in its history entry, so that it survives a reload and never moves to another entry. */
 interface PrintingState {
   readonly hiddenFragment?: string
 }
+
+/** Chromium reads the address once its dialog has opened. Until then, keys and clicks still reach the page. */
+const DIALOG_OPENS_WITHIN_MS = 3_000
+/** The `timeStamp` of `beforeprint`. Null unless the secrets are hidden. */
+let hiddenAt: number | null = null
 
 /** The links whose secret is hidden, with their original targets. */
 const hiddenLinks = new Map<HTMLAnchorElement, string>()
@@ -16,10 +21,9 @@ const hiddenLinks = new Map<HTMLAnchorElement, string>()
 export function hideSecretsFromPrint(): void {
   restore()
   addEventListener('beforeprint', hide)
+  for (const type of ['afterprint', 'popstate']) addEventListener(type, restore, true)
   // Not every browser sends `afterprint`, and a screen reader may send only `click`.
-  for (const type of ['afterprint', 'popstate', 'pointerdown', 'click']) addEventListener(type, restore, true)
-  // Ctrl+P may still be held down when the dialog opens.
-  addEventListener('keydown', ({ repeat }: KeyboardEvent) => repeat || restore(), true)
+  for (const type of ['keydown', 'pointerdown', 'click']) addEventListener(type, handlePress, true)
 }
 
 /** The page's address with its fragment. Code that can run behind the print dialog must use it instead of `location`. */
@@ -31,18 +35,28 @@ export function replaceFragment(fragment: string): void {
   else hideFragment(fragment)
 }
 
-function hide(): void {
+function handlePress(event: Event): void {
+  if (hiddenAt === null) return
+  // Ctrl+P may still be held down when the dialog opens.
+  const isHeldKey = event instanceof KeyboardEvent && event.repeat
+  if (!isHeldKey && event.timeStamp - hiddenAt > DIALOG_OPENS_WITHIN_MS) return restore()
+  // The press is meant for the dialog. On the page it could open a list, the panel or Share, and so reveal a secret.
+  event.preventDefault()
+  event.stopImmediatePropagation()
+}
+
+function hide({ timeStamp }: Event): void {
+  hiddenAt = timeStamp
   // A truncated link is no share link, but may have most of a secret.
   if (/^#(?!practice(?:\/|$))/.test(location.hash)) hideFragment(location.hash)
-  // An item's link is printed as text anyway, and its anchor may only look like a secret.
-  for (const link of document.querySelectorAll<HTMLAnchorElement>('a[href]:not([data-item] a)')) {
-    if (parseFragment(link.hash) === null) continue
+  for (const link of linksWithSecret()) {
     hiddenLinks.set(link, link.href)
     link.hash = ''
   }
 }
 
 function restore(): void {
+  hiddenAt = null
   const fragment = hiddenFragment()
   if (fragment !== undefined) history.replaceState(null, '', fragment)
   // A render may have given a link another target meanwhile.

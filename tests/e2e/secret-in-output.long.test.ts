@@ -15,6 +15,10 @@ const addressOf = ({ page }: Tab) => page.evaluate(() => location.href)
 const send = ({ page }: Tab, type: 'beforeprint' | 'afterprint') =>
   page.evaluate((type) => dispatchEvent(new Event(type)), type)
 
+/** Sets the `timeStamp` of all events. Playwright's clock would outlast the test, because browser contexts are reused. */
+const setEventTime = ({ page }: Tab, ms: number) =>
+  page.evaluate((value) => void Object.defineProperty(Event.prototype, 'timeStamp', { value }), ms)
+
 /** Prints to PDF. Returns the address that a footer gets, and the targets of the file's links. */
 async function print({ page }: Tab) {
   const seen = await page.evaluateHandle(() => {
@@ -25,6 +29,23 @@ async function print({ page }: Tab) {
   const pdf = (await page.pdf()).toString('latin1')
   const links = [...pdf.matchAll(/\/URI \((.*)\)/g)].map(([, link]) => link)
   return { address: (await seen.jsonValue()).address, links }
+}
+
+/** Presses Ctrl+C, and returns the clipboard's text and HTML. */
+async function copy({ page, context }: Tab) {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  await page.keyboard.press('ControlOrMeta+c')
+  return page.evaluate(async () => {
+    const [item] = await navigator.clipboard.read()
+    const read = async (type: string) => (item!.types.includes(type) ? (await item!.getType(type)).text() : '')
+    return { text: await read('text/plain'), html: await read('text/html') }
+  })
+}
+
+async function selectAllAndCopy(tab: Tab) {
+  await tab.page.evaluate(() => (document.activeElement as HTMLElement).blur())
+  await tab.page.keyboard.press('ControlOrMeta+a')
+  return copy(tab)
 }
 
 test("K68a: a printed list has no secret in its address, and keeps its items' web links", () =>
@@ -94,7 +115,33 @@ test('K68b: a tab that follows a replaced link behind the print dialog shows the
     expect(await addressOf(tab)).toBe(other.link)
   }))
 
-test('K68b: without `afterprint`, the address returns on a key press, a pointer press, a reload, or Back and Forward', () =>
+test('K68b: a key or a click just after `beforeprint` does not put the secret back into the address', () =>
+  environment.play(async (scenario) => {
+    const tab = await scenario.createList('A', 'A1', 'Picnic')
+    const { link, page } = tab
+    // This button opens the panel, whose address has the secret.
+    await tab.cluster.focus()
+    const { x, y, width, height } = (await tab.cluster.boundingBox())!
+    await setEventTime(tab, 10_000)
+    await send(tab, 'beforeprint')
+    await setEventTime(tab, 12_900)
+    const presses = [
+      () => page.keyboard.press('Enter'),
+      () => page.keyboard.press('Space'),
+      () => page.keyboard.press('Control+p'),
+      () => page.mouse.click(x + width / 2, y + height / 2),
+    ]
+    for (const press of presses) {
+      await press()
+      expect(await addressOf(tab)).toBe(`${scenario.url}#`)
+    }
+    await send(tab, 'afterprint')
+    expect(await addressOf(tab)).toBe(link)
+    await page.keyboard.press('Enter')
+    expect(await addressOf(tab)).toBe(`${link}/cluster`)
+  }))
+
+test('K68b: without `afterprint`, the address returns on a later key or pointer press, a reload, or Back and Forward', () =>
   environment.play(async (scenario) => {
     const tab = await scenario.createList('A', 'A1', 'Picnic')
     const { link, page } = tab
@@ -105,7 +152,9 @@ test('K68b: without `afterprint`, the address returns on a key press, a pointer 
     }
     const actions = [() => page.keyboard.press('Shift'), () => page.mouse.down(), backAndForward, () => tab.reload()]
     for (const act of actions) {
+      await setEventTime(tab, 10_000)
       await send(tab, 'beforeprint')
+      await setEventTime(tab, 13_100)
       await page.dispatchEvent('body', 'keydown', { key: 'p', ctrlKey: true, repeat: true })
       expect(await addressOf(tab)).toBe(`${scenario.url}#`)
       await act()
@@ -152,4 +201,58 @@ test("K68c: saved copies, copied text and a recording lack the list's secret", (
     await page.goto(scenario.url)
     await press('Save a copy of everything')
     expectNoSecret(await save(/^Save$/))
+  }))
+
+test("K68e: the copied front page has the lists' names and no secret, and its field is copied as usual", () =>
+  environment.play(async (scenario) => {
+    const { link } = await scenario.createList('A', 'A1', 'Camping')
+    const front = await scenario.open('A', 'A2', scenario.url)
+    await front.page.getByRole('link', { name: 'Camping' }).first().waitFor()
+    const { text, html } = await selectAllAndCopy(front)
+    expect(text).toContain('Camping')
+    expect(text + html).not.toContain(secretIn(link))
+
+    const field = front.page.getByRole('textbox')
+    await field.fill('Hiking trip')
+    await field.evaluate((input: HTMLInputElement) => input.setSelectionRange(0, 6))
+    expect((await copy(front)).text).toBe('Hiking')
+  }))
+
+test('K68e: the copied Share sheet has no secret, and its button still copies the link', () =>
+  environment.play(async (scenario) => {
+    const tab = await scenario.createList('A', 'A1', 'Picnic')
+    const { page } = tab
+    const secret = secretIn(tab.link)
+    await page.getByRole('button', { name: 'Share' }).first().click()
+    // The shortened link has the whole one as its tooltip.
+    await page.locator('dialog code[title]').waitFor()
+    const { text, html } = await selectAllAndCopy(tab)
+    expect(text).toContain('Copy link')
+    expect(text + html).not.toContain(secret)
+
+    await page.getByRole('dialog').getByRole('button', { name: 'Copy link' }).click()
+    await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain(secret)
+  }))
+
+test("K68e: the examples' copied list of games has no secret", () =>
+  environment.play(async (scenario) => {
+    const tab = await scenario.open('A', 'A1', `${scenario.url}examples/index.html`)
+    const secret = 'A'.repeat(22)
+    await tab.page.evaluate(
+      `import('./my-games.js').then((games) => games.rememberGame({ secret: '${secret}', me: { id: 'ada' } }))`,
+    )
+    await tab.page.reload()
+    await tab.page.locator(`a[href$="${secret}"]`).waitFor()
+    const { text, html } = await selectAllAndCopy(tab)
+    expect(text).toContain('Four in a row')
+    expect(text + html).not.toContain(secret)
+  }))
+
+test('K68e: the copied buzzer example has no link to its room', () =>
+  environment.play(async (scenario) => {
+    const tab = await scenario.open('A', 'A1', `${scenario.url}examples/buzzer.html`)
+    const secret = secretIn((await tab.page.locator('#to-screen[href*="#"]').getAttribute('href'))!)
+    const { text, html } = await selectAllAndCopy(tab)
+    expect(text).toContain('Who is here')
+    expect(html).not.toContain(secret)
   }))
