@@ -15,10 +15,17 @@ const focusedField = (page: Page) => page.locator('input:focus, textarea:focus')
 const importSheet = (page: Page) => page.getByRole('dialog', { name: 'Import' })
 
 /** A file has `text` as its name and as its only line. */
-async function drop(target: Locator, kind: 'file' | 'text', text: string): Promise<void> {
+function drop(target: Locator, kind: 'file' | 'text', text: string): Promise<void> {
   const file = join(folder, `${text}.txt`)
   writeFileSync(file, text)
-  const content = kind === 'file' ? { items: [], files: [file] } : { items: [{ mimeType: 'text/plain', data: text }] }
+  const items = [{ mimeType: 'text/plain', data: text }]
+  return dropContent(target, kind === 'file' ? { items: [], files: [file] } : { items })
+}
+
+async function dropContent(
+  target: Locator,
+  content: { items: { mimeType: string; data: string }[]; files?: string[] },
+): Promise<void> {
   await target.hover()
   const { x, y, width, height } = (await target.boundingBox())!
   const drag = { x: x + width / 2, y: y + height / 2, data: { ...content, dragOperationsMask: 1 } }
@@ -67,6 +74,28 @@ test('text that is dropped on the add box goes into that field', async () => {
   await drop(addBox(page), 'text', 'Kite')
   await expect.poll(() => addBox(page).inputValue()).toBe('Kite')
   expect(await importSheet(page).count()).toBe(0)
+})
+
+test("a linked picture that is dragged from a web page to the add box is left to that field's default action", async () => {
+  const page = await openPage('state=list')
+  const address = 'https://example.com/kite'
+  const picture = join(folder, 'kite.png')
+  writeFileSync(picture, Buffer.from('89504e470d0a1a0a', 'hex'))
+  // A real drag has the picture's bytes, and DevTools can give only a path, which Chromium would open.
+  const drops = await page.evaluateHandle(() => {
+    const drops: { types: string[]; isTaken: boolean }[] = []
+    addEventListener('drop', (event) => {
+      drops.push({ types: event.dataTransfer!.types.toSorted(), isTaken: event.defaultPrevented })
+      event.preventDefault()
+    })
+    return drops
+  })
+  const items = [
+    { mimeType: 'text/plain', data: address },
+    { mimeType: 'text/html', data: `<a href="${address}"><img src="${address}.png"></a>` },
+  ]
+  await dropContent(addBox(page), { items, files: [picture] })
+  await expect.poll(() => drops.jsonValue()).toEqual([{ types: ['Files', 'text/html', 'text/plain'], isTaken: false }])
 })
 
 test('a list that has not arrived yet refuses a dragged file, so that the browser does not open it', async () => {

@@ -9,12 +9,17 @@ export function watchDropAndPaste(
 ): () => void {
   const controller = new AbortController()
   const { signal } = controller
-  const isOutsideFields = ({ target }: Event): boolean =>
-    document.querySelector('dialog[open]') === null && !(target instanceof Element && target.closest(FIELDS) !== null)
+  const isInField = ({ target }: Event): boolean => target instanceof Element && target.closest(FIELDS) !== null
+  const isOutsideFields = (event: Event): boolean =>
+    document.querySelector('dialog[open]') === null && !isInField(event)
   /** The drag started on this page. */
   let isOwn = false
-  const isWanted = (event: DragEvent): boolean =>
-    !isOwn && (hasType(event, 'Files') || (hasType(event, 'text/plain') && isOutsideFields(event)))
+  const isWanted = (event: DragEvent): boolean => {
+    if (isOwn) return false
+    if (!hasType(event, 'Files')) return hasType(event, 'text/plain') && isOutsideFields(event)
+    // A picture from a web page is a file too, but it comes with HTML, and a field takes its address.
+    return !(hasType(event, 'text/html') && isInField(event))
+  }
 
   document.addEventListener('dragstart', () => (isOwn = true), { signal })
   document.addEventListener('dragend', () => (isOwn = false), { signal })
