@@ -114,6 +114,15 @@ describe('UI 7 keyboard', { timeout: TEST_MS }, () => {
 })
 
 describe('UI 7 mouse and touch', { timeout: TEST_MS }, () => {
+  test("a checkbox's default state follows its item, so that Firefox restores no tick to another row", async () => {
+    await open('state=list')
+    const state = () => checkbox('Water filter').evaluate((box: HTMLInputElement) => [box.checked, box.defaultChecked])
+    await checkbox('Water filter').press('Space')
+    await expect.poll(state).toEqual([true, true])
+    await checkbox('Water filter').press('Space')
+    await expect.poll(state).toEqual([false, false])
+  })
+
   test('the native checkbox ticks an item, and a click in its text starts editing at that position', async () => {
     await open('state=list')
     await checkbox('Water filter').check()
