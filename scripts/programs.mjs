@@ -14,7 +14,7 @@ const CHROMIUM = {
   ],
 }
 
-/** Chromium's headless shell, which uses a third less processor time than the full browser. */
+/** Chromium's headless shell, which uses less processor time than the full browser (docs/testing.md). */
 const SHELL = {
   debian: 'chromium-headless-shell',
   variable: 'CHROMIUM_SHELL_PATH',
