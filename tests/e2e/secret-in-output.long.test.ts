@@ -53,6 +53,7 @@ test("K68a: a printed list has no secret in its address, and keeps its items' we
     const tab = await scenario.createList('A', 'A1', 'Picnic')
     const { link } = tab
     await tab.add('https://example.com/#logging-and-monitoring')
+    await tab.page.getByRole('link', { name: 'example.com' }).waitFor()
     expect(await print(tab)).toEqual({
       address: `${scenario.url}#`,
       links: ['https://example.com/#logging-and-monitoring'],
