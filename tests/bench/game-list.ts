@@ -24,7 +24,7 @@ interface Sample extends Pick<Listing, 'ms'> {
 }
 
 export async function gameList(options: Options): Promise<Figures> {
-  const release = unpackReleasedPrograms('eb13f229')
+  const release = unpackReleasedPrograms('0.6.0')
   return Testbed.run(options, async (testbed) => {
     const url = await testbed.seatsUrl('games', '')
     const released = { browser: testbed.browsers[0], url }

@@ -76,7 +76,7 @@ test("C13: an older page that cannot read a guest's list is asked to reload, and
     await ana.close()
 
     const { context } = await environment.machine('older')
-    await releasedPage(context, 'd7a43f6')
+    await releasedPage(context, '0.2.0-dev')
     const older = await scenario.open('older', 'Older', link)
     await older.notice('Reload to join them').waitFor()
     await context.unrouteAll()

@@ -6,7 +6,7 @@ import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import { untilAgreed } from '../support/force-new-cluster.ts'
 import { SERVER_DOWN_ERRORS } from '../support/offline-environment.ts'
 import { releasedPage } from '../support/released-page.ts'
-import { RUNS_OLD_PAIRINGS } from '../support/released-pairings.ts'
+import { RUNS_OLD_PAIRINGS } from '../support/release-cases.ts'
 import { replaceLink } from '../support/replace-link.ts'
 import { secretsOf, serveSearchableSite, type SearchableSite } from '../support/searchable-site.ts'
 import type { Tab } from '../support/tab.ts'
@@ -129,7 +129,7 @@ if (RUNS_OLD_PAIRINGS) {
   test('K49: a 0.4.0 page edits an encrypted list beside a current page and replaces its link, and reveals nothing', () =>
     environment.play(async (scenario) => {
       scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS/)
-      await releasedPage((await environment.machine('older')).context, '5f98917a')
+      await releasedPage((await environment.machine('older')).context, '0.4.0')
       const ann = await keptList(scenario, 'encrypted')
       const older = await scenario.open('older', 'Older', ann.link)
       await addItem(scenario, older, 2, [1])

@@ -5,7 +5,7 @@ import { enableKeeper, KEEPER_KINDS, untilServerLeads } from '../support/enable-
 import { untilAgreed } from '../support/force-new-cluster.ts'
 import { isPosix } from '../support/platform.ts'
 import { releasedPage } from '../support/released-page.ts'
-import { RUNS_OLD_PAIRINGS } from '../support/released-pairings.ts'
+import { RUNS_OLD_PAIRINGS } from '../support/release-cases.ts'
 import { serveKeeper, type SiteProcess } from '../support/site.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
@@ -19,11 +19,11 @@ for (const { title, play } of KEEPER_KINDS.map(keeperAlone)) {
 }
 
 if (RUNS_OLD_PAIRINGS) {
-  test('a page of a released build opens and edits a list that only the keeper has online', () =>
+  test('a page of 0.2.0 opens and edits a list that only the keeper has online', () =>
     environment.play(async (scenario) => {
       scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS/)
       const { context } = await environment.machine('older')
-      await releasedPage(context, 'c2ae9ae')
+      await releasedPage(context, '0.2.0')
       const newer = await scenario.createList('a', 'Newer', 'Both ages')
       await newer.add('Tent')
       await enableKeeper(newer)

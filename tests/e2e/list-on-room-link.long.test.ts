@@ -5,7 +5,7 @@ import { openRoom } from '../../library/room/open-in-node.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { TestEnvironment } from '../support/environment.ts'
 import { releasedPage } from '../support/released-page.ts'
-import { RUNS_OLD_PAIRINGS } from '../support/released-pairings.ts'
+import { RUNS_OLD_PAIRINGS } from '../support/release-cases.ts'
 import { serveSearchableSite } from '../support/searchable-site.ts'
 
 const environment = new TestEnvironment(() => serveSearchableSite())
@@ -60,7 +60,7 @@ if (RUNS_OLD_PAIRINGS) {
     const first = await openRoom({ ...APP, link: (await environment.site()).url, keeper: 'server' })
     await first.do.count()
     await first.leave()
-    await releasedPage((await environment.machine('older')).context, '569c7f13')
+    await releasedPage((await environment.machine('older')).context, '0.5.0')
     await (await openListPage(first.link, 'older')).getByRole('heading', { name: en.general.waiting }).waitFor()
     const second = await openRoom({ ...APP, link: first.link })
     onTestFinished(() => second.leave())

@@ -1,4 +1,4 @@
-/** Pages, rooms and servers of releases 17beb1e and 5f98917a work with current ones, in both directions. */
+/** Pages, rooms and servers of releases 0.3.0 and 0.4.0 work with current ones, in both directions. */
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -11,15 +11,15 @@ import { untilAgreed } from '../support/force-new-cluster.ts'
 import { isPosix } from '../support/platform.ts'
 import { SERVER_DOWN_ERRORS } from '../support/offline-environment.ts'
 import { releasedPage } from '../support/released-page.ts'
-import { RUNS_OLD_PAIRINGS } from '../support/released-pairings.ts'
-import { unpackReleasedPrograms } from '../support/released-programs.ts'
+import { RUNS_OLD_PAIRINGS } from '../support/release-cases.ts'
+import { ReleasedProgramCache } from '../support/released-programs.ts'
+import type { Version } from '../support/releases.ts'
 import { RoomEnvironment, SEATS, settled, type RoomTab } from '../support/room-tab.ts'
 import { builtPage, spawnServer } from '../support/site.ts'
 import type { Tab } from '../support/tab.ts'
 
-const RELEASES = ['17beb1e', '5f98917a'] as const
-const released = { '17beb1e': unpackReleasedPrograms('17beb1e'), '5f98917a': unpackReleasedPrograms('5f98917a') }
-type Release = keyof typeof released
+const RELEASES = ['0.3.0', '0.4.0'] as const
+const released = new ReleasedProgramCache()
 const folder = mkdtempSync(join(tmpdir(), 'keeper-'))
 let server: { readonly child: ChildProcess; readonly port: number } | null = null
 
@@ -30,9 +30,9 @@ async function stopServer(): Promise<void> {
 /**
  * Replaces the running server, on the same port and with the folder of `release`. Either one serves the current page.
  */
-async function runServer(build: 'released' | 'current', release: Release): Promise<string> {
+async function runServer(build: 'released' | 'current', release: Version): Promise<string> {
   await stopServer()
-  const program = build === 'released' ? [released[release].server] : undefined
+  const program = build === 'released' ? [released.of(release).server] : undefined
   server = await spawnServer(
     await builtPage(),
     server?.port ?? 0,
@@ -52,7 +52,7 @@ const rooms = new RoomEnvironment()
 afterAll(async () => {
   await rooms.close()
   await environment.close()
-  for (const release of RELEASES) released[release].remove()
+  released.remove()
   rmSync(folder, { recursive: true })
 })
 
@@ -103,9 +103,9 @@ test.skipIf(!isPosix).each(RELEASES)(
 
 if (RUNS_OLD_PAIRINGS) {
   test.each([
-    ['17beb1e', 'released', ['old', 'new', 'old']],
-    ['17beb1e', 'current', ['new', 'old', 'new']],
-    ['5f98917a', 'released', ['old', 'new', 'old']],
+    ['0.3.0', 'released', ['old', 'new', 'old']],
+    ['0.3.0', 'current', ['new', 'old', 'new']],
+    ['0.4.0', 'released', ['old', 'new', 'old']],
   ] as const)(
     'N12: room.js of %s and the current one share a room on a %s server after its creator left',
     async (release, build, ages) => {
@@ -115,7 +115,7 @@ if (RUNS_OLD_PAIRINGS) {
       for (const [k, age] of ages.entries()) {
         const { context } = await rooms.machine(`${age}${k}`)
         if (age === 'old') {
-          await context.route('**/room.js', (route) => route.fulfill({ path: released[release].roomLibrary }))
+          await context.route('**/room.js', (route) => route.fulfill({ path: released.of(release).roomLibrary }))
         }
         tabs.push(await rooms.open(`${age}${k}`, `Player${k}`, k === 0 ? '' : (await tabs[0]!.view()).link, options))
       }

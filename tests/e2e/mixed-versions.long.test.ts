@@ -5,8 +5,8 @@ import { forceNewCluster } from '../support/force-new-cluster.ts'
 import { killMachine } from '../support/kill.ts'
 import { isPosix } from '../support/platform.ts'
 import { releasedPage } from '../support/released-page.ts'
-import { RUNS_OLD_PAIRINGS } from '../support/released-pairings.ts'
-import type { Build } from '../support/released.ts'
+import { RUNS_OLD_PAIRINGS } from '../support/release-cases.ts'
+import type { Version } from '../support/releases.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
 const environment = new TestEnvironment()
@@ -18,17 +18,17 @@ const UNKNOWN_PAGE = /LOCAL_NETWORK_ACCESS_CHECKS/
 afterAll(() => environment.close())
 
 /** Makes this browser load the page of `build` from now on, whichever page it loaded in an earlier test. */
-async function useBuild(machine: string, build: Build | 'current'): Promise<BrowserContext> {
+async function useBuild(machine: string, build: Version | 'current'): Promise<BrowserContext> {
   const { context } = await environment.machine(machine)
   await context.unrouteAll()
   if (build !== 'current') await releasedPage(context, build)
   return context
 }
 
-test('N12: an older page that a newcomer cannot authenticate asks for a reload, and shares its list after the reload', () =>
+test('N12: a page of 0.1.0 that a newcomer cannot authenticate asks for a reload, and shares its list after the reload', () =>
   environment.play(async (scenario) => {
     scenario.allowErrors(UNKNOWN_PAGE)
-    const [context] = await Promise.all([useBuild('A', 'd1d1027'), useBuild('B', 'current')])
+    const [context] = await Promise.all([useBuild('A', '0.1.0'), useBuild('B', 'current')])
     const older = await scenario.createList('A', 'Older', 'From before')
     await older.add('Tent')
     const newcomer = await scenario.open('B', 'Newcomer', older.link)
@@ -41,10 +41,10 @@ test('N12: an older page that a newcomer cannot authenticate asks for a reload, 
     expect(await scenario.agree()).toEqual(['Tent', 'Stove'])
   }))
 
-test('N12: members on a released build keep agreeing edits while they reload to the current build one by one', () =>
+test('N12: members on 0.1.0 keep agreeing edits while they reload to the current build one by one', () =>
   environment.play(async (scenario) => {
     scenario.allowErrors(UNKNOWN_PAGE)
-    const [first, second] = await Promise.all([useBuild('A', 'd1d1027'), useBuild('B', 'd1d1027')])
+    const [first, second] = await Promise.all([useBuild('A', '0.1.0'), useBuild('B', '0.1.0')])
     const a = await scenario.createList('A', 'A', 'Both ages')
     const b = await scenario.open('B', 'B', a.link)
     await scenario.untilJoined([a, b])
@@ -61,10 +61,10 @@ test('N12: members on a released build keep agreeing edits while they reload to 
     expect(await scenario.agree()).toHaveLength(2)
   }))
 
-test('C12, N12: takes are unavailable while a member runs an older page, and appear when that page reloads', () =>
+test('C12, N12: takes are unavailable while a member runs a page of 0.2.0-dev, and appear when that page reloads', () =>
   environment.play(async (scenario) => {
     scenario.allowErrors(UNKNOWN_PAGE)
-    const [context] = await Promise.all([useBuild('A', 'd7a43f6'), useBuild('B', 'current')])
+    const [context] = await Promise.all([useBuild('A', '0.2.0-dev'), useBuild('B', 'current')])
     const older = await scenario.createList('A', 'Older', 'Who brings what')
     await older.add('Tent')
     const newer = await scenario.open('B', 'Newer', older.link)
@@ -85,10 +85,10 @@ test('C12, N12: takes are unavailable while a member runs an older page, and app
     expect(await scenario.agree()).toHaveLength(2)
   }))
 
-test('C32: sections and sorting wait for a member on build 17beb1e to reload, and then that build is asked to reload', () =>
+test('C32: sections and sorting wait for a member on 0.3.0 to reload, and then that build is asked to reload', () =>
   environment.play(async (scenario) => {
     scenario.allowErrors(UNKNOWN_PAGE)
-    const [context] = await Promise.all([useBuild('A', '17beb1e'), useBuild('B', 'current')])
+    const [context] = await Promise.all([useBuild('A', '0.3.0'), useBuild('B', 'current')])
     const older = await scenario.createList('A', 'Older', 'Shopping')
     await older.add('Tea')
     const newer = await scenario.open('B', 'Newer', older.link)
@@ -120,7 +120,7 @@ test('C32: sections and sorting wait for a member on build 17beb1e to reload, an
     expect(await scenario.agree()).toEqual(['Dairy:', 'Milk', 'Tea', 'Figs', 'Pears'])
     await older.page.getByText('5 items', { exact: true }).waitFor()
 
-    await useBuild('C', '17beb1e')
+    await useBuild('C', '0.3.0')
     const late = await scenario.open('C', 'Late', older.link)
     await late.notice(/Reload/).waitFor()
     await newer.add('Plums')
@@ -129,10 +129,10 @@ test('C32: sections and sorting wait for a member on build 17beb1e to reload, an
   }))
 
 if (RUNS_OLD_PAIRINGS) {
-  test('C32: a member on build 5f98917a and a current one both add headings to their list and sort it', () =>
+  test('C32: a member on 0.4.0 and a current one both add headings to their list and sort it', () =>
     environment.play(async (scenario) => {
       scenario.allowErrors(UNKNOWN_PAGE)
-      await Promise.all([useBuild('A', 'current'), useBuild('B', '5f98917a')])
+      await Promise.all([useBuild('A', 'current'), useBuild('B', '0.4.0')])
       for (const tab of await scenario.cluster(['A', 'B'], 'Shopping')) {
         await scenario.until('the heading is added', () =>
           tab.page.evaluate(async () => (await window.flotilla.addHeading('Shop')).ok),
@@ -145,10 +145,10 @@ if (RUNS_OLD_PAIRINGS) {
       expect(await scenario.agree()).toEqual(['Figs', 'Pears', 'Figs', 'Pears'])
     }))
 
-  test('C31: with a member on build 17beb1e, "Delete done" from an offline tab spares the items that this member changed', () =>
+  test('C31: with a member on 0.3.0, "Delete done" from an offline tab spares the items that this member changed', () =>
     environment.play(async (scenario) => {
       scenario.allowErrors(UNKNOWN_PAGE)
-      await Promise.all([useBuild('A', '17beb1e'), useBuild('B', 'current')])
+      await Promise.all([useBuild('A', '0.3.0'), useBuild('B', 'current')])
       const older = await scenario.createList('A', 'Older', 'Shopping')
       const newer = await scenario.open('B', 'Newer', older.link)
       await scenario.untilJoined([older, newer])
@@ -170,9 +170,9 @@ if (RUNS_OLD_PAIRINGS) {
     }))
 }
 
-// Builds before protocol 6, such as d7a43f6, cannot follow a list to another cluster, so they ask their user to reload.
-test.skipIf(!isPosix).each(['d7a43f6', 'c2ae9ae', '5f98917a'] as const)(
-  'G5, G7: a lost browser on build %s returns after a new cluster was forced, and its unshared edits are merged',
+// Builds before protocol 6, such as 0.2.0-dev, cannot follow a list to another cluster, so they ask their user to reload.
+test.skipIf(!isPosix).each(['0.2.0-dev', '0.2.0', '0.4.0'] as const)(
+  'G5, G7: a lost browser on %s returns after a new cluster was forced, and its unshared edits are merged',
   (build) =>
     environment.play(async (scenario) => {
       scenario.allowErrors(UNKNOWN_PAGE)
@@ -196,7 +196,7 @@ test.skipIf(!isPosix).each(['d7a43f6', 'c2ae9ae', '5f98917a'] as const)(
       const { context } = await environment.restart('A')
       await releasedPage(context, build)
       const back = await scenario.open('A', 'Back', left.link)
-      if (build === 'd7a43f6') {
+      if (build === '0.2.0-dev') {
         const reload = back.notice('Reload to join them').getByRole('button', { name: 'Reload' })
         await scenario.until('the older page asks for a reload', () => reload.isVisible())
         await context.unrouteAll()

@@ -12,37 +12,21 @@ import { SERVER_DOWN_ERRORS } from '../support/offline-environment.ts'
 import { addressOf, startDeployment } from '../support/postgres-servers.ts'
 import { hasPostgres } from '../support/postgres.ts'
 import { hasRedis } from '../support/redis.ts'
+import { pairedSince } from '../support/release-cases.ts'
 import { releasedPage } from '../support/released-page.ts'
-import { oldPairings } from '../support/released-pairings.ts'
-import { unpackReleasedPrograms } from '../support/released-programs.ts'
+import { ReleasedProgramCache } from '../support/released-programs.ts'
+import { isSince, type Version } from '../support/releases.ts'
 import type { Tab } from '../support/tab.ts'
 
-type Build = 'current' | keyof typeof COMMITS
+type Build = 'current' | Version
 
 const LIST_NAME = 'Expedition to Svalbard'
-const COMMITS = {
-  '0.6.0': 'eb13f229',
-  '0.7.0': '94e200c8',
-  '1.0.0': 'd78f125e',
-  '1.1.0': '763ef553',
-  '1.1.1': 'c347e37b',
-  '1.1.2': 'f3bd27f2',
-  '1.1.3': '5f49d6f0',
-} as const
-const released = {
-  '0.6.0': unpackReleasedPrograms(COMMITS['0.6.0']),
-  '0.7.0': unpackReleasedPrograms(COMMITS['0.7.0']),
-  '1.0.0': unpackReleasedPrograms(COMMITS['1.0.0']),
-  '1.1.0': unpackReleasedPrograms(COMMITS['1.1.0']),
-  '1.1.1': unpackReleasedPrograms(COMMITS['1.1.1']),
-  '1.1.2': unpackReleasedPrograms(COMMITS['1.1.2']),
-  '1.1.3': unpackReleasedPrograms(COMMITS['1.1.3']),
-}
+const released = new ReleasedProgramCache()
 /** Each test starts its own servers. */
 const environment = new TestEnvironment(async () => ({ url: 'http://localhost/', close: async () => {} }))
 afterAll(async () => {
   await environment.close()
-  for (const programs of Object.values(released)) programs.remove()
+  released.remove()
 })
 
 function play(work: (scenario: Scenario) => Promise<void>): Promise<void> {
@@ -59,13 +43,13 @@ async function useBuild(machine: string, build: Build, example: Build): Promise<
   // Chromium treats a routed page as public, and would deny it WebSockets to loopback.
   await context.grantPermissions(['local-network-access'])
   if (build !== 'current') {
-    await releasedPage(context, COMMITS[build])
-    await context.route('**/room.js', (route) => route.fulfill({ path: released[build].roomLibrary }))
+    await releasedPage(context, build)
+    await context.route('**/room.js', (route) => route.fulfill({ path: released.of(build).roomLibrary }))
   }
   if (example !== 'current') {
     await context.route('**/examples/*', (route) =>
       route.fulfill({
-        path: join(released[example].examples, new URL(route.request().url()).pathname.split('/').at(-1)!),
+        path: join(released.of(example).examples, new URL(route.request().url()).pathname.split('/').at(-1)!),
       }),
     )
   }
@@ -91,18 +75,7 @@ function sentFrames({ page }: Tab): readonly string[] {
 }
 
 describe.runIf(hasPostgres && hasRedis)('Servers with one database', () => {
-  test.each([
-    ['current', 'current'],
-    ...oldPairings(
-      ['0.6.0', 'current'],
-      ['0.7.0', 'current'],
-      ['1.0.0', 'current'],
-      ['1.1.0', 'current'],
-      ['1.1.1', 'current'],
-      ['1.1.2', 'current'],
-    ),
-    ['1.1.3', 'current'],
-  ] as const)(
+  test.each((['current', ...pairedSince('0.6.0')] as const).map((build) => [build, 'current'] as const))(
     'K60, K63: a list and a game of a %s and a %s page outlast a killed server, a killed database and a rolling deployment',
     (annBuild, benBuild) =>
       play(async (scenario) => {
@@ -150,7 +123,8 @@ describe.runIf(hasPostgres && hasRedis)('Servers with one database', () => {
         await postgres.kill()
         await editAndMove('without the database', async () => {
           // A page before 1.0.0 has one message for every refusal.
-          const notice = ['0.6.0', '0.7.0'].includes(annBuild) ? en.server.refused : en.server.cannotStore
+          const notice =
+            annBuild === 'current' || isSince(annBuild, '1.0.0') ? en.server.cannotStore : en.server.refused
           await ann.page.locator('.notice', { hasText: notice }).waitFor()
           expect([await ann.pendingCount(), await ben.pendingCount()]).toEqual([1, 1])
           expect([await pieces(yellow), (await ben.items()).length]).toEqual([moves - 1, items.length - 2])

@@ -1,5 +1,5 @@
 /**
- * The current page opens what release 5f98917a stored in three browsers. In one list, Ann's edit lost a conflict
+ * The current page opens what 0.4.0 stored in three browsers. In one list, Ann's edit lost a conflict
  * against Ben's. Ann replaced the link of another, which a server kept, and added Flour. Ben saw the replacement. Chi
  * was away, with Saffron pending.
  */
@@ -7,16 +7,16 @@ import { afterAll, expect, test } from 'vitest'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import { untilAgreed } from '../support/force-new-cluster.ts'
 import { fillStorage } from '../support/released-storage.ts'
-import { readFixture, type StoredBrowser } from '../support/released.ts'
+import { fixtureOf, type StoredBrowser } from '../support/released.ts'
 import { serveKeeper } from '../support/site.ts'
 import type { Tab } from '../support/tab.ts'
-import { RELEASED_WITH_BACKUP, releasedFolder } from '../server/folders.ts'
+import { releasedFolder } from '../server/folders.ts'
 
-const { secrets, browsers } = readFixture('released-browsers-6') as {
+const { secrets, browsers } = fixtureOf('browsers', '0.4.0') as {
   readonly secrets: Readonly<Record<'conflict' | 'replaced' | 'successor', string>>
   readonly browsers: Readonly<Record<'ann' | 'ben' | 'chi', StoredBrowser>>
 }
-const environment = new TestEnvironment(() => serveKeeper({ KEEP: releasedFolder('keeper', RELEASED_WITH_BACKUP) }))
+const environment = new TestEnvironment(() => serveKeeper({ KEEP: releasedFolder('keeper', '0.4.0') }))
 afterAll(() => environment.close())
 
 async function openStored(scenario: Scenario, name: keyof typeof browsers, secret: string): Promise<Tab> {
@@ -26,7 +26,7 @@ async function openStored(scenario: Scenario, name: keyof typeof browsers, secre
   return scenario.open(name, name, `${scenario.url}#${secret}`)
 }
 
-test('browsers of build 5f98917a keep an open conflict, a replaced link, and an edit that is pending under the old link', () =>
+test('browsers of 0.4.0 keep an open conflict, a replaced link, and an edit that is pending under the old link', () =>
   environment.play(async (scenario) => {
     const conflict = await openStored(scenario, 'ann', secrets.conflict)
     await conflict.row('Small tent').getByText('“Large tent”').waitFor()

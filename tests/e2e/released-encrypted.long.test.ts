@@ -1,48 +1,23 @@
-/** Encrypted lists of the releases from 569c7f13 on: their stored data opens, and their pages and servers work with current ones. */
+/** Encrypted lists of the releases from 0.5.0 on: their stored data opens, and their pages and servers work with current ones. */
 import { once } from 'node:events'
 import { afterAll, describe, expect, test } from 'vitest'
 import { en } from '../../client/i18n/en.ts'
-import {
-  newFolder,
-  RELEASED_1_1_2,
-  RELEASED_1_1_3,
-  RELEASED_ENCRYPTED,
-  RELEASED_STABLE,
-  RELEASED_WITH_FULL_STATE,
-  RELEASED_WITH_RANKS,
-  RELEASED_WITH_ROOMS,
-  RELEASED_WITH_SCRIPTS,
-  releasedFolder,
-} from '../server/folders.ts'
+import { foldersOf, newFolder, releasedFolder } from '../server/folders.ts'
 import { enableKeeper, untilServerLeads } from '../support/enable-keeper.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import { untilAgreed } from '../support/force-new-cluster.ts'
+import { pairedSince, releasesSince } from '../support/release-cases.ts'
 import { releasedPage } from '../support/released-page.ts'
-import { oldPairings } from '../support/released-pairings.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { fillStorage } from '../support/released-storage.ts'
-import { readFixture, type StoredBrowser } from '../support/released.ts'
+import { fixtureOf, type StoredBrowser } from '../support/released.ts'
+import type { Version } from '../support/releases.ts'
 import { builtPage, serveKeeper, spawnServer, type Site } from '../support/site.ts'
 import type { Tab } from '../support/tab.ts'
 
-/**
- * Ann kept the list encrypted, ticked Tent and took Eggs. Ben added Rope, and then Saffron while the server was down,
- * which is still pending. A third browser added Lantern.
- */
-const RELEASES = [
-  ['569c7f13', 'released-browsers-7', RELEASED_ENCRYPTED],
-  ['eb13f229', 'released-browsers-8', RELEASED_WITH_ROOMS],
-  ['94e200c8', 'released-browsers-9', RELEASED_WITH_FULL_STATE],
-  ['d78f125e', 'released-browsers-10', RELEASED_STABLE],
-  ['763ef553', 'released-browsers-11', RELEASED_WITH_SCRIPTS],
-  ['c347e37b', 'released-browsers-12', RELEASED_WITH_RANKS],
-  ['f3bd27f2', 'released-browsers-13', RELEASED_1_1_2],
-  ['5f49d6f0', 'released-browsers-14', RELEASED_1_1_3],
-] as const
-
 /** The released server, with the current page. */
-async function serveReleased(build: (typeof RELEASES)[number][0]): Promise<Site> {
-  const programs = unpackReleasedPrograms(build)
+async function serveReleased(version: Version): Promise<Site> {
+  const programs = unpackReleasedPrograms(version)
   const settings = { KEEP: newFolder() }
   const { child, port } = await spawnServer(await builtPage(), 0, 'localhost', [], settings, [programs.server])
   return {
@@ -59,11 +34,15 @@ async function add(scenario: Scenario, text: string, author: Tab, ...others: rea
   for (const tab of [author, ...others]) await untilAgreed(scenario, tab, text)
 }
 
-describe.each(RELEASES)('release %s', (build, file, folders) => {
-  const { browsers } = readFixture(file) as { readonly browsers: Readonly<Record<'ann' | 'ben', StoredBrowser>> }
+describe.each(releasesSince('0.5.0'))('release %s', (version) => {
+  // Ann kept the list encrypted, ticked Tent and took Eggs. Ben added Rope, and then Saffron while the server was down,
+  // which is still pending. A third browser added Lantern.
+  const { browsers } = fixtureOf('browsers', version) as {
+    readonly browsers: Readonly<Record<'ann' | 'ben', StoredBrowser>>
+  }
   const environments = {
-    current: new TestEnvironment(() => serveKeeper({ KEEP: releasedFolder('keeper', folders) })),
-    released: new TestEnvironment(() => serveReleased(build)),
+    current: new TestEnvironment(() => serveKeeper({ KEEP: releasedFolder('keeper', version) })),
+    released: new TestEnvironment(() => serveReleased(version)),
   }
   afterAll(() => Promise.all(Object.values(environments).map((environment) => environment.close())))
 
@@ -71,7 +50,7 @@ describe.each(RELEASES)('release %s', (build, file, folders) => {
     const front = await scenario.open(name, `front of ${name}`)
     await fillStorage(scenario, front, browsers[name])
     await front.close()
-    return scenario.open(name, name, `${scenario.url}#${folders.keeper.lists[0]!.secret}`)
+    return scenario.open(name, name, `${scenario.url}#${foldersOf(version).keeper.lists[0]!.secret}`)
   }
 
   test('released browsers open their encrypted list one after the other, with a pending edit and one that only the server has', () =>
@@ -90,13 +69,12 @@ describe.each(RELEASES)('release %s', (build, file, folders) => {
       await ann.page.getByText(en.server.cannotRead).waitFor()
     }))
 
-  const servers = ['current', 'released'] as const
-  test.each(build === '5f49d6f0' ? servers : oldPairings(...servers))(
+  test.each(pairedSince('0.5.0').includes(version) ? (['current', 'released'] as const) : [])(
     'K40: a released page and a current one share an encrypted list on a %s server, with either as the holder',
     (server) =>
       environments[server].play(async (scenario) => {
         scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS/)
-        await releasedPage((await scenario.environment.machine('old')).context, build)
+        await releasedPage((await scenario.environment.machine('old')).context, version)
         // A tab that is alone holds the log, and keeps it when another one joins.
         const older = await scenario.createList('old', 'Older', 'Both ages')
         const { link } = older

@@ -1,56 +1,27 @@
 /**
- * A game of four in a row that each release since eb13f229 stored on its server and in two browsers. Ann plays red, and Ben yellow.
+ * A game of four in a row that each release since 0.6.0 stored on its server and in two browsers. Ann plays red, and Ben yellow.
  * Ben's move in column 5 is still in his outbox, because the server was down.
  */
 import { once } from 'node:events'
 import { join } from 'node:path'
 import type { Browser } from 'playwright-core'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
-import {
-  newFolder,
-  RELEASED_1_1_2,
-  RELEASED_1_1_3,
-  RELEASED_STABLE,
-  RELEASED_WITH_FULL_STATE,
-  RELEASED_WITH_RANKS,
-  RELEASED_WITH_ROOMS,
-  RELEASED_WITH_SCRIPTS,
-  releasedFolder,
-} from '../server/folders.ts'
+import { foldersOf, newFolder, releasedFolder } from '../server/folders.ts'
 import { launchChromium, type Machine } from '../support/browser.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
-import { oldPairings, RUNS_OLD_PAIRINGS } from '../support/released-pairings.ts'
-import { unpackReleasedPrograms } from '../support/released-programs.ts'
+import { pairedSince, releasesSince, RUNS_OLD_PAIRINGS } from '../support/release-cases.ts'
+import { ReleasedProgramCache } from '../support/released-programs.ts'
 import { fillStorage } from '../support/released-storage.ts'
 import { fixtureOf, type StoredBrowser } from '../support/released.ts'
+import type { Version } from '../support/releases.ts'
 import { builtPage, serveKeeper, spawnServer, type Site } from '../support/site.ts'
 import type { Tab } from '../support/tab.ts'
 
-type Release = (typeof RELEASES)[number]
-
-const RELEASES = ['eb13f229', '94e200c8', 'd78f125e', '763ef553', 'c347e37b', 'f3bd27f2', '5f49d6f0'] as const
-const PAIRED = [...oldPairings('94e200c8', 'd78f125e', '763ef553', 'c347e37b', 'f3bd27f2'), '5f49d6f0'] as const
-/** The gate continues every release's game in its own example, but only the oldest and the newest in the current one. */
-const UPGRADED = ['eb13f229', ...PAIRED] as const
-const FOLDERS = {
-  eb13f229: RELEASED_WITH_ROOMS,
-  '94e200c8': RELEASED_WITH_FULL_STATE,
-  d78f125e: RELEASED_STABLE,
-  '763ef553': RELEASED_WITH_SCRIPTS,
-  c347e37b: RELEASED_WITH_RANKS,
-  f3bd27f2: RELEASED_1_1_2,
-  '5f49d6f0': RELEASED_1_1_3,
-}
-const released = {
-  eb13f229: unpackReleasedPrograms('eb13f229'),
-  '94e200c8': unpackReleasedPrograms('94e200c8'),
-  d78f125e: unpackReleasedPrograms('d78f125e'),
-  '763ef553': unpackReleasedPrograms('763ef553'),
-  c347e37b: unpackReleasedPrograms('c347e37b'),
-  f3bd27f2: unpackReleasedPrograms('f3bd27f2'),
-  '5f49d6f0': unpackReleasedPrograms('5f49d6f0'),
-}
-afterAll(() => RELEASES.forEach((build) => released[build].remove()))
+const RELEASES = releasesSince('0.6.0')
+/** The gate continues a release's game in its own example, but only the oldest and the newest in the current one. */
+const UPGRADED = ['0.6.0', ...pairedSince('0.7.0')] as const
+const released = new ReleasedProgramCache()
+afterAll(() => released.remove())
 
 let browser: Browser
 let sharedServer: Site
@@ -70,19 +41,21 @@ const serveShared = async (): Promise<Site> => ({ url: sharedServer.url, close: 
 const column = (tab: Tab, name: string) => tab.page.getByRole('button', { name: `Column ${name}`, exact: true })
 const reads = (tab: Tab, text: string): Promise<void> => tab.page.getByRole('status').getByText(text).waitFor()
 
-async function useReleasedExample({ context }: Tab, build: Release): Promise<void> {
+async function useReleasedExample({ context }: Tab, version: Version): Promise<void> {
   await context.route('**/examples/*', (route) =>
-    route.fulfill({ path: join(released[build].examples, new URL(route.request().url()).pathname.split('/').at(-1)!) }),
+    route.fulfill({
+      path: join(released.of(version).examples, new URL(route.request().url()).pathname.split('/').at(-1)!),
+    }),
   )
 }
 
-const serveStoredGame = (build: Release) => (): Promise<Site> =>
-  serveKeeper({ KEEP: releasedFolder('keeper', FOLDERS[build]), KEEP_ROOMS_DAYS: 'forever' })
+const serveStoredGame = (version: Version) => (): Promise<Site> =>
+  serveKeeper({ KEEP: releasedFolder('keeper', version), KEEP_ROOMS_DAYS: 'forever' })
 
 /** The released server, with the current pages. */
-async function serveReleased(build: Release): Promise<Site> {
+async function serveReleased(version: Version): Promise<Site> {
   const { child, port } = await spawnServer(await builtPage(), 0, 'localhost', [], { KEEP: newFolder() }, [
-    released[build].server,
+    released.of(version).server,
   ])
   return {
     url: `http://localhost:${port}/`,
@@ -108,21 +81,21 @@ const readGame = ({ page }: Tab, link: string): Promise<unknown> =>
     .catch((error) => error.code)`)
 
 /** Opens the game in a browser with the released data. `example` is the build of the page, but not of `room.js`. */
-async function openStored(scenario: Scenario, build: Release, name: 'ann' | 'ben', example: string): Promise<Tab> {
-  const { browsers } = fixtureOf('browsers', build) as { readonly browsers: Record<typeof name, StoredBrowser> }
+async function openStored(scenario: Scenario, version: Version, name: 'ann' | 'ben', example: string): Promise<Tab> {
+  const { browsers } = fixtureOf('browsers', version) as { readonly browsers: Record<typeof name, StoredBrowser> }
   const front = await scenario.open(name, `front of ${name}`)
   await fillStorage(scenario, front, browsers[name])
-  if (example === 'released') await useReleasedExample(front, build)
+  if (example === 'released') await useReleasedExample(front, version)
   await front.close()
-  return scenario.open(name, name, `${scenario.url}examples/four.html#${FOLDERS[build].game.secret}`)
+  return scenario.open(name, name, `${scenario.url}examples/four.html#${foldersOf(version).game.secret}`)
 }
 
 test.each([
-  ...RELEASES.map((build) => [build, 'released'] as const),
-  ...UPGRADED.map((build) => [build, 'current'] as const),
-])('K30: a game of %s continues in the %s example with its board, its players and a pending move', (build, example) =>
-  play(serveStoredGame(build), async (scenario) => {
-    const ben = await openStored(scenario, build, 'ben', example)
+  ...RELEASES.map((version) => [version, 'released'] as const),
+  ...UPGRADED.map((version) => [version, 'current'] as const),
+])('K30: a game of %s continues in the %s example with its board, its players and a pending move', (version, example) =>
+  play(serveStoredGame(version), async (scenario) => {
+    const ben = await openStored(scenario, version, 'ben', example)
     await column(ben, '5: yellow').waitFor()
     await reads(ben, 'Waiting for red to move.')
     await ben.page.getByText('The server keeps this game').waitFor()
@@ -130,7 +103,7 @@ test.each([
     await expect.poll(() => players.allTextContents()).toEqual(['Ann (away)', 'You'])
     await ben.close()
 
-    const ann = await openStored(scenario, build, 'ann', example)
+    const ann = await openStored(scenario, version, 'ann', example)
     for (const name of ['3: yellow', '4: red, red', '5: yellow']) await column(ann, name).waitFor()
     await reads(ann, 'Your turn.')
     await column(ann, '4: red, red').click()
@@ -141,9 +114,9 @@ test.each([
 
 test.each(UPGRADED)(
   'O30: a seat in a game of %s moves to a new browser by the offer of an absent player’s seat, and by a personal link',
-  (build) =>
-    play(serveStoredGame(build), async (scenario) => {
-      const ben = await openStored(scenario, build, 'ben', 'current')
+  (version) =>
+    play(serveStoredGame(version), async (scenario) => {
+      const ben = await openStored(scenario, version, 'ben', 'current')
       await reads(ben, 'Waiting for red to move.')
       const laptop = await scenario.open('laptop', 'laptop', ben.page.url())
       await laptop.page.getByRole('button', { name: 'Continue as Ann (red)' }).click()
@@ -156,11 +129,11 @@ test.each(UPGRADED)(
     }),
 )
 
-test('a page of eb13f229 that is still open asks for a reload when the current example moves, and then continues', () =>
+test('a page of 0.6.0 that is still open asks for a reload when the current example moves, and then continues', () =>
   play(serveShared, async (scenario) => {
     const ann = await scenario.open('ann', 'ann')
-    await useReleasedExample(ann, 'eb13f229')
-    await ann.context.route('**/room.js', (route) => route.fulfill({ path: released.eb13f229.roomLibrary }))
+    await useReleasedExample(ann, '0.6.0')
+    await ann.context.route('**/room.js', (route) => route.fulfill({ path: released.of('0.6.0').roomLibrary }))
     await ann.page.goto(`${scenario.url}examples/four.html`)
     await column(ann, '1: empty').click()
     await reads(ann, 'Waiting for yellow to move.')
@@ -174,34 +147,32 @@ test('a page of eb13f229 that is still open asks for a reload when the current e
     await column(ann, '2: yellow').waitFor()
   }))
 
-test.each([...oldPairings('eb13f229'), ...PAIRED])(
-  "O30: a page of %s sees a current page's person as its id",
-  (build) =>
-    play(serveShared, async (scenario) => {
-      const index = `${scenario.url}examples/`
-      const [old, young] = [await scenario.open('old', 'old', index), await scenario.open('young', 'young', index)]
-      // The query gets a second copy of the library, beside the one that the index page has loaded.
-      await old.page.route(/room\.js\?own/, (route) => route.fulfill({ path: released[build].roomLibrary }))
-      const open = ({ page }: Tab, options: object): Promise<string> =>
-        page.evaluate(`import('../flotilla/room.js?own').then(async ({ openRoom }) => {
+test.each(pairedSince('0.6.0'))("O30: a page of %s sees a current page's person as its id", (version) =>
+  play(serveShared, async (scenario) => {
+    const index = `${scenario.url}examples/`
+    const [old, young] = [await scenario.open('old', 'old', index), await scenario.open('young', 'young', index)]
+    // The query gets a second copy of the library, beside the one that the index page has loaded.
+    await old.page.route(/room\.js\?own/, (route) => route.fulfill({ path: released.of(version).roomLibrary }))
+    const open = ({ page }: Tab, options: object): Promise<string> =>
+      page.evaluate(`import('../flotilla/room.js?own').then(async ({ openRoom }) => {
         const commands = { sign: (state, _, { by }) => void (state.by = by) }
         const onMessage = (_, from) => (window.from = from)
         window.room = await openRoom({ start: {}, commands, onMessage, ...${JSON.stringify(options)} })
         return room.secret
       })`)
-      await open(young, { link: await open(old, { link: '' }), person: 'u-42' })
-      await young.page.evaluate('room.do.sign().then(() => room.send("hello"))')
-      await expect
-        .poll(() => old.page.evaluate(`['pending' in room, room.people[1]?.id, room.state.by, window.from]`))
-        .toEqual([build !== 'eb13f229', 'u-42', 'u-42', 'u-42'])
-    }),
+    await open(young, { link: await open(old, { link: '' }), person: 'u-42' })
+    await young.page.evaluate('room.do.sign().then(() => room.send("hello"))')
+    await expect
+      .poll(() => old.page.evaluate(`['pending' in room, room.people[1]?.id, room.state.by, window.from]`))
+      .toEqual([version !== '0.6.0', 'u-42', 'u-42', 'u-42'])
+  }),
 )
 
 test.each(RELEASES)(
   'O31: readRoom reads a game in the folder that %s stored, in the current version of its state',
-  (build) =>
-    play(serveStoredGame(build), async (scenario) => {
-      const { secret, columns } = FOLDERS[build].game
+  (version) =>
+    play(serveStoredGame(version), async (scenario) => {
+      const { secret, columns } = foldersOf(version).game
       const state = await readGame(await scenario.open('cy', 'cy', `${scenario.url}examples/`), secret)
       expect(state).toMatchObject({ columns, turn: 3, round: 0 })
       expect(Object.values((state as { names: object }).names)).toEqual(['Ann', 'Ben'])
@@ -209,9 +180,9 @@ test.each(RELEASES)(
 )
 
 if (RUNS_OLD_PAIRINGS) {
-  test("O31: readRoom rejects with 'old-server' at the server of eb13f229, and the list of games says to open the game", () =>
+  test("O31: readRoom rejects with 'old-server' at the server of 0.6.0, and the list of games says to open the game", () =>
     play(
-      () => serveReleased('eb13f229'),
+      () => serveReleased('0.6.0'),
       async (scenario) => {
         const ann = await scenario.open('ann', 'ann', `${scenario.url}examples/four.html`)
         await ann.page.getByText('The server keeps this game').waitFor()
@@ -223,15 +194,15 @@ if (RUNS_OLD_PAIRINGS) {
     ))
 }
 
-test.each(PAIRED)(
+test.each(pairedSince('0.7.0'))(
   'O31: a page of %s and a current one play at the server of that release, where readRoom reads their game',
-  (build) =>
+  (version) =>
     play(
-      () => serveReleased(build),
+      () => serveReleased(version),
       async (scenario) => {
         const ann = await scenario.open('ann', 'ann')
-        await useReleasedExample(ann, build)
-        await ann.context.route('**/room.js', (route) => route.fulfill({ path: released[build].roomLibrary }))
+        await useReleasedExample(ann, version)
+        await ann.context.route('**/room.js', (route) => route.fulfill({ path: released.of(version).roomLibrary }))
         await ann.context.grantPermissions(['local-network-access'])
         await ann.page.goto(`${scenario.url}examples/four.html`)
         await ann.page.getByText('The server keeps this game').waitFor()

@@ -1,5 +1,5 @@
 /**
- * Pending edits of several successive pages pass between a release and the current build. 763ef553 gives its sessions
+ * Pending edits of several successive pages pass between a release and the current build. 1.1.0 gives its sessions
  * no ranks, so its tests expect no order. In its fixture, the first page has the name that sorts last.
  */
 import { expect, test } from 'vitest'
@@ -10,20 +10,23 @@ import { readStorage } from '../fixtures/scenarios/read-storage.ts'
 import { folderWith } from '../server/folders.ts'
 import { blockSignaling } from '../support/block-signaling.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
+import { pairedSince, releasesSince } from '../support/release-cases.ts'
 import { releasedPage } from '../support/released-page.ts'
-import { oldPairings } from '../support/released-pairings.ts'
 import { fillStorage } from '../support/released-storage.ts'
-import { fixtureOf, type Build, type ReleasedOutbox } from '../support/released.ts'
+import { fixtureOf, type ReleasedOutbox } from '../support/released.ts'
+import type { Version } from '../support/releases.ts'
 import { serveKeeper } from '../support/site.ts'
 
 declare const flotilla: Flotilla
 
-const UNRANKED = '763ef553'
 const TEXTS = ['Milk', 'Eggs ✓', 'Jam ✓', 'Tea ✓', 'Rice ✓', 'Soap', 'Salt', 'Figs', 'Oats']
 
-/** Runs the current server on the keeper's folder of `build`. */
-async function play(build: Build, work: (scenario: Scenario, stored: ReleasedOutbox) => Promise<void>): Promise<void> {
-  const stored = fixtureOf('outbox', build) as ReleasedOutbox
+/** Runs the current server on the keeper's folder of `version`. */
+async function play(
+  version: Version,
+  work: (scenario: Scenario, stored: ReleasedOutbox) => Promise<void>,
+): Promise<void> {
+  const stored = fixtureOf('outbox', version) as ReleasedOutbox
   const environment = new TestEnvironment(() => serveKeeper({ KEEP: folderWith(stored.files) }))
   try {
     await environment.play((scenario) => {
@@ -36,7 +39,12 @@ async function play(build: Build, work: (scenario: Scenario, stored: ReleasedOut
 }
 
 /** Opens the list without the server, connects, and checks that each command of the outbox succeeds once. */
-async function expectEachEditOnce(scenario: Scenario, build: Build, machine: string, secret: string): Promise<void> {
+async function expectEachEditOnce(
+  scenario: Scenario,
+  version: Version,
+  machine: string,
+  secret: string,
+): Promise<void> {
   const tab = await scenario.open(machine, 'next page', 'about:blank')
   const outbox = async (): Promise<readonly string[]> =>
     (await readStorage(tab.context, scenario.url)).origin.commands.map(([key]) => (key as string[]).slice(1).join('.'))
@@ -54,7 +62,7 @@ async function expectEachEditOnce(scenario: Scenario, build: Build, machine: str
   await reconnect()
   await scenario.agree([tab])
 
-  const comparable = (all: readonly string[]): readonly string[] => (build === UNRANKED ? all.toSorted() : all)
+  const comparable = (all: readonly string[]): readonly string[] => (version === '1.1.0' ? all.toSorted() : all)
   const byRank = ids.toSorted((a, b) => rankOf(a.split('.')[0]!) - rankOf(b.split('.')[0]!))
   expect(comparable(await outcomes.jsonValue())).toEqual(comparable(byRank.map((id) => `${id} true`)))
   const texts = (await tab.items()).map(({ text, done }) => (done ? `${text} ✓` : text))
@@ -62,26 +70,26 @@ async function expectEachEditOnce(scenario: Scenario, build: Build, machine: str
   await expect.poll(outbox).toEqual([])
 }
 
-test.each([UNRANKED, 'c347e37b', 'f3bd27f2', '5f49d6f0'] as const)(
+test.each(releasesSince('1.1.0'))(
   'C5: pending edits of five pages of %s are each agreed once by the current page',
-  (build) =>
-    play(build, async (scenario, stored) => {
+  (version) =>
+    play(version, async (scenario, stored) => {
       const front = await scenario.open('upgraded', 'front')
       await fillStorage(scenario, front, stored.browser)
       await front.close()
-      await expectEachEditOnce(scenario, build, 'upgraded', stored.secret)
+      await expectEachEditOnce(scenario, version, 'upgraded', stored.secret)
     }),
 )
 
-test.each([...oldPairings(UNRANKED, 'c347e37b', 'f3bd27f2'), '5f49d6f0'] as const)(
+test.each(pairedSince('1.1.0'))(
   'C5: pending edits of five current pages are each agreed once by the page of %s',
-  (build) =>
-    play(build, async (scenario) => {
+  (version) =>
+    play(version, async (scenario) => {
       const secret = await editInOfflinePages(scenario, 'downgraded')
       const { context } = await scenario.environment.machine('downgraded')
       // Chromium treats a routed page as public, and would deny it WebSockets to loopback.
       await context.grantPermissions(['local-network-access'])
-      await releasedPage(context, build)
-      await expectEachEditOnce(scenario, build, 'downgraded', secret)
+      await releasedPage(context, version)
+      await expectEachEditOnce(scenario, version, 'downgraded', secret)
     }),
 )

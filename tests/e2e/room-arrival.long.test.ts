@@ -1,6 +1,6 @@
 /** A newcomer's first commands in an app with `onPeople`, with the built room.js in real browsers. */
 import { expect, onTestFinished, test } from 'vitest'
-import { oldPairings } from '../support/released-pairings.ts'
+import { oldPairings } from '../support/release-cases.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { RoomEnvironment, settled } from '../support/room-tab.ts'
 
@@ -10,7 +10,7 @@ const GAME = `{
   commands: { readPoints: (state) => state.player.points },
 }`
 
-test.each(['this build', ...oldPairings('5f98917a')] as const)(
+test.each(['this build', ...oldPairings('0.4.0')] as const)(
   'O24: under a reloaded leader of %s, a newcomer opens the room as a player, and its errors have a cause',
   async (build) => {
     const environment = new RoomEnvironment()

@@ -1,17 +1,18 @@
 /**
- * Rooms with the real `room.js` of release 17beb1e, which only knows room format 1, and of 5f98917a, which knows format
+ * Rooms with the real `room.js` of 0.3.0, which only knows room format 1, and of 0.4.0, which knows format
  * 2.
  */
 import { afterAll, expect, test } from 'vitest'
-import { RUNS_OLD_PAIRINGS } from '../support/released-pairings.ts'
-import { unpackReleasedPrograms } from '../support/released-programs.ts'
+import { RUNS_OLD_PAIRINGS } from '../support/release-cases.ts'
+import { ReleasedProgramCache } from '../support/released-programs.ts'
+import type { Version } from '../support/releases.ts'
 import { RoomEnvironment, settled, until, type RoomTab } from '../support/room-tab.ts'
 
-const released = { '17beb1e': unpackReleasedPrograms('17beb1e'), '5f98917a': unpackReleasedPrograms('5f98917a') }
+const released = new ReleasedProgramCache()
 const rooms = new RoomEnvironment()
 afterAll(async () => {
   await rooms.close()
-  for (const programs of Object.values(released)) programs.remove()
+  released.remove()
 })
 
 const todosApp = (length: number, more = ''): string => `{
@@ -25,16 +26,11 @@ const todosApp = (length: number, more = ''): string => `{
   },
 }`
 
-async function open(
-  machine: string,
-  age: keyof typeof released | 'current',
-  link: string,
-  app: string,
-): Promise<RoomTab> {
+async function open(machine: string, age: Version | 'current', link: string, app: string): Promise<RoomTab> {
   const { context } = await rooms.machine(machine)
   await context.unrouteAll()
   if (age !== 'current') {
-    await context.route('**/room.js', (route) => route.fulfill({ path: released[age].roomLibrary }))
+    await context.route('**/room.js', (route) => route.fulfill({ path: released.of(age).roomLibrary }))
   }
   return rooms.open(machine, machine, link, app)
 }
@@ -42,12 +38,12 @@ async function open(
 const stateOf = async (tab: RoomTab): Promise<string> => JSON.stringify((await tab.view()).state)
 const asksForReload = async (tab: RoomTab): Promise<boolean> => (await tab.view()).waiting?.for === 'reload'
 
-test('O11: a released member applies small array patches, and asks for a reload once a sort needs format 2', async () => {
+test('O11: a member on 0.3.0 applies small array patches, and asks for a reload once a sort needs format 2', async () => {
   const app = todosApp(1_000)
   // A screen is the only voter (O22a). A released voter could take the lead (L11, L13), and would refuse the sort.
   const leader = await open('ada', 'current', '', todosApp(1_000, 'keeper: true,'))
   const { link } = await leader.view()
-  const old = await open('ben', '17beb1e', link, app)
+  const old = await open('ben', '0.3.0', link, app)
   expect([await leader.do('editAndPush'), await old.do('removeTwo'), await old.do('count')]).toEqual([
     undefined,
     undefined,
@@ -60,7 +56,7 @@ test('O11: a released member applies small array patches, and asks for a reload 
   expect([await leader.do('sort'), await leader.do('count')]).toEqual([undefined, 2])
   await until('the released member asks for a reload', () => asksForReload(old))
   expect(await stateOf(old)).toBe(before)
-  const late = await open('cy', '17beb1e', link, app)
+  const late = await open('cy', '0.3.0', link, app)
   await until('the released newcomer asks for a reload', () => asksForReload(late))
 
   await old.page.close()
@@ -70,15 +66,15 @@ test('O11: a released member applies small array patches, and asks for a reload 
   for (const tab of [leader, reloaded, late]) await tab.page.close()
 })
 
-test('O12: a room that a large upgrade blocked in the released build recovers in the current one', async () => {
+test('O12: a room that a large upgrade blocked in 0.3.0 recovers in the current one', async () => {
   const second = todosApp(
     20_000,
     `version: 2, upgrade(state) { for (const todo of state.todos) todo.note = 'y'.repeat(150) },`,
   )
-  const first = await open('ada', '17beb1e', '', todosApp(20_000))
+  const first = await open('ada', '0.3.0', '', todosApp(20_000))
   const { link } = await first.view()
   await first.page.close()
-  const blocked = await open('ada', '17beb1e', link, second)
+  const blocked = await open('ada', '0.3.0', link, second)
   expect(await blocked.do('count')).toContain('Change less at once')
   await blocked.page.close()
 
@@ -89,8 +85,8 @@ test('O12: a room that a large upgrade blocked in the released build recovers in
 })
 
 if (RUNS_OLD_PAIRINGS) {
-  test('O11: a released leader hands over to an app with timers of the same version, and asks for a reload', async () => {
-    const old = await open('ada', '17beb1e', '', todosApp(1))
+  test('O11: a leader on 0.3.0 hands over to an app with timers of the same version, and asks for a reload', async () => {
+    const old = await open('ada', '0.3.0', '', todosApp(1))
     const timed = await open('ben', 'current', (await old.view()).link, todosApp(1, 'timers: { count: () => 1 },'))
     await until('the timer has fired', async () => (await timed.view()).state.count === 1)
     expect([await asksForReload(old), await asksForReload(timed), (await old.view()).state.count]).toEqual([
@@ -101,8 +97,8 @@ if (RUNS_OLD_PAIRINGS) {
   })
 
   test.each([
-    ['5f98917a', 'current'],
-    ['current', '5f98917a'],
+    ['0.4.0', 'current'],
+    ['current', '0.4.0'],
   ] as const)(
     'O11, O13: builds %s and %s share a room of format 2, and each fires timers when it leads',
     async (first, second) => {

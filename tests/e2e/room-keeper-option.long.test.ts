@@ -1,12 +1,12 @@
 /**
- * The option `keeper` in real pages: with phones of release 5f98917a, in several calls of one page, and in an upgrade.
+ * The option `keeper` in real pages: with phones of 0.4.0, in several calls of one page, and in an upgrade.
  */
 import { afterAll, expect, test } from 'vitest'
-import { RUNS_OLD_PAIRINGS } from '../support/released-pairings.ts'
+import { RUNS_OLD_PAIRINGS } from '../support/release-cases.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { RoomEnvironment, SEATS, settled, until, type RoomTab } from '../support/room-tab.ts'
 
-const released = unpackReleasedPrograms('5f98917a')
+const released = unpackReleasedPrograms('0.4.0')
 const rooms = new RoomEnvironment()
 afterAll(() => rooms.close().finally(() => released.remove()))
 

@@ -2,29 +2,21 @@
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { LIMITS } from '../../shared/limits.ts'
 import type { Body } from '../../shared/raft/types.ts'
-import { oldPairings, RUNS_OLD_PAIRINGS } from '../support/released-pairings.ts'
-import { unpackReleasedPrograms } from '../support/released-programs.ts'
+import { pairedSince, RUNS_OLD_PAIRINGS } from '../support/release-cases.ts'
+import { ReleasedProgramCache } from '../support/released-programs.ts'
+import type { Version } from '../support/releases.ts'
 import { RoomEnvironment, settled, type RoomTab } from '../support/room-tab.ts'
 import { serveKeeper, type SiteProcess } from '../support/site.ts'
 import { storedJournals } from '../support/stored-voters.ts'
 
-type Release = keyof typeof released
-type Build = Release | 'current'
+type Build = Version | 'current'
 
 const DEADLINE = { timeout: 60_000 }
 const LARGE_RESULT = 20_000
 const BATCH = 50
-const RELEASES = [...oldPairings('0.6.0', '0.7.0', '1.0.0', '1.1.0', '1.1.1', '1.1.2'), '1.1.3'] as const
+const RELEASES = pairedSince('0.6.0')
 
-const released = {
-  '0.6.0': unpackReleasedPrograms('eb13f229'),
-  '0.7.0': unpackReleasedPrograms('94e200c8'),
-  '1.0.0': unpackReleasedPrograms('d78f125e'),
-  '1.1.0': unpackReleasedPrograms('763ef553'),
-  '1.1.1': unpackReleasedPrograms('c347e37b'),
-  '1.1.2': unpackReleasedPrograms('f3bd27f2'),
-  '1.1.3': unpackReleasedPrograms('5f49d6f0'),
-}
+const released = new ReleasedProgramCache()
 const rooms = new RoomEnvironment()
 const opened: RoomTab[] = []
 let server: SiteProcess
@@ -34,15 +26,11 @@ beforeAll(async () => {
   server = await serveKeeper()
   for (const release of RELEASES) {
     const { context } = await rooms.machine(release)
-    await context.route('**/room.js', (route) => route.fulfill({ path: released[release].roomLibrary }))
+    await context.route('**/room.js', (route) => route.fulfill({ path: released.of(release).roomLibrary }))
   }
 }, DEADLINE.timeout)
 afterEach(() => Promise.all(opened.splice(0).map(({ page }) => page.close())))
-afterAll(() =>
-  Promise.all([rooms.close(), server.close()]).finally(() =>
-    Object.values(released).forEach((programs) => programs.remove()),
-  ),
-)
+afterAll(() => Promise.all([rooms.close(), server.close()]).finally(() => released.remove()))
 
 /**
  * Opens the app in the browser of this build, or in a third one with the current build. A page that is alone holds the
@@ -162,22 +150,10 @@ test.each(RELEASES.flatMap((release) => ([release, 'current'] as const).map((bui
 const SPLIT = { offline: ['offline 1', 'offline 2', 'offline 3'], kept: ['kept 1', 'kept 2'] }
 
 test.each([
-  ...oldPairings(
-    ['0.6.0', 'current'],
-    ['0.7.0', 'current'],
-    ['current', '0.7.0'],
-    ['1.0.0', 'current'],
-    ['current', '1.0.0'],
-    ['1.1.0', 'current'],
-    ['current', '1.1.0'],
-    ['1.1.1', 'current'],
-    ['current', '1.1.1'],
-    ['1.1.2', 'current'],
-    ['current', '1.1.2'],
-  ),
-  ['1.1.3', 'current'],
-  ['current', '1.1.3'],
-] as const)(
+  ...RELEASES.map((release) => [release, 'current'] as const),
+  // A holder of 0.6.0 keeps no order, and has its own test below.
+  ...pairedSince('0.7.0').map((release) => ['current', release] as const),
+])(
   'O27a, O27d: kept moves keep their places when a %s page returns from `goOn` with more moves to a %s holder',
   async (goesOn, holds) => {
     await expectMerged(await splitAndReturn(goesOn, holds, SPLIT), ['first', 'second', ...SPLIT.kept, ...SPLIT.offline])

@@ -1,14 +1,14 @@
-/** `room.send` and `room.online` in real browsers, beside the real `room.js` of release 5f98917a. */
+/** `room.send` and `room.online` in real browsers, beside the real `room.js` of 0.4.0. */
 import { afterAll, expect, test } from 'vitest'
 import type { Room } from '../../library/room/types.ts'
-import { RUNS_OLD_PAIRINGS } from '../support/released-pairings.ts'
+import { RUNS_OLD_PAIRINGS } from '../support/release-cases.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { RoomEnvironment, SEATS, settled, until, type RoomTab } from '../support/room-tab.ts'
 
 declare const room: Room<object, object, object>
 declare const window: { readonly received?: Readonly<Record<string, string>> }
 
-const released = unpackReleasedPrograms('5f98917a')
+const released = unpackReleasedPrograms('0.4.0')
 const rooms = new RoomEnvironment()
 afterAll(async () => {
   await rooms.close()
@@ -19,7 +19,7 @@ const APP = SEATS.replace('{', '{ onMessage({ pen }, from) { (window.received ??
 const receivedBy = ({ page }: RoomTab): Promise<object> => page.evaluate(() => window.received ?? {})
 
 if (RUNS_OLD_PAIRINGS) {
-  test('O23a: strokes reach another browser and another tab of the same person, and a released leader ignores them', async () => {
+  test('O23a: strokes reach another browser and another tab of the same person, and a leader on 0.4.0 ignores them', async () => {
     const { context } = await rooms.machine('old')
     await context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))
     const old = await rooms.open('old', 'old', '', APP)

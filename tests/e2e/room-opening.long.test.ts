@@ -1,10 +1,10 @@
 /** What a page has when `openRoom` resolves, in real browsers. */
 import { afterAll, expect, test } from 'vitest'
-import { RUNS_OLD_PAIRINGS } from '../support/released-pairings.ts'
+import { RUNS_OLD_PAIRINGS } from '../support/release-cases.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { RoomEnvironment, SEATS, settled, type RoomTab } from '../support/room-tab.ts'
 
-const [environment, released] = [new RoomEnvironment(), unpackReleasedPrograms()]
+const [environment, released] = [new RoomEnvironment(), unpackReleasedPrograms('0.3.0')]
 afterAll(async () => {
   await environment.close()
   released.remove()
@@ -54,7 +54,7 @@ test('openRoom does not wait for an earlier call that opens another room', async
 })
 
 if (RUNS_OLD_PAIRINGS) {
-  test('a leader of release 17beb1e runs a command without an argument from a newer page', async () => {
+  test('a leader of 0.3.0 runs a command without an argument from a newer page', async () => {
     const { context } = await environment.machine('old')
     await context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))
     const old = await environment.open('old', 'Olga')

@@ -67,8 +67,8 @@ test('a deleted registry is rebuilt from the storage buckets, and the front page
   })
 })
 
-test('a list stored by the released build opens with its items, its node id and its pending edits', async () => {
-  const stored = released()
+test('a list stored by 0.1.0 opens with its items, its node id and its pending edits', async () => {
+  const stored = released('0.1.0')
   await environment.play(async (scenario) => {
     const tab = await scenario.open('A', 'A')
     await fillStorage(scenario, tab, stored)

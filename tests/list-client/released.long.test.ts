@@ -7,13 +7,14 @@ import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import type { ListRecord, NodeRecord } from '../../shared/supervisor/ports.ts'
 import { REPLICA, UNION_LEVEL } from '../../shared/limits.ts'
 import { overlay } from '../../shared/list/optimistic.ts'
-import { BUILDS, bytesIn, fixtureOf, PUSH_LISTS, released } from '../support/released.ts'
-import type { Build, ReleasedPush, StoredBrowser } from '../support/released.ts'
+import { releasesSince, withEach } from '../support/release-cases.ts'
+import { bytesIn, fixtureOf, released, type ReleasedPush, type StoredBrowser } from '../support/released.ts'
+import { releaseOf, type Version } from '../support/releases.ts'
 import { Machine } from '../supervisor/machine.ts'
 
-/** A browser with the data that this build stored. */
-async function stored(build: Build) {
-  const { agreed, ...browser } = released(build)
+/** A browser with the data that this release stored. */
+async function stored(version: Version) {
+  const { agreed, ...browser } = released(version)
   return { ...(await browserWith(browser)), agreed }
 }
 
@@ -42,10 +43,10 @@ async function browserWith({
   return { machine, options }
 }
 
-test.each(BUILDS)(
-  'a list stored by build %s opens with the same node, items, name and pending edits',
-  async (build) => {
-    const { machine, options, agreed } = await stored(build)
+test.each(releasesSince('0.1.0'))(
+  'a list stored by %s opens with the same node, items, name and pending edits',
+  async (version) => {
+    const { machine, options, agreed } = await stored(version)
     const client = await ListClient.open(options, () => {})
     await machine.clock.pass(1_000)
     expect(client.phase).toEqual({ at: 'here' })
@@ -75,17 +76,12 @@ test.each(BUILDS)(
   },
 )
 
-test.each(BUILDS)(
-  'a list stored by build %s keeps all items after forcing a new cluster, and its pending edits are agreed',
-  async (build) => {
-    const { machine, options, agreed } = await stored(build)
+test.each(releasesSince('0.1.0'))(
+  'a list stored by %s keeps all items after forcing a new cluster, and its pending edits are agreed',
+  async (version) => {
+    const { machine, options, agreed } = await stored(version)
     // A new cluster starts at the lowest level with unions, unless the list already has a higher one.
-    const level =
-      BUILDS.indexOf(build) >= BUILDS.indexOf('5f98917a')
-        ? 6
-        : build === 'c2ae9ae' || build === '17beb1e'
-          ? REPLICA.eagerLevel
-          : UNION_LEVEL
+    const level = Math.max(UNION_LEVEL, releaseOf(version).listLevel)
     const replication = { ...REPLICA, levels: { min: 1, max: level } }
     const list = await ListClient.open({ ...options, replication }, () => {})
     await machine.clock.pass(1_000)
@@ -109,10 +105,10 @@ test.each(BUILDS)(
   },
 )
 
-test.each(BUILDS)(
-  'K9: storedList reads a list of build %s as its page would show it, without writing',
-  async (build) => {
-    const { machine, options, agreed } = await stored(build)
+test.each(releasesSince('0.1.0'))(
+  'K9: storedList reads a list of %s as its page would show it, without writing',
+  async (version) => {
+    const { machine, options, agreed } = await stored(version)
     const before = JSON.stringify([...machine.storage.journals].map(([node, records]) => [node, records.size]))
     const read = await storedList(options, options.room)
     expect(JSON.stringify([...machine.storage.journals].map(([node, records]) => [node, records.size]))).toBe(before)
@@ -126,10 +122,10 @@ test.each(BUILDS)(
   },
 )
 
-test.each(PUSH_LISTS)(
+test.each(withEach(['encrypted', 'readable'], releasesSince('1.0.0')))(
   'C38: the %s list in a browser of %s opens with its push addresses, and each can be sent to',
-  async (kind, build) => {
-    const { browser, addresses } = (fixtureOf('push', build) as ReleasedPush).lists[kind]
+  async (kind, version) => {
+    const { browser, addresses } = (fixtureOf('push', version) as ReleasedPush).lists[kind]
     const { machine, options } = await browserWith(browser)
     const client = await ListClient.open(options, () => {})
     await machine.clock.pass(1_000)

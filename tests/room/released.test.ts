@@ -1,5 +1,5 @@
 /**
- * A room stored by build 17beb1e: 40 commands, a snapshot without a history, and the last 21 commands in the log. The
+ * A room stored by 0.3.0: 40 commands, a snapshot without a history, and the last 21 commands in the log. The
  * fixture file has the machine's id, the node's registry record, and its journal records as base64.
  */
 import { expect, test } from 'vitest'
@@ -10,7 +10,8 @@ import { REPLICA } from '../../shared/limits.ts'
 import { missingCommands } from '../../shared/room/missing-commands.ts'
 import { replicationOf, RoomReplica } from '../../shared/room/room-replica.ts'
 import { Machine, ROOM } from '../supervisor/machine.ts'
-import { bytesIn, readFixture, type StoredBrowser } from '../support/released.ts'
+import { releasesSince } from '../support/release-cases.ts'
+import { bytesIn, fixtureOf, type StoredBrowser } from '../support/released.ts'
 import { Rooms, type RoomTab } from './rooms.ts'
 
 interface StoredRoom {
@@ -25,7 +26,7 @@ const RULES = {
 const WORDS = Array.from({ length: 40 }, (_, k) => `word ${k + 1}`)
 
 async function openReleased(): Promise<{ readonly rooms: Rooms; readonly browser: Machine; readonly tab: RoomTab }> {
-  const { machine, node, records } = readFixture('released-room-journal') as StoredRoom
+  const { machine, node, records } = fixtureOf('room', '0.3.0') as StoredRoom
   const [rooms, browser] = [await Rooms.begin({ said: [] }, RULES), new Machine()]
   const { storage } = browser
   storage.machine = machine
@@ -39,13 +40,13 @@ async function openReleased(): Promise<{ readonly rooms: Rooms; readonly browser
   return { rooms, browser, tab }
 }
 
-test('a room stored by build 17beb1e opens with its full state and accepts new commands', async () => {
+test('a room stored by 0.3.0 opens with its full state and accepts new commands', async () => {
   const { rooms, tab } = await openReleased()
   await rooms.submitAndWait(tab, 'say', { word: 'new' })
   expect(tab.replica.agreed).toEqual({ said: [...WORDS, 'new'] })
 })
 
-test('O7: the logged commands of a room stored by build 17beb1e survive a forced new cluster', async () => {
+test('O7: the logged commands of a room stored by 0.3.0 survive a forced new cluster', async () => {
   const { rooms, browser, tab } = await openReleased()
   const empty = (): RoomReplica => new RoomReplica(replicationOf(1, REPLICA), rooms.rules(1))
   const cluster = await createNextCluster(
@@ -74,20 +75,10 @@ interface Auction {
   closesAt: number
 }
 
-test.each([
-  ['5f98917a', 'released-room-6'],
-  ['569c7f13', 'released-room-7'],
-  ['eb13f229', 'released-room-8'],
-  ['94e200c8', 'released-room-9'],
-  ['d78f125e', 'released-room-10'],
-  ['763ef553', 'released-room-11'],
-  ['c347e37b', 'released-room-12'],
-  ['f3bd27f2', 'released-room-13'],
-  ['5f49d6f0', 'released-room-14'],
-])(
-  'O13: a room stored by build %s opens with its full state, and fires only the timer that was still due',
-  async (_, file) => {
-    const { state, origin, journals } = readFixture(file) as StoredBrowser & { readonly state: Auction }
+test.each(releasesSince('0.4.0'))(
+  'O13: a room stored by %s opens with its full state, and fires only the timer that was still due',
+  async (version) => {
+    const { state, origin, journals } = fixtureOf('room', version) as StoredBrowser & { readonly state: Auction }
     const commands = { ring: (auction: Auction) => ++auction.rung, close: (auction: Auction) => ++auction.closed }
     const rooms = await Rooms.begin(
       {},

@@ -8,10 +8,10 @@ import { describe, expect, test } from 'vitest'
 import { writeBackup } from '../../server/keeper/folder/folder-backup.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { bundledProgram } from '../support/server-bundle.ts'
-import { fileIn, modeOf, newFolder, put, recordsOf, RELEASED, releasedFolder, withStorage } from './folders.ts'
+import { fileIn, foldersOf, modeOf, newFolder, put, recordsOf, releasedFolder, withStorage } from './folders.ts'
 
 const USER = 61_234
-const ID = keysOf(RELEASED.keeper.lists[0]!.secret).room
+const ID = keysOf(foldersOf('0.3.0').keeper.lists[0]!.secret).room
 const PROGRAM = await bundledProgram('keeper/commands')
 
 const treeOf = (folder: string): readonly string[] => [

@@ -22,10 +22,10 @@ import {
   fileIn,
   filesIn,
   flipped,
+  foldersOf,
   newFolder,
   put,
   recordsOf,
-  RELEASED,
   releasedFolder,
   startKeeper,
   withStorage,
@@ -37,7 +37,7 @@ vi.setConfig({ testTimeout: 90_000 })
 const isKept = ({ client: { status } }: NodeTab): boolean =>
   status.leader !== null && status.leader !== status.id && status.voters.length === 1
 
-const { lists } = RELEASED.keeper
+const { lists } = foldersOf('0.3.0').keeper
 const [first, second] = [lists[0]!, lists[1]!]
 const idOf = ({ secret }: { readonly secret: string }): string => keysOf(secret).room
 const KEEPS = 'This computer keeps a list'
@@ -118,10 +118,10 @@ describe("Commands for a keeper's folder", () => {
     const folder = releasedFolder('room')
     await withStorage(folder, async (storage) => {
       await storage.size()
-      expect(await flotilla(folder, 'delete', idOf(RELEASED.room)).ended).toEqual(fails('Stop that first'))
+      expect(await flotilla(folder, 'delete', idOf(foldersOf('0.3.0').room)).ended).toEqual(fails('Stop that first'))
       expect(Object.keys(filesIn(folder)).join()).not.toContain('delet')
     })
-    expect(await flotilla(folder, 'delete', idOf(RELEASED.room)).ended).toEqual(succeeds('Deleted'))
+    expect(await flotilla(folder, 'delete', idOf(foldersOf('0.3.0').room)).ended).toEqual(succeeds('Deleted'))
   })
 
   test('K31: `repair` rebuilds a folder whose CURRENT file is missing', async () => {

@@ -7,7 +7,8 @@ import { KeeperStorage } from '../../server/keeper/leveldb/storage.ts'
 import type { KeyChange } from '../../shared/keeper/key-value.ts'
 import { startServer, type RunningServer, type ServerOptions } from '../../server/server.ts'
 import { NodeBrowser } from '../support/node-tab.ts'
-import { readFixture } from '../support/released.ts'
+import { fixtureOf, readFixture } from '../support/released.ts'
+import type { Version } from '../support/releases.ts'
 
 /** Cleanup functions, called in reverse order after all tests of a file. */
 export const cleanups: (() => unknown)[] = []
@@ -34,11 +35,38 @@ export const put = (key: string, value: string | Uint8Array): KeyChange => ({
   value: Buffer.from(value),
 })
 
+/** Turn expiry off in a server that opens kept rooms, or they are erased 90 days after they were recorded. */
 interface ReleasedFolders {
-  /** A keeper's folder with three lists in a LevelDB table and a fourth in the write-ahead log. */
-  readonly keeper: { readonly lists: readonly ReleasedList[]; readonly files: Readonly<Record<string, string>> }
-  /** A room's folder. The state is `{ count }`, and the only command, `count`, adds 1. */
-  readonly room: { readonly secret: string; readonly count: number; readonly files: Readonly<Record<string, string>> }
+  /**
+   * A keeper's folder, which belongs to the release's fixture `browsers`.
+   * - 0.3.0 has three lists in a LevelDB table and a fourth in the write-ahead log.
+   * - 0.4.0 has one list with a heading, whose link was replaced.
+   * - Since 0.5.0 the server was killed. The first list is encrypted, has been compacted, and ends with an item that no
+   *   browser has. The second is readable.
+   */
+  readonly keeper: { readonly lists: readonly ReleasedList[]; readonly files: Files }
+  /**
+   * A room's folder. The state is `{ count }`, and the only command, `count`, adds 1. Since 0.4.0 the room has format 2,
+   * and its timer `count: () => 1` has fired.
+   */
+  readonly room: { readonly secret: string; readonly count: number; readonly files: Files }
+  /** The keeper's backup file as base64. Since 0.4.0. */
+  readonly backup: string
+  /** A game of `four.html` in the keeper's folder and the backup. Red has moved twice, and yellow once. Since 0.6.0. */
+  readonly game: { readonly secret: string; readonly columns: readonly (readonly number[])[] }
+  /**
+   * Another keeper's folder, with `limit` as its `roomBytes`. Its only room has the state `{ cells }`.
+   * - In 0.6.0, each visit changed one cell and got all cells as its result, until the log was full and no command was
+   *   answered. `cells` is the last result.
+   * - Since 0.7.0 results do not fill a log, so each command appended a cell until the state had the largest size that
+   *   `limit` allows.
+   */
+  readonly full: {
+    readonly secret: string
+    readonly files: Files
+    readonly limit: number
+    readonly cells: readonly string[]
+  }
 }
 
 interface ReleasedList {
@@ -46,77 +74,26 @@ interface ReleasedList {
   readonly items: readonly string[]
 }
 
-/** Folders written by release 17beb1e. Never regenerate them. */
-export const RELEASED = readFixture('released-folders') as ReleasedFolders
+/** The contents as base64, by name. */
+type Files = Readonly<Record<string, string>>
 
-/**
- * Written by release 5f98917a. The keeper has one list with a heading, whose link was replaced, and `backup` is its
- * backup file as base64. The room has format 2, and its timer `count: () => 1` has fired.
- */
-export const RELEASED_WITH_BACKUP = readFixture('released-folders-6') as ReleasedFolders & { readonly backup: string }
-
-/**
- * Written by release 569c7f13, whose server was then killed. The first list is encrypted, has been compacted, and ends
- * with an item that no browser of `released-browsers-7` has. The second is readable. The room is like the one above.
- */
-export const RELEASED_ENCRYPTED = readFixture('released-folders-7') as typeof RELEASED_WITH_BACKUP
-
-interface ReleasedRooms {
-  /** A game of `four.html` in the keeper's folder and the backup. Red has moved twice, and yellow once. */
-  readonly game: { readonly secret: string; readonly columns: readonly (readonly number[])[] }
-  /**
-   * Another keeper's folder, with `limit` as its `roomBytes`. Its only room has the state `{ cells }`. Each visit changed
-   * one cell and got all cells as its result, until the log was full and no command was answered. `cells` is
-   * the last result.
-   */
-  readonly full: Pick<ReleasedFolders['room'], 'secret' | 'files'> & {
-    readonly limit: number
-    readonly cells: readonly string[]
-  }
-}
-
-/**
- * Written by release eb13f229, like `RELEASED_ENCRYPTED` but with kept rooms. Its browsers are `released-browsers-8`.
- * Turn expiry off in a server that opens it, or the rooms are erased 90 days after they were recorded.
- */
-export const RELEASED_WITH_ROOMS = readFixture('released-folders-8') as typeof RELEASED_WITH_BACKUP & ReleasedRooms
-
-/**
- * Written by release 94e200c8, like `RELEASED_WITH_ROOMS`. Its browsers are `released-browsers-9`. Results no longer
- * fill a log, so in `full` each command appended a cell until the state had the largest size that `limit` allows.
- */
-export const RELEASED_WITH_FULL_STATE = readFixture('released-folders-9') as typeof RELEASED_WITH_ROOMS
-
-/** Written by release d78f125e (1.0.0), like `RELEASED_WITH_FULL_STATE`. Its browsers are `released-browsers-10`. */
-export const RELEASED_STABLE = readFixture('released-folders-10') as typeof RELEASED_WITH_ROOMS
-
-/** Written by release 763ef553 (1.1.0), like `RELEASED_STABLE`. Its browsers are `released-browsers-11`. */
-export const RELEASED_WITH_SCRIPTS = readFixture('released-folders-11') as typeof RELEASED_WITH_ROOMS
-
-/** Written by release c347e37b (1.1.1), like `RELEASED_WITH_SCRIPTS`. Its browsers are `released-browsers-12`. */
-export const RELEASED_WITH_RANKS = readFixture('released-folders-12') as typeof RELEASED_WITH_ROOMS
-
-/** Written by release f3bd27f2 (1.1.2), like `RELEASED_WITH_RANKS`. Its browsers are `released-browsers-13`. */
-export const RELEASED_1_1_2 = readFixture('released-folders-13') as typeof RELEASED_WITH_ROOMS
-
-/** Written by release 5f49d6f0 (1.1.3), like `RELEASED_1_1_2`. Its browsers are `released-browsers-14`. */
-export const RELEASED_1_1_3 = readFixture('released-folders-14') as typeof RELEASED_WITH_ROOMS
+export const foldersOf = (version: Version): ReleasedFolders => fixtureOf('folders', version) as ReleasedFolders
 
 /**
  * A folder with one encrypted list in the first format: a later checkpoint, records after it, and an incomplete record.
  * Never regenerate it.
  */
-export const ENCRYPTED = readFixture('encrypted-folder') as ReleasedList & Pick<ReleasedFolders['room'], 'files'>
+export const ENCRYPTED = readFixture('encrypted-folder') as ReleasedList & { readonly files: Files }
 
 export const encryptedFolder = (): string => folderWith(ENCRYPTED.files)
 
-/** A fresh copy of a released folder, with the file modes of 17beb1e. */
-export function releasedFolder(kind: keyof ReleasedFolders = 'keeper', release = RELEASED): string {
-  return folderWith(release[kind].files)
+/** A fresh copy of a release's folder, with the file modes of 0.3.0. Tests that need just any folder use the default. */
+export function releasedFolder(kind: 'keeper' | 'room' = 'keeper', version: Version = '0.3.0'): string {
+  return folderWith(foldersOf(version)[kind].files)
 }
 
-/** A fresh folder with these files, which are given as base64. */
-export function folderWith(files: Readonly<Record<string, string>>): string {
+/** A fresh folder with these files. */
+export function folderWith(files: Files): string {
   const folder = newFolder()
   mkdirSync(folder)
   chmodSync(folder, 0o755)

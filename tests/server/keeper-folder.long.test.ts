@@ -12,11 +12,11 @@ import {
   fileIn,
   filesIn,
   flipped,
+  foldersOf,
   modeOf,
   newFolder,
   put,
   recordsOf,
-  RELEASED,
   releasedFolder,
   startKeeper,
   withStorage,
@@ -28,7 +28,7 @@ vi.mock('node:fs/promises', async (original) => {
   return { ...real, statfs: vi.fn(real.statfs) }
 })
 
-const { lists } = RELEASED.keeper
+const { lists } = foldersOf('0.3.0').keeper
 const first = lists[0]!
 const { room } = keysOf(first.secret)
 const COUNTER = { start: { count: 0 }, commands: { count: (state: { count: number }) => ++state.count } }
@@ -40,7 +40,7 @@ async function expectServed(server: KeeperServer, expected = lists): Promise<voi
 
 describe.concurrent("a keeper's folder", () => {
   test.skipIf(!isPosix)(
-    'K30: the lists in a folder written by release 17beb1e open intact, and the folder gets mode 700',
+    'K30: the lists in a folder written by 0.3.0 open intact, and the folder gets mode 700',
     async () => {
       const folder = releasedFolder()
       const server = await startKeeper(folder)
@@ -50,13 +50,13 @@ describe.concurrent("a keeper's folder", () => {
   )
 
   test.skipIf(!isPosix)(
-    'K30: the room in a folder written by release 17beb1e opens intact, and the folder gets mode 700',
+    'K30: the room in a folder written by 0.3.0 opens intact, and the folder gets mode 700',
     async () => {
       const [folder, { port }] = [releasedFolder('room'), await startKeeper(newFolder())]
       const opened = await openRoom({ ...COUNTER, link: `http://localhost:${port}/`, folder })
       expect([opened.link.split('#')[1], await opened.do.count(), modeOf(folder)]).toEqual([
-        RELEASED.room.secret,
-        RELEASED.room.count + 1,
+        foldersOf('0.3.0').room.secret,
+        foldersOf('0.3.0').room.count + 1,
         0o700,
       ])
       await opened.leave()
@@ -229,7 +229,7 @@ describe.concurrent("a keeper's folder", () => {
     changeFile(fileIn(folder, /\.log$/), (bytes) => flipped(bytes, bytes.length >> 1))
     const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
     const opened = await openRoom({ ...COUNTER, link: `http://localhost:${port}/`, folder })
-    expect(await opened.do.count()).toBe(RELEASED.room.count + 1)
+    expect(await opened.do.count()).toBe(foldersOf('0.3.0').room.count + 1)
     expect(warn).toHaveBeenCalledWith(expect.stringContaining('nothing is lost'), {
       type: 'FlotillaWarning',
       code: 'damaged-folder',

@@ -133,10 +133,10 @@ test.runIf(hasRedis)(
   },
 )
 
-test.runIf(hasRedis).each(['569c7f13', 'this build'])(
-  'G26: a server of 569c7f13 and one of this build exchange a marker that %s got while only the latter was cut off',
+test.runIf(hasRedis).each(['0.5.0', 'this build'])(
+  'G26: a server of 0.5.0 and one of this build exchange a marker that %s got while only the latter was cut off',
   async (holder) => {
-    const [redis, programs] = [await ownRedis(), unpackReleasedPrograms('569c7f13')]
+    const [redis, programs] = [await ownRedis(), unpackReleasedPrograms('0.5.0')]
     const env = { REDIS_URL: redis.url, KEEP: 'off' }
     const released = await spawnServer(emptyPage(), 0, 'localhost', [], env, [programs.server])
     ended.push(

@@ -11,7 +11,7 @@ import { freePort } from '../support/free-port.ts'
 import { emptyPage, spawnServer } from '../support/site.ts'
 import { ended, start } from './fixture.ts'
 import { fails, flotilla, succeeds } from './flotilla-command.ts'
-import { ENCRYPTED, encryptedFolder, newFolder, RELEASED_WITH_ROOMS, releasedFolder } from './folders.ts'
+import { ENCRYPTED, encryptedFolder, foldersOf, newFolder, releasedFolder } from './folders.ts'
 import { holder, OK, part, refused, roomHolder, storeSocket } from './store-socket.ts'
 import { DATABASE, sharedPostgres } from './stores.ts'
 
@@ -176,20 +176,19 @@ describe.runIf(hasPostgres)('Commands for a database', () => {
   })
 
   test('K64: a backup of 0.6.0 with a readable list is refused, and restored without it with --partial', async () => {
+    const released = foldersOf('0.6.0')
     const [keep, file] = [await DATABASE.create(), newFolder()]
-    writeFileSync(file, Buffer.from(RELEASED_WITH_ROOMS.backup, 'base64'))
+    writeFileSync(file, Buffer.from(released.backup, 'base64'))
     expect(await run(keep, 'restore', file)).toEqual(fails('has 1 readable list, which a database cannot keep'))
     expect(await run(keep, 'lists')).toEqual(fails('nothing was ever kept there'))
     expect(await run(keep, 'restore', file, '--partial')).toEqual(succeeds('Left out: 1 readable list.'))
     const [database, folder] = await Promise.all(
-      [keep, releasedFolder('keeper', RELEASED_WITH_ROOMS)].map((at) =>
-        start({}, { keep: at, keepRoomsDays: Infinity }),
-      ),
+      [keep, releasedFolder('keeper', '0.6.0')].map((at) => start({}, { keep: at, keepRoomsDays: Infinity })),
     )
-    for (const { secret } of [RELEASED_WITH_ROOMS.game, RELEASED_WITH_ROOMS.keeper.lists[0]!]) {
+    for (const { secret } of [released.game, released.keeper.lists[0]!]) {
       expect((await storeSocket(database!, secret)).status().store!.keeps).toBe(true)
     }
-    const logAt = async (server: { port: number }) => (await storeSocket(server, RELEASED_WITH_ROOMS.game.secret)).log()
+    const logAt = async (server: { port: number }) => (await storeSocket(server, released.game.secret)).log()
     expect(await logAt(database!)).toBe(await logAt(folder!))
   })
 

@@ -5,19 +5,19 @@ import { openRoom } from '../../library/room/open-in-node.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
 import { hasPostgres } from '../support/postgres.ts'
+import { pairedSince, releasesSince } from '../support/release-cases.ts'
 import { loadReleasedDatabase } from '../support/released-database.ts'
-import { oldPairings } from '../support/released-pairings.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
+import type { Version } from '../support/releases.ts'
 import { emptyPage, spawnServer } from '../support/site.ts'
 import { OK, part, refused, roomHolder, storeSocket } from './store-socket.ts'
 import { DATABASE } from './stores.ts'
 
-const RELEASES = ['94e200c8', 'd78f125e', '763ef553', 'c347e37b', 'f3bd27f2', '5f49d6f0'] as const
 /** The releases whose own server runs too. */
-const PAIRED = [...oldPairings(...RELEASES.slice(0, -1)), RELEASES.at(-1)!]
+const PAIRED = pairedSince('0.7.0')
 
 /** Starts the server of a release or the current one. */
-async function serve(build: (typeof RELEASES)[number] | 'this build', keep: string) {
+async function serve(build: Version | 'this build', keep: string) {
   const programs = build === 'this build' ? undefined : unpackReleasedPrograms(build)
   const settings = { KEEP: keep, KEEP_ROOMS_DAYS: 'forever' }
   const { child, port } = await spawnServer(emptyPage(), 0, 'localhost', [], settings, programs && [programs.server])
@@ -37,7 +37,7 @@ async function openList(port: number, secret: string): Promise<NodeTab> {
   return tab
 }
 
-describe.runIf(hasPostgres).each(RELEASES)('A database of %s', (release) => {
+describe.runIf(hasPostgres).each(releasesSince('0.7.0'))('A database of %s', (release) => {
   test.each(['this build', ...PAIRED.filter((one) => one === release)] as const)(
     'K60: a server of %s continues its lists and rooms, and knows its Stop and its replaced link',
     async (build) => {

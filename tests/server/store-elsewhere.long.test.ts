@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { inventoryOf } from '../../server/keeper/folder/inventory.ts'
 import { NodeBrowser } from '../support/node-tab.ts'
 import { hasRedis } from '../support/redis.ts'
-import { oldPairings } from '../support/released-pairings.ts'
+import { pairedSince } from '../support/release-cases.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { emptyPage, spawnServer } from '../support/site.ts'
 import { ended, start } from './fixture.ts'
@@ -18,8 +18,8 @@ test.each([
   ['is still kept', [], { store: { keeps: true } }, [{ entries: null, isDamaged: false }]],
   ['is erased if it was stopped there', [false], { keeps: false, store: { keeps: false } }, []],
   ['gives way to a Keep that was made there', [true], { keeps: true, store: { keeps: false } }, [{ entries: 0 }]],
-])('K30: after a downgrade to 5f98917a and back, an encrypted list %s', async (_, presses, status, lists) => {
-  const [keep, programs] = [encryptedFolder(), unpackReleasedPrograms('5f98917a')]
+])('K30: after a downgrade to 0.4.0 and back, an encrypted list %s', async (_, presses, status, lists) => {
+  const [keep, programs] = [encryptedFolder(), unpackReleasedPrograms('0.4.0')]
   const released = await spawnServer(emptyPage(), 0, 'localhost', [], { KEEP: keep }, [programs.server])
   ended.push(
     () => programs.remove(),
@@ -33,8 +33,8 @@ test.each([
   expect((await inventoryOf(keep)).lists).toMatchObject(lists)
 })
 
-test('K30: a server of 569c7f13 serves a kept room, which is still a room after the next upgrade', async () => {
-  const [keep, programs] = [newFolder(), unpackReleasedPrograms('569c7f13')]
+test('K30: a server of 0.5.0 serves a kept room, which is still a room after the next upgrade', async () => {
+  const [keep, programs] = [newFolder(), unpackReleasedPrograms('0.5.0')]
   const before = await start({}, { keep })
   const room = await roomHolder(before)
   await before.close()
@@ -79,10 +79,7 @@ async function usedFolder() {
   return { keep, readable, list, stopped, used, unused, untouched }
 }
 
-test.each([
-  '5f49d6f0',
-  ...oldPairings('f3bd27f2', 'c347e37b', '763ef553', 'd78f125e', '94e200c8', 'eb13f229', '569c7f13'),
-] as const)(
+test.each(pairedSince('0.5.0'))(
   'K30, K54a: a server of %s serves a folder of this build, and an unused room that gets a move there no longer gives way',
   async (release) => {
     const { keep, readable, list, stopped, used, unused, untouched } = await usedFolder()

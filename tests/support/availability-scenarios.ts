@@ -68,7 +68,7 @@ export const mixedVersionsWithoutLeader: AvailabilityScenario = {
     // with polling.
     scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS/)
     const { context } = await environment.machine('a older')
-    await releasedPage(context, 'c2ae9ae')
+    await releasedPage(context, '0.2.0')
     const three = await scenario.cluster(['a older', 'b lost', 'c lost'], 'Three ages')
     const left = three[0]!
     await left.add('Tent')
@@ -89,7 +89,7 @@ export const mixedVersionsWithoutLeader: AvailabilityScenario = {
     await newcomer.add('Rope')
 
     const other = await environment.machine('b older')
-    await releasedPage(other.context, 'c2ae9ae')
+    await releasedPage(other.context, '0.2.0')
     const older = await scenario.open('b older', 'Older', left.link)
     await expectReadOnly(older, 'You can read along')
     await other.context.unrouteAll()

@@ -3,13 +3,14 @@
  * current server.
  */
 import type { BrowserContext } from 'playwright-core'
-import { fixtureOf, type Build } from './released.ts'
+import { fixtureOf } from './released.ts'
+import type { Version } from './releases.ts'
 
 const TYPES: Readonly<Record<string, string>> = { html: 'text/html', js: 'text/javascript', css: 'text/css' }
 
 /** Serves the released page until `context.unrouteAll` is called. A reload after that loads the current page. */
-export async function releasedPage(context: BrowserContext, build: Build = 'd1d1027'): Promise<void> {
-  const files = new Map(Object.entries(fixtureOf('page', build) as Readonly<Record<string, string>>))
+export async function releasedPage(context: BrowserContext, version: Version): Promise<void> {
+  const files = new Map(Object.entries(fixtureOf('page', version) as Readonly<Record<string, string>>))
   const isPage = (url: URL): boolean => !url.pathname.includes('/socket.io/') && url.pathname !== '/addresses'
   await context.route(isPage, (route) => {
     const path = new URL(route.request().url()).pathname.slice(1) || 'index.html'

@@ -1,13 +1,11 @@
 /**
  * The server and the room library of a release. The server is its `server/main.ts`, bundled by esbuild with all
- * packages left external, and `room.js` is from its `dist`. So are `four.html` and the files that it loads, since eb13f229.
+ * packages left external, and `room.js` is from its `dist`. So are `four.html` and the files that it loads, since 0.6.0.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { fixtureOf, type Build } from './released.ts'
-
-/** The builds whose programs are stored. */
-type BuildWithPrograms = Exclude<Build, 'd1d1027' | 'd7a43f6' | 'c2ae9ae'>
+import { fixtureOf } from './released.ts'
+import type { Version } from './releases.ts'
 
 export interface ReleasedPrograms {
   /** The path of the server's entry point, for `node`. */
@@ -20,14 +18,14 @@ export interface ReleasedPrograms {
 }
 
 /**
- * Unpacks the programs inside `node_modules`, where the server finds its packages. Only 17beb1e still needs
+ * Unpacks the programs inside `node_modules`, where the server finds its packages. Only 0.3.0 still needs
  * `@scure/base`.
  */
-export function unpackReleasedPrograms(build: BuildWithPrograms = '17beb1e'): ReleasedPrograms {
+export function unpackReleasedPrograms(version: Version): ReleasedPrograms {
   const cache = join(import.meta.dirname, '../../node_modules/.cache')
   mkdirSync(cache, { recursive: true })
   const folder = mkdtempSync(join(cache, 'released-'))
-  const files = fixtureOf('programs', build) as Readonly<Record<string, string>>
+  const files = fixtureOf('programs', version) as Readonly<Record<string, string>>
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true })
     writeFileSync(join(folder, name), text)
@@ -37,5 +35,19 @@ export function unpackReleasedPrograms(build: BuildWithPrograms = '17beb1e'): Re
     roomLibrary: join(folder, 'room.js'),
     examples: join(folder, 'examples'),
     remove: () => rmSync(folder, { recursive: true }),
+  }
+}
+
+/** For a test file that uses several releases. Each is unpacked at its first use. */
+export class ReleasedProgramCache {
+  readonly #unpacked = new Map<Version, ReleasedPrograms>()
+
+  of(version: Version): ReleasedPrograms {
+    if (!this.#unpacked.has(version)) this.#unpacked.set(version, unpackReleasedPrograms(version))
+    return this.#unpacked.get(version)!
+  }
+
+  remove(): void {
+    for (const programs of this.#unpacked.values()) programs.remove()
   }
 }
