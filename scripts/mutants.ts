@@ -125,8 +125,8 @@ async function main(): Promise<void> {
   const isEverything = values.only === undefined && !isChosen && !values.on
   if ((isEverything || values.only === 'checkers') && !selfTestsPass()) process.exitCode = 1
   if (values.only === 'checkers') return
-  const stale = MUTANTS.flatMap((mutant) => stalePatches(mutant).map((why) => `DOES NOT FIT: ${mutant.name}: ${why}`))
-  for (const line of stale) console.log(line)
+  const stale = stalePatches(MUTANTS)
+  for (const problem of stale) console.log(`DOES NOT FIT: ${problem}`)
   if (stale.length > 0) process.exitCode = 1
   const kills = new Map(existsSync(KILLS) ? readKills() : [])
   const wanted =

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { inFile } from '../mutants/mutant.ts'
 import { buildWithMutant } from '../mutants/inject.ts'
+import { NO_HINT_FLUSH } from './encrypted-mutants.ts'
 import type { EncryptedResult } from './encrypted/run.ts'
 import type * as Scenarios from './encrypted/scenarios.ts'
 import { COUNTS } from './seed-counts.ts'
@@ -72,8 +72,7 @@ test('K19b: a visit has stored its commit index before it reports the list as cu
   const run = { seed: 970_252 }
   expect((await sim.runEncryptedSeed(run)).violation).toBeNull()
   // Shows that the seed still reaches the case.
-  const patch = inFile('visit')('client.host.flushHints()', '')
-  const mutated = await buildWithMutant<typeof Scenarios>('tests/sim/encrypted/scenarios.ts', [patch])
+  const mutated = await buildWithMutant<typeof Scenarios>('tests/sim/encrypted/scenarios.ts', [NO_HINT_FLUSH])
   expect((await mutated.runEncryptedSeed(run)).violation?.invariant).toBe('a visited list is current offline')
 })
 

@@ -1,9 +1,7 @@
 /** The full-stack simulation must find a bug injected into the code that moves sections. */
 import { expect, test } from 'vitest'
-import { inFile } from '../mutants/mutant.ts'
 import { searchSectionSeeds } from './full-stack-sections.ts'
-
-const MOVES_ALONE = inFile('list')('moveRange(slot, movement.last,', 'moveRange(slot, slot,')
+import { MOVES_ALONE } from './full-stack-sections-mutants.ts'
 
 test.each([MOVES_ALONE])(
   'the full-stack simulation finds a violation with the mutant in which a heading moves without its items',

@@ -1,55 +1,18 @@
 /** Mutants of the code that merges clusters. */
 import { describe, expect, test } from 'vitest'
-import { inFile } from '../mutants/mutant.ts'
-import type { Patch } from '../mutants/mutant.ts'
 import { searchQuorumLossSeeds } from './recovery.ts'
+import { QUORUM_LOSS_MUTANTS } from './recovery-mutants.ts'
 
 /** The search begins at a seed that killed the mutant, and goes on if a change to the product has shifted the seeds. */
 const SEEDS = 150
 
-const keptLog = inFile('storedLog')
-const COMMITTED =
-  'return { snapshot: compaction?.snapshot ?? null, entries: entries.filter(({ index }) => index <= arguments[0].commitIndex) }'
-
 describe('quorum-loss simulation self-test', () => {
-  test.each<[string, number, ...Patch[]]>([
-    [
-      'only what is known to be committed goes on and comes in',
-      51,
-      keptLog(
-        'entries: log.slice(log.base.index + 1)',
-        'entries: log.slice(log.base.index + 1, arguments[0].commitIndex)',
-      ),
-      keptLog('return { snapshot: compaction?.snapshot ?? null, entries }', COMMITTED),
-    ],
-    [
-      'an old copy goes without being brought in',
-      7,
-      inFile('reconciler')('if (missing?.length === 0)', 'if (missing !== null)'),
-      inFile('reconciler')('of missing ?? []', 'of missing?.slice(0, 0) ?? []'),
-    ],
-    [
-      'what came in counts as never seen',
-      25,
-      inFile('replica')('this.#sessions.merge(other, this.#time, at === 0 ? gained : 0)', 'void [other, at]'),
-    ],
-    [
-      'nobody has what was taken in another cluster',
-      30,
-      inFile('diff')(
-        "if (isNew && had !== undefined && has === undefined) this.#set('holder', old, now)\n    else ",
-        'if (!isNew) ',
-      ),
-    ],
-    [
-      'a page opens with the copy from before, which is kept for a minute',
-      72,
-      inFile('reconciler')('(!isVoting && !isKept && clock.now()', '(clock.now()'),
-      inFile('previousCluster')('strategy.hasAll(here.replica, { log, replica })', 'false'),
-    ],
-  ])('the quorum-loss simulation finds a violation with the mutant in which %s', async (_, first, ...patches) => {
-    // The first seeds were found without hidden tabs, which these mutants do not need.
-    const { broken } = await searchQuorumLossSeeds(patches, first, SEEDS, true, { hidesTabs: false })
-    expect(broken).toHaveLength(1)
-  })
+  test.each(QUORUM_LOSS_MUTANTS)(
+    'the quorum-loss simulation finds a violation with the mutant in which %s',
+    async (_, first, ...patches) => {
+      // The first seeds were found without hidden tabs, which these mutants do not need.
+      const { broken } = await searchQuorumLossSeeds(patches, first, SEEDS, true, { hidesTabs: false })
+      expect(broken).toHaveLength(1)
+    },
+  )
 })

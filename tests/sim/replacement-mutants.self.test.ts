@@ -1,44 +1,14 @@
 /** The simulation of replaced links must find injected bugs. The first two are the behaviour of 0.4.0. */
 import { expect, test } from 'vitest'
-import type { Patch } from '../mutants/mutant.ts'
-import { IS_NOTIFIED, NEEDS_CONSENT, NOTHING_LOST } from './replacement/invariants.ts'
 import { searchReplacementSeeds } from './replacement/search.ts'
+import { REPLACEMENT_MUTANTS } from './replacement-mutants.ts'
 
 const MUTANT_SEEDS = 30
 
-const patch = (name: string, find: string, replace: string): Patch => ({
-  file: `shared/list-client/${name}.ts`,
-  find,
-  replace,
-})
-
-test.each<[string, string, Patch, number?]>([
-  [
-    'no page tells the server of a replacement',
-    IS_NOTIFIED,
-    patch('marker-exchange', 'this.#server.publishMarkers(markers)', 'return'),
-  ],
-  ['an old copy is merged whole', NEEDS_CONSENT, patch('predecessors', "merges = 'own'", "merges = 'all'")],
-  [
-    'pages do not tell a restarted server again',
-    IS_NOTIFIED,
-    patch('marker-exchange', 'this.#send([...this.#known])', 'undefined'),
-  ],
-  ['declined edits are merged', NEEDS_CONSENT, patch('held-copies', "isAccepted ? 'all' : 'own'", "'all'")],
-  ['accepted edits are dropped', NOTHING_LOST, patch('held-copies', "isAccepted ? 'all' : 'own'", "'own'")],
-  [
-    'an edit that was merged before its item counts as seen',
-    NOTHING_LOST,
-    patch('union-plan', 'withOrphansUnseen(old, now, person)', '[old, now]'),
-  ],
-  // About one seed in fifty shows this one.
-  [
-    'a pending edit overtakes a withheld one',
-    NOTHING_LOST,
-    patch('predecessors', 'mayFollow(command, change)', 'false'),
-    80,
-  ],
-])('the simulation of replaced links finds a violation if %s', async (_, invariant, mutant, firstSeed = 1) => {
-  const results = await searchReplacementSeeds([mutant], MUTANT_SEEDS, firstSeed)
-  expect(results.at(-1)?.violation?.invariant).toBe(invariant)
-})
+test.each(REPLACEMENT_MUTANTS)(
+  'the simulation of replaced links finds a violation if %s',
+  async (_, invariant, mutant, firstSeed = 1) => {
+    const results = await searchReplacementSeeds([mutant], MUTANT_SEEDS, firstSeed)
+    expect(results.at(-1)?.violation?.invariant).toBe(invariant)
+  },
+)

@@ -3,10 +3,9 @@ import { expect, test } from 'vitest'
 import { buildWithMutant } from '../mutants/inject.ts'
 import type { Patch } from '../mutants/mutant.ts'
 import * as Opening from './room/opening-run.ts'
+import { ROOM_OPENING_MUTANTS } from './room-opening-mutants.ts'
 
 const SEEDS = Number(process.env['OPENINGS'] ?? 6)
-const file = 'shared/host/join-read.ts'
-
 /** Stops at the first violation. */
 async function search(patches: readonly Patch[]): Promise<readonly Opening.OpeningResult[]> {
   const { runOpeningSeed } = await buildWithMutant<typeof Opening>('tests/sim/room/opening-run.ts', patches)
@@ -21,20 +20,9 @@ test('O25: under faults, a room opens with everything that was agreed before the
   expect(results.reduce((sum, { early }) => sum + early, 0)).toBeGreaterThan(SEEDS)
 })
 
-test.each<[string, Patch]>([
-  [
-    'a leader does not confirm that it still leads',
-    {
-      file,
-      find: 'reads.linearizable(() => options.replica.lastApplied)',
-      replace: 'Promise.resolve(options.replica.lastApplied)',
-    },
-  ],
-  ['a newcomer takes any fetched log as current', { file, find: '>= this.#reply.index', replace: '> 0' }],
-  [
-    'a second call uses the read of the first',
-    { file: 'library/room/catch-up.ts', find: 'isFirstCall &&', replace: '' },
-  ],
-])('the opening simulation finds a stale state with the mutant in which %s', async (_, patch) => {
-  expect((await search([patch])).at(-1)?.violation?.invariant).toBe(Opening.OPENS_CURRENT)
-})
+test.each(ROOM_OPENING_MUTANTS)(
+  'the opening simulation finds a stale state with the mutant in which %s',
+  async (_, patch) => {
+    expect((await search([patch])).at(-1)?.violation?.invariant).toBe(Opening.OPENS_CURRENT)
+  },
+)

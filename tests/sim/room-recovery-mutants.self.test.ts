@@ -1,30 +1,14 @@
 /** The simulation of rooms with forced clusters and restored storage must find injected bugs. */
 import { expect, test } from 'vitest'
-import { ANSWERS_HOLD, NONE_LOST } from './room/invariants.ts'
-import { inFile, type Patch } from '../mutants/mutant.ts'
 import { searchRecovery } from './room.ts'
+import { ROOM_RECOVERY_MUTANTS } from './room-recovery-mutants.ts'
 
 const MUTANT_SEEDS = 30
 
-const NO_HISTORY = inFile('replica')('history: history.snapshot()', 'history: null', 'snapshot')
-const NO_TAIL = inFile('newCluster')('state.hasHistory ?', 'false ?', 'createClusterFromLog')
-
-test.each<[string, string, readonly Patch[], number]>([
-  ['a forced cluster begins with a state and no commands', NONE_LOST, [NO_HISTORY, NO_TAIL], 1],
-  ['only the founder keeps the commands, and snapshots have none', NONE_LOST, [NO_HISTORY], 1],
-  // The session table usually has the answer too, so only one seed in several hundred shows this one.
-  ['the history has no answers', ANSWERS_HOLD, [inFile('roomHistory')('hasAnswer ?', 'false ?', 'add')], 424],
-  [
-    'a session is settled in only one of several copies that are merged at once',
-    'all members end in one cluster with one state',
-    [
-      inFile('reconciler')('replica.hasHistory ?', 'false ?', 'tick'),
-      inFile('reconciler')('sessions.has(session))', 'sessions.has(session)).slice(0, 1)', 'settled'),
-      inFile('reconciler')('replica.lastSeq(session) < last', 'true', '#isInFlight'),
-    ],
-    1,
-  ],
-])('the room simulation finds a violation if %s', async (_, invariant, patches, firstSeed) => {
-  const results = await searchRecovery(patches, firstSeed, MUTANT_SEEDS)
-  expect(results.at(-1)?.violation?.invariant).toBe(invariant)
-})
+test.each(ROOM_RECOVERY_MUTANTS)(
+  'the room simulation finds a violation if %s',
+  async (_, invariant, patches, firstSeed) => {
+    const results = await searchRecovery(patches, firstSeed, MUTANT_SEEDS)
+    expect(results.at(-1)?.violation?.invariant).toBe(invariant)
+  },
+)
