@@ -45,12 +45,29 @@ const others = () => [
   { debian: 'poppler-utils', names: ['pdftotext'] },
 ]
 
-export const HOW_TO_GET_CHROMIUM = [
-  'There is no Chromium, so every test that needs it failed. One of these helps:',
+const HOW_TO_GET_CHROMIUM = [
+  'There is no Chromium, so every test that tried to start it failed. One of these helps:',
   '  Debian, as root:  apt-get install chromium',
   '  elsewhere:        npx playwright-core install chromium',
   '  one you have:     CHROMIUM_PATH=/path/to/chromium npm test',
 ].join('\n')
+
+/** True for the report of a test that failed with the error of tests/support/browser.ts. */
+export const lacksChromium = (failure) => failure.includes('\nNo Chromium')
+
+export const describeMissing = (missing) =>
+  `These programs are missing, by their names in Debian: ${missing.join(', ')}.`
+
+/** The notes that end a run. They mention a missing program only if it may explain a failed or skipped test. */
+export function notesOnPrograms({ missing, failures, skipped }) {
+  // A test without Chromium fails instead of being skipped.
+  const optional = missing.filter((name) => name !== CHROMIUM.debian)
+  const notes = failures.some(lacksChromium) ? [HOW_TO_GET_CHROMIUM] : []
+  if (optional.length > 0 && skipped > 0) {
+    notes.push(`${describeMissing(optional)} Any test that needs one was skipped.`)
+  }
+  return notes
+}
 
 /**
  * Returns the path of each browser or null, and as `missing` the Debian packages of all unavailable programs. Programs
