@@ -29,6 +29,7 @@ export const RELEASES = [
   { version: '1.1.1', commit: 'c347e37b', fixtures: 12, listLevel: 6, gameVersion: 3, newFormats: 'ranks in session names' },
   { version: '1.1.2', commit: 'f3bd27f2', fixtures: 13, listLevel: 6, gameVersion: 3, newFormats: null },
   { version: '1.1.3', commit: '5f49d6f0', fixtures: 14, listLevel: 6, gameVersion: 3, newFormats: null },
+  { version: '1.1.4', commit: 'ae22cabc', fixtures: 15, listLevel: 6, gameVersion: 3, newFormats: null },
 ] as const satisfies readonly Release[]
 
 export type Version = (typeof RELEASES)[number]['version']
