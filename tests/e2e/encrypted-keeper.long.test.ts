@@ -6,7 +6,7 @@ import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import { untilAgreed } from '../support/force-new-cluster.ts'
 import { SERVER_DOWN_ERRORS } from '../support/offline-environment.ts'
 import { releasedPage } from '../support/released-page.ts'
-import { RUNS_OLD_PAIRINGS } from '../support/release-cases.ts'
+import { IS_RELEASE_RUN } from '../support/release-cases.ts'
 import { replaceLink } from '../support/replace-link.ts'
 import { secretsOf, serveSearchableSite, type SearchableSite } from '../support/searchable-site.ts'
 import type { Tab } from '../support/tab.ts'
@@ -125,7 +125,7 @@ test('K48 K49: Replace link and Stop reveal nothing of an encrypted list to the 
     await expectNothingRevealed(oldLink, link)
   }))
 
-if (RUNS_OLD_PAIRINGS) {
+if (IS_RELEASE_RUN) {
   test('K49: a 0.4.0 page edits an encrypted list beside a current page and replaces its link, and reveals nothing', () =>
     environment.play(async (scenario) => {
       scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS/)

@@ -5,7 +5,7 @@ import { enableKeeper, KEEPER_KINDS, untilServerLeads } from '../support/enable-
 import { untilAgreed } from '../support/force-new-cluster.ts'
 import { isPosix } from '../support/platform.ts'
 import { releasedPage } from '../support/released-page.ts'
-import { RUNS_OLD_PAIRINGS } from '../support/release-cases.ts'
+import { IS_RELEASE_RUN } from '../support/release-cases.ts'
 import { serveKeeper, type SiteProcess } from '../support/site.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
@@ -18,7 +18,7 @@ for (const { title, play } of KEEPER_KINDS.map(keeperAlone)) {
   test.skipIf(!isPosix)(title, () => environment.play((scenario) => play(scenario, site)))
 }
 
-if (RUNS_OLD_PAIRINGS) {
+if (IS_RELEASE_RUN) {
   test('a page of 0.2.0 opens and edits a list that only the keeper has online', () =>
     environment.play(async (scenario) => {
       scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS/)

@@ -5,7 +5,7 @@ import { openRoom } from '../../library/room/open-in-node.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { TestEnvironment } from '../support/environment.ts'
 import { releasedPage } from '../support/released-page.ts'
-import { RUNS_OLD_PAIRINGS } from '../support/release-cases.ts'
+import { IS_RELEASE_RUN } from '../support/release-cases.ts'
 import { serveSearchableSite } from '../support/searchable-site.ts'
 
 const environment = new TestEnvironment(() => serveSearchableSite())
@@ -55,7 +55,7 @@ test("O29c: the list's page does not open a room that an app of its origin has s
   expect(await app.evaluate(`open('${link}').then((room) => room.do.count())`)).toBe(2)
 })
 
-if (RUNS_OLD_PAIRINGS) {
+if (IS_RELEASE_RUN) {
   test("O29b: the list's page of 0.5.0 runs no keeper on a kept room's log", async () => {
     const first = await openRoom({ ...APP, link: (await environment.site()).url, keeper: 'server' })
     await first.do.count()

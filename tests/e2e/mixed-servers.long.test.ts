@@ -11,7 +11,7 @@ import { untilAgreed } from '../support/force-new-cluster.ts'
 import { isPosix } from '../support/platform.ts'
 import { SERVER_DOWN_ERRORS } from '../support/offline-environment.ts'
 import { releasedPage } from '../support/released-page.ts'
-import { RUNS_OLD_PAIRINGS } from '../support/release-cases.ts'
+import { IS_RELEASE_RUN } from '../support/release-cases.ts'
 import { ReleasedProgramCache } from '../support/released-programs.ts'
 import type { Version } from '../support/releases.ts'
 import { RoomEnvironment, SEATS, settled, type RoomTab } from '../support/room-tab.ts'
@@ -101,7 +101,7 @@ test.skipIf(!isPosix).each(RELEASES)(
     }),
 )
 
-if (RUNS_OLD_PAIRINGS) {
+if (IS_RELEASE_RUN) {
   test.each([
     ['0.3.0', 'released', ['old', 'new', 'old']],
     ['0.3.0', 'current', ['new', 'old', 'new']],

@@ -5,7 +5,7 @@ import { forceNewCluster } from '../support/force-new-cluster.ts'
 import { killMachine } from '../support/kill.ts'
 import { isPosix } from '../support/platform.ts'
 import { releasedPage } from '../support/released-page.ts'
-import { RUNS_OLD_PAIRINGS } from '../support/release-cases.ts'
+import { IS_RELEASE_RUN } from '../support/release-cases.ts'
 import type { Version } from '../support/releases.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
@@ -128,7 +128,7 @@ test('C32: sections and sorting wait for a member on 0.3.0 to reload, and then t
     expect((await late.items()).map(({ text }) => text)).not.toContain('Fruit')
   }))
 
-if (RUNS_OLD_PAIRINGS) {
+if (IS_RELEASE_RUN) {
   test('C32: a member on 0.4.0 and a current one both add headings to their list and sort it', () =>
     environment.play(async (scenario) => {
       scenario.allowErrors(UNKNOWN_PAGE)

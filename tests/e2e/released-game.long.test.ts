@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { foldersOf, newFolder, releasedFolder } from '../server/folders.ts'
 import { launchChromium, type Machine } from '../support/browser.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
-import { pairedSince, releasesSince, RUNS_OLD_PAIRINGS } from '../support/release-cases.ts'
+import { pairedSince, releasesSince, IS_RELEASE_RUN } from '../support/release-cases.ts'
 import { ReleasedProgramCache } from '../support/released-programs.ts'
 import { fillStorage } from '../support/released-storage.ts'
 import { fixtureOf, type StoredBrowser } from '../support/released.ts'
@@ -179,7 +179,7 @@ test.each(RELEASES)(
     }),
 )
 
-if (RUNS_OLD_PAIRINGS) {
+if (IS_RELEASE_RUN) {
   test("O31: readRoom rejects with 'old-server' at the server of 0.6.0, and the list of games says to open the game", () =>
     play(
       () => serveReleased('0.6.0'),

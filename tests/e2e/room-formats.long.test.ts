@@ -3,7 +3,7 @@
  * 2.
  */
 import { afterAll, expect, test } from 'vitest'
-import { RUNS_OLD_PAIRINGS } from '../support/release-cases.ts'
+import { IS_RELEASE_RUN } from '../support/release-cases.ts'
 import { ReleasedProgramCache } from '../support/released-programs.ts'
 import type { Version } from '../support/releases.ts'
 import { RoomEnvironment, settled, until, type RoomTab } from '../support/room-tab.ts'
@@ -84,7 +84,7 @@ test('O12: a room that a large upgrade blocked in 0.3.0 recovers in the current 
   for (const tab of tabs) await tab.page.close()
 })
 
-if (RUNS_OLD_PAIRINGS) {
+if (IS_RELEASE_RUN) {
   test('O11: a leader on 0.3.0 hands over to an app with timers of the same version, and asks for a reload', async () => {
     const old = await open('ada', '0.3.0', '', todosApp(1))
     const timed = await open('ben', 'current', (await old.view()).link, todosApp(1, 'timers: { count: () => 1 },'))

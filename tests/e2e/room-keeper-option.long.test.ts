@@ -2,7 +2,7 @@
  * The option `keeper` in real pages: with phones of 0.4.0, in several calls of one page, and in an upgrade.
  */
 import { afterAll, expect, test } from 'vitest'
-import { RUNS_OLD_PAIRINGS } from '../support/release-cases.ts'
+import { IS_RELEASE_RUN } from '../support/release-cases.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { RoomEnvironment, SEATS, settled, until, type RoomTab } from '../support/room-tab.ts'
 
@@ -21,7 +21,7 @@ async function openReleased(name: string, link: string): Promise<RoomTab> {
   return rooms.open(name, name, link)
 }
 
-if (RUNS_OLD_PAIRINGS) {
+if (IS_RELEASE_RUN) {
   test('O22: phones of 0.4.0 hand over to a screen, follow it through a reload, and go on after its `leave()`', async () => {
     const ada = await openReleased('ada', '')
     const { link } = await ada.view()
@@ -61,7 +61,7 @@ test('O22: a screen hands over to a phone with a newer version of the app, and l
   await until('the screen leads', async () => (await cy.do('where')) === 'screen')
 })
 
-if (RUNS_OLD_PAIRINGS) {
+if (IS_RELEASE_RUN) {
   test('O4b: a phone of 0.4.0 continues beside a screen whose upgrade throws', async () => {
     const dee = await openReleased('dee', '')
     const broken = `{ ...${SCREEN}, version: 2, upgrade() { throw new Error('No tags') } }`

@@ -2,7 +2,7 @@
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { LIMITS } from '../../shared/limits.ts'
 import type { Body } from '../../shared/raft/types.ts'
-import { pairedSince, RUNS_OLD_PAIRINGS } from '../support/release-cases.ts'
+import { pairedSince, IS_RELEASE_RUN } from '../support/release-cases.ts'
 import { ReleasedProgramCache } from '../support/released-programs.ts'
 import type { Version } from '../support/releases.ts'
 import { RoomEnvironment, settled, type RoomTab } from '../support/room-tab.ts'
@@ -160,7 +160,7 @@ test.each([
   },
 )
 
-if (RUNS_OLD_PAIRINGS) {
+if (IS_RELEASE_RUN) {
   test('O5: every move runs once when a current page returns from `goOn` with more moves to a holder of 0.6.0', async () => {
     const game = await splitAndReturn('current', '0.6.0', SPLIT)
     const [holder] = game.tabs

@@ -1,7 +1,7 @@
 /** `room.send` and `room.online` in real browsers, beside the real `room.js` of 0.4.0. */
 import { afterAll, expect, test } from 'vitest'
 import type { Room } from '../../library/room/types.ts'
-import { RUNS_OLD_PAIRINGS } from '../support/release-cases.ts'
+import { IS_RELEASE_RUN } from '../support/release-cases.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { RoomEnvironment, SEATS, settled, until, type RoomTab } from '../support/room-tab.ts'
 
@@ -18,7 +18,7 @@ afterAll(async () => {
 const APP = SEATS.replace('{', '{ onMessage({ pen }, from) { (window.received ??= {})[pen] = from },')
 const receivedBy = ({ page }: RoomTab): Promise<object> => page.evaluate(() => window.received ?? {})
 
-if (RUNS_OLD_PAIRINGS) {
+if (IS_RELEASE_RUN) {
   test('O23a: strokes reach another browser and another tab of the same person, and a leader on 0.4.0 ignores them', async () => {
     const { context } = await rooms.machine('old')
     await context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))

@@ -1,6 +1,6 @@
 /** What a page has when `openRoom` resolves, in real browsers. */
 import { afterAll, expect, test } from 'vitest'
-import { RUNS_OLD_PAIRINGS } from '../support/release-cases.ts'
+import { IS_RELEASE_RUN } from '../support/release-cases.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { RoomEnvironment, SEATS, settled, type RoomTab } from '../support/room-tab.ts'
 
@@ -53,7 +53,7 @@ test('openRoom does not wait for an earlier call that opens another room', async
   await ada.page.evaluate('release(), slow')
 })
 
-if (RUNS_OLD_PAIRINGS) {
+if (IS_RELEASE_RUN) {
   test('a leader of 0.3.0 runs a command without an argument from a newer page', async () => {
     const { context } = await environment.machine('old')
     await context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))

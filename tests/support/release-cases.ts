@@ -1,23 +1,31 @@
 /**
- * Chooses the releases that a test runs with. A pairing runs the current code beside running code of a release. The gate
- * has only those with the previous release. The others are registered in `npm test -- --release`, and when their file is
- * chosen by name.
+ * Chooses the releases that a test runs with, so that the gate does not grow with each release. A pairing runs the
+ * current code beside running code of a release.
  */
-import { isSince, PREVIOUS_RELEASE, VERSIONS, type Version } from './releases.ts'
+import { isSince, PREVIOUS_RELEASE, releaseOf, VERSIONS, type Version } from './releases.ts'
 
-export const RUNS_OLD_PAIRINGS = process.env['FLOTILLA_RELEASE'] === '1'
+/** True in `npm test -- --release`, and when test files are chosen by name. Then every release has its cases. */
+export const IS_RELEASE_RUN = process.env['FLOTILLA_RELEASE'] === '1'
 
 /** Marks cases of `test.each` as old pairings. */
-export const oldPairings = <const T>(...cases: readonly T[]): readonly T[] => (RUNS_OLD_PAIRINGS ? cases : [])
+export const oldPairings = <const T>(...cases: readonly T[]): readonly T[] => (IS_RELEASE_RUN ? cases : [])
 
-/** The releases from `first` on, for a test of their stored data or their programs. */
+/**
+ * The releases from `first` on, for a test of their stored data or their programs. The gate has the previous release,
+ * and those that wrote a new format or are singled out.
+ */
 export const releasesSince = (first: Version): readonly Version[] =>
-  VERSIONS.filter((version) => isSince(version, first))
+  VERSIONS.filter((version) => isSince(version, first) && (IS_RELEASE_RUN || isInGate(version)))
 
-/** The releases from `first` on, for a pairing. */
+/** The releases from `first` on, for a pairing. The gate has only the previous release. */
 export const pairedSince = (first: Version): readonly Version[] =>
-  releasesSince(first).filter((version) => RUNS_OLD_PAIRINGS || version === PREVIOUS_RELEASE)
+  releasesSince(first).filter((version) => IS_RELEASE_RUN || version === PREVIOUS_RELEASE)
 
 /** Each variant with each release, as cases of `test.each`. */
 export const withEach = <const T>(variants: readonly T[], versions: readonly Version[]): (readonly [T, Version])[] =>
   versions.flatMap((version) => variants.map((variant) => [variant, version] as const))
+
+function isInGate(version: Version): boolean {
+  const { newFormats, singledOutFor } = releaseOf(version)
+  return version === PREVIOUS_RELEASE || newFormats !== null || singledOutFor !== undefined
+}

@@ -11,6 +11,8 @@ export interface Release {
   readonly gameVersion: number | null
   /** The formats that it was the first to write. Null if it changed none. */
   readonly newFormats: string | null
+  /** Why the gate keeps this release, although it changed no format. */
+  readonly singledOutFor?: string
 }
 
 /** Oldest first. 0.2.0-dev was never released, but its data and its page are tested like a release's. */
@@ -25,7 +27,7 @@ export const RELEASES = [
   { version: '0.6.0', commit: 'eb13f229', fixtures: 8, listLevel: 6, gameVersion: 2, newFormats: 'kept rooms, the log cache' },
   { version: '0.7.0', commit: '94e200c8', fixtures: 9, listLevel: 6, gameVersion: 3, newFormats: 'protocol 10, the database' },
   { version: '1.0.0', commit: 'd78f125e', fixtures: 10, listLevel: 6, gameVersion: 3, newFormats: 'level 7, push addresses' },
-  { version: '1.1.0', commit: '763ef553', fixtures: 11, listLevel: 6, gameVersion: 3, newFormats: null },
+  { version: '1.1.0', commit: '763ef553', fixtures: 11, listLevel: 6, gameVersion: 3, newFormats: null, singledOutFor: 'the only stored outbox without ranks' },
   { version: '1.1.1', commit: 'c347e37b', fixtures: 12, listLevel: 6, gameVersion: 3, newFormats: 'ranks in session names' },
   { version: '1.1.2', commit: 'f3bd27f2', fixtures: 13, listLevel: 6, gameVersion: 3, newFormats: null },
   { version: '1.1.3', commit: '5f49d6f0', fixtures: 14, listLevel: 6, gameVersion: 3, newFormats: null },
