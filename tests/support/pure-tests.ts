@@ -33,7 +33,6 @@ export const ISOLATED: readonly string[] = [
   'tests/list/model.test.ts',
   'tests/list-client/histories.long.test.ts',
   'tests/list-client/recorded-conflicts.test.ts',
-  'tests/mutants/fit.long.test.ts',
   'tests/state/edit-work.long.test.ts',
   'tests/state/front-sync.test.ts',
   'tests/state/front-updates.test.ts',
