@@ -32,7 +32,7 @@ export function openLocalChannel(room: string, tab: TabId, events: LocalChannelE
   })
   return {
     probe: (to) => post({ to, isAnswer: false, piece: null }),
-    send: (to, piece) => post({ to, isAnswer: false, piece }),
+    send: (to, fragment) => post({ to, isAnswer: false, piece: fragment }),
     close: () => channel.close(),
   }
 }
@@ -40,9 +40,9 @@ export function openLocalChannel(room: string, tab: TabId, events: LocalChannelE
 /** Validates an incoming message, because other builds of the page may use the same channel. */
 function parseMessage(value: unknown): ChannelMessage | null {
   if (typeof value !== 'object' || value === null) return null
-  const { from, to, isAnswer, piece } = value as Readonly<Record<string, unknown>>
+  const { from, to, isAnswer, piece: fragment } = value as Readonly<Record<string, unknown>>
   const hasAddresses = typeof from === 'string' && (to === null || typeof to === 'string')
-  return hasAddresses && typeof isAnswer === 'boolean' && (piece === null || piece instanceof Uint8Array)
-    ? { from, to, isAnswer, piece }
+  return hasAddresses && typeof isAnswer === 'boolean' && (fragment === null || fragment instanceof Uint8Array)
+    ? { from, to, isAnswer, piece: fragment }
     : null
 }

@@ -32,12 +32,12 @@ export interface IceGatheringResult {
 const GATHER_TIMEOUT: Millis = 8_000
 const DIAGNOSE_INTERVAL: Millis = 60_000
 /** The range of STUN error codes that are refusals. Code 701 means that the server did not answer. */
-const REFUSED = { from: 400, below: 700 } as const
+const REFUSAL_CODES = { from: 400, below: 700 } as const
 
 export class IceDiagnostics {
   readonly #clock: Clock
   readonly #onChange: () => void
-  #last: IceProblem | null = null
+  #lastProblem: IceProblem | null = null
   #diagnosedAt: Millis = -Infinity
 
   constructor(clock: Clock, onChange: () => void) {
@@ -54,14 +54,14 @@ export class IceDiagnostics {
     if (now - this.#diagnosedAt >= DIAGNOSE_INTERVAL) {
       this.#diagnosedAt = now
       gather(ice, this.#clock).then(
-        (gathered) => {
-          this.#last = findIceProblem(gathered, ice)
+        (result) => {
+          this.#lastProblem = findIceProblem(result, ice)
           this.#onChange()
         },
         () => {}, // Keep the previous diagnosis if gathering fails.
       )
     }
-    return this.#last
+    return this.#lastProblem
   }
 }
 
@@ -72,16 +72,18 @@ export function findIceProblem(
   const urls = ice.flatMap((server) => server.urls)
   const turn = urls.find(isTurn)
   const stun = urls.find((url) => !isTurn(url) && !isLocalhost(url))
-  const has = (type: string): boolean => candidates.some((candidate) => candidate.includes(` typ ${type}`))
-  if (has('relay')) return null
-  const refusal = errors.find(({ code, url }) => isTurn(url) && code >= REFUSED.from && code < REFUSED.below)
+  const hasCandidate = (type: string): boolean => candidates.some((candidate) => candidate.includes(` typ ${type}`))
+  if (hasCandidate('relay')) return null
+  const refusal = errors.find(
+    ({ code, url }) => isTurn(url) && code >= REFUSAL_CODES.from && code < REFUSAL_CODES.below,
+  )
   if (refusal !== undefined) return { is: 'turn-refused', server: hostOf(refusal.url) }
   if (isOver && candidates.length === 0) return { is: 'hidden' }
   // If the browser exposes a host address (not an mDNS name), a missing STUN candidate does not indicate a problem.
   const hasHostAddress = candidates.some(
     (candidate) => candidate.includes(' typ host') && !candidate.includes('.local '),
   )
-  if (stun !== undefined && !has('srflx') && !hasHostAddress) return { is: 'udp', server: hostOf(stun) }
+  if (stun !== undefined && !hasCandidate('srflx') && !hasHostAddress) return { is: 'udp', server: hostOf(stun) }
   return turn === undefined ? null : { is: 'turn-away', server: hostOf(turn) }
 }
 

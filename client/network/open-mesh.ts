@@ -53,9 +53,9 @@ export function openMesh(
 
 /** Only the first mesh of a page gets the socket. */
 function takePageSocket(): EarlySocket | null {
-  const early = window.flotillaSocket ?? null
+  const socket = window.flotillaSocket ?? null
   delete window.flotillaSocket
-  return early
+  return socket
 }
 
 /** The page's server may name another origin in a meta tag (`server/http/static-site.ts`). */

@@ -30,6 +30,6 @@ export async function downloadList(
 
 /** Null if other voters may have agreed more than the log has. */
 export async function agreedReplica(key: Uint8Array, log: DecodedLog, room: string): Promise<ListReplica | null> {
-  const kept = await keptLog(new EncryptedStore(key, log, async () => {}), room)
-  return kept?.log && kept.isComplete ? replayLog(new ListReplica(REPLICA), kept.log) : null
+  const stored = await keptLog(new EncryptedStore(key, log, async () => {}), room)
+  return stored?.log && stored.isComplete ? replayLog(new ListReplica(REPLICA), stored.log) : null
 }

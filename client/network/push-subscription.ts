@@ -108,8 +108,8 @@ function register(worker: URL, scope: string): Promise<ServiceWorkerRegistration
   const activate = async (): Promise<ServiceWorkerRegistration> => {
     const registration = await navigator.serviceWorker.register(worker, { scope, updateViaCache: 'none' })
     while (registration.active === null) {
-      const next = (registration.installing ?? registration.waiting)!
-      await new Promise((resolve) => next.addEventListener('statechange', resolve, { once: true }))
+      const pendingWorker = (registration.installing ?? registration.waiting)!
+      await new Promise((resolve) => pendingWorker.addEventListener('statechange', resolve, { once: true }))
     }
     return registration
   }
@@ -127,15 +127,15 @@ function withTimeout<T>(task: Promise<T>, code: 'worker' | 'unreachable'): Promi
 /** The worker reads the same database. A cache would be simpler, but the service workers of apps delete unknown ones. */
 function withRecords<T>(use: (records: IDBObjectStore) => IDBRequest<T>): Promise<T> {
   return new Promise<T>((resolve, reject) => {
-    const opening = indexedDB.open('flotilla push')
-    opening.addEventListener('upgradeneeded', () => opening.result.createObjectStore('subscriptions'))
-    opening.addEventListener('error', () => reject(opening.error))
-    opening.addEventListener('success', () => {
-      const transaction = opening.result.transaction('subscriptions', 'readwrite')
+    const openRequest = indexedDB.open('flotilla push')
+    openRequest.addEventListener('upgradeneeded', () => openRequest.result.createObjectStore('subscriptions'))
+    openRequest.addEventListener('error', () => reject(openRequest.error))
+    openRequest.addEventListener('success', () => {
+      const transaction = openRequest.result.transaction('subscriptions', 'readwrite')
       const request = use(transaction.objectStore('subscriptions'))
       transaction.addEventListener('complete', () => resolve(request.result))
       transaction.addEventListener('abort', () => reject(transaction.error))
-      opening.result.close()
+      openRequest.result.close()
     })
   })
 }

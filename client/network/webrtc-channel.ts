@@ -49,8 +49,8 @@ export function openChannel({ initiator, ice }: Options, events: ChannelEvents):
   peer.on('close', close)
   peer.on('iceStateChange', (state) => (iceState = state))
   peer.on('signal', (signal) => {
-    const read = isClosed ? null : toChannelSignal(signal)
-    if (read !== null) events.signal(read)
+    const channelSignal = isClosed ? null : toChannelSignal(signal)
+    if (channelSignal !== null) events.signal(channelSignal)
   })
   // oxlint-disable-next-line no-underscore-dangle -- simple-peer has no public accessor
   const channel = peer._channel
@@ -130,8 +130,8 @@ function toChannelSignal(signal: unknown): ChannelSignal | null {
     readonly candidate?: unknown
   }
   if ((type === 'offer' || type === 'answer') && typeof sdp === 'string') return { type, sdp }
-  const read = readCandidate(candidate)
-  return read === null ? null : { type: 'candidate', candidate: read }
+  const parsedCandidate = readCandidate(candidate)
+  return parsedCandidate === null ? null : { type: 'candidate', candidate: parsedCandidate }
 }
 
 function attempt(action: () => void): boolean {

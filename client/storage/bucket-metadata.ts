@@ -34,7 +34,12 @@ export class BucketNotes {
       // Opening a bucket would create it.
       if (!(await this.#buckets.keys()).includes(nodeStorageName(node))) return
       const factory = factoryOf(await this.#buckets.open(nodeStorageName(node)))
-      const database = await openOrCreate(factory, DATABASE, 1, (made) => void made.createObjectStore(STORE))
+      const database = await openOrCreate(
+        factory,
+        DATABASE,
+        1,
+        (newDatabase) => void newDatabase.createObjectStore(STORE),
+      )
       const transaction = database.transaction(STORE, 'readwrite', STRICT)
       const end = ended(transaction)
       transaction.objectStore(STORE).put(note, 'list')

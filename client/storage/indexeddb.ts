@@ -40,7 +40,7 @@ export function openOrCreate(
   factory: IDBFactory,
   name: string,
   version: number,
-  upgrade: (database: IDBDatabase, from: number) => void,
+  upgrade: (database: IDBDatabase, oldVersion: number) => void,
 ): Promise<IDBDatabase> {
   return new Promise((resolve, reject) => {
     const request = factory.open(name, version)
@@ -75,12 +75,12 @@ export function typed<Schema extends DBSchema>(database: IDBDatabase): IDBPDatab
 export function ended(transaction: IDBTransaction): Promise<Result<null, SaveError>> {
   return new Promise((resolve) => {
     const end = (outcome: Result<null, SaveError>): void => {
-      transaction.db.removeEventListener('close', lose)
+      transaction.db.removeEventListener('close', handleClose)
       resolve(outcome)
     }
     // Chromium (seen in 156) never ends a transaction that began while the connection's `close` event was on its way.
-    const lose = (): void => end({ ok: false, error: { type: 'lost' } })
-    transaction.db.addEventListener('close', lose)
+    const handleClose = (): void => end({ ok: false, error: { type: 'lost' } })
+    transaction.db.addEventListener('close', handleClose)
     let reason: DOMException | null = null
     transaction.addEventListener('error', ({ target }) => {
       const error = (target as IDBRequest).error
@@ -102,7 +102,7 @@ export function endedTyped<Schema extends DBSchema>(
  * The errors of a connection that the browser has closed, for example in the background: "Connection to Indexed
  * Database server lost".
  */
-const LOST: ReadonlySet<string> = new Set(['InvalidStateError', 'UnknownError'])
+const CONNECTION_LOST_ERRORS: ReadonlySet<string> = new Set(['InvalidStateError', 'UnknownError'])
 
 /** True if the browser closed this connection. A failed write may then report another reason. */
 export function isClosed(database: IDBDatabase, store: string): boolean {
@@ -110,7 +110,7 @@ export function isClosed(database: IDBDatabase, store: string): boolean {
     database.transaction(store, 'readonly').commit()
     return false
   } catch (error) {
-    return isNamed(error) && LOST.has(error.name)
+    return isNamed(error) && CONNECTION_LOST_ERRORS.has(error.name)
   }
 }
 
@@ -119,7 +119,7 @@ export function saveError(error: unknown): SaveError {
   if (!(error instanceof Error) && !isNamed(error)) return { type: 'aborted', why: 'no reason given' }
   if (error.name === 'ConstraintError') return { type: 'collision' }
   if (error.name === 'QuotaExceededError') return { type: 'full' }
-  if (LOST.has(error.name)) return { type: 'lost' }
+  if (CONNECTION_LOST_ERRORS.has(error.name)) return { type: 'lost' }
   return { type: 'aborted', why: `${error.name}: ${error.message}` }
 }
 

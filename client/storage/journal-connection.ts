@@ -15,16 +15,21 @@ export class DatabaseJournal implements Journal {
   /** Has the origin's cached logs. */
   readonly #factory: IDBFactory
   /** The number of the first record written since the journal was opened. */
-  readonly #begun: number
+  readonly #startNumber: number
   /** True while it is unknown whether the last write was stored. */
-  #isUnsure = false
+  #hasUnconfirmedWrite = false
   #isClosed = false
 
   /** `reopen` returns null if the journal is gone. */
-  constructor(database: IDBDatabase, begun: number, reopen: () => Promise<IDBDatabase | null>, factory: IDBFactory) {
+  constructor(
+    database: IDBDatabase,
+    startNumber: number,
+    reopen: () => Promise<IDBDatabase | null>,
+    factory: IDBFactory,
+  ) {
     this.#factory = factory
     this.#database = database
-    this.#begun = begun
+    this.#startNumber = startNumber
     this.#reopen = reopen
   }
 
@@ -37,12 +42,12 @@ export class DatabaseJournal implements Journal {
 
   compact(first: number, records: readonly Uint8Array[]): Promise<Result<null, SaveError>> {
     return this.#write(first, records, (store, transaction) => {
-      const added = records.map((record, k) => store.add(exact(record), first + k))
+      const requests = records.map((record, k) => store.add(exact(record), first + k))
       // Commit only after the last `add` has succeeded. After commit(), Firefox reports a failure only if the last
       // request failed (seen in 153).
-      added.at(-1)!.addEventListener('success', () => {
-        store.delete(IDBKeyRange.upperBound(this.#begun, true))
-        if (first > this.#begun) store.delete(IDBKeyRange.bound(this.#begun, first, true, true))
+      requests.at(-1)!.addEventListener('success', () => {
+        store.delete(IDBKeyRange.upperBound(this.#startNumber, true))
+        if (first > this.#startNumber) store.delete(IDBKeyRange.bound(this.#startNumber, first, true, true))
         transaction.commit()
       })
     })
@@ -59,11 +64,11 @@ export class DatabaseJournal implements Journal {
     records: readonly Uint8Array[],
     issueRequests: IssueRequests,
   ): Promise<Result<null, SaveError>> {
-    const written = await withSpace(this.#factory, () => this.#try(first, records, issueRequests))
-    return written.ok || written.error.type !== 'lost' ? written : this.#try(first, records, issueRequests)
+    const outcome = await withSpace(this.#factory, () => this.#writeOnce(first, records, issueRequests))
+    return outcome.ok || outcome.error.type !== 'lost' ? outcome : this.#writeOnce(first, records, issueRequests)
   }
 
-  async #try(
+  async #writeOnce(
     first: number,
     records: readonly Uint8Array[],
     issueRequests: IssueRequests,
@@ -80,22 +85,22 @@ export class DatabaseJournal implements Journal {
       const transaction = database.transaction(STORE, 'readwrite', STRICT)
       const end = ended(transaction)
       const store = transaction.objectStore(STORE)
-      const found = this.#isUnsure ? await findUnconfirmedWrite(store, first, records) : 'nothing'
-      if (found === 'others') transaction.abort()
-      else if (found === 'these') transaction.commit()
+      const storedRecords = this.#hasUnconfirmedWrite ? await findUnconfirmedWrite(store, first, records) : 'nothing'
+      if (storedRecords === 'others') transaction.abort()
+      else if (storedRecords === 'these') transaction.commit()
       else {
-        this.#isUnsure = true
+        this.#hasUnconfirmedWrite = true
         issueRequests(store, transaction)
       }
       outcome = await end
-      if (found === 'others') outcome = { ok: false, error: { type: 'collision' } }
+      if (storedRecords === 'others') outcome = { ok: false, error: { type: 'collision' } }
     } catch (error) {
       outcome = { ok: false, error: saveError(error) }
     }
     if (!outcome.ok && this.#database !== null && isClosed(this.#database, STORE)) {
       outcome = { ok: false, error: { type: 'lost' } }
     }
-    if (outcome.ok || outcome.error.type !== 'lost') this.#isUnsure = false
+    if (outcome.ok || outcome.error.type !== 'lost') this.#hasUnconfirmedWrite = false
     else {
       this.#database?.close()
       this.#database = null

@@ -35,9 +35,9 @@ export function journalDisk(
   return new JournalDisk(factory, buckets)
 }
 
-const NONE = Promise.resolve([])
+const NO_BUCKETS = Promise.resolve([])
 const VERSION = 1
-const IN_BUCKET = 'journal'
+const NAME_IN_BUCKET = 'journal'
 
 class JournalDisk implements Disk {
   readonly #factory: IDBFactory
@@ -45,27 +45,31 @@ class JournalDisk implements Disk {
   /**
    * The buckets that existed when the page started. Requested early, so that opening the first journal need not wait.
    */
-  #early: Promise<readonly string[]>
+  #earlyBucketNames: Promise<readonly string[]>
 
   constructor(factory: IDBFactory, buckets: Buckets | null) {
     this.#factory = factory
     this.#buckets = buckets
-    this.#early = buckets?.keys().catch(() => []) ?? NONE
+    this.#earlyBucketNames = buckets?.keys().catch(() => []) ?? NO_BUCKETS
   }
 
   async create(node: NodeId, ...records: readonly Uint8Array[]): Promise<Result<Journal, SaveError>> {
-    const created = await withSpace(this.#factory, () => this.#create(node, records, false))
-    return created.ok || created.error.type !== 'lost' ? created : this.#create(node, records, true)
+    const outcome = await withSpace(this.#factory, () => this.#create(node, records, false))
+    return outcome.ok || outcome.error.type !== 'lost' ? outcome : this.#create(node, records, true)
   }
 
-  /** `isUnsure` means that an earlier write with an unknown outcome may already have stored these records. */
-  async #create(node: NodeId, records: readonly Uint8Array[], isUnsure: boolean): Promise<Result<Journal, SaveError>> {
+  /** `mayBeStored` means that an earlier write with an unknown outcome may already have stored these records. */
+  async #create(
+    node: NodeId,
+    records: readonly Uint8Array[],
+    mayBeStored: boolean,
+  ): Promise<Result<Journal, SaveError>> {
     let database: IDBDatabase | null = null
     try {
       database = (await this.#find(node)) ?? (await this.#createDatabase(node))
-      const saved = await addFirst(database, records, isUnsure)
-      if (saved.ok) return { ok: true, value: new DatabaseJournal(database, 1, () => this.#find(node), this.#factory) }
-      return { ok: false, error: lostOr(saved.error, database) }
+      const write = await addFirstRecords(database, records, mayBeStored)
+      if (write.ok) return { ok: true, value: new DatabaseJournal(database, 1, () => this.#find(node), this.#factory) }
+      return { ok: false, error: lostOr(write.error, database) }
     } catch (error) {
       return { ok: false, error: lostOr(saveError(error), database) }
     }
@@ -79,28 +83,28 @@ class JournalDisk implements Disk {
     node: NodeId,
     begin: (records: readonly JournalRecord[]) => Result<JournalStart, E>,
   ): Promise<Result<{ readonly journal: Journal; readonly last: number }, OpenError<E>>> {
-    const opened = await withSpace(this.#factory, () => this.#open(node, begin))
-    return opened.ok || opened.error.type !== 'lost' ? opened : this.#open(node, begin)
+    const outcome = await withSpace(this.#factory, () => this.#open(node, begin))
+    return outcome.ok || outcome.error.type !== 'lost' ? outcome : this.#open(node, begin)
   }
 
   async #open<E>(
     node: NodeId,
     begin: (records: readonly JournalRecord[]) => Result<JournalStart, E>,
   ): Promise<Result<{ readonly journal: Journal; readonly last: number }, OpenError<E>>> {
-    let reading: OpenRead
+    let openRead: OpenRead
     try {
       const database = await this.#find(node)
       if (database === null) return { ok: false, error: { type: 'missing' } }
-      reading = await readAll(database)
+      openRead = await readAll(database)
     } catch (error) {
       return { ok: false, error: saveError(error) }
     }
-    const started = await start(reading, begin)
+    const started = await writeStartRecords(openRead, begin)
     if (!started.ok) return started
     const { begun, last } = started.value
     return {
       ok: true,
-      value: { journal: new DatabaseJournal(reading.database, begun, () => this.#find(node), this.#factory), last },
+      value: { journal: new DatabaseJournal(openRead.database, begun, () => this.#find(node), this.#factory), last },
     }
   }
 
@@ -115,10 +119,13 @@ class JournalDisk implements Disk {
    */
   async #find(node: NodeId): Promise<IDBDatabase | null> {
     const name = nodeStorageName(node)
-    const early = this.#early
-    this.#early = NONE
-    if (this.#buckets !== null && ((await early).includes(name) || (await this.#buckets.keys()).includes(name))) {
-      const database = await openExisting(factoryOf(await this.#buckets.open(name)), IN_BUCKET, VERSION)
+    const earlyBucketNames = this.#earlyBucketNames
+    this.#earlyBucketNames = NO_BUCKETS
+    if (
+      this.#buckets !== null &&
+      ((await earlyBucketNames).includes(name) || (await this.#buckets.keys()).includes(name))
+    ) {
+      const database = await openExisting(factoryOf(await this.#buckets.open(name)), NAME_IN_BUCKET, VERSION)
       if (database !== null) return database
     }
     return openExisting(this.#factory, name, VERSION)
@@ -130,7 +137,7 @@ class JournalDisk implements Disk {
     }
     if (this.#buckets === null) return openOrCreate(this.#factory, nodeStorageName(node), VERSION, upgrade)
     const bucket = await this.#buckets.open(nodeStorageName(node), { durability: 'strict', persisted: true })
-    return openOrCreate(factoryOf(bucket), IN_BUCKET, VERSION, upgrade)
+    return openOrCreate(factoryOf(bucket), NAME_IN_BUCKET, VERSION, upgrade)
   }
 }
 
@@ -138,17 +145,17 @@ class JournalDisk implements Disk {
  * The upgrade that creates the store cannot be strict, so the first records follow in a separate, strict transaction.
  * An empty journal therefore belongs to no node and may be reused; a non-empty one is a collision.
  */
-async function addFirst(
+async function addFirstRecords(
   database: IDBDatabase,
   records: readonly Uint8Array[],
-  isUnsure: boolean,
+  mayBeStored: boolean,
 ): Promise<Result<null, SaveError>> {
   const transaction = database.transaction(STORE, 'readwrite', STRICT)
   const end = ended(transaction)
   const store = transaction.objectStore(STORE)
   const existing = (await result(store.getAll())) as readonly Uint8Array[]
   const isAlreadyStored =
-    isUnsure && existing.length === records.length && existing.every((one, k) => isSame(one, records[k]!))
+    mayBeStored && existing.length === records.length && existing.every((bytes, k) => isSame(bytes, records[k]!))
   if (existing.length > 0 && !isAlreadyStored) {
     transaction.abort()
     await end
@@ -184,7 +191,7 @@ async function readAll(database: IDBDatabase): Promise<OpenRead> {
 }
 
 /** There must be no await before the commit, because IndexedDB ends a transaction without open requests. */
-async function start<E>(
+async function writeStartRecords<E>(
   { database, transaction, end, records }: OpenRead,
   begin: (records: readonly JournalRecord[]) => Result<JournalStart, E>,
 ): Promise<Result<{ readonly begun: number; readonly last: number }, OpenError<E>>> {
@@ -197,25 +204,25 @@ async function start<E>(
     abort()
     return { ok: false, error: { type: 'missing' } }
   }
-  let began: Result<JournalStart, E>
+  let journalStart: Result<JournalStart, E>
   try {
-    began = begin(records)
+    journalStart = begin(records)
   } catch (error) {
     abort()
     throw error // A bug, not a failure of the disk.
   }
-  if (!began.ok) {
+  if (!journalStart.ok) {
     abort()
-    return { ok: false, error: { type: 'refused', error: began.error } }
+    return { ok: false, error: { type: 'refused', error: journalStart.error } }
   }
   const store = transaction.objectStore(STORE)
-  if (began.value.replace) store.clear()
+  if (journalStart.value.replace) store.clear()
   const begun = newest.number + 1
-  for (const [k, record] of began.value.records.entries()) store.add(exact(record), begun + k)
+  for (const [k, record] of journalStart.value.records.entries()) store.add(exact(record), begun + k)
   transaction.commit()
-  const saved = await end
-  if (saved.ok) return { ok: true, value: { begun, last: newest.number + began.value.records.length } }
-  return { ok: false, error: lostOr(saved.error, database) }
+  const outcome = await end
+  if (outcome.ok) return { ok: true, value: { begun, last: newest.number + journalStart.value.records.length } }
+  return { ok: false, error: lostOr(outcome.error, database) }
 }
 
 /**

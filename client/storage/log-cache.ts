@@ -19,8 +19,8 @@ export class DatabaseLogCache implements LogCache {
 
   /** Connects anew, because a deletion or the browser may have closed the last connection. */
   async load(): Promise<readonly LogPart[]> {
-    const database = await openOrCreate(indexedDB, this.#name, VERSION, (created) =>
-      created.createObjectStore(STORE, { keyPath: 'offset' }),
+    const database = await openOrCreate(indexedDB, this.#name, VERSION, (newDatabase) =>
+      newDatabase.createObjectStore(STORE, { keyPath: 'offset' }),
     )
     this.#database?.close()
     this.#database = database

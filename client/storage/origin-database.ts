@@ -88,11 +88,11 @@ export class OriginDatabase {
       const transaction = database.transaction(stores, 'readwrite', STRICT)
       transaction.done.catch(() => {}) // `done` rejects too early, and without the reason.
       const end = endedTyped(transaction)
-      const changed = change(transaction)
-      changed.catch(() => {}) // The end of the transaction reports the reason.
-      const saved = await end
-      if (!saved.ok) throw new NotStored(saved.error)
-      return changed
+      const pendingResult = change(transaction)
+      pendingResult.catch(() => {}) // The end of the transaction reports the reason.
+      const outcome = await end
+      if (!outcome.ok) throw new NotStored(outcome.error)
+      return pendingResult
     })
   }
 
@@ -128,11 +128,11 @@ export class OriginDatabase {
   #open(): Promise<IDBPDatabase<OriginSchema>> {
     if (this.#connection !== null) return this.#connection
     let isNew = false
-    const make = (database: IDBDatabase): void => {
+    const initialize = (database: IDBDatabase): void => {
       isNew = true
       upgrade(database)
     }
-    const connection = openOrCreate(this.#factory, this.#name, VERSION, make).then(async (database) => {
+    const connection = openOrCreate(this.#factory, this.#name, VERSION, initialize).then(async (database) => {
       if (isNew) await restore(database, await this.notes.all().catch(() => []))
       const forget = (): void => {
         if (this.#connection === connection) this.#connection = null

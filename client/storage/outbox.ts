@@ -28,13 +28,13 @@ export class DatabaseOutbox implements Outbox {
         settled.getAll(range),
       ])
     })
-    const found = new Map(
+    const bySession = new Map(
       sessions.map(([, session], i) => [session, { settled: settled[i]!, commands: new Map<number, Uint8Array>() }]),
     )
     const add = (session: string, seq: number, command: Uint8Array): void => {
-      const of = found.get(session) ?? { settled: 0, commands: new Map<number, Uint8Array>() }
-      found.set(session, of)
-      if (seq > of.settled) of.commands.set(seq, command)
+      const state = bySession.get(session) ?? { settled: 0, commands: new Map<number, Uint8Array>() }
+      bySession.set(session, state)
+      if (seq > state.settled) state.commands.set(seq, command)
     }
     keys.forEach(([, session, seq], i) => add(session, seq, commands[i]!))
     for (const { session, seq, command } of [...unsent, ...this.#database.unloadOutbox.of(room)]) {
@@ -42,7 +42,7 @@ export class DatabaseOutbox implements Outbox {
     }
     // Every command ever put is either settled or still stored, so the highest of these numbers is the highest ever
     // put.
-    return [...found].map(([session, { settled, commands }]) => {
+    return [...bySession].map(([session, { settled, commands }]) => {
       const inOrder = [...commands].map(([seq, command]) => ({ seq, command })).toSorted((a, b) => a.seq - b.seq)
       return { session, settled, last: inOrder.at(-1)?.seq ?? settled, commands: inOrder }
     })
@@ -62,14 +62,14 @@ export class DatabaseOutbox implements Outbox {
 
   #nextBatch(): Batch {
     const puts: Put[] = []
-    let written: Promise<void> | undefined
+    let pendingWrite: Promise<void> | undefined
     const start = (): Promise<void> => {
-      if (written === undefined) this.#batch = null
-      return (written ??= this.#database.write(['commands'], async (transaction) => {
+      if (pendingWrite === undefined) this.#batch = null
+      return (pendingWrite ??= this.#database.write(['commands'], async (transaction) => {
         const store = transaction.objectStore('commands')
-        const all = puts.map(({ key, bytes }) => store.put(bytes, key))
+        const requests = puts.map(({ key, bytes }) => store.put(bytes, key))
         transaction.commit()
-        await Promise.all(all)
+        await Promise.all(requests)
       }))
     }
     return { puts, start, done: Promise.resolve().then(start) }
@@ -79,10 +79,10 @@ export class DatabaseOutbox implements Outbox {
     this.#database.unloadOutbox.forget(room, session, settled)
     return this.#database.write(['commands', 'settled'], async (transaction) => {
       const store = transaction.objectStore('settled')
-      const before = (await store.get([room, session])) ?? 0
-      const upTo = Math.max(before, settled)
-      const known = IDBKeyRange.bound([room, session], [room, session, upTo])
-      await Promise.all([store.put(upTo, [room, session]), transaction.objectStore('commands').delete(known)])
+      const storedSettled = (await store.get([room, session])) ?? 0
+      const upTo = Math.max(storedSettled, settled)
+      const settledRange = IDBKeyRange.bound([room, session], [room, session, upTo])
+      await Promise.all([store.put(upTo, [room, session]), transaction.objectStore('commands').delete(settledRange)])
     })
   }
 
@@ -90,12 +90,12 @@ export class DatabaseOutbox implements Outbox {
     this.#batch?.start()
     this.#database.unloadOutbox.forget(room, session)
     return this.#database.write(['commands', 'settled'], async (transaction) => {
-      const gone = [
+      const deletions = [
         transaction.objectStore('commands').delete(startingWith(room, session)),
         transaction.objectStore('settled').delete([room, session]),
       ]
       transaction.commit()
-      await Promise.all(gone)
+      await Promise.all(deletions)
     })
   }
 }

@@ -11,8 +11,8 @@ export async function withSpace<T, E extends { readonly type: string }>(
   factory: IDBFactory,
   write: () => Promise<Result<T, E>>,
 ): Promise<Result<T, E>> {
-  const written = await write()
-  return !written.ok && written.error.type === 'full' && (await deleteLogCaches(factory)) ? write() : written
+  const outcome = await write()
+  return !outcome.ok && outcome.error.type === 'full' && (await deleteLogCaches(factory)) ? write() : outcome
 }
 
 /** Deletes the caches of all lists and rooms. Resolves to false if there were none, and never rejects. */

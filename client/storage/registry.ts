@@ -75,15 +75,15 @@ export class DatabaseRegistry implements Registry {
 
   removeNode(node: NodeId): Promise<void> {
     return this.#database.write(['nodes'], async (transaction) => {
-      const removed = transaction.objectStore('nodes').delete(node)
+      const deletion = transaction.objectStore('nodes').delete(node)
       transaction.commit()
-      await removed
+      await deletion
     })
   }
 
   async #writeNotes({ room, secret, name }: ListRecord): Promise<void> {
-    const [machine, stored] = await Promise.all([this.machine(), this.nodes(room)])
-    const { nodes } = splitRecords(stored)
+    const [machine, records] = await Promise.all([this.machine(), this.nodes(room)])
+    const { nodes } = splitRecords(records)
     for (const { node } of nodesInState(['usable'], nodes)) {
       await this.#database.notes.write(node, { room, secret, name, machine })
     }
@@ -91,17 +91,19 @@ export class DatabaseRegistry implements Registry {
 
   /** Returns the stored id, or generates one. Reads first, because a read does not wait for a disk sync. */
   async #getOrCreate(key: 'machine' | 'person'): Promise<Person> {
-    const known = await this.#database.read(['settings'], (transaction) => transaction.objectStore('settings').get(key))
-    return known ?? this.#database.write(['settings'], (transaction) => getOrCreateIn(transaction, key))
+    const identity = await this.#database.read(['settings'], (transaction) =>
+      transaction.objectStore('settings').get(key),
+    )
+    return identity ?? this.#database.write(['settings'], (transaction) => getOrCreateIn(transaction, key))
   }
 }
 
 /** Readwrite transactions are serialized, so if two tabs race, the second finds the id that the first generated. */
 async function getOrCreateIn(transaction: OriginTransaction<'readwrite'>, key: 'machine' | 'person'): Promise<Person> {
   const settings = transaction.objectStore('settings')
-  const known = await settings.get(key)
-  if (known !== undefined) return known
-  const created = { id: randomId(), name: '' }
-  await settings.add(created, key)
-  return created
+  const identity = await settings.get(key)
+  if (identity !== undefined) return identity
+  const newIdentity = { id: randomId(), name: '' }
+  await settings.add(newIdentity, key)
+  return newIdentity
 }

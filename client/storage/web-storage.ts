@@ -57,7 +57,7 @@ export class SharedValue<T> {
   /** Re-reads localStorage, because another tab may have changed the value. */
   get value(): T {
     const text = this.#stored
-    if (text !== this.#text) [this.#text, this.#value] = [text, this.#from(parsed(text))]
+    if (text !== this.#text) [this.#text, this.#value] = [text, this.#from(parseJson(text))]
     return this.#value
   }
   set value(value: T) {
@@ -71,7 +71,7 @@ export class SharedValue<T> {
   }
 }
 
-function parsed(text: string | null): unknown {
+function parseJson(text: string | null): unknown {
   try {
     return JSON.parse(text ?? 'null')
   } catch {

@@ -93,8 +93,8 @@ export class Connections {
     this.#countByAddress.set(address, (this.#countByAddress.get(address) ?? 0) + 1)
     socket.once('close', () => {
       this.#bySession.delete(sid)
-      const left = this.#countByAddress.get(address)! - 1
-      if (left > 0) this.#countByAddress.set(address, left)
+      const remaining = this.#countByAddress.get(address)! - 1
+      if (remaining > 0) this.#countByAddress.set(address, remaining)
       else this.#countByAddress.delete(address)
     })
     connection.add(this.#handshakes.get(socket.request)!)
@@ -123,30 +123,30 @@ class Connection implements SendBuffer {
   readonly address: string
   readonly #socket: EngineSocket
   readonly #buffers: SendBuffers
-  readonly #dropped: (why: DropReason) => void
+  readonly #onDropped: (why: DropReason) => void
   readonly #outputs = new Set<Output>()
-  #queued = 0
+  #queuedBytes = 0
   /** Bytes of binary attachments received for the current event. socket.io buffers them until the last one arrives. */
-  #attachments = 0
+  #attachmentBytes = 0
   #isDropped = false
   /** Set once the connection has closed. */
-  #linger: NodeJS.Timeout | undefined
+  #lingerTimer: NodeJS.Timeout | undefined
 
-  constructor(socket: EngineSocket, address: string, buffers: SendBuffers, dropped: (why: DropReason) => void) {
+  constructor(socket: EngineSocket, address: string, buffers: SendBuffers, onDropped: (why: DropReason) => void) {
     this.address = address
     this.#socket = socket
     this.#buffers = buffers
-    this.#dropped = dropped
+    this.#onDropped = onDropped
     socket.on('packetCreate', (packet: Packet) => {
-      this.#queued += PACKET_OVERHEAD + bytesIn(packet)
+      this.#queuedBytes += PACKET_OVERHEAD + bytesIn(packet)
       this.#update()
     })
-    socket.on('flush', () => (this.#queued = 0))
+    socket.on('flush', () => (this.#queuedBytes = 0))
     socket.on('drain', this.#update)
-    socket.on('packet', (packet: Packet) => this.#received(packet))
+    socket.on('packet', (packet: Packet) => this.#handlePacket(packet))
     socket.once('close', () => {
-      this.#queued = 0
-      this.#linger = setTimeout(() => this.#destroyOutputs(), LINGER_MS).unref()
+      this.#queuedBytes = 0
+      this.#lingerTimer = setTimeout(() => this.#destroyOutputs(), LINGER_MS).unref()
       this.#releaseIfDone()
     })
   }
@@ -163,7 +163,7 @@ class Connection implements SendBuffer {
   }
 
   size(): number {
-    let size = this.#queued
+    let size = this.#queuedBytes
     for (const output of this.#outputs) {
       if (isFinished(output)) this.#outputs.delete(output)
       else size += unsentIn(output)
@@ -179,16 +179,16 @@ class Connection implements SendBuffer {
     if (!this.#isDropped) this.#buffers.update(this)
   }
 
-  #received(packet: Packet): void {
-    if (packet.type === 'message' && typeof packet.data === 'string') this.#attachments = 0
-    else this.#attachments += bytesIn(packet)
-    if (this.#attachments > FRAME_BYTES) this.#drop('too-large')
+  #handlePacket(packet: Packet): void {
+    if (packet.type === 'message' && typeof packet.data === 'string') this.#attachmentBytes = 0
+    else this.#attachmentBytes += bytesIn(packet)
+    if (this.#attachmentBytes > FRAME_BYTES) this.#drop('too-large')
   }
 
   #drop(why: DropReason): void {
     if (this.#isDropped) return
     this.#isDropped = true
-    this.#dropped(why)
+    this.#onDropped(why)
     // Deferred, because the caller may be iterating over a room that closing would modify.
     queueMicrotask(() => {
       this.#socket.close(true)
@@ -197,11 +197,11 @@ class Connection implements SendBuffer {
   }
 
   #releaseIfDone(): void {
-    if (this.#linger !== undefined && [...this.#outputs].every(isFinished)) this.#destroyOutputs()
+    if (this.#lingerTimer !== undefined && [...this.#outputs].every(isFinished)) this.#destroyOutputs()
   }
 
   #destroyOutputs(): void {
-    clearTimeout(this.#linger)
+    clearTimeout(this.#lingerTimer)
     for (const output of this.#outputs) if (!isFinished(output)) output.stream.destroy()
     this.#outputs.clear()
     this.#buffers.remove(this)

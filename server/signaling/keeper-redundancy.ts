@@ -59,7 +59,7 @@ export class KeeperRedundancy {
    */
   #singleKeeperRooms: ReadonlySet<string> = new Set()
   /** Rooms with a decision of this server that Redis does not have yet. */
-  readonly #unsent = new Set<string>()
+  readonly #unsentRooms = new Set<string>()
   #ticksUntilAll = 0
 
   constructor(options: RedundancyOptions) {
@@ -84,12 +84,12 @@ export class KeeperRedundancy {
     if ((this.#ticksUntilAll -= 1) <= 0) void this.compareAll()
     else {
       void this.#compare([
-        ...new Set([...this.#unsent, ...[...keeper.lists.keys()].filter((room) => keepersIn(room) > 0)]),
+        ...new Set([...this.#unsentRooms, ...[...keeper.lists.keys()].filter((room) => keepersIn(room) > 0)]),
       ])
     }
-    const single = [...keeper.lists.keys()].filter((room) => keepersIn(room) === 1)
-    for (const room of single) if (this.#singleKeeperRooms.has(room)) this.#askAnother(room)
-    this.#singleKeeperRooms = new Set(single)
+    const singleKeeperRooms = [...keeper.lists.keys()].filter((room) => keepersIn(room) === 1)
+    for (const room of singleKeeperRooms) if (this.#singleKeeperRooms.has(room)) this.#askAnother(room)
+    this.#singleKeeperRooms = new Set(singleKeeperRooms)
   }
 
   /** Compares all decisions with Redis. Call it after each reconnect, because Redis may have lost data. */
@@ -124,18 +124,18 @@ export class KeeperRedundancy {
   }
 
   async #takeCopy(room: string, secret: string, at: number): Promise<'stopped' | undefined> {
-    const offered = { on: true, at }
-    const answers = await this.#exchange([room]).catch(() => null)
+    const offer = { on: true, at }
+    const winners = await this.#exchange([room]).catch(() => null)
     // Redis did not answer. The other server will ask again.
-    if (answers === null) return undefined
-    const [known = null] = answers
-    const decision = known === null || isNewer(offered, known) ? offered : known
+    if (winners === null) return undefined
+    const [winner = null] = winners
+    const decision = winner === null || isNewer(offer, winner) ? offer : winner
     await this.#options.keeper.adopt(room, decision, secret)
     return decision.on ? undefined : 'stopped'
   }
 
   async #publish(room: string, { on }: KeepDecision, secret: string | null): Promise<void> {
-    this.#unsent.add(room)
+    this.#unsentRooms.add(room)
     await this.#compare([room])
     if (on) return this.#options.keepersIn(room) < 2 ? this.#askAnother(room) : undefined
     for (const { id, key } of this.#options.keeping()) {
@@ -154,9 +154,9 @@ export class KeeperRedundancy {
       const winners = await this.#exchange(batch).catch(() => null)
       if (winners === null) return false
       for (const [k, room] of batch.entries()) {
-        const [winner = null, own = null] = [winners[k], keeper.decisions.get(room)]
-        if (winner !== null && own !== null && isNewer(winner, own)) void keeper.adopt(room, winner, null)
-        if ((own === null || !isNewer(own, winner)) && this.#unsent.delete(room)) send({ is: 'decided', room })
+        const [winner = null, local = null] = [winners[k], keeper.decisions.get(room)]
+        if (winner !== null && local !== null && isNewer(winner, local)) void keeper.adopt(room, winner, null)
+        if ((local === null || !isNewer(local, winner)) && this.#unsentRooms.delete(room)) send({ is: 'decided', room })
       }
     }
     return true

@@ -86,8 +86,8 @@ export class MarkerReplication {
   }
 
   #enqueueBuckets(buckets: readonly number[]): void {
-    const wanted = new Set(buckets)
-    this.#enqueue(this.#store.all.filter((stored) => wanted.has(bucketOf(stored))))
+    const bucketSet = new Set(buckets)
+    this.#enqueue(this.#store.all.filter((stored) => bucketSet.has(bucketOf(stored))))
   }
 
   #enqueue(markers: readonly StoredMarker[]): void {

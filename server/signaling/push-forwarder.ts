@@ -80,7 +80,7 @@ export class PushForwarder {
   #isFull(address: string): boolean {
     const { inFlight } = this.#limits
     const senders = [...this.#inFlight.values()]
-    return senders.length >= inFlight.total || senders.filter((one) => one === address).length >= inFlight.address
+    return senders.length >= inFlight.total || senders.filter((sender) => sender === address).length >= inFlight.address
   }
 
   /** `node:https` follows no redirect. A request is in flight until its response has ended or timed out. */

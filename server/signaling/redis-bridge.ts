@@ -50,7 +50,7 @@ interface LocalServer {
   readonly markers: MarkerStore
   seat(request: JoinRequest, listener: ServerToClient, neighbours: null): VirtualPeerSlot
   deliver(socket: string, signal: RelayedSignal): void
-  count(what: string): void
+  count(counter: string): void
 }
 
 interface PeerServer {
@@ -87,7 +87,7 @@ export class RedisBridge {
   #keeper: ListKeeper | null = null
   #redundancy: KeeperRedundancy | null = null
   #markers: MarkerReplication | null = null
-  #rounds = 0
+  #heartbeats = 0
   #changes = 0
   #hasAnsweredSinceHeartbeat = false
   #isShuttingDown = false
@@ -141,9 +141,9 @@ export class RedisBridge {
   }
 
   /** Announces that a tab on this server has joined a room. */
-  joined(placed: AnnouncedSlot): void {
-    this.#localSlots.set(placed.seat.socket, placed)
-    this.#publishChange({ is: 'seated', placed })
+  joined(announcedSlot: AnnouncedSlot): void {
+    this.#localSlots.set(announcedSlot.seat.socket, announcedSlot)
+    this.#publishChange({ is: 'seated', placed: announcedSlot })
   }
 
   left({ socket }: RoomSlot): void {
@@ -154,7 +154,7 @@ export class RedisBridge {
   openFrom(address: string): number {
     let count = 0
     for (const { seats } of this.#peerServers.values()) {
-      for (const seat of seats.values()) if (seat.address === address) count++
+      for (const slot of seats.values()) if (slot.address === address) count++
     }
     return count
   }
@@ -176,18 +176,18 @@ export class RedisBridge {
 
   #createRedundancy(keeper: ListKeeper, { rooms }: LocalServer): KeeperRedundancy {
     const keepersIn = (room: string): number => [...(rooms.get(room)?.keys() ?? [])].filter(isKeeper).length
-    const keeping = (): readonly KeepingServer[] =>
+    const keepingServers = (): readonly KeepingServer[] =>
       [...this.#peerServers].flatMap(([id, { keeps, key }]) => (keeps ? [{ id, key }] : []))
-    const keepers = new KeeperRedundancy({
+    const redundancy = new KeeperRedundancy({
       redis: this.redis,
       keeper,
       keepersIn,
-      keeping,
+      keeping: keepingServers,
       send: (message) => this.#publish(message),
     })
-    void keepers.compareAll()
-    this.#connection.onReconnect(() => void keepers.compareAll())
-    return keepers
+    void redundancy.compareAll()
+    this.#connection.onReconnect(() => void redundancy.compareAll())
+    return redundancy
   }
 
   #publishChange(payload: ServerPayload): void {
@@ -202,20 +202,25 @@ export class RedisBridge {
   #handle(message: ServerMessage): void {
     const { from } = message
     if (from === this.#id) return undefined
-    const other: PeerServer = this.#peerServers.get(from) ?? { heardAt: 0, changes: 0, keeps: false, seats: new Map() }
-    this.#peerServers.set(from, other)
-    other.heardAt = performance.now()
+    const peerServer: PeerServer = this.#peerServers.get(from) ?? {
+      heardAt: 0,
+      changes: 0,
+      keeps: false,
+      seats: new Map(),
+    }
+    this.#peerServers.set(from, peerServer)
+    peerServer.heardAt = performance.now()
     switch (message.is) {
       case 'who':
-        return this.#answerWho(message.to)
+        return this.#answerSlotsRequest(message.to)
       case 'everybody':
-        return this.#replace(from, other, message)
+        return this.#replaceSlots(from, peerServer, message)
       case 'seated':
-        other.changes += 1
-        return this.#addSlot(from, other, message.placed)
+        peerServer.changes += 1
+        return this.#addSlot(from, peerServer, message.placed)
       case 'left':
-        other.changes += 1
-        return this.#leave(other, message.socket)
+        peerServer.changes += 1
+        return this.#removeSlot(peerServer, message.socket)
       case 'signal':
         return message.to === this.#id ? this.#deliver(message) : undefined
       case 'markers':
@@ -232,64 +237,73 @@ export class RedisBridge {
       case 'keep':
         return message.to === null || message.to === this.#id ? void this.#redundancy?.handle(message, from) : undefined
       case 'here':
-        other.keeps = message.keeps
-        other.key = message.key
+        peerServer.keeps = message.keeps
+        peerServer.key = message.key
         if (message.comparesMarkers !== true) this.#markers?.heardOlderServer()
-        return message.changes === other.changes ? undefined : this.#publish({ is: 'who', to: from })
+        return message.changes === peerServer.changes ? undefined : this.#publish({ is: 'who', to: from })
     }
   }
 
   /** All servers that ask because of the same heartbeat receive the first answer. */
-  #answerWho(to: string | undefined): void {
+  #answerSlotsRequest(to: string | undefined): void {
     if (to !== undefined && (to !== this.#id || this.#hasAnsweredSinceHeartbeat)) return
     this.#hasAnsweredSinceHeartbeat = true
     this.#publish({ is: 'everybody', placed: [...this.#localSlots.values()], changes: this.#changes })
   }
 
-  #replace(server: string, other: PeerServer, { placed, changes }: Extract<ServerPayload, { is: 'everybody' }>): void {
-    other.changes = changes
-    const sockets = new Set(placed.map(({ seat }) => seat.socket))
-    for (const socket of other.seats.keys()) if (!sockets.has(socket)) this.#leave(other, socket)
-    for (const one of placed) this.#addSlot(server, other, one)
+  #replaceSlots(
+    serverId: string,
+    peerServer: PeerServer,
+    { placed, changes }: Extract<ServerPayload, { is: 'everybody' }>,
+  ): void {
+    peerServer.changes = changes
+    const sockets = new Set(placed.map(({ seat: slot }) => slot.socket))
+    for (const socket of peerServer.seats.keys()) if (!sockets.has(socket)) this.#removeSlot(peerServer, socket)
+    for (const slot of placed) this.#addSlot(serverId, peerServer, slot)
   }
 
   #deliver({ socket, tab, text }: Extract<ServerPayload, { is: 'signal' }>): void {
     this.#socketServer?.deliver(socket, { from: tab, bytes: Buffer.from(text, 'base64') })
   }
 
-  #addSlot(server: string, other: PeerServer, { seat, address }: AnnouncedSlot): void {
-    const { room, tab, token, socket } = seat
-    const before = this.#socketServer!.rooms.get(room)?.get(tab)
+  #addSlot(serverId: string, peerServer: PeerServer, { seat: slot, address }: AnnouncedSlot): void {
+    const { room, tab, token, socket } = slot
+    const previous = this.#socketServer!.rooms.get(room)?.get(tab)
     // Skip a known slot. If two tabs claimed the same tab id at the same moment, each stays on its own server only.
-    if (other.seats.has(socket) || (before !== undefined && before.token !== token)) return
-    const seated = this.#socketServer!.seat(
+    if (peerServer.seats.has(socket) || (previous !== undefined && previous.token !== token)) return
+    const virtualPeer = this.#socketServer!.seat(
       { room, tab, token },
       {
         // The tab's own server notifies it of joins and leaves.
         joined() {},
         left() {},
         replaced() {},
-        signal: (signal) => this.#forward(server, socket, signal),
+        signal: (signal) => this.#forward(serverId, socket, signal),
       },
       null,
     )
-    other.seats.set(socket, { seat, address, hasReplaced: before !== undefined, leave: () => seated.leave() })
+    peerServer.seats.set(socket, {
+      seat: slot,
+      address,
+      hasReplaced: previous !== undefined,
+      leave: () => virtualPeer.leave(),
+    })
     if (isKeeper(tab)) this.#keeper?.shared?.keeperMoved(room)
     else this.#keeper?.entered(room, address)
   }
 
-  #forward(server: string, socket: string, { from, bytes }: RelayedSignal): void {
+  #forward(serverId: string, socket: string, { from, bytes }: RelayedSignal): void {
     if (this.redis.stream.writableLength > BUFFERED_MAX) return this.#socketServer?.count('refused:redis-busy')
     // Base64, because Redis messages are JSON.
-    this.#publish({ is: 'signal', to: server, socket, tab: from, text: Buffer.from(bytes).toString('base64') })
+    this.#publish({ is: 'signal', to: serverId, socket, tab: from, text: Buffer.from(bytes).toString('base64') })
   }
 
-  #leave(other: PeerServer, socket: string): void {
-    const left = other.seats.get(socket)
-    other.seats.delete(socket)
-    left?.leave()
-    if (left !== undefined && isKeeper(left.seat.tab)) this.#keeper?.shared?.keeperMoved(left.seat.room)
-    if (left?.hasReplaced === true) this.#restoreSlot(left.seat)
+  #removeSlot(peerServer: PeerServer, socket: string): void {
+    const slot = peerServer.seats.get(socket)
+    peerServer.seats.delete(socket)
+    slot?.leave()
+    if (slot !== undefined && isKeeper(slot.seat.tab)) this.#keeper?.shared?.keeperMoved(slot.seat.room)
+    if (slot?.hasReplaced === true) this.#restoreSlot(slot.seat)
   }
 
   /**
@@ -298,11 +312,11 @@ export class RedisBridge {
    */
   #restoreSlot({ room, tab }: RoomSlot): void {
     if (this.#socketServer!.rooms.get(room)?.has(tab) === true) return
-    for (const [server, other] of this.#peerServers) {
-      const still = [...other.seats.values()].find(({ seat }) => seat.room === room && seat.tab === tab)
-      if (still === undefined) continue
-      other.seats.delete(still.seat.socket)
-      return this.#addSlot(server, other, still)
+    for (const [serverId, peerServer] of this.#peerServers) {
+      const remoteSlot = [...peerServer.seats.values()].find(({ seat: slot }) => slot.room === room && slot.tab === tab)
+      if (remoteSlot === undefined) continue
+      peerServer.seats.delete(remoteSlot.seat.socket)
+      return this.#addSlot(serverId, peerServer, remoteSlot)
     }
   }
 
@@ -316,10 +330,10 @@ export class RedisBridge {
       key: this.#redundancy?.publicKey,
       comparesMarkers: true,
     } satisfies ServerMessage)
-    if ((this.#rounds += 1) % KEEPERS_EVERY === 0) this.#redundancy?.tick()
+    if ((this.#heartbeats += 1) % KEEPERS_EVERY === 0) this.#redundancy?.tick()
     const now = performance.now()
-    for (const [server, { heardAt }] of this.#peerServers) {
-      if (now - heardAt > SERVER_TIMEOUT_MS) this.#dropServer(server)
+    for (const [serverId, { heardAt }] of this.#peerServers) {
+      if (now - heardAt > SERVER_TIMEOUT_MS) this.#dropServer(serverId)
     }
   }
 
@@ -327,11 +341,11 @@ export class RedisBridge {
    * Removes the tabs of a server that has timed out. They are reconnecting to another server, and their peer
    * connections stay up.
    */
-  #dropServer(server: string): void {
-    const other = this.#peerServers.get(server)
-    this.#peerServers.delete(server)
-    if (other === undefined) return
-    this.#log('neighbour-lost', { tabs: other.seats.size })
-    for (const socket of other.seats.keys()) this.#leave(other, socket)
+  #dropServer(serverId: string): void {
+    const peerServer = this.#peerServers.get(serverId)
+    this.#peerServers.delete(serverId)
+    if (peerServer === undefined) return
+    this.#log('neighbour-lost', { tabs: peerServer.seats.size })
+    for (const socket of peerServer.seats.keys()) this.#removeSlot(peerServer, socket)
   }
 }

@@ -60,9 +60,9 @@ const RECONNECT_EVERY_MS = 10_000
 class Client extends Redis {
   onRejected: (command: string, error: unknown) => void = () => {}
 
-  override sendCommand(...sent: Parameters<Redis['sendCommand']>): unknown {
-    const answer = super.sendCommand(...sent)
-    Promise.resolve(answer).catch((error: unknown) => this.onRejected(sent[0].name, error))
+  override sendCommand(...args: Parameters<Redis['sendCommand']>): unknown {
+    const answer = super.sendCommand(...args)
+    Promise.resolve(answer).catch((error: unknown) => this.onRejected(args[0].name, error))
     return answer
   }
 }
@@ -207,7 +207,7 @@ export class RedisConnection {
       if (!isRefusal(error)) return this.#log('redis', { why: describe(error) })
       isAttemptRefused = true
       this.#lockedOut.add(client)
-      this.#refused('connect', error)
+      this.#reportRefusal('connect', error)
     })
     client.on('connecting', () => (isAttemptRefused = false))
     client.on('close', () => isAttemptRefused || this.#lockedOut.delete(client))
@@ -217,7 +217,7 @@ export class RedisConnection {
     })
     client.onRejected = (command, error) => {
       if (command === 'publish') this.#hasGap = true
-      if (!HANDSHAKE_COMMANDS.has(command) && isRefusal(error)) this.#refused(command, error)
+      if (!HANDSHAKE_COMMANDS.has(command) && isRefusal(error)) this.#reportRefusal(command, error)
     }
   }
 
@@ -233,7 +233,7 @@ export class RedisConnection {
     const channels = [this.#channel, ...(this.#usesLegacyChannel ? [LEGACY.channel] : [])]
     // On a dead connection, SUBSCRIBE runs into the socket timeout, and ioredis reconnects.
     const channelErrors = isFull ? await errorsOf(this.#subscriber.subscribe(...channels)) : []
-    if (!channelErrors.some(isRefusal)) channelErrors.push(...(await errorsOf(this.#hearOwnMessage(heartbeat))))
+    if (!channelErrors.some(isRefusal)) channelErrors.push(...(await errorsOf(this.#publishAndAwaitEcho(heartbeat))))
     const keyErrors = isFull
       ? await errorsOf(
           this.#commands.mget(...PROBE_KEYS),
@@ -245,7 +245,7 @@ export class RedisConnection {
 
     this.#hasProbePassed = errors.length === 0
     this.#lostProbes = errors.includes(PROBE_LOST) ? this.#lostProbes + 1 : 0
-    if (this.#lostProbes >= LOST_PROBES_MAX) this.#refused('publish', PROBE_LOST)
+    if (this.#lostProbes >= LOST_PROBES_MAX) this.#reportRefusal('publish', PROBE_LOST)
     this.#isCutOff = this.#lockedOut.size > 0 || this.#lostProbes >= LOST_PROBES_MAX || channelErrors.some(isRefusal)
     if (isFull && !this.#isCutOff && !keyErrors.some(isRefusal)) {
       this.#refusals.clear()
@@ -261,16 +261,16 @@ export class RedisConnection {
     return errors
   }
 
-  async #hearOwnMessage(heartbeat?: object): Promise<void> {
+  async #publishAndAwaitEcho(heartbeat?: object): Promise<void> {
     const probe = crypto.randomUUID()
-    const heard = once(this.#probes, probe, { signal: AbortSignal.timeout(PROBE_TIMEOUT_MS) }).then(
+    const hasEchoed = once(this.#probes, probe, { signal: AbortSignal.timeout(PROBE_TIMEOUT_MS) }).then(
       () => true,
       () => false,
     )
     // Servers of every release drop a message that has `probe`, so a heartbeat carries the id as `echo`.
     const message = heartbeat === undefined ? { probe } : { ...heartbeat, echo: probe }
     await this.#commands.publish(this.#channel, JSON.stringify(message))
-    if (!(await heard)) throw PROBE_LOST
+    if (!(await hasEchoed)) throw PROBE_LOST
   }
 
   /** After a failover, the address leads to the new primary. */
@@ -280,7 +280,7 @@ export class RedisConnection {
     for (const client of [this.#commands, this.#subscriber]) client.disconnect(true)
   }
 
-  #refused(command: string, error: Error): void {
+  #reportRefusal(command: string, error: Error): void {
     if (this.#isEnded) return
     const kind = `${command} ${error.message.split(' ')[0]}`
     if (this.#refusals.has(kind)) return

@@ -39,18 +39,18 @@ export class RedisDecisions {
   }
 
   /**
-   * Resolves to each room's newest decision, once Redis has it. `own` returns this server's decision. Rejects if Redis
-   * does not answer, or if another server wrote concurrently.
+   * Resolves to each room's newest decision, once Redis has it. `ownDecisionOf` returns this server's decision.
+   * Rejects if Redis does not answer, or if another server wrote concurrently.
    */
   async exchange(
     rooms: readonly string[],
-    own: (room: string) => KeepDecision | null,
+    ownDecisionOf: (room: string) => KeepDecision | null,
   ): Promise<readonly (KeepDecision | null)[]> {
     const values = await this.#redis.mget(rooms.flatMap((room) => [decisionKey(room), legacyKey(room)]))
     return Promise.all(
       rooms.map(async (room, k) => {
         const [stored = null, legacy = null] = values.slice(2 * k, 2 * k + 2)
-        const winner = newest(own(room), await this.#interpret(room, parse(stored), legacy))
+        const winner = newest(ownDecisionOf(room), await this.#interpret(room, parse(stored), legacy))
         if (winner === null || (format(winner) === stored && legacy === (winner.on ? null : stored))) return winner
         const change = [stored ?? MISSING, legacy ?? MISSING, format(winner), winner.on ? 'keep' : 'stop']
         if ((await this.#redis.eval(REPLACE, 2, decisionKey(room), legacyKey(room), ...change)) !== 1) {
@@ -68,8 +68,8 @@ export class RedisDecisions {
   async #interpret(room: string, stored: KeepDecision | null, legacy: string | null): Promise<KeepDecision | null> {
     if (legacy === null) return stored?.on === false ? decide(true, stored, 0) : stored
     if (legacy !== '') return newest(stored, parse(legacy))
-    const left = await this.#redis.pttl(legacyKey(room))
-    return decide(false, stored, left < 0 ? 0 : Date.now() - (STOP_TTL - left))
+    const remainingTtl = await this.#redis.pttl(legacyKey(room))
+    return decide(false, stored, remainingTtl < 0 ? 0 : Date.now() - (STOP_TTL - remainingTtl))
   }
 }
 

@@ -54,9 +54,9 @@ const isListed = (origins: readonly string[], origin: string): boolean =>
 
 /** Ignores the scheme of a Host, because a proxy may have ended TLS. */
 function isOwnOrigin({ publicUrl, trustProxy }: RoomConsent, headers: IncomingHttpHeaders, origin: string): boolean {
-  const forwarded = Number(trustProxy) > 0 ? String(headers['x-forwarded-host'] ?? '').split(',') : []
-  const own = [hostOf(headers), ...forwarded].map((host) => `${urlOf(origin)?.protocol}//${host.trim()}`)
-  return [...own, publicUrl ?? ''].some((address) => urlOf(address)?.origin === origin)
+  const forwardedHosts = Number(trustProxy) > 0 ? String(headers['x-forwarded-host'] ?? '').split(',') : []
+  const ownOrigins = [hostOf(headers), ...forwardedHosts].map((host) => `${urlOf(origin)?.protocol}//${host.trim()}`)
+  return [...ownOrigins, publicUrl ?? ''].some((address) => urlOf(address)?.origin === origin)
 }
 
 /**

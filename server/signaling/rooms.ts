@@ -30,16 +30,16 @@ export interface RoomLimits {
  */
 export function join(rooms: Rooms, slot: RoomSlot, limits: RoomLimits): JoinDecision {
   const room = rooms.get(slot.room)
-  const before = room?.get(slot.tab) ?? null
-  if (before !== null && before.token !== slot.token) return refused('tab-taken')
+  const previous = room?.get(slot.tab) ?? null
+  if (previous !== null && previous.token !== slot.token) return refused('tab-taken')
   if (room === undefined && rooms.size >= limits.rooms) return refused('too-many-rooms')
-  if (room !== undefined && before === null && room.size >= limits.roomTabs) return refused('room-full')
+  if (room !== undefined && previous === null && room.size >= limits.roomTabs) return refused('room-full')
 
   const slots = room ?? new Map<string, RoomSlot>()
   if (room === undefined) rooms.set(slot.room, slots)
   const others = [...slots.values()].filter((other) => other.tab !== slot.tab)
   slots.set(slot.tab, slot)
-  return { type: 'joined', others, replaced: before }
+  return { type: 'joined', others, replaced: previous }
 }
 
 /** Frees a room slot and returns the slots to notify. Returns none if a newer socket has taken over the slot. */

@@ -16,7 +16,7 @@ export class ServerKey {
   encrypt(text: string, recipient: string): string | null {
     try {
       const nonce = randomBytes(NONCE_BYTES)
-      const cipher = createCipheriv(CIPHER, this.#sharedWith(recipient), nonce)
+      const cipher = createCipheriv(CIPHER, this.#sharedKeyWith(recipient), nonce)
       const encrypted = Buffer.concat([cipher.update(text), cipher.final()])
       return Buffer.concat([nonce, cipher.getAuthTag(), encrypted]).toString('base64')
     } catch {
@@ -28,7 +28,7 @@ export class ServerKey {
   decrypt(message: string, sender: string): string | null {
     try {
       const bytes = Buffer.from(message, 'base64')
-      const decipher = createDecipheriv(CIPHER, this.#sharedWith(sender), bytes.subarray(0, NONCE_BYTES), {
+      const decipher = createDecipheriv(CIPHER, this.#sharedKeyWith(sender), bytes.subarray(0, NONCE_BYTES), {
         authTagLength: TAG_BYTES,
       })
       decipher.setAuthTag(bytes.subarray(NONCE_BYTES, NONCE_BYTES + TAG_BYTES))
@@ -38,7 +38,7 @@ export class ServerKey {
     }
   }
 
-  #sharedWith(publicKey: string): Buffer {
+  #sharedKeyWith(publicKey: string): Buffer {
     return createHash('sha256').update(this.#pair.computeSecret(publicKey, 'base64')).digest()
   }
 }

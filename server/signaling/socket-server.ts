@@ -165,8 +165,8 @@ export class SocketServer {
     return Object.fromEntries(this.#counts)
   }
 
-  count(what: string, by = 1): void {
-    this.#counts.set(what, (this.#counts.get(what) ?? 0) + by)
+  count(counter: string, amount = 1): void {
+    this.#counts.set(counter, (this.#counts.get(counter) ?? 0) + amount)
   }
 
   /**
@@ -174,26 +174,26 @@ export class SocketServer {
    * it adds another server's tab.
    */
   seat(request: JoinRequest, listener: ServerToClient, neighbours = this.#options.neighbours ?? null): VirtualPeerSlot {
-    const seat = { ...request, socket: `resident ${(this.#virtualPeerCount += 1)}` }
-    const decision = join(this.rooms, seat, { rooms: Infinity, roomTabs: Infinity })
+    const slot = { ...request, socket: `resident ${(this.#virtualPeerCount += 1)}` }
+    const decision = join(this.rooms, slot, { rooms: Infinity, roomTabs: Infinity })
     if (decision.type === 'refused') throw new Error(`a virtual peer was refused: ${decision.refusal}`)
-    this.#virtualPeers.set(seat.socket, listener)
-    neighbours?.joined({ seat, address: null })
+    this.#virtualPeers.set(slot.socket, listener)
+    neighbours?.joined({ seat: slot, address: null })
     if (decision.replaced !== null) this.#evict(decision.replaced)
-    else for (const other of decision.others) this.#emit(other, 'joined', { tab: seat.tab })
-    const { unwatch, ...known } = this.#watchMarker(request, (marker) => listener.marker?.(marker))
+    else for (const other of decision.others) this.#emit(other, 'joined', { tab: slot.tab })
+    const { unwatch, ...markerField } = this.#watchMarker(request, (marker) => listener.marker?.(marker))
     return {
-      joined: { tabs: decision.others.map(({ tab }) => tab), ice: [], ...known },
+      joined: { tabs: decision.others.map(({ tab }) => tab), ice: [], ...markerField },
       publishMarkers: (markers) => markers.forEach((marker) => this.markers.add(marker, 'keeper')),
       signal: (to, bytes) => {
-        const other = route(this.rooms, seat, to)
-        if (other !== null) this.#emit(other, 'signal', { from: seat.tab, bytes })
+        const other = route(this.rooms, slot, to)
+        if (other !== null) this.#emit(other, 'signal', { from: slot.tab, bytes })
       },
       leave: () => {
         unwatch()
-        this.#virtualPeers.delete(seat.socket)
-        neighbours?.left(seat)
-        for (const other of leave(this.rooms, seat)) this.#emit(other, 'left', { tab: seat.tab })
+        this.#virtualPeers.delete(slot.socket)
+        neighbours?.left(slot)
+        for (const other of leave(this.rooms, slot)) this.#emit(other, 'left', { tab: slot.tab })
       },
     }
   }
@@ -223,15 +223,15 @@ export class SocketServer {
   async close(): Promise<void> {
     this.#options.neighbours?.handOver()
     this.#push?.close()
-    const ended = this.#io.close()
+    const closing = this.#io.close()
     this.#options.http.closeAllConnections()
-    await ended
+    await closing
   }
 
   async #refusalToConnect(address: string): Promise<SignalingRefusal | null> {
     if (!(await this.#connects.take(address))) return 'too-fast'
-    const open = (this.#usage.get(address)?.sockets ?? 0) + (this.#options.neighbours?.openFrom(address) ?? 0)
-    return open >= this.#options.limits.addressTabs ? 'too-many-tabs' : null
+    const openSockets = (this.#usage.get(address)?.sockets ?? 0) + (this.#options.neighbours?.openFrom(address) ?? 0)
+    return openSockets >= this.#options.limits.addressTabs ? 'too-many-tabs' : null
   }
 
   #open(socket: TabSocket): void {
@@ -265,25 +265,25 @@ export class SocketServer {
   }
 
   #receive(client: OpenSocket, event: unknown, args: readonly unknown[]): void {
-    const last = args.at(-1)
-    const reply = typeof last === 'function' ? (answer: Answer<object>) => void last(answer) : () => {}
-    const answered = (answer: Answer<object>): void => this.#reply(client, answer, reply)
+    const lastArg = args.at(-1)
+    const reply = typeof lastArg === 'function' ? (answer: Answer<object>) => void lastArg(answer) : () => {}
+    const sendAnswer = (answer: Answer<object>): void => this.#reply(client, answer, reply)
     if (event === 'join' && client.welcome !== null) {
       // Clients repeat the handshake's join as an event, for older servers. It is the same request, so it is not
       // counted again.
       reply(client.welcome)
       client.welcome = null
-    } else if (event === 'keep') void this.#queueKeep(client, readKeepRequest(args[0])).then(answered)
-    else if (event === 'store') void this.#store(client, args[0]).then(answered)
-    else if (event === 'peek') void this.#peekWithinLimits(client, readPeekRequest(args[0])).then(answered)
-    else if (event === 'push') void this.#forwardPush(client, args[0]).then(answered)
+    } else if (event === 'keep') void this.#queueKeep(client, readKeepRequest(args[0])).then(sendAnswer)
+    else if (event === 'store') void this.#store(client, args[0]).then(sendAnswer)
+    else if (event === 'peek') void this.#peekWithinLimits(client, readPeekRequest(args[0])).then(sendAnswer)
+    else if (event === 'push') void this.#forwardPush(client, args[0]).then(sendAnswer)
     else if (event === 'join' && !client.hasPrepared) {
       client.hasPrepared = true
       const join = (): void => {
-        if (this.#clients.has(client)) answered(this.#join(client, args[0]))
+        if (this.#clients.has(client)) sendAnswer(this.#join(client, args[0]))
       }
       if (this.#prepareJoin(args[0])?.then(join) === undefined) join()
-    } else answered(this.#answer(client, event, args[0]))
+    } else sendAnswer(this.#dispatch(client, event, args[0]))
   }
 
   /** A keeper with a database must read the room's status first. Undefined if there is nothing to wait for. */
@@ -300,7 +300,7 @@ export class SocketServer {
     }
   }
 
-  #answer(client: OpenSocket, event: unknown, request: unknown): Answer<object> {
+  #dispatch(client: OpenSocket, event: unknown, request: unknown): Answer<object> {
     if (event === 'join') return this.#join(client, request)
     if (event === 'signal') return this.#signal(client, request)
     if (event === 'markers') return this.#addMarkers(client, request)
@@ -311,25 +311,25 @@ export class SocketServer {
     const request = readJoinRequest(value)
     if (request === null) return refuse('malformed')
     if (client.seat !== null) return refuse('already-joined')
-    const seat = { ...request, socket: client.socket.id }
-    const decision = join(this.rooms, seat, this.#options.limits)
+    const slot = { ...request, socket: client.socket.id }
+    const decision = join(this.rooms, slot, this.#options.limits)
     if (decision.type === 'refused') return refuse(decision.refusal)
 
-    client.seat = seat
+    client.seat = slot
     clearTimeout(client.joinTimer)
     if (decision.replaced !== null) this.#evict(decision.replaced)
-    else for (const other of decision.others) this.#emit(other, 'joined', { tab: seat.tab })
+    else for (const other of decision.others) this.#emit(other, 'joined', { tab: slot.tab })
     this.count('joined')
     this.#options.log('joined', {
-      room: this.#anonymize(seat.room),
+      room: this.#anonymize(slot.room),
       tabs: decision.others.length + 1,
       replaced: decision.replaced !== null,
     })
     const { ice, stun, keeper, hasFolder, neighbours } = this.#options
-    neighbours?.joined({ seat, address: client.address })
-    keeper?.entered(seat.room, client.address)
-    client.unwatchKeeper = keeper?.watch(seat.room, (status) => emitStatus(client, keeper, status))
-    const { unwatch, ...known } = this.#watchMarker(request, (marker) => client.socket.emit('marker', marker))
+    neighbours?.joined({ seat: slot, address: client.address })
+    keeper?.entered(slot.room, client.address)
+    client.unwatchKeeper = keeper?.watch(slot.room, (status) => emitStatus(client, keeper, status))
+    const { unwatch, ...markerField } = this.#watchMarker(request, (marker) => client.socket.emit('marker', marker))
     client.unwatchMarker = unwatch
     return {
       ok: true,
@@ -338,20 +338,20 @@ export class SocketServer {
       weighted: true,
       allWeighted: true,
       ...(stun === null ? {} : { stun }),
-      ...(keeper ? statusFor(client, keeper, keeper.statusOf(seat.room)) : hasFolder === true && { noFolder: true }),
+      ...(keeper ? statusFor(client, keeper, keeper.statusOf(slot.room)) : hasFolder === true && { noFolder: true }),
       ...(this.#push && { push: this.#push.offer }),
-      ...known,
+      ...markerField,
     }
   }
 
-  /** Returns the marker that a join asks for, if it is stored. `found` is called if it arrives later. */
+  /** Returns the marker that a join asks for, if it is stored. `onFound` is called if it arrives later. */
   #watchMarker(
     { markerId }: JoinRequest,
-    found: (marker: string) => void,
+    onFound: (marker: string) => void,
   ): Pick<Joined, 'marker'> & { readonly unwatch: () => void } {
     if (markerId === undefined) return { unwatch() {} }
     const marker = this.markers.get(markerId)
-    return { unwatch: this.markers.watch(markerId, found), ...(marker !== undefined && { marker }) }
+    return { unwatch: this.markers.watch(markerId, onFound), ...(marker !== undefined && { marker }) }
   }
 
   #addMarkers(client: OpenSocket, markers: unknown): Answer<object> {
@@ -383,9 +383,9 @@ export class SocketServer {
     return { ok: true }
   }
 
-  async #forwardPush({ seat, address }: OpenSocket, request: unknown): Promise<Answer<object>> {
+  async #forwardPush({ seat: slot, address }: OpenSocket, request: unknown): Promise<Answer<object>> {
     if (this.#push === undefined) return refuse('no-push')
-    if (seat === null) return refuse('not-joined')
+    if (slot === null) return refuse('not-joined')
     const answer = await this.#push.forward(request, address)
     if (answer.ok) this.count(`push:${pushOutcome(answer.status)}`)
     return answer
@@ -393,9 +393,9 @@ export class SocketServer {
 
   #takeBytes(address: string, bytes: number): boolean {
     const usage = this.#usage.get(address)
-    const left = take(usage?.bytes, this.#options.limits.addressBytes, performance.now(), bytes)
-    if (usage !== undefined && left !== null) usage.bytes = left
-    return left !== null
+    const bucket = take(usage?.bytes, this.#options.limits.addressBytes, performance.now(), bytes)
+    if (usage !== undefined && bucket !== null) usage.bytes = bucket
+    return bucket !== null
   }
 
   /** Must not await anything, because a holder's requests count in their order of arrival. */
@@ -404,19 +404,19 @@ export class SocketServer {
     if (request === null) return client.store?.refuse('malformed') ?? refuse('malformed')
     if (request.type === 'keep' || request.type === 'stop') return this.#queueKeep(client, request)
     const { keeper, limits } = this.#options
-    const { seat, address, socket } = client
+    const { seat: slot, address, socket } = client
     const usage = this.#usage.get(address)
     // socket.io may deliver an event after the disconnect, when nothing would release the log any more.
-    if (seat === null || usage === undefined || !this.#clients.has(client)) return refuse('not-joined')
+    if (slot === null || usage === undefined || !this.#clients.has(client)) return refuse('not-joined')
     if (keeper === null || isListOnRoom(client, keeper)) return refuse('no-keeper')
     client.store ??= new StoreSession({
-      room: seat.room,
+      room: slot.room,
       client: { address, emit: (event) => void socket.emit('store', event) },
       logs: keeper.logs,
       acquires: limits.acquires,
       bytes: (usage.storeBytes ??= new Throttle(limits.storeBytes)),
-      isInRoom: (tab) => route(this.rooms, seat, tab) !== null,
-      count: (what, by) => this.count(what, by),
+      isInRoom: (tab) => route(this.rooms, slot, tab) !== null,
+      count: (counter, amount) => this.count(counter, amount),
     })
     return client.store.request(request)
   }
@@ -459,8 +459,8 @@ export class SocketServer {
     try {
       return await this.#keep(client, request)
     } finally {
-      const left = this.#pendingKeeps.get(room)! - 1
-      if (left > 0) this.#pendingKeeps.set(room, left)
+      const remaining = this.#pendingKeeps.get(room)! - 1
+      if (remaining > 0) this.#pendingKeeps.set(room, remaining)
       else this.#pendingKeeps.delete(room)
     }
   }
@@ -523,25 +523,25 @@ export class SocketServer {
 
   /** Emits an event to a socket or virtual peer. Returns false if the recipient is gone. */
   #emit<E extends 'joined' | 'left' | 'signal'>(
-    { socket: name }: Pick<RoomSlot, 'socket'>,
+    { socket: socketId }: Pick<RoomSlot, 'socket'>,
     event: E,
     payload: Parameters<ServerToClient[E]>[0],
   ): boolean {
     // Copy the bytes. A Buffer is a view: `slice` would not copy it, and while queued it would retain the whole chunk
     // that it was read from.
-    const copied = 'bytes' in payload ? { ...payload, bytes: new Uint8Array(payload.bytes) } : payload
-    const virtualPeer = this.#virtualPeers.get(name)
+    const payloadCopy = 'bytes' in payload ? { ...payload, bytes: new Uint8Array(payload.bytes) } : payload
+    const virtualPeer = this.#virtualPeers.get(socketId)
     if (virtualPeer !== undefined) {
-      ;(virtualPeer[event] as (payload: unknown) => void)(copied)
+      ;(virtualPeer[event] as (payload: unknown) => void)(payloadCopy)
       return true
     }
-    const socket = this.#io.sockets.sockets.get(name)
-    ;(socket?.emit as ((event: E, payload: unknown) => void) | undefined)?.call(socket, event, copied)
+    const socket = this.#io.sockets.sockets.get(socketId)
+    ;(socket?.emit as ((event: E, payload: unknown) => void) | undefined)?.call(socket, event, payloadCopy)
     return socket !== undefined
   }
 
-  #socketOf(seat: RoomSlot): TabSocket | undefined {
-    return this.#io.sockets.sockets.get(seat.socket)
+  #socketOf(slot: RoomSlot): TabSocket | undefined {
+    return this.#io.sockets.sockets.get(slot.socket)
   }
 
   /**
@@ -560,8 +560,8 @@ const refuse = (refusal: SignalingRefusal): { readonly ok: false; readonly refus
 })
 
 /** A list's page would run a list's keeper on the room's log. Only such a page asks for a marker, in every release. */
-const isListOnRoom = ({ seat }: OpenSocket, keeper: ListKeeper): boolean =>
-  seat?.markerId !== undefined && keeper.keepsRoom(seat.room)
+const isListOnRoom = ({ seat: slot }: OpenSocket, keeper: ListKeeper): boolean =>
+  slot?.markerId !== undefined && keeper.keepsRoom(slot.room)
 
 function statusFor(client: OpenSocket, keeper: ListKeeper, status: KeepStatus): KeepStatus {
   if (isListOnRoom(client, keeper)) return { isRoom: true }
@@ -576,10 +576,10 @@ function listenOn(http: HttpServer, admits: (request: IncomingMessage) => boolea
     serveClient: false,
     // Pages of other origins may use this server. There are no cookies that they could misuse.
     cors: { origin: '*' },
-    allowRequest(request, answer) {
+    allowRequest(request, callback) {
       // `j` selects JSONP. A <script> sends no Origin, so any site could pass for the server's own (K51a).
-      if (new URL(request.url ?? '', 'http://localhost').searchParams.has('j')) return answer('no-jsonp', false)
-      return admits(request) ? answer(null, true) : answer(TOO_MANY_CONNECTIONS, false)
+      if (new URL(request.url ?? '', 'http://localhost').searchParams.has('j')) return callback('no-jsonp', false)
+      return admits(request) ? callback(null, true) : callback(TOO_MANY_CONNECTIONS, false)
     },
     maxHttpBufferSize: FRAME_BYTES,
     // Signals are encrypted and hardly compress, and a compressor would buffer bytes that no limit accounts for.

@@ -28,7 +28,7 @@ interface StoreSessionOptions {
   /** Shared by the sockets of one IP address. */
   readonly bytes: Throttle
   readonly isInRoom: (tab: string) => boolean
-  readonly count: (what: string, by?: number) => void
+  readonly count: (counter: string, amount?: number) => void
 }
 
 /** A tab may give up one request for the log, and make the next before the answer. */
@@ -75,11 +75,11 @@ export class StoreSession {
 
   async #acquire(request: AcquireRequest): Promise<Answer<object>> {
     const { logs, room, client, acquires, bytes, isInRoom, count } = this.#options
-    const left = take(this.#acquires, acquires, performance.now())
-    if (left === null || this.#pendingAcquires >= PENDING_ACQUIRES_MAX || bytes.charge(0) > DELAY_MAX) {
+    const bucket = take(this.#acquires, acquires, performance.now())
+    if (bucket === null || this.#pendingAcquires >= PENDING_ACQUIRES_MAX || bytes.charge(0) > DELAY_MAX) {
       return this.refuse('too-fast')
     }
-    this.#acquires = left
+    this.#acquires = bucket
     if (!isKeeper(request.keeper)) return this.refuse('malformed')
     if (isInRoom(request.keeper)) return this.refuse('tab-taken')
     // A holder that asks again has ended its run, whatever the answer will be.
@@ -102,8 +102,8 @@ export class StoreSession {
   #pace(bytes: number): Promise<unknown> {
     const wait = this.#options.bytes.charge(bytes)
     if (wait > 0) {
-      const waited = delay(wait, undefined, { ref: false })
-      this.#lastAnswer = this.#lastAnswer.then(() => waited)
+      const pause = delay(wait, undefined, { ref: false })
+      this.#lastAnswer = this.#lastAnswer.then(() => pause)
       this.#options.count('store-delayed')
     }
     return this.#lastAnswer

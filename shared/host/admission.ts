@@ -31,8 +31,8 @@ export interface AdmissionResult {
 export class Admission {
   readonly #replica: AdmissionReplica
   #term: Term = 0
-  #scanned: Index = 0
-  #appended = new Map<string, number>()
+  #scannedIndex: Index = 0
+  #appendedSeqs = new Map<string, number>()
   #editedBy: NodeId | null = null
   #neededLevel = 0
   /** The index of the newest level entry that the scan has seen. */
@@ -57,16 +57,16 @@ export class Admission {
     return this.#neededLevel
   }
 
-  /** Admits inputs and dispatches each refusal: to `own` for this tab's clients, or through `send` to another node. */
+  /** Admits inputs and dispatches each refusal: `refuseLocal` for this tab's clients, `send` for another node. */
   filter(
     node: RaftNode,
     inputs: readonly Input[],
-    own: (refusal: RefusedProposal) => void,
+    refuseLocal: (refusal: RefusedProposal) => void,
     send: (message: Message) => void,
   ): readonly Input[] {
     const { inputs: admitted, refusals } = this.admit(node, inputs)
     for (const { to, refusal } of refusals) {
-      if (to === null) own(refusal)
+      if (to === null) refuseLocal(refusal)
       else send(refusalMessage(node, to, refusal))
     }
     return admitted
@@ -85,20 +85,20 @@ export class Admission {
       this.#levelIndex <= lastApplied
     // The leader may be another node of this tab than the one whose log is applied here.
     const isBehind = leaderExecution !== undefined && node.log.base.index > lastApplied
-    const now = { time: Math.max(node.log.lastTime, this.#replica.time), isCurrent, isBehind, node }
+    const context = { time: Math.max(node.log.lastTime, this.#replica.time), isCurrent, isBehind, node }
     const refusals: { to: NodeId | null; refusal: RefusedProposal }[] = []
     // The core must not reject a completed command, because the next one is completed against its effect.
     let capacity = capacityOf(node)
     let freeBytes = freeBytesOf(node, leaderExecution?.uncommittedBytesMax())
     const admitted = inputs.map((input): Input => {
       const to = input.type === 'message' ? input.message.from : null
-      const gaps = new Set<string>()
+      const gapSessions = new Set<string>()
       // Commands that run again keep their order across sessions (O5), so none may overtake one that has to wait.
       let isBlocked = false
       const admitCommands = (commands: readonly Command[]): Command[] =>
         commands.flatMap((command) => {
           const { session, seq } = command.header
-          let refusal = this.#check(stepSeqs, command, now)
+          let refusal = this.#check(stepSeqs, command, context)
           if (refusal === 'known') return []
           if (refusal === null) {
             const entries =
@@ -118,8 +118,8 @@ export class Admission {
           }
           isBlocked ||= refusal.reason === 'busy'
           // Send one refusal per gap. The client resends everything from the gap for each refusal that it receives.
-          if (refusal.reason !== 'gap' || !gaps.has(session)) refusals.push({ to, refusal })
-          if (refusal.reason === 'gap') gaps.add(session)
+          if (refusal.reason !== 'gap' || !gapSessions.has(session)) refusals.push({ to, refusal })
+          if (refusal.reason === 'gap') gapSessions.add(session)
           return []
         })
       if (input.type === 'proposal') return { ...input, commands: admitCommands(input.commands) }
@@ -144,21 +144,22 @@ export class Admission {
     }: { readonly time: Millis; readonly isCurrent: boolean; readonly isBehind: boolean; readonly node: RaftNode },
   ): RefusedProposal | 'known' | null {
     const { session, seq } = header
-    const last = stepSeqs.get(session) ?? this.#last(session)
-    if (seq <= last || session === PART_HEADER.session) return 'known'
+    const lastSeq = stepSeqs.get(session) ?? this.#lastSeq(session)
+    if (seq <= lastSeq || session === PART_HEADER.session) return 'known'
     if (this.#replica.isExpired(session)) return 'known'
     // The session was created in another cluster of the list, whose log time is ahead. A command appended now would
     // never take effect.
-    if (last === 0 && sessionCreatedAt(session) > time) return { session, seq, reason: 'not-leader', expected: seq }
-    if (seq > last + 1) return { session, seq, reason: 'gap', expected: last + 1 }
+    if (lastSeq === 0 && sessionCreatedAt(session) > time) return { session, seq, reason: 'not-leader', expected: seq }
+    if (seq > lastSeq + 1) return { session, seq, reason: 'gap', expected: lastSeq + 1 }
     if (isBehind) return { session, seq, reason: 'busy', expected: seq }
     if (this.#replica.isValid(bytes)) return null
     const { onDemand } = this.#replica
-    const needed = onDemand?.levelNeededBy(bytes) ?? null
-    const awaitsLevel = needed === 'forced' || (needed !== null && needed <= commonLevel(node, onDemand!.levels))
+    const levelNeed = onDemand?.levelNeededBy(bytes) ?? null
+    const awaitsLevel =
+      levelNeed === 'forced' || (levelNeed !== null && levelNeed <= commonLevel(node, onDemand!.levels))
     // A forced rise that has happened must not hide the need for a higher level.
     if (this.#neededLevel === Infinity && this.#replica.level >= onDemand!.forcedLevel) this.#neededLevel = 0
-    if (awaitsLevel) this.#neededLevel = needed === 'forced' ? Infinity : Math.max(this.#neededLevel, needed)
+    if (awaitsLevel) this.#neededLevel = levelNeed === 'forced' ? Infinity : Math.max(this.#neededLevel, levelNeed)
     return { session, seq, reason: isCurrent && !awaitsLevel ? 'invalid' : 'busy', expected: seq }
   }
 
@@ -175,33 +176,33 @@ export class Admission {
   }
 
   /** The newest seq of a session in the log, applied or not. */
-  #last(session: string): number {
-    return Math.max(this.#appended.get(session) ?? 0, this.#replica.lastSeq(session))
+  #lastSeq(session: string): number {
+    return Math.max(this.#appendedSeqs.get(session) ?? 0, this.#replica.lastSeq(session))
   }
 
   #scan(node: RaftNode): void {
     if (this.#term !== node.currentTerm) {
       this.#term = node.currentTerm
-      this.#appended = new Map()
+      this.#appendedSeqs = new Map()
       this.#neededLevel = 0
       this.#levelIndex = 0
-      this.#scanned = -1
+      this.#scannedIndex = -1
     }
     const { lastApplied, leaderExecution } = this.#replica
-    let { log } = this.#states
-    if (lastApplied > this.#scanned) [this.#scanned, log] = [lastApplied, leaderExecution?.applied()]
+    let { log: logState } = this.#states
+    if (lastApplied > this.#scannedIndex) [this.#scannedIndex, logState] = [lastApplied, leaderExecution?.applied()]
     // Entries that are gone from the log were applied.
-    for (let index = Math.max(this.#scanned, node.log.base.index) + 1; index <= node.log.lastIndex; index++) {
+    for (let index = Math.max(this.#scannedIndex, node.log.base.index) + 1; index <= node.log.lastIndex; index++) {
       const body = node.log.at(index)!.body
       if (body.type === 'level') this.#levelIndex = index
       if (body.type !== 'command') continue
       const { session, seq } = body.command.header
-      if (seq === this.#last(session) + 1) this.#appended.set(session, seq)
+      if (seq === this.#lastSeq(session) + 1) this.#appendedSeqs.set(session, seq)
       else if (!isPart(body.command)) continue
-      log = leaderExecution?.follow(log, body.command.bytes)
+      logState = leaderExecution?.follow(logState, body.command.bytes)
     }
-    this.#scanned = node.log.lastIndex
-    this.#states = { log, turn: log }
+    this.#scannedIndex = node.log.lastIndex
+    this.#states = { log: logState, turn: logState }
   }
 }
 

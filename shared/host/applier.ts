@@ -100,19 +100,19 @@ export class LogMarks {
    * Raises the level to the highest that every member can apply. Waits while a membership change is in flight, because
    * the change may be rolled back.
    */
-  #raiseLevel(node: RaftNode, replica: HostedReplica<unknown>, needed: number): Mark | null {
+  #raiseLevel(node: RaftNode, replica: HostedReplica<unknown>, neededLevel: number): Mark | null {
     const { level, levels, policy, onDemand } = replica
     if (isChangeInFlight(node)) return null
     if (policy.raisesLevelAtOnce && baseLevel(level) < baseLevel(levels.max)) {
       // The level locks older versions out for good, so the upgrade must work on the state after the whole log (O4b).
       if (replica.lastApplied < node.log.lastIndex || replica.cannotUpgrade) return null
     }
-    const limit = needed === Infinity ? (onDemand?.forcedLevel ?? levels.max) : commonLevel(node, levels)
-    const common = Math.min(limit, Math.max(needed, onDemand?.eagerLevel ?? Infinity))
-    const next = policy.raisesLevelAtOnce ? joinLevels(level, joinLevels(levels.max, needed)) : common
-    if (next <= level || next <= this.#level) return null
-    this.#level = next
-    return { type: 'level', level: next }
+    const limit = neededLevel === Infinity ? (onDemand?.forcedLevel ?? levels.max) : commonLevel(node, levels)
+    const common = Math.min(limit, Math.max(neededLevel, onDemand?.eagerLevel ?? Infinity))
+    const nextLevel = policy.raisesLevelAtOnce ? joinLevels(level, joinLevels(levels.max, neededLevel)) : common
+    if (nextLevel <= level || nextLevel <= this.#level) return null
+    this.#level = nextLevel
+    return { type: 'level', level: nextLevel }
   }
 }
 

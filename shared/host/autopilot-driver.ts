@@ -35,9 +35,9 @@ export class AutopilotDriver {
   #logEnd: { readonly index: Index; readonly since: Millis } = { index: 0, since: -Infinity }
   #handedOverAt: Millis = -Infinity
 
-  /** `changed` is called when this tab's timers start or stop lagging. */
-  constructor(clock: Clock, ticks: Ticks, changed: () => void) {
-    this.#timerLag = new TimerLag(clock, ticks, changed)
+  /** `onChange` is called when this tab's timers start or stop lagging. */
+  constructor(clock: Clock, ticks: Ticks, onChange: () => void) {
+    this.#timerLag = new TimerLag(clock, ticks, onChange)
   }
 
   get isLate(): boolean {
@@ -68,7 +68,7 @@ export class AutopilotDriver {
   advise(
     node: RaftNode,
     tabs: () => readonly TabReport[],
-    applied: Pick<AutopilotContext, 'level' | 'editedBy' | 'cannotStore' | 'votesAlone'> & {
+    local: Pick<AutopilotContext, 'level' | 'editedBy' | 'cannotStore' | 'votesAlone'> & {
       readonly policy: ClusterPolicy
       readonly cannotUpgrade?: boolean
     },
@@ -85,31 +85,35 @@ export class AutopilotDriver {
     this.#ranAt = now
     const { lastIndex } = node.log
     if (lastIndex !== this.#logEnd.index) this.#logEnd = { index: lastIndex, since: now }
-    const editedBy = now - this.#logEnd.since < QUIET_MS ? null : (applied.editedBy ?? null)
-    const { policy, cannotUpgrade = false } = applied
+    const editedBy = now - this.#logEnd.since < QUIET_MS ? null : (local.editedBy ?? null)
+    const { policy, cannotUpgrade = false } = local
     // Such a keeper offers a lower level than a tab of its own version that lacks the state, and must not yield to it.
-    const isRanked = policy.ranksKeepers && !(cannotUpgrade && applied.votesAlone === true)
-    const reported = tabs()
-    const reports = policy.reassignsVoteOnLeave ? reported : reported.map(asStaying)
-    const around = {
+    const isRanked = policy.ranksKeepers && !(cannotUpgrade && local.votesAlone === true)
+    const rawReports = tabs()
+    const reports = policy.reassignsVoteOnLeave ? rawReports : rawReports.map(asStaying)
+    const context = {
       now,
       tabs: isRanked ? rankKeepers(reports) : reports,
       farewells: this.#farewells,
-      ...applied,
+      ...local,
       raisesLevelAtOnce: policy.raisesLevelAtOnce,
       votersMax: LIMITS.votersMax,
       membersMax: LIMITS.membersMax,
       editedBy,
     }
     const isSettled = [...node.role.progress.values()].every(({ since }) => now - since >= SETTLE_MS)
-    const judged = isSettled || cannotUpgrade ? around : withOwnLag(node, around, false)
-    const next = handOver(node, policy.prefersNewestBuild ? preferNewestBuild(node, judged) : judged)
+    const handOverContext = isSettled || cannotUpgrade ? context : withOwnLag(node, context, false)
+    const transfer = handOver(
+      node,
+      policy.prefersNewestBuild ? preferNewestBuild(node, handOverContext) : handOverContext,
+    )
     const isToKeeper =
-      next?.type === 'transfer' && around.tabs.some((tab) => tab.isKeeper === true && tab.hosted.includes(next.to))
+      transfer?.type === 'transfer' &&
+      context.tabs.some((tab) => tab.isKeeper === true && tab.hosted.includes(transfer.to))
     // A leader whose tab is hidden retries soon. The short interval also applies to a restarted keeper.
-    const minInterval = around.tabs[0]?.seen === false || isToKeeper || cannotUpgrade ? RETRY_MS : STAYS_LATE
-    const isDeferred = next !== null && !isToKeeper && this.#mayBeClosing(reported, now)
-    return autopilot(node, around) ?? (isDeferred ? null : this.#throttleTransfer(next, now, minInterval))
+    const minInterval = context.tabs[0]?.seen === false || isToKeeper || cannotUpgrade ? RETRY_MS : STAYS_LATE
+    const isDeferred = transfer !== null && !isToKeeper && this.#mayBeClosing(rawReports, now)
+    return autopilot(node, context) ?? (isDeferred ? null : this.#throttleTransfer(transfer, now, minInterval))
   }
 
   /**
@@ -117,10 +121,10 @@ export class AutopilotDriver {
    * leadership that it needs to remove itself with its farewell (L7).
    */
   #mayBeClosing(tabs: readonly TabReport[], now: Millis): boolean {
-    const [own] = tabs
-    if (own?.seen !== false || own.isLeaving === true) return false
-    const hidden = tabs.filter(({ main, seen }) => main.machine === own.main.machine && seen === false)
-    const times = [...hidden.map(({ seenSince, since }) => seenSince ?? since), ...this.#farewells.values()]
+    const [ownTab] = tabs
+    if (ownTab?.seen !== false || ownTab.isLeaving === true) return false
+    const hiddenTabs = tabs.filter(({ main, seen }) => main.machine === ownTab.main.machine && seen === false)
+    const times = [...hiddenTabs.map(({ seenSince, since }) => seenSince ?? since), ...this.#farewells.values()]
     return times.some((at) => now - at < CLOSING_MS)
   }
 
@@ -150,30 +154,36 @@ export const isLeavingServer = ({ device, seen }: Pick<Hello, 'device' | 'seen'>
   device === 'server' && seen === false
 
 /** Marks an older leader as lagging, and allows only the newest voters to succeed it. */
-function preferNewestBuild(node: RaftNode, around: AutopilotContext): AutopilotContext {
+function preferNewestBuild(node: RaftNode, context: AutopilotContext): AutopilotContext {
   const { voters } = configurationOf(node)
-  const own = voters.find((voter) => voter.node === node.id)?.levels.max
-  const newest = Math.max(...voters.map(({ levels }) => (reaches(levels, around.level) ? baseLevel(levels.max) : 0)))
-  if (own === undefined || newest <= baseLevel(own)) return around
-  return { ...withOwnLag(node, around, true), level: joinLevels(newest, around.level) }
+  const ownLevel = voters.find((voter) => voter.node === node.id)?.levels.max
+  const newestLevel = Math.max(
+    ...voters.map(({ levels }) => (reaches(levels, context.level) ? baseLevel(levels.max) : 0)),
+  )
+  if (ownLevel === undefined || newestLevel <= baseLevel(ownLevel)) return context
+  return { ...withOwnLag(node, context, true), level: joinLevels(newestLevel, context.level) }
 }
 
 /** Overrides whether the leader's own tab counts as late. */
-function withOwnLag(node: RaftNode, around: AutopilotContext, late: boolean): AutopilotContext {
-  return { ...around, tabs: around.tabs.map((tab) => (tab.hosted.includes(node.id) ? { ...tab, late } : tab)) }
+function withOwnLag(node: RaftNode, context: AutopilotContext, late: boolean): AutopilotContext {
+  return { ...context, tabs: context.tabs.map((tab) => (tab.hosted.includes(node.id) ? { ...tab, late } : tab)) }
 }
 
 /** The autopilot's view of this tab and of all connected tabs that host nodes of its cluster. */
-export function tabsSeen(own: Hello, since: Millis, peers: Routes['peers']): readonly TabReport[] {
+export function tabsSeen(ownHello: Hello, since: Millis, peers: Routes['peers']): readonly TabReport[] {
   // Late timers are better than a leader that can run no command.
-  const judged = (hello: Hello): Hello =>
-    own.cannotUpgrade === true ? { ...hello, late: hello.cannotUpgrade === true } : hello
-  const others = peers.map((peer) => (peer.hello.cluster === own.cluster ? tabSeen(judged(peer.hello), peer) : null))
-  return [tabSeen(own, { since, saidAt: since, seenSince: since }), ...others].filter((seen) => seen !== null)
+  const withUpgradeLag = (hello: Hello): Hello =>
+    ownHello.cannotUpgrade === true ? { ...hello, late: hello.cannotUpgrade === true } : hello
+  const others = peers.map((peer) =>
+    peer.hello.cluster === ownHello.cluster ? tabReportOf(withUpgradeLag(peer.hello), peer) : null,
+  )
+  return [tabReportOf(ownHello, { since, saidAt: since, seenSince: since }), ...others].filter(
+    (report) => report !== null,
+  )
 }
 
 /** A tab as the autopilot sees it. Null if it hosts no node. */
-function tabSeen(hello: Hello, { since, saidAt, seenSince }: Omit<PeerTab, 'tab' | 'hello'>): TabReport | null {
+function tabReportOf(hello: Hello, { since, saidAt, seenSince }: Omit<PeerTab, 'tab' | 'hello'>): TabReport | null {
   const { hosted, machine, levels, votes, late, seen, activity, device, screen } = hello
   const main = hosted[0]
   if (main === undefined) return null

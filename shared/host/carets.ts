@@ -31,18 +31,18 @@ export interface RemoteCaret extends Caret {
 
 export class Carets {
   readonly #host: HostContext
-  readonly #changed: () => void
+  readonly #onChange: () => void
   /** Remote carets, in the order in which they entered their item. */
   readonly #remote = new Map<TabId, ExpiringCaret>()
   #own: Caret | null = null
-  #sent: Caret | null = null
+  #lastSent: Caret | null = null
   #sentAt: Millis = -Infinity
   #isDue = false
   #isExpiryScheduled = false
 
-  constructor(host: HostContext, changed: () => void) {
+  constructor(host: HostContext, onChange: () => void) {
     this.#host = host
-    this.#changed = changed
+    this.#onChange = onChange
   }
 
   /** The carets of connected tabs. */
@@ -59,9 +59,9 @@ export class Carets {
     if (this.#isDue) return
     const { options, routes } = this.#host
     const { clock } = options
-    const pause = routes.peers.length > LIMITS.linkedTabs ? INTERVAL_PER_PEER * routes.peers.length : MIN_INTERVAL
+    const interval = routes.peers.length > LIMITS.linkedTabs ? INTERVAL_PER_PEER * routes.peers.length : MIN_INTERVAL
     this.#isDue = true
-    clock.wake(Math.max(clock.now(), this.#sentAt + pause), () => {
+    clock.wake(Math.max(clock.now(), this.#sentAt + interval), () => {
       this.#isDue = false
       this.#broadcast(clock.now())
     })
@@ -70,22 +70,22 @@ export class Carets {
   /** Handles a caret frame. Malformed frames and those of another cluster are counted and dropped. */
   handleFrame(tab: TabId, bytes: Uint8Array): void {
     const { cluster, options, frames } = this.#host
-    const read = decodeEditing(bytes)
-    if (!read.ok || read.value.cluster !== cluster) return frames.count('editing')
-    const { caret } = read.value
+    const decoded = decodeEditing(bytes)
+    if (!decoded.ok || decoded.value.cluster !== cluster) return frames.count('editing')
+    const { caret } = decoded.value
     const before = this.#remote.get(tab)
     if (before?.item !== caret?.item) this.#remote.delete(tab)
     if (caret !== null) this.#remote.set(tab, { ...caret, until: options.clock.now() + EXPIRY })
     this.#scheduleExpiry()
-    if (before?.item !== caret?.item || before?.at !== caret?.at) this.#changed()
+    if (before?.item !== caret?.item || before?.at !== caret?.at) this.#onChange()
   }
 
   #broadcast(now: Millis): void {
     const { cluster, routes, frames } = this.#host
-    const [own, sent] = [this.#own, this.#sent]
-    const isSame = own?.item === sent?.item && own?.at === sent?.at
+    const [own, lastSent] = [this.#own, this.#lastSent]
+    const isSame = own?.item === lastSent?.item && own?.at === lastSent?.at
     if (cluster === null || (isSame && (own === null || now - this.#sentAt < REPEAT))) return
-    this.#sent = own
+    this.#lastSent = own
     this.#sentAt = now
     const frame = encodeEditing({ cluster, caret: own })
     // The frame that clears the caret is never repeated, so it must be sent reliably.
@@ -102,9 +102,9 @@ export class Carets {
     clock.wake(Math.min(...[...this.#remote.values()].map(({ until }) => until)), () => {
       this.#isExpiryScheduled = false
       const now = clock.now()
-      const old = [...this.#remote].filter(([, { until }]) => until <= now)
-      for (const [tab] of old) this.#remote.delete(tab)
-      if (old.length > 0) this.#changed()
+      const expiredCarets = [...this.#remote].filter(([, { until }]) => until <= now)
+      for (const [tab] of expiredCarets) this.#remote.delete(tab)
+      if (expiredCarets.length > 0) this.#onChange()
       this.#scheduleExpiry()
     })
   }

@@ -22,7 +22,7 @@ export class CommandSender {
   readonly #mayPropose: (node: RaftNode) => boolean
   #cancelResend: (() => void) | null = null
   /** The node that resends when the pending linearizable read completes. Null if no read is in flight. */
-  #awaitsRead: NodeRunner | null = null
+  #runnerAwaitingRead: NodeRunner | null = null
 
   /** While `mayPropose` is false, commands wait as they do without a leader. */
   constructor(host: SendingHost, mayPropose: (node: RaftNode) => boolean) {
@@ -66,7 +66,7 @@ export class CommandSender {
       timeout: this.#reconcileTimeout,
       isAdmissible: ({ session, bytes }) => sessionCreatedAt(session) <= replica.time && replica.isValid(bytes),
     })
-    const commands = this.#checked(due, runner, isCurrent)
+    const commands = this.#checkConditions(due, runner, isCurrent)
     if (commands.length > 0) runner.deliver([{ type: 'proposal', commands }])
     this.#cancelResend?.()
     // No timer is needed without a leader: the step that discovers one calls `send` again.
@@ -78,7 +78,7 @@ export class CommandSender {
    * Checks the conditions that the cluster cannot check, each time a command is sent (C31). A tab that was offline
    * learns its leader before it has caught up, so such a command and all later ones wait for a linearizable read.
    */
-  #checked(due: readonly Command[], runner: NodeRunner, isCurrent: boolean): readonly Command[] {
+  #checkConditions(due: readonly Command[], runner: NodeRunner, isCurrent: boolean): readonly Command[] {
     const { replica } = this.#host.options
     const first = due.findIndex(({ bytes }) => replica.needsCheck(bytes))
     if (first < 0) return due
@@ -89,14 +89,14 @@ export class CommandSender {
 
   #sendAfterRead(runner: NodeRunner): void {
     const { reads, options } = this.#host
-    const isInFlight = this.#awaitsRead !== null
-    this.#awaitsRead = runner
+    const isInFlight = this.#runnerAwaitingRead !== null
+    this.#runnerAwaitingRead = runner
     if (isInFlight) return
     const sendAll = (): void => {
-      const newest = this.#awaitsRead ?? runner
-      this.#awaitsRead = null
+      const latestRunner = this.#runnerAwaitingRead ?? runner
+      this.#runnerAwaitingRead = null
       options.proposals.resend(options.clock.now())
-      this.send(newest, true)
+      this.send(latestRunner, true)
     }
     void reads.linearizable(() => null).then(sendAll)
     reads.ask(runner)

@@ -24,9 +24,9 @@ export class DivergenceDetector {
   readonly #host: HostContext
   readonly #onMismatch: (index: Index) => void
   /** The newest state hash computed here, cached because every follower asks the leader for it. */
-  #own: Checksum | null = null
+  #ownChecksum: Checksum | null = null
   #request: ChecksumRequest | null = null
-  #verified: ChecksumRequest | null = null
+  #verifiedRequest: ChecksumRequest | null = null
   #appliedAtLastTick: Index = 0
   /** The newest term whose leader's log was seen to match that of the main node. */
   #matchedTerm: Term = 0
@@ -42,8 +42,8 @@ export class DivergenceDetector {
     if (this.#host.options.recovery === undefined) return false
     if (node.isContradicted) return true
     if (node.id !== this.#host.main?.id) return false
-    const removed = this.#committedButRemoved(before, node)
-    return output.restore === null ? removed.length > 0 : this.#lacksCommands(output.restore, removed)
+    const removedCommands = this.#committedButRemoved(before, node)
+    return output.restore === null ? removedCommands.length > 0 : this.#lacksCommands(output.restore, removedCommands)
   }
 
   /** Call for every step that takes effect. */
@@ -80,13 +80,14 @@ export class DivergenceDetector {
     this.#appliedAtLastTick = lastApplied
     const leader = main !== null && isQuiet && options.recovery !== undefined ? this.#leaderTab(main) : null
     if (leader === null || cluster === null) return
-    const isVerified = this.#verified?.leader === leader && (this.#verified.index === lastApplied || !main!.rests)
+    const isVerified =
+      this.#verifiedRequest?.leader === leader && (this.#verifiedRequest.index === lastApplied || !main!.rests)
     const now = options.clock.now()
     if (isVerified || now - (this.#request?.at ?? -Infinity) < TIMES.resend) return
-    const own = this.#checksum()
-    if (own === null) return
-    this.#request = { ...own, leader, at: now }
-    frames.send(leader, encodeChecksum({ cluster, index: own.index, hash: null }))
+    const checksum = this.#checksum()
+    if (checksum === null) return
+    this.#request = { ...checksum, leader, at: now }
+    frames.send(leader, encodeChecksum({ cluster, index: checksum.index, hash: null }))
   }
 
   /**
@@ -95,19 +96,19 @@ export class DivergenceDetector {
    */
   handleFrame(tab: TabId, bytes: Uint8Array): void {
     const { cluster, options, frames } = this.#host
-    const read = decodeChecksum(bytes)
-    if (!read.ok) return frames.count('checksum')
-    if (read.value.cluster !== cluster) return
-    const { index, hash } = read.value
+    const decoded = decodeChecksum(bytes)
+    if (!decoded.ok) return frames.count('checksum')
+    if (decoded.value.cluster !== cluster) return
+    const { index, hash } = decoded.value
     if (hash === null) {
-      const own = index === options.replica.lastApplied ? this.#checksum() : null
-      if (own !== null) frames.send(tab, encodeChecksum({ cluster, ...own }))
+      const checksum = index === options.replica.lastApplied ? this.#checksum() : null
+      if (checksum !== null) frames.send(tab, encodeChecksum({ cluster, ...checksum }))
       return
     }
     const request = this.#request
     if (request === null || request.leader !== tab || request.index !== index) return
     this.#request = null
-    if (isSameHash(request.hash, hash)) this.#verified = request
+    if (isSameHash(request.hash, hash)) this.#verifiedRequest = request
     else this.#onMismatch(index)
   }
 
@@ -122,10 +123,10 @@ export class DivergenceDetector {
   /** Null if the replica has stopped. */
   #checksum(): Checksum | null {
     const { replica } = this.#host.options
-    if (this.#own?.index === replica.lastApplied) return this.#own
+    if (this.#ownChecksum?.index === replica.lastApplied) return this.#ownChecksum
     const hash = replica.stateHash()
-    this.#own = hash === null ? null : { index: replica.lastApplied, hash }
-    return this.#own
+    this.#ownChecksum = hash === null ? null : { index: replica.lastApplied, hash }
+    return this.#ownChecksum
   }
 
   /** The commands beyond the commit index that are known to be committed, and that are no longer in the log. */
@@ -143,16 +144,18 @@ export class DivergenceDetector {
 
   /**
    * A snapshot replaces the log, so no entries are left to compare. But its session table must cover every command
-   * applied here, and the `removed` ones.
+   * applied here, and the `removedCommands`.
    */
-  #lacksCommands({ bytes }: Snapshot, removed: readonly CommandNumber[]): boolean {
+  #lacksCommands({ bytes }: Snapshot, removedCommands: readonly CommandNumber[]): boolean {
     const { replica, recovery } = this.#host.options
-    const sessions = [...replica.table.sessions, ...removed]
+    const sessions = [...replica.table.sessions, ...removedCommands]
     if (sessions.length === 0) return false
-    const theirs = recovery!.emptyReplica()
+    const snapshotReplica = recovery!.emptyReplica()
     return (
-      theirs.restore(bytes) &&
-      sessions.some(([session, last]) => theirs.lastSeq(session) < last && !theirs.isExpired(session))
+      snapshotReplica.restore(bytes) &&
+      sessions.some(
+        ([session, lastSeq]) => snapshotReplica.lastSeq(session) < lastSeq && !snapshotReplica.isExpired(session),
+      )
     )
   }
 }

@@ -31,13 +31,13 @@ interface Election {
 }
 
 export class ElectionHistory {
-  readonly #labels: CommandLabeler
+  readonly #label: CommandLabeler
   readonly #now: () => Millis
   #elections: readonly Election[] = []
   #open: Election | null = null
 
-  constructor(labels: CommandLabeler, now: () => Millis) {
-    this.#labels = labels
+  constructor(label: CommandLabeler, now: () => Millis) {
+    this.#label = label
     this.#now = now
   }
 
@@ -64,7 +64,7 @@ export class ElectionHistory {
   }
 
   #begin(): Election {
-    const election = { recorder: new Recorder(this.#labels), drawn: new Set<NodeId>(), events: [], until: 0 }
+    const election = { recorder: new Recorder(this.#label), drawn: new Set<NodeId>(), events: [], until: 0 }
     this.#elections = [...this.#elections.slice(1 - ELECTIONS_MAX), election]
     return election
   }
@@ -74,11 +74,11 @@ export class ElectionHistory {
  * Records a transition. A node's first step in an election is preceded by its full state, dated at its last contact
  * with a leader.
  */
-function record({ recorder, drawn, events }: Election, transition: Transition, at: Millis): void {
-  if (transition.type === 'stepped' && !drawn.has(transition.node)) {
+function record({ recorder, drawn: recordedNodes, events }: Election, transition: Transition, at: Millis): void {
+  if (transition.type === 'stepped' && !recordedNodes.has(transition.node)) {
     events.push(...recorder.recordState([transition.before], waitsSince(transition.before, at)))
-  } else if (transition.type !== 'started' && !drawn.has(transition.node)) return
-  drawn.add(transition.node)
+  } else if (transition.type !== 'started' && !recordedNodes.has(transition.node)) return
+  recordedNodes.add(transition.node)
   events.push(...recorder.handleTransition(transition, at))
 }
 

@@ -15,21 +15,21 @@ import type { Routes } from './routes.ts'
  */
 export function farewellFrames(
   sender: RaftNode,
-  leaving: readonly Leaver[],
+  leavers: readonly Leaver[],
   cluster: ClusterId,
   routes: Routes,
   now: Millis,
 ): readonly { readonly tab: TabId; readonly message: Uint8Array; readonly farewell: Farewell }[] {
-  const frame = (message: Message): Uint8Array => encodeFrame(cluster, [message])
+  const encode = (message: Message): Uint8Array => encodeFrame(cluster, [message])
   const frames = new Map<TabId, Farewell>()
   for (const farewell of farewells(
     sender,
-    leaving,
+    leavers,
     { now, random: 0 },
-    (one) => frame(one).length <= LIMITS.farewellBytes,
+    (candidate) => encode(candidate).length <= LIMITS.farewellBytes,
   )) {
     const tab = routes.tabOf(farewell.to)
     if (tab !== null && !frames.has(tab)) frames.set(tab, farewell)
   }
-  return [...frames].map(([tab, farewell]) => ({ tab, message: frame(routes.readable(farewell, tab)), farewell }))
+  return [...frames].map(([tab, farewell]) => ({ tab, message: encode(routes.readable(farewell, tab)), farewell }))
 }

@@ -59,20 +59,22 @@ export class FrameIo {
 
   /** Decodes the messages in a frame. Those that are malformed or from another cluster are counted and dropped. */
   open(tab: TabId, frame: Uint8Array, cluster: ClusterId | null): readonly Message[] {
-    const plain = isCompactFrame(frame) ? expandFrame(frame, this.#routes.addressesFrom(tab, cluster)) : accept(frame)
-    const read = plain.ok ? decodeFrame(plain.value) : plain
-    if (!read.ok) return this.#refuse(`frame ${read.error.type}`)
-    if (read.value.cluster !== cluster) return this.#refuse('another cluster')
-    for (const refused of read.value.refused) this.count(`message ${refused.type}`)
-    return read.value.messages
+    const expanded = isCompactFrame(frame)
+      ? expandFrame(frame, this.#routes.addressesFrom(tab, cluster))
+      : accept(frame)
+    const decoded = expanded.ok ? decodeFrame(expanded.value) : expanded
+    if (!decoded.ok) return this.#refuse(`frame ${decoded.error.type}`)
+    if (decoded.value.cluster !== cluster) return this.#refuse('another cluster')
+    for (const error of decoded.value.refused) this.count(`message ${error.type}`)
+    return decoded.value.messages
   }
 
-  count(what: string): void {
-    this.#counts[what] = (this.#counts[what] ?? 0) + 1
+  count(reason: string): void {
+    this.#counts[reason] = (this.#counts[reason] ?? 0) + 1
   }
 
-  #refuse(what: string): readonly Message[] {
-    this.count(what)
+  #refuse(reason: string): readonly Message[] {
+    this.count(reason)
     return []
   }
 

@@ -9,8 +9,10 @@ import type { NodeId } from './ports.ts'
 
 /** Nodes other than the main one that are no longer members: by their own log, or by that of a leader in this tab. */
 export function removedNodes(node: RaftNode, main: NodeId | null, hosted: Iterable<NodeId>): readonly NodeId[] {
-  const leads = node.role.name === 'leader' && node.log.termAt(node.commitIndex) === node.currentTerm
-  return [...hosted].filter((other) => other !== main && (other === node.id || leads) && isRemoved(node, other))
+  const isEstablishedLeader = node.role.name === 'leader' && node.log.termAt(node.commitIndex) === node.currentTerm
+  return [...hosted].filter(
+    (other) => other !== main && (other === node.id || isEstablishedLeader) && isRemoved(node, other),
+  )
 }
 
 /** True if the main node has an empty log and the other one does not. */
@@ -22,16 +24,16 @@ export function shouldReplaceMain(
 }
 
 /** True if a majority of the voters that `node` knows run in this tab. */
-export function hostsMajority(node: RaftNode | null, running: ReadonlyMap<NodeId, unknown>): boolean {
-  return node !== null && isQuorum(configurationOf(node), (voter) => running.has(voter))
+export function hostsMajority(node: RaftNode | null, runners: ReadonlyMap<NodeId, unknown>): boolean {
+  return node !== null && isQuorum(configurationOf(node), (voter) => runners.has(voter))
 }
 
-/** Adds a node to `running`. The main node goes first, because the leader admits the first node that a HELLO names. */
-export function insertRunner<R>(running: Map<NodeId, R>, node: NodeId, runner: R, isMain: boolean): void {
-  const others = isMain ? [...running] : []
-  if (isMain) running.clear()
-  running.set(node, runner)
-  for (const [other, one] of others) running.set(other, one)
+/** Adds a node to `runners`. The main node goes first, because the leader admits the first node that a HELLO names. */
+export function insertRunner<R>(runners: Map<NodeId, R>, node: NodeId, runner: R, isMain: boolean): void {
+  const others = isMain ? [...runners] : []
+  if (isMain) runners.clear()
+  runners.set(node, runner)
+  for (const [other, otherRunner] of others) runners.set(other, otherRunner)
 }
 
 /** True if a step changed nothing visible, as with most heartbeats. */

@@ -24,16 +24,16 @@ export class IdleTracker {
   readonly ticks: Ticks
   readonly #host: IdleHost
   readonly #wakeNodes: () => void
-  readonly #after: Millis
+  readonly #idleAfter: Millis
   /** This tab counts as in use until this time. */
   #usedUntil: Millis
   /** When a local node last saw its log, term or idle state change. */
   #busyAt: Millis
-  #askedAt: Millis = -Infinity
-  #published: Activity = 'active'
+  #idleRequestedAt: Millis = -Infinity
+  #publishedActivity: Activity = 'active'
   /** How many peer links were last reported to the transport as idle. */
   #idleLinks = 0
-  #cancel: (() => void) | null = null
+  #cancelUpdate: (() => void) | null = null
 
   /** `wakeNodes` takes every node of this tab out of idle mode. */
   constructor(host: IdleHost, wakeNodes: () => void) {
@@ -41,9 +41,9 @@ export class IdleTracker {
     this.ticks = new Ticks(clock)
     this.#host = host
     this.#wakeNodes = wakeNodes
-    this.#after = restAfter
+    this.#idleAfter = restAfter
     this.#busyAt = clock.now()
-    this.#usedUntil = this.#busyAt + this.#after
+    this.#usedUntil = this.#busyAt + this.#idleAfter
     this.#scheduleUpdate()
   }
 
@@ -60,8 +60,8 @@ export class IdleTracker {
 
   /** Records user activity in this tab. Called often, so it must be cheap. */
   recordActivity(): void {
-    this.#usedUntil = this.#host.options.clock.now() + this.#after
-    if (this.#published === 'active') return
+    this.#usedUntil = this.#host.options.clock.now() + this.#idleAfter
+    if (this.#publishedActivity === 'active') return
     this.#wakeNodes()
     this.#update()
     this.#scheduleUpdate()
@@ -69,11 +69,11 @@ export class IdleTracker {
 
   /** Handles a peer's HELLO. `before` is that peer's previous one. */
   handleHello(before: Hello | undefined, { activity }: Hello): void {
-    const isAwake = before?.activity === 'resting' && activity !== 'resting'
+    const hasWoken = before?.activity === 'resting' && activity !== 'resting'
     // A newly connected tab may restore the majority, so an idle leaderless node should campaign again.
     const mayHaveQuorum =
       before === undefined && this.#host.hosted.some((node) => node.rests && leaderOf(node) === null)
-    if (activity === 'active' || isAwake || mayHaveQuorum) this.#wakeNodes()
+    if (activity === 'active' || hasWoken || mayHaveQuorum) this.#wakeNodes()
     this.#updateIdleLinks()
   }
 
@@ -94,21 +94,22 @@ export class IdleTracker {
     if (after.rests && this.activity === 'active') this.#wakeNodes()
     if (before.rests !== after.rests) this.#update()
     if (after.rests || (after.role.name !== 'leader' && !isLeaderless)) return false
-    const isQuiet = now >= this.#usedUntil && now - this.#busyAt >= this.#after && now - this.#askedAt >= RETRY_AFTER
+    const isQuiet =
+      now >= this.#usedUntil && now - this.#busyAt >= this.#idleAfter && now - this.#idleRequestedAt >= RETRY_AFTER
     if (!isQuiet || routes.peers.some(({ hello }) => hello.activity === 'active')) return false
-    this.#askedAt = now
+    this.#idleRequestedAt = now
     return true
   }
 
   end(): void {
-    this.#cancel?.()
+    this.#cancelUpdate?.()
     this.ticks.end()
   }
 
   #update(): void {
     const { activity } = this
-    if (activity === this.#published) return
-    this.#published = activity
+    if (activity === this.#publishedActivity) return
+    this.#publishedActivity = activity
     this.ticks.setIdle(activity === 'resting')
     this.#host.resendHello(true)
     this.#updateIdleLinks()
@@ -117,19 +118,20 @@ export class IdleTracker {
   /** Schedules the HELLO that reports this tab as no longer in use. */
   #scheduleUpdate(): void {
     const { clock } = this.#host.options
-    this.#cancel?.()
-    if (this.#after === Infinity) return
-    this.#cancel = clock.wake(this.#usedUntil, () => {
-      this.#cancel = null
+    this.#cancelUpdate?.()
+    if (this.#idleAfter === Infinity) return
+    this.#cancelUpdate = clock.wake(this.#usedUntil, () => {
+      this.#cancelUpdate = null
       this.#update()
-      if (this.#published === 'active') this.#scheduleUpdate()
+      if (this.#publishedActivity === 'active') this.#scheduleUpdate()
     })
   }
 
   /** Reports the peer links whose two tabs are both idle, because those may stay silent for longer. */
   #updateIdleLinks(): void {
     const { options, routes } = this.#host
-    const peers = this.#published === 'resting' ? routes.peers.filter(({ hello }) => hello.activity === 'resting') : []
+    const peers =
+      this.#publishedActivity === 'resting' ? routes.peers.filter(({ hello }) => hello.activity === 'resting') : []
     const tabs = peers.map(({ tab }) => tab)
     if (tabs.length === 0 && this.#idleLinks === 0) return
     this.#idleLinks = tabs.length

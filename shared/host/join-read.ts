@@ -22,14 +22,14 @@ import type { Reads } from './reads.ts'
 /** The newcomer's side. Nothing is resent, because the newcomer's own read is the fallback. */
 export class JoinRead {
   readonly #host: HostContext
-  readonly #changed: () => void
+  readonly #onChange: () => void
   readonly #askedAt = new Map<TabId, Millis>()
   #hasBroadcast = false
   #reply: JoinReadReply | null = null
 
-  constructor(host: HostContext, changed: () => void) {
+  constructor(host: HostContext, onChange: () => void) {
     this.#host = host
-    this.#changed = changed
+    this.#onChange = onChange
   }
 
   /** True once this tab has applied the leader's read index. The log may have come from a follower that was behind. */
@@ -43,9 +43,9 @@ export class JoinRead {
     if (this.#reply !== null || this.#askedAt.size >= LIMITS.roomTabs) return
     const { routes, frames, options } = this.#host
     const [request, now] = [encodeReadRequest({}), options.clock.now()]
-    const early = this.#hasBroadcast ? [] : (options.transport.broadcastEarly?.(request) ?? [])
-    this.#hasBroadcast ||= early.length > 0
-    for (const tab of early) if (!this.#askedAt.has(tab)) this.#askedAt.set(tab, now)
+    const earlyTabs = this.#hasBroadcast ? [] : (options.transport.broadcastEarly?.(request) ?? [])
+    this.#hasBroadcast ||= earlyTabs.length > 0
+    for (const tab of earlyTabs) if (!this.#askedAt.has(tab)) this.#askedAt.set(tab, now)
     for (const { tab } of routes.peers) {
       if (this.#askedAt.has(tab)) continue
       this.#askedAt.set(tab, now)
@@ -55,13 +55,13 @@ export class JoinRead {
 
   handleFrame(tab: TabId, frame: Uint8Array): void {
     const { cluster, frames, options } = this.#host
-    const read = decodeReadReply(frame)
-    if (!read.ok) return frames.count(`read: ${read.error.type}`)
+    const decoded = decodeReadReply(frame)
+    if (!decoded.ok) return frames.count(`read: ${decoded.error.type}`)
     const askedAt = this.#askedAt.get(tab)
-    if (askedAt === undefined || this.#reply !== null || read.value.cluster !== cluster) return
-    this.#reply = read.value
-    options.roomClock?.adjust(read.value.time, Math.max(0, options.clock.now() - askedAt - read.value.heldMs))
-    this.#changed()
+    if (askedAt === undefined || this.#reply !== null || decoded.value.cluster !== cluster) return
+    this.#reply = decoded.value
+    options.roomClock?.adjust(decoded.value.time, Math.max(0, options.clock.now() - askedAt - decoded.value.heldMs))
+    this.#onChange()
   }
 }
 
@@ -102,8 +102,8 @@ export class JoinReadServer {
     if (this.#reads.size >= LIMITS.roomTabs && !this.#evictCompleted()) return
     const read: NewcomerRead = { index: null, askedAt: null }
     this.#reads.set(tab, read)
-    const confirmed = reads.linearizable(() => options.replica.lastApplied)
-    void confirmed.then((index) => {
+    const readIndex = reads.linearizable(() => options.replica.lastApplied)
+    void readIndex.then((index) => {
       read.index = index
       this.#reply(tab, read)
     })

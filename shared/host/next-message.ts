@@ -231,13 +231,13 @@ function inRankOrder(queues: readonly SessionQueue[]): readonly Segment[] {
 
 /** The commands of these queues in the order in which another cluster agreed on them. */
 function inLogOrder(queues: readonly SessionQueue[]): readonly Segment[] {
-  const placed = queues.flatMap((queue) => {
-    let next = Infinity
+  const indexedSegments = queues.flatMap((queue) => {
+    let nextIndex = Infinity
     // A command without an index in the old log goes right before the next one that has one.
-    const places = inOrder(queue)
+    const reversed = inOrder(queue)
       .toReversed()
-      .map((waiting) => [(next = waiting.place ?? next), [queue, [waiting]]] as const)
-    return places.toReversed()
+      .map((waiting) => [(nextIndex = waiting.place ?? nextIndex), [queue, [waiting]]] as const)
+    return reversed.toReversed()
   })
-  return placed.toSorted(([a], [b]) => a - b).map(([, one]) => one)
+  return indexedSegments.toSorted(([a], [b]) => a - b).map(([, segment]) => segment)
 }

@@ -67,16 +67,16 @@ export class NodeRunner {
   #cannotStore = false
   #isStepDue = false
   #isFrozen = false
-  #held: Outgoing[] = []
+  #awaitingSave: Outgoing[] = []
   /**
    * The number of the newest journal record. It differs from the core's save numbers: commit hints are records too, and
    * the core restarts its count at each start.
    */
-  #record: number
+  #lastRecord: number
   #hintedCommit: Index
   #hintedAt: Millis = -Infinity
   #cancelHint: (() => void) | null = null
-  #hinting: Promise<void> | null = null
+  #hintWrite: Promise<void> | null = null
   #cancelWake: (() => void) | null = null
   #wakeAt: Millis = Infinity
   #stopped: Stopped | null = null
@@ -89,7 +89,7 @@ export class NodeRunner {
     this.#journal = journal
     this.#clock = clock
     this.#events = events
-    this.#record = saved.last
+    this.#lastRecord = saved.last
     this.#hintedCommit = saved.commitIndex
     const { term: currentTerm, votedFor, entries, commitIndex, compaction } = saved
     this.#node = start(
@@ -130,19 +130,19 @@ export class NodeRunner {
   }
 
   /** Stops the node permanently. A save in flight may still complete. */
-  stop(why: Stopped): void {
+  stop(stopped: Stopped): void {
     if (this.#stopped !== null) return
     this.#cancelHint?.()
     // Persist the commit index, so that after a reload the page shows agreed edits as agreed, even if no other tab is
     // open.
-    if (why.why === 'left') this.#hint()
-    this.#stopped = why
+    if (stopped.why === 'left') this.#writeHint()
+    this.#stopped = stopped
     this.#inbox = []
-    this.#held = []
+    this.#awaitingSave = []
     this.#cancelWake?.()
     this.#journal.close()
-    this.#events.transition?.({ type: 'stopped', ...this.#self, why: why.why })
-    this.#events.stopped(why)
+    this.#events.transition?.({ type: 'stopped', ...this.#self, why: stopped.why })
+    this.#events.stopped(stopped)
   }
 
   get #self(): { readonly node: NodeId; readonly incarnation: number } {
@@ -175,12 +175,12 @@ export class NodeRunner {
   }
 
   #sendNow(send: readonly Outgoing[]): void {
-    const now: Message[] = []
+    const messages: Message[] = []
     for (const outgoing of send) {
-      if (outgoing.after === null) now.push(outgoing.message)
-      else this.#held.push(outgoing)
+      if (outgoing.after === null) messages.push(outgoing.message)
+      else this.#awaitingSave.push(outgoing)
     }
-    if (now.length > 0) this.#events.send(now)
+    if (messages.length > 0) this.#events.send(messages)
   }
 
   #handleOutput(output: Output): void {
@@ -191,9 +191,9 @@ export class NodeRunner {
     }
     if (output.apply.length > 0) {
       const isAwaited = this.#events.apply(output.apply)
-      this.#applied(output.apply.at(-1)!.index, isAwaited)
+      this.#reportApplied(output.apply.at(-1)!.index, isAwaited)
     }
-    if (output.save === null) this.#hintSoon()
+    if (output.save === null) this.#scheduleHint()
     if (output.refused.length > 0) this.#events.refused(output.refused)
     if (output.answer.length > 0 || output.unanswered.length > 0) this.#events.read(output)
     this.#setTimer(output.wake)
@@ -203,10 +203,10 @@ export class NodeRunner {
    * Reports the applied index to the core, which triggers the next step. If a client is waiting for a result, that step
    * runs in a separate task, so that the client's next edit can share its messages.
    */
-  #applied(index: Index, isAwaited: boolean): void {
-    const applied = { type: 'applied', index } as const
-    if (!isAwaited) return this.deliver([applied])
-    this.#inbox.push(applied)
+  #reportApplied(index: Index, isAwaited: boolean): void {
+    const input = { type: 'applied', index } as const
+    if (!isAwaited) return this.deliver([input])
+    this.#inbox.push(input)
     this.#clock.wake(this.#clock.now(), () => this.deliver([]))
   }
 
@@ -214,21 +214,21 @@ export class NodeRunner {
     this.#cancelHint?.()
     this.#cancelHint = null
     this.#hintedCommit = save.commitIndex
-    if (this.#hinting === null) return this.#write(save)
+    if (this.#hintWrite === null) return this.#write(save)
     // Wait for a commit hint that is being written. If it fails, its number stays free, and a save after that gap would
     // make the journal look damaged.
-    void this.#hinting.then(() => this.#write(save)).catch((error: unknown) => this.stop({ why: 'broken', error }))
+    void this.#hintWrite.then(() => this.#write(save)).catch((error: unknown) => this.stop({ why: 'broken', error }))
   }
 
   #write({ number, ...content }: Save): void {
     if (this.#stopped !== null) return
-    const first = this.#record + 1
+    const first = this.#lastRecord + 1
     const { incarnation, nonce } = this
     const isRewrite = content.compaction !== null
     const records = isRewrite
       ? rewrite({ ...this.#identity, incarnation, nonce, ...content }, first)
       : [encodeRecord(first, { kind: 'save', ...content })]
-    this.#record += records.length
+    this.#lastRecord += records.length
     const write = (): Promise<Result<null, SaveError>> =>
       isRewrite ? this.#journal.compact(first, records) : this.#journal.append(first, records[0]!)
     void this.#append(write).then((error) => {
@@ -246,9 +246,9 @@ export class NodeRunner {
   async #append(write: () => Promise<Result<null, SaveError>>): Promise<SaveError | null> {
     let hasAborted = false
     while (this.#stopped === null) {
-      const saved = await write()
-      if (saved.ok || this.#stopped !== null) break
-      const { error } = saved
+      const result = await write()
+      if (result.ok || this.#stopped !== null) break
+      const { error } = result
       if (error.type === 'collision') return error
       if (error.type === 'aborted') {
         if (hasAborted) return error
@@ -270,8 +270,8 @@ export class NodeRunner {
    */
   #release(number: SaveNumber): void {
     if (this.#stopped !== null) return
-    const due = this.#held.filter(({ after }) => after !== null && after <= number)
-    this.#held = this.#held.filter(({ after }) => after === null || after > number)
+    const due = this.#awaitingSave.filter(({ after }) => after !== null && after <= number)
+    this.#awaitingSave = this.#awaitingSave.filter(({ after }) => after === null || after > number)
     const messages = due.map(({ message }) => message).filter(({ term }) => term >= this.#node.currentTerm)
     this.#events.transition?.({ type: 'saved', ...this.#self, number, sent: messages })
     if (messages.length > 0) this.#events.send(messages)
@@ -279,12 +279,12 @@ export class NodeRunner {
 
   /** True if no write is in flight. Only then does `stop` leave a journal with all that the node has applied. */
   get isSaved(): boolean {
-    return this.#node.saves.inFlight === null && this.#hinting === null
+    return this.#node.saves.inFlight === null && this.#hintWrite === null
   }
 
   /** Writes a due commit hint now, unless a write is in flight. */
   flushHint(): void {
-    this.#hint()
+    this.#writeHint()
   }
 
   /** True while saves are blocked by a full quota or a lost database. */
@@ -296,12 +296,12 @@ export class NodeRunner {
    * If no save follows soon after a commit, stores the commit index alone, so that the page shows after a crash what
    * was agreed.
    */
-  #hintSoon(): void {
+  #scheduleHint(): void {
     if (this.#cancelHint !== null || !this.#isHintDue) return
     const at = Math.max(this.#clock.now() + TIMES.commitHint, this.#hintedAt + TIMES.commitHintPause)
     this.#cancelHint = this.#clock.wake(at, () => {
       this.#cancelHint = null
-      this.#hint()
+      this.#writeHint()
     })
   }
 
@@ -309,23 +309,23 @@ export class NodeRunner {
   get #isHintDue(): boolean {
     const { commitIndex, saves } = this.#node
     return (
-      this.#stopped === null && saves.inFlight === null && this.#hinting === null && commitIndex > this.#hintedCommit
+      this.#stopped === null && saves.inFlight === null && this.#hintWrite === null && commitIndex > this.#hintedCommit
     )
   }
 
   /** Writes a commit hint if one is due. If it fails, its number is used again; only a collision stops the node. */
-  #hint(): void {
+  #writeHint(): void {
     if (!this.#isHintDue) return
     const { commitIndex } = this.#node
     this.#hintedCommit = commitIndex
     this.#hintedAt = this.#clock.now()
-    const record = ++this.#record
+    const record = ++this.#lastRecord
     const bytes = encodeRecord(record, { kind: 'hint', commitIndex })
-    this.#hinting = this.#append(() => this.#journal.append(record, bytes)).then((error) => {
-      this.#hinting = null
+    this.#hintWrite = this.#append(() => this.#journal.append(record, bytes)).then((error) => {
+      this.#hintWrite = null
       if (error?.type === 'collision') this.stop({ why: 'storage', error })
-      else if (error !== null) this.#record--
-      this.#hintSoon()
+      else if (error !== null) this.#lastRecord--
+      this.#scheduleHint()
     })
   }
 

@@ -31,19 +31,19 @@ export function createEmptyNode(disk: Disk, identity: NodeIdentity): Promise<Res
 }
 
 /**
- * Reopens a stored node as a new incarnation. The caller must hold the node's lock. `remembered` is the newest
+ * Reopens a stored node as a new incarnation. The caller must hold the node's lock. `knownIncarnation` is the newest
  * incarnation in the registry.
  */
 export async function reopen(
   disk: Disk,
   node: NodeId,
   nonce: string,
-  remembered: number,
+  knownIncarnation: number,
   termsToSkip?: (saved: Replayed) => number,
 ): Promise<Result<OpenedNode, OpenError<Damage>>> {
   let saved: Replayed | null = null
   const opened = await disk.open(node, (records) => {
-    const started = beginStart(nonce, remembered, termsToSkip)(records)
+    const started = beginStart(nonce, knownIncarnation, termsToSkip)(records)
     if (started.ok) saved = started.value.state
     return started
   })

@@ -86,7 +86,7 @@ export interface HostEvents {
   stopped(node: NodeId, stopped: Stopped): void
   /** See RunnerEvents. */
   readonly waits?: ((node: NodeId, why: 'full' | 'lost' | null) => void) | undefined
-  /** Every transition of every node hosted here, within its turn. Must not call back. */
+  /** Every transition of every node hosted here, within its step. Must not call back. */
   readonly transition?: ((transition: Transition) => void) | undefined
 }
 

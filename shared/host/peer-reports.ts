@@ -31,7 +31,7 @@ export class Reports {
   readonly #onReport: () => void
   readonly #reports = new Map<TabId, readonly NodeReport[]>()
   /** The last report sent to each connected tab. */
-  readonly #sent = new Map<TabId, SentReport>()
+  readonly #lastSent = new Map<TabId, SentReport>()
   #isDue = false
   /** Cancels the timer that delays reporting a lost leader. Null if it is not running. */
   #cancelDelay: (() => void) | null = null
@@ -48,15 +48,15 @@ export class Reports {
 
   /** Handles a report frame. Malformed frames and those of another cluster are counted and dropped. */
   handleFrame(tab: TabId, bytes: Uint8Array): void {
-    const read = decodeReport(bytes)
-    if (read.ok && read.value.cluster === this.#host.cluster) this.#reports.set(tab, read.value.nodes)
+    const decoded = decodeReport(bytes)
+    if (decoded.ok && decoded.value.cluster === this.#host.cluster) this.#reports.set(tab, decoded.value.nodes)
     else this.#host.frames.count('report')
     this.#onReport()
   }
 
   down(tab: TabId): void {
     this.#reports.delete(tab)
-    this.#sent.delete(tab)
+    this.#lastSent.delete(tab)
   }
 
   /**
@@ -64,7 +64,7 @@ export class Reports {
    * for it.
    */
   resendTo(tab: TabId): void {
-    this.#sent.delete(tab)
+    this.#lastSent.delete(tab)
     if (this.#isLarge) this.schedule()
     else this.#broadcast()
   }
@@ -113,9 +113,9 @@ export class Reports {
     const current = { whole: JSON.stringify(nodes), gist: nodes.map(summaryOf).join() }
     const report = encodeReport({ cluster, nodes })
     for (const { tab } of routes.peers) {
-      const needed = isSummaryEnough && trace?.isWatchedBy(tab) !== true ? 'gist' : 'whole'
-      if (this.#sent.get(tab)?.[needed] === current[needed]) continue
-      this.#sent.set(tab, current)
+      const detail = isSummaryEnough && trace?.isWatchedBy(tab) !== true ? 'gist' : 'whole'
+      if (this.#lastSent.get(tab)?.[detail] === current[detail]) continue
+      this.#lastSent.set(tab, current)
       frames.send(tab, report)
     }
   }

@@ -23,7 +23,7 @@ interface ReadRequest {
  * Read ids are unique across a node's incarnations, so a late reply to an earlier incarnation cannot match a current
  * request.
  */
-const IDS_PER_START = 2 ** 28
+const IDS_PER_INCARNATION = 2 ** 28
 
 export class Reads {
   readonly #clock: Clock
@@ -33,7 +33,7 @@ export class Reads {
   #requestCount = 0
   #sentTo: string | null = null
   #sentAt: Millis = -Infinity
-  #heldUntil: Millis = -Infinity
+  #backoffUntil: Millis = -Infinity
   #cancelWake: (() => void) | null = null
 
   constructor(clock: Clock, lastApplied: () => number) {
@@ -57,20 +57,20 @@ export class Reads {
     const now = this.#clock.now()
     const leader = leaderOf(reader.node)
     if (this.#unbatched.length > 0) {
-      this.#requests.set(reader.incarnation * IDS_PER_START + ++this.#requestCount, {
+      this.#requests.set(reader.incarnation * IDS_PER_INCARNATION + ++this.#requestCount, {
         isSent: false,
         answered: this.#unbatched,
       })
       this.#unbatched = []
     }
     if (leader === null) return
-    const to = `${leader} ${reader.node.currentTerm}`
-    if (to !== this.#sentTo || now >= this.#sentAt + TIMES.resend) this.resend()
-    if (now < this.#heldUntil) return this.#scheduleRetry(reader, this.#heldUntil)
+    const target = `${leader} ${reader.node.currentTerm}`
+    if (target !== this.#sentTo || now >= this.#sentAt + TIMES.resend) this.resend()
+    if (now < this.#backoffUntil) return this.#scheduleRetry(reader, this.#backoffUntil)
     const due = [...this.#requests].filter(([, { isSent }]) => !isSent)
     for (const [, request] of due) request.isSent = true
     if (due.length > 0) {
-      this.#sentTo = to
+      this.#sentTo = target
       this.#sentAt = now
       reader.deliver(due.map(([id]) => ({ type: 'read', id })))
     }
@@ -80,7 +80,7 @@ export class Reads {
   /** Marks all requests as unsent, for example after reconnecting. */
   resend(): void {
     for (const request of this.#requests.values()) request.isSent = false
-    this.#heldUntil = -Infinity
+    this.#backoffUntil = -Infinity
   }
 
   /** Handles the read results in the output of a step. */
@@ -88,16 +88,16 @@ export class Reads {
     for (const { id, index } of answer) {
       // A stopped replica never reaches the read index, so it must not answer.
       if (index > this.#lastApplied()) continue
-      const answered = this.#requests.get(id)?.answered ?? []
+      const callbacks = this.#requests.get(id)?.answered ?? []
       this.#requests.delete(id)
-      for (const settle of answered) settle()
+      for (const settle of callbacks) settle()
     }
     for (const id of unanswered) {
       const request = this.#requests.get(id)
       if (request === undefined) continue
       request.isSent = false
       // The node is no longer the leader, or is transferring leadership. Wait briefly for the next leader.
-      this.#heldUntil = this.#clock.now() + TIMES.heartbeat
+      this.#backoffUntil = this.#clock.now() + TIMES.heartbeat
     }
   }
 

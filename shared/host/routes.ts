@@ -27,9 +27,9 @@ interface SeenNode {
 
 export class Routes {
   readonly #peers = new Map<TabId, PeerTab>()
-  readonly #seen = new Map<NodeId, SeenNode>()
+  readonly #nodes = new Map<NodeId, SeenNode>()
   /** The latest incarnation of each node started in this tab. */
-  readonly #started = new Map<NodeId, number>()
+  readonly #localIncarnations = new Map<NodeId, number>()
   readonly #people = new Map<NodeId, Hello['person']>()
 
   /** The connected tabs. */
@@ -43,7 +43,7 @@ export class Routes {
 
   /** The tab to which messages for a node are sent. Null if no connected tab hosts it. */
   tabOf(node: NodeId): TabId | null {
-    return this.#seen.get(node)?.tab ?? null
+    return this.#nodes.get(node)?.tab ?? null
   }
 
   /** The person whose tab hosted a node last. Null if it was never connected. */
@@ -66,9 +66,9 @@ export class Routes {
       const tab = this.tabOf(message.to)
       if (tab === null) continue
       const readable = this.readable(message, tab)
-      const waiting = byTab.get(tab)
-      if (waiting === undefined) byTab.set(tab, [readable])
-      else waiting.push(readable)
+      const group = byTab.get(tab)
+      if (group === undefined) byTab.set(tab, [readable])
+      else group.push(readable)
     }
     return byTab
   }
@@ -86,7 +86,9 @@ export class Routes {
   /** The addresses that a message from this tab can have: from one of its nodes to one that was started here. */
   addressesFrom(tab: TabId, cluster: ClusterId | null): readonly Address[] {
     if (cluster === null) return []
-    return this.hostedBy(tab).flatMap((from) => [...this.#started.keys()].map((to): Address => [cluster, from, to]))
+    return this.hostedBy(tab).flatMap((from) =>
+      [...this.#localIncarnations.keys()].map((to): Address => [cluster, from, to]),
+    )
   }
 
   /** True if this HELLO shows that the tab has switched clusters, which means that its previous nodes have stopped. */
@@ -96,7 +98,7 @@ export class Routes {
   }
 
   incarnationOf(node: NodeId): number {
-    return this.#seen.get(node)?.incarnation ?? 0
+    return this.#nodes.get(node)?.incarnation ?? 0
   }
 
   /**
@@ -104,13 +106,13 @@ export class Routes {
    * cloned or restored.
    */
   startedAs(node: NodeId): number {
-    return this.#started.get(node) ?? 0
+    return this.#localIncarnations.get(node) ?? 0
   }
 
   /** Records a node that this tab hosts, so that clones of it in other tabs are detected. */
   own(hosted: HostedNode): void {
-    this.#started.set(hosted.node, hosted.incarnation)
-    this.#seen.set(hosted.node, { incarnation: hosted.incarnation, nonce: hosted.nonce, tab: null })
+    this.#localIncarnations.set(hosted.node, hosted.incarnation)
+    this.#nodes.set(hosted.node, { incarnation: hosted.incarnation, nonce: hosted.nonce, tab: null })
   }
 
   /**
@@ -126,7 +128,7 @@ export class Routes {
     for (const hosted of hello.hosted) {
       const { node, incarnation, nonce } = hosted
       this.#people.set(node, hello.person)
-      if (!this.#isClone(hosted)) this.#seen.set(node, { incarnation, nonce, tab })
+      if (!this.#isClone(hosted)) this.#nodes.set(node, { incarnation, nonce, tab })
     }
     return this.clonesOf(tab)
   }
@@ -134,7 +136,7 @@ export class Routes {
   /** The nodes that a tab claims to host but that are known to be clones. */
   clonesOf(tab: TabId): readonly NodeId[] {
     const hosted = this.#peers.get(tab)?.hello.hosted ?? []
-    return hosted.filter((one) => this.#isClone(one)).map(({ node }) => node)
+    return hosted.filter((hostedNode) => this.#isClone(hostedNode)).map(({ node }) => node)
   }
 
   /** Removes a disconnected tab. The incarnations of its nodes are remembered. */
@@ -144,15 +146,15 @@ export class Routes {
   }
 
   #isClone({ node, incarnation, nonce }: HostedNode): boolean {
-    const seen = this.#seen.get(node)
+    const route = this.#nodes.get(node)
     return (
-      seen !== undefined &&
-      (incarnation < seen.incarnation || (incarnation === seen.incarnation && nonce !== seen.nonce))
+      route !== undefined &&
+      (incarnation < route.incarnation || (incarnation === route.incarnation && nonce !== route.nonce))
     )
   }
 
   #release(tab: TabId): void {
-    for (const [node, seen] of this.#seen) if (seen.tab === tab) this.#seen.set(node, { ...seen, tab: null })
+    for (const [node, route] of this.#nodes) if (route.tab === tab) this.#nodes.set(node, { ...route, tab: null })
   }
 }
 

@@ -89,17 +89,17 @@ export function mergeCommands(
   since: Millis,
   before: SessionQueue | undefined,
 ): ReadonlyMap<number, WaitingCommand> {
-  const all = new Map<number, WaitingCommand>()
+  const merged = new Map<number, WaitingCommand>()
   for (const { seq, command, place } of commands) {
-    all.set(seq, { session, seq, bytes: command, since, sent: false, settle: null, place })
+    merged.set(seq, { session, seq, bytes: command, since, sent: false, settle: null, place })
   }
-  if (before === undefined) return all
+  if (before === undefined) return merged
   const finals = new Map(commands.filter(({ isFinal }) => isFinal === true).map(({ seq, command }) => [seq, command]))
-  for (const one of inOrder(before)) {
-    const [bytes, place] = [finals.get(one.seq) ?? one.bytes, all.get(one.seq)?.place ?? one.place]
-    all.set(one.seq, { ...one, bytes, sent: false, place })
+  for (const waiting of inOrder(before)) {
+    const [bytes, place] = [finals.get(waiting.seq) ?? waiting.bytes, merged.get(waiting.seq)?.place ?? waiting.place]
+    merged.set(waiting.seq, { ...waiting, bytes, sent: false, place })
   }
-  return new Map([...all].toSorted(([a], [b]) => a - b))
+  return new Map([...merged].toSorted(([a], [b]) => a - b))
 }
 
 /** True if the queue has commands that were agreed in another cluster, and run again in their order there. */

@@ -102,11 +102,11 @@ export class StateFetcher {
       return
     }
     if (this.#transfer !== null) this.#refuse(this.#transfer.from, 'no answer')
-    const from = now < this.#pausedUntil ? null : this.#newest(main, now)
-    if (from === null) return
+    const sender = now < this.#pausedUntil ? null : this.#pickSender(main, now)
+    if (sender === null) return
     this.#transfer = {
-      from: from.tab,
-      isForDisplay: !sendsSnapshots(from),
+      from: sender.tab,
+      isForDisplay: !sendsSnapshots(sender),
       progressAt: now,
       of: null,
       pieces: [],
@@ -117,17 +117,17 @@ export class StateFetcher {
 
   /** Handles a lend frame, which carries one chunk. */
   handleFrame(tab: TabId, frame: Uint8Array): void {
-    const read = decodeLend(frame)
-    if (!read.ok) return this.#refuse(tab, read.error.type)
-    return read.value.cluster === this.#host.cluster
-      ? this.#handleChunk(tab, read.value)
+    const decoded = decodeLend(frame)
+    if (!decoded.ok) return this.#refuse(tab, decoded.error.type)
+    return decoded.value.cluster === this.#host.cluster
+      ? this.#handleChunk(tab, decoded.value)
       : this.#refuse(tab, 'another cluster')
   }
 
   get #leaderWait(): Millis {
     const { routes, cluster } = this.#host
-    const isLed = routes.peers.some(({ hello }) => hello.cluster === cluster && hello.led === true)
-    return isLed ? DISTANT_LEADER_WAIT : LEADER_WAIT
+    const hasLeader = routes.peers.some(({ hello }) => hello.cluster === cluster && hello.led === true)
+    return hasLeader ? DISTANT_LEADER_WAIT : LEADER_WAIT
   }
 
   /** On a slow network a chunk takes longer than the timeout. */
@@ -140,17 +140,17 @@ export class StateFetcher {
   /**
    * The connected tab with the newest state. Null if none is newer than this tab's. Prefers a state that can be stored.
    */
-  #newest(main: RaftNode, now: Millis): PeerTab | null {
+  #pickSender(main: RaftNode, now: Millis): PeerTab | null {
     const { routes, reports, cluster } = this.#host
     // The first report is that of the main node, whose log the tab applies.
     const indexOf = ({ tab }: PeerTab): Index => reports.of(tab)[0]?.commitIndex ?? 0
     const lenders = routes.peers.filter(
       ({ tab, hello }) => hello.cluster === cluster && now >= (this.#backoffUntil.get(tab) ?? 0),
     )
-    const newest = (some: readonly PeerTab[], than: Index): PeerTab | null =>
-      some.filter((one) => indexOf(one) > than).toSorted((a, b) => indexOf(b) - indexOf(a))[0] ?? null
-    const copy = newest(lenders.filter(sendsSnapshots), main.commitIndex)
-    return copy ?? (main.log.lastIndex > 0 ? null : newest(lenders, this.#lent?.index ?? 0))
+    const newest = (peers: readonly PeerTab[], aboveIndex: Index): PeerTab | null =>
+      peers.filter((peer) => indexOf(peer) > aboveIndex).toSorted((a, b) => indexOf(b) - indexOf(a))[0] ?? null
+    const snapshotSender = newest(lenders.filter(sendsSnapshots), main.commitIndex)
+    return snapshotSender ?? (main.log.lastIndex > 0 ? null : newest(lenders, this.#lent?.index ?? 0))
   }
 
   #requestChunk({ from, isForDisplay, of }: Transfer, offset: number): void {
@@ -176,12 +176,12 @@ export class StateFetcher {
     return transfer.length < lend.size ? this.#requestChunk(transfer, transfer.length) : this.#complete(transfer, lend)
   }
 
-  #complete({ from, pieces, length }: Transfer, { index, hash, voters, covered }: Lend): void {
+  #complete({ from, pieces: chunks, length }: Transfer, { index, hash, voters, covered }: Lend): void {
     const bytes = new Uint8Array(length)
-    let at = 0
-    for (const chunk of pieces) {
-      bytes.set(chunk, at)
-      at += chunk.length
+    let offset = 0
+    for (const chunk of chunks) {
+      bytes.set(chunk, offset)
+      offset += chunk.length
     }
     if (hashOf(bytes) !== hash) return this.#refuse(from, 'hash')
     this.#voters = voters
@@ -191,9 +191,9 @@ export class StateFetcher {
     this.#pausedUntil = this.#host.options.clock.now() + PAUSE + length * PAUSE_PER_BYTE
   }
 
-  #refuse(tab: TabId, why: string): void {
+  #refuse(tab: TabId, reason: string): void {
     const { frames, options } = this.#host
-    frames.count(`lent: ${why}`)
+    frames.count(`lent: ${reason}`)
     if (this.#transfer?.from !== tab) return
     this.#transfer = null
     this.#backoffUntil.set(tab, options.clock.now() + BACKOFF)
@@ -222,10 +222,10 @@ export class StateSender {
   /** Handles a borrow frame, which requests one chunk. */
   handleFrame(tab: TabId, frame: Uint8Array): void {
     const { cluster, frames } = this.#host
-    const read = decodeBorrow(frame)
-    if (!read.ok) frames.count(`lent: ${read.error.type}`)
-    else if (read.value.cluster !== cluster) frames.count('lent: another cluster')
-    else this.#lend(tab, read.value)
+    const decoded = decodeBorrow(frame)
+    if (!decoded.ok) frames.count(`lent: ${decoded.error.type}`)
+    else if (decoded.value.cluster !== cluster) frames.count('lent: another cluster')
+    else this.#lend(tab, decoded.value)
   }
 
   #lend(tab: TabId, { cluster, index, offset, isForDisplay }: Borrow): void {
@@ -238,8 +238,8 @@ export class StateSender {
     const state = main === null ? null : this.#stateFor(main, index)
     if (main === null || state === null) return frames.count('lent: nothing to lend')
     // If the requested state is no longer cached, send the newest one from its beginning.
-    const from = state.index === index && offset < state.bytes.length ? offset : 0
-    const bytes = state.bytes.subarray(from, from + LIMITS.chunkBytes)
+    const start = state.index === index && offset < state.bytes.length ? offset : 0
+    const bytes = state.bytes.subarray(start, start + LIMITS.chunkBytes)
     const voters = configurationOf(main).voters.map(({ node }) => ({ node, person: routes.personOf(node) }))
     const { term, time, configuration } = state
     const covered = isForDisplay ? null : { term, time, configuration }
@@ -250,7 +250,7 @@ export class StateSender {
         index: state.index,
         size: state.bytes.length,
         hash: state.hash,
-        offset: from,
+        offset: start,
         bytes,
         voters,
         covered,
@@ -272,9 +272,9 @@ export class StateSender {
   #mayServe(tab: TabId): boolean {
     const now = this.#host.options.clock.now()
     if (now - this.#served.since >= 1_000) this.#served = { since: now, pieces: new Map() }
-    const pieces = (this.#served.pieces.get(tab) ?? 0) + 1
-    this.#served.pieces.set(tab, pieces)
-    return pieces <= CHUNKS_PER_SECOND
+    const chunkCount = (this.#served.pieces.get(tab) ?? 0) + 1
+    this.#served.pieces.set(tab, chunkCount)
+    return chunkCount <= CHUNKS_PER_SECOND
   }
 
   /** The cached state while a transfer is in progress, otherwise the newest. */
@@ -293,7 +293,7 @@ export class StateSender {
 export function appliedSnapshot({ log, configurations }: RaftNode, replica: HostedReplica<unknown>): Snapshot | null {
   const index = replica.lastApplied
   const last = index === log.base.index ? log.base : log.at(index)
-  const configuration = configurations.findLast((placed) => placed.index <= index)
+  const configuration = configurations.findLast((entry) => entry.index <= index)
   if (index === 0 || last === null || configuration === undefined) return null
   const bytes = replica.snapshot()
   return bytes && { index, term: last.term, time: last.time, configuration, bytes, hash: hashOf(bytes) }

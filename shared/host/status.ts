@@ -88,7 +88,7 @@ export function statusOf(host: Host): Status {
   const { main, hosted, routes, signaling, frames, elections } = host
   const { tab, replica, proposals } = host.options
   const peers = routes.peers.map(({ tab: peer, hello }) => ({ tab: peer, nodes: hello.hosted.map(({ node }) => node) }))
-  const inForce = main === null ? null : configurationOf(main)
+  const configuration = main === null ? null : configurationOf(main)
   const role = main?.role.name ?? 'follower'
   return {
     tab,
@@ -96,8 +96,8 @@ export function statusOf(host: Host): Status {
     role: role === 'pre-candidate' ? 'follower' : role,
     term: main?.currentTerm ?? 0,
     leader: main === null ? null : leaderOf(main),
-    voters: inForce?.voters.map(({ node }) => node) ?? [],
-    learners: inForce?.learners.map(({ node }) => node) ?? [],
+    voters: configuration?.voters.map(({ node }) => node) ?? [],
+    learners: configuration?.learners.map(({ node }) => node) ?? [],
     members: main === null ? [] : membersOf(main),
     snapshotIndex: main?.snapshot?.index ?? 0,
     firstIndex: (main?.log.base.index ?? 0) + 1,
@@ -107,8 +107,8 @@ export function statusOf(host: Host): Status {
     hosted: hosted.map(({ id }) => id),
     peers,
     majority:
-      inForce !== null &&
-      isQuorum(inForce, (voter) => hosted.some(({ id }) => id === voter) || routes.tabOf(voter) !== null),
+      configuration !== null &&
+      isQuorum(configuration, (voter) => hosted.some(({ id }) => id === voter) || routes.tabOf(voter) !== null),
     signaling,
     pending: proposals.count,
     bytes: frames.bytes,
@@ -121,8 +121,8 @@ export function statusOf(host: Host): Status {
 function membersOf(main: RaftNode): readonly MemberStatus[] {
   const { voters, learners } = configurationOf(main)
   const statusOfMember = (node: NodeId, voter: boolean): MemberStatus => {
-    const known = main.role.name === 'leader' ? main.role.progress.get(node) : undefined
-    return { node, voter, progress: known === undefined ? null : progressOf(known) }
+    const progress = main.role.name === 'leader' ? main.role.progress.get(node) : undefined
+    return { node, voter, progress: progress === undefined ? null : progressOf(progress) }
   }
   return [
     ...voters.map(({ node }) => statusOfMember(node, true)),

@@ -4,8 +4,8 @@ import type { Clock, Millis } from './ports.ts'
 /** The interval of every timer while the tab is idle. */
 const IDLE_INTERVAL_MS: Millis = 5_000
 
-/** `late`: how long after its due time the timer fired, for example in a suspended or throttled page. */
-type OnTick = (late: Millis) => void
+/** `lag`: how long after its due time the timer fired, for example in a suspended or throttled page. */
+type OnTick = (lag: Millis) => void
 
 interface Tick {
   readonly every: Millis
@@ -27,8 +27,8 @@ export class Ticks {
   }
 
   /** Calls `run` at this interval, first after one interval. Returns a function that cancels the timer. */
-  every(every: Millis, run: OnTick): () => void {
-    const tick: Tick = { every, run, cancel: () => {} }
+  every(interval: Millis, run: OnTick): () => void {
+    const tick: Tick = { every: interval, run, cancel: () => {} }
     this.#ticks.add(tick)
     this.#schedule(tick)
     return () => {

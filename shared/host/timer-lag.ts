@@ -15,17 +15,17 @@ export const STAYS_LATE: Millis = 30_000
 export class TimerLag {
   /** The lag above which a timer is late: one heartbeat interval, which is longer in a large cluster (E31). */
   tolerance: Millis = TIMES.heartbeat
-  readonly #changed: () => void
+  readonly #onChange: () => void
   /** The lag of the most recent timers. */
   #samples: readonly Millis[] = []
   #lateUntil: Millis = -Infinity
   #isLate = false
 
-  constructor(clock: Pick<Clock, 'now'>, ticks: Ticks, changed: () => void) {
-    this.#changed = changed
+  constructor(clock: Pick<Clock, 'now'>, ticks: Ticks, onChange: () => void) {
+    this.#onChange = onChange
     // Ignore lag in idle mode: a device that saves power delays timers, which does not predict their lag when it is in
     // use.
-    ticks.every(SAMPLE_INTERVAL, (late) => this.#addSample(clock.now(), ticks.isIdle ? 0 : late))
+    ticks.every(SAMPLE_INTERVAL, (lag) => this.#addSample(clock.now(), ticks.isIdle ? 0 : lag))
   }
 
   get isLate(): boolean {
@@ -33,13 +33,13 @@ export class TimerLag {
   }
 
   /** The tab is late if more than half of the samples exceed the tolerance, so a single long stall does not count. */
-  #addSample(now: Millis, lateness: Millis): void {
-    this.#samples = [...this.#samples.slice(1 - SAMPLES), lateness]
-    const late = this.#samples.filter((sample) => sample > this.tolerance).length
-    if (late > SAMPLES / 2) this.#lateUntil = now + STAYS_LATE
+  #addSample(now: Millis, lag: Millis): void {
+    this.#samples = [...this.#samples.slice(1 - SAMPLES), lag]
+    const lateCount = this.#samples.filter((sample) => sample > this.tolerance).length
+    if (lateCount > SAMPLES / 2) this.#lateUntil = now + STAYS_LATE
     const isLate = now < this.#lateUntil
     if (isLate === this.#isLate) return
     this.#isLate = isLate
-    this.#changed()
+    this.#onChange()
   }
 }

@@ -76,7 +76,7 @@ export class TracePublisher {
     const { cluster, options } = this.#host
     this.#flush()
     this.#ownPanel = panel
-    if (cluster !== null) for (const seen of this.#pastElections()) panel(options.tab, { cluster, ...seen })
+    if (cluster !== null) for (const batch of this.#pastElections()) panel(options.tab, { cluster, ...batch })
     this.#restartStream()
     this.#flush()
     return () => {
@@ -85,10 +85,10 @@ export class TracePublisher {
   }
 
   receive(tab: TabId, kind: 'watch' | 'seen', bytes: Uint8Array): void {
-    const read = kind === 'watch' ? decodeWatch(bytes) : decodeSeen(bytes)
-    if (!read.ok || read.value.cluster !== this.#host.cluster) return this.#host.frames.count(kind)
-    if ('looking' in read.value) this.#subscribe(tab, read.value.looking)
-    else this.#ownPanel?.(tab, read.value)
+    const decoded = kind === 'watch' ? decodeWatch(bytes) : decodeSeen(bytes)
+    if (!decoded.ok || decoded.value.cluster !== this.#host.cluster) return this.#host.frames.count(kind)
+    if ('looking' in decoded.value) this.#subscribe(tab, decoded.value.looking)
+    else this.#ownPanel?.(tab, decoded.value)
   }
 
   /** True if that tab has its cluster panel open. */
@@ -96,15 +96,19 @@ export class TracePublisher {
     return this.#watchers.has(tab)
   }
 
-  #subscribe(tab: TabId, looking: number): void {
-    const known = this.#watchers.get(tab)
-    if (known?.looking === looking) {
-      known.flushes = 0
+  #subscribe(tab: TabId, subscriptionId: number): void {
+    const watcher = this.#watchers.get(tab)
+    if (watcher?.looking === subscriptionId) {
+      watcher.flushes = 0
       return
     }
-    if (known === undefined && this.#watchers.size >= WATCHERS_MAX) return
+    if (watcher === undefined && this.#watchers.size >= WATCHERS_MAX) return
     this.#flush()
-    this.#watchers.set(tab, { looking, flushes: 0, past: this.#pastElections().flatMap((seen) => this.#frames(seen)) })
+    this.#watchers.set(tab, {
+      looking: subscriptionId,
+      flushes: 0,
+      past: this.#pastElections().flatMap((batch) => this.#frames(batch)),
+    })
     this.#host.reports.schedule()
     this.#restartStream()
   }
@@ -137,13 +141,13 @@ export class TracePublisher {
   #flush(): void {
     const { cluster, options, frames } = this.#host
     if (cluster === null || (this.#watchers.size === 0 && this.#ownPanel === null)) return
-    let seen = this.#take(options.clock.now())
-    let encoded = this.#watchers.size === 0 ? [] : this.#frames(seen)
+    let batch = this.#take(options.clock.now())
+    let encoded = this.#watchers.size === 0 ? [] : this.#frames(batch)
     if (encoded.length > 1) {
-      seen = { ...seen, of: 'merged', events: this.#fullState() }
-      encoded = this.#frames(seen)
+      batch = { ...batch, of: 'merged', events: this.#fullState() }
+      encoded = this.#frames(batch)
     }
-    this.#ownPanel?.(options.tab, { cluster, ...seen })
+    this.#ownPanel?.(options.tab, { cluster, ...batch })
     for (const [tab, watcher] of this.#watchers) {
       for (const frame of encoded) frames.send(tab, frame)
       const [next, ...later] = watcher.past
@@ -162,12 +166,12 @@ export class TracePublisher {
   }
 
   /** Halves the events recursively until each part fits in a frame. */
-  #frames(seen: EventBatch): readonly Uint8Array[] {
-    const { events } = seen
-    const frame = encodeSeen({ cluster: this.#host.cluster!, ...seen })
+  #frames(batch: EventBatch): readonly Uint8Array[] {
+    const { events } = batch
+    const frame = encodeSeen({ cluster: this.#host.cluster!, ...batch })
     if (frame.length <= LIMITS.frameBytes || events.length < 2) return [frame]
     const half = events.length >> 1
-    return [events.slice(0, half), events.slice(half)].flatMap((some) => this.#frames({ ...seen, events: some }))
+    return [events.slice(0, half), events.slice(half)].flatMap((part) => this.#frames({ ...batch, events: part }))
   }
 }
 

@@ -70,27 +70,27 @@ export class Recorder {
   ): readonly Event[] {
     const commands = inputs.flatMap((input) => (input.type === 'proposal' ? input.commands : []))
     const submitted = commands.flatMap((command) => this.recordCommand(node, command, at))
-    const said = output.send.flatMap((outgoing) => (outgoing.after === null ? [outgoing.message] : []))
-    const heard = inputs.flatMap(messageIn)
+    const sent = output.send.flatMap((outgoing) => (outgoing.after === null ? [outgoing.message] : []))
+    const received = inputs.flatMap(messageIn)
     if (!this.#recorded.has(node)) {
-      return [...submitted, ...this.recordState([after], at), ...stepEvents(node, at, heard, said)]
+      return [...submitted, ...this.recordState([after], at), ...stepEvents(node, at, received, sent)]
     }
-    const { now, isLogAnew } = changesOf(before, after, this.#label)
+    const { now: changes, isLogAnew } = changesOf(before, after, this.#label)
     const cleared = isLogAnew ? stepEvents(node, at, [], [], { log: NO_LOG }) : []
-    return [...submitted, ...cleared, ...stepEvents(node, at, heard, said, now)]
+    return [...submitted, ...cleared, ...stepEvents(node, at, received, sent, changes)]
   }
 }
 
-/** Converts an event to a clock that is ahead by `by`, rounded to a microsecond. */
-export function shifted(event: Event, by: Millis): Event {
-  const at = toMicrosecond(event.at + by)
-  return event.is === 'turn' ? { ...event, at, now: atClock(event.now, by) } : { ...event, at }
+/** Converts an event to a clock that is ahead by `offset`, rounded to a microsecond. */
+export function shifted(event: Event, offset: Millis): Event {
+  const at = toMicrosecond(event.at + offset)
+  return event.is === 'turn' ? { ...event, at, now: atClock(event.now, offset) } : { ...event, at }
 }
 
-/** Converts a node view to a clock that is ahead by `by`. */
-export function atClock<T extends Partial<NodeView>>(view: T, by: Millis): T {
+/** Converts a node view to a clock that is ahead by `offset`. */
+export function atClock<T extends Partial<NodeView>>(view: T, offset: Millis): T {
   const { deadline } = view
-  return typeof deadline === 'number' ? { ...view, deadline: toMicrosecond(deadline + by) } : view
+  return typeof deadline === 'number' ? { ...view, deadline: toMicrosecond(deadline + offset) } : view
 }
 
 function toMicrosecond(time: Millis): Millis {
@@ -107,11 +107,11 @@ function messageIn(input: Input): readonly Message[] {
 function stepEvents(
   node: NodeId,
   at: Millis,
-  heard: readonly Message[],
-  said: readonly Message[],
-  now: Extract<Event, { is: 'turn' }>['now'] = {},
+  received: readonly Message[],
+  sent: readonly Message[],
+  changes: Extract<Event, { is: 'turn' }>['now'] = {},
 ): readonly Event[] {
-  if (heard.length === 0 && said.length === 0 && Object.keys(now).length === 0) return []
+  if (received.length === 0 && sent.length === 0 && Object.keys(changes).length === 0) return []
   const summarize = (messages: readonly Message[]): readonly MessageSummary[] => messages.map(summarizeMessage)
-  return [{ at, is: 'turn', node, heard: summarize(heard), said: summarize(said), now }]
+  return [{ at, is: 'turn', node, heard: summarize(received), said: summarize(sent), now: changes }]
 }

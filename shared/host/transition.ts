@@ -60,10 +60,10 @@ export function plainTransition(transition: Transition): PlainTransition {
   if (transition.type !== 'started' && transition.type !== 'stepped') return plain(transition)
   const { log } = transition.after
   const from = transition.type === 'started' ? log.base.index + 1 : log.divergence(transition.before.log)
-  const changed = { from, entries: plain(log.slice(from)) }
-  if (transition.type === 'started') return { ...plain(transition), log: changed }
+  const logChange = { from, entries: plain(log.slice(from)) }
+  if (transition.type === 'started') return { ...plain(transition), log: logChange }
   const { before: _, ...rest } = transition
-  return { ...plain(rest), log: changed }
+  return { ...plain(rest), log: logChange }
 }
 
 /** The entries that this step added to the log. They may have replaced others. */
@@ -87,7 +87,7 @@ function plainOf(value: unknown): unknown {
   if (value instanceof Map || value instanceof Set || Array.isArray(value)) {
     return Array.from(value as Iterable<unknown>, plainOf)
   }
-  const found: Record<string, unknown> = {}
-  for (const [key, of] of Object.entries(value)) found[key] = plainOf(of)
-  return found
+  const result: Record<string, unknown> = {}
+  for (const [key, field] of Object.entries(value)) result[key] = plainOf(field)
+  return result
 }

@@ -191,8 +191,8 @@ export function laterFields(type: Command['type']): Readonly<Record<string, numb
 export function itemsOf(command: Command): readonly ItemId[] {
   const after = 'after' in command && command.after !== null && command.after !== END ? [command.after] : []
   const section = 'section' in command && typeof command.section === 'string' ? [command.section] : []
-  const others = [...after, ...section, ...(command.if ?? []).map(({ id }) => id)]
-  return 'id' in command ? [command.id, ...others] : others
+  const referencedIds = [...after, ...section, ...(command.if ?? []).map(({ id }) => id)]
+  return 'id' in command ? [command.id, ...referencedIds] : referencedIds
 }
 
 /**
@@ -200,8 +200,8 @@ export function itemsOf(command: Command): readonly ItemId[] {
  * without them.
  */
 export function levelOf(command: Command): number {
-  const later = laterFields(command.type)
-  return Object.keys(command).some((field) => later[field] === SECTION_LEVEL)
+  const fieldLevels = laterFields(command.type)
+  return Object.keys(command).some((field) => fieldLevels[field] === SECTION_LEVEL)
     ? SECTION_LEVEL
     : COMMANDS[command.type].since
 }
@@ -212,8 +212,8 @@ export function levelOf(command: Command): number {
  */
 export function forLevel(level: number, command: Command): Command {
   if (levelOf(command) === SECTION_LEVEL) return command
-  const later = laterFields(command.type)
-  const fields = Object.entries(command).filter(([field]) => field === 'if' || (later[field] ?? 0) <= level)
+  const fieldLevels = laterFields(command.type)
+  const fields = Object.entries(command).filter(([field]) => field === 'if' || (fieldLevels[field] ?? 0) <= level)
   return Object.fromEntries(fields) as unknown as Command
 }
 

@@ -46,7 +46,7 @@ export const AUTHORS_MAX = 16
 const ID_MAX = 700
 /** Restoring an item takes three commands. */
 const USE_MAX = 3
-const WHAT: readonly unknown[] = ['name', ...ITEM_PROPERTIES] satisfies readonly Conflict['what'][]
+const PROPERTIES: readonly unknown[] = ['name', ...ITEM_PROPERTIES] satisfies readonly Conflict['what'][]
 
 export class Conflicts {
   #open = new Map<string, RecordedConflict>()
@@ -71,14 +71,14 @@ export class Conflicts {
   }
 
   /** A copy with these records merged in. Null if the open conflicts would exceed the limits. */
-  merged(all: readonly ConflictRecords[]): Conflicts | null {
+  merged(records: readonly ConflictRecords[]): Conflicts | null {
     const next = new Conflicts()
     next.#open = new Map(this.#open)
     next.#closed = new Set(this.#closed)
-    for (const conflict of all.flatMap(({ open }) => open)) next.#add(conflict)
-    for (const id of all.flatMap(({ closed }) => closed)) next.#close(id)
-    const text = next.open.reduce((sum, conflict) => sum + textOf(conflict).length, 0)
-    return next.#open.size <= LIMITS.conflicts && text <= LIMITS.conflictText ? next : null
+    for (const conflict of records.flatMap(({ open }) => open)) next.#add(conflict)
+    for (const id of records.flatMap(({ closed }) => closed)) next.#close(id)
+    const textLength = next.open.reduce((sum, conflict) => sum + textOf(conflict).length, 0)
+    return next.#open.size <= LIMITS.conflicts && textLength <= LIMITS.conflictText ? next : null
   }
 
   /** A conflict stays open until each of its authors has dismissed it, or any user has chosen the other version. */
@@ -144,8 +144,8 @@ export function parseConflicts(value: unknown, level: number): ConflictRecords |
   if (level < CONFLICT_LEVEL || !isFields(value) || Object.keys(value).length !== 2) return null
   const { open, closed } = value
   if (!Array.isArray(open) || !Array.isArray(closed) || !closed.every(isConflictId)) return null
-  const parsed = open.map((one) => parseConflict(one, level))
-  return parsed.every((one) => one !== null) ? { open: parsed, closed } : null
+  const parsed = open.map((conflict) => parseConflict(conflict, level))
+  return parsed.every((conflict) => conflict !== null) ? { open: parsed, closed } : null
 }
 
 function parseConflict(value: unknown, level: number): RecordedConflict | null {
@@ -153,7 +153,7 @@ function parseConflict(value: unknown, level: number): RecordedConflict | null {
   const { id, what, use, authors, dismissedBy } = value
   if (
     !isConflictId(id) ||
-    !isWhat(what) ||
+    !isProperty(what) ||
     !isPeople(authors, AUTHORS_MAX) ||
     !isPeople(dismissedBy, AUTHORS_MAX + 1)
   ) {
@@ -161,11 +161,13 @@ function parseConflict(value: unknown, level: number): RecordedConflict | null {
   }
   if (!Array.isArray(use) || use.length === 0 || use.length > USE_MAX) return null
   const parsed = use.map((command) => parseCommand(command, level))
-  return parsed.every((one) => one.ok) ? { id, what, use: parsed.map((one) => one.value), authors, dismissedBy } : null
+  return parsed.every((command) => command.ok)
+    ? { id, what, use: parsed.map((command) => command.value), authors, dismissedBy }
+    : null
 }
 
-function isWhat(value: unknown): value is Conflict['what'] {
-  return WHAT.includes(value)
+function isProperty(value: unknown): value is Conflict['what'] {
+  return PROPERTIES.includes(value)
 }
 
 function isConflictId(value: unknown): value is string {

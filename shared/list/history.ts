@@ -35,26 +35,26 @@ const TEXT_COST = 16
 type EventKind = 'text' | 'other'
 
 export class ListHistory {
-  readonly #added = new Map<ItemId, Minutes>()
+  readonly #addedAt = new Map<ItemId, Minutes>()
   /** The events by serial number, in log order. */
   readonly #events = new Map<number, HistoryEvent>()
-  #next = 0
+  #nextSerial = 0
   /** The serial numbers of each item's events. */
-  readonly #ofItem = new Map<ItemId, number[]>()
+  readonly #serialsByItem = new Map<ItemId, number[]>()
   /** Per event kind: the used budget, and the serial number from which to search for the oldest event. */
-  readonly #used = { text: 0, other: 0 }
-  readonly #from = { text: 0, other: 0 }
+  readonly #usedBudget = { text: 0, other: 0 }
+  readonly #evictFrom = { text: 0, other: 0 }
   /** Items that lost events to eviction. */
   readonly #incomplete = new Set<ItemId>()
 
   /** When an item was added. Null if unknown. */
   addedAt(item: ItemId): Minutes | null {
-    return this.#added.get(item) ?? null
+    return this.#addedAt.get(item) ?? null
   }
 
   /** What happened to an item, the oldest first. */
   of(item: ItemId): readonly HistoryEvent[] {
-    return (this.#ofItem.get(item) ?? []).map((n) => this.#events.get(n)!)
+    return (this.#serialsByItem.get(item) ?? []).map((serial) => this.#events.get(serial)!)
   }
 
   /** The oldest text that an edit replaced. Null if none is known. */
@@ -64,8 +64,8 @@ export class ListHistory {
 
   /** When the newest change was made. Null if unknown. */
   get lastAt(): Minutes | null {
-    const times = [...this.#added.values(), ...[...this.#events.values()].flatMap(({ at }) => at ?? [])]
-    return times.length === 0 ? null : times.reduce((one, other) => Math.max(one, other))
+    const times = [...this.#addedAt.values(), ...[...this.#events.values()].flatMap(({ at }) => at ?? [])]
+    return times.length === 0 ? null : times.reduce((a, b) => Math.max(a, b))
   }
 
   /** When this command added or changed the item. Null if unknown. */
@@ -75,7 +75,7 @@ export class ListHistory {
 
   /** True if the item's history is complete since it was added. */
   isWhole(item: ItemId): boolean {
-    return this.#added.has(item) && !this.#incomplete.has(item)
+    return this.#addedAt.has(item) && !this.#incomplete.has(item)
   }
 
   hasEvicted(item: ItemId): boolean {
@@ -91,34 +91,40 @@ export class ListHistory {
   }
 
   add(item: ItemId, at: Minutes | null): void {
-    if (at !== null) this.#added.set(item, at)
+    if (at !== null) this.#addedAt.set(item, at)
   }
 
-  /** Records the event, if any, by which command `by` turned `before` into `now`. */
-  change(before: ItemState, now: ItemState, by: CommandId, at: Minutes | null): void {
-    const did = eventBetween(before, now)
-    if (did === null) return
-    const event: HistoryEvent = { item: now.item.id, did, by, at, was: did === 'edited' ? before.item.text : null }
-    const begun = did === 'edited' ? this.#coalescedWith(event) : null
-    this.#remember(begun === null ? event : { ...event, was: this.#drop(begun).was })
+  /** Records the event, if any, by which command `by` turned `before` into `after`. */
+  change(before: ItemState, after: ItemState, by: CommandId, at: Minutes | null): void {
+    const eventType = eventBetween(before, after)
+    if (eventType === null) return
+    const event: HistoryEvent = {
+      item: after.item.id,
+      did: eventType,
+      by,
+      at,
+      was: eventType === 'edited' ? before.item.text : null,
+    }
+    const coalescedSerial = eventType === 'edited' ? this.#coalescedWith(event) : null
+    this.#append(coalescedSerial === null ? event : { ...event, was: this.#drop(coalescedSerial).was })
     // Texts have their own budget. Otherwise unticking a long list would evict them all.
-    while (this.#used.text > LIMITS.pastText) this.#evictOldest('text')
-    while (this.#used.other > LIMITS.historyEvents) this.#evictOldest('other')
+    while (this.#usedBudget.text > LIMITS.pastText) this.#evictOldest('text')
+    while (this.#usedBudget.other > LIMITS.historyEvents) this.#evictOldest('other')
   }
 
   /** Drops the history of an item that the list no longer has. */
   forget(item: ItemId): void {
-    this.#added.delete(item)
+    this.#addedAt.delete(item)
     this.#incomplete.delete(item)
-    for (const n of this.#ofItem.get(item) ?? []) this.#drop(n)
+    for (const serial of this.#serialsByItem.get(item) ?? []) this.#drop(serial)
   }
 
   /** The serial number of the edit with which this one is coalesced, or null. */
   #coalescedWith({ item, by, at }: HistoryEvent): number | null {
-    const n = this.#ofItem.get(item)?.findLast((one) => this.#events.get(one)!.was !== null)
-    const last = n === undefined ? null : this.#events.get(n)!
+    const serial = this.#serialsByItem.get(item)?.findLast((other) => this.#events.get(other)!.was !== null)
+    const last = serial === undefined ? null : this.#events.get(serial)!
     if (
-      n === undefined ||
+      serial === undefined ||
       last === null ||
       last.at === null ||
       at === null ||
@@ -126,88 +132,96 @@ export class ListHistory {
     ) {
       return null
     }
-    return sessionOf(last.by)?.[0] === sessionOf(by)?.[0] ? n : null
+    return sessionOf(last.by)?.[0] === sessionOf(by)?.[0] ? serial : null
   }
 
-  #remember(event: HistoryEvent): void {
-    const n = this.#next++
-    this.#events.set(n, event)
-    const others = this.#ofItem.get(event.item)
-    if (others === undefined) this.#ofItem.set(event.item, [n])
-    else others.push(n)
-    this.#used[kindOf(event)] += costOf(event)
+  #append(event: HistoryEvent): void {
+    const serial = this.#nextSerial++
+    this.#events.set(serial, event)
+    const serials = this.#serialsByItem.get(event.item)
+    if (serials === undefined) this.#serialsByItem.set(event.item, [serial])
+    else serials.push(serial)
+    this.#usedBudget[kindOf(event)] += costOf(event)
   }
 
-  #drop(n: number): HistoryEvent {
-    const event = this.#events.get(n)!
-    this.#events.delete(n)
-    const rest = this.#ofItem.get(event.item)!.filter((one) => one !== n)
-    if (rest.length > 0) this.#ofItem.set(event.item, rest)
-    else this.#ofItem.delete(event.item)
-    this.#used[kindOf(event)] -= costOf(event)
+  #drop(serial: number): HistoryEvent {
+    const event = this.#events.get(serial)!
+    this.#events.delete(serial)
+    const rest = this.#serialsByItem.get(event.item)!.filter((other) => other !== serial)
+    if (rest.length > 0) this.#serialsByItem.set(event.item, rest)
+    else this.#serialsByItem.delete(event.item)
+    this.#usedBudget[kindOf(event)] -= costOf(event)
     return event
   }
 
   #evictOldest(kind: EventKind): void {
     const isOfKind = (event: HistoryEvent | undefined): boolean => event !== undefined && kindOf(event) === kind
-    while (!isOfKind(this.#events.get(this.#from[kind]))) this.#from[kind] += 1
-    this.#incomplete.add(this.#drop(this.#from[kind]).item)
+    while (!isOfKind(this.#events.get(this.#evictFrom[kind]))) this.#evictFrom[kind] += 1
+    this.#incomplete.add(this.#drop(this.#evictFrom[kind]).item)
   }
 
   /** `items` are all of the list's item ids in order, including deleted ones. Null if the history is empty. */
   snapshot(items: readonly ItemId[]): HistorySnapshot | null {
-    if (this.#added.size === 0 && this.#events.size === 0 && this.#incomplete.size === 0) return null
-    const places = new Map(items.map((id, at) => [id, at]))
+    if (this.#addedAt.size === 0 && this.#events.size === 0 && this.#incomplete.size === 0) return null
+    const positions = new Map(items.map((id, at) => [id, at]))
     const sessions = new Map<string, number>()
     const numberOf = (session: string): number => {
       if (!sessions.has(session)) sessions.set(session, sessions.size)
       return sessions.get(session)!
     }
-    const [sinceItem, sinceEvent] = [new DeltaCoder(), new DeltaCoder()]
-    const added = items.map((id) => sinceItem.to(this.addedAt(id)))
-    const incomplete = items.flatMap((id, place) => (this.#incomplete.has(id) ? place : []))
-    const deeds = [...this.#events.values()].map(({ item, did, by, at, was }): EventRecord => {
+    const [itemTimes, eventTimes] = [new DeltaCoder(), new DeltaCoder()]
+    const added = items.map((id) => itemTimes.to(this.addedAt(id)))
+    const incomplete = items.flatMap((id, position) => (this.#incomplete.has(id) ? position : []))
+    const events = [...this.#events.values()].map(({ item, did, by, at, was }): EventRecord => {
       const [session, seq] = sessionOf(by)!
-      const record = [places.get(item)!, EVENT_TYPES.indexOf(did), numberOf(session), seq, sinceEvent.to(at)] as const
+      const record = [
+        positions.get(item)!,
+        EVENT_TYPES.indexOf(did),
+        numberOf(session),
+        seq,
+        eventTimes.to(at),
+      ] as const
       return was === null ? record : [...record, was]
     })
-    return { added, sessions: [...sessions.keys()], deeds, incomplete }
+    return { added, sessions: [...sessions.keys()], deeds: events, incomplete }
   }
 
   /** Null if the value is not a valid history snapshot for these items. */
   static restore(value: unknown, items: readonly ItemId[]): ListHistory | null {
     if (!isFields(value)) return null
-    const { added, sessions, deeds, incomplete } = value
+    const { added, sessions, deeds: events, incomplete } = value
     if (!Array.isArray(added) || added.length !== items.length || !Array.isArray(incomplete)) return null
-    if (!Array.isArray(sessions) || !sessions.every(isId) || !Array.isArray(deeds)) return null
-    const past = new ListHistory()
-    for (const place of incomplete) {
-      if (!isCount(place) || place >= items.length) return null
-      past.#incomplete.add(items[place]!)
+    if (!Array.isArray(sessions) || !sessions.every(isId) || !Array.isArray(events)) return null
+    const history = new ListHistory()
+    for (const position of incomplete) {
+      if (!isCount(position) || position >= items.length) return null
+      history.#incomplete.add(items[position]!)
     }
-    const [sinceItem, sinceEvent] = [new DeltaCoder(), new DeltaCoder()]
-    for (const [place, step] of added.entries()) {
-      const at = sinceItem.from(step)
+    const [itemTimes, eventTimes] = [new DeltaCoder(), new DeltaCoder()]
+    for (const [position, delta] of added.entries()) {
+      const at = itemTimes.from(delta)
       if (at === undefined) return null
-      past.add(items[place]!, at)
+      history.add(items[position]!, at)
     }
-    for (const record of deeds) {
-      const event = readEvent(record, items, sessions, sinceEvent)
+    for (const record of events) {
+      const event = readEvent(record, items, sessions, eventTimes)
       if (event === null) return null
-      past.#remember(event)
+      history.#append(event)
     }
-    return past.#used.text <= LIMITS.pastText && past.#used.other <= LIMITS.historyEvents ? past : null
+    return history.#usedBudget.text <= LIMITS.pastText && history.#usedBudget.other <= LIMITS.historyEvents
+      ? history
+      : null
   }
 }
 
 const kindOf = ({ was }: HistoryEvent): EventKind => (was === null ? 'other' : 'text')
 const costOf = ({ was }: HistoryEvent): number => (was === null ? 1 : was.length + TEXT_COST)
 
-function eventBetween(before: ItemState, now: ItemState): HistoryEvent['did'] | null {
-  if (before.deleted !== now.deleted) return now.deleted ? 'deleted' : 'restored'
-  if (before.item.text !== now.item.text) return 'edited'
-  if (before.item.done !== now.item.done) return now.item.done ? 'finished' : 'reopened'
-  if (before.item.holder !== now.item.holder) return now.item.holder === undefined ? 'returned' : 'took'
+function eventBetween(before: ItemState, after: ItemState): HistoryEvent['did'] | null {
+  if (before.deleted !== after.deleted) return after.deleted ? 'deleted' : 'restored'
+  if (before.item.text !== after.item.text) return 'edited'
+  if (before.item.done !== after.item.done) return after.item.done ? 'finished' : 'reopened'
+  if (before.item.holder !== after.item.holder) return after.item.holder === undefined ? 'returned' : 'took'
   return null
 }
 
@@ -233,18 +247,23 @@ function readEvent(
   record: unknown,
   items: readonly ItemId[],
   sessions: readonly string[],
-  since: DeltaCoder,
+  eventTimes: DeltaCoder,
 ): HistoryEvent | null {
   if (!Array.isArray(record)) return null
-  const [place, did, session, seq, step, was = null] = record as readonly unknown[]
-  const at = since.from(step)
-  if (!isCount(place) || !isCount(did) || !isCount(session) || !isCount(seq) || at === undefined) return null
-  const [item, event, by] = [items[place], EVENT_TYPES[did], sessions[session]]
+  const [position, type, sessionIndex, seq, delta, was = null] = record as readonly unknown[]
+  const at = eventTimes.from(delta)
+  if (!isCount(position) || !isCount(type) || !isCount(sessionIndex) || !isCount(seq) || at === undefined) return null
+  const [item, eventType, session] = [items[position], EVENT_TYPES[type], sessions[sessionIndex]]
   const isText = isUnicodeText(was) && was.length <= LIMITS.itemText
-  if (item === undefined || event === undefined || by === undefined || (event === 'edited' ? !isText : was !== null)) {
+  if (
+    item === undefined ||
+    eventType === undefined ||
+    session === undefined ||
+    (eventType === 'edited' ? !isText : was !== null)
+  ) {
     return null
   }
-  return { item, did: event, by: commandId(by, seq), at, was: was as string | null }
+  return { item, did: eventType, by: commandId(session, seq), at, was: was as string | null }
 }
 
 /** Delta-encodes times, which makes most of them small. */
@@ -253,15 +272,15 @@ class DeltaCoder {
 
   to(at: Minutes | null): number | null {
     if (at === null) return null
-    const step = at - this.#last
+    const delta = at - this.#last
     this.#last = at
-    return step
+    return delta
   }
 
   /** Decodes a delta. Undefined if it is invalid. */
-  from(step: unknown): Minutes | null | undefined {
-    if (step === null) return null
-    const at = Number.isSafeInteger(step) ? this.#last + (step as number) : -1
+  from(delta: unknown): Minutes | null | undefined {
+    if (delta === null) return null
+    const at = Number.isSafeInteger(delta) ? this.#last + (delta as number) : -1
     if (!isCount(at)) return undefined
     this.#last = at
     return at

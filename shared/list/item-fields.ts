@@ -33,7 +33,7 @@ const COMPARED_FIELDS = Object.keys(PROPERTY_OF) as readonly ComparedField[]
 export const ITEM_PROPERTIES = Object.keys(initialSetters('')) as readonly (keyof Setters)[]
 
 export const CONTENT_PROPERTIES: readonly ContentProperty[] = ITEM_PROPERTIES.filter(
-  (what) => what !== 'place' && what !== 'presence',
+  (property) => property !== 'place' && property !== 'presence',
 )
 
 /** Use this instead of a literal, unless the item is a spread of another. Undefined fields are omitted. */
@@ -53,11 +53,11 @@ export function initialSetters(id: ItemId): Setters {
   return { text: id, done: id, place: id, presence: id, holder: id }
 }
 
-export function contentDiffers(what: ContentProperty, a: Item, b: Item): boolean {
-  return COMPARED_FIELDS.some((field) => PROPERTY_OF[field] === what && a[field] !== b[field])
+export function contentDiffers(property: ContentProperty, a: Item, b: Item): boolean {
+  return COMPARED_FIELDS.some((field) => PROPERTY_OF[field] === property && a[field] !== b[field])
 }
 
 /** True if this level has a command that sets the property. */
-export function isSettableAt(level: number, what: keyof Setters): boolean {
-  return Object.values(COMMANDS).some(({ sets, since }) => sets === what && since <= level)
+export function isSettableAt(level: number, property: keyof Setters): boolean {
+  return Object.values(COMMANDS).some(({ sets, since }) => sets === property && since <= level)
 }

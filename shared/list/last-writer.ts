@@ -20,22 +20,22 @@ export interface ApplyContext {
 export function mark(
   slot: Slot,
   { type, back }: Pick<ItemCommand, 'type' | 'back'>,
-  changes: boolean,
+  isChange: boolean,
   context: ApplyContext,
 ): void {
-  if (!changes && back === undefined) return
-  const what = COMMANDS[type].sets
+  if (!isChange && back === undefined) return
+  const property = COMMANDS[type].sets
   const { text, done, place, presence, holder } = slot.setBy
   const by = back?.to ?? context.id
   slot.setBy = {
-    text: what === 'text' ? by : text,
-    done: what === 'done' ? by : done,
-    place: what === 'place' ? by : place,
-    presence: what === 'presence' ? by : presence,
-    holder: what === 'holder' ? by : holder,
+    text: property === 'text' ? by : text,
+    done: property === 'done' ? by : done,
+    place: property === 'place' ? by : place,
+    presence: property === 'presence' ? by : presence,
+    holder: property === 'holder' ? by : holder,
   }
   const wentBackBy = context.level >= UNION_LEVEL && by !== context.id ? context.id : undefined
-  if (slot.wentBackBy[what] !== wentBackBy) slot.wentBackBy = { ...slot.wentBackBy, [what]: wentBackBy }
+  if (slot.wentBackBy[property] !== wentBackBy) slot.wentBackBy = { ...slot.wentBackBy, [property]: wentBackBy }
 }
 
 export function isUntouched({ item, setBy }: Slot): boolean {

@@ -45,7 +45,7 @@ export class List {
   #size = 0
   /** The number of headings that are not deleted. */
   #headings = 0
-  #past: ListHistory | null = new ListHistory()
+  #history: ListHistory | null = new ListHistory()
   #view: ListView | null = null
   #origin: Origin | null = null
 
@@ -53,7 +53,7 @@ export class List {
    * A list from its parts: all `items` in order, including deleted ones, and the ids of the deleted ones, the earliest
    * deleted first.
    */
-  static of(was: {
+  static of(parts: {
     readonly name: string
     readonly namedBy: CommandId | null
     readonly nameWentBackBy?: CommandId | null
@@ -65,16 +65,16 @@ export class List {
     readonly past: ListHistory
   }): List {
     const list = new List()
-    list.#name = was.name
-    list.#namedBy = was.namedBy
-    list.#nameWentBackBy = was.nameWentBackBy ?? null
-    list.#sortedBy = was.sortedBy ?? null
-    list.#sortWentBackBy = was.sortWentBackBy ?? null
-    list.#clearedBy = was.clearedBy ?? null
-    for (const slot of was.items) if (startsSection(list.#order.insert(slot, list.#order.last))) list.#headings += 1
-    list.#tombstones = new Set(was.tombstones)
-    list.#size = was.items.length - was.tombstones.length
-    list.#past = was.past
+    list.#name = parts.name
+    list.#namedBy = parts.namedBy
+    list.#nameWentBackBy = parts.nameWentBackBy ?? null
+    list.#sortedBy = parts.sortedBy ?? null
+    list.#sortWentBackBy = parts.sortWentBackBy ?? null
+    list.#clearedBy = parts.clearedBy ?? null
+    for (const slot of parts.items) if (startsSection(list.#order.insert(slot, list.#order.last))) list.#headings += 1
+    list.#tombstones = new Set(parts.tombstones)
+    list.#size = parts.items.length - parts.tombstones.length
+    list.#history = parts.past
     return list
   }
 
@@ -126,7 +126,7 @@ export class List {
 
   /** The items' history, from level 4 on. Null for a clone. */
   get past(): ListHistory | null {
-    return this.#past
+    return this.#history
   }
 
   /** `id` is the command's own id and must be new. A refused command changes nothing. */
@@ -137,9 +137,9 @@ export class List {
     const before = slot === null ? null : { item: slot.item, deleted: slot.deleted }
     const result = this.#execute(command, { id, level })
     if (slot !== null) this.#order.logChange(slot.item.id)
-    if (this.#past === null || level < PAST_LEVEL || !result.ok || command.type === 'convert') return result
-    if (command.type === 'add') this.#past.add(id, command.at ?? null)
-    else if (slot !== null && before !== null) this.#past.change(before, slot, id, command.at ?? null)
+    if (this.#history === null || level < PAST_LEVEL || !result.ok || command.type === 'convert') return result
+    if (command.type === 'add') this.#history.add(id, command.at ?? null)
+    else if (slot !== null && before !== null) this.#history.change(before, slot, id, command.at ?? null)
     return result
   }
 
@@ -182,7 +182,7 @@ export class List {
 
   /** Returns the same object until something visible changes. */
   view(): ListView {
-    this.#view ??= { name: this.#name, items: this.#present() }
+    this.#view ??= { name: this.#name, items: this.#visibleItems() }
     return this.#view
   }
 
@@ -203,7 +203,7 @@ export class List {
     clone.#clearedBy = this.#clearedBy
     clone.#headings = this.#headings
     clone.#size = this.#size
-    clone.#past = null
+    clone.#history = null
     clone.#view = this.#view
     return clone
   }
@@ -221,10 +221,10 @@ export class List {
    */
   #resetItems(source: List): boolean {
     if (this.#origin?.list !== source) return false
-    const theirs = source.#order.changedSince(this.#origin.version)
-    const ours = this.#order.changedSince(this.#origin.cloneVersion)
-    if (theirs === null || ours === null) return false
-    this.#order.copyFrom(source.#order, new Set([...theirs, ...ours]))
+    const sourceChanges = source.#order.changedSince(this.#origin.version)
+    const cloneChanges = this.#order.changedSince(this.#origin.cloneVersion)
+    if (sourceChanges === null || cloneChanges === null) return false
+    this.#order.copyFrom(source.#order, new Set([...sourceChanges, ...cloneChanges]))
     // The order of the tombstones matters, so they are copied as a whole.
     if (this.#origin.tombstoneChanges !== source.#tombstoneChanges + this.#tombstoneChanges) {
       this.#tombstones = new Set(source.#tombstones)
@@ -283,11 +283,11 @@ export class List {
     if (hasChanged(slot, command)) return refused('changed')
     if (command.type === 'delete' && command.untouched === true && !isUntouched(slot)) return refused('changed')
     const deleted = command.type === 'delete'
-    const changes = deleted !== slot.deleted
-    if (changes && !deleted && this.#size >= LIMITS.items) return refused('full')
-    if (changes) this.#setDeleted(slot, deleted)
-    if (changes && deleted && command.section !== undefined) slot.lastSection = command.section
-    mark(slot, command, changes, context)
+    const isChange = deleted !== slot.deleted
+    if (isChange && !deleted && this.#size >= LIMITS.items) return refused('full')
+    if (isChange) this.#setDeleted(slot, deleted)
+    if (isChange && deleted && command.section !== undefined) slot.lastSection = command.section
+    mark(slot, command, isChange, context)
     return accepted(slot.item)
   }
 
@@ -322,21 +322,21 @@ export class List {
     // With `was`, an undo reverts the user's own words unless another edit has changed those same words.
     if (back !== undefined && (was === undefined ? hasChanged(slot, command) : isConflict)) return refused('changed')
     if (text.length > LIMITS.itemText) return refused('too-long')
-    const changes = text !== item.text
-    if (changes) this.#replace(slot, { ...item, text, revision: item.revision + 1 })
-    mark(slot, hasChanged(slot, command) ? { type: 'edit' } : command, changes, context)
-    return accepted(slot.item, changes && back === undefined && isConflict)
+    const isChange = text !== item.text
+    if (isChange) this.#replace(slot, { ...item, text, revision: item.revision + 1 })
+    mark(slot, hasChanged(slot, command) ? { type: 'edit' } : command, isChange, context)
+    return accepted(slot.item, isChange && back === undefined && isConflict)
   }
 
   #check(slot: Slot, command: Command & { type: 'check' }, context: ApplyContext): CommandResult {
     const { done } = command
     if (hasChanged(slot, command) || (done && slot.item.heading)) return refused('changed')
-    const changes = done !== slot.item.done
-    if (changes) this.#replace(slot, { ...slot.item, done })
+    const isChange = done !== slot.item.done
+    if (isChange) this.#replace(slot, { ...slot.item, done })
     // Unticking puts an item on the list again. Undos and unions do not count, because their untick may be older than
     // the clear.
-    if (changes && !done && command.back === undefined) slot.cleared = false
-    mark(slot, command, changes, context)
+    if (isChange && !done && command.back === undefined) slot.cleared = false
+    mark(slot, command, isChange, context)
     return accepted(slot.item)
   }
 
@@ -356,8 +356,8 @@ export class List {
     if (hasChanged(slot, command)) return refused('changed')
     const { heading, wasDone = false, wasTaken = false } = command
     const { id, text, revision } = slot.item
-    const changes = heading !== startsSection(slot)
-    if (changes) {
+    const isChange = heading !== startsSection(slot)
+    if (isChange) {
       const done = !heading && wasDone
       const holder = !heading && wasTaken && slot.setBy.holder !== id ? slot.setBy.holder : undefined
       this.#replace(slot, buildItem({ id, text, revision, done, holder, heading: heading || undefined }))
@@ -365,19 +365,19 @@ export class List {
     } else if (!heading && command.back !== undefined && wasDone !== slot.item.done) {
       this.#replace(slot, { ...slot.item, done: wasDone })
     }
-    mark(slot, command, changes, context)
+    mark(slot, command, isChange, context)
     return accepted(slot.item)
   }
 
   #take(slot: Slot, command: Command & { type: 'take' }, context: ApplyContext): CommandResult {
     const { taken, from, back } = command
-    const { holder: had = null, ...item } = slot.item
+    const { holder = null, ...item } = slot.item
     if (taken && item.heading) return refused('changed')
-    const isSeen = had === from
-    if (back === undefined ? taken && had !== null && !isSeen : hasChanged(slot, command)) return refused('changed')
-    const changes = back !== undefined || taken || (had !== null && isSeen)
-    mark(slot, command, changes, context)
-    if (changes) this.#replace(slot, taken ? { ...item, holder: slot.setBy.holder } : item)
+    const isSeen = holder === from
+    if (back === undefined ? taken && holder !== null && !isSeen : hasChanged(slot, command)) return refused('changed')
+    const isChange = back !== undefined || taken || (holder !== null && isSeen)
+    mark(slot, command, isChange, context)
+    if (isChange) this.#replace(slot, taken ? { ...item, holder: slot.setBy.holder } : item)
     return accepted(slot.item)
   }
 
@@ -404,10 +404,10 @@ export class List {
     assert(slot !== null, 'every tombstone has a place')
     this.#tombstones.delete(slot.item.id)
     this.#order.forget(slot)
-    this.#past?.forget(slot.item.id)
+    this.#history?.forget(slot.item.id)
   }
 
-  #present(): readonly Item[] {
+  #visibleItems(): readonly Item[] {
     const items: Item[] = []
     for (let slot = this.#order.first; slot !== null; slot = slot.next) if (!slot.deleted) items.push(slot.item)
     return items

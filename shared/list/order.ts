@@ -48,11 +48,14 @@ export type NewSlot = Pick<Slot, 'item' | 'setBy' | 'deleted'> & {
 
 export type OrderReader = Pick<Order, 'find' | 'first' | 'last' | 'version' | 'changedSince'>
 
-const NOTHING: WentBack = {}
+const NO_UNDOS: WentBack = {}
 
 /** The command that changed this last, including undos. */
-export function changedBy({ setBy, wentBackBy }: Pick<Slot, 'setBy' | 'wentBackBy'>, what: keyof Setters): CommandId {
-  return wentBackBy[what] ?? setBy[what]
+export function changedBy(
+  { setBy, wentBackBy }: Pick<Slot, 'setBy' | 'wentBackBy'>,
+  property: keyof Setters,
+): CommandId {
+  return wentBackBy[property] ?? setBy[property]
 }
 
 /**
@@ -103,7 +106,7 @@ export class Order {
 
   /** Places a new item directly after `previous`, or at the start. */
   insert(
-    { item, setBy, deleted, wentBackBy = NOTHING, lastSection = null, cleared = false }: NewSlot,
+    { item, setBy, deleted, wentBackBy = NO_UNDOS, lastSection = null, cleared = false }: NewSlot,
     previous: Slot | null,
   ): Slot {
     assert(this.find(item.id) === null, 'an id is given once')
@@ -164,15 +167,15 @@ export class Order {
       else this.#slots.set(id, Object.assign(this.find(id) ?? { ...slot }, slot))
       this.logChange(id)
     }
-    const own = (slot: Slot | null): Slot | null => (slot === null ? null : this.find(slot.item.id))
+    const ownSlot = (slot: Slot | null): Slot | null => (slot === null ? null : this.find(slot.item.id))
     for (const id of ids) {
       const slot = this.find(id)
       if (slot === null) continue
-      slot.previous = own(slot.previous)
-      slot.next = own(slot.next)
+      slot.previous = ownSlot(slot.previous)
+      slot.next = ownSlot(slot.next)
     }
-    this.#first = own(source.#first)
-    this.#last = own(source.#last)
+    this.#first = ownSlot(source.#first)
+    this.#last = ownSlot(source.#last)
   }
 
   #link(slot: Slot, previous: Slot | null): void {

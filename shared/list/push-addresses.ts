@@ -14,22 +14,23 @@ export type PushAddresses = readonly (readonly [machine: string, address: string
 export function parseAddressCommand(value: unknown, level: number): AddressCommand | null {
   if (level < PUSH_LEVEL || !isFields(value)) return null
   const { type, machine, address } = value
-  const fields = Object.keys(value).length
+  const fieldCount = Object.keys(value).length
   if (!isAddress(address)) return null
-  if (type === 'unsubscribe' && fields === 2) return { type, address }
-  return type === 'subscribe' && fields === 3 && isId(machine) ? { type, machine, address } : null
+  if (type === 'unsubscribe' && fieldCount === 2) return { type, address }
+  return type === 'subscribe' && fieldCount === 3 && isId(machine) ? { type, machine, address } : null
 }
 
 export function applyAddressCommand(addresses: PushAddresses, command: AddressCommand): PushAddresses {
   const others = addresses.filter(([, address]) => address !== command.address)
   if (command.type === 'unsubscribe') return others
-  const added = [command.machine, command.address] as const
-  return [...others.filter(([machine]) => machine !== command.machine), added].slice(-LIMITS.pushAddresses)
+  const entry = [command.machine, command.address] as const
+  return [...others.filter(([machine]) => machine !== command.machine), entry].slice(-LIMITS.pushAddresses)
 }
 
 /** Reads the field of a snapshot, which is omitted if empty. Null if it is invalid. */
 export function restoreAddresses(value: unknown = []): PushAddresses | null {
-  const isEntry = (one: unknown): boolean => Array.isArray(one) && one.length === 2 && isId(one[0]) && isAddress(one[1])
+  const isEntry = (entry: unknown): boolean =>
+    Array.isArray(entry) && entry.length === 2 && isId(entry[0]) && isAddress(entry[1])
   return Array.isArray(value) && value.length <= LIMITS.pushAddresses && value.every(isEntry) ? value : null
 }
 

@@ -3,7 +3,8 @@ import { REPLACE_LEVEL } from '../limits.ts'
 import { isFields, isId } from './parse.ts'
 
 /**
- * A replacement takes two entries. A device whose link is no longer among them keeps its old copy as a separate list.
+ * A replacement takes two entries. A device whose link is no longer among them keeps the log of its previous
+ * cluster as a separate list.
  */
 export const PREDECESSORS_MAX = 100
 

@@ -58,8 +58,8 @@ export function restoreSections(
   const isPosition = (at: unknown): at is number => isCount(at) && at < slots.length
   const canBeHeading = (at: unknown): boolean =>
     isPosition(at) && !slots[at]!.item.done && slots[at]!.item.holder === undefined
-  const isRecord = (one: unknown): one is SectionRecord =>
-    Array.isArray(one) && one.length === 2 && isPosition(one[0]) && slots[one[0]]!.deleted && isId(one[1])
+  const isRecord = (value: unknown): value is SectionRecord =>
+    Array.isArray(value) && value.length === 2 && isPosition(value[0]) && slots[value[0]]!.deleted && isId(value[1])
   if (
     !Array.isArray(headings) ||
     !headings.every(canBeHeading) ||

@@ -31,8 +31,8 @@ export interface ListSnapshot extends SectionsSnapshot {
   /** The positions of deleted items in `items`, the earliest deleted first. */
   readonly deleted: readonly number[]
   /**
-   * The last changes that were undos or redos: the item (-1 for the list), the property (its index in `WHAT`, 0 for the
-   * name), and the command. Omitted if empty, and therefore always below level 3.
+   * The last changes that were undos or redos: the item (-1 for the list), the property (its index in
+   * `UNDO_PROPERTIES`, 0 for the name), and the command. Omitted if empty, and therefore always below level 3.
    */
   readonly wentBack?: readonly BackRecord[]
   /**
@@ -46,7 +46,7 @@ export interface ListSnapshot extends SectionsSnapshot {
 type BackRecord = readonly [item: number, what: number, by: CommandId]
 /** The command that set the holder, and the undo or redo that did so last, if it was one. */
 type HolderRecord = readonly [item: number, taken: boolean, by: CommandId, wentBackBy: CommandId | null]
-const WHAT = ITEM_PROPERTIES.filter((what) => what !== 'holder')
+const UNDO_PROPERTIES = ITEM_PROPERTIES.filter((property) => property !== 'holder')
 
 export function snapshot(list: List): ListSnapshot {
   const items: ItemRecord[] = []
@@ -68,8 +68,8 @@ export function snapshot(list: List): ListSnapshot {
     unstoredSetters satisfies NoFields
     const setter = (by: CommandId): CommandId | null => (by === id ? null : by)
     if (slot.deleted) positions.set(id, items.length)
-    for (const [at, what] of WHAT.entries()) {
-      const by = slot.wentBackBy[what]
+    for (const [at, property] of UNDO_PROPERTIES.entries()) {
+      const by = slot.wentBackBy[property]
       if (by !== undefined) wentBack.push([items.length, at, by])
     }
     const wentBackBy = slot.wentBackBy.holder ?? null
@@ -77,11 +77,11 @@ export function snapshot(list: List): ListSnapshot {
     items.push([id, text, revision, done, setter(textBy), setter(doneBy), setter(placeBy), setter(presenceBy)])
   }
   const deleted = [...list.tombstones].map((id) => positions.get(id)!)
-  const past = list.past?.snapshot(items.map(([id]) => id)) ?? null
+  const history = list.past?.snapshot(items.map(([id]) => id)) ?? null
   const optional = {
     ...(wentBack.length > 0 && { wentBack }),
     ...(holders.length > 0 && { holders }),
-    ...(past !== null && { past }),
+    ...(history !== null && { past: history }),
   }
   return { version: 1, name: list.name, namedBy: list.namedBy, items, deleted, ...optional, ...snapshotSections(list) }
 }
@@ -98,24 +98,25 @@ export function restore(value: unknown): List | null {
     return null
   }
   if (deleted.length > LIMITS.tombstones || items.length - deleted.length > LIMITS.items) return null
-  if (!Array.isArray(wentBack) || !wentBack.every((one) => isBackRecord(one, items.length))) return null
-  if (!Array.isArray(holders) || !holders.every((one) => isHolderRecord(one, items.length))) return null
+  if (!Array.isArray(wentBack) || !wentBack.every((record) => isBackRecord(record, items.length))) return null
+  if (!Array.isArray(holders) || !holders.every((record) => isHolderRecord(record, items.length))) return null
   if (!isDistinct(holders.map(([item]) => item))) return null
-  const past = value['past'] === undefined ? new ListHistory() : ListHistory.restore(value['past'], ids)
-  if (past === null) return null
-  const gone = new Set<number>(deleted)
-  const held = new Map<number, HolderRecord>(holders.map((one) => [one[0], one]))
-  const undone = new Map<number, WentBack>()
-  for (const [item, what, by] of wentBack) undone.set(item, { ...undone.get(item), [WHAT[what]!]: by })
-  for (const [item, , , by] of held.values()) if (by !== null) undone.set(item, { ...undone.get(item), holder: by })
-  const remembered = items.map((record, at) => ({
-    ...itemFromRecord(record, gone.has(at), held.get(at)),
-    wentBackBy: undone.get(at),
+  const history = value['past'] === undefined ? new ListHistory() : ListHistory.restore(value['past'], ids)
+  if (history === null) return null
+  const deletedPositions = new Set<number>(deleted)
+  const holderAt = new Map<number, HolderRecord>(holders.map((record) => [record[0], record]))
+  const undos = new Map<number, WentBack>()
+  for (const [item, property, by] of wentBack) undos.set(item, { ...undos.get(item), [UNDO_PROPERTIES[property]!]: by })
+  for (const [item, , , by] of holderAt.values()) if (by !== null) undos.set(item, { ...undos.get(item), holder: by })
+  const slots = items.map((record, at) => ({
+    ...itemFromRecord(record, deletedPositions.has(at), holderAt.get(at)),
+    wentBackBy: undos.get(at),
   }))
-  const tombstones = deleted.map((at: number) => remembered[at]!.item.id)
-  const sections = restoreSections(value, remembered)
+  const tombstones = deleted.map((at: number) => slots[at]!.item.id)
+  const sections = restoreSections(value, slots)
   return (
-    sections && List.of({ name, namedBy, nameWentBackBy: undone.get(-1)?.text ?? null, ...sections, tombstones, past })
+    sections &&
+    List.of({ name, namedBy, nameWentBackBy: undos.get(-1)?.text ?? null, ...sections, tombstones, past: history })
   )
 }
 
@@ -168,18 +169,22 @@ function isItemRecord(value: unknown): value is ItemRecord {
   return isShaped && isSetter(record[4]) && isSetter(record[5]) && isSetter(record[6]) && isSetter(record[7])
 }
 
-function isBackRecord(value: unknown, items: number): value is BackRecord {
+function isBackRecord(value: unknown, itemCount: number): value is BackRecord {
   if (!Array.isArray(value) || value.length !== 3) return false
-  const [item, what, by] = value as readonly unknown[]
-  if (item === -1) return what === 0 && isId(by)
-  return isCount(item) && item < items && isCount(what) && what < WHAT.length && isId(by)
+  const [item, property, by] = value as readonly unknown[]
+  if (item === -1) return property === 0 && isId(by)
+  return isCount(item) && item < itemCount && isCount(property) && property < UNDO_PROPERTIES.length && isId(by)
 }
 
-function isHolderRecord(value: unknown, items: number): value is HolderRecord {
+function isHolderRecord(value: unknown, itemCount: number): value is HolderRecord {
   if (!Array.isArray(value) || value.length !== 4) return false
   const [item, taken, by, wentBackBy] = value as readonly unknown[]
   return (
-    isCount(item) && item < items && typeof taken === 'boolean' && isId(by) && (wentBackBy === null || isId(wentBackBy))
+    isCount(item) &&
+    item < itemCount &&
+    typeof taken === 'boolean' &&
+    isId(by) &&
+    (wentBackBy === null || isId(wentBackBy))
   )
 }
 

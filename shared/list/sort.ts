@@ -23,11 +23,11 @@ interface Ordered {
 /**
  * The command that sorts every section by `compare`. Equal items keep their order. Null if the list is sorted already.
  */
-export function sortCommand({ order }: Ordered, compare: (one: Item, other: Item) => number): Sort | null {
+export function sortCommand({ order }: Ordered, compare: (a: Item, b: Item) => number): Sort | null {
   let isSorted = true
   const slots = sectionsOf(order).flatMap((section) => {
     const items = section.filter(({ deleted }) => !deleted)
-    const sorted = items.toSorted((one, other) => compare(one.item, other.item))
+    const sorted = items.toSorted((a, b) => compare(a.item, b.item))
     isSorted &&= sorted.every((slot, at) => slot === items[at])
     // Deleted headings go last. Otherwise restoring one would put an arbitrary part of the sorted items under it.
     return [...sorted, ...section.filter(isDeletedHeading)]
@@ -60,7 +60,7 @@ export function applySort(order: Order, sort: Sort): boolean {
 
 /** The listed slots exchange positions among themselves. */
 function rearranged(section: readonly Slot[], ranks: ReadonlyMap<Slot, number>): readonly Slot[] {
-  const listed = section.filter((slot) => ranks.has(slot)).toSorted((one, other) => ranks.get(one)! - ranks.get(other)!)
+  const listed = section.filter((slot) => ranks.has(slot)).toSorted((a, b) => ranks.get(a)! - ranks.get(b)!)
   let next = 0
   return section.map((slot) => (ranks.has(slot) ? listed[next++]! : slot))
 }
@@ -81,11 +81,11 @@ function ranksOf(order: OrderReader, { salt, keys }: Sort): ReadonlyMap<Slot, nu
 
 /** Uses the first salt that gives all slots different keys. In a full list, about one salt in three does. */
 function encode(order: OrderReader, slots: readonly Slot[]): Sort {
-  const all = allSlots(order)
+  const everySlot = allSlots(order)
   let salt = 0
-  while (new Set(all.map((slot) => keyOf(slot, salt))).size < all.length) salt += 1
-  let spare = LIMITS.items + DELETED_HEADINGS_MAX - slots.filter(({ deleted }) => !deleted).length
-  const listed = slots.filter(({ deleted }) => !deleted || spare-- > 0)
+  while (new Set(everySlot.map((slot) => keyOf(slot, salt))).size < everySlot.length) salt += 1
+  let spareKeys = LIMITS.items + DELETED_HEADINGS_MAX - slots.filter(({ deleted }) => !deleted).length
+  const listed = slots.filter(({ deleted }) => !deleted || spareKeys-- > 0)
   return { type: 'sort', salt, keys: packKeys(listed, salt) }
 }
 

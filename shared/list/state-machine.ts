@@ -95,11 +95,11 @@ export class ListMachine implements StateMachine<CommandResult> {
   restore(value: unknown): boolean {
     const list = restore(value)
     if (list === null) return false
-    const stored = value as Readonly<Partial<Record<'unfinished' | 'conflicts' | 'addresses', unknown>>>
-    const unfinished = UnfinishedUnions.restore(stored.unfinished ?? [])
-    const conflicts = stored.conflicts === undefined ? new Conflicts() : Conflicts.restore(stored.conflicts, LEVELS.max)
+    const fields = value as Readonly<Partial<Record<'unfinished' | 'conflicts' | 'addresses', unknown>>>
+    const unfinished = UnfinishedUnions.restore(fields.unfinished ?? [])
+    const conflicts = fields.conflicts === undefined ? new Conflicts() : Conflicts.restore(fields.conflicts, LEVELS.max)
     const link = restoreLinkHistory(value)
-    const addresses = restoreAddresses(stored.addresses)
+    const addresses = restoreAddresses(fields.addresses)
     if (unfinished === null || conflicts === null || link === null || addresses === null) return false
     this.link = link
     this.addresses = addresses
@@ -119,7 +119,7 @@ export class ListMachine implements StateMachine<CommandResult> {
     const apply: Union<CommandResult>['apply'] = (hasSeen) => {
       const isNew = (id: string): boolean => !hasSeen(...sessionOf(id)!)
       const unseen = parts.flatMap(({ commands }) => commands.filter(([id]) => isNew(id)))
-      const conflicts = this.#conflicts.merged(parts.flatMap((one) => one.conflicts ?? []))
+      const conflicts = this.#conflicts.merged(parts.flatMap((unionPart) => unionPart.conflicts ?? []))
       const orders = parts.flatMap(({ order }) => order ?? [])
       if (conflicts === null || !applyUnion(this.#list, level, unseen, orders)) return false
       this.#conflicts = conflicts

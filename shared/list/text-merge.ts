@@ -48,18 +48,18 @@ export function edited(
 export function merge(base: string, earlier: string, later: string): Merged {
   if (later === earlier || earlier === base) return { text: later, isConflict: false }
   if (later === base) return { text: earlier, isConflict: false }
-  const old = wordsOf(base)
-  const both = [changesOf(old, wordsOf(earlier)), changesOf(old, wordsOf(later))] as const
+  const baseWords = wordsOf(base)
+  const diffs = [changesOf(baseWords, wordsOf(earlier)), changesOf(baseWords, wordsOf(later))] as const
   const merged: string[] = []
   let isConflict = false
   let at = 0
-  for (const part of partsOf(...both)) {
+  for (const part of partsOf(...diffs)) {
     const longer = longerOf(part.earlier, part.later)
     if (longer === null) isConflict = true
-    merged.push(...old.slice(at, part.from), ...changed(old, part, longer ?? part.later))
+    merged.push(...baseWords.slice(at, part.from), ...applyChanges(baseWords, part, longer ?? part.later))
     at = part.to
   }
-  const text = [...merged, ...old.slice(at)].join('')
+  const text = [...merged, ...baseWords.slice(at)].join('')
   // If the two edits together delete everything, the later one wins.
   return text.trim() === '' ? { text: later, isConflict: true } : { text, isConflict }
 }
@@ -79,17 +79,17 @@ interface ChangedPart {
 }
 
 function partsOf(earlier: readonly WordChange[], later: readonly WordChange[]): readonly ChangedPart[] {
-  const all = [...earlier, ...later].toSorted(
+  const changes = [...earlier, ...later].toSorted(
     (a, b) => a.from - b.from || Math.sign(a.to - a.from) - Math.sign(b.to - b.from),
   )
   const parts: ChangedPart[] = []
-  for (const change of all) {
+  for (const change of changes) {
     const last = parts.at(-1)
-    const meets =
+    const joinsLast =
       last !== undefined && (change.from < last.to || longerOf([...last.earlier, ...last.later], [change]) !== null)
-    const into = meets ? parts.pop()! : { from: change.from, to: change.to, earlier: [], later: [] }
+    const part = joinsLast ? parts.pop()! : { from: change.from, to: change.to, earlier: [], later: [] }
     const side = earlier.includes(change) ? 'earlier' : 'later'
-    parts.push({ ...into, to: Math.max(into.to, change.to), [side]: [...into[side], change] })
+    parts.push({ ...part, to: Math.max(part.to, change.to), [side]: [...part[side], change] })
   }
   return parts
 }
@@ -98,45 +98,49 @@ function partsOf(earlier: readonly WordChange[], later: readonly WordChange[]): 
  * Of two versions, the one that extends the other, as when a user keeps typing after a part was already sent. Null if
  * they differ in another way.
  */
-function longerOf(some: readonly WordChange[], others: readonly WordChange[]): readonly WordChange[] | null {
-  if (some.length === 0) return others
-  if (others.length === 0) return some
-  const [a, b] = [some[0]!, others[0]!]
-  if (some.length > 1 || others.length > 1 || a.from !== b.from || a.to !== b.to) return null
+function longerOf(first: readonly WordChange[], second: readonly WordChange[]): readonly WordChange[] | null {
+  if (first.length === 0) return second
+  if (second.length === 0) return first
+  const [a, b] = [first[0]!, second[0]!]
+  if (first.length > 1 || second.length > 1 || a.from !== b.from || a.to !== b.to) return null
   const [short, long] = a.words.length < b.words.length ? [a.words, b.words] : [b.words, a.words]
   const isAt = (start: number): boolean => short.length > 0 && short.every((word, at) => long[start + at] === word)
-  return isAt(0) || isAt(long.length - short.length) ? (long === a.words ? some : others) : null
+  return isAt(0) || isAt(long.length - short.length) ? (long === a.words ? first : second) : null
 }
 
 /** The words of a part after these changes. */
-function changed(old: readonly string[], { from, to }: ChangedPart, changes: readonly WordChange[]): readonly string[] {
+function applyChanges(
+  baseWords: readonly string[],
+  { from, to }: ChangedPart,
+  changes: readonly WordChange[],
+): readonly string[] {
   const words: string[] = []
   let at = from
   for (const change of changes) {
-    words.push(...old.slice(at, change.from), ...change.words)
+    words.push(...baseWords.slice(at, change.from), ...change.words)
     at = change.to
   }
-  return [...words, ...old.slice(at, to)]
+  return [...words, ...baseWords.slice(at, to)]
 }
 
-/** The word-level diff from `old` to `now`. Consecutive changes are separated by at least one unchanged word. */
-function changesOf(old: readonly string[], now: readonly string[]): readonly WordChange[] {
+/** The word-level diff from `base` to `next`. Consecutive changes are separated by at least one unchanged word. */
+function changesOf(base: readonly string[], next: readonly string[]): readonly WordChange[] {
   let start = 0
-  while (start < old.length && start < now.length && old[start] === now[start]) start += 1
+  while (start < base.length && start < next.length && base[start] === next[start]) start += 1
   let end = 0
-  while (end < old.length - start && end < now.length - start && old.at(-1 - end) === now.at(-1 - end)) end += 1
-  const [a, b] = [old.slice(start, old.length - end), now.slice(start, now.length - end)]
+  while (end < base.length - start && end < next.length - start && base.at(-1 - end) === next.at(-1 - end)) end += 1
+  const [a, b] = [base.slice(start, base.length - end), next.slice(start, next.length - end)]
   const changes: WordChange[] = []
   let [i, j] = [0, 0]
-  const until = (nextI: number, nextJ: number): void => {
+  const addChangeUpTo = (nextI: number, nextJ: number): void => {
     const last = changes.at(-1)
     const change = { from: start + i, to: start + nextI, words: b.slice(j, nextJ) }
-    const stayed = last === undefined ? [] : old.slice(last.to, change.from)
-    if (last === undefined || !stayed.every((word) => BETWEEN_WORDS.test(word))) changes.push(change)
-    else changes.splice(-1, 1, { from: last.from, to: change.to, words: [...last.words, ...stayed, ...change.words] })
+    const gap = last === undefined ? [] : base.slice(last.to, change.from)
+    if (last === undefined || !gap.every((word) => BETWEEN_WORDS.test(word))) changes.push(change)
+    else changes.splice(-1, 1, { from: last.from, to: change.to, words: [...last.words, ...gap, ...change.words] })
   }
-  for (const [nextI, nextJ] of [...pairs(a, b), [a.length, b.length] as const]) {
-    if (nextI > i || nextJ > j) until(nextI, nextJ)
+  for (const [nextI, nextJ] of [...commonSubsequence(a, b), [a.length, b.length] as const]) {
+    if (nextI > i || nextJ > j) addChangeUpTo(nextI, nextJ)
     i = nextI + 1
     j = nextJ + 1
   }
@@ -144,7 +148,7 @@ function changesOf(old: readonly string[], now: readonly string[]): readonly Wor
 }
 
 /** The positions of a longest common subsequence, in both. */
-function pairs(a: readonly string[], b: readonly string[]): readonly (readonly [number, number])[] {
+function commonSubsequence(a: readonly string[], b: readonly string[]): readonly (readonly [number, number])[] {
   if (a.length * b.length > COMPARISONS_MAX) return []
   const width = b.length + 1
   const longest = new Uint16Array((a.length + 1) * width)
@@ -154,12 +158,12 @@ function pairs(a: readonly string[], b: readonly string[]): readonly (readonly [
       longest[at] = a[i] === b[j] ? longest[at + width + 1]! + 1 : Math.max(longest[at + width]!, longest[at + 1]!)
     }
   }
-  const found: (readonly [number, number])[] = []
+  const matches: (readonly [number, number])[] = []
   let [i, j] = [0, 0]
   while (i < a.length && j < b.length) {
-    if (a[i] === b[j]) found.push([i++, j++])
+    if (a[i] === b[j]) matches.push([i++, j++])
     else if (longest[(i + 1) * width + j]! >= longest[i * width + j + 1]!) i += 1
     else j += 1
   }
-  return found
+  return matches
 }

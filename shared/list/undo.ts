@@ -65,17 +65,19 @@ function inverseOnItem(
         : { type: 'move', id: item.id, ...placeOf(before, slot), back }
     case 'convert': {
       if (command.heading === (item.heading === true)) return null
-      const was = {
+      const previousState = {
         ...(item.done && { wasDone: true as const }),
         ...(item.holder !== undefined && { wasTaken: true as const }),
       }
-      return { type: 'convert', id: item.id, heading: !command.heading, ...was, back }
+      return { type: 'convert', id: item.id, heading: !command.heading, ...previousState, back }
     }
     case 'take': {
-      const had = item.holder ?? null
-      const has = command.taken ? back.from : null
-      const isNoop = command.back === undefined && !command.taken && command.from !== had
-      return had === has || isNoop ? null : { type: 'take', id: item.id, taken: had !== null, from: has, back }
+      const oldHolder = item.holder ?? null
+      const newHolder = command.taken ? back.from : null
+      const isNoop = command.back === undefined && !command.taken && command.from !== oldHolder
+      return oldHolder === newHolder || isNoop
+        ? null
+        : { type: 'take', id: item.id, taken: oldHolder !== null, from: newHolder, back }
     }
     case 'delete':
       return slot.deleted ? null : { type: 'restore', id: item.id, back }

@@ -23,9 +23,9 @@ export interface UnionOrder {
 
 export type SortSetters = readonly [sortedBy: CommandId | null, wentBackBy: CommandId | null]
 
-/** Describes the order `ids` in terms of the order of `compared`. */
-export function encodeOrder(compared: List, ids: readonly ItemId[], sort: SortSetters): UnionOrder {
-  const positions = new Map(idsOf(compared).map((id, at) => [id, at]))
+/** Describes the order `ids` in terms of the order of `comparedList`. */
+export function encodeOrder(comparedList: List, ids: readonly ItemId[], sort: SortSetters): UnionOrder {
+  const positions = new Map(idsOf(comparedList).map((id, at) => [id, at]))
   const runs: Run[] = []
   for (const id of ids) {
     const [at, last] = [positions.get(id), runs.at(-1)]
@@ -33,7 +33,7 @@ export function encodeOrder(compared: List, ids: readonly ItemId[], sort: SortSe
     else if (typeof last === 'object' && last[0] + last[1] === at) runs[runs.length - 1] = [last[0], last[1] + 1]
     else runs.push([at, 1])
   }
-  return { hash: orderHash(compared), sort, runs }
+  return { hash: orderHash(comparedList), sort, runs }
 }
 
 /**
@@ -42,8 +42,8 @@ export function encodeOrder(compared: List, ids: readonly ItemId[], sort: SortSe
  */
 export function decodeOrder(list: List, { hash, runs }: UnionOrder): readonly ItemId[] | null {
   const before = idsOf(list)
-  const covered = runs.reduce((sum, run) => sum + (typeof run === 'string' ? 0 : run[1]), 0)
-  if (hash !== orderHash(list) || covered !== before.length) return null
+  const coveredCount = runs.reduce((sum, run) => sum + (typeof run === 'string' ? 0 : run[1]), 0)
+  if (hash !== orderHash(list) || coveredCount !== before.length) return null
   return runs.flatMap((run) => (typeof run === 'string' ? run : before.slice(run[0], run[0] + run[1])))
 }
 
@@ -70,5 +70,5 @@ function isRun(value: unknown): value is Run {
 }
 
 function isSortSetters(value: unknown): value is SortSetters {
-  return Array.isArray(value) && value.length === 2 && value.every((one) => one === null || isId(one))
+  return Array.isArray(value) && value.length === 2 && value.every((setter) => setter === null || isId(setter))
 }

@@ -52,12 +52,21 @@ export function parseUnion(value: unknown, level: number): UnionPart | null {
     return null
   }
   if (!Array.isArray(sessions) || !Array.isArray(commands)) return null
-  const named = commands.map((one) => parseNamed(one, level))
-  if (named.includes(null)) return null
-  return { type: 'union', at, more, time, sessions, forgottenAt, commands: named as UnionPart['commands'], ...optional }
+  const parsed = commands.map((entry) => parseIdentifiedCommand(entry, level))
+  if (parsed.includes(null)) return null
+  return {
+    type: 'union',
+    at,
+    more,
+    time,
+    sessions,
+    forgottenAt,
+    commands: parsed as UnionPart['commands'],
+    ...optional,
+  }
 }
 
-function parseNamed(value: unknown, level: number): readonly [CommandId, Command] | null {
+function parseIdentifiedCommand(value: unknown, level: number): readonly [CommandId, Command] | null {
   if (!Array.isArray(value) || value.length !== 2 || !isId(value[0]) || sessionOf(value[0]) === null) return null
   const parsed = parseCommand(value[1], level)
   return parsed.ok ? [value[0], parsed.value] : null
@@ -69,10 +78,10 @@ export class UnfinishedUnions {
 
   /** Returns all parts once the last one has arrived. */
   take(session: string, part: UnionPart): readonly UnionPart[] | 'waits' | 'broken' {
-    const before = part.at === 0 ? [] : (this.#parts.get(session) ?? [])
+    const earlierParts = part.at === 0 ? [] : (this.#parts.get(session) ?? [])
     this.#parts.delete(session)
-    if (before.length !== part.at || part.at >= PARTS_MAX) return 'broken'
-    const parts = [...before, part]
+    if (earlierParts.length !== part.at || part.at >= PARTS_MAX) return 'broken'
+    const parts = [...earlierParts, part]
     if (!part.more) return parts
     this.#parts.set(session, parts)
     for (const oldest of this.#parts.keys()) if (this.#parts.size > UNFINISHED_MAX) this.#parts.delete(oldest)
@@ -90,12 +99,12 @@ export class UnfinishedUnions {
   static restore(value: unknown): UnfinishedUnions | null {
     const unfinished = new UnfinishedUnions()
     if (!Array.isArray(value) || value.length > UNFINISHED_MAX) return null
-    for (const one of value) {
-      const [session, parts] = Array.isArray(one) ? (one as readonly unknown[]) : []
+    for (const entry of value) {
+      const [session, parts] = Array.isArray(entry) ? (entry as readonly unknown[]) : []
       if (!isId(session) || !Array.isArray(parts)) return null
-      const read = parts.map((part) => parseUnion(part, LEVELS.max))
-      if (read.length === 0 || read.includes(null)) return null
-      unfinished.#parts.set(session, read as readonly UnionPart[])
+      const parsedParts = parts.map((part) => parseUnion(part, LEVELS.max))
+      if (parsedParts.length === 0 || parsedParts.includes(null)) return null
+      unfinished.#parts.set(session, parsedParts as readonly UnionPart[])
     }
     return unfinished
   }
@@ -115,14 +124,14 @@ export function applyUnion(
   const order = orders[0] && { ...orders[0], runs: orders.flatMap(({ runs }) => runs) }
   const ids = order === undefined ? [] : decodeOrder(list, order)
   if (ids === null) return false
-  const fits = (result: CommandResult, { type }: Command): boolean =>
+  const isAcceptable = (result: CommandResult, { type }: Command): boolean =>
     result.ok || (type === 'delete' && result.reason === 'gone')
   // The order is set before the first deletion, which may evict one of the slots that it lists.
   const firstDeletion = commands.findIndex(([, { type }]) => type === 'delete')
   const split = firstDeletion < 0 ? commands.length : firstDeletion
   const applyTo = (target: List): boolean => {
     const apply = ([id, command]: UnionPart['commands'][number]): boolean =>
-      fits(target.apply(level, command, { id }), command)
+      isAcceptable(target.apply(level, command, { id }), command)
     if (!commands.slice(0, split).every(apply)) return false
     return (order === undefined || target.rearrange(ids, ...order.sort)) && commands.slice(split).every(apply)
   }

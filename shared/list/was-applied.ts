@@ -13,8 +13,8 @@ import type { List } from './list.ts'
 export function inferResult(list: List, command: Command, id: CommandId): CommandResult {
   if (command.type === 'skip') return { ok: false, reason: 'skipped' }
   if (command.type === 'rename' || command.type === 'sort' || command.type === 'clear') {
-    const by = { rename: list.namedBy, sort: list.sortedBy, clear: list.clearedBy }[command.type]
-    return by === id ? { ok: true, id: null, revision: null, overwrote: false } : UNKNOWN
+    const setter = { rename: list.namedBy, sort: list.sortedBy, clear: list.clearedBy }[command.type]
+    return setter === id ? { ok: true, id: null, revision: null, overwrote: false } : UNKNOWN
   }
   const slot = list.order.find(command.type === 'add' ? id : command.id)
   if (slot === null || (command.type !== 'add' && slot.setBy[COMMANDS[command.type].sets] !== id)) return UNKNOWN

@@ -11,7 +11,7 @@ export function retryDelay(failures: number, random: number): Millis {
   return RETRY.least + random * (ceiling - RETRY.least)
 }
 
-/** The failure count to carry over after a link that was up for `lasted`. A stable link resets it. */
-export function remainingFailures(failures: number, lasted: Millis): number {
-  return lasted >= RETRY.stable ? 0 : failures
+/** The failure count to carry over after a link that was up for `uptime`. A stable link resets it. */
+export function remainingFailures(failures: number, uptime: Millis): number {
+  return uptime >= RETRY.stable ? 0 : failures
 }

@@ -28,7 +28,7 @@ export class DirectConnection {
   #presentAt: Millis = Infinity
   /** When a working link last went down. Null if none has yet. */
   #lostAt: Millis | null = null
-  #live: PeerLink | null = null
+  #active: PeerLink | null = null
   #attempt: Attempt | null = null
   #lastEpoch = 0
   #failures = 0
@@ -43,7 +43,7 @@ export class DirectConnection {
   }
 
   get state(): MeshPeerState {
-    if (this.#live !== null) return this.#live.isUp ? 'up' : 'silent'
+    if (this.#active !== null) return this.#active.isUp ? 'up' : 'silent'
     return this.#attempt === null ? 'waiting' : 'connecting'
   }
 
@@ -54,25 +54,25 @@ export class DirectConnection {
   /** True while a connection attempt is recent, or the peer was recently asked to start one. */
   get holdsSlot(): boolean {
     if (this.#attempt !== null) return this.#attempt.slotUntil !== null
-    return !this.#isInitiator && this.#live === null && this.#owner.now() < this.#offerRequests.dueAt
+    return !this.#isInitiator && this.#active === null && this.#owner.now() < this.#offerRequests.dueAt
   }
 
   get isIdle(): boolean {
-    return !this.#isPresent && this.#live === null && this.#attempt === null
+    return !this.#isPresent && this.#active === null && this.#attempt === null
   }
 
   get dueAt(): Millis {
     const { candidates, deadline = Infinity, slotUntil, link } = this.#attempt ?? {}
     const retryAt = this.#shouldConnect() ? Math.max(this.#retryAt, this.#silentUntil()) : Infinity
-    const askAt = this.#shouldRequestOffer() ? this.#requestAt : Infinity
+    const requestAt = this.#shouldRequestOffer() ? this.#requestAt : Infinity
     return Math.min(
-      this.#live?.dueAt ?? Infinity,
+      this.#active?.dueAt ?? Infinity,
       link?.dueAt ?? Infinity,
       deadline,
       slotUntil ?? Infinity,
       candidates?.dueAt ?? Infinity,
       retryAt,
-      askAt,
+      requestAt,
     )
   }
 
@@ -81,13 +81,13 @@ export class DirectConnection {
    * up or the peer is absent.
    */
   get missing(): { readonly since: Millis; readonly isAgain: boolean } | null {
-    if (!this.#isPresent || this.#live?.isUp === true) return null
+    if (!this.#isPresent || this.#active?.isUp === true) return null
     return this.#lostAt === null ? { since: this.#presentAt, isAgain: false } : { since: this.#lostAt, isAgain: true }
   }
 
   /** The active link, or null unless it is up. */
   get link(): PeerLink | null {
-    return this.#live?.isUp === true ? this.#live : null
+    return this.#active?.isUp === true ? this.#active : null
   }
 
   setPresent(isPresent: boolean): void {
@@ -99,7 +99,7 @@ export class DirectConnection {
   }
 
   tick(now: Millis, isLate: boolean): void {
-    this.#live?.tick(now, isLate)
+    this.#active?.tick(now, isLate)
     this.#attempt?.link.tick(now, isLate)
     this.#attempt?.candidates.tick(now)
     if (this.#attempt !== null && now >= (this.#attempt.slotUntil ?? Infinity)) this.#attempt.slotUntil = null
@@ -114,8 +114,8 @@ export class DirectConnection {
   retryNow(): void {
     const now = this.#owner.now()
     this.#retryRequestedAt = now
-    this.#live?.retryNow()
-    if (this.#attempt !== null || this.#live?.isUp === true || !this.#isPresent) return
+    this.#active?.retryNow()
+    if (this.#attempt !== null || this.#active?.isUp === true || !this.#isPresent) return
     this.#retryAt = now
     this.#failures = 0
     if (!this.#isInitiator && this.#owner.topology.wants(this.tab) && this.#owner.canStart()) this.#requestOffer(now)
@@ -138,16 +138,16 @@ export class DirectConnection {
 
   /** Sends a final frame on every open channel, even a silent one, and closes them. */
   end(frame: LastFrame): void {
-    this.#live?.end(frame)
+    this.#active?.end(frame)
     this.#attempt?.link.end(frame)
-    this.#live = this.#attempt = null
+    this.#active = this.#attempt = null
     this.#isPresent = false
   }
 
   destroy(): void {
-    this.#live?.destroy()
+    this.#active?.destroy()
     this.#attempt?.link.destroy()
-    this.#live = this.#attempt = null
+    this.#active = this.#attempt = null
     this.#isPresent = false
   }
 
@@ -179,7 +179,7 @@ export class DirectConnection {
   }
 
   #isMissing(): boolean {
-    return this.#isPresent && this.#attempt === null && this.#live?.isUp !== true && !this.#owner.isCut(this.tab)
+    return this.#isPresent && this.#attempt === null && this.#active?.isUp !== true && !this.#owner.isCut(this.tab)
   }
 
   #requestOffer(now: Millis): void {
@@ -191,8 +191,8 @@ export class DirectConnection {
    * or with a frozen page.
    */
   #silentUntil(): Millis {
-    if (this.#live === null || !this.#live.channel.isConnected()) return -Infinity
-    return Math.max(this.#live.since ?? 0, this.#retryRequestedAt) + SILENT_LINK_TIMEOUT
+    if (this.#active === null || !this.#active.channel.isConnected()) return -Infinity
+    return Math.max(this.#active.since ?? 0, this.#retryRequestedAt) + SILENT_LINK_TIMEOUT
   }
 
   #open(epoch: number, initiator: boolean): Attempt {
@@ -210,7 +210,7 @@ export class DirectConnection {
         admits: (hello) => this.#owner.admits(hello),
         silence: () => directTimeout(this.tab, this.#owner),
         reschedule: () => this.#owner.reschedule(),
-        count: (what) => this.#owner.count(what),
+        count: (counter) => this.#owner.count(counter),
         countBytes: (bytes) => this.#owner.countBytes(bytes),
         emit: (event) => this.#handleLinkEvent(link, event),
       },
@@ -221,7 +221,7 @@ export class DirectConnection {
         ),
     )
     const deadline = this.#owner.now() + CONNECT_TIMEOUT + this.#owner.topology.extraTimeoutFor(this.tab)
-    const candidates = new Candidates((some) => this.#sendSignal({ type: 'candidates', epoch, candidates: some }))
+    const candidates = new Candidates((batch) => this.#sendSignal({ type: 'candidates', epoch, candidates: batch }))
     const slotUntil = this.#owner.now() + SLOT_TIMEOUT + this.#owner.topology.stagger
     attempt = { epoch, link, deadline, slotUntil, candidates, isAnswered: !initiator }
     this.#attempt = attempt
@@ -274,8 +274,8 @@ export class DirectConnection {
   }
 
   #handleLinkEvent(link: PeerLink, event: PeerLinkEvent): void {
-    if (event.type === 'up' && link !== this.#live) this.#replace(link)
-    if (link !== this.#live) {
+    if (event.type === 'up' && link !== this.#active) this.#replace(link)
+    if (link !== this.#active) {
       // A link that is not yet active can only report that it ended.
       if (event.type === 'closed') this.#fail('closed')
       if (event.type === 'refused') this.#terminate(event)
@@ -288,7 +288,7 @@ export class DirectConnection {
     }
     if (event.type === 'bye') return this.#terminate({ type: 'gone' })
     if (event.type === 'refused') return this.#terminate(event)
-    if (event.type === 'up') this.#abandon()
+    if (event.type === 'up') this.#abandonAttempt()
     return this.#emit(event)
   }
 
@@ -299,15 +299,15 @@ export class DirectConnection {
 
   /** Makes an attempt's link the active one, once both sides have exchanged HELLOs. */
   #replace(link: PeerLink): void {
-    const old = this.#live
-    this.#live = link
+    const previous = this.#active
+    this.#active = link
     this.#attempt = null
-    if (old?.isUp === true) this.#emit({ type: 'down' })
-    old?.destroy()
+    if (previous?.isUp === true) this.#emit({ type: 'down' })
+    previous?.destroy()
   }
 
   /** Cancels the concurrent attempt, because the active link has recovered. The peer sees that channel close. */
-  #abandon(): void {
+  #abandonAttempt(): void {
     if (!this.#isInitiator) return
     this.#attempt?.link.destroy()
     this.#attempt = null
@@ -324,8 +324,8 @@ export class DirectConnection {
   }
 
   #handleClosed(): void {
-    const link = this.#live
-    this.#live = null
+    const link = this.#active
+    this.#active = null
     if (link?.isUp === true) {
       this.#failures = remainingFailures(this.#failures, this.#owner.now() - link.since!)
       this.#emit({ type: 'down' })
@@ -340,7 +340,7 @@ export class DirectConnection {
   }
 
   #terminate(event: MeshPeerEvent): void {
-    const wasUp = this.#live?.isUp === true
+    const wasUp = this.#active?.isUp === true
     this.destroy()
     if (wasUp) this.#emit({ type: 'down' })
     this.#emit(event)
@@ -390,8 +390,8 @@ export interface Attempt {
 
 export class Candidates {
   readonly #send: (candidates: readonly Candidate[]) => void
-  #waiting: readonly Candidate[] = []
-  #received = 0
+  #batch: readonly Candidate[] = []
+  #receivedCount = 0
   /** When the buffered candidates are sent. */
   dueAt: Millis = Infinity
 
@@ -400,9 +400,9 @@ export class Candidates {
   }
 
   add(candidate: Candidate, now: Millis): void {
-    if (this.#waiting.length === 0) this.dueAt = now + BATCH_WINDOW
-    this.#waiting = [...this.#waiting, candidate]
-    if (this.#waiting.length >= CANDIDATES_MAX) this.#flush()
+    if (this.#batch.length === 0) this.dueAt = now + BATCH_WINDOW
+    this.#batch = [...this.#batch, candidate]
+    if (this.#batch.length >= CANDIDATES_MAX) this.#flush()
   }
 
   tick(now: Millis): void {
@@ -411,14 +411,14 @@ export class Candidates {
 
   /** Counts received candidates. Returns false once the peer has sent too many. */
   accepts(count: number): boolean {
-    this.#received += count
-    return this.#received <= RECEIVED_MAX
+    this.#receivedCount += count
+    return this.#receivedCount <= RECEIVED_MAX
   }
 
   #flush(): void {
-    const waiting = this.#waiting
-    this.#waiting = []
+    const batch = this.#batch
+    this.#batch = []
     this.dueAt = Infinity
-    this.#send(waiting)
+    this.#send(batch)
   }
 }

@@ -12,10 +12,10 @@ import { encodeUtf8 } from './utf8.ts'
 /** The first byte of an encrypted message. Older builds send plain JSON signals, which start with `{`. */
 const VERSION = 2
 const NONCE_BYTES = 24
-const NUMBER_BYTES = 4
+const SEQUENCE_BYTES = 4
 export const TAG_BYTES = 16
 /** The overhead per message: version, nonce, sequence number and authentication tag. */
-export const ENCRYPTION_OVERHEAD = 1 + NONCE_BYTES + NUMBER_BYTES + TAG_BYTES
+export const ENCRYPTION_OVERHEAD = 1 + NONCE_BYTES + SEQUENCE_BYTES + TAG_BYTES
 /**
  * The number of senders whose last sequence number is remembered. Only tabs with the key count, and a closed page sends
  * nothing new.
@@ -58,26 +58,26 @@ export class PeerCipher {
   }
 
   encrypt(to: TabId, bytes: Uint8Array): Uint8Array {
-    const numbered = new Uint8Array(NUMBER_BYTES + bytes.byteLength)
-    new DataView(numbered.buffer).setUint32(0, (this.#sequence += 1))
-    numbered.set(bytes, NUMBER_BYTES)
-    return concatBytes(Uint8Array.of(VERSION), encrypt(this.#key, encodeUtf8(`${this.#tab} ${to}`), numbered))
+    const plaintext = new Uint8Array(SEQUENCE_BYTES + bytes.byteLength)
+    new DataView(plaintext.buffer).setUint32(0, (this.#sequence += 1))
+    plaintext.set(bytes, SEQUENCE_BYTES)
+    return concatBytes(Uint8Array.of(VERSION), encrypt(this.#key, encodeUtf8(`${this.#tab} ${to}`), plaintext))
   }
 
   /** Returns null unless `from` encrypted the message for this tab and no newer one was decrypted before. */
   decrypt(from: TabId, encrypted: Uint8Array): Uint8Array | null {
     if (encrypted[0] !== VERSION || encrypted.byteLength < ENCRYPTION_OVERHEAD) return null
-    const numbered = decrypt(this.#key, encodeUtf8(`${from} ${this.#tab}`), encrypted.subarray(1))
-    if (numbered === null) return null
-    const number = new DataView(numbered.buffer, numbered.byteOffset).getUint32(0)
-    if (number <= (this.#lastSequences.get(from) ?? 0)) return null
-    this.#remember(from, number)
-    return numbered.subarray(NUMBER_BYTES)
+    const plaintext = decrypt(this.#key, encodeUtf8(`${from} ${this.#tab}`), encrypted.subarray(1))
+    if (plaintext === null) return null
+    const sequence = new DataView(plaintext.buffer, plaintext.byteOffset).getUint32(0)
+    if (sequence <= (this.#lastSequences.get(from) ?? 0)) return null
+    this.#remember(from, sequence)
+    return plaintext.subarray(SEQUENCE_BYTES)
   }
 
-  #remember(from: TabId, number: number): void {
+  #remember(from: TabId, sequence: number): void {
     this.#lastSequences.delete(from)
-    this.#lastSequences.set(from, number)
+    this.#lastSequences.set(from, sequence)
     const oldest = this.#lastSequences.keys().next()
     if (this.#lastSequences.size > SENDERS_MAX && oldest.done !== true) this.#lastSequences.delete(oldest.value)
   }

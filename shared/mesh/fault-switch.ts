@@ -5,33 +5,33 @@ import type { Millis, TabId } from '../host/ports.ts'
 const HEALED_WITHIN: Millis = 5_000
 
 export class MeshFaults {
-  #cut: ReadonlySet<TabId> = new Set()
-  #parted: ReadonlySet<TabId> = new Set()
+  #cutTabs: ReadonlySet<TabId> = new Set()
+  #partedTabs: ReadonlySet<TabId> = new Set()
   #healedAt: Millis = -Infinity
 
   isCut(tab: TabId): boolean {
-    return this.#cut.has(tab)
+    return this.#cutTabs.has(tab)
   }
 
   /** True if only the direct link to the tab is cut. Other peers may still relay its frames. */
   isParted(tab: TabId): boolean {
-    return this.#parted.has(tab)
+    return this.#partedTabs.has(tab)
   }
 
   cut(tabs: readonly TabId[]): void {
-    this.#cut = new Set([...this.#cut, ...tabs])
+    this.#cutTabs = new Set([...this.#cutTabs, ...tabs])
   }
 
   part(tabs: readonly TabId[]): void {
-    this.#parted = new Set([...this.#parted, ...tabs])
+    this.#partedTabs = new Set([...this.#partedTabs, ...tabs])
   }
 
   /** Clears all faults, and returns the tabs that were affected. */
   heal(now: Millis): ReadonlySet<TabId> {
-    const healed = new Set([...this.#cut, ...this.#parted])
-    this.#cut = this.#parted = new Set()
+    const healedTabs = new Set([...this.#cutTabs, ...this.#partedTabs])
+    this.#cutTabs = this.#partedTabs = new Set()
     this.#healedAt = now
-    return healed
+    return healedTabs
   }
 
   isHealing(now: Millis): boolean {

@@ -53,7 +53,7 @@ const PART_HEADER = 9
 /** The maximum number of fragments per message. Some channels accept only half-size frames. */
 const PARTS_MAX = Math.ceil(LIMITS.messageBytes / (LIMITS.frameBytes / 2))
 const REASON_BYTES = 1024
-const NOTHING = new Uint8Array(0)
+const EMPTY = new Uint8Array(0)
 
 export function encodeFrame(frame: ChannelFrame): Uint8Array {
   if (frame.type === 'part') return encodePart(frame)
@@ -71,7 +71,7 @@ function bodyOf(frame: Exclude<ChannelFrame, FramePart>): Uint8Array {
     case 'tell':
       return frame.hello
     case 'ping':
-      return NOTHING
+      return EMPTY
     case 'whole':
     case 'bye':
       return frame.message
@@ -82,14 +82,14 @@ function bodyOf(frame: Exclude<ChannelFrame, FramePart>): Uint8Array {
   }
 }
 
-function encodePart({ number, index, count, piece }: FramePart): Uint8Array {
-  const bytes = new Uint8Array(PART_HEADER + piece.byteLength)
+function encodePart({ number, index, count, piece: fragment }: FramePart): Uint8Array {
+  const bytes = new Uint8Array(PART_HEADER + fragment.byteLength)
   const view = new DataView(bytes.buffer)
   view.setUint8(0, CODES.part)
   view.setUint32(1, number)
   view.setUint16(5, index)
   view.setUint16(7, count)
-  bytes.set(piece, PART_HEADER)
+  bytes.set(fragment, PART_HEADER)
   return bytes
 }
 
@@ -144,8 +144,8 @@ export const partCount = (message: Uint8Array, frameBytes: number): number =>
 
 export function partOf(message: Uint8Array, number: number, index: number, frameBytes: number): FramePart {
   const fragmentBytes = frameBytes - PART_HEADER
-  const piece = message.subarray(index * fragmentBytes, (index + 1) * fragmentBytes)
-  return { type: 'part', number, index, count: partCount(message, frameBytes), piece }
+  const fragment = message.subarray(index * fragmentBytes, (index + 1) * fragmentBytes)
+  return { type: 'part', number, index, count: partCount(message, frameBytes), piece: fragment }
 }
 
 /**
@@ -169,25 +169,25 @@ export type Assembled =
  * Adds a fragment to a message. Memory is bounded by `messageBytes`, because only fragments that have arrived are
  * stored and their bytes are counted.
  */
-export function assemble(before: Assembly | null, part: FramePart): Assembled {
-  const assembly = part.index === 0 ? { number: part.number, count: part.count, pieces: [], bytes: 0 } : before
+export function assemble(previous: Assembly | null, part: FramePart): Assembled {
+  const assembly = part.index === 0 ? { number: part.number, count: part.count, pieces: [], bytes: 0 } : previous
   if (assembly === null || assembly.number !== part.number || assembly.count !== part.count) return { type: 'gap' }
   if (assembly.pieces.length !== part.index) return { type: 'gap' }
   const bytes = assembly.bytes + part.piece.byteLength
   if (bytes > LIMITS.messageBytes) return { type: 'gap' }
-  const pieces = [...assembly.pieces, part.piece]
-  if (pieces.length < part.count) return { type: 'incomplete', assembly: { ...assembly, pieces, bytes } }
-  return { type: 'complete', message: concat(pieces, bytes) }
+  const fragments = [...assembly.pieces, part.piece]
+  if (fragments.length < part.count) return { type: 'incomplete', assembly: { ...assembly, pieces: fragments, bytes } }
+  return { type: 'complete', message: concat(fragments, bytes) }
 }
 
-function concat(pieces: readonly Uint8Array[], length: number): Uint8Array {
-  const whole = new Uint8Array(length)
-  let at = 0
-  for (const piece of pieces) {
-    whole.set(piece, at)
-    at += piece.byteLength
+function concat(fragments: readonly Uint8Array[], length: number): Uint8Array {
+  const message = new Uint8Array(length)
+  let offset = 0
+  for (const fragment of fragments) {
+    message.set(fragment, offset)
+    offset += fragment.byteLength
   }
-  return whole
+  return message
 }
 
 // Relay frames, with which a third tab forwards fragments between two tabs that have no direct link. Format: a byte for
@@ -207,16 +207,16 @@ export interface RelayFrame {
   readonly piece: Uint8Array
 }
 
-const HEADER = 2
+const RELAY_HEADER = 2
 const TAB = /^[A-Za-z0-9_-]{1,64}$/
 
-function encodeRelayFrame({ step, tab, piece }: RelayFrame): Uint8Array {
-  const name = encodeUtf8(tab)
-  const bytes = new Uint8Array(HEADER + name.byteLength + piece.byteLength)
+function encodeRelayFrame({ step, tab, piece: fragment }: RelayFrame): Uint8Array {
+  const tabBytes = encodeUtf8(tab)
+  const bytes = new Uint8Array(RELAY_HEADER + tabBytes.byteLength + fragment.byteLength)
   bytes[0] = STEPS.indexOf(step)
-  bytes[1] = name.byteLength
-  bytes.set(name, HEADER)
-  bytes.set(piece, HEADER + name.byteLength)
+  bytes[1] = tabBytes.byteLength
+  bytes.set(tabBytes, RELAY_HEADER)
+  bytes.set(fragment, RELAY_HEADER + tabBytes.byteLength)
   return bytes
 }
 
@@ -224,8 +224,8 @@ function encodeRelayFrame({ step, tab, piece }: RelayFrame): Uint8Array {
 function decodeRelayFrame(bytes: Uint8Array): RelayFrame | null {
   const [code = STEPS.length, length = 0] = bytes
   const step = STEPS[code]
-  const end = HEADER + length
-  const tab = decodeUtf8(bytes.subarray(HEADER, end))
+  const end = RELAY_HEADER + length
+  const tab = decodeUtf8(bytes.subarray(RELAY_HEADER, end))
   return step === undefined || bytes.byteLength < end || !TAB.test(tab)
     ? null
     : { type: 'carry', step, tab, piece: bytes.subarray(end) }

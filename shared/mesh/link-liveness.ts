@@ -38,9 +38,9 @@ export interface LinkStep {
   readonly event: 'up' | 'hello' | 'down' | null
 }
 
-const ASK_LEAST: Millis = 50
+const ASK_INTERVAL_MIN: Millis = 50
 /** One reply serves `ask` frames that are closer together than this: they were queued, or crossed the reply. */
-const REPLY_LEAST: Millis = 200
+const REPLY_INTERVAL_MIN: Millis = 200
 /**
  * The pause between two `ask` frames is this `share` of the time since the link was lost, up to `max` (N3e). A channel
  * queues them during an outage, and those of a few links would then congest a slow line for good.
@@ -56,7 +56,7 @@ const LARGE_BYTES = 2 * 1024
  */
 const SLOW = { silence: 6_000, lasts: 30_000 } as const
 /** The number of pings per silence timeout. */
-const PINGS = TIMES.linkLost / TIMES.ping
+const PINGS_PER_TIMEOUT = TIMES.linkLost / TIMES.ping
 
 /** The state of a channel that has just opened. */
 export function startHandshake(now: Millis): Liveness {
@@ -75,41 +75,41 @@ export function startHandshake(now: Millis): Liveness {
 }
 
 export function handleFrame(
-  before: Liveness,
+  previous: Liveness,
   frame: ChannelFrame,
   now: Millis,
   silence: Millis = TIMES.linkLost,
 ): LinkStep {
-  const hello = 'hello' in frame ? frame.hello : before.hello
-  const asked =
+  const hello = 'hello' in frame ? frame.hello : previous.hello
+  const onlyAsksSince =
     frame.type === 'ask'
-      ? (before.asked ?? Math.max(now, before.answeredAt))
+      ? (previous.asked ?? Math.max(now, previous.answeredAt))
       : frame.type === 'answer'
-        ? before.asked
+        ? previous.asked
         : null
-  const isLate = before.name === 'greeting' || now - before.heard >= silence
-  const slowUntil = isLate && payloadBytes(frame) >= LARGE_BYTES ? now + SLOW.lasts : before.slowUntil
-  const replies = frame.type === 'ask' && now - before.repliedAt >= REPLY_LEAST
-  const repliedAt = replies ? now : before.repliedAt
-  const link: Liveness = { ...before, heard: now, granted: false, asked, repliedAt, hello, slowUntil }
-  const isNew = hello !== null && (before.hello === null || !equalBytes(hello, before.hello))
-  const due = now + silence / PINGS
-  if (link.name === 'up') return { link, send: replies ? ['answer'] : [], event: isNew ? 'hello' : null }
-  if (replies) return { link: { ...link, due }, send: ['ask', 'answer'], event: null }
-  if (frame.type === 'ask') return stay(link)
+  const isLate = previous.name === 'greeting' || now - previous.heard >= silence
+  const slowUntil = isLate && payloadBytes(frame) >= LARGE_BYTES ? now + SLOW.lasts : previous.slowUntil
+  const shouldReply = frame.type === 'ask' && now - previous.repliedAt >= REPLY_INTERVAL_MIN
+  const repliedAt = shouldReply ? now : previous.repliedAt
+  const link: Liveness = { ...previous, heard: now, granted: false, asked: onlyAsksSince, repliedAt, hello, slowUntil }
+  const isNewHello = hello !== null && (previous.hello === null || !equalBytes(hello, previous.hello))
+  const due = now + silence / PINGS_PER_TIMEOUT
+  if (link.name === 'up') return { link, send: shouldReply ? ['answer'] : [], event: isNewHello ? 'hello' : null }
+  if (shouldReply) return { link: { ...link, due }, send: ['ask', 'answer'], event: null }
+  if (frame.type === 'ask') return noOpStep(link)
   if (frame.type !== 'answer') {
     // The peer is back, so send `ask` now instead of waiting for the timer. One for each frame could fill a slow line.
-    const hasJustAsked = link.due > due - ASK_LEAST && link.due <= due
-    const isBack = before.heard <= before.since && !hasJustAsked
-    return isBack ? { link: { ...link, due }, send: ['ask'], event: null } : stay(link)
+    const hasJustAsked = link.due > due - ASK_INTERVAL_MIN && link.due <= due
+    const isBack = previous.heard <= previous.since && !hasJustAsked
+    return isBack ? { link: { ...link, due }, send: ['ask'], event: null } : noOpStep(link)
   }
-  const answeredAt = now + Math.min(now - before.since, ROUND_TRIP_MAX)
+  const answeredAt = now + Math.min(now - previous.since, ROUND_TRIP_MAX)
   return { link: { ...link, name: 'up', since: now, due, asked: null, answeredAt }, send: [], event: 'up' }
 }
 
 /** Postpones the next ping after a frame was sent, because any frame shows that we are alive. */
 export function frameSent(link: Liveness, now: Millis, silence: Millis): Liveness {
-  return link.name === 'up' ? { ...link, due: now + silence / PINGS } : link
+  return link.name === 'up' ? { ...link, due: now + silence / PINGS_PER_TIMEOUT } : link
 }
 
 /** Restarts the silence timer and makes a ping due at once. */
@@ -127,7 +127,11 @@ export function shortenTimeout(
   { from, to, grace = 0 }: { readonly from: Millis; readonly to: Millis; readonly grace?: Millis },
 ): Liveness {
   if (to >= from) return link
-  return { ...link, heard: Math.min(now + grace, link.heard + from - to), due: Math.min(link.due, now + to / PINGS) }
+  return {
+    ...link,
+    heard: Math.min(now + grace, link.heard + from - to),
+    due: Math.min(link.due, now + to / PINGS_PER_TIMEOUT),
+  }
 }
 
 /**
@@ -135,24 +139,24 @@ export function shortenTimeout(
  * extended. That happens only once, because a page whose timers are always late must still detect lost links.
  */
 export function tickLiveness(
-  before: Liveness,
+  previous: Liveness,
   now: Millis,
   isLate: boolean,
   silence: Millis = TIMES.linkLost,
 ): LinkStep {
-  const due = now + silence / PINGS
-  if (before.name === 'greeting') {
-    if (now < before.due) return stay(before)
-    const backoff = Math.min((now - before.since) * ASK_BACKOFF.share, ASK_BACKOFF.max)
-    return { link: { ...before, due: Math.max(due, now + backoff) }, send: ['ask'], event: null }
+  const due = now + silence / PINGS_PER_TIMEOUT
+  if (previous.name === 'greeting') {
+    if (now < previous.due) return noOpStep(previous)
+    const backoff = Math.min((now - previous.since) * ASK_BACKOFF.share, ASK_BACKOFF.max)
+    return { link: { ...previous, due: Math.max(due, now + backoff) }, send: ['ask'], event: null }
   }
-  if (now >= lostAt(before, silence)) {
-    if (isLate && !before.granted) {
-      return { link: { ...before, heard: now, asked: null, granted: true, due }, send: ['ping'], event: null }
+  if (now >= lostAt(previous, silence)) {
+    if (isLate && !previous.granted) {
+      return { link: { ...previous, heard: now, asked: null, granted: true, due }, send: ['ping'], event: null }
     }
-    return { link: { ...before, name: 'greeting', since: now, granted: false, due }, send: ['ask'], event: 'down' }
+    return { link: { ...previous, name: 'greeting', since: now, granted: false, due }, send: ['ask'], event: 'down' }
   }
-  return now < before.due ? stay(before) : { link: { ...before, due }, send: ['ping'], event: null }
+  return now < previous.due ? noOpStep(previous) : { link: { ...previous, due }, send: ['ping'], event: null }
 }
 
 /** The latest time at which `tickLiveness` must be called. */
@@ -160,11 +164,11 @@ export function dueAt(link: Liveness, silence: Millis): Millis {
   return link.name === 'up' ? Math.min(link.due, lostAt(link, silence)) : link.due
 }
 
-function lostAt({ heard, asked, slowUntil }: Liveness, silence: Millis): Millis {
-  return Math.min(heard, asked ?? Infinity) + Math.max(silence, heard < slowUntil ? SLOW.silence : 0)
+function lostAt({ heard: heardAt, asked: onlyAsksSince, slowUntil }: Liveness, silence: Millis): Millis {
+  return Math.min(heardAt, onlyAsksSince ?? Infinity) + Math.max(silence, heardAt < slowUntil ? SLOW.silence : 0)
 }
 
 const payloadBytes = (frame: ChannelFrame): number =>
   'message' in frame ? frame.message.byteLength : 'piece' in frame ? frame.piece.byteLength : 0
 
-const stay = (link: Liveness): LinkStep => ({ link, send: [], event: null })
+const noOpStep = (link: Liveness): LinkStep => ({ link, send: [], event: null })

@@ -61,7 +61,7 @@ export interface PeerLinkOwner {
   silence(): Millis
   /** Called when `dueAt` may have moved earlier. */
   reschedule(): void
-  count(what: string): void
+  count(counter: string): void
   /** Reports bytes sent or received, excluding those relayed for other tabs. */
   countBytes(bytes: number): void
   /** Reports a link event. Never called after `destroy`. */
@@ -93,7 +93,7 @@ export class PeerLink {
   readonly #owner: PeerLinkOwner
   #liveness: Liveness | null = null
   #assembly: Assembly | null = null
-  readonly #bulk: Uint8Array[] = []
+  readonly #bulkQueue: Uint8Array[] = []
   #bulkBytes = 0
   #part = { number: 0, index: 0 }
   #isDead = false
@@ -139,7 +139,7 @@ export class PeerLink {
 
   /** True if the link is up and has no backlog, so that it can take a low-priority frame. */
   get hasSpareCapacity(): boolean {
-    return this.isUp && !this.#owner.isCut() && this.#bulk.length === 0 && this.channel.buffered() <= BUSY_BYTES
+    return this.isUp && !this.#owner.isCut() && this.#bulkQueue.length === 0 && this.channel.buffered() <= BUSY_BYTES
   }
 
   /** When the link last went up or down. Null before the channel opens. */
@@ -149,14 +149,14 @@ export class PeerLink {
 
   get dueAt(): Millis {
     const helloAt = this.isUp && this.#isHelloPending && this.#helloPause > 0 ? this.#nextHelloAt : Infinity
-    return this.#liveness === null ? Infinity : Math.min(dueAt(this.#liveness, this.#silence), helloAt)
+    return this.#liveness === null ? Infinity : Math.min(dueAt(this.#liveness, this.#silenceTimeout), helloAt)
   }
 
   get #helloPause(): Millis {
     return this.channel.capacity.helloPause
   }
 
-  get #silence(): Millis {
+  get #silenceTimeout(): Millis {
     return Math.max(this.#owner.silence(), this.#isIdle ? IDLE_TIMEOUT : 0)
   }
 
@@ -178,7 +178,7 @@ export class PeerLink {
     this.#lastTimeout = change.to
     if (this.#liveness !== null) {
       const liveness = { ...shortenTimeout(this.#liveness, now, change), slowUntil: this.#owner.line.slowUntil }
-      this.#step(tickLiveness(liveness, now, isLate, this.#silence))
+      this.#step(tickLiveness(liveness, now, isLate, this.#silenceTimeout))
     }
     if (this.#isHelloPending || (this.#isHelloDeferred && this.#helloPause === 0)) this.announce()
   }
@@ -226,11 +226,11 @@ export class PeerLink {
     if (fitsFrame(message, this.channel.capacity.frame)) {
       return void this.#sendFrame({ type: 'whole', message }, mayBeLost)
     }
-    const isTooMuch = message.byteLength > LIMITS.messageBytes || this.#bulkBytes + message.byteLength > QUEUE_BYTES
-    if (isTooMuch) {
+    const exceedsLimit = message.byteLength > LIMITS.messageBytes || this.#bulkBytes + message.byteLength > QUEUE_BYTES
+    if (exceedsLimit) {
       return this.#owner.count(message.byteLength > LIMITS.messageBytes ? 'dropped:too-long' : 'dropped:full')
     }
-    this.#bulk.push(message)
+    this.#bulkQueue.push(message)
     this.#bulkBytes += message.byteLength
     return this.#pump()
   }
@@ -250,11 +250,11 @@ export class PeerLink {
 
   /** Sends the last frame at once and closes the channel. No more events follow. */
   end(frame: LastFrame): void {
-    const isClear = this.channel.buffered() === 0
+    const isBufferEmpty = this.channel.buffered() === 0
     if (this.isOpen) this.#sendFrame(frame)
     this.#isDead = true
     this.#dropBulk()
-    if (isClear) this.channel.destroy()
+    if (isBufferEmpty) this.channel.destroy()
     else this.channel.finish()
   }
 
@@ -285,7 +285,7 @@ export class PeerLink {
     if (this.#liveness === null || this.#isDead) return
     if (this.#unprovenHello !== null && this.#owner.admits(this.#unprovenHello.hello)) {
       this.#isAdmitted = true
-      this.#step(handleFrame(this.#liveness, this.#unprovenHello, now, this.#silence))
+      this.#step(handleFrame(this.#liveness, this.#unprovenHello, now, this.#silenceTimeout))
     } else if (now - this.#liveness.since >= ADMISSION_TIMEOUT) {
       // Older builds then show "Reload to join them". Locally, the peer is treated as gone.
       this.end({ type: 'refuse', reason: 'protocol' })
@@ -312,7 +312,7 @@ export class PeerLink {
     const frame = decoded.value
     if (!this.#isAdmitted) return this.#handleUnproven(frame)
     if (frame.type !== 'carry') this.#owner.countBytes(bytes!.byteLength)
-    this.#step(handleFrame(this.#liveness!, frame, this.#owner.now(), this.#silence))
+    this.#step(handleFrame(this.#liveness!, frame, this.#owner.now(), this.#silenceTimeout))
     if (!this.#isDead) this.#dispatch(frame)
   }
 
@@ -360,28 +360,28 @@ export class PeerLink {
     }
     if (frame.type !== 'carry') this.#owner.countBytes(bytes.byteLength)
     if (frame.type === 'ask' || frame.type === 'answer') this.#handshakeHello = frame.hello
-    if (this.#liveness !== null) this.#liveness = frameSent(this.#liveness, this.#owner.now(), this.#silence)
+    if (this.#liveness !== null) this.#liveness = frameSent(this.#liveness, this.#owner.now(), this.#silenceTimeout)
     return true
   }
 
   #pump(): void {
-    const { frame, bulk } = this.channel.capacity
-    while (this.#bulk.length > 0 && !this.#isDead && this.channel.buffered() + frame <= bulk) {
-      const message = this.#bulk[0]!
-      this.#sendFrame(partOf(message, this.#part.number, this.#part.index, frame))
-      const isLast = this.#part.index + 1 === partCount(message, frame)
+    const { frame: frameBytes, bulk: bulkLimit } = this.channel.capacity
+    while (this.#bulkQueue.length > 0 && !this.#isDead && this.channel.buffered() + frameBytes <= bulkLimit) {
+      const message = this.#bulkQueue[0]!
+      this.#sendFrame(partOf(message, this.#part.number, this.#part.index, frameBytes))
+      const isLast = this.#part.index + 1 === partCount(message, frameBytes)
       this.#part = isLast
         ? { number: (this.#part.number + 1) >>> 0, index: 0 }
         : { ...this.#part, index: this.#part.index + 1 }
       if (!isLast) continue
-      this.#bulk.shift()
+      this.#bulkQueue.shift()
       this.#bulkBytes -= message.byteLength
     }
   }
 
   #dropBulk(): void {
     if (this.#part.index > 0) this.#part = { number: (this.#part.number + 1) >>> 0, index: 0 }
-    this.#bulk.length = 0
+    this.#bulkQueue.length = 0
     this.#bulkBytes = 0
   }
 }

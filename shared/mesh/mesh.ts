@@ -26,7 +26,7 @@ export class Mesh implements Transport, MarkerPort {
   readonly #options: MeshOptions
   readonly #owner: MeshPeerOwner
   readonly #peers = new Map<TabId, MeshPeer>()
-  readonly #closed = new ClosedTabs()
+  readonly #closedTabs = new ClosedTabs()
   readonly #counts = new Map<string, number>()
   readonly #topology: Topology
   #hello: Uint8Array | null = null
@@ -72,7 +72,7 @@ export class Mesh implements Transport, MarkerPort {
       signal: (to, bytes) => this.#signaling?.signal(to, bytes),
       relays: () => this.#relays,
       countBytes: (bytes) => this.#relays.countBytes(bytes),
-      count: (what) => this.#count(what),
+      count: (counter) => this.#count(counter),
       emit: (tab, event) => this.#handlePeerEvent(tab, event),
       reschedule: () => this.#alarm.reschedule(),
     }
@@ -103,7 +103,7 @@ export class Mesh implements Transport, MarkerPort {
 
   /** The link state of every tab that this page knows, including closed ones. */
   links(): readonly { readonly tab: TabId; readonly state: LinkState }[] {
-    return [...[...this.#peers.values()].map(({ tab, state }) => ({ tab, state })), ...this.#closed.all]
+    return [...[...this.#peers.values()].map(({ tab, state }) => ({ tab, state })), ...this.#closedTabs.all]
   }
 
   /** See `SignalingClient.keep`. */
@@ -152,7 +152,7 @@ export class Mesh implements Transport, MarkerPort {
   get isConnecting(): boolean {
     return this.#isSignalingUp
       ? this.awaitsTabs
-      : ![...this.#counts.keys()].some((what) => what.startsWith('signaling:'))
+      : ![...this.#counts.keys()].some((counter) => counter.startsWith('signaling:'))
   }
 
   /**
@@ -276,7 +276,7 @@ export class Mesh implements Transport, MarkerPort {
       signal: (from, bytes) => this.#handleSignal(from, bytes),
       kept: (status) => this.#setKeepStatus(status),
       markerWatcher: this.#markerWatcher,
-      count: (what) => this.#count(what),
+      count: (counter) => this.#count(counter),
     })
     this.#relays.begin()
   }
@@ -287,9 +287,9 @@ export class Mesh implements Transport, MarkerPort {
     // Before the peers, so that a replaced list gives them nothing.
     if (joined.marker !== undefined) this.#markerWatcher?.found(joined.marker)
     this.#markerWatcher?.connected()
-    const present = new Set(joined.tabs)
-    for (const tab of this.#peers.keys()) if (!present.has(tab)) this.#handleLeft(tab)
-    for (const tab of present) this.#handleJoined(tab)
+    const presentTabs = new Set(joined.tabs)
+    for (const tab of this.#peers.keys()) if (!presentTabs.has(tab)) this.#handleLeft(tab)
+    for (const tab of presentTabs) this.#handleJoined(tab)
     this.#listener?.signaling('up')
     this.#setKeepStatus(joined)
   }
@@ -340,9 +340,9 @@ export class Mesh implements Transport, MarkerPort {
    * peers.
    */
   #peerOf(tab: TabId): MeshPeer | null {
-    const known = this.#peers.get(tab)
-    if (known !== undefined) return known
-    if (tab === this.#options.tab || this.#closed.has(tab) || this.#isClosed || this.#peers.size >= PEERS_MAX) {
+    const existing = this.#peers.get(tab)
+    if (existing !== undefined) return existing
+    if (tab === this.#options.tab || this.#closedTabs.has(tab) || this.#isClosed || this.#peers.size >= PEERS_MAX) {
       return null
     }
     const peer = new MeshPeer(tab, this.#owner)
@@ -380,7 +380,7 @@ export class Mesh implements Transport, MarkerPort {
   #forget(tab: TabId, why: 'gone' | 'refused'): void {
     this.#peers.get(tab)?.destroy()
     this.#peers.delete(tab)
-    this.#closed.add(tab, why)
+    this.#closedTabs.add(tab, why)
     this.#relays.forget(tab)
     this.#handleRoomChange()
   }
@@ -402,8 +402,8 @@ export class Mesh implements Transport, MarkerPort {
     }
   }
 
-  #count(what: string): void {
-    this.#counts.set(what, (this.#counts.get(what) ?? 0) + 1)
+  #count(counter: string): void {
+    this.#counts.set(counter, (this.#counts.get(counter) ?? 0) + 1)
   }
 }
 
@@ -423,8 +423,8 @@ export class Alarm {
   readonly #clock: Clock
   readonly #dueAt: () => Millis
   readonly #tick: (now: Millis, lateness: Lateness) => void
-  #wake: { readonly at: Millis; readonly expectedAt: Millis; readonly cancel: () => void } | null = null
-  #isOver = false
+  #timer: { readonly at: Millis; readonly expectedAt: Millis; readonly cancel: () => void } | null = null
+  #isEnded = false
 
   constructor(clock: Clock, dueAt: () => Millis, tick: (now: Millis, lateness: Lateness) => void) {
     this.#clock = clock
@@ -434,22 +434,22 @@ export class Alarm {
 
   /** Moves the timer forward if the earliest deadline is now sooner. */
   reschedule(): void {
-    const at = this.#isOver ? Infinity : this.#dueAt()
-    if (at === Infinity || (this.#wake !== null && this.#wake.at <= at)) return
-    this.#wake?.cancel()
+    const at = this.#isEnded ? Infinity : this.#dueAt()
+    if (at === Infinity || (this.#timer !== null && this.#timer.at <= at)) return
+    this.#timer?.cancel()
     // Replacing an overdue timer must not hide its lag.
-    const expectedAt = Math.min(Math.max(at, this.#clock.now()), this.#wake?.expectedAt ?? Infinity)
-    this.#wake = { at, expectedAt, cancel: this.#clock.wake(at, () => this.#fire(at, expectedAt)) }
+    const expectedAt = Math.min(Math.max(at, this.#clock.now()), this.#timer?.expectedAt ?? Infinity)
+    this.#timer = { at, expectedAt, cancel: this.#clock.wake(at, () => this.#fire(at, expectedAt)) }
   }
 
   end(): void {
-    this.#isOver = true
-    this.#wake?.cancel()
-    this.#wake = null
+    this.#isEnded = true
+    this.#timer?.cancel()
+    this.#timer = null
   }
 
   #fire(at: Millis, expectedAt: Millis): void {
-    this.#wake = null
+    this.#timer = null
     const now = this.#clock.now()
     this.#tick(now, { isLate: now - Math.max(at, 0) >= LATE, isLagging: now - expectedAt >= LATE })
     this.reschedule()
@@ -485,13 +485,13 @@ const NO_MESSAGE = new Uint8Array(0)
 
 /** Sends each peer a `bye` frame and removes it, in the order of `frames`. */
 function sendFarewells(peers: Map<TabId, MeshPeer>, frames: Parameters<Transport['farewell']>[0]): void {
-  const last = new Map(frames.map(({ tab, message }) => [tab, message]))
+  const lastMessages = new Map(frames.map(({ tab, message }) => [tab, message]))
   // Relayed peers go first, because their frames travel over the direct links that are about to close.
   for (const isDirect of [false, true]) {
-    for (const tab of new Set([...last.keys(), ...peers.keys()])) {
+    for (const tab of new Set([...lastMessages.keys(), ...peers.keys()])) {
       const peer = peers.get(tab)
       if (peer === undefined || (peer.direct !== null) !== isDirect) continue
-      const message = last.get(tab) ?? NO_MESSAGE
+      const message = lastMessages.get(tab) ?? NO_MESSAGE
       peer.end({ type: 'bye', message: message.byteLength > LIMITS.farewellBytes ? NO_MESSAGE : message })
       peers.delete(tab)
     }

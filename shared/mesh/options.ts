@@ -72,7 +72,7 @@ export interface MeshPeerOwner {
   relays(): RelayRouter
   /** Reports bytes sent or received, excluding those relayed for other tabs. */
   countBytes(bytes: number): void
-  count(what: string): void
+  count(counter: string): void
   emit(tab: TabId, event: MeshPeerEvent): void
   /** Called when a deadline may have moved earlier. */
   reschedule(): void

@@ -16,7 +16,7 @@ export interface PeerRelayOwner {
   link(tab: TabId): PeerLink | null
   /** Encrypts and authenticates fragments end to end. */
   readonly cipher: PeerCipher
-  count(what: string): void
+  count(counter: string): void
   /** Called when a relay path to `tab` was found. */
   found(tab: TabId): void
   /** Called when the relay peer for `tab` was lost. */
@@ -27,24 +27,24 @@ export interface PeerRelayOwner {
 
 /** The relay budget: a tab relays as many bytes as it sends and receives itself, plus this many per second. */
 const SPARE_PER_SECOND = 256 * 1024
-const ALLOWANCE_MAX = 1024 * 1024
+const BUDGET_MAX = 1024 * 1024
 /** Low-priority fragments are relayed only while this much of the budget is left. */
-const RESERVE = (3 / 4) * ALLOWANCE_MAX
+const RESERVE = (3 / 4) * BUDGET_MAX
 /**
  * This byte precedes a low-priority fragment. No ciphertext begins with it, and older relay peers forward it unread.
  */
 const LOW_PRIORITY = 0
-const NOTHING = new Uint8Array(0)
+const EMPTY = new Uint8Array(0)
 
 export class PeerRelay {
   readonly #owner: PeerRelayOwner
   readonly #relayPeers = new Map<TabId, TabId>()
-  #allowance = ALLOWANCE_MAX
-  #allowedAt: Millis
+  #budget = BUDGET_MAX
+  #refilledAt: Millis
 
   constructor(owner: PeerRelayOwner) {
     this.#owner = owner
-    this.#allowedAt = owner.now()
+    this.#refilledAt = owner.now()
   }
 
   /** The relay peer for `tab`, or null if there is none. */
@@ -53,10 +53,10 @@ export class PeerRelay {
     return relayPeer !== undefined && this.#owner.link(relayPeer) !== null ? relayPeer : null
   }
 
-  /** Asks `howMany` randomly chosen direct peers whether they can relay to `tab`. */
-  seek(tab: TabId, howMany: number): void {
-    const asked = this.#owner.linked().map((one) => ({ one, rank: this.#owner.random() }))
-    for (const { one } of asked.toSorted((a, b) => a.rank - b.rank).slice(0, howMany)) this.#sendFrame(one, 'ask', tab)
+  /** Asks `count` randomly chosen direct peers whether they can relay to `tab`. */
+  seek(tab: TabId, count: number): void {
+    const peers = this.#owner.linked().map((one) => ({ one, rank: this.#owner.random() }))
+    for (const { one } of peers.toSorted((a, b) => a.rank - b.rank).slice(0, count)) this.#sendFrame(one, 'ask', tab)
   }
 
   /** Returns false if the fragment was not sent. */
@@ -83,17 +83,17 @@ export class PeerRelay {
 
   /** Drops all routes through a relay peer whose direct link went down. */
   down(relayPeer: TabId): void {
-    for (const [tab, by] of this.#relayPeers) if (by === relayPeer) this.#lose(tab)
+    for (const [tab, via] of this.#relayPeers) if (via === relayPeer) this.#lose(tab)
   }
 
   /** Notifies all direct peers that this tab can no longer relay to `tab`. */
   withdraw(tab: TabId): void {
-    for (const one of this.#owner.linked()) this.#sendFrame(one, 'cannot', tab)
+    for (const peer of this.#owner.linked()) this.#sendFrame(peer, 'cannot', tab)
   }
 
   /** Adds this tab's own traffic to its relay budget. */
   countBytes(bytes: number): void {
-    this.#allowance = Math.min(ALLOWANCE_MAX, this.#allowance + bytes)
+    this.#budget = Math.min(BUDGET_MAX, this.#budget + bytes)
   }
 
   handle(from: TabId, { step, tab, piece: fragment }: RelayFrame): void {
@@ -131,13 +131,13 @@ export class PeerRelay {
   #forward(from: TabId, to: TabId, fragment: Uint8Array): void {
     if (this.#owner.link(to) === null) return void this.#sendFrame(from, 'cannot', to)
     const now = this.#owner.now()
-    this.#allowance = Math.min(ALLOWANCE_MAX, this.#allowance + ((now - this.#allowedAt) / 1_000) * SPARE_PER_SECOND)
-    this.#allowedAt = now
-    if (fragment[0] === LOW_PRIORITY && (this.#allowance < RESERVE || !this.#hasSpareCapacity(to))) {
+    this.#budget = Math.min(BUDGET_MAX, this.#budget + ((now - this.#refilledAt) / 1_000) * SPARE_PER_SECOND)
+    this.#refilledAt = now
+    if (fragment[0] === LOW_PRIORITY && (this.#budget < RESERVE || !this.#hasSpareCapacity(to))) {
       return this.#owner.count('dropped:busy')
     }
-    if (this.#allowance < fragment.byteLength) return this.#owner.count('dropped:carried')
-    this.#allowance -= fragment.byteLength
+    if (this.#budget < fragment.byteLength) return this.#owner.count('dropped:carried')
+    this.#budget -= fragment.byteLength
     this.#owner.count(this.#sendFrame(to, 'from', from, fragment) ? 'carried' : 'dropped:carried')
   }
 
@@ -145,7 +145,7 @@ export class PeerRelay {
     return this.#owner.link(tab)?.hasSpareCapacity === true
   }
 
-  #sendFrame(to: TabId, step: RelayFrame['step'], tab: TabId, fragment: Uint8Array = NOTHING): boolean {
+  #sendFrame(to: TabId, step: RelayFrame['step'], tab: TabId, fragment: Uint8Array = EMPTY): boolean {
     return this.#owner.link(to)?.relay({ type: 'carry', step, tab, piece: fragment }) ?? false
   }
 }

@@ -23,8 +23,8 @@ const UNREACHABLE_AGAIN_AFTER: Millis = 15_000
 
 /** The worst connectivity among the peers. */
 export function worstReach(peers: Iterable<MeshPeer>, now: Millis): Reach {
-  const all = [...peers].map((peer) => peer.reach(now))
-  return all.includes('apart') ? 'apart' : all.includes('trying') ? 'trying' : 'linked'
+  const reaches = [...peers].map((peer) => peer.reach(now))
+  return reaches.includes('apart') ? 'apart' : reaches.includes('trying') ? 'trying' : 'linked'
 }
 
 export class MeshPeer {
@@ -134,8 +134,8 @@ export class MeshPeer {
    * connecting or closing takes.
    */
   reach(now: Millis): Reach {
-    const isMissed = this.link === null && !this.#owner.isCut(this.tab) && this.#owner.topology.wants(this.tab)
-    const missing = isMissed ? this.#direct.missing : null
+    const needsLink = this.link === null && !this.#owner.isCut(this.tab) && this.#owner.topology.wants(this.tab)
+    const missing = needsLink ? this.#direct.missing : null
     if (missing === null) return 'linked'
     const timeout =
       (missing.isAgain ? UNREACHABLE_AGAIN_AFTER : UNREACHABLE_AFTER) + this.#owner.topology.extraTimeoutFor(this.tab)

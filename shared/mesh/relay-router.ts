@@ -67,8 +67,8 @@ export class RelayRouter {
   pathTo(tab: TabId): PeerPath | null {
     if (this.#owner.involvesKeeper(tab)) return this.#owner.isSignalingUp() ? 'server' : null
     if (this.#localTabs.has(tab) && this.#usesLocalChannel(tab)) return 'near'
-    const over = this.#peerRelay.relayPeerFor(tab)
-    if (over !== null) return { over }
+    const relayPeer = this.#peerRelay.relayPeerFor(tab)
+    if (relayPeer !== null) return { over: relayPeer }
     const searches = this.#owner.topology.searchesBeforeServer(tab)
     return this.#owner.isSignalingUp() && (this.#searches.get(tab) ?? 0) >= searches ? 'server' : null
   }
@@ -107,9 +107,9 @@ export class RelayRouter {
     const path = this.pathTo(tab)
     if (path === 'near') return this.send(tab, fragment)
     if (path !== 'server') return this.#peerRelay.sendLowPriority(tab, fragment)
-    const isTaken = this.#server.sendLowPriority(tab, fragment)
+    const isAccepted = this.#server.sendLowPriority(tab, fragment)
     this.#owner.reschedule()
-    return isTaken
+    return isAccepted
   }
 
   /** See `ServerRelay.burst`. */
@@ -180,9 +180,9 @@ export class RelayRouter {
   }
 
   #sendViaServer(tab: TabId, frame: Uint8Array): boolean {
-    const isTaken = this.#server.send(tab, frame)
+    const isAccepted = this.#server.send(tab, frame)
     this.#owner.reschedule()
-    return isTaken
+    return isAccepted
   }
 
   #handleLocalTab(tab: TabId): void {

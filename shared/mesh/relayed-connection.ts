@@ -24,9 +24,9 @@ const TIMEOUTS_BEFORE_DROP = 3
 
 export class RelayedConnection {
   readonly #owner: RelayedConnectionOwner
-  #open: { readonly line: PeerLink; readonly way: RelayChannel } | null = null
+  #connection: { readonly line: PeerLink; readonly way: RelayChannel } | null = null
   #retryAt: Millis
-  #tries = 0
+  #searchCount = 0
 
   constructor(owner: RelayedConnectionOwner) {
     this.#owner = owner
@@ -35,12 +35,12 @@ export class RelayedConnection {
 
   /** The relayed link, which may still be in its handshake. Null until a relay path is found. */
   get link(): PeerLink | null {
-    return this.#open?.line ?? null
+    return this.#connection?.line ?? null
   }
 
   get dueAt(): Millis {
-    if (this.#open === null) return this.#retryAt
-    const { line: link, way: channel } = this.#open
+    if (this.#connection === null) return this.#retryAt
+    const { line: link, way: channel } = this.#connection
     return Math.min(
       link.dueAt,
       channel.dueAt,
@@ -51,9 +51,9 @@ export class RelayedConnection {
 
   /** Advances the timers. Called repeatedly while there is no direct link. */
   tick(now: Millis, isLate: boolean): void {
-    this.#open?.line.tick(now, isLate)
-    this.#open?.way.tick()
-    if (this.#open !== null && now >= this.#deadlineOf(this.#open.line)) {
+    this.#connection?.line.tick(now, isLate)
+    this.#connection?.way.tick()
+    if (this.#connection !== null && now >= this.#deadlineOf(this.#connection.line)) {
       this.destroy()
       this.#owner.dropPath()
       this.#scheduleSearch(now)
@@ -68,35 +68,35 @@ export class RelayedConnection {
 
   /** Opens the link, once there is a relay path or the peer has started a handshake. */
   begin(): void {
-    if (this.#open !== null) return
+    if (this.#connection !== null) return
     let channel: RelayChannel | null = null
     const link = new PeerLink(this.#owner, (events) => (channel = new RelayChannel(this.#owner, events)))
-    this.#open = { line: link, way: channel! }
-    this.#open.way.open()
+    this.#connection = { line: link, way: channel! }
+    this.#connection.way.open()
   }
 
   receive(fragment: Uint8Array): void {
     this.begin()
-    this.#open!.way.receive(fragment)
+    this.#connection!.way.receive(fragment)
   }
 
   /** Searches again at once. Call it when a link or relay peer was lost, or the network may be back. */
   retryNow(): void {
     this.#retryAt = this.#owner.now()
-    this.#tries = 0
+    this.#searchCount = 0
   }
 
   destroy(): void {
-    this.#open?.line.destroy()
-    this.#open = null
+    this.#connection?.line.destroy()
+    this.#connection = null
   }
 
   #scheduleSearch(now: Millis): void {
     this.#retryAt =
       now +
-      Math.min(SEARCH_BACKOFF.max, SEARCH_BACKOFF.first * 2 ** this.#tries) +
-      (this.#open === null ? this.#owner.extraDelay() : 0)
-    this.#tries += 1
+      Math.min(SEARCH_BACKOFF.max, SEARCH_BACKOFF.first * 2 ** this.#searchCount) +
+      (this.#connection === null ? this.#owner.extraDelay() : 0)
+    this.#searchCount += 1
   }
 
   #deadlineOf(link: PeerLink): Millis {
@@ -157,7 +157,9 @@ export class RelayChannel implements Channel {
   /** When the channel accepts bulk data again. */
   get dueAt(): Millis {
     if (!this.#isFull) return Infinity
-    return this.#levelAt + Math.ceil(Math.max(0, ((this.#level - this.#drained) / this.#rate.perSecond) * 1_000)) + 1
+    return (
+      this.#levelAt + Math.ceil(Math.max(0, ((this.#level - this.#lowWaterMark) / this.#rate.perSecond) * 1_000)) + 1
+    )
   }
 
   open(): void {
@@ -165,7 +167,7 @@ export class RelayChannel implements Channel {
   }
 
   tick(): void {
-    if (!this.#isFull || this.buffered() > this.#drained) return
+    if (!this.#isFull || this.buffered() > this.#lowWaterMark) return
     this.#isFull = false
     this.#events.drained()
   }
@@ -180,7 +182,7 @@ export class RelayChannel implements Channel {
     if (level > QUEUE_BYTES || !this.#owner.relay(frame)) return false
     this.#level = level
     this.#levelAt = this.#owner.now()
-    this.#isFull ||= level > this.#drained
+    this.#isFull ||= level > this.#lowWaterMark
     return true
   }
 
@@ -204,7 +206,7 @@ export class RelayChannel implements Channel {
   }
 
   /** The low-water mark, at which another fragment fits. */
-  get #drained(): number {
+  get #lowWaterMark(): number {
     return this.#rate.bulk / 2
   }
 }

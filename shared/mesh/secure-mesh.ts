@@ -17,13 +17,13 @@ const PROOF_CACHE_MAX = 1_000
 /** Creates the mesh. It starts connecting only once it has a listener and a HELLO. */
 export function keyedMesh({ keys, ...options }: KeyedMeshOptions): Mesh {
   const { tab, openSignaling } = options
-  const proven = new Map<TabId, boolean>()
+  const proofCache = new Map<TabId, boolean>()
   // Cached, because the check is frequent and expensive.
   const knowsSecret = (other: TabId): boolean => {
-    const known = proven.get(other) ?? isProven(keys.signalKey, other)
-    if (proven.size >= PROOF_CACHE_MAX) proven.clear()
-    proven.set(other, known)
-    return known
+    const hasProof = proofCache.get(other) ?? isProven(keys.signalKey, other)
+    if (proofCache.size >= PROOF_CACHE_MAX) proofCache.clear()
+    proofCache.set(other, hasProof)
+    return hasProof
   }
   return new Mesh({
     ...options,

@@ -80,7 +80,7 @@ export class ServerRelay {
   /** Queues a frame. Returns false if the tab's queue is full. */
   send(to: TabId, frame: Uint8Array): boolean {
     const queue = this.#queues.get(to) ?? []
-    const bytes = queue.reduce((sum, one) => sum + one.byteLength, frame.byteLength)
+    const bytes = queue.reduce((sum, queued) => sum + queued.byteLength, frame.byteLength)
     if (bytes > QUEUE_BYTES) return false
     this.#queues.set(to, [...queue, frame.slice()])
     // Signals to other tabs are scarce. Unless one is full, it waits for the next tick, so that the frames of one task
@@ -95,7 +95,7 @@ export class ServerRelay {
    */
   sendLowPriority(to: TabId, frame: Uint8Array): boolean {
     const queue = [...this.#lowPriorityFor(to), { frame, expiresAt: this.#owner.now() + LOW_PRIORITY.expiry }]
-    if (queue.reduce((sum, one) => sum + one.frame.byteLength, 0) > LOW_PRIORITY.bytes) return false
+    if (queue.reduce((sum, queued) => sum + queued.frame.byteLength, 0) > LOW_PRIORITY.bytes) return false
     this.#lowPriority.set(to, queue)
     this.tick()
     return true
@@ -106,9 +106,9 @@ export class ServerRelay {
    * up.
    */
   burst(to: TabId, frame: Uint8Array): boolean {
-    const left = frame.byteLength < BURST_FRAME_MIN ? null : take(this.#burstTokens, LOG_BURST, this.#owner.now())
-    if (left === null) return false
-    this.#burstTokens = left
+    const tokens = frame.byteLength < BURST_FRAME_MIN ? null : take(this.#burstTokens, LOG_BURST, this.#owner.now())
+    if (tokens === null) return false
+    this.#burstTokens = tokens
     this.flush(to)
     this.#owner.signal(to, packFrames([frame]))
     return true
@@ -118,7 +118,7 @@ export class ServerRelay {
   tick(): void {
     for (const [to, at] of this.#nextAtByTab) if (at < this.#owner.now() - BURST) this.#nextAtByTab.delete(to)
     // A tab with frames left moves to the end of the map, where this loop meets it again.
-    for (const to of this.#queues.keys()) if (this.#owner.now() >= this.#nextAtFor(to)) this.#next(to)
+    for (const to of this.#queues.keys()) if (this.#owner.now() >= this.#nextAtFor(to)) this.#sendNext(to)
     for (const to of this.#lowPriority.keys()) {
       if (this.#owner.now() < this.#nextAtFor(to) + LOW_PRIORITY.reserve) continue
       const frames = this.#lowPriorityFor(to).map(({ frame }) => frame)
@@ -129,12 +129,12 @@ export class ServerRelay {
 
   /** Sends one last signal to each tab without waiting, because the page is closing. */
   end(): void {
-    for (let left = this.#queues.size; left > 0; left -= 1) this.#next()
+    for (let remaining = this.#queues.size; remaining > 0; remaining -= 1) this.#sendNext()
   }
 
   /** Sends everything queued for `tab` without waiting. Call it after the final frame. */
   flush(tab: TabId): void {
-    while (this.#queues.has(tab)) this.#next(tab)
+    while (this.#queues.has(tab)) this.#sendNext(tab)
   }
 
   forget(tab: TabId): void {
@@ -147,31 +147,31 @@ export class ServerRelay {
   }
 
   /** Sends one signal, by default to the tab that has waited longest. */
-  #next(to = [...this.#queues.keys()][0]): void {
+  #sendNext(to = [...this.#queues.keys()][0]): void {
     const frames = to === undefined ? undefined : this.#queues.get(to)
     if (to === undefined || frames === undefined) return
-    const count = howManyFit(frames)
+    const count = countFittingFrames(frames)
     this.#queues.delete(to)
     if (count < frames.length) this.#queues.set(to, frames.slice(count))
-    const due = frames.slice(0, count)
+    const dueFrames = frames.slice(0, count)
     // The first frames may be the handshake, and the last one may close the link.
-    this.#signal(to, due.toSpliced(-1, 0, ...this.#takePiggybacked(to, due)))
+    this.#signal(to, dueFrames.toSpliced(-1, 0, ...this.#takePiggybacked(to, dueFrames)))
   }
 
-  /** Takes the low-priority frames for a signal with the frames `due`. Without credit to spare, they must cost nothing. */
-  #takePiggybacked(to: TabId, due: readonly Uint8Array[]): readonly Uint8Array[] {
+  /** Takes the low-priority frames for a signal with `dueFrames`. Without credit to spare, they must cost nothing. */
+  #takePiggybacked(to: TabId, dueFrames: readonly Uint8Array[]): readonly Uint8Array[] {
     const waiting = this.#lowPriorityFor(to)
     const hasCredit = this.#owner.now() >= this.#nextAt + LOW_PRIORITY.reserve
-    const taken: Uint8Array[] = []
+    const piggybacked: Uint8Array[] = []
     for (const { frame } of waiting) {
-      const signal = packFrames([...taken, frame, ...due])
-      const isAffordable = hasCredit || this.#pauseAfter(to, signal) <= this.#pauseAfter(to, packFrames(due))
+      const signal = packFrames([...piggybacked, frame, ...dueFrames])
+      const isAffordable = hasCredit || this.#pauseAfter(to, signal) <= this.#pauseAfter(to, packFrames(dueFrames))
       if (signal.byteLength > SIGNAL_BYTES || !isAffordable) break
-      taken.push(frame)
+      piggybacked.push(frame)
     }
-    if (taken.length === waiting.length) this.#lowPriority.delete(to)
-    else this.#lowPriority.set(to, waiting.slice(taken.length))
-    return taken
+    if (piggybacked.length === waiting.length) this.#lowPriority.delete(to)
+    else this.#lowPriority.set(to, waiting.slice(piggybacked.length))
+    return piggybacked
   }
 
   #lowPriorityFor(to: TabId): readonly LowPriorityFrame[] {
@@ -204,18 +204,18 @@ export function framesIn(signal: Uint8Array): readonly Uint8Array[] | null {
   if (signal[0] !== VERSION) return null
   const view = new DataView(signal.buffer, signal.byteOffset, signal.byteLength)
   const frames: Uint8Array[] = []
-  for (let at = 1; at < signal.byteLength;) {
-    const start = at + LENGTH_BYTES
+  for (let offset = 1; offset < signal.byteLength;) {
+    const start = offset + LENGTH_BYTES
     if (start > signal.byteLength) return null
-    at = start + view.getUint16(at)
-    if (at > signal.byteLength) return null
-    frames.push(signal.subarray(start, at))
+    offset = start + view.getUint16(offset)
+    if (offset > signal.byteLength) return null
+    frames.push(signal.subarray(start, offset))
   }
   return frames
 }
 
 /** The number of frames that fit into one signal. At least one, because a single frame always fits. */
-function howManyFit(frames: readonly Uint8Array[]): number {
+function countFittingFrames(frames: readonly Uint8Array[]): number {
   let bytes = 1
   const end = frames.findIndex((frame) => (bytes += LENGTH_BYTES + frame.byteLength) > SIGNAL_BYTES)
   return end === -1 ? frames.length : Math.max(end, 1)
@@ -225,11 +225,11 @@ function packFrames(frames: readonly Uint8Array[]): Uint8Array {
   const bytes = new Uint8Array(frames.reduce((sum, frame) => sum + LENGTH_BYTES + frame.byteLength, 1))
   const view = new DataView(bytes.buffer)
   bytes[0] = VERSION
-  let at = 1
+  let offset = 1
   for (const frame of frames) {
-    view.setUint16(at, frame.byteLength)
-    bytes.set(frame, at + LENGTH_BYTES)
-    at += LENGTH_BYTES + frame.byteLength
+    view.setUint16(offset, frame.byteLength)
+    bytes.set(frame, offset + LENGTH_BYTES)
+    offset += LENGTH_BYTES + frame.byteLength
   }
   return bytes
 }

@@ -35,8 +35,10 @@ export function decodeSignal(bytes: Uint8Array): Signal | null {
   if (typeof epoch !== 'number' || !Number.isSafeInteger(epoch) || epoch < 1) return null
   if (type === 'offer' || type === 'answer') return isDescription(sdp) ? { type, epoch, sdp } : null
   if (type !== 'candidates' || !Array.isArray(candidates) || candidates.length > CANDIDATES_MAX) return null
-  const read = candidates.map(readCandidate)
-  return read.every((candidate) => candidate !== null) ? { type, epoch, candidates: read } : null
+  const parsedCandidates = candidates.map(readCandidate)
+  return parsedCandidates.every((candidate) => candidate !== null)
+    ? { type, epoch, candidates: parsedCandidates }
+    : null
 }
 
 function parse(bytes: Uint8Array): unknown {
@@ -80,13 +82,13 @@ export function readCandidate(value: unknown): Candidate | null {
   if (match === null) return null
   const [, foundation, component, protocol, priority, address, port, type, extensions = ''] = match
   if (Number(port) > 65_535 || Number(priority) > 0xffffffff || !isAddress(address!)) return null
-  const retained = [related(extensions), tcpType(extensions)]
+  const retained = [relatedAddress(extensions), tcpType(extensions)]
   if (retained.includes(null) || (protocol!.toLowerCase() === 'tcp' && retained[1] === '')) return null
   const text = `candidate:${foundation} ${component} ${protocol} ${priority} ${address} ${port} typ ${type}${retained.join('')}`
   return { candidate: text, sdpMid, sdpMLineIndex }
 }
 
-function related(extensions: string): string | null {
+function relatedAddress(extensions: string): string | null {
   const match = / raddr (\S+) rport (\S+)/.exec(extensions)
   if (match === null) return ''
   const [, address, port] = match

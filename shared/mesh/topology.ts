@@ -64,7 +64,7 @@ export class Topology {
   /** All other tabs, in the order in which they joined the room. */
   readonly #peers: ReadonlyMap<TabId, PeerSummary>
   readonly #constraints: Constraints
-  #others = 0
+  #otherTabCount = 0
   #isCrowded = false
   #lateAt: Millis = -Infinity
   #votes = false
@@ -85,14 +85,14 @@ export class Topology {
 
   /** True if a slot for a connection attempt is free. */
   canStart(): boolean {
-    let left = this.#isLarge ? SLOTS_LARGE : SLOTS
-    for (const { holdsSlot } of this.#peers.values()) if (holdsSlot && --left === 0) return false
+    let freeSlots = this.#isLarge ? SLOTS_LARGE : SLOTS
+    for (const { holdsSlot } of this.#peers.values()) if (holdsSlot && --freeSlots === 0) return false
     return true
   }
 
   /** The number of other tabs in the room. */
   get others(): number {
-    return this.#others
+    return this.#otherTabCount
   }
 
   /**
@@ -101,7 +101,7 @@ export class Topology {
    */
   recount(): void {
     const others = [...this.#peers.values()].filter(({ isInRoom }) => isInRoom)
-    this.#others = others.length
+    this.#otherTabCount = others.length
     this.#isCrowded = others.filter(({ tab }) => this.#constraints.isSibling(tab)).length >= CROWDED_TABS
   }
 
@@ -160,10 +160,10 @@ export class Topology {
 
   /** Sets whether this tab hosts a voter, and the leader. Returns true if either changed. */
   vote(votes: boolean, leads: boolean): boolean {
-    const isNew = votes !== this.#votes || leads !== this.#leads
+    const hasChanged = votes !== this.#votes || leads !== this.#leads
     this.#votes = votes
     this.#leads = leads
-    return isNew
+    return hasChanged
   }
 
   /** In a small room nothing is ever due, so that a lone tab can stay idle. */
@@ -197,6 +197,6 @@ export class Topology {
   }
 
   get #isLarge(): boolean {
-    return this.#others > this.#rules.others
+    return this.#otherTabCount > this.#rules.others
   }
 }

@@ -121,7 +121,7 @@ export interface SignalingEvents {
   /** The client joins with this id, and reports a marker that arrives later. */
   readonly markerWatcher?: Omit<MarkerWatcher, 'connected'> | undefined
   /** Counts a malformed or refused message. */
-  count(what: string): void
+  count(counter: string): void
 }
 
 /**

@@ -36,13 +36,13 @@ const ALL_LOST_PROBABILITY = 0.001
 /** The weight of the newest heartbeat in the measured loss rate. */
 const LOSS_WEIGHT = 1 / 32
 /** Each heartbeat lowers the adaptive timeout by this fraction of its excess. Increases apply immediately. */
-const NARROWING = 1 / 16
+const PACE_DECAY = 1 / 16
 /** How many heartbeat send times are retained: more than can be in flight to a member at `PACE_MAX`. */
-const BEATS_MAX = 100
+const HEARTBEAT_ROUNDS_MAX = 100
 /** With more bytes than this in flight, entries may arrive too slowly to replace a heartbeat. */
-const PROMPT_BYTES = 2_048
+const IMPLICIT_HEARTBEAT_BYTES = 2_048
 /** A longer gap between heartbeats means that the page was suspended. At `PACE_MAX` they are 600 ms apart. */
-const GAP_MS: Millis = 2_500
+const SUSPENSION_GAP_MS: Millis = 2_500
 /**
  * With at least this many other members, the minimum election timeout is at least one heartbeat interval per member.
  */
@@ -64,29 +64,36 @@ export function checkQuorumTime(node: RaftNode): Millis {
 }
 
 /**
- * A member that has not replied for this long counts as silent. The limit grows with the member's own round trip, which
- * may be longer than any voter's.
+ * A member's failure-detection timeout. A member that has not replied for this long counts as silent. The limit grows
+ * with the member's own round trip, which may be longer than any voter's.
  */
-export function silentAfter({ settings, pace, rests }: RaftNode, { measured, pace: reportedPace }: Progress): Millis {
-  const own = measured === null ? 0 : requiredTimeout(settings, measured)
-  const ordinary = paced(
-    { settings, pace: Math.max(pace, reportedPace, clampPace(settings, own)) },
+export function silentAfter(
+  { settings, pace, rests: isIdle }: RaftNode,
+  { measured: estimate, pace: reportedPace }: Progress,
+): Millis {
+  const memberTimeout = estimate === null ? 0 : requiredTimeout(settings, estimate)
+  const activeLimit = paced(
+    { settings, pace: Math.max(pace, reportedPace, clampPace(settings, memberTimeout)) },
     settings.electionMax,
   )
-  return rests ? ordinary + 2 * IDLE_HEARTBEAT : ordinary
+  return isIdle ? activeLimit + 2 * IDLE_HEARTBEAT : activeLimit
 }
 
 /** True if the leader had contact with the member within its silence limit. */
-export function isResponsive(node: RaftNode, role: Leader, known: Progress, now: Millis): boolean {
-  return now - aliveUntil(role, known) < silentAfter(node, known)
+export function isResponsive(node: RaftNode, role: Leader, progress: Progress, now: Millis): boolean {
+  return now - aliveUntil(role, progress) < silentAfter(node, progress)
 }
 
 /** A follower adopts the adaptive timeout and idle flag from its leader's AppendEntries. */
-export function adoptLeaderTiming({ node }: StepContext, { pace, rests }: Pick<AppendEntries, 'pace' | 'rests'>): void {
+export function adoptLeaderTiming(
+  { node }: StepContext,
+  { pace, rests: isIdle }: Pick<AppendEntries, 'pace' | 'rests'>,
+): void {
   node.pace = clampPace(node.settings, pace)
-  node.rests = rests === true
+  node.rests = isIdle === true
 }
 
+/** Records when this node's election began, so that `handleVoteLatency` can time the replies. */
 export function recordCampaign({ node, moment }: StepContext): void {
   node.campaigns = [...node.campaigns.slice(1 - CAMPAIGNS_MAX), { term: node.currentTerm, since: moment.now }]
 }
@@ -95,118 +102,131 @@ export function recordCampaign({ node, moment }: StepContext): void {
  * Raises the adaptive timeout to the round trip of a vote request, even one from a past election, so that the next
  * election waits long enough.
  */
-export function handleVoteLatency(turn: StepContext, { preVote, asked }: RequestVoteReply): void {
-  const { node, moment } = turn
-  const campaign = preVote ? undefined : node.campaigns.find(({ term }) => term === asked)
-  if (campaign === undefined || node.role.name === 'leader' || isLate(turn)) return
+export function handleVoteLatency(ctx: StepContext, { preVote, asked: requestTerm }: RequestVoteReply): void {
+  const { node, moment } = ctx
+  const campaign = preVote ? undefined : node.campaigns.find(({ term }) => term === requestTerm)
+  if (campaign === undefined || node.role.name === 'leader' || isStepLate(ctx)) return
   node.pace = clampPace(node.settings, Math.max(node.pace, moment.now - campaign.since))
 }
 
 /**
- * Lower bound of the adaptive timeout for this cluster size. Up to forty members, the leader sends sixty heartbeats per
- * second in total (E31).
+ * Lower bound of the adaptive election timeout for this cluster size. Up to forty members, the leader sends sixty
+ * heartbeats per second in total (E31).
  */
 export function minPace(node: RaftNode): Millis {
-  const others = otherMembers(node)
-  const forSize = others < MANY_MEMBERS ? 0 : others * node.settings.heartbeat
-  return clampPace(node.settings, Math.max(forSize, soleVoterPace(node)))
+  const otherMemberCount = otherMembers(node)
+  const minForClusterSize = otherMemberCount < MANY_MEMBERS ? 0 : otherMemberCount * node.settings.heartbeat
+  return clampPace(node.settings, Math.max(minForClusterSize, soleVoterPace(node)))
 }
 
-/** 0 as soon as the node shares its vote or gives it away, so that its successors do not inherit the long timeout. */
+/**
+ * The lower bound of the adaptive election timeout for a sole voter. 0 as soon as the node shares its vote or gives it
+ * away, so that its successors do not inherit the long timeout.
+ */
 function soleVoterPace(node: RaftNode): Millis {
   const { voters } = configurationOf(node)
   return voters.length === 1 && voters[0]!.node === node.id ? (node.settings.soleVoterPace ?? 0) : 0
 }
 
 /** Updates a member's round-trip and loss estimates from its reply to a message sent at `sentAt`. */
-export function measure(turn: StepContext, known: Progress, sentAt: Millis): ConnectionEstimate | null {
-  const { node, moment } = turn
-  const { measured } = known
+export function measure(ctx: StepContext, progress: Progress, sentAt: Millis): ConnectionEstimate | null {
+  const { node, moment } = ctx
+  const { measured: estimate } = progress
   // Skip the sample if the reply may have waited in this node's inbox, or if a newer message was already measured.
-  if (isLate(turn) || sentAt <= known.ackedSentAt) return measured
-  const took = Math.max(moment.now - sentAt, 0)
+  if (isStepLate(ctx) || sentAt <= progress.ackedSentAt) return estimate
+  const rtt = Math.max(moment.now - sentAt, 0)
   // While idle the radio may sleep, so slow replies are ignored. A fast one corrects a member that was slow only while
   // its page loaded.
-  if (node.rests) return measured === null || took >= measured.roundTrip ? measured : { ...measured, roundTrip: took }
-  if (measured === null) return { roundTrip: took, variation: took / 2, loss: 0 }
-  const { roundTrip, variation, loss } = measured
-  const lost = lostBetween(node, known, sentAt)
+  if (node.rests) return estimate === null || rtt >= estimate.roundTrip ? estimate : { ...estimate, roundTrip: rtt }
+  if (estimate === null) return { roundTrip: rtt, variation: rtt / 2, loss: 0 }
+  const { roundTrip, variation, loss } = estimate
+  const lostHeartbeats = countLostHeartbeats(node, progress, sentAt)
   return {
-    roundTrip: roundTrip + (took - roundTrip) / 8,
-    variation: variation + (Math.abs(took - roundTrip) - variation) / 4,
-    loss: (1 - (1 - loss) * (1 - LOSS_WEIGHT) ** lost) * (1 - LOSS_WEIGHT),
+    roundTrip: roundTrip + (rtt - roundTrip) / 8,
+    variation: variation + (Math.abs(rtt - roundTrip) - variation) / 4,
+    loss: (1 - (1 - loss) * (1 - LOSS_WEIGHT) ** lostHeartbeats) * (1 - LOSS_WEIGHT),
   }
 }
 
 /** When the current reply is being processed, for flow-control.ts. */
-export function replyTiming(turn: StepContext): ReplyTiming {
-  return { now: turn.moment.now, isLate: isLate(turn) }
+export function replyTiming(ctx: StepContext): ReplyTiming {
+  return { now: ctx.moment.now, isLate: isStepLate(ctx) }
 }
 
 /** Adapts the election timeout to the slowest responsive voter, or to the leader's own stalls if they recur. */
 export function setPace({ node, moment }: StepContext): void {
-  const needed = Math.max(
-    ...voterMeasurements(node, moment.now).map((connection) => requiredTimeout(node.settings, connection)),
+  const targetTimeout = Math.max(
+    ...voterEstimates(node, moment.now).map((estimate) => requiredTimeout(node.settings, estimate)),
     toleratedStall(node),
   )
-  const narrower = node.pace - Math.ceil(Math.max(node.pace - needed, 0) * NARROWING)
-  node.pace = clampPace(node.settings, Math.max(needed, narrower, minPace(node)))
+  const decayedTimeout = node.pace - Math.ceil(Math.max(node.pace - targetTimeout, 0) * PACE_DECAY)
+  node.pace = clampPace(node.settings, Math.max(targetTimeout, decayedTimeout, minPace(node)))
 }
 
 /**
  * The time until the next heartbeat. Enough heartbeats fit into the shortest election timeout in use that losing all of
  * them is rare.
  */
-export function heartbeatInterval({ node, moment }: StepContext, { progress }: Leader): Millis {
-  const least = Math.min(node.pace, ...[...progress.values()].map(({ pace }) => pace))
-  const count = Math.max(
-    ...voterMeasurements(node, moment.now).map((connection) => beatsNeeded(node.settings, connection)),
-    beatsAtLeast(node.settings),
+export function heartbeatInterval({ node, moment }: StepContext, { progress: progressMap }: Leader): Millis {
+  const shortestTimeout = Math.min(node.pace, ...[...progressMap.values()].map(({ pace }) => pace))
+  const heartbeatCount = Math.max(
+    ...voterEstimates(node, moment.now).map((estimate) => heartbeatsPerTimeout(node.settings, estimate)),
+    minHeartbeatsPerTimeout(node.settings),
   )
-  return Math.max(node.settings.heartbeat, Math.max(least, minPace(node)) / count)
+  return Math.max(node.settings.heartbeat, Math.max(shortestTimeout, minPace(node)) / heartbeatCount)
 }
 
-export function recordHeartbeat({ beats, heartbeatDue }: Leader, now: Millis): readonly HeartbeatRound[] {
-  const stalled = now - heartbeatDue > LATE_MS ? now - (beats.at(-1)?.sentAt ?? now) : 0
-  return [...beats.slice(1 - BEATS_MAX), { sentAt: now, stalled }]
+export function recordHeartbeat(
+  { beats: heartbeatRounds, heartbeatDue }: Leader,
+  now: Millis,
+): readonly HeartbeatRound[] {
+  const stall = now - heartbeatDue > LATE_MS ? now - (heartbeatRounds.at(-1)?.sentAt ?? now) : 0
+  return [...heartbeatRounds.slice(1 - HEARTBEAT_ROUNDS_MAX), { sentAt: now, stalled: stall }]
 }
 
 /**
  * Counts entries that were sent to all members at once as a heartbeat round, so that the next one is due an interval
  * after them (E34). Reads and idle mode need a new round.
  */
-export function postponeHeartbeat(turn: StepContext): void {
-  const { node, moment } = turn
+export function postponeHeartbeat(ctx: StepContext): void {
+  const { node, moment } = ctx
   const { role } = node
   if (role.name !== 'leader' || moment.now < role.heartbeatDue) return
   if (role.reads.round !== null || node.rests || role.rest.endedAt === moment.now) return
-  const sendTimes = new Set([...role.progress.values()].map((known) => lastPromptSend(node, role, known, moment.now)))
+  const sendTimes = new Set(
+    [...role.progress.values()].map((progress) => lastImplicitHeartbeatAt(node, role, progress, moment.now)),
+  )
   const [sentAt = -Infinity] = sendTimes
   const isNewRound =
     sendTimes.size === 1 && sentAt > (role.beats.at(-1)?.sentAt ?? Infinity) && sentAt <= role.heartbeatDue
-  const heartbeatDue = isNewRound ? sentAt + heartbeatInterval(turn, role) : -Infinity
+  const heartbeatDue = isNewRound ? sentAt + heartbeatInterval(ctx, role) : -Infinity
   if (heartbeatDue <= moment.now) return
-  setPace(turn)
+  setPace(ctx)
   node.role = { ...role, heartbeatDue, beats: recordHeartbeat(role, sentAt) }
 }
 
 /**
- * When a member was last sent a message that asks for a reply. -Infinity if the member is behind, silent or has much in
- * flight.
+ * When a member was last sent a message that asks for a reply, and so can replace a heartbeat. -Infinity if the member
+ * is behind, silent or has much in flight.
  */
-function lastPromptSend(node: RaftNode, role: Leader, known: Progress, now: Millis): Millis {
-  const { state, flow, ackedSentAt } = known
-  const isPrompt = state === 'stream' && bytesUnderWay(flow) <= PROMPT_BYTES && isResponsive(node, role, known, now)
-  return isPrompt ? (flow.underWay.at(-1)?.sentAt ?? ackedSentAt) : -Infinity
+function lastImplicitHeartbeatAt(node: RaftNode, role: Leader, progress: Progress, now: Millis): Millis {
+  const { state, flow, ackedSentAt } = progress
+  const isKeepingUp =
+    state === 'stream' && bytesUnderWay(flow) <= IMPLICIT_HEARTBEAT_BYTES && isResponsive(node, role, progress, now)
+  return isKeepingUp ? (flow.underWay.at(-1)?.sentAt ?? ackedSentAt) : -Infinity
 }
 
 /**
- * The time from which members' silence is counted. It resets after a long gap, such as a suspended laptop, because no
- * heartbeats were sent during the gap.
+ * The start of failure detection: the time from which members' silence is counted. It resets after a long gap, such as
+ * a suspended laptop, because no heartbeats were sent during the gap.
  */
-export function asksSince({ rests }: RaftNode, { beats, asksSince: since, rest }: Leader, now: Millis): Millis {
-  const gap = GAP_MS + (rests || rest.endedAt === now ? IDLE_HEARTBEAT : 0)
-  return now - (beats.at(-1)?.sentAt ?? now) > gap ? now : since
+export function asksSince(
+  { rests: isIdle }: RaftNode,
+  { beats: heartbeatRounds, asksSince: since, rest: idleState }: Leader,
+  now: Millis,
+): Millis {
+  const gapMax = SUSPENSION_GAP_MS + (isIdle || idleState.endedAt === now ? IDLE_HEARTBEAT : 0)
+  return now - (heartbeatRounds.at(-1)?.sentAt ?? now) > gapMax ? now : since
 }
 
 /**
@@ -215,54 +235,56 @@ export function asksSince({ rests }: RaftNode, { beats, asksSince: since, rest }
  */
 function toleratedStall({ role }: RaftNode): Millis {
   if (role.name !== 'leader') return 0
-  const stalls = role.beats.flatMap(({ stalled }) => (stalled > 0 && stalled <= GAP_MS ? [stalled] : []))
+  const stalls = role.beats.flatMap(({ stalled: stall }) => (stall > 0 && stall <= SUSPENSION_GAP_MS ? [stall] : []))
   return stalls.toSorted((a, b) => b - a)[1] ?? 0
 }
 
 /** True if this step runs later than scheduled, so its inputs may have been queued. */
-function isLate({ before, moment }: StepContext): boolean {
-  return moment.now - wakeAt(before) > LATE_MS
+function isStepLate({ before: nodeBefore, moment }: StepContext): boolean {
+  return moment.now - wakeAt(nodeBefore) > LATE_MS
 }
 
 /**
  * The number of unanswered heartbeats between two answered ones. 0 after a long silence, which is an outage and not
  * packet loss.
  */
-function lostBetween(node: RaftNode, known: Progress, next: Millis): number {
+function countLostHeartbeats(node: RaftNode, progress: Progress, newAckedSentAt: Millis): number {
   const { role } = node
-  if (role.name !== 'leader' || next - known.ackedSentAt > silentAfter(node, known)) return 0
-  return role.beats.filter(({ sentAt }) => sentAt > known.ackedSentAt && sentAt < next).length
+  if (role.name !== 'leader' || newAckedSentAt - progress.ackedSentAt > silentAfter(node, progress)) return 0
+  return role.beats.filter(({ sentAt }) => sentAt > progress.ackedSentAt && sentAt < newAckedSentAt).length
 }
 
 /**
  * Connection measurements of the responsive voters. Silent voters are excluded so that they do not slow down the rest.
  */
-function voterMeasurements(node: RaftNode, now: Millis): readonly ConnectionEstimate[] {
+function voterEstimates(node: RaftNode, now: Millis): readonly ConnectionEstimate[] {
   const { role } = node
   if (role.name !== 'leader') return []
-  const heardSince = now - checkQuorumTime(node)
-  const known = configurationOf(node).voters.map((voter) => role.progress.get(voter.node))
-  return known.flatMap((one) =>
-    one === undefined || one.measured === null || aliveUntil(role, one) < heardSince ? [] : [one.measured],
+  const aliveCutoff = now - checkQuorumTime(node)
+  const voterProgress = configurationOf(node).voters.map((voter) => role.progress.get(voter.node))
+  return voterProgress.flatMap((progress) =>
+    progress === undefined || progress.measured === null || aliveUntil(role, progress) < aliveCutoff
+      ? []
+      : [progress.measured],
   )
 }
 
-function requiredTimeout(settings: Timing, connection: ConnectionEstimate): Millis {
+function requiredTimeout(settings: Timing, estimate: ConnectionEstimate): Millis {
   return Math.max(
-    connection.roundTrip + 4 * connection.variation,
-    beatsNeeded(settings, connection) * settings.heartbeat,
+    estimate.roundTrip + 4 * estimate.variation,
+    heartbeatsPerTimeout(settings, estimate) * settings.heartbeat,
   )
 }
 
-function beatsNeeded(settings: Timing, { loss }: ConnectionEstimate): number {
-  return Math.max(Math.ceil(Math.log(ALL_LOST_PROBABILITY) / Math.log(loss)), beatsAtLeast(settings))
+function heartbeatsPerTimeout(settings: Timing, { loss }: ConnectionEstimate): number {
+  return Math.max(Math.ceil(Math.log(ALL_LOST_PROBABILITY) / Math.log(loss)), minHeartbeatsPerTimeout(settings))
 }
 
-function beatsAtLeast({ electionMin, heartbeat }: Timing): number {
+function minHeartbeatsPerTimeout({ electionMin, heartbeat }: Timing): number {
   return electionMin / heartbeat
 }
 
 /** Rounds up to whole milliseconds and clamps to the range of the adaptive timeout. */
-function clampPace({ electionMin }: Timing, pace: Millis): Millis {
-  return Math.max(electionMin, Math.min(Math.ceil(pace), PACE_MAX))
+function clampPace({ electionMin }: Timing, timeout: Millis): Millis {
+  return Math.max(electionMin, Math.min(Math.ceil(timeout), PACE_MAX))
 }

@@ -12,21 +12,21 @@ import type { StepContext } from './step-context.ts'
 import type { Millis } from './types.ts'
 
 /** Without this, a leader that can send but not receive would keep its followers from electing another. */
-export function stepDownIfUnanswered(turn: StepContext): void {
-  const { node, moment } = turn
+export function stepDownIfUnanswered(ctx: StepContext): void {
+  const { node, moment } = ctx
   const { role } = node
   if (role.name !== 'leader' || moment.now < role.deadline) return
   // A leader that is in every majority stays, because no other node could be elected, and removes the silent voter.
   // Before its first commit it cannot do that, and would only keep its user from forcing a new cluster.
-  const stays = isInEveryMajority(node) && node.log.termAt(node.commitIndex) === node.currentTerm
-  const deadline = (stays ? moment.now : answeredUntil(node, moment.now)) + checkQuorumTime(node)
+  const isIrreplaceable = isInEveryMajority(node) && node.log.termAt(node.commitIndex) === node.currentTerm
+  const deadline = (isIrreplaceable ? moment.now : quorumContactAt(node, moment.now)) + checkQuorumTime(node)
   if (deadline > moment.now) {
     node.role = { ...role, deadline, graced: false }
   } else if (!role.graced && moment.now - role.deadline > LATE_MS) {
     // This node was stalled, so replies may still be waiting in its inbox. Extend the deadline once.
     node.role = { ...role, deadline: moment.now + checkQuorumTime(node), graced: true }
   } else {
-    becomeFollower(turn, node.currentTerm, null)
+    becomeFollower(ctx, node.currentTerm, null)
   }
 }
 
@@ -34,13 +34,13 @@ export function stepDownIfUnanswered(turn: StepContext): void {
  * The latest time T such that a majority of voters acknowledged a message sent at or after T. Returns `now` if they
  * acknowledged the last heartbeat.
  */
-function answeredUntil(node: RaftNode, now: Millis): Millis {
+function quorumContactAt(node: RaftNode, now: Millis): Millis {
   const { role } = node
   if (role.name !== 'leader') return now
-  const answered = quorumIndex(configurationOf(node), (voter) => {
-    const known = role.progress.get(voter)
-    return known === undefined ? now : Math.max(known.ackedSentAt, known.since)
+  const quorumAckedSentAt = quorumIndex(configurationOf(node), (voter) => {
+    const progress = role.progress.get(voter)
+    return progress === undefined ? now : Math.max(progress.ackedSentAt, progress.since)
   })
-  const sentAt = role.beats.at(-1)?.sentAt ?? -Infinity
-  return answered >= sentAt ? now : answered
+  const lastHeartbeatAt = role.beats.at(-1)?.sentAt ?? -Infinity
+  return quorumAckedSentAt >= lastHeartbeatAt ? now : quorumAckedSentAt
 }

@@ -22,21 +22,21 @@ import type { Index, Millis, NodeId, Term } from './types.ts'
  * When the election timeout expires a follower becomes a candidate (5.2). With pre-vote it first asks whether it could
  * win (9.6).
  */
-export function campaignIfDue(turn: StepContext): void {
-  const { node, moment } = turn
+export function campaignIfDue(ctx: StepContext): void {
+  const { node, moment } = ctx
   const { role } = node
   if (role.name === 'leader' || moment.now < role.deadline) return
   if (!role.graced && moment.now - role.deadline > LATE_MS) {
-    node.role = { ...role, deadline: freshDeadline(turn), graced: true }
+    node.role = { ...role, deadline: freshDeadline(ctx), graced: true }
     return
   }
   // Leave idle mode first: other members may need the leader too, and one normal timeout shows whether it is alive.
-  if (node.rests) return leaveIdle(turn)
-  if (!mayCampaign(node)) return forgetLeader(turn)
+  if (node.rests) return leaveIdle(ctx)
+  if (!mayCampaign(node)) return forgetLeader(ctx)
   // The reason `leader-gone` bypasses leader stickiness for one election only; the next one uses `timeout`.
   const reason = role.name === 'follower' ? role.reason : 'timeout'
-  if (node.settings.preVote) startPreVote(turn, reason)
-  else campaignNow(turn, reason)
+  if (node.settings.preVote) startPreVote(ctx, reason)
+  else campaignNow(ctx, reason)
 }
 
 /**
@@ -50,57 +50,57 @@ export function expireElectionTimeout({ node, moment }: StepContext): void {
 }
 
 /** Increments the term, votes for this node, and requests votes once the term and vote are durable (5.2). */
-export function campaignNow(turn: StepContext, reason: VoteReason): void {
-  const { node } = turn
+export function campaignNow(ctx: StepContext, reason: VoteReason): void {
+  const { node } = ctx
   if (!mayCampaign(node) || node.role.name === 'leader') return
   node.rests = false
   node.currentTerm++
   node.votedFor = node.id
-  recordCampaign(turn)
-  node.role = { name: 'candidate', granted: new Set(), deadline: freshDeadline(turn), graced: false }
-  for (const to of others(turn)) {
-    sendWhenDurable(turn, { ...request(turn, to, node.currentTerm), preVote: false, reason, from: node.id })
+  recordCampaign(ctx)
+  node.role = { name: 'candidate', granted: new Set(), deadline: freshDeadline(ctx), graced: false }
+  for (const to of others(ctx)) {
+    sendWhenDurable(ctx, { ...voteRequest(ctx, to, node.currentTerm), preVote: false, reason, from: node.id })
   }
 }
 
 /** Bars this node from leading. A leader or candidate becomes a follower. */
-export function abstain(turn: StepContext): void {
-  const { node } = turn
+export function abstain(ctx: StepContext): void {
+  const { node } = ctx
   node.abstains = true
-  if (node.role.name !== 'follower') becomeFollower(turn, node.currentTerm, null)
+  if (node.role.name !== 'follower') becomeFollower(ctx, node.currentTerm, null)
 }
 
 /**
  * Restarts a candidate's election timeout once its own vote is durable. Its requests are only sent then, so a slow disk
  * would otherwise use up the timeout.
  */
-export function restartCandidateTimeout(turn: StepContext): void {
-  const { role, saves, currentTerm, id } = turn.node
-  const isDurable = saves.durable.term === currentTerm && saves.durable.votedFor === id
-  if (role.name === 'candidate' && isDurable) turn.node.role = { ...role, deadline: freshDeadline(turn) }
+export function restartCandidateTimeout(ctx: StepContext): void {
+  const { role, saves, currentTerm, id } = ctx.node
+  const isOwnVoteDurable = saves.durable.term === currentTerm && saves.durable.votedFor === id
+  if (role.name === 'candidate' && isOwnVoteDurable) ctx.node.role = { ...role, deadline: freshDeadline(ctx) }
 }
 
 /** Receiver of RequestVote (Figure 2) and of its pre-vote form. */
-export function handleRequestVote(turn: StepContext, asked: RequestVote): void {
-  const { node } = turn
+export function handleRequestVote(ctx: StepContext, request: RequestVote): void {
+  const { node } = ctx
   // A vote request means that the sender has no contact with a leader, which may be idle like this node.
-  leaveIdle(turn, true)
-  if (isSticky(turn, asked)) {
-    if (asked.preVote) reply(turn, asked, false)
+  leaveIdle(ctx, true)
+  if (isRefusedByStickiness(ctx, request)) {
+    if (request.preVote) sendVoteReply(ctx, request, false)
     return
   }
-  if (!asked.preVote && asked.term > node.currentTerm) becomeFollower(turn, asked.term, null)
-  const granted = mayGrant(node, asked) && isUpToDate(asked, node)
+  if (!request.preVote && request.term > node.currentTerm) becomeFollower(ctx, request.term, null)
+  const isGranted = mayGrantVote(node, request) && isUpToDate(request, node)
   // Where pre-vote is on, a real request means that a majority already granted the pre-vote.
-  if (asked.preVote ? granted : node.settings.preVote) deferToCandidate(turn, asked)
-  if (granted && !asked.preVote) {
-    node.votedFor = asked.from
+  if (request.preVote ? isGranted : node.settings.preVote) deferToCandidate(ctx, request)
+  if (isGranted && !request.preVote) {
+    node.votedFor = request.from
     // A node that grants its vote stops its own pre-vote and starts a new election timeout, so that the candidate has
     // time to win.
-    if (node.role.name === 'pre-candidate') becomeFollower(turn, node.currentTerm, null)
-    if (node.role.name !== 'leader') node.role = { ...node.role, deadline: freshDeadline(turn), graced: false }
+    if (node.role.name === 'pre-candidate') becomeFollower(ctx, node.currentTerm, null)
+    if (node.role.name !== 'leader') node.role = { ...node.role, deadline: freshDeadline(ctx), graced: false }
   }
-  reply(turn, asked, granted)
+  sendVoteReply(ctx, request, isGranted)
 }
 
 /**
@@ -108,11 +108,11 @@ export function handleRequestVote(turn: StepContext, asked: RequestVote): void {
  * are in pre-vote, the one with the longer log continues; with equal logs, the one with the lower id. This reduces
  * split votes.
  */
-function deferToCandidate(turn: StepContext, asked: RequestVote): void {
-  const { node, moment } = turn
-  const isEven = asked.lastLogTerm === node.log.lastTerm && asked.lastLogIndex === node.log.lastIndex
-  if (node.role.name === 'pre-candidate' && (!isEven || asked.from < node.id)) {
-    becomeFollower(turn, node.currentTerm, null)
+function deferToCandidate(ctx: StepContext, request: RequestVote): void {
+  const { node, moment } = ctx
+  const areLogsEqual = request.lastLogTerm === node.log.lastTerm && request.lastLogIndex === node.log.lastIndex
+  if (node.role.name === 'pre-candidate' && (!areLogsEqual || request.from < node.id)) {
+    becomeFollower(ctx, node.currentTerm, null)
   }
   const { role } = node
   if (role.name !== 'follower' || role.graced) return
@@ -124,22 +124,22 @@ function deferToCandidate(turn: StepContext, asked: RequestVote): void {
 }
 
 /** Handles a vote reply. Replies from earlier rounds are ignored (E11). */
-export function handleVoteReply(turn: StepContext, answer: RequestVoteReply): void {
-  const { node } = turn
-  handleVoteLatency(turn, answer)
-  if (answer.term > node.currentTerm && !(answer.preVote && answer.granted)) {
-    becomeFollower(turn, answer.term, null)
+export function handleVoteReply(ctx: StepContext, reply: RequestVoteReply): void {
+  const { node } = ctx
+  handleVoteLatency(ctx, reply)
+  if (reply.term > node.currentTerm && !(reply.preVote && reply.granted)) {
+    becomeFollower(ctx, reply.term, null)
     return
   }
   const { role } = node
-  if (!answer.granted) return
-  if (role.name === 'candidate' && !answer.preVote && answer.asked === node.currentTerm) {
-    node.role = { ...role, granted: new Set(role.granted).add(answer.from) }
+  if (!reply.granted) return
+  if (role.name === 'candidate' && !reply.preVote && reply.asked === node.currentTerm) {
+    node.role = { ...role, granted: new Set(role.granted).add(reply.from) }
   }
-  if (role.name === 'pre-candidate' && answer.preVote && answer.asked === node.currentTerm + 1) {
-    const granted = new Set(role.granted).add(answer.from)
-    node.role = { ...role, granted }
-    if (couldWin(node, granted)) campaignNow(turn, role.reason)
+  if (role.name === 'pre-candidate' && reply.preVote && reply.asked === node.currentTerm + 1) {
+    const grantedBy = new Set(role.granted).add(reply.from)
+    node.role = { ...role, granted: grantedBy }
+    if (couldWin(node, grantedBy)) campaignNow(ctx, role.reason)
   }
 }
 
@@ -150,22 +150,22 @@ export function handleVoteReply(turn: StepContext, answer: RequestVoteReply): vo
 export function hasWon({ node }: StepContext): boolean {
   const { role, currentTerm, id, saves } = node
   if (role.name !== 'candidate') return false
-  const ownVote = saves.durable.term === currentTerm && saves.durable.votedFor === id
-  return isQuorum(configurationOf(node), (voter) => (voter === id ? ownVote : role.granted.has(voter)))
+  const isOwnVoteDurable = saves.durable.term === currentTerm && saves.durable.votedFor === id
+  return isQuorum(configurationOf(node), (voter) => (voter === id ? isOwnVoteDurable : role.granted.has(voter)))
 }
 
 /**
  * A new leader does not know the others' logs yet. It appends an entry of its own term, because only such an entry can
  * be committed (5.4.2, 8).
  */
-export function becomeLeader(turn: StepContext): void {
-  const { node, moment } = turn
-  const next = node.log.lastIndex + 1
-  const progress = new Map(others(turn).map((member) => [member, newProgress(node.settings, next, moment.now)]))
+export function becomeLeader(ctx: StepContext): void {
+  const { node, moment } = ctx
+  const nextIndex = node.log.lastIndex + 1
+  const progressMap = new Map(others(ctx).map((member) => [member, newProgress(node.settings, nextIndex, moment.now)]))
   const deadline = moment.now + checkQuorumTime(node)
   node.role = {
     name: 'leader',
-    progress,
+    progress: progressMap,
     heartbeatDue: moment.now,
     beats: [],
     asksSince: moment.now,
@@ -176,11 +176,11 @@ export function becomeLeader(turn: StepContext): void {
     deadline,
     graced: false,
   }
-  appendAsLeader(turn, [{ type: 'noop' }])
+  appendAsLeader(ctx, [{ type: 'noop' }])
 }
 
-export function newProgress(settings: Settings, nextIndex: Index, since: Millis): Progress {
-  const unheard = {
+export function newProgress(settings: Settings, nextIndex: Index, trackedSince: Millis): Progress {
+  const initialProbe = {
     state: 'probe',
     flow: newFlow(settings),
     ackedSentAt: -Infinity,
@@ -189,10 +189,10 @@ export function newProgress(settings: Settings, nextIndex: Index, since: Millis)
   } as const
   return {
     matchIndex: 0,
-    matchedAt: since,
+    matchedAt: trackedSince,
     nextIndex,
-    ...unheard,
-    since,
+    ...initialProbe,
+    since: trackedSince,
     departing: null,
     sending: null,
     measured: null,
@@ -210,35 +210,35 @@ export function isUpToDate(
   return candidate.lastLogIndex >= log.lastIndex
 }
 
-function startPreVote(turn: StepContext, reason: VoteReason): void {
-  const { node } = turn
-  node.role = { name: 'pre-candidate', granted: new Set(), reason, deadline: freshDeadline(turn), graced: false }
-  if (couldWin(node, new Set())) return campaignNow(turn, reason)
-  for (const to of others(turn)) {
-    send(turn, { ...request(turn, to, node.currentTerm + 1), preVote: true, reason, from: node.id })
+function startPreVote(ctx: StepContext, reason: VoteReason): void {
+  const { node } = ctx
+  node.role = { name: 'pre-candidate', granted: new Set(), reason, deadline: freshDeadline(ctx), graced: false }
+  if (couldWin(node, new Set())) return campaignNow(ctx, reason)
+  for (const to of others(ctx)) {
+    send(ctx, { ...voteRequest(ctx, to, node.currentTerm + 1), preVote: true, reason, from: node.id })
   }
 }
 
-function couldWin(node: RaftNode, granted: ReadonlySet<NodeId>): boolean {
-  return isQuorum(configurationOf(node), (voter) => voter === node.id || granted.has(voter))
+function couldWin(node: RaftNode, grantedBy: ReadonlySet<NodeId>): boolean {
+  return isQuorum(configurationOf(node), (voter) => voter === node.id || grantedBy.has(voter))
 }
 
 /** On an election timeout, a node that may not campaign (a learner or a removed node) only forgets its leader. */
-function forgetLeader(turn: StepContext): void {
-  becomeFollower(turn, turn.node.currentTerm, null)
-  turn.node.role = { ...turn.node.role, deadline: freshDeadline(turn), graced: false }
+function forgetLeader(ctx: StepContext): void {
+  becomeFollower(ctx, ctx.node.currentTerm, null)
+  ctx.node.role = { ...ctx.node.role, deadline: freshDeadline(ctx), graced: false }
 }
 
 /**
  * Leader stickiness: a node in recent contact with its leader refuses to vote, unless the leader is leaving
  * (dissertation 4.2.3).
  */
-function isSticky({ node, moment }: StepContext, asked: RequestVote): boolean {
-  if (asked.term < node.currentTerm || !node.settings.preVote) return false
+function isRefusedByStickiness({ node, moment }: StepContext, request: RequestVote): boolean {
+  if (request.term < node.currentTerm || !node.settings.preVote) return false
   // A leader refuses pre-votes but not real requests: those mean that a majority granted the pre-vote and so has lost
   // contact with it.
-  if (node.role.name === 'leader') return asked.preVote
-  if (asked.reason !== 'timeout') return false
+  if (node.role.name === 'leader') return request.preVote
+  if (request.reason !== 'timeout') return false
   return node.role.name === 'follower' && moment.now - node.role.heardAt < paced(node, node.settings.electionMin)
 }
 
@@ -246,28 +246,28 @@ function isSticky({ node, moment }: StepContext, asked: RequestVote): boolean {
  * One vote per term, first come first served; the same candidate may ask again. Pre-votes are not binding, so several
  * nodes may get one.
  */
-function mayGrant(node: RaftNode, asked: RequestVote): boolean {
-  if (asked.term < node.currentTerm) return false
-  if (asked.preVote && asked.term > node.currentTerm) return true
-  return (node.votedFor === null && node.role.name !== 'leader') || node.votedFor === asked.from
+function mayGrantVote(node: RaftNode, request: RequestVote): boolean {
+  if (request.term < node.currentTerm) return false
+  if (request.preVote && request.term > node.currentTerm) return true
+  return (node.votedFor === null && node.role.name !== 'leader') || node.votedFor === request.from
 }
 
-function request(turn: StepContext, to: NodeId, term: Term): Omit<RequestVote, 'from' | 'preVote' | 'reason'> {
-  const { log } = turn.node
+function voteRequest(ctx: StepContext, to: NodeId, term: Term): Omit<RequestVote, 'from' | 'preVote' | 'reason'> {
+  const { log } = ctx.node
   return { type: 'RequestVote', to, term, lastLogIndex: log.lastIndex, lastLogTerm: log.lastTerm }
 }
 
-function reply(turn: StepContext, asked: RequestVote, granted: boolean): void {
-  const { id: from, currentTerm: term } = turn.node
-  const answer = {
+function sendVoteReply(ctx: StepContext, request: RequestVote, isGranted: boolean): void {
+  const { id: from, currentTerm: term } = ctx.node
+  const reply = {
     type: 'RequestVoteReply',
-    to: asked.from,
+    to: request.from,
     term,
-    asked: asked.term,
-    granted,
-    preVote: asked.preVote,
+    asked: request.term,
+    granted: isGranted,
+    preVote: request.preVote,
     from,
   } as const
-  if (asked.preVote) send(turn, answer)
-  else sendWhenDurable(turn, answer)
+  if (request.preVote) send(ctx, reply)
+  else sendWhenDurable(ctx, reply)
 }

@@ -8,6 +8,7 @@ import { leaveIdle } from './idle.ts'
 import type { StepContext } from './step-context.ts'
 import type { NodeId } from './types.ts'
 
+/** A failure hint: these nodes are suspected or known to be down. */
 export interface Gone {
   readonly nodes: readonly NodeId[]
   /**
@@ -24,18 +25,18 @@ const MISSED_HEARTBEATS = 2
  * A follower whose leader is reported gone starts an election soon, unless a message from the leader arrives first. All
  * followers get the hint at about the same time, so their timeouts are staggered in configuration order.
  */
-export function handleGone(turn: StepContext, { nodes, isCertain }: Gone): void {
-  const { node, moment } = turn
-  if (node.role.name !== 'follower' || node.role.leader === null || !nodes.includes(node.role.leader)) return
+export function handleGone(ctx: StepContext, { nodes: goneNodes, isCertain }: Gone): void {
+  const { node, moment } = ctx
+  if (node.role.name !== 'follower' || node.role.leader === null || !goneNodes.includes(node.role.leader)) return
   // Leave idle mode first: an idle leader has not missed any heartbeat yet.
-  leaveIdle(turn)
+  leaveIdle(ctx)
   const { role } = node
-  const from = isCertain
+  const suspectAt = isCertain
     ? moment.now
     : Math.max(moment.now, role.heardAt + MISSED_HEARTBEATS * paced(node, node.settings.heartbeat))
-  const stay = configurationOf(node).voters.filter((voter) => !nodes.includes(voter.node))
-  const place = stay.findIndex((voter) => voter.node === node.id)
-  const deadline = Math.min(role.deadline, from + successorDelay(node, place))
-  const believed = isCertain ? { leader: null, heardAt: -Infinity } : role
-  node.role = { ...role, leader: believed.leader, heardAt: believed.heardAt, reason: 'leader-gone', deadline }
+  const remainingVoters = configurationOf(node).voters.filter((voter) => !goneNodes.includes(voter.node))
+  const rank = remainingVoters.findIndex((voter) => voter.node === node.id)
+  const deadline = Math.min(role.deadline, suspectAt + successorDelay(node, rank))
+  const leaderContact = isCertain ? { leader: null, heardAt: -Infinity } : role
+  node.role = { ...role, leader: leaderContact.leader, heardAt: leaderContact.heardAt, reason: 'leader-gone', deadline }
 }

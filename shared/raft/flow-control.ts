@@ -34,13 +34,16 @@ export interface Sent {
 }
 
 export interface Flow {
-  /** Messages sent and not acked, oldest first. */
+  /** The messages in flight: sent and not acked, oldest first. */
   readonly underWay: readonly Sent[]
   /**
    * How many bytes may be in flight. 0 means: drain the window, then send a single entry to measure the ack time again.
    */
   readonly window: number
-  /** The shortest ack time seen: a round trip plus the follower's save. Infinity before the first ack. */
+  /**
+   * The minimum round trip, or base delay: the shortest ack time seen, including the follower's save. Infinity before
+   * the first ack.
+   */
   readonly leastTook: Millis
   /** When the window last shrank. Acks of messages sent earlier do not reflect the smaller window. */
   readonly narrowedAt: Millis
@@ -48,7 +51,7 @@ export interface Flow {
   readonly measuredAt: Millis
 }
 
-/** An ack, or the answer to a chunk of a snapshot. */
+/** An ack of entries or of a snapshot chunk. */
 interface Arrival {
   readonly bytes: number
   /** The total bytes in flight before this ack, including the acknowledged ones. */
@@ -58,10 +61,10 @@ interface Arrival {
 
 type FlowSettings = FlowLimits & Pick<Timing, 'heartbeat'>
 
-/** When an answer was processed. */
+/** When a reply was processed. */
 export interface ReplyTiming {
   readonly now: Millis
-  /** This node's timers were late, so the answer may have waited in its inbox. */
+  /** This node's timers were late, so the reply may have waited in its inbox. */
   readonly isLate: boolean
 }
 
@@ -69,17 +72,18 @@ export interface ReplyTiming {
  * If acks stay late at the minimum window, the route may have changed. The base ack time is then measured again, at
  * most once per this many ack times.
  */
-const MEASURE_EVERY = 30
+const REMEASURE_AFTER_ROUND_TRIPS = 30
 
 /** The initial flow state for a member. */
 export function newFlow({ windowMin }: FlowLimits): Flow {
   return { underWay: [], window: windowMin, leastTook: Infinity, narrowedAt: -Infinity, measuredAt: -Infinity }
 }
 
-export function bytesUnderWay({ underWay }: Flow): number {
-  let total = 0
-  for (const { bytes } of underWay) total += bytes
-  return total
+/** The bytes in flight: sent and not acked. */
+export function bytesUnderWay({ underWay: inFlight }: Flow): number {
+  let totalBytes = 0
+  for (const { bytes } of inFlight) totalBytes += bytes
+  return totalBytes
 }
 
 /**
@@ -100,26 +104,28 @@ export function chunkBytes({ window }: Flow, limits: FlowLimits): number {
  * sent.
  */
 export function isFull(flow: Flow, limits: FlowLimits): boolean {
-  const { length } = flow.underWay
+  const { length: inFlightCount } = flow.underWay
   return (
-    length > 0 && (length >= limits.appendsInFlight || bytesUnderWay(flow) + messageBytes(flow, limits) > flow.window)
+    inFlightCount > 0 &&
+    (inFlightCount >= limits.appendsInFlight || bytesUnderWay(flow) + messageBytes(flow, limits) > flow.window)
   )
 }
 
+/** Records a message as in flight, like etcd's Inflights.Add. */
 export function sent(flow: Flow, message: Sent): Flow {
   return { ...flow, underWay: [...flow.underWay, message] }
 }
 
 /** True if the entries after `index` were sent so recently that they may still arrive. */
 export function mayStillArrive(
-  { underWay, leastTook }: Flow,
+  { underWay: inFlight, leastTook: minRoundTrip }: Flow,
   index: Index,
   now: Millis,
   { heartbeat }: FlowSettings,
 ): boolean {
-  const roundTrip = leastTook < Infinity ? leastTook : 0
-  const next = underWay.find(({ last }) => last > index)
-  return next !== undefined && now - next.sentAt < roundTrip + heartbeat
+  const roundTrip = minRoundTrip < Infinity ? minRoundTrip : 0
+  const nextMessage = inFlight.find(({ last: lastIndex }) => lastIndex > index)
+  return nextMessage !== undefined && now - nextMessage.sentAt < roundTrip + heartbeat
 }
 
 /** Drops the record of in-flight messages, which may have been lost. */
@@ -128,41 +134,46 @@ export function clearInFlight(flow: Flow): Flow {
 }
 
 /** Frees the in-flight messages up to `matchIndex` and adjusts the window. */
-export function acked(flow: Flow, matchIndex: Index, hearing: ReplyTiming, settings: FlowSettings): Flow {
-  const { underWay } = flow
-  const newest = underWay.findLastIndex(({ last }) => last <= matchIndex)
-  if (newest === -1) return flow
-  const left = { ...flow, underWay: underWay.slice(newest + 1) }
-  const total = bytesUnderWay(flow)
-  const { sentAt } = underWay[newest]!
-  return adjustWindow(left, { bytes: total - bytesUnderWay(left), bytesUnderWay: total, sentAt }, hearing, settings)
+export function acked(flow: Flow, matchIndex: Index, timing: ReplyTiming, settings: FlowSettings): Flow {
+  const { underWay: inFlight } = flow
+  const lastAckedPosition = inFlight.findLastIndex(({ last: lastIndex }) => lastIndex <= matchIndex)
+  if (lastAckedPosition === -1) return flow
+  const remainingFlow = { ...flow, underWay: inFlight.slice(lastAckedPosition + 1) }
+  const bytesInFlight = bytesUnderWay(flow)
+  const { sentAt } = inFlight[lastAckedPosition]!
+  return adjustWindow(
+    remainingFlow,
+    { bytes: bytesInFlight - bytesUnderWay(remainingFlow), bytesUnderWay: bytesInFlight, sentAt },
+    timing,
+    settings,
+  )
 }
 
-/** Adjusts the window to the time that an answer took. */
+/** Adjusts the window to the round trip of an ack. */
 export function adjustWindow(
   flow: Flow,
-  { bytes, bytesUnderWay, sentAt }: Arrival,
+  { bytes, bytesUnderWay: bytesInFlight, sentAt }: Arrival,
   { now, isLate }: ReplyTiming,
   settings: FlowSettings,
 ): Flow {
   if (isLate) return flow
   const { windowMin, heartbeat } = settings
-  const took = now - sentAt
-  const isCurrent = sentAt >= flow.narrowedAt
-  if (flow.window === 0) return isCurrent ? { ...flow, window: windowMin, leastTook: took } : flow
-  const sampled = took < flow.leastTook ? { ...flow, leastTook: took } : flow
+  const roundTrip = now - sentAt
+  const isSentSinceShrink = sentAt >= flow.narrowedAt
+  if (flow.window === 0) return isSentSinceShrink ? { ...flow, window: windowMin, leastTook: roundTrip } : flow
+  const updated = roundTrip < flow.leastTook ? { ...flow, leastTook: roundTrip } : flow
   // With less than half of the window in use, a prompt ack does not show that more would fit.
-  if (2 * bytesUnderWay < flow.window) return sampled
-  const room = 1 - (took - sampled.leastTook) / heartbeat
-  if (room >= 0) return { ...sampled, window: Math.min(flow.window + Math.floor(bytes * room), windowMax(settings)) }
+  if (2 * bytesInFlight < flow.window) return updated
+  const gain = 1 - (roundTrip - updated.leastTook) / heartbeat
+  if (gain >= 0) return { ...updated, window: Math.min(flow.window + Math.floor(bytes * gain), windowMax(settings)) }
   // Halve at most once per round trip: further acks may belong to messages sent before the window shrank.
-  if (!isCurrent) return sampled
+  if (!isSentSinceShrink) return updated
   if (flow.window > windowMin) {
-    return { ...sampled, window: Math.max(Math.floor(flow.window / 2), windowMin), narrowedAt: now }
+    return { ...updated, window: Math.max(Math.floor(flow.window / 2), windowMin), narrowedAt: now }
   }
-  return now - flow.measuredAt < MEASURE_EVERY * took
-    ? sampled
-    : { ...sampled, window: 0, narrowedAt: now, measuredAt: now }
+  return now - flow.measuredAt < REMEASURE_AFTER_ROUND_TRIPS * roundTrip
+    ? updated
+    : { ...updated, window: 0, narrowedAt: now, measuredAt: now }
 }
 
 function windowMax({ windowMin, appendBytes, appendsInFlight }: FlowLimits): number {

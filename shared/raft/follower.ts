@@ -23,17 +23,17 @@ export function hasConflictingLeader(node: RaftNode, { term, from }: Request): b
 /**
  * Accepts the sender of a request from the current or a later term as leader (5.2), and resets the election timeout.
  */
-export function handleLeaderContact(turn: StepContext, { term, from: leader }: Request, matches: Matches): void {
-  const { node, moment } = turn
+export function handleLeaderContact(ctx: StepContext, { term, from: leader }: Request, matchIndexes: Matches): void {
+  const { node, moment } = ctx
   const leaderDurable = node.role.name === 'follower' && term === node.currentTerm ? node.role.leaderDurable : 0
-  becomeFollower(turn, term, leader)
-  const deadline = freshDeadline(turn)
+  becomeFollower(ctx, term, leader)
+  const deadline = freshDeadline(ctx)
   node.role = {
     name: 'follower',
     leader,
     heardAt: moment.now,
     reason: 'timeout',
-    matches,
+    matches: matchIndexes,
     leaderDurable,
     deadline,
     graced: false,
@@ -41,14 +41,15 @@ export function handleLeaderContact(turn: StepContext, { term, from: leader }: R
 }
 
 /** Acknowledges that the logs match up to `matchIndex`. The reply is held until those entries are durable. */
-export function acknowledge(turn: StepContext, asked: Request, matchIndex: Index): void {
-  respond(turn, asked, { success: true, matchIndex })
+export function acknowledge(ctx: StepContext, request: Request, matchIndex: Index): void {
+  respond(ctx, request, { success: true, matchIndex })
 }
 
-export function respond(turn: StepContext, { from: to, sentAt }: Request, result: AppendResult): void {
-  const { id: from, currentTerm: term, commitIndex, pace, rests, settings } = turn.node
-  const flags = { ...(rests ? { rests } : {}), ...(settings.followerCommit === true ? { counts: true } : {}) }
-  const message = { type: 'AppendEntriesReply', to, term, sentAt, commitIndex, result, pace, ...flags, from } as const
-  if (result.success) sendWhenDurable(turn, message)
-  else send(turn, message)
+/** Sends an AppendEntriesReply. An ack waits for the save, and a rejection does not. */
+export function respond(ctx: StepContext, { from: to, sentAt }: Request, result: AppendResult): void {
+  const { id: from, currentTerm: term, commitIndex, pace, rests: isIdle, settings } = ctx.node
+  const flags = { ...(isIdle ? { rests: isIdle } : {}), ...(settings.followerCommit === true ? { counts: true } : {}) }
+  const reply = { type: 'AppendEntriesReply', to, term, sentAt, commitIndex, result, pace, ...flags, from } as const
+  if (result.success) sendWhenDurable(ctx, reply)
+  else send(ctx, reply)
 }

@@ -37,11 +37,14 @@ export function checkStep(before: RaftNode, after: RaftNode): void {
   checkLeader(after)
 }
 
-function checkSnapshot({ snapshot: before }: RaftNode, { snapshot, log, handedOut }: RaftNode): void {
-  const covered = snapshot?.index ?? 0
-  assert(covered >= (before?.index ?? 0), 'a snapshot is never replaced by an older one')
-  assert(covered <= handedOut, 'a snapshot holds only what was handed out')
-  assert(log.base.index <= covered, 'only what a snapshot covers is gone from the log')
+function checkSnapshot(
+  { snapshot: previousSnapshot }: RaftNode,
+  { snapshot, log, handedOut: handedOutIndex }: RaftNode,
+): void {
+  const snapshotIndex = snapshot?.index ?? 0
+  assert(snapshotIndex >= (previousSnapshot?.index ?? 0), 'a snapshot is never replaced by an older one')
+  assert(snapshotIndex <= handedOutIndex, 'a snapshot holds only what was handed out')
+  assert(log.base.index <= snapshotIndex, 'only what a snapshot covers is gone from the log')
 }
 
 function checkLeader(node: RaftNode): void {

@@ -21,16 +21,16 @@ export function beginTransfer({ node, moment }: StepContext, to: NodeId): void {
  * Sends TimeoutNow once the target's log is complete. Gives up after an election timeout, or if the target is no longer
  * a voter.
  */
-export function advanceTransfer(turn: StepContext): void {
-  const { node, moment } = turn
+export function advanceTransfer(ctx: StepContext): void {
+  const { node, moment } = ctx
   const { role } = node
   if (role.name !== 'leader' || role.transfer === null) return
-  const { to, until, asked } = role.transfer
-  if (moment.now >= until || !isVoter(configurationOf(node), to)) {
+  const { to, until: deadline, asked: isTimeoutNowSent } = role.transfer
+  if (moment.now >= deadline || !isVoter(configurationOf(node), to)) {
     node.role = { ...role, transfer: null }
     return
   }
-  if (asked || role.progress.get(to)?.matchIndex !== node.log.lastIndex) return
-  send(turn, { type: 'TimeoutNow', to, term: node.currentTerm, from: node.id })
+  if (isTimeoutNowSent || role.progress.get(to)?.matchIndex !== node.log.lastIndex) return
+  send(ctx, { type: 'TimeoutNow', to, term: node.currentTerm, from: node.id })
   node.role = { ...role, transfer: { ...role.transfer, asked: true } }
 }

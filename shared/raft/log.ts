@@ -5,7 +5,7 @@
 import { assert } from '../assert.ts'
 import type { Entry, Index, Millis, Position, Term } from './types.ts'
 
-const SEGMENT = 1_024
+const SEGMENT_LENGTH = 1_024
 
 /**
  * Append-only entry storage shared by log views. Appending to a view that ends before `length` copies the backing
@@ -41,8 +41,8 @@ export class Log {
 
   /** An empty log that follows a snapshot. */
   static after(base: Position): Log {
-    const first = Math.floor(base.index / SEGMENT)
-    return new Log({ first, segments: [], length: base.index }, base.index, base)
+    const firstSegment = Math.floor(base.index / SEGMENT_LENGTH)
+    return new Log({ first: firstSegment, segments: [], length: base.index }, base.index, base)
   }
 
   get lastTerm(): Term {
@@ -80,14 +80,14 @@ export class Log {
     from: Index,
     to: Index = this.lastIndex,
     sizeMax = Infinity,
-    size: (entry: Entry) => number = () => 0,
+    sizeOf: (entry: Entry) => number = () => 0,
   ): readonly Entry[] {
     const entries: Entry[] = []
-    let total = 0
+    let totalSize = 0
     for (let index = Math.max(from, this.base.index + 1); index <= Math.min(to, this.lastIndex); index++) {
       const entry = this.#entry(index)
-      total += size(entry)
-      if (total > sizeMax && entries.length > 0) break
+      totalSize += sizeOf(entry)
+      if (totalSize > sizeMax && entries.length > 0) break
       entries.push(entry)
     }
     return entries
@@ -98,7 +98,7 @@ export class Log {
     const backing = this.#backing.length === this.lastIndex ? this.#backing : this.#fork(this.#backing.first)
     for (const entry of entries) {
       assert(entry.index === backing.length + 1, 'entries are appended without gaps')
-      place(backing, entry)
+      appendToBacking(backing, entry)
     }
     return new Log(backing, backing.length, this.base)
   }
@@ -114,21 +114,21 @@ export class Log {
     if (index <= this.base.index) return this
     assert(index <= this.lastIndex, 'only what is in the log is compacted')
     const { term, time } = this.#entry(index)
-    return new Log(this.#fork(Math.floor(index / SEGMENT)), this.lastIndex, { index, term, time })
+    return new Log(this.#fork(Math.floor(index / SEGMENT_LENGTH)), this.lastIndex, { index, term, time })
   }
 
   /** The first index at which the two logs differ. If one is a prefix of the other, the index after the shorter one. */
   divergence(other: Log): Index {
-    const base = Math.max(this.base.index, other.base.index)
-    const shorter = Math.max(Math.min(this.lastIndex, other.lastIndex), base)
-    if (this.#backing === other.#backing) return shorter + 1
+    const baseIndex = Math.max(this.base.index, other.base.index)
+    const commonLastIndex = Math.max(Math.min(this.lastIndex, other.lastIndex), baseIndex)
+    if (this.#backing === other.#backing) return commonLastIndex + 1
     // Backings that were forked share the arrays of earlier segments, so those need no comparison.
-    for (let index = base + 1; index <= shorter; index++) {
-      const segment = Math.floor((index - 1) / SEGMENT)
-      if (this.#segment(segment) === other.#segment(segment)) index = (segment + 1) * SEGMENT
+    for (let index = baseIndex + 1; index <= commonLastIndex; index++) {
+      const segmentNumber = Math.floor((index - 1) / SEGMENT_LENGTH)
+      if (this.#segment(segmentNumber) === other.#segment(segmentNumber)) index = (segmentNumber + 1) * SEGMENT_LENGTH
       else if (this.#entry(index) !== other.#entry(index)) return index
     }
-    return shorter + 1
+    return commonLastIndex + 1
   }
 
   /**
@@ -150,22 +150,22 @@ export class Log {
   }
 
   #entry(index: Index): Entry {
-    return this.#segment(Math.floor((index - 1) / SEGMENT))![(index - 1) % SEGMENT]!
+    return this.#segment(Math.floor((index - 1) / SEGMENT_LENGTH))![(index - 1) % SEGMENT_LENGTH]!
   }
 
-  #segment(number: number): Entry[] | undefined {
-    return this.#backing.segments[number - this.#backing.first]
+  #segment(segmentNumber: number): Entry[] | undefined {
+    return this.#backing.segments[segmentNumber - this.#backing.first]
   }
 
-  /** A copy of the backing, from segment `first` on. */
-  #fork(first: number): Backing {
-    const whole = Math.max(Math.floor(this.lastIndex / SEGMENT), first)
-    const segments = this.#backing.segments.slice(first - this.#backing.first, whole - this.#backing.first)
-    const rest = this.lastIndex - whole * SEGMENT
-    const tail = this.#segment(whole)
+  /** A copy of the backing, from `firstSegment` on. */
+  #fork(firstSegment: number): Backing {
+    const tailSegment = Math.max(Math.floor(this.lastIndex / SEGMENT_LENGTH), firstSegment)
+    const segments = this.#backing.segments.slice(firstSegment - this.#backing.first, tailSegment - this.#backing.first)
+    const tailLength = this.lastIndex - tailSegment * SEGMENT_LENGTH
+    const tailEntries = this.#segment(tailSegment)
     // The segment does not exist yet if the log ends exactly where it would begin.
-    if (tail !== undefined) segments.push(tail.slice(0, rest))
-    return { first, segments, length: this.lastIndex }
+    if (tailEntries !== undefined) segments.push(tailEntries.slice(0, tailLength))
+    return { first: firstSegment, segments, length: this.lastIndex }
   }
 }
 
@@ -173,8 +173,8 @@ export class Log {
  * Appends an entry to the backing. After a snapshot the first segment may start with holes, so that each index keeps
  * its offset.
  */
-function place(backing: Backing, entry: Entry): void {
-  const segment = (backing.segments[Math.floor(backing.length / SEGMENT) - backing.first] ??= [])
-  segment[backing.length % SEGMENT] = entry
+function appendToBacking(backing: Backing, entry: Entry): void {
+  const segment = (backing.segments[Math.floor(backing.length / SEGMENT_LENGTH) - backing.first] ??= [])
+  segment[backing.length % SEGMENT_LENGTH] = entry
   backing.length++
 }

@@ -24,43 +24,47 @@ export interface Save {
 
 /** True if term, vote or log differ from the newest save issued. */
 function hasUnsavedChanges({ node }: StepContext): boolean {
-  const { issued } = node.saves
-  return node.currentTerm !== issued.term || node.votedFor !== issued.votedFor || node.log !== issued.log
+  const { issued: lastIssuedSave } = node.saves
+  return (
+    node.currentTerm !== lastIssuedSave.term ||
+    node.votedFor !== lastIssuedSave.votedFor ||
+    node.log !== lastIssuedSave.log
+  )
 }
 
 /**
  * The number of the save that will make the node's current state durable, or null if it already is. A duplicate
  * AppendEntries or RequestVote changes nothing, but its reply must still wait for a save in flight.
  */
-export function requiredSave(turn: StepContext): SaveNumber | null {
-  const { issued, inFlight } = turn.node.saves
-  if (hasUnsavedChanges(turn)) return issued.number + 1
-  return inFlight?.number ?? null
+export function requiredSave(ctx: StepContext): SaveNumber | null {
+  const { issued: lastIssuedSave, inFlight: saveInFlight } = ctx.node.saves
+  if (hasUnsavedChanges(ctx)) return lastIssuedSave.number + 1
+  return saveInFlight?.number ?? null
 }
 
 /** Issues a save if none is in flight. Otherwise the changes wait and go together into the next one (group commit). */
-export function issueSave(turn: StepContext): Save | null {
-  const { node } = turn
-  const { issued, inFlight, durable } = node.saves
-  if (inFlight !== null || !hasUnsavedChanges(turn)) return null
-  const number = issued.number + 1
+export function issueSave(ctx: StepContext): Save | null {
+  const { node } = ctx
+  const { issued: lastIssuedSave, inFlight: saveInFlight, durable: durableState } = node.saves
+  if (saveInFlight !== null || !hasUnsavedChanges(ctx)) return null
+  const saveNumber = lastIssuedSave.number + 1
   const { currentTerm: term, votedFor, log, commitIndex, snapshot } = node
-  const differs = log.divergence(issued.log)
-  const compaction = snapshot === null || snapshot === issued.snapshot ? null : { snapshot, base: log.base }
-  const from = compaction === null ? differs : log.base.index + 1
+  const divergenceIndex = log.divergence(lastIssuedSave.log)
+  const compaction = snapshot === null || snapshot === lastIssuedSave.snapshot ? null : { snapshot, base: log.base }
+  const fromIndex = compaction === null ? divergenceIndex : log.base.index + 1
   node.saves = {
-    issued: { number, term, votedFor, log, snapshot },
-    inFlight: { number, term, votedFor, lastIndex: log.lastIndex },
-    durable: { ...durable, lastIndex: Math.min(durable.lastIndex, differs - 1) },
+    issued: { number: saveNumber, term, votedFor, log, snapshot },
+    inFlight: { number: saveNumber, term, votedFor, lastIndex: log.lastIndex },
+    durable: { ...durableState, lastIndex: Math.min(durableState.lastIndex, divergenceIndex - 1) },
   }
-  return { number, term, votedFor, commitIndex, from, entries: log.slice(from), compaction }
+  return { number: saveNumber, term, votedFor, commitIndex, from: fromIndex, entries: log.slice(fromIndex), compaction }
 }
 
-/** Records what save `number` made durable. Later changes are not covered by it. */
-export function saveDone({ node }: StepContext, number: SaveNumber): void {
-  const { inFlight } = node.saves
-  assert(inFlight?.number === number, 'saves finish in order, each once')
-  const { term, votedFor, lastIndex } = inFlight
+/** Records what the save with `saveNumber` made durable. Later changes are not covered by it. */
+export function saveDone({ node }: StepContext, saveNumber: SaveNumber): void {
+  const { inFlight: saveInFlight } = node.saves
+  assert(saveInFlight?.number === saveNumber, 'saves finish in order, each once')
+  const { term, votedFor, lastIndex } = saveInFlight
   node.saves = { ...node.saves, inFlight: null, durable: { term, votedFor, lastIndex } }
 }
 
@@ -69,10 +73,10 @@ export function saveDone({ node }: StepContext, number: SaveNumber): void {
  * may be appended again (Figure 8).
  */
 export function forgetDurable({ node }: StepContext, lastIndex: Index): void {
-  const { inFlight, durable } = node.saves
+  const { inFlight: saveInFlight, durable: durableState } = node.saves
   node.saves = {
     ...node.saves,
-    inFlight: inFlight && { ...inFlight, lastIndex: Math.min(inFlight.lastIndex, lastIndex) },
-    durable: { ...durable, lastIndex: Math.min(durable.lastIndex, lastIndex) },
+    inFlight: saveInFlight && { ...saveInFlight, lastIndex: Math.min(saveInFlight.lastIndex, lastIndex) },
+    durable: { ...durableState, lastIndex: Math.min(durableState.lastIndex, lastIndex) },
   }
 }

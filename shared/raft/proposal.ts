@@ -12,26 +12,26 @@ import type { Command, Header, Mark } from './types.ts'
  * Handles commands from local clients. A leader appends them and a follower forwards them to its leader. Without a
  * known leader they are refused.
  */
-export function propose(turn: StepContext, commands: readonly Command[]): void {
-  const { node } = turn
+export function propose(ctx: StepContext, commands: readonly Command[]): void {
+  const { node } = ctx
   if (commands.length === 0) return
   const leader = leaderOf(node)
   if (leader !== null && leader !== node.id) {
-    return send(turn, { type: 'Propose', to: leader, term: node.currentTerm, commands, from: node.id })
+    return send(ctx, { type: 'Propose', to: leader, term: node.currentTerm, commands, from: node.id })
   }
-  const accepted = accept(turn, commands)
-  for (const { header } of commands.slice(accepted)) {
-    turn.refused.push({ session: header.session, seq: header.seq, reason: refusalReason(node), expected: 0 })
+  const acceptedCount = appendCommands(ctx, commands)
+  for (const { header } of commands.slice(acceptedCount)) {
+    ctx.refused.push({ session: header.session, seq: header.seq, reason: refusalReason(node), expected: 0 })
   }
 }
 
 /** Handles commands forwarded by another node. They are never forwarded again, which prevents loops. */
-export function handlePropose(turn: StepContext, { from, commands }: Propose): void {
-  const { node } = turn
+export function handlePropose(ctx: StepContext, { from, commands }: Propose): void {
+  const { node } = ctx
   const { id, currentTerm: term } = node
-  for (const { header } of commands.slice(accept(turn, commands))) {
+  for (const { header } of commands.slice(appendCommands(ctx, commands))) {
     const { session, seq } = header
-    send(turn, {
+    send(ctx, {
       type: 'ProposeRefused',
       to: from,
       term,
@@ -44,9 +44,10 @@ export function handlePropose(turn: StepContext, { from, commands }: Propose): v
   }
 }
 
-export function mark(turn: StepContext, mark: Mark): void {
-  const { role } = turn.node
-  if (role.name === 'leader' && role.transfer === null) appendAsLeader(turn, [mark])
+/** Appends a control entry (a level or a checksum), if this node leads and is not transferring leadership. */
+export function mark(ctx: StepContext, mark: Mark): void {
+  const { role } = ctx.node
+  if (role.name === 'leader' && role.transfer === null) appendAsLeader(ctx, [mark])
 }
 
 /**
@@ -55,6 +56,7 @@ export function mark(turn: StepContext, mark: Mark): void {
  */
 export const PART_HEADER: Header = { session: 'part', seq: 2, settled: 0 }
 
+/** True if the command is a fragment of a larger one. */
 export const isPart = ({ header }: Command): boolean => header.session === PART_HEADER.session
 
 /** How many more entries `uncommittedMax` allows. */
@@ -65,17 +67,17 @@ export const capacityOf = ({ settings, log, commitIndex }: RaftNode): number =>
  * Appends as many commands as `uncommittedMax` allows, and returns how many. A command is never separated from its
  * parts.
  */
-function accept(turn: StepContext, commands: readonly Command[]): number {
-  const { node } = turn
+function appendCommands(ctx: StepContext, commands: readonly Command[]): number {
+  const { node } = ctx
   if (node.role.name !== 'leader' || node.role.transfer !== null) return 0
-  let end = capacityOf(node)
-  while (end > 0 && end < commands.length && isPart(commands[end - 1]!)) end++
-  const accepted = commands.slice(0, end)
+  let acceptedCount = capacityOf(node)
+  while (acceptedCount > 0 && acceptedCount < commands.length && isPart(commands[acceptedCount - 1]!)) acceptedCount++
+  const acceptedCommands = commands.slice(0, acceptedCount)
   appendAsLeader(
-    turn,
-    accepted.map((command) => ({ type: 'command', command })),
+    ctx,
+    acceptedCommands.map((command) => ({ type: 'command', command })),
   )
-  return accepted.length
+  return acceptedCommands.length
 }
 
 function refusalReason(node: RaftNode): RefusalReason {

@@ -6,8 +6,8 @@ import type { Configuration, Index, Member, NodeId } from './types.ts'
 
 export const NO_CONFIGURATION: Configuration = { voters: [], learners: [] }
 
-export function majorityOf(voters: number): number {
-  return Math.floor(voters / 2) + 1
+export function majorityOf(voterCount: number): number {
+  return Math.floor(voterCount / 2) + 1
 }
 
 export function isVoter(configuration: Configuration, node: NodeId): boolean {
@@ -24,6 +24,7 @@ export function membersOf(configuration: Configuration): readonly Member[] {
     : [...configuration.voters, ...configuration.learners]
 }
 
+/** The configuration with `node` removed. */
 export function without({ voters, learners }: Configuration, node: NodeId): Configuration {
   return {
     voters: voters.filter((member) => member.node !== node),
@@ -31,11 +32,11 @@ export function without({ voters, learners }: Configuration, node: NodeId): Conf
   }
 }
 
-/** True if `has` holds for a majority of the voters. False if there are no voters. */
-export function isQuorum(configuration: Configuration, has: (node: NodeId) => boolean): boolean {
-  let count = 0
-  for (const member of configuration.voters) if (has(member.node)) count++
-  return count >= majorityOf(configuration.voters.length)
+/** True if `predicate` holds for a majority of the voters. False if there are no voters. */
+export function isQuorum(configuration: Configuration, predicate: (node: NodeId) => boolean): boolean {
+  let voterCount = 0
+  for (const member of configuration.voters) if (predicate(member.node)) voterCount++
+  return voterCount >= majorityOf(configuration.voters.length)
 }
 
 /** The highest index that a majority of the voters has reached. 0 if there are no voters. */

@@ -13,11 +13,11 @@ const MEMBERS_PER_TIMEOUT = 10
 /**
  * Scales a configured failure-detection timeout for idle mode, or else for the adaptive timeout and the cluster size.
  */
-export function scaledTimeout(node: RaftNode, time: Millis): Millis {
-  const { settings, pace, rests } = node
+export function scaledTimeout(node: RaftNode, duration: Millis): Millis {
+  const { settings, pace, rests: isIdle } = node
   return paced(
-    { settings, pace: rests ? IDLE_ELECTION_MIN : pace * Math.max(1, otherMembers(node) / MEMBERS_PER_TIMEOUT) },
-    time,
+    { settings, pace: isIdle ? IDLE_ELECTION_MIN : pace * Math.max(1, otherMembers(node) / MEMBERS_PER_TIMEOUT) },
+    duration,
   )
 }
 
@@ -31,6 +31,6 @@ export function otherMembers(node: RaftNode): number {
  * The last time a member was known to be alive. A member that answered the last idle heartbeat counts as alive until
  * the idle period ended.
  */
-export function aliveUntil({ rest }: { readonly rest: LeaderIdleState }, { ackedSentAt }: Progress): Millis {
-  return ackedSentAt >= rest.answered ? Math.max(ackedSentAt, rest.endedAt) : ackedSentAt
+export function aliveUntil({ rest: idleState }: { readonly rest: LeaderIdleState }, { ackedSentAt }: Progress): Millis {
+  return ackedSentAt >= idleState.answered ? Math.max(ackedSentAt, idleState.endedAt) : ackedSentAt
 }

@@ -24,10 +24,10 @@ import { isPart } from './proposal.ts'
  */
 const CHUNK_RETRY_MS = 1_000
 /** For members that answer but lag behind, the log keeps up to this many times `logTail` entries. */
-const TAILS_MAX = 4
+const LOG_TAIL_FACTOR_MAX = 4
 /**
- * A tail has at most this many parts, which are full-sized entries. Otherwise a few large commands would make it
- * hundreds of megabytes.
+ * A log tail has at most this many parts (fragments of large commands), which are full-sized entries. Otherwise a few
+ * large commands would make it hundreds of megabytes.
  */
 const TAIL_PARTS_MAX = 256
 
@@ -38,24 +38,24 @@ type SnapshotPart = Pick<OutgoingSnapshot, 'snapshot' | 'offset'>
  * Stores the state machine's snapshot at `index` and compacts the log. Ignored if it is outdated or would remove no
  * entries.
  */
-export function takeSnapshot(turn: StepContext, index: Index, bytes: Uint8Array): void {
-  const { node } = turn
-  const last = node.log.at(index)
-  const configuration = node.configurations.findLast((placed) => placed.index <= index)
+export function takeSnapshot(ctx: StepContext, index: Index, bytes: Uint8Array): void {
+  const { node } = ctx
+  const lastIncludedEntry = node.log.at(index)
+  const configuration = node.configurations.findLast((placedConfiguration) => placedConfiguration.index <= index)
   if (
-    last === null ||
+    lastIncludedEntry === null ||
     configuration === undefined ||
     index > node.lastApplied ||
     index <= (node.snapshot?.index ?? 0)
   ) {
     return
   }
-  const log = node.log.compact(compactionIndex(turn, index))
+  const compactedLog = node.log.compact(compactionIndex(ctx, index))
   // No entry could be removed.
-  if (log === node.log) return
-  const { term, time } = last
+  if (compactedLog === node.log) return
+  const { term, time } = lastIncludedEntry
   node.snapshot = { index, term, time, configuration, bytes, hash: hashOf(bytes) }
-  node.log = log
+  node.log = compactedLog
 }
 
 /**
@@ -63,30 +63,30 @@ export function takeSnapshot(turn: StepContext, index: Index, bytes: Uint8Array)
  * has it. Members ignore this and wait for their leader, so that the history of a device restored from a backup never
  * reaches a voter.
  */
-export function installTransferred(turn: StepContext, snapshot: Snapshot): void {
-  const { node } = turn
+export function installTransferred(ctx: StepContext, snapshot: Snapshot): void {
+  const { node } = ctx
   if (leaderOf(node) !== null || isMember(configurationOf(node), node.id)) return
-  becomeFollower(turn, Math.max(node.currentTerm, snapshot.term), null)
-  if (!hasEndOf(node, snapshot)) replaceLog(turn, snapshot)
+  becomeFollower(ctx, Math.max(node.currentTerm, snapshot.term), null)
+  if (!commitIfLogCovers(node, snapshot)) replaceLog(ctx, snapshot)
 }
 
 /**
  * Sends a member its next snapshot chunk when due. Only one chunk is in flight at a time, so that a snapshot never
  * saturates a peer link.
  */
-export function sendChunk(turn: StepContext, to: NodeId): void {
-  const { node, moment } = turn
-  const known = (node.role as Leader).progress.get(to)!
-  const { sending } = known
-  if (known.departing !== null) return
-  if (!isResponsive(node, node.role as Leader, known, moment.now)) {
+export function sendChunk(ctx: StepContext, to: NodeId): void {
+  const { node, moment } = ctx
+  const peer = (node.role as Leader).progress.get(to)!
+  const { sending: upload } = peer
+  if (peer.departing !== null) return
+  if (!isResponsive(node, node.role as Leader, peer, moment.now)) {
     // A silent member gets heartbeats only. When it answers one, it is asked how much of the snapshot it has.
-    if (sending !== null) setProgress(turn, to, { ...known, sending: null })
+    if (upload !== null) setProgress(ctx, to, { ...peer, sending: null })
     return
   }
-  if (sending === null || sending.snapshot.index <= known.matchIndex) return install(turn, to, begin(node.snapshot!), 0)
-  if (!sending.isOut) return install(turn, to, sending, chunkBytes(known.flow, node.settings))
-  if (moment.now - sending.sentAt >= Math.max(CHUNK_RETRY_MS, silentAfter(node, known))) install(turn, to, sending, 0)
+  if (upload === null || upload.snapshot.index <= peer.matchIndex) return sendSlice(ctx, to, startOf(node.snapshot!), 0)
+  if (!upload.isOut) return sendSlice(ctx, to, upload, chunkBytes(peer.flow, node.settings))
+  if (moment.now - upload.sentAt >= Math.max(CHUNK_RETRY_MS, silentAfter(node, peer))) sendSlice(ctx, to, upload, 0)
 }
 
 /** True if the log no longer has the next entry for this member. */
@@ -95,94 +95,100 @@ export function needsSnapshot({ log }: RaftNode, { nextIndex }: Progress): boole
 }
 
 /** Handles a member's report of how many snapshot bytes it has. */
-export function handleInstallReply(turn: StepContext, answer: InstallSnapshotReply): void {
-  const { node } = turn
-  if (answer.term > node.currentTerm) return becomeFollower(turn, answer.term, null)
-  if (node.role.name !== 'leader' || answer.term < node.currentTerm) return
-  const known = node.role.progress.get(answer.from)
-  if (known === undefined) return
-  const { sending, flow } = known
-  const ackedSentAt = Math.max(known.ackedSentAt, answer.sentAt)
+export function handleInstallReply(ctx: StepContext, reply: InstallSnapshotReply): void {
+  const { node } = ctx
+  if (reply.term > node.currentTerm) return becomeFollower(ctx, reply.term, null)
+  if (node.role.name !== 'leader' || reply.term < node.currentTerm) return
+  const progress = node.role.progress.get(reply.from)
+  if (progress === undefined) return
+  const { sending: upload, flow } = progress
+  const ackedSentAt = Math.max(progress.ackedSentAt, reply.sentAt)
   // Ignore replies about another snapshot, replies to earlier requests, and impossible offsets.
-  const isOurs = sending !== null && answer.index === sending.snapshot.index && answer.sentAt >= sending.sentAt
-  const fits = isOurs && answer.offset <= sending.snapshot.bytes.length
-  if (!fits) return setProgress(turn, answer.from, { ...known, ackedSentAt })
-  const { offset, bytes, sentAt } = sending
-  const hasArrived = answer.offset === offset + bytes
-  setProgress(turn, answer.from, {
-    ...known,
+  const isForLatestChunk = upload !== null && reply.index === upload.snapshot.index && reply.sentAt >= upload.sentAt
+  const isValidReply = isForLatestChunk && reply.offset <= upload.snapshot.bytes.length
+  if (!isValidReply) return setProgress(ctx, reply.from, { ...progress, ackedSentAt })
+  const { offset, bytes, sentAt } = upload
+  const hasChunkArrived = reply.offset === offset + bytes
+  setProgress(ctx, reply.from, {
+    ...progress,
     ackedSentAt,
-    sending: { ...sending, offset: answer.offset, isOut: false },
-    flow: hasArrived
-      ? adjustWindow(flow, { bytes, bytesUnderWay: bytes, sentAt }, replyTiming(turn), node.settings)
+    sending: { ...upload, offset: reply.offset, isOut: false },
+    flow: hasChunkArrived
+      ? adjustWindow(flow, { bytes, bytesUnderWay: bytes, sentAt }, replyTiming(ctx), node.settings)
       : flow,
   })
 }
 
 /** Receiver of InstallSnapshot (Figure 13). Committed and matching entries stay as they are: nothing is rolled back. */
-export function handleInstallSnapshot(turn: StepContext, chunk: InstallSnapshot): void {
-  const { node } = turn
-  if (chunk.term < node.currentTerm) return reply(turn, chunk, 0)
-  const isRivalled = hasConflictingLeader(node, chunk)
-  handleLeaderContact(turn, chunk, node.role.name === 'follower' ? node.role.matches : [])
-  if (isRivalled || contradicts(node, { index: chunk.index, term: chunk.lastTerm, time: chunk.lastTime })) {
+export function handleInstallSnapshot(ctx: StepContext, chunk: InstallSnapshot): void {
+  const { node } = ctx
+  if (chunk.term < node.currentTerm) return sendInstallReply(ctx, chunk, 0)
+  const hasConflict = hasConflictingLeader(node, chunk)
+  handleLeaderContact(ctx, chunk, node.role.name === 'follower' ? node.role.matches : [])
+  if (hasConflict || contradicts(node, { index: chunk.index, term: chunk.lastTerm, time: chunk.lastTime })) {
     node.isContradicted = true
     return
   }
-  if (hasEndOf(node, { index: chunk.index, term: chunk.lastTerm })) return acknowledge(turn, chunk, chunk.index)
-  const gathered = addChunk(node.gathering, chunk)
-  if (gathered === null) return reply(turn, chunk, 0)
-  node.gathering = gathered
-  if (gathered.offset < chunk.size) return reply(turn, chunk, gathered.offset)
-  const bytes = concatChunks(gathered)
+  if (commitIfLogCovers(node, { index: chunk.index, term: chunk.lastTerm })) return acknowledge(ctx, chunk, chunk.index)
+  const incoming = addChunk(node.gathering, chunk)
+  if (incoming === null) return sendInstallReply(ctx, chunk, 0)
+  node.gathering = incoming
+  if (incoming.offset < chunk.size) return sendInstallReply(ctx, chunk, incoming.offset)
+  const bytes = concatChunks(incoming)
   node.gathering = null
-  if (hashOf(bytes) !== chunk.hash) return reply(turn, chunk, 0)
+  if (hashOf(bytes) !== chunk.hash) return sendInstallReply(ctx, chunk, 0)
   const { index, lastTerm: term, lastTime: time, configuration, hash } = chunk
-  replaceLog(turn, { index, term, time, configuration, bytes, hash })
-  acknowledge(turn, chunk, index)
+  replaceLog(ctx, { index, term, time, configuration, bytes, hash })
+  acknowledge(ctx, chunk, index)
 }
 
 /**
  * Receiver step 6: returns true if the log already covers the snapshot's last entry, and then commits up to that entry.
  */
-function hasEndOf(node: StepContext['node'], { index, term }: Pick<Snapshot, 'index' | 'term'>): boolean {
+function commitIfLogCovers(node: StepContext['node'], { index, term }: Pick<Snapshot, 'index' | 'term'>): boolean {
   if (index > node.commitIndex && node.log.termAt(index) !== term) return false
   node.commitIndex = Math.max(node.commitIndex, index)
   return true
 }
 
 /** Steps 7 and 8 of the receiver: no entry matches the snapshot, so it replaces the whole log. */
-function replaceLog(turn: StepContext, snapshot: Snapshot): void {
-  const { node } = turn
-  forgetDurable(turn, node.commitIndex)
+function replaceLog(ctx: StepContext, snapshot: Snapshot): void {
+  const { node } = ctx
+  forgetDurable(ctx, node.commitIndex)
   node.snapshot = snapshot
   node.log = Log.after({ index: snapshot.index, term: snapshot.term, time: snapshot.time })
   node.configurations = [snapshot.configuration]
   node.commitIndex = snapshot.index
   node.handedOut = snapshot.index
-  turn.restore = snapshot
+  ctx.restore = snapshot
 }
 
 /**
  * Adds a chunk. The same snapshot may continue under another leader. Returns null for a late chunk of an older
  * snapshot.
  */
-function addChunk(known: IncomingSnapshot | null, chunk: InstallSnapshot): IncomingSnapshot | null {
-  const { term: inTerm, index, lastTerm: term, hash, size, offset, bytes } = chunk
-  const isSame =
-    known !== null && known.index === index && known.term === term && known.hash === hash && known.size === size
-  if (!isSame && known !== null && known.inTerm === inTerm && index < known.index) return null
-  const partial = isSame ? { ...known, inTerm } : { inTerm, index, term, hash, size, chunks: [], offset: 0 }
-  if (offset !== partial.offset || bytes.length === 0 || offset + bytes.length > size) return partial
-  return { ...partial, chunks: [...partial.chunks, bytes], offset: offset + bytes.length }
+function addChunk(incoming: IncomingSnapshot | null, chunk: InstallSnapshot): IncomingSnapshot | null {
+  const { term: leaderTerm, index, lastTerm: term, hash, size, offset, bytes } = chunk
+  const isSameSnapshot =
+    incoming !== null &&
+    incoming.index === index &&
+    incoming.term === term &&
+    incoming.hash === hash &&
+    incoming.size === size
+  if (!isSameSnapshot && incoming !== null && incoming.inTerm === leaderTerm && index < incoming.index) return null
+  const partialSnapshot = isSameSnapshot
+    ? { ...incoming, inTerm: leaderTerm }
+    : { inTerm: leaderTerm, index, term, hash, size, chunks: [], offset: 0 }
+  if (offset !== partialSnapshot.offset || bytes.length === 0 || offset + bytes.length > size) return partialSnapshot
+  return { ...partialSnapshot, chunks: [...partialSnapshot.chunks, bytes], offset: offset + bytes.length }
 }
 
 function concatChunks({ chunks, size }: IncomingSnapshot): Uint8Array {
   const bytes = new Uint8Array(size)
-  let at = 0
+  let offset = 0
   for (const chunk of chunks) {
-    bytes.set(chunk, at)
-    at += chunk.length
+    bytes.set(chunk, offset)
+    offset += chunk.length
   }
   return bytes
 }
@@ -191,15 +197,16 @@ function concatChunks({ chunks, size }: IncomingSnapshot): Uint8Array {
  * A transfer starts with an empty chunk, because the member may already have part of the snapshot from before a
  * disconnect or from another leader.
  */
-function begin(snapshot: Snapshot): SnapshotPart {
+function startOf(snapshot: Snapshot): SnapshotPart {
   return { snapshot, offset: 0 }
 }
 
-function install(turn: StepContext, to: NodeId, { snapshot, offset }: SnapshotPart, bytesMax: number): void {
-  const { node, moment } = turn
+/** Sends one InstallSnapshot with up to `bytesMax` bytes from `offset`. With 0, it only asks for the offset. */
+function sendSlice(ctx: StepContext, to: NodeId, { snapshot, offset }: SnapshotPart, bytesMax: number): void {
+  const { node, moment } = ctx
   const { index, term: lastTerm, time: lastTime, configuration, hash } = snapshot
   const bytes = snapshot.bytes.subarray(offset, offset + bytesMax)
-  send(turn, {
+  send(ctx, {
     type: 'InstallSnapshot',
     to,
     term: node.currentTerm,
@@ -214,41 +221,44 @@ function install(turn: StepContext, to: NodeId, { snapshot, offset }: SnapshotPa
     sentAt: moment.now,
     from: node.id,
   })
-  const known = (node.role as Leader).progress.get(to)!
-  setProgress(turn, to, {
-    ...known,
+  const progress = (node.role as Leader).progress.get(to)!
+  setProgress(ctx, to, {
+    ...progress,
     sending: { snapshot, offset, bytes: bytes.length, sentAt: moment.now, isOut: true },
   })
 }
 
-function reply(turn: StepContext, { from: to, sentAt, index }: InstallSnapshot, offset: number): void {
-  const { id: from, currentTerm: term } = turn.node
-  send(turn, { type: 'InstallSnapshotReply', to, term, sentAt, index, offset, from })
+function sendInstallReply(ctx: StepContext, { from: to, sentAt, index }: InstallSnapshot, offset: number): void {
+  const { id: from, currentTerm: term } = ctx.node
+  send(ctx, { type: 'InstallSnapshotReply', to, term, sentAt, index, offset, from })
 }
 
 /**
  * The last index to remove from the log. `logTail` entries stay, and more for a member that answers and still needs
- * them, up to TAILS_MAX times as many.
+ * them, up to `LOG_TAIL_FACTOR_MAX` times as many.
  */
-function compactionIndex({ node, moment }: StepContext, index: Index): Index {
+function compactionIndex({ node, moment }: StepContext, snapshotIndex: Index): Index {
   const { role, settings } = node
-  const needed: Index[] = []
+  const memberMatchIndexes: Index[] = []
   if (role.name === 'leader') {
-    for (const known of role.progress.values()) {
-      if (isResponsive(node, role, known, moment.now)) {
-        needed.push(Math.max(known.matchIndex, known.sending?.snapshot.index ?? 0))
+    for (const progress of role.progress.values()) {
+      if (isResponsive(node, role, progress, moment.now)) {
+        memberMatchIndexes.push(Math.max(progress.matchIndex, progress.sending?.snapshot.index ?? 0))
       }
     }
   }
-  return Math.max(Math.min(tailBase(node, index), ...needed), index - TAILS_MAX * settings.logTail)
+  return Math.max(
+    Math.min(tailBase(node, snapshotIndex), ...memberMatchIndexes),
+    snapshotIndex - LOG_TAIL_FACTOR_MAX * settings.logTail,
+  )
 }
 
-/** The index before the tail that ends at `index`. */
-function tailBase({ log, settings }: RaftNode, index: Index): Index {
-  let parts = 0
-  for (let at = index; at > Math.max(index - settings.logTail, log.base.index); at--) {
-    const { body } = log.at(at)!
-    if (body.type === 'command' && isPart(body.command) && ++parts > TAIL_PARTS_MAX) return at
+/** The index before the tail that ends at `snapshotIndex`. */
+function tailBase({ log, settings }: RaftNode, snapshotIndex: Index): Index {
+  let partCount = 0
+  for (let index = snapshotIndex; index > Math.max(snapshotIndex - settings.logTail, log.base.index); index--) {
+    const { body } = log.at(index)!
+    if (body.type === 'command' && isPart(body.command) && ++partCount > TAIL_PARTS_MAX) return index
   }
-  return index - settings.logTail
+  return snapshotIndex - settings.logTail
 }

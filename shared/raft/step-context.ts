@@ -19,14 +19,21 @@ export type RefusedProposal = Pick<ProposeRefused, 'session' | 'seq' | 'reason' 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] }
 
 export interface StepContext {
+  /** The node as it was before this step. */
   readonly before: RaftNode
+  /** The working copy, which becomes the next state. */
   readonly node: Mutable<RaftNode>
+  /** The clock reading and the random number of this step. */
   readonly moment: Moment
+  /** The outgoing messages. One with `durable` waits until the current term, vote and log are saved. */
   readonly sent: { readonly message: Message; readonly durable: boolean }[]
+  /** Local proposals that were refused. */
   readonly refused: RefusedProposal[]
   /** Local and remote reads that cannot be served now. `answerReads` notifies their senders. */
   readonly refusedReads: PendingRaftRead[]
+  /** Local reads that are ready to be answered, like etcd's ReadStates. */
   readonly answer: { readonly id: ReadId; readonly index: Index }[]
+  /** Local reads that were refused and should be retried. */
   readonly unanswered: ReadId[]
   /** The snapshot from which the state machine has to start. */
   restore: Snapshot | null
@@ -34,10 +41,11 @@ export interface StepContext {
 
 export type Leader = Extract<Role, { name: 'leader' }>
 
-export function begin(before: RaftNode, moment: Moment): StepContext {
+/** Creates the context of one step. */
+export function begin(nodeBefore: RaftNode, moment: Moment): StepContext {
   return {
-    before,
-    node: { ...before },
+    before: nodeBefore,
+    node: { ...nodeBefore },
     moment,
     sent: [],
     refused: [],
@@ -49,43 +57,44 @@ export function begin(before: RaftNode, moment: Moment): StepContext {
 }
 
 /** Sends a message that need not wait for a save. */
-export function send(turn: StepContext, message: Message): void {
-  turn.sent.push({ message, durable: false })
+export function send(ctx: StepContext, message: Message): void {
+  ctx.sent.push({ message, durable: false })
 }
 
 /** Sends a message once the node's current term, vote and log are durable (S3). */
-export function sendWhenDurable(turn: StepContext, message: Message): void {
-  turn.sent.push({ message, durable: true })
+export function sendWhenDurable(ctx: StepContext, message: Message): void {
+  ctx.sent.push({ message, durable: true })
 }
 
 /** A new election deadline. */
-export function freshDeadline(turn: StepContext): Millis {
-  return turn.moment.now + scaledTimeout(turn.node, electionTimeout(turn.node.settings, turn.moment))
+export function freshDeadline(ctx: StepContext): Millis {
+  return ctx.moment.now + scaledTimeout(ctx.node, electionTimeout(ctx.node.settings, ctx.moment))
 }
 
-export function others(turn: StepContext): NodeId[] {
-  return membersOf(configurationOf(turn.node))
+/** The node's peers: the ids of all other voters and learners. */
+export function others(ctx: StepContext): NodeId[] {
+  return membersOf(configurationOf(ctx.node))
     .map((member) => member.node)
-    .filter((node) => node !== turn.node.id)
+    .filter((id) => id !== ctx.node.id)
 }
 
 /**
  * Becomes a follower in this term, which is not older than the current one. The vote is kept unless the term is new. A
  * leader's open reads are refused.
  */
-export function becomeFollower(turn: StepContext, term: Term, leader: NodeId | null): void {
-  const { node } = turn
+export function becomeFollower(ctx: StepContext, term: Term, leader: NodeId | null): void {
+  const { node } = ctx
   if (node.role.name === 'leader') {
-    turn.refusedReads.push(...(node.role.reads.round?.reads ?? []), ...node.role.reads.gathering)
+    ctx.refusedReads.push(...(node.role.reads.round?.reads ?? []), ...node.role.reads.gathering)
   }
   if (term > node.currentTerm) {
     node.currentTerm = term
     node.votedFor = null
   }
-  const isAnew = node.role.name === 'leader' || (node.rests && leader === null)
+  const needsNewDeadline = node.role.name === 'leader' || (node.rests && leader === null)
   // Losing the leader ends idle mode immediately.
   if (leader === null) node.rests = false
-  const waits = isAnew ? freshDeadline(turn) : node.role.deadline
+  const deadline = needsNewDeadline ? freshDeadline(ctx) : node.role.deadline
   node.role = {
     name: 'follower',
     leader,
@@ -93,7 +102,7 @@ export function becomeFollower(turn: StepContext, term: Term, leader: NodeId | n
     reason: 'timeout',
     matches: [],
     leaderDurable: 0,
-    deadline: waits,
+    deadline,
     graced: false,
   }
 }
@@ -102,42 +111,42 @@ export function becomeFollower(turn: StepContext, term: Term, leader: NodeId | n
  * Appends entries with the next index, the current term and a log time. Log time moves only with this leader's own
  * clock (T1).
  */
-export function appendAsLeader(turn: StepContext, bodies: readonly Entry['body'][]): void {
-  const { node, moment } = turn
+export function appendAsLeader(ctx: StepContext, bodies: readonly Entry['body'][]): void {
+  const { node, moment } = ctx
   if (bodies.length === 0) return
   const role = node.role as Leader
-  const advance = Math.floor(Math.min(moment.now - role.stampedAt, LOG_TIME_STEP_MAX))
-  const time = node.log.lastTime + advance
+  const elapsedTime = Math.floor(Math.min(moment.now - role.stampedAt, LOG_TIME_STEP_MAX))
+  const logTime = node.log.lastTime + elapsedTime
   const entries = bodies.map((body, offset) => ({
     index: node.log.lastIndex + 1 + offset,
     term: node.currentTerm,
-    time,
+    time: logTime,
     body,
   }))
   // Fractions of a millisecond are kept for the next entry. Time beyond the largest step, during which the leader
   // slept, is dropped.
-  node.role = { ...role, stampedAt: advance === LOG_TIME_STEP_MAX ? moment.now : role.stampedAt + advance }
-  extendLog(turn, entries)
+  node.role = { ...role, stampedAt: elapsedTime === LOG_TIME_STEP_MAX ? moment.now : role.stampedAt + elapsedTime }
+  extendLog(ctx, entries)
 }
 
 /** Appends entries. A configuration is in force as soon as its entry is appended (dissertation 4.1). */
-export function extendLog(turn: StepContext, entries: readonly Entry[]): void {
-  turn.node.log = turn.node.log.append(entries)
+export function extendLog(ctx: StepContext, entries: readonly Entry[]): void {
+  ctx.node.log = ctx.node.log.append(entries)
   for (const { index, body } of entries) {
     if (body.type !== 'configuration') continue
-    turn.node.configurations = [...turn.node.configurations, { index, configuration: body.configuration }]
+    ctx.node.configurations = [...ctx.node.configurations, { index, configuration: body.configuration }]
   }
 }
 
 /** Replaces what the leader knows about a member. */
-export function setProgress(turn: StepContext, member: NodeId, known: Progress): void {
-  const role = turn.node.role as Leader
+export function setProgress(ctx: StepContext, member: NodeId, progress: Progress): void {
+  const role = ctx.node.role as Leader
   // Copy-on-write: the map is copied once per step and can then be mutated.
-  if (turn.before.role.name === 'leader' && turn.before.role.progress === role.progress) {
-    turn.node.role = { ...role, progress: new Map(role.progress) }
+  if (ctx.before.role.name === 'leader' && ctx.before.role.progress === role.progress) {
+    ctx.node.role = { ...role, progress: new Map(role.progress) }
   }
-  const progress = (turn.node.role as Leader).progress as Map<NodeId, Progress>
-  progress.set(member, known)
+  const progressMap = (ctx.node.role as Leader).progress as Map<NodeId, Progress>
+  progressMap.set(member, progress)
 }
 
 const LOG_TIME_STEP_MAX = 10_000

@@ -25,7 +25,7 @@ export interface Member {
   readonly node: NodeId
   readonly machine: MachineId
   readonly levels: Levels
-  /** False for guests, who can only ever be learners. */
+  /** Is eligible to become a voter. False for guests, who can only ever be learners. */
   readonly votes: boolean
 }
 
@@ -40,7 +40,7 @@ export interface Header {
   readonly session: string
   /** Counts from 1 without gaps within a session. */
   readonly seq: number
-  /** The client knows the result of every seq up to here. */
+  /** The acknowledgement watermark: the client knows the result of every seq up to here. */
   readonly settled: number
 }
 
@@ -57,7 +57,7 @@ export type Body =
   | { readonly type: 'level'; readonly level: number }
   | { readonly type: 'checksum'; readonly index: Index; readonly hash: Uint8Array }
 
-/** An entry that the leader adds for the state machine, without a client's command. */
+/** A control entry, which the leader adds for the state machine without a client's command. */
 export type Mark = Extract<Body, { readonly type: 'level' | 'checksum' }>
 
 export interface Entry {
@@ -76,6 +76,7 @@ export interface Position {
   readonly time: Millis
 }
 
+/** A configuration with the log index of its entry. */
 export interface PlacedConfiguration {
   readonly index: Index
   readonly configuration: Configuration

@@ -31,7 +31,7 @@ interface LocalChecksum {
 }
 
 /** How many local checksums to retain. A leader appends its checksum promptly, so older ones are not needed. */
-const RETAINED = 4
+const CHECKSUMS_RETAINED = 4
 
 /**
  * Compares local checksums with those in the log. Hashing is slow and a tab should catch up quickly, so only the newest
@@ -59,9 +59,9 @@ export class Checksums {
     const { every } = this.#hashing
     if (index % every !== 0 || index + every <= last) return
     const state = snapshot()
-    let known: Uint8Array | null = null
-    this.#local.push({ index, hash: () => (known ??= this.#hashing.hash(state)) })
-    if (this.#local.length > RETAINED) this.#local.shift()
+    let cachedHash: Uint8Array | null = null
+    this.#local.push({ index, hash: () => (cachedHash ??= this.#hashing.hash(state)) })
+    if (this.#local.length > CHECKSUMS_RETAINED) this.#local.shift()
   }
 
   /**
@@ -69,8 +69,8 @@ export class Checksums {
    * started from a later snapshot or compared it before.
    */
   agrees({ index, hash }: Checksum, { first, last }: Batch): boolean {
-    const own = this.#local.find((one) => one.index === index)
-    this.#local = this.#local.filter((one) => one.index > index)
+    const own = this.#local.find((local) => local.index === index)
+    this.#local = this.#local.filter((local) => local.index > index)
     if (own === undefined) return true
     const isLong = last - first >= this.#hashing.every
     if (!isLong || this.#deferred !== null) return isSameHash(own.hash(), hash)
@@ -82,10 +82,10 @@ export class Checksums {
    * Makes a postponed comparison that is due before `index`. Returns the index at which the states differed, or null.
    */
   overdue(index: number): number | null {
-    const owed = this.#deferred
-    if (owed === null || index <= owed.until) return null
+    const deferred = this.#deferred
+    if (deferred === null || index <= deferred.until) return null
     this.#deferred = null
-    return isSameHash(owed.own.hash(), owed.hash) ? null : owed.own.index
+    return isSameHash(deferred.own.hash(), deferred.hash) ? null : deferred.own.index
   }
 
   /** Discards all checksums, after the state was replaced by a snapshot. */
@@ -95,6 +95,6 @@ export class Checksums {
   }
 }
 
-export function isSameHash(one: Uint8Array, other: Uint8Array): boolean {
-  return one.length === other.length && one.every((byte, at) => byte === other[at])
+export function isSameHash(a: Uint8Array, b: Uint8Array): boolean {
+  return a.length === b.length && a.every((byte, at) => byte === b[at])
 }

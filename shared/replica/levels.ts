@@ -17,8 +17,8 @@ export const withFormat = (level: number, format: number): number =>
   level + Math.max(0, format - formatOf(level)) * FORMAT_OFFSET
 
 /** The higher base level at the higher format. */
-export function joinLevels(one: number, other: number): number {
-  return withFormat(Math.max(baseLevel(one), baseLevel(other)), formatOf(Math.max(one, other)))
+export function joinLevels(a: number, b: number): number {
+  return withFormat(Math.max(baseLevel(a), baseLevel(b)), formatOf(Math.max(a, b)))
 }
 
 /**

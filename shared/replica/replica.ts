@@ -152,8 +152,8 @@ export class Replica<R> {
 
   /** Stops the replica if its state differed from the leader's at a checksum before this entry. */
   compare(index = Infinity): void {
-    const other = this.#checksums.overdue(index)
-    if (other !== null) this.#stop ??= { type: 'checksum', index: other }
+    const divergedIndex = this.#checksums.overdue(index)
+    if (divergedIndex !== null) this.#stop ??= { type: 'checksum', index: divergedIndex }
   }
 
   /**
@@ -193,14 +193,14 @@ export class Replica<R> {
     ) as Readonly<Record<string, unknown>>
     if (version !== 1 || !isCount(lastApplied) || !isCount(level) || level < FIRST_LEVEL || !isTime(time)) return false
     if (level >= this.#limits.from !== (forgottenAt !== undefined)) return false
-    const restored = Sessions.restore({ sessions, forgottenAt }, this.#limits, (value) =>
+    const restoredSessions = Sessions.restore({ sessions, forgottenAt }, this.#limits, (value) =>
       this.#machine.readResult(value),
     )
-    if (restored === null || !this.#machine.restore(machine, formatOf(level) === 2 ? extension : undefined)) {
+    if (restoredSessions === null || !this.#machine.restore(machine, formatOf(level) === 2 ? extension : undefined)) {
       return false
     }
     this.#machine.history?.restore(history)
-    this.#sessions = restored
+    this.#sessions = restoredSessions
     this.#lastApplied = lastApplied
     this.#level = level
     this.#time = time
@@ -228,8 +228,8 @@ export class Replica<R> {
     }
   }
 
-  #raiseLevel(logged: number): Outcome<R> {
-    const level = joinLevels(this.#level, logged)
+  #raiseLevel(loggedLevel: number): Outcome<R> {
+    const level = joinLevels(this.#level, loggedLevel)
     if (!reaches(this.levels, level)) return { type: 'stopped', stop: { type: 'level', level } }
     if (level === this.#level) return { type: 'none' }
     this.#level = level
@@ -269,17 +269,17 @@ export class Replica<R> {
   }
 
   #applyUnion({ time, tables, apply, results }: Union<R>): R {
-    const others = tables.map((table) =>
+    const otherTables = tables.map((table) =>
       Sessions.restore(table, this.#limits, (value) => this.#machine.readResult(value)),
     )
-    const areRead = others.every((other) => other !== null)
+    const areValid = otherTables.every((table) => table !== null)
     const hasSeen = (session: string, seq: number): boolean =>
       this.#sessions.last(session) >= seq || this.#sessions.isExpired(session)
-    if (!areRead || !apply(hasSeen)) return results.refused
+    if (!areValid || !apply(hasSeen)) return results.refused
     // Raise log time to that of the other cluster. Otherwise its sessions would seem to be created in the future.
-    const gained = Math.max(time - this.#time, 0)
-    this.#time += gained
-    for (const [at, other] of others.entries()) this.#sessions.merge(other, this.#time, at === 0 ? gained : 0)
+    const timeAdvance = Math.max(time - this.#time, 0)
+    this.#time += timeAdvance
+    for (const [at, table] of otherTables.entries()) this.#sessions.merge(table, this.#time, at === 0 ? timeAdvance : 0)
     return results.done
   }
 

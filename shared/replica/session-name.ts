@@ -30,8 +30,8 @@ export function ownerOf(session: string): string {
 
 /** The owner name for a new page. `uniqueId` must be unique. */
 export function ownerFor(person: string, uniqueId: string, rank = 0): string {
-  const ranked = rank === 0 ? '' : `r${Math.min(rank, RANK_MAX).toString(36).padStart(RANK_DIGITS, '0')}`
-  return `${person.slice(0, PERSON_DIGITS)}${ranked}${uniqueId}`
+  const rankPart = rank === 0 ? '' : `r${Math.min(rank, RANK_MAX).toString(36).padStart(RANK_DIGITS, '0')}`
+  return `${person.slice(0, PERSON_DIGITS)}${rankPart}${uniqueId}`
 }
 
 /**

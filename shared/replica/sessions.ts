@@ -97,21 +97,21 @@ export class Sessions<R> {
   }
 
   classify({ session, seq, settled }: ReplicaHeader, time: number): CommandPosition<R> {
-    const known = this.#sessions.get(session)
+    const state = this.#sessions.get(session)
     // A session created later than the current log time could not be recognised after it was forgotten.
-    const isFromFuture = this.#isExpiring && known === undefined && sessionCreatedAt(session) > time
+    const isFromFuture = this.#isExpiring && state === undefined && sessionCreatedAt(session) > time
     if (isFromFuture || this.isExpired(session)) return { type: 'expired' }
-    const last = known?.last ?? 0
+    const last = state?.last ?? 0
     if (!isSeq(seq) || !Number.isSafeInteger(settled) || seq > last + 1) return { type: 'gap', expected: last + 1 }
     if (seq === last + 1) return { type: 'next' }
-    if (known === undefined || seq <= known.settled) return { type: 'settled' }
-    return { type: 'repeat', result: known.results[seq - known.settled - 1] as R }
+    if (state === undefined || seq <= state.settled) return { type: 'settled' }
+    return { type: 'repeat', result: state.results[seq - state.settled - 1] as R }
   }
 
   /** Null if the command was not applied, or if its client has confirmed the result. */
   resultOf(session: string, seq: number): R | null {
-    const known = this.#sessions.get(session)
-    return known?.results[seq - known.settled - 1] ?? null
+    const state = this.#sessions.get(session)
+    return state?.results[seq - state.settled - 1] ?? null
   }
 
   unconfirmedResults(session: string): readonly R[] {
@@ -159,24 +159,24 @@ export class Sessions<R> {
   }
 
   /**
-   * Merges in the sessions that are further ahead in another cluster's table. `time` is the new log time, and `gained`
-   * is how much the merge advanced it; local sessions do not count as idle for that span.
+   * Merges in the sessions that are further ahead in another cluster's table. `time` is the new log time, and
+   * `timeAdvance` is how much the merge advanced it; local sessions do not count as idle for that span.
    */
-  merge(other: Sessions<R>, time: number, gained: number): void {
-    for (const known of this.#sessions.values()) known.usedAt += gained
-    for (const [name, theirs] of other.#sessions) {
-      const ours = this.#sessions.get(name) ?? { last: 0, settled: 0, results: [] }
-      if (theirs.last <= ours.last || this.isExpired(name)) continue
+  merge(other: Sessions<R>, time: number, timeAdvance: number): void {
+    for (const state of this.#sessions.values()) state.usedAt += timeAdvance
+    for (const [name, otherSession] of other.#sessions) {
+      const localSession = this.#sessions.get(name) ?? { last: 0, settled: 0, results: [] }
+      if (otherSession.last <= localSession.last || this.isExpired(name)) continue
       // If the tables' results do not overlap or adjoin, the client has confirmed those in between; otherwise the other
       // table would still hold them.
-      const isContiguous = ours.last >= theirs.settled
+      const isContiguous = localSession.last >= otherSession.settled
       const results = isContiguous
-        ? [...ours.results, ...theirs.results.slice(ours.last - theirs.settled)]
-        : [...theirs.results]
+        ? [...localSession.results, ...otherSession.results.slice(localSession.last - otherSession.settled)]
+        : [...otherSession.results]
       this.#sessions.delete(name)
       this.#sessions.set(name, {
-        last: theirs.last,
-        settled: isContiguous ? ours.settled : theirs.settled,
+        last: otherSession.last,
+        settled: isContiguous ? localSession.settled : otherSession.settled,
         usedAt: time,
         results,
       })
@@ -204,15 +204,15 @@ export class Sessions<R> {
   ): Sessions<R> | null {
     if (!Array.isArray(table)) return null
     const sessions = new Sessions<R>(limits)
-    for (const one of table) {
-      if (!Array.isArray(one)) return null
-      const [name, last, settled, usedAt, results] = one as readonly unknown[]
-      const read = Array.isArray(results) ? results.map(readResult) : null
-      if (one.length !== 5 || typeof name !== 'string' || sessions.#sessions.has(name) || read === null) return null
+    for (const row of table) {
+      if (!Array.isArray(row)) return null
+      const [name, last, settled, usedAt, results] = row as readonly unknown[]
+      const parsed = Array.isArray(results) ? results.map(readResult) : null
+      if (row.length !== 5 || typeof name !== 'string' || sessions.#sessions.has(name) || parsed === null) return null
       if (!isSeq(last) || !Number.isSafeInteger(settled) || (settled as number) < 0) return null
       if (!isTime(usedAt)) return null
-      if (read.length !== last - (settled as number) || read.includes(null)) return null
-      sessions.#sessions.set(name, { last, settled: settled as number, usedAt, results: read as R[] })
+      if (parsed.length !== last - (settled as number) || parsed.includes(null)) return null
+      sessions.#sessions.set(name, { last, settled: settled as number, usedAt, results: parsed as R[] })
     }
     if (forgottenAt === undefined) return sessions
     if (forgottenAt !== null && !isTime(forgottenAt)) return null

@@ -19,7 +19,7 @@ export class AbandonedSessions<R> {
   /** True if the last takeover found a session whose lock another document held. */
   foundLocked = false
   readonly #options: SupervisorOptions
-  readonly #held: HeldLocks
+  readonly #heldLocks: HeldLocks
   readonly #person: string
   readonly #proposals: Proposals<R>
   readonly #replica: HostedReplica<R>
@@ -29,12 +29,12 @@ export class AbandonedSessions<R> {
 
   constructor(
     options: SupervisorOptions,
-    { held, person }: { readonly held: HeldLocks; readonly person: Person },
+    { held: heldLocks, person }: { readonly held: HeldLocks; readonly person: Person },
     proposals: Proposals<R>,
     replica: HostedReplica<R>,
   ) {
     this.#options = options
-    this.#held = held
+    this.#heldLocks = heldLocks
     this.#person = person.id
     this.#proposals = proposals
     this.#replica = replica
@@ -49,42 +49,42 @@ export class AbandonedSessions<R> {
   async takeOver(timeout: Millis = 0): Promise<void> {
     const { outbox, room, clock } = this.#options
     this.#polledAt = clock.now()
-    const taken = new Set<string>()
-    const isTaken = ({ session }: OutboxSession): boolean => taken.has(sessionLock(session))
+    const takenLocks = new Set<string>()
+    const isTaken = ({ session }: OutboxSession): boolean => takenLocks.has(sessionLock(session))
     try {
-      const found = await outbox.sessions(room)
-      await this.#takeLocks(found, taken, timeout)
+      const firstRead = await outbox.sessions(room)
+      await this.#takeLocks(firstRead, takenLocks, timeout)
       // Read again, because the closing page may have kept writing until this tab got the lock.
-      const stored = taken.size === 0 ? found : await outbox.sessions(room)
+      const sessions = takenLocks.size === 0 ? firstRead : await outbox.sessions(room)
       // That version may have been withdrawn, and this page's commands would wait behind it for good (O4d).
-      const left = stored.filter(
-        (one) => isTaken(one) && !one.commands.some(({ command }) => this.#replica.isTooNew(command)),
+      const abandoned = sessions.filter(
+        (session) => isTaken(session) && !session.commands.some(({ command }) => this.#replica.isTooNew(command)),
       )
       // A page that has just opened also follows the sessions that it cannot take over yet.
-      await this.rankAfter(this.#hasRead ? left : stored)
+      await this.rankAfter(this.#hasRead ? abandoned : sessions)
       this.#hasRead = true
       if (this.#isClosed) return
-      for (const one of inSessionOrder(left)) {
-        taken.delete(sessionLock(one.session))
-        this.#proposals.takeOver(one, this.#replica.lastSeq(one.session), clock.wall())
+      for (const outboxSession of inSessionOrder(abandoned)) {
+        takenLocks.delete(sessionLock(outboxSession.session))
+        this.#proposals.takeOver(outboxSession, this.#replica.lastSeq(outboxSession.session), clock.wall())
       }
       this.#proposals.expire(this.#replica, clock.now())
     } catch {
       // The outbox failed. The next poll retries.
     } finally {
-      for (const lock of taken) this.#held.release(lock)
+      for (const lock of takenLocks) this.#heldLocks.release(lock)
     }
   }
 
   /** Begins a session that outranks the `earlier` ones, unless this page's session does already. */
   async rankAfter(earlier: readonly OutboxSession[]): Promise<void> {
     const proposals = this.#proposals
-    const waiting = earlier.filter(({ session, commands }) => commands.length > 0 && !proposals.isOwn(session))
-    const rank = Math.max(0, ...waiting.map(({ session }) => rankOf(session) + 1))
+    const pendingSessions = earlier.filter(({ session, commands }) => commands.length > 0 && !proposals.isOwn(session))
+    const rank = Math.max(0, ...pendingSessions.map(({ session }) => rankOf(session) + 1))
     if (rank <= rankOf(proposals.session)) return
     const owner = ownerFor(this.#person, this.#options.randomId(), rank)
     const session = sessionName(sessionCreatedAt(proposals.session), owner)
-    const isLocked = await this.#held.take(sessionLock(session), 0)
+    const isLocked = await this.#heldLocks.take(sessionLock(session), 0)
     if (isLocked && !this.#isClosed && rank > rankOf(proposals.session)) proposals.beginSession(session)
   }
 
@@ -93,17 +93,21 @@ export class AbandonedSessions<R> {
     this.#isClosed = true
   }
 
-  /** Adds the locks that it gets to `taken`. */
-  async #takeLocks(sessions: readonly OutboxSession[], taken: Set<string>, timeout: Millis): Promise<void> {
-    const held = this.#held
-    const wanted = [...new Set(sessions.map(({ session }) => sessionLock(session)))].filter((lock) => !held.has(lock))
-    // Tabs take turns. If two shared the sessions out between them, neither could keep them in order.
-    const turn = `takeover:${this.#options.room}`
-    const hasTurn = wanted.length > 1 && (await held.take(turn, TAKEOVER_MS))
-    const pending = sessions.filter(({ commands }) => commands.length > 0).map(({ session }) => sessionLock(session))
-    const take = (lock: string): Promise<boolean> => held.take(lock, pending.includes(lock) ? timeout : 0)
-    await Promise.all(wanted.map(async (lock) => (await take(lock)) && taken.add(lock)))
-    if (hasTurn) held.release(turn)
-    this.foundLocked = taken.size < wanted.length
+  /** Adds the locks that it gets to `takenLocks`. */
+  async #takeLocks(sessions: readonly OutboxSession[], takenLocks: Set<string>, timeout: Millis): Promise<void> {
+    const heldLocks = this.#heldLocks
+    const missingLocks = [...new Set(sessions.map(({ session }) => sessionLock(session)))].filter(
+      (lock) => !heldLocks.has(lock),
+    )
+    // One tab takes over at a time. If two split the sessions, neither could keep them in order.
+    const takeoverLock = `takeover:${this.#options.room}`
+    const hasTakeoverLock = missingLocks.length > 1 && (await heldLocks.take(takeoverLock, TAKEOVER_MS))
+    const pendingLocks = sessions
+      .filter(({ commands }) => commands.length > 0)
+      .map(({ session }) => sessionLock(session))
+    const take = (lock: string): Promise<boolean> => heldLocks.take(lock, pendingLocks.includes(lock) ? timeout : 0)
+    await Promise.all(missingLocks.map(async (lock) => (await take(lock)) && takenLocks.add(lock)))
+    if (hasTakeoverLock) heldLocks.release(takeoverLock)
+    this.foundLocked = takenLocks.size < missingLocks.length
   }
 }

@@ -8,8 +8,8 @@ import type { Host } from '../host/host.ts'
 import { configurationOf } from '../raft/node.ts'
 
 /** Sorts orphans by preference: the one that this tab hosted before a reload, then by newest log. */
-export function candidates(records: readonly NodeRecord[], remembered: NodeId | null): readonly NodeRecord[] {
-  const isRemembered = ({ node }: NodeRecord): number => (node === remembered ? 1 : 0)
+export function candidates(records: readonly NodeRecord[], rememberedNode: NodeId | null): readonly NodeRecord[] {
+  const isRemembered = ({ node }: NodeRecord): number => (node === rememberedNode ? 1 : 0)
   return records.toSorted((a, b) => isRemembered(b) - isRemembered(a) || compareLogs(b, a))
 }
 
@@ -51,19 +51,30 @@ export interface AdoptionInput {
  * entries, and the configuration known here may be outdated.
  */
 export function nodesToAdopt(input: AdoptionInput): readonly NodeId[] {
-  const { configuration, votersByAny, membersByAny, hosted, linked, held, newest, isUrgent, trustsHeld, stored } = input
+  const {
+    configuration,
+    votersByAny,
+    membersByAny,
+    hosted,
+    linked,
+    held: heldLocks,
+    newest,
+    isUrgent,
+    trustsHeld,
+    stored,
+  } = input
   const voters = configuration.voters.map(({ node }) => node)
-  const isHere = (node: NodeId): boolean => hosted.includes(node) || linked.includes(node)
-  const isProvided = (node: NodeId): boolean => isHere(node) || (trustsHeld && held.has(nodeLock(node)))
-  const isFree = ({ node }: NodeRecord): boolean => !isHere(node) && !held.has(nodeLock(node))
+  const isReachable = (node: NodeId): boolean => hosted.includes(node) || linked.includes(node)
+  const countsAsRunning = (node: NodeId): boolean => isReachable(node) || (trustsHeld && heldLocks.has(nodeLock(node)))
+  const isFree = ({ node }: NodeRecord): boolean => !isReachable(node) && !heldLocks.has(nodeLock(node))
   const free = stored.filter(isFree).toSorted((a, b) => compareLogs(b, a))
   if (voters.length === 0) {
     // The registry's log position may date from the node's first start, so eventually try nodes that look empty too.
     const best = free.find(({ lastIndex }) => lastIndex > 0) ?? (trustsHeld ? undefined : free[0])
     return best === undefined ? [] : [best.node]
   }
-  const missing = majorityOf(voters.length) - voters.filter(isProvided).length
-  const useful = free.filter(({ node }) => voters.includes(node))
+  const missingVotes = majorityOf(voters.length) - voters.filter(countsAsRunning).length
+  const freeVoters = free.filter(({ node }) => voters.includes(node))
   if (isUrgent) {
     const best =
       free.find(({ node }) => votersByAny.includes(node)) ??
@@ -75,7 +86,9 @@ export function nodesToAdopt(input: AdoptionInput): readonly NodeId[] {
       (trustsHeld ? undefined : free[0])
     return best === undefined ? [] : [best.node]
   }
-  return missing <= 0 || useful.length < missing ? [] : useful.slice(0, missing).map(({ node }) => node)
+  return missingVotes <= 0 || freeVoters.length < missingVotes
+    ? []
+    : freeVoters.slice(0, missingVotes).map(({ node }) => node)
 }
 
 /** True if all voters belong to this machine. No other machine can help then, so waiting for a leader is pointless. */
@@ -97,7 +110,7 @@ const DELAYS = { allHere: 250, justOpened: 500, normal: 1_000, justOpenedFor: 2_
  */
 const LEADERLESS_MS = 3_000
 /** After this many attempts, a tab that holds a lock but is not connected counts as frozen. */
-const FROZEN_AFTER = 8
+const FROZEN_AFTER_ATTEMPTS = 8
 
 /** `age`: the time since the page was opened. */
 export function adoptionDelay({ main, options, routes }: Host, age: Millis): Millis {
@@ -111,7 +124,7 @@ export function adoptionDelay({ main, options, routes }: Host, age: Millis): Mil
 
 export class AdoptionTimer {
   #leaderlessSince: Millis | null = null
-  #since: Millis | null = null
+  #waitingSince: Millis | null = null
   #attempts = 0
   #isUrgent = false
 
@@ -121,25 +134,25 @@ export class AdoptionTimer {
   }
 
   get trustsHeld(): boolean {
-    return this.#attempts < FROZEN_AFTER
+    return this.#attempts < FROZEN_AFTER_ATTEMPTS
   }
 
   /**
-   * Call periodically. True if it is time to search for orphans. `quiet`: the time since a tab closed, which may be
-   * reloading.
+   * Call periodically. True if it is time to search for orphans. `sinceTabClosed`: the time since a tab closed,
+   * which may be reloading.
    */
   isDue(
     now: Millis,
-    has: { readonly majority: boolean; readonly leader: NodeId | null },
+    status: { readonly majority: boolean; readonly leader: NodeId | null },
     delay: Millis,
-    quiet: Millis,
+    sinceTabClosed: Millis,
   ): boolean {
-    this.#leaderlessSince = has.leader === null ? (this.#leaderlessSince ?? now) : null
+    this.#leaderlessSince = status.leader === null ? (this.#leaderlessSince ?? now) : null
     this.#isUrgent = this.#leaderlessSince !== null && now - this.#leaderlessSince >= LEADERLESS_MS
-    this.#since = has.majority && !this.#isUrgent ? null : (this.#since ?? now)
-    if (this.#since === null) this.#attempts = 0
-    if (this.#since === null || Math.min(now - this.#since, quiet) < delay) return false
-    this.#since = now
+    this.#waitingSince = status.majority && !this.#isUrgent ? null : (this.#waitingSince ?? now)
+    if (this.#waitingSince === null) this.#attempts = 0
+    if (this.#waitingSince === null || Math.min(now - this.#waitingSince, sinceTabClosed) < delay) return false
+    this.#waitingSince = now
     this.#attempts++
     return true
   }

@@ -11,7 +11,7 @@ export class ClosedTabWatcher {
   readonly #onClosed: (tab: TabId) => void
   /** For each tab, a function that stops waiting for its lock. */
   readonly #watched = new Map<TabId, () => void>()
-  #count = 0
+  #tabCount = 0
   #leftAt: Millis = -Infinity
 
   /** `locks` is null for a guest, which then detects nothing. */
@@ -27,8 +27,8 @@ export class ClosedTabWatcher {
 
   /** Watches these tabs from now on, and no others. */
   watch(tabs: readonly TabId[], now: Millis): void {
-    if (tabs.length < this.#count) this.#leftAt = now
-    this.#count = tabs.length
+    if (tabs.length < this.#tabCount) this.#leftAt = now
+    this.#tabCount = tabs.length
     this.#setWatched(tabs)
   }
 

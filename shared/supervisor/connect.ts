@@ -43,7 +43,7 @@ export interface OpenLink<T, L> {
 
 /** `begin` opens the stored nodes. For lists and rooms it calls `ClusterClient.begin`. */
 export async function openLink<T extends Transport & { close(): void }, L extends RunningMember>(
-  { secret, ports, newTab, connect, watch, ...about }: Opening<T>,
+  { secret, ports, newTab, connect, watch, ...memberOptions }: Opening<T>,
   begin: (options: SupervisorOptions, mesh: T) => Promise<L>,
 ): Promise<OpenLink<T, L>> {
   const keys = keysOf(secret)
@@ -59,8 +59,8 @@ export async function openLink<T extends Transport & { close(): void }, L extend
     // Last, so that the page calls this function again if it was aborted (K5d).
     unwatch()
   }
-  const network = about.presence === undefined ? { transport: mesh } : withoutLists(mesh)
-  client = await begin({ ...ports, ...about, tab, room, ...network }, mesh).catch((error: unknown) => {
+  const network = memberOptions.presence === undefined ? { transport: mesh } : withoutLists(mesh)
+  client = await begin({ ...ports, ...memberOptions, tab, room, ...network }, mesh).catch((error: unknown) => {
     leave()
     mesh.close()
     throw error

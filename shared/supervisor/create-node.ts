@@ -16,7 +16,7 @@ import { nodeLock, type HeldLocks } from './held-locks.ts'
 import type { SupervisorOptions } from './options.ts'
 
 /**
- * Stores the only voter of a new cluster, seeded with `state`: that of a new room, or of a list that has lost its
+ * Stores the only voter of a new cluster, seeded with `replica`: that of a new room, or of a list that has lost its
  * majority. The node is durable before any peer learns of it. The old cluster is not changed; its members merge their
  * logs later. Returns null if the replica has stopped or applied nothing. `tail`: the last applied entries, whose
  * commands stay in the log.
@@ -24,25 +24,34 @@ import type { SupervisorOptions } from './options.ts'
 export async function createSeededNode(
   disk: Disk,
   identity: NodeIdentity,
-  state: HostedReplica<unknown>,
+  replica: HostedReplica<unknown>,
   tail: readonly Entry[] = [],
 ): Promise<Result<OpenedNode, SaveError> | null> {
-  const bytes = state.snapshot()
-  if (bytes === null || state.lastApplied === 0) return null
+  const bytes = replica.snapshot()
+  if (bytes === null || replica.lastApplied === 0) return null
   const { node, machine, at: createdAt } = identity
-  const firstVoter: Member = { node, machine, levels: state.offeredLevels, votes: true }
-  const last = { index: state.lastApplied, term: 1, time: Math.floor(state.time) }
+  const firstVoter: Member = { node, machine, levels: replica.offeredLevels, votes: true }
+  const last = { index: replica.lastApplied, term: 1, time: Math.floor(replica.time) }
   const configuration = { index: last.index, configuration: { voters: [firstVoter], learners: [] } }
-  const highest = Math.min(state.offeredLevels.max, Math.max(state.level, state.onDemand?.eagerLevel ?? Infinity))
-  const level: Entry = { ...last, index: last.index + 1, body: { type: 'level', level: highest } }
-  const covered = tail.map(({ index, body }): Entry => ({
+  const highestLevel = Math.min(
+    replica.offeredLevels.max,
+    Math.max(replica.level, replica.onDemand?.eagerLevel ?? Infinity),
+  )
+  const levelEntry: Entry = { ...last, index: last.index + 1, body: { type: 'level', level: highestLevel } }
+  const coveredEntries = tail.map(({ index, body }): Entry => ({
     ...last,
     index,
     body: body.type === 'command' ? body : { type: 'noop' },
   }))
-  const base = { ...last, index: last.index - covered.length }
+  const base = { ...last, index: last.index - coveredEntries.length }
   const compaction = { snapshot: { ...last, configuration, bytes, hash: hashOf(bytes) }, base }
-  const initial = { term: 1, votedFor: node, commitIndex: level.index, compaction, entries: [...covered, level] }
+  const initial = {
+    term: 1,
+    votedFor: node,
+    commitIndex: levelEntry.index,
+    compaction,
+    entries: [...coveredEntries, levelEntry],
+  }
   return store(disk, node, rewrite({ ...identity, createdAt, incarnation: 1, ...initial }, 1))
 }
 
@@ -65,8 +74,8 @@ export async function storeFirstNode(
     if (initial?.ok !== true) return initial
     initial.value.journal.close()
     const { commitIndex: lastIndex } = initial.value.saved
-    const place = epoch === undefined ? {} : { cluster, epoch }
-    await registry.putNode({ node, room, lastTerm: 1, lastIndex, incarnation: 1, retired: false, ...place })
+    const clusterFields = epoch === undefined ? {} : { cluster, epoch }
+    await registry.putNode({ node, room, lastTerm: 1, lastIndex, incarnation: 1, retired: false, ...clusterFields })
     return { ok: true, value: node }
   } finally {
     lock.release()
@@ -90,10 +99,10 @@ export async function createJoiningNode(
   const identity = { node, machine, cluster, nonce: randomId(), at: clock.wall() }
   const created = await (log === null ? createEmptyNode(disk, identity) : createNodeFrom(disk, identity, log))
   if (!created.ok) return created
-  const place = epoch === undefined ? {} : { cluster, epoch }
+  const clusterFields = epoch === undefined ? {} : { cluster, epoch }
   const { term: lastTerm, commitIndex: lastIndex } = created.value.saved
   if (locks !== null) {
-    await registry.putNode({ node, room, lastTerm, lastIndex, incarnation: 1, retired: false, ...place })
+    await registry.putNode({ node, room, lastTerm, lastIndex, incarnation: 1, retired: false, ...clusterFields })
   }
   return created
 }

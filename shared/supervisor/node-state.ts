@@ -19,22 +19,22 @@ export type NodeState =
   /** The node never runs again. Its journal stays, so that its contents can be saved elsewhere. */
   | 'retired'
 
-/** `here`: the tab's cluster, or null if it has none. If omitted, any cluster matches. */
-export function stateOf({ retired, isCopied, isIn, cluster }: NodeRecord, here?: ClusterId | null): NodeState {
+/** `tabCluster`: the tab's cluster, or null if it has none. If omitted, any cluster matches. */
+export function stateOf({ retired, isCopied, isIn, cluster }: NodeRecord, tabCluster?: ClusterId | null): NodeState {
   if (isCopied === true) return 'copied'
   if (retired) return 'retired'
-  if (here === undefined || cluster === here) return 'usable'
+  if (tabCluster === undefined || cluster === tabCluster) return 'usable'
   if (cluster === undefined) return 'unplaced'
   return isIn === true ? 'merged' : 'left'
 }
 
-/** The records of nodes in one of these states. `here`: see `stateOf`. */
+/** The records of nodes in one of these states. `tabCluster`: see `stateOf`. */
 export function nodesInState(
   states: readonly NodeState[],
   records: readonly NodeRecord[],
-  here?: ClusterId | null,
+  tabCluster?: ClusterId | null,
 ): readonly NodeRecord[] {
-  return records.filter((record) => states.includes(stateOf(record, here)))
+  return records.filter((record) => states.includes(stateOf(record, tabCluster)))
 }
 
 /** The nodes of this browser's most recent cluster first, and those of one cluster by the length of their logs. */
@@ -54,6 +54,8 @@ export function latestCluster(records: readonly NodeRecord[]): {
   const newest = newestFirst(usable).find(({ cluster }) => cluster !== undefined)
   const epoch = newest?.epoch ?? 0
   // Older builds do not record the cluster. Their nodes never left the first one.
-  const isOnlyOne = usable.every(({ cluster }) => cluster === newest?.cluster || (epoch === 0 && cluster === undefined))
-  return { cluster: isOnlyOne ? undefined : newest?.cluster, epoch }
+  const isSingleCluster = usable.every(
+    ({ cluster }) => cluster === newest?.cluster || (epoch === 0 && cluster === undefined),
+  )
+  return { cluster: isSingleCluster ? undefined : newest?.cluster, epoch }
 }

@@ -38,17 +38,17 @@ interface Needed extends Omit<AdoptionInput, 'held' | 'stored'> {
   readonly cluster: ClusterId | null
 }
 
-const NONE: OpenedOrphans = { nodes: [], failure: null }
+const NO_ORPHANS: OpenedOrphans = { nodes: [], failure: null }
 
 export class Orphans {
   readonly #options: SupervisorOptions
-  readonly #held: HeldLocks
+  readonly #heldLocks: HeldLocks
   readonly #cluster: () => ClusterId | null
 
   /** `cluster`: the cluster of this tab, or null while it is unknown. */
-  constructor(options: SupervisorOptions, held: HeldLocks, cluster: () => ClusterId | null = () => null) {
+  constructor(options: SupervisorOptions, heldLocks: HeldLocks, cluster: () => ClusterId | null = () => null) {
     this.#options = options
-    this.#held = held
+    this.#heldLocks = heldLocks
     this.#cluster = cluster
   }
 
@@ -56,28 +56,28 @@ export class Orphans {
    * Opens the best orphan, and also one that is known to have a newer log. If all voters belong to this machine, also
    * opens the free ones that are needed for a majority.
    */
-  async openAtStart(machine: string, stored: readonly NodeRecord[]): Promise<AtStart> {
+  async openAtStart(machine: string, records: readonly NodeRecord[]): Promise<AtStart> {
     const { room, remembered } = this.#options
-    const mine = remembered.get(room)
-    const usable = this.#usable(stored)
-    const first = await this.#openFirst(candidates(usable, mine), mine)
-    const [alive] = first.nodes
+    const rememberedNode = remembered.get(room)
+    const usable = this.#usable(records)
+    const first = await this.#openFirst(candidates(usable, rememberedNode), rememberedNode)
+    const [firstNode] = first.nodes
     const configuration =
-      alive && configurationsIn(alive.saved.entries, alive.saved.compaction?.snapshot).at(-1)?.configuration
-    if (alive === undefined || configuration === undefined) return { first, more: null }
-    const newer = usable.filter((record) => compareLogs(record, lastOf(alive.saved)) > 0)
+      firstNode && configurationsIn(firstNode.saved.entries, firstNode.saved.compaction?.snapshot).at(-1)?.configuration
+    if (firstNode === undefined || configuration === undefined) return { first, more: null }
+    const newer = usable.filter((record) => compareLogs(record, lastOf(firstNode.saved)) > 0)
     if (!isAllHere(configuration, machine)) {
       const newest = await this.#openFirst(candidates(newer, null), null)
-      const alsoOpened = await this.#onlyOf(alive.saved.cluster, newest.nodes, stored)
-      return { first: { ...newest, nodes: byLog([alive, ...alsoOpened]) }, more: null }
+      const alsoOpened = await this.#closeForeignNodes(firstNode.saved.cluster, newest.nodes, records)
+      return { first: { ...newest, nodes: newestLogFirst([firstNode, ...alsoOpened]) }, more: null }
     }
-    const hosted = [alive.saved.node]
-    const { cluster } = alive.saved
+    const hosted = [firstNode.saved.node]
+    const { cluster } = firstNode.saved
     const defaults = {
       cluster,
       votersByAny: [],
       membersByAny: [],
-      newest: lastOf(alive.saved),
+      newest: lastOf(firstNode.saved),
       isUrgent: false,
       trustsHeld: true,
     }
@@ -85,34 +85,37 @@ export class Orphans {
     if (newer.length === 0) return { first, more }
     // Wait for the newer nodes, so that a state known to be stale is never shown.
     const others = await more()
-    return { first: { ...others, nodes: byLog([alive, ...others.nodes]) }, more: null }
+    return { first: { ...others, nodes: newestLogFirst([firstNode, ...others.nodes]) }, more: null }
   }
 
   /** Opens as many free voters as a majority needs, in addition to connected nodes and those whose locks are held. */
-  async openNeeded(needed: Needed): Promise<OpenedOrphans> {
+  async openNeeded(input: Needed): Promise<OpenedOrphans> {
     const { registry, room, locks } = this.#options
-    if (locks === null) return NONE
-    const [held, all] = await Promise.all([locks.held(), registry.nodes(room)])
-    const stored = this.#usable(splitRecords(all).nodes)
-    const records = nodesToAdopt({ ...needed, held, stored }).map((node) => stored.find((one) => one.node === node)!)
-    const opened = await Promise.all(records.map((record) => this.#open(record, 0)))
-    const started = opened.flatMap(({ nodes: alive }) => alive)
-    const alive = needed.cluster === null ? started : await this.#onlyOf(needed.cluster, started, stored)
-    return { nodes: alive, failure: opened.findLast(({ failure }) => failure !== null)?.failure ?? null }
+    if (locks === null) return NO_ORPHANS
+    const [heldLocks, records] = await Promise.all([locks.held(), registry.nodes(room)])
+    const stored = this.#usable(splitRecords(records).nodes)
+    const orphans = nodesToAdopt({ ...input, held: heldLocks, stored }).map((node) =>
+      stored.find((record) => record.node === node)!,
+    )
+    const results = await Promise.all(orphans.map((record) => this.#open(record, 0)))
+    const openedNodes = results.flatMap(({ nodes }) => nodes)
+    const clusterNodes =
+      input.cluster === null ? openedNodes : await this.#closeForeignNodes(input.cluster, openedNodes, stored)
+    return { nodes: clusterNodes, failure: results.findLast(({ failure }) => failure !== null)?.failure ?? null }
   }
 
   /** Closes the nodes of other clusters again, because nodes of two clusters never run in one tab. */
-  async #onlyOf(
+  async #closeForeignNodes(
     cluster: ClusterId,
-    started: readonly OpenedNode[],
+    openedNodes: readonly OpenedNode[],
     stored: readonly NodeRecord[],
   ): Promise<readonly OpenedNode[]> {
-    for (const one of started) if (one.saved.cluster !== cluster) await this.#putBack(one, stored)
-    return started.filter(({ saved }) => saved.cluster === cluster)
+    for (const opened of openedNodes) if (opened.saved.cluster !== cluster) await this.#closeForeignNode(opened, stored)
+    return openedNodes.filter(({ saved }) => saved.cluster === cluster)
   }
 
   /** Closes a node of another cluster and records its cluster, which an older build left out. */
-  async #putBack(
+  async #closeForeignNode(
     { journal, saved: { node, cluster, incarnation } }: OpenedNode,
     stored: readonly NodeRecord[],
   ): Promise<void> {
@@ -120,13 +123,13 @@ export class Orphans {
     // Epoch -1 makes the next page load prefer this tab's cluster.
     await this.#options.registry
       .putNode({
-        ...stored.find((one) => one.node === node)!,
+        ...stored.find((record) => record.node === node)!,
         incarnation,
         cluster,
         epoch: -1,
       })
-      .catch(() => {}) // Only a hint: the node is put back again.
-    this.#held.release(nodeLock(node))
+      .catch(() => {}) // Only a hint: the node is closed again next time.
+    this.#heldLocks.release(nodeLock(node))
   }
 
   /**
@@ -135,16 +138,16 @@ export class Orphans {
    */
   #usable(stored: readonly NodeRecord[]): readonly NodeRecord[] {
     const { cluster } = this.#options
-    const here = cluster ?? this.#cluster() ?? undefined
-    return nodesInState(cluster === undefined ? ['usable', 'unplaced'] : ['usable'], stored, here)
+    const tabCluster = cluster ?? this.#cluster() ?? undefined
+    return nodesInState(cluster === undefined ? ['usable', 'unplaced'] : ['usable'], stored, tabCluster)
   }
 
-  async #openFirst(records: readonly NodeRecord[], mine: NodeId | null): Promise<OpenedOrphans> {
+  async #openFirst(records: readonly NodeRecord[], rememberedNode: NodeId | null): Promise<OpenedOrphans> {
     for (const record of records) {
-      const opened = await this.#open(record, record.node === mine ? RELOAD_MS : 0)
+      const opened = await this.#open(record, record.node === rememberedNode ? RELOAD_MS : 0)
       if (opened.nodes.length > 0 || opened.failure !== null) return opened
     }
-    return NONE
+    return NO_ORPHANS
   }
 
   /**
@@ -154,22 +157,22 @@ export class Orphans {
   async #open(record: NodeRecord, timeout: Millis): Promise<OpenedOrphans> {
     const { disk, registry, locks, randomId, recovery } = this.#options
     const { node } = record
-    if (!(await this.#held.take(nodeLock(node), 0))) {
+    if (!(await this.#heldLocks.take(nodeLock(node), 0))) {
       // If a document answers, it hosts the node, and this tab is a duplicate. If none does, the lock belongs to the
       // document that this page replaces.
-      if (timeout === 0 || locks === null || (await locks.ask(node))) return NONE
-      if (!(await this.#held.take(nodeLock(node), timeout))) return NONE
+      if (timeout === 0 || locks === null || (await locks.ask(node))) return NO_ORPHANS
+      if (!(await this.#heldLocks.take(nodeLock(node), timeout))) return NO_ORPHANS
     }
     const opened = await reopen(disk, node, randomId(), record.incarnation, (saved) =>
       recovery === undefined ? 0 : termsToSkip(saved, this.#options),
     )
     if (opened.ok) return { nodes: [opened.value], failure: null }
-    this.#held.release(nodeLock(node))
+    this.#heldLocks.release(nodeLock(node))
     const { error } = opened
     switch (error.type) {
       case 'missing':
         await registry.removeNode(node).catch(() => {}) // The next attempt finds the journal missing again.
-        return NONE
+        return NO_ORPHANS
       case 'refused':
         return this.#retire(record, error.error).catch((error: unknown) => ({
           nodes: [],
@@ -195,7 +198,7 @@ export class Orphans {
 }
 
 /** The newest log first. */
-function byLog(nodes: readonly OpenedNode[]): readonly OpenedNode[] {
+function newestLogFirst(nodes: readonly OpenedNode[]): readonly OpenedNode[] {
   return nodes.toSorted((a, b) => compareLogs(lastOf(b.saved), lastOf(a.saved)))
 }
 
@@ -213,7 +216,7 @@ export function neededBy({ cluster, hosted, routes }: Host, { isUrgent, trustsHe
     hosted: hosted.map(({ id }) => id),
     linked,
     votersByAny: configurations.flatMap(({ voters }) => voters.map(({ node }) => node)),
-    membersByAny: configurations.flatMap((some) => membersOf(some).map(({ node }) => node)),
+    membersByAny: configurations.flatMap((logged) => membersOf(logged).map(({ node }) => node)),
     newest: newest?.log ?? null,
     isUrgent,
     trustsHeld,

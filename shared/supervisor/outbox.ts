@@ -30,13 +30,13 @@ export class OutboxWriter implements CommandStore {
   /** Writes run one after the other, so that the stored commands have no gaps. */
   #isWriting = false
   /** The newest stored seq of each session. A session taken over from another page has no entry. */
-  readonly #written = new Map<string, number>()
-  readonly #settled = new Map<string, number>()
+  readonly #writtenSeqs = new Map<string, number>()
+  readonly #settledSeqs = new Map<string, number>()
   /** For each session, the settled seq last written to the outbox. */
   readonly #settledWritten = new Map<string, number>()
   /** The sessions whose `drop` has failed. */
-  readonly #undropped = new Set<string>()
-  #isClearing = false
+  readonly #failedDrops = new Set<string>()
+  #isDeletionScheduled = false
 
   constructor(
     options: Pick<SupervisorOptions, 'outbox' | 'room' | 'clock'>,
@@ -47,56 +47,56 @@ export class OutboxWriter implements CommandStore {
   }
 
   put(session: string, seq: number, bytes: Uint8Array): void {
-    this.#undropped.delete(session)
-    if (!this.#written.has(session)) this.#written.set(session, 0)
+    this.#failedDrops.delete(session)
+    if (!this.#writtenSeqs.has(session)) this.#writtenSeqs.set(session, 0)
     if (this.#unwritten.length === 0 && !this.#isWriting) this.#scheduleFlush(WRITE_DELAY_MS)
     this.#unwritten.push({ session, seq, bytes })
   }
 
   settle(session: string, settled: number): void {
     const { clock } = this.#options
-    this.#settled.set(session, settled)
-    if (this.#isClearing || !this.#isInOutbox(session)) return
-    this.#isClearing = true
-    clock.wake(clock.now() + SETTLE_MS, () => this.#clear())
+    this.#settledSeqs.set(session, settled)
+    if (this.#isDeletionScheduled || !this.#isInOutbox(session)) return
+    this.#isDeletionScheduled = true
+    clock.wake(clock.now() + SETTLE_MS, () => this.#deleteSettled())
   }
 
   drop(session: string): void {
     const { outbox, room } = this.#options
-    this.#unwritten = this.#unwritten.filter((one) => one.session !== session)
-    this.#undropped.delete(session)
-    outbox.drop(room, session).catch(() => this.#undropped.add(session))
-    for (const known of [this.#written, this.#settled, this.#settledWritten]) known.delete(session)
+    this.#unwritten = this.#unwritten.filter((command) => command.session !== session)
+    this.#failedDrops.delete(session)
+    outbox.drop(room, session).catch(() => this.#failedDrops.add(session))
+    for (const seqs of [this.#writtenSeqs, this.#settledSeqs, this.#settledWritten]) seqs.delete(session)
   }
 
   /** Repeats failed deletions. An agreed command that stays in the outbox may later be reported as expired. */
   retryDeletions(): void {
-    for (const session of this.#undropped) this.drop(session)
-    if (!this.#isClearing) this.#clear()
+    for (const session of this.#failedDrops) this.drop(session)
+    if (!this.#isDeletionScheduled) this.#deleteSettled()
   }
 
   /** Writes all commands that are not agreed yet, without delay. */
   flush(): void {
     const { outbox, room } = this.#options
-    const due = this.#unwritten.filter(({ session, seq }) => seq > (this.#settled.get(session) ?? 0))
+    const due = this.#unwritten.filter(({ session, seq }) => seq > (this.#settledSeqs.get(session) ?? 0))
     this.#unwritten = []
     if (due.length === 0) return this.#onStorageError(null)
     this.#isWriting = true
-    const stored = due.map(({ session, seq, bytes }) => {
-      this.#written.set(session, seq)
+    const writes = due.map(({ session, seq, bytes }) => {
+      this.#writtenSeqs.set(session, seq)
       return outbox.put(room, session, seq, bytes)
     })
-    void Promise.all(stored).then(
+    void Promise.all(writes).then(
       () => this.#afterWrite(null),
       (error: unknown) => {
         // The commands stay in memory, in order, until they can be stored.
-        this.#unwritten = [...due.filter(({ session }) => this.#written.has(session)), ...this.#unwritten]
+        this.#unwritten = [...due.filter(({ session }) => this.#writtenSeqs.has(session)), ...this.#unwritten]
         this.#afterWrite(error)
       },
     )
     // A page that takes a session over fills every missing seq below the newest with a no-op, unless it is settled. So
     // write the settled seq too.
-    for (const session of new Set(due.map((one) => one.session))) this.#writeSettled(session)
+    for (const session of new Set(due.map((command) => command.session))) this.#writeSettled(session)
   }
 
   #afterWrite(error: unknown): void {
@@ -110,19 +110,19 @@ export class OutboxWriter implements CommandStore {
     clock.wake(clock.now() + ms, () => this.#isWriting || this.flush())
   }
 
-  #clear(): void {
-    this.#isClearing = false
-    for (const session of this.#settled.keys()) if (this.#isInOutbox(session)) this.#writeSettled(session)
+  #deleteSettled(): void {
+    this.#isDeletionScheduled = false
+    for (const session of this.#settledSeqs.keys()) if (this.#isInOutbox(session)) this.#writeSettled(session)
   }
 
   /** True if the outbox may still hold commands of this session. */
   #isInOutbox(session: string): boolean {
-    return (this.#written.get(session) ?? Infinity) > (this.#settledWritten.get(session) ?? 0)
+    return (this.#writtenSeqs.get(session) ?? Infinity) > (this.#settledWritten.get(session) ?? 0)
   }
 
   #writeSettled(session: string): void {
     const { outbox, room } = this.#options
-    const settled = this.#settled.get(session) ?? 0
+    const settled = this.#settledSeqs.get(session) ?? 0
     if (settled <= (this.#settledWritten.get(session) ?? 0)) return
     this.#settledWritten.set(session, settled)
     outbox.settle(room, session, settled).catch(() => this.#settledWritten.delete(session))

@@ -73,10 +73,10 @@ export class PeerFilter extends SwitchableTransport {
   }
 
   #handleHello(tab: TabId, bytes: Uint8Array, isNew: boolean): void {
-    const read = decodeHello(bytes)
-    if (read.ok && read.value.tab === tab) {
-      this.#peers.set(tab, { hello: read.value, bytes })
-      this.#policy.handleHello(read.value)
+    const decoded = decodeHello(bytes)
+    if (decoded.ok && decoded.value.tab === tab) {
+      this.#peers.set(tab, { hello: decoded.value, bytes })
+      this.#policy.handleHello(decoded.value)
     }
     if (!this.#allows(tab)) return isNew ? void this.#hidden.add(tab) : this.#hide(tab)
     if (this.#hidden.delete(tab) || isNew) this.#host?.up(tab, bytes)

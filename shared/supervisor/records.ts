@@ -92,8 +92,8 @@ const STORED_FACT_NAMES: Readonly<Record<keyof LinkFacts, string>> = {
 const PLACEHOLDER_NODE = { lastTerm: 0, lastIndex: 0, incarnation: 1, retired: true } as const
 
 /** Sorts the result of `Registry.nodes` by kind, and keeps its order. */
-export function splitRecords(all: readonly RegistryRecord[]): RecordsByKind {
-  const content = all.filter(({ link }) => link === undefined)
+export function splitRecords(records: readonly RegistryRecord[]): RecordsByKind {
+  const content = records.filter(({ link }) => link === undefined)
   const nodes: NodeRecord[] = []
   const conflicts: ConflictsRecord[] = []
   const heldCopies: HeldCopyRecord[] = []
@@ -106,7 +106,7 @@ export function splitRecords(all: readonly RegistryRecord[]): RecordsByKind {
   }
   const contentKeys = content.map(({ node }) => node)
   const hasOnlyNodes = nodes.length === content.length
-  return { nodes, conflicts, heldCopies, link: factsIn(all), contentKeys, hasOnlyNodes }
+  return { nodes, conflicts, heldCopies, link: factsIn(records), contentKeys, hasOnlyNodes }
 }
 
 export async function findNode(registry: Registry, room: string, node: NodeId): Promise<NodeRecord | undefined> {
@@ -128,10 +128,15 @@ export async function findConflicts(
   return splitRecords(await registry.nodes(room)).conflicts.find(({ key }) => key === conflictsKey(node))
 }
 
-export function putConflicts(registry: Registry, room: string, node: NodeId, found: FoundConflicts): Promise<void> {
-  const { cluster, lastIndex, conflicts, isMerged } = found
-  const place = { node: conflictsKey(node), room, ...PLACEHOLDER_NODE, lastIndex }
-  return registry.putNode({ ...place, cluster: cluster ?? undefined, clashes: conflicts, isIn: isMerged })
+export function putConflicts(
+  registry: Registry,
+  room: string,
+  node: NodeId,
+  comparison: FoundConflicts,
+): Promise<void> {
+  const { cluster, lastIndex, conflicts, isMerged } = comparison
+  const placeholder = { node: conflictsKey(node), room, ...PLACEHOLDER_NODE, lastIndex }
+  return registry.putNode({ ...placeholder, cluster: cluster ?? undefined, clashes: conflicts, isIn: isMerged })
 }
 
 export function updateConflicts(
@@ -170,9 +175,9 @@ export function removeFact(registry: Registry, room: string, fact: keyof LinkFac
   return registry.removeNode(factKey(room, fact))
 }
 
-function factsIn(all: readonly RegistryRecord[]): LinkFacts {
+function factsIn(records: readonly RegistryRecord[]): LinkFacts {
   const read = (fact: keyof LinkFacts): string | null =>
-    all.find(({ node, room }) => node === factKey(room, fact))?.link ?? null
+    records.find(({ node, room }) => node === factKey(room, fact))?.link ?? null
   return {
     replacedBy: read('replacedBy'),
     newSecret: read('newSecret'),

@@ -40,8 +40,8 @@ export class RegistryWriter {
   /** Writes one record if it has changed. Records are only hints, so a failed write is tolerated. */
   write(hint: Omit<NodeRecord, 'room' | 'incarnation'>): void {
     const { registry, room, epoch } = this.#options
-    const place = epoch === undefined ? {} : { cluster: this.#host.cluster ?? undefined, epoch }
-    const record = { ...hint, room, incarnation: this.#host.routes.startedAs(hint.node), ...place }
+    const clusterFields = epoch === undefined ? {} : { cluster: this.#host.cluster ?? undefined, epoch }
+    const record = { ...hint, room, incarnation: this.#host.routes.startedAs(hint.node), ...clusterFields }
     const text = JSON.stringify(record)
     if (this.#written.get(record.node) === text) return
     this.#written.set(record.node, text)

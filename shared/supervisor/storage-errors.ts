@@ -12,24 +12,24 @@ export function storageErrorOf(error: SaveError): StorageError | null {
 }
 
 export class StorageErrors {
-  readonly #known = new Map<string, StorageError>()
-  readonly #changed: () => void
+  readonly #errors = new Map<string, StorageError>()
+  readonly #onChange: () => void
 
-  constructor(changed: () => void) {
-    this.#changed = changed
+  constructor(onChange: () => void) {
+    this.#onChange = onChange
   }
 
   /** The error that the page should report. Null while all writes succeed. */
   get worst(): StorageError | null {
-    const all = [...this.#known.values()]
-    return all.find((error) => error === 'full') ?? all[0] ?? null
+    const errors = [...this.#errors.values()]
+    return errors.find((error) => error === 'full') ?? errors[0] ?? null
   }
 
   /** Sets a writer's current error. Null: its write succeeded, or it has nothing left to write. */
   set(writer: string, error: StorageError | null): void {
-    if ((this.#known.get(writer) ?? null) === error) return
-    if (error === null) this.#known.delete(writer)
-    else this.#known.set(writer, error)
-    this.#changed()
+    if ((this.#errors.get(writer) ?? null) === error) return
+    if (error === null) this.#errors.delete(writer)
+    else this.#errors.set(writer, error)
+    this.#onChange()
   }
 }

@@ -24,14 +24,14 @@ export async function readJournal(
   disk: Disk,
   node: NodeId,
 ): Promise<Result<Replayed, Damage | 'missing' | 'unanswered'>> {
-  const read = await disk.open(node, (records): Result<never, Result<Replayed, Damage>> => ({
+  const result = await disk.open(node, (records): Result<never, Result<Replayed, Damage>> => ({
     ok: false,
     error: replay(records),
   }))
-  if (read.ok || read.error.type !== 'refused') {
-    return { ok: false, error: !read.ok && read.error.type === 'missing' ? 'missing' : 'unanswered' }
+  if (result.ok || result.error.type !== 'refused') {
+    return { ok: false, error: !result.ok && result.error.type === 'missing' ? 'missing' : 'unanswered' }
   }
-  return read.error.error
+  return result.error.error
 }
 
 export function storedLog({ compaction, entries }: Replayed): StoredLog {
@@ -55,15 +55,15 @@ export function agreedLog(replayed: Replayed): StoredLog {
 }
 
 /**
- * Applies the whole log to `empty`, a fresh replica. That includes entries not known to be committed, because other
- * tabs may have seen them agreed. Null if this build cannot apply the log, because a newer build wrote it.
+ * Applies the whole log to `replica`, which must be fresh. That includes entries not known to be committed, because
+ * other tabs may have seen them agreed. Null if this build cannot apply the log, because a newer build wrote it.
  */
-export function replayLog<M extends HostedReplica<unknown>>(empty: M, { snapshot, entries }: StoredLog): M | null {
-  if (snapshot !== null && !empty.restore(snapshot.bytes)) return null
-  const left = entries.filter(({ index }) => index > empty.lastApplied)
-  const batch = { first: left[0]?.index ?? 0, last: left.at(-1)?.index ?? 0 }
-  for (const entry of left) if (empty.stop === null) empty.apply(withoutChecksum(entry), batch)
-  return empty.stop === null ? empty : null
+export function replayLog<M extends HostedReplica<unknown>>(replica: M, { snapshot, entries }: StoredLog): M | null {
+  if (snapshot !== null && !replica.restore(snapshot.bytes)) return null
+  const unapplied = entries.filter(({ index }) => index > replica.lastApplied)
+  const batch = { first: unapplied[0]?.index ?? 0, last: unapplied.at(-1)?.index ?? 0 }
+  for (const entry of unapplied) if (replica.stop === null) replica.apply(withoutChecksum(entry), batch)
+  return replica.stop === null ? replica : null
 }
 
 /**

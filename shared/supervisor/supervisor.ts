@@ -24,7 +24,7 @@ import { adoptionDelay, AdoptionTimer } from './adoption.ts'
 import { splitRecords } from './records.ts'
 
 const TICK_MS = 250
-const SLEPT_MS = 2_500
+const SUSPENDED_AFTER_MS = 2_500
 /** A crashed page releases its locks late. If it had no node yet, getting a node does not show that it has done so. */
 const LATE_RELEASE_MS: Millis = 100
 
@@ -47,12 +47,12 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
   readonly proposals: Proposals<R>
   readonly host: Host
   readonly #options: SupervisorOptions
-  readonly #changed: () => void
+  readonly #onChange: () => void
   readonly #identity: TabIdentity
-  readonly #held: HeldLocks
+  readonly #heldLocks: HeldLocks
   readonly #orphans: Orphans
-  readonly #store: OutboxWriter
-  readonly #sessions: AbandonedSessions<R>
+  readonly #outboxWriter: OutboxWriter
+  readonly #abandonedSessions: AbandonedSessions<R>
   readonly #tooLong: R
   readonly #closedTabs: ClosedTabWatcher
   readonly #openedAt: Millis
@@ -60,7 +60,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
   readonly #adoptionTimer = new AdoptionTimer()
   #isAdopting = false
   readonly #registryWriter: RegistryWriter
-  readonly #storageErrors = new StorageErrors(() => this.#changed())
+  readonly #storageErrors = new StorageErrors(() => this.#onChange())
   #hasLeft = false
   #isLeaveComplete = false
   /** The number of commands submitted since the last microtask. */
@@ -71,32 +71,32 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     options: SupervisorOptions,
     identity: TabIdentity,
     setup: ReplicaSetup<R, M>,
-    changed: () => void,
+    onChange: () => void,
   ) {
-    const { machine, person, session, held } = identity
+    const { machine, person, session, held: heldLocks } = identity
     const { replica, parts } = setup
     this.#options = options
-    this.#changed = changed
+    this.#onChange = onChange
     this.#identity = identity
-    this.#held = held
-    this.#orphans = new Orphans(options, this.#held, () => this.host.cluster)
+    this.#heldLocks = heldLocks
+    this.#orphans = new Orphans(options, this.#heldLocks, () => this.host.cluster)
     this.#closedTabs = new ClosedTabWatcher(options.locks, (tab) => this.host.handleTabGone(tab, true))
     this.#openedAt = options.clock.now()
     this.replica = replica
     this.#tooLong = setup.tooLong
-    this.#store = new OutboxWriter(options, (error) => this.#storageErrors.set('outbox', error))
-    this.proposals = new Proposals(session, this.#store, setup.filler, setup.handleResult, (bytes) =>
+    this.#outboxWriter = new OutboxWriter(options, (error) => this.#storageErrors.set('outbox', error))
+    this.proposals = new Proposals(session, this.#outboxWriter, setup.filler, setup.handleResult, (bytes) =>
       replica.reworded(bytes),
     )
-    this.#sessions = new AbandonedSessions(options, identity, this.proposals, replica)
+    this.#abandonedSessions = new AbandonedSessions(options, identity, this.proposals, replica)
     this.host = new Host(
       options.hasPeerInCluster === true ? (options.cluster ?? null) : null,
       { ...options, machine, person, votes: options.locks !== null, replica, proposals: this.proposals },
       {
-        changed,
+        changed: onChange,
         clusterDiscovered: () => void this.#join(),
         removed: (node) => this.host.remove(node),
-        stopped: (node, stopped) => this.#handleStopped(node, stopped),
+        stopped: (node, reason) => this.#handleStopped(node, reason),
         waits: (node, error) => this.#storageErrors.set(node, error),
         transition: setup.transition,
       },
@@ -109,49 +109,49 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
   static async open<R, M extends HostedReplica<R>>(
     options: SupervisorOptions,
     setup: ReplicaSetup<R, M>,
-    changed: () => void,
+    onChange: () => void,
   ): Promise<NodeSupervisor<R, M>> {
     const { registry, locks, room, tab, randomId } = options
-    const held = new HeldLocks(locks)
+    const heldLocks = new HeldLocks(locks)
     // Issue all requests in parallel, because each has noticeable latency in a browser.
     const pendingPerson = registry.person()
     const pendingSession = pendingPerson.then(({ id }) => sessionName(0, ownerFor(id, randomId())))
-    const ownSession = pendingSession.then((session) => held.take(sessionLock(session), 0))
-    const remembered = Promise.all([registry.nodes(room), held.take(tabLock(tab), 0), ownSession])
-    remembered.catch(() => {}) // The rejection is handled where this promise is awaited.
+    const pendingSessionLock = pendingSession.then((session) => heldLocks.take(sessionLock(session), 0))
+    const pendingRecords = Promise.all([registry.nodes(room), heldLocks.take(tabLock(tab), 0), pendingSessionLock])
+    pendingRecords.catch(() => {}) // The rejection is handled where this promise is awaited.
     const [machine, person, session] = await Promise.all([registry.machine(), pendingPerson, pendingSession]).catch(
       (error: unknown) => {
-        held.releaseAll()
+        heldLocks.releaseAll()
         throw error
       },
     )
-    const supervisor = new NodeSupervisor(options, { machine, person, session, held }, setup, changed)
-    await supervisor.#open(remembered)
+    const supervisor = new NodeSupervisor(options, { machine, person, session, held: heldLocks }, setup, onChange)
+    await supervisor.#open(pendingRecords)
     return supervisor
   }
 
   /**
-   * Replaces `before` with a supervisor for another cluster of the same list, over the same peer links. Pending
+   * Replaces `previous` with a supervisor for another cluster of the same list, over the same peer links. Pending
    * commands are taken over, and new ones start a new session.
    */
   static follow<R, M extends HostedReplica<R>>(
-    before: NodeSupervisor<R, M>,
+    previous: NodeSupervisor<R, M>,
     options: SupervisorOptions,
     setup: ReplicaSetup<R, M>,
-    changed: () => void,
+    onChange: () => void,
   ): NodeSupervisor<R, M> {
-    before.leave(false)
-    const { person, held } = before.#identity
+    previous.leave(false)
+    const { person, held: heldLocks } = previous.#identity
     // Date the session no earlier than the previous cluster's time, or a cluster that has expired sessions could treat
     // it as expired. If the new cluster's log time is behind, commands wait until it has been advanced.
-    const time = Math.max(before.replica.time, sessionCreatedAt(before.proposals.session))
+    const time = Math.max(previous.replica.time, sessionCreatedAt(previous.proposals.session))
     // Use a new owner name too: two clusters may have the same log time, and the session names would then collide.
-    const session = sessionName(time, ownerFor(person.id, options.randomId(), rankOf(before.proposals.session) + 1))
-    const supervisor = new NodeSupervisor(options, { ...before.#identity, session }, setup, changed)
-    supervisor.proposals.inherit(before.proposals)
-    const remembered = Promise.all([options.registry.nodes(options.room), held.take(sessionLock(session), 0)])
-    remembered.catch(() => {}) // The rejection is handled where this promise is awaited.
-    void supervisor.#open(remembered)
+    const session = sessionName(time, ownerFor(person.id, options.randomId(), rankOf(previous.proposals.session) + 1))
+    const supervisor = new NodeSupervisor(options, { ...previous.#identity, session }, setup, onChange)
+    supervisor.proposals.inherit(previous.proposals)
+    const pendingRecords = Promise.all([options.registry.nodes(options.room), heldLocks.take(sessionLock(session), 0)])
+    pendingRecords.catch(() => {}) // The rejection is handled where this promise is awaited.
+    void supervisor.#open(pendingRecords)
     return supervisor
   }
 
@@ -197,7 +197,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     if (++this.#batchSize > 1) return
     const propose = (): void => {
       this.host.propose()
-      this.#changed()
+      this.#onChange()
     }
     void Promise.resolve().then(() => {
       const hasMore = this.#batchSize > 1
@@ -209,7 +209,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
 
   /** Makes this page's next commands follow those of sessions that are stored under an earlier link (C5). */
   rankAfter(earlier: readonly OutboxSession[]): Promise<void> {
-    return this.#sessions.rankAfter(earlier)
+    return this.#abandonedSessions.rankAfter(earlier)
   }
 
   suspended(): void {
@@ -224,37 +224,37 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     if (this.#isLeaveComplete) return
     this.#hasLeft = true
     this.#closedTabs.end()
-    this.#sessions.close()
+    this.#abandonedSessions.close()
     this.#registryWriter.flush()
     const nodes = this.host.hosted
     this.host.leave(isForGood)
-    this.#store.flush()
+    this.#outboxWriter.flush()
     this.#options.locks?.answerFor([])
-    if (isForGood) this.#held.releaseAll()
-    else for (const { id } of nodes) this.#held.release(nodeLock(id))
+    if (isForGood) this.#heldLocks.releaseAll()
+    else for (const { id } of nodes) this.#heldLocks.release(nodeLock(id))
     this.#isLeaveComplete = true
   }
 
-  async #open(remembered: PendingRecords): Promise<void> {
+  async #open(pendingRecords: PendingRecords): Promise<void> {
     try {
-      await this.#openStored(remembered)
+      await this.#openStored(pendingRecords)
     } catch (error) {
       this.#setPhase({ at: 'stopped', why: storageFailure(error) })
     }
     if (this.#hasLeft) return
     this.#tick(0)
-    this.host.idle.ticks.every(TICK_MS, (late) => this.#tick(late))
+    this.host.idle.ticks.every(TICK_MS, (lateMs) => this.#tick(lateMs))
   }
 
-  async #openStored(remembered: PendingRecords): Promise<void> {
+  async #openStored(pendingRecords: PendingRecords): Promise<void> {
     if (this.#options.locks !== null) {
-      const [stored] = await remembered
-      const { nodes } = splitRecords(stored)
+      const [records] = await pendingRecords
+      const { nodes } = splitRecords(records)
       // Open the nodes and take over sessions in parallel, but apply no stored log until it is known which results are
       // awaited here.
       const { machine } = this.host.options
       const [{ first, more }] = await Promise.all([this.#orphans.openAtStart(machine, nodes), this.#takeOverSessions()])
-      if (first.nodes.length > 0 && this.#sessions.foundLocked) await this.#takeOverSessions(LATE_RELEASE_MS)
+      if (first.nodes.length > 0 && this.#abandonedSessions.foundLocked) await this.#takeOverSessions(LATE_RELEASE_MS)
       this.#hadStored = first.nodes.length > 0
       this.#hostOrphans(first)
       if (more !== null) void this.#adopt(more)
@@ -271,13 +271,13 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     const { cluster } = this.host
     if (this.#isAdopting || this.#phase.at !== 'looking' || this.host.main !== null) return
     // The request can leave before any peer has named the cluster.
-    const fetched = this.host.logFetcher.fetch()
+    const pendingLog = this.host.logFetcher.fetch()
     if (cluster === null) return
     this.#setPhase({ at: 'here' })
     try {
-      const log = await fetched
+      const log = await pendingLog
       if (this.#hasLeft) return
-      const created = await createJoiningNode(this.#options, this.#held, this.host.options.machine, cluster, log)
+      const created = await createJoiningNode(this.#options, this.#heldLocks, this.host.options.machine, cluster, log)
       if (created.ok) this.#hostNode(created.value)
       else this.#setPhase({ at: 'stopped', why: { why: 'storage', error: created.error } })
     } catch (error) {
@@ -285,44 +285,44 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     }
   }
 
-  #hostOrphans({ nodes: alive, failure }: OpenedOrphans): void {
-    for (const one of alive) this.#hostNode(one)
+  #hostOrphans({ nodes, failure }: OpenedOrphans): void {
+    for (const opened of nodes) this.#hostNode(opened)
     if (failure !== null && this.host.main === null) this.#setPhase({ at: 'stopped', why: failure })
   }
 
-  #hostNode(alive: OpenedNode): void {
+  #hostNode(opened: OpenedNode): void {
     const { room, remembered } = this.#options
     if (this.#hasLeft) {
-      this.#held.release(nodeLock(alive.saved.node))
-      return alive.journal.close()
+      this.#heldLocks.release(nodeLock(opened.saved.node))
+      return opened.journal.close()
     }
-    this.host.add(alive.saved, alive.journal)
-    if (this.host.main?.id === alive.saved.node) remembered.set(room, alive.saved.node)
-    this.#updateAnswers()
+    this.host.add(opened.saved, opened.journal)
+    if (this.host.main?.id === opened.saved.node) remembered.set(room, opened.saved.node)
+    this.#publishHostedNodes()
   }
 
-  readonly #updateAnswers = (): void => this.#options.locks?.answerFor(this.host.hosted.map(({ id }) => id))
+  readonly #publishHostedNodes = (): void => this.#options.locks?.answerFor(this.host.hosted.map(({ id }) => id))
 
-  #handleStopped(node: NodeId, stopped: WhyStopped): void {
+  #handleStopped(node: NodeId, reason: WhyStopped): void {
     if (this.#hasLeft) return
-    this.#held.release(nodeLock(node))
-    this.#updateAnswers()
-    if (stopped.why === 'left') return
+    this.#heldLocks.release(nodeLock(node))
+    this.#publishHostedNodes()
+    if (reason.why === 'left') return
     // A node that was started elsewhere must never run again under this id. After a broken invariant it may, because
     // that step was never saved.
-    if (stopped.why === 'copied') {
+    if (reason.why === 'copied') {
       this.#registryWriter.write({ node, lastTerm: 0, lastIndex: 0, retired: true, isCopied: true })
     }
-    if (this.host.main === null) this.#setPhase({ at: 'stopped', why: stopped })
-    else this.#changed()
+    if (this.host.main === null) this.#setPhase({ at: 'stopped', why: reason })
+    else this.#onChange()
   }
 
-  #tick(late: Millis): void {
+  #tick(lateMs: Millis): void {
     const { clock } = this.#options
     if (this.#hasLeft) return
     const now = clock.now()
     // A tick this late means that the tab was frozen or throttled, or the computer was suspended.
-    if (late > SLEPT_MS - TICK_MS) this.host.suspended()
+    if (lateMs > SUSPENDED_AFTER_MS - TICK_MS) this.host.suspended()
     this.host.tick()
     const { main } = this.host
     if (this.#options.locks === null || (main === null && this.#phase.at !== 'looking')) return
@@ -332,13 +332,13 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     this.#closedTabs.watch(localTabs, now)
     const { leftAt } = this.#closedTabs
     // A tab that has just closed may be reloading, so wait before taking over its node and its commands.
-    const sinceOneLeft = now - leftAt
-    if (this.#adoptionTimer.isDue(now, this.status, adoptionDelay(this.host, now - this.#openedAt), sinceOneLeft)) {
+    const sinceTabClosed = now - leftAt
+    if (this.#adoptionTimer.isDue(now, this.status, adoptionDelay(this.host, now - this.#openedAt), sinceTabClosed)) {
       void this.#adopt()
     }
     if (main === null) return
-    if (this.#sessions.isDue(now, leftAt) && sinceOneLeft >= RELOAD_MS) {
-      this.#store.retryDeletions()
+    if (this.#abandonedSessions.isDue(now, leftAt) && sinceTabClosed >= RELOAD_MS) {
+      this.#outboxWriter.retryDeletions()
       void this.#takeOverSessions()
     }
     this.#registryWriter.tick(now)
@@ -348,11 +348,11 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
   async #adopt(open = () => this.#orphans.openNeeded(neededBy(this.host, this.#adoptionTimer))): Promise<void> {
     if (this.#isAdopting) return
     this.#isAdopting = true
-    const hadNone = this.host.main === null
+    const hadNoNode = this.host.main === null
     try {
       const opened = await open()
-      if (opened.nodes.length > 0 && this.#sessions.foundLocked) await this.#takeOverSessions()
-      this.#hadStored ||= hadNone && opened.nodes.length > 0
+      if (opened.nodes.length > 0 && this.#abandonedSessions.foundLocked) await this.#takeOverSessions()
+      this.#hadStored ||= hadNoNode && opened.nodes.length > 0
       this.#hostOrphans(opened)
       if (this.#phase.at === 'looking' && this.host.main !== null) this.#setPhase({ at: 'here' })
     } catch {
@@ -364,12 +364,12 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
 
   /** Also called after getting a node: a crashed page releases its locks late, those of its sessions with its node's. */
   async #takeOverSessions(timeout: Millis = 0): Promise<void> {
-    await this.#sessions.takeOver(timeout)
+    await this.#abandonedSessions.takeOver(timeout)
     this.host.propose()
   }
 
   #setPhase(phase: Phase): void {
     this.#phase = phase
-    this.#changed()
+    this.#onChange()
   }
 }

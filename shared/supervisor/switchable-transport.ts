@@ -8,7 +8,7 @@ export class SwitchableTransport implements Transport {
   readonly #transport: Transport
   #listener: TransportListener | null = null
   /** The last HELLO of each connected tab. */
-  readonly #up = new Map<TabId, Uint8Array>()
+  readonly #hellos = new Map<TabId, Uint8Array>()
   #signaling: 'up' | 'down' = 'down'
   /**
    * The tab that refused this page because its build is too old. The refusal holds in every cluster, and the link is
@@ -30,7 +30,7 @@ export class SwitchableTransport implements Transport {
       if (this.#listener !== listener) return
       listener.signaling(this.#signaling)
       if (this.#refusedBy !== null) listener.refused(this.#refusedBy, 'protocol')
-      for (const [tab, hello] of this.#up) listener.up(tab, hello)
+      for (const [tab, hello] of this.#hellos) listener.up(tab, hello)
     })
   }
 
@@ -51,7 +51,7 @@ export class SwitchableTransport implements Transport {
   }
 
   refuse(tab: TabId, reason: string): void {
-    this.#up.delete(tab)
+    this.#hellos.delete(tab)
     this.#transport.refuse(tab, reason)
   }
 
@@ -94,20 +94,20 @@ export class SwitchableTransport implements Transport {
   #forwardingListener(): TransportListener {
     return {
       up: (tab, hello) => {
-        this.#up.set(tab, hello)
+        this.#hellos.set(tab, hello)
         this.#listener?.up(tab, hello)
       },
       hello: (tab, hello) => {
-        this.#up.set(tab, hello)
+        this.#hellos.set(tab, hello)
         this.#listener?.hello(tab, hello)
       },
       down: (tab) => {
-        this.#up.delete(tab)
+        this.#hellos.delete(tab)
         this.#listener?.down(tab)
       },
       message: (tab, message) => this.#listener?.message(tab, message),
       refused: (tab, reason) => {
-        this.#up.delete(tab)
+        this.#hellos.delete(tab)
         if (reason === 'protocol') this.#refusedBy = tab
         this.#listener?.refused(tab, reason)
       },

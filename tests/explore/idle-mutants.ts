@@ -3,7 +3,7 @@ import { inFile } from '../mutants/mutant.ts'
 import type { ModelMutant } from './mutants.ts'
 
 const NEVER_WAKES = {
-  patches: [inFile('election')('if (node.rests) return leaveIdle(turn)', 'if (node.rests) return')],
+  patches: [inFile('election')('if (node.rests) return leaveIdle(ctx)', 'if (node.rests) return')],
   invariants: 'harm',
 } as const
 

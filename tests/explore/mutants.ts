@@ -23,11 +23,11 @@ export interface ModelMutant {
 
 const raft = (file: Parameters<typeof inFile>[0], find: string, replace: string): Patch => inFile(file)(find, replace)
 
-const ACK_OF_OWN_STEP = raft('persistence', 'return inFlight?.number ?? null', 'return null')
+const ACK_OF_OWN_STEP = raft('persistence', 'return saveInFlight?.number ?? null', 'return null')
 const OWN_VOTE_AT_ONCE = raft(
   'election',
-  'const ownVote = saves.durable.term === currentTerm && saves.durable.votedFor === id',
-  'const ownVote = saves.durable.term >= 0',
+  'saves.durable.term === currentTerm && saves.durable.votedFor === id\n  return isQuorum',
+  'saves.durable.term >= 0\n  return isQuorum',
 )
 const COUNTS_UNSAVED = raft(
   'replication',
@@ -54,7 +54,7 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
     rule: 'RequestVote waits for term and own vote',
     model: 'a vote request repeated while its save is in flight',
     patches: [
-      raft('election', 'sendWhenDurable(turn, { ...request(', 'send(turn, { ...request('),
+      raft('election', 'sendWhenDurable(ctx, { ...voteRequest(', 'send(ctx, { ...voteRequest('),
       NO_DURABILITY_ASSERT,
     ],
     invariants: 'harm',
@@ -83,8 +83,8 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
     patches: [
       raft(
         'election',
-        "role.name === 'candidate' && !answer.preVote && answer.asked",
-        "role.name === 'candidate' && answer.asked",
+        "role.name === 'candidate' && !reply.preVote && reply.asked",
+        "role.name === 'candidate' && reply.asked",
       ),
     ],
     invariants: 'harm',
@@ -97,8 +97,8 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
     patches: [
       raft(
         'step',
-        "campaignNow(turn, 'transfer')",
-        "campaignNow(turn, 'transfer')\n  const { role } = turn.node\n  if (role.name === 'candidate') turn.node.role = { ...role, granted: new Set(['n1']) }",
+        "campaignNow(ctx, 'transfer')",
+        "campaignNow(ctx, 'transfer')\n  const { role } = ctx.node\n  if (role.name === 'candidate') ctx.node.role = { ...role, granted: new Set(['n1']) }",
       ),
     ],
     invariants: 'harm',
@@ -138,7 +138,7 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
   {
     rule: 'only an entry of its own term is committed by counting',
     model: 'Figure 8 with saves in flight',
-    patches: [raft('replication', 'log.termAt(reached) === currentTerm) node', 'currentTerm > 0) node')],
+    patches: [raft('replication', 'log.termAt(quorumMatch) === currentTerm) node', 'currentTerm > 0) node')],
     invariants: 'harm',
     invariant: /Leader Completeness/,
     moves: 14,
@@ -149,8 +149,8 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
     patches: [
       raft(
         'node',
-        'return isChangeInFlight(node) && previous !== undefined &&',
-        'return isChangeInFlight(node) && previous === undefined &&',
+        'isChangeInFlight(node) && previousConfiguration !== undefined &&',
+        'isChangeInFlight(node) && previousConfiguration === undefined &&',
       ),
     ],
     invariants: 'harm',
@@ -163,8 +163,8 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
     patches: [
       raft(
         'election',
-        'return isQuorum(configurationOf(node), (voter) => (voter === id ? ownVote : role.granted.has(voter)))',
-        'return role.granted.size + (ownVote ? 1 : 0) > configurationOf(node).voters.length / 2',
+        'return isQuorum(configurationOf(node), (voter) => (voter === id ? isOwnVoteDurable : role.granted.has(voter)))',
+        'return role.granted.size + (isOwnVoteDurable ? 1 : 0) > configurationOf(node).voters.length / 2',
       ),
     ],
     invariants: 'harm',
@@ -193,8 +193,8 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
     patches: [
       raft(
         'farewell',
-        'const next = without(inForce, node.id)',
-        'const rest = without(inForce, node.id)\n  const next = rest.voters.length > 0 ? rest : { voters: rest.learners, learners: [] }',
+        'const newConfiguration = without(oldConfiguration, node.id)',
+        'const rest = without(oldConfiguration, node.id)\n  const newConfiguration = rest.voters.length > 0 ? rest : { voters: rest.learners, learners: [] }',
       ),
     ],
     invariants: 'harm',
@@ -207,7 +207,7 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
     patches: [
       raft(
         'membership',
-        '(!isChangeInFlight(node) || (removed.length === 1 && isVoter(next, node.id) && isInEveryMajority(node)))',
+        '(!isChangeInFlight(node) || (removedVoters.length === 1 && isVoter(newConfiguration, node.id) && isInEveryMajority(node)))',
         'isInEveryMajority',
       ),
     ],
@@ -218,7 +218,13 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
   {
     rule: 'only who is in every majority removes a voter while a change is in flight',
     model: '3 -> 2 -> 1',
-    patches: [raft('membership', 'isVoter(next, node.id) && isInEveryMajority(node)', 'isVoter(next, node.id)')],
+    patches: [
+      raft(
+        'membership',
+        'isVoter(newConfiguration, node.id) && isInEveryMajority(node)',
+        'isVoter(newConfiguration, node.id)',
+      ),
+    ],
     invariants: 'harm',
     invariant: /Leader Completeness/,
     moves: 8,
@@ -243,7 +249,11 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
     rule: 'no removal goes with a farewell while a change is in flight',
     model: 'three voters, the leader leaves while its change is in flight',
     patches: [
-      raft('farewell', '    (!isChangeInFlight(node) || isStoredPair(node)) &&\n    next.voters', '    next.voters'),
+      raft(
+        'farewell',
+        '(!isChangeInFlight(node) || hasDurableTwoVoterConfiguration(node)) &&\n    newConfiguration.voters',
+        '    newConfiguration.voters',
+      ),
     ],
     invariants: 'harm',
     invariant: /second to lead term 2/,
@@ -263,8 +273,8 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
     patches: [
       raft(
         'farewell',
-        'return isQuorum(next, getsRemoval) && !isQuorum(inForce, getsRemoval) ? removing : said',
-        'return isQuorum(next, getsRemoval) || !isQuorum(inForce, getsRemoval) ? removing : said',
+        'return isQuorum(newConfiguration, getsRemoval) && !isQuorum(oldConfiguration, getsRemoval) ? messagesWithRemoval : messages',
+        'return isQuorum(newConfiguration, getsRemoval) || !isQuorum(oldConfiguration, getsRemoval) ? messagesWithRemoval : messages',
       ),
     ],
     invariants: 'harm',

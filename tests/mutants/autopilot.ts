@@ -233,12 +233,12 @@ export const STRANGERS: readonly Mutant[] = [
     'a node of another cluster is let in',
     'NuRaft f51ca25, 83a847b',
     host('if (refusal !== null) return transport.refuse(tab, refusal)\n', '', '#handleHello'),
-    frames("if (read.value.cluster !== cluster) return this.#refuse('another cluster')\n", '', 'open'),
+    frames("if (decoded.value.cluster !== cluster) return this.#refuse('another cluster')", '', 'open'),
   ),
   mutant(
     'frames of another cluster are read',
     'NuRaft f51ca25, 83a847b',
-    frames("if (read.value.cluster !== cluster) return this.#refuse('another cluster')\n", '', 'open'),
+    frames("if (decoded.value.cluster !== cluster) return this.#refuse('another cluster')", '', 'open'),
   ),
   mutant(
     'messages are taken from a tab that does not host their sender',

@@ -12,27 +12,31 @@ export const CHECK_QUORUM: readonly Mutant[] = [
   mutant(
     'in a cluster of two, a leader without answers steps down',
     'ours',
-    checkQuorum('stays ? moment.now', 'stays && moment.now < 0 ? moment.now', 'stepDownIfUnanswered'),
+    checkQuorum(
+      'isIrreplaceable ? moment.now',
+      'isIrreplaceable && moment.now < 0 ? moment.now',
+      'stepDownIfUnanswered',
+    ),
   ),
   mutant(
     'a leader counts on the newest configuration alone, though an older one may be in force',
     'ours',
     inFile('membership')(
-      'configurations.slice(Math.max(settled, 0)).every',
-      'configurations.slice(Math.min(settled, -1)).every',
+      'configurations.slice(Math.max(lastCommittedPosition, 0)).every',
+      'configurations.slice(Math.min(lastCommittedPosition, -1)).every',
     ),
   ),
   mutant(
     'a leader that gets no replies does not step down',
     'ours',
-    step('stepDownIfUnanswered(turn)\n  if (hasWon', 'if (hasWon', 'step'),
+    step('stepDownIfUnanswered(ctx)\n  if (hasWon', 'if (hasWon', 'step'),
     step(IMPORTED, ''),
   ),
   mutant(
     'learners keep a leader in office',
     'ours',
-    checkQuorum(ANSWERED, 'Math.max(...[...role.progress.keys()].map((voter) => {', 'answeredUntil'),
-    checkQuorum('known.since)\n  })', 'known.since)\n  }))'),
+    checkQuorum(ANSWERED, 'Math.max(...[...role.progress.keys()].map((voter) => {', 'quorumContactAt'),
+    checkQuorum('progress.since)\n  })', 'progress.since)\n  }))'),
   ),
   mutant(
     'one answer keeps a leader in office',
@@ -40,19 +44,19 @@ export const CHECK_QUORUM: readonly Mutant[] = [
     checkQuorum(
       ANSWERED,
       'Math.max(...configurationOf(node).voters.filter(({ node: voter }) => voter !== node.id).map(({ node: voter }) => {',
-      'answeredUntil',
+      'quorumContactAt',
     ),
-    checkQuorum('known.since)\n  })', 'known.since)\n  }))'),
+    checkQuorum('progress.since)\n  })', 'progress.since)\n  }))'),
   ),
   mutant(
     'a member that was just added counts as silent',
     'etcd a3afec7 / cb7538b',
-    checkQuorum('Math.max(known.ackedSentAt, known.since)', 'known.ackedSentAt', 'answeredUntil'),
+    checkQuorum('Math.max(progress.ackedSentAt, progress.since)', 'progress.ackedSentAt', 'quorumContactAt'),
   ),
   mutant(
     'a leader counts itself as silent',
     'etcd a3afec7 / cb7538b',
-    checkQuorum('known === undefined ? now :', 'known === undefined ? -Infinity :', 'answeredUntil'),
+    checkQuorum('progress === undefined ? now :', 'progress === undefined ? -Infinity :', 'quorumContactAt'),
   ),
   mutant(
     'a leader that slept believes in silence at once',
@@ -67,6 +71,10 @@ export const CHECK_QUORUM: readonly Mutant[] = [
   mutant(
     'silence counts though nothing was asked',
     'ours',
-    checkQuorum('return answered >= sentAt ? now : answered', 'return answered', 'answeredUntil'),
+    checkQuorum(
+      'return quorumAckedSentAt >= lastHeartbeatAt ? now : quorumAckedSentAt',
+      'return quorumAckedSentAt',
+      'quorumContactAt',
+    ),
   ),
 ]

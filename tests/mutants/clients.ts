@@ -16,8 +16,8 @@ const GAP_APPLIED = sessions(
   'classify',
 )
 const REPEAT_APPLIED = sessions('if (seq === last + 1)', 'if (seq >= last && seq > 0)', 'classify')
-const GAP_PASSES = gate('if (seq > last + 1) return', 'if (seq < 0) return', '#check')
-const REPEAT_PASSES = gate('seq <= last || ', '', '#check')
+const GAP_PASSES = gate('if (seq > lastSeq + 1) return', 'if (seq < 0) return', '#check')
+const REPEAT_PASSES = gate('seq <= lastSeq ||', '', '#check')
 
 const REPLICAS: readonly Mutant[] = [
   mutant('a sequence number may be skipped', 'thesis 6.3', GAP_APPLIED),
@@ -28,15 +28,15 @@ const REPLICAS: readonly Mutant[] = [
     'a repeat gets the result of another command',
     'thesis 6.3',
     sessions(
-      'known.results[seq - known.settled - 1]',
-      'known.results[Math.max(seq - known.settled - 2, 0)]',
+      'state.results[seq - state.settled - 1]',
+      'state.results[Math.max(seq - state.settled - 2, 0)]',
       'classify',
     ),
   ),
   mutant(
     'a result is forgotten one command too early',
     'thesis 6.3',
-    sessions('seq <= known.settled) return', 'seq <= known.settled + 1) return', 'classify'),
+    sessions('seq <= state.settled) return', 'seq <= state.settled + 1) return', 'classify'),
   ),
   mutant(
     'a command acknowledges its own result',
@@ -89,7 +89,7 @@ const REPLICAS: readonly Mutant[] = [
       '#applyNext',
     ),
   ),
-  mutant('a level may fall', 'ours', replica('joinLevels(this.#level, logged)', 'logged', '#raiseLevel')),
+  mutant('a level may fall', 'ours', replica('joinLevels(this.#level, loggedLevel)', 'loggedLevel', '#raiseLevel')),
   mutant(
     'a replica that stopped still applies entries',
     'ours',
@@ -123,9 +123,9 @@ const GATES: readonly Mutant[] = [
     'the leader checks only applied commands for duplicates',
     'ours',
     gate(
-      'Math.max(this.#appended.get(session) ?? 0, this.#replica.lastSeq(session))',
+      'Math.max(this.#appendedSeqs.get(session) ?? 0, this.#replica.lastSeq(session))',
       'this.#replica.lastSeq(session)',
-      '#last',
+      '#lastSeq',
     ),
   ),
   mutant(
@@ -137,7 +137,7 @@ const GATES: readonly Mutant[] = [
     'the leader reads nothing of its log',
     'ours',
     gate(
-      'for (let index = Math.max(this.#scanned, node.log.base.index) + 1; index <= node.log.lastIndex; index++) {',
+      'for (let index = Math.max(this.#scannedIndex, node.log.base.index) + 1; index <= node.log.lastIndex; index++) {',
       'for (let index = node.log.lastIndex + 1; index <= node.log.lastIndex; index++) {',
       '#scan',
     ),
@@ -145,12 +145,12 @@ const GATES: readonly Mutant[] = [
   mutant(
     'the leader of a room builds on commands that never entered its log',
     'ours',
-    gate('turn: log }', 'turn: this.#states.turn ?? log }', '#scan'),
+    gate('turn: logState }', 'turn: this.#states.turn ?? logState }', '#scan'),
   ),
   mutant(
     'the leader of a room builds only on what is applied',
     'ours',
-    gate('log = leaderExecution?.follow(log, body.command.bytes)', 'void body', '#scan'),
+    gate('logState = leaderExecution?.follow(logState, body.command.bytes)', 'void body', '#scan'),
   ),
   mutant(
     'of commands in one turn each is judged alone',
@@ -165,26 +165,26 @@ const GATES: readonly Mutant[] = [
   mutant(
     'a client that sent a gap is told so once for each command after it',
     'ours',
-    gate("if (refusal.reason !== 'gap' || !gaps.has(session))", '', 'admitCommands'),
+    gate("if (refusal.reason !== 'gap' || !gapSessions.has(session))", '', 'admitCommands'),
   ),
   mutant(
     'a gap names the wrong place',
     'ours',
-    gate("reason: 'gap', expected: last + 1 }", "reason: 'gap', expected: seq }", '#check'),
+    gate("reason: 'gap', expected: lastSeq + 1 }", "reason: 'gap', expected: seq }", '#check'),
   ),
   mutant(
     'commands are sent on and on',
     'ours',
     core(
-      '  for (const { header } of commands.slice(accept(turn, commands))) {\n    const',
-      "  const leader = leaderOf(node)\n  if (leader !== null && leader !== node.id) return send(turn, { type: 'Propose', to: leader, term: node.currentTerm, commands })\n  for (const { header } of commands.slice(accept(turn, commands))) {\n    const",
+      'for (const { header } of commands.slice(appendCommands(ctx, commands))) {\n    const',
+      "  const leader = leaderOf(node)\n  if (leader !== null && leader !== node.id) return send(ctx, { type: 'Propose', to: leader, term: node.currentTerm, commands })\n  for (const { header } of commands.slice(appendCommands(ctx, commands))) {\n    const",
       'handlePropose',
     ),
   ),
   mutant(
     'any number of entries may be uncommitted',
     'ours',
-    core('commands.slice(0, end)', 'commands.slice(0, Math.max(end, Infinity))', 'accept'),
+    core('commands.slice(0, acceptedCount)', 'commands.slice(0, Math.max(acceptedCount, Infinity))', 'appendCommands'),
   ),
   mutant(
     'committed entries count as uncommitted',
@@ -195,7 +195,7 @@ const GATES: readonly Mutant[] = [
     'without a known leader, a client gets no answer',
     'ours',
     core(
-      'turn.refused.push({ session: header.session, seq: header.seq, reason: refusalReason(node), expected: 0 })',
+      'ctx.refused.push({ session: header.session, seq: header.seq, reason: refusalReason(node), expected: 0 })',
       'void [header, refusalReason(node)]',
       'propose',
     ),
@@ -204,7 +204,7 @@ const GATES: readonly Mutant[] = [
     'a node that is not the leader does not say so',
     'ours',
     core(
-      "    send(turn, { type: 'ProposeRefused', to: from, term, session, seq, reason: refusalReason(node), expected: 0, from: id, })\n",
+      "send(ctx, { type: 'ProposeRefused', to: from, term, session, seq, reason: refusalReason(node), expected: 0, from: id, })",
       '    void [from, term, session, seq, refusalReason(node), id]\n',
       'handlePropose',
     ),

@@ -4,30 +4,31 @@ import type { Mutant } from './mutant.ts'
 
 const replication = inFile('replication')
 
-const ANNOUNCE = 'if (shouldAnnounce && committable > known.commitSent) sendAppend(turn, member, [], isQuiet(known))'
-const AHEAD = 'return matchIndex < overtaken ? 0 : nextIndex - 1'
-const ANSWERS = 'if (!append.quiet) acknowledge(turn, append, matchIndex)'
-const QUIET = "return state === 'stream' && departing === null"
+const ANNOUNCE =
+  'if (shouldSendCommit && committableIndex > progress.commitSent) sendAppend(ctx, member, [], maySkipReply(progress))'
+const AHEAD = 'return matchIndex < overtakenIndex ? 0 : nextIndex - 1'
+const ANSWERS = 'if (!request.quiet) acknowledge(ctx, request, matchIndex)'
+const QUIET = "return state === 'stream' && departure === null"
 
 export const COMMIT_INDEX: readonly Mutant[] = [
   mutant(
     'a commit index is sent with the next heartbeat only',
     'ours',
-    replication(ANNOUNCE, 'void [shouldAnnounce, known, committable, isQuiet]', 'replicate'),
+    replication(ANNOUNCE, 'void [shouldSendCommit, progress, committableIndex, maySkipReply]', 'replicate'),
   ),
   mutant(
     'a commit index is sent before an entry can carry it',
     'ours',
     replication(
-      'const shouldAnnounce = node.commitIndex === turn.before.commitIndex ||',
-      'const shouldAnnounce = true ||',
+      'const shouldSendCommit = node.commitIndex === ctx.before.commitIndex ||',
+      'const shouldSendCommit = true ||',
       'replicate',
     ),
   ),
   mutant(
     'a commit index waits for the ack of the entries it commits',
     'ours',
-    replication(AHEAD, 'void nextIndex\n  return matchIndex < overtaken ? 0 : matchIndex', 'maxCommitToSend'),
+    replication(AHEAD, 'void nextIndex\n  return matchIndex < overtakenIndex ? 0 : matchIndex', 'maxCommitToSend'),
   ),
   mutant(
     'a member that is still being probed is sent a commit index beyond its match index',
@@ -38,49 +39,56 @@ export const COMMIT_INDEX: readonly Mutant[] = [
     'a member that refused a commit index which overtook entries gets it with a heartbeat only',
     'ours',
     replication(
-      'commitSent: Math.min(known.commitSent, commitIndex)',
-      'commitSent: Math.max(known.commitSent, 0 * commitIndex)',
-      'mismatched',
+      'commitSent: Math.min(peer.commitSent, peerCommit)',
+      'commitSent: Math.max(peer.commitSent, 0 * peerCommit)',
+      'progressAfterRejection',
     ),
   ),
   mutant(
     'a member that refused a commit index which overtook entries gets it again and again',
     'ours',
-    replication('overtaken: known.nextIndex - 1', 'overtaken: known.matchIndex', 'mismatched'),
+    replication('overtaken: peer.nextIndex - 1', 'overtaken: peer.matchIndex', 'progressAfterRejection'),
   ),
   mutant(
     'after a refusal, the leader assumes that the member knows the commit index',
     'ours',
     replication(
-      'commitSent: Math.min(known.commitSent, commitIndex)',
-      'commitSent: Math.min(known.commitSent, known.matchIndex + 0 * commitIndex)',
-      'mismatched',
+      'commitSent: Math.min(peer.commitSent, peerCommit)',
+      'commitSent: Math.min(peer.commitSent, peer.matchIndex + 0 * peerCommit)',
+      'progressAfterRejection',
     ),
   ),
   mutant(
     'a message that waits for a slow disk counts as lost',
     'ours',
-    inFile('flowControl')('underWay.find(({ last }) => last > index)', 'underWay.find(({ last }) => last > 0 * index)'),
+    inFile('flowControl')(
+      'inFlight.find(({ last: lastIndex }) => lastIndex > index)',
+      'inFlight.find(({ last: lastIndex }) => lastIndex > 0 * index)',
+    ),
   ),
   mutant(
     'a member answers a commit index although it agrees with it',
     'ours',
-    replication(ANSWERS, 'acknowledge(turn, append, matchIndex)', 'handleAppendEntries'),
+    replication(ANSWERS, 'acknowledge(ctx, request, matchIndex)', 'handleAppendEntries'),
   ),
   mutant(
     'only messages with entries are answered',
     'ours',
-    replication(ANSWERS, 'if (append.entries.length > 0) acknowledge(turn, append, matchIndex)', 'handleAppendEntries'),
+    replication(
+      ANSWERS,
+      'if (request.entries.length > 0) acknowledge(ctx, request, matchIndex)',
+      'handleAppendEntries',
+    ),
   ),
   mutant(
     'a probe need not be answered',
     'ours',
-    replication(QUIET, 'void state\n  return departing === null', 'isQuiet'),
+    replication(QUIET, 'void state\n  return departure === null', 'maySkipReply'),
   ),
   mutant(
     'a node that is about to be removed does not answer a commit index',
     'ours',
-    replication(QUIET, "void departing\n  return state === 'stream'", 'isQuiet'),
+    replication(QUIET, "void departure\n  return state === 'stream'", 'maySkipReply'),
   ),
   mutant(
     'follower commit: the leader reports entries that it has not saved',
@@ -95,14 +103,14 @@ export const COMMIT_INDEX: readonly Mutant[] = [
   mutant(
     'follower commit: an entry of an older term is counted (5.4.2)',
     'ours',
-    replication(' && node.log.termAt(stored) === node.currentTerm', '', 'commitAsFollower'),
+    replication('&& node.log.termAt(newCommit) === node.currentTerm', '', 'commitAsFollower'),
   ),
   mutant(
     'follower commit: two nodes count as a majority of any number of voters',
     'ours',
     replication(
-      'isQuorum(inForce, (voter) => voter === node.id || voter === member)',
-      'isQuorum(inForce, () => true)',
+      'isQuorum(configuration, (voter) => voter === node.id || voter === member)',
+      'isQuorum(configuration, () => true)',
       'committableBy',
     ),
   ),
@@ -119,7 +127,7 @@ export const COMMIT_INDEX: readonly Mutant[] = [
   mutant(
     'follower commit: a member of an older build is not sent the commit index',
     'ours',
-    replication('counts !== true ||', '(counts !== true && false) ||', 'committableBy'),
+    replication('canSelfCommit !== true ||', '(canSelfCommit !== true && false) ||', 'committableBy'),
   ),
   mutant(
     "follower commit: the previous leader's durable index is kept",
@@ -134,6 +142,6 @@ export const COMMIT_INDEX: readonly Mutant[] = [
   mutant(
     'follower commit: a read does not wait for what a follower may have committed',
     'ours',
-    inFile('reads')('if (node.commitIndex < round.awaitedIndex) return', '', 'endRound'),
+    inFile('reads')('if (node.commitIndex < round.awaitedIndex) return', '', 'endRoundIfConfirmed'),
   ),
 ]

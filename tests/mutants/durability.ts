@@ -18,41 +18,41 @@ const SAVES: readonly Mutant[] = [
     'the vote is never saved',
     'liferaft index.js',
     saves(
-      'return { number, term, votedFor, commitIndex, from,',
-      'return { number, term, votedFor: null, commitIndex, from,',
+      'return { number: saveNumber, term, votedFor, commitIndex, from: fromIndex,',
+      'return { number: saveNumber, term, votedFor: null, commitIndex, from: fromIndex,',
       'issueSave',
     ),
   ),
   mutant(
     'a vote is answered before it is saved',
     'jraft 9f6f5dc2 (#1243, result of persist ignored)',
-    election('else sendWhenDurable(turn, answer)', 'else send(turn, answer)', 'reply'),
+    election('else sendWhenDurable(ctx, reply)', 'else send(ctx, reply)', 'sendVoteReply'),
   ),
   mutant(
     "votes are asked for before the term and the node's own vote are saved",
     'jraft 5222f3ff (#1245)',
     election(
-      'sendWhenDurable(turn, { ...request(turn, to, node.currentTerm), preVote: false, reason, from: node.id })',
-      'send(turn, { ...request(turn, to, node.currentTerm), preVote: false, reason, from: node.id })',
+      'sendWhenDurable(ctx, { ...voteRequest(ctx, to, node.currentTerm), preVote: false, reason, from: node.id })',
+      'send(ctx, { ...voteRequest(ctx, to, node.currentTerm), preVote: false, reason, from: node.id })',
       'campaignNow',
     ),
   ),
   mutant(
     'entries are acknowledged before they are saved',
     'jraft 9f6f5dc2 (#1243, result of persist ignored)',
-    follow('if (result.success) sendWhenDurable(turn, message)', 'if (result.success) send(turn, message)', 'respond'),
+    follow('if (result.success) sendWhenDurable(ctx, reply)', 'if (result.success) send(ctx, reply)', 'respond'),
   ),
   mutant(
     'an ack waits only for a save that began in the same step',
     'ours',
-    saves('return inFlight?.number ?? null', 'return null', 'requiredSave'),
+    saves('return saveInFlight?.number ?? null', 'return null', 'requiredSave'),
   ),
   mutant(
     'an ack waits for the save in flight, not for the next one',
     'ours',
     saves(
-      'if (hasUnsavedChanges(turn)) return issued.number + 1\n  return inFlight?.number ?? null',
-      'return inFlight?.number ?? (hasUnsavedChanges(turn) ? issued.number + 1 : null)',
+      'if (hasUnsavedChanges(ctx)) return lastIssuedSave.number + 1\n  return saveInFlight?.number ?? null',
+      'return saveInFlight?.number ?? (hasUnsavedChanges(ctx) ? lastIssuedSave.number + 1 : null)',
       'requiredSave',
     ),
   ),
@@ -60,8 +60,8 @@ const SAVES: readonly Mutant[] = [
     "a candidate's own vote counts before it is durable",
     'ours',
     election(
-      'const ownVote = saves.durable.term === currentTerm && saves.durable.votedFor === id',
-      'const ownVote = saves.durable.term >= 0 && currentTerm > 0',
+      'const isOwnVoteDurable = saves.durable.term === currentTerm && saves.durable.votedFor === id',
+      'const isOwnVoteDurable = saves.durable.term >= 0 && currentTerm > 0',
       'hasWon',
     ),
   ),
@@ -69,8 +69,8 @@ const SAVES: readonly Mutant[] = [
     '... and no invariant of the leader notices',
     'ours',
     election(
-      'const ownVote = saves.durable.term === currentTerm && saves.durable.votedFor === id',
-      'const ownVote = saves.durable.term >= 0 && currentTerm > 0',
+      'const isOwnVoteDurable = saves.durable.term === currentTerm && saves.durable.votedFor === id',
+      'const isOwnVoteDurable = saves.durable.term >= 0 && currentTerm > 0',
       'hasWon',
     ),
     inFile('invariants')(
@@ -98,15 +98,19 @@ const SAVES: readonly Mutant[] = [
   mutant(
     'entries that were cut off count as durable when their save is done',
     'etcd 897e1cf',
-    replication('    forgetDurable(turn, keep)\n', '', 'merge'),
+    replication('forgetDurable(ctx, lastMatchingIndex)', '', 'mergeEntries'),
     replication("import { forgetDurable } from './persistence.ts'\n", ''),
   ),
   mutant(
     '... and a save that begins below what is durable does not lower it either',
     'etcd 897e1cf',
-    replication('    forgetDurable(turn, keep)\n', '', 'merge'),
+    replication('forgetDurable(ctx, lastMatchingIndex)', '', 'mergeEntries'),
     replication("import { forgetDurable } from './persistence.ts'\n", ''),
-    saves('durable: { ...durable, lastIndex: Math.min(durable.lastIndex, differs - 1) }', 'durable', 'issueSave'),
+    saves(
+      'durable: { ...durableState, lastIndex: Math.min(durableState.lastIndex, divergenceIndex - 1) }',
+      'durable: durableState',
+      'issueSave',
+    ),
     inFile('invariants')(
       "assert(after.saves.durable.lastIndex <= after.log.lastIndex, 'only what is in the log counts as durable')",
       '',
@@ -115,29 +119,33 @@ const SAVES: readonly Mutant[] = [
   mutant(
     'a new vote alone is not worth a save',
     '@ruvector/raft',
-    saves('node.votedFor !== issued.votedFor || ', '', 'hasUnsavedChanges'),
+    saves('node.votedFor !== lastIssuedSave.votedFor ||', '', 'hasUnsavedChanges'),
   ),
   mutant(
     'a new term alone is not worth a save',
     '@ruvector/raft',
-    saves('node.currentTerm !== issued.term || ', '', 'hasUnsavedChanges'),
+    saves('node.currentTerm !== lastIssuedSave.term ||', '', 'hasUnsavedChanges'),
   ),
   mutant(
     'new entries alone are not worth a save',
     'ours',
-    saves(' || node.log !== issued.log\n}', '\n}', 'hasUnsavedChanges'),
+    saves('|| node.log !== lastIssuedSave.log', '', 'hasUnsavedChanges'),
   ),
   mutant(
     'a save holds the added entries, not the replaced ones',
     'ours',
-    saves('log.divergence(issued.log)', 'Math.min(issued.log.lastIndex, log.lastIndex) + 1', 'issueSave'),
+    saves(
+      'log.divergence(lastIssuedSave.log)',
+      'Math.min(lastIssuedSave.log.lastIndex, log.lastIndex) + 1',
+      'issueSave',
+    ),
   ),
   mutant(
     'two saves are in flight',
     'ours',
     saves(
-      'if (inFlight !== null || !hasUnsavedChanges(turn)) return null',
-      'if (!hasUnsavedChanges(turn)) return null',
+      'if (saveInFlight !== null || !hasUnsavedChanges(ctx)) return null',
+      'if (!hasUnsavedChanges(ctx)) return null',
       'issueSave',
     ),
   ),
@@ -180,15 +188,15 @@ const STARTS: readonly Mutant[] = [
     'a restart knows the configurations that were committed only',
     'etcd e6ce296 (#12134), issues #7280, #11284',
     node(
-      'configurations: configurationsIn(durable.entries, snapshot)',
-      'configurations: configurationsIn(durable.entries.slice(0, durable.commitIndex))',
+      'configurations: configurationsIn(durableState.entries, snapshot)',
+      'configurations: configurationsIn(durableState.entries.slice(0, durableState.commitIndex))',
       'start',
     ),
   ),
   mutant(
     'a restart takes all it stored for committed',
     'ours',
-    node('commitIndex: durable.commitIndex,', 'commitIndex: durable.entries.length,', 'start'),
+    node('commitIndex: durableState.commitIndex,', 'commitIndex: durableState.entries.length,', 'start'),
   ),
   mutant(
     'a restart campaigns at once',
@@ -254,30 +262,34 @@ const RUNNERS: readonly Mutant[] = [
   mutant(
     'a hint is written beside a save',
     'ours',
-    runner('saves.inFlight === null && this.#hinting', 'this.#hinting', '#isHintDue'),
+    runner('saves.inFlight === null && this.#hintWrite', 'this.#hintWrite', '#isHintDue'),
   ),
   mutant(
     'a save does not wait for the hint before it',
     'ours',
     runner(
-      'if (this.#hinting === null) return this.#write(save)',
-      'if (this.#hinting !== undefined) return this.#write(save)',
+      'if (this.#hintWrite === null) return this.#write(save)',
+      'if (this.#hintWrite !== undefined) return this.#write(save)',
       '#save',
     ),
   ),
   mutant(
     'the number of a hint that failed is skipped',
     'ours',
-    runner('else if (error !== null) this.#record--', 'else this.#hinting = null', '#hint'),
+    runner('else if (error !== null) this.#lastRecord--', 'else this.#hintWrite = null', '#writeHint'),
   ),
-  mutant('no hint is ever written', 'ours', runner('if (output.save === null) this.#hintSoon()', '', '#handleOutput')),
+  mutant(
+    'no hint is ever written',
+    'ours',
+    runner('if (output.save === null) this.#scheduleHint()', '', '#handleOutput'),
+  ),
   mutant(
     'a hint that collided is ignored',
     'ours',
     runner(
       "if (error?.type === 'collision') this.stop({ why: 'storage', error })",
-      "if (error?.type === 'collision') this.#hinting = null",
-      '#hint',
+      "if (error?.type === 'collision') this.#hintWrite = null",
+      '#writeHint',
     ),
   ),
   mutant(

@@ -4,12 +4,12 @@ import type { Mutant } from './mutant.ts'
 import { TIMERS, CANDIDATES } from './timers.ts'
 
 const election = inFile('election')
-const turn = inFile('stepContext')
+const stepContext = inFile('stepContext')
 const quorum = inFile('quorum')
 
 const TERMS_COMPARED = 'if (candidate.lastLogTerm !== log.lastTerm) return candidate.lastLogTerm > log.lastTerm'
 const INDEXES_COMPARED = 'return candidate.lastLogIndex >= log.lastIndex'
-const VOTE_OF_ROUND = "role.name === 'candidate' && !answer.preVote && answer.asked === node.currentTerm"
+const VOTE_OF_ROUND = "role.name === 'candidate' && !reply.preVote && reply.asked === node.currentTerm"
 
 const VOTES: readonly Mutant[] = [
   mutant(
@@ -40,14 +40,14 @@ const VOTES: readonly Mutant[] = [
   mutant(
     'a newer term keeps the vote of the older one',
     'Figure 2',
-    turn('node.currentTerm = term\n    node.votedFor = null', 'node.currentTerm = term', 'becomeFollower'),
+    stepContext('node.currentTerm = term\n    node.votedFor = null', 'node.currentTerm = term', 'becomeFollower'),
   ),
   mutant(
     'a vote is forgotten within its term',
     'Figure 2',
-    turn(
-      '    node.votedFor = null\n  }\n  const isAnew',
-      '  }\n  node.votedFor = null\n  const isAnew',
+    stepContext(
+      'node.votedFor = null\n  }\n  const needsNewDeadline',
+      '  }\n  node.votedFor = null\n  const needsNewDeadline',
       'becomeFollower',
     ),
   ),
@@ -55,31 +55,31 @@ const VOTES: readonly Mutant[] = [
     'two votes in a term',
     'Figure 2',
     election(
-      "return (node.votedFor === null && node.role.name !== 'leader') || node.votedFor === asked.from",
+      "return (node.votedFor === null && node.role.name !== 'leader') || node.votedFor === request.from",
       "return node.role.name !== 'leader'",
-      'mayGrant',
+      'mayGrantVote',
     ),
   ),
   mutant(
     'a node that voted does not repeat its vote to the same candidate',
     'ours',
-    election(' || node.votedFor === asked.from', '', 'mayGrant'),
+    election('|| node.votedFor === request.from', '', 'mayGrantVote'),
   ),
   mutant(
     'a vote is given in a term that is over',
     'ours',
     election(
-      'if (asked.term < node.currentTerm) return false\n  if (asked.preVote &&',
-      'if (asked.preVote &&',
-      'mayGrant',
+      'if (request.term < node.currentTerm) return false\n  if (request.preVote &&',
+      'if (request.preVote &&',
+      'mayGrantVote',
     ),
   ),
   mutant(
     'a vote given leaves the timer as it was',
     'thesis 3.4',
     election(
-      "if (node.role.name !== 'leader') node.role = { ...node.role, deadline: freshDeadline(turn), graced: false }\n  }\n  reply",
-      '}\n  reply',
+      "if (node.role.name !== 'leader') node.role = { ...node.role, deadline: freshDeadline(ctx), graced: false }\n  }\n  sendVoteReply",
+      '}\n  sendVoteReply',
       'handleRequestVote',
     ),
   ),
@@ -89,7 +89,7 @@ const VOTES: readonly Mutant[] = [
     election(
       'lastLogIndex: log.lastIndex, lastLogTerm: log.lastTerm',
       'lastLogIndex: log.lastIndex, lastLogTerm: term - 1',
-      'request',
+      'voteRequest',
     ),
   ),
 ]
@@ -98,19 +98,19 @@ const COUNTING: readonly Mutant[] = [
   mutant(
     'a late answer to a pre-vote counts as a vote',
     'openraft 511f33c7',
-    election(VOTE_OF_ROUND, "role.name === 'candidate' && answer.asked === node.currentTerm", 'handleVoteReply'),
+    election(VOTE_OF_ROUND, "role.name === 'candidate' && reply.asked === node.currentTerm", 'handleVoteReply'),
   ),
   mutant(
     'a vote of an earlier term counts',
     'openraft 511f33c7',
-    election(VOTE_OF_ROUND, "role.name === 'candidate' && !answer.preVote", 'handleVoteReply'),
+    election(VOTE_OF_ROUND, "role.name === 'candidate' && !reply.preVote", 'handleVoteReply'),
   ),
   mutant(
     'a pre-vote of an earlier round counts',
     'openraft 511f33c7',
     election(
-      "role.name === 'pre-candidate' && answer.preVote && answer.asked === node.currentTerm + 1",
-      "role.name === 'pre-candidate' && answer.preVote",
+      "role.name === 'pre-candidate' && reply.preVote && reply.asked === node.currentTerm + 1",
+      "role.name === 'pre-candidate' && reply.preVote",
       'handleVoteReply',
     ),
   ),
@@ -142,22 +142,22 @@ const COUNTING: readonly Mutant[] = [
     'votes are a number: a removed node counts itself',
     'ours',
     election(
-      'return isQuorum(configurationOf(node), (voter) => (voter === id ? ownVote : role.granted.has(voter)))',
-      'return role.granted.size + (ownVote ? 1 : 0) > configurationOf(node).voters.length / 2',
+      'return isQuorum(configurationOf(node), (voter) => (voter === id ? isOwnVoteDurable : role.granted.has(voter)))',
+      'return role.granted.size + (isOwnVoteDurable ? 1 : 0) > configurationOf(node).voters.length / 2',
       'hasWon',
     ),
   ),
   mutant(
     'half of an even number is a majority',
     'ours',
-    quorum('Math.floor(voters / 2) + 1', 'Math.ceil(voters / 2)', 'majorityOf'),
+    quorum('Math.floor(voterCount / 2) + 1', 'Math.ceil(voterCount / 2)', 'majorityOf'),
   ),
   mutant(
     'a candidate that learns a newer term campaigns in that term',
     'openraft b06cbb37',
     election(
-      'becomeFollower(turn, answer.term, null)\n    return',
-      'node.currentTerm = answer.term\n    return',
+      'becomeFollower(ctx, reply.term, null)\n    return',
+      'node.currentTerm = reply.term\n    return',
       'handleVoteReply',
     ),
   ),
@@ -165,8 +165,8 @@ const COUNTING: readonly Mutant[] = [
     'a refused pre-vote with a newer term is ignored',
     'etcd 3c7359d',
     election(
-      'answer.term > node.currentTerm && !(answer.preVote && answer.granted)',
-      'answer.term > node.currentTerm && !answer.preVote',
+      'reply.term > node.currentTerm && !(reply.preVote && reply.granted)',
+      'reply.term > node.currentTerm && !reply.preVote',
       'handleVoteReply',
     ),
   ),
@@ -174,8 +174,8 @@ const COUNTING: readonly Mutant[] = [
     'a leader ignores a newer term in an answer',
     'hashicorp replication.go heartbeat',
     inFile('replication')(
-      'if (answer.term > node.currentTerm) return becomeFollower(turn, answer.term, null)',
-      'if (answer.term > node.currentTerm) return',
+      'if (reply.term > node.currentTerm) return becomeFollower(ctx, reply.term, null)',
+      'if (reply.term > node.currentTerm) return',
     ),
   ),
 ]
@@ -203,15 +203,15 @@ const PRE_VOTES: readonly Mutant[] = [
     'being asked for a pre-vote raises the term',
     'thesis 9.6',
     election(
-      'if (!asked.preVote && asked.term > node.currentTerm) becomeFollower',
-      'if (asked.term > node.currentTerm) becomeFollower',
+      'if (!request.preVote && request.term > node.currentTerm) becomeFollower',
+      'if (request.term > node.currentTerm) becomeFollower',
       'handleRequestVote',
     ),
   ),
   mutant(
     'a pre-vote given is a vote given',
     'thesis 9.6',
-    election('if (granted && !asked.preVote) {', 'if (granted) {', 'handleRequestVote'),
+    election('if (isGranted && !request.preVote) {', 'if (isGranted) {', 'handleRequestVote'),
   ),
   mutant(
     'a node that hears a leader grants pre-votes against it',
@@ -219,40 +219,44 @@ const PRE_VOTES: readonly Mutant[] = [
     election(
       "return node.role.name === 'follower' && moment.now",
       "return node.role.name === 'candidate' && moment.now",
-      'isSticky',
+      'isRefusedByStickiness',
     ),
-    election('moment.now - node.role.heardAt < paced(node, node.settings.electionMin)', 'moment.now < 0', 'isSticky'),
+    election(
+      'moment.now - node.role.heardAt < paced(node, node.settings.electionMin)',
+      'moment.now < 0',
+      'isRefusedByStickiness',
+    ),
   ),
   mutant(
     'a leader grants pre-votes against itself',
     'decentralizedthoughts.github.io, 2020-12-12',
     election(
-      "if (node.role.name === 'leader') return asked.preVote",
+      "if (node.role.name === 'leader') return request.preVote",
       "if (node.role.name === 'leader') return false",
-      'isSticky',
+      'isRefusedByStickiness',
     ),
   ),
   mutant(
     'a leader ignores real vote requests too',
     'decentralizedthoughts.github.io, 2020-12-12',
     election(
-      "if (node.role.name === 'leader') return asked.preVote",
+      "if (node.role.name === 'leader') return request.preVote",
       "if (node.role.name === 'leader') return true",
-      'isSticky',
+      'isRefusedByStickiness',
     ),
   ),
   mutant(
     'the stickiness of voters blocks a candidate that was asked to lead',
     'dragonboat 1c7ebd3',
-    election("if (asked.reason !== 'timeout') return false", '', 'isSticky'),
+    election("if (request.reason !== 'timeout') return false", '', 'isRefusedByStickiness'),
   ),
   mutant(
     'a candidate of an old term does not learn the newer one',
     'ours',
     election(
-      'if (asked.term < node.currentTerm || !node.settings.preVote) return false',
+      'if (request.term < node.currentTerm || !node.settings.preVote) return false',
       'if (!node.settings.preVote) return false',
-      'isSticky',
+      'isRefusedByStickiness',
     ),
   ),
   mutant(

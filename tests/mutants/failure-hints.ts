@@ -15,32 +15,32 @@ export const GONE: readonly Mutant[] = [
   mutant(
     'every node reported gone is taken for the leader',
     'ours',
-    gone(' || !nodes.includes(node.role.leader)', '', 'handleGone'),
+    gone('|| !goneNodes.includes(node.role.leader)', '', 'handleGone'),
   ),
   mutant(
     "all nodes that learn of a leader's death campaign at once",
     'ours',
-    gone('from + successorDelay(node, place)', 'from', 'handleGone'),
+    gone('suspectAt + successorDelay(node, rank)', 'suspectAt', 'handleGone'),
   ),
   mutant(
     'a node that is gone gets a turn to campaign',
     'ours',
-    gone('.voters.filter((voter) => !nodes.includes(voter.node))', '.voters', 'handleGone'),
+    gone('.voters.filter((voter) => !goneNodes.includes(voter.node))', '.voters', 'handleGone'),
   ),
   mutant(
     'a hint that the leader is gone delays nodes that were about to campaign',
     'ours',
-    gone('Math.min(role.deadline, from', 'Math.max(role.deadline, from', 'handleGone'),
+    gone('Math.min(role.deadline, suspectAt', 'Math.max(role.deadline, suspectAt', 'handleGone'),
   ),
   mutant(
     'a hint is a fact',
     'ours',
-    gone('const from = isCertain ?', 'const from = isCertain || !isCertain ?', 'handleGone'),
+    gone('const suspectAt = isCertain ?', 'const suspectAt = isCertain || !isCertain ?', 'handleGone'),
   ),
   mutant(
     'a leader that is doubted is forgotten',
     'ours',
-    gone('const believed = isCertain ?', 'const believed = isCertain || !isCertain ?', 'handleGone'),
+    gone('const leaderContact = isCertain ?', 'const leaderContact = isCertain || !isCertain ?', 'handleGone'),
   ),
   mutant(
     'voters that heard the leader lately refuse a candidate that follows a hint',

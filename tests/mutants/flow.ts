@@ -10,12 +10,12 @@ export const FLOW: readonly Mutant[] = [
   mutant(
     'the number of messages in flight to one member has no limit',
     'ours',
-    flow('length >= limits.appendsInFlight || ', '', 'isFull'),
+    flow('inFlightCount >= limits.appendsInFlight ||', '', 'isFull'),
   ),
   mutant(
     'a message has no limit of bytes',
     'ours',
-    replication('messageBytes(known.flow, node.settings), entrySize)', 'Infinity, entrySize)', 'entriesFor'),
+    replication('messageBytes(progress.flow, node.settings), entrySize)', 'Infinity, entrySize)', 'nextEntriesFor'),
   ),
   mutant(
     'a message is as large as the window',
@@ -31,31 +31,35 @@ export const FLOW: readonly Mutant[] = [
     'any answer frees a message, as that to a heartbeat',
     'ours',
     flow(
-      'if (newest === -1) return flow',
-      'if (newest === -1) return { ...flow, underWay: underWay.slice(1) }',
+      'if (lastAckedPosition === -1) return flow',
+      'if (lastAckedPosition === -1) return { ...flow, underWay: inFlight.slice(1) }',
       'acked',
     ),
   ),
   mutant(
     'an ack frees all messages, also those that it does not cover',
     'ours',
-    flow('underWay.slice(newest + 1)', '[]', 'acked'),
+    flow('inFlight.slice(lastAckedPosition + 1)', '[]', 'acked'),
   ),
   mutant(
     'an ack frees the oldest message only',
     'ours',
-    flow('underWay.slice(newest + 1)', 'underWay.slice(1)', 'acked'),
+    flow('inFlight.slice(lastAckedPosition + 1)', 'inFlight.slice(1)', 'acked'),
   ),
   mutant(
     'messages sent before a rejection count as in flight forever',
     'ours',
-    replication('known.matchIndex) + 1,\n    flow: clearInFlight(known.flow),', 'known.matchIndex) + 1,', 'mismatched'),
+    replication(
+      'peer.matchIndex) + 1,\n    flow: clearInFlight(peer.flow),',
+      'peer.matchIndex) + 1,',
+      'progressAfterRejection',
+    ),
   ),
   mutant('the window never shrinks', 'RFC 6817', flow('Math.floor(flow.window / 2)', 'flow.window', 'adjustWindow')),
   mutant(
     'the window never grows',
     'ours',
-    flow('flow.window + Math.floor(bytes * room)', 'flow.window + 0 * room', 'adjustWindow'),
+    flow('flow.window + Math.floor(bytes * gain)', 'flow.window + 0 * gain', 'adjustWindow'),
   ),
   mutant(
     'the window grows without end',
@@ -74,19 +78,19 @@ export const FLOW: readonly Mutant[] = [
   mutant(
     'the window is halved for each ack that is late',
     'RFC 5681',
-    flow('const isCurrent = sentAt >= flow.narrowedAt', 'const isCurrent = true', 'adjustWindow'),
+    flow('const isSentSinceShrink = sentAt >= flow.narrowedAt', 'const isSentSinceShrink = true', 'adjustWindow'),
   ),
   mutant(
     'few bytes widen the window, and narrow it',
     'RFC 7661',
-    flow('if (2 * bytesUnderWay < flow.window) return sampled', '', 'adjustWindow'),
+    flow('if (2 * bytesInFlight < flow.window) return updated', '', 'adjustWindow'),
   ),
   mutant(
     'any ack is prompt',
     'RFC 6817',
     flow(
-      '1 - (took - sampled.leastTook) / heartbeat',
-      '1 - Math.min(took - sampled.leastTook, 0) / heartbeat',
+      '1 - (roundTrip - updated.leastTook) / heartbeat',
+      '1 - Math.min(roundTrip - updated.leastTook, 0) / heartbeat',
       'adjustWindow',
     ),
   ),
@@ -99,29 +103,29 @@ export const FLOW: readonly Mutant[] = [
     'a longer round trip is never learnt',
     'RFC 6817',
     flow(
-      'return now - flow.measuredAt < MEASURE_EVERY * took ? sampled :',
-      'return took >= 0 ? sampled :',
+      'return now - flow.measuredAt < REMEASURE_AFTER_ROUND_TRIPS * roundTrip ? updated :',
+      'return roundTrip >= 0 ? updated :',
       'adjustWindow',
     ),
   ),
   mutant(
     'the round trip is measured all the time',
     'ours',
-    flow('now - flow.measuredAt < MEASURE_EVERY * took', 'now < flow.measuredAt', 'adjustWindow'),
+    flow('now - flow.measuredAt < REMEASURE_AFTER_ROUND_TRIPS * roundTrip', 'now < flow.measuredAt', 'adjustWindow'),
   ),
   mutant(
     'a message that was sent before the measurement began is measured',
     'ours',
     flow(
-      'return isCurrent ? { ...flow, window: windowMin',
-      'return took >= 0 ? { ...flow, window: windowMin',
+      'return isSentSinceShrink ? { ...flow, window: windowMin',
+      'return roundTrip >= 0 ? { ...flow, window: windowMin',
       'adjustWindow',
     ),
   ),
   mutant(
     'a message that another overtook is sent again',
     'ours',
-    replication('if (isEarly) return', 'if (isEarly && node.currentTerm < 0) return', 'mismatched'),
+    replication('if (isReordered) return', 'if (isReordered && node.currentTerm < 0) return', 'progressAfterRejection'),
   ),
   mutant(
     'a lost message is never noticed',
@@ -137,8 +141,8 @@ export const FLOW: readonly Mutant[] = [
     'the window outlives a silence',
     'ours',
     replication(
-      'nextIndex: known.matchIndex + 1, flow: newFlow(node.settings)',
-      'nextIndex: known.matchIndex + 1, flow: clearInFlight(known.flow)',
+      'nextIndex: progress.matchIndex + 1, flow: newFlow(node.settings)',
+      'nextIndex: progress.matchIndex + 1, flow: clearInFlight(progress.flow)',
       'heartbeatIfDue',
     ),
   ),
@@ -151,8 +155,8 @@ export const FLOW: readonly Mutant[] = [
     'answers to chunks of a snapshot do not measure the round trip',
     'ours',
     snapshot(
-      'const hasArrived = answer.offset === offset + bytes',
-      'const hasArrived = offset + bytes < 0',
+      'const hasChunkArrived = reply.offset === offset + bytes',
+      'const hasChunkArrived = offset + bytes < 0',
       'handleInstallReply',
     ),
   ),

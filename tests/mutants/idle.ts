@@ -17,7 +17,7 @@ export const REST: readonly Mutant[] = [
   mutant(
     'a silent member prevents idle mode',
     'ours',
-    rest(' && repliedRecently(known)', ' && repliedRecently({ ...known, ackedSentAt: Infinity })', 'isBusy'),
+    rest('&& hasRepliedRecently(progress)', ' && hasRepliedRecently({ ...progress, ackedSentAt: Infinity })', 'isBusy'),
   ),
   mutant(
     'a leader that is given something to do rests on',
@@ -33,8 +33,8 @@ export const REST: readonly Mutant[] = [
     'after a rest all members count as silent',
     'ours',
     rest(
-      '{ due: now, answered, endedAt: now }',
-      '{ due: now, answered: answered + Infinity, endedAt: now }',
+      '{ due: now, answered: aliveCutoff, endedAt: now }',
+      '{ due: now, answered: aliveCutoff + Infinity, endedAt: now }',
       'leaveIdle',
     ),
   ),
@@ -42,18 +42,14 @@ export const REST: readonly Mutant[] = [
   mutant(
     'members that rest are sent heartbeats as ever',
     'ours',
-    replication('    if (known.rests && !isRestDue) continue\n', '', 'heartbeatIfDue'),
+    replication('if (progress.rests && !includesIdleMembers) continue', '', 'heartbeatIfDue'),
   ),
   mutant(
     'a follower campaigns at once when its idle leader is silent',
     'ours',
-    election('  if (node.rests) return leaveIdle(turn)\n', '', 'campaignIfDue'),
+    election('if (node.rests) return leaveIdle(ctx)', '', 'campaignIfDue'),
   ),
-  mutant(
-    'a vote request does not end idle mode',
-    'ours',
-    election('  leaveIdle(turn, true)\n', '', 'handleRequestVote'),
-  ),
+  mutant('a vote request does not end idle mode', 'ours', election('leaveIdle(ctx, true)', '', 'handleRequestVote')),
   mutant(
     'a leader that rests has no successors',
     'ours',
@@ -62,12 +58,16 @@ export const REST: readonly Mutant[] = [
   mutant(
     'a leaderless node goes idle before it has asked for votes',
     'ours',
-    rest('!hasAsked || leaderOf(before)', '(!hasAsked && false) || leaderOf(before)', 'enterIdleWithoutLeader'),
+    rest(
+      '!roleAllowsIdle || leaderOf(nodeBefore)',
+      '(!roleAllowsIdle && false) || leaderOf(nodeBefore)',
+      'enterIdleWithoutLeader',
+    ),
   ),
   mutant(
     'a leaderless node waits a whole timeout after idle mode',
     'ours',
-    rest('freshDeadline(turn) - paced(node, node.settings.electionMin)', 'freshDeadline(turn)', 'leaveIdle'),
+    rest('freshDeadline(ctx) - paced(node, node.settings.electionMin)', 'freshDeadline(ctx)', 'leaveIdle'),
   ),
-  mutant('a leader that rests owes heartbeats', 'ours', gone('  leaveIdle(turn)\n', '', 'handleGone')),
+  mutant('a leader that rests owes heartbeats', 'ours', gone('leaveIdle(ctx)', '', 'handleGone')),
 ]

@@ -15,8 +15,8 @@ const FAREWELLS: readonly Mutant[] = [
     'a sole voter leaves its vote to its learners',
     'ours',
     farewell(
-      'const next = without(inForce, node.id)',
-      'const rest = without(inForce, node.id)\n  const next = rest.voters.length > 0 ? rest : { voters: rest.learners, learners: [] }',
+      'const newConfiguration = without(oldConfiguration, node.id)',
+      'const rest = without(oldConfiguration, node.id)\n  const newConfiguration = rest.voters.length > 0 ? rest : { voters: rest.learners, learners: [] }',
       'withOwnRemoval',
     ),
   ),
@@ -24,8 +24,8 @@ const FAREWELLS: readonly Mutant[] = [
     'a removal goes with a farewell while a change is in flight',
     'ours',
     farewell(
-      '    (!isChangeInFlight(node) || isStoredPair(node)) &&\n    next.voters',
-      '    next.voters',
+      '(!isChangeInFlight(node) || hasDurableTwoVoterConfiguration(node)) &&\n    newConfiguration.voters',
+      '    newConfiguration.voters',
       'withOwnRemoval',
     ),
   ),
@@ -38,8 +38,8 @@ const FAREWELLS: readonly Mutant[] = [
     'a removal goes with a farewell although the others have a majority without it',
     'etcd#10563',
     farewell(
-      'return isQuorum(next, getsRemoval) && !isQuorum(inForce, getsRemoval)',
-      'return isQuorum(next, getsRemoval)',
+      'return isQuorum(newConfiguration, getsRemoval) && !isQuorum(oldConfiguration, getsRemoval)',
+      'return isQuorum(newConfiguration, getsRemoval)',
       'withOwnRemoval',
     ),
   ),
@@ -47,8 +47,8 @@ const FAREWELLS: readonly Mutant[] = [
     'a removal goes with a farewell although too few nodes hear it to commit it',
     'ours',
     farewell(
-      'return isQuorum(next, getsRemoval) && !isQuorum(inForce, getsRemoval)',
-      'return !isQuorum(inForce, getsRemoval)',
+      'return isQuorum(newConfiguration, getsRemoval) && !isQuorum(oldConfiguration, getsRemoval)',
+      'return !isQuorum(oldConfiguration, getsRemoval)',
       'withOwnRemoval',
     ),
   ),
@@ -56,7 +56,7 @@ const FAREWELLS: readonly Mutant[] = [
     'a farewell has no removal entry, so the last of two voters loses its quorum',
     'etcd#10563',
     farewell(
-      'return isQuorum(next, getsRemoval) && !isQuorum(inForce, getsRemoval)',
+      'return isQuorum(newConfiguration, getsRemoval) && !isQuorum(oldConfiguration, getsRemoval)',
       'return getsRemoval(node.id)',
       'withOwnRemoval',
     ),
@@ -80,7 +80,7 @@ const FAREWELLS: readonly Mutant[] = [
     ),
     runner(
       '  #moment(): Moment {\n',
-      "  keepLast(sent: readonly Entry[]): void {\n    const { currentTerm: term, votedFor, commitIndex, log, saves } = this.#node\n    const entries = sent.filter(({ index }) => index > log.lastIndex)\n    if (entries.length === 0 || saves.inFlight !== null || this.#hinting !== null || saves.durable.lastIndex !== log.lastIndex) return\n    const record = ++this.#record\n    void this.#journal.append(record, encodeRecord(record, { kind: 'save', term, votedFor, commitIndex, from: log.lastIndex + 1, entries }), 'strict')\n  }\n\n  #moment(): Moment {\n",
+      "  keepLast(sent: readonly Entry[]): void {\n    const { currentTerm: term, votedFor, commitIndex, log, saves } = this.#node\n    const entries = sent.filter(({ index }) => index > log.lastIndex)\n    if (entries.length === 0 || saves.inFlight !== null || this.#hintWrite !== null || saves.durable.lastIndex !== log.lastIndex) return\n    const record = ++this.#lastRecord\n    void this.#journal.append(record, encodeRecord(record, { kind: 'save', term, votedFor, commitIndex, from: log.lastIndex + 1, entries }), 'strict')\n  }\n\n  #moment(): Moment {\n",
     ),
   ),
   mutant(
@@ -113,28 +113,28 @@ const FAREWELLS: readonly Mutant[] = [
   mutant(
     'all successors campaign at once',
     'ours',
-    farewell('if (place === 0) campaignNow', 'if (place >= 0) campaignNow', 'handleFarewell'),
+    farewell('if (rank === 0) campaignNow', 'if (rank >= 0) campaignNow', 'handleFarewell'),
   ),
   mutant(
     'successors take turns as on a fast network',
     'arXiv 2507.15154',
     farewell(
-      'Math.max(place, 0) * paced(node, SUCCESSOR_STEP_MS)',
-      'Math.max(place, 0) * SUCCESSOR_STEP_MS',
+      'Math.max(rank, 0) * paced(node, SUCCESSOR_STEP_MS)',
+      'Math.max(rank, 0) * SUCCESSOR_STEP_MS',
       'successorDelay',
     ),
   ),
   mutant(
     'no successor campaigns at once',
     'ours',
-    farewell("if (place === 0) campaignNow(turn, 'transfer')\n  else if", 'if', 'handleFarewell'),
+    farewell("if (rank === 0) campaignNow(ctx, 'transfer')\n  else if", 'if', 'handleFarewell'),
   ),
   mutant(
     'a node that was silent for long becomes a successor',
     'ours',
     farewell(
-      ' && aliveUntil(role, known) > heardSince',
-      ' && aliveUntil(role, known) > -heardSince * Infinity',
+      '&& aliveUntil(role, progress) > aliveCutoff',
+      ' && aliveUntil(role, progress) > -aliveCutoff * Infinity',
       'successorsOf',
     ),
   ),
@@ -147,27 +147,31 @@ const FAREWELLS: readonly Mutant[] = [
     'a node of the same tab is made a successor',
     'ours',
     farewell(
-      '.filter(({ id, known }) => !isLeaving(id) && known',
-      '.filter(({ id, known }) => id !== node.id && known',
+      '({ id, known: progress }) => !isLeaving(id) && progress',
+      '({ id, known: progress }) => id !== node.id && progress',
       'successorsOf',
     ),
-    farewell('[...successors, ...stay', '[...successors.filter((id) => stay.includes(id)), ...stay', 'farewells'),
+    farewell(
+      '[...successors, ...remainingMembers',
+      '[...successors.filter((id) => remainingMembers.includes(id)), ...remainingMembers',
+      'farewells',
+    ),
   ),
   mutant(
     'a farewell leaves out the entries that were not acknowledged',
     'ours',
     farewell(
-      'return fits(whole) ? whole : null',
-      'return fits(whole) && entries.length === 0 ? whole : null',
-      'suffixFor',
+      'return fits(finalAppend) ? finalAppend : null',
+      'return fits(finalAppend) && entries.length === 0 ? finalAppend : null',
+      'finalAppendFor',
     ),
   ),
   mutant(
     'a farewell is larger than a closing tab can send',
     'ours',
     frames(
-      'frame(one).length <= LIMITS.farewellBytes',
-      'frame(one).length <= 1_000 * LIMITS.farewellBytes',
+      'encode(candidate).length <= LIMITS.farewellBytes',
+      'encode(candidate).length <= 1_000 * LIMITS.farewellBytes',
       'farewellFrames',
     ),
   ),
@@ -180,7 +184,7 @@ const FAREWELLS: readonly Mutant[] = [
       'leave',
     ),
   ),
-  mutant('a tab that left keeps its locks', 'ours', client('this.#held.releaseAll()', 'void 0', 'leave')),
+  mutant('a tab that left keeps its locks', 'ours', client('this.#heldLocks.releaseAll()', 'void 0', 'leave')),
   mutant('a tab lets its locks go and stays', 'ours', client('    this.host.leave(isForGood)\n', '', 'leave')),
 ]
 
@@ -189,27 +193,27 @@ const TRANSFERS: readonly Mutant[] = [
     'a node whose log is behind is told to lead',
     'openraft d000ee20 (#1805)',
     transfer(
-      'if (asked || role.progress.get(to)?.matchIndex !== node.log.lastIndex) return',
-      'if (asked) return',
+      'if (isTimeoutNowSent || role.progress.get(to)?.matchIndex !== node.log.lastIndex) return',
+      'if (isTimeoutNowSent) return',
       'advanceTransfer',
     ),
   ),
   mutant(
     'the chosen successor is told to lead again and again',
     'ours',
-    transfer('if (asked || role', 'if (role', 'advanceTransfer'),
+    transfer('if (isTimeoutNowSent || role', 'if (role', 'advanceTransfer'),
   ),
   mutant(
     'a transfer is never given up',
     'etcd 8b0d0e9',
-    transfer('if (moment.now >= until || !isVoter', 'if (until < 0 || !isVoter', 'advanceTransfer'),
+    transfer('if (moment.now >= deadline || !isVoter', 'if (deadline < 0 || !isVoter', 'advanceTransfer'),
   ),
   mutant(
     'a transfer continues to a node that is no longer a voter',
     'etcd 8b0d0e9',
     transfer(
-      'if (moment.now >= until || !isVoter(configurationOf(node), to)) {',
-      'if (moment.now >= until) {',
+      'if (moment.now >= deadline || !isVoter(configurationOf(node), to)) {',
+      'if (moment.now >= deadline) {',
       'advanceTransfer',
     ),
   ),
@@ -218,8 +222,8 @@ const TRANSFERS: readonly Mutant[] = [
     'thesis 3.10',
     transfer(' || !isVoter(configurationOf(node), to)', '', 'beginTransfer'),
     transfer(
-      'if (moment.now >= until || !isVoter(configurationOf(node), to)) {',
-      'if (moment.now >= until) {',
+      'if (moment.now >= deadline || !isVoter(configurationOf(node), to)) {',
+      'if (moment.now >= deadline) {',
       'advanceTransfer',
     ),
   ),
@@ -231,7 +235,7 @@ const TRANSFERS: readonly Mutant[] = [
   mutant(
     'proposals are taken during a transfer',
     'thesis 3.10',
-    proposal(' || node.role.transfer !== null) return 0', ') return 0', 'accept'),
+    proposal(' || node.role.transfer !== null) return 0', ') return 0', 'appendCommands'),
   ),
 ]
 

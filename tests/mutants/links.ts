@@ -28,24 +28,28 @@ export const LINKS: readonly Mutant[] = [
   mutant(
     'an end whose frames do not arrive considers its link up',
     'ours',
-    link('Math.min(heard, asked ?? Infinity)', 'heard', 'lostAt'),
+    link('Math.min(heardAt, onlyAsksSince ?? Infinity)', 'heardAt', 'lostAt'),
   ),
-  mutant('a late wake takes a link down', 'ours', link('isLate && !before.granted', 'false', 'tickLiveness')),
+  mutant('a late wake takes a link down', 'ours', link('isLate && !previous.granted', 'false', 'tickLiveness')),
   mutant(
     'a silence is forgiven for as long as timers are late',
     'ours',
-    link('isLate && !before.granted', 'isLate', 'tickLiveness'),
+    link('isLate && !previous.granted', 'isLate', 'tickLiveness'),
   ),
   mutant('sending a frame postpones the liveness probe', 'ours', link("link.name === 'up'", 'true', 'frameSent')),
   mutant('a lost link asks without backoff', 'ours', link('Math.max(due, now + backoff)', 'due', 'tickLiveness')),
-  mutant('a link replies to every queued ask', 'ours', link('REPLY_LEAST: Millis = 200', 'REPLY_LEAST: Millis = 0')),
+  mutant(
+    'a link replies to every queued ask',
+    'ours',
+    link('REPLY_INTERVAL_MIN: Millis = 200', 'REPLY_INTERVAL_MIN: Millis = 0'),
+  ),
   mutant('every overloaded tab postpones its relays', 'ours', relayDelay('topology.leads', 'true', 'overloadDelay')),
   mutant(
     'an overloaded leader postpones its relays without limit',
     'ours',
     relayDelay('2 * topology.extraTimeoutFor(tab)', 'Infinity', 'overloadDelay'),
   ),
-  mutant('bulk goes out at once', 'ours', line(' && this.channel.buffered() + frame <= bulk', '', '#pump')),
+  mutant('bulk goes out at once', 'ours', line('&& this.channel.buffered() + frameBytes <= bulkLimit', '', '#pump')),
   mutant(
     'the server relay stays in use beside a direct link',
     'ours',
@@ -59,13 +63,9 @@ export const LINKS: readonly Mutant[] = [
   mutant(
     'a tab that loses its relay peer asks no other',
     'ours',
-    carriers('if (by === relayPeer) this.#lose(tab)', 'if (by === tab) this.#lose(tab)'),
+    carriers('if (via === relayPeer) this.#lose(tab)', 'if (via === tab) this.#lose(tab)'),
   ),
-  mutant(
-    'a relay peer has no rate limit',
-    'ours',
-    carriers('this.#allowance < fragment.byteLength', 'false', '#forward'),
-  ),
+  mutant('a relay peer has no rate limit', 'ours', carriers('this.#budget < fragment.byteLength', 'false', '#forward')),
   mutant(
     'the signaling server gets every frame at once',
     'ours',
@@ -86,7 +86,7 @@ export const LINKS: readonly Mutant[] = [
   mutant(
     'a signal is opened twice',
     'ours',
-    seal('number <= (this.#lastSequences.get(from) ?? 0)', 'number < 0', 'decrypt'),
+    seal('sequence <= (this.#lastSequences.get(from) ?? 0)', 'sequence < 0', 'decrypt'),
   ),
   mutant(
     'the encryption of a signal is not bound to its sender and recipient',

@@ -3,7 +3,7 @@ import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
 const log = inFile('log')
-const turn = inFile('stepContext')
+const stepContext = inFile('stepContext')
 
 export const LOGS: readonly Mutant[] = [
   mutant(
@@ -18,21 +18,21 @@ export const LOGS: readonly Mutant[] = [
   mutant(
     'where two logs differ is looked up by their lengths',
     'ours',
-    log('if (this.#backing === other.#backing) return shorter + 1', 'return shorter + 1', 'divergence'),
+    log('if (this.#backing === other.#backing) return commonLastIndex + 1', 'return commonLastIndex + 1', 'divergence'),
   ),
   mutant(
     'log time follows the clock of each leader',
     'ours',
-    turn(
-      'const time = node.log.lastTime + advance',
-      'const time = Math.floor(moment.now) + 0 * advance',
+    stepContext(
+      'const logTime = node.log.lastTime + elapsedTime',
+      'const logTime = Math.floor(moment.now) + 0 * elapsedTime',
       'appendAsLeader',
     ),
   ),
   mutant(
     'log time includes the time that the leader slept',
     'ours',
-    turn(
+    stepContext(
       'Math.floor(Math.min(moment.now - role.stampedAt, LOG_TIME_STEP_MAX))',
       'Math.floor(moment.now - role.stampedAt)',
       'appendAsLeader',
@@ -41,6 +41,10 @@ export const LOGS: readonly Mutant[] = [
   mutant(
     'fractions of log time are lost',
     'ours',
-    turn('? moment.now : role.stampedAt + advance', '? moment.now : moment.now + 0 * advance', 'appendAsLeader'),
+    stepContext(
+      '? moment.now : role.stampedAt + elapsedTime',
+      '? moment.now : moment.now + 0 * elapsedTime',
+      'appendAsLeader',
+    ),
   ),
 ]

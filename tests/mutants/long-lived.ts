@@ -28,9 +28,9 @@ export const LONG_LIVED: readonly Mutant[] = [
     'a leader skips back by at most 64 entries',
     'ours',
     inFile('replication')(
-      'refused.prevLogIndex - 1), known.matchIndex)',
-      'refused.prevLogIndex - 1), refused.prevLogIndex - 64, known.matchIndex)',
-      'mismatched',
+      'rejection.prevLogIndex - 1), peer.matchIndex)',
+      'rejection.prevLogIndex - 1), rejection.prevLogIndex - 64, peer.matchIndex)',
+      'progressAfterRejection',
     ),
   ),
   mutant(
@@ -38,7 +38,7 @@ export const LONG_LIVED: readonly Mutant[] = [
     'thesis 3.4',
     proposal(
       'const leader = leaderOf(node)',
-      "const leader = leaderOf(node)\n  if (node.role.name === 'follower') node.role = { ...node.role, deadline: turn.moment.now + node.settings.electionMax }",
+      "const leader = leaderOf(node)\n  if (node.role.name === 'follower') node.role = { ...node.role, deadline: ctx.moment.now + node.settings.electionMax }",
       'propose',
     ),
   ),
@@ -46,8 +46,8 @@ export const LONG_LIVED: readonly Mutant[] = [
     'a newcomer that reads of members before it takes itself for removed',
     'ours',
     inFile('hostedNodes')(
-      'other !== main && (other === node.id || leads)',
-      '(other === node.id || leads)',
+      'other !== main && (other === node.id || isEstablishedLeader)',
+      '(other === node.id || isEstablishedLeader)',
       'removedNodes',
     ),
   ),

@@ -30,8 +30,8 @@ export const MACHINE: readonly Mutant[] = [
     'checksums that arrive in a long batch are never compared',
     'ours',
     checksums(
-      'return isSameHash(owed.own.hash(), owed.hash) ?',
-      'return isSameHash(owed.own.hash(), owed.own.hash()) ?',
+      'return isSameHash(deferred.own.hash(), deferred.hash) ?',
+      'return isSameHash(deferred.own.hash(), deferred.own.hash()) ?',
       'overdue',
     ),
   ),
@@ -48,7 +48,7 @@ export const MACHINE: readonly Mutant[] = [
   mutant(
     'only the beginning of a hash is compared',
     'ours',
-    checksums('one.length === other.length && one.every', 'one.every', 'isSameHash'),
+    checksums('a.length === b.length && a.every', 'a.every', 'isSameHash'),
   ),
   mutant(
     'a checksum from before a snapshot is compared after it',
@@ -108,7 +108,7 @@ export const MACHINE: readonly Mutant[] = [
   mutant(
     'a leader that cannot apply the current level does not step down',
     'ours',
-    election("if (node.role.name !== 'follower') becomeFollower(turn, node.currentTerm, null)\n}", '}', 'abstain'),
+    election("if (node.role.name !== 'follower') becomeFollower(ctx, node.currentTerm, null)\n}", '}', 'abstain'),
   ),
   mutant(
     'a learner of an old build is promoted',

@@ -9,7 +9,7 @@ const node = inFile('node')
 const replication = inFile('replication')
 
 const MECHANISM_ONE = membership(
-  '    (!isChangeInFlight(node) || (removed.length === 1 && isVoter(next, node.id) && isInEveryMajority(node))) &&\n',
+  '(!isChangeInFlight(node) || (removedVoters.length === 1 && isVoter(newConfiguration, node.id) && isInEveryMajority(node))) &&',
   '',
   'isChangeAllowed',
 )
@@ -50,25 +50,33 @@ const MECHANISM: readonly Mutant[] = [
   mutant(
     'a change replaces another one than it names',
     'ours',
-    membership('    configurationIndex(node) === at &&\n', '', 'isChangeAllowed'),
+    membership('configurationIndex(node) === expectedIndex &&', '', 'isChangeAllowed'),
   ),
   mutant(
     'a change adds or removes any number of voters',
     'thesis 4.1',
-    membership('    added.length + removed.length <= 1 &&\n', '', 'isChangeAllowed'),
+    membership('addedVoters.length + removedVoters.length <= 1 &&', '', 'isChangeAllowed'),
   ),
   mutant(
     'a guest is made a voter',
     'ours',
-    membership('member.votes && isMember(inForce, member.node)', 'isMember(inForce, member.node)', 'isChangeAllowed'),
+    membership(
+      'member.votes && isMember(oldConfiguration, member.node)',
+      'isMember(oldConfiguration, member.node)',
+      'isChangeAllowed',
+    ),
     members('return learner.votes && supportsLevel && needsVote', 'return supportsLevel && needsVote', 'couldVote'),
   ),
   mutant(
     'a stranger is made a voter',
     'ours',
-    membership('member.votes && isMember(inForce, member.node)', 'member.votes', 'isChangeAllowed'),
+    membership('member.votes && isMember(oldConfiguration, member.node)', 'member.votes', 'isChangeAllowed'),
   ),
-  mutant('the last voter is removed', 'ours', membership(' &&\n    next.voters.length > 0', '', 'isChangeAllowed')),
+  mutant(
+    'the last voter is removed',
+    'ours',
+    membership('&&\n    newConfiguration.voters.length > 0', '', 'isChangeAllowed'),
+  ),
   mutant(
     'a change is made during a transfer',
     'thesis 3.10',
@@ -86,24 +94,25 @@ const MECHANISM: readonly Mutant[] = [
   mutant(
     'a configuration is not rolled back with its entry',
     'RedisLabs/raft#8',
-    replication('node.configurations = node.configurations.filter((placed) => placed.index <= keep)', '', 'merge'),
+    replication(
+      'node.configurations = node.configurations.filter( (placedConfiguration) => placedConfiguration.index <= lastMatchingIndex, )',
+      '',
+      'mergeEntries',
+    ),
   ),
   mutant(
     'with a configuration the one before it is rolled back too',
     'RedisLabs/raft#8',
     replication(
-      'filter((placed) => placed.index <= keep)',
-      'filter((placed) => placed.index < turn.node.commitIndex)',
-      'merge',
+      'placedConfiguration.index <= lastMatchingIndex',
+      'placedConfiguration.index < ctx.node.commitIndex',
+      'mergeEntries',
     ),
   ),
   mutant(
     'configurations are forgotten before they are committed',
     'ours',
-    inFile('step')(
-      'findLastIndex((placed) => placed.index <= node.commitIndex)',
-      'findLastIndex((placed) => placed.index <= node.log.lastIndex)',
-    ),
+    inFile('step')('placedConfiguration.index <= node.commitIndex', 'placedConfiguration.index <= node.log.lastIndex'),
   ),
   mutant(
     'a leader that removed itself steps down at once',
@@ -132,22 +141,22 @@ const MECHANISM: readonly Mutant[] = [
     'a removed node is told so for ever',
     'ours',
     membership(
-      'moment.now >= departing.until',
-      'moment.now < departing.until && departing.until === -Infinity',
+      'moment.now >= departure.until',
+      'moment.now < departure.until && departure.until === -Infinity',
       'dropDeparted',
     ),
   ),
   mutant(
     'a removed node is forgotten before it learns that it was removed',
     'ours',
-    replication('answer.commitIndex >= known.departing.index', 'answer.commitIndex >= 0', 'handleAppendReply'),
+    replication('reply.commitIndex >= progress.departing.index', 'reply.commitIndex >= 0', 'handleAppendReply'),
   ),
   mutant(
     'a node that was added again is still treated as removed',
     'ours',
     membership(
-      '{ ...known, departing: null, since: moment.now }',
-      '{ ...known, since: moment.now }',
+      '{ ...progress, departing: null, since: moment.now }',
+      '{ ...progress, since: moment.now }',
       'changeConfiguration',
     ),
   ),
@@ -155,8 +164,8 @@ const MECHANISM: readonly Mutant[] = [
     'a silent node that was added again counts as silent since before its removal',
     'ours',
     membership(
-      '{ ...known, departing: null, since: moment.now }',
-      '{ ...known, departing: null }',
+      '{ ...progress, departing: null, since: moment.now }',
+      '{ ...progress, departing: null }',
       'changeConfiguration',
     ),
   ),

@@ -26,7 +26,7 @@ export const OUTBOX: readonly Mutant[] = [
   mutant(
     'the outbox is forgotten at a reload',
     'ours',
-    left('isTaken(one) && ', 'isTaken(one) && taken.size < 0 && ', 'takeOver'),
+    left('isTaken(session) &&', 'isTaken(session) && takenLocks.size < 0 && ', 'takeOver'),
   ),
   mutant(
     'a session is taken over from a tab that is still open',
@@ -36,7 +36,11 @@ export const OUTBOX: readonly Mutant[] = [
   mutant(
     'the unsettled commands of a closed tab are never looked for',
     'ours',
-    client('if (this.#sessions.isDue(now, leftAt) && sinceOneLeft >= RELOAD_MS)', 'if (sinceOneLeft < 0)', '#tick'),
+    client(
+      'if (this.#abandonedSessions.isDue(now, leftAt) && sinceTabClosed >= RELOAD_MS)',
+      'if (sinceTabClosed < 0)',
+      '#tick',
+    ),
   ),
   mutant(
     'agreed commands are not cleared away',
@@ -44,7 +48,7 @@ export const OUTBOX: readonly Mutant[] = [
     writer(
       'if (this.#isInOutbox(session)) this.#writeSettled(session)',
       'if (!this.#isInOutbox(session)) this.#writeSettled(session)',
-      '#clear',
+      '#deleteSettled',
     ),
   ),
   mutant(
@@ -55,7 +59,7 @@ export const OUTBOX: readonly Mutant[] = [
   mutant(
     'a closing page does not persist its pending commands',
     'ours',
-    client('    this.#store.flush()\n', '', 'leave'),
+    client('this.#outboxWriter.flush()', '', 'leave'),
   ),
   mutant(
     'commands that stay pending for long are never persisted',
@@ -67,35 +71,39 @@ export const OUTBOX: readonly Mutant[] = [
     'ours',
     writer(
       '    outbox.drop(room, session).catch',
-      '    if (this.#written.get(session) !== 0) outbox.drop(room, session).catch',
+      '    if (this.#writtenSeqs.get(session) !== 0) outbox.drop(room, session).catch',
       'drop',
     ),
   ),
   mutant(
     'the outbox is not told up to which number all is settled',
     'ours',
-    writer('for (const session of new Set(due.map((one) => one.session))) this.#writeSettled(session)', '', 'flush'),
+    writer(
+      'for (const session of new Set(due.map((command) => command.session))) this.#writeSettled(session)',
+      '',
+      'flush',
+    ),
   ),
   mutant(
     'the locks of finished sessions are not released',
     'ours',
-    left('    for (const lock of taken) this.#held.release(lock)\n', '', 'takeOver'),
+    left('for (const lock of takenLocks) this.#heldLocks.release(lock)', '', 'takeOver'),
   ),
   mutant(
     'commands that a page wrote until its lock was free stay',
     'ours',
-    left('taken.size === 0 ? found : await outbox.sessions(room)', 'found', 'takeOver'),
+    left('takenLocks.size === 0 ? firstRead : await outbox.sessions(room)', 'firstRead', 'takeOver'),
   ),
   mutant(
     'an outbox that does not answer keeps the locks taken',
     'ours',
-    left('} catch {\n', '} catch {\n      taken.clear()\n', 'takeOver'),
+    left('} catch {\n', '} catch {\n      takenLocks.clear()\n', 'takeOver'),
   ),
   mutant(
     'a session that was dropped is settled all the same',
     'ours',
     writer(
-      'for (const known of [this.#written, this.#settled, this.#settledWritten]) known.delete(session)',
+      'for (const seqs of [this.#writtenSeqs, this.#settledSeqs, this.#settledWritten]) seqs.delete(session)',
       '',
       'drop',
     ),
@@ -108,7 +116,7 @@ export const OUTBOX: readonly Mutant[] = [
   mutant(
     'an edit is given up where an older build leads',
     'ours',
-    proposals('this.#fill(queue, seq, downgrade ?? this.#skip)', 'this.#fill(queue, seq)', '#downgradeAll'),
+    proposals('this.#fill(queue, seq, downgraded ?? this.#skip)', 'this.#fill(queue, seq)', '#downgradeAll'),
   ),
 ]
 
@@ -116,12 +124,12 @@ export const COPIES: readonly Mutant[] = [
   mutant(
     'a message from an older start of a node is believed',
     'ours',
-    routes('(incarnation < seen.incarnation || (incarnation', '(incarnation < 0 || (incarnation', '#isClone'),
+    routes('(incarnation < route.incarnation || (incarnation', '(incarnation < 0 || (incarnation', '#isClone'),
   ),
   mutant(
     'a cloned profile is not distinguished from its original',
     'ours',
-    routes(' || (incarnation === seen.incarnation && nonce !== seen.nonce)', '', '#isClone'),
+    routes('|| (incarnation === route.incarnation && nonce !== route.nonce)', '', '#isClone'),
   ),
   mutant(
     'the nodes that this tab hosts itself are not compared',
@@ -147,7 +155,7 @@ export const COPIES: readonly Mutant[] = [
     'a node that went is still written to',
     'ours',
     routes(
-      'for (const [node, seen] of this.#seen) if (seen.tab === tab) this.#seen.set(node, { ...seen, tab: null })',
+      'for (const [node, route] of this.#nodes) if (route.tab === tab) this.#nodes.set(node, { ...route, tab: null })',
       'void tab',
       '#release',
     ),
@@ -155,7 +163,7 @@ export const COPIES: readonly Mutant[] = [
   mutant(
     'the state of a node is forgotten with its link',
     'ours',
-    routes('this.#seen.set(node, { ...seen, tab: null })', 'this.#seen.delete(node)', '#release'),
+    routes('this.#nodes.set(node, { ...route, tab: null })', 'this.#nodes.delete(node)', '#release'),
   ),
   mutant(
     'messages between the nodes of one tab are lost',

@@ -3,14 +3,14 @@ import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
 const core = inFile('reads')
-const turn = inFile('stepContext')
+const stepContext = inFile('stepContext')
 const host = inFile('hostReads')
 
 export const READS: readonly Mutant[] = [
   mutant(
     'a leader answers reads without asking whether it leads',
     'thesis 6.4',
-    core('voter === node.id || confirmedBy.has(voter)', 'true', 'isConfirmed'),
+    core('voter === node.id || confirmedBy.has(voter)', 'true', 'isRoundConfirmed'),
   ),
   mutant(
     'one voter is enough to confirm a leader',
@@ -18,7 +18,7 @@ export const READS: readonly Mutant[] = [
     core(
       'isQuorum(configurationOf(node), (voter) => voter === node.id || confirmedBy.has(voter))',
       'isQuorum(configurationOf(node), (voter) => voter === node.id) || confirmedBy.size > 0',
-      'isConfirmed',
+      'isRoundConfirmed',
     ),
   ),
   mutant(
@@ -27,20 +27,20 @@ export const READS: readonly Mutant[] = [
     core(
       'isQuorum(configurationOf(node), (voter) => voter === node.id || confirmedBy.has(voter))',
       'confirmedBy.size + 1 > configurationOf(node).voters.length / 2',
-      'isConfirmed',
+      'isRoundConfirmed',
     ),
   ),
   mutant(
     'a leader answers reads before it committed an entry of its term',
     'jraft 8cdde763 (#1109)',
-    core(' || node.log.termAt(node.commitIndex) !== node.currentTerm', '', 'endRound'),
+    core(' || node.log.termAt(node.commitIndex) !== node.currentTerm', '', 'endRoundIfConfirmed'),
   ),
   mutant(
     'reads are answered during a transfer',
     'openraft 1ef3e574',
     core(
-      'if (node.role.transfer !== null) return refuseAll(turn)',
-      'if (node.role.transfer !== null) void refuseAll',
+      'if (node.role.transfer !== null) return refuseAllReads(ctx)',
+      'if (node.role.transfer !== null) void refuseAllReads',
       'serveReads',
     ),
   ),
@@ -52,15 +52,15 @@ export const READS: readonly Mutant[] = [
   mutant(
     'an answer to a message that was sent before the read, in the same millisecond, confirms it',
     'etcd 63903dd (#397)',
-    core(' || moment.now <= sentAt', '', 'beginRound'),
+    core('|| moment.now <= lastAppendSentAt', '', 'tryBeginRound'),
   ),
   mutant('a refusal confirms a read', 'ours', core('!result.success || ', '', 'confirmRound')),
   mutant(
     'a read joins the round that is out',
     'etcd 63903dd (#397)',
     core(
-      'else node.role = { ...role, reads: { ...role.reads, gathering: [...gathering, read] } }',
-      'else if (round !== null) node.role = { ...role, reads: { ...role.reads, round: { ...round, reads: [...round.reads, read] } } }\n  else node.role = { ...role, reads: { ...role.reads, gathering: [...gathering, read] } }',
+      'else node.role = { ...role, reads: { ...role.reads, gathering: [...queuedReads, read] } }',
+      'else if (round !== null) node.role = { ...role, reads: { ...role.reads, round: { ...round, reads: [...round.reads, read] } } }\n  else node.role = { ...role, reads: { ...role.reads, gathering: [...queuedReads, read] } }',
       'enqueueRead',
     ),
   ),
@@ -74,7 +74,7 @@ export const READS: readonly Mutant[] = [
     'a follower answers reads from its own commit index',
     'thesis 6.4',
     core(
-      "else send(turn, { type: 'ReadIndex', to: leader, term: node.currentTerm, id, from: node.id })",
+      "else send(ctx, { type: 'ReadIndex', to: leader, term: node.currentTerm, id, from: node.id })",
       'else node.confirmedReads = [...node.confirmedReads, { id, index: node.commitIndex }]',
       'requestRead',
     ),
@@ -82,18 +82,18 @@ export const READS: readonly Mutant[] = [
   mutant(
     'a leader that steps down drops the reads that it was asked for',
     'thesis 6.4',
-    turn(
-      "if (node.role.name === 'leader') { turn.refusedReads.push",
+    stepContext(
+      "if (node.role.name === 'leader') { ctx.refusedReads.push",
       "if (node.role.name !== 'leader') { [].push",
       'becomeFollower',
     ),
-    turn('...(node.role.reads.round?.reads ?? []), ...node.role.reads.gathering', '', 'becomeFollower'),
+    stepContext('...(node.role.reads.round?.reads ?? []), ...node.role.reads.gathering', '', 'becomeFollower'),
   ),
   mutant(
     'a later start asks under the numbers of an earlier one',
     'thesis 6.4',
-    host('reader.incarnation * IDS_PER_START + ++this.#requestCount', '++this.#requestCount', 'ask'),
-    host('const IDS_PER_START = 2 ** 28\n', ''),
+    host('reader.incarnation * IDS_PER_INCARNATION + ++this.#requestCount', '++this.#requestCount', 'ask'),
+    host('const IDS_PER_INCARNATION = 2 ** 28', ''),
   ),
   mutant(
     'a read that got lost is not asked again',

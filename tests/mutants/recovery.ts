@@ -79,7 +79,11 @@ export const RECOVERY: readonly Mutant[] = [
   mutant(
     'a voter is removed while a change is in flight, though the others have a quorum without the leader',
     'ours',
-    membership('isVoter(next, node.id) && isInEveryMajority(node)', 'isVoter(next, node.id)', 'isChangeAllowed'),
+    membership(
+      'isVoter(newConfiguration, node.id) && isInEveryMajority(node)',
+      'isVoter(newConfiguration, node.id)',
+      'isChangeAllowed',
+    ),
     members(
       '(isHeldUp && !isInEveryMajority(node))',
       '(isHeldUp && !isInEveryMajority(node) && node.currentTerm < 0)',

@@ -8,7 +8,8 @@ const election = inFile('election')
 const quorum = inFile('quorum')
 const step = inFile('step')
 
-const COMMIT = 'if (reached > node.commitIndex && log.termAt(reached) === currentTerm) node.commitIndex = reached'
+const COMMIT =
+  'if (quorumMatch > node.commitIndex && log.termAt(quorumMatch) === currentTerm) node.commitIndex = quorumMatch'
 const CONFLICT = 'entries.findIndex((entry) => node.log.termAt(entry.index) !== entry.term)'
 
 const FOLLOWERS: readonly Mutant[] = [
@@ -16,17 +17,17 @@ const FOLLOWERS: readonly Mutant[] = [
     'every AppendEntries cuts the log off behind it',
     'openraft 9540c904',
     replication(
-      'if (first === -1) return\n',
-      'if (first === -1) { if (entries.length > 0) turn.node.log = turn.node.log.truncate(entries.at(-1)!.index); return }\n',
-      'merge',
+      'if (firstNewPosition === -1) return',
+      'if (firstNewPosition === -1) { if (entries.length > 0) ctx.node.log = ctx.node.log.truncate(entries.at(-1)!.index); return }\n',
+      'mergeEntries',
     ),
   ),
   mutant(
     'prevLogTerm is not compared (5.3)',
     'liferaft index.js:299',
     replication(
-      'if (!isCovered && node.log.termAt(append.prevLogIndex) !== append.prevLogTerm)',
-      'if (node.log.termAt(append.prevLogIndex) === null)',
+      'if (!isPrevCompacted && node.log.termAt(request.prevLogIndex) !== request.prevLogTerm)',
+      'if (node.log.termAt(request.prevLogIndex) === null)',
       'handleAppendEntries',
     ),
   ),
@@ -34,13 +35,13 @@ const FOLLOWERS: readonly Mutant[] = [
     'nothing before the entries is compared (5.3)',
     'liferaft index.js:299',
     replication(
-      'if (!isCovered && node.log.termAt(append.prevLogIndex) !== append.prevLogTerm)',
-      'if (append.prevLogIndex > node.log.lastIndex)',
+      'if (!isPrevCompacted && node.log.termAt(request.prevLogIndex) !== request.prevLogTerm)',
+      'if (request.prevLogIndex > node.log.lastIndex)',
       'handleAppendEntries',
     ),
     replication(
-      'acknowledge(turn, append, matchIndex)',
-      'acknowledge(turn, append, Math.min(matchIndex, node.log.lastIndex))',
+      'acknowledge(ctx, request, matchIndex)',
+      'acknowledge(ctx, request, Math.min(matchIndex, node.log.lastIndex))',
       'handleAppendEntries',
     ),
   ),
@@ -48,45 +49,45 @@ const FOLLOWERS: readonly Mutant[] = [
     'entries that the message does not cover are committed',
     'NuRaft 5214005',
     replication(
-      'Math.min(append.leaderCommit, matchIndex)',
-      'Math.min(append.leaderCommit, node.log.lastIndex)',
+      'Math.min(request.leaderCommit, matchIndex)',
+      'Math.min(request.leaderCommit, node.log.lastIndex)',
       'handleAppendEntries',
     ),
   ),
   mutant(
     "a follower takes over the leader's commit index, even beyond its matching entries",
     'NuRaft 5214005',
-    replication('Math.min(append.leaderCommit, matchIndex)', 'append.leaderCommit', 'handleAppendEntries'),
+    replication('Math.min(request.leaderCommit, matchIndex)', 'request.leaderCommit', 'handleAppendEntries'),
   ),
   mutant(
     'the commit index follows the message, down too',
     'ours',
     replication(
-      'node.commitIndex = Math.max(node.commitIndex, Math.min(append.leaderCommit, matchIndex))',
-      'node.commitIndex = Math.min(append.leaderCommit, matchIndex)',
+      'node.commitIndex = Math.max(node.commitIndex, Math.min(request.leaderCommit, matchIndex))',
+      'node.commitIndex = Math.min(request.leaderCommit, matchIndex)',
       'handleAppendEntries',
     ),
   ),
   mutant(
     'an existing entry is kept, whatever its term',
     'ours',
-    replication(CONFLICT, 'entries.findIndex((entry) => node.log.termAt(entry.index) === null)', 'merge'),
+    replication(CONFLICT, 'entries.findIndex((entry) => node.log.termAt(entry.index) === null)', 'mergeEntries'),
   ),
   mutant(
     'more than one entry that differs stops a follower',
     'wraft storage.rs:109',
     replication(
-      '  if (keep < node.log.lastIndex) {',
-      "  if (keep < node.log.lastIndex - 1) throw new Error('more than one')\n  if (keep < node.log.lastIndex) {",
-      'merge',
+      'if (lastMatchingIndex < node.log.lastIndex) {',
+      "  if (lastMatchingIndex < node.log.lastIndex - 1) throw new Error('more than one')\n  if (lastMatchingIndex < node.log.lastIndex) {",
+      'mergeEntries',
     ),
   ),
   mutant(
     'a follower acknowledges its whole log, not only what the message covers',
     'NuRaft 5214005',
     replication(
-      'acknowledge(turn, append, matchIndex)',
-      'acknowledge(turn, append, node.log.lastIndex)',
+      'acknowledge(ctx, request, matchIndex)',
+      'acknowledge(ctx, request, node.log.lastIndex)',
       'handleAppendEntries',
     ),
   ),
@@ -94,7 +95,7 @@ const FOLLOWERS: readonly Mutant[] = [
     'AppendEntries of an older term are taken',
     'ours',
     replication(
-      'if (append.term < node.currentTerm) return respond(turn, append, refusal(node, append))',
+      'if (request.term < node.currentTerm) return respond(ctx, request, rejectionFor(node, request))',
       '',
       'handleAppendEntries',
     ),
@@ -103,8 +104,8 @@ const FOLLOWERS: readonly Mutant[] = [
     'AppendEntries of an older term are not answered',
     'ours',
     replication(
-      'if (append.term < node.currentTerm) return respond(turn, append, refusal(node, append))',
-      'if (append.term < node.currentTerm) return',
+      'if (request.term < node.currentTerm) return respond(ctx, request, rejectionFor(node, request))',
+      'if (request.term < node.currentTerm) return',
       'handleAppendEntries',
     ),
   ),
@@ -119,13 +120,13 @@ const FOLLOWERS: readonly Mutant[] = [
     replication(
       'const hintIndex = log.lastIndexOfTermAtMost(prevLogTerm, prevLogIndex)',
       'const hintIndex = Math.max(Math.min(prevLogIndex - 1, log.lastIndex + prevLogTerm), 0)',
-      'refusal',
+      'rejectionFor',
     ),
   ),
   mutant(
     'committed entries are applied again and again',
     'hashicorp 59ac4df',
-    step('  node.handedOut = node.commitIndex\n  prune', '  prune', 'end'),
+    step('node.handedOut = node.commitIndex\n  pruneConfigurations', '  pruneConfigurations', 'finishStep'),
   ),
   mutant(
     'an entry is applied as soon as it is in the log',
@@ -133,9 +134,13 @@ const FOLLOWERS: readonly Mutant[] = [
     step(
       'node.log.slice(node.handedOut + 1, node.commitIndex) : []\n  node.handedOut = node.commitIndex',
       'node.log.slice(node.handedOut + 1) : []\n  node.handedOut = node.log.lastIndex',
-      'end',
+      'finishStep',
     ),
-    step('const apply = node.commitIndex > node.handedOut', 'const apply = node.log.lastIndex > node.handedOut', 'end'),
+    step(
+      'const entriesToApply = node.commitIndex > node.handedOut',
+      'const entriesToApply = node.log.lastIndex > node.handedOut',
+      'finishStep',
+    ),
     inFile('invariants')(' && after.handedOut <= after.commitIndex', ''),
   ),
 ]
@@ -145,16 +150,16 @@ const LEADERS: readonly Mutant[] = [
     'an older ack takes a match index back',
     'openraft cecb5de8, fbbf37b1',
     replication(
-      'const match = Math.max(known.matchIndex, matchIndex)',
-      'const match = known.matchIndex < 0 ? known.matchIndex : matchIndex',
-      'matched',
+      'const matchIndex = Math.max(progress.matchIndex, ackedIndex)',
+      'const matchIndex = progress.matchIndex < 0 ? progress.matchIndex : ackedIndex',
+      'progressAfterAck',
     ),
   ),
   mutant(
     'an ack of an older term counts',
     'openraft cecb5de8, fbbf37b1',
     replication(
-      "if (role.name !== 'leader' || answer.term < node.currentTerm) return",
+      "if (role.name !== 'leader' || reply.term < node.currentTerm) return",
       "if (role.name !== 'leader') return",
       'handleAppendReply',
     ),
@@ -162,22 +167,22 @@ const LEADERS: readonly Mutant[] = [
   mutant(
     'a late refusal is taken for a log that was lost',
     'openraft 2bdfae5d (#1500)',
-    replication('sentAt > matchedAt', 'sentAt >= 0 * matchedAt', 'hasLostItsLog'),
+    replication('sentAt > matchedAt', 'sentAt >= 0 * matchedAt', 'hasLostAckedEntries'),
   ),
   mutant(
     'a member whose log was restored from a backup is never sent what it lost',
     'ours',
-    replication('sentAt > matchedAt', 'sentAt > Infinity * matchedAt', 'hasLostItsLog'),
+    replication('sentAt > matchedAt', 'sentAt > Infinity * matchedAt', 'hasLostAckedEntries'),
   ),
   mutant(
     'nextIndex falls to matchIndex or below',
     'etcd 6439482',
     replication(
-      'Math.max(Math.min(agree, refused.prevLogIndex - 1), known.matchIndex) + 1',
-      'Math.max(Math.min(agree, refused.prevLogIndex - 1), 0) + 1',
-      'mismatched',
+      'Math.max(Math.min(probeIndex, rejection.prevLogIndex - 1), peer.matchIndex) + 1',
+      'Math.max(Math.min(probeIndex, rejection.prevLogIndex - 1), 0) + 1',
+      'progressAfterRejection',
     ),
-    replication('if (isStale) return known', 'void isStale', 'mismatched'),
+    replication('if (isStale) return peer', 'void isStale', 'progressAfterRejection'),
   ),
   mutant(
     'match indexes are sorted as text',
@@ -217,7 +222,7 @@ const LEADERS: readonly Mutant[] = [
     'ours',
     replication(
       COMMIT,
-      'if (reached > node.commitIndex && currentTerm > 0 && log.lastIndex > 0) node.commitIndex = reached',
+      'if (quorumMatch > node.commitIndex && currentTerm > 0 && log.lastIndex > 0) node.commitIndex = quorumMatch',
       'advanceCommitIndex',
     ),
   ),
@@ -226,7 +231,7 @@ const LEADERS: readonly Mutant[] = [
     'wraft worker.rs:559',
     replication(
       COMMIT,
-      'if (reached > node.commitIndex && log.termAt(node.commitIndex + 1) === currentTerm) node.commitIndex = reached',
+      'if (quorumMatch > node.commitIndex && log.termAt(node.commitIndex + 1) === currentTerm) node.commitIndex = quorumMatch',
       'advanceCommitIndex',
     ),
   ),
@@ -234,17 +239,17 @@ const LEADERS: readonly Mutant[] = [
     'the entries of one message may have a gap before them',
     'LogCabin cf4a659 (#160)',
     replication(
-      'return node.log.slice(known.nextIndex, node.log.lastIndex',
-      'return node.log.slice(known.nextIndex + 1, node.log.lastIndex',
-      'entriesFor',
+      'return node.log.slice(progress.nextIndex, node.log.lastIndex',
+      'return node.log.slice(progress.nextIndex + 1, node.log.lastIndex',
+      'nextEntriesFor',
     ),
   ),
   mutant(
     'an entry is skipped between two messages',
     'LogCabin cf4a659 (#160)',
     replication(
-      'known.nextIndex : known.nextIndex + entries.length,',
-      'known.nextIndex : Math.min(known.nextIndex + entries.length + Math.sign(entries.length), node.log.lastIndex + 1),',
+      'progress.nextIndex : progress.nextIndex + entries.length,',
+      'progress.nextIndex : Math.min(progress.nextIndex + entries.length + Math.sign(entries.length), node.log.lastIndex + 1),',
       'sendAppend',
     ),
   ),
@@ -252,15 +257,15 @@ const LEADERS: readonly Mutant[] = [
     'hints are not used: one probe an entry',
     'LogCabin fcbacbb',
     replication(
-      'Math.max(Math.min(agree, refused.prevLogIndex - 1), known.matchIndex)',
-      'Math.max(Math.min(agree + log.lastIndex, refused.prevLogIndex - 1), known.matchIndex)',
-      'mismatched',
+      'Math.max(Math.min(probeIndex, rejection.prevLogIndex - 1), peer.matchIndex)',
+      'Math.max(Math.min(probeIndex + log.lastIndex, rejection.prevLogIndex - 1), peer.matchIndex)',
+      'progressAfterRejection',
     ),
   ),
   mutant(
     'a new leader appends no entry in its term',
     'openraft a9f696a9',
-    election("appendAsLeader(turn, [{ type: 'noop' }])", 'appendAsLeader(turn, [])', 'becomeLeader'),
+    election("appendAsLeader(ctx, [{ type: 'noop' }])", 'appendAsLeader(ctx, [])', 'becomeLeader'),
   ),
   mutant(
     'a leader that removed itself stops sending',
@@ -271,8 +276,8 @@ const LEADERS: readonly Mutant[] = [
     'a silent member is sent as much as before',
     'ours',
     replication(
-      "const isSilent = known.state === 'stream' && !isResponsive(node, node.role, known, now)",
-      "const isSilent = known.state === 'stream' && !isResponsive(node, node.role, known, -Infinity)",
+      "const isSilent = progress.state === 'stream' && !isResponsive(node, node.role, progress, now)",
+      "const isSilent = progress.state === 'stream' && !isResponsive(node, node.role, progress, -Infinity)",
       'heartbeatIfDue',
     ),
   ),
@@ -280,8 +285,8 @@ const LEADERS: readonly Mutant[] = [
     'an ack beyond the log is believed',
     'ours',
     replication(
-      'if (known === undefined || (answer.result.success && answer.result.matchIndex > node.log.lastIndex)) return',
-      'if (known === undefined) return',
+      'if (progress === undefined || (reply.result.success && reply.result.matchIndex > node.log.lastIndex)) return',
+      'if (progress === undefined) return',
       'handleAppendReply',
     ),
   ),
@@ -298,8 +303,8 @@ const LEADERS: readonly Mutant[] = [
     'an ack counts as new as its arrival, not as the message that it answers',
     'ours',
     replication(
-      'ackedSentAt: Math.max(known.ackedSentAt, answer.sentAt)',
-      'ackedSentAt: turn.moment.now',
+      'ackedSentAt: Math.max(progress.ackedSentAt, reply.sentAt)',
+      'ackedSentAt: ctx.moment.now',
       'handleAppendReply',
     ),
   ),

@@ -77,8 +77,8 @@ export const SESSIONS: readonly Mutant[] = [
     'an expired command is given again under a new session',
     'thesis 6.3',
     proposals(
-      'this.applied(waiting.session, waiting.seq, machine.decide(waiting), now)\n',
-      '{\n      this.#markAgreed(waiting.session, waiting.seq, now)\n      if (this.isOwn(waiting.session)) this.#own = newQueue(sessionName(machine.time, ownerOf(waiting.session)))\n      void this.submit(waiting.bytes, waiting.since)\n    }\n',
+      'this.applied(waiting.session, waiting.seq, replica.decide(waiting), now)',
+      '{\n      this.#markAgreed(waiting.session, waiting.seq, now)\n      if (this.isOwn(waiting.session)) this.#own = newQueue(sessionName(replica.time, ownerOf(waiting.session)))\n      void this.submit(waiting.bytes, waiting.since)\n    }\n',
       'expire',
     ),
   ),
@@ -86,8 +86,8 @@ export const SESSIONS: readonly Mutant[] = [
     "if several sessions expire, only the tab's own one is settled",
     'ours',
     proposals(
-      '[...this.#older, this.#own].filter(({ session }) => machine.isExpired(session))',
-      '[this.#own].filter(({ session }) => machine.isExpired(session))',
+      '[...this.#older, this.#own].filter(({ session }) => replica.isExpired(session))',
+      '[this.#own].filter(({ session }) => replica.isExpired(session))',
       'expire',
     ),
   ),
@@ -95,15 +95,15 @@ export const SESSIONS: readonly Mutant[] = [
     'a page starts another session while commands are in flight',
     'ours',
     proposals(
-      'if (waiting.size > 0 || !machine.isStale(session)) return',
-      'if (!machine.isStale(session)) return',
+      'if (waiting.size > 0 || !replica.isStale(session)) return',
+      'if (!replica.isStale(session)) return',
       'expire',
     ),
   ),
   mutant(
     'a page keeps using a session that may expire',
     'ours',
-    proposals('if (waiting.size > 0 || !machine.isStale(session)) return', 'if (waiting.size >= 0) return', 'expire'),
+    proposals('if (waiting.size > 0 || !replica.isStale(session)) return', 'if (waiting.size >= 0) return', 'expire'),
   ),
   mutant(
     'a page begins its session anew under the same name',
@@ -132,7 +132,7 @@ export const SESSIONS: readonly Mutant[] = [
   mutant(
     'if a page left two sessions, only one is settled',
     'ours',
-    left('of inSessionOrder(left)', 'of inSessionOrder(left).slice(0, 1)', 'takeOver'),
+    left('of inSessionOrder(abandoned)', 'of inSessionOrder(abandoned).slice(0, 1)', 'takeOver'),
   ),
   mutant(
     'commands of a session that expired before it was taken over wait for ever',

@@ -11,10 +11,9 @@ const replay = inFile('journalReplay')
 const rewrite = inFile('journalRewrite')
 
 const HERE = 'if (index > node.commitIndex && node.log.termAt(index) !== term) return false'
-const ACK = '  acknowledge(turn, chunk, index)\n}'
-const SAID_AT_ONCE = `  const result = { success: true, matchIndex: index } as const
-  send(turn, { type: 'AppendEntriesReply', from: node.id, to: chunk.from, term: chunk.term, sentAt: 0, commitIndex: index, result })
-}`
+const ACK = 'acknowledge(ctx, chunk, index)\n}'
+const SAID_AT_ONCE =
+  "  const result = { success: true, matchIndex: index } as const\n  send(ctx, { type: 'AppendEntriesReply', from: node.id, to: chunk.from, term: chunk.term, sentAt: 0, commitIndex: index, result })\n}"
 
 const TAKING: readonly Mutant[] = [
   mutant(
@@ -26,7 +25,7 @@ const TAKING: readonly Mutant[] = [
     'a snapshot holds the newest configuration, not the one in force at its end',
     'thesis 5.1',
     snapshot(
-      'node.configurations.findLast((placed) => placed.index <= index)',
+      'node.configurations.findLast((placedConfiguration) => placedConfiguration.index <= index)',
       'node.configurations.at(-1)',
       'takeSnapshot',
     ),
@@ -35,7 +34,7 @@ const TAKING: readonly Mutant[] = [
     'a new snapshot is not saved',
     '§7',
     saves(
-      'snapshot === null || snapshot === issued.snapshot ? null : {',
+      'snapshot === null || snapshot === lastIssuedSave.snapshot ? null : {',
       'snapshot === null || log !== null ? null : {',
       'issueSave',
     ),
@@ -43,12 +42,12 @@ const TAKING: readonly Mutant[] = [
   mutant(
     'with a snapshot, only the new part of the log is saved',
     'ours',
-    saves('compaction === null ? differs : log.base.index + 1', 'differs', 'issueSave'),
+    saves('compaction === null ? divergenceIndex : log.base.index + 1', 'divergenceIndex', 'issueSave'),
   ),
   mutant(
     'no tail is kept beside a snapshot',
     'ours',
-    snapshot('tailBase(node, index), ...needed', 'index', 'compactionIndex'),
+    snapshot('tailBase(node, snapshotIndex), ...memberMatchIndexes', 'snapshotIndex', 'compactionIndex'),
   ),
 ]
 
@@ -65,13 +64,13 @@ const SENDING: readonly Mutant[] = [
   mutant(
     'the next chunk of a snapshot does not wait for the answer to the last',
     'ours',
-    snapshot('if (!sending.isOut) return install', 'if (sending.snapshot !== null) return install', 'sendChunk'),
+    snapshot('if (!upload.isOut) return sendSlice', 'if (upload.snapshot !== null) return sendSlice', 'sendChunk'),
   ),
   mutant(
     'a lost chunk of a snapshot is never sent again',
     'ours',
     snapshot(
-      'if (moment.now - sending.sentAt >= Math.max(CHUNK_RETRY_MS, silentAfter(node, known))) install(turn, to, sending, 0)',
+      'if (moment.now - upload.sentAt >= Math.max(CHUNK_RETRY_MS, silentAfter(node, peer))) sendSlice(ctx, to, upload, 0)',
       '',
       'sendChunk',
     ),
@@ -80,8 +79,8 @@ const SENDING: readonly Mutant[] = [
     'a member that has installed a snapshot is sent it again and again',
     'ours',
     snapshot(
-      'if (sending === null || sending.snapshot.index <= known.matchIndex) return',
-      'if (sending === null) return',
+      'if (upload === null || upload.snapshot.index <= peer.matchIndex) return',
+      'if (upload === null) return',
       'sendChunk',
     ),
   ),
@@ -89,18 +88,18 @@ const SENDING: readonly Mutant[] = [
     'a snapshot begins from its first byte whatever is there',
     'ours',
     snapshot(
-      'offset: answer.offset, isOut: false',
-      'offset: sending.offset + (answer.offset > sending.offset ? answer.offset - sending.offset : 0), isOut: false',
+      'offset: reply.offset, isOut: false',
+      'offset: upload.offset + (reply.offset > upload.offset ? reply.offset - upload.offset : 0), isOut: false',
       'handleInstallReply',
     ),
     snapshot(
-      'return install(turn, to, begin(node.snapshot!), 0)',
-      'return install(turn, to, begin(node.snapshot!), node.settings.chunkBytes)',
+      'return sendSlice(ctx, to, startOf(node.snapshot!), 0)',
+      'return sendSlice(ctx, to, startOf(node.snapshot!), node.settings.chunkBytes)',
       'sendChunk',
     ),
     snapshot(
-      'const isSame = known !== null && known.index === index',
-      'const isSame = known !== null && offset > 0 && known.index === index',
+      'const isSameSnapshot = incoming !== null && incoming.index === index',
+      'const isSameSnapshot = incoming !== null && offset > 0 && incoming.index === index',
       'addChunk',
     ),
   ),
@@ -108,15 +107,15 @@ const SENDING: readonly Mutant[] = [
     'a silent member is sent chunks of a snapshot',
     'ours',
     snapshot(
-      'if (!isResponsive(node, node.role as Leader, known, moment.now)) {',
-      'if (!isResponsive(node, node.role as Leader, known, -Infinity)) {',
+      'if (!isResponsive(node, node.role as Leader, peer, moment.now)) {',
+      'if (!isResponsive(node, node.role as Leader, peer, -Infinity)) {',
       'sendChunk',
     ),
   ),
   mutant(
     'a leader with a snapshot looks before the beginning of its log',
     'etcd 76f1249',
-    replication('Math.max(known.nextIndex - 1, node.log.base.index)', 'known.nextIndex - 1', 'sendAppend'),
+    replication('Math.max(progress.nextIndex - 1, node.log.base.index)', 'progress.nextIndex - 1', 'sendAppend'),
   ),
 ]
 
@@ -124,22 +123,30 @@ const INSTALLING: readonly Mutant[] = [
   mutant(
     'a snapshot is installed over a longer committed log',
     'openraft ac3e5a89 (#1892); Figure 13',
-    snapshot(HERE, 'if (index <= node.commitIndex || node.log.termAt(index) !== term) return false', 'hasEndOf'),
+    snapshot(
+      HERE,
+      'if (index <= node.commitIndex || node.log.termAt(index) !== term) return false',
+      'commitIfLogCovers',
+    ),
   ),
   mutant(
     'a log that agrees with a snapshot loses the entries after it',
     'Figure 13, 6',
-    snapshot(HERE, 'if (index > node.commitIndex) return false', 'hasEndOf'),
+    snapshot(HERE, 'if (index > node.commitIndex) return false', 'commitIfLogCovers'),
   ),
   mutant(
     'a log that has an entry where a snapshot ends is taken to agree',
     'Figure 13, 6',
-    snapshot(HERE, 'if (index > node.commitIndex && node.log.termAt(index) === null) return false', 'hasEndOf'),
+    snapshot(
+      HERE,
+      'if (index > node.commitIndex && node.log.termAt(index) === null) return false',
+      'commitIfLogCovers',
+    ),
   ),
   mutant(
     'a snapshot is installed without its hash',
     'ours',
-    snapshot('if (hashOf(bytes) !== chunk.hash) return reply(turn, chunk, 0)\n', '', 'handleInstallSnapshot'),
+    snapshot('if (hashOf(bytes) !== chunk.hash) return sendInstallReply(ctx, chunk, 0)', '', 'handleInstallSnapshot'),
   ),
   mutant(
     'a snapshot is acknowledged before it is saved',
@@ -149,7 +156,7 @@ const INSTALLING: readonly Mutant[] = [
   mutant(
     'entries that were durable before a snapshot count for the log after it',
     'ours',
-    snapshot('  forgetDurable(turn, node.commitIndex)\n', '', 'replaceLog'),
+    snapshot('forgetDurable(ctx, node.commitIndex)', '', 'replaceLog'),
   ),
   mutant(
     'a snapshot brings no configuration',
@@ -160,8 +167,8 @@ const INSTALLING: readonly Mutant[] = [
     'chunks of two snapshots are mixed',
     'openraft 2eccb9e1; Figure 13, 5',
     snapshot(
-      'known !== null && known.index === index && known.term === term && known.hash === hash && known.size === size',
-      'known !== null && known.size >= 0',
+      'incoming !== null && incoming.index === index && incoming.term === term && incoming.hash === hash && incoming.size === size',
+      'incoming !== null && incoming.size >= 0',
       'addChunk',
     ),
   ),
@@ -169,7 +176,7 @@ const INSTALLING: readonly Mutant[] = [
     'a late chunk of an older snapshot throws away the newer',
     'NuRaft 9de4522; Figure 13, 5',
     snapshot(
-      'if (!isSame && known !== null && known.inTerm === inTerm && index < known.index) return null\n',
+      'if (!isSameSnapshot && incoming !== null && incoming.inTerm === leaderTerm && index < incoming.index) return null',
       '',
       'addChunk',
     ),
@@ -182,7 +189,7 @@ const INSTALLING: readonly Mutant[] = [
   mutant(
     'an installed snapshot does not reach the state machine',
     '§7',
-    snapshot('  turn.restore = snapshot\n', '', 'replaceLog'),
+    snapshot('ctx.restore = snapshot', '', 'replaceLog'),
   ),
   mutant(
     'a snapshot ends without log time',
@@ -192,12 +199,16 @@ const INSTALLING: readonly Mutant[] = [
   mutant(
     'AppendEntries that begin before the end of a snapshot are refused',
     '§7',
-    replication('if (!isCovered && node.log.termAt(append', 'if (node.log.termAt(append', 'handleAppendEntries'),
+    replication(
+      'if (!isPrevCompacted && node.log.termAt(request',
+      'if (node.log.termAt(request',
+      'handleAppendEntries',
+    ),
   ),
 ]
 
 const STATES: readonly Mutant[] = [
-  mutant('a snapshot forgets the sessions', 'thesis 6.3', replica('    this.#sessions = restored\n', '', 'restore')),
+  mutant('a snapshot forgets the sessions', 'thesis 6.3', replica('this.#sessions = restoredSessions', '', 'restore')),
   mutant(
     'a snapshot forgets the level',
     'ours',

@@ -20,7 +20,7 @@ export const LENDING: readonly Mutant[] = [
     'an older copy replaces a newer one',
     'ours',
     snapshot(
-      'if (!hasEndOf(node, snapshot)) replaceLog',
+      'if (!commitIfLogCovers(node, snapshot)) replaceLog',
       'if (node.log.termAt(snapshot.index) !== snapshot.term) replaceLog',
       'installTransferred',
     ),

@@ -16,7 +16,11 @@ const ORPHANS: readonly Mutant[] = [
   mutant(
     'a node of another cluster is taken',
     'ours',
-    nodeState('here === undefined || cluster === here', 'here === undefined || cluster !== undefined', 'stateOf'),
+    nodeState(
+      'tabCluster === undefined || cluster === tabCluster',
+      'tabCluster === undefined || cluster !== undefined',
+      'stateOf',
+    ),
   ),
   mutant(
     'the oldest log is taken first',
@@ -26,7 +30,7 @@ const ORPHANS: readonly Mutant[] = [
   mutant(
     'the node hosted before a reload is none to prefer',
     'ours',
-    decisions('(node === remembered ? 1 : 0)', '(node === remembered ? 0 : 0)', 'isRemembered'),
+    decisions('(node === rememberedNode ? 1 : 0)', '(node === rememberedNode ? 0 : 0)', 'isRemembered'),
   ),
   mutant(
     'logs are compared by length',
@@ -41,8 +45,8 @@ const ORPHANS: readonly Mutant[] = [
     'a copy that is known to be old is shown first',
     'ours',
     orphans(
-      'compareLogs(record, lastOf(alive.saved)) > 0',
-      'compareLogs(record, lastOf(alive.saved)) > Infinity',
+      'compareLogs(record, lastOf(firstNode.saved)) > 0',
+      'compareLogs(record, lastOf(firstNode.saved)) > Infinity',
       'openAtStart',
     ),
   ),
@@ -55,36 +59,40 @@ const ORPHANS: readonly Mutant[] = [
     'a node whose lock another tab holds is no reason to wait',
     'ours',
     decisions(
-      'isHere(node) || (trustsHeld && held.has(nodeLock(node)))',
-      'isHere(node) || (trustsHeld && held.size < 0)',
-      'isProvided',
+      'isReachable(node) || (trustsHeld && heldLocks.has(nodeLock(node)))',
+      'isReachable(node) || (trustsHeld && heldLocks.size < 0)',
+      'countsAsRunning',
     ),
   ),
   mutant(
     'a held lock is trusted for ever',
     'ours',
-    decisions('(trustsHeld && held.has', '((trustsHeld || held.size > 0) && held.has', 'isProvided'),
+    decisions(
+      '(trustsHeld && heldLocks.has',
+      '((trustsHeld || heldLocks.size > 0) && heldLocks.has',
+      'countsAsRunning',
+    ),
   ),
   mutant(
     'whatever is free is taken',
     'ours',
     decisions(
-      'return missing <= 0 || useful.length < missing ? [] : useful.slice(0, missing)',
-      'return missing < -99 ? [] : useful.slice(0)',
+      'return missingVotes <= 0 || freeVoters.length < missingVotes ? [] : freeVoters.slice(0, missingVotes)',
+      'return missingVotes < -99 ? [] : freeVoters.slice(0)',
       'nodesToAdopt',
     ),
   ),
   mutant(
     'nodes are taken that make no majority',
     'ours',
-    decisions('missing <= 0 || useful.length < missing ? []', 'missing <= 0 ? []', 'nodesToAdopt'),
+    decisions('missingVotes <= 0 || freeVoters.length < missingVotes ? []', 'missingVotes <= 0 ? []', 'nodesToAdopt'),
   ),
   mutant(
     'one too few is taken',
     'ours',
     decisions(
-      'majorityOf(voters.length) - voters.filter(isProvided).length',
-      'majorityOf(voters.length) - 1 - voters.filter(isProvided).length',
+      'majorityOf(voters.length) - voters.filter(countsAsRunning).length',
+      'majorityOf(voters.length) - 1 - voters.filter(countsAsRunning).length',
       'nodesToAdopt',
     ),
   ),
@@ -92,8 +100,8 @@ const ORPHANS: readonly Mutant[] = [
     'a tab that knows no configuration takes no node',
     'ours',
     decisions(
-      'return best === undefined ? [] : [best.node]\n  }\n  const missing',
-      'return best === undefined || best.lastIndex > 0 ? [] : [best.node]\n  }\n  const missing',
+      'return best === undefined ? [] : [best.node]\n  }\n  const missingVotes',
+      'return best === undefined || best.lastIndex > 0 ? [] : [best.node]\n  }\n  const missingVotes',
       'nodesToAdopt',
     ),
   ),
@@ -110,8 +118,8 @@ const ORPHANS: readonly Mutant[] = [
     'a tab looks for missing nodes only once',
     'ours',
     shortage(
-      '    this.#since = now\n    this.#attempts++',
-      '    this.#since = Infinity\n    this.#attempts++',
+      'this.#waitingSince = now\n    this.#attempts++',
+      '    this.#waitingSince = Infinity\n    this.#attempts++',
       'isDue',
     ),
   ),
@@ -119,8 +127,8 @@ const ORPHANS: readonly Mutant[] = [
     'a tab that leaves gets no time to come back',
     'ours',
     shortage(
-      'Math.min(now - this.#since, quiet) < delay',
-      'Math.min(now - this.#since, Math.max(quiet, delay)) < delay',
+      'Math.min(now - this.#waitingSince, sinceTabClosed) < delay',
+      'Math.min(now - this.#waitingSince, Math.max(sinceTabClosed, delay)) < delay',
       'isDue',
     ),
   ),
@@ -131,8 +139,8 @@ const LOCKS: readonly Mutant[] = [
     'a node is opened without its lock',
     'ours',
     orphans(
-      'if (!(await this.#held.take(nodeLock(node), 0))) {',
-      'if (!(await this.#held.take(nodeLock(node), 0)) && timeout < 0) {',
+      'if (!(await this.#heldLocks.take(nodeLock(node), 0))) {',
+      'if (!(await this.#heldLocks.take(nodeLock(node), 0)) && timeout < 0) {',
       '#open',
     ),
   ),
@@ -140,8 +148,8 @@ const LOCKS: readonly Mutant[] = [
     'a reload does not wait for the document it replaces',
     'ours',
     orphans(
-      'this.#open(record, record.node === mine ? RELOAD_MS : 0)',
-      'this.#open(record, record.node === mine ? 0 : 0)',
+      'this.#open(record, record.node === rememberedNode ? RELOAD_MS : 0)',
+      'this.#open(record, record.node === rememberedNode ? 0 : 0)',
       '#openFirst',
     ),
   ),
@@ -149,22 +157,22 @@ const LOCKS: readonly Mutant[] = [
     'a duplicated tab waits for the node of the first',
     'ours',
     orphans(
-      'if (timeout === 0 || locks === null || (await locks.ask(node))) return NONE',
-      'if (timeout === 0 || locks === null) return NONE',
+      'if (timeout === 0 || locks === null || (await locks.ask(node))) return NO_ORPHANS',
+      'if (timeout === 0 || locks === null) return NO_ORPHANS',
       '#open',
     ),
   ),
   mutant(
     'the lock of a node that could not be opened is kept',
     'ours',
-    orphans('    this.#held.release(nodeLock(node))\n    const { error }', '    const { error }', '#open'),
+    orphans('this.#heldLocks.release(nodeLock(node))\n    const { error }', '    const { error }', '#open'),
   ),
   mutant(
     'the lock of a node that stopped is kept',
     'ours',
     client(
-      '    this.#held.release(nodeLock(node))\n    this.#updateAnswers()',
-      '    this.#updateAnswers()',
+      'this.#heldLocks.release(nodeLock(node))\n    this.#publishHostedNodes()',
+      '    this.#publishHostedNodes()',
       '#handleStopped',
     ),
   ),
@@ -176,14 +184,14 @@ const LOCKS: readonly Mutant[] = [
   mutant(
     'a node that is opened after the farewell runs',
     'ours',
-    client('      return alive.journal.close()\n', '', '#hostNode'),
+    client('return opened.journal.close()', '', '#hostNode'),
   ),
   mutant(
     'a damaged journal is replaced by a new node',
     '@usex/raft',
     orphans(
       'return this.#retire(record, error.error)',
-      'return this.#retire(record, error.error).then(() => NONE)',
+      'return this.#retire(record, error.error).then(() => NO_ORPHANS)',
       '#open',
     ),
   ),
@@ -204,7 +212,7 @@ const LOCKS: readonly Mutant[] = [
   mutant(
     'a disk that does not answer is passed over',
     '@usex/raft',
-    orphans("return { nodes: [], failure: { why: 'storage', error } }", 'return NONE', '#open'),
+    orphans("return { nodes: [], failure: { why: 'storage', error } }", 'return NO_ORPHANS', '#open'),
   ),
   mutant(
     'a node that lost its storage joins under its old id',
@@ -214,7 +222,7 @@ const LOCKS: readonly Mutant[] = [
   mutant(
     'a cloned node is adopted again at the next start',
     'ours',
-    client("stopped.why === 'copied'", "stopped.why === 'broken' && stopped.error === 0", '#handleStopped'),
+    client("reason.why === 'copied'", "reason.why === 'broken' && reason.error === 0", '#handleStopped'),
   ),
   mutant(
     'a tab does not answer for the nodes it hosts',
@@ -237,8 +245,8 @@ const LOCKS: readonly Mutant[] = [
     'a sleep is not noticed',
     'ours',
     client(
-      'if (late > SLEPT_MS - TICK_MS) this.host.suspended()',
-      'if (late > SLEPT_MS * Infinity) this.host.suspended()',
+      'if (lateMs > SUSPENDED_AFTER_MS - TICK_MS) this.host.suspended()',
+      'if (lateMs > SUSPENDED_AFTER_MS * Infinity) this.host.suspended()',
       '#tick',
     ),
   ),

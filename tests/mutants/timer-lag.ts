@@ -52,8 +52,8 @@ export const PUNCTUALITY: readonly Mutant[] = [
       '#throttleTransfer',
     ),
   ),
-  mutant('one stall makes a tab late', 'ours', punctuality('late > SAMPLES / 2', 'late > 0', '#addSample')),
-  mutant('a tab is never late', 'ours', punctuality('late > SAMPLES / 2', 'late > SAMPLES', '#addSample')),
+  mutant('one stall makes a tab late', 'ours', punctuality('lateCount > SAMPLES / 2', 'lateCount > 0', '#addSample')),
+  mutant('a tab is never late', 'ours', punctuality('lateCount > SAMPLES / 2', 'lateCount > SAMPLES', '#addSample')),
   mutant(
     'a tab that is on time again still counts as late',
     'ours',

@@ -4,29 +4,29 @@ import type { Mutant } from './mutant.ts'
 
 const election = inFile('election')
 
-const GIVES_WAY = 'if (asked.preVote ? granted : node.settings.preVote) deferToCandidate'
-const GOES_ON = '(!isEven || asked.from < node.id)'
+const GIVES_WAY = 'if (request.preVote ? isGranted : node.settings.preVote) deferToCandidate'
+const GOES_ON = '(!areLogsEqual || request.from < node.id)'
 
 export const GIVING_WAY: readonly Mutant[] = [
   mutant(
     'no candidate defers to one that asked first',
     'ours',
-    election(GIVES_WAY, 'if (asked.term < 0) deferToCandidate', 'handleRequestVote'),
+    election(GIVES_WAY, 'if (request.term < 0) deferToCandidate', 'handleRequestVote'),
   ),
   mutant(
     'candidates defer even to one that cannot win',
     'ours',
-    election(GIVES_WAY, 'if (asked.preVote || node.settings.preVote) deferToCandidate', 'handleRequestVote'),
+    election(GIVES_WAY, 'if (request.preVote || node.settings.preVote) deferToCandidate', 'handleRequestVote'),
   ),
   mutant(
     'no node defers to a candidate that has a majority of pre-votes',
     'ours',
-    election(GIVES_WAY, 'if (asked.preVote && granted) deferToCandidate', 'handleRequestVote'),
+    election(GIVES_WAY, 'if (request.preVote && isGranted) deferToCandidate', 'handleRequestVote'),
   ),
   mutant(
     'without pre-votes, a vote request counts as proof of a majority of pre-votes',
     'ours',
-    election(GIVES_WAY, 'if (!asked.preVote || granted) deferToCandidate', 'handleRequestVote'),
+    election(GIVES_WAY, 'if (!request.preVote || isGranted) deferToCandidate', 'handleRequestVote'),
   ),
   mutant(
     'a candidate defers without limit',
@@ -51,6 +51,6 @@ export const GIVING_WAY: readonly Mutant[] = [
   mutant(
     'if two candidates ask each other, the one with the longer log defers',
     'ours',
-    election(GOES_ON, 'asked.from < node.id', 'deferToCandidate'),
+    election(GOES_ON, 'request.from < node.id', 'deferToCandidate'),
   ),
 ]

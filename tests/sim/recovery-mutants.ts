@@ -25,7 +25,7 @@ export const QUORUM_LOSS_MUTANTS: readonly [string, number, ...Patch[]][] = [
   [
     'what came in counts as never seen',
     25,
-    inFile('replica')('this.#sessions.merge(other, this.#time, at === 0 ? gained : 0)', 'void [other, at]'),
+    inFile('replica')('this.#sessions.merge(table, this.#time, at === 0 ? timeAdvance : 0)', 'void [table, at]'),
   ],
   [
     'nobody has what was taken in another cluster',

@@ -10,7 +10,7 @@ const NO_SNAPSHOT_CHECK = inFile('divergence')('if (sessions.length === 0) retur
 
 const REUSED_TERM: readonly Patch[] = [
   inFile('termSkip')('return 1 + Math.floor(clock.random() * SKIP_MAX)', 'return 0'),
-  inFile('replication')('time: append.prevLogTime', 'time: undefined'),
+  inFile('replication')('time: request.prevLogTime', 'time: undefined'),
   inFile('host')('this.#divergence.tick()', ''),
   NO_SNAPSHOT_CHECK,
 ]

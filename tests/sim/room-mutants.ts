@@ -8,13 +8,13 @@ export const ROOM_MUTANTS: readonly [string, Patch][] = [
   [
     'a new leader goes on from the state with which it led before',
     gate(
-      'log] = [lastApplied, leaderExecution?.applied()]',
-      'log] = [lastApplied, log ?? leaderExecution?.applied()]',
+      'logState] = [lastApplied, leaderExecution?.applied()]',
+      'logState] = [lastApplied, logState ?? leaderExecution?.applied()]',
       '#scan',
     ),
   ],
   [
     'a new leader does not run again what its log has beyond the applied state',
-    gate('log = leaderExecution?.follow(log, body.command.bytes)', 'void body', '#scan'),
+    gate('logState = leaderExecution?.follow(logState, body.command.bytes)', 'void body', '#scan'),
   ],
 ]
