@@ -13,6 +13,7 @@ export function serverFolder(server: string, page: string): string {
   } catch {
     // No `cause`, because the error of `new URL` quotes both addresses.
     throw new TypeError(
+      // oxlint-disable-next-line typescript/no-unnecessary-type-conversion -- plain JavaScript may pass a `URL`
       `\`server\` must be an address such as https://rooms.example.org/flotilla/. It is "${maskSecrets(String(server))}".`,
     )
   }
