@@ -98,7 +98,7 @@ test('all lists are exported to one file, and importing that file creates them a
     await sheet.locator('input[type=file]').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })
     await sheet.getByRole('button', { name: 'Create 2 lists' }).click()
     await expect.poll(() => other.page.getByRole('link', { name: /Picnic/ }).count()).toBe(2)
-    await other.page.getByRole('link', { name: /Picnic 2 items/ }).click()
+    await other.page.getByRole('link', { name: /Picnic 1 open/ }).click()
     await expect
       .poll(async () => (await other.items()).map(({ text, done }) => [text, done]))
       .toEqual([
