@@ -79,9 +79,11 @@ async function walkIn(
       await play(walk)
       expect(await old.driver.evaluate(presentFeatures, FEATURE_PATHS), 'room.js adds no polyfill').toEqual(native)
     }
+    // The page registers its service worker after five seconds, and every visit so far may have been shorter.
+    await old.driver.open(scenario.url)
+    await expect.poll(() => old.driver.evaluate(() => navigator.serviceWorker.controller !== null, null)).toBe(true)
     await listExamples(walk)
 
-    await expect.poll(() => old.driver.evaluate(() => navigator.serviceWorker.controller !== null, null)).toBe(true)
     await server.kill()
     await old.driver.open(link)
     await old.untilVisible(labelled('Kept'))
