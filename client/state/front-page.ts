@@ -35,7 +35,7 @@ export async function summaries(browser: Browser, me: Person): Promise<readonly 
   const { registry, locks } = browser
   const [lists, held] = await Promise.all([registry.lists(), locks?.held() ?? new Set<string>()])
   if (locks !== null) pruneCounts(lists)
-  const successors = await Promise.all(lists.map(({ room }) => storedSuccessor(registry, room)))
+  const successors = await Promise.all(lists.map(({ room }) => storedSuccessor(registry, room, lists)))
   const current = lists.filter((_, at) => successors[at] === null)
   return Promise.all(
     current.map(async (record): Promise<StoredSummary> => {

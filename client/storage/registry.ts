@@ -46,14 +46,14 @@ export class DatabaseRegistry implements Registry {
     return this.#database.write(['lists'], (transaction) => transaction.objectStore('lists').delete(room))
   }
 
-  forgetList(room: string): Promise<void> {
+  forgetList(room: string, retained: readonly string[] = []): Promise<void> {
     this.#database.unloadOutbox.forget(room)
     this.#database.deleteLogCache(room)
     return this.#database.write(['lists', 'nodes', 'commands', 'settled'], async (transaction) => {
       const nodes = transaction.objectStore('nodes')
       const keys = await nodes.index('room').getAllKeys(room)
       await Promise.all([
-        ...keys.map((key) => nodes.delete(key)),
+        ...keys.filter((key) => !retained.includes(key)).map((key) => nodes.delete(key)),
         transaction.objectStore('lists').delete(room),
         transaction.objectStore('commands').delete(startingWith(room)),
         transaction.objectStore('settled').delete(startingWith(room)),

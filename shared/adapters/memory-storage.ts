@@ -176,10 +176,12 @@ export class MemoryRegistry implements Registry {
     this.#storage.lists.delete(room)
   }
 
-  async forgetList(room: string): Promise<void> {
+  async forgetList(room: string, retained: readonly string[] = []): Promise<void> {
     this.#storage.lists.delete(room)
     this.#storage.outbox.delete(room)
-    for (const { node, room: of } of this.#storage.nodes.values()) if (of === room) this.#storage.nodes.delete(node)
+    for (const { node, room: of } of this.#storage.nodes.values()) {
+      if (of === room && !retained.includes(node)) this.#storage.nodes.delete(node)
+    }
   }
 
   async nodes(room: string): Promise<readonly RegistryRecord[]> {

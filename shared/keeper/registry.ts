@@ -69,14 +69,14 @@ export class KeeperRegistry implements Registry {
     )
   }
 
-  async forgetList(room: string): Promise<void> {
+  async forgetList(room: string, retained: readonly string[] = []): Promise<void> {
     const [nodes, waiting] = await Promise.all([
       this.#storage.keysUnder(nodesOf(room)),
       this.#storage.keysUnder(`outbox/${room}/`),
     ])
     await this.#storage.write([
       { type: 'del', key: LISTS + room },
-      ...nodes.flatMap((node) => deletionsOf(node, room)),
+      ...nodes.filter((node) => !retained.includes(node)).flatMap((node) => deletionsOf(node, room)),
       ...waiting.map((key): KeyChange => ({ type: 'del', key: `outbox/${room}/${key}` })),
     ])
     this.#storage.problems.resolve('damaged-list', room)

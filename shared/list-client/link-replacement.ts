@@ -352,8 +352,9 @@ export class LinkReplacement {
       const { newSecret } = splitRecords(await registry.nodes(room)).link
       if (newSecret === null) return
       await putFact(registry, room, 'replacedBy', successorId(secret))
-      await storeSuccessor(this.#options, old, secret, predecessorsAfter(old, oldSecret, secret))
+      // Before the list, or a front page could show both lists. Readers ignore it until the list is stored.
       await putFact(registry, room, 'successorRoom', keysOf(secret).room)
+      await storeSuccessor(this.#options, old, secret, predecessorsAfter(old, oldSecret, secret))
       await removeFact(registry, room, 'newSecret')
     })
     await this.#findSuccessor(oldSecret)

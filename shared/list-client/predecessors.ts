@@ -12,7 +12,7 @@ import { HeldLocks, nodeLock, sessionLock } from '../supervisor/held-locks.ts'
 import { nodesInState, stateOf } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { ListRecord, OutboxSession } from '../supervisor/ports.ts'
-import { putFact, splitRecords, type HeldCopyRecord } from '../supervisor/records.ts'
+import { factKey, putFact, splitRecords, type HeldCopyRecord } from '../supervisor/records.ts'
 import { readJournal } from '../supervisor/stored-log.ts'
 import { packCommand } from '../wire/commands.ts'
 import { predecessorProof, successorId } from '../wire/link-proofs.ts'
@@ -144,8 +144,9 @@ export class PredecessorMerger {
     const held = splitRecords(await registry.nodes(room)).heldCopies
     if (!(await this.#moveSessions(old, held))) return false
     if (splitRecords(await registry.nodes(old)).contentKeys.length > 0) return false
-    await registry.forgetList(old)
     await this.#redirect(old, successor)
+    // The redirect must never be absent: other tabs read it at any time, and nothing would restore it after a crash.
+    await registry.forgetList(old, [factKey(old, 'replacedBy'), factKey(old, 'successorRoom')])
     this.merged = [...this.merged, { record: list, edits: this.#edits.get(old) ?? 0 }]
     return true
   }

@@ -49,12 +49,14 @@ export class SimRegistry implements Registry {
     return change(this.#writer, 'registry', () => this.#storage.lists.delete(room))
   }
 
-  forgetList(room: string): Promise<void> {
+  forgetList(room: string, retained: readonly string[] = []): Promise<void> {
     const { lists, nodes, outbox } = this.#storage
     return change(this.#writer, 'registry', () => {
       lists.delete(room)
       outbox.delete(room)
-      for (const record of nodes.values()) if (record.room === room) nodes.delete(record.node)
+      for (const record of nodes.values()) {
+        if (record.room === room && !retained.includes(record.node)) nodes.delete(record.node)
+      }
     })
   }
 

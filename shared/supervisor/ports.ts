@@ -143,8 +143,11 @@ export interface Registry {
   putList(record: ListRecord): Promise<void>
   /** Undoes `putList`, and leaves nodes and outbox alone. */
   removeListRecord(room: string): Promise<void>
-  /** Deletes the list, the records of its nodes, and its outbox. The caller deletes the journals. */
-  forgetList(room: string): Promise<void>
+  /**
+   * Deletes the list, its outbox, and its records except those whose keys are `retained`. The caller deletes the
+   * journals.
+   */
+  forgetList(room: string, retained?: readonly string[]): Promise<void>
   /** Returns records of every kind, for `splitRecords`, in no particular order. */
   nodes(room: string): Promise<readonly RegistryRecord[]>
   /** In a browser, a record with another room moves there. A keeper's records never change their room. */

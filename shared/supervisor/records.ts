@@ -191,4 +191,4 @@ function factsIn(records: readonly RegistryRecord[]): LinkFacts {
   }
 }
 
-const factKey = (room: string, fact: keyof LinkFacts): string => `${STORED_FACT_NAMES[fact]} of ${room}`
+export const factKey = (room: string, fact: keyof LinkFacts): string => `${STORED_FACT_NAMES[fact]} of ${room}`

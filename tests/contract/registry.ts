@@ -196,4 +196,15 @@ export const registryScenarios: readonly ContractScenario<OriginEnvironment>[] =
       }
     },
   },
+  {
+    title: 'forgetList() leaves the records that it is told to retain',
+    async play(environment) {
+      const room = environment.room()
+      const { registry } = environment.page()
+      await registry.putList(list(room, 1_000))
+      for (const key of ['retained', 'other']) await registry.putNode(node(`${key}-${room}`, room))
+      await registry.forgetList(room, [`retained-${room}`])
+      same(await environment.page().registry.nodes(room), [node(`retained-${room}`, room)], 'records')
+    },
+  },
 ]
