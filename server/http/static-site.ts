@@ -134,6 +134,9 @@ interface PageSettings {
   readonly moved: string | null
 }
 
+/** HAProxy's default health check is `OPTIONS /`. */
+const METHODS: readonly string[] = ['GET', 'HEAD', 'OPTIONS']
+
 export function readSite(dist: string, policy: string, settings: PageSettings): Site {
   const assets = readAssets(dist, settings)
   return {
@@ -141,8 +144,12 @@ export function readSite(dist: string, policy: string, settings: PageSettings): 
       const asset = assets.get(pathOf(request))
       const headers = securityHeaders(policy + (asset?.scripts ?? assets.get('/')?.scripts ?? ''))
       for (const [name, value] of Object.entries(headers)) response.setHeader(name, value)
-      if (request.method !== 'GET' && request.method !== 'HEAD') {
+      if (!METHODS.includes(request.method ?? '')) {
+        response.setHeader('allow', METHODS.join(', '))
         return end(response, 405, 'This address can only be read.\n')
+      }
+      if (asset !== undefined && request.method === 'OPTIONS') {
+        return void response.writeHead(204, { allow: METHODS.join(', ') }).end()
       }
       if (asset !== undefined) return serveAsset(request, response, asset)
       if (assets.size === 0) return end(response, 503, 'The page is not built yet: npm run build\n')

@@ -165,6 +165,28 @@ describe('Static files and monitoring endpoints', () => {
     expect([missing.status, await missing.text()]).toEqual([503, 'The page is not built yet: npm run build\n'])
   })
 
+  test.each([
+    ['/', undefined],
+    ['/', 'https://example.test/lists/'],
+    ['/lists/', 'https://example.test/lists/'],
+  ])("OPTIONS %s, as in HAProxy's health check, succeeds if the public URL is %s", async (path, publicUrl) => {
+    const { port } = await start({}, { dist: await dist(), publicUrl })
+    const { status, headers } = await fetch(`http://localhost:${port}${path}`, { method: 'OPTIONS' })
+    expect([status, headers.get('allow')]).toEqual([204, 'GET, HEAD, OPTIONS'])
+  })
+
+  test('OPTIONS fails like GET for a missing file, and for a page that is not built', async () => {
+    const [built, unbuilt] = [await start({}, { dist: await dist() }), await start({}, { dist: '/nowhere' })]
+    expect((await fetch(`http://localhost:${built.port}/missing`, { method: 'OPTIONS' })).status).toBe(404)
+    expect((await fetch(`http://localhost:${unbuilt.port}/`, { method: 'OPTIONS' })).status).toBe(503)
+  })
+
+  test('a 405 names the allowed methods', async () => {
+    const { port } = await start({}, { dist: await dist() })
+    const { status, headers } = await fetch(`http://localhost:${port}/`, { method: 'PUT' })
+    expect([status, headers.get('allow')]).toEqual([405, 'GET, HEAD, OPTIONS'])
+  })
+
   test('/healthz reports the number of rooms and tabs, and the refusal counts', async () => {
     const { port } = await start()
     using(await joined(port, 'a'))
