@@ -5,7 +5,7 @@ const HOST = /:\/\/(?:[a-z\d-]+\.)*(?:[a-z\d-]{1,19}(?![^/:#?]))?|[a-z\d-]{1,63}
 /** Long enough for most of a secret. Spaces and escapes do not end it, because mail and Markdown insert them. */
 const LONG_PART = /[^/#?&.:]{12,}/
 const HOST_OR_LONG_PART = new RegExp(`(${HOST.source})|${LONG_PART.source}`, 'g')
-const WORD_OR_NUMBER = /^(?:[a-z]{0,14}|\d{0,14})$/
+const WORD_OR_NUMBER = /^(?:[A-Za-z]?[a-z]{0,13}|\d{0,14})$/
 
 /**
  * Writes `*` for each character of what may be a secret, even a damaged one. Its length and the stray characters in and

@@ -118,3 +118,21 @@ test.each([SECRET.slice(0, 18), `${SITE}/#q7Lw -Zk3_RtY8uPa2mXc5A`, '--q7Lw-Zk3\
     expect(stderr).not.toSatisfy(quotes)
   },
 )
+
+test.each([
+  ['--trustProxy', '--trustProxy'],
+  ['--keepRoomsDays=3', '--keepRoomsDays'],
+  // As long as a secret that begins with two dashes.
+  ['--abcdefgHijklmnOpqrsg', '…'],
+])('K68f: the usage error for the unknown option %s quotes it as %s', (argument, quoted) => {
+  const { stderr } = spawnSync(process.execPath, ['scripts/flotilla.mjs', argument], { encoding: 'utf8' })
+  expect(stderr).toContain(`Unknown option '${quoted}'`)
+})
+
+test.each([String.raw`C:\Users\Anna\flotilla\dist`, '/nowhere/Application Support/dist'])(
+  'K68f: the message for DIST=%s quotes the capitalized words of the path',
+  (path) => {
+    const { wrong } = readSettings({ DIST: path }, '') as { wrong: string[] }
+    expect(wrong.join()).toContain(`DIST=${path}:`)
+  },
+)
