@@ -7,7 +7,7 @@ import { capacityOf, HOUR, type Pool } from './limits.ts'
 import { poolOf, type CatalogTransaction, type NewList, type StoredDecision } from './store.ts'
 
 const FULL_FROM = 0.9
-/** A concurrent Keep may take the place that an eviction has freed. */
+/** A Keep on another server of the same database may take the place that an eviction has freed. */
 const ATTEMPTS_MAX = 5
 
 export const hourlyRate = (name: string, burst: number, redis: object | null): AddressRate =>
@@ -18,7 +18,8 @@ export class AdmissionControl {
   readonly #rates: Readonly<Record<Pool, AddressRate>>
   /** The ids that are being admitted or evicted. Waiting for their transactions could deadlock. */
   readonly #busy = new Set<string>()
-  readonly #choices = new KeyedQueue()
+  /** One admission at a time for each pool, so that a Keep gets the place that it has freed. */
+  readonly #admissions = new KeyedQueue()
   /** The limits that were last reported as nearly reached. */
   #reported: readonly string[] = []
 
@@ -33,9 +34,12 @@ export class AdmissionControl {
 
   /** Stores a new list if the limits allow it. A null address is not rate-limited. */
   async admit(tx: CatalogTransaction, list: NewList, decision: StoredDecision, address: string | null): KeepOutcome {
+    const admit = (): KeepOutcome => this.#admit(tx, list, decision, address)
+    // A running admission has chosen this id for eviction and waits for `tx`, so queueing behind it would deadlock.
+    if (this.#busy.has(tx.id)) return admit()
     this.#busy.add(tx.id)
     try {
-      return await this.#admit(tx, list, decision, address)
+      return await this.#admissions.run(poolOf(list.kind), admit)
     } finally {
       this.#busy.delete(tx.id)
     }
@@ -96,18 +100,16 @@ export class AdmissionControl {
     return address === null || this.#rates[pool].take(address)
   }
 
-  /** One choice at a time, so that concurrent Keeps evict different entries. The caller removes it from `#busy`. */
-  #reserveUnused(pool: Pool): Promise<string | null> {
-    return this.#choices.run(pool, async () => {
-      for (;;) {
-        const id = await this.#context.store.catalog.oldestUnused(pool, this.#busy)
-        if (id === null) return null
-        // Its own Keep may have begun meanwhile.
-        if (this.#busy.has(id)) continue
-        this.#busy.add(id)
-        return id
-      }
-    })
+  /** The caller removes the result from `#busy`. */
+  async #reserveUnused(pool: Pool): Promise<string | null> {
+    for (;;) {
+      const id = await this.#context.store.catalog.oldestUnused(pool, this.#busy)
+      if (id === null) return null
+      // Its own Keep may have begun meanwhile.
+      if (this.#busy.has(id)) continue
+      this.#busy.add(id)
+      return id
+    }
   }
 
   async #evict(id: string): Promise<void> {
