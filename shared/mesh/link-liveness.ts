@@ -96,12 +96,12 @@ export function handleFrame(
   const due = now + silence / PINGS_PER_TIMEOUT
   if (link.name === 'up') return { link, send: shouldReply ? ['answer'] : [], event: isNewHello ? 'hello' : null }
   if (shouldReply) return { link: { ...link, due }, send: ['ask', 'answer'], event: null }
-  if (frame.type === 'ask') return noOpStep(link)
+  if (frame.type === 'ask') return withoutOutput(link)
   if (frame.type !== 'answer') {
     // The peer is back, so send `ask` now instead of waiting for the timer. One for each frame could fill a slow line.
     const hasJustAsked = link.due > due - ASK_INTERVAL_MIN && link.due <= due
     const isBack = previous.heard <= previous.since && !hasJustAsked
-    return isBack ? { link: { ...link, due }, send: ['ask'], event: null } : noOpStep(link)
+    return isBack ? { link: { ...link, due }, send: ['ask'], event: null } : withoutOutput(link)
   }
   const answeredAt = now + Math.min(now - previous.since, ROUND_TRIP_MAX)
   return { link: { ...link, name: 'up', since: now, due, asked: null, answeredAt }, send: [], event: 'up' }
@@ -146,7 +146,7 @@ export function tickLiveness(
 ): LinkStep {
   const due = now + silence / PINGS_PER_TIMEOUT
   if (previous.name === 'greeting') {
-    if (now < previous.due) return noOpStep(previous)
+    if (now < previous.due) return withoutOutput(previous)
     const backoff = Math.min((now - previous.since) * ASK_BACKOFF.share, ASK_BACKOFF.max)
     return { link: { ...previous, due: Math.max(due, now + backoff) }, send: ['ask'], event: null }
   }
@@ -156,7 +156,7 @@ export function tickLiveness(
     }
     return { link: { ...previous, name: 'greeting', since: now, granted: false, due }, send: ['ask'], event: 'down' }
   }
-  return now < previous.due ? noOpStep(previous) : { link: { ...previous, due }, send: ['ping'], event: null }
+  return now < previous.due ? withoutOutput(previous) : { link: { ...previous, due }, send: ['ping'], event: null }
 }
 
 /** The latest time at which `tickLiveness` must be called. */
@@ -171,4 +171,4 @@ function lostAt({ heard: heardAt, asked: onlyAsksSince, slowUntil }: Liveness, s
 const payloadBytes = (frame: ChannelFrame): number =>
   'message' in frame ? frame.message.byteLength : 'piece' in frame ? frame.piece.byteLength : 0
 
-const noOpStep = (link: Liveness): LinkStep => ({ link, send: [], event: null })
+const withoutOutput = (link: Liveness): LinkStep => ({ link, send: [], event: null })

@@ -84,11 +84,9 @@ export function successorDelay(node: RaftNode, rank: number): Millis {
 function successorsOf(node: RaftNode, role: Leader, isLeaving: (id: NodeId) => boolean, { now }: Moment): NodeId[] {
   const aliveCutoff = now - Math.max(REACHABLE_MS, minPace(node)) - (node.rests ? IDLE_HEARTBEAT : 0)
   return configurationOf(node)
-    .voters.map((voter) => ({ id: voter.node, known: role.progress.get(voter.node) }))
-    .filter(
-      ({ id, known: progress }) => !isLeaving(id) && progress !== undefined && aliveUntil(role, progress) > aliveCutoff,
-    )
-    .sort((a, b) => b.known!.matchIndex - a.known!.matchIndex)
+    .voters.map((voter) => ({ id: voter.node, progress: role.progress.get(voter.node) }))
+    .filter(({ id, progress }) => !isLeaving(id) && progress !== undefined && aliveUntil(role, progress) > aliveCutoff)
+    .sort((a, b) => b.progress!.matchIndex - a.progress!.matchIndex)
     .map(({ id }) => id)
 }
 

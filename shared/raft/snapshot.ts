@@ -74,19 +74,23 @@ export function installTransferred(ctx: StepContext, snapshot: Snapshot): void {
  * Sends a member its next snapshot chunk when due. Only one chunk is in flight at a time, so that a snapshot never
  * saturates a peer link.
  */
-export function sendChunk(ctx: StepContext, to: NodeId): void {
+export function advanceSnapshotTransfer(ctx: StepContext, to: NodeId): void {
   const { node, moment } = ctx
-  const peer = (node.role as Leader).progress.get(to)!
-  const { sending: upload } = peer
-  if (peer.departing !== null) return
-  if (!isResponsive(node, node.role as Leader, peer, moment.now)) {
+  const progress = (node.role as Leader).progress.get(to)!
+  const { sending: upload } = progress
+  if (progress.departing !== null) return
+  if (!isResponsive(node, node.role as Leader, progress, moment.now)) {
     // A silent member gets heartbeats only. When it answers one, it is asked how much of the snapshot it has.
-    if (upload !== null) setProgress(ctx, to, { ...peer, sending: null })
+    if (upload !== null) setProgress(ctx, to, { ...progress, sending: null })
     return
   }
-  if (upload === null || upload.snapshot.index <= peer.matchIndex) return sendSlice(ctx, to, startOf(node.snapshot!), 0)
-  if (!upload.isOut) return sendSlice(ctx, to, upload, chunkBytes(peer.flow, node.settings))
-  if (moment.now - upload.sentAt >= Math.max(CHUNK_RETRY_MS, silentAfter(node, peer))) sendSlice(ctx, to, upload, 0)
+  if (upload === null || upload.snapshot.index <= progress.matchIndex) {
+    return sendChunk(ctx, to, startOf(node.snapshot!), 0)
+  }
+  if (!upload.isOut) return sendChunk(ctx, to, upload, chunkBytes(progress.flow, node.settings))
+  if (moment.now - upload.sentAt >= Math.max(CHUNK_RETRY_MS, silentAfter(node, progress))) {
+    sendChunk(ctx, to, upload, 0)
+  }
 }
 
 /** True if the log no longer has the next entry for this member. */
@@ -202,7 +206,7 @@ function startOf(snapshot: Snapshot): SnapshotPart {
 }
 
 /** Sends one InstallSnapshot with up to `bytesMax` bytes from `offset`. With 0, it only asks for the offset. */
-function sendSlice(ctx: StepContext, to: NodeId, { snapshot, offset }: SnapshotPart, bytesMax: number): void {
+function sendChunk(ctx: StepContext, to: NodeId, { snapshot, offset }: SnapshotPart, bytesMax: number): void {
   const { node, moment } = ctx
   const { index, term: lastTerm, time: lastTime, configuration, hash } = snapshot
   const bytes = snapshot.bytes.subarray(offset, offset + bytesMax)

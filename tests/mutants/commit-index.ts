@@ -39,22 +39,22 @@ export const COMMIT_INDEX: readonly Mutant[] = [
     'a member that refused a commit index which overtook entries gets it with a heartbeat only',
     'ours',
     replication(
-      'commitSent: Math.min(peer.commitSent, peerCommit)',
-      'commitSent: Math.max(peer.commitSent, 0 * peerCommit)',
+      'commitSent: Math.min(progress.commitSent, memberCommit)',
+      'commitSent: Math.max(progress.commitSent, 0 * memberCommit)',
       'progressAfterRejection',
     ),
   ),
   mutant(
     'a member that refused a commit index which overtook entries gets it again and again',
     'ours',
-    replication('overtaken: peer.nextIndex - 1', 'overtaken: peer.matchIndex', 'progressAfterRejection'),
+    replication('overtaken: progress.nextIndex - 1', 'overtaken: progress.matchIndex', 'progressAfterRejection'),
   ),
   mutant(
     'after a refusal, the leader assumes that the member knows the commit index',
     'ours',
     replication(
-      'commitSent: Math.min(peer.commitSent, peerCommit)',
-      'commitSent: Math.min(peer.commitSent, peer.matchIndex + 0 * peerCommit)',
+      'commitSent: Math.min(progress.commitSent, memberCommit)',
+      'commitSent: Math.min(progress.commitSent, progress.matchIndex + 0 * memberCommit)',
       'progressAfterRejection',
     ),
   ),

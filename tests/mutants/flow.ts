@@ -50,8 +50,8 @@ export const FLOW: readonly Mutant[] = [
     'messages sent before a rejection count as in flight forever',
     'ours',
     replication(
-      'peer.matchIndex) + 1,\n    flow: clearInFlight(peer.flow),',
-      'peer.matchIndex) + 1,',
+      'progress.matchIndex) + 1,\n    flow: clearInFlight(progress.flow),',
+      'progress.matchIndex) + 1,',
       'progressAfterRejection',
     ),
   ),
@@ -125,7 +125,7 @@ export const FLOW: readonly Mutant[] = [
   mutant(
     'a message that another overtook is sent again',
     'ours',
-    replication('if (isReordered) return', 'if (isReordered && node.currentTerm < 0) return', 'progressAfterRejection'),
+    replication('if (isReordered) {', 'if (isReordered && node.currentTerm < 0) {', 'progressAfterRejection'),
   ),
   mutant(
     'a lost message is never noticed',

@@ -141,14 +141,14 @@ const FAREWELLS: readonly Mutant[] = [
   mutant(
     'successors stand in any order',
     'ours',
-    farewell('    .sort((a, b) => b.known!.matchIndex - a.known!.matchIndex)\n', '', 'successorsOf'),
+    farewell('    .sort((a, b) => b.progress!.matchIndex - a.progress!.matchIndex)\n', '', 'successorsOf'),
   ),
   mutant(
     'a node of the same tab is made a successor',
     'ours',
     farewell(
-      '({ id, known: progress }) => !isLeaving(id) && progress',
-      '({ id, known: progress }) => id !== node.id && progress',
+      '({ id, progress }) => !isLeaving(id) && progress',
+      '({ id, progress }) => id !== node.id && progress',
       'successorsOf',
     ),
     farewell(

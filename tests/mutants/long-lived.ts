@@ -28,8 +28,8 @@ export const LONG_LIVED: readonly Mutant[] = [
     'a leader skips back by at most 64 entries',
     'ours',
     inFile('replication')(
-      'rejection.prevLogIndex - 1), peer.matchIndex)',
-      'rejection.prevLogIndex - 1), rejection.prevLogIndex - 64, peer.matchIndex)',
+      'rejection.prevLogIndex - 1), progress.matchIndex)',
+      'rejection.prevLogIndex - 1), rejection.prevLogIndex - 64, progress.matchIndex)',
       'progressAfterRejection',
     ),
   ),

@@ -178,11 +178,11 @@ const LEADERS: readonly Mutant[] = [
     'nextIndex falls to matchIndex or below',
     'etcd 6439482',
     replication(
-      'Math.max(Math.min(probeIndex, rejection.prevLogIndex - 1), peer.matchIndex) + 1',
+      'Math.max(Math.min(probeIndex, rejection.prevLogIndex - 1), progress.matchIndex) + 1',
       'Math.max(Math.min(probeIndex, rejection.prevLogIndex - 1), 0) + 1',
       'progressAfterRejection',
     ),
-    replication('if (isStale) return peer', 'void isStale', 'progressAfterRejection'),
+    replication('if (isStale) return progress', 'void isStale', 'progressAfterRejection'),
   ),
   mutant(
     'match indexes are sorted as text',
@@ -257,8 +257,8 @@ const LEADERS: readonly Mutant[] = [
     'hints are not used: one probe an entry',
     'LogCabin fcbacbb',
     replication(
-      'Math.max(Math.min(probeIndex, rejection.prevLogIndex - 1), peer.matchIndex)',
-      'Math.max(Math.min(probeIndex + log.lastIndex, rejection.prevLogIndex - 1), peer.matchIndex)',
+      'Math.max(Math.min(probeIndex, rejection.prevLogIndex - 1), progress.matchIndex)',
+      'Math.max(Math.min(probeIndex + log.lastIndex, rejection.prevLogIndex - 1), progress.matchIndex)',
       'progressAfterRejection',
     ),
   ),

@@ -64,24 +64,24 @@ const SENDING: readonly Mutant[] = [
   mutant(
     'the next chunk of a snapshot does not wait for the answer to the last',
     'ours',
-    snapshot('if (!upload.isOut) return sendSlice', 'if (upload.snapshot !== null) return sendSlice', 'sendChunk'),
+    snapshot(
+      'if (!upload.isOut) return sendChunk',
+      'if (upload.snapshot !== null) return sendChunk',
+      'advanceSnapshotTransfer',
+    ),
   ),
   mutant(
     'a lost chunk of a snapshot is never sent again',
     'ours',
-    snapshot(
-      'if (moment.now - upload.sentAt >= Math.max(CHUNK_RETRY_MS, silentAfter(node, peer))) sendSlice(ctx, to, upload, 0)',
-      '',
-      'sendChunk',
-    ),
+    snapshot('sendChunk(ctx, to, upload, 0)', '', 'advanceSnapshotTransfer'),
   ),
   mutant(
     'a member that has installed a snapshot is sent it again and again',
     'ours',
     snapshot(
-      'if (upload === null || upload.snapshot.index <= peer.matchIndex) return',
-      'if (upload === null) return',
-      'sendChunk',
+      'if (upload === null || upload.snapshot.index <= progress.matchIndex) {',
+      'if (upload === null) {',
+      'advanceSnapshotTransfer',
     ),
   ),
   mutant(
@@ -93,9 +93,9 @@ const SENDING: readonly Mutant[] = [
       'handleInstallReply',
     ),
     snapshot(
-      'return sendSlice(ctx, to, startOf(node.snapshot!), 0)',
-      'return sendSlice(ctx, to, startOf(node.snapshot!), node.settings.chunkBytes)',
-      'sendChunk',
+      'return sendChunk(ctx, to, startOf(node.snapshot!), 0)',
+      'return sendChunk(ctx, to, startOf(node.snapshot!), node.settings.chunkBytes)',
+      'advanceSnapshotTransfer',
     ),
     snapshot(
       'const isSameSnapshot = incoming !== null && incoming.index === index',
@@ -107,9 +107,9 @@ const SENDING: readonly Mutant[] = [
     'a silent member is sent chunks of a snapshot',
     'ours',
     snapshot(
-      'if (!isResponsive(node, node.role as Leader, peer, moment.now)) {',
-      'if (!isResponsive(node, node.role as Leader, peer, -Infinity)) {',
-      'sendChunk',
+      'if (!isResponsive(node, node.role as Leader, progress, moment.now)) {',
+      'if (!isResponsive(node, node.role as Leader, progress, -Infinity)) {',
+      'advanceSnapshotTransfer',
     ),
   ),
   mutant(
