@@ -3,6 +3,7 @@ import type { UntypedRoomOptions } from '../../../library/room/options.ts'
 import type { Host } from '../../../shared/host/host.ts'
 import type { Millis } from '../../../shared/host/ports.ts'
 import { isKeeper } from '../../../shared/mesh/tab-id.ts'
+import type { SimMachine } from '../../../shared/sim/machine.ts'
 import type { ConnectedTab } from '../encrypted/connected-tab.ts'
 import { EncryptedDeployment } from '../encrypted/deployment.ts'
 import type { EncryptedTab } from '../encrypted/tab.ts'
@@ -10,6 +11,7 @@ import { Users } from '../encrypted/users.ts'
 import type { KeptRoomDeployment } from '../kept-room/deployment.ts'
 import { RoomPage } from '../kept-room/room-page.ts'
 import { Scenario } from '../kept-room/scenario.ts'
+import { SignalMeter } from './signal-meter.ts'
 
 export interface Device {
   readonly tab: ConnectedTab
@@ -24,15 +26,32 @@ export interface Device {
   send?(): void
   /** In a room, replaces the first item. */
   replace?(text: string): void
+  /** In a room, adds an item and replaces the first: with this text, or with so many bytes that the leader generates. */
+  change?(content: string | number): void
 }
 
 export interface GroupApp {
   readonly deployment: EncryptedDeployment | KeptRoomDeployment
   create(): Promise<Device>
-  /** Opens the link on a new device, without waiting for the state. */
-  open(): Promise<Device>
+  /** Opens the link, by default on a new device, without waiting for the state. */
+  open(machine?: SimMachine): Promise<Device>
   /** Rejects if an invariant is violated. */
   wait(duration: Millis): Promise<unknown>
+}
+
+/**
+ * Puts the devices a round trip of 100 ms apart, with fast disks and ids of the real length. Returns the meter that
+ * applies the server's rate limits.
+ */
+export function useTypicalNetwork({ deployment }: GroupApp, hasOldServer = false): SignalMeter {
+  const { simulation, server, profile } = deployment
+  // ICE, DTLS and SCTP take four round trips.
+  Object.assign(profile.network, { delayMin: 50, delayMax: 50, handshake: [400, 400] })
+  Object.assign(profile.disk, { saveMin: 1, saveMax: 1 })
+  // Every command carries an id, and every arrival sends all of them to every member.
+  const ids = simulation.prng('long ids')
+  simulation.randomId = () => Array.from({ length: 32 }, () => ids.below(16).toString(16)).join('')
+  return new SignalMeter(simulation, server.accept()!, hasOldServer)
 }
 
 const ITEM_LENGTH = 36
@@ -56,7 +75,7 @@ export function listApp(seed: number, isKept: boolean): GroupApp {
   return {
     deployment,
     create: async () => deviceOf((await (isKept ? users.start(1) : users.create(1)))[0]!),
-    open: async () => deviceOf(await users.open(deployment.newMachine())),
+    open: async (machine = deployment.newMachine()) => deviceOf(await users.open(machine)),
     wait: (duration) => users.wait(duration),
   }
 }
@@ -70,6 +89,10 @@ const ROOM = {
   commands: {
     add: (state: Items, text: string) => state.items.push(text),
     replace: (state: Items, text: string) => void (state.items[0] = text),
+    change(state: Items, content: string | number): void {
+      const count = state.items.push('')
+      state.items[0] = typeof content === 'string' ? content : `${count}`.padEnd(content, '.')
+    },
   },
 }
 
@@ -78,11 +101,11 @@ export function roomApp(seed: number, isKept: boolean): GroupApp {
   return {
     deployment: scenario.deployment,
     async create() {
-      const player = new Player(scenario, { isKept, createsRoom: true })
+      const player = new Player(scenario, scenario.newBrowser(), { isKept, createsRoom: true })
       await scenario.wait(30_000, () => player.room !== null)
       return player
     },
-    open: async () => new Player(scenario, { isKept, createsRoom: false }),
+    open: async (machine = scenario.newBrowser()) => new Player(scenario, machine, { isKept, createsRoom: false }),
     wait: (duration) => scenario.wait(duration),
   }
 }
@@ -91,8 +114,12 @@ class Player extends RoomPage<Items> implements Device {
   readonly tab = this
   readonly senders = new Set<string>()
 
-  constructor(scenario: Scenario<Items>, { isKept, createsRoom }: { isKept: boolean; createsRoom: boolean }) {
-    super(scenario.deployment, scenario.deployment.newPage(scenario.newBrowser()))
+  constructor(
+    scenario: Scenario<Items>,
+    machine: SimMachine,
+    { isKept, createsRoom }: { isKept: boolean; createsRoom: boolean },
+  ) {
+    super(scenario.deployment, scenario.deployment.newPage(machine))
     const options: UntypedRoomOptions = {
       ...(ROOM as unknown as UntypedRoomOptions),
       ...(isKept && { keeper: 'server' }),
@@ -119,6 +146,10 @@ class Player extends RoomPage<Items> implements Device {
 
   replace(text: string): void {
     this.page.deliver(() => void this.room!.do['replace']!(text))
+  }
+
+  change(content: string | number): void {
+    this.page.deliver(() => void this.room!.do['change']!(content))
   }
 
   send(): void {

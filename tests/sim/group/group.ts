@@ -5,8 +5,8 @@
 import type { Millis } from '../../../shared/host/ports.ts'
 import { LIMITS } from '../../../shared/limits.ts'
 import type { Endpoint } from '../../../shared/sim/transport.ts'
-import { listApp, roomApp, type Device, type GroupApp } from './apps.ts'
-import { SignalMeter } from './signal-meter.ts'
+import { listApp, roomApp, useTypicalNetwork, type Device, type GroupApp } from './apps.ts'
+import type { SignalMeter } from './signal-meter.ts'
 
 /** Whether a device is blocked, by its place in the order of arrival. */
 const BLOCKED = {
@@ -48,15 +48,8 @@ export class Group {
     const { app, seed = 1, hasOldServer = false } = options
     this.#options = options
     this.#app = (app.endsWith('list') ? listApp : roomApp)(seed, app.startsWith('kept'))
-    const { simulation, server, profile, directLinks } = this.#app.deployment
-    // ICE, DTLS and SCTP take four round trips.
-    Object.assign(profile.network, { delayMin: 50, delayMax: 50, handshake: [400, 400] })
-    Object.assign(profile.disk, { saveMin: 1, saveMax: 1 })
-    // Real ids are long, which matters because every arrival sends a whole configuration to every member.
-    const ids = simulation.prng('long ids')
-    simulation.randomId = () => Array.from({ length: 32 }, () => ids.below(16).toString(16)).join('')
-    this.meter = new SignalMeter(simulation, server.accept()!, hasOldServer)
-    directLinks.block((from, to) => this.#isBlocked(from) || this.#isBlocked(to))
+    this.meter = useTypicalNetwork(this.#app, hasOldServer)
+    this.#app.deployment.directLinks.block((from, to) => this.#isBlocked(from) || this.#isBlocked(to))
   }
 
   /** Resolves once the first device has its items. */

@@ -8,8 +8,8 @@ import { portsOn } from '../../../shared/keeper/ports.ts'
 import { WALL_ORIGIN } from '../../../shared/sim/clock.ts'
 import { FAST } from '../encrypted/deployment.ts'
 import { SECRET, STORE_KEY } from '../encrypted/secret.ts'
-import { listApp, roomApp, type Device, type GroupApp } from '../group/apps.ts'
-import { SignalMeter } from '../group/signal-meter.ts'
+import { listApp, roomApp, useTypicalNetwork, type Device, type GroupApp } from '../group/apps.ts'
+import type { SignalMeter } from '../group/signal-meter.ts'
 
 export interface SlowLineOptions {
   readonly app: 'unkept list' | 'readable list' | 'encrypted list' | 'unkept room' | 'kept room'
@@ -75,14 +75,10 @@ export class SlowLine {
   private constructor({ app, isDirect = false, seed = 1 }: SlowLineOptions) {
     this.app = (app.endsWith('list') ? listApp : roomApp)(seed, app === 'encrypted list' || app === 'kept room')
     const { deployment } = this.app
-    const { simulation, server, profile, directLinks } = deployment
-    Object.assign(profile.network, { delayMin: 50, delayMax: 50, handshake: [400, 400] })
-    Object.assign(profile.disk, { saveMin: 1, saveMax: 1 })
-    // Real ids are long, and every command carries one.
-    const ids = simulation.prng('long ids')
-    simulation.randomId = () => Array.from({ length: 32 }, () => ids.below(16).toString(16)).join('')
-    this.meter = new SignalMeter(simulation, server.accept()!, false)
-    directLinks.block((...ends) => !isDirect || ends.some(({ machine }) => deployment.routeOf(machine).up === 0))
+    this.meter = useTypicalNetwork(this.app)
+    deployment.directLinks.block(
+      (...ends) => !isDirect || ends.some(({ machine }) => deployment.routeOf(machine).up === 0),
+    )
   }
 
   static async create(options: SlowLineOptions, items: number): Promise<SlowLine> {
