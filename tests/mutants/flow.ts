@@ -50,7 +50,7 @@ export const FLOW: readonly Mutant[] = [
     'messages sent before a rejection count as in flight forever',
     'ours',
     replication(
-      'progress.matchIndex) + 1,\n    flow: clearInFlight(progress.flow),',
+      'progress.matchIndex) + 1,\n    flow: lost(flow, rejection.hintIndex, moment.now, settings),',
       'progress.matchIndex) + 1,',
       'progressAfterRejection',
     ),
@@ -136,6 +136,31 @@ export const FLOW: readonly Mutant[] = [
     'on a slow link a message counts as lost before its ack is due',
     'ours',
     flow('< roundTrip + heartbeat', '< 0 * roundTrip + heartbeat', 'mayStillArrive'),
+  ),
+  mutant(
+    'bulk data counts as lost while it waits in the queue of its link',
+    'ours',
+    flow('? BULK_QUEUE_TIME : 0', '? 0 * BULK_QUEUE_TIME : 0', 'mayStillArrive'),
+  ),
+  mutant(
+    'a lost small message is resent as late as bulk data',
+    'ours',
+    flow('> BULK_BYTES', '> 0 * BULK_BYTES', 'mayBeQueued'),
+  ),
+  mutant(
+    'small messages that share a large frame do not count as bulk data',
+    'ours',
+    flow('message.sentAt === sentAt)', 'message.sentAt === sentAt).slice(0, 1)', 'mayBeQueued'),
+  ),
+  mutant(
+    'a rejected message counts as still queued',
+    'ours',
+    replication('flow, overtaken:', 'overtaken:', 'progressAfterRejection'),
+  ),
+  mutant(
+    'the window outlives a loss of bulk data',
+    'RFC 5681',
+    flow('window: windowMin, narrowedAt: now', 'window: Math.max(flow.window, windowMin), narrowedAt: now', 'lost'),
   ),
   mutant(
     'the window outlives a silence',

@@ -9,6 +9,7 @@ import {
   bytesUnderWay,
   chunkBytes,
   isFull,
+  mayStillArrive,
   messageBytes,
   newFlow,
   sent,
@@ -174,7 +175,7 @@ describe('flow control', () => {
     expect(cluster.applied('C')).toEqual(['one', 'two'])
   })
 
-  test('R20: entries that are queued on a slow link are not sent again when an earlier heartbeat is answered late', () => {
+  test('R20d: entries that are queued on a slow link are not sent again when an earlier heartbeat is answered late', () => {
     const cluster = Cluster.with(['A', 'B']).timeout('A').settle().heartbeat('A').propose('A', 'one')
     cluster.advance(400).heartbeat('A')
     const [heartbeat] = cluster.messages({ to: 'B' })
@@ -195,6 +196,64 @@ describe('flow control', () => {
     expect(appends.map((append) => (append.type === 'AppendEntries' ? append.prevLogIndex : null))).toEqual([
       1, 2, 3, 4,
     ])
+  })
+})
+
+describe('loss of bulk data', () => {
+  const BULK = 'x'.repeat(9_000)
+  /** Acks take no time in this cluster. */
+  const SMALL_TIMEOUT = SETTINGS.heartbeat
+  const BULK_TIMEOUT = SMALL_TIMEOUT + 2_000
+
+  /** Two nodes whose window has grown beyond its minimum of 16 KiB. */
+  function withWideWindow(): Cluster {
+    const cluster = Cluster.with(['A', 'B'], { settings: { windowMin: 16 * 1024 } })
+    return cluster.timeout('A').settle().propose('A', 'x'.repeat(100_000)).settle().advance(1)
+  }
+
+  /** Sends heartbeats, which B rejects, until A gives up the entries in flight. Returns how long that took. */
+  function timeUntilResend(cluster: Cluster): Millis {
+    const start = cluster.now
+    while (withEntries(cluster).length === 0 && cluster.now - start < 2 * BULK_TIMEOUT) {
+      cluster.advance(SETTINGS.heartbeat).act('A', { type: 'wake' }).deliver({ to: 'B' }).deliver({ to: 'A' })
+    }
+    return cluster.now - start
+  }
+
+  test('R20b: an entry of 9 kB is sent again two seconds later than a small one', () => {
+    expect(timeUntilResend(withWideWindow().propose('A', 'small').drop())).toBe(SMALL_TIMEOUT)
+    expect(timeUntilResend(withWideWindow().propose('A', BULK).drop())).toBe(BULK_TIMEOUT)
+  })
+
+  test('R20b: small messages count as bulk data if one step sent over 8 KiB of them', () => {
+    const half = { bytes: 5_000, sentAt: 0 }
+    const withSecondAt = (sentAt: Millis): Flow =>
+      sent(sent(newFlow(SETTINGS), { ...half, last: 2 }), { ...half, last: 3, sentAt })
+    expect([0, 1].map((sentAt) => mayStillArrive(withSecondAt(sentAt), 1, 1_000, SETTINGS))).toEqual([true, false])
+  })
+
+  test('R20b: a lost small entry is sent again without the extra wait, even if bulk data follows it', () => {
+    const cluster = withWideWindow().propose('A', 'small').advance(1).propose('A', BULK).drop()
+    expect(timeUntilResend(cluster)).toBe(SMALL_TIMEOUT)
+  })
+
+  test('R20b: an entry of 9 kB that overtook another and was rejected is sent again without the extra wait', () => {
+    const cluster = withWideWindow().propose('A', BULK, BULK)
+    const overtaken = cluster.messages({ to: 'B' })
+    cluster.drop().advance(1).propose('A', BULK).deliver({ to: 'B' }).deliver({ to: 'A' })
+    for (const message of overtaken) cluster.receive(message)
+    cluster.deliver({ to: 'A' })
+    expect(timeUntilResend(cluster)).toBe(SMALL_TIMEOUT)
+  })
+
+  test('R20c: the window restarts at its minimum after a loss of bulk data, but not of a small entry', () => {
+    const windowAfterLossOf = (text: string): number => {
+      const cluster = withWideWindow().propose('A', text).drop()
+      timeUntilResend(cluster)
+      return progressOfB(cluster).flow.window
+    }
+    expect(windowAfterLossOf(BULK)).toBe(16 * 1024)
+    expect(windowAfterLossOf('small')).toBeGreaterThan(100_000)
   })
 })
 

@@ -253,7 +253,7 @@ describe('§5.3 log replication, leader', () => {
     expect(cluster.applied('C')).toEqual(['one', 'two', 'three'])
   })
 
-  test('R20: a message counts as lost only after the shortest ack time plus one heartbeat interval', () => {
+  test('R20a: a message counts as lost only after the shortest ack time plus one heartbeat interval', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()

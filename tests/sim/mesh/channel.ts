@@ -89,6 +89,11 @@ export class SimChannel implements Channel {
     this.destroy()
   }
 
+  /** Closes this end if its path is cut, as a browser does at once when its network interface goes away. */
+  closeIfCut(): void {
+    if (this.#cutSince !== null) this.endpoint.deliver(() => this.#close())
+  }
+
   /** Re-evaluates the connection. Call it whenever reachability has changed. */
   update(): void {
     const other = this.#other
