@@ -6,3 +6,9 @@ export const NO_RELAY = inFile('relayRouter')(
   'if (tab.length > 0) return null',
   'pathTo',
 )
+
+export const NO_BULK_QUEUE_TIME = inFile('flowControl')(
+  '? BULK_QUEUE_TIME : 0',
+  '? 0 * BULK_QUEUE_TIME : 0',
+  'mayStillArrive',
+)

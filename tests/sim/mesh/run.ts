@@ -8,13 +8,14 @@ import { Prng } from '../../../shared/sim/prng.ts'
 import type { Fault } from '../harness/fault-schedule.ts'
 import { runSeed, scheduleOf, type FullStackResult, type RunOptions } from '../harness/run.ts'
 import type { Barrier } from '../../../shared/sim/transport.ts'
-import type { Trace } from '../../../shared/sim/simulation.ts'
+import type { Trace, Violation } from '../../../shared/sim/simulation.ts'
+import { runLargeCommandStage } from './large-command-stage.ts'
 import { MeshNetwork } from './network.ts'
 import { runThrottledStage } from './throttled-stage.ts'
 
 /** From this seed on, a run has more than nine tabs. */
 export const FIRST_GROUP_SEED = 200_001
-/** Multiples of this end with a backlog on a throttled line. */
+/** Multiples of this end with a backlog on a throttled line, and the other seeds with large commands in a room. */
 const THROTTLED_EVERY = 2
 /** In groups with such seeds, one browser is crowded and all timers are late for a while (N16g, N18e). */
 const CROWDED_EVERY = 2
@@ -48,8 +49,9 @@ export async function runMeshSeed({
     ...(trace === undefined ? {} : { trace }),
   })
   const isThrottled = seed % THROTTLED_EVERY === 0
-  const violation =
-    result.violation ?? (isThrottled ? await runThrottledStage(seed, createNetwork, trace ?? null) : null)
+  const runLastStage = (): Promise<Violation | null> =>
+    isThrottled ? runThrottledStage(seed, createNetwork, trace ?? null) : runLargeCommandStage(seed, trace ?? null)
+  const violation = result.violation ?? (await runLastStage())
   const { byServer, mostTabs } = network!
   return { ...result, violation, carried: network!.count('carried'), byServer, mostTabs }
 }

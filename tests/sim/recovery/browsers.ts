@@ -7,11 +7,12 @@ import type { RaftNode } from '../../../shared/raft/node.ts'
 import { isMember } from '../../../shared/raft/quorum.ts'
 import type { ClusterId } from '../../../shared/wire/envelope.ts'
 import { decodeRecord } from '../../../shared/wire/journal-record.ts'
+import type { NetworkFactory } from '../../../shared/sim/cluster.ts'
 import { SafetyChecker } from '../../../shared/sim/safety-checker.ts'
 import { SimMachine } from '../../../shared/sim/machine.ts'
 import { Network } from '../../../shared/sim/network.ts'
 import { OrderChecker } from '../../../shared/sim/order-checker.ts'
-import { messagesInFrame, type Endpoint } from '../../../shared/sim/transport.ts'
+import { messagesInFrame, type Endpoint, type SimulationNetwork } from '../../../shared/sim/transport.ts'
 import { SimPage, ROOM, type PageOwner, type BrowserTab } from '../../../shared/sim/page.ts'
 import type { Profile } from '../../../shared/sim/parameters.ts'
 import type { Storage } from '../../../shared/sim/storage.ts'
@@ -27,7 +28,7 @@ export class Browsers implements PageOwner {
   readonly simulation: Simulation
   readonly profile: Profile
   readonly settings: Profile['settings']
-  readonly network: Network
+  readonly network: SimulationNetwork
   readonly prng
   readonly truth = new HistoryChecker()
   readonly sights = new VisibilityChecker(this)
@@ -55,7 +56,11 @@ export class Browsers implements PageOwner {
   borrowed = 0
   readonly #clusterOf = new Map<NodeId, ClusterId>()
 
-  constructor(simulation: Simulation, profile: Profile) {
+  constructor(
+    simulation: Simulation,
+    profile: Profile,
+    createNetwork: NetworkFactory = (...given) => new Network(...given),
+  ) {
     this.simulation = simulation
     this.order = new OrderChecker(simulation)
     this.profile = profile
@@ -65,7 +70,7 @@ export class Browsers implements PageOwner {
       disk: simulation.prng('disk'),
       machines: simulation.prng('machines'),
     }
-    this.network = new Network(
+    this.network = createNetwork(
       simulation,
       () => this.profile.network,
       (from, to, message) => this.#sent(from, to, message),

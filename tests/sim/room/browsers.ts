@@ -75,11 +75,11 @@ export class RoomBrowsers extends Browsers {
     })
   }
 
-  submit(page: SimPage, name: Move, deck: string): void {
+  submit(page: SimPage, name: Move, deck: string, ...size: [] | [bytes: number, filler: string]): void {
     page.deliver(() => {
       const id = `${name}${++this.#submitted}`
       this.simulation.trace(page.name, `gives ${id}`)
-      void this.clientOf(page)?.submit(packCall({ name, argument: [id, deck], by: page.name, version: 1 }))
+      void this.clientOf(page)?.submit(packCall({ name, argument: [id, deck, ...size], by: page.name, version: 1 }))
     })
   }
 

@@ -27,7 +27,8 @@ export interface Counter {
 }
 
 export type Move = 'deal' | 'draw' | 'wind'
-type MoveArgument = readonly [id: string, deck: string]
+/** `bytes` is what a `deal` changes. `filler` only makes the argument large. */
+type MoveArgument = readonly [id: string, deck: string, bytes?: number, filler?: string]
 
 const TICKS = 40
 const TICK_MS = 100
@@ -62,10 +63,10 @@ export function appWith(random: () => number, hasTasks: boolean): Omit<Rules, 'w
       state.runs[id] = (state.runs[id] ?? 0) + 1
       return (state.answers[id] = ++state.count)
     },
-    deal(state: Counter, [id, deck]: MoveArgument): void {
+    deal(state: Counter, [id, deck, bytes = LIMITS.entryBytes + 1]: MoveArgument): void {
       record(state, id)
       state.decks[deck] = 2
-      state.padding = id.padEnd(LIMITS.entryBytes + 1, id)
+      state.padding = id.padEnd(bytes, id)
     },
     draw(state: Counter, [id, deck]: MoveArgument): void {
       record(state, id)

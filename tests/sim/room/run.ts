@@ -13,6 +13,8 @@ import type { Browsers } from '../recovery/browsers.ts'
 
 export type RoomRunResult = Pick<RunResult, 'seed' | 'violation' | 'steps' | 'answered'>
 
+export const SAME_COUNT = 'all come to the same count'
+
 const BUDGET = 200_000
 const FAULT_PHASE_MS: Millis = 30_000
 const SETTLE: Millis = 60_000
@@ -40,7 +42,12 @@ export async function runRoomSeed({
 }
 
 /** Schedules random commands and faults, one after another, until `end`. */
-export function runWorkload(browsers: Browsers & Pick<RoomBrowsers, 'add'>, prng: Prng, end: Millis): void {
+export function runWorkload(
+  browsers: Browsers & Pick<RoomBrowsers, 'add'>,
+  prng: Prng,
+  end: Millis,
+  machinesMax = MACHINES_MAX,
+): void {
   const { simulation, network } = browsers
   const later = (run: () => void): void =>
     void simulation.after(prng.between(100, 5_000), () => simulation.now < end && run())
@@ -63,25 +70,25 @@ export function runWorkload(browsers: Browsers & Pick<RoomBrowsers, 'add'>, prng
         page.freeze()
         later(() => page.thaw())
       } else cutOff(page)
-    } else if (kind < 70) reopen(browsers, prng)
+    } else if (kind < 70) reopen(browsers, prng, machinesMax)
     simulation.after(prng.between(10, 1_000), step)
   }
   step()
 }
 
-function reopen(browsers: Browsers, prng: Prng): void {
+function reopen(browsers: Browsers, prng: Prng, machinesMax: number): void {
   const closed = browsers.machines.filter(({ pages }) => pages.length === 0)
   if (closed.length > 0) {
     const machine = prng.pick(closed)
     browsers.open(machine, machine.tabs[0])
-  } else if (browsers.machines.length < MACHINES_MAX) browsers.open(browsers.newMachine())
+  } else if (browsers.machines.length < machinesMax) browsers.open(browsers.newMachine())
 }
 
 /**
  * Heals everything, then checks that nothing stays pending and that all pages show the same count, which is at least
  * the highest answer.
  */
-async function checkSameCount(browsers: RoomBrowsers): Promise<void> {
+export async function checkSameCount(browsers: RoomBrowsers, within = SETTLE): Promise<void> {
   const { simulation, network, machines } = browsers
   network.heal()
   for (const page of browsers.pages) page.thaw()
@@ -90,10 +97,10 @@ async function checkSameCount(browsers: RoomBrowsers): Promise<void> {
     browsers.pages.every((page) => browsers.clientOf(page)?.proposals.count === 0) &&
     new Set(browsers.counts).size === 1 &&
     browsers.counts[0]! > 0
-  const end = simulation.now + SETTLE
+  const end = simulation.now + within
   while (simulation.violation === null && !isDone() && simulation.now < end) await simulation.run(simulation.now + 100)
   if (simulation.violation !== null) return
-  if (!isDone()) return simulation.fail('all come to the same count', browsers.counts.join())
+  if (!isDone()) return simulation.fail(SAME_COUNT, browsers.counts.join())
   browsers.commands.checkFinal(counterOf(browsers.clientOf(browsers.pages[0]!)?.replica))
   const most = Math.max(...[...browsers.answers].map(Number))
   if (browsers.counts[0]! < most) {
