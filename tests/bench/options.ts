@@ -25,6 +25,7 @@ export const PARTS = [
   'class',
   'group',
   'backlog',
+  'large-command',
   'rest',
   'sim',
   'machines',

@@ -57,6 +57,7 @@ const MEASURES: Readonly<Record<Part, (options: Options) => Promise<Figures>>> =
     return classes(site.url, allVisible ? 'all' : 'front').finally(() => site.close())
   },
   backlog: async () => (await import('./backlog.ts')).backlog(),
+  'large-command': async () => (await import('./large-command.ts')).largeCommand(),
   group: async () => (await import('./group.ts')).groups(),
   rest: async () => served((await import('./idle.ts')).rest),
   signaling: async () => (await import('./signaling.ts')).signaling(),

@@ -238,6 +238,10 @@ function encryptedRows(at: FigureLookup): readonly TableRow[] {
       ),
     ),
     row('300 offline edits are agreed at 64 kbit/s (simulated)', 'backlog_64_ms', 'ms', atMost(50_000)),
+    row("A room's change of 1 MB is agreed over the server's relay (simulated)", 'large_command_ms', 'ms', {
+      comparison: ["its bytes at the relay's rate", at('large_command_at_rate_ms')],
+      ...atMost(25_000),
+    }),
     edit('An edit by the tab that runs the encrypted keeper is agreed in another tab', 'holder', yWebsocket),
     edit("The other tab's edit is agreed in the first", 'other', yWebsocket),
     row(

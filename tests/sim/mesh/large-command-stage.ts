@@ -8,6 +8,7 @@ import { ORDINARY } from '../../../shared/sim/parameters.ts'
 import type { Prng } from '../../../shared/sim/prng.ts'
 import { Simulation, type Trace, type Violation } from '../../../shared/sim/simulation.ts'
 import type { Barrier } from '../../../shared/sim/transport.ts'
+import { SERVER_RELAY_RATE } from '../large-commands/relay-rate.ts'
 import { profileOf } from '../recovery/run.ts'
 import { RoomBrowsers } from '../room/browsers.ts'
 import { checkSameCount, runWorkload } from '../room/run.ts'
@@ -15,8 +16,6 @@ import { MeshNetwork } from './network.ts'
 
 const BUDGET = 1_000_000
 const FAULT_PHASE: Millis = 20_000
-/** What a leader may send to one member over the server, in bytes per millisecond (N10). */
-const RELAY_RATE = (48 * 1024) / 1_000
 /** The time for elections and for links to come up. */
 const RECOVERY: Millis = 15_000
 
@@ -85,5 +84,5 @@ function timeAllowedFor({ machines }: RoomBrowsers, bursts: readonly Burst[]): M
   const followers = machines.length - 1
   const bytesOf = ({ count, changeBytes, argumentBytes }: Burst): number =>
     count * (argumentBytes + followers * (argumentBytes + changeBytes))
-  return RECOVERY + (1.5 * bursts.reduce((sum, burst) => sum + bytesOf(burst), 0)) / RELAY_RATE
+  return RECOVERY + (1.5 * bursts.reduce((sum, burst) => sum + bytesOf(burst), 0)) / SERVER_RELAY_RATE
 }
