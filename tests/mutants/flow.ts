@@ -160,7 +160,7 @@ export const FLOW: readonly Mutant[] = [
   mutant(
     'the window outlives a loss of bulk data',
     'RFC 5681',
-    flow('window: windowMin, narrowedAt: now', 'window: Math.max(flow.window, windowMin), narrowedAt: now', 'lost'),
+    flow('Math.min(flow.window, windowMin)', 'Math.max(flow.window, windowMin)', 'lost'),
   ),
   mutant(
     'the window outlives a silence',

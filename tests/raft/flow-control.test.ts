@@ -9,6 +9,7 @@ import {
   bytesUnderWay,
   chunkBytes,
   isFull,
+  lost,
   mayStillArrive,
   messageBytes,
   newFlow,
@@ -254,6 +255,11 @@ describe('loss of bulk data', () => {
     }
     expect(windowAfterLossOf(BULK)).toBe(16 * 1024)
     expect(windowAfterLossOf('small')).toBeGreaterThan(100_000)
+  })
+
+  test('R19 R20c: a loss of bulk data does not end a new measurement of the ack time', () => {
+    const measuring = sent({ ...newFlow(SETTINGS), window: 0 }, { last: 2, bytes: BULK.length, sentAt: 0 })
+    expect(lost(measuring, 1, BULK_TIMEOUT, SETTINGS).window).toBe(0)
   })
 })
 
