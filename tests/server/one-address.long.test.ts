@@ -46,9 +46,11 @@ describeEachStore((store) => {
   test('K56: a checkpoint in parts is held to the allowance, so another address can still keep a list', async () => {
     const server = await serve()
     const own = await holder(server)
-    await grow(own, 2 * PART_BYTES)
+    const replaced = await grow(own, 2 * PART_BYTES)
     const grown = await grow(own, 25 * MEGABYTE, { isCheckpoint: true, more: true })
-    expect(grown / MEGABYTE).toSatisfy((megabytes: number) => megabytes > 5.9 && megabytes <= 8)
+    expect(grown / MEGABYTE).toBeGreaterThan(5.9)
+    // Until the pool is measured again, the allowance is a third of the pool and of the log that is replaced.
+    expect(grown).toBeLessThanOrEqual((24 * MEGABYTE + replaced) / 3)
     expect(await (await storeSocket(server, undefined, { address: '192.0.2.2' })).keep()).toEqual(OK)
   })
 
