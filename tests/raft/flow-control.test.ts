@@ -176,6 +176,12 @@ describe('flow control', () => {
     expect(cluster.applied('C')).toEqual(['one', 'two'])
   })
 
+  test('R20a: on a link whose fastest ack took 300 ms, a small message counts as missing that much later', () => {
+    const flow = sent({ ...newFlow(SETTINGS), leastTook: 300 }, { last: 2, bytes: 100, sentAt: 0 })
+    const deadline = 300 + SETTINGS.heartbeat
+    expect([deadline - 1, deadline].map((now) => mayStillArrive(flow, 1, now, SETTINGS))).toEqual([true, false])
+  })
+
   test('R20d: entries that are queued on a slow link are not sent again when an earlier heartbeat is answered late', () => {
     const cluster = Cluster.with(['A', 'B']).timeout('A').settle().heartbeat('A').propose('A', 'one')
     cluster.advance(400).heartbeat('A')
