@@ -279,11 +279,43 @@ describe.skipIf(findFirefox() === null)('push notifications', () => {
     }
     await playAndClose()
     service.subscriptions.clear()
+    const requests = service.received.length
     await button(ben, 'Column 5').click()
+    // Ben tries her address only while she is away.
+    await expect.poll(() => service.received.length).toBe(requests + 1)
     await playAndClose()
     await button(ben, 'Column 6').click()
     await untilShown(before + 2)
     expect(await ben.locator('meta[name=apple-mobile-web-app-capable]').getAttribute('content')).toBe('yes')
+  })
+
+  test('O37a: Four in a row replaces an address that is dropped during its renewal, even if the page is waiting for the server by then', async () => {
+    const [server, firefox] = await Promise.all([serveKeeper(service.serverSettings), openFirefox()])
+    onTestFinished(() => server.close())
+    const page = await firefox.newPage()
+    await page.goto(`${server.url}examples/four.html`)
+    await page.locator('#board button[aria-disabled=false]').click()
+    await page.waitForSelector('::-p-text(Waiting for yellow)')
+    await page.locator('#tell-me').click()
+    await page.waitForSelector('#tell-me:checked:not([aria-busy=true])')
+
+    // The renewal waits for the subscription's lock, which is held until `release()`.
+    await page.evaluate(`(async () => {
+      const [{ openRoom }, { four }] = await Promise.all([import('/flotilla/room.js'), import('/examples/four.js')])
+      const game = await openRoom({ ...four, keeper: 'server' })
+      const [{ scope }] = await navigator.serviceWorker.getRegistrations()
+      window.lock = scope.slice(scope.indexOf('flotilla-push/'))
+      navigator.locks.request(lock, () => new Promise((resolve) => (window.release = resolve)))
+      document.dispatchEvent(new Event('visibilitychange'))
+      await game.do.dropAddress(game.state.addresses[game.me.id])
+    })()`)
+    service.subscriptions.clear()
+    await server.kill()
+    await page.waitForSelector('::-p-text(This board may be out of date.)')
+    await page.evaluate('release(), navigator.locks.request(lock, () => {})')
+    await server.restart()
+    await page.waitForSelector('#tell-me:checked:not([aria-busy=true])')
+    expect(service.subscriptions.size).toBe(1)
   })
 
   test('O37a: a room has one address until it is revoked, and its errors have a code', async () => {
