@@ -128,8 +128,10 @@ test('K48 K49: Replace link and Stop reveal nothing of an encrypted list to the 
 if (IS_RELEASE_RUN) {
   test('K49: a 0.4.0 page edits an encrypted list beside a current page and replaces its link, and reveals nothing', () =>
     environment.play(async (scenario) => {
-      scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS/)
-      await releasedPage((await environment.machine('older')).context, '0.4.0')
+      const { context } = await environment.machine('older')
+      // Otherwise a page that a route served must poll, and a request in flight as it leaves the old link can get a 400.
+      await context.grantPermissions(['local-network-access'])
+      await releasedPage(context, '0.4.0')
       const ann = await keptList(scenario, 'encrypted')
       const older = await scenario.open('older', 'Older', ann.link)
       await addItem(scenario, older, 2, [1])
