@@ -73,6 +73,7 @@ export class Gallery {
       reducedMotion: 'reduce',
     })
     page.on('pageerror', (error) => onError(error.message))
+    await page.addInitScript(ignoreInitialPointer)
     return page
   }
 
@@ -106,6 +107,20 @@ export class Gallery {
     this.#server.close()
     if (this.#folder !== null) await rm(this.#folder, { recursive: true, force: true })
   }
+}
+
+/**
+ * Chromium sends a new page a `pointermove` at (0, 0), which the UI gets only if it mounts before the first frame. It
+ * then hit-tests while it renders, and Chromium counts that unpainted layout as a layout shift.
+ */
+function ignoreInitialPointer(): void {
+  window.addEventListener(
+    'pointermove',
+    (event) => {
+      if (event.x === 0 && event.y === 0) event.stopImmediatePropagation()
+    },
+    { capture: true },
+  )
 }
 
 async function buildGallery(): Promise<string> {
