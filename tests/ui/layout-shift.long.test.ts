@@ -61,14 +61,15 @@ declare global {
 async function shiftsAfter(page: Page, ms = DELAYS_MS): Promise<readonly string[]> {
   await page.clock.runFor(ms)
   return page.evaluate(async () => {
-    // The browser reports a shift after the frame. Web Animations use real frames, whereas requestAnimationFrame
-    // follows the fake clock.
-    await document.body.animate([], 50).finished
-    // An animation may start another when it ends.
     const running = () => document.getAnimations().filter(({ playState }) => playState !== 'finished')
-    for (let all = running(); all.length > 0; all = running()) {
-      await Promise.allSettled(all.map((animation) => animation.finished))
-    }
+    let awaited: readonly Animation[]
+    do {
+      awaited = running()
+      await Promise.allSettled(awaited.map((animation) => animation.finished))
+      // `finished` resolves before the finish event, whose handler may start another animation, and the browser reports
+      // a shift after the frame. Web Animations use real frames, whereas requestAnimationFrame follows the fake clock.
+      await document.body.animate([], 50).finished
+    } while (awaited.length > 0 || running().length > 0)
     return window.moved()
   })
 }
