@@ -79,8 +79,8 @@ interface AttachedServer {
 }
 
 /**
- * The `code` of an error from `openRoom`, `readRoom`, `countPending`, `room.do` or `onChangedAnswer`. A command's own
- * error keeps the code that the app gave it.
+ * The `code` of an error from `openRoom`, `readRoom`, `countPending`, `forgetRoom`, `room.do` or `onChangedAnswer`. A
+ * command's own error keeps the code that the app gave it.
  */
 export type RoomErrorCode =
   | 'link'
@@ -527,3 +527,22 @@ export type CountPending = (options: {
  * be agreed. It uses no network. `openRoom` sends them. Rejects with `code: 'link'` for a link without a secret.
  */
 export declare const countPending: CountPending
+
+export type ForgetRoom = (options: {
+  readonly link: string
+  readonly as?: string | undefined
+  readonly folder?: string | undefined
+}) => Promise<boolean>
+
+/**
+ * Deletes the copy of the room at `link` that this browser, or this `folder`, has stored, with the commands that it has
+ * not sent. Resolves to true, also if there was none. Resolves to false, and deletes nothing, while the room is open in
+ * this browser or from this folder.
+ *
+ * It uses no network: the server's copy, other members' copies and a push address stay. A room that the server does not
+ * keep can lose its majority with this copy.
+ *
+ * Rejects with a `code`: 'link' for a link without a secret or a list's link, and 'storage' if the browser's storage
+ * fails.
+ */
+export declare const forgetRoom: ForgetRoom
