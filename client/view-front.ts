@@ -1,4 +1,4 @@
-/** The part of the view that describes a list on the front page. Import it through view.ts. */
+/** The part of the view that describes the front page's lists and problems. Import it through view.ts. */
 import type { Person, Privacy, TabId } from './view-cluster.ts'
 
 export interface ListSummary extends Elsewhere {
@@ -53,3 +53,27 @@ export interface SummaryBoat {
   readonly person: Person
   readonly leads: boolean
 }
+
+/** `done` of `total` lists are stored. */
+export type ImportProgress = { readonly done: number; readonly total: number } & (
+  | { readonly is: 'running' | 'complete' }
+  /** `missing`: the names of the other lists. `problem` is null if the page was left. */
+  | { readonly is: 'stopped'; readonly missing: readonly string[]; readonly problem: FrontProblem | null }
+)
+
+/**
+ * `not-a-link`: the pasted text or the URL is not a share link. `truncated-link`: the link is truncated. `guest`: this
+ * tab may not store anything, so it cannot create a list. `storage-full`: the list could not be stored. `no-storage`:
+ * the browser's database does not respond. `not-loaded`: the code for lists could not be loaded. `not-deleted`: the
+ * server did not confirm that it deleted its copy, so the list was not forgotten. `open-elsewhere`: the list was not
+ * forgotten, because another tab has it open.
+ */
+export type FrontProblem =
+  | 'not-a-link'
+  | 'truncated-link'
+  | 'guest'
+  | 'storage-full'
+  | 'no-storage'
+  | 'not-loaded'
+  | 'not-deleted'
+  | 'open-elsewhere'

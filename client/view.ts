@@ -25,7 +25,7 @@ import type {
   Tab,
   Typist,
 } from './view-cluster.ts'
-import type { Elsewhere, ListSummary } from './view-front.ts'
+import type { Elsewhere, FrontProblem, ImportProgress, ListSummary } from './view-front.ts'
 
 export type * from './view-cluster.ts'
 export type * from './view-front.ts'
@@ -52,6 +52,10 @@ export interface FrontScreen {
   readonly linksIn: (text: string) => FoundLinks
   /** Why the last `create` or `open` failed. Null after the next one. */
   readonly problem: FrontProblem | null
+  /** The running `create-all` and `add-links`, or how the last ones ended. */
+  readonly importProgress?: ImportProgress | null
+  /** Whether another tab has the list open now, which prevents `forget`. */
+  readonly isOpenElsewhere?: (list: ListId) => Promise<boolean>
   /** True while `forget` waits for the server to delete its copy. */
   readonly isDeleting?: boolean
   /** The site's new address, if it has moved to another origin. */
@@ -71,21 +75,6 @@ export interface FoundLinks {
   readonly damaged: readonly string[]
 }
 
-/**
- * `not-a-link`: the pasted text or the URL is not a share link. `truncated-link`: the link is truncated. `guest`: this
- * tab may not store anything, so it cannot create a list. `storage-full`: the list could not be stored. `no-storage`:
- * the browser's database does not respond. `not-loaded`: the code for lists could not be loaded. `not-deleted`: the
- * server did not confirm that it deleted its copy, so the list was not forgotten.
- */
-export type FrontProblem =
-  | 'not-a-link'
-  | 'truncated-link'
-  | 'guest'
-  | 'storage-full'
-  | 'no-storage'
-  | 'not-loaded'
-  | 'not-deleted'
-
 /** The tutorial with simulated tabs. It has no list and stores nothing. */
 export interface PracticeScreen {
   readonly at: 'practice'
@@ -103,6 +92,8 @@ export interface ListScreen {
   readonly whole?: boolean
   /** The user came here to rename the list. */
   readonly toRename?: boolean
+  /** Whether another tab has the list open now, which prevents `forget`. */
+  readonly isOpenElsewhere?: () => Promise<boolean>
   readonly view: View
 }
 
@@ -420,7 +411,8 @@ export type Action =
   | { readonly do: 'open'; readonly link: string; readonly toRename?: true }
   /**
    * Deletes this browser's copy of a list, after the user has confirmed. From a list's page, it navigates to the front
-   * page. With `fromServer`, the server's copy is deleted first, and this browser's stays if that fails.
+   * page. With `fromServer`, the server's copy is deleted first, and this browser's stays if that fails. Nothing is
+   * deleted while another tab has the list open.
    */
   | { readonly do: 'forget'; readonly list: ListId | null; readonly fromServer?: boolean }
   // On a list.
