@@ -5,6 +5,8 @@ import { splitRecords } from '../supervisor/records.ts'
 /** Stands for the successor's id if the server has reported the replacement without proving that id. */
 export const UNKNOWN_SUCCESSOR = '?'
 
+export const isKnownSuccessor = (id: string | null): boolean => id !== null && id !== UNKNOWN_SUCCESSOR
+
 /**
  * The secret under which this browser has the list of `room` now. Null if it has no successor, or has forgotten it.
  * A caller that has read the lists passes them as `snapshot`, so that a successor stored since then does not count.

@@ -12,7 +12,7 @@ import { keysOf } from '../wire/keys.ts'
 import { createMarker, type MarkerPort } from '../wire/link-marker.ts'
 import { successorId, successorToken } from '../wire/link-proofs.ts'
 import { FinalEntry } from './final-entry.ts'
-import { storedSuccessor, UNKNOWN_SUCCESSOR } from './link-records.ts'
+import { isKnownSuccessor, storedSuccessor, UNKNOWN_SUCCESSOR } from './link-records.ts'
 import type { ListReplica } from './list-replica.ts'
 import { MarkerExchange } from './marker-exchange.ts'
 import { PredecessorMerger, type MergedList, type MergingClient } from './predecessors.ts'
@@ -124,6 +124,11 @@ export class LinkReplacement {
   /** True as soon as this tab knows of a replacement, even if it is its own and the successor is not stored yet. */
   get isReplaced(): boolean {
     return this.#replaced.successor !== null
+  }
+
+  /** True if the link is replaced, and that rests on more than the server's report. */
+  get hasKnownSuccessor(): boolean {
+    return isKnownSuccessor(this.#replaced.successor)
   }
 
   /**
@@ -335,8 +340,7 @@ export class LinkReplacement {
 
   /** If the successor's id is unknown, the replacement may be this browser's. Two successors are better than none. */
   #hasLost(secret: string): boolean {
-    const { successor } = this.#replaced
-    return successor !== null && successor !== UNKNOWN_SUCCESSOR && !this.#replaced.hasHeardOf(successorId(secret))
+    return this.hasKnownSuccessor && !this.#replaced.hasHeardOf(successorId(secret))
   }
 
   /** Stores the successor, once this tab has the final entry or has waited long enough for it. */

@@ -13,8 +13,11 @@ import { startServer, type RunningServer, type ServerOptions } from '../../serve
 import { systemClock } from '../../shared/adapters/clock.ts'
 import { splitRecords } from '../../shared/supervisor/records.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
+import { createMarker } from '../../shared/wire/link-marker.ts'
+import { successorId } from '../../shared/wire/link-proofs.ts'
 import { FINAL_STOP } from '../../shared/keeper/decision.ts'
 import { KEEP_KINDS, NodeBrowser, type KeepKind, type NodeTab } from '../support/node-tab.ts'
+import { storeSocket } from './store-socket.ts'
 
 const ITEM = 'Quince-jelly'
 const PATIENTLY = { timeout: 20_000 }
@@ -153,19 +156,17 @@ test('K49: a second attempt at Replace link can still choose encryption', async 
 })
 
 /** Runs `flotilla keep` in this process. */
-function keepRemotely(
-  port: number,
-  secret: string,
-): { readonly folder: string; readonly states: readonly RemoteListState['is'][] } {
-  const [folder, clock] = [emptyFolder(), systemClock()]
+function keepRemotely(port: number, secret: string, folder = emptyFolder()) {
+  const clock = systemClock()
   const storage = new KeeperStorage(folder, new Problems(() => {}))
   const states: RemoteListState['is'][] = []
   const ports = { clock, openPorts: portsOn(storage, clock), purge: () => storage.purge() }
   const server = new RemoteServer(`http://localhost:${port}/`, [])
   const list = new RemoteList({ ...ports, server, secret, onState: ({ is }) => void states.push(is) })
   void list.run()
-  onTestFinished(() => list.close().then(() => storage.close()))
-  return { folder, states }
+  const close = (): Promise<void> => list.close().then(() => storage.close())
+  onTestFinished(close)
+  return { folder, states, storage, close }
 }
 
 test('K22: `flotilla keep` erases a replaced list, and still tells newcomers of the replacement', async () => {
@@ -194,4 +195,56 @@ test('G26: `flotilla keep` learns of a replacement that it missed, from a server
   tab.close()
   const { states } = keepRemotely(port, secret)
   await vi.waitFor(() => expect(states).toContain('replaced'), PATIENTLY)
+})
+
+test('K22: `flotilla keep` retains its copy after a final Stop without proof, and erases it once proof arrives', async () => {
+  const [keeping, proving] = [await start({ keep: emptyFolder() }), await start({})]
+  const home = new NodeBrowser(keeping.port)
+  const secret = await home.createList(ITEM)
+  const tab = await open(home, secret)
+  expect(await tab.keep(true)).toBeNull()
+  const first = keepRemotely(keeping.port, secret)
+  const { folder } = first
+  await vi.waitFor(() => expect(first.states).toContain('kept'), PATIENTLY)
+  tab.close()
+  // A Keep that names a predecessor stops that list for good, although its link was never replaced.
+  const other = await open(home, await home.createList('Other'))
+  expect(await other.keep(true, undefined, secret)).toBeNull()
+  await vi.waitFor(() => expect(first.states.at(-1)).toMatch(/replaced$/), PATIENTLY)
+  await first.close()
+  expect([first.states.at(-1), contains(folder, ITEM)]).toEqual(['reportedly-replaced', true])
+
+  const second = keepRemotely(proving.port, secret, folder)
+  await vi.waitFor(() => expect(second.states).toEqual(['reportedly-replaced']), PATIENTLY)
+  expect((await inventoryOf(folder)).lists).toMatchObject([{ id: keysOf(secret).room }])
+  const socket = await storeSocket(proving)
+  socket.socket.emit('markers', [createMarker(secret, successorId(socket.secret))])
+  await vi.waitFor(() => expect(second.states.at(-1)).toBe('replaced'), PATIENTLY)
+  expect(contains(folder, ITEM)).toBe(false)
+})
+
+test('K22: `flotilla keep` still tells newcomers of a replacement after a crash during the deletion', async () => {
+  const { port } = await start({})
+  const home = new NodeBrowser(port)
+  const secret = await home.createList(ITEM)
+  const tab = await open(home, secret)
+  const { folder, states, storage, close } = keepRemotely(port, secret)
+  await vi.waitFor(() => expect(states).toContain('kept'), PATIENTLY)
+  const write = storage.write.bind(storage)
+  const crashed = new Promise<void>((resolve) => {
+    vi.spyOn(storage, 'write').mockImplementation(async (changes) => {
+      await write(changes)
+      if (!changes.some(({ type, key }) => type === 'del' && key.startsWith('list/'))) return
+      resolve()
+      await new Promise(() => {})
+    })
+  })
+  await replace(tab)
+  await crashed
+  await close()
+  // Unlike the first server, this one has no marker.
+  const restarted = await start({})
+  keepRemotely(restarted.port, secret, folder)
+  const newcomer = await open(new NodeBrowser(restarted.port), secret)
+  await vi.waitFor(() => expect(newcomer.client.link.isReplaced).toBe(true), PATIENTLY)
 })

@@ -70,6 +70,10 @@ function show(state: RemoteListState, url: string, prefix: string): void {
       return print(
         `${prefix}The link was replaced, and the list is deleted from ${folder}. Run this program with the new link to keep it.`,
       )
+    case 'reportedly-replaced':
+      return warn(
+        `${prefix}${url} reports that the link was replaced, but gives no proof. The copy in ${folder} stays, and is no longer updated. Run this program with the new link to keep the list.`,
+      )
     case 'unreachable':
       return warn(`${prefix}Cannot connect to ${url}: ${state.why}`)
     case 'failed':

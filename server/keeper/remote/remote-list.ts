@@ -7,7 +7,8 @@ import type { Clock, Millis } from '../../../shared/host/ports.ts'
 import { FINAL_STOP } from '../../../shared/keeper/decision.ts'
 import { keysOf } from '../../../shared/wire/keys.ts'
 import type { EditSecret } from '../../../shared/wire/share-link.ts'
-import { putFact, splitRecords } from '../../../shared/supervisor/records.ts'
+import { isKnownSuccessor } from '../../../shared/list-client/link-records.ts'
+import { factKey, splitRecords } from '../../../shared/supervisor/records.ts'
 import { reasonOf } from '../../log.ts'
 import { CLOSE_REASON_TEXTS } from '../readable/open-lists.ts'
 import type { KeeperPorts } from '../../../shared/keeper/ports.ts'
@@ -16,7 +17,8 @@ import { serveList, type ServedList } from '../../../shared/keeper/list-member.t
 import { HAND_OVER_WITHIN, type ReasonToClose } from '../../../shared/keeper/server-member.ts'
 
 export type RemoteListState =
-  | { readonly is: 'kept' | 'waiting' | 'replaced' }
+  /** `reportedly-replaced`: the server has given no proof, so the copy stays, read-only as in a browser. */
+  | { readonly is: 'kept' | 'waiting' | 'replaced' | 'reportedly-replaced' }
   | { readonly is: 'unreachable' | 'failed'; readonly why: string }
 
 interface RemoteListOptions {
@@ -102,7 +104,7 @@ export class RemoteList {
     const list = await this.#opened
     if (list === null) return null
     if (wasRestored) list.forceWhenPossible()
-    const mustDelete = (): boolean => !isDeleted && list.client.link.isReplaced
+    const mustDelete = (): boolean => !isDeleted && list.client.link.hasKnownSuccessor
     await this.#watch(list, opening, () => closeReasons.length > 0 || mustDelete())
     const [reason = null] = closeReasons
     if (this.#isClosed) return null
@@ -113,17 +115,15 @@ export class RemoteList {
   }
 
   /**
-   * Deletes a closed list whose link was replaced. Only that fact stays, so the member can still tell it to devices
-   * with the old link.
+   * Deletes a closed list whose link was provably replaced. Only that fact stays, at every step, so the member can still
+   * tell it to devices with the old link.
    */
   async #deleteIfReplaced({ ports: { registry, disk } }: KeeperPorts): Promise<boolean> {
     const { room } = keysOf(this.#options.secret)
     const { link, contentKeys } = splitRecords(await registry.nodes(room))
-    const successor = link.replacedBy
-    if (successor === null) return false
+    if (!isKnownSuccessor(link.replacedBy)) return false
     for (const key of contentKeys) await disk.remove(key)
-    await registry.forgetList(room)
-    await putFact(registry, room, 'replacedBy', successor)
+    await registry.forgetList(room, [factKey(room, 'replacedBy')])
     await this.#options.purge()
     this.#report({ is: 'replaced' })
     return true
@@ -131,13 +131,17 @@ export class RemoteList {
 
   async #watch(list: ServedList, { ports }: KeeperPorts, mustClose: () => boolean): Promise<void> {
     const { server, secret, clock } = this.#options
+    const { link } = list.client
     let probeAt = clock.now() + PROBE_EVERY
     let isListed = false
     for (;;) {
       await this.#sleep(CHECK_EVERY)
-      if (list.keepStatus.decidedAt === FINAL_STOP) list.client.link.handleServerReport()
+      if (list.keepStatus.decidedAt === FINAL_STOP) link.handleServerReport()
       if (this.#isClosed || mustClose()) return
-      if (list.client.link.isReplaced) continue
+      if (link.isReplaced) {
+        if (!link.hasKnownSuccessor) this.#report({ is: 'reportedly-replaced' })
+        continue
+      }
       const { signaling, id, voters, learners } = list.client.status
       // The log entry that adds this node as a member comes after all of the list's earlier data.
       const hasArrived = id !== null && [...voters, ...learners].includes(id)
