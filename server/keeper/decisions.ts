@@ -1,4 +1,5 @@
 /** Orders Keep and Stop, and carries them out (K11). A decision is stored before it takes effect. */
+import type { Millis } from '../../shared/host/ports.ts'
 import { decideOn, FINAL_STOP, isNewer, newest, type KeepDecision } from '../../shared/keeper/decision.ts'
 import { HAND_OVER_WITHIN, STOP_WITHIN } from '../../shared/keeper/headless-member.ts'
 import type { KeepRequest } from '../../shared/signaling.ts'
@@ -60,7 +61,7 @@ export class Decisions {
     if (decision.on) return isKnown && kept !== null ? null : this.keep(tx, decision, list, null)
     if (known === null || isKnown) return null
     if (kept !== null) this.#context.log('forgotten', { why: 'it was stopped on another server' })
-    await saveStop(tx, decision)
+    await saveStop(tx, decision, this.#now())
     return this.finishStop(tx)
   }
 
@@ -75,10 +76,10 @@ export class Decisions {
     const isKept = tx.entry.kept !== null
     if (isKept || list === null) {
       // Without the list, only the stored Stop goes, because other servers keep the list again.
-      await tx.saveDecision(isKept ? toStore(tx, decision) : null)
+      await tx.saveDecision(isKept ? toStore(tx, decision, this.#now()) : null)
       return null
     }
-    const refusal = await this.#admission.admit(tx, list, toStore(tx, decision), address)
+    const refusal = await this.#admission.admit(tx, list, toStore(tx, decision, this.#now()), address)
     if (refusal !== null) return refusal
     this.#onKept(list)
     if (list.kind !== 'readable' || (await this.#context.store.readable!.open(tx.id, address))) return null
@@ -102,7 +103,8 @@ export class Decisions {
   /** Deletes the Stops that are too old or too many. */
   async dropSurplusStops(): Promise<void> {
     const { store, limits } = this.#context
-    for (const [id, at] of await store.catalog.surplusStops(limits.stops, Date.now() - STOP_TTL)) {
+    const storedBy = store.expiryClock.cutoff(STOP_TTL) ?? 0
+    for (const [id, at] of await store.catalog.surplusStops(limits.stops, storedBy)) {
       await transact(this.#context, 'not-forgotten', id, async (tx) => {
         const { decision } = tx.entry
         const isSame = decision?.on === false && decision.at === at && decision.remains !== 'pending'
@@ -118,7 +120,7 @@ export class Decisions {
     list: NewList | null,
   ): KeepOutcome {
     if (request.isFinal === true) return 'not-stored'
-    const decision = decideOn(request, known, Date.now())
+    const decision = decideOn(request, known, this.#now())
     if (decision === null) return null
     const refusal = await this.keep(tx, decision, list, address)
     if (refusal === null) publish(decision)
@@ -130,7 +132,7 @@ export class Decisions {
     const isFinal = request.isFinal === true
     // Anyone who knows an id can keep it encrypted under an invented token, so that must not lead to a ban.
     const isBan = isFinal && (kept === null || kept.kind === 'readable')
-    const stop = isBan ? { on: false, at: FINAL_STOP } : decideOn(request, known, Date.now())
+    const stop = isBan ? { on: false, at: FINAL_STOP } : decideOn(request, known, this.#now())
     if (stop === null) return null
 
     const isUnknown = known?.on !== true && stored === null && !(await mayHaveData(tx))
@@ -142,23 +144,27 @@ export class Decisions {
       const why = isFinal ? 'its link was replaced' : 'a browser has repeated an earlier Stop'
       this.#context.log('forgotten', { why })
     }
-    await saveStop(tx, stop)
+    await saveStop(tx, stop, this.#now())
     publish(stop)
     return this.finishStop(tx, isFinal)
   }
+
+  #now(): Millis {
+    return this.#context.store.expiryClock.now()
+  }
 }
 
-async function saveStop(tx: CatalogTransaction, stop: KeepDecision): Promise<void> {
+async function saveStop(tx: CatalogTransaction, stop: KeepDecision, now: Millis): Promise<void> {
   const { kept, decision } = tx.entry
   await tx.saveDecision({
-    ...toStore(tx, stop),
+    ...toStore(tx, stop, now),
     remains: (await mayHaveData(tx)) ? 'pending' : (decision?.remains ?? 'none'),
     ...(kept?.kind === 'readable' && { hadLink: true }),
   })
 }
 
-function toStore({ entry }: CatalogTransaction, { on, at }: KeepDecision): StoredDecision {
-  return { on, at, storedAt: Date.now(), ...(entry.decision?.hadLink === true && { hadLink: true }) }
+function toStore({ entry }: CatalogTransaction, { on, at }: KeepDecision, now: Millis): StoredDecision {
+  return { on, at, storedAt: now, ...(entry.decision?.hadLink === true && { hadLink: true }) }
 }
 
 /** Also true if the list's record is damaged, and its secret therefore unknown. */

@@ -170,6 +170,7 @@ export class Keeper implements ListKeeper {
       deletionRequested: (id) => this.delete(id),
     })
     if (store.isNew) return
+    await store.expiryClock.load()
     await this.#markerArchive?.load()
     this.#markerArchive?.open()
   }

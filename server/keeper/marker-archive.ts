@@ -4,7 +4,7 @@
  */
 import type { MarkerStore } from '../../shared/marker-store.ts'
 import { isMarker } from '../../shared/signaling.ts'
-import type { Metadata } from './store.ts'
+import type { Metadata } from './expiry-clock.ts'
 
 export const MARKERS_KEY = 'markers'
 /** The minimum time between two writes, because any client can cause one. */

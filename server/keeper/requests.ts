@@ -108,7 +108,7 @@ export class Requests {
       // A readable list whose records are damaged may have no decision.
       if ((await store.readable?.hasRecords(id)) === true) return 'not-stored'
       const limited = access === 'unlimited' ? null : address
-      return this.#decisions.keep(tx, { on: true, at: Date.now() }, encryptedList(request), limited)
+      return this.#decisions.keep(tx, { on: true, at: store.expiryClock.now() }, encryptedList(request), limited)
     })
   }
 

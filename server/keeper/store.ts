@@ -13,6 +13,7 @@ import type { EditSecret } from '../../shared/wire/share-link.ts'
 import type { Logger } from '../log.ts'
 import type { Problems } from '../problems.ts'
 import type { LogMessage, TakeSeat } from '../signaling/virtual-peers.ts'
+import type { ExpiryClock, Metadata } from './expiry-clock.ts'
 import type { KeeperLimits, Pool, Usage } from './limits.ts'
 import { hashToken } from './token-hash.ts'
 
@@ -186,12 +187,6 @@ export interface Neighbours {
   hasFolderServer(): boolean
 }
 
-/** Small values that concern the whole store. */
-export interface Metadata {
-  get(key: string): Promise<Uint8Array | undefined>
-  put(key: string, value: Uint8Array): Promise<void>
-}
-
 export interface StoreEvents {
   /** The entry may have changed. */
   changed(id: string): void
@@ -213,6 +208,8 @@ export interface KeeperStore {
   readonly readable: ReadableStore | null
   readonly shared: SharedStore | null
   readonly metadata: Metadata
+  /** The source of every stored time from which something expires. */
+  readonly expiryClock: ExpiryClock
   /** True until the first Keep has created the store. Nothing else may touch it meanwhile. */
   readonly isNew: boolean
   /** Call once, before anything else. Rejects if the store is unusable. */

@@ -7,7 +7,6 @@ import { transact, type KeeperContext } from './context.ts'
 import type { Decisions } from './decisions.ts'
 import { forgetIf } from './forget.ts'
 import type { ReplacedLists } from './replaced-lists.ts'
-import { expiryCutoff } from './room-expiry.ts'
 import type { CatalogTransaction } from './store.ts'
 
 /** Enough deletions to share a sync, and few enough to leave the store to the tabs. */
@@ -47,6 +46,7 @@ export class Sweeper {
     if (store.isNew) return
     logs.dropIdleLocks()
     const steps = [
+      () => store.expiryClock.check(),
       () => this.#replaced.checkAll(),
       async () => this.#forEach(await store.catalog.pendingStops(), (tx) => this.#decisions.finishStop(tx)),
       () => this.#forgetEmpty(),
@@ -64,7 +64,8 @@ export class Sweeper {
   async #forgetEmpty(): Promise<void> {
     const { store, limits } = this.#context
     const { catalog } = store
-    const keptBy = Date.now() - limits.arrivesWithin
+    const keptBy = store.expiryClock.cutoff(limits.arrivesWithin)
+    if (keptBy === null) return
     await this.#forEach(await catalog.withoutData(keptBy), (tx) =>
       forgetIf(this.#context, tx, 'nobody has brought it', async () => !(await tx.hasData())),
     )
@@ -73,8 +74,7 @@ export class Sweeper {
   async #expireRooms(): Promise<void> {
     const { store, logs, limits } = this.#context
     const { catalog } = store
-    if (catalog.usage.rooms.count === 0 || limits.roomsExpireAfter === Infinity) return
-    const cutoff = await expiryCutoff(store.metadata, limits.roomsExpireAfter)
+    const cutoff = store.expiryClock.cutoff(limits.roomsExpireAfter)
     if (cutoff === null) return
     await this.#forEach(await catalog.roomsUsedBy(cutoff), (tx) =>
       forgetIf(this.#context, tx, 'the room has expired', () => !logs.isInUse(tx.id) && tx.usedAt <= cutoff),

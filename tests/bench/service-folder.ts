@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import { pageWrites } from '../../server/keeper/encrypted/paged-log.ts'
 import { DAY } from '../../server/keeper/limits.ts'
-import { EXPIRY_KEY } from '../../server/keeper/room-expiry.ts'
+import { EXPIRY_KEY } from '../../server/keeper/expiry-clock.ts'
 import { hashToken } from '../../server/keeper/token-hash.ts'
 import type { KeyChange } from '../../shared/keeper/key-value.ts'
 import { newId, STORE_TOKEN } from '../support/store-client.ts'

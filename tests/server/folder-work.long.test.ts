@@ -90,7 +90,9 @@ test('K53a: the server serves its rooms while its first sweep is still deleting'
   vi.setSystemTime(zero + 0.5 * DAY)
   const { secret } = await roomHolder(second)
   await second.close()
-  vi.setSystemTime(zero + 1.2 * DAY)
+  vi.setSystemTime(zero + 0.95 * DAY)
+  await (await start({}, { keep, keepRoomsDays: 1 })).close()
+  vi.setSystemTime(zero + 1.05 * DAY)
   let resume = (): void => {}
   const deletion = restoredAtEnd(vi.spyOn(FolderLogs.prototype, 'delete'))
   deletion.mockImplementationOnce(() => new Promise((resolve) => (resume = resolve)))

@@ -300,7 +300,7 @@ describeEachStore((store) => {
       await keptOn(5, 9)
       const backup = newFolder()
       await store.commands(keep).backUp(backup)
-      expect(await keptOn(10)).toEqual([])
+      expect(await keptOn(9.9, 10)).toEqual([9.9])
       await close()
       await store.commands(keep).restore(backup, false)
       expect(await keptOn(11, 16, 20.9, 21)).toEqual([11, 16, 20.9])

@@ -2,7 +2,7 @@
 import { realpath } from 'node:fs/promises'
 import { dirname, join, sep } from 'node:path'
 import { readBackup, writeBackupFile } from '../backup.ts'
-import { EXPIRY_KEY } from '../room-expiry.ts'
+import { EXPIRY_KEY } from '../expiry-clock.ts'
 import { replaceDatabase } from '../leveldb/folder-files.ts'
 import { asFolderOwner, giveBackupToOwner } from './folder-owner.ts'
 import { readFolder } from './inventory.ts'

@@ -2,6 +2,7 @@
 import type { Millis } from '../../../shared/host/ports.ts'
 import { KeyedQueue } from '../../../shared/keeper/keyed-queue.ts'
 import type { Logger } from '../../log.ts'
+import type { ExpiryClock } from '../expiry-clock.ts'
 import { DAY, type Pool, type Usage } from '../limits.ts'
 import type { ReadableLists } from '../readable/readable-lists.ts'
 import {
@@ -25,6 +26,7 @@ interface FolderCatalogOptions {
   readonly logs: FolderLogs
   readonly readable: ReadableLists
   readonly purges: PurgeSchedule
+  readonly clock: ExpiryClock
   readonly log: Logger
   readonly changed: (id: string) => void
 }
@@ -154,7 +156,13 @@ export class FolderCatalog implements Catalog {
     } finally {
       this.#counts[pool]--
     }
-    this.#add(id, { kind, secret, tokenHash, markerId, keptAt: kind === 'room' ? decision.at : Date.now() })
+    this.#add(id, {
+      kind,
+      secret,
+      tokenHash,
+      markerId,
+      keptAt: kind === 'room' ? decision.at : this.#options.clock.now(),
+    })
     this.#options.changed(id)
     return true
   }
@@ -215,7 +223,7 @@ export class FolderCatalog implements Catalog {
   }
 
   async #store(id: string, list: NewList, decision: StoredDecision): Promise<void> {
-    const { storage, decisions, logs, readable } = this.#options
+    const { storage, decisions, logs, readable, clock } = this.#options
     const { kind, secret } = list
     await storage.create()
     // The list may have been kept the other way until its record was damaged.
@@ -224,7 +232,7 @@ export class FolderCatalog implements Catalog {
       if (await readable.hasRecords(id)) await this.#purgeReadable(id)
     } else if (await logs.hasRecords(id)) await this.#deleteLog(id)
     if (kind !== 'room') await decisions.save(id, decision)
-    await (secret === null ? logs.create(id, list, decision.at) : readable.create(id, secret))
+    await (secret === null ? logs.create(id, list, decision.at) : readable.create(id, secret, clock.now()))
   }
 
   /** The log has neither link nor item, so its bytes may stay in the files for a day. */

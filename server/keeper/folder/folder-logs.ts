@@ -11,6 +11,7 @@ import {
   peekLog,
   UNFINISHED_PREFIX,
 } from '../encrypted/paged-log.ts'
+import type { ExpiryClock } from '../expiry-clock.ts'
 import type { Pool } from '../limits.ts'
 import type { Kept, LogStorage, NewList, HeldLog } from '../store.ts'
 import type { KeeperStorage } from '../leveldb/storage.ts'
@@ -22,6 +23,7 @@ export class FolderLogs implements LogStorage {
   /** The size of all logs together. */
   readonly bytes: Record<Pool, number> = { lists: 0, rooms: 0 }
   readonly #storage: KeeperStorage
+  readonly #clock: ExpiryClock
   readonly #log: Logger
   /** Null stands for a damaged record. */
   readonly #records = new Map<string, StoreRecord | null>()
@@ -31,8 +33,9 @@ export class FolderLogs implements LogStorage {
   readonly #unusedRooms = new Set<string>()
   readonly #open = new Set<string>()
 
-  constructor(storage: KeeperStorage, log: Logger) {
+  constructor(storage: KeeperStorage, clock: ExpiryClock, log: Logger) {
     this.#storage = storage
+    this.#clock = clock
     this.#log = log
   }
 
@@ -208,7 +211,7 @@ export class FolderLogs implements LogStorage {
     const record = this.#records.get(id) ?? null
     if (record === null) return
     const bytes = size ?? sizeOf(record)
-    const roomUse = { at: Date.now(), bytes, ...(isUnused && { isUnused }) }
+    const roomUse = { at: this.#clock.now(), bytes, ...(isUnused && { isUnused }) }
     this.#set(id, { ...record, ...(record.roomUse === undefined ? { bytes } : { roomUse }) })
   }
 

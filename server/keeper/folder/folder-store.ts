@@ -2,8 +2,9 @@
 import { existsSync } from 'node:fs'
 import { reasonOf } from '../../log.ts'
 import { ReadableLists } from '../readable/readable-lists.ts'
-import type { KeeperStore, Metadata, StoreEvents, StoreOptions } from '../store.ts'
+import type { KeeperStore, StoreEvents, StoreOptions } from '../store.ts'
 import { DecisionStore } from '../decision-store.ts'
+import { ExpiryClock, type Metadata } from '../expiry-clock.ts'
 import { serveDeletions } from './delete-requests.ts'
 import { FolderCatalog } from './folder-catalog.ts'
 import { checkCreatable } from '../leveldb/folder-files.ts'
@@ -18,6 +19,7 @@ export class FolderStore implements KeeperStore {
   readonly logs: FolderLogs
   readonly readable: ReadableLists
   readonly metadata: Metadata
+  readonly expiryClock: ExpiryClock
   readonly shared = null
   readonly #folder: string
   readonly #options: StoreOptions
@@ -35,7 +37,12 @@ export class FolderStore implements KeeperStore {
     this.#storage = storage
     this.#purges = new PurgeSchedule(storage)
     this.#monitor = new FolderMonitor(folder, problems)
-    this.logs = new FolderLogs(storage, log)
+    this.metadata = {
+      get: (key) => storage.get(key),
+      put: (key, value) => storage.write([{ type: 'put', key, value }]),
+    }
+    this.expiryClock = new ExpiryClock(this.metadata)
+    this.logs = new FolderLogs(storage, this.expiryClock, log)
     this.readable = new ReadableLists({
       ...options,
       storage,
@@ -44,11 +51,12 @@ export class FolderStore implements KeeperStore {
       onReplaced: (id) => this.#events.replaced(id),
     })
     const parts = { storage, decisions, logs: this.logs, readable: this.readable, purges: this.#purges }
-    this.catalog = new FolderCatalog({ ...parts, log, changed: (id) => this.#events.changed(id) })
-    this.metadata = {
-      get: (key) => storage.get(key),
-      put: (key, value) => storage.write([{ type: 'put', key, value }]),
-    }
+    this.catalog = new FolderCatalog({
+      ...parts,
+      clock: this.expiryClock,
+      log,
+      changed: (id) => this.#events.changed(id),
+    })
   }
 
   get isNew(): boolean {

@@ -14,7 +14,7 @@ import {
   type StoreRecord,
 } from '../store-record.ts'
 import { MARKERS_KEY } from '../marker-archive.ts'
-import { RESTORED_KEY } from '../room-expiry.ts'
+import { RESTORED_KEY } from '../expiry-clock.ts'
 import type { StoredDecision } from '../store.ts'
 import type { Query } from './connections.ts'
 import { EVERYTHING, type LogRow } from './schema.ts'

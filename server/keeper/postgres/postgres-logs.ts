@@ -5,6 +5,7 @@ import type { PeekedPart } from '../../../shared/keeper/encrypted/peek-protocol.
 import type { SignalingRefusal } from '../../../shared/signaling.ts'
 import { discardUnfinished, PagedLog, peekLog } from '../encrypted/paged-log.ts'
 import type { RemoteProbes } from '../encrypted/remote-probes.ts'
+import type { ExpiryClock } from '../expiry-clock.ts'
 import type { HeldLog, LockRequest, LogStorage } from '../store.ts'
 import type { Postgres } from './database.ts'
 import type { Fence } from './fenced-statements.ts'
@@ -37,15 +38,17 @@ export class PostgresLogs implements LogStorage {
   readonly #database: Postgres
   readonly #access: PagesAccess
   readonly #probes: RemoteProbes
+  readonly #clock: ExpiryClock
   /** This server's grants, by the log's id. */
   readonly #held = new Map<string, Grant>()
   /** The ids of grants that have ended, but that the database may still name. At most two for each log, by its id. */
   readonly #unreleased = new Map<string, readonly string[]>()
 
-  constructor(access: PagesAccess, probes: RemoteProbes) {
+  constructor(access: PagesAccess, probes: RemoteProbes, clock: ExpiryClock) {
     this.#database = access.database
     this.#access = access
     this.#probes = probes
+    this.#clock = clock
   }
 
   /** True while the database may name a grant of this server. */
@@ -76,7 +79,7 @@ export class PostgresLogs implements LogStorage {
         tokenHash,
         grant.hold,
         keeper,
-        Date.now(),
+        this.#clock.now(),
         hold,
       )
       if (granted === undefined) return 'held'
@@ -101,7 +104,7 @@ export class PostgresLogs implements LogStorage {
         renew,
         grants.map(({ id }) => id),
         grants.map(({ hold }) => hold),
-        Date.now(),
+        this.#clock.now(),
       )
     }
   }
@@ -110,7 +113,7 @@ export class PostgresLogs implements LogStorage {
   async retryReleases(): Promise<void> {
     const sent = new Map(this.#unreleased)
     if (sent.size === 0) return
-    await this.#database.write(RELEASE_ALL, [...sent.keys()], [...sent.values()].flat(), Date.now())
+    await this.#database.write(RELEASE_ALL, [...sent.keys()], [...sent.values()].flat(), this.#clock.now())
     for (const [id, holds] of sent) if (this.#unreleased.get(id) === holds) this.#unreleased.delete(id)
   }
 
@@ -140,7 +143,7 @@ export class PostgresLogs implements LogStorage {
         // If this fails, the next opening does it.
         if (log.storedBytes !== log.size) await discardUnfinished(pages, id).catch(() => {})
         await this.#database
-          .write(RELEASE, id, hold, Date.now(), fence.writes, log.size, isUnused)
+          .write(RELEASE, id, hold, this.#clock.now(), fence.writes, log.size, isUnused)
           .catch(() => this.#unreleased.set(id, [hold]))
         this.#held.delete(id)
       },

@@ -5,7 +5,8 @@ import type { Millis, TabId } from '../../../shared/host/ports.ts'
 import { reasonOf } from '../../log.ts'
 import type { LogMessage } from '../../signaling/virtual-peers.ts'
 import { RemoteProbes } from '../encrypted/remote-probes.ts'
-import type { KeeperStore, Metadata, SharedStore, StoreEvents, StoreOptions } from '../store.ts'
+import { ExpiryClock, type Metadata } from '../expiry-clock.ts'
+import type { KeeperStore, SharedStore, StoreEvents, StoreOptions } from '../store.ts'
 import { Postgres } from './database.ts'
 import { FencedStatements } from './fenced-statements.ts'
 import { PollPause } from './poll-pause.ts'
@@ -23,6 +24,7 @@ export class PostgresStore implements KeeperStore, SharedStore {
   readonly catalog: PostgresCatalog
   readonly logs: PostgresLogs
   readonly metadata: Metadata
+  readonly expiryClock: ExpiryClock
   readonly readable = null
   readonly shared: SharedStore = this
   readonly isNew = false
@@ -64,10 +66,6 @@ export class PostgresStore implements KeeperStore, SharedStore {
         this.logs.grantOf(id)?.holder === holder ? this.#events.wanted(id, isHidden) : null,
     })
     this.catalog = new PostgresCatalog(database, this.#rows)
-    this.logs = new PostgresLogs(
-      { database, statements: new FencedStatements(database, clock), problems },
-      this.#probes,
-    )
     const put = 'INSERT INTO flotilla_meta VALUES ($1, $2) ON CONFLICT (key) DO UPDATE SET value = $2'
     this.metadata = {
       get: async (key) =>
@@ -76,6 +74,12 @@ export class PostgresStore implements KeeperStore, SharedStore {
         await database.write(put, key, Buffer.from(value))
       },
     }
+    this.expiryClock = new ExpiryClock(this.metadata)
+    this.logs = new PostgresLogs(
+      { database, statements: new FencedStatements(database, clock), problems },
+      this.#probes,
+      this.expiryClock,
+    )
   }
 
   async load(events: StoreEvents): Promise<void> {

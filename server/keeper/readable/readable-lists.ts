@@ -56,8 +56,8 @@ export class ReadableLists implements ReadableStore {
   }
 
   /** Data that the folder already has of this list stays. */
-  async create(id: string, secret: EditSecret): Promise<void> {
-    const record = { room: id, secret, name: '', visitedAt: Date.now(), items: 0, pending: 0, agreedAt: null }
+  async create(id: string, secret: EditSecret, keptAt: Millis): Promise<void> {
+    const record = { room: id, secret, name: '', visitedAt: keptAt, items: 0, pending: 0, agreedAt: null }
     await this.#registry.setPersonName(this.#name)
     await this.#registry.putList(record)
   }
