@@ -41,7 +41,7 @@ export interface SignalingOptions {
    * request's Host header and pages on this computer.
    */
   readonly keepRooms?: readonly string[] | '*' | undefined
-  /** After how many days without a visit a room is deleted, even if no browser has a copy. By default, never. */
+  /** After how many days an unused room is deleted: 90 by default, and never if `Infinity`. */
   readonly keepRoomsDays?: number | undefined
   /** How many rooms are kept: 50,000 by default. Then the oldest room in which no command has run gives way. */
   readonly keepMaxRooms?: number | undefined

@@ -28,7 +28,7 @@ export interface KeeperLimits extends OpenListLimits {
   /** The size of all rooms at which new ones are refused. At twice this, `smallRoomBytes` replaces `roomBytes`. */
   readonly allRoomBytes: number
   readonly smallRoomBytes: number
-  /** A room is deleted once nobody has held its log for this long (K53). The log may be its only copy. */
+  /** A room is deleted once nobody has held its log for this long (K53). May be Infinity. */
   readonly roomsExpireAfter: Millis
   /** The maximum number of stored Stop decisions. */
   readonly stops: number
@@ -52,7 +52,7 @@ export const KEEPER_LIMITS: KeeperLimits = {
   roomBytes: 16 * MEGABYTE,
   allRoomBytes: 1_024 * MEGABYTE,
   smallRoomBytes: 2 * MEGABYTE,
-  roomsExpireAfter: Infinity,
+  roomsExpireAfter: 90 * DAY,
   stops: 10_000,
   arrivesWithin: DAY,
   sweepEvery: HOUR,
@@ -62,7 +62,7 @@ export const KEEPER_LIMITS: KeeperLimits = {
 
 /** The limits that an operator can set. Undefined means the default. */
 export interface KeepSettings {
-  /** After how many days without a visit a room expires. By default, and if Infinity, it never does. */
+  /** After how many days an unused room expires: 90 by default, and never if Infinity. */
   readonly keepRoomsDays?: number | undefined
   readonly keepMaxLists?: number | undefined
   readonly keepMaxRooms?: number | undefined

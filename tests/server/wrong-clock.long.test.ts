@@ -99,12 +99,14 @@ describeEachStore((store) => {
     expect(await statusOf(secret)).toMatchObject({ decidedAt: expect.any(Number), store: { keeps: false } })
   })
 
-  test('K53a: by default a room stays without visits, while a Stop of the same age expires', async () => {
-    const { server, sweepOn, statusOf } = await runningUntil(0)
+  test('K53a: with a right clock, a room and a Stop expire after 90 days by default', async () => {
+    const { server, sweepOn, statusOf, keeps } = await runningUntil(0)
     const [room, list] = [await roomHolder(server()), await storeSocket(server())]
     expect([await list.keep(), await list.stop()]).toEqual([OK, OK])
-    await sweepOn(...Array.from({ length: 15 }, (_, k) => 7 * (k + 1)))
+    await sweepOn(...Array.from({ length: 12 }, (_, k) => 7 * (k + 1)), 89.9)
+    expect(await keeps(room.secret)).toBe(true)
+    await sweepOn(90, 90.1)
     expect(await statusOf(list.secret)).not.toHaveProperty('decidedAt')
-    expect(await (await storeSocket(server(), room.secret)).log()).toBe('first move')
+    expect(await keeps(room.secret)).toBe(false)
   })
 })
