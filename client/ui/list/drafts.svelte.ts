@@ -17,6 +17,8 @@ interface StoredDraft {
   readonly row: Editing | null
   /** Set on `pagehide`: the page has definitely closed. */
   readonly isLeft?: true
+  /** Only in sessionStorage: localStorage was full, so its copy is outdated or missing. */
+  readonly isUnshared?: true
 }
 
 /**
@@ -111,8 +113,11 @@ export class Drafts {
 
   #store(): void {
     const typed = this.#isEmpty ? null : JSON.stringify(this.#typed)
-    write('sessionStorage', SESSION_PREFIX + this.#list, typed)
-    write('localStorage', sharedKey(this.#list, this.#typed), typed)
+    const isShared = share(sharedKey(this.#list, this.#typed), typed)
+    const own = isShared ? typed : JSON.stringify({ ...this.#typed, isUnshared: true })
+    write('sessionStorage', SESSION_PREFIX + this.#list, own)
+    // Added only when needed, because this listener keeps a page out of Firefox's back/forward cache.
+    if (!isShared) window.addEventListener('beforeunload', confirmIfUnshared)
   }
 
   /**
@@ -145,20 +150,31 @@ export function releaseDrafts(): void {
   for (const key of keysOf('sessionStorage', SESSION_PREFIX)) {
     const typed = parseDraft(read('sessionStorage', key))
     if (typed === null) continue
-    const left = sharedKey(key.slice(SESSION_PREFIX.length), typed)
-    const stored = JSON.stringify({ ...typed, isLeft: true })
-    write('localStorage', left, stored)
-    if (read('localStorage', left) !== null) write('sessionStorage', key, stored)
+    const { isUnshared: _, ...draft } = typed
+    const stored = JSON.stringify({ ...draft, isLeft: true })
+    if (share(sharedKey(key.slice(SESSION_PREFIX.length), typed), stored)) write('sessionStorage', key, stored)
   }
+}
+
+/** Writes to localStorage. Returns false if it is full or blocked. */
+function share(key: string, stored: string | null): boolean {
+  write('localStorage', key, stored)
+  return read('localStorage', key) === stored
+}
+
+/** Makes the browser ask the user if a draft of any list would be lost with this tab. */
+function confirmIfUnshared(event: BeforeUnloadEvent): void {
+  const drafts = keysOf('sessionStorage', SESSION_PREFIX).map((key) => parseDraft(read('sessionStorage', key)))
+  if (drafts.some((draft) => draft?.isUnshared)) event.preventDefault()
 }
 
 /** Reclaims this tab's draft after a reload. Null if another tab has adopted it. */
 function reclaim(list: string, typed: StoredDraft | null): StoredDraft | null {
   if (typed === null) return null
   // Prefer localStorage: a killed browser may have lost the latest sessionStorage write.
-  const left = parseDraft(read('localStorage', sharedKey(list, typed)))
+  const left = typed.isUnshared ? null : parseDraft(read('localStorage', sharedKey(list, typed)))
   if (left === null && typed.isLeft) return null
-  const { isLeft: _, ...own } = left ?? typed
+  const { isLeft: _isLeft, isUnshared: _isUnshared, ...own } = left ?? typed
   return own
 }
 
