@@ -104,9 +104,10 @@ function Hand() {
   const { state, optimistic, me } = useRoom()
   const [error, setError] = useState('')
   const chosen = findBallot(optimistic.votes[me.id]?.hash)?.card
+  const { round } = state
   const vote = (card: string) =>
     room.do
-      .vote({ round: state.round, name: nameOf(me), hash: createBallot(me.id, card) })
+      .vote({ round, name: nameOf(me), hash: createBallot(me.id, card, { room: room.secret, round }) })
       .catch(({ message }: Error) => setError(message))
   return (
     <fieldset className="hand" aria-label="Your cards" disabled={state.ends === null}>

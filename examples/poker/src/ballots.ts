@@ -4,16 +4,24 @@ import { type Ballot, hashOf } from './poker.ts'
 import { read, write } from './storage.ts'
 
 const KEY = 'poker-ballots'
-/** More than the last one, because a changed vote may arrive too late, and other tabs may be in other rooms. */
-const KEPT = 100
 
-const load = (): (Ballot & { hash: string })[] => JSON.parse(read(KEY) ?? '[]')
+interface StoredBallot extends Ballot {
+  hash: string
+  room: string
+  round: number
+}
 
-/** Stores a ballot for this card, and returns its hash. */
-export function createBallot(voter: string, card: string): string {
+const load = (): StoredBallot[] => JSON.parse(read(KEY) ?? '[]')
+
+/**
+ * Stores a ballot for this card, and returns its hash. Only the ballots of the room's earlier rounds are deleted, which
+ * can no longer be revealed. All of this round stay, because a changed vote may arrive too late.
+ */
+export function createBallot(voter: string, card: string, { room, round }: { room: string; round: number }): string {
   const ballot = { card, salt: bytesToHex(randomBytes(16)) }
   const hash = hashOf(voter, ballot)
-  write(KEY, JSON.stringify([...load(), { ...ballot, hash }].slice(-KEPT)))
+  const others = load().filter((other) => other.room !== room || other.round >= round)
+  write(KEY, JSON.stringify([...others, { ...ballot, hash, room, round }]))
   return hash
 }
 
