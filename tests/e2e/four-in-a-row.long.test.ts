@@ -258,7 +258,10 @@ test('without localStorage, a personal link keeps its seat through a reload, and
   expect(await laptop.getByText('Your games').isVisible()).toBe(false)
 })
 
-test('O32: a deleted game is shown as gone to a newcomer, to its player and in the list, from which it can be removed', async () => {
+const NOT_ON_SERVER =
+  'Four in a row | The server no longer has this game. Open it before you remove it: you may have the only copy. | Remove'
+
+test('O32: a deleted game is shown as gone to a newcomer and to its player, who can remove it from the list', async () => {
   const { ada, ben, link } = await startGame()
   await Promise.all([ada.close(), ben.close()])
   await server.kill()
@@ -279,9 +282,7 @@ test('O32: a deleted game is shown as gone to a newcomer, to its player and in t
     await page.close()
   }
   const index = await open('Ada', `${server.url}examples/`)
-  await expect
-    .poll(() => games(index))
-    .toEqual(['Four in a row | This game is gone. It has expired or was deleted. | Remove'])
+  await expect.poll(() => games(index)).toEqual([NOT_ON_SERVER])
   await button(index, 'Remove').click()
   await index.reload()
   expect(await games(index)).toEqual([])
@@ -295,7 +296,9 @@ test('O32: a game that the server has lost is gone for a newcomer, until a playe
   await server.restart()
   const cy = await open('Cy', link)
   await reads(cy, 'This game is gone.')
-  const back = await open('Ada', link)
+  const back = await open('Ada', `${server.url}examples/`)
+  await expect.poll(() => games(back)).toEqual([NOT_ON_SERVER])
+  await back.locator('#games a').click()
   await back.getByRole('alert').getByText('The server no longer has this game.').waitFor()
   await button(back, 'Go on from this copy').click()
   await back.getByText('The server keeps this game').waitFor()
