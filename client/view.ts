@@ -212,7 +212,8 @@ export interface Item {
   readonly heading?: true
   readonly status: ItemStatus
   /**
-   * The user's text that `by` (null if unknown) overwrote without having seen it. Set until `use-other` or `keep-this`.
+   * The user's text that `by` (null if unknown) overwrote or changed without having seen it. Set until `use-other`
+   * or `keep-this`.
    */
   readonly other?: { readonly text: string; readonly by: Person | null }
   /** Absent if the item is not taken. */
@@ -298,6 +299,8 @@ export type Notice =
   | { readonly is: 'guest'; readonly byHttps: string | null }
   | { readonly is: 'private-window' }
   | { readonly is: 'no-storage' }
+  /** localStorage is full or blocked, so the user's refused or overwritten texts last only as long as this page. */
+  | { readonly is: 'unsaved-texts' }
   /** The signaling server cannot be reached, but `others` tabs are connected. */
   | { readonly is: 'signaling-down'; readonly others: number }
   /** The server has a newer build. This page keeps working. */

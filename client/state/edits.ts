@@ -162,6 +162,10 @@ export class Edits {
     return this.#refused.all
   }
 
+  get hasUnsavedTexts(): boolean {
+    return this.#refused.isUnsaved
+  }
+
   get canUndo(): string | null {
     return this.#undo.at(-1)?.label ?? null
   }

@@ -182,8 +182,11 @@ export class FrontSync {
 
   async #needsDecision({ room }: ListRecord): Promise<boolean> {
     const { conflicts, heldCopies } = splitRecords(await this.#browser.registry.nodes(room))
-    const texts = new Refusals(room).all.length + new OverwrittenTexts(room, '', () => false).all.size
-    return texts + conflicts.length + heldCopies.length > 0
+    if (new Refusals(room).all.length + conflicts.length + heldCopies.length > 0) return true
+    const overwritten = new OverwrittenTexts(room)
+    if (overwritten.all.size === 0) return false
+    const stored = await storedList(this.#browser, room)
+    return stored === null || overwritten.isAnyShownIn(stored.list)
   }
 
   #report({ room }: ListRecord, findings: SyncFindings): void {

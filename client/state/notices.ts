@@ -39,6 +39,8 @@ export interface NoticeInput {
   /** Set while the user must be told that an encrypted list is no longer private. */
   readonly exposure?: { readonly isEncrypted: boolean } | null
   readonly isUnkeptDuplicate?: boolean
+  /** localStorage did not take the user's refused or overwritten texts. */
+  readonly hasUnsavedTexts?: boolean
   readonly dismissed: ReadonlySet<Notice['is']>
 }
 
@@ -74,6 +76,7 @@ function persistentNotices({
   heldBy,
   isWithoutRoom,
   hasList,
+  hasUnsavedTexts,
 }: NoticeInput): readonly Notice[] {
   const notices: Notice[] = []
   const { phase } = client
@@ -90,6 +93,7 @@ function persistentNotices({
   else if (isFull || client.storageError === 'full') {
     notices.push({ is: 'storage-full', lacks: 'edits', isStopped: isFull })
   }
+  if (hasUnsavedTexts === true) notices.push({ is: 'unsaved-texts' })
   if (withoutMajoritySince !== null && now - withoutMajoritySince >= NO_MAJORITY_AFTER_MS) {
     notices.push(noMajority(clusterView, status))
   }

@@ -1,15 +1,13 @@
 /**
  * This user's refused texts, for example edits of an item that another user had deleted. They stay in localStorage
  * until the user resubmits or dismisses them, so they survive a reload and a closed tab. All tabs of the browser share
- * them.
+ * them. Their number has no limit, because each may be the only copy of what the user wrote.
  */
 import type { CommandResult, ItemId } from '../../shared/list/commands.ts'
-import { SharedValue } from '../storage/web-storage.ts'
+import { BufferedValue } from './buffered-value.ts'
 import type { EditRefusal, Item, ItemStatus } from '../view.ts'
 import type { RefusedItem } from './items.ts'
 
-/** The maximum number of stored texts. The oldest are dropped. */
-const MAX_TEXTS = 50
 const KEY = 'flotilla:refused:'
 
 type Entry = readonly [ItemId, RefusedItem]
@@ -21,11 +19,11 @@ interface StoredRefusal extends Omit<RefusedItem, 'item'> {
 }
 
 export class Refusals {
-  readonly #stored: SharedValue<readonly Entry[]>
+  readonly #stored: BufferedValue<readonly Entry[]>
 
   /** `room` is the list's room id. With null, nothing is persisted. */
   constructor(room: string | null = null) {
-    this.#stored = new SharedValue(room === null ? null : KEY + room, fromStored, toStored)
+    this.#stored = new BufferedValue(room === null ? null : KEY + room, fromStored, toStored)
   }
 
   get all(): readonly RefusedItem[] {
@@ -36,26 +34,30 @@ export class Refusals {
     return this.#stored.value.find(([id]) => id === item)?.[1]
   }
 
+  /** True if some texts would be lost with this page, because localStorage is full or blocked. */
+  get isUnsaved(): boolean {
+    return this.#stored.isUnsaved && this.#stored.value.length > 0
+  }
+
   set(item: ItemId, refused: RefusedItem): void {
-    this.#stored.value = [...this.#without(item), [item, refused] as const].slice(-MAX_TEXTS)
+    this.#stored.update((entries) => [...without(entries, item), [item, refused]])
   }
 
   delete(item: ItemId): void {
-    if (this.get(item) !== undefined) this.#stored.value = this.#without(item)
+    if (this.get(item) !== undefined) this.#stored.update((entries) => without(entries, item))
   }
 
   /** Moves all texts to the list that continues this one. */
   moveTo(other: Refusals): void {
     for (const [item, refused] of this.#stored.value) {
-      other.set(item, refused)
+      // Deleted first, so that a nearly full storage has room for the copy.
       this.delete(item)
+      other.set(item, refused)
     }
   }
-
-  #without(item: ItemId): readonly Entry[] {
-    return this.#stored.value.filter(([id]) => id !== item)
-  }
 }
+
+const without = (entries: readonly Entry[], item: ItemId): readonly Entry[] => entries.filter(([id]) => id !== item)
 
 function toStored(entries: readonly Entry[]): readonly StoredEntry[] {
   return entries.map(([id, refused]) => {

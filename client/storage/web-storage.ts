@@ -17,11 +17,17 @@ export function read(kind: StorageKind, key: string): string | null {
 
 /** Null deletes the value. */
 export function write(kind: StorageKind, key: string, value: string | null): void {
+  tryWrite(kind, key, value)
+}
+
+/** Like `write`, but returns false if the storage is blocked or full. */
+export function tryWrite(kind: StorageKind, key: string, value: string | null): boolean {
   try {
     if (value === null) globalThis[kind].removeItem(key)
     else globalThis[kind].setItem(key, value)
+    return true
   } catch {
-    // Storage is blocked or full.
+    return false
   }
 }
 
@@ -71,7 +77,13 @@ export class SharedValue<T> {
   }
 }
 
-function parseJson(text: string | null): unknown {
+/**
+ * The state of each `BufferedValue`, by key. So unsaved changes outlive the object that made them, as when a list is
+ * closed and opened again.
+ */
+export const buffers = new Map<string, unknown>()
+
+export function parseJson(text: string | null): unknown {
   try {
     return JSON.parse(text ?? 'null')
   } catch {
@@ -88,6 +100,7 @@ export function forgetKey(list: string): void {
   for (const kind of ['localStorage', 'sessionStorage'] as const) {
     for (const key of keysOf(kind, 'flotilla')) if (isOfList(key)) write(kind, key, null)
   }
+  for (const key of buffers.keys()) if (isOfList(key)) buffers.delete(key)
 }
 
 /** A storage key for a list's values that does not reveal its share link. */

@@ -13,23 +13,36 @@ interface RecentEdit {
   readonly revision: number
   readonly by: CommandId
   readonly added: readonly string[]
+  /** The edit gave another text than its author wrote. */
+  readonly isMerged: boolean
+  readonly isUndo: boolean
+  /** The item's text after the edit. */
+  readonly after: string
 }
+
+type AppliedEdit = Omit<RecentEdit, 'added'> & { readonly before: string }
 
 export class RecentEdits {
   /** By item, most recently edited last. */
   readonly #edits = new Map<ItemId, readonly RecentEdit[]>()
 
-  add(
-    item: ItemId,
-    { revision, by, before, after }: { revision: number; by: CommandId; before: string; after: string },
-  ): void {
+  add(item: ItemId, { before, ...edit }: AppliedEdit): void {
     const had = new Set(wordsOf(before))
-    const added = wordsOf(after).filter((word) => !had.has(word))
-    const edits = [...(this.#edits.get(item) ?? []), { revision, by, added }].slice(-EDITS_MAX)
+    const added = wordsOf(edit.after).filter((word) => !had.has(word))
+    const edits = [...(this.#edits.get(item) ?? []), { ...edit, added }].slice(-EDITS_MAX)
     this.#edits.delete(item)
     this.#edits.set(item, edits)
     const [oldest] = this.#edits.keys()
     if (this.#edits.size > ITEMS_MAX) this.#edits.delete(oldest!)
+  }
+
+  /** The newest edit that gave the item this text, other than an undo or a redo. */
+  writerOf(item: ItemId, text: string): CommandId | null {
+    return this.#edits.get(item)?.findLast(({ after, isUndo }) => after === text && !isUndo)?.by ?? null
+  }
+
+  wasMerged(item: ItemId, command: CommandId | null): boolean {
+    return this.#edits.get(item)?.some(({ by, isMerged }) => by === command && isMerged) === true
   }
 
   /**

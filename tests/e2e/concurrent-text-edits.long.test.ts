@@ -1,6 +1,6 @@
 /**
- * Two users edit the same item. Edits to different words merge. If both changed the same text, the loser can restore
- * theirs with one click.
+ * Two users edit the same item. Edits to different words merge. An author whose text is not the result can restore it
+ * with one click.
  */
 import { afterAll, expect, test } from 'vitest'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
@@ -28,7 +28,7 @@ async function bothEdit(
   return scenario.agree()
 }
 
-test("concurrent edits to different words of an item merge, and undo removes only the user's own words", () =>
+test("concurrent edits to different words of an item merge, both authors see their versions, and undo removes only the user's own words", () =>
   environment.play(async (scenario) => {
     const both = (await scenario.cluster(['A', 'B'], 'Dinner')) as [Tab, Tab]
     const [ana, ben] = both
@@ -37,9 +37,11 @@ test("concurrent edits to different words of an item merge, and undo removes onl
     expect(await bothEdit(scenario, both, 'Wine', 'Wine, two red', 'Wine, one white')).toEqual([
       'Wine, one white, two red',
     ])
-    expect([await useMine(ana).count(), await useMine(ben).count()]).toEqual([0, 0])
+    await ana.page.getByText('Yours: “Wine, two red”').waitFor()
+    await ben.page.getByText('Yours: “Wine, one white”').waitFor()
     await ben.page.keyboard.press('Control+z')
     await scenario.until('only what Ben wrote is gone', async () => (await texts(ana))[0] === 'Wine, two red')
+    for (const tab of both) await expect.poll(() => useMine(tab).count()).toBe(0)
   }))
 
 test('when two users change the same words the later edit wins, and "Use my version" restores the other after a reload without a new conflict', () =>

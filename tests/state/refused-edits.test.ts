@@ -16,7 +16,10 @@ beforeEach(() => {
   }) as Record<string, string>
   vi.stubGlobal('localStorage', stored)
 })
-afterEach(() => vi.unstubAllGlobals())
+afterEach(() => {
+  forgetKey('room')
+  vi.unstubAllGlobals()
+})
 
 const LONG = ['Tent ', 'Stove '].map((word) => word.repeat(50_000))
 
@@ -69,5 +72,43 @@ test('refused texts are read and written in the format of released builds', asyn
   const refusals = new Refusals('room')
   expect(refusals.get('ana.1')?.item.status).toEqual(item.standing)
   refusals.set('ana.1', refusals.get('ana.1')!)
+  delete stored['flotilla:refused:room']
+  await Promise.resolve()
   expect(stored['flotilla:refused:room']).toBe(released)
+})
+
+function refuse(refusals: Refusals, text: string): void {
+  const status = { is: 'refused', why: 'deleted', by: null } as const
+  refusals.set(text, { item: { id: text, text, revision: 0, done: false, status }, after: null })
+}
+
+const storedIds = (): readonly string[] =>
+  (JSON.parse(stored['flotilla:refused:room']!) as [string][]).map(([id]) => id)
+
+test('all of 1,200 texts that are refused together are stored, in one write', async () => {
+  const setItem = vi.spyOn(Object.getPrototypeOf(stored) as Storage, 'setItem')
+  const texts = Array.from({ length: 1_200 }, (_, at) => `Item ${at}`)
+  const refusals = new Refusals('room')
+  for (const text of texts) refuse(refusals, text)
+  await Promise.resolve()
+  expect(storedIds()).toEqual(texts)
+  expect(setItem).toHaveBeenCalledOnce()
+})
+
+test('a refused text that localStorage has no room for survives reopening the list and a write of another tab', async () => {
+  const refusals = new Refusals('room')
+  refuse(refusals, 'Tent')
+  await Promise.resolve()
+  vi.spyOn(Object.getPrototypeOf(stored) as Storage, 'setItem').mockImplementationOnce(() => {
+    throw new DOMException('full', 'QuotaExceededError')
+  })
+  refuse(refusals, 'Rope')
+  await Promise.resolve()
+  stored['flotilla:refused:room'] = stored['flotilla:refused:room']!.replaceAll('Tent', 'Lamp')
+  const reopened = new Refusals('room')
+  expect(reopened.all.map(({ item }) => item.text)).toEqual(['Lamp', 'Rope'])
+  expect(reopened.isUnsaved).toBe(true)
+  reopened.delete('Lamp')
+  await Promise.resolve()
+  expect([storedIds(), reopened.isUnsaved]).toEqual([['Rope'], false])
 })

@@ -1,4 +1,4 @@
-/** The text for an item where another user's concurrent edit replaced this user's. */
+/** The text for an item where another user's concurrent edit replaced this user's, or was merged with it. */
 import type { Item } from '../../view.ts'
 import { authorName } from './general.ts'
 import { ITEM } from './items.ts'

@@ -79,6 +79,7 @@ const NOTICES: NoticeFormatters = {
   'no-webrtc': ({ unstored }) => [GENERAL.noWebRtc, sentences(whereEditsAre(unstored), TEXTS.noWebRtc)],
   guest: () => TEXTS.guest,
   'no-storage': () => TEXTS.noStorage,
+  'unsaved-texts': () => TEXTS.unsavedTexts,
   'private-window': () => TEXTS.privateWindow,
   'signaling-down': ({ others }) => [TEXTS.signalingDown, TEXTS.keepWorking(others + 1)],
   newer: () => TEXTS.newer,

@@ -362,6 +362,7 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
   'too-old': notice({ is: 'too-old' }),
   guest: notice({ is: 'guest', byHttps: 'https://anas-laptop.local:3443/' }),
   'guest-waits': notice({ ...waits, kept: null, byHttps: 'https://anas-laptop.local:3443/' }),
+  'unsaved-texts': notice({ is: 'unsaved-texts' }),
   private: notice({ is: 'private-window' }),
   introductions: notice({ is: 'signaling-down', others: 4 }),
   'unkept-duplicate': notice({ is: 'unkept-duplicate' }),
