@@ -3,13 +3,13 @@
  * lazily: the front page renders sooner without it.
  */
 import { addLinks } from '../tab/add-links.ts'
-import { forgetList } from '../tab/delete-list.ts'
+import { isOpenElsewhere } from '../tab/delete-list.ts'
 import { createList } from '../tab/create-list.ts'
-import { endPush } from '../tab/lazy-push.ts'
+import { shareOpenLock } from '../tab/open-lock.ts'
 import { retireStored } from '../tab/reset-list.ts'
-import { leaveAfterStop, leaveClosedList, leaveList } from '../tab/leave-list.ts'
 import { lacksCounted } from './count-list.ts'
 import { duplicateList } from './duplicate-list.ts'
+import { forget } from './forget-list.ts'
 import { ListState } from './list-state.ts'
 import { dispatchListAction } from './list-actions.ts'
 import { storedList } from '../../shared/list-client/stored-list.ts'
@@ -26,11 +26,9 @@ export const lists = {
   createList,
   duplicateList,
   retireStored,
-  leaveList,
-  leaveClosedList,
-  leaveAfterStop,
-  forgetList,
-  endPush,
+  forget,
+  isOpenElsewhere,
+  shareOpenLock,
   storedCopy,
 }
 export type Lists = typeof lists

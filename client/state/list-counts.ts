@@ -12,9 +12,6 @@ export interface ListCounts {
   readonly version?: string
 }
 
-/** Held while a front page visits the list (K19). */
-export const visitLock = (room: string): string => `visit:${room}`
-
 type RecordKey = Pick<ListRecord, 'room' | 'visitedAt'>
 
 const stored = (room: string): SharedValue<Partial<ListCounts & RecordKey>> =>

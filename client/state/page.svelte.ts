@@ -1,6 +1,6 @@
 /** The page's reactive state: the screen that the URL selects, updated at most once per animation frame. */
 import { formatLink, parseFragment, type ShareLink, type LinkPage } from '../../shared/wire/share-link.ts'
-import type { ListRecord } from '../../shared/supervisor/ports.ts'
+import { NotStored, type HeldLock } from '../../shared/supervisor/ports.ts'
 import { isAppStart, lastShown } from '../tab/installed-app.ts'
 import { newAddress } from '../tab/moved-site.ts'
 import { currentAddress, replaceFragment } from '../tab/print-address.ts'
@@ -8,7 +8,6 @@ import { goToSignIn } from '../tab/sign-in.ts'
 import type { Browser } from '../tab/browser.ts'
 import type { FlotillaEvent, Listeners } from '../tab/console.ts'
 import type { OpenList } from '../tab/open-list.ts'
-import { forgetKey } from '../storage/web-storage.ts'
 import type {
   DuplicateNamer,
   FoundLinks,
@@ -28,6 +27,7 @@ import {
   guestProblem,
   type StoredSummary,
 } from './front-page.ts'
+import { FrontImport } from './front-import.ts'
 import { FrontUpdates } from './front-updates.ts'
 import { ListRecordWriter } from './list-metadata.ts'
 import type { ListState } from './list-state.ts'
@@ -44,6 +44,11 @@ const IDLE_POLL_MS = 1_000
 
 class NotLoaded extends Error {}
 
+function problemOf(error: unknown): FrontProblem {
+  if (error instanceof NotLoaded) return 'not-loaded'
+  return error instanceof NotStored && error.reason.type === 'full' ? 'storage-full' : 'no-storage'
+}
+
 export class Page {
   readonly #browser: Browser
   readonly #load: () => Promise<Lists>
@@ -58,7 +63,10 @@ export class Page {
   )
   #front: FrontScreen = EMPTY_FRONT
   readonly #frontUpdates: FrontUpdates
+  readonly #import = new FrontImport(() => this.#renderScheduler.requestRender())
   #list: ListState | null = null
+  /** Keeps other tabs from deleting the open list, also while this page is frozen. */
+  #openLock: HeldLock | null = null
   #dispatchListAction: Lists['actionOfList'] | null = null
   /** The secret of the list that is open or being opened. */
   #secret: string | null = null
@@ -95,6 +103,7 @@ export class Page {
     this.#load = load
     this.#frontUpdates = new FrontUpdates(browser, () => this.#showFront())
     addEventListener('hashchange', () => this.#run(this.#openFromUrl()))
+    document.addEventListener('click', (event) => this.#import.needsPage && this.#goHomeInPlace(event))
     addEventListener('popstate', () => this.#renderScheduler.requestRender())
     // Added before the list's own `pagehide` listener, so that these run before the list closes.
     addEventListener('pagehide', () => void this.#recordWriter?.write())
@@ -120,6 +129,15 @@ export class Page {
     const last = lists.find((list) => list.room === room)
     if (last !== undefined && location.hash === '') history.pushState(null, '', linkTo(last.secret))
     await this.#openFromUrl()
+  }
+
+  /** Follows a link to the front page without loading the page anew. */
+  #goHomeInPlace(event: MouseEvent): void {
+    const isHomeLink = event.target instanceof Element && event.target.closest('a[href="./"]') !== null
+    if (!isHomeLink || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return
+    event.preventDefault()
+    history.pushState(null, '', location.pathname)
+    this.#run(this.#openFromUrl())
   }
 
   async #checkForMove(): Promise<void> {
@@ -205,7 +223,7 @@ export class Page {
       reportError(error)
       if (this.#list === null) this.#secret = null
       // The front page may still be reading its lists, and then draws this problem with them.
-      this.#problem = error instanceof NotLoaded ? 'not-loaded' : 'no-storage'
+      this.#problem = problemOf(error)
       this.#front = { ...this.#front, lists: this.#front.lists ?? [], problem: this.#problem }
       this.#renderScheduler.requestRender()
     })
@@ -248,16 +266,26 @@ export class Page {
     const isOvertaken = (): boolean => navigation !== this.#navigations || this.#secret !== (link?.secret ?? null)
     this.#closeList()
     this.#added = null
+    this.#import.dismiss()
     this.#secret = link?.secret ?? null
     if (this.#toRename !== this.#secret) this.#toRename = null
     await Promise.all([this.#closed, this.#frontUpdates.stop()])
     if (isOvertaken()) return
     if (link === null) return this.#showCurrentFront()
-    const { openList, actionOfList } = await this.#lists()
+    const { openList, actionOfList, shareOpenLock } = await this.#lists()
     if (isOvertaken()) return
     this.#dispatchListAction = actionOfList
-    const list = await openList(this.#browser, link.secret, this.#emit)
-    if (isOvertaken()) return list.open.leave()
+    const openLock = await shareOpenLock(this.#browser, link.secret)
+    if (isOvertaken()) return openLock?.release()
+    const list = await openList(this.#browser, link.secret, this.#emit).catch((error: unknown) => {
+      openLock?.release()
+      throw error
+    })
+    if (isOvertaken()) {
+      list.open.leave()
+      return openLock?.release()
+    }
+    this.#openLock = openLock
     if (from !== undefined) list.replacement.inherit(from, 'own')
     list.isDuplicateOfKept = link.secret === this.#duplicateOfKept
     this.#duplicateOfKept = null
@@ -298,26 +326,20 @@ export class Page {
   }
 
   #closeList(): void {
-    const [list, recordWriter] = [this.#list, this.#recordWriter]
+    const [list, recordWriter, openLock] = [this.#list, this.#recordWriter, this.#openLock]
     if (list === null) return
     this.#beforeListCloses()
     this.#detachList()
-    const close = async (): Promise<void> => {
-      await list.drain()
-      await list.push.flush()
-      await list.whenSaved()
-      list.push.close()
-      const written = recordWriter?.write()
-      list.open.leave()
-      await written
-    }
-    this.#closed = close().catch(reportError)
+    this.#closed = closeList(list, recordWriter)
+      .catch(reportError)
+      .finally(() => openLock?.release())
   }
 
   /** Removes the list's screen at once, so that the user cannot type into a list that no longer accepts edits. */
   #detachList(): void {
     this.#list = null
     this.#recordWriter = null
+    this.#openLock = null
     this.#screen = null
     this.#openedPanel = false
   }
@@ -357,6 +379,7 @@ export class Page {
       isDeleting,
       movedTo: this.#movedTo,
       copyOf,
+      isOpenElsewhere: (list) => this.#isOpenElsewhere(list),
       confirmCopies: () => this.#confirmCopies(),
     }
     this.#renderScheduler.requestRender()
@@ -384,9 +407,13 @@ export class Page {
   }
 
   async #addLinks(found: FoundLinks): Promise<void> {
-    this.#problem = this.#browser.locks === null ? guestProblem() : null
-    if (this.#problem === null) await (await this.#lists()).addLinks(this.#browser, found.links)
-    this.#added = this.#problem === null ? found : null
+    const isStored = await this.#runImport(found.links, async ({ addLinks }, onStored) => {
+      await addLinks(this.#browser, found.links, onStored)
+      return null
+    })
+    // A link is not a copy yet, so `added` says what has arrived.
+    if (isStored) this.#import.dismiss()
+    this.#added = isStored ? found : null
     await this.#showCurrentFront()
   }
 
@@ -400,15 +427,36 @@ export class Page {
   }
 
   async #createAll(lists: readonly ListCopy[]): Promise<void> {
-    const { createList } = await this.#lists()
-    // Create in reverse, because the front page shows the newest list first.
-    for (const { name, items } of lists.toReversed()) {
-      const created = await createList(this.#browser, name, false, items)
-      this.#problem = creationProblem(created)
-      await this.#showFront()
-      if (!created.ok) return
-    }
+    await this.#runImport(lists, async ({ createList }, onStored) => {
+      // Create in reverse, because the front page shows the newest list first.
+      for (const [at, { name, items }] of [...lists.entries()].toReversed()) {
+        const created = await createList(this.#browser, name, false, items)
+        if (!created.ok) return creationProblem(created)
+        onStored(at)
+      }
+      return null
+    })
     await this.#showCurrentFront()
+  }
+
+  /** Does not read the front page, which takes longer with every list. Resolves to true if all lists were stored. */
+  async #runImport(
+    lists: readonly { readonly name: string }[],
+    store: (api: Lists, onStored: (at: number) => void) => Promise<FrontProblem | null>,
+  ): Promise<boolean> {
+    this.#problem = this.#browser.locks === null ? guestProblem() : null
+    if (this.#problem !== null) return false
+    this.#added = null
+    this.#front = { ...this.#front, problem: null, added: null }
+    const names = lists.map(({ name }) => name)
+    return this.#import.run(names, async (onStored) => {
+      try {
+        return await store(await this.#lists(), onStored)
+      } catch (error) {
+        reportError(error)
+        return problemOf(error)
+      }
+    })
   }
 
   async #duplicate(nameOf: DuplicateNamer, toRename: boolean): Promise<void> {
@@ -438,52 +486,36 @@ export class Page {
     else this.#run(this.#showFront())
   }
 
-  async #forget(list: string | null, fromServer: boolean): Promise<void> {
-    const room = list ?? this.#list?.open.room ?? null
+  async #isOpenElsewhere(room: string): Promise<boolean> {
+    const { isOpenElsewhere } = await this.#lists()
+    const open = this.open?.room === room ? this.open : null
+    return isOpenElsewhere(this.#browser, room, open && (() => open.client.status.hosted))
+  }
+
+  async #forget(id: string | null, fromServer: boolean): Promise<void> {
+    const room = id ?? this.#list?.open.room ?? null
     if (room === null) return
     await Promise.all([this.#closed, this.#frontUpdates.stop()])
-    const record = (await this.#browser.registry.lists()).find((known) => known.room === room)
-    const open = this.#list?.open.room === room ? this.#list.open : null
-    if (open !== null) {
-      // The entry stays if the server's copy cannot be deleted, so it must be up to date.
-      if (fromServer) void this.#recordWriter?.write()
-      else this.#recordWriter?.cancel()
-      void this.#list?.push.flush()
-      this.#list?.push.close()
+    const [list, recordWriter] = this.open?.room === room ? [this.#list, this.#recordWriter] : [null, null]
+    if (list !== null) {
+      recordWriter?.cancel()
+      this.#openLock?.release()
       this.#detachList()
       this.#secret = null
       history.replaceState(null, '', location.pathname)
     }
     this.#problem = null
     this.#added = null
+    this.#import.dismiss()
     this.#forgetting.set(room, { fromServer })
-    await this.#showFront()
     try {
-      if (await this.#leave(open, record, fromServer)) {
-        const { endPush, forgetList } = await this.#lists()
-        // Not awaited, because the push service may take long.
-        endPush(room).catch(reportError)
-        await forgetList(this.#browser, room)
-        forgetKey(room)
-      } else this.#problem = 'not-deleted'
+      await this.#showFront()
+      const close = async (): Promise<void> => (list === null ? undefined : closeList(list, recordWriter))
+      this.#problem = await (await this.#lists()).forget(this.#browser, room, { list, recordWriter, fromServer, close })
     } finally {
       this.#forgetting.delete(room)
     }
     await this.#showCurrentFront()
-  }
-
-  /**
-   * Leaves a list before it is deleted here. Resolves to false if the server's copy should have been deleted and was
-   * not.
-   */
-  async #leave(open: OpenList | null, record: ListRecord | undefined, fromServer: boolean): Promise<boolean> {
-    const { leaveAfterStop, leaveClosedList, leaveList } = await this.#lists()
-    const secret = (open ?? record)?.secret
-    if (fromServer && secret !== undefined) return leaveAfterStop(this.#browser, secret, open)
-    if (record?.onlyHere === true) open?.leave()
-    else if (open !== null) await leaveList(this.#browser, open)
-    else if (record !== undefined) await leaveClosedList(this.#browser, record)
-    return true
   }
 
   async #freshCopy(): Promise<void> {
@@ -509,7 +541,8 @@ export class Page {
     const list = this.#list
     if (this.#nextPoll?.isRare === true && !this.#mayPollRarely) this.#schedulePoll()
     if (list === null) {
-      if (this.#secret === null && this.#resuming === null) this.#screen = practiceScreen() ?? this.#front
+      if (this.#secret !== null || this.#resuming !== null) return
+      this.#screen = practiceScreen() ?? { ...this.#front, importProgress: this.#import.show() }
       return
     }
     if (list.isSuspended) return
@@ -522,9 +555,26 @@ export class Page {
     }
     const page = parseFragment(currentAddress().hash)?.page ?? 'list'
     const shown = { panel: page !== 'list', whole: page === 'lab', toRename: this.#toRename !== null }
-    this.#screen = { at: 'list', link: linkTo(list.open.secret), ...shown, view: list.view(shown.panel) }
+    const isOpenElsewhere = (): Promise<boolean> => this.#isOpenElsewhere(list.open.room)
+    this.#screen = {
+      at: 'list',
+      link: linkTo(list.open.secret),
+      ...shown,
+      isOpenElsewhere,
+      view: list.view(shown.panel),
+    }
     this.#recordWriter?.schedule()
   }
+}
+
+async function closeList(list: ListState, recordWriter: ListRecordWriter | null): Promise<void> {
+  await list.drain()
+  await list.push.flush()
+  await list.whenSaved()
+  list.push.close()
+  const written = recordWriter?.write()
+  list.open.leave()
+  await written
 }
 
 function practiceScreen(): PracticeScreen | null {

@@ -12,6 +12,9 @@ const CHANNEL = 'flotilla-hosts'
  */
 const ANSWER_MS = 200
 
+/** Held while a front page visits the list (K19). */
+export const visitLock = (room: string): string => `visit:${room}`
+
 type LockMessage =
   | { readonly type: 'who-hosts'; readonly node: NodeId }
   | { readonly type: 'i-host'; readonly node: NodeId }

@@ -7,6 +7,7 @@ import { openLink, type RunningMember, type Opening, type OpenLink } from '../..
 import { BUILD } from '../../shared/limits.ts'
 import { newTab, openLazyMesh, type LazyMesh, type OpenMesh } from '../network/lazy-mesh.ts'
 import type { OpenMeshOptions } from '../network/open-mesh.ts'
+import { shareOpenLock } from './open-lock.ts'
 import type { Ports } from './ports.ts'
 import type { Device } from '../../shared/wire/hello.ts'
 
@@ -17,14 +18,23 @@ interface OpeningInTab
   readonly openMesh: OpenMesh
 }
 
-export function openInTab<L extends RunningMember>(
+/** Shares the open lock until the member leaves. */
+export async function openInTab<L extends RunningMember>(
   ports: Ports,
   { openMesh, admits, signalingUrl, ...about }: OpeningInTab,
   begin: (options: SupervisorOptions, mesh: LazyMesh) => Promise<L>,
 ): Promise<OpenLink<LazyMesh, L>> {
   const meshOptions = { clock: ports.clock, admits, ...(signalingUrl === undefined ? {} : { signalingUrl }) }
   const connect: Opening<LazyMesh>['connect'] = (tab, keys) => openLazyMesh({ ...meshOptions, tab, keys }, openMesh)
-  const page = { ports, newTab, connect, watch: watchPage, build: OWN_BUILD, device: deviceOf(navigator), isSeen }
+  const openLock = ports.openLockName && (await shareOpenLock(ports, about.secret))
+  const watch: Opening<LazyMesh>['watch'] = (client, leave) => {
+    const unwatch = watchPage(client, leave)
+    return () => {
+      openLock?.release()
+      unwatch()
+    }
+  }
+  const page = { ports, newTab, connect, watch, build: OWN_BUILD, device: deviceOf(navigator), isSeen }
   return openLink({ ...page, ...about }, begin)
 }
 

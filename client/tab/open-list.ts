@@ -120,7 +120,8 @@ async function connectList(
     return ListClient.open({ ...own, clock, transport, isLinkExposed }, handleChange, watch, link.optionsFor(mesh))
   }
   const opening = { secret, replication: REPLICA, settings: SETTINGS, openMesh: loadAndOpenMesh, admits }
-  const { room, mesh, client, leave } = await openInTab(browser, opening, begin)
+  // The page holds the open lock itself: also while it is frozen, and not for a visit or a hand-over.
+  const { room, mesh, client, leave } = await openInTab({ ...browser, openLockName: undefined }, opening, begin)
   opened = client
   const diagnostics = new IceDiagnostics(browser.clock, changed)
   const access = new ServerAccess(browser.clock, changed)

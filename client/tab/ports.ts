@@ -14,6 +14,8 @@ import { WebLocks } from './locks.ts'
 
 export interface Ports extends SupervisorPorts {
   readonly clock: TabClock
+  /** Names the lock of open-lock.ts. Absent for a guest. */
+  readonly openLockName?: ((room: string) => string) | undefined
 }
 
 /**
@@ -31,6 +33,7 @@ export function portsOfBrowser(clock: TabClock, scope = ''): Ports {
     registry: new DatabaseRegistry(database),
     outbox: new DatabaseOutbox(database),
     locks: new WebLocks(),
+    openLockName: (room) => `open${scope}:${room}`,
     randomId,
     remembered: tabMemory(scope),
   }

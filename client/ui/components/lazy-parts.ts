@@ -60,6 +60,7 @@ export interface SheetsProps extends Record<string, unknown> {
   readonly view: View
   readonly name: string
   readonly link: string
+  readonly isOpenElsewhere: ForgetProps['isOpenElsewhere']
   readonly parts: LazyParts
   readonly onaction: (action: Action) => void
 }
@@ -86,6 +87,8 @@ export interface ForgetProps extends Record<string, unknown> {
   readonly elsewhere: Elsewhere
   /** How many of this browser's edits are not agreed yet. */
   readonly pending: number
+  /** Whether another tab has the list open now. */
+  readonly isOpenElsewhere: (() => Promise<boolean>) | undefined
   readonly onforget: (fromServer: boolean) => void
   readonly onclose: () => void
 }

@@ -1,6 +1,5 @@
 <script lang="ts">
   /** The front page: the lists stored in this browser, and a field for creating one. */
-  import { untrack } from 'svelte'
   import DropZone from '../list/DropZone.svelte'
   import FrontEntry from './FrontEntry.svelte'
   import Icon from '../components/Icon.svelte'
@@ -10,8 +9,8 @@
   import Menu, { type MenuEntry } from '../components/Menu.svelte'
   import { languageEntry, themeEntry } from '../components/setting-entries.ts'
   import UserText from '../components/UserText.svelte'
+  import ImportStatus from './ImportStatus.svelte'
   import PracticeLink from './PracticeLink.svelte'
-  import { forgetKey, keyOf } from '../../storage/web-storage.ts'
   import { cleanLine } from '../../text/clean.ts'
   import { isInViewport } from '../browser/focus-recovery.ts'
   import { ScrollAnchor } from '../browser/scroll-anchor.ts'
@@ -42,10 +41,6 @@
   let onlyLinks = $derived(
     screen.lists?.filter((list) => list.isOnlyLink && !list.isReplaced && !isSyncing(list)) ?? [],
   )
-  // Several links stay on the front page, so the dialog into which they were pasted has to close itself.
-  $effect(() => {
-    if (added !== null && untrack(() => sheet?.is) === 'link') sheet = null
-  })
   // `autofocus` would not work, because the lists load after the first render.
   $effect(() => {
     if (isFirst && document.activeElement === document.body) field?.focus({ preventScroll: true })
@@ -72,10 +67,17 @@
     if (cleanLine(name) !== '') onaction({ do: 'create', name: cleanLine(name) })
   }
 
+  function openLinks(text: string): void {
+    const { links, damaged } = screen.linksIn(text)
+    // Several links stay on the front page, where the dialog would cover their progress.
+    if (sheet?.is === 'link' && links.length + damaged.length > 1) onclose()
+    onaction({ do: 'open', link: text })
+  }
+
   /** Handles a drop, or a paste outside any field: files, the lines of a list, or a share link. */
   function handleDropOrPaste(what: readonly File[] | string): void {
     const isList = typeof what === 'string' && what.trim().includes('\n') && !/https?:|#\S{16}/.test(what)
-    if (typeof what === 'string' && !isList) onaction({ do: 'open', link: what })
+    if (typeof what === 'string' && !isList) openLinks(what)
     else sheet = { is: 'bring-in', what }
   }
 
@@ -149,6 +151,7 @@
         text={damagedText(added)}
       />{/if}
   </p>
+  <ImportStatus progress={screen.importProgress ?? null} />
   {#if moved.length + onlyLinks.length > 0}
     <p class="status" role="status">
       {#if moved.some(isSyncing)}
@@ -220,10 +223,10 @@
       name: list.name,
       elsewhere: list,
       pending: list.pending,
+      isOpenElsewhere: async () => (await screen.isOpenElsewhere?.(list.id)) === true,
       onforget: (fromServer) => {
-        const { id, link } = list
+        const { id } = list
         onclose()
-        forgetKey(keyOf(link))
         onaction({ do: 'forget', list: id, fromServer })
       },
       onclose,
@@ -237,7 +240,7 @@
       label: GENERAL.pasteTheLink,
       act: GENERAL.open,
       problem: screen.problem === null ? null : problemText(screen.problem),
-      onkeep: (link) => onaction({ do: 'open', link }),
+      onkeep: openLinks,
       onclose,
     }}
   />

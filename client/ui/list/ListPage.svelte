@@ -375,7 +375,8 @@
     {/key}
   {/if}
   {#if controls.sheet !== null}
-    <Lazy load={parts.sheets} props={{ controls, view, name, link: screen.link, parts, onaction }} />
+    {const { link, isOpenElsewhere } = $derived(screen)}
+    <Lazy load={parts.sheets} props={{ controls, view, name, link, isOpenElsewhere, parts, onaction }} />
   {/if}
 
   <DropZone isEnabled={list.at === 'here' && view.can.edit} ontake={(what) => controls.openImport(what)} />

@@ -20,7 +20,7 @@
   import { RECOVERY, forceClusterQuestion } from '../messages/recovery.ts'
   import { SUGGESTIONS } from '../messages/suggestions.ts'
 
-  let { controls, view, name, link, parts, onaction }: SheetsProps = $props()
+  let { controls, view, name, link, isOpenElsewhere, parts, onaction }: SheetsProps = $props()
 
   const SERVER = textsOf('server')
   let items = $derived('items' in view.list ? view.list.items : [])
@@ -102,9 +102,9 @@
     {name}
     elsewhere={view.elsewhere}
     pending={items.filter(({ status }) => status.is === 'pending').length}
+    {isOpenElsewhere}
     onforget={(fromServer) => {
       controls.sheet = null
-      controls.drafts.forget()
       onaction({ do: 'forget', list: null, fromServer })
     }}
     {onclose}

@@ -5,7 +5,7 @@
  */
 import type { Editing } from '../rows/editing.ts'
 import { openBroadcast } from '../../storage/open-broadcast.ts'
-import { forgetKey, keysOf, read, write } from '../../storage/web-storage.ts'
+import { keysOf, read, write } from '../../storage/web-storage.ts'
 
 interface StoredDraft {
   /** Id of the tab that owns the draft. It survives reloads. */
@@ -87,13 +87,6 @@ export class Drafts {
   }
   set row(row: Editing | null) {
     this.#update({ row })
-  }
-
-  /** Deletes the drafts when the list is deleted from this browser. */
-  forget(): void {
-    this.#typed = emptyDraft()
-    this.#box = ''
-    forgetKey(this.#list)
   }
 
   end(): void {

@@ -1,7 +1,7 @@
 /** The front page's texts about lists and share links. */
 import { textsOf } from '../../i18n/language.svelte.ts'
-import type { FoundLinks, FrontProblem, ListSummary } from '../../view.ts'
-import { GENERAL, count, listNames, listUsers, nameOf, short } from './general.ts'
+import type { FoundLinks, FrontProblem, ImportProgress, ListSummary } from '../../view.ts'
+import { GENERAL, count, listNames, listUsers, nameOf, sentences, short } from './general.ts'
 import { isolate } from './user-text.ts'
 
 const PROBLEMS = textsOf('problems')
@@ -17,6 +17,12 @@ const NAMES_MAX = 20
 
 export function problemText(problem: FrontProblem): string {
   return problem === 'not-deleted' ? SERVER.notDeleted : PROBLEMS[problem]
+}
+
+export function importText(progress: ImportProgress): string {
+  if (progress.is === 'running') return FRONT.importing
+  const missing = progress.is === 'stopped' ? FRONT.notImported(quotedNames(progress.missing)) : ''
+  return sentences(FRONT.imported(progress.done, progress.total), missing)
 }
 
 /** A list's summary on the front page. `holds`: what is left. `news`: what is new, or empty. `has`: who else has it. */
