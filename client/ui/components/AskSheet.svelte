@@ -35,7 +35,4 @@
   p {
     color: var(--ink-2);
   }
-  button:disabled {
-    opacity: 0.45;
-  }
 </style>
