@@ -114,8 +114,8 @@ class JournalDisk implements Disk {
   }
 
   /**
-   * Searches the node's bucket and then the default factory, because the journal may predate the browser's bucket
-   * support. Calls `keys` first, because opening a bucket creates it.
+   * Searches the node's bucket and then the default factory, because the journal may have been created without a
+   * bucket. Calls `keys` first, because opening a bucket creates it.
    */
   async #find(node: NodeId): Promise<IDBDatabase | null> {
     const name = nodeStorageName(node)
@@ -135,9 +135,20 @@ class JournalDisk implements Disk {
     const upgrade = (database: IDBDatabase): void => {
       database.createObjectStore(STORE)
     }
-    if (this.#buckets === null) return openOrCreate(this.#factory, nodeStorageName(node), VERSION, upgrade)
-    const bucket = await this.#buckets.open(nodeStorageName(node), { durability: 'strict', persisted: true })
-    return openOrCreate(factoryOf(bucket), NAME_IN_BUCKET, VERSION, upgrade)
+    const bucket = await this.#createBucket(node)
+    if (bucket === null) return openOrCreate(this.#factory, nodeStorageName(node), VERSION, upgrade)
+    return openOrCreate(bucket, NAME_IN_BUCKET, VERSION, upgrade)
+  }
+
+  /** Null if the browser has no buckets, or none left: Chromium allows one for each 20 MiB of quota, even if empty (J9). */
+  async #createBucket(node: NodeId): Promise<IDBFactory | null> {
+    if (this.#buckets === null) return null
+    try {
+      return factoryOf(await this.#buckets.open(nodeStorageName(node), { durability: 'strict', persisted: true }))
+    } catch (error) {
+      if (saveError(error).type === 'full') return null
+      throw error
+    }
   }
 }
 
