@@ -29,5 +29,5 @@ export async function createRoom(ports: SupervisorPorts, replica: RoomReplica, s
 export const storeFirstVoter = (ports: CreatorPorts, replica: RoomReplica): ReturnType<typeof storeFirstNode> =>
   storeFirstNode(ports, { cluster: ports.randomId() }, (identity) => createSeededNode(ports.disk, identity, replica))
 
-const storageError = (message: string, cause?: unknown): Error =>
+export const storageError = (message: string, cause?: unknown): Error =>
   Object.assign(new Error(message, { cause }), { code: 'storage' })

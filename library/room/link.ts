@@ -45,6 +45,12 @@ export function linkText(link: unknown): string {
 /** Apps recognize a malformed link by this error's `code`. */
 export const linkError = (message: string): Error => Object.assign(new Error(message), { code: 'link' })
 
+/** For the functions that only make sense for an existing room. */
+export function requireSecret(secret: string | null, caller: string): string {
+  if (secret === null) throw linkError(`${caller} needs the \`link\` of a room, or its secret.`)
+  return secret
+}
+
 /** `page` must be absolute. */
 export function formatRoomLink({ page, route: [before, after] }: RoomLink, secret: string): string {
   return new URL(`#${before}${secret}${after}`, page).href

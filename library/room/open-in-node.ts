@@ -1,7 +1,9 @@
 /**
- * `openRoom` and `readRoom` in Node, for an app's own always-on server, a bot or a test. The member reaches its peers through the
- * signaling server.
+ * `openRoom` and the other functions of rooms in Node, for an app's own always-on server, a bot or a test. The member
+ * reaches its peers through the signaling server.
  */
+import { resolve } from 'node:path'
+import { forgetList } from '../../client/tab/delete-list.ts'
 import { portsInMemory } from '../../shared/adapters/memory-storage.ts'
 import { signalingAt } from '../../shared/adapters/signaling-client.ts'
 import type { RoomInFolder } from '../../server/keeper/folder/member-folder.ts'
@@ -11,8 +13,9 @@ import { ServerMember } from '../../shared/keeper/server-member.ts'
 import { ROOMS, type JoinRequest } from '../../shared/signaling.ts'
 import { systemClock } from '../../shared/adapters/clock.ts'
 import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
+import { keysOf } from '../../shared/wire/keys.ts'
 import { maskSecrets } from '../../shared/wire/mask-secrets.ts'
-import { formatRoomLink, linkError, linkText, parseLink, type RoomLink } from './link.ts'
+import { formatRoomLink, linkError, linkText, parseLink, requireSecret, type RoomLink } from './link.ts'
 import { NodeMember, type StartMember } from './node-member.ts'
 import { openRoomIn } from './open.ts'
 import type { RoomEnvironment } from './room-environment.ts'
@@ -22,9 +25,12 @@ import { countStoredCommands } from './own-commands.ts'
 import { peekAt } from '../../client/network/peek-connection.ts'
 import { readKeptRoom, type Peek } from './read-room.ts'
 import { serverFolder } from './server-address.ts'
-import type { CountPending, OpenRoom, ReadRoom } from './types.ts'
+import type { CountPending, ForgetRoom, OpenRoom, ReadRoom } from './types.ts'
 
 export { defineRoom } from './define-room.ts'
+
+/** The members of this process that have a folder. Node locks do not show one that has yet to find its room. */
+const openInFolders = new Set<{ readonly folder: string; readonly secret: string }>()
 
 export const openRoom: OpenRoom = (options) => open(options as unknown as UntypedRoomOptions) as Promise<never>
 
@@ -43,6 +49,17 @@ export const countPending: CountPending = async (options) => {
   if (options.folder === undefined) return countStoredCommands(null, secret, options)
   const { opening, close } = await inFolder(options.folder)
   return countStoredCommands(opening.ports.outbox, secret, options).finally(() => {
+    opening.release()
+    return close()
+  })
+}
+
+export const forgetRoom: ForgetRoom = async ({ link = '', folder }) => {
+  const secret = requireSecret(readAddress(link, 'forgetRoom').secret, 'forgetRoom')
+  if (folder === undefined) return true
+  if ([...openInFolders].some((one) => one.folder === resolve(folder) && one.secret === secret)) return false
+  const { opening, close } = await inFolder(folder)
+  return forgetList(opening.ports, keysOf(secret).room).finally(() => {
     opening.release()
     return close()
   })
@@ -84,12 +101,18 @@ async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
         )
       const member = await NodeMember.open(start, opening, folder === undefined ? null : () => inFolder(folder))
       await note(member.room, about.secret)
+      const opened = { folder: resolve(folder ?? ''), secret: about.secret }
+      if (folder !== undefined) openInFolders.add(opened)
       return {
         room: member.room,
         get client() {
           return member.client
         },
-        leave: () => member.close().then(close),
+        leave: () =>
+          member
+            .close()
+            .then(close)
+            .finally(() => openInFolders.delete(opened)),
       }
     },
   }

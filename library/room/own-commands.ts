@@ -4,7 +4,7 @@ import { personOf } from '../../shared/replica/session-name.ts'
 import { readCall } from '../../shared/room/payload.ts'
 import type { Outbox } from '../../shared/supervisor/ports.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
-import { linkError } from './link.ts'
+import { requireSecret } from './link.ts'
 
 /** Each change of a room counts again, so a command is decoded only once. */
 const isNamed = new WeakMap<Uint8Array, boolean>()
@@ -28,8 +28,8 @@ export async function countStoredCommands(
   secret: string | null,
   { version = 1 }: { readonly version?: number | undefined },
 ): Promise<number> {
-  if (secret === null) throw linkError('countPending needs the `link` of a room, or its secret.')
-  const sessions = (await outbox?.sessions(keysOf(secret).room)) ?? []
+  const { room } = keysOf(requireSecret(secret, 'countPending'))
+  const sessions = (await outbox?.sessions(room)) ?? []
   return sessions
     .map(({ commands }) => commands.map(({ command }) => readCall(command)))
     .filter((calls) => calls.every((call) => (call?.version ?? 0) <= version))

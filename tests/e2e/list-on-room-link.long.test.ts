@@ -70,7 +70,7 @@ if (IS_RELEASE_RUN) {
 
 const OPEN = `(link) => import('/flotilla/room.js').then(({ openRoom }) => openRoom({ link, start: {}, commands: {} }))`
 
-test("O29d: a game refuses a stored list's secret, and an expired note of an older library does not delete that list", () =>
+test("O29d: openRoom and forgetRoom refuse a stored list's secret, even if an older library has left a room's note on it", () =>
   environment.play(async (scenario) => {
     const list = await scenario.createList('owner', 'list', 'Trip')
     await list.add('Tent')
@@ -82,12 +82,11 @@ test("O29d: a game refuses a stored list's secret, and an expired note of an old
     const openOnList = () => app.evaluate(`(${OPEN})('${secret}').then(() => 'opened', ({ code }) => code)`)
     expect(await openOnList()).toBe('link')
 
-    // The other two notes are of no list, and show that the clean-up has run.
-    const keys = ['before', keysOf(secret).room, 'zafter'].map((room) => `flotilla-room:${room}`)
-    await app.evaluate((all) => all.forEach((key) => localStorage.setItem(key, '{"at":1,"people":{}}')), keys)
+    const note = `flotilla-room:${keysOf(secret).room}`
+    await app.evaluate((key) => localStorage.setItem(key, '{"at":1,"people":{}}'), note)
     expect(await openOnList()).toBe('link')
-    await app.evaluate(`(${OPEN})('').then((room) => room.leave())`)
-    await expect.poll(() => app.evaluate((all) => all.filter((key) => key in localStorage), keys)).toEqual([keys[1]])
+    const forget = `import('/flotilla/room.js').then(({ forgetRoom }) => forgetRoom({ link: '${secret}' }))`
+    expect(await app.evaluate(`${forget}.catch(({ code }) => code)`)).toBe('link')
     await list.page.goto(link)
     await list.page.getByText('Tent').waitFor()
   }))

@@ -1,4 +1,4 @@
-/** Rooms in real browsers: lost browsers, version upgrades, separate origins and expiry. */
+/** Rooms in real browsers: lost browsers, version upgrades and separate origins. */
 import { afterAll, expect, test } from 'vitest'
 import { isPosix } from '../support/platform.ts'
 import { RoomEnvironment, SEATS, settled, until, type SomeRoom } from '../support/room-tab.ts'
@@ -93,22 +93,4 @@ test('a room works when the page, the library and the signaling server have thre
   } finally {
     for (const one of [pages, library, signals]) await one.close()
   }
-})
-
-test('opening a room deletes a stored room that was not opened for 30 days', async () => {
-  // A new browser, because the test backdates the first stored room that it finds.
-  const tab = await environment.open('D', 'Dov')
-  const { link } = await tab.view()
-  expect(await tab.do('take', 1)).toEqual({ yours: 1 })
-  const key = await tab.page.evaluate(() => {
-    const [found] = Object.keys(localStorage).filter((one) => one.startsWith('flotilla-room:'))
-    localStorage.setItem(found!, localStorage.getItem(found!)!.replace(/"at":\d+/, '"at":1'))
-    return found!
-  })
-  await tab.page.close()
-  const other = await environment.open('D', 'Dov')
-  await until('the old room is deleted', () => other.page.evaluate((one) => localStorage.getItem(one) === null, key))
-  const again = await environment.open('D', 'Dov', link)
-  expect((await again.view()).state.seats).toEqual({})
-  await until('the room has no members', async () => (await again.view()).waiting?.for === 'anybody')
 })

@@ -1,6 +1,6 @@
 /** `keeper: 'server'` with members in Node, real signaling and real storage. */
 import { expect, test } from 'vitest'
-import { countPending, openRoom } from '../../library/room/open-in-node.ts'
+import { countPending, forgetRoom, openRoom } from '../../library/room/open-in-node.ts'
 import { serve, temporaryFolder, warnings } from './node-server.ts'
 
 interface State {
@@ -114,6 +114,28 @@ test("O33b: countPending counts a folder's unsent commands, except those of a ne
   await room.leave()
   expect([await countPending(options), await countPending({ ...options, version: 1 })]).toEqual([2, 0])
   await expect(countPending({ link: 'http://localhost/' })).rejects.toMatchObject({ code: 'link' })
+})
+
+test("O38b: forgetRoom deletes a folder's room and its unsent commands, but not while the room is open", async () => {
+  const [page, folder] = [await serve({}), temporaryFolder()]
+  const room = await openRoom({ ...APP, link: page, folder })
+  await room.do.add(1)
+  const missing = { ...APP, link: `${page}#BBBBBBBBBBBBBBBBBBBBBA`, folder }
+  const waiting = await openRoom(missing)
+  waiting.do.add(1).catch(() => {})
+  await expect.poll(() => countPending(missing)).toBe(1)
+  expect([await forgetRoom({ link: room.link, folder }), await forgetRoom(missing)]).toEqual([false, false])
+  await Promise.all([room.leave(), waiting.leave()])
+
+  expect([await forgetRoom(missing), await countPending(missing)]).toEqual([true, 0])
+  const pagesOfRoom = async () => {
+    const again = await openRoom({ ...APP, link: room.link, folder })
+    return again.leave().then(() => again.state.pages)
+  }
+  expect(await pagesOfRoom()).toEqual(['0'])
+  expect(await forgetRoom({ link: room.link, folder })).toBe(true)
+  expect(await pagesOfRoom()).toEqual([])
+  await expect(forgetRoom({ link: page, folder })).rejects.toMatchObject({ code: 'link' })
 })
 
 test('O30: `browserId` is the id that a member has without `person`, and an invalid `server` is named', async () => {
