@@ -54,7 +54,8 @@ export function planConflicts(other: ConflictRecords, { level, agreed, conflicts
   const others = staying.filter(({ id }) => !wanted.has(id))
   const evictable = new Set([
     ...others.filter((one) => applicable(one, agreed) === null),
-    ...others.filter(({ dismissedBy }) => dismissedBy.length > 0),
+    // An open conflict still awaits one of its authors, and may have the only copy of their text.
+    ...others.filter((one) => one.dismissedBy.length > 0 && textOf(one) === ''),
   ])
   for (const conflict of wanted.values()) {
     const known = conflicts.find(conflict.id)

@@ -128,8 +128,26 @@ test.each([
   },
 )
 
-test('G13c: a list at its conflict limit refuses more, and makes space by closing a dismissed one', () => {
+test('G13c: a list at its conflict limit keeps a losing text that only other people have dismissed', () => {
   const { old, now } = conflicting(LIMITS.conflicts)
+  const other = old.clone()
+  commit(other, CHI, edit('rice milk'))
+  reconcile(old, now)
+  decide(now, ANN)
+  const union = unionOf(other.replica, now.replica, 0)
+  expect(now.merge(other, 't0_late', union)).toMatchObject({ ok: true })
+  expect(shown(now, BEN).filter(({ isOwn }) => isOwn)).toHaveLength(LIMITS.conflicts)
+  expect(union.unrecorded).toMatchObject([{ use: [{ text: 'rice milk' }] }])
+})
+
+test('G13c: a list at its conflict limit refuses more, and makes space by closing a dismissed one without text', () => {
+  const { old, now } = forked(LIMITS.conflicts)
+  for (let seq = 1; seq <= LIMITS.conflicts; seq++) {
+    const take = { type: 'take', id: `t0_base.${seq}`, taken: true, from: null }
+    commit(old, BEN, take)
+    commit(now, ANN, take)
+  }
+  commit(now, ANN, edit('oat milk'))
   const other = old.clone()
   commit(other, CHI, edit('rice milk'))
   const late = unionOf(other.replica, now.replica, 0)
