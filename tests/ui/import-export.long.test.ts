@@ -1,6 +1,7 @@
 /** Pasting, copying and importing text in the gallery. */
 import type { Locator, Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
+import { LIMITS } from '../../shared/limits.ts'
 import { galleryPages } from './gallery-pages.ts'
 import { holdIdleCallbacks } from './long-gallery.ts'
 import { dropOrPaste } from '../support/drop-or-paste.ts'
@@ -193,13 +194,14 @@ test(
   },
 )
 
-test('a deleted item can be restored from the Deleted items sheet', { timeout: 60_000 }, async () => {
+test('the Deleted items sheet states its limit, and restores an item', { timeout: 60_000 }, async () => {
   await open('state=list')
   await page.getByRole('button', { name: 'List menu' }).click()
   await page.getByRole('menuitem', { name: 'More' }).click()
   await page.getByRole('menuitem', { name: 'Deleted items…' }).click()
   const sheet = page.getByRole('dialog', { name: 'Deleted items' })
   await sheet.getByText('Ben deleted this, yesterday').waitFor()
+  expect(await sheet.innerText()).toContain(`Only the last ${LIMITS.tombstones.toLocaleString('en')} deleted items`)
   await sheet.getByRole('button', { name: 'Restore: Hammock' }).click()
   await expect.poll(items).toContain('Hammock')
 })

@@ -6,6 +6,11 @@ import { short, when, authorName } from './general.ts'
 export const DELETED = textsOf('deleted')
 const EVENT_TEXTS = textsOf('events')
 
+/** Equals `LIMITS.tombstones`, which the UI may not import. */
+const DELETED_MAX = 1_000
+
+export const deletedLimitText = (): string => DELETED.limit(DELETED_MAX)
+
 /** "Ben deleted this, yesterday" */
 export function deletedByText({ by, at }: Pick<DeletedItem, 'by' | 'at'>, now: Millis): string {
   const event = EVENT_TEXTS.didThis(authorName(by), 'deleted')
