@@ -330,3 +330,19 @@ test('O31: the index page lists games with whose turn it is, shows names as text
     .poll(() => games(ada))
     .toEqual(Array(2).fill('Four in a row | The server does not answer. Try again later.'))
 })
+
+test("O38b: removing a finished game from the index page deletes this browser's copy", async () => {
+  const { ada, ben } = await startGame()
+  for (let round = 0; round < 2; round++) {
+    await move(ada, 1)
+    await reads(ben, 'Your turn.')
+    await move(ben, 2)
+    await reads(ada, 'Your turn.')
+  }
+  await move(ada, 1)
+  await ada.getByRole('link', { name: 'Examples' }).click()
+  const journals = () => ada.evaluate('navigator.storageBuckets.keys()')
+  expect(await journals()).toHaveLength(1)
+  await button(ada, 'Remove').click()
+  await expect.poll(journals).toEqual([])
+})
