@@ -83,3 +83,9 @@ export function statusOf(state, id) {
   if (!mayMove(state, id)) return `Waiting for ${color} to move.${player ? '' : ' The seat is free, so send the link.'}`
   return player === id ? 'Your turn.' : `Drop a piece to play ${color}.`
 }
+
+const EARLIER = { drop: 'Your earlier move was refused.', begin: 'Your new game did not start.' }
+
+/** The text for `onRefused`. */
+export const explainRefusal = ({ command, error }) =>
+  `${EARLIER[command] ?? 'An earlier change was refused.'} ${error.message}`

@@ -2,7 +2,7 @@
 import type { UntypedRoomOptions } from './room/options.ts'
 import { createTestRoom } from './room/test-room.ts'
 import type { TestRoom, TestRoomOptions } from './room/test-types.ts'
-import type { Command, RoomDefinition } from './room/types.ts'
+import type { Command, RoomDefinition, RoomOptions } from './room/types.ts'
 
 export type { TestCommands, TestRoom, TestRoomOptions } from './room/test-types.ts'
 
@@ -16,7 +16,7 @@ export function testRoom<
   Me extends object = object,
   Names extends PropertyKey = keyof Commands,
 >(
-  definition: RoomDefinition<State, Commands, Me, Names>,
+  definition: RoomDefinition<State, Commands, Me, Names> & Pick<RoomOptions<State, Commands, Me, Names>, 'onRefused'>,
   options: TestRoomOptions<NoInfer<State>> = {},
 ): TestRoom<State, Commands, Me> {
   return createTestRoom(definition as unknown as UntypedRoomOptions, options) as unknown as TestRoom<

@@ -26,6 +26,7 @@ import { RoomConnection } from './room-connection.ts'
 import type { RoomEnvironment, RoomPush } from './room-environment.ts'
 import { RoomHandle, type UntypedRoom } from './room-handle.ts'
 import { warnOfNoServer } from './server-address.ts'
+import { storeCommitIndex } from './store-commit-index.ts'
 
 /** A slow network may take this long to connect. */
 const SERVER_WITHIN_MS = 10_000
@@ -163,12 +164,13 @@ export class RoomMember {
       push: this.#push,
       secret: this.secret,
       link: () => linkTo(this.secret),
-      submit: (bytes) => this.#connection.answers!.submit(bytes), // Set before `open` resolves.
+      submit: (bytes, isAwaited) => this.#connection.submit(bytes, isAwaited),
       now: () => this.#scheduler.now(this.client),
       leave: () => this.#release(handle),
     })
     this.#handles.add(handle)
     this.#holders.add(handle)
+    this.#connection.refusals.add(handle, options)
     this.#keeper.add(handle, options)
     this.#keeper.update(this.#holders)
     this.#connection.serverKeeper?.changed()
@@ -191,6 +193,7 @@ export class RoomMember {
     if (isHotUpdate) {
       this.#holders.clear()
       this.#receiver.clear()
+      this.#connection.refusals.clear()
     }
     this.#receiver.expect(options.onMessage)
     const [isNewVersion, me] = [(options.version ?? 1) !== this.#app.rules.version, personIn(options) ?? this.#me]
@@ -216,6 +219,7 @@ export class RoomMember {
     // Only now, because the handler may use the result of `openRoom`. A hot reload may have replaced it in the
     // meantime.
     if (typeof onMessage === 'function' && this.#holders.has(handle)) this.#receiver.listen(handle, onMessage)
+    this.#connection.refusals.listen(handle)
     const { room } = handle
     if (room.waiting?.for !== 'reload' && !this.client.replica.isOutdated) {
       this.#app.otherApps.checkState(start, room.state)
@@ -225,7 +229,7 @@ export class RoomMember {
   }
 
   #changed(): void {
-    const { answers, serverKeeper } = this.#connection
+    const { answers, refusals, serverKeeper } = this.#connection
     if (answers === undefined) return
     if (this.#claimLink !== null && this.client.host.cluster !== null) {
       this.#claimLink()
@@ -238,6 +242,7 @@ export class RoomMember {
     this.#receiver.retryEarlyFrames()
     for (const handle of this.#handles) handle.changed()
     answers.check()
+    refusals.check(this.client)
     this.#app.otherApps.checkPeers(this.client.host.routes.peers)
     this.#versionWarning.check(this.client, serverKeeper?.lastClient)
     devtools()?.changed(this.client, this.#me, unpack)
@@ -251,6 +256,7 @@ export class RoomMember {
     const delivery = this.#leaving === undefined ? deliverPending(this.#place.ports.clock, pending, handle.room) : null
     if (this.#holders.size > 0) {
       if (delivery !== null) await delivery
+      this.#connection.refusals.remove(handle)
       return void this.#handles.delete(handle)
     }
     if (this.#leaving === undefined) {
@@ -262,8 +268,13 @@ export class RoomMember {
   }
 
   async #stop(): Promise<void> {
+    const connection = this.#connection
+    const storing = storeCommitIndex(this.client)
+    if (storing !== null) await storing
     this.#unwatchPageHide?.()
-    this.#connection.answers?.deliverHeld()
-    await this.#connection.stop()
+    connection.answers?.deliverHeld()
+    connection.refusals.close()
+    if (connection.pendingWrites !== null) await connection.pendingWrites
+    await connection.stop()
   }
 }

@@ -3,13 +3,17 @@ import { SETTINGS } from '../../shared/host/settings.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { ClusterClient } from '../../shared/recovery/cluster-client.ts'
 import type { AnswerTracker } from '../../shared/room/answer-tracker.ts'
+import type { RoomAnswer } from '../../shared/room/payload.ts'
 import type { PeopleTracker } from '../../shared/room/people-tracker.ts'
 import { roomRecoveryStrategy, type ReportFailures, type ReportLoss } from '../../shared/room/recovery-strategy.ts'
 import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
+import type { OutboxSession } from '../../shared/supervisor/ports.ts'
 import type { RecordsByKind } from '../../shared/supervisor/records.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { reportFailures, reportLoss, trackAnswers } from './changed-answer.ts'
 import type { KeeperOption } from './keeper-option.ts'
+import { RefusalReporter } from './refusals.ts'
+import { RetainingOutbox } from './retaining-outbox.ts'
 import type { RoomApp } from './room-app.ts'
 import type { RoomClient } from './room-client.ts'
 import type { OpenMember, RoomEnvironment, RoomOpening } from './room-environment.ts'
@@ -33,11 +37,15 @@ export class RoomConnection {
   serverKeeper: ServerKeeper | undefined
   /** Undefined until the first start has finished. */
   answers: AnswerTracker | undefined
+  readonly refusals: RefusalReporter
+  readonly #outbox: RetainingOutbox
   readonly #options: RoomConnectionOptions
   #opened: OpenMember | undefined
 
   constructor(options: RoomConnectionOptions) {
     this.#options = options
+    this.#outbox = new RetainingOutbox(options.place.notes)
+    this.refusals = new RefusalReporter(options.place.ports.clock, this.#outbox)
   }
 
   /** Undefined while the member first starts. */
@@ -59,7 +67,14 @@ export class RoomConnection {
         this.#options.changed()
         changed?.()
       }
-      const options = { ...given, ...hostOptions, screen: keeper.state, personId: me }
+      const options = {
+        ...given,
+        ...hostOptions,
+        screen: keeper.state,
+        personId: me,
+        outbox: this.#outbox.attach(given.outbox, given.room),
+        handleTakeOver: this.#handleTakeOver,
+      }
       const strategy = roomRecoveryStrategy(
         replication,
         rules,
@@ -81,6 +96,14 @@ export class RoomConnection {
     this.answers ??= trackAnswers(this, rules)
   }
 
+  /** See `RoomHandleOptions.submit`. Call only after `start` has finished. */
+  submit(bytes: Uint8Array, isAwaited: () => boolean): Promise<RoomAnswer> {
+    const { session, nextSeq: seq } = this.client.proposals
+    const answer = this.answers!.submit(bytes)
+    this.refusals.track({ session, seq, bytes }, answer, isAwaited)
+    return answer
+  }
+
   /** `whileStopped` may change what is fixed while a node runs. Pending commands go on in the new client. */
   async restart(secret: string, me: string, whileStopped: () => void): Promise<void> {
     const stopped = this.client
@@ -96,13 +119,28 @@ export class RoomConnection {
     await this.#opened?.leave()
   }
 
+  /** Null if the member can stop at once. */
+  get pendingWrites(): Promise<unknown> | null {
+    return this.#outbox.pendingWrites
+  }
+
+  /** The replica may have the session's answers already, and nothing else need change. */
+  readonly #handleTakeOver = (session: OutboxSession): void => {
+    this.refusals.handleTakeOver(session)
+    if (this.current !== undefined) this.refusals.check(this.current)
+  }
+
   readonly #reportLoss: ReportLoss = (loss, isLost) => {
     this.answers?.handleLoss(isLost)
     reportLoss(this.#options.app.rules, loss)
   }
 
   readonly #reportFailures: ReportFailures = (failures) =>
-    reportFailures(this.#options.app.rules, failures, this.answers)
+    reportFailures(
+      this.#options.app.rules,
+      failures.filter((one) => !this.refusals.isTracked(one)),
+      this.answers,
+    )
 
   #createServerKeeper(
     about: RoomOpening,

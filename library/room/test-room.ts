@@ -6,7 +6,7 @@ import { sessionName } from '../../shared/replica/session-name.ts'
 import { applyAlone } from '../../shared/room/apply-alone.ts'
 import { isBranch, plain } from '../../shared/room/draft.ts'
 import { errorOf } from '../../shared/room/errors.ts'
-import { packCall, readAnswer } from '../../shared/room/payload.ts'
+import { packCall, readAnswer, readCall } from '../../shared/room/payload.ts'
 import { replicationOf, RoomReplica, type Rules } from '../../shared/room/room-replica.ts'
 import { dueCommand, handledIn, nextTask, personKey } from '../../shared/room/schedule.ts'
 import { encodeMessage, recipientIn } from './messages.ts'
@@ -14,6 +14,8 @@ import { checkOptions, type UntypedRoomOptions } from './options.ts'
 import { prepareCall } from './prepare-call.ts'
 import { Presence } from './presence.ts'
 import type { TestRoom, TestRoomOptions } from './test-types.ts'
+
+type Refusal = Parameters<NonNullable<UntypedRoomOptions['onRefused']>>[0]
 
 /** Log time stands still, so this session never expires. */
 const SESSION = sessionName(0, 'test')
@@ -47,9 +49,11 @@ export function createTestRoom(
       checkId(id)
       room.presences.set(id, new Presence({ ...(room.presences.get(id)?.all ?? definition.me), ...me }))
       room.runTasksUntil(room.now)
+      room.reportRefusals(id)
     },
     leave(id) {
       if (!room.presences.delete(id)) throw new Error(`${id} has not joined the room.`)
+      room.absent.set(id, [])
       room.runTasksUntil(room.now)
     },
     send(from, value, recipient) {
@@ -67,8 +71,11 @@ export function createTestRoom(
 class LocalRoom {
   readonly replica: RoomReplica
   readonly presences = new Map<string, Presence>()
+  /** The people who have left, each with their commands that were refused since. */
+  readonly absent = new Map<string, Refusal[]>()
   now: Millis
   readonly #rules: Rules
+  readonly #onRefused: UntypedRoomOptions['onRefused']
   /** What the app threw during the current submission. */
   #thrown: unknown
 
@@ -89,6 +96,7 @@ class LocalRoom {
     this.now = now
     const onCommandError = (thrown: unknown): void => void (this.#thrown = thrown)
     const report: Rules['report'] = (_, thrown) => onCommandError(thrown)
+    this.#onRefused = typeof definition.onRefused === 'function' ? definition.onRefused : undefined
     this.#rules = {
       version,
       commands,
@@ -109,9 +117,19 @@ class LocalRoom {
   }
 
   run(by: string, name: string, given: readonly unknown[]): unknown {
-    const result = this.#submit(prepareCall(this.#rules, name, given, by, this.replica.agreed).bytes)
+    const { bytes } = prepareCall(this.#rules, name, given, by, this.replica.agreed)
+    const refusals = this.#onRefused && this.absent.get(by)
+    const handleRefusal =
+      refusals && ((error: Error) => void refusals.push({ command: name, argument: readCall(bytes)?.argument, error }))
+    const result = this.#submit(bytes, handleRefusal)
     this.runTasksUntil(this.now)
     return result
+  }
+
+  reportRefusals(id: string): void {
+    const [refusals = [], onRefused] = [this.absent.get(id), this.#onRefused]
+    this.absent.delete(id)
+    for (const refusal of refusals) onRefused?.(refusal)
   }
 
   /** If a task throws, the clock stays at its time. */
@@ -137,7 +155,8 @@ class LocalRoom {
     return task?.at ?? Infinity
   }
 
-  #submit(bytes: Uint8Array): unknown {
+  /** Without `handleRefusal`, a refusal is thrown. */
+  #submit(bytes: Uint8Array, handleRefusal?: (error: Error) => void): unknown {
     const { replica } = this
     const settled = replica.lastSeq(SESSION)
     this.#thrown = undefined
@@ -145,8 +164,10 @@ class LocalRoom {
     // Only the history has an error's fields.
     const recorded = replica.history.records.at(-1)?.answer
     const answer = (recorded && readAnswer(recorded)) ?? replica.resultOf(SESSION, settled + 1)!
-    if (answer[0] === 1) throw withStackOf(this.#thrown, errorOf(answer))
-    return answer[1]
+    if (answer[0] === 0) return answer[1]
+    const error = withStackOf(this.#thrown, errorOf(answer))
+    if (handleRefusal === undefined) throw error
+    return handleRefusal(error)
   }
 }
 

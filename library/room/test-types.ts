@@ -20,6 +20,9 @@ export interface TestRoom<State, Commands, Me> {
   /**
    * The commands, submitted by the person with this id, who need not have joined. Each returns the result, or throws
    * the error with which `room.do` would reject.
+   *
+   * If the definition has `onRefused`, a command between this person's `leave` and next `join` counts as left pending by
+   * their earlier visit. If it is refused, it returns undefined, and that `join` calls `onRefused`.
    */
   as(id: string): TestCommands<Commands>
   /** The room's clock, in ms since 1970. Only `advance` moves it. */

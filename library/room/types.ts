@@ -133,13 +133,19 @@ export interface RoomOptions<
    */
   readonly onChangedAnswer?: (change: ChangedAnswer<NoInfer<Commands>>) => void
   /**
+   * Called when a command is refused whose caller is gone, because its page was closed or reloaded, or called `leave`.
+   * One tab of the browser gets it once, between the moments when `openRoom` and `leave` resolve. Without this option,
+   * the refusal goes to the console. TypeScript infers its parameter only if it is written after `commands`.
+   */
+  readonly onRefused?: ((refusal: RefusedCommand<NoInfer<Commands>>) => void) | undefined
+  /**
    * Called when this member merges a side of the room, after `goOn` or a restored backup, and some of that side's
    * changes cannot be kept. Several members may report the same loss.
    */
   readonly onLostChanges?: (lost: {
     /**
      * How many commands were too old to run again, or had succeeded and failed when they ran again. The latter do not
-     * count if this page tells `onChangedAnswer` about them.
+     * count if this page tells `onChangedAnswer` or `onRefused` about them.
      */
     readonly commands: number
     /** How many runs of timers and `onPeople` were discarded. */
@@ -216,14 +222,24 @@ export type Person<Me> = ConnectedPerson<Me> & { readonly isMe: boolean }
 export type ChangedAnswer<Commands> = {
   readonly [Name in keyof Commands]: {
     readonly command: Name
-    readonly argument: Commands[Name] extends (state: never, argument: infer Argument, context: never) => unknown
-      ? Argument
-      : never
+    readonly argument: ArgumentOf<Commands[Name]>
     readonly before: PromiseSettledResult<AnswerOf<Commands[Name]>>
     readonly after: PromiseSettledResult<AnswerOf<Commands[Name]>>
   }
 }[keyof Commands]
 
+/** A refused command. `error` is what `room.do` would have rejected with, including its name and plain fields. */
+export type RefusedCommand<Commands> = {
+  readonly [Name in keyof Commands]: {
+    readonly command: Name
+    readonly argument: ArgumentOf<Commands[Name]>
+    readonly error: Error
+  }
+}[keyof Commands]
+
+type ArgumentOf<Run> = Run extends (state: never, argument: infer Argument, context: never) => unknown
+  ? Argument
+  : never
 type AnswerOf<Run> = Run extends (...given: never) => infer Answer ? Answer : never
 
 /** What the room needs before commands can be agreed. A missing leader or majority is reported after one second. */

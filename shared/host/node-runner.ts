@@ -74,6 +74,7 @@ export class NodeRunner {
    */
   #lastRecord: number
   #hintedCommit: Index
+  #storedCommit: Index
   #hintedAt: Millis = -Infinity
   #cancelHint: (() => void) | null = null
   #hintWrite: Promise<void> | null = null
@@ -90,7 +91,7 @@ export class NodeRunner {
     this.#clock = clock
     this.#events = events
     this.#lastRecord = saved.last
-    this.#hintedCommit = saved.commitIndex
+    this.#hintedCommit = this.#storedCommit = saved.commitIndex
     const { term: currentTerm, votedFor, entries, commitIndex, compaction } = saved
     this.#node = start(
       saved.node,
@@ -232,6 +233,7 @@ export class NodeRunner {
     const write = (): Promise<Result<null, SaveError>> =>
       isRewrite ? this.#journal.compact(first, records) : this.#journal.append(first, records[0]!)
     void this.#append(write).then((error) => {
+      if (error === null) this.#storedCommit = content.commitIndex
       if (error !== null) return this.stop({ why: 'storage', error })
       this.#release(number)
       this.deliver([{ type: 'saved', number }])
@@ -282,6 +284,11 @@ export class NodeRunner {
     return this.#node.saves.inFlight === null && this.#hintWrite === null
   }
 
+  /** The commit index with which the node would restart. */
+  get storedCommit(): Index {
+    return this.#storedCommit
+  }
+
   /** Writes a due commit hint now, unless a write is in flight. */
   flushHint(): void {
     this.#writeHint()
@@ -323,6 +330,7 @@ export class NodeRunner {
     const bytes = encodeRecord(record, { kind: 'hint', commitIndex })
     this.#hintWrite = this.#append(() => this.#journal.append(record, bytes)).then((error) => {
       this.#hintWrite = null
+      if (error === null) this.#storedCommit = commitIndex
       if (error?.type === 'collision') this.stop({ why: 'storage', error })
       else if (error !== null) this.#lastRecord--
       this.#scheduleHint()

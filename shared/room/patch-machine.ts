@@ -10,7 +10,7 @@ import { isBranch, isFrozenWithin, type Branch } from './draft.ts'
 import { CommandHistory } from './history.ts'
 import { joinParts, unpackArray, withPart } from './parts.ts'
 import { patched } from './patch.ts'
-import { isAnswer, readCompleted, type Logged, type RoomAnswer } from './payload.ts'
+import { isAnswer, readCompleted, type Logged, type RefusedAnswer, type RoomAnswer } from './payload.ts'
 
 /**
  * The replicated value: the app's state, the latest `now` that a command read, the app version that last changed the
@@ -30,7 +30,7 @@ export interface RoomPosition {
 }
 
 const NOTHING: RoomValue = Object.freeze([Object.freeze({}), 0, 0, null])
-export const LOST: RoomAnswer = [1, 'Nobody knows whether this command was run: this browser was away for too long.']
+export const LOST: RefusedAnswer = [1, 'Nobody knows whether this command was run: this browser was away for too long.']
 
 export class PatchMachine implements StateMachine<RoomAnswer> {
   position: RoomPosition = { value: NOTHING, parts: [] }

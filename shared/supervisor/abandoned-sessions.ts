@@ -66,6 +66,7 @@ export class AbandonedSessions<R> {
       if (this.#isClosed) return
       for (const outboxSession of inSessionOrder(abandoned)) {
         takenLocks.delete(sessionLock(outboxSession.session))
+        this.#options.handleTakeOver?.(outboxSession)
         this.#proposals.takeOver(outboxSession, this.#replica.lastSeq(outboxSession.session), clock.wall())
       }
       this.#proposals.expire(this.#replica, clock.now())

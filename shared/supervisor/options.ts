@@ -9,7 +9,7 @@ import type { Transition } from '../host/transition.ts'
 import type { Settings } from '../raft/node.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 import type { Damage } from '../wire/journal-replay.ts'
-import type { Locks, Outbox, Registry } from './ports.ts'
+import type { Locks, Outbox, OutboxSession, Registry } from './ports.ts'
 import type { HostedReplica, ReplicaSettings } from '../host/hosted-replica.ts'
 
 export interface SupervisorPorts {
@@ -49,6 +49,8 @@ export interface SupervisorOptions extends SupervisorPorts, HelloOptions {
   readonly handleClockFrame?: ((tab: TabId, bytes: Uint8Array) => void) | undefined
   /** Rooms only: handles a frame with messages of `room.send`. */
   readonly handleBroadcastFrame?: ((tab: TabId, bytes: Uint8Array) => void) | undefined
+  /** Rooms only: called before this tab takes over a closed page's session, whose lock it then holds (C5). */
+  readonly handleTakeOver?: ((session: OutboxSession) => void) | undefined
   /** Rooms only. With it, a leader runs a read for each newcomer (O25). */
   readonly roomClock?: SharedClock | undefined
   /** See `HostOptions`. */

@@ -168,6 +168,21 @@ test.each([
   expect(await pieces(phone)).toBe(count)
 })
 
+test.each(['the game', 'the list of games'])(
+  'O39: a move that waited offline and is refused at the next visit is explained in %s',
+  async (where) => {
+    const { ada, ben, link } = await startGame()
+    await move(await changeDevice(ada), 3)
+    await button(ben, 'Column 3: red').waitFor()
+    const [phone] = await openOffline('Ada', link)
+    await column(phone, 7).click()
+    await reads(phone, 'Your move is not sent yet.')
+    await phone.goto('about:blank')
+    const next = await open('Ada', where === 'the game' ? link : `${server.url}examples/index.html`)
+    await next.getByRole('alert').getByText(`Your earlier move was refused. ${REFUSED}`).waitFor()
+  },
+)
+
 test('New game on an outdated board does not erase the game that has begun since', async () => {
   const { ada, ben, link } = await startGame()
   const laptop = await changeDevice(ada)

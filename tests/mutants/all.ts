@@ -12,6 +12,7 @@ import { ROOM_FORMAT_MUTANTS } from '../sim/room-format-mutants.ts'
 import { ROOM_MUTANTS } from '../sim/room-mutants.ts'
 import { ROOM_OPENING_MUTANTS } from '../sim/room-opening-mutants.ts'
 import { ROOM_RECOVERY_MUTANTS } from '../sim/room-recovery-mutants.ts'
+import { ROOM_RELOAD_MUTANTS } from '../sim/room-reloads-mutants.ts'
 import { ROOM_SCREEN_MUTANTS } from '../sim/room-screen-mutants.ts'
 import { ROOM_SPLIT_MUTANTS } from '../sim/room-split-mutants.ts'
 import { ROOM_TIMER_MUTANTS } from '../sim/room-timers-mutants.ts'
@@ -41,6 +42,7 @@ const TABLES: Readonly<Record<string, readonly Row[]>> = {
   'sim/room-mutants': ROOM_MUTANTS,
   'sim/room-opening-mutants': ROOM_OPENING_MUTANTS,
   'sim/room-recovery-mutants': ROOM_RECOVERY_MUTANTS,
+  'sim/room-reloads-mutants': ROOM_RELOAD_MUTANTS,
   'sim/room-screen-mutants': ROOM_SCREEN_MUTANTS,
   'sim/room-split-mutants': ROOM_SPLIT_MUTANTS,
   'sim/room-timers-mutants': ROOM_TIMER_MUTANTS,

@@ -64,6 +64,8 @@ export const FILES = {
   reseed: 'shared/room/reseed.ts',
   keptLog: 'shared/keeper/kept-log.ts',
   answerTracker: 'shared/room/answer-tracker.ts',
+  roomConnection: 'library/room/room-connection.ts',
+  retainingOutbox: 'library/room/retaining-outbox.ts',
   roomHandle: 'library/room/room-handle.ts',
   clusterClient: 'shared/recovery/cluster-client.ts',
   serverKeeper: 'library/room/server-keeper.ts',

@@ -52,6 +52,10 @@ export async function definitionInItsOwnFile(): Promise<void> {
   const room = await openRoom({
     ...poker,
     as: 'ben',
+    onRefused(refusal) {
+      typeOf(refusal.error).is<Error>()
+      if (refusal.command === 'ask') typeOf(refusal.argument).is<number>()
+    },
     onChangedAnswer(change) {
       if (change.command !== 'ask') return
       typeOf(change.argument).is<number>()

@@ -193,3 +193,33 @@ test('O23e: testRoom delivers a message to the others who have joined, or to one
   ])
   expect(() => room.send('ada', 'x'.repeat(5_000))).toThrow('the limit is 4096')
 })
+
+test('O39: onRefused gets the refused command of a person who has left when they join again, and no other', () => {
+  const refusals: unknown[] = []
+  const room = testRoom({
+    ...quiz,
+    onRefused(refusal) {
+      if (refusal.command === 'ask') expectTypeOf(refusal.argument).toEqualTypeOf<number>()
+      refusals.push(refusal)
+    },
+  })
+  room.join('ben')
+  room.as('ada').ask(1)
+  expect(() => room.as('ben').ask(2)).toThrow('Wait.')
+  room.leave('ben')
+  room.as('ben').ask(3)
+  room.as('ben').note('accepted')
+  expect(refusals).toEqual([])
+  room.join('ben')
+  room.join('ben')
+  expect(refusals).toEqual([{ command: 'ask', argument: 3, error: expect.objectContaining({ code: 'busy' }) }])
+  expect(() => room.as('ben').ask(4)).toThrow('Wait.')
+})
+
+test('without onRefused, the refused command of a person who has left throws', () => {
+  const room = testRoom(quiz)
+  room.join('ben')
+  room.leave('ben')
+  room.as('ada').ask(1)
+  expect(() => room.as('ben').ask(2)).toThrow('Wait.')
+})

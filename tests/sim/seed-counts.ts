@@ -22,6 +22,7 @@ function countsFor(runs: number) {
     recovery: share(40, 3),
     encrypted: share(4, 15),
     keptRooms: share(10, 30),
+    roomReloads: share(100, 6),
     roomsByName: share(40, 5),
     database: share(10, 24),
     databaseRooms: share(50, 3),

@@ -18,6 +18,7 @@ import { ANSWERS_HOLD, AnswerChecker, CommandChecker, DivergenceChecker } from '
 import type { KeptRoomDeployment } from './deployment.ts'
 import { FinalityChecker } from './finality-checker.ts'
 import { idIn, NEWEST_VERSION, TAKEN, WRONG_TURN, type Game } from './game.ts'
+import { RefusalChecker } from './refusal-checker.ts'
 import type { RoomTab } from './tab.ts'
 
 const NOT_EARLY = "a kept room's timer does not fire early"
@@ -40,6 +41,7 @@ export class KeptRoomChecker {
   readonly commands: CommandChecker
   readonly answers: AnswerChecker
   readonly finality: FinalityChecker
+  readonly refusals: RefusalChecker
   readonly clusters = new Set<string>()
   /** The additions that were agreed while `room.kept` was true, since the last fault of the log. */
   readonly kept = new Set<string>()
@@ -72,6 +74,7 @@ export class KeptRoomChecker {
     this.commands = new CommandChecker(simulation, copies, empty, this.#server)
     this.answers = new AnswerChecker(simulation)
     this.finality = new FinalityChecker(deployment)
+    this.refusals = new RefusalChecker(deployment)
     this.#divergence = new DivergenceChecker(simulation)
   }
 
@@ -145,6 +148,7 @@ export class KeptRoomChecker {
   handleCall({ room, page, visit }: RoomTab, name: string, argument: unknown): void {
     const id = idIn(argument)
     this.finality.handleCall(id)
+    this.refusals.handleCall(page, id)
     if (visit.isWithdrawn !== true) this.#deployment.order.made(page, id)
     if (name === 'look' || name === 'grow') this.hasLargeResults = true
     // A page that was suspended may not know yet that the log is gone.

@@ -120,6 +120,10 @@ export class KeptRoomDeployment extends Browsers {
   /** Raft's own checker is off, because it would have to observe the keeper's speculative state. */
   override landed(): void {}
 
+  override commandStored(session: string, seq: number, bytes: Uint8Array): void {
+    this.checker.refusals.handleStored(session, seq, bytes)
+  }
+
   override changed(page: SimPage): void {
     const tab = this.#tabs.get(page)
     if (tab !== undefined) this.checker.handleChange(tab)

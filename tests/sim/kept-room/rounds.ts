@@ -337,6 +337,7 @@ export class Rounds {
     await this.unite()
     const state = deployment.tabs[0]!.room!.state as Game
     checker.checkFinal(state)
+    checker.refusals.checkFinal(deployment.tabs[0]!.client!.replica)
     await players.expect('upgrade runs once', () => state.upgrades === players.version - 1, 0)
     const isKept = !this.#isDeleted
     await players.expect(`the room is ${isKept ? '' : 'not '}kept`, () =>

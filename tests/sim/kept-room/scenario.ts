@@ -23,6 +23,7 @@ interface PageOptions {
   readonly start?: object
   readonly version?: number
   readonly upgrade?: (state: never) => void
+  readonly onRefused?: unknown
 }
 
 const ANSWERED_WITHIN: Millis = 30_000
@@ -37,6 +38,8 @@ export class Scenario<State extends object> {
   readonly losses: Loss[] = []
   /** The arguments of the commands that `onChangedAnswer` named in any page. */
   readonly changedAnswers: unknown[] = []
+  /** What `onRefused` got in any page. */
+  readonly refusals: unknown[] = []
 
   constructor(app: App<State>, seed = 1, trace: Trace | null = null) {
     this.app = app
@@ -120,6 +123,7 @@ export class ScenarioTab<State extends object> extends RoomPage<State> {
     this.#scenario = scenario
     const options: UntypedRoomOptions = {
       ...(scenario.app as unknown as UntypedRoomOptions),
+      onRefused: (refusal) => page.isAlive && scenario.refusals.push(this.room === null ? 'before openRoom' : refusal),
       ...(more as unknown as Partial<UntypedRoomOptions>),
       keeper,
       onLostChanges: (loss) => page.isAlive && scenario.losses.push(loss),

@@ -3,7 +3,7 @@ import type { UntypedRoomOptions } from '../../../library/room/options.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 import { PRIVATE } from '../encrypted/secret.ts'
 import type { KeptRoomDeployment } from './deployment.ts'
-import { gameWith, type Game } from './game.ts'
+import { gameWith, idIn, type Game } from './game.ts'
 import { RoomPage, type KeptRoom } from './room-page.ts'
 
 export interface Visit {
@@ -41,7 +41,16 @@ export class RoomTab extends RoomPage<Game> {
       person: visit.person,
       me: { name: PRIVATE },
       onChangedAnswer: (change) => page.isAlive && checker.handleChangedAnswer(this, change),
-      onLostChanges: (loss) => page.isAlive && checker.finality.handleLoss(this, loss),
+      onLostChanges: (loss) => {
+        if (!page.isAlive) return
+        checker.finality.handleLoss(this, loss)
+        checker.refusals.handleLoss(loss.commands)
+      },
+      onRefused: ({ argument }) => {
+        if (!page.isAlive) return
+        checker.finality.handleChangedAnswer(idIn(argument), { status: 'rejected', reason: null })
+        checker.refusals.handleRefused(page, idIn(argument), this.room !== null)
+      },
     }
     checker.finality.handleLoad(this)
     this.open(options, visit.createsRoom === true, (room) => this.#handleOpen(room))
@@ -60,6 +69,7 @@ export class RoomTab extends RoomPage<Game> {
       simulation.trace(this.page.name, `runs ${name} ${JSON.stringify(argument)}`)
       checker.handleCall(this, name, argument)
       void Promise.allSettled([this.room!.do[name]!(argument)]).then(([outcome]) => {
+        if (this.page.isAlive) checker.refusals.handleAnswer(this.page, idIn(argument), outcome)
         if (!this.page.isAlive || this.hasLeft) return
         this.pending--
         simulation.trace(this.page.name, `${name} ${JSON.stringify(argument)} is ${outcome.status}`)

@@ -274,7 +274,7 @@ export class Browsers implements PageOwner {
     })
   }
 
-  commandStored(): void {}
+  commandStored(_session: string, _seq: number, _bytes: Uint8Array): void {}
 
   settled(): void {}
 

@@ -1,0 +1,18 @@
+/** The mutants that the simulation of rooms with reloads must kill. */
+import { inFile, type Patch } from '../mutants/mutant.ts'
+import { REPORTED, REPORTED_ONCE } from './kept-room/refusal-checker.ts'
+
+const retainingOutbox = inFile('retainingOutbox')
+
+export const ROOM_RELOAD_MUTANTS: readonly [string, string, Patch][] = [
+  [
+    'a page does not follow the sessions that it takes over',
+    REPORTED,
+    inFile('roomConnection')('this.refusals.handleTakeOver(session)', ''),
+  ],
+  [
+    'a reported command is not noted until its deletion is stored',
+    REPORTED_ONCE,
+    retainingOutbox('this.#storeReported([...this.reportedIds(), idOf(command)])', '', 'markReported'),
+  ],
+]
