@@ -10,6 +10,9 @@ interface RetainedSession {
   deletions: readonly { readonly upTo: number; readonly run: () => void }[]
 }
 
+/** The key, among the notes, of a room's reported commands. */
+export const reportedKey = (room: string): string => `${room}:reported`
+
 export class RetainingOutbox implements Outbox {
   readonly #notes: Notes
   readonly #sessions = new Map<string, RetainedSession>()
@@ -110,7 +113,7 @@ export class RetainingOutbox implements Outbox {
   }
 
   get #noteKey(): string {
-    return `${this.#target.room}:reported`
+    return reportedKey(this.#target.room)
   }
 
   #isBlocked(session: string, upTo: number): boolean {

@@ -1,6 +1,7 @@
 /** How long a browser stores a room: until the app deletes it, whatever the clock says. */
 import type { Page } from 'playwright-core'
 import { afterAll, expect, test } from 'vitest'
+import { keysOf } from '../../shared/wire/keys.ts'
 import { RoomEnvironment, SEATS, type RoomTab, type SomeRoom } from '../support/room-tab.ts'
 
 const environment = new RoomEnvironment()
@@ -57,6 +58,8 @@ test('O38b: forgetRoom deletes one room of one person, right after leave(), and 
   const before = await storedNames(page)
   const [tab, link] = await roomWithSeat('tidy')
   expect(await storedNames(page)).not.toEqual(before)
+  const reported = `flotilla-room:${keysOf(new URL(link).hash.slice(1)).room}:reported`
+  await page.evaluate((key) => localStorage.setItem(key, ''), reported)
   expect(await call(page, 'forgetRoom', { link: otherLink, as: 'Ben' })).toBe(true)
   const leaveAndForget = `import('/flotilla/room.js').then(({ forgetRoom }) => (room.leave(), forgetRoom(room)))`
   expect(await tab.page.evaluate(leaveAndForget)).toBe(true)
