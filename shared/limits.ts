@@ -55,6 +55,8 @@ export const LIMITS = {
   membersMax: 64,
   /** How many user names a list retains. */
   peopleKnown: 64,
+  /** The packed size of the names in a HELLO, which is enough for that many of 20 bytes each. */
+  namesBytes: 6_400,
   /** State checksums are compared once per this many entries. */
   checksumEvery: 1_000,
   journalRecordsBeforeRewrite: 1_000,

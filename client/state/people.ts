@@ -1,7 +1,8 @@
 /**
- * Tracks the people behind tabs and nodes from their HELLO frames. They are remembered after they disconnect and across
- * reloads.
+ * Tracks the people behind tabs and nodes, from their HELLO frames and from the names that a keeper passes on. They are
+ * remembered after they disconnect and across reloads.
  */
+import type { KnownNames } from '../../shared/list-client/known-names.ts'
 import type { ConnectedTabs, ListMember } from '../../shared/list-client/queries.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { isSessionOf } from '../../shared/replica/session-name.ts'
@@ -31,9 +32,16 @@ export class People {
   /** By person id. An assigned flag never changes, so a person's flag name survives membership changes. */
   #flags = new Map<string, Flag>()
   #isOnlyHere: boolean
+  readonly #names: { readonly all: KnownNames }
+  /** The table that `#known` reflects. */
+  #learned: KnownNames | null = null
   readonly boats = new Boats()
 
-  constructor(record: Pick<ListRecord, 'members' | 'onlyHere'> = {}) {
+  constructor(
+    record: Pick<ListRecord, 'members' | 'onlyHere'> = {},
+    names: { readonly all: KnownNames } = { all: [] },
+  ) {
+    this.#names = names
     this.#isOnlyHere = record.onlyHere ?? false
     for (const member of record.members ?? []) {
       this.#members.set(member.node, member)
@@ -41,7 +49,8 @@ export class People {
       if (flag !== null) this.#flags.set(member.person.id, flag)
     }
     this.remember([...this.#members.values()].map(({ person }) => person))
-    this.#assignFlags([...this.#members.keys()], [], [])
+    this.#learnNames()
+    this.#assignFlags(record.members?.map(({ node }) => node) ?? [], [], [])
   }
 
   /** True if it is known that no other browser ever stored the list. */
@@ -57,6 +66,7 @@ export class People {
     const inOrder = this.#order.flatMap((node) => this.#members.get(node) ?? [])
     return [...new Set([...inOrder, ...this.#members.values()])].map((member) => ({
       ...member,
+      person: this.#known.get(member.person.id) ?? member.person,
       flag: this.#flags.get(member.person.id),
     }))
   }
@@ -104,6 +114,7 @@ export class People {
 
   /** Records the current names of the people behind these tabs. */
   rememberTabs(tabs: ConnectedTabs['tabs']): void {
+    this.#learnNames()
     this.remember(tabs.map(({ person }) => person))
   }
 
@@ -121,10 +132,11 @@ export class People {
   }
 
   /**
-   * The person whose page submitted this session's commands. Null if that person was never connected, or runs an older
+   * The person whose page submitted this session's commands. Null if that person is unknown here, or runs an older
    * build whose session ids do not identify the person.
    */
   ofSession(session: string): Person | null {
+    this.#learnNames()
     for (const known of this.#known.values()) if (isSessionOf(known.id, session)) return this.person(known)
     return null
   }
@@ -178,6 +190,18 @@ export class People {
   /** The person ids of the keepers among the known members. */
   get #keepers(): ReadonlySet<string> {
     return new Set([...this.#members.values()].flatMap(({ device, person }) => (device === 'server' ? person.id : [])))
+  }
+
+  /** Takes in the table of names, if it has changed. A person with a node has a copy of the list. */
+  #learnNames(): void {
+    const { all } = this.#names
+    if (all === this.#learned) return
+    this.#learned = all
+    for (const { id, name, node } of all.toReversed()) {
+      const person = { id, name }
+      this.remember([person])
+      if (node !== null && !this.#members.has(node)) this.#recordMembers([node], { person, device: null, at: null })
+    }
   }
 
   #recordMembers(nodes: readonly string[], seen: Pick<KnownMember, 'person' | 'device' | 'at'>): void {

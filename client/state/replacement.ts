@@ -76,6 +76,7 @@ export class ReplacementState {
   inherit(from: PreviousList, drafts: 'own' | 'all'): boolean {
     this.#isNew ||= from.isOwn === true
     this.#people.inherit(from.members ?? [])
+    this.#open.client.names.adopt(this.#people.members)
     if (pushChoiceOf(from.room) !== null && pushChoiceOf(this.#open.room) === null) setPushChoice(this.#open.room, '')
     endPush(from.room).catch(reportError)
     return inheritSettings(from, this.#open, drafts)

@@ -2,7 +2,7 @@
 import type { SharedClock } from './shared-clock.ts'
 import type { Settings } from '../raft/node.ts'
 import type { ClusterId } from '../wire/envelope.ts'
-import type { Device } from '../wire/hello.ts'
+import type { Device, Hello } from '../wire/hello.ts'
 import type { HostedReplica } from './hosted-replica.ts'
 import type { Clock, MachineId, Millis, NodeId, TabId, Transport } from './ports.ts'
 import type { Proposals } from './proposals.ts'
@@ -31,6 +31,8 @@ export interface HelloOptions {
   readonly replacementNotice?: (() => string | undefined) | undefined
   /** Lists only: true if a server has had the link (K50). Call `resendHello` when this changes. */
   readonly isLinkExposed?: (() => boolean) | undefined
+  /** Lists only: HELLO's `names`. Call `resendHello` when this changes. */
+  readonly names?: (() => Hello['names']) | undefined
   /** HELLO's `app`, up to `LIMITS.roomShows`. Call `resendHello` when this changes. */
   readonly app?: (() => string | undefined) | undefined
 }

@@ -10,6 +10,7 @@ import { asRecorded, conflictsIn, forgetConflict } from './conflicts.ts'
 import { HeldCopies } from './held-copies.ts'
 import { LinkReplacement, type LinkOptions } from './link-replacement.ts'
 import { withReplacements } from './link-strategy.ts'
+import { NameExchange } from './name-exchange.ts'
 import { ReplacedLink } from './replaced-link.ts'
 import { listRecoveryStrategy, reachableLevel, type ListWatch } from './recovery-strategy.ts'
 import { ClusterClient, type ClusterClientEvents } from '../recovery/cluster-client.ts'
@@ -26,6 +27,7 @@ export type ListClientEvents = ListWatch & Pick<ClusterClientEvents, 'handleClus
 export class ListClient extends ClusterClient<CommandResult, ListReplica> implements ListClientApi {
   readonly link: LinkReplacement
   readonly heldCopies: HeldCopies
+  readonly names: NameExchange
   /** The nodes whose logs this tab has merged into the list. */
   readonly mergedNodes: ReadonlySet<NodeId>
   readonly #replaced: ReplacedLink
@@ -45,18 +47,22 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
   ) {
     const handleChange = (): void => {
       if (replaced.client !== null) this.link.update()
+      names.update()
       changed()
     }
+    const names = new NameExchange(options)
     const replaced: ReplacedLink = new ReplacedLink(options, handleChange)
     const merged = new Set<NodeId>()
     const strategy = withReplacements(listRecoveryStrategy(options.replication, watch), replaced, merged)
-    super({ ...options, transport: replaced.transport, replacementNotice: () => replaced.notice }, strategy, {
+    const inHello = { replacementNotice: () => replaced.notice, names: () => names.offered }
+    super({ ...options, ...inHello, transport: replaced.transport }, strategy, {
       changed: handleChange,
       handleClusterSwitch: watch.handleClusterSwitch,
       stored: (records) => this.#updateStored(records),
     })
     this.link = new LinkReplacement(options, link, this, replaced, changed)
     this.heldCopies = new HeldCopies(options, this, changed)
+    this.names = names
     this.mergedNodes = merged
     this.#replaced = replaced
     this.#options = options
@@ -76,6 +82,7 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
     const list = await new ListClient(options, changed, watch, link ?? null).begin()
     list.#replaced.client = list
     await list.link.begin()
+    list.names.start(list)
     list.#canPublish = options.device === 'server'
     return list
   }
@@ -92,6 +99,7 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
     super.leave()
     this.link.close()
     this.heldCopies.close()
+    this.names.close()
     this.#replaced.client = null
   }
 
@@ -141,6 +149,7 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
 
   #updateStored(records: RecordsByKind): void {
     this.link.handleFacts(records.link)
+    this.names.load(records.link.names)
     if (this.#replaced.client !== null) this.heldCopies.handleRecords(records)
     const conflicts = conflictsIn(records.conflicts)
     if (idsOf(conflicts) !== idsOf([...this.#stored.keys()])) {

@@ -5,10 +5,11 @@ import { createSeededNode, storeFirstNode } from '../supervisor/create-node.ts'
 import { nodesInState } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { Outbox, OutboxSession } from '../supervisor/ports.ts'
-import { splitRecords } from '../supervisor/records.ts'
+import { putFact, splitRecords } from '../supervisor/records.ts'
 import { keysOf } from '../wire/keys.ts'
 import { createMarker, type LinkMarker } from '../wire/link-marker.ts'
 import { predecessorProof, successorId } from '../wire/link-proofs.ts'
+import { decodeNames, encodeNames } from './known-names.ts'
 import { ListReplica } from './list-replica.ts'
 
 /**
@@ -55,6 +56,7 @@ export async function storeSuccessor(
     )
     if (created?.ok !== true) throw new Error('the new list was not stored')
   }
+  await copyNames(options, room)
   const { name, items } = state.agreed.view()
   const [now, count] = [clock.wall(), items.filter(({ heading }) => heading !== true).length]
   await registry.putList({
@@ -67,6 +69,13 @@ export async function storeSuccessor(
     agreedAt: now,
     onlyHere: true,
   })
+}
+
+/** The list's history and takes still refer to these people, but none of them has a node of the successor yet. */
+async function copyNames({ registry, room }: SupervisorOptions, successorRoom: string): Promise<void> {
+  const names = decodeNames(splitRecords(await registry.nodes(room)).link.names)
+  if (names.length === 0) return
+  await putFact(registry, successorRoom, 'names', encodeNames(names.map((entry) => ({ ...entry, node: null }))))
 }
 
 /** Stores `old` and its pending commands as a list that continues no other. */

@@ -75,6 +75,8 @@ export interface LinkFacts {
   readonly exposed: string | null
   /** `yes` once a member has met its room's keeper, and `no` once the server no longer has the room (O26g). */
   readonly hasKeeper: string | null
+  /** The names of the list's people, from `encodeNames` (K23). */
+  readonly names: string | null
 }
 
 const STORED_FACT_NAMES: Readonly<Record<keyof LinkFacts, string>> = {
@@ -87,6 +89,7 @@ const STORED_FACT_NAMES: Readonly<Record<keyof LinkFacts, string>> = {
   markers: 'markers',
   exposed: 'exposed',
   hasKeeper: 'keeper',
+  names: 'names',
 }
 
 const PLACEHOLDER_NODE = { lastTerm: 0, lastIndex: 0, incarnation: 1, retired: true } as const
@@ -188,6 +191,7 @@ function factsIn(records: readonly RegistryRecord[]): LinkFacts {
     markers: read('markers'),
     exposed: read('exposed'),
     hasKeeper: read('hasKeeper'),
+    names: read('names'),
   }
 }
 

@@ -141,13 +141,14 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     onChange: () => void,
   ): NodeSupervisor<R, M> {
     previous.leave(false)
-    const { person, held: heldLocks } = previous.#identity
+    // The user's name may have changed since the tab opened.
+    const [{ person }, { held: heldLocks }] = [previous.host, previous.#identity]
     // Date the session no earlier than the previous cluster's time, or a cluster that has expired sessions could treat
     // it as expired. If the new cluster's log time is behind, commands wait until it has been advanced.
     const time = Math.max(previous.replica.time, sessionCreatedAt(previous.proposals.session))
     // Use a new owner name too: two clusters may have the same log time, and the session names would then collide.
     const session = sessionName(time, ownerFor(person.id, options.randomId(), rankOf(previous.proposals.session) + 1))
-    const supervisor = new NodeSupervisor(options, { ...previous.#identity, session }, setup, onChange)
+    const supervisor = new NodeSupervisor(options, { ...previous.#identity, person, session }, setup, onChange)
     supervisor.proposals.inherit(previous.proposals)
     const pendingRecords = Promise.all([options.registry.nodes(options.room), heldLocks.take(sessionLock(session), 0)])
     pendingRecords.catch(() => {}) // The rejection is handled where this promise is awaited.

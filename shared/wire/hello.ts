@@ -20,6 +20,17 @@ const HOSTED = group('hosted.', {
 })
 export type HostedNode = Of<typeof HOSTED>
 
+const KNOWN_NAME = group('names.', {
+  id,
+  name: text(LIMITS.listName),
+  /** The person's last main node. Null for a guest, or if it was one of an earlier link. */
+  node: orNull(id),
+  /** Orders the entries of one person: the wall time at which a member heard this name, or later than the one before. */
+  at: uint,
+})
+export type KnownName = Of<typeof KNOWN_NAME>
+export const NAMES = list(KNOWN_NAME, LIMITS.peopleKnown)
+
 export const HELLO = group('', {
   /** The wire protocols that this build supports. Two tabs can talk if their ranges overlap. */
   protocol: levels,
@@ -72,6 +83,8 @@ const OPTIONAL = {
   cannotUpgrade: bool,
   /** The app's id for the user, if `person.id` cannot hold it (O30). */
   personId: text(LIMITS.personId),
+  /** From a list's keeper, the names that it knows. From a page, those that its keeper lacks (K23). */
+  names: NAMES,
 }
 type OptionalFields = Row<typeof OPTIONAL>
 const OPTIONAL_FIELDS = Object.entries(OPTIONAL) as readonly [keyof OptionalFields, Format<unknown>][]
@@ -95,14 +108,15 @@ export function personFields(personId: string): Pick<Hello, 'person' | 'personId
 
 /**
  * At most LIMITS.helloBytes, given a person's name within LIMITS.listName and 64 hosted nodes with ids of 32
- * characters.
+ * characters. `names` is left out if it does not fit.
  */
 export function encodeHello(hello: Hello): Uint8Array {
   const last = OPTIONAL_FIELDS.findLastIndex(([key]) => hello[key] !== undefined)
   const optional = OPTIONAL_FIELDS.slice(0, last + 1).flatMap(([key, of]) =>
     hello[key] === undefined ? [null] : packed(of, hello[key]),
   )
-  return pack([...packed(HELLO, hello, HELLO_VERSION), hello.late, ...optional])
+  const bytes = pack([...packed(HELLO, hello, HELLO_VERSION), hello.late, ...optional])
+  return bytes.length > LIMITS.helloBytes && hello.names ? encodeHello({ ...hello, names: undefined }) : bytes
 }
 
 /**
