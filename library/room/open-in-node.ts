@@ -54,8 +54,9 @@ export const countPending: CountPending = async (options) => {
   })
 }
 
-export const forgetRoom: ForgetRoom = async ({ link = '', folder }) => {
-  const secret = requireSecret(readAddress(link, 'forgetRoom').secret, 'forgetRoom')
+export const forgetRoom: ForgetRoom = async (options) => {
+  const secret = requireSecret(readAddress(options.link ?? '', 'forgetRoom').secret, 'forgetRoom')
+  const { folder } = options
   if (folder === undefined) return true
   if ([...openInFolders].some((one) => one.folder === resolve(folder) && one.secret === secret)) return false
   const { opening, close } = await inFolder(folder)
