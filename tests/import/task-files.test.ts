@@ -78,6 +78,27 @@ test('a calendar task’s status wins over its completion date, and a placeholde
   expect(preview(calendar('SUMMARY:Tent', 'COMPLETED:19700101T000000Z'), 'a.ics')).toBe('Tent')
 })
 
+/** The preview of a calendar with these tasks. Each is a text and its further lines. */
+const previewOfTasks = (...tasks: readonly (readonly string[])[]): string => {
+  const entries = tasks.map(([text, ...lines]) => [`SUMMARY:${text}`, ...lines].join('\r\n'))
+  return preview(calendar(entries.join('\r\nEND:VTODO\r\nBEGIN:VTODO\r\n')), 'a.ics')
+}
+const SALT = ['Salt', 'CREATED:20260301T090200Z']
+const RICE = ['Rice', 'CREATED:20260301T090100Z']
+/** Dragged to one second before the creation of `SALT`. */
+const TEA = ['Tea', 'CREATED:20260301T090300Z', 'X-APPLE-SORT-ORDER:794048519']
+
+test('calendar tasks that were never dragged sort by their creation among the dragged ones', () => {
+  expect(previewOfTasks(SALT, TEA, RICE)).toBe('Rice | Tea | Salt')
+  expect(previewOfTasks(SALT, TEA, ['Rice', 'CREATED:20260301T090100'])).toBe('Rice | Tea | Salt')
+})
+
+test('a calendar keeps its order if it has no sort order, or if a task’s place is unknown', () => {
+  expect(previewOfTasks(SALT, RICE)).toBe('Salt | Rice')
+  expect(previewOfTasks(SALT, TEA, ['Rice'])).toBe('Salt | Tea | Rice')
+  expect(previewOfTasks(SALT, TEA, ['Rice', 'CREATED:1'])).toBe('Salt | Tea | Rice')
+})
+
 async function read(...files: readonly File[]): Promise<readonly string[]> {
   const sources = await readFiles(files, 'new-lists', ['en'])
   return sources.flatMap((one) => ('why' in one ? [one.why] : asNewLists(one.text, one.file)))
