@@ -1,5 +1,6 @@
 /** Reads lists from Markdown notes and documents. */
 import { stripMarkdownBold } from '../text/bold.ts'
+import { withBracketedLabels } from '../text/bracketed-labels.ts'
 import { cleanLine, linesIn } from '../text/clean.ts'
 import { HEADING_MARK, readHeading } from '../text/heading.ts'
 import { readCross, readMark } from '../text/marks.ts'
@@ -160,7 +161,8 @@ export function listsInLines(text: string, options: ReadOptions): readonly Impor
     .replaceAll(CODE, (_, _fence, code: string) => code.replaceAll(/^[ \t]*(?=\S)/gm, CODE_PREFIX))
     .replaceAll(LOGSEQ_PROPERTY, '')
     .replaceAll(UNDERLINED, (_, content: string, isFirst = '') => `${isFirst === '' ? '##' : '#'} ${content}`)
-  const parts = partsOf(linesIn(withLeadingBoxes(normalized, options.report)).filter((line) => !RULE.test(line)))
+  const lines = linesIn(withLeadingBoxes(normalized, options.report)).filter((line) => !RULE.test(line))
+  const parts = partsOf(withBracketedLabels(lines))
   const starts = parts.flatMap(({ is, level }, at) => (is === 'heading' && level === 1 ? [at] : []))
   const sections = starts.map((from, nth) => parts.slice(from, starts[nth + 1]))
   const [first = 0] = starts

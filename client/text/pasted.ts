@@ -4,6 +4,7 @@
  */
 import type { ListCopy, NewItem } from '../view.ts'
 import { stripBold } from './bold.ts'
+import { withBracketedLabels } from './bracketed-labels.ts'
 import { stripChatPrefixes } from './chats.ts'
 import { clean, stripInvisible, linesIn, trimInvisible } from './clean.ts'
 import { hasHeadings, HEADING_MARK, readHeading } from './heading.ts'
@@ -34,7 +35,9 @@ export function itemsOf(text: string, context?: ListContext): readonly NewItem[]
     readCopy(cleanedLines(text)) ??
     joinCopies(copiesIn(text)) ??
     readList(
-      normalizeAppLines(cleanedLines(unquoteCells(withoutBold(text)))).filter((line) => line !== ''),
+      withBracketedLabels(normalizeAppLines(cleanedLines(unquoteCells(withoutBold(text))))).filter(
+        (line) => line !== '',
+      ),
       context,
     )
   )
