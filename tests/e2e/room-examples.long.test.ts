@@ -27,9 +27,37 @@ const OLD_BUZZER = `<link rel="icon" href="data:,"><script type="module">
   document.title = 'Stored'
 </script>`
 
+/** Creates a room of version 2 of the buzzer, in which Ben has a point and waits for this user's verdict. */
+const SECOND_BUZZER = `<link rel="icon" href="data:,"><script type="module">
+  import { openRoom } from '../flotilla/room.js'
+  const scores = { ben: { name: 'Ben', points: 1 } }
+  const start = { question: 'What floats?', ends: null, first: { by: 'ben', name: 'Ben' }, isSolved: false, scores }
+  const room = await openRoom({ version: 2, start, commands: { ask: (state, _, { by }) => void (state.askedBy = by) } })
+  await room.do.ask()
+  document.title = 'Stored'
+</script>`
+
+/** Replaces the import. After `window.held = []`, the page's next command is delayed until `deliver()`. */
+const DELAYING_ROOM = `import { openRoom as open } from '../flotilla/room.js'
+  async function openRoom(options) {
+    const room = (window.room = await open(options))
+    const submit = (name) => (argument) => {
+      if (window.held?.length !== 0) return room.do[name](argument)
+      return new Promise((resolve) => {
+        held.push(name)
+        window.deliver = () => {
+          const result = room.do[name](argument)
+          resolve(result)
+          return result.catch(() => {})
+        }
+      })
+    }
+    return Object.create(room, { do: { value: new Proxy({}, { get: (_, name) => submit(name) }) } })
+  }`
+
 /**
- * Serves the built site with three more buzzers: the old one, one with a short countdown, and one whose countdown
- * outlasts any test.
+ * Serves the built site with more buzzers: two old ones, one with a short countdown, one whose countdown outlasts any
+ * test, and one that can also delay a command.
  */
 async function serve(): Promise<Site> {
   const dist = mkdtempSync(join(tmpdir(), 'flotilla-examples-'))
@@ -38,6 +66,11 @@ async function serve(): Promise<Site> {
   writeFileSync(join(dist, 'examples/slow-buzzer.html'), buzzer.replace('20_000', '600_000'))
   writeFileSync(join(dist, 'examples/quick-buzzer.html'), buzzer.replace('20_000', '4_000'))
   writeFileSync(join(dist, 'examples/old-buzzer.html'), OLD_BUZZER)
+  writeFileSync(join(dist, 'examples/second-buzzer.html'), SECOND_BUZZER)
+  writeFileSync(
+    join(dist, 'examples/late-buzzer.html'),
+    buzzer.replace('20_000', '600_000').replace("import { openRoom } from '../flotilla/room.js'", DELAYING_ROOM),
+  )
   const server = await startServer({ port: 0, stun: 0, dist })
   return {
     url: `http://localhost:${server.port}/`,
@@ -172,6 +205,80 @@ test('buzzer example: a room stored by version 1 keeps its points', async () => 
   await page.goto(page.url().replace('old-buzzer', 'buzzer'))
   await ask(page, 'What sinks?')
   await expect.poll(() => listed(page, 'Points')).toEqual(['Ben: 2'])
+})
+
+/** Presses a button in late-buzzer.html. The returned function delivers its command, and awaits the result. */
+async function pressLate(page: Page, name: string): Promise<() => Promise<unknown>> {
+  await page.evaluate('window.held = []')
+  await button(page, name).press('Enter')
+  expect(await page.evaluate('held.length')).toBe(1)
+  return () => page.evaluate('deliver()')
+}
+
+async function buzz(page: Page): Promise<void> {
+  await reads(page, 'Buzz if you know it.')
+  await button(page, 'Buzz').click()
+  await reads(page, 'You were first')
+}
+
+const statusOf = (page: Page) => page.getByRole('status').textContent()
+
+test('buzzer example: a late buzz counts neither for the next question nor after a wrong answer', async () => {
+  const [ada, ben] = await openInTwoBrowsers('late-buzzer.html')
+  await ask(ada, 'What floats?')
+  await reads(ben, 'Buzz if you know it.')
+  const deliverFirst = await pressLate(ben, 'Buzz')
+  await ask(ada, 'What sinks?')
+  await ben.getByRole('heading', { name: 'What sinks?' }).waitFor()
+  await deliverFirst()
+  expect(await statusOf(ben)).toBe('Buzz if you know it.')
+  const deliverSecond = await pressLate(ben, 'Buzz')
+  await buzz(ben)
+  await button(ada, 'Wrong').click()
+  await reads(ben, 'Buzz if you know it.')
+  await deliverSecond()
+  expect(await statusOf(ben)).toBe('Buzz if you know it.')
+})
+
+test('buzzer example: a late verdict does not decide the next answer', async () => {
+  const [ada, ben] = await openInTwoBrowsers('late-buzzer.html')
+  await ask(ada, 'What floats?')
+  await buzz(ben)
+  await reads(ada, 'Ben was first.')
+  const deliver = await pressLate(ada, 'The answer is right')
+  await button(ada, 'Wrong').click()
+  await reads(ada, 'Waiting for somebody to buzz.')
+  await buzz(ben)
+  await reads(ada, 'Ben was first.')
+  await deliver()
+  expect(await statusOf(ada)).toBe('Ben was first.')
+})
+
+test('buzzer example: a late question does not replace a newer one, and returns to its field', async () => {
+  const [ada, ben] = await openInTwoBrowsers('late-buzzer.html')
+  await ben.getByLabel('Question').fill('What sinks?')
+  const deliver = await pressLate(ben, 'Ask')
+  await ask(ada, 'What floats?')
+  await deliver()
+  expect(await ben.locator('#asked').textContent()).toBe('What floats?')
+  await ben.getByRole('alert').getByText('“What sinks?” was not asked').waitFor()
+  await expectAccessible(ben)
+  await button(ben, 'Ask').click()
+  await ada.getByRole('heading', { name: 'What sinks?' }).waitFor()
+})
+
+test('buzzer example: a room stored by version 2 continues, and accepts the commands of that version', async () => {
+  const ada = await open('Ada', `${(await environment.site()).url}examples/second-buzzer.html`)
+  await expect.poll(() => ada.title()).toBe('Stored')
+  await ada.goto(ada.url().replace('second-buzzer', 'late-buzzer'))
+  await button(ada, 'The answer is right').click()
+  await expect.poll(() => listed(ada, 'Points')).toEqual(['Ben: 2'])
+  const cy = await open('Cy', ada.url())
+  await reads(cy, 'Ben gets a point.')
+  await ada.evaluate('room.do.ask("What sinks?")')
+  await cy.evaluate('room.do.buzz("Cy")')
+  await ada.evaluate('room.do.judge(true)')
+  await expect.poll(() => listed(ada, 'Points')).toEqual(['Ben: 2', 'Cy: 1'])
 })
 
 test("four in a row example: a move counts although the other player's tab closes at the same moment, and the winning line is marked", async () => {

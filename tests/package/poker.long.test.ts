@@ -85,6 +85,11 @@ test.skipIf(!isPosix)(
     await card(ada, '3').click()
     await card(ben, '5').click()
     await reads(ada, 'The average is 4.')
+    await ask(ben, 'Search')
+    await card(ada, '8').click()
+    await sees(ben, 'Ada: hidden card')
+    await ben.page.getByRole('button', { name: 'Reveal now' }).click()
+    await reads(ada, 'The average is 8.')
     expect(await ada.page.getByRole('img', { name: 'QR code' }).count()).toBe(0)
 
     const page = await ben.machine.context.newPage()

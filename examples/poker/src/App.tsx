@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { createBallot, findBallot } from './ballots.ts'
-import { averageOf, CARDS } from './poker.ts'
+import { averageOf, CARDS, roundOf } from './poker.ts'
 import { nameOf, room, useRoom } from './room.ts'
 import { Header, Offline, Sidebar, Waiting } from './Shell.tsx'
 
@@ -17,21 +17,50 @@ export function App() {
         <Waiting />
         <Table />
         <Hand key={state.round} />
-        <form action={ask}>
-          <label>
-            Next story <input name="story" required maxLength={200} autoComplete="off" placeholder="Export as CSV" />
-          </label>
-          <button className="primary">Start voting</button>
-        </form>
+        <NextStory />
       </main>
       <Sidebar />
     </>
   )
 }
 
-function ask(form: FormData): void {
-  const story = form.get('story')
-  if (typeof story === 'string') void room.do.ask(story)
+function NextStory() {
+  const { optimistic } = useRoom()
+  const [story, setStory] = useState('')
+  const [error, setError] = useState('')
+  function ask(): void {
+    setStory('')
+    setError('')
+    // `optimistic` includes this user's previous story, which may still be pending.
+    room.do.ask({ story, seen: roundOf(optimistic) }).catch(({ message }: Error) => {
+      setError(message)
+      setStory((typed) => typed || story)
+    })
+  }
+  return (
+    <>
+      {error && <p role="alert">{error}</p>}
+      <form
+        onSubmit={(event) => {
+          event.preventDefault()
+          ask()
+        }}
+      >
+        <label>
+          Next story{' '}
+          <input
+            value={story}
+            onChange={(event) => setStory(event.target.value)}
+            required
+            maxLength={200}
+            autoComplete="off"
+            placeholder="Export as CSV"
+          />
+        </label>
+        <button className="primary">Start voting</button>
+      </form>
+    </>
+  )
 }
 
 /** Reveals this player's card once the agreed state says that voting has ended. */
@@ -84,7 +113,7 @@ function Table() {
       {state.ends !== null && (
         <p className="clock">
           <Countdown ends={state.ends} />
-          <button onClick={() => void room.do.close()}>Reveal now</button>
+          <button onClick={() => void room.do.closeEarly(roundOf(state))}>Reveal now</button>
         </p>
       )}
     </div>
@@ -107,7 +136,7 @@ function Hand() {
   const { round } = state
   const vote = (card: string) =>
     room.do
-      .vote({ round, name: nameOf(me), hash: createBallot(me.id, card, { room: room.secret, round }) })
+      .vote({ ...roundOf(state), name: nameOf(me), hash: createBallot(me.id, card, { room: room.secret, round }) })
       .catch(({ message }: Error) => setError(message))
   return (
     <fieldset className="hand" aria-label="Your cards" disabled={state.ends === null}>

@@ -31,6 +31,20 @@ interface State {
   votes: Record<string, Vote>
 }
 
+/**
+ * A command may arrive long after its tap, so it names the round that its user saw. The story is included because each
+ * side of a split room counts its own rounds. Commands of version 1 lack it, and may still be pending.
+ */
+interface SeenRound {
+  round: number
+  story?: string
+}
+
+export const roundOf = ({ round, story }: Required<SeenRound>): SeenRound => ({ round, story })
+
+const isCurrent = (state: State, { round, story = state.story }: SeenRound): boolean =>
+  round === state.round && story === state.story
+
 /** The voter's id is part of the hash, so copying somebody else's hash is useless. */
 export function hashOf(voter: string, { card, salt }: Ballot): string {
   return bytesToHex(sha256(utf8ToBytes(JSON.stringify([voter, card, salt]))))
@@ -49,22 +63,29 @@ function closeIfAllVoted(state: State): void {
 const start: State = { round: 0, story: '', ends: null, players: [], votes: {} }
 
 export const poker = defineRoom({
+  version: 2,
   start,
   me: { name: '' },
   commands: {
-    ask(state, story: string, { now }) {
+    ask(state, request: { story: string; seen: SeenRound } | string, { now }) {
+      // Version 1 sent only the story.
+      const { story, seen } = typeof request === 'string' ? { story: request, seen: state } : request
+      if (!isCurrent(state, seen)) throw new Error(`Voting on “${story}” did not start: another story came first.`)
       state.round++
       state.story = story
       state.ends = now + VOTING_MS
       state.votes = {}
     },
-    vote(state, { round, name, hash }: { round: number; name: string; hash: string }, { by }) {
-      if (round !== state.round || state.ends === null) throw new Error('Voting has ended.')
+    vote(state, { name, hash, ...seen }: SeenRound & { name: string; hash: string }, { by }) {
+      if (!isCurrent(state, seen) || state.ends === null) throw new Error('Voting has ended.')
       state.votes[by] = { name, hash, card: null }
       closeIfAllVoted(state)
     },
     close(state) {
       state.ends = null
+    },
+    closeEarly(state, seen: SeenRound) {
+      if (isCurrent(state, seen)) state.ends = null
     },
     // Nothing waits for this command, so a player who never reveals blocks nobody.
     reveal(state, ballot: Ballot, { by }) {
