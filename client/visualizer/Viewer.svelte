@@ -84,7 +84,6 @@
   const selection = new Selection()
   const isWide = new MediaQuery('min-width: 64rem')
   let inspector = $state<ReturnType<typeof Inspector>>()
-  let waterHeight = $state(0)
   let legendHeight = $state(0)
   let isToolsOpen = $state(false)
   let root: HTMLElement
@@ -173,7 +172,7 @@
   bind:this={root}
 >
   {@render guide?.()}
-  <section class="water" aria-label={VIEWER.mesh} bind:offsetHeight={waterHeight}>
+  <section class="water" aria-label={VIEWER.mesh}>
     <Background />
     {#if shown === 'text'}
       <Transcript {playhead} {clock} />
@@ -240,7 +239,6 @@
           'inspector',
           { 'by-step': selection.isByStep && shown === 'picture', 'behind-tools': isToolsOpen && shown === 'picture' },
         ]}
-        style:--water-height="{waterHeight}px"
       >
         <div class="card">
           <Inspector
@@ -576,9 +574,8 @@
       border-block: 1px solid var(--contour);
     }
   }
-  /* On a phone the inspector overlays the page, so that nothing moves when it opens. */
   @media (max-width: 63.99rem) and (height > 30rem) {
-    /* The user's selection covers the logs, because the user is working in the diagram. */
+    /* On a phone, the user's selection covers the logs, so that the diagram does not move under the user's finger. */
     .window .inspector:not(.by-step) .card {
       position: fixed;
       inset: auto 0 calc(min(4rem, 92px) + env(safe-area-inset-bottom));
@@ -591,18 +588,9 @@
     .window .behind-tools:not(.by-step) {
       display: none;
     }
-    /* A step's selection covers the diagram, because the step's text compares the fields with the logs. */
-    .window .by-step {
-      position: relative;
-    }
+    /* A step's selection covers nothing, because the step's text is about the diagram, the fields and the logs. */
     .window :is(.run, .side) {
       order: 1;
-    }
-    .window .by-step .card {
-      position: absolute;
-      inset: auto 0 0;
-      z-index: 2;
-      max-height: var(--water-height);
     }
   }
   /* On a phone in landscape, or at large font sizes, the buttons follow the text, so that both fit on one screen. */
