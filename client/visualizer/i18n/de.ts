@@ -176,6 +176,8 @@ const narration: NarrationTexts = {
     committed: (who) =>
       `${who} schrieb ihn und weiß, dass eine Mehrheit ihn hat. Damit ist er committet: Er bleibt, wer auch immer führt. ${who} sagt es den anderen.`,
     known: 'Jeder Knoten weiß, dass er committet ist. Jetzt steht er auf jeder Liste.',
+    knownToRunning:
+      'Jeder laufende Knoten weiß, dass er committet ist, und hat ihn auf seiner Liste. Die anderen holen auf, wenn sie zurück sind.',
   },
   leaderGone: {
     stop: (who) => `${who} führt, solange die anderen die Heartbeats empfangen. Halte das an.`,
@@ -213,6 +215,9 @@ const narration: NarrationTexts = {
     same: 'Alle folgen wieder einem Leader, und jedes Log ist gleich.',
     onEveryList: (edits) =>
       `${edits === 2 ? 'Beide' : 'Alle'} stehen auf jeder Liste, einmal und in derselben Reihenfolge.`,
+    sameIfConnected: 'Die laufenden, verbundenen Knoten folgen wieder einem Leader, und ihre Logs sind gleich.',
+    onConnectedLists: (edits) =>
+      `${edits === 2 ? 'Beide' : 'Alle'} stehen auf der Liste jedes laufenden, verbundenen Knotens, einmal und in derselben Reihenfolge.`,
   },
   keptList: {
     leads: (server, phone) =>

@@ -176,6 +176,8 @@ const narration: NarrationTexts = {
     committed: (who) =>
       `${who} lo escribió y sabe que una mayoría lo ha guardado. Está comprometido: permanece, lidere quien lidere. ${who} lo dice a los demás.`,
     known: 'Todos los nodos saben que está comprometido. Ahora está en todas las listas.',
+    knownToRunning:
+      'Los nodos en marcha saben que está comprometido y lo tienen en su lista. Los demás se pondrán al día cuando vuelvan.',
   },
   leaderGone: {
     stop: (who) => `${who} lidera mientras los demás oigan sus latidos. Haz que pare.`,
@@ -211,6 +213,9 @@ const narration: NarrationTexts = {
     leadsStill: (old) => `La red se ha reparado antes de que nadie más pudiera liderar: ${old} sigue liderando.`,
     same: 'Todos siguen otra vez a un líder, y todos los registros son iguales.',
     onEveryList: (edits) => `${edits === 2 ? 'Los dos' : 'Todos'} están en cada lista, una vez y en el mismo orden.`,
+    sameIfConnected: 'Los nodos en marcha y conectados siguen otra vez a un líder, y sus registros son iguales.',
+    onConnectedLists: (edits) =>
+      `${edits === 2 ? 'Los dos' : 'Todos'} están en la lista de cada nodo en marcha y conectado, una vez y en el mismo orden.`,
   },
   keptList: {
     leads: (server, phone) =>

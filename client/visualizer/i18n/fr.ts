@@ -180,6 +180,8 @@ const narration: NarrationTexts = {
     committed: (who) =>
       `${who} l’a écrit et sait qu’une majorité l’a. C’est donc validé : cela reste, quel que soit le leader. ${who} le dit aux autres.`,
     known: 'Chaque nœud sait que c’est validé. C’est maintenant sur toutes les listes.',
+    knownToRunning:
+      'Chaque nœud en marche sait que c’est validé, et l’a sur sa liste. Les autres rattraperont leur retard à leur retour.',
   },
   leaderGone: {
     stop: (who) => `${who} est leader tant que les autres entendent ses battements. Arrêtez-le.`,
@@ -220,6 +222,10 @@ const narration: NarrationTexts = {
     same: 'Tous suivent de nouveau un seul leader, et tous les journaux sont identiques.',
     onEveryList: (edits) =>
       `${edits === 2 ? 'Les deux' : 'Tous'} sont sur chaque liste, une fois et dans le même ordre.`,
+    sameIfConnected:
+      'Les nœuds en marche et connectés suivent de nouveau un seul leader, et leurs journaux sont identiques.',
+    onConnectedLists: (edits) =>
+      `${edits === 2 ? 'Les deux' : 'Tous'} sont sur la liste de chaque nœud en marche et connecté, une fois et dans le même ordre.`,
   },
   keptList: {
     leads: (server, phone) =>

@@ -197,6 +197,8 @@ export const ENGLISH = {
     committed: (who: string) =>
       `${who} wrote it and knows that a majority has stored it, so it is committed: no later leader can undo it. ${who} tells the others.`,
     known: 'Every node knows that it is committed. Now it is on every list.',
+    knownToRunning:
+      'Every running node knows that it is committed, and has it on its list. The others catch up when they return.',
   },
   leaderGone: {
     stop: (who: string) => `${who} leads as long as the others receive its heartbeats. Stop it.`,
@@ -233,6 +235,9 @@ export const ENGLISH = {
     leadsStill: (old: string) => `The network was repaired before another node took over: ${old} still leads.`,
     same: 'All nodes follow one leader again, and all logs match.',
     onEveryList: (edits: number) => `${edits === 2 ? 'Both' : 'All'} are on every list, once, in the same order.`,
+    sameIfConnected: 'The nodes that are running and connected follow one leader again, and their logs match.',
+    onConnectedLists: (edits: number) =>
+      `${edits === 2 ? 'Both' : 'All'} are on the list of every node that is running and connected, once, in the same order.`,
   },
   keptList: {
     leads: (server: string, phone: string) =>

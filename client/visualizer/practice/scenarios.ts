@@ -123,11 +123,12 @@ const ONE_EDIT: Scenario = {
         return earlier === undefined ? oneEdit.committed(who) : log.commitsEarlier(who, edit(earlier.text, 1))
       },
       until: (context) =>
-        someEdit(context, (edit) =>
-          context.now.nodes.every((node) => node.state !== 'up' || knowsCommitted(node, edit)),
-        ),
+        someEdit(context, (edit) => {
+          const running = context.now.nodes.filter(({ state }) => state === 'up')
+          return running.length > 0 && running.every((node) => knowsCommitted(node, edit))
+        }),
     },
-    { text: ({ texts }) => texts.oneEdit.known },
+    { text: ({ now, texts }) => (areAllRunning(now) ? texts.oneEdit.known : texts.oneEdit.knownToRunning) },
   ],
 }
 
@@ -296,7 +297,10 @@ const CUT_IN_TWO: Scenario = {
         const { cutInTwo } = context.texts
         if (doesOldLead(context)) return cutInTwo.leadsStill(displayName(context, oldLeader(context)))
         const count = editsSince(context.now, context.began).length
-        return count < 2 ? cutInTwo.same : cutInTwo.onEveryList(count)
+        if (areAllRunning(context.now) && isHealed(context)) {
+          return count < 2 ? cutInTwo.same : cutInTwo.onEveryList(count)
+        }
+        return count < 2 ? cutInTwo.sameIfConnected : cutInTwo.onConnectedLists(count)
       },
     },
   ],
@@ -310,6 +314,10 @@ function isSecondElectionClean(end: ClusterFrame): boolean {
 function isAtLeader(now: ClusterFrame, edit: Edit, has: (node: DrawnNode, edit: Edit) => boolean): boolean {
   const leader = leaderIn(now)
   return leader !== null && has(leader, edit)
+}
+
+function areAllRunning({ nodes }: ClusterFrame): boolean {
+  return nodes.every(({ state }) => state === 'up')
 }
 
 function hasLeft(context: ScenarioContext): boolean {

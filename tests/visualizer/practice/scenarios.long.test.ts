@@ -41,10 +41,10 @@ const begin = once(async (id: Scenario['id']): Promise<Begun> => {
 /** The scenario's step and text after these user actions, each timed relative to its start. */
 async function textAfter(
   { scenario, beginning }: Begun,
-  ...done: readonly (readonly [after: number, action: UserAction])[]
+  ...done: readonly (readonly [after: number, ...actions: UserAction[]])[]
 ): Promise<string> {
   const { practice, at } = beginning
-  const changed = done.reduce((sum, [after, action]) => withActions(sum, at + after, [action]), practice)
+  const changed = done.reduce((sum, [after, ...actions]) => withActions(sum, at + after, actions), practice)
   const { nth, text } = stagesOf(scenario, await recordPractice(changed, at + 1_000), at).at(-1)!
   return `${nth + 1}: ${text}`
 }
@@ -83,6 +83,51 @@ test('the split-vote and cut-in-two scenarios also end when the vote is not spli
   expect(await textAfter(begun, [0, cutOff])).toMatch(/^3: Two leaders/)
   expect(await textAfter(begun, [0, cutOff], [50, { do: 'mend' }])).toMatch(/^7: .*\w+ still leads\.$/)
   expect(await textAfter(begun, [0, cutOff], [500, { do: 'mend' }])).toMatch(/^7: All nodes follow one leader again/)
+})
+
+test('the one-edit scenario ends with a text about the running nodes if a node is crashed or paused', async () => {
+  const begun = await begin('one-edit')
+  const [, writer = '', node = ''] = begun.nodes
+  const add: UserAction = { do: 'add', node: writer, text: 'Rope' }
+  expect(await textAfter(begun, [0, add])).toMatch(/^5: Every node knows/)
+  for (const stop of ['crash', 'pause'] as const) {
+    expect(await textAfter(begun, [0, { do: stop, node }], [50, add])).toMatch(/^5: Every running node knows/)
+  }
+})
+
+test('the one-edit scenario does not end when all nodes crash before the followers learn of the commit', async () => {
+  const begun = await begin('one-edit')
+  const stages = await play(begun.scenario, begun.beginning)
+  const committedAfter = stages[3]!.since - begun.beginning.at
+  const crashes = begun.nodes.map((node): UserAction => ({ do: 'crash', node }))
+  expect(await textAfter(begun, [0, stages[0]!.offers[0]!.actions[0]!], [committedAfter, ...crashes])).toMatch(/^4: /)
+})
+
+test.each(['crashed', 'cut off'])(
+  'the cut-in-two scenario ends with a text about the running, connected nodes if a node is %s',
+  async (fault) => {
+    const begun = await begin('cut-in-two')
+    const [leader = '', node = '', ...others] = begun.nodes
+    const split: UserAction = { do: 'cut', some: [leader, node], others }
+    const absent = others.at(-1)!
+    const rest = begun.nodes.filter((id) => id !== absent)
+    const away: UserAction =
+      fault === 'crashed' ? { do: 'crash', node: absent } : { do: 'cut', some: [absent], others: rest }
+    const rope: UserAction = { do: 'add', node: others[0]!, text: 'Rope' }
+    const kite: UserAction = { do: 'add', node: leader, text: 'Kite' }
+    expect(await textAfter(begun, [0, split], [400, rope, kite], [550, { do: 'mend' }, away])).toBe(
+      '7: Both are on the list of every node that is running and connected, once, in the same order.',
+    )
+  },
+)
+
+test('the cut-in-two scenario without edits does not say that all logs match if a node is crashed', async () => {
+  const begun = await begin('cut-in-two')
+  const [leader = '', node = '', ...others] = begun.nodes
+  const split: UserAction = { do: 'cut', some: [leader, node], others }
+  expect(await textAfter(begun, [0, split], [400, { do: 'crash', node }], [500, { do: 'mend' }])).toBe(
+    '7: The nodes that are running and connected follow one leader again, and their logs match.',
+  )
 })
 
 test('the split-vote step that says both candidates request votes shows the requests of both', async () => {
