@@ -86,6 +86,7 @@ export class Page {
   #openedPanel = false
   /** The secret of the list that the user opened to rename it. */
   #toRename: string | null = null
+  #isCreating = false
   #isDuplicating = false
   /** True while the sheet for moving to another device is open. */
   #isMoving = false
@@ -418,12 +419,19 @@ export class Page {
   }
 
   async #create(name: string, isPractice: boolean): Promise<void> {
-    const { createList } = await this.#lists()
-    const created = await createList(this.#browser, name, isPractice)
+    // The button stays on the screen while the list is stored, and then until it has opened.
+    const isOpening = this.#secret !== null && this.#list === null
+    if (this.#isCreating || isOpening) return
+    this.#isCreating = true
+    const created = await this.#lists()
+      .then(({ createList }) => createList(this.#browser, name, isPractice))
+      .finally(() => (this.#isCreating = false))
     this.#problem = creationProblem(created)
     if (!created.ok && practiceScreen() !== null) history.replaceState(null, '', location.pathname)
     if (!created.ok) return this.#showFront()
     location.hash = created.value
+    // Another click could come before the `hashchange` event.
+    await this.#openFromUrl()
   }
 
   async #createAll(lists: readonly ListCopy[]): Promise<void> {

@@ -7,6 +7,7 @@
   import Front from './front/Front.svelte'
   import Lazy from './components/Lazy.svelte'
   import type { LazyParts, ListProps } from './components/lazy-parts.ts'
+  import { ignoreStraySecondClicks } from './browser/double-click.ts'
   import { keepFocus } from './browser/focus-recovery.ts'
   import { updateBadge } from './browser/badge.ts'
   import { trackKeyboardHeight } from './browser/screen-keyboard.ts'
@@ -31,6 +32,7 @@
 
   $effect(() => tolerateTranslation(document.body))
   $effect(keepFocus)
+  $effect(ignoreStraySecondClicks)
   $effect(trackKeyboardHeight)
   // The badge outlasts the tab that set it.
   $effect(updateBadge)

@@ -16,9 +16,13 @@ export function toastButtons(
   onaction: (action: Action) => void,
 ): readonly ToastButton[] {
   const { id } = toast
+  // The toast stays until the next frame, which on a busy page may come after a second click.
+  let hasActed = false
   return buttonsOf(toast, id, controls).map(({ label, act }) => ({
     label,
     act: () => {
+      if (hasActed) return
+      hasActed = true
       act()
       onaction({ do: 'dismiss-toast', toast: id })
     },
