@@ -2,11 +2,12 @@
   /** One list in the preview of new lists: its name, its items with their ticks, and a button that leaves it out. */
   import Icon from '../components/Icon.svelte'
   import UserText from '../components/UserText.svelte'
+  import { truncateToFit } from '../../../shared/graphemes.ts'
   import { countItems } from '../../text/heading.ts'
   import type { NewItem } from '../../view.ts'
   import { count } from '../messages/general.ts'
   import { IMPORT_EXPORT } from '../messages/import-export.ts'
-  import { ALL_DONE } from '../messages/items.ts'
+  import { ALL_DONE, tooLong } from '../messages/items.ts'
   import type { FoundList } from '../../import/found-lists.ts'
   import type { ColumnChoice } from './column-choice.svelte.ts'
   import ColumnPicker from './ColumnPicker.svelte'
@@ -16,6 +17,8 @@
     list: FoundList
     /** The list's items with the chosen columns. */
     items: readonly NewItem[]
+    /** The rows that are left out because they are too long for an item. */
+    longRows: readonly NewItem[]
     choice: ColumnChoice | null
     /** Why the list cannot be imported, or null if it can. */
     why: string | null
@@ -26,8 +29,10 @@
     shownMax: number
     ontoggle: () => void
   }
-  let { list, items, choice, why, isLeft, isAlone, shownMax, ontoggle }: Props = $props()
+  let { list, items, longRows, choice, why, isLeft, isAlone, shownMax, ontoggle }: Props = $props()
 
+  /** Enough to recognize a row, without pushing the reason out of view. */
+  const EXCERPT_MAX = 60
   let isExpanded = $state(false)
   let doneCount = $derived(items.filter(({ done }) => done).length)
 </script>
@@ -64,6 +69,16 @@
   {#if !isLeft}
     {#if list.uncertain && !isAlone}<p>{IMPORT_EXPORT.uncertain}</p>{/if}
     {#if choice !== null && (isAlone || list.uncertain)}<ColumnPicker {choice} />{/if}
+    <!-- Above the items, of which only the first are shown. -->
+    {#if why === null && longRows.length > 0}
+      <ul>
+        {#each longRows as { text, done }, at (at)}
+          <PreviewLine text="{truncateToFit(text, EXCERPT_MAX)}…" {done} isTaken={false}>
+            <small class="trouble">{tooLong(text)}</small>
+          </PreviewLine>
+        {/each}
+      </ul>
+    {/if}
     {#if why === null && items.length > 0}
       {@render lines(items.slice(0, shownMax))}
       {#if items.length > shownMax}
@@ -104,6 +119,7 @@
     flex: none;
   }
   span,
+  small,
   p,
   summary {
     color: var(--ink-2);

@@ -5,7 +5,7 @@
   import Sheet from '../components/Sheet.svelte'
   import type { NewItem } from '../../view.ts'
   import { EVERYTHING, IMPORT_EXPORT, tooManyItemsText } from '../messages/import-export.ts'
-  import { ITEMS_MAX, TEXT_MAX, tooLong } from '../messages/items.ts'
+  import { ITEMS_MAX, TEXT_MAX } from '../messages/items.ts'
   import { listsInFiles, type FoundList } from '../../import/found-lists.ts'
   import { itemsAmong } from '../../import/types.ts'
   import { ColumnChoice } from './column-choice.svelte.ts'
@@ -29,8 +29,10 @@
   let lists = $derived(
     found.map((list, at) => {
       const choice = choices[at] ?? null
-      const items = choice === null ? list.items : itemsAmong(choice.lines)
-      return { list, items, choice, why: exclusionReason(items), isLeft: list.isNotes !== toggled.has(list) }
+      const rows = choice === null ? list.items : itemsAmong(choice.lines)
+      const items = rows.filter(({ text }) => text.length <= TEXT_MAX)
+      const longRows = rows.filter(({ text }) => text.length > TEXT_MAX)
+      return { list, items, longRows, choice, why: exclusionReason(items), isLeft: list.isNotes !== toggled.has(list) }
     }),
   )
   let taken = $derived(
@@ -57,9 +59,7 @@
   }
 
   function exclusionReason(items: readonly NewItem[]): string | null {
-    if (items.length > ITEMS_MAX) return tooManyItemsText(items.length - ITEMS_MAX)
-    const long = items.find(({ text }) => text.length > TEXT_MAX)
-    return long === undefined ? null : tooLong(long.text)
+    return items.length > ITEMS_MAX ? tooManyItemsText(items.length - ITEMS_MAX) : null
   }
 
   // svelte-ignore state_referenced_locally: the sheet opens with what was dropped.
