@@ -1,6 +1,7 @@
 /** The front page's sheets when a list or a file cannot be read. */
 import { readFile } from 'node:fs/promises'
 import { expect, test } from 'vitest'
+import { dropOrPaste } from '../support/drop-or-paste.ts'
 import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()
@@ -67,4 +68,24 @@ test('importing on the front page rejects a file without lists, and skips a list
   await sheet.getByRole('button', { name: 'Create 1 list', exact: true }).click()
   const actions = await page.evaluate(() => window.fake.actions)
   expect(actions).toEqual([{ do: 'create-all', lists: [{ name: 'Short', items: [{ text: 'one', done: true }] }] }])
+})
+
+test('a list with a web address that is pasted on the front page opens the preview', async () => {
+  const page = await openPage('state=front')
+  await dropOrPaste(page, 'paste', 'Flour\nRecipe https://example.org/pancakes\nEggs')
+  await page.getByRole('dialog', { name: 'Import' }).getByText('3 items').waitFor()
+  expect(await page.evaluate(() => window.fake.actions)).toEqual([])
+})
+
+test('importing on the front page leaves out only a row that is too long, and shows it', async () => {
+  const page = await openPage('state=front', true)
+  const rows = `${'[ ] Kite\r\n'.repeat(300)}[x] Saga ${'a'.repeat(2_000)}\r\n[x] Sail\r\n`
+  await dropOrPaste(page, 'drop', `Trip\r\n\r\n${rows}`, 'Trip.txt')
+  await page.getByText('301 items').waitFor()
+  await page.locator('li.out', { hasText: 'Saga' }).getByText('Too long').waitFor()
+  await page.getByRole('button', { name: 'Create 1 list' }).press('Enter')
+  const items = [...Array.from({ length: 300 }, () => ({ text: 'Kite', done: false })), { text: 'Sail', done: true }]
+  expect(await page.evaluate(() => window.fake.actions)).toEqual([
+    { do: 'create-all', lists: [{ name: 'Trip', items }] },
+  ])
 })

@@ -4,20 +4,27 @@ import { truncateToFit } from '../../../shared/graphemes.ts'
 
 type Field = HTMLInputElement | HTMLTextAreaElement
 
-/** Attachment for a field. Removes whole characters beyond `max` UTF-16 units and shows a validation message. */
-export function limitLength(max: number): (field: Field) => () => void {
+/**
+ * Attachment for a field. Removes whole characters beyond `max` UTF-16 units and shows a validation message, unless
+ * the text `isExempt`.
+ */
+export function limitLength(
+  max: number,
+  isExempt: (text: string) => boolean = () => false,
+): (field: Field) => () => void {
   return (field) => {
     const controller = new AbortController()
     const on = (type: string, listener: (event: Event) => void): void =>
       // Capture phase, so that the value is truncated before other listeners read it.
       field.addEventListener(type, listener, { capture: true, signal: controller.signal })
     const clearError = (): void => field.setCustomValidity('')
+    const limit = (): boolean => !isExempt(field.value) && truncate(field, max)
     on('input', (event) => {
       clearError()
-      if (!(event as InputEvent).isComposing && truncate(field, max)) reportTooLong(field, max)
+      if (!(event as InputEvent).isComposing && limit()) reportTooLong(field, max)
     })
     on('compositionend', () => {
-      if (truncate(field, max)) field.dispatchEvent(new InputEvent('input', { bubbles: true }))
+      if (limit()) field.dispatchEvent(new InputEvent('input', { bubbles: true }))
     })
     // Clear the validation error, so that it does not block submitting the truncated text.
     for (const type of ['keydown', 'blur']) on(type, clearError)

@@ -11,6 +11,7 @@
   import UserText from '../components/UserText.svelte'
   import ImportStatus from './ImportStatus.svelte'
   import PracticeLink from './PracticeLink.svelte'
+  import { isLinesOfList } from './pasted-text.ts'
   import { cleanLine } from '../../text/clean.ts'
   import { isInViewport } from '../browser/focus-recovery.ts'
   import { ScrollAnchor } from '../browser/scroll-anchor.ts'
@@ -64,7 +65,12 @@
 
   function onsubmit(event: SubmitEvent): void {
     event.preventDefault()
-    if (cleanLine(name) !== '') onaction({ do: 'create', name: cleanLine(name) })
+    const text = cleanLine(name)
+    if (text === '') return
+    const { links } = screen.linksIn(text)
+    // Several links stay on the front page, where the field is then free for a name.
+    if (links.length > 1) name = ''
+    onaction(links.length > 0 ? { do: 'open', link: text } : { do: 'create', name: text })
   }
 
   function openLinks(text: string): void {
@@ -76,8 +82,7 @@
 
   /** Handles a drop, or a paste outside any field: files, the lines of a list, or a share link. */
   function handleDropOrPaste(what: readonly File[] | string): void {
-    const isList = typeof what === 'string' && what.trim().includes('\n') && !/https?:|#\S{16}/.test(what)
-    if (typeof what === 'string' && !isList) openLinks(what)
+    if (typeof what === 'string' && !isLinesOfList(what, screen.linksIn(what), location)) openLinks(what)
     else sheet = { is: 'bring-in', what }
   }
 
@@ -138,7 +143,7 @@
       autocomplete="off"
       bind:value={name}
       bind:this={field}
-      {@attach limitLength(NAME_MAX)}
+      {@attach limitLength(NAME_MAX, (text) => screen.linksIn(cleanLine(text)).links.length > 0)}
     />
     {#if cleanLine(name) === ''}
       <button type="button" class="button text" onclick={() => (sheet = { is: 'link' })}>{GENERAL.iHaveALink}</button>
