@@ -1,6 +1,7 @@
 /** The page's reactive state: the screen that the URL selects, updated at most once per animation frame. */
 import { formatLink, parseFragment, type ShareLink, type LinkPage } from '../../shared/wire/share-link.ts'
 import { NotStored, type HeldLock } from '../../shared/supervisor/ports.ts'
+import { NameChannel } from '../tab/name-channel.ts'
 import { isAppStart, lastShown } from '../tab/installed-app.ts'
 import { newAddress } from '../tab/moved-site.ts'
 import { currentAddress, replaceFragment } from '../tab/print-address.ts'
@@ -64,6 +65,7 @@ export class Page {
   #front: FrontScreen = EMPTY_FRONT
   readonly #frontUpdates: FrontUpdates
   readonly #import = new FrontImport(() => this.#renderScheduler.requestRender())
+  readonly #nameChannel = new NameChannel((name) => this.#list?.followName(name))
   #list: ListState | null = null
   /** Keeps other tabs from deleting the open list, also while this page is frozen. */
   #openLock: HeldLock | null = null
@@ -237,6 +239,7 @@ export class Page {
   }
 
   async #setName(name: string): Promise<void> {
+    this.#nameChannel.post(name)
     if (this.#list !== null) return this.#list.setName(name)
     await this.#browser.registry.setPersonName(name)
     await this.#showFront()

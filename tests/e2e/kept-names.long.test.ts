@@ -65,6 +65,17 @@ test.each(KEEPER_KINDS)(
     }),
 )
 
+test('K23b: a name that is changed in another tab of the browser reaches a later visitor', () =>
+  environment.play(async (scenario) => {
+    const ana = await keptList(scenario, 'Ana encrypted', 'encrypted')
+    const other = await scenario.createList('Ana encrypted', 'other list', 'Trip')
+    await other.setUserName('Anastasia')
+    await other.close()
+    await bring(scenario, ana, 'Eggs')
+    await ana.close()
+    await seesHolder(await scenario.open('Ben encrypted', 'Ben', ana.link), 'Milk', 'Anastasia')
+  }))
+
 test('K23: a page of 1.1.6 and a current one share a list with names, with either as the holder', () =>
   environment.play(async (scenario) => {
     scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS/)
