@@ -30,6 +30,7 @@ export class NameExchange {
   /** The peers' HELLOs that `#all` reflects. */
   #hellos: readonly Hello[] = []
   #offered: KnownNames | undefined
+  #hadName = false
   #resentAt: Millis = -Infinity
   #cancelResend: (() => void) | null = null
 
@@ -83,12 +84,24 @@ export class NameExchange {
       const pages = hellos.filter((hello) => !isFromKeeper(hello))
       this.#set(observeNames(merged, pages, this.#options.clock.wall()))
     }
+    this.#recordClearedName()
     this.#store()
   }
 
   close(): void {
     this.#client = null
     this.#cancelResend?.()
+  }
+
+  /** A keeper ignores a nameless person whom it does not know, and would then take the old name from another page. */
+  #recordClearedName(): void {
+    const { id, name } = this.#client!.host.person
+    const known = this.#all.find((entry) => entry.id === id)
+    const isCleared = name === '' && (this.#hadName || (known !== undefined && known.name !== ''))
+    this.#hadName = name !== ''
+    if (!isCleared) return
+    const at = Math.max(Math.floor(this.#options.clock.wall()), known?.at ?? 0)
+    this.#set(mergeNames(this.#all, [{ id, name, node: known?.node ?? null, at }]))
   }
 
   #set(names: KnownNames): void {
@@ -98,13 +111,14 @@ export class NameExchange {
     if (this.#isKeeper ? isChanged : this.#updateOffer()) this.#resendHello()
   }
 
-  /** Returns true if the offer has changed. A keeper hears the connected people itself. */
+  /** Returns true if the offer has changed. A keeper hears the names of connected people itself. */
   #updateOffer(): boolean {
-    const connected = new Set([this.#client?.host.options.person.id, ...this.#hellos.map(({ person }) => person.id)])
-    const absent = this.#all.filter(({ id }) => !connected.has(id))
+    const people = [this.#client?.host.person, ...this.#hellos.map(({ person }) => person)]
+    const named = new Set(people.flatMap((person) => (person?.name ? [person.id] : [])))
+    const unheard = this.#all.filter(({ id }) => !named.has(id))
     // A keeper of an older build sends no table, and would ignore an offer.
     const tables = this.#hellos.flatMap((hello) => (isFromKeeper(hello) && hello.names ? [hello.names] : []))
-    const missing = new Set(tables.flatMap((table) => namesMissingFrom(table, absent)))
+    const missing = new Set(tables.flatMap((table) => namesMissingFrom(table, unheard)))
     const before = encodeNames(this.#offered ?? [])
     this.#offered = missing.size === 0 ? undefined : [...missing]
     return encodeNames([...missing]) !== before
