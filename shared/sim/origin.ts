@@ -29,11 +29,12 @@ export class SimRegistry implements Registry {
   }
 
   person(): Promise<Person> {
-    return this.#read(() => ({ id: this.#machine, name: '' }))
+    return this.#read(() => ({ id: this.#machine, name: this.#storage.personName }))
   }
 
-  setPersonName(_name: string): Promise<void> {
-    return this.#read(() => undefined)
+  /** Never fails, unlike the other writes. */
+  setPersonName(name: string): Promise<void> {
+    return this.#read(() => void (this.#storage.personName = name))
   }
 
   lists(): Promise<readonly ListRecord[]> {

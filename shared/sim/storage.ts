@@ -17,6 +17,7 @@ export class Storage {
   readonly nodes = new Map<NodeId, RegistryRecord>()
   /** By room, then by session. */
   readonly outbox = new Map<string, Map<string, StoredSession>>()
+  personName = ''
   /** On a keeper's server: the newest Keep or Stop decision. */
   decision: KeepDecision | null = null
   /** In a browser: the Stop request that its user made. */
@@ -59,6 +60,7 @@ export class Storage {
         Object.assign(copy.session(room, name), { settled, commands: new Map(commands) })
       }
     }
+    copy.personName = this.personName
     copy.decision = this.decision
     copy.stop = this.stop
     copy.lostKeepers.value = this.lostKeepers.value

@@ -5,6 +5,7 @@ import { ENCRYPTED_MUTANTS, NO_HINT_FLUSH } from '../sim/encrypted-mutants.ts'
 import { MOVES_ALONE } from '../sim/full-stack-sections-mutants.ts'
 import { KEEPER_MUTANTS } from '../sim/keeper-mutants.ts'
 import { NO_RELAY } from '../sim/mesh-mutants.ts'
+import { NAME_MUTANTS } from '../sim/names-mutants.ts'
 import { QUORUM_LOSS_MUTANTS } from '../sim/recovery-mutants.ts'
 import { REPLACEMENT_MUTANTS } from '../sim/replacement-mutants.ts'
 import { RESTORE_MUTANTS } from '../sim/restore-mutants.ts'
@@ -35,6 +36,7 @@ const TABLES: Readonly<Record<string, readonly Row[]>> = {
   'sim/full-stack-sections-mutants': [['a heading moves without its items', MOVES_ALONE]],
   'sim/keeper-mutants': KEEPER_MUTANTS,
   'sim/mesh-mutants': [['relaying is disabled', NO_RELAY]],
+  'sim/names-mutants': NAME_MUTANTS,
   'sim/recovery-mutants': QUORUM_LOSS_MUTANTS,
   'sim/replacement-mutants': REPLACEMENT_MUTANTS,
   'sim/restore-mutants': RESTORE_MUTANTS,

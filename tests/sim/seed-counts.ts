@@ -29,6 +29,7 @@ function countsFor(runs: number) {
     sections: share(133, 3),
     suspended: share(20, 3),
     subscribers: share(250, 2),
+    names: share(80, 2),
     replacement: share(33, 2),
   }
 }

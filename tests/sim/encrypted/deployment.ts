@@ -1,5 +1,5 @@
 /** The browsers and the server of one encrypted list, with the product's settings. */
-import type { Millis, TabId } from '../../../shared/host/ports.ts'
+import type { MachineId, Millis, TabId } from '../../../shared/host/ports.ts'
 import { SETTINGS } from '../../../shared/host/settings.ts'
 import { FINAL_STOP } from '../../../shared/keeper/decision.ts'
 import { decodeLog } from '../../../shared/keeper/encrypted/records.ts'
@@ -23,7 +23,7 @@ import { profileOf } from '../recovery/run.ts'
 import { AgreementChecker } from './agreement-checker.ts'
 import { connectPage } from './connected-tab.ts'
 import { SimLogCaches } from './log-caches.ts'
-import { KEYS, PRIVATE, SECRET, STORE_KEY, SUCCESSOR } from './secret.ts'
+import { KEYS, SECRET, STORE_KEY, SUCCESSOR } from './secret.ts'
 import type { AppendStage, Backend, ServerDisk, SimServer } from './server.ts'
 import type { Route } from './socket.ts'
 import { EncryptedTab } from './tab.ts'
@@ -57,6 +57,8 @@ export class EncryptedDeployment extends CheckedBrowsers {
   hasGuestStopped = false
   /** The machine whose next page is a front page that visits the list. */
   visitor: number | null = null
+  /** The name with which a person's pages load. */
+  nameOf: (person: MachineId) => string = () => ''
   readonly visits = new WeakMap<SimPage, ListVisit>()
   readonly #tabs = new WeakMap<SimPage, EncryptedTab>()
   readonly #routes = new Map<number, Route>()
@@ -203,7 +205,7 @@ export class EncryptedDeployment extends CheckedBrowsers {
     Object.assign(page.options, { transport: mesh })
     const randomId = (): string => Buffer.from(this.#randomBytes(16)).toString('hex')
     page.load(
-      (changed) => page.options.registry.setPersonName(PRIVATE).then(() => open(changed)),
+      (changed) => page.options.registry.setPersonName(this.nameOf(page.home.id)).then(() => open(changed)),
       (client) => {
         page.client = client
         this.#tabs.set(page, new EncryptedTab(page, client, mesh, socket, randomId, this))

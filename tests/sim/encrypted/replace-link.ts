@@ -2,11 +2,12 @@
 import { splitRecords } from '../../../shared/supervisor/records.ts'
 import { keysOf } from '../../../shared/wire/keys.ts'
 import { heal, HOLDER_FAULTS } from './faults.ts'
+import type { Names } from './names.ts'
 import { SUCCESSOR } from './secret.ts'
 import type { Users } from './users.ts'
 
 /** Call when all devices have merged. Ends the run, because the simulation has only one signaling room. */
-export async function replaceLink(users: Users): Promise<void> {
+export async function replaceLink(users: Users, names: Names | null): Promise<void> {
   const { deployment, prng } = users
   const phone = prng.pick(deployment.browsers.filter(({ isGuest }) => !isGuest))
   for (const tab of deployment.loaded) tab.close()
@@ -43,4 +44,5 @@ export async function replaceLink(users: Users): Promise<void> {
   const isWhole = agreed.every((id) => (successor?.agreed.order.find(id) ?? null) !== null)
   await users.expect('the successor has every agreed item', () => isWhole, 0)
   await users.expect('the successor is kept encrypted', () => records.link.encryptedPredecessor !== null, 0)
+  await names?.checkSuccessor(phone, records.link.names)
 }

@@ -14,6 +14,7 @@ import { EncryptedDeployment } from './deployment.ts'
 import { DECISIONS, heal, HOLDER_FAULTS, STORAGE_FAULTS, withoutTab, type Fault } from './faults.ts'
 import { visitFromFrontPages } from './front-pages.ts'
 import { LoneVisits } from './lone-visits.ts'
+import { hasNames, Names } from './names.ts'
 import { encryptedPhone } from './phone.ts'
 import { replaceLink } from './replace-link.ts'
 import { isKeeperOnlyVoter, Users } from './users.ts'
@@ -71,20 +72,23 @@ export async function runEncryptedSeed({
   deployment.server.writeTime = prng.pick([1, 5, 30])
   deployment.server.isOld = seed % 7 === 0
   const subscribers = new Subscribers(deployment.simulation, () => deployment.tabs)
+  const names = hasNames(seed) ? new Names(users) : null
   try {
     if (typeof mix === 'string') await new LoneVisits(users).run(mix === 'lone with damage')
     else await visitTogether(users, mix)
     subscribers.stop()
+    names?.stop()
     await users.finish()
     await subscribers.check()
     const isKept = deployment.server.keeper !== null && deployment.loaded.every(isKeeperOnlyVoter)
     if (isKept) {
+      await names?.check()
       await visitFromFrontPages(users)
       await users.finish()
     }
     await editOffline(users, isKept)
     // A reopened page may have finished its browser's earlier Stop (K13c).
-    if (isKept && deployment.server.keeps && prng.chance(0.3)) await replaceLink(users)
+    if (isKept && deployment.server.keeps && prng.chance(0.3)) await replaceLink(users, names)
     else if (seed >= FIRST_THROTTLED_SEED && seed % THROTTLED_EVERY === 0) await throttleBacklog(users)
   } catch (error) {
     if (!(error instanceof Violated)) throw error

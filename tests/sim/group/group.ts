@@ -5,6 +5,7 @@
 import type { Millis } from '../../../shared/host/ports.ts'
 import { LIMITS } from '../../../shared/limits.ts'
 import type { Endpoint } from '../../../shared/sim/transport.ts'
+import { EncryptedDeployment } from '../encrypted/deployment.ts'
 import { listApp, roomApp, useTypicalNetwork, type Device, type GroupApp } from './apps.ts'
 import type { SignalMeter } from './signal-meter.ts'
 
@@ -48,8 +49,11 @@ export class Group {
     const { app, seed = 1, hasOldServer = false } = options
     this.#options = options
     this.#app = (app.endsWith('list') ? listApp : roomApp)(seed, app.startsWith('kept'))
+    const { deployment } = this.#app
+    // The keeper's HELLO has all names (K23). These have the length for which its table is sized.
+    if (app === 'kept list' && deployment instanceof EncryptedDeployment) deployment.nameOf = (id) => id.slice(0, 20)
     this.meter = useTypicalNetwork(this.#app, hasOldServer)
-    this.#app.deployment.directLinks.block((from, to) => this.#isBlocked(from) || this.#isBlocked(to))
+    deployment.directLinks.block((from, to) => this.#isBlocked(from) || this.#isBlocked(to))
   }
 
   /** Resolves once the first device has its items. */
