@@ -56,7 +56,7 @@ export async function storeSuccessor(
     )
     if (created?.ok !== true) throw new Error('the new list was not stored')
   }
-  await copyNames(options, room)
+  await copyNames(options, room).catch(() => {}) // Names must not hold up the replacement.
   const { name, items } = state.agreed.view()
   const [now, count] = [clock.wall(), items.filter(({ heading }) => heading !== true).length]
   await registry.putList({
