@@ -91,6 +91,9 @@ class EmbeddedNode<R> implements RunningNode<R> {
   readonly #clock = systemClock()
   readonly #proposals = new Proposals<R>(sessionName(0, crypto.randomUUID()), STORES_NOTHING, new Uint8Array())
   readonly #host: Host
+  /** Rejects each pending call. Racing a call with `stopped` would retain its answer until the node stops. */
+  readonly #rejecters = new Set<(error: Error) => void>()
+  #stopError: Error | null = null
   #upToDate: Promise<unknown> | null = null
 
   constructor({ id, machine, transport }: NodeOptions<R>) {
@@ -114,6 +117,11 @@ class EmbeddedNode<R> implements RunningNode<R> {
       },
       { elections: () => new ElectionStats() },
     )
+    void this.stopped.then((why) => {
+      this.#stopError = new Error(`the node has stopped: ${why}`)
+      for (const reject of this.#rejecters) reject(this.#stopError)
+      this.#rejecters.clear()
+    })
   }
 
   run({ saved, journal }: OpenedNode): this {
@@ -149,10 +157,11 @@ class EmbeddedNode<R> implements RunningNode<R> {
   #unlessStopped<T>(answer: Promise<T>): Promise<T> {
     this.#host.idle.recordActivity()
     this.#host.propose()
-    const stopped = this.stopped.then((why): never => {
-      throw new Error(`the node has stopped: ${why}`)
+    return new Promise((resolve, reject) => {
+      if (this.#stopError === null) this.#rejecters.add(reject)
+      else reject(this.#stopError)
+      void answer.then(resolve, reject).finally(() => this.#rejecters.delete(reject))
     })
-    return Promise.race([answer, stopped])
   }
 }
 
