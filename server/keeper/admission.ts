@@ -10,16 +10,33 @@ const FULL_FROM = 0.9
 /** A Keep on another server of the same database may take the place that an eviction has freed. */
 const ATTEMPTS_MAX = 5
 
+interface Applicant {
+  readonly tx: CatalogTransaction
+  readonly list: NewList
+  readonly decision: StoredDecision
+  readonly address: string | null
+}
+
+/** `short`: the limits may not allow it. `lost`: it has counted against its address's rate, but the place was taken. */
+type UnqueuedOutcome = Awaited<KeepOutcome> | 'short' | 'lost'
+
+interface PendingAdmission {
+  readonly list: NewList
+  readonly unqueued: Promise<UnqueuedOutcome>
+}
+
 export const hourlyRate = (name: string, burst: number, redis: object | null): AddressRate =>
   new AddressRate(name, { perSecond: (1_000 * burst) / HOUR, burst }, redis)
 
 export class AdmissionControl {
   readonly #context: KeeperContext
   readonly #rates: Readonly<Record<Pool, AddressRate>>
-  /** The ids that are being admitted or evicted. Waiting for their transactions could deadlock. */
-  readonly #busy = new Set<string>()
-  /** One admission at a time for each pool, so that a Keep gets the place that it has freed. */
-  readonly #admissions = new KeyedQueue()
+  /** By id, whether running or queued. */
+  readonly #pending = new Map<string, PendingAdmission>()
+  /** The ids that are chosen for eviction. */
+  readonly #evicting = new Set<string>()
+  /** Near a pool's limits, one admission runs at a time, so that a Keep gets the place that it has freed. */
+  readonly #queue = new KeyedQueue()
   /** The limits that were last reported as nearly reached. */
   #reported: readonly string[] = []
 
@@ -34,14 +51,22 @@ export class AdmissionControl {
 
   /** Stores a new list if the limits allow it. A null address is not rate-limited. */
   async admit(tx: CatalogTransaction, list: NewList, decision: StoredDecision, address: string | null): KeepOutcome {
-    const admit = (): KeepOutcome => this.#admit(tx, list, decision, address)
-    // A running admission has chosen this id for eviction and waits for `tx`, so queueing behind it would deadlock.
-    if (this.#busy.has(tx.id)) return admit()
-    this.#busy.add(tx.id)
+    const applicant = { tx, list, decision, address }
+    const pool = poolOf(list.kind)
+    const earlier = [...this.#pending.values()].filter((other) => poolOf(other.list.kind) === pool)
+    const unqueued = this.#admitUnqueued(applicant, earlier)
+    this.#pending.set(tx.id, { list, unqueued })
     try {
-      return await this.#admissions.run(poolOf(list.kind), admit)
+      const outcome = await unqueued
+      if (outcome !== 'short' && outcome !== 'lost') return outcome
+      const admit = (): KeepOutcome => this.#admitNearLimits(applicant, outcome === 'lost')
+      // A running admission has chosen this id for eviction and waits for `tx`, so queueing behind it would deadlock.
+      if (this.#evicting.has(tx.id)) return await admit()
+      // Earlier Keeps count on the places and bytes that were free. Later ones have left room for this one.
+      await Promise.allSettled(earlier.map((other) => other.unqueued))
+      return await this.#queue.run(pool, admit)
     } finally {
-      this.#busy.delete(tx.id)
+      this.#pending.delete(tx.id)
     }
   }
 
@@ -66,14 +91,34 @@ export class AdmissionControl {
     this.#reported = near
   }
 
-  async #admit(tx: CatalogTransaction, list: NewList, decision: StoredDecision, address: string | null): KeepOutcome {
+  /** Stores the list at once if the limits allow it together with all `earlier` ones. Never evicts. */
+  async #admitUnqueued(applicant: Applicant, earlier: readonly PendingAdmission[]): Promise<UnqueuedOutcome> {
+    const { list, address } = applicant
     const { store, limits, growth } = this.#context
-    const { catalog, readable } = store
+    const pool = poolOf(list.kind)
+    const capacity = capacityOf(limits, pool)
+    const earlierBytes = earlier.reduce((sum, other) => sum + other.list.checkpoint.length, 0)
+    await store.catalog.measure()
+    const { count, bytes } = store.catalog.usage[pool]
+    const fits =
+      count + earlier.length < capacity.count &&
+      bytes + earlierBytes < capacity.bytes &&
+      earlierBytes + list.checkpoint.length <= growth[pool].leftFor(address)
+    if (!fits || !this.#hasSlot(applicant)) return 'short'
+    if (!(await this.#mayAdd(applicant))) return 'too-many-new-lists'
+    return (await this.#create(applicant, capacity.count)) ? null : 'lost'
+  }
+
+  /** `isCounted`: the Keep has counted against its address's rate already. */
+  async #admitNearLimits(applicant: Applicant, isCounted: boolean): KeepOutcome {
+    const { list, address } = applicant
+    const { store, limits } = this.#context
+    const { catalog } = store
     const pool = poolOf(list.kind)
     const capacity = capacityOf(limits, pool)
     // Only a room from this computer has no address.
     const max = list.kind === 'room' && address === null ? Infinity : capacity.count
-    if (list.kind === 'readable' && !readable!.hasSlot(address)) return 'too-many-lists'
+    if (!this.#hasSlot(applicant)) return 'too-many-lists'
     for (let attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
       await catalog.measure()
       const { count, bytes } = catalog.usage[pool]
@@ -82,32 +127,42 @@ export class AdmissionControl {
       const unused = count === capacity.count ? await this.#reserveUnused(pool) : null
       if (unused === null && count >= max) break
       try {
-        if (attempt === 1 && !(await this.#mayAdd(list, address))) return 'too-many-new-lists'
+        if (attempt === 1 && !isCounted && !(await this.#mayAdd(applicant))) return 'too-many-new-lists'
         if (unused !== null) await this.#evict(unused)
       } finally {
-        if (unused !== null) this.#busy.delete(unused)
+        if (unused !== null) this.#evicting.delete(unused)
       }
-      if (!(await tx.create(list, decision, max))) continue
-      growth[pool].add(address, list.checkpoint.length)
-      return null
+      if (await this.#create(applicant, max)) return null
     }
     return 'too-many-lists'
   }
 
-  async #mayAdd({ kind, checkpoint }: NewList, address: string | null): Promise<boolean> {
-    const pool = poolOf(kind)
-    if (checkpoint.length > this.#context.growth[pool].leftFor(address)) return false
+  #hasSlot({ list, address }: Applicant): boolean {
+    return list.kind !== 'readable' || this.#context.store.readable!.hasSlot(address)
+  }
+
+  async #mayAdd({ list, address }: Applicant): Promise<boolean> {
+    const pool = poolOf(list.kind)
+    if (list.checkpoint.length > this.#context.growth[pool].leftFor(address)) return false
     return address === null || this.#rates[pool].take(address)
   }
 
-  /** The caller removes the result from `#busy`. */
+  async #create({ tx, list, decision, address }: Applicant, max: number): Promise<boolean> {
+    const isCreated = await tx.create(list, decision, max)
+    if (isCreated) this.#context.growth[poolOf(list.kind)].add(address, list.checkpoint.length)
+    return isCreated
+  }
+
+  /** The caller removes the result from `#evicting`. */
   async #reserveUnused(pool: Pool): Promise<string | null> {
+    // Waiting for the transactions of these ids could deadlock.
+    const busyIds = (): Set<string> => new Set([...this.#pending.keys(), ...this.#evicting])
     for (;;) {
-      const id = await this.#context.store.catalog.oldestUnused(pool, this.#busy)
+      const id = await this.#context.store.catalog.oldestUnused(pool, busyIds())
       if (id === null) return null
       // Its own Keep may have begun meanwhile.
-      if (this.#busy.has(id)) continue
-      this.#busy.add(id)
+      if (busyIds().has(id)) continue
+      this.#evicting.add(id)
       return id
     }
   }
