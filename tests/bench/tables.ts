@@ -29,7 +29,7 @@ export function withFigures(readme: string, results: Results): string {
   const count = runs.length === 1 ? 'one run' : `${runs.length} runs`
   const machines = distinct(({ machine }) => machine.replace(/, Node .*(Chromium \d+).*/, ' and $1'))
   return withSection(readme, 'Figures', [
-    `Medians from ${count} of ${distinct(nameOf)}, with ${machines} ([all results and the method](docs/benchmarks.md)). Flotilla counts an edit once it is on the disks of a majority; Yjs shows it without waiting for any disk.`,
+    `Medians from ${count} of ${distinct(nameOf)}, with ${machines} ([all results and the method](docs/benchmarks.md)). Flotilla counts an edit once it is on the disks of a majority; Yjs shows it without waiting for any disk. Whether a newcomer is faster with Flotilla or y-webrtc depends on the machine: on a slower one, y-webrtc clearly won.`,
     table(
       [`With a round trip of ${DEFAULT_ROUND_TRIP_MS} ms`, ...COLUMNS.slice(1)],
       headlineRows(lookupIn(results)).map((row) => [row.measurement, format(row.result), comparisonOf(row)]),
