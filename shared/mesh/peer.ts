@@ -3,8 +3,10 @@
  * link if it is up. A switch between the two is reported as a `down` followed by an `up`.
  */
 import type { Millis, TabId } from '../host/ports.ts'
+import { frameKind } from '../wire/envelope.ts'
 import { RelayedConnection } from './relayed-connection.ts'
 import { DirectConnection } from './direct-connection.ts'
+import { decodeFrame } from './frames.ts'
 import type { LastFrame, PeerLink, PeerLinkEvent } from './link.ts'
 import type { MeshPeerEvent, MeshPeerOwner, MeshPeerState, Reach } from './options.ts'
 import { relayedTimeout } from './link-timeouts.ts'
@@ -201,9 +203,9 @@ export class MeshPeer {
     this.#owner.reschedule()
   }
 
-  /** Handles a relayed fragment. Ignored if the direct link is up, which the peer does not know yet. */
   receiveRelayed(fragment: Uint8Array): void {
-    if (this.direct !== null || this.#isClosed) return
+    if (this.#isClosed) return
+    if (this.direct !== null) return this.#receiveOvertaken(fragment)
     this.#relayed.receive(fragment)
     this.#owner.reschedule()
   }
@@ -251,8 +253,27 @@ export class MeshPeer {
     return relayDelay(this.tab, this.#owner, () => (this.#jitter ??= this.#owner.random()))
   }
 
+  /**
+   * Handles a fragment that the peer relayed before its direct link was up. Only a message of `room.send` is delivered,
+   * because it may be overtaken and is never sent again. All others are repeated after `up`, and rely on their order.
+   */
+  #receiveOvertaken(fragment: Uint8Array): void {
+    const frame = decodeFrame(fragment)
+    if (!frame.ok || frame.value.type !== 'whole' || this.#owner.isCut(this.tab)) return
+    const { message } = frame.value
+    if (frameKind(message) === 'broadcast') this.#emit({ type: 'message', message })
+  }
+
+  /** Moves the low-priority frames that wait for the server to the direct link, and drops the relay's state (O23f). */
+  #leaveRelay(): void {
+    const relays = this.#owner.relays()
+    // On the reliable channel, so that they cannot overtake the handshake.
+    for (const frame of relays.lowPriorityFrames(this.tab)) this.direct?.channel.send(frame)
+    relays.forget(this.tab)
+  }
+
   #handleDirectEvent(event: MeshPeerEvent): void {
-    if (event.type === 'up') this.#owner.relays().forget(this.tab)
+    if (event.type === 'up') this.#leaveRelay()
     if (event.type === 'up' && this.#relayed.link !== null) {
       const wasUp = this.#relayed.link.isUp
       this.#relayed.destroy()

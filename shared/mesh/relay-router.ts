@@ -112,6 +112,11 @@ export class RelayRouter {
     return isAccepted
   }
 
+  /** See `ServerRelay.lowPriorityFrames`. */
+  lowPriorityFrames(tab: TabId): readonly Uint8Array[] {
+    return this.#server.lowPriorityFrames(tab)
+  }
+
   /** See `ServerRelay.burst`. */
   burst(tab: TabId, fragment: Uint8Array): boolean {
     return this.pathTo(tab) === 'server' && this.#server.burst(tab, fragment)

@@ -101,6 +101,11 @@ export class ServerRelay {
     return true
   }
 
+  /** The low-priority frames that still wait for a tab, oldest first. */
+  lowPriorityFrames(to: TabId): readonly Uint8Array[] {
+    return this.#lowPriorityFor(to).map(({ frame }) => frame)
+  }
+
   /**
    * Sends a large frame at once, after those queued for the tab. Returns false if it is small, or if the burst is used
    * up.
@@ -121,7 +126,7 @@ export class ServerRelay {
     for (const to of this.#queues.keys()) if (this.#owner.now() >= this.#nextAtFor(to)) this.#sendNext(to)
     for (const to of this.#lowPriority.keys()) {
       if (this.#owner.now() < this.#nextAtFor(to) + LOW_PRIORITY.reserve) continue
-      const frames = this.#lowPriorityFor(to).map(({ frame }) => frame)
+      const frames = this.lowPriorityFrames(to)
       this.#lowPriority.delete(to)
       if (frames.length > 0) this.#signal(to, frames)
     }

@@ -1,6 +1,7 @@
 /** N18: a message that is sent before there is a link, and the large reply to it. */
 import { expect, test } from 'vitest'
 import { LIMITS } from '../../shared/limits.ts'
+import { encodeBroadcast } from '../../shared/wire/broadcast-frame.ts'
 import { FakeNetwork } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
@@ -66,4 +67,58 @@ test('N18a: nothing is sent early in an empty room, and each tab is asked by eig
     asked.push(mesh.sendEarly(HI) ?? '-')
   }
   expect(asked.join('')).toBe('-aaaaaaaabb')
+})
+
+/** Like `joined`, but `a` has a relayed connection to `b`, and their direct link is still connecting. */
+async function relayed() {
+  const fixture = await joined()
+  fixture.b.mesh.sendEarly(HI)
+  await fixture.clock.pass(ROUND_TRIP)
+  return fixture
+}
+
+const broadcastOf = (value: number): Uint8Array => encodeBroadcast([new TextEncoder().encode(String(value))])
+const eventOf = (message: Uint8Array): string => `a says ${Buffer.from(message).toString('base64')}`
+const messagesIn = (eventLog: readonly string[]): string[] => eventLog.filter((event) => event.includes('says'))
+
+test('O23f: messages that wait for the server go over the direct link once it is up, in order', async () => {
+  const { clock, a, b } = await relayed()
+  await clock.pass(4 * ROUND_TRIP)
+  // These signals spend the credit that a low-priority one needs.
+  for (let k = 0; k < 4; k++) {
+    a.mesh.send('b', HI)
+    await clock.pass(1)
+  }
+  expect(a.eventLog).not.toContain('down b')
+  const messages = [1, 2, 3].map(broadcastOf)
+  for (const message of messages) expect(a.mesh.sendLowPriority('b', message)).toBe(true)
+  await clock.pass(10_000)
+  expect(messagesIn(b.eventLog).slice(-3)).toEqual(messages.map(eventOf))
+})
+
+test('O23f: each message of a steady stream arrives once while the direct link replaces the relayed one', async () => {
+  const { clock, a, b } = await relayed()
+  const messages = Array.from({ length: 100 }, (_, at) => broadcastOf(at))
+  for (const message of messages) {
+    expect(a.mesh.sendLowPriority('b', message)).toBe(true)
+    await clock.pass(15)
+  }
+  await clock.pass(10_000)
+  expect(b.eventLog).toContain('down a')
+  // The last signal may be overtaken.
+  expect(messagesIn(b.eventLog).toSorted()).toEqual(messages.map(eventOf).toSorted())
+})
+
+test.each([
+  ['a message of room.send is delivered', broadcastOf(1), true],
+  ['any other message is dropped, to keep the order', HI, false],
+])('O23f: if the server is slower than the new direct link, %s', async (_, message, isDelivered) => {
+  const { clock, network, a, b } = await relayed()
+  await clock.pass(2 * ROUND_TRIP)
+  network.forwardSignal = (from, to, bytes) =>
+    void clock.wake(clock.now() + 1_000, () => network.deliver(from.tab, to, bytes))
+  if (message === HI) a.mesh.send('b', message)
+  else a.mesh.sendLowPriority('b', message)
+  await clock.pass(10_000)
+  expect(b.eventLog).toEqual(['up a', 'down a', 'up a', ...(isDelivered ? [eventOf(message)] : [])])
 })
