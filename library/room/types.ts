@@ -92,6 +92,8 @@ export type RoomErrorCode =
   | 'upgrade'
   | 'dropped'
   | 'lost'
+  /** The command was pending at `leave`. It has not failed, and may still take effect. */
+  | 'left'
 
 /** The `code` of an error from `room.pushAddress` or `room.notify`. */
 export type PushErrorCode =
@@ -323,7 +325,7 @@ export interface Room<State, Commands, Me, Keeper extends KeeperChoice = boolean
   /**
    * One function per command. Each takes one argument, ignores any others, and resolves with the command's result once
    * it is agreed. Rejects if the command throws or is unknown, if its argument is not plain data or too large, or after
-   * `leave`.
+   * `leave`. If it was pending at `leave`, the error has `code: 'left'`, and the command may still take effect.
    */
   readonly do: Doing<Commands>
   /**
@@ -385,8 +387,9 @@ export interface Room<State, Commands, Me, Keeper extends KeeperChoice = boolean
   /** The 22 characters of the link that name this room and give full access to it. */
   readonly secret: string
   /**
-   * Leaves the room, after up to three seconds for pending commands while `waiting` is null or `'state'`. Resolves once the other
-   * members can continue without this one. Commands that are still pending then reject, although they may take effect.
+   * Leaves the room, after up to three seconds for pending commands while `waiting` is null or `'state'`. Resolves once
+   * the other members can continue without this one. Commands that are still pending then reject with `code: 'left'`,
+   * although they may take effect. If one is refused later, `onRefused` is called.
    */
   leave(): Promise<void>
 }

@@ -109,6 +109,13 @@ async function reloadWithPendingCommand(): Promise<Call> {
   return openPage(browserOfBen, 'ben2')
 }
 
+test("O17b: leave() rejects a pending command with the code 'left', and a later command without it", async () => {
+  const answer = ben.room.do.take('Ben')
+  await settle(ben.room.leave())
+  await expect(answer).rejects.toMatchObject({ code: 'left' })
+  await expect(ben.room.do.take('Ben')).rejects.not.toHaveProperty('code')
+})
+
 test("O39: the refusal of a handle that has left goes to the page's remaining handle", async () => {
   const second = await openAgain(ben)
   const answer = second.room.do.take('Ben')
