@@ -8,7 +8,7 @@ export interface Buckets {
   open(
     name: string,
     options?: { readonly durability?: 'strict'; readonly persisted?: boolean },
-  ): Promise<{ readonly indexedDB: IDBFactory }>
+  ): Promise<{ readonly indexedDB: IDBFactory; persist(): Promise<boolean> }>
   keys(): Promise<readonly string[]>
   delete(name: string): Promise<void>
 }

@@ -14,7 +14,7 @@ function memoryBuckets(): Buckets {
     open: async (name) => {
       const factory = all.get(name) ?? new IDBFactory()
       all.set(name, factory)
-      return { indexedDB: factory }
+      return { indexedDB: factory, persist: async () => false }
     },
     keys: async () => [...all.keys()],
     delete: async (name) => void all.delete(name),

@@ -14,7 +14,7 @@ test.each([
   vi.stubGlobal('addEventListener', page.addEventListener.bind(page))
   vi.stubGlobal('matchMedia', (query: string) => ({ matches: installed && query === '(display-mode: standalone)' }))
   vi.stubGlobal('navigator', {
-    storage: answering('storage'),
+    storage: { ...answering('storage'), persisted: () => Promise.resolve(true) },
     storageBuckets: {
       keys: () => Promise.resolve(['flotilla-node-1']),
       open: (name: string) => Promise.resolve(answering(name)),

@@ -1,12 +1,5 @@
 /** Requests persistent storage. Firefox prompts the user for it, so the request is made only after a click. */
-
-interface Bucket {
-  persist(): Promise<boolean>
-}
-interface Buckets {
-  keys(): Promise<readonly string[]>
-  open(name: string): Promise<Bucket>
-}
+import { persistBuckets } from '../../storage/bucket-persistence.ts'
 
 let isAsked = false
 
@@ -15,10 +8,7 @@ export async function requestPersistence(): Promise<void> {
   if (isAsked) return
   isAsked = true
   try {
-    if (!(await navigator.storage.persist())) return
-    // Each storage bucket has its own setting, which older buckets may not have yet.
-    const buckets = (navigator as { readonly storageBuckets?: Buckets }).storageBuckets
-    for (const name of (await buckets?.keys()) ?? []) await (await buckets!.open(name)).persist()
+    if (await navigator.storage.persist()) await persistBuckets()
   } catch {
     // The browser does not support persistent storage, or does not let this page request it.
   }
