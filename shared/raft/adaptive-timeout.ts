@@ -21,9 +21,10 @@ import {
   type RaftNode,
 } from './node.ts'
 import { otherMembers, scaledTimeout, aliveUntil } from './silence-timeouts.ts'
+import { isVoter } from './quorum.ts'
 import { nextRoundAt } from './reads.ts'
 import type { Leader, StepContext } from './step-context.ts'
-import type { Millis, Timing } from './types.ts'
+import type { Millis, NodeId, Timing } from './types.ts'
 
 /**
  * A timer that fires later than this means that this node itself was stalled, and replies may be waiting in its inbox.
@@ -47,6 +48,8 @@ const SUSPENSION_GAP_MS: Millis = 2_500
  * With at least this many other members, the minimum election timeout is at least one heartbeat interval per member.
  */
 const MANY_MEMBERS = 8
+/** A longer round trip is more than distance explains, so messages are probably queued. */
+const SLOW_ROUND_TRIP: Millis = 500
 /** Without pre-vote, this many elections may time out before the first vote reply arrives. */
 const CAMPAIGNS_MAX = 20
 
@@ -176,6 +179,30 @@ export function heartbeatInterval({ node, moment }: StepContext, { progress: pro
   return Math.max(node.settings.heartbeat, Math.max(shortestTimeout, minPace(node)) / heartbeatCount)
 }
 
+/**
+ * The minimum election timeout to send to a member. The pace suits only the voters, and its heartbeats alone can fill a
+ * learner's slow line. So a slow learner gets its own round trip instead, and fewer heartbeats (E21).
+ */
+export function paceFor({ node, moment }: StepContext, member: NodeId, progress: Progress): Millis {
+  const { measured: estimate, departing, ackedSentAt } = progress
+  if (estimate === null || departing !== null || node.rests || isVoter(configurationOf(node), member)) return node.pace
+  // One prompt reply ends it, although the smoothed round trip takes many to follow.
+  const roundTrip = Math.min(estimate.roundTrip, moment.now - ackedSentAt)
+  // At a long pace heartbeats are rare already, and an encrypted keeper's tabs rely on getting each (K40b).
+  return roundTrip > SLOW_ROUND_TRIP && node.pace < SLOW_ROUND_TRIP ? clampPace(node.settings, roundTrip) : node.pace
+}
+
+/** Records that a member was sent `pace`. It may miss the rounds that fit into the excess over the cluster's pace. */
+export function paceSent({ node, moment }: StepContext, progress: Progress, pace: Millis): Progress {
+  const pause = (pace - node.pace) / minHeartbeatsPerTimeout(node.settings)
+  return pause > 0 || isSkipped(progress, moment.now) ? { ...progress, skippedUntil: moment.now + pause } : progress
+}
+
+/** True if a heartbeat round at this time may leave the member out. */
+export function isSkipped({ skippedUntil = -Infinity }: Progress, time: Millis): boolean {
+  return time < skippedUntil
+}
+
 export function recordHeartbeat(
   { beats: heartbeatRounds, heartbeatDue }: Leader,
   now: Millis,
@@ -246,11 +273,12 @@ function isStepLate({ before: nodeBefore, moment }: StepContext): boolean {
 
 /**
  * The number of unanswered heartbeats between two answered ones. 0 after a long silence, which is an outage and not
- * packet loss.
+ * packet loss, and if rounds may have skipped the member.
  */
 function countLostHeartbeats(node: RaftNode, progress: Progress, newAckedSentAt: Millis): number {
   const { role } = node
   if (role.name !== 'leader' || newAckedSentAt - progress.ackedSentAt > silentAfter(node, progress)) return 0
+  if (isSkipped(progress, progress.ackedSentAt)) return 0
   return role.beats.filter(({ sentAt }) => sentAt > progress.ackedSentAt && sentAt < newAckedSentAt).length
 }
 

@@ -1,6 +1,6 @@
 /** A sample of devices with a backlog on throttled mobile data. slow-line.search.test.ts has every combination. */
 import { expect, test } from 'vitest'
-import { SCENARIOS, sendsAfterShortOutage, type SlowLineOptions } from './slow-line/slow-line.ts'
+import { bytesPerOfflineEdit, SCENARIOS, sendsAfterShortOutage, type SlowLineOptions } from './slow-line/slow-line.ts'
 
 test.each<[SlowLineOptions['app'], keyof typeof SCENARIOS]>([
   ['encrypted list', 'sends 300 offline edits'],
@@ -11,6 +11,13 @@ test.each<[SlowLineOptions['app'], keyof typeof SCENARIOS]>([
   ['unkept room', 'sends 300 offline edits'],
 ])('C1b N3d (%s): a phone at 64 kbit/s %s within 50 s', async (app, scenario) => {
   expect(await SCENARIOS[scenario]({ app, bandwidth: 64 })).toBeLessThan(50_000)
+})
+
+// With twenty heartbeats a second and their replies, an edit takes over 900 bytes.
+test.each([48, 56])('E21: heartbeats leave a learner at %i kbit/s room for its offline edits', async (bandwidth) => {
+  const { up, down } = await bytesPerOfflineEdit({ app: 'readable list', bandwidth })
+  expect(up).toBeLessThan(450)
+  expect(down).toBeLessThan(450)
 })
 
 const GROUP = { isDirect: true, others: 5, bandwidth: 64 }

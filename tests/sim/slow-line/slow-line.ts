@@ -64,6 +64,19 @@ export async function sendsAfterShortOutage(options: SlowLineOptions): Promise<M
   return line.until(() => phone.items === 20 + BACKLOG / 2)
 }
 
+/** The bytes that a phone sends and receives until its offline edits are agreed, for each edit. */
+export async function bytesPerOfflineEdit(options: SlowLineOptions): Promise<{ up: number; down: number }> {
+  const line = await SlowLine.create(options, 20)
+  const phone = await line.awayPhone()
+  for (let k = 0; k < BACKLOG; k++) phone.add()
+  await line.app.wait(2_000)
+  const traffic = { up: 0, down: 0 }
+  line.app.deployment.routeOf(phone.tab.page.machine).traffic = traffic
+  line.setBandwidth(phone.tab.page.machine, options.bandwidth)
+  if ((await line.until(() => phone.items === 20 + BACKLOG)) === Infinity) throw new Error('the edits were not agreed')
+  return { up: traffic.up / BACKLOG, down: traffic.down / BACKLOG }
+}
+
 export class SlowLine {
   readonly app: GroupApp
   /** Fails the run if a device exceeds the server's rate limits. */
