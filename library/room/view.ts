@@ -9,6 +9,7 @@ import type { StorageError } from '../../shared/supervisor/storage-errors.ts'
 import type { Phase } from '../../shared/supervisor/options.ts'
 import { configurationOf, leaderOf } from '../../shared/raft/node.ts'
 import { isMember, isQuorum, membersOf } from '../../shared/raft/quorum.ts'
+import { baseLevel } from '../../shared/replica/levels.ts'
 import type { RoomReplica } from '../../shared/room/room-replica.ts'
 import type { RoomAnswer } from '../../shared/room/payload.ts'
 import { connectedPeople, parsePresence, presenceIn } from '../../shared/room/people.ts'
@@ -59,20 +60,61 @@ interface ViewOptions {
 
 /** How long a room may lack a leader or a majority before `waiting` is set. Longer than an election takes. */
 const BLOCKED_TIMEOUT: Millis = 1_000
+/** Longer than a newer page takes to vote and lead, because `openRoom` stops waiting for `onPeople` then. */
+const UPGRADE_TIMEOUT: Millis = 3_000
+
+/** Tells whether a condition has held for `timeout` without a break. */
+class BlockedTimer {
+  readonly #clock: Clock
+  readonly #timeout: Millis
+  readonly #changed: () => void
+  /** Null while the condition does not hold. */
+  #blocked: { readonly isOverdue: boolean } | null = null
+
+  constructor(clock: Clock, timeout: Millis, changed: () => void) {
+    this.#clock = clock
+    this.#timeout = timeout
+    this.#changed = changed
+  }
+
+  get isOverdue(): boolean {
+    return this.#blocked?.isOverdue === true
+  }
+
+  update(isBlocked: boolean): void {
+    if (!isBlocked) this.#blocked = null
+    else if (this.#blocked === null) this.#startTimeout(true)
+  }
+
+  #startTimeout(mayRestart: boolean): void {
+    const clock = this.#clock
+    const [blocked, dueAt] = [{ isOverdue: false }, clock.now() + this.#timeout]
+    this.#blocked = blocked
+    clock.wake(dueAt, () => {
+      if (this.#blocked !== blocked) return
+      // After a suspension the state is stale, and must not invite `goOn`. A throttled page's timers are always late.
+      if (mayRestart && clock.now() - dueAt > SUSPENDED_AFTER) return this.#startTimeout(false)
+      blocked.isOverdue = true
+      this.#changed()
+    })
+  }
+}
 
 export class RoomViewBuilder {
   readonly #options: ViewOptions
-  readonly #changed: () => void
   #view: RoomView
   readonly #optimistic: OptimisticState
-  /** Null while there is a leader with a majority. */
-  #blocked: { readonly isOverdue: boolean } | null = null
+  /** Runs while there is no leader with a majority. */
+  readonly #quorumTimer: BlockedTimer
+  /** Runs while no leader can run the commands of this version (O4a). */
+  readonly #upgradeTimer: BlockedTimer
 
   /** `changed` is called when the view may have changed because time has passed. */
   constructor(options: ViewOptions, changed: () => void) {
     this.#options = options
-    this.#changed = changed
     const { start, clock } = options
+    this.#quorumTimer = new BlockedTimer(clock, BLOCKED_TIMEOUT, changed)
+    this.#upgradeTimer = new BlockedTimer(clock, UPGRADE_TIMEOUT, changed)
     this.#optimistic = new OptimisticState(
       (commands, state) => options.client.replica.expected(commands, state),
       clock,
@@ -124,29 +166,17 @@ export class RoomViewBuilder {
     const { host, replica, phase, storageError } = client
     const stop = phase.at === 'stopped' ? phase.why.why : null
     const isOlder = replica.stop !== null || host.refusedBy === 'protocol' || isSuperseded(client)
-    if (stop !== null || this.#canAgree(stage === 'current')) this.#blocked = null
-    else if (this.#blocked === null) this.#startTimeout(true)
+    this.#quorumTimer.update(stop === null && !this.#canAgree(stage === 'current'))
+    this.#upgradeTimer.update(stage === 'current' && baseLevel(replica.level) < baseLevel(replica.offeredLevels.max))
     return deriveWaiting({
       needsReload: isOlder || (stop !== null && stop !== 'storage'),
       hasStorageError: stop === 'storage' || storageError !== null,
       stage,
-      isBlocked: this.#blocked?.isOverdue === true,
+      isBlocked: this.#quorumTimer.isOverdue,
+      awaitsUpgrade: this.#upgradeTimer.isOverdue,
       keeperWait: this.#options.serverKeeper?.()?.wait ?? null,
       hasState: host.main !== null && replica.lastApplied > 0,
       absentPeople: () => this.#absentPeople(),
-    })
-  }
-
-  #startTimeout(mayRestart: boolean): void {
-    const { clock } = this.#options
-    const [blocked, dueAt] = [{ isOverdue: false }, clock.now() + BLOCKED_TIMEOUT]
-    this.#blocked = blocked
-    clock.wake(dueAt, () => {
-      if (this.#blocked !== blocked) return
-      // After a suspension the state is stale, and must not invite `goOn`. A throttled page's timers are always late.
-      if (mayRestart && clock.now() - dueAt > SUSPENDED_AFTER) return this.#startTimeout(false)
-      blocked.isOverdue = true
-      this.#changed()
     })
   }
 

@@ -15,6 +15,8 @@ interface WaitingFacts {
   readonly stage: OpeningStage
   /** There has been no leader with a majority for longer than an election takes. */
   readonly isBlocked: boolean
+  /** The room has stayed at an older version of the app for longer than a change of leader takes. */
+  readonly awaitsUpgrade: boolean
   readonly keeperWait: KeeperWait
   readonly hasState: boolean
   readonly absentPeople: () => Extract<Waiting, { for: 'people' }>['people']
@@ -26,7 +28,7 @@ export function deriveWaiting(facts: WaitingFacts): Waiting | WaitingForServer |
   if (facts.needsReload || keeperWait === 'newer') return { for: 'reload' }
   if (facts.hasStorageError) return { for: 'storage' }
   if (stage === 'opening') return { for: 'state' }
-  if (!facts.isBlocked) return stage === 'current' ? null : { for: 'state' }
+  if (!facts.isBlocked) return stage === 'current' && !facts.awaitsUpgrade ? null : { for: 'state' }
   if (keeperWait === 'starting' && stage === 'behind') return { for: 'state' }
   if (keeperWait !== null) return { for: 'server' }
   return facts.hasState ? { for: 'people', people: facts.absentPeople() } : { for: 'anybody' }

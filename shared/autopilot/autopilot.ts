@@ -22,7 +22,7 @@ import {
   tabOf,
 } from './member-health.ts'
 import type { AutopilotAction, LeaderClusterStatus, AutopilotContext, TabReport } from './member-health.ts'
-import { reaches } from '../replica/levels.ts'
+import { baseLevel, reaches } from '../replica/levels.ts'
 
 const BUSY_ROUND_TRIP: Millis = 500
 
@@ -38,7 +38,7 @@ export function autopilot(node: RaftNode, context: AutopilotContext): AutopilotA
   const assignVotes = (): AutopilotAction | null =>
     isKeeper(cluster, node.id)
       ? assignVoterPairs(cluster)
-      : (demoteLeaving(cluster) ?? promote(cluster) ?? demote(cluster))
+      : (demoteLeaving(cluster) ?? promote(cluster) ?? demote(cluster) ?? demoteOlder(cluster))
   return (
     removeLeaver(cluster) ??
     removeSilent(cluster) ??
@@ -248,17 +248,16 @@ function updateLevels(cluster: LeaderClusterStatus): AutopilotAction | null {
 function promote(cluster: LeaderClusterStatus): AutopilotAction | null {
   const { inForce } = cluster
   const mayGo = (voter: Member): boolean => isSilent(cluster, voter) || isSecondOnMachine(cluster, voter)
-  // Allow one extra voter if another is about to go, or for a keeper, which will soon lead and demote others.
-  const voterSlots =
-    cluster.votersMax +
-    (inForce.voters.some(mayGo) || inForce.learners.some((learner) => isKeeper(cluster, learner.node)) ? 1 : 0)
+  const willLead = (learner: Member): boolean => isKeeper(cluster, learner.node) || bringsUpgrade(cluster, learner)
+  // Allow one extra voter if another is about to go, or for a learner that will soon lead. Others are then demoted.
+  const voterSlots = cluster.votersMax + (inForce.voters.some(mayGo) || inForce.learners.some(willLead) ? 1 : 0)
   if (inForce.voters.length >= voterSlots) return null
   const isSlotReserved = inForce.voters.length >= cluster.votersMax && !inForce.voters.some(mayGo)
   for (const learner of inForce.learners.toSorted((a, b) => priorityOf(cluster, b) - priorityOf(cluster, a))) {
-    if (!isPromotable(cluster, learner) || (isSlotReserved && !isKeeper(cluster, learner.node))) continue
+    if (!isPromotable(cluster, learner) || (isSlotReserved && !willLead(learner))) continue
     // A keeper or screen will lead. Its round trip may only reflect the slow network of the phone that leads now, and
-    // that of an encrypted keeper includes its holder's.
-    if (isTooSlow(cluster, learner) && !isAlwaysOn(cluster, learner.node)) continue
+    // that of an encrypted keeper includes its holder's. A newer version must lead however slow it is.
+    if (isTooSlow(cluster, learner) && !isAlwaysOn(cluster, learner.node) && !bringsUpgrade(cluster, learner)) continue
     const next = {
       voters: [...inForce.voters, learner],
       learners: inForce.learners.filter((other) => other !== learner),
@@ -301,10 +300,26 @@ function demote(cluster: LeaderClusterStatus): AutopilotAction | null {
   const { inForce } = cluster
   // Wait until a second machine has a voter.
   if (new Set(inForce.voters.map(({ machine }) => machine)).size < 2) return null
-  const extraVoters = inForce.voters.filter((voter) => isSecondOnMachine(cluster, voter)).toReversed()
-  for (const voter of extraVoters.toSorted(
-    (a, b) => Number(isLive(cluster, a.node)) - Number(isLive(cluster, b.node)),
-  )) {
+  const extraVoters = inForce.voters.filter((voter) => isSecondOnMachine(cluster, voter))
+  return demoteOneOf(cluster, extraVoters)
+}
+
+/** Demotes a voter with an older version of the app, silent ones first, once a newer one has taken the extra slot. */
+function demoteOlder(cluster: LeaderClusterStatus): AutopilotAction | null {
+  const { inForce, node } = cluster
+  if (inForce.voters.length <= cluster.votersMax) return null
+  const olderVoters = inForce.voters.filter(
+    (voter) => voter.node !== node.id && inForce.voters.some((other) => isNewer(cluster, other, voter)),
+  )
+  return demoteOneOf(cluster, olderVoters)
+}
+
+/** Demotes the last of `candidates` whose demotion could be committed, preferring those that are not live. */
+function demoteOneOf(cluster: LeaderClusterStatus, candidates: readonly Member[]): AutopilotAction | null {
+  const { inForce } = cluster
+  for (const voter of candidates
+    .toReversed()
+    .toSorted((a, b) => Number(isLive(cluster, a.node)) - Number(isLive(cluster, b.node)))) {
     const next = { voters: inForce.voters.filter((other) => other !== voter), learners: [...inForce.learners, voter] }
     const change = committableChange(cluster, next, voter.node, -Infinity)
     if (change !== null) return change
@@ -312,15 +327,28 @@ function demote(cluster: LeaderClusterStatus): AutopilotAction | null {
   return null
 }
 
+/** True if `member` has a newer version of a room's app than `other`. Never true in a list. */
+function isNewer(cluster: LeaderClusterStatus, member: Member, other: Member): boolean {
+  return cluster.raisesLevelAtOnce === true && baseLevel(member.levels.max) > baseLevel(other.levels.max)
+}
+
+/** True if no live voter could run the learner's commands, so that it must vote and then lead (O4a). */
+function bringsUpgrade(cluster: LeaderClusterStatus, learner: Member): boolean {
+  return cluster.inForce.voters.every((voter) => isNewer(cluster, learner, voter) || !isLive(cluster, voter.node))
+}
+
 /**
  * True if there are several machines and the member's machine has another voter that is not silent. Never true for the
- * leader, nor for a keeper, which takes the vote from the other tabs of its browser.
+ * leader, nor for a keeper, which takes the vote from the other tabs of its browser. In a room, a newer version of the
+ * app takes it from an older one (O4a).
  */
-function isSecondOnMachine(cluster: LeaderClusterStatus, { node: member, machine }: Member): boolean {
+function isSecondOnMachine(cluster: LeaderClusterStatus, candidate: Member): boolean {
+  const { node: member, machine } = candidate
   if (!cluster.isShared || member === cluster.node.id) return false
   if (isKeeper(cluster, member)) return false
+  const yieldsVote = (other: Member): boolean => isNewer(cluster, candidate, other) && !isSilent(cluster, candidate)
   return cluster.inForce.voters.some(
-    (other) => other.machine === machine && other.node !== member && !isSilent(cluster, other),
+    (other) => other.machine === machine && other.node !== member && !isSilent(cluster, other) && !yieldsVote(other),
   )
 }
 

@@ -6,7 +6,7 @@ import type { Farewell } from '../raft/messages.ts'
 import { configurationOf } from '../raft/node.ts'
 import type { RaftNode } from '../raft/node.ts'
 import { minPace } from '../raft/adaptive-timeout.ts'
-import type { Index } from '../raft/types.ts'
+import type { Index, Member } from '../raft/types.ts'
 import type { Hello } from '../wire/hello.ts'
 import { LIMITS, TIMES } from '../limits.ts'
 import type { Clock, Millis, NodeId } from './ports.ts'
@@ -103,15 +103,17 @@ export class AutopilotDriver {
     }
     const isSettled = [...node.role.progress.values()].every(({ since }) => now - since >= SETTLE_MS)
     const handOverContext = isSettled || cannotUpgrade ? context : withOwnLag(node, context, false)
+    const successors = policy.prefersNewestBuild ? newerVoters(node, context) : []
     const transfer = handOver(
       node,
-      policy.prefersNewestBuild ? preferNewestBuild(node, handOverContext) : handOverContext,
+      policy.prefersNewestBuild ? preferNewestBuild(node, handOverContext, successors) : handOverContext,
     )
     const isToKeeper =
       transfer?.type === 'transfer' &&
       context.tabs.some((tab) => tab.isKeeper === true && tab.hosted.includes(transfer.to))
-    // A leader whose tab is hidden retries soon. The short interval also applies to a restarted keeper.
-    const minInterval = context.tabs[0]?.seen === false || isToKeeper || cannotUpgrade ? RETRY_MS : STAYS_LATE
+    // A leader retries soon if its tab is hidden or it cannot run commands, and so does one beside a restarted keeper.
+    const isUrgent = context.tabs[0]?.seen === false || isToKeeper || cannotUpgrade || successors.length > 0
+    const minInterval = isUrgent ? RETRY_MS : STAYS_LATE
     const isDeferred = transfer !== null && !isToKeeper && this.#mayBeClosing(rawReports, now)
     return autopilot(node, context) ?? (isDeferred ? null : this.#throttleTransfer(transfer, now, minInterval))
   }
@@ -153,15 +155,30 @@ const asStaying = (tab: TabReport): TabReport => ({ ...tab, isLeaving: false })
 export const isLeavingServer = ({ device, seen }: Pick<Hello, 'device' | 'seen'>): boolean =>
   device === 'server' && seen === false
 
-/** Marks an older leader as lagging, and allows only the newest voters to succeed it. */
-function preferNewestBuild(node: RaftNode, context: AutopilotContext): AutopilotContext {
-  const { voters } = configurationOf(node)
-  const ownLevel = voters.find((voter) => voter.node === node.id)?.levels.max
-  const newestLevel = Math.max(
-    ...voters.map(({ levels }) => (reaches(levels, context.level) ? baseLevel(levels.max) : 0)),
+/** The base level that the node's tab offers, which falls if its `upgrade` fails (O4b). 0 if it is not connected. */
+function offeredLevel({ tabs }: AutopilotContext, node: NodeId): number {
+  return Math.max(
+    0,
+    ...tabs.filter(({ hosted }) => hosted.includes(node)).map(({ main }) => baseLevel(main.levels.max)),
   )
-  if (ownLevel === undefined || newestLevel <= baseLevel(ownLevel)) return context
-  return { ...withOwnLag(node, context, true), level: joinLevels(newestLevel, context.level) }
+}
+
+/** The connected voters with the newest build, if that is newer than the leader's. */
+function newerVoters(node: RaftNode, context: AutopilotContext): readonly Member[] {
+  const voters = configurationOf(node).voters.filter(({ levels }) => reaches(levels, context.level))
+  const newestLevel = Math.max(...voters.map((voter) => offeredLevel(context, voter.node)))
+  if (newestLevel <= offeredLevel(context, node.id)) return []
+  return voters.filter((voter) => offeredLevel(context, voter.node) === newestLevel)
+}
+
+/**
+ * Makes the leader yield to one of `successors`, even if their timers are late. Without any, it must not yield to an
+ * older build, which would hand the lead back before the level has risen.
+ */
+function preferNewestBuild(node: RaftNode, context: AutopilotContext, successors: readonly Member[]): AutopilotContext {
+  if (successors.length === 0) return { ...context, level: joinLevels(offeredLevel(context, node.id), context.level) }
+  const isSuccessor = ({ hosted }: TabReport): boolean => successors.some((voter) => hosted.includes(voter.node))
+  return { ...context, tabs: context.tabs.map((tab) => ({ ...tab, late: !isSuccessor(tab) })) }
 }
 
 /** Overrides whether the leader's own tab counts as late. */

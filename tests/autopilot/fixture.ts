@@ -45,10 +45,16 @@ export interface Situation {
   readonly leaves?: number
   /** If set, the latest configuration is uncommitted, and these were the voters before it. */
   readonly before?: readonly NodeId[]
+  readonly isRoom?: boolean
+  /** The nodes that support a higher level than the others. */
+  readonly newer?: readonly NodeId[]
 }
 
 const machineOf = (id: NodeId, { shares = false }: Situation): { readonly machine?: string } =>
   shares ? { machine: id[0]! } : {}
+
+const levelsOf = (id: NodeId, { newer }: Situation): Partial<Member> =>
+  newer === undefined ? {} : { levels: { min: 1, max: newer.includes(id) ? 2 : 1 } }
 
 /** Builds the node A, which is the leader by default. */
 export function situation(of: Situation): RaftNode {
@@ -56,7 +62,7 @@ export function situation(of: Situation): RaftNode {
   const node = draw(leader, voters)
   const members = [...voters, ...learners]
   const records = (ids: readonly NodeId[]): Member[] =>
-    ids.map((id) => member(id, { votes: !guests.includes(id), ...machineOf(id, of) }))
+    ids.map((id) => member(id, { votes: !guests.includes(id), ...machineOf(id, of), ...levelsOf(id, of) }))
   const progress = new Map(
     members
       .filter((id) => id !== node.id)
@@ -114,7 +120,7 @@ function contextOf(of: Situation): AutopilotContext {
   const seen = (tabs ?? [...voters, ...learners].map((id) => [id] as const)).map(
     ([main, hosted = [main], since = LONG_AGO]): TabReport => {
       return {
-        main: member(main, { votes: !guests.includes(main), ...machineOf(main, of) }),
+        main: member(main, { votes: !guests.includes(main), ...machineOf(main, of), ...levelsOf(main, of) }),
         hosted,
         since: NOW - since,
         late: late.includes(main),
@@ -133,6 +139,7 @@ function contextOf(of: Situation): AutopilotContext {
     farewells: farewellTimes,
     votersMax: max,
     votesAlone: of.votesAlone,
+    raisesLevelAtOnce: of.isRoom === true,
     membersMax: 64,
     level: 1,
     ...(cannotStore === undefined ? {} : { cannotStore }),

@@ -102,6 +102,48 @@ test('L11: a lagging leader transfers leadership only ten seconds after it admit
   expect(advised(0, ROOM_POLICY)).toBe('transfer')
 })
 
+describe('O4a: the leader of a room with several versions of its app', () => {
+  /** `versions` are those in the configuration, by node. `reports` overrides what the tabs say. */
+  function advised(
+    versions: Record<string, number>,
+    reports: Record<string, Partial<TabReport> | null> = {},
+    { driver = newDriver(), now = NOW, policy = ROOM_POLICY } = {},
+  ) {
+    const voters = Object.entries(versions).map(([id, max]) => member(id, { levels: { min: 1, max } }))
+    const tabs = voters
+      .filter(({ node }) => reports[node] !== null)
+      .map((main) => ({ main, hosted: [main.node], since: 0, late: false, ...reports[main.node] }))
+    const configurations = [{ index: 1, configuration: { voters, learners: [] } }]
+    return driver.advise(
+      { ...leader(now, Object.keys(versions)), configurations },
+      () => tabs,
+      { level: 1, policy },
+      now,
+    )
+  }
+  const TO_B = { type: 'transfer', to: 'B' }
+
+  test('hands over to a newer voter whose timers are late, unlike the leader of a list', () => {
+    expect(advised({ A: 1, B: 2, C: 1 }, { B: { late: true } })).toEqual(TO_B)
+    expect(advised({ A: 1, B: 2, C: 1 }, { B: { late: true } }, { policy: DEFAULT_POLICY })).toBeNull()
+  })
+
+  test('retries a transfer to a newer voter after one second', () => {
+    const driver = newDriver()
+    const advice = [0, 900, 1_000].map((later) => advised({ A: 1, B: 2 }, {}, { driver, now: NOW + later }))
+    expect(advice).toEqual([TO_B, null, TO_B])
+  })
+
+  test('hands over to a newer voter if the newest one is not connected', () => {
+    expect(advised({ A: 1, B: 2, C: 3 }, { C: null })).toEqual(TO_B)
+  })
+
+  test('does not hand over to an older voter before the level has risen, even if its own tab is hidden', () => {
+    const reports = { A: { seen: false }, B: { seen: true } }
+    expect([advised({ A: 2, B: 1 }, reports), advised({ A: 2, B: 2 }, reports)]).toEqual([null, TO_B])
+  })
+})
+
 test('A17: a leadership transfer to a keeper is retried after one second', () => {
   const driver = newDriver()
   const tabs = ['A', 'B', 'C'].map((id) => ({

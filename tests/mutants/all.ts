@@ -17,6 +17,7 @@ import { ROOM_RELOAD_MUTANTS } from '../sim/room-reloads-mutants.ts'
 import { ROOM_SCREEN_MUTANTS } from '../sim/room-screen-mutants.ts'
 import { ROOM_SPLIT_MUTANTS } from '../sim/room-split-mutants.ts'
 import { ROOM_TIMER_MUTANTS } from '../sim/room-timers-mutants.ts'
+import { OLDER_AUTOPILOT, ROOM_UPGRADE_MUTANTS } from '../sim/room-upgrade-mutants.ts'
 import { SECTION_MUTANTS } from '../sim/sections-mutants.ts'
 import { SUBSCRIBER_MUTANTS } from '../sim/subscribers-mutants.ts'
 import { KEPT_ROOMS } from './kept-rooms.ts'
@@ -48,6 +49,7 @@ const TABLES: Readonly<Record<string, readonly Row[]>> = {
   'sim/room-screen-mutants': ROOM_SCREEN_MUTANTS,
   'sim/room-split-mutants': ROOM_SPLIT_MUTANTS,
   'sim/room-timers-mutants': ROOM_TIMER_MUTANTS,
+  'sim/room-upgrade-mutants': [...ROOM_UPGRADE_MUTANTS, ['the autopilot of 1.1.6', OLDER_AUTOPILOT]],
   'sim/sections-mutants': SECTION_MUTANTS,
   'sim/subscribers-mutants': SUBSCRIBER_MUTANTS,
 }

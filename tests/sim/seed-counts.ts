@@ -23,6 +23,7 @@ function countsFor(runs: number) {
     encrypted: share(4, 15),
     keptRooms: share(10, 30),
     roomReloads: share(100, 6),
+    roomUpgrades: share(10, 30),
     roomsByName: share(40, 5),
     database: share(10, 24),
     databaseRooms: share(50, 3),
