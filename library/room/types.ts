@@ -255,7 +255,7 @@ export type Waiting =
   | { readonly for: 'anybody' }
   /**
    * This member has not yet caught up with what was agreed when it opened the room, so `state` is `start` or may be
-   * old.
+   * old. Or the room has no leader yet that could upgrade it to this page's `version`.
    */
   | { readonly for: 'state' }
   /** A newer version of the app is in use, or this member has stopped and must be opened again. */
