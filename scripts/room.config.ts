@@ -45,6 +45,8 @@ export default defineConfig({
     emptyOutDir: false,
     modulePreload: false,
     sourcemap: true,
+    // One file by design, so Vite's advice to split it cannot be taken. A test has its budget.
+    chunkSizeWarningLimit: Infinity,
     license: { fileName: LICENSES },
     target: browserTargets,
     rolldownOptions: {
