@@ -253,7 +253,7 @@ describe('A folder with an encrypted list', () => {
     expect(await own.stop()).toEqual(OK)
     expect([own.status().keeps, await server.problems()]).toEqual([false, { 'damaged-folder': 1 }])
     await server.close()
-    expect(Object.keys(await recordsOf(folder))).toEqual([`decision/${own.room}`, 'purge', 'version'])
+    expect(Object.keys(await recordsOf(folder))).toEqual([`decision/${own.room}`, 'expiry', 'purge', 'version'])
   })
 
   test('K49: an encrypted Keep erases what is left of a damaged readable list', async () => {
