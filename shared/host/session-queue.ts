@@ -44,6 +44,8 @@ export interface SessionQueue {
   missingSince: Millis | null
   /** This session is sent before all others, even during a hold. */
   readonly isFirst: boolean
+  /** This page maintains the session in the outbox. Otherwise another tab may have later commands of it there (O5d). */
+  readonly isStored: boolean
   /** Results from this seq on are never acknowledged, so the session table retains them. */
   unconfirmedFrom: number
   /** The seq of the newest no-op that `confirmResultsIf` has added, or 0. */
@@ -61,6 +63,7 @@ export function newQueue(session: string): SessionQueue {
     waiting: new Map(),
     missingSince: null,
     isFirst: false,
+    isStored: true,
     unconfirmedFrom: Infinity,
     confirmation: 0,
     checkedUpTo: 0,

@@ -89,6 +89,8 @@ export class LockTable {
 }
 
 export class SimLocks implements Locks {
+  /** Every lock that this page has held, including those that it has released. */
+  readonly granted = new Set<string>()
   readonly #table: LockTable
   readonly #page: Endpoint
   readonly #simulation: Simulation
@@ -112,6 +114,7 @@ export class SimLocks implements Locks {
     return new Promise((resolve) => {
       const grant = (): void => {
         const holding = this.#table.take(name, this.#page)
+        this.granted.add(name)
         this.#page.answer(() => resolve({ release: () => this.#release(name, holding) }))
       }
       this.#simulation.after(0.2, () => {

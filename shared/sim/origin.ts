@@ -90,16 +90,21 @@ export class SimRegistry implements Registry {
   }
 }
 
+export interface OutboxObserver {
+  dropping(session: string): void
+  /** Called once a command is durable and must no longer be lost. */
+  stored(session: string, seq: number, bytes: Uint8Array): void
+}
+
 export class SimOutbox implements Outbox {
   readonly #storage: Storage
   readonly #writer: DiskWriter
-  readonly #stored: (session: string, seq: number, bytes: Uint8Array) => void
+  readonly #observer: OutboxObserver
 
-  /** `stored` is called once a command is durable and must no longer be lost. */
-  constructor(storage: Storage, writer: DiskWriter, stored: (session: string, seq: number, bytes: Uint8Array) => void) {
+  constructor(storage: Storage, writer: DiskWriter, observer: OutboxObserver) {
     this.#storage = storage
     this.#writer = writer
-    this.#stored = stored
+    this.#observer = observer
   }
 
   sessions(room: string): Promise<readonly OutboxSession[]> {
@@ -120,7 +125,7 @@ export class SimOutbox implements Outbox {
     return change(this.#writer, 'outbox', () => {
       const { settled, commands } = this.#storage.session(room, session)
       if (seq > settled) commands.set(seq, bytes)
-      this.#stored(session, seq, bytes)
+      this.#observer.stored(session, seq, bytes)
     })
   }
 
@@ -133,6 +138,7 @@ export class SimOutbox implements Outbox {
   }
 
   drop(room: string, session: string): Promise<void> {
+    this.#observer.dropping(session)
     return change(this.#writer, 'outbox', () => this.#storage.outbox.get(room)?.delete(session))
   }
 }

@@ -6,6 +6,7 @@ import type { Transition } from '../host/transition.ts'
 import { ListClient, type ListClientEvents } from '../list-client/list-client.ts'
 import { listRecoveryStrategy, type ListSupervisor, type ListWatch } from '../list-client/recovery-strategy.ts'
 import type { RunningMember } from '../supervisor/connect.ts'
+import { sessionLock } from '../supervisor/held-locks.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import { LEVELS } from '../limits.ts'
 import type { CommandResult } from '../list/commands.ts'
@@ -22,6 +23,8 @@ import type { Storage } from './storage.ts'
 import { AnnouncedNodes, type Endpoint, type SimulationNetwork } from './transport.ts'
 import type { Simulation } from './simulation.ts'
 import { NodeSupervisor } from '../supervisor/supervisor.ts'
+
+export const OUTBOX_LOCKED = 'a page deletes a stored session only if it got its lock'
 
 /** The stage of a save at which a crash happens. The durability rules (S3 to S7) differ between them. */
 export type SaveStage = 'asked' | 'half' | 'landed' | 'told'
@@ -155,6 +158,7 @@ export class SimPage implements Endpoint {
     }
     const { eagerLevel = Infinity, checksumEvery, sessions, reportsVisibility = false } = owner.profile
     const isOldCore = simulation.prng(`core ${seat.name} ${seat.loads}`).chance(owner.profile.oldCores ?? 0)
+    const locks = home.isGuest === true ? null : new SimLocks(home.locks, this, simulation)
     this.options = {
       tab: this.tab,
       room: ROOM,
@@ -170,10 +174,16 @@ export class SimPage implements Endpoint {
       transport: network.transport(this, this.clock),
       disk: new SimDisk(storage, writing),
       registry: new SimRegistry(storage, writing, home.id),
-      outbox: new SimOutbox(storage, writing, (session, seq, bytes) => {
-        if (isInUse()) owner.commandStored(session, seq, bytes)
+      outbox: new SimOutbox(storage, writing, {
+        dropping: (session) => {
+          const isAllowed = locks === null || locks.granted.has(sessionLock(session))
+          if (!isAllowed) simulation.fail(OUTBOX_LOCKED, `${this.name}: ${session}`)
+        },
+        stored: (session, seq, bytes) => {
+          if (isInUse()) owner.commandStored(session, seq, bytes)
+        },
       }),
-      locks: home.isGuest === true ? null : new SimLocks(home.locks, this, simulation),
+      locks,
       randomId: () => simulation.randomId(),
       remembered: {
         get: () => seat.remembered,

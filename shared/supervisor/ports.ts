@@ -180,8 +180,8 @@ export class NotStored extends Error {
 
 /**
  * Stores commands that are not agreed yet, in the origin's database rather than a node's. Only the holder of lock
- * `session:<id>` writes to a session. `sessions` and `drop` see an earlier `put` that has not resolved yet, and `drop`
- * also follows an earlier `settle`.
+ * `session:<id>` writes to a session, except to copy it into a new list. `sessions` and `drop` see an earlier `put` that
+ * has not resolved yet, and `drop` also follows an earlier `settle`.
  */
 export interface Outbox {
   /** In no particular order. */

@@ -36,7 +36,7 @@ export function simulatedOriginEnvironment(writer = instantWriter()): OriginEnvi
   return {
     page: () => ({
       registry: new SimRegistry(storage, writer, 'machine'),
-      outbox: new SimOutbox(storage, writer, () => {}),
+      outbox: new SimOutbox(storage, writer, { dropping() {}, stored() {} }),
     }),
     room: unused,
     isBrowser: true,

@@ -362,6 +362,28 @@ describe('Proposals: results', () => {
     expect(await result).toBe('dropped')
   })
 
+  test.each([
+    ['leaves the outbox alone if the session was not taken from it', false, []],
+    [
+      'maintains a session that was taken from the outbox',
+      true,
+      ['put old.1', 'settle old 1', 'settle old 2', 'drop old'],
+    ],
+  ])('O5d: running a command again %s', (_, isStored, writes) => {
+    const store = recordingStore()
+    const proposals = new Proposals<string>('new', store, SKIP)
+    const only = (seq: number) => ({
+      session: 'old',
+      settled: seq - 1,
+      last: seq,
+      commands: [{ seq, command: bytes(seq) }],
+    })
+    if (isStored) proposals.takeOver(only(3), 0, 0)
+    proposals.takeOver({ ...only(2), settled: 0 }, 0, 0, true)
+    for (const seq of [1, 2, 3]) proposals.applied('old', seq, 'done', 0)
+    expect([proposals.count, store.log]).toEqual([0, writes])
+  })
+
   test('O5c: a final command replaces the pending one with its seq, and an ordinary one does not', () => {
     const proposals = one()
     const sessionWith = (first: object, second: object) => ({
