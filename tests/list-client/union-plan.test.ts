@@ -36,6 +36,19 @@ describe('unionOf', () => {
     expect(unionOf(old.replica, now.replica, 0)).toMatchObject({ commands: [], conflicts: [] })
   })
 
+  test.each([
+    ['applies if a later rename was undone', true, OK, 'Hiking'],
+    ['is refused if a later rename stands', false, CHANGED, 'Fishing'],
+  ])('G9d: a union with a new name %s', (_, isUndone, result, name) => {
+    const { old, now } = forked()
+    old.submit('t0_ada', 3, { type: 'rename', name: 'Hiking' })
+    const union = unionOf(old.replica, now.replica, 0)
+    now.submit('t0_ben', 1, { type: 'rename', name: 'Fishing' })
+    const back = { from: 't0_ben.1', to: 't0_first.1' }
+    if (isUndone) expect(now.submit('t0_ben', 2, { type: 'rename', name: 'Camping', back })).toEqual(OK)
+    expect([now.merge(old, 't0_tab', union), now.replica.agreed.name]).toEqual([result, name])
+  })
+
   test('a union is refused if the same text changed after the comparison, and the next comparison reports a conflict', () => {
     const { old, now } = forked()
     old.submit('t0_ada', 3, edit('t0_ada.1', 'oat milk'))

@@ -91,7 +91,7 @@ export class EditChecker extends HistoryChecker {
       if (!hasSeen(final, id)) return `${what} was agreed and never arrived`
       if (author === undefined || holds(final, edit) || this.#isReplaced(final, edit)) continue
       if (isStillTakenBy(author, final, edit)) continue
-      if (this.#isRepeatedDelete(edit)) continue
+      if (this.#isRepeatedDelete(edit) || this.#isUndoBeforeUnion(final, edit)) continue
       if (![...(this.#shown.get(author) ?? [])].some((conflict) => isAbout(conflict, edit))) {
         return `${what} was agreed and is gone, and no page of ${author} showed a conflict`
       }
@@ -104,6 +104,22 @@ export class EditChecker extends HistoryChecker {
     const earlier = this.#of(item).filter(({ id, isAgreed }) => isAgreed && after.has(id))
     const types = new Set(earlier.map((other) => other.command.type))
     return command.type === 'delete' && types.has('delete') && !types.has('restore')
+  }
+
+  /**
+   * True for an undo whose value gave way to an edit that was concurrent with both it and the command that it undid. To
+   * that edit the pair is no change (G9d). A redo brings a value back, so it does not count.
+   */
+  #isUndoBeforeUnion(final: ListReplica, undo: Edit): boolean {
+    const back = 'back' in undo.command ? undo.command.back : undefined
+    const undone = this.#edits.get(back?.from ?? '')
+    if (undone === undefined || this.#edits.get(back?.to ?? '')?.after.has(undone.id) === true) return false
+    const isConcurrent = ({ id, after }: Edit): boolean =>
+      [undone, undo].every((one) => one.id !== id && !after.has(one.id) && !one.after.has(id))
+    return this.#of(undo.item).some(
+      (other) =>
+        isConcurrent(other) && replaces(other.command, undo.command) && hasSeen(final, other.id) && holds(final, other),
+    )
   }
 
   #order(edit: Edit, replica: ListReplica): void {
