@@ -230,17 +230,21 @@ describe('adaptive election timeout', () => {
     expect([granted(electionMin), granted(600)]).toEqual([true, false])
   })
 
-  test('E22 I2: a high-latency learner does not count as silent and receives its snapshot', () => {
-    const cluster = Cluster.with(['A'], { learners: ['B'] }).timeout('A')
-    cluster.drop()
-    const texts = Array.from({ length: 20 }, (_, k) => `${k}`)
-    for (const text of texts) cluster.propose('A', text).drop()
-    cluster.snapshot('A').drop()
-    new DelayedNetwork(cluster, latencyOf(400)).pass(20_000)
-    expect(cluster.node('A').log.base.index).toBeGreaterThan(0)
-    expect(cluster.node('B').snapshot).toMatchObject({ index: cluster.node('A').snapshot!.index })
-    expect(cluster.node('B').commitIndex).toBe(cluster.node('A').commitIndex)
-  })
+  // Only the slower one is sent a longer timeout of its own (E21).
+  test.each([400, 800])(
+    'E22 I2: a learner with a round trip of %i ms does not count as silent and receives its snapshot',
+    (roundTrip) => {
+      const cluster = Cluster.with(['A'], { learners: ['B'] }).timeout('A')
+      cluster.drop()
+      const texts = Array.from({ length: 20 }, (_, k) => `${k}`)
+      for (const text of texts) cluster.propose('A', text).drop()
+      cluster.snapshot('A').drop()
+      new DelayedNetwork(cluster, latencyOf(roundTrip / 2)).pass(20_000)
+      expect(cluster.node('A').log.base.index).toBeGreaterThan(0)
+      expect(cluster.node('B').snapshot).toMatchObject({ index: cluster.node('A').snapshot!.index })
+      expect(cluster.node('B').commitIndex).toBe(cluster.node('A').commitIndex)
+    },
+  )
 
   test('E22 L2: the deadline of a leadership transfer scales with the adaptive timeout', () => {
     const cluster = withLeader()
