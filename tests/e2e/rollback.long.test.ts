@@ -15,7 +15,9 @@ import { builtPage, spawnServer } from '../support/site.ts'
 async function replaceableServer() {
   const [dist, settings] = [await builtPage(), { KEEP: newFolder() }]
   let { child, port } = await spawnServer(dist, 0, 'localhost', [], settings)
-  const close = async (): Promise<void> => void (child.kill('SIGTERM') && (await once(child, 'exit')))
+  const close = async (): Promise<void> => {
+    if (child.kill('SIGTERM')) await once(child, 'exit')
+  }
   const replace = async (program?: readonly string[]): Promise<void> => {
     await close()
     ;({ child, port } = await spawnServer(dist, port, 'localhost', [], settings, program))
