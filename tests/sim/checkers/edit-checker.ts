@@ -107,18 +107,20 @@ export class EditChecker extends HistoryChecker {
   }
 
   /**
-   * True for an undo whose value gave way to an edit that was concurrent with both it and the command that it undid. To
-   * that edit the pair is no change (G9d). A redo brings a value back, so it does not count.
+   * True for an undo whose value gave way to an edit that had seen that value, and was concurrent with both the undo and
+   * the command that it undid. To that edit the pair is no change (G9d).
    */
   #isUndoBeforeUnion(final: ListReplica, undo: Edit): boolean {
     const back = 'back' in undo.command ? undo.command.back : undefined
     const undone = this.#edits.get(back?.from ?? '')
-    if (undone === undefined || this.#edits.get(back?.to ?? '')?.after.has(undone.id) === true) return false
-    const isConcurrent = ({ id, after }: Edit): boolean =>
+    if (undone === undefined) return false
+    const restored = this.#edits.get(back?.to ?? '')
+    const overtakes = ({ id, after }: Edit): boolean =>
+      (restored === undefined || after.has(restored.id)) &&
       [undone, undo].every((one) => one.id !== id && !after.has(one.id) && !one.after.has(id))
     return this.#of(undo.item).some(
       (other) =>
-        isConcurrent(other) && replaces(other.command, undo.command) && hasSeen(final, other.id) && holds(final, other),
+        overtakes(other) && replaces(other.command, undo.command) && hasSeen(final, other.id) && holds(final, other),
     )
   }
 
