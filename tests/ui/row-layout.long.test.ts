@@ -46,11 +46,15 @@ test('the add field does not cover the cluster panel beside the list', { timeout
 test('the add field covers the remarks of rows that scroll behind it', { timeout: TEST_MS }, async () => {
   const page = await openPage('state=taken')
   await page.setViewportSize({ width: 1_280, height: 500 })
-  const covered = await page.evaluate(async () => {
+  const remark = page.locator('.say').last()
+  await remark.evaluate((said) => {
     const box = document.querySelector('form.add')!.getBoundingClientRect()
-    const said = [...document.querySelectorAll('.say')].at(-1)!
     scrollBy(0, said.getBoundingClientRect().top - box.top - 8)
-    await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))
+  })
+  // An IntersectionObserver docks the field, and its callback is a task that later frames can overtake.
+  await page.locator('form.add[data-foot=docked]').waitFor()
+  const covered = await remark.evaluate((said) => {
+    const box = document.querySelector('form.add')!.getBoundingClientRect()
     const { left, top, height } = said.firstElementChild!.getBoundingClientRect()
     const seen = document.elementFromPoint(left + 5, top + height / 2)
     return { isBehind: top > box.top && top < box.bottom, seen: seen === null ? null : said.contains(seen) }
