@@ -27,7 +27,7 @@ export function tool(name, args, packageName = name) {
  * `onOutput`. After `limitMs` its whole process group is killed. Never throws; a
  * program that cannot be started has code 127.
  */
-export function run([command, ...args], { env = {}, capture = false, onOutput, limitMs = null, shell = false } = {}) {
+export function run([command, ...args], { env = {}, capture = false, onOutput, limitMs, shell = false } = {}) {
   const startedAt = performance.now()
   const child = spawn(command, args, {
     cwd: ROOT,
@@ -47,7 +47,7 @@ export function run([command, ...args], { env = {}, capture = false, onOutput, l
 
   return new Promise((resolve) => {
     let late = false
-    const limit = limitMs === null ? null : setTimeout(() => ((late = true), end(child)), limitMs)
+    const limit = limitMs === undefined ? undefined : setTimeout(() => ((late = true), end(child)), limitMs)
     const done = (code) => {
       clearTimeout(limit)
       forget(child)

@@ -34,6 +34,7 @@ function withWellFormedText(command: Command): Command {
     case 'skip':
       return command
     default:
+      // oxlint-disable-next-line typescript/no-unsafe-never -- an exhaustiveness check
       return command satisfies never
   }
 }

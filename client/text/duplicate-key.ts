@@ -11,15 +11,13 @@ export const withoutFullStop = (text: string): string => text.replace(FULL_STOP,
  * it keeps accents: "pâté" must not untick "pâte".
  */
 export function duplicateKey(text: string): string {
-  return (
-    withoutFullStop(text)
-      .normalize('NFKD')
-      .toLowerCase()
-      .toUpperCase()
-      // The Turkish capital of "i" has a dot.
-      .replaceAll(/\p{Default_Ignorable_Code_Point}|(?<=I)\u0307/gu, '')
-      .replaceAll('’', "'")
-      .replaceAll(/\s+/g, ' ')
-      .trim()
-  )
+  return withoutFullStop(text)
+    .normalize('NFKD')
+    .toLowerCase()
+    .toUpperCase()
+    // The Turkish capital of "i" has a dot.
+    .replaceAll(/\p{Default_Ignorable_Code_Point}|(?<=I)\u0307/gu, '')
+    .replaceAll('’', "'")
+    .replaceAll(/\s+/g, ' ')
+    .trim()
 }

@@ -12,7 +12,9 @@
 
 <p class="legend">
   {#if votes !== null}
-    <span><svg viewBox="0 0 14 14"><path d="M13 7 1 13V1z" fill="var(--candidate)" /></svg>{votes.asks}</span>
+    <span>
+      <svg viewBox="0 0 14 14"><path d="M13 7 1 13V1z" fill="var(--candidate)" /></svg>{votes.asks}
+    </span>
     <span>
       <svg viewBox="0 0 14 14">
         <path d="M12 7 2 12V2z" fill="none" stroke="var(--candidate)" stroke-width="2" />

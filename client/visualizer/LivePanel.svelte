@@ -231,8 +231,10 @@
   without={UNSUPPORTED_TOOLS}
 />
 
-{#snippet side()}{@render table({ nameOf, noteOf, log })}<LogKey />
-  <p>{REAL.earlier}</p>{/snippet}
+{#snippet side()}
+  {@render table({ nameOf, noteOf, log })}<LogKey />
+  <p>{REAL.earlier}</p>
+{/snippet}
 {#snippet guide()}
   <LiveGuide
     clusterView={then}

@@ -43,11 +43,15 @@
           frame.nodes.length,
         )}
       >
-        {#if cell.showsTerm}<span>
+        {#if cell.showsTerm}
+          <span>
             {cell.begins ? `${TABLE.term} ${cell.cell.term}` : cell.cell.term}
-          </span>{/if}{#if cell.cell.text !== ''}<span class="text">
+          </span>
+        {/if}{#if cell.cell.text !== ''}
+          <span class="text">
             {cell.cell.text}
-          </span>{/if}
+          </span>
+        {/if}
       </i>
     {/if}
   {/each}

@@ -42,7 +42,11 @@
   </thead>
   {#each parts as part, nth (part[0]!.id)}
     {#if nth > 0}
-      <tbody class="between"><tr><td colspan="5"><span class="sea">{TABLE.cut}</span></td></tr></tbody>
+      <tbody class="between">
+        <tr>
+          <td colspan="5"><span class="sea">{TABLE.cut}</span></td>
+        </tr>
+      </tbody>
     {/if}
     {#each part as node (node.id)}
       {const flag = $derived(flagOf.get(node.id))}
@@ -54,9 +58,11 @@
         <tr>
           <th scope="row">
             <span class="who">
-              {#if flag}<Flag {flag} />{/if}{#each parted(nameOf(node.id)) as part, nth (nth)}<span>
+              {#if flag}<Flag {flag} />{/if}{#each parted(nameOf(node.id)) as part, nth (nth)}
+                <span>
                   <UserText text={part} />
-                </span>{/each}
+                </span>
+              {/each}
             </span>
           </th>
           <td class="role">{roleName(node)}</td>

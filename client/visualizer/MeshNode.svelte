@@ -142,9 +142,11 @@
     bind:clientWidth={wide}
     bind:clientHeight={high}
   >
-    <b bind:clientWidth={nameWide}><UserText text={label} /></b>{#if !crowded}<span class="role">
+    <b bind:clientWidth={nameWide}><UserText text={label} /></b>{#if !crowded}
+      <span class="role">
         <UserText text={isNarrow(room) ? briefNodeStatus(node, frame, nameOf) : statusText} />
-      </span>{/if}
+      </span>
+    {/if}
   </span>
   <span {id} hidden>
     <UserText text="{label}, {moving ? nodeStatusWhilePlaying(node, frame, nameOf) : statusText}" />

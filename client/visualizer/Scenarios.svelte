@@ -76,7 +76,9 @@
   ondragover={(event) => event.dataTransfer?.types.includes('Files') && event.preventDefault()}
   {ondrop}
 />
-<svelte:head><title>{NARRATION.titles[scenario.id]} · {GUIDE.practice} · Flotilla</title></svelte:head>
+<svelte:head>
+  <title>{NARRATION.titles[scenario.id]} · {GUIDE.practice} · Flotilla</title>
+</svelte:head>
 
 <Header line="solid">
   {#snippet search()}<span class="slash wide">/</span><b>{GUIDE.practice}</b>{/snippet}

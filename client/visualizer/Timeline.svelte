@@ -37,7 +37,9 @@
 </script>
 
 <ol>
-  {#each timeline.participants as { node } (node)}<li><UserText text={nameOf(node)} /></li>{/each}
+  {#each timeline.participants as { node } (node)}
+    <li><UserText text={nameOf(node)} /></li>
+  {/each}
 </ol>
 <!-- Time runs to the right in every language. -->
 <div class="lanes" dir="ltr" bind:clientWidth={width} style:height="{height}px">

@@ -156,7 +156,9 @@
      element has no accessible name, because that would be read before every sentence. -->
 {#snippet said(text: string)}
   <span class="said">
-    {#key text}<span class="said"><UserText {text} /></span>{/key}
+    {#key text}
+      <span class="said"><UserText {text} /></span>
+    {/key}
   </span>
 {/snippet}
 
@@ -200,13 +202,9 @@
           onmessage={(message) => showMessages({ message })}
         />
       </div>
-      {#if onactions !== undefined}<Tools
-          {frame}
-          chosen={selection.nodes}
-          open={isToolsOpen}
-          {without}
-          {onactions}
-        />{/if}
+      {#if onactions !== undefined}
+        <Tools {frame} chosen={selection.nodes} open={isToolsOpen} {without} {onactions} />
+      {/if}
     {/if}
   </section>
   <div class="run">
@@ -216,9 +214,11 @@
       {quiet}
       {over}
       {onnext}
-      tools={onactions === undefined || shown === 'text'
-        ? null
-        : { open: isToolsOpen, toggle: () => (isToolsOpen = !isToolsOpen) }}
+      tools={
+        onactions === undefined || shown === 'text'
+          ? null
+          : { open: isToolsOpen, toggle: () => (isToolsOpen = !isToolsOpen) }
+      }
     />
     <!-- At full speed there are too many sentences, so none are announced. -->
     <p class="moment" role="status" aria-label={VIEWER.now} aria-live={isFlying ? 'off' : 'polite'}>
@@ -254,9 +254,13 @@
         </div>
       </div>
     {/if}
-    {#if side}{@render side()}{:else}<section class="side" aria-label={VIEWER.logs}>
+    {#if side}
+      {@render side()}
+    {:else}
+      <section class="side" aria-label={VIEWER.logs}>
         <Logs {participants} {frame} />
-      </section>{/if}
+      </section>
+    {/if}
   </div>
   <!-- A selected node keeps the focus, so that more can be selected. This tells screen readers where its fields are. -->
   <p class="hide" aria-live="polite">{@render said(selectedName === null ? '' : INSPECTOR.shows(selectedName))}</p>

@@ -101,8 +101,6 @@ function damagedBy(damage: Damage, records: readonly Written[], prng: Prng): rea
       return records.with(at, { number, bytes: encodeRecord(number, prng.pick(prng.pick(OTHER_JOURNALS).contents)) })
     case 'retired':
       return [...records.slice(0, at), { number, bytes: encodeRecord(number, { kind: 'retired', why: 'removed' }) }]
-    default:
-      return damage satisfies never
   }
 }
 

@@ -53,11 +53,11 @@ export function same(one: unknown, other: unknown): boolean {
   if (Array.isArray(one)) {
     return Array.isArray(other) && one.length === other.length && one.every((item, k) => same(item, other[k]))
   }
-  const keys = Object.keys(one) as (keyof typeof one)[]
+  const keys = Object.keys(one)
   return (
     !Array.isArray(other) &&
     keys.length === Object.keys(other).length &&
-    keys.every((key) => key in other && same(one[key], other[key]))
+    keys.every((key) => key in other && same(Reflect.get(one, key), Reflect.get(other, key)))
   )
 }
 

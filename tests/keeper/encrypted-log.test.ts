@@ -56,9 +56,9 @@ test('K46: a changed byte or a cut anywhere leaves exactly the records before it
   }
 })
 
-test("K46: invented bytes and another list's log are unreadable", () => {
+test("K46: invented bytes and another list's log are unreadable", async () => {
   expect(keysIn([encodeLogRecord(new Uint8Array(32), null, [])])).toBe('unreadable')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ max: 2, maxLength: 600, size: 'max' }), (bytes) => keysIn([bytes]) === 'unreadable'),
   )
 })
@@ -74,7 +74,7 @@ test('K47: an authentic record of a later version makes the whole log unusable',
 
 test('an encrypted store has the same contents after any writes, checkpoints and restarts', async () => {
   const step = fc.tuple(fc.constantFrom('a', 'b', '__proto__'), fc.option(fc.nat(12_000)), fc.boolean())
-  const holds = fc.asyncProperty(fc.array(step, { minLength: 10, maxLength: 30 }), async (steps) => {
+  const holds = fc.property(fc.array(step, { minLength: 10, maxLength: 30 }), async (steps) => {
     const [log, sizes] = [new MemoryLog(), new Map<string, number>()]
     let store = log.open()
     for (const [key, size, restarts] of steps) {

@@ -115,8 +115,8 @@ describe('diffLists with sections', () => {
   const steps = (maxLength: number): ReturnType<typeof modelSteps> => modelSteps(maxLength, SECTION_KINDS)
   const RUNS = { seed: 19, numRuns: 800 }
 
-  test('G15a: each change is merged once or reported as a conflict, and no item changes section unless someone moved it', () => {
-    fc.assert(
+  test('G15a: each change is merged once or reported as a conflict, and no item changes section unless someone moved it', async () => {
+    await fc.assert(
       fc.property(steps(4), steps(6), steps(6), (before, there, here) => {
         const forked = fork([...SHOP, ...before], there, here)
         expect([...problemsOf(forked), ...sectionProblemsOf(forked)]).toEqual([])
@@ -125,8 +125,8 @@ describe('diffLists with sections', () => {
     )
   })
 
-  test("G15: merging an older and a newer copy into an unchanged state, in either order, reproduces the newer copy's list", () => {
-    fc.assert(
+  test("G15: merging an older and a newer copy into an unchanged state, in either order, reproduces the newer copy's list", async () => {
+    await fc.assert(
       fc.property(steps(4), steps(6), steps(6), fc.boolean(), (before, there, later, isOlderFirst) => {
         const { old: older, now } = fork([...SHOP, ...before], there, [])
         const newer = older.clone()
@@ -143,8 +143,8 @@ describe('diffLists with sections', () => {
 })
 
 describe('diffLists', () => {
-  test('each change of the old state is merged once or reported as a conflict, and never overwrites a newer value', () => {
-    fc.assert(
+  test('each change of the old state is merged once or reported as a conflict, and never overwrites a newer value', async () => {
+    await fc.assert(
       fc.property(modelSteps(8), modelSteps(6), modelSteps(6), (before, there, here) => {
         expect(problemsOf(fork(before, there, here))).toEqual([])
       }),
@@ -164,8 +164,8 @@ describe('diffLists', () => {
     expect(problems.slice(0, 3)).toEqual([])
   })
 
-  test("merging into an unchanged new state reproduces the old state's items and order, without conflicts", () => {
-    fc.assert(
+  test("merging into an unchanged new state reproduces the old state's items and order, without conflicts", async () => {
+    await fc.assert(
       fc.property(modelSteps(8), modelSteps(8), (before, there) => {
         const { old, now } = fork(before, there, [])
         const found = diffLists(old, now, 0)
@@ -177,8 +177,8 @@ describe('diffLists', () => {
     )
   })
 
-  test('merges an older and a newer copy of the old state in either order', () => {
-    fc.assert(
+  test('merges an older and a newer copy of the old state in either order', async () => {
+    await fc.assert(
       fc.property(
         modelSteps(6),
         modelSteps(4),

@@ -11,8 +11,8 @@ vi.mock('../../shared/limits.ts', async (original) => {
 
 test.each([4, 5])(
   'G7, G9a: at level %i, every agreed text is on the list, in a conflict, or replaced or deleted by a user who saw it',
-  (level) => {
-    fc.assert(
+  async (level) => {
+    await fc.assert(
       fc.property(histories, (history) => {
         expect(new Simulation(level).run(history)).toEqual([])
       }),

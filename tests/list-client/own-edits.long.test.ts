@@ -319,7 +319,7 @@ test('G25: an item of a session that has expired in the copy is still asked abou
 const steps = modelSteps(12, SECTION_KINDS)
 const RUNS = { numRuns: 100 }
 
-test('G25: whatever other people did, merging the user’s one new row changes nothing else, and logs none of their texts', () => {
+test('G25: whatever other people did, merging the user’s one new row changes nothing else, and logs none of their texts', async () => {
   const property = fc.property(steps, steps, steps, fc.boolean(), (before, there, here, isHeading) => {
     const { old, now } = fork(before)
     play(old, there, [EVE, CLEO])
@@ -335,10 +335,10 @@ test('G25: whatever other people did, merging the user’s one new row changes n
     expect(Buffer.from(now.replica.snapshot()!).includes(`${EVE}.`)).toBe(false)
     expect(now.replica.conflicts.open).toEqual([])
   })
-  fc.assert(property, RUNS)
+  await fc.assert(property, RUNS)
 })
 
-test('G25: the list has the contents of the copy once the user accepts, or at once if there is nothing to ask', () => {
+test('G25: the list has the contents of the copy once the user accepts, or at once if there is nothing to ask', async () => {
   const property = fc.property(steps, steps, (before, there) => {
     const { old, now } = fork(before)
     play(old, there, [BEN, EVE, CLEO])
@@ -347,20 +347,20 @@ test('G25: the list has the contents of the copy once the user accepts, or at on
     if (isAsked && question(old, now).length > 0) merge(old, now)
     expect(contentsOf(now)).toEqual(contentsOf(old))
   })
-  fc.assert(property, RUNS)
+  await fc.assert(property, RUNS)
 })
 
-test('G25: if all people bring their own edits, the list has each value of the copy, or a conflict', () => {
+test('G25: if all people bring their own edits, the list has each value of the copy, or a conflict', async () => {
   const property = fc.property(steps, steps, (before, there) => {
     const { old, now } = fork(before)
     play(old, there, [BEN, EVE, CLEO])
     for (const person of [BEN, EVE, CLEO]) merge(old, now, person)
     if (now.replica.conflicts.isEmpty) expect(contentsOf(now)).toEqual(contentsOf(old))
   })
-  fc.assert(property, RUNS)
+  await fc.assert(property, RUNS)
 })
 
-test('G25: if another person brings an earlier copy between two merges of the user’s, the list has each value, or a conflict', () => {
+test('G25: if another person brings an earlier copy between two merges of the user’s, the list has each value, or a conflict', async () => {
   const property = fc.property(steps, steps, (together, alone) => {
     const { old, now } = fork()
     submit(old, CLEO, add('tea'))
@@ -372,5 +372,5 @@ test('G25: if another person brings an earlier copy between two merges of the us
     merge(old, now, BEN)
     if (now.replica.conflicts.isEmpty) expect(contentsOf(now)).toEqual(contentsOf(old))
   })
-  fc.assert(property, RUNS)
+  await fc.assert(property, RUNS)
 })

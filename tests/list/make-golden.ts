@@ -1,5 +1,5 @@
 /**
- * Creates the golden log of a new level: `npx tsx tests/list/make-golden.ts 2`. Never overwrites one: the meaning of an
+ * Creates the golden log of a new level: `node tests/list/make-golden.ts 2`. Never overwrites one: the meaning of an
  * old level is fixed, and a changed hash shows a bug in the change.
  */
 import { writeFileSync } from 'node:fs'
@@ -25,9 +25,9 @@ const rows = [
   ...handwrittenRows(),
   ...(level >= 3 ? [...unionRows(), ...mergeRows()] : []),
   ...(level >= 5 ? [...conditionRows(), ...conflictRows()] : []),
-  ...(level >= 6 ? sectionRows() : []),
+  ...(level >= 6 ? await sectionRows() : []),
   ...(level >= 7 ? addressRows() : []),
-  ...randomRows(),
+  ...(await randomRows()),
   ...limitRows(),
   ...(level >= 2 ? expiryRows() : []),
 ]
@@ -176,11 +176,12 @@ function conflictRows(): readonly Row[] {
  * From level 6 on: random commands on headings and sections, with undos, and with sorts that were computed some
  * commands earlier.
  */
-function sectionRows(): readonly Row[] {
+async function sectionRows(): Promise<readonly Row[]> {
   const list = new List()
   let sort: Command | null = null
   let undo: Command | null = null
-  return fc.sample(anyLevel6Command, { seed: 6, numRuns: 300 }).map((random, at): Row => {
+  const commands = await fc.sample(anyLevel6Command, { seed: 6, numRuns: 300 })
+  return commands.map((random, at): Row => {
     // All commands are from one session, and refer to its items.
     const own = JSON.parse(JSON.stringify(random).replace(/"(ada|ben|chi)\./g, '"sol.')) as Command
     const plain: Command =
@@ -214,12 +215,12 @@ function addressRows(): readonly Row[] {
 }
 
 /** Random edits, undos and duplicates by three users. The rows are stored, not the seed. */
-function randomRows(): readonly Row[] {
+async function randomRows(): Promise<readonly Row[]> {
   const list = new List()
   const rows: Row[] = []
   const seqs = new Map<string, number>()
   const undos = new Map<string, Command[]>()
-  const turns = fc.sample(
+  const turns = await fc.sample(
     fc.record({ who: fc.constantFrom(...SESSIONS), what: anyPlainCommand, chance: fc.nat({ max: 99 }) }),
     {
       seed: 1,

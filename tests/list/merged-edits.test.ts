@@ -108,7 +108,7 @@ describe('concurrent edits of one item', () => {
     expect(shared.text).toBe(`${long} Tent`)
   })
 
-  test("an undo never removes another user's words, for random concurrent edits", () => {
+  test("an undo never removes another user's words, for random concurrent edits", async () => {
     const outcomes = { clean: 0, refused: 0 }
     const turn = fc.record({
       person: fc.constantFrom('ada', 'ben'),
@@ -116,7 +116,7 @@ describe('concurrent edits of one item', () => {
       at: fc.nat(),
       replaces: fc.boolean(),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(turn, { minLength: 2, maxLength: 8 }), (turns) => {
         const shared = new SharedItem('one two three four five six')
         for (const person of ['ada', 'ben']) shared.look(person)

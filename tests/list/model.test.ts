@@ -51,9 +51,9 @@ function* withExpected(turns: readonly Turn[], naive = new Naive(LIMITS)) {
 }
 
 describe('List compared with the reference implementation', () => {
-  test('List matches the reference in results, item order and last writers for random commands', () => {
+  test('List matches the reference in results, item order and last writers for random commands', async () => {
     const reasons = new Set<string>()
-    fc.assert(
+    await fc.assert(
       fc.property(log, (turns) => {
         const list = new List()
         const naive = new Naive(LIMITS)
@@ -79,8 +79,8 @@ describe('List compared with the reference implementation', () => {
     expect([...reasons].sort()).toEqual(['changed', 'deleted', 'full', 'gone', 'skipped', 'too-long'])
   })
 
-  test('the linked list is the same forwards and backwards, without duplicates, after every random command', () => {
-    fc.assert(
+  test('the linked list is the same forwards and backwards, without duplicates, after every random command', async () => {
+    await fc.assert(
       fc.property(log, (turns) => {
         const list = new List()
         for (const { id, command } of withExpected(turns)) {
@@ -100,8 +100,8 @@ describe('List compared with the reference implementation', () => {
     )
   })
 
-  test('a list restored from a snapshot at any point gives the same later results and snapshot', () => {
-    fc.assert(
+  test('a list restored from a snapshot at any point gives the same later results and snapshot', async () => {
+    await fc.assert(
       fc.property(log, fc.nat({ max: 60 }), (turns, at) => {
         const list = new List()
         let other = new List()
@@ -117,9 +117,9 @@ describe('List compared with the reference implementation', () => {
     )
   })
 
-  test('nested clones made at any point evolve independently', () => {
+  test('nested clones made at any point evolve independently', async () => {
     const branching = fc.record({ branch: fc.nat(), clones: fc.boolean(), turn })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(branching, { maxLength: 80, size: 'max' }), (turns) => {
         const branches = [{ list: new List(), naive: new Naive(LIMITS) }]
         turns.forEach(({ branch, clones, turn: { session, command, aim } }, at) => {

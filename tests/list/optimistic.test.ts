@@ -73,8 +73,8 @@ describe('the optimistic list', () => {
     expect(texts(seen.items)).toBe('bread milk')
   })
 
-  test('the agreed list equals the optimistic one once the pending commands are agreed in order', () => {
-    fc.assert(
+  test('the agreed list equals the optimistic one once the pending commands are agreed in order', async () => {
+    await fc.assert(
       fc.property(
         fc.array(anyCommand, { maxLength: 15 }),
         fc.array(anyCommand, { maxLength: 15 }),

@@ -9,9 +9,9 @@ const malformed = (field: string) => ({ ok: false, error: { type: 'malformed', f
 const unknown = (got: string) => ({ ok: false, error: { type: 'unknown-command', got } })
 
 describe('parseCommand', () => {
-  test('parseCommand returns an equal copy of every valid command', () => {
+  test('parseCommand returns an equal copy of every valid command', async () => {
     const types = new Set<string>()
-    fc.assert(
+    await fc.assert(
       fc.property(anyLevel6Command, (command) => {
         types.add(command.type)
         const parsed = parseCommand(structuredClone(command), LEVELS.max)
@@ -99,8 +99,8 @@ describe('parseCommand', () => {
     expect(forLevel(1, { ...command, at: 29_000_000 })).toEqual(command)
   })
 
-  test('parseCommand never throws for arbitrary values', () => {
-    fc.assert(
+  test('parseCommand never throws for arbitrary values', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.anything(),

@@ -39,7 +39,7 @@ describe('snapshot', () => {
     })
   })
 
-  test('restore returns null for malformed snapshots', () => {
+  test('restore returns null for malformed snapshots', async () => {
     const good = snapshot(fixture().list)
     expect(restore(structuredClone(good))).not.toBe(null)
     const milk = good.items[0]!
@@ -65,7 +65,7 @@ describe('snapshot', () => {
       },
     ]
     expect(bad.map((value) => restore(value))).toEqual(bad.map(() => null))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.anything(), (value) => {
         expect(restore(value)).toBe(null)
       }),

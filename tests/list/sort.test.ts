@@ -96,7 +96,7 @@ test('C35: the sort of a full list from 6,000 sessions fits into one entry, and 
   expect(list.view().items).toEqual(items)
 })
 
-test('C35: a sort and its undo change no item and no section, whatever is agreed in between', () => {
+test('C35: a sort and its undo change no item and no section, whatever is agreed in between', async () => {
   const commands = fc.array(anyLevel6Command, { maxLength: 15, size: 'max' })
   const contents = (list: List): unknown =>
     new Map(
@@ -105,7 +105,7 @@ test('C35: a sort and its undo change no item and no section, whatever is agreed
         .items.map((item) => [item, headingOf(list.order.find(item.id))?.item.id] as const)
         .map((one) => [one[0].id, one]),
     )
-  fc.assert(
+  await fc.assert(
     fc.property(commands, commands, (first, second) => {
       const shop = new SectionsFixture('m l #A k j i h #B g f e #C d c')
       const sort = sortOf(shop.list)

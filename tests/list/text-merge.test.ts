@@ -19,8 +19,8 @@ describe('merging two changes of one text', () => {
     .array(fc.constantFrom('milk', 'oat', ',', ' ', '牛', '👍🏽', '\u200D', 'é', 'e\u0301'), { maxLength: 8 })
     .map((all) => all.join(''))
 
-  test('merge applies a one-sided change, and applies identical changes once', () => {
-    fc.assert(
+  test('merge applies a one-sided change, and applies identical changes once', async () => {
+    await fc.assert(
       fc.property(words, words, (base, now) => {
         expect(merge(base, now, base)).toEqual({ text: now, isConflict: false })
         expect(merge(base, base, now)).toEqual({ text: now, isConflict: false })
@@ -30,9 +30,9 @@ describe('merging two changes of one text', () => {
     )
   })
 
-  test('a merged text has the words that both edits added, unless they conflict', () => {
+  test('a merged text has the words that both edits added, unless they conflict', async () => {
     const seen = { isConflict: 0, merges: 0 }
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.nat(9), { minLength: 2, maxLength: 9 }),
         fc.nat(),

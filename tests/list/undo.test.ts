@@ -127,8 +127,8 @@ describe("undo after other users' changes", () => {
 })
 
 describe('undoing everything', () => {
-  test("undoing all of a user's commands restores the original values and order if no other user intervened", () => {
-    fc.assert(
+  test("undoing all of a user's commands restores the original values and order if no other user intervened", async () => {
+    await fc.assert(
       fc.property(
         fc.array(anyPlainCommand, { maxLength: 12 }),
         fc.array(anyPlainCommand, { maxLength: 25 }),
@@ -148,10 +148,10 @@ describe('undoing everything', () => {
     )
   })
 
-  test("undoing all of a user's commands preserves every value that another user set last", () => {
+  test("undoing all of a user's commands preserves every value that another user set last", async () => {
     const outcomes = new Set<string>()
     const turn = fc.record({ person: fc.constantFrom('ada', 'ben'), command: anyPlainCommand })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(turn, { maxLength: 40, size: 'max' }), (turns) => {
         const fixture = five()
         for (const { person, command } of turns) fixture.do(person, command)

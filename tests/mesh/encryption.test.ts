@@ -59,7 +59,7 @@ describe('PeerCipher', () => {
     expect(text(b.decrypt(C, c.encrypt(B, bytes('of another'))))).toBe('of another')
   })
 
-  test('tampered or random bytes decrypt to null and do not affect later messages', () => {
+  test('tampered or random bytes decrypt to null and do not affect later messages', async () => {
     const [a, b] = [new PeerCipher(KEY, A), new PeerCipher(KEY, B)]
     const encrypted = a.encrypt(B, bytes('words'))
     for (let at = 0; at < encrypted.byteLength; at += 1) {
@@ -68,7 +68,7 @@ describe('PeerCipher', () => {
       expect(b.decrypt(A, changed)).toBeNull()
     }
     const junk = fc.tuple(fc.constantFrom(2, 123), fc.uint8Array({ maxLength: 80 }))
-    fc.assert(
+    await fc.assert(
       fc.property(junk, ([version, rest]) => {
         expect(b.decrypt(A, new Uint8Array([version, ...rest]))).toBeNull()
       }),

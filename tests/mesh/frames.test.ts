@@ -34,16 +34,16 @@ const frames: fc.Arbitrary<ChannelFrame> = fc.oneof(
 )
 
 describe('Frame codec', () => {
-  test('every frame survives an encode and decode round trip', () => {
-    fc.assert(
+  test('every frame survives an encode and decode round trip', async () => {
+    await fc.assert(
       fc.property(frames, (frame) => {
         expect(decodeFrame(encodeFrame(frame))).toEqual({ ok: true, value: frame })
       }),
     )
   })
 
-  test('decodeFrame returns a frame or a typed refusal for any input', () => {
-    fc.assert(
+  test('decodeFrame returns a frame or a typed refusal for any input', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.uint8Array(), fc.anything()), (input) => {
         const decoded = decodeFrame(input)
         expect(decoded.ok || typeof decoded.error === 'string').toBe(true)
@@ -87,12 +87,12 @@ describe('Fragmentation', () => {
     expect(whole !== null && Buffer.compare(whole, message)).toBe(0)
   })
 
-  test('reassembly yields only complete messages and uses bounded memory when fragments are lost, repeated or interleaved', () => {
+  test('reassembly yields only complete messages and uses bounded memory when fragments are lost, repeated or interleaved', async () => {
     const messages = [0, 1, 2].map((at) => new Uint8Array(50_000).fill(at + 1))
     const parts = messages.flatMap((message, number) =>
       Array.from({ length: partCount(message, FRAME) }, (_, index) => partOf(message, number, index, FRAME)),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom(...parts), { maxLength: 40 }), (sequence) => {
         let assembly: Assembly | null = null
         for (const part of sequence) {

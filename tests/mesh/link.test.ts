@@ -58,8 +58,8 @@ describe('Link handshake and liveness', () => {
     tickLiveness(startHandshake(0), 0, false).link,
   )
 
-  test('N2: the first end to come up sends no message that the other would drop, in any order of events', () => {
-    fc.assert(
+  test('N2: the first end to come up sends no message that the other would drop, in any order of events', async () => {
+    await fc.assert(
       fc.property(start, start, schedule, (one, other, steps) => {
         const ends = new Ends(one, other)
         let now = 0

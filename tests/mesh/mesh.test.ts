@@ -276,7 +276,7 @@ describe('Malformed input', () => {
   test('a link stays up when it receives random frames, and counts the invalid ones', async () => {
     const [a, b] = await linked()
     const harmless = fc.uint8Array({ maxLength: 64 }).filter((bytes) => bytes[0] !== 7 && bytes[0] !== 8)
-    fc.assert(
+    await fc.assert(
       fc.property(harmless, (bytes) => last(b).receive(bytes)),
       { numRuns: 5_000 },
     )
@@ -297,7 +297,7 @@ describe('Malformed input', () => {
       fc.json().map((text) => new TextEncoder().encode(text)),
       fc.constantFrom(...a.signals, ...b.signals).map(({ bytes }) => bytes),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(junk, fc.constantFrom('a', 'b', 'x', ''), (bytes, from) => {
         a.receive(from, bytes)
         b.receive(from, bytes)

@@ -88,8 +88,8 @@ describe('N10: relaying through the signaling server', () => {
     },
   )
 
-  test('frames batched into signals are unpacked unchanged, and unpacking random bytes does not throw', () => {
-    fc.assert(
+  test('frames batched into signals are unpacked unchanged, and unpacking random bytes does not throw', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 300 }), { minLength: 1, maxLength: 10 }), (frames) => {
         const signals: Uint8Array[] = []
         let now = 0
@@ -106,7 +106,7 @@ describe('N10: relaying through the signaling server', () => {
         expect(signals.flatMap((signal) => framesIn(signal) ?? [])).toEqual(frames)
       }),
     )
-    fc.assert(fc.property(fc.uint8Array(), (bytes) => void framesIn(bytes)))
+    await fc.assert(fc.property(fc.uint8Array(), (bytes) => void framesIn(bytes)))
   })
 
   test('the small frames of one task share a signal, and a reply soon after is not delayed', () => {

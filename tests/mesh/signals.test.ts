@@ -81,7 +81,7 @@ describe('Signal codec', () => {
     expect(decodeSignal(bytes)).toBeNull()
   })
 
-  test('decodeSignal never throws on random bytes or JSON, and refuses oversized input', () => {
+  test('decodeSignal never throws on random bytes or JSON, and refuses oversized input', async () => {
     const json = fc.oneof(
       fc.json(),
       fc
@@ -93,7 +93,7 @@ describe('Signal codec', () => {
         })
         .map((value) => JSON.stringify(value)),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.uint8Array(),
@@ -138,11 +138,11 @@ describe('ICE candidates', () => {
     'candidate:1 1 udp 1 203.0.113.7 1 typ host\r\na=x',
   ])('the invalid ICE candidate %j is refused', (text) => expect(readCandidate(candidate(text))).toBeNull())
 
-  test('readCandidate refuses a candidate for another media section, and any value that is not a candidate', () => {
+  test('readCandidate refuses a candidate for another media section, and any value that is not a candidate', async () => {
     const good = 'candidate:1 1 udp 1 203.0.113.7 1 typ host'
     expect(readCandidate({ candidate: good, sdpMid: '1', sdpMLineIndex: 0 })).toBeNull()
     expect(readCandidate({ candidate: good, sdpMid: '0', sdpMLineIndex: 1 })).toBeNull()
-    fc.assert(
+    await fc.assert(
       fc.property(fc.anything(), (value) => {
         expect(readCandidate(value)).toBeNull()
       }),
@@ -151,7 +151,7 @@ describe('ICE candidates', () => {
 })
 
 describe('Signaling messages', () => {
-  test("the client's and server's parsers for signaling messages never throw on arbitrary values", () => {
+  test("the client's and server's parsers for signaling messages never throw on arbitrary values", async () => {
     const shaped = fc.record(
       {
         ok: fc.anything(),
@@ -168,7 +168,7 @@ describe('Signaling messages', () => {
       },
       { requiredKeys: [] },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.anything(), shaped), (value) => {
         for (const read of [readJoined, readSignal, readTabEvent, readJoinRequest, readSignalRequest, readIceServer]) {
           read(value)

@@ -47,8 +47,8 @@ function familyOf(made: typeof steps extends fc.Arbitrary<infer T> ? T : never):
 }
 
 describe('R15 R3 the log, compared with a plain array', () => {
-  test('R3: every log view keeps its entries through any appends, truncations and forks of other views', () => {
-    fc.assert(
+  test('R3: every log view keeps its entries through any appends, truncations and forks of other views', async () => {
+    await fc.assert(
       fc.property(steps, (made) => {
         for (const { log, model } of familyOf(made)) {
           expect(log.lastIndex).toBe(model.length)
@@ -62,8 +62,8 @@ describe('R15 R3 the log, compared with a plain array', () => {
     )
   })
 
-  test('S1: divergence returns the first index at which two logs differ', () => {
-    fc.assert(
+  test('S1: divergence returns the first index at which two logs differ', async () => {
+    await fc.assert(
       fc.property(steps, fc.nat(), fc.nat(), (made, one, two) => {
         const family = familyOf(made)
         const [a, b] = [family[one % family.length]!, family[two % family.length]!]
@@ -76,12 +76,12 @@ describe('R15 R3 the log, compared with a plain array', () => {
     )
   })
 
-  test('R7: lastIndexOfTermAtMost agrees with a linear search', () => {
+  test('R7: lastIndexOfTermAtMost agrees with a linear search', async () => {
     const modelled = (model: readonly Entry[], term: Term, index: Index): Index => {
       for (let at = Math.min(index, model.length); at > 0; at--) if (model[at - 1]!.term <= term) return at
       return 0
     }
-    fc.assert(
+    await fc.assert(
       fc.property(rises, fc.nat(90), fc.nat(50), (made, term, index) => {
         const { log, model } = extend({ log: Log.empty, model: [] }, made)
         expect(log.lastIndexOfTermAtMost(term, index)).toBe(modelled(model, term, index))
@@ -90,8 +90,8 @@ describe('R15 R3 the log, compared with a plain array', () => {
     )
   })
 
-  test('R2: at and termAt agree with the array, and return null outside the log', () => {
-    fc.assert(
+  test('R2: at and termAt agree with the array, and return null outside the log', async () => {
+    await fc.assert(
       fc.property(rises, fc.integer({ min: -2, max: 50 }), (made, index) => {
         const { log, model } = extend({ log: Log.empty, model: [] }, made)
         expect(log.at(index)).toBe(model[index - 1] ?? null)
@@ -100,14 +100,14 @@ describe('R15 R3 the log, compared with a plain array', () => {
     )
   })
 
-  test('R10: slice returns as many entries as fit the size limit, in order, and at least one', () => {
+  test('R10: slice returns as many entries as fit the size limit, in order, and at least one', async () => {
     const sized = fc.record({
       made: rises,
       from: fc.integer({ min: -1, max: 45 }),
       to: fc.integer({ min: 0, max: 45 }),
       max: fc.nat(100),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(sized, ({ made, from, to, max }) => {
         const { log, model } = extend({ log: Log.empty, model: [] }, made)
         const whole = model.slice(Math.max(from, 1) - 1, Math.max(to, 0))
@@ -122,8 +122,8 @@ describe('R15 R3 the log, compared with a plain array', () => {
     )
   })
 
-  test('I1: a compacted log behaves like the original for all entries after its base', () => {
-    fc.assert(
+  test('I1: a compacted log behaves like the original for all entries after its base', async () => {
+    await fc.assert(
       fc.property(many, fc.nat(2_300), fc.nat(2_300), rises, fc.nat(2_300), (made, first, second, more, keep) => {
         const whole = extend({ log: Log.empty, model: [] }, made)
         const at = (index: number): number => Math.min(index, whole.log.lastIndex)
@@ -157,8 +157,8 @@ describe('R15 R3 the log, compared with a plain array', () => {
     )
   })
 
-  test('I2: a log that follows a snapshot accepts entries at any offset in a segment', () => {
-    fc.assert(
+  test('I2: a log that follows a snapshot accepts entries at any offset in a segment', async () => {
+    await fc.assert(
       fc.property(fc.nat(3_000), many, (index, made) => {
         const base = { index, term: 1, time: 9 }
         const entries = made.map((_, at) => drawnEntry(index + at + 1, 1))

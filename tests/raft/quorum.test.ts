@@ -13,6 +13,7 @@ import {
 import type { NodeId } from '../../shared/raft/types.ts'
 import { configuration } from '../support/cluster.ts'
 
+const ENDLESS = { minLength: Infinity }
 const ids = fc.uniqueArray(fc.constantFrom<NodeId[]>('A', 'B', 'C', 'D', 'E', 'F', 'G', 'H', 'I'), { maxLength: 9 })
 
 describe('quorums', () => {
@@ -20,9 +21,9 @@ describe('quorums', () => {
     expect([0, 1, 2, 3, 4, 5, 6, 7].map(majorityOf)).toEqual([1, 1, 2, 2, 3, 3, 4, 4])
   })
 
-  test('E6: any two majorities of a configuration overlap', () => {
-    fc.assert(
-      fc.property(ids, fc.infiniteStream(fc.boolean()), (voters, coins) => {
+  test('E6: any two majorities of a configuration overlap', async () => {
+    await fc.assert(
+      fc.property(ids, fc.iterator(fc.boolean(), ENDLESS), (voters, coins) => {
         const sides = voters.map((id) => [id, coins.next().value] as const)
         const one = new Set(sides.filter(([, side]) => side).map(([id]) => id))
         const isOne = isQuorum(configuration(voters), (id) => one.has(id))
@@ -32,11 +33,11 @@ describe('quorums', () => {
     )
   })
 
-  test('M3: majorities of configurations that differ by one voter overlap', () => {
-    fc.assert(
+  test('M3: majorities of configurations that differ by one voter overlap', async () => {
+    await fc.assert(
       fc.property(
         ids.filter((all) => all.length > 1),
-        fc.infiniteStream(fc.boolean()),
+        fc.iterator(fc.boolean(), ENDLESS),
         (voters, coins) => {
           const fewer = voters.slice(1)
           const one = new Set(voters.filter(() => coins.next().value))
@@ -48,8 +49,8 @@ describe('quorums', () => {
     )
   })
 
-  test('R9 E6: learners do not count towards a quorum, and an empty configuration has none', () => {
-    fc.assert(
+  test('R9 E6: learners do not count towards a quorum, and an empty configuration has none', async () => {
+    await fc.assert(
       fc.property(ids, ids, (voters, others) => {
         const strangers = others.filter((id) => !voters.includes(id))
         expect(isQuorum(configuration(voters, strangers), (id) => strangers.includes(id))).toBe(false)
@@ -60,13 +61,13 @@ describe('quorums', () => {
     expect(quorumIndex(NO_CONFIGURATION, () => 9)).toBe(0)
   })
 
-  test('R5: quorumIndex is the highest index that a majority has reached', () => {
-    fc.assert(
+  test('R5: quorumIndex is the highest index that a majority has reached', async () => {
+    await fc.assert(
       fc.property(
         ids.filter((all) => all.length > 0),
-        fc.infiniteStream(fc.nat(2_000)),
+        fc.iterator(fc.nat(2_000), ENDLESS),
         (voters, numbers) => {
-          const reached = new Map<NodeId, number>(voters.map((id) => [id, numbers.next().value]))
+          const reached = new Map<NodeId, number>(voters.map((id) => [id, numbers.next().value!]))
           const index = quorumIndex(configuration(voters), (id) => reached.get(id)!)
           expect(isQuorum(configuration(voters), (id) => reached.get(id)! >= index)).toBe(true)
           expect(isQuorum(configuration(voters), (id) => reached.get(id)! > index)).toBe(false)

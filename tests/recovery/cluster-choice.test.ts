@@ -21,11 +21,11 @@ describe('choosing a cluster', () => {
   })
 })
 
-test("G6: a new cluster's id is lower than the old one, or higher if most machines are disconnected", () => {
+test("G6: a new cluster's id is lower than the old one, or higher if most machines are disconnected", async () => {
   const id = fc
     .integer({ min: 0x1000, max: 0xffffefff })
     .map((digits) => digits.toString(16).padStart(8, '0') + '7'.repeat(24))
-  fc.assert(
+  await fc.assert(
     fc.property(id, fc.double({ min: 0, max: 0.999, noNaN: true }), (left, prng) => {
       const [before, after] = [false, true].map((isMinority) => nextClusterId(left, isMinority, () => prng))
       expect(before! < left && left < after!).toBe(true)

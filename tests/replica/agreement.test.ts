@@ -77,9 +77,9 @@ function applyOnce(commands: readonly (readonly Command[])[], sendings: readonly
 }
 
 describe('two replicas of one log', () => {
-  test('two replicas apply each command once and agree on all outcomes and state, despite duplicates, gaps and snapshots', () => {
+  test('two replicas apply each command once and agree on all outcomes and state, despite duplicates, gaps and snapshots', async () => {
     const outcomes = new Set<string>()
-    fc.assert(
+    await fc.assert(
       fc.property(clients, ({ commands, sendings, snapshots }) => {
         const one = replica()
         let other = replica()

@@ -247,7 +247,7 @@ describe('replica snapshots', () => {
     expect(snapshot).toMatchObject({ lastApplied: 1, sessions: [['a', 1, 0, 1_000, [1]]] })
   })
 
-  test('restoring an invalid snapshot fails and changes nothing', () => {
+  test('restoring an invalid snapshot fails and changes nothing', async () => {
     const { apply, replica: one } = replica()
     apply(log(command('a', 1, [1]), command('a', 2, [1], 1)))
     const good = one.snapshot() as Record<string, unknown>
@@ -290,7 +290,7 @@ describe('replica snapshots', () => {
     ]
     for (const value of bad) expect(one.restore(value)).toBe(false)
     expect(one.restore({ ...good, sessions: {}, machine: 99 })).toBe(false)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.anything(), (value) => {
         expect(one.restore(value)).toBe(false)
       }),

@@ -233,9 +233,9 @@ const scenario = fc.record({
   ),
 })
 
-test('C15: no command is applied twice despite duplicates and expiry, and a replica restored from snapshots agrees', () => {
+test('C15: no command is applied twice despite duplicates and expiry, and a replica restored from snapshots agrees', async () => {
   const outcomes = new Set<string>()
-  fc.assert(
+  await fc.assert(
     fc.property(scenario, ({ limits, sayings }) => {
       const one = new Fixture(limits)
       let other = new Fixture(limits)

@@ -64,7 +64,7 @@ test.each(['command', 'upgrade'])(
   'O11: a follower at format 1 applies a large %s that rewrites the whole state',
   (kind) => {
     const rewrite = (state: object): void => void Object.assign(state, { n: 1, todos: 'x'.repeat(10_000) })
-    const stamp: Rules['commands'][string] = (state, _, { now }) => (rewrite(state), now)
+    const stamp = (state: object, _: unknown, { now }: { now: number }) => (rewrite(state), now)
     const rules: Partial<Rules> =
       kind === 'command'
         ? { commands: { add: stamp }, wall: () => Date.UTC(2030, 0) }

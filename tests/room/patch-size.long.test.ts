@@ -52,9 +52,9 @@ const OPERATIONS: Record<string, (state: Large, at: number) => unknown> = {
   'delete a key': (state, at) => delete state.scores[`player ${at}`],
 }
 
-test('O1: the patch of random array and object operations on a large state reproduces the result, and grows only with their number', () => {
+test('O1: the patch of random array and object operations on a large state reproduces the result, and grows only with their number', async () => {
   const step = fc.tuple(fc.constantFrom(...Object.keys(OPERATIONS)), fc.nat(900))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 1, maxLength: 8 }), (steps) => {
       expect(patchBytes((state) => steps.forEach(([name, at]) => OPERATIONS[name]!(state, at)))).toBeLessThan(
         120 * steps.length,
@@ -119,11 +119,11 @@ const MOVES: Record<string, Operation> = {
   'wrap a card': [120, (state) => (state.shown = { card: state.deck.shift() })],
 }
 
-test('O1: the patch of random edits, sorts and moves on a large state reproduces the result, and its size follows the change', () => {
+test('O1: the patch of random edits, sorts and moves on a large state reproduces the result, and its size follows the change', async () => {
   const edits = Object.entries(OPERATIONS).map(([name, run]): [string, Operation] => [name, [140, run]])
   const all: Record<string, Operation> = { ...Object.fromEntries(edits), ...MOVES }
   const step = fc.tuple(fc.constantFrom(...Object.keys(all)), fc.nat(850))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 1, maxLength: 6 }), (steps) => {
       const bytes = patchBytes((state) => steps.forEach(([name, at]) => all[name]![1](state, at)), true)
       expect(bytes).toBeLessThan(steps.reduce((sum, [name]) => sum + all[name]![0], 0))

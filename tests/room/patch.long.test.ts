@@ -25,8 +25,8 @@ const { tree } = fc.letrec((tie) => ({
   ),
 }))
 
-test('O1: for any two states, the patch turns one into the other, with the same key order on every replica', () => {
-  fc.assert(
+test('O1: for any two states, the patch turns one into the other, with the same key order on every replica', async () => {
+  await fc.assert(
     fc.property(tree, tree, (one, other) => {
       const [before, after] = [plain(one, 'one'), plain(other, 'other')]
       const here = patched(before, compare(before, after))
@@ -37,12 +37,12 @@ test('O1: for any two states, the patch turns one into the other, with the same 
   )
 })
 
-test('O1: for any two arrays with many equal elements, the patch turns one into the other', () => {
+test('O1: for any two arrays with many equal elements, the patch turns one into the other', async () => {
   const elements = fc.array(fc.constantFrom<unknown>(0, 1, '1', null, { a: 1 }, '{"a":1}', { a: 2 }, [1], [1, 2]), {
     maxLength: 30,
     size: 'max',
   })
-  fc.assert(
+  await fc.assert(
     fc.property(elements, elements, fc.boolean(), (one, other, canMove) => {
       expect(patchedRemotely(plain(one, 'one'), plain(other, 'other'), canMove)).toEqual(other)
     }),
@@ -92,7 +92,7 @@ test('O6: patched preserves the identity of unchanged parts', () => {
   expect(Object.isFrozen(after.board[1])).toBe(true)
 })
 
-test('O2: patched never throws for an invalid patch, and skips changes that do not fit', () => {
+test('O2: patched never throws for an invalid patch, and skips changes that do not fit', async () => {
   const invalidPatches = [
     [[['queue', 99], 'x']],
     [[['queue', 'length'], 0]],
@@ -108,13 +108,13 @@ test('O2: patched never throws for an invalid patch, and skips changes that do n
   ]
   for (const patch of invalidPatches) expect(patched(STATE, patch), JSON.stringify(patch)).toEqual(STATE)
   expect(Object.hasOwn(Object.prototype, 'polluted')).toBe(false)
-  fc.assert(
+  await fc.assert(
     fc.property(tree, tree, (state, patch) => void patched(plain(state, 'state'), patch)),
     { numRuns: 2_000 },
   )
 })
 
-test('O1: for any two states that share parts in any places, the patch with moves turns one into the other', () => {
+test('O1: for any two states that share parts in any places, the patch with moves turns one into the other', async () => {
   const long = 'A text that is long enough to be worth a move. '.repeat(3)
   const card = plain({ art: [long, `${long}!`], back: { long: `${long}?` } }, 'card')
   const parts = [
@@ -136,7 +136,7 @@ test('O1: for any two states that share parts in any places, the patch with move
     ),
   }))
   let moves = 0
-  fc.assert(
+  await fc.assert(
     fc.property(shared, shared, (before, after) => {
       const patch = compare([before], [after], true)
       moves += patch.filter((change) => change.length === 5).length
@@ -162,7 +162,7 @@ test('order and move have the documented encoding, and are skipped without the f
   expect(patched(STATE, patch)).toEqual({ ...STATE, seats: { 1: 'ada', 2: null } })
 })
 
-test('O2: no sequence of valid and invalid moves throws, duplicates a value or leaves a part unfrozen', () => {
+test('O2: no sequence of valid and invalid moves throws, duplicates a value or leaves a part unfrozen', async () => {
   const before = plain({ a: [['x1', 'x2'], { a: 'x3' }, null, 'x4'], b: { a: null, b: [null, 'x5', null] } }, 'start')
   const key = fc.constantFrom<unknown>('a', 'b', 0, 0, 1, 2, -1, 'length', '__proto__', { toString: 1 })
   const path = fc.oneof(
@@ -179,7 +179,7 @@ test('O2: no sequence of valid and invalid moves throws, duplicates a value or l
   )
   const isFrozen = (value: unknown): boolean =>
     Object.isFrozen(value) && (typeof value !== 'object' || Object.values(value ?? {}).every(isFrozen))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 20, size: 'max' }), (patch) => {
       const after = patched(before, patch, true)
       const texts = JSON.stringify(after).match(/x\d/g) ?? []

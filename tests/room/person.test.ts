@@ -65,7 +65,9 @@ test.each([
 
 test("an object under the name person or early, as in an older app's own definition, gets only a warning", async () => {
   const warned = warnings()
-  const options = { ...COUNTER, person: { name: 'Ann' }, early: () => {} } as never
+  const options = { ...COUNTER, person: { name: 'Ann' }, early: () => {} } as unknown as Parameters<
+    typeof checkOptions
+  >[0]
   checkOptions(options)
   expect(warned()).toEqual([expect.stringContaining('`person`'), expect.stringContaining('`early`')])
   expect((await new MeshedRooms().open('ann', options)).room.me.id).toMatch(/^[\da-z]+$/)

@@ -46,9 +46,9 @@ async function logged(action: () => unknown): Promise<string> {
   throw new Error('The action did not fail.')
 }
 
-test('K68f: a damaged secret is masked in any part of an address', () => {
+test('K68f: a damaged secret is masked in any part of an address', async () => {
   const places = ['', '#', ...['/#', '/%23', '/', '/?room=', '/#/board/', ''].map((part) => SITE + part)]
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(), fc.integer({ min: 1, max: 21 }), fc.constantFrom(...places), (seed, at, place) => {
       const secret = createSecret(createHash('sha256').update(String(seed)).digest().subarray(0, 16))
       expect(damaged(secret, at).filter((text) => quotes(maskSecrets(place + text), secret))).toEqual([])

@@ -1,15 +1,15 @@
 /** The size guard of a room that the server keeps. */
-import fc from 'fast-check'
+import fc from '../support/fast-check.ts'
 import { expect, test } from 'vitest'
 import { checkGrowth, stateSize } from '../../shared/room/state-size.ts'
 import { pack } from '../../shared/wire/msgpack.ts'
 
-test('O26e: the size of a state is never less than that of its encoding', () => {
+test('O26e: the size of a state is never less than that of its encoding', async () => {
   const property = fc.property(fc.jsonValue({ maxDepth: 4, stringUnit: 'grapheme' }), (given) => {
     const value: unknown = JSON.parse(JSON.stringify(given))
     expect(stateSize(value)).toBeGreaterThanOrEqual(pack(value).length)
   })
-  fc.assert(property, { seed: 1, numRuns: 300 })
+  await fc.assert(property, { seed: 1, numRuns: 300 })
 })
 
 test('O26e: text counts in UTF-8 bytes', () => {

@@ -70,7 +70,11 @@ test('K66c: a script does not wait three seconds for a direct link to a leader t
     onTestFinished(() => leader.close())
     await leader.add('Jam')
     await oldest.read('linearizable')
-    const duration = (since = performance.now()) => add('Milk').then(() => performance.now() - since)
+    const duration = async () => {
+      const since = performance.now()
+      await add('Milk')
+      return performance.now() - since
+    }
     await expect.poll(duration, { timeout: 20_000 }).toBeLessThan(3_000)
   })
 })

@@ -1,6 +1,6 @@
 /** An encrypted log's pages in LevelDB, against a byte string. */
 import { randomBytes } from 'node:crypto'
-import fc from 'fast-check'
+import fc from '../support/fast-check.ts'
 import { expect, test, vi } from 'vitest'
 import { PAGE_BYTES, PagedLog, peekLog } from '../../server/keeper/encrypted/paged-log.ts'
 import { PART_BYTES } from '../../shared/keeper/encrypted/protocol.ts'
@@ -19,7 +19,7 @@ const batch = fc.array(fc.tuple(length, fc.boolean(), fc.boolean()), { minLength
 test('K42: after any appends and crashes a log stores exactly its complete records, with one write per batch', () =>
   withStorage(newFolder(), async (storage) => {
     const write = vi.spyOn(storage, 'write')
-    const property = fc.asyncProperty(fc.array(fc.tuple(batch, fc.boolean())), async (steps) => {
+    const property = fc.property(fc.array(fc.tuple(batch, fc.boolean())), async (steps) => {
       const room = crypto.randomUUID()
       let log = await PagedLog.open(storage, room)
       let expected = Buffer.alloc(0)

@@ -39,11 +39,11 @@ describe('STUN responses', () => {
     expect(answerTo(hex(packet), { address: '192.0.2.1', port: 1 })).toBeNull(),
   )
 
-  test('the STUN parser does not throw on random bytes', () => {
+  test('the STUN parser does not throw on random bytes', async () => {
     const packets = fc
       .uint8Array({ maxLength: 60 })
       .map((rest) => Buffer.concat([REQUEST.subarray(0, 3), Buffer.from(rest)]))
-    fc.assert(fc.property(packets, (packet) => void answerTo(packet, { address: '::1', port: 1 })))
+    await fc.assert(fc.property(packets, (packet) => void answerTo(packet, { address: '::1', port: 1 })))
   })
 })
 

@@ -97,8 +97,8 @@ function stateOf(list: List): string {
   return JSON.stringify([snapshot(list), list.size, list.view(), backwards])
 }
 
-test('incrementally updated items equal those computed from scratch, and unchanged items and arrays keep their identity', () => {
-  fc.assert(
+test('incrementally updated items equal those computed from scratch, and unchanged items and arrays keep their identity', async () => {
+  await fc.assert(
     fc.property(fc.array(anyStep, { maxLength: 50, size: 'max' }), (steps) => {
       const inputs = new Inputs()
       const items = new Items(0, inputs, () => null)

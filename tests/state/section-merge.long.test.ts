@@ -147,7 +147,7 @@ test('C37c: a union follows a heading that one cluster merged into a heading tha
   expect(rowsOf(now.agreed)).toMatch(/^#Bakery( \w+){5}$/)
 })
 
-test('C37: after any adds, merges and unions in three clusters, each item is under the one heading that it was added to', () => {
+test('C37: after any adds, merges and unions in three clusters, each item is under the one heading that it was added to', async () => {
   const step = fc.record({ what: fc.constantFrom('add', 'add', 'merge', 'union'), here: fc.nat(2), other: fc.nat(2) })
   const property = fc.property(fc.array(step, { maxLength: 25, size: 'max' }), (steps) => {
     const copies = [new Copy(), new Copy(), new Copy()] as const
@@ -173,7 +173,7 @@ test('C37: after any adds, merges and unions in three clusters, each item is und
     expect(items).toHaveLength(adds.length + new Set(adds.map(({ other }) => other)).size)
     for (const { id, text } of items) expect(headingOf(last.agreed.order.find(id))?.item.text).toBe(text)
   })
-  fc.assert(property, { numRuns: 200 })
+  await fc.assert(property, { numRuns: 200 })
 })
 
 test('C37a: a heading that a program repeats from another page stays, also when the list is opened again', async () => {

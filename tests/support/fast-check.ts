@@ -1,6 +1,6 @@
 /** fast-check with a fixed seed, so that property tests are deterministic. `SEED=7 npm test` tries other values. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 fc.configureGlobal({ seed: Number(process.env['SEED'] ?? 42) })
 
-export { default } from 'fast-check'
+export * as default from 'fast-check'

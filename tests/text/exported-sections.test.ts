@@ -64,8 +64,8 @@ describe('exporting a list with sections', () => {
     ['a.txt', asText, ['\n', '\n\n']],
     ['a.json', asJson, ['\n', '\n\n']],
     ['a.md', asMarkdown, []],
-  ])('the file %s imports as the same items and headings', (file, write, lineBreaks) => {
-    fc.assert(
+  ])('the file %s imports as the same items and headings', async (file, write, lineBreaks) => {
+    await fc.assert(
       fc.property(anyItems(lineBreaks), (items) => {
         expect(listsIn(file, write('Shop', items))).toEqual([{ name: 'Shop', items }])
       }),
@@ -73,8 +73,8 @@ describe('exporting a list with sections', () => {
     )
   })
 
-  test('a list copied as text imports as the same items and headings, and has no spreadsheet formula', () => {
-    fc.assert(
+  test('a list copied as text imports as the same items and headings, and has no spreadsheet formula', async () => {
+    await fc.assert(
       fc.property(anyItems([]), (items) => {
         const text = asMessage('Shop', items)
         expect(listsIn('', text)).toEqual([{ name: 'Shop', items }])
@@ -84,9 +84,9 @@ describe('exporting a list with sections', () => {
     )
   })
 
-  test('a copied selection pastes as the same items and headings', () => {
+  test('a copied selection pastes as the same items and headings', async () => {
     const withItem = anyItems(['\n']).filter((items) => items.some(({ heading }) => heading !== true))
-    fc.assert(
+    await fc.assert(
       fc.property(withItem, (items) => {
         expect(itemsOf(linesOf(items))).toEqual(items)
       }),
@@ -94,12 +94,12 @@ describe('exporting a list with sections', () => {
     )
   })
 
-  test('a copy of all lists imports as the same lists, even if their names look like headings', () => {
+  test('a copy of all lists imports as the same lists, even if their names look like headings', async () => {
     const anyList = fc.record({
       name: fc.constantFrom('Shop', 'Shop:', '# Shop', '## Shop'),
       items: anyItems(['\n', '\n\n']),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(anyList, { minLength: 1, maxLength: 3 }), (lists) => {
         expect(listsIn('Flotilla.txt', asTexts(lists))).toEqual(lists)
       }),

@@ -54,8 +54,8 @@ describe('text export of one list', () => {
     )
   })
 
-  test('a text export parses back to the same items, for any item texts and list name', () => {
-    fc.assert(
+  test('a text export parses back to the same items, for any item texts and list name', async () => {
+    await fc.assert(
       fc.property(anyItems, anyText, (items, name) => {
         expect(itemsOf(asText(name, items))).toEqual(items)
         expect(itemsOf(asText(name, items).replaceAll('\n', '\r\n'))).toEqual(items)
@@ -120,13 +120,13 @@ describe('text export of several lists', () => {
     expect(text.split('\n').filter((line) => FORMULA.test(line))).toEqual([])
   })
 
-  test('a multi-list export parses back to the same lists, for any names and item texts', () => {
+  test('a multi-list export parses back to the same lists, for any names and item texts', async () => {
     const anyName = anyText.map(cleanLine).filter((name) => name !== '' && !/^“.*”$/u.test(name))
     const anyLists = fc.array(fc.record({ name: anyName, items: fc.oneof(anyItems, fc.constant([])) }), {
       minLength: 1,
       maxLength: 4,
     })
-    fc.assert(
+    await fc.assert(
       fc.property(anyLists, (generated) => {
         expect(copiesIn(asTexts(generated))).toEqual(generated)
         expect(copiesIn(`\ufeff${asTexts(generated).replaceAll('\n', '\r\n')}`)).toEqual(generated)

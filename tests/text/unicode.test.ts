@@ -25,9 +25,9 @@ function fallback(text: string) {
   }
 }
 
-test('the Unicode fallbacks equal the native methods for random text with paired and unpaired surrogates', () => {
+test('the Unicode fallbacks equal the native methods for random text with paired and unpaired surrogates', async () => {
   const texts = fc.array(piece, { maxLength: 8 }).map((pieces) => pieces.join(''))
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (text) => {
       expect(fallback(text)).toEqual(native(text))
     }),

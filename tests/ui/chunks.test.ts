@@ -94,11 +94,11 @@ describe('UI 3 chunks of a long list', () => {
     expect(recreated(before, after)).toEqual([])
   })
 
-  test('after any changes, each row appears once, in order, in a chunk that is neither empty nor oversized', () => {
+  test('after any changes, each row appears once, in order, in a chunk that is neither empty nor oversized', async () => {
     const ids = fc.uniqueArray(fc.integer({ min: 0, max: 400 }), { minLength: 100, maxLength: 400, size: 'max' })
     const position = fc.nat(400)
     const splice = fc.record({ at: position, removed: fc.nat(60), added: fc.nat(130) })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.oneof(ids, splice), { minLength: 1, maxLength: 10 }), (steps) => {
         const chunks = new Chunks<Row>()
         let rows: readonly Row[] = []

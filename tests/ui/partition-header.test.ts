@@ -48,7 +48,7 @@ function header(cut: readonly string[], voters = NODES): string {
     faults: { cut },
     pathTo: () => 'straight',
     iceProblem: () => null,
-  } as never
+  } as unknown as Parameters<typeof clusterViewOf>[0] & Parameters<typeof statusIn>[0]
   return clusterStatusText(clusterViewOf(open, statusIn(open), new People(), { id: 'a', name: 'a' }), quiet).join('')
 }
 

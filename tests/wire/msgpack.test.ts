@@ -31,8 +31,8 @@ const plainValue = fc.letrec<{ value: unknown }>((tie) => ({
 })).value
 
 describe('MessagePack round trips', () => {
-  test('any plain value survives a round trip', () => {
-    fc.assert(
+  test('any plain value survives a round trip', async () => {
+    await fc.assert(
       fc.property(plainValue, (value) => {
         expect(unpack(pack(value), LIMIT)).toEqual({ ok: true, value })
       }),

@@ -304,8 +304,8 @@ const anyAct: fc.Arbitrary<Act> = fc.oneof(
   { weight: 1, arbitrary: fc.constant({ do: 'start' } as const) },
 )
 
-test('replay returns the last state after any sequence of saves, truncations, hints and restarts', () => {
-  fc.assert(
+test('replay returns the last state after any sequence of saves, truncations, hints and restarts', async () => {
+  await fc.assert(
     fc.property(fc.array(anyAct, { maxLength: 40 }), (acts) => {
       let node = {
         term: 1,

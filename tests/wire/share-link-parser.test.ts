@@ -65,9 +65,9 @@ describe('finding a share link in text', () => {
     }
   })
 
-  test('finds a share link with any secret and any trailing text', () => {
+  test('finds a share link with any secret and any trailing text', async () => {
     const anyWrap = fc.constantFrom('.', ')', '>', '-', '_', ' and', '?a=b', '。', '”', '%22', '/', '\nsee you')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 16, maxLength: 16 }), anyWrap, (bytes, wrap) => {
         const secret = createSecret(bytes)
         expect(read(`https://${HOST}${formatLink({ secret, page: 'list' })}${wrap}`)).toBe(`#${secret}`)

@@ -111,15 +111,19 @@
   aria-expanded={open}
   {onclick}
 >
-  {#key `${status.join('')} ${count}`}<span class="status-text">
+  {#key `${status.join('')} ${count}`}
+    <span class="status-text">
       <b><UserText text={status[0]} /></b>{status[1]}
-    </span>{/key}
+    </span>
+  {/key}
   {#each boats.slice(0, WIDE_MAX) as { id, is, hue }, nth (id)}
     <span class={['place', { wide: nth >= NARROW_MAX }]} transition:along={{ nth }} animate:slide>
       <Boat {is} {hue} />
     </span>
   {/each}
-  {#if count === 0}<span class="place"><Boat is="lost" hue="slate" /></span>{/if}
+  {#if count === 0}
+    <span class="place"><Boat is="lost" hue="slate" /></span>
+  {/if}
   {#if count > WIDE_MAX}<span class="more wide" data-more="+{count - WIDE_MAX}"></span>{/if}
   {#if count > NARROW_MAX}<span class="more narrow" data-more="+{count - NARROW_MAX}"></span>{/if}
 </button>

@@ -90,7 +90,9 @@
                 {#if isKnown(tab)}<Flag flag={tab.person.flag} size={16} />{/if}
                 <span>
                   <UserText text={labelOfTab(details?.nameOf(tab) ?? nameOfTab(tab), tab.me)} />
-                  {#if note !== null}<small><UserText text={note} /></small>{/if}
+                  {#if note !== null}
+                    <small><UserText text={note} /></small>
+                  {/if}
                 </span>
               </span>
             </th>
@@ -100,7 +102,9 @@
             <td class="number">{tab.log?.commitIndex ?? CLUSTER.unknown}</td>
           </tr>
           {#if details !== null}
-            <tr class="log" aria-hidden="true"><td colspan="6"><div>{@render details.log(tab)}</div></td></tr>
+            <tr class="log" aria-hidden="true">
+              <td colspan="6"><div>{@render details.log(tab)}</div></td>
+            </tr>
           {/if}
         {/each}
       </tbody>
@@ -111,7 +115,8 @@
 {/snippet}
 
 <aside class={whole ? 'whole' : 'panel'} aria-label={GENERAL.cluster} tabindex="-1" {@attach manageFocus}>
-  {#if !whole}<header>
+  {#if !whole}
+    <header>
       <div>
         <h2>{GENERAL.cluster}</h2>
         {#if term !== null}<span>{CLUSTER.term} {term}</span>{/if}
@@ -144,9 +149,11 @@
     <div class="room"></div>
     {@render table(null)}
   </Lazy>
-  {#if clusterView.iceProblem}<p class="ice-problem">
+  {#if clusterView.iceProblem}
+    <p class="ice-problem">
       {sentences(GENERAL.notDirect, iceProblemText(clusterView.iceProblem))}
-    </p>{/if}
+    </p>
+  {/if}
 </aside>
 
 <style>

@@ -84,7 +84,8 @@
       {/if}
       <a class="button text" href="./">{GENERAL.goToMyLists}</a>
     </div>
-    {#if why === 'nobody' && onServer !== null}<div class="server">
+    {#if why === 'nobody' && onServer !== null}
+      <div class="server">
         <Lazy
           load={keeperOffer}
           props={{
@@ -94,7 +95,8 @@
             onkeep: (on, encrypt) => onaction({ do: 'keep-on-server', on, encrypt }),
           }}
         />
-      </div>{/if}
+      </div>
+    {/if}
   {/if}
 </div>
 

@@ -11,12 +11,9 @@
 </script>
 
 {#snippet option(choice: Choice, label: string)}
-  <input
-    type="radio"
-    {name}
-    checked={language.choice === choice}
-    onchange={() => void language.choose(choice)}
-  />{label}
+  <input type="radio" {name} checked={language.choice === choice} onchange={() => void language.choose(choice)} />{
+    label
+  }
 {/snippet}
 
 <Sheet title={GENERAL.language} {onclose}>

@@ -163,12 +163,14 @@
         onclick={() => choose(entry)}
       >
         <span><UserText text={entry.label} /></span>
-        {#if entry.keys !== undefined}<kbd dir="ltr" aria-hidden="true">
+        {#if entry.keys !== undefined}
+          <kbd dir="ltr" aria-hidden="true">
             {entry.keys
               .split(' ')
               .map((key) => keyLabel(key, isMac))
               .join(' ')}
-          </kbd>{/if}
+          </kbd>
+        {/if}
       </button>
     {/if}
   {/each}

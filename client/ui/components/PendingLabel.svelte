@@ -15,9 +15,11 @@
   const late = deadlinePassed(() => since + LATE_MS)
 </script>
 
-{#if late.on}<span class={['say', { calm: away !== null }]}>
+{#if late.on}
+  <span class={['say', { calm: away !== null }]}>
     <span><UserText text={away === null ? GENERAL.notYetAgreed : waitsFor(away)} /></span>
-  </span>{/if}
+  </span>
+{/if}
 
 <style>
   .say {

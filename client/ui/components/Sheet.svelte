@@ -75,7 +75,9 @@
   onclick={(event) => event.target === dialog && event.detail <= 1 && close()}
   {@attach open}
 >
-  {#if label !== undefined}<span id="{id}-called" hidden><UserText text={label} /></span>{/if}
+  {#if label !== undefined}
+    <span id="{id}-called" hidden><UserText text={label} /></span>
+  {/if}
   <div class="inside">
     <header>
       <h2 {id}><UserText text={title} /></h2>

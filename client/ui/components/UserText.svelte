@@ -8,6 +8,12 @@
   let { text }: { text: string } = $props()
 </script>
 
-{#each piecesOf(text) as piece, i (i)}{#if piece.isTheirs}<bdi translate="no">
+{#each piecesOf(text) as piece, i (i)}
+  {#if piece.isTheirs}
+    <bdi translate="no">
       {piece.text}
-    </bdi>{:else}{piece.text}{/if}{/each}
+    </bdi>
+  {:else}
+    {piece.text}
+  {/if}
+{/each}

@@ -112,7 +112,9 @@
   }
 </script>
 
-<svelte:head><title>{GENERAL.app}</title></svelte:head>
+<svelte:head>
+  <title>{GENERAL.app}</title>
+</svelte:head>
 
 <main class={['front', { filled: hasLists }]}>
   <header>
@@ -152,9 +154,11 @@
     {/if}
   </form>
   <p class="problem" role="alert">
-    {#if screen.problem !== null && sheet === null}{problemText(screen.problem)}{:else if added !== null}<UserText
-        text={damagedText(added)}
-      />{/if}
+    {#if screen.problem !== null && sheet === null}
+      {problemText(screen.problem)}
+    {:else if added !== null}
+      <UserText text={damagedText(added)} />
+    {/if}
   </p>
   <ImportStatus progress={screen.importProgress ?? null} />
   {#if moved.length + onlyLinks.length > 0}

@@ -32,7 +32,9 @@
   <p>{MOVE.how}</p>
   <p class="warning">{MOVE.warning}</p>
   <div aria-live="polite">
-    {#each moveTexts(lists) as text (text)}<p><UserText {text} /></p>{/each}
+    {#each moveTexts(lists) as text (text)}
+      <p><UserText {text} /></p>
+    {/each}
   </div>
   <p class={['result', { trouble: copied === false }]} role="status">
     {copied === null ? '' : copied ? GENERAL.copied : MOVE.notCopied}

@@ -32,7 +32,9 @@
   {#if toCopy.length > 0}
     <p>{MOVED.asCopies}</p>
     <ul>
-      {#each toCopy as list (list.id)}<li><bdi translate="no">{list.name}</bdi></li>{/each}
+      {#each toCopy as list (list.id)}
+        <li><bdi translate="no">{list.name}</bdi></li>
+      {/each}
     </ul>
     <button type="button" class="button solid" onclick={() => sendLists(to, savedCopy(toCopy))}>
       <span><UserText text={MOVED.copyTo(site)} /></span>

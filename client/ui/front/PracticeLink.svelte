@@ -11,11 +11,9 @@
   <b>{GENERAL.seeHowTabsAgree}</b>
   <p>{GENERAL.whatPracticeShows}</p>
   <span class="boats" aria-hidden="true">
-    {#each BOATS as hue (hue)}<Boat
-        is={hue === LEADER ? 'leader' : 'follower'}
-        {hue}
-        size={hue === LEADER ? 60 : 48}
-      />{/each}
+    {#each BOATS as hue (hue)}
+      <Boat is={hue === LEADER ? 'leader' : 'follower'} {hue} size={hue === LEADER ? 60 : 48} />
+    {/each}
   </span>
 </a>
 

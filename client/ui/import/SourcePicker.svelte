@@ -44,7 +44,8 @@
     value={sources.text}
     {onpaste}
     onbeforeinput={(event) => event.data !== null && !sources.admit(event.data) && event.preventDefault()}
-    oninput={(event) => sources.type(event.currentTarget.value)}></textarea>
+    oninput={(event) => sources.type(event.currentTarget.value)}
+  ></textarea>
 {/if}
 <p class="from">
   {#if isTyped}
@@ -65,9 +66,11 @@
   <div class="trouble" role="alert">
     {#each sources.refused.slice(0, REFUSALS_SHOWN) as { file, why }, at (at)}
       <p>
-        {#if file !== '' && (sources.files.length > 1 || file !== sources.files[0])}<b dir="auto" translate="no">
+        {#if file !== '' && (sources.files.length > 1 || file !== sources.files[0])}
+          <b dir="auto" translate="no">
             {file}
-          </b>:{/if}
+          </b>:
+        {/if}
         {importFailureText(why)}
       </p>
     {/each}

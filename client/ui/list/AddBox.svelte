@@ -219,7 +219,8 @@
       data-add
       {@attach attachInput}
       {@attach refuseHugeText((text) => controls.showToast(text))}
-      {@attach focusIfEmpty}></textarea>
+      {@attach focusIfEmpty}
+    ></textarea>
   </span>
   <span class={['there', { shown: duplicate !== null }]}>
     <span role="status">

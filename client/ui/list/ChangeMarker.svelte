@@ -31,7 +31,9 @@
 </script>
 
 <i class="edge" {@attach markSeenWhenVisible}></i>
-<span class={quiet ? 'hide' : 'say'} id="changed-{item}"><span><UserText text={changeText(activity)} /></span></span>
+<span class={quiet ? 'hide' : 'say'} id="changed-{item}">
+  <span><UserText text={changeText(activity)} /></span>
+</span>
 
 <style>
   .edge {

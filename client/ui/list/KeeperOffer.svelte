@@ -74,9 +74,11 @@
   {/if}
   <p class="fine">
     {isButtonFirst ? whoReads : sentences(benefit, whoReads)}
-    {#if canStop}<button type="button" class="button small text" onclick={() => onkeep(false, false)}>
+    {#if canStop}
+      <button type="button" class="button small text" onclick={() => onkeep(false, false)}>
         {SERVER.stop}
-      </button>{/if}
+      </button>
+    {/if}
   </p>
   {#if isOff && !isButtonFirst}{@render keep()}{/if}
   {#if copy.problem !== null}<p class="fine trouble" role="alert">{SERVER[copy.problem]}</p>{/if}

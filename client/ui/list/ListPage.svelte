@@ -142,6 +142,8 @@
   $effect(() => () => showFavicon(false))
   $effect(() => (settings.keepsScreenOn ? keepScreenOn() : undefined))
   let unseenCount = $state(0)
+  const titleMarks = $derived((unseenCount > 0 ? `(${unseenCount}) ` : '') + (hasPendingEdits.on ? '• ' : ''))
+  const title = $derived(titleMarks + [name, screen.panel && GENERAL.cluster, GENERAL.app].filter(Boolean).join(' · '))
   let hasUsedFind = $state(false)
 
   // A shorter absence is just the other tab reloading.
@@ -221,17 +223,14 @@
 </script>
 
 <svelte:head>
-  <title
-    >{unseenCount > 0 ? `(${unseenCount}) ` : ''}{hasPendingEdits.on ? '• ' : ''}{name === ''
-      ? ''
-      : `${name} · `}{screen.panel ? `${GENERAL.cluster} · ` : ''}{GENERAL.app}</title
-  >
+  <title>{title}</title>
 </svelte:head>
 <HiddenTabAlerts {view} {link} {name} oncount={(count) => (unseenCount = count)} />
 <svelte:window {onkeydown} onkeydowncapture={(event) => (hasUsedFind ||= isFindShortcut(event))} />
 <svelte:document
   onvisibilitychange={() =>
-    document.visibilityState === 'hidden' ? controls.leave() : controls.offline.missedChanges.receive(view)}
+    document.visibilityState === 'hidden' ? controls.leave() : controls.offline.missedChanges.receive(view)
+  }
 />
 
 <div
@@ -287,7 +286,8 @@
             onact={(act) =>
               shown.is === 'keeper-refused'
                 ? (isProblemUnread = false)
-                : handleNoticeAction(shown, act, controls, onaction)}
+                : handleNoticeAction(shown, act, controls, onaction)
+            }
           />
         {/key}
       {/if}
@@ -312,9 +312,11 @@
           arriving={list.at === 'copying'}
           onmenu={(item, opener) => (menu = { of: item, opener })}
         />
-        {#if !locked && gone.length > 0}<div class={['conflict', { reviewed: controls.offline.hasReviewed(gone) }]}>
+        {#if !locked && gone.length > 0}
+          <div class={['conflict', { reviewed: controls.offline.hasReviewed(gone) }]}>
             <Conflicts conflicts={gone} {controls} />
-          </div>{/if}
+          </div>
+        {/if}
         {#if controls.search !== null}<NothingFound {controls} onclose={endSearch} />{/if}
         {#if list.at === 'here' && view.can.edit}
           <AddBox {controls} empty={list.items.length === 0} />
@@ -345,11 +347,13 @@
   {#if editedItem !== null}<MobileToolbar {controls} item={editedItem} />{/if}
   {#if controls.toast !== null}
     {const own = $derived(controls.toast)}
-    {#key own}<Toast
+    {#key own}
+      <Toast
         text={own.text}
         buttons={own.label === null ? [] : [{ label: own.label, act: own.act }]}
         onend={() => (controls.toast = null)}
-      />{/key}
+      />
+    {/key}
   {:else if toast !== null}
     {const { id } = $derived(toast)}
     {#key id}

@@ -16,7 +16,9 @@
 
 <div class="missing">
   <Icon name={deviceIcon(missing.map(({ device }) => device))} size={22} />
-  <p><UserText text={texts[0]} /><small><UserText text={texts[1]} /></small></p>
+  <p>
+    <UserText text={texts[0]} /><small><UserText text={texts[1]} /></small>
+  </p>
   <button type="button" class="button line small" onclick={onask}>{forceClusterLabel(missing)}</button>
 </div>
 

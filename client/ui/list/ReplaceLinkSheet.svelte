@@ -44,9 +44,11 @@
     <button type="button" class="button" autofocus onclick={onclose}>
       {isUnderWay ? GENERAL.close : GENERAL.cancel}
     </button>
-    {#if offer !== null}<button type="button" class="button line" onclick={ongoon}>
+    {#if offer !== null}
+      <button type="button" class="button line" onclick={ongoon}>
         {forceClusterLabel(offer.missing)}
-      </button>{/if}
+      </button>
+    {/if}
     <!-- Not `disabled`, which would drop the focus. -->
     <button
       type="button"

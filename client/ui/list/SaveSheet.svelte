@@ -40,9 +40,7 @@
     {#each Object.keys(EXPORTERS) as Kind[] as kind (kind)}
       {const [label, use] = $derived(COPIES[kind])}
       <li>
-        <button type="button" onclick={() => save(kind)}>
-          <b>{label}</b><small>{use}</small>
-        </button>
+        <button type="button" onclick={() => save(kind)}><b>{label}</b><small>{use}</small></button>
       </li>
     {/each}
   </ul>

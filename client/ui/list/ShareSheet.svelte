@@ -122,9 +122,11 @@
   {#if canSend}
     <div class="send">
       <button type="button" class="button solid" onclick={send}><Icon name="send" />{GENERAL.send}</button>
-      {#if oncopy !== undefined}<button type="button" class="button line" onclick={oncopy}>
+      {#if oncopy !== undefined}
+        <button type="button" class="button line" onclick={oncopy}>
           {IMPORT_EXPORT.copyAsText}
-        </button>{/if}
+        </button>
+      {/if}
     </div>
   {/if}
   {#if !narrow.matches}{@render scan()}{/if}

@@ -138,7 +138,8 @@
         onblur={(event) => document.activeElement !== event.currentTarget && end(true)}
         {@attach limitLength(NAME_MAX)}
         {@attach attachInput}
-        {@attach focusAndSelect}></textarea>
+        {@attach focusAndSelect}
+      ></textarea>
     {:else if locked}
       <span dir="auto">{name}</span>
     {:else}
@@ -180,19 +181,19 @@
     {/if}
   {/if}
 </p>
-{#if conflicts.length > 0 && !locked}<div class={['conflict', { reviewed: controls.offline.hasReviewed(conflicts) }]}>
+{#if conflicts.length > 0 && !locked}
+  <div class={['conflict', { reviewed: controls.offline.hasReviewed(conflicts) }]}>
     <Conflicts {conflicts} {controls} />
-  </div>{/if}
+  </div>
+{/if}
 {#if copy !== null || missedChanges.activity.length > 0 || conflicts.length === 0}
   <p class="since">
     {#if copy !== null}
-      {#key copy}<UserText text={copy} />{/key}{#if offersServer}{GENERAL.stop}{GENERAL.space}<button
-          type="button"
-          class="offer"
-          onclick={() => (controls.sheet = 'share')}
-        >
+      {#key copy}<UserText text={copy} />{/key}{#if offersServer}
+        {GENERAL.stop}{GENERAL.space}<button type="button" class="offer" onclick={() => (controls.sheet = 'share')}>
           {SERVER.keep}
-        </button>{/if}
+        </button>
+      {/if}
     {:else if missedChanges.activity.length > 0}
       <button type="button" onclick={() => scrollToNextChange(controls)}>
         <UserText text={summarizeChanges(missedChanges.activity, missedChanges.since, Date.now())} />

@@ -20,9 +20,11 @@
   <span class="check" aria-hidden="true"><i></i></span>
   <div class="text"><Editor {controls} {editing} label={GENERAL.addAnItemHere} /></div>
   {#if editing.text.length > TEXT_MAX}<span class="why" role="status">{tooLong(editing.text)}</span>{/if}
-  {#if duplicate !== null}<span class="why hint" role="status">
+  {#if duplicate !== null}
+    <span class="why hint" role="status">
       {duplicate.done ? GENERAL.willBeUnticked : GENERAL.onTheListAlready}
-    </span>{/if}
+    </span>
+  {/if}
 </div>
 
 <style>

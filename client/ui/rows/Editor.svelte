@@ -231,7 +231,8 @@
     {@attach keepCaret}
     {@attach takeFocus}
     {@attach keepVisible}
-    {@attach publishCaret}></textarea>
+    {@attach publishCaret}
+  ></textarea>
 </div>
 
 <style>

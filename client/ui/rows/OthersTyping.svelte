@@ -42,7 +42,9 @@
 </script>
 
 <span class="slot"><Flag flag={typists[0].by.flag} /></span>
-<span class="say" {id}><span><UserText text={typingText(typists[0], typed !== null)} /></span></span>
+<span class="say" {id}>
+  <span><UserText text={typingText(typists[0], typed !== null)} /></span>
+</span>
 <span class="carets" aria-hidden="true" {@attach positionCarets}>
   {#each typists as { tab, by }, nth (tab)}
     {const place = $derived(places[nth])}

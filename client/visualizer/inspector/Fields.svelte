@@ -22,7 +22,9 @@
     <div class={{ 'full-row': typeof value !== 'string' || LONG_NUMBER.test(value) }}>
       <dt><code translate="no">{name}</code></dt>
       {#if typeof value === 'string'}
-        <dd><bdi><UserText text={value} /></bdi></dd>
+        <dd>
+          <bdi><UserText text={value} /></bdi>
+        </dd>
       {:else}
         {const colourOf = $derived(termColours([value.map(({ term = 0 }) => ({ term }))]))}
         {#each value as { text, term }, nth (nth)}

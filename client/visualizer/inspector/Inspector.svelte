@@ -75,9 +75,8 @@
       {:else if message !== null && delivery !== null}
         <b translate="no">{message.flight.type}</b>
         <span>
-          <UserText text={INSPECTOR.route(nameOf(message.flight.from), nameOf(message.flight.to))} /> · {INSPECTOR[
-            delivery
-          ]}
+          <UserText text={INSPECTOR.route(nameOf(message.flight.from), nameOf(message.flight.to))} /> ·
+          {INSPECTOR[delivery]}
         </span>
       {:else}
         <b>{INSPECTOR.messages}</b>

@@ -25,7 +25,9 @@
     <thead>
       <tr>
         <td></td>
-        {#each followers as { node: id } (id)}<th scope="col"><UserText text={nameOf(id)} /></th>{/each}
+        {#each followers as { node: id } (id)}
+          <th scope="col"><UserText text={nameOf(id)} /></th>
+        {/each}
       </tr>
     </thead>
     <tbody>
