@@ -11,7 +11,7 @@ export async function bundleSimulator(entry: string): Promise<string> {
     configFile: false,
     logLevel: 'error',
     ssr: { noExternal: true },
-    build: { write: false, minify: false, target: 'node20', ssr: join(ROOT, entry) },
+    build: { write: false, minify: false, target: 'node26', ssr: join(ROOT, entry) },
   })
   const [output] = [built].flat()
   if (output === undefined || !('output' in output)) throw new Error('nothing was built')

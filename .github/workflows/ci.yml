@@ -15,7 +15,7 @@ jobs:
       fail-fast: false
       matrix:
         stages: [e2e, 'checks,unit,sim']
-    container: { image: 'node:lts-bookworm', options: --init --shm-size=2g }
+    container: { image: 'node:26-bookworm', options: --init --shm-size=2g }
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
@@ -25,7 +25,7 @@ jobs:
     runs-on: ubuntu-latest
     strategy:
       matrix:
-        node: ['20.19', current]
+        node: ['26', current]
     container: { image: 'node:${{ matrix.node }}-bookworm', options: --init --shm-size=2g }
     timeout-minutes: 20
     steps:
@@ -36,7 +36,7 @@ jobs:
     if: startsWith(github.ref, 'refs/tags/')
     needs: [gate, quick]
     runs-on: ubuntu-latest
-    container: node:lts-bookworm
+    container: node:26-bookworm
     permissions:
       contents: write
     steps:

@@ -6,7 +6,7 @@ services:
       context: ../..
       dockerfile: server/deploy/Containerfile
       args:
-        NODE_MAJOR: ${NODE_MAJOR:-24}
+        NODE_MAJOR: ${NODE_MAJOR:-26}
     restart: unless-stopped
     # By default, Docker never rotates a log.
     logging: &logging

@@ -55,7 +55,6 @@ async function classOf(size: number, arrival: Arrival, visible: Visible, base: s
   const machines = await Promise.all(Array.from({ length: MACHINES }, start))
   try {
     for (const { context } of machines) {
-      await context.addInitScript('globalThis.__name = (named) => named')
       await context.addInitScript(recordTimes, CLASS_WAIT_LIMIT_MS)
     }
     const founder = await createList(machines[0]!.context, base)

@@ -11,7 +11,6 @@ import type { Options, Part } from './options.ts'
 export type Outcome = { readonly figures: Figures } | { readonly failed: string }
 
 export const ROOT = join(import.meta.dirname, '../..')
-const TSX = join(ROOT, 'node_modules/tsx/dist/cli.mjs')
 /** Together about twice what the slowest part needs. */
 const LIMIT_MS = 10 * 60_000
 const LIMIT_MS_PER_CLOSING = 20_000
@@ -21,7 +20,7 @@ export async function measure(root: string, part: Part, options: Options): Promi
   const args = argsFor(part, options)
   const timeout = LIMIT_MS + options.closings * LIMIT_MS_PER_CLOSING
   // A failed part may leave a server running that shares its stderr, so a pipe for stderr would never close.
-  const child = spawn(process.execPath, [TSX, 'tests/bench/part.ts', ...args], {
+  const child = spawn(process.execPath, ['tests/bench/part.ts', ...args], {
     cwd: root,
     timeout,
     stdio: ['ignore', 'pipe', 'inherit'],

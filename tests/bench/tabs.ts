@@ -27,8 +27,6 @@ const POLL_MS = 50
 
 export async function startMachine(profile?: string, options: ChromiumOptions = {}): Promise<Machine> {
   const machine = await startChromium({ ...options, whole: true, ...(profile !== undefined && { profile }) })
-  // tsx compiles functions that run in a page with calls to `__name`, which the page does not define.
-  await machine.context.addInitScript('globalThis.__name = (named) => named')
   // Registered before the page's own listener, which sends the farewell.
   await machine.context.addInitScript(() =>
     addEventListener('pagehide', () => (window.hiddenAt = performance.timeOrigin + performance.now())),

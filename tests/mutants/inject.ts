@@ -105,7 +105,7 @@ export async function buildWithMutant<Exports>(entry: string, patches: readonly 
     configFile: false,
     logLevel: 'error',
     ssr: { noExternal: true },
-    build: { write: false, minify: false, target: 'node20', ssr: join(ROOT, entry) },
+    build: { write: false, minify: false, target: 'node26', ssr: join(ROOT, entry) },
     plugins: [injectionPlugin(() => patches)],
   })
   const [output] = [built].flat()

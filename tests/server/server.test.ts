@@ -350,11 +350,11 @@ describe('Startup and shutdown', () => {
     )
   })
 
-  // Through tsx, as `npm start` runs it. The other tests of the process use a bundle.
+  // From its source, as `npm start` runs it. The other tests of the process use a bundle.
   test.skipIf(!isPosix).each(['SIGTERM', 'SIGINT'] as const)(
     'the server process prints its URL, accepts a join, and exits cleanly on %s',
     async (signal) => {
-      const child = spawn(process.execPath, ['--import', 'tsx', 'server/main.ts'], {
+      const child = spawn(process.execPath, ['server/main.ts'], {
         cwd: join(import.meta.dirname, '../..'),
         env: { ...process.env, PORT: '0', HOST: 'localhost', HTTPS_PORT: 'off', STUN_URLS: 'stun:stun.example.net' },
         stdio: ['ignore', 'pipe', 'inherit'],

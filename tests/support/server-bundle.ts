@@ -1,7 +1,4 @@
-/**
- * The server's programs as plain JavaScript. A process starts from the bundle in a quarter of the CPU time that it
- * needs through tsx.
- */
+/** The server's programs as plain JavaScript, which start faster than their many TypeScript modules. */
 import { join } from 'node:path'
 import { cachedBuild } from './build-cache.ts'
 
@@ -39,6 +36,6 @@ async function buildInto(outDir: string): Promise<void> {
     logLevel: 'error',
     publicDir: false,
     ssr: { external: true },
-    build: { ssr: true, outDir, minify: false, target: 'node20', rolldownOptions: { input, output } },
+    build: { ssr: true, outDir, minify: false, target: 'node26', rolldownOptions: { input, output } },
   })
 }

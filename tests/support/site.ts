@@ -164,7 +164,7 @@ export async function spawnServer(
 /** Tests run the bundle, which starts faster. Benchmarks measure the server as `npm start` runs it. */
 async function defaultServerArgs(): Promise<readonly string[]> {
   if (PACKED !== '') return [PACKED]
-  return process.env['VITEST'] === undefined ? ['--import', 'tsx', 'server/main.ts'] : [await bundledProgram('main')]
+  return process.env['VITEST'] === undefined ? ['server/main.ts'] : [await bundledProgram('main')]
 }
 
 export async function builtPage(): Promise<string> {
