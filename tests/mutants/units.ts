@@ -96,6 +96,8 @@ async function begin(planted: () => readonly Patch[], started: (title: string) =
         ...OF_SERVER.map((path) => `tests/${path}`),
       ],
       exclude: LEFT_OUT.map((path) => `tests/${path}`),
+      // The cache's key is the file on disk, so it would serve an earlier mutant's code.
+      fsModuleCache: false,
       bail: 1,
       pool: 'threads',
       isolate: false,
