@@ -336,7 +336,8 @@ function explain(error: unknown): string {
     return `refuses the user name or password in REDIS_URL (${cause})`
   }
   if (/certificate/i.test(cause)) {
-    return `has a certificate that is not trusted (${cause}). NODE_EXTRA_CA_CERTS can name its CA, or REDIS_TLS_VERIFY=off accepts any`
+    // After a semicolon, Node recommends a command-line flag of its own.
+    return `has a certificate that is not trusted (${cause.split(';')[0]}). NODE_EXTRA_CA_CERTS can name its CA, or REDIS_TLS_VERIFY=off accepts any`
   }
   return `${isRefusal(error) ? 'refuses the connection' : 'does not answer'} (${cause}). REDIS_URL can name another one`
 }
