@@ -10,7 +10,7 @@ import { join, relative } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { ROOT, run } from './run.mjs'
 
-const VERSION = '9.6.1'
+const VERSION = '10.3.0'
 const HOME = join(ROOT, 'artefacts/stryker')
 const PACKAGES = ['core', 'vitest-runner'].map((name) => `@stryker-mutator/${name}`)
 

@@ -1,7 +1,9 @@
 /** The tests for `npm run stryker`: those of the core and of the code around it. */
+import { svelte } from '@sveltejs/vite-plugin-svelte'
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer } from 'vitest/node'
 import type { TestSpecification } from 'vitest/node'
+import { ISOLATED } from '../support/pure-tests.ts'
 
 const FOLDERS = [
   'raft',
@@ -38,10 +40,12 @@ class QuickFirst extends BaseSequencer {
 }
 
 export default defineConfig({
+  // Texts of the page follow its language, which is a rune.
+  plugins: [svelte({ configFile: false })],
   test: {
     include: FOLDERS.map((folder) => `tests/${folder}/**/*.test.ts`),
     // They read texts of the repository, mock modules, or measure time.
-    exclude: ['tests/raft/spec.test.ts', 'tests/list/model.test.ts', 'tests/list/speed.test.ts'],
+    exclude: ['tests/raft/spec.test.ts', ...ISOLATED, 'tests/list/speed.test.ts'],
     isolate: false,
     fileParallelism: false,
     sequence: { sequencer: QuickFirst },
