@@ -41,9 +41,12 @@ export interface SignalingOptions {
    * request's Host header and pages on this computer.
    */
   readonly keepRooms?: readonly string[] | '*' | undefined
-  /** After how many days an unused room is deleted: 90 by default, and never if `Infinity`. */
+  /** After how many days without a visit or a read a room is erased. By default, or with `Infinity`, it never is. */
   readonly keepRoomsDays?: number | undefined
-  /** How many rooms are kept: 50,000 by default. Then the oldest room in which no command has run gives way. */
+  /**
+   * How many rooms are kept: 50,000 by default. Then new ones are refused, unless a room without commands has had no
+   * visit for 30 days, and gives way.
+   */
   readonly keepMaxRooms?: number | undefined
   /** The megabytes of all rooms together at which new ones are refused: 1,024 by default. */
   readonly keepMaxMb?: number | undefined
@@ -128,6 +131,7 @@ export function attachSignaling(
   return {
     takeSeat: (request, listener) => socketServer.seat(request, listener),
     peek: (request) => socketServer.peek(request),
+    deleteRoom: (request) => socketServer.deleteRoom(request),
     async close() {
       if (http.emit === divert) http.emit = emit
       http.off('upgrade', upgrade)

@@ -22,10 +22,11 @@ import type { RoomEnvironment } from './room-environment.ts'
 import type { UntypedRoomOptions } from './options.ts'
 import type { UntypedRoom } from './room-handle.ts'
 import { countStoredCommands } from './own-commands.ts'
-import { peekAt } from '../../client/network/peek-connection.ts'
+import { deleteAt, peekAt } from '../../client/network/peek-connection.ts'
+import { deleteKeptRoom, type SendDelete } from './delete-room.ts'
 import { readKeptRoom, type Peek } from './read-room.ts'
 import { serverFolder } from './server-address.ts'
-import type { CountPending, ForgetRoom, OpenRoom, ReadRoom } from './types.ts'
+import type { CountPending, DeleteRoom, ForgetRoom, OpenRoom, ReadRoom } from './types.ts'
 
 export { defineRoom } from './define-room.ts'
 
@@ -42,6 +43,13 @@ export const readRoom: ReadRoom = async (given) => {
   const peek: Peek = async (request) =>
     typeof server === 'string' ? peekAt(url, request) : (server.peek?.(request) ?? null)
   return readKeptRoom(peek, secret, options) as Promise<never>
+}
+
+export const deleteRoom: DeleteRoom = async (options) => {
+  const [{ page, secret }, server] = [readAddress(options.link ?? '', 'deleteRoom'), serverIn(options)]
+  const send: SendDelete = async (request) =>
+    typeof server === 'string' ? deleteAt(serverFolder(server, page), request) : (server.deleteRoom?.(request) ?? null)
+  return deleteKeptRoom(send, secret)
 }
 
 export const countPending: CountPending = async (options) => {
@@ -67,7 +75,8 @@ export const forgetRoom: ForgetRoom = async (options) => {
 }
 
 /** The public type of an attached server is opaque, so that a browser's project needs no types of Node. */
-const serverIn = ({ server = ROOMS }: UntypedRoomOptions): string | SignalingHere => server as string | SignalingHere
+const serverIn = ({ server = ROOMS }: Pick<UntypedRoomOptions, 'server'>): string | SignalingHere =>
+  server as string | SignalingHere
 
 async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
   const [{ link = '', folder }, server] = [options, serverIn(options)]

@@ -11,19 +11,11 @@ import { replayLog } from '../../shared/supervisor/stored-log.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { linkError } from './link.ts'
 import { checkOptions, type UntypedRoomOptions } from './options.ts'
+import { errorOfAnswer, requestError } from './request-error.ts'
 import { RoomApp } from './room-app.ts'
 
 /** Resolves to the server's unchecked answer, or to null if there is none. */
 export type Peek = (request: PeekRequest) => Promise<unknown>
-
-const ERRORS = {
-  unreachable: 'The signaling server does not answer.',
-  'old-server': 'The signaling server is older than Flotilla 0.7, which readRoom needs.',
-  unavailable: 'The signaling server is busy, or cannot read this room.',
-  newer: 'A newer version of the app or of Flotilla has changed this room.',
-}
-
-const errorFor = (code: keyof typeof ERRORS): Error => Object.assign(new Error(ERRORS[code]), { code })
 
 /** `secret`: that of the option `link`. */
 export async function readKeptRoom(peek: Peek, secret: string | null, options: UntypedRoomOptions): Promise<unknown> {
@@ -33,14 +25,14 @@ export async function readKeptRoom(peek: Peek, secret: string | null, options: U
   const token = storeTokenOf(secret)
   const bytes = await peekDownload((offset, length) => peek({ room, token, offset, length }).then(partIn))
   if (bytes === null) return null
-  if (bytes === 'changing') throw errorFor('unavailable')
+  if (bytes === 'changing') throw requestError('unavailable')
   const log = decodeLog(key, bytes)
-  if (typeof log === 'string') throw errorFor(log === 'newer' ? log : 'unavailable')
+  if (typeof log === 'string') throw requestError(log === 'newer' ? log : 'unavailable')
   const { rules, replication } = new RoomApp(options, { wall: Date.now })
   const empty = new RoomReplica(replication, { ...rules, report() {} })
   const kept = await keptLog(new EncryptedStore(key, log, async () => {}), room)
   const replica = kept && (kept.log === null ? empty : replayLog(empty, kept.log))
-  if (replica === null) throw errorFor('newer')
+  if (replica === null) throw requestError('newer')
   if (replica.upgradeFailure !== null) throw Object.assign(replica.upgradeFailure, { code: 'upgrade' })
   return replica.lastApplied === 0 ? null : replica.agreed
 }
@@ -48,5 +40,5 @@ export async function readKeptRoom(peek: Peek, secret: string | null, options: U
 function partIn(answer: unknown): PeekedPart | null {
   const [part, refusal] = [readPeekedPart(answer), readRefusal(answer)]
   if (part !== null || refusal === 'not-here') return part
-  throw errorFor(answer === null ? 'unreachable' : refusal === 'unknown-event' ? 'old-server' : 'unavailable')
+  throw errorOfAnswer(answer)
 }

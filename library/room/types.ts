@@ -79,8 +79,8 @@ interface AttachedServer {
 }
 
 /**
- * The `code` of an error from `openRoom`, `readRoom`, `countPending`, `forgetRoom`, `room.do` or `onChangedAnswer`. A
- * command's own error keeps the code that the app gave it.
+ * The `code` of an error from `openRoom`, `readRoom`, `deleteRoom`, `countPending`, `forgetRoom`, `room.do` or
+ * `onChangedAnswer`. A command's own error keeps the code that the app gave it.
  */
 export type RoomErrorCode =
   | 'link'
@@ -180,9 +180,10 @@ export interface RoomOptions<
    * secret meet. Several may do so at once. Anyone who can guess the secret has full access. It needs `keeper: 'server'`;
    * if the server does not keep the room, this member waits, and `whyNotKept` says why.
    *
-   * An expired room goes on from a visitor's copy, without `goOn`. If a newcomer is first, it begins anew, and may
-   * replace a copy that returns later. So `start` must be the same in every page: shuffle in a command. And never use
-   * this option for a room that began without `keeper: 'server'`.
+   * A room that the server has lost or expired goes on from a visitor's copy, without `goOn`. If a newcomer is first, it
+   * begins anew, and may replace a copy that returns later. So `start` must be the same in every page: shuffle in a
+   * command. A deleted room is never created again. Never use this option for a room that began without
+   * `keeper: 'server'`.
    */
   readonly create?: boolean | undefined
   /**
@@ -270,8 +271,10 @@ export interface WaitingForServer {
 
 /** Why the server does not keep a room. */
 export type WhyNotKept =
-  /** The server has no such room, and this page cannot supply it: it has no copy, or the operator has deleted the room. */
+  /** The server has no such room, and this page has no copy. Another browser's copy may still bring it back. */
   | 'missing'
+  /** `deleteRoom` or the operator has deleted the room for good, so the app may call `leave` and `forgetRoom`. */
+  | 'deleted'
   /** The server has no folder for rooms, or this member is attached to it in Node and cannot ask. */
   | 'not-offered'
   /** The server is older than Flotilla 0.6. */
@@ -282,7 +285,7 @@ export type WhyNotKept =
   | 'unavailable'
   /** The state exceeds the server's limit. */
   | 'too-large'
-  /** The server has as many rooms as it may. */
+  /** The server has as many rooms as it may. The page keeps asking, as it does after the next code and `'unavailable'`. */
   | 'too-many-rooms'
   /** This address has created too many rooms in the last hour. */
   | 'too-many-new-rooms'
@@ -317,7 +320,7 @@ export interface Room<State, Commands, Me, Keeper extends KeeperChoice = boolean
   readonly kept: boolean
   /**
    * Why the server does not keep the room. Null while it does, while it does not answer, and in a room that nobody has
-   * asked it to keep.
+   * asked it to keep or delete.
    */
   readonly whyNotKept: WhyNotKept | null
   /** How many of this page's commands are not agreed yet, including those that closed pages of this browser left. */
@@ -525,13 +528,33 @@ export type ReadRoom = <
 /**
  * Resolves to the state that the server keeps for `link`, or to null if it has no such room. The state has only agreed
  * commands, and every one that resolved with `kept` before the call. `upgrade` converts an older state, on a copy.
- * Nobody sees the reader, nothing is stored, no timer runs, and the room expires no later.
+ * Nobody sees the reader, nothing is stored here, and no timer runs. Where rooms expire, a read counts as a visit.
  *
  * Rejects with a `code`: 'link' for a link without a secret, 'unreachable' if the server does not answer, 'old-server'
  * if it is older than Flotilla 0.7, 'unavailable' if it is busy or cannot read the room, 'newer' if the room is newer
  * than this app or library, and 'upgrade' if `upgrade` fails.
  */
 export declare const readRoom: ReadRoom
+
+export type DeleteRoom = (options: {
+  readonly link: string
+  /** As for `openRoom`. */
+  readonly server?: string | AttachedServer | undefined
+}) => Promise<boolean>
+
+/**
+ * Erases the server's copy of the room at `link`, for good: the server never keeps a room with this secret again, not
+ * even with `create`. Resolves once that is durable: to true, or to false if the server had no copy. If the room is open
+ * somewhere, that may take ten seconds.
+ *
+ * Members keep their copies, and can go on among themselves. They get `whyNotKept === 'deleted'`, and the app can then
+ * call `leave` and `forgetRoom`. Earlier backups of the server keep the room, too.
+ *
+ * Rejects with a `code`: 'link' for a link without a secret or that of a kept list, 'unreachable' if the server does not
+ * answer, 'old-server' if it is Flotilla 1.2 or older, and 'unavailable' if it is busy or cannot store the deletion. It
+ * is safe to call again.
+ */
+export declare const deleteRoom: DeleteRoom
 
 export type CountPending = (options: {
   readonly link: string
@@ -558,7 +581,7 @@ export type ForgetRoom = (options: {
  * not sent. Resolves to true, also if there was none. Resolves to false, and deletes nothing, while the room is open in
  * this browser or from this folder.
  *
- * It uses no network: the server's copy, other members' copies and a push address stay. A room that the server does not
+ * It uses no network: the server's copy (see `deleteRoom`), other members' copies and a push address stay. A room that the server does not
  * keep can lose its majority with this copy.
  *
  * Rejects with a `code`: 'link' for a link without a secret or a list's link, and 'storage' if the browser's storage

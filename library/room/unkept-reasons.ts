@@ -20,8 +20,13 @@ export const ATTACHED: UnkeptReason = {
   text: 'this member is attached to the server, and cannot ask for it',
 }
 
+/** A room's Keep is no decision, so the only one that a room can have is its deletion (K51d). */
+export const isDeleted = ({ store, keeps, decidedAt }: KeepStatus): boolean =>
+  decidedAt !== undefined && store?.keeps === false && keeps !== true
+
 /** Null if the server would keep a new room for this member. */
-export function whyNotOffered({ store, decidedAt, noFolder }: KeepStatus): UnkeptReason | null {
+export function whyNotOffered(status: KeepStatus): UnkeptReason | null {
+  const { store, decidedAt, noFolder } = status
   if (noFolder === true) return { code: 'unavailable', text: 'it cannot open its folder or database at the moment' }
   if (store === undefined) {
     const text =
@@ -29,14 +34,15 @@ export function whyNotOffered({ store, decidedAt, noFolder }: KeepStatus): Unkep
     return { code: 'not-offered', text }
   }
   if (store.rooms === undefined) return { code: 'old-server', text: 'it is older than Flotilla 0.6' }
-  if (decidedAt !== undefined) return { code: 'missing', text: 'its operator has deleted the room' }
+  if (isDeleted(status)) return { code: 'deleted', text: 'the room was deleted' }
+  if (decidedAt !== undefined) return { code: 'missing', text: 'it keeps a list under this link' }
   return store.rooms ? null : NOT_ALLOWED
 }
 
 const REFUSALS: Readonly<Record<string, UnkeptReason>> = {
   'no-keeper': NOT_ALLOWED,
   'too-large': { code: 'too-large', text: 'the state is too large' },
-  'too-many-lists': { code: 'too-many-rooms', text: 'it has as many rooms as it may' },
+  'too-many-lists': { code: 'too-many-rooms', text: 'it has as many rooms as it may. Its log names the setting' },
   'too-many-new-lists': {
     code: 'too-many-new-rooms',
     text: 'this address has created too many rooms in the last hour',

@@ -1,12 +1,15 @@
 /** Decides whether a new list or room gets a place (K52, K54), and reports when the places run out (K55). */
+import type { Millis } from '../../shared/host/ports.ts'
 import { KeyedQueue } from '../../shared/keeper/keyed-queue.ts'
 import { AddressRate, MEGABYTE } from '../signaling/limits.ts'
 import type { KeeperContext, KeepOutcome } from './context.ts'
-import { forgetIf, isUnused } from './forget.ts'
+import { evictionCutoff, forgetIf, isEvictable } from './forget.ts'
 import { capacityOf, HOUR, type Pool } from './limits.ts'
 import { poolOf, type CatalogTransaction, type NewList, type StoredDecision } from './store.ts'
 
 const FULL_FROM = 0.9
+/** Refused pages keep asking. */
+const LOG_REFUSAL_EVERY: Millis = HOUR
 /** A Keep on another server of the same database may take the place that an eviction has freed. */
 const ATTEMPTS_MAX = 5
 
@@ -30,7 +33,7 @@ export const hourlyRate = (name: string, burst: number, redis: object | null): A
 
 export class AdmissionControl {
   readonly #context: KeeperContext
-  readonly #rates: Readonly<Record<Pool, AddressRate>>
+  readonly #rates: Readonly<Record<Pool | 'successors' | 'deletions', AddressRate>>
   /** By id, whether running or queued. */
   readonly #pending = new Map<string, PendingAdmission>()
   /** The ids that are chosen for eviction. */
@@ -39,6 +42,7 @@ export class AdmissionControl {
   readonly #queue = new KeyedQueue()
   /** The limits that were last reported as nearly reached. */
   #reported: readonly string[] = []
+  readonly #refusalLoggedAt: Record<Pool, Millis> = { lists: -Infinity, rooms: -Infinity }
 
   constructor(context: KeeperContext) {
     const { limits, redis } = context
@@ -46,12 +50,79 @@ export class AdmissionControl {
     this.#rates = {
       lists: hourlyRate('new-lists', limits.newAnHour, redis),
       rooms: hourlyRate('new-rooms', limits.newRoomsAnHour, redis),
+      successors: hourlyRate('successors', limits.successorsAnHour, redis),
+      deletions: hourlyRate('unknown-deletions', limits.newRoomsAnHour, redis),
     }
   }
 
   /** Stores a new list if the limits allow it. A null address is not rate-limited. */
   async admit(tx: CatalogTransaction, list: NewList, decision: StoredDecision, address: string | null): KeepOutcome {
     const applicant = { tx, list, decision, address }
+    if (list.isSuccessor === true && (await this.#admitSuccessor(applicant))) return null
+    const isBlocked = list.kind === 'room' && this.#hasTooManyDeletions
+    const refusal = isBlocked ? 'too-many-lists' : await this.#admitWithinLimits(applicant)
+    if (refusal === 'too-many-lists') this.#logRefusal(poolOf(list.kind))
+    return refusal
+  }
+
+  /** Whether the deletion of a room that the store does not have may be stored. Any client can invent those. */
+  async admitDeletion(address: string | null): KeepOutcome {
+    if (this.#hasTooManyDeletions) return 'too-many-lists'
+    return address === null || (await this.#rates.deletions.take(address)) ? null : 'too-fast'
+  }
+
+  /** Reports or clears the problem `full`. */
+  checkCapacity(): void {
+    const { problems, log } = this.#context
+    const near = [...this.#limitsReached('lists', FULL_FROM), ...this.#limitsReached('rooms', FULL_FROM)]
+    const isNews = near.some((limit) => !this.#reported.includes(limit))
+    const why = `the server has reached ${100 * FULL_FROM} % of its limit of ${near.join(', and of ')}`
+    if (near.length === 0) problems.resolve('full')
+    else if (this.#reported.length === 0) problems.report('full', why)
+    else if (isNews) log('full', { why })
+    this.#reported = near
+  }
+
+  get #hasTooManyDeletions(): boolean {
+    const { store, limits } = this.#context
+    return store.catalog.stopCount >= limits.deletedRooms
+  }
+
+  /** Describes each of the pool's limits of which this share is used, with the setting that raises it. */
+  #limitsReached(pool: Pool, share: number): readonly string[] {
+    const { store, limits } = this.#context
+    const [used, max] = [store.catalog.usage[pool], capacityOf(limits, pool)]
+    const setting = pool === 'lists' ? 'KEEP_MAX_LISTS' : 'KEEP_MAX_ROOMS or `keepMaxRooms`'
+    const rows: readonly (readonly [used: number, max: number, description: string])[] = [
+      [used.count, max.count, `${max.count} ${pool} (${setting})`],
+      [used.bytes, max.bytes, `${Math.round(max.bytes / MEGABYTE)} MB of ${pool} (KEEP_MAX_MB or \`keepMaxMb\`)`],
+      pool === 'lists'
+        ? [store.readable?.openCount ?? 0, limits.openLists, `${limits.openLists} open readable lists`]
+        : [store.catalog.stopCount, limits.deletedRooms, `${limits.deletedRooms} deleted rooms (${setting})`],
+    ]
+    return rows.flatMap(([count, limit, description]) => (count >= share * limit ? description : []))
+  }
+
+  #logRefusal(pool: Pool): void {
+    const [reached, now] = [this.#limitsReached(pool, 1), performance.now()]
+    if (reached.length === 0 || now - this.#refusalLoggedAt[pool] < LOG_REFUSAL_EVERY) return
+    this.#refusalLoggedAt[pool] = now
+    const why = `the server refuses new ${pool}, because it has reached its limit of ${reached.join(', and of ')}`
+    this.#context.log('full', { why })
+  }
+
+  /**
+   * The limits on new lists do not apply, because the predecessor is erased already (K22b). Others may have taken its
+   * place since, so the pool can exceed its capacity, but never twice that.
+   */
+  async #admitSuccessor(applicant: Applicant): Promise<boolean> {
+    const { address } = applicant
+    if (!this.#hasSlot(applicant) || (address !== null && !(await this.#rates.successors.take(address)))) return false
+    return this.#create(applicant, 2 * this.#context.limits.lists)
+  }
+
+  async #admitWithinLimits(applicant: Applicant): KeepOutcome {
+    const { tx, list } = applicant
     const pool = poolOf(list.kind)
     const earlier = [...this.#pending.values()].filter((other) => poolOf(other.list.kind) === pool)
     const unqueued = this.#admitUnqueued(applicant, earlier)
@@ -68,27 +139,6 @@ export class AdmissionControl {
     } finally {
       this.#pending.delete(tx.id)
     }
-  }
-
-  /** Reports or clears the problem `full`. */
-  checkCapacity(): void {
-    const { store, limits, problems, log } = this.#context
-    const near = (['lists', 'rooms'] as const).flatMap((pool) => {
-      const [used, max] = [store.catalog.usage[pool], capacityOf(limits, pool)]
-      return [
-        ...(used.count >= FULL_FROM * max.count ? [`${max.count} ${pool}`] : []),
-        ...(used.bytes >= FULL_FROM * max.bytes ? [`${Math.round(max.bytes / MEGABYTE)} MB of ${pool}`] : []),
-      ]
-    })
-    if ((store.readable?.openCount ?? 0) >= FULL_FROM * limits.openLists) {
-      near.push(`${limits.openLists} open readable lists`)
-    }
-    const isNews = near.some((limit) => !this.#reported.includes(limit))
-    const why = `the server has reached ${100 * FULL_FROM} % of its limit of ${near.join(', and of ')}`
-    if (near.length === 0) problems.resolve('full')
-    else if (this.#reported.length === 0) problems.report('full', why)
-    else if (isNews) log('full', { why })
-    this.#reported = near
   }
 
   /** Stores the list at once if the limits allow it together with all `earlier` ones. Never evicts. */
@@ -158,7 +208,7 @@ export class AdmissionControl {
     // Waiting for the transactions of these ids could deadlock.
     const busyIds = (): Set<string> => new Set([...this.#pending.keys(), ...this.#evicting])
     for (;;) {
-      const id = await this.#context.store.catalog.oldestUnused(pool, busyIds())
+      const id = await this.#context.store.catalog.oldestUnused(pool, busyIds(), evictionCutoff(this.#context))
       if (id === null) return null
       // Its own Keep may have begun meanwhile.
       if (busyIds().has(id)) continue
@@ -170,7 +220,7 @@ export class AdmissionControl {
   async #evict(id: string): Promise<void> {
     const context = this.#context
     await context.store.catalog.transact(id, (tx) =>
-      forgetIf(context, tx, 'it was unused, and another needed its place', () => isUnused(context, tx)),
+      forgetIf(context, tx, 'it was unused, and another needed its place', () => isEvictable(context, tx)),
     )
   }
 }

@@ -12,8 +12,13 @@ export const DECISION_PREFIX = 'decision/'
 export class DecisionStore {
   readonly #storage: KeeperStorage
   readonly #decisions = new Map<string, StoredDecision>()
-  /** The ids of the Stops by what remains of their lists, oldest first. */
-  readonly #stops = { pending: new Set<string>(), erased: new Set<string>(), none: new Set<string>() }
+  /** The ids of the Stops by what remains of their lists, oldest first. `deleted` has the finished ones of rooms. */
+  readonly #stops = {
+    pending: new Set<string>(),
+    erased: new Set<string>(),
+    none: new Set<string>(),
+    deleted: new Set<string>(),
+  }
 
   constructor(storage: KeeperStorage) {
     this.#storage = storage
@@ -26,6 +31,10 @@ export class DecisionStore {
 
   get pending(): ReadonlySet<string> {
     return this.#stops.pending
+  }
+
+  get stopCount(): number {
+    return Object.values(this.#stops).reduce((sum, ids) => sum + ids.size, 0)
   }
 
   get(id: string): StoredDecision | null {
@@ -71,7 +80,9 @@ export class DecisionStore {
     for (const ids of Object.values(this.#stops)) ids.delete(id)
     if (decision === null) this.#decisions.delete(id)
     else this.#decisions.set(id, decision)
-    if (decision?.remains !== undefined) this.#stops[decision.remains].add(id)
+    if (decision?.remains === undefined) return
+    const { remains, isRoomDeleted } = decision
+    this.#stops[isRoomDeleted && remains !== 'pending' ? 'deleted' : remains].add(id)
   }
 }
 
@@ -80,15 +91,18 @@ export const encodeDecision = (decision: StoredDecision): Uint8Array => Buffer.f
 /** Null if the record is damaged. */
 export function readDecision(value: Uint8Array): StoredDecision | null {
   try {
-    const { on, at, storedAt, remains, hadLink } = JSON.parse(new TextDecoder().decode(value)) as Record<
-      string,
-      unknown
-    >
+    const record = JSON.parse(new TextDecoder().decode(value)) as Record<string, unknown>
+    const { on, at, storedAt, remains, hadLink, isRoomDeleted, vacatedBytes } = record
     if (!isDecisionNumber(at) || typeof storedAt !== 'number') return null
-    const common = { at, storedAt, ...(hadLink === true && { hadLink: true as const }) }
+    const common = {
+      at,
+      storedAt,
+      ...(hadLink === true && { hadLink: true as const }),
+      ...(isRoomDeleted === true && { isRoomDeleted: true as const }),
+    }
     if (on === true) return { on, ...common }
     return on === false && (remains === 'pending' || remains === 'erased' || remains === 'none')
-      ? { on, ...common, remains }
+      ? { on, ...common, remains, ...(typeof vacatedBytes === 'number' && { vacatedBytes }) }
       : null
   } catch {
     return null

@@ -12,7 +12,10 @@ import type { CatalogTransaction, NewList, StoredDecision } from './store.ts'
 
 export const STOP_FOR_GOOD = { on: false, isFinal: true } as const
 
-type Request = Omit<KeepRequest, 'secret'>
+type Request = Omit<KeepRequest, 'secret'> & {
+  /** On a Stop: it deletes a room, although the store may have no record that says so. */
+  readonly isRoom?: boolean
+}
 
 interface PendingDecision {
   /** It is final, too, if an earlier Stop was. */
@@ -61,7 +64,7 @@ export class Decisions {
     if (decision.on) return isKnown && kept !== null ? null : this.keep(tx, decision, list, null)
     if (known === null || isKnown) return null
     if (kept !== null) this.#context.log('forgotten', { why: 'it was stopped on another server' })
-    await saveStop(tx, decision, this.#now())
+    await saveStop(tx, decision, this.#now(), decision.at === FINAL_STOP ? STOP_FOR_GOOD : {})
     return this.finishStop(tx)
   }
 
@@ -100,7 +103,30 @@ export class Decisions {
     return null
   }
 
-  /** Deletes the Stops that are too old or too many. */
+  /**
+   * Runs the Keep of a list that replaces the list `predecessor`, and tells it whether it has that list's place (K22b).
+   * The place is taken first, so that only one Keep on any server gets it, and is given back if that Keep fails.
+   */
+  async succeed(predecessor: string, address: string | null, keep: (hasPlace: boolean) => KeepOutcome): KeepOutcome {
+    const { store, growth } = this.#context
+    const swapPlace = (bytes: number | undefined): Promise<number | undefined> =>
+      store.catalog.transact(predecessor, async (tx) => {
+        if (tx.entry.decision?.on !== false) return undefined
+        const { vacatedBytes, ...stop } = tx.entry.decision
+        if (bytes !== vacatedBytes) await tx.saveDecision(bytes === undefined ? stop : { ...stop, vacatedBytes: bytes })
+        return vacatedBytes
+      })
+    // The Keep reports a failure of the store.
+    const bytes = await swapPlace(undefined).catch(() => undefined)
+    if (bytes === undefined) return keep(false)
+    // Otherwise today's allowance might not suffice for the upload (K56).
+    growth.lists.add(address, -bytes)
+    const refusal = await keep(true)
+    if (refusal !== null) await swapPlace(0).catch(() => {})
+    return refusal
+  }
+
+  /** Deletes the Stops of lists that are too old or too many. */
   async dropSurplusStops(): Promise<void> {
     const { store, limits } = this.#context
     const storedBy = store.expiryClock.cutoff(STOP_TTL) ?? 0
@@ -108,7 +134,7 @@ export class Decisions {
       await transact(this.#context, 'not-forgotten', id, async (tx) => {
         const { decision } = tx.entry
         const isSame = decision?.on === false && decision.at === at && decision.remains !== 'pending'
-        if (isSame) await tx.saveDecision(null)
+        if (isSame && !decision.isRoomDeleted) await tx.saveDecision(null)
         return null
       })
     }
@@ -136,15 +162,17 @@ export class Decisions {
     if (stop === null) return null
 
     const isUnknown = known?.on !== true && stored === null && !(await mayHaveData(tx))
-    if (isUnknown && this.others === null) return null
-    // Beside other servers it is stored anyway, because one of them may keep the list while Redis is unreachable.
-    if (isUnknown && address !== null && !(await this.#unknownStops.take(address))) return 'too-fast'
+    if (isUnknown && request.isRoom !== true) {
+      if (this.others === null) return null
+      // Beside other servers it is stored anyway, because one of them may keep the list while Redis is unreachable.
+      if (address !== null && !(await this.#unknownStops.take(address))) return 'too-fast'
+    }
 
     if (kept !== null && (isFinal || request.repeats !== undefined)) {
       const why = isFinal ? 'its link was replaced' : 'a browser has repeated an earlier Stop'
       this.#context.log('forgotten', { why })
     }
-    await saveStop(tx, stop, this.#now())
+    await saveStop(tx, stop, this.#now(), request)
     publish(stop)
     return this.finishStop(tx, isFinal)
   }
@@ -154,17 +182,27 @@ export class Decisions {
   }
 }
 
-async function saveStop(tx: CatalogTransaction, stop: KeepDecision, now: Millis): Promise<void> {
+async function saveStop(
+  tx: CatalogTransaction,
+  stop: KeepDecision,
+  now: Millis,
+  { isFinal, isRoom }: Pick<Request, 'isFinal' | 'isRoom'>,
+): Promise<void> {
   const { kept, decision } = tx.entry
+  const isReplacedList = isFinal === true && kept !== null && kept.kind !== 'room'
+  const vacatedBytes = isReplacedList ? tx.logBytes : decision?.vacatedBytes
   await tx.saveDecision({
     ...toStore(tx, stop, now),
     remains: (await mayHaveData(tx)) ? 'pending' : (decision?.remains ?? 'none'),
     ...(kept?.kind === 'readable' && { hadLink: true }),
+    ...((isRoom === true || kept?.kind === 'room') && { isRoomDeleted: true }),
+    ...(vacatedBytes !== undefined && { vacatedBytes }),
   })
 }
 
 function toStore({ entry }: CatalogTransaction, { on, at }: KeepDecision, now: Millis): StoredDecision {
-  return { on, at, storedAt: now, ...(entry.decision?.hadLink === true && { hadLink: true }) }
+  const { hadLink, isRoomDeleted } = entry.decision ?? {}
+  return { on, at, storedAt: now, ...(hadLink && { hadLink }), ...(isRoomDeleted && { isRoomDeleted }) }
 }
 
 /** Also true if the list's record is damaged, and its secret therefore unknown. */

@@ -5,7 +5,7 @@
 import type { KeepDecision } from '../../shared/keeper/decision.ts'
 import type { DecisionRequest } from '../../shared/keeper/encrypted/protocol.ts'
 import { STOP_WITHIN } from '../../shared/keeper/headless-member.ts'
-import type { KeepRequest, KeepStatus } from '../../shared/signaling.ts'
+import type { Answer, DeleteRequest, Deletion, KeepRequest, KeepStatus } from '../../shared/signaling.ts'
 import { reasonOf } from '../log.ts'
 import type { RoomAccess } from '../signaling/room-consent.ts'
 import type { ListKeeper, SharedDecisions, SharedLogs } from '../signaling/virtual-peers.ts'
@@ -56,7 +56,7 @@ export class Keeper implements ListKeeper {
       this.#markerArchive?.open()
       this.#replaced.check(markerId)
     })
-    this.#requests = new Requests(context, this.#decisions)
+    this.#requests = new Requests(context, this.#decisions, this.#admission)
     this.#replaced = new ReplacedLists(context, this.#decisions)
     this.#sweeper = new Sweeper(context, this.#decisions, this.#replaced)
     this.#markerArchive = options.markers && new MarkerArchive(store.metadata, options.markers)
@@ -124,6 +124,12 @@ export class Keeper implements ListKeeper {
     if (hasDecision && refusal === null) await this.#attempt(() => this.#decisions.dropSurplusStops())
     this.#admission.checkCapacity()
     return refusal
+  }
+
+  async deleteRoom(request: DeleteRequest, address: string | null, access: RoomAccess): Promise<Answer<Deletion>> {
+    const answer = await this.#requests.deleteRoom(request, address, access)
+    this.#admission.checkCapacity()
+    return answer
   }
 
   /** The operator's Stop, which needs no secret, and leaves nothing in the store's files. */

@@ -28,10 +28,16 @@ export interface KeeperLimits extends OpenListLimits {
   /** The size of all rooms at which new ones are refused. At twice this, `smallRoomBytes` replaces `roomBytes`. */
   readonly allRoomBytes: number
   readonly smallRoomBytes: number
-  /** A room is deleted once nobody has held its log for this long (K53). May be Infinity. */
+  /** A room is erased once nobody has visited it for this long (K53). Infinity unless the operator sets it. */
   readonly roomsExpireAfter: Millis
-  /** The maximum number of stored Stop decisions. */
+  /** A full server evicts a room without commands only once nobody has visited it for this long (K54a). */
+  readonly evictRoomsAfter: Millis
+  /** The maximum number of stored Stops of lists. */
   readonly stops: number
+  /** The number of deletions, with those Stops, at which new rooms are refused, because no deletion is ever dropped. */
+  readonly deletedRooms: number
+  /** The maximum number of lists per hour from one IP address that inherit the place of a replaced one (K22b). */
+  readonly successorsAnHour: number
   /** A list whose data has not arrived this long after its Keep is forgotten. */
   readonly arrivesWithin: Millis
   /** The interval for dropping lists that never arrived, for expiring rooms, and for retrying failed deletions. */
@@ -52,8 +58,11 @@ export const KEEPER_LIMITS: KeeperLimits = {
   roomBytes: 16 * MEGABYTE,
   allRoomBytes: 1_024 * MEGABYTE,
   smallRoomBytes: 2 * MEGABYTE,
-  roomsExpireAfter: 90 * DAY,
+  roomsExpireAfter: Infinity,
+  evictRoomsAfter: 30 * DAY,
   stops: 10_000,
+  deletedRooms: 1_000_000,
+  successorsAnHour: 60,
   arrivesWithin: DAY,
   sweepEvery: HOUR,
   connections: 16,
@@ -62,7 +71,7 @@ export const KEEPER_LIMITS: KeeperLimits = {
 
 /** The limits that an operator can set. Undefined means the default. */
 export interface KeepSettings {
-  /** After how many days an unused room expires: 90 by default, and never if Infinity. */
+  /** After how many days without a visit a room expires. By default, or with Infinity, it never does. */
   readonly keepRoomsDays?: number | undefined
   readonly keepMaxLists?: number | undefined
   readonly keepMaxRooms?: number | undefined
@@ -80,6 +89,7 @@ export function limitsFrom(settings: KeepSettings): KeeperLimits {
     ...(keepRoomsDays !== undefined && { roomsExpireAfter: keepRoomsDays * DAY }),
     ...(keepMaxLists !== undefined && { lists: keepMaxLists }),
     ...(keepMaxRooms !== undefined && { rooms: keepMaxRooms }),
+    deletedRooms: KEEPER_LIMITS.deletedRooms * Math.max(1, (keepMaxRooms ?? 0) / KEEPER_LIMITS.rooms),
     ...(keepConnections !== undefined && { connections: keepConnections }),
     ...(bytes !== undefined && { bytes, allRoomBytes: bytes, fullFolderBytes: 2 * bytes }),
   }

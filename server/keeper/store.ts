@@ -38,7 +38,11 @@ export function readableOf(secret: EditSecret): Omit<Kept, 'keptAt'> {
 }
 
 /** What a Keep asks for. `checkpoint` begins an encrypted log, unless the store has one already. */
-export type NewList = Omit<Kept, 'keptAt'> & { readonly checkpoint: Uint8Array }
+export type NewList = Omit<Kept, 'keptAt'> & {
+  readonly checkpoint: Uint8Array
+  /** It has claimed the place of the list whose link it replaces (K22b). Not stored. */
+  readonly isSuccessor?: boolean
+}
 
 export interface StoredDecision extends KeepDecision {
   /** By the wall clock of the server that stored it. */
@@ -50,6 +54,10 @@ export interface StoredDecision extends KeepDecision {
   readonly remains?: 'pending' | 'erased' | 'none'
   /** A Stop has ended a readable Keep of this list. Later decisions inherit this (K50). */
   readonly hadLink?: true
+  /** A room with this id was deleted. Later decisions inherit this, and a Stop that has it is never dropped (K58). */
+  readonly isRoomDeleted?: true
+  /** This Stop has ended a list whose link was replaced, and no successor has its place yet: the log's size (K22b). */
+  readonly vacatedBytes?: number
 }
 
 /** What is stored under one id. */
@@ -66,8 +74,10 @@ export interface CatalogTransaction {
   readonly id: string
   /** Includes the changes of this transaction. */
   readonly entry: CatalogEntry
-  /** When a room's log was last held or asked for, in wall time. Infinity for a list. */
+  /** When a room's log was last held, asked for or read, in wall time. Infinity for a list. */
   readonly usedAt: Millis
+  /** The size of the encrypted log, or 0. It may lag while the log is held. */
+  readonly logBytes: number
   /** True if a tab may hold the log through another server. */
   readonly isHeldElsewhere: boolean
   /** True if any record of the list may be stored, even a damaged one. */
@@ -92,6 +102,8 @@ export interface CatalogTransaction {
 export interface Catalog {
   /** As last measured. */
   readonly usage: Readonly<Record<Pool, Usage>>
+  /** As last measured. Includes the deletions of rooms. */
+  readonly stopCount: number
   measure(): Promise<void>
   /** From memory. Undefined if the store has not read it. */
   entry(id: string): CatalogEntry | undefined
@@ -103,13 +115,19 @@ export interface Catalog {
 
   // Searches. Their cost follows the number of results. The caller checks each again inside `transact`.
 
-  /** The unused entry that has been left alone for longest. Skips those that may be receiving data. */
-  oldestUnused(pool: Pool, except: ReadonlySet<string>): Promise<string | null>
+  /**
+   * The unused entry that has been left alone for longest. Skips those that may be receiving data, and rooms that were
+   * used after `usedBy`.
+   */
+  oldestUnused(pool: Pool, except: ReadonlySet<string>, usedBy: Millis): Promise<string | null>
   withoutData(keptBy: Millis): Promise<readonly string[]>
   roomsUsedBy(time: Millis): Promise<readonly string[]>
   withMarker(markerIds: readonly string[]): Promise<readonly (readonly [id: string, kept: Kept])[]>
   pendingStops(): Promise<readonly string[]>
-  /** The finished Stops beyond the newest `max`, and those stored by this time. Any client can invent `none`, so those go first. */
+  /**
+   * The finished Stops beyond the newest `max`, and those stored by this time. Any client can invent `none`, so those go
+   * first. The deletions of rooms neither count nor go.
+   */
   surplusStops(max: number, storedBy: Millis): Promise<readonly (readonly [id: string, at: number])[]>
 }
 
@@ -137,6 +155,8 @@ export interface LogStorage {
   open(id: string, request: LockRequest, tokenHash: string): Promise<HeldLog | SignalingRefusal>
   /** Reads a part of a log that a holder may be appending to. */
   peek(id: string, offset: number, length: number): Promise<PeekedPart>
+  /** Stores that a room was read, without changing its mark `isUnused`. May skip that within an hour of its last use. */
+  saveRead(id: string): Promise<void>
   /** Stores that the open logs are in use, so that a crash after a long hold does not expire them. */
   saveUse(): Promise<void>
 }

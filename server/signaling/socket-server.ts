@@ -19,11 +19,14 @@ import {
   isMarker,
   signalCost,
   pushOutcome,
+  readDeleteRequest,
   readJoinRequest,
   readKeepRequest,
   readSignalRequest,
   type Answer,
   type ClientToServer,
+  type DeleteRequest,
+  type Deletion,
   type IceServer,
   type Joined,
   type JoinRequest,
@@ -58,6 +61,7 @@ const TOO_MANY_CONNECTIONS = 'too-many-connections'
 /** What a request costs its address at least, in bytes of its rate, because the store has to look it up. */
 const PEEK_COST_MIN = 16 * 1024
 const KEEP_COST = PART_BYTES
+const PENDING_DELETES_MAX = Math.floor(WINDOW_BYTES / KEEP_COST)
 
 interface Options extends RoomConsent {
   readonly http: HttpServer
@@ -100,6 +104,7 @@ interface OpenSocket {
   store?: StoreSession
   /** The `windowCost` of its unanswered peeks. */
   peekBytes: number
+  pendingDeletes: number
   unwatchMarker?: () => void
   unwatchKeeper?: (() => void) | undefined
 }
@@ -210,6 +215,20 @@ export class SocketServer {
     return keeper?.logs.peek(request) ?? refuse(hasFolder === true ? 'not-stored' : 'not-here')
   }
 
+  /** Like `peek`, this finds nothing on a server without a folder. By default, no limits apply. */
+  async deleteRoom(
+    request: DeleteRequest,
+    address: string | null = null,
+    access: RoomAccess = 'unlimited',
+  ): Promise<Answer<Deletion>> {
+    await this.#options.ready?.()
+    const { keeper, hasFolder, log } = this.#options
+    if (keeper === null) return hasFolder === true ? refuse('not-stored') : { ok: true, found: 'nothing' }
+    const answer = await keeper.deleteRoom(request, address, access)
+    log('keep', { room: this.#anonymize(request.room), on: false, refusal: answer.ok ? null : answer.refusal })
+    return answer
+  }
+
   /** Tells the tabs that joined before the keeper's folder was usable. An encrypted list waits until they know. */
   announceKeeper(keeper: ListKeeper): void {
     for (const client of this.#clients) {
@@ -245,6 +264,7 @@ export class SocketServer {
       malformed: 0,
       markers: 0,
       peekBytes: 0,
+      pendingDeletes: 0,
       joinTimer: undefined,
     }
     this.count('connected')
@@ -252,7 +272,11 @@ export class SocketServer {
     const usage = this.#usage.get(client.address) ?? { sockets: 0, bytes: undefined }
     usage.sockets += 1
     this.#usage.set(client.address, usage)
-    client.joinTimer = setTimeout(() => this.#disconnect(client, 'never-joined'), this.#options.limits.joinWithin)
+    client.joinTimer = setTimeout(() => {
+      // A deletion may wait as long for the holder to hand over (K48).
+      if (client.pendingDeletes > 0) client.joinTimer?.refresh()
+      else this.#disconnect(client, 'never-joined')
+    }, this.#options.limits.joinWithin)
     // One listener for all events. The typed listeners would receive unchecked arguments.
     socket.onAny((event: unknown, ...args: readonly unknown[]) => this.#receive(client, event, args))
     socket.on('disconnect', () => this.#close(client))
@@ -276,6 +300,7 @@ export class SocketServer {
     } else if (event === 'keep') void this.#queueKeep(client, readKeepRequest(args[0])).then(sendAnswer)
     else if (event === 'store') void this.#store(client, args[0]).then(sendAnswer)
     else if (event === 'peek') void this.#peekWithinLimits(client, readPeekRequest(args[0])).then(sendAnswer)
+    else if (event === 'delete') void this.#deleteWithinLimits(client, readDeleteRequest(args[0])).then(sendAnswer)
     else if (event === 'push') void this.#forwardPush(client, args[0]).then(sendAnswer)
     else if (event === 'join' && !client.hasPrepared) {
       client.hasPrepared = true
@@ -433,9 +458,25 @@ export class SocketServer {
     const answer = await this.peek(request)
     client.peekBytes -= cost
     this.count('store-peeks')
-    // A socket that never joins may stay while it downloads.
-    if (answer.ok && client.seat === null && this.#clients.has(client)) client.joinTimer?.refresh()
+    if (answer.ok) this.#extendStay(client)
     return answer
+  }
+
+  async #deleteWithinLimits(client: OpenSocket, request: DeleteRequest | null): Promise<Answer<object>> {
+    if (request === null) return refuse('malformed')
+    const wait = client.pendingDeletes >= PENDING_DELETES_MAX ? null : this.#chargeLookup(client, KEEP_COST)
+    if (wait === null) return refuse('too-fast')
+    client.pendingDeletes++
+    if (wait > 0) await delay(wait, undefined, { ref: false })
+    const answer = await this.deleteRoom(request, client.address, client.access)
+    client.pendingDeletes--
+    if (answer.ok) this.#extendStay(client)
+    return answer
+  }
+
+  /** A socket that never joins may stay while its requests succeed. */
+  #extendStay(client: OpenSocket): void {
+    if (client.seat === null && this.#clients.has(client)) client.joinTimer?.refresh()
   }
 
   /** Returns how long the request must wait, or null if its address is too far beyond its rate. */

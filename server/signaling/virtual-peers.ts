@@ -13,6 +13,8 @@ import type {
 } from '../../shared/keeper/encrypted/protocol.ts'
 import type {
   Answer,
+  DeleteRequest,
+  Deletion,
   Joined,
   JoinRequest,
   KeepRequest,
@@ -57,9 +59,11 @@ export interface SignalingHere {
   readonly takeSeat: TakeSeat
   /** For `readRoom`. No limits apply. */
   readonly peek?: (request: PeekRequest) => Promise<Answer<PeekedPart>>
+  /** For `deleteRoom`. No limits apply. */
+  readonly deleteRoom?: (request: DeleteRequest) => Promise<Answer<Deletion>>
 }
 
-/** How long a Stop is stored, in milliseconds. A server that was down for less than this still learns of the Stop. */
+/** How long a list's Stop is stored, in milliseconds. A server that was down for less than this still learns of the Stop. */
 export const STOP_TTL = 90 * 24 * 60 * 60 * 1_000
 
 /** The decisions of the other servers behind the same address. */
@@ -113,6 +117,8 @@ export interface ListKeeper {
     address: string | null,
     access?: RoomAccess,
   ): Promise<SignalingRefusal | null>
+  /** Erases a room, and refuses it from then on (K58). Answers once both are durable. A null address has no limit. */
+  deleteRoom(request: DeleteRequest, address: string | null, access: RoomAccess): Promise<Answer<Deletion>>
   /**
    * Adopts another server's decision, unless this server knows a newer one. Starting to keep a list requires `secret`.
    */

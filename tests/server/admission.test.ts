@@ -34,12 +34,13 @@ class TestServer {
       get usage() {
         return { lists: usageOf('lists'), rooms: usageOf('rooms') }
       },
+      stopCount: 0,
       measure: async () => {},
       oldestUnused: async (_: string, except: ReadonlySet<string>) => [...rooms].find((id) => !except.has(id)) ?? null,
       transact: this.transact.bind(this),
     }
     this.#admission = new AdmissionControl({
-      store: { catalog },
+      store: { catalog, expiryClock: { cutoff: () => 1 } },
       limits: { ...KEEPER_LIMITS, rooms: ids.length, ...limits },
       logs: { isInUse: () => false, whileClosed: (_: string, task: () => Promise<boolean>) => task() },
       growth: { lists: new GrowthAllowance(() => 0), rooms: new GrowthAllowance(() => 0) },
@@ -67,6 +68,7 @@ class TestServer {
       get entry() {
         return { kept: rooms.has(id) ? { ...ROOM, keptAt: 1 } : null, decision: null, isDamaged: false }
       },
+      usedAt: 1,
       isMarkedUnused: async () => true,
       create: async ({ kind, checkpoint }, _decision, max) => {
         await this.beforeCreation(id)

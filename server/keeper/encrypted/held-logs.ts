@@ -44,7 +44,7 @@ export class HeldLogs implements EncryptedLogs {
     return (this.lockOf(id) ?? this.#createLock(id)).acquire(client, request)
   }
 
-  /** This is no use of the room (K53). A log of the other kind, or with another token, counts as missing. */
+  /** This counts as a visit of a room (K53a). A log of the other kind, or with another token, counts as missing. */
   async peek({ room: id, token, offset, length, isList }: PeekRequest): Promise<Answer<PeekedPart>> {
     const { catalog, logs, shared } = this.#options.store
     const part = await this.#attempt('not-opened', async () => {
@@ -52,7 +52,10 @@ export class HeldLogs implements EncryptedLogs {
       const { kept, isDamaged } = catalog.entry(id)!
       if (this.#isClosed || isDamaged) return 'not-stored'
       const kind = isList ? 'encrypted' : 'room'
-      return kept?.kind === kind && matchesHash(token, kept.tokenHash) ? logs.peek(id, offset, length) : 'not-here'
+      if (kept?.kind !== kind || !matchesHash(token, kept.tokenHash)) return 'not-here'
+      // Not awaited, because a store that cannot write can still be read.
+      if (kind === 'room' && offset === 0) void this.#attempt('not-stored', () => logs.saveRead(id))
+      return logs.peek(id, offset, length)
     })
     return typeof part === 'string' ? { ok: false, refusal: part } : { ok: true, ...part }
   }

@@ -56,6 +56,10 @@ export class FolderCatalog implements Catalog {
     }
   }
 
+  get stopCount(): number {
+    return this.#options.decisions.stopCount
+  }
+
   async load(): Promise<void> {
     const { decisions, readable, logs, purges, log } = this.#options
     await purges.load()
@@ -91,9 +95,9 @@ export class FolderCatalog implements Catalog {
     return this.#transactions.settled()
   }
 
-  async oldestUnused(pool: Pool, except: ReadonlySet<string>): Promise<string | null> {
+  async oldestUnused(pool: Pool, except: ReadonlySet<string>, usedBy: Millis): Promise<string | null> {
     const { logs, readable } = this.#options
-    if (pool === 'rooms') return logs.oldestUnusedRoom(except)
+    if (pool === 'rooms') return logs.oldestUnusedRoom(except, usedBy)
     for (const id of this.#awaited.lists) {
       const isBusy = (): boolean => except.has(id) || logs.isOpen(id) || readable.isReceiving(id)
       if (!isBusy() && !(await this.#hasData(id)) && !isBusy()) return id
@@ -133,6 +137,9 @@ export class FolderCatalog implements Catalog {
       },
       get usedAt() {
         return logs.usedAt(id)
+      },
+      get logBytes() {
+        return logs.bytesOf(id)
       },
       isHeldElsewhere: false,
       hasRecords: () => this.#hasRecords(id),

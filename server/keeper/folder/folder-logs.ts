@@ -12,7 +12,7 @@ import {
   UNFINISHED_PREFIX,
 } from '../encrypted/paged-log.ts'
 import type { ExpiryClock } from '../expiry-clock.ts'
-import type { Pool } from '../limits.ts'
+import { HOUR, type Pool } from '../limits.ts'
 import type { Kept, LogStorage, NewList, HeldLog } from '../store.ts'
 import type { KeeperStorage } from '../leveldb/storage.ts'
 import { encodeStoreRecord, keptOf, readStoreRecord, STORE_PREFIX, type StoreRecord } from '../store-record.ts'
@@ -108,8 +108,8 @@ export class FolderLogs implements LogStorage {
     return use?.isUnused === true && (await this.#measure(id)) === use.bytes
   }
 
-  async oldestUnusedRoom(except: ReadonlySet<string>): Promise<string | null> {
-    for (const id of this.#unusedRooms) {
+  async oldestUnusedRoom(except: ReadonlySet<string>, usedBy: Millis): Promise<string | null> {
+    for (const id of this.#usedBy(this.#unusedRooms, usedBy)) {
       if (except.has(id)) continue
       if (!(await this.isMarkedUnused(id)) && (await this.hasData(id))) this.#unusedRooms.delete(id)
       else if (!except.has(id)) return id
@@ -121,14 +121,13 @@ export class FolderLogs implements LogStorage {
     return this.#records.get(id)?.roomUse?.at ?? Infinity
   }
 
+  bytesOf(id: string): number {
+    const record = this.#records.get(id) ?? null
+    return record === null ? 0 : sizeOf(record)
+  }
+
   roomsUsedBy(time: Millis): readonly string[] {
-    const found: string[] = []
-    for (const id of this.#rooms) {
-      if (this.usedAt(id) <= time) found.push(id)
-      // After the clock was set back, older rooms follow those that were used in the future.
-      else if (this.usedAt(id) <= Date.now()) break
-    }
-    return found
+    return [...this.#usedBy(this.#rooms, time)]
   }
 
   async open(id: string): Promise<HeldLog> {
@@ -166,8 +165,22 @@ export class FolderLogs implements LogStorage {
     return peekLog(this.#storage, id, offset, length)
   }
 
+  async saveRead(id: string): Promise<void> {
+    if (this.#open.has(id) || this.#clock.now() - this.usedAt(id) < HOUR) return
+    await this.#saveUse(id, undefined, this.#records.get(id)?.roomUse?.isUnused)
+  }
+
   async saveUse(): Promise<void> {
     await Promise.all([...this.#open].map((id) => this.#saveUse(id)))
+  }
+
+  /** `rooms` has the least recently used first. */
+  *#usedBy(rooms: ReadonlySet<string>, time: Millis): Generator<string> {
+    for (const id of rooms) {
+      if (this.usedAt(id) <= time) yield id
+      // After the clock was set back, older rooms follow those that were used in the future.
+      else if (this.usedAt(id) <= Date.now()) return
+    }
   }
 
   async #openPages(id: string): Promise<PagedLog> {

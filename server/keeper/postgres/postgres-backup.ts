@@ -17,7 +17,7 @@ import { MARKERS_KEY } from '../marker-archive.ts'
 import { RESTORED_KEY } from '../expiry-clock.ts'
 import type { StoredDecision } from '../store.ts'
 import type { Query } from './connections.ts'
-import { EVERYTHING, type LogRow } from './schema.ts'
+import { EVERYTHING, usedAtOf, type LogRow } from './schema.ts'
 
 const BATCH = 500
 const PAGE_BYTES_STORED =
@@ -158,7 +158,7 @@ function rowOf(
       id,
       revision,
       decision: { ...decision, remains: 'erased' },
-      used_at: Math.floor(decision.storedAt),
+      used_at: usedAtOf(decision),
     }
   }
   const { keptAt, roomUse } = record

@@ -7,7 +7,7 @@ import { codeOf } from './connections.ts'
 import type { Postgres } from './database.ts'
 import { HOLD_LASTS, PostgresTransaction, RowConflict } from './postgres-transaction.ts'
 import type { RowCache } from './row-cache.ts'
-import { entryOf, type LogRow } from './schema.ts'
+import { entryOf, NEVER_DROPPED, type LogRow } from './schema.ts'
 
 type Task<T> = (transaction: CatalogTransaction) => Promise<T>
 
@@ -16,12 +16,14 @@ const ATTEMPTS_MAX = 8
 const ROLLED_BACK = /^40(?:001|P01)$/
 
 const OLDEST_UNUSED = `SELECT id FROM flotilla_logs
-  WHERE pool = $1 AND (is_unused OR NOT has_data) AND (hold IS NULL OR used_at < $2) AND id <> ALL($3) ORDER BY used_at LIMIT 1`
-/** A Stop's `used_at` is when it was stored. */
+  WHERE pool = $1 AND (is_unused OR NOT has_data) AND (hold IS NULL OR used_at < $2) AND id <> ALL($3)
+    AND (pool = 'lists' OR used_at <= $4) ORDER BY used_at LIMIT 1`
+/** The `used_at` of a list's Stop is when it was stored. */
 const FINISHED_STOPS = `SELECT id, (decision ->> 'at')::bigint AS at FROM flotilla_logs
-  WHERE pool = 'stops' AND decision ->> 'remains' <> 'pending'`
+  WHERE pool = 'stops' AND used_at < ${NEVER_DROPPED} AND decision ->> 'remains' <> 'pending'`
+/** The total includes the deleted rooms, so it only tells whether the Stops of lists have to be counted. */
 const SURPLUS_STOPS = `${FINISHED_STOPS} AND used_at <= $2
-  UNION (${FINISHED_STOPS} ORDER BY used_at LIMIT (SELECT greatest(count - $1, 0) FROM flotilla_usage WHERE pool = 'stops'))`
+  UNION (${FINISHED_STOPS} AND (SELECT count > $1 FROM flotilla_usage WHERE pool = 'stops') ORDER BY used_at DESC OFFSET $1)`
 /** It changes a total only if nobody else has since its snapshot. */
 const RECOUNT = `
 WITH actual AS (SELECT pool, count(id) AS count, coalesce(sum(bytes), 0) AS bytes
@@ -35,6 +37,7 @@ SELECT (SELECT count(*) FROM wrong) = (SELECT count(*) FROM fixed) AS is_done`
 
 export class PostgresCatalog implements Catalog {
   usage: Readonly<Record<Pool, Usage>> = { lists: { count: 0, bytes: 0 }, rooms: { count: 0, bytes: 0 } }
+  stopCount = 0
   /** `TRUNCATE` bypasses the trigger that keeps the totals, and may have run before this server started. */
   needsRecount = true
   readonly #database: Postgres
@@ -48,8 +51,9 @@ export class PostgresCatalog implements Catalog {
 
   async measure(): Promise<void> {
     const pools = await this.#database.query<Usage & { readonly pool: string }>('SELECT * FROM flotilla_usage')
-    const usageOf = (name: Pool): Usage => pools.find(({ pool }) => pool === name) ?? { count: 0, bytes: 0 }
+    const usageOf = (name: Pool | 'stops'): Usage => pools.find(({ pool }) => pool === name) ?? { count: 0, bytes: 0 }
     this.usage = { lists: usageOf('lists'), rooms: usageOf('rooms') }
+    this.stopCount = usageOf('stops').count
     if (pools.length === 0) this.needsRecount = true
   }
 
@@ -76,8 +80,8 @@ export class PostgresCatalog implements Catalog {
     return this.#transactions.settled()
   }
 
-  async oldestUnused(pool: Pool, except: ReadonlySet<string>): Promise<string | null> {
-    return (await this.#ids(OLDEST_UNUSED, pool, Date.now() - HOLD_LASTS, [...except]))[0] ?? null
+  async oldestUnused(pool: Pool, except: ReadonlySet<string>, usedBy: Millis): Promise<string | null> {
+    return (await this.#ids(OLDEST_UNUSED, pool, Date.now() - HOLD_LASTS, [...except], Math.floor(usedBy)))[0] ?? null
   }
 
   withoutData(keptBy: Millis): Promise<readonly string[]> {

@@ -6,10 +6,12 @@ import type { SignalingRefusal } from '../../../shared/signaling.ts'
 import { discardUnfinished, PagedLog, peekLog } from '../encrypted/paged-log.ts'
 import type { RemoteProbes } from '../encrypted/remote-probes.ts'
 import type { ExpiryClock } from '../expiry-clock.ts'
+import { HOUR } from '../limits.ts'
 import type { HeldLog, LockRequest, LogStorage } from '../store.ts'
 import type { Postgres } from './database.ts'
 import type { Fence } from './fenced-statements.ts'
 import { PostgresPages, type PagesAccess } from './postgres-pages.ts'
+import type { RowCache } from './row-cache.ts'
 import { INCARNATION, type LogRow } from './schema.ts'
 
 /** Each change of a log's stored size locks its pool's total, so small appends leave it. */
@@ -37,6 +39,7 @@ interface Grant {
 export class PostgresLogs implements LogStorage {
   readonly #database: Postgres
   readonly #access: PagesAccess
+  readonly #rows: RowCache
   readonly #probes: RemoteProbes
   readonly #clock: ExpiryClock
   /** This server's grants, by the log's id. */
@@ -44,9 +47,10 @@ export class PostgresLogs implements LogStorage {
   /** The ids of grants that have ended, but that the database may still name. At most two for each log, by its id. */
   readonly #unreleased = new Map<string, readonly string[]>()
 
-  constructor(access: PagesAccess, probes: RemoteProbes, clock: ExpiryClock) {
+  constructor(access: PagesAccess, rows: RowCache, probes: RemoteProbes, clock: ExpiryClock) {
     this.#database = access.database
     this.#access = access
+    this.#rows = rows
     this.#probes = probes
     this.#clock = clock
   }
@@ -94,6 +98,11 @@ export class PostgresLogs implements LogStorage {
 
   peek(id: string, offset: number, length: number): Promise<PeekedPart> {
     return peekLog(new PostgresPages(this.#access, id, null), id, offset, length)
+  }
+
+  async saveRead(id: string): Promise<void> {
+    const [stamp, now] = ["UPDATE flotilla_logs SET used_at = $2 WHERE id = $1 AND kind = 'room'", this.#clock.now()]
+    if (now - (this.#rows.get(id)?.used_at ?? 0) >= HOUR) await this.#database.write(stamp, id, now)
   }
 
   async saveUse(): Promise<void> {

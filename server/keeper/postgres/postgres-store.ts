@@ -77,6 +77,7 @@ export class PostgresStore implements KeeperStore, SharedStore {
     this.expiryClock = new ExpiryClock(this.metadata)
     this.logs = new PostgresLogs(
       { database, statements: new FencedStatements(database, clock), problems },
+      this.#rows,
       this.#probes,
       this.expiryClock,
     )

@@ -8,7 +8,7 @@ import { poolOf, type CatalogEntry, type CatalogTransaction, type NewList, type 
 import type { Postgres } from './database.ts'
 import { columnsOf } from './postgres-pages.ts'
 import type { CachedRow, RowCache } from './row-cache.ts'
-import { entryOf } from './schema.ts'
+import { entryOf, usedAtOf } from './schema.ts'
 
 /** Another server has changed the row first. */
 export class RowConflict extends Error {
@@ -35,8 +35,11 @@ SELECT EXISTS (SELECT FROM place) AS has_place, EXISTS (SELECT FROM log) AS is_c
 const IS_UNCHANGED = 'id = $1 AND revision = $2'
 const DECIDE = `UPDATE flotilla_logs SET revision = $3, decision = $4, used_at = $5, kind = CASE WHEN $6 THEN kind END
   WHERE ${IS_UNCHANGED} RETURNING id`
+const INSERT_STOP = `INSERT INTO flotilla_logs (id, revision, decision, used_at, token_hash, marker_id, kept_at, bytes)
+  VALUES ($1, $2, $3, $4, '', '', 0, 0) ON CONFLICT DO NOTHING RETURNING id`
 const ERASE = `
-WITH log AS (UPDATE flotilla_logs SET decision = decision || '{"remains": "erased"}', bytes = 0, token_hash = '', marker_id = ''
+WITH log AS (UPDATE flotilla_logs SET decision = decision || '{"remains": "erased"}', bytes = 0,
+    token_hash = '', marker_id = '', kept_at = 0
   WHERE ${IS_UNCHANGED} RETURNING id)
 DELETE FROM flotilla_pages p USING log WHERE p.id = log.id`
 
@@ -63,6 +66,10 @@ export class PostgresTransaction implements CatalogTransaction {
 
   get usedAt(): Millis {
     return this.#base?.kind === 'room' ? this.#base.used_at : Infinity
+  }
+
+  get logBytes(): number {
+    return this.#base?.bytes ?? 0
   }
 
   get isHeldElsewhere(): boolean {
@@ -104,12 +111,14 @@ export class PostgresTransaction implements CatalogTransaction {
     return true
   }
 
-  /** A Stop is stored only for a list that has a row, because no other store needs to hear of it. */
+  /** Without a row, the decision is the deletion of a room. */
   async saveDecision(decision: StoredDecision | null): Promise<void> {
     const [before, after] = [this.#base?.revision, randomUUID()]
     const rows = await (decision === null
       ? this.#database.write(`DELETE FROM flotilla_logs WHERE ${IS_UNCHANGED} RETURNING id`, this.id, before)
-      : this.#database.write(DECIDE, this.id, before, after, decision, decision.storedAt, decision.on))
+      : before === undefined
+        ? this.#database.write(INSERT_STOP, this.id, after, decision, usedAtOf(decision))
+        : this.#database.write(DECIDE, this.id, before, after, decision, usedAtOf(decision), decision.on))
     await this.#changed(rows.length > 0, after)
   }
 

@@ -26,6 +26,13 @@ export interface LogRow {
   readonly holder: string | null
 }
 
+/** The `used_at` of a deleted room. It puts the row beyond all Stops that can be dropped, in their index. */
+export const NEVER_DROPPED = 999_999_999_999_999
+
+/** The `used_at` of a row that gets this decision. */
+export const usedAtOf = ({ on, storedAt, isRoomDeleted }: StoredDecision): number =>
+  isRoomDeleted && !on ? NEVER_DROPPED : Math.floor(storedAt)
+
 export function entryOf(row: LogRow | null): CatalogEntry {
   if (row === null) return { kept: null, decision: null, isDamaged: false }
   const { kind, token_hash: tokenHash, marker_id: markerId, kept_at: keptAt, decision } = row
