@@ -34,6 +34,7 @@ export const RELEASES = [
   { version: '1.1.4', commit: 'ae22cabc', fixtures: 15, listLevel: 6, gameVersion: 3, newFormats: null },
   { version: '1.1.5', commit: '8b52641e', fixtures: 16, listLevel: 6, gameVersion: 3, newFormats: null },
   { version: '1.1.6', commit: '929fc4df', fixtures: 17, listLevel: 6, gameVersion: 3, newFormats: null },
+  { version: '1.2.0', commit: 'f0e0e765', fixtures: 18, listLevel: 6, gameVersion: 3, newFormats: 'the table of names' },
 ] as const satisfies readonly Release[]
 
 export type Version = (typeof RELEASES)[number]['version']
