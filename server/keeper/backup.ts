@@ -5,6 +5,7 @@ import { open, rename, stat, writeFile, type FileHandle } from 'node:fs/promises
 import { dirname } from 'node:path'
 import { createInterface } from 'node:readline'
 import { buffer } from 'node:stream/consumers'
+import { BackupSummary } from './backup-summary.ts'
 import { syncFolder } from './leveldb/folder-files.ts'
 import { RecordDigest } from './leveldb/database.ts'
 import { isMissing, type StoredRecord } from './leveldb/snapshot.ts'
@@ -23,7 +24,10 @@ interface BackupHooks {
   readonly check?: () => void
 }
 
-/** An earlier backup at `file` is replaced only after the new one was read back. */
+/**
+ * An earlier backup at `file` is replaced only after the new one was read back. Rejects if there is nothing to back up.
+ * Also rejects if the earlier backup has something that is lost, after writing the new one beside it (K32c).
+ */
 export async function writeBackupFile(
   file: string,
   records: AsyncIterable<StoredRecord>,
@@ -37,21 +41,54 @@ export async function writeBackupFile(
   try {
     handle = await open(draft, 'wx', 0o600)
     await prepare?.(handle)
-    const written = new RecordDigest()
-    await writeFile(handle, encode(records, written))
+    const [written, summary] = [new RecordDigest(), new BackupSummary()]
+    await writeFile(handle, encode(records, [written, summary]))
     await handle.sync()
     await handle.close()
     check?.()
+    if (summary.isEmpty) {
+      throw new Error('nothing is kept there, so no backup was written. If its lists are lost, restore the last one')
+    }
     if (!(await readBackup(draft, (stored) => written.matches(stored)))) {
       throw new Error('the disk returns other records than were written')
     }
-    await rename(draft, file)
-    await syncFolder(dirname(file))
+    await putInPlace(draft, file, summary)
   } finally {
     process.off('exit', removeDraft)
     await handle?.close()
     if (handle !== undefined) removeDraft()
   }
+}
+
+/** A scheduled backup goes on saving new lists after a loss, in case nobody reads its errors. */
+async function putInPlace(draft: string, file: string, summary: BackupSummary): Promise<void> {
+  const lostCount = summary.countLostSince(await summaryOf(file))
+  let target = file
+  for (let number = 1, isTaken = lostCount > 0; isTaken; number++) {
+    target = `${file}.after-loss-${number}.backup`
+    await checkTarget(target)
+    isTaken = summary.countLostSince(await summaryOf(target)) > 0
+  }
+  await rename(draft, target)
+  await syncFolder(dirname(file))
+  if (lostCount === 0) return
+  throw new Error(
+    `it lacks ${lostCount} of the lists and rooms in ${file}, although nobody has deleted them there. That file stays, and the new backup is ${target}. Restore that file, or move it away if the loss is intended`,
+  )
+}
+
+/** Empty if the file is missing or damaged, because it cannot be restored then. */
+async function summaryOf(file: string): Promise<BackupSummary> {
+  const summary = new BackupSummary()
+  try {
+    await readBackup(file, async (records) => {
+      for await (const record of records) summary.add(record)
+    })
+  } catch (error) {
+    // An error of the system says nothing about the file.
+    if (error instanceof Error && 'syscall' in error) throw error
+  }
+  return summary
 }
 
 async function checkTarget(file: string): Promise<void> {
@@ -65,11 +102,14 @@ async function checkTarget(file: string): Promise<void> {
   throw new Error(`${file} exists and is not a backup, so it is not overwritten`)
 }
 
-async function* encode(records: AsyncIterable<StoredRecord>, digest: RecordDigest): AsyncGenerator<string> {
+async function* encode(
+  records: AsyncIterable<StoredRecord>,
+  observers: readonly { add(record: StoredRecord): void }[],
+): AsyncGenerator<string> {
   const hash = createHash('sha256')
   let chunk = HEADER
   for await (const [key, value] of records) {
-    digest.add([key, value])
+    for (const observer of observers) observer.add([key, value])
     chunk += `${JSON.stringify([key, Buffer.from(value).toString('base64')])}\n`
     if (chunk.length < CHUNK_LENGTH) continue
     hash.update(chunk)

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { restoreBackup, writeBackup } from '../../server/keeper/folder/folder-backup.ts'
+import { encodeStoreRecord, type StoreRecord } from '../../server/keeper/store-record.ts'
 import {
   changeFile,
   fileIn,
@@ -94,7 +95,7 @@ test('K32: a restore into a folder with foreign files is refused', async () => {
 
 test('K32: a backup overwrites only an earlier backup, and not if the source folder is damaged or missing', async () => {
   const folder = releasedFolder()
-  const file = await backupOf(releasedFolder('room'))
+  const file = await backupOf(folder)
   await writeBackup(folder, file)
   const good = filesIn(dirname(file))
   await expect(writeBackup(folder, join(folder, 'backup'))).rejects.toThrow('inside that folder')
@@ -103,4 +104,41 @@ test('K32: a backup overwrites only an earlier backup, and not if the source fol
   changeFile(fileIn(folder, /\.ldb$/), (bytes) => bytes.subarray(0, 100))
   await expect(writeBackup(folder, file)).rejects.toThrow('it is damaged')
   expect(filesIn(dirname(file))).toEqual(good)
+})
+
+const KEEP = JSON.stringify({ on: true, at: 1, storedAt: 1 })
+const STOP = JSON.stringify({ on: false, at: 2, storedAt: 2, remains: 'erased' })
+const log = (id: string, fields: Partial<StoreRecord> = {}) => [
+  put(`store/${id}`, encodeStoreRecord({ tokenHash: '', markerId: '', keptAt: 1, initialBytes: 1, ...fields })),
+  put(`record/${id}/0`, 'data'),
+]
+const room = (id: string, at: number, isUnused?: true) =>
+  log(id, { roomUse: { at, bytes: 4, ...(isUnused && { isUnused }) } })
+const readable = [put('list/a', '{}'), put('decision/a', KEEP)]
+
+test.each([
+  ['stays', 'an encrypted list is gone', [...log('a'), put('decision/a', KEEP)], []],
+  ['stays', 'a readable list is gone', [...readable, put('node/a/n', '{}')], []],
+  ['stays', 'a room is gone while one with an earlier visit is there', room('a', 6), []],
+  ['is replaced', 'a list was stopped', [...readable, put('node/a/n', '{}')], [put('decision/a', STOP)]],
+  ['is replaced', 'the Stop of a list has expired', [put('decision/a', STOP)], []],
+  ['is replaced', 'a readable list without data is gone', readable, []],
+  ['is replaced', 'an encrypted list without data is gone', log('a', { initialBytes: 4 }), []],
+  ['is replaced', 'the room with the earliest visit has expired', room('a', 4), []],
+  ['is replaced', 'an unused room was evicted', room('a', 6, true), []],
+  ['is replaced', "an app's folder has forgotten a room", [put('list/a', '{}'), put('node/a/n', '{}')], []],
+])('K32c: the previous backup of the same store %s if %s', async (expected, _, before, after) => {
+  const file = newFolder()
+  const backUp = async (records: typeof readable): Promise<unknown> => {
+    const folder = newFolder()
+    await withStorage(folder, (storage) => storage.write([...room('other', 5), ...records]))
+    return writeBackup(folder, file)
+  }
+  await backUp(before)
+  const bytes = readFileSync(file)
+  const outcome = await backUp(after).then(
+    () => 'is replaced',
+    ({ message }: Error) => message.replace(/^it lacks 1 .*/, 'stays'),
+  )
+  expect([outcome, readFileSync(file).equals(bytes)]).toEqual([expected, expected === 'stays'])
 })

@@ -54,12 +54,13 @@ function flotilla(folder: string, ...args: readonly string[]) {
 
 describe.runIf(process.getuid?.() === 0)("root's commands on a service user's folder", () => {
   test('K32: the folder that `restore` sets aside belongs to the user, and rolls the restore back', async () => {
-    const { state, folder, file } = await installation()
+    const { state, folder } = await installation()
+    const [file, previous] = [newFolder(), newFolder()]
     await writeBackup(releasedFolder('room'), file)
     await flotilla(folder, 'restore', file).succeeds(`are in ${folder}.before-restore-`)
     expect(ownedByRoot(state)).toEqual([])
-    await flotilla(fileIn(state, /before-restore/), 'backup', file).succeeds()
-    await flotilla(folder, 'restore', file).succeeds()
+    await flotilla(fileIn(state, /before-restore/), 'backup', previous).succeeds()
+    await flotilla(folder, 'restore', previous).succeeds()
     expect(await recordsOf(folder)).toEqual(await recordsOf(releasedFolder()))
   })
 
