@@ -30,6 +30,8 @@ import { storeCommitIndex } from './store-commit-index.ts'
 
 /** A slow network may take this long to connect. */
 const SERVER_WITHIN_MS = 10_000
+const OTHER_PERSON =
+  'This page has left the room, because it opened it as another `person`. Two people at once each need their own `as`.'
 
 /** Opens a member with a single handle. */
 export async function openRoomIn(place: RoomEnvironment, options: UntypedRoomOptions): Promise<UntypedRoom> {
@@ -144,7 +146,7 @@ export class RoomMember {
   }
 
   addHandle(options: UntypedRoomOptions, linkTo = this.#place.linkTo): RoomHandle {
-    const [client, me] = [(): RoomClient => this.client, (): string => this.#me]
+    const client = (): RoomClient => this.client
     const handle: RoomHandle = new RoomHandle({
       get client() {
         return client()
@@ -155,9 +157,7 @@ export class RoomMember {
       send: (value, recipient) => this.#sender.send(value, recipient),
       isOnline: () => this.#online.isOnline,
       serverKeeper: () => this.#connection.serverKeeper,
-      get me() {
-        return me()
-      },
+      me: this.#me,
       clock: this.#place.ports.clock,
       isFirstCall: this.#calls++ === 0,
       names: this.#names,
@@ -178,8 +178,17 @@ export class RoomMember {
   }
 
   /**
-   * Adds a handle for a further call of `openRoom`, whose options replace the earlier ones, as a hot reload needs
-   * (O17).
+   * A member has one person for life, so it makes way for a call of `openRoom` with another (O30). An error would not
+   * do: React opens the next room object before the previous one has left.
+   */
+  leaveIfOtherPerson(options: UntypedRoomOptions): void {
+    if (this.#leaving !== undefined || (personIn(options) ?? this.client.host.options.person.id) === this.#me) return
+    for (const handle of this.#handles) handle.leave(OTHER_PERSON).catch(() => {}) // `leaving` has the error.
+  }
+
+  /**
+   * Adds a handle for a further call of `openRoom` by the same person, whose options replace the earlier ones, as a hot
+   * reload needs (O17).
    */
   async reopen(options: UntypedRoomOptions, linkTo = this.#place.linkTo): Promise<RoomHandle> {
     const isHotUpdate = devtools()?.isUpdating === true
@@ -196,12 +205,10 @@ export class RoomMember {
       this.#connection.refusals.clear()
     }
     this.#receiver.expect(options.onMessage)
-    const [isNewVersion, me] = [(options.version ?? 1) !== this.#app.rules.version, personIn(options) ?? this.#me]
-    if (!isNewVersion) this.#app.extend(options, isHotUpdate)
-    if (isNewVersion || me !== this.#me) {
+    if ((options.version ?? 1) === this.#app.rules.version) this.#app.extend(options, isHotUpdate)
+    else {
       this.#holders.add(options)
-      this.#me = me
-      await this.#connection.restart(this.secret, me, () => isNewVersion && this.#app.replace(options))
+      await this.#connection.restart(this.secret, this.#me, () => this.#app.replace(options))
     }
     this.#holders.delete(options)
     const handle = this.addHandle(options, linkTo)

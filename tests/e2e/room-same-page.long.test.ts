@@ -197,3 +197,43 @@ test("O21: room.link and its snapshots follow the page's address, while a second
   expect(await run(page, statements)).toEqual([game, game, play, hash.slice(1), true])
   await page.close()
 })
+
+test('O30: a call with another `person`, or with none, ends the earlier room objects instead of changing their person', async () => {
+  const app = `{ start: {}, commands: { who: (state, _, { by }) => by }, link: '' }`
+  const { page } = await environment.open('A', 'Ada')
+  const statements = `
+    const who = (one) => one.do.who().catch(({ message }) => message)
+    const admin = await openRoom({ ...${app}, person: 'admin', me: { role: 'admin' } })
+    const openAs = (person) => openRoom({ ...${app}, link: admin.secret, person })
+    const pending = who(admin)
+    const ada = await openAs('ada')
+    const seen = { pending: await pending, ada: [await who(ada), ada.me], admin: [await who(admin), admin.me.id] }
+    // React's effect calls openRoom before the previous one has resolved and left.
+    const left = openAs('ben').then((one) => one.leave())
+    const signedOut = await openAs(undefined)
+    await left
+    const isBrowser = (await who(signedOut)) === signedOut.browserId
+    await signedOut.leave()
+    return { ...seen, isBrowser, afterLeave: await who(await openAs('cy')) }`
+  expect(await run(page, statements)).toEqual({
+    pending: 'admin',
+    ada: ['ada', { id: 'ada', isMe: true }],
+    admin: [expect.stringContaining('another `person`'), 'admin'],
+    isBrowser: true,
+    afterLeave: 'cy',
+  })
+  await page.close()
+})
+
+test("K68g: the console's preview of a room and of a snapshot lacks the secret", async () => {
+  const { page } = await environment.open('A', 'Ada')
+  const devtools = await page.context().newCDPSession(page)
+  const secret = await page.evaluate(() => room.link.slice(-22))
+  for (const expression of ['room', 'room.getSnapshot()']) {
+    const { result } = await devtools.send('Runtime.evaluate', { expression, generatePreview: true })
+    const expanded = await devtools.send('Runtime.getProperties', { objectId: result.objectId!, ownProperties: true })
+    expect(expanded.result.map(({ name }) => name)).toContain('secret')
+    expect(JSON.stringify([result, expanded])).not.toContain(secret)
+  }
+  await page.close()
+})

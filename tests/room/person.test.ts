@@ -38,14 +38,23 @@ test.each(['u-42', 'Zoë <zoe@example.org>', 'auth0|5F7C', '__proto__', '棋'.re
   },
 )
 
-test('O30: a further call with another person changes the user of the page, and one without it does not', async () => {
+test.each([
+  { first: 'ada', second: 'ada', stays: true },
+  { first: undefined, second: undefined, stays: true },
+  { first: 'ada', second: 'ben', stays: false },
+  { first: 'ada', second: undefined, stays: false },
+  { first: undefined, second: 'ben', stays: false },
+])('O30: the member of $first stays for a call with the person $second: $stays', async ({ first, second, stays }) => {
   const rooms = new MeshedRooms()
-  const [ann, { member, room }] = [await rooms.open('ann', { person: 'ann' }), await rooms.open('ben')]
-  await rooms.until(() => room.waiting === null)
-  await rooms.settle(member.reopen({ ...COUNTER, person: 'u-42' }))
-  await rooms.settle(member.reopen(COUNTER))
-  await rooms.until(() => idsIn(ann.room).join() === 'ann,u-42')
-  expect(room.me.id).toBe('u-42')
+  const { member, room } = await rooms.open('desk', { person: first })
+  const further = await member.reopen({ ...COUNTER, person: first })
+  member.leaveIfOtherPerson({ ...COUNTER, person: second })
+  expect(member.leaving === undefined).toBe(stays)
+  for (const one of [room, further.room]) {
+    const answer = await rooms.settle((one.do as { add(): Promise<number> }).add().catch(String))
+    expect(answer).toEqual(stays ? expect.any(Number) : expect.stringContaining('another `person`'))
+    expect(one.me.id).toBe(first ?? room.browserId)
+  }
 })
 
 test('O30: builds up to 0.6.0 see an id of their own form as it is, and any other as a stable hash', () => {

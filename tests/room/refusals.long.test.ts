@@ -144,7 +144,7 @@ test('O39: after a hot update, only the new handler gets a refusal', async () =>
 
 test('O39: a command that is pending while its member restarts is refused only to its caller', async () => {
   const answer = ben.room.do.take('Ben').catch(String)
-  const restarted = await openAgain(ben, { person: 'another' })
+  const restarted = await openAgain(ben, { version: 2 })
   await reconnect()
   expect(await settle(answer)).toContain('That seat is taken.')
   for (const { onRefused } of [ben, restarted]) expect(onRefused).not.toHaveBeenCalled()

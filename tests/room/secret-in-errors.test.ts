@@ -11,6 +11,7 @@ import { readSettings } from '../../server/settings.ts'
 import { maskSecrets } from '../../shared/wire/mask-secrets.ts'
 import { createSecret } from '../../shared/wire/share-link.ts'
 import fc from '../support/fast-check.ts'
+import { MeshedRooms } from './meshed-rooms.ts'
 
 const SECRET = 'q7Lw-Zk3_RtY8uPa2mXc5A'
 const SITE = 'https://my-long-company-name2.example.test:8443'
@@ -64,6 +65,16 @@ test.each([
   ['my-long-company-name2.test/#chapter-2', 'my-long-company-name2.test/#chapter-2'],
 ])('K68f: masking %s leaves the host and the damage visible', (address, masked) => {
   expect(maskSecrets(address)).toBe(masked)
+})
+
+test('K68g: a room and a snapshot hide the secret from logs and JSON, and give it when read or spread', async () => {
+  const { member, room } = await new MeshedRooms().open('ann')
+  const { secret } = member
+  for (const one of [room, room.getSnapshot()]) {
+    expect(inspect(one, { depth: null, showHidden: true }) + JSON.stringify(one)).not.toContain(secret)
+    expect(JSON.parse(JSON.stringify(one))).toMatchObject({ state: { count: 0 } })
+    expect({ ...one }).toMatchObject({ secret, link: `http://localhost/#${secret}` })
+  }
 })
 
 test.each(damaged(SECRET))('K68f: openRoom reports the damaged secret %j without quoting it', async (text) => {
