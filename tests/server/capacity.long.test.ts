@@ -2,12 +2,14 @@
 import { randomBytes } from 'node:crypto'
 import { describe, expect, test } from 'vitest'
 import type { KeeperLimits } from '../../server/keeper/limits.ts'
-import type { RunningServer } from '../../server/server.ts'
 import { NodeBrowser } from '../support/node-tab.ts'
+import { agingServer } from './aging-server.ts'
 import { ended, start } from './fixture.ts'
 import { newFolder } from './folders.ts'
-import { holder, OK, part, refused, roomHolder, storeSocket } from './store-socket.ts'
+import { holder, OK, part, peekSocket, refused, roomHolder, storeSocket } from './store-socket.ts'
 import { describeEachStore } from './stores.ts'
+
+type RunningServer = { readonly port: number }
 
 const UNUSED = part(' opened', { isUnused: true })
 const get = ({ port }: RunningServer, path: string) => fetch(`http://localhost:${port}${path}`)
@@ -27,33 +29,51 @@ const areKept = (server: RunningServer, secrets: readonly string[]) =>
 const keepAnother = async (server: RunningServer) => (await storeSocket(server)).keepRoom()
 
 describeEachStore((store) => {
-  async function serve(keeperLimits: Partial<KeeperLimits> = {}, given?: string) {
-    const keep = given ?? (await store.create())
+  async function serve(keeperLimits: Partial<KeeperLimits> = {}) {
+    const keep = await store.create()
     const logged: string[] = []
     const log = (event: string, { why = '' } = {}): void => void logged.push(`${event}: ${why}`)
-    return { ...(await start({}, { keeperLimits, keep, log })), keep, logged }
+    const server = await agingServer({ keeperLimits, keep, log })
+    return Object.assign(server, { logged })
   }
 
   describe('Unused rooms', () => {
     test('K54a: the unused room that was visited longest ago gives way, also after a restart', async () => {
-      const before = await serve({ rooms: 4 })
-      const rooms = [await visit(before, [part(' move')])]
-      for (let k = 0; k < 3; k++) rooms.push(await visit(before, [UNUSED]))
-      await visit(before, [], rooms[1])
-      await visit(before, [part(' move')])
-      expect(await areKept(before, rooms)).toEqual([true, true, false, true])
-      await before.close()
-      const server = await serve({ rooms: 4 }, before.keep)
+      const server = await serve({ rooms: 4 })
+      const rooms = [await visit(server, [part(' move')])]
+      for (let k = 0; k < 3; k++) rooms.push(await visit(server, [UNUSED]))
+      await visit(server, [], rooms[1])
+      await server.pass(31)
+      await visit(server, [part(' move')])
+      expect(await areKept(server, rooms)).toEqual([true, true, false, true])
+      await server.restart()
       await visit(server, [part(' move')])
       expect(await areKept(server, rooms)).toEqual([true, true, false, false])
       await visit(server, [part(' move')])
       expect(await keepAnother(server)).toEqual(refused('too-many-lists'))
     })
 
+    test.each([
+      ['opened', (server: RunningServer, secret: string) => visit(server, [], secret)],
+      ['read', async (server: RunningServer, secret: string) => (await peekSocket(server, secret)).peek()],
+    ])('K54a: an unused room gives way only 30 days after it was last %s', async (_, use) => {
+      const server = await serve({ rooms: 1 })
+      const secret = await visit(server, [UNUSED])
+      expect(await keepAnother(server)).toEqual(refused('too-many-lists'))
+      await server.pass(20)
+      await use(server, secret)
+      await server.pass(29.9)
+      expect(await keepAnother(server)).toEqual(refused('too-many-lists'))
+      await server.pass(0.2)
+      expect([await keepAnother(server), await areKept(server, [secret])]).toEqual([OK, [false]])
+    })
+
     test('K54a: a room that has given way can be kept again', async () => {
       const server = await serve({ rooms: 1 })
       const secret = await visit(server, [UNUSED])
+      await server.pass(31)
       await visit(server, [UNUSED])
+      await server.pass(31)
       const own = await storeSocket(server, secret)
       expect([await own.keepRoom(), await own.log()]).toEqual([OK, 'first'])
     })
@@ -66,12 +86,15 @@ describeEachStore((store) => {
       const server = await serve({ rooms: 1 })
       let secret: string | undefined
       for (const parts of visits) secret = await visit(server, parts, secret)
+      await server.pass(31)
       expect(await keepAnother(server)).toEqual(refused('too-many-lists'))
     })
 
     test('K54a: an unused room stays while its log is held', async () => {
       const server = await serve({ rooms: 1 })
-      const own = await storeSocket(server, await visit(server, [UNUSED]))
+      const secret = await visit(server, [UNUSED])
+      await server.pass(31)
+      const own = await storeSocket(server, secret)
       await own.acquire()
       expect([await keepAnother(server), await own.send(part(' move'))]).toEqual([refused('too-many-lists'), OK])
     })
@@ -85,7 +108,8 @@ describeEachStore((store) => {
 
     test('K54a: thirty simultaneous Keeps at a full server each get the place of an unused room', async () => {
       const server = await serve({ rooms: 30, newRoomsAnHour: 100 })
-      for (let k = 0; k < 30; k++) expect(await (await storeSocket(server)).keepRoom()).toEqual(OK)
+      for (let k = 0; k < 30; k++) await visit(server, [UNUSED])
+      await server.pass(31)
       const sockets = await Promise.all(Array.from({ length: 30 }, () => storeSocket(server)))
       expect(await Promise.all(sockets.map((one) => one.keepRoom()))).toEqual(sockets.map(() => OK))
     })
@@ -93,6 +117,7 @@ describeEachStore((store) => {
     test('K54a: concurrent Keeps each take the place of one unused room, and none exceeds the limit', async () => {
       const server = await serve({ rooms: 6 })
       for (let k = 0; k < 5; k++) await visit(server, [UNUSED])
+      await server.pass(31)
       const sockets = await Promise.all(Array.from({ length: 4 }, () => storeSocket(server)))
       expect(await Promise.all(sockets.map((one) => one.keepRoom()))).toEqual([OK, OK, OK, OK])
       expect(await (await get(server, '/metrics')).text()).toContain('kept_rooms 6')
@@ -102,14 +127,22 @@ describeEachStore((store) => {
   test('K52: lowered limits delete nothing, not even unused rooms, and what is kept is still served', async () => {
     const before = await serve()
     const rooms = [await visit(before, [UNUSED]), await visit(before, [UNUSED]), await visit(before, [part(' move')])]
-    const lists = [await holder(before), await holder(before)].map(({ secret }) => secret)
+    const lists = [await holder(before), await holder(before)]
+    for (const list of lists) await list.send(part('!'))
+    await before.pass(31)
     await before.close()
-    const server = await serve({ rooms: 2, lists: 1 }, before.keep)
+    const server = await start({}, { keeperLimits: { rooms: 2, lists: 1 }, keep: before.keep })
     expect([await keepAnother(server), await (await storeSocket(server)).keep()]).toEqual([
       refused('too-many-lists'),
       refused('too-many-lists'),
     ])
-    expect(await areKept(server, [...rooms, ...lists])).toEqual([true, true, true, true, true])
+    expect(await areKept(server, [...rooms, ...lists.map(({ secret }) => secret)])).toEqual([
+      true,
+      true,
+      true,
+      true,
+      true,
+    ])
     expect(await (await storeSocket(server, rooms[2])).log()).toBe('first move')
   })
 
@@ -133,10 +166,20 @@ describeEachStore((store) => {
       expect(await health(server)).toEqual(HEALTHY)
       const ninth = await hold(server)
       expect(await health(server)).toEqual(FULL)
-      expect(server.logged).toContain(`full: the server has reached 90 % of its limit of 10 ${pool}`)
+      const warning = `full: the server has reached 90 % of its limit of 10 ${pool} (KEEP_MAX_${pool.toUpperCase()}`
+      expect(server.logged).toContainEqual(expect.stringContaining(warning))
       await ninth.send({ type: 'release' })
       await ninth.stop()
       expect(await health(server)).toEqual(HEALTHY)
+    })
+
+    test('K55: a server that refuses rooms says so once, and names the setting', async () => {
+      const server = await serve({ rooms: 1 })
+      await roomHolder(server)
+      for (let k = 0; k < 2; k++) expect(await keepAnother(server)).toEqual(refused('too-many-lists'))
+      expect(server.logged.filter((line) => line.includes('refuses'))).toEqual([
+        'full: the server refuses new rooms, because it has reached its limit of 1 rooms (KEEP_MAX_ROOMS or `keepMaxRooms`)',
+      ])
     })
 
     test.each([
@@ -148,8 +191,8 @@ describeEachStore((store) => {
         const before = await serve({ [limit]: 40_000 })
         await (await hold(before)).send(part(randomBytes(36_000)))
         await expect.poll(() => health(before), { timeout: 10_000 }).toEqual(FULL)
-        await before.close()
-        expect(await health(await serve({ [limit]: 40_000 }, before.keep))).toEqual(FULL)
+        await before.restart()
+        expect(await health(before)).toEqual(FULL)
       },
     )
   })

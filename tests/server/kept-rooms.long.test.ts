@@ -145,13 +145,12 @@ describeEachStore((store) => {
       },
     )
 
-    test('K52: a room whose data never arrived gives its place to a new room, and such a list does not', async () => {
+    test('K52: neither a room nor a list whose data is yet to arrive gives its place to a new room', async () => {
       const server = await serve({ rooms: 1 })
-      const [list, unused] = [await storeSocket(server), await storeSocket(server)]
-      expect([await list.keep(), await unused.keepRoom()]).toEqual([OK, OK])
-      await roomHolder(server)
-      await expect.poll(unused.status).toEqual(UNDECIDED)
-      expect(await list.log()).toBe('first')
+      const [list, room] = [await storeSocket(server), await storeSocket(server)]
+      expect([await list.keep(), await room.keepRoom()]).toEqual([OK, OK])
+      expect(await (await storeSocket(server)).keepRoom()).toEqual(refused('too-many-lists'))
+      expect([await list.log(), await room.log()]).toEqual(['first', 'first'])
     })
 
     test('K52: neither the number nor the rate of rooms limits this computer, but both limit a proxy on it', async () => {
@@ -251,9 +250,16 @@ describeEachStore((store) => {
       expect(await keptOn(12, 15.9, 16)).toEqual([12, 15.9])
     })
 
-    test("O31a: a peek does not restart a room's period", async () => {
+    test("K53a: a read restarts a room's period", async () => {
       const { room, startOn, keptOn } = await keptOnDayZero()
       expect(await (await peekSocket((await startOn(6)).server, room.secret)).peek()).toMatchObject(OK)
+      expect(await keptOn(12, 15.9, 16)).toEqual([12, 15.9])
+    })
+
+    test("K53a: a read with a wrong token does not restart a room's period", async () => {
+      const { room, startOn, keptOn } = await keptOnDayZero()
+      const reader = await peekSocket((await startOn(6)).server, room.secret)
+      expect(await reader.peek({ token: randomToken() })).toEqual(refused('not-here'))
       expect(await keptOn(9.9, 10)).toEqual([9.9])
     })
 

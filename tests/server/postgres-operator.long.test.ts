@@ -9,6 +9,7 @@ import { NodeBrowser } from '../support/node-tab.ts'
 import { hasPostgres, PASSWORD, query } from '../support/postgres.ts'
 import { freePort } from '../support/free-port.ts'
 import { emptyPage, spawnServer } from '../support/site.ts'
+import { agingServer } from './aging-server.ts'
 import { ended, start } from './fixture.ts'
 import { fails, flotilla, succeeds } from './flotilla-command.ts'
 import { ENCRYPTED, encryptedFolder, foldersOf, newFolder, releasedFolder } from './folders.ts'
@@ -163,7 +164,8 @@ describe.runIf(hasPostgres)('Commands for a database', () => {
     expect(await run(database, 'restore', await backupOf(folder))).toEqual(succeeds('Restored 1 list and 2 rooms'))
     expect(await run(second, 'restore', await backupOf(database))).toEqual(succeeds('Restored 1 list and 2 rooms'))
     for (const keep of [database, second]) {
-      const server = await start({}, { keep, keepMaxRooms: 2 })
+      const server = await agingServer({ keep, keepMaxRooms: 2 })
+      await server.pass(31)
       expect((await storeSocket(server, stopped.secret)).status()).toMatchObject({ decidedAt, store: { keeps: false } })
       await roomHolder(server)
       expect((await storeSocket(server, unused.secret)).status().store!.keeps).toBe(false)

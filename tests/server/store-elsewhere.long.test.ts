@@ -7,6 +7,7 @@ import { hasRedis } from '../support/redis.ts'
 import { pairedSince } from '../support/release-cases.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { emptyPage, spawnServer } from '../support/site.ts'
+import { agingServer } from './aging-server.ts'
 import { ended, start } from './fixture.ts'
 import { ENCRYPTED, encryptedFolder, newFolder, recordsOf } from './folders.ts'
 import { ownRedis } from './redis-fixture.ts'
@@ -107,7 +108,8 @@ test.each(pairedSince('0.5.0'))(
     released.child.kill('SIGKILL')
     await once(released.child, 'exit')
 
-    const server = await start({}, { keep, keeperLimits: { rooms: 3 } })
+    const server = await agingServer({ keep, keeperLimits: { rooms: 3 } })
+    await server.pass(31)
     await roomHolder(server)
     expect((await storeSocket(server, untouched.secret)).status()).toMatchObject({ store: { keeps: false } })
     expect(await (await storeSocket(server)).keepRoom()).toEqual(refused('too-many-lists'))

@@ -78,8 +78,12 @@ export async function roomHolder(...args: Parameters<typeof storeSocket>) {
 }
 
 /** A socket that joins no room. */
-export async function peekSocket({ port }: { readonly port: number }, secret: string) {
-  const socket = using(await connect(port))
+export async function peekSocket({ port }: { readonly port: number }, secret: string, headers = {}) {
+  const socket = using(await connect(port, undefined, headers))
   const request = { room: keysOf(secret).room, token: storeTokenOf(secret), offset: 0, length: 100 }
-  return { ...socket, peek: (fields = {}) => socket.ask('peek', { ...request, ...fields }) }
+  const ask =
+    (event: string) =>
+    (fields = {}) =>
+      socket.ask(event, { ...request, ...fields })
+  return { ...socket, peek: ask('peek'), delete: ask('delete') }
 }

@@ -99,14 +99,14 @@ describeEachStore((store) => {
     expect(await statusOf(secret)).toMatchObject({ decidedAt: expect.any(Number), store: { keeps: false } })
   })
 
-  test('K53a: with a right clock, a room and a Stop expire after 90 days by default', async () => {
+  test("K53a: with a right clock, a list's Stop expires after 90 days, and by default a room does not", async () => {
     const { server, sweepOn, statusOf, keeps } = await runningUntil(0)
     const [room, list] = [await roomHolder(server()), await storeSocket(server())]
     expect([await list.keep(), await list.stop()]).toEqual([OK, OK])
     await sweepOn(...Array.from({ length: 12 }, (_, k) => 7 * (k + 1)), 89.9)
-    expect(await keeps(room.secret)).toBe(true)
+    expect(await statusOf(list.secret)).toHaveProperty('decidedAt')
     await sweepOn(90, 90.1)
     expect(await statusOf(list.secret)).not.toHaveProperty('decidedAt')
-    expect(await keeps(room.secret)).toBe(false)
+    expect(await keeps(room.secret)).toBe(true)
   })
 })

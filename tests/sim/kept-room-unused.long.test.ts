@@ -43,19 +43,23 @@ const look = (): void => {}
 test.each([
   ['only commands', APP],
   ['a timer and onPeople', BUSY_APP],
-])('K54b: each visit without a command ends with a log that is declared unused, in an app with %s', async (_, app) => {
-  const scenario = new Scenario<State>(app)
-  const { server } = scenario
-  const [ann, ben, guest] = [scenario.newBrowser(), scenario.newBrowser(), scenario.newBrowser({ isGuest: true })]
-  await scenario.visit(ann, look, { createsRoom: true })
-  expect(server.disk.isUnused).toBe(true)
-  for (const browser of [ann, ann, ben, guest]) {
-    const before = server.disk
-    await scenario.visit(browser, look)
-    expect(server.disk).not.toBe(before)
+])(
+  'K54b: each visit with storage and without a command ends with a log that is declared unused, in an app with %s',
+  async (_, app) => {
+    const scenario = new Scenario<State>(app)
+    const { server } = scenario
+    const [ann, ben, guest] = [scenario.newBrowser(), scenario.newBrowser(), scenario.newBrowser({ isGuest: true })]
+    await scenario.visit(ann, look, { createsRoom: true })
     expect(server.disk.isUnused).toBe(true)
-  }
-})
+    for (const browser of [ann, ann, guest, ben]) {
+      const before = server.disk
+      await scenario.visit(browser, look)
+      expect(server.disk).not.toBe(before)
+      // After a guest's visit, no browser may have a copy of `start`.
+      expect(server.disk.isUnused === true).toBe(browser !== guest)
+    }
+  },
+)
 
 test('K54b: a log is declared unused if the page closes as soon as openRoom has resolved', async () => {
   const scenario = new Scenario<State>(BUSY_APP)

@@ -75,7 +75,7 @@ test('O32: whyNotKept stays null while a room is created, visited, and waits for
 })
 
 test.each(['delete', 'expiry'] as const)(
-  'O32: after %s, a newcomer is told that the room is missing, and no player waits for a person',
+  'O32: after %s, a newcomer is told whether the room is deleted or missing, and no player waits for a person',
   async (fault) => {
     const { scenario, ann } = await newRoom()
     await scenario.removeLog(fault)
@@ -83,10 +83,11 @@ test.each(['delete', 'expiry'] as const)(
       room!.whyNotKept,
       room!.waiting,
     ]
-    expect(await scenario.visit(scenario.newBrowser(), status)).toEqual(['missing', { for: 'anybody' }])
+    const code = fault === 'delete' ? 'deleted' : 'missing'
+    expect(await scenario.visit(scenario.newBrowser(), status)).toEqual([code, { for: 'anybody' }])
     const tab = await scenario.open(ann)
     await scenario.wait(20_000)
-    // Unless the operator has deleted the room, this page can supply it.
-    expect(status(tab)).toEqual([fault === 'delete' ? 'missing' : null, { for: 'people', people: [] }])
+    // Unless the room was deleted, this page can supply it.
+    expect(status(tab)).toEqual([fault === 'delete' ? 'deleted' : null, { for: 'people', people: [] }])
   },
 )

@@ -32,6 +32,7 @@ const CASES = [
   'lost log',
   'expiry',
   'delete',
+  'full server',
   ...['server', 'people', 'reload'].map((what) => `waiting for ${what}`),
   'goOn',
   'outage without the option',

@@ -51,6 +51,7 @@ export class SimDecisions {
     if (request.type === 'keep' && request.isRoom === true && known !== null) {
       return isKept ? { ok: true } : { ok: false, refusal: 'no-keeper' }
     }
+    if (request.type === 'keep' && this.#owner.isFull === true) return { ok: false, refusal: 'too-many-lists' }
     const decision = decideOn({ ...request, on: request.type === 'keep' }, known, this.#process.now())
     if (decision === null || (known === null && !decision.on)) return { ok: true }
     if (decision.on) await this.#finishStop(base)

@@ -33,6 +33,7 @@ export interface ServerSocket extends StoreClient {
 export type AppendStage = 'sent' | 'received' | 'durable' | 'acknowledged'
 
 export interface ServerOwner {
+  readonly isFull?: boolean
   readonly simulation: Simulation
   reached(stage: AppendStage): void
   /** Runs the deletion of the log after a Stop. */
@@ -172,6 +173,7 @@ export class SimServer implements Backend, Endpoint {
     if (request.type === 'keep' && request.isRoom === true && this.disk.decision !== null) {
       return this.keeps ? { ok: true } : { ok: false, refusal: 'no-keeper' }
     }
+    if (request.type === 'keep' && this.#owner.isFull === true) return { ok: false, refusal: 'too-many-lists' }
     const decision = decideOn({ ...request, on: request.type === 'keep' }, this.disk.decision, simulation.now)
     if (decision === null) return { ok: true }
     simulation.trace('server', `stores a ${request.type}`)

@@ -36,6 +36,8 @@ export class KeptRoomDeployment extends Browsers {
   trap: { readonly stage: AppendStage; readonly fault: () => void } | null = null
   /** True from a loss of the server's log until the room is kept again. */
   mayNeedGoOn = false
+  /** While this is true, the server refuses a new room. */
+  isFull = false
   /** The devices that called `goOn` during an outage, and may still have a cluster of their own. */
   readonly detached = new Set<number>()
   /** How often each case occurred that the test wants covered. */

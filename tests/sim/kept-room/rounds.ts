@@ -288,6 +288,23 @@ export class Rounds {
     await this.#continue()
   }
 
+  /** The server loses the log, and has no place for the room until some time later. */
+  async loseLogWhileFull(): Promise<void> {
+    const [players, deployment] = [this.#players, this.#deployment]
+    await this.leaveAll()
+    deployment.mayNeedGoOn = deployment.isFull = true
+    this.replaceDisk('full server', { decision: null, records: [] })
+    const { room } = await players.open(this.regulars[0]!, { keeper: 'server' })
+    const isRefused = (): boolean => room!.whyNotKept === 'too-many-rooms' && !room!.kept
+    await players.expect('a full server refuses visibly', isRefused)
+    await players.wait(this.#prng.pick([0, 10_000, 200_000]))
+    await players.expect('a full server refuses visibly', isRefused, 0)
+    deployment.isFull = false
+    await players.expect('a refused page asks again', () => deployment.server.keeps, 70_000)
+    await this.#continue()
+    await this.finish()
+  }
+
   /** The log of a room by name is gone. Former players and newcomers come in any order, and the first may leave early. */
   async returnByName(): Promise<void> {
     const [players, deployment, prng] = [this.#players, this.#deployment, this.#prng]
@@ -342,6 +359,9 @@ export class Rounds {
     const isKept = !this.#isDeleted
     await players.expect(`the room is ${isKept ? '' : 'not '}kept`, () =>
       this.#awake.every(({ room }) => room!.kept === isKept),
+    )
+    await players.expect('a page says that the room is deleted if and only if it is', () =>
+      this.#awake.every(({ room }) => (room!.whyNotKept === 'deleted') === this.#isDeleted),
     )
     if (!isKept) return
     for (const id of checker.commands.owed) checker.kept.add(id)

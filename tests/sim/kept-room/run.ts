@@ -113,6 +113,7 @@ export async function runKeptRoomSeed({
     }
     await rounds.finish()
     if (rounds.isKept) await playOfflineStretches(players, rounds)
+    if (rounds.isKept && seed % 3 === 0) await rounds.loseLogWhileFull()
   } catch (thrown) {
     if (!(thrown instanceof Violated)) throw thrown
   } finally {
