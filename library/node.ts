@@ -13,9 +13,8 @@ import { LIMITS } from '../shared/limits.ts'
 import type { StateMachine } from '../shared/replica/state-machine.ts'
 import { sessionName } from '../shared/replica/session-name.ts'
 import type { ClusterId } from '../shared/wire/envelope.ts'
-import { systemClock, type TabClock } from '../shared/adapters/clock.ts'
+import { systemClock } from '../shared/adapters/clock.ts'
 import { clusterOf, foundingState, REPLICATION } from './bootstrap.ts'
-import { copyingDisk, copyingMachine, copyingTransport, copyOf, isBytes } from './copying.ts'
 
 export interface NodeOptions<R> {
   /** 1 to 40 characters of `a-z 0-9 _ -`. A node that has lost its disk must not use its old id again. */
@@ -29,9 +28,8 @@ export interface NodeOptions<R> {
 export interface RunningNode<R> {
   /**
    * Resolves with the state machine's result. The command is applied exactly once, even if messages are lost or resent.
-   * Waits while no majority is connected. The bytes are copied at the call. Rejects with a TypeError if the command is
-   * no Uint8Array, with a RangeError if it is too large for a log entry, and with an Error if the node stops or was
-   * disconnected for so long that the outcome is unknown.
+   * Waits while no majority is connected. Rejects with a RangeError if the command is too large for a log entry, and
+   * with an Error if the node stops or was disconnected for so long that the outcome is unknown.
    */
   propose(command: Uint8Array): Promise<R>
   /**
@@ -49,8 +47,7 @@ export interface RunningNode<R> {
 /**
  * Creates a node on `disk` and starts it. Call once per node id. `voters` are the ids of the cluster's initial voters,
  * the same in each of them. Without `voters`, waits for a connection to a member and joins its cluster. Rejects if
- * `voters` lacks `id` (RangeError), if the node is already on the disk, or if the disk fails. A joining node has used its
- * transport by then, and closes it.
+ * `voters` lacks `id` (RangeError), if the node is already on the disk, or if the disk fails.
  */
 export async function createNode<R>(
   options: NodeOptions<R> & { readonly voters?: readonly string[] },
@@ -58,43 +55,21 @@ export async function createNode<R>(
   const { id, disk, voters } = options
   const identity = { node: id, machine: id, nonce: crypto.randomUUID(), at: Date.now() }
   if (voters === undefined) {
-    return startNode(options, async ({ discoveredCluster }) =>
-      openedOrThrow(await createEmptyNode(disk, { ...identity, cluster: await discoveredCluster }), id),
+    const node = new EmbeddedNode(options)
+    return node.run(
+      openedOrThrow(await createEmptyNode(disk, { ...identity, cluster: await node.discoveredCluster }), id),
     )
   }
   if (!voters.includes(id)) throw new RangeError(`${id} is not among the voters that found the cluster`)
   const created = await create(disk, { ...identity, cluster: clusterOf(voters) }, foundingState(voters))
-  return startNode(options, openedOrThrow(created, id))
+  return new EmbeddedNode(options).run(openedOrThrow(created, id))
 }
 
 /** Restarts a node from its state on `disk`. Rejects if the node is not on the disk or cannot be read. */
 export async function openNode<R>(options: NodeOptions<R>): Promise<RunningNode<R>> {
   const { id, disk } = options
-  const opened = await reopen(copyingDisk(disk), id, crypto.randomUUID(), 0)
-  return startNode(options, openedOrThrow(opened, id))
-}
-
-/**
- * Takes over the transport. Open the disk first where that is possible, so that its failure leaves the transport unused
- * for the next attempt. After a rejection, nothing of the node keeps the process alive.
- */
-async function startNode<R>(
-  options: NodeOptions<R>,
-  source: OpenedNode | ((node: EmbeddedNode<R>) => Promise<OpenedNode>),
-): Promise<RunningNode<R>> {
-  const clock = systemClock()
-  let node: EmbeddedNode<R> | undefined
-  let opened = source
-  try {
-    node = new EmbeddedNode(options, clock)
-    if (typeof opened === 'function') opened = await opened(node)
-    return node.run(opened)
-  } catch (error) {
-    node?.stop()
-    clock.close()
-    if (typeof opened !== 'function') opened.journal.close()
-    throw error
-  }
+  const opened = await reopen(disk, id, crypto.randomUUID(), 0)
+  return new EmbeddedNode(options).run(openedOrThrow(opened, id))
 }
 
 function openedOrThrow(stored: Result<OpenedNode, OpenError<unknown>>, id: string): OpenedNode {
@@ -113,7 +88,7 @@ class EmbeddedNode<R> implements RunningNode<R> {
   /** Resolves with the cluster id of the first member that this node connects to. */
   readonly discoveredCluster: Promise<ClusterId>
   readonly stopped: Promise<string>
-  readonly #clock: TabClock
+  readonly #clock = systemClock()
   readonly #proposals = new Proposals<R>(sessionName(0, crypto.randomUUID()), STORES_NOTHING, new Uint8Array())
   readonly #host: Host
   /** Rejects each pending call. Racing a call with `stopped` would retain its answer until the node stops. */
@@ -121,24 +96,16 @@ class EmbeddedNode<R> implements RunningNode<R> {
   #stopError: Error | null = null
   #upToDate: Promise<unknown> | null = null
 
-  constructor({ id, machine, transport }: NodeOptions<R>, clock: TabClock) {
-    this.#clock = clock
+  constructor({ id, machine, transport }: NodeOptions<R>) {
     let resolveCluster: (cluster: ClusterId) => void
     let resolveStopped: (why: string) => void
     this.discoveredCluster = new Promise((resolve) => (resolveCluster = resolve))
     this.stopped = new Promise((resolve) => (resolveStopped = resolve))
     const who = { tab: id, machine: id, person: { id, name: id }, build: 'flotilla/host', votes: true }
-    const replica = new HostedReplica(copyingMachine(machine), REPLICATION)
+    const replica = new HostedReplica(machine, REPLICATION)
     this.#host = new Host(
       null,
-      {
-        ...who,
-        settings: SETTINGS,
-        clock,
-        transport: copyingTransport(transport),
-        replica,
-        proposals: this.#proposals,
-      },
+      { ...who, settings: SETTINGS, clock: this.#clock, transport, replica, proposals: this.#proposals },
       {
         changed() {},
         removed() {},
@@ -163,14 +130,11 @@ class EmbeddedNode<R> implements RunningNode<R> {
   }
 
   async propose(command: Uint8Array): Promise<R> {
-    if (!isBytes(command)) throw new TypeError('a command must be a Uint8Array')
     if (command.length > LIMITS.entryBytes) throw new RangeError(`a command has at most ${LIMITS.entryBytes} bytes`)
-    // Not `copyOf`: a Buffer would stay one on this node only, and has other methods.
-    const bytes = new Uint8Array(command)
     // A node knows which sessions have expired only when it is up to date, so the first command waits for a
     // linearizable read.
     await (this.#upToDate ??= this.read(() => null))
-    const result: unknown = await this.#unlessStopped(this.#proposals.submit(bytes, this.#clock.wall()).then(copyOf))
+    const result: unknown = await this.#unlessStopped(this.#proposals.submit(command.slice(), this.#clock.wall()))
     if (result === UNKNOWN) {
       throw new Error('this node was out of touch for so long that nobody knows whether the command was applied')
     }

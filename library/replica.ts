@@ -1,11 +1,9 @@
 /** `flotilla/replica`: applies the commands in a log of your own exactly once, with any state machine. */
-import type { Batch } from '../shared/replica/checksum.ts'
-import { Replica, type Outcome } from '../shared/replica/replica.ts'
-import type { ReplicaEntry, StateMachine } from '../shared/replica/state-machine.ts'
+import { Replica } from '../shared/replica/replica.ts'
+import type { StateMachine } from '../shared/replica/state-machine.ts'
 import { checksum } from '../shared/wire/hash.ts'
 import { pack } from '../shared/wire/msgpack.ts'
 import { REPLICATION } from './bootstrap.ts'
-import { copyingMachine, copyOf } from './copying.ts'
 
 export type { Outcome, Replica, Stop } from '../shared/replica/replica.ts'
 export type {
@@ -23,21 +21,5 @@ export type {
  */
 export function replicate<R>(machine: StateMachine<R>): Replica<R> {
   const { levels, checksumEvery, sessions } = REPLICATION
-  return new CopyingReplica(
-    copyingMachine(machine),
-    levels,
-    { every: checksumEvery, hash: (snapshot) => checksum(pack(snapshot)) },
-    sessions,
-  )
-}
-
-/** The sessions retain results, which the caller must not be able to change. */
-class CopyingReplica<R> extends Replica<R> {
-  override applyEntry(entry: ReplicaEntry, batch?: Batch): Outcome<R> {
-    return copyOf(super.applyEntry(entry, batch))
-  }
-
-  override snapshot(): unknown {
-    return copyOf(super.snapshot())
-  }
+  return new Replica(machine, levels, { every: checksumEvery, hash: (snapshot) => checksum(pack(snapshot)) }, sessions)
 }

@@ -62,7 +62,7 @@ export class MemoryDisk implements Disk {
     if (journals.has(node)) return { ok: false, error: { type: 'collision' } }
     const bytes = added.reduce((sum, record) => sum + record.byteLength, 0)
     if (!this.#storage.hasSpaceFor(bytes)) return { ok: false, error: { type: 'full' } }
-    const records: Records = new Map(added.map((record, k) => [1 + k, new Uint8Array(record)]))
+    const records: Records = new Map(added.map((record, k) => [1 + k, record.slice()]))
     journals.set(node, records)
     return { ok: true, value: new MemoryJournal(this.#storage, node, records, 1) }
   }
@@ -83,7 +83,7 @@ export class MemoryDisk implements Disk {
     if (!this.#storage.hasSpaceFor(bytes)) return { ok: false, error: { type: 'full' } }
     if (replace) records.clear()
     const openingRecord = (read.at(-1)?.number ?? 0) + 1
-    for (const [k, record] of added.entries()) records.set(openingRecord + k, new Uint8Array(record))
+    for (const [k, record] of added.entries()) records.set(openingRecord + k, record.slice())
     const journal = new MemoryJournal(this.#storage, node, records, openingRecord)
     return { ok: true, value: { journal, last: openingRecord + added.length - 1 } }
   }
@@ -129,7 +129,7 @@ class MemoryJournal implements Journal {
     if (records.some((_, k) => this.#records.has(first + k))) return { ok: false, error: { type: 'collision' } }
     const bytes = records.reduce((sum, record) => sum + record.byteLength, 0)
     if (!this.#storage.hasSpaceFor(bytes)) return { ok: false, error: { type: 'full' } }
-    for (const [k, record] of records.entries()) this.#records.set(first + k, new Uint8Array(record))
+    for (const [k, record] of records.entries()) this.#records.set(first + k, record.slice())
     return { ok: true, value: null }
   }
 
@@ -215,7 +215,7 @@ export class MemoryOutbox implements Outbox {
   }
 
   async put(room: string, session: string, seq: number, command: Uint8Array): Promise<void> {
-    this.#session(room, session).commands.set(seq, new Uint8Array(command))
+    this.#session(room, session).commands.set(seq, command.slice())
   }
 
   async settle(room: string, session: string, settled: number): Promise<void> {

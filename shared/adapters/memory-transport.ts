@@ -97,9 +97,9 @@ class MemoryTransport implements Transport {
   }
 
   send(tab: TabId, message: Uint8Array): void {
-    if (message.byteLength > LIMITS.messageBytes) return
-    const copy = new Uint8Array(message)
-    this.#deliver(tab, (peer) => peer.#listener?.message(this.tab, copy))
+    if (message.byteLength <= LIMITS.messageBytes) {
+      this.#deliver(tab, (peer) => peer.#listener?.message(this.tab, message))
+    }
   }
 
   farewell(frames: readonly { readonly tab: TabId; readonly message: Uint8Array }[]): void {

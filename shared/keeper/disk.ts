@@ -112,7 +112,7 @@ class KeeperJournal implements Journal {
 
   async #add(first: number, given: readonly Uint8Array[], replaces: boolean): Promise<Result<null, SaveError>> {
     if (!this.#isOpen) return { ok: false, error: { type: 'aborted', why: 'the journal is closed' } }
-    const records = given.map((record) => new Uint8Array(record)) // Copied, because the caller may change its buffer afterwards.
+    const records = given.map((record) => record.slice()) // Copied, because the caller may change its buffer afterwards.
     return this.#storage.serialized(this.#node, async () => {
       try {
         const stored = await Promise.all(records.map((_, k) => this.#storage.get(keyOf(this.#node, first + k))))

@@ -38,7 +38,7 @@ export class KeeperOutbox implements Outbox {
 
   put(room: string, session: string, seq: number, command: Uint8Array): Promise<void> {
     const key = sessionPrefix(room, session) + String(seq).padStart(DIGITS, '0')
-    return this.#storage.write([{ type: 'put', key, value: new Uint8Array(command) }])
+    return this.#storage.write([{ type: 'put', key, value: command.slice() }])
   }
 
   settle(room: string, session: string, settled: number): Promise<void> {
