@@ -112,6 +112,8 @@ export type RecoveryNotice =
       readonly hasChoice?: boolean
       readonly isLinkKnown?: boolean
     }
+  /** Edits wait for a keeper that somebody has stopped. `canGoOn`: the user may force a new cluster. */
+  | { readonly is: 'keeper-stopped'; readonly canGoOn: boolean }
   /** The last Keep or Stop failed. */
   | { readonly is: 'keeper-refused'; readonly problem: NonNullable<ServerCopy['problem']> }
   /** `kept`: the number of own edits that are waiting. */
@@ -134,6 +136,8 @@ export interface ServerCopy {
    * or database. `refused`: the encrypted log exceeds a limit of the server.
    */
   readonly problem: 'full' | 'tooManyNew' | 'failed' | 'notDeleted' | 'cannotStore' | 'refused' | null
+  /** The list is `lost` because of a Stop, which a Keep would undo. */
+  readonly isStopped?: true
   /** This page cannot ask the server to stop. */
   readonly isReadOnly?: true
   readonly canEncrypt?: true

@@ -11,6 +11,7 @@ import type { LogState } from './tab-keeper.ts'
 interface ServerCopy {
   readonly is: 'off' | 'lost' | 'coming' | 'on' | 'stuck' | 'away' | 'going' | 'unreachable'
   readonly problem: 'full' | 'tooManyNew' | 'failed' | 'notDeleted' | 'cannotStore' | 'refused' | null
+  readonly isStopped?: true
   readonly isReadOnly?: true
   readonly canEncrypt?: true
   readonly onlyEncrypted?: true
@@ -33,6 +34,8 @@ interface KeeperControlOptions {
   readonly requests: Pick<KeepRequests, 'keep' | 'stop' | 'isRecovering' | 'needsConfirmation' | 'cancelStop'>
   readonly memory: KeeperMemory
   readonly log: { readonly state: LogState | null }
+  /** `finish` is called whenever the keeper is seen to have the list. */
+  readonly upload?: { isDue(): boolean; finish(): void }
   readonly changed: () => void
 }
 
@@ -109,10 +112,12 @@ export class KeeperControl {
     else if (copy.is === 'off' || copy.is === 'lost') memory.isKept = copy.problem === 'notDeleted'
     else if (copy.is !== 'going' && copy.is !== 'unreachable') memory.isKept = true
     if (copy === null) return null
+    if (copy.is === 'on' && hasList && this.#keepers.some(({ reach }) => reach === 'up')) this.#options.upload?.finish()
     if (copy.is !== 'unreachable') memory.remember({ isKept: memory.isKept === true && !memory.isReadable })
     this.#needsConfirmation &&= keepsList(server.keepStatus) !== false
     return {
       ...copy,
+      ...(copy.is === 'lost' && this.isStopped && { isStopped: true }),
       ...(server.keepStatus.store !== undefined && { canEncrypt: true }),
       ...(server.keepStatus.store?.onlyEncrypted && { onlyEncrypted: true }),
       ...((this.#needsConfirmation || this.#options.requests.needsConfirmation) && { needsConfirmation: true }),
@@ -140,6 +145,19 @@ export class KeeperControl {
   /** True if the server's latest status says that it keeps the list. */
   get isKeptNow(): boolean {
     return keepsList(this.#options.server.keepStatus) === true
+  }
+
+  /** True if the server's newest decision is a Stop. A server that has lost the list has none. */
+  get isStopped(): boolean {
+    const { keeps, decidedAt, store } = this.#options.server.keepStatus
+    // While an encrypted list's record is damaged, the server still has its Keep, and omits `keeps`.
+    const isGone = store?.keeps !== true && (keeps === false || store?.onlyEncrypted === true)
+    return isGone && decidedAt !== undefined
+  }
+
+  /** True until the server has a list that continues a kept one, unless it has refused it (G27). */
+  get isUploadDue(): boolean {
+    return this.#options.upload?.isDue() === true
   }
 
   /** True if a Keep or Stop can be sent now. */

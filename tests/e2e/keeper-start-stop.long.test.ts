@@ -6,7 +6,7 @@ import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Locator } from 'playwright-core'
-import { afterAll, test } from 'vitest'
+import { afterAll, expect, test } from 'vitest'
 import { untilAgreed } from '../support/force-new-cluster.ts'
 import { SERVER_DOWN_ERRORS } from '../support/offline-environment.ts'
 import { isPosix } from '../support/platform.ts'
@@ -84,3 +84,29 @@ test.each(KEEPER_KINDS)(
       await untilAgreed(scenario, again, 'Tent', 'Lamp')
     }),
 )
+
+test('K12c: a user who was away during a Stop reads that the list was stopped, and goes on without undoing it', () =>
+  environment.play(async (scenario) => {
+    const ann = await keptList(scenario, 'encrypted', 'Stopped meanwhile')
+    const before = await scenario.open('ben', 'Ben', ann.link)
+    await scenario.settled([ann, before], { voters: 1 })
+    await before.close()
+    const sheet = await share(ann)
+    await sheet.getByRole('button', { name: 'Stop keeping it there' }).click()
+    await sheet.getByRole('button', { name: 'Keep it on this server, too' }).waitFor()
+    const { link } = ann
+    await ann.close()
+    const kept = await keptLists(scenario)
+
+    const ben = await scenario.open('ben', 'Ben again', link)
+    await ben.add('Lamp')
+    const notice = ben.page.locator('.notice', { hasText: /server/i })
+    expect(await notice.innerText()).toContain('Somebody stopped keeping this list on the server')
+    await notice.getByRole('button', { name: 'Go on without it…' }).click()
+    await ben.page
+      .getByRole('dialog', { name: 'Go on without the server?' })
+      .getByRole('button', { name: 'Go on' })
+      .click()
+    await untilAgreed(scenario, ben, 'Tent', 'Lamp')
+    expect(await keptLists(scenario)).toBe(kept)
+  }))

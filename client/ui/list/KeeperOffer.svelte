@@ -4,7 +4,7 @@
   import Icon from '../components/Icon.svelte'
   import type { Privacy, ServerCopy } from '../../view.ts'
   import { textsOf } from '../../i18n/language.svelte.ts'
-  import { sentences } from '../messages/general.ts'
+  import { GENERAL, sentences } from '../messages/general.ts'
   import { keptTitle, privacyText } from '../messages/share.ts'
   import { offersChoice, willEncrypt } from './encryption-default.ts'
 
@@ -57,7 +57,9 @@
 {/snippet}
 
 <div class="server">
-  {#if copy.is === 'lost'}<p class="lost" role="status">{SERVER.lost}</p>{/if}
+  {#if copy.is === 'lost'}
+    <p class="lost" role="status">{copy.isStopped ? SERVER.stopped + GENERAL.stop : SERVER.lost}</p>
+  {/if}
   {#if isButtonFirst}
     {@render keep()}
     <p class="fine">{benefit}</p>

@@ -157,7 +157,7 @@
 {:else if controls.sheet === 'language'}
   <Lazy load={parts.language} props={{ onclose }} />
 {:else if controls.sheet === 'force-cluster' && view.recovery?.offer}
-  {const [title, text] = $derived(forceClusterQuestion(view.recovery.offer))}
+  {const [title, text] = $derived(forceClusterQuestion(view.recovery.offer, view.onServer?.isStopped))}
   <AskSheet
     {title}
     {text}

@@ -12,6 +12,7 @@ type KeeperProblem = 'stuck' | 'away' | 'unavailable'
 
 const SIGN_IN = textsOf('signIn')
 const SERVER = textsOf('server')
+const MISSING = textsOf('missing')
 const MOVED = textsOf('moved')
 const REPLACE_LINK = textsOf('replaceLink')
 
@@ -27,6 +28,7 @@ const PRIORITY: readonly ShownNotice['is'][] = [
   'moved',
   'injected-fault',
   'keeper-lost',
+  'keeper-stopped',
   'keeper-refused',
   'exposed',
   'other-tab',
@@ -86,7 +88,7 @@ const isAboutWaiting = ({ is }: ShownNotice): boolean =>
   ['no-majority', 'read-only', 'force-cluster', 'newcomer'].includes(is)
 
 function keeperNotices(
-  { onServer, list, notices, elsewhere }: View,
+  { onServer, list, notices, elsewhere, recovery }: View,
   encrypt: boolean | null,
 ): readonly RecoveryNotice[] {
   // The waiting screen shows the keeper's status itself.
@@ -96,7 +98,11 @@ function keeperNotices(
   const { isEncrypted = false, isLinkKnown = false } = privacy
   const keep = willEncrypt(onServer, privacy, encrypt) ? 'encrypted' : isEncrypted && !canEncrypt ? 'ask' : 'readable'
   // The notices about waiting are delayed, which gives the keeper of another server at this address time to connect.
-  if (is === 'lost' && notices.some(isAboutWaiting)) {
+  const isLost = is === 'lost' && notices.some(isAboutWaiting)
+  if (isLost && onServer.isStopped && problem === null) {
+    return recovery?.isUnderWay ? [] : [{ is: 'keeper-stopped', canGoOn: Boolean(recovery?.offer) }]
+  }
+  if (isLost && !onServer.isStopped) {
     return [{ is: 'keeper-lost', problem, keep, hasChoice: offersChoice(onServer), isLinkKnown }]
   }
   return problem === null ? [] : [{ is: 'keeper-refused', problem }]
@@ -148,6 +154,7 @@ const labels = () => ({
 })
 
 export function labelOf(act: NoticeAction, notice: ShownNotice): string {
+  if (notice.is === 'keeper-stopped') return MISSING.goOn(true)
   return (
     labels()[act] ?? forceClusterLabel(notice.is === 'force-cluster' || notice.is === 'newcomer' ? notice.missing : [])
   )
@@ -185,6 +192,7 @@ const APPEARANCES: { readonly [is in ShownNotice['is']]: NoticeAppearance } = {
   moved: { tone: 'plain', icon: 'info', acts: ['later', 'move-lists'] },
   'injected-fault': { tone: 'pending', icon: 'info', acts: ['end-faults'] },
   'keeper-lost': { tone: 'pending', icon: 'warning', acts: ['keep'] },
+  'keeper-stopped': { tone: 'pending', icon: 'info', acts: [] },
   'keeper-refused': { tone: 'trouble', icon: 'warning', acts: ['got-it'] },
   exposed: { tone: 'pending', icon: 'warning', acts: ['got-it'] },
   'no-majority': { tone: 'pending', icon: 'boat', acts: ['who'] },
@@ -216,6 +224,7 @@ export function appearanceOf(notice: ShownNotice): NoticeAppearance {
     return { ...appearance, acts: notice.lacks === 'list' ? ['reload'] : ['save', 'reload'] }
   }
   if (notice.is === 'force-cluster' || notice.is === 'newcomer') return { ...appearance, icon: iconOf(notice.missing) }
+  if (notice.is === 'keeper-stopped' && notice.canGoOn) return { ...appearance, acts: ['force-cluster'] }
   if (notice.is === 'back') {
     return { ...appearance, icon: deviceIcon([notice.device]), acts: [notice.conflicts > 0 ? 'look' : 'got-it'] }
   }

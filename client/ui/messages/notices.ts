@@ -52,6 +52,7 @@ const NOTICES: NoticeFormatters = {
     const whoReads = keep !== 'encrypted' ? 'canRead' : isLinkKnown === true ? 'linkKnown' : 'storedEncrypted'
     return [SERVER.lacksList, sentences(SERVER[problem ?? 'keepAgain'], SERVER[whoReads])]
   },
+  'keeper-stopped': ({ canGoOn }) => [SERVER.stopped, canGoOn ? SERVER.waitOrGoOn : TEXTS.askThem],
   exposed: ({ isEncrypted }) =>
     isEncrypted
       ? [SERVER.notPrivate, SERVER.linkKnown]

@@ -11,6 +11,7 @@ const BACK = textsOf('back')
 const OTHER_COPY = textsOf('otherCopy')
 const NOTICES = textsOf('notices')
 const PEOPLE = textsOf('people')
+const SERVER = textsOf('server')
 const SERVER_COPY = textsOf('serverCopy')
 
 /** The most name characters that fit below the title, where a phone has two lines. */
@@ -46,8 +47,9 @@ export function forceClusterLabel(missing: readonly Tab[]): string {
   return MISSING.goOn(isSingleDevice(missing))
 }
 
-/** The title and text of the dialog that confirms forcing a new cluster. */
-export function forceClusterQuestion({ missing }: Offer): readonly [string, string] {
+/** The title and text of the dialog that confirms forcing a new cluster. After a Stop, the keeper does not return. */
+export function forceClusterQuestion({ missing }: Offer, isStopped = false): readonly [string, string] {
+  if (isStopped) return [SERVER.goOnQuestion, SERVER.goOnConsequence]
   const [first] = missing
   const device = first !== undefined && isSingleDevice(missing) ? (first.mine ? 'tab' : first.device) : null
   return [MISSING.question(whoIsMissing(missing)), MISSING.consequence(device)]
