@@ -21,6 +21,8 @@ export interface ListSummary extends Elsewhere {
   readonly isReplaced?: boolean | undefined
   /** This browser has never had a copy. */
   readonly isOnlyLink?: boolean
+  /** The list continues a kept one whose link was replaced, and the server does not have it yet. */
+  readonly isUploadDue?: boolean
   /** Undefined if no server keeps the list. */
   readonly sync?: SyncState | undefined
   /** The server should have the list, but has not provided it yet, so the counts may be old. Never while offline. */

@@ -1,5 +1,6 @@
 /** Runs the front page's imports one after the other, and tracks which lists are not stored yet (K16c). */
 import { read, write } from '../storage/web-storage.ts'
+import { LeaveGuard } from '../tab/leave-guard.ts'
 import type { FrontProblem, ImportProgress } from '../view.ts'
 
 /** In sessionStorage while lists are missing. A user can confirm a reload, and a phone reloads without asking. */
@@ -12,6 +13,7 @@ export class FrontImport {
   readonly #onChange: () => void
   /** The lists of the running and the waiting imports that are not stored yet. */
   readonly #missing = new Set<{ readonly name: string }>()
+  readonly #leaveGuard = new LeaveGuard()
   #progress = interruptedImport()
   #queue: Promise<unknown> = Promise.resolve()
   #unfinished = 0
@@ -65,7 +67,7 @@ export class FrontImport {
     this.#done = 0
     this.#problem = null
     this.#isEndShown = false
-    addEventListener('beforeunload', askBeforeLeaving)
+    this.#leaveGuard.isOn = true
   }
 
   #update(): void {
@@ -76,7 +78,7 @@ export class FrontImport {
     else if (missing.length > 0) this.#progress = { is: 'stopped', ...counts, missing, problem: this.#problem }
     else {
       this.#progress = { is: 'complete', ...counts }
-      removeEventListener('beforeunload', askBeforeLeaving)
+      this.#leaveGuard.isOn = false
     }
     this.#onChange()
   }
@@ -85,14 +87,8 @@ export class FrontImport {
   #markEndShown(): void {
     this.#isEndShown = true
     write('sessionStorage', KEY, null)
-    removeEventListener('beforeunload', askBeforeLeaving)
+    this.#leaveGuard.isOn = false
   }
-}
-
-function askBeforeLeaving(event: Event): void {
-  event.preventDefault()
-  // Chromium before 119 ignores `preventDefault` here.
-  Reflect.set(event, 'returnValue', true)
 }
 
 /** The import that an earlier page of this tab did not finish. */

@@ -51,6 +51,7 @@ export async function summaries(browser: Browser, me: Person): Promise<readonly 
       const hasNoLog = records.nodes.every(({ lastIndex }) => lastIndex === 0 && record.visitedAt > 0)
       const isOnlyLink = hasNoLog && record.agreedAt === null && members === undefined
       const isReplaced = records.link.replacedBy !== null
+      const isUploadDue = (records.link.encryptedPredecessor ?? records.link.keptPredecessor) !== null
       const summary = {
         id: room,
         link: linkTo(secret),
@@ -65,9 +66,10 @@ export async function summaries(browser: Browser, me: Person): Promise<readonly 
         latest: null,
         isReplaced,
         isOnlyLink,
+        isUploadDue,
       }
       const isKeptEncrypted = memory.facts.isEncrypted === true && memory.isKept === true
-      const mayBeKept = !isReplaced && !summary.onlyHere
+      const mayBeKept = !isReplaced && (!summary.onlyHere || isUploadDue)
       return { summary, record, mayBeKept, expectsLog: isKeptEncrypted || isOnlyLink }
     }),
   )

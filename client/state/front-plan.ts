@@ -8,6 +8,7 @@ export interface SyncFacts {
   readonly log: 'same' | 'different' | 'incomplete' | 'not-here' | 'no-reply'
   /** `only-link`: this browser has never had a copy. `none`: it has had one, but cannot read any now. */
   readonly copy: 'only-link' | 'none' | 'stored'
+  /** Also true if the whole list is still to be uploaded (G27). */
   readonly hasEditsToSend: boolean
   /** The user wants it confirmed that the server has everything (K16b). */
   readonly isThorough: boolean

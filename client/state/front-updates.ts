@@ -130,7 +130,7 @@ export class FrontUpdates {
 
 /** True if the server should have the list, as far as this browser knows. */
 function isExpected({ summary, mayBeKept }: StoredSummary): boolean {
-  return mayBeKept && (summary.serverCopy === 'present' || summary.isOnlyLink === true)
+  return mayBeKept && (summary.serverCopy === 'present' || summary.isOnlyLink === true || summary.isUploadDue === true)
 }
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms))

@@ -3,6 +3,7 @@ import { formatLink, parseFragment, type ShareLink, type LinkPage } from '../../
 import { NotStored, type HeldLock } from '../../shared/supervisor/ports.ts'
 import { NameChannel } from '../tab/name-channel.ts'
 import { isAppStart, lastShown } from '../tab/installed-app.ts'
+import { LeaveGuard } from '../tab/leave-guard.ts'
 import { newAddress } from '../tab/moved-site.ts'
 import { currentAddress, replaceFragment } from '../tab/print-address.ts'
 import { goToSignIn } from '../tab/sign-in.ts'
@@ -65,6 +66,8 @@ export class Page {
   #front: FrontScreen = EMPTY_FRONT
   readonly #frontUpdates: FrontUpdates
   readonly #import = new FrontImport(() => this.#renderScheduler.requestRender())
+  /** On while a link is being replaced, and until the server has the successor (G27). */
+  readonly #leaveGuard = new LeaveGuard()
   readonly #nameChannel = new NameChannel((name) => this.#list?.followName(name))
   #list: ListState | null = null
   /** Keeps other tabs from deleting the open list, also while this page is frozen. */
@@ -106,7 +109,9 @@ export class Page {
     this.#load = load
     this.#frontUpdates = new FrontUpdates(browser, () => this.#showFront())
     addEventListener('hashchange', () => this.#run(this.#openFromUrl()))
-    document.addEventListener('click', (event) => this.#import.needsPage && this.#goHomeInPlace(event))
+    document.addEventListener('click', (event) => {
+      if (this.#import.needsPage || this.#leaveGuard.isOn) this.#goHomeInPlace(event)
+    })
     addEventListener('popstate', () => this.#renderScheduler.requestRender())
     // Added before the list's own `pagehide` listener, so that these run before the list closes.
     addEventListener('pagehide', () => void this.#recordWriter?.write())
@@ -554,6 +559,8 @@ export class Page {
     if (list === null) {
       if (this.#secret !== null || this.#resuming !== null) return
       this.#screen = practiceScreen() ?? { ...this.#front, importProgress: this.#import.show() }
+      this.#leaveGuard.isOn =
+        this.#front.lists?.some(({ isUploadDue, sync }) => isUploadDue && sync === 'checking') === true
       return
     }
     if (list.isSuspended) return
@@ -567,13 +574,9 @@ export class Page {
     const page = parseFragment(currentAddress().hash)?.page ?? 'list'
     const shown = { panel: page !== 'list', whole: page === 'lab', toRename: this.#toRename !== null }
     const isOpenElsewhere = (): Promise<boolean> => this.#isOpenElsewhere(list.open.room)
-    this.#screen = {
-      at: 'list',
-      link: linkTo(list.open.secret),
-      ...shown,
-      isOpenElsewhere,
-      view: list.view(shown.panel),
-    }
+    const view = list.view(shown.panel)
+    this.#leaveGuard.isOn = list.replacement.needsPage(view)
+    this.#screen = { at: 'list', link: linkTo(list.open.secret), ...shown, isOpenElsewhere, view }
     this.#recordWriter?.schedule()
   }
 }

@@ -129,6 +129,12 @@ export class ReplacementState {
     }
   }
 
+  /** True while closing the page could leave the old link dead, and the new one without a list on the server. */
+  needsPage({ replacement, onServer }: View): boolean {
+    const isUploading = this.#open.onServer.isUploadDue && (this.#isNew || onServer?.is === 'coming')
+    return replacement?.isUnderWay === true || (isUploading && !this.isReplaced)
+  }
+
   dismissNotice(): void {
     this.#carried = null
     write('localStorage', CARRIED + this.#open.room, null)

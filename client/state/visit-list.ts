@@ -7,6 +7,8 @@ import { ListState } from './list-state.ts'
 
 interface VisitOptions {
   readonly onlyAsks: boolean
+  /** Stays until the server has the successor of a replaced link (G27). */
+  readonly uploads: boolean
   /** Ends the visit before the current task does, or else as soon as the list has opened. */
   readonly signal: AbortSignal
 }
@@ -15,7 +17,7 @@ interface VisitOptions {
 export async function visitList(
   browser: Browser,
   record: ListRecord,
-  { onlyAsks, signal }: VisitOptions,
+  { onlyAsks, uploads, signal }: VisitOptions,
 ): Promise<VisitEnd> {
   const visit = new ListVisit(browser.clock)
   const ended = new AbortController()
@@ -25,13 +27,18 @@ export async function visitList(
   // Stored first, because the visit may be killed.
   if (counts !== null && !onlyAsks) storeCounts(record, { version: '', ...counts })
   const list = await ListState.of({ ...browser, visit }, record.secret, () => visit.update())
-  const { client, mesh, onServer } = list.open
+  const { client, onServer } = list.open
+  const isUploading = (): boolean => {
+    // Otherwise only a view notices that the keeper has the list.
+    if (uploads) list.observe()
+    return uploads && onServer.isUploadDue
+  }
   let end: VisitEnd
   try {
-    end = await visit.run({ client, isKept: () => onServer.isKeptNow, onlyAsks })
+    end = await visit.run({ client, isKept: () => onServer.isKeptNow, isUploading, onlyAsks })
     list.replacement.update()
     // A Stop is final, whereas a server that has lost its folder may get it back.
-    const isStopped = end === 'not-kept' && mesh.keepStatus.decidedAt !== undefined
+    const isStopped = end === 'not-kept' && onServer.isStopped
     if (end === 'current' || isStopped) list.observe()
     if (end === 'current') await Promise.race([list.push.whenLoaded(), aborted])
     await Promise.race([list.push.flush(), aborted])

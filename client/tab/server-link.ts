@@ -42,9 +42,10 @@ export class ServerLink {
   readonly #ports: ServerLinkPorts
   readonly #memory: KeeperMemory
   #connection: Connection | null = null
-  /** Set until the server has been asked. */
-  #predecessor: KeptPredecessor | null = null
-  #isAsking = false
+  /** Stored until the server has this list, so that a later page can finish the upload. Undefined until it is read. */
+  #predecessor: KeptPredecessor | null | undefined
+  /** This page's Keep for the successor. */
+  #keep: 'unsent' | 'sent' | 'accepted' | 'refused' = 'unsent'
   #mayHaveLogCache: boolean
   /** The status in answer to which the final Stop was last sent. */
   #stoppedAt: KeepStatus | null = null
@@ -101,7 +102,8 @@ export class ServerLink {
       Array.isArray(nodes) ? nodes.map(String) : [],
     )
     const requests = new KeepRequests({ clock, client, server, holder: keeper, secret, stop, lostKeepers, changed })
-    const control = new KeeperControl({ server, client, requests, memory, log: keeper, changed })
+    const upload = { isDue: () => this.#isUploadDue, finish: () => this.#forgetPredecessor() }
+    const control = new KeeperControl({ server, client, requests, memory, log: keeper, upload, changed })
     this.#connection = { mesh, client, requests, control, keeper }
     const handleStatus = (): void => {
       control.observe()
@@ -118,10 +120,10 @@ export class ServerLink {
       .then((records) => {
         const { keptPredecessor, encryptedPredecessor } = splitRecords(records).link
         const old = encryptedPredecessor ?? keptPredecessor
-        if (old !== null) this.#predecessor = { secret: old, isEncrypted: encryptedPredecessor !== null }
+        this.#predecessor = old === null ? null : { secret: old, isEncrypted: encryptedPredecessor !== null }
         this.update()
       })
-      .catch(() => {}) // The next page load reads it again.
+      .catch(() => (this.#predecessor ??= null)) // The next page load reads it again.
     return control
   }
 
@@ -139,7 +141,7 @@ export class ServerLink {
       if (keepsList(status) !== true || status === this.#stoppedAt || !isSecureContext) return
       this.#stoppedAt = status
       void this.#send({ secret: this.secret, on: false, isFinal: true })
-    } else if (this.#predecessor !== null && !this.#isAsking && control.canRequest) {
+    } else if (this.#predecessor && this.#keep !== 'sent' && control.canRequest) {
       void this.#keepSuccessor(status, control, this.#predecessor)
     }
   }
@@ -179,21 +181,32 @@ export class ServerLink {
         : keeper.decide(request)
     }
     const old = this.#predecessor
-    const keep = old !== null && (isEncrypted || !old.isEncrypted) ? { ...request, replaces: old.secret } : request
+    const keep = old && (isEncrypted || !old.isEncrypted) ? { ...request, replaces: old.secret } : request
     return isEncrypted ? keeper.decide(keep) : mesh.keep(keep)
   }
 
-  /** Asks once per page load until the server agrees, unless a user has pressed Keep or Stop for this list since. */
+  /** Asks once per page load, unless the server has a Keep or Stop for this list already. */
   async #keepSuccessor(
     { decidedAt }: KeepStatus,
     control: KeeperControl,
     { isEncrypted }: KeptPredecessor,
   ): Promise<void> {
-    this.#isAsking = true
-    const encrypts = isEncrypted || this.#memory.facts.isEncrypted === true
-    if (decidedAt === undefined && !(await control.request(true, encrypts))) return
+    if (decidedAt === undefined && this.#keep === 'unsent') {
+      this.#keep = 'sent'
+      const isAccepted = await control.request(true, isEncrypted || this.#memory.facts.isEncrypted === true)
+      this.#keep = isAccepted ? 'accepted' : 'refused'
+    }
+    if (control.isStopped) this.#forgetPredecessor()
+  }
+
+  get #isUploadDue(): boolean {
+    return this.#predecessor !== null && (this.#keep !== 'refused' || this.#connection?.control.isKeptNow === true)
+  }
+
+  #forgetPredecessor(): void {
+    if (!this.#predecessor) return
+    const fact = this.#predecessor.isEncrypted ? 'encryptedPredecessor' : 'keptPredecessor'
     this.#predecessor = null
-    const fact = isEncrypted ? 'encryptedPredecessor' : 'keptPredecessor'
-    await removeFact(this.#ports.registry, this.#room, fact).catch(() => {}) // The next page load finds the decision.
+    removeFact(this.#ports.registry, this.#room, fact).catch(() => {}) // The next page load finds the decision.
   }
 }

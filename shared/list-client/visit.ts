@@ -21,6 +21,8 @@ interface VisitedList {
   readonly client: ListClient
   /** What the server says. Read only while it is connected. */
   readonly isKept: () => boolean
+  /** True while the server is yet to get the list from this browser. */
+  readonly isUploading?: () => boolean
   /** Ends the visit as soon as the server has said what became of the list. */
   readonly onlyAsks?: boolean
 }
@@ -96,16 +98,18 @@ export class ListVisit {
     this.update()
   }
 
-  #advance({ client, isKept, onlyAsks }: VisitedList): VisitEnd | null {
+  #advance({ client, isKept, isUploading, onlyAsks }: VisitedList): VisitEnd | null {
     if (client.link.isReplaced) {
       client.link.flush()
       return 'replaced'
     }
     if (client.phase.at === 'stopped' || !client.host.options.votes) return 'unfinished'
     if (client.status.signaling !== 'up') return null
-    if (!isKept()) return 'not-kept'
+    const awaitsUpload = isUploading?.() === true
+    if (!isKept()) return awaitsUpload ? null : 'not-kept'
     if (onlyAsks === true) return 'kept'
     if (mayBePromoted(client) || client.heldCopies.request !== null) return 'unfinished'
+    if (awaitsUpload) return null
     if (this.#read === 'due') {
       this.#read = 'begun'
       void client.read('linearizable').then(() => (this.#read = 'done'))

@@ -172,7 +172,33 @@ test.each([UNKEPT, { keeps: false }])(
     await putFact(registry, room, 'encryptedPredecessor', OLD_SECRET)
     const { withSecret, byToken } = await openPage(status, { registry })
     expect(byToken).toMatchObject([{ type: 'keep', replaces: { room: keysOf(OLD_SECRET).room } }])
-    expect([withSecret, await registry.nodes(room)]).toEqual([[], []])
+    expect(withSecret).toEqual([])
+  },
+)
+
+test.each(['has the list', 'is stopped'])("G27: a successor's upload stays due until its keeper %s", async (end) => {
+  const registry = new MemoryRegistry()
+  await putFact(registry, room, 'keptPredecessor', OLD_SECRET)
+  const { client, control, report, shown, withSecret } = await openPage(UNKEPT, { registry })
+  const state = async () => [control.isUploadDue, (await registry.nodes(room)).length, withSecret.length]
+  await report(READABLE_WITHOUT_STORE)
+  expect([shown()?.is, await state()]).toEqual(['coming', [true, 1, 1]])
+  client.status.majority = true
+  if (end === 'is stopped') await report({ ...UNKEPT, decidedAt: 6 })
+  else control.update([{ ...MISSING_KEEPER, reach: 'up', role: 'leader' }], true)
+  expect(await state()).toEqual([false, 0, 1])
+})
+
+test.each([
+  ['has a Stop', { ...UNKEPT, decidedAt: 6 }, true],
+  ['keeps only encrypted lists, and has a Stop', { ...ONLY_ENCRYPTED, decidedAt: 6 }, true],
+  ['has lost its folder', UNKEPT, undefined],
+  ['has a Keep, but a damaged record', { decidedAt: 5, store: { keeps: false } }, undefined],
+])(
+  'K12c: a list that waits for its keeper is shown as stopped only after a Stop: the server %s',
+  async (_, status, isStopped) => {
+    const copy = (await openPage(status)).shown()
+    expect([copy?.is, copy?.isStopped]).toEqual(['lost', isStopped])
   },
 )
 

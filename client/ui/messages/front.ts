@@ -60,7 +60,9 @@ export function damagedText({ damaged }: FoundLinks): string {
   return damaged.length === 0 ? '' : MOVE.damaged(quotedNames(damaged))
 }
 
-function holdersText({ latest, others, onlyHere, serverCopy, sync, isStale, items }: ListSummary): string {
+function holdersText(list: ListSummary): string {
+  const { latest, others, onlyHere, serverCopy, sync, isStale, items } = list
+  if (list.isUploadDue === true) return isSyncing(list) ? FRONT.updating : FRONT.missing
   if (sync === 'updating' || sync === 'behind' || sync === 'missing') return FRONT[sync]
   if (isStale === true && items !== null) return FRONT.stale
   if (latest !== null) return FRONT.hasLatest(nameOf(latest))
