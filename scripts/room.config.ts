@@ -21,7 +21,7 @@ const BUILT_INS = names(`
   isFinite isNaN parseInt`)
 /** Read at each use, because some throw if the page may not store, and fake timers and polyfills replace others. */
 const WEB_APIS = names(`
-  AbortController AbortSignal BroadcastChannel DOMException Date File FileReader IDBCursor IDBDatabase IDBIndex
+  AbortController AbortSignal BroadcastChannel CSSStyleSheet DOMException Date File FileReader IDBCursor IDBDatabase IDBIndex
   IDBKeyRange IDBObjectStore IDBRequest IDBTransaction MessageChannel Notification RTCPeerConnection Response
   TextDecoder TextEncoder
   TransformStream WebSocket WebTransport XMLHttpRequest atob attachEvent btoa clearInterval clearTimeout console crypto

@@ -9,6 +9,7 @@ import { createListNode } from '../../shared/list-client/create-list.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { createPracticeSecret, createSecret } from '../../shared/wire/share-link.ts'
 import { bytesOf } from './encode-command.ts'
+import { requestPersistenceUnlessPrompted } from './persistent-storage.ts'
 
 interface FirstItem {
   readonly text: string
@@ -48,6 +49,7 @@ export async function createList(
     agreedAt: now,
     onlyHere: true,
   })
+  if (items.length > 0) requestPersistenceUnlessPrompted()
   remembered.set(room, created.value)
   return { ok: true, value: secret }
 }

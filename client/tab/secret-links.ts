@@ -6,7 +6,7 @@ const FIELDS = 'textarea, input:not([type=checkbox], [type=radio])'
 /** Leaves out an item's link, which is visible text anyway, and whose fragment may only look like a secret. */
 export function linksWithSecret(): readonly HTMLAnchorElement[] {
   const links = document.querySelectorAll<HTMLAnchorElement>('a[href]:not([data-item] a)')
-  return [...links].filter((link) => parseFragment(link.hash) !== null)
+  return [...links].filter((link) => parseFragment(link.hash ?? '') !== null) // A link in an SVG has no `hash`.
 }
 
 /**

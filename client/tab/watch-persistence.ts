@@ -1,4 +1,4 @@
-/** Notices when an app is granted persistent storage, without ever asking for it (J10). */
+/** Notices when an app is granted persistent storage, whoever has asked for it (J10). */
 import { persistBuckets } from '../storage/bucket-persistence.ts'
 import { bucketsOf } from '../storage/buckets.ts'
 

@@ -1,4 +1,5 @@
 /** Keeps the page's URL and its room in step under any router (O21). */
+import { currentFragment, hideSecretsFromPrint, replaceFragment } from '../../client/tab/print-address.ts'
 import { isSecret } from '../../shared/wire/share-link.ts'
 import { parseLink } from './link.ts'
 
@@ -47,12 +48,14 @@ export function allowSecretInUrl(secret: string): () => void {
 }
 
 /**
- * Keeps the room's secret in the page's URL, also after in-page navigation. If the URL comes to name another room, the
- * page reloads. Returns a function that stops this.
+ * Keeps the room's secret in the page's URL, also after in-page navigation, but out of printouts (K68g). If the URL
+ * comes to name another room, the page reloads. Returns a function that stops this.
  */
 export function pinSecretInUrl(secret: string): () => void {
   const [room, { pathname }] = [{ secret, isPinned: true }, location]
   watchUrl()
+  // For the rest of the page's life, because the secret stays in the URL after the room is left.
+  if (hasHistory()) hideSecretsFromPrint((fragment) => isSecret(fragment.slice(1)))
   rooms.add(room)
   // A router may have arrived at another room's link while this room was opening.
   if (secretInUrl() === null) writeSecret(secret)
@@ -72,18 +75,16 @@ export function pinSecretInUrl(secret: string): () => void {
 }
 
 function writeSecret(secret: string): void {
-  // The full URL, because a bare fragment would resolve against the page's <base>.
-  const { href } = new URL(`#${secret}`, location.href)
-  if (hasHistory()) history.replaceState(history.state, '', href)
-  else location.replace(href)
+  if (hasHistory()) replaceFragment(`#${secret}`)
+  else location.replace(new URL(`#${secret}`, location.href))
 }
 
 /** False if the page has overwritten it, as by `function history() {}`. */
 const hasHistory = (): boolean => typeof history?.replaceState === 'function'
 const pinnedSecret = (): string | undefined => [...rooms].findLast(({ isPinned }) => isPinned)?.secret
-const secretInUrl = (): string | null => (isSecret(location.hash.slice(1)) ? location.hash.slice(1) : null)
+const secretInUrl = (): string | null => (isSecret(currentFragment().slice(1)) ? currentFragment().slice(1) : null)
 /** Like `secretInUrl`, but also finds a secret in a hash router's route. */
-const secretInRoute = (): string | null => parseLink(location.hash)?.secret ?? null
+const secretInRoute = (): string | null => parseLink(currentFragment())?.secret ?? null
 const isOpen = (secret: string | null): boolean => [...rooms].some((room) => room.secret === secret)
 const urlNamesOtherRoom = (): boolean =>
   pinnedSecret() !== undefined && secretInUrl() !== null && secretInUrl() !== pinnedSecret()

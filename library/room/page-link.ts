@@ -1,4 +1,5 @@
 /** Interprets the option `link` in a web page (O21). */
+import { currentFragment } from '../../client/tab/print-address.ts'
 import { isSecret } from '../../shared/wire/share-link.ts'
 import { maskSecrets } from '../../shared/wire/mask-secrets.ts'
 import { formatRoomLink, linkError, parseLink, type RoomLink } from './link.ts'
@@ -8,7 +9,7 @@ import { formatRoomLink, linkError, parseLink, type RoomLink } from './link.ts'
  * is malformed.
  */
 export function readLink(link: string | undefined): RoomLink {
-  const { hash } = location
+  const hash = currentFragment()
   if (link === undefined && hash !== '' && !isSecret(hash.slice(1))) {
     throw linkError(
       `The address ends in "${maskSecrets(hash)}", which is no room. If the page uses it for something else, give openRoom a \`link\`.`,

@@ -52,3 +52,21 @@ test('J10: earlier rooms are persisted when a room is opened after the grant', a
   await createRoom(page)
   await expect.poll(() => persistedBuckets(page)).toEqual([false, true, true, true])
 })
+
+test('J10: an unkept room requests persistent storage at its first change, and only then', async () => {
+  const page = await pageWithRooms()
+  const counts = await page.evaluate(`(async () => {
+    let requests = 0
+    StorageManager.prototype.persist = async () => ++requests < 0
+    const { openRoom } = await import('/flotilla/room.js')
+    const room = await openRoom({ link: '', start: { n: 0 }, commands: { add: (state) => void state.n++ } })
+    const counts = []
+    for (const step of [() => room.show({ name: 'Ann' }), () => room.do.add(), () => room.do.add()]) {
+      await step()
+      await new Promise(requestAnimationFrame)
+      counts.push(requests)
+    }
+    return counts
+  })()`)
+  expect(counts).toEqual([0, 1, 1])
+})

@@ -164,6 +164,45 @@ test('K68b: without `afterprint`, the address returns on a later key or pointer 
     }
   }))
 
+/** Opens the room that the page's address names, or a new one. Resolves to its secret. */
+const openRoomOfAddress = ({ page }: Tab): Promise<string> =>
+  page.evaluate(`import('/flotilla/room.js')
+    .then(({ openRoom }) => openRoom({ start: {}, commands: {} }))
+    .then(({ secret }) => secret)`)
+
+test("K68g: a printed room has no secret in its address or its links, and its router's state survives", () =>
+  environment.play(async (scenario) => {
+    const url = `${scenario.url}examples/index.html`
+    const tab = await scenario.open('A', 'A1', url)
+    const secret = await openRoomOfAddress(tab)
+    const state = () => tab.page.evaluate(() => [location.href, history.state, document.links[0]!.getAttribute('href')])
+    await tab.page.evaluate((secret) => {
+      history.replaceState(['route'], '')
+      document.body.innerHTML = `<a href="board#${secret}">Board</a><svg><a href="#top"/></svg>`
+    }, secret)
+    const { address, links } = await print(tab)
+    expect([address, links]).toEqual([`${url}#`, [`${scenario.url}examples/board`]])
+    await expect.poll(state).toEqual([`${url}#${secret}`, ['route'], `board#${secret}`])
+  }))
+
+test('K68g: behind the print dialog, a page stays in its room when it opens it again, routes or reloads', () =>
+  environment.play(async (scenario) => {
+    const url = `${scenario.url}examples/index.html`
+    const tab = await scenario.open('A', 'A1', url)
+    const secret = await openRoomOfAddress(tab)
+    await send(tab, 'beforeprint')
+    expect(await openRoomOfAddress(tab)).toBe(secret)
+    expect(await addressOf(tab)).toBe(`${url}#`)
+    await tab.page.evaluate(() => history.pushState({ page: 2 }, '', '?page=2'))
+    await expect.poll(() => addressOf(tab)).toBe(`${url}?page=2#`)
+    await tab.page.reload()
+    expect(await openRoomOfAddress(tab)).toBe(secret)
+    expect(await tab.page.evaluate(() => [location.href, history.state])).toEqual([
+      `${url}?page=2#${secret}`,
+      { page: 2 },
+    ])
+  }))
+
 test("K68c: saved copies, copied text and a recording lack the list's secret", () =>
   environment.play(async (scenario) => {
     const tab = await scenario.createList('A', 'A1', 'Picnic')

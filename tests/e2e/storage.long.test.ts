@@ -81,20 +81,28 @@ test('a list stored by 0.1.0 opens with its items, its node id and its pending e
   })
 })
 
-test('persistent storage is requested when the user first presses Share, and not before', async () => {
+test.each([
+  ['at the first change in a browser that does not prompt', null],
+  ['only when the user presses Share in Firefox', 'Mozilla/5.0 (X11; rv:153.0) Gecko/20100101 Firefox/153.0'],
+])('J10: a list requests persistent storage %s', async (_, userAgent) => {
   await environment.play(async (scenario) => {
     const tab = await scenario.open('A', 'A')
-    await tab.page.addInitScript(() => {
+    await tab.page.addInitScript((value) => {
+      if (value !== null) Object.defineProperty(navigator, 'userAgent', { value })
       const asked = { count: 0 }
       Object.assign(window, { asked })
       StorageManager.prototype.persist = () => Promise.resolve((asked.count += 1) > 0)
-    })
+    }, userAgent)
     await tab.reload()
     await tab.createList('Asked')
     const count = () => tab.page.evaluate(() => (window as unknown as { asked: { count: number } }).asked.count)
     await tab.page.getByRole('button', { name: 'Share' }).waitFor()
     expect(await count()).toBe(0)
+    for (const text of ['Tent', 'Lamp']) await tab.add(text)
+    await scenario.agree([tab])
+    expect(await count()).toBe(userAgent === null ? 1 : 0)
     await tab.page.getByRole('button', { name: 'Share' }).click()
-    await scenario.until('the browser is asked', async () => (await count()) === 1)
+    await tab.page.getByRole('dialog', { name: 'Share' }).waitFor()
+    expect(await count()).toBe(1)
   })
 })

@@ -14,13 +14,14 @@ async function load(address: string, session = new Map<string, string>()) {
   const navigate = (_state: unknown, _title: string, url: string): void =>
     void (location.href = new URL(url, location).href)
   const history = { pushState: navigate, replaceState: navigate }
-  const listeners = new Map<string, (event: object) => void>()
+  const listeners: [type: string, listener: (event: object) => void][] = []
+  const addEventListener = (...added: (typeof listeners)[number]) => listeners.push(added)
   const sessionStorage = {
     getItem: (key: string) => session.get(key) ?? null,
     setItem: session.set.bind(session),
     removeItem: session.delete.bind(session),
   }
-  const globals = { window: {}, location, history, sessionStorage, addEventListener: listeners.set.bind(listeners) }
+  const globals = { window: {}, location, history, sessionStorage, addEventListener }
   for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value)
   vi.resetModules()
   return {
@@ -30,7 +31,7 @@ async function load(address: string, session = new Map<string, string>()) {
     session,
     warn: vi.spyOn(console, 'warn').mockImplementation(() => {}),
     route: (url: string) => history.pushState(null, '', url),
-    click: () => listeners.get('click')!({ isTrusted: true }),
+    click: () => listeners.forEach(([type, listener]) => type === 'click' && listener({ isTrusted: true })),
     reloads(): number {
       vi.runAllTimers()
       return reload.mock.calls.length

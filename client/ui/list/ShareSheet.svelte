@@ -5,7 +5,7 @@
    */
   import { onMount, untrack } from 'svelte'
   import Icon from '../components/Icon.svelte'
-  import { requestPersistence } from './persistent-storage.ts'
+  import { requestPersistence } from '../../tab/persistent-storage.ts'
   import { copyText, narrow } from '../browser/clipboard-and-files.ts'
   import type { ShareProps } from '../components/lazy-parts.ts'
   import KeeperOffer from './KeeperOffer.svelte'

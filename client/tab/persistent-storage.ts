@@ -1,5 +1,6 @@
-/** Requests persistent storage. Firefox prompts the user for it, so the request is made only after a click. */
-import { persistBuckets } from '../../storage/bucket-persistence.ts'
+/** Requests persistent storage, which the browser does not evict (J10). Only Firefox prompts the user for it. */
+import { persistBuckets } from '../storage/bucket-persistence.ts'
+import { isFirefox } from './is-firefox.ts'
 
 let isAsked = false
 
@@ -12,6 +13,11 @@ export async function requestPersistence(): Promise<void> {
   } catch {
     // The browser does not support persistent storage, or does not let this page request it.
   }
+}
+
+/** Call when data changes of which this browser may have the only copy. */
+export function requestPersistenceUnlessPrompted(): void {
+  if (!isFirefox()) void requestPersistence()
 }
 
 /** If the page is installed as an app, requests persistent storage on the first click. */

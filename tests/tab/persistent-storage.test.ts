@@ -20,8 +20,7 @@ test.each([
       open: (name: string) => Promise.resolve(answering(name)),
     },
   })
-  const { requestPersistenceIfInstalled: keepWhereInstalled } =
-    await import('../../client/ui/list/persistent-storage.ts')
+  const { requestPersistenceIfInstalled: keepWhereInstalled } = await import('../../client/tab/persistent-storage.ts')
   keepWhereInstalled()
   expect(requested).toEqual([])
   page.dispatchEvent(new Event('click'))
