@@ -11,6 +11,7 @@ const LINK = `${url}#${secret}`
 test.each([
   ['a byte order mark and Windows line ends', `\ufeff${LINK}\r\n\r\n`],
   ["PowerShell's UTF-16", Buffer.from(`\ufeff${LINK}\r\n`, 'utf16le')],
+  ['a percent-encoded #', LINK.replace('#', '%23')],
   ['quotes and a comment', `# Food\n"${LINK}" \n`],
   ['the form of a Windows shortcut', `[InternetShortcut]\r\nURL=${url}index.html?from=chat#${secret}/cluster\r\n`],
   ["another site's address before it", `https://example.com/#top\n<string>${LINK}</string>`],

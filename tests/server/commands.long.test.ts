@@ -2,7 +2,7 @@
 import type { ChildProcess } from 'node:child_process'
 import { X509Certificate } from 'node:crypto'
 import { once } from 'node:events'
-import { rmSync } from 'node:fs'
+import { rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { describe, expect, test, vi } from 'vitest'
@@ -149,6 +149,15 @@ describe('flotilla keep', () => {
       tab.close()
     },
   )
+
+  test('K66e: `flotilla keep` takes a file with the link, and names a wrong argument only by its position', async () => {
+    const [{ port }, file] = [await startKeeper(newFolder()), newFolder()]
+    writeFileSync(file, `# Camping\nhttp://localhost:${port}/#${first.secret}\n`)
+    await flotilla(newFolder(), 'keep', file).prints(`Connected to http://localhost:${port}/`)
+    const ended = await flotilla(newFolder(), 'keep', file, `localhost/#${second.secret}`).ended
+    expect(ended).toEqual(fails('Argument 2: That is neither the link of a list nor a file with one. There is no such'))
+    expect(ended.output).not.toContain(second.secret)
+  })
 
   test("`flotilla keep` says what keeps a room if the link leads to an app's page", async () => {
     const { port } = await startKeeper(newFolder())

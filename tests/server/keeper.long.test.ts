@@ -196,7 +196,7 @@ describe.concurrent('Keeper, readable only', () => {
       const tab = await browser.open(secret)
       const child = spawn(
         process.execPath,
-        [await bundledProgram('keeper/remote/main'), `http://localhost:${port}/#${secret}`],
+        [await bundledProgram('list/keep'), `http://localhost:${port}/#${secret}`],
         {
           env: { ...process.env, KEEP: emptyFolder() },
           stdio: ['ignore', 'pipe', 'inherit'],

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { cachedBuild } from './build-cache.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
-const PROGRAMS = ['main', 'keeper/remote/main', 'keeper/commands'] as const
+const PROGRAMS = ['main', 'keeper/commands', 'list/main', 'list/keep'] as const
 const SOURCES = [
   'server',
   'shared',
@@ -17,7 +17,7 @@ const SOURCES = [
 let bundle: Promise<string> | undefined
 
 /**
- * The path of the bundled `server/<program>.ts`. The bundled server does not find the built page unless DIST is set.
+ * The path of the bundled `<program>.ts` of `server` or `library`. The bundled server does not find the built page unless DIST is set.
  */
 export async function bundledProgram(program: (typeof PROGRAMS)[number]): Promise<string> {
   bundle ??= cachedBuild('server', SOURCES, buildInto)
@@ -27,8 +27,9 @@ export async function bundledProgram(program: (typeof PROGRAMS)[number]): Promis
 async function buildInto(outDir: string): Promise<void> {
   // Imported lazily: Vite loads slowly, and the bundle is usually cached.
   const { build } = await import('vite')
-  const input = Object.fromEntries(PROGRAMS.map((program) => [program, join(ROOT, 'server', `${program}.ts`)]))
-  input['list/main'] = join(ROOT, 'library/list/main.ts')
+  const sourceOf = (program: string): string =>
+    join(ROOT, program.startsWith('list/') ? 'library' : 'server', `${program}.ts`)
+  const input = Object.fromEntries(PROGRAMS.map((program) => [program, sourceOf(program)]))
   const output = { entryFileNames: '[name].mjs', chunkFileNames: '[name]-[hash].mjs' }
   await build({
     root: ROOT,
