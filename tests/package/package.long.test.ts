@@ -146,11 +146,11 @@ test("TypeScript infers a room's types from its options, and rejects five wrong 
 
 test("a browser's project compiles without the types of Node, and with exactOptionalPropertyTypes", async () => {
   const lines = [
-    "import { countPending, forgetRoom, openRoom, type RoomErrorCode } from 'flotilla'",
+    "import { countPending, deleteRoom, forgetRoom, openRoom, type RoomErrorCode } from 'flotilla'",
     'declare const link: string | undefined',
     "const room = await openRoom({ start: {}, commands: {}, link, server: link, keeper: 'server', create: true })",
     'export const found: [string, number, RoomErrorCode] = [room.browserId, await countPending(room), "link"]',
-    'export const isDeleted: boolean = await forgetRoom(room)',
+    'export const isDeleted: boolean = (await deleteRoom(room)) && (await forgetRoom(room))',
   ]
   writeFileSync(join(folder, 'browser.mts'), lines.join('\n'))
   const compilerOptions = {

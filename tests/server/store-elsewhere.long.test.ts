@@ -1,6 +1,7 @@
 /** A folder with encrypted logs is used by a server that knows less about them: a release, or one with Redis. */
 import { once } from 'node:events'
 import { expect, test } from 'vitest'
+import { deleteRoom } from '../../library/room/open-in-node.ts'
 import { inventoryOf } from '../../server/keeper/folder/inventory.ts'
 import { NodeBrowser } from '../support/node-tab.ts'
 import { hasRedis } from '../support/redis.ts'
@@ -117,6 +118,28 @@ test.each(pairedSince('0.5.0'))(
     await expectServed(server)
   },
 )
+
+test('K58b: a server of 1.2.0 refuses a deleted room and `deleteRoom`, and the deletion lasts after the next upgrade', async () => {
+  const [keep, programs] = [newFolder(), unpackReleasedPrograms('1.2.0')]
+  const server = await agingServer({ keep })
+  const room = await roomHolder(server)
+  const deleteAt = ({ port }: { port: number }) => deleteRoom({ link: `http://localhost:${port}/#${room.secret}` })
+  await room.send({ type: 'release' })
+  await deleteAt(server)
+  await server.restart(async () => {
+    const released = await spawnServer(emptyPage(), 0, 'localhost', [], { KEEP: keep }, [programs.server])
+    ended.push(
+      () => programs.remove(),
+      () => released.child.kill('SIGKILL'),
+    )
+    expect(await (await storeSocket(released, room.secret)).keepRoom()).toEqual(refused('no-keeper'))
+    await expect(deleteAt(released)).rejects.toMatchObject({ code: 'old-server' })
+    released.child.kill('SIGKILL')
+    await once(released.child, 'exit')
+  })
+  await server.pass(100)
+  expect(await (await storeSocket(server, room.secret)).keepRoom()).toEqual(refused('no-keeper'))
+})
 
 test.skipIf(!hasRedis)(
   'K49: with Redis, a server serves and stops its encrypted lists, but takes no new one',

@@ -2,7 +2,7 @@
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Page } from 'playwright-core'
-import { attachSignaling, type AttachedSignaling } from '../../server/attach.ts'
+import { attachSignaling, type AttachedSignaling, type SignalingOptions } from '../../server/attach.ts'
 import { startChromium, type Machine } from './browser.ts'
 import { killMachine } from './kill.ts'
 import { builtPage } from './site.ts'
@@ -84,7 +84,11 @@ export class RoomEnvironment {
   readonly #http = createServer((request, response) =>
     response.setHeader('content-type', 'text/html').end(this.pages.get(request.url!) ?? this.#pageFor(request.url!)),
   )
-  readonly #address = this.#listen()
+  readonly #address: Promise<string>
+
+  constructor(options: SignalingOptions = {}) {
+    this.#address = this.#listen(options)
+  }
 
   /** Opens the app in a new tab of this browser, in a new room or in that of `link`. */
   async open(machine: string, name: string, link = '', options = SEATS): Promise<RoomTab> {
@@ -124,9 +128,9 @@ export class RoomEnvironment {
     return this.#address
   }
 
-  async #listen(): Promise<string> {
+  async #listen(options: SignalingOptions): Promise<string> {
     await builtPage()
-    this.#signaling = attachSignaling(this.#http)
+    this.#signaling = attachSignaling(this.#http, options)
     await new Promise<void>((resolve) => this.#http.listen(0, 'localhost', resolve))
     return `http://localhost:${(this.#http.address() as AddressInfo).port}/`
   }
