@@ -1,17 +1,26 @@
 /** One member's copy of the room's clock: its own wall clock plus an offset. */
 import type { Millis } from '../host/ports.ts'
 
+/** A jump of the wall clock, of which it is not yet known whether that time has passed (O15a). */
+export interface ClockJump {
+  readonly ms: Millis
+  /** `now` leaves it out meanwhile. Others take the time from a leader, but a follower has usually been suspended. */
+  readonly isHidden: boolean
+}
+
 export class RoomClock {
   /** How far the room's time is ahead of this device's wall clock. */
   offset: Millis = 0
   onOffsetChanged: (() => void) | null = null
+  /** Set by `ClockSync`. */
+  unverifiedJump: () => ClockJump | null = () => null
   readonly #wall: () => Millis
-  readonly #followsLeader: boolean
+  readonly followsLeader: boolean
   #latest: Millis = -Infinity
 
   constructor(wall: () => Millis, { followsLeader = true } = {}) {
     this.#wall = wall
-    this.#followsLeader = followsLeader
+    this.followsLeader = followsLeader
   }
 
   /**
@@ -20,9 +29,11 @@ export class RoomClock {
    */
   now(atLeast: Millis): Millis {
     const wall = this.#wall()
+    const jump = this.unverifiedJump()
     const behind = Math.max(atLeast, this.#latest) - wall - this.offset
     if (behind > 0) this.#shift(behind)
-    return (this.#latest = wall + this.offset)
+    this.#latest = wall + this.offset
+    return jump?.isHidden === true ? Math.max(atLeast, this.#latest - jump.ms) : this.#latest
   }
 
   /**
@@ -30,12 +41,16 @@ export class RoomClock {
    * left alone, so measurement errors do not add up over leader changes.
    */
   adjust(time: Millis, roundTrip: Millis): void {
-    if (!this.#followsLeader) return
+    if (!this.followsLeader || this.unverifiedJump() !== null) return
     const ahead = this.now(-Infinity) - time
     // Both clocks are rounded to milliseconds.
     if (ahead >= -1 && ahead <= roundTrip + 1) return
+    this.setBack(ahead - Math.round(roundTrip / 2))
+  }
+
+  setBack(ms: Millis): void {
     this.#latest = -Infinity
-    this.#shift(Math.round(roundTrip / 2) - ahead)
+    this.#shift(-ms)
   }
 
   #shift(by: Millis): void {

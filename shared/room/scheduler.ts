@@ -6,6 +6,7 @@ import type { Host } from '../host/host.ts'
 import type { Millis, TabId } from '../host/ports.ts'
 import { ownerOf } from '../replica/session-name.ts'
 import { ClockSync } from './clock-sync.ts'
+import { ASK_EVERY } from './jump-check.ts'
 import { PeopleTracker } from './people-tracker.ts'
 import type { RoomClock } from './room-clock.ts'
 import type { RoomReplica } from './room-replica.ts'
@@ -45,7 +46,7 @@ export class Scheduler {
   constructor(clock: RoomClock, people = new PeopleTracker()) {
     this.#people = people
     this.#clock = clock
-    this.#clockSync = new ClockSync(clock)
+    this.#clockSync = new ClockSync(clock, this.changed)
   }
 
   /** No task runs while `isPaused` returns true. */
@@ -98,6 +99,10 @@ export class Scheduler {
     const { clock } = host.options
     this.#cancelWake?.()
     const roomTime = this.now(client)
+    if (this.#clock.unverifiedJump() !== null) {
+      this.#cancelWake = clock.wake(clock.now() + ASK_EVERY, () => this.#update())
+      return
+    }
     if (client.isSwitching || replica.lastApplied === 0 || replica.stop !== null || replica.isOutdated) return
     const [now, value] = [clock.now(), replica.leaderExecution.applied().value]
     const dueAt = nextTask(rules, value[0], handledIn(value))?.at ?? Infinity

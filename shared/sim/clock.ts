@@ -25,6 +25,7 @@ export class SimClock implements Clock {
   readonly #createdAt: Millis
   /** The sum of all clock jumps. */
   #jumped: Millis = 0
+  #skipped: Millis = 0
   /** Timers fire only at multiples of this. 0 disables throttling. */
   #throttle: Millis = 0
   /** For each timer that throttling delays, a function that plans it for its own time. */
@@ -43,6 +44,10 @@ export class SimClock implements Clock {
     const { rounding } = this.#options
     const exact = this.#exact(this.#simulation.now)
     return rounding === 0 ? exact : Math.floor(exact / rounding) * rounding
+  }
+
+  skipped(): Millis {
+    return this.#skipped
   }
 
   wall(): Millis {
@@ -84,6 +89,11 @@ export class SimClock implements Clock {
 
   jump(ms: Millis): void {
     this.#jumped += ms
+  }
+
+  /** Counts time that has passed, or a jump, as measured only by the wall clock. */
+  skip(ms: Millis): void {
+    this.#skipped += ms
   }
 
   throttle(ms: Millis): void {

@@ -39,7 +39,8 @@ export class MeshedRooms {
       ports,
       build: 'test',
       newTab: () => tab + '-again'.repeat(restarts++),
-      connect: (id: string) => this.network.place(id).mesh,
+      connect: (id: string) =>
+        this.network.place(id, undefined, ports.clock === this.clock ? undefined : ports.clock).mesh,
       watch: () => () => {},
     }
     const place: RoomEnvironment = {

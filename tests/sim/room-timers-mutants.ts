@@ -1,6 +1,6 @@
 /** The mutants that the simulation of a room's timers must kill. */
 import { inFile, type Patch } from '../mutants/mutant.ts'
-import { FIRES_ONCE, NEVER_EARLY, SAME_TIME } from './room/timers-run.ts'
+import { FIRES_ONCE, NEVER_EARLY, REAL_TIME, SAME_TIME } from './room/timers-run.ts'
 
 export const ROOM_TIMER_MUTANTS: readonly [string, readonly string[], Patch][] = [
   [
@@ -12,5 +12,15 @@ export const ROOM_TIMER_MUTANTS: readonly [string, readonly string[], Patch][] =
     "members ignore the leader's clock",
     [NEVER_EARLY, SAME_TIME],
     inFile('clockSync')('this.#clock.adjust(time, roundTrip)', '', 'handleFrame'),
+  ],
+  [
+    'a member believes every jump of its clock',
+    [NEVER_EARLY, REAL_TIME],
+    inFile('clockSync')('decide(roomTime - time)', 'decide(-Infinity)', 'handleFrame'),
+  ],
+  [
+    'a leader runs commands before it has verified a jump of its clock',
+    [REAL_TIME],
+    inFile('roomReplica')('rules.clock?.unverifiedJump() ? 0', 'false ? 0', 'constructor'),
   ],
 ]

@@ -58,8 +58,8 @@ export class FakeNetwork {
   }
 
   /** Adds a tab without a recorder, for a test that attaches its own listener to the mesh. */
-  place(tab: string, secrecy?: Secrecy): FakeNetworkTab {
-    const placed = new FakeNetworkTab(tab, this, this.#clock, secrecy)
+  place(tab: string, secrecy?: Secrecy, deviceClock?: Clock): FakeNetworkTab {
+    const placed = new FakeNetworkTab(tab, this, this.#clock, secrecy, deviceClock)
     this.tabs.set(tab, placed)
     return placed
   }
@@ -128,7 +128,8 @@ export class FakeNetworkTab {
   isInRoom = false
   #stalledUntil: Millis = 0
 
-  constructor(tab: string, network: FakeNetwork, clock: MemoryClock, secrecy?: Secrecy) {
+  /** A mesh on a `deviceClock` cannot be stalled. */
+  constructor(tab: string, network: FakeNetwork, clock: MemoryClock, secrecy?: Secrecy, deviceClock?: Clock) {
     this.tab = tab
     this.#network = network
     this.#clock = clock
@@ -142,7 +143,7 @@ export class FakeNetworkTab {
       cipher: new PeerCipher(secrecy?.signalKey ?? new Uint8Array(32), tab),
       openLocalChannel: network.browser === null ? null : (events) => network.browser!.open(tab, events),
       tab,
-      clock: this.#ownClock(),
+      clock: deviceClock ?? this.#ownClock(),
       openChannel: ({ initiator }, events) => {
         const end = new MemoryEnd(network, initiator, events, this)
         network.ends.push(end)

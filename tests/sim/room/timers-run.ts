@@ -1,6 +1,7 @@
 /**
  * One run of a room with a timer and `onPeople`, on devices whose clocks are minutes apart. Leaders crash or are cut
- * off while they fire the timer, and in every second run members force new clusters.
+ * off while they fire the timer, and in every second run members force new clusters. Afterwards clocks are set
+ * forward, and devices are suspended.
  */
 import type { Millis, NodeId } from '../../../shared/host/ports.ts'
 import { SESSIONS } from '../../../shared/limits.ts'
@@ -26,6 +27,7 @@ import { randomScreens } from './random-screens.ts'
 export const FIRES_ONCE = 'a timer fires at most once for a time, and not after it was cancelled'
 export const NEVER_EARLY = 'no timer fires early'
 export const SAME_TIME = 'all members read the same time'
+export const REAL_TIME = "the room's clock follows real time when a clock is set forward or devices are suspended"
 
 export interface TimersResult extends Pick<RunResult, 'seed' | 'violation'> {
   /** How many timers have fired in the final state. */
@@ -56,6 +58,13 @@ const SETTLE: Millis = 120_000
 const SKEW: Millis = 300_000
 /** Members measure the leader's clock over a network with delays. */
 const CLOCK_ERROR: Millis = 1_000
+const CLOCK_FAULTS = [
+  'set the leader',
+  'set a follower',
+  'suspend the leader',
+  'suspend a follower',
+  'suspend all',
+] as const
 
 const leads = ({ nodes }: SimPage): boolean => nodes.some(({ role }) => role.name === 'leader')
 
@@ -74,14 +83,12 @@ export async function runTimersSeed({
   await simulation.run(10_000)
   browsers.injectUntil(simulation.now + FAULTS_FOR, seed % 2 === 0)
   await simulation.run(simulation.now + FAULTS_FOR)
-  const end = simulation.now + SETTLE
-  do {
-    browsers.heal()
-    await simulation.run(simulation.now + 1_000)
-  } while (simulation.violation === null && browsers.unsettled !== null && simulation.now < end)
-  if (browsers.unsettled !== null) simulation.fail('the room settles', browsers.unsettled)
-  const { times } = browsers
-  if (Math.max(...times) - Math.min(...times) > CLOCK_ERROR) simulation.fail(SAME_TIME, times.join())
+  await settle(simulation, browsers)
+  for (const fault of CLOCK_FAULTS) {
+    if (simulation.violation !== null) break
+    await browsers.injectClockFault(fault)
+    await settle(simulation, browsers)
+  }
   const fired = browsers.stateOf(browsers.pages[0]).rings.filter((count) => count > 0).length
   return {
     seed,
@@ -92,6 +99,17 @@ export async function runTimersSeed({
   }
 }
 
+async function settle(simulation: Simulation, browsers: AlarmBrowsers): Promise<void> {
+  const end = simulation.now + SETTLE
+  do {
+    browsers.heal()
+    await simulation.run(simulation.now + 1_000)
+  } while (simulation.violation === null && browsers.unsettled !== null && simulation.now < end)
+  if (browsers.unsettled !== null) simulation.fail('the room settles', browsers.unsettled)
+  const { times } = browsers
+  if (Math.max(...times) - Math.min(...times) > CLOCK_ERROR) simulation.fail(SAME_TIME, times.join())
+}
+
 class AlarmBrowsers extends Browsers {
   interrupted = 0
   readonly #prng = this.simulation.prng('people')
@@ -100,6 +118,8 @@ class AlarmBrowsers extends Browsers {
   /** What a browser stores of the room's clock, by machine. */
   readonly #offsets = new Map<number, Millis>()
   #faultsUntil: Millis = 0
+  /** How far the room's time was ahead of simulated time before the latest clock fault. */
+  #roomOffset: Millis | null = null
 
   override newMachine(): SimMachine {
     const clock = { rate: 1, rounding: 0, wallOffset: this.#prng.between(-SKEW, SKEW) }
@@ -128,21 +148,48 @@ class AlarmBrowsers extends Browsers {
     if (simulation.now >= end) return
     simulation.after(prng.between(200, 2_000), () => this.injectUntil(end, mayForce))
     const page = this.pages[prng.below(this.pages.length)]
-    const client = page && this.#members.get(page)?.client
-    if (page === undefined || client === undefined) return
-    const submit = (name: string, argument: unknown): void =>
-      void client.submit(packCall({ name, argument, by: page.name, version: 1 }))
+    if (page === undefined || !this.#members.has(page)) return
     const { endsAt, rings } = this.stateOf(page)
     const kind = prng.below(100)
     if (kind < 4) for (const one of this.pages) this.#crash(one)
     else if (kind < 10) this.#cutOff(page)
-    else if (kind < 15) page.deliver(() => submit('cancel', null))
+    else if (kind < 15) this.#submit(page, 'cancel', null)
     else if (kind < 20 || endsAt === null || rings.at(-1) === 1) {
-      page.deliver(() => submit('set', Math.round(prng.between(0, 5_000))))
+      this.#submit(page, 'set', Math.round(prng.between(0, 5_000)))
     }
     // The next leader inherits a running timer.
     else if (kind < 45) this.pages.filter(leads).forEach((leader) => this.#crash(leader))
     if (mayForce) for (const one of this.pages) if (prng.chance(0.3)) one.deliver(() => this.#forceNewCluster(one))
+  }
+
+  /** Call in a settled room. A timer runs meanwhile, and a command arrives right after the fault. */
+  async injectClockFault(fault: (typeof CLOCK_FAULTS)[number]): Promise<void> {
+    const [prng, { simulation, pages }] = [this.#prng, this]
+    this.#roomOffset = this.times[0]! - simulation.now
+    this.#submit(prng.pick(pages), 'set', 6_000)
+    await simulation.run(simulation.now + 2_000)
+    const leader = pages.find(leads) ?? pages[0]!
+    const one = fault.endsWith('leader') ? leader : prng.pick(pages.filter((page) => page !== leader))
+    const ms = Math.round(prng.between(5_000, 20_000))
+    if (fault.startsWith('set')) {
+      const machine = this.machines[one.machine]!
+      machine.clock = { ...machine.clock, wallOffset: machine.clock.wallOffset + ms }
+      one.clock.jump(ms)
+      one.clock.skip(ms)
+      // A follower's clock matters once it leads.
+      if (one !== leader) this.#crash(leader)
+    } else {
+      const suspended = fault === 'suspend all' ? pages : [one]
+      for (const page of suspended) page.freeze()
+      await simulation.run(simulation.now + ms)
+      for (const page of suspended) {
+        page.clock.skip(ms)
+        page.thaw()
+      }
+    }
+    this.#submit(one, 'stamp', null)
+    await simulation.run(simulation.now + 8_000)
+    this.#submit(one, 'stamp', null)
   }
 
   heal(): void {
@@ -229,6 +276,10 @@ class AlarmBrowsers extends Browsers {
         state.reallyEndsAt = simulation.now + delay
         state.rings.push(0)
       },
+      stamp: (_: Alarm, __: null, { now }: Context): void => {
+        const error = now - simulation.now - this.#roomOffset!
+        if (Math.abs(error) > CLOCK_ERROR) simulation.fail(REAL_TIME, `${page.name} is ${error} ms ahead`)
+      },
       cancel: (state: Alarm): void => void (state.endsAt = null),
       ring: (state: Alarm, _: undefined, { now }: Context): void => {
         if (state.endsAt === null) return simulation.fail(FIRES_ONCE, `${page.name} fires a cancelled timer`)
@@ -246,6 +297,11 @@ class AlarmBrowsers extends Browsers {
       report: (message) => simulation.fail('no task fails', message),
       wall: () => page.clock.wall(),
     }
+  }
+
+  #submit(page: SimPage, name: string, argument: unknown): void {
+    const bytes = packCall({ name, argument, by: page.name, version: 1 })
+    page.deliver(() => void this.#members.get(page)?.client.submit(bytes))
   }
 
   /** The delay spans the stages of the entry: not stored, stored here, replicated, committed. */
