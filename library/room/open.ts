@@ -236,7 +236,7 @@ export class RoomMember {
   }
 
   #changed(): void {
-    const { answers, refusals, serverKeeper } = this.#connection
+    const { answers, serverKeeper } = this.#connection
     if (answers === undefined) return
     if (this.#claimLink !== null && this.client.host.cluster !== null) {
       this.#claimLink()
@@ -248,8 +248,7 @@ export class RoomMember {
     if (serverKeeper?.tab !== undefined) this.#keeper.handleKeptByServer()
     this.#receiver.retryEarlyFrames()
     for (const handle of this.#handles) handle.changed()
-    answers.check()
-    refusals.check(this.client)
+    this.#connection.checkAnswers()
     this.#app.otherApps.checkPeers(this.client.host.routes.peers)
     this.#versionWarning.check(this.client, serverKeeper?.lastClient)
     devtools()?.changed(this.client, this.#me, unpack)

@@ -17,10 +17,13 @@ export function countOwnCommands(pending: readonly PendingCommand[], browser: st
   let count = 0
   for (const { session, bytes } of pending) {
     if (!isNamed.has(bytes)) isNamed.set(bytes, Boolean(readCall(bytes)?.name))
-    if (isNamed.get(bytes) === true && personOf(session).startsWith(personOf(browser))) count++
+    if (isNamed.get(bytes) === true && isOfBrowser(session, browser)) count++
   }
   return count
 }
+
+export const isOfBrowser = (session: string, browser: string): boolean =>
+  personOf(session).startsWith(personOf(browser))
 
 /** Leaves out the sessions that a page of this version would not take over (O4d). A null outbox has nothing. */
 export async function countStoredCommands(

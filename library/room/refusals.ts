@@ -2,7 +2,7 @@
  * Reports each refused command once: to its caller, or else to `onRefused` or the console (O39).
  *
  * A command stays in the outbox until that has happened, so a page that closes first leaves the report to the next one.
- * The lock of its session decides which tab that is (C5).
+ * The lock of its session decides which tab that is (C5). If that tab has another person, it stores the report.
  */
 import type { Clock } from '../../shared/host/ports.ts'
 import { errorOf } from '../../shared/room/errors.ts'
@@ -12,6 +12,7 @@ import { readAnswer, readCall, type RefusedAnswer, type RoomAnswer } from '../..
 import type { RoomReplica } from '../../shared/room/room-replica.ts'
 import type { OutboxSession } from '../../shared/supervisor/ports.ts'
 import type { UntypedRoomOptions } from './options.ts'
+import type { RefusalReport, ReportStore } from './report-store.ts'
 import type { RetainingOutbox } from './retaining-outbox.ts'
 import type { RoomClient } from './room-client.ts'
 
@@ -27,8 +28,13 @@ interface Listener {
 }
 
 export class RefusalReporter {
+  /** The member's person. Set before it starts. */
+  me = ''
+  /** Called when a call of `openRoom` has resolved. */
+  onListening = (): void => {}
   readonly #clock: Clock
   readonly #outbox: RetainingOutbox
+  readonly #store: ReportStore
   /** The commands of closed pages whose answers are not known yet, by session and in order. */
   readonly #unanswered = new Map<string, readonly NumberedCommand[]>()
   /** The refusals without a caller that wait for a listener. */
@@ -39,9 +45,15 @@ export class RefusalReporter {
   readonly #listeners = new Map<object, Listener>()
   #isScheduled = false
 
-  constructor(clock: Clock, outbox: RetainingOutbox) {
+  constructor(clock: Clock, outbox: RetainingOutbox, store: ReportStore) {
     this.#clock = clock
     this.#outbox = outbox
+    this.#store = store
+  }
+
+  /** True from when `openRoom` has resolved until its handle has left. */
+  get isListening(): boolean {
+    return this.#listener?.isReady === true
   }
 
   /** Follows a command of this page. `isAwaited` is false once `leave()` has rejected the caller's promise. */
@@ -109,6 +121,7 @@ export class RefusalReporter {
     this.#clock.wake(this.#clock.now(), () => {
       listener.isReady = true
       this.#deliver()
+      this.onListening()
     })
   }
 
@@ -152,12 +165,22 @@ export class RefusalReporter {
     const listener = this.#listener
     if (listener?.isReady !== true) return
     const { onRefused = logRefusal } = listener
-    for (const [command, refusal] of this.#unreported.splice(0)) {
-      const { name, argument } = readCall(command.bytes)! // This page has packed or read it before.
-      this.#outbox.markReported(command)
+    const stored = this.#store.refusalsOf(this.me)
+    const reports = [...stored, ...this.#unreported.splice(0).flatMap((one) => this.#takeFromOutbox(...one))]
+    this.#store.markDelivered(reports)
+    for (const { name, argument, after } of reports) {
       // Each in its own microtask, so that an exception is an uncaught error of the app, and stops no other report.
-      queueMicrotask(() => onRefused({ command: name, argument, error: errorOf(refusal) }))
+      queueMicrotask(() => onRefused({ command: name, argument, error: errorOf(after) }))
     }
+  }
+
+  /** Returns this person's refusal. Another's is stored, or else stays in the outbox for a later page. */
+  #takeFromOutbox({ bytes, ...command }: NumberedCommand, refusal: RefusedAnswer): readonly RefusalReport[] {
+    const { name, argument, by } = readCall(bytes)! // This page has packed or read it before.
+    const report = { ...command, name, argument, by, after: refusal }
+    const isMine = by === this.me
+    if (isMine || this.#store.addRefusal(report)) this.#outbox.markReported(command)
+    return isMine ? [report] : []
   }
 }
 

@@ -5,14 +5,21 @@ import { ClusterClient } from '../../shared/recovery/cluster-client.ts'
 import type { AnswerTracker } from '../../shared/room/answer-tracker.ts'
 import type { RoomAnswer } from '../../shared/room/payload.ts'
 import type { PeopleTracker } from '../../shared/room/people-tracker.ts'
-import { roomRecoveryStrategy, type ReportFailures, type ReportLoss } from '../../shared/room/recovery-strategy.ts'
+import {
+  roomRecoveryStrategy,
+  type ReportFailures,
+  type ReportLoss,
+  type ReportMerge,
+} from '../../shared/room/recovery-strategy.ts'
 import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import type { OutboxSession } from '../../shared/supervisor/ports.ts'
 import type { RecordsByKind } from '../../shared/supervisor/records.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { reportFailures, reportLoss, trackAnswers } from './changed-answer.ts'
+import { EarlierAnswers } from './earlier-answers.ts'
 import type { KeeperOption } from './keeper-option.ts'
 import { RefusalReporter } from './refusals.ts'
+import { ReportStore } from './report-store.ts'
 import { RetainingOutbox } from './retaining-outbox.ts'
 import type { RoomApp } from './room-app.ts'
 import type { RoomClient } from './room-client.ts'
@@ -39,13 +46,19 @@ export class RoomConnection {
   answers: AnswerTracker | undefined
   readonly refusals: RefusalReporter
   readonly #outbox: RetainingOutbox
+  readonly #reports: ReportStore
+  readonly #earlierAnswers: EarlierAnswers
   readonly #options: RoomConnectionOptions
   #opened: OpenMember | undefined
 
   constructor(options: RoomConnectionOptions) {
     this.#options = options
-    this.#outbox = new RetainingOutbox(options.place.notes)
-    this.refusals = new RefusalReporter(options.place.ports.clock, this.#outbox)
+    const { notes, ports, isPage } = options.place
+    this.#outbox = new RetainingOutbox(notes)
+    this.#reports = new ReportStore(notes, isPage === true)
+    this.refusals = new RefusalReporter(ports.clock, this.#outbox, this.#reports)
+    this.#earlierAnswers = new EarlierAnswers(this.#reports, this.refusals, options.app.rules, ports.locks)
+    this.refusals.onListening = () => this.#earlierAnswers.check(this.client)
   }
 
   /** Undefined while the member first starts. */
@@ -62,7 +75,9 @@ export class RoomConnection {
     const { place, app, keeper, presence, hostOptions } = this.#options
     const { rules, replication, otherApps } = app
     const about = { secret, replication, settings: TAIL, presence, app: () => otherApps.text }
+    this.refusals.me = me
     this.#opened = await place.open(about, async (given, changed, mesh) => {
+      this.#reports.attach(given.room)
       const notify = (): void => {
         this.#options.changed()
         changed?.()
@@ -81,7 +96,7 @@ export class RoomConnection {
         me,
         this.#reportLoss,
         this.#reportFailures,
-        keeper.checkMerge,
+        this.#reportMerge,
       )
       let records: RecordsByKind | undefined
       const client = await new ClusterClient(options, strategy, {
@@ -93,7 +108,14 @@ export class RoomConnection {
         mesh && this.#createServerKeeper(about, client, mesh, { records, hasMetList: given.hasMetList })
       return client
     })
-    this.answers ??= trackAnswers(this, rules)
+    this.answers ??= trackAnswers(this, rules, this.#reports)
+  }
+
+  /** Reports the answers and refusals that a change of the client has brought. Call only after `start` has finished. */
+  checkAnswers(): void {
+    this.answers!.check()
+    this.refusals.check(this.client)
+    this.#earlierAnswers.check(this.client)
   }
 
   /** See `RoomHandleOptions.submit`. Call only after `start` has finished. */
@@ -127,6 +149,7 @@ export class RoomConnection {
   /** The replica may have the session's answers already, and nothing else need change. */
   readonly #handleTakeOver = (session: OutboxSession): void => {
     this.refusals.handleTakeOver(session)
+    this.#earlierAnswers.handleTakeOver(session.session)
     if (this.current !== undefined) this.refusals.check(this.current)
   }
 
@@ -141,6 +164,11 @@ export class RoomConnection {
       failures.filter((one) => !this.refusals.isTracked(one)),
       this.answers,
     )
+
+  readonly #reportMerge: ReportMerge = (copy, now) => {
+    this.#options.keeper.checkMerge(copy, now)
+    this.#earlierAnswers.handleMerge(copy.replica, now.replica, this.client)
+  }
 
   #createServerKeeper(
     about: RoomOpening,

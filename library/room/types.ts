@@ -130,14 +130,16 @@ export interface RoomOptions<
   Keeper extends KeeperChoice = boolean,
 > extends RoomDefinition<State, Commands, Me, Names> {
   /**
-   * Called when a command of this page ran again, after `goOn` or a restored backup, and its outcome differs from the
-   * one that its caller received. TypeScript infers its parameter only if it is written after `commands`.
+   * Called when a command ran again, after `goOn` or a restored backup, and its outcome differs from the earlier one.
+   * If its page has closed, a later page of the same browser and person gets the call. TypeScript infers its parameter
+   * only if it is written after `commands`.
    */
   readonly onChangedAnswer?: (change: ChangedAnswer<NoInfer<Commands>>) => void
   /**
    * Called when a command is refused whose caller is gone, because its page was closed or reloaded, or called `leave`.
-   * One tab of the browser gets it once, between the moments when `openRoom` and `leave` resolve. Without this option,
-   * the refusal goes to the console. TypeScript infers its parameter only if it is written after `commands`.
+   * One tab of the same browser and person gets it once, between the moments when `openRoom` and `leave` resolve.
+   * Without this option, the refusal goes to the console. TypeScript infers its parameter only if it is written after
+   * `commands`.
    */
   readonly onRefused?: ((refusal: RefusedCommand<NoInfer<Commands>>) => void) | undefined
   /**
@@ -147,11 +149,18 @@ export interface RoomOptions<
   readonly onLostChanges?: (lost: {
     /**
      * How many commands were too old to run again, or had succeeded and failed when they ran again. The latter do not
-     * count if this page tells `onChangedAnswer` or `onRefused` about them.
+     * count if they are this page's own and go to `onChangedAnswer`, or if they go to `onRefused`.
      */
     readonly commands: number
     /** How many runs of timers and `onPeople` were discarded. */
     readonly tasks: number
+    /** Those among `commands` that failed, whoever made them. `by` is that person's id. */
+    readonly failed: readonly {
+      readonly command: string
+      readonly argument: unknown
+      readonly by: string
+      readonly error: Error
+    }[]
   }) => void
   /**
    * Receives what other tabs pass to `room.send`, from when `openRoom` resolves until `leave`. `value` is frozen, and
@@ -167,7 +176,8 @@ export interface RoomOptions<
   /**
    * The app's own id for this user, of 1 to 128 characters, so that any browser can be the same player. It becomes
    * `me.id` and the `by` of their commands. Any `me.id` is valid. It is no password: every member sees it, and can use
-   * it. By default, each browser has a random id.
+   * it. By default, each browser has a random id. If the page has the room open as another person, those room objects
+   * leave first.
    */
   readonly person?: string | null | undefined
   /**
@@ -387,7 +397,10 @@ export interface Room<State, Commands, Me, Keeper extends KeeperChoice = boolean
    * The share link. It has the address of the option `link`, or else the page's current address, including the query.
    */
   readonly link: string
-  /** The 22 characters of the link that name this room and give full access to it. */
+  /**
+   * The 22 characters of the link that name this room and give full access to it. Logs and the JSON of a room or a
+   * snapshot show neither this nor `link`.
+   */
   readonly secret: string
   /**
    * Leaves the room, after up to three seconds for pending commands while `waiting` is null or `'state'`. Resolves once

@@ -6,9 +6,9 @@ import type { Submitted } from '../host/proposals.ts'
 import { LIMITS } from '../limits.ts'
 import { pack } from '../wire/msgpack.ts'
 import { isBranch } from './draft.ts'
-import { idOf, type CommandNumber, type HistoryRecord } from './history.ts'
+import { idOf, type CommandNumber, type HistoryRecord, type NumberedCall } from './history.ts'
 import { retryOf } from './missing-commands.ts'
-import { readAnswer, readCall, type RoomAnswer, type RoomCall } from './payload.ts'
+import { readAnswer, readCall, type RoomAnswer } from './payload.ts'
 import type { RoomReplica } from './room-replica.ts'
 
 /** The size limit of the remembered commands and answers. The oldest are forgotten first. */
@@ -31,7 +31,7 @@ export interface AnswerTrackerOptions {
   readonly client: AnswerSource
 }
 
-export type ReportChange = (call: RoomCall, before: RoomAnswer, after: RoomAnswer) => void
+export type ReportChange = (call: NumberedCall, before: RoomAnswer, after: RoomAnswer) => void
 
 interface Tracked {
   /** The number under which the command runs if its own was filled (O8), and its own. */
@@ -106,7 +106,7 @@ export class AnswerTracker {
       if (before === null || after === null || isSameAnswer(before, after)) continue
       this.#bytes += answer.length - tracked.answer.length
       tracked.answer = answer
-      if (!this.#held.has(tracked)) this.#report(readCall(tracked.bytes)!, before, after)
+      if (!this.#held.has(tracked)) this.#report({ ...readCall(tracked.bytes)!, ...tracked.numbers[1] }, before, after)
     }
     this.deliverHeld()
   }
@@ -171,7 +171,7 @@ export class AnswerTracker {
 const sizeOf = ({ bytes, answer }: Tracked): number => bytes.length + answer.length
 
 /** An error's fields count only if both have them, because older builds log none. */
-function isSameAnswer(one: RoomAnswer, other: RoomAnswer): boolean {
+export function isSameAnswer(one: RoomAnswer, other: RoomAnswer): boolean {
   const length = Math.max(2, Math.min(one.length, other.length))
   return isEqual(one.slice(0, length), other.slice(0, length))
 }

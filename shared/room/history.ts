@@ -6,7 +6,7 @@ import { LIMITS } from '../limits.ts'
 import type { MachineHistory } from '../replica/state-machine.ts'
 import { pack, unpack } from '../wire/msgpack.ts'
 import { Fillers } from './fillers.ts'
-import { readAnswer, type Logged, type RoomCall } from './payload.ts'
+import { readAnswer, type Logged, type RoomAnswer, type RoomCall } from './payload.ts'
 import { isTaskSession } from './task-session.ts'
 
 /** The history's size limit. Every joining member downloads the history, so large commands shorten it. */
@@ -213,6 +213,15 @@ export class CommandHistory implements MachineHistory {
     const oldest = this.#recorded[this.#dropped++]!
     this.#answerBytes -= oldest.answer?.length ?? 0
     oldest.answer = undefined
+  }
+}
+
+/** Returns a function that finds a command's answer by its id, or null if the history does not have it. */
+export function answersIn({ records }: CommandHistory): (id: string) => RoomAnswer | null {
+  const answers = new Map(records.map(({ id, answer }) => [id, answer]))
+  return (id) => {
+    const answer = answers.get(id)
+    return answer === undefined ? null : readAnswer(answer)
   }
 }
 

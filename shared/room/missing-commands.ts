@@ -4,7 +4,7 @@ import { sessionCreatedAt, sessionName } from '../replica/session-name.ts'
 import { checksum } from '../wire/hash.ts'
 import { pack } from '../wire/msgpack.ts'
 import { tombstoneFor } from './final-refusal.ts'
-import { idOf, type CommandNumber, type NumberedCall } from './history.ts'
+import { idOf, type CommandHistory, type CommandNumber, type NumberedCall } from './history.ts'
 import { readCall, readCompleted } from './payload.ts'
 import type { RoomReplica } from './room-replica.ts'
 import { isTaskSession } from './task-session.ts'
@@ -50,6 +50,11 @@ export function isRetry(session: string): boolean {
 export function retryOf({ session, seq }: CommandNumber): CommandNumber {
   const digits = Array.from(checksum(pack([session, seq])), (byte) => byte.toString(16).padStart(2, '0'))
   return { session: sessionName(sessionCreatedAt(session), RETRY.slice(1) + digits.join('')), seq: 1 }
+}
+
+/** The number under which a command ran: its own, or that of its retry if a filler took it. */
+export function numberIn({ fillers }: CommandHistory, command: CommandNumber): CommandNumber {
+  return fillers.has(command.session, command.seq) ? retryOf(command) : command
 }
 
 /** The history and the log end with the same command, and either may reach further back. */

@@ -9,7 +9,7 @@ import type { ReplicaSettings } from '../host/hosted-replica.ts'
 import { sessionCreatedAt } from '../replica/session-name.ts'
 import { logOf } from '../supervisor/stored-log.ts'
 import { refusalIn } from './final-refusal.ts'
-import { failuresIn, lossOf, lostIn, supersedes, type Loss } from './fork.ts'
+import { failuresIn, lossOf, lostIn, supersedes, type Failure, type Loss } from './fork.ts'
 import type { CommandNumber, NumberedCall } from './history.ts'
 import { isRetry, missingCommands } from './missing-commands.ts'
 import { RoomReplica, type Rules } from './room-replica.ts'
@@ -19,7 +19,7 @@ import { packCall, type RoomAnswer } from './payload.ts'
 export type ReportLoss = (loss: Loss, isLost: (command: CommandNumber) => boolean) => void
 
 /** Called for each log after its commands have run again, with those that had succeeded and are refused now. */
-export type ReportFailures = (commands: readonly CommandNumber[]) => void
+export type ReportFailures = (failures: readonly Failure[]) => void
 
 /** Called for each log after its commands have run again, with the log in which they did. */
 export type ReportMerge = (copy: Copy<RoomReplica>, now: Copy<RoomReplica>) => void

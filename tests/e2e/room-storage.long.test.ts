@@ -58,8 +58,10 @@ test('O38b: forgetRoom deletes one room of one person, right after leave(), and 
   const before = await storedNames(page)
   const [tab, link] = await roomWithSeat('tidy')
   expect(await storedNames(page)).not.toEqual(before)
-  const reported = `flotilla-room:${keysOf(new URL(link).hash.slice(1)).room}:reported`
-  await page.evaluate((key) => localStorage.setItem(key, ''), reported)
+  const note = `flotilla-room:${keysOf(new URL(link).hash.slice(1)).room}`
+  for (const key of [`${note}:reported`, `${note}:reports`]) {
+    await page.evaluate((one) => localStorage.setItem(one, ''), key)
+  }
   expect(await call(page, 'forgetRoom', { link: otherLink, as: 'Ben' })).toBe(true)
   const leaveAndForget = `import('/flotilla/room.js').then(({ forgetRoom }) => (room.leave(), forgetRoom(room)))`
   expect(await tab.page.evaluate(leaveAndForget)).toBe(true)

@@ -65,6 +65,7 @@ export const FILES = {
   keptLog: 'shared/keeper/kept-log.ts',
   answerTracker: 'shared/room/answer-tracker.ts',
   roomConnection: 'library/room/room-connection.ts',
+  refusals: 'library/room/refusals.ts',
   retainingOutbox: 'library/room/retaining-outbox.ts',
   roomHandle: 'library/room/room-handle.ts',
   clusterClient: 'shared/recovery/cluster-client.ts',

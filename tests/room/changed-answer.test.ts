@@ -117,7 +117,9 @@ test('O20: a success that fails when it runs again is reported to onLostChanges 
   ann.client.leave()
   const again = await openMember(rooms, rooms.first, 'ann2')
   await rooms.until(() => again.room.state.seats['1'] === 'Ben' && again.client.isReconciled)
-  expect(again.onLostChanges).toHaveBeenCalledExactlyOnceWith({ commands: 1, tasks: 0 })
+  const reason: unknown = expect.objectContaining({ name: 'SeatTaken', owner: 'Ben' })
+  const failed = [{ command: 'take', argument: ['1', 'Ann'], by: ann.room.me.id, error: reason }]
+  expect(again.onLostChanges).toHaveBeenCalledExactlyOnceWith({ commands: 1, tasks: 0, failed })
   expect(error).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('failed when they ran again: 1'))
 })
 
@@ -140,6 +142,6 @@ test('O20: commands that are too old to run again are reported to their caller, 
     ['take', 'measure', 'measure'].map((name) => [name, lost]),
   )
   expect(ann.room.state.seats).toEqual({ 1: 'Ben', 3: 'Ben', 4: 'Ben' })
-  expect(ann.onLostChanges).toHaveBeenCalledExactlyOnceWith({ commands: 3, tasks: 0 })
+  expect(ann.onLostChanges).toHaveBeenCalledExactlyOnceWith({ commands: 3, tasks: 0, failed: [] })
   expect(error).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('are lost: 3'))
 })

@@ -72,8 +72,8 @@ async function openMember(
   return [member, member.addHandle(options)]
 }
 
-const openPage = (browser: Machine, name: string): Promise<Call> =>
-  callOpenRoom((options) => openMember(browser, name, options))
+const openPage = (browser: Machine, name: string, more?: object): Promise<Call> =>
+  callOpenRoom((options) => openMember(browser, name, options), more)
 
 const openAgain = ({ member }: Call, more?: object): Promise<Call> =>
   callOpenRoom(async (options) => [member, await member.reopen(options)], more)
@@ -150,6 +150,19 @@ test('O39: a command that is pending while its member restarts is refused only t
   for (const { onRefused } of [ben, restarted]) expect(onRefused).not.toHaveBeenCalled()
 })
 
+test("O39: where notes end with the member, another person's refusal stays in the outbox for that person", async () => {
+  ben.room.do.take('Ben').catch(() => {})
+  await settle(ben.room.leave())
+  const other = await openPage(browserOfBen, 'ben2', { person: 'cy' })
+  await reconnect()
+  expect(other.room.pending).toBe(0)
+  await settle(other.room.leave())
+  const page = await openPage(browserOfBen, 'ben3')
+  await rooms.pass(1_000)
+  expect(other.onRefused).not.toHaveBeenCalled()
+  expect(page.onRefused).toHaveBeenCalledExactlyOnceWith(REFUSAL)
+})
+
 test('O39: a success that fails in a merge goes to onLostChanges, and not to onRefused', async () => {
   for (const name of ['a', 'b']) await settle(ann.room.do.sign(name))
   await settle(ben.room.goOn())
@@ -159,7 +172,11 @@ test('O39: a success that fails in a merge goes to onLostChanges, and not to onR
   const page = await openPage(browserOfBen, 'ben2')
   await reconnect()
   expect(page.room.state.owner).toBe('Ann')
-  expect(page.onLostChanges).toHaveBeenCalledExactlyOnceWith({ commands: 1, tasks: 0 })
+  expect(page.onLostChanges).toHaveBeenCalledExactlyOnceWith({
+    commands: 1,
+    tasks: 0,
+    failed: [{ ...REFUSAL, by: ben.room.me.id }],
+  })
   expect(page.onRefused).not.toHaveBeenCalled()
 })
 

@@ -61,7 +61,7 @@ test('O20: onLostChanges counts a move from goOn that fails when it runs again a
   await stay(scenario, ben)
   expect(await seenByNewcomer(scenario)).toEqual(numbered('k', 4))
   expect([...new Set(scenario.losses.map(({ commands }) => commands))]).toEqual([1])
-  expect(scenario.changedAnswers).toEqual([])
+  expect(scenario.changedAnswers).toEqual([[0, 'offline']])
 })
 
 test('O20: onLostChanges counts a failed move from goOn that later commands push out of the history', async () => {
@@ -71,7 +71,9 @@ test('O20: onLostChanges counts a failed move from goOn that later commands push
   await scenario.visit(ann, (tab) => move(tab, ['kept']))
   await stay(scenario, ben)
   expect(await scenario.visit(ann, ({ state }) => [state.words, state.strokes])).toEqual([['kept'], 80])
-  expect(scenario.losses).toEqual([{ commands: 1, tasks: 0 }])
+  expect(scenario.losses).toMatchObject([
+    { commands: 1, tasks: 0, failed: [{ command: 'move', argument: [0, 'offline'] }] },
+  ])
 })
 
 test('O20: after a restore, onLostChanges counts a failed kept move that later commands push out of the history', async () => {
@@ -81,7 +83,9 @@ test('O20: after a restore, onLostChanges counts a failed kept move that later c
   await scenario.visit(ben, (tab) => move(tab, ['since']).then(() => draw(tab, 80)))
   await stay(scenario, ann)
   expect(await scenario.visit(ann, ({ state }) => [state.words, state.strokes])).toEqual([numbered('a', 90), 80])
-  expect(scenario.losses).toEqual([{ commands: 1, tasks: 0 }])
+  expect(scenario.losses).toMatchObject([
+    { commands: 1, tasks: 0, failed: [{ command: 'move', argument: [0, 'since'] }] },
+  ])
 })
 
 test('O27a: kept commands beyond the history of 1 MiB survive the return of a browser that called goOn', async () => {

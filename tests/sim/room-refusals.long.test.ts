@@ -142,6 +142,21 @@ describe('O39', () => {
     expect(fixture.refusals).toEqual([refusalOf('Hotel')])
   })
 
+  test('a refusal waits for the person who made the command, while others use that browser', async () => {
+    const error = vi.spyOn(console, 'error').mockImplementation(() => {})
+    const fixture = await Fixture.begin()
+    const visitAs = (options: object): Promise<unknown> =>
+      fixture.visit(fixture.ben, () => fixture.wait(5_000), options)
+    fixture.setOnline(fixture.ben, false)
+    await fixture.visit(fixture.ben, (tab) => submit(tab, 'add', 'Hotel'), { person: 'cy' })
+    fixture.setOnline(fixture.ben, true)
+    await fixture.closeLedger()
+    for (const options of [{ person: 'dov' }, { person: 'dov', onRefused: undefined }, {}]) await visitAs(options)
+    expect([fixture.refusals, error.mock.calls, fixture.ben.storage.unsettled]).toEqual([[], [], 0])
+    for (let visits = 0; visits < 2; visits++) await visitAs({ person: 'cy' })
+    expect(fixture.refusals).toEqual([refusalOf('Hotel')])
+  })
+
   test('a command that leave() rejected as pending is reported at the next visit', async () => {
     const fixture = await Fixture.begin()
     await fixture.closeLedger()

@@ -1,6 +1,6 @@
 /** The mutants that the simulation of rooms with reloads must kill. */
 import { inFile, type Patch } from '../mutants/mutant.ts'
-import { REPORTED, REPORTED_ONCE } from './kept-room/refusal-checker.ts'
+import { ONLY_TO_ITS_PERSON, REPORTED, REPORTED_ONCE } from './kept-room/refusal-checker.ts'
 
 const retainingOutbox = inFile('retainingOutbox')
 
@@ -15,4 +15,5 @@ export const ROOM_RELOAD_MUTANTS: readonly [string, string, Patch][] = [
     REPORTED_ONCE,
     retainingOutbox('this.#storeReported([...this.reportedIds(), idOf(command)])', '', 'markReported'),
   ],
+  ["a page reports another person's refusal", ONLY_TO_ITS_PERSON, inFile('refusals')('by === this.me', 'true')],
 ]

@@ -145,10 +145,11 @@ export class KeptRoomChecker {
     }
   }
 
-  handleCall({ room, page, visit }: RoomTab, name: string, argument: unknown): void {
+  handleCall(tab: RoomTab, name: string, argument: unknown): void {
+    const { room, page, visit } = tab
     const id = idIn(argument)
     this.finality.handleCall(id)
-    this.refusals.handleCall(page, id)
+    this.refusals.handleCall(tab, id)
     if (visit.isWithdrawn !== true) this.#deployment.order.made(page, id)
     if (name === 'look' || name === 'grow') this.hasLargeResults = true
     // A page that was suspended may not know yet that the log is gone.
@@ -173,7 +174,7 @@ export class KeptRoomChecker {
   }
 
   handleChangedAnswer(
-    { page }: RoomTab,
+    tab: RoomTab,
     change: {
       readonly command: unknown
       readonly argument: unknown
@@ -185,8 +186,10 @@ export class KeptRoomChecker {
     const id = idIn(argument)
     this.#deployment.cover('changed answer')
     this.finality.handleChangedAnswer(id, after)
-    if (command === 'add') this.answers.handleChange(page, id, answerOf(before), answerOf(after))
-    if (command === 'claim') this.#claims.get(id)!.hasWon = after.status === 'fulfilled'
+    const isOfEndedPage = this.refusals.handleChangedAnswer(tab, id)
+    if (command === 'add') this.answers.handleChange(tab.page, id, answerOf(before), answerOf(after), isOfEndedPage)
+    const claim = this.#claims.get(id)
+    if (claim !== undefined) claim.hasWon = after.status === 'fulfilled'
   }
 
   /** Call when a lone visitor's `openRoom` has resolved. */

@@ -1,9 +1,9 @@
 /** Checks that kept commands and refusals are final, and that the app hears of any other success that is undone. */
-import type { Loss } from '../../../shared/room/fork.ts'
+import type { UntypedRoomOptions } from '../../../library/room/options.ts'
 import type { Storage } from '../../../shared/sim/storage.ts'
 import { pack } from '../../../shared/wire/msgpack.ts'
 import type { KeptRoomDeployment } from './deployment.ts'
-import { gameWith, NEWEST_VERSION, type Game } from './game.ts'
+import { gameWith, idIn, NEWEST_VERSION, type Game } from './game.ts'
 import { readFromDisk } from './read-log.ts'
 import type { RoomTab } from './tab.ts'
 
@@ -16,6 +16,7 @@ const ANSWER_IS_IN_STATE = 'a command that has resolved is in the state'
 const READS_KEPT = 'readRoom has every kept command, and no refused one'
 
 type Outcome = PromiseSettledResult<unknown>
+export type LostChanges = Parameters<NonNullable<UntypedRoomOptions['onLostChanges']>>[0]
 
 interface Answer {
   readonly id: string
@@ -37,7 +38,7 @@ interface Success {
   readonly tab: RoomTab
   /** A later `add` of the same page. If a state has it, the command's side was merged, not lost with its last copy. */
   witness: string | null
-  /** True once `onChangedAnswer` has told its page of a failure. */
+  /** True once a callback has named it as failed. */
   isReported: boolean
   /** The index of the first call of `onLostChanges` that came after it. */
   readonly firstReport: number
@@ -53,7 +54,7 @@ export class FinalityChecker {
   /** The caller of each refused command. */
   readonly #refused = new Map<string, RoomTab>()
   readonly #successes = new Map<string, Success>()
-  /** How many commands each call of `onLostChanges` has counted. */
+  /** How many commands each call of `onLostChanges` has counted without naming them. */
   readonly #reports: number[] = []
   readonly #keptAtLoad = new WeakMap<RoomTab, readonly string[]>()
   /** The pages with the option that loaded while the server ran. */
@@ -135,9 +136,12 @@ export class FinalityChecker {
     if (success !== undefined && status === 'rejected') success.isReported = true
   }
 
-  handleLoss({ page }: RoomTab, loss: Loss): void {
+  handleLoss({ page }: RoomTab, loss: LostChanges): void {
     this.#deployment.simulation.trace(page.name, `is told of a loss: ${JSON.stringify(loss)}`)
-    this.#reports.push(loss.commands)
+    this.#reports.push(loss.commands - loss.failed.length)
+    for (const { argument, error } of loss.failed) {
+      this.handleChangedAnswer(idIn(argument), { status: 'rejected', reason: error })
+    }
   }
 
   handleView(tab: RoomTab): void {
@@ -206,8 +210,8 @@ export class FinalityChecker {
 }
 
 /**
- * The failures that no report can stand for. A report names no commands, so it covers as many earlier successes as it
- * counts. `failures` must be in the order of their successes.
+ * The failures that no report can stand for. A report of commands that were too old names none, so it covers as many
+ * earlier successes as it counts. `failures` must be in the order of their successes.
  */
 export function unreportedOf<T extends Pick<Success, 'firstReport'>>(
   failures: readonly T[],

@@ -23,7 +23,9 @@ interface PageOptions {
   readonly start?: object
   readonly version?: number
   readonly upgrade?: (state: never) => void
+  readonly person?: string
   readonly onRefused?: unknown
+  readonly onChangedAnswer?: ((change: object) => void) | undefined
 }
 
 const ANSWERED_WITHIN: Millis = 30_000
@@ -124,10 +126,10 @@ export class ScenarioTab<State extends object> extends RoomPage<State> {
     const options: UntypedRoomOptions = {
       ...(scenario.app as unknown as UntypedRoomOptions),
       onRefused: (refusal) => page.isAlive && scenario.refusals.push(this.room === null ? 'before openRoom' : refusal),
+      onChangedAnswer: ({ argument }) => page.isAlive && scenario.changedAnswers.push(argument),
       ...(more as unknown as Partial<UntypedRoomOptions>),
       keeper,
       onLostChanges: (loss) => page.isAlive && scenario.losses.push(loss),
-      onChangedAnswer: ({ argument }) => page.isAlive && scenario.changedAnswers.push(argument),
     }
     this.open(options, createsRoom, (room) => {
       this.opened = { kept: room.kept, state: this.state }

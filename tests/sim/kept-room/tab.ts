@@ -14,7 +14,7 @@ export interface Visit {
   /** The option `create`. */
   readonly create?: boolean
   readonly early?: boolean
-  readonly person?: string
+  readonly person?: string | undefined
   /** This version is withdrawn before it reaches the room, so no checker follows the page. */
   readonly isWithdrawn?: boolean
   /** See `gameWith`. */
@@ -49,7 +49,7 @@ export class RoomTab extends RoomPage<Game> {
       onRefused: ({ argument }) => {
         if (!page.isAlive) return
         checker.finality.handleChangedAnswer(idIn(argument), { status: 'rejected', reason: null })
-        checker.refusals.handleRefused(page, idIn(argument), this.room !== null)
+        checker.refusals.handleRefused(this, idIn(argument))
       },
     }
     checker.finality.handleLoad(this)

@@ -175,6 +175,7 @@ export class AnswerChecker {
   changes = 0
   readonly #simulation: Simulation
   readonly #held = new Map<string, { readonly page: SimPage; readonly answer: RoomAnswer }>()
+  readonly #changed = new Set<string>()
 
   constructor(simulation: Simulation) {
     this.#simulation = simulation
@@ -184,16 +185,19 @@ export class AnswerChecker {
     this.#held.set(id, { page, answer })
   }
 
-  handleChange(page: SimPage, id: string, before: RoomAnswer, after: RoomAnswer): void {
+  handleChange(page: SimPage, id: string, before: RoomAnswer, after: RoomAnswer, isOfEndedPage = false): void {
     const held = this.#held.get(id)
-    const isReal = held?.page === page && held.answer[1] === before[1] && before[1] !== after[1]
-    if (!isReal) {
+    // A page may have ended before it got or stored its answer, so then only a reported one is certain.
+    const isUncertain = isOfEndedPage && !this.#changed.has(id)
+    const isHeld = isUncertain || ((isOfEndedPage || held?.page === page) && held?.answer[1] === before[1])
+    if (!isHeld || before[1] === after[1]) {
       this.#simulation.fail(
         REAL_CHANGES,
         `${page.name} holds ${JSON.stringify(held?.answer)} for ${id}: ${JSON.stringify([before, after])}`,
       )
     }
     this.#held.set(id, { page, answer: after })
+    this.#changed.add(id)
     this.changes++
   }
 
