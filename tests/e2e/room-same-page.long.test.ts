@@ -225,7 +225,7 @@ test('O30: a call with another `person`, or with none, ends the earlier room obj
   await page.close()
 })
 
-test("K68g: the console's preview of a room and of a snapshot lacks the secret", async () => {
+test("K68h: the console's preview of a room and of a snapshot lacks the secret", async () => {
   const { page } = await environment.open('A', 'Ada')
   const devtools = await page.context().newCDPSession(page)
   const secret = await page.evaluate(() => room.link.slice(-22))

@@ -67,7 +67,7 @@ test.each([
   expect(maskSecrets(address)).toBe(masked)
 })
 
-test('K68g: a room and a snapshot hide the secret from logs and JSON, and give it when read or spread', async () => {
+test('K68h: a room and a snapshot hide the secret from logs and JSON, and give it when read or spread', async () => {
   const { member, room } = await new MeshedRooms().open('ann')
   const { secret } = member
   for (const one of [room, room.getSnapshot()]) {
