@@ -1,6 +1,6 @@
 /**
  * A device cannot tell a suspension from a wall clock that was set forward. So after such a jump it asks the other
- * devices whether that time has passed (O15a).
+ * devices whether that time has passed (O15b).
  */
 import type { HostContext } from '../host/host-context.ts'
 import type { Clock, Millis } from '../host/ports.ts'

@@ -1,7 +1,7 @@
 /** One member's copy of the room's clock: its own wall clock plus an offset. */
 import type { Millis } from '../host/ports.ts'
 
-/** A jump of the wall clock, of which it is not yet known whether that time has passed (O15a). */
+/** A jump of the wall clock, of which it is not yet known whether that time has passed (O15b). */
 export interface ClockJump {
   readonly ms: Millis
   /** `now` leaves it out meanwhile. Others take the time from a leader, but a follower has usually been suspended. */

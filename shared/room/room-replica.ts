@@ -75,7 +75,7 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
       applied: () => machine.position,
       follow: (position, bytes) => machine.after(position, bytes),
       complete: ({ value }, bytes) => this.#complete(value, bytes),
-      // None while the time is unknown (O15a), and a sixteenth of an encrypted log (O28c).
+      // None while the time is unknown (O15b), and a sixteenth of an encrypted log (O28c).
       uncommittedBytesMax: () => (rules.clock?.unverifiedJump() ? 0 : rules.stateLimit && rules.stateLimit / 4),
     }
   }

@@ -67,7 +67,7 @@ async function auction(count: number) {
 }
 
 test.each([2, 3])(
-  "O15a: among %i devices, no timer fires and no clock runs ahead when the leader's clock is set forward",
+  "O15b: among %i devices, no timer fires and no clock runs ahead when the leader's clock is set forward",
   async (count) => {
     const { rooms, devices, leader } = await auction(count)
     leader.skipHour()
@@ -79,7 +79,7 @@ test.each([2, 3])(
   },
 )
 
-test("O15a: an idle room that nobody reads keeps its time when the leader's clock is set forward twice", async () => {
+test("O15b: an idle room that nobody reads keeps its time when the leader's clock is set forward twice", async () => {
   const { rooms, devices, leader } = await auction(3)
   await rooms.clock.pass(20_000)
   for (let round = 0; round < 2; round++) {
@@ -89,7 +89,7 @@ test("O15a: an idle room that nobody reads keeps its time when the leader's cloc
   for (const device of devices) expect([device.minutesPassed(), device.isClosed()]).toEqual([0, false])
 })
 
-test('O15a: a member whose clock is set forward does not fire a timer when it takes over the lead', async () => {
+test('O15b: a member whose clock is set forward does not fire a timer when it takes over the lead', async () => {
   const { rooms, leader, others } = await auction(3)
   others[0]!.skipHour()
   void leader.room.leave()
@@ -97,7 +97,7 @@ test('O15a: a member whose clock is set forward does not fire a timer when it ta
   for (const device of others) expect([device.minutesPassed(), device.isClosed()]).toEqual([0, false])
 })
 
-test.each([2, 3])('O15a: among %i devices, a leader that was suspended accepts no late bid', async (count) => {
+test.each([2, 3])('O15b: among %i devices, a leader that was suspended accepts no late bid', async (count) => {
   const { rooms, devices, leader, others } = await auction(count)
   leader.skipHour()
   for (const device of others) device.stayAwakeForHour()
@@ -106,7 +106,7 @@ test.each([2, 3])('O15a: among %i devices, a leader that was suspended accepts n
   for (const device of devices) expect([device.minutesPassed(), device.isClosed()]).toEqual([60, true])
 })
 
-test.each([1, 2, 3])('O15a: the time has passed if all of %i devices were suspended', async (count) => {
+test.each([1, 2, 3])('O15b: the time has passed if all of %i devices were suspended', async (count) => {
   const { rooms, devices, leader, others } = await auction(count)
   for (const device of devices) device.skipHour()
   // Only a leader beside others waits before it shows the jump.

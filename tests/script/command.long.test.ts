@@ -64,7 +64,7 @@ test.each([
   'SECRET',
   '--LINK',
   'add milk LINK',
-  'keep xLINK',
+  'keep http://localhost:1/#SECRETx',
   'backup LINK',
   '--port LINK',
   '--port localhost/#SECRET',

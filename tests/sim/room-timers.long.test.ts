@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { searchTimerSeeds } from './room/timers-search.ts'
 import { COUNTS } from './seed-counts.ts'
 
-test('O13 O15a: a timer fires exactly once and never early, although leaders fail while they fire it, and clocks jump', async () => {
+test('O13 O15b: a timer fires exactly once and never early, although leaders fail while they fire it, and clocks jump', async () => {
   const results = await searchTimerSeeds([], 2 * COUNTS.counted)
   expect(results.filter(({ violation }) => violation !== null)).toEqual([])
   expect(results.some(({ fired, interrupted }) => fired > 3 && interrupted > 3)).toBe(true)
