@@ -43,5 +43,3 @@ export async function agingServer(options: Partial<ServerOptions> & { readonly k
     },
   }
 }
-
-export type AgingServer = Awaited<ReturnType<typeof agingServer>>

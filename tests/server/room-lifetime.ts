@@ -6,7 +6,7 @@ import { expect } from 'vitest'
 import { deleteRoom, readRoom } from '../../library/room/open-in-node.ts'
 import { openRoomIn } from '../../library/room/open.ts'
 import type { UntypedRoomOptions } from '../../library/room/options.ts'
-import type { UntypedRoom } from '../../library/room/room-handle.ts'
+import type { Room } from '../../library/room/types.ts'
 import { systemClock } from '../../shared/adapters/clock.ts'
 import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
 import { portsInMemory } from '../../shared/adapters/memory-storage.ts'
@@ -26,11 +26,13 @@ const APP = {
   keeper: 'server',
 } as const
 
+type Ledger = Room<typeof APP.start, typeof APP.commands, object, 'server'>
+
 /** A browser profile: its storage outlasts its visits. */
 class Device {
   readonly #storage = portsInMemory(null as never)
 
-  async visit(server: string, secret: string | null, create: boolean, act: (room: UntypedRoom) => Promise<void>) {
+  async visit(server: string, secret: string | null, create: boolean, act: (room: Ledger) => Promise<void>) {
     const clock = systemClock()
     const ports = { ...this.#storage, clock, locks: new MemoryMachine(clock).open() }
     const network = { signalingFor: signalingAt(server, clock), hasUnlimitedSignals: false }
@@ -44,12 +46,16 @@ class Device {
         async open(about, begin) {
           const opening = { ports, release() {} }
           const member = await ServerMember.open({ ...about, ...network, keeps: false, onFailure() {}, opening }, begin)
-          return { room: member.room, client: member.client, leave: () => member.close(HAND_OVER_WITHIN) }
+          return {
+            room: member.room,
+            client: member.client,
+            leave: async () => void (await member.close(HAND_OVER_WITHIN)),
+          }
         },
       },
       { ...APP, create } as unknown as UntypedRoomOptions,
     )
-    await act(room).finally(() => room.leave().finally(() => clock.close()))
+    await act(room as unknown as Ledger).finally(() => room.leave().finally(() => clock.close()))
   }
 }
 
@@ -78,10 +84,10 @@ export async function runLifetime(seed: number, stores: readonly TestStore[]): P
   const rooms: ModelRoom[] = []
   const live = (): ModelRoom[] => rooms.filter(({ isDeleted }) => !isDeleted)
 
-  const edit = (model: ModelRoom, device: Device) => async (room: UntypedRoom) => {
+  const edit = (model: ModelRoom, device: Device) => async (room: Ledger) => {
     expect([room.kept, room.state], 'a room opens with all its commands').toEqual([true, { lines: model.lines }])
     model.lines.push(`line ${model.lines.length} of ${model.secret}`)
-    await room.do['add']!(model.lines.at(-1))
+    await room.do.add(model.lines.at(-1)!)
     model.members.add(device)
   }
 
@@ -102,7 +108,7 @@ export async function runLifetime(seed: number, stores: readonly TestStore[]): P
       if (!model.members.has(device)) return
       // An app that ignores the deletion goes on from its copy.
       await room.goOn()
-      await room.do['add']!('after the deletion')
+      await room.do.add('after the deletion')
       events.add(`a copy of a deleted room returns ${model.create ? 'with' : 'without'} create`)
     })
   }
