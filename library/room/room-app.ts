@@ -32,13 +32,16 @@ export class RoomApp {
     this.otherApps.adopt(this.rules.version, options.commands)
   }
 
-  /** For options of the same version. Unless their code has been replaced, earlier callers still need their commands. */
+  /** For options of the same version. Unless their code has been replaced, earlier callers still need what they gave. */
   extend(options: UntypedRoomOptions, isHotUpdate: boolean): void {
     const [{ rules }, next] = [this, rulesOf(options)]
     const merged = {
       commands: { ...rules.commands, ...next.commands },
       timers: { ...rules.timers, ...next.timers },
       onPeople: next.onPeople ?? rules.onPeople,
+      upgrade: next.upgrade ?? rules.upgrade,
+      onChangedAnswer: next.onChangedAnswer ?? rules.onChangedAnswer,
+      onLostChanges: next.onLostChanges ?? rules.onLostChanges,
     }
     if (this.otherApps.adopt(next.version, next.commands)) Object.assign(rules, next, isHotUpdate ? {} : merged)
     else Object.assign(rules, { commands: { ...next.commands, ...rules.commands } })

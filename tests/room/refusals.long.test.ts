@@ -133,6 +133,15 @@ test('O39: a further openRoom without onRefused leaves the earlier handler in pl
   expect(page.onRefused).toHaveBeenCalledExactlyOnceWith(REFUSAL)
 })
 
+test('O17a: a further openRoom without onLostChanges leaves the earlier handler in place', async () => {
+  await openAgain(ben, { onLostChanges: undefined })
+  for (const name of ['a', 'b']) await settle(ann.room.do.sign(name))
+  await settle(ben.room.goOn())
+  await settle(ben.room.do.take('Ben'))
+  await reconnect()
+  expect(ben.onLostChanges).toHaveBeenCalledOnce()
+})
+
 test('O39: after a hot update, only the new handler gets a refusal', async () => {
   const page = await reloadWithPendingCommand()
   vi.stubGlobal('flotillaDevtools', { isUpdating: true, changed() {} })
