@@ -108,10 +108,8 @@ const asksServer = ({ isPage }: KeeperEnvironment, { keeper, folder }: UntypedRo
 // oxlint-disable-next-line no-console -- only the app's developer can act on this
 const warn = (text: string): void => console.warn(`Flotilla: ${text}`)
 
-/** No value throws, because apps spread their own objects into the options. */
 function whyIgnored({ isPage, ports }: KeeperEnvironment, { keeper, folder }: UntypedRoomOptions): string | null {
   if (!keeper || keeper === 'server') return null
   if (isPage !== true) return folder === undefined ? 'in Node that needs a `folder`' : null
-  if (typeof keeper !== 'boolean') return "the option must be true, false or 'server'"
   return ports.locks === null ? 'the page cannot store anything. Use https or localhost, and allow site data' : null
 }

@@ -44,9 +44,9 @@ export class MessageSender {
     this.#host = host
   }
 
-  /** Throws if the value is not plain data, or exceeds the size or rate limit. */
-  send(value: unknown, options?: unknown): void {
-    const [json, to] = [encodeMessage(value), recipientIn(options)]
+  /** Throws if the value is not plain data, or exceeds the size or rate limit. See `recipientIn` for `rest`. */
+  send(value: unknown, rest: readonly unknown[]): void {
+    const [json, to] = [encodeMessage(value), recipientIn(rest)]
     const now = this.#clock.now()
     const bucket = take(this.#bucket, SEND_RATE, now, costOf(json))
     const { perSecond } = SEND_RATE
@@ -102,21 +102,17 @@ export function encodeMessage(value: unknown): Uint8Array {
   return json
 }
 
-let hasWarned = false
-
 /**
- * The id of the person that the second argument of `send` names, or null for everybody (O23e). As a callback, `send`
- * gets arbitrary values there, such as the previous move `{ from: 'e2', to: 'e4' }`, so only `{ to: id }` counts.
+ * The id of the person that the arguments of `send` after the value name, or null for everybody (O23e). Throws for
+ * anything else, even `undefined` as in `opponent && { to: opponent.id }`, because the message may be private.
  */
-export function recipientIn(options: unknown): string | null {
-  if (!isBranch(options) || !Object.hasOwn(options, 'to') || options['to'] === undefined) return null
-  if (typeof options['to'] === 'string' && Object.keys(options).length === 1) return options['to']
-  if (!hasWarned) {
-    // oxlint-disable-next-line no-console -- only the app's developer can act on this
-    console.warn('Flotilla: room.send sent a message to everybody. For one person, pass exactly { to: person.id }.')
-  }
-  hasWarned = true
-  return null
+export function recipientIn(rest: readonly unknown[]): string | null {
+  const [options, collection] = rest
+  // As the callback of `forEach`. The key of a Map may be meant as the recipient.
+  const isForEach = collection instanceof Set || (Array.isArray(collection) && typeof options === 'number')
+  if (rest.length === 0 || isForEach) return null
+  if (isBranch(options) && typeof options['to'] === 'string' && Object.keys(options).length === 1) return options['to']
+  throw new Error('room.send needs exactly { to: person.id } for one person, or no second argument for everybody.')
 }
 
 type MessageHandler = (value: unknown, from: string) => unknown

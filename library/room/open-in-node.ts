@@ -19,7 +19,7 @@ import { formatRoomLink, linkError, linkText, parseLink, requireSecret, type Roo
 import { NodeMember, type StartMember } from './node-member.ts'
 import { openRoomIn } from './open.ts'
 import type { RoomEnvironment } from './room-environment.ts'
-import type { UntypedRoomOptions } from './options.ts'
+import { checkLocation, type UntypedRoomOptions } from './options.ts'
 import type { UntypedRoom } from './room-handle.ts'
 import { countStoredCommands } from './own-commands.ts'
 import { deleteAt, peekAt } from '../../client/network/peek-connection.ts'
@@ -37,6 +37,7 @@ export const openRoom: OpenRoom = (options) => open(options as unknown as Untype
 
 export const readRoom: ReadRoom = async (given) => {
   const options = given as unknown as UntypedRoomOptions
+  checkLocation(options, 'readRoom')
   const [{ link = '' }, server] = [options, serverIn(options)]
   const { page, secret } = readAddress(link, 'readRoom')
   const url = typeof server === 'string' ? serverFolder(server, page) : page
@@ -46,6 +47,7 @@ export const readRoom: ReadRoom = async (given) => {
 }
 
 export const deleteRoom: DeleteRoom = async (options) => {
+  checkLocation(options, 'deleteRoom')
   const [{ page, secret }, server] = [readAddress(options.link ?? '', 'deleteRoom'), serverIn(options)]
   const send: SendDelete = async (request) =>
     typeof server === 'string' ? deleteAt(serverFolder(server, page), request) : (server.deleteRoom?.(request) ?? null)
@@ -53,6 +55,7 @@ export const deleteRoom: DeleteRoom = async (options) => {
 }
 
 export const countPending: CountPending = async (options) => {
+  checkLocation(options, 'countPending')
   const { secret } = readAddress(options.link ?? '', 'countPending')
   if (options.folder === undefined) return countStoredCommands(null, secret, options)
   const { opening, close } = await inFolder(options.folder)
@@ -63,6 +66,7 @@ export const countPending: CountPending = async (options) => {
 }
 
 export const forgetRoom: ForgetRoom = async (options) => {
+  checkLocation(options, 'forgetRoom')
   const secret = requireSecret(readAddress(options.link ?? '', 'forgetRoom').secret, 'forgetRoom')
   const { folder } = options
   if (folder === undefined) return true
@@ -76,9 +80,10 @@ export const forgetRoom: ForgetRoom = async (options) => {
 
 /** The public type of an attached server is opaque, so that a browser's project needs no types of Node. */
 const serverIn = ({ server = ROOMS }: Pick<UntypedRoomOptions, 'server'>): string | SignalingHere =>
-  server as string | SignalingHere
+  server instanceof URL ? server.href : (server as string | SignalingHere)
 
 async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
+  checkLocation(options, 'openRoom')
   const [{ link = '', folder }, server] = [options, serverIn(options)]
   // Without a folder, every call is another person anyway.
   if (folder !== undefined && (options.as ?? null) !== null) {

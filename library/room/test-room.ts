@@ -22,12 +22,17 @@ const SESSION = sessionName(0, 'test')
 const DEFAULT_NOW: Millis = Date.UTC(2030, 0, 1)
 /** More timers than this at one instant are taken for an endless loop. */
 const TASKS_AT_ONCE = 1_000
+const OPTION_NAMES: readonly string[] = ['now', 'state', 'upgradeFrom'] satisfies (keyof TestRoomOptions<object>)[]
 
 export function createTestRoom(
   definition: UntypedRoomOptions,
   options: TestRoomOptions<object>,
 ): TestRoom<object, object, object> {
-  checkOptions(definition)
+  checkOptions(definition, 'testRoom')
+  const unknown = Object.keys(options).find((name) => !OPTION_NAMES.includes(name))
+  if (unknown !== undefined) {
+    throw new Error(`testRoom has no option \`${unknown}\`. It has ${OPTION_NAMES.join(', ')}.`)
+  }
   const room = new LocalRoom(definition, options)
   const messages: { readonly value: unknown; readonly from: string; readonly recipients: readonly string[] }[] = []
   return {
@@ -56,7 +61,7 @@ export function createTestRoom(
       room.absent.set(id, [])
       room.runTasksUntil(room.now)
     },
-    send(from, value, recipient) {
+    send(from: string, value: unknown, ...recipient: unknown[]) {
       checkId(from)
       const [json, to] = [decodeUtf8(encodeMessage(value)), recipientIn(recipient)]
       const recipients = [...room.presences.keys()].filter((id) => id !== from && (to === null || id === to))

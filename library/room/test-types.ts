@@ -40,7 +40,7 @@ export interface TestRoom<State, Commands, Me> {
    * `room.send` for the person with this id. Everybody has one tab, so the sender gets nothing. Throws as a real room
    * does, but has no rate limit.
    */
-  send(from: string, value: unknown, options?: { readonly to?: string | undefined }): void
+  send(from: string, value: unknown, options?: { readonly to: string }): void
   /** The messages that reached this person while they had joined, oldest first, as the arguments of `onMessage`. */
   received(id: string): readonly (readonly [value: unknown, from: string])[]
 }

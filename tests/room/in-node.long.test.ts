@@ -109,9 +109,9 @@ test('openRoom names the option that is missing or has the wrong type, and warns
   await expect(openRoom({ ...APP, link, upgrade: {} } as never)).rejects.toThrow('`upgrade` must be a function')
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
   onTestFinished(() => warn.mockRestore())
-  const misspelt = { ...APP, link, verison: 2 }
-  await (await openRoom(misspelt)).leave()
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('ignores the unknown option `verison`')]])
+  const withOwnField = { ...APP, link, title: 'Seats' }
+  await (await openRoom(withOwnField)).leave()
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('ignores the unknown option `title`')]])
 })
 
 test('C5: commands that wait through several restarts on one folder run in the order of their calls', async () => {

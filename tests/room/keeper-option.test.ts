@@ -10,13 +10,6 @@ test.each([
   ['in a page makes it a screen', page, { keeper: true }, 'keeping', []],
   ['may be false', page, { keeper: false }, undefined, []],
   [
-    "ignores an app's own value, with a warning",
-    page,
-    { keeper: 'Ada' as never },
-    undefined,
-    ["true, false or 'server'"],
-  ],
-  [
     'warns in a page without storage',
     { ...page, ports: { locks: null } },
     { keeper: true },

@@ -1,12 +1,11 @@
 /** `room.send` and `onMessage`, on the real mesh in virtual time. */
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { checkOptions, type UntypedRoomOptions } from '../../library/room/options.ts'
+import type { UntypedRoomOptions } from '../../library/room/options.ts'
 import type { UntypedRoom } from '../../library/room/room-handle.ts'
 import { encodeUtf8 } from '../../shared/mesh/utf8.ts'
 import { encodeBroadcast } from '../../shared/wire/broadcast-frame.ts'
 import { MemoryBrowser } from '../support/memory-local-channel.ts'
 import { COUNTER, MeshedRooms, type MeshedMember } from './meshed-rooms.ts'
-import { SEND_PROGRAMS } from './released-programs.ts'
 
 interface Listener extends MeshedMember {
   /** The arguments of each call of `onMessage`. */
@@ -117,7 +116,7 @@ test('O23e: a message for one person reaches all their tabs, in order with those
   ada.room.send('all')
   ada.room.send('ben', { to: ben.room.me.id })
   ada.room.send('absent', { to: 'somebody-who-left' })
-  ada.room.send('all again', { to: undefined })
+  ada.room.send('all again')
   await rooms.clock.pass(1_000)
   ben.room.send('own tabs', { to: ben.room.me.id })
   await rooms.clock.pass(1_000)
@@ -125,16 +124,24 @@ test('O23e: a message for one person reaches all their tabs, in order with those
   expect(onMessage.mock.calls.map(([value]: unknown[]) => value)).toEqual(['all', 'ben', 'all again', 'own tabs'])
 })
 
-test('O23e: programs of 0.5.0 that pass send as a callback reach everybody, with one warning about `to`', async () => {
-  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
-  onTestFinished(() => warn.mockRestore())
+test('O23e: send throws, and nobody gets the message, if its second argument is not exactly { to: id }', async () => {
   const { rooms, ada, ben } = await two()
-  for (const [name, program] of Object.entries(SEND_PROGRAMS)) {
-    await program(ada.room.send)
-    await rooms.clock.pass(100)
-    expect(ben.received.splice(0), name).toEqual([['a', ada.room.me.id]])
+  const send = ada.room.send as (...given: unknown[]) => void
+  const [person, { id }] = [ben.room.me, ben.room.me]
+  const wrongIds = [undefined, null, person, [id], 4].map((to) => ({ to }))
+  for (const wrong of [...wrongIds, { to: id, urgent: true }, { To: id }, {}, id, person, [id], 2, null, undefined]) {
+    expect(() => send('card', wrong), JSON.stringify(wrong)).toThrow('{ to: person.id }')
   }
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('{ to: person.id }')]])
+  expect(() => new Map([[id, 'card']]).forEach(send)).toThrow('{ to: person.id }')
+  await rooms.clock.pass(1_000)
+  expect(valuesOf(ben)).toEqual([])
+})
+
+test("O23e: send reaches everybody as the callback of an array's or a set's forEach", async () => {
+  const { rooms, ada, ben } = await two()
+  for (const values of [['a', 'b'], new Set([{ to: 'e4' }])]) values.forEach(ada.room.send)
+  await rooms.clock.pass(1_000)
+  expect(valuesOf(ben)).toEqual(['a', 'b', { to: 'e4' }])
 })
 
 test('O23a: a message changes no log, and a later newcomer does not get it', async () => {
@@ -313,11 +320,4 @@ test('O23: the errors of a handler are logged, and other handlers and later mess
     'SyntaxError',
     'SyntaxError',
   ])
-})
-
-test('an onMessage that is not a function only causes a warning, as in earlier releases', () => {
-  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
-  onTestFinished(() => warn.mockRestore())
-  for (const onMessage of [() => {}, null, 'beep']) checkOptions({ ...COUNTER, onMessage: onMessage as never })
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('ignores `onMessage`')]])
 })

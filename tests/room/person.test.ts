@@ -72,16 +72,6 @@ test.each([
   expect(() => checkOptions({ ...COUNTER, [name]: value })).toThrow(`\`${name}\` must be`)
 })
 
-test("an object under the name person or early, as in an older app's own definition, gets only a warning", async () => {
-  const warned = warnings()
-  const options = { ...COUNTER, person: { name: 'Ann' }, early: () => {} } as unknown as Parameters<
-    typeof checkOptions
-  >[0]
-  checkOptions(options)
-  expect(warned()).toEqual([expect.stringContaining('`person`'), expect.stringContaining('`early`')])
-  expect((await new MeshedRooms().open('ann', options)).room.me.id).toMatch(/^[\da-z]+$/)
-})
-
 test("O30: a page with keeper: 'server' that stores nothing is warned unless it has a person", async () => {
   const warned = warnings()
   const rooms = new MeshedRooms()

@@ -191,6 +191,7 @@ test('O23e: testRoom delivers a message to the others who have joined, or to one
     [[{ wave: 1 }, 'ada']],
     [],
   ])
+  expect(() => room.send('ada', 'card', { to: undefined as never })).toThrow('{ to: person.id }')
   expect(() => room.send('ada', 'x'.repeat(5_000))).toThrow('the limit is 4096')
 })
 
