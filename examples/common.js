@@ -26,6 +26,7 @@ const REASONS = {
     'Waiting for the screen that keeps this room. If you go on from this browser’s copy, results may change when it returns.',
   state: 'Loading the room from the others.',
   server: 'Waiting for the server, which keeps this room. What you do now is sent once it answers.',
+  unauthorized: 'Sign in to continue.',
   reload: 'Reload this page to continue.',
   storage: 'This browser cannot store the room. Free some space, then reload.',
 }
@@ -133,7 +134,7 @@ export function showRoom(room, { name = '', reasons } = {}) {
 
 function noticeFor(waiting, online, reasons) {
   if (waiting === null) return online ? '' : OFFLINE
-  if (online || waiting.for === 'server') return reasonFor(waiting, reasons)
+  if (online || ['server', 'unauthorized'].includes(waiting.for)) return reasonFor(waiting, reasons)
   // Without the server, the page cannot know whether anybody is here.
   return waiting.for === 'anybody' ? OFFLINE : `${OFFLINE} ${reasonFor(waiting, reasons)}`
 }

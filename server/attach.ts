@@ -8,7 +8,8 @@ import type { Duplex } from 'node:stream'
 import { ICE_SERVERS_MAX, readIceServer, ROOMS, type IceServer } from '../shared/signaling.ts'
 import { AttachedKeeper } from './attached-keeper.ts'
 import { DATABASE_ADDRESS, isDatabase, isValidLocation } from './keeper/location.ts'
-import { parseOrigins, type RoomOrigins } from './signaling/room-consent.ts'
+import { Authorizer, type Authorize } from './signaling/authorizer.ts'
+import { parseOrigins, type RoomConsent, type RoomOrigins } from './signaling/room-consent.ts'
 import { parsePushContact, parsePushHosts, PUSH_HOSTS, type PushSettings } from './signaling/push-hosts.ts'
 import { SERVER_LIMITS } from './signaling/limits.ts'
 import { IF_BUNDLED, logNothing, reasonOf } from './log.ts'
@@ -19,8 +20,29 @@ import { stripPathPrefix } from './http/listeners.ts'
 
 const SIGNALING_PATHS = [`${ROOMS}room.js`, `${ROOMS}socket.io/`]
 const PUSH_WORKER = `${ROOMS}push-worker.js`
+const OPTION_NAMES = Object.keys({
+  authorize: true,
+  ice: true,
+  trustProxy: true,
+  keep: true,
+  keepRooms: true,
+  keepRoomsDays: true,
+  keepMaxRooms: true,
+  keepMaxMb: true,
+  keepConnections: true,
+  push: true,
+} satisfies Record<keyof SignalingOptions, true>)
 
 export interface SignalingOptions {
+  /**
+   * Decides whether a page may connect, for example by the app's session cookie. It gets Node's plain request, which no
+   * middleware has seen, for every connection and reconnection, also of `readRoom` and `deleteRoom`. Only `true` admits.
+   * An error, or no answer within eight seconds, refuses and becomes a process warning. Pages of other origins are
+   * refused unless `keepRooms` names them.
+   *
+   * A member who is no longer admitted keeps their copy of the room, their open connection and their open peer links.
+   */
+  readonly authorize?: Authorize
   /**
    * STUN and TURN servers, for tabs on different networks. At most eight, in the form of `RTCIceServer`. None by
    * default.
@@ -69,17 +91,19 @@ export interface AttachedSignaling extends SignalingHere {
   close(): Promise<void>
 }
 
-/** Provides WebRTC signaling for rooms, and serves the library at `/flotilla/room.js`. Throws if an option is invalid. */
-export function attachSignaling(
-  http: HttpServer,
-  { ice: given = [], trustProxy = false, keep, keepRooms: origins, push: pushOption, ...limits }: SignalingOptions = {},
-): AttachedSignaling {
+/**
+ * Provides WebRTC signaling for rooms, and serves the library at `/flotilla/room.js`. Throws if an option is unknown or
+ * invalid.
+ */
+export function attachSignaling(http: HttpServer, options: SignalingOptions = {}): AttachedSignaling {
   checkServer(http)
-  const ice = checkedIce(given)
-  const keepRooms = checkedOrigins(origins)
-  const push = checkedPush(pushOption)
+  checkNames(options)
+  const ice = checkedIce(options.ice ?? [])
+  const consent = { keepRooms: checkedOrigins(options.keepRooms), trustProxy: checkedProxies(options.trustProxy) }
+  const push = checkedPush(options.push)
+  const authorizer = checkedAuthorizer(options, consent)
   const paths = push === undefined ? SIGNALING_PATHS : [...SIGNALING_PATHS, PUSH_WORKER]
-  const attached = checkedKeeper(keep, limits)
+  const attached = checkedKeeper(options)
   const ready = async (): Promise<void> => attached?.open(socketServer)
   // This inner server never listens. Requests are diverted to it, so neither it nor the app sees the other's requests,
   // in whatever order listeners are added.
@@ -91,8 +115,8 @@ export function attachSignaling(
     limits: SERVER_LIMITS,
     ice,
     stun: null,
-    trustProxy,
-    keepRooms,
+    ...consent,
+    authorizer,
     push,
     ready,
     hasFolder: attached !== null,
@@ -141,16 +165,39 @@ export function attachSignaling(
   }
 }
 
-/** An app that is an event emitter, like Express's, only gets a warning, because released programs start with one. */
+/** The apps of Express and Koa are event emitters too, but get no requests as events. */
 function checkServer(http: Partial<HttpServer> | undefined): void {
-  const text =
-    "attachSignaling needs Node's HTTP server, and not the app: pass the result of `app.listen()`, or Fastify's `app.server`."
-  if (typeof http?.emit !== 'function') throw new TypeError(text)
-  if (http.listening === undefined) process.emitWarning(text, { type: 'FlotillaWarning' })
+  if (typeof http?.emit === 'function' && http.listening !== undefined) return
+  throw new TypeError(
+    "attachSignaling needs Node's HTTP server, and not the app: pass the result of `app.listen()`, or Fastify's `app.server`.",
+  )
 }
 
-function checkedKeeper(keep: SignalingOptions['keep'], limits: SignalingOptions): AttachedKeeper | null {
-  const { keepRoomsDays, keepMaxRooms, keepMaxMb, keepConnections } = limits
+/** A misspelt `authorize` would leave the rooms open, and a misspelt `keep` would store none. */
+function checkNames(options: unknown): void {
+  if (typeof options !== 'object' || options === null) {
+    throw new TypeError("The options of attachSignaling must be an object, such as { keep: 'rooms' }.")
+  }
+  const unknown = Object.keys(options).find((name) => !OPTION_NAMES.includes(name))
+  if (unknown === undefined) return
+  throw new Error(`attachSignaling has no option \`${unknown}\`. It has ${OPTION_NAMES.join(', ')}.`)
+}
+
+/** `authorize: undefined` is an error, because a misspelt property or a missing export gives that. */
+function checkedAuthorizer(options: SignalingOptions, consent: RoomConsent): Authorizer | undefined {
+  if (!('authorize' in options)) return undefined
+  if (typeof options.authorize === 'function') return new Authorizer(options.authorize, consent)
+  throw new Error('`authorize` must be a function that returns true for the requests to admit.')
+}
+
+function checkedProxies(given: SignalingOptions['trustProxy']): boolean | number {
+  const proxies = given ?? false
+  if (typeof proxies === 'boolean' || (Number.isInteger(proxies) && proxies >= 0)) return proxies
+  throw new Error('`trustProxy` must be true, false or the number of proxies.')
+}
+
+function checkedKeeper(options: SignalingOptions): AttachedKeeper | null {
+  const { keep, keepRoomsDays, keepMaxRooms, keepMaxMb, keepConnections } = options
   if (!keep) return null
   if (typeof keep !== 'string') throw new Error("`keep` must be the path of a folder, such as 'data/rooms'.")
   if (!isValidLocation(keep)) throw new Error(`\`keep\` must be a folder, or ${DATABASE_ADDRESS}.`)
@@ -186,7 +233,8 @@ function checkedPush(given: SignalingOptions['push']): PushSettings | undefined 
   const hosts = typeof options === 'object' && !Array.isArray(options) ? (options.hosts ?? PUSH_HOSTS) : []
   const parsed = parsePushHosts([hosts].flat().map(String))
   const contact = options.contact === undefined ? undefined : parsePushContact(options.contact)
-  if (parsed !== null && contact !== null) return { hosts: parsed, contact }
+  const hasOtherKeys = Object.keys(options).some((name) => name !== 'hosts' && name !== 'contact')
+  if (parsed !== null && contact !== null && !hasOtherKeys) return { hosts: parsed, contact }
   throw new Error(
     "`push` must be true, or an object such as { hosts: ['push.example.org'], contact: 'ann@example.org' }.",
   )

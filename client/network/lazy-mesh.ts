@@ -95,6 +95,9 @@ export class LazyMesh implements Transport, MarkerPort {
   get isConnecting(): boolean {
     return this.#mesh?.isConnecting ?? this.#failures === 0
   }
+  get isUnauthorized(): boolean {
+    return this.#mesh?.isUnauthorized ?? false
+  }
   get reach(): Reach {
     return this.#mesh?.reach ?? 'linked'
   }

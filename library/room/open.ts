@@ -128,10 +128,11 @@ export class RoomMember {
       member.onLeave.push(place.onNavigation(() => member.#handles.forEach((handle) => handle.changed())))
     }
     member.#changed()
-    clock.wake(
-      clock.now() + SERVER_WITHIN_MS,
-      () => member.#leaving === undefined && member.client.host.signaling === 'down' && warnOfNoServer(server),
-    )
+    clock.wake(clock.now() + SERVER_WITHIN_MS, () => {
+      if (member.#leaving !== undefined) return
+      const { signaling, options } = member.client.host
+      if (signaling === 'down' && options.transport.isUnauthorized !== true) warnOfNoServer(server)
+    })
     return member
   }
 

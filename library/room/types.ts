@@ -86,6 +86,7 @@ export type RoomErrorCode =
   | 'link'
   | 'storage'
   | 'unreachable'
+  | 'unauthorized'
   | 'old-server'
   | 'unavailable'
   | 'newer'
@@ -269,6 +270,8 @@ export type Waiting =
    * old. Or the room has no leader yet that could upgrade it to this page's `version`.
    */
   | { readonly for: 'state' }
+  /** The `authorize` of the app's server refuses this page, which keeps trying. Let the user sign in. */
+  | { readonly for: 'unauthorized' }
   /** A newer version of the app is in use, or this member has stopped and must be opened again. */
   | { readonly for: 'reload' }
   /** This browser's storage is full or has failed. */
@@ -352,10 +355,10 @@ export interface Room<State, Commands, Me, Keeper extends KeeperChoice = boolean
    */
   send(this: void, value: unknown): void
   /**
-   * Sends a value only to the tabs of the person whose id is `to`, or to everybody if that is undefined. It is no
-   * secret, because a member that relays it can read it.
+   * Sends a value only to the tabs of the person whose id is `to`. Throws unless `options` is exactly `{ to: id }`. The
+   * value is no secret, because a member that relays it can read it.
    */
-  send(this: void, value: unknown, options?: { readonly to?: string | undefined }): void
+  send(this: void, value: unknown, options: { readonly to: string }): void
   // TypeScript infers from the last overload where `send` is passed as a callback.
   // oxlint-disable-next-line typescript/unified-signatures
   send(this: void, value: unknown): void
@@ -543,9 +546,9 @@ export type ReadRoom = <
  * commands, and every one that resolved with `kept` before the call. `upgrade` converts an older state, on a copy.
  * Nobody sees the reader, nothing is stored here, and no timer runs. Where rooms expire, a read counts as a visit.
  *
- * Rejects with a `code`: 'link' for a link without a secret, 'unreachable' if the server does not answer, 'old-server'
- * if it is older than Flotilla 0.7, 'unavailable' if it is busy or cannot read the room, 'newer' if the room is newer
- * than this app or library, and 'upgrade' if `upgrade` fails.
+ * Rejects with a `code`: 'link' for a link without a secret, 'unreachable' if the server does not answer,
+ * 'unauthorized' if its `authorize` refuses, 'old-server' if it is older than Flotilla 0.7, 'unavailable' if it is busy
+ * or cannot read the room, 'newer' if the room is newer than this app or library, and 'upgrade' if `upgrade` fails.
  */
 export declare const readRoom: ReadRoom
 
@@ -564,8 +567,8 @@ export type DeleteRoom = (options: {
  * call `leave` and `forgetRoom`. Earlier backups of the server keep the room, too.
  *
  * Rejects with a `code`: 'link' for a link without a secret or that of a kept list, 'unreachable' if the server does not
- * answer, 'old-server' if it is Flotilla 1.2 or older, and 'unavailable' if it is busy or cannot store the deletion. It
- * is safe to call again.
+ * answer, 'unauthorized' if its `authorize` refuses, 'old-server' if it is Flotilla 1.2 or older, and 'unavailable' if
+ * it is busy or cannot store the deletion. It is safe to call again.
  */
 export declare const deleteRoom: DeleteRoom
 

@@ -174,6 +174,7 @@ export class RoomViewBuilder {
       stage,
       isBlocked: this.#quorumTimer.isOverdue,
       awaitsUpgrade: this.#upgradeTimer.isOverdue,
+      isUnauthorized: host.options.transport.isUnauthorized === true,
       keeperWait: this.#options.serverKeeper?.()?.wait ?? null,
       hasState: host.main !== null && replica.lastApplied > 0,
       absentPeople: () => this.#absentPeople(),

@@ -17,6 +17,8 @@ interface WaitingFacts {
   readonly isBlocked: boolean
   /** The room has stayed at an older version of the app for longer than a change of leader takes. */
   readonly awaitsUpgrade: boolean
+  /** The app's `authorize` refused the last attempt to connect. */
+  readonly isUnauthorized: boolean
   readonly keeperWait: KeeperWait
   readonly hasState: boolean
   readonly absentPeople: () => Extract<Waiting, { for: 'people' }>['people']
@@ -28,6 +30,7 @@ export function deriveWaiting(facts: WaitingFacts): Waiting | WaitingForServer |
   if (facts.needsReload || keeperWait === 'newer') return { for: 'reload' }
   if (facts.hasStorageError) return { for: 'storage' }
   if (stage === 'opening') return { for: 'state' }
+  if (facts.isUnauthorized && (facts.isBlocked || stage === 'behind')) return { for: 'unauthorized' }
   if (!facts.isBlocked) return stage === 'current' && !facts.awaitsUpgrade ? null : { for: 'state' }
   if (keeperWait === 'starting' && stage === 'behind') return { for: 'state' }
   if (keeperWait !== null) return { for: 'server' }

@@ -1,4 +1,4 @@
-/** Decides for which connections the server keeps new rooms (K51). */
+/** Decides for which connections the server keeps new rooms (K51), and which origins are the app's. */
 import type { IncomingHttpHeaders } from 'node:http'
 import { hasForwardingHeader, isLoopback } from '../ip-address.ts'
 
@@ -46,6 +46,16 @@ export function roomAccess(consent: RoomConsent, headers: IncomingHttpHeaders, p
       : keepRooms === '*' || (origin === undefined ? keepRooms.length > 0 : isListed(keepRooms, origin))
   if (!isAllowed) return 'refused'
   return isLocal ? 'unlimited' : 'limited'
+}
+
+/**
+ * True for the server's own origin, one that `keepRooms` names, and a client that sends none. Neither `*` nor `null`
+ * names an origin, because any site would pass (K69b).
+ */
+export function isAppOrigin(consent: RoomConsent, headers: IncomingHttpHeaders): boolean {
+  const [{ origin }, { keepRooms = '*' }] = [headers, consent]
+  if (origin === undefined || isOwnOrigin(consent, headers, origin)) return true
+  return keepRooms !== '*' && origin !== 'null' && isListed(keepRooms, origin)
 }
 
 /** An operator who names pages on disk must allow `null`, or hardly any browser would pass. */

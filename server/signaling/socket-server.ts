@@ -37,6 +37,7 @@ import {
   type RelayedSignal,
 } from '../../shared/signaling.ts'
 import { addressKey, forwardedAddress } from '../ip-address.ts'
+import type { Authorizer } from './authorizer.ts'
 import { Connections, FRAME_BYTES } from './connections.ts'
 import { take, type Bucket } from '../../shared/token-bucket.ts'
 import { AddressRate, Throttle, type ServerLimits } from './limits.ts'
@@ -77,6 +78,8 @@ interface Options extends RoomConsent {
   readonly hasFolder?: boolean
   /** Connections wait for this, so that their join already tells whether there is a keeper. It must not reject. */
   readonly ready?: () => Promise<unknown>
+  /** Without it, every connection within the limits is admitted. */
+  readonly authorizer?: Authorizer | undefined
   /** The bridge to other servers behind the same address. Null without Redis. */
   readonly neighbours?: RedisBridge | null
   /** The markers of replaced links, if the keeper shares them. */
@@ -150,7 +153,7 @@ export class SocketServer {
     connections.watch(this.#io.engine)
     this.#io.use(async (socket, next) => {
       await options.ready?.()
-      const refusal = await this.#refusalToConnect(this.#addressOf(socket.request, socket.handshake.address))
+      const refusal = await this.#refusalToConnect(socket)
       if (refusal === null) {
         return (this.#prepareJoin(socket.handshake.auth['join']) ?? Promise.resolve()).then(() => next())
       }
@@ -247,8 +250,11 @@ export class SocketServer {
     await closing
   }
 
-  async #refusalToConnect(address: string): Promise<SignalingRefusal | null> {
+  async #refusalToConnect({ request, handshake }: TabSocket): Promise<SignalingRefusal | null> {
+    const address = this.#addressOf(request, handshake.address)
     if (!(await this.#connects.take(address))) return 'too-fast'
+    // Not in `allowRequest`: a browser hides why a WebSocket's handshake failed, and no limit counts one that waits.
+    if ((await this.#options.authorizer?.admits(request)) === false) return 'unauthorized'
     const openSockets = (this.#usage.get(address)?.sockets ?? 0) + (this.#options.neighbours?.openFrom(address) ?? 0)
     return openSockets >= this.#options.limits.addressTabs ? 'too-many-tabs' : null
   }
@@ -615,7 +621,7 @@ const emitStatus = (client: OpenSocket, keeper: ListKeeper, status: KeepStatus):
 function listenOn(http: HttpServer, admits: (request: IncomingMessage) => boolean): Io {
   return new Server(http, {
     serveClient: false,
-    // Pages of other origins may use this server. There are no cookies that they could misuse.
+    // Pages of other origins may use this server. Where the user's cookie counts, `Authorizer` checks their origin.
     cors: { origin: '*' },
     allowRequest(request, callback) {
       // `j` selects JSONP. A <script> sends no Origin, so any site could pass for the server's own (K51a).

@@ -23,6 +23,7 @@ const PEERS_MAX = 2 * LIMITS.roomTabs
 const NEWCOMERS_PER_TAB = 8
 
 export class Mesh implements Transport, MarkerPort {
+  isUnauthorized = false
   readonly #options: MeshOptions
   readonly #owner: MeshPeerOwner
   readonly #peers = new Map<TabId, MeshPeer>()
@@ -268,6 +269,7 @@ export class Mesh implements Transport, MarkerPort {
       up: (joined) => this.#handleSignalingUp(joined),
       down: () => this.#handleSignalingDown(),
       full: () => this.#handleSignalingDown(true),
+      connectFailed: (isUnauthorized) => this.#handleConnectFailed(isUnauthorized),
       joined: (tab) => {
         this.#handleJoined(tab)
         if (this.#options.isProven(tab)) this.#listener?.joined?.(tab)
@@ -284,6 +286,7 @@ export class Mesh implements Transport, MarkerPort {
   #handleSignalingUp(joined: Joined): void {
     this.joined = joined
     this.#isSignalingUp = true
+    this.isUnauthorized = false
     // Before the peers, so that a replaced list gives them nothing.
     if (joined.marker !== undefined) this.#markerWatcher?.found(joined.marker)
     this.#markerWatcher?.connected()
@@ -303,6 +306,12 @@ export class Mesh implements Transport, MarkerPort {
     this.#isRoomFull = isRoomFull
     if (!this.#isSignalingUp) return
     this.#isSignalingUp = false
+    this.#listener?.signaling('down')
+  }
+
+  #handleConnectFailed(isUnauthorized: boolean): void {
+    if (isUnauthorized === this.isUnauthorized) return
+    this.isUnauthorized = isUnauthorized
     this.#listener?.signaling('down')
   }
 

@@ -113,6 +113,8 @@ export interface SignalingEvents {
   down(): void
   /** The join was refused because the room is full. The client keeps retrying. */
   full(): void
+  /** An attempt to connect and join has failed, perhaps because of the app's login. The client keeps retrying. */
+  connectFailed?(isUnauthorized: boolean): void
   joined(tab: TabId): void
   left(tab: TabId): void
   signal(from: TabId, bytes: Uint8Array): void

@@ -87,6 +87,10 @@ export class SwitchableTransport implements Transport {
     return this.#transport.isConnecting === true
   }
 
+  get isUnauthorized(): boolean {
+    return this.#transport.isUnauthorized === true
+  }
+
   close(): void {
     this.#transport.close()
   }

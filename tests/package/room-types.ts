@@ -254,6 +254,8 @@ export async function messagesAndConnectivity(): Promise<void> {
   const { send, online } = room.getSnapshot()
   typeOf(online).is<boolean>()
   send(room.state.names)
+  send('hello', { to: room.me.id })
+  // @ts-expect-error -- that person may have left
   send('hello', { to: room.people[1]?.id })
   // @ts-expect-error -- the recipient is an id
   send('hello', { to: room.me })
@@ -266,18 +268,18 @@ export async function messagesAndConnectivity(): Promise<void> {
 }
 
 export async function causesOfWaiting(isScreen: boolean): Promise<void> {
-  type Released = 'people' | 'anybody' | 'state' | 'reload' | 'storage'
-  // Released programs have a table with one text for each cause.
-  typeOf((await openRoom(poker)).waiting!.for).is<Released>()
-  typeOf((await openRoom({ ...poker, keeper: isScreen })).waiting!.for).is<Released>()
+  type Cause = 'people' | 'anybody' | 'state' | 'unauthorized' | 'reload' | 'storage'
+  // Programs have a table with one text for each cause, so a new one needs an upgrade step.
+  typeOf((await openRoom(poker)).waiting!.for).is<Cause>()
+  typeOf((await openRoom({ ...poker, keeper: isScreen })).waiting!.for).is<Cause>()
   const screen: Room<typeof poker.start, typeof poker.commands, { name: string }> = await openRoom({
     ...poker,
     keeper: true,
   })
-  typeOf(screen.waiting!.for).is<Released>()
+  typeOf(screen.waiting!.for).is<Cause>()
   const kept = await openRoom({ ...poker, keeper: 'server' })
-  typeOf(kept.getSnapshot().waiting!.for).is<Released | 'server'>()
-  typeOf((await openRoom({ ...poker, keeper: isScreen || 'server' })).waiting!.for).is<Released | 'server'>()
+  typeOf(kept.getSnapshot().waiting!.for).is<Cause | 'server'>()
+  typeOf((await openRoom({ ...poker, keeper: isScreen || 'server' })).waiting!.for).is<Cause | 'server'>()
   // @ts-expect-error -- there is no such keeper
   await openRoom({ ...poker, keeper: 'cloud' })
 }

@@ -126,7 +126,7 @@ test('O23e: a message for one person reaches all their tabs, in order with those
 
 test('O23e: send throws, and nobody gets the message, if its second argument is not exactly { to: id }', async () => {
   const { rooms, ada, ben } = await two()
-  const send = ada.room.send as (...given: unknown[]) => void
+  const send: (...given: unknown[]) => void = ada.room.send
   const [person, { id }] = [ben.room.me, ben.room.me]
   const wrongIds = [undefined, null, person, [id], 4].map((to) => ({ to }))
   for (const wrong of [...wrongIds, { to: id, urgent: true }, { To: id }, {}, id, person, [id], 2, null, undefined]) {

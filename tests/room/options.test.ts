@@ -40,8 +40,9 @@ test.each<[string, unknown, string]>([
   ['version', '2', '`version` must be'],
 ])('O41a: every function that takes a link refuses a wrong `%s`', async (name, value, message) => {
   const served = (await serveAttached({})).link + new URL(link).hash
-  for (const call of [countPending, forgetRoom, deleteRoom, readRoom, openRoom]) {
-    await expect(call({ ...COUNTER, link: served, [name]: value })).rejects.toThrow(message)
+  const calls: ((options: never) => Promise<unknown>)[] = [countPending, forgetRoom, deleteRoom, readRoom, openRoom]
+  for (const call of calls) {
+    await expect(call({ ...COUNTER, link: served, [name]: value } as never)).rejects.toThrow(message)
   }
 })
 

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { Server } from 'socket.io'
 import { io } from 'socket.io-client'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { attachSignaling } from '../../server/attach.ts'
 import { builtPage } from '../support/site.ts'
 
@@ -74,15 +74,23 @@ test("attached signaling accepts WebSockets in an app without any, and the app's
   }
 })
 
-test("attachSignaling names the server that it needs when it is given a framework's app", async () => {
-  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {})
-  onTestFinished(() => warn.mockRestore())
-  const advice = /app\.listen\(\).*app\.server/
-  await attachSignaling(createServer()).close()
-  expect(warn).not.toHaveBeenCalled()
+test("O41c: attachSignaling throws, and names the server that it needs, when it is given a framework's app", () => {
   const express = Object.assign(() => {}, EventEmitter.prototype, { listen() {} })
   const koa = Object.assign(new EventEmitter(), { listen() {} })
-  for (const app of [express, koa]) await attachSignaling(app as never).close()
-  expect(warn.mock.calls.map(([text]) => text)).toEqual([expect.stringMatching(advice), expect.stringMatching(advice)])
-  for (const app of [{ server: createServer() }, undefined]) expect(() => attachSignaling(app as never)).toThrow(advice)
+  for (const app of [express, koa, { server: createServer() }, undefined]) {
+    expect(() => attachSignaling(app as never)).toThrow(/app\.listen\(\).*app\.server/)
+  }
+})
+
+test.each([
+  [{ authorise: () => false }, 'no option `authorise`'],
+  [{ authorize: undefined }, '`authorize` must be a function'],
+  [{ authorize: true }, '`authorize` must be a function'],
+  [() => false, 'must be an object'],
+  [{ keeper: 'rooms' }, 'no option `keeper`'],
+  [{ trustProxy: 'true' }, '`trustProxy` must be'],
+  [{ trustProxy: -1 }, '`trustProxy` must be'],
+  [{ push: { host: ['push.example.org'] } }, '`push` must be'],
+])('O41c: attachSignaling with the options %o throws "%s"', (options, message) => {
+  expect(() => attachSignaling(createServer(), options as never)).toThrow(message)
 })

@@ -49,7 +49,7 @@ class Device {
           return {
             room: member.room,
             client: member.client,
-            leave: async () => void (await member.close(HAND_OVER_WITHIN)),
+            leave: () => member.close(HAND_OVER_WITHIN).then(() => {}),
           }
         },
       },

@@ -9,6 +9,7 @@ import { nameOf, room, setName, useRoom } from './room.ts'
 const REASONS = {
   anybody: 'Nobody who has this room is here. If nobody comes, ask whoever sent the link to open it.',
   state: 'Loading the room from the others.',
+  unauthorized: 'Sign in to continue.',
   reload: 'Reload this page to continue.',
   storage: 'This browser cannot store the room. Free some space, then reload.',
 }
