@@ -37,7 +37,7 @@ export interface ServerSettings {
   readonly keep: string | undefined
   /** Undefined keeps the rooms of the server's own origin and of this computer. */
   readonly keepRooms: RoomOrigins | undefined
-  /** After how many days an unused room expires. May be Infinity. */
+  /** After how many days without a visit a room expires. May be Infinity, which is the default. */
   readonly keepRoomsDays: number | undefined
   readonly keepMaxLists: number | undefined
   readonly keepMaxRooms: number | undefined

@@ -33,7 +33,7 @@ export type DecisionRequest =
       readonly markerId: string
       /** The list, readable or encrypted, whose link this one replaces. The server deletes it first. */
       readonly replaces?: { readonly room: string; readonly token: string }
-      /** The log is that of an app's room. It needs the operator's consent, has limits of its own, and expires. */
+      /** The log is that of an app's room. It needs the operator's consent, and has limits of its own. */
       readonly isRoom?: true
     }
   /** Stops a readable list, too. For `repeats` and `isFinal` see `KeepRequest`. */
