@@ -118,8 +118,6 @@ export type RecoveryNotice =
   | { readonly is: 'keeper-refused'; readonly problem: NonNullable<ServerCopy['problem']> }
   /** `kept`: the number of own edits that are waiting. */
   | { readonly is: 'force-cluster'; readonly missing: readonly Tab[]; readonly kept: number }
-  /** Replaces `read-only` if a user without a copy may force a new cluster. */
-  | { readonly is: 'newcomer'; readonly missing: readonly Tab[] }
   /** `device`: the kind of device that is back, if known. `conflicts`: how many changes have to be decided here. */
   | { readonly is: 'back'; readonly back: DeviceBack; readonly device: string | null; readonly conflicts: number }
 

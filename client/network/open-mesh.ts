@@ -23,8 +23,6 @@ export interface OpenMeshOptions {
   readonly keys: ListKeys
   /** Should use a Worker's timers, because a hidden page's timers fire only once a second. */
   readonly clock: Clock
-  /** Decides from its HELLO whether to answer a tab that has not proved it knows the share link's secret. */
-  readonly admits: (hello: Uint8Array) => boolean
   /**
    * The signaling server's URL. Defaults to the page's `signaling` meta tag, or else the server that served the page.
    */
@@ -35,7 +33,7 @@ export interface OpenMeshOptions {
 
 /** Calls `keyedMesh` with the browser's adapters. */
 export function openMesh(
-  { tab, keys, clock, admits, faults, signalingUrl = defaultSignalingUrl() }: OpenMeshOptions,
+  { tab, keys, clock, faults, signalingUrl = defaultSignalingUrl() }: OpenMeshOptions,
   earlySocket = takePageSocket(),
 ): Mesh {
   const request = { room: keys.room, tab, token: createSecret(crypto.getRandomValues(new Uint8Array(16))) }
@@ -43,7 +41,6 @@ export function openMesh(
     tab,
     keys,
     clock,
-    admits,
     faults,
     openLocalChannel: (events) => openLocalChannel(keys.room, tab, events),
     openChannel,

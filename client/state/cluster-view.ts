@@ -6,7 +6,7 @@ import type { Person as Known } from '../../shared/supervisor/ports.ts'
 import type { NodeReport } from '../../shared/wire/report.ts'
 import type { ClusterView, Tab } from '../view.ts'
 import type { People } from './people.ts'
-import type { Missing } from './legacy-preview.ts'
+import type { Voter } from '../../shared/wire/state-transfer.ts'
 
 const CODE_LENGTH = 4
 
@@ -133,7 +133,7 @@ function roleOf(report: NodeReport | undefined): Tab['role'] {
  * The missing voters, as reported by a peer that has the list. Voters whose person is unknown here are omitted, because
  * any name would be wrong.
  */
-export function missingTabs(nodes: Missing['nodes'], people: People, me: Known): readonly Tab[] {
+export function missingTabs(nodes: readonly Voter[], people: People, me: Known): readonly Tab[] {
   return nodes.flatMap(({ node, person }) => {
     if (person === null && people.memberOf(node) === null) return []
     const tab = lostTab(node, people, me)

@@ -1,13 +1,12 @@
 /** Tracks how far this tab is in joining a list: searching for a peer that has it, waiting, copying, or done. */
 import type { NodeId } from '../../shared/host/ports.ts'
-import { connectedTabsOf, ownCopy } from '../../shared/list-client/queries.ts'
+import { connectedTabsOf, lentVoters, missingOf, ownCopy } from '../../shared/list-client/queries.ts'
 import type { ListClientApi, CopyProgress } from '../../shared/list-client/queries.ts'
 import type { OpenList } from '../tab/open-list.ts'
 import type { SilentTabDetector } from '../tab/silent-tab.ts'
 import type { Person } from '../../shared/supervisor/ports.ts'
+import type { Voter } from '../../shared/wire/state-transfer.ts'
 import type { WaitReason, Notice } from '../view.ts'
-import type { People } from './people.ts'
-import { LegacyPreview, type Missing, type PreviewPage } from './legacy-preview.ts'
 
 /** After this time without an answer, the page reports that no peer with this list is online. */
 const WAITING_AFTER_MS = 4_000
@@ -21,42 +20,33 @@ export type JoinStage =
   | { readonly at: 'looking' }
   | { readonly at: 'waiting'; readonly why: WaitReason }
   | { readonly at: 'here' }
-  /**
-   * A read-only preview lent by a tab of protocol 6 or older. `missing` is null once there is a leader. Remove together
-   * with protocol 6.
-   */
-  | { readonly at: 'reading'; readonly page: PreviewPage; readonly missing: Missing | null }
   /** `share` is the copied fraction, from 0 to 1. */
   | { readonly at: 'copying'; readonly from: Person; readonly share: number }
 
 export class JoinProgress {
   readonly #client: ListClientApi
   readonly #reach: OpenList['reach']
-  readonly #hasMetOlder: OpenList['hasMetOlder']
   /** The mesh's connection state at the last `update`. */
   #reached: ReturnType<OpenList['reach']> = 'linked'
   readonly #createdAt: number
-  readonly #preview: LegacyPreview
   readonly #silentTabs: SilentTabDetector | undefined
   #awaitsSilentTab = false
   #isHere = false
 
   constructor(
-    { client, reach, hasMetOlder }: Pick<OpenList, 'reach' | 'hasMetOlder'> & { readonly client: ListClientApi },
+    { client, reach }: Pick<OpenList, 'reach'> & { readonly client: ListClientApi },
     now: number,
     silentTabs?: SilentTabDetector,
   ) {
     this.#silentTabs = silentTabs
     this.#client = client
     this.#reach = reach
-    this.#hasMetOlder = hasMetOlder
     this.#createdAt = now
-    this.#preview = new LegacyPreview(client)
   }
 
   /** While this tab has no copy: the absent voters that prevent an election. */
-  get missing(): Missing['nodes'] {
-    return this.#isHere ? [] : this.#preview.missing.nodes
+  get missing(): readonly Voter[] {
+    return this.#isHere ? [] : missingOf(this.#client, lentVoters(this.#client))
   }
 
   /** Whether the tab has the list, as of the last `update`. Once true, it stays true. */
@@ -70,9 +60,6 @@ export class JoinProgress {
     this.#isHere ||= copy !== null && this.#isCaughtUp(copy)
     this.#awaitsSilentTab = this.#silentTabs?.update(this.#awaitedNodes(copy)) === true
     if (this.#isHere) return { at: 'here' }
-    const { page, missing } = this.#preview
-    // The lent list stays visible until the tab's own copy is complete.
-    if (page !== null) return { at: 'reading', page, missing: copy?.isLed === true ? null : missing }
     const from = this.#lender()
     if (copy === null || from === null) return isKeeperStarting ? { at: 'looking' } : this.#stageWithoutSource(now)
     const target = copy.committedElsewhere
@@ -99,23 +86,15 @@ export class JoinProgress {
       return { at: 'looking' }
     }
     if (!isSignalingUp) return { at: 'waiting', why: 'server' }
-    return { at: 'waiting', why: this.#hasMetOlder() ? 'older' : 'nobody' }
+    return { at: 'waiting', why: this.#client.host.hasRefusedOlder ? 'older' : 'nobody' }
   }
 
   /** The notices that follow from this stage. */
-  notices(stage: JoinStage, people: People): readonly Notice[] {
+  notices(stage: JoinStage): readonly Notice[] {
     if (stage.at === 'here' && this.#awaitsSilentTab) return [{ is: 'other-tab' }]
     if (stage.at === 'here' && this.#reached === 'apart') return [{ is: 'unreachable' }]
     if (stage.at === 'here' && this.#reached === 'impossible') return [{ is: 'no-webrtc' }]
-    if (stage.at !== 'reading' || stage.missing === null || stage.missing.nodes.length === 0) return []
-    const { nodes, needed } = stage.missing
-    return [
-      {
-        is: 'read-only',
-        missing: nodes.map(({ node, person }) => people.person(person ?? { id: node, name: '' })),
-        needed,
-      },
-    ]
+    return []
   }
 
   /**

@@ -13,7 +13,7 @@ import type { Device } from '../../shared/wire/hello.ts'
 
 interface OpeningInTab
   extends
-    Pick<OpenMeshOptions, 'admits' | 'signalingUrl'>,
+    Pick<OpenMeshOptions, 'signalingUrl'>,
     Pick<Opening<LazyMesh>, 'secret' | 'replication' | 'settings' | 'presence' | 'app'> {
   readonly openMesh: OpenMesh
 }
@@ -21,10 +21,10 @@ interface OpeningInTab
 /** Shares the open lock until the member leaves. */
 export async function openInTab<L extends RunningMember>(
   ports: Ports,
-  { openMesh, admits, signalingUrl, ...about }: OpeningInTab,
+  { openMesh, signalingUrl, ...about }: OpeningInTab,
   begin: (options: SupervisorOptions, mesh: LazyMesh) => Promise<L>,
 ): Promise<OpenLink<LazyMesh, L>> {
-  const meshOptions = { clock: ports.clock, admits, ...(signalingUrl === undefined ? {} : { signalingUrl }) }
+  const meshOptions = { clock: ports.clock, ...(signalingUrl === undefined ? {} : { signalingUrl }) }
   const connect: Opening<LazyMesh>['connect'] = (tab, keys) => openLazyMesh({ ...meshOptions, tab, keys }, openMesh)
   const openLock = ports.openLockName && (await shareOpenLock(ports, about.secret))
   const watch: Opening<LazyMesh>['watch'] = (client, leave) => {

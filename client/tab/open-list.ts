@@ -23,8 +23,6 @@ import { asGuest } from './ports.ts'
 import { RoomLinkDetector } from './room-link.ts'
 import { ServerLink } from './server-link.ts'
 import { openInTab } from './open-in-tab.ts'
-import { configurationOf, type RaftNode } from '../../shared/raft/node.ts'
-import { decodeHello } from '../../shared/wire/hello.ts'
 
 export interface OpenList {
   readonly secret: string
@@ -46,8 +44,6 @@ export interface OpenList {
   iceProblem(this: void): IceProblem | null
   /** The path of frames to another tab: direct, or relayed by a peer or the server. */
   pathTo(this: void, tab: TabId): Exclude<PeerPath, 'near'>
-  /** True if a tab of an older build was refused, and notified that it must reload. */
-  hasMetOlder(this: void): boolean
   /** True if the link is that of an app's room. The list has then left. */
   isRoom(): boolean
   /** True if connected tabs support only newer protocols. */
@@ -96,7 +92,6 @@ async function connectList(
   // Loaded on demand, because few lists are practice lists.
   const practice = isPractice(secret) ? await import('./practice-faults.ts') : null
   let faults: Faults | null = null
-  let hasMetOlder = false
   const link = new ServerLink(browser, secret)
   // Added before the listener that closes the mesh.
   const closeLink = (): void => link.close()
@@ -104,11 +99,6 @@ async function connectList(
   const handleChange = (): void => {
     link.update()
     changed()
-  }
-  const admits = (hello: Uint8Array): boolean => {
-    const isMember = isOlderMember(opened?.host.main ?? null, hello)
-    hasMetOlder ||= !isMember
-    return isMember
   }
   const watch: ListClientEvents = { ...events, transition: (transition) => emitTransition(transition, browser, events) }
   const begin = (options: SupervisorOptions, mesh: LazyMesh): Promise<ListClient> => {
@@ -119,7 +109,7 @@ async function connectList(
     const own = browser.visit?.optionsFrom(options) ?? options
     return ListClient.open({ ...own, clock, transport, isLinkExposed }, handleChange, watch, link.optionsFor(mesh))
   }
-  const opening = { secret, replication: REPLICA, settings: SETTINGS, openMesh: loadAndOpenMesh, admits }
+  const opening = { secret, replication: REPLICA, settings: SETTINGS, openMesh: loadAndOpenMesh }
   // The page holds the open lock itself: also while it is frozen, and not for a visit or a hand-over.
   const { room, mesh, client, leave } = await openInTab({ ...browser, openLockName: undefined }, opening, begin)
   opened = client
@@ -145,7 +135,6 @@ async function connectList(
       const path = mesh.pathTo(tab)
       return path === 'near' ? 'straight' : path
     },
-    hasMetOlder: () => hasMetOlder,
     isTooOld: () => client.host.refusedBy === 'protocol',
     allowsSections: () => allowsSections(client),
     submit: (command) => client.submit(bytesOf(command, client.replica.level)),
@@ -173,22 +162,3 @@ function emitTransition(transition: Transition, { transitionListeners }: Browser
 }
 
 const isRelayed = (path: PeerPath): boolean => path !== 'straight' && path !== 'near'
-
-// Tabs of older builds do not prove that they know the link's secret. Those that host a known member are admitted
-// anyway.
-
-/** Every build that supports this level proves that it knows the secret. */
-const PROVEN_LEVEL = 3
-
-/**
- * True if, according to our log, the tab hosts a member that runs an older build. Node ids are random, so a peer that
- * was never a member cannot know one. False without a log: a joining tab accepts a list only from tabs that prove the
- * secret.
- */
-export function isOlderMember(main: RaftNode | null, hello: Uint8Array): boolean {
-  const read = decodeHello(hello)
-  if (main === null || !read.ok) return false
-  const hosted = new Set(read.value.hosted.map(({ node }) => node))
-  const { voters, learners } = configurationOf(main)
-  return [...voters, ...learners].some(({ node, levels }) => levels.max < PROVEN_LEVEL && hosted.has(node))
-}

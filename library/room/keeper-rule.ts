@@ -3,18 +3,16 @@
  * supersedes the keeper's takes the encrypted log, and starts the keeper from both.
  */
 import { hasKnownLeader } from '../../shared/host/hosted-nodes.ts'
-import type { Millis, TabId } from '../../shared/host/ports.ts'
+import type { Millis } from '../../shared/host/ports.ts'
 import type { PeerTab } from '../../shared/host/routes.ts'
 import { isRefusal, type LogHolder } from '../../shared/keeper/encrypted/holder.ts'
 import type { Index } from '../../shared/raft/types.ts'
-import { peersWithLeader } from '../../shared/recovery/cluster-choice.ts'
 import type { Copy, KeeperRule } from '../../shared/recovery/strategy.ts'
 import { reaches } from '../../shared/replica/levels.ts'
 import type { ReseedRequest } from '../../shared/room/reseed.ts'
 import type { RoomReplica } from '../../shared/room/room-replica.ts'
 import { idleResultBytes } from '../../shared/room/stored-results.ts'
 import type { ClusterId } from '../../shared/wire/envelope.ts'
-import { PROTOCOL_SINCE } from '../../shared/wire/protocol.ts'
 import { votesAlone, type KeeperStart } from './keeper-member.ts'
 import type { RoomClient } from './room-client.ts'
 
@@ -40,8 +38,6 @@ export class RoomKeeperRule implements KeeperRule<RoomReplica> {
   readonly start: KeeperStart = { request: null, isDeclined: false, resultLimit: Infinity }
   readonly #client: RoomClient
   readonly #keeper: KeeperAccess
-  /** The tabs of older builds for whose sake the keeper has taken a lower id. */
-  readonly #outbid = new Set<TabId>()
   /** The index of the keeper's snapshot at the last `checkResults`. */
   #checkedAt: Index | undefined
   #refusals = 0
@@ -97,24 +93,9 @@ export class RoomKeeperRule implements KeeperRule<RoomReplica> {
     })
   }
 
-  /**
-   * A tab of an older build follows only a lower id, so the keeper takes one. Such a tab cannot offer its log, so
-   * the keeper follows it if it then fast-forwards.
-   */
+  /** A keeper with a leader stays, because every tab follows it (O27c). */
   forKeeper(keeper: RoomClient): KeeperRule<RoomReplica> {
-    return {
-      chooseCluster: (choice) => {
-        if (choice === null || !hasKnownLeader(keeper.host.main)) return choice
-        const older = peersWithLeader(keeper.host).filter(
-          ({ hello }) => hello.cluster === choice && hello.protocol.max < PROTOCOL_SINCE.followsKeeper,
-        )
-        if (older.length === 0) return null
-        if (!votesAlone(keeper) || older.some(({ tab }) => this.#outbid.has(tab))) return choice
-        for (const { tab } of older) this.#outbid.add(tab)
-        void this.#restart({ below: choice })
-        return null
-      },
-    }
+    return { chooseCluster: (choice) => (hasKnownLeader(keeper.host.main) ? null : choice) }
   }
 
   /** Call after every change. Restarts a keeper that has run for so long that old results crowd its log (O28b). */

@@ -27,7 +27,6 @@ export function openHeadlessMesh(tab: TabId, keys: ListKeys, { signalingFor, ...
     tab,
     keys,
     openSignaling: introduce,
-    admits: () => false,
     openLocalChannel: null,
   })
 }

@@ -5,7 +5,6 @@
 import { LIMITS } from '../limits.ts'
 import { decodeEditing, encodeEditing, type Caret } from '../wire/caret-frame.ts'
 import type { Hello } from '../wire/hello.ts'
-import { PROTOCOL_SINCE } from '../wire/protocol.ts'
 import type { HostContext } from './host-context.ts'
 import type { Millis, TabId } from './ports.ts'
 
@@ -89,9 +88,7 @@ export class Carets {
     this.#sentAt = now
     const frame = encodeEditing({ cluster, caret: own })
     // The frame that clears the caret is never repeated, so it must be sent reliably.
-    for (const { tab, hello } of routes.peers) {
-      if (hello.protocol.max >= PROTOCOL_SINCE.carets) frames.send(tab, frame, own !== null)
-    }
+    for (const { tab } of routes.peers) frames.send(tab, frame, own !== null)
   }
 
   /** Schedules the expiry of carets. No timer runs while there are none. */

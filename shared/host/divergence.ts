@@ -9,7 +9,6 @@ import type { Step } from '../raft/step.ts'
 import type { Index, Snapshot, Term } from '../raft/types.ts'
 import { isSameHash, type Checksum } from '../replica/checksum.ts'
 import { decodeChecksum, encodeChecksum } from '../wire/checksum-frame.ts'
-import { PROTOCOL_SINCE } from '../wire/protocol.ts'
 import type { HostContext } from './host-context.ts'
 import type { Millis, TabId } from './ports.ts'
 
@@ -112,12 +111,11 @@ export class DivergenceDetector {
     else this.#onMismatch(index)
   }
 
-  /** The other tab that hosts the leader. Null if there is none, or if its build does not know checksum frames. */
+  /** The other tab that hosts the leader. Null if there is none. */
   #leaderTab(main: RaftNode): TabId | null {
     const { routes } = this.#host
     const leader = leaderOf(main)
-    const tab = leader === null ? null : routes.tabOf(leader)
-    return tab !== null && (routes.peer(tab)?.hello.protocol.max ?? 0) >= PROTOCOL_SINCE.divergenceChecks ? tab : null
+    return leader === null ? null : routes.tabOf(leader)
   }
 
   /** Null if the replica has stopped. */

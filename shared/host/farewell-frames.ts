@@ -31,5 +31,5 @@ export function farewellFrames(
     const tab = routes.tabOf(farewell.to)
     if (tab !== null && !frames.has(tab)) frames.set(tab, farewell)
   }
-  return [...frames].map(([tab, farewell]) => ({ tab, message: encode(routes.readable(farewell, tab)), farewell }))
+  return [...frames].map(([tab, farewell]) => ({ tab, message: encode(farewell), farewell }))
 }

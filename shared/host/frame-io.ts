@@ -3,7 +3,6 @@ import type { Message } from '../raft/messages.ts'
 import { compactFrame, expandFrame, isCompactFrame, type Address } from '../wire/compact-frame.ts'
 import { decodeFrame, encodeFrames, type ClusterId } from '../wire/envelope.ts'
 import { accept } from '../wire/result.ts'
-import { PROTOCOL_SINCE } from '../wire/protocol.ts'
 import type { Counts } from './options.ts'
 import type { TabId, Transport } from './ports.ts'
 import type { Routes } from './routes.ts'
@@ -39,8 +38,7 @@ export class FrameIo {
   post(cluster: ClusterId, messages: readonly Message[]): void {
     for (const [tab, readable] of this.#routes.groupByTab(messages)) {
       for (const message of readable) this.#countEntries(message)
-      const address =
-        this.#routes.protocolOf(tab) >= PROTOCOL_SINCE.compactFrames ? sharedAddress(cluster, readable) : null
+      const address = sharedAddress(cluster, readable)
       for (const frame of encodeFrames(cluster, readable)) {
         this.send(tab, address === null ? frame : compactFrame(frame, address))
       }

@@ -3,8 +3,6 @@ import type { Message } from '../raft/messages.ts'
 import type { Address } from '../wire/compact-frame.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 import type { Hello, HostedNode } from '../wire/hello.ts'
-import { inProtocol } from '../wire/messages.ts'
-import { PROTOCOL } from '../wire/protocol.ts'
 import type { Millis, NodeId, TabId } from './ports.ts'
 
 export interface PeerTab {
@@ -65,22 +63,11 @@ export class Routes {
     for (const message of messages) {
       const tab = this.tabOf(message.to)
       if (tab === null) continue
-      const readable = this.readable(message, tab)
       const group = byTab.get(tab)
-      if (group === undefined) byTab.set(tab, [readable])
-      else group.push(readable)
+      if (group === undefined) byTab.set(tab, [message])
+      else group.push(message)
     }
     return byTab
-  }
-
-  /** The message in a form that this tab's build can read. */
-  readable<M extends Message>(message: M, tab: TabId): M {
-    return inProtocol(message, this.protocolOf(tab))
-  }
-
-  /** The newest protocol that a tab reads. */
-  protocolOf(tab: TabId): number {
-    return this.#peers.get(tab)?.hello.protocol.max ?? PROTOCOL.min
   }
 
   /** The addresses that a message from this tab can have: from one of its nodes to one that was started here. */

@@ -1,7 +1,6 @@
 /**
  * State transfer between tabs while there is no leader (I9). A tab whose node was never admitted fetches the state that
- * another tab has applied, and fetches again when that state advances. Tabs up to protocol 6 send a display-only state
- * (`lent`); support for that can go together with protocol 6.
+ * another tab has applied, and fetches again when that state advances.
  */
 import { hashOf } from '../raft/hash.ts'
 import { configurationOf, type RaftNode } from '../raft/node.ts'
@@ -16,7 +15,6 @@ import {
   type Voter,
   type Borrow,
 } from '../wire/state-transfer.ts'
-import { PROTOCOL_SINCE } from '../wire/protocol.ts'
 import type { HostContext } from './host-context.ts'
 import { hasKnownLeader } from './hosted-nodes.ts'
 import type { HostedReplica } from './hosted-replica.ts'
@@ -28,16 +26,8 @@ import { reaches } from '../replica/levels.ts'
 
 type FetchingHost = HostContext & { readonly reports: Reports }
 
-/** A transferred state that can be displayed but not stored. */
-export interface Lent {
-  readonly index: Index
-  readonly from: TabId
-  readonly bytes: Uint8Array
-}
-
 interface Transfer {
   readonly from: TabId
-  readonly isForDisplay: boolean
   /** When the last chunk was requested, or a part of it arrived. */
   progressAt: Millis
   /** `Transport.fragmentsFrom` as last seen. */
@@ -64,7 +54,6 @@ export class StateFetcher {
   readonly #host: FetchingHost
   readonly #install: (snapshot: Snapshot) => void
   #transfer: Transfer | null = null
-  #lent: Lent | null = null
   #voters: readonly Voter[] = []
   /** When the node last had a leader or was a member. Null before the first tick. */
   #hadLeaderAt: Millis | null = null
@@ -75,11 +64,6 @@ export class StateFetcher {
   constructor(host: FetchingHost, install: (snapshot: Snapshot) => void) {
     this.#host = host
     this.#install = install
-  }
-
-  /** The newest display-only state. Null if there is none. */
-  get lent(): Lent | null {
-    return this.#lent
   }
 
   /** The voters in the newest configuration that the last sender knew. */
@@ -106,7 +90,6 @@ export class StateFetcher {
     if (sender === null) return
     this.#transfer = {
       from: sender.tab,
-      isForDisplay: !sendsSnapshots(sender),
       progressAt: now,
       of: null,
       pieces: [],
@@ -137,9 +120,7 @@ export class StateFetcher {
     transfer.fragments = fragments
   }
 
-  /**
-   * The connected tab with the newest state. Null if none is newer than this tab's. Prefers a state that can be stored.
-   */
+  /** The connected tab with the newest state. Null if none is newer than this tab's. */
   #pickSender(main: RaftNode, now: Millis): PeerTab | null {
     const { routes, reports, cluster } = this.#host
     // The first report is that of the main node, whose log the tab applies.
@@ -147,15 +128,14 @@ export class StateFetcher {
     const lenders = routes.peers.filter(
       ({ tab, hello }) => hello.cluster === cluster && now >= (this.#backoffUntil.get(tab) ?? 0),
     )
-    const newest = (peers: readonly PeerTab[], aboveIndex: Index): PeerTab | null =>
-      peers.filter((peer) => indexOf(peer) > aboveIndex).toSorted((a, b) => indexOf(b) - indexOf(a))[0] ?? null
-    const snapshotSender = newest(lenders.filter(sendsSnapshots), main.commitIndex)
-    return snapshotSender ?? (main.log.lastIndex > 0 ? null : newest(lenders, this.#lent?.index ?? 0))
+    return (
+      lenders.filter((peer) => indexOf(peer) > main.commitIndex).toSorted((a, b) => indexOf(b) - indexOf(a))[0] ?? null
+    )
   }
 
-  #requestChunk({ from, isForDisplay, of }: Transfer, offset: number): void {
+  #requestChunk({ from, of }: Transfer, offset: number): void {
     const { cluster, frames } = this.#host
-    if (cluster !== null) frames.send(from, encodeBorrow({ cluster, index: of?.index ?? 0, offset, isForDisplay }))
+    if (cluster !== null) frames.send(from, encodeBorrow({ cluster, index: of?.index ?? 0, offset }))
   }
 
   #handleChunk(tab: TabId, lend: Lend): void {
@@ -185,8 +165,7 @@ export class StateFetcher {
     }
     if (hashOf(bytes) !== hash) return this.#refuse(from, 'hash')
     this.#voters = voters
-    if (covered === null) this.#lent = { index, from, bytes }
-    else this.#install({ index, ...covered, bytes, hash })
+    this.#install({ index, ...covered, bytes, hash })
     this.#transfer = null
     this.#pausedUntil = this.#host.options.clock.now() + PAUSE + length * PAUSE_PER_BYTE
   }
@@ -199,8 +178,6 @@ export class StateFetcher {
     this.#backoffUntil.set(tab, options.clock.now() + BACKOFF)
   }
 }
-
-const sendsSnapshots = ({ hello }: PeerTab): boolean => hello.protocol.max >= PROTOCOL_SINCE.storableState
 
 // The sending side: serves this tab's applied state to tabs that have no leader (I9).
 
@@ -228,7 +205,7 @@ export class StateSender {
     else this.#lend(tab, decoded.value)
   }
 
-  #lend(tab: TabId, { cluster, index, offset, isForDisplay }: Borrow): void {
+  #lend(tab: TabId, { cluster, index, offset }: Borrow): void {
     const { main, frames, options, routes } = this.#host
     // If there is a leader, the leader admits or refuses the tab (C13).
     if (this.#isTooOld(tab)) {
@@ -242,7 +219,6 @@ export class StateSender {
     const bytes = state.bytes.subarray(start, start + LIMITS.chunkBytes)
     const voters = configurationOf(main).voters.map(({ node }) => ({ node, person: routes.personOf(node) }))
     const { term, time, configuration } = state
-    const covered = isForDisplay ? null : { term, time, configuration }
     return frames.send(
       tab,
       encodeLend({
@@ -253,7 +229,7 @@ export class StateSender {
         offset: start,
         bytes,
         voters,
-        covered,
+        covered: { term, time, configuration },
       }),
     )
   }

@@ -1,7 +1,6 @@
 /** The page's queries on an open list. They return plain data, so the page need not know about nodes and peer links. */
 import { isBehind as isHostBehind } from '../host/host-context.ts'
 import type { RemoteCaret } from '../host/carets.ts'
-import type { Lent } from '../host/state-transfer.ts'
 import { hasKnownLeader } from '../host/hosted-nodes.ts'
 import type { NodeId, TabId } from '../host/ports.ts'
 import { PUSH_LEVEL, SECTION_LEVEL } from '../limits.ts'
@@ -228,10 +227,8 @@ export function theirCarets({ host }: Hosting): readonly RemoteCaret[] {
   return host.carets?.all ?? []
 }
 
-/** The state lent by a tab of protocol 6 or older, and the voters that it knew. Remove together with protocol 6. */
-export function lentTo({ host }: Hosting): { readonly lent: Lent | null; readonly voters: readonly Voter[] } {
-  return host.stateFetcher
-}
+/** The voters that the last tab knew from which this one fetched a state. */
+export const lentVoters = ({ host }: Hosting): readonly Voter[] => host.stateFetcher.voters
 
 /** The time of the newest agreed change, by its author's clock, in ms since 1970. Null if unknown. */
 export function lastChangeIn({ replica }: Pick<ListClientApi, 'replica'>): number | null {

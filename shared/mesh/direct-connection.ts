@@ -207,7 +207,6 @@ export class DirectConnection {
         hello: () => this.#owner.hello(),
         isCut: () => this.#owner.isCut(this.tab),
         isProven: this.#owner.isProven(this.tab),
-        admits: (hello) => this.#owner.admits(hello),
         silence: () => directTimeout(this.tab, this.#owner),
         reschedule: () => this.#owner.reschedule(),
         count: (counter) => this.#owner.count(counter),

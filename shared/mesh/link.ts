@@ -5,7 +5,7 @@
  * ones.
  */
 import type { Millis } from '../host/ports.ts'
-import { LIMITS, TIMES } from '../limits.ts'
+import { LIMITS } from '../limits.ts'
 import { equalBytes } from '../wire/fields.ts'
 import {
   assemble,
@@ -55,8 +55,6 @@ export interface PeerLinkOwner {
   isCut(): boolean
   /** True if the peer has proved that it knows the share link's secret. */
   readonly isProven: boolean
-  /** Whether a peer with this HELLO may be answered without that proof. */
-  admits(hello: Uint8Array): boolean
   /** The peer counts as lost after this much silence. The value may change at any time. */
   silence(): Millis
   /** Called when `dueAt` may have moved earlier. */
@@ -70,10 +68,6 @@ export interface PeerLinkOwner {
 
 export type LastFrame = Extract<ChannelFrame, { readonly type: 'bye' | 'refuse' }>
 
-/**
- * A tab that is not admitted within this time is asked to reload. Older builds give up an attempt after ten seconds.
- */
-const ADMISSION_TIMEOUT: Millis = 5_000
 const NO_MESSAGE = new Uint8Array(0)
 /** The limit of the bulk queue: two maximum-size messages. Further messages are dropped. */
 const QUEUE_BYTES = 2 * LIMITS.messageBytes
@@ -112,14 +106,9 @@ export class PeerLink {
   #lastTimeout: Millis = 0
   /** Whether the link was relayed in a large room at the last `tick`. */
   #isSparse = false
-  /** Until the peer is admitted, nothing is sent and only a HELLO is accepted. */
-  #isAdmitted: boolean
-  /** The HELLO of an unproven peer. Stored for rechecking, because the peer sends it only once. */
-  #unprovenHello: Extract<ChannelFrame, { readonly hello: Uint8Array }> | null = null
 
   constructor(owner: PeerLinkOwner, open: (events: Omit<ChannelEvents, 'signal'>) => Channel) {
     this.#owner = owner
-    this.#isAdmitted = owner.isProven
     this.channel = open({
       opened: () => this.#open(),
       frame: (bytes) => this.#receive(bytes),
@@ -170,7 +159,7 @@ export class PeerLink {
   }
 
   tick(now: Millis, isLate: boolean): void {
-    if (!this.#isAdmitted) return this.#checkAdmission(now)
+    if (!this.#owner.isProven) return this.#refuseUnproven()
     const wasSparse = this.#isSparse
     this.#isSparse = this.#helloPause > 0
     const grace = wasSparse && !this.#isSparse ? SHRINK_GRACE : 0
@@ -189,7 +178,7 @@ export class PeerLink {
 
   /** If the link is down, sends `ask` now instead of at the next ping. */
   retryNow(): void {
-    if (this.#liveness !== null && !this.isUp && this.#isAdmitted) {
+    if (this.#liveness !== null && !this.isUp) {
       this.#sendFrame({ type: 'ask', hello: this.#owner.hello() })
     }
   }
@@ -272,27 +261,11 @@ export class PeerLink {
     this.#owner.reschedule()
   }
 
-  #handleUnproven(frame: ChannelFrame): void {
-    if (!('hello' in frame)) return this.#owner.count('refused:unproven')
-    this.#unprovenHello = frame
-    return this.#checkAdmission(this.#owner.now())
-  }
-
-  /**
-   * Admits or rejects an unproven peer. Our own list may still be arriving, so the check is repeated until a timeout.
-   */
-  #checkAdmission(now: Millis): void {
+  /** A tab of 0.1.0 then asks for a reload. Locally, the peer is treated as gone. */
+  #refuseUnproven(): void {
     if (this.#liveness === null || this.#isDead) return
-    if (this.#unprovenHello !== null && this.#owner.admits(this.#unprovenHello.hello)) {
-      this.#isAdmitted = true
-      this.#step(handleFrame(this.#liveness, this.#unprovenHello, now, this.#silenceTimeout))
-    } else if (now - this.#liveness.since >= ADMISSION_TIMEOUT) {
-      // Older builds then show "Reload to join them". Locally, the peer is treated as gone.
-      this.end({ type: 'refuse', reason: 'protocol' })
-      this.#owner.emit({ type: 'bye', message: NO_MESSAGE })
-    } else {
-      this.#liveness = { ...this.#liveness, due: now + TIMES.ping }
-    }
+    this.end({ type: 'refuse', reason: 'protocol' })
+    this.#owner.emit({ type: 'bye', message: NO_MESSAGE })
   }
 
   #close(): void {
@@ -306,11 +279,11 @@ export class PeerLink {
     if (this.#isDead) return
     // The other side's first frame can arrive before our own `open` event.
     this.#open()
+    if (this.#isDead) return
     if (this.#owner.isCut()) return this.#owner.count('dropped:cut')
     const decoded = decodeFrame(bytes)
     if (!decoded.ok) return this.#owner.count(`refused:${decoded.error}`)
     const frame = decoded.value
-    if (!this.#isAdmitted) return this.#handleUnproven(frame)
     if (frame.type !== 'carry') this.#owner.countBytes(bytes!.byteLength)
     this.#step(handleFrame(this.#liveness!, frame, this.#owner.now(), this.#silenceTimeout))
     if (!this.#isDead) this.#dispatch(frame)

@@ -64,7 +64,6 @@ export class Mesh implements Transport, MarkerPort {
       hasUnlimitedSignals: options.hasUnlimitedSignals === true,
       line: { slowUntil: -Infinity },
       isProven: options.isProven,
-      admits: options.admits,
       ice: () => this.joined.ice,
       topology: this.#topology,
       isSignalingUp: () => this.#isSignalingUp,

@@ -21,8 +21,6 @@ export interface MeshOptions {
   readonly cipher: PeerCipher
   /** True if the tab's id proves that it knows the share link's secret. */
   readonly isProven: (tab: TabId) => boolean
-  /** Whether a tab without that proof may be answered, given its HELLO. Called for each HELLO. */
-  readonly admits: (hello: Uint8Array) => boolean
   /** Needed for `cut`, `part` and `heal`, which rooms do not offer. */
   readonly faults?: MeshFaults | undefined
   /** Overrides the topology rules in tests. */
@@ -58,8 +56,6 @@ export interface MeshPeerOwner {
   readonly hasUnlimitedSignals: boolean
   /** True if the tab's id proves that it knows the share link's secret. */
   isProven(tab: TabId): boolean
-  /** Whether a tab without that proof may be answered. */
-  admits(hello: Uint8Array): boolean
   ice(): readonly IceServer[]
   /** True while the signaling server is connected. */
   isSignalingUp(): boolean

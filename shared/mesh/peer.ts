@@ -59,7 +59,6 @@ export class MeshPeer {
       isCut: () => owner.isCut(tab),
       // Only a tab that knows the secret could have encrypted a relayed fragment.
       isProven: true,
-      admits: () => false,
       reschedule: () => owner.reschedule(),
       count: (what) => owner.count(what),
       countBytes: (bytes) => owner.countBytes(bytes),

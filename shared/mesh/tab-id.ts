@@ -8,10 +8,7 @@ import { derive } from '../wire/hash.ts'
 const RANDOM_BYTES = 12
 const PROOF_BYTES = 8
 const DIGITS = 2 * RANDOM_BYTES
-/**
- * The random digits end in this marker if the tab supports the sparse topology (N15). An older build's id matches by
- * chance once in 65,536 times.
- */
+/** The random digits end in this marker, without which a tab of 1.2.0 links to this one in any room (N15). */
 const SPARSE_MARKER = 'f1e7'
 
 /**
@@ -23,10 +20,6 @@ export function generateTabId(signalKey: Uint8Array, random: Uint8Array): TabId 
   const digits = hex(random).slice(0, -SPARSE_MARKER.length) + SPARSE_MARKER
   return digits + proofOf(signalKey, digits)
 }
-
-/** True if the tab uses the sparse topology in a large room. */
-export const supportsSparse = (tab: TabId): boolean =>
-  tab.slice(DIGITS - SPARSE_MARKER.length, DIGITS) === SPARSE_MARKER
 
 /**
  * The prefix of a keeper's id (N13). A page's id has it by chance once in four billion times, which only makes that

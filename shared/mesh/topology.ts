@@ -12,13 +12,10 @@
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
-import { supportsSparse } from './tab-id.ts'
 
 export interface TopologyRules {
   /** A room with more other tabs than this is large. */
   readonly others: number
-  /** True for a tab whose build follows these rules. Tabs of other builds keep direct links with every tab. */
-  readonly supportsSparse: (tab: TabId) => boolean
 }
 
 /** The part of a `MeshPeer` that the topology needs. */
@@ -38,7 +35,7 @@ interface Constraints {
   hasOldServer(): boolean
 }
 
-export const TOPOLOGY_RULES: TopologyRules = { others: LIMITS.linkedTabs, supportsSparse }
+export const TOPOLOGY_RULES: TopologyRules = { others: LIMITS.linkedTabs }
 
 /**
  * The number of slots for connection attempts. Chromium allows only about 500 connections per page, including closed
@@ -135,8 +132,8 @@ export class Topology {
   }
 
   /** True if the room is large and `tab` makes direct links only when it needs them. */
-  isSparse(tab: TabId): boolean {
-    return this.#isLarge && this.#rules.supportsSparse(tab)
+  isSparse(_tab: TabId): boolean {
+    return this.#isLarge
   }
 
   /** True if this tab needs a direct link to `tab`. */

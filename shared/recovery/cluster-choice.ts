@@ -155,14 +155,6 @@ export function hasCopy({ hosted }: Host): boolean {
   return hosted.some(({ log }) => log.lastIndex > 0)
 }
 
-/**
- * True if this tab has enough to seed a new cluster: its own log, or a display-only state if no connected tab could
- * seed one from a log. A guest cannot create a cluster, so its copy would otherwise be lost with its page.
- */
-export function canSeedCluster(host: Host): boolean {
-  return hasCopy(host) || (host.stateFetcher.lent !== null && holderOf(host) === null)
-}
-
 /** The leaderless tab with storage that has the longest log. */
 export function holderOf(host: Host): TabId | null {
   return holdersIn(host).find(({ hello }) => hello.votes)?.tab ?? null

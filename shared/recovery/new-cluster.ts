@@ -31,13 +31,13 @@ export async function createNextCluster(
   if (options.locks === null) return host.cluster
   if (newest === undefined || host.cluster === null) return null
   // A node that saw two leaders in one term may have an empty log. Rejoin the same cluster with a new node.
-  if (newest.log.lastIndex === 0 && host.stateFetcher.lent === null) return host.cluster
+  if (newest.log.lastIndex === 0) return host.cluster
   // If a leader contradicts this log, the other tabs should stay with that leader, so the new id must be greater.
   const isAfter = isMinority(host) || newest.isContradicted
   const cluster = nextClusterId(host.cluster, isAfter, () => options.clock.random())
-  // The sender of a display-only state may have more, and merges that later.
-  const log = newest.log.lastIndex > 0 ? logOf(newest) : { snapshot: host.stateFetcher.lent, entries: [] }
-  return (await createClusterFromLog(options, empty, log, { cluster, epoch }).catch(() => false)) ? cluster : null
+  return (await createClusterFromLog(options, empty, logOf(newest), { cluster, epoch }).catch(() => false))
+    ? cluster
+    : null
 }
 
 /**

@@ -30,7 +30,7 @@ export interface ReseedRequest {
   /** The new cluster gets a lower id than this one, so that tabs of older builds follow it too (G6). */
   readonly below: ClusterId
   /** A log of that tab, which replaces the keeper's if it supersedes it. */
-  readonly copy?: Copy<RoomReplica>
+  readonly copy: Copy<RoomReplica>
 }
 
 export interface ReseedOptions extends SupervisorOptions {
@@ -63,11 +63,10 @@ export async function reseedKeeper(options: ReseedOptions, request: ReseedReques
   if (request === null && !isRestored && log.size <= resultLimit) return false
   const own = record && (await readLog(options, record))
   if (own === null) return false
-  const adopted = request?.copy ? adopt(options, request.copy, own) : null
-  const isOutbid = request !== null && request.copy === undefined
+  const adopted = request ? adopt(options, request.copy, own) : null
   // Unasked, a keeper that shares its vote must not leave a cluster that may go on without it.
   const mayLeave = own !== undefined && (own.votesAlone || request !== null)
-  const isDue = isRestored || (mayLeave && (isOutbid || isCrowded(own, log.maxSize ?? Infinity)))
+  const isDue = isRestored || (mayLeave && isCrowded(own, log.maxSize ?? Infinity))
   const replica = adopted ?? (isDue ? own?.replica : undefined)
   const [lowest] = [own?.cluster, request?.below].filter((id) => id !== undefined).toSorted()
   if (replica === undefined || lowest === undefined) return false

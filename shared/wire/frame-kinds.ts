@@ -25,20 +25,17 @@ export const FRAME_KINDS = [
 export type FrameKind = (typeof FRAME_KINDS)[number]
 
 export interface Framed<T> {
-  readonly encode: (value: T, version?: number) => Uint8Array
+  readonly encode: (value: T) => Uint8Array
   /** Decodes a frame. Never throws. Byte strings in the result are views of `bytes`. */
   readonly decode: (bytes: Uint8Array) => Result<T, WireError>
 }
 
-/**
- * Defines a frame's codec. `maxBytes` excludes the kind byte. `versions` lists the formats from version 1 on; `encode`
- * defaults to the last.
- */
-export function framed<T>(name: FrameKind, maxBytes: number, ...versions: readonly Format<T>[]): Framed<T> {
+/** Defines a frame's codec. `maxBytes` excludes the kind byte. */
+export function framed<T>(name: FrameKind, maxBytes: number, of: Format<T>, version = 1): Framed<T> {
   const kind = FRAME_KINDS.indexOf(name)
   return {
-    encode: (value, version = versions.length) => {
-      const content = pack(packed(versions[version - 1]!, value, version))
+    encode: (value) => {
+      const content = pack(packed(of, value, version))
       const frame = new Uint8Array(content.length + 1)
       frame[0] = kind
       frame.set(content, 1)
@@ -48,8 +45,7 @@ export function framed<T>(name: FrameKind, maxBytes: number, ...versions: readon
       if (bytes[0] !== kind) return reject({ type: 'unknown', what: 'frame', got: bytes[0] ?? -1 })
       return decodeWith(bytes.subarray(1), maxBytes, (value) => {
         const got = uint(Array.isArray(value) ? value[0] : null, 'version')
-        const of = versions[got - 1]
-        if (of === undefined) throw new Unreadable({ type: 'version', got })
+        if (got !== version) throw new Unreadable({ type: 'version', got })
         return of.take(fields(value, name, 1 + of.size), 1, name)
       })
     },

@@ -1,19 +1,7 @@
-/**
- * The protocol versions that this build speaks, and the features that depend on a peer's version. docs/formats.md says
- * what each version added.
- */
+/** The protocol versions. docs/formats.md says what each added. */
 
+/** What HELLO announces. With a higher `min`, an old tab would refuse this one, which would then ask for a reload. */
 export const PROTOCOL = { min: 3, max: 10 } as const
 
-/** The first protocol version with each feature. Compare it with `protocol.max` in the peer's HELLO. */
-export const PROTOCOL_SINCE = {
-  trace: 4,
-  idle: 5,
-  carets: 6,
-  storableState: 7,
-  divergenceChecks: 8,
-  followerCommit: 9,
-  logTransfer: 9,
-  compactFrames: 9,
-  followsKeeper: 10,
-} as const
+/** A tab with a lower `protocol.max` is refused, and asks its user to reload. */
+export const OLDEST_PROTOCOL = 10

@@ -1,11 +1,9 @@
 /**
  * Frames for state transfer without a leader (I9): a tab that was never admitted requests another tab's state (borrow)
- * and receives it in chunks (lend). Version 1 exists only for tabs up to protocol 6. It lacks the snapshot metadata, so
- * its state can be displayed but not stored.
+ * and receives it in chunks (lend). Version 1 is no longer read.
  */
 import { LIMITS } from '../limits.ts'
 import {
-  always,
   bytes,
   checked,
   cluster,
@@ -35,8 +33,8 @@ const REQUEST = {
   index: uint,
   offset: upTo(LIMITS.snapshotBytes),
 }
-/** A request for one chunk. `isForDisplay`: version 1, whose state can only be displayed. */
-export type Borrow = Row<typeof REQUEST> & { readonly isForDisplay: boolean }
+/** A request for one chunk. */
+export type Borrow = Row<typeof REQUEST>
 
 const VOTER = group('', {
   node: id,
@@ -58,36 +56,24 @@ const CHUNK = {
   voters: list(row('voter', VOTER), LIMITS.membersMax),
 }
 const COVERED = group('snapshot.', { term: uint, time: uint, configuration: indexedConfiguration })
-/** One chunk of a state. `covered` and `index` are the snapshot metadata; `covered` is null in version 1. */
-export type Lend = Row<typeof CHUNK> & { readonly covered: Of<typeof COVERED> | null }
+/** One chunk of a state. `covered` and `index` are the snapshot metadata. */
+export type Lend = Row<typeof CHUNK> & { readonly covered: Of<typeof COVERED> }
 
-const borrow = framed<Borrow>(
+export const { encode: encodeBorrow, decode: decodeBorrow } = framed<Borrow>(
   'borrow',
   BORROW_BYTES,
-  group('', { ...REQUEST, isForDisplay: always(true) }),
-  group('', { ...REQUEST, isForDisplay: always(false) }),
+  group('', REQUEST),
+  2,
 )
-const lend = framed<Lend>(
+export const { encode: encodeLend, decode: decodeLend } = framed<Lend>(
   'lend',
   LEND_BYTES,
-  checked(group('', { ...CHUNK, covered: always(null) }), checkLend),
   checked(group('', { ...CHUNK, covered: COVERED }), checkLend),
+  2,
 )
-export const decodeBorrow = borrow.decode
-export const decodeLend = lend.decode
-
-export function encodeBorrow(request: Borrow): Uint8Array {
-  return borrow.encode(request, request.isForDisplay ? 1 : 2)
-}
-
-export function encodeLend(chunk: Lend): Uint8Array {
-  return lend.encode(chunk, chunk.covered === null ? 1 : 2)
-}
 
 function checkLend(chunk: Lend): void {
   if (chunk.size === 0) refuse('size', 'zero')
   checkChunk(chunk)
-  if (chunk.covered !== null) {
-    checkConfigurationIndex({ index: chunk.index, configuration: chunk.covered.configuration })
-  }
+  checkConfigurationIndex({ index: chunk.index, configuration: chunk.covered.configuration })
 }

@@ -17,9 +17,8 @@ export function handleNoticeAction(
   if (notice.is === 'keeper-lost' && notice.keep === 'ask') controls.sheet = 'share'
   else if (notice.is === 'keeper-lost') {
     onaction({ do: 'keep-on-server', on: true, encrypt: notice.keep === 'encrypted' })
-  } else if (notice.is === 'force-cluster' || notice.is === 'newcomer' || notice.is === 'keeper-stopped') {
-    controls.sheet = 'force-cluster'
-  } else if (notice.is === 'old-changes') controls.sheet = 'old-changes'
+  } else if (notice.is === 'force-cluster' || notice.is === 'keeper-stopped') controls.sheet = 'force-cluster'
+  else if (notice.is === 'old-changes') controls.sheet = 'old-changes'
   else if (notice.is === 'back') {
     onaction({ do: 'dismiss-device-back' })
     if (act === 'look') void showFirstConflict(controls)

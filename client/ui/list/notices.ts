@@ -35,8 +35,6 @@ const PRIORITY: readonly ShownNotice['is'][] = [
   'force-cluster',
   'unreachable',
   'no-majority',
-  'newcomer',
-  'read-only',
   'old-changes',
   'back',
   'new-link',
@@ -84,8 +82,7 @@ function keeperProblem({ onServer, elsewhere, clusterView }: View): KeeperProble
   return onServer.is === 'stuck' || (onServer.is === 'away' && onServer.isReadOnly !== true) ? onServer.is : null
 }
 
-const isAboutWaiting = ({ is }: ShownNotice): boolean =>
-  ['no-majority', 'read-only', 'force-cluster', 'newcomer'].includes(is)
+const isAboutWaiting = ({ is }: ShownNotice): boolean => ['no-majority', 'force-cluster'].includes(is)
 
 function keeperNotices(
   { onServer, list, notices, elsewhere, recovery }: View,
@@ -111,7 +108,6 @@ function keeperNotices(
 function recoveryNotices({ recovery, list, clusterView }: View): readonly RecoveryNotice[] {
   const { offer = null, back = null, conflicts = [] } = recovery ?? {}
   const notices: RecoveryNotice[] = []
-  if (offer !== null && list.at === 'reading') notices.push({ is: 'newcomer', missing: offer.missing })
   if (offer?.isDue === true && list.at === 'here') {
     notices.push({ is: 'force-cluster', missing: offer.missing, kept: clusterView.sending })
   }
@@ -155,9 +151,7 @@ const labels = () => ({
 
 export function labelOf(act: NoticeAction, notice: ShownNotice): string {
   if (notice.is === 'keeper-stopped') return MISSING.goOn(true)
-  return (
-    labels()[act] ?? forceClusterLabel(notice.is === 'force-cluster' || notice.is === 'newcomer' ? notice.missing : [])
-  )
+  return labels()[act] ?? forceClusterLabel(notice.is === 'force-cluster' ? notice.missing : [])
 }
 
 type DeviceIcon = 'phone' | 'tablet' | 'computer'
@@ -196,11 +190,9 @@ const APPEARANCES: { readonly [is in ShownNotice['is']]: NoticeAppearance } = {
   'keeper-refused': { tone: 'trouble', icon: 'warning', acts: ['got-it'] },
   exposed: { tone: 'pending', icon: 'warning', acts: ['got-it'] },
   'no-majority': { tone: 'pending', icon: 'boat', acts: ['who'] },
-  'read-only': { tone: 'plain', icon: 'info', acts: [] },
   unreachable: { tone: 'plain', icon: 'info', acts: [] },
   'no-webrtc': { tone: 'plain', icon: 'info', acts: ['got-it'] },
   'force-cluster': { tone: 'plain', icon: 'info', acts: ['force-cluster'] },
-  newcomer: { tone: 'plain', icon: 'info', acts: ['force-cluster'] },
   back: { tone: 'plain', icon: 'info', acts: ['got-it'] },
   guest: { tone: 'plain', icon: 'info', acts: ['got-it'] },
   'private-window': { tone: 'plain', icon: 'info', acts: ['got-it', 'save'] },
@@ -223,7 +215,7 @@ export function appearanceOf(notice: ShownNotice): NoticeAppearance {
   if (notice.is === 'storage-full' && (notice.lacks !== 'edits' || notice.isStopped === true)) {
     return { ...appearance, acts: notice.lacks === 'list' ? ['reload'] : ['save', 'reload'] }
   }
-  if (notice.is === 'force-cluster' || notice.is === 'newcomer') return { ...appearance, icon: iconOf(notice.missing) }
+  if (notice.is === 'force-cluster') return { ...appearance, icon: iconOf(notice.missing) }
   if (notice.is === 'keeper-stopped' && notice.canGoOn) return { ...appearance, acts: ['force-cluster'] }
   if (notice.is === 'back') {
     return { ...appearance, icon: deviceIcon([notice.device]), acts: [notice.conflicts > 0 ? 'look' : 'got-it'] }

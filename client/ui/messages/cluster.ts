@@ -37,7 +37,7 @@ export function joinStatusText({ list, clusterView: cluster, recovery }: View): 
     return list.why === 'networks' || list.why === 'older' ? CLUSTER.somebodyUnreachable : CLUSTER.nobodyElse
   }
   if (recovery?.isUnderWay === true) return [RECOVERY.resuming, '']
-  if (list.at !== 'copying' && list.at !== 'reading') return null
+  if (list.at !== 'copying') return null
   const others = cluster.tabs.filter((tab) => !tab.me && tab.reach === 'up').map((tab) => tab.person)
   const people = new Set(others.map((person) => person.id)).size
   return people === 0 ? ['', ''] : CLUSTER.areHere(listUsers(others), people)

@@ -68,11 +68,6 @@ export function copyingText({ from }: Extract<ListView, { at: 'copying' }>): str
   return PEOPLE.copyingFrom(nameOf(from))
 }
 
-/** Says whose copy is displayed, for a tab that has none of its own. */
-export function othersCopyText({ from, asOf }: Extract<ListView, { at: 'reading' }>, now: Millis = Date.now()): string {
-  return PEOPLE.copyOf(nameOf(from), when(asOf, now))
-}
-
 /** The message for a name that is too long. `max`: the limit in UTF-16 units. */
 export function nameTooLongText(max: number): string {
   return PEOPLE.nameLimit(max)

@@ -4,7 +4,7 @@ import { textsOf } from '../../i18n/language.svelte.ts'
 import type { ShownNotice } from '../list/notices.ts'
 import { isKnown } from '../list/offline-status.ts'
 import { authorName, listNames, listUsers, nameOf, sentences, GENERAL } from './general.ts'
-import { awayTexts, deviceBackTexts, nameOfDevice, newcomerTexts } from './recovery.ts'
+import { awayTexts, deviceBackTexts, nameOfDevice } from './recovery.ts'
 import { iceProblemText } from './ice-problems.ts'
 import { isolate } from './user-text.ts'
 
@@ -66,11 +66,6 @@ const NOTICES: NoticeFormatters = {
     const edits = kept === null || areServers(people) ? whereEditsAre(kept === null) : TEXTS.keptUntil(kept)
     return [TEXTS.waitingFor(whom(people, missing, tabs.map(nameOfDevice))), edits]
   },
-  'read-only': ({ missing, needed }) => [
-    TEXTS.readOnly,
-    (areServers(missing) ? TEXTS.waitingFor : TEXTS.toEdit)(whom(missing, needed)),
-  ],
-  newcomer: ({ missing }) => newcomerTexts(missing),
   'force-cluster': ({ missing, kept }, now) => awayTexts(missing, kept, now),
   back: ({ back, device, conflicts }) => deviceBackTexts(back, device, conflicts),
   unreachable: ({ unstored, iceProblem }) => [

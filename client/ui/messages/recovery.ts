@@ -71,11 +71,6 @@ export function awayTexts(missing: readonly Tab[], pendingEdits: number, now: Mi
   ]
 }
 
-/** The notice for a new member that has no copy of the list yet. */
-export function newcomerTexts(missing: readonly Tab[]): readonly [string, string] {
-  return [NOTICES.readOnly, MISSING.toEdit(whoIsMissing(missing), isSingleDevice(missing))]
-}
-
 /** The texts of the cluster panel's card about missing devices. */
 export function missingTexts(missing: readonly Tab[], pendingEdits: number, now: Millis): readonly [string, string] {
   const who = whoIsMissing(missing)

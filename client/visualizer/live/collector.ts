@@ -7,12 +7,9 @@ import type { Clock, TabId } from '../../../shared/host/ports.ts'
 import type { PeerTab } from '../../../shared/host/routes.ts'
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import type { UserAction, Participant } from '../../../shared/trace/types.ts'
-import type { ClusterId } from '../../../shared/wire/envelope.ts'
 import { encodeWatch } from '../../../shared/wire/trace-frames.ts'
-import { PROTOCOL_SINCE } from '../../../shared/wire/protocol.ts'
 import { hasMet, membersIn } from '../../../shared/list-client/queries.ts'
 import { MergedTimeline } from './merged-timeline.ts'
-import { LegacyReports } from './legacy-reports.ts'
 import { GONE_AFTER_MS } from './missing-nodes.ts'
 
 const TICK_MS: Millis = 250
@@ -40,7 +37,6 @@ export class TraceCollector {
   /** Per tab: when the last watch request was sent, and since when the tab should report without a gap. */
   readonly #watches = new Map<TabId, { readonly at: Millis; readonly looking: number }>()
   readonly #lost = new Map<TabId, Millis>()
-  readonly #legacyReports: LegacyReports
   readonly #stop: () => void
   #cancelTick = (): void => {}
   #isIdle = false
@@ -52,7 +48,6 @@ export class TraceCollector {
     this.#changed = changed
     this.#openedAt = clock.now()
     this.timeline = new MergedTimeline(room.participantOf, (node) => room.awaitsTabs() && isUnmetMember(host, node))
-    this.#legacyReports = new LegacyReports(host)
     // Opening the panel wakes an idle cluster. A panel that stays open does not keep it awake.
     host.idle.recordActivity()
     if (host.trace === null) throw new Error('the cluster panel needs a host that publishes traces')
@@ -82,10 +77,7 @@ export class TraceCollector {
     const now = this.#clock.now()
     const { routes, cluster, hosted } = this.#host
     const peers = routes.peers.filter(({ hello }) => hello.cluster === cluster)
-    for (const peer of peers) {
-      if (peer.hello.protocol.max >= PROTOCOL_SINCE.trace) this.#requestTrace(peer, now)
-      else if (cluster !== null) this.#addLegacyReports(peer, cluster, now)
-    }
+    for (const peer of peers) this.#requestTrace(peer, now)
     this.#handleLostTabs(new Set(peers.map(({ tab }) => tab)), now)
     const own = hosted.map(({ id }) => id)
     this.timeline.tick(now, peers, own)
@@ -110,16 +102,6 @@ export class TraceCollector {
   /** Identifies a watch. It changes after any reconnect, however brief, which makes the tab resend its full state. */
   #watchId({ since }: PeerTab): number {
     return Math.round(Math.max(this.#openedAt, since))
-  }
-
-  #addLegacyReports(peer: PeerTab, cluster: ClusterId, now: Millis): void {
-    this.#watches.set(peer.tab, { at: now, looking: this.#watchId(peer) })
-    // Like a merged report, this one has states but no steps.
-    this.timeline.handleReport(
-      peer.tab,
-      { cluster, of: 'merged', until: now, events: this.#legacyReports.of(peer, now) },
-      now,
-    )
   }
 
   #handleLostTabs(connected: ReadonlySet<TabId>, now: Millis): void {
