@@ -15,8 +15,6 @@ if (!(await install()) || (program === 'main' && !(await build()))) process.exit
 process.chdir(ROOT)
 const server = join(ROOT, 'server', `${program}.ts`)
 process.argv.splice(1, Infinity, server, ...args)
-// Before 22.18, Node cannot strip types. A clone that earlier releases ran there still starts after `git pull`.
-if (!process.features.typescript) (await import('tsx/esm/api')).register()
 await import(pathToFileURL(server).href)
 
 /**

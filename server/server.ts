@@ -62,8 +62,6 @@ export interface ServerOptions extends KeepSettings {
   readonly redis?: string | undefined
   /** False accepts any certificate of that Redis. */
   readonly redisTlsVerify?: boolean
-  /** Also share rooms with servers of 0.3.0, during a rolling upgrade. */
-  readonly redisLegacyChannel?: boolean
   readonly log?: Logger
 }
 
@@ -180,20 +178,13 @@ function isOwnPort({ publicUrl, https }: ServerOptions): boolean {
 }
 
 async function connectRedis(options: ServerOptions, log: Logger, problems: Problems): Promise<RedisBridge | null> {
-  const {
-    redis: url,
-    redisTlsVerify: verifiesCertificate = true,
-    redisLegacyChannel: usesLegacyChannel = false,
-  } = options
+  const { redis: url, redisTlsVerify: verifiesCertificate = true } = options
   if (url === undefined) return null
   const [{ RedisBridge }, { RedisConnection }] = await Promise.all([
     import('./signaling/redis-bridge.ts'),
     import('./signaling/redis-connection.ts'),
   ])
-  return new RedisBridge(
-    await RedisConnection.open({ url, verifiesCertificate, usesLegacyChannel }, log, problems),
-    log,
-  )
+  return new RedisBridge(await RedisConnection.open({ url, verifiesCertificate }, log, problems), log)
 }
 
 /** Creates the socket server. The keeper may appear later, once its folder has become usable. */

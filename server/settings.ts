@@ -48,7 +48,6 @@ export interface ServerSettings {
   /** The URL of the Redis through which servers behind one address share their rooms. */
   readonly redis: string | undefined
   readonly redisTlsVerify: boolean
-  readonly redisLegacyChannel: boolean
 }
 
 export type Environment = Readonly<Record<string, string | undefined>>
@@ -136,7 +135,6 @@ export function readSettings(
     trustProxy: read('TRUST_PROXY', 'the number of proxies in front of this server, from 0 to 9', parseProxies) ?? 0,
     redis: read('REDIS_URL', REDIS, parseRedisUrl),
     redisTlsVerify: read('REDIS_TLS_VERIFY', '"on" or "off"', parseBoolean) ?? true,
-    redisLegacyChannel: read('REDIS_LEGACY_CHANNEL', '"on" or "off"', parseBoolean) ?? false,
     push: pushSettings(read),
     ...keepSettings(read),
   }

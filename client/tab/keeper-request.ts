@@ -248,7 +248,7 @@ export class KeeperControl {
 
   #withoutKeeper(hasList: boolean): ServerCopy['is'] {
     const { server, client, requests } = this.#options
-    const { decidedAt, store } = server.keepStatus
+    const { store } = server.keepStatus
     const { logState } = this
     if (logState === 'starting') {
       return !hasList || (this.#keepers.length > 0 && !this.#isKeeperNew) ? 'on' : 'coming'
@@ -257,8 +257,7 @@ export class KeeperControl {
     if (store?.keeps === true && logState !== 'unreadable') return 'away'
     const { keeps } = server.keepStatus
     if (keeps === true && !this.#hasSeenKeeper) return hasList ? 'coming' : 'on'
-    // An older server does not report that another user pressed Stop.
-    if (keeps === true) return decidedAt === undefined ? 'off' : 'away'
+    if (keeps === true) return 'away'
     const { majority, signaling } = client.status
     return this.#keepers.length > 0 && !majority && signaling === 'up' && !requests.isRecovering ? 'lost' : 'off'
   }

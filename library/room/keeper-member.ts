@@ -56,7 +56,7 @@ export async function serveRoom(
   opening: KeeperPorts,
   { about, rules: tabRules, people, reportLoss, reportFailures }: HostingMember,
   { tuning, onFailure = () => {}, onChange, ...network }: ServeOptions,
-  { tabs, size, maxSize, serverTime = tabRules.wall }: GrantedLog,
+  { tabs, size, maxSize, serverTime }: GrantedLog,
   start: KeeperStart,
   creation: KeptRoomCreation,
 ): Promise<ServerMember<RoomClient>> {

@@ -4,7 +4,6 @@
  * decisions are authoritative, and the servers compare them through Redis (K11).
  */
 import { isNewer, type KeepDecision } from '../../shared/keeper/decision.ts'
-import { readKeepRequest, type KeepRequest } from '../../shared/signaling.ts'
 import { RedisDecisions, type DecisionCommands } from './redis-decisions.ts'
 import type { ListKeeper } from './virtual-peers.ts'
 import { ServerKey } from './server-key.ts'
@@ -23,15 +22,11 @@ export type KeeperMessage =
       readonly secret: string
       readonly key: string
     }
-  /**
-   * A Keep or Stop from or to an older server, which does not number its decisions. `to: null` addresses all servers.
-   */
-  | { readonly is: 'keep'; readonly to: string | null; readonly request: KeepRequest; readonly room: string }
 
 export interface KeepingServer {
   readonly id: string
-  /** The server's public key. Undefined for an older server, which does not number its decisions. */
-  readonly key: string | undefined
+  /** The server's public key. */
+  readonly key: string
 }
 
 interface RedundancyOptions {
@@ -67,7 +62,7 @@ export class KeeperRedundancy {
     this.#decisions = new RedisDecisions(options.redis)
     options.keeper.shareDecisions({
       newest: async (room) => (await this.#exchange([room]).catch(() => []))[0] ?? null,
-      decided: (room, decision, secret) => void this.#publish(room, decision, secret),
+      decided: (room, decision) => void this.#publish(room, decision),
     })
   }
 
@@ -98,49 +93,32 @@ export class KeeperRedundancy {
     if (!(await this.#compare([...this.#options.keeper.decisions.keys()]))) this.#ticksUntilAll = 0
   }
 
-  /** Handles a message from the server `from`, addressed to this server or to all. */
-  async handle(message: KeeperMessage, from: string): Promise<void> {
+  /** Handles a message that is addressed to this server or to all. */
+  async handle(message: KeeperMessage): Promise<void> {
     const { keeper } = this.#options
     const { room } = message
     if (message.is === 'decided') {
       if (keeper.decisions.has(room)) await this.#compare([room])
       return
     }
-    if (message.is === 'copy') {
-      const secret = this.#key.decrypt(message.secret, message.key)
-      if (secret !== null) await this.#takeCopy(room, secret, message.at)
-      return
-    }
-    const request = readKeepRequest(message.request)
-    if (request === null) return
-    if (!request.on) {
-      if (keeper.keeps(room)) await keeper.keep(request, room, null)
-      return
-    }
-    // The older server may have missed a Stop. If a user pressed Keep there, Redis already reflects that.
-    if ((await this.#takeCopy(room, request.secret, 0)) === 'stopped') {
-      this.#sendToOlder(from, room, { ...request, on: false })
-    }
+    const secret = this.#key.decrypt(message.secret, message.key)
+    if (secret !== null) await this.#takeCopy(room, secret, message.at)
   }
 
-  async #takeCopy(room: string, secret: string, at: number): Promise<'stopped' | undefined> {
+  async #takeCopy(room: string, secret: string, at: number): Promise<void> {
     const offer = { on: true, at }
     const winners = await this.#exchange([room]).catch(() => null)
     // Redis did not answer. The other server will ask again.
-    if (winners === null) return undefined
+    if (winners === null) return
     const [winner = null] = winners
     const decision = winner === null || isNewer(offer, winner) ? offer : winner
     await this.#options.keeper.adopt(room, decision, secret)
-    return decision.on ? undefined : 'stopped'
   }
 
-  async #publish(room: string, { on }: KeepDecision, secret: string | null): Promise<void> {
+  async #publish(room: string, { on }: KeepDecision): Promise<void> {
     this.#unsentRooms.add(room)
     await this.#compare([room])
-    if (on) return this.#options.keepersIn(room) < 2 ? this.#askAnother(room) : undefined
-    for (const { id, key } of this.#options.keeping()) {
-      if (key === undefined && secret !== null) this.#sendToOlder(id, room, { secret, on })
-    }
+    if (on && this.#options.keepersIn(room) < 2) this.#askAnother(room)
   }
 
   /**
@@ -176,14 +154,9 @@ export class KeeperRedundancy {
       keeper.decisions.get(room),
     ]
     if (to === undefined || secret === undefined || decision?.on !== true) return
-    if (to.key === undefined) return this.#sendToOlder(to.id, room, { secret, on: true })
     const encrypted = this.#key.encrypt(secret, to.key)
     if (encrypted !== null) {
       send({ is: 'copy', to: to.id, room, at: decision.at, secret: encrypted, key: this.publicKey })
     }
-  }
-
-  #sendToOlder(to: string, room: string, request: KeepRequest): void {
-    this.#options.send({ is: 'keep', to, room, request })
   }
 }

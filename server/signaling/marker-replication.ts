@@ -8,8 +8,8 @@ import type { MarkerStore, StoredMarker } from '../../shared/marker-store.ts'
 
 export type MarkerMessage =
   | { readonly is: 'markers'; readonly markers: readonly StoredMarker[] }
-  /** Asks for the markers in the buckets that differ. Servers of 0.5.0 know no digests, and ask for and send all. */
-  | { readonly is: 'markers-wanted'; readonly digests?: readonly string[] }
+  /** Asks for the markers in the buckets that differ. */
+  | { readonly is: 'markers-wanted'; readonly digests: readonly string[] }
   /** Asks the sender of digests for its own markers in the buckets that differ. */
   | { readonly is: 'markers-differ'; readonly to: string; readonly buckets: readonly number[] }
 
@@ -27,8 +27,6 @@ export class MarkerReplication {
   readonly #queue = new Map<string, StoredMarker>()
   #timer: NodeJS.Timeout | undefined
   #isReceiving = false
-  /** True from a gap until all markers are queued for the servers that cannot say which they lack. */
-  #owesOlderServers = false
   #isClosed = false
 
   constructor(store: MarkerStore, send: (message: MarkerMessage) => void) {
@@ -43,13 +41,7 @@ export class MarkerReplication {
 
   /** Starts a comparison. Call it at the start, and once messages pass again after some may have been lost. */
   synchronize(): void {
-    this.#owesOlderServers = true
     this.#send({ is: 'markers-wanted', digests: digestsOf(this.#store.all) })
-  }
-
-  /** Call it for each heartbeat of a server that knows no digests. */
-  heardOlderServer(): void {
-    if (this.#owesOlderServers) this.#enqueueAll()
   }
 
   /** Handles a message from the server `from`, addressed to this server or to all. */
@@ -57,7 +49,8 @@ export class MarkerReplication {
     if (message.is === 'markers') return this.#receive(message.markers)
     if (message.is === 'markers-differ') return this.#enqueueBuckets(message.buckets)
     const { digests } = message
-    if (digests === undefined) return this.#enqueueAll()
+    // A server of 0.5.0 sends none, and nothing between servers is validated.
+    if (!Array.isArray(digests)) return
     const buckets = digestsOf(this.#store.all).flatMap((digest, bucket) => (digest === digests[bucket] ? [] : [bucket]))
     if (buckets.length === 0) return
     this.#send({ is: 'markers-differ', to: from, buckets })
@@ -78,11 +71,6 @@ export class MarkerReplication {
       if (at >= (this.#queue.get(marker)?.at ?? Infinity)) this.#queue.delete(marker)
     }
     this.#isReceiving = false
-  }
-
-  #enqueueAll(): void {
-    this.#owesOlderServers = false
-    this.#enqueue(this.#store.all)
   }
 
   #enqueueBuckets(buckets: readonly number[]): void {

@@ -177,7 +177,7 @@ export class RedisBridge {
   #createRedundancy(keeper: ListKeeper, { rooms }: LocalServer): KeeperRedundancy {
     const keepersIn = (room: string): number => [...(rooms.get(room)?.keys() ?? [])].filter(isKeeper).length
     const keepingServers = (): readonly KeepingServer[] =>
-      [...this.#peerServers].flatMap(([id, { keeps, key }]) => (keeps ? [{ id, key }] : []))
+      [...this.#peerServers].flatMap(([id, { keeps, key }]) => (keeps && key !== undefined ? [{ id, key }] : []))
     const redundancy = new KeeperRedundancy({
       redis: this.redis,
       keeper,
@@ -232,14 +232,12 @@ export class RedisBridge {
       case 'log-answer':
         return this.#keeper?.shared?.handle(message)
       case 'decided':
-        return void this.#redundancy?.handle(message, from)
+        return void this.#redundancy?.handle(message)
       case 'copy':
-      case 'keep':
-        return message.to === null || message.to === this.#id ? void this.#redundancy?.handle(message, from) : undefined
+        return message.to === this.#id ? void this.#redundancy?.handle(message) : undefined
       case 'here':
         peerServer.keeps = message.keeps
         peerServer.key = message.key
-        if (message.comparesMarkers !== true) this.#markers?.heardOlderServer()
         return message.changes === peerServer.changes ? undefined : this.#publish({ is: 'who', to: from })
     }
   }

@@ -13,8 +13,6 @@ export interface RedisSettings {
   readonly url: string
   /** False accepts any certificate of a `rediss://` address. */
   readonly verifiesCertificate: boolean
-  /** Also use the channel of 0.3.0, during a rolling upgrade. */
-  readonly usesLegacyChannel: boolean
 }
 
 const CONNECTION = {
@@ -28,12 +26,6 @@ const CONNECTION = {
   commandTimeout: 2_000,
   socketTimeout: 2_000,
 } as const
-
-/**
- * 0.3.0 sent its messages as `serverSideEmit` of socket.io's Redis adapter, on a channel that all socket.io apps and
- * databases share.
- */
-const LEGACY = { channel: 'socket.io-request#/#', type: 6, event: 'neighbour' } as const
 
 /** ioredis handles refusals of these commands itself, or emits them as `error`. */
 const HANDSHAKE_COMMANDS: ReadonlySet<string> = new Set(['hello', 'auth', 'client', 'info', 'select'])
@@ -71,7 +63,6 @@ export class RedisConnection {
   readonly #commands: Client
   readonly #subscriber: Client
   readonly #channel: string
-  readonly #usesLegacyChannel: boolean
   readonly #log: Logger
   readonly #problems: Problems
   /** Emits the id of each probe that comes back. */
@@ -101,10 +92,9 @@ export class RedisConnection {
     // Redis scopes keys by database, but not channels.
     const { db = 0, keyPrefix = '' } = this.#commands.options
     this.#channel = `${keyPrefix}flotilla-db${db}`
-    this.#usesLegacyChannel = settings.usesLegacyChannel
     this.#log = log
     this.#problems = problems
-    this.#subscriber.on('message', (channel: string, text: string) => this.#receive(channel, text))
+    this.#subscriber.on('message', (_channel: string, text: string) => this.#receive(text))
   }
 
   /**
@@ -150,17 +140,13 @@ export class RedisConnection {
   /** The message is lost if Redis is unreachable. */
   publish(message: object): void {
     void this.#commands.publish(this.#channel, JSON.stringify(message))
-    this.#publishLegacy(message)
   }
 
   /** Publishes a message that also serves as the probe, because hosted services charge by command. Call it each second. */
   publishHeartbeat(message: object): void {
     const isDue = this.#awaitsHeartbeat
     this.#awaitsHeartbeat = false
-    if (isDue && !this.#needsFullProbe) {
-      void this.#probe(message)
-      return this.#publishLegacy(message)
-    }
+    if (isDue && !this.#needsFullProbe) return void this.#probe(message)
     // A full probe may wait for SUBSCRIBE, which must not delay the heartbeat.
     this.publish(message)
     if (isDue) void this.#probe()
@@ -175,14 +161,6 @@ export class RedisConnection {
 
   get #needsFullProbe(): boolean {
     return !this.#hasProbePassed || this.#refusals.size > 0
-  }
-
-  #publishLegacy(message: object): void {
-    if (!this.#usesLegacyChannel) return
-    void this.#commands.publish(
-      LEGACY.channel,
-      JSON.stringify({ uid: '', type: LEGACY.type, data: [LEGACY.event, message] }),
-    )
   }
 
   /** Resolves to the error that makes this Redis unusable, or to null. */
@@ -230,9 +208,8 @@ export class RedisConnection {
     // This probe says nothing about a gap that begins while it runs.
     const hadGap = this.#hasGap
     this.#hasGap = false
-    const channels = [this.#channel, ...(this.#usesLegacyChannel ? [LEGACY.channel] : [])]
     // On a dead connection, SUBSCRIBE runs into the socket timeout, and ioredis reconnects.
-    const channelErrors = isFull ? await errorsOf(this.#subscriber.subscribe(...channels)) : []
+    const channelErrors = isFull ? await errorsOf(this.#subscriber.subscribe(this.#channel)) : []
     if (!channelErrors.some(isRefusal)) channelErrors.push(...(await errorsOf(this.#publishAndAwaitEcho(heartbeat))))
     const keyErrors = isFull
       ? await errorsOf(
@@ -290,8 +267,8 @@ export class RedisConnection {
     this.#refusals.add(kind)
   }
 
-  #receive(channel: string, text: string): void {
-    const message = channel === LEGACY.channel ? fromLegacy(parseObject(text)) : parseObject(text)
+  #receive(text: string): void {
+    const message = parseObject(text)
     if (message === null) return
     if ('echo' in message) this.#probes.emit(String(message.echo))
     if ('probe' in message) this.#probes.emit(String(message.probe))
@@ -340,23 +317,6 @@ function explain(error: unknown): string {
     return `has a certificate that is not trusted (${cause.split(';')[0]}). NODE_EXTRA_CA_CERTS can name its CA, or REDIS_TLS_VERIFY=off accepts any`
   }
   return `${isRefusal(error) ? 'refuses the connection' : 'does not answer'} (${cause}). REDIS_URL can name another one`
-}
-
-/**
- * The message of a 0.3.0 server. Null for anything else, including the copies that newer servers send with an empty
- * `uid`.
- */
-function fromLegacy(request: object | null): object | null {
-  if (
-    request === null ||
-    !('data' in request) ||
-    !Array.isArray(request.data) ||
-    ('uid' in request && request.uid === '')
-  ) {
-    return null
-  }
-  const [event, message]: readonly unknown[] = request.data
-  return event === LEGACY.event && typeof message === 'object' ? message : null
 }
 
 function parseObject(text: string): object | null {

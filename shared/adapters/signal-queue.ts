@@ -1,25 +1,20 @@
 /** The client-side rate limit for signals. It is below the server's, so that signals are delayed instead of refused. */
-import type { Clock, TabId } from '../host/ports.ts'
+import type { Clock } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
-import { isKeeper } from '../mesh/tab-id.ts'
-import { signalCost, type Joined, type SignalRequest } from '../signaling.ts'
+import { signalCost, type SignalRequest } from '../signaling.ts'
 import { take, type Bucket } from '../token-bucket.ts'
 
 const RATE = { burst: 3 * LIMITS.roomTabs, perSecond: LIMITS.signalsPerSecond } as const
 const QUEUE_MAX = 1_000
 
 export class SignalQueue {
-  /** How the server charges signals. Set it after each join. */
-  weighting: Pick<Joined, 'weighted' | 'allWeighted'> = {}
-  readonly #tab: TabId
   readonly #clock: Clock
   readonly #send: (request: SignalRequest) => void
   #queue: SignalRequest[] = []
   #bucket: Bucket | undefined
   #cancelFlush: (() => void) | null = null
 
-  constructor(tab: TabId, clock: Clock, send: (request: SignalRequest) => void) {
-    this.#tab = tab
+  constructor(clock: Clock, send: (request: SignalRequest) => void) {
     this.#clock = clock
     this.#send = send
   }
@@ -38,16 +33,10 @@ export class SignalQueue {
     this.#cancelFlush = null
   }
 
-  #costOf({ to, bytes }: SignalRequest): number {
-    const { weighted, allWeighted } = this.weighting
-    const isWeighted = isKeeper(to) || isKeeper(this.#tab) ? weighted : allWeighted
-    return isWeighted ? signalCost(bytes.byteLength) : 1
-  }
-
   #flush(): void {
     const now = this.#clock.now()
     while (this.#queue.length > 0) {
-      const bucket = take(this.#bucket, RATE, now, this.#costOf(this.#queue[0]!))
+      const bucket = take(this.#bucket, RATE, now, signalCost(this.#queue[0]!.bytes.byteLength))
       if (bucket === null) break
       this.#bucket = bucket
       this.#send(this.#queue.shift()!)

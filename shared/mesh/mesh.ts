@@ -50,7 +50,6 @@ export class Mesh implements Transport, MarkerPort {
     this.#options = options
     this.#topology = new Topology(options.topologyRules ?? TOPOLOGY_RULES, this.#peers, {
       isSibling: (tab) => this.#relays.isSibling(tab),
-      hasOldServer: () => this.joined.allWeighted !== true,
     })
     this.#owner = {
       tab: options.tab,
@@ -83,7 +82,6 @@ export class Mesh implements Transport, MarkerPort {
       ...this.#owner,
       linked: () => this.#topology.linked(),
       link: (tab) => this.#peers.get(tab)?.direct ?? null,
-      isRateWeighted: (tab) => this.joined[this.#owner.involvesKeeper(tab) ? 'weighted' : 'allWeighted'] === true,
       cipher: options.cipher,
       openLocalChannel: options.openLocalChannel,
       present: (tab) => this.#handleJoined(tab),
@@ -108,10 +106,7 @@ export class Mesh implements Transport, MarkerPort {
 
   /** See `SignalingClient.keep`. */
   async keep(request: KeepRequest): Promise<KeepFailure | null> {
-    const refusal = await (this.#signaling?.keep?.(request) ?? 'no-keeper')
-    // An older server sends no `kept` event, so derive the status from its answer.
-    if (refusal === null && this.keepStatus.decidedAt === undefined) this.#setKeepStatus({ keeps: request.on })
-    return refusal
+    return this.#signaling?.keep?.(request) ?? 'no-keeper'
   }
 
   /** Undefined until the mesh has started. */

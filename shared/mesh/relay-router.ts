@@ -18,8 +18,6 @@ export interface RelayRouterOwner extends PeerRelayOwner {
   isSignalingUp(): boolean
   /** True if this tab or `tab` is a keeper (N13). */
   involvesKeeper(tab: TabId): boolean
-  /** True if the server charges the signals to `tab` by their size. */
-  isRateWeighted(tab: TabId): boolean
   readonly topology: Topology
   readonly hasUnlimitedSignals: boolean
   signal(to: TabId, bytes: Uint8Array): void

@@ -15,7 +15,7 @@ const VERSION = 3
 const LENGTH_BYTES = 2
 /** Leaves space for the encryption overhead. */
 const SIGNAL_BYTES = LIMITS.signalBytes - 256
-/** For one tab. It holds for all together if the server charges a whole token for each signal. */
+/** For one tab. */
 const SIGNAL_EVERY: Millis = 100
 /** For all tabs together. It leaves a tenth of the server's rate to WebRTC's signals. */
 const WEIGHTED_SIGNAL_EVERY: Millis = 1_000 / 180
@@ -46,8 +46,6 @@ interface ServerRelayOwner {
   signal(to: TabId, bytes: Uint8Array): void
   /** True if this tab or `tab` is a keeper (N13). */
   involvesKeeper(tab: TabId): boolean
-  /** True if the server charges the signals to `tab` by their size. */
-  isRateWeighted(tab: TabId): boolean
   readonly hasUnlimitedSignals: boolean
   readonly topology?: Pick<Topology, 'isUrgent'>
 }
@@ -195,12 +193,11 @@ export class ServerRelay {
 
   #pauseAfter(to: TabId, { byteLength }: Uint8Array): Millis {
     if (this.#owner.hasUnlimitedSignals) return 0
-    const isWeighted = this.#owner.isRateWeighted(to)
     if (this.#owner.involvesKeeper(to)) {
-      return TO_KEEPER_EVERY * (isWeighted ? signalCost(byteLength + ENCRYPTION_OVERHEAD) : 1)
+      return TO_KEEPER_EVERY * signalCost(byteLength + ENCRYPTION_OVERHEAD)
     }
     const bytesPerSecond = this.#owner.topology?.isUrgent(to) === true ? LEADER_BYTES_PER_SECOND : BYTES_PER_SECOND
-    return Math.max(isWeighted ? WEIGHTED_SIGNAL_EVERY : SIGNAL_EVERY, (byteLength / bytesPerSecond) * 1_000)
+    return Math.max(WEIGHTED_SIGNAL_EVERY, (byteLength / bytesPerSecond) * 1_000)
   }
 }
 

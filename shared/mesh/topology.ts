@@ -6,7 +6,7 @@
  *   large        the room has more than nine tabs.
  *   sparse       the room is large, and the peer's build follows these rules.
  *   crowded      this tab's browser has three other tabs of the room, so they share a processor.
- *   constrained  the room is large, and this tab is crowded or its server is 1.0.0 or older. It staggers connections.
+ *   constrained  the room is large, and this tab is crowded. It staggers connections.
  *   urgent       the peer is sparse, and this tab leads and is not constrained.
  *   overloaded   a timer of this tab fired late in the last three seconds.
  */
@@ -32,7 +32,6 @@ interface PeerSummary {
 interface Constraints {
   /** True for another tab of this browser. */
   isSibling(tab: TabId): boolean
-  hasOldServer(): boolean
 }
 
 export const TOPOLOGY_RULES: TopologyRules = { others: LIMITS.linkedTabs }
@@ -109,7 +108,7 @@ export class Topology {
 
   /** How long a constrained tab postpones connections that can wait. 0 for other tabs, and in a small room. */
   get stagger(): Millis {
-    return this.#isCrowded || this.#constraints.hasOldServer() ? this.#extraTimeout : 0
+    return this.#isCrowded ? this.#extraTimeout : 0
   }
 
   /** A tab counts as overloaded for a while after its timer fired late (N18e). */

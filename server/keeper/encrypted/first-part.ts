@@ -13,7 +13,7 @@ export async function readFirstPart(
   log: OpenLog,
   request: FirstPartRequest | undefined,
 ): Promise<Pick<LogGrant, 'offset' | 'bytes'>> {
-  if (request === undefined) return { bytes: await log.read(0, PART_BYTES) }
+  if (request === undefined) return { offset: 0, bytes: await log.read(0, PART_BYTES) }
   const offset = (await beginsWith(log, request.cached)) ? request.cached.size : 0
   return { offset, bytes: await log.read(offset, request.length) }
 }

@@ -40,20 +40,19 @@ export class KeeperSignaling {
     this.#ports = ports
   }
 
-  connect(events: SignalingEvents, { tabs, offset }: LogGrant): SignalingClient {
+  connect(events: SignalingEvents, { tabs }: LogGrant): SignalingClient {
     const { clock, stream, flush, tab } = this.#ports
-    const hasBarriers = offset !== undefined
     clock.wake(clock.now(), () => {
       if (this.#isClosed) return
       this.#events = events
-      events.up({ tabs, ice: [], weighted: true })
+      events.up({ tabs, ice: [] })
       this.#deliver()
     })
     return {
       signal: (to, bytes) => {
         flush()
         if (stream.backlog + this.#withoutBarrier.length >= BACKLOG_MAX) return
-        if (!hasBarriers || to !== tab) return void stream.send({ type: 'signal', to, bytes })
+        if (to !== tab) return void stream.send({ type: 'signal', to, bytes })
         this.#withoutBarrier.push(bytes)
         this.#sendBarrier()
       },

@@ -4,7 +4,7 @@ import { checksum } from '../../wire/hash.ts'
 import { toBase64url } from '../../wire/share-link.ts'
 import type { CachedLog } from './log-cache.ts'
 import { WINDOW_MIN, type LogStream } from './log-stream.ts'
-import { PART_BYTES, type FirstPartRequest, type LogGrant } from './protocol.ts'
+import { type FirstPartRequest, type LogGrant } from './protocol.ts'
 
 interface Granted {
   readonly cached: Uint8Array
@@ -24,7 +24,7 @@ export async function downloadLog(
   cache: CachedLog,
   { cached, grant, duration }: Granted,
 ): Promise<Uint8Array | null> {
-  const { size, offset: start = 0 } = grant
+  const { size, offset: start } = grant
   if (start !== 0 && start !== cached.length) stream.fail('malformed')
   if (stream.isClosed) return null
   const log = new Uint8Array(size)
@@ -37,11 +37,10 @@ export async function downloadLog(
   receive(start, grant.bytes)
   let next = start + grant.bytes.length
   if (next < size) stream.measured(grant.bytes.length, duration)
-  const hasFixedParts = grant.offset === undefined
   const reads: Promise<void>[] = []
   while (next < size && !stream.isClosed) {
-    const [offset, length] = [next, Math.min(hasFixedParts ? PART_BYTES : stream.partBytes, size - next)]
-    const reading = stream.read({ type: 'read', offset, ...(!hasFixedParts && { length }) }, length)
+    const [offset, length] = [next, Math.min(stream.partBytes, size - next)]
+    const reading = stream.read({ type: 'read', offset, length }, length)
     reads.push(reading.then((bytes) => receive(offset, bytes)))
     next += length
     // The next part's size depends on the answers until then.

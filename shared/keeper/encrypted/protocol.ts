@@ -76,17 +76,14 @@ export interface LogGrant {
   readonly tabs: readonly TabId[]
   /** The length of the log in bytes. */
   readonly size: number
-  /**
-   * The size of the cached prefix if the log begins with it, and otherwise 0. A server of 0.5.0 omits it, and knows
-   * neither `first`, `length` nor `barrier`.
-   */
-  readonly offset?: number
+  /** The size of the cached prefix if the log begins with it, and otherwise 0. */
+  readonly offset: number
   /** The log's bytes from `offset` on, as many as were asked for. */
   readonly bytes: Uint8Array
-  /** The server's time, in milliseconds since the epoch. Servers up to 0.5.0 omit it and `maxSize`. */
-  readonly now?: number
+  /** The server's time, in milliseconds since the epoch. */
+  readonly now: number
   /** The length in bytes beyond which the server refuses appends. */
-  readonly maxSize?: number
+  readonly maxSize: number
 }
 
 /** A part of a record. The record counts once its last part is stored. A checkpoint then replaces the whole log. */
@@ -206,9 +203,8 @@ export function readGrant(value: unknown): LogGrant | null {
   const bytes = readPart(value['bytes'])
   if (!Array.isArray(tabs) || tabs.length > 2 * LIMITS.roomTabs || !tabs.every(isTab)) return null
   if (!isLogOffset(size) || bytes === null) return null
-  if (offset === undefined) return bytes.length === Math.min(size, PART_BYTES) ? { tabs, size, bytes } : null
   if (!isLogOffset(offset) || offset + bytes.length > size) return null
-  return { tabs, size, offset, bytes, ...(isCount(now) && { now }), ...(isCount(maxSize) && { maxSize }) }
+  return isCount(now) && isCount(maxSize) ? { tabs, size, offset, bytes, now, maxSize } : null
 }
 
 export function readStoreEvent(value: unknown): StoreEvent | null {
