@@ -284,7 +284,6 @@ export type PushProblem =
   | 'serverOff'
   | 'notKept'
   | 'denied'
-  | 'olderMember'
   | 'unknownService'
   | 'worker'
   | 'full'

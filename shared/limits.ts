@@ -123,10 +123,6 @@ export const PUSH_LEVEL = 7
  * and clearing suggestions. Level 7 added push addresses.
  */
 export const LEVELS = { min: 1, max: 7 } as const
-/**
- * A list rises above this level only for a command that needs it, so that older builds can still join most lists (C32).
- */
-export const EAGER_LEVEL = 4
 const DAY = 24 * 60 * 60 * 1_000
 /**
  * From which level on client sessions expire, how many a list remembers, and the log time after which it forgets an
@@ -135,7 +131,6 @@ const DAY = 24 * 60 * 60 * 1_000
 export const SESSIONS = { from: 2, count: 10_000, idle: 30 * DAY } as const
 export const REPLICA = {
   levels: LEVELS,
-  eagerLevel: EAGER_LEVEL,
   checksumEvery: LIMITS.checksumEvery,
   sessions: SESSIONS,
 } as const

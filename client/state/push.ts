@@ -4,7 +4,6 @@
  */
 import type { PendingCommand } from '../../shared/host/proposals.ts'
 import { LIMITS } from '../../shared/limits.ts'
-import { allowsPush } from '../../shared/list-client/queries.ts'
 import type { CommandResult, ItemId } from '../../shared/list/commands.ts'
 import type { ListPush, ListPushOptions, PageAttachment } from '../tab/list-push.ts'
 import { endPush, loadListPush, supportsPush } from '../tab/lazy-push.ts'
@@ -157,7 +156,7 @@ export class PushState {
     if (open.mesh.push?.offer() === null) return 'serverOff'
     if (open.onServer.memory.isKept !== true || open.client.link.isReplaced) return 'notKept'
     if (Notification.permission === 'denied') return 'denied'
-    return allowsPush(open.client) ? null : 'olderMember'
+    return null
   }
 
   /** Resolves to the reason if it fails. */

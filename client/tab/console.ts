@@ -39,8 +39,7 @@ export type ConsoleRead =
     })
   | { readonly ok: false; readonly reason: 'no-list' }
 
-/** `older-member`: a member runs a build without headings and sorting. */
-export type ConsoleResult = CommandResult | { readonly ok: false; readonly reason: 'no-list' | 'older-member' }
+export type ConsoleResult = CommandResult | { readonly ok: false; readonly reason: 'no-list' }
 
 /**
  * `received`: a command is in this tab's log but may still be overwritten. `agreed`: this tab has applied it.
@@ -122,8 +121,6 @@ export function makeConsole(
 ): Flotilla {
   const submit = (command: Command): Promise<ConsoleResult> =>
     whileOpen<ConsoleResult>(async () => current()?.submit(command) ?? { ok: false, reason: 'no-list' })
-  const submitForSections = async (command: Command): Promise<ConsoleResult> =>
-    current()?.allowsSections() === false ? { ok: false, reason: 'older-member' } : submit(command)
   const rows = (): readonly Item[] => current()?.client.replica.agreed.view().items ?? []
   const find = (id: string): Item | undefined => rows().find((item) => item.id === id)
   return {
@@ -142,14 +139,14 @@ export function makeConsole(
       return pendingCommands(client).map(({ command, session, seq }) => ({ ...command, session, seq }))
     },
     add: (text, afterId = END) => submit({ type: 'add', after: afterId, text }),
-    addHeading: (text, afterId = END) => submitForSections({ type: 'add', after: afterId, text, heading: true }),
-    convert: (id, heading) => submitForSections({ type: 'convert', id, heading }),
+    addHeading: (text, afterId = END) => submit({ type: 'add', after: afterId, text, heading: true }),
+    convert: (id, heading) => submit({ type: 'convert', id, heading }),
     sort: async (locale) => {
       const { sortByText } = await import('./sort-by-text.ts')
       const list = current()?.client.replica.agreed
       if (list === undefined) return { ok: false, reason: 'no-list' }
       const command = sortByText(list, locale)
-      return command === null ? { ok: true, id: null, revision: null, overwrote: false } : submitForSections(command)
+      return command === null ? { ok: true, id: null, revision: null, overwrote: false } : submit(command)
     },
     edit: (id, text) => submit({ type: 'edit', id, revision: find(id)?.revision ?? 1, text }),
     check: (id, done) => submit({ type: 'check', id, done }),

@@ -2,7 +2,7 @@
 import type { Result, SaveError } from '../../shared/host/ports.ts'
 import { storeFirstNode } from '../../shared/supervisor/create-node.ts'
 import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
-import { LEVELS, SECTION_LEVEL } from '../../shared/limits.ts'
+import { LEVELS } from '../../shared/limits.ts'
 import { commandId } from '../../shared/list/commands.ts'
 import type { Command, ItemId } from '../../shared/list/commands.ts'
 import { createListNode } from '../../shared/list-client/create-list.ts'
@@ -32,8 +32,7 @@ export async function createList(
   const { room } = keysOf(secret)
   const session = randomId()
   const itemCount = items.filter(({ heading }) => heading !== true).length
-  // Only a list with headings is closed to older builds (C32).
-  const level = itemCount < items.length ? SECTION_LEVEL : LEVELS.min
+  const level = LEVELS.max
   const created = await storeFirstNode({ ...browser, room }, { cluster: randomId() }, (identity) =>
     createListNode(disk, identity, name, session, commandsFor(items, session, level), level),
   )

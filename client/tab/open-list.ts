@@ -11,7 +11,6 @@ import { plainTransition, type Transition } from '../../shared/host/transition.t
 import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import { ListClient, type ListClientEvents } from '../../shared/list-client/list-client.ts'
-import { allowsSections } from '../../shared/list-client/queries.ts'
 import type { Command, CommandResult } from '../../shared/list/commands.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { isPractice } from '../../shared/wire/share-link.ts'
@@ -48,8 +47,6 @@ export interface OpenList {
   isRoom(): boolean
   /** True if connected tabs support only newer protocols. */
   isTooOld(): boolean
-  /** False if a member runs a build without headings and sorting. */
-  allowsSections(): boolean
   /** Resolves once the command is agreed or refused. */
   submit(command: Command): Promise<CommandResult>
   /** Sends the farewell to the peers. The locks are released last. */
@@ -136,7 +133,6 @@ async function connectList(
       return path === 'near' ? 'straight' : path
     },
     isTooOld: () => client.host.refusedBy === 'protocol',
-    allowsSections: () => allowsSections(client),
     submit: (command) => client.submit(bytesOf(command, client.replica.level)),
     leave() {
       removeEventListener('pagehide', closeLink)

@@ -42,7 +42,6 @@ export function autopilot(node: RaftNode, context: AutopilotContext): AutopilotA
   return (
     removeLeaver(cluster) ??
     removeSilent(cluster) ??
-    removeOlderLearners(cluster) ??
     removeExtraNodes(cluster) ??
     updateLevels(cluster) ??
     assignVotes() ??
@@ -177,26 +176,6 @@ function removeSilent(cluster: LeaderClusterStatus): AutopilotAction | null {
     if (change !== null) return change
   }
   return null
-}
-
-/**
- * Removes the disconnected learners of older builds, which hold the level back (C32). A keeper runs only while a page is
- * open, so all its runs may be shorter than `silentLearner`.
- */
-function removeOlderLearners(cluster: LeaderClusterStatus): AutopilotAction | null {
-  const { inForce, node, now } = cluster
-  const own = tabOf(cluster, node.id)
-  if (own?.isKeeper !== true || cluster.raisesLevelAtOnce === true) return null
-  const absent = inForce.learners.filter(
-    ({ node: learner, levels }) =>
-      levels.max < own.main.levels.max &&
-      tabOf(cluster, learner) === undefined &&
-      now - lastContact(cluster, learner) >= AUTOPILOT.silentOlderLearner,
-  )
-  if (absent.length === 0) return null
-  const learners = inForce.learners.filter((learner) => !absent.includes(learner))
-  const knownAt = Math.max(...absent.map((one) => lastContact(cluster, one.node))) + AUTOPILOT.silentOlderLearner
-  return committableChange(cluster, { ...inForce, learners }, absent[0]!.node, knownAt)
 }
 
 /**

@@ -68,8 +68,6 @@ export const AUTOPILOT = {
   /** After this much silence a voter is removed even without a replacement. */
   silentAlone: 300_000,
   silentLearner: 60_000,
-  /** Long enough for an open page to connect to a keeper that has just started. */
-  silentOlderLearner: 2_000,
 } as const
 
 export interface LeaderClusterStatus extends AutopilotContext {

@@ -15,7 +15,7 @@ import { capacityOf, isPart, PART_HEADER } from '../raft/proposal.ts'
 
 type AdmissionReplica = Pick<
   HostedReplica<unknown>,
-  'lastSeq' | 'isExpired' | 'lastApplied' | 'level' | 'time' | 'isValid' | 'leaderExecution' | 'onDemand'
+  'lastSeq' | 'isExpired' | 'lastApplied' | 'level' | 'time' | 'isValid' | 'leaderExecution' | 'levels' | 'oldestLevel'
 >
 
 export interface AdmissionResult {
@@ -153,13 +153,7 @@ export class Admission {
     if (seq > lastSeq + 1) return { session, seq, reason: 'gap', expected: lastSeq + 1 }
     if (isBehind) return { session, seq, reason: 'busy', expected: seq }
     if (this.#replica.isValid(bytes)) return null
-    const { onDemand } = this.#replica
-    const levelNeed = onDemand?.levelNeededBy(bytes) ?? null
-    const awaitsLevel =
-      levelNeed === 'forced' || (levelNeed !== null && levelNeed <= commonLevel(node, onDemand!.levels))
-    // A forced rise that has happened must not hide the need for a higher level.
-    if (this.#neededLevel === Infinity && this.#replica.level >= onDemand!.forcedLevel) this.#neededLevel = 0
-    if (awaitsLevel) this.#neededLevel = levelNeed === 'forced' ? Infinity : Math.max(this.#neededLevel, levelNeed)
+    const awaitsLevel = this.#replica.level < commonLevel(node, this.#replica)
     return { session, seq, reason: isCurrent && !awaitsLevel ? 'invalid' : 'busy', expected: seq }
   }
 

@@ -4,7 +4,7 @@
  */
 import { configurationOf, isChangeInFlight, type RaftNode } from '../raft/node.ts'
 import { entrySize } from '../raft/replication.ts'
-import type { Entry, Index, Snapshot, Levels, Mark, Term } from '../raft/types.ts'
+import type { Entry, Index, Snapshot, Mark, Term } from '../raft/types.ts'
 import { LIMITS } from '../limits.ts'
 import type { HostOptions } from './options.ts'
 import { membersOf } from '../raft/quorum.ts'
@@ -101,15 +101,15 @@ export class LogMarks {
    * the change may be rolled back.
    */
   #raiseLevel(node: RaftNode, replica: HostedReplica<unknown>, neededLevel: number): Mark | null {
-    const { level, levels, policy, onDemand } = replica
+    const { level, levels, policy } = replica
     if (isChangeInFlight(node)) return null
     if (policy.raisesLevelAtOnce && baseLevel(level) < baseLevel(levels.max)) {
       // The level locks older versions out for good, so the upgrade must work on the state after the whole log (O4b).
       if (replica.lastApplied < node.log.lastIndex || replica.cannotUpgrade) return null
     }
-    const limit = neededLevel === Infinity ? (onDemand?.forcedLevel ?? levels.max) : commonLevel(node, levels)
-    const common = Math.min(limit, Math.max(neededLevel, onDemand?.eagerLevel ?? Infinity))
-    const nextLevel = policy.raisesLevelAtOnce ? joinLevels(level, joinLevels(levels.max, neededLevel)) : common
+    const nextLevel = policy.raisesLevelAtOnce
+      ? joinLevels(level, joinLevels(levels.max, neededLevel))
+      : commonLevel(node, replica)
     if (nextLevel <= level || nextLevel <= this.#level) return null
     this.#level = nextLevel
     return { type: 'level', level: nextLevel }
@@ -117,6 +117,12 @@ export class LogMarks {
 }
 
 /** The highest level that this build and every member can apply. */
-export function commonLevel(node: RaftNode, levels: Levels): number {
-  return Math.min(levels.max, ...membersOf(configurationOf(node)).map((member) => member.levels.max))
+export function commonLevel(
+  node: RaftNode,
+  { levels, oldestLevel }: Pick<HostedReplica<unknown>, 'levels' | 'oldestLevel'>,
+): number {
+  return Math.min(
+    levels.max,
+    ...membersOf(configurationOf(node)).map((member) => Math.max(member.levels.max, oldestLevel)),
+  )
 }

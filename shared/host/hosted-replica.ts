@@ -17,8 +17,6 @@ import { DEFAULT_POLICY, type ClusterPolicy } from './cluster-policy.ts'
 export interface ReplicaSettings {
   /** The levels that this build can apply. */
   readonly levels: Levels
-  /** Lists only: see `OnDemand`. If absent, the level rises as soon as all members support it. */
-  readonly eagerLevel?: number
   /** Rooms only: how many commands the history holds, if not `LIMITS.roomTail`. */
   readonly historyLength?: number | undefined
   /** See `REPLICA` in limits.ts. */
@@ -26,21 +24,6 @@ export interface ReplicaSettings {
   /** Limits of the session table. They are part of the level, so all members use the same. */
   readonly sessions: SessionLimits
 }
-
-/** Levels lock older builds out, so a leader goes above `eagerLevel` only for a command that needs it (C32). */
-export interface OnDemand {
-  readonly eagerLevel: number
-  readonly levels: Levels
-  readonly forcedLevel: number
-  /** For a command that is invalid now. */
-  levelNeededBy(bytes: Uint8Array): LevelNeed
-}
-
-/**
- * The level to which the log must rise for a command. `forced` raises it to `forcedLevel`, even if that stops older
- * members. Null if the command can be expressed without a rise, or not at all.
- */
-export type LevelNeed = number | 'forced' | null
 
 /** The newest seq of a session that counts as applied. */
 export type LastSeq = (session: string) => number
@@ -94,12 +77,14 @@ export class HostedReplica<R> extends Replica<R> {
    * Set if the leader completes commands. An invalid command then waits for another leader instead of being rejected.
    */
   declare readonly leaderExecution?: LeaderExecution<unknown>
-  declare readonly onDemand?: OnDemand
   readonly policy: ClusterPolicy = DEFAULT_POLICY
 
   constructor(machine: StateMachine<R>, { levels, checksumEvery, sessions }: ReplicaSettings) {
     super(machine, levels, { every: checksumEvery, hash: (snapshot) => checksum(pack(snapshot)) }, sessions)
   }
+
+  /** Builds below this level are refused, so a member's record that says less is out of date. */
+  readonly oldestLevel: number = 1
 
   /** True while this build cannot convert the state to its own level. It then leaves the cluster to others (O4b). */
   get cannotUpgrade(): boolean {
@@ -124,11 +109,6 @@ export class HostedReplica<R> extends Replica<R> {
   /** True if only a newer version of the app can run the command. */
   isTooNew(_bytes: Uint8Array): boolean {
     return false
-  }
-
-  /** Rewrites a command for the current level by dropping its newer features. Null if that is not possible. */
-  reworded(_bytes: Uint8Array): Uint8Array | null {
-    return null
   }
 
   /** True if the command has a condition that the current level cannot check, so the sender must check it. */

@@ -4,7 +4,6 @@ import { hasKnownLeader } from '../host/hosted-nodes.ts'
 import type { AddressCommand } from '../list/push-addresses.ts'
 import { ownerFor, sessionName } from '../replica/session-name.ts'
 import { packCommand } from '../wire/commands.ts'
-import { allowsPush } from './queries.ts'
 import type { ListReplica } from './list-replica.ts'
 
 interface SyncClient {
@@ -55,7 +54,7 @@ export class AddressSync {
     const keyOf = ({ type, address }: AddressCommand): string => `${host.cluster} ${type} ${address}`
     const attemptsOf = (command: AddressCommand): number => this.#attempts.get(keyOf(command)) ?? 0
     const commands = this.#missingCommands().filter((command) => attemptsOf(command) < ATTEMPTS_MAX)
-    if (commands.length === 0 || !allowsPush(this.#client)) return
+    if (commands.length === 0) return
     this.#session = sessionName(replica.time, ownerFor(person.id, this.#randomId()))
     const results = proposals.submitFirst(this.#session, commands.map(packCommand), clock.wall())
     for (const [k, command] of commands.entries()) {

@@ -105,7 +105,7 @@ export class LinkReplacement {
     this.#client = client
     this.#replaced = replaced
     this.#changed = changed
-    this.#finalEntry = new FinalEntry(options, replaced)
+    this.#finalEntry = new FinalEntry(options)
     this.#merger = new PredecessorMerger(options, client)
   }
 

@@ -12,7 +12,7 @@ import { LinkReplacement, type LinkOptions } from './link-replacement.ts'
 import { withReplacements } from './link-strategy.ts'
 import { NameExchange } from './name-exchange.ts'
 import { ReplacedLink } from './replaced-link.ts'
-import { listRecoveryStrategy, reachableLevel, type ListWatch } from './recovery-strategy.ts'
+import { listRecoveryStrategy, type ListWatch } from './recovery-strategy.ts'
 import { ClusterClient, type ClusterClientEvents } from '../recovery/cluster-client.ts'
 import type { ListClientApi } from './queries.ts'
 import type { ListReplica } from './list-replica.ts'
@@ -167,7 +167,7 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
         const { agreed, conflicts } = this.replica
         const { changes, unrecorded } = planConflicts(
           { open: [conflict], closed: [] },
-          { level: reachableLevel(this), agreed, conflicts },
+          { level: this.replica.levels.max, agreed, conflicts },
         )
         if (unrecorded.size > 0) return
         const contents = [...changes.open, ...changes.closed]

@@ -3,7 +3,6 @@ import { isBehind as isHostBehind } from '../host/host-context.ts'
 import type { RemoteCaret } from '../host/carets.ts'
 import { hasKnownLeader } from '../host/hosted-nodes.ts'
 import type { NodeId, TabId } from '../host/ports.ts'
-import { PUSH_LEVEL, SECTION_LEVEL } from '../limits.ts'
 import { commandId } from '../list/commands.ts'
 import type { CommandId } from '../list/commands.ts'
 import type { Person } from '../supervisor/ports.ts'
@@ -15,26 +14,13 @@ import type { Caret } from '../wire/caret-frame.ts'
 import type { Device } from '../wire/hello.ts'
 import type { Voter } from '../wire/state-transfer.ts'
 import type { NodeReport } from '../wire/report.ts'
-import { reachableLevel, type ListSupervisor } from './recovery-strategy.ts'
+import { type ListSupervisor } from './recovery-strategy.ts'
 
 export type ListClientApi = Pick<
   ListSupervisor,
   'replica' | 'proposals' | 'host' | 'status' | 'phase' | 'hadStored' | 'storageError' | 'enqueue'
 >
 export type Hosting = Pick<ListClientApi, 'host'>
-
-/**
- * False if a member runs a build without headings and sorting. A tab without a node does not know the members, and
- * leaves it to the leader.
- */
-export function allowsSections(client: Pick<ListClientApi, 'host' | 'replica'>): boolean {
-  return client.host.main === null || reachableLevel(client) >= SECTION_LEVEL
-}
-
-/** False if a member runs a build without push addresses. */
-export function allowsPush(client: Pick<ListClientApi, 'host' | 'replica'>): boolean {
-  return client.host.main === null || reachableLevel(client) >= PUSH_LEVEL
-}
 
 /** The push addresses of all browsers except this one and those that show the list. */
 export function addressesToNotify({ host, replica }: Pick<ListClientApi, 'host' | 'replica'>): readonly string[] {

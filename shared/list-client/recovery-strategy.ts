@@ -2,8 +2,7 @@
  * The recovery strategy for lists: gives `NodeSupervisor` and `ClusterClient` the state machine, and compares and
  * merges the copies of two clusters.
  */
-import { commonLevel } from '../host/applier.ts'
-import type { Millis, NodeId } from '../host/ports.ts'
+import type { Millis } from '../host/ports.ts'
 import type { StoredSession } from '../host/session-queue.ts'
 import type { ReplicaSettings } from '../host/hosted-replica.ts'
 import type { ReconcileInput, RecoveryStrategy } from '../recovery/strategy.ts'
@@ -29,8 +28,6 @@ export interface ListWatch extends SupervisorEvents<CommandResult> {
   /** Every command in the log, in order. */
   readonly applied?: (applied: AppliedCommand) => void
   readonly handleUnion?: ((united: AppliedUnion) => void) | undefined
-  /** A stored copy cannot be merged until an older member has reloaded (G16). Called once for each copy. */
-  readonly handleLevelWait?: (() => void) | undefined
 }
 
 /**
@@ -44,11 +41,6 @@ export function listRecoveryStrategy(
   replication: ReplicaSettings,
   watch: ListWatch,
 ): RecoveryStrategy<CommandResult, ListReplica> {
-  const waiting = new Set<NodeId>()
-  const reportWait = (node: NodeId): void => {
-    if (!waiting.has(node)) watch.handleLevelWait?.()
-    waiting.add(node)
-  }
   return {
     empty: () => new ListReplica(replication),
     content(unreported) {
@@ -62,13 +54,8 @@ export function listRecoveryStrategy(
       const { commands, order } = diffLists(replica, now, 0)
       return commands.length === 0 && order === null
     },
-    missingCommands: (input) => unionSessions(input, reportWait),
+    missingCommands: unionSessions,
   }
-}
-
-/** The level of the list once a union with conflicts has been proposed (C32). */
-export function reachableLevel({ host: { main }, replica }: Pick<ListSupervisor, 'host' | 'replica'>): number {
-  return main === null ? replica.level : Math.max(replica.level, commonLevel(main, replica.levels))
 }
 
 /** An empty union that only advances the log time. */
@@ -77,18 +64,15 @@ function emptyUnion(time: Millis): Uint8Array {
   return packCommand(union)
 }
 
-async function unionSessions(
-  {
-    node,
-    replica: old,
-    isSecondHand,
-    options,
-    supervisor,
-    enteredAt,
-    newSession,
-  }: ReconcileInput<CommandResult, ListReplica>,
-  reportWait: (node: NodeId) => void,
-): Promise<readonly StoredSession[] | null> {
+async function unionSessions({
+  node,
+  replica: old,
+  isSecondHand,
+  options,
+  supervisor,
+  enteredAt,
+  newSession,
+}: ReconcileInput<CommandResult, ListReplica>): Promise<readonly StoredSession[] | null> {
   const { clock, registry, room } = options
   const { replica, proposals, host } = supervisor
   const person = await registry.person()
@@ -96,15 +80,10 @@ async function unionSessions(
   const copy = isOwnOnly ? new OwnEdits(old, replica, person.id).state() : old
   const {
     commands,
-    waitsForLevel,
     retakes,
     unrecorded: conflicts,
     conflicting,
-  } = unionOf(copy, replica, 0, isSecondHand, person.id, reachableLevel(supervisor))
-  if (waitsForLevel) {
-    reportWait(node)
-    return null
-  }
+  } = unionOf(copy, replica, 0, isSecondHand, person.id, replica.levels.max)
   if (commands.length === 0 && retakes.length > 0) {
     const takes = retakes.flatMap((conflict) => conflict.use.map((take) => ({ conflict, bytes: packCommand(take) })))
     // The page's own session would deadlock: a cluster switch holds it back until this merge is complete.

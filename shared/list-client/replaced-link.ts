@@ -4,7 +4,6 @@
  */
 import type { Host } from '../host/host.ts'
 import type { TabId } from '../host/ports.ts'
-import { REPLACE_LEVEL } from '../limits.ts'
 import { configurationOf } from '../raft/node.ts'
 import { isMember } from '../raft/quorum.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
@@ -93,12 +92,6 @@ export class ReplacedLink {
     this.#updateSoon()
   }
 
-  /** Replaces the link without a final entry. Older tabs cannot learn of that, so they are refused. */
-  declare(successor: string): void {
-    this.learn(successor)
-    this.#members.clear()
-  }
-
   /** Call with the link's stored facts whenever they are read. */
   handleFacts({ replacedBy }: LinkFacts): void {
     if (replacedBy === null) return
@@ -121,14 +114,9 @@ export class ReplacedLink {
     if (notice !== this.#announced) host.resendHello()
     this.#announced = notice
     transport.update()
-    // An older build cannot read the notice. A refused tab asks its user to reload.
-    for (const hello of transport.hellos) {
-      if (hello.levels.max < REPLACE_LEVEL && !this.#allows(hello)) transport.refuse(hello.tab, 'protocol')
-    }
   }
 
   #handleHello(hello: Hello): void {
-    if (this.#options.replication.levels.max < REPLACE_LEVEL) return
     const [, successor, token] = NOTICE.exec(noticeIn(hello) ?? '') ?? []
     if (token !== undefined && this.hasHeardOf(idOfToken(token))) this.#holders.add(hello)
     if (successor !== undefined) this.learn(successor)

@@ -1,6 +1,6 @@
 /** Builds the union commands that merge an old copy's unseen changes into the list (see list/union.ts). */
-import { CONFLICT_LEVEL, LIMITS, PAST_LEVEL, SECTION_LEVEL } from '../limits.ts'
-import { levelOf, sessionOf } from '../list/commands.ts'
+import { CONFLICT_LEVEL, LIMITS, PAST_LEVEL } from '../limits.ts'
+import { sessionOf } from '../list/commands.ts'
 import type { CommandId, CommandResult } from '../list/commands.ts'
 import type { Conflict, Conflicts, RecordedConflict } from '../list/conflicts.ts'
 import type { LinkHistory } from '../list/replacement.ts'
@@ -23,10 +23,6 @@ export interface CopiedState extends State {
 export interface UnionPlan {
   /** To be submitted in this order, in one session. Empty if the list has seen everything. */
   readonly commands: readonly Uint8Array[]
-  /**
-   * True if the union needs level 6 and the list cannot rise to it. Nothing of the plan may be carried out then (G16).
-   */
-  readonly waitsForLevel: boolean
   /** All conflicts that the comparison found. */
   readonly conflicts: readonly Conflict[]
   /** The conflicts that are resolved by taking the items again. See `lostTakes`. */
@@ -81,10 +77,7 @@ export function unionOf(
   const left = [...found].flatMap(([one, { id }]) => (unrecorded.has(id) ? one : []))
   const conflicting = new Set([...left, ...retakes].flatMap((one) => causes.get(one)!))
   const toStore = [...inherited.open.filter(({ id }) => unrecorded.has(id)), ...left]
-  const logged = [...untimed.map(({ command }) => command), ...changes.open.flatMap(({ use }) => use)]
-  const waitsForLevel =
-    level < SECTION_LEVEL && (order !== null || logged.some((command) => levelOf(command) === SECTION_LEVEL))
-  const plan = { waitsForLevel, conflicts, retakes, unrecorded: toStore, conflicting }
+  const plan = { conflicts, retakes, unrecorded: toStore, conflicting }
 
   const { sessions, forgottenAt } = old.table
   const newerSessions = sessions.filter(([session, last]) => last > now.lastSeq(session) && !now.isExpired(session))

@@ -5,7 +5,6 @@
 import type { Host } from '../host/host.ts'
 import type { Millis, TabId } from '../host/ports.ts'
 import type { PeerTab } from '../host/routes.ts'
-import { UNION_LEVEL } from '../limits.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 
 /** A tab counts as leaderless after this long, which exceeds elections and short interruptions. */
@@ -35,16 +34,9 @@ export function chooseCluster(
   return leaderlessFor >= LEADERLESS_MS || !isAdmitted || hasKeeperMoved === true ? least : null
 }
 
-/**
- * The connected tabs whose leader could also commit this tab's edits. Joining another cluster requires merging this
- * tab's log first, and a tab with an older build may hold that cluster below the level that merging needs.
- */
+/** The connected tabs that have a leader. */
 export function peersWithLeader(host: Host): readonly PeerTab[] {
-  const isNew = !hasCopy(host)
-  return host.routes.peers.filter(
-    ({ hello: { led: withLeader, cluster, level = 0 } }) =>
-      withLeader === true && (isNew || cluster === host.cluster || level >= UNION_LEVEL),
-  )
+  return host.routes.peers.filter(({ hello }) => hello.led === true)
 }
 
 /** The connected keepers whose storage is on a server and that are not leaving. */

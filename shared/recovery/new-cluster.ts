@@ -1,6 +1,5 @@
 /** Forces a new cluster for a list, with a node in this browser as its only voter. */
 import type { Host } from '../host/host.ts'
-import { UNION_LEVEL } from '../limits.ts'
 import { configurationOf } from '../raft/node.ts'
 import { membersOf } from '../raft/quorum.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
@@ -51,7 +50,7 @@ export async function createClusterFromClones(
   stored: readonly NodeRecord[],
 ): Promise<boolean> {
   const hasUsableLog = nodesInState(['usable'], stored).some(({ lastIndex }) => lastIndex > 0)
-  if (options.replication.levels.max < UNION_LEVEL || hasUsableLog) return false
+  if (hasUsableLog) return false
   for (const copy of newestFirst(nodesInState(['copied'], stored))) {
     if (!copy.isFormer && (await createClusterFromNode(options, empty, copy).catch(() => false))) return true
   }

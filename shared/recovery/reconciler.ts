@@ -4,7 +4,6 @@
  * cluster replaces it instead.
  */
 import type { Millis, NodeId } from '../host/ports.ts'
-import { commonLevel } from '../host/applier.ts'
 import { hasKnownLeader } from '../host/hosted-nodes.ts'
 import type { PendingCommand } from '../host/proposals.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
@@ -61,7 +60,7 @@ interface PreviousLog<M> extends Copy<M> {
   /** The keeper did not take this log in place of its own. */
   isDeclined?: boolean
   /** When, at which index and at which levels the log was found to be fully merged. Null until then. */
-  merged: { readonly at: Millis; readonly index: Index; readonly level: number; readonly commonLevel: number } | null
+  merged: { readonly at: Millis; readonly index: Index; readonly level: number } | null
 }
 
 export interface ReconcilerOwner<M> {
@@ -141,18 +140,15 @@ export class Reconciler<R, M extends HostedReplica<R>> {
     const { host, replica } = this.#supervisor
     const { clock } = this.#options
     const isNeeded = this.#waiting.length > 0 || !host.idle.isIdle
-    const hasWork = [...this.#copies.values()].some(
-      (copy) => copy.merged === null || !this.#isAhead(copy) || this.#mayRaiseLevel(copy),
-    )
+    const hasWork = [...this.#copies.values()].some((copy) => copy.merged === null || !this.#isAhead(copy))
     const isDue = hasWork || (isNeeded && clock.now() - this.#scannedAt >= SCAN_INTERVAL_MS)
     if (this.#isScanning || !hasKnownLeader(host.main) || replica.stop !== null || !isDue) return
     this.#isScanning = true
     try {
-      if (replica.level < UNION_LEVEL) return await this.#waitForLevel()
+      if (replica.level < UNION_LEVEL) return
       await this.#findLogs()
       const copies = [...this.#copies.values()]
       for (const copy of copies) if (copy.merged !== null && copy.merged.level < replica.level) copy.merged = null
-      for (const copy of copies) if (this.#mayRaiseLevel(copy)) copy.merged = null
       if (copies.some((copy) => copy.merged === null)) {
         // Catch up with a linearizable read first, so that commands that other tabs have merged are not merged again.
         const caughtUp = host.reads.linearizable(() => null)
@@ -203,18 +199,6 @@ export class Reconciler<R, M extends HostedReplica<R>> {
     const cluster = nextClusterId(host.cluster, false, () => clock.random())
     // Ids end at zero.
     return cluster < host.cluster ? this.#owner.fastForward(newer.log, cluster) : null
-  }
-
-  /**
-   * An older build holds the cluster below the level that supports unions. A tab with nothing to merge need not wait
-   * for that level.
-   */
-  async #waitForLevel(): Promise<void> {
-    const { clock, registry, room } = this.#options
-    const stored = splitRecords(await registry.nodes(room))
-    this.#scannedAt = clock.now()
-    const isEmpty = stored.nodes.every((record) => record.lastIndex === 0 || !this.#needsMerge(record))
-    if (isEmpty && [...this.#left.values()].every(({ entries }) => entries.length === 0)) this.#settle()
   }
 
   /**
@@ -270,19 +254,6 @@ export class Reconciler<R, M extends HostedReplica<R>> {
    */
   #isAhead({ replica }: PreviousLog<M>): boolean {
     return baseLevel(replica.level) > baseLevel(this.#supervisor.replica.level)
-  }
-
-  /**
-   * True if the older build that held back part of this log has since left or been upgraded. A list rises only on
-   * demand (C32a), so waiting for its level would not do.
-   */
-  #mayRaiseLevel(copy: PreviousLog<M>): boolean {
-    return copy.merged !== null && this.#isAhead(copy) && copy.merged.commonLevel < this.#commonLevel
-  }
-
-  get #commonLevel(): number {
-    const { host, replica } = this.#supervisor
-    return baseLevel(host.main === null ? replica.level : commonLevel(host.main, replica.levels))
   }
 
   /** True if the lock of this node is free or held here. */
@@ -378,7 +349,6 @@ export class Reconciler<R, M extends HostedReplica<R>> {
       newSession: this.#newSession,
     }
     const bindToCluster = (session: string): void => void this.#ownSessions.add(session)
-    const common = this.#commonLevel
     const missing = await this.#strategy.missingCommands({
       node,
       log,
@@ -389,7 +359,7 @@ export class Reconciler<R, M extends HostedReplica<R>> {
     })
     copy.sessions.clear()
     if (missing?.length === 0) {
-      copy.merged = { at: clock.now(), index: replica.lastApplied, level: replica.level, commonLevel: common }
+      copy.merged = { at: clock.now(), index: replica.lastApplied, level: replica.level }
     }
     for (const queued of missing ?? []) {
       copy.sessions.set(queued.session, queued.last)

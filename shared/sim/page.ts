@@ -156,7 +156,7 @@ export class SimPage implements Endpoint {
         if (!hasFailed && !this.#isLeaving && this.isAlive) owner.stopped(this, node)
       },
     }
-    const { eagerLevel = Infinity, checksumEvery, sessions, reportsVisibility = false } = owner.profile
+    const { checksumEvery, sessions, reportsVisibility = false } = owner.profile
     const isOldCore = simulation.prng(`core ${seat.name} ${seat.loads}`).chance(owner.profile.oldCores ?? 0)
     const locks = home.isGuest === true ? null : new SimLocks(home.locks, this, simulation)
     this.options = {
@@ -164,7 +164,7 @@ export class SimPage implements Endpoint {
       room: ROOM,
       build: 'sim',
       settings: (isOldCore ? owner.oldSettings : undefined) ?? owner.settings,
-      replication: { levels: this.#build(), eagerLevel, checksumEvery, sessions },
+      replication: { levels: this.#build(), checksumEvery, sessions },
       snapshotAfter: owner.profile.snapshotAfter,
       restAfter: owner.profile.restAfter,
       device: home.isKeeper === true ? 'server' : undefined,

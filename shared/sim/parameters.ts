@@ -73,8 +73,6 @@ export interface Profile {
   readonly checksumEvery: number
   /** A run lasts seconds, so sessions expire only if these limits are small. */
   readonly sessions: SessionLimits
-  /** See `ReplicaSettings`. If omitted, a list rises to the newest level immediately. */
-  readonly eagerLevel?: number
   /** When pages begin to load a build with a newer level. Infinity: never. */
   readonly newBuildAt: Millis
   /** The fraction of pages that still load the old build. */

@@ -33,11 +33,11 @@ export async function createSeededNode(
   const firstVoter: Member = { node, machine, levels: replica.offeredLevels, votes: true }
   const last = { index: replica.lastApplied, term: 1, time: Math.floor(replica.time) }
   const configuration = { index: last.index, configuration: { voters: [firstVoter], learners: [] } }
-  const highestLevel = Math.min(
-    replica.offeredLevels.max,
-    Math.max(replica.level, replica.onDemand?.eagerLevel ?? Infinity),
-  )
-  const levelEntry: Entry = { ...last, index: last.index + 1, body: { type: 'level', level: highestLevel } }
+  const levelEntry: Entry = {
+    ...last,
+    index: last.index + 1,
+    body: { type: 'level', level: replica.offeredLevels.max },
+  }
   const coveredEntries = tail.map(({ index, body }): Entry => ({
     ...last,
     index,

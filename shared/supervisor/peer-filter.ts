@@ -56,11 +56,6 @@ export class PeerFilter extends SwitchableTransport {
     super.refuse(tab, reason)
   }
 
-  /** Hands the host a frame as if `tab` had sent it. */
-  inject(tab: TabId, frame: Uint8Array): void {
-    this.#host?.message(tab, frame)
-  }
-
   /**
    * Reports peers to the host as disconnected or connected, after the policy has changed. Must not be called within a
    * node's step.

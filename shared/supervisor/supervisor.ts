@@ -85,9 +85,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     this.replica = replica
     this.#tooLong = setup.tooLong
     this.#outboxWriter = new OutboxWriter(options, (error) => this.#storageErrors.set('outbox', error))
-    this.proposals = new Proposals(session, this.#outboxWriter, setup.filler, setup.handleResult, (bytes) =>
-      replica.reworded(bytes),
-    )
+    this.proposals = new Proposals(session, this.#outboxWriter, setup.filler, setup.handleResult)
     this.#abandonedSessions = new AbandonedSessions(options, identity, this.proposals, replica)
     this.host = new Host(
       options.hasPeerInCluster === true ? (options.cluster ?? null) : null,
