@@ -14,7 +14,7 @@ import { OK, part, refused, roomHolder, storeSocket } from './store-socket.ts'
 import { DATABASE } from './stores.ts'
 
 /** The releases whose own server runs too. */
-const PAIRED = pairedSince('0.7.0')
+const PAIRED = pairedSince('1.0.0')
 
 /** Starts the server of a release or the current one. */
 async function serve(build: Version | 'this build', keep: string) {

@@ -81,7 +81,7 @@ async function usedFolder() {
   return { keep, readable, list, stopped, used, unused, untouched }
 }
 
-test.each(pairedSince('0.5.0'))(
+test.each(pairedSince('1.0.0'))(
   'K30, K54a: a server of %s serves a folder of this build, and an unused room that gets a move there no longer gives way',
   async (release) => {
     const { keep, readable, list, stopped, used, unused, untouched } = await usedFolder()

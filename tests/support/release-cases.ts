@@ -7,9 +7,6 @@ import { isSince, PREVIOUS_RELEASE, releaseOf, VERSIONS, type Version } from './
 /** True in `npm test -- --release`, and when test files are chosen by name. Then every release has its cases. */
 export const IS_RELEASE_RUN = process.env['FLOTILLA_RELEASE'] === '1'
 
-/** Marks cases of `test.each` as old pairings. */
-export const oldPairings = <const T>(...cases: readonly T[]): readonly T[] => (IS_RELEASE_RUN ? cases : [])
-
 /**
  * The releases from `first` on, for a test of their stored data or their programs. The gate has the previous release,
  * and those that wrote a new format or are singled out.
@@ -17,8 +14,11 @@ export const oldPairings = <const T>(...cases: readonly T[]): readonly T[] => (I
 export const releasesSince = (first: Version): readonly Version[] =>
   VERSIONS.filter((version) => isSince(version, first) && (IS_RELEASE_RUN || isInGate(version)))
 
+/** Pairings start at 1.0.0, because the pages of earlier releases are only told to reload. */
+type PairedVersion = Exclude<Version, `0.${string}`>
+
 /** The releases from `first` on, for a pairing. The gate has only the previous release. */
-export const pairedSince = (first: Version): readonly Version[] =>
+export const pairedSince = (first: PairedVersion): readonly Version[] =>
   releasesSince(first).filter((version) => IS_RELEASE_RUN || version === PREVIOUS_RELEASE)
 
 /** Each variant with each release, as cases of `test.each`. */
