@@ -5,8 +5,6 @@ services:
     build:
       context: ../..
       dockerfile: server/deploy/Containerfile
-      args:
-        NODE_MAJOR: ${NODE_MAJOR:-26}
     restart: unless-stopped
     # By default, Docker never rotates a log.
     logging: &logging

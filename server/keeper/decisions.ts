@@ -46,12 +46,11 @@ export class Decisions {
   /** Turns a Keep or Stop request into a decision, carries it out, and publishes it to the other servers. */
   async decide(tx: CatalogTransaction, request: Request, list: NewList | null, address: string | null): KeepOutcome {
     const known = newest((await this.others?.newest(tx.id)) ?? null, tx.entry.decision)
-    const secret = (list ?? tx.entry.kept)?.secret ?? null
     const pending: PendingDecision = {
       request: { ...request, ...(known?.at === FINAL_STOP && { isFinal: true }) },
       known,
       address,
-      publish: (decision) => this.others?.decided(tx.id, decision, secret),
+      publish: (decision) => this.others?.decided(tx.id, decision),
     }
     return request.on ? this.#decideKeep(tx, pending, list) : this.#decideStop(tx, pending)
   }

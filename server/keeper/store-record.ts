@@ -16,7 +16,7 @@ export interface StoreRecord {
   readonly bytes?: number
   /**
    * Only a room has this: the wall time at which its log was last held, the log's size, and whether no command has run
-   * (K54). A server of 0.6.0 that grants the log rewrites this object, and so clears `isUnused`.
+   * (K54). Releases up to 0.6.0 omit it.
    */
   readonly roomUse?: { readonly at: number; readonly bytes: number; readonly isUnused?: true }
 }

@@ -21,18 +21,19 @@ export interface AnnouncedSlot {
 type ServerPayload =
   /**
    * A heartbeat, sent every second, with the number of slot changes announced so far and whether the server keeps
-   * lists in a folder. A server that is silent for several seconds counts as gone. Older servers omit `comparesMarkers`.
+   * lists in a folder. A server that is silent for several seconds counts as gone.
    */
   | {
       readonly is: 'here'
       readonly changes: number
       readonly keeps: boolean
       readonly key?: string | undefined
-      readonly comparesMarkers?: true
+      /** Without it, a server of 1.2.0 sends all its markers after each gap. */
+      readonly comparesMarkers: true
     }
   /**
    * Sent by a new server, or by one that missed a change during a Redis outage. The server `to`, or else each
-   * one, replies with `everybody`. Older servers ignore `to`.
+   * one, replies with `everybody`.
    */
   | { readonly is: 'who'; readonly to?: string }
   | { readonly is: 'everybody'; readonly placed: readonly AnnouncedSlot[]; readonly changes: number }

@@ -14,14 +14,12 @@ export interface DecisionCommands {
 
 const decisionKey = (room: string): string => `flotilla-decision-${room}`
 /**
- * The legacy key, the only one known to older servers that do not number their decisions. They set it to '' on Stop,
- * delete it on Keep, and treat any value as a Stop.
+ * The legacy key exists while the decision is a Stop, because a server of 1.2.0 reads a Stop without it as a Keep.
+ * 0.3.0 stored a Stop only here, as ''.
  */
 const legacyKey = (room: string): string => `flotilla-forgotten-${room}`
 const MISSING = 'missing'
-/**
- * The legacy key outlives the decision, because a Stop without its legacy key reads as a Keep made on an older server.
- */
+/** The legacy key must outlive the decision. */
 const LEGACY_TTL = STOP_TTL + 60_000
 
 /** Compare-and-set: writes both keys, unless either has changed since it was read. */
@@ -61,12 +59,8 @@ export class RedisDecisions {
     )
   }
 
-  /**
-   * Combines the two keys. This code always writes them together, so a mismatch means that a user has since pressed
-   * Keep or Stop on an older server.
-   */
+  /** Combines the two keys. A Stop of 0.3.0 has no number, so it gets the time at which it was stored. */
   async #interpret(room: string, stored: KeepDecision | null, legacy: string | null): Promise<KeepDecision | null> {
-    if (legacy === null) return stored?.on === false ? decide(true, stored, 0) : stored
     if (legacy !== '') return newest(stored, parse(legacy))
     const remainingTtl = await this.#redis.pttl(legacyKey(room))
     return decide(false, stored, remainingTtl < 0 ? 0 : Date.now() - (STOP_TTL - remainingTtl))

@@ -299,8 +299,7 @@ export class SocketServer {
     const reply = typeof lastArg === 'function' ? (answer: Answer<object>) => void lastArg(answer) : () => {}
     const sendAnswer = (answer: Answer<object>): void => this.#reply(client, answer, reply)
     if (event === 'join' && client.welcome !== null) {
-      // Clients repeat the handshake's join as an event, for older servers. It is the same request, so it is not
-      // counted again.
+      // Clients repeat the handshake's join as an event. It is the same request, so it is not counted again.
       reply(client.welcome)
       client.welcome = null
     } else if (event === 'keep') void this.#queueKeep(client, readKeepRequest(args[0])).then(sendAnswer)

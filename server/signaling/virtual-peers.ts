@@ -71,7 +71,7 @@ export interface SharedDecisions {
   /** The room's newest decision. Null if there is none or Redis does not answer. */
   newest(room: string): Promise<KeepDecision | null>
   /** Publishes a decision that this server has made and stored. `secret` is null if this server does not know it. */
-  decided(room: string, decision: KeepDecision, secret: string | null): void
+  decided(room: string, decision: KeepDecision): void
 }
 
 /** Between servers that share a database (K62). `holder` is the id of a keeper. */

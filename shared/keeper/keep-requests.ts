@@ -141,7 +141,6 @@ export class KeepRequests {
     this.#status = status
     if (keepsList(status) === true) this.#replaced = this.#ports.lostKeepers.value
     const remembered = stop.value
-    // An older server does not number its decisions, so its Keep cannot be compared with the remembered Stop.
     if (remembered !== null && keepsList(status) === true && status.decidedAt !== undefined) {
       if (status.decidedAt > remembered.at) stop.value = null
       else if (remembered.isUnsent !== true || this.#ownsUnsent) void this.#repeat(remembered)

@@ -163,12 +163,11 @@ test('K12: on its next visit, the browser that pressed Stop forces a new cluster
   expect(client.forced).toBe(1)
 })
 
-test('K12: a remembered Stop is repeated against an earlier Keep, dropped after a later one, and not sent to an older server', () => {
+test('K12: a remembered Stop is repeated against an earlier Keep, and dropped after a later one', () => {
   const remembered = { at: 500, nodes: [] }
   expect(tabWith(['A'], KEPT, remembered).server.sent).toEqual([{ secret: 'secret', on: false, repeats: 500 }])
   const later = tabWith(['A'], { keeps: true, decidedAt: 501 }, remembered)
   expect([later.server.sent, later.stop.value]).toEqual([[], null])
-  expect(tabWith(['A'], { keeps: true }, remembered).server.sent).toEqual([])
 })
 
 test.each([

@@ -8,7 +8,7 @@ function tab({ others = 12, role = 'learner', isCrowded = false, isOffline = fal
   const peer = { isInRoom: true, holdsSlot: false, direct: null, canLink: false, usesServer: false }
   const peers = new Map(Array.from({ length: others }, (_, k) => [`${k}`, { ...peer, tab: `${k}` }]))
   const rules = { others: 8, supportsSparse: () => true }
-  const topology = new Topology(rules, peers, { isSibling: () => isCrowded, hasOldServer: () => false })
+  const topology = new Topology(rules, peers, { isSibling: () => isCrowded })
   topology.recount()
   topology.vote(role !== 'learner', role === 'leader')
   if (lateAt >= 0) topology.tick(lateAt, true)

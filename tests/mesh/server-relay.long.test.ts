@@ -41,8 +41,6 @@ describe('N10: relaying through the signaling server', () => {
   test('twelve tabs that all depend on the rate-limited server relay lose no link under heartbeat traffic', async () => {
     const clock = new MemoryClock()
     const network = new FakeNetwork(clock)
-    // The rate of a server of 1.0.0 is the lower one.
-    network.weighting = { weighted: true }
     network.isBlocked = true
     const [leader, ...others] = Array.from({ length: 12 }, (_, at) => network.open(`tab${at}`))
     const [ask, answer] = [new Uint8Array(216), new Uint8Array(109)]
@@ -59,21 +57,18 @@ describe('N10: relaying through the signaling server', () => {
   })
 
   test.each([
-    { isWeighted: false, tabs: 7, maxBytes: 100, perSecond: 10 },
-    { isWeighted: false, tabs: 7, maxBytes: 15_000, perSecond: 10 },
-    { isWeighted: true, tabs: 7, maxBytes: 100, perSecond: 70 },
-    { isWeighted: true, tabs: 7, maxBytes: 15_000, perSecond: 10 },
-    { isWeighted: true, tabs: 29, maxBytes: 100, perSecond: 180 },
+    { tabs: 7, maxBytes: 100, perSecond: 70 },
+    { tabs: 7, maxBytes: 15_000, perSecond: 10 },
+    { tabs: 29, maxBytes: 100, perSecond: 180 },
   ])(
-    'after a burst, $tabs tabs get at most $perSecond signals and 64 KiB a second, with frames of up to $maxBytes bytes (weighted: $isWeighted)',
-    async ({ isWeighted, tabs, maxBytes, perSecond }) => {
+    'after a burst, $tabs tabs get at most $perSecond signals and 64 KiB a second, with frames of up to $maxBytes bytes',
+    async ({ tabs, maxBytes, perSecond }) => {
       const clock = new MemoryClock()
       const sent: { readonly at: number; readonly bytes: number }[] = []
       const relay = new ServerRelay({
         now: () => clock.now(),
         signal: (_, bytes) => sent.push({ at: clock.now(), bytes: bytes.byteLength }),
         involvesKeeper: () => false,
-        isRateWeighted: () => isWeighted,
         hasUnlimitedSignals: false,
       })
       for (let at = 0; at < 30_000; at += 4) {
@@ -97,7 +92,6 @@ describe('N10: relaying through the signaling server', () => {
           now: () => now,
           signal: (_, bytes) => signals.push(bytes),
           involvesKeeper: () => false,
-          isRateWeighted: () => true,
           hasUnlimitedSignals: false,
         })
         for (const frame of frames) relay.send('b', frame)
@@ -110,7 +104,7 @@ describe('N10: relaying through the signaling server', () => {
   })
 
   test('the small frames of one task share a signal, and a reply soon after is not delayed', () => {
-    const { relay, signals, advance } = pacedRelay({ toKeeper: false, isWeighted: true })
+    const { relay, signals, advance } = pacedRelay({ toKeeper: false })
     for (const size of [1, 2, 3]) relay.send('b', new Uint8Array(size))
     advance()
     relay.send('b', new Uint8Array(4))
@@ -121,7 +115,7 @@ describe('N10: relaying through the signaling server', () => {
 
 describe('N13: signals to a keeper', () => {
   test('an edit leaves at once although the tab acknowledges twenty heartbeats a second', () => {
-    const { relay, signals, advance } = pacedRelay({ toKeeper: true, isWeighted: true })
+    const { relay, signals, advance } = pacedRelay({ toKeeper: true })
     for (let at = 0; at < 10_000; at += 1) {
       const frames = Number(at % 50 === 0) + 2 * Number(at % 101 === 0)
       const before = signals.length
@@ -132,32 +126,27 @@ describe('N13: signals to a keeper', () => {
   })
 
   test.each([
-    { isWeighted: true, bytes: 100, perSecond: 200 },
-    { isWeighted: true, bytes: 15_000, perSecond: 22 },
-    { isWeighted: false, bytes: 100, perSecond: 20 },
-  ])(
-    'a flood of $bytes-byte frames is paced to $perSecond signals a second (weighted: $isWeighted)',
-    ({ isWeighted, bytes, perSecond }) => {
-      const { relay, signals, advance } = pacedRelay({ toKeeper: true, isWeighted })
-      for (let at = 0; at < 9_500; at += 1) {
-        relay.send('keeper', new Uint8Array(bytes))
-        advance()
-      }
-      // The burst adds half a second.
-      expect(Math.round(signals.length / 10)).toBe(perSecond)
-    },
-  )
+    { bytes: 100, perSecond: 200 },
+    { bytes: 15_000, perSecond: 22 },
+  ])('a flood of $bytes-byte frames is paced to $perSecond signals a second', ({ bytes, perSecond }) => {
+    const { relay, signals, advance } = pacedRelay({ toKeeper: true })
+    for (let at = 0; at < 9_500; at += 1) {
+      relay.send('keeper', new Uint8Array(bytes))
+      advance()
+    }
+    // The burst adds half a second.
+    expect(Math.round(signals.length / 10)).toBe(perSecond)
+  })
 })
 
 /** `advance` lets a millisecond pass. */
-function pacedRelay({ toKeeper, isWeighted }: { readonly toKeeper: boolean; readonly isWeighted: boolean }) {
+function pacedRelay({ toKeeper }: { readonly toKeeper: boolean }) {
   const signals: Uint8Array[] = []
   let now = 0
   const relay = new ServerRelay({
     now: () => now,
     signal: (_, bytes) => signals.push(bytes),
     involvesKeeper: () => toKeeper,
-    isRateWeighted: () => isWeighted,
     hasUnlimitedSignals: false,
   })
   const advance = (): void => {

@@ -208,7 +208,6 @@ test('N16f: a HELLO that can wait passes a relay with the next message, and at o
 test.each([
   ['separate devices', true, () => {}],
   ['one browser', false, () => (network.browser = new MemoryBrowser(clock))],
-  ['a server of 1.0.0', false, () => (network.weighting = { weighted: true })],
 ])('N16d: of twenty tabs on %s, all have met after eight seconds: %s', async (_, haveMet, prepare) => {
   prepare()
   network.topologyRules = { ...network.topologyRules, others: LIMITS.linkedTabs }

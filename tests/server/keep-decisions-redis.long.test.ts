@@ -1,6 +1,7 @@
 /** Tests Keep and Stop on servers that share a Redis. Each test has its own Redis. */
 import { Redis } from 'ioredis'
 import { describe, expect, test, vi } from 'vitest'
+import { RedisDecisions } from '../../server/signaling/redis-decisions.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { NodeBrowser } from '../support/node-tab.ts'
 import { hasRedis, startRedis } from '../support/redis.ts'
@@ -96,11 +97,21 @@ describe.runIf(hasRedis).concurrent('Keep and Stop on servers that share a Redis
     await untilKept([0])
   })
 
-  test('K11: a server obeys a Stop that an older server recorded in the legacy Redis key', LONG, async () => {
+  test('K11: a server obeys a Stop that 0.3.0 stored in the legacy Redis key', LONG, async () => {
     const { client, servers, untilKept } = await installation(0)
     const { secret } = await keptList(servers[0])
     await client.set(`flotilla-forgotten-${keysOf(secret).room}`, '', 'EX', 90 * 24 * 60 * 60)
     await untilKept([0])
+  })
+
+  test('K11: a Stop whose legacy Redis key is lost still holds, and gets that key back', async () => {
+    const { client } = await installation()
+    const decisions = new RedisDecisions(client)
+    const stop = { on: false, at: 5 }
+    await decisions.exchange(['room'], () => stop)
+    expect(await client.del('flotilla-forgotten-room')).toBe(1)
+    expect(await decisions.exchange(['room'], () => null)).toEqual([stop])
+    expect(await client.get('flotilla-forgotten-room')).toBe('stop 5')
   })
 
   test('K11: no Redis message contains the secret of a list that two servers keep and then stop', LONG, async () => {

@@ -73,12 +73,14 @@ export class TestServer {
       })
   }
 
-  async keptLists(): Promise<number> {
-    const metrics = await (
-      await fetch(`http://localhost:${this.port}/metrics`, { headers: { connection: 'close' } })
-    ).text()
-    return Number(/^flotilla_kept_lists (\d+)$/m.exec(metrics)?.[1])
+  keptLists(): Promise<number> {
+    return keptListsAt(this.port)
   }
+}
+
+export async function keptListsAt(port: number): Promise<number> {
+  const metrics = await (await fetch(`http://localhost:${port}/metrics`, { headers: { connection: 'close' } })).text()
+  return Number(/^flotilla_kept_lists (\d+)$/m.exec(metrics)?.[1])
 }
 
 export const keepersOf = ({ client: { status } }: NodeTab): readonly string[] =>
@@ -98,7 +100,7 @@ interface KeptList {
  * leads.
  */
 export async function keptList(
-  { port, kind }: TestServer,
+  { port, kind }: Pick<TestServer, 'port' | 'kind'>,
   keepers = 1,
   browser = new NodeBrowser(port),
 ): Promise<KeptList> {

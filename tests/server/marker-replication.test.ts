@@ -31,7 +31,7 @@ function cluster(lists: readonly (readonly string[])[], total = 20_000) {
       }
     })
   }
-  return { servers, first: servers[0]!, last: servers.at(-1)!, batches, channel, publish }
+  return { servers, first: servers[0]!, last: servers.at(-1)!, batches, channel }
 }
 
 test('G26: servers that each missed a marker get both, although only one compares, and send few others', () => {
@@ -70,16 +70,6 @@ test('G26: full stores that evict different markers stop sending after one compa
   vi.runAllTimers()
   expect([first.markers().length, last.markers().length]).toEqual([50, 50])
   expect(batches.flat().length).toBeLessThanOrEqual(100)
-})
-
-test('G26: repeated requests of an older server are answered once, without the markers that it sends itself', () => {
-  const own = createMarkers(1)
-  const { batches, publish } = cluster([[...SHARED, ...own]])
-  publish({ is: 'markers-wanted' }, -1)
-  publish({ is: 'markers-wanted' }, -1)
-  publish({ is: 'markers', markers: SHARED.map((marker) => ({ marker, source: marker, at: 0 })) }, -1)
-  vi.runAllTimers()
-  expect(batches).toEqual([SHARED, own])
 })
 
 test('G26: a server that shuts down sends its queued markers at once', () => {

@@ -5,8 +5,6 @@ import { MarkerStore } from '../../shared/marker-store.ts'
 import { createMarker, idOfMarker, markerId, verifyMarker } from '../../shared/wire/link-marker.ts'
 import { successorId } from '../../shared/wire/link-proofs.ts'
 import { hasRedis, startRedis } from '../support/redis.ts'
-import { unpackReleasedPrograms } from '../support/released-programs.ts'
-import { emptyPage, spawnServer } from '../support/site.ts'
 import { ownRedis } from './redis-fixture.ts'
 import { connect, ended, joined, randomToken, ROOM, said, start, using, type TestSocket } from './fixture.ts'
 
@@ -130,28 +128,5 @@ test.runIf(hasRedis)(
     await expect.poll(async () => JSON.stringify(await admin.call('acl', 'log'))).toContain('publish')
     await admin.call('acl', 'setuser', 'default', '+publish')
     await expect.poll(async () => (await watch(two.port)).marker, { timeout: 10_000, interval: 500 }).toBe(MARKER)
-  },
-)
-
-test.runIf(hasRedis).each(['0.5.0', 'this build'])(
-  'G26: a server of 0.5.0 and one of this build exchange a marker that %s got while only the latter was cut off',
-  async (holder) => {
-    const [redis, programs] = [await ownRedis(), unpackReleasedPrograms('0.5.0')]
-    const env = { REDIS_URL: redis.url, KEEP: 'off' }
-    const released = await spawnServer(emptyPage(), 0, 'localhost', [], env, [programs.server])
-    ended.push(
-      () => programs.remove(),
-      () => released.child.kill('SIGKILL'),
-    )
-    const admin = redis.client()
-    await admin.call('acl', 'setuser', 'new', 'on', '>secret', '~*', '&*', '+@all')
-    const current = await start({}, { redis: redis.url.replace('//', '//new:secret@') })
-    const [from, to] = holder === 'this build' ? [current, released] : [released, current]
-    const tab = await watch(to.port)
-    await admin.call('acl', 'setuser', 'new', 'off')
-    await admin.call('client', 'kill', 'user', 'new')
-    await publish(from.port, [MARKER])
-    await admin.call('acl', 'setuser', 'new', 'on')
-    expect(await tab.until(said('marker'))).toEqual(['marker', MARKER])
   },
 )

@@ -194,7 +194,7 @@ test('N19c: the server forwards nothing for a socket that has not joined, nor a 
   expect(service.connections).toBe(0)
 })
 
-test('N19a: a tab sends no push message to a server that offers none, as an old server does not', async () => {
+test('N19a: a tab sends no push message to a server that offers none', async () => {
   const { server, notify } = await serve({ push: undefined })
   expect(await notify()).toEqual(['off', undefined])
   expect(Object.keys(server.counts()).filter((name) => name.startsWith('refused'))).toEqual([])

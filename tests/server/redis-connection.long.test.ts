@@ -17,7 +17,7 @@ import { hasRedis, startRedis } from '../support/redis.ts'
 import { ended, joined, ROOM, start, using } from './fixture.ts'
 import { meet, ownRedis, statusOf, temporaryFolder } from './redis-fixture.ts'
 
-/** Another socket.io server with the Redis adapter's default channels, which 0.3.0 used too. */
+/** Another socket.io server with the Redis adapter's default channels. */
 async function socketIoApp(redis: Awaited<ReturnType<typeof ownRedis>>): Promise<Server> {
   const subscriber = redis.client()
   const app = new Server(createServer(), {
@@ -38,37 +38,17 @@ describe.runIf(hasRedis)('installations that share a Redis', () => {
     },
   )
 
-  test.each([false, true])(
-    'N14: another socket.io app cannot reach or list the sockets (legacy channel: %s)',
-    async (redisLegacyChannel) => {
-      const redis = await ownRedis()
-      const options = { redis: redis.url, redisLegacyChannel }
-      const [one, two, app] = [await start({}, options), await start({}, options), await socketIoApp(redis)]
-      const a = await meet(one, two)
-      app.emit('news')
-      app.serverSideEmit('news')
-      expect(await app.fetchSockets().catch(() => [])).toEqual([])
-      using(await joined(two.port, 'c'))
-      await a.until(([, about]) => (about as { tab?: string }).tab === 'c')
-      expect(a.received.map((event) => (event as unknown[])[0])).toEqual(['joined', 'joined'])
-    },
-  )
-
-  test('N14: a server on the legacy channel shares rooms with a server of 0.3.0 and with a fully upgraded one', async () => {
+  test('N14: another socket.io app cannot reach or list the sockets', async () => {
     const redis = await ownRedis()
-    const older = await socketIoApp(redis)
-    const heard: object[] = []
-    older.on('neighbour', (message: object) => heard.push(message))
-    const [between, upgraded] = [
-      await start({}, { redis: redis.url, redisLegacyChannel: true }),
-      await start({}, { redis: redis.url }),
-    ]
-    const a = await meet(between, upgraded)
-    const seat = { room: ROOM, tab: 'old', token: 'token', socket: 'socket' }
-    older.serverSideEmit('neighbour', { is: 'seated', from: 'older', placed: { seat, address: null } })
-    await a.until(([, about]) => (about as { tab?: string }).tab === 'old')
-    await expect.poll(() => JSON.stringify(heard)).toContain('"tab":"a"')
-    expect(JSON.stringify(heard)).not.toContain('"tab":"b"')
+    const options = { redis: redis.url }
+    const [one, two, app] = [await start({}, options), await start({}, options), await socketIoApp(redis)]
+    const a = await meet(one, two)
+    app.emit('news')
+    app.serverSideEmit('news')
+    expect(await app.fetchSockets().catch(() => [])).toEqual([])
+    using(await joined(two.port, 'c'))
+    await a.until(([, about]) => (about as { tab?: string }).tab === 'c')
+    expect(a.received.map((event) => (event as unknown[])[0])).toEqual(['joined', 'joined'])
   })
 })
 

@@ -137,7 +137,6 @@ test.each([
   ['KEEP_ROOMS_DAYS', ['0', '-1', '90d', 'off']],
   ['TRUST_PROXY', ['-1', '1.5', '10', '10.0.0.1']],
   ['REDIS_TLS_VERIFY', ['maybe']],
-  ['REDIS_LEGACY_CHANNEL', ['socket.io']],
   ['DIST', ['/nowhere']],
   [
     'STUN_URLS',

@@ -1,10 +1,11 @@
-/** How the signaling client joins and paces its signals, against minimal servers of both ages. */
+/** How the signaling client joins and paces its signals, against minimal servers. */
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { Server, type Socket } from 'socket.io'
 import { expect, test, vi } from 'vitest'
 import { connectSignaling } from '../../shared/adapters/signaling-client.ts'
+import { LIMITS } from '../../shared/limits.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 import { ended, randomToken, ROOM } from './fixture.ts'
 
@@ -67,26 +68,21 @@ test('N17: the client reports a refusal in `welcome` once, and disconnects', asy
 })
 
 test.each([
-  { to: '00000000k', reply: { weighted: true }, sent: 200 },
-  { to: 'b', reply: { weighted: true }, sent: 192 },
-  { to: 'b', reply: { weighted: true, allWeighted: true }, sent: 200 },
-  { to: '00000000k', reply: {}, sent: 192 },
-])(
-  'N13: of 200 small signals to $to, $sent leave at once if the reply to `join` has $reply',
-  async ({ to, reply, sent }) => {
-    let received = 0
-    const { client, events } = await connectTo((socket) => {
-      socket.on('join', (_, ack: Ack) => ack({ ...JOINED, ...reply }))
-      socket.on('signal', () => (received += 1))
-      socket.on('keep', (_, ack: Ack) => ack({ ok: true }))
-    })
-    await expect.poll(() => events).toEqual(['up'])
-    for (let k = 0; k < 200; k += 1) client.signal(to, new Uint8Array(100))
-    // The server receives this request after every signal that was sent.
-    await client.keep!({ secret: ROOM, on: true })
-    expect(received).toBe(sent)
-  },
-)
+  { size: 100, sent: 200 },
+  { size: LIMITS.signalBytes, sent: 192 },
+])('N10: of 200 signals of $size bytes, $sent leave at once', async ({ size, sent }) => {
+  let received = 0
+  const { client, events } = await connectTo((socket) => {
+    socket.emit('welcome', JOINED)
+    socket.on('signal', () => (received += 1))
+    socket.on('keep', (_, ack: Ack) => ack({ ok: true }))
+  })
+  await expect.poll(() => events).toEqual(['up'])
+  for (let k = 0; k < 200; k += 1) client.signal('b', new Uint8Array(size))
+  // The server receives this request after every signal that was sent.
+  await client.keep!({ secret: ROOM, on: true })
+  expect(received).toBe(sent)
+})
 
 test('K44: a request made after the ping deadline has passed, as after sleep, fails and is never sent', async () => {
   const received: unknown[] = []

@@ -20,7 +20,7 @@ test.each([
   ['is still kept', [], { store: { keeps: true } }, [{ entries: null, isDamaged: false }]],
   ['is erased if it was stopped there', [false], { keeps: false, store: { keeps: false } }, []],
   ['gives way to a Keep that was made there', [true], { keeps: true, store: { keeps: false } }, [{ entries: 0 }]],
-])('K30: after a downgrade to 0.4.0 and back, an encrypted list %s', async (_, presses, status, lists) => {
+])('K30: in a folder that a server of 0.4.0 wrote last, an encrypted list %s', async (_, presses, status, lists) => {
   const [keep, programs] = [encryptedFolder(), unpackReleasedPrograms('0.4.0')]
   const released = await spawnServer(emptyPage(), 0, 'localhost', [], { KEEP: keep }, [programs.server])
   ended.push(
@@ -35,7 +35,7 @@ test.each([
   expect((await inventoryOf(keep)).lists).toMatchObject(lists)
 })
 
-test('K30: a server of 0.5.0 serves a kept room, which is still a room after the next upgrade', async () => {
+test('K30: a kept room that a server of 0.5.0 wrote last is still a room, and has its whole log', async () => {
   const [keep, programs] = [newFolder(), unpackReleasedPrograms('0.5.0')]
   const before = await start({}, { keep })
   const room = await roomHolder(before)
@@ -53,7 +53,7 @@ test('K30: a server of 0.5.0 serves a kept room, which is still a room after the
   expect((await inventoryOf(keep)).lists).toMatchObject([{ isRoom: true }])
 })
 
-/** A folder with everything that releases up to 0.6.0 do not write, and the secrets of its lists and rooms. */
+/** A folder with every kind of list and room, and their secrets. */
 async function usedFolder() {
   const keep = newFolder()
   const server = await start({}, { keep })

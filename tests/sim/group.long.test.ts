@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { GroupOptions } from './group/group.ts'
 import { measureGroup, missedAims, SLOW_WAIT } from './group/measure.ts'
-import { arriveAndEdit, frozenFirstTab, growAndShrink, joinBusyRoom, loseHolders } from './group/scenarios.ts'
+import { frozenFirstTab, growAndShrink, joinBusyRoom, loseHolders } from './group/scenarios.ts'
 
 test.each<GroupOptions>([
   { app: 'list', size: 30, blocked: 'all' },
@@ -23,12 +23,6 @@ test.each(['none', 'a third'] as const)(
     expect(await growAndShrink({ app: 'list', blocked })).toMatchObject({ interruptions: 0 })
   },
 )
-
-test('N10: twenty blocked devices get the list and edit it within the rate limit of a server of 1.0.0', async () => {
-  const { wait, firstEdit } = await arriveAndEdit({ app: 'list', size: 20, blocked: 'all', hasOldServer: true })
-  expect(wait).toBeLessThanOrEqual(SLOW_WAIT)
-  expect(firstEdit).toBeLessThan(Infinity)
-})
 
 test.each([
   ['none', [600, 150]],

@@ -16,7 +16,6 @@ import {
   type OpenSignaling,
   type SignalingEvents,
 } from '../../shared/mesh/types.ts'
-import type { Joined } from '../../shared/signaling.ts'
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import type { MemoryClock } from './memory-clock.ts'
 import { fakeSdp, endpointOf } from './fake-sdp.ts'
@@ -42,8 +41,6 @@ export class FakeNetwork {
   /** Set if all tabs are in the same browser. */
   browser: MemoryBrowser | null = null
   topologyRules = TOPOLOGY_RULES
-  /** How the server says that it charges signals. `tests/sim/group` enforces its limits. */
-  weighting: Pick<Joined, 'weighted' | 'allWeighted'> = { weighted: true, allWeighted: true }
   /** How the signaling server forwards a signal. Tests may replace it. */
   forwardSignal = (from: FakeNetworkTab, to: string, bytes: Uint8Array): void => this.deliver(from.tab, to, bytes)
   /** Blocked directions. `a b` means that a receives nothing from b. */
@@ -202,7 +199,7 @@ export class FakeNetworkTab {
   arrive(): void {
     const others = [...this.#network.tabs.values()].filter((other) => other !== this && other.isInRoom)
     this.isInRoom = true
-    this.#events!.up({ tabs: others.map(({ tab }) => tab), ice: [], ...this.#network.weighting } satisfies Joined)
+    this.#events!.up({ tabs: others.map(({ tab }) => tab), ice: [] })
     for (const other of others) {
       this.#network.later(() => other.isInRoom && other.#events!.joined(this.tab), ROUND_TRIPS.none)
     }

@@ -6,7 +6,7 @@ import { MemoryRegistry } from '../../shared/adapters/memory-storage.ts'
 import { randomId } from '../../shared/adapters/random-id.ts'
 import { FINAL_STOP } from '../../shared/keeper/decision.ts'
 import { storeKeyOf } from '../../shared/keeper/encrypted/keys.ts'
-import type { StoreRequest } from '../../shared/keeper/encrypted/protocol.ts'
+import { LOG_BYTES_MAX, type StoreRequest } from '../../shared/keeper/encrypted/protocol.ts'
 import { encodeLogRecord } from '../../shared/keeper/encrypted/records.ts'
 import type { KeepRequest, KeepStatus } from '../../shared/signaling.ts'
 import { putFact } from '../../shared/supervisor/records.ts'
@@ -33,7 +33,15 @@ beforeEach(() => {
 })
 afterEach(() => vi.unstubAllGlobals())
 
-const grantOf = (bytes: Uint8Array): object => ({ ok: true, tabs: [], size: bytes.length, bytes })
+const grantOf = (bytes: Uint8Array): object => ({
+  ok: true,
+  tabs: [],
+  size: bytes.length,
+  offset: 0,
+  bytes,
+  now: Date.now(),
+  maxSize: LOG_BYTES_MAX,
+})
 
 /** A leaderless page. Its server accepts every decision, and answers `acquire` with `grant`. */
 async function openPage(keepStatus: KeepStatus, { registry = new MemoryRegistry(), grant = HELD } = {}) {
@@ -160,7 +168,7 @@ test('K50: the browser that chooses the readable keeper for an encrypted list is
   expect([control.privacy.isEncrypted, control.memory.facts.isWarningDue]).toEqual([false, undefined])
 })
 
-test('K12: a Stop that 0.4.0 remembered is repeated to an older server', async () => {
+test('K12: a Stop that 0.4.0 remembered is repeated to a server that stores no encrypted logs', async () => {
   localStorage.setItem(`flotilla:stop:${room}`, '{"at":7,"nodes":[]}')
   expect((await openPage(READABLE_WITHOUT_STORE)).withSecret).toEqual([{ secret: SECRET, on: false, repeats: 7 }])
 })

@@ -23,10 +23,7 @@ export class LevelDbMissing extends Error {
   }
 }
 
-/**
- * Throws `LevelDbMissing` if the native module does not load. It is required, not imported, because Node 20 reports a
- * failed import of CommonJS as an unhandled rejection even if it is caught.
- */
+/** Throws `LevelDbMissing` if the native module does not load. */
 export function loadLevelDb(): typeof ClassicLevel {
   try {
     return (createRequire(import.meta.url)('classic-level') as { readonly ClassicLevel: typeof ClassicLevel })

@@ -4,7 +4,7 @@ import { checksum } from '../../wire/hash.ts'
 import { toBase64url } from '../../wire/share-link.ts'
 import type { CachedLog } from './log-cache.ts'
 import { WINDOW_MIN, type LogStream } from './log-stream.ts'
-import { type FirstPartRequest, type LogGrant } from './protocol.ts'
+import type { FirstPartRequest, LogGrant } from './protocol.ts'
 
 interface Granted {
   readonly cached: Uint8Array

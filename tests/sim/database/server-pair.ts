@@ -35,8 +35,6 @@ export class ServerPair implements Backend {
   /** With Redis, those of both servers. */
   readonly seats: Seats = new Map()
   nextWrite: LogSettings['nextWrite'] = null
-  /** A server with a database is never old. */
-  isOld = false
   keepsRooms = false
   maxSize = LOG_BYTES_MAX
   losesProbes = false

@@ -70,7 +70,6 @@ export async function runEncryptedSeed({
   const mix = mixes[seed % mixes.length]!
   deployment.roundTrip = prng.pick([10, 40, 100, 200])
   deployment.server.writeTime = prng.pick([1, 5, 30])
-  deployment.server.isOld = seed % 7 === 0
   const subscribers = new Subscribers(deployment.simulation, () => deployment.tabs)
   const names = hasNames(seed) ? new Names(users) : null
   try {

@@ -58,7 +58,7 @@ export interface Endpoint extends Pick<SimServer, 'sockets' | 'takeSeat' | 'requ
 export interface Backend
   extends
     Pick<SimServer, 'disk' | 'history' | 'seats' | 'keeps' | 'keeper' | 'decideInTurn' | 'kill' | 'start' | 'heal'>,
-    Pick<SimServer, 'writeTime' | 'isOld' | 'keepsRooms' | 'maxSize'>,
+    Pick<SimServer, 'writeTime' | 'keepsRooms' | 'maxSize'>,
     Readonly<Pick<SimServer, 'isRunning' | 'grants' | 'sockets' | 'status'>> {
   nextWrite: SimServer['nextWrite'] | 'late'
   /** How long visitors have had to wait for a suspended database, in total. */
@@ -77,8 +77,6 @@ export class SimServer implements Backend, Endpoint {
   writeTime: Millis = 2
   /** The next write reports a failure, although it may be stored. */
   nextWrite: 'lost' | 'stored' | null = null
-  /** Behaves like a server of 0.5.0, which knows no cache, no length of a part and no barrier. */
-  isOld = false
   /** The operator lets the server keep rooms. */
   keepsRooms = false
   /** The length in bytes beyond which appends are refused. */
@@ -129,10 +127,8 @@ export class SimServer implements Backend, Endpoint {
   }
 
   async request(socket: ServerSocket, value: object): Promise<Answer<object>> {
-    const request = readStoreRequest(this.isOld ? { ...value, first: undefined, length: undefined } : value)
-    if (request === null || (this.isOld && request.type === 'barrier')) {
-      throw new Error('a tab sent a malformed request')
-    }
+    const request = readStoreRequest(value)
+    if (request === null) throw new Error('a tab sent a malformed request')
     if (request.type === 'keep' || request.type === 'stop') return this.decideInTurn(request)
     if (request.type !== 'acquire') return this.#lock.request(socket, request)
     return this.keeps ? this.#lock.acquire(socket, request) : { ok: false, refusal: 'not-here' }
@@ -290,7 +286,7 @@ export function takeSeat(seats: Seats, tab: TabId, listener: ServerToClient, sta
   for (const other of seats.values()) other.joined({ tab })
   seats.set(tab, listener)
   return {
-    joined: { tabs, ice: [], weighted: true, allWeighted: true, ...status },
+    joined: { tabs, ice: [], ...status },
     signal: (to, bytes) => seats.get(to)?.signal({ from: tab, bytes }),
     leave: () => {
       if (seats.get(tab) === listener) unseat(seats, tab)

@@ -61,7 +61,7 @@ export class SimSocket {
   constructor(owner: SocketOwner, page: SimPage, route: Route) {
     this.#owner = owner
     this.#page = page
-    this.#signals = new SignalQueue(page.tab, page.clock, ({ to, bytes }) =>
+    this.#signals = new SignalQueue(page.clock, ({ to, bytes }) =>
       this.#send({ to, bytes }, ({ seat }) => seat?.signal(to, bytes)),
     )
     this.#route = route
@@ -164,7 +164,6 @@ export class SimSocket {
     server.sockets.add(socket)
     this.#receive(down, {}, () => {
       this.#connection = connection
-      this.#signals.weighting = seat.joined
       events.up(seat.joined)
     })
     this.#pingLater(connection)

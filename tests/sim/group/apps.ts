@@ -43,7 +43,7 @@ export interface GroupApp {
  * Puts the devices a round trip of 100 ms apart, with fast disks and ids of the real length. Returns the meter that
  * applies the server's rate limits.
  */
-export function useTypicalNetwork({ deployment }: GroupApp, hasOldServer = false): SignalMeter {
+export function useTypicalNetwork({ deployment }: GroupApp): SignalMeter {
   const { simulation, server, profile } = deployment
   // ICE, DTLS and SCTP take four round trips.
   Object.assign(profile.network, { delayMin: 50, delayMax: 50, handshake: [400, 400] })
@@ -51,7 +51,7 @@ export function useTypicalNetwork({ deployment }: GroupApp, hasOldServer = false
   // Every command carries an id, and every arrival sends all of them to every member.
   const ids = simulation.prng('long ids')
   simulation.randomId = () => Array.from({ length: 32 }, () => ids.below(16).toString(16)).join('')
-  return new SignalMeter(simulation, server.accept()!, hasOldServer)
+  return new SignalMeter(simulation, server.accept()!)
 }
 
 const ITEM_LENGTH = 36

@@ -29,8 +29,6 @@ export interface GroupOptions {
   readonly blocked: keyof typeof BLOCKED
   readonly items?: number
   readonly seed?: number
-  /** The server charges signals as 1.0.0 does. */
-  readonly hasOldServer?: boolean
 }
 
 const POLL: Millis = 50
@@ -46,13 +44,13 @@ export class Group {
   #items = 0
 
   private constructor(options: GroupOptions) {
-    const { app, seed = 1, hasOldServer = false } = options
+    const { app, seed = 1 } = options
     this.#options = options
     this.#app = (app.endsWith('list') ? listApp : roomApp)(seed, app.startsWith('kept'))
     const { deployment } = this.#app
     // The keeper's HELLO has all names (K23). These have the length for which its table is sized.
     if (app === 'kept list' && deployment instanceof EncryptedDeployment) deployment.nameOf = (id) => id.slice(0, 20)
-    this.meter = useTypicalNetwork(this.#app, hasOldServer)
+    this.meter = useTypicalNetwork(this.#app)
     deployment.directLinks.block((from, to) => this.#isBlocked(from) || this.#isBlocked(to))
   }
 

@@ -13,23 +13,19 @@ export class SignalMeter {
   /** The senders and receivers of the signals since this was last cleared. */
   readonly pairs: (readonly [TabId, TabId])[] = []
   readonly #simulation: Simulation
-  readonly #isOld: boolean
   readonly #tokens = new Map<TabId, Bucket>()
   #bytes: Bucket | undefined
 
-  /** With `isOld`, the server charges as 1.0.0 does. */
-  constructor(simulation: Simulation, server: Endpoint, isOld: boolean) {
+  constructor(simulation: Simulation, server: Endpoint) {
     this.#simulation = simulation
-    this.#isOld = isOld
     const takeSeat = server.takeSeat.bind(server)
     server.takeSeat = (tab, listener) => {
       const seat = takeSeat(tab, listener)
-      const { allWeighted: _, ...oldReply } = seat.joined
       const signal = (to: TabId, bytes: Uint8Array): void => {
         this.#charge(tab, to, bytes.length)
         seat.signal(to, bytes)
       }
-      return { ...seat, joined: isOld ? oldReply : seat.joined, signal }
+      return { ...seat, signal }
     }
   }
 
@@ -39,8 +35,7 @@ export class SignalMeter {
     this.pairs.push([from, to])
     // An encrypted keeper's signals belong to its holder's stream, which is delayed instead of refused.
     if (isKeeper(from)) return
-    const cost = this.#isOld && !isKeeper(to) ? 1 : signalCost(size)
-    const tokens = take(this.#tokens.get(from), SERVER_LIMITS.signals, now, cost)
+    const tokens = take(this.#tokens.get(from), SERVER_LIMITS.signals, now, signalCost(size))
     const bytes = take(this.#bytes, SERVER_LIMITS.addressBytes, now, size)
     if (tokens === null || bytes === null) {
       return this.#simulation.fail('a group meets no rate limit', tokens === null ? `signals of ${from}` : 'bytes')

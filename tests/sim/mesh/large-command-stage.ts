@@ -48,9 +48,7 @@ export async function runLargeCommandStage(seed: number, trace: Trace | null): P
   const network = { ...drawn.network, delayMax: prng.pick([10, 50, 100]) }
   const profile = { ...drawn, ...ORDINARY, network, settings: SETTINGS, restAfter: 10_000, oldCores: 0 }
   const cut = prng.pick(CUTS)
-  const browsers = new RoomBrowsers(simulation, profile, (...given) =>
-    Object.assign(new MeshNetwork(...given, cut), { weighting: { allWeighted: true } }),
-  )
+  const browsers = new RoomBrowsers(simulation, profile, (...given) => new MeshNetwork(...given, cut))
   void browsers.createRoom(browsers.newMachine())
   await simulation.run(2_000)
   const size = prng.pick([2, 2, 3, 4, 6])

@@ -10,7 +10,6 @@ import { PeerCipher } from '../../../shared/mesh/encryption.ts'
 import type { SignalingClient, SignalingEvents, LocalChannel, LocalChannelEvents } from '../../../shared/mesh/types.ts'
 import type { Clock, Millis, TabId, Transport } from '../../../shared/host/ports.ts'
 import { LIMITS } from '../../../shared/limits.ts'
-import type { Joined } from '../../../shared/signaling.ts'
 import { Barriers, type OnSent } from '../../../shared/sim/network.ts'
 import type { Prng } from '../../../shared/sim/prng.ts'
 import type { NetworkProfile } from '../../../shared/sim/parameters.ts'
@@ -43,8 +42,6 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
   /** Number of signals that carried relayed frames. */
   byServer = 0
   mostTabs = 0
-  /** How the server says that it charges signals. */
-  weighting: Pick<Joined, 'allWeighted'> = {}
   readonly #profile: () => NetworkProfile
   readonly #sent: OnSent
   /** A permanent barrier, which `heal` does not remove. */
@@ -213,9 +210,7 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
       const others = [...this.#meshTabs.values()].filter(({ isSignaled }) => isSignaled)
       meshTab.isSignaled = true
       this.mostTabs = Math.max(this.mostTabs, others.length + 1)
-      this.#notify(meshTab, (events) =>
-        events.up({ tabs: others.map(({ endpoint }) => endpoint.tab), ice: [], ...this.weighting }),
-      )
+      this.#notify(meshTab, (events) => events.up({ tabs: others.map(({ endpoint }) => endpoint.tab), ice: [] }))
       for (const other of others) this.#notify(other, (events) => events.joined(meshTab.endpoint.tab))
     })
   }

@@ -39,9 +39,8 @@ export async function runMeshSeed({
   let network: MeshNetwork | null = null
   const prng = new Prng(seed, 'apart')
   const { permanentCut, linkedTabs, ...schedule } = seed < FIRST_GROUP_SEED ? drawFewTabs(prng) : drawGroup(prng, seed)
-  const weighting = prng.chance(0.75) ? ({ allWeighted: true } as const) : {}
   const createNetwork = (...[simulation, profile, sent]: Parameters<NetworkFactory>): MeshNetwork =>
-    Object.assign(new MeshNetwork(simulation, profile, sent, permanentCut, linkedTabs), { weighting })
+    new MeshNetwork(simulation, profile, sent, permanentCut, linkedTabs)
   const result = await runSeed({
     seed,
     surround: (...given) => (network = createNetwork(...given)),
