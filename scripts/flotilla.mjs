@@ -3,10 +3,11 @@
 // options.mjs lists its other commands.
 import './node-version.mjs'
 import { fileURLToPath } from 'node:url'
-import { readOptions } from './options.mjs'
 
-const { program, args } = readOptions('flotilla')
-process.argv.splice(2, Infinity, ...args)
-process.env.DIST ||= fileURLToPath(new URL('../dist', import.meta.url))
-process.env.CERTIFICATES ||= 'off'
-await import(`../lib/server/${program}.js`)
+void import('./options.mjs').then(({ readOptions }) => {
+  const { program, args } = readOptions('flotilla')
+  process.argv.splice(2, Infinity, ...args)
+  if (!process.env.DIST) process.env.DIST = fileURLToPath(new URL('../dist', import.meta.url))
+  if (!process.env.CERTIFICATES) process.env.CERTIFICATES = 'off'
+  return import(`../lib/server/${program}.js`)
+})

@@ -1,25 +1,38 @@
 import { spawnSync } from 'node:child_process'
+import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 
-/** Runs `flotilla --help` in a process that reports `version` as Node's. */
-function helpOn(version: string) {
+const SCRIPTS = join(import.meta.dirname, '../scripts')
+const ENTRY_POINTS = ['start.mjs', 'test.mjs', 'flotilla.mjs']
+
+/** Runs a script with `--help` in a process that reports `version` as Node's. */
+function helpOn(version: string, script: string) {
   const pretend = `data:text/javascript,Object.defineProperty(process.versions, 'node', { value: '${version}' })`
-  const command = join(import.meta.dirname, '../scripts/flotilla.mjs')
-  return spawnSync(process.execPath, ['--import', pretend, command, '--help'], { encoding: 'utf8' })
+  return spawnSync(process.execPath, ['--import', pretend, script, '--help'], { encoding: 'utf8' })
 }
 
 test.each(['26.0.0', '27.1.0'])('the command runs without a warning on Node %s', (version) => {
-  expect(helpOn(version)).toMatchObject({ status: 0, stderr: '', stdout: expect.stringContaining('flotilla') })
+  const result = helpOn(version, join(SCRIPTS, 'flotilla.mjs'))
+  expect(result).toMatchObject({ status: 0, stderr: '', stdout: expect.stringContaining('flotilla') })
 })
 
-test.each(['20.19.0', '22.12.0', '25.9.0'])('the command asks for Node 26 on Node %s, and still runs', (version) => {
-  const { status, stdout, stderr } = helpOn(version)
-  expect(stderr).toContain(`needs Node 26 or later. This is Node ${version}.`)
-  expect(stdout).toContain('flotilla')
-  expect(status).toBe(0)
+test.each(ENTRY_POINTS)('%s asks for Node 26 on Node 25, and exits before it loads any other script', (script) => {
+  const folder = mkdtempSync(join(tmpdir(), 'flotilla-scripts-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  for (const file of [script, 'node-version.mjs']) copyFileSync(join(SCRIPTS, file), join(folder, file))
+  expect(helpOn('25.9.0', join(folder, script))).toMatchObject({
+    status: 1,
+    stdout: '',
+    stderr: expect.stringContaining('needs Node 26 or later. This is Node 25.9.0.'),
+  })
 })
 
-test.each(['18.20.0', '20.18.3', '21.7.0', '22.11.0'])('the command refuses to run on Node %s', (version) => {
-  expect(helpOn(version)).toMatchObject({ status: 1, stdout: '', stderr: expect.stringContaining('needs Node 26') })
-})
+test.each([...ENTRY_POINTS, 'node-version.mjs'])(
+  '%s has no `await`, `?.`, `??` or `||=`, which Node 12 cannot parse',
+  (script) => {
+    const code = readFileSync(join(SCRIPTS, script), 'utf8').replaceAll(/^\/\/.*$/gm, '')
+    expect(code).not.toMatch(/\bawait\b|\?[.?]|(?:\|\||&&)=/)
+  },
+)

@@ -64,7 +64,7 @@ async function imageOf(file: string): Promise<Image> {
       const [, name = 'last'] = / AS (\w+)$/.exec(rest) ?? []
       image = { root: join(folder, name), workdir: '/', env: {}, check: [], command: [] }
       stages.set(name, image)
-    } else if (word !== '' && word !== 'ARG') await runInstruction(image!, word, rest, stages)
+    } else if (word !== '') await runInstruction(image!, word, rest, stages)
   }
   return image!
 }

@@ -14,7 +14,7 @@ import { describe, expect, test } from 'vitest'
 import { ownCertificate } from '../../server/http/certificate.ts'
 import { freePort } from '../support/free-port.ts'
 import { hasRedis, startRedis } from '../support/redis.ts'
-import { ended, joined, ROOM, start, using } from './fixture.ts'
+import { ended, joined, start, using } from './fixture.ts'
 import { meet, ownRedis, statusOf, temporaryFolder } from './redis-fixture.ts'
 
 /** Another socket.io server with the Redis adapter's default channels. */
