@@ -256,7 +256,7 @@ export async function messagesAndConnectivity(): Promise<void> {
   send(room.state.names)
   send('hello', { to: room.me.id })
   // @ts-expect-error -- that person may have left
-  send('hello', { to: room.people[1]?.id })
+  send('hello', { to: room.people.at(1)?.id })
   // @ts-expect-error -- the recipient is an id
   send('hello', { to: room.me })
   ;[1, 2].forEach(room.send)

@@ -90,7 +90,9 @@ test('K55: attachSignaling keeps no more rooms than keepMaxRooms, and warns that
   const server = await attach({ keep: newFolder(), keepMaxRooms: 1 })
   await roomHolder(server, undefined, { path })
   expect(await (await storeSocket(server, undefined, { path })).keepRoom()).toEqual(refused('too-many-lists'))
-  expect(warnings).toEqual([expect.stringContaining('its limit of 1 rooms')])
+  expect(warnings).toEqual(
+    ['has reached 90 %', 'refuses new rooms'].map((text) => expect.stringMatching(`${text}.*1 rooms.*keepMaxRooms`)),
+  )
 })
 
 test('K51e: a socket that connects while the folder opens gets a join answer with the store', async () => {
