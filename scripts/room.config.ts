@@ -5,6 +5,7 @@ import { browserTargets } from '../shared/browsers.ts'
 import { compressed } from './compressed.ts'
 import { examples } from './examples.ts'
 import { simplePeer } from './simple-peer.ts'
+import { withoutWebTransport } from './without-web-transport.ts'
 
 const at = (file: string): string => fileURLToPath(new URL(`../library/${file}`, import.meta.url))
 
@@ -24,7 +25,7 @@ const WEB_APIS = names(`
   AbortController AbortSignal BroadcastChannel CSSStyleSheet DOMException Date File FileReader IDBCursor IDBDatabase IDBIndex
   IDBKeyRange IDBObjectStore IDBRequest IDBTransaction MessageChannel Notification RTCPeerConnection Response
   TextDecoder TextEncoder
-  TransformStream WebSocket WebTransport XMLHttpRequest atob attachEvent btoa clearInterval clearTimeout console crypto
+  TransformStream WebSocket XMLHttpRequest atob attachEvent btoa clearInterval clearTimeout console crypto
   frameElement history indexedDB localStorage navigator queueMicrotask sessionStorage setInterval setTimeout
   structuredClone`)
 /** The exports of `page-globals.ts`. */
@@ -37,7 +38,7 @@ export default defineConfig({
   root: 'library',
   base: './',
   publicDir: false,
-  plugins: [simplePeer(), examples(), compressed()],
+  plugins: [simplePeer(), withoutWebTransport(), examples(), compressed()],
   define: { self: 'globalThis', ...Object.fromEntries(WEB_APIS.map((name) => [name, `globalThis.${name}`])) },
   worker: { format: 'es' },
   build: {
