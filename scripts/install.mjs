@@ -9,9 +9,13 @@ export async function install() {
   console.log('Installing packages (npm ci) ...')
   const { code } = await run([...npm(), 'ci', '--include=dev', '--no-audit', '--no-fund', '--loglevel=notice'], {
     shell: needsShell(),
+    // npm 11.17 passes this on from the user's .npmrc, and then refuses it as an option. `npm ci` reads that file itself.
+    env: { npm_config_allow_scripts: undefined },
   })
   if (code === 0) return true
-  console.error(`The packages could not be installed: npm ci ended with ${code}. Is the package registry in reach?`)
+  const hint =
+    'If it found no version before a date, `min-release-age` holds back a package that is that new. Otherwise, is the package registry in reach?'
+  console.error(`The packages could not be installed: npm ci ended with ${code}. ${hint}`)
   return false
 }
 

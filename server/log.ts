@@ -21,7 +21,9 @@ export function reasonOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error)
   // Node reports a failed connection to a host with several addresses like this.
   if (error instanceof AggregateError && error.message === '') return error.errors.map(reasonOf).join(', ')
-  return error.cause === undefined ? error.message : `${error.message}: ${reasonOf(error.cause)}`
+  // Node recommends a flag of its own for an untrusted certificate, which `flotilla` would refuse.
+  const message = error.message.replace(/;[^;]*--use-system-ca$/, '')
+  return error.cause === undefined ? message : `${message}: ${reasonOf(error.cause)}`
 }
 
 /** Masks the part of `path` that does not exist wherever `message` quotes it, because it may be a misplaced link. */

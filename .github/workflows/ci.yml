@@ -18,18 +18,18 @@ jobs:
     container: { image: 'node:26-bookworm', options: --init --shm-size=2g }
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: .ci/run --only ${{ matrix.stages }} ${{ startsWith(github.ref, 'refs/tags/') && '--release' || '' }}
 
   quick:
     runs-on: ubuntu-latest
     strategy:
       matrix:
-        node: ['26', current]
-    container: { image: 'node:${{ matrix.node }}-bookworm', options: --init --shm-size=2g }
+        image: ['26-bookworm', latest]
+    container: { image: 'node:${{ matrix.image }}', options: --init --shm-size=2g }
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: npm test
 
   release:
@@ -40,9 +40,9 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: npm pack
-      - uses: softprops/action-gh-release@v2
+      - uses: softprops/action-gh-release@v3
         with:
           files: flotilla-*.tgz
           fail_on_unmatched_files: true

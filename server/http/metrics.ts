@@ -1,5 +1,5 @@
-/** The Prometheus metrics behind `GET /metrics`. Only this file uses prom-client. */
-import { Counter, Gauge, Registry } from 'prom-client'
+/** The Prometheus metrics behind `GET /metrics`. Only this file uses the Prometheus client. */
+import { Counter, Gauge, Registry } from '@prometheus-io/client'
 import { PROBLEM_KINDS, type Problems } from '../problems.ts'
 import { tabCount, type Rooms } from '../signaling/rooms.ts'
 

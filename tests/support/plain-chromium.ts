@@ -8,7 +8,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { chromium, type Page } from 'playwright-core'
+import { chromium, type ConnectOverCDPTransport, type Page } from 'playwright-core'
 import { CHROMIUM_ARGS, findChromium, type Machine } from './browser.ts'
 
 export async function startPlainChromium(flags: readonly string[] = []): Promise<Machine> {
@@ -22,7 +22,9 @@ export async function startPlainChromium(flags: readonly string[] = []): Promise
     'about:blank',
   ]
   const child = spawn(findChromium()!, args, { stdio: 'ignore' })
-  const browser = await chromium.connectOverCDP(await addressOf(profile), { noDefaults: true })
+  const browser = await chromium.connectOverCDP(await withoutFocusEmulation(await addressOf(profile)), {
+    noDefaults: true,
+  })
   const close = async (): Promise<void> => {
     await browser.close()
     if (child.exitCode !== null || child.signalCode !== null) return
@@ -50,6 +52,22 @@ export function throttling(page: Page): Promise<{ readonly state: string; readon
   })
 }
 
+/** Playwright emulates focus in every page, which keeps it visible. No option turns that off since 1.66. */
+async function withoutFocusEmulation(address: string): Promise<ConnectOverCDPTransport> {
+  const socket = new WebSocket(address)
+  const transport: ConnectOverCDPTransport = {
+    send(message: { readonly method?: string }) {
+      const isFocus = message.method === 'Emulation.setFocusEmulationEnabled'
+      socket.send(JSON.stringify(isFocus ? { ...message, params: { enabled: false } } : message))
+    },
+    close: () => socket.close(),
+  }
+  socket.addEventListener('message', ({ data }) => transport.onmessage?.(JSON.parse(data)))
+  socket.addEventListener('close', () => transport.onclose?.())
+  await once(socket, 'open')
+  return transport
+}
+
 async function addressOf(profile: string): Promise<string> {
   const file = join(profile, 'DevToolsActivePort')
   const end = performance.now() + 60_000
@@ -57,5 +75,5 @@ async function addressOf(profile: string): Promise<string> {
     if (performance.now() > end) throw new Error('Chromium did not start')
     await new Promise((resolve) => setTimeout(resolve, 50))
   }
-  return `http://127.0.0.1:${readFileSync(file, 'utf8').split('\n')[0]}`
+  return `ws://127.0.0.1:${readFileSync(file, 'utf8').replace('\n', '')}`
 }

@@ -74,6 +74,8 @@ export class Gallery {
     })
     page.on('pageerror', (error) => onError(error.message))
     await page.addInitScript(ignoreInitialPointer)
+    // As in Safari, where a row loses the focus when Svelte moves it, and the page has to restore it.
+    await page.addInitScript('delete Element.prototype.moveBefore')
     return page
   }
 

@@ -5,6 +5,7 @@ import { Agent, get as getHttps } from 'node:https'
 import { isIP } from 'node:net'
 import { connect } from 'node:tls'
 import { ROOMS } from '../../../shared/signaling.ts'
+import { reasonOf } from '../../log.ts'
 
 const TIMEOUT_MS = 5_000
 
@@ -70,7 +71,7 @@ export class RemoteServer {
         return { why: REASONS[code] ?? (message || code), isFinal: false }
       }
       const advice = `If that is the fingerprint in the server's log, add: --trust ${certificate.fingerprint256}`
-      return { why: `its certificate is not trusted (${message}).\n${advice}`, isFinal: true }
+      return { why: `its certificate is not trusted (${reasonOf(error)}).\n${advice}`, isFinal: true }
     }
   }
 
