@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { fixtureFile, fixtureName } from './support/released.ts'
-import { FIXTURES_SINCE, isSince, RELEASES, type FixtureKind } from './support/releases.ts'
+import { FIXTURE_KINDS, hasFixture, RELEASES } from './support/releases.ts'
 
 test('the table of releases has every version of the changelog except the newest, each with its commit', () => {
   const changelog = readFileSync(join(import.meta.dirname, '../CHANGELOG.md'), 'utf8')
@@ -15,11 +15,8 @@ test('the table of releases has every version of the changelog except the newest
 })
 
 test('the archives are exactly the fixtures of the releases in the table', () => {
-  const kinds = Object.keys(FIXTURES_SINCE) as FixtureKind[]
   const files = RELEASES.flatMap(({ version, fixtures }) =>
-    kinds
-      .filter((kind) => isSince(version, FIXTURES_SINCE[kind]))
-      .map((kind) => fixtureFile(fixtureName(kind, fixtures))),
+    FIXTURE_KINDS.filter((kind) => hasFixture(version, kind)).map((kind) => fixtureFile(fixtureName(kind, fixtures))),
   )
   const archives = readdirSync(dirname(files[0]!)).filter((name) => name.startsWith('released'))
   expect(archives.toSorted()).toEqual(files.map((file) => basename(file)).toSorted())

@@ -4,8 +4,6 @@
  */
 import { afterAll, expect, test } from 'vitest'
 import { startChromium } from '../support/browser.ts'
-import { forceNewCluster } from '../support/force-new-cluster.ts'
-import { releasedPage } from '../support/released-page.ts'
 import { serveSite } from '../support/site.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
@@ -58,35 +56,4 @@ test('creating a list over plain http fails with an explanation', () =>
     await guest.createList('Potluck')
     await guest.page.getByRole('alert').filter({ hasText: 'Lists cannot be created without HTTPS' }).waitFor()
     expect(await guest.status()).toBeNull()
-  }))
-
-test("C13: an older page that cannot read a guest's list is asked to reload, and can then force a new cluster from it", () =>
-  environment.play(async (scenario) => {
-    scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS/) // Chromium's local network access check complains about pages that a route served.
-    const ana = await scenario.createList('A', 'Ana', 'Garden work')
-    const { link } = ana
-    const guest = await scenario.open('B', 'guest', fromElsewhere(link))
-    await ana.add('Rake')
-    await ana.press('Rake', 't')
-    await scenario.agree()
-    await guest
-      .row('Rake')
-      .getByText(/ is on it$/)
-      .waitFor()
-    await ana.close()
-
-    const { context } = await environment.machine('older')
-    await releasedPage(context, '0.2.0-dev')
-    const older = await scenario.open('older', 'Older', link)
-    await older.notice('Reload to join them').waitFor()
-    await context.unrouteAll()
-    await older.notice('Reload to join them').getByRole('button', { name: 'Reload' }).click()
-    await forceNewCluster(older)
-    await older.row('Rake').waitFor()
-    await older.add('Hoe')
-    await scenario.until(
-      'both edit',
-      async () => (await older.items()).length === 2 && (await guest.items()).length === 2,
-    )
-    expect(await scenario.agree()).toEqual(['Rake', 'Hoe'])
   }))

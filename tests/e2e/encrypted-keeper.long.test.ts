@@ -5,8 +5,6 @@ import { enableKeeper, untilServerLeads, type KeeperKind } from '../support/enab
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import { untilAgreed } from '../support/force-new-cluster.ts'
 import { SERVER_DOWN_ERRORS } from '../support/offline-environment.ts'
-import { releasedPage } from '../support/released-page.ts'
-import { IS_RELEASE_RUN } from '../support/release-cases.ts'
 import { replaceLink } from '../support/replace-link.ts'
 import { secretsOf, serveSearchableSite, type SearchableSite } from '../support/searchable-site.ts'
 import type { Tab } from '../support/tab.ts'
@@ -124,32 +122,6 @@ test('K48 K49: Replace link and Stop reveal nothing of an encrypted list to the 
     await addItem(scenario, ben, 3)
     await expectNothingRevealed(oldLink, link)
   }))
-
-if (IS_RELEASE_RUN) {
-  test('K49: a 0.4.0 page edits an encrypted list beside a current page and replaces its link, and reveals nothing', () =>
-    environment.play(async (scenario) => {
-      const { context } = await environment.machine('older')
-      // Otherwise a page that a route served must poll, and a request in flight as it leaves the old link can get a 400.
-      await context.grantPermissions(['local-network-access'])
-      await releasedPage(context, '0.4.0')
-      const ann = await keptList(scenario, 'encrypted')
-      const older = await scenario.open('older', 'Older', ann.link)
-      await addItem(scenario, older, 2, [1])
-      await addItem(scenario, ann, 3, [2])
-      await scenario.settled([ann, older], { voters: 1 })
-      await older.page.getByRole('button', { name: en.general.share }).click()
-      await older.page.getByRole('button', { name: en.replaceLink.action }).waitFor()
-      expect(await older.page.getByRole('button', { name: /^(?:Keep it|Stop keeping)/ }).count()).toBe(0)
-      await older.page.keyboard.press('Escape')
-
-      const [oldLink, link] = [ann.link, await replaceLink(older)]
-      await ann.notice(/replaced/).waitFor()
-      // Once Ben's edit has arrived, the old page has heard from the server under the new link, and has reacted to it.
-      await addItem(scenario, await scenario.open('ben', 'Ben', link), 4, [1, 2, 3])
-      await addItem(scenario, older, 5, [4])
-      await expectNothingRevealed(oldLink, link)
-    }))
-}
 
 test('K41 K42 K43: another browser takes over from a frozen holder, which then reads nothing stale and loses a take', () =>
   environment.play(async (scenario) => {

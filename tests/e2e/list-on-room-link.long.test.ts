@@ -4,8 +4,6 @@ import { en } from '../../client/i18n/en.ts'
 import { openRoom } from '../../library/room/open-in-node.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { TestEnvironment } from '../support/environment.ts'
-import { releasedPage } from '../support/released-page.ts'
-import { IS_RELEASE_RUN } from '../support/release-cases.ts'
 import { serveSearchableSite } from '../support/searchable-site.ts'
 
 const environment = new TestEnvironment(() => serveSearchableSite())
@@ -54,19 +52,6 @@ test("O29c: the list's page does not open a room that an app of its origin has s
   expect(await page.getByText(/stor(e|age)/).count()).toBe(0)
   expect(await app.evaluate(`open('${link}').then((room) => room.do.count())`)).toBe(2)
 })
-
-if (IS_RELEASE_RUN) {
-  test("O29b: the list's page of 0.5.0 runs no keeper on a kept room's log", async () => {
-    const first = await openRoom({ ...APP, link: (await environment.site()).url, keeper: 'server' })
-    await first.do.count()
-    await first.leave()
-    await releasedPage((await environment.machine('older')).context, '0.5.0')
-    await (await openListPage(first.link, 'older')).getByRole('heading', { name: en.general.waiting }).waitFor()
-    const second = await openRoom({ ...APP, link: first.link })
-    onTestFinished(() => second.leave())
-    expect([await second.do.count(), second.kept, second.waiting]).toEqual([2, true, null])
-  })
-}
 
 const OPEN = `(link) => import('/flotilla/room.js').then(({ openRoom }) => openRoom({ link, start: {}, commands: {} }))`
 

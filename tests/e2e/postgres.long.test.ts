@@ -15,7 +15,7 @@ import { hasRedis } from '../support/redis.ts'
 import { pairedSince } from '../support/release-cases.ts'
 import { releasedPage } from '../support/released-page.ts'
 import { ReleasedProgramCache } from '../support/released-programs.ts'
-import { isSince, type Version } from '../support/releases.ts'
+import type { Version } from '../support/releases.ts'
 import type { Tab } from '../support/tab.ts'
 
 type Build = 'current' | Version
@@ -75,7 +75,7 @@ function sentFrames({ page }: Tab): readonly string[] {
 }
 
 describe.runIf(hasPostgres && hasRedis)('Servers with one database', () => {
-  test.each((['current', ...pairedSince('0.6.0')] as const).map((build) => [build, 'current'] as const))(
+  test.each((['current', ...pairedSince('1.0.0')] as const).map((build) => [build, 'current'] as const))(
     'K60, K63: a list and a game of a %s and a %s page outlast a killed server, a killed database and a rolling deployment',
     (annBuild, benBuild) =>
       play(async (scenario) => {
@@ -122,10 +122,7 @@ describe.runIf(hasPostgres && hasRedis)('Servers with one database', () => {
 
         await postgres.kill()
         await editAndMove('without the database', async () => {
-          // A page before 1.0.0 has one message for every refusal.
-          const notice =
-            annBuild === 'current' || isSince(annBuild, '1.0.0') ? en.server.cannotStore : en.server.refused
-          await ann.page.locator('.notice', { hasText: notice }).waitFor()
+          await ann.page.locator('.notice', { hasText: en.server.cannotStore }).waitFor()
           expect([await ann.pendingCount(), await ben.pendingCount()]).toEqual([1, 1])
           expect([await pieces(yellow), (await ben.items()).length]).toEqual([moves - 1, items.length - 2])
           await postgres.restart()

@@ -69,7 +69,7 @@ describe.each(releasesSince('0.5.0'))('release %s', (version) => {
       await ann.page.getByText(en.server.cannotRead).waitFor()
     }))
 
-  test.each(pairedSince('0.5.0').includes(version) ? (['current', 'released'] as const) : [])(
+  test.each(pairedSince('1.0.0').includes(version) ? (['current', 'released'] as const) : [])(
     'K40: a released page and a current one share an encrypted list on a %s server, with either as the holder',
     (server) =>
       environments[server].play(async (scenario) => {

@@ -13,13 +13,13 @@ import { pairedSince, releasesSince, IS_RELEASE_RUN } from '../support/release-c
 import { ReleasedProgramCache } from '../support/released-programs.ts'
 import { fillStorage } from '../support/released-storage.ts'
 import { fixtureOf, type StoredBrowser } from '../support/released.ts'
-import type { Version } from '../support/releases.ts'
+import { PREVIOUS_RELEASE, type Version } from '../support/releases.ts'
 import { builtPage, serveKeeper, spawnServer, type Site } from '../support/site.ts'
 import type { Tab } from '../support/tab.ts'
 
 const RELEASES = releasesSince('0.6.0')
 /** The gate continues a release's game in its own example, but only the oldest and the newest in the current one. */
-const UPGRADED = ['0.6.0', ...pairedSince('0.7.0')] as const
+const UPGRADED = RELEASES.filter((version) => IS_RELEASE_RUN || version === '0.6.0' || version === PREVIOUS_RELEASE)
 const released = new ReleasedProgramCache()
 afterAll(() => released.remove())
 
@@ -129,25 +129,7 @@ test.each(UPGRADED)(
     }),
 )
 
-test('a page of 0.6.0 that is still open asks for a reload when the current example moves, and then continues', () =>
-  play(serveShared, async (scenario) => {
-    const ann = await scenario.open('ann', 'ann')
-    await useReleasedExample(ann, '0.6.0')
-    await ann.context.route('**/room.js', (route) => route.fulfill({ path: released.of('0.6.0').roomLibrary }))
-    await ann.page.goto(`${scenario.url}examples/four.html`)
-    await column(ann, '1: empty').click()
-    await reads(ann, 'Waiting for yellow to move.')
-    const ben = await scenario.open('ben', 'ben', ann.page.url())
-    await column(ben, '2: empty').click()
-    await reads(ben, 'Waiting for red to move.')
-    await ann.page.getByRole('alert').getByText('Reload this page to continue.').waitFor()
-    await ann.context.unrouteAll()
-    await ann.page.reload()
-    await reads(ann, 'Your turn.')
-    await column(ann, '2: yellow').waitFor()
-  }))
-
-test.each(pairedSince('0.6.0'))("O30: a page of %s sees a current page's person as its id", (version) =>
+test.each(pairedSince('1.0.0'))("O30: a page of %s sees a current page's person as its id", (version) =>
   play(serveShared, async (scenario) => {
     const index = `${scenario.url}examples/`
     const [old, young] = [await scenario.open('old', 'old', index), await scenario.open('young', 'young', index)]
@@ -163,8 +145,8 @@ test.each(pairedSince('0.6.0'))("O30: a page of %s sees a current page's person 
     await open(young, { link: await open(old, { link: '' }), person: 'u-42' })
     await young.page.evaluate('room.do.sign().then(() => room.send("hello"))')
     await expect
-      .poll(() => old.page.evaluate(`['pending' in room, room.people[1]?.id, room.state.by, window.from]`))
-      .toEqual([version !== '0.6.0', 'u-42', 'u-42', 'u-42'])
+      .poll(() => old.page.evaluate(`[room.people[1]?.id, room.state.by, window.from]`))
+      .toEqual(['u-42', 'u-42', 'u-42'])
   }),
 )
 
@@ -179,22 +161,7 @@ test.each(RELEASES)(
     }),
 )
 
-if (IS_RELEASE_RUN) {
-  test("O31: readRoom rejects with 'old-server' at the server of 0.6.0, and the list of games says to open the game", () =>
-    play(
-      () => serveReleased('0.6.0'),
-      async (scenario) => {
-        const ann = await scenario.open('ann', 'ann', `${scenario.url}examples/four.html`)
-        await ann.page.getByText('The server keeps this game').waitFor()
-        const link = ann.page.url()
-        await ann.page.goto(`${scenario.url}examples/`)
-        expect(await readGame(ann, link)).toBe('old-server')
-        await ann.page.getByText('The server cannot show this game here. Open it').waitFor()
-      },
-    ))
-}
-
-test.each(pairedSince('0.7.0'))(
+test.each(pairedSince('1.0.0'))(
   'O31: a page of %s and a current one play at the server of that release, where readRoom reads their game',
   (version) =>
     play(

@@ -2,7 +2,7 @@
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { LIMITS } from '../../shared/limits.ts'
 import type { Body } from '../../shared/raft/types.ts'
-import { pairedSince, IS_RELEASE_RUN } from '../support/release-cases.ts'
+import { pairedSince } from '../support/release-cases.ts'
 import { ReleasedProgramCache } from '../support/released-programs.ts'
 import type { Version } from '../support/releases.ts'
 import { RoomEnvironment, settled, type RoomTab } from '../support/room-tab.ts'
@@ -14,7 +14,7 @@ type Build = Version | 'current'
 const DEADLINE = { timeout: 60_000 }
 const LARGE_RESULT = 20_000
 const BATCH = 50
-const RELEASES = pairedSince('0.6.0')
+const RELEASES = pairedSince('1.0.0')
 
 const released = new ReleasedProgramCache()
 const rooms = new RoomEnvironment()
@@ -151,29 +151,13 @@ const SPLIT = { offline: ['offline 1', 'offline 2', 'offline 3'], kept: ['kept 1
 
 test.each([
   ...RELEASES.map((release) => [release, 'current'] as const),
-  // A holder of 0.6.0 keeps no order, and has its own test below.
-  ...pairedSince('0.7.0').map((release) => ['current', release] as const),
+  ...RELEASES.map((release) => ['current', release] as const),
 ])(
   'O27a, O27d: kept moves keep their places when a %s page returns from `goOn` with more moves to a %s holder',
   async (goesOn, holds) => {
     await expectMerged(await splitAndReturn(goesOn, holds, SPLIT), ['first', 'second', ...SPLIT.kept, ...SPLIT.offline])
   },
 )
-
-if (IS_RELEASE_RUN) {
-  test('O5: every move runs once when a current page returns from `goOn` with more moves to a holder of 0.6.0', async () => {
-    const game = await splitAndReturn('current', '0.6.0', SPLIT)
-    const [holder] = game.tabs
-    await expect.poll(async () => (await viewOf(holder!)).moves, DEADLINE).toHaveLength(7)
-    // A keeper of 0.6.0 may leave for the other cluster, so either side may come first (docs/upgrading.md).
-    const { moves } = await viewOf(holder!)
-    expect([
-      ['first', 'second', ...SPLIT.kept, ...SPLIT.offline],
-      ['first', 'second', ...SPLIT.offline, ...SPLIT.kept],
-    ]).toContainEqual(moves)
-    await expectMerged(game, moves)
-  })
-}
 
 test.each(RELEASES)(
   'O27d: both pages converge when one of %s returns from `goOn` to a current holder without moves of its own',

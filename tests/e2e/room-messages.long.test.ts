@@ -1,53 +1,36 @@
-/** `room.send` and `room.online` in real browsers, beside the real `room.js` of 0.4.0. */
+/** `room.send` and `room.online` in real browsers. */
 import { afterAll, expect, test } from 'vitest'
 import type { Room } from '../../library/room/types.ts'
-import { IS_RELEASE_RUN } from '../support/release-cases.ts'
-import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { RoomEnvironment, SEATS, settled, until, type RoomTab } from '../support/room-tab.ts'
 
 declare const room: Room<object, object, object>
 declare const window: { readonly received?: Readonly<Record<string, string>> }
 
-const released = unpackReleasedPrograms('0.4.0')
 const rooms = new RoomEnvironment()
-afterAll(async () => {
-  await rooms.close()
-  released.remove()
-})
+afterAll(() => rooms.close())
 
 const APP = SEATS.replace('{', '{ onMessage({ pen }, from) { (window.received ??= {})[pen] = from },')
 const receivedBy = ({ page }: RoomTab): Promise<object> => page.evaluate(() => window.received ?? {})
 
-if (IS_RELEASE_RUN) {
-  test('O23a: strokes reach another browser and another tab of the same person, and a leader on 0.4.0 ignores them', async () => {
-    const { context } = await rooms.machine('old')
-    await context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))
-    const old = await rooms.open('old', 'old', '', APP)
-    const errors: Error[] = []
-    old.page.on('pageerror', (error) => errors.push(error))
-    const { link } = await old.view()
-    const tabs = [
-      await rooms.open('ada', 'ada', link, APP),
-      await rooms.open('ben', 'ben', link, APP),
-      await rooms.open('ben', 'ben2', link, APP),
-    ]
-    await settled(tabs, { voters: 3 })
-    const [ada, ben] = await Promise.all(tabs.map(({ page }) => page.evaluate(() => room.me.id)))
-    for (const { page, name } of tabs) {
-      await page.evaluate((pen) => void setInterval(() => room.send({ pen }), 16), name)
-    }
-    await expect
-      .poll(() => Promise.all(tabs.map(receivedBy)), { timeout: 30_000 })
-      .toEqual([
-        { ben, ben2: ben },
-        { ada, ben2: ben },
-        { ada, ben },
-      ])
-    for (const [at, tab] of [...tabs, old].entries()) expect(await tab.do('count')).toBe(at + 1)
-    expect([await receivedBy(old), errors, await tabs[0]!.page.evaluate(() => room.online)]).toEqual([{}, [], true])
-    for (const { page } of [...tabs, old]) await page.close()
-  })
-}
+test('O23a: strokes reach another browser, and another tab of the same person', async () => {
+  const first = await rooms.open('ada', 'ada', '', APP)
+  const { link } = await first.view()
+  const tabs = [first, await rooms.open('ben', 'ben', link, APP), await rooms.open('ben', 'ben2', link, APP)]
+  await settled(tabs, { voters: 2 })
+  const [ada, ben] = await Promise.all(tabs.map(({ page }) => page.evaluate(() => room.me.id)))
+  for (const { page, name } of tabs) {
+    await page.evaluate((pen) => void setInterval(() => room.send({ pen }), 16), name)
+  }
+  await expect
+    .poll(() => Promise.all(tabs.map(receivedBy)), { timeout: 30_000 })
+    .toEqual([
+      { ben, ben2: ben },
+      { ada, ben2: ben },
+      { ada, ben },
+    ])
+  expect(await first.page.evaluate(() => room.online)).toBe(true)
+  for (const { page } of tabs) await page.close()
+})
 
 test('O23b: messages use the unreliable data channel, and are dropped while it has a backlog', async () => {
   const ada = await rooms.open('ada', 'ada', '', APP)

@@ -1,14 +1,9 @@
 /** What a page has when `openRoom` resolves, in real browsers. */
 import { afterAll, expect, test } from 'vitest'
-import { IS_RELEASE_RUN } from '../support/release-cases.ts'
-import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { RoomEnvironment, SEATS, settled, type RoomTab } from '../support/room-tab.ts'
 
-const [environment, released] = [new RoomEnvironment(), unpackReleasedPrograms('0.3.0')]
-afterAll(async () => {
-  await environment.close()
-  released.remove()
-})
+const environment = new RoomEnvironment()
+afterAll(() => environment.close())
 
 /** Opens another room in this tab's page, and returns what it shows when `openRoom` resolves. */
 function countAtOpening({ page }: RoomTab, link: string): Promise<unknown> {
@@ -52,19 +47,3 @@ test('openRoom does not wait for an earlier call that opens another room', async
   expect(await ada.page.evaluate('window.isSlowOpen')).toBeUndefined()
   await ada.page.evaluate('release(), slow')
 })
-
-if (IS_RELEASE_RUN) {
-  test('a leader of 0.3.0 runs a command without an argument from a newer page', async () => {
-    const { context } = await environment.machine('old')
-    await context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))
-    const old = await environment.open('old', 'Olga')
-    expect(await old.do('count')).toBe(1)
-    const young = await environment.open('A', 'Ada')
-    const { link } = await old.view()
-    expect(await countAtOpening(young, link)).toEqual([1, null])
-    const answers = await young.page.evaluate(
-      `openRoom({ ...${SEATS}, link: '${link}' }).then((room) => Promise.all([room.do.where(), room.do.count()]))`,
-    )
-    expect(answers).toEqual(['Olga', 2])
-  })
-}

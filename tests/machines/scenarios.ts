@@ -1,13 +1,7 @@
 /** End-to-end scenarios between separate hosts, with faults in their network. */
 import { expect } from 'vitest'
 import { KEEPER_LIMITS } from '../../server/keeper/limits.ts'
-import {
-  newcomerWithoutLeader,
-  keeperAlone,
-  frozenPhones,
-  serverKilled,
-  mixedVersionsWithoutLeader,
-} from '../support/availability-scenarios.ts'
+import { newcomerWithoutLeader, keeperAlone, frozenPhones, serverKilled } from '../support/availability-scenarios.ts'
 import { untilAgreed } from '../support/force-new-cluster.ts'
 import { enableKeeper, KEEPER_KINDS, untilServerLeads, type KeeperKind } from '../support/enable-keeper.ts'
 import { recordNotices, recordedNotices } from '../support/recorded-notices.ts'
@@ -210,16 +204,12 @@ export const machineScenarios: readonly MachineScenario[] = [
       }
     },
   },
-  ...[
-    newcomerWithoutLeader,
-    mixedVersionsWithoutLeader,
-    ...KEEPER_KINDS.map(keeperAlone),
-    frozenPhones,
-    serverKilled,
-  ].map(({ title, play }): MachineScenario => ({
-    title,
-    play: (scenario, _, site) => play(scenario, site),
-  })),
+  ...[newcomerWithoutLeader, ...KEEPER_KINDS.map(keeperAlone), frozenPhones, serverKilled].map(
+    ({ title, play }): MachineScenario => ({
+      title,
+      play: (scenario, _, site) => play(scenario, site),
+    }),
+  ),
   {
     title: 'behind nginx with only port 443 open, tabs connect and the server keeps their list',
     place: 'behind nginx',

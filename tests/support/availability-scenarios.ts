@@ -8,7 +8,6 @@ import { untilAgreed } from './force-new-cluster.ts'
 import { enableKeeper, untilServerLeads, type KeeperKind } from './enable-keeper.ts'
 import { freezeMachine, killMachine, thawMachine } from './kill.ts'
 import { SERVER_DOWN_ERRORS, untilPageCached } from './offline-environment.ts'
-import { releasedPage } from './released-page.ts'
 import type { SiteProcess } from './site.ts'
 import type { Scenario } from './environment.ts'
 import type { Tab } from './tab.ts'
@@ -56,48 +55,6 @@ export const newcomerWithoutLeader: AvailabilityScenario = {
       back.push(await scenario.open(name, `${name} again`, link))
     }
     expect(await scenario.agree([again, ...back])).toEqual(['Tent', 'Stove', 'Rope', 'Lamp'])
-  },
-}
-
-export const mixedVersionsWithoutLeader: AvailabilityScenario = {
-  title:
-    'I9: without a leader, a protocol 6 page and a current page share the list read-only, and can edit once the older one reloads',
-  async play(scenario) {
-    const { environment } = scenario
-    // For a page that a route served, Chromium's local network access check blocks the WebSocket, and the tab starts
-    // with polling.
-    scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS/)
-    const { context } = await environment.machine('a older')
-    await releasedPage(context, '0.2.0')
-    const three = await scenario.cluster(['a older', 'b lost', 'c lost'], 'Three ages')
-    const left = three[0]!
-    await left.add('Tent')
-    await scenario.agree()
-    for (const name of ['b lost', 'c lost']) await killMachine(await environment.machine(name))
-
-    const expectReadOnly = async (tab: Tab, notice: string): Promise<void> => {
-      await tab.notice(notice).waitFor()
-      expect([
-        await tab.row('Tent').count(),
-        await tab.page.getByRole('combobox', { name: 'Add an item' }).count(),
-      ]).toEqual([1, 0])
-    }
-    const newcomer = await scenario.open('d', 'Today', left.link)
-    await expectReadOnly(newcomer, 'Read-only for now')
-    await context.unrouteAll()
-    await left.reload()
-    await newcomer.add('Rope')
-
-    const other = await environment.machine('b older')
-    await releasedPage(other.context, '0.2.0')
-    const older = await scenario.open('b older', 'Older', left.link)
-    await expectReadOnly(older, 'You can read along')
-    await other.context.unrouteAll()
-    await older.reload()
-    await older.add('Lamp')
-    // The row is rendered in the next frame.
-    await older.row('Lamp').waitFor()
-    expect(await itemStatuses(older)).toEqual(['Tent agreed', 'Lamp pending'])
   },
 }
 

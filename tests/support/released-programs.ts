@@ -17,10 +17,7 @@ export interface ReleasedPrograms {
   remove(): void
 }
 
-/**
- * Unpacks the programs inside `node_modules`, where the server finds its packages. Only 0.3.0 still needs
- * `@scure/base`.
- */
+/** Unpacks the programs inside `node_modules`, where the server finds its packages. */
 export function unpackReleasedPrograms(version: Version): ReleasedPrograms {
   const cache = join(import.meta.dirname, '../../node_modules/.cache')
   mkdirSync(cache, { recursive: true })

@@ -15,7 +15,7 @@ export interface Release {
   readonly singledOutFor?: string
 }
 
-/** Oldest first. 0.2.0-dev was never released, but its data and its page are tested like a release's. */
+/** Oldest first. 0.2.0-dev was never released, but its data is tested like a release's. */
 // prettier-ignore
 export const RELEASES = [
   { version: '0.1.0', commit: 'd1d1027', fixtures: 2, listLevel: 2, gameVersion: null, newFormats: 'protocol 3, levels 1 and 2, the journal' },
@@ -39,10 +39,10 @@ export const RELEASES = [
 
 export type Version = (typeof RELEASES)[number]['version']
 
-/** Each kind of fixture, and the first release that has it. All later ones have it too. */
-export const FIXTURES_SINCE = {
+/** Each kind of fixture, and the release from which all have it. */
+const FIXTURES_SINCE = {
   list: '0.1.0',
-  page: '0.1.0',
+  page: '1.0.0',
   programs: '0.3.0',
   folders: '0.3.0',
   room: '0.3.0',
@@ -54,6 +54,11 @@ export const FIXTURES_SINCE = {
 
 export type FixtureKind = keyof typeof FIXTURES_SINCE
 
+export const FIXTURE_KINDS = Object.keys(FIXTURES_SINCE) as readonly FixtureKind[]
+
+/** Earlier pages are only told to reload. One is kept for each reason: no secret, an old protocol, an old level. */
+export const REFUSED_PAGES = ['0.1.0', '0.3.0', '0.7.0'] as const satisfies readonly Version[]
+
 export const VERSIONS: readonly Version[] = RELEASES.map(({ version }) => version)
 export const PREVIOUS_RELEASE: Version = VERSIONS.at(-1)!
 
@@ -62,3 +67,6 @@ export const releaseOf = (version: Version): Release => RELEASES[VERSIONS.indexO
 /** True if `version` is `first` or a later release. */
 export const isSince = (version: Version, first: Version): boolean =>
   VERSIONS.indexOf(version) >= VERSIONS.indexOf(first)
+
+export const hasFixture = (version: Version, kind: FixtureKind): boolean =>
+  isSince(version, FIXTURES_SINCE[kind]) || (kind === 'page' && REFUSED_PAGES.some((refused) => refused === version))
