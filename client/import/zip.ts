@@ -3,6 +3,7 @@
  * trust the declared sizes, but an export with photos may have gigabytes, and a declared size may be false.
  */
 import { Inflate, strToU8, zipSync } from 'fflate'
+import { concatBytes } from '../../shared/bytes.ts'
 import { ImportError, type ByteBudget } from './file-text.ts'
 import { normalizePath } from './file-names.ts'
 import { guessNameDecoder } from './legacy-encodings.ts'
@@ -72,14 +73,7 @@ export class Zip {
   }
 
   async read(entry: ZipEntry): Promise<Uint8Array<ArrayBuffer>> {
-    const chunks = await this.#unpack(entry, 0).catch(rethrowAsDamage)
-    const bytes = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0))
-    let at = 0
-    for (const chunk of chunks) {
-      bytes.set(chunk, at)
-      at += chunk.length
-    }
-    return bytes
+    return concatBytes(await this.#unpack(entry, 0).catch(rethrowAsDamage))
   }
 
   /**

@@ -3,6 +3,7 @@
  * for a majority, nothing could be agreed afterwards.
  */
 import type { Clock } from '../../shared/host/ports.ts'
+import { sleep } from '../../shared/host/sleep.ts'
 import type { Status } from '../../shared/host/status.ts'
 import { nodeLock } from '../../shared/supervisor/held-locks.ts'
 import type { ListRecord } from '../../shared/supervisor/ports.ts'
@@ -79,7 +80,7 @@ export async function leaveList(
 }
 
 async function until(clock: Clock, holds: () => boolean): Promise<void> {
-  while (!holds()) await new Promise<void>((resolve) => clock.wake(clock.now() + POLL_MS, resolve))
+  while (!holds()) await sleep(clock, POLL_MS)
 }
 
 /**

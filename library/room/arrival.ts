@@ -1,5 +1,6 @@
 /** What `openRoom` waits for once it has the state: a keeper that is starting, and `onPeople`. */
 import type { Clock, Millis } from '../../shared/host/ports.ts'
+import { sleep } from '../../shared/host/sleep.ts'
 import { GRACE } from '../../shared/room/people-tracker.ts'
 import { connectedPeople } from '../../shared/room/people.ts'
 import type { Rules } from '../../shared/room/rules.ts'
@@ -54,7 +55,7 @@ async function waitWhile(clock: Clock, isPending: () => boolean, progress = (): 
   let [seen, waited] = [progress(), 0]
   while (isPending() && waited < ARRIVAL_TIMEOUT) {
     const before = clock.now()
-    await new Promise<void>((resolve) => clock.wake(before + POLL_INTERVAL, resolve))
+    await sleep(clock, POLL_INTERVAL)
     waited += Math.min(clock.now() - before, SUSPENDED_AFTER)
     if (progress() !== seen) [seen, waited] = [progress(), 0]
   }

@@ -1,5 +1,6 @@
 /** Lets `room.leave()` deliver the commands that are not agreed yet (O17b). */
 import type { Clock, Millis } from '../../shared/host/ports.ts'
+import { sleep } from '../../shared/host/sleep.ts'
 
 /** Covers an election and a resend. */
 export const DELIVER_WITHIN: Millis = 3_000
@@ -15,7 +16,7 @@ export function deliverPending(
   const mayAgree = (): boolean => room.waiting === null || room.waiting.for === 'state'
   const mustWait = (): boolean => countPending() > 0 && mayAgree() && clock.now() < deadline
   const wait = async (): Promise<void> => {
-    while (mustWait()) await new Promise<void>((resolve) => clock.wake(clock.now() + POLL_MS, resolve))
+    while (mustWait()) await sleep(clock, POLL_MS)
   }
   return mustWait() ? wait() : null
 }

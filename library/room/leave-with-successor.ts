@@ -4,6 +4,7 @@
  */
 import type { Host } from '../../shared/host/host.ts'
 import type { Millis } from '../../shared/host/ports.ts'
+import { sleep } from '../../shared/host/sleep.ts'
 import { isNeeded } from '../../shared/keeper/headless-member.ts'
 import { reaches } from '../../shared/replica/levels.ts'
 
@@ -22,7 +23,7 @@ export async function leaveWithSuccessor(client: { readonly host: Host }, leave:
   const mustWait = isScreen ? isNeeded : isPromotionPending
   const deadline = clock.now() + PROMOTED_WITHIN
   while (mustWait(client.host) && clock.now() < deadline) {
-    await new Promise<void>((resolve) => clock.wake(clock.now() + POLL_MS, resolve))
+    await sleep(clock, POLL_MS)
   }
   leave()
 }

@@ -1,5 +1,6 @@
 /** Lets `room.leave()` store which entries are committed, so that the room reopens with them while offline (O17c). */
 import type { Millis } from '../../shared/host/ports.ts'
+import { sleep } from '../../shared/host/sleep.ts'
 import type { RoomClient } from './room-client.ts'
 
 /** Covers a slow disk. */
@@ -21,7 +22,7 @@ export function storeCommitIndex(client: RoomClient): Promise<void> | null {
   const wait = async (): Promise<void> => {
     while (mustWait()) {
       host.flushHints()
-      await new Promise<void>((resolve) => clock.wake(clock.now() + POLL_MS, resolve))
+      await sleep(clock, POLL_MS)
     }
   }
   return mustWait() ? wait() : null

@@ -1,4 +1,6 @@
+import { bytesToHex } from '../wire/hash.ts'
+
 /** 128 random bits as 32 hexadecimal digits. Works without a secure context, unlike crypto.randomUUID. */
 export function randomId(): string {
-  return Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('')
+  return bytesToHex(crypto.getRandomValues(new Uint8Array(16)))
 }

@@ -12,6 +12,7 @@ import type { Replayed } from '../wire/journal-replay.ts'
 import { rewrite } from '../wire/journal-rewrite.ts'
 import { TIMES } from '../limits.ts'
 import type { Clock, Journal, Millis, Result, SaveError } from './ports.ts'
+import { sleep } from './sleep.ts'
 import type { Transition } from './transition.ts'
 
 /** Why a node has stopped. The tab's other nodes keep running. */
@@ -259,7 +260,7 @@ export class NodeRunner {
       }
       this.#cannotStore = true
       this.#events.waits?.(error.type)
-      await new Promise<void>((resolve) => this.#clock.wake(this.#clock.now() + TIMES.storeAgain, resolve))
+      await sleep(this.#clock, TIMES.storeAgain)
     }
     this.#cannotStore = false
     this.#events.waits?.(null)

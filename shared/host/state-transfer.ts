@@ -2,6 +2,7 @@
  * State transfer between tabs while there is no leader (I9). A tab whose node was never admitted fetches the state that
  * another tab has applied, and fetches again when that state advances.
  */
+import { concatBytes } from '../bytes.ts'
 import { hashOf } from '../raft/hash.ts'
 import { configurationOf, type RaftNode } from '../raft/node.ts'
 import { isMember, isVoter } from '../raft/quorum.ts'
@@ -156,18 +157,13 @@ export class StateFetcher {
     return transfer.length < lend.size ? this.#requestChunk(transfer, transfer.length) : this.#complete(transfer, lend)
   }
 
-  #complete({ from, pieces: chunks, length }: Transfer, { index, hash, voters, covered }: Lend): void {
-    const bytes = new Uint8Array(length)
-    let offset = 0
-    for (const chunk of chunks) {
-      bytes.set(chunk, offset)
-      offset += chunk.length
-    }
+  #complete({ from, pieces: chunks }: Transfer, { index, hash, voters, covered }: Lend): void {
+    const bytes = concatBytes(chunks)
     if (hashOf(bytes) !== hash) return this.#refuse(from, 'hash')
     this.#voters = voters
     this.#install({ index, ...covered, bytes, hash })
     this.#transfer = null
-    this.#pausedUntil = this.#host.options.clock.now() + PAUSE + length * PAUSE_PER_BYTE
+    this.#pausedUntil = this.#host.options.clock.now() + PAUSE + bytes.length * PAUSE_PER_BYTE
   }
 
   #refuse(tab: TabId, reason: string): void {

@@ -5,6 +5,7 @@ import type { RaftNode } from '../raft/node.ts'
 import type { Input, Output } from '../raft/step.ts'
 import { LIMITS } from '../limits.ts'
 import type { Entry, Index, NodeId, SaveNumber } from '../raft/types.ts'
+import { bytesToHex } from '../wire/hash.ts'
 
 interface NodeRef {
   readonly node: NodeId
@@ -82,7 +83,7 @@ function plainOf(value: unknown): unknown {
   if (typeof value === 'number') return Math.max(-Number.MAX_VALUE, Math.min(Number.MAX_VALUE, value))
   if (typeof value !== 'object' || value === null) return value
   if (value instanceof Uint8Array && value.length > LIMITS.entryBytes) return `${value.length} bytes`
-  if (value instanceof Uint8Array) return Array.from(value, (byte) => byte.toString(16).padStart(2, '0')).join('')
+  if (value instanceof Uint8Array) return bytesToHex(value)
   if (value instanceof Log) return { lastIndex: value.lastIndex, lastTerm: value.lastTerm }
   if (value instanceof Map || value instanceof Set || Array.isArray(value)) {
     return Array.from(value as Iterable<unknown>, plainOf)

@@ -5,6 +5,7 @@
  * Another tab may move an edit from the outbox to the log at any time. So the outbox is always read before the log: the
  * edit may then be found twice, but is not missed in both.
  */
+import { sleep } from '../host/sleep.ts'
 import { TIMES } from '../limits.ts'
 import { commandId } from '../list/commands.ts'
 import { overlay } from '../list/optimistic.ts'
@@ -97,7 +98,7 @@ async function readSettled(stored: StoredListOptions, room: string): Promise<Out
   if (first.copy === null || entriesAfter(first.copy).length === 0) return first
   const [held, records] = await Promise.all([locks?.held(), stored.registry.nodes(room)])
   if (!splitRecords(records).contentKeys.some((key) => held?.has(nodeLock(key)) === true)) return first
-  await new Promise<void>((resolve) => clock.wake(clock.now() + SETTLED_MS, resolve))
+  await sleep(clock, SETTLED_MS)
   return readOutboxThenLog(stored, room)
 }
 

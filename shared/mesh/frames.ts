@@ -6,6 +6,7 @@
  * number, u16 index, u16 count, a fragment · refuse: a reason in UTF-8 · bye: a last message, perhaps empty · carry:
  * see `RelayFrame` below.
  */
+import { concatBytes } from '../bytes.ts'
 import type { Result, TabId } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
 import { decodeUtf8, encodeUtf8 } from './utf8.ts'
@@ -177,17 +178,7 @@ export function assemble(previous: Assembly | null, part: FramePart): Assembled 
   if (bytes > LIMITS.messageBytes) return { type: 'gap' }
   const fragments = [...assembly.pieces, part.piece]
   if (fragments.length < part.count) return { type: 'incomplete', assembly: { ...assembly, pieces: fragments, bytes } }
-  return { type: 'complete', message: concat(fragments, bytes) }
-}
-
-function concat(fragments: readonly Uint8Array[], length: number): Uint8Array {
-  const message = new Uint8Array(length)
-  let offset = 0
-  for (const fragment of fragments) {
-    message.set(fragment, offset)
-    offset += fragment.byteLength
-  }
-  return message
+  return { type: 'complete', message: concatBytes(fragments) }
 }
 
 // Relay frames, with which a third tab forwards fragments between two tabs that have no direct link. Format: a byte for

@@ -3,7 +3,7 @@
  * not know the secret, so a tab id that it forges can be detected.
  */
 import type { TabId } from '../host/ports.ts'
-import { derive } from '../wire/hash.ts'
+import { bytesToHex, derive } from '../wire/hash.ts'
 
 const RANDOM_BYTES = 12
 const PROOF_BYTES = 8
@@ -17,7 +17,7 @@ const SPARSE_MARKER = 'f1e7'
  */
 export function generateTabId(signalKey: Uint8Array, random: Uint8Array): TabId {
   if (random.length !== RANDOM_BYTES) throw new Error('a tab id is made of 12 bytes')
-  const digits = hex(random).slice(0, -SPARSE_MARKER.length) + SPARSE_MARKER
+  const digits = bytesToHex(random).slice(0, -SPARSE_MARKER.length) + SPARSE_MARKER
   return digits + proofOf(signalKey, digits)
 }
 
@@ -48,6 +48,5 @@ export function isProven(signalKey: Uint8Array, tab: TabId): boolean {
   return tab.length === DIGITS + 2 * PROOF_BYTES && tab.slice(DIGITS) === proofOf(signalKey, tab.slice(0, DIGITS))
 }
 
-const proofOf = (signalKey: Uint8Array, digits: string): string => hex(derive(signalKey, `tab ${digits}`, PROOF_BYTES))
-
-const hex = (bytes: Uint8Array): string => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
+const proofOf = (signalKey: Uint8Array, digits: string): string =>
+  bytesToHex(derive(signalKey, `tab ${digits}`, PROOF_BYTES))

@@ -2,6 +2,7 @@
  * Snapshots (7, Figure 13; dissertation 5). Every node takes its own from what it has applied, and then removes the log
  * before it. A member that needs removed entries is sent the snapshot in chunks, beside the heartbeats.
  */
+import { concatBytes } from '../bytes.ts'
 import { adjustWindow, chunkBytes } from './flow-control.ts'
 import { acknowledge, hasConflictingLeader, handleLeaderContact } from './follower.ts'
 import { hashOf } from './hash.ts'
@@ -138,7 +139,7 @@ export function handleInstallSnapshot(ctx: StepContext, chunk: InstallSnapshot):
   if (incoming === null) return sendInstallReply(ctx, chunk, 0)
   node.gathering = incoming
   if (incoming.offset < chunk.size) return sendInstallReply(ctx, chunk, incoming.offset)
-  const bytes = concatChunks(incoming)
+  const bytes = concatBytes(incoming.chunks)
   node.gathering = null
   if (hashOf(bytes) !== chunk.hash) return sendInstallReply(ctx, chunk, 0)
   const { index, lastTerm: term, lastTime: time, configuration, hash } = chunk
@@ -185,16 +186,6 @@ function addChunk(incoming: IncomingSnapshot | null, chunk: InstallSnapshot): In
     : { inTerm: leaderTerm, index, term, hash, size, chunks: [], offset: 0 }
   if (offset !== partialSnapshot.offset || bytes.length === 0 || offset + bytes.length > size) return partialSnapshot
   return { ...partialSnapshot, chunks: [...partialSnapshot.chunks, bytes], offset: offset + bytes.length }
-}
-
-function concatChunks({ chunks, size }: IncomingSnapshot): Uint8Array {
-  const bytes = new Uint8Array(size)
-  let offset = 0
-  for (const chunk of chunks) {
-    bytes.set(chunk, offset)
-    offset += chunk.length
-  }
-  return bytes
 }
 
 /**

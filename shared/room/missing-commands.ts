@@ -1,7 +1,7 @@
 /** Finds the commands of a previous cluster that a room has not run (O5, O8). */
 import type { Copy } from '../recovery/strategy.ts'
 import { sessionCreatedAt, sessionName } from '../replica/session-name.ts'
-import { checksum } from '../wire/hash.ts'
+import { bytesToHex, checksum } from '../wire/hash.ts'
 import { pack } from '../wire/msgpack.ts'
 import { tombstoneFor } from './final-refusal.ts'
 import { idOf, type CommandHistory, type CommandNumber, type NumberedCall } from './history.ts'
@@ -48,8 +48,8 @@ export function isRetry(session: string): boolean {
  * command is then retried in its own session, which every member derives identically, so it still runs once.
  */
 export function retryOf({ session, seq }: CommandNumber): CommandNumber {
-  const digits = Array.from(checksum(pack([session, seq])), (byte) => byte.toString(16).padStart(2, '0'))
-  return { session: sessionName(sessionCreatedAt(session), RETRY.slice(1) + digits.join('')), seq: 1 }
+  const digits = bytesToHex(checksum(pack([session, seq])))
+  return { session: sessionName(sessionCreatedAt(session), RETRY.slice(1) + digits), seq: 1 }
 }
 
 /** The number under which a command ran: its own, or that of its retry if a filler took it. */

@@ -1,4 +1,5 @@
 /** Splits a completed command that exceeds one log entry into parts, and joins them again (O12, docs/formats.md). */
+import { concatBytes } from '../bytes.ts'
 import { LIMITS } from '../limits.ts'
 import { pack, unpack } from '../wire/msgpack.ts'
 
@@ -30,13 +31,7 @@ export function withPart(parts: readonly Uint8Array[], bytes: Uint8Array): reado
 
 /** Null if the parts are incomplete. */
 export function joinParts(parts: readonly Uint8Array[]): PartsContent | null {
-  const all = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0))
-  let at = 0
-  for (const part of parts) {
-    all.set(part, at)
-    at += part.length
-  }
-  const [upgrade, completed] = unpackArray(all)
+  const [upgrade, completed] = unpackArray(concatBytes(parts))
   return upgrade instanceof Uint8Array && completed instanceof Uint8Array ? { upgrade, completed } : null
 }
 

@@ -7,6 +7,8 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import { utf8ToBytes } from '@noble/hashes/utils.js'
 import { hashOf } from '../raft/hash.ts'
 
+export { bytesToHex } from '@noble/hashes/utils.js'
+
 export const CHECKSUM_BYTES = 8
 
 /** The first eight bytes of SHA-256. Detects flipped bits and torn writes, not forgery. */

@@ -4,7 +4,7 @@ import { bool, checked, cluster, group, id, list, oneOf, orNull, packed, positiv
 import type { Format, Of, Row } from './codec.ts'
 import { levels } from './entries.ts'
 import { fields, decodeWith, isId, refuse, Unreadable, version } from './fields.ts'
-import { checksum } from './hash.ts'
+import { bytesToHex, checksum } from './hash.ts'
 import { pack } from './msgpack.ts'
 import type { Result, WireError } from './result.ts'
 
@@ -102,7 +102,7 @@ export const personIdOf = (hello: Hello): string => hello.personId ?? hello.pers
 /** The fields for an id that the app has chosen. Builds up to 0.6.0 read only `person`, which may have to be a hash. */
 export function personFields(personId: string): Pick<Hello, 'person' | 'personId'> {
   if (isId(personId)) return { person: { id: personId, name: '' } }
-  const id = Array.from(checksum(pack(personId)), (byte) => byte.toString(16).padStart(2, '0')).join('')
+  const id = bytesToHex(checksum(pack(personId)))
   return { person: { id, name: '' }, personId }
 }
 

@@ -1,6 +1,7 @@
 /** The keys of a list: edit secret -> view secret -> room id and signal key. */
 import { derive } from './hash.ts'
-import { fromBase64url, toBase64url, type EditSecret } from './share-link.ts'
+import { toBase64url } from './base64url.ts'
+import { fromBase64url, type EditSecret } from './share-link.ts'
 
 const SECRET_BYTES = 16
 const KEY_BYTES = 32

@@ -3,7 +3,8 @@
  * room id.
  */
 import { derive } from './hash.ts'
-import { fromBase64url, toBase64url, type EditSecret } from './share-link.ts'
+import { toBase64url } from './base64url.ts'
+import { fromBase64url, type EditSecret } from './share-link.ts'
 
 /** Shows the members of a replaced list that the sender has the new secret. */
 export const successorToken = (secret: EditSecret): string => hash(secret, 'successor token')

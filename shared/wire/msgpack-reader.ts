@@ -10,12 +10,6 @@ export const DEPTH_MAX = 16
 /** Thrown for bytes that are not an acceptable value. The message says why. */
 export class Malformed extends Error {}
 
-/** `TextDecoder` exists in browsers and in Node, but not in the ECMAScript type library. */
-declare const TextDecoder: new (
-  label: string,
-  options?: { readonly fatal: boolean; readonly ignoreBOM: boolean },
-) => { decode(bytes: Uint8Array): string }
-
 const UTF8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 /** Decodes each byte to one character, which is correct for ASCII. */
 const BYTEWISE = new TextDecoder('windows-1252')

@@ -1,8 +1,5 @@
 /** A list's share link. The edit secret is in the URL fragment, which browsers never send to a server. */
-
-// Browsers and Node both have these, but this folder is compiled without the types of either.
-declare function atob(base64: string): string
-declare function btoa(binary: string): string
+import { decodeBase64url, toBase64url } from './base64url.ts'
 
 const SECRET_BYTES = 16
 
@@ -58,18 +55,10 @@ export function parseFragment(fragment: string): ShareLink | null {
   return panel === undefined ? null : { secret, page: panel }
 }
 
-export function toBase64url(bytes: Uint8Array): string {
-  return btoa(String.fromCharCode(...bytes))
-    .replaceAll('+', '-')
-    .replaceAll('/', '_')
-    .replaceAll('=', '')
-}
-
 /** 16 bytes in base64url. The last character holds two bits, and its other four must be zero. */
 const SECRET = /^[\w-]{21}[AQgw]$/
 
 /** Decodes 16 bytes from their only valid spelling. Null for any other text. */
 export function fromBase64url(text: string): Uint8Array | null {
-  if (!SECRET.test(text)) return null
-  return Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (character) => character.charCodeAt(0))
+  return SECRET.test(text) ? decodeBase64url(text) : null
 }

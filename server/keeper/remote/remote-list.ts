@@ -4,6 +4,7 @@
  */
 import { signalingAt } from '../../../shared/adapters/signaling-client.ts'
 import type { Clock, Millis } from '../../../shared/host/ports.ts'
+import { sleep } from '../../../shared/host/sleep.ts'
 import { FINAL_STOP } from '../../../shared/keeper/decision.ts'
 import { keysOf } from '../../../shared/wire/keys.ts'
 import type { EditSecret } from '../../../shared/wire/share-link.ts'
@@ -58,7 +59,7 @@ export class RemoteList {
     let reason: ReasonToClose | null = null
     for (let backoff = BACKOFF_MIN; !this.#isClosed; backoff = Math.min(2 * backoff, BACKOFF_MAX)) {
       reason = await this.#serve(reason === 'copied')
-      if (reason !== 'copied') await this.#sleep(backoff)
+      if (reason !== 'copied') await sleep(this.#options.clock, backoff)
     }
   }
 
@@ -81,7 +82,7 @@ export class RemoteList {
       if (failure !== null) this.#report({ is: 'unreachable', why: failure.why })
       if (failure === null || records.length > 0) return true
       if (failure.isFinal || clock.now() >= deadline) return false
-      await this.#sleep(CHECK_EVERY)
+      await sleep(this.#options.clock, CHECK_EVERY)
     }
   }
 
@@ -135,7 +136,7 @@ export class RemoteList {
     let probeAt = clock.now() + PROBE_EVERY
     let isListed = false
     for (;;) {
-      await this.#sleep(CHECK_EVERY)
+      await sleep(this.#options.clock, CHECK_EVERY)
       if (list.keepStatus.decidedAt === FINAL_STOP) link.handleServerReport()
       if (this.#isClosed || mustClose()) return
       if (link.isReplaced) {
@@ -178,10 +179,5 @@ export class RemoteList {
     const text = JSON.stringify(state)
     if (text !== this.#reported) this.#options.onState(state)
     this.#reported = text
-  }
-
-  #sleep(duration: Millis): Promise<void> {
-    const { clock } = this.#options
-    return new Promise((resolve) => void clock.wake(clock.now() + duration, resolve))
   }
 }

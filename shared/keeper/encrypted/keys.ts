@@ -1,6 +1,7 @@
 /** The keys of a list's encrypted log. Neither reveals the secret, or admits its owner to the mesh. */
 import { derive } from '../../wire/hash.ts'
-import { fromBase64url, toBase64url, type EditSecret } from '../../wire/share-link.ts'
+import { toBase64url } from '../../wire/base64url.ts'
+import { fromBase64url, type EditSecret } from '../../wire/share-link.ts'
 
 /** Encrypts the records. It never leaves the tab. */
 export const storeKeyOf = (secret: EditSecret): Uint8Array => derive(fromBase64url(secret)!, 'store key', 32)

@@ -1,7 +1,7 @@
 /** Downloads the part of the encrypted log that this tab has not cached (K44a), in parts that suit the network (K44b). */
 import type { Millis } from '../../host/ports.ts'
 import { checksum } from '../../wire/hash.ts'
-import { toBase64url } from '../../wire/share-link.ts'
+import { toBase64url } from '../../wire/base64url.ts'
 import type { CachedLog } from './log-cache.ts'
 import { WINDOW_MIN, type LogStream } from './log-stream.ts'
 import type { FirstPartRequest, LogGrant } from './protocol.ts'
