@@ -7,7 +7,7 @@ import type { Millis, TabId } from '../host/ports.ts'
 import { TIMES } from '../limits.ts'
 import type { MeshPeerOwner } from './options.ts'
 
-/** Extra timeout per peer on the server relay. With 1.0.0, a tab sends to one peer at a time, ten times a second. */
+/** Timeout per peer on the server relay, where a tab serves its peers in turn and a full signal takes this long. */
 const SERVER_TIMEOUT_PER_PEER: Millis = 250
 /**
  * Timeouts for relayed connections in a large room. A relay peer or the server reports the loss of either side, so

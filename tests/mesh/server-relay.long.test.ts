@@ -56,6 +56,22 @@ describe('N10: relaying through the signaling server', () => {
     }
   })
 
+  test('N3c: nine tabs on the server relay lose no link while one sends bulk data to each in turn', async () => {
+    const clock = new MemoryClock()
+    const network = new FakeNetwork(clock)
+    network.isBlocked = true
+    const [sender, ...others] = Array.from({ length: 9 }, (_, at) => network.open(`tab${at}`))
+    await clock.pass(10_000)
+    // At 64 KiB a second, a round of eight such signals takes longer than a direct link may be silent.
+    for (let second = 0; second < 10; second += 1) {
+      for (const { tab } of others) sender!.mesh.send(tab, new Uint8Array(10_000))
+      await clock.pass(1_000)
+    }
+    for (const { eventLog } of others) {
+      expect(eventLog.filter((event) => /^(?:up|down) tab0/.test(event))).toEqual(['up tab0'])
+    }
+  })
+
   test.each([
     { tabs: 7, maxBytes: 100, perSecond: 70 },
     { tabs: 7, maxBytes: 15_000, perSecond: 10 },
