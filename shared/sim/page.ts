@@ -44,12 +44,6 @@ interface PendingWrite {
 /** The room of the simulation's only list. */
 export const ROOM = 'room'
 
-/**
- * The highest levels of the releases that lack the current one: 0.2.0 and 0.3.0 have level 4, 0.1.0 has level 2, and
- * 0.4.0 to 0.7.0 have level 6.
- */
-export const OLDER_LEVELS = [4, 2, 6] as const
-
 /** The tab in which a page is loaded. Its remembered node survives a reload, and a duplicated tab inherits it. */
 export interface BrowserTab {
   readonly name: string
@@ -57,10 +51,6 @@ export interface BrowserTab {
   page: SimPage | null
   /** How many pages the tab has loaded. */
   loads: number
-  /** The tab loads an earlier release. */
-  isOlder?: boolean
-  /** The highest level of that release, one of `OLDER_LEVELS`. The default is the first. */
-  olderLevel?: number
   /** The tab is not visible. */
   isHidden?: boolean
   /** Set if the tab opens its room with `keeper: true`. */
@@ -76,6 +66,8 @@ export interface PageOwner {
   readonly settings: Settings
   /** The settings of the pages that `Profile.oldCores` selects. */
   readonly oldSettings?: Settings
+  /** While set, pages support no higher level, and so store the data of an earlier release. */
+  readonly pastLevel?: number | undefined
   readonly network: Pick<SimulationNetwork, 'transport' | 'updateLinks'>
   readonly prng: { readonly clock: Prng; readonly disk: Prng }
   /** For meshes whose tab ids must prove knowledge of the secret. */
@@ -235,12 +227,11 @@ export class SimPage implements Endpoint {
    * one.
    */
   #build(): Levels {
-    const { simulation, profile } = this.#owner
+    const { simulation, profile, pastLevel } = this.#owner
     const { newBuildAt, oldBuilds } = profile
     const isNew =
       simulation.now >= newBuildAt && !simulation.prng(`build ${this.seat.name} ${this.seat.loads}`).chance(oldBuilds)
-    const { isOlder = false, olderLevel = OLDER_LEVELS[0] } = this.seat
-    return { min: LEVELS.min, max: isNew ? LEVELS.max + 1 : isOlder ? olderLevel : LEVELS.max }
+    return { min: LEVELS.min, max: pastLevel ?? (isNew ? LEVELS.max + 1 : LEVELS.max) }
   }
 
   /** True if the page met a newer level and needs a reload. */
@@ -396,7 +387,7 @@ export interface PageDevice {
   readonly isKeeper?: boolean | undefined
 }
 
-// Opens a list that never switches clusters, as in older builds and in simulations without recovery.
+// Opens a list that never switches clusters, for simulations without recovery.
 
 export function openListSupervisor(
   options: SupervisorOptions,

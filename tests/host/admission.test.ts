@@ -51,6 +51,8 @@ const admission = (
     isExpired: (session) => expired.includes(session),
     lastApplied,
     level: 1,
+    levels: { min: 1, max: 1 },
+    oldestLevel: 1,
     time,
     isValid: (bytes) => bytes[0] !== 0,
   })
@@ -172,6 +174,8 @@ describe('admission with leader execution', () => {
       isExpired: () => false,
       lastApplied: applied.length,
       level: 1,
+      levels: { min: 1, max: 1 },
+      oldestLevel: 1,
       time: Infinity,
       isValid: (bytes) => bytes[0] !== 0,
       leaderExecution: {

@@ -88,6 +88,7 @@ export class HostFixture {
     level: 1,
     levels: LEVELS,
     offeredLevels: LEVELS,
+    oldestLevel: 1,
     checksum: null,
     policy: DEFAULT_POLICY,
     stop: null as HostedReplica<unknown>['stop'],

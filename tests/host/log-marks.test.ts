@@ -7,7 +7,14 @@ import type { Input } from '../../shared/raft/step.ts'
 import { Cluster, member } from '../support/cluster.ts'
 
 const hash = Uint8Array.of(7)
-const NOTHING = { level: 1, levels: { min: 1, max: 1 }, checksum: null, stop: null, policy: DEFAULT_POLICY }
+const NOTHING = {
+  level: 1,
+  levels: { min: 1, max: 1 },
+  oldestLevel: 1,
+  checksum: null,
+  stop: null,
+  policy: DEFAULT_POLICY,
+}
 
 /** The mark that is due for a replica with these properties. */
 function due(marks: LogMarks, node: RaftNode, machine: Partial<HostedReplica<unknown>>, isMain = true): Input | null {
@@ -77,6 +84,14 @@ describe('level marks', () => {
   test("C12: the level is limited by learners too, and by the leader's own build whatever its member record says", () => {
     expect(raised(leader({ A: 2, B: 2, L: 1 }, ['L']))).toBe(null)
     expect(raised(leader({ A: 3, B: 3, L: 3 }, ['L']), 1, new LogMarks(), 2)).toBe(2)
+  })
+
+  test('C12: a member whose record is below the oldest admitted level counts as that level', () => {
+    const replica = { levels: { min: 1, max: 8 }, oldestLevel: 7 }
+    expect(due(new LogMarks(), leader({ A: 8, B: 2 }), replica)).toEqual({
+      type: 'mark',
+      mark: { type: 'level', level: 7 },
+    })
   })
 
   test('C12: a level is appended once per term, and not when it is already in force', () => {

@@ -9,10 +9,6 @@ test('A8: any number of short visits by guests leaves no departed member in the 
   expect(await sim.manyGuests()).toBe(1)
 })
 
-test('A8: a page of an older build prevents notifications only while it is open, and can return', async () => {
-  expect(await sim.absentOlderMember()).toEqual({ beside: false, alone: true })
-})
-
 test('G5c: an offline phone does not return to a cluster that it has merged', async () => {
   expect(await sim.offlineAfterRestore()).toBe('follower')
 })

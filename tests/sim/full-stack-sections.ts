@@ -1,12 +1,8 @@
-import { EAGER_LEVEL } from '../../shared/limits.ts'
 import { buildWithMutant } from '../mutants/inject.ts'
 import type { Patch } from '../mutants/mutant.ts'
 import type * as Simulator from './harness/run.ts'
 
-/**
- * Runs the seeds up to the first violation. With an even seed, the list rises to level 6 only on demand, as a real one
- * does.
- */
+/** Runs the seeds up to the first violation. */
 export async function searchSectionSeeds(
   patches: readonly Patch[],
   count: number,
@@ -14,13 +10,7 @@ export async function searchSectionSeeds(
   const { runSeed } = await buildWithMutant<typeof Simulator>('tests/sim/harness/run.ts', patches)
   const results: Simulator.FullStackResult[] = []
   for (let seed = 1; seed <= count && results.every(({ violation }) => violation === null); seed++) {
-    results.push(
-      await runSeed({
-        seed,
-        hasSections: true,
-        profile: { copies: 0, eagerLevel: seed % 2 === 0 ? EAGER_LEVEL : Infinity },
-      }),
-    )
+    results.push(await runSeed({ seed, hasSections: true, profile: { copies: 0 } }))
   }
   return results
 }

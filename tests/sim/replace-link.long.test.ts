@@ -12,17 +12,12 @@ import { clientOf, LinkBrowsers, successorOf, textsOf } from './replacement/brow
 
 type Three<T> = readonly [T, T, T]
 
-/** Three devices that vote, and have the item `milk`. `older`: the devices that run the previous build. */
-async function threeDevices(
-  older: readonly number[] = [],
-): Promise<{ all: LinkBrowsers; tabs: Three<BrowserTab>; on: Three<SimMachine> }> {
+/** Three devices that vote, and have the item `milk`. */
+async function threeDevices(): Promise<{ all: LinkBrowsers; tabs: Three<BrowserTab>; on: Three<SimMachine> }> {
   const all = new LinkBrowsers(3)
   onTestFinished(() => expect(all.simulation.violation).toBeNull())
-  const join = (index: number): BrowserTab => {
-    const machine = all.newMachine()
-    return all.open(machine, all.first, Object.assign(machine.newTab(null), { isOlder: older.includes(index) }))
-  }
-  const tabs = [await all.createList(older.includes(0)), join(1), join(2)] as const
+  const join = (): BrowserTab => all.open(all.newMachine(), all.first)
+  const tabs = [await all.createList(), join(), join()] as const
   await all.pass(4_000)
   all.add(tabs[0], 'milk')
   await all.pass(500)
@@ -81,58 +76,6 @@ test('G21: a newcomer and a returning member learn of the replacement, and the n
   for (const tab of [newcomer, tabs[2]]) expect(clientOf(tab)!.link.state).toEqual({ is: 'replaced', successor: null })
   expect([textsOf(newcomer), textsOf(tabs[2])]).toEqual([[], ['milk']])
   expect(clientOf(tabs[2])!.canForceNewCluster).toBe(false)
-})
-
-test.each([
-  ['follower', 2],
-  ['leader', 0],
-])('G20: an older tab that is a %s cannot prevent a replacement, and stops', async (role, older) => {
-  const { all, tabs } = await threeDevices([older])
-  expect(clientOf(tabs[older]!)!.status.role).toBe(role)
-  await replace(all, tabs[1])
-  expect(clientOf(tabs[older]!)!.replica.stop).toEqual({ type: 'level', level: 6 })
-})
-
-test.each([
-  ['a follower', [2]],
-  ['the leader', [0]],
-  ['the leader and a follower', [0, 2]],
-])('G20, G23: older tabs (%s) bring their edits to the new link once they have reloaded', async (_, older) => {
-  const { all, tabs, on } = await threeDevices(older)
-  for (const at of older) all.add(tabs[at]!, `before ${at}`)
-  const secret = await replace(all, tabs[1])
-  for (const at of older) all.add(tabs[at]!, `after ${at}`)
-  const newcomer = all.open(all.newMachine(), all.first)
-  await all.pass(12_000)
-  expect([clientOf(newcomer)!.link.isReplaced, textsOf(newcomer)]).toEqual([true, []])
-  for (const at of [1, 0, 2]) all.open(on[at]!, secret, Object.assign(tabs[at]!, { isOlder: false }))
-  await all.pass(10_000)
-  const expected = ['milk', ...older.flatMap((at) => [`before ${at}`, `after ${at}`])].toSorted()
-  expect(tabs.map(textsOf)).toEqual([expected, expected, expected])
-  expect(on.map(secretsOn)).toEqual([[secret], [secret], [secret]])
-})
-
-test('G16: a copy with a heading waits for an older member, which is reported once, and is merged when that member has reloaded', async () => {
-  const { all, tabs, on } = await threeDevices([0])
-  let reports = 0
-  all.events = {
-    handleLevelWait: () => {
-      reports++
-    },
-  }
-  all.open(on[2], all.first, tabs[2])
-  await all.pass(3_000)
-  const reconnect = all.isolate(on[2])
-  await all.pass(20_000, () => clientOf(tabs[2])!.canForceNewCluster)
-  void clientOf(tabs[2])!.forceNewCluster()
-  await all.pass(1_000)
-  await submit(all, tabs[2], { type: 'add', after: null, text: 'Dairy', heading: true })
-  reconnect()
-  await all.pass(30_000)
-  expect([reports, textsOf(tabs[1]), textsOf(tabs[2])]).toEqual([1, ['milk'], ['Dairy', 'milk']])
-  all.open(on[0], all.first, Object.assign(tabs[0], { isOlder: false }))
-  await all.pass(15_000)
-  expect(textsOf(tabs[1])).toEqual(['Dairy', 'milk'])
 })
 
 test('G23: a device keeps no second list if the successor has its items among the deleted ones or in their history', async () => {

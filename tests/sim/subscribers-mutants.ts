@@ -1,6 +1,6 @@
 /** The mutants that the simulation of replaced links with push addresses must kill. */
 import type { Patch } from '../mutants/mutant.ts'
-import { IS_RECONCILED, NEEDS_PRESS, STAYS_WITH_LINK } from './harness/subscribers.ts'
+import { IS_RECONCILED, STAYS_WITH_LINK } from './harness/subscribers.ts'
 
 const patch = (name: string, find: string, replace: string): Patch => ({
   file: `shared/list-client/${name}.ts`,
@@ -10,11 +10,6 @@ const patch = (name: string, find: string, replace: string): Patch => ({
 
 export const SUBSCRIBER_MUTANTS: readonly [string, string, Patch][] = [
   ['a successor keeps the addresses', STAYS_WITH_LINK, patch('list-replica', 'this.#machine.addresses = []', '')],
-  [
-    'a replacement raises the list to level 7',
-    NEEDS_PRESS,
-    patch('list-replica', 'forcedLevel: REPLACE_LEVEL', 'forcedLevel: 7'),
-  ],
   [
     'switching off leaves the address',
     IS_RECONCILED,

@@ -2,10 +2,9 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { runIn } from '../../scripts/sim-kinds.ts'
 import { AddressSync } from '../../shared/list-client/address-sync.ts'
-import { packReplace } from '../../shared/list-client/final-entry.ts'
 import type { BrowserTab } from '../../shared/sim/page.ts'
 import { FIRST_SUBSCRIBER_SEED } from './harness/subscribers.ts'
-import { clientOf, LinkBrowsers, successorOf, textsOf } from './replacement/browsers.ts'
+import { clientOf, LinkBrowsers } from './replacement/browsers.ts'
 import { COUNTS } from './seed-counts.ts'
 
 test.each(['parted', 'sections', 'links', 'restore', 'restore-encrypted', 'encrypted'] as const)(
@@ -25,16 +24,12 @@ test('C38: the simulation of a database finds no violation while users subscribe
   }
 })
 
-/** A list on this many devices. With `hasOlder`, the last one runs 0.7.0. */
-async function devices(count: number, hasOlder = false) {
+/** A list on this many devices. */
+async function devices(count: number) {
   const all = new LinkBrowsers(3)
   onTestFinished(() => expect(all.simulation.violation).toBeNull())
   const tabs = [await all.createList()]
-  while (tabs.length < count) {
-    const machine = all.newMachine()
-    const build = { isOlder: hasOlder && tabs.length === count - 1, olderLevel: 6 }
-    tabs.push(all.open(machine, all.first, Object.assign(machine.newTab(null), build)))
-  }
+  while (tabs.length < count) tabs.push(all.open(all.newMachine(), all.first))
   await all.pass(6_000)
   const syncs = new Map(tabs.map((tab) => [tab, new AddressSync(clientOf(tab)!, () => all.simulation.randomId())]))
   /** These tabs have a subscription for this many seconds. Its address is the tab's name. */
@@ -49,46 +44,6 @@ async function devices(count: number, hasOlder = false) {
 
 const replicaOf = (tab: BrowserTab) => clientOf(tab)!.replica
 const addressesIn = (tab: BrowserTab) => replicaOf(tab).addresses.map(([, address]) => address)
-
-test('C38b: a subscription waits for a member of 0.7.0 to reload, and delays no edit meanwhile', async () => {
-  const { all, tabs, subscribe } = await devices(3, true)
-  const [ann, , older] = tabs as [BrowserTab, BrowserTab, BrowserTab]
-  await subscribe([ann], 2)
-  all.add(ann, 'milk')
-  await subscribe([ann], 1)
-  expect([textsOf(older), replicaOf(ann).level, clientOf(ann)!.proposals.count]).toEqual([['milk'], 4, 0])
-
-  all.open(all.machines[2]!, all.first, Object.assign(older, { isOlder: false }))
-  await subscribe([ann], 10)
-  expect([addressesIn(older), replicaOf(older).level]).toEqual([[ann.name], 7])
-})
-
-test('C38c: replacing a link raises a list only to level 6, so a member of 0.7.0 can open the new link', async () => {
-  const { all, tabs } = await devices(3, true)
-  const [ann, , older] = tabs as [BrowserTab, BrowserTab, BrowserTab]
-  all.add(ann, 'milk')
-  void clientOf(ann)!.link.replace()
-  await all.pass(5_000)
-  const secret = successorOf(ann)!
-  all.open(all.machines[0]!, secret, ann)
-  all.open(all.machines[2]!, secret, older)
-  await all.pass(5_000)
-  expect([textsOf(older), replicaOf(older).level]).toEqual([['milk'], 6])
-})
-
-test('C38b: a subscription raises the level in a term in which a replacement was proposed and withdrawn', async () => {
-  const { all, tabs, subscribe } = await devices(1)
-  const [ann] = tabs as [BrowserTab]
-  const { proposals, host } = clientOf(ann)!
-  const session = `${proposals.session}x`
-  void proposals.submitFirst(session, [packReplace('successor')], 0)
-  host.propose()
-  proposals.abandon(session)
-  await all.pass(1_000)
-  expect([replicaOf(ann).level, replicaOf(ann).link.replacedBy]).toEqual([6, undefined])
-  await subscribe([ann], 2)
-  expect(addressesIn(ann)).toEqual([ann.name])
-})
 
 test('C38b: seventeen open browsers stop evicting each other, and sixteen keep their address', async () => {
   const { tabs, subscribe } = await devices(17)

@@ -1,4 +1,5 @@
 /** The simulated browsers of one list, observed by `StateChecker` and `EditChecker`. */
+import { CONFLICT_LEVEL } from '../../../shared/limits.ts'
 import type { MachineId, NodeId } from '../../../shared/host/ports.ts'
 import { replayLog, storedLog } from '../../../shared/supervisor/stored-log.ts'
 import { LEVELS } from '../../../shared/limits.ts'
@@ -30,7 +31,7 @@ export class CheckedBrowsers extends Browsers {
   readonly #idInBackup = new Map<SimMachine, MachineId>()
   #isDestroying = false
   /** Below level 5, a conflict is stored only in the browser that found it, and is lost with that browser. */
-  #hadOlderBuilds = false
+  #hadLowLevel = false
 
   get browsers(): readonly SimMachine[] {
     return this.machines.filter(({ isKeeper }) => isKeeper !== true)
@@ -81,7 +82,7 @@ export class CheckedBrowsers extends Browsers {
     const final = tabs[0]!.client!.replica
     // A guest exists only while its page is open.
     const existing = browsers.filter(({ isGuest, pages }) => !isGuest || pages.length > 0)
-    const authors = this.#hadOlderBuilds && this.storageFaults > 0 ? [] : existing.map(({ id }) => id)
+    const authors = this.#hadLowLevel && this.storageFaults > 0 ? [] : existing.map(({ id }) => id)
     const problem = truth.lostIn(final, authors) ?? truth.problemWith(final, truth.required)
     if (problem !== null) this.simulation.fail('no agreed edit is lost silently', problem)
     this.#failOnSection(truth.sections.problemIn(final.agreed))
@@ -121,11 +122,11 @@ export class CheckedBrowsers extends Browsers {
   }
 
   /**
-   * Counts stored conflicts as reported only if older builds ran, whose lists cannot record them. A keeper's never
+   * Counts stored conflicts as reported only if the list was at a level that cannot record them. A keeper's never
    * count.
    */
   override recordConflicts(machine: SimMachine): void {
-    if (this.#hadOlderBuilds && machine.isKeeper !== true) super.recordConflicts(machine)
+    if (this.#hadLowLevel && machine.isKeeper !== true) super.recordConflicts(machine)
   }
 
   #recordShown(page: SimPage): void {
@@ -162,7 +163,7 @@ export class CheckedBrowsers extends Browsers {
   }
 
   protected override load(page: SimPage): void {
-    this.#hadOlderBuilds ||= page.seat.isOlder === true
+    this.#hadLowLevel ||= page.options.replication.levels.max < CONFLICT_LEVEL
     const applied = (command: AppliedCommand): void => this.applied(page, command)
     const watch = { ...this.goesOn, applied, transition: page.observe }
     this.openList(page, (changed) => ListClient.open(page.options, changed, watch, this.link))

@@ -1,7 +1,6 @@
 /** Scripted runs of an encrypted list whose devices are not open together. Each rejects if an invariant is violated. */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { LIMITS } from '../../../shared/limits.ts'
-import { allowsPush } from '../../../shared/list-client/queries.ts'
 import { configurationOf } from '../../../shared/raft/node.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import { EncryptedDeployment } from './deployment.ts'
@@ -40,25 +39,6 @@ export async function manyGuests(): Promise<number> {
   let most = 0
   for (let k = 0; k < LIMITS.membersMax; k++) most = Math.max(most, (await visit(users, guest)).learners)
   return most
-}
-
-/** Ben's page of level 6 closes last. Returns whether Ann could subscribe beside it, and four seconds into a lone visit. */
-export async function absentOlderMember() {
-  const { users, ann, ben } = await keptList(2)
-  const first = await users.open(ann)
-  await users.agree([first])
-  Object.assign(ben.tabs[0]!, { isOlder: true, olderLevel: 6 })
-  const older = await users.open(ben)
-  await users.agree([older])
-  await users.wait(20_000)
-  const beside = allowsPush(first.client)
-  for (const tab of [first, older]) tab.crash()
-  await users.wait(120_000)
-  const second = await users.open(ann)
-  await users.wait(4_000)
-  const alone = allowsPush(second.client)
-  await users.agree([second, await users.open(ben)])
-  return { beside, alone }
 }
 
 /** Returns the role of a phone that merged its edit after a restore, and later opens the list offline. */

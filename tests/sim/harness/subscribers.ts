@@ -9,7 +9,6 @@ import type { Simulation } from '../../../shared/sim/simulation.ts'
 export const FIRST_SUBSCRIBER_SEED = 100_001
 export const hasSubscribers = (seed: number): boolean => seed % 1_000_000 >= FIRST_SUBSCRIBER_SEED && seed % 5 !== 0
 
-export const NEEDS_PRESS = 'no list rises to level 7 without a press'
 export const STAYS_WITH_LINK = 'no push address reaches another link'
 export const IS_RECONCILED = 'the list has the address of every subscribed browser, and of no other that is open'
 
@@ -60,7 +59,7 @@ export class Subscribers {
         const { link, replica, host } = page.client as ListClient
         const listed = replica.addresses.find(([machine]) => machine === host.options.machine)?.[1]
         const own = this.#subscriptions.get(this.#keyOf(page))
-        const mayLack = link.isReplaced || this.#open.some(({ seat }) => seat.isOlder === true) || host.main === null
+        const mayLack = link.isReplaced || host.main === null
         return listed === own || mayLack ? [] : `${page.name} has ${own}, and its list ${listed}`
       })
     await simulation.run(simulation.now + RECONCILED_WITHIN_MS, () => wrong().length === 0)
@@ -92,10 +91,8 @@ export class Subscribers {
 
   #update(page: SimPage): void {
     const [simulation, client] = [this.#simulation, page.client as ListClient]
-    const { levels, eagerLevel = Infinity } = page.options.replication
-    if (levels.max < PUSH_LEVEL) return
-    const { level, addresses } = client.replica
-    if (level >= PUSH_LEVEL && eagerLevel < PUSH_LEVEL && this.#presses === 0) simulation.fail(NEEDS_PRESS, page.name)
+    if (page.options.replication.levels.max < PUSH_LEVEL) return
+    const { addresses } = client.replica
     for (const [, address] of addresses) {
       if (!address.startsWith(`${this.#roomOf(page)} `)) simulation.fail(STAYS_WITH_LINK, `${page.name} has ${address}`)
     }

@@ -35,6 +35,7 @@ export class Browsers implements PageOwner {
   readonly order: OrderChecker
   readonly machines: SimMachine[] = []
   transition: PageOwner['transition'] = undefined
+  pastLevel: PageOwner['pastLevel'] = undefined
   readonly goesOn = {
     applied: (applied: AppliedCommand): void => this.truth.applied(applied),
     handleUnion: (): void => {
@@ -93,23 +94,24 @@ export class Browsers implements PageOwner {
     return machine
   }
 
-  /**
-   * Reloads the pages that ask for it, as users would. With `areOlderToo`, also all pages of an older build. Reloaded
-   * pages get the current build.
-   */
-  reloadAsked(areOlderToo = false): void {
+  /** Reloads the pages that ask for it, as users would. */
+  reloadAsked(): void {
     for (const page of this.pages) {
-      const { seat: tab, client } = page
-      const isTooOld = tab.isOlder === true && (areOlderToo || page.isTooOld || client?.host.refusedBy === 'protocol')
-      if (!isTooOld && client?.phase.at !== 'stopped') continue
+      if (page.client?.phase.at !== 'stopped') continue
       // A user needs at least a second, during which the page stores why it stopped.
       this.simulation.after(1_000, () => {
         if (!page.isAlive) return
         this.simulation.trace(page.name, 'is reloaded')
-        tab.isOlder = false
         this.reload(page)
       })
     }
+  }
+
+  /** Ends `pastLevel`. Every page is reloaded with the current build, and finds what the earlier one stored. */
+  upgrade(): void {
+    this.simulation.trace('release', `pages no longer have level ${this.pastLevel}`)
+    this.pastLevel = undefined
+    for (const page of this.pages) this.reload(page)
   }
 
   /** Creates the list on this machine as the client's "New list" does, then opens its page. */

@@ -4,18 +4,18 @@
  */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { ListClient } from '../../../shared/list-client/list-client.ts'
-import { EAGER_LEVEL, LEVELS, SESSIONS, UNION_LEVEL } from '../../../shared/limits.ts'
+import { SESSIONS } from '../../../shared/limits.ts'
 import { configurationOf } from '../../../shared/raft/node.ts'
 import { CheckedBrowsers } from '../checkers/checked-browsers.ts'
 import { Prng } from '../../../shared/sim/prng.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
-import { OLDER_LEVELS, type SimPage } from '../../../shared/sim/page.ts'
+import type { SimPage } from '../../../shared/sim/page.ts'
 import { drawProfile } from '../../../shared/sim/parameters.ts'
 import type { Profile } from '../../../shared/sim/parameters.ts'
 import type { RunResult } from '../harness/run-result.ts'
 import { Simulation } from '../../../shared/sim/simulation.ts'
 import type { Trace } from '../../../shared/sim/simulation.ts'
-import { hasSubscribers, Subscribers } from '../harness/subscribers.ts'
+import { Subscribers } from '../harness/subscribers.ts'
 import { OfflineStretches } from '../harness/offline-stretches.ts'
 import { phoneAmong } from '../harness/phones.ts'
 import { untilViolated } from '../harness/violated.ts'
@@ -59,6 +59,8 @@ const BUDGET = 200_000
 const FAULT_PHASE_MS: Millis = 90_000
 const HIDE_EVERY_MS: Millis = 5_000
 const STEP: Millis = 250
+/** The levels at which releases stored their lists. Most lists were at level 4. */
+const PAST_LEVELS = [2, 4, 4, 6]
 /** Time limit for merging, longer than the log of a previous cluster is retained. */
 const SETTLE: Millis = 200_000
 
@@ -70,6 +72,7 @@ export async function runQuorumLossSeed({
 }: QuorumLossOptions): Promise<QuorumLossResult> {
   const simulation = new Simulation({ seed, budget: BUDGET, trace: trace ?? null })
   const browsers = new CheckedBrowsers(simulation, { ...profileOf(seed), reportsVisibility: hidesTabs })
+  if (seed % 2 === 0) browsers.pastLevel = simulation.prng('release').pick(PAST_LEVELS)
   const prng = simulation.prng('people')
   const subscribers = new Subscribers(simulation, () => browsers.tabs)
   void browsers.createList(browsers.newMachine())
@@ -123,10 +126,8 @@ export function profileOf(seed: number): Profile {
     network,
     disk,
     settings,
-    // If this build lacks the union level, load the simulated newer build, which is one level ahead.
-    newBuildAt: LEVELS.max < UNION_LEVEL ? 0 : Infinity,
+    newBuildAt: Infinity,
     restAfter: seed % 3 === 1 ? 10_000 : Infinity,
-    eagerLevel: seed % 2 === 0 ? EAGER_LEVEL : Infinity,
     oldBuilds: 0,
     lag: 0,
     // In some runs, sessions are evicted early. As in real lists, the limit exceeds the number in use at once.
@@ -139,7 +140,8 @@ function runWorkload(browsers: Browsers, prng: Prng, end: Millis, choose: Choose
   const { simulation } = browsers
   let count = 0
   const hasBackups = prng.chance(0.3)
-  const hasOlder = prng.chance(hasSubscribers(simulation.options.seed) ? 0.5 : 0.2)
+  const upgradeAt = prng.between(simulation.now, end)
+  if (browsers.pastLevel !== undefined) simulation.at(upgradeAt, () => browsers.upgrade())
   const later = (run: () => void): void =>
     void simulation.after(prng.between(1_000, 40_000), () => simulation.now < end && run())
   const step = (): void => {
@@ -160,7 +162,7 @@ function runWorkload(browsers: Browsers, prng: Prng, end: Millis, choose: Choose
       page.freeze()
       later(() => page.thaw())
     } else if (kind < 79) for (const one of machine.pages) one.crash()
-    else if (kind < 86) openTab(browsers, machine, hasOlder && prng.chance(0.5))
+    else if (kind < 86) openTab(browsers, machine)
     else if (kind < 88 && browsers.machines.length < 5) browsers.open(browsers.newMachine(prng.chance(0.4)))
     else if (kind < 89) lose(browsers, machine, prng.chance(0.3))
     else if (kind < 91) loseLeader(browsers, prng, `text ${++count}`, choose)
@@ -178,16 +180,9 @@ function runWorkload(browsers: Browsers, prng: Prng, end: Millis, choose: Choose
   step()
 }
 
-/**
- * Opens a page in an empty, new or duplicated tab. With `isOlder`, the page comes from the browser's cache and has an
- * older build.
- */
-function openTab(browsers: Browsers, machine: SimMachine, isOlder: boolean): void {
+/** Opens a page in an empty, new or duplicated tab. */
+function openTab(browsers: Browsers, machine: SimMachine): void {
   const tab = machine.tabs.find(({ page }) => page === null) ?? machine.newTab(machine.tabs[0]?.remembered ?? null)
-  tab.isOlder = isOlder
-  // Without subscribers, a build of level 6 is like the current one.
-  const levels = hasSubscribers(browsers.simulation.options.seed) ? [...OLDER_LEVELS, 6] : OLDER_LEVELS.slice(0, -1)
-  tab.olderLevel = browsers.simulation.prng(`release ${tab.name} ${tab.loads}`).pick(levels)
   browsers.open(machine, tab)
 }
 
@@ -224,7 +219,7 @@ export async function checkClustersMerge(browsers: CheckedBrowsers): Promise<voi
   simulation.trace('calm', `${truth.required.length} commands survive`)
   network.heal()
   for (const page of browsers.pages) page.thaw()
-  browsers.reloadAsked(true)
+  browsers.reloadAsked()
   for (const machine of machines) if (machine.pages.length === 0) browsers.open(machine, machine.tabs[0])
   await simulation.run(simulation.now + 40_000)
   const hasLeader = (): boolean => browsers.pages.some(({ nodes }) => nodes.some(({ role }) => role.name === 'leader'))
@@ -240,8 +235,7 @@ export async function checkClustersMerge(browsers: CheckedBrowsers): Promise<voi
   while (simulation.violation === null && !areMerged(browsers)) {
     if (simulation.now >= end) simulation.fail('all come together', describeBrowsers(browsers))
     else await simulation.run(simulation.now + STEP)
-    // A tab that was reopened above may have an older build, which keeps a copy with sections from being merged (G16).
-    browsers.reloadAsked(simulation.now > end - SETTLE / 2)
+    browsers.reloadAsked()
   }
   if (simulation.violation === null) browsers.checkEdits()
 }

@@ -7,7 +7,7 @@ import { ListClient, type ListClientEvents } from '../../../shared/list-client/l
 import type { ListReplica } from '../../../shared/list-client/list-replica.ts'
 import { predecessorsAfter, storeSuccessor } from '../../../shared/list-client/successor.ts'
 import { mayFollow } from '../../../shared/list-client/withheld-changes.ts'
-import { SESSIONS, EAGER_LEVEL } from '../../../shared/limits.ts'
+import { SESSIONS } from '../../../shared/limits.ts'
 import { SimMachine } from '../../../shared/sim/machine.ts'
 import { Network } from '../../../shared/sim/network.ts'
 import { OrderChecker } from '../../../shared/sim/order-checker.ts'
@@ -62,7 +62,7 @@ export class LinkBrowsers implements PageOwner {
     this.simulation = new Simulation({ seed, budget: 300_000, trace })
     this.#order = new OrderChecker(this.simulation)
     this.server = new SimMarkerServer(this.simulation)
-    this.profile = { ...profileOf(seed), sessions: SESSIONS, eagerLevel: EAGER_LEVEL }
+    this.profile = { ...profileOf(seed), sessions: SESSIONS }
     this.settings = this.profile.settings
     this.prng = { clock: this.simulation.prng('clock'), disk: this.simulation.prng('disk') }
     this.first = this.#newSecret(null)
@@ -101,7 +101,7 @@ export class LinkBrowsers implements PageOwner {
   }
 
   /** Creates the list on a new machine, and returns a tab that has it open. */
-  async createList(isOlder = false): Promise<BrowserTab> {
+  async createList(): Promise<BrowserTab> {
     const machine = this.newMachine()
     const page = new SimPage(this, machine, machine.newTab(null))
     const options = { ...page.options, room: keysOf(this.first).room }
@@ -110,7 +110,6 @@ export class LinkBrowsers implements PageOwner {
     )
     await this.pass(1_000)
     page.crash()
-    page.seat.isOlder = isOlder
     return this.open(machine, this.first, page.seat)
   }
 
@@ -135,7 +134,7 @@ export class LinkBrowsers implements PageOwner {
     this.simulation.trace(tab.name, `user opens link ${[...this.parents.keys()].indexOf(secret)}`)
     const page = (tab.page = new SimPage(this, machine, tab))
     const options = Object.assign(page.options, this.#optionsOf(page, secret))
-    const server = tab.isOlder ? undefined : this.server.connect(page)
+    const server = this.server.connect(page)
     const link = { secret, server, createSecret: () => this.#newSecret(secret), isKept: () => this.isKept }
     const record = { room: options.room, secret, name: '', visitedAt: 0, items: 0, pending: 0, agreedAt: null }
     const applied = (one: AppliedCommand): void => {
