@@ -1,23 +1,4 @@
-// `npm run sim`: runs seeded simulations. Only full-stack ones, the default, can be shrunk and recorded.
-//
-//   npm run sim -- --seed 42             one seed, with its trace
-//   npm run sim -- --seed 42 --shrink    shrinks a failing seed, and prints it as a test
-//   npm run sim -- --seed 42 --record F  writes a recording to file F for the visualizer; with --shrink, of the shrunk run
-//   npm run sim -- --seeds 500           seeds 1 to 500 on all cores; stops at the first failure, and shrinks it
-//   npm run sim -- --seeds 500 --from 9  seeds 9 to 508
-//   npm run sim -- --seeds 500 --all     continues after a failure, and shrinks none
-//   npm run sim -- --bare ...            the Raft core only, without tabs, encoding and list
-//   npm run sim -- --mesh ...            with the real mesh, including relays; from seed 200001 with over nine tabs
-//   npm run sim -- --parted ...          quorum loss: devices are lost and users force new clusters
-//   npm run sim -- --sections ...        the same with headings, conversions, section moves, sorts and clears
-//   npm run sim -- --restore ...         keepers and browsers whose storage is restored, emptied or damaged
-//   npm run sim -- --restore-encrypted   the same with an encrypted keeper, whose log is rolled back or forked
-//   npm run sim -- --encrypted ...       the encrypted keeper's real holder, log and lock, with faulty sockets and disks
-//   npm run sim -- --rooms ...           rooms with forced new clusters and restored or emptied storage
-//   npm run sim -- --kept-rooms ...      rooms that the server keeps: lone visits, wrong clocks, upgrades and lost logs;
-//                                        from seed 400001 with `create` in every page, and without `goOn`
-//   npm run sim -- --database ...        beside --encrypted or --kept-rooms: two servers on a database (seeds from 1000000)
-//   npm run sim -- --links ...           replaced links, with absent devices, an excluded person and a server that restarts
+// `npm run sim`: runs seeded simulations.
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { writeRecording } from '../client/visualizer/playback/recording-file.ts'
@@ -28,6 +9,27 @@ import { asTest, shrink } from '../tests/sim/harness/shrink.ts'
 import type { RunOptions } from '../tests/sim/harness/run.ts'
 import { runIn, type AnyResult, type SimulationKind } from './sim-kinds.ts'
 import { search } from './sim-search.ts'
+
+const USAGE = `Runs seeded simulations. Only full-stack ones, the default, can be shrunk and recorded.
+
+  npm run sim -- --seed 42             one seed, with its trace
+  npm run sim -- --seed 42 --shrink    shrinks a failing seed, and prints it as a test
+  npm run sim -- --seed 42 --record F  writes a recording to file F for the visualizer; with --shrink, of the shrunk run
+  npm run sim -- --seeds 500           seeds 1 to 500 on all cores; stops at the first failure, and shrinks it
+  npm run sim -- --seeds 500 --from 9  seeds 9 to 508
+  npm run sim -- --seeds 500 --all     continues after a failure, and shrinks none
+  npm run sim -- --bare ...            the Raft core only, without tabs, encoding and list
+  npm run sim -- --mesh ...            with the real mesh, including relays; from seed 200001 with over nine tabs
+  npm run sim -- --parted ...          quorum loss: devices are lost and users force new clusters
+  npm run sim -- --sections ...        the same with headings, conversions, section moves, sorts and clears
+  npm run sim -- --restore ...         keepers and browsers whose storage is restored, emptied or damaged
+  npm run sim -- --restore-encrypted   the same with an encrypted keeper, whose log is rolled back or forked
+  npm run sim -- --encrypted ...       the encrypted keeper's real holder, log and lock, with faulty sockets and disks
+  npm run sim -- --rooms ...           rooms with forced new clusters and restored or emptied storage
+  npm run sim -- --kept-rooms ...      rooms that the server keeps: lone visits, wrong clocks, upgrades and lost logs;
+                                       from seed 400001 with 'create' in every page, and without 'goOn'
+  npm run sim -- --database ...        beside --encrypted or --kept-rooms: two servers on a database (seeds from 1000000)
+  npm run sim -- --links ...           replaced links, with absent devices, an excluded person and a server that restarts`
 
 /** The budget of simulated events for shrinking: about a minute. */
 const SHRINK_EVENTS = 1_000_000
@@ -52,8 +54,13 @@ const { values } = parseArgs({
     links: { type: 'boolean', default: false },
     shrink: { type: 'boolean', default: false },
     record: { type: 'string' },
+    help: { type: 'boolean', short: 'h', default: false },
   },
 })
+if (values.help) {
+  console.log(USAGE)
+  process.exit(0)
+}
 // An unhandled rejection in the code under test is a bug, although no invariant reports it.
 process.on('unhandledRejection', (error) => {
   console.error('a promise was rejected:', error)

@@ -96,10 +96,14 @@ export class Oracle {
     for (const [name, asked] of this.#submitted) if (this.#wiped.has(sessionOf(name))) asked.isKept = false
   }
 
-  /** Records that a command is durable in an outbox. A filler for a lost sequence number does not count. */
+  /**
+   * Records that a command is durable in an outbox. A filler for a lost sequence number does not count, and neither
+   * does a write that a page which has left retries after that filler was committed.
+   */
   stored(session: string, seq: number, bytes: Uint8Array): void {
-    const asked = this.#submitted.get(nameOf(session, seq))
-    if (this.#wiped.has(session)) return
+    const name = nameOf(session, seq)
+    const asked = this.#submitted.get(name)
+    if (this.#wiped.has(session) || this.#outcomes.get(name)?.result === SKIPPED) return
     if (asked !== undefined && isSameBytes(asked.bytes, bytes)) asked.isKept = true
   }
 

@@ -43,7 +43,8 @@ export class Packed {
     await run('tar', ['-xzf', this.file, '-C', this.installed, '--strip-components=1'])
     const { dependencies } = this.#manifest('flotilla')
     for (const name of new Set([...Object.keys(dependencies), ...others])) {
-      this.#link(join(ROOT, 'node_modules', name), name)
+      // The checkout's own `typescript` is held back, and an app installs the latest.
+      this.#link(join(ROOT, 'node_modules', name === 'typescript' ? '@typescript/native' : name), name)
     }
     for (const name of ['flotilla', ...others]) {
       const { bin = {} } = this.#manifest(name)

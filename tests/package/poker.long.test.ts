@@ -42,7 +42,8 @@ afterAll(() => packed.remove())
 test('the poker example asks for the versions that are tested here, and never for the unrelated flotilla in the registry', () => {
   const wanted = dependenciesOf(join(installed, 'examples/poker'))
   expect(wanted).not.toHaveProperty('flotilla')
-  expect(dependenciesOf(ROOT)).toMatchObject(wanted)
+  const tested = dependenciesOf(ROOT)
+  expect({ ...tested, typescript: tested['@typescript/native']!.replace('npm:typescript@', '') }).toMatchObject(wanted)
 })
 
 test('the poker example passes its type check and its own test, and builds', { timeout: 180_000 }, async () => {
