@@ -132,7 +132,8 @@ export class ServerLink {
     if (this.#connection === null) return
     const { mesh, client, control, keeper } = this.#connection
     const status = mesh.keepStatus
-    if (status.decidedAt === FINAL_STOP) client.link.handleServerReport()
+    // Any server can claim this. Only a readable list can have been replaced without a marker (G21a).
+    if (status.decidedAt === FINAL_STOP && this.#memory.facts.isEncrypted !== true) client.link.handleServerReport()
     this.#shareExposure(client)
     keeper.update()
     this.#updateLogCache(client.link.isReplaced ? false : status.store?.keeps)

@@ -102,11 +102,12 @@ test.each([
   'K49: no Stop carries the secret to a server that claims a readable list, from a browser that %s',
   async (_, before) => {
     await before()
-    const { control, report, withSecret, byToken } = await openPage(READABLE_WITHOUT_STORE)
+    const { client, control, report, withSecret, byToken } = await openPage(READABLE_WITHOUT_STORE)
     await control.request(false)
     await report({ ...READABLE_WITHOUT_STORE })
     // With either of these, a 0.4.0 page would send the secret.
     expect([localStorage.getItem(`flotilla:stop:${room}`), control.memory.isKeptReadable]).toEqual([null, false])
+    client.link.isReplaced = true
     await report({ keeps: true, decidedAt: FINAL_STOP })
     expect(withSecret).toEqual([])
     expect(byToken).toMatchObject([{ type: 'stop' }, { repeats: 6 }, { isFinal: true }])
@@ -127,6 +128,19 @@ test.each(['a readable Keep', 'a connected keeper', 'a 0.4.0 record'])(
     await control.request(false)
     expect(withSecret.filter(({ on }) => !on)).toEqual([{ secret: SECRET, on: false }])
     expect(byToken).toMatchObject([{ type: 'stop' }])
+  },
+)
+
+test.each([
+  ['has never seen kept', UNKEPT, true],
+  ['has seen kept readable', READABLE_WITHOUT_STORE, true],
+  ['has seen kept encrypted', ENCRYPTED, false],
+])(
+  'G21a: a final Stop without a marker, for a list that the browser %s (%j), is believed: %s',
+  async (_, before, isBelieved) => {
+    await openPage(before)
+    const { client } = await openPage({ ...UNKEPT, decidedAt: FINAL_STOP })
+    expect(client.link.isReplaced).toBe(isBelieved)
   },
 )
 

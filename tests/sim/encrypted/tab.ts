@@ -1,6 +1,5 @@
 /** What a page adds to its list client: a keyed mesh, the `LogHolder`, and the buttons Keep and Stop. */
 import type { NodeId } from '../../../shared/host/ports.ts'
-import { FINAL_STOP } from '../../../shared/keeper/decision.ts'
 import { withoutSecret } from '../../../shared/keeper/encrypted/decisions.ts'
 import { LogHolder } from '../../../shared/keeper/encrypted/holder.ts'
 import { KeepRequests, keepsList, type RememberedStop } from '../../../shared/keeper/keep-requests.ts'
@@ -95,7 +94,6 @@ export class EncryptedTab extends ConnectedTab {
     // As `ServerLink` does.
     this.#updateLink = () => {
       const status = mesh.keepStatus
-      if (status.decidedAt === FINAL_STOP) client.link.handleServerReport()
       if (!client.link.isReplaced || status.store?.keeps !== true || status === stoppedAt) return
       stoppedAt = status
       void server.keep({ secret: SECRET, on: false, isFinal: true })
