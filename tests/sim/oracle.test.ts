@@ -14,7 +14,7 @@ test.each([
   (when, invariant) => {
     const simulation = new Simulation({ seed: 1, budget: 1, trace: null, drain: async () => {} })
     const [oracle, session, bytes] = [new Oracle(simulation, SESSIONS), sessionName(0, 'page'), Uint8Array.of(1)]
-    const command = { header: { session, seq: 1, firstUnanswered: 1 }, bytes: SKIP }
+    const command = { header: { session, seq: 1, settled: 0 }, bytes: SKIP }
     oracle.submitted(session, 1, bytes)
     if (when === 'before') oracle.stored(session, 1, bytes)
     oracle.committed({ index: 1, term: 1, time: 0, body: { type: 'command', command } })
