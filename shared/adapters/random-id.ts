@@ -1,6 +1,5 @@
-import { bytesToHex } from '../wire/hash.ts'
-
 /** 128 random bits as 32 hexadecimal digits. Works without a secure context, unlike crypto.randomUUID. */
 export function randomId(): string {
-  return bytesToHex(crypto.getRandomValues(new Uint8Array(16)))
+  // Not `bytesToHex`, because the front page would then load the hash library.
+  return Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('')
 }
