@@ -159,7 +159,6 @@ export class PeerLink {
   }
 
   tick(now: Millis, isLate: boolean): void {
-    if (!this.#owner.isProven) return this.#refuseUnproven()
     const wasSparse = this.#isSparse
     this.#isSparse = this.#helloPause > 0
     const grace = wasSparse && !this.#isSparse ? SHRINK_GRACE : 0
@@ -255,15 +254,18 @@ export class PeerLink {
   }
 
   #open(): void {
-    if (this.#isDead || this.#liveness !== null) return
+    if (this.#isDead || this.#liveness !== null || !this.#owner.isProven) return
     this.#liveness = startHandshake(this.#owner.now())
     this.tick(this.#owner.now(), false)
     this.#owner.reschedule()
   }
 
-  /** A tab of 0.1.0 then asks for a reload. Locally, the peer is treated as gone. */
+  /**
+   * A tab of 0.1.0 then asks for a reload (N12). Locally, the peer is treated as gone. Waits for the peer's first frame,
+   * because a refusal could be lost with a channel that closes before the other end has opened.
+   */
   #refuseUnproven(): void {
-    if (this.#liveness === null || this.#isDead) return
+    this.#liveness = startHandshake(this.#owner.now())
     this.end({ type: 'refuse', reason: 'protocol' })
     this.#owner.emit({ type: 'bye', message: NO_MESSAGE })
   }
@@ -279,8 +281,8 @@ export class PeerLink {
     if (this.#isDead) return
     // The other side's first frame can arrive before our own `open` event.
     this.#open()
-    if (this.#isDead) return
     if (this.#owner.isCut()) return this.#owner.count('dropped:cut')
+    if (!this.#owner.isProven) return this.#refuseUnproven()
     const decoded = decodeFrame(bytes)
     if (!decoded.ok) return this.#owner.count(`refused:${decoded.error}`)
     const frame = decoded.value

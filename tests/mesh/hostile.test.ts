@@ -3,18 +3,17 @@
  * server must learn nothing.
  */
 import { beforeEach, describe, expect, test } from 'vitest'
-import { decodeFrame } from '../../shared/mesh/frames.ts'
+import { decodeFrame, encodeFrame } from '../../shared/mesh/frames.ts'
 import { generateTabId } from '../../shared/mesh/tab-id.ts'
 import { encodeSignal } from '../../shared/mesh/signals.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
-import { FakeNetwork, type FakeNetworkTab, type Secrecy } from '../support/fake-network.ts'
+import { FakeNetwork, type FakeNetworkTab, type MemoryEnd, type Secrecy } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 const { signalKey } = keysOf('AAECAwQFBgcICQoLDA0ODw')
 const idOf = (fill: number): string => generateTabId(signalKey, new Uint8Array(12).fill(fill))
 const [A, B] = [idOf(1), idOf(2)]
-const MEMBER = 'hello of a member'
-const ours: Secrecy = { signalKey, admits: (hello) => new TextDecoder().decode(hello) === MEMBER }
+const ours: Secrecy = { signalKey }
 /** Ids below and above every real id, so that the forged tab plays both the offerer and the answerer. */
 const FORGED_IDS = ['0000', 'zzzz'] as const
 
@@ -41,7 +40,7 @@ function manInTheMiddle(a: FakeNetworkTab, b: FakeNetworkTab): readonly FakeNetw
 }
 
 describe('N11: a signaling server that substitutes its own DTLS fingerprints', () => {
-  test('a man-in-the-middle server connects to two older-build tabs and reads their HELLOs', async () => {
+  test('a man-in-the-middle server connects to two tabs that do not encrypt their signals, and reads their HELLOs', async () => {
     const spies = manInTheMiddle(network.open('a'), network.open('b'))
     await clock.pass(30_000)
     expect(spies.map(({ eventLog }) => eventLog)).toEqual([['up b'], ['up a']])
@@ -85,34 +84,53 @@ test('replayed, delayed and reflected signals do not disturb a link or cause new
 })
 
 describe('N12: a tab whose id does not prove the secret', () => {
+  const RELOAD = { ok: true, value: { type: 'refuse', reason: 'protocol' } }
+
   test.each(FORGED_IDS)('an unproven tab with id %s receives nothing but a request to reload', async (name) => {
     const a = network.open(A, ours)
     const stranger = network.open(name)
     await clock.pass(60_000)
-    expect(framesAt(stranger)).toEqual([{ ok: true, value: { type: 'refuse', reason: 'protocol' } }])
+    expect(framesAt(stranger)).toEqual([RELOAD])
     expect([a.eventLog, stranger.eventLog]).toEqual([[], [`refused ${A}`]])
   })
 
-  test.each(FORGED_IDS)(
-    'an unproven tab with id %s is linked once its HELLO shows that it hosts a member of the list',
-    async (name) => {
-      const a = network.open(A, ours)
-      const older = network.open(name)
-      await clock.pass(1_000)
-      expect(framesAt(older)).toEqual([])
-      older.mesh.setHello(new TextEncoder().encode(MEMBER))
-      await clock.pass(1_000)
-      expect([a.eventLog, older.eventLog]).toEqual([[`up ${name}`], [`up ${A}`]])
-    },
-  )
+  test.each(FORGED_IDS)('an unproven tab with id %s gets no message, however it is sent', async (name) => {
+    const a = network.open(A, ours)
+    const stranger = network.open(name)
+    const message = new TextEncoder().encode('Tent')
+    for (let ms = 0; ms < 1_000; ms++) {
+      a.mesh.setHello(Uint8Array.of(ms))
+      a.mesh.send(name, message)
+      a.mesh.sendLowPriority(name, message)
+      expect([a.mesh.sendEarly(message), a.mesh.broadcastEarly(message)]).toEqual([null, []])
+      await clock.pass(1)
+    }
+    expect(framesAt(stranger)).toEqual([RELOAD])
+  })
+
+  test('an unproven tab is refused only after its first frame, which shows that its end of the channel is open', async () => {
+    const a = network.open(A, ours)
+    const stranger = network.open('zzzz')
+    while (stranger.ends.length === 0) await clock.pass(1)
+    const [end] = stranger.ends as [MemoryEnd]
+    const send = end.send.bind(end)
+    end.send = () => true
+    await clock.pass(2_000)
+    expect(framesAt(stranger)).toEqual([])
+    send(encodeFrame({ type: 'ping' }))
+    await clock.pass(1_000)
+    expect([framesAt(stranger), a.eventLog]).toEqual([[RELOAD], []])
+  })
 
   test('a refusal from an unproven tab is ignored', async () => {
     const a = network.open(A, ours)
     const stranger = network.open('zzzz')
-    await clock.pass(1_000)
-    stranger.mesh.refuse(A, 'copied')
+    while (stranger.ends.length === 0) await clock.pass(1)
+    const [end] = stranger.ends as [MemoryEnd]
+    const send = end.send.bind(end)
+    end.send = () => send(encodeFrame({ type: 'refuse', reason: 'copied' }))
     await clock.pass(60_000)
-    expect(a.eventLog).toEqual([])
+    expect([framesAt(a), a.eventLog]).toEqual([[{ ok: true, value: { type: 'refuse', reason: 'copied' } }], []])
   })
 
   test('a plaintext signal sent under a proven tab id is refused', async () => {

@@ -102,6 +102,6 @@ export const LINKS: readonly Mutant[] = [
   mutant(
     'a tab that does not prove the secret receives a HELLO',
     'ours',
-    line('this.#isAdmitted = owner.isProven', 'this.#isAdmitted = true'),
+    line(' || !this.#owner.isProven', '', '#open'),
   ),
 ]
