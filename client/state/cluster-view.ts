@@ -1,12 +1,11 @@
 /** The state of the cluster as the page shows it. */
-import { connectedTabsOf, hasMet, isIdle, membershipsAfter } from '../../shared/list-client/queries.ts'
+import { connectedTabsOf, hasMet, isIdle, membershipsAfter, type Voter } from '../../shared/list-client/queries.ts'
 import type { Status } from '../../shared/host/status.ts'
 import type { OpenList } from '../tab/open-list.ts'
 import type { Person as Known } from '../../shared/supervisor/ports.ts'
 import type { NodeReport } from '../../shared/wire/report.ts'
 import type { ClusterView, Tab } from '../view.ts'
 import type { People } from './people.ts'
-import type { Voter } from '../../shared/wire/state-transfer.ts'
 
 const CODE_LENGTH = 4
 

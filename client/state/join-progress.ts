@@ -1,11 +1,10 @@
 /** Tracks how far this tab is in joining a list: searching for a peer that has it, waiting, copying, or done. */
 import type { NodeId } from '../../shared/host/ports.ts'
-import { connectedTabsOf, lentVoters, missingOf, ownCopy } from '../../shared/list-client/queries.ts'
-import type { ListClientApi, CopyProgress } from '../../shared/list-client/queries.ts'
+import { connectedTabsOf, hasRefusedOlder, missingVoters, ownCopy } from '../../shared/list-client/queries.ts'
+import type { ListClientApi, CopyProgress, Voter } from '../../shared/list-client/queries.ts'
 import type { OpenList } from '../tab/open-list.ts'
 import type { SilentTabDetector } from '../tab/silent-tab.ts'
 import type { Person } from '../../shared/supervisor/ports.ts'
-import type { Voter } from '../../shared/wire/state-transfer.ts'
 import type { WaitReason, Notice } from '../view.ts'
 
 /** After this time without an answer, the page reports that no peer with this list is online. */
@@ -46,7 +45,7 @@ export class JoinProgress {
 
   /** While this tab has no copy: the absent voters that prevent an election. */
   get missing(): readonly Voter[] {
-    return this.#isHere ? [] : missingOf(this.#client, lentVoters(this.#client))
+    return this.#isHere ? [] : missingVoters(this.#client)
   }
 
   /** Whether the tab has the list, as of the last `update`. Once true, it stays true. */
@@ -86,7 +85,7 @@ export class JoinProgress {
       return { at: 'looking' }
     }
     if (!isSignalingUp) return { at: 'waiting', why: 'server' }
-    return { at: 'waiting', why: this.#client.host.hasRefusedOlder ? 'older' : 'nobody' }
+    return { at: 'waiting', why: hasRefusedOlder(this.#client) ? 'older' : 'nobody' }
   }
 
   /** The notices that follow from this stage. */

@@ -14,6 +14,8 @@ import type { Caret } from '../wire/caret-frame.ts'
 import type { Device } from '../wire/hello.ts'
 import type { Voter } from '../wire/state-transfer.ts'
 import type { NodeReport } from '../wire/report.ts'
+
+export type { Voter }
 import { type ListSupervisor } from './recovery-strategy.ts'
 
 export type ListClientApi = Pick<
@@ -213,18 +215,20 @@ export function theirCarets({ host }: Hosting): readonly RemoteCaret[] {
   return host.carets?.all ?? []
 }
 
-/** The voters that the last tab knew from which this one fetched a state. */
-export const lentVoters = ({ host }: Hosting): readonly Voter[] => host.stateFetcher.voters
+/** The absent voters, according to the last tab that lent its state to this one. */
+export function missingVoters({ host }: Hosting): readonly Voter[] {
+  return host.stateFetcher.voters.filter(({ node }) => host.routes.tabOf(node) === null)
+}
+
+/** True if a tab of an older build was told to reload. */
+export function hasRefusedOlder({ host }: Hosting): boolean {
+  return host.hasRefusedOlder
+}
 
 /** The time of the newest agreed change, by its author's clock, in ms since 1970. Null if unknown. */
 export function lastChangeIn({ replica }: Pick<ListClientApi, 'replica'>): number | null {
   const minutes = replica.agreed.past?.lastAt ?? null
   return minutes === null ? null : minutes * 60_000
-}
-
-/** Those of these nodes that no connected tab hosts. */
-export function missingOf<T extends { readonly node: NodeId }>({ host }: Hosting, nodes: readonly T[]): readonly T[] {
-  return nodes.filter(({ node }) => host.routes.tabOf(node) === null)
 }
 
 /** The voters' replication progress, as far as this tab knows it. */

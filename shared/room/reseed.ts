@@ -27,7 +27,7 @@ import { dropOldResults, resultBytes, resultLimitFor } from './stored-results.ts
 
 /** What the holder's tab asks of the keeper's next run. */
 export interface ReseedRequest {
-  /** The new cluster gets a lower id than this one, so that tabs of older builds follow it too (G6). */
+  /** The new cluster gets a lower id than this one, so that it wins wherever ids decide (G6). */
   readonly below: ClusterId
   /** A log of that tab, which replaces the keeper's if it supersedes it. */
   readonly copy: Copy<RoomReplica>
@@ -63,7 +63,7 @@ export async function reseedKeeper(options: ReseedOptions, request: ReseedReques
   if (request === null && !isRestored && log.size <= resultLimit) return false
   const own = record && (await readLog(options, record))
   if (own === null) return false
-  const adopted = request ? adopt(options, request.copy, own) : null
+  const adopted = request && adopt(options, request.copy, own)
   // Unasked, a keeper that shares its vote must not leave a cluster that may go on without it.
   const mayLeave = own !== undefined && (own.votesAlone || request !== null)
   const isDue = isRestored || (mayLeave && isCrowded(own, log.maxSize ?? Infinity))

@@ -59,7 +59,6 @@ export class CountedSimulation {
     this.#network.roundTrip = roundTrip
     // A constant, so that one more random draw in the code changes no other count.
     this.clock.random = () => 0.5
-    this.#network.topologyRules = { ...this.#network.topologyRules, supportsSparse: () => true }
     stubBrowser(this.clock)
   }
 

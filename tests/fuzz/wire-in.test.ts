@@ -113,7 +113,7 @@ const LENT: Fuzzed<Parameters<typeof encodeLend>[0]> = {
   name: 'lend frames',
   seed: 8,
   share: 0.1,
-  good: [encodeLend(LEND), encodeLend({ ...LEND, voters: [] }), encodeLend({ ...LEND, covered: null })],
+  good: [encodeLend(LEND), encodeLend({ ...LEND, voters: [] })],
   decode: decodeLend,
   encode: encodeLend,
   head: 1,

@@ -2,8 +2,6 @@
 import { expect, test } from 'vitest'
 import { LIMITS } from '../../shared/limits.ts'
 import { decodeEditing, encodeEditing, type Caret } from '../../shared/wire/caret-frame.ts'
-import { encodeHello } from '../../shared/wire/hello.ts'
-import { HELLO } from '../wire/samples.ts'
 import { CLUSTER, OTHER, HostFixture, first } from './fixture.ts'
 
 /** A host with a copy of the list, connected to these tabs. */
@@ -53,15 +51,6 @@ test('V5: an unmoved caret is resent only while the user types, and not when it 
   fixture.host.carets!.move(inMilk(4))
   await fixture.clock.pass(200)
   expect(sentCarets(fixture)).toHaveLength(2)
-})
-
-test('V5: sends no caret frames to a tab with an older protocol', async () => {
-  const fixture = new HostFixture('n1')
-  const older = { ...HELLO, tab: 'old', cluster: CLUSTER, protocol: { min: 1, max: 5 } }
-  fixture.listener.up('old', encodeHello(older))
-  fixture.host.carets!.move(inMilk(4))
-  await fixture.clock.pass(1_000)
-  expect(sentCarets(fixture)).toEqual([])
 })
 
 test('V5: carets in one item stay in order of arrival until one leaves the item', () => {

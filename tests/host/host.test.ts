@@ -74,15 +74,12 @@ describe('W4: compact frames between hosts', () => {
   const compact = (message: Message, cluster = CLUSTER): Uint8Array =>
     compactFrame(encodeFrame(cluster, [message]), [cluster, message.from, message.to])
 
-  test.each([
-    [8, false],
-    [9, true],
-  ])('a reply to a tab with protocol %i is compact: %s', async (max, isCompact) => {
+  test('a reply to one node is sent in a compact frame', async () => {
     const fixture = new HostFixture('n1')
-    fixture.sendHello('t2', { cluster: CLUSTER, hosted: [first('n2')], protocol: { min: 3, max } })
+    fixture.connect('t2', CLUSTER, first('n2'))
     await fixture.receive('t2', requestVote('n2'))
     const replies = fixture.sent.filter((frame) => messagesOf(frame).length > 0)
-    expect(replies.map(isCompactFrame)).toEqual([isCompact])
+    expect(replies.map(isCompactFrame)).toEqual([true])
   })
 
   test('messages for two nodes of one tab are sent in a plain frame, so that the loss of one node does not drop both', () => {

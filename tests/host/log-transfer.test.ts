@@ -74,11 +74,8 @@ describe('I10: a newcomer', () => {
     expect(newcomer.result).toEqual(LOG)
   })
 
-  test.each([
-    ['has no leader', { led: false }],
-    ['has an older protocol', { protocol: { min: 3, max: 8 } }],
-  ])('does not ask or wait for a peer that %s', async (_, fields) => {
-    const newcomer = new Newcomer().start().meet('a', fields)
+  test('does not ask or wait for a peer that has no leader', async () => {
+    const newcomer = new Newcomer().start().meet('a', { led: false })
     await newcomer.pass(0)
     expect([newcomer.requests, newcomer.result]).toEqual([0, null])
   })

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { Routes } from '../../shared/host/routes.ts'
-import type { Message } from '../../shared/raft/messages.ts'
 import type { Hello, HostedNode } from '../../shared/wire/hello.ts'
+import { PROTOCOL } from '../../shared/wire/protocol.ts'
 
 const hello = (tab: string, ...hosted: HostedNode[]): Hello => ({
-  protocol: { min: 1, max: tab.startsWith('old') ? Number(tab.slice(3)) : 5 },
+  protocol: PROTOCOL,
   build: 'test',
   late: false,
   cluster: null,
@@ -24,43 +24,6 @@ describe('K3: Routes', () => {
     expect([routes.tabOf('a'), routes.tabOf('b')]).toEqual(['t1', 't1'])
     routes.down('t1')
     expect([routes.tabOf('a'), routes.peers]).toEqual([null, []])
-  })
-
-  test("strips message fields that the receiving tab's protocol does not know", () => {
-    const routes = new Routes()
-    routes.hello('t1', hello('t1', node('a', 1)), 0)
-    routes.hello('old4', hello('old4', node('b', 1)), 0)
-    const address = { from: 'x', term: 1, sentAt: 1 }
-    const asked = {
-      type: 'AppendEntries',
-      ...address,
-      prevLogIndex: 0,
-      prevLogTerm: 0,
-      entries: [],
-      leaderCommit: 0,
-      matches: [],
-    } as const
-    const answer = {
-      type: 'AppendEntriesReply',
-      ...address,
-      commitIndex: 0,
-      result: { success: true, matchIndex: 0 },
-    } as const
-    const leaving = { type: 'Farewell', ...address, nodes: [], successors: [] } as const
-    const messagesTo = (to: string): readonly Message[] => [
-      { ...asked, to, pace: 300, quiet: true, rests: true },
-      { ...answer, to, pace: 300, rests: true },
-      { ...leaving, to, append: { ...asked, to, pace: 300, quiet: false } },
-      { type: 'TimeoutNow', from: 'x', to, term: 1 },
-    ]
-    const sent = routes.groupByTab([...messagesTo('a'), ...messagesTo('b')])
-    expect(sent.get('t1')).toEqual(messagesTo('a'))
-    const [, , ...others] = messagesTo('b')
-    expect(sent.get('old4')).toStrictEqual([
-      { ...asked, to: 'b', pace: 300, quiet: true },
-      { ...answer, to: 'b', pace: 300 },
-      ...others,
-    ])
   })
 
   test("routes to the tab with a node's newest incarnation", () => {

@@ -7,14 +7,11 @@ import { LIMITS } from '../../shared/limits.ts'
 import { hashOf } from '../../shared/raft/hash.ts'
 import { decodeBorrow, encodeLend, type Lend } from '../../shared/wire/state-transfer.ts'
 import { encodeReport } from '../../shared/wire/report.ts'
-import { PROTOCOL } from '../../shared/wire/protocol.ts'
 import { CLUSTER, first, JOURNAL, newcomer, OTHER, HostFixture } from './fixture.ts'
 
 const VOTER = { node: 'v', machine: 'm', levels: { min: 1, max: 1 }, votes: true }
 const COVERED = { term: 3, time: 0, configuration: { index: 1, configuration: { voters: [VOTER], learners: [] } } }
 const STATE = Uint8Array.of(1, 2, 3)
-/** The protocol range of tabs that can send only a display-only state. */
-const FOR_DISPLAY = { min: 1, max: 6 }
 
 /** A tab whose node was never admitted, with peers that the test controls. */
 class Borrower {
@@ -32,8 +29,8 @@ class Borrower {
     return borrower
   }
 
-  connect(tab: string, commitIndex: number, protocol: Readonly<Record<'min' | 'max', number>> = PROTOCOL): this {
-    this.fixture.sendHello(tab, { cluster: CLUSTER, hosted: [first(`node-${tab}`)], protocol })
+  connect(tab: string, commitIndex: number): this {
+    this.fixture.sendHello(tab, { cluster: CLUSTER, hosted: [first(`node-${tab}`)] })
     return this.receiveReport(tab, commitIndex)
   }
 
@@ -54,9 +51,7 @@ class Borrower {
   requestsSince(since: number) {
     return this.fixture.sent.slice(since).flatMap((frame) => {
       const read = decodeBorrow(frame)
-      return read.ok
-        ? [{ index: read.value.index, offset: read.value.offset, isForDisplay: read.value.isForDisplay }]
-        : []
+      return read.ok ? [{ index: read.value.index, offset: read.value.offset }] : []
     })
   }
 
@@ -86,7 +81,7 @@ class Borrower {
   }
 }
 
-const NEWEST = { index: 0, offset: 0, isForDisplay: false }
+const NEWEST = { index: 0, offset: 0 }
 
 test('fetches from the peer with the newest state after one leaderless second, and again when a newer state is reported', async () => {
   const borrower = new Borrower().connect('old', 4).connect('new', 9)
@@ -134,7 +129,7 @@ test('fetches a large state in chunks, one request at a time', async () => {
   borrower.tick()
   const before = borrower.fixture.sent.length
   await borrower.receiveState('b', 5, state, { bytes: state.subarray(0, LIMITS.chunkBytes) })
-  expect(borrower.requestsSince(before)).toEqual([{ index: 5, offset: LIMITS.chunkBytes, isForDisplay: false }])
+  expect(borrower.requestsSince(before)).toEqual([{ index: 5, offset: LIMITS.chunkBytes }])
   await borrower.receiveState('b', 5, state, { offset: LIMITS.chunkBytes, bytes: state.subarray(LIMITS.chunkBytes) })
   expect(Buffer.from(borrower.has.bytes!).equals(state)).toBe(true)
 })
@@ -165,21 +160,6 @@ test('asks the next peer after a malformed frame or a timeout', async () => {
   await borrower.receiveState('good', 4, STATE)
   expect(borrower.has).toMatchObject({ last: 4 })
   expect(borrower.counts).toMatchObject({ 'lent: malformed': 1, 'lent: no answer': 1 })
-})
-
-test('fetches from a protocol 6 tab only if no newer build has the list, and displays that state without storing it', async () => {
-  const borrower = (await Borrower.waiting()).connect('released', 9, FOR_DISPLAY)
-  expect(borrower.tick()).toEqual([{ ...NEWEST, isForDisplay: true }])
-  await borrower.receiveState('released', 9, STATE, { covered: null })
-  expect(borrower.fixture.host.stateFetcher.lent).toEqual({ index: 9, from: 'released', bytes: STATE })
-  expect(borrower.has).toMatchObject({ last: 0, bytes: null })
-  await borrower.fixture.pass(1_000)
-  borrower.receiveReport('released', 12).connect('today', 4)
-  expect(borrower.tick()).toEqual([NEWEST])
-  await borrower.receiveState('today', 4, STATE)
-  expect(borrower.has).toMatchObject({ last: 4 })
-  await borrower.fixture.pass(1_000)
-  expect(borrower.tick()).toEqual([])
 })
 
 test('I9: a tab waits for a chunk for as long as its fragments arrive', async () => {

@@ -4,7 +4,7 @@ import { decodeLend, encodeBorrow } from '../../shared/wire/state-transfer.ts'
 import { CLUSTER, HostFixture, first } from './fixture.ts'
 
 const STATE = Uint8Array.of(1, 2, 3)
-const BORROW = { cluster: CLUSTER, index: 0, offset: 0, isForDisplay: false }
+const BORROW = { cluster: CLUSTER, index: 0, offset: 0 }
 
 function lender(): HostFixture {
   const fixture = new HostFixture('n1')
@@ -14,9 +14,9 @@ function lender(): HostFixture {
   return fixture
 }
 
-const lentBy = (fixture: HostFixture, borrow = BORROW) => {
+const lentBy = (fixture: HostFixture) => {
   const before = fixture.sent.length
-  fixture.listener.message('t2', encodeBorrow(borrow))
+  fixture.listener.message('t2', encodeBorrow(BORROW))
   return fixture.sent.slice(before).map((frame) => decodeLend(frame))
 }
 
@@ -50,12 +50,6 @@ test('a transferred state excludes uncommitted entries', async () => {
   await fixture.receive('t2', { type: 'AppendEntries', from: 'n2', to: 'n1', term: 2, ...append })
   expect(fixture.host.main!.log.lastIndex).toBe(2)
   expect(lentBy(fixture)).toMatchObject([{ ok: true, value: { index: 1, covered: { term: 1 } } }])
-})
-
-test('sends the state without snapshot metadata to a tab up to protocol 6', () => {
-  expect(lentBy(lender(), { ...BORROW, isForDisplay: true })).toMatchObject([
-    { ok: true, value: { index: 1, bytes: STATE, covered: null } },
-  ])
 })
 
 test('limits the chunks per second that one tab receives', async () => {

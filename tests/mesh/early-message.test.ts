@@ -59,7 +59,7 @@ test('N18c: a reply of 1 MiB passes the server at once, and a further one at the
 test('N18a: nothing is sent early in an empty room, and each tab is asked by eight newcomers', async () => {
   const clock = new MemoryClock()
   const network = new FakeNetwork(clock)
-  network.topologyRules = { others: 1, supportsSparse: () => true }
+  network.topologyRules = { others: 1 }
   const asked = []
   for (const name of 'abcdefghijk') {
     const { mesh } = network.open(name)

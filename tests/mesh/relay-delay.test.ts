@@ -7,7 +7,7 @@ import { Topology } from '../../shared/mesh/topology.ts'
 function tab({ others = 12, role = 'learner', isCrowded = false, isOffline = false, lateAt = -Infinity }) {
   const peer = { isInRoom: true, holdsSlot: false, direct: null, canLink: false, usesServer: false }
   const peers = new Map(Array.from({ length: others }, (_, k) => [`${k}`, { ...peer, tab: `${k}` }]))
-  const rules = { others: 8, supportsSparse: () => true }
+  const rules = { others: 8 }
   const topology = new Topology(rules, peers, { isSibling: () => isCrowded })
   topology.recount()
   topology.vote(role !== 'learner', role === 'leader')

@@ -12,7 +12,7 @@ beforeEach(() => {
   clock = new MemoryClock()
   network = new FakeNetwork(clock)
   network.signalsOnly()
-  network.topologyRules = { others: 3, supportsSparse: (tab) => !tab.startsWith('old') }
+  network.topologyRules = { others: 3 }
 })
 
 /**
@@ -92,14 +92,6 @@ test('N15b: all tabs in a large room reach each other even if there is no voter'
   const tabs = room('abcdef')
   await clock.pass(40_000)
   expect(tabs.map(reached)).toEqual(tabs.map(() => 5))
-})
-
-test('N15c: a tab with an older build gets a direct link to every tab in a large room', async () => {
-  const tabs = room('aBcde')
-  const old = network.open('old')
-  await clock.pass(10_000)
-  expect(links(old)).toBe(5)
-  expect(tabs.map(links)).toEqual([4, 5, 4, 4, 2])
 })
 
 /**
@@ -237,7 +229,7 @@ test('N16d: a tab is constrained by the tabs of its browser that reach the serve
 
 test('N16g: of two crowded browsers without links, the voters use the server long before the other tabs do', async () => {
   network = new FakeNetwork(clock)
-  network.topologyRules = { others: LIMITS.linkedTabs, supportsSparse: () => true }
+  network.topologyRules = { others: LIMITS.linkedTabs }
   network.isBlocked = true
   const tabs = ['Abcdefghij', 'Klmnopqrst'].flatMap((letters) => {
     network.browser = new MemoryBrowser(clock)
@@ -254,7 +246,7 @@ test('N16g: of two crowded browsers without links, the voters use the server lon
 /** A leader and nineteen other tabs without direct links. */
 async function blockedLeader(): Promise<FakeNetworkTab> {
   network = new FakeNetwork(clock)
-  network.topologyRules = { others: LIMITS.linkedTabs, supportsSparse: () => true }
+  network.topologyRules = { others: LIMITS.linkedTabs }
   network.isBlocked = true
   const leader = room('Abcdefghijklmnopqrst')[0]!
   leader.mesh.vote(true, true)

@@ -102,13 +102,9 @@ export class FakeNetwork {
   }
 }
 
-/**
- * Signal encryption and admission, as in the current build. A tab without it signals unencrypted to every peer, as
- * older builds do.
- */
+/** Signal encryption and proof of the secret. A tab without it trusts every peer, and signals unencrypted. */
 export interface Secrecy {
   readonly signalKey: Uint8Array
-  readonly admits: (hello: Uint8Array) => boolean
 }
 
 /** One tab: its mesh, plus access to the fake connections and signaling beneath it. */
@@ -149,7 +145,6 @@ export class FakeNetworkTab {
       },
       faults: new MeshFaults(),
       isProven: knows,
-      admits: secrecy?.admits ?? (() => false),
       topologyRules: network.topologyRules,
       openSignaling:
         secrecy === undefined

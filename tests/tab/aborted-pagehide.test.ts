@@ -21,7 +21,7 @@ async function leaderInPage() {
   })
   const fixture = await BrowsersFixture.open(5)
   const options = fixture.options(fixture.laptop, 'a')
-  const opening = { ...options, secret: SECRET, admits: () => true, openMesh: () => new Promise<never>(() => {}) }
+  const opening = { ...options, secret: SECRET, openMesh: () => new Promise<never>(() => {}) }
   const opened = openInTab(options as unknown as Ports, opening, () => ListClient.open(options, () => {}))
   const phone = await fixture.tab(fixture.phone, 'b')
   await fixture.until(() => phone.status.voters.length === 2)

@@ -97,7 +97,6 @@ const ELSEWHERE = [
   'met',
   'conflicts',
   'back',
-  'newcomer',
 ]
 /** States with the cluster panel open. Only a user action opens it, so its shift is expected. */
 const PANEL = /^cluster|^who$/

@@ -145,15 +145,6 @@ describe('UI 6 notice and toast texts', () => {
     }
   })
 
-  test('the read-only notice names the users who must open the list', () => {
-    const whom = (missing: readonly Person[], needed: number) => noticeTexts({ is: 'read-only', missing, needed }, 0)
-    expect(whom([BEN], 1)).toEqual(['Read-only for now', 'To edit, wait for Ben to open the list.'])
-    expect(whom([BEN, BEN], 1)[1]).toBe('To edit, wait for Ben to open the list.')
-    expect(whom([BEN, CHI], 2)[1]).toBe('To edit, wait for Ben and Chi to open the list.')
-    expect(whom([BEN, CHI], 1)[1]).toBe('To edit, wait for Ben or Chi to open the list.')
-    expect(whom([BEN, BEN, CHI], 2)[1]).toBe('To edit, wait for two tabs of Ben and Chi to open the list.')
-  })
-
   test('the no-majority notice names the missing users and devices when they are known', () => {
     const [, tab] = viewOf(1, 2).tabs
     const [ben, chi, dov] = [BEN, CHI, DOV].map((person) => ({ ...tab!, person }))
@@ -165,6 +156,7 @@ describe('UI 6 notice and toast texts', () => {
     const waiting = (missing: number, whom: readonly Tab[]) => noticeTexts({ ...tooFew, missing, whom }, 0)[0]
     expect(waiting(2, [phone, chi!])).toBe('Waiting for Ben’s phone and Chi')
     expect(waiting(1, [phone, chi!])).toBe('Waiting for Ben’s phone or Chi')
+    expect(waiting(1, [ben!, ben!])).toBe('Waiting for Ben')
     expect(waiting(1, [ben!, chi!, dov!])).toBe('Waiting for Ben, Chi or Dov')
     expect(waiting(2, [ben!, chi!, dov!])).toBe('Waiting for two tabs of Ben, Chi and Dov')
   })

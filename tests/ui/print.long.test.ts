@@ -15,7 +15,7 @@ test.each(['light', 'dark'])(
     // A4 is narrower than the width at which the cluster panel fits beside the list.
     await page.setViewportSize({ width: 794, height: 1_123 })
     const wrong: Record<string, unknown> = {}
-    for (const state of ['list', 'taken', 'alone', 'cluster', 'who', 'reading', 'front']) {
+    for (const state of ['list', 'taken', 'alone', 'cluster', 'who', 'copying', 'front']) {
       const found = await page.evaluate(async (state) => {
         window.fake.show(window.screens[state]!())
         await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))

@@ -65,16 +65,13 @@ describe('UI 6 forcing a new cluster', { timeout: 60_000 }, () => {
     expect(y + height).toBeLessThan(size.height)
   })
 
-  test.each(['go-on', 'newcomer'])(
-    'in state %s, the notice offers to force a new cluster and fits a phone',
-    async (state) => {
-      const page = await openPage(`state=${state}`, true)
-      await ask(page).tap()
-      await question(page).getByRole('button', { name: 'Go on', exact: true }).tap()
-      await expect.poll(() => actions(page)).toEqual([{ do: 'force-cluster' }])
-      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
-    },
-  )
+  test('the notice offers to force a new cluster and fits a phone', async () => {
+    const page = await openPage('state=go-on', true)
+    await ask(page).tap()
+    await question(page).getByRole('button', { name: 'Go on', exact: true }).tap()
+    await expect.poll(() => actions(page)).toEqual([{ do: 'force-cluster' }])
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
+  })
 
   test('the confirmation for forcing a new cluster closes when the missing device returns', async () => {
     const page = await openPage('state=go-on')

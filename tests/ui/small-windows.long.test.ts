@@ -8,7 +8,7 @@ import { galleryPages } from './gallery-pages.ts'
 
 const TEST_MS = 240_000
 const STOPS_MAX = 60
-const STATES = ['list', 'no-majority', 'replaced', 'waiting', 'reading', 'empty', 'cluster', 'front', 'first'] as const
+const STATES = ['list', 'no-majority', 'replaced', 'waiting', 'empty', 'cluster', 'front', 'first'] as const
 const WINDOWS = [
   ['at 400 % zoom', { width: 320, height: 256 }, false],
   ['in a short window', { width: 900, height: 300 }, false],

@@ -11,7 +11,7 @@ import { decodeEditing, encodeEditing } from '../../shared/wire/caret-frame.ts'
 import { compactFrame, expandFrame } from '../../shared/wire/compact-frame.ts'
 import { decodeFrame, encodeFrame } from '../../shared/wire/envelope.ts'
 import { decodeHello, encodeHello } from '../../shared/wire/hello.ts'
-import { decodeMessage, encodeMessage, inProtocol } from '../../shared/wire/messages.ts'
+import { decodeMessage, encodeMessage } from '../../shared/wire/messages.ts'
 import { decodeRecord, encodeRecord } from '../../shared/wire/journal-record.ts'
 import {
   decodeFaults,
@@ -148,7 +148,7 @@ describe('golden encodings', () => {
   })
 
   test('borrow and lend frames match their golden bytes', () => {
-    const borrow = { cluster: CLUSTER, index: 9, offset: 300, isForDisplay: false }
+    const borrow = { cluster: CLUSTER, index: 9, offset: 300 }
     expect(hex(encodeBorrow(borrow))).toBe(GOLDEN_BORROW)
     expect(decodeBorrow(unhex(GOLDEN_BORROW))).toEqual({ ok: true, value: borrow })
     expect(hex(encodeLend(LEND))).toBe(GOLDEN_LEND)
@@ -185,13 +185,9 @@ describe('golden encodings', () => {
     expect(decodeClock(unhex('0b930107cd012c'))).toEqual({ ok: true, value: reply })
   })
 
-  test('version 1 borrow and lend frames, for tabs up to protocol 6, match their golden bytes', () => {
-    const borrow = { cluster: CLUSTER, index: 9, offset: 300, isForDisplay: true }
-    expect(hex(encodeBorrow(borrow))).toBe(GOLDEN_BORROW_1)
-    expect(decodeBorrow(unhex(GOLDEN_BORROW_1))).toEqual({ ok: true, value: borrow })
-    const lend = { ...LEND, covered: null }
-    expect(hex(encodeLend(lend))).toBe(GOLDEN_LEND_1)
-    expect(decodeLend(unhex(GOLDEN_LEND_1))).toEqual({ ok: true, value: lend })
+  test('borrow and lend frames of version 1 are refused', () => {
+    const refusal = { ok: false, error: { type: 'version', got: 1 } }
+    expect([decodeBorrow(unhex(GOLDEN_BORROW_1)), decodeLend(unhex(GOLDEN_LEND_1))]).toEqual([refusal, refusal])
   })
 
   test('the watch, seen and faults frames of cluster panels match their golden bytes', () => {
@@ -219,7 +215,7 @@ describe('golden encodings', () => {
     expect(decodeChecksum(unhex(golden))).toEqual({ ok: true, value: frame })
   })
 
-  test('an AppendEntries probe ends with quiet, rests and prevLogTime, which are stripped below protocol 8', () => {
+  test('an AppendEntries probe ends with quiet, rests and prevLogTime', () => {
     const addressed = {
       type: 'AppendEntries',
       from: 'a',
@@ -233,7 +229,6 @@ describe('golden encodings', () => {
     const probe = { ...heartbeat, prevLogTime: 300 }
     expect(hex(encodeMessage(probe))).toBe('9e02a161a16203070206009090cc96c2c2cd012c')
     expect(decodeMessage(encodeMessage(probe))).toEqual({ ok: true, value: probe })
-    expect([inProtocol(probe, 8), inProtocol(probe, 7)]).toStrictEqual([probe, heartbeat])
   })
 
   test('a packed command matches its golden bytes', () => {

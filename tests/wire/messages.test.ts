@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { LIMITS } from '../../shared/limits.ts'
 import type { Message } from '../../shared/raft/messages.ts'
-import { decodeMessage, encodeMessage, inProtocol } from '../../shared/wire/messages.ts'
+import { decodeMessage, encodeMessage } from '../../shared/wire/messages.ts'
 import { pack, unpack } from '../../shared/wire/msgpack.ts'
 import { APPEND, command, entry, MESSAGES, member } from './samples.ts'
 
@@ -188,7 +188,7 @@ describe('message validation', () => {
   })
 })
 
-test('R23: leaderDurable and counts match their golden bytes, and are left out for protocol 8', () => {
+test('R23: leaderDurable and counts match their golden bytes', () => {
   const addressed = { from: 'a', to: 'b', term: 3, sentAt: 0, pace: 150 }
   const entries = { prevLogIndex: 7, prevLogTerm: 2, leaderCommit: 6, entries: [], matches: [], quiet: true }
   const append = { type: 'AppendEntries', ...addressed, ...entries } as const
@@ -198,12 +198,11 @@ test('R23: leaderDurable and counts match their golden bytes, and are left out f
     commitIndex: 6,
     result: { success: true, matchIndex: 7 },
   } as const
-  for (const [older, newer, bytes] of [
-    [append, { ...append, leaderDurable: 7 }, '9f02a161a16203070206009090cc96c3c2c001'],
-    [reply, { ...reply, counts: true }, '9a03a161a1620300069107cc96c2c3'],
+  for (const [message, bytes] of [
+    [{ ...append, leaderDurable: 7 }, '9f02a161a16203070206009090cc96c3c2c001'],
+    [{ ...reply, counts: true }, '9a03a161a1620300069107cc96c2c3'],
   ] as const) {
-    expect(Buffer.from(encodeMessage(newer)).toString('hex')).toBe(bytes)
-    expect(decodeMessage(encodeMessage(newer))).toEqual({ ok: true, value: newer })
-    expect([inProtocol(newer, 9), inProtocol(newer, 8)]).toStrictEqual([newer, older])
+    expect(Buffer.from(encodeMessage(message)).toString('hex')).toBe(bytes)
+    expect(decodeMessage(encodeMessage(message))).toEqual({ ok: true, value: message })
   }
 })

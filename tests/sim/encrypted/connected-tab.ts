@@ -24,7 +24,6 @@ export function connectPage(network: TabNetwork, page: SimPage): { readonly mesh
     tab: page.tab,
     clock: page.clock,
     keys: KEYS,
-    admits: () => false,
     openSignaling: (events) => {
       socket.open(events)
       return {

@@ -13,13 +13,12 @@ import type { SimPage } from '../../../shared/sim/page.ts'
 import { Simulation, type Trace } from '../../../shared/sim/simulation.ts'
 import type { Barrier } from '../../../shared/sim/transport.ts'
 import { frameKind } from '../../../shared/wire/envelope.ts'
-import { decodeHello, encodeHello } from '../../../shared/wire/hello.ts'
 import { decodeRecord } from '../../../shared/wire/journal-record.ts'
 import { fixtureOf } from '../harness/list-or-room.ts'
 import type { RunResult } from '../harness/run-result.ts'
 
 export const KINDS = ['list', 'room', 'kept list'] as const
-export const FAULTS = ['none', 'crashes', 'is partitioned', 'is catching up', 'has protocol 7'] as const
+export const FAULTS = ['none', 'crashes', 'is partitioned', 'is catching up'] as const
 export type Kind = (typeof KINDS)[number]
 export type SenderFault = (typeof FAULTS)[number]
 
@@ -66,7 +65,7 @@ export async function runTransferSeed({ seed, kind, fault, trace }: Scenario): P
   for (const machine of [second, sender]) browsers.open(machine)
   await simulation.run(8_000)
   await editOften(first)
-  if (fault === 'is catching up' || fault === 'has protocol 7') {
+  if (fault === 'is catching up') {
     sender.pages[0]!.leave()
     await simulation.run(simulation.now + 1_000)
     await editOften(first)
@@ -78,7 +77,6 @@ export async function runTransferSeed({ seed, kind, fault, trace }: Scenario): P
   if (fault === 'is catching up') {
     network.clog((from, to) => from.machine === sender.index && to.machine <= second.index, 400)
   }
-  if (fault === 'has protocol 7') announceProtocol(senderPage, 7)
   await until('the sender has a leader', () => hasKnownLeader(mainOf(sender)), 1)
   if (fault !== 'is catching up') await until('the sender catches up', () => commitOf(sender) >= committed)
 
@@ -90,7 +88,6 @@ export async function runTransferSeed({ seed, kind, fault, trace }: Scenario): P
   beforeSendingLog(senderPage, () => {
     if (fault === 'crashes') senderPage.crash()
     if (fault === 'is partitioned') network.block((from, to) => (from === senderPage) !== (to === senderPage))
-    if (fault === 'has protocol 7') simulation.fail('an older build is not asked for its log', senderPage.name)
   })
   browsers.open(newcomer)
   await until('the newcomer meets the sender', () => (hostOf(newcomer.pages[0]!)?.cluster ?? null) !== null, 1)
@@ -126,14 +123,5 @@ function beforeSendingLog({ options: { transport } }: SimPage, inject: () => voi
   transport.send = (tab, frame) => {
     if (frameKind(frame) === 'log') inject()
     send(tab, frame)
-  }
-}
-
-/** Makes the page's HELLOs name an older protocol, so that its peers treat it as an older build. */
-function announceProtocol({ options: { transport } }: SimPage, max: number): void {
-  const setHello = transport.setHello.bind(transport)
-  transport.setHello = (bytes) => {
-    const hello = decodeHello(bytes)
-    setHello(hello.ok ? encodeHello({ ...hello.value, protocol: { ...hello.value.protocol, max } }) : bytes)
   }
 }

@@ -64,7 +64,7 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
     this.#profile = profile
     this.#sent = sent
     this.#permanentCut = permanentCut
-    this.#topologyRules = { others: linkedTabs, supportsSparse: () => true }
+    this.#topologyRules = { others: linkedTabs }
   }
 
   /** Attaches a page to the network, and returns the adapters for its mesh. */
@@ -85,7 +85,6 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
       cipher: new PeerCipher(KEY, endpoint.tab),
       topologyRules: this.#topologyRules,
       isProven: () => true,
-      admits: () => false,
       ...this.attach(endpoint),
     }
     const leaving = (): void => {

@@ -29,7 +29,7 @@ let opened: { readonly mesh: LazyMesh; readonly recorder: Recorder } | null = nu
 
 const probe = {
   open({ secret, ...options }: ProbeOptions): void {
-    const mesh = openLazyMesh({ ...options, keys: keysOf(secret), clock, admits: () => false }, loadAndOpenMesh)
+    const mesh = openLazyMesh({ ...options, keys: keysOf(secret), clock }, loadAndOpenMesh)
     opened = { mesh, recorder: new Recorder(mesh) }
   },
   call: (name: string, args: readonly unknown[]): void => opened!.recorder.call(name, args),

@@ -9,7 +9,6 @@ import type {
   Item,
   ListScreen,
   Notice,
-  Person,
   ItemStatus,
 } from '../../../client/view.ts'
 import { ANA, BEN, tab } from './people.ts'
@@ -25,7 +24,6 @@ const TEXTS = [
   'Flowers for Eva',
 ]
 const DAY_MS = 86_400_000
-const ROSE: Person = { id: 'rose', name: 'Rose', flag: { hue: 'plum', pattern: 'disc' } }
 
 const TOGETHER: RecoveryView = { copy: null, offer: null, isUnderWay: false, conflicts: [], back: null }
 
@@ -93,22 +91,6 @@ function back(isOwn: boolean, conflicts: readonly ShownConflict[] = []): ListScr
   })
 }
 
-function newcomer(): ListScreen {
-  const tabs = [
-    tab('r3f9q', ROSE, { me: true, mine: true }),
-    tab('a3f9q', ANA, { mine: false }),
-    ...apart(1).tabs.slice(1),
-  ]
-  return list({
-    me: ROSE,
-    list: { at: 'reading', from: ANA, asOf: Date.now() - DAY_MS, name: 'Saturday market', items: market() },
-    clusterView: { tabs, inTouch: 2, leader: null, sending: 0, health: 'no-majority' },
-    notices: [{ is: 'read-only', missing: [BEN], needed: 1 }],
-    recovery: apartFor(1, true),
-    can: { edit: false, take: false, sections: false, undo: null, redo: null },
-  })
-}
-
 const OAT_MILK: ShownConflict = { id: '1', is: 'text', item: 'm.2', had: 'Oat milk, barista' }
 
 /** The list a day later, with changes that Ben made meanwhile. */
@@ -135,7 +117,6 @@ export const RECOVERY_SCREENS = {
   alone: () => alone(1),
   who: () => alone(1, false, true),
   'go-on': () => alone(4, true),
-  newcomer,
   'device-back': () => back(false),
   met: () => back(true, [OAT_MILK]),
   /** One conflict of every kind. */
