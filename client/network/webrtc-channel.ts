@@ -97,8 +97,8 @@ function receiveFrames(channel: RTCDataChannel, isLive: () => boolean, events: C
 }
 
 /**
- * Opens a second, unreliable and unordered data channel (id 1) for frames that may be lost. Older builds do not have
- * it, so it is used only after a frame has arrived on it. Until then the returned send function returns false.
+ * Opens a second, unreliable and unordered data channel (id 1) for frames that may be lost. The returned send
+ * function returns false until a frame has arrived on it, which shows that the peer's end is open.
  */
 function openUnreliable(peer: Peer, events: ChannelEvents): (frame: Uint8Array) => boolean {
   // oxlint-disable-next-line no-underscore-dangle -- simple-peer opens only one channel

@@ -21,8 +21,6 @@ interface Replaced {
 }
 
 interface StoredTexts {
-  /** The number of cluster switches; absent if there was none. Older builds compare it to find the newest value. */
-  readonly logs?: number | undefined
   /** The log index of the last stored text. Replaying the log reports earlier ones again, and they are ignored. */
   readonly index: number
   readonly texts: readonly Replaced[]
@@ -101,7 +99,7 @@ export class OverwrittenTexts {
 
   /** Resets the index after a cluster switch. The new log is applied up to `index`. */
   handleClusterSwitch(index: number): void {
-    this.#stored.update((stored) => ({ ...stored, index, logs: (stored.logs ?? 0) + 1 }))
+    this.#stored.update((stored) => ({ ...stored, index }))
   }
 
   /** Removes an item's text once the user has picked a version, or has edited the item again. */
@@ -151,14 +149,14 @@ export function ownerSession(command: string): string {
 }
 
 /** The released format names the texts `words`. */
-function toStored({ index, texts, logs }: StoredTexts): unknown {
-  return { index, words: texts, logs }
+function toStored({ index, texts }: StoredTexts): unknown {
+  return { index, words: texts }
 }
 
 function fromStored(stored: unknown): StoredTexts {
-  const { index, words, logs } = (stored ?? {}) as Record<string, unknown>
+  const { index, words } = (stored ?? {}) as Record<string, unknown>
   if (typeof index !== 'number' || !Array.isArray(words)) return { index: 0, texts: [] }
-  return { index, texts: words.filter(isReplaced), ...(typeof logs === 'number' ? { logs } : {}) }
+  return { index, texts: words.filter(isReplaced) }
 }
 
 function isReplaced(one: Partial<Replaced> | null): one is Replaced {

@@ -15,8 +15,8 @@ interface Place {
 }
 
 /**
- * The place below row `after`. It names no section in a list without headings, so that older builds can apply the
- * command.
+ * The place below row `after`. It names no section in a list without headings, so that the command is valid at
+ * every level.
  */
 export function placeAfter(list: List, after: ItemId | null): Place {
   const slot = after === null ? null : list.order.find(after)

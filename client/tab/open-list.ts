@@ -66,7 +66,7 @@ export async function openList(
   const handleChange = (): void => {
     if (!isRoom && list?.client.replica.lastApplied === 0 && detector.isRoom(list.mesh.keepStatus)) {
       isRoom = true
-      // Players of 0.6.0 wait for as long as this page is connected. Deferred, because a node may be in a step.
+      // This page has no use for a room's connections. Deferred, because a node may be in a step.
       queueMicrotask(() => list?.leave())
     }
     changed()

@@ -9,8 +9,8 @@ export type ArgumentDecoder = typeof unpack
 export interface Devtools {
   /** True while Vite applies a hot update, and shortly afterwards. */
   readonly isUpdating: boolean
-  /** Called before `openRoom` resolves, with the option `start` and the room's state. The plug-in of 0.4.0 lacks it. */
-  opened?(start: object, state: object): void
+  /** Called before `openRoom` resolves, with the option `start` and the room's state. */
+  opened(start: object, state: object): void
   /** Called after each change of a member. `me` is its person id, and `unpack` decodes the arguments in its history. */
   changed(client: RoomClientApi, me: string, unpack: ArgumentDecoder): void
 }

@@ -102,7 +102,7 @@ export class KeptRoomCreation {
     this.#cancelTakeover?.()
   }
 
-  /** A keeper has only the consent of the page that runs it, which may lack the option or be of an older build. */
+  /** A keeper has only the consent of the page that runs it, which may lack the option. */
   #watchOtherHolder(): void {
     const { clock, client, keeper, isKeeperWaiting, restartKeeper } = this.#ports
     const isStuck = (): boolean => isKeeperWaiting() && keeper() === undefined && this.mayGoOn

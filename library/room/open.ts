@@ -231,7 +231,7 @@ export class RoomMember {
     const { room } = handle
     if (room.waiting?.for !== 'reload' && !this.client.replica.isOutdated) {
       this.#app.otherApps.checkState(start, room.state)
-      devtools()?.opened?.(start, room.state)
+      devtools()?.opened(start, room.state)
     }
     return room
   }

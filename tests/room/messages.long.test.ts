@@ -292,7 +292,7 @@ test('O23: a message that is sent just before leaving arrives', async () => {
 
 test.each([1, 2])('O23: a hot reload to version %i replaces onMessage', async (version) => {
   const { rooms, ada, ben } = await two()
-  vi.stubGlobal('flotillaDevtools', { isUpdating: true, changed() {} })
+  vi.stubGlobal('flotillaDevtools', { isUpdating: true, opened() {}, changed() {} })
   onTestFinished(() => void vi.unstubAllGlobals())
   const onMessage = vi.fn()
   const reloaded = await reopen(rooms, ben, { version, onMessage })

@@ -144,7 +144,7 @@ test('O17a: a further openRoom without onLostChanges leaves the earlier handler 
 
 test('O39: after a hot update, only the new handler gets a refusal', async () => {
   const page = await reloadWithPendingCommand()
-  vi.stubGlobal('flotillaDevtools', { isUpdating: true, changed() {} })
+  vi.stubGlobal('flotillaDevtools', { isUpdating: true, opened() {}, changed() {} })
   const updated = await openAgain(page)
   await reconnect()
   expect(updated.onRefused).toHaveBeenCalledExactlyOnceWith(REFUSAL)

@@ -169,7 +169,7 @@ describe('overwritten texts', () => {
     expect(offered(read)).toEqual([['Tent for six', chi]])
     read.handleClusterSwitch(2)
     await Promise.resolve()
-    expect(JSON.parse(localStorage.getItem(`flotilla:replaced:${ANA}`)!)).toEqual({ index: 2, words, logs: 2 })
+    expect(JSON.parse(localStorage.getItem(`flotilla:replaced:${ANA}`)!)).toEqual({ index: 2, words })
   })
 
   test('all of 1,200 overwritten texts are offered, and damaged entries are ignored', () => {

@@ -77,7 +77,7 @@ describe('UI 5 taking items', { timeout: 60_000 }, () => {
     await expect.poll(() => actions(page)).toEqual([take('s1.8')])
   })
 
-  test('no control offers to take an item while a member runs an older build', async () => {
+  test('no control offers to take an item while the list is at a level without takes', async () => {
     const page = await openPage('state=list')
     await page.evaluate(() => {
       const screen = window.screens['list']!()
