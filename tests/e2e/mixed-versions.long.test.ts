@@ -42,7 +42,7 @@ async function levelOf({ page }: Tab): Promise<number | undefined> {
 }
 
 test.each(REFUSED_PAGES)(
-  'N12: a member on %s asks for a reload beside this build, and then has its list and its pending edits',
+  'N12, N12a: a member on %s asks for a reload beside this build, and then has its list and its pending edits',
   (version) =>
     environment.play(async (scenario) => {
       await Promise.all([useBuild('A', version), useBuild('B', version)])
@@ -69,7 +69,7 @@ test.each(REFUSED_PAGES)(
     }),
 )
 
-test('N12: a newcomer beside a page of 0.7.0 says why it waits, and gets the list once that page has reloaded', () =>
+test('N12a: a newcomer beside a page of 0.7.0 says why it waits, and gets the list once that page has reloaded', () =>
   environment.play(async (scenario) => {
     await Promise.all([useBuild('A', '0.7.0'), useBuild('B', 'current')])
     const older = await scenario.createList('A', 'Older', 'From before')

@@ -33,7 +33,7 @@ async function open(machine: string, age: Version | 'current', link: string, app
 const stateOf = async (tab: RoomTab): Promise<string> => JSON.stringify((await tab.view()).state)
 const asksForReload = async (tab: RoomTab): Promise<boolean> => (await tab.view()).waiting?.for === 'reload'
 
-test('N12: a room.js of 0.6.0 asks for a reload beside this build, and has its room after the reload', async () => {
+test('N12a: a room.js of 0.6.0 asks for a reload beside this build, and has its room after the reload', async () => {
   const app = todosApp(1)
   const old = await open('ada', '0.6.0', '', app)
   const { link } = await old.view()
