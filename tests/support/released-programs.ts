@@ -25,7 +25,8 @@ export function unpackReleasedPrograms(version: Version): ReleasedPrograms {
   const files = fixtureOf('programs', version) as Readonly<Record<string, string>>
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true })
-    writeFileSync(join(folder, name), text)
+    // Servers up to 1.2.0 import this package by its former name.
+    writeFileSync(join(folder, name), text.replaceAll('"prom-client"', '"@prometheus-io/client"'))
   }
   return {
     server: join(folder, 'main.mjs'),
