@@ -43,7 +43,7 @@ interface Transfer {
 const LEADER_WAIT: Millis = 1_000
 /** The same wait if another tab has a leader. On a slow line its entries may be queued, and a state would delay them. */
 const DISTANT_LEADER_WAIT: Millis = 15_000
-/** After this long without progress, the sender is gone or has an older build. */
+/** After this long without progress, the sender counts as gone. */
 const CHUNK_TIMEOUT: Millis = 2_000
 /** A tab that did not answer, or sent something unreadable, is not asked again for this long. */
 const BACKOFF: Millis = 10_000

@@ -166,11 +166,7 @@ export class DirectConnection {
   #shouldRequestOffer(): boolean {
     const { topology } = this.#owner
     return (
-      !this.#isInitiator &&
-      this.#isMissing() &&
-      topology.isSparse(this.tab) &&
-      topology.wants(this.tab) &&
-      this.#owner.canStart()
+      !this.#isInitiator && this.#isMissing() && topology.isLarge && topology.wants(this.tab) && this.#owner.canStart()
     )
   }
 
@@ -207,7 +203,7 @@ export class DirectConnection {
         hello: () => this.#owner.hello(),
         isCut: () => this.#owner.isCut(this.tab),
         isProven: this.#owner.isProven(this.tab),
-        silence: () => directTimeout(this.tab, this.#owner),
+        silence: () => directTimeout(this.#owner),
         reschedule: () => this.#owner.reschedule(),
         count: (counter) => this.#owner.count(counter),
         countBytes: (bytes) => this.#owner.countBytes(bytes),
@@ -219,7 +215,7 @@ export class DirectConnection {
           { ...events, signal: (signal) => attempt !== null && this.#signal(attempt, signal) },
         ),
     )
-    const deadline = this.#owner.now() + CONNECT_TIMEOUT + this.#owner.topology.extraTimeoutFor(this.tab)
+    const deadline = this.#owner.now() + CONNECT_TIMEOUT + this.#owner.topology.extraTimeout
     const candidates = new Candidates((batch) => this.#sendSignal({ type: 'candidates', epoch, candidates: batch }))
     const slotUntil = this.#owner.now() + SLOT_TIMEOUT + this.#owner.topology.stagger
     attempt = { epoch, link, deadline, slotUntil, candidates, isAnswered: !initiator }
@@ -319,7 +315,7 @@ export class DirectConnection {
     // A peer that still needs the link asks again.
     this.#offerRequests.isAsked = false
     // A voter of a large room may have dozens of peers that it can never reach.
-    this.#scheduleRetry(Math.min(this.#failures, 2) * this.#owner.topology.extraTimeoutFor(this.tab))
+    this.#scheduleRetry(Math.min(this.#failures, 2) * this.#owner.topology.extraTimeout)
   }
 
   #handleClosed(): void {

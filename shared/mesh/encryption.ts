@@ -9,7 +9,7 @@ import type { TabId } from '../host/ports.ts'
 import type { OpenSignaling } from './types.ts'
 import { encodeUtf8 } from './utf8.ts'
 
-/** The first byte of an encrypted message. Older builds send plain JSON signals, which start with `{`. */
+/** The first byte of an encrypted message. A tab of 0.1.0 sends plain JSON signals, which start with `{`. */
 const VERSION = 2
 const NONCE_BYTES = 24
 const SEQUENCE_BYTES = 4
@@ -84,8 +84,8 @@ export class PeerCipher {
 }
 
 /**
- * Wraps a signaling client to encrypt signals end to end. A tab whose id does not prove knowledge of the secret has an
- * older build or is forged, and gets plaintext signals.
+ * Wraps a signaling client to encrypt signals end to end. A tab whose id does not prove knowledge of the secret is of
+ * 0.1.0 or forged. It gets plaintext signals, which only set up the channel that tells it to reload (N12).
  */
 export function withEncryptedSignals(
   peerCipher: PeerCipher,

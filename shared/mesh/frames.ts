@@ -22,7 +22,7 @@ export type ChannelFrame =
   | FramePart
   | { readonly type: 'refuse'; readonly reason: string }
   | { readonly type: 'bye'; readonly message: Uint8Array }
-  /** A relay frame, to or from a third tab. Older builds ignore it. */
+  /** A relay frame, to or from a third tab. */
   | RelayFrame
 
 export interface FramePart {

@@ -15,8 +15,8 @@ const SERVER_TIMEOUT_PER_PEER: Millis = 250
  */
 const SPARSE_TIMEOUTS = { withRelayPeer: 240_000, withServer: 96_000, without: 30_000 } as const
 
-export function directTimeout(tab: TabId, { topology }: MeshPeerOwner): Millis {
-  return TIMES.linkLost + topology.extraTimeoutFor(tab)
+export function directTimeout({ topology }: MeshPeerOwner): Millis {
+  return TIMES.linkLost + topology.extraTimeout
 }
 
 export function relayedTimeout(
@@ -26,10 +26,10 @@ export function relayedTimeout(
 ): Millis {
   const path = owner.relays().pathTo(tab)
   const hasRelayPeer = path !== null && typeof path === 'object'
-  if (owner.topology.isSparse(tab)) {
+  if (owner.topology.isLarge) {
     if (hasRelayPeer && isUp) return SPARSE_TIMEOUTS.withRelayPeer
     if (path !== 'server' || owner.involvesKeeper(tab)) return SPARSE_TIMEOUTS.without
-    if (!isPresent) return Math.min(SPARSE_TIMEOUTS.without, directTimeout(tab, owner))
+    if (!isPresent) return Math.min(SPARSE_TIMEOUTS.without, directTimeout(owner))
     return isUp ? SPARSE_TIMEOUTS.withServer : SPARSE_TIMEOUTS.without
   }
   return path === 'server' && !owner.involvesKeeper(tab)

@@ -65,7 +65,7 @@ export class MeshPeer {
       emit: (event) => this.#handleRelayedEvent(event),
       hasRelay: () => owner.relays().pathTo(tab) !== null,
       isSlow: () => !involvesKeeper && owner.relays().pathTo(tab) === 'server',
-      isSparse: () => !involvesKeeper && owner.topology.isSparse(tab),
+      isSparse: () => !involvesKeeper && owner.topology.isLarge,
       involvesKeeper,
       hasUnlimitedSignals: owner.hasUnlimitedSignals,
       silence: () =>
@@ -138,8 +138,7 @@ export class MeshPeer {
     const needsLink = this.link === null && !this.#owner.isCut(this.tab) && this.#owner.topology.wants(this.tab)
     const missing = needsLink ? this.#direct.missing : null
     if (missing === null) return 'linked'
-    const timeout =
-      (missing.isAgain ? UNREACHABLE_AGAIN_AFTER : UNREACHABLE_AFTER) + this.#owner.topology.extraTimeoutFor(this.tab)
+    const timeout = (missing.isAgain ? UNREACHABLE_AGAIN_AFTER : UNREACHABLE_AFTER) + this.#owner.topology.extraTimeout
     return now - missing.since >= timeout ? 'apart' : 'trying'
   }
 
@@ -181,7 +180,7 @@ export class MeshPeer {
   }
 
   /**
-   * Handles a WebRTC signal. Ignored if a keeper is involved, because older builds offer direct links to keepers too.
+   * Handles a WebRTC signal. Ignored if a keeper is involved, because a keeper has no direct links.
    */
   receive(bytes: Uint8Array): void {
     if (!this.#involvesKeeper) this.#direct.receive(bytes)
@@ -190,7 +189,7 @@ export class MeshPeer {
   /** Called when a relay path to the peer was found. */
   relayFound(): void {
     // Any frame shows the peer this path, which its own searches may miss. In a large room the next one is far off.
-    if (this.#owner.topology.isSparse(this.tab) && !this.usesServer) this.#relayed.link?.ping()
+    if (this.#owner.topology.isLarge && !this.usesServer) this.#relayed.link?.ping()
     if (this.#owner.now() >= this.#relayFrom) this.#relayed.begin()
     this.#owner.reschedule()
   }
@@ -235,7 +234,7 @@ export class MeshPeer {
     }
     // A lost link is replaced at once, and a keeper has no direct links.
     if (missing.isAgain || this.#involvesKeeper) return missing.since
-    return missing.since + Math.max(this.#relayDelay, overloadDelay(this.tab, this.#owner, missing.since))
+    return missing.since + Math.max(this.#relayDelay, overloadDelay(this.#owner, missing.since))
   }
 
   /**

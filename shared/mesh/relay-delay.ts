@@ -12,7 +12,7 @@ type RelayCase =
   | 'offline'
   /** This tab leads a large room and is not constrained. The peer cannot edit without it (N18d). */
   | 'urgent'
-  /** The room is small, or the peer is an older build, or this tab is a constrained leader. */
+  /** The room is small, or this tab is a constrained leader. */
   | 'ordinary'
   /** The room is large, and this tab is attempting a link: as a voter, or because the peer is its fallback (N15b). */
   | 'wanted'
@@ -44,7 +44,7 @@ export function relayDelay(tab: TabId, owner: MeshPeerOwner, jitter: () => numbe
     case 'unwanted': {
       // A few voters relay for hundreds of such pairs, so their starts are spread: over a quarter of the extra
       // timeout (N16a), and from one to three staggers.
-      const spread = topology.extraTimeoutFor(tab) / 4 + 2 * stagger
+      const spread = topology.extraTimeout / 4 + 2 * stagger
       return RELAY_AFTER + stagger + spread * jitter()
     }
   }
@@ -55,14 +55,14 @@ export function relayDelay(tab: TabId, owner: MeshPeerOwner, jitter: () => numbe
  * relayed connections, whose traffic would starve its WebRTC handshakes (N18e). The bound is capped, because a
  * throttled timer is always late. In a small room the cap is zero.
  */
-export function overloadDelay(tab: TabId, { topology }: MeshPeerOwner, since: Millis): Millis {
-  return topology.leads ? Math.min(topology.overloadedUntil - since, 2 * topology.extraTimeoutFor(tab)) : 0
+export function overloadDelay({ topology }: MeshPeerOwner, since: Millis): Millis {
+  return topology.leads ? Math.min(topology.overloadedUntil - since, 2 * topology.extraTimeout) : 0
 }
 
 function caseOf(tab: TabId, owner: MeshPeerOwner): RelayCase {
   const { topology } = owner
   if (!owner.isSignalingUp()) return 'offline'
-  if (topology.isUrgent(tab)) return 'urgent'
-  if (topology.leads || !topology.isSparse(tab)) return 'ordinary'
+  if (topology.isUrgent) return 'urgent'
+  if (topology.leads || !topology.isLarge) return 'ordinary'
   return topology.wants(tab) ? 'wanted' : 'unwanted'
 }

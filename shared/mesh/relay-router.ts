@@ -64,7 +64,7 @@ export class RelayRouter {
   /** The best path to `tab`, or null if none is known. */
   pathTo(tab: TabId): PeerPath | null {
     if (this.#owner.involvesKeeper(tab)) return this.#owner.isSignalingUp() ? 'server' : null
-    if (this.#localTabs.has(tab) && this.#usesLocalChannel(tab)) return 'near'
+    if (this.#localTabs.has(tab) && this.#usesLocalChannel) return 'near'
     const relayPeer = this.#peerRelay.relayPeerFor(tab)
     if (relayPeer !== null) return { over: relayPeer }
     const searches = this.#owner.topology.searchesBeforeServer(tab)
@@ -85,8 +85,8 @@ export class RelayRouter {
 
   seek(tab: TabId): void {
     if (this.#owner.involvesKeeper(tab)) return this.#owner.found(tab)
-    if (this.#usesLocalChannel(tab)) this.#localChannel?.probe(tab)
-    this.#peerRelay.seek(tab, this.#owner.topology.isSparse(tab) ? 1 : PEERS_PER_SEARCH)
+    if (this.#usesLocalChannel) this.#localChannel?.probe(tab)
+    this.#peerRelay.seek(tab, this.#owner.topology.isLarge ? 1 : PEERS_PER_SEARCH)
     this.#searches.set(tab, (this.#searches.get(tab) ?? 0) + 1)
     if (this.pathTo(tab) === 'server') this.#owner.found(tab)
   }
@@ -151,7 +151,7 @@ export class RelayRouter {
   /** Handles the loss of the direct link to `tab`: it can no longer relay for this tab, nor this tab to it. */
   down(tab: TabId): void {
     this.#peerRelay.down(tab)
-    if (this.#owner.topology.isSparse(tab)) this.#peerRelay.withdraw(tab)
+    if (this.#owner.topology.isLarge) this.#peerRelay.withdraw(tab)
   }
 
   handle(from: TabId, frame: RelayFrame): void {
@@ -178,8 +178,8 @@ export class RelayRouter {
    * BroadcastChannel delivers to every tab of the browser. In a large room, prefer a peer relay, which delivers only to
    * the addressee.
    */
-  #usesLocalChannel(tab: TabId): boolean {
-    return !this.#owner.topology.isSparse(tab) || this.#owner.topology.isAlone
+  get #usesLocalChannel(): boolean {
+    return !this.#owner.topology.isLarge || this.#owner.topology.isAlone
   }
 
   #sendViaServer(tab: TabId, frame: Uint8Array): boolean {

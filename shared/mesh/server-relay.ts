@@ -196,7 +196,7 @@ export class ServerRelay {
     if (this.#owner.involvesKeeper(to)) {
       return TO_KEEPER_EVERY * signalCost(byteLength + ENCRYPTION_OVERHEAD)
     }
-    const bytesPerSecond = this.#owner.topology?.isUrgent(to) === true ? LEADER_BYTES_PER_SECOND : BYTES_PER_SECOND
+    const bytesPerSecond = this.#owner.topology?.isUrgent === true ? LEADER_BYTES_PER_SECOND : BYTES_PER_SECOND
     return Math.max(WEIGHTED_SIGNAL_EVERY, (byteLength / bytesPerSecond) * 1_000)
   }
 }

@@ -43,7 +43,7 @@ export const isRemoteKeeper = (tab: TabId): boolean => tab.startsWith(REMOTE_KEE
 
 export const isKeeper = (tab: TabId): boolean => tab.startsWith(KEEPER)
 
-/** Whether the id contains a valid proof. Older builds have 32-digit ids without one. */
+/** Whether the id contains a valid proof. A tab of 0.1.0 has a 32-digit id without one. */
 export function isProven(signalKey: Uint8Array, tab: TabId): boolean {
   return tab.length === DIGITS + 2 * PROOF_BYTES && tab.slice(DIGITS) === proofOf(signalKey, tab.slice(0, DIGITS))
 }

@@ -4,10 +4,9 @@
  *
  * Terms, which may apply together:
  *   large        the room has more than nine tabs.
- *   sparse       the room is large, and the peer's build follows these rules.
  *   crowded      this tab's browser has three other tabs of the room, so they share a processor.
  *   constrained  the room is large, and this tab is crowded. It staggers connections.
- *   urgent       the peer is sparse, and this tab leads and is not constrained.
+ *   urgent       the room is large, and this tab leads and is not constrained.
  *   overloaded   a timer of this tab fired late in the last three seconds.
  */
 import type { Millis, TabId } from '../host/ports.ts'
@@ -81,7 +80,7 @@ export class Topology {
 
   /** True if a slot for a connection attempt is free. */
   canStart(): boolean {
-    let freeSlots = this.#isLarge ? SLOTS_LARGE : SLOTS
+    let freeSlots = this.isLarge ? SLOTS_LARGE : SLOTS
     for (const { holdsSlot } of this.#peers.values()) if (holdsSlot && --freeSlots === 0) return false
     return true
   }
@@ -101,14 +100,18 @@ export class Topology {
     this.#isCrowded = others.filter(({ tab }) => this.#constraints.isSibling(tab)).length >= CROWDED_TABS
   }
 
-  /** How much longer than in a small room to wait for `tab` before retrying or giving up (N16a). */
-  extraTimeoutFor(tab: TabId): Millis {
-    return this.isSparse(tab) ? this.#extraTimeout : 0
+  get isLarge(): boolean {
+    return this.#otherTabCount > this.#rules.others
+  }
+
+  /** How much longer than in a small room to wait for a peer before retrying or giving up (N16a). */
+  get extraTimeout(): Millis {
+    return this.isLarge ? Math.max(0, this.others - LIMITS.linkedTabs) * EXTRA_TIMEOUT_PER_TAB : 0
   }
 
   /** How long a constrained tab postpones connections that can wait. 0 for other tabs, and in a small room. */
   get stagger(): Millis {
-    return this.#isCrowded ? this.#extraTimeout : 0
+    return this.#isCrowded ? this.extraTimeout : 0
   }
 
   /** A tab counts as overloaded for a while after its timer fired late (N18e). */
@@ -130,19 +133,14 @@ export class Topology {
     return [...this.#peers.values()].flatMap(({ tab, direct }) => (direct === null ? [] : [tab]))
   }
 
-  /** True if the room is large and `tab` makes direct links only when it needs them. */
-  isSparse(_tab: TabId): boolean {
-    return this.#isLarge
-  }
-
   /** True if this tab needs a direct link to `tab`. */
   wants(tab: TabId): boolean {
-    return !this.isSparse(tab) || this.#votes || tab === this.#fallback
+    return !this.isLarge || this.#votes || tab === this.#fallback
   }
 
-  /** True if this tab leads a large room, and so reaches `tab` through the server until there is a better path (N18d). */
-  isUrgent(tab: TabId): boolean {
-    return this.#leads && this.isSparse(tab) && this.stagger === 0
+  /** True if this tab leads a large room, and so reaches peers through the server until there is a better path (N18d). */
+  get isUrgent(): boolean {
+    return this.#leads && this.isLarge && this.stagger === 0
   }
 
   /**
@@ -150,7 +148,7 @@ export class Topology {
    * late, and hundreds of connections through the server would add to the load (N16g).
    */
   searchesBeforeServer(tab: TabId): number {
-    if (this.isUrgent(tab)) return SEARCHES_BEFORE_SERVER.urgent
+    if (this.isUrgent) return SEARCHES_BEFORE_SERVER.urgent
     return this.#isCrowded && !this.wants(tab) ? SEARCHES_BEFORE_SERVER.crowded : SEARCHES_BEFORE_SERVER.normal
   }
 
@@ -164,7 +162,7 @@ export class Topology {
 
   /** In a small room nothing is ever due, so that a lone tab can stay idle. */
   get dueAt(): Millis {
-    return this.#isLarge ? this.#nextAt + (this.#wasLinked ? 0 : this.stagger) : Infinity
+    return this.isLarge ? this.#nextAt + (this.#wasLinked ? 0 : this.stagger) : Infinity
   }
 
   /** Moves on to the next fallback when that is due (N15b). Called on every tick of the mesh. */
@@ -186,13 +184,5 @@ export class Topology {
     this.#wasLinked ||= !isAlone
     this.#fallback = null
     this.#fallbackCount = 0
-  }
-
-  get #extraTimeout(): Millis {
-    return Math.max(0, this.others - LIMITS.linkedTabs) * EXTRA_TIMEOUT_PER_TAB
-  }
-
-  get #isLarge(): boolean {
-    return this.#otherTabCount > this.#rules.others
   }
 }

@@ -99,7 +99,7 @@ export type Activity = OptionalFields['activity']
 /** The id by which a room knows the sender's user. */
 export const personIdOf = (hello: Hello): string => hello.personId ?? hello.person.id
 
-/** The fields for an id that the app has chosen. Builds up to 0.6.0 read only `person`, which may have to be a hash. */
+/** The fields for an id that the app has chosen. `person.id` must be a valid id, so it may have to be a hash. */
 export function personFields(personId: string): Pick<Hello, 'person' | 'personId'> {
   if (isId(personId)) return { person: { id: personId, name: '' } }
   const id = bytesToHex(checksum(pack(personId)))

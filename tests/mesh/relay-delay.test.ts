@@ -35,5 +35,5 @@ test.each([
   ['the leader of a small room does not wait', { others: 3, role: 'leader', lateAt: 1_000 }, 0],
   ['a voter that does not lead does not wait', { role: 'voter', lateAt: 1_000 }, 0],
 ])('N18e: when overloaded, %s', (_, state, delay) => {
-  expect(overloadDelay('0', tab(state), 0)).toBe(delay)
+  expect(overloadDelay(tab(state), 0)).toBe(delay)
 })

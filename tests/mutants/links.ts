@@ -47,7 +47,7 @@ export const LINKS: readonly Mutant[] = [
   mutant(
     'an overloaded leader postpones its relays without limit',
     'ours',
-    relayDelay('2 * topology.extraTimeoutFor(tab)', 'Infinity', 'overloadDelay'),
+    relayDelay('2 * topology.extraTimeout', 'Infinity', 'overloadDelay'),
   ),
   mutant('bulk goes out at once', 'ours', line('&& this.channel.buffered() + frameBytes <= bulkLimit', '', '#pump')),
   mutant(
@@ -76,7 +76,7 @@ export const LINKS: readonly Mutant[] = [
     'ours',
     silence('SERVER_TIMEOUT_PER_PEER: Millis = 250', 'SERVER_TIMEOUT_PER_PEER: Millis = 50'),
   ),
-  mutant('a large room pings as often as a small one', 'ours', silence(' + topology.extraTimeoutFor(tab)', '')),
+  mutant('a large room pings as often as a small one', 'ours', silence(' + topology.extraTimeout', '')),
   mutant('a large room that empties loses its idle links', 'ours', link('to >= from', 'true', 'shortenTimeout')),
   mutant(
     'a relay peer in a large room does not report a lost link',

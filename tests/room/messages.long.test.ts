@@ -61,11 +61,7 @@ const PATHS: readonly [string, readonly string[], (rooms: MeshedRooms) => unknow
     THREE,
     ({ network, clock }) => Object.assign(network, { isBlocked: true, browser: new MemoryBrowser(clock) }),
   ],
-  [
-    'the voters of a room of eleven',
-    Array.from({ length: 11 }, (_, at) => `tab${at}`),
-    ({ network }) => (network.topologyRules = { ...network.topologyRules, supportsSparse: () => true }),
-  ],
+  ['the voters of a room of eleven', Array.from({ length: 11 }, (_, at) => `tab${at}`), () => {}],
 ]
 
 test.each(PATHS)(
