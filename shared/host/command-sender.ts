@@ -32,7 +32,14 @@ export class CommandSender {
 
   refused(refusal: RefusedProposal): void {
     const { proposals, clock } = this.#host.options
-    proposals.refused(refusal, clock.now(), this.#timeoutFor(refusal))
+    const reason = refusal.reason === 'invalid' && this.#mayAwaitLevel(refusal) ? 'busy' : refusal.reason
+    proposals.refused({ ...refusal, reason }, clock.now(), this.#timeoutFor(refusal))
+  }
+
+  #mayAwaitLevel({ session, seq }: RefusedProposal): boolean {
+    const { proposals, replica } = this.#host.options
+    const command = proposals.pending().find((one) => one.session === session && one.seq === seq)
+    return command !== undefined && replica.mayAwaitLevel(command.bytes)
   }
 
   /** How long to wait for an agreed command that the leader lacks. */

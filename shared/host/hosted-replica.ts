@@ -84,7 +84,9 @@ export class HostedReplica<R> extends Replica<R> {
   }
 
   /** Builds below this level are refused, so a member's record that says less is out of date. */
-  readonly oldestLevel: number = 1
+  get oldestLevel(): number {
+    return 1
+  }
 
   /** True while this build cannot convert the state to its own level. It then leaves the cluster to others (O4b). */
   get cannotUpgrade(): boolean {
@@ -108,6 +110,11 @@ export class HostedReplica<R> extends Replica<R> {
 
   /** True if only a newer version of the app can run the command. */
   isTooNew(_bytes: Uint8Array): boolean {
+    return false
+  }
+
+  /** True if a command that the leader finds invalid stays pending, because it is valid at this build's level (C21). */
+  mayAwaitLevel(_bytes: Uint8Array): boolean {
     return false
   }
 

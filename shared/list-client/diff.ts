@@ -201,7 +201,7 @@ class Comparison {
     const winner = this.#pickSlotWinner(what, old, now)
     if (winner === 'old') this.#set(what, old, now)
     // One command may have different results in two clusters: an edit is merged with the current text, and a heading is
-    // added as an item where an older build holds the level down.
+    // added as an item by an earlier release.
     const mayDiffer = what === 'text' || (what === 'done' && old.item.heading === true)
     const isMerged = mayDiffer && changedBy(old, what) === changedBy(now, what)
     if ((winner !== 'conflict' && !isMerged) || !isDifferent) return

@@ -16,7 +16,7 @@ import type { Voter } from '../wire/state-transfer.ts'
 import type { NodeReport } from '../wire/report.ts'
 
 export type { Voter }
-import { type ListSupervisor } from './recovery-strategy.ts'
+import type { ListSupervisor } from './recovery-strategy.ts'
 
 export type ListClientApi = Pick<
   ListSupervisor,

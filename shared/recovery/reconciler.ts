@@ -249,7 +249,7 @@ export class Reconciler<R, M extends HostedReplica<R>> {
   }
 
   /**
-   * True if an older build holds the cluster below this log's level. The log may then contain things that cannot be
+   * True if the cluster has yet to rise to this log's level. The log may then contain things that cannot be
    * merged yet, such as takes.
    */
   #isAhead({ replica }: PreviousLog<M>): boolean {

@@ -455,19 +455,6 @@ describe('autopilot membership decisions', () => {
       { configuration: { learners: [member('L'), member('B')] } },
     ])
   })
-  test.each([
-    ["a list's keeper removes", {}, true],
-    ['a keeper that has just heard from them retains', { now: NOW + 1_000 }, false],
-    ['a keeper of the same build retains', { max: member('L').levels.max }, false],
-    ["a room's keeper retains", { raisesLevelAtOnce: true }, false],
-    ['a leading tab retains', { isKeeper: false }, false],
-  ])('A8: %s disconnected learners that may hold the level back', (_, given, isRemoved) => {
-    const { max, isKeeper, ...rest } = { max: 99, isKeeper: true, now: NOW + 3_000, ...given }
-    const tabs = [{ main: member('A', { levels: { min: 1, max } }), hosted: ['A'], since: 0, late: false, isKeeper }]
-    const context = { ...rest, tabs, farewells: new Map(), votersMax: 5, membersMax: 64, level: 1 }
-    const action = autopilot(situation({ voters: ['A'], learners: ['L', 'M'] }), context)
-    expect(action?.type === 'change' && action.configuration.learners.length === 0).toBe(isRemoved)
-  })
   test('A2: admits no tab when the cluster is at its member limit', () => {
     const node = situation({ voters: ['A'] })
     const tabs = ['A', 'B'].map((id) => ({ main: member(id), hosted: [id], since: 0, late: false }))

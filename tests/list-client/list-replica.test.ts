@@ -40,19 +40,14 @@ test('C3 C7: a duplicated command is applied and reported once but answered each
   expect(fixture.texts).toEqual(['milk'])
 })
 
-test('C21: a command with fields above the current level is downgraded by dropping them, if it has an older form', () => {
+test('C21: a command above the current level may wait for it, and a malformed one may not', () => {
   const fixture = new Fixture()
   fixture.apply(level(PAST_LEVEL - 1))
   const timed = packCommand({ type: 'add', text: 'milk', after: null, at: 29_000_000 })
-  expect(fixture.replica.isValid(timed)).toBe(false)
-  expect(fixture.replica.reworded(timed)).toEqual(packCommand({ type: 'add', after: null, text: 'milk' }))
   const take = packCommand({ type: 'take', id: 's.1', taken: true, from: null })
-  expect([milk, take, NONSENSE, NO_COMMAND].map((bytes) => fixture.replica.reworded(bytes))).toEqual([
-    null,
-    null,
-    null,
-    null,
-  ])
+  const commands = [timed, take, NONSENSE, NO_COMMAND]
+  expect(commands.filter((bytes) => fixture.replica.isValid(bytes))).toEqual([])
+  expect(commands.filter((bytes) => fixture.replica.mayAwaitLevel(bytes))).toEqual([timed, take])
 })
 
 test('an invalid command is refused and not reported to the applied callback', () => {

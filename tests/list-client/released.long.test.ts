@@ -5,8 +5,10 @@ import { ListClient } from '../../shared/list-client/list-client.ts'
 import { storedList } from '../../shared/list-client/stored-list.ts'
 import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import type { ListRecord, NodeRecord } from '../../shared/supervisor/ports.ts'
-import { REPLICA, UNION_LEVEL } from '../../shared/limits.ts'
+import { LEVELS } from '../../shared/limits.ts'
 import { overlay } from '../../shared/list/optimistic.ts'
+import { configurationOf } from '../../shared/raft/node.ts'
+import { packCommand } from '../../shared/wire/commands.ts'
 import { releasesSince, withEach } from '../support/release-cases.ts'
 import { bytesIn, fixtureOf, released, type ReleasedPush, type StoredBrowser } from '../support/released.ts'
 import { releaseOf, type Version } from '../support/releases.ts'
@@ -80,16 +82,14 @@ test.each(releasesSince('0.1.0'))(
   'a list stored by %s keeps all items after forcing a new cluster, and its pending edits are agreed',
   async (version) => {
     const { machine, options, agreed } = await stored(version)
-    // A new cluster starts at the lowest level with unions, unless the list already has a higher one.
-    const level = Math.max(UNION_LEVEL, releaseOf(version).listLevel)
-    const replication = { ...REPLICA, levels: { min: 1, max: level } }
-    const list = await ListClient.open({ ...options, replication }, () => {})
+    const list = await ListClient.open(options, () => {})
     await machine.clock.pass(1_000)
+    expect(list.replica.level).toBe(releaseOf(version).listLevel)
     expect(await list.forceNewCluster()).toBe(true)
     await machine.clock.pass(5_000)
     expect([list.status.role, list.replica.level, list.proposals.count, list.isSwitching]).toEqual([
       'leader',
-      level,
+      LEVELS.max,
       0,
       false,
     ])
@@ -104,6 +104,22 @@ test.each(releasesSince('0.1.0'))(
     )
   },
 )
+
+test('C12: a list stored at level 2, whose other voter of that age is absent, rises to the newest level and takes a heading', async () => {
+  const { machine, options, agreed } = await stored('0.1.0')
+  const list = await ListClient.open(options, () => {})
+  await machine.clock.pass(1_000)
+  const { voters } = configurationOf(list.host.main!)
+  expect([list.replica.level, ...voters.map(({ levels }) => levels.max)]).toEqual([2, 2, 2])
+  // One of two voters has no majority.
+  expect(await list.forceNewCluster()).toBe(true)
+  const result = list.submit(packCommand({ type: 'add', after: null, text: 'Dairy', heading: true }))
+  await machine.clock.pass(5_000)
+  expect([list.replica.level, await result]).toMatchObject([LEVELS.max, { ok: true }])
+  const { items } = list.replica.agreed.view()
+  expect(items).toContainEqual(expect.objectContaining({ text: 'Dairy', heading: true }))
+  expect(items.map(({ id }) => id)).toEqual(expect.arrayContaining(agreed.items.map(({ id }) => id)))
+})
 
 test.each(releasesSince('0.1.0'))(
   'K9: storedList reads a list of %s as its page would show it, without writing',

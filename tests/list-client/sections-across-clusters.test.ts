@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { applicable } from '../../shared/list-client/shown-conflicts.ts'
 import { unionOf } from '../../shared/list-client/union-plan.ts'
-import { EAGER_LEVEL, LIMITS, SECTION_LEVEL } from '../../shared/limits.ts'
+import { LIMITS } from '../../shared/limits.ts'
 import { END } from '../../shared/list/commands.ts'
 import type { Command, ItemId } from '../../shared/list/commands.ts'
 import { allSlots, lastSectionOf } from '../../shared/list/sections.ts'
@@ -193,22 +193,6 @@ test('G15b: the sort of a full list is merged in several parts', () => {
   expect(ben.lines).toBe(ada.lines)
 })
 
-test.each<[string, Edit, boolean]>([
-  ['a heading waits', (user) => user.add('#Dairy'), true],
-  ['a sort waits', (user) => user.sort(), true],
-  ['a clear waits', (user) => user.do({ type: 'clear' }), true],
-  ['only items does not wait', (user) => user.add('eggs'), false],
-])('G16: a union with %s for level 6, and asks the leader for it', (_, edit, needsLevel) => {
-  const [ada] = forked('milk cheese')
-  edit(ada)
-  const { replica } = new Copy(undefined, undefined, EAGER_LEVEL)
-  const planAt = (level: number): ReturnType<typeof unionOf> =>
-    unionOf(ada.copy.replica, replica, 0, false, undefined, level)
-  expect([planAt(SECTION_LEVEL - 1).waitsForLevel, planAt(SECTION_LEVEL).waitsForLevel]).toEqual([needsLevel, false])
-  const levels = planAt(SECTION_LEVEL).commands.map((part) => replica.onDemand.levelNeededBy(part))
-  expect(levels).toEqual([needsLevel ? SECTION_LEVEL : null])
-})
-
 test('G15: a pending addition under a heading that the old copy converted is held back until that copy is merged', () => {
   const [ada, ben] = forked()
   ada.convert('milk', true)
@@ -219,7 +203,7 @@ test('G15: a pending addition under a heading that the old copy converted is hel
   expect(isEarly()).toBe(false)
 })
 
-test('G9, G16: a heading that the other cluster added as an item under the same id is a conflict', () => {
+test('G9: a heading that the other cluster added as an item under the same id is a conflict', () => {
   const [ada, ben] = forked('milk')
   ada.add('#Dairy')
   new User(ben.copy, 'ada').add('Dairy:')

@@ -4,7 +4,7 @@ import { randomId } from '../../shared/adapters/random-id.ts'
 import { createList } from '../../client/tab/create-list.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { storedList } from '../../shared/list-client/stored-list.ts'
-import { LEVELS, REPLICA, SECTION_LEVEL } from '../../shared/limits.ts'
+import { LEVELS, REPLICA } from '../../shared/limits.ts'
 import { sessionOf } from '../../shared/list/commands.ts'
 import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
@@ -122,11 +122,11 @@ test('K9: the stored list has an edit once if its session has expired and it is 
 })
 
 test.each([
-  ['with', true, SECTION_LEVEL, 1],
-  ['without', undefined, LEVELS.min, 2],
+  ['with', true, 1],
+  ['without', undefined, 2],
 ] as const)(
-  'a list created %s a heading starts at the level that it needs, and counts only items',
-  async (_, heading, level, count) => {
+  'a list created %s a heading starts at the newest level, and counts only items',
+  async (_, heading, count) => {
     const machine = new Machine()
     const items = [
       { text: 'Dairy', done: false, ...(heading && { heading }) },
@@ -139,7 +139,7 @@ test.each([
     const stored = (await storedList(browser, record!.room))!
     expect(stored.items.map(({ text, done, heading }) => ({ text, done, heading }))).toEqual(items)
     const client = await ListClient.open({ ...browser, room: record!.room }, () => {})
-    expect(client.replica.level).toBe(level)
+    expect(client.replica.level).toBe(LEVELS.max)
   },
 )
 

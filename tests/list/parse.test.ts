@@ -83,7 +83,7 @@ describe('parseCommand', () => {
     expect([forLevel(PAST_LEVEL - 1, timed), forLevel(PAST_LEVEL, timed)]).toEqual([edit, timed])
   })
 
-  test('C32: a heading is unknown below level 6, and forLevel never turns it into an item', () => {
+  test('C12: a heading is unknown below level 6, and forLevel never turns it into an item', () => {
     const command = { type: 'add', after: null, text: 'Dairy', heading: true } as const
     expect(parseCommand(command, CONDITION_LEVEL)).toEqual(unknown('add.heading'))
     expect(forLevel(PAST_LEVEL, command)).toEqual(command)

@@ -216,8 +216,8 @@ export const POLICY: readonly Mutant[] = [
     'surplus nodes go before leavers',
     'ours',
     autopilot(
-      'return ( removeLeaver(cluster) ?? removeSilent(cluster) ?? removeOlderLearners(cluster) ?? removeExtraNodes(cluster) ??',
-      'return ( removeExtraNodes(cluster) ?? removeLeaver(cluster) ?? removeSilent(cluster) ?? removeOlderLearners(cluster) ??',
+      'return ( removeLeaver(cluster) ?? removeSilent(cluster) ?? removeExtraNodes(cluster) ??',
+      'return ( removeExtraNodes(cluster) ?? removeLeaver(cluster) ?? removeSilent(cluster) ??',
       'autopilot',
     ),
   ),

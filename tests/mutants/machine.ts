@@ -93,7 +93,12 @@ export const MACHINE: readonly Mutant[] = [
   mutant(
     'the level is raised beyond what its own build can apply',
     'ours',
-    marks('Math.min(levels.max, ...', 'Math.min(levels.max + 9, ...', 'commonLevel'),
+    marks('Math.min( levels.max, ...', 'Math.min(levels.max + 9, ...', 'commonLevel'),
+  ),
+  mutant(
+    'an absent member of an old release holds the level down',
+    'ours',
+    marks('Math.max(member.levels.max, oldestLevel)', 'Math.max(member.levels.max, oldestLevel * 0)', 'commonLevel'),
   ),
   mutant(
     'the level is raised while a change is in flight',

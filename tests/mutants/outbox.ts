@@ -113,11 +113,11 @@ export const OUTBOX: readonly Mutant[] = [
     'ours',
     client('if (bytes.length > LIMITS.entryBytes) return null\n', '', 'enqueue'),
   ),
-  mutant(
-    'an edit is given up where an older build leads',
-    'ours',
-    proposals('this.#fill(queue, seq, downgraded ?? this.#skip)', 'this.#fill(queue, seq)', '#downgradeAll'),
-  ),
+  mutant('an edit is given up while the level is too low for it', 'ours', {
+    file: 'shared/host/command-sender.ts',
+    find: 'replica.mayAwaitLevel(command.bytes)',
+    replace: 'replica.isValid(command.bytes)',
+  }),
 ]
 
 export const COPIES: readonly Mutant[] = [

@@ -35,7 +35,7 @@ export const PROPOSERS: readonly Mutant[] = [
   mutant(
     'a gap is not filled with commands that no leader takes',
     'ours',
-    proposals("if (reason === 'invalid') this.#downgradeAll(queue, seq)", '', 'refused'),
+    proposals("if (reason === 'invalid' && queue.waiting.has(seq)) this.#fill(queue, seq)", '', 'refused'),
   ),
   mutant(
     'a gap is filled although the leader that reports it is only behind',

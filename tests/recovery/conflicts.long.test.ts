@@ -1,8 +1,7 @@
 /** Ben's edit loses a conflict, and another member of his cluster reconciles the two clusters while he is away. */
 import { expect, test } from 'vitest'
 import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
-import { CONFLICT_LEVEL, EAGER_LEVEL, REPLICA } from '../../shared/limits.ts'
-import { conditionOf } from '../../shared/list/conditions.ts'
+import { CONFLICT_LEVEL, REPLICA } from '../../shared/limits.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { configurationOf } from '../../shared/raft/node.ts'
 import { isMember } from '../../shared/raft/quorum.ts'
@@ -45,10 +44,7 @@ async function reconciledBy(kind: Reconciler, level: number): Promise<Fixture> {
   const ann = await open(fixture.laptop, 'ann')
   await fixture.submit(ann, add('Meet at 8'))
   const ben = await open(fixture.phone, 'ben')
-  await fixture.until(
-    () =>
-      texts(ben).length === 1 && ben.status.voters.length === 2 && ben.replica.level === Math.min(level, EAGER_LEVEL),
-  )
+  await fixture.until(() => texts(ben).length === 1 && ben.status.voters.length === 2 && ben.replica.level === level)
   const { id } = ben.replica.agreed.view().items[0]!
   fixture.laptop.net.get('ann')!.cut(['ben', 'third'])
   await fixture.until(() => ben.canForceNewCluster)
@@ -119,45 +115,14 @@ test('G13d: a keeper adds the conflicts that it stored at level 4 to the list on
   await fixture.until(() => shownTexts(reloaded).join() === 'Meet at 7' && fixture.conflictsIn(third).length === 0)
 })
 
-test('G9b: a conflict that a browser stored at level 4 is still shown at level 5, until it is decided', async () => {
+test('G9b: a conflict that a browser stored at level 4 is still shown above it, until it is decided', async () => {
   const { fixture, ann, reconciler, join } = await reconciledBy('guest', 4)
   const ben = await join(fixture.phone, 'ben-again')
   for (const list of [ann, reconciler, ben]) list.leave()
-  const openEagerly = async (machine: Machine, tab: string): Promise<ListClient> => {
-    const opened = ListClient.open(
-      { ...fixture.options(machine, tab), replication: { ...REPLICA, eagerLevel: CONFLICT_LEVEL } },
-      () => {},
-    )
-    await fixture.pass(50)
-    return opened
-  }
-  await openEagerly(fixture.laptop, 'ann-again')
-  const reloaded = await openEagerly(fixture.phone, 'ben-reloaded')
-  await fixture.until(() => reloaded.replica.level === CONFLICT_LEVEL)
+  await fixture.tab(fixture.laptop, 'ann-again')
+  const reloaded = await fixture.tab(fixture.phone, 'ben-reloaded')
+  await fixture.until(() => reloaded.replica.level >= CONFLICT_LEVEL)
   expect(reloaded.conflicts).toMatchObject([{ isOwn: true, use: [{ text: 'Meet at 7' }] }])
   await reloaded.decide(reloaded.conflicts[0]!.id)
   expect([reloaded.conflicts, fixture.conflictsIn(fixture.phone)]).toEqual([[], []])
-})
-
-test('C32c: an older build can join a list of new builds after a delete and a forced cluster, because only a conflict raises the level', async () => {
-  const fixture = await BrowsersFixture.open()
-  const { laptop, phone } = await fixture.twoVoters()
-  const milk = phone.replica.agreed.view().items[0]!
-  await fixture.submit(phone, add('tea'))
-  expect(await fixture.submit(phone, { type: 'delete', id: milk.id, if: [conditionOf(milk)] })).toMatchObject({
-    ok: true,
-  })
-  fixture.laptop.net.get('b')!.cut(['a'])
-  await fixture.until(() => phone.canForceNewCluster)
-  await phone.forceNewCluster()
-  await fixture.submit(phone, add('salt'))
-  fixture.laptop.net.get('b')!.heal()
-  await fixture.until(() => texts(laptop).length === 2 && laptop.host.cluster === phone.host.cluster)
-
-  const replication = { ...REPLICA, levels: { min: 1, max: EAGER_LEVEL } }
-  const opened = ListClient.open({ ...fixture.options(new Machine(), 'older'), replication }, () => {})
-  await fixture.pass(50)
-  const older = await opened
-  await fixture.until(() => texts(older).length === 2)
-  expect(await fixture.submit(older, add('rice'))).toMatchObject({ ok: true })
 })

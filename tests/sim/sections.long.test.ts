@@ -5,7 +5,7 @@ import { COUNTS } from './seed-counts.ts'
 
 const SEEDS = COUNTS.sections
 
-test('G15a, G16: across lost quorums nothing is lost or duplicated, and no item changes section unless someone moved it', async () => {
+test('G15a: across lost quorums nothing is lost or duplicated, and no item changes section unless someone moved it', async () => {
   const { broken, clusters, unions, sectionCommands } = await searchQuorumLossSeeds([], 18, SEEDS, false, {
     hasSections: true,
   })

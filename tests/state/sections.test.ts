@@ -6,9 +6,7 @@ import { makeConsole } from '../../client/tab/console.ts'
 import { bytesOf } from '../../client/tab/encode-command.ts'
 import type { OpenList } from '../../client/tab/open-list.ts'
 import type { NewItem } from '../../client/view.ts'
-import { LEVELS, REPLICA, SECTION_LEVEL } from '../../shared/limits.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
-import { allowsSections } from '../../shared/list-client/queries.ts'
 import type { Command } from '../../shared/list/commands.ts'
 import { Machine } from '../supervisor/machine.ts'
 
@@ -22,14 +20,9 @@ const linesOf = (rows: string): readonly NewItem[] =>
 const rowsOf = (items: readonly NewItem[]): string =>
   items.map(({ text, done, heading }) => `${heading ? '#' : done ? '✓' : ''}${text}`).join(' ')
 
-/** A page with these agreed rows. With `hasOlder`, its leader is a tab that cannot apply level 6. */
-async function open(rows: string, hasOlder = false) {
+/** A page with these agreed rows. */
+async function open(rows: string) {
   const machine = await Machine.withList(1)
-  if (hasOlder) {
-    const replication = { ...REPLICA, levels: { ...LEVELS, max: SECTION_LEVEL - 1 } }
-    await ListClient.open({ ...machine.options('older'), replication }, () => {})
-    await machine.clock.pass(3_000)
-  }
   const client: ListClient = await ListClient.open(machine.options('t1'), () => {}, {
     handleResult: (command, result) => edits.handleResult(command, result),
   })
@@ -52,7 +45,7 @@ async function open(rows: string, hasOlder = false) {
     act()
     stale.mockRestore()
   }
-  const list = { client, submit, allowsSections: () => allowsSections(client) } as unknown as OpenList
+  const list = { client, submit } as unknown as OpenList
   const flotilla = makeConsole(() => list, new Set(), new Set())
   return { client, edits, agreed, submit, item, concurrently, flotilla, id: (text: string) => item(text).id }
 }
@@ -67,16 +60,6 @@ test('pasted headings and items are one undo step, and the toast counts only the
   expect(await agreed()).toBe('Tent')
   edits.redo()
   expect(await agreed()).toBe('Tent #Dairy Milk ✓Eggs #Fruit')
-})
-
-test('adding, moving and undoing in a list without headings keeps it open to older builds', async () => {
-  const { client, edits, agreed, id } = await open('Tent Stove')
-  edits.move(id('Tent'), id('Stove'))
-  edits.undo(null)
-  edits.redo()
-  await edits.sort('en')
-  expect(await agreed()).toBe('Stove Tent')
-  expect(client.replica.level).toBe(REPLICA.eagerLevel)
 })
 
 test('converting an item drops its colon and tick, and one undo restores both', async () => {
@@ -181,33 +164,6 @@ test.each([
   const { edits, agreed } = await open('Zimt Äpfel Birnen')
   await edits.sort(locale)
   expect(await agreed()).toBe(sorted)
-})
-
-test('with an older member, a heading is added as an item, and every action on sections says why it is unavailable', async () => {
-  const { client, edits, agreed, id, flotilla } = await open('Tent', true)
-  const actions = [
-    () => edits.add(id('Tent'), linesOf('#Dairy Milk')),
-    () => edits.convert(id('Tent'), true),
-    () => edits.sort('en'),
-    () => edits.clearSuggestions(),
-  ]
-  for (const act of actions) {
-    edits.removeToasts('older-member')
-    await Promise.resolve(act())
-    expect(edits.toasts).toMatchObject([{ is: 'older-member' }])
-    expect(await agreed()).toBe('Tent Dairy: Milk')
-  }
-  expect(await flotilla.addHeading('Fruit')).toEqual({ ok: false, reason: 'older-member' })
-  expect(client.replica.level).toBe(REPLICA.eagerLevel)
-})
-
-test('a pending heading that an older member rules out becomes an item, and the items below it are agreed', async () => {
-  const { edits, agreed, id, submit } = await open('Tent', true)
-  void submit({ type: 'add', after: id('Tent'), text: 'Dairy', heading: true })
-  edits.add(id('Dairy'), linesOf('✓Milk Eggs'))
-  expect(await agreed()).toBe('Tent Dairy: ✓Milk Eggs')
-  expect(edits.toasts).toMatchObject([{ is: 'older-member' }])
-  expect(edits.refused).toEqual([])
 })
 
 test('the console lists only items in items() and read(), and the headings in sections()', async () => {
