@@ -17,6 +17,8 @@ import { DEFAULT_POLICY, type ClusterPolicy } from './cluster-policy.ts'
 export interface ReplicaSettings {
   /** The levels that this build can apply. */
   readonly levels: Levels
+  /** Simulations only: a list stays at this level, as it does under a leader of 1.2.0 (C21, C31). */
+  readonly heldLevel?: number | undefined
   /** Rooms only: how many commands the history holds, if not `LIMITS.roomTail`. */
   readonly historyLength?: number | undefined
   /** See `REPLICA` in limits.ts. */

@@ -68,6 +68,8 @@ export interface PageOwner {
   readonly oldSettings?: Settings
   /** While set, pages support no higher level, and so store the data of an earlier release. */
   readonly pastLevel?: number | undefined
+  /** See `ReplicaSettings`. */
+  readonly heldLevel?: number | undefined
   readonly network: Pick<SimulationNetwork, 'transport' | 'updateLinks'>
   readonly prng: { readonly clock: Prng; readonly disk: Prng }
   /** For meshes whose tab ids must prove knowledge of the secret. */
@@ -156,7 +158,7 @@ export class SimPage implements Endpoint {
       room: ROOM,
       build: 'sim',
       settings: (isOldCore ? owner.oldSettings : undefined) ?? owner.settings,
-      replication: { levels: this.#build(), checksumEvery, sessions },
+      replication: { levels: this.#build(), heldLevel: owner.heldLevel, checksumEvery, sessions },
       snapshotAfter: owner.profile.snapshotAfter,
       restAfter: owner.profile.restAfter,
       device: home.isKeeper === true ? 'server' : undefined,

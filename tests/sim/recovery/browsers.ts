@@ -36,6 +36,7 @@ export class Browsers implements PageOwner {
   readonly machines: SimMachine[] = []
   transition: PageOwner['transition'] = undefined
   pastLevel: PageOwner['pastLevel'] = undefined
+  heldLevel: PageOwner['heldLevel'] = undefined
   readonly goesOn = {
     applied: (applied: AppliedCommand): void => this.truth.applied(applied),
     handleUnion: (): void => {
@@ -107,10 +108,11 @@ export class Browsers implements PageOwner {
     }
   }
 
-  /** Ends `pastLevel`. Every page is reloaded with the current build, and finds what the earlier one stored. */
+  /** Ends `pastLevel` and `heldLevel`. Every page is reloaded with the current build, and finds what the earlier one stored. */
   upgrade(): void {
-    this.simulation.trace('release', `pages no longer have level ${this.pastLevel}`)
+    this.simulation.trace('release', 'all pages are upgraded')
     this.pastLevel = undefined
+    this.heldLevel = undefined
     for (const page of this.pages) this.reload(page)
   }
 

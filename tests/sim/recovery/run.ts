@@ -4,7 +4,7 @@
  */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { ListClient } from '../../../shared/list-client/list-client.ts'
-import { SESSIONS } from '../../../shared/limits.ts'
+import { PAST_LEVEL, SESSIONS } from '../../../shared/limits.ts'
 import { configurationOf } from '../../../shared/raft/node.ts'
 import { CheckedBrowsers } from '../checkers/checked-browsers.ts'
 import { Prng } from '../../../shared/sim/prng.ts'
@@ -59,8 +59,8 @@ const BUDGET = 200_000
 const FAULT_PHASE_MS: Millis = 90_000
 const HIDE_EVERY_MS: Millis = 5_000
 const STEP: Millis = 250
-/** The levels at which releases stored their lists. Most lists were at level 4. */
-const PAST_LEVELS = [2, 4, 4, 6]
+/** The levels at which releases stored their lists. */
+const STORED_LEVELS = [2, 4, 6]
 /** Time limit for merging, longer than the log of a previous cluster is retained. */
 const SETTLE: Millis = 200_000
 
@@ -72,7 +72,8 @@ export async function runQuorumLossSeed({
 }: QuorumLossOptions): Promise<QuorumLossResult> {
   const simulation = new Simulation({ seed, budget: BUDGET, trace: trace ?? null })
   const browsers = new CheckedBrowsers(simulation, { ...profileOf(seed), reportsVisibility: hidesTabs })
-  if (seed % 2 === 0) browsers.pastLevel = simulation.prng('release').pick(PAST_LEVELS)
+  if (seed % 4 === 0) browsers.pastLevel = simulation.prng('release').pick(STORED_LEVELS)
+  if (seed % 4 === 2) browsers.heldLevel = PAST_LEVEL
   const prng = simulation.prng('people')
   const subscribers = new Subscribers(simulation, () => browsers.tabs)
   void browsers.createList(browsers.newMachine())
@@ -141,7 +142,7 @@ function runWorkload(browsers: Browsers, prng: Prng, end: Millis, choose: Choose
   let count = 0
   const hasBackups = prng.chance(0.3)
   const upgradeAt = prng.between(simulation.now, end)
-  if (browsers.pastLevel !== undefined) simulation.at(upgradeAt, () => browsers.upgrade())
+  if ((browsers.pastLevel ?? browsers.heldLevel) !== undefined) simulation.at(upgradeAt, () => browsers.upgrade())
   const later = (run: () => void): void =>
     void simulation.after(prng.between(1_000, 40_000), () => simulation.now < end && run())
   const step = (): void => {

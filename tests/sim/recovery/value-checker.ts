@@ -34,8 +34,6 @@ export class ValueChecker {
   readonly #writes = new Map<string, ValueWrite[]>()
   /** The items that were added as headings. */
   readonly #headings = new Set<ItemId>()
-  /** Those of them that a page was seen adding as headings. */
-  readonly #addedAsHeadings = new Set<ItemId>()
   /** The items for which a conversion was submitted. It drops a take. */
   readonly #converted = new Set<ItemId>()
 
@@ -52,7 +50,6 @@ export class ValueChecker {
   }
 
   applied(id: CommandId, command: Command): void {
-    if (command.type === 'add' && command.heading) this.#addedAsHeadings.add(id)
     if (command.type === 'take' && command.taken) this.#recordRetake(id, command.id)
   }
 
@@ -80,11 +77,7 @@ export class ValueChecker {
       const now = slot.deleted ? { presence: false } : { done: heading ? HEADING : done, presence: true, holder }
       for (const [what, value] of Object.entries(now)) {
         if (what === 'holder' && value === null && this.#converted.has(id)) continue
-        // Beside an older build, a heading is added as an item that ends in a colon.
-        const wasOnlyItem =
-          !this.#addedAsHeadings.has(id) && (agreed.past?.firstText(id) ?? slot.item.text).endsWith(':')
-        const wasHeading = this.#headings.has(id) && (heading === true || !wasOnlyItem)
-        const before = what === 'done' && wasHeading ? HEADING : INITIAL[what as keyof typeof INITIAL]
+        const before = what === 'done' && this.#headings.has(id) ? HEADING : INITIAL[what as keyof typeof INITIAL]
         const problem = this.#problemAt(placeOf(what as Single, id), value, value === before, replica, isSure)
         if (problem !== null) return problem
       }
