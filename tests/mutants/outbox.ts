@@ -8,7 +8,6 @@ const left = inFile('abandonedSessions')
 const routes = inFile('routes')
 const copies = inFile('cloneDetector')
 const host = inFile('host')
-const proposals = inFile('proposals')
 const nextMessage = inFile('nextMessage')
 
 export const OUTBOX: readonly Mutant[] = [
