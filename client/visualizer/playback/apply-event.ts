@@ -1,6 +1,7 @@
 /**
  * Applies an event to a `ClusterFrame`. Messages in flight are handled in timeline.ts, because they outlast the event.
  */
+import { doesVoteCount } from './queries.ts'
 import { CELLS_MAX, UNKNOWN_LOG } from '../../../shared/trace/node-view.ts'
 import type {
   Cell,
@@ -49,6 +50,7 @@ const UNSEEN: NodeView = {
 function afterStep(frame: ClusterFrame, { at, node: id, now, heard, said }: StepEvent): ClusterFrame {
   const known = frame.nodes.find((node) => node.id === id)
   const before: DrawnNode = known ?? { ...UNSEEN, id, timerSince: at, state: 'up' }
+  const { votes, voters } = { ...before, ...now }
   // A step reports only what changed, and an earlier one may be missing from a live trace. These messages imply a lower
   // bound for the term.
   const implied = [...heard, ...said].filter(
@@ -58,6 +60,8 @@ function afterStep(frame: ClusterFrame, { at, node: id, now, heard, said }: Step
     ...before,
     ...now,
     term: now.term ?? Math.max(before.term, ...implied.map(({ term }) => term)),
+    // Recordings of early releases have the votes of learners, too.
+    votes: votes.filter((voter) => doesVoteCount(voter, { voters })),
     log: now.log === undefined ? before.log : spliceLog(before.log, now.log),
     timerSince: typeof now.deadline === 'number' ? at : before.timerSince,
     // A restarted node is recorded in full, which shows that it is up. A paused node may still report earlier steps.
