@@ -7,7 +7,7 @@ import type { Simulation } from '../../../shared/sim/simulation.ts'
 
 /** Lower seeds run without subscribers, because tests pin them to the faults that they once found. The seeds of a database begin anew at a million. */
 export const FIRST_SUBSCRIBER_SEED = 100_001
-export const hasSubscribers = (seed: number): boolean => seed % 1_000_000 >= FIRST_SUBSCRIBER_SEED && seed % 5 !== 0
+const hasSubscribers = (seed: number): boolean => seed % 1_000_000 >= FIRST_SUBSCRIBER_SEED && seed % 5 !== 0
 
 export const STAYS_WITH_LINK = 'no push address reaches another link'
 export const IS_RECONCILED = 'the list has the address of every subscribed browser, and of no other that is open'
