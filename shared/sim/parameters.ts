@@ -87,7 +87,7 @@ export interface Profile {
   readonly copies: number
   /** In half of the pages, timers fire only at multiples of this. 0: all timers are on time. */
   readonly lag: Millis
-  /** The fraction of pages whose Raft core lacks `followerCommit`, like builds before protocol 9. */
+  /** The fraction of pages whose Raft core runs without the option `followerCommit`. */
   readonly oldCores?: number
   /** Tabs report whether they are visible. In simulations with a keeper they always do. */
   readonly reportsVisibility?: boolean

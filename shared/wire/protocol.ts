@@ -1,4 +1,4 @@
-/** The protocol versions. docs/formats.md says what each added. */
+/** The protocol versions (docs/formats.md). */
 
 /** What HELLO announces. With a higher `min`, an old tab would refuse first, and miss that it must reload (N12b). */
 export const PROTOCOL = { min: 3, max: 10 } as const

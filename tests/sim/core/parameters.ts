@@ -48,7 +48,7 @@ export interface CoreProfile {
   readonly readEvery: Millis
   /** The mean time between requests to go idle. */
   readonly restEvery: Millis
-  /** The fraction of starts without `followerCommit`, like builds before protocol 9. */
+  /** The fraction of starts without the option `followerCommit`. */
   readonly oldCores: number
 }
 
