@@ -61,9 +61,10 @@ export class HeadlessMember<L extends HeadlessClient> {
 
   /**
    * Leaves once the connected tabs no longer need this member, or after `timeout`. With 0 nothing is handed over.
-   * Resolves to whether it left without a vote.
+   * Resolves to whether it left its cluster without a vote.
    */
   async close(timeout: Millis): Promise<boolean> {
+    const { cluster } = this.client.host
     if (timeout > 0 && isNeeded(this.client.host)) {
       const { clock } = this.#ports
       this.#ports.beginLeaving()
@@ -76,7 +77,8 @@ export class HeadlessMember<L extends HeadlessClient> {
         }
       })
     }
-    const isVoting = this.client.host.hosted.some(hasVote)
+    // After a switch it has no vote either, but has handed its previous log to nobody (K13a).
+    const isVoting = this.client.host.cluster !== cluster || this.client.host.hosted.some(hasVote)
     this.#end()
     this.#ports.leave()
     return !isVoting
