@@ -69,11 +69,14 @@ test('K48: a keeper that is stopped while it starts hands over, so that no clust
 })
 
 test('K19b: a visit has stored its commit index before it reports the list as current', async () => {
-  const run = { seed: 970_252 }
-  expect((await sim.runEncryptedSeed(run)).violation).toBeNull()
-  // Shows that the seed still reaches the case.
+  await sim.visitDuringEdits()
+  // Shows that the scenario reaches the case.
   const mutated = await buildWithMutant<typeof Scenarios>('tests/sim/encrypted/scenarios.ts', [NO_HINT_FLUSH])
-  expect((await mutated.runEncryptedSeed(run)).violation?.invariant).toBe('a visited list is current offline')
+  await expect(mutated.visitDuringEdits()).rejects.toThrow('a visited list is current offline')
+})
+
+test("K13a: no Stop is sent if the keeper switches clusters while it hands a guest's edits over", async () => {
+  expect((await sim.runEncryptedSeed({ seed: 972_868 })).violation).toBeNull()
 })
 
 test('K19b: a visit sends the edits of a crashed page whose lock is released late', async () => {

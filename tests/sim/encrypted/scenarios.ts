@@ -8,6 +8,7 @@ import { pack } from '../../../shared/wire/msgpack.ts'
 import { joined } from '../../keeper/memory-log.ts'
 import { EncryptedDeployment, journalsOn } from './deployment.ts'
 import { heal } from './faults.ts'
+import { beginVisit, expectStored } from './front-pages.ts'
 import { STORE_KEY } from './secret.ts'
 import type { ServerDisk } from './server.ts'
 import { Users } from './users.ts'
@@ -152,6 +153,28 @@ function levelRecord(node: string, journal: ReadonlyMap<number, Uint8Array>, num
     from: index,
     entries,
   })
+}
+
+/** Two edits are agreed during a visit. The second commit comes too soon after the first to be stored by itself (S11). */
+export async function visitDuringEdits(): Promise<void> {
+  // With an even seed, the page is killed as soon as its visit has ended.
+  const deployment = new EncryptedDeployment(2)
+  deployment.roundTrip = 10
+  const users = new Users(deployment)
+  const tabs = await users.start(2)
+  const holder = deployment.holder!
+  const other = tabs.find((tab) => tab !== holder)!
+  const phone = deployment.machines[other.page.machine]!
+  other.crash()
+  await users.wait(2_000)
+  const visit = await beginVisit(users, phone)
+  for (let edits = 0; edits < 2; edits++) {
+    await users.wait(100)
+    await users.agree([holder])
+  }
+  await users.expect('the visit outlasts the edits', () => visit.end === undefined, 0)
+  await users.expect('an undisturbed visit succeeds', () => visit.end === 'current')
+  await expectStored(users, phone, holder.client.replica.lastApplied, users.prng)
 }
 
 /** A user presses Stop while the tab reads the log. Returns the number of clusters. */
