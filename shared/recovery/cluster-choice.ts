@@ -5,6 +5,7 @@
 import type { Host } from '../host/host.ts'
 import type { Millis, TabId } from '../host/ports.ts'
 import type { PeerTab } from '../host/routes.ts'
+import { UNION_LEVEL } from '../limits.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 
 /** A tab counts as leaderless after this long, which exceeds elections and short interruptions. */
@@ -34,9 +35,16 @@ export function chooseCluster(
   return leaderlessFor >= LEADERLESS_MS || !isAdmitted || hasKeeperMoved === true ? least : null
 }
 
-/** The connected tabs that have a leader. */
+/**
+ * The connected tabs that have a leader whom this tab could follow. Joining another cluster begins with merging this
+ * tab's copy into it, so a tab counts only once its replica has reached the level that merging needs.
+ */
 export function peersWithLeader(host: Host): readonly PeerTab[] {
-  return host.routes.peers.filter(({ hello }) => hello.led === true)
+  const isNew = !hasCopy(host)
+  return host.routes.peers.filter(
+    ({ hello: { led, cluster, level = 0 } }) =>
+      led === true && (isNew || cluster === host.cluster || level >= UNION_LEVEL),
+  )
 }
 
 /** The connected keepers whose storage is on a server and that are not leaving. */
