@@ -137,7 +137,7 @@ test('K23: a tab goes on announcing a changed name after it has forced a new clu
   await first.add('Rope')
   const ben = await open(await browserOf(port, 'Ben'), secret)
   await ben.until(() => ben.items.length === 2)
-  first.client.host.leave(false)
+  first.crash()
   announcePerson(ben.client, { ...ben.client.host.person, name: 'Benjamin' })
   await expect.poll(() => ben.client.canForceNewCluster).toBe(true)
   expect(await ben.client.forceNewCluster()).toBe(true)

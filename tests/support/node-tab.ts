@@ -196,4 +196,11 @@ export class NodeTab {
     this.holder.close()
     this.client.leave()
   }
+
+  /** Disconnects without a farewell, so nobody takes over. */
+  crash(): void {
+    this.client.host.leave(false)
+    this.#mesh.close()
+    this.close()
+  }
 }
