@@ -85,7 +85,7 @@ export class PeerCipher {
 
 /**
  * Wraps a signaling client to encrypt signals end to end. A tab whose id does not prove knowledge of the secret is of
- * 0.1.0 or forged. It gets plaintext signals, which only set up the channel that tells it to reload (N12).
+ * 0.1.0 or forged. It gets plaintext signals, which only set up the channel that tells it to reload (N12c).
  */
 export function withEncryptedSignals(
   peerCipher: PeerCipher,

@@ -261,7 +261,7 @@ export class PeerLink {
   }
 
   /**
-   * A tab of 0.1.0 then asks for a reload (N12). Locally, the peer is treated as gone. Waits for the peer's first frame,
+   * A tab of 0.1.0 then asks for a reload (N12c). Locally, the peer is treated as gone. Waits for the peer's first frame,
    * because a refusal could be lost with a channel that closes before the other end has opened.
    */
   #refuseUnproven(): void {

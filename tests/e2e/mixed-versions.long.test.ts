@@ -42,7 +42,7 @@ async function levelOf({ page }: Tab): Promise<number | undefined> {
 }
 
 test.each(REFUSED_PAGES)(
-  'N12, N12a: a member on %s asks for a reload beside this build, and then has its list and its pending edits',
+  'N12a, N12c: a member on %s asks for a reload beside this build, and then has its list and its pending edits',
   (version) =>
     environment.play(async (scenario) => {
       await Promise.all([useBuild('A', version), useBuild('B', version)])

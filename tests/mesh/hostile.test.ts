@@ -83,7 +83,7 @@ test('replayed, delayed and reflected signals do not disturb a link or cause new
   expect([a, b].map(({ mesh }) => mesh.counts['attempt:made'])).toEqual([1, 1])
 })
 
-describe('N12: a tab whose id does not prove the secret', () => {
+describe('N12c: a tab whose id does not prove the secret', () => {
   const RELOAD = { ok: true, value: { type: 'refuse', reason: 'protocol' } }
 
   test.each(FORGED_IDS)('an unproven tab with id %s receives nothing but a request to reload', async (name) => {
