@@ -92,7 +92,7 @@ export class RecoveryState {
         return void this.#client.forceNewCluster()
       case 'use-conflicting': {
         const conflict = this.#client.conflicts.find(({ id }) => id === action.conflict)
-        if (conflict !== undefined) this.#edits.use(conflict.use)
+        if (conflict !== undefined) this.#edits.submitAsOneStep(conflict.use)
         return void this.#client.decide(action.conflict, conflict !== undefined)
       }
       case 'dismiss-conflict':

@@ -6,10 +6,10 @@ import { packCommand } from '../../shared/wire/commands.ts'
 
 const MINUTE_MS = 60_000
 
-export function bytesOf(command: Command, level: number): Uint8Array {
-  return packCommand(
-    forLevel(level, { ...withWellFormedText(command), at: Math.max(0, Math.floor(Date.now() / MINUTE_MS)) }),
-  )
+export function bytesOf(command: Command, level: number, isTimed = true): Uint8Array {
+  const { at: _, ...untimed } = withWellFormedText(command)
+  const time = isTimed && { at: Math.max(0, Math.floor(Date.now() / MINUTE_MS)) }
+  return packCommand(forLevel(level, { ...untimed, ...time }))
 }
 
 /** Replaces unpaired surrogates, which a truncated string may contain, because every decoder would reject them. */

@@ -1,12 +1,18 @@
 /** What the user sees: the agreed list with their own pending commands applied, in the order of submission. */
 import { commandId, levelOf } from './commands.ts'
-import type { Command, ItemId } from './commands.ts'
+import type { Command, CommandId, CommandResult, ItemId } from './commands.ts'
 import type { Item, List } from './list.ts'
 
 export interface Pending {
   readonly session: string
   readonly seq: number
   readonly command: Command
+}
+
+export interface RefusedListCommand {
+  readonly id: CommandId
+  readonly command: Command
+  readonly reason: Extract<CommandResult, { ok: false }>['reason']
 }
 
 export interface OptimisticList {
@@ -17,6 +23,8 @@ export interface OptimisticList {
   readonly items: readonly Item[]
   /** The list with all pending commands applied, from which the next command's undo is computed. */
   readonly list: List
+  /** The pending commands that `list` has refused. Their results will be the same, unless the agreed list changes. */
+  readonly refused: readonly RefusedListCommand[]
 }
 
 /**
@@ -31,13 +39,17 @@ export function overlay(
   previous: OptimisticList | null = null,
 ): OptimisticList {
   const list = agreed.clone(previous?.list)
-  // A pending command may be waiting for the list to rise to its level.
+  const refused: RefusedListCommand[] = []
   for (const { session, seq, command } of pending) {
-    list.apply(Math.max(level, levelOf(command)), command, { id: commandId(session, seq) })
+    const id = commandId(session, seq)
+    // A pending command may be waiting for the list to rise to its level.
+    const result = list.apply(Math.max(level, levelOf(command)), command, { id })
+    if (!result.ok) refused.push({ id, command, reason: result.reason })
   }
   return {
     name: list.name,
     list,
+    refused,
     get items() {
       return list.view().items
     },

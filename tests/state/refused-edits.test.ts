@@ -25,8 +25,8 @@ const LONG = ['Tent ', 'Stove '].map((word) => word.repeat(50_000))
 
 async function pages() {
   const client = await ListClient.open((await Machine.withList()).options('t1'), () => {})
-  const open = (room = 'room') => new Edits(client, () => null, new Refusals(room))
-  return { open, shown: (edits: Edits) => edits.refused.map(({ item }) => item.text.slice(0, 5)) }
+  const open = (room = 'room') => new Edits(client, undefined, room)
+  return { open, shown: (edits: Edits) => edits.shownVersions.refused.map(({ item }) => item.text.slice(0, 5)) }
 }
 
 test('refused text survives a reload, is shared by all tabs, and disappears from all of them when dismissed', async () => {
@@ -37,8 +37,8 @@ test('refused text survives a reload, is shared by all tabs, and disappears from
   next.add(null, [{ text: LONG[1]!, done: false }])
   expect(shown(next)).toEqual(['Tent ', 'Stove'])
   expect(shown(first)).toEqual(['Tent ', 'Stove'])
-  expect(first.refused[0]).toBe(first.refused[0])
-  first.dismiss(first.refused[0]!.item.id)
+  expect(first.shownVersions.refused[0]).toBe(first.shownVersions.refused[0])
+  first.dismiss(first.shownVersions.refused[0]!.item.id)
   expect(shown(next)).toEqual(['Stove'])
   expect(shown(open('another'))).toEqual([])
   forgetKey('room')

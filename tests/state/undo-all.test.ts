@@ -93,10 +93,10 @@ test("an undo that is refused because the tombstone was evicted offers the item'
   edits.undo(null)
   spy.mockRestore()
   await machine.clock.pass(1_000)
-  expect(edits.refused.map(({ item }) => item)).toMatchObject([{ text: 'Milk', status: { why: 'gone' } }])
+  expect(edits.shownVersions.refused.map(({ item }) => item)).toMatchObject([{ text: 'Milk', status: { why: 'gone' } }])
   edits.resubmit(milk!.id)
   expect((await settledTexts()).toSorted()).toEqual(['Milk', 'Tent'])
-  expect(edits.refused).toEqual([])
+  expect(edits.shownVersions.refused).toEqual([])
 })
 
 test('an undo that would exceed the item limit changes nothing and shows the full toast', async () => {

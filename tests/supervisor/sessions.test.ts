@@ -76,12 +76,12 @@ describe('commands that a closed tab left in an expired session', () => {
     expect((await fixture.machine.options('t3').outbox.sessions(ROOM)).map(({ session }) => session)).not.toContain(
       GONE,
     )
-    expect(fixture.edits.refused.map(({ item }) => [item.text, item.status])).toEqual([
+    expect(fixture.edits.shownVersions.refused.map(({ item }) => [item.text, item.status])).toEqual([
       ['bread', { is: 'refused', why: 'unknown', by: null }],
     ])
     fixture.edits.resubmit(`${GONE}.1`)
     await fixture.machine.clock.pass(500)
-    expect([fixture.texts, fixture.edits.refused]).toEqual([['bread', 'milk'], []])
+    expect([fixture.texts, fixture.edits.shownVersions.refused]).toEqual([['bread', 'milk'], []])
   })
 
   test('C16: a refused add from an expired session can be dismissed', async () => {
@@ -90,7 +90,7 @@ describe('commands that a closed tab left in an expired session', () => {
     await fixture.leave(GONE, add('bread'))
     fixture.edits.dismiss(`${GONE}.1`)
     await fixture.machine.clock.pass(5_000)
-    expect([fixture.texts, fixture.edits.refused]).toEqual([['milk'], []])
+    expect([fixture.texts, fixture.edits.shownVersions.refused]).toEqual([['milk'], []])
   })
 
   test('C16: a text edit with an unknown outcome is retried on its item, and other such changes are retried together from one toast', async () => {
@@ -129,7 +129,7 @@ describe('commands that a closed tab left in an expired session', () => {
       `${session}.1`,
       { ok: true, id: `${session}.1`, revision: 1, overwrote: false },
     ])
-    expect([fixture.texts, fixture.edits.refused]).toEqual([['milk', 'bread'], []])
+    expect([fixture.texts, fixture.edits.shownVersions.refused]).toEqual([['milk', 'bread'], []])
   })
 })
 

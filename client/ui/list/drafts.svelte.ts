@@ -14,6 +14,8 @@ interface StoredDraft {
   readonly box: string
   /** The name of the list, while it is being edited. */
   readonly name: string | null
+  /** The name from which that edit began. */
+  readonly nameWas?: string | null
   readonly row: Editing | null
   /** Set on `pagehide`: the page has definitely closed. */
   readonly isLeft?: true
@@ -78,8 +80,11 @@ export class Drafts {
   get name(): string | null {
     return this.#typed.name
   }
-  set name(name: string | null) {
-    this.#update({ name })
+  get nameWas(): string | null {
+    return this.name === null ? null : (this.#typed.nameWas ?? null)
+  }
+  setName(name: string | null, nameWas: string | null): void {
+    this.#update({ name, nameWas })
   }
 
   get row(): Editing | null {

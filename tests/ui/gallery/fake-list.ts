@@ -97,7 +97,7 @@ export class FakeList {
       case 'use-other':
         return this.#editItem(action.id, ({ other, ...item }) => ({
           ...item,
-          text: other!.text,
+          text: other!.text ?? item.text,
           revision: item.revision + 1,
         }))
       case 'keep-this':
