@@ -25,6 +25,8 @@ export interface Version {
 export interface OfferedVersion extends Version {
   /** The session of the change that came first. Empty if unknown. */
   readonly session: string
+  /** For a delete: the offered text that it has replaced, which an undo of the delete offers again. */
+  readonly earlierText?: string
 }
 
 /** The stored format. */
@@ -59,6 +61,11 @@ export class Offers {
       index: Math.max(stored.index, index),
       words: [...without(stored.words, items), ...offers],
     }))
+  }
+
+  /** Adds dismissed offers again, except where a newer one has taken their place. */
+  restore(offers: readonly OfferedVersion[], index: Index): void {
+    this.add(without(offers, new Set(this.all.map(({ item }) => item))), index)
   }
 
   delete(...ids: readonly ItemId[]): void {

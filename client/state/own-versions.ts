@@ -30,10 +30,10 @@ export interface ShownVersions {
   readonly offers: ReadonlyMap<ItemId, OfferedVersion>
 }
 
-/** The new offer for a value. Null ends the earlier one. */
+/** The new offer for a value. Null ends the earlier one, and `undeleted` ends only that of a delete. */
 interface OfferChange {
   readonly item: ItemId
-  readonly offer: OfferedVersion | null
+  readonly offer: OfferedVersion | null | 'undeleted'
 }
 
 export class OwnVersions {
@@ -63,8 +63,10 @@ export class OwnVersions {
       if (refusal.reason === 'gone' || this.#decided.has(refusal.id)) continue
       const [row, change] = [this.#rowFor(refusal), offerAfter(refusal, list, isUnapplied)]
       if (row !== null) rows.set(row.item.id, row)
-      if (change?.offer) offers.set(change.item, change.offer)
-      else if (change !== null) offers.delete(change.item)
+      if (change === null) continue
+      const offer = changed(offers.get(change.item), change)
+      if (offer === null) offers.delete(change.item)
+      else offers.set(change.item, offer)
     }
     for (const offer of offers.values()) if (!isShownIn(list, offer)) offers.delete(offer.item)
     return { refused: [...rows.values()], offers }
@@ -99,8 +101,10 @@ export class OwnVersions {
     for (const item of items) this.#refusals.delete(item)
   }
 
-  #store({ item, offer }: OfferChange): void {
-    if (offer === null) this.offers.delete(item)
+  #store(change: OfferChange): void {
+    const current = this.offers.all.find(({ item }) => item === change.item)
+    const offer = changed(current, change)
+    if (offer === null) this.offers.delete(change.item)
     else this.offers.add([offer], this.#sources.replica().lastApplied)
   }
 
@@ -133,7 +137,7 @@ function offerAfter(
   if (reason !== 'changed' && reason !== 'skipped') return null
   const back = 'back' in command ? command.back : undefined
   const isUndoOfRefused = back !== undefined && isUnapplied(back.from)
-  if (command.type === 'restore') return isUndoOfRefused ? { item: command.id, offer: null } : null
+  if (command.type === 'restore') return isUndoOfRefused ? { item: command.id, offer: 'undeleted' } : null
   const version = versionOf(command)
   if (version === null) return null
   const { item, text } = version
@@ -145,6 +149,13 @@ function offerAfter(
     return { item, offer: textIn(list, item) === text ? null : offerOf(version, list) }
   }
   return isUndoOfRefused ? { item, offer: null } : null
+}
+
+function changed(current: OfferedVersion | undefined, { offer }: OfferChange): OfferedVersion | null {
+  const text = current?.text ?? current?.earlierText
+  if (current === undefined || text === undefined) return offer === 'undeleted' ? null : offer
+  if (offer === 'undeleted') return { item: current.item, text, session: current.session }
+  return offer?.text === null ? { ...offer, earlierText: text } : offer
 }
 
 /** True for the user's own delete, as opposed to a part of a join or an undo, of an item that has another text now. */
