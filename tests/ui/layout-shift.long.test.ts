@@ -83,7 +83,7 @@ async function show(page: Page, state: string): Promise<readonly string[]> {
 const SECOND_LINES = ['refused', 'replaced', 'unknown', 'was-first']
 /** A sequence of recovery states. They show a different list from the other states. */
 const RECOVERY_STATES = ['alone', 'go-on', 'alone', 'device-back', 'alone']
-/** States that are not comparable: other pages, other lists, and recovery states with second lines. */
+/** States that are not comparable: other pages, other lists, and states with a line about the list's name or a recovery. */
 const ELSEWHERE = [
   'front',
   'front-class',
@@ -96,6 +96,7 @@ const ELSEWHERE = [
   'long',
   'met',
   'conflicts',
+  'offers',
   'back',
 ]
 /** States with the cluster panel open. Only a user action opens it, so its shift is expected. */

@@ -10,16 +10,14 @@
 
   interface Props {
     id: ItemId
-    /** The text that the list has. */
-    current: string
     version: OwnVersion
     controls: Controls
   }
-  let { id, current, version, controls }: Props = $props()
+  let { id, version, controls }: Props = $props()
 </script>
 
 <ConflictActions
-  text={editConflictText(version, current)}
+  text={editConflictText(id, version)}
   use={version.text === null ? GENERAL.delete : ITEM.useMine}
   keep={RECOVERY.keepThis}
   onuse={() => controls.action({ do: 'use-other', id })}

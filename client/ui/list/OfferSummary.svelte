@@ -6,6 +6,7 @@
   import type { ItemId } from '../../view.ts'
   import { GENERAL } from '../messages/general.ts'
   import { ITEM } from '../messages/items.ts'
+  import { focusTargetOf } from '../rows/steady-order.svelte.ts'
 
   let { offered, controls }: { offered: readonly ItemId[]; controls: Controls } = $props()
 
@@ -17,10 +18,13 @@
     untrack(() => controls.announcer.announce(announcement))
   })
 
-  function showNext(): void {
-    shown = offered[offered.indexOf(shown ?? '') + 1] ?? offered[0]!
-    if (controls.item(shown)?.done === true) controls.showDone()
-    controls.focus(shown)
+  async function showNext(): Promise<void> {
+    const rows = controls.order.shown.filter(({ other }) => other !== undefined)
+    const row = rows[rows.findIndex(({ id }) => id === shown) + 1] ?? rows[0]
+    if (row === undefined) return
+    shown = row.id
+    await controls.reveal(row)
+    focusTargetOf(row.id)?.closest('[data-item]')?.scrollIntoView({ block: 'center' })
   }
 </script>
 

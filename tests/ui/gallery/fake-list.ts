@@ -16,6 +16,7 @@ import type {
   View,
   Action,
 } from '../../../client/view.ts'
+import { NAME } from '../../../client/view.ts'
 import { moved } from '../../../client/ui/rows/order.ts'
 import { movedWith } from '../../../client/ui/rows/sections.ts'
 import { clusterOfOne } from './people.ts'
@@ -95,15 +96,10 @@ export class FakeList {
       case 'dismiss':
         return this.#editItem(action.id, (item) => ({ ...item, status: AGREED }))
       case 'use-other':
-        return this.#editItem(action.id, ({ other, ...item }) => ({
-          ...item,
-          text: other!.text ?? item.text,
-          revision: item.revision + 1,
-        }))
       case 'keep-this':
-        return this.#set({
-          items: this.#items.map(({ other, ...item }) => (item.id === action.id || !other ? item : { ...item, other })),
-        })
+        return this.#decide(action.id, action.do === 'use-other')
+      case 'dismiss-offers':
+        return this.#dismissOffers()
       case 'force-cluster':
         return this.#view({ recovery: null, clusterView: clusterOfOne() })
       case 'dismiss-device-back':
@@ -262,6 +258,26 @@ export class FakeList {
     this.#agree([id])
   }
 
+  #decide(id: ItemId, usesOwn: boolean): void {
+    const { list: at } = this.#list.view
+    if (at.at !== 'here') return
+    if (id === NAME) {
+      const { otherName, ...rest } = at
+      return this.#view({ list: { ...rest, name: usesOwn ? otherName!.text! : at.name } })
+    }
+    const { text } = at.items.find((item) => item.id === id)!.other!
+    this.#set({ items: at.items.map((item) => (item.id === id ? withoutOffer(item) : item)) })
+    if (!usesOwn) return
+    if (text === null) this.#delete(id)
+    else this.#editItem(id, (item) => ({ ...item, text, revision: item.revision + 1 }))
+  }
+
+  #dismissOffers(): void {
+    const count = this.#items.filter(({ other }) => other !== undefined).length
+    this.#change((items) => items.map(withoutOffer))
+    this.#view({ toasts: [{ id: ++this.#toast, is: 'dismissed', count }] })
+  }
+
   #updateRecovery(change: Partial<RecoveryView>): void {
     const { recovery } = this.#list.view
     if (recovery !== null) this.#view({ recovery: { ...recovery, ...change } })
@@ -327,7 +343,10 @@ export class FakeList {
 
   #set(change: { readonly name?: string; readonly items?: readonly Item[] }): void {
     const { list: at } = this.#list.view
-    if (at.at === 'here') this.#view({ list: { ...at, ...change } })
+    if (at.at !== 'here') return
+    const { offered: _, ...next } = { ...at, ...change }
+    const offered = next.items.filter(({ other }) => other !== undefined).map(({ id }) => id)
+    this.#view({ list: { ...next, ...(offered.length > 0 && { offered }) } })
   }
 
   #view(change: Partial<View>): void {
@@ -352,6 +371,11 @@ export function moving(id: ItemId, after: ItemId | null): Change {
 function converted(item: Item, heading: boolean): Item {
   const { heading: _, ...plain } = withoutHolder(item)
   return { ...plain, done: false, ...(heading && { heading }) }
+}
+
+function withoutOffer(item: Item): Item {
+  const { other: _, ...plain } = item
+  return plain
 }
 
 function withoutHolder(item: Item): Item {
