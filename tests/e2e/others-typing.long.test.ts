@@ -6,9 +6,7 @@ import type { Tab } from '../support/tab.ts'
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-const texts = async (tab: Tab) => (await tab.items()).map(({ text }) => text)
-
-test("two users editing one item see each other's flag and caret, and both edits are merged", () =>
+test("two users editing one item see each other's flag and caret, and the later edit is offered", () =>
   environment.play(async (scenario) => {
     const [ana, ben] = (await scenario.cluster(['A', 'B'], 'Dinner')) as [Tab, Tab]
     for (const text of ['Wine and cheese', 'Bread']) await ana.add(text)
@@ -45,13 +43,9 @@ test("two users editing one item see each other's flag and caret, and both edits
 
     await ana.page.keyboard.press('Escape')
     await scenario.until('the caret of Ana is gone', async () => (await caret.count()) === 0)
-    await ben.page.keyboard.press('Escape')
-    await scenario.until(
-      'the words of both are there',
-      async () => (await texts(ana))[0] === 'Red Wine and cheese for six',
-    )
-    await scenario.agree()
-    expect(await texts(ben)).toEqual(['Red Wine and cheese for six', 'Bread'])
+    await ben.page.getByRole('textbox', { name: 'Edit Red Wine and cheese' }).press('Escape')
+    await ben.row('Red Wine and cheese').getByText('Yours: “Wine and cheese for six”').waitFor()
+    expect(await scenario.agree()).toEqual(['Red Wine and cheese', 'Bread'])
 
     await write(ben, 'Bread', 'End', ', two')
     await carets(ana, 'Bread').waitFor()

@@ -1,4 +1,4 @@
-/** Texts that a user wrote offline, and that the list did not take as they were, are offered to that user. */
+/** A user's changes that the list has refused are offered to that user, also in a later page. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -6,6 +6,7 @@ import { afterAll, expect, test } from 'vitest'
 import { blockSignaling } from '../support/block-signaling.ts'
 import { enableKeeper } from '../support/enable-keeper.ts'
 import { TestEnvironment } from '../support/environment.ts'
+import { releasedPage } from '../support/released-page.ts'
 import { serveSiteProcess } from '../support/site.ts'
 import type { Tab } from '../support/tab.ts'
 
@@ -21,41 +22,80 @@ async function toFront(tab: Tab): Promise<void> {
   await synced(tab)
 }
 
-test('C39: an edit that the front page sends and that is merged needs a decision, and both authors see their versions', () =>
+test('C39a: an edit, a rename and a delete that the front page sends too late are offered when the list is opened', () =>
   environment.play(async (scenario) => {
     scenario.allowErrors(/502|WebSocket/)
     const ben = await scenario.createList('A', 'Ben', 'Groceries')
     const { link } = ben
-    await ben.add('eggs')
+    for (const text of ['eggs', 'milk']) await ben.add(text)
     await enableKeeper(ben, 'encrypted')
     await toFront(ben)
     const offline = await scenario.open('A', 'offline', 'about:blank')
     await blockSignaling(offline.page)
     await offline.page.goto(link)
-    await offline.edit('eggs', '6 eggs')
+    await offline.edit('eggs', '12 eggs')
+    await offline.rename('Market')
+    await offline.press('milk', 'Delete')
     await toFront(offline)
     await offline.close()
     const ana = await scenario.open('B', 'Ana', link)
-    await ana.edit('eggs', '12 eggs')
+    await ana.edit('eggs', '6 eggs')
+    await ana.rename('Saturday')
+    await ana.edit('milk', 'oat milk')
     await scenario.agree([ana])
 
     await ben.reload()
+    await ben.page.getByRole('link', { name: 'Saturday' }).waitFor()
     await synced(ben)
-    await ana.row('12 6 eggs').getByText('Yours: “12 eggs”').waitFor()
     await button(ben, 'Settings').click()
     await ben.page.getByRole('menuitem', { name: 'Move to another device…' }).click()
     await ben.page
       .getByRole('dialog')
-      .getByText(/^Only this device.*Groceries/)
+      .getByText(/^Only this device.*Saturday/)
       .waitFor()
 
     await ben.page.goto(link)
-    await ben.row('12 6 eggs').getByText('Yours: “6 eggs”').waitFor()
-    await button(ana, 'Keep this version').click()
-    await ana.reload()
-    await button(ben, 'Use my version').click()
-    await ana.row('6 eggs').getByText('6 eggs', { exact: true }).waitFor()
-    for (const tab of [ana, ben]) expect(await button(tab, 'Use my version').count()).toBe(0)
+    await ben.row('6 eggs').getByText('Yours: “12 eggs”').waitFor()
+    await ben.page.locator('main').getByText('renamed the list. Yours: “Market”').waitFor()
+    await ben.row('oat milk').getByText('Not deleted, because').waitFor()
+    expect(await scenario.agree([ana, ben])).toEqual(['6 eggs', 'oat milk'])
+    expect(await button(ana, 'Keep this version').count()).toBe(0)
+    await ben.row('oat milk').getByRole('button', { name: 'Delete', exact: true }).click()
+    await ben.row('6 eggs').getByRole('button', { name: 'Use my version' }).click()
+    await ana.row('12 eggs').waitFor()
+    expect(await scenario.agree([ana, ben])).toEqual(['12 eggs'])
+  }))
+
+test('C39c: this build shows an offer that a page of 1.2.0 has stored, and the other way round after a rollback', () =>
+  environment.play(async (scenario) => {
+    scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS/)
+    const { context } = await environment.machine('old')
+    await releasedPage(context, '1.2.0')
+    const [ben, ana] = (await scenario.cluster(['old', 'B'], 'Camping')) as [Tab, Tab]
+    for (const text of ['Tent', 'Stove']) await ben.add(text)
+    await scenario.agree()
+    const editAfterAna = async (was: string, hers: string, his: string): Promise<void> => {
+      await ben.row(was).getByText(was, { exact: true }).click()
+      await ben.page.getByRole('textbox', { name: `Edit ${was}` }).fill(his)
+      await ana.edit(was, hers)
+      await ben.page.getByRole('textbox', { name: `Edit ${hers}` }).press('Escape')
+      await ben.page.getByText(`Yours: “${his}”`).waitFor()
+      await scenario.agree()
+    }
+    await editAfterAna('Tent', 'Big Tent', 'Tent for six')
+
+    await context.unrouteAll()
+    await ben.reload()
+    await ben.page.locator('main').getByText('One of your changes was not applied').waitFor()
+    await ben.row('Big Tent for six').getByText('Yours: “Tent for six”').waitFor()
+    await editAfterAna('Stove', 'Gas stove', 'Two stoves')
+
+    await releasedPage(context, '1.2.0')
+    await ben.reload()
+    await ben.row('Big Tent for six').getByText('Yours: “Tent for six”').waitFor()
+    expect(await button(ben, 'Dismiss all').count()).toBe(0)
+    await ben.row('Gas stove').getByRole('button', { name: 'Use my version' }).click()
+    await ana.row('Two stoves').waitFor()
   }))
 
 test('80 offline edits of deleted items are all offered, and the page says so while localStorage has no room for them', () =>
