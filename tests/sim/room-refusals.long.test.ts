@@ -80,7 +80,7 @@ describe('O39', () => {
     expect([fixture.refusals, fixture.ben.storage.unsettled]).toEqual([[], 0])
   })
 
-  test.each([undefined, 'no function'])('the console gets the refusal once if onRefused is %s', async (onRefused) => {
+  test.each([undefined, false])('the console gets the refusal once if onRefused is %s', async (onRefused) => {
     const error = vi.spyOn(console, 'error').mockImplementation(() => {})
     const fixture = await Fixture.begin()
     await fixture.submitOffline(['add', 'Hotel'])
